@@ -209,6 +209,27 @@ func (c codec) version() {
 	}
 }
 
+// extended writes or reads the version byte of a layout whose version 2 appends fields, and reports
+// whether it is 2. A value has version 2 only if it needs these fields, so older values keep their bytes.
+func (c codec) extended(needed bool) bool {
+	if c.r != nil {
+		return c.r.Version(2) == 2
+	}
+	if needed {
+		c.w.Uint(2)
+	} else {
+		c.w.Uint(1)
+	}
+	return needed
+}
+
+// requireExtension refuses appended fields that the value does not need: it has a shorter encoding.
+func (c codec) requireExtension(needed bool) {
+	if !needed {
+		c.r.fail("appended fields are empty")
+	}
+}
+
 // fields writes or reads the fields that the pointers refer to, in this order.
 func (c codec) fields(pointers ...any) {
 	for _, p := range pointers {
@@ -353,7 +374,7 @@ func (l *Location) canon(c codec) {
 }
 
 func (p *Params) canon(c codec) {
-	c.version()
+	extended := c.extended(p.School != "")
 	c.fields(&p.Window, &p.Skew, &p.Deferral, &p.KeyRetention, &p.ExportMargin, &p.Zone.Name)
 	n := uint64(len(p.Zone.Changes))
 	c.fields(&n)
@@ -366,6 +387,10 @@ func (p *Params) canon(c codec) {
 	}
 	for i := range p.Zone.Changes {
 		c.fields(&p.Zone.Changes[i].From, &p.Zone.Changes[i].OffsetS)
+	}
+	if extended {
+		c.fields(&p.School)
+		c.requireExtension(p.School != "")
 	}
 }
 

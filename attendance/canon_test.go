@@ -229,7 +229,10 @@ func examples() []example {
 		AuditNoted:     AuditNote{Action: "backup.taken", Subject: "n1", Note: "by hand"},
 		CommandRefused: Refusal{Op: OpPutUser, Reason: EmailTaken, Subject: 7},
 	}
+	named := DefaultParams()
+	named.School = "SMAN 1"
 	out := []example{
+		{"params with a school", named},
 		{"params default", DefaultParams()}, {"params", params}, {"user", user}, {"group", group},
 		{"token", Token{ID: 2, Name: "gate", Hash: [32]byte{1, 2, 31: 3}, Groups: []uint64{1, 4}, Revoked: true, CreatedAt: 15, UpdatedAt: 16}},
 		{"secret", Secret{Name: "session", ID: 9, Value: []byte("0123456789abcdef"), Previous: []byte("fedcba9876543210"), At: 17}},

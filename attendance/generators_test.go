@@ -119,7 +119,7 @@ func anySecret(t *rapid.T) Secret {
 func anyParams(t *rapid.T) Params {
 	p := Params{
 		Window: anyMillis(t), Skew: anyMillis(t), Deferral: anyMillis(t), KeyRetention: anyMillis(t), ExportMargin: anyUint(t),
-		Zone: Zone{Name: anyText(t)},
+		Zone: Zone{Name: anyText(t)}, School: anyText(t),
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "changes") {
 		p.Zone.Changes = append(p.Zone.Changes, ZoneChange{From: anyMillis(t), OffsetS: rapid.Int32().Draw(t, "offset")})
@@ -248,6 +248,9 @@ func validParams(t *rapid.T) Params {
 	p.Deferral = Millis(rapid.Int64Range(int64(p.Window), int64(MaxDeferral)).Draw(t, "d"))
 	p.KeyRetention = Millis(rapid.Int64Range(int64(p.Window+p.Skew+p.Deferral), int64(MaxKeyRetention)).Draw(t, "k"))
 	p.ExportMargin = rapid.Uint64Range(0, MaxExportMargin).Draw(t, "margin")
+	if anyBool(t) {
+		p.School = validName(t)
+	}
 	p.Zone.Changes = nil
 	for n := rapid.IntRange(1, MaxZoneChanges).Draw(t, "changes"); n > 0; n-- {
 		from := Millis(0)

@@ -16,6 +16,7 @@ type Params struct {
 	KeyRetention Millis // K: lifetime of an idempotency key; D + W + S ≤ K
 	ExportMargin uint64 // number of events kept behind the slowest export target
 	Zone         Zone
+	School       string // name on pages and prints; "" for none
 }
 
 // DefaultParams returns the parameters of a new cluster.
@@ -57,6 +58,9 @@ func (p Params) Validate() error {
 		return invalid.New("key_retention", invalid.Range, (p.Deferral + p.Window + p.Skew).Duration(), MaxKeyRetention.Duration())
 	case p.ExportMargin > MaxExportMargin:
 		return invalid.New("export_margin", invalid.Range, 0, uint64(MaxExportMargin))
+	}
+	if err := CheckText("school_name", p.School, MaxName); err != nil {
+		return err
 	}
 	return p.Zone.validate()
 }

@@ -32,6 +32,7 @@ func TestParamsBounds(t *testing.T) {
 		{"retention too short", func(p *Params) { p.KeyRetention = p.Deferral + p.Window + p.Skew - 1 }, false},
 		{"longest retention", func(p *Params) { p.KeyRetention = MaxKeyRetention }, true},
 		{"retention too long", func(p *Params) { p.KeyRetention = MaxKeyRetention + 1 }, false},
+		{"school with two lines", func(p *Params) { p.School = "SMAN\n1" }, false},
 		{"greatest margin", func(p *Params) { p.ExportMargin = MaxExportMargin }, true},
 		{"margin too large", func(p *Params) { p.ExportMargin = MaxExportMargin + 1 }, false},
 		{"zone without a name", func(p *Params) { p.Zone.Name = "" }, false},

@@ -579,3 +579,15 @@ func TestOnlinePage(t *testing.T) {
 	}
 	w.wantPage(w.get(0, "/online/list"), http.StatusUnauthorized)
 }
+
+func TestPagesShowTheNameOfTheSchool(t *testing.T) {
+	w := newWorld(t)
+	_, seen, _ := strings.Cut(string(w.get(adminID, "/admin/params").body), `name="seen" value="`)
+	seen, _, _ = strings.Cut(seen, `"`)
+	form := paramsForm + "&step=apply&seen=" + seen + "&school_name="
+	w.wantPage(w.postForm(adminID, "/admin/params", form+strings.Repeat("x", 201)), http.StatusBadRequest, `id="wrong-school_name"`)
+	page := w.wantDone(w.postForm(adminID, "/admin/params", form+"SMP+<7>"), "/admin/params", "params_set")
+	wantParts(t, page, `value="SMP &lt;7&gt;"`)
+	w.wantPage(w.get(0, "/"), http.StatusOK, "<h1>SMP &lt;7&gt;</h1>")
+	w.wantPage(w.get(aniID, "/history"), http.StatusOK, "SMP &lt;7&gt;")
+}

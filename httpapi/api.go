@@ -174,13 +174,7 @@ func New(c Config) (*API, error) {
 
 // Routes returns the route table: that of the JSON API and that of the pages.
 func (a *API) Routes() []auth.Route {
-	table := slices.Concat(a.rest.Routes(), a.pages.Routes())
-	for i := range table {
-		if table[i].Page {
-			table[i].Access.Reach[auth.Device] = auth.None
-		}
-	}
-	return table
+	return slices.Concat(a.rest.Routes(), a.pages.Routes())
 }
 
 // Close ends the stream: clients are told to connect to another node (4001). It waits until

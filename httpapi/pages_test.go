@@ -42,7 +42,7 @@ func TestStudentPages(t *testing.T) {
 	w := newWorld(t)
 	b := w.browser()
 	r, page := getPage(w, b, "/")
-	wantParts(t, page, `<html lang="id">`, "Kata sandi", "Sebagai Admin (admin)")
+	wantParts(t, page, `<html lang="id">`, "Kata sandi", "Admin: seluruh sekolah")
 	csp := r.Header.Get("Content-Security-Policy")
 	if strings.Contains(csp, "unsafe") || !strings.Contains(csp, "default-src 'none'") || strings.Contains(page, "<style") || strings.Contains(page, " style=") ||
 		strings.Contains(page, " onclick") {
@@ -60,7 +60,7 @@ func TestStudentPages(t *testing.T) {
 	w.want(w.get(0, "/assets/secret.css"), http.StatusNotFound, "not_found")
 
 	r, page = postPage(w, b, "/sign-in", url.Values{"email": {emails[aniID]}, "password": {"wrong"}})
-	if wantParts(t, page, "Alamat email atau kata sandi salah.", emails[aniID]); r.StatusCode != http.StatusUnauthorized {
+	if wantParts(t, page, "Email atau kata sandi tidak cocok.", emails[aniID]); r.StatusCode != http.StatusUnauthorized {
 		t.Errorf("wrong password: %d", r.StatusCode)
 	}
 	_, page = postPage(w, b, "/sign-in", url.Values{"email": {emails[aniID]}, "password": {testPassword}})
@@ -192,4 +192,10 @@ func TestLeavingComesFirstThreeHoursAfterTheArrival(t *testing.T) {
 	first("out")
 	w.want(w.do(aniID, "POST", "/api/v1/checkins", `{"type":"out"}`), http.StatusCreated, "")
 	first("in")
+}
+
+func TestUnknownPageKeepsTheNavigation(t *testing.T) {
+	w := newWorld(t)
+	w.wantPage(w.do(aniID, "GET", "/nothing", "", "Accept", "text/html"), http.StatusNotFound, `href="/history"`)
+	wantAbsent(t, w.wantPage(w.do(0, "GET", "/nothing", "", "Accept", "text/html"), http.StatusNotFound), "<nav")
 }

@@ -10,6 +10,8 @@ type Frame struct {
 	Active string // key of the navigation item that the page belongs to
 	Here   string // URL for the language links; "" for that of the first page
 	Pulse  Pulse
+	School string    // "" if it has no name yet
+	Now    time.Time // in the site's time zone; zero if that is unknown
 }
 
 // NavItem is a link of the navigation. Its key selects the text and the icon.

@@ -263,6 +263,7 @@ type Params struct {
 	Form    Form
 	Seen    string   // fingerprint of the parameters that the form was made from
 	Sizes   []Amount // in display order
+	School  string
 	Margin  string
 	Zone    string
 	Zones   []string

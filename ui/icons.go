@@ -22,6 +22,8 @@ var icons = map[string]string{
 	"unrecorded": cross,
 	"unknown":    cross,
 
+	"cross": cross,
+
 	"home":      "M9 12l2 2 4-4M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z",
 	"history":   "M12 7v5l3 2M3.5 9a9 9 0 1 1-.4 4.5M3 4v5h5",
 	"groups":    "M9 11a3.5 3.5 0 1 0 0-7 3.5 3.5 0 0 0 0 7zM2.5 20a6.5 6.5 0 0 1 13 0M16 4.5a3.5 3.5 0 0 1 0 6.5M18 14.5a6.5 6.5 0 0 1 3.5 5.5",

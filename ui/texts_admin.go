@@ -33,7 +33,7 @@ var adminTexts = map[string][2]string{
 	"about.import":  {"Tambah banyak orang sekaligus dari berkas CSV.", "Add many people at once from a CSV file."},
 	"about.audit":   {"Setiap absen dan setiap tindakan admin.", "Every check-in and every action of an admin."},
 	"about.journal": {"Permintaan yang tidak diterima server ini.", "Requests that this server did not accept."},
-	"about.params":  {"Jarak antarabsen, zona waktu, dan batas lain.", "Time between check-ins, time zone and other limits."},
+	"about.params":  {"Nama sekolah, zona waktu, dan batas lain.", "Name of the school, time zone and other limits."},
 	"about.tokens":  {"Perangkat yang boleh mencatat absen.", "Devices that may record check-ins."},
 
 	"filter.all":           {"Semua", "All"},
@@ -325,6 +325,8 @@ var adminTexts = map[string][2]string{
 	"param.key_retention":   {"Masa simpan kode bukti", "Receipt codes are kept for"},
 	"param.export_margin":   {"Kejadian cadangan untuk salinan", "Events kept for the copies"},
 	"param.time_zone":       {"Zona waktu", "Time zone"},
+	"param.school_name":     {"Nama sekolah", "Name of the school"},
+	"explain.school_name":   {"Tampil di setiap halaman dan di hasil cetak.", "Shown on every page and on prints."},
 	"explain.window":        {"Dua absen masuk, atau dua absen pulang, dari satu orang yang jaraknya kurang dari ini dihitung ganda. Dari 1 detik sampai 12 jam.", "Two check-ins, or two check-outs, of one person that are closer together than this count as duplicates. From 1 second to 12 hours."},
 	"explain.skew":          {"Bila jam sebuah server lebih cepat dari ini, absennya diperiksa admin. Sampai 60 detik.", "If the clock of a server is further ahead than this, an admin reviews its check-ins. Up to 60 seconds."},
 	"explain.deferral":      {"Absen yang tertunda lebih lama dari ini diperiksa admin. Tidak kurang dari jarak antarabsen, sampai 60 hari.", "An admin reviews check-ins that were delayed for longer than this. Not less than the time between check-ins, up to 60 days."},
@@ -443,4 +445,5 @@ var adminTexts = map[string][2]string{
 	"wrong.key_retention":    {"Paling sedikit jumlah ketiga waktu di atas, paling lama 90 hari.", "At least the sum of the three times above, at most 90 days."},
 	"wrong.export_margin":    {"Bilangan bulat, paling banyak 4.294.967.296.", "A whole number, at most 4,294,967,296."},
 	"wrong.time_zone":        {"Zona waktu ini tidak dikenal. Contoh: Asia/Jakarta.", "This time zone is unknown. Example: Asia/Jakarta."},
+	"wrong.school_name":      {"Satu baris, paling banyak 200 karakter.", "One line, at most 200 characters."},
 }

@@ -191,6 +191,9 @@ func (w *writer) params(p attendance.Params) {
 	w.int("deferral_ms", int64(p.Deferral))
 	w.int("key_retention_ms", int64(p.KeyRetention))
 	w.uint("export_margin", p.ExportMargin)
+	if p.School != "" {
+		w.string("school_name", p.School)
+	}
 	w.string("time_zone", p.Zone.Name)
 	w.name("offsets")
 	w.raw("[")

@@ -771,6 +771,7 @@ type SetParams struct {
 	ZoneName       string                 `protobuf:"bytes,6,opt,name=zone_name,json=zoneName,proto3" json:"zone_name,omitempty"`
 	ZoneFromMs     []int64                `protobuf:"varint,7,rep,packed,name=zone_from_ms,json=zoneFromMs,proto3" json:"zone_from_ms,omitempty"`      // two lists of one length: packed numbers
 	ZoneOffsetS    []int32                `protobuf:"zigzag32,8,rep,packed,name=zone_offset_s,json=zoneOffsetS,proto3" json:"zone_offset_s,omitempty"` // unpack to little, messages would not
+	School         string                 `protobuf:"bytes,9,opt,name=school,proto3" json:"school,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -859,6 +860,13 @@ func (x *SetParams) GetZoneOffsetS() []int32 {
 		return x.ZoneOffsetS
 	}
 	return nil
+}
+
+func (x *SetParams) GetSchool() string {
+	if x != nil {
+		return x.School
+	}
+	return ""
 }
 
 type SetClock struct {
@@ -1511,7 +1519,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fadd_teachers\x18\x06 \x03(\x04R\vaddTeachers\x12'\n" +
 	"\x0fremove_teachers\x18\a \x03(\x04R\x0eremoveTeachers\"(\n" +
 	"\vDeleteGroup\x12\x19\n" +
-	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\"\x94\x02\n" +
+	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\"\xac\x02\n" +
 	"\tSetParams\x12\x1b\n" +
 	"\twindow_ms\x18\x01 \x01(\x03R\bwindowMs\x12\x17\n" +
 	"\askew_ms\x18\x02 \x01(\x03R\x06skewMs\x12\x1f\n" +
@@ -1522,7 +1530,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\tzone_name\x18\x06 \x01(\tR\bzoneName\x12 \n" +
 	"\fzone_from_ms\x18\a \x03(\x03R\n" +
 	"zoneFromMs\x12\"\n" +
-	"\rzone_offset_s\x18\b \x03(\x11R\vzoneOffsetS\"%\n" +
+	"\rzone_offset_s\x18\b \x03(\x11R\vzoneOffsetS\x12\x16\n" +
+	"\x06school\x18\t \x01(\tR\x06school\"%\n" +
 	"\bSetClock\x12\x19\n" +
 	"\bclock_ms\x18\x01 \x01(\x03R\aclockMs\" \n" +
 	"\bSetLevel\x12\x14\n" +

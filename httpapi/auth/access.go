@@ -84,7 +84,9 @@ var (
 	Themselves = Access{Reach: [Kinds]Reach{Student: Own, Teacher: Own, Admin: All}}
 	// Registrars may check in themselves or others.
 	Registrars = Access{Reach: [Kinds]Reach{Student: Own, Teacher: Group, Admin: All, Device: All}}
-	Anyone     = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All, Device: All}}
+	// Browsers are guests and users, without devices.
+	Browsers = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All}}
+	Anyone   = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All, Device: All}}
 )
 
 // Public reports whether guests may use the route.
@@ -109,7 +111,7 @@ type Route struct {
 	Path   string // in the syntax of gorilla/mux
 	Access Access
 	Do     func(*Request) error
-	// Page marks a route for browsers. Its errors are pages, and devices have no access.
+	// Page marks a route for browsers. Its errors are pages.
 	Page bool
 	// Part marks a page that replaces a part of another one.
 	Part bool

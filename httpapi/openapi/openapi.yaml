@@ -2543,6 +2543,7 @@ components:
         deferral_ms: {type: integer, description: Maximum age at which a check-in is decided., examples: [604800000]}
         key_retention_ms: {type: integer, description: How long idempotency keys are kept., examples: [691200000]}
         export_margin: {type: integer, description: Number of exported events that are kept., examples: [10000]}
+        school_name: {type: string, description: Name of the school on pages and prints., examples: [SMAN 1 Contoh]}
         time_zone: {type: string, description: Time zone of the site., examples: [Asia/Jakarta]}
         offsets:
           type: array

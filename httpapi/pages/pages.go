@@ -103,12 +103,12 @@ func (s *Site) Routes() []auth.Route {
 	upload := post(importPath, auth.Admins, s.postImport)
 	upload.MaxBody = maxUpload
 	table := []auth.Route{
-		get("/", auth.Anyone.About(auth.Self), s.home),
-		post("/sign-in", auth.Anyone, s.signIn),
-		post("/sign-out", auth.Anyone, s.signOut),
+		get("/", auth.Browsers.About(auth.Self), s.home),
+		post("/sign-in", auth.Browsers, s.signIn),
+		post("/sign-out", auth.Browsers, s.signOut),
 		post("/check-in", auth.SignedIn.About(auth.Self), s.checkIn),
 		part("/today", auth.SignedIn.About(auth.Self), partOf(s, "today", s.latestToday)),
-		part("/pulse", auth.Anyone, s.pulsePart),
+		part("/pulse", auth.Browsers, s.pulsePart),
 		get("/history", auth.SignedIn.About(auth.Self), s.history),
 		get("/groups", lists, screenOf(s, "groups", s.readClasses)),
 		part("/groups/list", lists, partOf(s, "grouplist", s.readClasses)), // before {id}, which would match
@@ -157,8 +157,8 @@ func (s *Site) Routes() []auth.Route {
 		part(exportPath+"/list", auth.Admins, s.exportPart),
 		post(exportPath+"/act", auth.Admins, s.actOnExport),
 
-		get("/api/docs", auth.Anyone, s.docs),
-		get("/offline", auth.Anyone, s.offline),
+		get("/api/docs", auth.Browsers, s.docs),
+		get("/offline", auth.Browsers, s.offline),
 		file("/assets/{name}", s.asset),
 		file("/sw.js", s.worker),
 		file("/manifest.webmanifest", s.manifest),
@@ -255,7 +255,16 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 
 // screen sends a page; active is its item in the navigation.
 func (s *Site) screen(r *auth.Request, status int, active string, page any) error {
-	return s.send(r, status, ui.TemplateOf(page), s.frame(r, active), page)
+	f := s.frame(r, active)
+	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+		f.School = tx.Params().School
+		f.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
+		return nil
+	})
+	if err != nil { // error pages and the page about the cluster must work without a readable state
+		s.Log.Debug("cannot read the name of the school", "request", r.ID, "error", err)
+	}
+	return s.send(r, status, ui.TemplateOf(page), f, page)
 }
 
 // part sends a part of a page.
@@ -270,6 +279,12 @@ func (s *Site) SendProblem(r *auth.Request, p *web.Problem) {
 	if p.Status() == http.StatusUnauthorized && r.Route != nil && !isPart {
 		_ = r.Redirect("/")
 		return
+	}
+	if r.Route == nil { // the request was not admitted, and the navigation depends on the caller
+		route := get("", auth.Browsers, nil)
+		if c, err := s.Auth.Admit(r.Request, &route); err == nil {
+			r.Caller = c
+		}
 	}
 	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID}
 	if err := s.screen(r, p.Status(), "", notice); err != nil {

@@ -56,6 +56,7 @@ var spans = []span{
 
 // Names of the other fields.
 const (
+	schoolField = "school_name"
 	marginField = "export_margin"
 	zoneField   = "time_zone"
 )
@@ -84,7 +85,9 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 				q := quantity(*span.of(&p))
 				d.Sizes = append(d.Sizes, amount(span.name, q.Value, q.Unit))
 			}
-			d.Margin, d.Zone, d.Seen = strconv.FormatUint(p.ExportMargin, 10), p.Zone.Name, fingerprint(p)
+			d.School, d.Zone = p.School, p.Zone.Name
+			d.Margin = strconv.FormatUint(p.ExportMargin, 10)
+			d.Seen = fingerprint(p)
 		}
 		return nil
 	})
@@ -115,7 +118,10 @@ func (s *Site) setParams(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	d := ui.Params{Form: ui.Form{Key: in.key}, Seen: in.text("seen"), Margin: in.text(marginField), Zone: in.text(zoneField)}
+	d := ui.Params{
+		Form: ui.Form{Key: in.key}, Seen: in.text("seen"),
+		School: in.text(schoolField), Margin: in.text(marginField), Zone: in.text(zoneField),
+	}
 	for _, span := range spans {
 		d.Sizes = append(d.Sizes, amount(span.name, in.text(span.name), in.text(span.name+"_unit")))
 	}
@@ -157,6 +163,7 @@ func (s *Site) setParams(r *auth.Request) error {
 // name, because they have placed records into days.
 func (f *form) params(before attendance.Params, now time.Time) (attendance.Params, error) {
 	after := before
+	after.School = f.text(schoolField)
 	var wrong []invalid.Field
 	for _, span := range spans {
 		m, ok := f.span(span.name)
@@ -213,6 +220,7 @@ func paramChanges(before, after attendance.Params) (changes []ui.Change) {
 			changes = append(changes, ui.Change{Name: name, Before: before, After: after})
 		}
 	}
+	add(schoolField, ui.Quantity{Value: before.School}, ui.Quantity{Value: after.School})
 	for _, span := range spans {
 		add(span.name, quantity(*span.of(&before)), quantity(*span.of(&after)))
 	}

@@ -56,7 +56,7 @@ func people() (*serve.People, error) {
 		}
 		hashes[role] = h
 	}
-	p := &serve.People{}
+	p := &serve.People{School: "SMAN 1 Contoh"}
 	add := func(a operator.Account) uint64 {
 		p.Users = append(p.Users, serve.Person{Name: a.Name, Email: a.Email, Role: a.Role, PasswordHash: hashes[a.Role]})
 		return uint64(len(p.Users))

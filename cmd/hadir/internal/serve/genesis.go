@@ -46,14 +46,15 @@ func (g *genesis) commands() ([]attendance.Command, error) {
 	if params.Zone, err = attendance.SiteZone(g.zone, g.now()); err != nil {
 		return nil, err
 	}
-	out := g.add(nil, "time-zone", attendance.SetParams{Params: params})
+	people := &People{}
 	if g.people != nil {
-		people, err := g.people()
-		if err != nil {
+		if people, err = g.people(); err != nil {
 			return nil, err
 		}
-		out = g.addPeople(out, people)
 	}
+	params.School = people.School
+	out := g.add(nil, "time-zone", attendance.SetParams{Params: params})
+	out = g.addPeople(out, people)
 	if g.email != "" {
 		hash, err := password.Hash(rand.Reader, g.password)
 		if err != nil {

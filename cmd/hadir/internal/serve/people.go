@@ -11,6 +11,7 @@ import (
 
 // People are the sample people for a new cluster. Only the hashes of their passwords are here.
 type People struct {
+	School string   `json:"school"`
 	Users  []Person `json:"users"`
 	Groups []Group  `json:"groups"`
 	// Accounts are shown on the sign-in page, to sign in with one click.
