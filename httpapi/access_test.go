@@ -153,6 +153,7 @@ var probes = map[string]probe{
 	"GET /":                    {shows: `datetime="{at}"`},
 	"GET /today":               {shows: `datetime="{at}"`},
 	"GET /dashboard":           {shows: `datetime="{at}"`},
+	"GET /dashboard/board":     {shows: `datetime="{at}"`},
 	"GET /groups":              {shows: `href="/groups/{group}"`, noOwn: true},
 	"GET /groups/list":         {shows: `href="/groups/{group}"`, noOwn: true},
 	"GET /groups/{id}":         {path: "/groups/{group}", noOwn: true},

@@ -161,7 +161,7 @@ func New(c Config) (*API, error) {
 		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts,
 	})
 	a.pages, err = pages.New(pages.Config{
-		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Day: day, Operator: acts,
+		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Operator: acts,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts,
 	})
 	if err != nil {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"hadir/attendance"
 )
 
 // Users see their own records by day, in pages.
@@ -43,12 +45,12 @@ func TestGroupPages(t *testing.T) {
 	w.want(w.checkIn(citraID, key2, checkInBody), http.StatusCreated, "")
 	b := w.signedIn(teacherID)
 	_, page := getPage(w, b, "/groups")
-	wantParts(t, page, `href="/groups/1"`, "X-1", "1/2", `data-live`)
+	wantParts(t, page, `href="/groups/1"`, "X-1", "Ani", "Budi", `data-live`)
 	if strings.Contains(page, "X-2") {
 		t.Error("a teacher sees a foreign group")
 	}
 	_, page = getPage(w, b, "/groups/1")
-	wantParts(t, page, "1 dari 2 sudah hadir", "Budi", "belum")
+	wantParts(t, page, "1 dari 2 sudah hadir", "Budi", "Belum datang")
 	if strings.Index(page, "Budi") > strings.Index(page, "Ani") {
 		t.Error("absent members are not listed first")
 	}
@@ -69,22 +71,55 @@ func TestGroupPages(t *testing.T) {
 	}
 }
 
-// The counts include all people, the rows only those in the caller's scope.
-func TestDashboardPage(t *testing.T) {
+func TestDashboardHasOneCellForEachPupil(t *testing.T) {
+	w := newWorld(t)
+	w.node.setUp(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class, AddMembers: []uint64{aniID, budiID, citraID, goneID}})
+	w.node.setUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{teacherID}})
+	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>0</strong> dari 3 hadir", "Belum ada yang datang.")
+
+	w.want(w.checkIn(budiID, key1, checkInBody), http.StatusCreated, "")
+	w.want(w.checkIn(budiID, key2, checkInBody), http.StatusConflict, "")
+	w.want(w.checkIn(teacherID, key1, checkInBody), http.StatusCreated, "")
+	// The figure counts neither the teacher nor the deactivated pupil, and a member of two classes once.
+	page := w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>1</strong> dari 3 hadir", "Staf, 1 dari 1",
+		`X-3, 1 dari 3 sudah hadir"><i class="not_yet"></i><i class="present"></i><i class="not_yet"></i></span>`)
+	if strings.Index(page, "X-3") > strings.Index(page, "X-1") {
+		t.Error("the class with the most missing pupils is not first")
+	}
+
+	w.want(w.checkIn(citraID, key1, checkInBody), http.StatusCreated, "")
+	page = w.wantPage(w.get(teacherID, "/dashboard"), http.StatusOK, "<strong>1</strong> dari 2 hadir", `class="name">Budi<`)
+	wantAbsent(t, page, "Citra", "X-2")
+
+	w.clock.Advance(24 * time.Hour)
+	w.wantPage(w.get(adminID, "/dashboard/board"), http.StatusOK, "<strong>0</strong> dari 3 hadir")
+}
+
+func TestDashboardWithoutClasses(t *testing.T) {
+	w := newWorld(t)
+	w.node.setUpAll(t, attendance.DeleteGroup{GroupID: 1}, attendance.DeleteGroup{GroupID: 2})
+	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "Buat kelas")
+	w.wantPage(w.get(teacherID, "/dashboard"), http.StatusOK, "Anda belum memegang kelas.")
+	w.node.setUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department})
+	w.wantPage(w.get(adminID, "/groups/3"), http.StatusOK, `href="/admin/groups/3#join"`)
+	w.node.setUp(t, attendance.PutGroup{GroupID: 3, AddMembers: []uint64{teacherID}})
+	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>0</strong> dari 1 hadir")
+}
+
+func TestFiguresListTheirPeople(t *testing.T) {
 	w := newWorld(t)
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
-	w.want(w.checkIn(aniID, key3, checkInBody), http.StatusConflict, "")
-	w.want(w.checkIn(citraID, key2, checkInBody), http.StatusCreated, "")
-	_, page := getPage(w, w.signedIn(teacherID), "/dashboard")
-	wantParts(t, page, `data-arrived="2"`, `data-duplicates="1"`, `class="name">Ani<`)
-	if strings.Contains(page, "Citra") {
-		t.Error("a teacher sees a foreign student arrive")
+	w.want(w.checkIn(citraID, key1, checkInBody), http.StatusCreated, "")
+	w.want(w.checkIn(citraID, key2, `{"type":"out"}`), http.StatusCreated, "")
+	for show, want := range map[string]string{"all": "Ani Budi Citra", "arrived": "Ani Citra", "missing": "Budi", "left": "Citra"} {
+		page := w.wantPage(w.get(adminID, "/groups?show="+show), http.StatusOK)
+		for _, name := range []string{"Ani", "Budi", "Citra"} {
+			if listed := strings.Contains(page, name); listed != strings.Contains(want, name) {
+				t.Errorf("%s: %s is listed: %t", show, name, listed)
+			}
+		}
 	}
-	_, page = getPage(w, w.signedIn(adminID), "/dashboard")
-	wantParts(t, page, "Ani", "Citra")
-	if r, _ := getPage(w, w.signedIn(aniID), "/dashboard"); r.StatusCode != http.StatusForbidden {
-		t.Errorf("the dashboard for a student: %d", r.StatusCode)
-	}
+	w.wantPage(w.get(adminID, "/groups?show=x"), http.StatusBadRequest)
 }
 
 // A phone caches this page, so it must be the same for all users.

@@ -128,9 +128,8 @@ func TestStaffPages(t *testing.T) {
 	}
 	b := w.browser()
 	_, page := postPage(w, b, "/sign-in", url.Values{"email": {emails[teacherID]}, "password": {testPassword}})
-	wantParts(t, page, `href="/cluster"`)
-	_, page = getPage(w, b, "/dashboard")
-	wantParts(t, page, ">Ani<", ">Budi<")
+	wantAbsent(t, page, `href="/cluster"`)
+	wantParts(t, page, ">Ani<", ">Budi<") // in a demo, the dashboard is the first page
 	if strings.Contains(page, ">Citra<") {
 		t.Error("a teacher sees a foreign class")
 	}

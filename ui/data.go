@@ -65,6 +65,7 @@ type Live struct {
 	Epoch string    // epoch of Seq
 	Seq   uint64    // last event that the data includes
 	Stale bool
+	AsOf  time.Time // the data includes everything up to then; zero if that is unknown
 }
 
 // Today has the user's own records of today, newest first.
@@ -72,7 +73,6 @@ type Today struct {
 	Live
 	Next string // in or out: what the user probably does next
 	Rows []Row
-	AsOf time.Time
 }
 
 // Row is one attendance record.
@@ -98,45 +98,6 @@ type History struct {
 
 // Day has the records of one day, at least one.
 type Day struct{ Rows []Row }
-
-// Groups has the groups of the user with the counts of today.
-type Groups struct {
-	Live
-	Rows []GroupRow
-}
-
-// GroupRow has the counts of one group.
-type GroupRow struct {
-	ID               uint64
-	Name             string
-	Members, Arrived int
-}
-
-// Group has the attendance of one group today.
-type Group struct {
-	Live
-	ID      uint64
-	Name    string
-	Members []Member
-	Arrived int
-}
-
-// Member is a member of a group, with the first arrival and the last departure of the day.
-type Member struct {
-	Name    string
-	Active  bool
-	In, Out time.Time // zero if there is none yet
-	Offline bool      // the phone had no connection at the arrival
-}
-
-// Dashboard has the attendance of the whole site today.
-type Dashboard struct {
-	Live
-	Arrived, Present, Left int
-	Duplicates, Reviews    int
-	Minutes                [][2]int // pairs of a minute of the day and its arrivals, in any order
-	Rows                   []Row
-}
 
 // Result is the receipt of a check-in without a script.
 type Result struct {

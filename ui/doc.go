@@ -7,7 +7,7 @@
 //
 //   - Every text of a page is in the catalogue (texts.go), in Indonesian and in English. A test
 //     fails for a key that is missing or unused.
-//   - Every page works without JavaScript. Scripts fetch parts of the same pages and replace them.
+//   - Every page works without JavaScript. Scripts fetch parts of the same pages and apply the differences.
 //   - Templates have no inline styles or scripts, so the content security policy needs no exception.
 //
 // # Trade-offs

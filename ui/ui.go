@@ -178,7 +178,6 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 		"moment": func(t time.Time) string { return shortDate(t, lang) + " " + clock(t) },
 		"iso":    func(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") },
 		"millis": time.Time.UnixMilli,
-		"zone":   zoneName,
 		"offset": func(t time.Time) int { _, offset := t.Zone(); return offset / 60 },
 		"span":   spanOf,
 		"ms": func(d time.Duration) string {

@@ -65,7 +65,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 		}
 		keep("signin "+problem, signedOut, d)
 	}
-	today := ui.Today{Live: ui.Live{Now: at, Stale: true}, AsOf: at, Next: "in", Rows: []ui.Row{
+	today := ui.Today{Live: ui.Live{Now: at, Stale: true, AsOf: at}, Next: "in", Rows: []ui.Row{
 		{Kind: "in", At: at}, {Kind: "out", At: at, Seen: at.Add(-time.Minute)},
 	}}
 	taps := []ui.Tap{{Kind: "in", Key: "k1"}, {Kind: "out", Key: "k2"}}
@@ -74,12 +74,20 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	rows := []ui.Row{{Name: "Ani", Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7}}
 	keep("history", f, ui.History{Days: []ui.Day{{Rows: rows}, {Rows: rows}}, Older: "1.2.3", Stale: true})
 	keep("no history", f, ui.History{First: true})
-	keep("groups", f, ui.Groups{Rows: []ui.GroupRow{{ID: 3, Name: "X-1"}, {ID: 4, Name: "X-2", Members: 30, Arrived: 20}}, Live: ui.Live{Stale: true}})
+	live, count := ui.Live{Now: at, Stale: true}, ui.Count{People: 2, Arrived: 1}
+	roll := ui.Roll{ID: 3, Name: "X-1", Members: []ui.Member{
+		{Name: "Budi", Code: ui.NotYet}, {Name: "<Ani>", Code: ui.Present, In: at, Out: at.Add(time.Hour), Offline: true},
+	}}
+	for _, show := range []string{"all", "arrived", "missing", "left"} {
+		keep("groups "+show, f, ui.Groups{Live: live, Show: show, Rolls: []ui.Roll{roll}})
+	}
 	part("no groups", "grouplist", f, ui.Groups{})
-	members := []ui.Member{{Name: "Budi", Active: true}, {Name: "Ani", Active: true, In: at, Out: at.Add(time.Hour), Offline: true}}
-	keep("group", f, ui.Group{ID: 3, Name: "X-1", Live: ui.Live{Now: at, Stale: true}, Members: members, Arrived: 1})
-	part("empty group", "members", f, ui.Group{ID: 3, Name: "X-1"})
-	keep("dashboard", f, ui.Dashboard{Live: ui.Live{Now: at, Stale: true}, Arrived: 3, Minutes: [][2]int{{415, 3}}, Rows: rows})
+	keep("group", f, ui.Group{Live: live, Count: count, Roll: roll})
+	part("empty group", "members", f, ui.Group{})
+	cards := []ui.Card{{Count: count, ID: 3, Name: "<Ani>", Cells: []ui.Code{ui.Present, ui.NotYet}}, {ID: 4, Name: "X-2"}}
+	chart := ui.NewChart(map[int]uint64{415: 3, 417: 5, 418: 5})
+	keep("dashboard", f, ui.Dashboard{Live: live, Count: count, Classes: cards, Others: cards, Chart: chart, Rows: rows})
+	keep("empty dashboard", f, ui.Dashboard{})
 	part("offline", "offline", ui.Frame{Lang: lang}, ui.Home{Taps: taps})
 	part("today", "today", f, today)
 	part("pulse", "pulse", f, nil)
@@ -149,7 +157,7 @@ func TestPagesRenderInBothLanguages(t *testing.T) {
 		id["home"]:      {"Senin, 23 November 2026", "&lt;Ani&gt; · X-1", ">06.58<", "hadir sejak 06.57", "2026-11-22T23:58:14.000Z", "Data pukul 06.58.14 WIB"},
 		en["home"]:      {"Monday, 23 November 2026", "06:58", "present since"},
 		id["accepted "]: {"Hadir 06.58", "Disahkan, nomor 46"}, en["accepted "]: {"Arrived 06:58"}, id["accepted of_tomorrow"]: {"of_tomorrow"},
-		id["group"]: {"1 dari 2 sudah hadir", "pulang 07.58"}, en["dashboard"]: {`data-minutes="[[415,3]]"`}, en["history"]: {"/history?cursor=1.2.3"},
+		id["group"]: {"1 dari 2 sudah hadir", "pulang 07.58"}, en["dashboard"]: {`d="M0 0v-3M2 0v-5M3 0v-5"`, "Peak 06:57: 5 per minute"}, en["history"]: {"/history?cursor=1.2.3"},
 		id["unknown "]: {"tidak akan tercatat dua kali", "Coba lagi"}, en["no quorum"]: {"Too few servers answer: nothing can be recorded for now."},
 	} {
 		for _, part := range parts {

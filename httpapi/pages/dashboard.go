@@ -3,106 +3,96 @@ package pages
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
-	"hadir/httpapi/today"
 	"hadir/store"
 	"hadir/ui"
 )
 
-// readDashboard returns the day so far. Its numbers cover the whole site; its records are
-// those that the caller may see.
+// readDashboard returns the day so far. The chart covers the whole site, and the rest what the
+// caller may see.
 func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
-	fresh, err := s.Day.Read(r.Context(), r.Caller, cluster.Read{}, func(tx *auth.Scope, totals today.Totals) error {
-		day := tx.Stats(totals.Day)
-		d = ui.Dashboard{
-			Live: s.live(r, tx), Arrived: totals.People.Arrived, Present: totals.People.Present, Left: totals.People.Left,
-			Duplicates: int(day.Types[attendance.TapDuplicate]), Reviews: int(day.Types[attendance.TapReview]),
-		}
-		for minute, n := range day.Minutes[attendance.In] {
-			d.Minutes = append(d.Minutes, [2]int{minute, int(n)})
-		}
-		var err error
-		d.Rows, err = latestRows(tx, totals.Day)
-		return err
-	})
-	d.Stale = fresh.Stale
-	return d, err
-}
-
-// readClasses returns today's numbers of the groups that the caller may see.
-func (s *Site) readClasses(r *auth.Request) (d ui.Groups, err error) {
-	fresh, err := s.Day.Read(r.Context(), r.Caller, cluster.Read{}, func(tx *auth.Scope, totals today.Totals) error {
-		d = ui.Groups{Live: s.live(r, tx)}
-		counts, err := records.GroupCounts(tx, totals)
-		for _, g := range counts {
-			d.Rows = append(d.Rows, ui.GroupRow{ID: g.ID, Name: g.Name, Members: int(g.Members), Arrived: g.Arrived})
-		}
-		return err
-	})
-	d.Stale = fresh.Stale
-	// The group with the lowest share of arrivals comes first.
-	slices.SortStableFunc(d.Rows, func(a, b ui.GroupRow) int {
-		return cmp.Or(cmp.Compare(a.Arrived*max(1, b.Members), b.Arrived*max(1, a.Members)), strings.Compare(a.Name, b.Name))
-	})
-	return d, err
-}
-
-// readClass returns which members of a group have arrived today.
-func (s *Site) readClass(r *auth.Request) (d ui.Group, err error) {
-	id, err := r.PathID()
-	if err != nil {
-		return d, err
-	}
-	fresh, err := r.Read(cluster.Read{}, func(tx *auth.Scope) error {
-		if err := tx.NeedGroup(id); err != nil {
-			return err
-		}
-		g, err := tx.Group(id)
+	d.Live, err = s.readToday(r, cluster.Read{}, func(tx *auth.Scope, day attendance.Day) error {
+		classes, others, err := readClasses(tx, day)
 		if err != nil {
 			return err
 		}
-		day, _ := tx.Params().Zone.Day(attendance.MillisOf(r.Began))
-		d = ui.Group{Live: s.live(r, tx), ID: id, Name: g.Name}
-		for _, user := range tx.PeopleOf(id, store.Member) {
-			m, err := memberToday(tx.ReadTx, user, day)
-			if err != nil {
-				return err
-			}
-			if m.Active {
-				d.Members = append(d.Members, m)
-			}
-		}
-		return nil
+		d.Count = countOf(classes...)
+		d.Classes, d.Others = cardsOf(classes), cardsOf(others)
+		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
+		d.Chart = ui.NewChart(tx.Stats(day).Minutes[attendance.In])
+		d.Rows, err = latestRows(tx, day)
+		return err
 	})
-	d.Stale = fresh.Stale
-	slices.SortStableFunc(d.Members, byArrival)
-	for _, m := range d.Members {
-		if !m.In.IsZero() {
-			d.Arrived++
-		}
-	}
 	return d, err
 }
 
-// byArrival orders missing members first, then the latest arrivals.
-func byArrival(a, b ui.Member) int {
-	switch {
-	case a.In.IsZero() && !b.In.IsZero():
-		return -1
-	case b.In.IsZero() && !a.In.IsZero():
-		return 1
+// readClasses returns the rolls of the classes that the caller may see, and those of the other
+// groups. Without classes, as in a company, the other groups take their place.
+func readClasses(tx *auth.Scope, day attendance.Day) (classes, others []records.Roll, err error) {
+	rolls, err := records.ReadRolls(tx, day)
+	for _, roll := range rolls {
+		if roll.Group.Kind == attendance.Class {
+			classes = append(classes, roll)
+		} else {
+			others = append(others, roll)
+		}
 	}
-	return cmp.Or(b.In.Compare(a.In), strings.Compare(a.Name, b.Name))
+	if len(classes) == 0 {
+		return others, nil, err
+	}
+	return classes, others, err
 }
+
+// countOf counts the members of groups, each person once.
+func countOf(rolls ...records.Roll) (c ui.Count) {
+	seen := make(map[uint64]bool)
+	for _, roll := range rolls {
+		for _, m := range roll.Members {
+			if seen[m.ID] {
+				continue
+			}
+			seen[m.ID] = true
+			c.People++
+			if m.In != 0 {
+				c.Arrived++
+			}
+			if m.Out != 0 {
+				c.Left++
+			}
+		}
+	}
+	return c
+}
+
+func cardsOf(rolls []records.Roll) (cards []ui.Card) {
+	for _, roll := range rolls {
+		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll)}
+		for _, m := range roll.Members {
+			card.Cells = append(card.Cells, codeOf(m))
+		}
+		cards = append(cards, card)
+	}
+	return cards
+}
+
+func codeOf(m records.Member) ui.Code {
+	if m.In == 0 {
+		return ui.NotYet
+	}
+	return ui.Present
+}
+
+// maxLatestRows bounds the list of records on the dashboard.
+const maxLatestRows = 10
 
 // latestRows returns the latest records of a day.
 func latestRows(tx *auth.Scope, day attendance.Day) (rows []ui.Row, err error) {
-	l := records.List{Query: store.Query{From: day, To: day, Limit: maxRows}}
+	l := records.List{Query: store.Query{From: day, To: day, Limit: maxLatestRows}}
 	page, _, err := l.Page(tx)
 	if err != nil {
 		return nil, err
@@ -118,24 +108,59 @@ func latestRows(tx *auth.Scope, day attendance.Day) (rows []ui.Row, err error) {
 	return rows, nil
 }
 
-// memberToday returns a person with the first arrival and the last departure of a day.
-func memberToday(tx *store.ReadTx, user uint64, day attendance.Day) (m ui.Member, err error) {
-	u, err := tx.User(user)
-	if err != nil {
-		return m, err
+// filters select members, by the value of the parameter show.
+var filters = map[string]func(records.Member) bool{
+	"all":     func(records.Member) bool { return true },
+	"arrived": func(m records.Member) bool { return m.In != 0 },
+	"missing": func(m records.Member) bool { return m.In == 0 },
+	"left":    func(m records.Member) bool { return m.Out != 0 },
+}
+
+// readGroups returns the people that a figure of the dashboard counts, by class.
+func (s *Site) readGroups(r *auth.Request) (d ui.Groups, err error) {
+	q := query(r, "show")
+	d.Show = cmp.Or(q.Text("show"), "all")
+	keep, known := filters[d.Show]
+	if !known {
+		q.Wrong("show", invalid.Choice, "all, arrived, missing, left")
 	}
-	m = ui.Member{Name: u.Name, Active: u.Active}
-	zone := site(tx.Params().Zone)
-	page, _, err := tx.Attendances(store.Query{From: day, To: day, UserID: user, Limit: store.MaxPage})
-	for _, record := range page { // newest first
-		switch at := zone.local(record.FirstSeenAt); record.Kind {
-		case attendance.In:
-			m.In, m.Offline = at, record.Offline
-		case attendance.Out:
-			if m.Out.IsZero() {
-				m.Out = at
+	if err := q.Done(); err != nil {
+		return d, err
+	}
+	d.Live, err = s.readToday(r, cluster.Read{}, func(tx *auth.Scope, day attendance.Day) error {
+		classes, _, err := readClasses(tx, day)
+		for _, roll := range classes {
+			roll.Members = slices.DeleteFunc(roll.Members, func(m records.Member) bool { return !keep(m) })
+			if len(roll.Members) > 0 {
+				d.Rolls = append(d.Rolls, site(tx.Params().Zone).roll(roll))
 			}
 		}
+		return err
+	})
+	return d, err
+}
+
+// readGroup returns which members of a group have arrived today.
+func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
+	id, err := r.PathID()
+	if err != nil {
+		return d, err
 	}
-	return m, err
+	d.Live, err = s.readToday(r, cluster.Read{}, func(tx *auth.Scope, day attendance.Day) error {
+		roll, err := records.ReadRoll(tx, id, day)
+		d.Count = countOf(roll)
+		d.Roll = site(tx.Params().Zone).roll(roll)
+		return err
+	})
+	return d, err
+}
+
+// roll returns the list of a group, missing members first.
+func (z site) roll(roll records.Roll) ui.Roll {
+	byCode := make(map[ui.Code][]ui.Member)
+	for _, m := range roll.Members {
+		row := ui.Member{Name: m.Name, Code: codeOf(m), In: z.local(m.In), Out: z.local(m.Out), Offline: m.Offline}
+		byCode[row.Code] = append(byCode[row.Code], row)
+	}
+	return ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name, Members: slices.Concat(byCode[ui.NotYet], byCode[ui.Present])}
 }

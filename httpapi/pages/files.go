@@ -1,9 +1,13 @@
 package pages
 
 import (
+	"bytes"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"strings"
+
+	"github.com/klauspost/compress/gzip"
 
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
@@ -90,4 +94,19 @@ func accepts(header, coding string) bool {
 		}
 	}
 	return false
+}
+
+// minCompressed is the size in bytes from which a part of a page is compressed.
+const minCompressed = 4 << 10
+
+// compress returns content as gzip.
+func compress(content []byte) ([]byte, error) {
+	var b bytes.Buffer
+	w, err := gzip.NewWriterLevel(&b, gzip.StatelessCompression) // the other levels allocate large tables
+	if err != nil {
+		return nil, err
+	}
+	_, err = w.Write(content)
+	err = errors.Join(err, w.Close())
+	return b.Bytes(), err
 }

@@ -93,6 +93,9 @@ func (s *Site) signIn(r *auth.Request) error {
 	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
 		return r.Redirect("/cluster")
 	}
+	if s.Operator.Demo != nil && session.User.Role == attendance.Teacher {
+		return r.Redirect("/dashboard")
+	}
 	return r.Redirect("/")
 }
 
@@ -173,10 +176,9 @@ const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
 
 // today returns the caller's records of the day.
 func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
-		d = ui.Today{Live: s.live(r, tx), Next: attendance.In.String()}
+	d.Next = attendance.In.String()
+	d.Live, err = s.readToday(r, how, func(tx *auth.Scope, day attendance.Day) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
-		day, _ := zone.Day(now)
 		page, _, err := tx.Attendances(store.Query{From: day, To: day, UserID: tx.Viewer.ID, Limit: maxRows})
 		if err != nil {
 			return err
@@ -189,10 +191,6 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 		}
 		return nil
 	})
-	d.Stale = fresh.Stale
-	if d.Stale && !fresh.AsOf.IsZero() {
-		d.AsOf = fresh.AsOf.In(d.Now.Location())
-	}
 	return d, err
 }
 

@@ -39,7 +39,6 @@ type Config struct {
 	Auth     *auth.Authenticator
 	People   *people.People
 	Desk     *records.Desk
-	Day      *records.Day
 	Operator *operator.Operator
 	Live     *live.Live
 	Journal  *journal.Journal
@@ -110,11 +109,12 @@ func (s *Site) Routes() []auth.Route {
 		part("/today", auth.SignedIn.About(auth.Self), partOf(s, "today", s.latestToday)),
 		part("/pulse", auth.Browsers, s.pulsePart),
 		get("/history", auth.SignedIn.About(auth.Self), s.history),
-		get("/groups", lists, screenOf(s, "groups", s.readClasses)),
-		part("/groups/list", lists, partOf(s, "grouplist", s.readClasses)), // before {id}, which would match
-		get("/groups/{id}", auth.Staff.About(auth.OneGroup), screenOf(s, "groups", s.readClass)),
-		part("/groups/{id}/members", auth.Staff.About(auth.OneGroup), partOf(s, "members", s.readClass)),
+		get("/groups", lists, screenOf(s, "dashboard", s.readGroups)),
+		part("/groups/list", lists, partOf(s, "grouplist", s.readGroups)), // before {id}, which would match
+		get("/groups/{id}", auth.Staff.About(auth.OneGroup), screenOf(s, "dashboard", s.readGroup)),
+		part("/groups/{id}/members", auth.Staff.About(auth.OneGroup), partOf(s, "members", s.readGroup)),
 		get("/dashboard", lists, screenOf(s, "dashboard", s.readDashboard)),
+		part("/dashboard/board", lists, partOf(s, "board", s.readDashboard)),
 		get("/cluster", auth.Staff, s.cluster),
 		part("/cluster/nodes", auth.Staff, s.clusterPart),
 		post("/cluster/transfer", auth.Admins, s.transfer),
@@ -198,12 +198,12 @@ func keepLang(r *auth.Request) {
 var navigation = map[attendance.Role][]ui.NavItem{
 	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}},
 	attendance.Teacher: {
-		{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "groups", Href: "/groups"},
-		{Key: "dashboard", Href: "/dashboard"}, {Key: "records", Href: recordsPath}, {Key: "cluster", Href: "/cluster"},
+		{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "dashboard", Href: "/dashboard"},
+		{Key: "records", Href: recordsPath},
 	},
 	attendance.Admin: {
-		{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "groups", Href: "/groups"},
-		{Key: "dashboard", Href: "/dashboard"}, {Key: "cluster", Href: "/cluster"}, {Key: "admin", Href: adminPath},
+		{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "dashboard", Href: "/dashboard"},
+		{Key: "cluster", Href: "/cluster"}, {Key: "admin", Href: adminPath},
 	},
 }
 
@@ -220,11 +220,17 @@ func (s *Site) frame(r *auth.Request, active string) ui.Frame {
 	return f
 }
 
-// live describes the data that tx reads for a page.
-func (s *Site) live(r *auth.Request, tx *auth.Scope) ui.Live {
-	return ui.Live{
-		Now: site(tx.Params().Zone).local(attendance.MillisOf(r.Began)), Epoch: s.Node.Status().History(), Seq: tx.Meta().Seq,
-	}
+// readToday runs f with the present day of the site, and describes the data that f has read.
+func (s *Site) readToday(r *auth.Request, how cluster.Read, f func(*auth.Scope, attendance.Day) error) (l ui.Live, err error) {
+	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
+		l = ui.Live{Now: site(zone).local(now), Epoch: s.Node.Status().History(), Seq: tx.Meta().Seq}
+		day, _ := zone.Day(now)
+		return f(tx, day)
+	})
+	l.Stale = fresh.Stale
+	l.AsOf = fresh.AsOf.In(l.Now.Location())
+	return l, err
 }
 
 // pulse summarises the state of the cluster.
@@ -249,7 +255,14 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 	if err != nil {
 		return err
 	}
-	r.Header().Add("Vary", "Accept-Language, Cookie")
+	r.Header().Add("Vary", "Accept-Language, Accept-Encoding, Cookie")
+	// Parts are fetched again and again. Whole pages may have secrets, which their compressed size could reveal.
+	if r.Route != nil && r.Route.Part && len(page) >= minCompressed && accepts(r.HTTP.Header.Get("Accept-Encoding"), "gzip") {
+		if page, err = compress(page); err != nil {
+			return err
+		}
+		r.Header().Set("Content-Encoding", "gzip")
+	}
 	return r.Send(status, "text/html; charset=utf-8", page)
 }
 
@@ -293,8 +306,7 @@ func (s *Site) SendProblem(r *auth.Request, p *web.Problem) {
 	}
 }
 
-// screenOf returns the handler of a page without parameters; active is its item in the
-// navigation.
+// screenOf returns the handler of a page; active is its item in the navigation.
 func screenOf[T any](s *Site, active string, read func(*auth.Request) (T, error)) handler {
 	return func(r *auth.Request) error {
 		keepLang(r)

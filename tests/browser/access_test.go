@@ -51,9 +51,9 @@ func TestTeacherSeesOnlyOwnGroup(t *testing.T) {
 			t.Errorf("%s: %d", path, status)
 		}
 		if path == "/dashboard" {
-			p.await(fmt.Sprintf("document.body.innerText.includes(%q)", ours.Name))
+			p.await(fmt.Sprintf("document.body.textContent.includes(%q)", ours.Name))
 		}
-		if text := p.text("body"); strings.Contains(text, theirs.Name) {
+		if text := value[string](p, "document.body.textContent"); strings.Contains(text, theirs.Name) {
 			t.Errorf("%s names %s of another group", path, theirs.Name)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -127,18 +126,6 @@ func TestClusterPageShowsDeadNode(t *testing.T) {
 	}
 }
 
-// watchRows makes a page record every row that is added to a list, as user, type and time, oldest
-// first.
-const watchRows = `(() => {
-	const list = document.getElementById("arrivals");
-	const text = (li) => li.querySelector(".name").dataset.user + " " + li.querySelector(".kind").className.replace("kind ", "") + " " + li.querySelector("time").getAttribute("datetime");
-	window.rows = [];
-	new MutationObserver((changes) => {
-		for (const change of changes) for (const li of [...change.addedNodes].reverse()) if (li.nodeName === "LI") window.rows.push(text(li));
-	}).observe(list, { childList: true });
-	return true;
-})()`
-
 // watchVerdicts makes the cluster page record every verdict.
 const watchVerdicts = `(() => {
 	const at = document.querySelector(".gap");
@@ -146,9 +133,6 @@ const watchVerdicts = `(() => {
 	new MutationObserver(() => window.verdicts.push(at.dataset.verdict)).observe(at, { attributeFilter: ["data-verdict"] });
 	return true;
 })()`
-
-// maxRows is how many rows the dashboard shows at most.
-const maxRows = 50
 
 // makeLeader transfers leadership until a node leads.
 func (s *demo) makeLeader(t *testing.T, node string) {
@@ -168,7 +152,7 @@ func (s *demo) makeLeader(t *testing.T, node string) {
 }
 
 // TestNothingIsLostWhenTheLeaderIsKilled starts a simulated school morning and kills the leader with the
-// button on the cluster page. The dashboard must show every check-in once. The cluster page must show how long
+// button on the cluster page. The dashboard must get every check-in once. The cluster page must show how long
 // none was recorded, what became of those that had to wait, and that none was lost.
 func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 	t.Parallel()
@@ -186,8 +170,6 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 	clusterPage := newTab(t, d, demo.Client.Base)
 
 	dashboard.open("/dashboard")
-	dashboard.await("document.querySelector('.plot canvas')")
-	value[bool](dashboard, watchRows)
 	clusterPage.open("/cluster")
 	clusterPage.await(verdict + " === 'healthy'")
 	value[bool](clusterPage, watchVerdicts)
@@ -197,7 +179,7 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 		clusterPage.await(fmt.Sprintf("[...document.querySelectorAll('.acts button')].some((b) => b.innerText === %q && (b.click(), true))", text))
 	}
 	press("Start a school morning")
-	dashboard.await(fmt.Sprintf("window.rows.length >= %d", 2*maxRows))
+	dashboard.await(filledCells + " >= 100")
 	demo.makeLeader(t, dashboard.Stream()) // so that the stream of the dashboard breaks, too
 	killed := dashboard.Stream()
 	clusterPage.await(leads + " === '" + killed + "'")
@@ -224,20 +206,23 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 
 	items, err := demo.admin.List(within(t, 20*time.Second), "/api/v1/attendances", map[string][]string{"consistency": {"strong"}})
 	must(t, err)
-	var want []string
+	var want []uint64
+	arrived := make(map[uint64]bool)
 	for _, item := range items {
 		var r record
 		must(t, json.Unmarshal(item, &r))
-		want = append(want, fmt.Sprintf("%d %s %s", r.UserID, r.Type, r.Timestamp.UTC().Format("2006-01-02T15:04:05.000Z")))
+		want = append(want, r.ID)
+		if slices.ContainsFunc(demo.students, func(s person) bool { return s.ID == r.UserID }) {
+			arrived[r.UserID] = true
+		}
 	}
-	dashboard.await(fmt.Sprintf("window.rows.length >= %d", len(want)))
-	got := value[[]string](dashboard, "window.rows")
 	slices.Sort(want)
-	slices.Sort(got)
-	if !slices.Equal(want, got) {
-		t.Errorf("records of the cluster:\n%s\nrows of the dashboard:\n%s", strings.Join(want, "\n"), strings.Join(got, "\n"))
-	}
-	if listed := value[int](dashboard, "document.getElementById('arrivals').children.length"); listed > maxRows {
-		t.Errorf("%d rows were added and the list has %d", len(got), listed)
-	}
+	dashboard.await(fmt.Sprintf("%s === %d && document.querySelector('.stats strong').innerText === '%[2]d'", filledCells, len(arrived)))
+	must(t, api.Await(within(t, 20*time.Second), func() error {
+		got := slices.DeleteFunc(dashboard.Events(), func(seq uint64) bool { return !slices.Contains(want, seq) })
+		if !slices.Equal(want, got) {
+			return fmt.Errorf("the cluster has the records %v, and the dashboard got %v", want, got)
+		}
+		return nil
+	}))
 }

@@ -165,7 +165,7 @@ func TestPagesStayWithinSizeLimits(t *testing.T) {
 		script, css int // limits in bytes
 	}{
 		{"/", 35 * kilobyte, 8 * kilobyte},
-		{"/dashboard", 60 * kilobyte, 15 * kilobyte},
+		{"/dashboard", 10 * kilobyte, 15 * kilobyte},
 		{"/cluster", 60 * kilobyte, 15 * kilobyte},
 	} {
 		p.open(page.path)
@@ -190,7 +190,7 @@ func compressedSize(t *testing.T, address string) int {
 	t.Helper()
 	request, err := http.NewRequestWithContext(within(t, 10*time.Second), http.MethodGet, address, nil)
 	must(t, err)
-	request.Header.Set("Accept-Encoding", "gzip, deflate, br, zstd") // also keeps net/http from decompressing
+	request.Header.Set("Accept-Encoding", "gzip") // also keeps net/http from decompressing
 	resp, err := http.DefaultClient.Do(request)
 	must(t, err)
 	defer resp.Body.Close()

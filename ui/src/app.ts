@@ -1,8 +1,14 @@
 // The script of every page.
 import { poll } from "./lib/poll";
+import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
 
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
+document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
+
+document.addEventListener("click", (event) => {
+  if ((event.target as Element).closest("[data-print]")) print();
+});
 
 /** refreshSoon makes the parts of the page refresh, at most twice a second. */
 let timer = 0;

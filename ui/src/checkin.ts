@@ -58,12 +58,12 @@ Alpine.data("checkin", () => ({
     // The cached page has no user: without a connection the data of the last visit is used.
     const online = data["user"] !== "0";
     const profile = online
-      ? { user: Number(data["user"]), offset: Number(data["offset"]), zone: data["zone"] ?? "", ahead: Number(data["now"]) - Date.now() }
+      ? { user: Number(data["user"]), offset: Number(data["offset"]), ahead: Number(data["now"]) - Date.now() }
       : recall();
     if (!profile) return location.replace("/");
     if (online) remember(profile);
     const { user: owner } = profile;
-    const clock = new Clock(Date.now() + profile.ahead, performance.now(), { offset: profile.offset, name: profile.zone }, document.documentElement.lang);
+    const clock = new Clock(Date.now() + profile.ahead, performance.now(), profile.offset, document.documentElement.lang);
     let place: Place = { state: "seeking" };
     let lastResponse = online ? performance.now() : -recent;
     let connected = false;

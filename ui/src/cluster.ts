@@ -2,7 +2,7 @@
 // the view of every node through the front that serves the page, so that a failed node is one that does not
 // respond. Without a front it shows the view of one node.
 import Alpine from "@alpinejs/csp";
-import { Clock } from "./lib/clock";
+import { clockOf } from "./lib/clock";
 import { type Poll, summarize, type View, viewsFromOne } from "./lib/cluster";
 import { type Gap, Lanes } from "./lib/lanes";
 import { follow } from "./lib/stream";
@@ -42,7 +42,7 @@ Alpine.data("cluster", () => ({
     const text = (key: string, ...values: Array<string | number>): string => texts.get(key, ...values);
     const lang = document.documentElement.lang;
     const number = new Intl.NumberFormat(lang);
-    const clock = new Clock(Number(data["now"]), performance.now(), { offset: Number(data["offset"]), name: data["zone"] ?? "" }, lang);
+    const clock = clockOf(this.$el);
     const lanes = new Lanes(document.querySelector("#lanes") as unknown as SVGElement, text("view.held"));
     const polls = new Map<string, Poll>();
     for (const id of JSON.parse(data["nodes"] ?? "[]") as string[]) polls.set(id, { view: undefined, answered: 0, asked: 0 });

@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/fetch"
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
@@ -31,7 +32,8 @@ type Page struct {
 	mu     sync.Mutex
 	faults []string
 	held   chan *Held // nil unless responses are held
-	stream string     // node of the latest event stream
+	events []uint64
+	stream string // node of the latest event stream
 }
 
 // actionTimeout bounds one action on a page.
@@ -57,7 +59,7 @@ func call[P, R any](p *Page, cmd cdp.Command[P, R], params P) error {
 	return err
 }
 
-// handleEvent records errors of the page, the node of its event stream, and held responses.
+// handleEvent records errors of the page, frames of its event stream, and held responses.
 func (p *Page) handleEvent(event any) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -74,9 +76,15 @@ func (p *Page) handleEvent(event any) {
 			p.faults = append(p.faults, fmt.Sprintf("%s: %s %s", e.Entry.Source, e.Entry.Text, e.Entry.URL))
 		}
 	case *network.EventWebSocketFrameReceived:
-		var hello struct{ T, Node string }
-		if json.Unmarshal(e.Response.PayloadData, &hello) == nil && hello.T == "hello" {
-			p.stream = hello.Node
+		var frame struct {
+			T, Node string
+			Seq     uint64
+		}
+		switch err := json.Unmarshal(e.Response.PayloadData, &frame); {
+		case err == nil && frame.T == "hello":
+			p.stream = frame.Node
+		case err == nil && frame.T == "event":
+			p.events = append(p.events, frame.Seq)
 		}
 	case *fetch.EventRequestPaused:
 		if p.held != nil {
@@ -97,6 +105,13 @@ func (p *Page) Stream() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.stream
+}
+
+// Events returns the numbers of all events that the page has received, in that order.
+func (p *Page) Events() []uint64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.Clone(p.events)
 }
 
 // SetDisplay changes the size and the colour scheme.
@@ -226,6 +241,18 @@ func (p *Page) Click(selector string) error {
 		return fmt.Errorf("click %s: %w", selector, err)
 	}
 	return nil
+}
+
+// Hover moves the pointer to an element.
+func (p *Page) Hover(selector string) error {
+	at, err := Eval[[]float64](p, fmt.Sprintf(clickPoint, selector))
+	if err != nil {
+		return err
+	}
+	if len(at) != 2 {
+		return fmt.Errorf("%s is missing, disabled or covered", selector)
+	}
+	return call(p, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: "mouseMoved", X: at[0], Y: at[1]})
 }
 
 // Type types text into a field.

@@ -1,12 +1,12 @@
 // Command frames measures whether a page renders smoothly while check-ins arrive.
 //
-//	go run ./tests/browser/frames [-page /dashboard] [-slow 1] [-rows 2000] [-rate 25] [-bin path]
+//	go run ./tests/browser/frames [-page /dashboard] [-slow 1] [-pupils 1500] [-rate 25] [-bin path]
 //
 // It runs three nodes on this machine and opens the dashboard or the cluster page in a headless Chromium without
 // GPU, whose processor may be slowed down by a factor. Check-ins arrive at a fixed rate, and all are accepted. The
-// output has the frames per second, the longest time between two frames, and the number of elements on the page.
-// The command fails when a row of the dashboard is missing, when the page grows, or when the average is below 50
-// frames per second.
+// output has the frames per second, the longest time between two frames, the number of elements on the page,
+// and the cost of an update of the dashboard. The command fails when a cell of the dashboard stays empty, when the
+// page grows, or when the average is below 50 frames per second.
 package main
 
 import (
@@ -29,10 +29,10 @@ import (
 )
 
 type config struct {
-	page       string
-	slow       float64
-	rows, rate int
-	bin        string
+	page         string
+	slow         float64
+	pupils, rate int
+	bin          string
 }
 
 const dashboard = "/dashboard"
@@ -41,7 +41,7 @@ func main() {
 	var c config
 	flag.StringVar(&c.page, "page", dashboard, "/dashboard or /cluster")
 	flag.Float64Var(&c.slow, "slow", 1, "how much slower than this machine the browser is")
-	flag.IntVar(&c.rows, "rows", 2000, "check-ins")
+	flag.IntVar(&c.pupils, "pupils", 1500, "pupils, each of whom checks in once")
 	flag.IntVar(&c.rate, "rate", 25, "check-ins per second")
 	flag.StringVar(&c.bin, "bin", "", "binary to measure (default: built from this source)")
 	flag.Parse()
@@ -55,8 +55,8 @@ func main() {
 }
 
 func run(ctx context.Context, c config) (err error) {
-	if c.rows < 1 || c.rate < 1 {
-		return errors.New("-rows and -rate must be at least 1")
+	if c.pupils < 1 || c.rate < 1 {
+		return errors.New("-pupils and -rate must be at least 1")
 	}
 	dir, err := os.MkdirTemp("", "hadir-frames-")
 	if err != nil {
@@ -68,7 +68,7 @@ func run(ctx context.Context, c config) (err error) {
 			return err
 		}
 	}
-	cluster, err := harness.New(harness.Options{Bin: c.bin, Dir: filepath.Join(dir, "nodes"), Students: c.rows/2 + 1})
+	cluster, err := harness.New(harness.Options{Bin: c.bin, Dir: filepath.Join(dir, "nodes"), Students: c.pupils})
 	if err != nil {
 		return err
 	}
@@ -96,7 +96,7 @@ func run(ctx context.Context, c config) (err error) {
 	if c.page == dashboard {
 		waiting, end := context.WithTimeout(ctx, 30*time.Second)
 		defer end()
-		if err := page.Await(waiting, fmt.Sprintf("window.seen.rows >= %d", c.rows)); err != nil {
+		if err := page.Await(waiting, fmt.Sprintf("document.querySelectorAll('.cells .present').length === %d", c.pupils)); err != nil {
 			return err
 		}
 	}
@@ -133,18 +133,22 @@ func open(ctx context.Context, b *chromium.Browser, base string, c config) (*chr
 	if _, err := p.Open(base + c.page); err != nil {
 		return nil, err
 	}
-	return p, errors.Join(p.Await(ctx, "document.querySelector('.plot canvas, #lanes .bars')"), p.SetSlowdown(c.slow))
+	return p, errors.Join(p.Await(ctx, "document.querySelector('.cells, #lanes .bars')"), p.SetSlowdown(c.slow))
 }
 
-// countFrames makes the page count frames per second, rows that are added to the list, and
-// elements.
+// countFrames makes the page count frames per second and elements, and time the updates of the
+// dashboard: from parsing the response to the end of the layout.
 const countFrames = `(() => {
-	const seen = (window.seen = { frames: [], longest: 0, rows: 0, listed: 0, elements: 0 });
-	const list = document.getElementById("arrivals") ?? document.body;
-	new MutationObserver((changes) => {
-		for (const c of changes) seen.rows += [...c.addedNodes].filter((n) => n.nodeName === "LI").length;
-		seen.listed = Math.max(seen.listed, list.children.length);
-	}).observe(list, { childList: true });
+	const seen = (window.seen = { frames: [], longest: 0, updates: [], elements: 0 });
+	const parse = DOMParser.prototype.parseFromString;
+	DOMParser.prototype.parseFromString = function (html, type) {
+		const start = performance.now();
+		if (html.includes('class="cells"')) queueMicrotask(() => {
+			document.body.getBoundingClientRect();
+			seen.updates.push(performance.now() - start);
+		});
+		return parse.call(this, html, type);
+	};
 	let last = performance.now(), second = last, count = 0;
 	const frame = (now) => {
 		seen.longest = Math.max(seen.longest, now - last);
@@ -152,7 +156,7 @@ const countFrames = `(() => {
 		count += 1;
 		if (now - second >= 1000) {
 			seen.frames.push((count * 1000) / (now - second));
-			seen.elements = Math.max(seen.elements, document.getElementsByTagName("*").length);
+			seen.elements = Math.max(seen.elements, document.querySelectorAll(":not(.cells i)").length);
 			[second, count] = [now, 0];
 		}
 		requestAnimationFrame(frame);
@@ -165,8 +169,7 @@ const countFrames = `(() => {
 type counts struct {
 	Frames   []float64 `json:"frames"`  // in each second
 	Longest  float64   `json:"longest"` // ms between two frames
-	Rows     int       `json:"rows"`
-	Listed   int       `json:"listed"`
+	Updates  []float64 `json:"updates"` // ms
 	Elements int       `json:"elements"`
 }
 
@@ -174,14 +177,14 @@ type counts struct {
 func sendCheckIns(ctx context.Context, cluster *harness.Cluster, c config) error {
 	ticker := time.NewTicker(time.Second / time.Duration(c.rate))
 	defer ticker.Stop()
-	failed := make(chan error, c.rows)
-	for i := range c.rows {
+	failed := make(chan error, c.pupils)
+	for i := range c.pupils {
 		select {
 		case <-ticker.C:
 		case <-ctx.Done():
 			return ctx.Err()
 		}
-		checkIn := api.CheckIn{Type: []string{"in", "out"}[i%2], UserID: uint64(harness.FirstStudent + i/2)}
+		checkIn := api.CheckIn{Type: "in", UserID: uint64(harness.FirstStudent + i)}
 		at := cluster.At(cluster.Nodes[i%len(cluster.Nodes)])
 		go func() {
 			resp, err := at.Do(ctx, http.MethodPost, "/api/v1/checkins", api.NewKey(), checkIn)
@@ -192,15 +195,14 @@ func sendCheckIns(ctx context.Context, cluster *harness.Cluster, c config) error
 		}()
 	}
 	var err error
-	for range c.rows {
+	for range c.pupils {
 		err = errors.Join(err, <-failed)
 	}
 	return err
 }
 
-// Limits: rows in the list, elements on the page, and frames per second.
+// Limits: elements on the page besides cells, and frames per second.
 const (
-	maxListed   = 50
 	maxElements = 800
 	minFrames   = 50
 )
@@ -215,19 +217,21 @@ func (s *counts) report(c config, took time.Duration, faults []string) error {
 	}
 	average := sum / float64(len(s.Frames))
 	sorted := slices.Sorted(slices.Values(s.Frames))
-	fmt.Printf("%d cores, %d check-ins in %.1f s (%.1f/s)\n", runtime.NumCPU(), c.rows, took.Seconds(), float64(c.rows)/took.Seconds())
+	fmt.Printf("%d cores, %d check-ins in %.1f s (%.1f/s)\n", runtime.NumCPU(), c.pupils, took.Seconds(), float64(c.pupils)/took.Seconds())
 	fmt.Printf("frames per second: average %.1f, median %.1f, worst %.1f in %d seconds; longest time between two %.0f ms\n",
 		average, sorted[len(sorted)/2], sorted[0], len(sorted), s.Longest)
-	fmt.Printf("rows %d, at most %d in the list, at most %d elements on the page\n", s.Rows, s.Listed, s.Elements)
+	fmt.Printf("at most %d elements on the page\n", s.Elements)
+	if n := len(s.Updates); n > 0 {
+		slices.Sort(s.Updates)
+		fmt.Printf("%d updates: median %.1f ms, 95th percentile %.1f ms, longest %.1f ms\n", n, s.Updates[n/2], s.Updates[n*95/100], s.Updates[n-1])
+	}
 	var err error
 	for _, f := range faults {
 		err = errors.Join(err, errors.New(f))
 	}
 	switch {
-	case c.page == dashboard && s.Rows != c.rows:
-		err = errors.Join(err, fmt.Errorf("%d rows for %d check-ins", s.Rows, c.rows))
-	case s.Listed > maxListed || s.Elements > maxElements:
-		err = errors.Join(err, fmt.Errorf("the page grew to %d rows and %d elements", s.Listed, s.Elements))
+	case s.Elements > maxElements:
+		err = errors.Join(err, fmt.Errorf("the page grew to %d elements", s.Elements))
 	case average < minFrames:
 		err = errors.Join(err, fmt.Errorf("%.1f frames per second, want at least %d", average, minFrames))
 	}

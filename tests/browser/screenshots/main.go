@@ -161,7 +161,7 @@ func (s *camera) awaitLoaded(p *chromium.Page) error {
 	defer cancel()
 	return p.Await(ctx, `document.readyState === "complete" && !document.querySelector("[x-cloak]") &&
 		(!document.querySelector(".gap") || document.querySelector(".gap").dataset.verdict) &&
-		![...document.querySelectorAll("[data-poll]:not(.pulse)")].some((part) => part.children.length === 0)`)
+		![...document.querySelectorAll("[data-poll]:not(.pulse, .sheet *)")].some((part) => part.children.length === 0)`)
 }
 
 func (s *camera) save(file string, content []byte) error {

@@ -8,12 +8,12 @@ test("the delay grows with failures up to four times, with a jitter of a quarter
   expect(delay(1000, 99, 0.5)).toBe(4000);
 });
 
-test("a part is in use while it has the focus or a ticked box", () => {
-  const button = {};
+test("a part is in use while a form in it has the focus or a ticked box", () => {
+  const form = {};
   const part = (has: unknown, ticked: boolean): HTMLElement =>
     ({ contains: (node: unknown) => node === has, querySelector: () => (ticked ? {} : null) }) as unknown as HTMLElement;
-  const page = { activeElement: button };
-  expect(inUse(part(button, false), page as unknown as Document)).toBe(true);
+  const page = { activeElement: { closest: () => form } };
+  expect(inUse(part(form, false), page as unknown as Document)).toBe(true);
   expect(inUse(part({}, true), page as unknown as Document)).toBe(true);
   expect(inUse(part({}, false), page as unknown as Document)).toBe(false);
 });

@@ -4,7 +4,6 @@
 export interface Profile {
   user: number;
   offset: number; // of the site's time zone from UTC, in minutes
-  zone: string;
   ahead: number; // server's clock minus this phone's, in milliseconds
 }
 

@@ -1,0 +1,54 @@
+package browser_test
+
+import (
+	"fmt"
+	"testing"
+
+	"hadir/tests/browser/chromium"
+)
+
+// filledCells is the number of pupils that a page shows as present.
+const filledCells = "document.querySelectorAll('.cells .present').length"
+
+// skipTime moves the monotonic clock of the page ahead.
+func (p *tab) skipTime(seconds int) {
+	p.t.Helper()
+	value[bool](p, fmt.Sprintf("{ const now = performance.now.bind(performance); performance.now = () => now() + %d000; true }", seconds))
+}
+
+// TestDashboardUpdatesInPlace checks that an arrival fills a cell, and changes nothing that the user is
+// working with.
+func TestDashboardUpdatesInPlace(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	demo := startDemo(t) // not shared, because the order of the classes depends on all check-ins
+	defer demo.Close()
+	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.Client.Base)
+	p.signIn(demo.account(t, "admin"))
+	p.open("/dashboard")
+	const firstClass = "#classes li:first-child strong"
+
+	must(t, p.Hover(firstClass))
+	p.skipTime(10)
+	demo.checkIn(t, demo.students[0], "in")
+	p.await(filledCells + " === 1")
+	if got := p.text(firstClass); got != "X-1" {
+		t.Errorf("%s has moved under the pointer", got)
+	}
+
+	p.click("#arrivals summary")
+	demo.checkIn(t, demo.students[1], "in")
+	p.await(fmt.Sprintf("document.querySelector('#arrivals').innerText.includes(%q)", demo.students[1].Name))
+	if got := p.text(firstClass); got != "X-2" {
+		t.Errorf("%s is first, although more pupils are missing in X-2", got)
+	}
+
+	p.click("#group-1 a")
+	p.await("document.querySelector('.sheet').innerText.includes('2 of 34 are present')")
+	demo.checkIn(t, demo.students[2], "in")
+	p.await("document.querySelector('.sheet').innerText.includes('3 of 34 are present')")
+	p.checkAccessibility(requireAxe(t), "the sheet of a class")
+	p.click(".sheet button")
+	p.click(".stats a")
+	p.await("document.querySelectorAll('.sheet[open] .persons li').length === 3")
+}

@@ -1,0 +1,98 @@
+package ui
+
+import (
+	"maps"
+	"slices"
+	"time"
+)
+
+// Code is the state of a person on a day. It selects a letter, a word and the shape of a cell.
+type Code string
+
+// The codes that follow from check-ins alone.
+const (
+	Present Code = "present"
+	NotYet  Code = "not_yet"
+)
+
+// Count is a number of people, and how many of them have arrived and left.
+type Count struct{ People, Arrived, Left int }
+
+// Missing returns the number of people who have not arrived.
+func (c Count) Missing() int { return c.People - c.Arrived }
+
+// Card is a group with one cell for each member.
+type Card struct {
+	Count
+	ID    uint64
+	Name  string
+	Cells []Code
+}
+
+// Dashboard has the attendance of today.
+type Dashboard struct {
+	Live
+	Count          // of the classes
+	Classes []Card // most missing first
+	Others  []Card // departments
+	Chart   *Chart // nil before the first arrival
+	Rows    []Row  // newest first
+}
+
+// Chart has the arrivals of each minute.
+type Chart struct {
+	Bars     []uint64 // from From to To
+	From, To time.Time
+	Peak     time.Time // first minute with the most arrivals
+	Max      uint64    // arrivals at Peak
+}
+
+// minBars keeps the first bars of a day narrow.
+const minBars = 30
+
+// NewChart returns the chart of arrivals by minute of the day, or nil if there are none.
+func NewChart(arrivals map[int]uint64) *Chart {
+	minutes := slices.Sorted(maps.Keys(arrivals))
+	if len(minutes) == 0 {
+		return nil
+	}
+	first := minutes[0]
+	last := max(minutes[len(minutes)-1], first+minBars)
+	at := func(minute int) time.Time { return time.Time{}.Add(time.Duration(minute) * time.Minute) }
+	c := &Chart{From: at(first), To: at(last)}
+	for minute := first; minute <= last; minute++ {
+		c.Bars = append(c.Bars, arrivals[minute])
+	}
+	c.Max = slices.Max(c.Bars)
+	c.Peak = at(first + slices.Index(c.Bars, c.Max))
+	return c
+}
+
+// Groups has selected members of all classes.
+type Groups struct {
+	Live
+	Show  string // all, arrived, missing or left
+	Rolls []Roll
+}
+
+// Group has the attendance of one group today.
+type Group struct {
+	Live
+	Count
+	Roll
+}
+
+// Roll is a list of members of a group.
+type Roll struct {
+	ID      uint64
+	Name    string
+	Members []Member
+}
+
+// Member is a person with the first arrival and the last departure of the day.
+type Member struct {
+	Name    string
+	Code    Code
+	In, Out time.Time // zero if there is none yet
+	Offline bool      // the phone had no connection at the arrival
+}

@@ -1,0 +1,21 @@
+// A link with data-sheet shows that part of its page in a dialog, instead of leaving this page.
+
+export function sheet(dialog: HTMLDialogElement): void {
+  const title = dialog.querySelector("a") as HTMLAnchorElement;
+  const part = dialog.querySelector("[data-poll]") as HTMLElement;
+  document.addEventListener("click", (event) => {
+    if (event.target === dialog) return dialog.close(); // its backdrop
+    const link = (event.target as Element).closest<HTMLAnchorElement>("a[data-sheet]");
+    if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    title.href = link.href;
+    title.textContent = link.dataset["title"] ?? "";
+    part.replaceChildren();
+    part.dataset["poll"] = link.dataset["sheet"];
+    dialog.showModal();
+    document.dispatchEvent(new CustomEvent("hadir:refresh"));
+  });
+  dialog.addEventListener("close", () => {
+    if (!dialog.open) part.dataset["poll"] = ""; // the event may come after the next click
+  });
+}
