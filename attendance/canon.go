@@ -354,9 +354,15 @@ func (b BumpSessionEpoch) canon(c codec) { c.fields(&b.UserID) }
 func (b ExportMark) canon(c codec)       { c.fields(&b.Target, &b.Seq, &b.Retired) }
 func (b Resolve) canon(c codec)          { c.fields(&b.Seq, &b.Accept, &b.Note) }
 func (b Prune) canon(c codec)            { c.fields(&b.Floor, &b.ThroughSeq) }
-func (b PutToken) canon(c codec)         { c.fields(&b.TokenID, &b.Name, &b.Groups) }
 func (b RevokeToken) canon(c codec)      { c.fields(&b.TokenID) }
 func (b Audit) canon(c codec)            { c.fields(&b.Action, &b.Subject, &b.Note) }
+
+func (b PutToken) canon(c codec) {
+	c.fields(&b.TokenID, &b.Name, &b.Groups)
+	if b.Scope != CheckInScope { // keys from before there were scopes keep their hash
+		c.fields((*uint8)(&b.Scope))
+	}
+}
 
 func (b Verify) canon(c codec) {
 	c.w.Uint(b.Seq)
@@ -428,7 +434,7 @@ func DecodeGroup(b []byte) (Group, error) { return decode(b, (*Group).canon) }
 
 func (t *Token) canon(c codec) {
 	hash := t.Hash[:]
-	c.version()
+	extended := c.extended(t.Scope != CheckInScope)
 	c.fields(&t.ID, &t.Name, &hash)
 	if len(hash) == len(t.Hash) {
 		t.Hash = [32]byte(hash)
@@ -436,6 +442,10 @@ func (t *Token) canon(c codec) {
 		c.r.fail("token hash has the wrong length")
 	}
 	c.fields(&t.Groups, &t.Revoked, &t.CreatedAt, &t.UpdatedAt)
+	if extended {
+		c.fields((*uint8)(&t.Scope), &t.PairBy)
+		c.requireExtension(t.Scope != CheckInScope)
+	}
 }
 
 // Encode returns the stored form of the token.

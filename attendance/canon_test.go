@@ -235,6 +235,8 @@ func examples() []example {
 		{"params with a school", named},
 		{"params default", DefaultParams()}, {"params", params}, {"user", user}, {"group", group},
 		{"token", Token{ID: 2, Name: "gate", Hash: [32]byte{1, 2, 31: 3}, Groups: []uint64{1, 4}, Revoked: true, CreatedAt: 15, UpdatedAt: 16}},
+		{"token of a display", Token{ID: 3, Name: "hall", Hash: [32]byte{4}, Scope: DisplayScope, PairBy: 600_015, CreatedAt: 15}},
+		{"body put_token of a display", PutToken{Name: "hall", Scope: DisplayScope}},
 		{"secret", Secret{Name: "session", ID: 9, Value: []byte("0123456789abcdef"), Previous: []byte("fedcba9876543210"), At: 17}},
 		{"secret first", Secret{Name: "session", ID: 1, Value: []byte("0123456789abcdef"), At: 17}},
 	}
@@ -312,6 +314,8 @@ func TestStoredBytesAreStable(t *testing.T) {
 		}
 	}
 	fmt.Fprintf(&out, "chain, salted\t%s\n", chain)
+	display := Event{Type: TokenRevoked, Detail: TokenChange{ID: 3, Name: "hall", Revoked: true, Scope: DisplayScope}}
+	fmt.Fprintf(&out, "event token.revoked of a display\t%x\n", display.Encode())
 	const path = "testdata/canon.golden"
 	if *update {
 		if err := os.WriteFile(path, []byte(out.String()), 0o644); err != nil {
@@ -352,6 +356,8 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 				switch f := changed.Field(i); f.Kind() {
 				case reflect.Bool:
 					f.SetBool(true)
+				case reflect.Uint8:
+					f.SetUint(1)
 				case reflect.Int64:
 					f.SetInt(1)
 				default:

@@ -223,12 +223,23 @@ type Verify struct {
 	Hash Hash
 }
 
-// PutToken creates (TokenID 0) or changes a device token.
+// PutToken creates (TokenID 0) or changes a device token. A token that needs pairing is created with
+// the hash of its code. That hash can be replaced once, within PairingTime.
 type PutToken struct {
 	TokenID uint64
 	Name    string
 	Hash    []byte // SHA-256 of the token; empty keeps the present one
 	Groups  []uint64
+	Scope   TokenScope // a change keeps the present one
+}
+
+// NewToken returns the token that the command creates at a time, without its id and hash.
+func (b PutToken) NewToken(now Millis) Token {
+	t := Token{Name: b.Name, Groups: b.Groups, Scope: b.Scope, CreatedAt: now, UpdatedAt: now}
+	if b.Scope.NeedsPairing() {
+		t.PairBy = now + PairingTime
+	}
+	return t
 }
 
 // RevokeToken revokes a device token.
@@ -414,6 +425,9 @@ func (b Verify) check() error { return need("seq", b.Seq) }
 func (b PutToken) check() error {
 	if len(b.Hash) != 32 && (len(b.Hash) != 0 || b.TokenID == 0) {
 		return errors.New("token hash needs 32 bytes")
+	}
+	if _, known := scopeNames[b.Scope]; !known {
+		return invalid.New("scope", invalid.Unknown)
 	}
 	if err := checkIDs(b.Groups); err != nil {
 		return err

@@ -145,6 +145,7 @@ type TokenChange struct {
 	Name    string
 	Groups  []uint64
 	Revoked bool
+	Scope   TokenScope
 }
 
 // AuditNote is an action that was only recorded.
@@ -346,7 +347,13 @@ func (d SecretChange) canon(c codec) Detail {
 func (d TokenChange) canon(c codec) Detail {
 	c.fields(&d.ID)
 	c.personalFields(&d.Name)
-	c.fields(&d.Groups, &d.Revoked)
+	c.fields(&d.Groups)
+	extended := d.Scope != CheckInScope // a flag, because this layout has no version byte
+	c.flags(&d.Revoked, &extended)
+	if extended {
+		c.fields((*uint8)(&d.Scope))
+		c.requireExtension(d.Scope != CheckInScope)
+	}
 	return d
 }
 

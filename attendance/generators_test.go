@@ -106,10 +106,18 @@ func anyGroup(t *rapid.T) Group {
 }
 
 func anyToken(t *rapid.T) Token {
-	return Token{
+	token := Token{
 		ID: anyUint(t), Name: anyText(t), Hash: anyHash(t), Groups: anyIDs(t), Revoked: anyBool(t),
 		CreatedAt: anyMillis(t), UpdatedAt: anyMillis(t),
 	}
+	if anyBool(t) {
+		token.Scope, token.PairBy = DisplayScope, anyMillis(t)
+	}
+	return token
+}
+
+func anyScope(t *rapid.T) TokenScope {
+	return rapid.SampledFrom([]TokenScope{CheckInScope, DisplayScope}).Draw(t, "scope")
 }
 
 func anySecret(t *rapid.T) Secret {
@@ -163,7 +171,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	case SecretRotated:
 		return SecretChange{Name: anyText(t), ID: anyUint(t), Dropped: anyBool(t)}
 	case TokenCreated, TokenUpdated, TokenRevoked:
-		return TokenChange{ID: anyUint(t), Name: anyText(t), Groups: anyIDs(t), Revoked: anyBool(t)}
+		return TokenChange{ID: anyUint(t), Name: anyText(t), Groups: anyIDs(t), Revoked: anyBool(t), Scope: anyScope(t)}
 	case AuditNoted:
 		return AuditNote{Action: anyText(t), Subject: anyText(t), Note: anyText(t)}
 	case CommandRefused:
@@ -326,7 +334,7 @@ func validBody(t *rapid.T, op Op) Body {
 	case OpVerify:
 		return Verify{Seq: validID(t), Hash: anyHash(t)}
 	case OpPutToken:
-		token := PutToken{TokenID: anyUint(t), Name: validName(t), Groups: validIDs(t)}
+		token := PutToken{TokenID: anyUint(t), Name: validName(t), Groups: validIDs(t), Scope: anyScope(t)}
 		if token.TokenID == 0 || anyBool(t) {
 			hash := anyHash(t)
 			token.Hash = hash[:]

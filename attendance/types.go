@@ -161,13 +161,38 @@ type Group struct {
 	UpdatedAt Millis
 }
 
+// TokenScope is what a device may do. Package httpapi defines the rights of each scope.
+type TokenScope uint8
+
+// The scopes.
+const (
+	CheckInScope TokenScope = 0 // checks people in
+	DisplayScope TokenScope = 1 // shows counts on a wall
+)
+
+// String returns the name used in the API.
+func (s TokenScope) String() string { return nameOf(scopeNames, s) }
+
+// ParseTokenScope is the inverse of String.
+func ParseTokenScope(s string) (TokenScope, bool) { return parseName(scopeNames, s) }
+
+var scopeNames = map[TokenScope]string{CheckInScope: "checkin", DisplayScope: "display"}
+
+// NeedsPairing reports whether the device is a browser, which gets its secret for a short code.
+func (s TokenScope) NeedsPairing() bool { return s == DisplayScope }
+
+// PairingTime is how long a pairing code is valid.
+const PairingTime Millis = 10 * 60_000
+
 // Token is the API token of a device. Only the device has the secret; Hash is its SHA-256 hash,
 // which no event contains.
 type Token struct {
 	ID        uint64
 	Name      string
 	Hash      [32]byte
-	Groups    []uint64 // groups that it may check in; empty for all users
+	Groups    []uint64 // groups that it may check in or show; empty for all
+	Scope     TokenScope
+	PairBy    Millis // end of the pairing code, while Hash is that of the code; else 0
 	Revoked   bool
 	CreatedAt Millis
 	UpdatedAt Millis

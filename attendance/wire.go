@@ -291,7 +291,10 @@ var decoders = map[Op]func([]byte) (Body, error){
 		return Verify{Seq: m.Seq, Hash: Hash(m.Hash)}, nil
 	}),
 	OpPutToken: decoder(func(m *pb.PutToken) (Body, error) {
-		return PutToken{TokenID: m.TokenId, Name: m.Name, Hash: m.Hash, Groups: m.GroupIds}, nil
+		if m.Scope > 255 {
+			return nil, errRange
+		}
+		return PutToken{TokenID: m.TokenId, Name: m.Name, Hash: m.Hash, Groups: m.GroupIds, Scope: TokenScope(m.Scope)}, nil
 	}),
 	OpRevokeToken: decoder(func(m *pb.RevokeToken) (Body, error) { return RevokeToken{TokenID: m.TokenId}, nil }),
 	OpAudit: decoder(func(m *pb.Audit) (Body, error) {
@@ -387,7 +390,7 @@ func (b Prune) wire() message {
 func (b Verify) wire() message { return &pb.Verify{Seq: b.Seq, Hash: b.Hash[:]} }
 
 func (b PutToken) wire() message {
-	return &pb.PutToken{TokenId: b.TokenID, Name: b.Name, Hash: b.Hash, GroupIds: b.Groups}
+	return &pb.PutToken{TokenId: b.TokenID, Name: b.Name, Hash: b.Hash, GroupIds: b.Groups, Scope: uint32(b.Scope)}
 }
 
 func (b RevokeToken) wire() message { return &pb.RevokeToken{TokenId: b.TokenID} }

@@ -199,6 +199,7 @@ func TestCheck(t *testing.T) {
 		{"token", token(func(*PutToken) {}), true},
 		{"new token without a hash", token(func(b *PutToken) { b.Hash = nil }), false},
 		{"old token without a hash", token(func(b *PutToken) { b.TokenID, b.Hash = 1, nil }), true},
+		{"unknown scope", token(func(b *PutToken) { b.Scope = DisplayScope + 1 }), false},
 		{"short hash", token(func(b *PutToken) { b.TokenID, b.Hash = 1, make([]byte, 31) }), false},
 		{"long hash", token(func(b *PutToken) { b.Hash = make([]byte, 33) }), false},
 		{"token without a name", token(func(b *PutToken) { b.Name = "" }), false},

@@ -255,22 +255,31 @@ func (a *applier) deleteGroup(b attendance.DeleteGroup) (attendance.Outcome, err
 }
 
 func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
-	now := a.Meta().Clock
-	typ := attendance.TokenUpdated
-	var old attendance.Token
-	token := attendance.Token{CreatedAt: now}
-	if b.TokenID == 0 {
-		typ = attendance.TokenCreated
-	} else {
-		t, ok, err := found(a.Token(b.TokenID))
-		if err != nil {
-			return attendance.Outcome{}, err
-		}
-		if !ok || t.Revoked {
+	if b.TokenID != 0 {
+		return a.changeToken(b)
+	}
+	return a.setToken(b, b.NewToken(a.Meta().Clock))
+}
+
+func (a *applier) changeToken(b attendance.PutToken) (attendance.Outcome, error) {
+	token, ok, err := found(a.Token(b.TokenID))
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if !ok || token.Revoked {
+		return a.refuse(attendance.UnknownToken, b.TokenID)
+	}
+	if token.Scope.NeedsPairing() && len(b.Hash) > 0 {
+		if a.Meta().Clock >= token.PairBy { // the code has expired, or was used
 			return a.refuse(attendance.UnknownToken, b.TokenID)
 		}
-		old, token = t, t
+		token.PairBy = 0
 	}
+	return a.setToken(b, token)
+}
+
+// setToken stores a token with the name, the groups and the hash of a command.
+func (a *applier) setToken(b attendance.PutToken, old attendance.Token) (attendance.Outcome, error) {
 	for _, id := range b.Groups {
 		if _, ok, err := found(a.Group(id)); err != nil {
 			return attendance.Outcome{}, err
@@ -278,6 +287,7 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 			return a.refuse(attendance.UnknownGroup, id)
 		}
 	}
+	token := old
 	if len(b.Hash) > 0 {
 		token.Hash = [32]byte(b.Hash)
 		if holder, taken, err := found(a.TokenByHash(token.Hash)); err != nil {
@@ -286,14 +296,16 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 			return a.refuse(attendance.TokenTaken, b.TokenID)
 		}
 	}
-	token.Name, token.Groups, token.UpdatedAt = b.Name, b.Groups, now
-	if b.TokenID == 0 {
-		a.SetMeta(func(m *store.Meta) {
-			token.ID = m.NextToken
-			m.NextToken++
-		})
+	token.Name, token.Groups = b.Name, b.Groups
+	token.UpdatedAt = a.Meta().Clock
+	if b.TokenID != 0 {
+		return a.saveToken(attendance.TokenUpdated, token, old)
 	}
-	return a.saveToken(typ, token, old)
+	a.SetMeta(func(m *store.Meta) {
+		token.ID = m.NextToken
+		m.NextToken++
+	})
+	return a.saveToken(attendance.TokenCreated, token, old)
 }
 
 func (a *applier) revokeToken(b attendance.RevokeToken) (attendance.Outcome, error) {
@@ -314,6 +326,6 @@ func (a *applier) saveToken(typ attendance.EventType, token, old attendance.Toke
 		return attendance.Outcome{}, err
 	}
 	return a.decide(typ, attendance.TokenChange{
-		ID: token.ID, Name: token.Name, Groups: token.Groups, Revoked: token.Revoked,
+		ID: token.ID, Name: token.Name, Groups: token.Groups, Revoked: token.Revoked, Scope: token.Scope,
 	})
 }

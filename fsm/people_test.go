@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"reflect"
@@ -1135,4 +1136,21 @@ func TestGroupChangeListsUsersInOrder(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestPairingCodeIsValidOnceForTenMinutes(t *testing.T) {
+	c := newClient(t)
+	put := func(id uint64, hash byte) attendance.PutToken {
+		return attendance.PutToken{TokenID: id, Name: "hall", Hash: bytes.Repeat([]byte{hash}, 32), Scope: attendance.DisplayScope}
+	}
+	c.do(put(0, 1), put(0, 2), put(0, 3))
+	end := c.now + attendance.PairingTime
+	c.done(attendance.PutToken{TokenID: 1, Name: "lobby"}) // keeps the code and the scope
+	c.done(put(1, 4))
+	c.refused(put(1, 5), attendance.UnknownToken)
+
+	c.now = end - 1_001 // the next entry is one second later
+	c.done(put(2, 6))
+	c.now = end - 1_000
+	c.refused(put(3, 7), attendance.UnknownToken)
 }

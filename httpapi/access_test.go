@@ -72,10 +72,12 @@ type subject struct {
 	user int
 }
 
-// Devices, as users of the harness: one for all people, one for a group.
+// Devices, as users of the harness: of each scope one for all people, and one for a group.
 const (
-	deviceID      = -1
-	groupDeviceID = -2
+	deviceID       = -1
+	groupDeviceID  = -2
+	displayID      = -3
+	groupDisplayID = -4
 )
 
 var columns = []caller{
@@ -85,6 +87,8 @@ var columns = []caller{
 	{name: "an admin", kind: "admin", user: adminID, about: []subject{{own, adminID}, {groupMember, aniID}, {foreign, citraID}}},
 	{name: "a device", kind: "device", user: deviceID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
 	{name: "a device of a group", kind: "device", user: groupDeviceID, about: []subject{{groupMember, aniID}, {foreign, citraID}}, maxReach: "group"},
+	{name: "a display", kind: "display", user: displayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
+	{name: "a display of a group", kind: "display", user: groupDisplayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}, maxReach: "group"},
 }
 
 // groupOf is the class of each person, and the one that the teacher teaches.
@@ -158,6 +162,8 @@ var probes = map[string]probe{
 	"GET /groups/list":         {shows: `href="/groups/{group}"`, noOwn: true},
 	"GET /groups/{id}":         {path: "/groups/{group}", noOwn: true},
 	"GET /groups/{id}/members": {path: "/groups/{group}/members", noOwn: true},
+	"GET /wall/counts":         {shows: "X-{group}", noOwn: true},
+	"POST /wall":               {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
 	"POST /check-in":           {body: "type=out&key=" + key1, media: formMedia},
 	"POST /sign-in":            {body: "email=ani@sekolah.test&password=rahasia", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /sign-out":           {media: formMedia, want: []int{http.StatusSeeOther}},
@@ -209,6 +215,11 @@ func newMatrix(t *testing.T) *matrix {
 		m.token[user] = fmt.Sprint("hd1.", user)
 		hash := sha256.Sum256([]byte(m.token[user]))
 		m.node.setUp(t, attendance.PutToken{Name: "gate", Hash: hash[:]})
+	}
+	for user, groups := range map[int][]uint64{displayID: nil, groupDisplayID: {1}} {
+		m.token[user] = fmt.Sprint("hd1.", user)
+		hash := sha256.Sum256([]byte(m.token[user]))
+		m.node.setUp(t, attendance.PutToken{Name: "hall", Hash: hash[:], Groups: groups, Scope: attendance.DisplayScope})
 	}
 	for _, user := range []int{adminID, teacherID, aniID, budiID, citraID} {
 		m.clock.Advance(time.Second)

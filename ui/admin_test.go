@@ -139,7 +139,7 @@ func adminPages() map[string]any {
 		"params":          params,
 		"changed params":  changed,
 		"refused params":  refused,
-		"tokens":          ui.Tokens{Form: form, Secret: "hd1.x", Made: bad, Groups: []ui.Choice{{ID: 1, Name: bad, Picked: true}}, Rows: []ui.Token{{ID: 1, Name: bad, Groups: []string{bad, "X"}, Created: at}, {ID: 2, Everybody: true, Revoked: true, Created: at}, {ID: 3, Created: at}}, List: ui.List{Older: "/o"}},
+		"tokens":          ui.Tokens{Form: form, Secret: "hd1.x", Made: bad, Groups: []ui.Choice{{ID: 1, Name: bad, Picked: true}}, Rows: []ui.Token{{ID: 1, Scope: "checkin", Name: bad, Groups: []string{bad, "X"}, Created: at}, {ID: 2, Scope: "checkin", Everybody: true, Revoked: true, Created: at}, {ID: 3, Scope: "display", Unpaired: true, Created: at}}, List: ui.List{Older: "/o"}},
 		"no tokens":       ui.Tokens{Form: wrong, Open: true, Name: bad, Lost: true, Made: "gate", Groups: []ui.Choice{{ID: 1, Name: "X"}}},
 		"online":          ui.Online{Tabs: tabs, Connections: 3, Rows: []ui.OnlinePerson{{ID: 3, Name: bad, Nodes: []string{"n1", "n2"}, Times: 3}, {Name: "Budi", Times: 1}}, More: true, Stale: true},
 	}

@@ -298,8 +298,10 @@ type Tokens struct {
 	List
 	Form   Form
 	Name   string   // name in the form for a new device
+	Scope  string   // scope in that form
 	Groups []Choice // groups in that form
 	Secret string   // token that was just created; "" for none
+	PairAt string   // address at which Secret is typed in, if it is a pairing code
 	Made   string   // name of its device
 	Lost   bool     // an earlier request created the token, so its secret cannot be shown
 	Rows   []Token
@@ -319,6 +321,9 @@ type Token struct {
 	Name      string
 	Groups    []string // names
 	Everybody bool     // the device may act for all people
+	Scope     string   // checkin or display
+	Unpaired  bool     // its pairing code is unused
+	Expired   bool     // that code has expired
 	Revoked   bool
 	Created   time.Time
 }

@@ -39,6 +39,19 @@ type Dashboard struct {
 	Rows    []Row  // newest first
 }
 
+// Wall is the wall display. It has counts, and nothing about a single person.
+type Wall struct {
+	Live
+	Count
+	School  string
+	Classes []Card
+}
+
+// Pairing is the form for the pairing code of a display.
+type Pairing struct {
+	Error string // key of the error text; "" for none
+}
+
 // Chart has the arrivals of each minute.
 type Chart struct {
 	Bars     []uint64 // from From to To

@@ -97,6 +97,9 @@ func (w *writer) detail(e attendance.Event) {
 		w.string("name", d.Name)
 		w.ids("groups", d.Groups)
 		w.flag("revoked", d.Revoked)
+		if d.Scope != attendance.CheckInScope {
+			w.string("scope", d.Scope.String())
+		}
 	case attendance.AuditNote:
 		w.string("action", d.Action)
 		w.string("subject", d.Subject)

@@ -1291,6 +1291,7 @@ type PutToken struct {
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Hash          []byte                 `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`                                 // SHA-256 of the token; empty leaves it as it is
 	GroupIds      []uint64               `protobuf:"varint,4,rep,packed,name=group_ids,json=groupIds,proto3" json:"group_ids,omitempty"` // empty = may act for everybody
+	Scope         uint32                 `protobuf:"varint,5,opt,name=scope,proto3" json:"scope,omitempty"`                              // 0 check-in, 1 display
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1351,6 +1352,13 @@ func (x *PutToken) GetGroupIds() []uint64 {
 		return x.GroupIds
 	}
 	return nil
+}
+
+func (x *PutToken) GetScope() uint32 {
+	if x != nil {
+		return x.Scope
+	}
+	return 0
 }
 
 type RevokeToken struct {
@@ -1557,12 +1565,13 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"throughSeq\".\n" +
 	"\x06Verify\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x12\n" +
-	"\x04hash\x18\x02 \x01(\fR\x04hash\"j\n" +
+	"\x04hash\x18\x02 \x01(\fR\x04hash\"\x80\x01\n" +
 	"\bPutToken\x12\x19\n" +
 	"\btoken_id\x18\x01 \x01(\x04R\atokenId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
 	"\x04hash\x18\x03 \x01(\fR\x04hash\x12\x1b\n" +
-	"\tgroup_ids\x18\x04 \x03(\x04R\bgroupIds\"(\n" +
+	"\tgroup_ids\x18\x04 \x03(\x04R\bgroupIds\x12\x14\n" +
+	"\x05scope\x18\x05 \x01(\rR\x05scope\"(\n" +
 	"\vRevokeToken\x12\x19\n" +
 	"\btoken_id\x18\x01 \x01(\x04R\atokenId\"M\n" +
 	"\x05Audit\x12\x16\n" +

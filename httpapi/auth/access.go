@@ -19,11 +19,12 @@ const (
 	Student
 	Teacher
 	Admin
-	Device // with a device token
-	Kinds  // number of kinds
+	Device  // with a device token that checks people in
+	Display // with the device token of a wall display
+	Kinds   // number of kinds
 )
 
-var kindNames = [Kinds]string{"guest", "student", "teacher", "admin", "device"}
+var kindNames = [Kinds]string{"guest", "student", "teacher", "admin", "device", "display"}
 
 // String returns the name used in openapi.yaml.
 func (k Kind) String() string { return kindNames[k] }
@@ -74,6 +75,12 @@ func (a Access) About(s Subject) Access {
 	return a
 }
 
+// AndDisplays returns the same rights, and admits wall displays, too.
+func (a Access) AndDisplays() Access {
+	a.Reach[Display] = All
+	return a
+}
+
 // The rights on routes.
 var (
 	Admins = Access{Reach: [Kinds]Reach{Admin: All}}
@@ -84,9 +91,11 @@ var (
 	Themselves = Access{Reach: [Kinds]Reach{Student: Own, Teacher: Own, Admin: All}}
 	// Registrars may check in themselves or others.
 	Registrars = Access{Reach: [Kinds]Reach{Student: Own, Teacher: Group, Admin: All, Device: All}}
+	// Displays are paired wall displays.
+	Displays = Access{}.AndDisplays()
 	// Browsers are guests and users, without devices.
 	Browsers = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All}}
-	Anyone   = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All, Device: All}}
+	Anyone   = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All, Device: All, Display: All}}
 )
 
 // Public reports whether guests may use the route.
@@ -145,13 +154,15 @@ func (c *Caller) Cleared() error {
 	return fmt.Errorf("%s: %w", c.route, errNoScope)
 }
 
+var deviceKinds = map[attendance.TokenScope]Kind{attendance.CheckInScope: Device, attendance.DisplayScope: Display}
+
 // Kind returns the kind of the caller; nil is a guest.
 func (c *Caller) Kind() Kind {
 	if c == nil {
 		return Guest
 	}
 	if c.Device != nil {
-		return Device
+		return deviceKinds[c.Device.Scope]
 	}
 	switch c.User.Role {
 	case attendance.Student:

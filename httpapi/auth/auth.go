@@ -36,7 +36,8 @@ type Authenticator struct {
 	Config
 	gate       *password.Gate
 	failures   *failures
-	rates      *rateLimiter
+	rates      *rateLimiter[attendance.Principal]
+	pairings   *rateLimiter[string] // by network; "" for all together
 	tickets    *tickets
 	identities identities
 	noUser     string // hash that is checked for an unknown user, to take as long
@@ -49,7 +50,8 @@ func New(c Config) (*Authenticator, error) {
 		return nil, err
 	}
 	return &Authenticator{
-		Config: c, gate: password.NewGate(c.Hashers, waitingPerHasher*c.Hashers), failures: newFailures(), rates: newRateLimiter(),
+		Config: c, gate: password.NewGate(c.Hashers, waitingPerHasher*c.Hashers), failures: newFailures(),
+		rates: newRateLimiter[attendance.Principal](), pairings: newRateLimiter[string](),
 		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser,
 	}, nil
 }
@@ -83,9 +85,7 @@ func (a *Authenticator) SignIn(r *web.Request, email, password string) (s Sessio
 			return nil
 		}
 		a.SignedIn("limited")
-		p := web.NewProblem(web.CodeRateLimited, "Wait before the next attempt.")
-		p.Retry = wait
-		return p
+		return tooManyAttempts(wait)
 	}
 	if err := limited(); err != nil {
 		return s, err

@@ -27,6 +27,9 @@ func NewDeviceSecret(rand io.Reader) (secret string, hash [32]byte, err error) {
 	return secret, sha256.Sum256([]byte(secret)), nil
 }
 
+// errUnknownDevice means that the state of this node has no such token.
+var errUnknownDevice = fmt.Errorf("unknown device: %w", ErrNoSession)
+
 // deviceOf returns the device that a secret with a hash belongs to.
 func deviceOf(tx *store.ReadTx, hash [32]byte) (identity, error) {
 	token, err := tx.TokenByHash(hash)
@@ -36,7 +39,10 @@ func deviceOf(tx *store.ReadTx, hash [32]byte) (identity, error) {
 // checkDevice returns ErrNoSession for a token that was revoked or not found. err is the
 // error of reading it.
 func checkDevice(token attendance.Token, err error) error {
-	if errors.Is(err, store.ErrNotFound) || err == nil && token.Revoked {
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return errUnknownDevice
+	case err == nil && token.Revoked:
 		return ErrNoSession
 	}
 	return err

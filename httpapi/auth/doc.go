@@ -10,15 +10,18 @@
 //   - Callers are kept in memory until a user, device token, secret or session epoch changes,
 //     so a lost right has no effect on any request after the change.
 //   - Signing in needs no quorum: everything is read from this node's state.
+//   - A pairing code yields one secret, and authenticates no request itself.
 //   - Passwords, tokens and keys are never logged.
 //
 // # Trade-offs
 //
 //   - Sessions are signed texts that every node can check. A single one cannot be ended:
 //     signing out deletes the cookie, and a new epoch ends all sessions of a user.
-//   - A school shares one address. Addresses are limited in failed sign-ins only, and
-//     callers in requests that change something. Each node counts for itself, so three
+//   - A school shares one address. Addresses are limited in failed sign-ins and pairings,
+//     and callers in requests that change something. Each node counts for itself, so three
 //     nodes allow three times as much.
-//   - A device token names no person: its holder may check in everyone in its groups. It
-//     allows nothing else.
+//   - A device token names no person: its holder may check in everyone in its groups or, with
+//     the scope display, see their counts. It allows nothing else.
+//   - A pairing code is short enough to guess, so each node limits all attempts together. A
+//     flood of attempts can therefore delay a pairing, but never a sign-in.
 package auth

@@ -33,22 +33,22 @@ var rates = [Kinds]limit{
 	Teacher: {burst: 300, every: 200 * time.Millisecond},
 	Admin:   {burst: 2_000, every: 10 * time.Millisecond},
 	Device:  {burst: 5_000, every: 2 * time.Millisecond},
+	Display: {burst: 10, every: time.Second},
 }
 
-// rateLimiter has a token bucket for each user and device, whatever their address: a
-// school shares one.
-type rateLimiter struct {
+// rateLimiter has a token bucket for each key.
+type rateLimiter[K comparable] struct {
 	mu      sync.Mutex
-	full    map[attendance.Principal]time.Time // when the bucket is full again
-	sweepAt int                                // number of buckets at which full ones are removed
+	full    map[K]time.Time // when the bucket is full again
+	sweepAt int             // number of buckets at which full ones are removed
 }
 
-func newRateLimiter() *rateLimiter {
-	return &rateLimiter{full: make(map[attendance.Principal]time.Time), sweepAt: maxBuckets}
+func newRateLimiter[K comparable]() *rateLimiter[K] {
+	return &rateLimiter[K]{full: make(map[K]time.Time), sweepAt: maxBuckets}
 }
 
 // take uses one token, or returns how long to wait for one.
-func (l *rateLimiter) take(now time.Time, who attendance.Principal, by limit) (wait time.Duration) {
+func (l *rateLimiter[K]) take(now time.Time, who K, by limit) (wait time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	full := later(l.full[who], now)
@@ -56,8 +56,8 @@ func (l *rateLimiter) take(now time.Time, who attendance.Principal, by limit) (w
 		return wait
 	}
 	if len(l.full) >= l.sweepAt {
-		maps.DeleteFunc(l.full, func(_ attendance.Principal, full time.Time) bool { return !full.After(now) })
-		l.sweepAt = max(maxBuckets, 2*len(l.full)) // the rest are at most as many as accounts
+		maps.DeleteFunc(l.full, func(_ K, full time.Time) bool { return !full.After(now) })
+		l.sweepAt = max(maxBuckets, 2*len(l.full)) // the rest were used a moment ago
 	}
 	l.full[who] = full.Add(by.every)
 	return 0
@@ -85,6 +85,12 @@ var (
 	perAccount = limit{burst: 10, every: 12 * time.Second} // 5 per minute
 )
 
+func tooManyAttempts(wait time.Duration) error {
+	p := web.NewProblem(web.CodeRateLimited, "Wait before the next attempt.")
+	p.Retry = wait
+	return p
+}
+
 // failureKey is a network, or an account in a network.
 type failureKey struct {
 	from    netip.Prefix
@@ -99,8 +105,13 @@ type failures struct {
 
 func newFailures() *failures { return &failures{until: make(map[failureKey]time.Time)} }
 
+// networkOf returns the addresses that count as one: a household has 2^64 IPv6 addresses.
+func networkOf(from netip.Addr) netip.Prefix {
+	return netip.PrefixFrom(from, min(from.BitLen(), 64)).Masked()
+}
+
 func failureKeys(from netip.Addr, email string) (address, account failureKey) {
-	network, _ := from.Prefix(min(from.BitLen(), 64)) // a household has 2^64 IPv6 addresses
+	network := networkOf(from)
 	return failureKey{from: network}, failureKey{from: network, account: attendance.FoldEmail(email)}
 }
 

@@ -76,7 +76,7 @@ func TestFailuresAreBounded(t *testing.T) {
 // a minute, some of them mistype, and nobody waits.
 func TestSchoolMorningIsNotLimited(t *testing.T) {
 	now := time.UnixMilli(1_770_000_000_000)
-	l, p := newFailures(), newRateLimiter()
+	l, p := newFailures(), newRateLimiter[attendance.Principal]()
 	gate := netip.MustParseAddr("203.0.113.7")
 	for i := range uint64(1_500) {
 		now = now.Add(40 * time.Millisecond)
@@ -103,7 +103,7 @@ func TestSchoolMorningIsNotLimited(t *testing.T) {
 
 func TestRateLimiter(t *testing.T) {
 	now := time.UnixMilli(1_770_000_000_000)
-	p, a := newRateLimiter(), limit{burst: 3, every: time.Second}
+	p, a := newRateLimiter[attendance.Principal](), limit{burst: 3, every: time.Second}
 	ani, budi := attendance.Principal{Kind: attendance.UserPrincipal, ID: 3}, attendance.Principal{Kind: attendance.DevicePrincipal, ID: 3}
 	for _, c := range []struct {
 		after time.Duration

@@ -86,6 +86,9 @@ func (s *Scope) VisibleGroups() (all []attendance.Group, err error) {
 	}
 	for _, id := range s.groups {
 		g, err := s.Group(id)
+		if errors.Is(err, store.ErrNotFound) {
+			continue // a token keeps the ids of deleted groups
+		}
 		if err != nil {
 			return nil, err
 		}

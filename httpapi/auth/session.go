@@ -78,7 +78,7 @@ func openToken(token string, secrets ...[]byte) (c Claims, ok bool) {
 	return c, false
 }
 
-// credentials returns the bearer token of a request or, without one, that of the cookie.
+// credentials returns the bearer token of a request or, without one, that of a cookie.
 func credentials(r *http.Request) (token string, bearer, ok bool) {
 	if header, given := r.Header["Authorization"]; given {
 		scheme, token, _ := strings.Cut(header[0], " ")
@@ -87,8 +87,10 @@ func credentials(r *http.Request) (token string, bearer, ok bool) {
 		}
 		return strings.TrimSpace(token), true, true
 	}
-	if cookie, err := r.Cookie(cookieName); err == nil && cookie.Value != "" {
-		return cookie.Value, false, true
+	for _, name := range []string{displayCookie, cookieName} {
+		if cookie, err := r.Cookie(name); err == nil && cookie.Value != "" {
+			return cookie.Value, false, true
+		}
 	}
 	return "", false, false
 }
@@ -128,11 +130,18 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*Caller, error) {
 	if !ok {
 		return nil, nil
 	}
-	who, err := a.identify(r.Context(), token, attendance.MillisOf(r.Began))
+	now := attendance.MillisOf(r.Began)
+	who, err := a.identify(r.Context(), cluster.Read{}, token, now)
+	if errors.Is(err, errUnknownDevice) && route.Page {
+		// A node that is behind must not send a paired display back to the form.
+		ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
+		defer cancel()
+		who, err = a.identify(ctx, Strong, token, now)
+	}
 	if err != nil {
 		return nil, err
 	}
-	if who.Device != nil && !bearer {
+	if who.Device != nil && !bearer && !who.Device.Scope.NeedsPairing() {
 		return nil, ErrNoSession
 	}
 	return &Caller{identity: who, token: token}, nil

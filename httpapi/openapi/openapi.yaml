@@ -751,6 +751,7 @@ paths:
       summary: Create a device token
       description: >-
         A device checks people in with this bearer token. The secret is returned once; a repeated response lacks it.
+        A wall display gets a pairing code instead, which is typed in at /wall.
       x-access: {admin: allowed}
       x-problems: [token_taken, unknown_group]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -767,8 +768,9 @@ paths:
                 groups:
                   type: array
                   items: {type: integer}
-                  description: Ids of the groups whose members the device may check in; everyone by default.
+                  description: Ids of the groups whose members the device may check in or show; everyone by default.
                   examples: [[4]]
+                scope: {$ref: '#/components/schemas/TokenScope'}
             example: {name: gate, groups: [4]}
       responses:
         '201':
@@ -2901,14 +2903,14 @@ components:
     Token:
       type: object
       additionalProperties: false
-      required: [id, name, groups, revoked, created_at, updated_at]
+      required: [id, name, groups, scope, revoked, created_at, updated_at]
       properties:
         id: {type: integer, description: Id of the device token., examples: [2]}
         name: {type: string, description: Name of the device., examples: [gate]}
         groups:
           type: array
           items: {type: integer}
-          description: Ids of the groups whose members the device may check in; empty for everyone.
+          description: Ids of the groups whose members the device may check in or show; empty for everyone.
           examples: [[4]]
         revoked: {type: boolean, description: True if the token was revoked., examples: [false]}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
@@ -2917,6 +2919,12 @@ components:
           type: string
           description: Secret of the token, returned only when it is created.
           examples: [hd1.AAAA]
+        scope: {$ref: '#/components/schemas/TokenScope'}
+        pairing_code:
+          type: string
+          description: Code for one display, returned only when it is created.
+          examples: ['042917']
+        pair_by: {$ref: '#/components/schemas/Time', description: End of the pairing code; absent once it is used.}
     TokenChange:
       type: object
       additionalProperties: false
@@ -2927,9 +2935,15 @@ components:
         groups:
           type: array
           items: {type: integer}
-          description: Ids of the groups whose members the device may check in; empty for everyone.
+          description: Ids of the groups whose members the device may check in or show; empty for everyone.
           examples: [[4]]
         revoked: {type: boolean, description: True if the token was revoked., examples: [false]}
+        scope: {$ref: '#/components/schemas/TokenScope'}
+    TokenScope:
+      type: string
+      enum: [checkin, display]
+      description: Whether the device checks people in or shows counts on a wall; checkin by default.
+      examples: [checkin]
     User:
       type: object
       additionalProperties: false

@@ -115,6 +115,9 @@ func (s *Site) Routes() []auth.Route {
 		part("/groups/{id}/members", auth.Staff.About(auth.OneGroup), partOf(s, "members", s.readGroup)),
 		get("/dashboard", lists, screenOf(s, "dashboard", s.readDashboard)),
 		part("/dashboard/board", lists, partOf(s, "board", s.readDashboard)),
+		get(auth.DisplayPath, auth.Browsers.AndDisplays().About(auth.Self), s.wall),
+		post(auth.DisplayPath, auth.Browsers.AndDisplays(), s.pair),
+		part(auth.DisplayPath+"/counts", auth.Displays.About(auth.People), s.wallPart),
 		get("/cluster", auth.Staff, s.cluster),
 		part("/cluster/nodes", auth.Staff, s.clusterPart),
 		post("/cluster/transfer", auth.Admins, s.transfer),
@@ -213,7 +216,7 @@ func (s *Site) frame(r *auth.Request, active string) ui.Frame {
 	if r.Route != nil && r.HTTP.Method == http.MethodGet && !r.Route.Part {
 		f.Here = r.HTTP.URL.EscapedPath()
 	}
-	if r.Caller != nil {
+	if r.Caller != nil && r.Device == nil {
 		f.User = &ui.User{ID: r.User.ID, Name: r.User.Name, Role: r.User.Role.String()}
 		f.Nav = navigation[r.User.Role]
 	}

@@ -23,7 +23,10 @@ const maxChoices = 1_000
 // showTokens shows the list of devices with the form for a new one, in which groups may have
 // been picked.
 func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uint64) error {
-	q := query(r, "cursor")
+	q := query(r, "cursor", "scope")
+	if q.Has("scope") {
+		d.Scope, d.Open = q.Text("scope"), true
+	}
 	d.Form.Done = q.Text("did")
 	if err := withKey(r, &d.Form); err != nil {
 		return err
@@ -36,7 +39,10 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 		}
 		zone := site(tx.Params().Zone)
 		for _, t := range tokens {
-			row := ui.Token{ID: t.ID, Name: t.Name, Revoked: t.Revoked, Created: zone.local(t.CreatedAt), Everybody: len(t.Groups) == 0}
+			row := ui.Token{
+				ID: t.ID, Name: t.Name, Revoked: t.Revoked, Created: zone.local(t.CreatedAt), Everybody: len(t.Groups) == 0,
+				Scope: t.Scope.String(), Unpaired: t.PairBy != 0, Expired: t.PairBy != 0 && t.PairBy <= attendance.MillisOf(r.Began),
+			}
 			for _, id := range t.Groups {
 				switch g, err := tx.Group(id); {
 				case err == nil:
@@ -59,7 +65,7 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 	return s.screen(r, status, "admin", d)
 }
 
-// createToken creates a device token and shows its secret, once.
+// createToken creates a device token and shows its secret or pairing code, once.
 func (s *Site) createToken(r *auth.Request) error {
 	in, err := parseForm(r)
 	if err != nil {
@@ -71,18 +77,23 @@ func (s *Site) createToken(r *auth.Request) error {
 	if len(picked) > people.MaxTokenGroups {
 		in.Wrong("pick", invalid.TooMany, people.MaxTokenGroups)
 	}
+	b := attendance.PutToken{Name: name, Groups: picked, Scope: people.TokenScope(in.Body)}
 	var token attendance.Token
 	var secret string
 	err = in.Done()
 	if err == nil {
-		token, secret, err = s.People.CreateToken(r.Context(), r.Caller, in.key, attendance.PutToken{Name: name, Groups: picked})
+		token, secret, err = s.People.CreateToken(r.Context(), r.Caller, in.key, b)
 	}
 	if err != nil {
 		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showTokens(r, status, ui.Tokens{Form: form, Open: true, Name: in.text("name")}, picked)
+			return s.showTokens(r, status, ui.Tokens{Form: form, Open: true, Name: in.text("name"), Scope: in.text("scope")}, picked)
 		})
 	}
-	return s.showTokens(r, http.StatusCreated, ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == ""}, nil)
+	d := ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == ""}
+	if token.Scope.NeedsPairing() {
+		d.PairAt = r.HTTP.Host + auth.DisplayPath
+	}
+	return s.showTokens(r, http.StatusCreated, d, nil)
 }
 
 func (s *Site) revokeToken(r *auth.Request) error {

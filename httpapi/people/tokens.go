@@ -23,8 +23,19 @@ func Tokens(tx *store.ReadTx, after uint64, limit int) (page []attendance.Token,
 		func(t attendance.Token) uint64 { return t.ID }, after, limit)
 }
 
+// TokenScope reads the optional field scope.
+func TokenScope(in *web.Body) attendance.TokenScope {
+	name, given := in.Text("scope", attendance.MaxName)
+	scope, known := attendance.ParseTokenScope(name)
+	if given && !known {
+		in.Wrong("scope", invalid.Choice, "checkin, display")
+	}
+	return scope
+}
+
 // CreateToken creates a device token. Without groups the device acts for everyone. The
-// secret is "" if an earlier request under the key created the token.
+// secret is a pairing code if the scope needs one, and "" if an earlier request under the key
+// created the token.
 func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b attendance.PutToken) (
 	t attendance.Token, secret string, err error,
 ) {
@@ -42,7 +53,11 @@ func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b 
 	if err != nil {
 		return t, "", web.NotDone(key, err)
 	}
-	secret, hash, err := auth.NewDeviceSecret(p.Rand)
+	newSecret := auth.NewDeviceSecret
+	if b.Scope.NeedsPairing() {
+		newSecret = auth.NewPairingCode
+	}
+	secret, hash, err := newSecret(p.Rand)
 	if err != nil {
 		return t, "", err
 	}
@@ -54,8 +69,9 @@ func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b 
 	if result.Outcome.Replayed {
 		secret = ""
 	}
-	at := result.Outcome.DecidedAt
-	return attendance.Token{ID: result.Outcome.ID, Name: b.Name, Groups: b.Groups, CreatedAt: at, UpdatedAt: at}, secret, nil
+	t = b.NewToken(result.Outcome.DecidedAt)
+	t.ID = result.Outcome.ID
+	return t, secret, nil
 }
 
 // RevokeToken revokes a device token. Each node refuses the device once it has applied the

@@ -258,13 +258,22 @@ type tokenJSON struct {
 	CreatedAt web.Time `json:"created_at"`
 	UpdatedAt web.Time `json:"updated_at"`
 	Token     string   `json:"token,omitempty"`
+	Scope     string   `json:"scope"`
+	Code      string   `json:"pairing_code,omitempty"`
+	PairBy    web.Time `json:"pair_by,omitzero"`
 }
 
 func jsonToken(t attendance.Token, secret string) tokenJSON {
-	return tokenJSON{
+	out := tokenJSON{
 		ID: t.ID, Name: t.Name, Groups: append([]uint64{}, t.Groups...), Revoked: t.Revoked,
-		CreatedAt: web.Time(t.CreatedAt), UpdatedAt: web.Time(t.UpdatedAt), Token: secret,
+		CreatedAt: web.Time(t.CreatedAt), UpdatedAt: web.Time(t.UpdatedAt), Scope: t.Scope.String(), PairBy: web.Time(t.PairBy),
 	}
+	if t.Scope.NeedsPairing() {
+		out.Code = secret
+	} else {
+		out.Token = secret
+	}
+	return out
 }
 
 func (a *API) getTokens(r *auth.Request) error {
@@ -284,6 +293,7 @@ func readToken(in *web.Body) (b attendance.PutToken, err error) {
 	b.Name, ok = people.Name(in)
 	in.Require("name", ok)
 	b.Groups, _ = in.IDs("groups", people.MaxTokenGroups)
+	b.Scope = people.TokenScope(in)
 	return b, in.Done()
 }
 

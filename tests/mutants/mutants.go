@@ -345,6 +345,11 @@ var mutants = []mutant{
 		pkgs:  []string{"./httpapi"}, run: "TestDeviceLosesRightsAtOnce",
 	},
 	{
+		name: "pairing-code-twice", breaks: "two devices are paired with one code",
+		edits: []edit{{"fsm/people.go", "token.PairBy = 0", ""}},
+		pkgs:  fsmTests, run: "TestPairingCodeIsValidOnceForTenMinutes",
+	},
+	{
 		name: "backup-digest", breaks: "a backup with a wrong digest is accepted",
 		edits: []edit{{backup, "attendance.Hash(want) != digest", "len(want) != len(digest)"}},
 		pkgs:  storeTests,

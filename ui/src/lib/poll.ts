@@ -20,11 +20,13 @@ export function poll(part: HTMLElement): void {
     if (list && (start - sortedAt < sortInterval || list.matches(":hover, :has(:focus-visible)"))) keepOrder(list, fresh);
     else sortedAt = start;
     morphdom(part, fresh, { childrenOnly: true, onBeforeElUpdated: prepare });
+    part.dispatchEvent(new Event("hadir:shown"));
   };
 
   const load = async (url: string, index?: number): Promise<void> => {
     const requestedAt = performance.now();
     const response = await fetch(index ? `${url}?min_index=${index}` : url, { headers: { Accept: "text/html" }, signal: AbortSignal.timeout(3000) });
+    if (response.status === 401) return location.assign(part.dataset["signIn"] ?? "/");
     if (!response.ok) throw new Error(String(response.status));
     const html = await response.text();
     if (requestedAt < shownAt || url !== part.dataset["poll"] || inUse(part)) return;

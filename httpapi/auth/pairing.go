@@ -1,0 +1,110 @@
+package auth
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"math/big"
+	"net/http"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/httpapi/web"
+	"hadir/store"
+)
+
+// NewPairingCode returns a code of six digits and its hash.
+func NewPairingCode(random io.Reader) (code string, hash [32]byte, err error) {
+	n, err := rand.Int(random, big.NewInt(1_000_000))
+	if err != nil {
+		return "", hash, fmt.Errorf("cannot read random bytes: %w", err)
+	}
+	code = fmt.Sprintf("%06d", n)
+	return code, hashCode(code), nil
+}
+
+// hashCode ignores spaces. Its prefix differs from devicePrefix, so a code is never a valid secret.
+func hashCode(code string) [32]byte {
+	return sha256.Sum256([]byte("code." + strings.ReplaceAll(code, " ", "")))
+}
+
+// Attempts to pair are limited by address and by node. Three nodes check about 1 000 of the million
+// codes while one is valid.
+var (
+	pairingsPerAddress = limit{burst: 10, every: 12 * time.Second}
+	pairingsPerNode    = limit{burst: 30, every: 2 * time.Second}
+)
+
+// ErrWrongCode is the problem of a pairing code that is unknown, used or expired.
+var ErrWrongCode = web.NewProblem(web.CodeUnauthenticated, "The pairing code is wrong or has expired.")
+
+// Pair exchanges a pairing code for the secret of its device, and stores that in the browser. It needs a
+// quorum: the state machine decides which of several requests with one code is the first.
+func (a *Authenticator) Pair(r *web.Request, code string) error {
+	if err := a.checkPairingRate(r); err != nil {
+		return err
+	}
+	var token attendance.Token
+	device := &Caller{identity: identity{Device: &token}, cluster: &a.Cluster}
+	_, err := device.read(r.Context(), Strong, func(tx *store.ReadTx) (err error) {
+		token, err = tx.TokenByHash(hashCode(code))
+		return err
+	})
+	if errors.Is(err, store.ErrNotFound) {
+		return ErrWrongCode
+	}
+	if err != nil {
+		return err
+	}
+	secret, hash, err := NewDeviceSecret(a.Rand)
+	if err != nil {
+		return err
+	}
+	change := attendance.PutToken{TokenID: token.ID, Name: token.Name, Hash: hash[:], Groups: token.Groups}
+	result, err := device.Step(r.Context(), change)
+	if result.Outcome.Status == attendance.RejectedStatus {
+		return ErrWrongCode
+	}
+	if err != nil {
+		return err
+	}
+	setDisplayCookie(r, secret)
+	return nil
+}
+
+func (a *Authenticator) checkPairingRate(r *web.Request) error {
+	wait := a.pairings.take(r.Began, networkOf(r.Address()).String(), pairingsPerAddress)
+	if wait == 0 {
+		wait = a.pairings.take(r.Began, "", pairingsPerNode)
+	}
+	if wait > 0 {
+		return tooManyAttempts(wait)
+	}
+	return nil
+}
+
+// DisplayPath is the page of a wall display. Its cookie is sent only there, so a user of the same
+// browser stays signed in.
+const DisplayPath = "/wall"
+
+const (
+	displayCookie = "hadir_display"
+	displayLife   = 400 * 24 * time.Hour // the longest that browsers allow
+)
+
+// KeepPaired renews the cookie if the caller is a display.
+func (r *Request) KeepPaired() {
+	if r.Kind() == Display {
+		setDisplayCookie(r.Request, r.token)
+	}
+}
+
+func setDisplayCookie(r *web.Request, secret string) {
+	http.SetCookie(r.Writer(), &http.Cookie{
+		Name: displayCookie, Value: secret, Path: DisplayPath, MaxAge: int(displayLife / time.Second),
+		HttpOnly: true, Secure: r.Secure(), SameSite: http.SameSiteLaxMode,
+	})
+}

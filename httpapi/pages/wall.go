@@ -1,0 +1,75 @@
+package pages
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+// wall shows the counts to a paired display, and the pairing form to all others. Users get the form,
+// too, so that no session is left open in a corridor.
+func (s *Site) wall(r *auth.Request) error {
+	keepLang(r)
+	if r.Kind() != auth.Display {
+		return s.screen(r, http.StatusOK, "", ui.Pairing{})
+	}
+	d, err := s.readWall(r, cluster.Read{})
+	if err != nil {
+		return err
+	}
+	return s.screen(r, http.StatusOK, "", d)
+}
+
+// maxWallStale keeps a node that is cut off from replacing newer counts with its own.
+const maxWallStale = 2 * time.Second
+
+func (s *Site) wallPart(r *auth.Request) error {
+	d, err := s.readWall(r, cluster.Read{MaxStale: maxWallStale})
+	if err != nil {
+		return err
+	}
+	return s.part(r, "counts", d)
+}
+
+func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error) {
+	r.KeepPaired()
+	d.Live, err = s.readToday(r, how, func(tx *auth.Scope, day attendance.Day) error {
+		classes, _, err := readClasses(tx, day)
+		d.School = tx.Params().School
+		d.Count = countOf(classes...)
+		for _, card := range cardsOf(classes) {
+			if card.People == 0 {
+				continue
+			}
+			// The place of a cell must not reveal who is missing.
+			card.Cells = slices.Concat(
+				slices.Repeat([]ui.Code{ui.Present}, card.Arrived), slices.Repeat([]ui.Code{ui.NotYet}, card.Missing()))
+			d.Classes = append(d.Classes, card)
+		}
+		return err
+	})
+	return d, err
+}
+
+// pairingErrors are the texts of the problems that the pairing form shows.
+var pairingErrors = map[web.Code]string{web.CodeUnauthenticated: "error.code", web.CodeRateLimited: "error.limited"}
+
+func (s *Site) pair(r *auth.Request) error {
+	form, err := readForm(r)
+	if err != nil {
+		return err
+	}
+	if err := s.Auth.Pair(r.Request, form.Get("code")); err != nil {
+		p := web.ProblemOf(err)
+		r.Fail(p, err)
+		return s.screen(r, p.Status(), "", ui.Pairing{Error: cmp.Or(pairingErrors[p.Code], "error.not_ready")})
+	}
+	return r.Redirect(auth.DisplayPath)
+}

@@ -1,0 +1,38 @@
+// The wall display. Its clock goes on without a connection, and all classes fit on the screen.
+import { clockOf } from "./lib/clock";
+
+const maxAge = 10_000; // of the counts, before they turn grey
+const maxCell = 64; // pixels
+const minCell = 6;
+
+const wall = document.querySelector("main") as HTMLElement;
+const time = wall.querySelector("time") as HTMLElement;
+const classes = wall.querySelector("ul") as HTMLElement;
+let clock = clockOf(time);
+let shownAt = performance.now();
+let fitted = ""; // the sizes of the screen and the classes that the cells were fitted to
+
+/** fit sets the largest size of the cells at which all classes are visible. */
+function fit(): void {
+  const sizes = [innerWidth, innerHeight, ...[...classes.querySelectorAll(".cells")].map((cells) => cells.childElementCount)].join();
+  if (sizes === fitted) return;
+  fitted = sizes;
+  for (let size = maxCell; size >= minCell; size--) {
+    wall.style.setProperty("--fit", `${size}px`);
+    if (classes.scrollHeight <= classes.clientHeight) return;
+  }
+}
+
+wall.addEventListener("hadir:shown", () => {
+  clock = clockOf(time);
+  shownAt = performance.now();
+  wall.toggleAttribute("data-old", false);
+  fit();
+});
+addEventListener("resize", fit);
+fit();
+
+setInterval(() => {
+  time.textContent = clock.short(clock.now(performance.now()));
+  if (performance.now() - shownAt > maxAge) wall.toggleAttribute("data-old", true);
+}, 1000);
