@@ -16,7 +16,7 @@ import (
 func TestHistoryPage(t *testing.T) {
 	w := newWorld(t)
 	_, page := getPage(w, w.signedIn(aniID), "/history")
-	wantParts(t, page, "Riwayat saya", "Belum ada absen.")
+	wantParts(t, page, "Riwayat saya", "Absen pertama akan muncul di sini.")
 	for i := range 60 {
 		w.want(w.checkIn(aniID, fmt.Sprintf("01930000-0000-7000-8000-%012d", 100+i), checkInBody), http.StatusCreated, "")
 		w.clock.Advance(6 * time.Minute)

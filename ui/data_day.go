@@ -9,11 +9,22 @@ import (
 // Code is the state of a person on a day. It selects a letter, a word and the shape of a cell.
 type Code string
 
-// The codes that follow from check-ins alone.
+// The codes.
 const (
-	Present Code = "present"
-	NotYet  Code = "not_yet"
+	Present  Code = "present"
+	Late     Code = "late"
+	Sick     Code = "sick"
+	Excused  Code = "excused"
+	OnDuty   Code = "on_duty"
+	Absent   Code = "absent"
+	NotYet   Code = "not_yet"
+	NoSchool Code = "no_school"
 )
+
+var letters = map[Code]string{Present: "H", Late: "T", Sick: "S", Excused: "I", OnDuty: "D", Absent: "A", NotYet: "–"}
+
+// Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.
+func (c Code) Letter() string { return letters[c] }
 
 // Count is a number of people, and how many of them have arrived and left.
 type Count struct{ People, Arrived, Left int }

@@ -4,6 +4,7 @@ package ui
 var looks = []string{"sending", "accepted", "duplicate", "review", "rejected", "recorded", "waiting", "refused", "unrecorded", "unknown"}
 
 const (
+	tick      = "M5 12.5l4.5 4.5L19 7"
 	cross     = "M6 6l12 12M18 6L6 18"
 	hourglass = "M6 3h12M6 21h12M8 3c0 6 8 6 8 9s-8 3-8 9M16 3c0 6-8 6-8 9s8 3 8 9"
 )
@@ -12,7 +13,7 @@ const (
 // phone.
 var icons = map[string]string{
 	"sending":    "M5 12h.01M12 12h.01M19 12h.01",
-	"accepted":   "M5 12.5l4.5 4.5L19 7",
+	"accepted":   tick,
 	"duplicate":  "M4.5 9.5a8 8 0 1 1-.3 4.5M4 4v5.5h5.5",
 	"review":     hourglass,
 	"recorded":   hourglass,
@@ -22,7 +23,11 @@ var icons = map[string]string{
 	"unrecorded": cross,
 	"unknown":    cross,
 
-	"cross": cross,
+	"tick":    tick,
+	"cross":   cross,
+	"warning": "M12 5v9M12 19h.01",
+	"dot":     "M12 11a1 1 0 1 0 0 2 1 1 0 0 0 0-2z",
+	"back":    "M19 12H5M11 6l-6 6 6 6",
 
 	"home":      "M9 12l2 2 4-4M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z",
 	"history":   "M12 7v5l3 2M3.5 9a9 9 0 1 1-.4 4.5M3 4v5h5",

@@ -129,6 +129,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 		Version: "1.0", Link: "/openapi.json", Intro: []string{"One.", "Two."}, Shapes: []ui.DocShape{{ID: "shape-thing", Name: "Thing", Fields: op.Params}},
 		Areas: []ui.DocArea{{ID: "area-things", Name: "Things", Description: "All of them.", Operations: []ui.DocOperation{op, open}}},
 	}
+	keep("components", signedOut, ui.NewComponents())
 	keep("docs", signedOut, docs)
 	for name, d := range adminPages() {
 		keep(name, f, d)

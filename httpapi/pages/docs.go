@@ -206,3 +206,5 @@ func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
 	}
 	return ui.DocType{Text: text}
 }
+
+func components(*auth.Request) (ui.Components, error) { return ui.NewComponents(), nil }

@@ -161,6 +161,8 @@ func (s *Site) Routes() []auth.Route {
 		post(exportPath+"/act", auth.Admins, s.actOnExport),
 
 		get("/api/docs", auth.Browsers, s.docs),
+		get("/api/docs/components", auth.Browsers, screenOf(s, "", components)),
+		part("/api/docs/components/sheet", auth.Browsers, partOf(s, "samplesheet", components)),
 		get("/offline", auth.Browsers, s.offline),
 		file("/assets/{name}", s.asset),
 		file("/sw.js", s.worker),

@@ -51,50 +51,55 @@ const removeSimilar = `document.querySelectorAll("article:nth-of-type(n+4)").for
 const runAxe = `axe.run({ resultTypes: ["violations"]%s }).then(({ violations }) => violations.map(({ id, impact, help, nodes }) => ({
 	id, impact: impact ?? "", help, where: nodes.slice(0, 3).map((n) => n.target.join(" ") + ": " + n.html.slice(0, 160) + " " + (n.any[0]?.message ?? "")) })))`
 
-// checkAccessibility checks the open page in light and dark colours. It fails the test on
-// violations that axe calls serious or critical, and on a page that scrolls sideways. It returns
-// the number of minor violations.
-func (p *tab) checkAccessibility(script, name string) (minor int) {
+// checkAccessibility checks the open page in light and dark colours, 320 px wide and with text at 200 %. It
+// fails the test on every violation, and on a page that scrolls sideways.
+func (p *tab) checkAccessibility(script, name string) {
 	p.t.Helper()
 	p.checkWidth(name)
 	value[any](p, removeSimilar)
 	if !value[bool](p, "'axe' in window") {
 		value[bool](p, script+"; true")
 	}
-	for _, dark := range []bool{true, false} {
-		must(p.t, p.SetDisplay(chromium.Spec{Width: chromium.Phone.Width, Height: chromium.Phone.Height, Dark: dark}))
-		scheme, rules := "light", ""
-		if dark { // the other rules do not depend on colours
-			scheme, rules = "dark", `, runOnly: ["color-contrast"]`
+	defer p.setDisplay(chromium.Phone, 100)
+	// Large text may have less contrast, so colours are checked at the usual size.
+	const contrast, others = `, runOnly: ["color-contrast"]`, `, rules: { "color-contrast": { enabled: false } }`
+	for _, run := range []struct {
+		dark  bool
+		text  int
+		rules string
+	}{{true, 100, contrast}, {false, 100, contrast}, {false, 200, others}} {
+		display := smallPhone
+		display.Dark = run.dark
+		p.setDisplay(display, run.text)
+		for _, v := range value[[]violation](p, fmt.Sprintf(runAxe, run.rules)) {
+			p.t.Errorf("%s, dark %t: %s, %s: %s\n%s", name, run.dark, v.Impact, v.ID, v.Help, strings.Join(v.Where, "\n"))
 		}
-		minor += p.report(value[[]violation](p, fmt.Sprintf(runAxe, rules)), name+" in "+scheme)
 	}
-	return minor
 }
 
-// checkWidth fails the test if the page scrolls sideways.
+var smallPhone = chromium.Spec{Width: 320, Height: 640}
+
+// setDisplay sets the display, and the size of the text in percent.
+func (p *tab) setDisplay(spec chromium.Spec, text int) {
+	p.t.Helper()
+	must(p.t, p.SetDisplay(spec))
+	value[string](p, fmt.Sprintf("document.documentElement.style.fontSize = '%d%%'", text))
+}
+
+// checkWidth fails the test if the page scrolls sideways on a small phone.
 func (p *tab) checkWidth(name string) {
 	p.t.Helper()
-	if excess := value[int](p, "document.documentElement.scrollWidth - document.documentElement.clientWidth"); excess > 0 {
-		p.t.Errorf("%s scrolls sideways by %d px", name, excess)
-	}
-}
-
-func (p *tab) report(found []violation, name string) (minor int) {
-	p.t.Helper()
-	for _, f := range found {
-		if f.Impact != "serious" && f.Impact != "critical" {
-			minor++
-			p.t.Logf("%s: %s, %s: %s: %v", name, f.Impact, f.ID, f.Help, f.Where)
-			continue
+	defer p.setDisplay(chromium.Phone, 100)
+	for _, text := range []int{100, 200} {
+		p.setDisplay(smallPhone, text)
+		if excess := value[int](p, "document.documentElement.scrollWidth - document.documentElement.clientWidth"); excess > 0 {
+			p.t.Errorf("%s scrolls sideways by %d px with text at %d %%", name, excess, text)
 		}
-		p.t.Errorf("%s: %s, %s: %s\n%s", name, f.Impact, f.ID, f.Help, strings.Join(f.Where, "\n"))
 	}
-	return minor
 }
 
-// TestPagesAreAccessible opens every page that a link leads to, for each role, 390 px wide. No page
-// may have a serious violation, scroll sideways, or throw an exception. Because axe is slow, it
+// TestPagesAreAccessible opens every page that a link leads to, for each role. No page
+// may have a violation, scroll sideways, or throw an exception. Because axe is slow, it
 // checks each kind of page only once, for the role that sees most on it.
 func TestPagesAreAccessible(t *testing.T) {
 	t.Parallel()
@@ -102,7 +107,7 @@ func TestPagesAreAccessible(t *testing.T) {
 	script := requireAxe(t)
 	demo.checkIn(t, demo.student(t), "in") // so that lists are not empty
 	var seen []string
-	examined, minor := map[string]bool{}, 0
+	examined := map[string]bool{}
 	for _, role := range []string{"", "admin", "teacher", "student"} {
 		p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
 		from := []tour.Page{tour.Home()}
@@ -116,17 +121,18 @@ func TestPagesAreAccessible(t *testing.T) {
 			if value[bool](p, "!!document.querySelector('[x-cloak]')") {
 				p.await("!document.querySelector('[x-cloak]')") // its script has started
 			}
+			value[any](p, "document.querySelectorAll('details:nth-of-type(-n+3)').forEach((d) => (d.open = true))")
 			name := fmt.Sprintf("%s for %q", s.Path, role)
 			if examined[s.Name] {
 				p.checkWidth(name)
 				return nil
 			}
 			examined[s.Name] = role != "" // without a session the first page is another one
-			minor += p.checkAccessibility(script, name)
+			p.checkAccessibility(script, name)
 			return nil
 		}, from...))
 	}
-	t.Logf("%d pages, %d minor violations: %s", len(seen), minor, strings.Join(seen, " "))
+	t.Logf("%d pages: %s", len(seen), strings.Join(seen, " "))
 }
 
 // TestReceiptsAreAccessible checks the states of a receipt, which TestPagesAreAccessible does not
@@ -151,6 +157,22 @@ func TestReceiptsAreAccessible(t *testing.T) {
 	p.checkAccessibility(script, "the receipt waiting")
 	must(t, p.SetOffline(false))
 	p.awaitReceipt("accepted")
+}
+
+func TestPrintIsBlackAndHasNoControls(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.Client.Base)
+	p.signIn(demo.account(t, "teacher"))
+	p.open("/groups/1")
+	must(t, p.SetDisplay(chromium.Spec{Width: 794, Height: 1123, Dark: true, Media: "print"}))
+	p.await(words + `.startsWith("SMAN 1 Contoh\nPrinted at TIME\nX-1\nDATE · As of TIME\n")`)
+	if n := value[int](p, "[...document.querySelectorAll('a, button')].filter((e) => e.checkVisibility()).length"); n > 0 {
+		t.Errorf("%d links and buttons are printed", n)
+	}
+	if colour := value[string](p, "getComputedStyle(document.querySelector('.letter')).color"); colour != "rgb(0, 0, 0)" {
+		t.Errorf("letters are printed in %s", colour)
+	}
 }
 
 // TestPagesStayWithinSizeLimits checks the compressed size of the scripts and styles of a page.

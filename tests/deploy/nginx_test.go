@@ -623,7 +623,7 @@ func TestErrorPageWithoutNodes(t *testing.T) {
 		n.server.Close()
 	}
 	out := lb.send(t, "GET", "/", "", "Accept", "text/html,*/*")
-	if out.status != 502 || !strings.HasPrefix(out.header.Get("Content-Type"), "text/html") || !strings.Contains(out.body, "Belum ada node") {
+	if out.status != 502 || !strings.HasPrefix(out.header.Get("Content-Type"), "text/html") || !strings.Contains(out.body, "Belum ada server") {
 		t.Errorf("%d %v %s", out.status, out.header, out.body)
 	}
 	out = lb.send(t, "GET", "/api/v1/cluster/health", "", "Accept", "application/json")

@@ -1,4 +1,5 @@
 // The script of every page.
+import { clockOf } from "./lib/clock";
 import { poll } from "./lib/poll";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
@@ -9,6 +10,13 @@ document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.addEventListener("click", (event) => {
   if ((event.target as Element).closest("[data-print]")) print();
 });
+
+const printedAt = document.querySelector<HTMLElement>(".printed time");
+if (printedAt) {
+  const clock = clockOf(printedAt);
+  const ahead = clock.now(performance.now()) - Date.now(); // the monotonic clock stops while a laptop sleeps
+  addEventListener("beforeprint", () => (printedAt.textContent = clock.short(Date.now() + ahead)));
+}
 
 /** refreshSoon makes the parts of the page refresh, at most twice a second. */
 let timer = 0;

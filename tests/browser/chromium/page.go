@@ -130,6 +130,7 @@ func (p *Page) SetDisplay(spec Spec) error {
 		}),
 		call(p, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: mobile}),
 		call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+			Media: spec.Media,
 			Features: []*emulation.MediaFeature{
 				{Name: "prefers-color-scheme", Value: scheme}, {Name: "prefers-reduced-motion", Value: motion},
 			},

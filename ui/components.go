@@ -1,0 +1,39 @@
+package ui
+
+import (
+	"maps"
+	"slices"
+	"time"
+)
+
+// Components is the page that shows every component in every state.
+type Components struct {
+	Icons   []string
+	Members []Member // one of each code
+	Cards   []Card
+	Chart   *Chart
+	Fresh   Live
+	Stale   Live
+}
+
+// NewComponents returns the page with its sample data.
+func NewComponents() Components {
+	at := time.Date(2026, time.November, 23, 6, 55, 0, 0, time.UTC)
+	codes := []Code{Present, Late, Sick, Excused, OnDuty, Absent, NotYet, NoSchool}
+	c := Components{
+		Icons: slices.Sorted(maps.Keys(icons)),
+		Cards: []Card{
+			{ID: 1, Name: "X-1", Count: Count{People: 32, Arrived: 8}, Cells: slices.Repeat(codes, 4)},
+			{ID: 2, Name: "X-2", Count: Count{People: 32, Arrived: 32}, Cells: slices.Repeat([]Code{Present}, 32)},
+			{ID: 3, Name: "X-3"},
+		},
+		Chart: NewChart(map[int]uint64{400: 1, 409: 3, 410: 8, 411: 14, 412: 9, 413: 4, 420: 1}),
+		Fresh: Live{Now: at, AsOf: at},
+		Stale: Live{Now: at, AsOf: at, Stale: true},
+	}
+	for _, code := range codes {
+		c.Members = append(c.Members, Member{Name: "Ayu Lestari", Code: code})
+	}
+	c.Members[0].In = at
+	return c
+}
