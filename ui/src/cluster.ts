@@ -154,13 +154,6 @@ Alpine.data("cluster", () => ({
         show();
       },
     });
-    const still = matchMedia("(prefers-reduced-motion: reduce)");
-    const move = (): void => {
-      lanes.move(clock.now(performance.now()));
-      if (still.matches) setTimeout(move, interval);
-      else requestAnimationFrame(move);
-    };
-    move();
 
     this.act = async (node, act) => {
       this.problem = "";

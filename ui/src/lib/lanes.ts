@@ -28,6 +28,7 @@ export interface Gap {
 }
 
 const scale = 0.05; // pixels for a millisecond
+const moveTime = 10_000; // longer than the time between two draws
 const [top, step, height, left] = [24, 62, 28, 56];
 const names = "http://www.w3.org/2000/svg";
 
@@ -48,6 +49,7 @@ export function leadsOf(id: string, leads: Lead[], gap: Gap | undefined): Array<
 export class Lanes {
   private bars: Bar[] = [];
   private origin = 0;
+  private motion: Animation | undefined;
   private readonly moving: SVGElement;
   private readonly labels: SVGElement;
 
@@ -61,7 +63,7 @@ export class Lanes {
     this.bars.push(bar);
   }
 
-  /** draw draws everything. It is called after changes, and move in each frame. */
+  /** draw draws everything. It is called after changes. */
   draw(now: number, lanes: Lane[], leads: Lead[], gap: Gap | undefined): void {
     const width = this.svg.clientWidth;
     this.origin ||= now;
@@ -101,12 +103,16 @@ export class Lanes {
     ground.setAttribute("height", "100%");
     lanes.forEach((lane, i) => label("", 0, top + step * i + 21, lane.id));
     if (gap?.held.length) label("small", 0, bottom + 14, this.heldText);
-    this.move(now);
+    this.move(width - (now - this.origin) * scale);
   }
 
-  /** move shows the time now at the right. */
-  move(now: number): void {
-    this.moving.setAttribute("transform", `translate(${this.svg.clientWidth - (now - this.origin) * scale} 0)`);
+  /** move keeps the present time at the right, by an animation that needs no script in each frame. */
+  private move(offset: number): void {
+    const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
+    const transform = [offset, offset - moveTime * scale].map((x) => `translateX(${x}px)`);
+    this.motion?.cancel();
+    this.motion = this.moving.animate({ transform }, { duration: moveTime, fill: "both", easing: still ? `steps(${moveTime / 1000})` : "linear" });
+    this.motion.startTime = performance.now();
   }
 
   private add(into: Element, type: string, name: string): SVGElement {
