@@ -443,7 +443,7 @@ func (t *Token) canon(c codec) {
 	}
 	c.fields(&t.Groups, &t.Revoked, &t.CreatedAt, &t.UpdatedAt)
 	if extended {
-		c.fields((*uint8)(&t.Scope), &t.PairBy)
+		c.fields((*uint8)(&t.Scope), &t.PairBy, &t.SetBack)
 		c.requireExtension(t.Scope != CheckInScope)
 	}
 }

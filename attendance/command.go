@@ -224,7 +224,8 @@ type Verify struct {
 }
 
 // PutToken creates (TokenID 0) or changes a device token. A token that needs pairing is created with
-// the hash of its code. That hash can be replaced once, within PairingTime.
+// the hash of its code. That hash can be replaced once, within PairingTime, by a command that
+// changes nothing else.
 type PutToken struct {
 	TokenID uint64
 	Name    string

@@ -112,6 +112,7 @@ func anyToken(t *rapid.T) Token {
 	}
 	if anyBool(t) {
 		token.Scope, token.PairBy = DisplayScope, anyMillis(t)
+		token.SetBack = anyMillis(t)
 	}
 	return token
 }

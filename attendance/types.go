@@ -193,9 +193,16 @@ type Token struct {
 	Groups    []uint64 // groups that it may check in or show; empty for all
 	Scope     TokenScope
 	PairBy    Millis // end of the pairing code, while Hash is that of the code; else 0
+	SetBack   Millis // how far the clock had been set back when the code was created
 	Revoked   bool
 	CreatedAt Millis
 	UpdatedAt Millis
+}
+
+// CanPair reports whether the pairing code is valid at a time of the replicated clock. Setting that
+// clock back, by setBack in total, does not extend a code.
+func (t Token) CanPair(now, setBack Millis) bool {
+	return !t.Revoked && t.PairBy != 0 && now+setBack < t.PairBy+t.SetBack
 }
 
 // Secret is a key that nodes share, such as the one that signs sessions. The previous value stays

@@ -255,31 +255,26 @@ func (a *applier) deleteGroup(b attendance.DeleteGroup) (attendance.Outcome, err
 }
 
 func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
-	if b.TokenID != 0 {
-		return a.changeToken(b)
-	}
-	return a.setToken(b, b.NewToken(a.Meta().Clock))
-}
-
-func (a *applier) changeToken(b attendance.PutToken) (attendance.Outcome, error) {
-	token, ok, err := found(a.Token(b.TokenID))
-	if err != nil {
-		return attendance.Outcome{}, err
-	}
-	if !ok || token.Revoked {
-		return a.refuse(attendance.UnknownToken, b.TokenID)
-	}
-	if token.Scope.NeedsPairing() && len(b.Hash) > 0 {
-		if a.Meta().Clock >= token.PairBy { // the code has expired, or was used
+	now := a.Meta().Clock
+	typ := attendance.TokenUpdated
+	var old attendance.Token
+	token := b.NewToken(now)
+	if b.TokenID == 0 {
+		token.SetBack = a.Meta().SetBack
+		typ = attendance.TokenCreated
+	} else {
+		t, ok, err := found(a.Token(b.TokenID))
+		if err != nil {
+			return attendance.Outcome{}, err
+		}
+		if !ok || t.Revoked {
 			return a.refuse(attendance.UnknownToken, b.TokenID)
 		}
-		token.PairBy = 0
+		if t.Scope.NeedsPairing() && len(b.Hash) > 0 {
+			return a.pair(t, [32]byte(b.Hash))
+		}
+		old, token = t, t
 	}
-	return a.setToken(b, token)
-}
-
-// setToken stores a token with the name, the groups and the hash of a command.
-func (a *applier) setToken(b attendance.PutToken, old attendance.Token) (attendance.Outcome, error) {
 	for _, id := range b.Groups {
 		if _, ok, err := found(a.Group(id)); err != nil {
 			return attendance.Outcome{}, err
@@ -287,7 +282,6 @@ func (a *applier) setToken(b attendance.PutToken, old attendance.Token) (attenda
 			return a.refuse(attendance.UnknownGroup, id)
 		}
 	}
-	token := old
 	if len(b.Hash) > 0 {
 		token.Hash = [32]byte(b.Hash)
 		if holder, taken, err := found(a.TokenByHash(token.Hash)); err != nil {
@@ -296,16 +290,32 @@ func (a *applier) setToken(b attendance.PutToken, old attendance.Token) (attenda
 			return a.refuse(attendance.TokenTaken, b.TokenID)
 		}
 	}
-	token.Name, token.Groups = b.Name, b.Groups
-	token.UpdatedAt = a.Meta().Clock
-	if b.TokenID != 0 {
-		return a.saveToken(attendance.TokenUpdated, token, old)
+	token.Name, token.Groups, token.UpdatedAt = b.Name, b.Groups, now
+	if b.TokenID == 0 {
+		a.SetMeta(func(m *store.Meta) {
+			token.ID = m.NextToken
+			m.NextToken++
+		})
 	}
-	a.SetMeta(func(m *store.Meta) {
-		token.ID = m.NextToken
-		m.NextToken++
-	})
-	return a.saveToken(attendance.TokenCreated, token, old)
+	return a.saveToken(typ, token, old)
+}
+
+// pair replaces the hash of a pairing code by that of the device's secret.
+func (a *applier) pair(old attendance.Token, hash [32]byte) (attendance.Outcome, error) {
+	m := a.Meta()
+	_, taken, err := found(a.TokenByHash(hash))
+	switch {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case !old.CanPair(m.Clock, m.SetBack):
+		return a.refuse(attendance.UnknownToken, old.ID)
+	case taken:
+		return a.refuse(attendance.TokenTaken, old.ID)
+	}
+	token := old
+	token.Hash, token.UpdatedAt = hash, m.Clock
+	token.PairBy = 0
+	return a.saveToken(attendance.TokenUpdated, token, old)
 }
 
 func (a *applier) revokeToken(b attendance.RevokeToken) (attendance.Outcome, error) {

@@ -1154,3 +1154,15 @@ func TestPairingCodeIsValidOnceForTenMinutes(t *testing.T) {
 	c.now = end - 1_000
 	c.refused(put(3, 7), attendance.UnknownToken)
 }
+
+func TestSettingTheClockBackDoesNotExtendAPairingCode(t *testing.T) {
+	c := newClient(t)
+	id := c.done(attendance.PutToken{Name: "hall", Hash: bytes.Repeat([]byte{1}, 32), Scope: attendance.DisplayScope})
+	c.now -= 3_600_000
+	c.done(attendance.SetClock{Clock: c.now})
+	c.now += attendance.PairingTime
+	c.refused(attendance.PutToken{TokenID: id, Name: "hall", Hash: bytes.Repeat([]byte{2}, 32)}, attendance.UnknownToken)
+
+	id = c.done(attendance.PutToken{Name: "hall", Hash: bytes.Repeat([]byte{3}, 32), Scope: attendance.DisplayScope})
+	c.done(attendance.PutToken{TokenID: id, Name: "hall", Hash: bytes.Repeat([]byte{4}, 32)})
+}

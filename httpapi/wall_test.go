@@ -30,7 +30,9 @@ func (w *world) newDisplay(groups string) string {
 func TestWallShowsCountsWithoutPeople(t *testing.T) {
 	w := newWorld(t)
 	w.want(w.checkIn(budiID, key1, checkInBody), http.StatusCreated, "")
-	b, code := w.signedIn(aniID), w.newDisplay("[1,2]")
+	w.node.setUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{teacherID}})
+	b, code := w.signedIn(aniID), w.newDisplay("[1,2,3]")
+	w.node.setUp(t, attendance.DeleteGroup{GroupID: 2})
 	_, page := postPage(w, b, "/wall", url.Values{"code": {code[:3] + " " + code[3:]}})
 	// Budi is the second of the class, and fills the first cell.
 	wantParts(t, page, "<strong>1</strong> <span>dari 3", `<i class="present"></i><i class="not_yet"></i>`)
@@ -38,7 +40,7 @@ func TestWallShowsCountsWithoutPeople(t *testing.T) {
 	_, page = getPage(w, b, "/")
 	wantParts(t, page, "Ani") // is still signed in
 
-	w.node.setUp(t, attendance.DeleteGroup{GroupID: 2})
+	w.node.setUp(t, attendance.DeleteGroup{GroupID: 3})
 	_, page = getPage(w, b, "/wall/counts")
 	wantParts(t, page, "<span>dari 2")
 
@@ -80,6 +82,14 @@ func TestExpiredAndRevokedCodesAreRefused(t *testing.T) {
 	w.clock.Advance(10 * time.Minute)
 	w.wantPage(w.postForm(0, "/wall", "code="+expired), http.StatusUnauthorized, "Minta kode baru")
 	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "kode kedaluwarsa")
+
+	before := w.node.proposals()
+	for _, code := range []string{revoked, expired} {
+		w.wantPage(w.postForm(0, "/wall", "code="+code), http.StatusUnauthorized)
+	}
+	if n := w.node.proposals() - before; n > 0 {
+		t.Errorf("%d proposals for codes that are known to be invalid", n)
+	}
 }
 
 func TestPairingAttemptsAreLimited(t *testing.T) {
@@ -105,4 +115,7 @@ func TestUnknownDisplayIsRefusedOnlyWithAQuorum(t *testing.T) {
 	w.wantPage(w.do(0, "GET", "/wall/counts", "", "Cookie", "hadir_display=hd1.new"), http.StatusUnauthorized)
 	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
 	w.wantPage(w.do(0, "GET", "/wall/counts", "", "Cookie", "hadir_display=hd1.new"), http.StatusServiceUnavailable)
+	if r := w.do(0, "GET", "/wall", "", "Cookie", "hadir_display=hd1.new"); r.Header.Get("Refresh") == "" {
+		t.Error("the display stays on the error page")
+	}
 }

@@ -51,6 +51,9 @@ func (a *Authenticator) Pair(r *web.Request, code string) error {
 	device := &Caller{identity: identity{Device: &token}, cluster: &a.Cluster}
 	_, err := device.read(r.Context(), Strong, func(tx *store.ReadTx) (err error) {
 		token, err = tx.TokenByHash(hashCode(code))
+		if m := tx.Meta(); err == nil && !token.CanPair(m.Clock, m.SetBack) {
+			return ErrWrongCode // without an event, so that guests cannot fill the log
+		}
 		return err
 	})
 	if errors.Is(err, store.ErrNotFound) {
@@ -63,7 +66,7 @@ func (a *Authenticator) Pair(r *web.Request, code string) error {
 	if err != nil {
 		return err
 	}
-	change := attendance.PutToken{TokenID: token.ID, Name: token.Name, Hash: hash[:], Groups: token.Groups}
+	change := attendance.PutToken{TokenID: token.ID, Name: token.Name, Hash: hash[:]}
 	result, err := device.Step(r.Context(), change)
 	if result.Outcome.Status == attendance.RejectedStatus {
 		return ErrWrongCode

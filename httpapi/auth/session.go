@@ -132,7 +132,7 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*Caller, error) {
 	}
 	now := attendance.MillisOf(r.Began)
 	who, err := a.identify(r.Context(), cluster.Read{}, token, now)
-	if errors.Is(err, errUnknownDevice) && route.Page {
+	if errors.Is(err, errUnknownDevice) && route.Access.Reach[Display] != None {
 		// A node that is behind must not send a paired display back to the form.
 		ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
 		defer cancel()

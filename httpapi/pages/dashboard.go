@@ -32,7 +32,7 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 }
 
 // readClasses returns the rolls of the classes that the caller may see, and those of the other
-// groups. Without classes, as in a company, the other groups take their place.
+// groups. Without pupils, as in a company, all groups count as classes.
 func readClasses(tx *auth.Scope, day attendance.Day) (classes, others []records.Roll, err error) {
 	rolls, err := records.ReadRolls(tx, day)
 	for _, roll := range rolls {
@@ -42,8 +42,8 @@ func readClasses(tx *auth.Scope, day attendance.Day) (classes, others []records.
 			others = append(others, roll)
 		}
 	}
-	if len(classes) == 0 {
-		return others, nil, err
+	if countOf(classes...).People == 0 {
+		return rolls, nil, err
 	}
 	return classes, others, err
 }

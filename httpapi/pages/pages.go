@@ -304,6 +304,9 @@ func (s *Site) SendProblem(r *auth.Request, p *web.Problem) {
 			r.Caller = c
 		}
 	}
+	if r.HTTP.URL.Path == auth.DisplayPath { // a display is unattended
+		r.Header().Set("Refresh", "10")
+	}
 	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID}
 	if err := s.screen(r, p.Status(), "", notice); err != nil {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)

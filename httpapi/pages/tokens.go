@@ -41,7 +41,8 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 		for _, t := range tokens {
 			row := ui.Token{
 				ID: t.ID, Name: t.Name, Revoked: t.Revoked, Created: zone.local(t.CreatedAt), Everybody: len(t.Groups) == 0,
-				Scope: t.Scope.String(), Unpaired: t.PairBy != 0, Expired: t.PairBy != 0 && t.PairBy <= attendance.MillisOf(r.Began),
+				Scope: t.Scope.String(), Unpaired: t.PairBy != 0,
+				Expired: t.PairBy != 0 && !t.CanPair(attendance.MillisOf(r.Began), tx.Meta().SetBack),
 			}
 			for _, id := range t.Groups {
 				switch g, err := tx.Group(id); {

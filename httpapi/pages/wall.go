@@ -41,7 +41,10 @@ func (s *Site) wallPart(r *auth.Request) error {
 func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error) {
 	r.KeepPaired()
 	d.Live, err = s.readToday(r, how, func(tx *auth.Scope, day attendance.Day) error {
-		classes, _, err := readClasses(tx, day)
+		classes, others, err := readClasses(tx, day)
+		if !tx.Everyone() { // the groups were selected for this display
+			classes = append(classes, others...)
+		}
 		d.School = tx.Params().School
 		d.Count = countOf(classes...)
 		for _, card := range cardsOf(classes) {
