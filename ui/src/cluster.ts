@@ -50,7 +50,8 @@ Alpine.data("cluster", () => ({
 
     /** tell returns the sentences about the last gap. */
     const tell = ({ node, at, over, held }: Gap, leader: string, since: number): [string, string] => {
-      if (!over || !leader) return [text("view.died", node), held.length ? texts.count("view.waiting", held.length, held.length) : ""];
+      const outdated = leader === node && since <= at; // the views are from before the failure
+      if (!over || !leader || outdated) return [text("view.died", node), held.length ? texts.count("view.waiting", held.length, held.length) : ""];
       const headline = text(since > at ? "view.replaced" : "view.stayed", node, leader);
       return [headline, held.length ? texts.count("view.recorded", held.length, held.length) : text("view.unharmed")];
     };
