@@ -42,7 +42,7 @@ func TestWallShowsCountsWithoutPeople(t *testing.T) {
 
 	w.node.setUp(t, attendance.DeleteGroup{GroupID: 3})
 	_, page = getPage(w, b, "/wall/counts")
-	wantParts(t, page, "<span>dari 2")
+	wantParts(t, page, "<span>dari 2", `data-cells="[present not_yet]"`)
 
 	w.node.setUp(t, attendance.RevokeToken{TokenID: 1})
 	r, _ := getPage(w, b, "/wall/counts")

@@ -38,6 +38,8 @@ type Card struct {
 	ID    uint64
 	Name  string
 	Cells []Code
+	// Packed sends the cells as one attribute, for a script. Parsing 1 500 elements takes half a frame.
+	Packed bool
 }
 
 // Dashboard has the attendance of today.

@@ -22,7 +22,7 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 			return err
 		}
 		d.Count = countOf(classes...)
-		d.Classes, d.Others = cardsOf(classes), cardsOf(others)
+		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
 		d.Chart = ui.NewChart(tx.Stats(day).Minutes[attendance.In])
 		d.Rows, err = latestRows(tx, day)
@@ -69,9 +69,9 @@ func countOf(rolls ...records.Roll) (c ui.Count) {
 	return c
 }
 
-func cardsOf(rolls []records.Roll) (cards []ui.Card) {
+func cardsOf(r *auth.Request, rolls []records.Roll) (cards []ui.Card) {
 	for _, roll := range rolls {
-		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll)}
+		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll), Packed: r.Route.Part}
 		for _, m := range roll.Members {
 			card.Cells = append(card.Cells, codeOf(m))
 		}

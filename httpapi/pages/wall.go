@@ -47,7 +47,7 @@ func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error
 		}
 		d.School = tx.Params().School
 		d.Count = countOf(classes...)
-		for _, card := range cardsOf(classes) {
+		for _, card := range cardsOf(r, classes) {
 			if card.People == 0 {
 				continue
 			}

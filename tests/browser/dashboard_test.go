@@ -52,3 +52,33 @@ func TestDashboardUpdatesInPlace(t *testing.T) {
 	p.click(".stats a")
 	p.await("document.querySelectorAll('.sheet[open] .persons li').length === 3")
 }
+
+// replayBoard answers the next request for the dashboard with an earlier response, as a node does that is cut off.
+// The request after it shows that the page has processed the response.
+const replayBoard = `new Promise((done) => {
+	const fetchNow = fetch;
+	const refresh = () => document.dispatchEvent(new CustomEvent("hadir:refresh"));
+	let replayed = false;
+	window.fetch = async (url, options) => {
+		if (url !== "/dashboard/board") return fetchNow(url, options);
+		if (replayed) done(` + filledCells + `);
+		else setTimeout(refresh);
+		replayed = true;
+		return new Response(window.earlier);
+	};
+	refresh();
+})`
+
+func TestDashboardIgnoresANodeThatIsBehind(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.node(0))
+	p.signIn(demo.account(t, "admin"))
+	p.open("/dashboard")
+	before := value[int](p, "window.earlier = document.querySelector('.board').innerHTML; "+filledCells)
+	demo.checkIn(t, demo.student(t), "in")
+	p.await(fmt.Sprintf("%s > %d", filledCells, before))
+	if got := value[int](p, replayBoard); got <= before {
+		t.Errorf("the page went back to %d pupils", got)
+	}
+}

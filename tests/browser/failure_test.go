@@ -217,7 +217,8 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 		}
 	}
 	slices.Sort(want)
-	dashboard.await(fmt.Sprintf("%s === %d && document.querySelector('.stats strong').innerText === '%[2]d'", filledCells, len(arrived)))
+	const figure = "Number(document.querySelector('.stats strong').innerText.replace(',', ''))"
+	dashboard.await(fmt.Sprintf("%s === %d && %s === %[2]d", filledCells, len(arrived), figure))
 	must(t, api.Await(within(t, 20*time.Second), func() error {
 		got := slices.DeleteFunc(dashboard.Events(), func(seq uint64) bool { return !slices.Contains(want, seq) })
 		if !slices.Equal(want, got) {

@@ -14,6 +14,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"os"
 	"os/signal"
@@ -68,7 +69,7 @@ func run(ctx context.Context, c config) (err error) {
 			return err
 		}
 	}
-	cluster, err := harness.New(harness.Options{Bin: c.bin, Dir: filepath.Join(dir, "nodes"), Students: c.pupils})
+	cluster, err := harness.New(harness.Options{Bin: c.bin, Dir: filepath.Join(dir, "nodes"), Students: c.pupils, ClassSize: 36})
 	if err != nil {
 		return err
 	}
@@ -178,7 +179,7 @@ func sendCheckIns(ctx context.Context, cluster *harness.Cluster, c config) error
 	ticker := time.NewTicker(time.Second / time.Duration(c.rate))
 	defer ticker.Stop()
 	failed := make(chan error, c.pupils)
-	for i := range c.pupils {
+	for _, i := range rand.Perm(c.pupils) { // so that many classes change at once
 		select {
 		case <-ticker.C:
 		case <-ctx.Done():

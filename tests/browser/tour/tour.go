@@ -21,14 +21,14 @@ type Page struct {
 const maxPages = 100
 
 // links returns the targets of all links to pages of this site.
-const links = `[...document.querySelectorAll("a[href]")].filter((a) => a.origin === location.origin && !a.hasAttribute("download")).map((a) => a.pathname + a.search)`
+const links = `[...document.querySelectorAll("a[href]:not([inert] *)")].filter((a) => a.origin === location.origin && !a.hasAttribute("download")).map((a) => a.pathname + a.search)`
 
 // Home returns the first page.
 func Home() Page { return Page{"/", "home"} }
 
 // Public returns the pages that are the same for all users. There may be no links to them.
 func Public() []Page {
-	return []Page{{"/api/docs", "api-docs"}, {"/wall", "pairing"}, {"/offline", "offline"}, {"/no-such-page", "no-such-page"}}
+	return []Page{{"/api/docs", "api-docs"}, {"/wall", "wall"}, {"/offline", "offline"}, {"/no-such-page", "no-such-page"}}
 }
 
 // Walk opens the given pages, follows links from there to one page of each kind, and calls visit on

@@ -3,6 +3,7 @@
 import morphdom from "morphdom";
 
 const maxFactor = 4; // of the interval, after failures
+const holdTime = 30_000; // for which a node that is behind cannot replace newer content
 const sortInterval = 10_000; // between two changes of the order of a list with data-steady
 
 /** poll refreshes a part from now on, except while its data-poll is empty. */
@@ -11,15 +12,17 @@ export function poll(part: HTMLElement): void {
   let failed = 0;
   let timer = 0;
   let shownAt = 0; // when the present content was requested
+  let loading = ""; // URL of the request in flight
+  let outdated = false; // there was new data during that request
   let sortedAt = performance.now();
 
-  const show = (html: string): void => {
+  const show = (fresh: HTMLElement): void => {
     const start = performance.now();
-    const fresh = new DOMParser().parseFromString(html, "text/html").body;
     const list = part.querySelector("[data-steady]");
     if (list && (start - sortedAt < sortInterval || list.matches(":hover, :has(:focus-visible)"))) keepOrder(list, fresh);
     else sortedAt = start;
-    morphdom(part, fresh, { childrenOnly: true, onBeforeElUpdated: prepare });
+    morphdom(part, fresh, { childrenOnly: true, onBeforeElUpdated: prepare, onBeforeElChildrenUpdated: (shown) => !shown.hasAttribute("data-cells") });
+    part.querySelectorAll<HTMLElement>("[data-cells]").forEach(unpack);
     part.dispatchEvent(new Event("hadir:shown"));
   };
 
@@ -30,20 +33,28 @@ export function poll(part: HTMLElement): void {
     if (!response.ok) throw new Error(String(response.status));
     const html = await response.text();
     if (requestedAt < shownAt || url !== part.dataset["poll"] || inUse(part)) return;
+    const fresh = new DOMParser().parseFromString(html, "text/html").body;
+    if (seqOf(fresh) < seqOf(part) && requestedAt - shownAt < holdTime) return;
     shownAt = requestedAt;
-    show(html);
+    show(fresh);
   };
 
   const refresh = async (index?: number): Promise<void> => {
     clearTimeout(timer);
     const url = part.dataset["poll"];
     if (url && !document.hidden) {
+      // Requests must not pile up on a slow node. One with an index is the user's own change, and does not wait.
+      outdated = loading === url && !index;
+      if (outdated) return;
+      loading = url;
       failed = await load(url, index).then(() => 0, () => failed + 1);
+      loading = "";
       // After a single failure another node may respond, so only the second one is shown.
       part.classList.toggle("lost", failed > (part.hasChildNodes() ? 1 : 0));
     }
     clearTimeout(timer); // of a refresh that ended meanwhile
-    timer = setTimeout(refresh, delay(every, failed, Math.random()));
+    timer = setTimeout(refresh, outdated ? 0 : delay(every, failed, Math.random()));
+    outdated = false;
   };
 
   timer = setTimeout(refresh, part.hasChildNodes() ? every : 0); // an empty part is filled at once
@@ -52,10 +63,30 @@ export function poll(part: HTMLElement): void {
   document.addEventListener("visibilitychange", () => void refresh());
 }
 
+/** seqOf returns the last event that the content of a part includes, or 0 if it names none. */
+function seqOf(part: HTMLElement): number {
+  return Number(part.querySelector<HTMLElement>("[data-seq]")?.dataset["seq"] ?? 0);
+}
+
 /** prepare keeps what the user has unfolded, and reports whether an element has changed. */
 function prepare(shown: HTMLElement, fresh: HTMLElement): boolean {
   if (shown instanceof HTMLDetailsElement) fresh.toggleAttribute("open", shown.open);
   return !shown.isEqualNode(fresh);
+}
+
+const unpacked = new WeakMap<Element, string>();
+
+/** unpack gives an element one cell for each word of its data-cells. */
+function unpack(cells: HTMLElement): void {
+  const packed = cells.dataset["cells"] ?? "";
+  if (unpacked.get(cells) === packed) return;
+  unpacked.set(cells, packed);
+  const codes = packed.match(/\w+/g) ?? [];
+  while (cells.childElementCount > codes.length) cells.lastElementChild?.remove();
+  codes.forEach((code, i) => {
+    const cell = cells.children[i] ?? cells.appendChild(document.createElement("i"));
+    if (cell.className !== code) cell.className = code;
+  });
 }
 
 /** keepOrder sorts the items in fresh like those of a list on the page. New items come last. */
