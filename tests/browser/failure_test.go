@@ -134,23 +134,6 @@ const watchVerdicts = `(() => {
 	return true;
 })()`
 
-// makeLeader transfers leadership until a node leads.
-func (s *demo) makeLeader(t *testing.T, node string) {
-	t.Helper()
-	for range 20 {
-		s.healthy(t) // all nodes report the same leader
-		v, err := s.admin.Cluster(within(t, 5*time.Second))
-		must(t, err)
-		if v.LeaderID == node {
-			return
-		}
-		// The transfer may time out. The next round reads the leader again.
-		_, err = s.admin.Do(within(t, 10*time.Second), http.MethodPost, "/api/v1/cluster/transfer", "", nil)
-		must(t, err)
-	}
-	t.Fatalf("%s does not become the leader", node)
-}
-
 // TestNothingIsLostWhenTheLeaderIsKilled starts a simulated school morning and kills the leader with the
 // button on the cluster page. The dashboard must get every check-in once. The cluster page must show how long
 // none was recorded, what became of those that had to wait, and that none was lost.
@@ -180,8 +163,10 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 	}
 	press("Start a school morning")
 	dashboard.await(filledCells + " >= 100")
-	demo.makeLeader(t, dashboard.Stream()) // so that the stream of the dashboard breaks, too
-	killed := dashboard.Stream()
+	demo.healthy(t)
+	view, err := demo.admin.Cluster(within(t, 5*time.Second))
+	must(t, err)
+	killed := view.LeaderID
 	clusterPage.await(leads + " === '" + killed + "'")
 	clusterPage.click("button.danger")
 	told := func(text string) string {
@@ -194,12 +179,22 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 	if verdicts := value[[]string](clusterPage, "window.verdicts"); slices.Contains(verdicts, "stopped") || slices.Contains(verdicts, "unreachable") {
 		t.Errorf("verdicts %v, although two of three nodes were always up", verdicts)
 	}
-	if dashboard.Stream() == killed {
-		t.Errorf("the stream of the dashboard still comes from %s", killed)
-	}
 
 	press("Start " + killed)
 	clusterPage.await(downNodes + ".length === 0")
+
+	// The stream of the dashboard breaks, too, whichever node serves it.
+	demo.healthy(t)
+	serving := dashboard.Stream()
+	demo.kill(t, serving)
+	must(t, api.Await(within(t, 20*time.Second), func() error {
+		if dashboard.Stream() == serving {
+			return fmt.Errorf("the stream of the dashboard still comes from %s", serving)
+		}
+		return nil
+	}))
+	demo.restart(t)
+
 	press("Stop the school morning")
 	clusterPage.await(`document.querySelector(".sum").innerText.includes("0 lost · checked on n1, n2, n3")`)
 	demo.healthy(t)
