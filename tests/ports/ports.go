@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	first = 5_000
+	first = 10_500 // browsers refuse several ports up to 10080
 	last  = 32_000
 	block = 500 // size of the ranges; a program claims one by listening on its first port
 )
