@@ -90,6 +90,8 @@ func TestDashboardHasOneCellForEachPupil(t *testing.T) {
 	w.want(w.checkIn(citraID, key1, checkInBody), http.StatusCreated, "")
 	page = w.wantPage(w.get(teacherID, "/dashboard"), http.StatusOK, "<strong>1</strong> dari 2 hadir", `class="name">Budi<`)
 	wantAbsent(t, page, "Citra", "X-2")
+	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "Budi", "Citra")
+	w.wantPage(w.get(aniID, "/dashboard"), http.StatusForbidden)
 
 	w.clock.Advance(24 * time.Hour)
 	w.wantPage(w.get(adminID, "/dashboard/board"), http.StatusOK, "<strong>0</strong> dari 3 hadir")

@@ -221,4 +221,7 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 		}
 		return nil
 	}))
+	if listed := value[int](dashboard, "document.querySelectorAll('#arrivals li').length"); listed != 10 {
+		t.Errorf("the list has %d of %d records, want 10", listed, len(want))
+	}
 }
