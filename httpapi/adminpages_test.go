@@ -24,6 +24,9 @@ const (
 		"export_margin=10000&time_zone=Asia/Jakarta"
 )
 
+// seenField matches the fingerprint in the form of the parameters.
+var seenField = regexp.MustCompile(`name="seen" value="([^"]+)"`)
+
 // upload returns the body of a form with a file and the pressed button.
 func upload(file, step string) string {
 	return "--grenze\r\nContent-Disposition: form-data; name=\"file\"; filename=\"people.csv\"\r\nContent-Type: text/csv\r\n\r\n" + file +
@@ -448,7 +451,7 @@ func TestParamsPage(t *testing.T) {
 		return p
 	}
 	page := w.wantPage(w.get(adminID, "/admin/params"), http.StatusOK, `name="window" type="number" min="0" step="1" required value="5"`, "Asia/Makassar", " WIB")
-	seen := regexp.MustCompile(`name="seen" value="([^"]+)"`).FindStringSubmatch(page)[1]
+	seen := seenField.FindStringSubmatch(page)[1]
 	start := params()
 	before := w.node.proposals()
 
@@ -474,7 +477,7 @@ func TestParamsPage(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/params", other+"&step=apply&seen="+seen), http.StatusConflict, "Orang lain baru saja mengubah", "2 detik", "3 detik")
 
 	// A change of the zone sets its offsets.
-	seen = regexp.MustCompile(`name="seen" value="([^"]+)"`).FindStringSubmatch(string(w.get(adminID, "/admin/params").body))[1]
+	seen = seenField.FindStringSubmatch(string(w.get(adminID, "/admin/params").body))[1]
 	zone := strings.Replace(paramsForm, "Jakarta", "Makassar", 1)
 	w.wantDone(w.postForm(adminID, "/admin/params", zone+"&step=apply&seen="+seen), "/admin/params", "params_set")
 	if p := params(); p.Zone.Name != "Asia/Makassar" || p.Zone.Changes[0].OffsetS != 8*3600 {
@@ -582,8 +585,7 @@ func TestOnlinePage(t *testing.T) {
 
 func TestPagesShowTheNameOfTheSchool(t *testing.T) {
 	w := newWorld(t)
-	_, seen, _ := strings.Cut(string(w.get(adminID, "/admin/params").body), `name="seen" value="`)
-	seen, _, _ = strings.Cut(seen, `"`)
+	seen := seenField.FindStringSubmatch(string(w.get(adminID, "/admin/params").body))[1]
 	form := paramsForm + "&step=apply&seen=" + seen + "&school_name="
 	w.wantPage(w.postForm(adminID, "/admin/params", form+strings.Repeat("x", 201)), http.StatusBadRequest, `id="wrong-school_name"`)
 	page := w.wantDone(w.postForm(adminID, "/admin/params", form+"SMP+<7>"), "/admin/params", "params_set")

@@ -72,7 +72,12 @@ func (a *Authenticator) checkRate(r *web.Request, c *Caller) error {
 	if wait == 0 {
 		return nil
 	}
-	p := web.NewProblem(web.CodeRateLimited, "This account sends too many requests. Nothing was done. Wait before the next one.")
+	return rateLimited(wait, "This account sends too many requests. Nothing was done. Wait before the next one.")
+}
+
+// rateLimited returns the problem of a request that may be repeated after a wait.
+func rateLimited(wait time.Duration, detail string) error {
+	p := web.NewProblem(web.CodeRateLimited, detail)
 	p.Retry = wait
 	return p
 }
@@ -86,9 +91,7 @@ var (
 )
 
 func tooManyAttempts(wait time.Duration) error {
-	p := web.NewProblem(web.CodeRateLimited, "Wait before the next attempt.")
-	p.Retry = wait
-	return p
+	return rateLimited(wait, "Wait before the next attempt.")
 }
 
 // failureKey is a network, or an account in a network.

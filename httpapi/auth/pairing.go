@@ -106,8 +106,5 @@ func (r *Request) KeepPaired() {
 }
 
 func setDisplayCookie(r *web.Request, secret string) {
-	http.SetCookie(r.Writer(), &http.Cookie{
-		Name: displayCookie, Value: secret, Path: DisplayPath, MaxAge: int(displayLife / time.Second),
-		HttpOnly: true, Secure: r.Secure(), SameSite: http.SameSiteLaxMode,
-	})
+	r.SetCookie(http.Cookie{Name: displayCookie, Value: secret, Path: DisplayPath, MaxAge: int(displayLife / time.Second)})
 }

@@ -211,21 +211,15 @@ func (a *Authenticator) newSession(user attendance.User, by signer) (Session, er
 	return Session{Token: c.Sign(by.secret.Value), User: user, Expires: c.Expires}, nil
 }
 
-// SetCookie stores a session in the browser, out of reach of scripts and of other sites.
+// SetCookie stores a session in the browser.
 // It sends an age instead of a date, because the clock of a phone may be wrong.
 func SetCookie(r *web.Request, s Session) {
-	http.SetCookie(r.Writer(), &http.Cookie{
-		Name: cookieName, Value: s.Token, Path: "/", MaxAge: int(sessionLife / time.Second), HttpOnly: true, Secure: r.Secure(),
-		SameSite: http.SameSiteLaxMode,
-	})
+	r.SetCookie(http.Cookie{Name: cookieName, Value: s.Token, Path: "/", MaxAge: int(sessionLife / time.Second)})
 }
 
 // DropCookie deletes the session of the browser.
 func DropCookie(r *web.Request) {
-	http.SetCookie(r.Writer(), &http.Cookie{
-		Name: cookieName, Path: "/", Expires: time.Unix(1, 0), MaxAge: -1, HttpOnly: true, Secure: r.Secure(),
-		SameSite: http.SameSiteLaxMode,
-	})
+	r.SetCookie(http.Cookie{Name: cookieName, Path: "/", Expires: time.Unix(1, 0), MaxAge: -1})
 }
 
 // Owner returns the administrator who started a job, with their present rights. The error

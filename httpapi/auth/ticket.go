@@ -42,9 +42,7 @@ func (a *Authenticator) NewTicket(r *Request) (name string, until time.Time, err
 	}
 	name, until = base64.RawURLEncoding.EncodeToString(b[:]), r.Began.Add(ticketLife)
 	if !a.tickets.add(r.Began, name, ticket{r.User.ID, r.token, until}) {
-		p := web.NewProblem(web.CodeRateLimited, "This account has many unused tickets. Use one, or wait.")
-		p.Retry = ticketLife
-		return "", until, p
+		return "", until, rateLimited(ticketLife, "This account has many unused tickets. Use one, or wait.")
 	}
 	return name, until, nil
 }

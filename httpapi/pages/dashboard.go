@@ -42,7 +42,7 @@ func readClasses(tx *auth.Scope, day attendance.Day) (classes, others []records.
 			others = append(others, roll)
 		}
 	}
-	if countOf(classes...).People == 0 {
+	if !slices.ContainsFunc(classes, func(class records.Roll) bool { return len(class.Members) > 0 }) {
 		return rolls, nil, err
 	}
 	return classes, others, err

@@ -192,10 +192,7 @@ func langOf(r *auth.Request) ui.Lang {
 // keepLang stores a choice of the language in the browser.
 func keepLang(r *auth.Request) {
 	if lang, ok := ui.ParseLang(r.HTTP.URL.Query().Get("lang")); ok {
-		http.SetCookie(r.Writer(), &http.Cookie{
-			Name: langCookie, Value: string(lang), Path: "/", MaxAge: 365 * 24 * 3600, HttpOnly: true, Secure: r.Secure(),
-			SameSite: http.SameSiteLaxMode,
-		})
+		r.SetCookie(http.Cookie{Name: langCookie, Value: string(lang), Path: "/", MaxAge: 365 * 24 * 3600})
 	}
 }
 

@@ -48,18 +48,3 @@ func (d *Day) Read(ctx context.Context, c *auth.Caller, how cluster.Read, f func
 		how = cluster.Read{MinIndex: fresh.Index}
 	}
 }
-
-// GroupCount is a group with its people of today.
-type GroupCount struct {
-	attendance.Group
-	today.Count
-}
-
-// GroupCounts returns the groups that the caller may see, by id.
-func GroupCounts(s *auth.Scope, totals today.Totals) (counts []GroupCount, err error) {
-	groups, err := s.VisibleGroups()
-	for _, g := range groups {
-		counts = append(counts, GroupCount{g, totals.Groups[g.ID]})
-	}
-	return counts, err
-}

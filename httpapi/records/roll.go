@@ -35,7 +35,7 @@ func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
 	sortGroups(groups)
 	rolls := make([]Roll, len(groups))
 	for i, g := range groups {
-		if rolls[i], err = ReadRoll(s, g.ID, day); err != nil {
+		if rolls[i], err = readRoll(s.ReadTx, g, day); err != nil {
 			return nil, err
 		}
 	}
@@ -47,11 +47,17 @@ func ReadRoll(s *auth.Scope, group uint64, day attendance.Day) (roll Roll, err e
 	if err := s.NeedGroup(group); err != nil {
 		return roll, err
 	}
-	if roll.Group, err = s.Group(group); err != nil {
+	g, err := s.Group(group)
+	if err != nil {
 		return roll, err
 	}
-	for _, user := range s.PeopleOf(group, store.Member) {
-		m, err := readMember(s.ReadTx, user, day)
+	return readRoll(s.ReadTx, g, day)
+}
+
+func readRoll(tx *store.ReadTx, g attendance.Group, day attendance.Day) (Roll, error) {
+	roll := Roll{Group: g}
+	for _, user := range tx.PeopleOf(g.ID, store.Member) {
+		m, err := readMember(tx, user, day)
 		if err != nil {
 			return roll, err
 		}

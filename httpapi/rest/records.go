@@ -135,9 +135,9 @@ func (a *API) getStatsToday(r *auth.Request) error {
 	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *auth.Scope, totals today.Totals) error {
 		out = jsonStats(s.Stats(totals.Day), totals)
 		out.TimeZone = s.Params().Zone.Name
-		groups, err := records.GroupCounts(s, totals)
+		groups, err := s.VisibleGroups()
 		for _, g := range groups {
-			out.Groups = append(out.Groups, groupCountJSON{g.ID, g.Name, g.Kind.String(), g.Members, g.Count})
+			out.Groups = append(out.Groups, groupCountJSON{g.ID, g.Name, g.Kind.String(), g.Members, totals.Groups[g.ID]})
 		}
 		return err
 	})

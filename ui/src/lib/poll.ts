@@ -57,7 +57,7 @@ export function poll(part: HTMLElement): void {
     outdated = false;
   };
 
-  timer = setTimeout(refresh, part.hasChildNodes() ? every : 0); // an empty part is filled at once
+  timer = setTimeout(refresh, every);
   // Other scripts send this event when there is new data, with its index if they know it.
   document.addEventListener("hadir:refresh", (event) => void refresh((event as CustomEvent<number | undefined>).detail));
   document.addEventListener("visibilitychange", () => void refresh());
