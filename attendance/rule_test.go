@@ -214,9 +214,9 @@ func TestQuietOperations(t *testing.T) {
 	}
 }
 
-func TestFoldEmail(t *testing.T) {
+func TestFold(t *testing.T) {
 	for in, want := range map[string]string{"": "", "A@B": "a@b", "Z@[`{": "z@[`{", "ÀÉ@x": "ÀÉ@x", "\u212a@x": "\u212a@x"} {
-		if got := FoldEmail(in); got != want {
+		if got := Fold(in); got != want {
 			t.Errorf("%q folds to %q, want %q", in, got, want)
 		}
 	}

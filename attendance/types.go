@@ -141,7 +141,7 @@ func (p Principal) valid() bool {
 type User struct {
 	ID           uint64
 	Name         string
-	Email        string // as entered; unique when folded, see FoldEmail
+	Email        string // as entered; unique when folded, see Fold
 	Role         Role
 	Active       bool
 	SessionEpoch uint64 // sessions signed under a smaller one are invalid
@@ -238,9 +238,9 @@ type Record struct {
 	UpdatedAt    Millis // time when FirstSeenAt was last lowered, else CreatedAt
 }
 
-// FoldEmail returns the form in which an email address is unique. It folds only ASCII letters: the
+// Fold returns the form in which an email address is unique. It folds only ASCII letters: the
 // Unicode tables differ between Go versions, and two versions may run side by side during an upgrade.
-func FoldEmail(s string) string {
+func Fold(s string) string {
 	b := []byte(s)
 	for i, c := range b {
 		if 'A' <= c && c <= 'Z' {

@@ -155,7 +155,7 @@ func journalName(email string) string {
 	if !strings.Contains(email, "@") {
 		return "(no address)"
 	}
-	email = attendance.FoldEmail(strings.ToValidUTF8(email, "?"))
+	email = attendance.Fold(strings.ToValidUTF8(email, "?"))
 	if len(email) > maxJournalName {
 		email = strings.ToValidUTF8(email[:maxJournalName], "") + "…"
 	}

@@ -115,7 +115,7 @@ func networkOf(from netip.Addr) netip.Prefix {
 
 func failureKeys(from netip.Addr, email string) (address, account failureKey) {
 	network := networkOf(from)
-	return failureKey{from: network}, failureKey{from: network, account: attendance.FoldEmail(email)}
+	return failureKey{from: network}, failureKey{from: network, account: attendance.Fold(email)}
 }
 
 // wait returns how long the next attempt must wait.

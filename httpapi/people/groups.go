@@ -34,7 +34,7 @@ type GroupFilter struct {
 
 // ReadGroupFilter reads the parameters q and kind.
 func ReadGroupFilter(q *web.Query) GroupFilter {
-	f := GroupFilter{Text: attendance.FoldEmail(q.Text("q"))}
+	f := GroupFilter{Text: attendance.Fold(q.Text("q"))}
 	if s := q.Text("kind"); s != "" {
 		kind, ok := attendance.ParseGroupKind(s)
 		if !ok {
@@ -49,7 +49,7 @@ func ReadGroupFilter(q *web.Query) GroupFilter {
 func (f GroupFilter) IsZero() bool { return f == GroupFilter{} }
 
 func (f GroupFilter) keeps(g attendance.Group) bool {
-	return (f.Kind == 0 || g.Kind == f.Kind) && (f.Text == "" || strings.Contains(attendance.FoldEmail(g.Name), f.Text))
+	return (f.Kind == 0 || g.Kind == f.Kind) && (f.Text == "" || strings.Contains(attendance.Fold(g.Name), f.Text))
 }
 
 // Groups returns up to limit groups that the caller may see, by id after one, and the id

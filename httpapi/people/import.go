@@ -168,7 +168,7 @@ func (m *importer) plan(tx *store.ReadTx, rows []fileRow) error {
 			w.refuse(row.wrong)
 			continue
 		}
-		email := attendance.FoldEmail(row.email)
+		email := attendance.Fold(row.email)
 		if line, repeated := seen[email]; repeated {
 			w.refuse(invalid.New("email", invalid.Twice, line))
 			continue
@@ -186,7 +186,7 @@ func groupsByName(tx *store.ReadTx) (map[string][]attendance.Group, error) {
 	all, err := tx.AllGroups()
 	byName := make(map[string][]attendance.Group)
 	for _, g := range all {
-		name := attendance.FoldEmail(g.Name)
+		name := attendance.Fold(g.Name)
 		byName[name] = append(byName[name], g)
 	}
 	return byName, err
@@ -213,7 +213,7 @@ func (w *work) plan(tx *store.ReadTx, groups map[string][]attendance.Group) erro
 		return err
 	}
 	for _, name := range w.groups {
-		found := groups[attendance.FoldEmail(name)]
+		found := groups[attendance.Fold(name)]
 		if len(found) != 1 {
 			why := invalid.NoGroup
 			if len(found) > 1 {

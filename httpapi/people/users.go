@@ -66,7 +66,7 @@ type UserFilter struct {
 
 // ReadUserFilter reads the parameters q, role, active and group.
 func ReadUserFilter(q *web.Query) UserFilter {
-	f := UserFilter{Text: attendance.FoldEmail(q.Text("q")), Group: q.ID("group")}
+	f := UserFilter{Text: attendance.Fold(q.Text("q")), Group: q.ID("group")}
 	if s := q.Text("role"); s != "" {
 		role, ok := attendance.ParseRole(s)
 		if !ok {
@@ -85,7 +85,7 @@ func (f UserFilter) IsZero() bool { return f == UserFilter{} }
 
 func (f UserFilter) keeps(u attendance.User) bool {
 	return (f.Role == 0 || u.Role == f.Role) && (f.Active == nil || u.Active == *f.Active) &&
-		(f.Text == "" || strings.Contains(attendance.FoldEmail(u.Name), f.Text) || strings.Contains(attendance.FoldEmail(u.Email), f.Text))
+		(f.Text == "" || strings.Contains(attendance.Fold(u.Name), f.Text) || strings.Contains(attendance.Fold(u.Email), f.Text))
 }
 
 // Users returns up to limit users whom the caller may see, by id after one, and the id
@@ -162,13 +162,13 @@ func Match(s *auth.Scope, text string) (found []attendance.User, more bool, err 
 	if u, err := s.UserByEmail(text); !errors.Is(err, store.ErrNotFound) {
 		return single(u, err)
 	}
-	found, next, err := Users(s, UserFilter{Text: attendance.FoldEmail(text)}, 0, maxMatches)
+	found, next, err := Users(s, UserFilter{Text: attendance.Fold(text)}, 0, maxMatches)
 	if err != nil || next != 0 {
 		return found, next != 0, err
 	}
 	var exact []attendance.User
 	for _, u := range found {
-		if attendance.FoldEmail(u.Name) == attendance.FoldEmail(text) {
+		if attendance.Fold(u.Name) == attendance.Fold(text) {
 			exact = append(exact, u)
 		}
 	}

@@ -32,7 +32,7 @@ var ListParams = []string{"date", "from", "to", "user_id", "type", "node_id", "q
 // ReadList reads the filters of a list.
 func ReadList(q *web.Query) List {
 	l := NewList()
-	l.UserID, l.Node, l.Limit, l.Name = q.ID("user_id"), q.Text("node_id"), q.Limit(), attendance.FoldEmail(q.Text("q"))
+	l.UserID, l.Node, l.Limit, l.Name = q.ID("user_id"), q.Text("node_id"), q.Limit(), attendance.Fold(q.Text("q"))
 	from, hasFrom := q.Day("from")
 	to, hasTo := q.Day("to")
 	if hasFrom {
@@ -138,7 +138,7 @@ func (l List) keeps(s *auth.Scope, user uint64) (bool, error) {
 	if errors.Is(err, store.ErrNotFound) {
 		return false, nil
 	}
-	return strings.Contains(attendance.FoldEmail(u.Name), l.Name), err
+	return strings.Contains(attendance.Fold(u.Name), l.Name), err
 }
 
 // cursorAt returns the position of a record in the order of the list. The store returns
