@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
@@ -334,10 +335,21 @@ func (b PutUser) canon(c codec) {
 	c.fields(&b.UserID, &b.Name, &b.Email, (*uint8)(&b.Role))
 	if b.Active == nil && b.UserID != 0 {
 		c.w.Uint(2) // 0 and 1 are false and true
-		return
+	} else {
+		c.w.Bool(b.Active != nil && *b.Active)
 	}
-	c.w.Bool(b.Active != nil && *b.Active)
+	if b.extended() { // keys of earlier levels keep their hash
+		c.fields((*uint8)(&b.Sex))
+	}
+	for _, id := range b.Identifiers {
+		c.fields((*uint8)(&id.Kind), &id.Value)
+	}
 }
+
+func (b Join) canon(c codec)          { MembershipChange(b).canon(c) }
+func (b Promote) canon(c codec)       { c.fields(&b.From, &b.To, (*int32)(&b.On), &b.Except) }
+func (b UndoPromotion) canon(c codec) { c.fields(&b.From) }
+func (BeginDay) canon(codec)          {}
 
 func (b PutGroup) canon(c codec) {
 	c.fields(&b.GroupID, &b.Name, (*uint8)(&b.Kind), &b.AddMembers, &b.RemoveMembers, &b.AddTeachers, &b.RemoveTeachers)
@@ -407,10 +419,17 @@ func (p Params) Encode() []byte { return encode(p.canon) }
 func DecodeParams(b []byte) (Params, error) { return decode(b, (*Params).canon) }
 
 func (u *User) canon(c codec) {
-	c.version()
+	needed := func() bool {
+		return u.Sex != 0 || cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Card, u.MachinePIN, u.Dapodik) != ""
+	}
+	extended := c.extended(needed())
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
 	c.fields((*uint8)(&u.Role), &u.Active, &u.SessionEpoch, &u.CreatedAt, &u.UpdatedAt)
+	if extended {
+		c.personalFields((*uint8)(&u.Sex), &u.Login, &u.NIS, &u.NISN, &u.NIP, &u.Card, &u.MachinePIN, &u.Dapodik)
+		c.requireExtension(needed() || c.erased())
+	}
 }
 
 // Encode returns the stored form of the user.
@@ -431,6 +450,17 @@ func (g Group) Encode() []byte { return encode(g.canon) }
 
 // DecodeGroup reads what Encode wrote.
 func DecodeGroup(b []byte) (Group, error) { return decode(b, (*Group).canon) }
+
+func (p *Promotion) fields() []any { return []any{&p.From, &p.To, (*int32)(&p.On), &p.Users} }
+
+// Encode returns the stored form of the promotion.
+func (p Promotion) Encode() []byte { return EncodeRow(p.fields()...) }
+
+// DecodePromotion reads what Encode wrote.
+func DecodePromotion(b []byte) (p Promotion, err error) {
+	err = DecodeRow(b, p.fields()...)
+	return p, err
+}
 
 func (t *Token) canon(c codec) {
 	hash := t.Hash[:]

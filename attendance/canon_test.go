@@ -39,6 +39,7 @@ func storedTypes() []stored {
 	out := []stored{
 		storedType("user", anyUser, DecodeUser), storedType("group", anyGroup, DecodeGroup), storedType("token", anyToken, DecodeToken),
 		storedType("secret", anySecret, DecodeSecret), storedType("params", anyParams, DecodeParams),
+		storedType("promotion", anyPromotion, DecodePromotion),
 	}
 	for typ := TapAccepted; typ <= lastEventType; typ++ {
 		out = append(out, storedType("event "+typ.String(), func(t *rapid.T) Event { return anyEvent(t, typ) }, decodeWhole))
@@ -194,6 +195,10 @@ type example struct {
 	value any
 }
 
+var identifiedUser = User{
+	ID: 8, Sex: Female, Login: "siti", NIS: "1", NISN: "2", NIP: "3", Card: "0000000004", MachinePIN: "5", Dapodik: "6",
+}
+
 // examples returns one value of everything that is stored or hashed. Each field has a different
 // value, so that two swapped fields are found.
 func examples() []example {
@@ -213,6 +218,7 @@ func examples() []example {
 	group := Group{ID: 4, Name: "XII IPA 1", Kind: Class, Members: 36, Teachers: 2, CreatedAt: 13, UpdatedAt: 14}
 	params := DefaultParams()
 	params.Zone.Changes = append(params.Zone.Changes, ZoneChange{From: 1_800_000_000_000, OffsetS: -3600})
+	promotion := Promotion{From: 4, To: 5, On: 20647, Users: []uint64{7, 8}}
 	details := map[EventType]Detail{
 		TapAccepted: tap, TapDuplicate: duplicate, TapReview: tap, TapRejected: tap, ReviewAccepted: reviewed, ReviewDuplicate: reviewed,
 		ReviewRejected: reviewed, ClaimAccepted: reviewed, ClaimRejected: reviewed,
@@ -228,11 +234,15 @@ func examples() []example {
 		TokenRevoked:   TokenChange{ID: 2, Name: "gate", Revoked: true},
 		AuditNoted:     AuditNote{Action: "backup.taken", Subject: "n1", Note: "by hand"},
 		CommandRefused: Refusal{Op: OpPutUser, Reason: EmailTaken, Subject: 7},
+		MembershipSet:  MembershipChange{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
+		Promoted:       promotion, PromotionUndone: promotion,
 	}
 	named := DefaultParams()
 	named.School = "SMAN 1"
 	out := []example{
 		{"params with a school", named},
+		{"user with identifiers", identifiedUser}, {"promotion", promotion},
+		{"body put_user with identifiers", PutUser{UserID: 8, Sex: Male, Identifiers: []Identifier{{Kind: Email}, {NIS, "1"}}}},
 		{"params default", DefaultParams()}, {"params", params}, {"user", user}, {"group", group},
 		{"token", Token{ID: 2, Name: "gate", Hash: [32]byte{1, 2, 31: 3}, Groups: []uint64{1, 4}, Revoked: true, CreatedAt: 15, UpdatedAt: 16}},
 		{"token of a display", Token{ID: 3, Name: "hall", Hash: [32]byte{4}, Scope: DisplayScope, PairBy: 600_015, CreatedAt: 15}},
@@ -284,6 +294,10 @@ func exampleBodies() []Body {
 		PutToken{TokenID: 2, Name: "gate", Hash: bytes.Repeat([]byte{3}, 32), Groups: []uint64{1, 4}},
 		RevokeToken{TokenID: 2},
 		Audit{Action: "backup.taken", Subject: "n1", Note: "by hand"},
+		Join{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
+		Promote{From: 4, To: 5, On: 20647, Except: []uint64{7}},
+		UndoPromotion{From: 4},
+		BeginDay{},
 	}
 }
 
@@ -303,7 +317,7 @@ func TestStoredBytesAreStable(t *testing.T) {
 	}
 	chain := Hash{}
 	for _, ex := range examples() {
-		if e, ok := ex.value.(Event); ok && e.Salt == (Salt{}) {
+		if e, ok := ex.value.(Event); ok && e.Salt == (Salt{}) && e.Type <= CommandRefused { // later types would change the line
 			chain = Chain(chain, e.Encode())
 		}
 	}
@@ -360,6 +374,8 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 					f.SetUint(1)
 				case reflect.Int64:
 					f.SetInt(1)
+				case reflect.Slice:
+					f.Set(reflect.MakeSlice(f.Type(), 1, 1))
 				default:
 					t.Fatalf("%s is zero in the example", field)
 				}

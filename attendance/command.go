@@ -1,9 +1,11 @@
 package attendance
 
 import (
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -13,7 +15,10 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 2
+const Level uint32 = 3
+
+// PeopleLevel is the lowest command level with identifiers and dated memberships.
+const PeopleLevel = 3
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -67,6 +72,19 @@ type Command struct {
 	Body      Body
 }
 
+// Level returns the lowest command level at which the command may be proposed.
+func (c Command) Level() uint32 {
+	switch b := c.Body.(type) {
+	case Join, Promote, UndoPromotion, BeginDay:
+		return PeopleLevel
+	case PutUser:
+		if b.extended() || (b.UserID == 0 && b.Email == "") {
+			return PeopleLevel
+		}
+	}
+	return 1
+}
+
 // Body is the content of a command. The set of implementations is closed.
 type Body interface {
 	// Op returns the operation code.
@@ -102,13 +120,17 @@ const (
 	OpPutToken         Op = 16
 	OpRevokeToken      Op = 17
 	OpAudit            Op = 18
+	OpJoin             Op = 19
+	OpPromote          Op = 20
+	OpUndoPromotion    Op = 21
+	OpBeginDay         Op = 22
 )
 
-// Quiet reports whether the operation leaves no event. Such operations are maintenance of the
+// Quiet reports whether the operation has no event of its own. Such operations are maintenance of the
 // cluster itself, and no user proposes them.
 func (op Op) Quiet() bool {
 	switch op {
-	case OpSetLevel, OpExportMark, OpPrune, OpVerify:
+	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay:
 		return true
 	}
 	return false
@@ -122,7 +144,8 @@ var opNames = map[Op]string{
 	OpPutGroup: "put_group", OpDeleteGroup: "delete_group", OpSetParams: "set_params", OpSetClock: "set_clock",
 	OpSetLevel: "set_level", OpRotateSecret: "rotate_secret", OpBumpSessionEpoch: "bump_session_epoch",
 	OpExportMark: "export_mark", OpResolve: "resolve", OpPrune: "prune", OpVerify: "verify", OpPutToken: "put_token",
-	OpRevokeToken: "revoke_token", OpAudit: "audit",
+	OpRevokeToken: "revoke_token", OpAudit: "audit", OpJoin: "join", OpPromote: "promote",
+	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day",
 }
 
 // CheckIn records an arrival or a departure.
@@ -150,7 +173,42 @@ type PutUser struct {
 	Role         Role
 	Active       *bool // nil creates an inactive user
 	PasswordHash string
+	Sex          Sex
+	Identifiers  []Identifier // to set, by kind; an empty value removes one
 }
+
+// SetIdentifier adds the change of an identifier to the command. An empty value removes the identifier.
+func (b *PutUser) SetIdentifier(id Identifier) {
+	if id.Kind == Email && id.Value != "" {
+		b.Email = id.Value // works at every level
+		return
+	}
+	b.Identifiers = append(b.Identifiers, id)
+	slices.SortFunc(b.Identifiers, func(x, y Identifier) int { return cmp.Compare(x.Kind, y.Kind) })
+}
+
+// Apply returns the user with the fields that the command sets.
+func (b PutUser) Apply(u User) User {
+	u.Name = cmp.Or(b.Name, u.Name)
+	u.Email = cmp.Or(b.Email, u.Email)
+	u.Role = cmp.Or(b.Role, u.Role)
+	u.Sex = cmp.Or(b.Sex, u.Sex)
+	if b.Active != nil {
+		u.Active = *b.Active
+	}
+	for _, id := range b.Identifiers {
+		*u.identifier(id.Kind) = id.Value
+	}
+	return u
+}
+
+// IsEmpty reports whether the command sets nothing.
+func (b PutUser) IsEmpty() bool {
+	return b.Name == "" && b.Email == "" && b.Role == 0 && b.Active == nil && b.PasswordHash == "" && !b.extended()
+}
+
+// extended reports whether the command has fields of PeopleLevel.
+func (b PutUser) extended() bool { return b.Sex != 0 || len(b.Identifiers) > 0 }
 
 // DeactivateUser ends the rights and sessions of a user. Earlier records stay.
 type DeactivateUser struct{ UserID uint64 }
@@ -163,7 +221,7 @@ type SetPassword struct {
 
 // PutGroup creates (GroupID 0) or changes a group. A change keeps Name and Kind if they are zero.
 // It lists the members and teachers to add and remove instead of all, so that a group may be larger
-// than a command.
+// than a command. They join and leave today.
 type PutGroup struct {
 	GroupID        uint64
 	Name           string
@@ -174,7 +232,7 @@ type PutGroup struct {
 	RemoveTeachers []uint64
 }
 
-// DeleteGroup deletes a group. Its users stay.
+// DeleteGroup deletes a group with its past and planned memberships. Its users stay.
 type DeleteGroup struct{ GroupID uint64 }
 
 // SetParams replaces all parameters.
@@ -272,6 +330,10 @@ func (Verify) Op() Op           { return OpVerify }
 func (PutToken) Op() Op         { return OpPutToken }
 func (RevokeToken) Op() Op      { return OpRevokeToken }
 func (Audit) Op() Op            { return OpAudit }
+func (Join) Op() Op             { return OpJoin }
+func (Promote) Op() Op          { return OpPromote }
+func (UndoPromotion) Op() Op    { return OpUndoPromotion }
+func (BeginDay) Op() Op         { return OpBeginDay }
 
 // Check returns an error if the command is invalid, whatever the state is. The HTTP API calls it
 // before it proposes a command, and decoding calls it again, so both apply the same rules.
@@ -338,8 +400,18 @@ func (b PutUser) check() error {
 		return invalid.New("role", invalid.Unknown)
 	case len(b.PasswordHash) > MaxHash || !printable(b.PasswordHash):
 		return errors.New("password hash is malformed")
+	case b.Sex > Female:
+		return invalid.New("sex", invalid.Unknown)
 	}
-	if create || b.Email != "" {
+	for i, id := range b.Identifiers {
+		if _, known := identifierNames[id.Kind]; !known || (i > 0 && id.Kind <= b.Identifiers[i-1].Kind) {
+			return errors.New("kinds of identifiers need to be known, ascending and different")
+		}
+		if err := id.check(); err != nil && id.Value != "" {
+			return err
+		}
+	}
+	if b.Email != "" {
 		if err := CheckEmail(b.Email); err != nil {
 			return err
 		}

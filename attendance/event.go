@@ -50,6 +50,9 @@ const (
 	TokenRevoked    EventType = 23 // [TokenChange]
 	AuditNoted      EventType = 24 // [AuditNote]
 	CommandRefused  EventType = 25 // [Refusal] of a command other than a check-in
+	MembershipSet   EventType = 26 // [MembershipChange]
+	Promoted        EventType = 27 // [Promotion]
+	PromotionUndone EventType = 28 // [Promotion]
 )
 
 // String returns the name used in the API and in streams.
@@ -73,6 +76,7 @@ var eventNames = map[EventType]string{
 	GroupUpdated: "group.updated", GroupDeleted: "group.deleted", ParamsSet: "params.set", ClockSet: "clock.set",
 	SecretRotated: "secret.rotated", TokenCreated: "token.created", TokenUpdated: "token.updated",
 	TokenRevoked: "token.revoked", AuditNoted: "audit.noted", CommandRefused: "command.refused",
+	MembershipSet: "group.membership_set", Promoted: "group.promoted", PromotionUndone: "group.promotion_undone",
 }
 
 // Detail is the content of an event besides its header. The set of implementations is closed.
@@ -125,6 +129,9 @@ type GroupChange struct {
 	AddedTeachers   []uint64
 	RemovedTeachers []uint64
 }
+
+// MembershipChange is a Join that was accepted. A GroupChange reports when it takes effect.
+type MembershipChange Join
 
 // ParamsChange is the parameters after the change.
 type ParamsChange struct{ Params Params }
@@ -268,6 +275,7 @@ var emptyDetails = map[EventType]Detail{
 	ParamsSet: ParamsChange{}, ClockSet: ClockChange{}, SecretRotated: SecretChange{},
 	TokenCreated: TokenChange{}, TokenUpdated: TokenChange{}, TokenRevoked: TokenChange{},
 	AuditNoted: AuditNote{}, CommandRefused: Refusal{},
+	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{},
 }
 
 func (t Tap) canon(c codec) Detail {
@@ -327,6 +335,16 @@ func (d GroupChange) canon(c codec) Detail {
 	d.Group.canon(c)
 	c.fields(&d.AddedMembers, &d.RemovedMembers, &d.AddedTeachers, &d.RemovedTeachers)
 	return d
+}
+
+func (d MembershipChange) canon(c codec) Detail {
+	c.fields(&d.GroupID, &d.Users, &d.AsTeachers, (*int32)(&d.Since), (*int32)(&d.Until))
+	return d
+}
+
+func (p Promotion) canon(c codec) Detail {
+	c.fields(p.fields()...)
+	return p
 }
 
 func (d ParamsChange) canon(c codec) Detail {

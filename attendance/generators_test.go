@@ -92,10 +92,21 @@ func anyLocation(t *rapid.T) Location {
 }
 
 func anyUser(t *rapid.T) User {
-	return User{
+	u := User{
 		ID: anyUint(t), Name: anyText(t), Email: anyText(t), Role: Role(rapid.Uint8().Draw(t, "role")), Active: anyBool(t),
 		SessionEpoch: anyUint(t), CreatedAt: anyMillis(t), UpdatedAt: anyMillis(t),
 	}
+	if anyBool(t) {
+		u.Sex = Sex(rapid.Uint8().Draw(t, "sex"))
+	}
+	*u.identifier(rapid.SampledFrom(IdentifierKinds()).Draw(t, "kind")) = anyText(t)
+	return u
+}
+
+func anyDay(t *rapid.T) Day { return Day(rapid.Int32().Draw(t, "day")) }
+
+func anyPromotion(t *rapid.T) Promotion {
+	return Promotion{From: anyUint(t), To: anyUint(t), On: anyDay(t), Users: anyIDs(t)}
 }
 
 func anyGroup(t *rapid.T) Group {
@@ -165,6 +176,10 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 		return GroupChange{
 			Group: anyGroup(t), AddedMembers: anyIDs(t), RemovedMembers: anyIDs(t), AddedTeachers: anyIDs(t), RemovedTeachers: anyIDs(t),
 		}
+	case MembershipSet:
+		return MembershipChange{GroupID: anyUint(t), Users: anyIDs(t), AsTeachers: anyBool(t), Period: Period{anyDay(t), anyDay(t)}}
+	case Promoted, PromotionUndone:
+		return anyPromotion(t)
 	case ParamsSet:
 		return ParamsChange{Params: anyParams(t)}
 	case ClockSet:
@@ -182,7 +197,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	return nil
 }
 
-const lastEventType = CommandRefused
+const lastEventType = PromotionUndone
 
 func anySalt(t *rapid.T) (s Salt) {
 	copy(s[:], rapid.SliceOfN(rapid.Byte(), len(s), len(s)).Draw(t, "salt"))
@@ -271,7 +286,9 @@ func validParams(t *rapid.T) Params {
 	return p
 }
 
-const lastOp = OpAudit
+func validDay(t *rapid.T) Day { return Day(rapid.Int32Range(1, int32(Forever)-1).Draw(t, "day")) }
+
+const lastOp = OpBeginDay
 
 func validBody(t *rapid.T, op Op) Body {
 	switch op {
@@ -297,6 +314,10 @@ func validBody(t *rapid.T, op Op) Body {
 		if b.UserID != 0 && anyBool(t) {
 			b.Name, b.Email, b.Role = "", "", 0
 		}
+		if anyBool(t) {
+			b.Sex = Female
+			b.Identifiers = []Identifier{{Kind: Login}, {NIS, rapid.StringMatching(`[!-~]{1,64}`).Draw(t, "nis")}}
+		}
 		return b
 	case OpDeactivateUser:
 		return DeactivateUser{UserID: validID(t)}
@@ -313,6 +334,15 @@ func validBody(t *rapid.T, op Op) Body {
 		return b
 	case OpDeleteGroup:
 		return DeleteGroup{GroupID: validID(t)}
+	case OpJoin:
+		return Join{GroupID: validID(t), Users: []uint64{validID(t)}, AsTeachers: anyBool(t), Period: validDay(t).Onwards()}
+	case OpPromote:
+		from := validID(t)
+		return Promote{From: from, To: from - 1, On: validDay(t), Except: validIDs(t)}
+	case OpUndoPromotion:
+		return UndoPromotion{From: validID(t)}
+	case OpBeginDay:
+		return BeginDay{}
 	case OpSetParams:
 		return SetParams{Params: validParams(t)}
 	case OpSetClock:

@@ -27,28 +27,31 @@ type Reason uint8
 
 // The reasons.
 const (
-	NoReason       Reason = 0
-	TooOld         Reason = 1 // review: older than D, or near the floor
-	ClockSuspect   Reason = 2 // review: the claimed time is in the future
-	UnknownUser    Reason = 3 // rejected; review if it waited in an outbox
-	InactiveUser   Reason = 4 // rejected; review if it waited in an outbox
-	KeyReused      Reason = 5 // same key, different body
-	EmailTaken     Reason = 6 // another user has the address
-	LastAdmin      Reason = 7 // no administrator would remain
-	UnknownGroup   Reason = 8
-	NotATeacher    Reason = 9  // responsible teachers have the role teacher or admin
-	GroupFull      Reason = 10 // MaxGroupMembers or MaxGroupTeachers
-	UnknownToken   Reason = 11
-	TokenTaken     Reason = 12 // another token has the hash
-	ClockNotBehind Reason = 13 // SetClock only sets the clock back
-	LevelFalls     Reason = 14 // SetLevel only raises the level
-	UnknownReview  Reason = 15 // no open review has that seq
-	FloorFalls     Reason = 16 // Prune only raises the floor
-	TooRecent      Reason = 17 // Prune would delete what the rule still needs
-	NotExported    Reason = 18 // Prune would delete what an export target still needs
-	TooMany        Reason = 19 // limit on the number of targets or secrets
-	UnknownSeq     Reason = 20 // no such event, or no checkpoint at it
-	GroupNotEmpty  Reason = 21 // more than MaxDeletedMembers: remove the members first
+	NoReason        Reason = 0
+	TooOld          Reason = 1 // review: older than D, or near the floor
+	ClockSuspect    Reason = 2 // review: the claimed time is in the future
+	UnknownUser     Reason = 3 // rejected; review if it waited in an outbox
+	InactiveUser    Reason = 4 // rejected; review if it waited in an outbox
+	KeyReused       Reason = 5 // same key, different body
+	EmailTaken      Reason = 6 // another user has the address
+	LastAdmin       Reason = 7 // no administrator would remain
+	UnknownGroup    Reason = 8
+	NotATeacher     Reason = 9  // responsible teachers have the role teacher or admin
+	GroupFull       Reason = 10 // MaxGroupMembers or MaxGroupTeachers
+	UnknownToken    Reason = 11
+	TokenTaken      Reason = 12 // another token has the hash
+	ClockNotBehind  Reason = 13 // SetClock only sets the clock back
+	LevelFalls      Reason = 14 // SetLevel only raises the level
+	UnknownReview   Reason = 15 // no open review has that seq
+	FloorFalls      Reason = 16 // Prune only raises the floor
+	TooRecent       Reason = 17 // Prune would delete what the rule still needs
+	NotExported     Reason = 18 // Prune would delete what an export target still needs
+	TooMany         Reason = 19 // limit on the number of targets or secrets
+	UnknownSeq      Reason = 20 // no such event, or no checkpoint at it
+	GroupNotEmpty   Reason = 21 // more than MaxDeletedMembers: remove the members first
+	IdentifierTaken Reason = 22 // another user has the identifier
+	NoMembers       Reason = 23 // Promote would move no user
+	NoPromotion     Reason = 24 // the group has no promotion to undo
 )
 
 // String returns the name used in the API.
@@ -61,6 +64,7 @@ var reasonNames = map[Reason]string{
 	TokenTaken: "token_taken", ClockNotBehind: "clock_not_behind", LevelFalls: "level_falls",
 	UnknownReview: "unknown_review", FloorFalls: "floor_falls", TooRecent: "too_recent", NotExported: "not_exported",
 	TooMany: "too_many", UnknownSeq: "unknown_seq", GroupNotEmpty: "group_not_empty",
+	IdentifierTaken: "identifier_taken", NoMembers: "no_members", NoPromotion: "no_promotion",
 }
 
 // Limits of replicated collections that a single command reads.

@@ -137,16 +137,36 @@ func (p Principal) valid() bool {
 	return known && (p.ID == 0) == (p.Kind == SystemPrincipal)
 }
 
+// Sex is the sex of a person, as the lists of a school have it. The zero value means that it is not known.
+type Sex uint8
+
+// The sexes.
+const (
+	Male   Sex = 1
+	Female Sex = 2
+)
+
+// String returns the name used in the API; "" for the zero value.
+func (s Sex) String() string { return nameOf(sexNames, s) }
+
+// ParseSex is the inverse of String.
+func ParseSex(s string) (Sex, bool) { return parseName(sexNames, s) }
+
+var sexNames = map[Sex]string{0: "", Male: "male", Female: "female"}
+
 // User is a person.
 type User struct {
 	ID           uint64
 	Name         string
-	Email        string // as entered; unique when folded, see Fold
+	Sex          Sex
 	Role         Role
 	Active       bool
 	SessionEpoch uint64 // sessions signed under a smaller one are invalid
 	CreatedAt    Millis
 	UpdatedAt    Millis
+
+	// Identifiers, as entered; "" for none. See [IdentifierKind].
+	Email, Login, NIS, NISN, NIP, Card, MachinePIN, Dapodik string
 }
 
 // Group is a class or a department. Its members and responsible teachers are stored separately, so
@@ -238,7 +258,7 @@ type Record struct {
 	UpdatedAt    Millis // time when FirstSeenAt was last lowered, else CreatedAt
 }
 
-// Fold returns the form in which an email address is unique. It folds only ASCII letters: the
+// Fold returns the form in which identifiers and names are compared. It folds only ASCII letters: the
 // Unicode tables differ between Go versions, and two versions may run side by side during an upgrade.
 func Fold(s string) string {
 	b := []byte(s)

@@ -175,6 +175,11 @@ func (e Entry) check() error {
 	case len(e.Commands) == 0 || len(e.Commands) > MaxCommands:
 		return fmt.Errorf("%d commands, not 1 … %d", len(e.Commands), MaxCommands)
 	}
+	for _, c := range e.Commands {
+		if c.Level() > e.Level {
+			return fmt.Errorf("%s needs level %d, the entry has %d", c.Body.Op(), c.Level(), e.Level)
+		}
+	}
 	return nil
 }
 
@@ -234,10 +239,15 @@ var decoders = map[Op]func([]byte) (Body, error){
 		}, nil
 	}),
 	OpPutUser: decoder(func(m *pb.PutUser) (Body, error) {
-		if m.Role > 255 {
+		if m.Role > 255 || m.Sex > 255 || len(m.IdentifierKinds) != len(m.IdentifierValues) {
 			return nil, errRange
 		}
-		b := PutUser{UserID: m.UserId, Name: m.Name, Email: m.Email, Role: Role(m.Role), PasswordHash: m.PasswordHash}
+		b := PutUser{
+			UserID: m.UserId, Name: m.Name, Email: m.Email, Role: Role(m.Role), PasswordHash: m.PasswordHash, Sex: Sex(m.Sex),
+		}
+		for i, kind := range m.IdentifierKinds {
+			b.Identifiers = append(b.Identifiers, Identifier{IdentifierKind(kind), m.IdentifierValues[i]})
+		}
 		if !m.KeepActive {
 			b.Active = &m.Active
 		}
@@ -300,6 +310,15 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpAudit: decoder(func(m *pb.Audit) (Body, error) {
 		return Audit{Action: m.Action, Subject: m.Subject, Note: m.Note}, nil
 	}),
+	OpJoin: decoder(func(m *pb.Join) (Body, error) {
+		period := Period{Day(m.Since), Day(m.Until)}
+		return Join{GroupID: m.GroupId, Users: m.UserIds, AsTeachers: m.AsTeachers, Period: period}, nil
+	}),
+	OpPromote: decoder(func(m *pb.Promote) (Body, error) {
+		return Promote{From: m.From, To: m.To, On: Day(m.On), Except: m.Except}, nil
+	}),
+	OpUndoPromotion: decoder(func(m *pb.UndoPromotion) (Body, error) { return UndoPromotion{From: m.From}, nil }),
+	OpBeginDay:      decoder(func(*pb.BeginDay) (Body, error) { return BeginDay{}, nil }),
 }
 
 var (
@@ -334,10 +353,15 @@ func (b CheckIn) wire() message {
 }
 
 func (b PutUser) wire() message {
-	return &pb.PutUser{
+	m := &pb.PutUser{
 		UserId: b.UserID, Name: b.Name, Email: b.Email, Role: uint32(b.Role), PasswordHash: b.PasswordHash,
-		Active: b.Active != nil && *b.Active, KeepActive: b.Active == nil,
+		Active: b.Active != nil && *b.Active, KeepActive: b.Active == nil, Sex: uint32(b.Sex),
 	}
+	for _, id := range b.Identifiers {
+		m.IdentifierKinds = append(m.IdentifierKinds, byte(id.Kind))
+		m.IdentifierValues = append(m.IdentifierValues, id.Value)
+	}
+	return m
 }
 
 func (b DeactivateUser) wire() message { return &pb.DeactivateUser{UserId: b.UserID} }
@@ -398,3 +422,15 @@ func (b RevokeToken) wire() message { return &pb.RevokeToken{TokenId: b.TokenID}
 func (b Audit) wire() message {
 	return &pb.Audit{Action: b.Action, Subject: b.Subject, Note: b.Note}
 }
+
+func (b Join) wire() message {
+	return &pb.Join{
+		GroupId: b.GroupID, UserIds: b.Users, AsTeachers: b.AsTeachers, Since: int32(b.Since), Until: int32(b.Until),
+	}
+}
+
+func (b Promote) wire() message {
+	return &pb.Promote{From: b.From, To: b.To, On: int32(b.On), Except: b.Except}
+}
+func (b UndoPromotion) wire() message { return &pb.UndoPromotion{From: b.From} }
+func (BeginDay) wire() message        { return &pb.BeginDay{} }

@@ -31,13 +31,14 @@ func TestEntryRoundTrip(t *testing.T) {
 		t.Run(op.String(), func(t *testing.T) {
 			property(t, func(t *rapid.T) {
 				e := Entry{Level: rapid.Uint32Range(1, Level).Draw(t, "level"), ProposedAt: validMillis(t) - 1}
-				if e.Level >= saltLevel {
-					e.Salt = anySalt(t)
-				}
 				copy(e.Cluster[:], rapid.SliceOfN(rapid.Byte(), ClusterIDBytes, ClusterIDBytes).Draw(t, "cluster"))
 				e.Cluster[0] |= 1
 				for range rapid.IntRange(1, 3).Draw(t, "commands") {
 					e.Commands = append(e.Commands, validCommand(t, op))
+					e.Level = max(e.Level, e.Commands[len(e.Commands)-1].Level())
+				}
+				if e.Level >= saltLevel {
+					e.Salt = anySalt(t)
 				}
 				b, err := EncodeEntry(e)
 				if err != nil {
@@ -163,7 +164,11 @@ func TestCheck(t *testing.T) {
 		{"name with a line break", user(func(b *PutUser) { b.Name = "a\nb" }), false},
 		{"name with NUL", user(func(b *PutUser) { b.Name = "a\x00b" }), false},
 		{"name with C1", user(func(b *PutUser) { b.Name = "a\u0085b" }), false},
-		{"no email", user(func(b *PutUser) { b.Email = "" }), false},
+		{"no email", user(func(b *PutUser) { b.Email = "" }), true},
+		{"unknown sex", user(func(b *PutUser) { b.Sex = Female + 1 }), false},
+		{"unknown kind of identifier", user(func(b *PutUser) { b.Identifiers = []Identifier{{Dapodik + 1, ""}} }), false},
+		{"kind of identifier twice", user(func(b *PutUser) { b.Identifiers = []Identifier{{NIS, "1"}, {NIS, "2"}} }), false},
+		{"card in another form", user(func(b *PutUser) { b.Identifiers = []Identifier{{Card, "17"}} }), false},
 		{"email without @", user(func(b *PutUser) { b.Email = "abc" }), false},
 		{"email with two @", user(func(b *PutUser) { b.Email = "a@b@c" }), false},
 		{"email without a name", user(func(b *PutUser) { b.Email = "@bc" }), false},
@@ -348,8 +353,8 @@ func TestDecodeEntryRefuses(t *testing.T) {
 		{"most commands", rawEntry(1, someCluster[:], many[:MaxCommands]...), nil},
 		{"too many commands", rawEntry(1, someCluster[:], many...), ErrMalformed},
 		{"empty command", rawEntry(1, someCluster[:], nil), ErrUnknownOp},
-		{"unknown op", rawEntry(1, someCluster[:], edit(func(c *pb.Command) { c.Op = 19 })), ErrUnknownOp},
-		{"unknown op with an unknown body", rawEntry(1, someCluster[:], extra(edit(func(c *pb.Command) { c.Op, c.Body = 19, []byte{0xff} }))), ErrUnknownOp},
+		{"unknown op", rawEntry(1, someCluster[:], edit(func(c *pb.Command) { c.Op = pb.Op(lastOp + 1) })), ErrUnknownOp},
+		{"unknown op with an unknown body", rawEntry(1, someCluster[:], extra(edit(func(c *pb.Command) { c.Op, c.Body = pb.Op(lastOp+1), []byte{0xff} }))), ErrUnknownOp},
 		{"op 256 is not op 0", rawEntry(1, someCluster[:], edit(func(c *pb.Command) { c.Op = 256 + 6 })), ErrUnknownOp},
 		{"negative op", rawEntry(1, someCluster[:], edit(func(c *pb.Command) { c.Op = -250 })), ErrUnknownOp},
 		{"field in the entry", extra(ok), ErrMalformed},

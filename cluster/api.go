@@ -29,6 +29,8 @@ var (
 	ErrNotLeader = errors.New("not the leader")
 	// ErrDiskLow: nothing was decided; this node's disk is nearly full.
 	ErrDiskLow = errors.New("disk of this node is nearly full")
+	// ErrUpgrading: nothing was decided; the command needs a higher command level than the cluster uses.
+	ErrUpgrading = errors.New("command needs this version of hadir on all nodes: upgrade and start them")
 	// ErrUnknownServer: no member has this id or name.
 	ErrUnknownServer = errors.New("no such server in the cluster")
 	// ErrQuorumAtRisk: without the server, too few of the remaining voters would answer.

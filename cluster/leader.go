@@ -93,6 +93,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 		if l.level() == attendance.Level || round >= maxLevelRounds {
 			l.found()
 		}
+		l.beginDay(ctx)
 		if seq, now := l.seq.Load(), l.clock.Now(); seq > verified && (seq >= verified+verifyEvents || now.Sub(at) >= verifyEvery) {
 			l.proposeVerify(ctx)
 			verified, at = seq, now
@@ -194,6 +195,9 @@ func (l *leaderLoop) proposeInOrder(epoch uint64, commands []attendance.Command)
 		return nil
 	}
 	for _, c := range commands {
+		if !l.supports(c) {
+			return ErrUpgrading
+		}
 		c.Node = l.cfg.Name
 		p, err := newPending(c, l.clock.Now())
 		if err != nil {
@@ -216,6 +220,24 @@ func (l *leaderLoop) proposeSystem(ctx context.Context, body attendance.Body) er
 	defer cancel()
 	_, err := l.Propose(ctx, Request{Command: l.system(body), ReceivedAt: l.clock.Now()})
 	return err
+}
+
+// beginDay proposes BeginDay if the memberships in effect are those of another local day: after midnight, and after
+// a time without a leader.
+func (l *leaderLoop) beginDay(ctx context.Context) {
+	due := false
+	err := l.state.View(func(tx *store.ReadTx) error {
+		today, _ := tx.Params().Zone.Day(max(tx.Meta().Clock, attendance.MillisOf(l.clock.Now())))
+		day, dated := tx.Day()
+		due = dated && day != today
+		return nil
+	})
+	if due {
+		err = l.proposeSystem(ctx, attendance.BeginDay{})
+	}
+	if err != nil {
+		l.log.Debug("cannot begin the day yet", "error", err)
+	}
 }
 
 // raiseLevel proposes the highest command level that every server supports, if it is above the

@@ -24,6 +24,7 @@ import (
 //	disk of this node nearly full          no        no, unless an earlier attempt is unknown;
 //	                                                 on the leader it counts as no leader
 //	node not in a cluster                  no        yes, at the next change or after 20 ms
+//	command level not in use yet           no        yes, after 20 ms: this node may be behind
 //	node shutting down                     no        no
 //
 // The caller's context ends the retries. If it ends before the command was sent, nothing was
@@ -82,6 +83,8 @@ func (n *Node) attempt(ctx context.Context, req Request) (Result, error) {
 		return Result{}, fmt.Errorf("%w: %w", ErrNoLeader, ErrNotMember) // the batchers do not run yet
 	case n.checkDisk() != nil && n.successor.Load() == nil: // a removed server forwards what it has
 		return Result{}, n.checkDisk()
+	case !n.supports(req.Command):
+		return Result{}, ErrUpgrading
 	case n.isLeader():
 		return n.entries.decide(ctx, p)
 	}

@@ -44,7 +44,7 @@ func (m *Machine) applyEntry(tx *store.Tx, e Entry, content attendance.Entry) ([
 	outcomes := make([]attendance.Outcome, len(content.Commands))
 	for i, c := range content.Commands {
 		advanceClock(tx, content.ProposedAt)
-		a := applier{Tx: tx, Command: c, entry: e.Index, proposedAt: content.ProposedAt, salt: content.Salt}
+		a := applier{Tx: tx, Command: c, entry: e.Index, level: content.Level, proposedAt: content.ProposedAt, salt: content.Salt}
 		out, err := a.apply()
 		if err != nil {
 			return nil, fmt.Errorf("entry %d, command %d (%s): %w", e.Index, i, c.Body.Op(), err)
@@ -106,12 +106,13 @@ type applier struct {
 	*store.Tx
 	attendance.Command
 	entry      uint64
+	level      uint32
 	proposedAt attendance.Millis
 	salt       attendance.Salt
 }
 
 // apply decides the command. A refusal is an outcome; an error is from the database and stops the
-// process. Every command that is not quiet leaves exactly one event, refused or not, unless its key
+// process. Every command that is not quiet has exactly one event of its own, refused or not, unless its key
 // was used before.
 func (a *applier) apply() (attendance.Outcome, error) {
 	if a.Key != "" && !a.Body.Op().Quiet() {
@@ -123,6 +124,17 @@ func (a *applier) apply() (attendance.Outcome, error) {
 			return out, err
 		}
 	}
+	switch a.Body.(type) {
+	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion:
+		if err := a.beginDay(); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
+	return a.handle()
+}
+
+// handle calls the handler of the operation.
+func (a *applier) handle() (attendance.Outcome, error) {
 	switch body := a.Body.(type) {
 	case attendance.CheckIn:
 		return a.checkIn(body)
@@ -140,6 +152,14 @@ func (a *applier) apply() (attendance.Outcome, error) {
 		return a.putGroup(body)
 	case attendance.DeleteGroup:
 		return a.deleteGroup(body)
+	case attendance.Join:
+		return a.join(body)
+	case attendance.Promote:
+		return a.promote(body)
+	case attendance.UndoPromotion:
+		return a.undoPromotion(body)
+	case attendance.BeginDay: // apply has begun it
+		return a.quiet(attendance.NoReason, nil)
 	case attendance.PutToken:
 		return a.putToken(body)
 	case attendance.RevokeToken:
@@ -181,13 +201,18 @@ func (a *applier) refuse(reason attendance.Reason, subject uint64) (attendance.O
 	return a.decide(attendance.CommandRefused, attendance.Refusal{Op: a.Body.Op(), Reason: reason, Subject: subject})
 }
 
-// decide appends the event of a decision and returns its outcome.
-func (a *applier) decide(typ attendance.EventType, detail attendance.Detail) (attendance.Outcome, error) {
+// appendEvent appends an event that the command causes. Only its decision has the idempotency key.
+func (a *applier) appendEvent(key string, typ attendance.EventType, detail attendance.Detail) (attendance.Event, error) {
 	m := a.Meta()
-	e, err := a.Append(attendance.Event{
-		Index: a.entry, At: m.Clock, SetBack: m.SetBack, Type: typ, Principal: a.Principal, Key: a.Key, Node: a.Node,
+	return a.Append(attendance.Event{
+		Index: a.entry, At: m.Clock, SetBack: m.SetBack, Type: typ, Principal: a.Principal, Key: key, Node: a.Node,
 		Detail: detail, Salt: a.salt,
 	})
+}
+
+// decide appends the event of a decision and returns its outcome.
+func (a *applier) decide(typ attendance.EventType, detail attendance.Detail) (attendance.Outcome, error) {
+	e, err := a.appendEvent(a.Key, typ, detail)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}

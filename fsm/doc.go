@@ -20,7 +20,20 @@
 // [applier.apply] looks up the idempotency key and calls the handler of the operation. A handler
 // checks everything before it writes, because the database cannot undo a part of a transaction. It
 // ends with decide, which stores one event and its key, or refuse, which does the same for a
-// refusal. So every command that is not quiet has exactly one event, and a replayed one has none.
+// refusal. So every command that is not quiet has exactly one event of its own, and a replayed one has
+// none.
+//
+// # Memberships
+//
+// A membership is a set of local days. Rights and exports never consult a clock: they use the memberships
+// that are in effect.
+//
+//   - Those in effect are exactly those that include the stored day. BeginDay moves that day to the one of the
+//     replicated clock, and so does every command that changes memberships, before it is decided.
+//   - Every change of what is in effect is in an event about the group. Events that a date causes have no
+//     idempotency key, and come before the command's own.
+//   - A command changes no day before the one that it names.
+//   - A clock that is set back gives no right back.
 //
 // # What stops the process
 //

@@ -8,7 +8,7 @@ import (
 
 // Each commit waits for the disk twice, so the number of commits bounds the check-ins per second.
 func TestCheckInsOfManyEntriesShareACommit(t *testing.T) {
-	c := &client{machine: newMachine(t, Options{Later: func(uint64) {}}), t: t, now: starts[0]}
+	c := &client{machine: newMachine(t, Options{Later: func(uint64) {}}), t: t, level: attendance.Level, now: starts[0]}
 	defer c.close(t)
 	commits := 0
 	c.Subscribe(func(Commit) { commits++ })

@@ -40,24 +40,20 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 		}
 		old = u
 	}
-	u := old
-	u.Name = cmp.Or(b.Name, u.Name)
-	u.Email = cmp.Or(b.Email, u.Email)
-	u.Role = cmp.Or(b.Role, u.Role)
-	if b.Active != nil {
-		u.Active = *b.Active
-	}
+	u := b.Apply(old)
 	u.UpdatedAt = now
-	if holder, taken, err := found(a.UserByEmail(u.Email)); err != nil {
+	teaches, err := a.Teaches(u.ID)
+	switch taken := a.Taken(u); {
+	case err != nil:
 		return attendance.Outcome{}, err
-	} else if taken && holder.ID != b.UserID {
+	case taken == attendance.Email:
 		return a.refuse(attendance.EmailTaken, b.UserID)
-	}
-	if a.losesLastAdmin(old, u) {
+	case taken != 0:
+		return a.refuse(attendance.IdentifierTaken, b.UserID)
+	case a.losesLastAdmin(old, u):
 		return a.refuse(attendance.LastAdmin, b.UserID)
-	}
-	if u.Role == attendance.Student && old.ID != 0 && len(a.GroupsOf(old.ID, store.Responsible)) > 0 {
-		return a.refuse(attendance.NotATeacher, b.UserID) // still responsible for a group
+	case teaches && u.Role == attendance.Student:
+		return a.refuse(attendance.NotATeacher, b.UserID)
 	}
 	if endsSessions(old, u, b.PasswordHash) {
 		u.SessionEpoch++
@@ -86,7 +82,10 @@ func endsSessions(old, u attendance.User, passwordHash string) bool {
 	return old.ID != 0 && (passwordHash != "" || (old.Active && !u.Active))
 }
 
-func isAdmin(u attendance.User) bool { return u.ID != 0 && u.Active && u.Role == attendance.Admin }
+// isAdmin reports whether the user is an active administrator with a name to sign in with.
+func isAdmin(u attendance.User) bool {
+	return u.ID != 0 && u.Active && u.Role == attendance.Admin && u.SignInName() != ""
+}
 
 // losesLastAdmin reports whether the change would leave no administrator.
 func (a *applier) losesLastAdmin(old, u attendance.User) bool {
@@ -148,7 +147,7 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 func (a *applier) putGroup(b attendance.PutGroup) (attendance.Outcome, error) {
 	now := a.Meta().Clock
 	typ := attendance.GroupUpdated
-	g := attendance.Group{CreatedAt: now}
+	g := attendance.Group{ID: a.Meta().NextGroup, CreatedAt: now}
 	if b.GroupID == 0 {
 		typ = attendance.GroupCreated
 	} else {
@@ -184,14 +183,28 @@ func (a *applier) putGroup(b attendance.PutGroup) (attendance.Outcome, error) {
 	g.Name = cmp.Or(b.Name, g.Name)
 	g.Kind = cmp.Or(b.Kind, g.Kind)
 	g.UpdatedAt = now
-	if b.GroupID == 0 {
+	change.Group = g
+	return a.decideGroup(typ, change)
+}
+
+// decideGroup stores a change of a group as of today, unless planned people leave no room for it.
+func (a *applier) decideGroup(typ attendance.EventType, change attendance.GroupChange) (attendance.Outcome, error) {
+	memberships, err := a.datedToday(change)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	reason, subject, err := a.putMemberships(memberships)
+	switch {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case reason != attendance.NoReason:
+		return a.refuse(reason, subject)
+	case typ == attendance.GroupCreated:
 		a.SetMeta(func(m *store.Meta) {
-			g.ID = m.NextGroup
 			m.NextGroup++
 			m.Groups++
 		})
 	}
-	change.Group = g
 	if err := a.saveGroup(change); err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -214,22 +227,33 @@ func (a *applier) changes(group uint64, part store.Part, add, remove []uint64) (
 	return joining, leaving
 }
 
+// groupStep is the users who join or leave one part of a group.
+type groupStep struct {
+	part  store.Part
+	users []uint64
+	joins bool
+}
+
+// stepsOf returns the steps of a change. Those who leave come first, to make room.
+func stepsOf(c attendance.GroupChange) []groupStep {
+	return []groupStep{
+		{store.Member, c.RemovedMembers, false}, {store.Responsible, c.RemovedTeachers, false},
+		{store.Member, c.AddedMembers, true}, {store.Responsible, c.AddedTeachers, true},
+	}
+}
+
+// saveGroup stores a group and the memberships that are in effect after a change.
 func (a *applier) saveGroup(c attendance.GroupChange) error {
 	if err := a.PutGroup(c.Group); err != nil {
 		return err
 	}
-	for _, step := range []struct {
-		part store.Part
-		ids  []uint64
-		do   func(uint64, store.Part, uint64) error
-	}{
-		{store.Member, c.RemovedMembers, a.Leave},
-		{store.Responsible, c.RemovedTeachers, a.Leave},
-		{store.Member, c.AddedMembers, a.Join},
-		{store.Responsible, c.AddedTeachers, a.Join},
-	} {
-		for _, id := range step.ids {
-			if err := step.do(c.Group.ID, step.part, id); err != nil {
+	for _, step := range stepsOf(c) {
+		do := a.Leave
+		if step.joins {
+			do = a.Join
+		}
+		for _, id := range step.users {
+			if err := do(c.Group.ID, step.part, id); err != nil {
 				return err
 			}
 		}

@@ -19,12 +19,13 @@ type client struct {
 	*machine
 	t     *testing.T
 	index uint64
+	level uint32
 	now   attendance.Millis
 }
 
 func newClient(t *testing.T) *client {
 	t.Helper()
-	c := &client{machine: newMachine(t, Options{}), t: t, now: starts[0]}
+	c := &client{machine: newMachine(t, Options{}), t: t, level: attendance.Level, now: starts[0]}
 	t.Cleanup(func() { c.close(t) })
 	return c
 }
@@ -34,7 +35,7 @@ func (c *client) do(bodies ...attendance.Body) []attendance.Outcome {
 	c.t.Helper()
 	c.index++
 	c.now += 1_000
-	e := attendance.Entry{Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: testCluster, ProposedAt: c.now}
+	e := attendance.Entry{Level: c.level, Salt: attendance.Salt{1}, Cluster: testCluster, ProposedAt: c.now}
 	for _, b := range bodies {
 		e.Commands = append(e.Commands, command(b))
 	}
@@ -124,13 +125,14 @@ func (c *client) rows() string {
 		fmt.Fprintf(&out, "meta %+v\nparams %+v\nmarks %v\nopen %v\n", m, r.Params(), r.Marks(), r.Open(0, 1000))
 		users, err := r.Users(0, 1000)
 		for _, u := range users {
-			holder, missing := r.UserByEmail(u.Email)
+			holder, missing := r.Holder(attendance.ParseLogin(u.Email))
 			fmt.Fprintf(&out, "user %+v hash %q by address %d %v member %v teacher %v\n", u, r.PasswordHash(u.ID), holder.ID, missing,
 				r.GroupsOf(u.ID, store.Member), r.GroupsOf(u.ID, store.Responsible))
 		}
 		groups, err2 := r.Groups(0, 1000)
 		for _, g := range groups {
 			fmt.Fprintf(&out, "group %+v %v %v\n", g, r.People(g.ID, store.Member, 0, 10_000), r.People(g.ID, store.Responsible, 0, 10_000))
+			fmt.Fprintln(&out, fmt.Sprint(r.MembershipsIn(g.ID)), fmt.Sprint(r.Promotions()))
 		}
 		tokens, err3 := r.Tokens(0, 1000)
 		for _, token := range tokens {

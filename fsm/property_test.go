@@ -738,7 +738,7 @@ func unreadable() []unreadableEntry {
 	}
 	edit := func(f func(*pb.Entry)) []byte { e := ok(); f(e); return must(e) }
 	return []unreadableEntry{
-		{name: "unknown op", is: attendance.ErrUnknownOp, data: edit(func(e *pb.Entry) { e.Commands[0].Op = 19 })},
+		{name: "unknown op", is: attendance.ErrUnknownOp, data: edit(func(e *pb.Entry) { e.Commands[0].Op = 200 })},
 		{name: "op 0", is: attendance.ErrUnknownOp, data: edit(func(e *pb.Entry) { e.Commands[0].Op = 0 })},
 		{name: "negative op", is: attendance.ErrUnknownOp, data: edit(func(e *pb.Entry) { e.Commands[0].Op = -255 })},
 		{name: "op over a byte", is: attendance.ErrUnknownOp, data: edit(func(e *pb.Entry) { e.Commands[0].Op = 256 + 3 })},

@@ -128,6 +128,8 @@ var probes = map[string]probe{
 	"POST /api/v1/users/import":                                  {body: "name,email,role\nDewi,dewi@sekolah.test,student\n", media: "text/csv"},
 	"GET /api/v1/users/{id}":                                     {path: "/api/v1/users/{user}"},
 	"PATCH /api/v1/users/{id}":                                   {path: "/api/v1/users/{user}", body: `{"name":"Dewi"}`},
+	"PUT /api/v1/users/{id}/identifiers/{kind}":                  {path: "/api/v1/users/{user}/identifiers/nis", body: `{"value":"{user}"}`},
+	"DELETE /api/v1/users/{id}/identifiers/{kind}":               {path: "/api/v1/users/{user}/identifiers/nis"},
 	"DELETE /api/v1/users/{id}":                                  {path: "/api/v1/users/{user}", want: []int{http.StatusConflict}}, // the last admin
 	"POST /api/v1/users/{id}/password":                           {path: "/api/v1/users/{user}/password", body: `{"password":"rahasia banget","current_password":"rahasia"}`},
 	"DELETE /api/v1/users/{id}/sessions":                         {path: "/api/v1/users/{user}/sessions"},
@@ -385,9 +387,9 @@ func TestUnknownMethodsAndPaths(t *testing.T) {
 	w := newWorld(t)
 	for _, route := range w.routes() {
 		path := variablePattern.ReplaceAllString(strings.ReplaceAll(route.Path, "{act:kill|freeze|thaw|start|stop}", "kill"), "1")
-		r := w.do(adminID, "PUT", path, "{}")
+		r := w.do(adminID, "TRACE", path, "{}")
 		if r.StatusCode != http.StatusMethodNotAllowed || !strings.Contains(r.Header.Get("Allow"), route.Method) {
-			t.Errorf("PUT %s: %d, Allow %q", path, r.StatusCode, r.Header.Get("Allow"))
+			t.Errorf("TRACE %s: %d, Allow %q", path, r.StatusCode, r.Header.Get("Allow"))
 		}
 	}
 	for _, path := range []string{"/api/v1", "/api/v1/", "/api/v1/nothing", "/api/v2/users", "//", "/api/v1/users/", "/api/v1//users", "/%2e%2e/x", "/favicon.ico"} {

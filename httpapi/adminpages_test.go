@@ -154,10 +154,10 @@ func TestAdminPaging(t *testing.T) {
 		mark string
 		rest int
 	}{
-		"/records?q=ani":                                    {`class="kind in"`, 10},
-		"/admin/people?q=siswa":                             {`<strong>Siswa`, 10},
-		"/admin/groups?kind=department":                     {`<strong>K-`, 10},
-		"/admin/audit?who=3&event_type=attendance.accepted": {`class="event"`, 10},
+		"/records?q=ani":                                       {`class="kind in"`, 10},
+		"/admin/people?q=siswa":                                {`<strong>Siswa`, 10},
+		"/admin/groups?kind=department":                        {`<strong>K-`, 10},
+		"/admin/audit?who=%233&event_type=attendance.accepted": {`class="event"`, 10},
 	} {
 		page := w.wantPage(w.get(adminID, path), http.StatusOK)
 		if n := strings.Count(page, marks.mark); n != 50 {
@@ -280,7 +280,7 @@ func TestGroupAdminPages(t *testing.T) {
 
 	// Members are found by email, id or name. An ambiguous name changes nothing.
 	w.node.setUp(t, attendance.PutUser{Name: "Budi Kedua", Email: "budi2@sekolah.test", Role: attendance.Student, Active: new(true)}) // 7
-	w.wantDone(w.postForm(adminID, "/admin/groups/3/join", "as=member&who=ani@sekolah.test%0D%0A5%0D%0A%0D%0A+Budi+"), "/admin/groups/3", "changed")
+	w.wantDone(w.postForm(adminID, "/admin/groups/3/join", "as=member&who=ani@sekolah.test%0D%0A%235%0D%0A%0D%0A+Budi+"), "/admin/groups/3", "changed")
 	if got := w.members(3, store.Member); !slices.Equal(got, []uint64{aniID, budiID, citraID}) {
 		t.Errorf("members %v", got)
 	}
@@ -381,7 +381,7 @@ func TestAuditPage(t *testing.T) {
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/audit?who=ani&event_type=attendance.duplicate&node_id=n1"), http.StatusOK, "Absen ganda</strong>"),
 		"Absen diterima</strong>", "Orang diubah</strong>")
 	w.wantPage(w.get(adminID, "/admin/audit?node_id=n7"), http.StatusOK, "Tidak ada kejadian yang cocok.")
-	page = w.wantPage(w.get(adminID, "/admin/audit?who=sekolah"), http.StatusOK, "Belum jelas siapa", "/admin/audit?who=3")
+	page = w.wantPage(w.get(adminID, "/admin/audit?who=sekolah"), http.StatusOK, "Belum jelas siapa", "/admin/audit?who=%233")
 	wantAbsent(t, page, `class="event"`)
 	w.wantPage(w.get(adminID, "/admin/audit?event_type=party"), http.StatusBadRequest, `id="wrong-event_type"`)
 	w.wantPage(w.get(adminID, "/admin/audit?at=x"), http.StatusBadRequest)

@@ -481,9 +481,9 @@ func (w *world) tokenOf(user int) string {
 	return w.token[user]
 }
 
-func (w *world) signIn(email, password string) reply {
+func (w *world) signIn(login, password string) reply {
 	w.t.Helper()
-	body, err := json.Marshal(map[string]string{"email": email, "password": password})
+	body, err := json.Marshal(map[string]string{"login": login, "password": password})
 	if err != nil {
 		w.t.Fatal(err)
 	}

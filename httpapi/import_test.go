@@ -108,7 +108,7 @@ func TestLargeImport(t *testing.T) {
 			}
 			members += g.Members
 		}
-		u, err := tx.UserByEmail("p1@impor.test")
+		u, err := tx.Holder(attendance.ParseLogin("p1@impor.test"))
 		if err != nil || u.Name != "Person 1" || !tx.Belongs(2, store.Member, u.ID) {
 			t.Errorf("the first user is %+v %v", u, err)
 		}

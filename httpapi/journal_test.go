@@ -79,7 +79,7 @@ func TestJournalHasRejectedRequests(t *testing.T) {
 		"too_large 413 user:3  POST /api/v1/checkins ",
 		"forbidden 403 user:3  GET /api/v1/journal ",
 		"unauthenticated 401   GET /api/v1/attendances ",
-		"sign_in_failed 401  (no address) POST /api/v1/session ",
+		"sign_in_failed 401  (not shown) POST /api/v1/session ",
 		"sign_in_failed 401  ani@sekolah.test POST /api/v1/session ",
 		"invalid_body 400 user:3  POST /api/v1/checkins " + key3,
 	}

@@ -212,7 +212,7 @@ func TestInvalidUsersAreNotProposed(t *testing.T) {
 	w.tokenOf(adminID)
 	before := w.node.proposals()
 	for _, c := range []struct{ method, path, body, field string }{
-		{"POST", "users", `{}`, "name"}, {"POST", "users", `{}`, "email"}, {"POST", "users", `{}`, "role"},
+		{"POST", "users", `{}`, "name"}, {"POST", "users", `{}`, "role"},
 		{"POST", "users", `{"name":"","email":"a@b","role":"student"}`, "name"},
 		{"POST", "users", `{"name":" A","email":"a@b","role":"student"}`, "name"},
 		{"POST", "users", `{"name":"A\u0000","email":"a@b","role":"student"}`, "name"},

@@ -4,7 +4,7 @@
 //
 // # state.db
 //
-//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, raft configuration
+//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day, raft configuration
 //	events       seq → event, with personal data in a part of its own; an attendance record is the event that accepted it
 //	chain        seq → chain hash, every 1 000 events, never deleted
 //	recent       seq → chain hash, at the end of each entry, for the last 10 000 events
@@ -16,7 +16,11 @@
 //	open         seq → (empty): events that wait for a review
 //	resolved     seq → seq of the event that resolved the review
 //	stats        day, class, … → count
-//	users emails passwords groups members memberships tokens token_hashes secrets marks
+//	emails       key of an identifier of any kind → user
+//	members      group, part, user → (empty): memberships in effect; bucket memberships has them by user
+//	periods      group, part, user → days of the membership; bucket user_periods has the keys by user
+//	promotions   group → its last promotion, until that is undone
+//	users passwords groups tokens token_hashes secrets marks
 //
 // The history is partitioned by day through the leading bytes of the keys. Compared with nested
 // buckets, the rows of a day are as close together, and ranges over days need no special case. The

@@ -45,7 +45,7 @@ var (
 	bucketResolved    = []byte("resolved")
 	bucketStats       = []byte("stats")
 	bucketUsers       = []byte("users")
-	bucketEmails      = []byte("emails")
+	bucketIdentifiers = []byte("emails") // the name is part of the state hash
 	bucketPasswords   = []byte("passwords")
 	bucketGroups      = []byte("groups")
 	bucketMembers     = []byte("members")
@@ -54,12 +54,18 @@ var (
 	bucketTokenHashes = []byte("token_hashes")
 	bucketSecrets     = []byte("secrets")
 	bucketMarks       = []byte("marks")
+	bucketPeriods     = []byte("periods")
+	bucketUserPeriods = []byte("user_periods")
+	bucketPromotions  = []byte("promotions")
 
-	allBuckets = [][]byte{
+	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
-		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketEmails, bucketPasswords,
+		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketIdentifiers, bucketPasswords,
 		bucketGroups, bucketMembers, bucketMemberships, bucketTokens, bucketTokenHashes, bucketSecrets, bucketMarks,
 	}
+	// datedBuckets are created by a command of attendance.PeopleLevel. So during an upgrade, old and new programs
+	// have the same state and can read each other's snapshots.
+	datedBuckets = [][]byte{bucketPeriods, bucketUserPeriods, bucketPromotions}
 )
 
 // Rows of the meta bucket.
@@ -70,6 +76,7 @@ var (
 	rowParams        = []byte("params")
 	rowConfiguration = []byte("configuration")
 	rowFormer        = []byte("former")
+	rowDay           = []byte("day")
 )
 
 // appendFill is the fill percentage of buckets that grow only at the end: a split then leaves the
@@ -134,7 +141,7 @@ func appendKey(b []byte, p attendance.Principal, key string) []byte {
 // trail: record(8) seq(8); outbox_users: user(8) n(8)
 func keyPair(a, b uint64) []byte { return binary.BigEndian.AppendUint64(keySeq(a), b) }
 
-// members: group(8) part(1) user(8); memberships: user(8) part(1) group(8)
+// members, periods: group(8) part(1) user(8); memberships, user_periods: user(8) part(1) group(8)
 func keyMember(a uint64, part Part, b uint64) []byte {
 	return binary.BigEndian.AppendUint64(keyPart(a, part), b)
 }

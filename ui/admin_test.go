@@ -15,6 +15,7 @@ var (
 		"review.rejected", "claim.accepted", "claim.rejected", "user.created", "user.updated", "user.deactivated", "user.password_set",
 		"user.sessions_ended", "group.created", "group.updated", "group.deleted", "params.set", "clock.set", "secret.rotated",
 		"token.created", "token.updated", "token.revoked", "audit.noted", "command.refused",
+		"group.membership_set", "group.promoted", "group.promotion_undone",
 	}
 	fields = []string{
 		"name", "email", "role", "password", "current_password", "kind", "who", "teachers", "members", "as", "pick", "groups", "note",
@@ -35,8 +36,9 @@ func adminPages() map[string]any {
 	}
 	done := func(what string) ui.Form { return ui.Form{Key: "k", Done: what} }
 	list := ui.List{Older: "/o", Newest: "/n", Stale: true}
-	ani := ui.Person{ID: 3, Name: bad, Email: "ani@b", Role: "student", Active: true}
-	gone := ui.Person{ID: 4, Name: "Gone", Email: "gone@b", Role: "teacher"}
+	ani := ui.Person{ID: 3, Name: bad, Login: "ani@b", Role: "student", Active: true}
+	gone := ui.Person{ID: 4, Name: "Gone", Login: "gone@b", Role: "teacher"}
+	edit := map[string]string{"name": bad, "role": "student", "nis": bad}
 	people := []ui.Person{ani, gone}
 	tabs := ui.Tabs{Admin: true, Current: "records", Items: []ui.NavItem{{Key: "records", Href: "/records"}, {Key: "reviews", Href: "/reviews"}, {Key: "online", Href: "/online"}}}
 	rows := []ui.Row{{Name: bad, Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7, User: 3, Offline: true}, {Name: "Budi", Kind: "out", At: at}}
@@ -117,9 +119,9 @@ func adminPages() map[string]any {
 		"no records":      ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
 		"bad records":     ui.Records{Tabs: tabs, Form: ui.Form{Problem: "invalid_query", Wrong: fields}},
 		"people":          ui.People{Form: done("created"), Query: bad, Rows: people, Total: 2, List: list},
-		"no people":       ui.People{Form: wrong, Open: true, Edit: ani, Role: "admin", Active: "false"},
-		"person":          ui.PersonPage{Form: form, Person: ani, Edit: ani, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{{ID: 1, Name: bad, As: "member"}, {ID: 2, As: "teacher"}}},
-		"bad person":      ui.PersonPage{Form: wrongIn("edit", "no such text"), Person: gone, Edit: ani, Self: true, Created: at, Updated: at.Add(time.Hour), Stale: true},
+		"no people":       ui.People{Form: wrong, Open: true, Edit: edit, Role: "admin", Active: "false"},
+		"person":          ui.PersonPage{Form: form, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{{ID: 1, Name: bad, As: "member"}, {ID: 2, As: "teacher"}}},
+		"bad person":      ui.PersonPage{Form: wrongIn("edit", "no such text"), Person: gone, Edit: edit, Self: true, Created: at, Updated: at.Add(time.Hour), Stale: true},
 		"bad password":    ui.PersonPage{Form: wrongIn("password", ""), Person: ani, Self: true},
 		"import":          ui.Import{},
 		"bad import":      ui.Import{Form: ui.Form{Problem: "too_large"}, FileErrors: []ui.Reason{{Code: "no_column", Args: []any{"email"}, Text: "has no column for email"}, {Text: bad}}},

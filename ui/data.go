@@ -38,7 +38,7 @@ type Pulse struct {
 
 // SignIn is the sign-in page.
 type SignIn struct {
-	Email    string
+	Login    string
 	Error    string // key of the error text; "" for none
 	Accounts []Account
 }

@@ -81,29 +81,30 @@ type RecordFilter struct {
 // People is the list of people, ordered by id.
 type People struct {
 	List
-	Form                Form   // form for a new person
-	Edit                Person // values in that form
-	Open                bool   // the form is open
-	Query, Role, Active string // filter
+	Form                Form              // form for a new person
+	Edit                map[string]string // values in that form
+	Open                bool              // the form is open
+	Query, Role, Active string            // filter
 	Rows                []Person
 	Total               uint64 // number of all people; 0 if unknown
 }
 
 // Person is a user account.
 type Person struct {
-	ID          uint64
-	Name, Email string
-	Role        string // student, teacher or admin
-	Active      bool
+	ID     uint64
+	Name   string
+	Login  string // name or number to sign in with; "" for none
+	Role   string // student, teacher or admin
+	Active bool
 }
 
 // PersonPage shows one person, with the forms that change the account.
 type PersonPage struct {
 	Form             Form
-	Person           Person // current values
-	Edit             Person // values in the edit form
-	Was              Person // values that the edit form showed first
-	Self             bool   // the person is the user who views the page
+	Person           Person            // current values
+	Edit             map[string]string // values in the edit form
+	Was              map[string]string // values that the edit form showed first
+	Self             bool              // the person is the user who views the page
 	HasPassword      bool
 	Created, Updated time.Time
 	Groups           []Membership
@@ -252,7 +253,7 @@ type JournalRow struct {
 	From        string // network address
 	Who         string // caller, such as user:7; "" if not signed in
 	Name        string // name of the caller; "" if the caller is not a person
-	Tried       string // email address of a failed sign-in
+	Tried       string // login of a failed sign-in
 	Action      string // method and path
 	Key         string
 	Request     string

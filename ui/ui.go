@@ -190,9 +190,12 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 			}
 			return "", fmt.Errorf("no icon %q", key)
 		},
-		"time":       func(t time.Time) string { return strings.ReplaceAll(t.Format("15:04"), ":", clockSeparator) },
-		"looks":      func() []string { return looks },
-		"roles":      func() []string { return []string{"student", "teacher", "admin"} },
+		"time":  func(t time.Time) string { return strings.ReplaceAll(t.Format("15:04"), ":", clockSeparator) },
+		"looks": func() []string { return looks },
+		"roles": func() []string { return []string{"student", "teacher", "admin"} },
+		"identifiers": func() []string {
+			return []string{"nis", "nisn", "nip", "email", "login", "card", "machine_pin", "dapodik"}
+		},
 		"groupkinds": func() []string { return []string{"class", "department"} },
 		"acts":       func() []string { return []string{"kill", "freeze", "thaw", "start"} },
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },

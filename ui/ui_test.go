@@ -57,7 +57,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	signedOut := f
 	signedOut.User, signedOut.Pulse = nil, ui.Pulse{Node: "n1", Voters: 3, Answer: 1, Stale: true}
 	for _, problem := range []string{"", "error.wrong", "error.limited", "error.busy", "error.not_ready"} {
-		d := ui.SignIn{Email: `"><script>`, Error: problem}
+		d := ui.SignIn{Login: `"><script>`, Error: problem}
 		if problem == "" {
 			for _, role := range []string{"student", "teacher", "admin"} {
 				d.Accounts = append(d.Accounts, ui.Account{Name: "A", Email: "a@b", Password: "p", Role: role})

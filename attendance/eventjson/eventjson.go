@@ -83,6 +83,10 @@ func (w *writer) detail(e attendance.Event) {
 		w.uint("epoch", d.Epoch)
 	case attendance.GroupChange:
 		w.group(d)
+	case attendance.MembershipChange:
+		w.membership(d)
+	case attendance.Promotion:
+		w.promotion(d)
 	case attendance.ParamsChange:
 		w.params(d.Params)
 	case attendance.ClockChange:
@@ -172,6 +176,34 @@ func (w *writer) user(u attendance.User) {
 	w.bool("active", u.Active)
 	w.time("created_at", u.CreatedAt)
 	w.time("updated_at", u.UpdatedAt)
+	if u.Sex != 0 {
+		w.string("sex", u.Sex.String())
+	}
+	if ids := u.OtherIdentifiers(); len(ids) > 0 {
+		objects(w, "identifiers", ids, func(id attendance.Identifier) {
+			w.string("kind", id.Kind.String())
+			w.string("value", id.Value)
+		})
+	}
+}
+
+func (w *writer) membership(d attendance.MembershipChange) {
+	w.uint("group_id", d.GroupID)
+	w.ids("users", d.Users)
+	w.flag("as_teachers", d.AsTeachers)
+	w.string("since", d.Since.String())
+	if d.Until != attendance.Forever {
+		w.string("until", d.Until.String())
+	}
+}
+
+func (w *writer) promotion(p attendance.Promotion) {
+	w.uint("from", p.From)
+	if p.To != 0 {
+		w.uint("to", p.To)
+	}
+	w.string("on", p.On.String())
+	w.ids("users", p.Users)
 }
 
 func (w *writer) group(d attendance.GroupChange) {
@@ -198,16 +230,8 @@ func (w *writer) params(p attendance.Params) {
 		w.string("school_name", p.School)
 	}
 	w.string("time_zone", p.Zone.Name)
-	w.name("offsets")
-	w.raw("[")
-	for i, c := range p.Zone.Changes {
-		if i > 0 {
-			w.raw(",")
-		}
-		w.open()
+	objects(w, "offsets", p.Zone.Changes, func(c attendance.ZoneChange) {
 		w.time("from", c.From)
 		w.int("offset_s", int64(c.OffsetS))
-		w.close()
-	}
-	w.raw("]")
+	})
 }

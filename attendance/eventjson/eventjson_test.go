@@ -17,7 +17,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden file")
 
-const lastEventType = attendance.CommandRefused
+const lastEventType = attendance.PromotionUndone
 
 // examples returns events of every type. Each field has a different value, so that two swapped
 // fields are found.
@@ -52,7 +52,10 @@ func examples() (out []attendance.Event) {
 		attendance.TapAccepted: {tap, plain}, attendance.TapDuplicate: {duplicate}, attendance.TapReview: {tap, oldest}, attendance.TapRejected: {tap},
 		attendance.ReviewAccepted: {accepted}, attendance.ReviewDuplicate: {reviewed}, attendance.ReviewRejected: {accepted},
 		attendance.ClaimAccepted: {reviewed}, attendance.ClaimRejected: {reviewed},
-		attendance.UserCreated: {attendance.UserChange{User: user}}, attendance.UserUpdated: {attendance.UserChange{User: user}},
+		attendance.UserCreated: {attendance.UserChange{User: user}}, attendance.UserUpdated: {
+			attendance.UserChange{User: user},
+			attendance.UserChange{User: attendance.User{ID: 8, Role: attendance.Student, Sex: attendance.Male, NIS: "1", Card: "0000000002"}},
+		},
 		attendance.UserDeactivated: {attendance.UserChange{User: attendance.User{ID: 9, Role: attendance.Student}}},
 		attendance.PasswordSet:     {attendance.SessionsChange{UserID: 7, Epoch: 4}},
 		attendance.SessionsEnded:   {attendance.SessionsChange{Epoch: 5}},
@@ -66,6 +69,12 @@ func examples() (out []attendance.Event) {
 		attendance.TokenUpdated:  {attendance.TokenChange{ID: 2, Name: "gate"}},
 		attendance.TokenRevoked:  {attendance.TokenChange{ID: 2, Name: "gate", Revoked: true}},
 		attendance.AuditNoted:    {attendance.AuditNote{Action: "backup.taken", Subject: "n1", Note: "by hand"}},
+		attendance.MembershipSet: {
+			attendance.MembershipChange{GroupID: 4, Users: []uint64{7}, Period: attendance.Day(20647).Onwards()},
+			attendance.MembershipChange{GroupID: 4, Users: []uint64{2}, AsTeachers: true, Period: attendance.Day(20647).Only()},
+		},
+		attendance.Promoted:        {attendance.Promotion{From: 4, To: 5, On: 20647, Users: []uint64{7, 8}}},
+		attendance.PromotionUndone: {attendance.Promotion{From: 4, On: 20647, Users: []uint64{7}}},
 		attendance.CommandRefused: {
 			attendance.Refusal{Op: attendance.OpPutUser, Reason: attendance.EmailTaken, Subject: 7},
 			attendance.Refusal{Op: attendance.OpResolve, Reason: attendance.UnknownReview, Subject: 40},
@@ -81,6 +90,7 @@ func examples() (out []attendance.Event) {
 		}
 	}
 	last := out[len(out)-1]
+	last.Type, last.Detail = attendance.CommandRefused, details[attendance.CommandRefused][2]
 	last.Key, last.Principal = "", attendance.Principal{Kind: attendance.SystemPrincipal}
 	return append(out, last)
 }

@@ -84,6 +84,21 @@ func (w *writer) ids(name string, ids []uint64) {
 	w.raw("]")
 }
 
+// objects writes a list with one object for each item.
+func objects[T any](w *writer, name string, items []T, writeFields func(T)) {
+	w.name(name)
+	w.raw("[")
+	for i, item := range items {
+		if i > 0 {
+			w.raw(",")
+		}
+		w.open()
+		writeFields(item)
+		w.close()
+	}
+	w.raw("]")
+}
+
 // decimal writes a number with a fraction. Up to 15 digits are exact, and no field has more than 10.
 func (w *writer) decimal(name string, v float64) {
 	w.name(name)

@@ -71,6 +71,8 @@ const (
 // Codes about users and groups.
 const (
 	Email      Code = "email"
+	NotWord    Code = "not_word"
+	NotCard    Code = "not_card"
 	Taken      Code = "taken"
 	NoUser     Code = "no_user" // id
 	Student    Code = "student" // id
@@ -134,6 +136,8 @@ var texts = map[Code]string{
 	BadItem:    "has an invalid item",
 
 	Email:      "needs the form name@domain",
+	NotWord:    "has a space or a character outside ASCII",
+	NotCard:    "is not the number of a card, such as 0563537489",
 	Taken:      "belongs to another person",
 	NoUser:     "names user %v, who does not exist",
 	Student:    "names user %v, who is a student",

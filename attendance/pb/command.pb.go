@@ -48,7 +48,11 @@ const (
 	Op_OP_VERIFY             Op = 15
 	Op_OP_PUT_TOKEN          Op = 16
 	Op_OP_REVOKE_TOKEN       Op = 17
-	Op_OP_AUDIT              Op = 18 // ONLY ADD AT THE END.
+	Op_OP_AUDIT              Op = 18
+	Op_OP_JOIN               Op = 19
+	Op_OP_PROMOTE            Op = 20
+	Op_OP_UNDO_PROMOTION     Op = 21
+	Op_OP_BEGIN_DAY          Op = 22 // ONLY ADD AT THE END.
 )
 
 // Enum value maps for Op.
@@ -73,6 +77,10 @@ var (
 		16: "OP_PUT_TOKEN",
 		17: "OP_REVOKE_TOKEN",
 		18: "OP_AUDIT",
+		19: "OP_JOIN",
+		20: "OP_PROMOTE",
+		21: "OP_UNDO_PROMOTION",
+		22: "OP_BEGIN_DAY",
 	}
 	Op_value = map[string]int32{
 		"OP_UNSPECIFIED":        0,
@@ -94,6 +102,10 @@ var (
 		"OP_PUT_TOKEN":          16,
 		"OP_REVOKE_TOKEN":       17,
 		"OP_AUDIT":              18,
+		"OP_JOIN":               19,
+		"OP_PROMOTE":            20,
+		"OP_UNDO_PROMOTION":     21,
+		"OP_BEGIN_DAY":          22,
 	}
 )
 
@@ -437,16 +449,20 @@ func (x *CheckIn) GetRecorded() bool {
 
 // A field that is not set leaves an existing user as it is.
 type PutUser struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	UserId        uint64                 `protobuf:"varint,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"` // 0 creates
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Email         string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"`
-	Role          uint32                 `protobuf:"varint,4,opt,name=role,proto3" json:"role,omitempty"`
-	Active        bool                   `protobuf:"varint,5,opt,name=active,proto3" json:"active,omitempty"`
-	PasswordHash  string                 `protobuf:"bytes,6,opt,name=password_hash,json=passwordHash,proto3" json:"password_hash,omitempty"`
-	KeepActive    bool                   `protobuf:"varint,7,opt,name=keep_active,json=keepActive,proto3" json:"keep_active,omitempty"` // active is not set
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	UserId       uint64                 `protobuf:"varint,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"` // 0 creates
+	Name         string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Email        string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"`
+	Role         uint32                 `protobuf:"varint,4,opt,name=role,proto3" json:"role,omitempty"`
+	Active       bool                   `protobuf:"varint,5,opt,name=active,proto3" json:"active,omitempty"`
+	PasswordHash string                 `protobuf:"bytes,6,opt,name=password_hash,json=passwordHash,proto3" json:"password_hash,omitempty"`
+	KeepActive   bool                   `protobuf:"varint,7,opt,name=keep_active,json=keepActive,proto3" json:"keep_active,omitempty"` // active is not set
+	// Since level 3:
+	Sex              uint32   `protobuf:"varint,8,opt,name=sex,proto3" json:"sex,omitempty"`
+	IdentifierKinds  []byte   `protobuf:"bytes,9,opt,name=identifier_kinds,json=identifierKinds,proto3" json:"identifier_kinds,omitempty"`     // one byte for each value
+	IdentifierValues []string `protobuf:"bytes,10,rep,name=identifier_values,json=identifierValues,proto3" json:"identifier_values,omitempty"` // empty removes
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *PutUser) Reset() {
@@ -526,6 +542,27 @@ func (x *PutUser) GetKeepActive() bool {
 		return x.KeepActive
 	}
 	return false
+}
+
+func (x *PutUser) GetSex() uint32 {
+	if x != nil {
+		return x.Sex
+	}
+	return 0
+}
+
+func (x *PutUser) GetIdentifierKinds() []byte {
+	if x != nil {
+		return x.IdentifierKinds
+	}
+	return nil
+}
+
+func (x *PutUser) GetIdentifierValues() []string {
+	if x != nil {
+		return x.IdentifierValues
+	}
+	return nil
 }
 
 type DeactivateUser struct {
@@ -1465,6 +1502,230 @@ func (x *Audit) GetNote() string {
 	return ""
 }
 
+type Join struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	GroupId       uint64                 `protobuf:"varint,1,opt,name=group_id,json=groupId,proto3" json:"group_id,omitempty"`
+	UserIds       []uint64               `protobuf:"varint,2,rep,packed,name=user_ids,json=userIds,proto3" json:"user_ids,omitempty"`
+	AsTeachers    bool                   `protobuf:"varint,3,opt,name=as_teachers,json=asTeachers,proto3" json:"as_teachers,omitempty"`
+	Since         int32                  `protobuf:"varint,4,opt,name=since,proto3" json:"since,omitempty"`
+	Until         int32                  `protobuf:"varint,5,opt,name=until,proto3" json:"until,omitempty"` // the first day after the membership
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Join) Reset() {
+	*x = Join{}
+	mi := &file_attendance_pb_command_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Join) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Join) ProtoMessage() {}
+
+func (x *Join) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Join.ProtoReflect.Descriptor instead.
+func (*Join) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *Join) GetGroupId() uint64 {
+	if x != nil {
+		return x.GroupId
+	}
+	return 0
+}
+
+func (x *Join) GetUserIds() []uint64 {
+	if x != nil {
+		return x.UserIds
+	}
+	return nil
+}
+
+func (x *Join) GetAsTeachers() bool {
+	if x != nil {
+		return x.AsTeachers
+	}
+	return false
+}
+
+func (x *Join) GetSince() int32 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
+func (x *Join) GetUntil() int32 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
+type Promote struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	From          uint64                 `protobuf:"varint,1,opt,name=from,proto3" json:"from,omitempty"`
+	To            uint64                 `protobuf:"varint,2,opt,name=to,proto3" json:"to,omitempty"` // 0 = the class leaves the school
+	On            int32                  `protobuf:"varint,3,opt,name=on,proto3" json:"on,omitempty"`
+	Except        []uint64               `protobuf:"varint,4,rep,packed,name=except,proto3" json:"except,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Promote) Reset() {
+	*x = Promote{}
+	mi := &file_attendance_pb_command_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Promote) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Promote) ProtoMessage() {}
+
+func (x *Promote) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Promote.ProtoReflect.Descriptor instead.
+func (*Promote) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *Promote) GetFrom() uint64 {
+	if x != nil {
+		return x.From
+	}
+	return 0
+}
+
+func (x *Promote) GetTo() uint64 {
+	if x != nil {
+		return x.To
+	}
+	return 0
+}
+
+func (x *Promote) GetOn() int32 {
+	if x != nil {
+		return x.On
+	}
+	return 0
+}
+
+func (x *Promote) GetExcept() []uint64 {
+	if x != nil {
+		return x.Except
+	}
+	return nil
+}
+
+type UndoPromotion struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	From          uint64                 `protobuf:"varint,1,opt,name=from,proto3" json:"from,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UndoPromotion) Reset() {
+	*x = UndoPromotion{}
+	mi := &file_attendance_pb_command_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UndoPromotion) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UndoPromotion) ProtoMessage() {}
+
+func (x *UndoPromotion) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UndoPromotion.ProtoReflect.Descriptor instead.
+func (*UndoPromotion) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *UndoPromotion) GetFrom() uint64 {
+	if x != nil {
+		return x.From
+	}
+	return 0
+}
+
+type BeginDay struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BeginDay) Reset() {
+	*x = BeginDay{}
+	mi := &file_attendance_pb_command_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BeginDay) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BeginDay) ProtoMessage() {}
+
+func (x *BeginDay) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BeginDay.ProtoReflect.Descriptor instead.
+func (*BeginDay) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{23}
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -1502,7 +1763,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\n" +
 	"wall_clock\x18\f \x01(\bR\twallClock\x12$\n" +
 	"\x0ereceived_at_ms\x18\r \x01(\x03R\freceivedAtMs\x12\x1a\n" +
-	"\brecorded\x18\x0e \x01(\bR\brecorded\"\xbe\x01\n" +
+	"\brecorded\x18\x0e \x01(\bR\brecorded\"\xa8\x02\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -1511,7 +1772,11 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x06active\x18\x05 \x01(\bR\x06active\x12#\n" +
 	"\rpassword_hash\x18\x06 \x01(\tR\fpasswordHash\x12\x1f\n" +
 	"\vkeep_active\x18\a \x01(\bR\n" +
-	"keepActive\")\n" +
+	"keepActive\x12\x10\n" +
+	"\x03sex\x18\b \x01(\rR\x03sex\x12)\n" +
+	"\x10identifier_kinds\x18\t \x01(\fR\x0fidentifierKinds\x12+\n" +
+	"\x11identifier_values\x18\n" +
+	" \x03(\tR\x10identifierValues\")\n" +
 	"\x0eDeactivateUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\"K\n" +
 	"\vSetPassword\x12\x17\n" +
@@ -1577,7 +1842,23 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x05Audit\x12\x16\n" +
 	"\x06action\x18\x01 \x01(\tR\x06action\x12\x18\n" +
 	"\asubject\x18\x02 \x01(\tR\asubject\x12\x12\n" +
-	"\x04note\x18\x03 \x01(\tR\x04note*\xec\x02\n" +
+	"\x04note\x18\x03 \x01(\tR\x04note\"\x89\x01\n" +
+	"\x04Join\x12\x19\n" +
+	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\x12\x19\n" +
+	"\buser_ids\x18\x02 \x03(\x04R\auserIds\x12\x1f\n" +
+	"\vas_teachers\x18\x03 \x01(\bR\n" +
+	"asTeachers\x12\x14\n" +
+	"\x05since\x18\x04 \x01(\x05R\x05since\x12\x14\n" +
+	"\x05until\x18\x05 \x01(\x05R\x05until\"U\n" +
+	"\aPromote\x12\x12\n" +
+	"\x04from\x18\x01 \x01(\x04R\x04from\x12\x0e\n" +
+	"\x02to\x18\x02 \x01(\x04R\x02to\x12\x0e\n" +
+	"\x02on\x18\x03 \x01(\x05R\x02on\x12\x16\n" +
+	"\x06except\x18\x04 \x03(\x04R\x06except\"#\n" +
+	"\rUndoPromotion\x12\x12\n" +
+	"\x04from\x18\x01 \x01(\x04R\x04from\"\n" +
+	"\n" +
+	"\bBeginDay*\xb2\x03\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -1599,7 +1880,12 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\tOP_VERIFY\x10\x0f\x12\x10\n" +
 	"\fOP_PUT_TOKEN\x10\x10\x12\x13\n" +
 	"\x0fOP_REVOKE_TOKEN\x10\x11\x12\f\n" +
-	"\bOP_AUDIT\x10\x12B\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\bOP_AUDIT\x10\x12\x12\v\n" +
+	"\aOP_JOIN\x10\x13\x12\x0e\n" +
+	"\n" +
+	"OP_PROMOTE\x10\x14\x12\x15\n" +
+	"\x11OP_UNDO_PROMOTION\x10\x15\x12\x10\n" +
+	"\fOP_BEGIN_DAY\x10\x16B\x15Z\x13hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once
@@ -1614,7 +1900,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -1637,6 +1923,10 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*PutToken)(nil),         // 18: hadir.v1.PutToken
 	(*RevokeToken)(nil),      // 19: hadir.v1.RevokeToken
 	(*Audit)(nil),            // 20: hadir.v1.Audit
+	(*Join)(nil),             // 21: hadir.v1.Join
+	(*Promote)(nil),          // 22: hadir.v1.Promote
+	(*UndoPromotion)(nil),    // 23: hadir.v1.UndoPromotion
+	(*BeginDay)(nil),         // 24: hadir.v1.BeginDay
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2, // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -1659,7 +1949,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   20,
+			NumMessages:   24,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -14,7 +14,7 @@ import (
 type access struct {
 	Token        string `help:"Session or API token. Other users of this machine can see it: prefer --token-file." placeholder:"TOKEN"`
 	TokenFile    string `help:"File with a session or API token." placeholder:"FILE"`
-	Email        string `help:"Email address to sign in with. Default: the administrator of hadir demo." placeholder:"EMAIL"`
+	Email        string `help:"Email address, NIP or login to sign in with. Default: the administrator of hadir demo." placeholder:"EMAIL"`
 	Password     string `help:"Password for --email. Other users of this machine can see it: prefer --password-file." placeholder:"PASSWORD"`
 	PasswordFile string `help:"File with the password for --email." placeholder:"FILE"`
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -102,7 +103,7 @@ const promptTimeout = 10 * time.Minute
 type userAddCmd struct {
 	target
 	newPassword
-	NewEmail   string `arg:"" name:"address" help:"Email address, used to sign in."`
+	Login      string `arg:"" name:"login" help:"Email address, or another identifier with its kind: nis:12345, nip:…, login:…"`
 	Name       string `arg:"" name:"name" help:"Full name, in quotation marks if it has spaces."`
 	Role       string `help:"Role: student, teacher or admin." enum:"student,teacher,admin" default:"student"`
 	NoPassword bool   `help:"Set no password: the user cannot sign in until one is set."`
@@ -123,7 +124,12 @@ func (c *userAddCmd) Run(proc *process) error {
 		return err
 	}
 	defer cancel()
-	n := api.NewUser{Name: c.Name, Email: c.NewEmail, Role: c.Role}
+	n := api.NewUser{Name: c.Name, Role: c.Role}
+	if kind, value, hasKind := strings.Cut(c.Login, ":"); hasKind {
+		n.Identifiers = []api.Identifier{{Kind: kind, Value: value}}
+	} else {
+		n.Email = c.Login
+	}
 	if !c.NoPassword {
 		if n.Password, err = c.get(ctx, proc); err != nil {
 			return err
@@ -137,7 +143,7 @@ func (c *userAddCmd) Run(proc *process) error {
 	}); err != nil {
 		return err
 	}
-	return c.print(proc, u, "created %d: %s <%s>, %s\n", u.ID, u.Name, u.Email, u.Role)
+	return c.print(proc, u, "created %d: %s <%s>, %s\n", u.ID, u.Name, c.Login, u.Role)
 }
 
 const (
@@ -176,7 +182,7 @@ func pause(ctx context.Context, d time.Duration) bool {
 type userPasswdCmd struct {
 	target
 	newPassword
-	User string `arg:"" optional:"" name:"address" help:"Email address of the user. Default: your own account."`
+	User string `arg:"" optional:"" name:"login" help:"Email address, NIS, NISN, NIP or login of the user. Default: your own account."`
 }
 
 // Validate implements kong's hook.
@@ -194,17 +200,17 @@ func (c *userPasswdCmd) Run(proc *process) error {
 		return err
 	}
 	current := ""
-	if c.User == "" || strings.EqualFold(c.User, user.Email) {
+	if c.User == "" || user.SignsInAs(c.User) {
 		if current, err = c.currentPassword(ctx, proc); err != nil {
 			return err
 		}
 	} else {
 		found := false
-		if user, found, err = client.UserByEmail(ctx, c.User); err != nil {
+		if user, found, err = client.UserByLogin(ctx, c.User); err != nil {
 			return err
 		}
 		if !found {
-			return fmt.Errorf("there is no user with the address %s: check the list of people", c.User)
+			return fmt.Errorf("no user signs in as %s: check the list of people", c.User)
 		}
 	}
 	password, err := c.get(ctx, proc)
@@ -215,7 +221,7 @@ func (c *userPasswdCmd) Run(proc *process) error {
 	if err := retry(ctx, func() error { return client.SetPassword(ctx, key, user.ID, password, current) }); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(proc.stdout, "the password of %s is set; all sessions of this user have ended\n", user.Email)
+	_, err = fmt.Fprintf(proc.stdout, "the password of %s is set; all sessions of this user have ended\n", cmp.Or(user.Email, user.Name))
 	return err
 }
 

@@ -50,7 +50,8 @@ func newFakeUsers(t *testing.T) *fakeUsers {
 		}
 		o.requests = append(o.requests, a)
 		w.Header().Set("Content-Type", "application/json")
-		const admin, ani = `{"id":1,"name":"Admin","email":"admin@sekolah.test","role":"admin"}`, `{"id":3,"name":"Ani","email":"ani@sekolah.test","role":"student"}`
+		const admin, ani = `{"id":1,"name":"Admin","email":"admin@sekolah.test","role":"admin"}`, `{"id":3,"name":"Ani","email":"ani@sekolah.test","role":"student",` +
+			`"identifiers":[{"kind":"nis","value":"12"},{"kind":"machine_pin","value":"34"}]}`
 		switch {
 		case a.target == "POST /api/v1/session":
 			fmt.Fprint(w, `{"token":"t"}`)
@@ -189,7 +190,9 @@ func TestUserPasswdNeedsTheCurrentPasswordForTheOwnAccount(t *testing.T) {
 		{nil, []string{"Admin@sekolah.test", "--new-password-file=" + file}, 0, "is set", "POST /api/v1/users/1/password", "hadir-demo-admin"},
 		{[]string{"now", "typed one", "typed one"}, []string{"--token-file=" + token}, 0, "is set", "POST /api/v1/users/1/password", "now"},
 		{nil, []string{"--token-file=" + token, "--new-password-file=" + file}, 1, "--password-file", "", ""},
-		{nil, []string{"nobody@sekolah.test", "--new-password-file=" + file}, 1, "no user with the address", "", ""},
+		{nil, []string{"12", "--new-password-file=" + file}, 0, "is set", "POST /api/v1/users/3/password", ""},
+		{nil, []string{"34", "--new-password-file=" + file}, 1, "no user signs in as", "", ""},
+		{nil, []string{"nobody@sekolah.test", "--new-password-file=" + file}, 1, "no user signs in as", "", ""},
 		{nil, []string{"ani@sekolah.test", "--new-password-file=" + file + "x"}, 1, "--new-password-file", "", ""},
 		{nil, []string{"ani@sekolah.test", "kata-sandi"}, 2, "kata-sandi", "", ""}, // never an argument
 	} {

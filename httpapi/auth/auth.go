@@ -56,12 +56,12 @@ func New(c Config) (*Authenticator, error) {
 	}, nil
 }
 
-// MaxEmail bounds the length of an email address at sign-in. It is higher than that of an
-// account, because a longer address is simply wrong.
-const MaxEmail = 512
+// MaxLogin bounds the length of a login at sign-in. It is higher than that of an
+// identifier, because a longer one is simply wrong.
+const MaxLogin = 512
 
 // ErrWrongPassword is the problem of a failed sign-in. It does not reveal what is wrong.
-var ErrWrongPassword = web.NewProblem(web.CodeUnauthenticated, "The email address or the password is wrong.")
+var ErrWrongPassword = web.NewProblem(web.CodeUnauthenticated, "The login or the password is wrong.")
 
 // gated runs f when it is its turn.
 func (a *Authenticator) gated(ctx context.Context, f func(context.Context) error) error {
@@ -74,13 +74,13 @@ func (a *Authenticator) gated(ctx context.Context, f func(context.Context) error
 	return err
 }
 
-// SignIn checks an email address and a password and starts a session. Neither the response
-// nor its time reveals whether the address exists.
-func (a *Authenticator) SignIn(r *web.Request, email, password string) (s Session, err error) {
+// SignIn checks a password and starts a session. login is any identifier that signs in. Neither
+// the response nor its time reveals whether it exists.
+func (a *Authenticator) SignIn(r *web.Request, login, password string) (s Session, err error) {
 	from := r.Address()
-	r.SignInAs = journalName(email)
+	r.SignInAs = journalName(login, false)
 	limited := func() error {
-		wait := a.failures.wait(a.Clock.Now(), from, email)
+		wait := a.failures.wait(a.Clock.Now(), from, login)
 		if wait == 0 {
 			return nil
 		}
@@ -95,12 +95,12 @@ func (a *Authenticator) SignIn(r *web.Request, email, password string) (s Sessio
 		if err := limited(); err != nil {
 			return err
 		}
-		s, err = a.check(ctx, email, password)
+		s, err = a.check(ctx, r, login, password)
 		return err
 	})
 	switch {
 	case errors.Is(err, ErrWrongPassword):
-		a.failures.add(a.Clock.Now(), from, email)
+		a.failures.add(a.Clock.Now(), from, login)
 		a.SignedIn("failed")
 		a.Log.Info("sign-in failed", "request", r.ID, "from", from)
 	case web.IsCode(err, web.CodeOverloaded):
@@ -112,7 +112,7 @@ func (a *Authenticator) SignIn(r *web.Request, email, password string) (s Sessio
 }
 
 // check is the part of SignIn that few do at a time.
-func (a *Authenticator) check(ctx context.Context, email, text string) (Session, error) {
+func (a *Authenticator) check(ctx context.Context, r *web.Request, login, text string) (Session, error) {
 	var user attendance.User
 	var by signer
 	hash := ""
@@ -120,10 +120,11 @@ func (a *Authenticator) check(ctx context.Context, email, text string) (Session,
 		if by, err = readSigner(tx); err != nil {
 			return err
 		}
-		user, err = tx.UserByEmail(email)
+		user, err = tx.Holder(attendance.ParseLogin(login))
 		if errors.Is(err, store.ErrNotFound) {
 			return nil
 		}
+		r.SignInAs = journalName(login, true)
 		if user.Active {
 			hash = tx.PasswordHash(user.ID)
 		}
@@ -146,20 +147,20 @@ func (a *Authenticator) check(ctx context.Context, email, text string) (Session,
 	return a.newSession(user, by)
 }
 
-// maxJournalName bounds what the journal keeps of an email address.
+// maxJournalName bounds what the journal keeps of a login.
 const maxJournalName = 64
 
-// journalName returns the email address of a sign-in attempt for the journal. People type
-// their password into the wrong field, so a text without @ is not kept.
-func journalName(email string) string {
-	if !strings.Contains(email, "@") {
-		return "(no address)"
+// journalName returns the login of a sign-in attempt for the journal. People type their password
+// into the wrong field, so a text is kept only if it has an @ or belongs to a user.
+func journalName(login string, known bool) string {
+	if !known && !strings.Contains(login, "@") {
+		return "(not shown)"
 	}
-	email = attendance.Fold(strings.ToValidUTF8(email, "?"))
-	if len(email) > maxJournalName {
-		email = strings.ToValidUTF8(email[:maxJournalName], "") + "…"
+	login = attendance.Fold(strings.ToValidUTF8(login, "?"))
+	if len(login) > maxJournalName {
+		login = strings.ToValidUTF8(login[:maxJournalName], "") + "…"
 	}
-	return email
+	return login
 }
 
 // minPassword is the minimum length of a new password in bytes.
@@ -259,7 +260,7 @@ func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
 	if err != nil {
 		return err
 	}
-	_, err = a.SignIn(r.Request, user.Email, text)
+	_, err = a.SignIn(r.Request, user.SignInName(), text)
 	if errors.Is(err, ErrWrongPassword) {
 		return errWrongCurrent
 	}

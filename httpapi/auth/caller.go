@@ -220,7 +220,7 @@ func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) 
 // definite are the errors after which nothing was decided.
 var definite = []error{
 	cluster.ErrNoLeader, cluster.ErrOverloaded, cluster.ErrInvalid, cluster.ErrClosing, cluster.ErrNotMember, cluster.ErrDiskLow,
-	store.ErrOutboxFull, store.ErrOutboxBroken, store.ErrClosed,
+	cluster.ErrUpgrading, store.ErrOutboxFull, store.ErrOutboxBroken, store.ErrClosed,
 }
 
 // Uncertain wraps the error of a proposal in cluster.ErrUnknown unless nothing was decided.
@@ -315,10 +315,11 @@ var refusals = map[attendance.Reason]struct {
 	attendance.GroupFull: {
 		detail: fmt.Sprintf("A group has at most %d members and %d teachers.", attendance.MaxGroupMembers, attendance.MaxGroupTeachers),
 	},
-	attendance.GroupNotEmpty: {detail: "People were added at the same time. Try again."},
-	attendance.UnknownUser:   {detail: "Check the list of users."},
-	attendance.UnknownGroup:  {detail: "Check the list of groups."},
-	attendance.UnknownToken:  {detail: "Check the list of tokens."},
-	attendance.TokenTaken:    {detail: "Try again. The server will create another secret."},
-	attendance.KeyReused:     {detail: "Use a new key for a new change."},
+	attendance.IdentifierTaken: {detail: "Another user has it, perhaps a deactivated one. Remove it there first."},
+	attendance.GroupNotEmpty:   {detail: "People were added at the same time. Try again."},
+	attendance.UnknownUser:     {detail: "Check the list of users."},
+	attendance.UnknownGroup:    {detail: "Check the list of groups."},
+	attendance.UnknownToken:    {detail: "Check the list of tokens."},
+	attendance.TokenTaken:      {detail: "Try again. The server will create another secret."},
+	attendance.KeyReused:       {detail: "Use a new key for a new change."},
 }

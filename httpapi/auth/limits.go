@@ -113,22 +113,22 @@ func networkOf(from netip.Addr) netip.Prefix {
 	return netip.PrefixFrom(from, min(from.BitLen(), 64)).Masked()
 }
 
-func failureKeys(from netip.Addr, email string) (address, account failureKey) {
+func failureKeys(from netip.Addr, login string) (address, account failureKey) {
 	network := networkOf(from)
-	return failureKey{from: network}, failureKey{from: network, account: attendance.Fold(email)}
+	return failureKey{from: network}, failureKey{from: network, account: attendance.Fold(attendance.ParseLogin(login).Value)}
 }
 
 // wait returns how long the next attempt must wait.
-func (f *failures) wait(now time.Time, from netip.Addr, email string) time.Duration {
-	address, account := failureKeys(from, email)
+func (f *failures) wait(now time.Time, from netip.Addr, login string) time.Duration {
+	address, account := failureKeys(from, login)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return max(perAddress.wait(now, later(f.until[address], now)), perAccount.wait(now, later(f.until[account], now)))
 }
 
 // add counts a failure.
-func (f *failures) add(now time.Time, from netip.Addr, email string) {
-	address, account := failureKeys(from, email)
+func (f *failures) add(now time.Time, from netip.Addr, login string) {
+	address, account := failureKeys(from, login)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if len(f.until) >= maxBuckets-1 {

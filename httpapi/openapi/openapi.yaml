@@ -24,7 +24,8 @@ info:
     Errors are application/problem+json (RFC 9457) with a stable code. Each operation lists the codes that are
     particular to it. These may come from any operation: invalid_body, invalid_query, invalid_key, unauthenticated,
     forbidden, cross_origin, not_found, method_not_allowed, body_timeout, too_large, unsupported_type, rate_limited,
-    internal, behind, no_leader, unknown_outcome, overloaded, not_ready, closing, storage_unavailable, key_reused.
+    internal, behind, no_leader, unknown_outcome, overloaded, not_ready, closing, upgrading, storage_unavailable,
+    key_reused.
 servers: [{url: /, description: 'This node, or the load balancer in front of the cluster.'}]
 security: [{bearer: []}, {cookie: []}]
 tags:
@@ -55,7 +56,7 @@ paths:
       operationId: postSession
       tags: [Sessions]
       summary: Sign in
-      description: The response does not reveal whether the email address exists. Failed attempts are limited.
+      description: The response does not reveal whether the login exists. Failed attempts are limited.
       security: []
       requestBody:
         required: true
@@ -64,14 +65,15 @@ paths:
             schema:
               type: object
               additionalProperties: false
-              required: [email, password]
+              required: [password]
               properties:
-                email:
+                login:
                   type: string
-                  description: Email address for signing in; case-insensitive.
-                  examples: [ani@sekolah.test]
+                  description: Login, email address, NIS, NISN or NIP of the user. Case and spaces are ignored.
+                  examples: ['12345']
+                email: {type: string, description: Another name for login. Send one of the two.}
                 password: {type: string, description: Password., examples: [rahasia]}
-            example: {email: ani@sekolah.test, password: rahasia}
+            example: {login: '12345', password: rahasia}
       responses:
         '200':
           description: Signed in.
@@ -801,7 +803,11 @@ paths:
       parameters:
         - name: q
           in: query
-          description: Only people whose name or email address contains this text.
+          description: Only people whose name or email address contains this text, or who have it as an identifier.
+          schema: {type: string}
+        - name: identifier
+          in: query
+          description: 'Only the user with this identifier: its kind, a colon and its value, such as nis:12345.'
           schema: {type: string}
         - name: role
           in: query
@@ -843,7 +849,7 @@ paths:
       summary: Create a user
       description: Without a password the user cannot sign in.
       x-access: {admin: allowed}
-      x-problems: [email_taken]
+      x-problems: [email_taken, identifier_taken]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -852,13 +858,15 @@ paths:
             schema:
               type: object
               additionalProperties: false
-              required: [name, email, role]
+              required: [name, role]
               properties:
                 name: {type: string, description: Name of the person., examples: [Ani]}
                 email:
                   type: string
-                  description: Email address for signing in; case-insensitive.
+                  description: Email address for signing in; case-insensitive. Empty for none.
                   examples: [ani@sekolah.test]
+                identifiers: {$ref: '#/components/schemas/Identifiers'}
+                sex: {$ref: '#/components/schemas/Sex'}
                 role:
                   type: string
                   enum: [student, teacher, admin]
@@ -924,9 +932,11 @@ paths:
       operationId: patchUsersId
       tags: [People]
       summary: Change a user
-      description: Absent fields stay as they are. Concurrent changes of different fields both take effect.
+      description: >-
+        Absent fields and identifiers stay as they are; an empty email address or identifier is removed. Concurrent
+        changes of different fields both take effect.
       x-access: {admin: allowed}
-      x-problems: [email_taken, last_admin, not_a_teacher]
+      x-problems: [email_taken, identifier_taken, last_admin, not_a_teacher]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -941,8 +951,10 @@ paths:
                 name: {type: string, description: Name of the person., examples: [Ani]}
                 email:
                   type: string
-                  description: Email address for signing in; case-insensitive.
+                  description: Email address for signing in; case-insensitive. Empty for none.
                   examples: [ani@sekolah.test]
+                identifiers: {$ref: '#/components/schemas/Identifiers'}
+                sex: {$ref: '#/components/schemas/Sex'}
                 role:
                   type: string
                   enum: [student, teacher, admin]
@@ -970,6 +982,48 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: Deactivated.}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/users/{id}/identifiers/{kind}':
+    put:
+      operationId: putUsersIdIdentifiersKind
+      tags: [People]
+      summary: Set an identifier
+      description: Replaces the user's identifier of this kind.
+      x-access: {admin: allowed}
+      x-problems: [email_taken, identifier_taken]
+      parameters:
+        - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {name: kind, in: path, required: true, description: Kind., schema: {$ref: '#/components/schemas/IdentifierKind'}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [value]
+              properties:
+                value: {$ref: '#/components/schemas/IdentifierValue'}
+            example: {value: '12345'}
+      responses:
+        '200':
+          description: The user after the change.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/User'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteUsersIdIdentifiersKind
+      tags: [People]
+      summary: Remove an identifier
+      x-access: {admin: allowed}
+      x-problems: [last_admin]
+      parameters:
+        - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {name: kind, in: path, required: true, description: Kind., schema: {$ref: '#/components/schemas/IdentifierKind'}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: The user has no identifier of this kind.}
         default: {$ref: '#/components/responses/Problem'}
   '/api/v1/users/{id}/password':
     post:
@@ -1730,7 +1784,7 @@ components:
       x-problems:
         [invalid_body, invalid_query, invalid_key, unauthenticated, forbidden, cross_origin, not_found,
         method_not_allowed, body_timeout, too_large, unsupported_type, rate_limited, internal, behind, no_leader,
-        unknown_outcome, overloaded, not_ready, closing, storage_unavailable, key_reused]
+        unknown_outcome, overloaded, not_ready, closing, upgrading, storage_unavailable, key_reused]
       content:
         'application/problem+json': {schema: {$ref: '#/components/schemas/Problem'}}
   schemas:
@@ -1746,7 +1800,7 @@ components:
         review.duplicate, review.rejected, claim.accepted, claim.rejected, user.created, user.updated,
         user.deactivated, user.password_set, user.sessions_ended, group.created, group.updated, group.deleted,
         params.set, clock.set, secret.rotated, token.created, token.updated, token.revoked, audit.noted,
-        command.refused]
+        command.refused, group.membership_set, group.promoted, group.promotion_undone]
       description: Type of event.
     Index: {type: integer, description: Raft index that the response reflects., examples: [20931]}
     AsOf:
@@ -2060,6 +2114,8 @@ components:
             - {$ref: '#/components/schemas/User'}
             - {$ref: '#/components/schemas/SessionsChange'}
             - {$ref: '#/components/schemas/GroupChange'}
+            - {$ref: '#/components/schemas/MembershipChange'}
+            - {$ref: '#/components/schemas/Promotion'}
             - {$ref: '#/components/schemas/Params'}
             - {$ref: '#/components/schemas/ClockChange'}
             - {$ref: '#/components/schemas/SecretChange'}
@@ -2308,6 +2364,28 @@ components:
         arrived: {type: integer, description: People who arrived., examples: [1470]}
         left: {type: integer, description: People who left., examples: [0]}
         present: {type: integer, description: People who arrived and have not left., examples: [1470]}
+    IdentifierKind:
+      type: string
+      enum: [nis, nisn, nip, login, email, card, machine_pin, dapodik]
+      description: >-
+        The first five share one namespace, and users sign in with any of them. Each of the others has its own
+        namespace and never signs in.
+    IdentifierValue:
+      type: string
+      description: >-
+        Up to 64 ASCII characters; case-insensitive. Spaces in numbers are dropped. A card has 32 bits and is returned
+        as ten decimal digits; it is read as hexadecimal if it has a letter or begins with 0x.
+      examples: ['12345']
+    Identifiers:
+      type: array
+      description: Identifiers besides the email address, at most one of each kind. Events omit an empty list.
+      items:
+        type: object
+        additionalProperties: false
+        required: [kind, value]
+        properties:
+          kind: {$ref: '#/components/schemas/IdentifierKind'}
+          value: {$ref: '#/components/schemas/IdentifierValue'}
     Import:
       type: object
       additionalProperties: false
@@ -2420,7 +2498,7 @@ components:
         principal: {type: string, description: User or device that sent the request., examples: [user:7]}
         tried:
           type: string
-          description: Email address of a sign-in attempt, shortened.
+          description: Login of a sign-in attempt, shortened.
           examples: [ani@sekolah.test]
         action: {type: string, description: Method and route., examples: [POST /api/v1/session]}
         key: {type: string, description: Idempotency key., examples: ['01930000-0000-7000-8000-000000000001']}
@@ -2443,6 +2521,26 @@ components:
           description: Name of the leader; null if this node knows none.
           examples: [n1]
         term: {type: integer, description: Raft term., examples: [7]}
+    MembershipChange:
+      type: object
+      additionalProperties: false
+      required: [group_id, users, since]
+      properties:
+        group_id: {type: integer, description: Id of the group., examples: [4]}
+        users: {type: array, items: {type: integer}, description: Ids of the users., examples: [[7]]}
+        as_teachers: {type: boolean, description: True if they are responsible for the group.}
+        since: {type: string, description: First day in the group., examples: ['2027-07-12']}
+        until: {type: string, description: First day on which they no longer belong to it., examples: ['2028-07-10']}
+    Promotion:
+      type: object
+      additionalProperties: false
+      required: [from, 'on', users]
+      properties:
+        from: {type: integer, description: Id of the old class., examples: [4]}
+        to: {type: integer, description: Id of the new class; absent for graduates., examples: [14]}
+        'on': {type: string, description: First day in the new class., examples: ['2027-07-12']}
+        users: {type: array, items: {type: integer}, description: Ids of the promoted users., examples: [[7]]}
+    Sex: {type: string, enum: [male, female], description: 'Sex, for class lists; absent if it is not known.'}
     Membership:
       type: object
       additionalProperties: false
@@ -2953,8 +3051,10 @@ components:
         name: {type: string, description: Name of the person., examples: [Ani]}
         email:
           type: string
-          description: Email address for signing in; case-insensitive.
+          description: Email address for signing in; case-insensitive. Empty for none.
           examples: [ani@sekolah.test]
+        identifiers: {$ref: '#/components/schemas/Identifiers'}
+        sex: {$ref: '#/components/schemas/Sex'}
         role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
         active:
           type: boolean
@@ -2971,8 +3071,10 @@ components:
         name: {type: string, description: Name of the person., examples: [Ani]}
         email:
           type: string
-          description: Email address for signing in; case-insensitive.
+          description: Email address for signing in; case-insensitive. Empty for none.
           examples: [ani@sekolah.test]
+        identifiers: {$ref: '#/components/schemas/Identifiers'}
+        sex: {$ref: '#/components/schemas/Sex'}
         role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
         active:
           type: boolean

@@ -95,8 +95,8 @@ func (s *Site) audit(r *auth.Request) error {
 				d.Form = ui.Form{Problem: "who_is_meant"}
 				for _, u := range found {
 					d.People = append(d.People, ui.Link{
-						Name: u.Name + " · " + u.Email,
-						Href: address(auditPath, "who", strconv.FormatUint(u.ID, 10), "event_type", d.Type, "node_id", d.Node),
+						Name: u.Name + " · " + people.Mention(u),
+						Href: address(auditPath, "who", fmt.Sprint("#", u.ID), "event_type", d.Type, "node_id", d.Node),
 					})
 				}
 				return nil

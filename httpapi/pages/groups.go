@@ -248,7 +248,7 @@ func matchPeople(tx *auth.Scope, picked []uint64, lines []string) (m matches, er
 	var unknown []string
 	add := func(u attendance.User) {
 		m.ids = append(m.ids, u.ID)
-		m.text = append(m.text, u.Email)
+		m.text = append(m.text, people.Mention(u))
 	}
 	for _, id := range picked {
 		u, err := tx.User(id)

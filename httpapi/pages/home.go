@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -51,8 +52,8 @@ func tapsFor(next string) []ui.Tap {
 	return taps
 }
 
-func (s *Site) signInForm(r *auth.Request, status int, email, trouble string) error {
-	d := ui.SignIn{Email: email, Error: trouble}
+func (s *Site) signInForm(r *auth.Request, status int, login, trouble string) error {
+	d := ui.SignIn{Login: login, Error: trouble}
 	// The page shows one sample account of each role.
 	seen := make(map[string]bool)
 	for _, a := range s.Accounts {
@@ -75,11 +76,12 @@ func (s *Site) signIn(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	email, secret := strings.TrimSpace(form.Get("email")), form.Get("password")
-	if len(email) > auth.MaxEmail || len(secret) > password.MaxLen {
+	login := strings.TrimSpace(cmp.Or(form.Get("login"), form.Get("email"))) // forms of older nodes have email
+	secret := form.Get("password")
+	if len(login) > auth.MaxLogin || len(secret) > password.MaxLen {
 		return s.signInForm(r, http.StatusUnauthorized, "", "error.wrong")
 	}
-	session, err := s.Auth.SignIn(r.Request, email, secret)
+	session, err := s.Auth.SignIn(r.Request, login, secret)
 	if err != nil {
 		p := web.ProblemOf(err)
 		text, known := signInErrors[p.Code]
@@ -87,7 +89,7 @@ func (s *Site) signIn(r *auth.Request) error {
 			return err
 		}
 		r.Fail(p, err)
-		return s.signInForm(r, p.Status(), email, text)
+		return s.signInForm(r, p.Status(), login, text)
 	}
 	auth.SetCookie(r.Request, session)
 	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {

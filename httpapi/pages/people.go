@@ -14,7 +14,7 @@ import (
 )
 
 func (s *Site) users(r *auth.Request) error {
-	return s.showUsers(r, http.StatusOK, ui.People{Edit: ui.Person{Role: attendance.Student.String()}})
+	return s.showUsers(r, http.StatusOK, ui.People{Edit: personFields(attendance.User{Role: attendance.Student})})
 }
 
 // showUsers shows the list of users with the form for a new one.
@@ -48,7 +48,9 @@ func (s *Site) createUser(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	b, password, err := people.ReadNewUser(in.Body)
+	b := in.readUser(0)
+	password, _ := auth.NewPassword(in.Body)
+	err = in.Done()
 	var u attendance.User
 	var replayed bool
 	if err == nil {
@@ -66,9 +68,45 @@ func (s *Site) createUser(r *auth.Request) error {
 	return did(r, userPath(u.ID), done)
 }
 
+// personFields returns the values of the form about a person, by name.
+func personFields(u attendance.User) map[string]string {
+	fields := map[string]string{"name": u.Name, "role": u.Role.String(), "sex": u.Sex.String()}
+	for _, kind := range attendance.IdentifierKinds() {
+		fields[kind.String()] = u.Identifier(kind)
+	}
+	return fields
+}
+
 // person returns the fields of a person with a prefix, as they were typed.
-func (f *form) person(prefix string) ui.Person {
-	return ui.Person{Name: f.text(prefix + "name"), Email: f.text(prefix + "email"), Role: f.text(prefix + "role")}
+func (f *form) person(prefix string) map[string]string {
+	fields := personFields(attendance.User{})
+	for name := range fields {
+		fields[name] = f.text(prefix + name)
+	}
+	return fields
+}
+
+// readUser reads the form about a person; id is 0 for a new one. The form also sends what it showed before. Only
+// fields that differ are changed, so that concurrent changes of two administrators both take effect.
+func (f *form) readUser(id uint64) attendance.PutUser {
+	var changed []attendance.IdentifierKind
+	for field, before := range f.person("was.") {
+		f.Drop("was." + field)
+		switch kind, identifies := attendance.ParseIdentifierKind(field); {
+		case f.text(field) == before:
+			f.Drop(field)
+		case identifies:
+			f.Drop(field)
+			changed = append(changed, kind)
+		default:
+			f.Require(field, f.text(field) != "")
+		}
+	}
+	b := people.ReadUser(f.Body, id)
+	for _, kind := range changed {
+		people.SetIdentifier(f.Body, &b, kind, f.text(kind.String()))
+	}
+	return b
 }
 
 func userPath(id uint64) string { return fmt.Sprintf("%s/%d", peoplePath, id) }
@@ -97,6 +135,9 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 			return err
 		}
 		d.Person, d.HasPassword = uiPerson(u), tx.PasswordHash(id) != ""
+		if d.Form.Act != "edit" {
+			d.Edit, d.Was = personFields(u), personFields(u)
+		}
 		zone := site(tx.Params().Zone)
 		d.Created, d.Updated = zone.local(u.CreatedAt), zone.local(u.UpdatedAt)
 		groups, err := people.Memberships(tx.ReadTx, id)
@@ -107,9 +148,6 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 	})
 	if err != nil {
 		return err
-	}
-	if d.Form.Act != "edit" {
-		d.Edit, d.Was = d.Person, d.Person
 	}
 	d.Stale = fresh.Stale
 	return s.screen(r, status, "admin", d)
@@ -135,25 +173,13 @@ func (s *Site) userForm(r *auth.Request, act, done string, process func(in *form
 	return did(r, userPath(id), done)
 }
 
-// editUser changes name, email address and role. The form sends all of them with what it
-// showed before. Only those that differ are changed, so that concurrent changes of two
-// administrators both take effect.
 func (s *Site) editUser(r *auth.Request) error {
 	return s.userForm(r, "edit", "changed", func(in *form, id uint64) error {
-		for _, field := range []string{"name", "email", "role"} {
-			before := "was." + field
-			if in.text(before) == in.text(field) {
-				in.Drop(field)
-			} else {
-				in.Require(field, in.text(field) != "")
-			}
-			in.Drop(before)
-		}
-		b, changed, err := people.ReadUserChange(in.Body, id)
-		if err != nil || !changed {
+		b := in.readUser(id)
+		if err := in.Done(); err != nil || b.IsEmpty() {
 			return err
 		}
-		_, err = people.ChangeUser(r.Context(), r.Caller, in.keyFor("edit"), b)
+		_, err := people.ChangeUser(r.Context(), r.Caller, in.keyFor("edit"), b)
 		return err
 	})
 }

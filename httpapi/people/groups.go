@@ -108,37 +108,17 @@ func (e Edit) isZero() bool { return e.Whole == nil && e.Add == nil && e.Remove 
 // diff returns who must be added to and removed from the present list.
 func (e Edit) diff(now []uint64) (add, remove []uint64) {
 	if e.Whole != nil {
-		return minus(*e.Whole, now), minus(now, *e.Whole)
+		return attendance.Minus(*e.Whole, now), attendance.Minus(now, *e.Whole)
 	}
-	return minus(e.Add, now), minus(e.Remove, minus(e.Remove, now))
+	return attendance.Minus(e.Add, now), attendance.Minus(e.Remove, attendance.Minus(e.Remove, now))
 }
 
 // allows reports whether a change that was decided could have been this one.
 func (e Edit) allows(added, removed []uint64) bool {
 	if e.Whole != nil {
-		return len(minus(added, *e.Whole)) == 0 && len(minus(removed, *e.Whole)) == len(removed)
+		return len(attendance.Minus(added, *e.Whole)) == 0 && len(attendance.Minus(removed, *e.Whole)) == len(removed)
 	}
-	return len(minus(added, e.Add)) == 0 && len(minus(removed, e.Remove)) == 0
-}
-
-// minus returns the ids that are not in others. Both are ascending.
-func minus(ids, others []uint64) (rest []uint64) {
-	for _, id := range ids {
-		for len(others) > 0 && others[0] < id {
-			others = others[1:]
-		}
-		if len(others) == 0 || others[0] != id {
-			rest = append(rest, id)
-		}
-	}
-	return rest
-}
-
-// union returns the ids of both lists, ascending.
-func union(ids, others []uint64) []uint64 {
-	all := slices.Concat(ids, others)
-	slices.Sort(all)
-	return slices.Compact(all)
+	return len(attendance.Minus(added, e.Add)) == 0 && len(attendance.Minus(removed, e.Remove)) == 0
 }
 
 // GroupChange is a change of a group. Zero fields keep what they stand for.
@@ -153,13 +133,7 @@ func readGroup(in *web.Body) GroupChange {
 		Members: readEdit(in, "members", attendance.MaxGroupMembers), Teachers: readEdit(in, "teachers", attendance.MaxGroupTeachers),
 	}
 	c.Name, _ = Name(in)
-	if s, ok := in.Text("kind", 16); ok {
-		kind, known := attendance.ParseGroupKind(s)
-		if !known {
-			in.Wrong("kind", invalid.Choice, "class, department")
-		}
-		c.Kind = kind
-	}
+	c.Kind = choice(in, "kind", attendance.ParseGroupKind, "class, department")
 	return c
 }
 
@@ -202,8 +176,8 @@ func (c GroupChange) plan(tx *store.ReadTx, g attendance.Group) (b attendance.Pu
 	}
 	will.Name = cmp.Or(c.Name, g.Name)
 	will.Kind = cmp.Or(c.Kind, g.Kind)
-	will.MemberIDs = union(minus(will.MemberIDs, b.RemoveMembers), b.AddMembers)
-	will.TeacherIDs = union(minus(will.TeacherIDs, b.RemoveTeachers), b.AddTeachers)
+	will.MemberIDs = attendance.Union(attendance.Minus(will.MemberIDs, b.RemoveMembers), b.AddMembers)
+	will.TeacherIDs = attendance.Union(attendance.Minus(will.TeacherIDs, b.RemoveTeachers), b.AddTeachers)
 	will.Members = uint64(len(will.MemberIDs))
 	if len(will.MemberIDs) > attendance.MaxGroupMembers || len(will.TeacherIDs) > attendance.MaxGroupTeachers {
 		return b, will, auth.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.GroupFull})

@@ -203,7 +203,7 @@ func (w *work) explain(why invalid.Field) {
 }
 
 func (w *work) plan(tx *store.ReadTx, groups map[string][]attendance.Group) error {
-	u, err := tx.UserByEmail(w.email)
+	u, err := tx.Holder(attendance.ParseLogin(w.email))
 	known := err == nil
 	switch {
 	case known && !u.Active:

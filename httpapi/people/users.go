@@ -58,15 +58,16 @@ func filtered[T any](
 
 // UserFilter selects users; its zero value selects all.
 type UserFilter struct {
-	Text   string          // part of a name or an email address, folded
-	Role   attendance.Role // 0 for all
-	Active *bool
-	Group  uint64 // 0 for all
+	Text       string          // part of a name or an email address, or a whole identifier; folded
+	Role       attendance.Role // 0 for all
+	Active     *bool
+	Identifier attendance.Identifier // zero for all
+	Group      uint64                // 0 for all
 }
 
-// ReadUserFilter reads the parameters q, role, active and group.
+// ReadUserFilter reads the parameters q, role, active, group and identifier.
 func ReadUserFilter(q *web.Query) UserFilter {
-	f := UserFilter{Text: attendance.Fold(q.Text("q")), Group: q.ID("group")}
+	f := UserFilter{Text: attendance.Fold(q.Text("q")), Group: q.ID("group"), Identifier: queryIdentifier(q)}
 	if s := q.Text("role"); s != "" {
 		role, ok := attendance.ParseRole(s)
 		if !ok {
@@ -85,7 +86,12 @@ func (f UserFilter) IsZero() bool { return f == UserFilter{} }
 
 func (f UserFilter) keeps(u attendance.User) bool {
 	return (f.Role == 0 || u.Role == f.Role) && (f.Active == nil || u.Active == *f.Active) &&
-		(f.Text == "" || strings.Contains(attendance.Fold(u.Name), f.Text) || strings.Contains(attendance.Fold(u.Email), f.Text))
+		(f.Identifier.Kind == 0 || u.Has(f.Identifier)) && f.matchesText(u)
+}
+
+func (f UserFilter) matchesText(u attendance.User) bool {
+	return strings.Contains(attendance.Fold(u.Name), f.Text) || strings.Contains(attendance.Fold(u.Email), f.Text) ||
+		slices.ContainsFunc(u.Identifiers(), func(id attendance.Identifier) bool { return attendance.Fold(id.Value) == f.Text })
 }
 
 // Users returns up to limit users whom the caller may see, by id after one, and the id
@@ -96,17 +102,20 @@ func Users(s *auth.Scope, f UserFilter, after uint64, limit int) (users []attend
 			return nil, 0, err
 		}
 	}
-	page := func(after uint64) ([]attendance.User, error) { return userPage(s, f.Group, after) }
+	page := func(after uint64) ([]attendance.User, error) { return userPage(s, f, after) }
 	return filtered(page, f.keeps, func(u attendance.User) uint64 { return u.ID }, after, limit)
 }
 
-// userPage returns a full page of visible users, or of those of a group.
-func userPage(s *auth.Scope, group, after uint64) ([]attendance.User, error) {
+// userPage returns a full page of visible users, or only those whom the indexes have for a filter.
+func userPage(s *auth.Scope, f UserFilter, after uint64) ([]attendance.User, error) {
 	var ids []uint64
-	switch {
+	switch group := f.Group; {
 	case group != 0:
-		ids = union(s.People(group, store.Member, after, store.MaxPage), s.People(group, store.Responsible, after, store.MaxPage))
+		ids = attendance.Union(s.People(group, store.Member, after, store.MaxPage), s.People(group, store.Responsible, after, store.MaxPage))
 		ids = ids[:min(len(ids), store.MaxPage)]
+	case s.Everyone() && f.Identifier.Kind != 0:
+		users, _, err := single(s.Holder(f.Identifier))
+		return slices.DeleteFunc(users, func(u attendance.User) bool { return u.ID <= after }), err
 	case s.Everyone():
 		return s.Users(after, store.MaxPage)
 	default:
@@ -152,14 +161,15 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 // maxMatches is the number of people that Match offers.
 const maxMatches = 20
 
-// Match returns the users whom a text may mean: the one with that id, email address or
+// Match returns the users whom a text may mean: the one with that #id, sign-in name or
 // exact name, or else all whose name or address contains it. more reports that there are
 // others.
 func Match(s *auth.Scope, text string) (found []attendance.User, more bool, err error) {
-	if id, notNumber := strconv.ParseUint(text, 10, 63); notNumber == nil {
+	number, marked := strings.CutPrefix(text, "#")
+	if id, notNumber := strconv.ParseUint(number, 10, 63); marked && notNumber == nil {
 		return single(s.User(id))
 	}
-	if u, err := s.UserByEmail(text); !errors.Is(err, store.ErrNotFound) {
+	if u, err := s.Holder(attendance.ParseLogin(text)); !errors.Is(err, store.ErrNotFound) {
 		return single(u, err)
 	}
 	found, next, err := Users(s, UserFilter{Text: attendance.Fold(text)}, 0, maxMatches)
@@ -194,44 +204,29 @@ func Name(in *web.Body) (string, bool) {
 	return s, ok
 }
 
-func email(in *web.Body) (string, bool) {
-	s, ok := in.Text("email", attendance.MaxEmail)
-	if ok {
-		in.Check(attendance.CheckEmail(s))
-	}
-	return s, ok
-}
-
-func role(in *web.Body) (attendance.Role, bool) {
-	s, ok := in.Text("role", 16)
-	r, known := attendance.ParseRole(s)
-	if ok && !known {
-		in.Wrong("role", invalid.Choice, "student, teacher, admin")
-	}
-	return r, ok
-}
-
-// ReadNewUser reads a new user and their password, or "".
-func ReadNewUser(in *web.Body) (b attendance.PutUser, password string, err error) {
-	var ok bool
-	b.Name, ok = Name(in)
-	in.Require("name", ok)
-	b.Email, ok = email(in)
-	in.Require("email", ok)
-	b.Role, ok = role(in)
-	in.Require("role", ok)
-	b.Active = cmp.Or(in.Bool("active"), new(true))
-	password, _ = auth.NewPassword(in)
-	return b, password, in.Done()
-}
-
-// ReadUserChange reads a change of a user. changed is false if it is empty.
-func ReadUserChange(in *web.Body, id uint64) (b attendance.PutUser, changed bool, err error) {
-	b = attendance.PutUser{UserID: id, Active: in.Bool("active")}
+// ReadUser reads the fields of a user that are present; id is 0 for a new one. The caller ends with in.Done.
+func ReadUser(in *web.Body, id uint64) attendance.PutUser {
+	b := attendance.PutUser{UserID: id, Active: in.Bool("active")}
 	b.Name, _ = Name(in)
-	b.Email, _ = email(in)
-	b.Role, _ = role(in)
-	return b, b != attendance.PutUser{UserID: id}, in.Done()
+	readIdentifiers(in, &b)
+	b.Role = choice(in, "role", attendance.ParseRole, "student, teacher, admin")
+	b.Sex = choice(in, "sex", attendance.ParseSex, "male, female")
+	if id == 0 {
+		in.Require("name", b.Name != "")
+		in.Require("role", b.Role != 0)
+		b.Active = cmp.Or(b.Active, new(true))
+	}
+	return b
+}
+
+// choice reads a field that has one of a few names. It returns the zero value without one.
+func choice[T any](in *web.Body, field string, parse func(string) (T, bool), names string) T {
+	s, ok := in.Text(field, 16)
+	v, known := parse(s)
+	if ok && !known {
+		in.Wrong(field, invalid.Choice, names)
+	}
+	return v
 }
 
 // CreateUser creates a user with a password, or without one for "". replayed reports that
@@ -242,14 +237,12 @@ func (p *People) CreateUser(ctx context.Context, c *auth.Caller, key string, b a
 	if b.PasswordHash, err = p.Hash(ctx, password); err != nil {
 		return u, false, err
 	}
-	result, err := c.Change(ctx, key, b)
+	result, err := putUser(ctx, c, key, b)
 	if err != nil {
 		return u, false, err
 	}
 	at := result.Outcome.DecidedAt
-	return attendance.User{
-		ID: result.Outcome.ID, Name: b.Name, Email: b.Email, Role: b.Role, Active: *b.Active, CreatedAt: at, UpdatedAt: at,
-	}, result.Outcome.Replayed, nil
+	return b.Apply(attendance.User{ID: result.Outcome.ID, CreatedAt: at, UpdatedAt: at}), result.Outcome.Replayed, nil
 }
 
 // ChangeUser changes a user and returns the user as that decision left them.
@@ -257,7 +250,7 @@ func ChangeUser(ctx context.Context, c *auth.Caller, key string, b attendance.Pu
 	if err := c.Need(ctx, b.UserID); err != nil {
 		return u, err
 	}
-	result, err := c.Change(ctx, key, b)
+	result, err := putUser(ctx, c, key, b)
 	if err != nil {
 		return u, err
 	}

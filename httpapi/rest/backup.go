@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -132,7 +133,7 @@ func (a *API) postRestore(r *auth.Request) error {
 	}
 	defer a.copying.Unlock()
 	r.WriteWithin(0) // after the body the restore takes as long as the disks need
-	done, err := a.Archive.Restore(r.Context(), steadyReader{r.Request}, r.User.Email)
+	done, err := a.Archive.Restore(r.Context(), steadyReader{r.Request}, cmp.Or(r.User.SignInName(), r.User.Name))
 	r.WriteWithin(web.ResponseTimeout)
 	if err != nil {
 		return restoreProblem(err)

@@ -13,7 +13,7 @@ import (
 )
 
 func (a *API) getUsers(r *auth.Request) error {
-	q := r.FreshQuery("q", "role", "active", "group", "limit", "cursor")
+	q := r.FreshQuery("q", "role", "active", "group", "identifier", "limit", "cursor")
 	limit, after, filter := q.Limit(), q.ID("cursor"), people.ReadUserFilter(q)
 	return sendList(r, q, func(s *auth.Scope, page *web.List[userJSON]) (string, error) {
 		if s.Everyone() && filter.IsZero() {
@@ -69,8 +69,10 @@ func (a *API) getUser(r *auth.Request) error {
 }
 
 func (a *API) postUser(r *auth.Request) error {
-	b, password, err := people.ReadNewUser(r.ReadJSON())
-	if err != nil {
+	in := r.ReadJSON()
+	b := people.ReadUser(in, 0)
+	password, _ := auth.NewPassword(in)
+	if err := in.Done(); err != nil {
 		return err
 	}
 	key, err := r.IdempotencyKey()
@@ -85,14 +87,52 @@ func (a *API) postUser(r *auth.Request) error {
 	return r.SendJSON(http.StatusCreated, jsonUser(u))
 }
 
-func (a *API) patchUser(r *auth.Request) error {
+func (a *API) patchUser(r *auth.Request) error { return changeUser(r, people.ReadUser) }
+
+// identifierKind returns the kind of identifier that the path names.
+func identifierKind(r *auth.Request) (attendance.IdentifierKind, error) {
+	kind, known := attendance.ParseIdentifierKind(r.Var("kind"))
+	if !known {
+		return 0, web.NotFound(fmt.Sprintf("The kinds of identifier are %v.", attendance.IdentifierKinds()))
+	}
+	return kind, nil
+}
+
+func (a *API) putIdentifier(r *auth.Request) error {
+	kind, err := identifierKind(r)
+	if err != nil {
+		return err
+	}
+	return changeUser(r, func(in *web.Body, id uint64) attendance.PutUser {
+		b := attendance.PutUser{UserID: id}
+		text, _ := in.Text("value", attendance.MaxEmail)
+		in.Require("value", text != "")
+		people.SetIdentifier(in, &b, kind, text)
+		return b
+	})
+}
+
+func (a *API) deleteIdentifier(r *auth.Request) error {
+	kind, err := identifierKind(r)
+	if err != nil {
+		return err
+	}
+	return actByID(r, func(ctx context.Context, c *auth.Caller, key string, id uint64) error {
+		_, err := people.ChangeUser(ctx, c, key, attendance.PutUser{UserID: id, Identifiers: []attendance.Identifier{{Kind: kind}}})
+		return err
+	})
+}
+
+// changeUser makes the change that read returns for the user in the path, and sends the user.
+func changeUser(r *auth.Request, read func(in *web.Body, id uint64) attendance.PutUser) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
 	b, key, err := readBody(r, func(in *web.Body) (attendance.PutUser, error) {
-		b, changed, err := people.ReadUserChange(in, id)
-		if err == nil && !changed {
+		b := read(in, id)
+		err := in.Done()
+		if err == nil && b.IsEmpty() {
 			err = web.InvalidField("", invalid.NoChange)
 		}
 		return b, err

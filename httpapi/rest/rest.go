@@ -101,6 +101,10 @@ func post(path string, access auth.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodPost, Path: web.Prefix + path, Access: access, Do: do}
 }
 
+func put(path string, access auth.Access, do handler) auth.Route {
+	return auth.Route{Method: http.MethodPut, Path: web.Prefix + path, Access: access, Do: do}
+}
+
 func patch(path string, access auth.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodPatch, Path: web.Prefix + path, Access: access, Do: do}
 }
@@ -141,6 +145,8 @@ func (a *API) Routes() []auth.Route {
 		get("/users/{id}", auth.SignedIn.About(auth.Person), a.getUser),
 		patch("/users/{id}", auth.Admins, a.patchUser),
 		del("/users/{id}", auth.Admins.About(auth.Person), a.deleteUser),
+		put("/users/{id}/identifiers/{kind}", auth.Admins, a.putIdentifier),
+		del("/users/{id}/identifiers/{kind}", auth.Admins, a.deleteIdentifier),
 		post("/users/{id}/password", auth.Themselves.About(auth.Person), a.postUserPassword),
 		del("/users/{id}/sessions", auth.Themselves.About(auth.Person), a.deleteUserSessions),
 		get("/groups", auth.Staff.About(auth.People), a.getGroups),

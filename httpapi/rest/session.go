@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"net/http"
 
 	"hadir/attendance"
@@ -22,11 +23,16 @@ func jsonSession(s auth.Session) sessionJSON {
 
 func (a *API) postSession(r *auth.Request) error {
 	in := r.ReadJSON()
-	email, secret := in.RequiredText("email", auth.MaxEmail), in.RequiredText("password", password.MaxLen)
+	login, hasLogin := in.Text("login", auth.MaxLogin)
+	email, hasEmail := in.Text("email", auth.MaxLogin)
+	if hasLogin == hasEmail {
+		in.Check(invalid.New("login", invalid.OneOf, "login, email"))
+	}
+	secret := in.RequiredText("password", password.MaxLen)
 	if err := in.Done(); err != nil {
 		return err
 	}
-	s, err := a.Auth.SignIn(r.Request, email, secret)
+	s, err := a.Auth.SignIn(r.Request, cmp.Or(login, email), secret)
 	if err != nil {
 		return err
 	}

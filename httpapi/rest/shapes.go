@@ -10,20 +10,31 @@ import (
 )
 
 type userJSON struct {
-	ID        uint64   `json:"id"`
-	Name      string   `json:"name"`
-	Email     string   `json:"email"`
-	Role      string   `json:"role"`
-	Active    bool     `json:"active"`
-	CreatedAt web.Time `json:"created_at"`
-	UpdatedAt web.Time `json:"updated_at"`
+	ID          uint64           `json:"id"`
+	Name        string           `json:"name"`
+	Email       string           `json:"email"`
+	Role        string           `json:"role"`
+	Active      bool             `json:"active"`
+	CreatedAt   web.Time         `json:"created_at"`
+	UpdatedAt   web.Time         `json:"updated_at"`
+	Sex         string           `json:"sex,omitempty"`
+	Identifiers []identifierJSON `json:"identifiers"`
+}
+
+type identifierJSON struct {
+	Kind  string `json:"kind"`
+	Value string `json:"value"`
 }
 
 func jsonUser(u attendance.User) userJSON {
-	return userJSON{
+	out := userJSON{
 		ID: u.ID, Name: u.Name, Email: u.Email, Role: u.Role.String(), Active: u.Active,
-		CreatedAt: web.Time(u.CreatedAt), UpdatedAt: web.Time(u.UpdatedAt),
+		CreatedAt: web.Time(u.CreatedAt), UpdatedAt: web.Time(u.UpdatedAt), Sex: u.Sex.String(), Identifiers: []identifierJSON{},
 	}
+	for _, id := range u.OtherIdentifiers() {
+		out.Identifiers = append(out.Identifiers, identifierJSON{id.Kind.String(), id.Value})
+	}
+	return out
 }
 
 type locationJSON struct {

@@ -61,6 +61,8 @@ const (
 	CodeConfigured      Code = "target_configured"
 	CodeTarget          Code = "target_unavailable"
 	CodeNotDone         Code = "not_done"
+	CodeUpgrading       Code = "upgrading"
+	CodeIdentifierTaken Code = "identifier_taken"
 	CodeJobAway         Code = "job_unavailable"
 )
 
@@ -114,19 +116,21 @@ var meanings = map[Code]meaning{
 	CodeNeedsEmpty:      {status: http.StatusConflict, title: "The export target must be emptied"},
 	CodeConfigured:      {status: http.StatusConflict, title: "The export target is configured"},
 	CodeNotDone:         {status: http.StatusConflict, title: "The job is not done"},
+	CodeUpgrading:       {status: http.StatusServiceUnavailable, title: "The cluster is not upgraded yet", retry: 5 * time.Second},
 	CodeJobAway:         {status: http.StatusServiceUnavailable, title: "The job cannot be reached", retry: 5 * time.Second},
 	CodeTarget:          {status: http.StatusServiceUnavailable, title: "The export target cannot be reached", retry: 5 * time.Second},
 
 	// Refused changes: an attendance.Reason is the code.
-	"email_taken":     {status: http.StatusConflict, title: "The email address is taken"},
-	"last_admin":      {status: http.StatusConflict, title: "This is the last active administrator"},
-	"not_a_teacher":   {status: http.StatusUnprocessableEntity, title: "Students cannot be responsible for groups"},
-	"group_full":      {status: http.StatusConflict, title: "The group is full"},
-	"group_not_empty": {status: http.StatusConflict, title: "The group is not empty"},
-	"unknown_token":   {status: http.StatusNotFound, title: "The device token does not exist"},
-	"token_taken":     {status: http.StatusConflict, title: "The secret is taken"},
-	"key_reused":      {status: http.StatusUnprocessableEntity, title: "The idempotency key belongs to another request"},
-	"unknown_group":   {status: http.StatusUnprocessableEntity, title: "The group does not exist"},
+	"email_taken":       {status: http.StatusConflict, title: "The email address is taken"},
+	CodeIdentifierTaken: {status: http.StatusConflict, title: "The identifier is taken"},
+	"last_admin":        {status: http.StatusConflict, title: "This is the last active administrator"},
+	"not_a_teacher":     {status: http.StatusUnprocessableEntity, title: "Students cannot be responsible for groups"},
+	"group_full":        {status: http.StatusConflict, title: "The group is full"},
+	"group_not_empty":   {status: http.StatusConflict, title: "The group is not empty"},
+	"unknown_token":     {status: http.StatusNotFound, title: "The device token does not exist"},
+	"token_taken":       {status: http.StatusConflict, title: "The secret is taken"},
+	"key_reused":        {status: http.StatusUnprocessableEntity, title: "The idempotency key belongs to another request"},
+	"unknown_group":     {status: http.StatusUnprocessableEntity, title: "The group does not exist"},
 }
 
 // Status returns the HTTP status of a code.
@@ -269,6 +273,7 @@ var known = []Known{
 	{store.ErrOutboxFull, CodeOverloaded, "The cluster has no quorum, and the queue of this node is full. " + detailNothing},
 	{store.ErrOutboxBroken, CodeStorage, "The cluster has no quorum, and this node cannot queue check-ins. " + detailOther},
 	{cluster.ErrNoLeader, CodeNoLeader, detailNothing},
+	{cluster.ErrUpgrading, CodeUpgrading, "This change needs the same version of hadir on all nodes. Upgrade and start them. Nothing was changed."},
 	{cluster.ErrDiskLow, CodeStorage, "The disk of this node is nearly full. Nothing was recorded. " + detailOther},
 	{cluster.ErrUnknownServer, CodeNotFound, "The cluster has no node with this id or name."},
 	{cluster.ErrQuorumAtRisk, CodeQuorumAtRisk, "Too few reachable voters would remain. Bring other nodes back first. Nothing was changed."},

@@ -34,7 +34,7 @@ func TestUserListsFollowTheCursor(t *testing.T) {
 		t.Errorf("got %v with cursors %q, %v; want 3 users on 2 pages", all, cursors, err)
 	}
 	cursors = nil
-	if u, ok, err := c.UserByEmail(t.Context(), "B@x"); err != nil || !ok || u.ID != 2 || len(cursors) != 1 {
+	if u, ok, err := c.UserByLogin(t.Context(), "B@x"); err != nil || !ok || u.ID != 2 || len(cursors) != 1 {
 		t.Errorf("got %v, %v with cursors %q, %v; want user 2 on the first page", u, ok, cursors, err)
 	}
 }

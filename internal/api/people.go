@@ -6,20 +6,21 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 )
 
 // SignIn returns a client with a new session of a person.
-func (c Client) SignIn(ctx context.Context, email, password string) (Client, error) {
+func (c Client) SignIn(ctx context.Context, login, password string) (Client, error) {
 	var out struct {
 		Token string `json:"token"`
 	}
-	in := map[string]string{"email": email, "password": password}
+	in := map[string]string{"email": login, "password": password} // nodes of all versions know this field
 	if err := c.Call(ctx, http.MethodPost, "/api/v1/session", "", in, &out); err != nil {
-		return c, fmt.Errorf("sign in as %s: %w", email, err)
+		return c, fmt.Errorf("sign in as %s: %w", login, err)
 	}
 	if out.Token == "" {
-		return c, fmt.Errorf("sign in as %s: the response has no token", email)
+		return c, fmt.Errorf("sign in as %s: the response has no token", login)
 	}
 	c.Token = out.Token
 	return c, nil
@@ -27,11 +28,25 @@ func (c Client) SignIn(ctx context.Context, email, password string) (Client, err
 
 // User is a person.
 type User struct {
-	ID     uint64 `json:"id"`
-	Name   string `json:"name"`
-	Email  string `json:"email"`
-	Role   string `json:"role"`
-	Active bool   `json:"active"`
+	ID          uint64       `json:"id"`
+	Name        string       `json:"name"`
+	Email       string       `json:"email"`
+	Role        string       `json:"role"`
+	Active      bool         `json:"active"`
+	Identifiers []Identifier `json:"identifiers"`
+}
+
+// Identifier is a name or a number of a user.
+type Identifier struct {
+	Kind  string `json:"kind"`
+	Value string `json:"value"`
+}
+
+// SignsInAs reports whether the user can sign in with a text.
+func (u User) SignsInAs(login string) bool {
+	return strings.EqualFold(u.Email, login) || slices.ContainsFunc(u.Identifiers, func(id Identifier) bool {
+		return slices.Contains([]string{"login", "nis", "nisn", "nip"}, id.Kind) && strings.EqualFold(id.Value, login)
+	})
 }
 
 // Users returns all users that the caller may see.
@@ -63,13 +78,13 @@ func (c Client) Me(ctx context.Context) (User, error) {
 	return out.User, err
 }
 
-// UserByEmail returns the user with an address, ignoring case. ok is false when the caller can
+// UserByLogin returns the user who signs in with a text. ok is false when the caller can
 // see no such user.
-func (c Client) UserByEmail(ctx context.Context, email string) (u User, ok bool, err error) {
+func (c Client) UserByLogin(ctx context.Context, login string) (u User, ok bool, err error) {
 	// A strong read includes what another node has just decided.
-	q := url.Values{"q": {email}, "consistency": {"strong"}}
+	q := url.Values{"q": {login}, "consistency": {"strong"}}
 	_, err = list(ctx, c, "/api/v1/users", q, func(found User) bool {
-		if strings.EqualFold(found.Email, email) {
+		if found.SignsInAs(login) {
 			u, ok = found, true
 		}
 		return ok
@@ -79,10 +94,11 @@ func (c Client) UserByEmail(ctx context.Context, email string) (u User, ok bool,
 
 // NewUser is a user to create. Without a password the user cannot sign in yet.
 type NewUser struct {
-	Name     string `json:"name"`
-	Email    string `json:"email"`
-	Role     string `json:"role"`
-	Password string `json:"password,omitempty"`
+	Name        string       `json:"name"`
+	Email       string       `json:"email,omitempty"`
+	Identifiers []Identifier `json:"identifiers,omitempty"`
+	Role        string       `json:"role"`
+	Password    string       `json:"password,omitempty"`
 }
 
 // AddUser creates a user. It is idempotent under one key.

@@ -95,7 +95,7 @@ func TestStudentCannotOpenPagesOfOtherRoles(t *testing.T) {
 	const links = "[...document.querySelectorAll('nav.rail a')].map((a) => a.getAttribute('href'))"
 	all := value[[]string](p, links)
 	p.click("form[action='/sign-out'] button")
-	p.await("document.querySelector('#email')")
+	p.await("document.querySelector('#login')")
 	p.signIn(demo.student(t))
 	allowed := value[[]string](p, links)
 	if len(all) < 5 || len(allowed) != 2 {

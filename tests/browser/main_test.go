@@ -345,7 +345,7 @@ func (p *tab) click(selector string) {
 func (p *tab) signIn(user person) {
 	p.t.Helper()
 	p.open("/?lang=en")
-	must(p.t, p.Type("#email", user.Email))
+	must(p.t, p.Type("#login", user.Email))
 	must(p.t, p.Type("#password", user.Password))
 	p.click("button.main")
 	p.await("document.querySelector('form[action=\"/sign-out\"]')")

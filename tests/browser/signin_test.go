@@ -15,11 +15,11 @@ func TestSignIn(t *testing.T) {
 	p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
 
 	p.open("/?lang=en")
-	must(t, p.Type("#email", user.Email))
+	must(t, p.Type("#login", user.Email))
 	must(t, p.Type("#password", "not "+user.Password))
 	p.click("button.main")
 	p.await("document.querySelector('[role=alert]')")
-	if p.text("[role=alert]") == "" || value[string](p, "document.querySelector('#email').value") != user.Email {
+	if p.text("[role=alert]") == "" || value[string](p, "document.querySelector('#login').value") != user.Email {
 		t.Errorf("after a wrong password: %q", p.text("main"))
 	}
 
@@ -28,8 +28,8 @@ func TestSignIn(t *testing.T) {
 		t.Errorf("the page does not name %s: %q", user.Name, p.text("main"))
 	}
 	p.click("form[action='/sign-out'] button")
-	p.await("document.querySelector('#email')")
-	if status := p.open("/history"); status != 200 || p.text("#email") != "" || value[bool](p, "!document.querySelector('#email')") {
+	p.await("document.querySelector('#login')")
+	if status := p.open("/history"); status != 200 || p.text("#login") != "" || value[bool](p, "!document.querySelector('#login')") {
 		t.Errorf("after signing out, /history is %d: %q", status, p.text("main"))
 	}
 

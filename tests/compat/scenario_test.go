@@ -148,6 +148,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	w.clock()
 	w.retention()
 	w.autumn()
+	if level >= attendance.PeopleLevel {
+		w.newYear()
+	}
 	return w.log
 }
 
@@ -497,4 +500,29 @@ func (w *writer) autumn() {
 	}
 	m = w.meta()
 	w.mustDo(system, "", attendance.Verify{Seq: m.Seq, Hash: m.Chain})
+}
+
+// newYear covers identifiers and dated memberships.
+func (w *writer) newYear() {
+	b := put("Ani", "", attendance.Student, true)
+	b.Sex = attendance.Female
+	for _, kind := range attendance.IdentifierKinds()[1:] {
+		b.SetIdentifier(attendance.Identifier{Kind: kind, Value: fmt.Sprintf("%010d", kind)})
+	}
+	ani := w.mustDo(admin, "ani", b).ID
+	w.mustReject(admin, "", b, attendance.IdentifierTaken)
+	w.mustDo(admin, "", attendance.PutUser{UserID: 3, Identifiers: []attendance.Identifier{{Kind: attendance.Email}}})
+
+	today, _ := berlin.Day(w.now)
+	next := w.mustDo(admin, "", attendance.PutGroup{Name: "Kelas 9", Kind: attendance.Class, AddMembers: []uint64{3, ani}}).ID
+	w.mustDo(admin, "move", attendance.Join{GroupID: 1, Users: []uint64{ani}, Period: (today - 3).Onwards()})
+	w.mustDo(admin, "", attendance.Join{GroupID: next, Users: []uint64{2}, AsTeachers: true, Period: (today + 1).Only()})
+	w.mustDo(admin, "promote", attendance.Promote{From: 1, To: next, On: today + 1, Except: []uint64{4}})
+	w.mustDo(admin, "", attendance.Promote{From: next, On: today + 1})
+	w.mustReject(admin, "", attendance.Promote{From: next, On: today + 1}, attendance.NoMembers)
+	w.now += day
+	w.mustDo(system, "", attendance.BeginDay{})
+	w.now += day // the next command begins the day itself
+	w.mustDo(admin, "undo", attendance.UndoPromotion{From: next})
+	w.mustReject(admin, "", attendance.UndoPromotion{From: next}, attendance.NoPromotion)
 }

@@ -56,7 +56,7 @@ func checkInByPhone(t *testing.T, s *composeProject) {
 	for _, do := range []func() error{
 		func() error { return p.SetLocation(-6.2009, 106.8451, 12) },
 		func() error { _, err := p.Open(s.url + "/?lang=en"); return err },
-		func() error { return p.Type("#email", "siti@deploy.example") },
+		func() error { return p.Type("#login", "siti@deploy.example") },
 		func() error { return p.Type("#password", "buku gambar baru") },
 		func() error { return p.Click("button.main") },
 		func() error { return p.Await(ctx, "document.querySelector('.place')?.dataset.state === 'found'") },

@@ -340,6 +340,16 @@ var mutants = []mutant{
 		pkgs:  fsmTests,
 	},
 	{
+		name: "card-signs-in", breaks: "the number of a card is a name to sign in with",
+		edits: []edit{{"attendance/identifier.go", "return k <= NIP", "return k <= Card"}},
+		pkgs:  fsmTests, run: "TestIdentifiersAreUniqueInTheirNamespace",
+	},
+	{
+		name: "silent-midnight", breaks: "rights change without an event",
+		edits: []edit{{"fsm/day.go", `_, err = a.appendEvent("", attendance.GroupUpdated, c)`, ""}},
+		pkgs:  fsmTests, run: "TestMoveTakesEffectWhenItsDayBegins",
+	},
+	{
 		name: "revoked-device-in-memory", breaks: "a device keeps the rights that it had when it was used last",
 		edits: []edit{{tx, "old attendance.Token) error {\n\tt.principals = nil\n", "old attendance.Token) error {\n"}},
 		pkgs:  []string{"./httpapi"}, run: "TestDeviceLosesRightsAtOnce",

@@ -123,7 +123,7 @@ func open(ctx context.Context, b *chromium.Browser, base string, c config) (*chr
 	if _, err := p.Open(base + "/?lang=en"); err != nil {
 		return nil, err
 	}
-	if err := errors.Join(p.Type("#email", harness.AdminEmail), p.Type("#password", harness.AdminPassword), p.Click("button.main")); err != nil {
+	if err := errors.Join(p.Type("#login", harness.AdminEmail), p.Type("#password", harness.AdminPassword), p.Click("button.main")); err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)

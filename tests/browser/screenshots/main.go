@@ -191,7 +191,7 @@ func (s *camera) openPage(lang, email, password string) (*chromium.Page, func(),
 	if err == nil && email != "" {
 		ctx, cancel := context.WithTimeout(s.ctx, 20*time.Second)
 		defer cancel()
-		err = errors.Join(p.Type("#email", email), p.Type("#password", password), p.Click("button.main"),
+		err = errors.Join(p.Type("#login", email), p.Type("#password", password), p.Click("button.main"),
 			p.Await(ctx, "document.querySelector('nav.rail')"))
 	}
 	return p, d.Close, err

@@ -67,7 +67,9 @@ func people() (*serve.People, error) {
 		for i := range parallel {
 			class := serve.Group{Name: fmt.Sprintf("%s-%d", year, i+1)}
 			for range classSize {
-				class.Members = append(class.Members, add(account(nameOf(len(p.Users)-1), "student")))
+				id := add(account(nameOf(len(p.Users)-1), "student"))
+				p.Users[id-1].NIS = fmt.Sprintf("26%04d", id)
+				class.Members = append(class.Members, id)
 			}
 			class.Teachers = []uint64{add(account(nameOf(len(p.Users)-1), "teacher"))}
 			p.Groups = append(p.Groups, class)

@@ -101,9 +101,11 @@ func (g *genesis) add(to []attendance.Command, key string, body attendance.Body)
 func (g *genesis) addPeople(out []attendance.Command, people *People) []attendance.Command {
 	for i, u := range people.Users {
 		role, _ := attendance.ParseRole(u.Role) // checked by ReadPeople
-		out = g.add(out, fmt.Sprintf("person-%d", i+1), attendance.PutUser{
-			Name: u.Name, Email: u.Email, Role: role, Active: new(true), PasswordHash: u.PasswordHash,
-		})
+		b := attendance.PutUser{Name: u.Name, Email: u.Email, Role: role, Active: new(true), PasswordHash: u.PasswordHash}
+		if u.NIS != "" {
+			b.SetIdentifier(attendance.Identifier{Kind: attendance.NIS, Value: u.NIS})
+		}
+		out = g.add(out, fmt.Sprintf("person-%d", i+1), b)
 	}
 	for i, c := range people.Groups {
 		out = g.add(out, fmt.Sprintf("group-%d", i+1), attendance.PutGroup{

@@ -22,6 +22,7 @@ type People struct {
 type Person struct {
 	Name         string `json:"name"`
 	Email        string `json:"email"`
+	NIS          string `json:"nis,omitempty"`
 	Role         string `json:"role"`
 	PasswordHash string `json:"password_hash"`
 }

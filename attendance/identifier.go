@@ -1,0 +1,147 @@
+package attendance
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"hadir/attendance/invalid"
+)
+
+// IdentifierKind is the kind of an identifier. A user has at most one of each kind.
+type IdentifierKind uint8
+
+// The kinds of identifier. The numbers are stored: they are append-only.
+const (
+	Email      IdentifierKind = 1
+	Login      IdentifierKind = 2
+	NIS        IdentifierKind = 3 // number of a pupil in the school
+	NISN       IdentifierKind = 4 // national number of a pupil
+	NIP        IdentifierKind = 5 // number of an employee
+	Card       IdentifierKind = 6 // 32 bits, as ten decimal digits
+	MachinePIN IdentifierKind = 7 // number of a person in an attendance machine
+	Dapodik    IdentifierKind = 8 // peserta_didik_id in the national register
+)
+
+// IdentifierKinds returns all kinds in the order of their numbers.
+func IdentifierKinds() []IdentifierKind {
+	return []IdentifierKind{Email, Login, NIS, NISN, NIP, Card, MachinePIN, Dapodik}
+}
+
+// String returns the name used in the API.
+func (k IdentifierKind) String() string { return nameOf(identifierNames, k) }
+
+// ParseIdentifierKind is the inverse of String.
+func ParseIdentifierKind(s string) (IdentifierKind, bool) { return parseName(identifierNames, s) }
+
+var identifierNames = map[IdentifierKind]string{
+	Email: "email", Login: "login", NIS: "nis", NISN: "nisn", NIP: "nip", Card: "card", MachinePIN: "machine_pin",
+	Dapodik: "dapodik",
+}
+
+// SignsIn reports whether users sign in with identifiers of this kind.
+func (k IdentifierKind) SignsIn() bool { return k <= NIP }
+
+// MaxIdentifier is the maximum length of an identifier other than an email address, in bytes.
+const MaxIdentifier = 64
+
+// Identifier is a name or a number that belongs to one user.
+type Identifier struct {
+	Kind  IdentifierKind
+	Value string
+}
+
+// ParseIdentifier returns the identifier that a person has written, or an invalid.Field named after the kind.
+// Numbers may have spaces. That of a card is decimal, or hexadecimal if it has a letter or begins with 0x.
+func ParseIdentifier(kind IdentifierKind, text string) (Identifier, error) {
+	if kind != Email && kind != Login {
+		text = strings.ReplaceAll(text, " ", "")
+	}
+	if kind == Card {
+		text = cmp.Or(cardNumber(text), text)
+	}
+	id := Identifier{kind, text}
+	return id, id.check()
+}
+
+// cardNumber returns the stored form of the number of a card, or "" if text is none.
+func cardNumber(text string) string {
+	n, err := strconv.ParseUint(text, 10, 32)
+	if err != nil {
+		n, err = strconv.ParseUint(strings.TrimPrefix(text, "0x"), 16, 32)
+	}
+	if err != nil {
+		return ""
+	}
+	return fmt.Sprintf("%010d", n)
+}
+
+func (id Identifier) check() error {
+	switch field := id.Kind.String(); {
+	case id.Kind == Email:
+		return CheckEmail(id.Value)
+	case id.Value == "":
+		return invalid.New(field, invalid.Missing)
+	case len(id.Value) > MaxIdentifier:
+		return invalid.New(field, invalid.TooLong, MaxIdentifier)
+	case !printable(id.Value) || strings.Contains(id.Value, " "):
+		return invalid.New(field, invalid.NotWord)
+	case id.Kind == Card && id.Value != cardNumber(id.Value):
+		return invalid.New(field, invalid.NotCard)
+	}
+	return nil
+}
+
+// Key returns the form in which the identifier is unique. The kinds that sign in share one namespace, and each
+// other kind has its own. The key of an invalid identifier is "", so no text can reach another namespace.
+func (id Identifier) Key() string {
+	switch {
+	case id.check() != nil:
+		return ""
+	case id.Kind.SignsIn():
+		return Fold(id.Value)
+	}
+	return id.Kind.String() + " " + Fold(id.Value)
+}
+
+// ParseLogin returns an identifier with the key of what a person has typed to sign in, whatever its kind is.
+func ParseLogin(text string) Identifier {
+	text = strings.ReplaceAll(text, " ", "")
+	if CheckEmail(text) == nil {
+		return Identifier{Email, text}
+	}
+	return Identifier{Login, text}
+}
+
+func (u *User) identifier(kind IdentifierKind) *string {
+	return [...]*string{
+		Email: &u.Email, Login: &u.Login, NIS: &u.NIS, NISN: &u.NISN, NIP: &u.NIP, Card: &u.Card,
+		MachinePIN: &u.MachinePIN, Dapodik: &u.Dapodik,
+	}[kind]
+}
+
+// Identifier returns the user's identifier of a kind, or "".
+func (u User) Identifier(kind IdentifierKind) string { return *u.identifier(kind) }
+
+// Identifiers returns all identifiers of the user, by kind.
+func (u User) Identifiers() (all []Identifier) {
+	for _, kind := range IdentifierKinds() {
+		if value := u.Identifier(kind); value != "" {
+			all = append(all, Identifier{kind, value})
+		}
+	}
+	return all
+}
+
+// OtherIdentifiers is Identifiers without the email address, which has a field of its own in JSON.
+func (u User) OtherIdentifiers() []Identifier {
+	u.Email = ""
+	return u.Identifiers()
+}
+
+// Has reports whether the user has an identifier, ignoring case.
+func (u User) Has(id Identifier) bool { return Fold(u.Identifier(id.Kind)) == Fold(id.Value) }
+
+// SignInName returns the most convenient identifier to sign in with, or "" if the user has none.
+func (u User) SignInName() string { return cmp.Or(u.Login, u.NIS, u.NISN, u.Email, u.NIP) }

@@ -1,0 +1,152 @@
+package attendance
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"hadir/attendance/invalid"
+)
+
+// Forever is the day after all days that are accepted.
+const Forever = Day(MaxMillis/DayMillis + 1)
+
+// Period is the days from Since up to the day before Until.
+type Period struct{ Since, Until Day }
+
+// Only returns the period of this day alone.
+func (d Day) Only() Period { return Period{d, d + 1} }
+
+// Onwards returns the period that begins on this day and has no end.
+func (d Day) Onwards() Period { return Period{d, Forever} }
+
+// IsEmpty reports whether the period has no day.
+func (p Period) IsEmpty() bool { return p.Since >= p.Until }
+
+// Periods is a set of days. Its periods are ascending and have at least one day in and between them, so one set has
+// one form. Methods leave the receiver unchanged.
+type Periods []Period
+
+// Find returns the first period that has a day in common with p.
+func (s Periods) Find(p Period) (found Period, ok bool) {
+	for _, q := range s {
+		if max(p.Since, q.Since) < min(p.Until, q.Until) {
+			return q, true
+		}
+	}
+	return Period{}, false
+}
+
+// Overlaps reports whether the set has a day of p.
+func (s Periods) Overlaps(p Period) bool {
+	_, ok := s.Find(p)
+	return ok
+}
+
+// With returns the set with the days of p.
+func (s Periods) With(p Period) Periods { return merge(append(Periods{p}, s...)) }
+
+// Without returns the set without the days of p.
+func (s Periods) Without(p Period) (rest Periods) {
+	for _, q := range s {
+		rest = append(rest, Period{q.Since, min(q.Until, p.Since)}, Period{max(q.Since, p.Until), q.Until})
+	}
+	return merge(rest)
+}
+
+// merge returns the set of the days of any periods, which it sorts.
+func merge(periods []Period) (set Periods) {
+	slices.SortFunc(periods, func(a, b Period) int { return cmp.Compare(a.Since, b.Since) })
+	for _, p := range periods {
+		switch last := len(set) - 1; {
+		case p.IsEmpty():
+		case last >= 0 && p.Since <= set[last].Until:
+			set[last].Until = max(set[last].Until, p.Until)
+		default:
+			set = append(set, p)
+		}
+	}
+	return set
+}
+
+// Join sets how long users belong to a group from Since on; earlier days stay as they are. So an empty period makes
+// them leave on that day. Members who join a class leave all other classes for the period.
+type Join struct {
+	GroupID    uint64
+	Users      []uint64
+	AsTeachers bool
+	Period
+}
+
+// Promote moves the members of a class to another one from a day on. Those who enter From on that day stay, so the
+// classes of a school can be promoted in any order.
+type Promote struct {
+	From   uint64
+	To     uint64 // 0 for a class that leaves the school
+	On     Day
+	Except []uint64 // users who stay
+}
+
+// UndoPromotion moves the users of a class's last promotion back, as of its day. Their later moves stay.
+type UndoPromotion struct{ From uint64 }
+
+// BeginDay puts the memberships of the present local day into effect.
+type BeginDay struct{}
+
+// Promotion is the result of a Promote.
+type Promotion struct {
+	From, To uint64
+	On       Day
+	Users    []uint64 // who were moved, ascending
+}
+
+func (b Join) check() error {
+	switch {
+	case len(b.Users) == 0:
+		return invalid.New("users", invalid.Missing)
+	case b.Since > b.Until:
+		return invalid.New("since", invalid.After, "until")
+	case b.Until > Forever:
+		return invalid.New("until", invalid.OutOfRange)
+	}
+	return errors.Join(need("group id", b.GroupID), checkIDs(b.Users), CheckDay("since", b.Since))
+}
+
+func (b Promote) check() error {
+	if b.From == b.To {
+		return invalid.New("to", invalid.Conflict, "from")
+	}
+	return errors.Join(need("group id", b.From), checkIDs(b.Except), CheckDay("on", b.On))
+}
+
+func (b UndoPromotion) check() error { return need("group id", b.From) }
+
+func (BeginDay) check() error { return nil }
+
+// CheckDay returns an invalid.Field unless a membership can begin on the day.
+func CheckDay(field string, d Day) error {
+	if d <= 0 || d >= Forever {
+		return invalid.New(field, invalid.OutOfRange)
+	}
+	return nil
+}
+
+// Minus returns the ids that are not in others. Both are ascending.
+func Minus(ids, others []uint64) (rest []uint64) {
+	for _, id := range ids {
+		for len(others) > 0 && others[0] < id {
+			others = others[1:]
+		}
+		if len(others) == 0 || others[0] != id {
+			rest = append(rest, id)
+		}
+	}
+	return rest
+}
+
+// Union returns the ids of both lists, ascending.
+func Union(ids, others []uint64) []uint64 {
+	all := slices.Concat(ids, others)
+	slices.Sort(all)
+	return slices.Compact(all)
+}

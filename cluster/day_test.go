@@ -1,0 +1,76 @@
+package cluster
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+func TestLeaderBeginsTheNextDay(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 1)
+	g.startAll()
+	later, _ := attendance.DefaultParams().Zone.Day(attendance.MillisOf(time.Now().Add(48 * time.Hour)))
+	for _, body := range []attendance.Body{
+		attendance.PutGroup{Name: "X-1", Kind: attendance.Class},
+		attendance.Join{GroupID: 1, Users: []uint64{1}, Period: later.Onwards()},
+	} {
+		if _, err := g.nodes[0].Propose(g.ctx(), Request{Command: g.nodes[0].system(body)}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	belongs := func() (yes bool) {
+		_, err := g.nodes[0].Read(g.ctx(), Read{}, func(tx *store.ReadTx) error {
+			yes = tx.Belongs(1, store.Member, 1)
+			return nil
+		})
+		return err == nil && yes
+	}
+	if belongs() {
+		t.Fatal("the membership is in effect before its day")
+	}
+	g.stop(0)
+	g.configs[0].Clock = skewedClock{by: 48 * time.Hour}
+	g.start(0)
+	g.await("the membership is in effect", belongs)
+}
+
+func TestCommandWaitsForItsLevel(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 3)
+	g.startAll()
+	for _, n := range g.nodes {
+		g.await("the level is raised", func() bool { return n.level() == attendance.Level })
+	}
+	lower := func(n *Node) {
+		if err := n.state.Update(func(tx *store.Tx) error {
+			tx.SetMeta(func(m *store.Meta) { m.Level = attendance.PeopleLevel - 1 })
+			return nil
+		}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	lower(g.nodes[2])
+	g.stop(2)
+	for _, n := range g.nodes[:2] {
+		g.await("n3 is away", func() bool {
+			return slices.ContainsFunc(n.Status().Nodes, func(s NodeStatus) bool { return s.Name == "n3" && !s.Reachable })
+		})
+		lower(n)
+	}
+	request := Request{Command: g.nodes[0].system(attendance.PutUser{UserID: 1, Sex: attendance.Female})}
+	request.Command.Key = "k"
+	for _, n := range g.nodes[:2] {
+		if _, err := n.attempt(g.ctx(), request); !errors.Is(err, ErrUpgrading) {
+			t.Errorf("%s, while a node is away: %v", n.Name(), err)
+		}
+	}
+	g.start(2)
+	if r, err := g.nodes[0].Propose(g.ctx(), request); err != nil || r.Outcome.Status != attendance.DoneStatus {
+		t.Errorf("with all nodes: %+v, %v", r, err)
+	}
+}

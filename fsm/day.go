@@ -1,0 +1,113 @@
+package fsm
+
+import (
+	"errors"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// today returns the local day of the replicated clock.
+func (a *applier) today() attendance.Day {
+	day, _ := a.Params().Zone.Day(a.Meta().Clock)
+	return day
+}
+
+// beginDay puts the memberships of today into effect, unless they are already.
+func (a *applier) beginDay() error {
+	today := a.today()
+	last, dated := a.Day()
+	switch {
+	case !dated && a.level < attendance.PeopleLevel, dated && last == today:
+		return nil
+	case !dated:
+		return a.rewritePeriods(func(d attendance.Day) attendance.Day { return d })
+	case today < last:
+		// The clock was set back, or the time zone changed. What has taken effect stays so, and is dated today.
+		return a.rewritePeriods(func(d attendance.Day) attendance.Day {
+			if d <= last {
+				return min(d, today)
+			}
+			return d
+		})
+	}
+	groups, err := a.AllGroups()
+	if err != nil {
+		return err
+	}
+	for _, g := range groups {
+		if err := a.updateGroup(g.ID); err != nil {
+			return err
+		}
+	}
+	return a.SetDay(today)
+}
+
+// rewritePeriods sets the day, and stores all memberships and promotions with the days that move returns.
+func (a *applier) rewritePeriods(move func(attendance.Day) attendance.Day) error {
+	groups, err := a.AllGroups()
+	if err != nil {
+		return err
+	}
+	var all []store.Membership
+	for _, g := range groups {
+		more, err := a.MembershipsIn(g.ID)
+		if err != nil {
+			return err
+		}
+		all = append(all, more...)
+	}
+	promotions, err := a.Promotions()
+	if err := errors.Join(err, a.SetDay(a.today())); err != nil {
+		return err
+	}
+	for _, m := range all {
+		var moved attendance.Periods
+		for _, p := range m.Periods {
+			moved = moved.With(attendance.Period{Since: move(p.Since), Until: move(p.Until)})
+		}
+		m.Periods = moved
+		if err := a.PutMembership(m); err != nil {
+			return err
+		}
+	}
+	for _, p := range promotions {
+		p.On = move(p.On)
+		if err := a.PutPromotion(p); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// updateGroup puts today's memberships in a group into effect. It appends an event if that changes the group.
+func (a *applier) updateGroup(id uint64) error {
+	g, err := a.Group(id)
+	if err != nil {
+		return err
+	}
+	members, err := a.PeopleDuring(id, store.Member, a.today().Only())
+	if err != nil {
+		return err
+	}
+	teachers, err := a.PeopleDuring(id, store.Responsible, a.today().Only())
+	if err != nil {
+		return err
+	}
+	g.Members, g.Teachers = uint64(len(members)), uint64(len(teachers))
+	g.UpdatedAt = a.Meta().Clock
+	oldMembers, oldTeachers := a.PeopleOf(id, store.Member), a.PeopleOf(id, store.Responsible)
+	c := attendance.GroupChange{
+		Group:        g,
+		AddedMembers: attendance.Minus(members, oldMembers), RemovedMembers: attendance.Minus(oldMembers, members),
+		AddedTeachers: attendance.Minus(teachers, oldTeachers), RemovedTeachers: attendance.Minus(oldTeachers, teachers),
+	}
+	if len(c.AddedMembers)+len(c.RemovedMembers)+len(c.AddedTeachers)+len(c.RemovedTeachers) == 0 {
+		return nil
+	}
+	if err := a.saveGroup(c); err != nil {
+		return err
+	}
+	_, err = a.appendEvent("", attendance.GroupUpdated, c)
+	return err
+}

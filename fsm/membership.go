@@ -1,0 +1,266 @@
+package fsm
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
+	g, ok, err := found(a.Group(b.GroupID))
+	switch {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case !ok:
+		return a.refuse(attendance.UnknownGroup, b.GroupID)
+	}
+	part := store.Member
+	if b.AsTeachers {
+		part = store.Responsible
+	}
+	var changes []store.Membership
+	for _, user := range b.Users {
+		m, err := a.Membership(g.ID, part, user)
+		if err != nil {
+			return attendance.Outcome{}, err
+		}
+		m.Periods = m.Periods.Without(b.Since.Onwards()).With(b.Period)
+		changes = append(changes, m)
+		if g.Kind != attendance.Class || b.AsTeachers {
+			continue
+		}
+		others, err := a.otherClasses(user, g.ID)
+		if err != nil {
+			return attendance.Outcome{}, err
+		}
+		for _, other := range others {
+			other.Periods = other.Periods.Without(b.Period)
+			changes = append(changes, other)
+		}
+	}
+	return a.decideMemberships(changes, attendance.MembershipSet, attendance.MembershipChange(b))
+}
+
+// otherClasses returns the memberships of a user in all classes but one, except those as a teacher.
+func (a *applier) otherClasses(user, but uint64) (classes []store.Membership, err error) {
+	all, err := a.MembershipsOf(user)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range all {
+		g, err := a.Group(m.Group)
+		if err != nil {
+			return nil, err
+		}
+		if m.Part == store.Member && g.Kind == attendance.Class && g.ID != but {
+			classes = append(classes, m)
+		}
+	}
+	return classes, nil
+}
+
+// decideMemberships stores memberships and puts them into effect, or refuses all of them.
+func (a *applier) decideMemberships(changes []store.Membership, typ attendance.EventType, detail attendance.Detail) (
+	attendance.Outcome, error,
+) {
+	reason, subject, err := a.putMemberships(changes)
+	switch {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case reason != attendance.NoReason:
+		return a.refuse(reason, subject)
+	}
+	groups := make(map[uint64]bool)
+	for _, m := range changes {
+		groups[m.Group] = true
+	}
+	for _, id := range slices.Sorted(maps.Keys(groups)) {
+		if err := a.updateGroup(id); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
+	return a.decide(typ, detail)
+}
+
+var maxPeople = map[store.Part]int{store.Member: attendance.MaxGroupMembers, store.Responsible: attendance.MaxGroupTeachers}
+
+// putMemberships stores all memberships, or returns the reason to refuse them with the id of the user or group.
+// Planned people count towards the size of a group, because the beginning of a day refuses nothing.
+func (a *applier) putMemberships(changes []store.Membership) (attendance.Reason, uint64, error) {
+	type list struct {
+		group uint64
+		part  store.Part
+	}
+	before, growth := make(map[list][]uint64), make(map[list]int)
+	future := a.today().Onwards()
+	for _, m := range changes {
+		l := list{m.Group, m.Part}
+		u, exists, err := a.user(m.User)
+		if _, read := before[l]; !read && err == nil {
+			before[l], err = a.PeopleDuring(m.Group, m.Part, future)
+		}
+		if _, counted := slices.BinarySearch(before[l], m.User); counted {
+			growth[l]--
+		}
+		belongs := m.Periods.Overlaps(future)
+		if belongs {
+			growth[l]++
+		}
+		switch {
+		case err != nil:
+			return attendance.NoReason, 0, err
+		case !exists:
+			return attendance.UnknownUser, m.User, nil
+		case belongs && m.Part == store.Responsible && u.Role == attendance.Student:
+			return attendance.NotATeacher, m.User, nil
+		case len(before[l])+growth[l] > maxPeople[m.Part]:
+			return attendance.GroupFull, m.Group, nil
+		}
+	}
+	var err error
+	for _, m := range changes {
+		err = errors.Join(err, a.PutMembership(m))
+	}
+	return attendance.NoReason, 0, err
+}
+
+// datedToday returns the memberships after a change of a group that takes effect today. It returns none while
+// memberships have no periods.
+func (a *applier) datedToday(c attendance.GroupChange) (changes []store.Membership, err error) {
+	today, dated := a.Day()
+	if !dated {
+		return nil, nil
+	}
+	for _, step := range stepsOf(c) {
+		for _, user := range step.users {
+			m, err := a.Membership(c.Group.ID, step.part, user)
+			if err != nil {
+				return nil, err
+			}
+			m.Periods = m.Periods.Without(today.Onwards())
+			if step.joins {
+				m.Periods = m.Periods.With(today.Onwards())
+			}
+			changes = append(changes, m)
+		}
+	}
+	return changes, nil
+}
+
+func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
+	from, _, errFrom := found(a.Group(b.From))
+	to, _, errTo := found(a.Group(b.To))
+	earlier, err := a.Promotions()
+	switch err := errors.Join(errFrom, errTo, err); {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case from.Kind != attendance.Class:
+		return a.refuse(attendance.UnknownGroup, b.From)
+	case to.Kind != attendance.Class && b.To != 0:
+		return a.refuse(attendance.UnknownGroup, b.To)
+	}
+	p := attendance.Promotion{From: b.From, To: b.To, On: b.On}
+	if p.Users, err = a.promotable(from, b.On, earlier); err != nil {
+		return attendance.Outcome{}, err
+	}
+	p.Users = attendance.Minus(p.Users, b.Except)
+	if len(p.Users) == 0 {
+		return a.refuse(attendance.NoMembers, b.From)
+	}
+	changes, err := a.transfer(p.Users, p.From, p.To, p.On)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	out, err := a.decideMemberships(changes, attendance.Promoted, p)
+	if err != nil || out.Status != attendance.DoneStatus {
+		return out, err
+	}
+	for _, e := range earlier {
+		if e.From == p.From && e.To == p.To && e.On == p.On { // repeated for more pupils, and undone as one
+			p.Users = attendance.Union(p.Users, e.Users)
+		}
+	}
+	return out, a.PutPromotion(p)
+}
+
+// promotable returns the members of a group on a day, without those who enter it on that day. On the first day of
+// a group all members are new: then only those are left out whom a promotion has brought.
+func (a *applier) promotable(g attendance.Group, on attendance.Day, earlier []attendance.Promotion) (users []uint64, err error) {
+	created, _ := a.Params().Zone.Day(g.CreatedAt)
+	all, err := a.MembershipsIn(g.ID)
+	for _, m := range all {
+		if p, ok := m.Periods.Find(on.Only()); ok && m.Part == store.Member && (p.Since < on || on == created) {
+			users = append(users, m.User)
+		}
+	}
+	for _, e := range earlier {
+		if e.To == g.ID && e.On == on {
+			users = attendance.Minus(users, e.Users)
+		}
+	}
+	return users, err
+}
+
+func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome, error) {
+	all, err := a.Promotions()
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	i := slices.IndexFunc(all, func(p attendance.Promotion) bool { return p.From == b.From })
+	if i < 0 {
+		return a.refuse(attendance.NoPromotion, b.From)
+	}
+	p := all[i]
+	to, _, err := found(a.Group(p.To)) // a deleted group counts as none
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	changes, err := a.transfer(p.Users, to.ID, p.From, p.On)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	out, err := a.decideMemberships(changes, attendance.PromotionUndone, p)
+	if err != nil || out.Status != attendance.DoneStatus {
+		return out, err
+	}
+	return out, a.DeletePromotion(p.From)
+}
+
+// transfer returns the memberships after users have moved between groups on a day, for as long as they would have
+// stayed. Group 0 stands for the days without a class.
+func (a *applier) transfer(users []uint64, from, to uint64, on attendance.Day) (changes []store.Membership, err error) {
+	for _, user := range users {
+		source, errSource := a.membershipOrGaps(from, user)
+		target, errTarget := a.membershipOrGaps(to, user)
+		if err := errors.Join(errSource, errTarget); err != nil {
+			return nil, err
+		}
+		stay, ok := source.Periods.Find(on.Only())
+		if !ok {
+			continue
+		}
+		stay.Since = on
+		source.Periods = source.Periods.Without(stay)
+		target.Periods = target.Periods.With(stay)
+		changes = append(changes, source, target)
+	}
+	return slices.DeleteFunc(changes, func(m store.Membership) bool { return m.Group == 0 }), nil
+}
+
+// membershipOrGaps returns the membership of a user in a group or, for group 0, the days without a class.
+func (a *applier) membershipOrGaps(group, user uint64) (store.Membership, error) {
+	if group != 0 {
+		return a.Membership(group, store.Member, user)
+	}
+	gaps := attendance.Periods{{Until: attendance.Forever}}
+	classes, err := a.otherClasses(user, 0)
+	for _, m := range classes {
+		for _, p := range m.Periods {
+			gaps = gaps.Without(p)
+		}
+	}
+	return store.Membership{Periods: gaps}, err
+}

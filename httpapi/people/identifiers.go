@@ -1,0 +1,91 @@
+package people
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
+)
+
+// SetIdentifier adds an identifier, as a person wrote it, to a command. An empty text removes it. If it is invalid,
+// in has the error.
+func SetIdentifier(in *web.Body, b *attendance.PutUser, kind attendance.IdentifierKind, text string) {
+	id, err := attendance.ParseIdentifier(kind, text)
+	if text != "" {
+		in.Check(err)
+	}
+	b.SetIdentifier(id)
+}
+
+// readIdentifiers adds the fields email and identifiers to a command.
+func readIdentifiers(in *web.Body, b *attendance.PutUser) {
+	seen := make(map[attendance.IdentifierKind]bool)
+	if text, ok := in.Text("email", attendance.MaxEmail); ok {
+		seen[attendance.Email] = true
+		SetIdentifier(in, b, attendance.Email, text)
+	}
+	raw, ok := in.Raw("identifiers")
+	if !ok {
+		return
+	}
+	var items []struct {
+		Kind  string
+		Value *string
+	}
+	decoder := json.NewDecoder(bytes.NewReader(raw))
+	decoder.DisallowUnknownFields()
+	if decoder.Decode(&items) != nil {
+		in.Wrong("identifiers", invalid.Malformed)
+		return
+	}
+	for _, item := range items {
+		kind, known := attendance.ParseIdentifierKind(item.Kind)
+		if !known || seen[kind] || item.Value == nil {
+			in.Wrong("identifiers", invalid.BadItem)
+			return
+		}
+		seen[kind] = true
+		SetIdentifier(in, b, kind, *item.Value)
+	}
+}
+
+// queryIdentifier reads the parameter identifier, such as nis:12345. It returns the zero value without one.
+func queryIdentifier(q *web.Query) attendance.Identifier {
+	if !q.Has("identifier") {
+		return attendance.Identifier{}
+	}
+	name, text, _ := strings.Cut(q.Text("identifier"), ":")
+	kind, known := attendance.ParseIdentifierKind(name)
+	id, err := attendance.ParseIdentifier(kind, text)
+	if !known || err != nil {
+		q.Wrong("identifier", invalid.Malformed)
+	}
+	return id
+}
+
+// putUser decides a command. The problem of an identifier that is taken names its kind, if this node can find it.
+func putUser(ctx context.Context, c *auth.Caller, key string, b attendance.PutUser) (cluster.Result, error) {
+	result, err := c.Change(ctx, key, b)
+	if !web.IsCode(err, web.CodeIdentifierTaken) {
+		return result, err
+	}
+	p := web.ProblemOf(err)
+	_, err = c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *auth.Scope) error {
+		if kind := s.Taken(b.Apply(attendance.User{ID: b.UserID})); kind != 0 {
+			p.Fields = []invalid.Field{invalid.New(kind.String(), invalid.Taken)}
+		}
+		return nil
+	})
+	return result, p.Because(err)
+}
+
+// Mention returns a text that Match resolves to this user alone.
+func Mention(u attendance.User) string { return cmp.Or(u.SignInName(), fmt.Sprint("#", u.ID)) }

@@ -1,0 +1,177 @@
+package store
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"hadir/attendance"
+)
+
+// Membership is the days on which a user has a part in a group.
+type Membership struct {
+	Group   uint64
+	Part    Part
+	User    uint64
+	Periods attendance.Periods
+}
+
+// Day returns the local day whose memberships are in effect. dated is false until the first SetDay: memberships
+// have no periods before that, and the state has no buckets for them.
+func (r *ReadTx) Day() (day attendance.Day, dated bool) {
+	v := r.tx.Bucket(bucketMeta).Get(rowDay)
+	if v == nil {
+		return 0, false
+	}
+	return dayOf(v), true
+}
+
+func (r *ReadTx) dated() bool {
+	_, dated := r.Day()
+	return dated
+}
+
+// SetDay stores the day whose memberships are in effect.
+func (t *Tx) SetDay(day attendance.Day) error {
+	for _, name := range datedBuckets {
+		if _, err := t.tx.CreateBucketIfNotExists(name); err != nil {
+			return err
+		}
+	}
+	return t.tx.Bucket(bucketMeta).Put(rowDay, appendDay(nil, day))
+}
+
+// Membership returns the membership of a user in a group, which may have no periods.
+func (r *ReadTx) Membership(group uint64, part Part, user uint64) (Membership, error) {
+	m := Membership{Group: group, Part: part, User: user}
+	var err error
+	switch {
+	case r.dated():
+		m.Periods, err = decodePeriods(r.tx.Bucket(bucketPeriods).Get(keyMember(group, part, user)))
+	case r.Belongs(group, part, user): // since the group was created
+		var g attendance.Group
+		g, err = r.Group(group)
+		since, _ := r.params.Zone.Day(min(g.CreatedAt, r.meta.Clock))
+		m.Periods = attendance.Periods{since.Onwards()}
+	}
+	return m, err
+}
+
+// MembershipsIn returns the past, present and planned memberships in a group, by part and user.
+func (r *ReadTx) MembershipsIn(group uint64) ([]Membership, error) {
+	bucket := bucketMembers
+	if r.dated() {
+		bucket = bucketPeriods
+	}
+	return r.memberships(bucket, group, func(part Part, user uint64) (Membership, error) {
+		return r.Membership(group, part, user)
+	})
+}
+
+// MembershipsOf returns the past, present and planned memberships of a user, by part and group.
+func (r *ReadTx) MembershipsOf(user uint64) ([]Membership, error) {
+	bucket := bucketMemberships
+	if r.dated() {
+		bucket = bucketUserPeriods
+	}
+	return r.memberships(bucket, user, func(part Part, group uint64) (Membership, error) {
+		return r.Membership(group, part, user)
+	})
+}
+
+// memberships calls read with the rest of each key that begins with id.
+func (r *ReadTx) memberships(bucket []byte, id uint64, read func(Part, uint64) (Membership, error)) ([]Membership, error) {
+	var all []Membership
+	prefix := keySeq(id)
+	c := r.tx.Bucket(bucket).Cursor()
+	for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
+		m, err := read(Part(k[len(prefix)]), seqOf(k[len(prefix)+1:]))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, m)
+	}
+	return all, nil
+}
+
+// PeopleDuring returns the users who have a part in a group on some day of a period, by id.
+func (r *ReadTx) PeopleDuring(group uint64, part Part, p attendance.Period) (users []uint64, err error) {
+	all, err := r.MembershipsIn(group)
+	for _, m := range all {
+		if m.Part == part && m.Periods.Overlaps(p) {
+			users = append(users, m.User)
+		}
+	}
+	return users, err
+}
+
+// Teaches reports whether a user is responsible for a group now, or will be.
+func (r *ReadTx) Teaches(user uint64) (bool, error) {
+	day, _ := r.Day()
+	all, err := r.MembershipsOf(user)
+	return slices.ContainsFunc(all, func(m Membership) bool {
+		return m.Part == Responsible && m.Periods.Overlaps(day.Onwards())
+	}), err
+}
+
+// PutMembership stores the periods of a membership, after SetDay. Join and Leave put them into effect.
+func (t *Tx) PutMembership(m Membership) error {
+	periods, index := t.tx.Bucket(bucketPeriods), t.tx.Bucket(bucketUserPeriods)
+	key, indexKey := keyMember(m.Group, m.Part, m.User), keyMember(m.User, m.Part, m.Group)
+	if len(m.Periods) == 0 {
+		return errors.Join(periods.Delete(key), index.Delete(indexKey))
+	}
+	var v []byte
+	for _, p := range m.Periods {
+		v = appendDay(appendDay(v, p.Since), p.Until)
+	}
+	return errors.Join(periods.Put(key, v), index.Put(indexKey, []byte{}))
+}
+
+func decodePeriods(v []byte) (all attendance.Periods, err error) {
+	if len(v)%(2*dayLen) != 0 {
+		return nil, fmt.Errorf("%w: periods of %d bytes", ErrCorrupt, len(v))
+	}
+	for ; len(v) > 0; v = v[2*dayLen:] {
+		all = append(all, attendance.Period{Since: dayOf(v), Until: dayOf(v[dayLen:])})
+	}
+	return all, nil
+}
+
+// deletePeriods deletes the periods in a group and its promotion.
+func (t *Tx) deletePeriods(group uint64) error {
+	if !t.dated() {
+		return nil
+	}
+	all, err := t.MembershipsIn(group)
+	if err != nil {
+		return err
+	}
+	for _, m := range all {
+		m.Periods = nil
+		if err := t.PutMembership(m); err != nil {
+			return err
+		}
+	}
+	return t.DeletePromotion(group)
+}
+
+// Promotions returns the last promotion of each group, unless it was undone, by group.
+func (r *ReadTx) Promotions() ([]attendance.Promotion, error) {
+	if !r.dated() {
+		return nil, nil
+	}
+	return list(r.tx, bucketPromotions, 0, math.MaxInt, attendance.DecodePromotion)
+}
+
+// PutPromotion replaces the last promotion of a group, after SetDay.
+func (t *Tx) PutPromotion(p attendance.Promotion) error {
+	return t.tx.Bucket(bucketPromotions).Put(keySeq(p.From), p.Encode())
+}
+
+// DeletePromotion deletes the last promotion of a group, after SetDay.
+func (t *Tx) DeletePromotion(from uint64) error {
+	return t.tx.Bucket(bucketPromotions).Delete(keySeq(from))
+}
