@@ -157,7 +157,10 @@ func (z Zone) validate() error {
 type Day int32
 
 // String returns the date, such as "2026-11-23".
-func (d Day) String() string { return (Millis(d) * DayMillis).Time().Format(time.DateOnly) }
+func (d Day) String() string { return d.Time().Format(time.DateOnly) }
+
+// Time returns midnight UTC of the date, for formatting.
+func (d Day) Time() time.Time { return (Millis(d) * DayMillis).Time() }
 
 // ParseDay is the inverse of String.
 func ParseDay(s string) (Day, error) {

@@ -80,7 +80,7 @@ func wantAbsent(t *testing.T, page string, parts ...string) {
 // adminPages are the pages for administrators.
 var adminPages = []string{
 	"/admin", "/admin/people", "/admin/people/3", "/admin/people/import", "/admin/groups", "/admin/groups/1", "/admin/audit",
-	"/admin/journal", "/admin/params", "/admin/tokens",
+	"/admin/journal", "/admin/params", "/admin/tokens", "/admin/promotion",
 }
 
 // The lists are for teachers, too. Each page is available in both languages.

@@ -140,12 +140,12 @@ func TestUser(t *testing.T) {
 	w := newWorld(t)
 	r := w.get(adminID, "/api/v1/users/2")
 	w.want(r, http.StatusOK, "")
-	if r.doc["name"] != "Guru" || r.doc["has_password"] != true || fmt.Sprint(r.doc["groups"]) != "[map[as:teacher id:1 kind:class name:X-1]]" {
+	if r.doc["name"] != "Guru" || r.doc["has_password"] != true || fmt.Sprint(r.doc["groups"]) != "[map[as:teacher id:1 kind:class name:X-1 since:2026-11-23]]" {
 		t.Errorf("teacher: %s", r.body)
 	}
 	r = w.get(aniID, "/api/v1/users/3")
 	w.want(r, http.StatusOK, "")
-	if _, present := r.doc["has_password"]; present || fmt.Sprint(r.doc["groups"]) != "[map[as:member id:1 kind:class name:X-1]]" {
+	if _, present := r.doc["has_password"]; present || fmt.Sprint(r.doc["groups"]) != "[map[as:member id:1 kind:class name:X-1 since:2026-11-23]]" {
 		t.Errorf("student: %s", r.body)
 	}
 	for _, c := range []struct {

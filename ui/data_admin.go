@@ -108,14 +108,37 @@ type PersonPage struct {
 	HasPassword      bool
 	Created, Updated time.Time
 	Groups           []Membership
+	Classes          []AdminGroup
+	Class, On        string // values in the form that moves a pupil
 	Stale            bool
 }
 
-// Membership is a group that a person belongs to.
+// Membership is a period of a person in a group.
 type Membership struct {
-	ID   uint64
-	Name string
-	As   string // member or teacher
+	ID          uint64
+	Name        string
+	As          string // member or teacher
+	Current     bool
+	First, Last time.Time // days; Last is zero without an end
+}
+
+// Promotion is the page that promotes classes for a new school year.
+type Promotion struct {
+	Form    Form
+	Classes []AdminGroup
+	Targets map[uint64]string // id of the next class by class; "0" for graduates
+	On, Who string            // values in the form: the day, and the pupils who stay
+	Matches []Match
+	Recent  []Promoted
+	Stale   bool
+}
+
+// Promoted is a promotion that can be undone.
+type Promoted struct {
+	ID       uint64 // of the old class
+	From, To string // names; To is "" for graduates
+	On       time.Time
+	Pupils   int
 }
 
 // Import is the page that imports people from a file.
@@ -169,6 +192,7 @@ type GroupPage struct {
 	Form              Form
 	Group             AdminGroup // current values
 	Edit              AdminGroup // values in the edit form
+	Date              string     // day whose people are shown, without forms; "" for the present ones
 	Members, Teachers []Person
 	Who, As           string // values in the form that adds people
 	Matches           []Match

@@ -175,6 +175,7 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 		"json":   toJSON,
 		"clock":  clock,
 		"date":   func(t time.Time) string { return longDate(t, lang) },
+		"day":    func(t time.Time) string { return shortDate(t, lang) },
 		"moment": func(t time.Time) string { return shortDate(t, lang) + " " + clock(t) },
 		"iso":    func(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") },
 		"millis": time.Time.UnixMilli,

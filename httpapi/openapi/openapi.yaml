@@ -634,6 +634,82 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/Group'}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/groups/promote:
+    post:
+      operationId: postGroupsPromote
+      tags: [People]
+      summary: Promote a class
+      description: >-
+        Moves the members of a class to another one from a day on, which may be in the past. Lists of earlier days stay
+        as they are. Members who enter the old class on that day stay, so classes can be promoted in any order.
+      x-access: {admin: allowed}
+      x-problems: [group_full, no_members, unknown_group]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [from, 'on']
+              properties:
+                from: {type: integer, description: Id of the old class.}
+                to: {type: integer, description: Id of the new class.}
+                graduate: {type: boolean, description: 'True instead of to, for a class that leaves the school.'}
+                'on': {type: string, description: First day in the new class.}
+                except: {type: array, items: {type: integer}, description: Ids of up to 350 users who stay.}
+            example: {from: 4, to: 14, 'on': '2027-07-12', except: [7]}
+      responses:
+        '200':
+          description: The promotion.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Promotion'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/groups/{id}/promotion':
+    delete:
+      operationId: deleteGroupsIdPromotion
+      tags: [People]
+      summary: Undo the last promotion of a class
+      description: The users are in their old class again, from the day of the promotion. Their later moves stay.
+      x-access: {admin: allowed}
+      x-problems: [group_full, no_promotion]
+      parameters:
+        - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Undone.}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/groups/{id}/join':
+    post:
+      operationId: postGroupsIdJoin
+      tags: [People]
+      summary: Set a membership by date
+      description: >-
+        Sets how long users belong to the group from since on; earlier days stay as they are. With until equal to since
+        they leave on that day. Members who join a class leave all other classes for the period.
+      x-access: {admin: allowed}
+      x-problems: [group_full, not_a_teacher, unknown_group, unknown_user]
+      parameters:
+        - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [users, since]
+              properties:
+                users: {type: array, items: {type: integer}, description: Ids of up to 350 users.}
+                as_teachers: {type: boolean, description: True if they are responsible for the group.}
+                since: {type: string, description: First day in the group.}
+                until: {type: string, description: First day on which they no longer belong to it; none by default.}
+            example: {users: [7], since: '2026-11-16'}
+      responses:
+        '204': {description: The membership is set.}
+        default: {$ref: '#/components/responses/Problem'}
   '/api/v1/groups/{id}':
     get:
       operationId: getGroupsId
@@ -642,6 +718,7 @@ paths:
       x-access: {teacher: group, admin: all}
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {name: date, in: query, description: 'Day whose people are listed, such as 2026-11-23.', schema: {type: string}}
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/MaxStale'}
         - {$ref: '#/components/parameters/Consistency'}
@@ -2544,12 +2621,14 @@ components:
     Membership:
       type: object
       additionalProperties: false
-      required: [id, name, kind, as]
+      required: [id, name, kind, as, since]
       properties:
         id: {type: integer, description: Id of the group., examples: [4]}
         name: {type: string, description: Name of the group., examples: [X-1]}
         kind: {type: string, enum: [class, department], description: Kind of group.}
         as: {type: string, enum: [member, teacher], description: How the user belongs to the group.}
+        since: {type: string, description: First day in the group., examples: ['2026-07-13']}
+        until: {type: string, description: First day on which the user no longer belongs to it., examples: ['2027-07-12']}
     MinuteCount:
       type: object
       additionalProperties: false
@@ -3065,7 +3144,7 @@ components:
     UserDetail:
       type: object
       additionalProperties: false
-      required: [id, name, email, role, active, created_at, updated_at, groups, index, as_of, stale]
+      required: [id, name, email, role, active, created_at, updated_at, groups, memberships, index, as_of, stale]
       properties:
         id: {type: integer, description: Id of the user., examples: [7]}
         name: {type: string, description: Name of the person., examples: [Ani]}
@@ -3086,6 +3165,10 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Membership'}
           description: Groups that the user belongs to.
+        memberships:
+          type: array
+          items: {$ref: '#/components/schemas/Membership'}
+          description: Past, present and planned memberships, the latest first.
         has_password:
           type: boolean
           description: True if the user has a password; shown to administrators.

@@ -37,6 +37,7 @@ func (s *Site) admin(r *auth.Request) error {
 			{Key: "people", Href: peoplePath, Count: m.Users, Counted: true},
 			{Key: "groups", Href: groupsPath, Count: m.Groups, Counted: true},
 			{Key: "import", Href: importPath},
+			{Key: "promotion", Href: promotionPath},
 			{Key: "audit", Href: auditPath, Count: m.Seq, Counted: true},
 			{Key: "journal", Href: journalPath},
 			{Key: "params", Href: paramsPath},

@@ -87,25 +87,34 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 	if err != nil {
 		return err
 	}
-	q := query(r, "cursor")
+	q := query(r, "cursor", "date")
+	day, hasDay := q.Day("date")
+	d.Date = q.Text("date")
 	d.Form.Done = q.Text("did")
 	if err := withKey(r, &d.Form); err != nil {
 		return err
 	}
-	d.List, err = readList(r, q, groupPath(id), nil, func(tx *auth.Scope, after uint64) (next uint64, err error) {
+	d.List, err = readList(r, q, groupPath(id), []string{"date", d.Date}, func(tx *auth.Scope, after uint64) (next uint64, err error) {
 		g, err := tx.Group(id)
 		if err != nil {
 			return 0, err
 		}
-		d.Group = uiGroup(g)
-		members := tx.People(id, store.Member, after, store.MaxPage)
+		group := people.ReadGroup(tx.ReadTx, g)
+		if hasDay {
+			if group, err = people.ReadGroupOn(tx.ReadTx, g, day); err != nil {
+				return 0, err
+			}
+		}
+		d.Group = uiGroup(group.Group)
+		members := slices.DeleteFunc(group.MemberIDs, func(id uint64) bool { return id <= after })
+		if len(members) > store.MaxPage {
+			members = members[:store.MaxPage]
+			next = members[store.MaxPage-1]
+		}
 		if d.Members, err = personRows(tx.ReadTx, members); err != nil {
 			return 0, err
 		}
-		if n := len(members); n == store.MaxPage && len(tx.People(id, store.Member, members[n-1], 1)) > 0 {
-			next = members[n-1]
-		}
-		d.Teachers, err = personRows(tx.ReadTx, tx.PeopleOf(id, store.Responsible))
+		d.Teachers, err = personRows(tx.ReadTx, group.TeacherIDs)
 		return next, err
 	})
 	if err != nil {
@@ -208,19 +217,10 @@ type unclearPeople struct{ page ui.GroupPage }
 // Error implements error.
 func (*unclearPeople) Error() string { return "form names people who are unknown or not unique" }
 
-// joinGroup adds people to a group: those that are checked, and one for each line of a text.
-// If a line matches no person or several, nothing is changed and the form asks.
+// joinGroup adds people to a group. If a line matches no person or several, nothing is changed and the form asks.
 func (s *Site) joinGroup(r *auth.Request) error {
 	return s.groupForm(r, "add", func(in *form, id uint64) error {
-		picked, lines := in.pickedIDs(), linesOf(in.text("who"))
-		if len(lines) > maxLines {
-			return web.InvalidField("who", invalid.TooMany, maxLines)
-		}
-		var found matches
-		err := r.Find(r.Context(), func(tx *auth.Scope) (err error) {
-			found, err = matchPeople(tx, picked, lines)
-			return err
-		})
+		found, err := in.findPeople(r)
 		if err != nil {
 			return err
 		}
@@ -242,6 +242,20 @@ type matches struct {
 	ids     []uint64   // ascending
 	text    []string   // for the form, if it is shown again
 	unclear []ui.Match // lines that match no person or several
+}
+
+// findPeople returns the people whom a form names: those that are checked, and one for each line of the field who.
+func (f *form) findPeople(r *auth.Request) (found matches, err error) {
+	f.Drop("who")
+	picked, lines := f.pickedIDs(), linesOf(f.text("who"))
+	if len(picked)+len(lines) > maxLines {
+		return found, web.InvalidField("who", invalid.TooMany, maxLines)
+	}
+	err = r.Find(r.Context(), func(tx *auth.Scope) (err error) {
+		found, err = matchPeople(tx, picked, lines)
+		return err
+	})
+	return found, err
 }
 
 func matchPeople(tx *auth.Scope, picked []uint64, lines []string) (m matches, err error) {

@@ -62,19 +62,20 @@ func New(c Config) (*Site, error) {
 
 // Paths that pages link to.
 const (
-	adminPath   = "/admin"
-	peoplePath  = "/admin/people"
-	importPath  = "/admin/people/import"
-	groupsPath  = "/admin/groups"
-	auditPath   = "/admin/audit"
-	journalPath = "/admin/journal"
-	paramsPath  = "/admin/params"
-	tokensPath  = "/admin/tokens"
-	queuePath   = "/admin/queue"
-	exportPath  = "/admin/export"
-	recordsPath = "/records"
-	reviewsPath = "/reviews"
-	onlinePath  = "/online"
+	adminPath     = "/admin"
+	peoplePath    = "/admin/people"
+	importPath    = "/admin/people/import"
+	groupsPath    = "/admin/groups"
+	promotionPath = "/admin/promotion"
+	auditPath     = "/admin/audit"
+	journalPath   = "/admin/journal"
+	paramsPath    = "/admin/params"
+	tokensPath    = "/admin/tokens"
+	queuePath     = "/admin/queue"
+	exportPath    = "/admin/export"
+	recordsPath   = "/records"
+	reviewsPath   = "/reviews"
+	onlinePath    = "/online"
 )
 
 type handler = func(*auth.Request) error
@@ -137,6 +138,7 @@ func (s *Site) Routes() []auth.Route {
 		post(peoplePath+"/{id}/password", person, s.setPassword),
 		post(peoplePath+"/{id}/sessions", person, s.endSessions),
 		post(peoplePath+"/{id}/active", person, s.activateUser),
+		post(peoplePath+"/{id}/class", auth.Admins, s.moveUser),
 		get(groupsPath, auth.Admins, s.groups),
 		post(groupsPath, auth.Admins, s.createGroup),
 		get(groupsPath+"/{id}", auth.Admins, s.group),
@@ -144,6 +146,9 @@ func (s *Site) Routes() []auth.Route {
 		post(groupsPath+"/{id}/join", auth.Admins, s.joinGroup),
 		post(groupsPath+"/{id}/leave", auth.Admins, s.leaveGroup),
 		post(groupsPath+"/{id}/delete", auth.Admins, s.deleteGroup),
+		get(promotionPath, auth.Admins, s.promotion),
+		post(promotionPath, auth.Admins, s.promote),
+		post(promotionPath+"/undo", auth.Admins, s.undoPromotion),
 		get(auditPath, auth.Admins, s.audit),
 		get(journalPath, auth.Admins, s.journal),
 		get(paramsPath, auth.Admins, s.params),

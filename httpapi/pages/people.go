@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -126,7 +127,7 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 		return err
 	}
 	d.Self = id == r.User.ID
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+	live, err := s.readToday(r, how, func(tx *auth.Scope, today attendance.Day) error {
 		u, err := tx.User(id)
 		if err != nil {
 			return err
@@ -140,16 +141,24 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 		}
 		zone := site(tx.Params().Zone)
 		d.Created, d.Updated = zone.local(u.CreatedAt), zone.local(u.UpdatedAt)
+		d.On = cmp.Or(d.On, today.String())
+		if d.Classes, err = allClasses(tx.ReadTx); err != nil {
+			return err
+		}
 		groups, err := people.Memberships(tx.ReadTx, id)
 		for _, g := range groups {
-			d.Groups = append(d.Groups, ui.Membership{ID: g.ID, Name: g.Name, As: g.As})
+			m := ui.Membership{ID: g.ID, Name: g.Name, As: g.As, Current: g.Current, First: g.Since.Time()}
+			if g.Until != attendance.Forever {
+				m.Last = (g.Until - 1).Time()
+			}
+			d.Groups = append(d.Groups, m)
 		}
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	d.Stale = fresh.Stale
+	d.Stale = live.Stale
 	return s.screen(r, status, "admin", d)
 }
 
@@ -167,7 +176,9 @@ func (s *Site) userForm(r *auth.Request, act, done string, process func(in *form
 	if err := process(in, id); err != nil {
 		return retry(r, in.key, err, func(form ui.Form, status int) error {
 			form.Act = act
-			return s.showUser(r, status, ui.PersonPage{Form: form, Edit: in.person(""), Was: in.person("was.")})
+			return s.showUser(r, status, ui.PersonPage{
+				Form: form, Edit: in.person(""), Was: in.person("was."), Class: in.text("class"), On: in.text("on"),
+			})
 		})
 	}
 	return did(r, userPath(id), done)

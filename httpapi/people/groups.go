@@ -205,16 +205,16 @@ func checkPeople(tx *store.ReadTx, field string, ids []uint64, teachers bool) er
 	return nil
 }
 
-// maxCommandIDs is the number of people in one command, so that it fits into
+// MaxCommandIDs is the number of people in one command, so that it fits into
 // attendance.MaxCommandBytes with the longest ids and a name.
-const maxCommandIDs = 350
+const MaxCommandIDs = 350
 
 // split divides a command into parts that are small enough. Removals come first, so that no
 // part fills a group that the whole change does not.
 func split(b attendance.PutGroup) (parts []attendance.PutGroup) {
 	for {
 		part := attendance.PutGroup{GroupID: b.GroupID, Name: b.Name, Kind: b.Kind}
-		room := maxCommandIDs
+		room := MaxCommandIDs
 		for _, list := range []struct{ from, to *[]uint64 }{
 			{&b.RemoveMembers, &part.RemoveMembers}, {&b.RemoveTeachers, &part.RemoveTeachers},
 			{&b.AddMembers, &part.AddMembers}, {&b.AddTeachers, &part.AddTeachers},

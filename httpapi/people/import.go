@@ -378,7 +378,7 @@ func (m *importer) join(ctx context.Context) {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(byGroup)) {
-		for part := range slices.Chunk(byGroup[id], maxCommandIDs) {
+		for part := range slices.Chunk(byGroup[id], MaxCommandIDs) {
 			m.joinGroup(ctx, id, part)
 		}
 	}

@@ -131,33 +131,6 @@ func userPage(s *auth.Scope, f UserFilter, after uint64) ([]attendance.User, err
 	return users, nil
 }
 
-// Membership is a group of a user.
-type Membership struct {
-	attendance.Group
-	As string // MemberRole or TeacherRole
-}
-
-// How a user belongs to a group.
-const (
-	MemberRole  = "member"
-	TeacherRole = "teacher"
-)
-
-// Memberships returns the groups of a user.
-func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
-	for part, as := range map[store.Part]string{store.Member: MemberRole, store.Responsible: TeacherRole} {
-		for _, id := range tx.GroupsOf(user, part) {
-			g, err := tx.Group(id)
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, Membership{g, as})
-		}
-	}
-	slices.SortFunc(all, func(a, b Membership) int { return cmp.Or(strings.Compare(a.As, b.As), cmp.Compare(a.ID, b.ID)) })
-	return all, nil
-}
-
 // maxMatches is the number of people that Match offers.
 const maxMatches = 20
 
@@ -254,13 +227,19 @@ func ChangeUser(ctx context.Context, c *auth.Caller, key string, b attendance.Pu
 	if err != nil {
 		return u, err
 	}
-	e, err := c.Event(ctx, result)
+	change, err := detailOf[attendance.UserChange](ctx, c, key, result)
+	return change.User, err
+}
+
+// detailOf returns the detail of the event of a change.
+func detailOf[D attendance.Detail](ctx context.Context, c *auth.Caller, key string, r cluster.Result) (detail D, err error) {
+	e, err := c.Event(ctx, r)
 	if err != nil {
 		// The change was decided, and a request under the same key returns it.
-		return u, web.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
+		return detail, web.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
 	}
-	change, _ := e.Detail.(attendance.UserChange)
-	return change.User, nil
+	detail, _ = e.Detail.(D)
+	return detail, nil
 }
 
 // DeactivateUser keeps a user from signing in and checking in.

@@ -1,14 +1,12 @@
 package records
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
+	"hadir/httpapi/grade"
 	"hadir/store"
 )
 
@@ -25,14 +23,13 @@ type Member struct {
 	Offline bool              // the phone had no connection at the arrival
 }
 
-// ReadRolls returns the rolls of all groups that the caller may see, in the order of a school:
-// VIII-2, VIII-10, IX-1.
+// ReadRolls returns the rolls of all groups that the caller may see, in the order of a school.
 func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
 	groups, err := s.VisibleGroups()
 	if err != nil {
 		return nil, err
 	}
-	sortGroups(groups)
+	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	rolls := make([]Roll, len(groups))
 	for i, g := range groups {
 		if rolls[i], err = readRoll(s.ReadTx, g, day); err != nil {
@@ -83,26 +80,4 @@ func readMember(tx *store.ReadTx, user uint64, day attendance.Day) (m Member, er
 		}
 	}
 	return m, err
-}
-
-var (
-	// grades are the years of a school, as the names of classes have them.
-	grades = []string{"I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII", "XIII"}
-	// numerals matches numbers, and Roman ones only at the start: the I of VII-I is a letter.
-	numerals = regexp.MustCompile(`^[IVX]+\b|\d+`)
-)
-
-// sortGroups sorts groups by name, and numbers in names by their value.
-func sortGroups(groups []attendance.Group) {
-	keys := make(map[string]string)
-	for _, g := range groups {
-		name := strings.TrimPrefix(strings.ToUpper(g.Name), "KELAS ")
-		keys[g.Name] = numerals.ReplaceAllStringFunc(name, func(number string) string {
-			if i := slices.Index(grades, number); i >= 0 {
-				number = strconv.Itoa(i + 1)
-			}
-			return fmt.Sprintf("%08s", number)
-		})
-	}
-	slices.SortStableFunc(groups, func(a, b attendance.Group) int { return strings.Compare(keys[a.Name], keys[b.Name]) })
 }

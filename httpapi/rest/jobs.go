@@ -141,14 +141,10 @@ func (s reportSpec) list() records.List {
 
 // readDay reads a day as text, or "".
 func readDay(in *web.Body, field string) string {
-	s, ok := in.Text(field, len("2006-01-02"))
-	if !ok {
-		return ""
+	if day, ok := in.Day(field); ok {
+		return day.String()
 	}
-	if _, err := attendance.ParseDay(s); err != nil {
-		in.Wrong(field, invalid.NotDay)
-	}
-	return s
+	return ""
 }
 
 func (a *API) postReport(r *auth.Request) error {

@@ -27,23 +27,17 @@ func (a *API) getUsers(r *auth.Request) error {
 	})
 }
 
-type membershipJSON struct {
-	ID   uint64 `json:"id"`
-	Name string `json:"name"`
-	Kind string `json:"kind"`
-	As   string `json:"as"`
-}
-
 type userDetailJSON struct {
 	userJSON
 	Groups      []membershipJSON `json:"groups"`
+	Memberships []membershipJSON `json:"memberships"`
 	HasPassword *bool            `json:"has_password,omitempty"` // for administrators
 	web.Freshness
 }
 
 func (a *API) getUser(r *auth.Request) error {
 	var out userDetailJSON
-	fresh, err := readOne(r, func(s *auth.Scope, id uint64) error {
+	fresh, err := readOne(r, r.FreshQuery(), func(s *auth.Scope, id uint64) error {
 		if err := s.Need(id); err != nil {
 			return err
 		}
@@ -51,13 +45,16 @@ func (a *API) getUser(r *auth.Request) error {
 		if err != nil {
 			return err
 		}
-		out = userDetailJSON{userJSON: jsonUser(u), Groups: []membershipJSON{}}
+		out = userDetailJSON{userJSON: jsonUser(u), Groups: []membershipJSON{}, Memberships: []membershipJSON{}}
 		if s.Everyone() {
 			out.HasPassword = new(s.PasswordHash(id) != "")
 		}
 		groups, err := people.Memberships(s.ReadTx, id)
 		for _, g := range groups {
-			out.Groups = append(out.Groups, membershipJSON{ID: g.ID, Name: g.Name, Kind: g.Kind.String(), As: g.As})
+			out.Memberships = append(out.Memberships, jsonMembership(g))
+			if g.Current {
+				out.Groups = append(out.Groups, jsonMembership(g))
+			}
 		}
 		return err
 	})
@@ -241,8 +238,10 @@ type groupStateJSON struct {
 }
 
 func (a *API) getGroup(r *auth.Request) error {
-	var out groupJSON
-	fresh, err := readOne(r, func(s *auth.Scope, id uint64) error {
+	var out people.Group
+	q := r.FreshQuery("date")
+	day, hasDay := q.Day("date")
+	fresh, err := readOne(r, q, func(s *auth.Scope, id uint64) error {
 		if err := s.NeedGroup(id); err != nil {
 			return err
 		}
@@ -250,13 +249,17 @@ func (a *API) getGroup(r *auth.Request) error {
 		if err != nil {
 			return err
 		}
-		out = jsonGroup(people.ReadGroup(s.ReadTx, g))
-		return nil
+		if hasDay {
+			out, err = people.ReadGroupOn(s.ReadTx, g, day)
+		} else {
+			out = people.ReadGroup(s.ReadTx, g)
+		}
+		return err
 	})
 	if err != nil {
 		return err
 	}
-	return r.SendJSON(http.StatusOK, groupStateJSON{out, fresh})
+	return r.SendJSON(http.StatusOK, groupStateJSON{jsonGroup(out), fresh})
 }
 
 func (a *API) postGroup(r *auth.Request) error {

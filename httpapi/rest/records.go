@@ -54,7 +54,7 @@ type attendanceStateJSON struct {
 
 func (a *API) getAttendance(r *auth.Request) error {
 	var record attendance.Record
-	fresh, err := readOne(r, func(s *auth.Scope, id uint64) (err error) {
+	fresh, err := readOne(r, r.FreshQuery(), func(s *auth.Scope, id uint64) (err error) {
 		record, err = records.Find(s, id)
 		return err
 	})

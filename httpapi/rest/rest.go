@@ -68,8 +68,7 @@ func sendList[T any](r *auth.Request, q *web.Query, read func(*auth.Scope, *web.
 }
 
 // readOne reads what the id in the path names.
-func readOne(r *auth.Request, read func(s *auth.Scope, id uint64) error) (web.Freshness, error) {
-	q := r.FreshQuery()
+func readOne(r *auth.Request, q *web.Query, read func(s *auth.Scope, id uint64) error) (web.Freshness, error) {
 	how := q.Fresh()
 	if err := q.Done(); err != nil {
 		return web.Freshness{}, err
@@ -151,9 +150,12 @@ func (a *API) Routes() []auth.Route {
 		del("/users/{id}/sessions", auth.Themselves.About(auth.Person), a.deleteUserSessions),
 		get("/groups", auth.Staff.About(auth.People), a.getGroups),
 		post("/groups", auth.Admins, a.postGroup),
+		post("/groups/promote", auth.Admins, a.postPromote), // before {id}, which would match
 		get("/groups/{id}", auth.Staff.About(auth.OneGroup), a.getGroup),
 		patch("/groups/{id}", auth.Admins, a.patchGroup),
 		del("/groups/{id}", auth.Admins, a.deleteGroup),
+		post("/groups/{id}/join", auth.Admins, a.postJoin),
+		del("/groups/{id}/promotion", auth.Admins, a.deletePromotion),
 		get("/tokens", auth.Admins, a.getTokens),
 		post("/tokens", auth.Admins, a.postToken),
 		del("/tokens/{id}", auth.Admins, a.deleteToken),

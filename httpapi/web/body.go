@@ -280,6 +280,16 @@ func (b *Body) Scaled(field string, places int, lowest, highest int64) (n int64,
 	return n, ok
 }
 
+// Day returns a day; ok is false if it is absent or invalid.
+func (b *Body) Day(field string) (d attendance.Day, ok bool) {
+	s, ok := b.Text(field, 64)
+	d, err := attendance.ParseDay(s)
+	if ok && err != nil {
+		b.Wrong(field, invalid.NotDay)
+	}
+	return d, err == nil
+}
+
 // Time returns a time, rounded down to a millisecond, or 0.
 func (b *Body) Time(field string) attendance.Millis {
 	s, ok := b.Text(field, 64)

@@ -63,6 +63,8 @@ const (
 	CodeNotDone         Code = "not_done"
 	CodeUpgrading       Code = "upgrading"
 	CodeIdentifierTaken Code = "identifier_taken"
+	CodeNoMembers       Code = "no_members"
+	CodeNoPromotion     Code = "no_promotion"
 	CodeJobAway         Code = "job_unavailable"
 )
 
@@ -123,6 +125,8 @@ var meanings = map[Code]meaning{
 	// Refused changes: an attendance.Reason is the code.
 	"email_taken":       {status: http.StatusConflict, title: "The email address is taken"},
 	CodeIdentifierTaken: {status: http.StatusConflict, title: "The identifier is taken"},
+	CodeNoMembers:       {status: http.StatusConflict, title: "The class has no members to promote"},
+	CodeNoPromotion:     {status: http.StatusConflict, title: "The class has no promotion to undo"},
 	"last_admin":        {status: http.StatusConflict, title: "This is the last active administrator"},
 	"not_a_teacher":     {status: http.StatusUnprocessableEntity, title: "Students cannot be responsible for groups"},
 	"group_full":        {status: http.StatusConflict, title: "The group is full"},

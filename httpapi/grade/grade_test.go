@@ -1,0 +1,36 @@
+package grade
+
+import (
+	"slices"
+	"testing"
+)
+
+func TestNamesSortInTheOrderOfASchool(t *testing.T) {
+	for _, want := range [][]string{
+		{"VIII-2", "VIII-10", "IX-1", "X IPA 1", "X IPS 1", "XII-1"},
+		{"VII-A", "VII-H", "VII-I", "VII-J"},
+		{"Kelas VIII", "Kelas IX"},
+		{"7a", "7B", "10A", "Guru", "IT"},
+	} {
+		got := slices.Clone(want)
+		slices.Reverse(got)
+		Sort(got, func(name string) string { return name })
+		if !slices.Equal(got, want) {
+			t.Errorf("got %v, want %v", got, want)
+		}
+	}
+}
+
+func TestNextIsTheSameClassOneYearLater(t *testing.T) {
+	for _, tt := range []struct {
+		from, to string
+		want     bool
+	}{
+		{"X-1", "XI-1", true}, {"Kelas 7B", "8b", true}, {"IX IPA 2", "10 IPA 2", true},
+		{"X-1", "XI-10", false}, {"X-1", "XII-1", false}, {"2026 A", "2027 A", false}, {"Mawar", "Mawar", false},
+	} {
+		if got := Parse(tt.from).Next() == Parse(tt.to); got != tt.want {
+			t.Errorf("%s to %s: %v", tt.from, tt.to, got)
+		}
+	}
+}
