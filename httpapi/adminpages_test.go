@@ -27,10 +27,12 @@ const (
 // seenField matches the fingerprint in the form of the parameters.
 var seenField = regexp.MustCompile(`name="seen" value="([^"]+)"`)
 
-// upload returns the body of a form with a file and the pressed button.
-func upload(file, step string) string {
-	return "--grenze\r\nContent-Disposition: form-data; name=\"file\"; filename=\"people.csv\"\r\nContent-Type: text/csv\r\n\r\n" + file +
-		"\r\n--grenze\r\nContent-Disposition: form-data; name=\"step\"\r\n\r\n" + step + "\r\n--grenze--\r\n"
+// upload returns the body of the form that imports a file as of the first day, with more names and values.
+func upload(file string, fields ...string) (body string) {
+	for field := range slices.Chunk(append(fields, "file", file, "on", "2026-11-23"), 2) {
+		body += fmt.Sprintf("--grenze\r\nContent-Disposition: form-data; name=%q\r\n\r\n%s\r\n", field[0], field[1])
+	}
+	return body + "--grenze--\r\n"
 }
 
 // postForm posts a form without following the redirect.
@@ -310,62 +312,6 @@ func TestGroupAdminPages(t *testing.T) {
 	w.wantPage(w.get(adminID, "/admin/people/7"), http.StatusOK, "Tata Usaha", "anggota")
 	wantAbsent(t, w.wantDone(w.postForm(adminID, "/admin/groups/3/delete", ""), "/admin/groups", "deleted"), "Tata Usaha")
 	w.wantPage(w.postForm(adminID, "/admin/groups/3/delete", ""), http.StatusNotFound)
-}
-
-func TestImportPage(t *testing.T) {
-	w := newWorld(t)
-	send := func(body string) reply {
-		return w.do(adminID, "POST", "/admin/people/import", body, "Content-Type", uploadMedia)
-	}
-	const file = "nama;email;peran;kelas\nDewi;dewi@x;siswa;X-1\nAni B;ani@sekolah.test;siswa;\nEko;dewi@x;siswa;\nFay;fay@x;bos;X-9\nGita;;siswa;\nHana;hana@x;siswa;X-9\nGone;gone@sekolah.test;siswa;\n"
-	before := w.node.proposals()
-	page := w.wantPage(send(upload(file, "check")), http.StatusOK, "belum ada yang berubah", "Terapkan: 1 baru, 1 diubah", "sudah ada di baris 2",
-		"“bos” bukan siswa", "tidak diisi", "“X-9” bukan grup yang ada", "milik orang yang dinonaktifkan")
-	wantAbsent(t, page, ` lang="en">`)
-	if w.node.proposals() != before {
-		t.Error("the check of a file had an effect")
-	}
-	data := regexp.MustCompile(`name="data" value="([^"]+)"`).FindStringSubmatch(page)
-	if data == nil {
-		t.Fatal("the file is not on the page")
-	}
-	apply := "--grenze\r\nContent-Disposition: form-data; name=\"data\"\r\n\r\n" + strings.ReplaceAll(data[1], "&#43;", "+") +
-		"\r\n--grenze\r\nContent-Disposition: form-data; name=\"step\"\r\n\r\napply\r\n--grenze--\r\n"
-
-	// Without a quorum the page still has the file.
-	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
-	w.wantPage(send(apply), http.StatusServiceUnavailable, "Terlalu sedikit server", "Tidak ada yang berubah", data[1], "Terapkan: 1 baru")
-	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
-	page = w.wantPage(send(apply), http.StatusOK, "Sudah diterapkan", `href="/admin/people/7"`)
-	wantAbsent(t, page, `name="data"`)
-	if u := w.storedUser(7); u.Name != "Dewi" || w.storedUser(aniID).Name != "Ani B" || !slices.Contains(w.members(1, store.Member), 7) {
-		t.Errorf("%+v", u)
-	}
-	w.wantPage(send(apply), http.StatusOK, "Sudah diterapkan")
-
-	for _, c := range []struct {
-		body, text string
-		status     int
-	}{
-		{upload("", "check"), "berkas kosong", 400},
-		{upload("name,shoe size\n", "check"), "kolom “shoe size” tidak dikenal", 400},
-		{upload("\xff", "check"), "bukan UTF-8", 400},
-		{upload(strings.Repeat("x", 2<<20+1), "check"), "Berkas terlalu besar", 413},
-		{upload(strings.Repeat("x", 4<<20), "check"), "Berkas terlalu besar", 413},
-		{strings.ReplaceAll(apply, data[1][:8], "!!!!!!!!"), "Tidak ada yang berubah", 400},
-		{"--grenze\r\nContent-Dis", "Tidak ada yang berubah", 400},
-		{upload("a", "check")[:40], "Tidak ada yang berubah", 400},
-		{strings.ReplaceAll(upload(file, "apply"), `"step"`, `"colour"`), "Tidak ada yang berubah", 400},
-		{strings.ReplaceAll(upload(file, "apply"), `"step"`, `"file"`), "Tidak ada yang berubah", 400},
-	} {
-		before := w.node.proposals()
-		w.wantPage(send(c.body), c.status, c.text)
-		if w.node.proposals() != before {
-			t.Errorf("%.60q had an effect", c.body)
-		}
-	}
-	r := w.do(adminID, "POST", "/admin/people/import", file, "Content-Type", "text/csv")
-	w.wantPage(r, http.StatusUnsupportedMediaType, "Formulir ini tidak dapat dibaca")
 }
 
 func TestAuditPage(t *testing.T) {

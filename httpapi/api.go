@@ -25,6 +25,7 @@ import (
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
 	"hadir/httpapi/rest"
+	"hadir/httpapi/roster"
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
@@ -54,7 +55,7 @@ type Config struct {
 	Journal  *journal.Journal
 	Queue    records.Queue
 	Backlog  operator.Backlog
-	Jobs     rest.Jobs
+	Jobs     operator.Jobs
 	Webhooks live.Webhooks
 	Exports  operator.Exports
 	Archive  rest.Archive
@@ -73,8 +74,6 @@ type Config struct {
 	Budget time.Duration
 	// BodyTimeout bounds the time in which a body must arrive. Optional: 10 s.
 	BodyTimeout time.Duration
-	// ImportTime bounds an import within a request. Optional: 20 s.
-	ImportTime time.Duration
 	// Hashers is the number of passwords that are hashed at a time. Optional: one per core.
 	Hashers int
 	// PasswordCost is that of new passwords. Optional: password.DefaultCost.
@@ -84,7 +83,6 @@ type Config struct {
 const (
 	defaultBudget      = 2500 * time.Millisecond
 	defaultBodyTimeout = 10 * time.Second
-	defaultImportTime  = 20 * time.Second // less than web.ResponseTimeout and the timeouts of proxies
 )
 
 // complete checks required fields and sets defaults.
@@ -102,7 +100,6 @@ func (c *Config) complete() error {
 	}
 	c.Budget = cmp.Or(c.Budget, defaultBudget)
 	c.BodyTimeout = cmp.Or(c.BodyTimeout, defaultBodyTimeout)
-	c.ImportTime = cmp.Or(c.ImportTime, defaultImportTime)
 	c.Hashers = cmp.Or(c.Hashers, runtime.GOMAXPROCS(0))
 	c.PasswordCost = cmp.Or(c.PasswordCost, password.DefaultCost)
 	if c.Metrics == nil {
@@ -143,7 +140,8 @@ func New(c Config) (*API, error) {
 	if err != nil {
 		return nil, err
 	}
-	users := &people.People{Cluster: node, Hash: a.auth.Hash, Logger: c.Log, ImportTime: c.ImportTime}
+	users := &people.People{Cluster: node, Hash: a.auth.Hash}
+	importer := &roster.Importer{Cluster: node, Jobs: c.Jobs, Hash: a.auth.Hash, Log: c.Log}
 	desk := &records.Desk{Queue: c.Queue, Count: c.Metrics.CheckedIn}
 	day := &records.Day{Cluster: node}
 	a.live, err = live.New(live.Config{
@@ -158,11 +156,11 @@ func New(c Config) (*API, error) {
 	}
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
-		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts,
+		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 	})
 	a.pages, err = pages.New(pages.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Operator: acts,
-		Live: a.live, Journal: c.Journal, Accounts: c.Accounts,
+		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer,
 	})
 	if err != nil {
 		a.live.Close(context.Background())

@@ -6,6 +6,7 @@
 //	  pages    HTML handlers, the only importer of ui
 //	  rest     JSON handlers
 //	    live   what the stream sends: cluster, presence, numbers, progress
+//	    roster imports of people from files
 //	    people, records, operator
 //	           what callers read and change, without HTTP
 //	      auth callers, their rights, sessions

@@ -264,6 +264,12 @@ func newNode(t testing.TB, clock *clocktest.Clock) *fakeNode {
 			t.Error(err)
 		}
 	})
+	if err := state.Update(func(tx *store.Tx) error {
+		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.Level })
+		return nil
+	}); err != nil {
+		t.Fatal(err)
+	}
 	n := &fakeNode{clock: clock}
 	n.machine = fsm.New(state, fsm.Options{Halt: func(reason error) { t.Errorf("the state machine halted: %v", reason) }})
 	return n

@@ -1,191 +1,286 @@
 package httpapi_test
 
 import (
+	_ "embed"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/xuri/excelize/v2"
+
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi"
+	"hadir/httpapi/roster"
+	"hadir/queue/jobs"
 	"hadir/store"
 )
 
-const importPath = "/api/v1/users/import"
+const importPath = "/api/v1/imports"
 
-type importRow struct {
-	Row           int
-	Status        string
-	ID            uint64
-	Field, Reason string
+// importWorld is a world that runs imports.
+type importWorld struct {
+	*world
+	jobs *fakeJobs
 }
 
-type importReport struct {
-	Rows, Created, Updated, Unchanged, Errors, Unknown, Skipped int
-	Stopped                                                     *struct{ Code, Detail string }
-	Items                                                       []importRow
+func newImportWorld(t *testing.T) importWorld {
+	t.Helper()
+	w, f := newJobsWorld(t)
+	return importWorld{w, f}
 }
 
-// importFile imports a file of users.
-func (w *world) importFile(file, query string) (report importReport) {
+func (w importWorld) send(file, query string) reply {
 	w.t.Helper()
-	r := w.do(adminID, "POST", importPath+query, file, "Content-Type", "text/csv; charset=utf-8")
-	w.want(r, http.StatusOK, "")
-	if err := json.Unmarshal(r.body, &report); err != nil {
+	return w.do(adminID, "POST", importPath+"?"+query, file, "Content-Type", "text/csv; charset=utf-8")
+}
+
+func (w importWorld) work() {
+	w.t.Helper()
+	if err := w.jobs.work(w.t.Context()); err != nil {
 		w.t.Fatal(err)
 	}
-	if report.Rows != len(report.Items) || report.Rows != report.Created+report.Updated+report.Unchanged+report.Errors+report.Unknown+report.Skipped {
-		w.t.Errorf("the numbers do not add up: %+v", report)
+}
+
+// finish runs the job that a request has started, and returns its report.
+func (w importWorld) finish(started reply) (r roster.Report) {
+	w.t.Helper()
+	w.want(started, http.StatusAccepted, "")
+	w.work()
+	if err := json.Unmarshal(w.get(adminID, started.Header.Get("Location")+"/result").body, &r); err != nil {
+		w.t.Fatal(err)
+	}
+	if r.Rows+r.Deactivated != len(r.Items) || r.Rows != r.Created+r.Updated+r.Moved+r.Unchanged+r.Errors {
+		w.t.Errorf("the numbers do not add up: %+v", r)
+	}
+	return r
+}
+
+// importFile imports a file. It checks that a dry run reports the same, and that neither it nor a second import
+// proposes anything.
+func (w importWorld) importFile(file, query string) roster.Report {
+	w.t.Helper()
+	withoutEffect := func(query string) roster.Report {
+		w.t.Helper()
+		before := w.node.proposals()
+		report := w.finish(w.send(file, query))
+		if n := w.node.proposals() - before; n != 0 {
+			w.t.Errorf("%q made %d proposals", query, n)
+		}
+		return report
+	}
+	dry, report := withoutEffect(query+"&dry_run=true"), w.finish(w.send(file, query))
+	dry.DryRun = !dry.DryRun
+	if diff := cmp.Diff(report, dry, cmpopts.IgnoreFields(roster.Row{}, "ID", "Password")); diff != "" {
+		w.t.Errorf("the dry run differs:\n%s", diff)
+	}
+	if again := withoutEffect(query); again.Errors != report.Errors || again.Unchanged+again.Errors != len(again.Items) {
+		w.t.Errorf("second import: %s", outcomes(again))
 	}
 	return report
 }
 
-// row returns the result of a line.
-func (r importReport) row(line int) importRow {
-	for _, item := range r.Items {
-		if item.Row == line {
-			return item
+// outcomes returns the status of each row with its changed fields, or the reason for its refusal.
+func outcomes(r roster.Report) string {
+	var all []string
+	for _, row := range r.Items {
+		words := append([]string{string(row.Status)}, row.Changed...)
+		if row.Status == roster.Refused {
+			words = []string{row.Field, string(row.Code)}
 		}
+		all = append(all, strings.TrimSpace(strings.Join(words, " ")))
 	}
-	return importRow{}
+	return strings.Join(all, ", ")
 }
 
-// The file has 2 000 people and some invalid rows. These are reported, the others are applied, and a
-// second import of the file changes nothing.
-func TestLargeImport(t *testing.T) {
-	w := newWorld(t)
-	const people = 2000
-	bad := map[int]struct{ line, field, reason string }{
-		17:   {"Nama,bukan-alamat,student,X-1", "email", "needs the form name@domain"},
-		99:   {",p99@impor.test,student,X-1", "name", "is missing"},
-		250:  {"Nama,p250@impor.test,boss,X-1", "role", `is "boss", which is neither student, teacher nor admin`},
-		251:  {"Nama,p251@impor.test,,X-1", "role", "is missing"},
-		600:  {"Nama,P20@impor.test,student,X-1", "email", "is in line 21 already"},
-		777:  {"Nama,p777@impor.test,student,X-9", "groups", `names the group "X-9", which does not exist`},
-		1000: {`"Nama,p1000@impor.test,student,X-1`, "", "has quotation marks that do not match"},
-		1234: {"N\xffma,p1234@impor.test,student,X-1", "", "is not in UTF-8: save the file as CSV UTF-8"},
-		1500: {"Nama,gone@sekolah.test,student,X-1", "email", "belongs to a deactivated person: reactivate them first"},
-		1998: {"Nama,p1998@impor.test,student,X-1,,extra", "", "has 6 columns, and the header has 4"},
-		2000: {"Guru,guru@sekolah.test,student,X-1", "role", "cannot be student while the person is responsible for a group"},
+func (w importWorld) wantOutcomes(r roster.Report, want string) {
+	w.t.Helper()
+	if got := outcomes(r); got != want {
+		w.t.Errorf("outcomes:\n got %s\nwant %s", got, want)
 	}
+}
+
+// pupils returns a file with n pupils in the classes XI-1 to XI-4.
+func pupils(n int) string {
+	file := []byte("name,nis,class\n")
+	for i := range n {
+		file = fmt.Appendf(file, "Pupil %d,%d,XI-%d\n", i, 1000+i, 1+i%4)
+	}
+	return string(file)
+}
+
+func TestImportCreatesEachClassOnce(t *testing.T) {
+	w := newImportWorld(t)
+	r := w.importFile(pupils(2000)+",1,XI-9\n", "")
+	if r.Created != 2000 || r.Errors != 1 || r.Items[2000].Line != 2002 || fmt.Sprint(r.NewGroups) != "[XI-1 XI-2 XI-3 XI-4]" {
+		t.Errorf("%d created, %d refused, new groups %v", r.Created, r.Errors, r.NewGroups)
+	}
+	for i := range uint64(4) {
+		members, u := w.members(3+i, store.Member), w.storedUser(r.Items[i].ID)
+		if len(members) != 500 || !slices.Contains(members, u.ID) || u.NIS != fmt.Sprint(1000+i) || u.Name != fmt.Sprint("Pupil ", i) {
+			t.Errorf("class %d has %d members, and should have %+v", i+1, len(members), u)
+		}
+	}
+	// The key under which a class was created outlives its name.
+	w.node.setUp(t, attendance.PutGroup{GroupID: 3, Name: "XII-1"})
+	w.wantOutcomes(w.importFile(pupils(1), ""), "moved class")
+	w.node.setUp(t, attendance.DeleteGroup{GroupID: 7})
+	w.want(w.do(adminID, "DELETE", "/api/v1/groups/3", ""), http.StatusNoContent, "")
+	w.wantOutcomes(w.importFile(pupils(1), ""), "updated class")
+}
+
+//go:embed testdata/mistyped.csv
+var mistyped string
+
+func TestImportRefusesEachMistypedRow(t *testing.T) {
+	w := newImportWorld(t)
+	w.node.setUpAll(t, attendance.PutGroup{Name: "OSIS", Kind: attendance.Class}, attendance.PutGroup{Name: "osis", Kind: attendance.Class})
+	r := w.importFile(mistyped+"N\xffma;1\nSari;2;;;;;Osis\n", "")
+	w.wantOutcomes(r, "created, name missing, no_identifier, nis twice, email email, role role, class many_classes, sex choice, "+
+		"card not_card, password too_short, nip rounded, role missing, quotes, columns, nis not_word, email other_name, deactivated, "+
+		"role own_account, role teaches, encoding, class many_groups")
+	if row := r.Items[3]; row.Line != 5 || row.Reason != "is in line 2 already" || fmt.Sprint(r.IgnoredColumns) != "[hobi]" {
+		t.Errorf("%+v, ignored %v", row, r.IgnoredColumns)
+	}
+}
+
+func TestImportMovesPeopleOnItsDay(t *testing.T) {
+	w := newImportWorld(t)
+	w.node.setUp(t, attendance.PutGroup{Name: "Pramuka", Kind: attendance.Department, AddMembers: []uint64{aniID}})
+	// The format of an Indonesian spreadsheet.
+	r := w.importFile("\ufeffsep=;\r\nNama Lengkap;E-mail;Peran;Kelas;Grup;\r\n"+
+		`"Ani ""Lestari""";ANI@sekolah.test;siswa;x-2;Koor;`+"\r\n"+
+		"Guru;guru@sekolah.test;GURU;X-2;koor | Pramuka;\r\n"+
+		";;;;;\r\n\r\n"+
+		"Budi;budi@sekolah.test", "on="+w.day(1))
+	w.wantOutcomes(r, "moved name class groups, moved class groups, unchanged")
+	if ani := w.storedUser(aniID); ani.Name != `Ani "Lestari"` || ani.Email != emails[aniID] || r.Items[2].Line != 7 {
+		t.Errorf("Ani is %+v, the report %+v", ani, r)
+	}
+	w.wantMembers(0, "[3 4]", "[5]", "[3]", "[]")
+	w.wantMembers(1, "[4]", "[3 5]", "[2 3]", "[2 3]")
+	for query, teachers := range map[string]string{"1": "[2]", "2": "[]", "1?date=" + w.day(1): "[]", "2?date=" + w.day(1): "[2]"} {
+		w.wantPage(w.get(adminID, "/api/v1/groups/"+query), http.StatusOK, `"teachers":`+teachers)
+	}
+}
+
+func TestImportMatchesByDapodikThenNISNThenNIS(t *testing.T) {
+	w := newImportWorld(t)
+	for _, step := range [][2]string{
+		{"Dewi,,,1\nEka,,20,2", "created, created"},
+		{"Dewi S,,10,1", "updated name nisn"},
+		{"Dewi S,a,10,3", "updated nis dapodik"},
+		{"Dewi Sartika,a,11,", "updated name nisn"},
+		{"Dewi Sartika,a,,2", "nis taken"},
+		{"Fajar,,20,9", "nisn other_name"},
+		{"Fajar,,30,2", "nis other_name"}, // the NIS of Eka, by mistake
+		{"Fajar,,,20", "nis taken"},       // her NISN
+		{"EKA,,21,2", "updated name nisn"},
+		{"EKA,,21,\nEKA,,,2", "unchanged, name twice"},
+	} {
+		w.wantOutcomes(w.importFile("nama,peserta_didik_id,nisn,nipd\n"+step[0], ""), step[1])
+	}
+}
+
+func TestMistypedNumberTakesNoAccountOver(t *testing.T) {
+	w := newImportWorld(t)
+	for _, user := range []int{adminID, teacherID, goneID} {
+		w.want(w.putIdentifier(user, "nip", fmt.Sprint(user)), http.StatusOK, "")
+	}
+	const header = "name,nip,login,password\n"
+	for _, row := range []string{"Baru,1", "Baru,2,baru", "Baru,2,,kata-sandi", "Baru,6"} {
+		w.wantOutcomes(w.importFile(header+row, "deactivate_missing=true"), "nip other_name")
+	}
+	w.wantOutcomes(w.importFile(header+"Guru S.Pd.,2\n"+header, ""), "updated name")
+}
+
+func TestCompleteListEndsClassesAndSparesTheNextYear(t *testing.T) {
+	w := newImportWorld(t)
+	w.importFile("name,nip,role,class\nDewi,1,teacher,X-2", "on="+w.day(9))
+	const file = "name,email,class\nGuru,guru@sekolah.test,"
+	w.wantOutcomes(w.importFile(file, ""), "unchanged")
+	w.wantOutcomes(w.importFile(file, "deactivate_missing=true"), "moved")
+	w.want(w.get(teacherID, "/api/v1/users/3"), http.StatusForbidden, "forbidden")
+}
+
+func TestImportReportsAPlannedClassThatItReplaces(t *testing.T) {
+	w := newImportWorld(t)
+	const ani = "name,email,class\nAni,ani@sekolah.test,"
+	w.wantOutcomes(w.importFile(ani+"XI-1", "on="+w.day(9)), "moved class")
+	w.wantOutcomes(w.importFile(ani+"X-1", ""), "unchanged")
+	w.wantOutcomes(w.importFile(ani+"X-2", ""), "moved class later_classes")
+}
+
+func TestUnreadSheetKeepsTheMissingActive(t *testing.T) {
+	w, book := newImportWorld(t), excelize.NewFile()
 	var file strings.Builder
-	file.WriteString("name,email,role,groups\n")
-	for i := 1; i <= people; i++ {
-		if b, is := bad[i]; is {
-			file.WriteString(b.line + "\n")
-			continue
-		}
-		fmt.Fprintf(&file, "Person %d,p%d@impor.test,student,X-%d\n", i, i, 1+i%2)
-	}
-	dry := w.importFile(file.String(), "?dry_run=true")
-	if dry.Errors != len(bad)-1 || dry.Created != people-len(bad) { // only the state machine detects the last one
-		t.Errorf("dry run: %d errors, %d created", dry.Errors, dry.Created)
-	}
-	if n := w.node.proposals(); n != 0 {
-		t.Errorf("the dry run made %d proposals", n)
-	}
-	report := w.importFile(file.String(), "")
-	if report.Created != people-len(bad) || report.Errors != len(bad) || report.Stopped != nil {
-		t.Fatalf("report: %+v", importReport{Created: report.Created, Errors: report.Errors, Updated: report.Updated, Stopped: report.Stopped})
-	}
-	for i := 1; i <= people; i++ {
-		b, is := bad[i]
-		got := report.row(i + 1)
-		if is != (got.Status == "error") || (is && (got.Field != b.field || got.Reason != b.reason)) {
-			t.Errorf("row %d: %+v, want %+v", i+1, got, b)
-		}
-	}
-	var users, members uint64
-	if err := w.node.machine.State().View(func(tx *store.ReadTx) error {
-		users = tx.Meta().Users
-		for _, id := range []uint64{1, 2} {
-			g, err := tx.Group(id)
-			if err != nil {
-				return err
-			}
-			members += g.Members
-		}
-		u, err := tx.Holder(attendance.ParseLogin("p1@impor.test"))
-		if err != nil || u.Name != "Person 1" || !tx.Belongs(2, store.Member, u.ID) {
-			t.Errorf("the first user is %+v %v", u, err)
-		}
-		return nil
-	}); err != nil {
+	_, err := book.NewSheet("X-2")
+	if err := errors.Join(err,
+		book.SetSheetRow("Sheet1", "A1", &[]string{"name", "email"}), book.SetSheetRow("Sheet1", "A2", &[]string{"Ani", emails[aniID]}),
+		book.SetSheetRow("X-2", "A1", &[]string{"Citra", emails[citraID]}), book.Write(&file),
+	); err != nil {
 		t.Fatal(err)
 	}
-	if users != 6+people-uint64(len(bad)) || members != 3+people-uint64(len(bad)) {
-		t.Errorf("%d users and %d members", users, members)
-	}
-	before := w.node.proposals()
-	again := w.importFile(file.String(), "")
-	if again.Unchanged != people-len(bad) || again.Errors != len(bad) || w.node.proposals()-before > 1 {
-		t.Errorf("again: %d unchanged, %d errors, %d proposals", again.Unchanged, again.Errors, w.node.proposals()-before)
+	r := w.finish(w.do(adminID, "POST", importPath+"?deactivate_missing=true", file.String(), "Content-Type", roster.MediaXLSX))
+	if r.Unchanged != 1 || r.KeptActive != 2 || w.node.proposals() != 0 {
+		t.Errorf("%+v", r)
 	}
 }
 
-func TestImportChanges(t *testing.T) {
-	w := newWorld(t)
-	w.node.setUp(t, attendance.PutGroup{Name: "Tata Usaha", Kind: attendance.Department})
-	// The format of an Indonesian spreadsheet.
-	report := w.importFile("\ufeffsep=;\r\nNama Lengkap;E-mail;Peran;Kata Sandi;Kelas;\r\n"+
-		`"Ani ""Lestari""";ANI@sekolah.test;siswa;ignored-as-there-is-one;X-2 | x-1;`+"\r\n"+
-		"Guru;guru@sekolah.test;guru;;X-1|tata usaha|X-2;\r\n"+
-		";;;;;\r\n\r\n"+
-		"Budi;budi@sekolah.test;Siswa;;;\r\n"+
-		"Dewi;dewi@sekolah.test;GURU;kata-sandi;X-2\r\n"+
-		"Eka;eka@sekolah.test;murid;pendek;X-2\r\n"+
-		"Fajar;fajar@sekolah.test;murid", "")
-	for line, want := range map[int]importRow{
-		3: {3, "updated", aniID, "", ""}, 4: {4, "updated", teacherID, "", ""}, 7: {7, "unchanged", budiID, "", ""}, 8: {8, "created", 7, "", ""},
-		9: {9, "error", 0, "password", "is shorter than 8 bytes"}, 10: {10, "created", 8, "", ""},
-	} {
-		got := report.row(line)
-		if got.Status == "created" {
-			want.ID = got.ID
-		}
-		if got != want {
-			t.Errorf("line %d: %+v, want %+v", line, got, want)
-		}
+func TestImportDeactivatesTheMissingOfItsRoles(t *testing.T) {
+	w := newImportWorld(t)
+	w.clock.Advance(24 * time.Hour)
+	const query, file = "deactivate_missing=true", "name,email\nAni,ani@sekolah.test\nCitra,citra@sekolah.test\n"
+	w.wantOutcomes(w.importFile("name,email\n", query), "")
+	if r := w.importFile(file+"Budi,budi.sekolah.test", query); r.KeptActive != 1 || !w.storedUser(budiID).Active {
+		t.Errorf("with a refused row: %+v", r)
 	}
-	if report.Rows != 6 {
-		t.Errorf("%d rows", report.Rows)
-	}
-	if ani := w.storedUser(aniID); ani.Name != `Ani "Lestari"` || ani.Email != emails[aniID] {
-		t.Errorf("Ani is %+v", ani)
-	}
-	dewi := report.row(8).ID
-	for _, c := range []struct {
-		group uint64
-		part  store.Part
-		want  []uint64
-	}{
-		{1, store.Member, []uint64{aniID, budiID}}, {1, store.Responsible, []uint64{teacherID}}, {2, store.Member, []uint64{aniID, citraID}},
-		{2, store.Responsible, []uint64{teacherID, dewi}}, {3, store.Member, []uint64{teacherID}}, {3, store.Responsible, nil},
-	} {
-		if got := w.members(c.group, c.part); fmt.Sprint(got) != fmt.Sprint(c.want) {
-			t.Errorf("group %d, part %d: %v, want %v", c.group, c.part, got, c.want)
-		}
-	}
-	w.want(w.signIn("dewi@sekolah.test", "kata-sandi"), http.StatusOK, "")
-	w.want(w.signIn(emails[aniID], testPassword), http.StatusOK, "") // an existing password is kept
-	w.want(w.signIn(emails[aniID], "ignored-as-there-is-one"), http.StatusUnauthorized, "unauthenticated")
-	w.want(w.signIn("fajar@sekolah.test", ""), http.StatusUnauthorized, "unauthenticated")
+	w.tokenOf(budiID)
+	w.wantOutcomes(w.importFile(file, query), "unchanged, unchanged, deactivated")
+	w.want(w.get(budiID, "/api/v1/session"), http.StatusUnauthorized, "unauthenticated")
+	w.wantMembers(-1, "[3 4]")
+	w.wantMembers(0, "[3]")
+	w.wantOutcomes(w.importFile(file+"Budi,budi@sekolah.test", query), "unchanged, unchanged, updated active")
 
-	// A user without a password can get one later.
-	late := w.importFile("name,email,role,password\nFajar,fajar@sekolah.test,student,kata-sandi\n", "")
-	if late.Updated != 1 {
-		t.Errorf("late password: %+v", late)
+	w.wantOutcomes(w.importFile("name,nip,role\nDewi,1,teacher\nEka,2,admin", query), "created, created, deactivated")
+	if r := w.importFile("name,email\nGuru,guru@sekolah.test", query); r.Errors != 1 || w.storedUser(teacherID).Active {
+		t.Errorf("a file has given a teacher their rights back: %+v", r)
 	}
-	w.want(w.signIn("fajar@sekolah.test", "kata-sandi"), http.StatusOK, "")
+}
+
+func TestImportSetsAndGeneratesPasswords(t *testing.T) {
+	w := newImportWorld(t)
+	const file = "name,email,nis,password\nAni,ani@sekolah.test,,kata-sandi\nBudi,budi@sekolah.test\nDewi,,1\nAdmin,admin@sekolah.test"
+	w.wantOutcomes(w.importFile(file+",,kata-sandi", ""), "updated password, unchanged, created, password own_account")
+	w.want(w.signIn(emails[aniID], "kata-sandi"), http.StatusOK, "")
+	w.want(w.signIn(emails[aniID], testPassword), http.StatusUnauthorized, "unauthenticated")
+	w.want(w.signIn("1", ""), http.StatusUnauthorized, "unauthenticated")
+
+	first := w.importFile(file, "generate_passwords=true")
+	w.wantOutcomes(first, "unchanged, unchanged, updated password, unchanged")
+	w.want(w.signIn("1", first.Items[2].Password), http.StatusOK, "")
+
+	second := w.finish(w.send(file, "generate_passwords=true&replace_passwords=true"))
+	w.wantOutcomes(second, "unchanged, updated password, updated password, unchanged")
+	w.want(w.signIn("1", first.Items[2].Password), http.StatusUnauthorized, "unauthenticated")
+	w.want(w.signIn(emails[budiID], second.Items[1].Password), http.StatusOK, "")
+	if first.Slips != 1 || second.Slips != 2 || second.Items[0].Password != "" || second.Items[1].Password == second.Items[2].Password {
+		t.Errorf("%+v, then %+v", first, second)
+	}
 }
 
 func TestInvalidImportFiles(t *testing.T) {
-	w := newWorld(t)
+	w := newImportWorld(t)
 	w.tokenOf(adminID)
-	long := "name,email,role\n" + strings.Repeat("A,a@b.test,student\n", 5001)
+	long := "name,email,role\n" + strings.Repeat("A,a@b.test,student\n", 50_001)
 	for _, c := range []struct {
 		name, file, contentType string
 		status                  int
@@ -193,24 +288,26 @@ func TestInvalidImportFiles(t *testing.T) {
 	}{
 		{"empty", "", "text/csv", 400, "invalid_body", "is missing: the file has no lines"},
 		{"blank", "\ufeff\n ; ;\n", "text/csv", 400, "invalid_body", "is missing: the file has no lines"},
-		{"no email", "name,role\n", "text/csv", 400, "invalid_body", "has no column for email"},
-		{"unknown column", "name,email,role,shoe\n", "text/csv", 400, "invalid_body", `has the column \"shoe\", which is not known`},
+		{"no identifier", "name,role\n", "text/csv", 400, "invalid_body", "needs the column name, and one of"},
 		{"column twice", "name,nama,email,role\n", "text/csv", 400, "invalid_body", "has two columns for name"},
 		{"quotes", "\"name,email,role\n", "text/csv", 400, "invalid_body", "quotation marks"},
 		{"UTF-16", "\xff\xfen\x00a\x00m\x00e\x00", "text/csv", 400, "invalid_body", "UTF-8"},
+		{"damaged workbook", "PK\x03\x04", roster.MediaXLSX, 400, "invalid_body", "cannot be read"},
 		{"JSON", `{"name":"A"}`, "application/json", 415, "unsupported_type", "text/csv"},
 		{"Latin", "name,email,role\n", "text/csv; charset=iso-8859-1", 415, "unsupported_type", "UTF-8"},
-		{"too many rows", long, "text/csv", 413, "too_large", "5000"},
-		{"too large", "name,email,role\n" + strings.Repeat("x", 2<<20), "text/csv", 413, "too_large", "2048 KiB"},
+		{"too many rows", long, "text/csv", 413, "too_large", "50000"},
+		{"too large", "name,email,role\n" + strings.Repeat("x", 8<<20), "text/csv", 413, "too_large", "8192 KiB"},
 	} {
 		r := w.do(adminID, "POST", importPath, c.file, "Content-Type", c.contentType)
 		if r.StatusCode != c.status || r.code() != c.code || !strings.Contains(string(r.body), c.text) {
 			t.Errorf("%s: %d %s", c.name, r.StatusCode, r.body)
 		}
 	}
-	w.want(w.do(adminID, "POST", importPath+"?dry_run=maybe", "name,email,role\n", "Content-Type", "text/csv"), http.StatusBadRequest, "invalid_query")
-	if n := w.node.proposals(); n != 0 {
-		t.Errorf("%d proposals", n)
+	for _, query := range []string{"dry_run=maybe", "on=0027-07-12", "replace_passwords=true", "deactivate_missing=true&on=" + w.day(1)} {
+		w.want(w.send(pupils(1), query), http.StatusBadRequest, "invalid_query")
+	}
+	if n := w.node.proposals(); n != 0 || len(w.jobs.jobs) != 0 {
+		t.Errorf("%d proposals, jobs %v", n, w.jobs.jobs)
 	}
 	// A file with only a header is valid, and other routes keep their size limit.
 	if report := w.importFile("name\temail\trole\n", ""); report.Rows != 0 {
@@ -219,85 +316,50 @@ func TestInvalidImportFiles(t *testing.T) {
 	w.want(w.do(adminID, "POST", "/api/v1/users", strings.Repeat(" ", 65<<10)), http.StatusRequestEntityTooLarge, "too_large")
 }
 
-// The import stops when the quorum is lost, and reports which rows were applied. A second import of the
-// file applies the rest.
-func TestImportStopsWithoutAQuorum(t *testing.T) {
-	w := newWorld(t)
-	var file strings.Builder
-	file.WriteString("name,email,role,groups\nNobody,nobody,student,\n")
-	for i := range 200 {
-		fmt.Fprintf(&file, "Person %d,p%d@impor.test,student,X-2\n", i, i)
-	}
+func TestOnlyADryRunWorksWithoutAQuorum(t *testing.T) {
+	w := newImportWorld(t)
 	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
-	r := w.do(adminID, "POST", importPath, file.String(), "Content-Type", "text/csv")
-	w.want(r, http.StatusServiceUnavailable, "no_leader")
-	if r.Header.Get("Retry-After") == "" || !strings.Contains(string(r.body), "Nothing was changed") {
-		t.Errorf("no quorum: %v %s", r.Header, r.body)
-	}
-	if dry := w.importFile(file.String(), "?dry_run=true"); dry.Created != 200 { // a dry run needs no quorum
-		t.Errorf("dry run: %d", dry.Created)
-	}
-	for _, c := range []struct {
-		err    error
-		status string
-		code   string
-	}{{cluster.ErrNoLeader, "skipped", "no_leader"}, {cluster.ErrUnknown, "unknown", "unknown_outcome"}} {
-		decided := 0
-		w.node.set(func(n *fakeNode) {
-			n.proposeErr = nil
-			n.onPropose = func(cluster.Request) error {
-				if decided++; decided > 50 {
-					return c.err
-				}
-				return nil
-			}
-		})
-		report := w.importFile(file.String(), "")
-		if report.Errors != 1 || report.Created+report.Updated != 0 || report.Stopped == nil || report.Stopped.Code != c.code ||
-			!strings.Contains(report.Stopped.Detail, "Send the same file again") {
-			t.Fatalf("%v: %+v", c.err, report)
-		}
-		there := 0
-		for _, item := range report.Items {
-			switch {
-			case item.Status == c.status && item.ID == 0:
-			case item.Status == "skipped" && item.Field == "groups" && item.ID > 0:
-				there++ // created, but not in the group yet
-			case item.Row == 2:
-			case item.Status != "skipped" && item.Status != "unchanged":
-				t.Errorf("%v: %+v", c.err, item)
-			}
-		}
-		if there < 50 {
-			t.Errorf("%v: %d people are reported as created", c.err, there)
-		}
-	}
-	w.node.set(func(n *fakeNode) { n.onPropose = nil })
-	report := w.importFile(file.String(), "")
-	if report.Stopped != nil || report.Errors != 1 || report.Created+report.Updated != 200 {
-		t.Errorf("the rest: %+v", report)
-	}
-	if got := w.members(2, store.Member); len(got) != 201 {
-		t.Errorf("%d members", len(got))
-	}
+	w.wantPage(w.send(pupils(1), ""), http.StatusServiceUnavailable, "no_leader", "Nothing was changed")
+	w.wantOutcomes(w.finish(w.send(pupils(1), "dry_run=true")), "created")
 }
 
-func TestImportStopsAfterItsTime(t *testing.T) {
-	w := newWorld(t, func(c *httpapi.Config) { c.ImportTime = time.Nanosecond })
-	r := w.do(adminID, "POST", importPath, "name,email,role\nA,a@b.test,student\n", "Content-Type", "text/csv")
-	w.want(r, http.StatusServiceUnavailable, "out_of_time")
-	if report := w.importFile("name,email,role\nAni,ani@sekolah.test,student\n", ""); report.Unchanged != 1 {
-		t.Errorf("an import without changes stopped: %+v", report)
+// The response to one command is lost, and then the quorum. This is tried at every command.
+func TestInterruptedImportContinuesWithTheSamePasswords(t *testing.T) {
+	const commands = 2 + 2*2 + 2 + 3 // users, new classes with a member, old classes left, deactivations
+	for lost := 1; lost <= commands; lost++ {
+		w := newImportWorld(t)
+		w.node.set(func(n *fakeNode) {
+			n.onPropose = func(req cluster.Request) error {
+				if n.proposed != lost {
+					return nil
+				}
+				n.proposeErr = cluster.ErrNoLeader
+				_, err := n.apply(req)
+				return errors.Join(err, cluster.ErrUnknown)
+			}
+		})
+		started := w.send(pupils(2), "generate_passwords=true&deactivate_missing=true")
+		if err := w.jobs.work(t.Context()); err == nil || errors.Is(err, jobs.ErrPermanent) {
+			t.Fatalf("command %d: %v", lost, err)
+		}
+		w.node.set(func(n *fakeNode) { n.proposeErr = nil })
+		r := w.finish(started)
+		for _, row := range r.Items[:2] {
+			w.want(w.signIn(row.Login, row.Password), http.StatusOK, "")
+		}
+		w.wantMembers(0, "[]", "[]", fmt.Sprintf("[%d]", r.Items[0].ID), fmt.Sprintf("[%d]", r.Items[1].ID))
+		if active, _ := w.get(adminID, "/api/v1/users?role=student&active=true").doc["items"].([]any); len(active) != 2 {
+			t.Errorf("command %d: active are %v", lost, active)
+		}
 	}
 }
 
 // Errors that only the state machine detects are also reported for their row.
 func TestImportReportsRejectedRows(t *testing.T) {
-	w := newWorld(t)
+	w := newImportWorld(t)
 	w.node.addStudents(t, attendance.MaxGroupMembers)
 	full := `{"name":"Penuh","kind":"department","members":` + idList(1, attendance.MaxGroupMembers) + `}`
 	w.want(w.do(adminID, "POST", "/api/v1/groups", full), http.StatusCreated, "")
-	w.want(w.do(adminID, "POST", "/api/v1/groups", `{"name":"x-2","kind":"class"}`), http.StatusCreated, "")
 	w.node.set(func(n *fakeNode) {
 		n.onPropose = func(req cluster.Request) error {
 			if u, ok := req.Command.Body.(attendance.PutUser); ok && u.Email == "taken@sekolah.test" {
@@ -310,21 +372,72 @@ func TestImportReportsRejectedRows(t *testing.T) {
 			return nil
 		}
 	})
-	report := w.importFile("name,email,role,groups\n"+
-		"Admin,admin@sekolah.test,teacher,\n"+
-		"Baru,baru@sekolah.test,student,Penuh\n"+
-		"Taken,taken@sekolah.test,student,\n"+
-		"Dua,dua@sekolah.test,student,X-2\n", "")
-	for line, want := range map[int][3]string{
-		2: {"error", "", "would leave no administrator"}, 3: {"error", "groups", "were not joined, though the person exists: The group is full"},
-		4: {"error", "email", "belongs to another person"}, 5: {"error", "groups", `names the group "X-2", of which there are several`},
+	r := w.finish(w.send("name,email,groups\nBaru,baru@sekolah.test,Penuh\nTaken,taken@sekolah.test,X-1\n", ""))
+	w.wantOutcomes(r, "groups not_joined, email taken")
+	if row := r.Items[0]; row.ID == 0 || !strings.HasSuffix(row.Reason, "The group is full") {
+		t.Errorf("%+v", row)
+	}
+}
+
+func (w importWorld) upload(body string) reply {
+	w.t.Helper()
+	return w.do(adminID, "POST", "/admin/people/import", body, "Content-Type", uploadMedia)
+}
+
+func TestImportPageChecksAppliesAndPrints(t *testing.T) {
+	w := newImportWorld(t)
+	checked := w.upload(upload(mistyped+"Sari;;;7;;guru;X-1\n", "passwords", "missing")).Header.Get("Location")
+	if r := w.get(adminID, checked); r.Header.Get("Refresh") == "" {
+		t.Errorf("the page of a waiting job stays as it is: %s", r.body)
+	}
+	w.work()
+	page := w.wantPage(w.get(adminID, checked), http.StatusOK, "belum ada yang berubah", "Terapkan", "sudah ada di baris 2", "“bos” bukan siswa")
+	wantAbsent(t, page, ` lang="en">`, "pendek")
+	w.wantPage(w.get(adminID, checked+"/slips"), http.StatusOK, "tidak membuat kata sandi")
+	wantAbsent(t, w.wantPage(w.get(adminID, "/api/v1/jobs/"+jobID+"/result"), http.StatusOK), `"file"`)
+	if w.node.proposals() != 0 {
+		t.Error("the check of a file had an effect")
+	}
+
+	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
+	w.wantPage(w.postForm(adminID, checked, ""), http.StatusServiceUnavailable, "Terlalu sedikit server", "Terapkan")
+	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
+	applied := w.postForm(adminID, checked, "").Header.Get("Location")
+	if again := w.postForm(adminID, checked, "").Header.Get("Location"); again != applied {
+		t.Errorf("pressing the button twice started %s and %s", applied, again)
+	}
+	w.work()
+	w.wantPage(w.get(adminID, applied), http.StatusOK, "Sudah diterapkan", applied+"/slips")
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/people/import"), http.StatusOK, applied), checked)
+	w.wantPage(w.postForm(adminID, applied, ""), http.StatusNotFound)
+	slips := w.get(adminID, applied+"/slips")
+	_, class, _ := strings.Cut(w.wantPage(slips, http.StatusOK, "Sari"), "<h2>X-1")
+	values := regexp.MustCompile(`<dd>(.*?)</dd>`).FindAllStringSubmatch(class, -1)
+	if len(values) != 2 || slips.Header.Get("Cache-Control") != "no-store" {
+		t.Fatalf("%v, the slips of the class: %s", slips.Header, class)
+	}
+	w.wantPage(w.signIn(values[0][1], values[1][1]), http.StatusOK, "Dewi Sartika")
+}
+
+func TestImportPageExplainsInvalidUploads(t *testing.T) {
+	w := newImportWorld(t)
+	for _, c := range []struct {
+		body, text string
+		status     int
+	}{
+		{upload(""), "berkas kosong", 400},
+		{upload("name,shoe size\n"), "perlu kolom nama", 400},
+		{upload("\xff"), "bukan UTF-8", 400},
+		{upload(strings.Repeat("x", 4<<20)), "Berkas terlalu besar", 413},
+		{"--grenze\r\nContent-Dis", "Tidak ada yang berubah", 400},
+		{upload("a")[:40], "Tidak ada yang berubah", 400},
+		{upload(mistyped, "colour", "red"), "Tidak ada yang berubah", 400},
+		{upload(mistyped, "file", mistyped), "Tidak ada yang berubah", 400},
+		{strings.Replace(upload(mistyped), "2026-", "", 1), `id="wrong-on"`, 400},
+		{strings.Replace(upload(mistyped, "deactivate_missing", "on"), "2026-", "2027-", 1), `id="wrong-deactivate_missing"`, 400},
 	} {
-		got := report.row(line)
-		if [3]string{got.Status, got.Field, got.Reason} != want {
-			t.Errorf("line %d: %+v, want %v", line, got, want)
-		}
+		w.wantPage(w.upload(c.body), c.status, c.text)
 	}
-	if report.row(3).ID == 0 {
-		t.Error("the report does not have the created user")
-	}
+	w.wantPage(w.postForm(adminID, "/admin/people/import", mistyped), http.StatusUnsupportedMediaType, "Formulir ini tidak dapat dibaca")
+	w.wantPage(w.get(adminID, "/admin/imports/"+jobID), http.StatusNotFound, "sudah tidak tersimpan") // no job was started
 }

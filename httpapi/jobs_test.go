@@ -2,7 +2,6 @@ package httpapi_test
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -174,79 +173,6 @@ func TestReportEqualsTheList(t *testing.T) {
 	r = w.get(adminID, "/api/v1/jobs/n1-1795388400000002")
 	if r.at("state") != "failed" || r.at("queue_id") != "n1/1795388400000002" || r.at("reason") == nil {
 		t.Errorf("failed: %s", r.body)
-	}
-}
-
-func TestImportJob(t *testing.T) {
-	w, f := newJobsWorld(t)
-	var file strings.Builder
-	file.WriteString("name,email,role,groups\nNobody,nobody,student,\n")
-	for i := range 200 {
-		fmt.Fprintf(&file, "Person %d,p%d@impor.test,student,X-2\n", i, i)
-	}
-	start := func(query string) string {
-		t.Helper()
-		r := w.do(adminID, "POST", "/api/v1/imports"+query, file.String(), "Content-Type", "text/csv")
-		w.want(r, http.StatusAccepted, "")
-		url, _ := r.at("status_url").(string)
-		return url
-	}
-	report := func(url string) (out struct {
-		Created, Unchanged, Errors int
-		Items                      []struct{ Status string }
-	}) {
-		t.Helper()
-		r := w.get(adminID, url+"/result")
-		w.want(r, http.StatusOK, "")
-		if err := json.Unmarshal(r.body, &out); err != nil {
-			t.Fatal(err)
-		}
-		return out
-	}
-	url := start("?dry_run=true")
-	if err := f.work(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	if got := report(url); got.Created != 200 || got.Errors != 1 || len(got.Items) != 201 || w.node.proposals() != 0 {
-		t.Errorf("dry run: %+v", got)
-	}
-	// The job fails in the middle, and the next attempt does the rest.
-	url = start("")
-	decided := 0
-	w.node.set(func(n *fakeNode) {
-		n.onPropose = func(cluster.Request) error {
-			if decided++; decided > 50 {
-				return cluster.ErrNoLeader
-			}
-			return nil
-		}
-	})
-	if err := f.work(t.Context()); !errors.Is(err, cluster.ErrNoLeader) || errors.Is(err, jobs.ErrPermanent) {
-		t.Errorf("without a leader: %v", err)
-	}
-	w.node.set(func(n *fakeNode) { n.onPropose = nil })
-	if err := f.work(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	if got := report(url); got.Created != 150 || got.Errors != 1 {
-		t.Errorf("the rest: %+v", got)
-	}
-	for _, c := range []struct {
-		query, file, media string
-		status             int
-		code               string
-	}{
-		{"", "", "text/csv", 400, "invalid_body"},
-		{"", "a,b\n", "text/csv", 400, "invalid_body"},
-		{"?dry_run=maybe", "name,email,role\n", "text/csv", 400, "invalid_query"},
-		{"", "name,email,role\n", "application/json", 415, "unsupported_type"},
-		{"", "name,email,role\n" + strings.Repeat("x", 8<<20), "text/csv", 413, "too_large"},
-		{"", "name,email,role\n" + strings.Repeat("a,b,c\n", 50_001), "text/csv", 413, "too_large"},
-	} {
-		w.want(w.do(adminID, "POST", "/api/v1/imports"+c.query, c.file, "Content-Type", c.media), c.status, c.code)
-	}
-	for _, who := range []int{aniID, teacherID} {
-		w.want(w.do(who, "POST", "/api/v1/imports", "name,email,role\n", "Content-Type", "text/csv"), http.StatusForbidden, "forbidden")
 	}
 }
 

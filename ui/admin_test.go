@@ -1,6 +1,7 @@
 package ui_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -46,15 +47,17 @@ func adminPages() map[string]any {
 	for _, key := range []string{"records", "reviews", "online", "people", "groups", "import", "audit", "journal", "params", "tokens", "queue", "export"} {
 		hub.Items = append(hub.Items, ui.HubItem{Key: key, Href: "/x", Count: 3, Counted: key != "online", Urgent: key == "reviews"})
 	}
-	report := &ui.Report{DryRun: true, Created: 1, Updated: 1, Unchanged: 1, Errors: 1, Unknown: 1, Skipped: 1, Stopped: "no_leader", Done: []ui.ImportRow{
-		{Line: 2, Name: bad, Email: "a@b", Status: "created"}, {Line: 3, ID: 4, Status: "updated"}, {Line: 4, ID: 5, Status: "unchanged"},
-	}}
-	report.Failed = append(report.Failed, ui.ImportRow{
-		Line: 5, Status: "error", Field: "groups", Reason: ui.Reason{Code: "no_group", Args: []any{"X-9"}, Text: "names the group X-9, which does not exist"},
-	})
-	report.Failed = append(report.Failed, ui.ImportRow{Line: 6, Status: "unknown"}, ui.ImportRow{Line: 7, Status: "skipped", Reason: ui.Reason{Text: "is blue"}})
-	applied := *report
-	applied.DryRun, applied.Stopped, applied.Failed = false, "", nil
+	report := &ui.Report{
+		DryRun: true, CanApply: true, On: at, KeptActive: 1, Slips: 1, Totals: []ui.Tally{{Name: "error", Count: 2}},
+		NewGroups: []string{bad}, IgnoredColumns: []string{bad}, IgnoredSheets: []string{bad},
+		Changes: [][]ui.ImportRow{
+			slices.Repeat([]ui.ImportRow{{Person: ani, Status: "moved", OldName: bad, Class: bad, OldClass: bad, Changed: []string{"name"}}}, 7),
+		},
+		Refused: [][]ui.ImportRow{
+			{{Place: "5", Field: "nis", Reason: ui.Reason{Code: "twice", Args: []any{2}, Text: "is in line 2 already"}}},
+			{{Place: bad, Reason: ui.Reason{Text: "is blue"}}},
+		},
+	}
 	sizes := []ui.Amount{}
 	for _, name := range []string{"window", "skew", "deferral", "key_retention"} {
 		sizes = append(sizes, ui.Amount{Name: name, Value: "5", Unit: "minute", Units: []string{"day", "hour", "minute", "second", "ms"}})
@@ -110,24 +113,27 @@ func adminPages() map[string]any {
 		export.Targets = append(export.Targets, ui.Target{Name: "sqlite:///x", State: "stopped", Reason: reason, Detail: bad, Since: at, Outage: 61 * time.Minute})
 	}
 	return map[string]any{
-		"queue":        queue,
-		"no queue":     ui.Queue{Form: ui.Form{Key: "k"}, Totals: ui.QueueTotals{}},
-		"export":       export,
-		"no export":    ui.Export{Report: &ui.Comparison{Equal: true}, Form: ui.Form{Problem: "target_unavailable"}},
-		"hub":          hub,
-		"records":      ui.Records{Tabs: tabs, Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", Nodes: []string{"n1"}, User: 3}, Person: bad, Days: []ui.Day{{Rows: rows}}, List: list, CSV: "/c?q=%3C", Sparse: true},
-		"no records":   ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
-		"bad records":  ui.Records{Tabs: tabs, Form: ui.Form{Problem: "invalid_query", Wrong: fields}},
-		"people":       ui.People{Form: done("created"), Query: bad, Rows: people, Total: 2, List: list},
-		"no people":    ui.People{Form: wrong, Open: true, Edit: edit, Role: "admin", Active: "false"},
-		"person":       ui.PersonPage{Form: form, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{{ID: 1, Name: bad, As: "member"}, {ID: 2, As: "teacher"}}},
-		"bad person":   ui.PersonPage{Form: wrongIn("edit", "no such text"), Person: gone, Edit: edit, Self: true, Created: at, Updated: at.Add(time.Hour), Stale: true},
-		"bad password": ui.PersonPage{Form: wrongIn("password", ""), Person: ani, Self: true},
-		"import":       ui.Import{},
-		"bad import":   ui.Import{Form: ui.Form{Problem: "too_large"}, FileErrors: []ui.Reason{{Code: "no_column", Args: []any{"email"}, Text: "has no column for email"}, {Text: bad}}},
-		"report":       ui.Import{Report: report, File: "aGFkaXI="},
-		"empty report": ui.Import{Report: &ui.Report{DryRun: true}, File: "aGFkaXI="},
-		"applied":      ui.Import{Report: &applied},
+		"queue":          queue,
+		"no queue":       ui.Queue{Form: ui.Form{Key: "k"}, Totals: ui.QueueTotals{}},
+		"export":         export,
+		"no export":      ui.Export{Report: &ui.Comparison{Equal: true}, Form: ui.Form{Problem: "target_unavailable"}},
+		"hub":            hub,
+		"records":        ui.Records{Tabs: tabs, Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", Nodes: []string{"n1"}, User: 3}, Person: bad, Days: []ui.Day{{Rows: rows}}, List: list, CSV: "/c?q=%3C", Sparse: true},
+		"no records":     ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
+		"bad records":    ui.Records{Tabs: tabs, Form: ui.Form{Problem: "invalid_query", Wrong: fields}},
+		"people":         ui.People{Form: done("created"), Query: bad, Rows: people, Total: 2, List: list},
+		"no people":      ui.People{Form: wrong, Open: true, Edit: edit, Role: "admin", Active: "false"},
+		"person":         ui.PersonPage{Form: form, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{{ID: 1, Name: bad, As: "member"}, {ID: 2, As: "teacher"}}},
+		"bad person":     ui.PersonPage{Form: wrongIn("edit", "no such text"), Person: gone, Edit: edit, Self: true, Created: at, Updated: at.Add(time.Hour), Stale: true},
+		"bad password":   ui.PersonPage{Form: wrongIn("password", ""), Person: ani, Self: true},
+		"import":         ui.Import{},
+		"bad import":     ui.Import{Form: ui.Form{Problem: "too_large"}, FileError: ui.Reason{Text: bad}, Recent: []ui.RecentImport{{Href: "/x", At: at}}},
+		"running import": ui.ImportJob{Done: 1, Of: 2},
+		"failed import":  ui.ImportJob{Failure: bad},
+		"report":         ui.ImportJob{Href: "/x", Report: report},
+		"empty report":   ui.ImportJob{Report: &ui.Report{DryRun: true}},
+		"applied":        ui.ImportJob{Report: &ui.Report{Slips: 1}},
+		"slips":          ui.Slips{Back: "/x", Address: bad, Classes: [][]ui.Slip{{{Name: bad, Class: bad, Login: bad}}, {{Name: "Guru"}}}},
 		"promotion": ui.Promotion{
 			Form: wrong, Classes: []ui.AdminGroup{{ID: 1, Name: bad}, {ID: 2}}, Targets: map[uint64]string{1: "2", 2: "0"}, Who: bad,
 			Recent: []ui.Promoted{{ID: 1, From: bad, On: at, Pupils: 1}},
@@ -158,8 +164,8 @@ func TestFormErrorsAreTranslatedAndAtTheirField(t *testing.T) {
 		id["bad person"]: {"Terlalu sedikit server", "Tidak ada yang berubah", `aria-describedby="wrong-email"`, `id="wrong-email"`, "nonaktif", `value="k"`},
 		en["bad person"]: {"Too few servers answer", "Nothing was changed", "inactive"},
 		id["no reviews"]: {"Tidak dapat dilakukan (out_of_bananas)", "Jam HP diterima."},
-		id["report"]:     {"belum ada yang berubah", "Terapkan: 1 baru, 1 diubah", "“X-9” bukan grup yang ada", `<span lang="en">is blue</span>`},
-		en["report"]:     {"Apply: 1 new, 1 changed", "names the group X-9, which does not exist"},
+		id["report"]:     {"belum ada yang berubah", "dan 2 lainnya", "sudah ada di baris 2", `<span lang="en">is blue</span>`},
+		en["report"]:     {"and 2 more", "is in line 2 already"},
 		id["audit"]:      {"23 Nov 2026 06.58.14 WIB", "Kunci rahasia diganti", "Kode pemeriksa sampai #9"},
 		en["audit"]:      {"23 Nov 2026 06:58:14 WIB", "Secret key replaced"},
 		id["params"]:     {"menit", `<option value="minute" selected>`},

@@ -141,31 +141,61 @@ type Promoted struct {
 	Pupils   int
 }
 
-// Import is the page that imports people from a file.
+// Import is the form that imports people from a file.
 type Import struct {
-	Form       Form
-	FileErrors []Reason // why the file cannot be read
-	Report     *Report  // nil before a file was sent
-	File       string   // the file in base64, to be sent again
+	Form          Form
+	On, Passwords string // values in the form
+	Deactivate    bool
+	FileError     Reason // why the file cannot be read
+	Recent        []RecentImport
 }
 
-// Report has the result of an import, line by line.
+// RecentImport is a link to the report of an import.
+type RecentImport struct {
+	Href string
+	At   time.Time
+}
+
+// ImportJob is the progress of an import, its failure, or its report.
+type ImportJob struct {
+	Form     Form
+	Href     string
+	Done, Of int     // rows; Of is 0 while it is not known
+	Failure  string  // in English
+	Report   *Report // nil until the import is done
+}
+
+// Report is the result of an import.
 type Report struct {
-	DryRun                                                bool // nothing was changed: the file was only checked
-	Created, Updated, Unchanged, Errors, Unknown, Skipped int
-	Stopped                                               string // code of the error that stopped the import; "" for none
-	Failed, Done                                          []ImportRow
+	DryRun, CanApply                         bool
+	On                                       time.Time // first day in the new classes
+	Totals                                   []Tally   // by status
+	KeptActive, Slips                        int
+	NewGroups, IgnoredColumns, IgnoredSheets []string
+	Refused, Changes                         [][]ImportRow // by kind of refusal, and by status
 }
 
-// ImportRow is the result of one line.
+// ImportRow is the result for one person.
 type ImportRow struct {
-	Line        int
-	Name, Email string // as in the file, if they could be read
-	ID          uint64 // id of the person; 0 for none
-	Status      string
-	Field       string // invalid column; "" for none
-	Reason      Reason
+	Person                 // with the fields that are known
+	Place           string // in the file; "" for a person whom it lacks
+	Status          string
+	OldName         string
+	Class, OldClass string
+	Changed         []string // fields
+	Field           string   // invalid column; "" for none
+	Reason          Reason
 }
+
+// Slips is the page of generated passwords. Each class is printed on a sheet of its own.
+type Slips struct {
+	Back    string // URL of the report
+	Address string // at which people sign in
+	Classes [][]Slip
+}
+
+// Slip tells one person how to sign in.
+type Slip struct{ Name, Class, Login, Password string }
 
 // GroupList is the list of all groups, for admins.
 type GroupList struct {

@@ -172,6 +172,7 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 		},
 		"lang":   func() string { return string(lang) },
 		"number": number,
+		"join":   func(names []string) string { return strings.Join(names, ", ") },
 		"json":   toJSON,
 		"clock":  clock,
 		"date":   func(t time.Time) string { return longDate(t, lang) },

@@ -79,25 +79,28 @@ const (
 	Teaches    Code = "teaches"
 	LastAdmin  Code = "last_admin"
 	NewGroup   Code = "new_group"
-	NoGroup    Code = "no_group"    // name
 	ManyGroups Code = "many_groups" // name
 )
 
 // Codes of a file of users.
 const (
-	EmptyFile   Code = "empty_file"
-	Encoding    Code = "encoding"
-	Quotes      Code = "quotes"
-	Columns     Code = "columns"     // of the line, of the header
-	Column      Code = "column"      // name
-	TwoColumns  Code = "two_columns" // name
-	NoColumn    Code = "no_column"   // name
-	Role        Code = "role"        // word
-	Twice       Code = "twice"       // line
-	Deactivated Code = "deactivated"
-	NotJoined   Code = "not_joined"
-	NotReached  Code = "not_reached"
-	Refused     Code = "refused" // reason
+	EmptyFile    Code = "empty_file"
+	Encoding     Code = "encoding"
+	Quotes       Code = "quotes"
+	Columns      Code = "columns"     // of the line, of the header
+	TwoColumns   Code = "two_columns" // name
+	NoHeader     Code = "no_header"
+	Workbook     Code = "workbook"
+	NoIdentifier Code = "no_identifier"
+	Rounded      Code = "rounded"
+	ManyClasses  Code = "many_classes"
+	OtherName    Code = "other_name" // name
+	OwnAccount   Code = "own_account"
+	Role         Code = "role"  // word
+	Twice        Code = "twice" // line
+	Deactivated  Code = "deactivated"
+	NotJoined    Code = "not_joined" // reason
+	Refused      Code = "refused"    // reason
 )
 
 var texts = map[Code]string{
@@ -144,20 +147,23 @@ var texts = map[Code]string{
 	LastAdmin:  "would leave no administrator",
 	Teaches:    "cannot be student while the person is responsible for a group",
 	NewGroup:   "is only for an existing group",
-	NoGroup:    "names the group %q, which does not exist",
 	ManyGroups: "names the group %q, of which there are several",
 
-	EmptyFile:   "is missing: the file has no lines",
-	Encoding:    "is not in UTF-8: save the file as CSV UTF-8",
-	Quotes:      "has quotation marks that do not match",
-	Columns:     "has %v columns, and the header has %v",
-	Column:      "has the column %q, which is not known",
-	TwoColumns:  "has two columns for %v",
-	NoColumn:    "has no column for %v",
-	Role:        "is %q, which is neither student, teacher nor admin",
-	Twice:       "is in line %v already",
-	Deactivated: "belongs to a deactivated person: reactivate them first",
-	NotJoined:   "were not joined, though the person exists",
-	NotReached:  "were not reached, though the person exists",
-	Refused:     "%v",
+	EmptyFile:    "is missing: the file has no lines",
+	Encoding:     "is not in UTF-8: save the file as XLSX or CSV UTF-8",
+	Quotes:       "has quotation marks that do not match",
+	Columns:      "has %v columns, and the header has %v",
+	TwoColumns:   "has two columns for %v",
+	NoHeader:     "needs the column name, and one of nis, nisn, nip, login and email",
+	Workbook:     "cannot be read: save it as XLSX or CSV UTF-8",
+	NoIdentifier: "has no NIS, NISN, NIP, login or email address",
+	Rounded:      "was rounded by a spreadsheet: format the column as text and enter it again",
+	ManyClasses:  "names several classes, and a student has one",
+	OtherName:    "belongs to %q: correct it, or rename that person first",
+	OwnAccount:   "of your own account cannot be changed by a file",
+	Role:         "is %q, which is neither student, teacher nor admin",
+	Twice:        "is in line %v already",
+	Deactivated:  "belongs to a deactivated person: reactivate them first",
+	NotJoined:    "was not changed, though the person exists: %v",
+	Refused:      "%v",
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"strings"
@@ -21,7 +20,7 @@ import (
 type userCmd struct {
 	Add    userAddCmd    `cmd:"" help:"Create a user."`
 	Passwd userPasswdCmd `cmd:"" help:"Set the password of a user, by default your own, and end all sessions of that user."`
-	Import userImportCmd `cmd:"" help:"Create and change users from a CSV file. Rows with errors are listed and skipped."`
+	Import userImportCmd `cmd:"" help:"Create and change users from a CSV or XLSX file. Rows with errors are listed and skipped."`
 }
 
 // newPassword is the source of a password to set: a file or the terminal, but never an argument,
@@ -236,117 +235,4 @@ func (c *userPasswdCmd) currentPassword(ctx context.Context, proc *process) (str
 		return "", fmt.Errorf("%w: sign in with --email and --password-file", err)
 	}
 	return password, nil
-}
-
-// importTimeout bounds all requests of an import together.
-const importTimeout = 30 * time.Minute
-
-// userImportCmd imports users from a file.
-type userImportCmd struct {
-	target
-	File   string `arg:"" name:"file" help:"CSV file with a header: name, email, role, and optionally password and groups (separated by |)."`
-	DryRun bool   `help:"Only show what would change."`
-}
-
-// Run implements the command.
-func (c *userImportCmd) Run(proc *process) error {
-	file, err := os.ReadFile(c.File)
-	if err != nil {
-		return err
-	}
-	ctx, cancel, client, err := c.connect(proc, importTimeout)
-	if err != nil {
-		return err
-	}
-	defer cancel()
-	client.HTTP.Timeout = 2 * callTimeout // a large file takes longer
-	report, err := importAll(ctx, client, file, c.DryRun, proc.stderr)
-	if err != nil {
-		return err
-	}
-	if c.JSON {
-		if err := writeJSON(proc.stdout, report); err != nil {
-			return err
-		}
-	} else {
-		writeImport(proc.stdout, c.File, report)
-	}
-	switch {
-	case report.Stopped != nil:
-		return fmt.Errorf("the import is not complete: %s", report.Stopped.Detail)
-	case report.Errors > 0:
-		return fmt.Errorf("%d of %d rows were refused: correct them and import the file again", report.Errors, report.Rows)
-	}
-	return nil
-}
-
-// importAll sends the file until the import is complete or makes no more progress. It returns one
-// report for all requests.
-func importAll(ctx context.Context, client api.Client, file []byte, dry bool, progress io.Writer) (all api.ImportReport, err error) {
-	for idle := 0; ; {
-		var round api.ImportReport
-		round, err = client.Import(ctx, file, dry)
-		if err == nil {
-			all = merge(all, round)
-		}
-		if err == nil && round.Stopped == nil || err != nil && !undecided(err) {
-			return all, err
-		}
-		if idle++; round.Created+round.Updated > 0 {
-			idle = 0
-			fmt.Fprintf(progress, "hadir: %d of %d rows are done, continuing\n", all.Rows-all.Skipped-all.Unknown, all.Rows)
-		}
-		if idle == maxTries || !pause(ctx, retryPause) {
-			break
-		}
-	}
-	if all.Rows > 0 {
-		return all, nil // the report shows that the import is not complete
-	}
-	return all, err
-}
-
-// merge adds the report of a later request to an earlier one: a row that the earlier one created or
-// updated keeps that status.
-func merge(before, round api.ImportReport) api.ImportReport {
-	if before.Rows != round.Rows {
-		return round
-	}
-	for i, row := range before.Items {
-		now := &round.Items[i]
-		if now.Status != "unchanged" || row.Status == "unchanged" {
-			continue
-		}
-		switch row.Status {
-		case "created", "updated":
-			now.Status = row.Status
-		default: // unknown or skipped in the report, but done
-			now.Status = "updated"
-		}
-		round.Unchanged--
-		if now.Status == "created" {
-			round.Created++
-		} else {
-			round.Updated++
-		}
-	}
-	return round
-}
-
-// writeImport prints the rows with errors and a summary.
-func writeImport(out io.Writer, file string, r api.ImportReport) {
-	for _, row := range r.Items {
-		if row.Reason != "" {
-			fmt.Fprintf(out, "%s:%d: %s\n", file, row.Row, strings.TrimSpace(row.Field+" "+row.Reason))
-		}
-	}
-	verb := choose(r.DryRun, "would be ", "")
-	fmt.Fprintf(out, "%d rows: %d %screated, %d %supdated, %d unchanged, %d refused", r.Rows, r.Created, verb, r.Updated, verb, r.Unchanged, r.Errors)
-	if r.Unknown > 0 {
-		fmt.Fprintf(out, ", %d not known yet", r.Unknown)
-	}
-	if r.Skipped > 0 {
-		fmt.Fprintf(out, ", %d not done", r.Skipped)
-	}
-	fmt.Fprintln(out)
 }

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/internal/api"
+	"hadir/httpapi/roster"
 )
 
 // request is one that a fakeUsers has received.
@@ -211,44 +211,20 @@ func TestUserPasswdNeedsTheCurrentPasswordForTheOwnAccount(t *testing.T) {
 	}
 }
 
-// reports returns a response with the report of an import.
-func reports(r api.ImportReport) func(http.ResponseWriter) {
+// jsonResponse returns a response with a value.
+func jsonResponse(v any) func(http.ResponseWriter) {
 	return func(w http.ResponseWriter) {
-		r := r // the response may be sent more than once
-		r.Rows = len(r.Items)
-		for _, row := range r.Items {
-			switch row.Status {
-			case "created":
-				r.Created++
-			case "updated":
-				r.Updated++
-			case "unchanged":
-				r.Unchanged++
-			case "error":
-				r.Errors++
-			case "unknown":
-				r.Unknown++
-			case "skipped":
-				r.Skipped++
-			}
-		}
-		json.NewEncoder(w).Encode(r) //nolint:errcheck // test
+		json.NewEncoder(w).Encode(v) //nolint:errcheck // test
 	}
 }
 
-func rows(statuses ...string) (items []api.ImportRow) {
-	for i, s := range statuses {
-		row := api.ImportRow{Row: i + 2, Status: s}
-		if s == "error" {
-			row.Field, row.Reason = "email", "is missing"
-		}
-		items = append(items, row)
+func TestUserImportWaitsForItsJobAndSummarisesIt(t *testing.T) {
+	job := func(state string) func(http.ResponseWriter) {
+		return jsonResponse(map[string]any{"id": "j", "state": state, "reason": "no leader", "progress": map[string]int{"done": 3, "of": 4}})
 	}
-	return items
-}
-
-func TestUserImportContinuesUntilAllRowsAreDone(t *testing.T) {
-	stopped := &api.Stopped{Code: "out_of_time", Detail: "Send the same file again."}
+	ani := roster.Row{Status: roster.Moved, Name: "Ani", Login: "12", Class: "X-2", OldClass: "X-1", Changed: []string{"class"}}
+	wrong := roster.Row{Status: roster.Refused, Line: 3, Field: "name", Reason: "is missing"}
+	other := roster.Row{Status: roster.Refused, Line: 9, Field: "role", Reason: "is missing"}
 	for name, c := range map[string]struct {
 		responses []func(http.ResponseWriter)
 		args      []string
@@ -257,26 +233,22 @@ func TestUserImportContinuesUntilAllRowsAreDone(t *testing.T) {
 		stderr    string // a part of it
 		requests  int
 	}{
-		"all": {
-			[]func(http.ResponseWriter){reports(api.ImportReport{Items: rows("created", "updated", "unchanged")})}, nil,
-			0, "3 rows: 1 created, 1 updated, 1 unchanged, 0 refused\n", "", 1,
-		},
-		"bad rows": {
-			[]func(http.ResponseWriter){reports(api.ImportReport{Items: rows("created", "error", "created", "error")})}, nil,
-			1, "FILE:3: email is missing\nFILE:5: email is missing\n4 rows: 2 created, 0 updated, 0 unchanged, 2 refused\n", "2 of 4 rows were refused", 1,
+		"through a failover": {
+			[]func(http.ResponseWriter){
+				problem(503, "no_leader", "Wait."), job("waiting"), job("running"), problem(502, "", ""), job("done"),
+				jsonResponse(roster.Report{On: "DAY", Rows: 1, Moved: 1, Slips: 1, NewGroups: []string{"X-2"}, Items: []roster.Row{ani}}),
+			}, nil,
+			0, "moved       Ani, 12, X-1 → X-2, changed: class\nnew groups (1): X-2\n" +
+				"1 rows, as of DAY: 0 created, 0 updated, 1 moved, 0 unchanged, 0 refused; 0 deactivated\n" +
+				"print 1 password slips today: URL/admin/imports/j/slips\n", "3 of 4 rows are done", 2,
 		},
 		"dry": {
-			[]func(http.ResponseWriter){reports(api.ImportReport{DryRun: true, Items: rows("created")})}, []string{"--dry-run"},
-			0, "1 rows: 1 would be created, 0 would be updated, 0 unchanged, 0 refused\n", "", 1,
-		},
-		"in rounds": {
-			[]func(http.ResponseWriter){
-				problem(503, "no_leader", "Wait."),
-				reports(api.ImportReport{Stopped: stopped, Items: rows("created", "unknown", "skipped", "skipped")}),
-				reports(api.ImportReport{Stopped: stopped, Items: rows("unchanged", "unchanged", "created", "skipped")}),
-				reports(api.ImportReport{Items: rows("unchanged", "unchanged", "unchanged", "created")}),
-			}, nil,
-			0, "4 rows: 3 created, 1 updated, 0 unchanged, 0 refused\n", "3 of 4 rows are done", 4,
+			[]func(http.ResponseWriter){job("waiting"), job("done"), jsonResponse(roster.Report{
+				DryRun: true, On: "DAY", Rows: 5, Errors: 5, Items: []roster.Row{wrong, wrong, wrong, wrong, other},
+			})}, []string{"--dry-run"},
+			1, strings.Repeat("refused     line 3: name is missing\n", 3) + "            … and 1 more\nrefused     line 9: role is missing\n" +
+				"5 rows, as of DAY: 0 created, 0 updated, 0 moved, 0 unchanged, 5 refused; 0 deactivated\n" +
+				"dry run: nothing was changed\n", "5 of 5 rows were refused", 1,
 		},
 		"refused as a whole": {
 			[]func(http.ResponseWriter){problem(400, "invalid_body", "Correct it.")}, nil, 1, "", "400 invalid_body", 1,
@@ -285,10 +257,8 @@ func TestUserImportContinuesUntilAllRowsAreDone(t *testing.T) {
 			slices.Repeat([]func(http.ResponseWriter){problem(503, "no_leader", "Nothing was changed.")}, maxTries), nil,
 			1, "", "503 no_leader Nothing was changed.", maxTries,
 		},
-		"no end": {
-			slices.Repeat([]func(http.ResponseWriter){reports(api.ImportReport{Stopped: stopped, Items: rows("unchanged", "skipped")})}, maxTries), nil,
-			1, "2 rows: 0 created, 0 updated, 1 unchanged, 0 refused, 1 not done\n", "is not complete: Send the same file again.", maxTries,
-		},
+		"failed": {[]func(http.ResponseWriter){job("waiting"), job("failed")}, nil, 1, "", "incomplete: job failed: no leader", 1},
+		"lost":   {[]func(http.ResponseWriter){job("waiting"), problem(404, "not_found", "")}, nil, 1, "", "/admin/imports/j", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -296,12 +266,12 @@ func TestUserImportContinuesUntilAllRowsAreDone(t *testing.T) {
 			o.responses = c.responses
 			file := write(t, "people.csv", "\ufeffname,email,role\nAni,ani@sekolah.test,student\n")
 			code, out, errs := o.user(t, nil, append([]string{"import", file}, c.args...)...)
-			if out = strings.ReplaceAll(out, file, "FILE"); code != c.code || out != c.out || !strings.Contains(errs, c.stderr) {
+			if out = strings.ReplaceAll(out, o.URL, "URL"); code != c.code || out != c.out || !strings.Contains(errs, c.stderr) {
 				t.Errorf("code %d, %q, %q", code, out, errs)
 			}
 			sent := 0
 			for _, a := range o.requests {
-				if strings.HasPrefix(a.target, "POST /api/v1/users/import") {
+				if strings.HasPrefix(a.target, "POST /api/v1/imports") {
 					sent++
 					if a.file != "\ufeffname,email,role\nAni,ani@sekolah.test,student\n" || strings.Contains(a.target, "dry_run=true") != (name == "dry") {
 						t.Errorf("sent %+v", a)

@@ -961,33 +961,6 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/User'}}
         default: {$ref: '#/components/responses/Problem'}
-  /api/v1/users/import:
-    post:
-      operationId: postUsersImport
-      tags: [People]
-      summary: Import users from a file
-      description: >-
-        CSV with a header line. Required columns: name, email, role. Optional: password, groups (separated by |).
-        Indonesian names of columns and roles work too, as do ; and tab as separators. Users are identified by email
-        address. Each line is applied on its own. No user is deactivated or removed from a group. Send the same file
-        again to continue after an interruption. Up to 2 MiB and 5,000 people.
-      x-access: {admin: allowed}
-      x-problems: [out_of_time]
-      parameters:
-        - name: dry_run
-          in: query
-          description: Report what would change, without changing it.
-          schema: {type: boolean}
-      requestBody:
-        required: true
-        content:
-          text/csv: {schema: {type: string}, example: "name,email,role,groups\nAni,ani@sekolah.test,student,X-1\n"}
-      responses:
-        '200':
-          description: The outcome of each line.
-          content:
-            application/json: {schema: {$ref: '#/components/schemas/Import'}}
-        default: {$ref: '#/components/responses/Problem'}
   '/api/v1/users/{id}':
     get:
       operationId: getUsersId
@@ -1167,20 +1140,39 @@ paths:
     post:
       operationId: postImports
       tags: [Jobs]
-      summary: Start a large import of users
+      summary: Start an import of users
       description: >-
-        Like POST /users/import, in the background: up to 8 MiB and 50,000 people. Errors of the file as a whole are
-        reported at once, errors of lines in the result. An interrupted import is retried from where it stopped.
+        A CSV or XLSX file of up to 8 MiB and 50,000 people, such as an export of Dapodik. It needs the column name, and
+        one of dapodik, nisn, nis, nip, login and email: users are matched by them in this order. Optional columns: role,
+        class, groups (separated by |), sex, card, machine_pin, password. A class replaces the user's class; other groups
+        are added, and missing ones are created. Errors of the file as a whole are reported at once, errors of lines in
+        the result. Importing a file again changes nothing.
       x-access: {admin: allowed}
       parameters:
         - name: dry_run
           in: query
           description: Report what would change, without changing it.
           schema: {type: boolean}
+        - {name: 'on', in: query, description: First day in the new groups; today by default., schema: {type: string}}
+        - name: deactivate_missing
+          in: query
+          description: >-
+            Deactivate the students and teachers whom the file lacks, if it has others of their role and all its
+            sheets and lines are accepted. Activate the students whom it has. An empty class then means none.
+          schema: {type: boolean}
+        - name: generate_passwords
+          in: query
+          description: Generate a password for each user without one. /admin/imports/{job}/slips prints them.
+          schema: {type: boolean}
+        - name: replace_passwords
+          in: query
+          description: Also generate one for users who have one, except administrators.
+          schema: {type: boolean}
       requestBody:
         required: true
         content:
-          text/csv: {schema: {type: string}, example: "name,email,role,groups\nAni,ani@sekolah.test,student,X-1\n"}
+          text/csv: {schema: {type: string}, example: "name,nis,class\nAni,12345,X-1\n"}
+          application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}, example: PK…}
       responses:
         '202':
           description: The job was started.
@@ -2466,7 +2458,7 @@ components:
     Import:
       type: object
       additionalProperties: false
-      required: [dry_run, rows, created, updated, unchanged, errors, unknown, skipped, items]
+      required: [dry_run, 'on', rows, created, updated, moved, unchanged, errors, deactivated, kept_active, slips, items]
       properties:
         dry_run: {type: boolean, description: True if nothing was changed., examples: [false]}
         rows: {type: integer, description: Number of lines with people., examples: [1]}
@@ -2474,24 +2466,38 @@ components:
         updated: {type: integer, description: Number of users changed.}
         unchanged: {type: integer, description: Number of users who already matched the file.}
         errors: {type: integer, description: Number of refused lines.}
-        unknown: {type: integer, description: Number of lines with an unknown outcome.}
-        skipped:
-          type: integer
-          description: Number of lines that were not applied, or applied without their groups.
-        stopped: {$ref: '#/components/schemas/Stopped', description: Why the import stopped early.}
+        moved: {type: integer, description: Number of users who leave a class.}
+        deactivated: {type: integer, description: Number of users deactivated.}
+        kept_active: {type: integer, description: Number of missing users who stay active because of refused lines or ignored sheets.}
+        slips: {type: integer, description: Number of generated passwords.}
+        'on': {type: string, description: First day in the new groups., examples: ['2027-07-12']}
+        new_groups: {type: array, items: {type: string}, description: Names of the groups created.}
+        ignored_columns: {type: array, items: {type: string}, description: Titles of unknown columns.}
+        ignored_sheets: {type: array, items: {type: string}, description: Sheets that are hidden or have no header.}
         items:
           type: array
           items: {$ref: '#/components/schemas/ImportRow'}
-          description: Lines in the order of the file.
+          description: Lines in the order of the file, then the deactivated users.
     ImportRow:
       type: object
       additionalProperties: false
-      required: [row, status]
+      required: [status]
       properties:
         row: {type: integer, description: 'Line of the file, from 1, including the header.', examples: [2]}
-        status: {type: string, enum: [created, updated, unchanged, error, unknown, skipped], description: Outcome.}
+        status: {type: string, enum: [created, updated, moved, unchanged, deactivated, error], description: Outcome.}
         id: {type: integer, description: Id of the user., examples: [7]}
         field: {type: string, description: Invalid column., examples: [email]}
+        sheet: {type: string, description: 'Sheet of the line, if the file has several.'}
+        name: {type: string, description: Name of the person., examples: [Ani]}
+        old_name: {type: string, description: 'Name before the import, if it differs.'}
+        login: {type: string, description: Identifier to sign in with., examples: ['12345']}
+        role: {type: string, enum: [student, teacher, admin], description: Role after the import.}
+        class: {type: string, description: Names of the user's classes., examples: [X-1]}
+        old_class: {type: string, description: Names of the classes before a move.}
+        changed: {type: array, items: {type: string}, description: Fields of an existing user that change.}
+        password: {type: string, description: Generated password; absent in a dry run.}
+        code: {type: string, description: 'What is wrong, for programs.', examples: [missing]}
+        args: {type: array, items: {type: string}, description: Values that the reason quotes.}
         reason: {type: string, description: 'What is wrong, for people.', examples: [is missing]}
     Job:
       type: object
@@ -2994,13 +3000,6 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
-    Stopped:
-      type: object
-      additionalProperties: false
-      required: [code, detail]
-      properties:
-        code: {type: string, description: Problem code., examples: [no_leader]}
-        detail: {type: string, description: Explanation for people.}
     Sync:
       type: object
       additionalProperties: false

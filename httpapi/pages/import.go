@@ -1,73 +1,73 @@
 package pages
 
 import (
-	"encoding/base64"
+	"cmp"
 	"errors"
 	"io"
+	"maps"
 	"mime"
 	"mime/multipart"
 	"net/http"
 	"slices"
+	"strings"
 
+	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/people"
+	"hadir/httpapi/grade"
+	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
+	"hadir/queue/jobs"
 	"hadir/ui"
 )
 
-// maxUpload is enough for a file in base64 and the fields around it.
-const maxUpload = people.MaxFile*4/3 + 16<<10
+// maxUpload leaves room for the report in the result of a dry run, which also has the file.
+const maxUpload = roster.MaxBytes / 2
 
-func (s *Site) importForm(r *auth.Request) error {
+func (s *Site) importForm(r *auth.Request) error { return s.showImport(r, http.StatusOK, ui.Import{}) }
+
+// showImport shows the form, and links to the imports whose reports are still kept.
+func (s *Site) showImport(r *auth.Request, status int, d ui.Import) error {
 	if err := query(r).Done(); err != nil {
 		return err
 	}
-	return s.showImport(r, http.StatusOK, ui.Import{})
-}
-
-func (s *Site) showImport(r *auth.Request, status int, d ui.Import) error {
+	live, err := s.readToday(r, cluster.Read{}, func(_ *auth.Scope, today attendance.Day) error {
+		d.On = cmp.Or(d.On, today.String())
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	for _, job := range s.Importer.Recent(r.Context()) {
+		d.Recent = append(d.Recent, ui.RecentImport{Href: importsPath + job.ID, At: job.CreatedAt.In(live.Now.Location())})
+	}
 	return s.screen(r, status, "admin", d)
 }
 
-// postImport reports what a file would change and, when that page is confirmed, applies it.
-// The page contains the file itself, so that exactly what was checked is applied.
+// postImport starts the dry run of a file. The job keeps the file, so that exactly what was checked is applied.
 func (s *Site) postImport(r *auth.Request) error {
-	fields, err := readUpload(r, "file", "data", "step")
-	if err != nil {
-		return s.retryImport(r, nil, err)
+	fields, err := readUpload(r, "file", "on", "passwords", "deactivate_missing")
+	d := ui.Import{On: string(fields["on"]), Passwords: string(fields["passwords"]), Deactivate: len(fields["deactivate_missing"]) > 0}
+	on, notDay := attendance.ParseDay(d.On)
+	if err == nil && notDay != nil {
+		err = invalid.New("on", invalid.NotDay)
 	}
-	file := fields["file"]
-	if data := fields["data"]; len(data) > 0 {
-		if file, err = base64.StdEncoding.AppendDecode(nil, data); err != nil {
-			return s.retryImport(r, nil, web.InvalidField("file", invalid.Malformed))
-		}
+	var job jobs.Job
+	if err == nil {
+		job, err = s.Importer.Start(r.Context(), r.Caller, fields["file"], roster.Options{
+			DryRun: true, KeepFile: true, On: on, DeactivateMissing: d.Deactivate,
+			GeneratePasswords: d.Passwords != "", ReplacePasswords: d.Passwords == "all",
+		})
 	}
-	if len(file) > people.MaxFile {
-		return s.retryImport(r, nil, web.NewProblem(web.CodeTooLarge, ""))
+	if err == nil {
+		return r.Redirect(importsPath + job.ID)
 	}
-	report, err := s.People.ImportFile(r, file, string(fields["step"]) != "apply")
-	if err != nil {
-		return s.retryImport(r, file, err)
-	}
-	d := ui.Import{Report: uiReport(report)}
-	if report.DryRun {
-		d.File = base64.StdEncoding.EncodeToString(file)
-	}
-	return s.showImport(r, http.StatusOK, d)
-}
-
-// retryImport shows the form after an import that changed nothing and, if the file can be
-// read, what it would change.
-func (s *Site) retryImport(r *auth.Request, file []byte, why error) error {
-	return retry(r, "", why, func(form ui.Form, status int) error {
-		d := ui.Import{Form: form}
-		for _, f := range web.ProblemOf(why).Fields {
-			d.FileErrors = append(d.FileErrors, uiReason(f))
-		}
-		if file != nil && status >= http.StatusInternalServerError {
-			if report, err := s.People.ImportFile(r, file, true); err == nil {
-				d.Report, d.File = uiReport(report), base64.StdEncoding.EncodeToString(file)
+	return retry(r, "", err, func(form ui.Form, status int) error {
+		d.Form = form
+		for _, f := range web.ProblemOf(err).Fields {
+			if f.Name == "header" || f.Name == "file" {
+				d.FileError = ui.Reason{Code: string(f.Code), Args: f.Args, Text: f.Error()}
 			}
 		}
 		return s.showImport(r, status, d)
@@ -107,35 +107,118 @@ func readUpload(r *auth.Request, known ...string) (map[string][]byte, error) {
 	return nil, web.InvalidField("", invalid.Unknown)
 }
 
-// uiReport returns the outcome of an import, with the lines that were not applied apart.
-func uiReport(r *people.Report) *ui.Report {
+// withImport calls show with the import that the path names. Without one it shows the form, and why.
+func (s *Site) withImport(r *auth.Request, show func(jobs.Job) error) error {
+	if err := query(r).Done(); err != nil {
+		return err
+	}
+	switch job, err := s.Importer.Jobs.Find(r.Context(), r.Var("job")); {
+	case errors.Is(err, jobs.ErrAway):
+		return s.showImport(r, http.StatusServiceUnavailable, ui.Import{Form: ui.Form{Problem: "import_away"}})
+	case errors.Is(err, jobs.ErrUnknown), err == nil && job.Kind != roster.JobKind:
+		return s.showImport(r, http.StatusNotFound, ui.Import{Form: ui.Form{Problem: "import_gone"}})
+	case err != nil:
+		return err
+	default:
+		return show(job)
+	}
+}
+
+func (s *Site) importJob(r *auth.Request) error {
+	return s.withImport(r, func(job jobs.Job) error { return s.showImportJob(r, http.StatusOK, job, ui.Form{}) })
+}
+
+// showImportJob shows the progress of an import, and then its report.
+func (s *Site) showImportJob(r *auth.Request, status int, job jobs.Job, form ui.Form) error {
+	d := ui.ImportJob{Form: form, Href: importsPath + job.ID}
+	switch job.State {
+	case jobs.Done:
+		result, err := s.Importer.Result(r.Context(), job.ID)
+		if err != nil {
+			return err
+		}
+		if d.Report, err = uiReport(result); err != nil {
+			return err
+		}
+	case jobs.Failed:
+		d.Failure = job.Reason
+	default:
+		d.Done, d.Of = s.Live.JobProgress(job.ID)
+		r.Header().Set("Refresh", "1")
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+func (s *Site) confirmImport(r *auth.Request) error {
+	return s.withImport(r, func(dryRun jobs.Job) error {
+		job, err := s.Importer.Confirm(r.Context(), r.Caller, dryRun)
+		if err != nil {
+			return retry(r, "", err, func(form ui.Form, status int) error { return s.showImportJob(r, status, dryRun, form) })
+		}
+		return r.Redirect(importsPath + job.ID)
+	})
+}
+
+func uiReport(r roster.Result) (*ui.Report, error) {
+	on, err := attendance.ParseDay(r.On)
 	out := &ui.Report{
-		DryRun: r.DryRun, Created: r.Count(people.RowCreated), Updated: r.Count(people.RowUpdated),
-		Unchanged: r.Count(people.RowUnchanged), Errors: r.Count(people.RowError), Unknown: r.Count(people.RowUnknown),
-		Skipped: r.Count(people.RowSkipped),
+		DryRun: r.DryRun, On: on.Time(), KeptActive: r.KeptActive, Slips: r.Slips, NewGroups: r.NewGroups,
+		IgnoredColumns: r.IgnoredColumns, IgnoredSheets: r.IgnoredSheets,
+		Totals: []ui.Tally{
+			{Name: "created", Count: r.Created}, {Name: "updated", Count: r.Updated}, {Name: "moved", Count: r.Moved},
+			{Name: "unchanged", Count: r.Unchanged}, {Name: "deactivated", Count: r.Deactivated}, {Name: "error", Count: r.Errors},
+		},
 	}
-	if r.Stopped != nil {
-		out.Stopped = string(r.Stopped.Code)
+	for _, section := range r.Sections() {
+		var rows []ui.ImportRow
+		for _, row := range section {
+			rows = append(rows, uiImportRow(row))
+		}
+		if section[0].Status == roster.Refused {
+			out.Refused = append(out.Refused, rows)
+		} else {
+			out.Changes = append(out.Changes, rows)
+		}
 	}
-	for _, line := range r.Rows {
-		row := ui.ImportRow{
-			Line: line.Line, Name: line.Name, Email: line.Email, ID: line.ID, Status: string(line.Status), Field: line.Why.Name,
-			Reason: uiReason(line.Why),
-		}
-		switch line.Status {
-		case people.RowCreated, people.RowUpdated, people.RowUnchanged:
-			out.Done = append(out.Done, row)
-		default:
-			out.Failed = append(out.Failed, row)
-		}
+	out.CanApply = r.File != nil && len(out.Changes) > 0
+	return out, err
+}
+
+func uiImportRow(row roster.Row) ui.ImportRow {
+	out := ui.ImportRow{
+		Person: ui.Person{ID: row.ID, Name: row.Name, Login: row.Login, Role: row.Role}, Status: string(row.Status),
+		OldName: row.OldName, Class: row.Class, OldClass: row.OldClass, Changed: row.Changed,
+		Field: row.Field, Reason: ui.Reason{Code: string(row.Code), Text: row.Reason},
+	}
+	if row.Line != 0 {
+		out.Place = row.Place()
+	}
+	for _, arg := range row.Args {
+		out.Reason.Args = append(out.Reason.Args, arg)
 	}
 	return out
 }
 
-// uiReason returns an invalid field, whose code the page may translate.
-func uiReason(f invalid.Field) ui.Reason {
-	if f.Code == "" {
-		return ui.Reason{}
-	}
-	return ui.Reason{Code: string(f.Code), Args: f.Args, Text: f.Text()}
+// slips shows the generated passwords of an import, to be printed and cut apart.
+func (s *Site) slips(r *auth.Request) error {
+	return s.withImport(r, func(job jobs.Job) error {
+		result, err := s.Importer.Result(r.Context(), job.ID)
+		if err != nil {
+			return err
+		}
+		slices.SortStableFunc(result.Items, func(a, b roster.Row) int { return strings.Compare(a.Name, b.Name) })
+		byClass := make(map[string][]ui.Slip)
+		for _, row := range result.Items {
+			if row.Role != attendance.Student.String() {
+				row.Class = "" // the password of a teacher must not reach the class
+			}
+			if row.Password != "" {
+				slip := ui.Slip{Name: row.Name, Class: row.Class, Login: row.Login, Password: row.Password}
+				byClass[row.Class] = append(byClass[row.Class], slip)
+			}
+		}
+		d := ui.Slips{Back: importsPath + job.ID, Address: r.HTTP.Host, Classes: slices.Collect(maps.Values(byClass))}
+		grade.Sort(d.Classes, func(class []ui.Slip) string { return class[0].Class })
+		return s.screen(r, http.StatusOK, "admin", d)
+	})
 }

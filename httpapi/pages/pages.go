@@ -27,6 +27,7 @@ import (
 	"hadir/httpapi/operator"
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
+	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/store"
 	"hadir/ui"
@@ -38,6 +39,7 @@ type Config struct {
 	Log      *slog.Logger
 	Auth     *auth.Authenticator
 	People   *people.People
+	Importer *roster.Importer
 	Desk     *records.Desk
 	Operator *operator.Operator
 	Live     *live.Live
@@ -65,6 +67,7 @@ const (
 	adminPath     = "/admin"
 	peoplePath    = "/admin/people"
 	importPath    = "/admin/people/import"
+	importsPath   = "/admin/imports/"
 	groupsPath    = "/admin/groups"
 	promotionPath = "/admin/promotion"
 	auditPath     = "/admin/audit"
@@ -133,6 +136,9 @@ func (s *Site) Routes() []auth.Route {
 		post(peoplePath, auth.Admins, s.createUser),
 		get(importPath, auth.Admins, s.importForm), // before {id}, which would match
 		upload,
+		get(importsPath+"{job}", auth.Admins, s.importJob),
+		post(importsPath+"{job}", auth.Admins, s.confirmImport),
+		get(importsPath+"{job}/slips", auth.Admins, s.slips),
 		get(peoplePath+"/{id}", auth.Admins, s.user),
 		post(peoplePath+"/{id}", auth.Admins, s.editUser),
 		post(peoplePath+"/{id}/password", person, s.setPassword),

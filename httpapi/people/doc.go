@@ -1,5 +1,4 @@
-// Package people lists and changes users, groups and device tokens, and imports them from
-// files.
+// Package people lists and changes users, groups and device tokens.
 //
 // Its functions act for a caller and know no HTTP: the JSON API, the pages and background
 // jobs use them alike. Every change goes through the replicated log under an idempotency
@@ -7,7 +6,4 @@
 //
 // One command has a maximum size. A larger change is made in steps, of which the last has
 // the request's key: until that is decided, the same request continues where it stopped.
-//
-// An import reports each line on its own instead of being all or nothing, so that one wrong
-// address keeps no school out.
 package people

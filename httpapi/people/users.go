@@ -5,11 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -23,10 +21,7 @@ import (
 type People struct {
 	auth.Cluster
 	// Hash returns the hash of a password, or "" for "".
-	Hash   func(ctx context.Context, password string) (string, error)
-	Logger *slog.Logger
-	// ImportTime bounds an import in a request.
-	ImportTime time.Duration
+	Hash func(ctx context.Context, password string) (string, error)
 }
 
 // filtered returns up to limit items that a filter keeps, in the order of their ids, and

@@ -15,33 +15,21 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
 	"hadir/httpapi/operator"
-	"hadir/httpapi/people"
 	"hadir/httpapi/records"
+	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/queue/backlog"
 	"hadir/queue/jobs"
 )
 
-// Jobs runs work that takes too long for a request; *jobs.Jobs implements it and documents
-// the methods.
-type Jobs interface {
-	Start(ctx context.Context, t jobs.Task) (jobs.Job, error)
-	Find(ctx context.Context, id string) (jobs.Job, error)
-	Result(ctx context.Context, id string) ([]byte, error)
-	List(ctx context.Context) (all []jobs.Job, away []string)
-}
-
 const (
 	jobReport = "report"
-	jobImport = "import"
 	// JobWebhook is a job that delivers an event again. RunJob does not run it.
 	JobWebhook = "webhook"
 
 	jobsURL = web.Prefix + "/jobs/"
 
-	maxImportJob     = 8 << 20
-	maxImportJobRows = 50_000
-	maxReportRows    = 500_000
+	maxReportRows = 500_000
 )
 
 type jobJSON struct {
@@ -92,26 +80,8 @@ func (a *API) jsonJob(j jobs.Job) jobJSON {
 	return out
 }
 
-func jobProblem(err error) error {
-	return web.Explain(err, []web.Known{
-		{Err: jobs.ErrUnknown, Code: web.CodeNotFound, Detail: "The job does not exist, or was deleted."},
-		{Err: jobs.ErrNotDone, Code: web.CodeNotDone, Detail: "Wait until its state is done."},
-		{Err: jobs.ErrFull, Code: web.CodeOverloaded, Detail: "Too many jobs are waiting. Nothing was started. Try again in a moment."},
-		{Err: jobs.ErrTooLarge, Code: web.CodeTooLarge, Detail: "Send the file in parts."},
-		{Err: jobs.ErrAway, Code: web.CodeJobAway, Detail: "The node or the Redis that has the job does not respond. Try again later."},
-	})
-}
-
-// startJob starts a job and sends it.
-func (a *API) startJob(r *auth.Request, kind string, spec any, file []byte) error {
-	raw, err := json.Marshal(spec)
-	if err != nil {
-		return err
-	}
-	job, err := a.Jobs.Start(r.Context(), jobs.Task{Kind: kind, Owner: r.User.ID, Spec: raw, File: file})
-	if err != nil {
-		return jobProblem(err)
-	}
+// sendStarted sends a job that was started.
+func (a *API) sendStarted(r *auth.Request, job jobs.Job) error {
 	out := a.jsonJob(job)
 	r.Header().Set("Location", out.StatusURL)
 	return r.SendJSON(http.StatusAccepted, out)
@@ -175,29 +145,32 @@ func (a *API) postReport(r *auth.Request) error {
 	if err := in.Done(); err != nil {
 		return err
 	}
-	return a.startJob(r, jobReport, spec, nil)
-}
-
-type importSpec struct {
-	DryRun bool `json:"dry_run"`
-}
-
-// postImportJob is postImport for large files. Errors of the file as a whole are reported at
-// once.
-func (a *API) postImportJob(r *auth.Request) error {
-	q := r.Query("dry_run")
-	spec := importSpec{DryRun: q.Flag("dry_run")}
-	if err := q.Done(); err != nil {
-		return err
-	}
-	file, err := r.ReadBody(records.MediaCSV)
+	job, err := operator.StartJob(r.Context(), a.Jobs, r.Caller, jobReport, spec, nil)
 	if err != nil {
 		return err
 	}
-	if err := people.CheckFile(file, maxImportJobRows); err != nil {
+	return a.sendStarted(r, job)
+}
+
+func (a *API) postImport(r *auth.Request) error {
+	q := r.Query("dry_run", "on", "deactivate_missing", "generate_passwords", "replace_passwords")
+	options := roster.Options{
+		DryRun: q.Flag("dry_run"), DeactivateMissing: q.Flag("deactivate_missing"),
+		GeneratePasswords: q.Flag("generate_passwords"), ReplacePasswords: q.Flag("replace_passwords"),
+	}
+	options.On, _ = q.Day("on")
+	if err := q.Done(); err != nil {
 		return err
 	}
-	return a.startJob(r, jobImport, spec, file)
+	file, err := r.ReadBody(roster.MediaXLSX, records.MediaCSV)
+	if err != nil {
+		return err
+	}
+	job, err := a.Importer.Start(r.Context(), r.Caller, file, options)
+	if err != nil {
+		return err
+	}
+	return a.sendStarted(r, job)
 }
 
 func (a *API) getJobs(r *auth.Request) error {
@@ -212,7 +185,7 @@ func (a *API) getJobs(r *auth.Request) error {
 func (a *API) getJob(r *auth.Request) error {
 	job, err := a.Jobs.Find(r.Context(), r.Var("job"))
 	if err != nil {
-		return jobProblem(err)
+		return operator.JobProblem(err)
 	}
 	return r.SendJSON(http.StatusOK, a.jsonJob(job))
 }
@@ -221,17 +194,21 @@ func (a *API) getJobResult(r *auth.Request) error {
 	id := r.Var("job")
 	job, err := a.Jobs.Find(r.Context(), id)
 	if err != nil {
-		return jobProblem(err)
+		return operator.JobProblem(err)
 	}
-	if job.Kind == JobWebhook {
+	switch job.Kind {
+	case JobWebhook:
 		return web.NotFound("A delivery has no result.")
+	case roster.JobKind:
+		result, err := a.Importer.Result(r.Context(), id)
+		if err != nil {
+			return err
+		}
+		return r.SendJSON(http.StatusOK, result.Report)
 	}
 	body, err := a.Jobs.Result(r.Context(), id)
 	if err != nil {
-		return jobProblem(err)
-	}
-	if job.Kind != jobReport {
-		return r.Send(http.StatusOK, "application/json", body)
+		return operator.JobProblem(err)
 	}
 	var spec reportSpec
 	if err := json.Unmarshal(job.Spec, &spec); err != nil {
@@ -262,8 +239,8 @@ func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 	switch t.Kind {
 	case jobReport:
 		return a.runReport(ctx, owner, t, running)
-	case jobImport:
-		return a.runImport(ctx, owner, id, t, running)
+	case roster.JobKind:
+		return a.Importer.Run(ctx, owner, t, running.At)
 	}
 	return jobs.Result{}, permanent("unknown kind of job %q", t.Kind)
 }
@@ -303,34 +280,5 @@ func (a *API) runReport(ctx context.Context, owner *auth.Caller, t jobs.Task, ru
 		return file.Flush()
 	})
 	out.Body = b.Bytes()
-	return out, err
-}
-
-// runImport applies a file. After an interruption the next run continues.
-func (a *API) runImport(ctx context.Context, owner *auth.Caller, id string, t jobs.Task, running *live.RunningJob) (
-	out jobs.Result, err error,
-) {
-	var spec importSpec
-	if err := json.Unmarshal(t.Spec, &spec); err != nil {
-		return out, permanent("cannot decode spec: %w", err)
-	}
-	until, bounded := ctx.Deadline()
-	if !bounded {
-		until = a.Clock.Now().Add(a.People.ImportTime)
-	}
-	report, err := a.People.Import(ctx, owner, people.Import{
-		File: t.File, MaxRows: maxImportJobRows, DryRun: spec.DryRun, Until: until, Progress: running.At,
-	})
-	var p *web.Problem
-	switch {
-	case errors.As(err, &p) && p.Status() < http.StatusInternalServerError:
-		return out, permanent("%s: %s", p.Title(), p.Detail)
-	case err != nil:
-		return out, err
-	case report.Stopped != nil:
-		return out, fmt.Errorf("import stopped early: %w", report.Stopped)
-	}
-	report.Log(a.Log, "job", id)
-	out.Body, err = json.Marshal(jsonImport(report))
 	return out, err
 }

@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/operator"
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
+	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 )
 
@@ -23,6 +24,7 @@ type Config struct {
 	Log      *slog.Logger
 	Auth     *auth.Authenticator
 	People   *people.People
+	Importer *roster.Importer
 	Desk     *records.Desk
 	Day      *records.Day
 	Operator *operator.Operator
@@ -31,7 +33,7 @@ type Config struct {
 	Metrics  *metrics.Metrics
 	Nodes    Nodes
 	Archive  Archive
-	Jobs     Jobs
+	Jobs     operator.Jobs
 	Cache    Cache              // nil if nodes share no results
 	Accounts []operator.Account // of a demo
 }
@@ -140,7 +142,6 @@ func (a *API) Routes() []auth.Route {
 
 		get("/users", auth.Staff.About(auth.People), a.getUsers),
 		post("/users", auth.Admins, a.postUser),
-		withBody(post("/users/import", auth.Admins, a.postImport), people.MaxFile), // before {id}, which would match
 		get("/users/{id}", auth.SignedIn.About(auth.Person), a.getUser),
 		patch("/users/{id}", auth.Admins, a.patchUser),
 		del("/users/{id}", auth.Admins.About(auth.Person), a.deleteUser),
@@ -179,7 +180,7 @@ func (a *API) Routes() []auth.Route {
 		post("/export/verify", auth.Admins, a.postExportVerify),
 
 		post("/reports", auth.Admins, a.postReport),
-		withBody(post("/imports", auth.Admins, a.postImportJob), maxImportJob),
+		withBody(post("/imports", auth.Admins, a.postImport), roster.MaxBytes),
 		get("/jobs", auth.Admins, a.getJobs),
 		get("/jobs/{job}", auth.Admins, a.getJob),
 		get("/jobs/{job}/result", auth.Admins, a.getJobResult),

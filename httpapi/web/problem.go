@@ -52,7 +52,6 @@ const (
 	CodeNoSpace         Code = "no_space"
 	CodeWrongPassword   Code = "wrong_password"
 	CodePartlyDone      Code = "partly_done"
-	CodeOutOfTime       Code = "out_of_time"
 	CodeUnknownUser     Code = "unknown_user"
 	CodeResolved        Code = "already_resolved"
 	CodeTooOld          Code = "too_old"
@@ -110,7 +109,6 @@ var meanings = map[Code]meaning{
 	CodeNotNow:          {status: http.StatusConflict, title: "Not possible in the present state"},
 	CodeWrongPassword:   {status: http.StatusForbidden, title: "The current password is wrong"},
 	CodePartlyDone:      {status: http.StatusServiceUnavailable, title: "Only a part was done", retry: time.Second},
-	CodeOutOfTime:       {status: http.StatusServiceUnavailable, title: "Out of time", retry: time.Second},
 	CodeUnknownUser:     {status: http.StatusUnprocessableEntity, title: "The user does not exist"},
 	CodeResolved:        {status: http.StatusConflict, title: "The review was decided already"},
 	CodeTooOld:          {status: http.StatusUnprocessableEntity, title: "Too old to be decided"},

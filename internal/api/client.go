@@ -61,8 +61,8 @@ func (c Client) unreachable(err error) error {
 	return fmt.Errorf("%w from %s: %w", ErrUnreachable, c.Base, err)
 }
 
-// CSV is a request body of type text/csv.
-type CSV []byte
+// Spreadsheet is a request body in CSV or XLSX.
+type Spreadsheet []byte
 
 // Do sends a request and returns the response, whatever its status. key is the idempotency
 // key, or "". The body is encoded as JSON, except for strings and bytes, which are sent as they
@@ -72,8 +72,11 @@ func (c Client) Do(ctx context.Context, method, path, key string, body any) (*Re
 	mediaType := "application/json"
 	switch b := body.(type) {
 	case nil:
-	case CSV:
+	case Spreadsheet:
 		in, mediaType = bytes.NewReader(b), "text/csv; charset=utf-8"
+		if http.DetectContentType(b) == "application/zip" {
+			mediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+		}
 	case []byte:
 		in = bytes.NewReader(b)
 	case string:

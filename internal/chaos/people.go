@@ -1,7 +1,6 @@
 package chaos
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"time"
@@ -9,10 +8,7 @@ import (
 	"hadir/internal/api"
 )
 
-const (
-	maxPeople    = 2000
-	peopleAtOnce = 500 // per import
-)
+const maxPeople = 2000
 
 // peopleNeeded returns how many people a load needs if most check-ins are to be accepted: seven
 // of ten are the first of a person and type, and each person has two types.
@@ -25,29 +21,19 @@ func peopleNeeded(rate int, duration time.Duration) int {
 // the administrator sends their check-ins.
 func createPeople(ctx context.Context, admin api.Client, n int) ([]uint64, error) {
 	now := time.Now()
-	var ids []uint64
-	for len(ids) < n {
-		count := min(peopleAtOnce, n-len(ids))
-		var file bytes.Buffer
-		file.WriteString("name,email,role\n")
-		for i := range count {
-			fmt.Fprintf(&file, "Chaos %d,chaos-%d-%d@chaos.example,student\n", len(ids)+i+1, now.UnixMilli(), len(ids)+i+1)
-		}
-		created, err := importPeople(ctx, admin, file.Bytes(), count)
-		if err != nil {
-			return nil, fmt.Errorf("create people for the load: %w", err)
-		}
-		ids = append(ids, created...)
+	file := []byte("name,email\n")
+	for i := 1; i <= n; i++ {
+		file = fmt.Appendf(file, "Chaos %d,chaos-%d-%d@chaos.example\n", i, now.UnixMilli(), i)
 	}
-	return ids, nil
-}
-
-func importPeople(ctx context.Context, admin api.Client, file []byte, n int) ([]uint64, error) {
 	var ids []uint64
 	err := api.Await(ctx, func() error {
-		report, err := admin.Import(ctx, file, false)
+		var report struct{ Items []struct{ ID uint64 } }
+		job, err := admin.StartImport(ctx, file, nil)
+		if err == nil {
+			err = admin.AwaitJob(ctx, job, &report, func(_, _ int) {})
+		}
 		if err != nil {
-			return err
+			return fmt.Errorf("create people for the load: %w", err)
 		}
 		ids = nil
 		for _, item := range report.Items {
@@ -56,7 +42,7 @@ func importPeople(ctx context.Context, admin api.Client, file []byte, n int) ([]
 			}
 		}
 		if len(ids) != n {
-			return fmt.Errorf("only %d of %d people were imported: %+v", len(ids), n, report)
+			return fmt.Errorf("only %d of %d people were imported by job %s", len(ids), n, job.ID)
 		}
 		return nil
 	})

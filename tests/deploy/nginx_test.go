@@ -419,8 +419,8 @@ func TestLargeBodiesAreRefused(t *testing.T) {
 		"/api/v1/users":         {97 << 10, 413},
 		checkIns:                {97 << 10, 413},
 		"/check-in":             {70 << 10, 200}, // the page of the node explains the error
-		"/api/v1/users/import":  {3 << 20, 200},
-		"/admin/people/import":  {5 << 20, 413},
+		"/api/v1/imports":       {8 << 20, 200},
+		"/admin/people/import":  {9 << 20, 413},
 		"/api/v1/restore":       {9 << 20, 200},
 		"/api/v1/export/verify": {97 << 10, 413},
 	} {

@@ -1,0 +1,21 @@
+// Package roster imports the people of a school from a CSV or XLSX file, such as an export of Dapodik.
+//
+// An import is a job. It parses the file, plans all changes on one state, and applies them: users, their
+// groups, and last the users whom the file lacks. A dry run takes the same path and proposes nothing.
+//
+// # Invariants
+//
+//   - A run changes only what differs from the file. So a second import changes nothing, and a job that was
+//     interrupted continues by running again.
+//   - A user is created with all identifiers by one command, and a group under a key derived from its name. So
+//     neither is created twice, even by two runs at the same time.
+//   - Generated passwords are derived from a secret of the job. Every run of the job reports the same ones.
+//   - An empty cell keeps what the user has, except the class in a complete list.
+//   - Users are deactivated only if every sheet was read and every row accepted: the others may be about them.
+//
+// # Trade-offs
+//
+//   - Each row is refused on its own, so that one wrong number keeps no school out.
+//   - An identifier that one row frees is available to another row only in the next import.
+//   - The result of the job has the generated passwords, for as long as package jobs keeps it.
+package roster
