@@ -64,6 +64,8 @@ const maxUnzipped = 64 << 20
 // maxContent bounds a workbook by its size as CSV. A small file can repeat one text in any number of cells.
 const maxContent = 2 * MaxBytes
 
+var errTooManyCells = web.NewProblem(web.CodeTooLarge, "The workbook has too many cells. Remove other sheets and columns.")
+
 func notWorkbook(err error) error {
 	if err == nil {
 		return nil
@@ -81,7 +83,7 @@ func readXLSX(content []byte, p *parser) (err error) {
 	}
 	defer func() { err = errors.Join(err, book.Close()) }()
 	if err := checkXML(book); err != nil {
-		return notWorkbook(err)
+		return err
 	}
 	budget := maxContent
 	for _, sheet := range book.GetSheetList() {
@@ -92,8 +94,10 @@ func readXLSX(content []byte, p *parser) (err error) {
 	return nil
 }
 
-// checkXML returns an error if a part of a workbook is malformed. excelize takes that for the end of the sheet.
+// checkXML refuses what excelize cannot be trusted with. It takes malformed XML for the end of a sheet, and copies a
+// shared text for each cell of a row before it returns the row.
 func checkXML(book *excelize.File) error {
+	longest, widest := 0, 1
 	for name, part := range book.Pkg.Range {
 		text, _ := part.([]byte)
 		if !strings.HasSuffix(fmt.Sprint(name), ".xml") || !strings.HasPrefix(fmt.Sprint(name), "xl/") {
@@ -101,9 +105,26 @@ func checkXML(book *excelize.File) error {
 		}
 		decoder := xml.NewDecoder(bytes.NewReader(text))
 		decoder.CharsetReader = book.CharsetReader
-		if err := decoder.Decode(&struct{}{}); err != nil {
-			return fmt.Errorf("%s: %w", name, err)
+		var content struct {
+			Texts []struct {
+				XML string `xml:",innerxml"`
+			} `xml:"si"`
+			Rows []struct {
+				Cells []struct{} `xml:"c"`
+			} `xml:"sheetData>row"`
 		}
+		if err := decoder.Decode(&content); err != nil {
+			return notWorkbook(fmt.Errorf("%s: %w", name, err))
+		}
+		for _, shared := range content.Texts {
+			longest = max(longest, len(shared.XML))
+		}
+		for _, row := range content.Rows {
+			widest = max(widest, len(row.Cells))
+		}
+	}
+	if longest > maxUnzipped/widest {
+		return errTooManyCells
 	}
 	return nil
 }
@@ -133,7 +154,7 @@ func readSheet(book *excelize.File, sheet string, p *parser, budget *int) (err e
 			*budget -= 1 + len(cell)
 		}
 		if *budget < 0 {
-			return web.NewProblem(web.CodeTooLarge, "The workbook has too many cells. Remove other sheets and columns.")
+			return errTooManyCells
 		}
 		if p.header != nil { // further cells are below a merged title, or notes
 			l.cells = l.cells[:min(len(l.cells), len(p.header.titles))]
