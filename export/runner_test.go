@@ -49,6 +49,29 @@ func TestWholeCoordinatesAreEqual(t *testing.T) {
 	r.wantEqual()
 }
 
+func TestPromotionIsExportedWhenItsDayBegins(t *testing.T) {
+	school := newSchool(t, 22) // users, and two classes with the same two members
+	today, _ := attendance.DefaultParams().Zone.Day(school.Now())
+	r := newTestRunner(t, school)
+	for _, step := range []struct {
+		body    attendance.Body
+		members int
+	}{{attendance.Promote{From: 1, On: today + 1}, 2}, {attendance.BeginDay{}, 0}} {
+		_, err := school.Do(attendance.PutUser{Name: "Tanpa Email", Role: attendance.Student}, step.body)
+		must(t, err)
+		r.stepUntil(report.Running, "")
+		r.wantEqual()
+		r.sql(func(db *sql.DB) {
+			var n int
+			must(t, db.QueryRowContext(t.Context(), "SELECT COUNT(*) FROM user_group_members WHERE group_id = 1 AND role = 'member'").Scan(&n))
+			if n != step.members {
+				t.Errorf("after %s: %d members, want %d", step.body.Op(), n, step.members)
+			}
+		})
+		school.Advance(24 * time.Hour)
+	}
+}
+
 func TestLagIsMeasuredFromTheOldestMissingEvent(t *testing.T) {
 	school := newSchool(t, 700)
 	r := newTestRunner(t, school)
