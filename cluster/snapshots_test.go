@@ -73,9 +73,11 @@ func TestFollowerBehindTheLogGetsASnapshotUnderLoad(t *testing.T) {
 	g.await("the follower has caught up under load", func() bool {
 		return g.nodes[away].member() && g.nodes[away].Applied() > g.nodes[leader].Applied()-200 && !g.nodes[away].Freshness().Stale
 	})
-	if installed.Load() == 0 {
-		t.Error("the follower has installed no snapshot")
+	if applied := g.nodes[away].Applied(); applied <= behind {
+		t.Errorf("the follower is fresh at entry %d, and has missed those after %d", applied, behind)
 	}
+	// The new state is in use before raft has cleared its log and reports the snapshot.
+	g.await("the follower has installed a snapshot", func() bool { return installed.Load() > 0 })
 	if n := stop(); n == 0 {
 		t.Error("nothing was decided under load")
 	}
