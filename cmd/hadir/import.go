@@ -67,7 +67,8 @@ func (c *userImportCmd) Run(proc *process) error {
 			fmt.Fprintf(proc.stderr, "hadir: %d of %d rows are done\n", done, of)
 		}
 	}); err != nil {
-		return fmt.Errorf("the import may be incomplete: %w: see %s, or import again, with --replace-passwords for lost slips", err, page)
+		return fmt.Errorf("the import may be incomplete: %w: see %s, or import again, with --replace-passwords for lost slips",
+			err, page)
 	}
 	if err := c.print(proc, report, "%s", c.describe(report, page)); err != nil {
 		return err

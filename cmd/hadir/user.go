@@ -220,7 +220,8 @@ func (c *userPasswdCmd) Run(proc *process) error {
 	if err := retry(ctx, func() error { return client.SetPassword(ctx, key, user.ID, password, current) }); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(proc.stdout, "the password of %s is set; all sessions of this user have ended\n", cmp.Or(user.Email, user.Name))
+	_, err = fmt.Fprintf(proc.stdout, "the password of %s is set; all sessions of this user have ended\n",
+		cmp.Or(user.Email, user.Name))
 	return err
 }
 

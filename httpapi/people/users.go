@@ -106,7 +106,8 @@ func userPage(s *auth.Scope, f UserFilter, after uint64) ([]attendance.User, err
 	var ids []uint64
 	switch group := f.Group; {
 	case group != 0:
-		ids = attendance.Union(s.People(group, store.Member, after, store.MaxPage), s.People(group, store.Responsible, after, store.MaxPage))
+		members := s.People(group, store.Member, after, store.MaxPage)
+		ids = attendance.Union(members, s.People(group, store.Responsible, after, store.MaxPage))
 		ids = ids[:min(len(ids), store.MaxPage)]
 	case s.Everyone() && f.Identifier.Kind != 0:
 		users, _, err := single(s.Holder(f.Identifier))

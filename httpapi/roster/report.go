@@ -71,7 +71,7 @@ func (r *Row) refuse(why invalid.Field) {
 	r.Status = Refused
 	r.Field, r.Code = why.Name, why.Code
 	r.Reason = why.Text()
-	r.Changed, r.Args = nil, nil
+	r.Changed = nil
 	for _, arg := range why.Args {
 		r.Args = append(r.Args, fmt.Sprint(arg))
 	}

@@ -275,7 +275,7 @@ var known = []Known{
 	{store.ErrOutboxFull, CodeOverloaded, "The cluster has no quorum, and the queue of this node is full. " + detailNothing},
 	{store.ErrOutboxBroken, CodeStorage, "The cluster has no quorum, and this node cannot queue check-ins. " + detailOther},
 	{cluster.ErrNoLeader, CodeNoLeader, detailNothing},
-	{cluster.ErrUpgrading, CodeUpgrading, "This change needs the same version of hadir on all nodes. Upgrade and start them. Nothing was changed."},
+	{cluster.ErrUpgrading, CodeUpgrading, "Start all nodes with this version of hadir first. Nothing was changed."},
 	{cluster.ErrDiskLow, CodeStorage, "The disk of this node is nearly full. Nothing was recorded. " + detailOther},
 	{cluster.ErrUnknownServer, CodeNotFound, "The cluster has no node with this id or name."},
 	{cluster.ErrQuorumAtRisk, CodeQuorumAtRisk, "Too few reachable voters would remain. Bring other nodes back first. Nothing was changed."},
