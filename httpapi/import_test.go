@@ -150,6 +150,21 @@ func TestImportRefusesEachMistypedRow(t *testing.T) {
 	if row := r.Items[3]; row.Line != 5 || row.Reason != "is in line 2 already" || fmt.Sprint(r.IgnoredColumns) != "[hobi]" {
 		t.Errorf("%+v, ignored %v", row, r.IgnoredColumns)
 	}
+	for line, want := range map[int]string{
+		3:  "is missing",
+		6:  "needs the form name@domain",
+		7:  `is "bos", which is neither student, teacher nor admin`,
+		11: "is shorter than 8 bytes",
+		14: "has quotation marks that do not match",
+		15: "has 12 columns, and the header has 11",
+		18: "belongs to a deactivated person: reactivate them first",
+		20: "cannot be student while the person is responsible for a group",
+		21: "is not in UTF-8: save the file as XLSX or CSV UTF-8",
+	} {
+		if row := r.Items[line-2]; row.Line != line || row.Reason != want {
+			t.Errorf("line %d: %+v, want %q", line, row, want)
+		}
+	}
 }
 
 func TestImportMovesPeopleOnItsDay(t *testing.T) {
@@ -319,7 +334,11 @@ func TestInvalidImportFiles(t *testing.T) {
 func TestOnlyADryRunWorksWithoutAQuorum(t *testing.T) {
 	w := newImportWorld(t)
 	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
-	w.wantPage(w.send(pupils(1), ""), http.StatusServiceUnavailable, "no_leader", "Nothing was changed")
+	r := w.send(pupils(1), "")
+	w.wantPage(r, http.StatusServiceUnavailable, "no_leader", "Nothing was changed")
+	if r.Header.Get("Retry-After") == "" {
+		t.Errorf("no Retry-After: %v", r.Header)
+	}
 	w.wantOutcomes(w.finish(w.send(pupils(1), "dry_run=true")), "created")
 }
 
