@@ -227,9 +227,8 @@ func (l *leaderLoop) proposeSystem(ctx context.Context, body attendance.Body) er
 func (l *leaderLoop) beginDay(ctx context.Context) {
 	due := false
 	err := l.state.View(func(tx *store.ReadTx) error {
-		today, _ := tx.Params().Zone.Day(max(tx.Meta().Clock, attendance.MillisOf(l.clock.Now())))
 		day, dated := tx.Day()
-		due = dated && day != today
+		due = dated && day != tx.DayAt(attendance.MillisOf(l.clock.Now()))
 		return nil
 	})
 	if due {

@@ -8,10 +8,7 @@ import (
 )
 
 // today returns the local day of the replicated clock.
-func (a *applier) today() attendance.Day {
-	day, _ := a.Params().Zone.Day(a.Meta().Clock)
-	return day
-}
+func (a *applier) today() attendance.Day { return a.DayAt(a.Meta().Clock) }
 
 // beginDay puts the memberships of today into effect, unless they are already.
 func (a *applier) beginDay() error {
@@ -86,14 +83,11 @@ func (a *applier) updateGroup(id uint64) error {
 	if err != nil {
 		return err
 	}
-	members, err := a.PeopleDuring(id, store.Member, a.today().Only())
+	people, err := a.PeopleDuring(id, a.today().Only())
 	if err != nil {
 		return err
 	}
-	teachers, err := a.PeopleDuring(id, store.Responsible, a.today().Only())
-	if err != nil {
-		return err
-	}
+	members, teachers := people[store.Member], people[store.Responsible]
 	g.Members, g.Teachers = uint64(len(members)), uint64(len(teachers))
 	g.UpdatedAt = a.Meta().Clock
 	oldMembers, oldTeachers := a.PeopleOf(id, store.Member), a.PeopleOf(id, store.Responsible)

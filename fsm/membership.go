@@ -94,15 +94,16 @@ func (a *applier) putMemberships(changes []store.Membership) (attendance.Reason,
 		group uint64
 		part  store.Part
 	}
-	before, growth := make(map[list][]uint64), make(map[list]int)
+	before, growth := make(map[uint64]map[store.Part][]uint64), make(map[list]int)
 	future := a.today().Onwards()
 	for _, m := range changes {
 		l := list{m.Group, m.Part}
 		u, exists, err := a.user(m.User)
-		if _, read := before[l]; !read && err == nil {
-			before[l], err = a.PeopleDuring(m.Group, m.Part, future)
+		if before[m.Group] == nil && err == nil {
+			before[m.Group], err = a.PeopleDuring(m.Group, future)
 		}
-		if _, counted := slices.BinarySearch(before[l], m.User); counted {
+		people := before[m.Group][m.Part]
+		if _, counted := slices.BinarySearch(people, m.User); counted {
 			growth[l]--
 		}
 		belongs := m.Periods.Overlaps(future)
@@ -116,7 +117,7 @@ func (a *applier) putMemberships(changes []store.Membership) (attendance.Reason,
 			return attendance.UnknownUser, m.User, nil
 		case belongs && m.Part == store.Responsible && u.Role == attendance.Student:
 			return attendance.NotATeacher, m.User, nil
-		case len(before[l])+growth[l] > maxPeople[m.Part]:
+		case len(people)+growth[l] > maxPeople[m.Part]:
 			return attendance.GroupFull, m.Group, nil
 		}
 	}

@@ -44,10 +44,11 @@ func (c classes) lists(part store.Part, day attendance.Day) string {
 	lists := make([][]uint64, 3)
 	view(c.t, c.Machine, func(r *store.ReadTx) {
 		for i := range lists {
-			var err error
-			if lists[i], err = r.PeopleDuring(uint64(i+1), part, day.Only()); err != nil {
+			people, err := r.PeopleDuring(uint64(i+1), day.Only())
+			if err != nil {
 				c.t.Fatal(err)
 			}
+			lists[i] = people[part]
 		}
 	})
 	return fmt.Sprint(lists)

@@ -33,6 +33,12 @@ func (r *ReadTx) dated() bool {
 	return dated
 }
 
+// DayAt returns the local day on which a command takes effect if it is proposed at a time.
+func (r *ReadTx) DayAt(now attendance.Millis) attendance.Day {
+	day, _ := r.params.Zone.Day(max(r.meta.Clock, now))
+	return day
+}
+
 // SetDay stores the day whose memberships are in effect.
 func (t *Tx) SetDay(day attendance.Day) error {
 	for _, name := range datedBuckets {
@@ -96,12 +102,13 @@ func (r *ReadTx) memberships(bucket []byte, id uint64, read func(Part, uint64) (
 	return all, nil
 }
 
-// PeopleDuring returns the users who have a part in a group on some day of a period, by id.
-func (r *ReadTx) PeopleDuring(group uint64, part Part, p attendance.Period) (users []uint64, err error) {
+// PeopleDuring returns the users who belong to a group on some day of a period, by part and id.
+func (r *ReadTx) PeopleDuring(group uint64, p attendance.Period) (map[Part][]uint64, error) {
+	users := make(map[Part][]uint64)
 	all, err := r.MembershipsIn(group)
 	for _, m := range all {
-		if m.Part == part && m.Periods.Overlaps(p) {
-			users = append(users, m.User)
+		if m.Periods.Overlaps(p) {
+			users[m.Part] = append(users[m.Part], m.User)
 		}
 	}
 	return users, err

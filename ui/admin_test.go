@@ -21,6 +21,7 @@ var (
 	fields = []string{
 		"name", "email", "role", "password", "current_password", "kind", "who", "teachers", "members", "as", "pick", "groups", "note",
 		"date", "from", "to", "event_type", "window", "skew", "deferral", "key_retention", "export_margin", "time_zone",
+		"nis", "nisn", "nip", "login", "card", "machine_pin", "dapodik", "on", "deactivate_missing",
 	}
 )
 

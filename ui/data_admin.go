@@ -194,7 +194,7 @@ type Slips struct {
 	Classes [][]Slip
 }
 
-// Slip tells one person how to sign in.
+// Slip is one person's login and password, for printing.
 type Slip struct{ Name, Class, Login, Password string }
 
 // GroupList is the list of all groups, for admins.

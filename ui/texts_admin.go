@@ -499,7 +499,12 @@ var adminTexts = map[string][2]string{
 
 	"wrong.name":               {"Wajib diisi, paling banyak 200 karakter.", "Required, at most 200 characters."},
 	"wrong.email":              {"Tulis seperti nama@sekolah.sch.id. Alamat milik orang lain tidak dapat dipakai.", "Write it like name@school.example. The address of another person cannot be used."},
-	"wrong.identifier":         {"Tanpa spasi, paling banyak 64 karakter, dan belum dipakai orang lain.", "No spaces, at most 64 characters, and not in use by another person."},
+	"wrong.nis":                wrongIdentifier,
+	"wrong.nisn":               wrongIdentifier,
+	"wrong.nip":                wrongIdentifier,
+	"wrong.login":              wrongIdentifier,
+	"wrong.machine_pin":        wrongIdentifier,
+	"wrong.dapodik":            wrongIdentifier,
 	"wrong.card":               {"Tulis seperti 0563537489. Kartu milik orang lain tidak dapat dipakai.", "Write it like 0563537489. The card of another person cannot be used."},
 	"wrong.role":               {"Pilih siswa, guru, atau admin. Penanggung jawab grup tidak boleh menjadi siswa.", "Choose student, teacher or admin. A person in charge of a group cannot be a student."},
 	"wrong.password":           {"Paling sedikit 8 karakter, paling banyak 1.024.", "At least 8 characters, at most 1,024."},
@@ -527,3 +532,5 @@ var adminTexts = map[string][2]string{
 	"wrong.time_zone":          {"Zona waktu ini tidak dikenal. Contoh: Asia/Jakarta.", "This time zone is unknown. Example: Asia/Jakarta."},
 	"wrong.school_name":        {"Satu baris, paling banyak 200 karakter.", "One line, at most 200 characters."},
 }
+
+var wrongIdentifier = [2]string{"Tanpa spasi, paling banyak 64 karakter, dan belum dipakai orang lain.", "No spaces, at most 64 characters, and not in use by another person."}

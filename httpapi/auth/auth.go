@@ -156,11 +156,7 @@ func journalName(login string, known bool) string {
 	if !known && !strings.Contains(login, "@") {
 		return "(not shown)"
 	}
-	login = attendance.Fold(strings.ToValidUTF8(login, "?"))
-	if len(login) > maxJournalName {
-		login = strings.ToValidUTF8(login[:maxJournalName], "") + "…"
-	}
-	return login
+	return web.Shorten(attendance.Fold(strings.ToValidUTF8(login, "?")), maxJournalName)
 }
 
 // minPassword is the minimum length of a new password in bytes.

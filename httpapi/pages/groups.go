@@ -99,11 +99,11 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 		if err != nil {
 			return 0, err
 		}
-		group := people.ReadGroup(tx.ReadTx, g)
-		if hasDay {
-			if group, err = people.ReadGroupOn(tx.ReadTx, g, day); err != nil {
-				return 0, err
-			}
+		var group people.Group
+		if !hasDay {
+			group = people.ReadGroup(tx.ReadTx, g)
+		} else if group, err = people.ReadGroupOn(tx.ReadTx, g, day); err != nil {
+			return 0, err
 		}
 		d.Group = uiGroup(group.Group)
 		members := slices.DeleteFunc(group.MemberIDs, func(id uint64) bool { return id <= after })

@@ -53,11 +53,8 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 
 // ReadGroupOn returns a group with the people that it has on a day.
 func ReadGroupOn(tx *store.ReadTx, g attendance.Group, day attendance.Day) (Group, error) {
-	members, err := tx.PeopleDuring(g.ID, store.Member, day.Only())
-	if err != nil {
-		return Group{}, err
-	}
-	teachers, err := tx.PeopleDuring(g.ID, store.Responsible, day.Only())
+	users, err := tx.PeopleDuring(g.ID, day.Only())
+	members, teachers := users[store.Member], users[store.Responsible]
 	g.Members, g.Teachers = uint64(len(members)), uint64(len(teachers))
 	return Group{g, members, teachers}, err
 }

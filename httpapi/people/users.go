@@ -85,6 +85,9 @@ func (f UserFilter) keeps(u attendance.User) bool {
 }
 
 func (f UserFilter) matchesText(u attendance.User) bool {
+	if f.Text == "" {
+		return true
+	}
 	return strings.Contains(attendance.Fold(u.Name), f.Text) || strings.Contains(attendance.Fold(u.Email), f.Text) ||
 		slices.ContainsFunc(u.Identifiers(), func(id attendance.Identifier) bool { return attendance.Fold(id.Value) == f.Text })
 }

@@ -120,8 +120,7 @@ func (o Options) consistency() cluster.Read {
 }
 
 func (m *Importer) today(tx *auth.Scope) attendance.Day {
-	day, _ := tx.Params().Zone.Day(max(tx.Meta().Clock, attendance.MillisOf(m.Clock.Now())))
-	return day
+	return tx.DayAt(attendance.MillisOf(m.Clock.Now()))
 }
 
 // Recent returns the imports that are kept and can be reached, newest first, without dry runs.

@@ -68,7 +68,7 @@ var matchKinds = []attendance.IdentifierKind{
 	attendance.Dapodik, attendance.NISN, attendance.NIS, attendance.NIP, attendance.Login, attendance.Email,
 }
 
-// entry is what a line says about a person.
+// entry is a parsed line of a file.
 type entry struct {
 	sheet          string
 	line           int
@@ -234,9 +234,4 @@ func parseIdentifier(kind attendance.IdentifierKind, text string) (attendance.Id
 }
 
 // shorten limits text that a report quotes.
-func shorten(s string) string {
-	if len(s) <= 40 {
-		return s
-	}
-	return strings.ToValidUTF8(s[:40], "") + "…"
-}
+func shorten(s string) string { return web.Shorten(s, 40) }

@@ -108,10 +108,15 @@ func unquote(value []byte) (s string, ok bool) {
 
 // Wrong records an invalid field.
 func (b *Body) Wrong(field string, code invalid.Code, args ...any) {
-	if len(field) > 64 {
-		field = strings.ToValidUTF8(field[:64], "") + "…"
+	b.errs = append(b.errs, invalid.New(Shorten(field, 64), code, args...))
+}
+
+// Shorten cuts a client's text after at most maxLen bytes, and marks the cut with an ellipsis.
+func Shorten(s string, maxLen int) string {
+	if len(s) <= maxLen {
+		return s
 	}
-	b.errs = append(b.errs, invalid.New(field, code, args...))
+	return strings.ToValidUTF8(s[:maxLen], "") + "…"
 }
 
 // IsWrong reports whether a field was found invalid.
