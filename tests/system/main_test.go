@@ -155,7 +155,7 @@ func check(t *testing.T, c *harness.Cluster, ops []*load.Op) {
 	v, err := c.Judge(within(t, 60*time.Second), ops)
 	must(t, err)
 	if len(v.Faults) > 0 {
-		t.Errorf("faults: %s", v)
+		t.Errorf("faults: %q", v) // in one line, for the summary of failed tests
 	}
 	verifyEqual(t, c.Nodes[0].URL, "--token", c.Admin.Token)
 	t.Log(load.Summary(ops))

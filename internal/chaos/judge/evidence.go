@@ -74,7 +74,8 @@ func Collect(ctx context.Context, nodes map[string]api.Client, ops []*load.Op, s
 	index := strconv.FormatUint(newest, 10)
 	for i, name := range names {
 		n := Node{Name: name, Keys: map[string]State{}}
-		q := url.Values{"min_index": {index}}
+		// A strong read includes the check-ins that are not among ops, and so do all later reads of the node.
+		q := url.Values{"min_index": {index}, "consistency": {"strong"}}
 		if !scope.From.IsZero() {
 			q.Set("from", scope.From.UTC().Format(time.DateOnly))
 		}

@@ -182,17 +182,19 @@ func TestJudgeUsesTheWindowOfTheCluster(t *testing.T) {
 	}
 }
 
-func TestCollectFailsWithoutANode(t *testing.T) {
+func TestCollectWaitsForEachNodeOrFails(t *testing.T) {
 	want := history(t)
 	nodes := map[string]api.Client{}
 	broken := ""
-	for _, n := range want.Nodes {
+	for i, n := range want.Nodes {
 		s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			var out any
 			switch key, isKey := strings.CutPrefix(r.URL.Path, "/api/v1/checkins/"); {
 			case broken != "" && strings.Contains(r.URL.Path, broken):
 				w.WriteHeader(http.StatusServiceUnavailable)
 				return
+			case r.URL.Path == "/api/v1/attendances" && i == 0 && r.URL.Query().Get("consistency") != "strong":
+				out = map[string]any{"items": n.Records[1:]} // this node is behind
 			case r.URL.Path == "/api/v1/attendances":
 				out = map[string]any{"items": n.Records}
 			case r.URL.Path == "/api/v1/logs":
