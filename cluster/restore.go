@@ -75,7 +75,7 @@ const (
 // the audit trail. It blocks until all members have the state, or for at most half a minute after
 // the leader has it.
 //
-// Errors: store.ErrBackup and store.ErrFutureSchema for the backup; ErrNotEmpty, ErrIncomplete,
+// Errors: store.ErrBackup, store.ErrBackupKey and store.ErrFutureSchema for the backup; ErrNotEmpty, ErrIncomplete,
 // ErrRestoring, datadir.ErrNoSpace and ErrNoLeader for the cluster. After all of them nothing has
 // changed. ErrUnknown means that the response was lost: if the restore was done, Status shows the
 // new epoch.
@@ -97,6 +97,13 @@ func (r *restorer) restore(ctx context.Context, backup io.Reader, by string) (Re
 	defer r.one.Unlock()
 	if err := r.check(ctx); err != nil {
 		return Restored{}, err // before a long transfer
+	}
+	keys, err := r.cfg.Keys.BackupKeys()
+	if err != nil {
+		return Restored{}, err
+	}
+	if backup, err = store.Decrypt(ctx, backup, keys); err != nil {
+		return Restored{}, err
 	}
 	p, err := r.prepare(ctx, backup, by)
 	if err != nil {

@@ -22,7 +22,7 @@ var restoreErrors = []struct {
 	err    error
 }{
 	{1, ErrNotEmpty}, {2, ErrIncomplete}, {3, ErrRestoring}, {4, datadir.ErrNoSpace}, {5, ErrNoLeader},
-	{6, store.ErrBackup}, {7, store.ErrFutureSchema}, {5, ErrNotLeader},
+	{6, store.ErrBackup}, {7, store.ErrFutureSchema}, {5, ErrNotLeader}, {8, store.ErrBackupKey},
 }
 
 const unknownRestore = 100

@@ -60,6 +60,8 @@ type Config struct {
 	Exports  operator.Exports
 	Archive  rest.Archive
 	Watcher  live.Watcher
+	// BackupKey encrypts backups.
+	BackupKey []byte
 	// StreamLimits are optional.
 	StreamLimits stream.Limits
 	// Exported returns the kinds of the export targets that have an event. It must not
@@ -95,8 +97,8 @@ func (c *Config) complete() error {
 			return fmt.Errorf("httpapi: Config.%s is required", name)
 		}
 	}
-	if c.Log == nil {
-		return errors.New("httpapi: Config.Log is required")
+	if c.Log == nil || len(c.BackupKey) == 0 {
+		return errors.New("httpapi: Config.Log and Config.BackupKey are required")
 	}
 	c.Budget = cmp.Or(c.Budget, defaultBudget)
 	c.BodyTimeout = cmp.Or(c.BodyTimeout, defaultBodyTimeout)
@@ -157,6 +159,7 @@ func New(c Config) (*API, error) {
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
+		BackupKey: c.BackupKey,
 	})
 	a.pages, err = pages.New(pages.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Operator: acts,

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 
@@ -68,7 +69,7 @@ func TestBackupIsStreamed(t *testing.T) {
 	w, archive := withArchive(t)
 	r := w.get(adminID, "/api/v1/backup")
 	w.want(r, http.StatusOK, "")
-	h, _, err := store.Verify(t.Context(), bytes.NewReader(r.body), nil)
+	h, _, err := store.Verify(t.Context(), bytes.NewReader(r.body))
 	if err != nil || h.Cluster != (attendance.ClusterID{1, 2, 3}) {
 		t.Fatalf("%+v, %v", h, err)
 	}
@@ -94,6 +95,33 @@ func TestBackupIsStreamed(t *testing.T) {
 	}
 }
 
+// secretsIn returns what a thief finds in a backup: the secret that signs sessions, and a password hash.
+func secretsIn(t *testing.T, backup []byte) (found []string) {
+	t.Helper()
+	if path, _, err := store.Receive(t.Context(), bytes.NewReader(backup), t.TempDir(), store.Options{MmapSize: 1 << 24}); err == nil {
+		if backup, err = os.ReadFile(path); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, secret := range []string{strings.Repeat("\x07", 32), "$argon2id$"} {
+		if bytes.Contains(backup, []byte(secret)) {
+			found = append(found, secret)
+		}
+	}
+	return found
+}
+
+func TestStolenBackupRevealsNoSecrets(t *testing.T) {
+	w, _ := withArchive(t)
+	for path, want := range map[string]int{"/api/v1/backup": 0, "/api/v1/backup?unencrypted=true": 2} {
+		r := w.get(adminID, path)
+		if found := secretsIn(t, r.body); r.StatusCode != http.StatusOK || len(found) != want {
+			t.Errorf("%s: status %d, secrets %q", path, r.StatusCode, found)
+		}
+	}
+	w.wantPage(w.get(adminID, "/api/v1/logs"), http.StatusOK, `"note":"unencrypted"`)
+}
+
 // Backups are most important while the cluster has no leader.
 func TestBackupWithoutALeader(t *testing.T) {
 	for _, refusal := range []error{cluster.ErrNoLeader, cluster.ErrUnknown} {
@@ -102,7 +130,7 @@ func TestBackupWithoutALeader(t *testing.T) {
 		w.node.set(func(n *fakeNode) { n.proposeErr = refusal })
 		r := w.get(adminID, "/api/v1/backup")
 		w.want(r, http.StatusOK, "")
-		if _, _, err := store.Verify(t.Context(), bytes.NewReader(r.body), nil); err != nil {
+		if _, _, err := store.Verify(t.Context(), bytes.NewReader(r.body)); err != nil {
 			t.Error(err)
 		}
 	}

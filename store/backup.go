@@ -2,11 +2,13 @@ package store
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"hash"
 	"io"
 	"os"
 	"path/filepath"
@@ -27,11 +29,15 @@ import (
 //
 // The digest is at the end because the content is streamed from one read transaction, in one
 // pass. A reader may use the content only after it has checked the digest, as Receive does.
+//
+// An encrypted backup begins with "HADIRBK2", and the fingerprint of its key follows the header. Its chunks are an
+// age file of a whole plain backup. So it can be described, and checked for damage, without the key.
 
 const (
-	backupMagic = "HADIRBK1"
-	maxHeader   = 4 << 10
-	maxChunk    = 1 << 20
+	backupMagic    = "HADIRBK1"
+	encryptedMagic = "HADIRBK2"
+	maxHeader      = 4 << 10
+	maxChunk       = 1 << 20
 )
 
 // Header describes the state in a backup.
@@ -46,7 +52,12 @@ type Header struct {
 	Clock   attendance.Millis
 	Chain   attendance.Hash
 	Size    uint64 // bytes of state.db, before compression
+
+	Key Fingerprint // zero for a plain backup; not part of Encode
 }
+
+// Encrypted reports whether the backup needs a key.
+func (h Header) Encrypted() bool { return h.Key != Fingerprint{} }
 
 func headerOf(r *ReadTx) Header {
 	m := r.meta
@@ -93,26 +104,38 @@ func (s *Snapshot) Release() { s.tx.end() }
 
 // Write streams the snapshot to w as a backup. It stops between two chunks when ctx ends.
 func (s *Snapshot) Write(ctx context.Context, w io.Writer) error {
+	return writeBackup(ctx, w, s.Header, func(content io.Writer) error {
+		// One encoder thread: the writes of the raft log are more urgent than a snapshot.
+		z, err := zstd.NewWriter(content, zstd.WithEncoderConcurrency(1), zstd.WithEncoderLevel(zstd.SpeedFastest))
+		if err != nil {
+			return err
+		}
+		_, err = s.tx.WriteTo(z)
+		return errors.Join(err, z.Close())
+	})
+}
+
+// writeBackup writes the header, the content in chunks, and the digest.
+func writeBackup(ctx context.Context, w io.Writer, h Header, writeContent func(io.Writer) error) error {
 	sum := sha256.New()
 	out := bufio.NewWriterSize(io.MultiWriter(w, sum), 64<<10)
-	header := s.Header.Encode()
-	start := binary.BigEndian.AppendUint32([]byte(backupMagic), uint32(len(header)))
-	if _, err := out.Write(append(start, header...)); err != nil {
+	magic, key := backupMagic, []byte(nil)
+	if h.Encrypted() {
+		magic, key = encryptedMagic, h.Key[:]
+	}
+	header := h.Encode()
+	start := binary.BigEndian.AppendUint32([]byte(magic), uint32(len(header)))
+	if _, err := out.Write(slices.Concat(start, header, key)); err != nil {
 		return err
 	}
 	chunks := &chunkWriter{ctx: ctx, w: out}
-	// One encoder thread: the writes of the raft log are more urgent than a snapshot.
-	z, err := zstd.NewWriter(chunks, zstd.WithEncoderConcurrency(1), zstd.WithEncoderLevel(zstd.SpeedFastest))
-	if err != nil {
+	if err := writeContent(chunks); err != nil {
 		return err
 	}
-	if _, err := s.tx.WriteTo(z); err != nil {
-		return errors.Join(err, z.Close())
-	}
-	if err := errors.Join(z.Close(), chunks.length(0), out.Flush()); err != nil {
+	if err := errors.Join(chunks.length(0), out.Flush()); err != nil {
 		return err
 	}
-	_, err = w.Write(sum.Sum(nil))
+	_, err := w.Write(sum.Sum(nil))
 	return err
 }
 
@@ -148,7 +171,8 @@ func ReadHeader(r io.Reader) (Header, error) {
 	if _, err := io.ReadFull(r, start); err != nil {
 		return Header{}, damaged("cannot read the header", err)
 	}
-	if string(start[:len(backupMagic)]) != backupMagic {
+	magic := string(start[:len(backupMagic)])
+	if magic != backupMagic && magic != encryptedMagic {
 		return Header{}, fmt.Errorf("%w: not a hadir backup", ErrBackup)
 	}
 	n := binary.BigEndian.Uint32(start[len(backupMagic):])
@@ -163,18 +187,33 @@ func ReadHeader(r io.Reader) (Header, error) {
 	if err != nil {
 		return Header{}, damaged("cannot decode the header", err)
 	}
+	if magic == encryptedMagic {
+		if _, err := io.ReadFull(r, h.Key[:]); err != nil {
+			return Header{}, damaged("header is truncated", err)
+		}
+	}
 	if err := checkSchema("the backup", h.Schema, Schema); err != nil {
 		return Header{}, err
 	}
 	return h, nil
 }
 
-func damaged(what string, err error) error { return fmt.Errorf("%w: %s: %w", ErrBackup, what, err) }
+// damaged returns ErrBackup with its first cause.
+func damaged(what string, err error) error {
+	if errors.Is(err, ErrBackup) {
+		return err
+	}
+	return fmt.Errorf("%w: %s: %w", ErrBackup, what, err)
+}
 
-// Receive reads a backup into a new file in dir and verifies it: digest, length, schema, that the
+// Receive reads a plain backup into a new file in dir and verifies it: digest, length, schema, that the
 // content matches the header, and that the last events lead to the chain hash. The caller passes
 // the path to Replace or removes the file. An error leaves no file behind.
 func Receive(ctx context.Context, r io.Reader, dir string, opts Options) (path string, h Header, err error) {
+	in, err := openBackup(ctx, r)
+	if err != nil {
+		return "", Header{}, err
+	}
 	f, err := os.CreateTemp(dir, "state-*.incoming")
 	if err != nil {
 		return "", Header{}, err
@@ -184,71 +223,75 @@ func Receive(ctx context.Context, r io.Reader, dir string, opts Options) (path s
 			_ = os.Remove(f.Name()) // if this fails, CleanIncoming removes the file later
 		}
 	}()
-	h, _, err = receive(ctx, r, func(Header) io.Writer { return f })
-	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
+	if err := errors.Join(in.decompress(f), f.Sync(), f.Close()); err != nil {
 		return "", Header{}, err
 	}
 	opts.failpoint("receive.written")
-	if err := verifyReceived(f.Name(), h, opts); err != nil {
+	if err := verifyReceived(f.Name(), in.header, opts); err != nil {
 		return "", Header{}, err
 	}
-	return f.Name(), h, nil
+	return f.Name(), in.header, nil
 }
 
-// Verify reads a whole backup, checks its digest, length and compression, and returns the header
-// and the digest. Only Receive checks the content. progress, if not nil, is called with the number
-// of decompressed bytes so far and their total.
-func Verify(ctx context.Context, r io.Reader, progress func(done, size uint64)) (Header, attendance.Hash, error) {
-	return receive(ctx, r, func(h Header) io.Writer { return &counter{size: h.Size, progress: progress} })
-}
-
-// counter reports how many bytes were written to it.
-type counter struct {
-	done, size uint64
-	progress   func(done, size uint64)
-}
-
-func (c *counter) Write(p []byte) (int, error) {
-	c.done += uint64(len(p))
-	if c.progress != nil {
-		c.progress(c.done, c.size)
+// Verify reads a whole backup, checks its digest, and returns the header and the digest. Of a plain backup it also
+// checks length and compression. Only Receive checks the content.
+func Verify(ctx context.Context, r io.Reader) (Header, attendance.Hash, error) {
+	in, err := openBackup(ctx, r)
+	switch {
+	case err != nil:
+		return Header{}, attendance.Hash{}, err
+	case in.header.Encrypted():
+		err = in.drain()
+	default:
+		err = in.decompress(io.Discard)
 	}
-	return len(p), nil
+	return in.header, in.digest, err
 }
 
-// receive copies the content of a backup to the writer that to returns, and checks the digest.
-func receive(ctx context.Context, r io.Reader, to func(Header) io.Writer) (Header, attendance.Hash, error) {
-	var none attendance.Hash
-	sum := sha256.New()
-	buffered := bufio.NewReaderSize(r, 64<<10)
-	in := io.TeeReader(buffered, sum)
-	h, err := ReadHeader(in)
+// backupReader reads the content of a backup. It returns io.EOF only if the digest matches.
+type backupReader struct {
+	ctx    context.Context
+	r      io.Reader // writes to sum
+	sum    hash.Hash
+	header Header
+	left   int             // bytes of the present chunk
+	digest attendance.Hash // set after the last chunk
+	end    error           // set after the last chunk
+}
+
+// openBackup reads a backup up to its content.
+func openBackup(ctx context.Context, r io.Reader) (_ *backupReader, err error) {
+	c := &backupReader{ctx: ctx, sum: sha256.New()}
+	c.r = io.TeeReader(bufio.NewReaderSize(r, 64<<10), c.sum)
+	c.header, err = ReadHeader(c.r)
+	return c, err
+}
+
+// decompress copies the state in a plain backup to w.
+func (c *backupReader) decompress(w io.Writer) error {
+	z, err := zstd.NewReader(c, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(64<<20))
 	if err != nil {
-		return Header{}, none, err
-	}
-	chunks := &chunkReader{ctx: ctx, r: in}
-	z, err := zstd.NewReader(chunks, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(64<<20))
-	if err != nil {
-		return Header{}, none, err
+		return err
 	}
 	defer z.Close()
 	// One byte more than the header says is enough to detect a longer stream. The limit keeps a
 	// small stream that decompresses to a huge one from filling the disk.
-	n, err := io.Copy(to(h), io.LimitReader(z, int64(min(h.Size, 1<<62))+1))
-	if err := ctx.Err(); err != nil {
-		return Header{}, none, err
-	}
+	n, err := io.Copy(w, io.LimitReader(z, int64(min(c.header.Size, 1<<62))+1))
 	if err != nil {
-		return Header{}, none, damaged("cannot decompress the content", err)
+		return cmp.Or(c.ctx.Err(), damaged("cannot decompress the content", err))
 	}
-	if uint64(n) != h.Size {
-		return Header{}, none, fmt.Errorf("%w: length of the content differs from the %d bytes in the header", ErrBackup, h.Size)
+	if uint64(n) != c.header.Size {
+		return fmt.Errorf("%w: length of the content differs from the %d bytes in the header", ErrBackup, c.header.Size)
 	}
-	if _, err := io.Copy(io.Discard, chunks); err != nil {
-		return Header{}, none, damaged("content is truncated", err)
+	return c.drain()
+}
+
+// drain reads the rest of the backup.
+func (c *backupReader) drain() error {
+	if _, err := io.Copy(io.Discard, c); err != nil {
+		return cmp.Or(c.ctx.Err(), damaged("content is truncated", err))
 	}
-	digest := attendance.Hash(sum.Sum(nil))
-	return h, digest, checkDigest(buffered, digest)
+	return nil
 }
 
 func checkDigest(r io.Reader, digest attendance.Hash) error {
@@ -259,23 +302,17 @@ func checkDigest(r io.Reader, digest attendance.Hash) error {
 	if attendance.Hash(want) != digest {
 		return fmt.Errorf("%w: digest does not match the content", ErrBackup)
 	}
-	if n, err := io.Copy(io.Discard, io.LimitReader(r, 1)); err != nil || n > 0 {
+	if n, err := io.Copy(io.Discard, io.LimitReader(r, 1)); err != nil {
+		return damaged("cannot read the end", err)
+	} else if n > 0 {
 		return fmt.Errorf("%w: unexpected data after the digest", ErrBackup)
 	}
 	return nil
 }
 
-// chunkReader returns the bytes of the chunks, and io.EOF after the last one.
-type chunkReader struct {
-	ctx  context.Context
-	r    io.Reader
-	left int
-	done bool
-}
-
-func (c *chunkReader) Read(p []byte) (int, error) {
-	if c.done {
-		return 0, io.EOF
+func (c *backupReader) Read(p []byte) (int, error) {
+	if c.end != nil {
+		return 0, c.end
 	}
 	if c.left == 0 {
 		if err := c.ctx.Err(); err != nil {
@@ -290,8 +327,9 @@ func (c *chunkReader) Read(p []byte) (int, error) {
 			return 0, fmt.Errorf("%w: chunk has %d bytes, the limit is %d", ErrBackup, n, maxChunk)
 		}
 		if n == 0 {
-			c.done = true
-			return 0, io.EOF
+			c.digest = attendance.Hash(c.sum.Sum(nil))
+			c.end = cmp.Or(checkDigest(c.r, c.digest), io.EOF)
+			return 0, c.end
 		}
 		c.left = int(n)
 	}
@@ -316,7 +354,7 @@ func verifyReceived(path string, want Header, opts Options) error {
 	}
 	return errors.Join(s.View(func(read *ReadTx) error {
 		got := headerOf(read)
-		got.Size, got.Schema = want.Size, want.Schema // receive has compared the length, and this program opens older schemas
+		got.Size, got.Schema = want.Size, want.Schema // decompress has compared the length, and this program opens older schemas
 		if got != want {
 			return fmt.Errorf("%w: content does not match the header", ErrBackup)
 		}

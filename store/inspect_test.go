@@ -18,15 +18,9 @@ func TestVerifyDetectsDamage(t *testing.T) {
 	s := newState(t)
 	fill(t, s, 50, 10)
 	good := backup(t, s)
-	var done, size uint64
-	h, sum, err := Verify(context.Background(), bytes.NewReader(good), func(d, s uint64) {
-		if d < done {
-			t.Errorf("progress went back from %d to %d", done, d)
-		}
-		done, size = d, s
-	})
-	if err != nil || h.Seq != 50 || sum != attendance.Hash(good[len(good)-32:]) || done != h.Size || size != h.Size {
-		t.Errorf("%+v, %s, %d of %d, %v", h, sum, done, size, err)
+	h, sum, err := Verify(context.Background(), bytes.NewReader(good))
+	if err != nil || h.Seq != 50 || sum != attendance.Hash(good[len(good)-32:]) {
+		t.Errorf("%+v, %s, %v", h, sum, err)
 	}
 	decoded, err := DecodeHeader(h.Encode())
 	if err != nil || decoded != h {
@@ -35,10 +29,10 @@ func TestVerifyDetectsDamage(t *testing.T) {
 	for at := 0; at < len(good); at += 97 {
 		bad := bytes.Clone(good)
 		bad[at] ^= 1
-		if _, _, err := Verify(context.Background(), bytes.NewReader(bad), nil); err == nil {
+		if _, _, err := Verify(context.Background(), bytes.NewReader(bad)); err == nil {
 			t.Fatalf("backup with a flipped bit in byte %d was accepted", at)
 		}
-		if _, _, err := Verify(context.Background(), bytes.NewReader(good[:at]), nil); !errors.Is(err, ErrBackup) {
+		if _, _, err := Verify(context.Background(), bytes.NewReader(good[:at])); !errors.Is(err, ErrBackup) {
 			t.Fatalf("truncated to %d bytes: %v", at, err)
 		}
 	}

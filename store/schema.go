@@ -28,6 +28,8 @@ var (
 	ErrNotFound = errors.New("not found")
 	// ErrBackup: the stream is not a backup, or differs from what was written.
 	ErrBackup = errors.New("backup is damaged or incomplete")
+	// ErrBackupKey: the key of an encrypted backup is missing.
+	ErrBackupKey = errors.New("backup is encrypted with another cluster key")
 )
 
 // Buckets of state.db.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"slices"
 	"strings"
 )
 
@@ -24,6 +25,7 @@ const (
 const (
 	infoGossipKey = "hadir/v1 gossip key"
 	infoMirrorKey = "hadir/v1 mirror key"
+	infoBackupKey = "hadir/v1 backup key"
 	infoCASeed    = "hadir/v1 ca seed"
 	infoCASerial  = "hadir/v1 ca serial"
 )
@@ -129,6 +131,12 @@ func (ks Keys) GossipKeys() ([][]byte, error) {
 // MirrorKeys returns the keys that authenticate copies of check-ins outside of the cluster, each of
 // 32 bytes. The first one signs. They are secrets.
 func (ks Keys) MirrorKeys() ([][]byte, error) { return ks.derive(infoMirrorKey) }
+
+// BackupKeys returns the keys of backups, each of 32 bytes. The first one encrypts. The last one belongs to the
+// DevelopmentKeys, whose backups any cluster may restore. They are secrets.
+func (ks Keys) BackupKeys() ([][]byte, error) {
+	return Keys{keys: slices.Concat(ks.keys, DevelopmentKeys().keys)}.derive(infoBackupKey)
+}
 
 func (ks Keys) derive(info string) ([][]byte, error) {
 	out := make([][]byte, 0, len(ks.keys))

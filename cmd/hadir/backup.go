@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 
 	"hadir/attendance"
+	"hadir/cluster/transport"
 	"hadir/cmd/hadir/internal/logs"
 	"hadir/cmd/hadir/internal/progress"
 	"hadir/cmd/hadir/internal/serve"
@@ -22,6 +23,8 @@ type backupCmd struct {
 	File  string `arg:"" help:"File to write; - for standard output."`
 	URL   string `help:"URL of any node or of the load balancer." default:"http://127.0.0.1:8080"`
 	Force bool   `help:"Overwrite the file if it exists."`
+
+	Unencrypted bool `help:"Skip the encryption with the cluster key. The file then lets its reader sign in as any user."`
 }
 
 // Run implements the command.
@@ -36,7 +39,7 @@ func (c *backupCmd) Run(proc *process) error {
 	if err != nil {
 		return err
 	}
-	in, err := client.Backup(ctx)
+	in, err := client.Backup(ctx, c.Unencrypted)
 	if err != nil {
 		return err
 	}
@@ -118,8 +121,8 @@ func syncDir(dir string) error {
 // receiveBackup copies a backup to out and verifies it.
 func receiveBackup(ctx context.Context, proc *process, in io.Reader, out io.Writer) (store.Header, attendance.Hash, error) {
 	bar := proc.bar("backup")
-	counted := &countingReader{r: io.TeeReader(in, out)}
-	h, sum, err := store.Verify(ctx, counted, func(done, size uint64) { bar.Set(counted.n, float64(done)/float64(size)) })
+	counted := &countingReader{r: io.TeeReader(in, out), seen: func(n int64) { bar.Set(n, -1) }}
+	h, sum, err := store.Verify(ctx, counted)
 	if err != nil {
 		bar.Stop()
 		return h, sum, err
@@ -133,13 +136,13 @@ func receiveBackup(ctx context.Context, proc *process, in io.Reader, out io.Writ
 type countingReader struct {
 	r    io.Reader
 	n    int64
-	seen func(n int64) // called with the new count after each read; may be nil
+	seen func(n int64) // called with the new count after each read
 }
 
 func (c *countingReader) Read(p []byte) (int, error) {
 	n, err := c.r.Read(p)
 	c.n += int64(n)
-	if n > 0 && c.seen != nil {
+	if n > 0 {
 		c.seen(c.n)
 	}
 	return n, err
@@ -151,7 +154,19 @@ func (proc *process) bar(label string) *progress.Bar {
 }
 
 func describeBackup(out io.Writer, h store.Header, sum attendance.Hash) error {
-	_, err := fmt.Fprintf(out, "cluster %s, epoch %d, index %d, term %d, schema %d\n"+
+	public, err := transport.DevelopmentKeys().BackupKeys()
+	if err != nil {
+		return err
+	}
+	switch {
+	case !h.Encrypted():
+		fmt.Fprintln(out, "not encrypted")
+	case h.Key == store.FingerprintOf(public[0]):
+		fmt.Fprintln(out, "not protected: the cluster runs without a cluster key")
+	default:
+		fmt.Fprintf(out, "encrypted: a restore needs the cluster key with the fingerprint %s\n", h.Key)
+	}
+	_, err = fmt.Fprintf(out, "cluster %s, epoch %d, index %d, term %d, schema %d\n"+
 		"events up to %d, the last one decided %s\n%s uncompressed, SHA-256 %s\n",
 		h.Cluster, h.Epoch, h.Index, h.Term, h.Schema, h.Seq, formatTime(h.Clock), progress.Bytes(int64(h.Size)), sum)
 	return err

@@ -8,14 +8,17 @@ import (
 	"os"
 	"strings"
 
+	"hadir/cluster/transport"
+	"hadir/internal/api"
 	"hadir/store"
 )
 
 // restoreCmd restores a backup.
 type restoreCmd struct {
 	access
-	File string `arg:"" help:"Backup file."`
-	URL  string `help:"URL of a node of the empty cluster." default:"http://127.0.0.1:8080"`
+	File    string `arg:"" help:"Backup file."`
+	URL     string `help:"URL of a node of the empty cluster." default:"http://127.0.0.1:8080"`
+	KeyFile string `help:"File with the cluster key of the backup, if the empty cluster has another one." placeholder:"FILE"`
 }
 
 // Run implements the command.
@@ -42,7 +45,7 @@ func (c *restoreCmd) Run(proc *process) error {
 			fmt.Fprintln(proc.stderr, "restoring …")
 		}
 	}
-	done, err := client.Restore(ctx, &countingReader{r: f, seen: sent}, size)
+	done, err := c.send(ctx, client, &countingReader{r: f, seen: sent}, size)
 	if err != nil {
 		bar.Stop()
 		return err
@@ -53,6 +56,34 @@ func (c *restoreCmd) Run(proc *process) error {
 	}
 	_, err = fmt.Fprintln(proc.stdout, "All sessions have ended: sign in again with the passwords of the backup.")
 	return err
+}
+
+// send sends a backup to the cluster. With --key-file it decrypts the backup first, so the nodes never get the old key.
+func (c *restoreCmd) send(ctx context.Context, client api.Client, backup io.Reader, size int64) (api.Restored, error) {
+	if c.KeyFile == "" {
+		return client.Restore(ctx, backup, size)
+	}
+	keys, err := readBackupKeys(c.KeyFile)
+	if err != nil {
+		return api.Restored{}, fmt.Errorf("--key-file: %w", err)
+	}
+	plain, err := store.Decrypt(ctx, backup, keys)
+	if err != nil {
+		return api.Restored{}, err
+	}
+	return client.Restore(ctx, plain, -1)
+}
+
+func readBackupKeys(path string) ([][]byte, error) {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	keys, err := transport.ParseKeys(string(text))
+	if err != nil {
+		return nil, err
+	}
+	return keys.BackupKeys()
 }
 
 // checkBackup verifies a backup, seeks back to its start and returns its size.
@@ -66,7 +97,7 @@ func checkBackup(ctx context.Context, proc *process, f *os.File) (size int64, er
 	}
 	bar := proc.bar("checking")
 	counted := &countingReader{r: f, seen: func(n int64) { bar.Set(n, float64(n)/float64(info.Size())) }}
-	h, sum, err := store.Verify(ctx, counted, nil)
+	h, sum, err := store.Verify(ctx, counted)
 	if err != nil {
 		bar.Stop()
 		return 0, err

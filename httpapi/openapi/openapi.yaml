@@ -1380,17 +1380,22 @@ paths:
       tags: [Cluster]
       summary: Create a backup
       description: >-
-        A consistent copy of all decisions, taken from this node while it runs. It contains password hashes and keys,
-        so protect it accordingly. hadir backup verifies it and hadir restore restores it. Without a leader the backup
+        A consistent copy of all decisions, taken from this node while it runs. It is encrypted with the cluster
+        key. hadir backup verifies it and hadir restore restores it. Without a leader the backup
         may lack the latest decisions of other nodes.
       x-access: {admin: allowed}
       x-problems: [busy]
+      parameters:
+        - name: unencrypted
+          in: query
+          description: Skip the encryption. The backup then reveals password hashes and the secret that signs sessions.
+          schema: {type: boolean}
       responses:
         '200':
           description: The backup, which ends with its SHA-256.
           headers: {Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}}
           content:
-            application/octet-stream: {schema: {type: string}, example: HADIRBK1}
+            application/octet-stream: {schema: {type: string}, example: HADIRBK2}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/cluster:
     get:
@@ -1700,13 +1705,14 @@ paths:
       summary: Restore a backup into an empty cluster
       description: >-
         For a newly founded cluster with all nodes reachable. The backup may have any size, and is verified before
-        anything changes. Afterwards the cluster has a new epoch, all sessions have ended, and the passwords are those of the backup.
+        anything changes. If it is encrypted, the nodes must have its cluster key.
+        Afterwards the cluster has a new epoch, all sessions have ended, and the passwords are those of the backup.
       x-access: {admin: allowed}
       x-problems: [busy, incomplete_cluster, invalid_backup, no_space, not_empty]
       requestBody:
         required: true
         content:
-          application/octet-stream: {schema: {type: string}, example: HADIRBK1}
+          application/octet-stream: {schema: {type: string}, example: HADIRBK2}
       responses:
         '200':
           description: The restored backup. Nodes in waiting receive it later and have no vote until then.

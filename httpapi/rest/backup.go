@@ -39,7 +39,9 @@ const (
 // getBackup streams a backup of this node. It is recorded first, so that the backup contains
 // all earlier decisions.
 func (a *API) getBackup(r *auth.Request) error {
-	if err := r.Query().Done(); err != nil {
+	q := r.Query("unencrypted")
+	plain := q.Flag("unencrypted")
+	if err := q.Done(); err != nil {
 		return err
 	}
 	if r.HTTP.Method == http.MethodHead {
@@ -49,7 +51,7 @@ func (a *API) getBackup(r *auth.Request) error {
 		return web.NewProblem(web.CodeBusy, "Another backup or a restore is running on this node.")
 	}
 	defer a.copying.Unlock()
-	index, err := a.recordBackup(r)
+	index, err := a.recordBackup(r, plain)
 	if err != nil {
 		return err
 	}
@@ -66,7 +68,12 @@ func (a *API) getBackup(r *auth.Request) error {
 	h.Set("Content-Disposition", fmt.Sprintf(`attachment; filename="hadir-%s-%d-%d.backup"`, head.Cluster.String()[:4], head.Epoch, head.Seq))
 	r.Saw(head.Index)
 	r.Writer().WriteHeader(http.StatusOK)
-	if err := snapshot.Write(r.Context(), steadyWriter{r.Request}); err != nil {
+	if plain {
+		err = snapshot.Write(r.Context(), steadyWriter{r.Request})
+	} else {
+		err = snapshot.WriteEncrypted(r.Context(), steadyWriter{r.Request}, a.BackupKey)
+	}
+	if err != nil {
 		// The body ends without its last chunk, so the client knows that it is incomplete.
 		a.Log.Warn("backup failed", "request", r.ID, "error", err)
 		panic(http.ErrAbortHandler)
@@ -77,8 +84,12 @@ func (a *API) getBackup(r *auth.Request) error {
 
 // recordBackup writes a backup to the audit log and returns the raft index of that. Without
 // a leader the backup is created all the same, because then it is needed most.
-func (a *API) recordBackup(r *auth.Request) (uint64, error) {
-	result, err := r.Audit(r.Context(), "", attendance.Audit{Action: "backup.taken", Subject: a.Node.Name()})
+func (a *API) recordBackup(r *auth.Request, plain bool) (uint64, error) {
+	audit := attendance.Audit{Action: "backup.taken", Subject: a.Node.Name()}
+	if plain {
+		audit.Note = "unencrypted"
+	}
+	result, err := r.Audit(r.Context(), "", audit)
 	if errors.Is(err, cluster.ErrNoLeader) || errors.Is(err, cluster.ErrUnknown) {
 		a.Log.Warn("backup without a leader is not in the audit log and may lack decisions of other nodes", "request", r.ID, "by", r.User.ID)
 		return 0, nil
@@ -155,6 +166,7 @@ func restoreProblem(err error) error {
 	const unchanged = ". Nothing has changed."
 	return web.Explain(err, []web.Known{
 		{Err: store.ErrBackup, Code: web.CodeInvalidBackup, Detail: err.Error() + unchanged},
+		{Err: store.ErrBackupKey, Code: web.CodeInvalidBackup, Detail: err.Error() + unchanged},
 		{Err: store.ErrFutureSchema, Code: web.CodeInvalidBackup, Detail: err.Error() + unchanged},
 		{Err: cluster.ErrNotEmpty, Code: web.CodeNotEmpty, Detail: err.Error() + unchanged},
 		{Err: cluster.ErrIncomplete, Code: web.CodeIncomplete, Detail: err.Error() + unchanged},

@@ -36,6 +36,8 @@ type Config struct {
 	Jobs     operator.Jobs
 	Cache    Cache              // nil if nodes share no results
 	Accounts []operator.Account // of a demo
+
+	BackupKey []byte
 }
 
 // API serves the routes. Its methods may be called concurrently.

@@ -14,13 +14,17 @@ const stallTimeout = time.Minute
 
 var errStalled = errors.New("no data for a minute")
 
-// Backup starts the download of a backup. Read fails when no data arrives for a minute. The
-// caller must close the reader.
-func (c Client) Backup(ctx context.Context) (io.ReadCloser, error) {
+// Backup starts the download of a backup, which is encrypted unless plain is set. Read fails when no data arrives for
+// a minute. The caller must close the reader.
+func (c Client) Backup(ctx context.Context, plain bool) (io.ReadCloser, error) {
+	path := "/api/v1/backup"
+	if plain {
+		path += "?unencrypted=true"
+	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	b := &download{ctx: ctx, cancel: cancel, base: c.Base}
 	b.stall = time.AfterFunc(stallTimeout, func() { cancel(errStalled) })
-	resp, err := c.transfer(ctx, http.MethodGet, "/api/v1/backup", nil, 0) //nolint:bodyclose // Close does
+	resp, err := c.transfer(ctx, http.MethodGet, path, nil, 0) //nolint:bodyclose // Close does
 	if err != nil {
 		b.stall.Stop()
 		cancel(nil)
@@ -68,7 +72,7 @@ type Restored struct {
 	Waiting []string `json:"waiting"`
 }
 
-// Restore sends a backup of size bytes to an empty cluster, and returns after it is restored.
+// Restore sends a backup to an empty cluster, and returns after it is restored. size is in bytes; -1 if it is unknown.
 func (c Client) Restore(ctx context.Context, backup io.Reader, size int64) (Restored, error) {
 	resp, err := c.transfer(ctx, http.MethodPost, "/api/v1/restore", backup, size) //nolint:bodyclose // read does
 	if err != nil {

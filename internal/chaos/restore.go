@@ -84,7 +84,7 @@ func (c *run) takeBackup(ctx context.Context) ([]byte, error) {
 	if err := c.load.Progress(ctx, c.Rate); err != nil {
 		return nil, err
 	}
-	body, err := c.Admin.Backup(ctx)
+	body, err := c.Admin.Backup(ctx, false)
 	if err != nil {
 		return nil, fmt.Errorf("backup: %w", err)
 	}

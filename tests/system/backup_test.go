@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -96,6 +97,10 @@ func TestBackupTakenUnderLoadIsRestored(t *testing.T) {
 	restore := func(file string) (string, error) {
 		return command(t, "restore", file, "--url", followers[0].URL, "--token", to.Admin.Token)
 	}
+	download, err := to.Admin.Backup(within(t, 20*time.Second), false)
+	must(t, err)
+	own, err := io.ReadAll(download) // with a key that the nodes have
+	must(t, errors.Join(err, download.Close()))
 	before := clusterEpoch{}
 	must(t, to.Admin.Get(within(t, 10*time.Second), "/api/v1/cluster", &before))
 	for name, change := range map[string]func([]byte) []byte{
@@ -108,11 +113,16 @@ func TestBackupTakenUnderLoadIsRestored(t *testing.T) {
 		if out, err := restore(path); err == nil || !strings.Contains(out, "backup is damaged") {
 			t.Errorf("a %s backup: %v\n%s", name, err, out)
 		}
+		bad = change(bytes.Clone(own))
 		var problem *api.Problem
 		if _, err := to.At(followers[0]).Restore(t.Context(), bytes.NewReader(bad), int64(len(bad))); !errors.As(err, &problem) || problem.Code != "invalid_backup" {
 			t.Errorf("a %s backup, sent without a check by the client: %v", name, err)
 		}
 	}
+	if out, err := restore(file); err == nil || !strings.Contains(out, "encrypted with another cluster key") {
+		t.Errorf("restore without the key: %v\n%s", err, out)
+	}
+	must(t, os.Symlink(c.KeyFile, filepath.Join(dir, "old.key")))
 	after := clusterEpoch{}
 	must(t, to.Admin.Get(within(t, 10*time.Second), "/api/v1/cluster", &after))
 	if after != before {

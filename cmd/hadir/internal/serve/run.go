@@ -210,11 +210,15 @@ func (n *running) leave() store.OutboxDepth {
 }
 
 func (n *running) startHTTP(measure *metrics.Metrics) error {
+	backupKeys, err := n.keys.BackupKeys()
+	if err != nil {
+		return err
+	}
 	n.journal = journal.New(n.node.Own(), n.clock, n.log)
 	config := httpapi.Config{
 		Node: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, Metrics: measure, TrustedProxies: n.proxies,
 		Journal: n.journal, Queue: n.queue, Backlog: n.backlog, Jobs: n.jobs, Webhooks: n.webhooks,
-		Archive: n.node, Exports: n.exporter, Watcher: n.node,
+		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node,
 		StreamLimits: stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
 	}
 	if n.cache != nil {
@@ -230,7 +234,6 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		}
 		config.Accounts = n.accounts
 	}
-	var err error
 	if n.api, err = httpapi.New(config); err != nil {
 		return err
 	}
