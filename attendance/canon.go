@@ -351,6 +351,9 @@ func (b Promote) canon(c codec)       { c.fields(&b.From, &b.To, (*int32)(&b.On)
 func (b UndoPromotion) canon(c codec) { c.fields(&b.From) }
 func (BeginDay) canon(codec)          {}
 
+func (b ListSession) canon(c codec) { SessionEnd{b.UserID, b.ID}.canon(c) }
+func (b EndSession) canon(c codec)  { SessionEnd{b.UserID, b.ID}.canon(c) }
+
 func (b PutGroup) canon(c codec) {
 	c.fields(&b.GroupID, &b.Name, (*uint8)(&b.Kind), &b.AddMembers, &b.RemoveMembers, &b.AddTeachers, &b.RemoveTeachers)
 }

@@ -235,7 +235,7 @@ func examples() []example {
 		AuditNoted:     AuditNote{Action: "backup.taken", Subject: "n1", Note: "by hand"},
 		CommandRefused: Refusal{Op: OpPutUser, Reason: EmailTaken, Subject: 7},
 		MembershipSet:  MembershipChange{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
-		Promoted:       promotion, PromotionUndone: promotion,
+		Promoted:       promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
 	}
 	named := DefaultParams()
 	named.School = "SMAN 1"
@@ -298,6 +298,8 @@ func exampleBodies() []Body {
 		Promote{From: 4, To: 5, On: 20647, Except: []uint64{7}},
 		UndoPromotion{From: 4},
 		BeginDay{},
+		ListSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
+		EndSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
 	}
 }
 
@@ -353,6 +355,9 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 		"check_in Age": true, "check_in WallClock": true, "check_in ReceivedAt": true, "check_in Recorded": true, "check_in ClaimTrusted": true,
 		"put_user PasswordHash": true, "set_password PasswordHash": true, "rotate_secret Value": true, "put_token Hash": true,
 	}
+	for _, field := range []string{"Epoch", "Global", "Issued", "Expires", "Device"} { // the id determines them
+		added["list_session "+field], added["end_session "+field] = true, true
+	}
 	seen := map[BodyHash]string{}
 	for _, body := range exampleBodies() {
 		name := body.Op().String()
@@ -370,7 +375,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 				switch f := changed.Field(i); f.Kind() {
 				case reflect.Bool:
 					f.SetBool(true)
-				case reflect.Uint8:
+				case reflect.Uint8, reflect.Uint64:
 					f.SetUint(1)
 				case reflect.Int64:
 					f.SetInt(1)

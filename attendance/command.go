@@ -15,10 +15,13 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 3
+const Level uint32 = 4
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
+
+// AccountsLevel is the lowest command level with stored sessions and temporary passwords.
+const AccountsLevel = 4
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -75,6 +78,8 @@ type Command struct {
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
+	case ListSession, EndSession:
+		return AccountsLevel
 	case Join, Promote, UndoPromotion, BeginDay:
 		return PeopleLevel
 	case PutUser:
@@ -124,13 +129,15 @@ const (
 	OpPromote          Op = 20
 	OpUndoPromotion    Op = 21
 	OpBeginDay         Op = 22
+	OpListSession      Op = 23
+	OpEndSession       Op = 24
 )
 
 // Quiet reports whether the operation has no event of its own. Such operations are maintenance of the
 // cluster itself, and no user proposes them.
 func (op Op) Quiet() bool {
 	switch op {
-	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay:
+	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession:
 		return true
 	}
 	return false
@@ -145,7 +152,8 @@ var opNames = map[Op]string{
 	OpSetLevel: "set_level", OpRotateSecret: "rotate_secret", OpBumpSessionEpoch: "bump_session_epoch",
 	OpExportMark: "export_mark", OpResolve: "resolve", OpPrune: "prune", OpVerify: "verify", OpPutToken: "put_token",
 	OpRevokeToken: "revoke_token", OpAudit: "audit", OpJoin: "join", OpPromote: "promote",
-	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day",
+	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
+	OpEndSession: "end_session",
 }
 
 // CheckIn records an arrival or a departure.
@@ -213,7 +221,8 @@ func (b PutUser) extended() bool { return b.Sex != 0 || len(b.Identifiers) > 0 }
 // DeactivateUser ends the rights and sessions of a user. Earlier records stay.
 type DeactivateUser struct{ UserID uint64 }
 
-// SetPassword replaces the password and ends the user's sessions.
+// SetPassword replaces the password and ends the user's sessions. A password that another user sets, here or by
+// PutUser, is temporary.
 type SetPassword struct {
 	UserID       uint64
 	PasswordHash string
@@ -334,6 +343,8 @@ func (Join) Op() Op             { return OpJoin }
 func (Promote) Op() Op          { return OpPromote }
 func (UndoPromotion) Op() Op    { return OpUndoPromotion }
 func (BeginDay) Op() Op         { return OpBeginDay }
+func (ListSession) Op() Op      { return OpListSession }
+func (EndSession) Op() Op       { return OpEndSession }
 
 // Check returns an error if the command is invalid, whatever the state is. The HTTP API calls it
 // before it proposes a command, and decoding calls it again, so both apply the same rules.

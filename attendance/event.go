@@ -53,6 +53,7 @@ const (
 	MembershipSet   EventType = 26 // [MembershipChange]
 	Promoted        EventType = 27 // [Promotion]
 	PromotionUndone EventType = 28 // [Promotion]
+	SignedOut       EventType = 29 // [SessionEnd]
 )
 
 // String returns the name used in the API and in streams.
@@ -77,6 +78,7 @@ var eventNames = map[EventType]string{
 	SecretRotated: "secret.rotated", TokenCreated: "token.created", TokenUpdated: "token.updated",
 	TokenRevoked: "token.revoked", AuditNoted: "audit.noted", CommandRefused: "command.refused",
 	MembershipSet: "group.membership_set", Promoted: "group.promoted", PromotionUndone: "group.promotion_undone",
+	SignedOut: "user.signed_out",
 }
 
 // Detail is the content of an event besides its header. The set of implementations is closed.
@@ -119,6 +121,12 @@ type UserChange struct{ User User }
 type SessionsChange struct {
 	UserID uint64 // 0 for all users
 	Epoch  uint64
+}
+
+// SessionEnd is the end of one session.
+type SessionEnd struct {
+	UserID uint64
+	ID     SessionID
 }
 
 // GroupChange is a group after the change, with the users that were added and removed.
@@ -275,7 +283,7 @@ var emptyDetails = map[EventType]Detail{
 	ParamsSet: ParamsChange{}, ClockSet: ClockChange{}, SecretRotated: SecretChange{},
 	TokenCreated: TokenChange{}, TokenUpdated: TokenChange{}, TokenRevoked: TokenChange{},
 	AuditNoted: AuditNote{}, CommandRefused: Refusal{},
-	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{},
+	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{}, SignedOut: SessionEnd{},
 }
 
 func (t Tap) canon(c codec) Detail {
@@ -328,6 +336,11 @@ func (d UserChange) canon(c codec) Detail {
 
 func (d SessionsChange) canon(c codec) Detail {
 	c.fields(&d.UserID, &d.Epoch)
+	return d
+}
+
+func (d SessionEnd) canon(c codec) Detail {
+	c.fields(&d.UserID, (*uint64)(&d.ID))
 	return d
 }
 

@@ -176,6 +176,8 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 		return GroupChange{
 			Group: anyGroup(t), AddedMembers: anyIDs(t), RemovedMembers: anyIDs(t), AddedTeachers: anyIDs(t), RemovedTeachers: anyIDs(t),
 		}
+	case SignedOut:
+		return SessionEnd{UserID: anyUint(t), ID: SessionID(anyUint(t))}
 	case MembershipSet:
 		return MembershipChange{GroupID: anyUint(t), Users: anyIDs(t), AsTeachers: anyBool(t), Period: Period{anyDay(t), anyDay(t)}}
 	case Promoted, PromotionUndone:
@@ -197,7 +199,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	return nil
 }
 
-const lastEventType = PromotionUndone
+const lastEventType = SignedOut
 
 func anySalt(t *rapid.T) (s Salt) {
 	copy(s[:], rapid.SliceOfN(rapid.Byte(), len(s), len(s)).Draw(t, "salt"))
@@ -288,7 +290,11 @@ func validParams(t *rapid.T) Params {
 
 func validDay(t *rapid.T) Day { return Day(rapid.Int32Range(1, int32(Forever)-1).Draw(t, "day")) }
 
-const lastOp = OpBeginDay
+func validSession(t *rapid.T) Session {
+	return Session{validID(t), SessionID(anyUint(t)), anyUint(t), anyUint(t), validMillis(t), validMillis(t), "Chrome"}
+}
+
+const lastOp = OpEndSession
 
 func validBody(t *rapid.T, op Op) Body {
 	switch op {
@@ -341,6 +347,10 @@ func validBody(t *rapid.T, op Op) Body {
 		return Promote{From: from, To: from - 1, On: validDay(t), Except: validIDs(t)}
 	case OpUndoPromotion:
 		return UndoPromotion{From: validID(t)}
+	case OpListSession:
+		return ListSession(validSession(t))
+	case OpEndSession:
+		return EndSession(validSession(t))
 	case OpBeginDay:
 		return BeginDay{}
 	case OpSetParams:

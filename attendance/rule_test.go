@@ -206,7 +206,7 @@ func inverse[T ~uint8](t *testing.T, what string, first, last T, word func(T) st
 
 // Only maintenance operations of the cluster leave no event.
 func TestQuietOperations(t *testing.T) {
-	quiet := map[Op]bool{OpVerify: true, OpPrune: true, OpSetLevel: true, OpExportMark: true, OpBeginDay: true}
+	quiet := map[Op]bool{OpVerify: true, OpPrune: true, OpSetLevel: true, OpExportMark: true, OpBeginDay: true, OpListSession: true}
 	for op := OpCheckIn; op <= lastOp; op++ {
 		if op.Quiet() != quiet[op] {
 			t.Errorf("%s: quiet %v", op, op.Quiet())

@@ -319,6 +319,15 @@ var decoders = map[Op]func([]byte) (Body, error){
 	}),
 	OpUndoPromotion: decoder(func(m *pb.UndoPromotion) (Body, error) { return UndoPromotion{From: m.From}, nil }),
 	OpBeginDay:      decoder(func(*pb.BeginDay) (Body, error) { return BeginDay{}, nil }),
+	OpListSession:   decoder(func(m *pb.Session) (Body, error) { return ListSession(sessionOf(m)), nil }),
+	OpEndSession:    decoder(func(m *pb.Session) (Body, error) { return EndSession(sessionOf(m)), nil }),
+}
+
+func sessionOf(m *pb.Session) Session {
+	return Session{
+		UserID: m.UserId, ID: SessionID(m.Id), Epoch: m.Epoch, Global: m.Global,
+		Issued: Millis(m.IssuedMs), Expires: Millis(m.ExpiresMs), Device: m.Device,
+	}
 }
 
 var (
@@ -434,3 +443,12 @@ func (b Promote) wire() message {
 }
 func (b UndoPromotion) wire() message { return &pb.UndoPromotion{From: b.From} }
 func (BeginDay) wire() message        { return &pb.BeginDay{} }
+
+func (b ListSession) wire() message {
+	return &pb.Session{
+		UserId: b.UserID, Id: uint64(b.ID), Epoch: b.Epoch, Global: b.Global,
+		IssuedMs: int64(b.Issued), ExpiresMs: int64(b.Expires), Device: b.Device,
+	}
+}
+
+func (b EndSession) wire() message { return ListSession(b).wire() }

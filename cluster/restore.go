@@ -137,7 +137,7 @@ func (r *restorer) check(ctx context.Context) error {
 			switch {
 			case err != nil:
 				found = err
-			case e.Principal.Kind != attendance.SystemPrincipal && e.Type != attendance.AuditNoted:
+			case e.Principal.Kind != attendance.SystemPrincipal && e.Type != attendance.AuditNoted && e.Type != attendance.SignedOut:
 				found = fmt.Errorf("%w: it was changed already (event %d, %s): restore into a new cluster, with empty data "+
 					"directories", ErrNotEmpty, seq, e.Type)
 			}

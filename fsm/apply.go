@@ -148,6 +148,10 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.setPassword(body)
 	case attendance.BumpSessionEpoch:
 		return a.bumpSessionEpoch(body)
+	case attendance.ListSession:
+		return a.quiet(a.listSession(body))
+	case attendance.EndSession:
+		return a.endSession(body)
 	case attendance.PutGroup:
 		return a.putGroup(body)
 	case attendance.DeleteGroup:

@@ -68,10 +68,8 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	if err := a.saveUser(u, old); err != nil {
 		return attendance.Outcome{}, err
 	}
-	if b.PasswordHash != "" {
-		if err := a.PutPasswordHash(u.ID, b.PasswordHash); err != nil {
-			return attendance.Outcome{}, err
-		}
+	if err := a.savePassword(u.ID, b.PasswordHash); err != nil {
+		return attendance.Outcome{}, err
 	}
 	return a.decide(typ, attendance.UserChange{User: u})
 }
@@ -105,6 +103,18 @@ func (a *applier) saveUser(u, old attendance.User) error {
 	return a.PutUser(u, old)
 }
 
+// savePassword stores a password hash, unless it is empty.
+func (a *applier) savePassword(user uint64, hash string) error {
+	if hash == "" {
+		return nil
+	}
+	byOther := a.Principal.Kind == attendance.UserPrincipal && a.Principal.ID != user
+	return errors.Join(
+		a.PutPasswordHash(user, hash),
+		a.SetTemporaryPassword(user, byOther && a.level >= attendance.AccountsLevel),
+	)
+}
+
 func (a *applier) bumpSessionEpoch(b attendance.BumpSessionEpoch) (attendance.Outcome, error) {
 	if b.UserID == 0 {
 		var epoch uint64
@@ -130,10 +140,8 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 	case !ok:
 		return a.refuse(attendance.UnknownUser, id)
 	}
-	if passwordHash != "" {
-		if err := a.PutPasswordHash(id, passwordHash); err != nil {
-			return attendance.Outcome{}, err
-		}
+	if err := a.savePassword(id, passwordHash); err != nil {
+		return attendance.Outcome{}, err
 	}
 	u := old
 	u.SessionEpoch++

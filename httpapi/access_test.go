@@ -132,6 +132,10 @@ var probes = map[string]probe{
 	"DELETE /api/v1/users/{id}":                                  {path: "/api/v1/users/{user}", want: []int{http.StatusConflict}}, // the last admin
 	"POST /api/v1/users/{id}/password":                           {path: "/api/v1/users/{user}/password", body: `{"password":"rahasia banget","current_password":"rahasia"}`},
 	"DELETE /api/v1/users/{id}/sessions":                         {path: "/api/v1/users/{user}/sessions"},
+	"GET /api/v1/users/{id}/sessions":                            {path: "/api/v1/users/{user}/sessions"},
+	"DELETE /api/v1/users/{id}/sessions/{session}":               {path: "/api/v1/users/{user}/sessions/1"},
+	"POST /account/password":                                     {body: passwordForm("rahasia", "rahasia banget", "rahasia banget"), media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /account/sessions":                                     {body: "session=1", media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /api/v1/groups":                                         {shows: `"name":"X-{group}"`, noOwn: true},
 	"POST /api/v1/groups":                                        {body: `{"name":"X-3","kind":"class"}`},
 	"GET /api/v1/groups/{id}":                                    {path: "/api/v1/groups/{group}", noOwn: true},
@@ -218,9 +222,12 @@ func newMatrix(t *testing.T) *matrix {
 	t.Helper()
 	m := &matrix{world: newWorld(t, withJob), record: make(map[int]string), key: make(map[int]string), at: make(map[int]string)}
 	// Sign tokens here: a sign-in hashes a password, and many cells need a new world.
+	var sessions []attendance.Body
 	for user := range emails {
+		sessions = append(sessions, attendance.ListSession{UserID: uint64(user), ID: 1, Expires: attendance.MaxMillis})
 		m.token[user] = signToken(bytes.Repeat([]byte{7}, 32), uint64(user), 0, 0, m.clock.Now().Add(time.Hour))
 	}
+	m.node.setUpAll(t, sessions...)
 	for _, user := range []int{deviceID, groupDeviceID} {
 		m.token[user] = fmt.Sprint("hd1.", user)
 		hash := sha256.Sum256([]byte(m.token[user]))

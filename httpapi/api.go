@@ -151,6 +151,7 @@ func New(c Config) (*API, error) {
 		Webhooks: c.Webhooks, Day: day, Limits: c.StreamLimits, Exported: c.Exported,
 	})
 	if err != nil {
+		a.auth.Close()
 		return nil, err
 	}
 	acts := &operator.Operator{
@@ -166,7 +167,7 @@ func New(c Config) (*API, error) {
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer,
 	})
 	if err != nil {
-		a.live.Close(context.Background())
+		a.Close(context.Background())
 		return nil, err
 	}
 	a.router = newRouter(a.Routes())
@@ -180,7 +181,10 @@ func (a *API) Routes() []auth.Route {
 
 // Close ends the stream: clients are told to connect to another node (4001). It waits until
 // they are gone or ctx ends. Other requests are still served. It may be called again.
-func (a *API) Close(ctx context.Context) { a.live.Close(ctx) }
+func (a *API) Close(ctx context.Context) {
+	a.live.Close(ctx)
+	a.auth.Close()
+}
 
 // QueueChanged reports a changed entry of this node's queue to the stream. It does not block.
 func (a *API) QueueChanged(e store.OutboxEntry) { a.live.QueueChanged(e) }

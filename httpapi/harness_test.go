@@ -45,7 +45,8 @@ type fakeNode struct {
 	removed     []string // servers that were removed
 	changeErr   error
 	compared    []cluster.Comparison
-	hold        chan struct{} // if set, reads wait for it
+	// listSessions applies ListSession, which arrives in the background and so moves the index at any time.
+	listSessions bool
 	// onPropose, if set, is called before each proposal is applied. It may apply others, and an error
 	// rejects the proposal.
 	onPropose func(cluster.Request) error
@@ -65,6 +66,9 @@ func (n *fakeNode) Applied() uint64 {
 func (n *fakeNode) Propose(ctx context.Context, req cluster.Request) (cluster.Result, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	if req.Command.Body.Op() == attendance.OpListSession && !n.listSessions {
+		return cluster.Result{}, nil
+	}
 	n.proposed++
 	if n.proposeErr != nil {
 		return cluster.Result{}, n.proposeErr
@@ -108,15 +112,12 @@ func (n *fakeNode) Read(ctx context.Context, how cluster.Read, f func(*store.Rea
 		reading()
 	}
 	n.mu.Lock()
-	unread, applied, hold := n.readErr, n.applied, n.hold
+	unread, applied := n.readErr, n.applied
 	if how.Consistency == cluster.Strong && errors.Is(n.proposeErr, cluster.ErrNoLeader) {
 		unread = n.proposeErr // strong reads need a leader, too
 	}
 	n.mu.Unlock()
 	fresh := cluster.Freshness{Index: applied, AsOf: n.clock.Now(), Age: 0}
-	if hold != nil {
-		<-hold
-	}
 	if unread != nil {
 		return fresh, unread
 	}
@@ -330,7 +331,8 @@ func (n *fakeNode) replaceState(t testing.TB) {
 
 // signToken returns the token of a session.
 func signToken(secret []byte, user, epoch, global uint64, until time.Time) string {
-	return auth.Claims{User: user, Epoch: epoch, Global: global, Expires: attendance.MillisOf(until)}.Sign(secret)
+	issued, expires := attendance.MillisOf(until.Add(-time.Hour)), attendance.MillisOf(until)
+	return auth.Claims{User: user, Epoch: epoch, Global: global, Issued: issued, Expires: expires}.Sign(secret)
 }
 
 // newWorld returns a world. Options change the configuration.
@@ -487,13 +489,13 @@ func (w *world) tokenOf(user int) string {
 	return w.token[user]
 }
 
-func (w *world) signIn(login, password string) reply {
+func (w *world) signIn(login, password string, header ...string) reply {
 	w.t.Helper()
 	body, err := json.Marshal(map[string]string{"login": login, "password": password})
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return w.do(0, "POST", "/api/v1/session", string(body))
+	return w.do(0, "POST", "/api/v1/session", string(body), header...)
 }
 
 // want checks a status and, for a problem, its code.

@@ -94,6 +94,7 @@ func TestDashboardHasOneCellForEachPupil(t *testing.T) {
 	w.wantPage(w.get(aniID, "/dashboard"), http.StatusForbidden)
 
 	w.clock.Advance(24 * time.Hour)
+	delete(w.token, adminID) // expired
 	w.wantPage(w.get(adminID, "/dashboard/board"), http.StatusOK, "<strong>0</strong> dari 3 hadir")
 }
 

@@ -409,7 +409,7 @@ func TestOwnPassword(t *testing.T) {
 	w.want(r, http.StatusOK, "")
 	token, _ := r.doc["token"].(string)
 	cookies := r.Cookies()
-	if r.at("user.id") != json.Number("3") || len(cookies) != 1 || cookies[0].Value != token || token == old {
+	if r.at("user.id") != json.Number("3") || len(cookies) != 2 || cookies[0].Value != token || token == old {
 		t.Fatalf("response: %v %s", r.Header, r.body)
 	}
 	w.want(w.do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+old), http.StatusUnauthorized, "unauthenticated")

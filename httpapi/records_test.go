@@ -515,6 +515,7 @@ func TestStatsToday(t *testing.T) {
 	stats(teacherID, `{`+totals+`"groups":[`+one+`]}`)
 	stats(aniID, `{`+totals+`"groups":[]}`)
 	w.clock.Advance(24 * time.Hour)
+	delete(w.token, adminID) // expired
 	stats(adminID, `{"date":"2026-12-08","time_zone":"Asia/Jakarta","in":0,"out":0,"people":{"arrived":0,"left":0,"present":0},
 		"types":{},"nodes":[],"minutes":[],"groups":[{"id":1,"name":"X-1","kind":"class","member_count":2,"arrived":0,"left":0,"present":0},
 		{"id":2,"name":"X-2","kind":"class","member_count":1,"arrived":0,"left":0,"present":0}]}`)

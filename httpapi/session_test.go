@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/netip"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -48,8 +47,10 @@ func TestSession(t *testing.T) {
 	if out.StatusCode != http.StatusNoContent || out.Cookies()[0].MaxAge >= 0 {
 		t.Errorf("sign-out: %d %v", out.StatusCode, out.Cookies())
 	}
-	// A sign-out everywhere also ends the token.
-	w.want(w.do(0, "DELETE", "/api/v1/session?everywhere=true", "", "Authorization", "Bearer "+token), http.StatusNoContent, "")
+	w.want(w.do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+token), http.StatusUnauthorized, "unauthenticated")
+	// A sign-out everywhere also ends other tokens.
+	token, _ = w.signIn(emails[aniID], testPassword).doc["token"].(string)
+	w.want(w.do(aniID, "DELETE", "/api/v1/session?everywhere=true", ""), http.StatusNoContent, "")
 	w.want(w.do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+token), http.StatusUnauthorized, "unauthenticated")
 }
 
@@ -159,33 +160,6 @@ func TestSignInLimit(t *testing.T) {
 	}
 	w.clock.Advance(13 * time.Second)
 	w.want(w.signIn(emails[aniID], testPassword), http.StatusOK, "")
-}
-
-// Requests beyond the queue are rejected at once.
-func TestSignInQueue(t *testing.T) {
-	w := newWorld(t)
-	w.node.set(func(n *fakeNode) { n.hold = make(chan struct{}) })
-	status := make(chan int)
-	var all sync.WaitGroup
-	for range 130 { // one runs, 128 wait
-		all.Go(func() { status <- w.signIn(emails[aniID], testPassword).StatusCode })
-	}
-	if got := <-status; got != http.StatusServiceUnavailable {
-		t.Errorf("the request beyond the queue got %d", got)
-	}
-	// The others still wait, and each gets a response. None of them hashes a password, which would take
-	// seconds.
-	w.node.set(func(n *fakeNode) {
-		n.readErr = cluster.ErrNotMember
-		close(n.hold)
-		n.hold = nil
-	})
-	for range 129 {
-		if got := <-status; got != http.StatusServiceUnavailable && got != http.StatusOK {
-			t.Errorf("a waiting request got %d", got)
-		}
-	}
-	all.Wait()
 }
 
 func TestSignInWithoutASecret(t *testing.T) {

@@ -423,9 +423,10 @@ func TestStreamRightsEnd(t *testing.T) {
 		user int
 		act  func(w *world)
 	}{
-		"deactivated":    {aniID, func(w *world) { w.node.setUp(w.t, attendance.DeactivateUser{UserID: aniID}) }},
-		"signed out":     {aniID, func(w *world) { w.node.setUp(w.t, attendance.BumpSessionEpoch{UserID: aniID}) }},
-		"all signed out": {adminID, func(w *world) { w.node.setUp(w.t, attendance.BumpSessionEpoch{}) }},
+		"deactivated":        {aniID, func(w *world) { w.node.setUp(w.t, attendance.DeactivateUser{UserID: aniID}) }},
+		"signed out":         {aniID, func(w *world) { w.node.setUp(w.t, attendance.BumpSessionEpoch{UserID: aniID}) }},
+		"this session ended": {aniID, func(w *world) { w.do(aniID, "DELETE", "/api/v1/session", "") }},
+		"all signed out":     {adminID, func(w *world) { w.node.setUp(w.t, attendance.BumpSessionEpoch{}) }},
 		"another password": {teacherID, func(w *world) {
 			w.node.setUp(w.t, attendance.SetPassword{UserID: teacherID, PasswordHash: "$argon2id$x"})
 		}},

@@ -20,7 +20,8 @@
 //	members      group, part, user → (empty): memberships in effect; bucket memberships has them by user
 //	periods      group, part, user → days of the membership; bucket user_periods has the keys by user
 //	promotions   group → its last promotion, until that is undone
-//	users passwords groups tokens token_hashes secrets marks
+//	sessions     user, id → a session that is listed, or was ended before it expires
+//	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //
 // The history is partitioned by day through the leading bytes of the keys. Compared with nested
 // buckets, the rows of a day are as close together, and ranges over days need no special case. The

@@ -59,6 +59,8 @@ var (
 	bucketPeriods     = []byte("periods")
 	bucketUserPeriods = []byte("user_periods")
 	bucketPromotions  = []byte("promotions")
+	bucketSessions    = []byte("sessions")
+	bucketTemporary   = []byte("temporary_passwords")
 
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
@@ -68,6 +70,8 @@ var (
 	// datedBuckets are created by a command of attendance.PeopleLevel. So during an upgrade, old and new programs
 	// have the same state and can read each other's snapshots.
 	datedBuckets = [][]byte{bucketPeriods, bucketUserPeriods, bucketPromotions}
+	// accountBuckets are created with their first row, by a command of attendance.AccountsLevel.
+	accountBuckets = [][]byte{bucketSessions, bucketTemporary}
 )
 
 // Rows of the meta bucket.
@@ -140,7 +144,7 @@ func appendKey(b []byte, p attendance.Principal, key string) []byte {
 	return append(b, key...)
 }
 
-// trail: record(8) seq(8); outbox_users: user(8) n(8)
+// trail: record(8) seq(8); outbox_users: user(8) n(8); sessions: user(8) id(8)
 func keyPair(a, b uint64) []byte { return binary.BigEndian.AppendUint64(keySeq(a), b) }
 
 // members, periods: group(8) part(1) user(8); memberships, user_periods: user(8) part(1) group(8)

@@ -16,8 +16,8 @@ type version struct {
 	mem        *memtable
 }
 
-// Principals identifies a version of what requests are authenticated with: users, device tokens, secrets and
-// the epoch of all sessions. The pointer stays the same until one of them changes.
+// Principals identifies a version of what requests are authenticated with: users, device tokens, secrets, ended
+// sessions and the epoch of all sessions. The pointer stays the same until one of them changes.
 type Principals struct {
 	NextUser     uint64 // users have smaller ids
 	SessionEpoch uint64

@@ -16,12 +16,12 @@ var (
 		"review.rejected", "claim.accepted", "claim.rejected", "user.created", "user.updated", "user.deactivated", "user.password_set",
 		"user.sessions_ended", "group.created", "group.updated", "group.deleted", "params.set", "clock.set", "secret.rotated",
 		"token.created", "token.updated", "token.revoked", "audit.noted", "command.refused",
-		"group.membership_set", "group.promoted", "group.promotion_undone",
+		"group.membership_set", "group.promoted", "group.promotion_undone", "user.signed_out",
 	}
 	fields = []string{
 		"name", "email", "role", "password", "current_password", "kind", "who", "teachers", "members", "as", "pick", "groups", "note",
 		"date", "from", "to", "event_type", "window", "skew", "deferral", "key_retention", "export_margin", "time_zone",
-		"nis", "nisn", "nip", "login", "card", "machine_pin", "dapodik", "on", "deactivate_missing",
+		"nis", "nisn", "nip", "login", "card", "machine_pin", "dapodik", "on", "deactivate_missing", "repeated_password",
 	}
 )
 
@@ -126,6 +126,9 @@ func adminPages() map[string]any {
 		"no people":      ui.People{Form: wrong, Open: true, Edit: edit, Role: "admin", Active: "false"},
 		"person":         ui.PersonPage{Form: form, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{{ID: 1, Name: bad, As: "member"}, {ID: 2, As: "teacher"}}},
 		"bad person":     ui.PersonPage{Form: wrongIn("edit", "no such text"), Person: gone, Edit: edit, Self: true, Created: at, Updated: at.Add(time.Hour), Stale: true},
+		"account":        ui.AccountPage{Form: wrong, Person: ani, Sessions: []ui.Session{{ID: "a", Device: bad, Since: at, Current: true}, {ID: "b", Since: at}}},
+		"first password": ui.AccountPage{Person: ani, Temporary: true},
+		"own password":   ui.AccountPage{Form: done("password_changed"), Person: ani},
 		"bad password":   ui.PersonPage{Form: wrongIn("password", ""), Person: ani, Self: true},
 		"import":         ui.Import{},
 		"bad import":     ui.Import{Form: ui.Form{Problem: "too_large"}, FileError: ui.Reason{Text: bad}, Recent: []ui.RecentImport{{Href: "/x", At: at}}},

@@ -88,6 +88,23 @@ type Row struct {
 	Offline bool   // the phone had no connection
 }
 
+// AccountPage has the password form and the sessions of the user.
+type AccountPage struct {
+	Form      Form
+	Person    Person
+	Temporary bool // the password must be changed
+	Sessions  []Session
+	Stale     bool
+}
+
+// Session is a browser or a program that is signed in.
+type Session struct {
+	ID      string
+	Device  string // "" if it is unknown
+	Since   time.Time
+	Current bool
+}
+
 // History has the records of the user, newest day first.
 type History struct {
 	Days  []Day

@@ -31,6 +31,7 @@ var icons = map[string]string{
 
 	"home":      "M9 12l2 2 4-4M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z",
 	"history":   "M12 7v5l3 2M3.5 9a9 9 0 1 1-.4 4.5M3 4v5h5",
+	"account":   "M12 4a4 4 0 1 1 0 8 4 4 0 0 1 0-8zM4 21c0-7 16-7 16 0",
 	"dashboard": "M4 20V10M10 20V4M16 20v-7M22 20H2",
 	"admin":     "M4 7h10M18 7h2M4 17h2M10 17h10M16 5a2 2 0 1 1 0 4 2 2 0 0 1 0-4zM8 15a2 2 0 1 1 0 4 2 2 0 0 1 0-4z",
 	"records":   "M8 6h12M8 12h12M8 18h12M4 6h.01M4 12h.01M4 18h.01",

@@ -46,6 +46,8 @@ func UserID(e attendance.Event) uint64 {
 		return d.User.ID
 	case attendance.SessionsChange:
 		return d.UserID
+	case attendance.SessionEnd:
+		return d.UserID
 	case attendance.Refusal:
 		switch d.Op {
 		case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpSetPassword, attendance.OpBumpSessionEpoch:
@@ -81,6 +83,9 @@ func (w *writer) detail(e attendance.Event) {
 			w.uint("user_id", d.UserID)
 		}
 		w.uint("epoch", d.Epoch)
+	case attendance.SessionEnd:
+		w.uint("user_id", d.UserID)
+		w.string("session_id", d.ID.String())
 	case attendance.GroupChange:
 		w.group(d)
 	case attendance.MembershipChange:

@@ -52,7 +52,9 @@ const (
 	Op_OP_JOIN               Op = 19
 	Op_OP_PROMOTE            Op = 20
 	Op_OP_UNDO_PROMOTION     Op = 21
-	Op_OP_BEGIN_DAY          Op = 22 // ONLY ADD AT THE END.
+	Op_OP_BEGIN_DAY          Op = 22
+	Op_OP_LIST_SESSION       Op = 23
+	Op_OP_END_SESSION        Op = 24 // ONLY ADD AT THE END.
 )
 
 // Enum value maps for Op.
@@ -81,6 +83,8 @@ var (
 		20: "OP_PROMOTE",
 		21: "OP_UNDO_PROMOTION",
 		22: "OP_BEGIN_DAY",
+		23: "OP_LIST_SESSION",
+		24: "OP_END_SESSION",
 	}
 	Op_value = map[string]int32{
 		"OP_UNSPECIFIED":        0,
@@ -106,6 +110,8 @@ var (
 		"OP_PROMOTE":            20,
 		"OP_UNDO_PROMOTION":     21,
 		"OP_BEGIN_DAY":          22,
+		"OP_LIST_SESSION":       23,
+		"OP_END_SESSION":        24,
 	}
 )
 
@@ -1726,6 +1732,99 @@ func (*BeginDay) Descriptor() ([]byte, []int) {
 	return file_attendance_pb_command_proto_rawDescGZIP(), []int{23}
 }
 
+// Since level 4: the body of OP_LIST_SESSION and OP_END_SESSION.
+type Session struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	UserId        uint64                 `protobuf:"varint,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	Id            uint64                 `protobuf:"fixed64,2,opt,name=id,proto3" json:"id,omitempty"`
+	Epoch         uint64                 `protobuf:"varint,3,opt,name=epoch,proto3" json:"epoch,omitempty"`   // of the user's sessions
+	Global        uint64                 `protobuf:"varint,4,opt,name=global,proto3" json:"global,omitempty"` // epoch of all sessions
+	IssuedMs      int64                  `protobuf:"varint,5,opt,name=issued_ms,json=issuedMs,proto3" json:"issued_ms,omitempty"`
+	ExpiresMs     int64                  `protobuf:"varint,6,opt,name=expires_ms,json=expiresMs,proto3" json:"expires_ms,omitempty"`
+	Device        string                 `protobuf:"bytes,7,opt,name=device,proto3" json:"device,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Session) Reset() {
+	*x = Session{}
+	mi := &file_attendance_pb_command_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Session) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Session) ProtoMessage() {}
+
+func (x *Session) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Session.ProtoReflect.Descriptor instead.
+func (*Session) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *Session) GetUserId() uint64 {
+	if x != nil {
+		return x.UserId
+	}
+	return 0
+}
+
+func (x *Session) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *Session) GetEpoch() uint64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+func (x *Session) GetGlobal() uint64 {
+	if x != nil {
+		return x.Global
+	}
+	return 0
+}
+
+func (x *Session) GetIssuedMs() int64 {
+	if x != nil {
+		return x.IssuedMs
+	}
+	return 0
+}
+
+func (x *Session) GetExpiresMs() int64 {
+	if x != nil {
+		return x.ExpiresMs
+	}
+	return 0
+}
+
+func (x *Session) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -1858,7 +1957,16 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\rUndoPromotion\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x04R\x04from\"\n" +
 	"\n" +
-	"\bBeginDay*\xb2\x03\n" +
+	"\bBeginDay\"\xb4\x01\n" +
+	"\aSession\x12\x17\n" +
+	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\x06R\x02id\x12\x14\n" +
+	"\x05epoch\x18\x03 \x01(\x04R\x05epoch\x12\x16\n" +
+	"\x06global\x18\x04 \x01(\x04R\x06global\x12\x1b\n" +
+	"\tissued_ms\x18\x05 \x01(\x03R\bissuedMs\x12\x1d\n" +
+	"\n" +
+	"expires_ms\x18\x06 \x01(\x03R\texpiresMs\x12\x16\n" +
+	"\x06device\x18\a \x01(\tR\x06device*\xdb\x03\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -1885,7 +1993,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\n" +
 	"OP_PROMOTE\x10\x14\x12\x15\n" +
 	"\x11OP_UNDO_PROMOTION\x10\x15\x12\x10\n" +
-	"\fOP_BEGIN_DAY\x10\x16B\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\fOP_BEGIN_DAY\x10\x16\x12\x13\n" +
+	"\x0fOP_LIST_SESSION\x10\x17\x12\x12\n" +
+	"\x0eOP_END_SESSION\x10\x18B\x15Z\x13hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once
@@ -1900,7 +2010,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -1927,6 +2037,7 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*Promote)(nil),          // 22: hadir.v1.Promote
 	(*UndoPromotion)(nil),    // 23: hadir.v1.UndoPromotion
 	(*BeginDay)(nil),         // 24: hadir.v1.BeginDay
+	(*Session)(nil),          // 25: hadir.v1.Session
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2, // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -1949,7 +2060,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   24,
+			NumMessages:   25,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -7,19 +7,22 @@
 //     data about a person (Scope), because rights may change in between.
 //   - A handler of a route about people that does not consult its scope can neither send
 //     a response nor propose a command.
-//   - Callers are kept in memory until a user, device token, secret or session epoch changes,
+//   - Callers are kept in memory until a user, device token, secret or session epoch changes or a session ends,
 //     so a lost right has no effect on any request after the change.
 //   - Signing in needs no quorum: everything is read from this node's state.
+//   - Failed sign-ins limit only their own source, and there only the accounts that they name.
 //   - A pairing code yields one secret, and authenticates no request itself.
 //   - Passwords, tokens and keys are never logged.
 //
 // # Trade-offs
 //
-//   - Sessions are signed texts that every node can check. A single one cannot be ended:
-//     signing out deletes the cookie, and a new epoch ends all sessions of a user.
-//   - A school shares one address. Addresses are limited in failed sign-ins and pairings,
-//     and callers in requests that change something. Each node counts for itself, so three
-//     nodes allow three times as much.
+//   - Sessions are signed texts that every node can check. Signing out replicates the id of one, and a new epoch
+//     ends all sessions of a user. The list of sessions is filled in the background, and may lack some.
+//   - Only the pages insist that a temporary password is changed. To refuse API requests would protect nothing:
+//     every holder of the password can change it.
+//   - A new browser looks like an attacker at the same address. Guessing is therefore slowed down for each account,
+//     and an address is never blocked as a whole.
+//   - Each node counts for itself, so three nodes allow three times as much.
 //   - A device token names no person: its holder may check in everyone in its groups or, with
 //     the scope display, see their counts. It allows nothing else.
 //   - A pairing code is short enough to guess, so each node limits all attempts together. A

@@ -16,7 +16,10 @@ type identity struct {
 	User    attendance.User   // zero for a device
 	Device  *attendance.Token // nil for a person; read only
 	Expires attendance.Millis // end of the session
+	// MustChangePassword is set while the user has a temporary password.
+	MustChangePassword bool
 
+	claims     Claims            // of the session
 	principals *store.Principals // version from which it was read
 }
 

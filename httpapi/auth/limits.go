@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
 	"hadir/httpapi/web"
 )
 
@@ -82,77 +81,13 @@ func rateLimited(wait time.Duration, detail string) error {
 	return p
 }
 
-// Failed sign-ins are limited by address, and by account and address. In a school with one
-// address 1,500 people who sign in within a minute mistype a few dozen times. An account
-// is never locked for all addresses, or any stranger could lock it.
-var (
-	perAddress = limit{burst: 120, every: 2 * time.Second} // 30 per minute
-	perAccount = limit{burst: 10, every: 12 * time.Second} // 5 per minute
-)
-
 func tooManyAttempts(wait time.Duration) error {
 	return rateLimited(wait, "Wait before the next attempt.")
 }
 
-// failureKey is a network, or an account in a network.
-type failureKey struct {
-	from    netip.Prefix
-	account string
-}
-
-// failures counts failed sign-ins.
-type failures struct {
-	mu    sync.Mutex
-	until map[failureKey]time.Time // when all failures are forgotten; each adds one interval
-}
-
-func newFailures() *failures { return &failures{until: make(map[failureKey]time.Time)} }
-
 // networkOf returns the addresses that count as one: a household has 2^64 IPv6 addresses.
 func networkOf(from netip.Addr) netip.Prefix {
 	return netip.PrefixFrom(from, min(from.BitLen(), 64)).Masked()
-}
-
-func failureKeys(from netip.Addr, login string) (address, account failureKey) {
-	network := networkOf(from)
-	return failureKey{from: network}, failureKey{from: network, account: attendance.Fold(attendance.ParseLogin(login).Value)}
-}
-
-// wait returns how long the next attempt must wait.
-func (f *failures) wait(now time.Time, from netip.Addr, login string) time.Duration {
-	address, account := failureKeys(from, login)
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return max(perAddress.wait(now, later(f.until[address], now)), perAccount.wait(now, later(f.until[account], now)))
-}
-
-// add counts a failure.
-func (f *failures) add(now time.Time, from netip.Addr, login string) {
-	address, account := failureKeys(from, login)
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if len(f.until) >= maxBuckets-1 {
-		f.sweep(now)
-	}
-	f.until[address] = later(f.until[address], now).Add(perAddress.every)
-	f.until[account] = later(f.until[account], now).Add(perAccount.every)
-}
-
-// sweep removes forgotten failures and, if many remain, accounts: their addresses still
-// count.
-func (f *failures) sweep(now time.Time) {
-	maps.DeleteFunc(f.until, func(_ failureKey, until time.Time) bool { return !until.After(now) })
-	for k := range f.until {
-		if len(f.until) < maxBuckets*3/4 {
-			return
-		}
-		if k.account != "" {
-			delete(f.until, k)
-		}
-	}
-	if len(f.until) >= maxBuckets-1 {
-		clear(f.until)
-	}
 }
 
 func later(a, b time.Time) time.Time {

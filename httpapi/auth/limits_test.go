@@ -3,44 +3,58 @@ package auth
 import (
 	"fmt"
 	"net/netip"
+	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"hadir/attendance"
+	"hadir/httpapi/web"
 )
 
-func TestFailures(t *testing.T) {
+func guess(from netip.Addr, login string) attempt {
+	return attempt{source: source{network: networkOf(from)}, login: attendance.Fold(login)}
+}
+
+func TestFailuresCountForAccountThenAddress(t *testing.T) {
 	now := time.UnixMilli(1_770_000_000_000)
 	school, elsewhere := netip.MustParseAddr("203.0.113.7"), netip.MustParseAddr("203.0.113.8")
 	l := newFailures()
-	for i := range perAccount.burst {
-		if wait := l.wait(now, school, "Ani@x"); wait != 0 {
+	for i := range perAttempt.burst {
+		if wait := l.wait(now, guess(school, "Ani@x")); wait != 0 {
 			t.Fatalf("attempt %d waits %s", i, wait)
 		}
-		l.add(now, school, "ani@X")
+		l.add(now, guess(school, "ani@X"))
 	}
-	for account, want := range map[string]time.Duration{"ANI@x": perAccount.every, "budi@x": 0} {
-		if got := l.wait(now, school, account); got != want {
+	for account, want := range map[string]time.Duration{"ANI@x": perAttempt.every, "budi@x": 0} {
+		if got := l.wait(now, guess(school, account)); got != want {
 			t.Errorf("%s waits %s, want %s", account, got, want)
 		}
 	}
-	if got := l.wait(now, elsewhere, "ani@x"); got != 0 {
+	if got := l.wait(now, guess(elsewhere, "ani@x")); got != 0 {
 		t.Errorf("elsewhere one waits %s", got)
 	}
-	if got := l.wait(now.Add(perAccount.every), school, "ani@x"); got != 0 {
+	if got := l.wait(now.Add(perAttempt.every), guess(school, "ani@x")); got != 0 {
 		t.Errorf("after its time one waits %s", got)
 	}
 	// Every account once: the address runs out.
-	for i := range perAddress.burst - perAccount.burst {
-		if wait := l.wait(now, school, fmt.Sprint(i)); wait != 0 {
+	for i := range perSource.burst - perAttempt.burst {
+		if wait := l.wait(now, guess(school, fmt.Sprint(i))); wait != 0 {
 			t.Fatalf("account %d waits %s", i, wait)
 		}
-		l.add(now, school, fmt.Sprint(i))
+		l.add(now, guess(school, fmt.Sprint(i)))
 	}
-	if got := l.wait(now, school, "another"); got != perAddress.every {
+	for i := range reserve.burst {
+		if wait := l.wait(now, guess(school, "another")); wait != 0 {
+			t.Fatalf("attempt %d of the reserve waits %s", i, wait)
+		}
+		l.add(now, guess(school, "another"))
+	}
+	if got := l.wait(now, guess(school, "another")); got != perSource.every {
 		t.Errorf("the address waits %s", got)
 	}
-	if got := l.wait(now.Add(time.Hour), school, "another"); got != 0 {
+	if got := l.wait(now.Add(time.Hour), guess(school, "another")); got != 0 {
 		t.Errorf("an hour later it waits %s", got)
 	}
 }
@@ -49,13 +63,13 @@ func TestFailures(t *testing.T) {
 func TestFailuresOfOneNetworkCountTogether(t *testing.T) {
 	now := time.UnixMilli(1_770_000_000_000)
 	l := newFailures()
-	for i := range perAddress.burst {
-		l.add(now, netip.MustParseAddr(fmt.Sprintf("2001:db8::%x", i+1)), fmt.Sprint(i))
+	for i := range perAttempt.burst {
+		l.add(now, guess(netip.MustParseAddr(fmt.Sprintf("2001:db8::%x", i+1)), "x"))
 	}
-	if l.wait(now, netip.MustParseAddr("2001:db8::ffff:1"), "x") == 0 {
+	if l.wait(now, guess(netip.MustParseAddr("2001:db8::ffff:1"), "x")) == 0 {
 		t.Error("the network may go on")
 	}
-	if l.wait(now, netip.MustParseAddr("2001:db8:0:1::1"), "x") != 0 {
+	if l.wait(now, guess(netip.MustParseAddr("2001:db8:0:1::1"), "x")) != 0 {
 		t.Error("its neighbour may not")
 	}
 }
@@ -65,7 +79,7 @@ func TestFailuresAreBounded(t *testing.T) {
 	now := time.UnixMilli(1_770_000_000_000)
 	l := newFailures()
 	for i := range 3 * maxBuckets {
-		l.add(now, netip.AddrFrom4([4]byte{10, byte(i >> 16), byte(i >> 8), byte(i)}), fmt.Sprint(i))
+		l.add(now, guess(netip.AddrFrom4([4]byte{10, byte(i >> 16), byte(i >> 8), byte(i)}), fmt.Sprint(i)))
 	}
 	if n := len(l.until); n > maxBuckets+1 {
 		t.Errorf("%d rows", n)
@@ -84,10 +98,10 @@ func TestSchoolMorningIsNotLimited(t *testing.T) {
 		attempts := 1
 		if i%15 == 0 {
 			attempts = 2 // 100 mistype
-			l.add(now, gate, account)
+			l.add(now, guess(gate, account))
 		}
 		for range attempts {
-			if wait := l.wait(now, gate, account); wait != 0 {
+			if wait := l.wait(now, guess(gate, account)); wait != 0 {
 				t.Fatalf("person %d waits %s to sign in", i, wait)
 			}
 		}
@@ -98,6 +112,56 @@ func TestSchoolMorningIsNotLimited(t *testing.T) {
 		if wait := p.take(now, attendance.Principal{Kind: attendance.DevicePrincipal, ID: 1}, rates[Device]); wait != 0 {
 			t.Fatalf("the tablet waits %s for person %d", wait, i)
 		}
+	}
+}
+
+func TestInventedLoginsKeepTheFailuresOfUsers(t *testing.T) {
+	now, l := time.UnixMilli(1_770_000_000_000), newFailures()
+	for range perAttempt.burst {
+		l.add(now, attempt{user: 1})
+	}
+	for i := range 5 * maxBuckets {
+		l.add(now, attempt{login: fmt.Sprint(i)})
+	}
+	if got := l.wait(now, attempt{user: 1}); got != perAttempt.every {
+		t.Errorf("the user waits %s", got)
+	}
+}
+
+// Each of 300 parallel requests takes 50 ms of a simulated clock. One runs, 128 wait, the others are refused at once.
+func TestFloodOfSignInsWaitsBehindItself(t *testing.T) {
+	const hashTime = 50 * time.Millisecond
+	for name, tc := range map[string]struct {
+		accounts int // that the flood names
+		other    attempt
+	}{
+		"another account at the address": {1, attempt{user: 1}},
+		"a known browser":                {300, attempt{source: source{owner: 1}, user: 1}},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			h := newHashers(1)
+			hash := func(at attempt) error {
+				return h.do(t.Context(), at, func() error { time.Sleep(hashTime); return nil })
+			}
+			var flood sync.WaitGroup
+			var refused atomic.Int32
+			for i := range 300 {
+				flood.Go(func() {
+					if web.IsCode(hash(attempt{login: fmt.Sprint(i % tc.accounts)}), web.CodeOverloaded) {
+						refused.Add(1)
+					}
+				})
+			}
+			synctest.Wait()
+			start := time.Now()
+			if n := refused.Load(); n != 300-129 {
+				t.Errorf("%s: %d requests of the flood were refused", name, n)
+			}
+			if err := hash(tc.other); err != nil || time.Since(start) > 2*hashTime {
+				t.Errorf("%s took %s: %v", name, time.Since(start), err)
+			}
+			flood.Wait()
+		})
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"math/big"
-	"net/http"
 	"strings"
 	"time"
 
@@ -93,10 +92,7 @@ func (a *Authenticator) checkPairingRate(r *web.Request) error {
 // browser stays signed in.
 const DisplayPath = "/wall"
 
-const (
-	displayCookie = "hadir_display"
-	displayLife   = 400 * 24 * time.Hour // the longest that browsers allow
-)
+const displayCookie = "hadir_display"
 
 // KeepPaired renews the cookie if the caller is a display.
 func (r *Request) KeepPaired() {
@@ -106,5 +102,5 @@ func (r *Request) KeepPaired() {
 }
 
 func setDisplayCookie(r *web.Request, secret string) {
-	r.SetCookie(http.Cookie{Name: displayCookie, Value: secret, Path: DisplayPath, MaxAge: int(displayLife / time.Second)})
+	setCookie(r, displayCookie, secret, DisplayPath, maxCookieLife)
 }

@@ -26,11 +26,27 @@ type Claims struct {
 	Global  uint64 // epoch of all sessions
 	Issued  attendance.Millis
 	Expires attendance.Millis
-	Nonce   uint64 // makes the tokens of two sign-ins in one millisecond differ
+	ID      attendance.SessionID
+}
+
+func (c Claims) session() attendance.Session {
+	return attendance.Session{UserID: c.User, ID: c.ID, Epoch: c.Epoch, Global: c.Global, Issued: c.Issued, Expires: c.Expires}
+}
+
+// sessionLife returns how long the sessions of a user last.
+func sessionLife(u attendance.User) time.Duration {
+	if u.Role == attendance.Admin {
+		return 12 * time.Hour
+	}
+	return 30 * 24 * time.Hour
+}
+
+// expiry returns when a session expires. That is earlier than in its token if the user has become an administrator.
+func expiry(s attendance.Session, u attendance.User) attendance.Millis {
+	return min(s.Expires, attendance.MillisOf(s.Issued.Time().Add(sessionLife(u))))
 }
 
 const (
-	sessionLife   = 30 * 24 * time.Hour
 	tokenPrefix   = "hs1."
 	claimsBytes   = 6 * 8
 	tokenBytes    = claimsBytes + sha256.Size
@@ -40,6 +56,15 @@ const (
 
 // SecretName is the name of the replicated secret that signs sessions.
 const SecretName = "session"
+
+// NewSecret returns the command that replaces the secret of sessions, and so invalidates all tokens.
+func NewSecret(rand io.Reader) (attendance.RotateSecret, error) {
+	b := attendance.RotateSecret{Name: SecretName, Value: make([]byte, sha256.Size), DropPrevious: true}
+	if _, err := io.ReadFull(rand, b.Value); err != nil {
+		return b, fmt.Errorf("cannot read random bytes: %w", err)
+	}
+	return b, nil
+}
 
 // ErrNoSession is the problem of a request without a valid session.
 var ErrNoSession = web.NewProblem(web.CodeUnauthenticated, "Sign in at POST /api/v1/session.")
@@ -164,10 +189,19 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 		return identity{}, cluster.ErrBehind
 	case err != nil:
 		return identity{}, err
-	case !user.Active || s.Epoch < user.SessionEpoch:
+	}
+	stored, err := tx.Session(s.User, s.ID)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return identity{}, err
+	}
+	expires := expiry(s.session(), user)
+	if !user.Active || s.Epoch < user.SessionEpoch || stored.Ended || now >= expires {
 		return identity{}, ErrNoSession
 	}
-	return identity{User: user, Expires: s.Expires, principals: tx.Principals()}, nil
+	return identity{
+		User: user, Expires: expires, MustChangePassword: tx.HasTemporaryPassword(user.ID),
+		claims: s, principals: tx.Principals(),
+	}, nil
 }
 
 // orNotReady replaces store.ErrNotFound, which a new cluster returns until it has its
@@ -184,37 +218,52 @@ type Session struct {
 	Token   string
 	User    attendance.User
 	Expires attendance.Millis
+
+	MustChangePassword bool
 }
 
-// signer is what signing a session needs of the state.
-type signer struct {
-	secret attendance.Secret
-	global uint64
-}
-
-func readSigner(tx *store.ReadTx) (s signer, err error) {
-	s.secret, err = tx.Secret(SecretName)
-	s.global = tx.Meta().SessionEpoch
-	return s, orNotReady(err)
-}
-
-func (a *Authenticator) newSession(user attendance.User, by signer) (Session, error) {
-	var nonce [8]byte
-	if _, err := io.ReadFull(a.Rand, nonce[:]); err != nil {
-		return Session{}, fmt.Errorf("cannot read random bytes: %w", err)
-	}
+// startSession returns a new session, and stores it in the browser.
+func (a *Authenticator) startSession(r *web.Request, acc account) (Session, error) {
 	now := a.Clock.Now()
 	c := Claims{
-		User: user.ID, Epoch: user.SessionEpoch, Global: by.global, Issued: attendance.MillisOf(now),
-		Expires: attendance.MillisOf(now.Add(sessionLife)), Nonce: binary.BigEndian.Uint64(nonce[:]),
+		User: acc.user.ID, Epoch: acc.user.SessionEpoch, Global: acc.global, Issued: attendance.MillisOf(now),
+		Expires: attendance.MillisOf(now.Add(sessionLife(acc.user))),
 	}
-	return Session{Token: c.Sign(by.secret.Value), User: user, Expires: c.Expires}, nil
+	if err := binary.Read(a.Rand, binary.BigEndian, (*uint64)(&c.ID)); err != nil {
+		return Session{}, fmt.Errorf("cannot read random bytes: %w", err)
+	}
+	s := Session{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires, MustChangePassword: acc.temporary}
+	setCookie(r, cookieName, s.Token, "/", sessionLife(acc.user))
+	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
+	listed := attendance.ListSession(c.session())
+	listed.Device = deviceName(r.HTTP.UserAgent())
+	a.proposeLater(a.signIns, attendance.Principal{Kind: attendance.SystemPrincipal}, listed)
+	return s, nil
 }
 
-// SetCookie stores a session in the browser.
-// It sends an age instead of a date, because the clock of a phone may be wrong.
-func SetCookie(r *web.Request, s Session) {
-	r.SetCookie(http.Cookie{Name: cookieName, Value: s.Token, Path: "/", MaxAge: int(sessionLife / time.Second)})
+// browserCookie has the claims of a browser's last session, and outlives it. It has a key of its own, so it
+// authenticates nothing.
+const browserCookie = "hadir_browser"
+
+func browserKey(secret attendance.Secret) []byte {
+	return signature(secret.Value, []byte(browserCookie))
+}
+
+// earlierSession returns the last session of the browser, if it has signed in before.
+func earlierSession(r *web.Request, secret attendance.Secret) (Claims, bool) {
+	cookie, err := r.HTTP.Cookie(browserCookie)
+	if err != nil {
+		return Claims{}, false
+	}
+	return openToken(cookie.Value, browserKey(secret))
+}
+
+// maxCookieLife is the longest that browsers allow.
+const maxCookieLife = 400 * 24 * time.Hour
+
+// setCookie sends an age instead of a date, because the clock of a phone may be wrong.
+func setCookie(r *web.Request, name, value, path string, life time.Duration) {
+	r.SetCookie(http.Cookie{Name: name, Value: value, Path: path, MaxAge: int(life / time.Second)})
 }
 
 // DropCookie deletes the session of the browser.

@@ -237,6 +237,8 @@ func rights(e attendance.Event) stream.Rights {
 			return stream.Rights{Everyone: true}
 		}
 		return stream.Rights{Users: []uint64{d.UserID}}
+	case attendance.SessionEnd:
+		return stream.Rights{Users: []uint64{d.UserID}}
 	case attendance.SecretChange:
 		return stream.Rights{Everyone: d.Name == auth.SecretName}
 	case attendance.GroupChange:

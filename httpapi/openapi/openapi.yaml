@@ -56,7 +56,9 @@ paths:
       operationId: postSession
       tags: [Sessions]
       summary: Sign in
-      description: The response does not reveal whether the login exists. Failed attempts are limited.
+      description: >-
+        Works without a quorum. Sessions of administrators last 12 hours, others 30 days. The response does not reveal
+        whether the login exists. Failed attempts are limited.
       security: []
       requestBody:
         required: true
@@ -97,7 +99,7 @@ paths:
       operationId: deleteSession
       tags: [Sessions]
       summary: Sign out
-      description: Deletes the cookie. everywhere=true ends all sessions of the user, which needs a quorum.
+      description: Ends the session on every node and deletes the cookie. It needs a quorum.
       x-access: {student: allowed, teacher: allowed, admin: allowed}
       parameters:
         - {name: everywhere, in: query, description: End all sessions of the user., schema: {type: boolean}}
@@ -110,6 +112,7 @@ paths:
       operationId: deleteSessions
       tags: [Sessions]
       summary: End all sessions of all users
+      description: Also replaces the secret that signs sessions. Device tokens stay valid.
       x-access: {admin: allowed}
       parameters:
         - name: everybody
@@ -1124,6 +1127,35 @@ paths:
         '204': {description: The password was set., headers: {Set-Cookie: {$ref: '#/components/headers/Set-Cookie'}}}
         default: {$ref: '#/components/responses/Problem'}
   '/api/v1/users/{id}/sessions':
+    get:
+      operationId: getUsersIdSessions
+      tags: [People]
+      summary: List the sessions of a user
+      description: >-
+        The caller's session, then the newest 50. A session is added shortly after its sign-in, and is missing if that
+        node stops before it reaches a quorum.
+      x-access: {student: own, teacher: own, admin: all}
+      parameters:
+        - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The only page.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/ListedSession'}, description: The sessions.}
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: deleteUsersIdSessions
       tags: [People]
@@ -1135,6 +1167,19 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: All sessions of the user ended.}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/users/{id}/sessions/{session}':
+    delete:
+      operationId: deleteUsersIdSessionsSession
+      tags: [People]
+      summary: End one session of a user
+      x-access: {student: own, teacher: own, admin: all}
+      parameters:
+        - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {name: session, in: path, required: true, description: Id of the session., schema: {type: string}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: The session ended., headers: {Set-Cookie: {$ref: '#/components/headers/Set-Cookie'}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/imports:
     post:
@@ -1875,7 +1920,7 @@ components:
         review.duplicate, review.rejected, claim.accepted, claim.rejected, user.created, user.updated,
         user.deactivated, user.password_set, user.sessions_ended, group.created, group.updated, group.deleted,
         params.set, clock.set, secret.rotated, token.created, token.updated, token.revoked, audit.noted,
-        command.refused, group.membership_set, group.promoted, group.promotion_undone]
+        command.refused, group.membership_set, group.promoted, group.promotion_undone, user.signed_out]
       description: Type of event.
     Index: {type: integer, description: Raft index that the response reflects., examples: [20931]}
     AsOf:
@@ -2188,6 +2233,7 @@ components:
             - {$ref: '#/components/schemas/Tap'}
             - {$ref: '#/components/schemas/User'}
             - {$ref: '#/components/schemas/SessionsChange'}
+            - {$ref: '#/components/schemas/SessionEnd'}
             - {$ref: '#/components/schemas/GroupChange'}
             - {$ref: '#/components/schemas/MembershipChange'}
             - {$ref: '#/components/schemas/Promotion'}
@@ -2972,6 +3018,27 @@ components:
           examples: [hs1.AAAA…]
         expires_at: {$ref: '#/components/schemas/Time', description: Time at which the session ends.}
         user: {$ref: '#/components/schemas/User', description: User who is signed in.}
+        must_change_password:
+          type: boolean
+          description: Present while the user has a password that another user has set. Ask for a new one, as the pages do.
+          examples: [true]
+    ListedSession:
+      type: object
+      additionalProperties: false
+      required: [id, device, created_at, expires_at, current]
+      properties:
+        id: {type: string, description: Id of the session., examples: [9f3c01d27ab45e60]}
+        device: {type: string, description: Browser and operating system; empty if unknown., examples: ['Chrome, Android']}
+        created_at: {$ref: '#/components/schemas/Time', description: Time of the sign-in.}
+        expires_at: {$ref: '#/components/schemas/Time', description: Time at which the session ends.}
+        current: {type: boolean, description: The request belongs to this session., examples: [true]}
+    SessionEnd:
+      type: object
+      additionalProperties: false
+      required: [user_id, session_id]
+      properties:
+        user_id: {type: integer, description: User whose session ended., examples: [7]}
+        session_id: {type: string, description: Id of the session., examples: [9f3c01d27ab45e60]}
     SessionsChange:
       type: object
       additionalProperties: false

@@ -91,7 +91,6 @@ func (s *Site) signIn(r *auth.Request) error {
 		r.Fail(p, err)
 		return s.signInForm(r, p.Status(), login, text)
 	}
-	auth.SetCookie(r.Request, session)
 	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
 		return r.Redirect("/cluster")
 	}
@@ -102,7 +101,7 @@ func (s *Site) signIn(r *auth.Request) error {
 }
 
 func (s *Site) signOut(r *auth.Request) error {
-	auth.DropCookie(r.Request)
+	s.Auth.SignOutBrowser(r)
 	return r.Redirect("/")
 }
 

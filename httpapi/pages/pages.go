@@ -64,6 +64,7 @@ func New(c Config) (*Site, error) {
 
 // Paths that pages link to.
 const (
+	accountPath   = "/account"
 	adminPath     = "/admin"
 	peoplePath    = "/admin/people"
 	importPath    = "/admin/people/import"
@@ -113,6 +114,9 @@ func (s *Site) Routes() []auth.Route {
 		part("/today", auth.SignedIn.About(auth.Self), partOf(s, "today", s.latestToday)),
 		part("/pulse", auth.Browsers, s.pulsePart),
 		get("/history", auth.SignedIn.About(auth.Self), s.history),
+		get(accountPath, auth.SignedIn.About(auth.Self), s.account),
+		post(accountPath+"/password", auth.SignedIn.About(auth.Self), s.changePassword),
+		post(accountPath+"/sessions", auth.SignedIn.About(auth.Self), s.endOwnSessions),
 		get("/groups", lists, screenOf(s, "dashboard", s.readGroups)),
 		part("/groups/list", lists, partOf(s, "grouplist", s.readGroups)), // before {id}, which would match
 		get("/groups/{id}", auth.Staff.About(auth.OneGroup), screenOf(s, "dashboard", s.readGroup)),
@@ -181,6 +185,11 @@ func (s *Site) Routes() []auth.Route {
 	}
 	if s.Operator.Demo != nil {
 		table = append(table, post("/cluster/demo", auth.Admins, s.actOnDemo))
+	}
+	for i, route := range table {
+		if needsOwnPassword(route) {
+			table[i].Do = s.withOwnPassword(route.Do)
+		}
 	}
 	return table
 }

@@ -3,6 +3,7 @@ package password
 import (
 	"context"
 	"errors"
+	"sync"
 )
 
 // ErrBusy is returned when too many callers are waiting.
@@ -35,4 +36,44 @@ func (g *Gate) Do(ctx context.Context, f func() error) error {
 	}
 	defer func() { <-g.running }()
 	return f()
+}
+
+// Gates has a gate with the same limits for each key, while that is in use. It is safe for concurrent use.
+type Gates[K comparable] struct {
+	running, waiting int
+
+	mu    sync.Mutex
+	byKey map[K]*sharedGate
+}
+
+type sharedGate struct {
+	*Gate
+	callers int
+}
+
+// NewGates returns gates with these limits.
+func NewGates[K comparable](running, waiting int) *Gates[K] {
+	return &Gates[K]{running: running, waiting: waiting, byKey: make(map[K]*sharedGate)}
+}
+
+// Do is Gate.Do at the gate of a key.
+func (g *Gates[K]) Do(ctx context.Context, key K, f func() error) error {
+	gate := g.addCallers(key, 1)
+	defer g.addCallers(key, -1)
+	return gate.Do(ctx, f)
+}
+
+func (g *Gates[K]) addCallers(key K, n int) *Gate {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	gate := g.byKey[key]
+	if gate == nil {
+		gate = &sharedGate{Gate: NewGate(g.running, g.waiting)}
+		g.byKey[key] = gate
+	}
+	gate.callers += n
+	if gate.callers == 0 {
+		delete(g.byKey, key)
+	}
+	return gate.Gate
 }

@@ -41,10 +41,10 @@ func (a *API) postJoin(r *auth.Request) error {
 	if err := in.Done(); err != nil {
 		return err
 	}
-	if err := change(r, b); err != nil {
+	return act(r, func(key string) error {
+		_, err := r.Change(r.Context(), key, b)
 		return err
-	}
-	return r.SendNothing()
+	})
 }
 
 type promotionJSON struct {

@@ -148,19 +148,12 @@ func (a *API) deleteUser(r *auth.Request) error         { return actByID(r, peop
 func (a *API) deleteUserSessions(r *auth.Request) error { return actByID(r, people.EndSessions) }
 
 // actByID performs an action on what the id in the path names.
-func actByID(r *auth.Request, act func(ctx context.Context, c *auth.Caller, key string, id uint64) error) error {
+func actByID(r *auth.Request, change func(ctx context.Context, c *auth.Caller, key string, id uint64) error) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	key, err := r.IdempotencyKey()
-	if err != nil {
-		return err
-	}
-	if err := act(r.Context(), r.Caller, key, id); err != nil {
-		return err
-	}
-	return r.SendNothing()
+	return act(r, func(key string) error { return change(r.Context(), r.Caller, key, id) })
 }
 
 func (a *API) postUserPassword(r *auth.Request) error {

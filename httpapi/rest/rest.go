@@ -94,6 +94,18 @@ func readBody[T any](r *auth.Request, read func(*web.Body) (T, error)) (body T, 
 	return body, key, err
 }
 
+// act makes a change under the idempotency key of the request, and responds without a body.
+func act(r *auth.Request, change func(key string) error) error {
+	key, err := r.IdempotencyKey()
+	if err != nil {
+		return err
+	}
+	if err := change(key); err != nil {
+		return err
+	}
+	return r.SendNothing()
+}
+
 type handler = func(*auth.Request) error
 
 func get(path string, access auth.Access, do handler) auth.Route {
@@ -150,7 +162,9 @@ func (a *API) Routes() []auth.Route {
 		put("/users/{id}/identifiers/{kind}", auth.Admins, a.putIdentifier),
 		del("/users/{id}/identifiers/{kind}", auth.Admins, a.deleteIdentifier),
 		post("/users/{id}/password", auth.Themselves.About(auth.Person), a.postUserPassword),
+		get("/users/{id}/sessions", auth.Themselves.About(auth.Person), a.getUserSessions),
 		del("/users/{id}/sessions", auth.Themselves.About(auth.Person), a.deleteUserSessions),
+		del("/users/{id}/sessions/{session}", auth.Themselves.About(auth.Person), a.deleteUserSession),
 		get("/groups", auth.Staff.About(auth.People), a.getGroups),
 		post("/groups", auth.Admins, a.postGroup),
 		post("/groups/promote", auth.Admins, a.postPromote), // before {id}, which would match

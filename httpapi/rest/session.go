@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"net/http"
 
-	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/password"
@@ -15,10 +14,12 @@ type sessionJSON struct {
 	Token     string   `json:"token,omitempty"`
 	ExpiresAt web.Time `json:"expires_at"`
 	User      userJSON `json:"user"`
+
+	MustChangePassword bool `json:"must_change_password,omitempty"`
 }
 
 func jsonSession(s auth.Session) sessionJSON {
-	return sessionJSON{Token: s.Token, ExpiresAt: web.Time(s.Expires), User: jsonUser(s.User)}
+	return sessionJSON{s.Token, web.Time(s.Expires), jsonUser(s.User), s.MustChangePassword}
 }
 
 func (a *API) postSession(r *auth.Request) error {
@@ -36,12 +37,12 @@ func (a *API) postSession(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	auth.SetCookie(r.Request, s)
 	return r.SendJSON(http.StatusOK, jsonSession(s))
 }
 
 func (a *API) getSession(r *auth.Request) error {
-	return r.SendJSON(http.StatusOK, jsonSession(auth.Session{User: r.User, Expires: r.Expires}))
+	s := auth.Session{User: r.User, Expires: r.Expires, MustChangePassword: r.MustChangePassword}
+	return r.SendJSON(http.StatusOK, jsonSession(s))
 }
 
 func (a *API) deleteSession(r *auth.Request) error {
@@ -51,12 +52,9 @@ func (a *API) deleteSession(r *auth.Request) error {
 		return err
 	}
 	if everywhere {
-		if err := change(r, attendance.BumpSessionEpoch{UserID: r.User.ID}); err != nil {
-			return err
-		}
+		return act(r, r.SignOutEverywhere)
 	}
-	auth.DropCookie(r.Request)
-	return r.SendNothing()
+	return act(r, r.SignOut)
 }
 
 func (a *API) deleteSessions(r *auth.Request) error {
@@ -67,20 +65,38 @@ func (a *API) deleteSessions(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	if err := change(r, attendance.BumpSessionEpoch{}); err != nil {
-		return err
-	}
-	return r.SendNothing()
+	return act(r, func(key string) error { return a.Auth.SignOutAll(r, key) })
 }
 
-// change decides a command under the idempotency key of the request.
-func change(r *auth.Request, body attendance.Body) error {
-	key, err := r.IdempotencyKey()
+type listedSessionJSON struct {
+	ID        string   `json:"id"`
+	Device    string   `json:"device"`
+	CreatedAt web.Time `json:"created_at"`
+	ExpiresAt web.Time `json:"expires_at"`
+	Current   bool     `json:"current"`
+}
+
+func (a *API) getUserSessions(r *auth.Request) error {
+	user, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	_, err = r.Change(r.Context(), key, body)
-	return err
+	return sendList(r, r.FreshQuery(), func(scope *auth.Scope, page *web.List[listedSessionJSON]) (string, error) {
+		sessions, err := r.Sessions(scope, user)
+		for _, s := range sessions {
+			item := listedSessionJSON{s.ID.String(), s.Device, web.Time(s.Issued), web.Time(s.Expires), s.Current}
+			page.Items = append(page.Items, item)
+		}
+		return "", err
+	})
+}
+
+func (a *API) deleteUserSession(r *auth.Request) error {
+	user, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	return act(r, func(key string) error { return r.EndSession(key, user, r.Var("session")) })
 }
 
 type ticketJSON struct {

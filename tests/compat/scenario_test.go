@@ -151,6 +151,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.PeopleLevel {
 		w.newYear()
 	}
+	if level >= attendance.AccountsLevel {
+		w.accounts()
+	}
 	return w.log
 }
 
@@ -525,4 +528,14 @@ func (w *writer) newYear() {
 	w.now += day // the next command begins the day itself
 	w.mustDo(admin, "undo", attendance.UndoPromotion{From: next})
 	w.mustReject(admin, "", attendance.UndoPromotion{From: next}, attendance.NoPromotion)
+}
+
+// accounts covers stored sessions and temporary passwords.
+func (w *writer) accounts() {
+	w.mustDo(admin, "", attendance.SetPassword{UserID: 4, PasswordHash: "temporary"})
+	s := attendance.Session{UserID: 3, Epoch: 99, Global: 99, Issued: w.now, Expires: w.now + day, Device: "Chrome, Android"}
+	for s.ID = range 2 {
+		w.mustDo(system, "", attendance.ListSession(s))
+	}
+	w.mustDo(admin, "sign out", attendance.EndSession(s))
 }

@@ -444,7 +444,7 @@ func TestSignInLimitAdmitsAWholeSchool(t *testing.T) {
 	lb := startNginx(t)
 	const users = 1500
 	// Much faster than the limit, with few enough connections for a busy machine.
-	signIn := func(n int) (responses []response) {
+	signIn := func(n int, header ...string) (responses []response) {
 		t.Helper()
 		left := make(chan struct{}, n)
 		for range n {
@@ -457,7 +457,7 @@ func TestSignInLimitAdmitsAWholeSchool(t *testing.T) {
 		for range 32 {
 			wg.Go(func() {
 				for range left {
-					out, err := lb.do(t.Context(), "POST", "/api/v1/session", "{}")
+					out, err := lb.do(t.Context(), "POST", "/api/v1/session", "{}", header...)
 					mu.Lock()
 					responses, failed = append(responses, out), errors.Join(failed, err)
 					mu.Unlock()
@@ -486,6 +486,11 @@ func TestSignInLimitAdmitsAWholeSchool(t *testing.T) {
 	}
 	if refused == 0 {
 		t.Error("no sign-in was refused")
+	}
+	for _, out := range signIn(100, "Cookie", "hadir_browser=known") {
+		if out.status != 200 {
+			t.Fatalf("a known browser during the flood: %d %s", out.status, out.body)
+		}
 	}
 }
 

@@ -7,14 +7,10 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/httpapi/auth"
 	"hadir/httpapi/password"
 	"hadir/store"
 )
-
-// SessionSecret is the shared secret that signs sessions.
-const SessionSecret = "session"
-
-const secretBytes = 32
 
 // errNoAdmin means that nobody could sign in to the new cluster.
 var errNoAdmin = errors.New("a new cluster needs its first administrator: start again with --admin-email and --admin-password-file")
@@ -64,7 +60,11 @@ func (g *genesis) commands() ([]attendance.Command, error) {
 			Name: "Administrator", Email: g.email, Role: attendance.Admin, Active: new(true), PasswordHash: hash,
 		})
 	}
-	out = g.add(out, "session-secret", attendance.RotateSecret{Name: SessionSecret, Value: newSecret()})
+	secret, err := auth.NewSecret(rand.Reader)
+	if err != nil {
+		return nil, err
+	}
+	out = g.add(out, "session-secret", secret)
 	for _, c := range out {
 		if err := c.Check(); err != nil {
 			return nil, err
@@ -73,19 +73,15 @@ func (g *genesis) commands() ([]attendance.Command, error) {
 	return out, nil
 }
 
-func newSecret() []byte {
-	secret := make([]byte, secretBytes)
-	rand.Read(secret) // returns no errors
-	return secret
-}
-
 // renew returns the commands that end all sessions of a restored backup, because each copy of the
 // backup contains the key that signed them.
 func (g *genesis) renew() ([]attendance.Command, error) {
+	secret, err := auth.NewSecret(rand.Reader)
+	if err != nil {
+		return nil, err
+	}
 	var out []attendance.Command
-	for _, body := range []attendance.Body{
-		attendance.RotateSecret{Name: SessionSecret, Value: newSecret(), DropPrevious: true}, attendance.BumpSessionEpoch{},
-	} {
+	for _, body := range []attendance.Body{secret, attendance.BumpSessionEpoch{}} {
 		out = append(out, attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: g.node, Body: body})
 	}
 	return out, nil
@@ -132,6 +128,6 @@ func (g *genesis) check() error {
 
 // founded reports whether all commands of genesis have been applied.
 func founded(tx *store.ReadTx) bool {
-	_, err := tx.Secret(SessionSecret)
+	_, err := tx.Secret(auth.SecretName)
 	return err == nil
 }

@@ -24,6 +24,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/cluster/datadir"
+	"hadir/httpapi/auth"
 	"hadir/httpapi/password"
 	"hadir/store"
 )
@@ -73,7 +74,7 @@ func TestGenesisUsesTheSameKeysEachTime(t *testing.T) {
 		t.Errorf("the hash is not that of the password, %v", err)
 	}
 	secret, ok := commands[len(commands)-1].Body.(attendance.RotateSecret)
-	if !ok || secret.Name != SessionSecret || len(secret.Value) != 32 || bytes.Equal(secret.Value, make([]byte, 32)) {
+	if !ok || secret.Name != auth.SecretName || len(secret.Value) != 32 || bytes.Equal(secret.Value, make([]byte, 32)) {
 		t.Errorf("last: %+v", commands[len(commands)-1])
 	}
 	again, err := g.commands()

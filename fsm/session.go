@@ -1,0 +1,68 @@
+package fsm
+
+import (
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// sessionMargin is how long a session stays stored after it expires. Nodes check tokens by their own clocks, which
+// may be behind.
+const sessionMargin = attendance.DayMillis
+
+func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, error) {
+	u, ok, err := a.user(b.UserID)
+	if !ok {
+		return attendance.UnknownUser, err
+	}
+	// The sign-out may have been decided first.
+	if _, stored, err := found(a.Session(b.UserID, b.ID)); stored || err != nil {
+		return attendance.NoReason, err
+	}
+	_, err = a.saveSession(u, store.Session{Session: attendance.Session(b)})
+	return attendance.NoReason, err
+}
+
+func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error) {
+	u, ok, err := a.user(b.UserID)
+	switch {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case !ok:
+		return a.refuse(attendance.UnknownUser, b.UserID)
+	}
+	ended, err := a.saveSession(u, store.Session{Session: attendance.Session(b), Ended: true})
+	switch {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case ended > attendance.MaxEndedSessions:
+		return a.endSessions(attendance.SessionsEnded, u.ID, "")
+	}
+	return a.decide(attendance.SignedOut, attendance.SessionEnd{UserID: u.ID, ID: b.ID})
+}
+
+// saveSession stores a session, and deletes those of the user that are invalid anyway or exceed the list. It returns
+// how many ended ones remain.
+func (a *applier) saveSession(u attendance.User, session store.Session) (ended int, err error) {
+	if err := a.PutSession(session); err != nil {
+		return 0, err
+	}
+	all, err := a.Sessions(u.ID)
+	if err != nil {
+		return 0, err
+	}
+	m, listed := a.Meta(), 0
+	for _, s := range all {
+		needed := !s.Outdated(u, m.SessionEpoch) && m.Clock < s.Expires+sessionMargin
+		switch {
+		case needed && s.Ended:
+			ended++
+		case needed && listed < attendance.MaxListedSessions:
+			listed++
+		default:
+			if err := a.DeleteSession(s); err != nil {
+				return 0, err
+			}
+		}
+	}
+	return ended, nil
+}

@@ -1,0 +1,133 @@
+package auth
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"net/netip"
+	"sync"
+	"time"
+
+	"hadir/attendance"
+	"hadir/httpapi/password"
+	"hadir/httpapi/web"
+)
+
+// source is where attempts to sign in come from: the browsers in which one user has signed in, or else a network.
+// A user gets a cookie with each sign-in, so all of them together are one source.
+type source struct {
+	owner   uint64
+	network netip.Prefix
+}
+
+// attempt identifies the attempts of one source on one account.
+type attempt struct {
+	source
+	user    uint64
+	login   string               // folded; only if no user has it
+	browser attendance.SessionID // only if it has signed in to this account with the present password
+}
+
+// Limits of failed sign-ins. Each failure counts for its attempt, and for its source. When the source has reached its
+// limit, each attempt still has a reserve: a school shares one address with the phone that attacks it.
+var (
+	perAttempt = limit{burst: 10, every: 12 * time.Second} // 5 per minute
+	perSource  = limit{burst: 120, every: 2 * time.Second} // 30 per minute
+	reserve    = limit{burst: 3, every: 10 * time.Minute}
+)
+
+// bucket identifies the failures that count for one limit.
+type bucket struct {
+	limit
+	attempt
+}
+
+func (at attempt) buckets() (own, shared, reserved bucket) {
+	return bucket{perAttempt, at}, bucket{perSource, attempt{source: at.source}}, bucket{reserve, at}
+}
+
+// failures counts failed sign-ins.
+type failures struct {
+	mu    sync.Mutex
+	until map[bucket]time.Time // when all failures are forgotten; each adds one interval
+}
+
+func newFailures() *failures { return &failures{until: make(map[bucket]time.Time)} }
+
+// wait returns how long an attempt must wait.
+func (f *failures) wait(now time.Time, at attempt) time.Duration {
+	own, shared, reserved := at.buckets()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return max(f.waitFor(now, own), min(f.waitFor(now, shared), f.waitFor(now, reserved)))
+}
+
+func (f *failures) waitFor(now time.Time, b bucket) time.Duration {
+	return b.wait(now, later(f.until[b], now))
+}
+
+// add counts a failure.
+func (f *failures) add(now time.Time, at attempt) {
+	own, second, reserved := at.buckets()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if len(f.until) >= maxBuckets-1 {
+		f.sweep(now)
+	}
+	if f.waitFor(now, second) > 0 {
+		second = reserved
+	}
+	for _, b := range []bucket{own, second} {
+		f.until[b] = later(f.until[b], now).Add(b.every)
+	}
+}
+
+// sweep frees a quarter of the buckets. Those of users and sources go last, so that a flood of invented logins
+// leaves their counts intact.
+func (f *failures) sweep(now time.Time) {
+	for _, expendable := range []func(bucket, time.Time) bool{
+		func(_ bucket, until time.Time) bool { return !until.After(now) },
+		func(b bucket, _ time.Time) bool { return b.login != "" },
+		func(b bucket, _ time.Time) bool { return b.user != 0 },
+		func(bucket, time.Time) bool { return true },
+	} {
+		maps.DeleteFunc(f.until, func(b bucket, until time.Time) bool {
+			return len(f.until) > maxBuckets*3/4 && expendable(b, until)
+		})
+	}
+}
+
+// waitingPerHasher bounds the requests that wait at a gate.
+const waitingPerHasher = 128
+
+// hashers bounds the passwords that are hashed at a time: one for equal attempts, half of all for a source. So a flood
+// waits behind itself, and delays other requests by a few hashes.
+type hashers struct {
+	byAttempt *password.Gates[attempt]
+	bySource  *password.Gates[source]
+	all       *password.Gate
+}
+
+func newHashers(n int) hashers {
+	half := max(1, n/2)
+	return hashers{
+		byAttempt: password.NewGates[attempt](1, waitingPerHasher),
+		bySource:  password.NewGates[source](half, waitingPerHasher*half),
+		all:       password.NewGate(n, waitingPerHasher*n),
+	}
+}
+
+// do calls f when it is the turn of an attempt.
+func (h hashers) do(ctx context.Context, at attempt, f func() error) error {
+	return orOverloaded(h.byAttempt.Do(ctx, at, func() error {
+		return h.bySource.Do(ctx, at.source, func() error { return h.all.Do(ctx, f) })
+	}))
+}
+
+// orOverloaded replaces the errors of a gate by their problem.
+func orOverloaded(err error) error {
+	if errors.Is(err, password.ErrBusy) || errors.Is(err, context.DeadlineExceeded) {
+		return web.NewProblem(web.CodeOverloaded, "Too many people are signing in. Try again in a moment.").Because(err)
+	}
+	return err
+}

@@ -1,0 +1,145 @@
+package auth
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/httpapi/password"
+	"hadir/httpapi/web"
+	"hadir/store"
+)
+
+// minPassword is the minimum length of a new password in bytes.
+const minPassword = 8
+
+// CheckPassword returns an invalid.Field unless a text can be a new password.
+func CheckPassword(text string) error {
+	switch {
+	case len(text) < minPassword:
+		return invalid.New("password", invalid.TooShort, minPassword)
+	case len(text) > password.MaxLen:
+		return invalid.New("password", invalid.TooLong, password.MaxLen)
+	}
+	return nil
+}
+
+// NewPassword reads the field password, which can be a new password.
+func NewPassword(in *web.Body) (text string, ok bool) {
+	text, ok = in.Text("password", password.MaxLen)
+	if ok {
+		in.Check(CheckPassword(text))
+	}
+	return text, ok
+}
+
+// Hash returns the hash of a new password, or "" for "". It waits for its turn.
+func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err error) {
+	if text == "" {
+		return "", nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, 2*a.Budget)
+	defer cancel()
+	err = a.hashers.all.Do(ctx, func() error {
+		hash, err = a.Cost.Hash(a.Rand, text)
+		return err
+	})
+	return hash, orOverloaded(err)
+}
+
+// errWrongCurrent is not 401, because the session is valid.
+var errWrongCurrent = web.NewProblem(web.CodeWrongPassword, "Nothing was changed.")
+
+// PasswordChange sets a user's password.
+type PasswordChange struct {
+	User     uint64
+	Password string
+	Current  *string // is checked if it is set
+}
+
+// ReadPasswordChange reads the password fields of a form or a body. Callers must know
+// their own current password.
+func ReadPasswordChange(in *web.Body, c *Caller, user uint64) (PasswordChange, error) {
+	text, ok := NewPassword(in)
+	in.Require("password", ok)
+	change := PasswordChange{User: user, Password: text}
+	current, hasCurrent := in.Text("current_password", password.MaxLen)
+	if hasCurrent {
+		change.Current = &current
+	}
+	if user == c.User.ID {
+		in.Require("current_password", hasCurrent)
+	}
+	if ok && c.MustChangePassword && text == current {
+		in.Wrong("password", invalid.NoChange)
+	}
+	return change, in.Done()
+}
+
+// SetPassword changes a password and ends all sessions of the user. For the caller's own
+// password it returns a new session, or a zero one if this node cannot create it yet.
+func (a *Authenticator) SetPassword(r *Request, key string, change PasswordChange) (Session, error) {
+	if change.Current != nil {
+		if err := a.confirm(r, change.User, *change.Current); err != nil {
+			return Session{}, err
+		}
+	}
+	hash, err := a.Hash(r.Context(), change.Password)
+	if err != nil {
+		return Session{}, err
+	}
+	result, err := r.Change(r.Context(), key, attendance.SetPassword{UserID: change.User, PasswordHash: hash})
+	if err != nil || change.User != r.User.ID {
+		return Session{}, err
+	}
+	s, err := a.renew(r, result)
+	if err != nil {
+		a.Log.Warn("password was set without a new session", "request", r.ID, "error", err)
+		DropCookie(r.Request)
+		return Session{}, nil
+	}
+	return s, nil
+}
+
+// confirm checks the present password of a user. Attempts are limited as at sign-in.
+func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
+	acc, err := a.readAccount(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (attendance.User, error) {
+		return tx.User(id)
+	})
+	if err != nil {
+		return err
+	}
+	r.SignInAs = journalName(acc.user.SignInName(), true)
+	err = a.verify(r.Request, acc.attemptBy(r.claims), acc.hash, text)
+	if errors.Is(err, ErrWrongPassword) {
+		return errWrongCurrent
+	}
+	return err
+}
+
+// renew starts a session of the epoch that a change of password began. A later change that
+// ends the sessions ends this one too.
+func (a *Authenticator) renew(r *Request, result cluster.Result) (Session, error) {
+	ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
+	defer cancel()
+	acc, err := a.readAccount(ctx, cluster.Read{MinIndex: result.Index}, func(tx *store.ReadTx) (attendance.User, error) {
+		e, err := tx.Event(result.Outcome.Seq)
+		if err != nil {
+			return attendance.User{}, err
+		}
+		change, ok := e.Detail.(attendance.SessionsChange)
+		if !ok || change.UserID != r.User.ID {
+			return attendance.User{}, fmt.Errorf("event %d sets no password", e.Seq)
+		}
+		user, err := tx.User(r.User.ID)
+		user.SessionEpoch = change.Epoch
+		return user, err
+	})
+	if err != nil {
+		return Session{}, err
+	}
+	return a.startSession(r.Request, acc)
+}
