@@ -154,7 +154,7 @@ func TestImportRefusesEachMistypedRow(t *testing.T) {
 		3:  "is missing",
 		6:  "needs the form name@domain",
 		7:  `is "bos", which is neither student, teacher nor admin`,
-		11: "is shorter than 8 bytes",
+		11: "is shorter than 8 characters",
 		14: "has quotation marks that do not match",
 		15: "has 12 columns, and the header has 11",
 		18: "belongs to a deactivated person: reactivate them first",

@@ -203,8 +203,8 @@ func TestUserCreate(t *testing.T) {
 		t.Error("has_password")
 	}
 	w.want(w.signIn("eka@sekolah.test", ""), http.StatusUnauthorized, "unauthenticated")
-	w.want(w.do(adminID, "POST", fmt.Sprintf("/api/v1/users/%v/password", r.doc["id"]), `{"password":"12345678"}`), http.StatusNoContent, "")
-	w.want(w.signIn("eka@sekolah.test", "12345678"), http.StatusOK, "")
+	w.want(w.do(adminID, "POST", fmt.Sprintf("/api/v1/users/%v/password", r.doc["id"]), `{"password":"k7mq2xw9"}`), http.StatusNoContent, "")
+	w.want(w.signIn("eka@sekolah.test", "k7mq2xw9"), http.StatusOK, "")
 }
 
 func TestInvalidUsersAreNotProposed(t *testing.T) {
@@ -226,9 +226,9 @@ func TestInvalidUsersAreNotProposed(t *testing.T) {
 		{"POST", "users", `{"name":"A","email":"a@b","role":"student","id":9}`, "id"},
 		{"POST", "users", `{"name":"A","email":"a@b","role":"student","password_hash":"x"}`, "password_hash"},
 		{"PATCH", "users/3", `{}`, ""}, {"PATCH", "users/3", `{"active":null}`, ""}, {"PATCH", "users/3", `{"active":0}`, "active"},
-		{"PATCH", "users/3", `{"password":"12345678"}`, "password"}, {"PATCH", "users/3", `{"session_epoch":1}`, "session_epoch"},
+		{"PATCH", "users/3", `{"password":"k7mq2xw9"}`, "password"}, {"PATCH", "users/3", `{"session_epoch":1}`, "session_epoch"},
 		{"POST", "users/3/password", `{}`, "password"}, {"POST", "users/3/password", `{"password":"1234567"}`, "password"},
-		{"POST", "users/1/password", `{"password":"12345678"}`, "current_password"},
+		{"POST", "users/1/password", `{"password":"k7mq2xw9"}`, "current_password"},
 		{"POST", "groups", `{"name":"A"}`, "kind"}, {"POST", "groups", `{"kind":"class"}`, "name"},
 		{"POST", "groups", `{"name":"A","kind":"club"}`, "kind"}, {"POST", "groups", `{"name":"A","kind":"class","members":3}`, "members"},
 		{"POST", "groups", `{"name":"A","kind":"class","members":[0]}`, "members"},
@@ -250,7 +250,7 @@ func TestInvalidUsersAreNotProposed(t *testing.T) {
 	}
 	for _, c := range [][3]string{
 		{"PATCH", "users/99", `{"name":"A"}`}, {"PATCH", "users/x", `{"name":"A"}`}, {"DELETE", "users/99", ""}, {"DELETE", "users/0", ""},
-		{"POST", "users/99/password", `{"password":"12345678"}`}, {"DELETE", "users/99/sessions", ""},
+		{"POST", "users/99/password", `{"password":"k7mq2xw9"}`}, {"DELETE", "users/99/sessions", ""},
 		{"PATCH", "groups/99", `{"name":"A"}`}, {"DELETE", "groups/99", ""}, {"GET", "groups/99", ""},
 		{"DELETE", "tokens/99", ""}, {"DELETE", "tokens/x", ""},
 	} {
@@ -427,15 +427,15 @@ func TestOwnPassword(t *testing.T) {
 	}
 
 	// Only administrators can set other passwords, and need not know the current one.
-	w.want(w.do(teacherID, "POST", path, `{"password":"12345678","current_password":"baru sekali"}`), http.StatusForbidden, "forbidden")
-	w.want(w.do(budiID, "POST", path, `{"password":"12345678"}`), http.StatusForbidden, "forbidden")
-	w.want(w.do(adminID, "POST", path, `{"password":"12345678","current_password":"wrong"}`), http.StatusForbidden, "wrong_password")
-	set := w.do(adminID, "POST", path, `{"password":"12345678"}`)
+	w.want(w.do(teacherID, "POST", path, `{"password":"k7mq2xw9","current_password":"baru sekali"}`), http.StatusForbidden, "forbidden")
+	w.want(w.do(budiID, "POST", path, `{"password":"k7mq2xw9"}`), http.StatusForbidden, "forbidden")
+	w.want(w.do(adminID, "POST", path, `{"password":"k7mq2xw9","current_password":"wrong"}`), http.StatusForbidden, "wrong_password")
+	set := w.do(adminID, "POST", path, `{"password":"k7mq2xw9"}`)
 	w.want(set, http.StatusNoContent, "")
 	if len(set.Cookies()) != 0 {
 		t.Error("an administrator got the session of another user")
 	}
-	w.want(w.signIn(emails[aniID], "12345678"), http.StatusOK, "")
+	w.want(w.signIn(emails[aniID], "k7mq2xw9"), http.StatusOK, "")
 }
 
 // A stolen session must not help to guess the password.
@@ -444,9 +444,9 @@ func TestPasswordGuessesAreLimited(t *testing.T) {
 	w.tokenOf(aniID)
 	w.clock.Freeze()
 	for range 10 {
-		w.want(w.do(aniID, "POST", "/api/v1/users/3/password", `{"password":"12345678","current_password":"guess"}`), http.StatusForbidden, "wrong_password")
+		w.want(w.do(aniID, "POST", "/api/v1/users/3/password", `{"password":"k7mq2xw9","current_password":"guess"}`), http.StatusForbidden, "wrong_password")
 	}
-	r := w.do(aniID, "POST", "/api/v1/users/3/password", `{"password":"12345678","current_password":"`+testPassword+`"}`)
+	r := w.do(aniID, "POST", "/api/v1/users/3/password", `{"password":"k7mq2xw9","current_password":"`+testPassword+`"}`)
 	w.want(r, http.StatusTooManyRequests, "rate_limited")
 	if r.Header.Get("Retry-After") == "" {
 		t.Error("no Retry-After")
@@ -474,8 +474,8 @@ func TestEndSessions(t *testing.T) {
 // adminWrites has one request for each change.
 var adminWrites = [][3]string{
 	{"POST", "/api/v1/users", `{"name":"A","email":"a@b","role":"student"}`}, {"PATCH", "/api/v1/users/3", `{"name":"A"}`},
-	{"DELETE", "/api/v1/users/3", ""}, {"POST", "/api/v1/users/3/password", `{"password":"12345678"}`},
-	{"POST", "/api/v1/users/1/password", `{"password":"12345678","current_password":"` + testPassword + `"}`},
+	{"DELETE", "/api/v1/users/3", ""}, {"POST", "/api/v1/users/3/password", `{"password":"k7mq2xw9"}`},
+	{"POST", "/api/v1/users/1/password", `{"password":"k7mq2xw9","current_password":"` + testPassword + `"}`},
 	{"DELETE", "/api/v1/users/3/sessions", ""}, {"DELETE", "/api/v1/sessions?everybody=true", ""},
 	{"POST", "/api/v1/groups", `{"name":"A","kind":"class"}`}, {"PATCH", "/api/v1/groups/1", `{"name":"A"}`}, {"DELETE", "/api/v1/groups/1", ""},
 	{"POST", "/api/v1/tokens", `{"name":"A"}`},

@@ -38,7 +38,7 @@ const (
 	Control    Code = "control"
 	Spaces     Code = "spaces"
 	TooLong    Code = "too_long"  // maximum in bytes
-	TooShort   Code = "too_short" // minimum in bytes
+	TooShort   Code = "too_short" // minimum in characters
 	TooMany    Code = "too_many"  // maximum number of items
 	Choice     Code = "choice"    // the choices
 	OutOfRange Code = "out_of_range"
@@ -73,6 +73,7 @@ const (
 	Email      Code = "email"
 	NotWord    Code = "not_word"
 	NotCard    Code = "not_card"
+	Common     Code = "common"
 	Taken      Code = "taken"
 	NoUser     Code = "no_user" // id
 	Student    Code = "student" // id
@@ -112,7 +113,7 @@ var texts = map[Code]string{
 	Control:    "has a control character",
 	Spaces:     "begins or ends with a space",
 	TooLong:    "is longer than %v bytes",
-	TooShort:   "is shorter than %v bytes",
+	TooShort:   "is shorter than %v characters",
 	TooMany:    "has more than %v items",
 	Choice:     "is not one of: %v",
 	OutOfRange: "is out of range",
@@ -141,6 +142,7 @@ var texts = map[Code]string{
 	Email:      "needs the form name@domain",
 	NotWord:    "has a space or a character outside ASCII",
 	NotCard:    "is not the number of a card, such as 0563537489",
+	Common:     "is among the most common passwords",
 	Taken:      "belongs to another person",
 	NoUser:     "names user %v, who does not exist",
 	Student:    "names user %v, who is a student",

@@ -181,6 +181,8 @@ func TestErrorsAreOneLineWithAnExitCode(t *testing.T) {
 		{"time zone", append([]string{"serve", "--time-zone=Mars/Olympus"}, local...), 2, []string{"--time-zone", "Asia/Jakarta"}},
 		{"admin without password", append([]string{"serve", "--admin-email=a@b.example"}, local...), 2, []string{"--admin-password-file"}},
 		{"admin password empty", append([]string{"serve", "--admin-email=a@b.example", "--admin-password-file=" + empty}, local...), 1, []string{"is empty"}},
+		{"admin password common", append([]string{"serve", "--admin-email=a@b.example", "--admin-password-file=" + write(t, "p", "admin123")}, local...), 2, []string{"most common"}},
+		{"local password without a login", []string{"user", "passwd", "--local"}, 2, []string{"needs a login"}},
 		{"admin address", append([]string{"serve", "--admin-email=nobody", "--admin-password-file=" + bad}, local...), 2, []string{"--admin-email"}},
 		{"certificate without key", append([]string{"serve", "--tls-cert=" + bad}, local...), 2, []string{"--tls-key"}},
 		{"certificate bad", append([]string{"serve", "--tls-cert=" + bad, "--tls-key=" + bad}, local...), 1, []string{"--tls-cert"}},

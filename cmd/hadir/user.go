@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/term"
 
+	"hadir/cmd/hadir/internal/local"
 	"hadir/cmd/hadir/internal/serve"
 	"hadir/internal/api"
 )
@@ -182,13 +183,24 @@ type userPasswdCmd struct {
 	target
 	newPassword
 	User string `arg:"" optional:"" name:"login" help:"Email address, NIS, NISN, NIP or login of the user. Default: your own account."`
+
+	Local   bool   `help:"Use the node on this machine without signing in, for a forgotten password. Needs access to --data-dir."`
+	DataDir string `help:"Data directory of that node." default:"./data"`
 }
 
 // Validate implements kong's hook.
-func (c *userPasswdCmd) Validate() error { return c.access.Validate() }
+func (c *userPasswdCmd) Validate() error {
+	if c.Local && c.User == "" {
+		return errors.New("--local needs a login")
+	}
+	return c.access.Validate()
+}
 
 // Run implements the command.
 func (c *userPasswdCmd) Run(proc *process) error {
+	if c.Local {
+		return c.runLocal(proc)
+	}
 	ctx, cancel, client, err := c.connect(proc, promptTimeout)
 	if err != nil {
 		return err
@@ -220,8 +232,23 @@ func (c *userPasswdCmd) Run(proc *process) error {
 	if err := retry(ctx, func() error { return client.SetPassword(ctx, key, user.ID, password, current) }); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(proc.stdout, "the password of %s is set; all sessions of this user have ended\n",
-		cmp.Or(user.Email, user.Name))
+	return reportPassword(proc, cmp.Or(user.Email, user.Name))
+}
+
+func (c *userPasswdCmd) runLocal(proc *process) error {
+	ctx, _ := proc.untilSignal()
+	password, err := c.get(ctx, proc)
+	if err != nil {
+		return err
+	}
+	if err := local.SetPassword(ctx, c.DataDir, c.User, password); err != nil {
+		return err
+	}
+	return reportPassword(proc, c.User)
+}
+
+func reportPassword(proc *process, user string) error {
+	_, err := fmt.Fprintf(proc.stdout, "the password of %s is set; all sessions of this user have ended\n", user)
 	return err
 }
 

@@ -3,9 +3,11 @@ package auth
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"strings"
 	"testing"
 
+	"hadir/attendance/invalid"
 	"hadir/store"
 )
 
@@ -32,5 +34,19 @@ func TestIdentitiesAreBounded(t *testing.T) {
 	}
 	if n := len(known.byHash); n > maxIdentities {
 		t.Errorf("%d identities", n)
+	}
+}
+
+func TestShortAndCommonPasswordsAreRefused(t *testing.T) {
+	for want, texts := range map[invalid.Code][]string{
+		"":               {"k7mq2xw9", "kopi susu dingin"},
+		invalid.TooShort: {"", "k7mq2xw", "éèêë"},
+		invalid.Common:   {"12345678", "23456789", "xxxxxxxx", "19191919", "Password123", "BISMILLAH", "indonesia"},
+	} {
+		for _, text := range texts {
+			if got, _ := errors.AsType[invalid.Field](CheckPassword(text)); got.Code != want {
+				t.Errorf("%q: %q, want %q", text, got.Code, want)
+			}
+		}
 	}
 }

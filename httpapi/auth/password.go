@@ -4,6 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/trustelem/zxcvbn/frequency"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -13,18 +18,33 @@ import (
 	"hadir/store"
 )
 
-// minPassword is the minimum length of a new password in bytes.
+// minPassword is the minimum length of a new password in characters.
 const minPassword = 8
 
 // CheckPassword returns an invalid.Field unless a text can be a new password.
 func CheckPassword(text string) error {
 	switch {
-	case len(text) < minPassword:
+	case utf8.RuneCountInString(text) < minPassword:
 		return invalid.New("password", invalid.TooShort, minPassword)
 	case len(text) > password.MaxLen:
 		return invalid.New("password", invalid.TooLong, password.MaxLen)
+	case isCommon(strings.ToLower(text)):
+		return invalid.New("password", invalid.Common)
 	}
 	return nil
+}
+
+// isCommon reports whether a text is among the most common passwords, words and names, or follows a pattern that their
+// lists omit: a run along the keyboard, or a few characters that repeat.
+func isCommon(text string) bool {
+	for _, list := range frequency.FrequencyLists {
+		if slices.Contains(list, text) {
+			return true
+		}
+	}
+	const runs = "01234567890 09876543210 abcdefghijklmnopqrstuvwxyz qwertyuiop asdfghjkl"
+	period := 1 + strings.Index((text + text)[1:], text)
+	return period <= minPassword/2 || strings.Contains(runs, text)
 }
 
 // NewPassword reads the field password, which can be a new password.

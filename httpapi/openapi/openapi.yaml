@@ -955,7 +955,7 @@ paths:
                   type: boolean
                   description: False for a deactivated user, who cannot sign in or check in.
                   examples: [true]
-                password: {type: string, description: Password of at least 8 bytes., examples: [rahasia banget]}
+                password: {type: string, description: Uncommon password of at least 8 characters., examples: [rahasia banget]}
             example: {name: Ani, email: ani@sekolah.test, role: student, password: rahasia banget}
       responses:
         '201':
@@ -1100,7 +1100,7 @@ paths:
               additionalProperties: false
               required: [password]
               properties:
-                password: {type: string, description: New password of at least 8 bytes., examples: [rahasia banget]}
+                password: {type: string, description: Uncommon password of at least 8 characters., examples: [rahasia banget]}
                 current_password:
                   type: string
                   description: Current password; required for the caller's own account.

@@ -1,11 +1,16 @@
 package system_test
 
 import (
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
 	"hadir/internal/api"
+	"hadir/tests/system/harness"
 )
 
 func TestSignOutReachesEveryNode(t *testing.T) {
@@ -35,4 +40,37 @@ func TestSignOutReachesEveryNode(t *testing.T) {
 		}
 	}
 	check(t, c, nil)
+}
+
+func TestForgottenPasswordIsSetOnTheMachineOfANode(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, harness.Options{Prefix: "p", Students: 1})
+	const login, secret = "head@school.example", "kopi susu dingin"
+	_, err := c.Admin.AddUser(within(t, 20*time.Second), api.NewKey(), api.NewUser{Name: "Head", Email: login, Role: "admin"})
+	must(t, err)
+	_, followers, err := c.Leader(within(t, 10*time.Second), "")
+	must(t, err)
+	node, dir := followers[0], t.TempDir()
+	file := filepath.Join(dir, "new.password")
+	must(t, errors.Join(os.Symlink(node.Dir, filepath.Join(dir, "data")), os.WriteFile(file, []byte(secret), 0o600)))
+
+	token, err := os.ReadFile(filepath.Join(node.Dir, "local.token"))
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(dir, "local.token"), token[:len(token)-1], 0o600))
+	for want, args := range map[string][]string{
+		"wrong token":                {login, "--data-dir", dir},
+		"cannot find a running node": {login, "--data-dir", t.TempDir()},
+		"no active user":             {"other@school.example", "--data-dir", node.Dir},
+	} {
+		out, err := command(t, append([]string{"user", "passwd", "--local", "--new-password-file", file}, args...)...)
+		if err == nil || !strings.Contains(out, want) {
+			t.Errorf("want %q: %v\n%s", want, err, out)
+		}
+	}
+
+	_, err = runSection(t, "Replace a forgotten password", "", dir, "", api.Client{})
+	must(t, err)
+	must(t, c.At(node).Get(within(t, 20*time.Second), "/api/v1/users/1?consistency=strong", new(any)))
+	_, err = c.At(node).SignIn(within(t, 20*time.Second), login, secret)
+	must(t, err)
 }

@@ -17,6 +17,7 @@ import (
 	"hadir/cluster"
 	"hadir/cluster/transport"
 	"hadir/export"
+	"hadir/httpapi/auth"
 	"hadir/httpapi/operator"
 	"hadir/queue/webhook"
 	"hadir/store"
@@ -195,8 +196,14 @@ func (p *settings) readAdmin() error {
 		p.AdminEmail = ""
 		return nil
 	}
+	if err != nil {
+		return err
+	}
+	if err := auth.CheckPassword(password); err != nil && !p.member() {
+		return &UsageError{fmt.Sprintf("--admin-password-file: %s: choose another one", err)}
+	}
 	p.password = password
-	return err
+	return nil
 }
 
 // member reports whether this node has been a member of a cluster, which then has an administrator.

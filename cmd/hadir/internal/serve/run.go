@@ -18,6 +18,7 @@ import (
 
 	"hadir/cluster"
 	"hadir/cluster/faults"
+	"hadir/cmd/hadir/internal/local"
 	"hadir/cmd/hadir/internal/logs"
 	"hadir/export"
 	"hadir/httpapi"
@@ -128,6 +129,7 @@ type running struct {
 
 	stopQueue func() // nil before startQueue
 	stopJobs  func() // nil before runJobs
+	stopLocal func() // nil unless startLocal has succeeded
 
 	// Same as queue and api, for goroutines that start before them.
 	sharedQueue atomic.Pointer[queue.Queue]
@@ -187,6 +189,7 @@ func (n *running) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	n.startLocal()
 	if err := n.startHTTP(measure); err != nil {
 		return err
 	}
@@ -266,6 +269,20 @@ func (n *running) unlessDraining(next http.Handler) http.Handler {
 	})
 }
 
+// startLocal serves hadir user passwd --local. The node also runs without it, such as on a full disk.
+func (n *running) startLocal() {
+	stop, err := local.Serve(n.DataDir, n.node)
+	if err != nil {
+		n.log.Warn("cannot serve hadir user passwd --local", "error", err)
+		return
+	}
+	n.stopLocal = func() {
+		if err := stop(); err != nil {
+			n.log.Debug("cannot stop serving hadir user passwd --local", "error", err)
+		}
+	}
+}
+
 // startDebug serves the profiler at --debug-addr.
 func (n *running) startDebug() error {
 	if n.DebugAddr == "" {
@@ -329,7 +346,7 @@ func (n *running) shutdown() error {
 // stopBackground stops queue, jobs, webhooks and cache, and then closes the connection to Redis.
 func (n *running) stopBackground() {
 	var all sync.WaitGroup // each may wait for a Redis that hangs
-	for _, stop := range []func(){n.stopJobs, n.stopQueue} {
+	for _, stop := range []func(){n.stopJobs, n.stopQueue, n.stopLocal} {
 		if stop != nil {
 			all.Go(stop)
 		}

@@ -1,0 +1,133 @@
+// Package local lets the owner of a node's data directory set a password without signing in. That owner can read all
+// secrets of the cluster already.
+//
+// The node listens on a loopback port, and writes its address and a random token to a file of mode 0600. A Unix socket
+// would limit the length of the directory's path, and break programs that copy the directory.
+package local
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/password"
+	"hadir/store"
+)
+
+const (
+	fileName = "local.token" // address and token, with a space between them
+	timeout  = 10 * time.Second
+	maxError = 1 << 10 // bytes of a response
+)
+
+// Node is a node of the cluster; *cluster.Node implements it and documents the methods.
+type Node interface {
+	Name() string
+	Propose(ctx context.Context, req cluster.Request) (cluster.Result, error)
+	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
+}
+
+// Serve starts serving the owner of a data directory, until stop is called.
+func Serve(dir string, node Node) (stop func() error, err error) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, err
+	}
+	h, path := handler{node, rand.Text()}, filepath.Join(dir, fileName)
+	// A file of an earlier run would keep its mode.
+	if err := errors.Join(os.RemoveAll(path), os.WriteFile(path, []byte(l.Addr().String()+" "+h.token), 0o600)); err != nil {
+		return nil, errors.Join(err, l.Close())
+	}
+	server := &http.Server{Handler: h, ReadTimeout: timeout}
+	go server.Serve(l) //nolint:errcheck // ends with stop
+	return func() error { return errors.Join(os.Remove(path), server.Close()) }, nil
+}
+
+type handler struct {
+	node  Node
+	token string
+}
+
+// ServeHTTP implements http.Handler.
+func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if subtle.ConstantTimeCompare([]byte(r.Header.Get("Authorization")), []byte("Bearer "+h.token)) != 1 {
+		http.Error(w, "wrong token: check --data-dir", http.StatusUnauthorized)
+		return
+	}
+	if err := h.setHash(r.Context(), r.PostFormValue("login"), r.PostFormValue("hash")); err != nil {
+		http.Error(w, err.Error(), http.StatusConflict)
+		return
+	}
+	w.WriteHeader(http.StatusNoContent)
+}
+
+func (h handler) setHash(ctx context.Context, login, hash string) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	var user attendance.User
+	_, err := h.node.Read(ctx, auth.Strong, func(tx *store.ReadTx) (err error) {
+		user, err = tx.Holder(attendance.ParseLogin(login))
+		return err
+	})
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+	if !user.Active {
+		return fmt.Errorf("no active user signs in as %s", login)
+	}
+	result, err := h.node.Propose(ctx, cluster.Request{ReceivedAt: time.Now(), Command: attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: h.node.Name(),
+		Body: attendance.SetPassword{UserID: user.ID, PasswordHash: hash},
+	}})
+	if err != nil {
+		return err
+	}
+	return auth.Refusal(result.Outcome)
+}
+
+// SetPassword sets the password of a user through the node that runs on a data directory. It needs a quorum. Only the
+// hash is sent: after a crash of the node, another program may have its port.
+func SetPassword(ctx context.Context, dir, login, text string) error {
+	if err := auth.CheckPassword(text); err != nil {
+		return err
+	}
+	file, err := os.ReadFile(filepath.Join(dir, fileName))
+	if err != nil {
+		return fmt.Errorf("cannot find a running node in --data-dir: %w", err)
+	}
+	hash, err := password.Hash(rand.Reader, text)
+	if err != nil {
+		return err
+	}
+	addr, token, _ := strings.Cut(string(file), " ")
+	form := url.Values{"login": {login}, "hash": {hash}}
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+addr, strings.NewReader(form.Encode()))
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Authorization", "Bearer "+token)
+	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	resp, err := (&http.Client{Timeout: 2 * timeout}).Do(req)
+	if err != nil {
+		return fmt.Errorf("cannot reach the node: %w: start it, and run this on its machine or in its container", err)
+	}
+	defer resp.Body.Close()
+	if resp.StatusCode == http.StatusNoContent {
+		return nil
+	}
+	reason, err := io.ReadAll(io.LimitReader(resp.Body, maxError))
+	return errors.Join(fmt.Errorf("cannot set the password: %s", strings.TrimSpace(string(reason))), err)
+}
