@@ -513,7 +513,9 @@ func TestStatsToday(t *testing.T) {
 		`{"id":2,"name":"X-2","kind":"class","member_count":1,"arrived":1,"left":0,"present":1}`
 	stats(adminID, `{`+totals+`"groups":[`+one+`,`+two+`]}`)
 	stats(teacherID, `{`+totals+`"groups":[`+one+`]}`)
-	stats(aniID, `{`+totals+`"groups":[]}`)
+	stats(aniID, `{"date":"2026-12-07","time_zone":"Asia/Jakarta","in":1,"out":1,"people":{"arrived":1,"left":1,"present":0},
+		"types":{"attendance.accepted":2},"nodes":[{"node_id":"n1","in":1,"out":1}],
+		"minutes":[{"minute":421,"in":1,"out":0},{"minute":422,"in":0,"out":1}],"groups":[]}`)
 	w.clock.Advance(24 * time.Hour)
 	delete(w.token, adminID) // expired
 	stats(adminID, `{"date":"2026-12-08","time_zone":"Asia/Jakarta","in":0,"out":0,"people":{"arrived":0,"left":0,"present":0},

@@ -555,7 +555,7 @@ paths:
       operationId: getStatsToday
       tags: [Records]
       summary: Get the numbers of the day
-      description: Totals cover the whole site; groups are those that the caller may see.
+      description: Totals cover the whole site, and for a student only the own records. Groups are those that the caller may see.
       x-access: {student: own, teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/MinIndex'}

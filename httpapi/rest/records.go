@@ -132,8 +132,14 @@ func (a *API) getStatsToday(r *auth.Request) error {
 		return err
 	}
 	var out statsJSON
-	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *auth.Scope, totals today.Totals) error {
-		out = jsonStats(s.Stats(totals.Day), totals)
+	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *auth.Scope, totals today.Totals) (err error) {
+		var stats store.DayStats
+		if s.Reach() > auth.Own {
+			stats = s.Stats(totals.Day)
+		} else if stats, totals.People, err = today.OfUser(s.ReadTx, totals.Day, s.Viewer.ID); err != nil {
+			return err
+		}
+		out = jsonStats(stats, totals)
 		out.TimeZone = s.Params().Zone.Name
 		groups, err := s.VisibleGroups()
 		for _, g := range groups {

@@ -183,3 +183,31 @@ func (c *count) addToCounts(p *person, n int) {
 		}
 	}
 }
+
+// OfUser counts the records of one user on a day. Decisions without a record are left out.
+func OfUser(tx *store.ReadTx, day attendance.Day, user uint64) (store.DayStats, Count, error) {
+	stats := store.NewDayStats()
+	c := count{people: map[uint64]*person{user: {}}}
+	q := store.Query{From: day, To: day, UserID: user, Limit: store.MaxPage}
+	for {
+		page, next, err := tx.Attendances(q)
+		if err != nil {
+			return stats, Count{}, err
+		}
+		for _, r := range page {
+			e, err := tx.Event(r.ID)
+			if err != nil {
+				return stats, Count{}, err
+			}
+			tap, _ := e.Detail.(attendance.Tap)
+			stats.Minutes[r.Kind][int(tap.Minute)]++
+			stats.Nodes[r.Kind][r.Node]++
+			stats.Types[e.Type]++
+			c.addRecord(tx, r)
+		}
+		if next.IsZero() {
+			return stats, c.all, nil
+		}
+		q.Before = next
+	}
+}
