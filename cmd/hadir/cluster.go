@@ -269,9 +269,6 @@ var (
 func (c *clusterVerifyCmd) Run(proc *process) error {
 	return c.call(verifyTimeout, func(ctx context.Context, client api.Client) error {
 		v, err := client.Verify(ctx)
-		for try := 1; err == nil && onlyAhead(v) && try < maxVerifyTries; try++ {
-			v, err = client.Verify(ctx)
-		}
 		if err != nil {
 			return err
 		}
@@ -290,26 +287,6 @@ func (c *clusterVerifyCmd) Run(proc *process) error {
 		}
 		return errDiffer
 	})
-}
-
-// maxVerifyTries bounds how often the comparison is repeated. While people check in, the nodes may
-// not be at the same event.
-const maxVerifyTries = 10
-
-// onlyAhead reports whether the only problem of a comparison is that a node was ahead of the
-// others. Such a node returns its index without hashes.
-func onlyAhead(v api.Comparison) bool {
-	ahead := false
-	for _, n := range v.Nodes {
-		switch {
-		case n.Error == "":
-		case n.Index == 0:
-			return false
-		default:
-			ahead = true
-		}
-	}
-	return ahead
 }
 
 // verdict returns "equal", "different", or "incomplete" if a node did not respond or was at another

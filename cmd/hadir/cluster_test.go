@@ -92,7 +92,7 @@ func TestVerifyRepeatsOnlyWhileNodesAreAhead(t *testing.T) {
 		want      string
 	}{
 		{"caught", []string{good + "," + moved, good + "," + moved, good}, 3, 0, "equal"},
-		{"never caught", []string{good + "," + moved}, maxVerifyTries, 1, "incomplete"},
+		{"never caught", []string{good + "," + moved}, 10, 1, "incomplete"},
 		{"dead", []string{good + "," + moved + "," + dead}, 1, 1, "incomplete"},
 	} {
 		var requests atomic.Int32

@@ -158,8 +158,34 @@ type Hashes struct {
 	Error string `json:"error"`
 }
 
-// Verify compares the state of all nodes.
-func (c Client) Verify(ctx context.Context) (v Comparison, err error) {
-	v.Raw, err = c.raw(ctx, http.MethodPost, "/api/v1/cluster/verify", nil, &v)
-	return v, err
+// Verify compares the state of all nodes. It asks again while a node has moved past the index of the comparison.
+func (c Client) Verify(ctx context.Context) (Comparison, error) {
+	for try := 1; ; try++ {
+		var v Comparison
+		raw, err := c.raw(ctx, http.MethodPost, "/api/v1/cluster/verify", nil, &v)
+		if err != nil || !onlyAhead(v) || try == maxVerifyTries {
+			v.Raw = raw
+			return v, err
+		}
+	}
+}
+
+// maxVerifyTries bounds how often the comparison is repeated. While people check in or sign in, the nodes may
+// not be at the same index.
+const maxVerifyTries = 10
+
+// onlyAhead reports whether the only problem of a comparison is that a node was ahead of the
+// others. Such a node returns its index without hashes.
+func onlyAhead(v Comparison) bool {
+	ahead := false
+	for _, n := range v.Nodes {
+		switch {
+		case n.Error == "":
+		case n.Index == 0:
+			return false
+		default:
+			ahead = true
+		}
+	}
+	return ahead
 }
