@@ -135,6 +135,7 @@ var probes = map[string]probe{
 	"GET /api/v1/users/{id}/sessions":                            {path: "/api/v1/users/{user}/sessions"},
 	"DELETE /api/v1/users/{id}/sessions/{session}":               {path: "/api/v1/users/{user}/sessions/1"},
 	"POST /account/password":                                     {body: passwordForm("rahasia", "rahasia banget", "rahasia banget"), media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /sign-out/everywhere":                                  {media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /account/sessions":                                     {body: "session=1", media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /api/v1/groups":                                         {shows: `"name":"X-{group}"`, noOwn: true},
 	"POST /api/v1/groups":                                        {body: `{"name":"X-3","kind":"class"}`},

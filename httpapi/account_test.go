@@ -53,7 +53,7 @@ func TestListedSessionIsEndedAlone(t *testing.T) {
 	}
 	w.awaitSessions(t, 1)
 	w.wantPage(w.get(adminID, "/api/v1/logs"), http.StatusOK, "user.signed_out", id)
-	w.postForm(aniID, "/account/sessions", "session=all")
+	w.postForm(aniID, "/sign-out/everywhere", "")
 	w.awaitSessions(t, 0)
 }
 
@@ -68,6 +68,36 @@ func TestSignInAndOutWithoutAQuorumAreReplicatedLater(t *testing.T) {
 	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
 	await(t, "the end of the session", func() bool { return !w.isValid(w.tokenOf(budiID)) })
 	w.awaitSessions(t, 1)
+}
+
+func TestThiefOfASessionCannotBlockItsEnd(t *testing.T) {
+	w := newWorld(t)
+	w.clock.Freeze()
+	stolen := w.tokenOf(aniID)
+	for range 125 {
+		w.do(aniID, "DELETE", "/api/v1/session?junk=1", "")
+	}
+	delete(w.token, aniID)
+	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusTooManyRequests, "rate_limited")
+	w.postForm(aniID, "/sign-out/everywhere", "")
+	if w.isValid(stolen) {
+		t.Error("the stolen session is still valid")
+	}
+}
+
+func TestSignInsOfOneUserCannotFillTheLog(t *testing.T) {
+	w := newWorld(t)
+	w.clock.Freeze()
+	w.node.set(func(n *fakeNode) { n.listSessions = true })
+	w.tokenOf(adminID)
+	for range 100 {
+		w.want(w.signIn(emails[budiID], testPassword), http.StatusOK, "")
+	}
+	w.tokenOf(aniID)
+	w.awaitSessions(t, 1) // the backlog keeps its order
+	if n := w.node.proposals(); n != 1+20+1 {
+		t.Errorf("%d proposals", n)
+	}
 }
 
 func TestSessionsOfAdministratorsLastTwelveHours(t *testing.T) {
@@ -111,6 +141,9 @@ func TestTemporaryPasswordIsChangedAtFirstSignIn(t *testing.T) {
 	w.node.set(func(n *fakeNode) { n.status = func(s *cluster.Status) { s.Leader = "" } })
 	w.wantPage(w.get(teacherID, "/"), http.StatusOK, "/check-in")
 	w.node.set(func(n *fakeNode) { n.status = nil })
+
+	later := signToken(bytes.Repeat([]byte{7}, 32), teacherID, 2, 0, w.clock.Now().Add(time.Hour)) // from a node that is ahead
+	w.wantPage(w.do(0, "GET", "/", "", "Authorization", "Bearer "+later), http.StatusOK, "/check-in")
 
 	change := func(current, next, repeated string) reply {
 		return w.postForm(teacherID, "/account/password?lang=en", passwordForm(current, next, repeated))

@@ -48,8 +48,9 @@ func TestOnePhoneCannotLockTheSchoolOut(t *testing.T) {
 		t.Errorf("%d guesses were checked beyond the limit of the address", n)
 	}
 	w.want(w.signIn(emails[adminID], testPassword), http.StatusTooManyRequests, "rate_limited")
-	w.want(w.signIn(emails[adminID], testPassword, own...), http.StatusOK, "")
 	w.want(w.signIn(emails[adminID], testPassword, shared...), http.StatusOK, "")
+	w.guesses(20, emails[adminID], shared...)
+	w.want(w.signIn(emails[adminID], testPassword, own...), http.StatusOK, "")
 	const change = `{"password":"rahasia banget","current_password":"rahasia"}`
 	w.want(w.do(adminID, "POST", "/api/v1/users/1/password", change), http.StatusOK, "")
 }
@@ -58,16 +59,16 @@ func TestMoreNamesOrCookiesGiveNoMoreGuesses(t *testing.T) {
 	w := newWorld(t)
 	w.clock.Freeze()
 	w.node.setUp(t, attendance.PutUser{UserID: aniID, Identifiers: []attendance.Identifier{{Kind: attendance.NIS, Value: "77"}}})
-	ani, first, second := emails[aniID], w.knownBrowser(aniID), w.knownBrowser(aniID)
+	ani := emails[aniID]
+	old, budi, citra := w.knownBrowser(aniID), w.knownBrowser(budiID), w.knownBrowser(citraID)
 	forged := []string{"Cookie", "hadir_browser=" + w.tokenOf(aniID)}
-	_, cookie, _ := strings.Cut(first[1], "=")
+	_, cookie, _ := strings.Cut(old[1], "=")
 	w.want(w.do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+cookie), http.StatusUnauthorized, "")
 	w.node.setUp(t, attendance.BumpSessionEpoch{UserID: aniID})
 	for name, checked := range map[string]int{
-		"names and a forged cookie":      w.guesses(8, ani) + w.guesses(8, "77") + w.guesses(8, ani, forged...),
-		"spellings of an unknown name":   w.guesses(8, "x@y") + w.guesses(8, "X@y"),
-		"cookies of another user":        w.guesses(8, ani, w.knownBrowser(budiID)...) + w.guesses(8, ani, w.knownBrowser(budiID)...),
-		"cookies of an earlier password": w.guesses(8, ani, first...) + w.guesses(8, ani, second...),
+		"names and a forged cookie":    w.guesses(8, ani) + w.guesses(8, "77") + w.guesses(8, ani, forged...),
+		"spellings of an unknown name": w.guesses(8, "x@y") + w.guesses(8, "X@y"),
+		"old and foreign cookies":      w.guesses(8, ani, old...) + w.guesses(8, ani, budi...) + w.guesses(8, ani, citra...),
 	} {
 		if checked != 10 {
 			t.Errorf("%s: %d guesses were checked", name, checked)

@@ -150,7 +150,6 @@ var pageTexts = map[string][2]string{
 	"place.timeout":           {"Lokasi belum ditemukan. Absen tetap bisa.", "Location not found yet. You can still check in."},
 	"place.insecure":          {"Lokasi hanya tersedia di alamat https. Absen tetap bisa.", "Location is only available at an https address. You can still check in."},
 
-	"account.heading":       {"Akun saya", "My account"},
 	"account.first":         {"Buat kata sandi sendiri", "Choose your own password"},
 	"account.first.hint":    {"Kata sandi dari sekolah hanya untuk masuk pertama kali.", "The password from the school is only for your first sign-in."},
 	"account.password":      {"Ganti kata sandi", "Change the password"},
@@ -166,6 +165,7 @@ var pageTexts = map[string][2]string{
 	"account.end":           {"Keluarkan", "Sign out"},
 
 	"nav.history":      {"Riwayat", "History"},
+	"nav.account":      {"Akun", "Account"},
 	"nav.dashboard":    {"Ringkasan", "Overview"},
 	"history.heading":  {"Riwayat saya", "My history"},
 	"history.empty":    {"Absen pertama akan muncul di sini.", "Your first check-in will appear here."},

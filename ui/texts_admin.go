@@ -30,6 +30,8 @@ var adminTexts = map[string][2]string{
 	"about.reviews":   {"Absen yang menunggu keputusan admin.", "Check-ins that wait for an admin's decision."},
 	"about.online":    {"Siapa yang sedang tersambung, dan ke server mana.", "Who is connected, and to which server."},
 	"about.people":    {"Tambah, ubah, nonaktifkan, atur kata sandi.", "Add, change, deactivate, set passwords."},
+	"hub.account":     {"Akun saya", "My account"},
+	"about.account":   {"Kata sandi dan perangkat Anda sendiri.", "Your own password and devices."},
 	"about.groups":    {"Kelas dan bagian, anggota dan penanggung jawabnya.", "Classes and departments, their members and who is in charge."},
 	"about.import":    {"Seluruh sekolah sekaligus, dari Dapodik, Excel, atau CSV.", "The whole school at once, from Dapodik, Excel or CSV."},
 	"about.promotion": {"Naikkan semua kelas untuk tahun ajaran baru.", "Move all classes up from a date."},

@@ -163,3 +163,11 @@ func TestLeafCertificates(t *testing.T) {
 type failingReader struct{}
 
 func (failingReader) Read([]byte) (int, error) { return 0, errors.New("no entropy") }
+
+// With another derivation, no existing backup could be restored.
+func TestBackupKeyIsStable(t *testing.T) {
+	const want = "977b80bbc42ecf7674ebdfc5e43c11b7c03886eb89307ab94c5eee9dafe4fb72"
+	if keys, err := DevelopmentKeys().BackupKeys(); err != nil || fmt.Sprintf("%x", keys[0]) != want {
+		t.Errorf("%x, %v", keys, err)
+	}
+}

@@ -126,8 +126,17 @@ type Route struct {
 	Part bool
 	// Ticket allows a ticket in the query instead of a session.
 	Ticket bool
+	// Rescue marks a route that ends the caller's session. It stays open when the thief of another session has used
+	// up the user's rate.
+	Rescue bool
 	// MaxBody bounds the request body, in bytes; 0 stands for 64 KiB.
 	MaxBody int64
+}
+
+// ForRescue returns the route with Rescue set.
+func (r Route) ForRescue() Route {
+	r.Rescue = true
+	return r
 }
 
 // Request is a request with its caller.

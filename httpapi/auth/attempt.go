@@ -13,11 +13,12 @@ import (
 	"hadir/httpapi/web"
 )
 
-// source is where attempts to sign in come from: the browsers in which one user has signed in, or else a network.
-// A user gets a cookie with each sign-in, so all of them together are one source.
+// source is where attempts to sign in come from: the account's own browsers, or else a network. The other known
+// browsers of a network are one source together, because an attacker can collect cookies.
 type source struct {
 	owner   uint64
 	network netip.Prefix
+	known   bool // the browser has signed in before
 }
 
 // attempt identifies the attempts of one source on one account.
@@ -25,7 +26,7 @@ type attempt struct {
 	source
 	user    uint64
 	login   string               // folded; only if no user has it
-	browser attendance.SessionID // only if it has signed in to this account with the present password
+	browser attendance.SessionID // only for the account's own browsers
 }
 
 // Limits of failed sign-ins. Each failure counts for its attempt, and for its source. When the source has reached its
@@ -68,16 +69,17 @@ func (f *failures) waitFor(now time.Time, b bucket) time.Duration {
 
 // add counts a failure.
 func (f *failures) add(now time.Time, at attempt) {
-	own, second, reserved := at.buckets()
+	own, shared, reserved := at.buckets()
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if len(f.until) >= maxBuckets-1 {
 		f.sweep(now)
 	}
-	if f.waitFor(now, second) > 0 {
-		second = reserved
+	charged := shared
+	if f.waitFor(now, shared) > 0 {
+		charged = reserved
 	}
-	for _, b := range []bucket{own, second} {
+	for _, b := range []bucket{own, charged} {
 		f.until[b] = later(f.until[b], now).Add(b.every)
 	}
 }

@@ -36,11 +36,12 @@ type Authenticator struct {
 	failures   *failures
 	rates      *rateLimiter[attendance.Principal]
 	pairings   *rateLimiter[string] // by network; "" for all together
+	rescues    *rateLimiter[attendance.SessionID]
 	tickets    *tickets
 	identities identities
 	noUser     string // hash that is checked for an unknown user, to take as long
 
-	signIns, signOuts chan attendance.Command // wait for a quorum
+	signIns, signOuts backlog
 	stop              context.CancelFunc
 	running           sync.WaitGroup
 }
@@ -56,7 +57,7 @@ func New(c Config) (*Authenticator, error) {
 		Config: c, hashers: newHashers(c.Hashers), failures: newFailures(),
 		rates: newRateLimiter[attendance.Principal](), pairings: newRateLimiter[string](),
 		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser,
-		signIns: make(chan attendance.Command, maxBacklog), signOuts: make(chan attendance.Command, maxBacklog), stop: stop,
+		rescues: newRateLimiter[attendance.SessionID](), signIns: newBacklog(), signOuts: newBacklog(), stop: stop,
 	}
 	a.running.Go(func() { a.drain(ctx, a.signIns) })
 	a.running.Go(func() { a.drain(ctx, a.signOuts) })
@@ -104,17 +105,18 @@ func (a *Authenticator) readAccount(
 	return acc, err
 }
 
-// attemptBy returns the attempt on the account by a client that has had a session.
-func (acc account) attemptBy(earlier Claims) attempt {
-	at := attempt{source: source{owner: earlier.User}, user: acc.user.ID}
-	if earlier.User == acc.user.ID && earlier.Epoch >= acc.user.SessionEpoch {
-		at.browser = earlier.ID
+// attemptBy returns the attempt of a request on the account. earlier is the last session of its client, or zero. A
+// browser is the account's own until all sessions of the user end.
+func (acc account) attemptBy(r *web.Request, earlier Claims) attempt {
+	user, known := acc.user.ID, earlier.User != 0
+	if known && earlier.User == user && earlier.Epoch >= acc.user.SessionEpoch {
+		return attempt{source: source{owner: user}, user: user, browser: earlier.ID}
 	}
-	return at
+	return attempt{source: source{network: networkOf(r.Address()), known: known}, user: user}
 }
 
 // SignIn checks a password and starts a session, which it also stores in the browser. login is any identifier that
-// signs in. Neither the response nor its time reveals whether it exists.
+// signs in. An unknown one gets the response of a wrong password, in the same time.
 func (a *Authenticator) SignIn(r *web.Request, login, password string) (Session, error) {
 	name := attendance.ParseLogin(login)
 	acc, err := a.readAccount(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (attendance.User, error) {
@@ -125,10 +127,7 @@ func (a *Authenticator) SignIn(r *web.Request, login, password string) (Session,
 		return Session{}, err
 	}
 	r.SignInAs = journalName(login, known)
-	at := attempt{source: source{network: networkOf(r.Address())}, user: acc.user.ID}
-	if earlier, ok := earlierSession(r, acc.secret); ok {
-		at = acc.attemptBy(earlier)
-	}
+	at := acc.attemptBy(r, earlierSession(r, acc.secret))
 	if !known {
 		at.login = attendance.Fold(name.Value)
 	}

@@ -62,12 +62,18 @@ func (l *rateLimiter[K]) take(now time.Time, who K, by limit) (wait time.Duratio
 	return 0
 }
 
+// rescueRate is what each session may send to a Rescue route after its user has reached the limit.
+var rescueRate = limit{burst: 1, every: time.Second}
+
 // checkRate refuses a request that comes too soon. Reading has no limit.
-func (a *Authenticator) checkRate(r *web.Request, c *Caller) error {
+func (a *Authenticator) checkRate(r *web.Request, route *Route, c *Caller) error {
 	if c == nil || !isWrite(r.HTTP.Method) {
 		return nil
 	}
 	wait := a.rates.take(r.Began, c.Principal(), rates[c.Kind()])
+	if wait > 0 && route.Rescue {
+		wait = a.rescues.take(r.Began, c.claims.ID, rescueRate)
+	}
 	if wait == 0 {
 		return nil
 	}

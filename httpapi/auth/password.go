@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -34,17 +35,24 @@ func CheckPassword(text string) error {
 	return nil
 }
 
-// isCommon reports whether a text is among the most common passwords, words and names, or follows a pattern that their
-// lists omit: a run along the keyboard, or a few characters that repeat.
+// localWords are what people at an Indonesian school think of first.
+var localWords = []string{"guru", "hadir", "katasandi", "sandi", "sekolah", "siswa"}
+
+// counting matches the digits that people append most often.
+var counting = regexp.MustCompile(`(1|12|123|1234|12345|123456)$`)
+
+// isCommon reports whether a text is a common password, word or name, also with 123 after it, or a run along the
+// keyboard, or a few characters that repeat.
 func isCommon(text string) bool {
+	word := counting.ReplaceAllString(text, "")
 	for _, list := range frequency.FrequencyLists {
-		if slices.Contains(list, text) {
+		if slices.Contains(list, text) || slices.Contains(list, word) {
 			return true
 		}
 	}
 	const runs = "01234567890 09876543210 abcdefghijklmnopqrstuvwxyz qwertyuiop asdfghjkl"
 	period := 1 + strings.Index((text + text)[1:], text)
-	return period <= minPassword/2 || strings.Contains(runs, text)
+	return period <= minPassword/2 || strings.Contains(runs, text) || slices.Contains(localWords, word)
 }
 
 // NewPassword reads the field password, which can be a new password.
@@ -133,7 +141,7 @@ func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
 		return err
 	}
 	r.SignInAs = journalName(acc.user.SignInName(), true)
-	err = a.verify(r.Request, acc.attemptBy(r.claims), acc.hash, text)
+	err = a.verify(r.Request, acc.attemptBy(r.Request, r.claims), acc.hash, text)
 	if errors.Is(err, ErrWrongPassword) {
 		return errWrongCurrent
 	}

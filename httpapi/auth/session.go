@@ -137,7 +137,7 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*Caller, error) {
 	if err := route.Access.check(c); err != nil {
 		return c, err
 	}
-	return c, a.checkRate(r, c)
+	return c, a.checkRate(r, route, c)
 }
 
 // caller identifies who sent a request, from this node's state; nil for a guest.
@@ -198,10 +198,9 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	if !user.Active || s.Epoch < user.SessionEpoch || stored.Ended || now >= expires {
 		return identity{}, ErrNoSession
 	}
-	return identity{
-		User: user, Expires: expires, MustChangePassword: tx.HasTemporaryPassword(user.ID),
-		claims: s, principals: tx.Principals(),
-	}, nil
+	// A token of a later epoch may come from a change of the password that this node lacks.
+	temporary := s.Epoch == user.SessionEpoch && tx.HasTemporaryPassword(user.ID)
+	return identity{User: user, Expires: expires, MustChangePassword: temporary, claims: s, principals: tx.Principals()}, nil
 }
 
 // orNotReady replaces store.ErrNotFound, which a new cluster returns until it has its
@@ -237,7 +236,7 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (Session, erro
 	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
 	listed := attendance.ListSession(c.session())
 	listed.Device = deviceName(r.HTTP.UserAgent())
-	a.proposeLater(a.signIns, attendance.Principal{Kind: attendance.SystemPrincipal}, listed)
+	a.proposeLater(a.signIns, c.User, listed)
 	return s, nil
 }
 
@@ -249,13 +248,14 @@ func browserKey(secret attendance.Secret) []byte {
 	return signature(secret.Value, []byte(browserCookie))
 }
 
-// earlierSession returns the last session of the browser, if it has signed in before.
-func earlierSession(r *web.Request, secret attendance.Secret) (Claims, bool) {
+// earlierSession returns the last session of the browser, or zero claims.
+func earlierSession(r *web.Request, secret attendance.Secret) Claims {
 	cookie, err := r.HTTP.Cookie(browserCookie)
 	if err != nil {
-		return Claims{}, false
+		return Claims{}
 	}
-	return openToken(cookie.Value, browserKey(secret))
+	c, _ := openToken(cookie.Value, browserKey(secret))
+	return c
 }
 
 // maxCookieLife is the longest that browsers allow.

@@ -96,7 +96,7 @@ func (a *Authenticator) SignOutBrowser(r *Request) {
 	}
 	end := attendance.EndSession(r.claims.session())
 	if _, err := r.Step(r.Context(), end); err != nil {
-		a.proposeLater(a.signOuts, r.Principal(), end)
+		a.proposeLater(a.signOuts, r.User.ID, end)
 	}
 }
 

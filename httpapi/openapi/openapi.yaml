@@ -1133,7 +1133,7 @@ paths:
       summary: List the sessions of a user
       description: >-
         The caller's session, then the newest 50. A session is added shortly after its sign-in, and is missing if that
-        node stops before it reaches a quorum.
+        node stops before it reaches a quorum, or if the user has signed in more than 20 times in a row.
       x-access: {student: own, teacher: own, admin: all}
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}

@@ -85,13 +85,12 @@ func (s *Site) changePassword(r *auth.Request) error {
 	})
 }
 
-// endOwnSessions ends the session that the form names, or all.
-func (s *Site) endOwnSessions(r *auth.Request) error {
+func (s *Site) endOwnSession(r *auth.Request) error {
 	return s.accountForm(r, "session_ended", func(in *form) error {
-		id := in.text("session")
-		if id == "all" {
-			return r.SignOutEverywhere(in.key)
-		}
-		return r.EndSession(in.key, r.User.ID, id)
+		return r.EndSession(in.key, r.User.ID, in.text("session"))
 	})
+}
+
+func (s *Site) signOutEverywhere(r *auth.Request) error {
+	return s.accountForm(r, "sessions_ended", func(in *form) error { return r.SignOutEverywhere(in.key) })
 }

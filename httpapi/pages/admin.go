@@ -45,6 +45,7 @@ func (s *Site) admin(r *auth.Request) error {
 			{Key: "queue", Href: queuePath},
 			{Key: "export", Href: exportPath},
 			{Key: "online", Href: onlinePath},
+			{Key: "account", Href: accountPath},
 		}
 		return err
 	})

@@ -109,14 +109,15 @@ func (s *Site) Routes() []auth.Route {
 	table := []auth.Route{
 		get("/", auth.Browsers.About(auth.Self), s.home),
 		post("/sign-in", auth.Browsers, s.signIn),
-		post("/sign-out", auth.Browsers, s.signOut),
+		post("/sign-out", auth.Browsers, s.signOut).ForRescue(),
+		post("/sign-out/everywhere", auth.SignedIn.About(auth.Self), s.signOutEverywhere).ForRescue(),
 		post("/check-in", auth.SignedIn.About(auth.Self), s.checkIn),
 		part("/today", auth.SignedIn.About(auth.Self), partOf(s, "today", s.latestToday)),
 		part("/pulse", auth.Browsers, s.pulsePart),
 		get("/history", auth.SignedIn.About(auth.Self), s.history),
 		get(accountPath, auth.SignedIn.About(auth.Self), s.account),
-		post(accountPath+"/password", auth.SignedIn.About(auth.Self), s.changePassword),
-		post(accountPath+"/sessions", auth.SignedIn.About(auth.Self), s.endOwnSessions),
+		post(accountPath+"/password", auth.SignedIn.About(auth.Self), s.changePassword).ForRescue(),
+		post(accountPath+"/sessions", auth.SignedIn.About(auth.Self), s.endOwnSession),
 		get("/groups", lists, screenOf(s, "dashboard", s.readGroups)),
 		part("/groups/list", lists, partOf(s, "grouplist", s.readGroups)), // before {id}, which would match
 		get("/groups/{id}", auth.Staff.About(auth.OneGroup), screenOf(s, "dashboard", s.readGroup)),
@@ -218,10 +219,10 @@ func keepLang(r *auth.Request) {
 
 // navigation has the links of each role.
 var navigation = map[attendance.Role][]ui.NavItem{
-	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}},
+	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "account", Href: accountPath}},
 	attendance.Teacher: {
 		{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "dashboard", Href: "/dashboard"},
-		{Key: "records", Href: recordsPath},
+		{Key: "records", Href: recordsPath}, {Key: "account", Href: accountPath},
 	},
 	attendance.Admin: {
 		{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "dashboard", Href: "/dashboard"},

@@ -139,8 +139,8 @@ func (a *API) Routes() []auth.Route {
 	table := []auth.Route{
 		post("/session", auth.Anyone, a.postSession),
 		get("/session", auth.SignedIn.About(auth.Self), a.getSession),
-		del("/session", auth.SignedIn.About(auth.Self), a.deleteSession),
-		del("/sessions", auth.Admins, a.deleteSessions),
+		del("/session", auth.SignedIn.About(auth.Self), a.deleteSession).ForRescue(),
+		del("/sessions", auth.Admins, a.deleteSessions).ForRescue(),
 
 		post("/checkins", auth.Registrars.About(auth.Person), a.postCheckIn),
 		get("/checkins/{key}", auth.Registrars.About(auth.Person), a.getCheckIn),
@@ -161,7 +161,7 @@ func (a *API) Routes() []auth.Route {
 		del("/users/{id}", auth.Admins.About(auth.Person), a.deleteUser),
 		put("/users/{id}/identifiers/{kind}", auth.Admins, a.putIdentifier),
 		del("/users/{id}/identifiers/{kind}", auth.Admins, a.deleteIdentifier),
-		post("/users/{id}/password", auth.Themselves.About(auth.Person), a.postUserPassword),
+		post("/users/{id}/password", auth.Themselves.About(auth.Person), a.postUserPassword).ForRescue(),
 		get("/users/{id}/sessions", auth.Themselves.About(auth.Person), a.getUserSessions),
 		del("/users/{id}/sessions", auth.Themselves.About(auth.Person), a.deleteUserSessions),
 		del("/users/{id}/sessions/{session}", auth.Themselves.About(auth.Person), a.deleteUserSession),

@@ -98,7 +98,7 @@ func TestStudentCannotOpenPagesOfOtherRoles(t *testing.T) {
 	p.await("document.querySelector('#login')")
 	p.signIn(demo.student(t))
 	allowed := value[[]string](p, links)
-	if len(all) < 5 || len(allowed) != 2 {
+	if len(all) < 5 || !slices.Equal(allowed, []string{"/", "/history", "/account"}) {
 		t.Errorf("links for an administrator: %v, for a student: %v", all, allowed)
 	}
 	for _, path := range all {

@@ -1,6 +1,7 @@
 // The script of every page.
 import { clockOf } from "./lib/clock";
 import { poll } from "./lib/poll";
+import { forget } from "./lib/profile";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
 
@@ -50,6 +51,11 @@ document.querySelectorAll<HTMLFormElement>("form[data-once]").forEach((form) => 
     form.dataset["sent"] = "true";
     form.querySelectorAll("button").forEach((button) => button.setAttribute("aria-busy", "true"));
   });
+});
+
+// Signing out removes the profile from this phone. Waiting check-ins stay, under their owner.
+document.addEventListener("submit", (event) => {
+  if (event.submitter?.closest('[action="/sign-out"], [formaction^="/sign-out"]')) forget();
 });
 
 // A page from the back-forward cache has idempotency keys that were used already.

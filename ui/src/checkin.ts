@@ -3,7 +3,7 @@ import Alpine from "@alpinejs/csp";
 import { Clock } from "./lib/clock";
 import { disk } from "./lib/disk";
 import { type Body, type CheckIn, Outbox } from "./lib/outbox";
-import { forget, recall, remember } from "./lib/profile";
+import { recall, remember } from "./lib/profile";
 import { locationOf, type Place, watch } from "./lib/place";
 import { type Decision, decisionOf, type Look, lookOf, type Progress, type Step, stepsOf } from "./lib/receipt";
 import { follow } from "./lib/stream";
@@ -247,8 +247,6 @@ function distance(metres: number): string {
   return metres < 1000 ? `${Math.round(metres)} m` : `${kilometres} km`;
 }
 
-// Signing out removes the profile from this phone. Waiting check-ins stay, under their owner.
-document.querySelector('form[action="/sign-out"]')?.addEventListener("submit", forget);
 void navigator.serviceWorker?.register("/sw.js").catch(() => undefined);
 
 Alpine.start();
