@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"unicode/utf8"
 
 	"github.com/trustelem/zxcvbn/frequency"
@@ -35,6 +37,18 @@ func CheckPassword(text string) error {
 	return nil
 }
 
+// commonWords is sorted, because an import checks up to 50 000 passwords in one request. A map needs 9 MB.
+var commonWords = sync.OnceValue(func() []string {
+	words := slices.Concat(slices.Collect(maps.Values(frequency.FrequencyLists))...)
+	slices.Sort(words)
+	return words
+})
+
+func isListed(text string) bool {
+	_, found := slices.BinarySearch(commonWords(), text)
+	return found
+}
+
 // localWords are what people at an Indonesian school think of first.
 var localWords = []string{"guru", "hadir", "katasandi", "sandi", "sekolah", "siswa"}
 
@@ -45,10 +59,8 @@ var counting = regexp.MustCompile(`(1|12|123|1234|12345|123456)$`)
 // keyboard, or a few characters that repeat.
 func isCommon(text string) bool {
 	word := counting.ReplaceAllString(text, "")
-	for _, list := range frequency.FrequencyLists {
-		if slices.Contains(list, text) || slices.Contains(list, word) {
-			return true
-		}
+	if isListed(text) || isListed(word) {
+		return true
 	}
 	const runs = "01234567890 09876543210 abcdefghijklmnopqrstuvwxyz qwertyuiop asdfghjkl"
 	period := 1 + strings.Index((text + text)[1:], text)
