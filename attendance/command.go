@@ -133,8 +133,8 @@ const (
 	OpEndSession       Op = 24
 )
 
-// Quiet reports whether the operation has no event of its own. Such operations are maintenance of the
-// cluster itself, and no user proposes them.
+// Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
+// background.
 func (op Op) Quiet() bool {
 	switch op {
 	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession:

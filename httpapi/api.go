@@ -180,7 +180,8 @@ func (a *API) Routes() []auth.Route {
 }
 
 // Close ends the stream: clients are told to connect to another node (4001). It waits until
-// they are gone or ctx ends. Other requests are still served. It may be called again.
+// they are gone or ctx ends. Queued sign-ins and sign-outs are dropped. Other requests are still served.
+// It may be called again.
 func (a *API) Close(ctx context.Context) {
 	a.live.Close(ctx)
 	a.auth.Close()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"sync"
@@ -16,13 +17,18 @@ import (
 
 func backup(t testing.TB, s *State) []byte {
 	t.Helper()
+	return snapshotBytes(t, s, func(snap *Snapshot, w io.Writer) error { return snap.Write(context.Background(), w) })
+}
+
+func snapshotBytes(t testing.TB, s *State, write func(*Snapshot, io.Writer) error) []byte {
+	t.Helper()
 	snap, err := s.Snapshot()
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer snap.Release()
 	var b bytes.Buffer
-	if err := snap.Write(context.Background(), &b); err != nil {
+	if err := write(snap, &b); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()

@@ -3,6 +3,7 @@ package store
 import (
 	"bytes"
 	"errors"
+	"io"
 	"strings"
 	"testing"
 )
@@ -11,16 +12,7 @@ var oldKey, newKey = bytes.Repeat([]byte{1}, 32), bytes.Repeat([]byte{2}, 32)
 
 func encryptedBackup(t *testing.T, s *State) []byte {
 	t.Helper()
-	snap, err := s.Snapshot()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer snap.Release()
-	var b bytes.Buffer
-	if err := snap.WriteEncrypted(t.Context(), &b, oldKey); err != nil {
-		t.Fatal(err)
-	}
-	return b.Bytes()
+	return snapshotBytes(t, s, func(snap *Snapshot, w io.Writer) error { return snap.WriteEncrypted(t.Context(), w, oldKey) })
 }
 
 func verifyDecrypted(t *testing.T, b []byte, keys ...[]byte) (Header, error) {

@@ -5,12 +5,11 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/cluster"
 	"hadir/internal/clock"
 )
 
 const (
-	// maxBacklog bounds the commands that wait in memory: a whole school may sign in while there is no quorum.
+	// maxBacklog is the maximum number of queued commands. It covers 1 500 sign-ins during a loss of quorum.
 	maxBacklog = 2_000
 	retryPause = time.Second
 )
@@ -42,29 +41,26 @@ func (a *Authenticator) proposeLater(b backlog, user uint64, body attendance.Bod
 	}
 }
 
-// drain proposes each command of a backlog until it is decided. It returns when ctx ends.
+// drain proposes the commands of a backlog in order, until ctx ends.
 func (a *Authenticator) drain(ctx context.Context, b backlog) {
 	for {
 		select {
 		case c := <-b.commands:
-			for !a.tryPropose(ctx, c) {
-				if clock.Sleep(ctx, a.Clock, retryPause, nil) != nil {
-					return
-				}
-			}
+			a.retry(ctx, c)
 		case <-ctx.Done():
 			return
 		}
 	}
 }
 
-// tryPropose reports whether a command was decided.
-func (a *Authenticator) tryPropose(ctx context.Context, c attendance.Command) bool {
-	ctx, cancel := context.WithTimeout(ctx, a.Budget)
-	defer cancel()
-	_, err := a.Node.Propose(ctx, cluster.Request{Command: c, ReceivedAt: a.Clock.Now()})
-	if err != nil {
+// retry proposes a command until it is decided or ctx ends.
+func (a *Authenticator) retry(ctx context.Context, c attendance.Command) {
+	for ctx.Err() == nil {
+		_, err := a.submit(ctx, c)
+		if err == nil {
+			return
+		}
 		a.Log.Debug("cannot replicate a sign-in or sign-out yet", "command", c.Body.Op(), "error", err)
+		_ = clock.Sleep(ctx, a.Clock, retryPause, nil) // the loop checks ctx
 	}
-	return err == nil
 }

@@ -198,15 +198,20 @@ func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, 
 	return command, nil
 }
 
+// submit proposes a command and waits for the decision within the budget.
+func (c *Cluster) submit(ctx context.Context, command attendance.Command) (cluster.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, c.Budget)
+	defer cancel()
+	return c.Node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: c.Clock.Now()})
+}
+
 // propose submits a command and waits for the decision.
 func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
 	command, err := c.Command(key, body)
 	if err != nil {
 		return cluster.Result{}, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, c.cluster.Budget)
-	defer cancel()
-	result, err := c.cluster.Node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: c.cluster.Clock.Now()})
+	result, err := c.cluster.submit(ctx, command)
 	if err != nil {
 		return cluster.Result{}, Uncertain(err)
 	}

@@ -19,9 +19,9 @@ const (
 
 // NewDeviceSecret returns a secret and its hash.
 func NewDeviceSecret(rand io.Reader) (secret string, hash [32]byte, err error) {
-	b := make([]byte, deviceBytes)
-	if _, err := io.ReadFull(rand, b); err != nil {
-		return "", hash, fmt.Errorf("cannot read random bytes: %w", err)
+	b, err := randomBytes(rand, deviceBytes)
+	if err != nil {
+		return "", hash, err
 	}
 	secret = devicePrefix + base64.RawURLEncoding.EncodeToString(b)
 	return secret, sha256.Sum256([]byte(secret)), nil

@@ -2,6 +2,7 @@ package auth
 
 import (
 	"fmt"
+	"net/http"
 	"net/netip"
 	"sync"
 	"sync/atomic"
@@ -141,14 +142,20 @@ func TestFloodOfSignInsWaitsBehindItself(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			h := newHashers(1)
 			hash := func(at attempt) error {
-				return h.do(t.Context(), at, func() error { time.Sleep(hashTime); return nil })
+				return h.do(t.Context(), at, func() error {
+					time.Sleep(hashTime) // stands for the hash; synctest advances its clock without waiting
+					return nil
+				})
 			}
 			var flood sync.WaitGroup
 			var refused atomic.Int32
 			for i := range 300 {
 				flood.Go(func() {
-					if web.IsCode(hash(attempt{login: fmt.Sprint(i % tc.accounts)}), web.CodeOverloaded) {
+					switch err := hash(attempt{login: fmt.Sprint(i % tc.accounts)}); {
+					case web.IsCode(err, web.CodeOverloaded) && web.ProblemOf(err).Status() == http.StatusServiceUnavailable:
 						refused.Add(1)
+					case err != nil:
+						t.Errorf("%s: a waiting request got %v", name, err)
 					}
 				})
 			}

@@ -59,9 +59,14 @@ const SecretName = "session"
 
 // NewSecret returns the command that replaces the secret of sessions, and so invalidates all tokens.
 func NewSecret(rand io.Reader) (attendance.RotateSecret, error) {
-	b := attendance.RotateSecret{Name: SecretName, Value: make([]byte, sha256.Size), DropPrevious: true}
-	if _, err := io.ReadFull(rand, b.Value); err != nil {
-		return b, fmt.Errorf("cannot read random bytes: %w", err)
+	value, err := randomBytes(rand, sha256.Size)
+	return attendance.RotateSecret{Name: SecretName, Value: value, DropPrevious: true}, err
+}
+
+func randomBytes(rand io.Reader, n int) ([]byte, error) {
+	b := make([]byte, n)
+	if _, err := io.ReadFull(rand, b); err != nil {
+		return nil, fmt.Errorf("cannot read random bytes: %w", err)
 	}
 	return b, nil
 }
@@ -223,13 +228,14 @@ type Session struct {
 
 // startSession returns a new session, and stores it in the browser.
 func (a *Authenticator) startSession(r *web.Request, acc account) (Session, error) {
+	id, err := randomBytes(a.Rand, 8)
+	if err != nil {
+		return Session{}, err
+	}
 	now := a.Clock.Now()
 	c := Claims{
 		User: acc.user.ID, Epoch: acc.user.SessionEpoch, Global: acc.global, Issued: attendance.MillisOf(now),
-		Expires: attendance.MillisOf(now.Add(sessionLife(acc.user))),
-	}
-	if err := binary.Read(a.Rand, binary.BigEndian, (*uint64)(&c.ID)); err != nil {
-		return Session{}, fmt.Errorf("cannot read random bytes: %w", err)
+		Expires: attendance.MillisOf(now.Add(sessionLife(acc.user))), ID: attendance.SessionID(binary.BigEndian.Uint64(id)),
 	}
 	s := Session{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires, MustChangePassword: acc.temporary}
 	setCookie(r, cookieName, s.Token, "/", sessionLife(acc.user))

@@ -2,8 +2,6 @@ package auth
 
 import (
 	"encoding/base64"
-	"fmt"
-	"io"
 	"sync"
 	"time"
 
@@ -36,11 +34,11 @@ type ticket struct {
 
 // NewTicket returns a ticket for the caller's session and its end.
 func (a *Authenticator) NewTicket(r *Request) (name string, until time.Time, err error) {
-	var b [ticketBytes]byte
-	if _, err := io.ReadFull(a.Rand, b[:]); err != nil {
-		return "", until, fmt.Errorf("cannot read random bytes: %w", err)
+	b, err := randomBytes(a.Rand, ticketBytes)
+	if err != nil {
+		return "", until, err
 	}
-	name, until = base64.RawURLEncoding.EncodeToString(b[:]), r.Began.Add(ticketLife)
+	name, until = base64.RawURLEncoding.EncodeToString(b), r.Began.Add(ticketLife)
 	if !a.tickets.add(r.Began, name, ticket{r.User.ID, r.token, until}) {
 		return "", until, rateLimited(ticketLife, "This account has many unused tickets. Use one, or wait.")
 	}

@@ -136,7 +136,10 @@ func (a *API) getStatsToday(r *auth.Request) error {
 		var stats store.DayStats
 		if s.Reach() > auth.Own {
 			stats = s.Stats(totals.Day)
-		} else if stats, totals.People, err = today.OfUser(s.ReadTx, totals.Day, s.Viewer.ID); err != nil {
+		} else {
+			stats, totals.People, err = today.OfUser(s.ReadTx, totals.Day, s.Viewer.ID)
+		}
+		if err != nil {
 			return err
 		}
 		out = jsonStats(stats, totals)

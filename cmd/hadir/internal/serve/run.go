@@ -343,7 +343,7 @@ func (n *running) shutdown() error {
 	}
 }
 
-// stopBackground stops queue, jobs, webhooks and cache, and then closes the connection to Redis.
+// stopBackground stops queue, jobs, webhooks, cache and the local port, and then closes the connection to Redis.
 func (n *running) stopBackground() {
 	var all sync.WaitGroup // each may wait for a Redis that hangs
 	for _, stop := range []func(){n.stopJobs, n.stopQueue, n.stopLocal} {
