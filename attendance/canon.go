@@ -210,18 +210,21 @@ func (c codec) version() {
 	}
 }
 
-// extended writes or reads the version byte of a layout whose version 2 appends fields, and reports
-// whether it is 2. A value has version 2 only if it needs these fields, so older values keep their bytes.
-func (c codec) extended(needed bool) bool {
+// layout writes or reads the version byte of a layout whose versions 2, 3, … append fields, and returns the version.
+// needs reports for each of them whether the value needs it. A value has the lowest possible version, so older values
+// keep their bytes.
+func (c codec) layout(needs ...bool) uint64 {
 	if c.r != nil {
-		return c.r.Version(2) == 2
+		return c.r.Version(uint64(len(needs)) + 1)
 	}
-	if needed {
-		c.w.Uint(2)
-	} else {
-		c.w.Uint(1)
+	version := uint64(1)
+	for i, needed := range needs {
+		if needed {
+			version = uint64(i) + 2
+		}
 	}
-	return needed
+	c.w.Uint(version)
+	return version
 }
 
 // requireExtension refuses appended fields that the value does not need: it has a shorter encoding.
@@ -359,6 +362,7 @@ func (b PutGroup) canon(c codec) {
 }
 
 func (b DeactivateUser) canon(c codec)   { c.fields(&b.UserID) }
+func (b EraseUser) canon(c codec)        { c.fields(&b.UserID) }
 func (b SetPassword) canon(c codec)      { c.fields(&b.UserID) }
 func (b DeleteGroup) canon(c codec)      { c.fields(&b.GroupID) }
 func (b SetParams) canon(c codec)        { b.Params.canon(c) }
@@ -395,7 +399,7 @@ func (l *Location) canon(c codec) {
 }
 
 func (p *Params) canon(c codec) {
-	extended := c.extended(p.School != "")
+	version := c.layout(p.School != "", p.KeepYears != 0)
 	c.fields(&p.Window, &p.Skew, &p.Deferral, &p.KeyRetention, &p.ExportMargin, &p.Zone.Name)
 	n := uint64(len(p.Zone.Changes))
 	c.fields(&n)
@@ -409,9 +413,13 @@ func (p *Params) canon(c codec) {
 	for i := range p.Zone.Changes {
 		c.fields(&p.Zone.Changes[i].From, &p.Zone.Changes[i].OffsetS)
 	}
-	if extended {
+	switch version {
+	case 2:
 		c.fields(&p.School)
 		c.requireExtension(p.School != "")
+	case 3:
+		c.fields(&p.School, &p.KeepYears)
+		c.requireExtension(p.KeepYears != 0)
 	}
 }
 
@@ -425,11 +433,12 @@ func (u *User) canon(c codec) {
 	needed := func() bool {
 		return u.Sex != 0 || cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Card, u.MachinePIN, u.Dapodik) != ""
 	}
-	extended := c.extended(needed())
+	version := c.layout(needed(), u.Erased)
+	u.Erased = version == 3
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
 	c.fields((*uint8)(&u.Role), &u.Active, &u.SessionEpoch, &u.CreatedAt, &u.UpdatedAt)
-	if extended {
+	if version == 2 {
 		c.personalFields((*uint8)(&u.Sex), &u.Login, &u.NIS, &u.NISN, &u.NIP, &u.Card, &u.MachinePIN, &u.Dapodik)
 		c.requireExtension(needed() || c.erased())
 	}
@@ -467,7 +476,7 @@ func DecodePromotion(b []byte) (p Promotion, err error) {
 
 func (t *Token) canon(c codec) {
 	hash := t.Hash[:]
-	extended := c.extended(t.Scope != CheckInScope)
+	extended := c.layout(t.Scope != CheckInScope) == 2
 	c.fields(&t.ID, &t.Name, &hash)
 	if len(hash) == len(t.Hash) {
 		t.Hash = [32]byte(hash)

@@ -236,6 +236,7 @@ func examples() []example {
 		CommandRefused: Refusal{Op: OpPutUser, Reason: EmailTaken, Subject: 7},
 		MembershipSet:  MembershipChange{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
 		Promoted:       promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
+		UserErased: UserChange{User{ID: 7, Role: Student}.Erase(20)},
 	}
 	named := DefaultParams()
 	named.School = "SMAN 1"
@@ -300,6 +301,7 @@ func exampleBodies() []Body {
 		BeginDay{},
 		ListSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
 		EndSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
+		EraseUser{UserID: 7},
 	}
 }
 

@@ -15,13 +15,16 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 4
+const Level uint32 = 5
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
 
 // AccountsLevel is the lowest command level with stored sessions and temporary passwords.
 const AccountsLevel = 4
+
+// RetentionLevel is the lowest command level with erasure and the daily Prune.
+const RetentionLevel = 5
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -78,6 +81,16 @@ type Command struct {
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
+	case EraseUser:
+		return RetentionLevel
+	case Prune:
+		if b.Daily() {
+			return RetentionLevel
+		}
+	case SetParams:
+		if b.Params.KeepYears != 0 {
+			return RetentionLevel
+		}
 	case ListSession, EndSession:
 		return AccountsLevel
 	case Join, Promote, UndoPromotion, BeginDay:
@@ -131,6 +144,7 @@ const (
 	OpBeginDay         Op = 22
 	OpListSession      Op = 23
 	OpEndSession       Op = 24
+	OpEraseUser        Op = 25
 )
 
 // Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
@@ -153,7 +167,7 @@ var opNames = map[Op]string{
 	OpExportMark: "export_mark", OpResolve: "resolve", OpPrune: "prune", OpVerify: "verify", OpPutToken: "put_token",
 	OpRevokeToken: "revoke_token", OpAudit: "audit", OpJoin: "join", OpPromote: "promote",
 	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
-	OpEndSession: "end_session",
+	OpEndSession: "end_session", OpEraseUser: "erase_user",
 }
 
 // CheckIn records an arrival or a departure.
@@ -221,6 +235,10 @@ func (b PutUser) extended() bool { return b.Sex != 0 || len(b.Identifiers) > 0 }
 // DeactivateUser ends the rights and sessions of a user. Earlier records stay.
 type DeactivateUser struct{ UserID uint64 }
 
+// EraseUser deletes the personal data of a deactivated user for good, also from earlier events. Records and
+// memberships stay under the id.
+type EraseUser struct{ UserID uint64 }
+
 // SetPassword replaces the password and ends the user's sessions. A password that another user sets, here or by
 // PutUser, is temporary.
 type SetPassword struct {
@@ -282,6 +300,10 @@ type Prune struct {
 	Floor      Millis
 	ThroughSeq uint64 // 0 keeps all events
 }
+
+// Daily reports whether b is the zero value. The state machine then takes both limits from Params.KeepYears, and
+// does the next step of all deletions that are due.
+func (b Prune) Daily() bool { return b == Prune{} }
 
 // Verify has the chain hash after an event. A node with another hash at that event has diverged and
 // stops.
@@ -345,6 +367,7 @@ func (UndoPromotion) Op() Op    { return OpUndoPromotion }
 func (BeginDay) Op() Op         { return OpBeginDay }
 func (ListSession) Op() Op      { return OpListSession }
 func (EndSession) Op() Op       { return OpEndSession }
+func (EraseUser) Op() Op        { return OpEraseUser }
 
 // Check returns an error if the command is invalid, whatever the state is. The HTTP API calls it
 // before it proposes a command, and decoding calls it again, so both apply the same rules.
@@ -433,6 +456,7 @@ func (b PutUser) check() error {
 	return nil
 }
 
+func (b EraseUser) check() error      { return need("user id", b.UserID) }
 func (b DeactivateUser) check() error { return need("user id", b.UserID) }
 
 func (b SetPassword) check() error {
@@ -498,7 +522,7 @@ func (b Resolve) check() error {
 }
 
 func (b Prune) check() error {
-	if b.Floor <= 0 || b.Floor > MaxMillis {
+	if !b.Daily() && (b.Floor <= 0 || b.Floor > MaxMillis) {
 		return errors.New("floor is out of range")
 	}
 	return nil

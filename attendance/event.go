@@ -54,6 +54,7 @@ const (
 	Promoted        EventType = 27 // [Promotion]
 	PromotionUndone EventType = 28 // [Promotion]
 	SignedOut       EventType = 29 // [SessionEnd]
+	UserErased      EventType = 30 // [UserChange]
 )
 
 // String returns the name used in the API and in streams.
@@ -78,7 +79,7 @@ var eventNames = map[EventType]string{
 	SecretRotated: "secret.rotated", TokenCreated: "token.created", TokenUpdated: "token.updated",
 	TokenRevoked: "token.revoked", AuditNoted: "audit.noted", CommandRefused: "command.refused",
 	MembershipSet: "group.membership_set", Promoted: "group.promoted", PromotionUndone: "group.promotion_undone",
-	SignedOut: "user.signed_out",
+	SignedOut: "user.signed_out", UserErased: "user.erased",
 }
 
 // Detail is the content of an event besides its header. The set of implementations is closed.
@@ -277,7 +278,7 @@ func (e *Event) canon(c codec) {
 var emptyDetails = map[EventType]Detail{
 	TapAccepted: Tap{}, TapDuplicate: Tap{}, TapReview: Tap{}, TapRejected: Tap{}, ReviewAccepted: Tap{},
 	ReviewDuplicate: Tap{}, ReviewRejected: Tap{}, ClaimAccepted: Tap{}, ClaimRejected: Tap{},
-	UserCreated: UserChange{}, UserUpdated: UserChange{}, UserDeactivated: UserChange{},
+	UserCreated: UserChange{}, UserUpdated: UserChange{}, UserDeactivated: UserChange{}, UserErased: UserChange{},
 	PasswordSet: SessionsChange{}, SessionsEnded: SessionsChange{},
 	GroupCreated: GroupChange{}, GroupUpdated: GroupChange{}, GroupDeleted: GroupChange{},
 	ParamsSet: ParamsChange{}, ClockSet: ClockChange{}, SecretRotated: SecretChange{},

@@ -139,7 +139,8 @@ func anySecret(t *rapid.T) Secret {
 func anyParams(t *rapid.T) Params {
 	p := Params{
 		Window: anyMillis(t), Skew: anyMillis(t), Deferral: anyMillis(t), KeyRetention: anyMillis(t), ExportMargin: anyUint(t),
-		Zone: Zone{Name: anyText(t)}, School: anyText(t),
+		KeepYears: uint32(anyUint(t)),
+		Zone:      Zone{Name: anyText(t)}, School: anyText(t),
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "changes") {
 		p.Zone.Changes = append(p.Zone.Changes, ZoneChange{From: anyMillis(t), OffsetS: rapid.Int32().Draw(t, "offset")})
@@ -176,6 +177,8 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 		return GroupChange{
 			Group: anyGroup(t), AddedMembers: anyIDs(t), RemovedMembers: anyIDs(t), AddedTeachers: anyIDs(t), RemovedTeachers: anyIDs(t),
 		}
+	case UserErased:
+		return UserChange{anyUser(t).Erase(anyMillis(t))}
 	case SignedOut:
 		return SessionEnd{UserID: anyUint(t), ID: SessionID(anyUint(t))}
 	case MembershipSet:
@@ -199,7 +202,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	return nil
 }
 
-const lastEventType = SignedOut
+const lastEventType = UserErased
 
 func anySalt(t *rapid.T) (s Salt) {
 	copy(s[:], rapid.SliceOfN(rapid.Byte(), len(s), len(s)).Draw(t, "salt"))
@@ -273,6 +276,7 @@ func validParams(t *rapid.T) Params {
 	p.Skew = Millis(rapid.Int64Range(0, int64(MaxSkew)).Draw(t, "s"))
 	p.Deferral = Millis(rapid.Int64Range(int64(p.Window), int64(MaxDeferral)).Draw(t, "d"))
 	p.KeyRetention = Millis(rapid.Int64Range(int64(p.Window+p.Skew+p.Deferral), int64(MaxKeyRetention)).Draw(t, "k"))
+	p.KeepYears = rapid.Uint32Range(0, MaxKeepYears).Draw(t, "years")
 	p.ExportMargin = rapid.Uint64Range(0, MaxExportMargin).Draw(t, "margin")
 	if anyBool(t) {
 		p.School = validName(t)
@@ -294,7 +298,7 @@ func validSession(t *rapid.T) Session {
 	return Session{validID(t), SessionID(anyUint(t)), anyUint(t), anyUint(t), validMillis(t), validMillis(t), "Chrome"}
 }
 
-const lastOp = OpEndSession
+const lastOp = OpEraseUser
 
 func validBody(t *rapid.T, op Op) Body {
 	switch op {
@@ -347,6 +351,8 @@ func validBody(t *rapid.T, op Op) Body {
 		return Promote{From: from, To: from - 1, On: validDay(t), Except: validIDs(t)}
 	case OpUndoPromotion:
 		return UndoPromotion{From: validID(t)}
+	case OpEraseUser:
+		return EraseUser{UserID: validID(t)}
 	case OpListSession:
 		return ListSession(validSession(t))
 	case OpEndSession:

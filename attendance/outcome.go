@@ -52,6 +52,8 @@ const (
 	IdentifierTaken Reason = 22 // another user has the identifier
 	NoMembers       Reason = 23 // Promote would move no user
 	NoPromotion     Reason = 24 // the group has no promotion to undo
+	ActiveUser      Reason = 25 // EraseUser needs a deactivated user
+	ErasedUser      Reason = 26 // an erased user cannot be changed
 )
 
 // String returns the name used in the API.
@@ -65,6 +67,7 @@ var reasonNames = map[Reason]string{
 	UnknownReview: "unknown_review", FloorFalls: "floor_falls", TooRecent: "too_recent", NotExported: "not_exported",
 	TooMany: "too_many", UnknownSeq: "unknown_seq", GroupNotEmpty: "group_not_empty",
 	IdentifierTaken: "identifier_taken", NoMembers: "no_members", NoPromotion: "no_promotion",
+	ActiveUser: "active_user", ErasedUser: "erased_user",
 }
 
 // Limits of replicated collections that a single command reads.

@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -17,7 +18,22 @@ type Params struct {
 	ExportMargin uint64 // number of events kept behind the slowest export target
 	Zone         Zone
 	School       string // name on pages and prints; "" for none
+	KeepYears    uint32 // 0 for the default; see [Params.Years]
 }
+
+// Years returns how many finished school years are kept besides the current one.
+func (p Params) Years() uint32 { return cmp.Or(p.KeepYears, defaultKeepYears) }
+
+// FirstKeptDay returns the first day of the oldest school year that is kept. A school year begins on 1 July.
+func (p Params) FirstKeptDay(today Day) Day {
+	year, month, _ := today.Time().Date()
+	if month < time.July {
+		year--
+	}
+	return UTCDay(MillisOf(time.Date(year-int(p.Years()), time.July, 1, 0, 0, 0, 0, time.UTC)))
+}
+
+const defaultKeepYears = 3
 
 // DefaultParams returns the parameters of a new cluster.
 func DefaultParams() Params {
@@ -40,6 +56,7 @@ const (
 	MaxDeferral     Millis = 60 * DayMillis
 	MaxKeyRetention Millis = 90 * DayMillis
 	MaxExportMargin        = 1 << 32
+	MaxKeepYears           = 50
 	MaxZoneChanges         = 160
 	maxZoneName            = 64
 	maxOffsetS             = 18 * 3600
@@ -58,6 +75,8 @@ func (p Params) Validate() error {
 		return invalid.New("key_retention", invalid.Range, (p.Deferral + p.Window + p.Skew).Duration(), MaxKeyRetention.Duration())
 	case p.ExportMargin > MaxExportMargin:
 		return invalid.New("export_margin", invalid.Range, 0, uint64(MaxExportMargin))
+	case p.KeepYears > MaxKeepYears:
+		return invalid.New("keep_years", invalid.Range, 1, MaxKeepYears)
 	}
 	if err := CheckText("school_name", p.School, MaxName); err != nil {
 		return err
@@ -133,6 +152,12 @@ func (z Zone) Day(t Millis) (Day, int) {
 	local := t + z.Offset(t)
 	day := floorDiv(local, DayMillis)
 	return Day(day), int((local - day*DayMillis) / 60_000)
+}
+
+// Start returns the time at which a local day begins.
+func (z Zone) Start(d Day) Millis {
+	local := Millis(d) * DayMillis
+	return local - z.Offset(local-z.Offset(local))
 }
 
 func (z Zone) validate() error {

@@ -269,3 +269,22 @@ func TestNewZoneHasNoEmptyChanges(t *testing.T) {
 		}
 	}
 }
+
+func TestSchoolYearsAreKeptFromTheFirstOfJuly(t *testing.T) {
+	for _, tt := range []struct {
+		today string
+		years uint32
+		want  string
+	}{
+		{"2030-06-30", 0, "2026-06-30T17:00:00Z"},
+		{"2030-07-01", 0, "2027-06-30T17:00:00Z"},
+		{"2031-01-01", 1, "2029-06-30T17:00:00Z"},
+	} {
+		p := DefaultParams()
+		p.KeepYears = tt.years
+		today, err := ParseDay(tt.today)
+		if got := p.Zone.Start(p.FirstKeptDay(today)).Time().Format(time.RFC3339); err != nil || got != tt.want {
+			t.Errorf("%+v: %s, %v", tt, got, err)
+		}
+	}
+}

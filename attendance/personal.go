@@ -1,10 +1,12 @@
 package attendance
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
 	"io"
+	"slices"
 )
 
 // Salt is random data that is hashed with personal data, so that nobody can guess the data from the
@@ -47,19 +49,25 @@ func (e Event) Encode() []byte {
 	if e.Salt == (Salt{}) {
 		return encode(e.canon)
 	}
-	var personal Writer
-	event := encode(func(c codec) {
-		c.personal = &codec{w: &personal}
-		e.canon(c)
-	})
-	if len(personal.b) == 0 {
+	event, personal := e.split()
+	if len(personal) == 0 {
 		return event
 	}
-	w := NewWriter(make([]byte, 0, len(event)+len(e.Salt)+len(personal.b)+4))
+	w := NewWriter(make([]byte, 0, len(event)+len(e.Salt)+len(personal)+4))
 	w.Uint(splitLayout)
 	w.Bytes(event)
 	w.Bytes(e.Salt[:])
-	return append(w.b, personal.b...)
+	return append(w.b, personal...)
+}
+
+// split returns the event in singleLayout without its personal fields, and those fields.
+func (e Event) split() (public, personal []byte) {
+	var w Writer
+	public = encode(func(c codec) {
+		c.personal = &codec{w: &w}
+		e.canon(c)
+	})
+	return public, w.b
 }
 
 // DecodeEvent reads what Encode or Erase returned. Personal fields that were erased are zero.
@@ -97,13 +105,62 @@ func Erase(event []byte) []byte {
 		return event
 	}
 	public := r.take()
-	sum := sha256.Sum256(r.b)
+	return encodeErased(public, sha256.Sum256(r.b))
+}
+
+// encodeErased returns an event in erasedLayout.
+func encodeErased(public []byte, sum Hash) []byte {
 	w := NewWriter(make([]byte, 0, len(public)+len(sum)+4))
 	w.Uint(erasedLayout)
 	w.Bytes(public)
 	w.Bytes(sum[:])
 	return w.Data()
 }
+
+// EraseUsers returns the stored form of an event without its personal data, if that belongs to one of the users, which
+// are ascending. Otherwise it returns nil.
+func EraseUsers(event []byte, users []uint64) ([]byte, error) {
+	e, err := DecodeEvent(event)
+	if _, found := slices.BinarySearch(users, e.dataSubject()); !found || event[0] == erasedLayout {
+		return nil, err
+	}
+	if event[0] == splitLayout {
+		return Erase(event), nil
+	}
+	if public, personal := e.split(); len(personal) > 0 { // from below saltLevel
+		return encodeErased(public, Hash{}), nil
+	}
+	return nil, nil
+}
+
+// Unchained reports whether a stored event has lost data that the chain hash covers: it was erased and had no salt.
+func Unchained(event []byte) bool {
+	return bytes.HasPrefix(event, []byte{erasedLayout}) && bytes.HasSuffix(event, make([]byte, sha256.Size))
+}
+
+// dataSubject returns the user whose personal data the event may have; 0 for none.
+func (e Event) dataSubject() uint64 {
+	switch d := e.Detail.(type) {
+	case Tap:
+		return d.UserID
+	case UserChange:
+		if !d.User.Erased {
+			return d.User.ID
+		}
+	}
+	return 0
+}
+
+// Erase returns the user without personal data. The id takes the place of the name, as in "#7".
+func (u User) Erase(now Millis) User {
+	return User{
+		ID: u.ID, Name: fmt.Sprintf("#%d", u.ID), Role: u.Role, Erased: true, SessionEpoch: u.SessionEpoch + 1,
+		CreatedAt: u.CreatedAt, UpdatedAt: now,
+	}
+}
+
+// Erase returns the location without coordinates.
+func (l Location) Erase() Location { return Location{Error: l.Error} }
 
 // personalFields writes or reads fields with personal data. Only events have a part for them.
 func (c codec) personalFields(pointers ...any) {

@@ -40,7 +40,7 @@ func (p Params) Conflict(t Millis, prev, next *Accepted) *Accepted {
 	return nil
 }
 
-// CheckPrune returns the reason reason history may not be trimmed below floor, or NoReason. A floor
+// CheckPrune returns the reason why history may not be trimmed below floor, or NoReason. A floor
 // above clock − D − W would send valid late check-ins to review, and a floor that falls would hide
 // that neighbours were trimmed. Events are deleted, too, if throughSeq > 0; the floor must then be
 // lower by K, so that no idempotency key needs a deleted event.

@@ -161,6 +161,7 @@ type User struct {
 	Sex          Sex
 	Role         Role
 	Active       bool
+	Erased       bool   // see [User.Erase]
 	SessionEpoch uint64 // sessions signed under a smaller one are invalid
 	CreatedAt    Millis
 	UpdatedAt    Millis

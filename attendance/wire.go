@@ -271,7 +271,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		p := Params{
 			Window: Millis(m.WindowMs), Skew: Millis(m.SkewMs), Deferral: Millis(m.DeferralMs),
 			KeyRetention: Millis(m.KeyRetentionMs), ExportMargin: m.ExportMargin, Zone: Zone{Name: m.ZoneName},
-			School: m.School,
+			School: m.School, KeepYears: m.KeepYears,
 		}
 		if len(m.ZoneFromMs) != len(m.ZoneOffsetS) || len(m.ZoneFromMs) > MaxZoneChanges {
 			return nil, errRange
@@ -321,6 +321,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpBeginDay:      decoder(func(*pb.BeginDay) (Body, error) { return BeginDay{}, nil }),
 	OpListSession:   decoder(func(m *pb.Session) (Body, error) { return ListSession(sessionOf(m)), nil }),
 	OpEndSession:    decoder(func(m *pb.Session) (Body, error) { return EndSession(sessionOf(m)), nil }),
+	OpEraseUser:     decoder(func(m *pb.EraseUser) (Body, error) { return EraseUser{UserID: m.UserId}, nil }),
 }
 
 func sessionOf(m *pb.Session) Session {
@@ -373,6 +374,7 @@ func (b PutUser) wire() message {
 	return m
 }
 
+func (b EraseUser) wire() message      { return &pb.EraseUser{UserId: b.UserID} }
 func (b DeactivateUser) wire() message { return &pb.DeactivateUser{UserId: b.UserID} }
 
 func (b SetPassword) wire() message {
@@ -392,7 +394,7 @@ func (b SetParams) wire() message {
 	m := &pb.SetParams{
 		WindowMs: int64(b.Params.Window), SkewMs: int64(b.Params.Skew), DeferralMs: int64(b.Params.Deferral),
 		KeyRetentionMs: int64(b.Params.KeyRetention), ExportMargin: b.Params.ExportMargin, ZoneName: b.Params.Zone.Name,
-		School: b.Params.School,
+		School: b.Params.School, KeepYears: b.Params.KeepYears,
 	}
 	for _, c := range b.Params.Zone.Changes {
 		m.ZoneFromMs = append(m.ZoneFromMs, int64(c.From))

@@ -84,6 +84,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 		return
 	}
 	defer l.runAutopilot(ctx)()
+	l.wg.Go(func() { l.prune(ctx) })
 	verified, at := l.seq.Load(), l.clock.Now()
 	for round := 0; ctx.Err() == nil; round++ {
 		l.checkClock(ctx)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -57,7 +58,7 @@ const (
 	never = math.MaxUint64 // as raft's own threshold, which counts entries
 )
 
-// takeSnapshots takes snapshots by the policy until ctx ends.
+// takeSnapshots takes snapshots by the policy, and after deletions, until ctx ends.
 func (n *Node) takeSnapshots(ctx context.Context) {
 	written := n.logs.Written()
 	grown := n.logSinceSnapshot()
@@ -67,6 +68,10 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			written = now
 		}
 		wait := snapshotEvery
+		if err := n.purge(ctx); err != nil && ctx.Err() == nil {
+			n.log.Warn("cannot purge deleted data yet", "error", err)
+			wait = snapshotAgain
+		}
 		if n.cfg.Snapshots.due(grown, n.stateSize()) {
 			if n.snapshot() {
 				grown = 0
@@ -137,6 +142,15 @@ func (n *Node) openSnapshots() (raft.SnapshotStore, error) {
 		return nil, fmt.Errorf("open snapshots in %s: %w", n.cfg.DataDir, err)
 	}
 	return s, nil
+}
+
+// cleanSnapshots removes the incomplete snapshots that a crash has left. Call it before raft starts.
+func (n *Node) cleanSnapshots() error {
+	names, err := filepath.Glob(filepath.Join(n.path(datadir.Snapshots), "*.tmp"))
+	for _, name := range names {
+		err = errors.Join(err, os.RemoveAll(name))
+	}
+	return err
 }
 
 // throttle returns a fsm.Raft.Throttle that keeps snapshots at snapshotRate. One snapshot is

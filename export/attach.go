@@ -75,7 +75,7 @@ func (r *runner) attach(ctx context.Context, term uint64) (err error) {
 	if err != nil {
 		return err
 	}
-	r.pos = &position{w.history, w.seq}
+	r.pos, r.expired = &position{w.history, w.seq}, 0
 	r.publish(func(s *report.Status) { s.Watermark, s.Known = w.seq, true })
 	return r.updateParked(ctx)
 }

@@ -45,6 +45,7 @@ type chunk struct {
 	events   []attendance.Event
 	lastHash string // of the last event's bytes; "" without events
 	retries  []retryItem
+	expired  uint64 // the retention has deleted the events up to it
 }
 
 func (c *chunk) to(from uint64) uint64 { return from + uint64(len(c.events)) }
@@ -76,7 +77,7 @@ func readChunk(ctx context.Context, from Cluster, after uint64, limit int, retry
 	c := &chunk{}
 	_, err := from.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		m := tx.Meta()
-		c.history = historyOf(m)
+		c.history, c.expired = historyOf(m), tx.Retention().Dropped
 		if after+1 < m.FirstSeq {
 			return errMoved // pruned meanwhile: attach reports it
 		}

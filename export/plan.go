@@ -23,6 +23,7 @@ type plan struct {
 	touched  map[uint64]attendance.Millis // users with a new updated_at only
 	groups   map[uint64][]any             // nil row: deleted
 	members  map[member]bool              // false: removed
+	erased   []erasure
 }
 
 type member struct {
@@ -78,6 +79,9 @@ func (p *plan) apply(e attendance.Event) {
 	case attendance.UserChange:
 		p.users[d.User.ID] = userRow(d.User)
 		delete(p.touched, d.User.ID)
+		if d.User.Erased {
+			p.erased = append(p.erased, erasure{d.User.ID, e.Seq})
+		}
 	case attendance.SessionsChange:
 		if d.UserID == 0 {
 			return
@@ -166,6 +170,9 @@ func (w *writer) write(ctx context.Context, tx *sql.Tx, p *plan) error {
 		return err
 	}
 	if err := w.insertRows(ctx, tx, attendancesTable, p.records, ""); err != nil {
+		return err
+	}
+	if err := erase(ctx, tx, p.erased); err != nil {
 		return err
 	}
 	if len(p.lowered) == 0 {

@@ -44,6 +44,7 @@ func readRetryItem(tx *store.ReadTx, seq uint64) (retryItem, error) {
 	case attendance.Tap:
 		err = item.rows.readRecord(tx, e, d)
 	case attendance.UserChange:
+		item.rows.apply(e) // for an erasure
 		err = item.rows.readUser(tx, d.User.ID)
 	case attendance.SessionsChange:
 		if d.UserID != 0 {

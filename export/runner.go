@@ -47,6 +47,7 @@ type runner struct {
 	pause         time.Duration
 	retry         []uint64 // parked events to retry
 	marked        uint64
+	expired       uint64 // the target has no rows up to this event
 	tooManyParked bool
 	registered    bool         // the cluster keeps events for this target
 	unsent        *targetEvent // not decided yet
@@ -167,6 +168,11 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 	c, err := readChunk(ctx, r.cluster, r.pos.seq, limit, r.retry)
 	if err != nil {
 		return false, err
+	}
+	if c.expired > r.expired && c.history == r.pos.history {
+		if err := r.expire(ctx, c.expired, term); err != nil {
+			return false, err
+		}
 	}
 	if len(c.events) == 0 && len(c.retries) == 0 {
 		return false, nil

@@ -42,7 +42,7 @@ func (sqliteDialect) open(t Target, _ bool) (*sql.DB, error) {
 // begin, because one that needs it later fails instead of waiting.
 func sqliteDSN(t Target) string {
 	return (&url.URL{Scheme: "file", Path: t.path, RawQuery: url.Values{
-		"_pragma": {"busy_timeout(5000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)"},
+		"_pragma": {"busy_timeout(5000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)", "secure_delete(1)"},
 		"_txlock": {"immediate"},
 	}.Encode()}).String()
 }

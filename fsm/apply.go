@@ -144,6 +144,8 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.putUser(body, attendance.UserUpdated)
 	case attendance.DeactivateUser:
 		return a.deactivateUser(body)
+	case attendance.EraseUser:
+		return a.eraseUser(body)
 	case attendance.SetPassword:
 		return a.setPassword(body)
 	case attendance.BumpSessionEpoch:
@@ -181,6 +183,9 @@ func (a *applier) handle() (attendance.Outcome, error) {
 	case attendance.ExportMark:
 		return a.quiet(a.exportMark(body))
 	case attendance.Prune:
+		if body.Daily() {
+			return a.quiet(attendance.NoReason, a.pruneDaily())
+		}
 		return a.quiet(a.prune(body), nil)
 	case attendance.Verify:
 		return a.quiet(a.verify(body))
@@ -216,6 +221,13 @@ func (a *applier) appendEvent(key string, typ attendance.EventType, detail atten
 
 // decide appends the event of a decision and returns its outcome.
 func (a *applier) decide(typ attendance.EventType, detail attendance.Detail) (attendance.Outcome, error) {
+	// The two frequent decisions are about active users.
+	if tap, ok := detail.(attendance.Tap); ok && typ != attendance.TapAccepted && typ != attendance.TapDuplicate {
+		var err error
+		if detail, err = a.withoutDeleted(tap); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
 	e, err := a.appendEvent(a.Key, typ, detail)
 	if err != nil {
 		return attendance.Outcome{}, err

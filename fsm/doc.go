@@ -35,6 +35,16 @@
 //   - A command changes no day before the one that it names.
 //   - A clock that is set back gives no right back.
 //
+// # Retention and erasure
+//
+// Deletions take many entries. The leader proposes the daily Prune while [store.ReadTx.PruneDue], and each does a
+// bounded step. The progress is in the state, so any leader continues.
+//
+//   - EraseUser takes effect with its event: from then on reads and new events lack the user's personal data.
+//   - Erasure keeps the chain hash, all counters, and the decision under every key.
+//   - A school year is deleted only if it was due on two days that are at least a week apart.
+//   - Every check-in is decided before it is deleted: an open review is rejected first, with an event.
+//
 // # What stops the process
 //
 // A node that cannot follow the committed log must stop, or its state would diverge unnoticed.

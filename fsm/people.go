@@ -12,6 +12,18 @@ import (
 // user returns a user; ok is false if there is none.
 func (a *applier) user(id uint64) (u attendance.User, ok bool, err error) { return found(a.User(id)) }
 
+// changeableUser returns a user, or the reason to refuse every change.
+func (a *applier) changeableUser(id uint64) (attendance.User, attendance.Reason, error) {
+	u, ok, err := a.user(id)
+	switch {
+	case !ok:
+		return u, attendance.UnknownUser, err
+	case u.Erased:
+		return u, attendance.ErasedUser, nil
+	}
+	return u, attendance.NoReason, nil
+}
+
 // found returns ok = false instead of ErrNotFound.
 func found[T any](v T, err error) (T, bool, error) {
 	if errors.Is(err, store.ErrNotFound) {
@@ -31,12 +43,12 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	if b.UserID == 0 {
 		typ = attendance.UserCreated
 	} else {
-		u, ok, err := a.user(b.UserID)
+		u, reason, err := a.changeableUser(b.UserID)
 		if err != nil {
 			return attendance.Outcome{}, err
 		}
-		if !ok {
-			return a.refuse(attendance.UnknownUser, b.UserID)
+		if reason != attendance.NoReason {
+			return a.refuse(reason, b.UserID)
 		}
 		old = u
 	}
@@ -133,12 +145,12 @@ func (a *applier) setPassword(b attendance.SetPassword) (attendance.Outcome, err
 
 // endSessions ends the sessions of a user. It also replaces the password if there is a new one.
 func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash string) (attendance.Outcome, error) {
-	old, ok, err := a.user(id)
+	old, reason, err := a.changeableUser(id)
 	switch {
 	case err != nil:
 		return attendance.Outcome{}, err
-	case !ok:
-		return a.refuse(attendance.UnknownUser, id)
+	case reason != attendance.NoReason:
+		return a.refuse(reason, id)
 	}
 	if err := a.savePassword(id, passwordHash); err != nil {
 		return attendance.Outcome{}, err

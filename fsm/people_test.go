@@ -36,6 +36,9 @@ func (c *client) do(bodies ...attendance.Body) []attendance.Outcome {
 	c.index++
 	c.now += 1_000
 	e := attendance.Entry{Level: c.level, Salt: attendance.Salt{1}, Cluster: testCluster, ProposedAt: c.now}
+	if c.level == 1 {
+		e.Salt = attendance.Salt{}
+	}
 	for _, b := range bodies {
 		e.Commands = append(e.Commands, command(b))
 	}

@@ -129,7 +129,8 @@ var probes = map[string]probe{
 	"PATCH /api/v1/users/{id}":                                   {path: "/api/v1/users/{user}", body: `{"name":"Dewi"}`},
 	"PUT /api/v1/users/{id}/identifiers/{kind}":                  {path: "/api/v1/users/{user}/identifiers/nis", body: `{"value":"{user}"}`},
 	"DELETE /api/v1/users/{id}/identifiers/{kind}":               {path: "/api/v1/users/{user}/identifiers/nis"},
-	"DELETE /api/v1/users/{id}":                                  {path: "/api/v1/users/{user}", want: []int{http.StatusConflict}}, // the last admin
+	"POST /api/v1/users/{id}/erase":                              {path: "/api/v1/users/{user}/erase", want: []int{http.StatusConflict}}, // still active
+	"DELETE /api/v1/users/{id}":                                  {path: "/api/v1/users/{user}", want: []int{http.StatusConflict}},       // the last admin
 	"POST /api/v1/users/{id}/password":                           {path: "/api/v1/users/{user}/password", body: `{"password":"rahasia banget","current_password":"rahasia"}`},
 	"DELETE /api/v1/users/{id}/sessions":                         {path: "/api/v1/users/{user}/sessions"},
 	"GET /api/v1/users/{id}/sessions":                            {path: "/api/v1/users/{user}/sessions"},
@@ -190,6 +191,7 @@ var probes = map[string]probe{
 	"POST /admin/people/{id}":          {path: "/admin/people/{user}", body: "name=Dewi&email=dewi@sekolah.test&role=student", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/people/{id}/password": {path: "/admin/people/{user}/password", body: "password=rahasia banget&current_password=rahasia", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/people/{id}/sessions": {path: "/admin/people/{user}/sessions", media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/people/{id}/erase":    {path: "/admin/people/{user}/erase", body: "confirmed=on", media: formMedia, want: []int{http.StatusConflict}},
 	"POST /admin/people/{id}/active":   {path: "/admin/people/{user}/active", body: "active=true", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/people/{id}/class":    {path: "/admin/people/3/class", body: "class=2&on=2099-07-12", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/promotion":            {body: "to.1=2&on=2099-07-12", media: formMedia, want: []int{http.StatusSeeOther}},

@@ -172,13 +172,8 @@ func TestRefusedCheckInIsNotRecorded(t *testing.T) {
 
 func TestFullOutboxReturnsError(t *testing.T) {
 	simulate(t, func(t *testing.T, s *testCluster) {
-		n := s.node("n1", func(c *Config) {
-			small, err := procOf(c).file.Outbox(store.OutboxOptions{MaxRows: 1})
-			if err != nil {
-				t.Fatal(err)
-			}
-			c.Outbox = small
-		})
+		s.maxRows = 1
+		n := s.node("n1")
 		defer n.stop()
 		n.setLink(false)
 		n.wantQueued(1, in, "k1")

@@ -27,6 +27,8 @@ import (
 
 // testCluster is the state that all nodes share.
 type testCluster struct {
+	maxRows int // of each outbox; 0 for the default
+
 	t       testing.TB
 	dir     string
 	state   *store.State
@@ -201,7 +203,7 @@ func (s *testCluster) start(name, path string, clock *computer, change ...func(*
 	}
 	var err error
 	if p.file, err = store.OpenNode(path, rand.Reader); err == nil {
-		p.outbox, err = p.file.Outbox(store.OutboxOptions{Failpoint: p.failpoint})
+		p.outbox, err = p.file.Outbox(store.OutboxOptions{MaxRows: s.maxRows, Failpoint: p.failpoint})
 	}
 	if err == nil {
 		c := Config{

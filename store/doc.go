@@ -4,7 +4,7 @@
 //
 // # state.db
 //
-//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day, raft configuration
+//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day, retention, raft configuration
 //	events       seq → event, with personal data in a part of its own; an attendance record is the event that accepted it
 //	chain        seq → chain hash, every 1 000 events, never deleted
 //	recent       seq → chain hash, at the end of each entry, for the last 10 000 events
@@ -48,6 +48,8 @@
 //   - The age of a decision decides whether its key is valid. Deletion lags behind on purpose, by a
 //     bounded number of rows per entry, and changes no outcome.
 //   - An event stays as long as its key is valid.
+//   - Every read hides the personal data of an erased user at once. Its deletion from the stored events lags behind,
+//     and changes no result.
 //   - Data that leaves a transaction is a copy, never memory of the database.
 //   - A page has at most [MaxPage] items, and the search for them reads a bounded number of rows. A
 //     page that ends at that bound is short and has a cursor.
@@ -69,5 +71,5 @@
 //     key, and their events. Opening the file reads the events of the last eight days, about 2 s for a
 //     million.
 //   - Backups are copies of the file instead of dumps of its rows: they are read sequentially and need
-//     no rebuilt trees, but include free pages.
+//     no rebuilt trees, but include free pages. [State.Wipe] overwrites those after a deletion.
 package store

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync"
 
 	"go.etcd.io/bbolt"
 
@@ -20,6 +21,9 @@ type Node struct {
 	db          *bbolt.DB
 	incarnation string
 	generation  uint64
+
+	opening sync.Mutex // guards outbox
+	outbox  *Outbox
 }
 
 // NodeSchema is the layout of node.db that this program reads and writes.
@@ -36,6 +40,7 @@ var (
 	rowFounding    = []byte("founding")
 	rowMember      = []byte("member")
 	rowEpoch       = []byte("epoch")
+	rowPurged      = []byte("purged")
 )
 
 const incarnationBytes = 8
@@ -166,6 +171,17 @@ func (n *Node) Epoch() (uint64, error) {
 // SetEpoch stores, synced, the membership epoch of this node.
 func (n *Node) SetEpoch(epoch uint64) error {
 	return n.put(rowEpoch, binary.AppendUvarint(nil, epoch))
+}
+
+// Purged returns the last Retention.PurgeIndex for which this node has purged its files; 0 for none.
+func (n *Node) Purged() (uint64, error) {
+	index, err := n.get(rowPurged)
+	return uvarint(index), err
+}
+
+// SetPurged stores, synced, what Purged returns.
+func (n *Node) SetPurged(index uint64) error {
+	return n.put(rowPurged, binary.AppendUvarint(nil, index))
 }
 
 // Founding returns the founders that this node last agreed to, as passed to SetFounding, or nil.

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -155,8 +156,13 @@ type outboxWrite struct {
 	done chan error
 }
 
-// Outbox opens the outbox in the node's file. Call it only once.
+// Outbox opens the outbox in the node's file. Later calls return the same one.
 func (n *Node) Outbox(opts OutboxOptions) (*Outbox, error) {
+	n.opening.Lock()
+	defer n.opening.Unlock()
+	if n.outbox != nil {
+		return n.outbox, nil
+	}
 	opts.MaxRows = cmp.Or(opts.MaxRows, 1_000_000)
 	opts.MaxBytes = cmp.Or(opts.MaxBytes, 1<<30)
 	opts.KeepDecided = cmp.Or(opts.KeepDecided, 10_000)
@@ -179,6 +185,7 @@ func (n *Node) Outbox(opts OutboxOptions) (*Outbox, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot open the outbox in %s: %w", n.path, err)
 	}
+	n.outbox = o
 	return o, nil
 }
 
@@ -306,6 +313,25 @@ func (o *Outbox) Requeue(after uint64) (count int, err error) {
 		return nil
 	})
 	return count, err
+}
+
+// Forget deletes the decided entries whose user the state has erased, or whose event it has deleted.
+func (o *Outbox) Forget(state *ReadTx) error {
+	decided, err := o.list(bucketOutboxDecided, OutboxDecided, 0, math.MaxInt)
+	decided = slices.DeleteFunc(decided, func(e OutboxEntry) bool {
+		erased, failed := state.IsErased(e.User())
+		err = cmp.Or(err, failed)
+		return e.Outcome.Seq > state.meta.Seq || e.Outcome.Seq >= state.meta.FirstSeq && !erased
+	})
+	if err != nil {
+		return err
+	}
+	return o.write(func(t *outboxTx) (err error) {
+		for _, e := range decided {
+			err = errors.Join(err, t.deleteDecided(e))
+		}
+		return err
+	})
 }
 
 // Fail moves a waiting entry to the failed ones, with the reason.

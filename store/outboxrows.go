@@ -133,12 +133,19 @@ func (t *outboxTx) trimDecided(keep int) error {
 			t.Decided = 0
 			return nil
 		}
-		k = slices.Clone(k)
-		e := decodeOutboxRow(seqOf(k), OutboxDecided, v)
-		t.Decided--
-		if err := errors.Join(b.Delete(k), t.deleteKey(e.N, e)); err != nil {
+		if err := t.deleteDecided(decodeOutboxRow(seqOf(k), OutboxDecided, v)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// deleteDecided deletes a decided entry and its key, if the entry still exists.
+func (t *outboxTx) deleteDecided(e OutboxEntry) error {
+	b := t.tx.Bucket(bucketOutboxDecided)
+	if b.Get(keySeq(e.N)) == nil {
+		return nil
+	}
+	t.Decided--
+	return errors.Join(b.Delete(keySeq(e.N)), t.deleteKey(e.N, e))
 }

@@ -83,6 +83,7 @@ var (
 	rowConfiguration = []byte("configuration")
 	rowFormer        = []byte("former")
 	rowDay           = []byte("day")
+	rowRetention     = []byte("retention")
 )
 
 // appendFill is the fill percentage of buckets that grow only at the end: a split then leaves the

@@ -12,7 +12,8 @@ type version struct {
 	id         int // of the transaction that wrote it
 	meta       Meta
 	params     attendance.Params
-	principals *Principals
+	retention  *Retention
+	principals *Principals // nil after a change, until the commit
 	mem        *memtable
 }
 

@@ -16,12 +16,13 @@ var (
 		"review.rejected", "claim.accepted", "claim.rejected", "user.created", "user.updated", "user.deactivated", "user.password_set",
 		"user.sessions_ended", "group.created", "group.updated", "group.deleted", "params.set", "clock.set", "secret.rotated",
 		"token.created", "token.updated", "token.revoked", "audit.noted", "command.refused",
-		"group.membership_set", "group.promoted", "group.promotion_undone", "user.signed_out",
+		"group.membership_set", "group.promoted", "group.promotion_undone", "user.signed_out", "user.erased",
 	}
 	fields = []string{
 		"name", "email", "role", "password", "current_password", "kind", "who", "teachers", "members", "as", "pick", "groups", "note",
 		"date", "from", "to", "event_type", "window", "skew", "deferral", "key_retention", "export_margin", "time_zone",
 		"nis", "nisn", "nip", "login", "card", "machine_pin", "dapodik", "on", "deactivate_missing", "repeated_password",
+		"keep_years", "confirmed",
 	}
 )
 
@@ -126,6 +127,8 @@ func adminPages() map[string]any {
 		"no people":      ui.People{Form: wrong, Open: true, Edit: edit, Role: "admin", Active: "false"},
 		"person":         ui.PersonPage{Form: form, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{{ID: 1, Name: bad, As: "member"}, {ID: 2, As: "teacher"}}},
 		"bad person":     ui.PersonPage{Form: wrongIn("edit", "no such text"), Person: gone, Edit: edit, Self: true, Created: at, Updated: at.Add(time.Hour), Stale: true},
+		"erased person":  ui.PersonPage{Form: done("erased"), Person: ui.Person{ID: 7, Name: "#7", Role: "student", Erased: true}},
+		"due deletion":   ui.Params{FirstKept: at, DeleteOn: at},
 		"account":        ui.AccountPage{Form: wrong, Person: ani, Sessions: []ui.Session{{ID: "a", Device: bad, Since: at, Current: true}, {ID: "b", Since: at}}},
 		"first password": ui.AccountPage{Person: ani, Temporary: true},
 		"own password":   ui.AccountPage{Form: done("password_changed"), Person: ani},

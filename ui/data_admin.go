@@ -96,6 +96,7 @@ type Person struct {
 	Login  string // name or number to sign in with; "" for none
 	Role   string // student, teacher or admin
 	Active bool
+	Erased bool
 }
 
 // PersonPage shows one person, with the forms that change the account.
@@ -319,6 +320,7 @@ type Params struct {
 	Seen    string   // fingerprint of the parameters that the form was made from
 	Sizes   []Amount // in display order
 	School  string
+	Years   string
 	Margin  string
 	Zone    string
 	Zones   []string
@@ -326,6 +328,9 @@ type Params struct {
 	Same    bool     // the form would change nothing
 	Now     time.Time
 	Stale   bool
+
+	FirstKept time.Time // first day of the oldest school year that is kept
+	DeleteOn  time.Time // day on which earlier ones will be deleted; zero for none
 }
 
 // Amount is a duration in a form.

@@ -50,7 +50,8 @@ func UserID(e attendance.Event) uint64 {
 		return d.UserID
 	case attendance.Refusal:
 		switch d.Op {
-		case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpSetPassword, attendance.OpBumpSessionEpoch:
+		case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpSetPassword, attendance.OpBumpSessionEpoch,
+			attendance.OpEraseUser:
 			return d.Subject
 		}
 	}
@@ -179,6 +180,7 @@ func (w *writer) user(u attendance.User) {
 	w.string("email", u.Email)
 	w.string("role", u.Role.String())
 	w.bool("active", u.Active)
+	w.flag("erased", u.Erased)
 	w.time("created_at", u.CreatedAt)
 	w.time("updated_at", u.UpdatedAt)
 	if u.Sex != 0 {
@@ -231,6 +233,9 @@ func (w *writer) params(p attendance.Params) {
 	w.int("deferral_ms", int64(p.Deferral))
 	w.int("key_retention_ms", int64(p.KeyRetention))
 	w.uint("export_margin", p.ExportMargin)
+	if p.KeepYears != 0 {
+		w.uint("keep_years", uint64(p.KeepYears))
+	}
 	if p.School != "" {
 		w.string("school_name", p.School)
 	}

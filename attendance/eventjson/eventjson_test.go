@@ -17,7 +17,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden file")
 
-const lastEventType = attendance.SignedOut
+const lastEventType = attendance.UserErased
 
 // examples returns events of every type. Each field has a different value, so that two swapped
 // fields are found.
@@ -74,6 +74,7 @@ func examples() (out []attendance.Event) {
 			attendance.MembershipChange{GroupID: 4, Users: []uint64{2}, AsTeachers: true, Period: attendance.Day(20647).Only()},
 		},
 		attendance.Promoted:        {attendance.Promotion{From: 4, To: 5, On: 20647, Users: []uint64{7, 8}}},
+		attendance.UserErased:      {attendance.UserChange{User: attendance.User{ID: 7, Role: attendance.Student}.Erase(20)}},
 		attendance.SignedOut:       {attendance.SessionEnd{UserID: 7, ID: 0xab}},
 		attendance.PromotionUndone: {attendance.Promotion{From: 4, On: 20647, Users: []uint64{7}}},
 		attendance.CommandRefused: {

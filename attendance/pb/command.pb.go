@@ -54,7 +54,8 @@ const (
 	Op_OP_UNDO_PROMOTION     Op = 21
 	Op_OP_BEGIN_DAY          Op = 22
 	Op_OP_LIST_SESSION       Op = 23
-	Op_OP_END_SESSION        Op = 24 // ONLY ADD AT THE END.
+	Op_OP_END_SESSION        Op = 24
+	Op_OP_ERASE_USER         Op = 25 // ONLY ADD AT THE END.
 )
 
 // Enum value maps for Op.
@@ -85,6 +86,7 @@ var (
 		22: "OP_BEGIN_DAY",
 		23: "OP_LIST_SESSION",
 		24: "OP_END_SESSION",
+		25: "OP_ERASE_USER",
 	}
 	Op_value = map[string]int32{
 		"OP_UNSPECIFIED":        0,
@@ -112,6 +114,7 @@ var (
 		"OP_BEGIN_DAY":          22,
 		"OP_LIST_SESSION":       23,
 		"OP_END_SESSION":        24,
+		"OP_ERASE_USER":         25,
 	}
 )
 
@@ -815,6 +818,7 @@ type SetParams struct {
 	ZoneFromMs     []int64                `protobuf:"varint,7,rep,packed,name=zone_from_ms,json=zoneFromMs,proto3" json:"zone_from_ms,omitempty"`      // two lists of one length: packed numbers
 	ZoneOffsetS    []int32                `protobuf:"zigzag32,8,rep,packed,name=zone_offset_s,json=zoneOffsetS,proto3" json:"zone_offset_s,omitempty"` // unpack to little, messages would not
 	School         string                 `protobuf:"bytes,9,opt,name=school,proto3" json:"school,omitempty"`
+	KeepYears      uint32                 `protobuf:"varint,10,opt,name=keep_years,json=keepYears,proto3" json:"keep_years,omitempty"` // since level 5; 0 = the default
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -910,6 +914,13 @@ func (x *SetParams) GetSchool() string {
 		return x.School
 	}
 	return ""
+}
+
+func (x *SetParams) GetKeepYears() uint32 {
+	if x != nil {
+		return x.KeepYears
+	}
+	return 0
 }
 
 type SetClock struct {
@@ -1825,6 +1836,51 @@ func (x *Session) GetDevice() string {
 	return ""
 }
 
+// Since level 5.
+type EraseUser struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	UserId        uint64                 `protobuf:"varint,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EraseUser) Reset() {
+	*x = EraseUser{}
+	mi := &file_attendance_pb_command_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EraseUser) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EraseUser) ProtoMessage() {}
+
+func (x *EraseUser) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EraseUser.ProtoReflect.Descriptor instead.
+func (*EraseUser) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *EraseUser) GetUserId() uint64 {
+	if x != nil {
+		return x.UserId
+	}
+	return 0
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -1891,7 +1947,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fadd_teachers\x18\x06 \x03(\x04R\vaddTeachers\x12'\n" +
 	"\x0fremove_teachers\x18\a \x03(\x04R\x0eremoveTeachers\"(\n" +
 	"\vDeleteGroup\x12\x19\n" +
-	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\"\xac\x02\n" +
+	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\"\xcb\x02\n" +
 	"\tSetParams\x12\x1b\n" +
 	"\twindow_ms\x18\x01 \x01(\x03R\bwindowMs\x12\x17\n" +
 	"\askew_ms\x18\x02 \x01(\x03R\x06skewMs\x12\x1f\n" +
@@ -1903,7 +1959,10 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fzone_from_ms\x18\a \x03(\x03R\n" +
 	"zoneFromMs\x12\"\n" +
 	"\rzone_offset_s\x18\b \x03(\x11R\vzoneOffsetS\x12\x16\n" +
-	"\x06school\x18\t \x01(\tR\x06school\"%\n" +
+	"\x06school\x18\t \x01(\tR\x06school\x12\x1d\n" +
+	"\n" +
+	"keep_years\x18\n" +
+	" \x01(\rR\tkeepYears\"%\n" +
 	"\bSetClock\x12\x19\n" +
 	"\bclock_ms\x18\x01 \x01(\x03R\aclockMs\" \n" +
 	"\bSetLevel\x12\x14\n" +
@@ -1966,7 +2025,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\tissued_ms\x18\x05 \x01(\x03R\bissuedMs\x12\x1d\n" +
 	"\n" +
 	"expires_ms\x18\x06 \x01(\x03R\texpiresMs\x12\x16\n" +
-	"\x06device\x18\a \x01(\tR\x06device*\xdb\x03\n" +
+	"\x06device\x18\a \x01(\tR\x06device\"$\n" +
+	"\tEraseUser\x12\x17\n" +
+	"\auser_id\x18\x01 \x01(\x04R\x06userId*\xee\x03\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -1995,7 +2056,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x11OP_UNDO_PROMOTION\x10\x15\x12\x10\n" +
 	"\fOP_BEGIN_DAY\x10\x16\x12\x13\n" +
 	"\x0fOP_LIST_SESSION\x10\x17\x12\x12\n" +
-	"\x0eOP_END_SESSION\x10\x18B\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\x0eOP_END_SESSION\x10\x18\x12\x11\n" +
+	"\rOP_ERASE_USER\x10\x19B\x15Z\x13hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once
@@ -2010,7 +2072,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 26)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -2038,6 +2100,7 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*UndoPromotion)(nil),    // 23: hadir.v1.UndoPromotion
 	(*BeginDay)(nil),         // 24: hadir.v1.BeginDay
 	(*Session)(nil),          // 25: hadir.v1.Session
+	(*EraseUser)(nil),        // 26: hadir.v1.EraseUser
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2, // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -2060,7 +2123,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   25,
+			NumMessages:   26,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -52,7 +52,7 @@ type LogStoreOptions struct {
 	// possibly while a call to the disk still hangs. If it returns, the store remains unusable.
 	Halt func(error)
 	// Observe receives the duration of each call to the disk: store_logs, get_log, delete_range,
-	// first_index, last_index, set, get, vote, open. Optional. It is called concurrently and must
+	// first_index, last_index, set, get, vote, open, purge. Optional. It is called concurrently and must
 	// not block.
 	Observe func(op string, d time.Duration)
 	// StallAfter limits one call to the disk while the node is Replaceable. Optional:
@@ -190,6 +190,16 @@ func (s *LogStore) StoreLogs(logs []*raft.Log) error {
 // DeleteRange deletes the entries from lo to hi, both included, in several transactions if there
 // are many. A crash in between leaves no gap, see disk.DeleteRange.
 func (s *LogStore) DeleteRange(lo, hi uint64) error { return s.logs.DeleteRange(lo, hi) }
+
+// Purge deletes the entries before an index, which a snapshot must cover, and removes them from the segments. Other
+// calls wait while up to two segments are copied. With LogStoreOptions.Bolt the entries stay in free pages.
+func (s *LogStore) Purge(before uint64) error {
+	err := s.DeleteRange(0, before-1)
+	if segments, ok := s.backend.(*segmentLog); ok && err == nil {
+		err = s.run("purge", segments.reopen)
+	}
+	return err
+}
 
 // Set implements raft.StableStore. The candidate of a vote is stored together with its term, in one
 // transaction.

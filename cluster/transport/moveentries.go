@@ -43,7 +43,7 @@ func placeEntries(bolt LogBackend, dir string, opts LogStoreOptions) (LogBackend
 		return nil, err
 	}
 	if err := clearLog(bolt); err != nil {
-		return nil, errors.Join(err, segments.closeSegments())
+		return nil, errors.Join(err, segments.wal.Close())
 	}
 	if opts.Bolt {
 		return moveToBolt(bolt, segments, opts)
@@ -102,7 +102,7 @@ func moveToSegments(files *segmentFiles, bolt LogBackend, opts LogStoreOptions) 
 	moved, err := copyLog(segments, bolt)
 	if err != nil {
 		err = fmt.Errorf("move the raft log from raft.db to %s: %w", files.dir, err)
-		return nil, errors.Join(err, segments.closeSegments(), os.RemoveAll(files.dir))
+		return nil, errors.Join(err, segments.wal.Close(), os.RemoveAll(files.dir))
 	}
 	err = errors.Join(segments.Finish(), syncDir(filepath.Dir(files.dir)))
 	if err == nil {
@@ -112,7 +112,7 @@ func moveToSegments(files *segmentFiles, bolt LogBackend, opts LogStoreOptions) 
 		err = clearLog(bolt)
 	}
 	if err != nil {
-		return nil, errors.Join(err, segments.closeSegments())
+		return nil, errors.Join(err, segments.wal.Close())
 	}
 	if moved > 0 {
 		opts.Log.Info("moved the raft log", "entries", moved, "to", files.dir)
@@ -124,9 +124,9 @@ func moveToBolt(bolt LogBackend, segments *segmentLog, opts LogStoreOptions) (Lo
 	moved, err := copyLog(bolt, segments)
 	if err != nil {
 		err = fmt.Errorf("move the raft log from %s to raft.db: %w", segments.files.dir, err)
-		return nil, errors.Join(err, segments.closeSegments())
+		return nil, errors.Join(err, segments.wal.Close())
 	}
-	err = errors.Join(writeSegmentList(bolt, segmentList{Moving: true}), segments.closeSegments())
+	err = errors.Join(writeSegmentList(bolt, segmentList{Moving: true}), segments.wal.Close())
 	if err == nil {
 		err = removeCopy(bolt, segments.files.dir)
 	}

@@ -50,27 +50,45 @@ func (l *segmentList) tail() (tail types.SegmentInfo, ok bool) {
 // segmentLog is a LogBackend with the entries in segments, where a write needs one flush, and all
 // other values in raft.db, where it needs two.
 type segmentLog struct {
-	raft.LogStore    // *wal.WAL
 	raft.StableStore // raft.db
 	files            *segmentFiles
-	closeSegments    func() error
+	opts             LogStoreOptions
 	closeBolt        func() error
-	closing          sync.RWMutex // raft's metrics goroutine may outlive raft, and a read beside wal.Close panics
+
+	closing sync.RWMutex // guards wal: a call beside wal.Close panics
+	wal     *wal.WAL
 }
 
 // openSegments opens the segments in files.dir, which must exist.
 func openSegments(files *segmentFiles, bolt LogBackend, opts LogStoreOptions) (*segmentLog, error) {
-	w, err := wal.Open(files.dir, wal.WithSegmentFiler(files), wal.WithMetaStore(files), wal.WithSegmentSize(cmp.Or(opts.segmentSize, segmentSize)),
-		wal.WithCodec(entryCodec{}), wal.WithLogger(NewHCLog(opts.Log, "raft-wal")))
+	s := &segmentLog{StableStore: bolt, files: files, opts: opts, closeBolt: bolt.Close}
+	return s, s.open()
+}
+
+func (s *segmentLog) open() error {
+	w, err := wal.Open(s.files.dir, wal.WithSegmentFiler(s.files), wal.WithMetaStore(s.files),
+		wal.WithSegmentSize(cmp.Or(s.opts.segmentSize, segmentSize)),
+		wal.WithCodec(entryCodec{}), wal.WithLogger(NewHCLog(s.opts.Log, "raft-wal")))
 	switch {
 	case errors.Is(err, ErrLogIncomplete):
-		return nil, err
+		return err
 	case isDamage(err):
-		return nil, incomplete(files.dir, "%v", err)
+		return incomplete(s.files.dir, "%v", err)
 	case err != nil:
-		return nil, fmt.Errorf("transport: open the raft log in %s: %w", files.dir, err)
+		return fmt.Errorf("transport: open the raft log in %s: %w", s.files.dir, err)
 	}
-	return &segmentLog{LogStore: w, StableStore: bolt, files: files, closeSegments: w.Close, closeBolt: bolt.Close}, nil
+	s.wal = w
+	return nil
+}
+
+// reopen closes and opens the segments like a restart, which removes deleted entries from their files.
+func (s *segmentLog) reopen() error {
+	s.closing.Lock()
+	defer s.closing.Unlock()
+	if err := s.wal.Close(); err != nil {
+		return err
+	}
+	return s.open()
 }
 
 // isDamage reports whether err, of reading segments, has another cause than a failed disk.
@@ -88,36 +106,55 @@ func incomplete(dir, format string, args ...any) error {
 func (s *segmentLog) FirstIndex() (uint64, error) {
 	s.closing.RLock()
 	defer s.closing.RUnlock()
-	return s.LogStore.FirstIndex()
+	return s.wal.FirstIndex()
+}
+
+// LastIndex implements raft.LogStore.
+func (s *segmentLog) LastIndex() (uint64, error) {
+	s.closing.RLock()
+	defer s.closing.RUnlock()
+	return s.wal.LastIndex()
+}
+
+// DeleteRange implements raft.LogStore.
+func (s *segmentLog) DeleteRange(lo, hi uint64) error {
+	s.closing.RLock()
+	defer s.closing.RUnlock()
+	return s.wal.DeleteRange(lo, hi)
 }
 
 // GetLog implements raft.LogStore. raft-wal returns deleted entries until their segment is deleted.
 func (s *segmentLog) GetLog(index uint64, entry *raft.Log) error {
 	s.closing.RLock()
 	defer s.closing.RUnlock()
-	first, err := s.LogStore.FirstIndex()
+	first, err := s.wal.FirstIndex()
 	if err != nil {
 		return err
 	}
 	if index < first {
 		return raft.ErrLogNotFound
 	}
-	return s.LogStore.GetLog(index, entry)
+	return s.wal.GetLog(index, entry)
 }
+
+// StoreLog implements raft.LogStore.
+func (s *segmentLog) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
 
 // StoreLogs implements raft.LogStore. Entries after a gap replace the log: raft leaves one after
 // it has installed a snapshot that has everything before, and raft-wal cannot store it.
 func (s *segmentLog) StoreLogs(logs []*raft.Log) error {
-	last, err := s.LastIndex()
+	s.closing.RLock()
+	defer s.closing.RUnlock()
+	last, err := s.wal.LastIndex()
 	if err != nil {
 		return err
 	}
 	if last > 0 && logs[0].Index > last+1 {
-		if err := s.DeleteRange(0, last); err != nil {
+		if err := s.wal.DeleteRange(0, last); err != nil {
 			return err
 		}
 	}
-	if err := s.LogStore.StoreLogs(logs); err != nil {
+	if err := s.wal.StoreLogs(logs); err != nil {
 		return cmp.Or(s.files.failure(), err) // raft-wal creates segments in the background
 	}
 	return s.files.reached(logs[len(logs)-1].Index, false)
@@ -144,7 +181,7 @@ func (s *segmentLog) Finish() error {
 func (s *segmentLog) Close() error {
 	s.closing.Lock()
 	defer s.closing.Unlock()
-	return errors.Join(s.closeSegments(), s.closeBolt())
+	return errors.Join(s.wal.Close(), s.closeBolt())
 }
 
 // segmentFiles are the files of raft-wal and their list. It keeps the list in raft.db instead of a
@@ -211,16 +248,38 @@ func (f *segmentFiles) failure() error {
 //   - A torn write can leave more behind the last entry, which raft-wal may take for entries after the
 //     next crash.
 //   - raft-wal never writes again if the process has ended when the segment was full.
+//
+// Afterwards the first segment has no deleted entries.
 func (f *segmentFiles) Load(string) (types.PersistentState, error) {
 	tail, exists := f.list.tail()
 	if !exists {
 		return f.list.PersistentState, nil
 	}
 	entries, err := f.check(tail)
-	if err == nil && !f.readOnly {
-		err = f.renew(tail, entries)
+	if err != nil || f.readOnly {
+		return f.list.PersistentState, err
+	}
+	if err = f.renew(len(f.list.Segments)-1, entries[tail.MinIndex-tail.BaseIndex:]); err == nil {
+		err = f.trimFirst()
 	}
 	return f.list.PersistentState, err
+}
+
+// trimFirst replaces the first segment if it begins with deleted entries.
+func (f *segmentFiles) trimFirst() error {
+	first := f.list.Segments[0]
+	if first.MinIndex == first.BaseIndex {
+		return nil
+	}
+	r, err := f.Open(first)
+	if err != nil {
+		return err
+	}
+	entries, err := readEntries(r, first.MinIndex, first.MaxIndex)
+	if err != nil {
+		return err
+	}
+	return f.renew(0, entries)
 }
 
 // check returns the entries of the last segment, or an error if the files or the list are damaged,
@@ -246,6 +305,7 @@ func (f *segmentFiles) check(tail types.SegmentInfo) ([]types.LogEntry, error) {
 		}
 	}
 	var entries []types.LogEntry
+	reached := max(f.list.Last, tail.MinIndex-1)
 	tail.MinIndex = tail.BaseIndex // the positions of all entries count from there
 	r, err := f.RecoverTail(tail)
 	if err == nil {
@@ -254,8 +314,8 @@ func (f *segmentFiles) check(tail types.SegmentInfo) ([]types.LogEntry, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) { // a crash may keep an empty one from being created
 		return nil, err
 	}
-	if end := tail.BaseIndex + uint64(len(entries)) - 1; end < f.list.Last {
-		return nil, incomplete(f.dir, "it ends at entry %d and had entry %d", end, f.list.Last)
+	if end := tail.BaseIndex + uint64(len(entries)) - 1; end < reached {
+		return nil, incomplete(f.dir, "it ends at entry %d and had entry %d", end, reached)
 	}
 	if last = append(last, entries...); len(last) == 0 {
 		return nil, nil
@@ -296,15 +356,15 @@ func readEntries(r types.SegmentReader, from, to uint64) (entries []types.LogEnt
 	return entries, nil
 }
 
-// renew replaces the last segment by a new one with the same entries.
-func (f *segmentFiles) renew(tail types.SegmentInfo, entries []types.LogEntry) error {
-	next := f.list
-	tail.ID = next.NextSegmentID
+// renew replaces the i-th segment by a new one with its entries from MinIndex on.
+func (f *segmentFiles) renew(i int, entries []types.LogEntry) error {
+	next, info := f.list, f.list.Segments[i]
+	info.ID, info.BaseIndex = next.NextSegmentID, info.MinIndex
 	next.NextSegmentID++
 	if err := f.save(next); err != nil {
 		return err
 	}
-	file, size := tail, 64 // of the header and the frames around all entries
+	file, size := info, 64 // of the header and the frames around all entries
 	for _, e := range entries {
 		size += len(e.Data) + 20 // with its frame, padding and position
 	}
@@ -313,11 +373,17 @@ func (f *segmentFiles) renew(tail types.SegmentInfo, entries []types.LogEntry) e
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(w.Append(entries), w.Close(), syncDir(f.dir)); err != nil {
+	err = w.Append(entries)
+	if i == len(next.Segments)-1 {
+		next.Last = info.BaseIndex + uint64(len(entries)) - 1
+	} else if err == nil {
+		info.IndexStart, err = w.ForceSeal()
+	}
+	if err := errors.Join(err, w.Close(), syncDir(f.dir)); err != nil {
 		return err
 	}
-	next.Segments = append(slices.Clone(next.Segments[:len(next.Segments)-1]), tail)
-	next.Last = tail.BaseIndex + uint64(len(entries)) - 1
+	next.Segments = slices.Clone(next.Segments)
+	next.Segments[i] = info
 	return f.save(next)
 }
 

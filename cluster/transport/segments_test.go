@@ -128,6 +128,7 @@ func TestCrashKeepsTheLog(t *testing.T) {
 		{name: "delete a tail", run: func(s raft.LogStore) error { return s.DeleteRange(8, 10) }},
 		{name: "append in its place", run: func(s raft.LogStore) error { return s.StoreLogs(newEntries(3, 8, 11)) }},
 		{name: "delete a head", run: func(s raft.LogStore) error { return s.DeleteRange(1, 5) }},
+		{name: "purge", run: func(s raft.LogStore) error { return s.(*LogStore).Purge(7) }},
 		{name: "delete everything", run: func(s raft.LogStore) error { return s.DeleteRange(1, 11) }},
 		{name: "append to an empty log", run: func(s raft.LogStore) error { return s.StoreLogs(newEntries(4, 100, 107)) }},
 		{name: "append after a gap", run: func(s raft.LogStore) error { return s.StoreLogs(newEntries(5, 1<<20, 1<<20+6)) }, mid: empty},
@@ -460,4 +461,34 @@ func (b *fullBolt) Set(k, v []byte) error {
 		return syscall.ENOSPC
 	}
 	return b.LogBackend.Set(k, v)
+}
+
+func TestPurgeRemovesEntriesFromTheSegments(t *testing.T) {
+	t.Parallel()
+	const last = 10 // two full segments and a part of one
+	for before := uint64(2); before <= last+1; before++ {
+		path := boltFile(scratch.Dir(t))
+		s, err := OpenLogStore(path, smallOptions(t, false))
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = s.SetUint64(KeyTerm, 1)
+		for _, e := range newEntries(1, 1, last) {
+			err = errors.Join(err, s.StoreLog(e))
+		}
+		appended := make(chan error)
+		go func() { appended <- s.StoreLogs(newEntries(1, last+1, last+1)) }()
+		err = errors.Join(err, s.Purge(before), <-appended)
+		if got, want := logOf(t, s), fmt.Sprint(before, ":", strings.Repeat(" 1", int(last+2-before))); got != want {
+			t.Errorf("the log is %s, want %s", got, want)
+		}
+		if err := errors.Join(err, s.Close()); err != nil {
+			t.Fatal(err)
+		}
+		for _, e := range newEntries(1, 1, last) {
+			if files := scratch.Grep(t, segmentDir(path), e.Data); (len(files) > 0) != (e.Index >= before) {
+				t.Errorf("purged before %d: entry %d is in %v", before, e.Index, files)
+			}
+		}
+	}
 }

@@ -99,7 +99,7 @@ func writeReport(out io.Writer, r api.ExportReport) error {
 	if n := r.Different - len(r.Differences); n > 0 {
 		fmt.Fprintf(out, "… and %d more differences\n", n)
 	}
-	_, err := fmt.Fprintf(out, "\n%s; %d parked, %d pruned before they were exported, %d rows not checked\n",
+	_, err := fmt.Fprintf(out, "\n%s; %d parked, %d pruned, %d rows not checked\n",
 		choose(r.Equal, "equal", "different"), r.Parked, r.Missing, r.Unchecked)
 	return err
 }

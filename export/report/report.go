@@ -124,7 +124,7 @@ type Verification struct {
 	Differences []Difference
 	Different   int
 	Parked      uint64 // events missing because the database refused them
-	Missing     uint64 // events missing because they were pruned before they were exported
+	Missing     uint64 // events missing because they were pruned
 	Unchecked   uint64 // rows whose events the cluster has pruned
 }
 

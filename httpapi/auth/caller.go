@@ -323,6 +323,8 @@ var refusals = map[attendance.Reason]struct {
 	attendance.IdentifierTaken: {detail: "Another user has it, perhaps a deactivated one. Remove it there first."},
 	attendance.NoMembers:       {detail: "Members who enter the class on that day stay. Check the day and the exceptions."},
 	attendance.NoPromotion:     {detail: "Only the last promotion of a class can be undone, and only once."},
+	attendance.ActiveUser:      {detail: "Deactivate the user first."},
+	attendance.ErasedUser:      {detail: "Create a new user instead."},
 	attendance.GroupNotEmpty:   {detail: "People were added at the same time. Try again."},
 	attendance.UnknownUser:     {detail: "Check the list of users."},
 	attendance.UnknownGroup:    {detail: "Check the list of groups, and their kinds."},

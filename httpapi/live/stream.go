@@ -209,7 +209,9 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 			// The object of the event, with one more field in front.
 			text = eventjson.Append(append(text[:0], eventPrefix...), e)
 			text[len(eventPrefix)] = ','
-			return f(stream.Event{Seq: seq, Text: text, User: owner(e), Rights: rights(e)})
+			return f(stream.Event{
+				Seq: seq, Text: text, User: owner(e), Rights: rights(e), Erases: e.Type == attendance.UserErased,
+			})
 		})
 		return broken
 	})

@@ -989,7 +989,7 @@ paths:
         Absent fields and identifiers stay as they are; an empty email address or identifier is removed. Concurrent
         changes of different fields both take effect.
       x-access: {admin: allowed}
-      x-problems: [email_taken, identifier_taken, last_admin, not_a_teacher]
+      x-problems: [email_taken, erased_user, identifier_taken, last_admin, not_a_teacher]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1029,12 +1029,28 @@ paths:
       summary: Deactivate a user
       description: Records stay and sessions end. PATCH with active reactivates the user.
       x-access: {admin: all}
-      x-problems: [last_admin, unknown_user]
+      x-problems: [erased_user, last_admin, unknown_user]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: Deactivated.}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/users/{id}/erase':
+    post:
+      operationId: postUsersIdErase
+      tags: [People]
+      summary: Erase a deactivated user
+      description: >-
+        Deletes name, sex, identifiers, password, coordinates and review notes for good, also from earlier events and
+        from the SQL exports. Records and memberships stay, and the id takes the place of the name.
+      x-access: {admin: all}
+      x-problems: [active_user, erased_user, unknown_user]
+      parameters:
+        - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Erased. Each node then purges its files in the background.}
         default: {$ref: '#/components/responses/Problem'}
   '/api/v1/users/{id}/identifiers/{kind}':
     put:
@@ -1043,7 +1059,7 @@ paths:
       summary: Set an identifier
       description: Replaces the user's identifier of this kind.
       x-access: {admin: allowed}
-      x-problems: [email_taken, identifier_taken]
+      x-problems: [email_taken, erased_user, identifier_taken]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
         - {name: kind, in: path, required: true, description: Kind., schema: {$ref: '#/components/schemas/IdentifierKind'}}
@@ -1070,7 +1086,7 @@ paths:
       tags: [People]
       summary: Remove an identifier
       x-access: {admin: allowed}
-      x-problems: [last_admin]
+      x-problems: [erased_user, last_admin]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
         - {name: kind, in: path, required: true, description: Kind., schema: {$ref: '#/components/schemas/IdentifierKind'}}
@@ -1087,7 +1103,7 @@ paths:
         Ends all sessions of the user. For the caller's own account the current password is required, and a new
         session starts.
       x-access: {student: own, teacher: own, admin: all}
-      x-problems: [unknown_user, wrong_password]
+      x-problems: [erased_user, unknown_user, wrong_password]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1161,7 +1177,7 @@ paths:
       tags: [People]
       summary: End all sessions of a user
       x-access: {student: own, teacher: own, admin: all}
-      x-problems: [unknown_user]
+      x-problems: [erased_user, unknown_user]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1920,7 +1936,7 @@ components:
         review.duplicate, review.rejected, claim.accepted, claim.rejected, user.created, user.updated,
         user.deactivated, user.password_set, user.sessions_ended, group.created, group.updated, group.deleted,
         params.set, clock.set, secret.rotated, token.created, token.updated, token.revoked, audit.noted,
-        command.refused, group.membership_set, group.promoted, group.promotion_undone, user.signed_out]
+        command.refused, group.membership_set, group.promoted, group.promotion_undone, user.signed_out, user.erased]
       description: Type of event.
     Index: {type: integer, description: Raft index that the response reflects., examples: [20931]}
     AsOf:
@@ -2322,7 +2338,7 @@ components:
         watermark: {type: integer, description: Seq up to which all events are exported., examples: [10482]}
         equal: {type: boolean, description: True if there are no differences., examples: [true]}
         parked: {type: integer, description: Number of events that the database refused., examples: [0]}
-        missing: {type: integer, description: Number of events that were pruned before they were exported.}
+        missing: {type: integer, description: Number of events that were pruned and have no rows.}
         unchecked: {type: integer, description: Number of rows whose events were pruned.}
         different: {type: integer, description: Number of differences.}
         days:
@@ -2779,6 +2795,7 @@ components:
         skew_ms: {type: integer, description: Maximum difference between the clocks of nodes., examples: [2000]}
         deferral_ms: {type: integer, description: Maximum age at which a check-in is decided., examples: [604800000]}
         key_retention_ms: {type: integer, description: How long idempotency keys are kept., examples: [691200000]}
+        keep_years: {type: integer, description: Finished school years that are kept; 3 if absent., examples: [5]}
         export_margin: {type: integer, description: Number of exported events that are kept., examples: [10000]}
         school_name: {type: string, description: Name of the school on pages and prints., examples: [SMAN 1 Contoh]}
         time_zone: {type: string, description: Time zone of the site., examples: [Asia/Jakarta]}
@@ -3211,6 +3228,7 @@ components:
           type: boolean
           description: False for a deactivated user, who cannot sign in or check in.
           examples: [true]
+        erased: {type: boolean, description: True if the personal data was erased; else absent.}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
     UserDetail:
@@ -3231,6 +3249,7 @@ components:
           type: boolean
           description: False for a deactivated user, who cannot sign in or check in.
           examples: [true]
+        erased: {type: boolean, description: True if the personal data was erased; else absent.}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
         groups:

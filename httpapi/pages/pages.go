@@ -149,6 +149,7 @@ func (s *Site) Routes() []auth.Route {
 		post(peoplePath+"/{id}/password", person, s.setPassword),
 		post(peoplePath+"/{id}/sessions", person, s.endSessions),
 		post(peoplePath+"/{id}/active", person, s.activateUser),
+		post(peoplePath+"/{id}/erase", person, s.eraseUser),
 		post(peoplePath+"/{id}/class", auth.Admins, s.moveUser),
 		get(groupsPath, auth.Admins, s.groups),
 		post(groupsPath, auth.Admins, s.createGroup),
@@ -568,5 +569,7 @@ func namesOf(tx *store.ReadTx) func(uint64) (string, error) {
 }
 
 func uiPerson(u attendance.User) ui.Person {
-	return ui.Person{ID: u.ID, Name: u.Name, Login: u.SignInName(), Role: u.Role.String(), Active: u.Active}
+	return ui.Person{
+		ID: u.ID, Name: u.Name, Login: u.SignInName(), Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
+	}
 }

@@ -58,6 +58,7 @@ var spans = []span{
 const (
 	schoolField = "school_name"
 	marginField = "export_margin"
+	yearsField  = "keep_years"
 	zoneField   = "time_zone"
 )
 
@@ -80,6 +81,11 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 	fresh, err := r.Read(how, func(tx *auth.Scope) error {
 		p := tx.Params()
 		d.Now = site(p.Zone).local(attendance.MillisOf(r.Began))
+		first := p.FirstKeptDay(tx.DayAt(attendance.MillisOf(r.Began)))
+		d.FirstKept = first.Time()
+		if announced := tx.Retention(); announced.Before == first {
+			d.DeleteOn = announced.Due.Time()
+		}
 		if d.Sizes == nil {
 			for _, span := range spans {
 				q := quantity(*span.of(&p))
@@ -87,6 +93,7 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 			}
 			d.School, d.Zone = p.School, p.Zone.Name
 			d.Margin = strconv.FormatUint(p.ExportMargin, 10)
+			d.Years = fmt.Sprint(p.Years())
 			d.Seen = fingerprint(p)
 		}
 		return nil
@@ -120,7 +127,7 @@ func (s *Site) setParams(r *auth.Request) error {
 	}
 	d := ui.Params{
 		Form: ui.Form{Key: in.key}, Seen: in.text("seen"),
-		School: in.text(schoolField), Margin: in.text(marginField), Zone: in.text(zoneField),
+		School: in.text(schoolField), Margin: in.text(marginField), Zone: in.text(zoneField), Years: in.text(yearsField),
 	}
 	for _, span := range spans {
 		d.Sizes = append(d.Sizes, amount(span.name, in.text(span.name), in.text(span.name+"_unit")))
@@ -176,6 +183,14 @@ func (f *form) params(before attendance.Params, now time.Time) (attendance.Param
 	if after.ExportMargin, err = strconv.ParseUint(f.text(marginField), 10, 63); err != nil {
 		wrong = append(wrong, invalid.New(marginField, invalid.NotNumber))
 	}
+	// The default stays unset, so that the form works at every command level.
+	if text := f.text(yearsField); text != "" && text != fmt.Sprint(before.Years()) {
+		years, err := strconv.ParseUint(text, 10, 32)
+		if err != nil || years == 0 {
+			wrong = append(wrong, invalid.New(yearsField, invalid.Range, 1, attendance.MaxKeepYears))
+		}
+		after.KeepYears = uint32(years)
+	}
 	if name := f.text(zoneField); name != before.Zone.Name {
 		if after.Zone, err = loadZone(name, now); err != nil {
 			wrong = append(wrong, invalid.New(zoneField, invalid.Unknown))
@@ -225,6 +240,7 @@ func paramChanges(before, after attendance.Params) (changes []ui.Change) {
 		add(span.name, quantity(*span.of(&before)), quantity(*span.of(&after)))
 	}
 	number := func(n uint64) ui.Quantity { return ui.Quantity{Value: strconv.FormatUint(n, 10)} }
+	add(yearsField, number(uint64(before.Years())), number(uint64(after.Years())))
 	add(marginField, number(before.ExportMargin), number(after.ExportMargin))
 	add(zoneField, ui.Quantity{Value: before.Zone.Name}, ui.Quantity{Value: after.Zone.Name})
 	return changes

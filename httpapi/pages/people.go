@@ -209,6 +209,15 @@ func (s *Site) activateUser(r *auth.Request) error {
 	})
 }
 
+func (s *Site) eraseUser(r *auth.Request) error {
+	return s.userForm(r, "erase", "erased", func(in *form, id uint64) error {
+		if in.text("confirmed") == "" {
+			return web.InvalidField("confirmed", invalid.Missing)
+		}
+		return people.EraseUser(r.Context(), r.Caller, in.keyFor("erase"), id)
+	})
+}
+
 func (s *Site) endSessions(r *auth.Request) error {
 	return s.userForm(r, "sessions", "sessions_ended", func(in *form, id uint64) error {
 		return people.EndSessions(r.Context(), r.Caller, in.keyFor("sessions"), id)

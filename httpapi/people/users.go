@@ -246,6 +246,11 @@ func DeactivateUser(ctx context.Context, c *auth.Caller, key string, id uint64) 
 	return actOnUser(ctx, c, key, id, attendance.DeactivateUser{UserID: id})
 }
 
+// EraseUser deletes the personal data of a deactivated user for good.
+func EraseUser(ctx context.Context, c *auth.Caller, key string, id uint64) error {
+	return actOnUser(ctx, c, key, id, attendance.EraseUser{UserID: id})
+}
+
 // EndSessions signs a user out everywhere.
 func EndSessions(ctx context.Context, c *auth.Caller, key string, id uint64) error {
 	return actOnUser(ctx, c, key, id, attendance.BumpSessionEpoch{UserID: id})

@@ -144,6 +144,8 @@ func changeUser(r *auth.Request, read func(in *web.Body, id uint64) attendance.P
 	return r.SendJSON(http.StatusOK, jsonUser(u))
 }
 
+func (a *API) postErase(r *auth.Request) error { return actByID(r, people.EraseUser) }
+
 func (a *API) deleteUser(r *auth.Request) error         { return actByID(r, people.DeactivateUser) }
 func (a *API) deleteUserSessions(r *auth.Request) error { return actByID(r, people.EndSessions) }
 

@@ -159,6 +159,7 @@ func (a *API) Routes() []auth.Route {
 		get("/users/{id}", auth.SignedIn.About(auth.Person), a.getUser),
 		patch("/users/{id}", auth.Admins, a.patchUser),
 		del("/users/{id}", auth.Admins.About(auth.Person), a.deleteUser),
+		post("/users/{id}/erase", auth.Admins.About(auth.Person), a.postErase),
 		put("/users/{id}/identifiers/{kind}", auth.Admins, a.putIdentifier),
 		del("/users/{id}/identifiers/{kind}", auth.Admins, a.deleteIdentifier),
 		post("/users/{id}/password", auth.Themselves.About(auth.Person), a.postUserPassword).ForRescue(),

@@ -15,6 +15,7 @@ type userJSON struct {
 	Email       string           `json:"email"`
 	Role        string           `json:"role"`
 	Active      bool             `json:"active"`
+	Erased      bool             `json:"erased,omitempty"`
 	CreatedAt   web.Time         `json:"created_at"`
 	UpdatedAt   web.Time         `json:"updated_at"`
 	Sex         string           `json:"sex,omitempty"`
@@ -28,7 +29,7 @@ type identifierJSON struct {
 
 func jsonUser(u attendance.User) userJSON {
 	out := userJSON{
-		ID: u.ID, Name: u.Name, Email: u.Email, Role: u.Role.String(), Active: u.Active,
+		ID: u.ID, Name: u.Name, Email: u.Email, Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
 		CreatedAt: web.Time(u.CreatedAt), UpdatedAt: web.Time(u.UpdatedAt), Sex: u.Sex.String(), Identifiers: []identifierJSON{},
 	}
 	for _, id := range u.OtherIdentifiers() {

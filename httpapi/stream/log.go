@@ -57,6 +57,9 @@ func (l *frameLog) reset(epoch string, next uint64) {
 func (l *frameLog) append(e Event, at time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if e.Erases {
+		l.chunks = nil
+	}
 	need := len(e.Text) + maxHeader
 	var c *chunk
 	if n := len(l.chunks); n > 0 {

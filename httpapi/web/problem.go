@@ -125,6 +125,8 @@ var meanings = map[Code]meaning{
 	CodeIdentifierTaken: {status: http.StatusConflict, title: "The identifier is taken"},
 	CodeNoMembers:       {status: http.StatusConflict, title: "The class has no members to promote"},
 	CodeNoPromotion:     {status: http.StatusConflict, title: "The class has no promotion to undo"},
+	"active_user":       {status: http.StatusConflict, title: "Only a deactivated user can be erased"},
+	"erased_user":       {status: http.StatusConflict, title: "The user was erased"},
 	"last_admin":        {status: http.StatusConflict, title: "This is the last active administrator"},
 	"not_a_teacher":     {status: http.StatusUnprocessableEntity, title: "Students cannot be responsible for groups"},
 	"group_full":        {status: http.StatusConflict, title: "The group is full"},

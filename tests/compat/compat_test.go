@@ -374,6 +374,7 @@ func acceptsNewEntries(t *testing.T, g golden, state []byte) {
 	replay(t, built, g.log, 16)
 
 	var meta store.Meta
+	var erased []uint64
 	kept := map[uint64][]byte{}
 	if err := old.State().View(func(tx *store.ReadTx) error {
 		meta = tx.Meta()
@@ -381,12 +382,22 @@ func acceptsNewEntries(t *testing.T, g golden, state []byte) {
 			kept[seq] = bytes.Clone(b)
 			return true
 		})
+		for id := range meta.NextUser {
+			if is, err := tx.IsErased(id); err != nil {
+				return err
+			} else if is {
+				erased = append(erased, id)
+			}
+		}
 		return nil
 	}); err != nil {
 		t.Fatal(err)
 	}
 	events := g.events(t)
 	for seq := meta.FirstSeq; seq <= meta.Seq; seq++ {
+		if without, _ := attendance.EraseUsers(events[seq-1], erased); without != nil {
+			events[seq-1] = without
+		}
 		if !bytes.Equal(kept[seq], events[seq-1]) {
 			t.Errorf("event %d is stored as %x, was published as %x", seq, kept[seq], events[seq-1])
 		}
@@ -507,14 +518,16 @@ func TestGoldenLogsCoverAllStoredValues(t *testing.T) {
 		if err := m.State().View(func(tx *store.ReadTx) error {
 			meta := tx.Meta()
 			found["dropped events"] = meta.FirstSeq > 1
-			found["an open review that keeps events"] = len(tx.Open(0, 1)) == 1 && tx.Open(0, 1)[0] == meta.FirstSeq
+			if slices.Equal(tx.Open(0, 1), []uint64{meta.FirstSeq}) {
+				found["an open review that keeps events"] = true
+			}
 			found["a permanent checkpoint"] = meta.Seq >= 1_000
 			found["a clock that was set back"] = meta.SetBack > 0
 			found["a time zone that changes"] = len(tx.Params().Zone.Changes) > 1
 			// Most keys have expired at the end. The refused reuse of a key creates an event but no key.
 			found["keys that expired"] = tx.Sizes()["keys"].KeyN < keyed/2
 			for name, s := range tx.Sizes() {
-				found["rows in bucket "+name] = s.KeyN > 0
+				found["rows in bucket "+name] = found["rows in bucket "+name] || s.KeyN > 0
 			}
 			return nil
 		}); err != nil {

@@ -154,6 +154,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.AccountsLevel {
 		w.accounts()
 	}
+	if level >= attendance.RetentionLevel {
+		w.deletions()
+	}
 	return w.log
 }
 
@@ -538,4 +541,24 @@ func (w *writer) accounts() {
 		w.mustDo(system, "", attendance.ListSession(s))
 	}
 	w.mustDo(admin, "sign out", attendance.EndSession(s))
+}
+
+// deletions covers a finished erasure, the deletion of school years, and an erasure that has only begun.
+func (w *writer) deletions() {
+	erase := func(name string) {
+		id := w.mustDo(admin, "", attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)}).ID
+		w.mustReject(admin, "", attendance.EraseUser{UserID: id}, attendance.ActiveUser)
+		w.mustDo(admin, "", attendance.DeactivateUser{UserID: id})
+		w.mustDo(admin, name, attendance.EraseUser{UserID: id})
+		w.mustReject(admin, "", attendance.EraseUser{UserID: id}, attendance.ErasedUser)
+	}
+	p := attendance.DefaultParams()
+	p.KeepYears, p.Zone = 1, berlin
+	w.mustDo(admin, "", attendance.SetParams{Params: p})
+	erase("Lulus")
+	for _, later := range []attendance.Millis{0, 730 * day, 7 * day, 0} {
+		w.now += later
+		w.mustDo(system, "", attendance.Prune{})
+	}
+	erase("Pindah")
 }

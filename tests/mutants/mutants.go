@@ -7,6 +7,7 @@ const (
 	canon   = "attendance/canon.go"
 	read    = "store/read.go"
 	tx      = "store/tx.go"
+	drop    = "store/retention.go"
 	schema  = "store/schema.go"
 	state   = "store/state.go"
 	backup  = "store/backup.go"
@@ -264,23 +265,33 @@ var mutants = []mutant{
 		pkgs:  fsmTests,
 	},
 	{
+		name: "prune-without-notice", breaks: "a wrong clock deletes school years at once",
+		edits: []edit{{"fsm/retention.go", "case today >= r.Due:", "default:"}},
+		pkgs:  fsmTests,
+	},
+	{
+		name: "erasure-skips-events", breaks: "an erasure during another one misses the oldest events",
+		edits: []edit{{drop, "[]uint64{id}), 0", "[]uint64{id}), r.Scanned"}},
+		pkgs:  fsmTests,
+	},
+	{
 		name: "drop-open-review", breaks: "an open review is deleted",
-		edits: []edit{{tx, "if t.IsOpen(e.Seq) {", "if e.Seq == 0 {"}},
+		edits: []edit{{drop, "if t.IsOpen(e.Seq) {", "if e.Seq == 0 {"}},
 		pkgs:  storeTests,
 	},
 	{
 		name: "drop-ignores-marks", breaks: "events are deleted that an export target needs again after its mark was lowered",
-		edits: []edit{{tx, "through = min(through, mark-min(mark, t.params.ExportMargin))", "through = max(through, mark-mark)"}},
+		edits: []edit{{drop, "through = min(through, mark-min(mark, t.params.ExportMargin))", "through = max(through, mark-mark)"}},
 		pkgs:  storeTests,
 	},
 	{
 		name: "drop-above-floor", breaks: "accepted check-ins are deleted that the rule still needs",
-		edits: []edit{{tx, "checkIn.At >= t.meta.Floor", "checkIn.At < 0"}},
+		edits: []edit{{drop, "checkIn.At >= t.meta.Floor", "checkIn.At < 0"}},
 		pkgs:  storeTests,
 	},
 	{
 		name: "drop-what-a-key-answers", breaks: "an event is deleted that a valid key needs",
-		edits: []edit{{tx, "last.Elapsed() > t.meta.KeyFloor", "last.At < 0"}},
+		edits: []edit{{drop, "last.Elapsed() > t.meta.KeyFloor", "last.At < 0"}},
 		pkgs:  storeTests,
 	},
 	{
@@ -366,19 +377,19 @@ var mutants = []mutant{
 	},
 	{
 		name: "chain-of-file", breaks: "a file whose events do not lead to its chain hash is opened",
-		edits: []edit{{read, "if sum != m.Chain {", "if len(sum) != len(m.Chain) {"}},
+		edits: []edit{{read, "if sum != m.Chain &&", "if len(sum) != len(m.Chain) &&"}},
 		pkgs:  storeTests,
 	},
 
 	// The log.
 	{
 		name: "short-log-starts", breaks: "a node starts with an incomplete copy of its log",
-		edits: []edit{{logs, "end < f.list.Last {", "end < f.list.Last && end == 0 {"}},
+		edits: []edit{{logs, "end < reached {", "end < reached && end == 0 {"}},
 		pkgs:  logTests, run: "TestShortenedSegmentIsRefused",
 	},
 	{
 		name: "full-segment-stays", breaks: "a node that ends when a segment is full never writes again",
-		edits: []edit{{logs, "err == nil && !f.readOnly {", "err == nil && f.readOnly {"}},
+		edits: []edit{{logs, "err != nil || f.readOnly {", "err != nil || !f.readOnly {"}},
 		pkgs:  logTests, run: "TestCrashKeepsTheLog",
 	},
 	{

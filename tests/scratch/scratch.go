@@ -3,7 +3,10 @@
 package scratch
 
 import (
+	"bytes"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"syscall"
 	"testing"
 )
@@ -35,4 +38,22 @@ func Dir(t testing.TB) string {
 		}
 	})
 	return dir
+}
+
+// Grep returns the files below a directory that contain data.
+func Grep(t testing.TB, dir string, data []byte) (paths []string) {
+	t.Helper()
+	if err := filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.Type().IsRegular() {
+			return err
+		}
+		content, err := os.ReadFile(path)
+		if bytes.Contains(content, data) {
+			paths = append(paths, path)
+		}
+		return err
+	}); err != nil {
+		t.Fatal(err)
+	}
+	return paths
 }

@@ -1,0 +1,107 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"hadir/attendance"
+	"hadir/cluster/transport"
+	"hadir/store"
+)
+
+// prunePause separates two steps of a deletion, so that check-ins get most of the time.
+const prunePause = 20 * time.Millisecond
+
+// prune proposes the daily Prune whenever it has work, until ctx ends.
+func (l *leaderLoop) prune(ctx context.Context) {
+	for wait := leaderEvery; l.pause(ctx, wait, nil) == nil; {
+		due := false
+		err := l.state.View(func(tx *store.ReadTx) (err error) {
+			due, err = tx.PruneDue(tx.DayAt(attendance.MillisOf(l.clock.Now())))
+			return err
+		})
+		if due && err == nil {
+			err = l.proposeSystem(ctx, attendance.Prune{})
+		}
+		wait = leaderEvery
+		if err != nil {
+			l.log.Debug("cannot prune yet", "error", err)
+		} else if due {
+			wait = prunePause
+		}
+	}
+}
+
+// purge removes the data of finished deletions from this node's files, unless it has done so: from the databases,
+// the snapshots and the log. It may be interrupted anywhere, and then begins again.
+func (n *Node) purge(ctx context.Context) error {
+	index := uint64(0)
+	if err := n.state.View(func(tx *store.ReadTx) error { index = tx.Retention().PurgeIndex; return nil }); err != nil {
+		return err
+	}
+	if purged, err := n.own.Purged(); err != nil || purged == index {
+		return err
+	}
+	if n.disk.low.Load() {
+		return errors.New("too little disk space for a snapshot")
+	}
+	if err := n.purgeDatabases(ctx); err != nil {
+		return err
+	}
+	if !n.snapshot() {
+		return errors.New("no new snapshot")
+	}
+	if err := n.deleteOldSnapshots(); err != nil {
+		return err
+	}
+	// raft refuses entries that follow a deleted one. So the leader must get this node's responses, or it would send
+	// old entries again, and all nodes keep the same entry as their first.
+	if _, err := n.readIndex(ctx); err != nil {
+		return err
+	}
+	if err := n.logs.Purge(index); err != nil {
+		return err
+	}
+	if err := n.own.SetPurged(index); err != nil {
+		return err
+	}
+	n.log.Info("purged deleted data from the files of this node", "index", index)
+	return nil
+}
+
+// wipe calls the Wipe method of a file until the readers of older states have ended.
+func (n *Node) wipe(ctx context.Context, wipe func(context.Context) error) error {
+	err := wipe(ctx)
+	for errors.Is(err, store.ErrPagesInUse) && n.pause(ctx, pollEvery, nil) == nil {
+		err = wipe(ctx)
+	}
+	if err != nil && ctx.Err() == nil {
+		n.cfg.Halt(fmt.Errorf("cannot overwrite deleted data: %w: check the disk, then start this node again", err))
+	}
+	return err
+}
+
+// purgeDatabases removes deleted data from node.db and state.db.
+func (n *Node) purgeDatabases(ctx context.Context) error {
+	outbox, err := n.own.Outbox(store.OutboxOptions{})
+	if err != nil {
+		return err
+	}
+	if err := n.state.View(outbox.Forget); err != nil {
+		return err
+	}
+	return errors.Join(n.wipe(ctx, outbox.Wipe), n.wipe(ctx, n.state.Wipe))
+}
+
+// deleteOldSnapshots deletes all snapshots but the newest.
+func (n *Node) deleteOldSnapshots() error {
+	snapshots, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, 1, transport.NewHCLog(n.log, "snapshots"))
+	if err != nil {
+		return err
+	}
+	return snapshots.ReapSnapshots()
+}

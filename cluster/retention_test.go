@@ -1,0 +1,112 @@
+package cluster
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster/datadir"
+	"hadir/store"
+	"hadir/tests/scratch"
+)
+
+func (g *group) do(i int, body attendance.Body) attendance.Outcome {
+	g.t.Helper()
+	request := Request{Command: g.nodes[i].system(body)}
+	request.Command.Key = body.Op().String()
+	r, err := g.nodes[i].Propose(g.ctx(), request)
+	if err != nil || r.Outcome.Status != attendance.DoneStatus {
+		g.t.Fatalf("%s: %+v, %v", body.Op(), r.Outcome, err)
+	}
+	return r.Outcome
+}
+
+func (g *group) awaitPurge(i int) {
+	g.t.Helper()
+	g.await("the node has purged its files", func() bool {
+		index, err := g.nodes[i].own.Purged()
+		return err == nil && index > 0
+	})
+}
+
+// filesWith stops a node and returns its files that contain a text. It unpacks the snapshots.
+func (g *group) filesWith(i int, text string) []string {
+	g.t.Helper()
+	g.stop(i)
+	dir := g.configs[i].DataDir
+	for _, path := range scratch.Grep(g.t, filepath.Join(dir, datadir.Snapshots), []byte("HADIRBK1")) {
+		snapshot, err := os.ReadFile(path)
+		if err == nil {
+			_, _, err = store.Receive(g.ctx(), bytes.NewReader(snapshot), dir, store.Options{})
+		}
+		if err != nil {
+			g.t.Fatal(err)
+		}
+	}
+	return scratch.Grep(g.t, dir, []byte(text))
+}
+
+func TestErasedNameLeavesTheFilesOfEveryNode(t *testing.T) {
+	t.Parallel()
+	const name = "zulaikha"
+	g := newGroup(t, 3)
+	g.startAll()
+	leader := g.leader()
+	away, other := (leader+1)%3, (leader+2)%3
+	user := g.do(leader, attendance.PutUser{Name: name, Email: name + "@x.id", Role: attendance.Student}).ID
+	g.awaitEqual(leader, 3)
+	for _, n := range g.nodes {
+		g.await("a snapshot with the name", n.snapshot)
+	}
+	if files := g.filesWith(away, name); len(files) != 3 {
+		t.Fatalf("want the name in state, snapshot and log: %v", files)
+	}
+	stop := g.load(leader, other)
+	g.do(other, attendance.EraseUser{UserID: user})
+	g.awaitPurge(leader)
+	g.awaitPurge(other)
+	stop()
+	g.start(away)
+	g.awaitPurge(away)
+	g.awaitEqual(leader, 3)
+	for i := range g.nodes {
+		if files := g.filesWith(i, name); len(files) > 0 {
+			t.Errorf("the name is in %v", files)
+		}
+	}
+	g.startAll()
+	g.checkIn(away, 1, "after the restart")
+	g.awaitEqual(away, 3)
+}
+
+func TestLeaderDeletesOldSchoolYears(t *testing.T) {
+	t.Parallel()
+	const key, day = "key of an old check-in", 24 * time.Hour
+	g := newGroup(t, 1, func(_ int, c *Config) { c.RaftMultiplier = 1 })
+	g.startAll()
+	last := g.checkIn(0, 1, key).Outcome.Seq
+	for _, later := range []time.Duration{5 * 365 * day, 7 * day, 7 * day} { // a school year may end in one of the weeks
+		g.stop(0)
+		before, _ := g.configs[0].Clock.(skewedClock)
+		g.configs[0].Clock = skewedClock{by: before.by + later}
+		g.start(0)
+		g.await("the leader has pruned", func() (done bool) {
+			err := g.nodes[0].state.View(func(tx *store.ReadTx) error {
+				due, err := tx.PruneDue(tx.DayAt(attendance.MillisOf(g.configs[0].Clock.Now())))
+				done = !due
+				return err
+			})
+			return err == nil && done
+		})
+	}
+	g.awaitPurge(0)
+	if m, err := g.nodes[0].meta(); err != nil || m.FirstSeq != last+1 {
+		t.Errorf("first event %d, want %d: %v", m.FirstSeq, last+1, err)
+	}
+	if files := g.filesWith(0, key); len(files) > 0 {
+		t.Errorf("the check-in is in %v", files)
+	}
+}

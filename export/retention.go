@@ -1,0 +1,63 @@
+package export
+
+import (
+	"context"
+	"database/sql"
+)
+
+// eraseSQL changes the rows about a user before an event into those of the erased events.
+var eraseSQL = []string{
+	`UPDATE attendances SET latitude = NULL, longitude = NULL, accuracy_m = NULL WHERE user_id = ? AND id < ?`,
+	`UPDATE attendance_logs SET payload = JSON_REMOVE(JSON_REPLACE(payload, '$.latitude', NULL, '$.longitude', NULL, ` +
+		`'$.accuracy_m', NULL, '$.note', '', '$.name', '', '$.email', ''), '$.sex', '$.identifiers') ` +
+		`WHERE user_id = ? AND id < ?`,
+}
+
+// erasure is the event that erased a user.
+type erasure struct{ user, seq uint64 }
+
+func erase(ctx context.Context, tx *sql.Tx, all []erasure) error {
+	for _, e := range all {
+		for _, update := range eraseSQL {
+			if _, err := tx.ExecContext(ctx, update, int64(e.user), int64(e.seq)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// expire deletes the next rows of the events up to a seq, and extends the gap that begins with event 1 over them.
+func (r *runner) expire(ctx context.Context, through, term uint64) error {
+	var to uint64
+	err := inTransaction(ctx, r.db, func(tx *sql.Tx) error {
+		if err := advance(ctx, tx, *r.pos, *r.pos, term, &chunk{}); err != nil {
+			return err
+		}
+		const gap = `SELECT COALESCE(MAX(last_seq), 0) FROM export_gaps WHERE first_seq = 1`
+		if err := tx.QueryRowContext(ctx, gap).Scan(&to); err != nil || to >= through {
+			return err
+		}
+		to = min(to+deleteStep, through)
+		for _, statement := range []string{
+			`DELETE FROM attendances WHERE id <= ?`,
+			`DELETE FROM attendance_logs WHERE id <= ?`,
+			`DELETE FROM export_failures WHERE seq <= ?`,
+			`DELETE FROM export_gaps WHERE last_seq <= ?`,
+		} {
+			if _, err := tx.ExecContext(ctx, statement, int64(to)); err != nil {
+				return err
+			}
+		}
+		const shorten = `UPDATE export_gaps SET first_seq = ? WHERE first_seq <= ?`
+		if _, err := tx.ExecContext(ctx, shorten, int64(to+1), int64(to)); err != nil {
+			return err
+		}
+		_, err := tx.ExecContext(ctx, gapsTable.insertSQL(1), int64(1), int64(to))
+		return err
+	})
+	if err == nil {
+		r.expired = to
+	}
+	return err
+}

@@ -1,0 +1,120 @@
+package fsm
+
+import (
+	"cmp"
+	"errors"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// Bounds of one step of the daily Prune. Check-ins wait behind it for some milliseconds.
+const (
+	erasePerStep = 5_000
+	dropPerStep  = 1_000
+)
+
+// noticeDays is the time between the announcement of a deletion and its start. It leaves time to correct a wrong clock
+// or a wrong number of years.
+const noticeDays = 7
+
+func (a *applier) eraseUser(b attendance.EraseUser) (attendance.Outcome, error) {
+	old, reason, err := a.changeableUser(b.UserID)
+	switch {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case reason != attendance.NoReason:
+		return a.refuse(reason, b.UserID)
+	case old.Active:
+		return a.refuse(attendance.ActiveUser, b.UserID)
+	}
+	u := old.Erase(a.Meta().Clock)
+	if err := errors.Join(a.PutUser(u, old), a.EraseUser(u.ID)); err != nil {
+		return attendance.Outcome{}, err
+	}
+	return a.decide(attendance.UserErased, attendance.UserChange{User: u})
+}
+
+// pruneDaily does one step of the deletions that are due. Erasure comes first.
+func (a *applier) pruneDaily() error {
+	if len(a.Retention().Erasing) > 0 {
+		return a.EraseEvents(erasePerStep)
+	}
+	if err := a.releaseOldYears(); err != nil {
+		return err
+	}
+	before := a.Meta()
+	if err := errors.Join(a.rejectOldReviews(), a.DropEvents(dropPerStep)); err != nil {
+		return err
+	}
+	if a.Meta() != before {
+		return nil // there may be more
+	}
+	r := a.Retention()
+	r.DoneOn = a.today()
+	if dropped := before.FirstSeq - 1; dropped > r.Dropped {
+		r.Dropped, r.PurgeIndex = dropped, a.entry
+	}
+	return a.PutRetention(r)
+}
+
+// releaseOldYears announces the deletion of the school years that are no longer kept. After noticeDays it permits the
+// deletion, if the same years are still due.
+func (a *applier) releaseOldYears() error {
+	r, today := a.Retention(), a.today()
+	first := a.Params().FirstKeptDay(today)
+	floor := a.Params().Zone.Start(first)
+	through, err := a.LastBefore(floor)
+	switch {
+	case err != nil:
+		return err
+	case through <= a.Meta().PruneThrough:
+		r.Before = 0
+	case first != r.Before:
+		r.Before, r.Due = first, today+noticeDays
+		err = a.noteRetention("retention.announced", r)
+	case today >= r.Due:
+		a.SetMeta(func(m *store.Meta) { m.Floor, m.PruneThrough = max(m.Floor, floor), through })
+		err = a.noteRetention("retention.started", r)
+		r.Before = 0
+	}
+	return errors.Join(err, a.PutRetention(r))
+}
+
+func (a *applier) noteRetention(action string, r store.Retention) error {
+	note := attendance.AuditNote{Action: action, Subject: "events before " + r.Before.String(), Note: "due on " + r.Due.String()}
+	_, err := a.appendEvent("", attendance.AuditNoted, note)
+	return err
+}
+
+// rejectOldReviews rejects the oldest open reviews whose check-in or record is released for deletion.
+func (a *applier) rejectOldReviews() error {
+	m, reviewer := a.Meta(), *a
+	reviewer.Key = ""
+	for _, seq := range a.Open(0, store.MaxPage) {
+		e, err := a.Event(seq)
+		if err != nil {
+			return err
+		}
+		tap, _ := e.Detail.(attendance.Tap)
+		if cmp.Or(tap.Winner, seq) > m.PruneThrough || tap.At-tap.Delta >= m.Floor {
+			continue
+		}
+		if _, err := reviewer.resolve(attendance.Resolve{Seq: seq, Note: "older than the retention"}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// withoutDeleted returns the detail of a new event without the personal data that was deleted, or is about to be.
+func (a *applier) withoutDeleted(tap attendance.Tap) (attendance.Tap, error) {
+	erased, err := a.IsErased(tap.UserID)
+	if erased {
+		tap.Note = ""
+	}
+	if erased || a.Body.Op() == attendance.OpPrune {
+		tap.Location = tap.Location.Erase()
+	}
+	return tap, err
+}

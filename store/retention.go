@@ -1,0 +1,188 @@
+package store
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"sort"
+
+	"hadir/attendance"
+)
+
+// Retention is the progress of deletions. It is zero, and has no row, until something is due.
+type Retention struct {
+	DoneOn attendance.Day // local day on which Prune last found no more work
+
+	Before attendance.Day // the deletion of everything before this day is announced; 0 for none
+	Due    attendance.Day // first day of that deletion
+
+	Erasing []uint64 // ascending: erased users whose data may still be in stored events
+	Scanned uint64   // events up to it have none
+
+	Dropped    uint64 // events up to it were deleted when Prune last found no more work
+	PurgeIndex uint64 // raft index of the last finished deletion; earlier entries and snapshots may have the data
+}
+
+func (r *Retention) fields() []any {
+	return []any{
+		(*int32)(&r.DoneOn), (*int32)(&r.Before), (*int32)(&r.Due), &r.Erasing, &r.Scanned, &r.Dropped, &r.PurgeIndex,
+	}
+}
+
+// Retention returns the progress of deletions. Its slice is read only.
+func (r *ReadTx) Retention() Retention { return *r.retention }
+
+// PutRetention stores the progress of deletions.
+func (t *Tx) PutRetention(r Retention) error {
+	t.retention = &r
+	return t.tx.Bucket(bucketMeta).Put(rowRetention, attendance.EncodeRow(r.fields()...))
+}
+
+// PruneDue reports whether the daily Prune may have work on a day.
+func (r *ReadTx) PruneDue(today attendance.Day) (bool, error) {
+	switch p := r.retention; {
+	case len(p.Erasing) > 0:
+		return true, nil
+	case p.DoneOn == today || r.meta.Level < attendance.RetentionLevel:
+		return false, nil
+	case p.Before != 0 || p.Dropped < r.meta.PruneThrough:
+		return true, nil
+	}
+	last, err := r.LastBefore(r.params.Zone.Start(r.params.FirstKeptDay(today)))
+	return last > r.meta.PruneThrough, err
+}
+
+// LastBefore returns the last event that was decided before a time; FirstSeq − 1 if the oldest stored one is later.
+func (r *ReadTx) LastBefore(t attendance.Millis) (seq uint64, err error) {
+	later := func(i int) bool {
+		e, failed := r.Event(r.meta.FirstSeq + uint64(i))
+		err = cmp.Or(err, failed)
+		return e.At >= t
+	}
+	seq = r.meta.FirstSeq - 1
+	if seq < r.meta.Seq && !later(0) {
+		seq += uint64(sort.Search(int(r.meta.Seq-seq), later))
+	}
+	return seq, err
+}
+
+// EraseUser deletes the password and the sessions of a user, and hides the user's personal data in all events.
+// EraseEvents then deletes that.
+func (t *Tx) EraseUser(id uint64) error {
+	sessions, err := t.Sessions(id)
+	for _, s := range sessions {
+		err = errors.Join(err, t.DeleteSession(s))
+	}
+	r := t.Retention()
+	r.Erasing, r.Scanned = attendance.Union(r.Erasing, []uint64{id}), 0
+	return errors.Join(
+		err, t.tx.Bucket(bucketPasswords).Delete(keySeq(id)), t.SetTemporaryPassword(id, false), t.PutRetention(r),
+	)
+}
+
+// visible returns a stored event as it will be after EraseEvents.
+func (r *ReadTx) visible(event []byte) []byte {
+	if len(r.retention.Erasing) == 0 {
+		return event
+	}
+	// The reader of a damaged event gets the error when it decodes it.
+	if erased, _ := attendance.EraseUsers(event, r.retention.Erasing); erased != nil {
+		return erased
+	}
+	return event
+}
+
+// EraseEvents examines the next limit events, and deletes the personal data of erased users from them.
+func (t *Tx) EraseEvents(limit int) error {
+	r, events := t.Retention(), t.tx.Bucket(bucketEvents)
+	r.Scanned = max(r.Scanned, t.meta.FirstSeq-1)
+	for end := min(r.Scanned+uint64(limit), t.meta.Seq); r.Scanned < end; {
+		r.Scanned++
+		key := keySeq(r.Scanned)
+		erased, err := attendance.EraseUsers(events.Get(key), r.Erasing)
+		if erased != nil {
+			err = events.Put(key, erased)
+		}
+		if err != nil {
+			return fmt.Errorf("cannot erase event %d: %w", r.Scanned, err)
+		}
+	}
+	if r.Scanned == t.meta.Seq {
+		r.Erasing, r.PurgeIndex = nil, t.meta.Applied
+	}
+	return t.PutRetention(r)
+}
+
+// DropEvents deletes at most limit of the oldest events that Prune has released, with all their
+// rows. It stops before an event that is still needed: by an export target,
+// by the rule (a record above the floor), by an open review, or by a valid key whose outcome is in
+// the event or in a later one that refers to it. It checks this now instead of when Prune was
+// proposed, because marks may have fallen and the retention of keys may have been raised since.
+func (t *Tx) DropEvents(limit int) error {
+	through := t.meta.PruneThrough
+	if t.meta.FirstSeq > through {
+		return nil
+	}
+	for _, mark := range t.Marks() {
+		through = min(through, mark-min(mark, t.params.ExportMargin))
+	}
+	for n := 0; n < limit && t.meta.FirstSeq <= through; n++ {
+		e, err := t.Event(t.meta.FirstSeq)
+		if err != nil {
+			return err
+		}
+		checkIn, _ := e.Detail.(attendance.Tap)
+		if e.Type.MakesRecord() && checkIn.At >= t.meta.Floor {
+			return nil
+		}
+		if needed, err := t.needed(e); err != nil || needed {
+			return err
+		}
+		if err := t.dropEvent(e, checkIn); err != nil {
+			return err
+		}
+		t.meta.FirstSeq++
+	}
+	return nil
+}
+
+// needed reports whether an open review or a valid key needs an event, or a later one about it.
+func (t *Tx) needed(e attendance.Event) (bool, error) {
+	last := e
+	if t.IsOpen(e.Seq) {
+		return true, nil
+	}
+	for _, seq := range idsAfter(t.tx, bucketTrail, keySeq(e.Seq), 0, math.MaxInt) {
+		if t.IsOpen(seq) {
+			return true, nil
+		}
+		last.Seq = seq
+	}
+	if last.Seq != e.Seq { // the key of the last event expires last
+		var err error
+		if last, err = t.Event(last.Seq); err != nil {
+			return false, err
+		}
+	}
+	return last.Elapsed() > t.meta.KeyFloor, nil
+}
+
+func (t *Tx) dropEvent(e attendance.Event, checkIn attendance.Tap) error {
+	k := keySeq(e.Seq)
+	errs := []error{
+		t.tx.Bucket(bucketEvents).Delete(k),
+		t.tx.Bucket(bucketOverlay).Delete(k),
+		t.tx.Bucket(bucketResolved).Delete(k),
+		t.deleteTime(e),
+	}
+	if e.Type.MakesRecord() {
+		errs = append(errs, t.tx.Bucket(bucketDays).Delete(keyDay(checkIn.Day, checkIn.At, e.Seq)))
+	}
+	for _, about := range []uint64{checkIn.Winner, checkIn.ReviewOf} {
+		if about != 0 {
+			errs = append(errs, t.tx.Bucket(bucketTrail).Delete(keyPair(about, e.Seq)))
+		}
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,92 @@
+package store
+
+import (
+	"context"
+	"errors"
+
+	"go.etcd.io/bbolt"
+)
+
+// ErrPagesInUse means that a reader still uses an older state. The caller may try again later.
+var ErrPagesInUse = errors.New("old pages are in use")
+
+// bucketFiller exists only during Wipe, or after an interrupted one. It is no part of the replicated state.
+var bucketFiller = []byte("filler")
+
+const (
+	wipePages      = 256 // filled by one transaction
+	fillersPerPage = 7   // with their keys and headers
+	fillerSize     = pageSize / (fillersPerPage + 1)
+)
+
+// Wipe overwrites the free pages of the file, which keep deleted data until they are used again. Other writes continue.
+// After any error other than ErrPagesInUse and that of ctx, the caller must stop the process; see Update.
+func (s *State) Wipe(ctx context.Context) error {
+	tx, err := s.Write()
+	if err != nil {
+		return err
+	}
+	tx.Rollback()
+	return wipe(ctx, s.Stats, func(f func(*bbolt.Tx) error) error {
+		return s.Update(func(t *Tx) error { return f(t.tx) })
+	})
+}
+
+// Wipe is State.Wipe for node.db. A failed write breaks the outbox.
+func (o *Outbox) Wipe(ctx context.Context) error {
+	tx, err := o.db.Begin(true)
+	if err != nil {
+		return err
+	}
+	if err := tx.Rollback(); err != nil {
+		return err
+	}
+	return wipe(ctx, o.db.Stats, func(f func(*bbolt.Tx) error) error {
+		return o.write(func(t *outboxTx) error { return f(t.tx) })
+	})
+}
+
+// wipe fills the free pages with rows of zeros in short transactions, and then deletes those. Roll back a write
+// transaction first: its beginning frees the pages that no reader uses.
+func wipe(ctx context.Context, stats func() bbolt.Stats, update func(func(*bbolt.Tx) error) error) error {
+	if stats().PendingPageN > 0 {
+		return ErrPagesInUse
+	}
+	for full := false; !full; full = stats().FreePageN == 0 {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if err := update(addFillers); err != nil {
+			return err
+		}
+	}
+	return update(func(tx *bbolt.Tx) error {
+		if tx.Bucket(bucketFiller) == nil {
+			return nil // a snapshot has replaced the file
+		}
+		return tx.DeleteBucket(bucketFiller)
+	})
+}
+
+// addFillers uses up to wipePages free pages. It adds as many as other writes have just freed, so that the free ones run
+// out under any load.
+func addFillers(tx *bbolt.Tx) error {
+	stats := tx.DB().Stats()
+	pages := min(stats.FreePageN, wipePages) + stats.PendingPageN
+	b, err := tx.CreateBucketIfNotExists(bucketFiller)
+	if err != nil {
+		return err
+	}
+	b.FillPercent = 1
+	zeros := make([]byte, fillerSize)
+	for range pages * fillersPerPage {
+		n, err := b.NextSequence()
+		if err != nil {
+			return err
+		}
+		if err := b.Put(keySeq(n), zeros); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,82 @@
+package export_test
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/export/report"
+)
+
+func TestErasureReachesTheExport(t *testing.T) {
+	for _, kind := range kinds {
+		t.Run(string(kind), func(t *testing.T) {
+			t.Parallel()
+			url, name := newTarget(t, kind)
+			school := newSchool(t, 600)
+			const user = 5
+			home := attendance.Location{Known: true, LatE7: 12_345_678, LonE7: 1, AccuracyCM: 1}
+			nis := attendance.Identifier{Kind: attendance.NIS, Value: "zulaikha"}
+			school.Advance(time.Hour)
+			_, err := school.Do(
+				attendance.PutUser{
+					UserID: user, Name: "zulaikha", Email: "zulaikha@x.id", Sex: attendance.Female, Active: new(true),
+					Identifiers: []attendance.Identifier{nis},
+				},
+				attendance.CheckIn{UserID: user, Kind: attendance.In, Location: home, Offline: true, ClientTime: 1},
+				attendance.Resolve{Seq: school.Seq() + 2, Note: "zulaikha was ill"},
+				attendance.DeactivateUser{UserID: user},
+			)
+			must(t, err)
+			r := start(t, school, url)
+			r.waitForAll()
+			db := openDB(t, url, name)
+			const personal = `SELECT (SELECT COUNT(*) FROM users WHERE name = 'zulaikha' OR email LIKE 'zulaikha%') +
+				(SELECT COUNT(*) FROM attendance_logs WHERE payload LIKE '%zulaikha%' OR payload LIKE '%1.2345678%') +
+				(SELECT COUNT(*) FROM attendances WHERE latitude > 1)`
+			before := queryCount(t, db, personal)
+			_, err = school.Do(attendance.EraseUser{UserID: user})
+			must(t, err)
+			r.waitForAll()
+			r.wantEqual()
+			if after := queryCount(t, db, personal); before != 6 || after != 0 {
+				t.Errorf("%d rows with personal data, then %d", before, after)
+			}
+		})
+	}
+}
+
+func TestRetentionReachesTheExport(t *testing.T) {
+	for _, kind := range kinds {
+		t.Run(string(kind), func(t *testing.T) {
+			t.Parallel()
+			const old = 5_200 // more than one transaction deletes
+			url, name := newTarget(t, kind)
+			school := newSchool(t, old)
+			r := start(t, school, url)
+			school.Advance(4 * 366 * 24 * time.Hour)
+			params := attendance.DefaultParams()
+			params.ExportMargin = 0
+			_, err := school.Do(attendance.SetParams{Params: params})
+			must(t, errors.Join(err, school.AddEvents(600)))
+			r.waitForAll()
+			_, err = school.Do(attendance.ExportMark{Target: r.target.Name, Seq: school.Seq()})
+			must(t, err)
+			for range 3 { // notice, rejection of reviews, deletion
+				_, err := school.Do(slices.Repeat([]attendance.Body{attendance.Prune{}}, 10)...)
+				must(t, err)
+				school.Advance(9 * 24 * time.Hour)
+			}
+			db := openDB(t, url, name)
+			r.waitFor("the deletion", func(report.Status) bool {
+				return queryCount(t, db, `SELECT MIN(id) FROM attendance_logs`) == old+1
+			})
+			r.waitForAll()
+			if result := r.wantEqual(); result.Missing != old {
+				t.Errorf("the gaps have %d events", result.Missing)
+			}
+		})
+	}
+}
