@@ -46,6 +46,9 @@ func (n *Node) purge(ctx context.Context) error {
 	if purged, err := n.own.Purged(); err != nil || purged == index {
 		return err
 	}
+	if n.Freshness().Stale {
+		return nil // the log may still be replayed
+	}
 	if n.disk.low.Load() {
 		return errors.New("too little disk space for a snapshot")
 	}

@@ -82,10 +82,27 @@ func TestErasedNameLeavesTheFilesOfEveryNode(t *testing.T) {
 	g.awaitEqual(away, 3)
 }
 
+func quickElection(_ int, c *Config) { c.RaftMultiplier = 1 }
+
+func TestInterruptedPurgeEndsWithoutAnotherCommand(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 1, quickElection)
+	g.startAll()
+	g.do(0, attendance.DeactivateUser{UserID: 2})
+	g.do(0, attendance.EraseUser{UserID: 2})
+	g.awaitPurge(0)
+	if err := g.nodes[0].own.SetPurged(0); err != nil {
+		t.Fatal(err)
+	}
+	g.stop(0)
+	g.start(0)
+	g.awaitPurge(0)
+}
+
 func TestLeaderDeletesOldSchoolYears(t *testing.T) {
 	t.Parallel()
 	const key, day = "key of an old check-in", 24 * time.Hour
-	g := newGroup(t, 1, func(_ int, c *Config) { c.RaftMultiplier = 1 })
+	g := newGroup(t, 1, quickElection)
 	g.startAll()
 	last := g.checkIn(0, 1, key).Outcome.Seq
 	for _, later := range []time.Duration{5 * 365 * day, 7 * day, 7 * day} { // a school year may end in one of the weeks

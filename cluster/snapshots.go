@@ -113,19 +113,24 @@ func (n *Node) logSinceSnapshot() int64 {
 	if err != nil {
 		return 0
 	}
-	if snapshots, err := n.openSnapshots(); err == nil {
-		if list, err := snapshots.List(); err == nil && len(list) > 0 {
-			first = max(first, list[0].Index+1)
-		}
-	}
 	bytes := int64(0)
-	for i := max(1, first); i <= last && n.life.Err() == nil; i++ {
+	for i := max(n.snapshotIndex()+1, first); i <= last && n.life.Err() == nil; i++ {
 		var l raft.Log
 		if n.logs.GetLog(i, &l) == nil {
 			bytes += int64(len(l.Data))
 		}
 	}
 	return bytes
+}
+
+// snapshotIndex returns the index of the newest snapshot; 0 if none can be read.
+func (n *Node) snapshotIndex() uint64 {
+	if snapshots, err := n.openSnapshots(); err == nil {
+		if list, err := snapshots.List(); err == nil && len(list) > 0 {
+			return list[0].Index
+		}
+	}
+	return 0
 }
 
 func (n *Node) stateSize() int64 {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/export/report"
 	"hadir/store"
@@ -24,7 +25,7 @@ func readHead(ctx context.Context, from Cluster, how cluster.Read, target string
 		m := tx.Meta()
 		h = head{history: historyOf(m), first: m.FirstSeq, seq: m.Seq}
 		h.mark, h.hasMark = tx.Marks()[target]
-		if b, err := tx.EventBytes(seq); err == nil {
+		if b, err := tx.EventBytes(seq); err == nil && !attendance.Unchained(b) {
 			h.hash = hashOf(b)
 		}
 		return nil
@@ -97,11 +98,12 @@ func (r *runner) findWatermark(ctx context.Context, term uint64) (watermark, err
 				return w, stopErrorf(report.Ahead, "target has rows up to event %d, but no watermark", top)
 			}
 			w = watermark{history: h.history, fence: term}
-			if h.first == 1 {
-				// This fails if another node has created the row meanwhile; the next attempt reads it.
-				if err := insertWatermark(ctx, r.db, w); err != nil {
-					return w, fmt.Errorf("%w: %w", errMoved, err)
-				}
+			if h.first > 1 {
+				w.decision = decisionEmpty // continues after the pruned events
+			}
+			// This fails if another node has created the row meanwhile; the next attempt reads it.
+			if err := insertWatermark(ctx, r.db, w); err != nil {
+				return w, fmt.Errorf("%w: %w", errMoved, err)
 			}
 		}
 		if w.fence > term && w.history == h.history {

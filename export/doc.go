@@ -31,8 +31,8 @@
 // # Invariants
 //
 //   - In a target, every seq up to the watermark is in exactly one of attendance_logs, export_failures
-//     (parked: the database refused the event) and export_gaps (pruned: deleted by the retention, or skipped
-//     by an administrator). No table has a seq above the watermark.
+//     (parked: the database refused the event) and export_gaps (pruned: deleted by the retention, or never
+//     exported). No table has a seq above the watermark.
 //   - The transaction that exports the erasure of a user removes the personal data from all earlier rows.
 //   - Rows depend only on the events and their order, not on the exporter's clock or configuration. Two
 //     exporters write the same rows.

@@ -47,8 +47,6 @@ func decide(ctx context.Context, tx *sql.Tx, w watermark, known bool, h head, ho
 	same := w.seq <= h.seq && top <= w.seq && (w.seq == 0 || (w.lastHash != "" && w.lastHash == h.hash))
 	if how == report.ResetAuto {
 		switch {
-		case !known && top == 0 && h.first > 1:
-			next, summary, err = skipPruned(ctx, tx, watermark{history: h.history}, h)
 		case known && stop == nil, !known && top == 0:
 			return "", report.ErrNothingToDo
 		case known && stop.reason == report.Gap:

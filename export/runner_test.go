@@ -503,14 +503,12 @@ func TestPrunedEventsBecomeAGapAfterReset(t *testing.T) {
 		t.Errorf("%+v", result)
 	}
 	r.wantSameUsers(school)
-	// A new target needs a decision, too, because it cannot get all events.
+	// A new target begins with the oldest kept event.
 	fresh := newTestRunner(t, school)
-	fresh.stepUntil(report.Stopped, report.Gap)
-	e.runners = []*runner{fresh.runner}
-	_, err = e.Reset(t.Context(), fresh.target.Name, report.ResetAuto)
-	must(t, err)
 	fresh.stepUntil(report.Running, "")
-	fresh.wantEqual()
+	if result := fresh.wantEqual(); result.Missing != 900 {
+		t.Errorf("%+v", result)
+	}
 	fresh.wantSameUsers(school)
 }
 

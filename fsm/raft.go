@@ -22,6 +22,8 @@ type Raft struct {
 	// Throttle, if set, is called before each write of a snapshot with the number of bytes. It may
 	// block, so that a snapshot does not delay the sync of the log.
 	Throttle func(bytes int)
+	// Covered is the index of the newest snapshot at the start. raft delivers only later entries.
+	Covered uint64
 
 	lastReceived uint64 // last index that raft delivered; used only by raft's goroutine
 }
@@ -83,7 +85,7 @@ func (r *Raft) Snapshot() (raft.FSMSnapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.Header.Index > r.lastReceived {
+	if s.Header.Index > max(r.lastReceived, r.Covered) {
 		s.Release()
 		return nil, ErrReplaying
 	}

@@ -64,7 +64,7 @@ func (a *applier) releaseOldYears() error {
 	r, today := a.Retention(), a.today()
 	first := a.Params().FirstKeptDay(today)
 	floor := a.Params().Zone.Start(first)
-	through, err := a.LastBefore(floor)
+	through, err := a.LastExpired(today)
 	switch {
 	case err != nil:
 		return err
@@ -79,6 +79,20 @@ func (a *applier) releaseOldYears() error {
 		r.Before = 0
 	}
 	return errors.Join(err, a.PutRetention(r))
+}
+
+// reviseDeletion limits a deletion that has started to what is still due, after a change of the years or of the clock.
+func (a *applier) reviseDeletion() error {
+	if a.Retention().Due == 0 {
+		return nil
+	}
+	p := a.Params()
+	through, err := a.LastExpired(a.today())
+	a.SetMeta(func(m *store.Meta) {
+		m.PruneThrough = min(m.PruneThrough, through)
+		m.Floor = min(m.Floor, m.Clock-p.Deferral-p.Window) // a higher one would send new check-ins to review
+	})
+	return err
 }
 
 func (a *applier) noteRetention(action string, r store.Retention) error {

@@ -176,24 +176,27 @@ func TestOldSchoolYearsAreDeletedAWeekAfterTheNotice(t *testing.T) {
 	}
 }
 
+// corrections make the events of ten years ago recent enough again.
+var corrections = map[string]func(*client){
+	"clock": func(c *client) {
+		c.now -= 10 * year
+		c.done(attendance.SetClock{Clock: c.now})
+	},
+	"years": func(c *client) {
+		p := attendance.DefaultParams()
+		p.KeepYears = 20
+		c.done(attendance.SetParams{Params: p})
+	},
+}
+
 func TestCorrectionWithinTheNoticeDeletesNothing(t *testing.T) {
-	for name, correct := range map[string]func(*client){
-		"clock": func(c *client) {
-			c.now -= 10 * year
-			c.done(attendance.SetClock{Clock: c.now})
-			c.pruneAfter(0)
-			c.pruneAfter(10*year + noticeDays*attendance.DayMillis) // wrong again
-		},
-		"years": func(c *client) {
-			p := attendance.DefaultParams()
-			p.KeepYears = 20
-			c.done(attendance.SetParams{Params: p})
-			c.pruneAfter(noticeDays * attendance.DayMillis)
-		},
-	} {
+	for name, correct := range corrections {
 		c := newPupils(t, attendance.Level)
 		c.pruneAfter(10 * year)
+		due := c.now + noticeDays*attendance.DayMillis
 		correct(c)
+		c.pruneAfter(0)
+		c.pruneAfter(due - c.now)
 		if m := c.meta(); m.FirstSeq != 1 || m.Floor != 0 {
 			t.Errorf("%s: first event %d, floor %d", name, m.FirstSeq, m.Floor)
 		}
@@ -236,5 +239,33 @@ func TestRetentionKeepsTheMarginBehindAnExport(t *testing.T) {
 		if first := c.meta().FirstSeq; first != mark-1 {
 			t.Errorf("mark %d: first event %d", mark, first)
 		}
+	}
+}
+
+func TestCorrectionStopsADeletionThatHasStarted(t *testing.T) {
+	for name, correct := range corrections {
+		c := newPupils(t, attendance.Level)
+		c.done(attendance.ExportMark{Target: "sql"}) // delays the deletion
+		c.pruneAfter(10 * year)
+		c.pruneAfter(noticeDays * attendance.DayMillis)
+		correct(c)
+		c.done(attendance.ExportMark{Target: "sql", Retired: true})
+		c.pruneAfter(attendance.DayMillis)
+		if next := c.do(arrivalOf(1))[0]; c.meta().FirstSeq != 1 || next.Status != attendance.AcceptedStatus {
+			t.Errorf("%s: first event %d, next check-in %+v", name, c.meta().FirstSeq, next)
+		}
+	}
+}
+
+func TestEventOfAWrongClockIsDeletedWithItsSchoolYear(t *testing.T) {
+	c := newClient(t)
+	c.now += 10 * year
+	c.do(attendance.SetLevel{Level: c.level}, attendance.Audit{Action: "test"})
+	corrections["clock"](c)
+	last := c.meta().Seq
+	c.pruneAfter(4 * year)
+	c.pruneAfter(noticeDays * attendance.DayMillis)
+	if first := c.meta().FirstSeq; first != last+1 {
+		t.Errorf("first event %d, want %d", first, last+1)
 	}
 }

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"errors"
 	"fmt"
 
 	"hadir/attendance"
@@ -26,7 +27,7 @@ func (a *applier) rotateSecret(b attendance.RotateSecret) (attendance.Outcome, e
 }
 
 func (a *applier) setParams(b attendance.SetParams) (attendance.Outcome, error) {
-	if err := a.PutParams(b.Params); err != nil {
+	if err := errors.Join(a.PutParams(b.Params), a.reviseDeletion()); err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decide(attendance.ParamsSet, attendance.ParamsChange(b))
@@ -43,6 +44,9 @@ func (a *applier) setClock(b attendance.SetClock) (attendance.Outcome, error) {
 		m.SetBack += from - b.Clock
 		m.Clock = b.Clock
 	})
+	if err := a.reviseDeletion(); err != nil {
+		return attendance.Outcome{}, err
+	}
 	return a.decide(attendance.ClockSet, attendance.ClockChange{From: from, To: b.Clock})
 }
 

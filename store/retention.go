@@ -15,7 +15,7 @@ type Retention struct {
 	DoneOn attendance.Day // local day on which Prune last found no more work
 
 	Before attendance.Day // the deletion of everything before this day is announced; 0 for none
-	Due    attendance.Day // first day of that deletion
+	Due    attendance.Day // first day of the last announced deletion; 0 if there never was one
 
 	Erasing []uint64 // ascending: erased users whose data may still be in stored events
 	Scanned uint64   // events up to it have none
@@ -49,16 +49,20 @@ func (r *ReadTx) PruneDue(today attendance.Day) (bool, error) {
 	case p.Before != 0 || p.Dropped < r.meta.PruneThrough:
 		return true, nil
 	}
-	last, err := r.LastBefore(r.params.Zone.Start(r.params.FirstKeptDay(today)))
+	last, err := r.LastExpired(today)
 	return last > r.meta.PruneThrough, err
 }
 
-// LastBefore returns the last event that was decided before a time; FirstSeq − 1 if the oldest stored one is later.
-func (r *ReadTx) LastBefore(t attendance.Millis) (seq uint64, err error) {
+// LastExpired returns the last event before the school years that are kept on a day, at least FirstSeq − 1.
+func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
+	floor := r.params.Zone.Start(r.params.FirstKeptDay(today))
 	later := func(i int) bool {
 		e, failed := r.Event(r.meta.FirstSeq + uint64(i))
 		err = cmp.Or(err, failed)
-		return e.At >= t
+		if e.At > r.meta.Clock { // by a clock that was set back later
+			return e.Elapsed()-r.meta.SetBack >= floor
+		}
+		return e.At >= floor
 	}
 	seq = r.meta.FirstSeq - 1
 	if seq < r.meta.Seq && !later(0) {
