@@ -25,7 +25,7 @@ var (
 type cli struct {
 	Serve   serveCmd   `cmd:"" help:"Run one node."`
 	Demo    demoCmd    `cmd:"" help:"Run a cluster with sample people on this machine."`
-	Keygen  keygenCmd  `cmd:"" help:"Print a new cluster key."`
+	Keygen  keygenCmd  `cmd:"" help:"Create a cluster key."`
 	Cluster clusterCmd `cmd:"" help:"Show and manage the nodes of a running cluster."`
 	User    userCmd    `cmd:"" help:"Manage the people of a running cluster."`
 	Backup  backupCmd  `cmd:"" help:"Back up a running cluster."`

@@ -248,6 +248,26 @@ func TestKeygenPrintsRandomKeys(t *testing.T) {
 	}
 }
 
+func TestKeygenWritesAPrivateFileOnce(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "cluster.key")
+	if code, out, errs := try(t, "keygen", file); code != 0 || out+errs != "" {
+		t.Fatalf("code %d: %s%s", code, out, errs)
+	}
+	if info, err := os.Stat(file); err != nil || info.Mode().Perm() != 0o600 {
+		t.Errorf("mode: %v, %v", info, err)
+	}
+	first, err := readBackupKeys(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if code, _, errs := try(t, "keygen", file); code != 2 || !strings.Contains(errs, "already exists") {
+		t.Errorf("second run: code %d: %s", code, errs)
+	}
+	if second, err := readBackupKeys(file); err != nil || !bytes.Equal(first[0], second[0]) {
+		t.Errorf("the key was replaced: %v", err)
+	}
+}
+
 func TestNodesDoNotInheritFlagsOfOneNode(t *testing.T) {
 	got := nodeEnv([]string{"PATH=/bin", "HADIR_DATA_DIR=/x", "HADIR_LOG_LEVEL=debug", "HADIR_CLUSTER_KEY=s", "HADIR_CI_RUN=1"})
 	if want := []string{"PATH=/bin", "HADIR_LOG_LEVEL=debug", "HADIR_CI_RUN=1"}; !slices.Equal(got, want) {

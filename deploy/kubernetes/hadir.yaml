@@ -1,7 +1,7 @@
 # An example: three nodes on three machines of a Kubernetes cluster, without Redis
 # and MySQL. Create the secrets first:
 #
-#   hadir keygen > cluster.key
+#   hadir keygen cluster.key
 #   kubectl create secret generic hadir --from-file=cluster.key --from-file=admin.password
 #   kubectl apply -f hadir.yaml
 #

@@ -320,7 +320,7 @@ func TestClusterGrowsAndShrinksUnderLoad(t *testing.T) {
 // rotateKey changes the cluster key in three rounds, node by node, under load. Every check-in must
 // be decided, and no client may get a 5xx.
 func rotateKey(t *testing.T, c *harness.Cluster) {
-	runRecipe(t, c, c.Nodes[0], recipeRotate, "(umask 077 && hadir keygen")
+	runRecipe(t, c, c.Nodes[0], recipeRotate, "hadir keygen")
 	next, err := os.ReadFile(filepath.Join(homeDir(c.Nodes[0]), "next.key"))
 	must(t, err)
 	if info, err := os.Stat(filepath.Join(homeDir(c.Nodes[0]), "next.key")); err != nil || info.Mode().Perm() != 0o600 {

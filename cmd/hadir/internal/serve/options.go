@@ -176,7 +176,7 @@ func (p *settings) readKey() error {
 	}
 	for _, a := range all {
 		if a.addr != "" && !isLoopback(a.addr) {
-			return &UsageError{fmt.Sprintf("%s %s is reachable from other machines, which needs a cluster key: run hadir keygen > cluster.key and use "+
+			return &UsageError{fmt.Sprintf("%s %s is reachable from other machines, which needs a cluster key: run hadir keygen cluster.key and use "+
 				"--cluster-key-file cluster.key on every node, or use 127.0.0.1:PORT", a.flag, a.addr)}
 		}
 	}
