@@ -3,7 +3,9 @@ package main
 import (
 	"cmp"
 	"context"
+	"crypto/x509"
 	"fmt"
+	"os"
 
 	"hadir/cmd/hadir/internal/demo"
 	"hadir/cmd/hadir/internal/serve"
@@ -17,16 +19,38 @@ type access struct {
 	Email        string `help:"Email address, NIP or login to sign in with. Default: the administrator of hadir demo." placeholder:"EMAIL"`
 	Password     string `help:"Password for --email. Other users of this machine can see it: prefer --password-file." placeholder:"PASSWORD"`
 	PasswordFile string `help:"File with the password for --email." placeholder:"FILE"`
+	CA           string `help:"Certificate of the authority to trust for HTTPS (PEM). Default: the authorities of this machine." placeholder:"FILE"`
 }
 
-// client returns an API client that is signed in.
-func (a *access) client(ctx context.Context, url string) (api.Client, error) {
+// anonymous returns an API client that trusts the authority of --ca.
+func (a *access) anonymous(url string) (api.Client, error) {
 	c, err := api.New(url)
 	if err != nil {
 		return c, &serve.UsageError{Text: "--url " + err.Error()}
 	}
+	if a.CA == "" {
+		return c, nil
+	}
+	text, err := os.ReadFile(a.CA)
+	if err != nil {
+		return c, fmt.Errorf("--ca: %w", err)
+	}
+	pool := x509.NewCertPool()
+	if !pool.AppendCertsFromPEM(text) {
+		return c, &serve.UsageError{Text: fmt.Sprintf("--ca: %s contains no certificate", a.CA)}
+	}
+	c.HTTP = api.NewHTTP(pool)
+	return c, nil
+}
+
+// client returns an API client that is signed in.
+func (a *access) client(ctx context.Context, url string) (api.Client, error) {
+	c, err := a.anonymous(url)
+	if err != nil {
+		return c, err
+	}
 	c, err = a.signIn(ctx, c)
-	if err != nil && *a == (access{}) {
+	if err != nil && *a == (access{CA: a.CA}) {
 		err = fmt.Errorf("%w: no account was given, and this is not a demo: use --email and --password-file, or --token-file", err)
 	}
 	return c, err

@@ -2,11 +2,9 @@ package main
 
 import (
 	"context"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -35,7 +33,6 @@ type chaosCmd struct {
 	Engine   string        `help:"Socket of the container engine, for --compose." placeholder:"PATH" default:"/var/run/docker.sock"`
 	URL      string        `help:"URL of the load balancer, for --compose." default:"http://127.0.0.1:8080"`
 	NodeURL  string        `help:"URL of a node, for --compose; {address} stands for the fixed address of its container, {node} for its name." placeholder:"URL" default:"http://{address}:8080"`
-	CA       string        `help:"File with the CA certificate to trust, for --compose." placeholder:"FILE"`
 	Port     int           `help:"Port of the demo that is started when no target is given; node i listens on port+i." default:"8090"`
 }
 
@@ -137,7 +134,7 @@ func (c *chaosCmd) demo(ctx context.Context, proc *process, file string) error {
 	if err != nil {
 		return err
 	}
-	front, err := c.signIn(ctx, api.Client{HTTP: api.NewHTTP(nil), Base: t.Front})
+	front, err := c.client(ctx, t.Front)
 	if err != nil {
 		return err
 	}
@@ -146,11 +143,7 @@ func (c *chaosCmd) demo(ctx context.Context, proc *process, file string) error {
 
 // compose tests the containers of a running Compose project.
 func (c *chaosCmd) compose(ctx context.Context, proc *process) error {
-	client, err := c.httpClient()
-	if err != nil {
-		return err
-	}
-	front, err := c.signIn(ctx, api.Client{HTTP: client, Base: strings.TrimRight(c.URL, "/")})
+	front, err := c.client(ctx, c.URL)
 	if err != nil {
 		return err
 	}
@@ -165,22 +158,6 @@ func (c *chaosCmd) compose(ctx context.Context, proc *process) error {
 		return err
 	}
 	return c.run(ctx, proc, t, front)
-}
-
-// httpClient returns a client that trusts the CA of --ca, or by default the CAs of this machine.
-func (c *chaosCmd) httpClient() (*http.Client, error) {
-	if c.CA == "" {
-		return api.NewHTTP(nil), nil
-	}
-	text, err := os.ReadFile(c.CA)
-	if err != nil {
-		return nil, fmt.Errorf("--ca: %w", err)
-	}
-	pool := x509.NewCertPool()
-	if !pool.AppendCertsFromPEM(text) {
-		return nil, &serve.UsageError{Text: fmt.Sprintf("--ca: %s contains no certificate", c.CA)}
-	}
-	return api.NewHTTP(pool), nil
 }
 
 // run tests the target and writes the report.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,7 +10,6 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/cmd/hadir/internal/serve"
 	"hadir/internal/api"
 )
 
@@ -85,9 +85,9 @@ func (c *clusterStatusCmd) await(proc *process) error {
 	ctx, _ := proc.untilSignal()
 	ctx, cancel := context.WithTimeout(ctx, c.Wait)
 	defer cancel()
-	anonymous, err := api.New(c.URL)
+	anonymous, err := c.anonymous(c.URL)
 	if err != nil {
-		return &serve.UsageError{Text: "--url " + err.Error()}
+		return err
 	}
 	// A node that has just started may have no users yet, and would count the sign-in as failed.
 	if err := poll(ctx, proc.stderr, anonymous.Ready); err != nil {
@@ -112,7 +112,7 @@ const (
 	reportEvery = 5 * time.Second // prints what is missing
 )
 
-// poll calls f until it returns nil. When ctx ends, it returns the last error.
+// poll calls f until it succeeds or refuses a certificate. When ctx ends, it returns the last error.
 func poll(ctx context.Context, out io.Writer, f func(ctx context.Context) error) error {
 	reported := time.Now()
 	var last error
@@ -120,8 +120,8 @@ func poll(ctx context.Context, out io.Writer, f func(ctx context.Context) error)
 		call, cancel := context.WithTimeout(ctx, pollTimeout)
 		err := f(call)
 		cancel()
-		if err == nil {
-			return nil
+		if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); err == nil || untrusted {
+			return err
 		}
 		if last == nil || ctx.Err() == nil {
 			last = err // not the timeout itself, which explains nothing

@@ -49,7 +49,6 @@ func (c *benchFanoutCmd) Run(proc *process) error {
 	if err != nil {
 		return err
 	}
-	me.HTTP = api.NewHTTP(nil)
 	defer me.HTTP.CloseIdleConnections()
 	leader, others, err := findLeader(ctx, me, urls)
 	if err != nil {
