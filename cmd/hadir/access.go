@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"crypto/x509"
+	"errors"
 	"fmt"
 	"os"
 
 	"hadir/cmd/hadir/internal/demo"
 	"hadir/cmd/hadir/internal/serve"
+	"hadir/httpapi/web"
 	"hadir/internal/api"
 )
 
@@ -49,11 +51,7 @@ func (a *access) client(ctx context.Context, url string) (api.Client, error) {
 	if err != nil {
 		return c, err
 	}
-	c, err = a.signIn(ctx, c)
-	if err != nil && *a == (access{CA: a.CA}) {
-		err = fmt.Errorf("%w: no account was given, and this is not a demo: use --email and --password-file, or --token-file", err)
-	}
-	return c, err
+	return a.signIn(ctx, c)
 }
 
 // signIn signs a client in, by default as the administrator of hadir demo.
@@ -71,7 +69,20 @@ func (a *access) signIn(ctx context.Context, c api.Client) (api.Client, error) {
 	if err != nil {
 		return c, err
 	}
-	return c.SignIn(ctx, cmp.Or(a.Email, demo.Admin().Email), password)
+	c, err = c.SignIn(ctx, cmp.Or(a.Email, demo.Admin().Email), password)
+	p, refused := errors.AsType[*api.Problem](err)
+	if !refused {
+		return c, err
+	}
+	switch code := web.Code(p.Code); {
+	case code == web.CodeNotFound:
+		err = fmt.Errorf("cannot find hadir at %s: check --url", c.Base)
+	case code == web.CodeUnauthenticated && a.Email == "":
+		err = errors.New("no account was given, and this is not a demo: use --email and --password-file, or --token-file")
+	case code == web.CodeUnauthenticated, code == web.CodeInvalidBody:
+		err = fmt.Errorf("cannot sign in as %s: the login or the password is wrong: check --email and --password-file", a.Email)
+	}
+	return c, err
 }
 
 // password returns the password to sign in with. It is empty when a token is given.

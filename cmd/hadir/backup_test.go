@@ -147,7 +147,7 @@ func TestRestoreVerifiesTheBackupBeforeTheUpload(t *testing.T) {
 		w.WriteHeader(http.StatusConflict)
 		io.WriteString(w, `{"code":"not_empty","detail":"Found a new one."}`) //nolint:errcheck // the test notices
 	})
-	if code, _, errs := restore(good); code != 1 || !strings.Contains(errs, "not_empty Found a new one.") {
+	if code, _, errs := restore(good); code != 1 || !strings.Contains(errs, "hadir: Found a new one (not_empty)") {
 		t.Errorf("refused: %d %q", code, errs)
 	}
 }

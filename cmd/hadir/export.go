@@ -22,7 +22,7 @@ type exportCmd struct {
 // exportVerifyCmd compares databases with the events.
 type exportVerifyCmd struct {
 	target
-	Name string `arg:"" optional:"" name:"target" help:"Name of the target, as listed by GET /api/v1/export. Default: all targets."`
+	Name string `arg:"" optional:"" name:"target" help:"Name of the target, as listed on the page /admin/export. Default: all targets."`
 }
 
 var (
@@ -114,7 +114,7 @@ func sum(equal bool, hash string) string {
 // exportResetCmd decides how a stopped export continues.
 type exportResetCmd struct {
 	target
-	Name   string `arg:"" name:"target" help:"Name of the target, as listed by GET /api/v1/export."`
+	Name   string `arg:"" name:"target" help:"Name of the target, as listed on the page /admin/export."`
 	Empty  bool   `help:"Delete all exported data in the database, and export all events again that the cluster still has." xor:"how"`
 	Retire bool   `help:"Forget a target that no node uses any more, so that its events can be pruned." xor:"how"`
 }
@@ -122,7 +122,7 @@ type exportResetCmd struct {
 // Run implements the command.
 func (c *exportResetCmd) Run(proc *process) error {
 	if c.Name == "" {
-		return &serve.UsageError{Text: "the name of the target is empty: see GET /api/v1/export for the names"}
+		return &serve.UsageError{Text: "the name of the target is empty: see the page /admin/export for the names"}
 	}
 	how := ""
 	switch {

@@ -79,7 +79,7 @@ func run(args []string, proc *process) int {
 		return exited // --help
 	}
 	if err == nil {
-		err = parsed.Run(proc)
+		err = explain(parsed.Run(proc), withoutArguments(parsed.Command()))
 	}
 	return report(proc, err)
 }

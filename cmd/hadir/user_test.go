@@ -170,7 +170,7 @@ func TestUserAddIsRetriedUnderOneKeyUntilDecided(t *testing.T) {
 	}
 	o.responses = []func(http.ResponseWriter){problem(409, "email_taken", "Another person has it.")}
 	code, _, errs := o.user(t, nil, "add", "ani@sekolah.test", "Ani", "--no-password")
-	if want := "hadir: 409 email_taken Another person has it.; email is another person's\n"; code != 1 || errs != want {
+	if want := "hadir: " + adviceTaken + " (email_taken)\n"; code != 1 || errs != want {
 		t.Errorf("code %d, %q, want %q", code, errs, want)
 	}
 }
@@ -251,11 +251,11 @@ func TestUserImportWaitsForItsJobAndSummarisesIt(t *testing.T) {
 				"dry run: nothing was changed\n", "5 of 5 rows were refused", 1,
 		},
 		"refused as a whole": {
-			[]func(http.ResponseWriter){problem(400, "invalid_body", "Correct it.")}, nil, 1, "", "400 invalid_body", 1,
+			[]func(http.ResponseWriter){problem(400, "invalid_body", "Correct it.")}, nil, 1, "", "hadir: email is another person's: see hadir user import --help (invalid_body)", 1,
 		},
 		"never a quorum": {
 			slices.Repeat([]func(http.ResponseWriter){problem(503, "no_leader", "Nothing was changed.")}, maxTries), nil,
-			1, "", "503 no_leader Nothing was changed.", maxTries,
+			1, "", "hadir: the cluster has no leader: start the nodes that hadir cluster status shows as down, and try again (no_leader)", maxTries,
 		},
 		"failed": {[]func(http.ResponseWriter){job("waiting"), job("failed")}, nil, 1, "", "incomplete: job failed: no leader", 1},
 		"lost":   {[]func(http.ResponseWriter){job("waiting"), problem(404, "not_found", "")}, nil, 1, "", "/admin/imports/j", 1},

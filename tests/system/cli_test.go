@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"hadir/export"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )
@@ -74,4 +75,34 @@ func TestCommandsTrustTheGivenAuthority(t *testing.T) {
 	n.want(t, 0, "bench fanout --clients 1 --duration 100ms", "broken connections 0")
 	n.want(t, 1, "cluster status --wait 10m --ca=", "unknown authority")
 	n.want(t, 2, "cluster status --ca $DIR/password", "contains no certificate")
+}
+
+func TestErrorsNameTheFlagOrCommandThatHelps(t *testing.T) {
+	t.Parallel()
+	n := startTLSNode(t)
+	n.write(t, "short", "short")
+	n.write(t, "people.csv", "name,nis\nBudi,13\n")
+	n.want(t, 0, "user add nis:12 Ani --new-password-file $DIR/password", "created")
+	n.want(t, 0, "backup $DIR/backup", "")
+	target, err := export.ParseTarget("sqlite://"+n.dir+"/export.db", "n1")
+	must(t, err)
+	for _, tc := range []struct{ line, want string }{
+		{"cluster status --ca=", "give the certificate of the authority with --ca"},
+		{"cluster status --url " + n.url + "/wrong", "/wrong: check --url"},
+		{"cluster status --password-file $DIR/short", "is wrong: check --email and --password-file"},
+		{"cluster status --email= --password-file=", "hadir: no account was given"},
+		{"cluster verify --email 12", "hadir: this account lacks the right: give --email"},
+		{"cluster remove n9", "hadir: the cluster has no such node: hadir cluster status"},
+		{"user add nis:12 Budi --no-password", "has this login: choose another one"},
+		{"user passwd 12 --new-password-file $DIR/short", "hadir: the new password is shorter than 8 characters"},
+		{"user import $DIR/short", "hadir: the first row of the file needs the column name"},
+		{"user import $DIR/people.csv --on tomorrow", "hadir: --on is not a day"},
+		{"restore $DIR/backup", "hadir: this cluster is not empty"},
+		{"export verify other", "hadir: other: the export target does not exist: the page"},
+		{"export reset --retire " + target.Name, "remove it from --export-url"},
+	} {
+		n.want(t, 1, tc.line, tc.want)
+	}
+	n.Kill()
+	n.want(t, 1, "cluster status", "check --url, and that the node runs")
 }

@@ -1,0 +1,104 @@
+package main
+
+import (
+	"cmp"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"hadir/httpapi/web"
+	"hadir/internal/api"
+)
+
+const (
+	adviceTaken  = "another user, perhaps a deactivated one, has this login: choose another one, or change that user on the page /admin/people"
+	adviceLater  = "try again in a moment, or give --url of another node"
+	adviceTarget = "the export target does not exist: the page /admin/export lists the names"
+)
+
+// problemTexts replace details that are written for clients of the API. Other problems keep their
+// detail, which may have facts that only the node knows.
+var problemTexts = map[web.Code]string{
+	web.CodeUnauthenticated: "the token is wrong, or its session has ended: sign in with --email and --password-file",
+	web.CodeForbidden:       "this account lacks the right: give --email and --password-file of an administrator",
+	web.CodeWrongPassword:   "the current password is wrong: type it again, or use hadir user passwd --local on a node",
+	web.CodeRateLimited:     "too many requests or wrong passwords: wait a few minutes and try again",
+	web.CodeTooLarge:        "the file is too large: split it, or remove other sheets and columns",
+	"email_taken":           adviceTaken,
+	web.CodeIdentifierTaken: adviceTaken,
+
+	web.CodeNoLeader:       "the cluster has no leader: start the nodes that hadir cluster status shows as down, and try again",
+	web.CodeUnknownOutcome: "the change may have been made: run hadir cluster status, and check the result before you try again",
+	web.CodeQuorumAtRisk:   "too few voters would remain: first start or remove the nodes that hadir cluster status shows as down",
+	web.CodeTransfer:       "no other voter became the leader in time: see hadir cluster status",
+	web.CodeNotLeader:      "another node is the leader: see hadir cluster status, and give its --url",
+	web.CodeNotReady:       "the node is not ready: wait with hadir cluster status --wait 2m",
+	web.CodeOverloaded:     "the node is overloaded: " + adviceLater,
+	web.CodeClosing:        "the node is shutting down: " + adviceLater,
+	web.CodeBehind:         "the node is behind the others: " + adviceLater,
+	web.CodeInternal:       "the node had an internal error: read its log",
+	"no_node":              "the load balancer got no response from a node: start the nodes, and check the result before you try again",
+
+	web.CodeInOrder:    "the export needs no reset: add --empty to export everything again",
+	web.CodeNeedsEmpty: "the database must be emptied, which loses the rows of pruned events: add --empty to do so",
+	web.CodeConfigured: "the target is in use: first remove it from --export-url of every node",
+}
+
+// notFoundTexts name what is missing, by command.
+var notFoundTexts = map[string]string{
+	"cluster remove": "the cluster has no such node: hadir cluster status lists the names",
+	"export reset":   adviceTarget,
+	"export verify":  adviceTarget,
+}
+
+// fieldNames are the fields of request bodies as the command line knows them.
+var fieldNames = map[string]string{
+	"password":    "the new password",
+	"identifiers": "<login>",
+	"name":        "<name>",
+	"header":      "the first row of the file",
+}
+
+// explain returns the error of a request in terms of commands and flags, and other errors unchanged.
+func explain(err error, command string) error {
+	if p, ok := errors.AsType[*api.Problem](err); ok {
+		// Keep the text of the errors that wrap the problem.
+		return errors.New(strings.ReplaceAll(err.Error(), p.Error(), describeProblem(p, command)))
+	}
+	switch {
+	case errors.As(err, new(x509.UnknownAuthorityError)):
+		return fmt.Errorf("%w: give the certificate of the authority with --ca", err)
+	case errors.As(err, new(*tls.CertificateVerificationError)):
+		return fmt.Errorf("%w: check --url and --ca, or renew the certificate", err)
+	case errors.Is(err, api.ErrUnreachable) && command != "chaos": // chaos also connects to the container engine
+		return fmt.Errorf("%w: check --url, and that the node runs", err)
+	}
+	return err
+}
+
+// describeProblem returns what failed and what to do. It ends with the code, for scripts.
+func describeProblem(p *api.Problem, command string) string {
+	code := web.Code(p.Code)
+	if code == "" {
+		return fmt.Sprintf("unexpected response %d %s: check --url, and whether it needs https://", p.Status, http.StatusText(p.Status))
+	}
+	text := problemTexts[code]
+	if code == web.CodeNotFound {
+		text = notFoundTexts[command]
+	}
+	if text == "" && len(p.Errors) > 0 {
+		var fields []string
+		for _, e := range p.Errors {
+			name := cmp.Or(fieldNames[e.Field], e.Field, "the input")
+			if code == web.CodeInvalidQuery { // flags are named after their parameters
+				name = "--" + strings.ReplaceAll(e.Field, "_", "-")
+			}
+			fields = append(fields, name+" "+e.Reason)
+		}
+		text = fmt.Sprintf("%s: see hadir %s --help", strings.Join(fields, "; "), command)
+	}
+	return fmt.Sprintf("%s (%s)", cmp.Or(text, strings.TrimSuffix(p.Detail, "."), "the node refused the command"), code)
+}
