@@ -1,0 +1,23 @@
+package httpapi_test
+
+import (
+	"net/http"
+	"os"
+	"os/exec"
+	"regexp"
+	"testing"
+)
+
+func TestKeyOfTheDocumentedCheckInIsAccepted(t *testing.T) {
+	text, err := os.ReadFile("../docs/api.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	line := regexp.MustCompile(`(?m)^key=.*\n`).Find(text)
+	key, err := exec.CommandContext(t.Context(), "sh", "-euc", string(line)+`printf %s "$key"`).CombinedOutput()
+	if err != nil || len(key) == 0 {
+		t.Fatalf("%q: %v: %s", line, err, key)
+	}
+	w := newWorld(t)
+	w.want(w.do(aniID, "POST", "/api/v1/checkins", checkInBody, "Idempotency-Key", string(key)), http.StatusCreated, "")
+}
