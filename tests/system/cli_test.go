@@ -1,13 +1,16 @@
 package system_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
 	"hadir/export"
+	"hadir/internal/api"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )
@@ -105,4 +108,30 @@ func TestErrorsNameTheFlagOrCommandThatHelps(t *testing.T) {
 	}
 	n.Kill()
 	n.want(t, 1, "cluster status", "check --url, and that the node runs")
+}
+
+// awaitOutput waits until a process has written a text.
+func awaitOutput(t *testing.T, out *harness.Output, text string) {
+	t.Helper()
+	must(t, api.Await(within(t, 30*time.Second), func() error {
+		if !strings.Contains(out.String(), text) {
+			return fmt.Errorf("no %q in the output:\n%s", text, out)
+		}
+		return nil
+	}))
+}
+
+func TestHangupReloadsTheCertificateUnlessItIsInvalid(t *testing.T) {
+	t.Parallel()
+	n := startTLSNode(t)
+	n.want(t, 0, "dev-cert --dir $DIR/next localhost", "a new authority")
+	for _, step := range []struct{ file, log, authority string }{
+		{"server.crt", "private key does not match", "$DIR/ca.crt"},
+		{"server.key", "reloaded the certificate", "$DIR/next/ca.crt"},
+	} {
+		must(t, os.Rename(filepath.Join(n.dir, "next", step.file), filepath.Join(n.dir, step.file)))
+		must(t, n.Signal(syscall.SIGHUP))
+		awaitOutput(t, n.Stderr, step.log)
+		n.want(t, 0, "cluster status --ca "+step.authority, "leader n1")
+	}
 }

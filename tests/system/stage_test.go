@@ -60,6 +60,12 @@ func awaitEnded(t *testing.T, children map[string]*harness.Child) {
 // its temporary directory.
 func TestInterruptedDemoLeavesNothingBehind(t *testing.T) {
 	t.Parallel()
+	for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGHUP} {
+		t.Run(signal.String(), func(t *testing.T) { testInterruptedDemo(t, signal) })
+	}
+}
+
+func testInterruptedDemo(t *testing.T, signal syscall.Signal) {
 	temp := t.TempDir()
 	d := startDemo(t, harness.DemoOptions{Nodes: 1, Env: []string{"TMPDIR=" + temp}})
 	children, err := d.Children()
@@ -69,11 +75,11 @@ func TestInterruptedDemoLeavesNothingBehind(t *testing.T) {
 	if _, err := os.Stat(info.Nodes[0].DataDir); err != nil {
 		t.Error(err)
 	}
-	must(t, d.Proc.Signal(syscall.SIGINT))
+	must(t, d.Proc.Signal(signal))
 	code, err := d.Proc.Wait(within(t, 15*time.Second))
 	must(t, err)
 	if code != 0 {
-		t.Errorf("Ctrl-C: exit code %d", code)
+		t.Errorf("exit code %d", code)
 	}
 	awaitEnded(t, children)
 	files, err := os.ReadDir(temp)

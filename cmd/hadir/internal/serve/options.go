@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"time"
 	_ "time/tzdata" // a school's server or a container may have no time zones
 
@@ -49,7 +50,7 @@ type Options struct {
 	RaftMultiplier    int           `help:"Factor for the timeouts of raft and of the disk, for slow machines, 1 … 20." default:"1"`
 	AdminEmail        string        `help:"Email address of the first administrator, for a new cluster." placeholder:"EMAIL"`
 	AdminPasswordFile string        `help:"File with the password of the first administrator." placeholder:"FILE"`
-	TLSCert           string        `name:"tls-cert" help:"Certificate file for HTTPS (PEM)." placeholder:"FILE"`
+	TLSCert           string        `name:"tls-cert" help:"Certificate file for HTTPS (PEM). SIGHUP reads it and its key again." placeholder:"FILE"`
 	TLSKey            string        `name:"tls-key" help:"Key file of the certificate (PEM)." placeholder:"FILE"`
 	TrustedProxies    []string      `help:"Networks of proxies whose X-Forwarded-For header is trusted, separated by commas." placeholder:"CIDR"`
 	StreamPerPerson   uint16        `help:"Maximum number of stream connections of one person to this node." default:"5"`
@@ -72,6 +73,7 @@ type settings struct {
 	zone     *time.Location
 	accounts []operator.Account // of the sample people
 	tls      *tls.Config
+	cert     atomic.Pointer[tls.Certificate] // replaced by SIGHUP
 	proxies  []netip.Prefix
 	redis    *redis.Options // nil without Redis
 	targets  []export.Target
@@ -214,21 +216,6 @@ func (p *settings) member() bool {
 		return false
 	}
 	return err != nil || info.Member // the start will report the error
-}
-
-func (p *settings) readCertificate() error {
-	if (p.TLSCert == "") != (p.TLSKey == "") {
-		return &UsageError{"--tls-cert and --tls-key must be used together"}
-	}
-	if p.TLSCert == "" {
-		return nil
-	}
-	pair, err := tls.LoadX509KeyPair(p.TLSCert, p.TLSKey)
-	if err != nil {
-		return fmt.Errorf("--tls-cert %s, --tls-key %s: %w", p.TLSCert, p.TLSKey, err)
-	}
-	p.tls = &tls.Config{Certificates: []tls.Certificate{pair}, MinVersion: tls.VersionTLS12}
-	return nil
 }
 
 // ReadSecret reads a secret from a file, without the line break at the end.

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"hadir/cluster"
@@ -41,6 +42,7 @@ type Process struct {
 	Version string
 	Stderr  io.Writer
 	// Signals receives the signals to shut down. The second one ends the process at once.
+	// SIGHUP only reloads the certificate.
 	Signals <-chan os.Signal
 	// Exit ends the process.
 	Exit func(code int)
@@ -77,18 +79,18 @@ func Run(ctx context.Context, o Options, proc Process) error {
 		return &UsageError{err.Error()}
 	}
 	log = log.With("node", p.NodeID)
+	n := &running{settings: p, proc: proc, log: log, hostname: hostname, failed: make(chan error, 2), stopping: make(chan struct{})}
 	signalled := make(chan struct{})
 	go func() {
-		if _, ok := <-proc.Signals; !ok {
+		if _, ok := n.awaitStopSignal(); !ok {
 			return
 		}
 		close(signalled)
-		if s, ok := <-proc.Signals; ok {
+		if s, ok := n.awaitStopSignal(); ok {
 			fmt.Fprintf(proc.Stderr, "hadir: stopped at once by a second signal (%s)\n", s)
 			proc.Exit(1)
 		}
 	}()
-	n := &running{settings: p, proc: proc, log: log, hostname: hostname, failed: make(chan error, 2), stopping: make(chan struct{})}
 	if err := n.start(ctx); err != nil {
 		n.abandon()
 		return err
@@ -134,6 +136,17 @@ type running struct {
 	// Same as queue and api, for goroutines that start before them.
 	sharedQueue atomic.Pointer[queue.Queue]
 	sharedAPI   atomic.Pointer[httpapi.API]
+}
+
+// awaitStopSignal handles SIGHUP until another signal arrives. It reports false if the channel is closed.
+func (n *running) awaitStopSignal() (os.Signal, bool) {
+	for s := range n.proc.Signals {
+		if s != syscall.SIGHUP {
+			return s, true
+		}
+		n.reloadCertificate()
+	}
+	return nil, false
 }
 
 func (n *running) start(ctx context.Context) error {

@@ -223,7 +223,13 @@ func (l *log) value(message, field string) string {
 // start runs a node until the test ends or stop is called.
 func start(t *testing.T, o Options) (url string, stop func() error) {
 	t.Helper()
-	out, signals, ended := &log{}, make(chan os.Signal, 2), make(chan error, 1)
+	return startWith(t, o, &log{}, make(chan os.Signal, 2))
+}
+
+// startWith is start with the log and the signals of the node.
+func startWith(t *testing.T, o Options, out *log, signals chan os.Signal) (url string, stop func() error) {
+	t.Helper()
+	ended := make(chan error, 1)
 	go func() {
 		ended <- Run(context.Background(), o, Process{
 			Version: "test", Stderr: out, Signals: signals, Exit: func(c int) { panic(fmt.Sprint("exit ", c)) },

@@ -3,8 +3,6 @@ package serve
 import (
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -13,16 +11,9 @@ import (
 )
 
 func TestShutdownDoesNotWaitForAHangingRedis(t *testing.T) {
-	r, dir := redistest.Start(t), t.TempDir()
-	secret := filepath.Join(dir, "password")
-	if err := os.WriteFile(secret, []byte("rahasia sekali\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	url, stop := start(t, Options{
-		NodeID: "n1", DataDir: filepath.Join(dir, "data"), AdminEmail: "kepala@sekolah.example", AdminPasswordFile: secret,
-		HTTPAddr: "127.0.0.1:0", PeerAddr: "127.0.0.1:0", GossipAddr: "127.0.0.1:0", BootstrapExpect: 1,
-		RaftMultiplier: 1, TimeZone: "Asia/Jakarta", LogLevel: "info", LogFormat: "json", RedisURL: "redis://" + r.Options().Addr + "/0",
-	})
+	r, o := redistest.Start(t), singleNode(t)
+	o.RedisURL = "redis://" + r.Options().Addr + "/0"
+	url, stop := start(t, o)
 	redistest.Await(t, "redis takes copies", func() bool {
 		resp, err := http.Get(url + "/metrics")
 		if err != nil {

@@ -1,0 +1,64 @@
+package serve
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"hadir/internal/api"
+)
+
+// singleNode returns the options of a new cluster with one node.
+func singleNode(t *testing.T) Options {
+	t.Helper()
+	return Options{
+		NodeID: "n1", DataDir: t.TempDir(), AdminEmail: "kepala@sekolah.example", AdminPasswordFile: secretFile(t, "rahasia sekali"),
+		HTTPAddr: "127.0.0.1:0", PeerAddr: "127.0.0.1:0", GossipAddr: "127.0.0.1:0", BootstrapExpect: 1,
+		RaftMultiplier: 1, TimeZone: "Asia/Makassar", LogLevel: "debug", LogFormat: "json",
+	}
+}
+
+func secretFile(t *testing.T, secret string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "secret")
+	if err := os.WriteFile(path, []byte(secret+"\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// await waits until the log contains a text, and returns the log.
+func (l *log) await(t *testing.T, text string) (all string) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	err := api.Await(ctx, func() error {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		if all = l.b.String(); !strings.Contains(all, text) {
+			return fmt.Errorf("no %q in the log", text)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
+func TestHangupWithoutACertificateIsIgnored(t *testing.T) {
+	out, signals := &log{}, make(chan os.Signal, 2)
+	url, stop := startWith(t, singleNode(t), out, signals)
+	signals <- syscall.SIGHUP
+	out.await(t, "ignored SIGHUP")
+	signIn(t, url, "rahasia sekali", http.StatusOK)
+	if err := stop(); err != nil {
+		t.Error(err)
+	}
+}
