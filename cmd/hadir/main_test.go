@@ -108,6 +108,19 @@ func TestServeFlagsHaveDefaultsAndVariables(t *testing.T) {
 	}
 }
 
+func TestChosenTimeZoneIsDistinguishedFromTheDefault(t *testing.T) {
+	check := func(want bool, args ...string) {
+		t.Helper()
+		if c, err := parse(t, args...); err != nil || c.Serve.TimeZoneGiven != want {
+			t.Errorf("%q: given is %v, %v", args, c.Serve.TimeZoneGiven, err)
+		}
+	}
+	check(false, "serve")
+	check(true, "serve", "--time-zone=Asia/Jakarta")
+	t.Setenv("HADIR_TIME_ZONE", "Asia/Jakarta")
+	check(true, "serve")
+}
+
 // Every flag needs a help text and an environment variable. A secret also needs a flag that names a
 // file.
 func TestEveryFlagIsDocumented(t *testing.T) {

@@ -3,6 +3,9 @@ package main
 import (
 	"context"
 	"os"
+	"slices"
+
+	"github.com/alecthomas/kong"
 
 	"hadir/cmd/hadir/internal/demo"
 	"hadir/cmd/hadir/internal/serve"
@@ -11,6 +14,13 @@ import (
 // serveCmd runs one node.
 type serveCmd struct {
 	serve.Options
+}
+
+// AfterApply implements kong's hook.
+func (c *serveCmd) AfterApply(parsed *kong.Context) error { //nolint:unparam // kong needs the result
+	c.TimeZoneGiven = os.Getenv("HADIR_TIME_ZONE") != "" ||
+		slices.ContainsFunc(parsed.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "time-zone" })
+	return nil
 }
 
 // Run implements the command.

@@ -63,6 +63,9 @@ type Options struct {
 	Stabilization     time.Duration `hidden:"" help:"How long a new node must keep up before it gets a vote. 0: default."`
 	TrailingLogs      uint32        `hidden:"" help:"Number of log entries to keep after a snapshot. 0: default."`
 	DemoPeopleFile    string        `hidden:"" help:"Sample people for a new cluster, from hadir demo." placeholder:"FILE"`
+
+	// TimeZoneGiven distinguishes a chosen TimeZone from the default.
+	TimeZoneGiven bool `kong:"-"`
 }
 
 // settings are the validated options and the content of their files.

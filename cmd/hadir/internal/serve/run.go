@@ -211,6 +211,7 @@ func (n *running) start(ctx context.Context) error {
 		select {
 		case <-n.node.Ready():
 			n.log.Info("node is a member of the cluster", "leader", n.node.Status().Leader)
+			n.warnOfIgnoredFlags(ctx)
 		case <-n.stopping:
 		}
 	}()

@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -60,5 +62,40 @@ func TestHangupWithoutACertificateIsIgnored(t *testing.T) {
 	signIn(t, url, "rahasia sekali", http.StatusOK)
 	if err := stop(); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestChangedFirstStartFlagsAreLogged(t *testing.T) {
+	first := singleNode(t)
+	first.TimeZoneGiven = true
+	for _, tc := range []struct {
+		name   string
+		change func(*Options)
+		want   []string
+	}{
+		{"first start", func(*Options) {}, nil},
+		{"defaults", func(o *Options) {
+			o.TimeZone, o.TimeZoneGiven = "Asia/Jakarta", false
+			o.AdminEmail, o.AdminPasswordFile = "", ""
+		}, nil},
+		{"zone and password", func(o *Options) {
+			o.TimeZone, o.AdminPasswordFile = "Asia/Jakarta", secretFile(t, "rahasia lain")
+		}, []string{"--time-zone applies", "--admin-password-file applies"}},
+		{"vote and administrator", func(o *Options) {
+			o.NonVoter, o.AdminEmail = true, "wakil@sekolah.example"
+		}, []string{"--non-voter applies", "--admin-email applies"}},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			o, out := first, &log{}
+			tc.change(&o)
+			startWith(t, o, out, make(chan os.Signal, 2))
+			text := out.await(t, "compared the flags")
+			if got := regexp.MustCompile(`--\S+ applies`).FindAllString(text, -1); !slices.Equal(got, tc.want) {
+				t.Errorf("got %q, want %q", got, tc.want)
+			}
+			if strings.Contains(text, "rahasia") {
+				t.Error("the log contains a password")
+			}
+		})
 	}
 }
