@@ -156,4 +156,7 @@ func TestIsolatedLeaderIsReplaced(t *testing.T) {
 		must(t, c.Healthy(within(t, 40*time.Second)))
 	}
 	check(t, c, ops)
+	if got := strings.Count(c.Log(), "serving plain HTTP"); got != len(c.Nodes) {
+		t.Errorf("%d warnings about plain HTTP, want one from each node", got)
+	}
 }

@@ -207,6 +207,7 @@ func (n *running) start(ctx context.Context) error {
 		return err
 	}
 	n.log.Info("node is up", "url", public, "data", n.DataDir, "version", n.proc.Version)
+	n.warnOfPlainHTTP(n.listener.Addr().String())
 	go func() {
 		select {
 		case <-n.node.Ready():

@@ -80,3 +80,11 @@ func (n *running) compareAdmin(user attendance.User, hash string) {
 		n.log.Warn("--admin-password-file applies only to a new cluster: set the password with hadir user passwd --local, or delete the file")
 	}
 }
+
+// warnOfPlainHTTP logs that other machines can connect to the bound address without TLS.
+func (n *running) warnOfPlainHTTP(bound string) {
+	if n.tls == nil && !isLoopback(bound) {
+		n.log.Warn("serving plain HTTP, which shows passwords to the network: "+
+			"set --tls-cert and --tls-key, or let only a proxy with TLS reach this address", "addr", bound)
+	}
+}
