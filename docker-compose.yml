@@ -50,6 +50,7 @@ x-node: &node
     HADIR_TIME_ZONE: ${HADIR_TIME_ZONE:-Asia/Jakarta}
     HADIR_RAFT_MULTIPLIER: ${HADIR_RAFT_MULTIPLIER:-1}
     HADIR_TRUSTED_PROXIES: ${HADIR_NET:-172.30.79}.10
+    HADIR_METRICS_ALLOW: ${HADIR_NET:-172.30.79}.30
     HADIR_LOG_FORMAT: json
     GOMEMLIMIT: ${HADIR_NODE_GOMEMLIMIT:-400MiB}
     # For the commands: docker compose exec node-1 hadir cluster status

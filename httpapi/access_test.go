@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"net/http"
+	"net/netip"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/httpapi"
 	"hadir/httpapi/auth"
 )
 
@@ -380,6 +382,36 @@ func TestForgedTokenIsRejected(t *testing.T) {
 			path = m.fill(p.path, aniID)
 		}
 		m.want(m.do(0, route.Method, path, "", "Authorization", "Bearer hs1.forged"), http.StatusUnauthorized, "unauthenticated")
+	}
+}
+
+func TestMetricsNeedATokenOrADirectRequestFromAnAllowedAddress(t *testing.T) {
+	here := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	elsewhere := []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24")}
+	for name, tc := range map[string]struct {
+		allowed, proxies []netip.Prefix
+		header           []string
+		want             int
+	}{
+		"allowed address":        {here, nil, nil, 200},
+		"beside a proxy":         {here, here, nil, 200},
+		"other address":          {elsewhere, nil, nil, 401},
+		"forged address":         {elsewhere, nil, []string{"X-Forwarded-For", "192.0.2.1"}, 401},
+		"forged through a proxy": {here, here, []string{"X-Forwarded-For", "127.0.0.1"}, 401},
+		"unknown proxy":          {here, nil, []string{"X-Forwarded-For", "203.0.113.9"}, 401},
+		"other kind of proxy":    {here, nil, []string{"X-Real-IP", "203.0.113.9"}, 401},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow, c.TrustedProxies = tc.allowed, tc.proxies })
+			for _, path := range []string{"/metrics", "/api/v1/metrics"} {
+				for who, want := range map[int]int{0: tc.want, adminID: http.StatusOK} {
+					if r := w.do(who, "GET", path, "", tc.header...); r.StatusCode != want {
+						t.Errorf("%s as user %d: %d, want %d", path, who, r.StatusCode, want)
+					}
+				}
+			}
+			w.want(w.get(0, "/api/v1/users"), http.StatusUnauthorized, "unauthenticated")
+		})
 	}
 }
 

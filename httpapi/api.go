@@ -49,6 +49,8 @@ type Config struct {
 	Log  *slog.Logger
 	// Metrics are those of cluster.Config.Observe. Optional.
 	Metrics *metrics.Metrics
+	// MetricsAllow are the networks that read the metrics without a token. Optional.
+	MetricsAllow []netip.Prefix
 	// TrustedProxies are the networks whose X-Forwarded headers count. Optional.
 	TrustedProxies []netip.Prefix
 	// Journal records refused requests. Optional.
@@ -160,7 +162,7 @@ func New(c Config) (*API, error) {
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
-		BackupKey: c.BackupKey,
+		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow,
 	})
 	a.pages, err = pages.New(pages.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Operator: acts,

@@ -85,7 +85,7 @@ func TestExportStatus(t *testing.T) {
 	if got := strings.TrimSpace(string(r.body)); got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
-	metrics := string(w.get(0, "/metrics").body)
+	metrics := string(w.get(adminID, "/metrics").body)
 	for _, line := range []string{
 		`hadir_export_lag_events{target="` + copyName + `"} 2`, `hadir_export_lag_seconds{target="` + copyName + `"} 1.5`,
 		`hadir_export_watermark{target="` + copyName + `"} 40`, `hadir_export_parked{target="` + copyName + `"} 1`,

@@ -2,6 +2,7 @@ package httpapi_test
 
 import (
 	"net/http"
+	"net/netip"
 	"strings"
 	"testing"
 	"time"
@@ -49,7 +50,9 @@ func TestMetrics(t *testing.T) {
 	m.Forwarded(time.Millisecond)
 	m.StoredLogs("StoreLogs", time.Millisecond)
 	m.Elected(time.Second)
-	w := newWorld(t, func(c *httpapi.Config) { c.Metrics = m })
+	w := newWorld(t, func(c *httpapi.Config) {
+		c.Metrics, c.MetricsAllow = m, []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	})
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(aniID, key2, checkInBody), http.StatusConflict, "")

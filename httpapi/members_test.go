@@ -63,7 +63,7 @@ func TestFullDiskIsReported(t *testing.T) {
 			t.Errorf("%s is not in %s", want, r.body)
 		}
 	}
-	if r := w.do(0, "GET", "/metrics", ""); !strings.Contains(string(r.body), "hadir_disk_low 1") || !strings.Contains(string(r.body), "hadir_healthy 0") {
+	if r := w.do(adminID, "GET", "/metrics", ""); !strings.Contains(string(r.body), "hadir_disk_low 1") || !strings.Contains(string(r.body), "hadir_healthy 0") {
 		t.Errorf("metrics: %s", r.body)
 	}
 }

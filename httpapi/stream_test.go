@@ -664,7 +664,7 @@ func TestStreamMetrics(t *testing.T) {
 	w.subscribe(adminID, "epoch=0102030000000000-9&after=1").next("hello")
 	w.checkInSeq(aniID, 1)
 	s.next("event")
-	text := string(w.get(0, "/metrics").body)
+	text := string(w.get(adminID, "/metrics").body)
 	for _, line := range []string{
 		"hadir_stream_clients 2\n", `hadir_stream_resumes_total{result="ok"} 1`, `hadir_stream_resumes_total{result="epoch"} 1`,
 		"hadir_stream_slow_closes_total 0\n", "hadir_stream_frames_total ", "hadir_stream_apply_to_frame_seconds_count ",

@@ -86,6 +86,7 @@ func TestServeFlagsHaveDefaultsAndVariables(t *testing.T) {
 		"tls-cert":            {"f", "", func(c *serveCmd) any { return c.TLSCert }},
 		"tls-key":             {"f", "", func(c *serveCmd) any { return c.TLSKey }},
 		"trusted-proxies":     {"10.0.0.0/8", "", func(c *serveCmd) any { return strings.Join(c.TrustedProxies, ",") }},
+		"metrics-allow":       {"", "127.0.0.0/8,::1", func(c *serveCmd) any { return strings.Join(c.MetricsAllow, ",") }},
 		"log-level":           {"debug", "info", func(c *serveCmd) any { return c.LogLevel }},
 		"log-format":          {"json", "text", func(c *serveCmd) any { return c.LogFormat }},
 		"debug-addr":          {":4", "", func(c *serveCmd) any { return c.DebugAddr }},

@@ -3,6 +3,7 @@
 #
 #   hadir keygen cluster.key
 #   kubectl create secret generic hadir --from-file=cluster.key --from-file=admin.password
+#   kubectl create configmap hadir --from-literal=prometheus=10.42.8.0/28
 #   kubectl apply -f hadir.yaml
 #
 # An Ingress or a Service of type LoadBalancer terminates TLS. It may retry only
@@ -121,6 +122,8 @@ spec:
             - {name: HADIR_LOG_FORMAT, value: json}
             # The addresses of the ingress pods:
             - {name: HADIR_TRUSTED_PROXIES, value: "10.0.0.0/8"}
+            - name: HADIR_METRICS_ALLOW
+              valueFrom: {configMapKeyRef: {name: hadir, key: prometheus, optional: true}}
             - {name: GOMEMLIMIT, value: 800MiB}
           ports:
             - {name: http, containerPort: 8080}

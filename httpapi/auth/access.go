@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/netip"
 
 	"hadir/attendance"
 	"hadir/cluster"
@@ -120,6 +121,8 @@ type Route struct {
 	Path   string // in the syntax of gorilla/mux
 	Access Access
 	Do     func(*Request) error
+	// OpenTo are networks whose direct requests need no credentials.
+	OpenTo []netip.Prefix
 	// Page marks a route for browsers. Its errors are pages.
 	Page bool
 	// Part marks a page that replaces a part of another one.

@@ -128,7 +128,7 @@ func credentials(r *http.Request) (token string, bearer, ok bool) {
 // Admit returns the caller of a request, who is nil for a guest, and an error if they may not
 // use the route.
 func (a *Authenticator) Admit(r *web.Request, route *Route) (*Caller, error) {
-	if route.Access.Public() && !route.Page {
+	if (route.Access.Public() && !route.Page) || r.DirectlyFrom(route.OpenTo) {
 		return nil, nil // such as health checks, which work without a readable state
 	}
 	c, err := a.caller(r, route)

@@ -1797,7 +1797,10 @@ paths:
       operationId: getMetrics
       tags: [Health]
       summary: Get metrics for Prometheus
-      security: []
+      description: >-
+        Clients in the networks of --metrics-allow, by default the machine of the node, need no token if they connect
+        directly. A request with the header of a proxy, such as X-Forwarded-For, always needs one.
+      x-access: {admin: allowed}
       responses:
         '200':
           description: Metrics in the text format of Prometheus.

@@ -5,6 +5,8 @@ package rest
 import (
 	"log/slog"
 	"net/http"
+	"net/netip"
+	"strings"
 	"sync"
 
 	"hadir/httpapi/auth"
@@ -37,7 +39,8 @@ type Config struct {
 	Cache    Cache              // nil if nodes share no results
 	Accounts []operator.Account // of a demo
 
-	BackupKey []byte
+	BackupKey    []byte
+	MetricsAllow []netip.Prefix
 }
 
 // API serves the routes. Its methods may be called concurrently.
@@ -208,10 +211,11 @@ func (a *API) Routes() []auth.Route {
 
 		get("/openapi.json", auth.Anyone, getDescription),
 	}
-	for path, do := range map[string]handler{"/healthz": getHealth, "/readyz": a.getReady, "/metrics": a.getMetrics} {
-		probe := get(path, auth.Anyone, do)
+	scrape := get("/metrics", auth.Admins, a.getMetrics)
+	scrape.OpenTo = a.MetricsAllow
+	for _, probe := range []auth.Route{get("/healthz", auth.Anyone, getHealth), get("/readyz", auth.Anyone, a.getReady), scrape} {
 		table = append(table, probe)
-		probe.Path = path // also at the root, where probes look
+		probe.Path = strings.TrimPrefix(probe.Path, web.Prefix) // also at the root, where probes look
 		table = append(table, probe)
 	}
 	if a.Operator.Demo != nil {

@@ -33,6 +33,16 @@ func (r *Request) Address() netip.Addr {
 	return at
 }
 
+// DirectlyFrom reports whether the client itself has connected from one of the networks. A forwarded
+// request never has: a proxy in such a network, trusted or not, would lend its address to all clients.
+func (r *Request) DirectlyFrom(networks []netip.Prefix) bool {
+	return Proxies(networks).trusts(r.peer()) &&
+		!slices.ContainsFunc(proxyHeaders, func(name string) bool { return r.HTTP.Header.Values(name) != nil })
+}
+
+// proxyHeaders mark a request as forwarded.
+var proxyHeaders = []string{"Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-Ip"}
+
 // Secure reports whether the client's connection is encrypted.
 func (r *Request) Secure() bool {
 	return r.HTTP.TLS != nil || (r.HTTP.Header.Get("X-Forwarded-Proto") == "https" && r.config.trusts(r.peer()))

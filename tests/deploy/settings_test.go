@@ -99,6 +99,16 @@ func TestContainersHaveMinimalRights(t *testing.T) {
 	}
 }
 
+func TestNodesAllowPrometheusToReadMetrics(t *testing.T) {
+	services := compose(t).Services
+	want := services["prometheus"].Networks["cluster"].Address
+	for _, node := range []string{"node-1", "node-2", "node-3"} {
+		if got := services[node].Environment["HADIR_METRICS_ALLOW"]; got != want {
+			t.Errorf("%s allows %q, want %q", node, got, want)
+		}
+	}
+}
+
 // TestSecretsAreCreatedOnce runs deploy/secrets.sh repeatedly. It must create every secret of the
 // Compose file, with different values in each directory, and must keep existing ones.
 func TestSecretsAreCreatedOnce(t *testing.T) {

@@ -53,6 +53,7 @@ type Options struct {
 	TLSCert           string        `name:"tls-cert" help:"Certificate file for HTTPS (PEM). SIGHUP reads it and its key again." placeholder:"FILE"`
 	TLSKey            string        `name:"tls-key" help:"Key file of the certificate (PEM)." placeholder:"FILE"`
 	TrustedProxies    []string      `help:"Networks of proxies whose X-Forwarded-For header is trusted, separated by commas." placeholder:"CIDR"`
+	MetricsAllow      []string      `help:"Networks that read /metrics without the token of an administrator, separated by commas. Requests through a proxy always need one." default:"127.0.0.0/8,::1"`
 	StreamPerPerson   uint16        `help:"Maximum number of stream connections of one person to this node." default:"5"`
 	StreamClients     uint16        `help:"Maximum number of stream connections to this node." default:"5000"`
 	LogLevel          string        `help:"Minimum log level: debug, info, warn or error." enum:"debug,info,warn,error" default:"info"`
@@ -78,6 +79,7 @@ type settings struct {
 	tls      *tls.Config
 	cert     atomic.Pointer[tls.Certificate] // replaced by SIGHUP
 	proxies  []netip.Prefix
+	scrapers []netip.Prefix
 	redis    *redis.Options // nil without Redis
 	targets  []export.Target
 	hooks    []webhook.Hook
@@ -104,12 +106,11 @@ func (o Options) resolve(hostname string) (*settings, error) {
 	if p.zone, err = time.LoadLocation(o.TimeZone); err != nil || o.TimeZone == "" || o.TimeZone == "Local" {
 		return nil, &UsageError{fmt.Sprintf("--time-zone %q is unknown: give a name such as Asia/Jakarta, Asia/Makassar or Asia/Jayapura", o.TimeZone)}
 	}
-	for _, s := range o.TrustedProxies {
-		prefix, err := parsePrefix(s)
-		if err != nil {
-			return nil, &UsageError{fmt.Sprintf("--trusted-proxies: %q is not a network: give it as 10.0.0.0/8 or as one address", s)}
-		}
-		p.proxies = append(p.proxies, prefix)
+	if p.proxies, err = parseNetworks("--trusted-proxies", o.TrustedProxies); err != nil {
+		return nil, err
+	}
+	if p.scrapers, err = parseNetworks("--metrics-allow", o.MetricsAllow); err != nil {
+		return nil, err
 	}
 	if err := errors.Join(p.readAdmin(), p.readCertificate(), p.readExports(), p.readWebhooks()); err != nil {
 		return nil, err
@@ -122,6 +123,17 @@ func (o Options) resolve(hostname string) (*settings, error) {
 		p.accounts = people.Accounts
 	}
 	return p, nil
+}
+
+func parseNetworks(flag string, list []string) (networks []netip.Prefix, err error) {
+	for _, s := range list {
+		prefix, err := parsePrefix(s)
+		if err != nil {
+			return nil, &UsageError{fmt.Sprintf("%s: %q is not a network: give it as 10.0.0.0/8 or as one address", flag, s)}
+		}
+		networks = append(networks, prefix)
+	}
+	return networks, nil
 }
 
 func parsePrefix(s string) (netip.Prefix, error) {

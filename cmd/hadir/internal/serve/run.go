@@ -236,7 +236,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 	config := httpapi.Config{
 		Node: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, Metrics: measure, TrustedProxies: n.proxies,
 		Journal: n.journal, Queue: n.queue, Backlog: n.backlog, Jobs: n.jobs, Webhooks: n.webhooks,
-		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node,
+		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node, MetricsAllow: n.scrapers,
 		StreamLimits: stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
 	}
 	if n.cache != nil {

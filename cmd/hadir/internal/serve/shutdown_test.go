@@ -13,6 +13,7 @@ import (
 func TestShutdownDoesNotWaitForAHangingRedis(t *testing.T) {
 	r, o := redistest.Start(t), singleNode(t)
 	o.RedisURL = "redis://" + r.Options().Addr + "/0"
+	o.MetricsAllow = []string{"127.0.0.1"}
 	url, stop := start(t, o)
 	redistest.Await(t, "redis takes copies", func() bool {
 		resp, err := http.Get(url + "/metrics")
