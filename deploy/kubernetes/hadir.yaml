@@ -1,12 +1,16 @@
 # An example: three nodes on three machines of a Kubernetes cluster, without Redis
-# and MySQL. Create the secrets first:
+# and MySQL. Create the secrets and the settings first:
 #
 #   hadir keygen cluster.key
 #   kubectl create secret generic hadir --from-file=cluster.key --from-file=admin.password
-#   kubectl create configmap hadir --from-literal=prometheus=10.42.8.0/28
+#   kubectl create configmap hadir --from-literal=ingress=10.42.7.0/28 --from-literal=prometheus=10.42.8.0/28
 #   kubectl apply -f hadir.yaml
 #
-# An Ingress or a Service of type LoadBalancer terminates TLS. It may retry only
+# The ConfigMap has the addresses of the ingress pods, whose X-Forwarded-For is trusted,
+# and of Prometheus. Give the ingress an address pool of its own. If you have to name the
+# whole pod network instead, all pods that the NetworkPolicy below admits are trusted.
+#
+# The ingress terminates TLS and sets X-Forwarded-For. It may retry only
 # reads and check-ins with an Idempotency-Key (see deploy/nginx).
 apiVersion: v1
 kind: Service
@@ -45,7 +49,8 @@ spec:
   selector:
     matchLabels: {app: hadir}
 ---
-# Only nodes reach the ports between nodes. Clients use the HTTP port.
+# Only nodes reach the ports between nodes. The ingress and Prometheus also reach the HTTP
+# port: set their namespaces and labels here. The network plugin must enforce policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -55,11 +60,21 @@ spec:
     matchLabels: {app: hadir}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: http}]
+    - from:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: ingress-nginx}
+          podSelector:
+            matchLabels: {app.kubernetes.io/name: ingress-nginx}
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: monitoring}
+          podSelector:
+            matchLabels: {app.kubernetes.io/name: prometheus}
+      ports: [{port: http}]
     - from:
         - podSelector:
             matchLabels: {app: hadir}
       ports:
+        - {port: http}
         - {port: peer}
         - {port: gossip}
         - {port: gossip-udp, protocol: UDP}
@@ -120,8 +135,8 @@ spec:
             - {name: HADIR_ADMIN_PASSWORD_FILE, value: /etc/hadir/admin.password}
             - {name: HADIR_TIME_ZONE, value: Asia/Jakarta}
             - {name: HADIR_LOG_FORMAT, value: json}
-            # The addresses of the ingress pods:
-            - {name: HADIR_TRUSTED_PROXIES, value: "10.0.0.0/8"}
+            - name: HADIR_TRUSTED_PROXIES
+              valueFrom: {configMapKeyRef: {name: hadir, key: ingress}}
             - name: HADIR_METRICS_ALLOW
               valueFrom: {configMapKeyRef: {name: hadir, key: prometheus, optional: true}}
             - {name: GOMEMLIMIT, value: 800MiB}
