@@ -18,9 +18,8 @@ import (
 // shellBlock matches the blocks of a section that contain commands.
 var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
 
-// runSection runs the shell blocks of a section of docs/operations.md in a directory, as the
-// administrator of a cluster. If prefix is not empty, it runs only the blocks that start with it.
-func runSection(t *testing.T, section, prefix, dir, stdin string, at api.Client) (string, error) {
+// recipe returns the shell blocks of a section of docs/operations.md that start with prefix.
+func recipe(t *testing.T, section, prefix string) string {
 	t.Helper()
 	text, err := os.ReadFile("../../docs/operations.md")
 	must(t, err)
@@ -35,10 +34,18 @@ func runSection(t *testing.T, section, prefix, dir, stdin string, at api.Client)
 	if !found || script.Len() == 0 {
 		t.Fatalf("docs/operations.md has no recipe %q", section)
 	}
+	return script.String()
+}
+
+// runSection runs the shell blocks of a section of docs/operations.md in a directory, as the
+// administrator of a cluster. If prefix is not empty, it runs only the blocks that start with it.
+func runSection(t *testing.T, section, prefix, dir, stdin string, at api.Client) (string, error) {
+	t.Helper()
+	script := recipe(t, section, prefix)
 	path, secret := t.TempDir(), filepath.Join(t.TempDir(), "password")
 	must(t, os.Symlink(bin, filepath.Join(path, "hadir")))
 	must(t, os.WriteFile(secret, []byte(harness.AdminPassword+"\n"), 0o600))
-	cmd := exec.CommandContext(within(t, longTimeout), "sh", "-eu", "-c", script.String())
+	cmd := exec.CommandContext(within(t, longTimeout), "sh", "-eu", "-c", script)
 	cmd.Dir, cmd.Stdin = dir, strings.NewReader(stdin)
 	// The commands of the shell end with it.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
@@ -46,7 +53,7 @@ func runSection(t *testing.T, section, prefix, dir, stdin string, at api.Client)
 	cmd.Env = append(os.Environ(), "PATH="+path+":"+os.Getenv("PATH"), "HADIR_URL="+at.Base,
 		"HADIR_EMAIL="+harness.AdminEmail, "HADIR_PASSWORD_FILE="+secret)
 	out, err := cmd.CombinedOutput()
-	t.Logf("%s:\n%s\n%s", section, script.String(), out)
+	t.Logf("%s:\n%s\n%s", section, script, out)
 	return string(out), err
 }
 
