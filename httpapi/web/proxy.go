@@ -36,7 +36,7 @@ func (r *Request) Address() netip.Addr {
 // DirectlyFrom reports whether the client itself has connected from one of the networks. A forwarded
 // request never has: a proxy in such a network, trusted or not, would lend its address to all clients.
 func (r *Request) DirectlyFrom(networks []netip.Prefix) bool {
-	return Proxies(networks).trusts(r.peer()) &&
+	return len(networks) > 0 && Proxies(networks).trusts(r.peer()) &&
 		!slices.ContainsFunc(proxyHeaders, func(name string) bool { return r.HTTP.Header.Values(name) != nil })
 }
 

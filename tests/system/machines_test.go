@@ -17,14 +17,14 @@ import (
 // bootScript keeps changes to the system directories of a machine in memory. It replaces the
 // programs that need the internet, set the clock of the host, or need systemd.
 const bootScript = `
-mount -t tmpfs -o mode=755 none /run
-for dir in /etc /usr/local/bin /var/lib /var/log; do
-	mkdir -p /run/upper$dir /run/work$dir
-	mount -t overlay -o lowerdir=$dir,upperdir=/run/upper$dir,workdir=/run/work$dir none $dir
-done
+for dir in /run /usr/local/bin /var/lib /var/log; do mount -t tmpfs -o mode=755 none $dir; done
+mkdir /var/lib/nginx /var/log/nginx
+cp -a /etc /run/etc
+mount --bind /run/etc /etc
 install testdata/systemctl /usr/local/bin/
 ln -sf /bin/true /usr/local/bin/apt-get
 ln -sf /bin/true /usr/local/bin/chronyc
+rm /etc/hosts
 printf '127.0.0.1 localhost\n192.168.1.11 absen.lan\n192.168.1.12 absen.lan\n192.168.1.13 absen.lan\n' > /etc/hosts
 ip link set lo up
 echo booted >&2
