@@ -79,7 +79,8 @@
 // The members probe each other every 500 ms (probe.go). The response has what Status, autopilot, the
 // clock check and the command level need, and small published states (peerstate.go). Changed reports
 // when any of it has changed. A node whose disk is nearly full transfers leadership and refuses
-// commands (disk.go). A snapshot is taken when the log has grown by a share of the state (snapshots.go).
+// commands (disk.go). A snapshot is taken when the log has grown by a share of the state (snapshots.go),
+// and after an erasure or the deletion of a school year (retention.go).
 //
 // # Invariants
 //

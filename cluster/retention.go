@@ -77,10 +77,10 @@ func (n *Node) purge(ctx context.Context) error {
 }
 
 // wipe calls the Wipe method of a file until the readers of older states have ended.
-func (n *Node) wipe(ctx context.Context, wipe func(context.Context) error) error {
-	err := wipe(ctx)
+func (n *Node) wipe(ctx context.Context, try func(context.Context) error) error {
+	err := try(ctx)
 	for errors.Is(err, store.ErrPagesInUse) && n.pause(ctx, pollEvery, nil) == nil {
-		err = wipe(ctx)
+		err = try(ctx)
 	}
 	if err != nil && ctx.Err() == nil {
 		n.cfg.Halt(fmt.Errorf("cannot overwrite deleted data: %w: check the disk, then start this node again", err))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -58,6 +59,7 @@ func TestErasedNameLeavesTheFilesOfEveryNode(t *testing.T) {
 	away, other := (leader+1)%3, (leader+2)%3
 	user := g.do(leader, attendance.PutUser{Name: name, Email: name + "@x.id", Role: attendance.Student}).ID
 	g.awaitEqual(leader, 3)
+	created := g.nodes[leader].Applied()
 	for _, n := range g.nodes {
 		g.await("a snapshot with the name", n.snapshot)
 	}
@@ -73,7 +75,13 @@ func TestErasedNameLeavesTheFilesOfEveryNode(t *testing.T) {
 	g.awaitPurge(away)
 	g.awaitEqual(leader, 3)
 	for i := range g.nodes {
-		if files := g.filesWith(i, name); len(files) > 0 {
+		if first, err := g.nodes[i].logs.FirstIndex(); err != nil || (first != 0 && first <= created) {
+			t.Errorf("the log of n%d begins with entry %d: %v", i+1, first, err)
+		}
+		files := slices.DeleteFunc(g.filesWith(i, name), func(path string) bool {
+			return g.configs[i].BoltLog && filepath.Base(path) == datadir.Log // its free pages; see LogStore.Purge
+		})
+		if len(files) > 0 {
 			t.Errorf("the name is in %v", files)
 		}
 	}
