@@ -261,7 +261,7 @@ func (f *founder) explain(p plan, seen int) {
 
 // bootstrap writes the first configuration, which is the same on every founder.
 func (f *founder) bootstrap(p plan) error {
-	snapshots, err := f.openSnapshots()
+	snapshots, err := f.openSnapshots(keptSnapshots)
 	if err != nil {
 		return err
 	}

@@ -6,10 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"hadir/attendance"
-	"hadir/cluster/transport"
 	"hadir/store"
 )
 
@@ -102,7 +99,7 @@ func (n *Node) purgeDatabases(ctx context.Context) error {
 
 // deleteOldSnapshots deletes all snapshots but the newest.
 func (n *Node) deleteOldSnapshots() error {
-	snapshots, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, 1, transport.NewHCLog(n.log, "snapshots"))
+	snapshots, err := n.openSnapshots(1)
 	if err != nil {
 		return err
 	}

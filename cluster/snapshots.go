@@ -48,6 +48,7 @@ func (p SnapshotPolicy) due(grown, state int64) bool {
 }
 
 const (
+	keptSnapshots = 2
 	snapshotEvery = time.Second
 	snapshotAgain = 5 * time.Second // after one that failed
 	// A snapshot is written at this many bytes a second at most, so that it does not delay the
@@ -125,7 +126,7 @@ func (n *Node) logSinceSnapshot() int64 {
 
 // snapshotIndex returns the index of the newest snapshot; 0 if none can be read.
 func (n *Node) snapshotIndex() uint64 {
-	if snapshots, err := n.openSnapshots(); err == nil {
+	if snapshots, err := n.openSnapshots(keptSnapshots); err == nil {
 		if list, err := snapshots.List(); err == nil && len(list) > 0 {
 			return list[0].Index
 		}
@@ -141,8 +142,8 @@ func (n *Node) stateSize() int64 {
 	return info.Size()
 }
 
-func (n *Node) openSnapshots() (raft.SnapshotStore, error) {
-	s, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, 2, transport.NewHCLog(n.log, "snapshots"))
+func (n *Node) openSnapshots(keep int) (*raft.FileSnapshotStore, error) {
+	s, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, keep, transport.NewHCLog(n.log, "snapshots"))
 	if err != nil {
 		return nil, fmt.Errorf("open snapshots in %s: %w", n.cfg.DataDir, err)
 	}

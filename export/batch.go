@@ -50,7 +50,8 @@ type chunk struct {
 
 func (c *chunk) to(from uint64) uint64 { return from + uint64(len(c.events)) }
 
-// hashOf returns the hash of a stored event, which stays the same when its personal data is deleted.
+// hashOf returns the hash of a stored event, which stays the same when its personal data is deleted, unless
+// it is attendance.Unchained then.
 func hashOf(event []byte) string {
 	sum := sha256.Sum256(attendance.Erase(event))
 	return hex.EncodeToString(sum[:])

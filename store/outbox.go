@@ -156,7 +156,7 @@ type outboxWrite struct {
 	done chan error
 }
 
-// Outbox opens the outbox in the node's file. Later calls return the same one.
+// Outbox opens the outbox in the node's file. Later calls return the same one, and ignore opts.
 func (n *Node) Outbox(opts OutboxOptions) (*Outbox, error) {
 	n.opening.Lock()
 	defer n.opening.Unlock()
