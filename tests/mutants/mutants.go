@@ -183,7 +183,7 @@ var mutants = []mutant{
 		edits: []edit{
 			{tx, "\t\tmeta.Put(rowState, attendance.EncodeRow(t.meta.fields()...)),\n", ""},
 			{tx, "t.state.opts.failpoint(\"commit.after\")", "t.state.opts.failpoint(\"commit.after\")\n" +
-				"\tt.running.file.versions.publish(version{t.running.file.versions.last.Load()[0].id + 1, t.meta, t.params, t.principals, t.mem})\n" +
+				"\tt.running.file.versions.publish(version{t.running.file.versions.last.Load()[0].id + 1, t.meta, t.params, t.retention, t.principals, t.mem})\n" +
 				"\tif err := t.state.file.Update(func(b *bbolt.Tx) error { return b.Bucket(bucketMeta).Put(rowState, attendance.EncodeRow(t.meta.fields()...)) }); err != nil {\n" +
 				"\t\treturn err\n\t}"},
 		},
