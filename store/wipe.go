@@ -7,7 +7,8 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// ErrPagesInUse means that a reader still uses an older state. The caller may try again later.
+// ErrPagesInUse means that a reader still uses an older state, or that other writes keep freeing pages. The caller may
+// try again later.
 var ErrPagesInUse = errors.New("old pages are in use")
 
 // bucketFiller exists only during Wipe, or after an interrupted one. It is no part of the replicated state.
@@ -15,6 +16,7 @@ var bucketFiller = []byte("filler")
 
 const (
 	wipePages      = 256 // filled by one transaction
+	spareRounds    = 16  // transactions beyond those that the free pages need
 	fillersPerPage = 7   // with their keys and headers
 	fillerSize     = pageSize / (fillersPerPage + 1)
 )
@@ -52,20 +54,26 @@ func wipe(ctx context.Context, stats func() bbolt.Stats, update func(func(*bbolt
 	if stats().PendingPageN > 0 {
 		return ErrPagesInUse
 	}
-	for full := false; !full; full = stats().FreePageN == 0 {
+	full := false
+	for rounds := stats().FreePageN/wipePages + spareRounds; rounds > 0 && !full; rounds-- {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 		if err := update(addFillers); err != nil {
 			return err
 		}
+		full = stats().FreePageN == 0
 	}
-	return update(func(tx *bbolt.Tx) error {
+	err := update(func(tx *bbolt.Tx) error {
 		if tx.Bucket(bucketFiller) == nil {
 			return nil // a snapshot has replaced the file
 		}
 		return tx.DeleteBucket(bucketFiller)
 	})
+	if err == nil && !full {
+		return ErrPagesInUse
+	}
+	return err
 }
 
 // addFillers uses up to wipePages free pages. It adds as many as other writes have just freed, so that the free ones run

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"go.etcd.io/bbolt"
+
 	"hadir/attendance"
 	"hadir/tests/scratch"
 )
@@ -95,5 +97,19 @@ func TestOutboxForgetsOnlyDecisionsThatTheStateHasDeleted(t *testing.T) {
 		if kept := len(scratch.Grep(t, dir, []byte(key))) > 0; kept != tt.kept {
 			t.Errorf("%s: kept is %v", key, kept)
 		}
+	}
+}
+
+func TestWipeEndsWhilePagesKeepBecomingFree(t *testing.T) {
+	writes := 0
+	err := wipe(t.Context(), func() bbolt.Stats { return bbolt.Stats{FreePageN: 1} }, func(func(*bbolt.Tx) error) error {
+		writes++
+		if writes > spareRounds+1 {
+			return errors.New("too many writes")
+		}
+		return nil
+	})
+	if !errors.Is(err, ErrPagesInUse) {
+		t.Error(err)
 	}
 }
