@@ -181,8 +181,8 @@ linters:
       - path: ^(cmd|internal|tests)/
         text: (fmt\.Fprint(f|ln)?|os\.RemoveAll).? is not checked
         linters: [errcheck]
-      # One line for each operation, told at the interface Body.
-      - source: "^func \\(\\w+\\) Op\\(\\) Op "
+      # One line for each type, documented at the interfaces Body and Content.
+      - source: "^func \\([\\w ]+\\) (Op\\(\\) Op|Kind\\(\\) FactKind|Subject\\(\\) uint64|Days\\(\\) Period) "
         linters: [revive]
 
 issues:

@@ -276,6 +276,22 @@ func field[T any](c codec, p *T, write func(*Writer, T), read func(*Reader) T) {
 	}
 }
 
+// items writes or reads a list of at most maxLen items after its length; nil when it is empty.
+func items[T any](c codec, list *[]T, maxLen uint64, canon func(*T, codec)) {
+	n := uint64(len(*list))
+	c.fields(&n)
+	if c.r != nil && n > 0 {
+		if n > maxLen {
+			c.r.fail("list is too long")
+			return
+		}
+		*list = make([]T, n)
+	}
+	for i := range *list {
+		canon(&(*list)[i], c)
+	}
+}
+
 // EncodeRow returns the canonical encoding, with layout version 1, of the fields that the pointers
 // refer to. An array is given as a slice.
 func EncodeRow(fields ...any) []byte {
@@ -401,18 +417,7 @@ func (l *Location) canon(c codec) {
 func (p *Params) canon(c codec) {
 	version := c.layout(p.School != "", p.KeepYears != 0)
 	c.fields(&p.Window, &p.Skew, &p.Deferral, &p.KeyRetention, &p.ExportMargin, &p.Zone.Name)
-	n := uint64(len(p.Zone.Changes))
-	c.fields(&n)
-	if c.r != nil && n > 0 {
-		if n > MaxZoneChanges {
-			c.r.fail("too many time zone changes")
-			return
-		}
-		p.Zone.Changes = make([]ZoneChange, n)
-	}
-	for i := range p.Zone.Changes {
-		c.fields(&p.Zone.Changes[i].From, &p.Zone.Changes[i].OffsetS)
-	}
+	items(c, &p.Zone.Changes, MaxZoneChanges, func(z *ZoneChange, c codec) { c.fields(&z.From, &z.OffsetS) })
 	switch version {
 	case 2:
 		c.fields(&p.School)

@@ -236,7 +236,10 @@ func examples() []example {
 		CommandRefused: Refusal{Op: OpPutUser, Reason: EmailTaken, Subject: 7},
 		MembershipSet:  MembershipChange{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
 		Promoted:       promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
-		UserErased: UserChange{User{ID: 7, Role: Student}.Erase(20)},
+		UserErased:  UserChange{User{ID: 7, Role: Student}.Erase(20)},
+		FactCreated: Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}}}}},
+		FactUpdated: Fact{1, 2, Note{7, Dates{20647, 20648}, 1, Sick, Approved, "demam"}},
+		FactDeleted: Fact{1, 2, Correction{7, 20647, 2, Override{true, 415}, Override{true, NoTime}, Late, "kartu", "hilang"}},
 	}
 	named := DefaultParams()
 	named.School = "SMAN 1"
@@ -302,6 +305,8 @@ func exampleBodies() []Body {
 		ListSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
 		EndSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
 		EraseUser{UserID: 7},
+		PutFact{1, 2, SpecialDay{"Ujian", Dates{20647, 20648}, []uint64{4}, []Hours{NewHours(450, 720)}, true}},
+		DeleteFact{Kind: ScheduleFact, ID: 1, Seq: 2, Since: 20647},
 	}
 }
 
@@ -356,6 +361,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 	added := map[string]bool{ // by the receiving node
 		"check_in Age": true, "check_in WallClock": true, "check_in ReceivedAt": true, "check_in Recorded": true, "check_in ClaimTrusted": true,
 		"put_user PasswordHash": true, "set_password PasswordHash": true, "rotate_secret Value": true, "put_token Hash": true,
+		"put_fact Seq": true, "delete_fact Seq": true,
 	}
 	for _, field := range []string{"Epoch", "Global", "Issued", "Expires", "Device"} { // the id determines them
 		added["list_session "+field], added["end_session "+field] = true, true
@@ -373,6 +379,9 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 			changed := reflect.New(typ).Elem()
 			changed.Set(reflect.ValueOf(body))
 			changed.Field(i).SetZero()
+			if field == "put_fact Content" { // nil is invalid
+				changed.Field(i).Set(reflect.ValueOf(SpecialDay{}))
+			}
 			if reflect.DeepEqual(changed.Interface(), body) { // it is zero in the example
 				switch f := changed.Field(i); f.Kind() {
 				case reflect.Bool:

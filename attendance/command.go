@@ -15,7 +15,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 5
+const Level uint32 = 6
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -25,6 +25,9 @@ const AccountsLevel = 4
 
 // RetentionLevel is the lowest command level with erasure and the daily Prune.
 const RetentionLevel = 5
+
+// SchoolDayLevel is the lowest command level with facts, and at which offline check-ins have their own time.
+const SchoolDayLevel = 6
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -81,6 +84,8 @@ type Command struct {
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
+	case PutFact, DeleteFact:
+		return SchoolDayLevel
 	case EraseUser:
 		return RetentionLevel
 	case Prune:
@@ -145,6 +150,8 @@ const (
 	OpListSession      Op = 23
 	OpEndSession       Op = 24
 	OpEraseUser        Op = 25
+	OpPutFact          Op = 26
+	OpDeleteFact       Op = 27
 )
 
 // Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
@@ -167,7 +174,7 @@ var opNames = map[Op]string{
 	OpExportMark: "export_mark", OpResolve: "resolve", OpPrune: "prune", OpVerify: "verify", OpPutToken: "put_token",
 	OpRevokeToken: "revoke_token", OpAudit: "audit", OpJoin: "join", OpPromote: "promote",
 	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
-	OpEndSession: "end_session", OpEraseUser: "erase_user",
+	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
 }
 
 // CheckIn records an arrival or a departure.
@@ -175,8 +182,8 @@ type CheckIn struct {
 	UserID       uint64
 	Kind         Kind
 	Location     Location
-	ClientTime   Millis // evidence only; 0 if the client sent none
-	Offline      bool   // the client stored the check-in and sent it later; ClientTime is its claim
+	ClientTime   Millis // evidence only, unless Offline; 0 if the client sent none
+	Offline      bool   // the client stored the check-in at ClientTime and sent it later
 	ClaimTrusted bool   // the receiving node could verify ClientTime
 
 	// Time of receipt. The idempotency key does not protect it, because a retry is older.
@@ -368,6 +375,8 @@ func (BeginDay) Op() Op         { return OpBeginDay }
 func (ListSession) Op() Op      { return OpListSession }
 func (EndSession) Op() Op       { return OpEndSession }
 func (EraseUser) Op() Op        { return OpEraseUser }
+func (PutFact) Op() Op          { return OpPutFact }
+func (DeleteFact) Op() Op       { return OpDeleteFact }
 
 // Check returns an error if the command is invalid, whatever the state is. The HTTP API calls it
 // before it proposes a command, and decoding calls it again, so both apply the same rules.

@@ -16,7 +16,7 @@
 //   - clock: the replicated logical time, which is the greatest proposal time so far. No decision
 //     time is after it.
 //   - decision time (t): the time at which a check-in counts: when it was received, by the
-//     monotonic clock of the receiving node, but at most the replicated clock.
+//     monotonic clock of the receiving node, but at most the replicated clock. See also [Params.OwnTime].
 //   - floor: the decision time below which accepted times may have been trimmed. It never falls.
 //
 // # The rule
@@ -31,12 +31,17 @@
 // closer than W can arise. Trimming removes only times below the floor, and an insert needs t ≥
 // floor + W, so a trimmed neighbour was at least W away.
 //
+// # Letters
+//
+// [Judge] computes the letters of a day from records, claims and each [Fact] that people have entered. It is the only
+// place that has these rules. No letter is stored, and no decision of the state machine depends on one.
+//
 // # Two encodings
 //
 // Commands are sent as protobuf (package pb), which evolves well and distinguishes an unknown
 // operation from malformed data. Everything that is hashed or stored has the canonical encoding of
 // canon.go: protobuf does not guarantee stable bytes, and an event must have the same bytes on
-// every node and in every version.
+// every node and in every version. A fact has that encoding in its command, too.
 //
 // # Personal data
 //

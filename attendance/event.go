@@ -27,7 +27,7 @@ type EventType uint8
 const (
 	TapAccepted     EventType = 1  // [Tap] a new record
 	TapDuplicate    EventType = 2  // [Tap]
-	TapReview       EventType = 3  // [Tap] a person has to decide
+	TapReview       EventType = 3  // [Tap] a person has to decide, or may have to: see OfflineClaim
 	TapRejected     EventType = 4  // [Tap]
 	ReviewAccepted  EventType = 5  // [Tap] a new record: a person accepted the review
 	ReviewDuplicate EventType = 6  // [Tap] a person accepted the review, but a record is less than W away
@@ -55,6 +55,9 @@ const (
 	PromotionUndone EventType = 28 // [Promotion]
 	SignedOut       EventType = 29 // [SessionEnd]
 	UserErased      EventType = 30 // [UserChange]
+	FactCreated     EventType = 31 // [Fact]
+	FactUpdated     EventType = 32 // [Fact]
+	FactDeleted     EventType = 33 // [Fact]
 )
 
 // String returns the name used in the API and in streams.
@@ -80,6 +83,7 @@ var eventNames = map[EventType]string{
 	TokenRevoked: "token.revoked", AuditNoted: "audit.noted", CommandRefused: "command.refused",
 	MembershipSet: "group.membership_set", Promoted: "group.promoted", PromotionUndone: "group.promotion_undone",
 	SignedOut: "user.signed_out", UserErased: "user.erased",
+	FactCreated: "fact.created", FactUpdated: "fact.updated", FactDeleted: "fact.deleted",
 }
 
 // Detail is the content of an event besides its header. The set of implementations is closed.
@@ -103,6 +107,7 @@ type Tap struct {
 	ClaimTrusted bool
 	Recorded     bool // waited in an outbox
 	WallClock    bool // Claim is from a wall clock
+	OwnTime      bool // At is from ClientTime; offline check-ins below SchoolDayLevel have their time of receipt
 	Reason       Reason
 
 	Winner      uint64 // the existing record of a duplicate, or the record whose claim was decided; 0 for none
@@ -171,7 +176,7 @@ type AuditNote struct{ Action, Subject, Note string }
 type Refusal struct {
 	Op      Op
 	Reason  Reason
-	Subject uint64 // id of the user, group, token or event that the command is about; 0 for none
+	Subject uint64 // id of the user, group, token, fact or event that the command is about; 0 for none
 }
 
 // ReceivedBy returns the node that received the check-in. For a review, e.Node is the node at which
@@ -246,6 +251,8 @@ func (e Event) Outcome(winner Record) Outcome {
 		o.ID = d.Group.ID
 	case TokenChange:
 		o.ID = d.ID
+	case Fact:
+		o.ID = d.ID
 	case SecretChange:
 		o.ID = d.ID
 	case Refusal:
@@ -285,6 +292,7 @@ var emptyDetails = map[EventType]Detail{
 	TokenCreated: TokenChange{}, TokenUpdated: TokenChange{}, TokenRevoked: TokenChange{},
 	AuditNoted: AuditNote{}, CommandRefused: Refusal{},
 	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{}, SignedOut: SessionEnd{},
+	FactCreated: Fact{}, FactUpdated: Fact{}, FactDeleted: Fact{},
 }
 
 func (t Tap) canon(c codec) Detail {
@@ -300,7 +308,7 @@ func (t Tap) canon(c codec) Detail {
 	t.Claim, t.ProposedAt = t.At+claim, t.At+proposed
 	t.Location.canon(c)
 	c.fields(&t.ClientTime)
-	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock)
+	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime)
 	c.fields((*uint8)(&t.Reason), &t.Winner)
 	if t.Winner != 0 {
 		c.fields(&t.Delta, &t.FirstSeenAt, &t.UpdatedAt)

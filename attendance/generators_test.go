@@ -153,7 +153,7 @@ func anyTap(t *rapid.T) Tap {
 		UserID: anyUint(t), Kind: Kind(rapid.Uint8().Draw(t, "kind")), At: anyMillis(t), Day: Day(rapid.Int32().Draw(t, "day")),
 		Minute: uint16(rapid.IntRange(0, 24*60-1).Draw(t, "minute")), Claim: anyMillis(t), ProposedAt: anyMillis(t), Location: anyLocation(t),
 		ClientTime: anyMillis(t), Offline: anyBool(t), ClaimTrusted: anyBool(t), Recorded: anyBool(t), WallClock: anyBool(t),
-		Reason: Reason(rapid.Uint8().Draw(t, "reason")),
+		Reason: Reason(rapid.Uint8().Draw(t, "reason")), OwnTime: anyBool(t),
 	}
 	if anyBool(t) {
 		tap.Winner, tap.Delta = max(1, anyUint(t)), anyMillis(t)
@@ -179,6 +179,8 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 		}
 	case UserErased:
 		return UserChange{anyUser(t).Erase(anyMillis(t))}
+	case FactCreated, FactUpdated, FactDeleted:
+		return validFact(t)
 	case SignedOut:
 		return SessionEnd{UserID: anyUint(t), ID: SessionID(anyUint(t))}
 	case MembershipSet:
@@ -202,7 +204,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	return nil
 }
 
-const lastEventType = UserErased
+const lastEventType = FactDeleted
 
 func anySalt(t *rapid.T) (s Salt) {
 	copy(s[:], rapid.SliceOfN(rapid.Byte(), len(s), len(s)).Draw(t, "salt"))
@@ -226,6 +228,8 @@ func hasPersonalData(d Detail) bool {
 	switch d := d.(type) {
 	case Tap:
 		return d.Location.Known || d.ReviewOf != 0
+	case Fact:
+		return d.Kind() == NoteFact || d.Kind() == CorrectionFact
 	case UserChange, GroupChange, TokenChange, AuditNote:
 		return true
 	}
@@ -298,7 +302,20 @@ func validSession(t *rapid.T) Session {
 	return Session{validID(t), SessionID(anyUint(t)), anyUint(t), anyUint(t), validMillis(t), validMillis(t), "Chrome"}
 }
 
-const lastOp = OpEraseUser
+func validFact(t *rapid.T) Fact {
+	day, start := validDay(t), Minute(rapid.Int32Range(0, 600).Draw(t, "start"))
+	sessions := []Hours{NewHours(start, 700), NewHours(1200, 1860)}
+	return Fact{anyUint(t), anyUint(t), rapid.SampledFrom([]Content{
+		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}}}},
+		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), Period: day.Only()},
+		Assignment{ScheduleID: validID(t), UserID: anyUint(t), Period: day.Onwards()},
+		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t)},
+		Note{validID(t), Dates{day, day}, 2, Excused, Refused, validName(t)},
+		Correction{validID(t), day, 1, Override{true, start}, Override{true, NoTime}, Late, validName(t), validName(t)},
+	}).Draw(t, "content")}
+}
+
+const lastOp = OpDeleteFact
 
 func validBody(t *rapid.T, op Op) Body {
 	switch op {
@@ -351,6 +368,10 @@ func validBody(t *rapid.T, op Op) Body {
 		return Promote{From: from, To: from - 1, On: validDay(t), Except: validIDs(t)}
 	case OpUndoPromotion:
 		return UndoPromotion{From: validID(t)}
+	case OpPutFact:
+		return PutFact(validFact(t))
+	case OpDeleteFact:
+		return DeleteFact{Kind: ScheduleFact, ID: validID(t), Seq: anyUint(t), Since: validDay(t)}
 	case OpEraseUser:
 		return EraseUser{UserID: validID(t)}
 	case OpListSession:

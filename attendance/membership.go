@@ -20,6 +20,15 @@ func (d Day) Only() Period { return Period{d, d + 1} }
 // Onwards returns the period that begins on this day and has no end.
 func (d Day) Onwards() Period { return Period{d, Forever} }
 
+// Always returns the period of all days.
+func Always() Period { return Period{0, Forever} }
+
+// Has reports whether a day is in the period.
+func (p Period) Has(d Day) bool { return p.Since <= d && d < p.Until }
+
+// Widen returns the period with n more days at each end.
+func (p Period) Widen(n Day) Period { return Period{p.Since - n, p.Until + n} }
+
 // IsEmpty reports whether the period has no day.
 func (p Period) IsEmpty() bool { return p.Since >= p.Until }
 
@@ -123,7 +132,7 @@ func (b UndoPromotion) check() error { return need("group id", b.From) }
 
 func (BeginDay) check() error { return nil }
 
-// CheckDay returns an invalid.Field unless a membership can begin on the day.
+// CheckDay returns an invalid.Field unless a membership or a fact can begin on the day.
 func CheckDay(field string, d Day) error {
 	if d <= 0 || d >= Forever {
 		return invalid.New(field, invalid.OutOfRange)

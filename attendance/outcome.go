@@ -46,7 +46,7 @@ const (
 	FloorFalls      Reason = 16 // Prune only raises the floor
 	TooRecent       Reason = 17 // Prune would delete what the rule still needs
 	NotExported     Reason = 18 // Prune would delete what an export target still needs
-	TooMany         Reason = 19 // limit on the number of targets or secrets
+	TooMany         Reason = 19 // limit on the number of targets, secrets, facts or claims
 	UnknownSeq      Reason = 20 // no such event, or no checkpoint at it
 	GroupNotEmpty   Reason = 21 // more than MaxDeletedMembers: remove the members first
 	IdentifierTaken Reason = 22 // another user has the identifier
@@ -54,6 +54,12 @@ const (
 	NoPromotion     Reason = 24 // the group has no promotion to undo
 	ActiveUser      Reason = 25 // EraseUser needs a deactivated user
 	ErasedUser      Reason = 26 // an erased user cannot be changed
+	OfflineClaim    Reason = 27 // review: a [Claim]; see [Facts.NeedsPerson]
+	UnknownFact     Reason = 28
+	FactChanged     Reason = 29 // another command has changed the fact first
+	UnknownSchedule Reason = 30
+	ScheduleInUse   Reason = 31 // an assignment names it
+	OwnCase         Reason = 32 // users cannot decide about themselves
 )
 
 // String returns the name used in the API.
@@ -67,7 +73,8 @@ var reasonNames = map[Reason]string{
 	UnknownReview: "unknown_review", FloorFalls: "floor_falls", TooRecent: "too_recent", NotExported: "not_exported",
 	TooMany: "too_many", UnknownSeq: "unknown_seq", GroupNotEmpty: "group_not_empty",
 	IdentifierTaken: "identifier_taken", NoMembers: "no_members", NoPromotion: "no_promotion",
-	ActiveUser: "active_user", ErasedUser: "erased_user",
+	ActiveUser: "active_user", ErasedUser: "erased_user", OfflineClaim: "offline_claim", UnknownFact: "unknown_fact",
+	FactChanged: "fact_changed", UnknownSchedule: "unknown_schedule", ScheduleInUse: "schedule_in_use", OwnCase: "own_case",
 }
 
 // Limits of replicated collections that a single command reads.
@@ -79,6 +86,10 @@ const (
 	MaxDeletedMembers = 200
 	MaxTargets        = 16
 	MaxSecrets        = 8
+
+	MaxFacts    = 5_000 // with one subject
+	MaxRequests = 50    // recent and future facts about a user, from which on only others can add one
+	MaxClaims   = 8     // of one user and day; a person has to decide further ones
 )
 
 // Outcome is the result of one command. It depends only on the event that it names and on the
@@ -87,7 +98,7 @@ type Outcome struct {
 	Status    Status
 	Reason    Reason
 	Seq       uint64  // of the event; 0 if the operation leaves none
-	ID        uint64  // of the user, group or token that was created or changed
+	ID        uint64  // of the user, group, token or fact that was created or changed
 	DecidedAt Millis  // replicated clock at the decision
 	At        Millis  // decision time of a check-in
 	Record    *Record // accepted: the new record; duplicate: the existing one

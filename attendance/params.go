@@ -155,8 +155,11 @@ func (z Zone) Day(t Millis) (Day, int) {
 }
 
 // Start returns the time at which a local day begins.
-func (z Zone) Start(d Day) Millis {
-	local := Millis(d) * DayMillis
+func (z Zone) Start(d Day) Millis { return z.At(d, 0) }
+
+// At returns the time at which the wall clock shows a minute of a local day.
+func (z Zone) At(d Day, m Minute) Millis {
+	local := Millis(d)*DayMillis + Millis(m)*60_000
 	return local - z.Offset(local-z.Offset(local))
 }
 

@@ -143,6 +143,8 @@ func (e Event) dataSubject() uint64 {
 	switch d := e.Detail.(type) {
 	case Tap:
 		return d.UserID
+	case Fact:
+		return d.Subject()
 	case UserChange:
 		if !d.User.Erased {
 			return d.User.ID

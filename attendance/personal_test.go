@@ -8,7 +8,7 @@ import (
 
 // Erasing personal data leaves none in the stored event, and does not change the chain hash.
 func TestPersonalDataCanBeErased(t *testing.T) {
-	words := []string{"Siti", "sekolah.id", "gerbang", "XII IPA 1", "gate", "by hand"}
+	words := []string{"Siti", "sekolah.id", "gerbang", "XII IPA 1", "gate", "by hand", "demam", "kartu", "hilang"}
 	found := 0
 	for _, ex := range examples() {
 		e, ok := ex.value.(Event)
@@ -54,6 +54,8 @@ func TestPersonalDataCanBeErased(t *testing.T) {
 			case TokenChange:
 				d.Name = ""
 				want.Detail = d
+			case Fact:
+				want.Detail = d.Erase()
 			case AuditNote:
 				want.Detail = AuditNote{Action: d.Action}
 			}

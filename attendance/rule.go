@@ -24,6 +24,14 @@ func (p Params) DecisionTime(claim, clock, floor Millis) (t Millis, reason Reaso
 	return t, NoReason
 }
 
+// OwnTime is DecisionTime for a check-in that a client made offline. The time is never after its receipt.
+func (p Params) OwnTime(client, received, clock, floor Millis) (t Millis, reason Reason) {
+	if client > received+p.Skew {
+		return received, ClockSuspect
+	}
+	return p.DecisionTime(min(client, received), clock, floor)
+}
+
 // NeighboursKept reports whether every accepted time that could conflict with t is still stored.
 func (p Params) NeighboursKept(t, floor Millis) bool { return t >= floor+p.Window }
 

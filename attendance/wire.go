@@ -322,6 +322,16 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpListSession:   decoder(func(m *pb.Session) (Body, error) { return ListSession(sessionOf(m)), nil }),
 	OpEndSession:    decoder(func(m *pb.Session) (Body, error) { return EndSession(sessionOf(m)), nil }),
 	OpEraseUser:     decoder(func(m *pb.EraseUser) (Body, error) { return EraseUser{UserID: m.UserId}, nil }),
+	OpPutFact: decoder(func(m *pb.PutFact) (Body, error) {
+		f, err := DecodeFact(m.Fact)
+		return PutFact(f), err
+	}),
+	OpDeleteFact: decoder(func(m *pb.DeleteFact) (Body, error) {
+		if m.Kind > 255 {
+			return nil, errRange
+		}
+		return DeleteFact{Kind: FactKind(m.Kind), ID: m.Id, Seq: m.Seq, Since: Day(m.Since)}, nil
+	}),
 }
 
 func sessionOf(m *pb.Session) Session {
@@ -454,3 +464,9 @@ func (b ListSession) wire() message {
 }
 
 func (b EndSession) wire() message { return ListSession(b).wire() }
+
+func (b PutFact) wire() message { return &pb.PutFact{Fact: Fact(b).Encode()} }
+
+func (b DeleteFact) wire() message {
+	return &pb.DeleteFact{Kind: uint32(b.Kind), Id: b.ID, Seq: b.Seq, Since: int32(b.Since)}
+}

@@ -9,8 +9,8 @@ import (
 var eraseSQL = []string{
 	`UPDATE attendances SET latitude = NULL, longitude = NULL, accuracy_m = NULL WHERE user_id = ? AND id < ?`,
 	`UPDATE attendance_logs SET payload = JSON_REMOVE(JSON_REPLACE(payload, '$.latitude', NULL, '$.longitude', NULL, ` +
-		`'$.accuracy_m', NULL, '$.note', '', '$.name', '', '$.email', ''), '$.sex', '$.identifiers') ` +
-		`WHERE user_id = ? AND id < ?`,
+		`'$.accuracy_m', NULL, '$.note', '', '$.name', '', '$.email', '', '$.fact.text', '', '$.fact.reason', ''), ` +
+		`'$.sex', '$.identifiers') WHERE user_id = ? AND id < ?`,
 }
 
 // erasure is the event that erased a user.

@@ -166,6 +166,10 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.undoPromotion(body)
 	case attendance.BeginDay: // apply has begun it
 		return a.quiet(attendance.NoReason, nil)
+	case attendance.PutFact:
+		return a.putFact(body)
+	case attendance.DeleteFact:
+		return a.deleteFact(body)
 	case attendance.PutToken:
 		return a.putToken(body)
 	case attendance.RevokeToken:
@@ -208,6 +212,14 @@ func (a *applier) refuseKey() (attendance.Outcome, error) {
 // refuse stores the refusal of a command other than a check-in.
 func (a *applier) refuse(reason attendance.Reason, subject uint64) (attendance.Outcome, error) {
 	return a.decide(attendance.CommandRefused, attendance.Refusal{Op: a.Body.Op(), Reason: reason, Subject: subject})
+}
+
+// refuseOrFail is refuse, unless the check that found the reason has failed.
+func (a *applier) refuseOrFail(reason attendance.Reason, subject uint64, err error) (attendance.Outcome, error) {
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	return a.refuse(reason, subject)
 }
 
 // appendEvent appends an event that the command causes. Only its decision has the idempotency key.

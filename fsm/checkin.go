@@ -1,9 +1,13 @@
 package fsm
 
-import "hadir/attendance"
+import (
+	"errors"
+
+	"hadir/attendance"
+)
 
 // checkIn applies the rule to a check-in. The order of the checks is part of the API: key (done by
-// apply), clock_suspect, too_old, user, neighbours.
+// apply), clock_suspect, too_old, user, claim, neighbours.
 func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	tap := a.newTap(b)
 	if tap.Reason != attendance.NoReason {
@@ -17,14 +21,29 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 		tap.Reason = attendance.UnknownUser
 	case !u.Active:
 		tap.Reason = attendance.InactiveUser
+	case tap.OwnTime && !tap.ClaimTrusted:
+		return a.claim(tap)
 	default:
 		return a.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
 	}
-	if b.Recorded {
-		// The client has the response that the check-in is recorded, so it must not be lost.
+	if b.Recorded || tap.OwnTime {
+		// The person has seen that the check-in is stored, so it must not be lost.
 		return a.decide(attendance.TapReview, tap)
 	}
 	return a.decide(attendance.TapRejected, tap)
+}
+
+// claim stores a check-in whose time only a phone vouches for. It becomes a record if a person accepts it.
+func (a *applier) claim(tap attendance.Tap) (attendance.Outcome, error) {
+	open, err := a.Claims(tap.UserID, tap.Day.Only())
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	tap.Reason = attendance.OfflineClaim
+	if len(open) >= attendance.MaxClaims {
+		tap.Reason = attendance.TooMany
+	}
+	return a.decide(attendance.TapReview, tap)
 }
 
 // newTap returns the detail of the event about a check-in. Its reason is that of its decision time.
@@ -32,11 +51,16 @@ func (a *applier) newTap(b attendance.CheckIn) attendance.Tap {
 	m, params := a.Meta(), a.Params()
 	claim := b.Claim(a.proposedAt)
 	at, reason := params.DecisionTime(claim, m.Clock, a.floor())
+	ownTime := b.Offline && a.level >= attendance.SchoolDayLevel
+	if ownTime {
+		at, reason = params.OwnTime(b.ClientTime, at, m.Clock, a.floor())
+		b.ClaimTrusted = a.Principal.Kind == attendance.DevicePrincipal
+	}
 	day, minute := params.Zone.Day(at)
 	return attendance.Tap{
 		UserID: b.UserID, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
 		Location: b.Location, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
-		Recorded: b.Recorded, WallClock: b.WallClock, Reason: reason,
+		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason,
 	}
 }
 
@@ -81,6 +105,9 @@ func (a *applier) setWinner(tap *attendance.Tap, id uint64, t attendance.Millis)
 // indexCheckIn writes the rows that follow from an event about a check-in.
 func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 	a.CountCheckIn(tap.Day, e.Type)
+	if tap.Reason == attendance.OfflineClaim {
+		return a.OpenClaim(e.Seq, tap)
+	}
 	if e.Type.MakesRecord() {
 		if err := a.PutRecord(e); err != nil {
 			return err
@@ -101,21 +128,22 @@ func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 		}
 	}
 	if tap.ReviewOf != 0 {
-		return a.CloseReview(tap.ReviewOf, e.Seq)
+		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.DeleteClaim(tap.ReviewOf, tap))
 	}
 	return nil
 }
 
 // needsReview reports whether a person has to decide: about a check-in without a record, and about
-// the claimed time of an offline check-in, if it is earlier than that of the record.
+// the claimed time of an offline check-in that was decided at its time of receipt.
 func needsReview(typ attendance.EventType, tap attendance.Tap) bool {
+	atReceipt := tap.Offline && !tap.OwnTime
 	switch typ {
 	case attendance.TapReview:
 		return true
 	case attendance.TapAccepted, attendance.ReviewAccepted:
-		return tap.Offline
+		return atReceipt
 	case attendance.TapDuplicate, attendance.ReviewDuplicate:
-		return tap.Offline && tap.ClientTime < tap.FirstSeenAt
+		return atReceipt && tap.ClientTime < tap.FirstSeenAt
 	}
 	return false
 }
@@ -147,6 +175,9 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 	if !b.Accept {
 		return a.decide(attendance.ReviewRejected, tap)
 	}
+	if tap.OwnTime && a.sentBy(tap.UserID) {
+		return a.refuse(attendance.OwnCase, b.Seq)
+	}
 	// An unknown user cannot have a record. A user who is inactive now may have been active then.
 	if _, known, err := a.user(tap.UserID); err != nil {
 		return attendance.Outcome{}, err
@@ -161,7 +192,7 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 }
 
 // resolveClaim applies a person's decision whether the claimed time of an offline check-in counts
-// as first seen.
+// as first seen. The check-in is from below attendance.SchoolDayLevel.
 func (a *applier) resolveClaim(b attendance.Resolve, tap attendance.Tap, id uint64) (attendance.Outcome, error) {
 	typ, firstSeen := attendance.ClaimRejected, attendance.MaxMillis // lowers nothing
 	if b.Accept {

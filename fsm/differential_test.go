@@ -109,6 +109,9 @@ type step struct {
 func (s *scenario) add(commands ...attendance.Command) step {
 	s.last += 1 + uint64(s.src.below(2)) // raft's own entries leave gaps
 	e := attendance.Entry{Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: testCluster, ProposedAt: s.now, Commands: commands}
+	if s.last < 10 { // the cluster is upgraded on the way
+		e.Level = attendance.RetentionLevel
+	}
 	out := step{index: s.last, entry: e, want: s.model.apply(s.last, e)}
 	s.decided = append(s.decided, s.model.clock+s.model.setBack)
 	for _, c := range commands {
@@ -169,7 +172,7 @@ func (s *scenario) advance() {
 
 func (s *scenario) command() attendance.Command {
 	c := s.newCommand()
-	c.Principal = attendance.Principal{Kind: attendance.UserPrincipal, ID: 1 + uint64(s.src.below(2))}
+	c.Principal = pick(s.src, c.Principal, attendance.Principal{Kind: attendance.UserPrincipal, ID: 2}, attendance.Principal{Kind: attendance.DevicePrincipal, ID: 1})
 	if c.Body.Op().Quiet() {
 		return c
 	}
@@ -272,7 +275,7 @@ func (s *scenario) checkIn() attendance.CheckIn {
 	}
 	if oneIn(s.src, 8) {
 		c.Offline, c.ClaimTrusted = true, oneIn(s.src, 2)
-		c.ClientTime = max(1, t-pick(s.src, 0, 1, s.model.params.Window, -1))
+		c.ClientTime = max(1, t-pick(s.src, 0, 1, s.model.params.Window, -1, -s.model.params.Skew, -s.model.params.Skew-1))
 	}
 	return c
 }

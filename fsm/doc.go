@@ -35,6 +35,16 @@
 //   - A command changes no day before the one that it names.
 //   - A clock that is set back gives no right back.
 //
+// # Facts and claims
+//
+// The state machine stores what letters depend on, and never computes one.
+//
+//   - A change of a fact names the version that it replaces, and is refused if there is a newer one.
+//   - Users cannot decide about themselves, whatever their role is.
+//   - Every assignment names a schedule that exists.
+//   - An offline check-in of a device is decided at its own time. That of a user is a claim: an open review that
+//     takes no part in the rule until a person accepts it.
+//
 // # Retention and erasure
 //
 // Deletions take many entries. The leader proposes the daily Prune while [store.ReadTx.PruneDue], and each does a

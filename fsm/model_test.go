@@ -20,6 +20,9 @@ type model struct {
 	keys                            map[modelKey]modelRow
 	open                            map[uint64]modelReview // by seq of the event
 	marks                           map[string]uint64
+
+	level  uint32               // of the present entry
+	sender attendance.Principal // of the present command
 }
 
 type modelKey struct {
@@ -39,6 +42,8 @@ type modelReview struct {
 	checkIn attendance.CheckIn
 	at      attendance.Millis
 	record  *attendance.Record
+	ownTime bool
+	claim   bool
 }
 
 func newModel() *model {
@@ -73,6 +78,7 @@ func (m *model) apply(index uint64, e attendance.Entry) []attendance.Outcome {
 			continue
 		}
 		m.advanceClock(e.ProposedAt)
+		m.level, m.sender = e.Level, c.Principal
 		out[i] = m.command(e.ProposedAt, c)
 		m.advanceClock(0)
 	}
@@ -110,8 +116,20 @@ func (m *model) event(o attendance.Outcome) attendance.Outcome {
 	return o
 }
 
-// decisionTime returns the time of receipt, but at most the clock.
+// ownTime reports whether a check-in is decided at the client's time.
+func (m *model) ownTime(b attendance.CheckIn) bool {
+	return b.Offline && m.level >= attendance.SchoolDayLevel
+}
+
 func (m *model) decisionTime(proposed attendance.Millis, b attendance.Body) attendance.Millis {
+	if checkIn, _ := b.(attendance.CheckIn); m.ownTime(checkIn) {
+		return min(checkIn.ClientTime, m.receipt(proposed, b))
+	}
+	return m.receipt(proposed, b)
+}
+
+// receipt returns the time of receipt, but at most the clock.
+func (m *model) receipt(proposed attendance.Millis, b attendance.Body) attendance.Millis {
 	checkIn, ok := b.(attendance.CheckIn)
 	switch {
 	case !ok:
@@ -174,8 +192,9 @@ func (m *model) decide(proposed attendance.Millis, body attendance.Body) attenda
 func (m *model) checkIn(t attendance.Millis, b attendance.CheckIn) attendance.Outcome {
 	var reason attendance.Reason
 	status := attendance.RejectedStatus
+	own := m.ownTime(b)
 	switch p := m.params; {
-	case b.WallClock && b.ReceivedAt > m.clock+p.Skew:
+	case !own && b.WallClock && b.ReceivedAt > m.clock+p.Skew, own && b.ClientTime > t+p.Skew:
 		reason, status = attendance.ClockSuspect, attendance.ReviewStatus
 	case t < m.clock-p.Deferral || t < m.floor+p.Window || t+m.setBack <= m.keyFloor:
 		reason, status = attendance.TooOld, attendance.ReviewStatus
@@ -183,18 +202,34 @@ func (m *model) checkIn(t attendance.Millis, b attendance.CheckIn) attendance.Ou
 		reason = attendance.UnknownUser
 	case !m.users[b.UserID-1]:
 		reason = attendance.InactiveUser
+	case own && m.sender.Kind != attendance.DevicePrincipal:
+		reason = attendance.OfflineClaim
+		if m.claims(b.UserID, t) >= attendance.MaxClaims {
+			reason = attendance.TooMany
+		}
 	default:
-		return m.applyRule(m.seq+1, t, b)
+		return m.applyRule(m.seq+1, t, b, own)
 	}
-	if status == attendance.ReviewStatus || b.Recorded {
+	if status == attendance.ReviewStatus || b.Recorded || own {
 		status = attendance.ReviewStatus
-		m.open[m.seq+1] = modelReview{checkIn: b, at: t}
+		m.open[m.seq+1] = modelReview{checkIn: b, at: t, ownTime: own, claim: reason == attendance.OfflineClaim}
 	}
 	return attendance.Outcome{Status: status, Reason: reason, At: t}
 }
 
+// claims returns the number of open claims of a user for the day of t.
+func (m *model) claims(user uint64, t attendance.Millis) (n int) {
+	day, _ := m.params.Zone.Day(t)
+	for _, r := range m.open {
+		if d, _ := m.params.Zone.Day(r.at); r.claim && r.checkIn.UserID == user && d == day {
+			n++
+		}
+	}
+	return n
+}
+
 // applyRule checks both neighbours.
-func (m *model) applyRule(seq uint64, t attendance.Millis, b attendance.CheckIn) attendance.Outcome {
+func (m *model) applyRule(seq uint64, t attendance.Millis, b attendance.CheckIn, ownTime bool) attendance.Outcome {
 	var prev, next *attendance.Record
 	for _, r := range m.records {
 		switch {
@@ -211,13 +246,13 @@ func (m *model) applyRule(seq uint64, t attendance.Millis, b attendance.CheckIn)
 	} else if next == nil || next.At-t >= m.params.Window {
 		r := &attendance.Record{ID: seq, UserID: b.UserID, Kind: b.Kind, At: t, FirstSeenAt: t}
 		m.records = append(m.records, r)
-		if b.Offline { // a person decides about the claimed time
+		if b.Offline && !ownTime { // a person decides about the claimed time
 			m.open[seq] = modelReview{checkIn: b, at: t, record: r}
 		}
 		return attendance.Outcome{Status: attendance.AcceptedStatus, At: t, Record: r}
 	}
 	winner.FirstSeenAt = min(winner.FirstSeenAt, t)
-	if b.Offline && b.ClientTime < winner.FirstSeenAt {
+	if b.Offline && !ownTime && b.ClientTime < winner.FirstSeenAt {
 		m.open[seq] = modelReview{checkIn: b, at: t, record: winner}
 	}
 	return attendance.Outcome{Status: attendance.DuplicateStatus, At: t, Delta: t - winner.At, Record: winner}
@@ -237,6 +272,9 @@ func (m *model) resolve(b attendance.Resolve) attendance.Outcome {
 		return attendance.Outcome{Status: attendance.DoneStatus, At: review.at, Delta: review.at - review.record.At, Record: review.record}
 	case !b.Accept:
 		return attendance.Outcome{Status: attendance.DoneStatus, At: review.at}
+	case review.ownTime && m.sender == attendance.Principal{Kind: attendance.UserPrincipal, ID: review.checkIn.UserID}:
+		m.open[b.Seq] = review
+		return refuse(attendance.OwnCase)
 	case review.checkIn.UserID > uint64(len(m.users)): // a record needs a user; the review stays open
 		m.open[b.Seq] = review
 		return refuse(attendance.UnknownUser)
@@ -244,7 +282,7 @@ func (m *model) resolve(b attendance.Resolve) attendance.Outcome {
 		m.open[b.Seq] = review
 		return refuse(attendance.TooOld)
 	}
-	return m.applyRule(m.seq+1, review.at, review.checkIn)
+	return m.applyRule(m.seq+1, review.at, review.checkIn, review.ownTime)
 }
 
 func (m *model) prune(b attendance.Prune) attendance.Outcome {

@@ -44,11 +44,8 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 		typ = attendance.UserCreated
 	} else {
 		u, reason, err := a.changeableUser(b.UserID)
-		if err != nil {
-			return attendance.Outcome{}, err
-		}
-		if reason != attendance.NoReason {
-			return a.refuse(reason, b.UserID)
+		if err != nil || reason != attendance.NoReason {
+			return a.refuseOrFail(reason, b.UserID, err)
 		}
 		old = u
 	}
@@ -112,7 +109,22 @@ func (a *applier) saveUser(u, old attendance.User) error {
 			m.Admins++
 		}
 	})
-	return a.PutUser(u, old)
+	return errors.Join(a.saveInactiveDays(u, old), a.PutUser(u, old))
+}
+
+// saveInactiveDays keeps the days on which a user was deactivated, because they have no letter.
+func (a *applier) saveInactiveDays(u, old attendance.User) error {
+	if old.ID == 0 || old.Active || a.level < attendance.SchoolDayLevel {
+		return nil
+	}
+	days, err := a.InactiveDays(old)
+	if err != nil {
+		return err
+	}
+	if u.Active {
+		days = days.Without(a.today().Onwards())
+	}
+	return a.PutInactiveDays(u.ID, days)
 }
 
 // savePassword stores a password hash, unless it is empty.
@@ -146,11 +158,8 @@ func (a *applier) setPassword(b attendance.SetPassword) (attendance.Outcome, err
 // endSessions ends the sessions of a user. It also replaces the password if there is a new one.
 func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash string) (attendance.Outcome, error) {
 	old, reason, err := a.changeableUser(id)
-	switch {
-	case err != nil:
-		return attendance.Outcome{}, err
-	case reason != attendance.NoReason:
-		return a.refuse(reason, id)
+	if err != nil || reason != attendance.NoReason {
+		return a.refuseOrFail(reason, id, err)
 	}
 	if err := a.savePassword(id, passwordHash); err != nil {
 		return attendance.Outcome{}, err
@@ -158,7 +167,7 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 	u := old
 	u.SessionEpoch++
 	u.UpdatedAt = a.Meta().Clock
-	if err := a.PutUser(u, old); err != nil {
+	if err := a.saveUser(u, old); err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decide(typ, attendance.SessionsChange{UserID: id, Epoch: u.SessionEpoch})

@@ -796,7 +796,7 @@ func TestResolve(t *testing.T) {
 			c.refused(attendance.Resolve{Seq: seq}, attendance.UnknownReview)
 		}
 	})
-	t.Run("offline claims", func(t *testing.T) {
+	t.Run("offline claims below level 6", func(t *testing.T) {
 		for _, tt := range []struct {
 			name    string
 			claimed attendance.Millis // before receipt
@@ -811,6 +811,7 @@ func TestResolve(t *testing.T) {
 		} {
 			t.Run(tt.name, func(t *testing.T) {
 				c := setup(t)
+				c.level = attendance.RetentionLevel
 				at := c.now + 1_000
 				got := checkIn(c, attendance.CheckIn{Offline: true, ClientTime: at - tt.claimed})
 				if got.Status != attendance.AcceptedStatus || got.Record.ClaimedAt != at-tt.claimed || !got.Record.Offline {
@@ -819,6 +820,7 @@ func TestResolve(t *testing.T) {
 				if diff := cmp.Diff([]uint64{got.Seq}, open(c)); diff != "" {
 					t.Fatal(diff)
 				}
+				c.level = attendance.Level
 				o := resolve(c, got.Seq, tt.accept)
 				expect(c, o, attendance.DoneStatus, attendance.NoReason, tt.typ)
 				want := at
@@ -1031,11 +1033,12 @@ func TestAcceptedReviewKeepsTheReceivingNode(t *testing.T) {
 	}
 }
 
-// An offline check-in that claims an earlier time than the record needs a review, even if it is a
+// Below level 6, an offline check-in that claims an earlier time than the record needs a review, even if it is a
 // duplicate.
 func TestEarlierClaimOfADuplicateNeedsReview(t *testing.T) {
 	c := newClient(t)
 	c.done(person(0, "a@x", student, true))
+	c.level = attendance.RetentionLevel
 	live := c.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})[0]
 	claimed := live.At - 3_600_000
 	late := c.do(attendance.CheckIn{UserID: 1, Kind: attendance.In, Offline: true, ClientTime: claimed})[0]

@@ -29,7 +29,7 @@ func (a *applier) eraseUser(b attendance.EraseUser) (attendance.Outcome, error) 
 		return a.refuse(attendance.ActiveUser, b.UserID)
 	}
 	u := old.Erase(a.Meta().Clock)
-	if err := errors.Join(a.PutUser(u, old), a.EraseUser(u.ID)); err != nil {
+	if err := errors.Join(a.saveUser(u, old), a.EraseUser(u.ID)); err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decide(attendance.UserErased, attendance.UserChange{User: u})
@@ -49,6 +49,9 @@ func (a *applier) pruneDaily() error {
 	}
 	if a.Meta() != before {
 		return nil // there may be more
+	}
+	if n, err := a.DropFacts(dropPerStep); err != nil || n > 0 {
+		return err
 	}
 	r := a.Retention()
 	r.DoneOn = a.today()

@@ -208,13 +208,16 @@ func TestOldReviewsAreRejectedBeforeTheirDeletion(t *testing.T) {
 	late, claim := arrivalOf(1), arrivalOf(2)
 	late.Age = 9 * attendance.DayMillis
 	claim.Offline, claim.ClientTime = true, c.now-60_000
+	c.level = attendance.RetentionLevel
 	old := c.do(late, claim)
+	c.level = attendance.Level
+	old = append(old, c.do(claim)...)
 	c.now += 4 * year
 	recent := c.do(late)[0].Seq
 	c.pruneAfter(0)
 	c.pruneAfter(noticeDays * attendance.DayMillis)
-	for i, typ := range []attendance.EventType{attendance.ReviewRejected, attendance.ClaimRejected} {
-		seq := c.meta().Seq - 1 + uint64(i)
+	for i, typ := range []attendance.EventType{attendance.ReviewRejected, attendance.ClaimRejected, attendance.ReviewRejected} {
+		seq := c.meta().Seq - 2 + uint64(i)
 		if tap := c.tap(seq); c.event(seq).Type != typ || tap.ReviewOf != old[i].Seq || tap.Location.Known {
 			t.Errorf("want %s of event %d without coordinates: %+v", typ, old[i].Seq, c.event(seq))
 		}
@@ -244,7 +247,7 @@ func TestRetentionKeepsTheMarginBehindAnExport(t *testing.T) {
 
 func TestCorrectionStopsADeletionThatHasStarted(t *testing.T) {
 	for name, correct := range corrections {
-		c := newPupils(t, attendance.Level)
+		c, day := newClass(t)
 		c.done(attendance.ExportMark{Target: "sql"}) // delays the deletion
 		c.pruneAfter(10 * year)
 		c.pruneAfter(noticeDays * attendance.DayMillis)
@@ -253,6 +256,9 @@ func TestCorrectionStopsADeletionThatHasStarted(t *testing.T) {
 		c.pruneAfter(attendance.DayMillis)
 		if next := c.do(arrivalOf(1))[0]; c.meta().FirstSeq != 1 || next.Status != attendance.AcceptedStatus {
 			t.Errorf("%s: first event %d, next check-in %+v", name, c.meta().FirstSeq, next)
+		}
+		if len(c.marks(day)) != 1 {
+			t.Errorf("%s: the first day has lost its letter", name)
 		}
 	}
 }

@@ -183,6 +183,31 @@ var probes = map[string]probe{
 	"POST /cluster/demo":       {body: "node=n2&act=kill", media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /assets/{name}":       {path: "/assets/icon.0.svg"},
 
+	"GET /api/v1/days": {shows: `"user_id":{user},`, noOwn: true},
+	"DELETE /api/v1/schedules/{id}/versions/{since}": {path: "/api/v1/schedules/2/versions/1970-01-02"},
+	"POST /api/v1/schedules":                         {body: `{"name":"A",` + weekFrom(monday, usualDay) + `}`},
+	"GET /api/v1/schedules/{id}":                     {path: "/api/v1/schedules/2"},
+	"PATCH /api/v1/schedules/{id}":                   {path: "/api/v1/schedules/2", body: `{}`},
+	"DELETE /api/v1/schedules/{id}":                  {path: "/api/v1/schedules/2"},
+	"POST /api/v1/assignments":                       {body: `{"to":"site","schedule_id":1,"since":"2026-11-23"}`},
+	"GET /api/v1/assignments/{id}":                   {path: "/api/v1/assignments/1"},
+	"PATCH /api/v1/assignments/{id}":                 {path: "/api/v1/assignments/1", body: `{}`},
+	"DELETE /api/v1/assignments/{id}":                {path: "/api/v1/assignments/1"},
+	"POST /api/v1/special-days":                      {body: `{"name":"A","first":"2026-11-23","kind":"off"}`},
+	"GET /api/v1/special-days/{id}":                  {path: "/api/v1/special-days/1"},
+	"PATCH /api/v1/special-days/{id}":                {path: "/api/v1/special-days/1", body: `{}`},
+	"DELETE /api/v1/special-days/{id}":               {path: "/api/v1/special-days/1"},
+	"GET /api/v1/notes":                              {shows: `"user_id":{user},`},
+	"POST /api/v1/notes":                             {body: `{"user_id":{user},"first":"2026-11-23","code":"sick"}`},
+	"GET /api/v1/notes/{id}":                         {path: "/api/v1/notes/{user}"},
+	"PATCH /api/v1/notes/{id}":                       {path: "/api/v1/notes/{user}", body: `{"state":"withdrawn"}`},
+	"DELETE /api/v1/notes/{id}":                      {path: "/api/v1/notes/{user}"},
+	"GET /api/v1/corrections":                        {shows: `"user_id":{user},`},
+	"POST /api/v1/corrections":                       {body: `{"user_id":{user},"date":"2026-11-23","reason":"x"}`, noOwn: true},
+	"GET /api/v1/corrections/{id}":                   {path: "/api/v1/corrections/{user}"},
+	"PATCH /api/v1/corrections/{id}":                 {path: "/api/v1/corrections/{user}", body: `{}`, noOwn: true},
+	"DELETE /api/v1/corrections/{id}":                {path: "/api/v1/corrections/{user}", noOwn: true},
+
 	"GET /records":                     {shows: `datetime="{at}"`},
 	"GET /reviews":                     {shows: `datetime="{at}"`},
 	"POST /reviews/{seq}":              {path: "/reviews/{record}", body: "key=" + key1 + "&decision=reject&note=no", media: formMedia, want: []int{http.StatusSeeOther}},
@@ -246,7 +271,7 @@ func newMatrix(t *testing.T) *matrix {
 	for _, user := range []int{adminID, teacherID, aniID, budiID, citraID} {
 		m.clock.Advance(time.Second)
 		m.key[user] = fmt.Sprintf("01930000-0000-7000-8000-0000000001%02d", user)
-		r := m.checkIn(user, m.key[user], `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
+		r := m.checkInAtLevel5(user, m.key[user], `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
 		m.want(r, http.StatusCreated, "")
 		m.record[user], m.at[user] = fmt.Sprint(r.at("attendance.id")), fmt.Sprint(r.at("attendance.timestamp"))
 	}
@@ -257,7 +282,26 @@ func newMatrix(t *testing.T) *matrix {
 	}
 	// From now on one device is limited to a group, and must not see its earlier check-ins of others.
 	m.node.setUp(t, attendance.PutToken{TokenID: 2, Name: "gate", Groups: []uint64{1}})
+	m.node.setUpAll(t, matrixFacts()...)
 	return m
+}
+
+// matrixFacts returns facts of each kind. The ids of notes and corrections are those of their users.
+func matrixFacts() (all []attendance.Body) {
+	const day attendance.Day = 20_780 // monday
+	dates, schedule := attendance.Dates{First: day, Last: day}, attendance.Schedule{Name: "A", Versions: []attendance.Version{{Since: 1}}}
+	contents := []attendance.Content{
+		schedule, schedule, attendance.Assignment{ScheduleID: 1, Period: day.Onwards()}, attendance.SpecialDay{Name: "A", Dates: dates},
+	}
+	for user := uint64(adminID); user <= citraID; user++ {
+		contents = append(contents,
+			attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Requested},
+			attendance.Correction{UserID: user, Day: day, Session: 1, Reason: "x"})
+	}
+	for _, c := range contents {
+		all = append(all, attendance.PutFact{Content: c})
+	}
+	return all
 }
 
 func (m *matrix) fill(s string, subject int) string {

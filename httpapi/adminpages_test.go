@@ -343,7 +343,7 @@ func TestReviewPage(t *testing.T) {
 	claim := fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, w.clock.Now().Add(-time.Hour).UTC().Format(time.RFC3339))
 	seqs := make(map[int]string)
 	for i, who := range []int{aniID, budiID, citraID} {
-		r := w.checkIn(who, fmt.Sprintf("01930000-0000-7000-8000-00000000010%d", i), claim)
+		r := w.checkInAtLevel5(who, fmt.Sprintf("01930000-0000-7000-8000-00000000010%d", i), claim)
 		w.want(r, http.StatusCreated, "")
 		seqs[who] = fmt.Sprint(r.at("attendance.id"))
 	}

@@ -7,7 +7,7 @@
 //	  rest     JSON handlers
 //	    live   what the stream sends: cluster, presence, numbers, progress
 //	    roster imports of people from files
-//	    people, records, operator
+//	    people, records, facts, operator
 //	           what callers read and change, without HTTP
 //	      auth callers, their rights, sessions
 //	        web one request and its response

@@ -36,6 +36,7 @@ type fakeNode struct {
 	clock   *clocktest.Clock
 
 	mu          sync.Mutex
+	level       uint32 // of proposals
 	applied     uint64
 	proposed    int   // by the API, after the set-up
 	proposeErr  error // returned for every proposal
@@ -88,7 +89,7 @@ func (n *fakeNode) apply(req cluster.Request) (cluster.Result, error) {
 		req.Command.Body = b
 	}
 	data, err := attendance.EncodeEntry(attendance.Entry{
-		Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1, 2, 3}, ProposedAt: attendance.MillisOf(now), Commands: []attendance.Command{req.Command},
+		Level: n.level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1, 2, 3}, ProposedAt: attendance.MillisOf(now), Commands: []attendance.Command{req.Command},
 	})
 	if err != nil {
 		return cluster.Result{}, fmt.Errorf("%w: %w", cluster.ErrInvalid, err)
@@ -271,7 +272,7 @@ func newNode(t testing.TB, clock *clocktest.Clock) *fakeNode {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	n := &fakeNode{clock: clock}
+	n := &fakeNode{clock: clock, level: attendance.Level}
 	n.machine = fsm.New(state, fsm.Options{Halt: func(reason error) { t.Errorf("the state machine halted: %v", reason) }})
 	return n
 }
@@ -474,6 +475,14 @@ func (w *world) do(user int, method, path, body string, header ...string) reply 
 }
 
 func (w *world) get(user int, path string) reply { w.t.Helper(); return w.do(user, "GET", path, "") }
+
+// checkInAtLevel5 is checkIn before the upgrade. An offline check-in then has a record at its time of receipt, and a review.
+func (w *world) checkInAtLevel5(user int, key, body string) reply {
+	w.t.Helper()
+	w.node.set(func(n *fakeNode) { n.level = attendance.RetentionLevel })
+	defer w.node.set(func(n *fakeNode) { n.level = attendance.Level })
+	return w.checkIn(user, key, body)
+}
 
 // tokenOf returns the session token of a user.
 func (w *world) tokenOf(user int) string {

@@ -136,9 +136,9 @@ func TestAttendanceAndLogs(t *testing.T) {
 	}
 }
 
-func TestOfflineCheckIn(t *testing.T) {
+func TestOfflineCheckInBeforeLevel6HasARecord(t *testing.T) {
 	w := newWorld(t)
-	r := w.checkIn(aniID, key1, `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
+	r := w.checkInAtLevel5(aniID, key1, `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
 	w.want(r, http.StatusCreated, "")
 	if r.at("attendance.offline") != true || r.at("attendance.claimed_at") != "2026-01-04T23:58:13.902Z" || r.at("attendance.claim_trusted") != false {
 		t.Errorf("offline: %s", r.body)

@@ -72,7 +72,7 @@ func TestCSV(t *testing.T) {
 	w.clock.Set(time.Date(2026, 12, 6, 20, 0, 0, 12e6, time.UTC))
 	w.want(w.checkIn(aniID, key1, `{"type":"in","latitude":-6.2009,"longitude":106.8451,"accuracy_m":18}`), http.StatusCreated, "")
 	w.want(w.checkIn(budiID, key1, `{"type":"in","location_error":"denied"}`), http.StatusCreated, "")
-	w.want(w.checkIn(citraID, key1, `{"type":"out","offline":true,"client_time":"2026-12-06T19:00:00Z"}`), http.StatusCreated, "")
+	w.want(w.checkInAtLevel5(citraID, key1, `{"type":"out","offline":true,"client_time":"2026-12-06T19:00:00Z"}`), http.StatusCreated, "")
 	r := w.do(adminID, "GET", "/api/v1/attendances?date=2026-12-07", "", "Accept", "text/csv")
 	w.want(r, http.StatusOK, "")
 	for name, want := range map[string]string{
@@ -341,7 +341,7 @@ func TestReviews(t *testing.T) {
 	near := w.decideQueued(aniID, attendance.In, key2, now.Add(-8*days+time.Minute))
 	foreign := w.decideQueued(citraID, attendance.Out, key1, now.Add(-9*days))
 	unknown := w.decideQueued(77, attendance.In, key1, now.Add(-time.Hour))
-	claim := w.checkIn(budiID, key1, fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, now.Add(-30*time.Minute).UTC().Format(time.RFC3339)))
+	claim := w.checkInAtLevel5(budiID, key1, fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, now.Add(-30*time.Minute).UTC().Format(time.RFC3339)))
 	w.want(claim, http.StatusCreated, "")
 	record := fmt.Sprint(claim.at("attendance.id"))
 	for who, want := range map[int]string{

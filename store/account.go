@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
@@ -34,12 +33,7 @@ func (r *ReadTx) Session(user uint64, id attendance.SessionID) (Session, error) 
 
 // Sessions returns the sessions of a user, newest first. Some may be expired or outdated.
 func (r *ReadTx) Sessions(user uint64) (all []Session, err error) {
-	bucket := r.tx.Bucket(bucketSessions)
-	if bucket == nil {
-		return nil, nil
-	}
-	c, prefix := bucket.Cursor(), keySeq(user)
-	for k, v := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, v = c.Next() {
+	for _, v := range r.rows(bucketSessions, keySeq(user), idLen) {
 		s, err := decodeSession(v)
 		if err != nil {
 			return nil, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketSessions, err)
@@ -55,11 +49,7 @@ func (t *Tx) PutSession(s Session) error {
 	if s.Ended {
 		t.principals = nil
 	}
-	bucket, err := t.tx.CreateBucketIfNotExists(bucketSessions)
-	if err != nil {
-		return err
-	}
-	return bucket.Put(keyPair(s.UserID, uint64(s.ID)), attendance.EncodeRow(s.fields()...))
+	return t.put(bucketSessions, keyPair(s.UserID, uint64(s.ID)), attendance.EncodeRow(s.fields()...))
 }
 
 // DeleteSession deletes a stored session.
@@ -69,21 +59,13 @@ func (t *Tx) DeleteSession(s Session) error {
 
 // HasTemporaryPassword reports whether another user has set the password of a user.
 func (r *ReadTx) HasTemporaryPassword(user uint64) bool {
-	bucket := r.tx.Bucket(bucketTemporary)
-	return bucket != nil && bucket.Get(keySeq(user)) != nil
+	return r.value(bucketTemporary, keySeq(user)) != nil
 }
 
 // SetTemporaryPassword stores whether the password of a user is temporary.
 func (t *Tx) SetTemporaryPassword(user uint64, temporary bool) error {
-	if temporary == t.HasTemporaryPassword(user) {
-		return nil
-	}
-	bucket, err := t.tx.CreateBucketIfNotExists(bucketTemporary)
-	if err != nil {
-		return err
-	}
 	if temporary {
-		return bucket.Put(keySeq(user), []byte{1})
+		return t.put(bucketTemporary, keySeq(user), []byte{1})
 	}
-	return bucket.Delete(keySeq(user))
+	return t.delete(bucketTemporary, keySeq(user))
 }

@@ -13,7 +13,7 @@
 //	keys         day of decision, principal, key → command hash, time of decision, seq: idempotency of commands that are no check-ins
 //	overlay      seq → first_seen_at, updated_at of records that changed
 //	trail        record, seq → (empty): later events about a record
-//	open         seq → (empty): events that wait for a review
+//	open         seq → day of a claim, else empty: events that wait for a review
 //	resolved     seq → seq of the event that resolved the review
 //	stats        day, class, … → count
 //	emails       key of an identifier of any kind → user
@@ -21,6 +21,9 @@
 //	periods      group, part, user → days of the membership; bucket user_periods has the keys by user
 //	promotions   group → its last promotion, until that is undone
 //	sessions     user, id → a session that is listed, or was ended before it expires
+//	facts        subject, end, kind, id → schedule, assignment, special day, note or correction; bucket fact_ids has the keys by id
+//	claims       user, claimed time, seq → type, time of delivery: the claims among the open reviews
+//	inactive     user → days of deactivation, as of the user's last change
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //
 // The history is partitioned by day through the leading bytes of the keys. Compared with nested

@@ -130,11 +130,14 @@ func (t *Tx) PutMembership(m Membership) error {
 	if len(m.Periods) == 0 {
 		return errors.Join(periods.Delete(key), index.Delete(indexKey))
 	}
-	var v []byte
-	for _, p := range m.Periods {
+	return errors.Join(periods.Put(key, encodePeriods(m.Periods)), index.Put(indexKey, []byte{}))
+}
+
+func encodePeriods(all attendance.Periods) (v []byte) {
+	for _, p := range all {
 		v = appendDay(appendDay(v, p.Since), p.Until)
 	}
-	return errors.Join(periods.Put(key, v), index.Put(indexKey, []byte{}))
+	return v
 }
 
 func decodePeriods(v []byte) (all attendance.Periods, err error) {

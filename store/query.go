@@ -42,6 +42,11 @@ type Cursor struct {
 // IsZero reports whether the cursor is that of the first page.
 func (c Cursor) IsZero() bool { return c == Cursor{} }
 
+// Time returns the position of a cursor of a query with a UserID; 0 for the zero cursor.
+func (c Cursor) Time() attendance.Millis {
+	return min(c.At, attendance.Millis(c.Day+1)*attendance.DayMillis)
+}
+
 // String returns the cursor as text for ParseCursor.
 func (c Cursor) String() string { return fmt.Sprintf("%d.%d.%d", c.Day, c.At, c.Seq) }
 

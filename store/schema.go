@@ -61,6 +61,10 @@ var (
 	bucketPromotions  = []byte("promotions")
 	bucketSessions    = []byte("sessions")
 	bucketTemporary   = []byte("temporary_passwords")
+	bucketFacts       = []byte("facts")
+	bucketFactIDs     = []byte("fact_ids")
+	bucketClaims      = []byte("claims")
+	bucketInactive    = []byte("inactive")
 
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
@@ -70,8 +74,8 @@ var (
 	// datedBuckets are created by a command of attendance.PeopleLevel. So during an upgrade, old and new programs
 	// have the same state and can read each other's snapshots.
 	datedBuckets = [][]byte{bucketPeriods, bucketUserPeriods, bucketPromotions}
-	// accountBuckets are created with their first row, by a command of attendance.AccountsLevel.
-	accountBuckets = [][]byte{bucketSessions, bucketTemporary}
+	// optionalBuckets are created with their first row, by a command of attendance.AccountsLevel or higher.
+	optionalBuckets = [][]byte{bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive}
 )
 
 // Rows of the meta bucket.
@@ -128,6 +132,7 @@ func keyTime(day attendance.Day, user uint64, kind attendance.Kind, at attendanc
 }
 
 const (
+	idLen      = 8
 	dayLen     = 4
 	timeKindAt = 12 // position of the type
 	timeKeyLen = 21

@@ -75,16 +75,15 @@ type Today struct {
 	Rows []Row
 }
 
-// Row is one attendance record.
+// Row is one attendance record, or an open claim.
 type Row struct {
-	Name string
-	Kind string    // in or out
-	At   time.Time // in the site's time zone, as all times here
-	Seen time.Time // time when the person was first seen; zero if it is not earlier than At
-	Node string
-	ID   uint64
-	// Set only in lists of several people.
-	User    uint64 // id of the person
+	Name    string
+	Kind    string    // in or out
+	At      time.Time // in the site's time zone, as all times here
+	Seen    time.Time // time when the person was first seen; zero if it is not earlier than At
+	Node    string
+	ID      uint64
+	User    uint64 // set only in lists of several people
 	Offline bool   // the phone had no connection
 }
 

@@ -1,7 +1,7 @@
 package ui
 
 // looks are the states of a receipt. Each has an icon of its name.
-var looks = []string{"sending", "accepted", "duplicate", "review", "rejected", "recorded", "waiting", "refused", "unrecorded", "unknown"}
+var looks = []string{"sending", "accepted", "duplicate", "review", "claimed", "rejected", "recorded", "waiting", "refused", "unrecorded", "unknown"}
 
 const (
 	tick      = "M5 12.5l4.5 4.5L19 7"
@@ -16,6 +16,7 @@ var icons = map[string]string{
 	"accepted":   tick,
 	"duplicate":  "M4.5 9.5a8 8 0 1 1-.3 4.5M4 4v5.5h5.5",
 	"review":     hourglass,
+	"claimed":    tick,
 	"recorded":   hourglass,
 	"waiting":    "M8 2.5h8a1 1 0 0 1 1 1v17a1 1 0 0 1-1 1H8a1 1 0 0 1-1-1v-17a1 1 0 0 1 1-1zM11 18.5h2",
 	"rejected":   cross,

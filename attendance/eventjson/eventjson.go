@@ -48,6 +48,8 @@ func UserID(e attendance.Event) uint64 {
 		return d.UserID
 	case attendance.SessionEnd:
 		return d.UserID
+	case attendance.Fact:
+		return d.Subject()
 	case attendance.Refusal:
 		switch d.Op {
 		case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpSetPassword, attendance.OpBumpSessionEpoch,
@@ -93,6 +95,10 @@ func (w *writer) detail(e attendance.Event) {
 		w.membership(d)
 	case attendance.Promotion:
 		w.promotion(d)
+	case attendance.Fact:
+		w.string("kind", d.Kind().String())
+		w.name("fact")
+		w.b = AppendFact(w.b, d)
 	case attendance.ParamsChange:
 		w.params(d.Params)
 	case attendance.ClockChange:
@@ -198,9 +204,13 @@ func (w *writer) membership(d attendance.MembershipChange) {
 	w.uint("group_id", d.GroupID)
 	w.ids("users", d.Users)
 	w.flag("as_teachers", d.AsTeachers)
-	w.string("since", d.Since.String())
-	if d.Until != attendance.Forever {
-		w.string("until", d.Until.String())
+	w.period(d.Period)
+}
+
+func (w *writer) period(p attendance.Period) {
+	w.string("since", p.Since.String())
+	if p.Until != attendance.Forever {
+		w.string("until", p.Until.String())
 	}
 }
 

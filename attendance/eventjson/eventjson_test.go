@@ -17,7 +17,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden file")
 
-const lastEventType = attendance.UserErased
+const lastEventType = attendance.FactDeleted
 
 // examples returns events of every type. Each field has a different value, so that two swapped
 // fields are found.
@@ -73,9 +73,16 @@ func examples() (out []attendance.Event) {
 			attendance.MembershipChange{GroupID: 4, Users: []uint64{7}, Period: attendance.Day(20647).Onwards()},
 			attendance.MembershipChange{GroupID: 4, Users: []uint64{2}, AsTeachers: true, Period: attendance.Day(20647).Only()},
 		},
-		attendance.Promoted:        {attendance.Promotion{From: 4, To: 5, On: 20647, Users: []uint64{7, 8}}},
-		attendance.UserErased:      {attendance.UserChange{User: attendance.User{ID: 7, Role: attendance.Student}.Erase(20)}},
-		attendance.SignedOut:       {attendance.SessionEnd{UserID: 7, ID: 0xab}},
+		attendance.Promoted:   {attendance.Promotion{From: 4, To: 5, On: 20647, Users: []uint64{7, 8}}},
+		attendance.UserErased: {attendance.UserChange{User: attendance.User{ID: 7, Role: attendance.Student}.Erase(20)}},
+		attendance.SignedOut:  {attendance.SessionEnd{UserID: 7, ID: 0xab}},
+		attendance.FactCreated: facts(
+			attendance.Schedule{Name: "Pagi", Versions: []attendance.Version{{Since: 20647, Week: attendance.Week{{attendance.NewHours(1080, 1860)}}}}},
+			attendance.Assignment{ScheduleID: 1, GroupID: 4, Period: attendance.Day(20647).Only()},
+			attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: 20647, Last: 20648}},
+		),
+		attendance.FactUpdated:     facts(attendance.Note{UserID: 7, Code: attendance.Sick, State: attendance.Approved, Text: "demam"}),
+		attendance.FactDeleted:     facts(attendance.Correction{UserID: 7, Day: 20647, Session: 1, Code: attendance.Late, Reason: "kartu"}),
 		attendance.PromotionUndone: {attendance.Promotion{From: 4, On: 20647, Users: []uint64{7}}},
 		attendance.CommandRefused: {
 			attendance.Refusal{Op: attendance.OpPutUser, Reason: attendance.EmailTaken, Subject: 7},
@@ -95,6 +102,13 @@ func examples() (out []attendance.Event) {
 	last.Type, last.Detail = attendance.CommandRefused, details[attendance.CommandRefused][2]
 	last.Key, last.Principal = "", attendance.Principal{Kind: attendance.SystemPrincipal}
 	return append(out, last)
+}
+
+func facts(contents ...attendance.Content) (all []attendance.Detail) {
+	for _, c := range contents {
+		all = append(all, attendance.Fact{ID: 1, Seq: 2, Content: c})
+	}
+	return all
 }
 
 // Clients, exported rows and the comparison of nodes depend on the bytes. New lines may be added to

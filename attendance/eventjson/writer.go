@@ -74,27 +74,26 @@ func (w *writer) flag(name string, v bool) {
 
 func (w *writer) ids(name string, ids []uint64) {
 	w.name(name)
-	w.raw("[")
-	for i, id := range ids {
-		if i > 0 {
-			w.raw(",")
-		}
-		w.b = strconv.AppendUint(w.b, id, 10)
-	}
-	w.raw("]")
+	list(w, ids, func(id uint64) { w.b = strconv.AppendUint(w.b, id, 10) })
 }
 
 // objects writes a list with one object for each item.
 func objects[T any](w *writer, name string, items []T, writeFields func(T)) {
 	w.name(name)
+	list(w, items, func(item T) {
+		w.open()
+		writeFields(item)
+		w.close()
+	})
+}
+
+func list[T any](w *writer, items []T, write func(T)) {
 	w.raw("[")
 	for i, item := range items {
 		if i > 0 {
 			w.raw(",")
 		}
-		w.open()
-		writeFields(item)
-		w.close()
+		write(item)
 	}
 	w.raw("]")
 }

@@ -65,6 +65,7 @@ const (
 	List       Code = "list" // maximum number of items
 	NotTime    Code = "not_time"
 	NotDay     Code = "not_day"
+	NotMinute  Code = "not_minute"
 	BadItem    Code = "bad_item"
 )
 
@@ -81,6 +82,12 @@ const (
 	LastAdmin  Code = "last_admin"
 	NewGroup   Code = "new_group"
 	ManyGroups Code = "many_groups" // name
+)
+
+// Codes about schedules.
+const (
+	NotWeek      Code = "not_week"
+	SessionOrder Code = "session_order"
 )
 
 // Codes of a file of users.
@@ -137,6 +144,7 @@ var texts = map[Code]string{
 	List:       "is not a list of 1 … %v items",
 	NotTime:    "is not a time such as 2026-11-23T06:58:13.902Z",
 	NotDay:     "is not a day such as 2026-11-23",
+	NotMinute:  "is not a time of day such as 07:00, or 31:00 for the next morning",
 	BadItem:    "has an invalid item",
 
 	Email:      "needs the form name@domain",
@@ -150,6 +158,9 @@ var texts = map[Code]string{
 	Teaches:    "cannot be student while the person is responsible for a group",
 	NewGroup:   "is only for an existing group",
 	ManyGroups: "names the group %q, of which there are several",
+
+	NotWeek:      "is not a list of seven days, Monday first",
+	SessionOrder: "has a session that starts before the previous one ends",
 
 	EmptyFile:    "is missing: the file has no lines",
 	Encoding:     "is not in UTF-8: save the file as XLSX or CSV UTF-8",

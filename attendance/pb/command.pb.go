@@ -55,7 +55,9 @@ const (
 	Op_OP_BEGIN_DAY          Op = 22
 	Op_OP_LIST_SESSION       Op = 23
 	Op_OP_END_SESSION        Op = 24
-	Op_OP_ERASE_USER         Op = 25 // ONLY ADD AT THE END.
+	Op_OP_ERASE_USER         Op = 25
+	Op_OP_PUT_FACT           Op = 26
+	Op_OP_DELETE_FACT        Op = 27 // ONLY ADD AT THE END.
 )
 
 // Enum value maps for Op.
@@ -87,6 +89,8 @@ var (
 		23: "OP_LIST_SESSION",
 		24: "OP_END_SESSION",
 		25: "OP_ERASE_USER",
+		26: "OP_PUT_FACT",
+		27: "OP_DELETE_FACT",
 	}
 	Op_value = map[string]int32{
 		"OP_UNSPECIFIED":        0,
@@ -115,6 +119,8 @@ var (
 		"OP_LIST_SESSION":       23,
 		"OP_END_SESSION":        24,
 		"OP_ERASE_USER":         25,
+		"OP_PUT_FACT":           26,
+		"OP_DELETE_FACT":        27,
 	}
 )
 
@@ -1881,6 +1887,118 @@ func (x *EraseUser) GetUserId() uint64 {
 	return 0
 }
 
+type PutFact struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Fact          []byte                 `protobuf:"bytes,1,opt,name=fact,proto3" json:"fact,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutFact) Reset() {
+	*x = PutFact{}
+	mi := &file_attendance_pb_command_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutFact) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutFact) ProtoMessage() {}
+
+func (x *PutFact) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutFact.ProtoReflect.Descriptor instead.
+func (*PutFact) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *PutFact) GetFact() []byte {
+	if x != nil {
+		return x.Fact
+	}
+	return nil
+}
+
+type DeleteFact struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          uint32                 `protobuf:"varint,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Id            uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`
+	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`
+	Since         int32                  `protobuf:"varint,4,opt,name=since,proto3" json:"since,omitempty"` // of a version of a schedule; 0 = the whole fact
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeleteFact) Reset() {
+	*x = DeleteFact{}
+	mi := &file_attendance_pb_command_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeleteFact) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeleteFact) ProtoMessage() {}
+
+func (x *DeleteFact) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeleteFact.ProtoReflect.Descriptor instead.
+func (*DeleteFact) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *DeleteFact) GetKind() uint32 {
+	if x != nil {
+		return x.Kind
+	}
+	return 0
+}
+
+func (x *DeleteFact) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *DeleteFact) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *DeleteFact) GetSince() int32 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -2027,7 +2145,15 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"expires_ms\x18\x06 \x01(\x03R\texpiresMs\x12\x16\n" +
 	"\x06device\x18\a \x01(\tR\x06device\"$\n" +
 	"\tEraseUser\x12\x17\n" +
-	"\auser_id\x18\x01 \x01(\x04R\x06userId*\xee\x03\n" +
+	"\auser_id\x18\x01 \x01(\x04R\x06userId\"\x1d\n" +
+	"\aPutFact\x12\x12\n" +
+	"\x04fact\x18\x01 \x01(\fR\x04fact\"X\n" +
+	"\n" +
+	"DeleteFact\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x10\n" +
+	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x14\n" +
+	"\x05since\x18\x04 \x01(\x05R\x05since*\x93\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -2057,7 +2183,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fOP_BEGIN_DAY\x10\x16\x12\x13\n" +
 	"\x0fOP_LIST_SESSION\x10\x17\x12\x12\n" +
 	"\x0eOP_END_SESSION\x10\x18\x12\x11\n" +
-	"\rOP_ERASE_USER\x10\x19B\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\rOP_ERASE_USER\x10\x19\x12\x0f\n" +
+	"\vOP_PUT_FACT\x10\x1a\x12\x12\n" +
+	"\x0eOP_DELETE_FACT\x10\x1bB\x15Z\x13hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once
@@ -2072,7 +2200,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 26)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 28)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -2101,6 +2229,8 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*BeginDay)(nil),         // 24: hadir.v1.BeginDay
 	(*Session)(nil),          // 25: hadir.v1.Session
 	(*EraseUser)(nil),        // 26: hadir.v1.EraseUser
+	(*PutFact)(nil),          // 27: hadir.v1.PutFact
+	(*DeleteFact)(nil),       // 28: hadir.v1.DeleteFact
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2, // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -2123,7 +2253,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   26,
+			NumMessages:   28,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

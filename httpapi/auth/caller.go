@@ -289,6 +289,17 @@ func (c *Caller) Event(ctx context.Context, r cluster.Result) (e attendance.Even
 	return e, err
 }
 
+// DetailOf returns the detail of the event of a change.
+func DetailOf[D attendance.Detail](ctx context.Context, c *Caller, key string, r cluster.Result) (detail D, err error) {
+	e, err := c.Event(ctx, r)
+	if err != nil {
+		// The change was decided, and a request under the same key returns it.
+		return detail, web.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
+	}
+	detail, _ = e.Detail.(D)
+	return detail, nil
+}
+
 // Refusal returns the problem of a refused change, or nil for all other outcomes. The
 // reason is its code.
 func Refusal(o attendance.Outcome) error {
@@ -330,5 +341,11 @@ var refusals = map[attendance.Reason]struct {
 	attendance.UnknownGroup:    {detail: "Check the list of groups, and their kinds."},
 	attendance.UnknownToken:    {detail: "Check the list of tokens."},
 	attendance.TokenTaken:      {detail: "Try again. The server will create another secret."},
+	attendance.UnknownFact:     {detail: "It may have been deleted."},
+	attendance.FactChanged:     {detail: "Read it again, and send the change under a new key."},
+	attendance.UnknownSchedule: {detail: "Check the list of schedules."},
+	attendance.ScheduleInUse:   {detail: "Past days need it, too. End its assignments instead, or delete them first."},
+	attendance.OwnCase:         {detail: "Ask another teacher or administrator."},
+	attendance.TooMany:         {detail: "Ask a teacher or an administrator to delete some."},
 	attendance.KeyReused:       {detail: "Use a new key for a new change."},
 }

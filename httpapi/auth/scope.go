@@ -67,6 +67,15 @@ func (s *Scope) readDevice() error {
 	return nil
 }
 
+// Now returns the time of this node.
+func (s *Scope) Now() attendance.Millis { return attendance.MillisOf(s.caller.cluster.Clock.Now()) }
+
+// Today returns the local day of Now.
+func (s *Scope) Today() attendance.Day {
+	day, _ := s.Params().Zone.Day(s.Now())
+	return day
+}
+
 // Everyone reports whether the caller sees everyone.
 func (s *Scope) Everyone() bool { return s.Reach() == All }
 

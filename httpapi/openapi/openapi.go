@@ -34,6 +34,8 @@ func JSON() ([]byte, error) {
 func appendJSON(b []byte, n *yaml.Node) ([]byte, error) {
 	var err error
 	switch n.Kind {
+	case yaml.AliasNode:
+		return appendJSON(b, n.Alias)
 	case yaml.MappingNode:
 		b = append(b, '{')
 		for i := 0; i < len(n.Content); i += 2 {

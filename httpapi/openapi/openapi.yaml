@@ -32,6 +32,7 @@ tags:
   - {name: Sessions, description: 'Sign in and out. Works on every node, with or without a quorum.'}
   - {name: Check-ins, description: 'Check in and out, and read the decision.'}
   - {name: Records, description: 'Attendance records, events, statistics and reviews.'}
+  - {name: Days, description: 'One letter for each person and session, and the facts that it depends on.'}
   - {name: People, description: 'Users, groups, and the devices that check people in.'}
   - {name: Jobs, description: 'Work that takes longer than a request: start it, then fetch the result.'}
   - {name: Stream, description: Decisions as they happen.}
@@ -158,11 +159,12 @@ paths:
                   description: Why there is no location.
                 client_time:
                   $ref: '#/components/schemas/Time'
-                  description: Time by the client's clock; evidence only. Required with offline.
+                  description: Time by the client's clock. Required with offline, and otherwise only evidence.
                 offline:
                   type: boolean
                   description: >-
-                    True for a check-in that the phone stored while offline. It is decided at its time of receipt.
+                    True for a check-in that was stored at client_time and sent later. From a device it is decided at
+                    that time. From a user it is a claim, with the status review and the reason offline_claim.
             example:
               type: in
               latitude: -6.2009
@@ -471,9 +473,12 @@ paths:
       operationId: getReviews
       tags: [Records]
       summary: List open reviews
-      description: Check-ins that could not be decided, and times claimed by offline phones, oldest first.
+      description: >-
+        Oldest first: check-ins that could not be decided, and the claims of offline phones for the last 62 days that
+        would change a letter or have no schedule.
       x-access: {teacher: group, admin: all}
       parameters:
+        - {name: all, in: query, description: Also all other open claims., schema: {type: boolean}}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/MinIndex'}
@@ -504,7 +509,7 @@ paths:
                           type: string
                           enum: [tap, claim]
                           description: >-
-                            tap: a check-in without a record. claim: an offline check-in that claims an earlier time.
+                            tap: a check-in that could not be decided. claim: the time of an offline phone.
                         user_id: {type: integer, description: Id of the user., examples: [7]}
                         event: {$ref: '#/components/schemas/Event', description: Event to be reviewed.}
                         attendance:
@@ -523,9 +528,9 @@ paths:
       summary: Decide a review
       description: >-
         An accepted check-in is checked for duplicates like any other. The field became has the result. An accepted
-        claim lowers first_seen_at.
+        claim counts at its claimed time.
       x-access: {admin: allowed}
-      x-problems: [already_resolved, too_old, unknown_user]
+      x-problems: [already_resolved, own_case, too_old, unknown_user]
       parameters:
         - {name: seq, in: path, required: true, description: Seq of the event., schema: {type: integer, minimum: 1}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -566,6 +571,693 @@ paths:
           description: The numbers of the day.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Stats'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/days:
+    get:
+      operationId: getDays
+      tags: [Days]
+      summary: List letters, by person and day
+      description: >-
+        Letters are computed for each request from all facts that are known now. Missing dates are today; the range has
+        at most 366 days. A day on which a person is in no group has no sessions, and is listed only with user_id.
+      x-access: {student: own, teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/Date'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/UserID'}
+        - {name: group_id, in: query, description: Only the days of membership in this group., schema: {type: integer}}
+        - name: as_of
+          in: query
+          description: Time that decides between not_yet and absent; defaults to now.
+          schema: {type: string, format: date-time}
+        - name: limit
+          in: query
+          description: Maximum number of items.
+          schema: {type: integer, minimum: 1, maximum: 5000, default: 5000}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_change_at, next_cursor, index, as_of, stale]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/Day'}, description: 'Items of this page.'}
+                  next_change_at:
+                    type: [string, 'null']
+                    format: date-time
+                    description: 'When not_yet next becomes absent; null for never.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules:
+    get:
+      operationId: getSchedules
+      tags: [Days]
+      summary: List schedules, by id
+      x-access: {student: allowed, teacher: allowed, admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/Schedule'}
+                    description: 'Items of this page.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postSchedules
+      tags: [Days]
+      summary: Create a schedule
+      description: >-
+        It applies through an assignment.
+      x-access: {admin: allowed}
+      x-problems: [too_many]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name, since, week]
+              properties: &schedules
+                name: {type: string, description: 'Name.'}
+                since: {$ref: '#/components/schemas/Date', description: 'First day of the version.'}
+                week: {$ref: '#/components/schemas/Week'}
+            example:
+              name: Regular
+              since: '2026-07-13'
+              week:
+                - &usual [{start: '07:00', tolerance: 10, absent_from: '08:00', end: '14:15'}]
+                - *usual
+                - *usual
+                - *usual
+                - [{start: '07:00', end: '11:00'}]
+                - []
+                - []
+      responses:
+        '201':
+          description: The schedule.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Schedule'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/schedules/{id}':
+    get:
+      operationId: getSchedulesId
+      tags: [Days]
+      summary: Get a schedule
+      x-access: {student: allowed, teacher: allowed, admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The schedule.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Schedule'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchSchedulesId
+      tags: [Days]
+      summary: Change a schedule
+      description: >-
+        Absent fields stay as they are. since and week add a version, or replace the one of that day. Earlier days keep
+        their letters.
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, too_many, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties: *schedules
+            example: {name: Morning}
+      responses:
+        '200':
+          description: The schedule.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Schedule'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteSchedulesId
+      tags: [Days]
+      summary: Delete a schedule
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, schedule_in_use, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/schedules/{id}/versions/{since}':
+    delete:
+      operationId: deleteSchedulesIdVersion
+      tags: [Days]
+      summary: Delete a version of a schedule
+      description: >-
+        The previous version then applies to its days. Deleting the only version deletes the schedule.
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, schedule_in_use, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {name: since, in: path, required: true, description: Its first day., schema: {type: string, format: date}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/assignments:
+    get:
+      operationId: getAssignments
+      tags: [Days]
+      summary: List assignments, by id
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/Date'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/UserID'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/Assignment'}
+                    description: 'Items of this page.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postAssignments
+      tags: [Days]
+      summary: Create an assignment
+      description: >-
+        A person comes before a group, and a group before the site; then the later since, then the later change.
+      x-access: {admin: allowed}
+      x-problems: [erased_user, too_many, unknown_group, unknown_schedule, unknown_user]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [schedule_id, since]
+              properties: &assignments
+                to: {type: string, enum: [site, group, person], description: 'Target. Required for the site.'}
+                group_id: {type: integer, description: 'Group, if it is the target.'}
+                user_id: {type: integer, description: 'Person, if that is the target.'}
+                schedule_id: {type: integer, description: 'Schedule.'}
+                since: {$ref: '#/components/schemas/Date', description: 'First day.'}
+                until: {$ref: '#/components/schemas/Date', description: 'Day after the last; absent for no end.'}
+            example: {to: site, schedule_id: 1, since: '2026-07-13'}
+      responses:
+        '201':
+          description: The assignment.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Assignment'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/assignments/{id}':
+    get:
+      operationId: getAssignmentsId
+      tags: [Days]
+      summary: Get an assignment
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The assignment.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Assignment'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchAssignmentsId
+      tags: [Days]
+      summary: Change an assignment
+      description: >-
+        Absent fields stay as they are.
+      x-access: {admin: allowed}
+      x-problems: [erased_user, fact_changed, too_many, unknown_fact, unknown_group, unknown_schedule, unknown_user]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties: *assignments
+            example: {until: '2027-01-04'}
+      responses:
+        '200':
+          description: The assignment.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Assignment'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteAssignmentsId
+      tags: [Days]
+      summary: Delete an assignment
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/special-days:
+    get:
+      operationId: getSpecialDays
+      tags: [Days]
+      summary: List special days, by id
+      x-access: {student: allowed, teacher: allowed, admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/Date'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/SpecialDay'}
+                    description: 'Items of this page.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postSpecialDays
+      tags: [Days]
+      summary: Create a special day
+      description: >-
+        It replaces the sessions of the week. One for groups comes before one for all; then the later change.
+      x-access: {admin: allowed}
+      x-problems: [too_many, unknown_group]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name, first, kind]
+              properties: &special-days
+                name: {type: string, description: 'Name.'}
+                first: {$ref: '#/components/schemas/Date', description: 'First day.'}
+                last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
+                groups: {type: array, items: {type: integer}, description: 'Groups; empty for all.'}
+                kind: {type: string, enum: ['off', hours], description: 'No school, or other sessions.'}
+                sessions: {$ref: '#/components/schemas/Sessions'}
+                keep_days_off: {type: boolean, description: 'True if weekends and holidays among the days stay free.'}
+            example: {name: Natal, first: '2026-12-25', kind: 'off'}
+      responses:
+        '201':
+          description: The special day.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/SpecialDay'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/special-days/{id}':
+    get:
+      operationId: getSpecialDaysId
+      tags: [Days]
+      summary: Get a special day
+      x-access: {student: allowed, teacher: allowed, admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The special day.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/SpecialDay'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchSpecialDaysId
+      tags: [Days]
+      summary: Change a special day
+      description: >-
+        Absent fields stay as they are.
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, too_many, unknown_fact, unknown_group]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties: *special-days
+            example: {last: '2026-12-26'}
+      responses:
+        '200':
+          description: The special day.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/SpecialDay'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteSpecialDaysId
+      tags: [Days]
+      summary: Delete a special day
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/notes:
+    get:
+      operationId: getNotes
+      tags: [Days]
+      summary: List notes, by id
+      x-access: {student: own, teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/Date'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/UserID'}
+        - {name: state, in: query, description: Only this state., schema: {$ref: '#/components/schemas/NoteState'}}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/Note'}, description: 'Items of this page.'}
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postNotes
+      tags: [Days]
+      summary: Create a note
+      description: >-
+        For themselves users request sick or excused. A note that begins more than 7 days ago needs an administrator.
+      x-access: {student: own, teacher: group, admin: all}
+      x-problems: [erased_user, own_case, too_many, unknown_user]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [first, code]
+              properties: &notes
+                user_id: {type: integer, description: 'Person; defaults to the caller. It cannot be changed.'}
+                first: {$ref: '#/components/schemas/Date', description: 'First day.'}
+                last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
+                session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
+                code: {type: string, enum: [sick, excused, on_duty], description: 'Letter.'}
+                state: {$ref: '#/components/schemas/NoteState'}
+                text: {type: string, description: 'Explanation, at most 300 bytes.'}
+            example: {user_id: 7, first: '2026-11-23', code: sick, text: demam}
+      responses:
+        '201':
+          description: The note.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Note'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/notes/{id}':
+    get:
+      operationId: getNotesId
+      tags: [Days]
+      summary: Get a note
+      x-access: {student: own, teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The note.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Note'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchNotesId
+      tags: [Days]
+      summary: Change a note
+      description: >-
+        Absent fields stay as they are. Users can only withdraw their own request.
+      x-access: {student: own, teacher: group, admin: all}
+      x-problems: [erased_user, fact_changed, own_case, too_many, unknown_fact, unknown_user]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties: *notes
+            example: {state: approved}
+      responses:
+        '200':
+          description: The note.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Note'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteNotesId
+      tags: [Days]
+      summary: Delete a note
+      x-access: {teacher: group, admin: all}
+      x-problems: [fact_changed, own_case, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/corrections:
+    get:
+      operationId: getCorrections
+      tags: [Days]
+      summary: List corrections, by id
+      x-access: {student: own, teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/Date'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/UserID'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/Correction'}
+                    description: 'Items of this page.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postCorrections
+      tags: [Days]
+      summary: Create a correction
+      description: >-
+        The latest correction of a session holds as a whole. Records stay as they are. Teachers correct the present day
+        only.
+      x-access: {teacher: group, admin: all}
+      x-problems: [erased_user, own_case, too_many, unknown_user]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [user_id, date, reason]
+              properties: &corrections
+                user_id: {type: integer, description: 'Person. It cannot be changed.'}
+                date: {$ref: '#/components/schemas/Date', description: 'Day.'}
+                session: {type: integer, description: '1, which is the default, or 2.'}
+                in: {type: string, description: 'Arrival: keep, which is the default, none, or a time of day.'}
+                out: {type: string, description: 'Departure, like in.'}
+                code:
+                  type: string
+                  enum: [present, late, sick, excused, on_duty, absent, '']
+                  description: 'Letter. Without one the times decide.'
+                reason: {type: string, description: 'Reason, in a few words.'}
+                text: {type: string, description: 'Explanation, at most 300 bytes.'}
+            example: {user_id: 7, date: '2026-11-23', in: '06:55', reason: card forgotten}
+      responses:
+        '201':
+          description: The correction.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Correction'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/corrections/{id}':
+    get:
+      operationId: getCorrectionsId
+      tags: [Days]
+      summary: Get a correction
+      x-access: {student: own, teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The correction.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Correction'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchCorrectionsId
+      tags: [Days]
+      summary: Change a correction
+      description: >-
+        Absent fields stay as they are.
+      x-access: {teacher: group, admin: all}
+      x-problems: [erased_user, fact_changed, own_case, too_many, unknown_fact, unknown_user]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties: *corrections
+            example: {in: '07:05'}
+      responses:
+        '200':
+          description: The correction.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Correction'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteCorrectionsId
+      tags: [Days]
+      summary: Delete a correction
+      x-access: {teacher: group, admin: all}
+      x-problems: [fact_changed, own_case, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/groups:
     get:
@@ -1888,6 +2580,11 @@ components:
       description: Maximum number of items.
       schema: {type: integer, minimum: 1, maximum: 200, default: 50}
     Cursor: {name: cursor, in: query, description: next_cursor of the previous page., schema: {type: string}}
+    Date: {name: date, in: query, description: Only this day., schema: {type: string, format: date}}
+    From: {name: from, in: query, description: First day., schema: {type: string, format: date}}
+    To: {name: to, in: query, description: Last day., schema: {type: string, format: date}}
+    UserID: {name: user_id, in: query, description: Only this person., schema: {type: integer, minimum: 1}}
+    FactID: {name: id, in: path, required: true, description: Its id., schema: {type: integer, minimum: 1}}
     MinIndex:
       name: min_index
       in: query
@@ -1939,7 +2636,8 @@ components:
         review.duplicate, review.rejected, claim.accepted, claim.rejected, user.created, user.updated,
         user.deactivated, user.password_set, user.sessions_ended, group.created, group.updated, group.deleted,
         params.set, clock.set, secret.rotated, token.created, token.updated, token.revoked, audit.noted,
-        command.refused, group.membership_set, group.promoted, group.promotion_undone, user.signed_out, user.erased]
+        command.refused, group.membership_set, group.promoted, group.promotion_undone, user.signed_out, user.erased,
+        fact.created, fact.updated, fact.deleted]
       description: Type of event.
     Index: {type: integer, description: Raft index that the response reflects., examples: [20931]}
     AsOf:
@@ -2000,7 +2698,7 @@ components:
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         offline:
           type: boolean
-          description: True for a check-in that the phone stored while offline. It is decided at its time of receipt.
+          description: True for a check-in that was stored without a connection and sent later.
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean
@@ -2037,7 +2735,7 @@ components:
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         offline:
           type: boolean
-          description: True for a check-in that the phone stored while offline. It is decided at its time of receipt.
+          description: True for a check-in that was stored without a connection and sent later.
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean
@@ -2256,6 +2954,7 @@ components:
             - {$ref: '#/components/schemas/GroupChange'}
             - {$ref: '#/components/schemas/MembershipChange'}
             - {$ref: '#/components/schemas/Promotion'}
+            - {$ref: '#/components/schemas/FactChange'}
             - {$ref: '#/components/schemas/Params'}
             - {$ref: '#/components/schemas/ClockChange'}
             - {$ref: '#/components/schemas/SecretChange'}
@@ -2403,6 +3102,161 @@ components:
           items: {$ref: '#/components/schemas/ExportParked'}
           description: The first fifty refused events.
         mark: {type: integer, description: Replicated watermark. Later events are not pruned., examples: [10400]}
+    Schedule:
+      type: object
+      additionalProperties: false
+      required: [id, seq, name, versions]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        name: {type: string, description: 'Name.'}
+        versions: {type: array, items: {$ref: '#/components/schemas/Version'}, description: 'Oldest first.'}
+    Assignment:
+      type: object
+      additionalProperties: false
+      required: [id, seq, to, schedule_id, since]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        to: {type: string, enum: [site, group, person], description: 'Target. Required for the site.'}
+        group_id: {type: integer, description: 'Group, if it is the target.'}
+        user_id: {type: integer, description: 'Person, if that is the target.'}
+        schedule_id: {type: integer, description: 'Schedule.'}
+        since: {$ref: '#/components/schemas/Date', description: 'First day.'}
+        until: {$ref: '#/components/schemas/Date', description: 'Day after the last; absent for no end.'}
+    SpecialDay:
+      type: object
+      additionalProperties: false
+      required: [id, seq, name, first, last, groups, kind, sessions, keep_days_off]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        name: {type: string, description: 'Name.'}
+        first: {$ref: '#/components/schemas/Date', description: 'First day.'}
+        last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
+        groups: {type: array, items: {type: integer}, description: 'Groups; empty for all.'}
+        kind: {type: string, enum: ['off', hours], description: 'No school, or other sessions.'}
+        sessions: {$ref: '#/components/schemas/Sessions'}
+        keep_days_off: {type: boolean, description: 'True if weekends and holidays among the days stay free.'}
+    Note:
+      type: object
+      additionalProperties: false
+      required: [id, seq, user_id, first, last, session, code, state, text]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        user_id: {type: integer, description: 'Person; defaults to the caller. It cannot be changed.'}
+        first: {$ref: '#/components/schemas/Date', description: 'First day.'}
+        last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
+        session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
+        code: {type: string, enum: [sick, excused, on_duty], description: 'Letter.'}
+        state: {$ref: '#/components/schemas/NoteState'}
+        text: {type: string, description: 'Explanation, at most 300 bytes.'}
+    Correction:
+      type: object
+      additionalProperties: false
+      required: [id, seq, user_id, date, session, in, out, reason, text]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        user_id: {type: integer, description: 'Person. It cannot be changed.'}
+        date: {$ref: '#/components/schemas/Date', description: 'Day.'}
+        session: {type: integer, description: '1, which is the default, or 2.'}
+        in: {type: string, description: 'Arrival: keep, which is the default, none, or a time of day.'}
+        out: {type: string, description: 'Departure, like in.'}
+        code:
+          type: string
+          enum: [present, late, sick, excused, on_duty, absent, '']
+          description: 'Letter. Without one the times decide.'
+        reason: {type: string, description: 'Reason, in a few words.'}
+        text: {type: string, description: 'Explanation, at most 300 bytes.'}
+    Version:
+      type: object
+      additionalProperties: false
+      required: [since, week]
+      properties:
+        since: {$ref: '#/components/schemas/Date', description: 'First day of the version.'}
+        week: {$ref: '#/components/schemas/Week'}
+    Date: {type: string, format: date, examples: ['2026-11-23'], description: 'Local day.'}
+    Week:
+      type: array
+      items: {$ref: '#/components/schemas/Sessions'}
+      description: 'Sessions of seven days, Monday first.'
+    Sessions: {type: array, items: {$ref: '#/components/schemas/Hours'}, description: 'At most two, in order.'}
+    NoteState:
+      type: string
+      enum: [requested, approved, refused, withdrawn]
+      description: 'Only an approved note counts. The default is requested for the caller, and approved for others.'
+    Hours:
+      type: object
+      additionalProperties: false
+      required: [start, end]
+      properties:
+        start: {type: string, examples: ['07:00'], description: 'Time of day.'}
+        tolerance: {type: integer, default: 10, description: 'Minutes after start that are on time.'}
+        absent_from:
+          type: string
+          description: 'Time at which not_yet becomes absent; defaults to an hour after start.'
+        end: {type: string, examples: ['14:15'], description: 'Time of day; 31:00 is 07:00 on the next day.'}
+        opens:
+          type: integer
+          default: -90
+          description: 'Check-ins belong to the session from start plus so many minutes.'
+        closes: {type: integer, default: 240, description: 'Departures belong to it up to so many minutes after end.'}
+        early_tolerance:
+          type: integer
+          default: 0
+          description: 'Minutes before end from which a departure is on time.'
+    Day:
+      type: object
+      additionalProperties: false
+      required: [user_id, date, sessions, next_change_at]
+      properties:
+        user_id: {type: integer, examples: [7], description: 'Person.'}
+        date: {$ref: '#/components/schemas/Date'}
+        sessions:
+          type: array
+          items: {$ref: '#/components/schemas/Mark'}
+          description: 'One for each session, and a single one on a day without school.'
+        next_change_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'When not_yet next becomes absent; null for never.'
+        pending_claims:
+          type: array
+          items: {type: integer}
+          description: 'Reviews that would change a letter, by seq.'
+    Mark:
+      type: object
+      additionalProperties: false
+      required: [code, late_minutes, left_early_minutes, flags, arrived_at, left_at]
+      properties:
+        code:
+          type: string
+          enum: [present, late, sick, excused, on_duty, absent, not_yet, no_school]
+          description: 'Letter.'
+        late_minutes: {type: integer, description: 'Counted from the start; 0 unless the code is late.'}
+        left_early_minutes: {type: integer, description: 'Counted to the end; 0 within the tolerance.'}
+        flags:
+          type: array
+          items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending]}
+          description: 'Remarks beside the letter.'
+        arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
+        left_at: {type: [string, 'null'], format: date-time, description: 'Last departure.'}
+    FactChange:
+      type: object
+      additionalProperties: false
+      required: [kind, fact]
+      properties:
+        kind: {type: string, enum: [schedule, assignment, special_day, note, correction], description: 'Type of fact.'}
+        fact:
+          description: The fact after the change, or before its deletion.
+          oneOf:
+            - {$ref: '#/components/schemas/Schedule'}
+            - {$ref: '#/components/schemas/Assignment'}
+            - {$ref: '#/components/schemas/SpecialDay'}
+            - {$ref: '#/components/schemas/Note'}
+            - {$ref: '#/components/schemas/Correction'}
     FieldError:
       type: object
       additionalProperties: false
@@ -3130,7 +3984,7 @@ components:
         client_time: {$ref: '#/components/schemas/Time', description: Time by the client's clock; evidence only.}
         offline:
           type: boolean
-          description: True for a check-in that the phone stored while offline. It is decided at its time of receipt.
+          description: True for a check-in that was stored without a connection and sent later.
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean

@@ -184,6 +184,10 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 		if err != nil {
 			return err
 		}
+		from, until := zone.Start(day), zone.Start(day+1)
+		if page, err = withClaims(tx, page, from, until); err != nil {
+			return err
+		}
 		if len(page) > 0 && page[0].Kind == attendance.In && page[0].At <= now-leavesAfter {
 			d.Next = attendance.Out.String()
 		}
@@ -193,6 +197,18 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 		return nil
 	})
 	return d, err
+}
+
+// withClaims returns records and the caller's open claims from a time up to before another, newest first.
+func withClaims(tx *auth.Scope, page []attendance.Record, from, until attendance.Millis) ([]attendance.Record, error) {
+	claims, err := tx.Claims(tx.Viewer.ID, attendance.Period{Since: attendance.UTCDay(from) - 1, Until: attendance.UTCDay(until) + 2})
+	for _, c := range claims {
+		if from <= c.At && c.At < until {
+			page = append(page, attendance.Record{Kind: c.Kind, At: c.At, FirstSeenAt: c.At, Offline: true})
+		}
+	}
+	slices.SortStableFunc(page, func(a, b attendance.Record) int { return cmp.Compare(b.At, a.At) })
+	return page, err
 }
 
 // classesOf returns the names of a student's classes.
@@ -230,6 +246,10 @@ func (s *Site) history(r *auth.Request) error {
 		l := records.NewList()
 		l.UserID, l.Before, l.Limit = tx.Viewer.ID, before, maxRows
 		page, next, err := l.Page(tx)
+		if err != nil {
+			return err
+		}
+		page, err = withClaims(tx, page, next.Time(), cmp.Or(before.Time(), attendance.MaxMillis))
 		zone := site(tx.Params().Zone)
 		for _, record := range page {
 			d.Days = byDay(d.Days, zone.row(record))

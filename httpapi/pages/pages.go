@@ -543,7 +543,7 @@ func (z site) local(m attendance.Millis) time.Time {
 }
 
 func (z site) row(r attendance.Record) ui.Row {
-	row := ui.Row{Kind: r.Kind.String(), At: z.local(r.At), Node: r.Node, ID: r.ID}
+	row := ui.Row{Kind: r.Kind.String(), At: z.local(r.At), Node: r.Node, ID: r.ID, Offline: r.Offline}
 	if r.FirstSeenAt < r.At {
 		row.Seen = z.local(r.FirstSeenAt)
 	}

@@ -45,7 +45,7 @@ func (s *Site) records(r *auth.Request) error {
 		}
 		for _, record := range page {
 			row := zone.row(record)
-			row.User, row.Offline = record.UserID, record.Offline
+			row.User = record.UserID
 			if row.Name, err = names(record.UserID); err != nil {
 				return err
 			}
@@ -101,7 +101,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 	d.Tabs, d.Form.Done, d.Decide = tabs(r, "reviews"), q.Text("did"), r.Kind() == auth.Admin
 	var err error
 	d.List, err = readList(r, q, reviewsPath, nil, func(tx *auth.Scope, after uint64) (uint64, error) {
-		page, next, err := records.Reviews(tx, after, web.DefaultLimit)
+		page, next, err := records.Reviews(tx, after, web.DefaultLimit, false)
 		if err != nil {
 			return 0, err
 		}

@@ -78,7 +78,7 @@ func Promote(ctx context.Context, c *auth.Caller, key string, b attendance.Promo
 	if err != nil {
 		return attendance.Promotion{}, err
 	}
-	return detailOf[attendance.Promotion](ctx, c, key, result)
+	return auth.DetailOf[attendance.Promotion](ctx, c, key, result)
 }
 
 // UndoPromotion undoes the last promotion of a class.

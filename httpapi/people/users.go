@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/store"
@@ -226,19 +224,8 @@ func ChangeUser(ctx context.Context, c *auth.Caller, key string, b attendance.Pu
 	if err != nil {
 		return u, err
 	}
-	change, err := detailOf[attendance.UserChange](ctx, c, key, result)
+	change, err := auth.DetailOf[attendance.UserChange](ctx, c, key, result)
 	return change.User, err
-}
-
-// detailOf returns the detail of the event of a change.
-func detailOf[D attendance.Detail](ctx context.Context, c *auth.Caller, key string, r cluster.Result) (detail D, err error) {
-	e, err := c.Event(ctx, r)
-	if err != nil {
-		// The change was decided, and a request under the same key returns it.
-		return detail, web.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
-	}
-	detail, _ = e.Detail.(D)
-	return detail, nil
 }
 
 // DeactivateUser keeps a user from signing in and checking in.

@@ -103,6 +103,9 @@ func LikelyDuplicate(ctx context.Context, c *auth.Caller, e store.OutboxEntry) (
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
 		at := e.Receipt.Wall
+		if b.Offline {
+			at = b.ClientTime
+		}
 		prev, next := s.Neighbours(b.UserID, b.Kind, at, s.Params().Window)
 		likely = s.Params().Conflict(at, prev, next) != nil
 		return nil

@@ -33,23 +33,8 @@ var ListParams = []string{"date", "from", "to", "user_id", "type", "node_id", "q
 func ReadList(q *web.Query) List {
 	l := NewList()
 	l.UserID, l.Node, l.Limit, l.Name = q.ID("user_id"), q.Text("node_id"), q.Limit(), attendance.Fold(q.Text("q"))
-	from, hasFrom := q.Day("from")
-	to, hasTo := q.Day("to")
-	if hasFrom {
-		l.From = from
-	}
-	if hasTo {
-		l.To = to
-	}
-	if date, ok := q.Day("date"); ok {
-		l.From, l.To = date, date
-		if hasFrom || hasTo {
-			q.Wrong("date", invalid.Conflict, "from or to")
-		}
-	}
-	if l.From > l.To {
-		q.Wrong("from", invalid.After, "to")
-	}
+	dates := q.Dates(attendance.Dates{First: l.From, Last: l.To})
+	l.From, l.To = dates.First, dates.Last
 	if s := q.Text("type"); s != "" {
 		kind, ok := attendance.ParseKind(s)
 		if !ok {

@@ -12,13 +12,12 @@ import (
 	"hadir/store"
 )
 
-// Review is an open review: a check-in without a record, or the earlier time that an offline
-// phone claims for one with a record.
+// Review is an open review: a check-in that could not be decided, or the time that an offline phone claims.
 type Review struct {
 	Event  attendance.Event
 	Tap    attendance.Tap     // of the event
 	Claim  bool               // a claimed time is to be decided
-	Record *attendance.Record // of a claim; nil if it was pruned
+	Record *attendance.Record // of a claim from below attendance.SchoolDayLevel, unless it was pruned
 }
 
 // Names of the kinds of reviews.
@@ -35,30 +34,45 @@ func (r Review) Kind() string {
 	return tapReview
 }
 
-// Reviews returns up to limit open reviews that the caller may see after a seq, oldest
-// first, and the seq after which the list continues, or 0.
-func Reviews(s *auth.Scope, after uint64, limit int) (page []Review, next uint64, err error) {
+// claimDays is for how long a claim is listed as needing a person. Harmless claims stay open for years, and each
+// listing judges those within this time.
+const claimDays = 62
+
+// Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which
+// the list continues, or 0. Unless all is set, it has only the claims that need a person.
+func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
 	s.Reach() // also if there is no review
-	for range web.MaxPages {
-		seqs := s.Open(after, store.MaxPage)
-		for _, seq := range seqs {
-			if len(page) == limit {
-				return page, after, nil
-			}
-			after = seq
-			r, visible, err := review(s, seq)
-			if err != nil {
-				return nil, 0, err
-			}
-			if visible {
-				page = append(page, r)
-			}
+	oldest, examined := s.Today()-claimDays, 0
+	if all {
+		oldest = 0
+	}
+	for seq := range s.OpenSince(after, oldest) {
+		if len(page) == limit || examined == web.MaxPages*store.MaxPage {
+			return page, next, nil
 		}
-		if len(seqs) < store.MaxPage {
-			return page, 0, nil
+		examined++
+		next = seq
+		r, listed, err := review(s, seq)
+		if listed && !all && r.Tap.Reason == attendance.OfflineClaim {
+			listed, err = needsPerson(s.ReadTx, r)
+		}
+		if err != nil {
+			return nil, 0, err
+		}
+		if listed {
+			page = append(page, r)
 		}
 	}
-	return page, after, nil
+	return page, 0, nil
+}
+
+func needsPerson(tx *store.ReadTx, r Review) (bool, error) {
+	register, err := tx.Register(r.Tap.Day.Only().Widen(1))
+	if err != nil {
+		return false, err
+	}
+	_, facts, err := register.Read(r.Tap.UserID)
+	return err == nil && facts.NeedsPerson(r.Event.Seq, r.Tap.Day), err
 }
 
 // review returns an open review. visible is false for one that the caller may not see, or
@@ -75,7 +89,7 @@ func review(s *auth.Scope, seq uint64) (r Review, visible bool, err error) {
 	if !is || !s.Sees(tap.UserID) {
 		return r, false, nil
 	}
-	r = Review{Event: e, Tap: tap}
+	r = Review{Event: e, Tap: tap, Claim: tap.Reason == attendance.OfflineClaim}
 	record := tap.Winner
 	if e.Type.MakesRecord() {
 		record = seq

@@ -198,10 +198,11 @@ type reviewJSON struct {
 }
 
 func (a *API) getReviews(r *auth.Request) error {
-	q := r.FreshQuery("limit", "cursor")
+	q := r.FreshQuery("limit", "cursor", "all")
+	all := q.Flag("all")
 	limit, after := q.Limit(), q.ID("cursor")
 	return sendList(r, q, func(s *auth.Scope, page *web.List[reviewJSON]) (string, error) {
-		reviews, next, err := records.Reviews(s, after, limit)
+		reviews, next, err := records.Reviews(s, after, limit, all)
 		for _, v := range reviews {
 			item := reviewJSON{Seq: v.Event.Seq, WaitsFor: v.Kind(), UserID: v.Tap.UserID, Event: eventjson.Append(nil, v.Event)}
 			if v.Record != nil {

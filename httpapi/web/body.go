@@ -247,15 +247,7 @@ func (b *Body) IDs(field string, maxItems int) (ids []uint64, ok bool) {
 	if !ok {
 		return nil, false
 	}
-	var items []json.RawMessage
-	if v[0] != '[' || json.Unmarshal(v, &items) != nil {
-		b.Wrong(field, invalid.NotList)
-		return nil, false
-	}
-	if len(items) > maxItems {
-		b.Wrong(field, invalid.TooMany, maxItems)
-		return nil, false
-	}
+	items := b.items(field, v, maxItems)
 	for _, item := range items {
 		id, ok := parseID(item)
 		if !ok {
@@ -265,7 +257,49 @@ func (b *Body) IDs(field string, maxItems int) (ids []uint64, ok bool) {
 		ids = append(ids, id)
 	}
 	slices.Sort(ids)
-	return slices.Compact(ids), true
+	return slices.Compact(ids), items != nil
+}
+
+// Objects calls read with each of the up to maxItems objects in a list, which is from Raw. It records the fields in the
+// errors of read under their path, as in "sessions[0].start".
+func (b *Body) Objects(field string, list json.RawMessage, maxItems int, read func(*Body) error) {
+	for i, text := range b.items(field, list, maxItems) {
+		var item Body
+		err := item.parse(text)
+		if err == nil {
+			err = read(&item)
+		}
+		if err == nil {
+			continue
+		}
+		for _, f := range ProblemOf(err).Fields {
+			b.Wrong(strings.TrimSuffix(fmt.Sprintf("%s[%d].%s", field, i, f.Name), "."), f.Code, f.Args...)
+		}
+	}
+}
+
+// items returns the items of a list; nil if it is invalid.
+func (b *Body) items(field string, list json.RawMessage, maxItems int) (items []json.RawMessage) {
+	switch {
+	case list[0] != '[' || json.Unmarshal(list, &items) != nil:
+		b.Wrong(field, invalid.NotList)
+	case len(items) > maxItems:
+		b.Wrong(field, invalid.TooMany, maxItems)
+	default:
+		return items
+	}
+	return nil
+}
+
+// Int returns an integer within bounds; ok is false if it is absent or invalid.
+func (b *Body) Int(field string, lowest, highest int) (n int, ok bool) {
+	v, ok := b.Raw(field)
+	n, err := strconv.Atoi(string(v))
+	if ok && (err != nil || n < lowest || n > highest) {
+		b.Wrong(field, invalid.Range, lowest, highest)
+		return 0, false
+	}
+	return n, ok
 }
 
 // Scaled returns a number times 10^places, see FixedPoint.
@@ -301,14 +335,18 @@ func (b *Body) Time(field string) attendance.Millis {
 	if !ok {
 		return 0
 	}
+	return parseTime(field, s, b.Wrong)
+}
+
+func parseTime(field, s string, wrong func(string, invalid.Code, ...any)) attendance.Millis {
 	t, err := time.Parse(time.RFC3339Nano, s)
 	if err != nil {
-		b.Wrong(field, invalid.NotTime)
+		wrong(field, invalid.NotTime)
 		return 0
 	}
 	m := attendance.MillisOf(t)
 	if m <= 0 || m > attendance.MaxMillis {
-		b.Wrong(field, invalid.OutOfRange)
+		wrong(field, invalid.OutOfRange)
 		return 0
 	}
 	return m

@@ -134,6 +134,12 @@ var meanings = map[Code]meaning{
 	"unknown_token":     {status: http.StatusNotFound, title: "The device token does not exist"},
 	"token_taken":       {status: http.StatusConflict, title: "The secret is taken"},
 	"key_reused":        {status: http.StatusUnprocessableEntity, title: "The idempotency key belongs to another request"},
+	"unknown_fact":      {status: http.StatusNotFound, title: "The entry does not exist"},
+	"fact_changed":      {status: http.StatusConflict, title: "Another request has changed the entry"},
+	"unknown_schedule":  {status: http.StatusUnprocessableEntity, title: "The schedule does not exist"},
+	"schedule_in_use":   {status: http.StatusConflict, title: "The schedule is assigned"},
+	"own_case":          {status: http.StatusForbidden, title: "Another person has to decide about you"},
+	"too_many":          {status: http.StatusConflict, title: "There are too many entries"},
 	"unknown_group":     {status: http.StatusUnprocessableEntity, title: "The group does not exist"},
 }
 

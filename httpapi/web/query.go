@@ -115,6 +115,37 @@ func (q *Query) Day(name string) (d attendance.Day, ok bool) {
 	return d, true
 }
 
+// Dates returns d with the bounds that the parameters date, or from and to, set.
+func (q *Query) Dates(d attendance.Dates) attendance.Dates {
+	from, hasFrom := q.Day("from")
+	to, hasTo := q.Day("to")
+	if hasFrom {
+		d.First = from
+	}
+	if hasTo {
+		d.Last = to
+	}
+	if date, ok := q.Day("date"); ok {
+		d.First, d.Last = date, date
+		if hasFrom || hasTo {
+			q.Wrong("date", invalid.Conflict, "from or to")
+		}
+	}
+	if d.First > d.Last {
+		q.Wrong("from", invalid.After, "to")
+	}
+	return d
+}
+
+// Time returns a time.
+func (q *Query) Time(name string, absent attendance.Millis) attendance.Millis {
+	s := q.Text(name)
+	if s == "" {
+		return absent
+	}
+	return parseTime(name, strings.ReplaceAll(s, " ", "+"), q.Wrong) // the + of an offset is often unescaped
+}
+
 // MaxPages bounds how many pages of the store one request reads when a filter leaves little
 // of each.
 const MaxPages = 25

@@ -3,6 +3,7 @@ package browser_test
 import (
 	"fmt"
 	"math"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -34,7 +35,7 @@ func newPhone(t *testing.T, b *chromium.Browser, base string, user person) *tab 
 
 // receiptColours has the colour of each state of the receipt, as the style sheet names it.
 var receiptColours = map[string]string{
-	"sending": "soft", "accepted": "green", "duplicate": "blue", "waiting": "amber", "recorded": "amber",
+	"sending": "soft", "accepted": "green", "duplicate": "blue", "waiting": "amber", "recorded": "amber", "claimed": "amber",
 }
 
 // awaitReceipt waits until the receipt has a state and its colour.
@@ -183,11 +184,9 @@ func TestOfflineCheckInIsSentLater(t *testing.T) {
 		t.Errorf("offline check-in has a record: %+v", got)
 	}
 	must(t, p.SetOffline(false))
-	p.awaitReceipt("accepted")
-	r := onlyRecord(t, demo, user)
-	if !r.Offline {
-		t.Errorf("record: %+v", r)
-	}
+	p.awaitReceipt("claimed")
+	p.await("document.querySelectorAll('.today li').length === 1")
+	onlyClaim(t, demo, user)
 }
 
 // TestCheckInNeedsNoStorage checks in on a phone that cannot store the check-in. The page must send its form.
@@ -223,5 +222,16 @@ func TestPageOpensOffline(t *testing.T) {
 	demo.restart(t)
 	p.await("document.querySelector('.checkin')?.dataset.user !== '0'")
 	p.await("document.querySelectorAll('.today li').length === 1")
-	onlyRecord(t, demo, user)
+	onlyClaim(t, demo, user)
+}
+
+// onlyClaim fails the test unless a user has one open claim and no record.
+func onlyClaim(t *testing.T, demo *demo, user person) {
+	t.Helper()
+	open, err := demo.admin.List(within(t, 20*time.Second), "/api/v1/reviews", url.Values{"all": {"true"}, "consistency": {"strong"}})
+	must(t, err)
+	claims := strings.Count(fmt.Sprintf("%s", open), fmt.Sprintf(`"waits_for":"claim","user_id":%d,`, user.ID))
+	if records := demo.records(t, user); claims != 1 || len(records) != 0 {
+		t.Errorf("%s has %d claims and the records %+v", user.Name, claims, records)
+	}
 }

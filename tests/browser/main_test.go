@@ -263,7 +263,6 @@ type record struct {
 	Longitude     *float64 `json:"longitude"`
 	Accuracy      *float64 `json:"accuracy_m"`
 	LocationError string   `json:"location_error"`
-	Offline       bool     `json:"offline"`
 }
 
 // tab is a page that fails the test when the page has an error.

@@ -156,7 +156,7 @@ func TestReceiptsAreAccessible(t *testing.T) {
 	p.awaitReceipt("waiting")
 	p.checkAccessibility(script, "the receipt waiting")
 	must(t, p.SetOffline(false))
-	p.awaitReceipt("accepted")
+	p.awaitReceipt("claimed")
 }
 
 func TestPrintIsBlackAndHasNoControls(t *testing.T) {

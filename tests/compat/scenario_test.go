@@ -135,7 +135,8 @@ func (w *writer) meta() (m store.Meta) {
 
 // scenario applies the scenario to an empty state, with entries of a level, and returns the log.
 func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
-	w := &writer{t: t, machine: m, level: level, now: springForward - 19*hour, index: 2, term: 1} // 1 and 2 are raft's own
+	// The older parts have offline check-ins, which SchoolDayLevel decides differently.
+	w := &writer{t: t, machine: m, level: min(level, attendance.RetentionLevel), now: springForward - 19*hour, index: 2, term: 1} // 1 and 2 are raft's own
 	w.people()
 	w.housekeeping()
 	w.applyAgain(5)
@@ -156,6 +157,10 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	}
 	if level >= attendance.RetentionLevel {
 		w.deletions()
+	}
+	if level >= attendance.SchoolDayLevel {
+		w.level = level
+		w.schoolDay()
 	}
 	return w.log
 }
@@ -561,4 +566,39 @@ func (w *writer) deletions() {
 		w.mustDo(system, "", attendance.Prune{})
 	}
 	erase("Pindah")
+}
+
+// schoolDay covers facts, check-ins at their own time, and days of deactivation.
+func (w *writer) schoolDay() {
+	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
+	today, _ := berlin.Day(w.now)
+	dates, hours := attendance.Dates{First: today, Last: today + 1}, []attendance.Hours{attendance.NewHours(420, 855)}
+	from := func(since attendance.Day) attendance.Schedule {
+		return attendance.Schedule{Name: "Pagi", Versions: []attendance.Version{{Since: since, Week: attendance.Week{hours}}}}
+	}
+	assign := attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, GroupID: 1, Period: today.Onwards()}}
+	w.mustReject(admin, "", assign, attendance.UnknownSchedule)
+	change := attendance.PutFact{ID: 1, Content: from(today + 7)}
+	change.Seq = w.mustDo(admin, "schedule", attendance.PutFact{Content: from(today)}).Seq
+	w.mustDo(admin, "", assign)
+	remove := attendance.DeleteFact{Kind: attendance.ScheduleFact, ID: 1, Seq: w.mustDo(admin, "", change).Seq}
+	w.mustReject(admin, "", change, attendance.FactChanged)
+	w.mustReject(admin, "", remove, attendance.ScheduleInUse)
+	remove.Since = today + 7
+	w.mustDo(admin, "", remove)
+	w.mustDo(admin, "", attendance.PutFact{Content: attendance.SpecialDay{Name: "Ujian", Dates: dates, Sessions: hours, KeepDaysOff: true}})
+	w.mustDo(user(3), "", attendance.PutFact{Content: attendance.Note{UserID: 3, Dates: dates, Code: attendance.Sick, State: attendance.Requested, Text: "demam"}})
+	fix := attendance.PutFact{Content: attendance.Correction{UserID: 3, Day: today, Session: 1, Code: attendance.Late, Reason: "kartu"}}
+	w.mustReject(user(3), "", fix, attendance.OwnCase)
+	remove = attendance.DeleteFact{Kind: attendance.CorrectionFact, ID: 1, Seq: w.mustDo(admin, "", fix).Seq}
+	w.mustDo(admin, "remove", remove)
+	w.mustReject(admin, "", remove, attendance.UnknownFact)
+
+	stored := attendance.CheckIn{UserID: 3, Kind: attendance.In, Offline: true, ClientTime: w.now - hour}
+	w.propose(device(1), "", stored, attendance.AcceptedStatus, attendance.NoReason)
+	stored.ClientTime -= hour
+	w.propose(user(3), "", stored, attendance.ReviewStatus, attendance.OfflineClaim)
+	claim := w.propose(user(3), "", stored, attendance.ReviewStatus, attendance.OfflineClaim).Seq
+	w.propose(admin, "", attendance.Resolve{Seq: claim, Accept: true}, attendance.AcceptedStatus, attendance.NoReason)
+	w.mustDo(admin, "", attendance.PutUser{UserID: 5, Active: new(true)})
 }

@@ -27,6 +27,8 @@ func TestErasureReachesTheExport(t *testing.T) {
 				},
 				attendance.CheckIn{UserID: user, Kind: attendance.In, Location: home, Offline: true, ClientTime: 1},
 				attendance.Resolve{Seq: school.Seq() + 2, Note: "zulaikha was ill"},
+				attendance.CheckIn{UserID: user, Kind: attendance.In, Location: home},
+				attendance.PutFact{Content: attendance.Correction{UserID: user, Day: 1, Session: 1, Reason: "zulaikha", Text: "zulaikha"}},
 				attendance.DeactivateUser{UserID: user},
 			)
 			must(t, err)
@@ -41,7 +43,7 @@ func TestErasureReachesTheExport(t *testing.T) {
 			must(t, err)
 			r.waitForAll()
 			r.wantEqual()
-			if after := queryCount(t, db, personal); before != 6 || after != 0 {
+			if after := queryCount(t, db, personal); before != 8 || after != 0 {
 				t.Errorf("%d rows with personal data, then %d", before, after)
 			}
 		})

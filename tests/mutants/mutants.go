@@ -111,7 +111,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "queued-tap-rejected", breaks: "a queued check-in of an unknown user is rejected, and a live one needs review",
-		edits: []edit{{checkin, "if b.Recorded {", "if !b.Recorded {"}},
+		edits: []edit{{checkin, "if b.Recorded || tap.OwnTime {", "if !b.Recorded {"}},
 		pkgs:  fsmTests,
 	},
 
@@ -396,6 +396,23 @@ var mutants = []mutant{
 		name: "gap-kept", breaks: "a log accepts nothing after a snapshot was installed",
 		edits: []edit{{logs, "if last > 0 && logs[0].Index > last+1 {", "if last == 0 && logs[0].Index == 0 {"}},
 		pkgs:  logTests, run: "TestCrashKeepsTheLog",
+	},
+
+	// Facts and claims.
+	{
+		name: "phone-trusted", breaks: "the time of a phone makes a record without a person",
+		edits: []edit{{"fsm/checkin.go", "== attendance.DevicePrincipal", "!= attendance.SystemPrincipal"}},
+		pkgs:  fsmTests, run: "TestMachineMatchesModel",
+	},
+	{
+		name: "fact-overwritten", breaks: "a change replaces a version that its sender has not seen",
+		edits: []edit{{"fsm/fact.go", "f.Seq != seq", "f.Seq < seq"}},
+		pkgs:  fsmTests, run: "TestChangeNeedsTheLatestVersionOfAFact",
+	},
+	{
+		name: "letters-below-floor", breaks: "a deletion that was stopped removes letters",
+		edits: []edit{{"store/register.go", "FirstSeq == 1 {", "FirstSeq == 0 {"}},
+		pkgs:  fsmTests, run: "TestCorrectionStopsADeletionThatHasStarted",
 	},
 
 	// Members.

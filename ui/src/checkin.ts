@@ -85,8 +85,8 @@ Alpine.data("checkin", () => ({
     const show = (): void => {
       if (!current) return;
       const d = (current.answer ?? {}) as Decision;
-      const at = d.attendance?.first_seen_at ?? d.received_at;
-      look(current.body.type, lookOf(current, sending), at ? clock.short(Date.parse(at)) : "");
+      const at = d.attendance?.first_seen_at ?? d.received_at ?? current.body.client_time;
+      look(current.body.type, lookOf(current, sending), clock.short(Date.parse(at)));
       this.code = current.key;
       // The phone's clock measured the time; the steps show the server's.
       const madeAt = clock.now(performance.now()) - (Date.now() - current.madeAt);
@@ -138,7 +138,8 @@ Alpine.data("checkin", () => ({
       const type = form.dataset["kind"] as Body["type"];
       if (sending) return;
       const reachable = navigator.onLine && (connected || performance.now() - lastResponse < recent);
-      const body: Body = { type, client_time: new Date().toISOString(), ...locationOf(place, Date.now()) };
+      const now = new Date(Date.now() + profile.ahead); // a claim counts at this time, and the phone's clock may be wrong
+      const body: Body = { type, client_time: now.toISOString(), ...locationOf(place, Date.now()) };
       if (!reachable) body.offline = true;
       sending = reachable;
       progress.clear();

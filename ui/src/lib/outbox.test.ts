@@ -26,7 +26,7 @@ let timers: Array<() => void>;
 let states: string[];
 let stored: boolean; // whether each check-in was on disk when it was sent
 
-function page(): Outbox {
+function page(later = 0): Outbox {
   return new Outbox(
     {
       store: disk,
@@ -37,7 +37,7 @@ function page(): Outbox {
         if (reply === "lost") throw new TypeError("network");
         return { retryAfter: 0, answer: undefined, ...reply };
       },
-      now: () => Date.UTC(2026, 10, 23) + sent.length,
+      now: () => Date.UTC(2026, 10, 23) + later + sent.length,
       random: () => 0.5,
       exclusive: (work) => work(),
       changed: (checkIn) => states.push(checkIn.state),
@@ -131,4 +131,23 @@ test("the status of a response decides whether a check-in is sent again", () => 
   for (const status of [0, 302, 401, 408, 429, 500, 502, 503, 504]) expect(outcome(status)).toBe("later");
   for (const status of [400, 403, 404, 413, 415]) expect(outcome(status)).toBe("refused");
   expect(outcome(202)).toBe("recorded");
+});
+
+test("a check-in that has waited is sent as offline, beside a later one of the same type", async () => {
+  await page().add(body);
+  await settled();
+  replies = [{ status: 202, answer: { status: "review" } }, { status: 201 }];
+  await page(6 * 3_600_000).add(body);
+  await settled();
+  expect(sent.map((c) => c.body.offline)).toEqual([undefined, true, undefined]);
+  expect(new Set(sent.map((c) => c.key)).size).toBe(2);
+});
+
+test("a check-in whose response was lost long ago gets its first decision", async () => {
+  await page().add(body);
+  await settled();
+  replies = [{ status: 422, answer: { code: "key_reused" } }, { status: 201 }];
+  await page(60_000).drain();
+  expect(sent.map((c) => c.body.offline)).toEqual([undefined, true, false]);
+  expect(states).toEqual(["waiting", "decided"]);
 });

@@ -8,7 +8,7 @@ import { wait } from "./backoff";
 import type { Location } from "./place";
 import { ulid } from "./ulid";
 
-/** Body is the body of the request. It never changes once it is stored, because the key stands for it. */
+/** Body is the body of the request. The key stands for it, so only `offline` may change: see deliver. */
 export interface Body extends Location {
   type: "in" | "out";
   client_time: string;
@@ -51,6 +51,8 @@ export interface Deps {
 }
 
 const maxWait = 60_000;
+const maxDelay = 30_000; // after it, a check-in is sent as one that was made offline
+const repeatWithin = 5 * 60_000; // a later check-in may be for another session
 
 export class Outbox {
   private failed = 0;
@@ -60,16 +62,16 @@ export class Outbox {
   constructor(private readonly deps: Deps, private readonly owner: number) {}
 
   /**
-   * add stores a check-in and starts to send it. If one of the same type is still
+   * add stores a check-in and starts to send it. If a recent one of the same type is still
    * waiting, add returns that one and stores nothing.
    */
   async add(body: Body): Promise<CheckIn> {
-    const waiting = (await this.undecided()).find((c) => c.body.type === body.type && c.state === "waiting");
+    const now = this.deps.now();
+    const waiting = (await this.undecided()).find((c) => c.body.type === body.type && c.state === "waiting" && now - c.madeAt < repeatWithin);
     if (waiting) {
       void this.drain();
       return waiting;
     }
-    const now = this.deps.now();
     const checkIn: CheckIn = { key: ulid(now), owner: this.owner, body, madeAt: now, tries: 0, state: "waiting", status: 0 };
     await this.deps.store.put(checkIn);
     this.deps.changed(checkIn);
@@ -114,7 +116,7 @@ export class Outbox {
       checkIn.tries += 1;
       await this.deps.store.put(checkIn);
       try {
-        reply = await this.deps.send(checkIn);
+        reply = await this.deliver(checkIn);
       } catch {
         return this.retry(0);
       }
@@ -128,6 +130,18 @@ export class Outbox {
       await this.finish(checkIn, state, reply.answer);
       if (state === "recorded") this.retry(2000); // the stream may be down
     }
+  }
+
+  /**
+   * deliver sends a check-in. If it has waited, it is marked as offline, or else its delivery would count as the arrival.
+   * If an earlier attempt did reach the server, the key belongs to the unmarked body, which then gets the decision.
+   */
+  private async deliver(checkIn: CheckIn): ReturnType<Deps["send"]> {
+    if (checkIn.state === "waiting" && this.deps.now() - checkIn.madeAt > maxDelay) checkIn.body = { ...checkIn.body, offline: true };
+    const reply = await this.deps.send(checkIn);
+    if (!checkIn.body.offline || (reply.answer as { code?: unknown } | undefined)?.code !== "key_reused") return reply;
+    checkIn.body = { ...checkIn.body, offline: false };
+    return this.deps.send(checkIn);
   }
 
   private async finish(checkIn: CheckIn, state: State, answer: unknown): Promise<void> {

@@ -4,6 +4,7 @@ import type { CheckIn } from "./outbox";
 /** Decision has the fields that are read from the response to POST /checkins. */
 export interface Decision {
   status?: string;
+  reason?: string;
   received_at?: string;
   attendance?: { timestamp: string; first_seen_at: string; seq: number };
   sync?: { index: number; seq: number };
@@ -11,7 +12,7 @@ export interface Decision {
 
 const decisions = ["accepted", "duplicate", "review", "rejected"] as const;
 
-export type Look = (typeof decisions)[number] | "sending" | "recorded" | "waiting" | "refused";
+export type Look = (typeof decisions)[number] | "claimed" | "sending" | "recorded" | "waiting" | "refused";
 
 /** decisionOf returns the decision of an answer; undefined while there is none. */
 export function decisionOf(answer: unknown): (typeof decisions)[number] | undefined {
@@ -22,6 +23,7 @@ export function decisionOf(answer: unknown): (typeof decisions)[number] | undefi
 export function lookOf(checkIn: CheckIn, sending: boolean): Look {
   if (checkIn.state === "waiting") return sending ? "sending" : "waiting";
   if (checkIn.state !== "decided") return checkIn.state;
+  if ((checkIn.answer as Decision | undefined)?.reason === "offline_claim") return "claimed";
   return decisionOf(checkIn.answer) ?? "recorded";
 }
 

@@ -1,0 +1,95 @@
+package eventjson
+
+import "hadir/attendance"
+
+// AppendFact appends the JSON object of a fact, as the API and the events about it have it.
+func AppendFact(dst []byte, f attendance.Fact) []byte {
+	w := writer{dst}
+	w.open()
+	w.uint("id", f.ID)
+	w.uint("seq", f.Seq)
+	if user := f.Subject(); user != 0 {
+		w.uint("user_id", user)
+	}
+	switch c := f.Content.(type) {
+	case attendance.Schedule:
+		w.schedule(c)
+	case attendance.Assignment:
+		w.assignment(c)
+	case attendance.SpecialDay:
+		w.specialDay(c)
+	case attendance.Note:
+		w.note(c)
+	case attendance.Correction:
+		w.correction(c)
+	}
+	w.close()
+	return w.b
+}
+
+func (w *writer) schedule(s attendance.Schedule) {
+	w.string("name", s.Name)
+	objects(w, "versions", s.Versions, func(v attendance.Version) {
+		w.string("since", v.Since.String())
+		w.name("week")
+		list(w, v.Week[:], w.sessions)
+	})
+}
+
+func (w *writer) sessions(sessions []attendance.Hours) {
+	list(w, sessions, func(h attendance.Hours) {
+		w.open()
+		w.string("start", h.Start.String())
+		w.int("tolerance", int64(h.Tolerance))
+		w.string("absent_from", h.AbsentFrom.String())
+		w.string("end", h.End.String())
+		w.int("opens", int64(h.Opens))
+		w.int("closes", int64(h.Closes))
+		w.int("early_tolerance", int64(h.EarlyTolerance))
+		w.close()
+	})
+}
+
+func (w *writer) assignment(a attendance.Assignment) {
+	w.string("to", a.To().String())
+	if a.GroupID != 0 {
+		w.uint("group_id", a.GroupID)
+	}
+	w.uint("schedule_id", a.ScheduleID)
+	w.period(a.Period)
+}
+
+func (w *writer) specialDay(s attendance.SpecialDay) {
+	w.string("name", s.Name)
+	w.dates(s.Dates)
+	w.ids("groups", s.Groups)
+	w.string("kind", s.Effect())
+	w.name("sessions")
+	w.sessions(s.Sessions)
+	w.bool("keep_days_off", s.KeepDaysOff)
+}
+
+func (w *writer) note(n attendance.Note) {
+	w.dates(n.Dates)
+	w.uint("session", uint64(n.Session))
+	w.string("code", n.Code.String())
+	w.string("state", n.State.String())
+	w.string("text", n.Text)
+}
+
+func (w *writer) correction(c attendance.Correction) {
+	w.string("date", c.Day.String())
+	w.uint("session", uint64(c.Session))
+	w.string("in", c.In.String())
+	w.string("out", c.Out.String())
+	if c.Code != 0 {
+		w.string("code", c.Code.String())
+	}
+	w.string("reason", c.Reason)
+	w.string("text", c.Text)
+}
+
+func (w *writer) dates(d attendance.Dates) {
+	w.string("first", d.First.String())
+	w.string("last", d.Last.String())
+}

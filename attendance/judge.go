@@ -1,0 +1,362 @@
+package attendance
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Facts are what the letters of one person depend on.
+type Facts struct {
+	Zone    Zone
+	Groups  map[uint64]Periods // days of membership, by group
+	Entered []Fact             // about the person, the site and any group; ascending by Seq
+	Records []Sighting
+	Claims  []Claim // ascending by time
+}
+
+// Sighting is the time of an arrival or a departure.
+type Sighting struct {
+	Kind    Kind
+	At      Millis
+	Offline bool
+}
+
+// Claim is a check-in that a phone made without a connection, until a person accepts or rejects it.
+type Claim struct {
+	Seq       uint64 // of its event
+	Kind      Kind
+	At        Millis // by the phone's clock
+	Delivered Millis
+}
+
+// Judge returns the letters of a person on a day; docs/school-day.md has the rules. All facts count, also those after
+// asOf, which only decides whether a deadline has passed.
+func Judge(f Facts, day Day, asOf Millis) Verdict {
+	if !f.IsMember(day) {
+		return Verdict{}
+	}
+	j := newJudge(&f, day, asOf)
+	seen, doubted := j.admitClaims()
+	v := Verdict{Marks: j.marks(seen)}
+	for _, c := range doubted {
+		for i, m := range j.marks(with(seen, In, c.At)) {
+			if m.Code != v.Marks[i].Code {
+				v.Marks[i].Flags |= ClaimPending
+				v.Pending = append(v.Pending, c.Seq)
+			}
+		}
+	}
+	if i := slices.IndexFunc(v.Marks, func(m Mark) bool { return m.Code == NotYet }); i >= 0 {
+		v.NextChange = f.Zone.At(day, j.today[i].AbsentFrom)
+	}
+	return v
+}
+
+// NeedsPerson reports whether a person has to decide a claim for a day: it would change a letter, or there is no
+// schedule to judge it by. f must cover the two adjacent days, too.
+func (f *Facts) NeedsPerson(claim uint64, day Day) bool {
+	if !f.IsMember(day) || f.Version(day) == nil {
+		return true
+	}
+	return slices.ContainsFunc([]Day{day, day - 1, day + 1}, func(d Day) bool {
+		return slices.Contains(Judge(*f, d, 0).Pending, claim)
+	})
+}
+
+// IsMember reports whether the person is a member of some group on a day.
+func (f *Facts) IsMember(day Day) bool {
+	for _, days := range f.Groups {
+		if days.Overlaps(day.Only()) {
+			return true
+		}
+	}
+	return false
+}
+
+// InAny reports whether the person is a member of one of the groups on a day.
+func (f *Facts) InAny(day Day, groups ...uint64) bool {
+	return slices.ContainsFunc(groups, func(g uint64) bool { return f.Groups[g].Overlaps(day.Only()) })
+}
+
+// Version returns the version of the schedule that applies to the person on a day, or nil. The assignment with the
+// highest target wins, then the one that begins last, then the one that was entered last.
+func (f *Facts) Version(day Day) (version *Version) {
+	var best Assignment
+	for _, fact := range f.Entered {
+		a, ok := fact.Content.(Assignment)
+		if !ok || !a.Has(day) || (a.GroupID != 0 && !f.InAny(day, a.GroupID)) {
+			continue
+		}
+		wins := cmp.Or(cmp.Compare(a.To(), best.To()), cmp.Compare(a.Since, best.Since)) >= 0
+		if v := f.schedule(a.ScheduleID).On(day); wins && v != nil {
+			best, version = a, v
+		}
+	}
+	return version
+}
+
+func (f *Facts) schedule(id uint64) Schedule {
+	for _, fact := range f.Entered {
+		if s, ok := fact.Content.(Schedule); ok && fact.ID == id {
+			return s
+		}
+	}
+	return Schedule{}
+}
+
+// Sessions returns the sessions of the person on a day. Special days replace those of the week in the order of their
+// entry, first those for all and then those for groups.
+func (f *Facts) Sessions(day Day) (sessions []Hours) {
+	if v := f.Version(day); v != nil {
+		sessions = v.Week[day.Weekday()]
+	}
+	for _, target := range []Target{ToSite, ToGroup} {
+		for _, fact := range f.Entered {
+			s, ok := fact.Content.(SpecialDay)
+			if !ok || !s.Days().Has(day) || (s.KeepDaysOff && len(sessions) == 0) {
+				continue
+			}
+			if (target == ToSite && len(s.Groups) == 0) || (target == ToGroup && f.InAny(day, s.Groups...)) {
+				sessions = s.Sessions
+			}
+		}
+	}
+	return sessions
+}
+
+// Reach returns the days whose records and claims can matter during a period. They are more if a session is open at
+// midnight.
+func (f *Facts) Reach(p Period) Period {
+	for day := p.Since - 1; day <= p.Until; day++ {
+		for _, h := range f.Sessions(day) {
+			if h.Start+h.Opens < 0 || h.End+h.Closes >= DayMinutes {
+				return p.Widen(2)
+			}
+		}
+	}
+	return p
+}
+
+// judge decides one day. Its minutes count from the midnight that begins that day.
+type judge struct {
+	*Facts
+	day   Day
+	asOf  Millis
+	today []Hours
+	near  []session // of the day before, the day and the day after, in order
+	first int       // index in near of the first session of the day
+}
+
+// session is a session on the day that begins at midnight.
+type session struct {
+	Hours
+	midnight Minute
+}
+
+func (s session) starts() Minute { return s.midnight + s.Start }
+func (s session) opens() Minute  { return s.starts() + s.Opens }
+func (s session) ends() Minute   { return s.midnight + s.End }
+func (s session) closes() Minute { return s.ends() + s.Closes }
+
+func newJudge(f *Facts, day Day, asOf Millis) judge {
+	j := judge{Facts: f, day: day, asOf: asOf, near: make([]session, 0, 3)}
+	for d := day - 1; d <= day+1; d++ {
+		sessions := f.Sessions(d)
+		if d == day {
+			j.today, j.first = sessions, len(j.near)
+		}
+		for _, h := range sessions {
+			j.near = append(j.near, session{h, Minute(d-day) * DayMinutes})
+		}
+	}
+	return j
+}
+
+// minute returns the minute on the wall clock at t.
+func (j *judge) minute(t Millis) Minute {
+	const far = 10 // days; keeps the result from overflowing
+	day, minute := j.Zone.Day(t)
+	return Minute(min(max(day-j.day, -far), far))*DayMinutes + Minute(minute)
+}
+
+// admitClaims returns the records with the claims that count without a person, and the other claims.
+func (j *judge) admitClaims() (seen []Sighting, doubted []Claim) {
+	seen = j.Records
+	for _, c := range j.Claims {
+		if c.Kind == Out || j.isHarmless(c, seen) {
+			seen = with(seen, c.Kind, c.At)
+		} else {
+			doubted = append(doubted, c)
+		}
+	}
+	return seen, doubted
+}
+
+// isHarmless reports whether a false claim would gain no letter: a check-in at its delivery would be the arrival for
+// the same session, with the same code.
+func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
+	claimed, delivered := j.marks(with(seen, In, c.At)), j.marks(with(seen, In, c.Delivered))
+	for i, m := range j.marks(seen) {
+		if claimed[i].ArrivedAt != m.ArrivedAt {
+			return delivered[i].ArrivedAt != m.ArrivedAt && delivered[i].Code == claimed[i].Code
+		}
+	}
+	return true
+}
+
+// with returns a copy of seen with a claimed time.
+func with(seen []Sighting, kind Kind, at Millis) []Sighting {
+	return append(slices.Clip(seen), Sighting{kind, at, true})
+}
+
+// stay has the first arrival and the last departure of a session; zero for none.
+type stay struct{ in, out Sighting }
+
+func (s *stay) add(x Sighting) {
+	switch {
+	case x.Kind == In && (s.in.At == 0 || x.At < s.in.At):
+		s.in = x
+	case x.Kind == Out && x.At > s.out.At:
+		s.out = x
+	}
+}
+
+func (s stay) mark(code Code) Mark {
+	m := Mark{Code: code, ArrivedAt: s.in.At, LeftAt: s.out.At}
+	if s.in.Offline || s.out.Offline {
+		m.Flags = Offline
+	}
+	return m
+}
+
+// marks returns the marks of the day if exactly these sightings count.
+func (j *judge) marks(seen []Sighting) []Mark {
+	if len(j.today) == 0 {
+		var all stay
+		for _, x := range seen {
+			if day, _ := j.Zone.Day(x.At); day == j.day {
+				all.add(x)
+			}
+		}
+		return []Mark{all.mark(NoSchool)}
+	}
+	stays := make([]stay, len(j.near))
+	for _, x := range seen {
+		if i := j.sessionOfArrival(j.minute(x.At)); x.Kind == In && i >= 0 {
+			stays[i].add(x)
+		}
+	}
+	for _, x := range seen {
+		if i := j.sessionOfDeparture(j.minute(x.At), stays); x.Kind == Out && i >= 0 {
+			stays[i].add(x)
+		}
+	}
+	marks := make([]Mark, len(j.today))
+	for i, h := range j.today {
+		marks[i] = j.mark(uint8(i+1), h, stays[j.first+i])
+	}
+	return marks
+}
+
+// sessionOfArrival returns the index of the open session that starts nearest, else of the next one on the same day,
+// else −1.
+func (j *judge) sessionOfArrival(at Minute) int {
+	distance := func(s session) Minute { return max(at-s.starts(), s.starts()-at) }
+	best := -1
+	for i, s := range j.near {
+		if s.opens() <= at && at <= s.ends() && (best < 0 || distance(s) < distance(j.near[best])) {
+			best = i
+		}
+	}
+	if best >= 0 {
+		return best
+	}
+	return slices.IndexFunc(j.near, func(s session) bool { return s.midnight <= at && at < s.starts() })
+}
+
+// sessionOfDeparture returns the index of the latest open session to which the person had come, else of the latest open
+// one, else −1.
+func (j *judge) sessionOfDeparture(at Minute, stays []stay) int {
+	latest := -1
+	for i, s := range slices.Backward(j.near) {
+		if at < s.opens() || at > s.closes() {
+			continue
+		}
+		if came := stays[i].in.At; came != 0 && j.minute(came) < at {
+			return i
+		}
+		latest = max(latest, i)
+	}
+	return latest
+}
+
+// mark returns the mark of the session with a number.
+func (j *judge) mark(number uint8, h Hours, s stay) Mark {
+	fix, excuse := j.rulings(number)
+	s = stay{j.override(s.in, fix.In), j.override(s.out, fix.Out)}
+	m := s.mark(fix.Code)
+	late := j.minute(m.ArrivedAt) - h.Start
+	switch {
+	case fix.Code != 0:
+	case m.ArrivedAt != 0:
+		m.Code = Present
+		if late > h.Tolerance {
+			m.Code = Late
+		}
+		j.flagStay(&m, h, excuse)
+	case excuse != 0:
+		m.Code = excuse
+	case j.asOf < j.Zone.At(j.day, h.AbsentFrom):
+		m.Code = NotYet
+	default:
+		m.Code = Absent
+	}
+	if m.Code == Late && m.ArrivedAt != 0 {
+		m.Late = max(late, 0)
+	}
+	if fix != (Correction{}) {
+		m.Flags |= Corrected
+	}
+	return m
+}
+
+// flagStay adds the flags of a person who has arrived.
+func (j *judge) flagStay(m *Mark, h Hours, excuse Code) {
+	switch early := h.End - j.minute(m.LeftAt); {
+	case m.LeftAt != 0 && early > h.EarlyTolerance:
+		m.LeftEarly = early
+		m.Flags |= LeftEarly
+	case m.LeftAt == 0 && j.minute(j.asOf) > h.End+h.Closes:
+		m.Flags |= NoCheckOut
+	}
+	if excuse != 0 {
+		m.Flags |= CameAlthoughExcused
+	}
+}
+
+// rulings returns the latest correction of a session, and the code of its latest approved note; zero for none.
+func (j *judge) rulings(number uint8) (fix Correction, excuse Code) {
+	for _, fact := range j.Entered {
+		switch c := fact.Content.(type) {
+		case Correction:
+			if c.Day == j.day && c.Session == number {
+				fix = c
+			}
+		case Note:
+			if c.State == Approved && c.Days().Has(j.day) && (c.Session == 0 || c.Session == number) {
+				excuse = c.Code
+			}
+		}
+	}
+	return fix, excuse
+}
+
+func (j *judge) override(x Sighting, o Override) Sighting {
+	switch {
+	case !o.Set:
+		return x
+	case o.At == NoTime:
+		return Sighting{}
+	}
+	return Sighting{At: j.Zone.At(j.day, o.At)}
+}

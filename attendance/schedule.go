@@ -1,0 +1,237 @@
+package attendance
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"hadir/attendance/invalid"
+)
+
+// Minute is a time on the wall clock in minutes after the midnight that begins a day, or a number of minutes. It passes
+// 24:00 in the following night.
+type Minute int32
+
+// DayMinutes is the length of a day on the wall clock.
+const DayMinutes Minute = 24 * 60
+
+// String returns the time, such as "07:00" or "31:00".
+func (m Minute) String() string { return fmt.Sprintf("%02d:%02d", m/60, m%60) }
+
+// ParseMinute is the inverse of String for 00:00 … 47:59.
+func ParseMinute(s string) (Minute, bool) {
+	var hour, minute uint8
+	_, err := fmt.Sscanf(s, "%d:%d", &hour, &minute)
+	m := Minute(hour)*60 + Minute(minute)
+	return m, err == nil && m.String() == s && m < 2*DayMinutes
+}
+
+// Limits of schedules and special days.
+const (
+	MaxSessions      = 2   // of a day
+	MaxVersions      = 200 // of a schedule
+	MaxSpecialGroups = 200
+
+	maxMargin = DayMinutes / 2 // of Opens and Closes
+)
+
+// Hours are the times of one session of a school day.
+type Hours struct {
+	Start, AbsentFrom, End Minute
+
+	Tolerance      Minute // an arrival up to Start + Tolerance is on time
+	EarlyTolerance Minute // a departure from End − EarlyTolerance on is on time
+	Opens          Minute // check-ins belong to the session from Start + Opens on; at most 0
+	Closes         Minute // departures belong to it up to End + Closes
+}
+
+// NewHours returns a session with the usual tolerances.
+func NewHours(start, end Minute) Hours {
+	return Hours{Start: start, AbsentFrom: min(start+60, end), End: end, Tolerance: 10, Opens: -90, Closes: 240}
+}
+
+// Check returns an invalid.Field for the first value that is out of range.
+func (h Hours) Check() error {
+	return cmp.Or(
+		checkRange("start", h.Start, 0, DayMinutes-1),
+		checkRange("end", h.End, h.Start+1, h.Start+DayMinutes),
+		checkRange("absent_from", h.AbsentFrom, h.Start, h.End),
+		checkRange("tolerance", int32(h.Tolerance), 0, int32(DayMinutes)),
+		checkRange("early_tolerance", int32(h.EarlyTolerance), 0, int32(DayMinutes)),
+		checkRange("opens", int32(h.Opens), -int32(maxMargin), 0),
+		checkRange("closes", int32(h.Closes), 0, int32(maxMargin)),
+	)
+}
+
+func checkRange[T cmp.Ordered](field string, v, lowest, highest T) error {
+	if v < lowest || v > highest {
+		return invalid.New(field, invalid.Range, lowest, highest)
+	}
+	return nil
+}
+
+func (h *Hours) canon(c codec) {
+	for _, m := range []*Minute{&h.Start, &h.AbsentFrom, &h.End, &h.Tolerance, &h.EarlyTolerance, &h.Opens, &h.Closes} {
+		c.fields((*int32)(m))
+	}
+}
+
+func checkSessions(field string, sessions []Hours) error {
+	if len(sessions) > MaxSessions {
+		return invalid.New(field, invalid.TooMany, MaxSessions)
+	}
+	for i, h := range sessions {
+		if err := h.Check(); err != nil {
+			return err
+		}
+		if i > 0 && h.Start < sessions[i-1].End {
+			return invalid.New(field, invalid.SessionOrder)
+		}
+	}
+	return nil
+}
+
+// Week has the sessions of each weekday, Monday first.
+type Week [7][]Hours
+
+// Weekday returns the index of the day in a Week.
+func (d Day) Weekday() int { return (int(d)%7 + 10) % 7 } // day 0 is a Thursday
+
+// Version is the week of a schedule from a day on, until the next version.
+type Version struct {
+	Since Day
+	Week  Week
+}
+
+func (v *Version) canon(c codec) {
+	c.fields((*int32)(&v.Since))
+	for i := range v.Week {
+		items(c, &v.Week[i], MaxSessions, (*Hours).canon)
+	}
+}
+
+// Schedule is a named week with its history. It applies to people through an Assignment.
+type Schedule struct {
+	Name     string
+	Versions []Version // ascending by Since
+}
+
+// On returns the version that applies on a day, or nil before the first.
+func (s Schedule) On(day Day) *Version {
+	for i := len(s.Versions) - 1; i >= 0; i-- {
+		if s.Versions[i].Since <= day {
+			return &s.Versions[i]
+		}
+	}
+	return nil
+}
+
+// With returns the schedule with the name and the versions of a change. Its versions of other days stay.
+func (s Schedule) With(change Schedule) Schedule {
+	all := slices.Concat(change.Versions, s.Versions)
+	slices.SortStableFunc(all, func(a, b Version) int { return cmp.Compare(a.Since, b.Since) })
+	return Schedule{change.Name, slices.CompactFunc(all, func(a, b Version) bool { return a.Since == b.Since })}
+}
+
+// Without returns the schedule without the version that begins on a day.
+func (s Schedule) Without(since Day) Schedule {
+	return Schedule{s.Name, slices.DeleteFunc(slices.Clone(s.Versions), func(v Version) bool { return v.Since == since })}
+}
+
+func (s Schedule) check() error {
+	if len(s.Versions) > 1 {
+		return errors.New("a command has at most one version of a schedule")
+	}
+	err := CheckName(s.Name)
+	for _, v := range s.Versions {
+		err = cmp.Or(err, CheckDay("since", v.Since))
+		for _, sessions := range v.Week {
+			err = cmp.Or(err, checkSessions("week", sessions))
+		}
+	}
+	return err
+}
+
+func (s Schedule) canon(c codec) Content {
+	c.fields(&s.Name)
+	items(c, &s.Versions, MaxVersions, (*Version).canon)
+	return s
+}
+
+// Target is to whom a schedule is assigned. A higher one takes precedence.
+type Target uint8
+
+// The targets.
+const (
+	ToSite Target = iota + 1
+	ToGroup
+	ToPerson
+)
+
+// String returns the name used in the API.
+func (t Target) String() string { return nameOf(targetNames, t) }
+
+var targetNames = map[Target]string{ToSite: "site", ToGroup: "group", ToPerson: "person"}
+
+// Assignment applies a schedule to a user, to the members of a group or, without either, to the site.
+type Assignment struct {
+	ScheduleID, GroupID, UserID uint64
+	Period
+}
+
+// To returns the target.
+func (a Assignment) To() Target {
+	switch {
+	case a.UserID != 0:
+		return ToPerson
+	case a.GroupID != 0:
+		return ToGroup
+	}
+	return ToSite
+}
+
+func (a Assignment) check() error {
+	switch {
+	case a.ScheduleID == 0:
+		return invalid.New("schedule_id", invalid.Missing)
+	case a.GroupID != 0 && a.UserID != 0:
+		return invalid.New("group_id", invalid.Conflict, "user_id")
+	}
+	return cmp.Or(CheckDay("since", a.Since), checkRange("until", a.Until, a.Since+1, Forever))
+}
+
+func (a Assignment) canon(c codec) Content {
+	c.fields(&a.ScheduleID, &a.GroupID, &a.UserID, (*int32)(&a.Since), (*int32)(&a.Until))
+	return a
+}
+
+// SpecialDay replaces the sessions of the week on some days.
+type SpecialDay struct {
+	Name string
+	Dates
+	Groups      []uint64 // ascending; empty for all
+	Sessions    []Hours  // empty for days off
+	KeepDaysOff bool     // weekends and holidays among the days stay free
+}
+
+// Effect returns "off" or "hours", as in the API.
+func (s SpecialDay) Effect() string {
+	if len(s.Sessions) == 0 {
+		return "off"
+	}
+	return "hours"
+}
+
+func (s SpecialDay) check() error {
+	if len(s.Groups) > MaxSpecialGroups {
+		return invalid.New("groups", invalid.TooMany, MaxSpecialGroups)
+	}
+	return cmp.Or(CheckName(s.Name), s.Dates.check(), checkIDs(s.Groups), checkSessions("sessions", s.Sessions))
+}
+
+func (s SpecialDay) canon(c codec) Content {
+	c.fields(&s.Name, (*int32)(&s.First), (*int32)(&s.Last), &s.Groups, &s.KeepDaysOff)
+	items(c, &s.Sessions, MaxSessions, (*Hours).canon)
+	return s
+}

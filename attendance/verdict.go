@@ -1,0 +1,67 @@
+package attendance
+
+// Code is the letter of a person for one session. The values are append-only.
+type Code uint8
+
+// The codes.
+const (
+	Present  Code = 1
+	Late     Code = 2
+	Sick     Code = 3
+	Excused  Code = 4
+	OnDuty   Code = 5
+	Absent   Code = 6
+	NotYet   Code = 7
+	NoSchool Code = 8
+)
+
+// String returns the name used in the API; "" for the zero value.
+func (c Code) String() string { return nameOf(codeNames, c) }
+
+var codeNames = map[Code]string{
+	0: "", Present: "present", Late: "late", Sick: "sick", Excused: "excused", OnDuty: "on_duty", Absent: "absent",
+	NotYet: "not_yet", NoSchool: "no_school",
+}
+
+// Flags is a set of remarks beside a letter.
+type Flags uint8
+
+// The flags.
+const (
+	LeftEarly  Flags = 1 << iota
+	NoCheckOut       // the session has closed
+	CameAlthoughExcused
+	Offline // a time is from a client that had no connection
+	Corrected
+	ClaimPending // a claim would change the letter, and waits for a person
+)
+
+var flagNames = [...]string{"left_early", "no_check_out", "came_although_excused", "offline", "corrected", "claim_pending"}
+
+// Names returns the names used in the API, never nil.
+func (f Flags) Names() []string {
+	names := []string{}
+	for i, name := range flagNames {
+		if f&(1<<i) != 0 {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// Mark is the result for one session.
+type Mark struct {
+	Code              Code
+	Flags             Flags
+	Late              Minute // counted from the start; 0 unless the code is Late
+	LeftEarly         Minute // counted to the end
+	ArrivedAt, LeftAt Millis // 0 for none
+}
+
+// Verdict is the result for one person and day.
+type Verdict struct {
+	// Marks has one for each session, a single one on a day without school, and none for a person without a group.
+	Marks      []Mark
+	NextChange Millis   // when NotYet next becomes Absent; 0 for never
+	Pending    []uint64 // seqs of the claims that would change a letter
+}

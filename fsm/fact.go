@@ -1,0 +1,139 @@
+package fsm
+
+import (
+	"errors"
+
+	"hadir/attendance"
+)
+
+func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
+	f, typ := attendance.Fact(b), attendance.FactCreated
+	if b.ID != 0 {
+		old, reason, err := a.changeableFact(b.Kind(), b.ID, b.Seq)
+		if err != nil || reason != attendance.NoReason {
+			return a.refuseOrFail(reason, b.ID, err)
+		}
+		if change, ok := b.Content.(attendance.Schedule); ok {
+			s, _ := old.Content.(attendance.Schedule)
+			f.Content = s.With(change)
+		}
+		typ = attendance.FactUpdated
+	}
+	if reason, err := a.checkFact(f); err != nil || reason != attendance.NoReason {
+		return a.refuseOrFail(reason, b.ID, err)
+	}
+	return a.saveFact(typ, f)
+}
+
+func (a *applier) deleteFact(b attendance.DeleteFact) (attendance.Outcome, error) {
+	f, reason, err := a.changeableFact(b.Kind, b.ID, b.Seq)
+	if err != nil || reason != attendance.NoReason {
+		return a.refuseOrFail(reason, b.ID, err)
+	}
+	if s, ok := f.Content.(attendance.Schedule); ok {
+		switch rest := s.Without(b.Since); {
+		case b.Since == 0 || len(rest.Versions) == 0:
+		case len(rest.Versions) == len(s.Versions):
+			return a.refuse(attendance.UnknownFact, b.ID)
+		default:
+			f.Content = rest
+			return a.saveFact(attendance.FactUpdated, f)
+		}
+		if assigned, err := a.isAssigned(b.ID); err != nil || assigned {
+			return a.refuseOrFail(attendance.ScheduleInUse, b.ID, err)
+		}
+	}
+	if err := a.DeleteFact(f); err != nil {
+		return attendance.Outcome{}, err
+	}
+	return a.decide(attendance.FactDeleted, f)
+}
+
+// saveFact stores a fact with the seq of its event.
+func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attendance.Outcome, error) {
+	f.Seq = a.Meta().Seq + 1
+	var err error
+	if f.ID == 0 {
+		f.ID, err = a.NewFactID(f.Kind())
+	}
+	if err := errors.Join(err, a.PutFact(f)); err != nil {
+		return attendance.Outcome{}, err
+	}
+	return a.decide(typ, f)
+}
+
+// changeableFact returns a stored fact, or the reason to refuse every change.
+func (a *applier) changeableFact(kind attendance.FactKind, id, seq uint64) (attendance.Fact, attendance.Reason, error) {
+	f, ok, err := found(a.Fact(kind, id))
+	switch {
+	case !ok:
+		return f, attendance.UnknownFact, err
+	case f.Seq != seq:
+		return f, attendance.FactChanged, nil
+	case a.sentBy(f.Subject()) && attendance.IsRuling(f.Content):
+		return f, attendance.OwnCase, nil
+	}
+	return f, attendance.NoReason, nil
+}
+
+// sentBy reports whether a user has sent the command.
+func (a *applier) sentBy(user uint64) bool {
+	return a.Principal == attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
+}
+
+// checkFact returns the reason why a fact cannot be stored, or NoReason.
+func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
+	switch {
+	case a.sentBy(f.Subject()) && attendance.IsRuling(f.Content):
+		return attendance.OwnCase, nil
+	case a.exceedsLimit(f):
+		return attendance.TooMany, nil
+	}
+	var groups []uint64
+	switch c := f.Content.(type) {
+	case attendance.SpecialDay:
+		groups = c.Groups
+	case attendance.Assignment:
+		if _, ok, err := found(a.Fact(attendance.ScheduleFact, c.ScheduleID)); !ok {
+			return attendance.UnknownSchedule, err
+		}
+		if c.GroupID != 0 {
+			groups = []uint64{c.GroupID}
+		}
+	}
+	for _, id := range groups {
+		if _, ok, err := found(a.Group(id)); !ok {
+			return attendance.UnknownGroup, err
+		}
+	}
+	if f.Subject() == 0 {
+		return attendance.NoReason, nil
+	}
+	_, reason, err := a.changeableUser(f.Subject())
+	return reason, err
+}
+
+func (a *applier) exceedsLimit(f attendance.Fact) bool {
+	if f.ID != 0 {
+		s, _ := f.Content.(attendance.Schedule)
+		return len(s.Versions) > attendance.MaxVersions
+	}
+	if a.sentBy(f.Subject()) && a.CountFacts(f.Subject(), a.today()-attendance.NoteDaysBack) >= attendance.MaxRequests {
+		return true
+	}
+	return a.CountFacts(f.Subject(), 0) >= attendance.MaxFacts
+}
+
+// isAssigned reports whether an assignment, also a past one, names a schedule.
+func (a *applier) isAssigned(schedule uint64) (bool, error) {
+	for row := range a.FactRows(attendance.AssignmentFact, 0) {
+		f, err := a.Fact(attendance.AssignmentFact, row.ID)
+		if err != nil {
+			return false, err
+		}
+		if c, _ := f.Content.(attendance.Assignment); c.ScheduleID == schedule {
+			return true, nil
+		}
+	}
+	return false, nil
+}

@@ -1,0 +1,104 @@
+package facts
+
+import (
+	"context"
+	"errors"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
+	"hadir/store"
+)
+
+// Ref names a fact. ID is 0 for a new one.
+type Ref struct {
+	Kind attendance.FactKind
+	ID   uint64
+}
+
+// Put creates a fact from a body, or changes the fields that the body has. It returns the result.
+func Put(ctx context.Context, c *auth.Caller, key string, ref Ref, in *web.Body) (attendance.Fact, error) {
+	old, err := base(ctx, c, key, ref)
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	content := readContent(in, ref.Kind, old.Content, c.User.ID)
+	if err := in.Done(); err != nil {
+		return attendance.Fact{}, err
+	}
+	return decide(ctx, c, key, old, attendance.PutFact{ID: ref.ID, Seq: old.Seq, Content: content})
+}
+
+// Delete deletes a fact or, unless since is 0, one version of a schedule.
+func Delete(ctx context.Context, c *auth.Caller, key string, ref Ref, since attendance.Day) error {
+	old, err := base(ctx, c, key, ref)
+	if err != nil {
+		return err
+	}
+	_, err = decide(ctx, c, key, old, attendance.DeleteFact{Kind: ref.Kind, ID: ref.ID, Seq: old.Seq, Since: since})
+	return err
+}
+
+// base returns the fact that a request changes; zero for a new one. For a retry it is the result of the first request,
+// from which the same command follows.
+func base(ctx context.Context, c *auth.Caller, key string, ref Ref) (f attendance.Fact, err error) {
+	if ref.ID == 0 {
+		return f, nil
+	}
+	_, err = c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
+		f, err = decidedUnder(s, c.Principal(), key)
+		if err == nil && (f.ID != ref.ID || f.Kind() != ref.Kind) {
+			f, err = Find(s, ref)
+		}
+		return err
+	})
+	if err != nil {
+		return f, web.NotDone(key, err)
+	}
+	return f, nil
+}
+
+// decidedUnder returns the fact in the decision under a key; zero for none.
+func decidedUnder(s *auth.Scope, p attendance.Principal, key string) (attendance.Fact, error) {
+	row, known, err := s.Key(p, key)
+	if !known {
+		return attendance.Fact{}, err
+	}
+	e, err := s.Event(row.Seq)
+	f, _ := e.Detail.(attendance.Fact)
+	return f, err
+}
+
+// decide checks the caller's rights, proposes a command and returns the fact in its event.
+func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
+	var result cluster.Result
+	_, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
+		s.Reach() // callers may see their own earlier decision
+		first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: b})
+		switch {
+		case errors.Is(err, store.ErrKeyReused):
+			return refusal(attendance.KeyReused)
+		case err != nil:
+			return err
+		case known:
+			result.Outcome = first
+			c.Replayed(key)
+			return auth.Refusal(first)
+		}
+		put, _ := b.(attendance.PutFact)
+		return mayChange(s, old.Content, put.Content)
+	})
+	if err == nil && !result.Outcome.Replayed {
+		result, err = c.Change(ctx, key, b)
+	}
+	if err != nil {
+		return attendance.Fact{}, web.NotDone(key, err)
+	}
+	return auth.DetailOf[attendance.Fact](ctx, c, key, result)
+}
+
+// refusal returns the problem that a refusal by the state machine would cause.
+func refusal(reason attendance.Reason) error {
+	return auth.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: reason})
+}

@@ -1,0 +1,65 @@
+package rest
+
+import (
+	"net/http"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/records"
+	"hadir/httpapi/web"
+)
+
+type daysJSON struct {
+	web.List[dayJSON]
+	NextChangeAt web.Time `json:"next_change_at"`
+}
+
+type dayJSON struct {
+	UserID       uint64     `json:"user_id"`
+	Date         string     `json:"date"`
+	Sessions     []markJSON `json:"sessions"`
+	NextChangeAt web.Time   `json:"next_change_at"`
+	Pending      []uint64   `json:"pending_claims,omitempty"`
+}
+
+type markJSON struct {
+	Code      string            `json:"code"`
+	Late      attendance.Minute `json:"late_minutes"`
+	LeftEarly attendance.Minute `json:"left_early_minutes"`
+	Flags     []string          `json:"flags"`
+	ArrivedAt web.Time          `json:"arrived_at"`
+	LeftAt    web.Time          `json:"left_at"`
+}
+
+func jsonDay(d records.JudgedDay) dayJSON {
+	out := dayJSON{d.UserID, d.Day.String(), make([]markJSON, len(d.Marks)), web.Time(d.NextChange), d.Pending}
+	for i, m := range d.Marks {
+		out.Sessions[i] = markJSON{m.Code.String(), m.Late, m.LeftEarly, m.Flags.Names(), web.Time(m.ArrivedAt), web.Time(m.LeftAt)}
+	}
+	return out
+}
+
+func (a *API) getDays(r *auth.Request) error {
+	q := r.FreshQuery(records.DaysParams...)
+	var page []records.JudgedDay
+	var next uint64
+	fresh, err := r.Read(q.Fresh(), func(s *auth.Scope) (err error) {
+		days := records.ReadDays(q, s.Today(), s.Now())
+		if err := q.Done(); err != nil {
+			return err
+		}
+		page, next, err = days.Page(s)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	out := daysJSON{List: web.NewList[dayJSON](nil, web.Cursor(next), fresh)}
+	for _, d := range page {
+		out.Items = append(out.Items, jsonDay(d))
+		if at := web.Time(d.NextChange); at != 0 && (out.NextChangeAt == 0 || at < out.NextChangeAt) {
+			out.NextChangeAt = at
+		}
+	}
+	return r.SendJSON(http.StatusOK, out)
+}

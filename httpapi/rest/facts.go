@@ -1,0 +1,99 @@
+package rest
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+
+	"hadir/attendance"
+	"hadir/attendance/eventjson"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
+	"hadir/httpapi/web"
+)
+
+// collection serves the facts of one kind.
+type collection struct{ kind attendance.FactKind }
+
+var (
+	schedules   = collection{attendance.ScheduleFact}
+	assignments = collection{attendance.AssignmentFact}
+	specialDays = collection{attendance.SpecialDayFact}
+	notes       = collection{attendance.NoteFact}
+	corrections = collection{attendance.CorrectionFact}
+)
+
+func jsonFact(f attendance.Fact) json.RawMessage { return eventjson.AppendFact(nil, f) }
+
+func (c collection) ref(id uint64) facts.Ref { return facts.Ref{Kind: c.kind, ID: id} }
+
+func (c collection) list(r *auth.Request) error {
+	q := r.FreshQuery(facts.ListParams(c.kind)...)
+	l := facts.ReadList(q, c.kind)
+	return sendList(r, q, func(s *auth.Scope, page *web.List[json.RawMessage]) (string, error) {
+		found, next, err := l.Page(s)
+		for _, f := range found {
+			page.Items = append(page.Items, jsonFact(f))
+		}
+		return web.Cursor(next), err
+	})
+}
+
+func (c collection) get(r *auth.Request) error {
+	var f attendance.Fact
+	_, err := readOne(r, r.FreshQuery(), func(s *auth.Scope, id uint64) (err error) {
+		f, err = facts.Find(s, c.ref(id))
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return r.SendJSON(http.StatusOK, jsonFact(f))
+}
+
+func (c collection) post(r *auth.Request) error {
+	f, err := c.put(r, 0)
+	if err != nil {
+		return err
+	}
+	r.Header().Set("Location", fmt.Sprintf("%s/%d", r.Route.Path, f.ID))
+	return r.SendJSON(http.StatusCreated, jsonFact(f))
+}
+
+func (c collection) patch(r *auth.Request) error {
+	id, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	f, err := c.put(r, id)
+	if err != nil {
+		return err
+	}
+	return r.SendJSON(http.StatusOK, jsonFact(f))
+}
+
+func (c collection) put(r *auth.Request, id uint64) (attendance.Fact, error) {
+	in := r.ReadJSON()
+	key, err := r.IdempotencyKey()
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	return facts.Put(r.Context(), r.Caller, key, c.ref(id), in)
+}
+
+func (c collection) delete(r *auth.Request) error { return c.deleteVersion(r, 0) }
+
+func (c collection) deleteVersion(r *auth.Request, since attendance.Day) error {
+	return actByID(r, func(ctx context.Context, caller *auth.Caller, key string, id uint64) error {
+		return facts.Delete(ctx, caller, key, c.ref(id), since)
+	})
+}
+
+func deleteScheduleVersion(r *auth.Request) error {
+	since, err := attendance.ParseDay(r.Var("since"))
+	if err != nil || since == 0 {
+		return web.NotFound("A version is named by its first day, such as 2026-11-23.")
+	}
+	return schedules.deleteVersion(r, since)
+}

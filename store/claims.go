@@ -1,0 +1,55 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+
+	"hadir/attendance"
+)
+
+// claims: user(8) time(8) seq(8)
+func keyClaim(user uint64, at attendance.Millis, seq uint64) []byte {
+	return slices.Concat(appendMillis(keySeq(user), at), keySeq(seq))
+}
+
+// Claims returns the open claims of a user for the days of a period, by time.
+func (r *ReadTx) Claims(user uint64, p attendance.Period) (all []attendance.Claim, err error) {
+	from, until := r.params.Zone.Start(p.Since), r.params.Zone.Start(p.Until)
+	for k, v := range r.rows(bucketClaims, keyClaim(user, from, 0), idLen) {
+		c := attendance.Claim{At: millisOf(k[idLen:]), Seq: seqOf(k[len(k)-idLen:])}
+		if c.At >= until {
+			break
+		}
+		if err := attendance.DecodeRow(v, (*uint8)(&c.Kind), &c.Delivered); err != nil {
+			return nil, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketClaims, err)
+		}
+		all = append(all, c)
+	}
+	return all, nil
+}
+
+// OpenSince yields the events after a seq that wait for a review, by seq, without the claims for days before oldest.
+func (r *ReadTx) OpenSince(after uint64, oldest attendance.Day) iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		for k, v := range r.rows(bucketOpen, keySeq(after+1), 0) {
+			if (len(v) == 0 || dayOf(v) >= oldest) && !yield(seqOf(k)) {
+				return
+			}
+		}
+	}
+}
+
+// OpenClaim is OpenReview for a claim.
+func (t *Tx) OpenClaim(seq uint64, tap attendance.Tap) error {
+	return errors.Join(
+		t.put(bucketOpen, keySeq(seq), appendDay(nil, tap.Day)),
+		t.put(bucketClaims, keyClaim(tap.UserID, tap.At, seq), attendance.EncodeRow((*uint8)(&tap.Kind), &tap.Claim)),
+	)
+}
+
+// DeleteClaim removes the check-in of an event from Claims, if it is there.
+func (t *Tx) DeleteClaim(seq uint64, tap attendance.Tap) error {
+	return t.delete(bucketClaims, keyClaim(tap.UserID, tap.At, seq))
+}

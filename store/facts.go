@@ -1,0 +1,136 @@
+package store
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"iter"
+
+	"hadir/attendance"
+)
+
+// facts: subject(8) day after its last(4) kind(1) id(8). So a read of recent days skips the older facts.
+func keyFact(subject uint64, until attendance.Day, id []byte) []byte {
+	return append(appendDay(keySeq(subject), until), id...)
+}
+
+// fact_ids: kind(1) id(8). The kind alone is the key of its last id.
+func keyFactID(kind attendance.FactKind, id uint64) []byte {
+	return append([]byte{byte(kind)}, keySeq(id)...)
+}
+
+// Fact returns a fact, or ErrNotFound.
+func (r *ReadTx) Fact(kind attendance.FactKind, id uint64) (attendance.Fact, error) {
+	key := r.value(bucketFactIDs, keyFactID(kind, id))
+	if key == nil {
+		return attendance.Fact{}, fmt.Errorf("%s %d: %w", kind, id, ErrNotFound)
+	}
+	return get(r.tx, bucketFacts, key, attendance.DecodeFact)
+}
+
+// FactRow is what the index has of a fact.
+type FactRow struct {
+	ID, Subject uint64
+	Until       attendance.Day
+}
+
+// FactRows yields the facts of a kind from an id on.
+func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRow] {
+	return func(yield func(FactRow) bool) {
+		for k, v := range r.rows(bucketFactIDs, keyFactID(kind, from), 1) {
+			if !yield(FactRow{seqOf(k[1:]), seqOf(v), dayOf(v[idLen:])}) {
+				return
+			}
+		}
+	}
+}
+
+// FactsAbout returns the facts with a subject that apply on some day of a period, by their last day.
+func (r *ReadTx) FactsAbout(subject uint64, p attendance.Period) (all []attendance.Fact, err error) {
+	for _, v := range r.rows(bucketFacts, keyFact(subject, p.Since+1, nil), idLen) {
+		f, err := decodeFact(v)
+		if err != nil {
+			return nil, err
+		}
+		if f.Days().Since < p.Until {
+			all = append(all, f)
+		}
+	}
+	return all, nil
+}
+
+// CountFacts returns the number of facts with a subject that apply on a day or later.
+func (r *ReadTx) CountFacts(subject uint64, since attendance.Day) (n int) {
+	for range r.rows(bucketFacts, keyFact(subject, since+1, nil), idLen) {
+		n++
+	}
+	return n
+}
+
+func decodeFact(v []byte) (attendance.Fact, error) {
+	f, err := attendance.DecodeFact(v)
+	if err != nil {
+		return f, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketFacts, err)
+	}
+	return f, nil
+}
+
+// NewFactID returns an id that no fact of a kind has had. The first is 1.
+func (t *Tx) NewFactID(kind attendance.FactKind) (uint64, error) {
+	key := []byte{byte(kind)}
+	last, _ := binary.Uvarint(t.value(bucketFactIDs, key))
+	return last + 1, t.put(bucketFactIDs, key, binary.AppendUvarint(nil, last+1))
+}
+
+// PutFact stores a fact in place of its previous version.
+func (t *Tx) PutFact(f attendance.Fact) error {
+	id := keyFactID(f.Kind(), f.ID)
+	key := keyFact(f.Subject(), f.Days().Until, id)
+	return errors.Join(t.DeleteFact(f), t.put(bucketFacts, key, f.Encode()), t.put(bucketFactIDs, id, key))
+}
+
+// DeleteFact deletes the stored version of a fact, if there is one.
+func (t *Tx) DeleteFact(f attendance.Fact) error {
+	id := keyFactID(f.Kind(), f.ID)
+	key := bytes.Clone(t.value(bucketFactIDs, id))
+	if key == nil {
+		return nil
+	}
+	return errors.Join(t.tx.Bucket(bucketFacts).Delete(key), t.tx.Bucket(bucketFactIDs).Delete(id))
+}
+
+// DropFacts deletes at most limit facts that end before the oldest kept day, and returns how many.
+func (t *Tx) DropFacts(limit int) (n int, err error) {
+	var old []attendance.Fact
+	first, err := t.firstDay()
+	if err != nil {
+		return 0, err
+	}
+	for k, v := range t.rows(bucketFacts, nil, 0) {
+		if len(old) == limit {
+			break
+		}
+		if dayOf(k[idLen:]) > first {
+			continue
+		}
+		f, err := decodeFact(v)
+		if err != nil {
+			return 0, err
+		}
+		old = append(old, f)
+	}
+	for _, f := range old {
+		err = errors.Join(err, t.DeleteFact(f))
+	}
+	return len(old), err
+}
+
+// eraseFacts deletes the personal data from the facts about a user.
+func (t *Tx) eraseFacts(user uint64) error {
+	all, err := t.FactsAbout(user, attendance.Always())
+	for _, f := range all {
+		err = errors.Join(err, t.PutFact(f.Erase()))
+	}
+	return err
+}

@@ -1,0 +1,47 @@
+package store
+
+import (
+	"bytes"
+	"iter"
+)
+
+// The methods in this file are for optionalBuckets. A missing bucket is like an empty one.
+
+// value returns the value of a key, or nil. It is memory of the database.
+func (r *ReadTx) value(bucket, key []byte) []byte {
+	if b := r.tx.Bucket(bucket); b != nil {
+		return b.Get(key)
+	}
+	return nil
+}
+
+// rows yields the rows from a key on that share its first prefixLen bytes. They are memory of the database.
+func (r *ReadTx) rows(bucket, from []byte, prefixLen int) iter.Seq2[[]byte, []byte] {
+	return func(yield func(k, v []byte) bool) {
+		b := r.tx.Bucket(bucket)
+		if b == nil {
+			return
+		}
+		c := b.Cursor()
+		for k, v := c.Seek(from); k != nil && bytes.HasPrefix(k, from[:prefixLen]); k, v = c.Next() {
+			if !yield(k, v) {
+				return
+			}
+		}
+	}
+}
+
+func (t *Tx) put(bucket, key, value []byte) error {
+	b, err := t.tx.CreateBucketIfNotExists(bucket)
+	if err != nil {
+		return err
+	}
+	return b.Put(key, value)
+}
+
+func (t *Tx) delete(bucket, key []byte) error {
+	if b := t.tx.Bucket(bucket); b != nil {
+		return b.Delete(key)
+	}
+	return nil
+}

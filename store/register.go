@@ -1,0 +1,137 @@
+package store
+
+import (
+	"cmp"
+	"slices"
+
+	"hadir/attendance"
+)
+
+// Register reads what attendance.Judge needs for the days of a period. It is valid as long as its transaction.
+type Register struct {
+	tx     *ReadTx
+	period attendance.Period
+	shared []attendance.Fact // about groups and the site
+	first  attendance.Day    // see firstDay
+}
+
+// Register returns the register of a period.
+func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
+	first, err := r.firstDay()
+	if err != nil {
+		return nil, err
+	}
+	shared, err := r.FactsAbout(0, p.Widen(1))
+	slices.SortFunc(shared, bySeq)
+	return &Register{r, p, shared, first}, err
+}
+
+func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
+
+// Read returns a user with the facts, or ErrNotFound.
+func (g *Register) Read(user uint64) (attendance.User, attendance.Facts, error) {
+	u, err := g.tx.User(user)
+	if err != nil {
+		return u, attendance.Facts{}, err
+	}
+	f, err := g.facts(u)
+	return u, f, err
+}
+
+func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
+	f = attendance.Facts{Zone: g.tx.params.Zone, Entered: g.shared}
+	if f.Groups, err = g.judgedDays(u); err != nil {
+		return f, err
+	}
+	if len(f.Groups) == 0 {
+		return f, nil // no day has a letter
+	}
+	own, err := g.tx.FactsAbout(u.ID, g.period.Widen(1))
+	if err != nil {
+		return f, err
+	}
+	if len(own) > 0 {
+		f.Entered = append(own, g.shared...)
+		slices.SortFunc(f.Entered, bySeq)
+	}
+	reach := f.Reach(g.period)
+	if f.Claims, err = g.tx.Claims(u.ID, reach); err != nil {
+		return f, err
+	}
+	f.Records, err = g.tx.sightings(u.ID, reach)
+	return f, err
+}
+
+// judgedDays returns the days of a user in each group, without those on which a check-in was impossible or may have
+// been deleted.
+func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods, error) {
+	excluded, err := g.tx.InactiveDays(u)
+	if err != nil {
+		return nil, err
+	}
+	if g.first > 0 {
+		excluded = excluded.With(attendance.Period{Until: g.first})
+	}
+	groups := make(map[uint64]attendance.Periods)
+	all, err := g.tx.MembershipsOf(u.ID)
+	for _, m := range all {
+		for _, p := range excluded {
+			m.Periods = m.Periods.Without(p)
+		}
+		if m.Part == Member && m.Periods.Overlaps(g.period.Widen(1)) {
+			groups[m.Group] = m.Periods
+		}
+	}
+	return groups, err
+}
+
+// sightings returns the records of a user that were first seen during a period, and perhaps some later ones.
+func (r *ReadTx) sightings(user uint64, p attendance.Period) (all []attendance.Sighting, err error) {
+	from, until := r.params.Zone.Start(p.Since), r.params.Zone.Start(p.Until)+r.params.Window
+	for day := attendance.UTCDay(from); day <= attendance.UTCDay(until); day++ {
+		for _, row := range r.userDay(day, user) {
+			if row.at < from || row.at >= until {
+				continue
+			}
+			record, err := r.Record(row.seq)
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, attendance.Sighting{Kind: record.Kind, At: record.FirstSeenAt, Offline: record.Offline})
+		}
+	}
+	return all, nil
+}
+
+// firstDay returns the local day from which on all records are kept; 0 before the first deletion.
+func (r *ReadTx) firstDay() (attendance.Day, error) {
+	if r.meta.FirstSeq == 1 {
+		return 0, nil
+	}
+	floor, _ := r.params.Zone.Day(r.meta.Floor)
+	if r.meta.FirstSeq > r.meta.Seq {
+		return floor, nil
+	}
+	// A deletion that was stopped leaves records below the floor.
+	oldest, err := r.Event(r.meta.FirstSeq)
+	day, _ := r.params.Zone.Day(oldest.At)
+	return min(floor, day+1), err
+}
+
+// InactiveDays returns the days at whose end a user was deactivated.
+func (r *ReadTx) InactiveDays(u attendance.User) (attendance.Periods, error) {
+	days, err := decodePeriods(r.value(bucketInactive, keySeq(u.ID)))
+	if !u.Active {
+		since, _ := r.params.Zone.Day(min(u.UpdatedAt, r.meta.Clock))
+		days = days.With(since.Onwards())
+	}
+	return days, err
+}
+
+// PutInactiveDays stores the result of InactiveDays, before a change of the user overwrites the time of deactivation.
+func (t *Tx) PutInactiveDays(user uint64, days attendance.Periods) error {
+	if len(days) == 0 {
+		return t.delete(bucketInactive, keySeq(user))
+	}
+	return t.put(bucketInactive, keySeq(user), encodePeriods(days))
+}

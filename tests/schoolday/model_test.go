@@ -1,0 +1,254 @@
+// Package schoolday_test compares attendance.Judge with the reference model judge.py.
+//
+//	HADIR_TEST_REQUIRE=python  fail without python3 instead of skipping the test
+//	HADIR_LONG=1               200 000 days instead of 5 000
+//	HADIR_SEED=n               other days
+package schoolday_test
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"reflect"
+	"slices"
+	"testing"
+
+	"hadir/attendance"
+	"hadir/tests/system/harness"
+)
+
+// sample is the input of the model. Facts are in the order of their entry.
+type sample struct {
+	Day         attendance.Day          `json:"day"`
+	AsOf        int                     `json:"as_of"`
+	Memberships []membership            `json:"memberships"`
+	Versions    []version               `json:"versions"`
+	Assignments []attendance.Assignment `json:"assignments"`
+	Specials    []attendance.SpecialDay `json:"specials"`
+	Notes       []attendance.Note       `json:"notes"`
+	Fixes       []attendance.Correction `json:"fixes"`
+	Taps        [][2]int                `json:"taps"`   // kind, instant
+	Claims      [][3]int                `json:"claims"` // kind, claimed and delivered instant
+}
+
+type membership struct {
+	Group uint64
+	attendance.Period
+}
+
+type version struct {
+	Schedule uint64
+	attendance.Version
+}
+
+// mark is the output of the model for one session.
+type mark struct {
+	Code        attendance.Code
+	Late, Early attendance.Minute
+	Came, Went  int
+	Flags       []string
+}
+
+func TestJudgeMatchesModel(t *testing.T) {
+	if _, err := exec.LookPath("python3"); err != nil {
+		harness.SkipWithout(t, "python", err)
+	}
+	rounds := 1
+	if harness.Long() {
+		rounds = 40
+	}
+	g := generator{Rand: rand.New(rand.NewChaCha8(sha256.Sum256([]byte(os.Getenv("HADIR_SEED")))))}
+	seen := make(map[string]int)
+	for range rounds {
+		samples := some(5_000, g.sample)
+		for i, want := range runModel(t, samples) {
+			if got := g.judge(samples[i]); !reflect.DeepEqual(got, want) {
+				t.Fatalf("Judge: %+v\nmodel: %+v\nfacts: %+v", got, want, samples[i])
+			}
+			for _, m := range want {
+				for _, name := range append(m.Flags, m.Code.String()) {
+					seen[name]++
+				}
+			}
+		}
+	}
+	t.Logf("%d days: %v", rounds*5_000, seen)
+	if codes, flags := 8, 5; len(seen) != codes+flags {
+		t.Errorf("the samples lack a code or a flag: %v", seen)
+	}
+}
+
+func runModel(t *testing.T, samples []sample) [][]mark {
+	t.Helper()
+	var input bytes.Buffer
+	for _, s := range samples {
+		if err := json.NewEncoder(&input).Encode(s); err != nil {
+			t.Fatal(err)
+		}
+	}
+	model := exec.CommandContext(t.Context(), "python3", "judge.py")
+	model.Stdin, model.Stderr = &input, t.Output()
+	output, err := model.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	results, lines := make([][]mark, len(samples)), json.NewDecoder(bytes.NewReader(output))
+	for i := range results {
+		if err := lines.Decode(&results[i]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return results
+}
+
+// generator draws times from a grid, so that they often meet a boundary.
+type generator struct {
+	*rand.Rand
+	day attendance.Day
+}
+
+const dayMinutes = int(attendance.DayMinutes)
+
+func some[T any](n int, draw func() T) []T {
+	all := make([]T, n)
+	for i := range all {
+		all[i] = draw()
+	}
+	return all
+}
+
+func pick[T any](g *generator, choices ...T) T { return choices[g.IntN(len(choices))] }
+
+// steps returns less than n half hours.
+func (g *generator) steps(n int) attendance.Minute { return attendance.Minute(30 * g.IntN(n)) }
+
+func (g *generator) id() uint64 { return 1 + g.Uint64N(3) }
+
+func (g *generator) near() attendance.Day {
+	return g.day + pick[attendance.Day](g, -2, -1, -1, 0, 0, 0, 0, 0, 0, 1, 1, 2)
+}
+
+func (g *generator) period() attendance.Period {
+	since := pick(g, g.day-9, g.day-9, g.near())
+	return attendance.Period{Since: since, Until: pick(g, attendance.Forever, attendance.Forever, max(since, g.near())+1)}
+}
+
+func (g *generator) dates() attendance.Dates {
+	first := g.near()
+	return attendance.Dates{First: first, Last: max(first, g.near())}
+}
+
+func (g *generator) instant() int {
+	return int(g.near())*dayMinutes + int(g.steps(48)) + pick(g, -1, 0, 0, 1)
+}
+
+func (g *generator) sessions() (all []attendance.Hours) {
+	start := pick(g, 420, 420, g.steps(48))
+	for n := pick(g, 0, 1, 1, 1, 2, 2); n > 0 && start < attendance.DayMinutes; n-- {
+		h := attendance.Hours{
+			Start: start, End: start + 30 + g.steps(pick(g, 12, 12, 48)), Tolerance: g.steps(3), EarlyTolerance: g.steps(3),
+			Opens: -g.steps(pick(g, 4, 4, 25)), Closes: g.steps(pick(g, 9, 9, 25)),
+		}
+		h.AbsentFrom = min(start+g.steps(4), h.End)
+		all = append(all, h)
+		start = h.End + g.steps(4)
+	}
+	return all
+}
+
+func (g *generator) override() attendance.Override {
+	return attendance.Override{Set: g.IntN(2) == 0, At: pick(g, attendance.NoTime, g.steps(60))}
+}
+
+func (g *generator) sample() sample {
+	g.day = 20_780 + attendance.Day(g.IntN(7))
+	s := sample{Day: g.day, AsOf: g.instant()}
+	s.Memberships = some(1+g.IntN(3), func() membership { return membership{g.id(), g.period()} })
+	s.Versions = some(2+g.IntN(3), func() version {
+		return version{g.id(), attendance.Version{Since: g.period().Since, Week: attendance.Week(some(7, g.sessions))}}
+	})
+	s.Assignments = some(1+g.IntN(6), func() attendance.Assignment {
+		a := pick(g, attendance.Assignment{}, attendance.Assignment{GroupID: g.id()}, attendance.Assignment{UserID: 1})
+		a.ScheduleID, a.Period = g.id(), g.period()
+		return a
+	})
+	s.Specials = some(g.IntN(4), func() attendance.SpecialDay {
+		return attendance.SpecialDay{
+			Dates: g.dates(), Groups: some(g.IntN(3), g.id), Sessions: g.sessions(), KeepDaysOff: g.IntN(3) == 0,
+		}
+	})
+	s.Notes = some(g.IntN(4), func() attendance.Note {
+		return attendance.Note{
+			Dates: g.dates(), Session: uint8(g.IntN(3)), Code: attendance.Sick + attendance.Code(g.IntN(3)),
+			State: pick(g, attendance.Approved, attendance.NoteState(1+g.IntN(4))),
+		}
+	})
+	s.Fixes = some(pick(g, 0, 0, 1, 3), func() attendance.Correction {
+		return attendance.Correction{
+			Day: g.near(), Session: uint8(1 + g.IntN(2)), In: g.override(), Out: g.override(),
+			Code: attendance.Code(pick(g, 0, g.IntN(7))),
+		}
+	})
+	s.Taps = some(g.IntN(14), func() [2]int { return [2]int{1 + g.IntN(2), g.instant()} })
+	s.Claims = some(g.IntN(4), func() [3]int {
+		at := g.instant()
+		return [3]int{pick(g, 1, 1, 2), at, at + pick(g, 0, 1, int(g.steps(60)))}
+	})
+	slices.SortFunc(s.Claims, func(a, b [3]int) int { return a[1] - b[1] })
+	return s
+}
+
+func enter[C attendance.Content](f *attendance.Facts, all []C) {
+	for _, c := range all {
+		f.Entered = append(f.Entered, attendance.Fact{Content: c})
+	}
+}
+
+// judge returns the marks of attendance.Judge in a random time zone. Like the store, it passes only the check-ins within
+// Facts.Reach.
+func (g *generator) judge(s sample) []mark {
+	offset, within := pick(g, -600, 0, 345, 420), pick(g, 0, 59_999)
+	millis := func(minute int) attendance.Millis { return attendance.Millis((minute-offset)*60_000 + within) }
+	minute := func(t attendance.Millis) int {
+		if t == 0 {
+			return 0
+		}
+		return int(t)/60_000 + offset
+	}
+	f := attendance.Facts{Groups: make(map[uint64]attendance.Periods)}
+	f.Zone.Changes = []attendance.ZoneChange{{OffsetS: int32(60 * offset)}}
+	for _, m := range s.Memberships {
+		f.Groups[m.Group] = f.Groups[m.Group].With(m.Period)
+	}
+	var schedules [4]attendance.Schedule
+	for _, v := range s.Versions {
+		schedules[v.Schedule] = schedules[v.Schedule].With(attendance.Schedule{Versions: []attendance.Version{v.Version}})
+	}
+	for id, schedule := range schedules {
+		f.Entered = append(f.Entered, attendance.Fact{ID: uint64(id), Content: schedule})
+	}
+	enter(&f, s.Assignments)
+	enter(&f, s.Specials)
+	enter(&f, s.Notes)
+	enter(&f, s.Fixes)
+	reach := f.Reach(s.Day.Only())
+	for _, t := range s.Taps {
+		if reach.Has(attendance.Day(t[1] / dayMinutes)) {
+			f.Records = append(f.Records, attendance.Sighting{Kind: attendance.Kind(t[0]), At: millis(t[1])})
+		}
+	}
+	for _, c := range s.Claims {
+		if reach.Has(attendance.Day(c[1] / dayMinutes)) {
+			f.Claims = append(f.Claims, attendance.Claim{Kind: attendance.Kind(c[0]), At: millis(c[1]), Delivered: millis(c[2])})
+		}
+	}
+	marks := []mark{}
+	for _, m := range attendance.Judge(f, s.Day, millis(s.AsOf)).Marks {
+		flags := (m.Flags &^ attendance.Offline).Names()
+		marks = append(marks, mark{m.Code, m.Late, m.LeftEarly, minute(m.ArrivedAt), minute(m.LeftAt), flags})
+	}
+	return marks
+}
