@@ -79,7 +79,8 @@ type Dates struct{ First, Last Day }
 // MaxDates is the number of days of a leap year.
 const MaxDates = 366
 
-func (d Dates) check() error {
+// CheckDates returns an invalid.Field named first or last for invalid dates.
+func (d Dates) CheckDates() error {
 	return cmp.Or(CheckDay("first", d.First), checkRange("last", d.Last, d.First, min(d.First+MaxDates, Forever)-1))
 }
 

@@ -78,9 +78,12 @@ func (f *Facts) InAny(day Day, groups ...uint64) bool {
 	return slices.ContainsFunc(groups, func(g uint64) bool { return f.Groups[g].Overlaps(day.Only()) })
 }
 
-// Version returns the version of the schedule that applies to the person on a day, or nil. The assignment with the
-// highest target wins, then the one that begins last, then the one that was entered last.
-func (f *Facts) Version(day Day) (version *Version) {
+// Version returns the version of the schedule that applies to the person on a day, or nil.
+func (f *Facts) Version(day Day) *Version { return f.Schedule(f.Assigned(day)).On(day) }
+
+// Assigned returns the id of that schedule, or 0. The assignment with the highest target wins,
+// then the one that begins last, then the one that was entered last.
+func (f *Facts) Assigned(day Day) uint64 {
 	var best Assignment
 	for _, fact := range f.Entered {
 		a, ok := fact.Content.(Assignment)
@@ -88,14 +91,15 @@ func (f *Facts) Version(day Day) (version *Version) {
 			continue
 		}
 		wins := cmp.Or(cmp.Compare(a.To(), best.To()), cmp.Compare(a.Since, best.Since)) >= 0
-		if v := f.schedule(a.ScheduleID).On(day); wins && v != nil {
-			best, version = a, v
+		if wins && f.Schedule(a.ScheduleID).On(day) != nil {
+			best = a
 		}
 	}
-	return version
+	return best.ScheduleID
 }
 
-func (f *Facts) schedule(id uint64) Schedule {
+// Schedule returns the schedule with an id; zero for none.
+func (f *Facts) Schedule(id uint64) Schedule {
 	for _, fact := range f.Entered {
 		if s, ok := fact.Content.(Schedule); ok && fact.ID == id {
 			return s

@@ -45,7 +45,7 @@ func (n Note) check() error {
 		return invalid.New("user_id", invalid.Missing)
 	}
 	return cmp.Or(
-		n.Dates.check(), checkRange("session", n.Session, 0, MaxSessions), checkRange("code", n.Code, Sick, OnDuty),
+		n.CheckDates(), checkRange("session", n.Session, 0, MaxSessions), checkRange("code", n.Code, Sick, OnDuty),
 		checkRange("state", n.State, Requested, Withdrawn), CheckText("text", n.Text, MaxText),
 	)
 }

@@ -227,7 +227,7 @@ func (s SpecialDay) check() error {
 	if len(s.Groups) > MaxSpecialGroups {
 		return invalid.New("groups", invalid.TooMany, MaxSpecialGroups)
 	}
-	return cmp.Or(CheckName(s.Name), s.Dates.check(), checkIDs(s.Groups), checkSessions("sessions", s.Sessions))
+	return cmp.Or(CheckName(s.Name), s.CheckDates(), checkIDs(s.Groups), checkSessions("sessions", s.Sessions))
 }
 
 func (s SpecialDay) canon(c codec) Content {

@@ -28,6 +28,11 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 
 func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
 
+// Site returns the facts without those of any person.
+func (g *Register) Site() attendance.Facts {
+	return attendance.Facts{Zone: g.tx.params.Zone, Entered: g.shared}
+}
+
 // Read returns a user with the facts, or ErrNotFound.
 func (g *Register) Read(user uint64) (attendance.User, attendance.Facts, error) {
 	u, err := g.tx.User(user)
@@ -39,7 +44,7 @@ func (g *Register) Read(user uint64) (attendance.User, attendance.Facts, error) 
 }
 
 func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
-	f = attendance.Facts{Zone: g.tx.params.Zone, Entered: g.shared}
+	f = g.Site()
 	if f.Groups, err = g.judgedDays(u); err != nil {
 		return f, err
 	}
@@ -51,7 +56,7 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 		return f, err
 	}
 	if len(own) > 0 {
-		f.Entered = append(own, g.shared...)
+		f.Entered = slices.Concat(own, g.shared)
 		slices.SortFunc(f.Entered, bySeq)
 	}
 	reach := f.Reach(g.period)

@@ -23,7 +23,7 @@ var (
 		"name", "email", "role", "password", "current_password", "kind", "who", "teachers", "members", "as", "pick", "groups", "note",
 		"date", "from", "to", "event_type", "window", "skew", "deferral", "key_retention", "export_margin", "time_zone",
 		"nis", "nisn", "nip", "login", "card", "machine_pin", "dapodik", "on", "deactivate_missing", "repeated_password",
-		"keep_years", "confirmed",
+		"keep_years", "confirmed", "start", "tolerance", "absent_from", "end", "weekdays", "since", "first", "last", "calendar",
 	}
 )
 
@@ -156,6 +156,9 @@ func adminPages() map[string]any {
 		"reviews":         reviews,
 		"no reviews":      ui.Reviews{Tabs: tabs, Form: other},
 		"journal":         journal,
+		"schedule":        ui.Schedule{Inputs: ui.Inputs{Form: wrong}, ID: 1, Simplifies: true, Versions: make([]ui.Version, 2)},
+		"calendar":        ui.Calendar{Inputs: ui.Inputs{Form: wrong}, Past: []ui.SpecialDay{{Name: bad, Groups: []string{bad}, Hours: make([]ui.Hours, 2)}}},
+		"holidays":        ui.CalendarPreview{New: []ui.Holiday{{Name: bad, Value: bad}}, Skipped: []ui.Holiday{{Name: bad, Flaw: "name"}, {Flaw: "repeats"}, {Flaw: "part"}, {Flaw: "cancelled"}}},
 		"no journal":      ui.Journal{Node: "n1"},
 		"params":          params,
 		"changed params":  changed,

@@ -23,7 +23,7 @@ func NewComponents() Components {
 	c := Components{
 		Icons: slices.Sorted(maps.Keys(icons)),
 		Cards: []Card{
-			{ID: 1, Name: "X-1", Count: Count{People: 32, Arrived: 8}, Cells: slices.Repeat(codes, 4)},
+			{ID: 1, Name: "X-1", Count: Count{People: 32, Arrived: 8, Late: 4, Excused: 12, Missing: 8}, Cells: slices.Repeat(codes, 4)},
 			{ID: 2, Name: "X-2", Count: Count{People: 32, Arrived: 32}, Cells: slices.Repeat([]Code{Present}, 32)},
 			{ID: 3, Name: "X-3"},
 		},
@@ -35,5 +35,7 @@ func NewComponents() Components {
 		c.Members = append(c.Members, Member{Name: "Ayu Lestari", Code: code})
 	}
 	c.Members[0].In = at
+	c.Members[1].In, c.Members[1].Late = at.Add(16*time.Minute), 11
+	c.Members[1].Flags = []string{"left_early", "no_check_out", "came_although_excused", "offline", "corrected", "claim_pending"}
 	return c
 }

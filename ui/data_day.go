@@ -26,11 +26,8 @@ var letters = map[Code]string{Present: "H", Late: "T", Sick: "S", Excused: "I", 
 // Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.
 func (c Code) Letter() string { return letters[c] }
 
-// Count is a number of people, and how many of them have arrived and left.
-type Count struct{ People, Arrived, Left int }
-
-// Missing returns the number of people who have not arrived.
-func (c Count) Missing() int { return c.People - c.Arrived }
+// Count is a number of people, and how many of them are in each state. Arrived includes Late.
+type Count struct{ People, Arrived, Late, Excused, Missing, Left int }
 
 // Card is a group with one cell for each member.
 type Card struct {
@@ -50,6 +47,9 @@ type Dashboard struct {
 	Others  []Card // departments
 	Chart   *Chart // nil before the first arrival
 	Rows    []Row  // newest first
+
+	Scheduled bool    // the site has a schedule
+	Hours     []Hours // of the site; empty on a day off
 }
 
 // Wall is the wall display. It has counts, and nothing about a single person.
@@ -97,7 +97,7 @@ func NewChart(arrivals map[int]uint64) *Chart {
 // Groups has selected members of all classes.
 type Groups struct {
 	Live
-	Show  string // all, arrived, missing or left
+	Show  string // all, arrived, late, excused, missing or left
 	Rolls []Roll
 }
 
@@ -115,10 +115,11 @@ type Roll struct {
 	Members []Member
 }
 
-// Member is a person with the first arrival and the last departure of the day.
+// Member is a person with the first arrival and the last departure of a session.
 type Member struct {
 	Name    string
 	Code    Code
 	In, Out time.Time // zero if there is none yet
-	Offline bool      // the phone had no connection at the arrival
+	Late    int       // minutes
+	Flags   []string  // as in the API
 }

@@ -46,7 +46,7 @@ func PreferredLang(header string) Lang {
 
 // texts has every text of the pages by key, in Indonesian and in English. {0}, {1} and so on stand for
 // values, in templates and in scripts.
-var texts = merge(pageTexts, adminTexts)
+var texts = merge(pageTexts, adminTexts, scheduleTexts)
 
 // merge combines parts of the catalogue, which have no key in common.
 func merge(parts ...map[string][2]string) map[string][2]string {
@@ -178,7 +178,7 @@ var pageTexts = map[string][2]string{
 	"groups.empty":     {"Tidak ada grup.", "There are no groups."},
 	"groups.nobody":    {"Tidak ada siapa pun di daftar ini.", "There is no one on this list."},
 	"group.tally":      {"{0} dari {1} sudah hadir", "{0} of {1} are present"},
-	"group.offline":    {"tanpa sinyal", "without a signal"},
+	"group.minutes":    {"{0} menit", "by {0} min"},
 	"group.out":        {"pulang {0}", "left {0}"},
 	"group.empty":      {"Grup ini belum punya anggota.", "This group has no members yet."},
 	"group.fill":       {"Tambahkan siswa", "Add pupils"},
@@ -196,8 +196,14 @@ var pageTexts = map[string][2]string{
 	"board.arrivals":   {"Absen terbaru", "Latest check-ins"},
 	"board.peak":       {"Puncak {0}: {1} per menit", "Peak {0}: {1} per minute"},
 	"board.quiet":      {"Belum ada yang datang.", "No one has arrived yet."},
+	"board.off":        {"Hari ini libur.", "There is no school today."},
+	"board.unset":      {"Atur jam sekolah", "Set the school hours"},
+	"board.free":       {"libur", "no school"},
+	"board.excused":    {"{0} izin", "{0} excused"},
 	"show.all":         {"Semua kelas", "All classes"},
 	"show.arrived":     {"Sudah hadir", "Present"},
+	"show.late":        {"Terlambat", "Late"},
+	"show.excused":     {"Sakit, izin", "Sick, excused"},
 	"show.missing":     {"Belum datang", "Not here yet"},
 	"show.left":        {"Sudah pulang", "Left"},
 	"sheet.close":      {"Tutup", "Close"},
@@ -219,6 +225,13 @@ var pageTexts = map[string][2]string{
 	"code.absent":      {"Alpa", "Absent"},
 	"code.no_school":   {"Libur", "No school"},
 	"code.not_yet":     {"Belum datang", "Not here yet"},
+
+	"flag.left_early":            {"pulang lebih awal", "left early"},
+	"flag.no_check_out":          {"tanpa absen pulang", "no check-out"},
+	"flag.came_although_excused": {"datang meski ada izin", "came although excused"},
+	"flag.offline":               {"tanpa sinyal", "without a signal"},
+	"flag.corrected":             {"dikoreksi", "corrected"},
+	"flag.claim_pending":         {"jam HP menunggu keputusan", "the phone's time awaits a decision"},
 
 	"view.healthy":      {"Absen berjalan. {0} server boleh mati.", "Check-ins work. {0} servers may fail."},
 	"view.healthy.one":  {"Absen berjalan. Satu server boleh mati.", "Check-ins work. One server may fail."},

@@ -74,11 +74,11 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	rows := []ui.Row{{Name: "Ani", Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7}}
 	keep("history", f, ui.History{Days: []ui.Day{{Rows: rows}, {Rows: rows}}, Older: "1.2.3", Stale: true})
 	keep("no history", f, ui.History{First: true})
-	live, count := ui.Live{Now: at, Stale: true}, ui.Count{People: 2, Arrived: 1}
+	live, count := ui.Live{Now: at, Stale: true}, ui.Count{People: 2, Arrived: 1, Missing: 1}
 	roll := ui.Roll{ID: 3, Name: "X-1", Members: []ui.Member{
-		{Name: "Budi", Code: ui.NotYet}, {Name: "<Ani>", Code: ui.Present, In: at, Out: at.Add(time.Hour), Offline: true},
+		{Name: "Budi", Code: ui.NotYet}, {Name: "<Ani>", Code: ui.Present, In: at, Out: at.Add(time.Hour), Flags: []string{"offline"}},
 	}}
-	for _, show := range []string{"all", "arrived", "missing", "left"} {
+	for _, show := range []string{"all", "arrived", "late", "excused", "missing", "left"} {
 		keep("groups "+show, f, ui.Groups{Live: live, Show: show, Rolls: []ui.Roll{roll}})
 	}
 	part("no groups", "grouplist", f, ui.Groups{})

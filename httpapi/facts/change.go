@@ -30,6 +30,15 @@ func Put(ctx context.Context, c *auth.Caller, key string, ref Ref, in *web.Body)
 	return decide(ctx, c, key, old, attendance.PutFact{ID: ref.ID, Seq: old.Seq, Content: content})
 }
 
+// Replace is Put with the whole content.
+func Replace(ctx context.Context, c *auth.Caller, key string, id uint64, content attendance.Content) (attendance.Fact, error) {
+	old, err := base(ctx, c, key, Ref{content.Kind(), id})
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	return decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: old.Seq, Content: content})
+}
+
 // Delete deletes a fact or, unless since is 0, one version of a schedule.
 func Delete(ctx context.Context, c *auth.Caller, key string, ref Ref, since attendance.Day) error {
 	old, err := base(ctx, c, key, ref)

@@ -38,6 +38,8 @@ func (s *Site) admin(r *auth.Request) error {
 			{Key: "groups", Href: groupsPath, Count: m.Groups, Counted: true},
 			{Key: "import", Href: importPath},
 			{Key: "promotion", Href: promotionPath},
+			{Key: "schedule", Href: schedulePath},
+			{Key: "calendar", Href: calendarPath},
 			{Key: "audit", Href: auditPath, Count: m.Seq, Counted: true},
 			{Key: "journal", Href: journalPath},
 			{Key: "params", Href: paramsPath},

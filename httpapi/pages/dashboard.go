@@ -21,9 +21,15 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 		if err != nil {
 			return err
 		}
+		register, err := tx.Register(day.Only())
+		if err != nil {
+			return err
+		}
+		site := register.Site()
+		d.Hours, d.Scheduled = uiHours(site.Sessions(day)), site.Version(day) != nil
 		d.Count = countOf(classes...)
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
-		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
+		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing, a.Missing) })
 		d.Chart = ui.NewChart(tx.Stats(day).Minutes[attendance.In])
 		d.Rows, err = latestRows(tx, day)
 		return err
@@ -58,12 +64,11 @@ func countOf(rolls ...records.Roll) (c ui.Count) {
 			}
 			seen[m.ID] = true
 			c.People++
-			if m.In != 0 {
-				c.Arrived++
-			}
-			if m.Out != 0 {
-				c.Left++
-			}
+			c.Arrived += oneIf(m.Arrived())
+			c.Late += oneIf(m.IsLate())
+			c.Excused += oneIf(m.Excused())
+			c.Missing += oneIf(m.Missing())
+			c.Left += oneIf(m.Left())
 		}
 	}
 	return c
@@ -80,12 +85,14 @@ func cardsOf(r *auth.Request, rolls []records.Roll) (cards []ui.Card) {
 	return cards
 }
 
-func codeOf(m records.Member) ui.Code {
-	if m.In == 0 {
-		return ui.NotYet
+func oneIf(yes bool) int {
+	if yes {
+		return 1
 	}
-	return ui.Present
+	return 0
 }
+
+func codeOf(m records.Member) ui.Code { return ui.Code(m.Code.String()) }
 
 // maxLatestRows bounds the list of records on the dashboard.
 const maxLatestRows = 10
@@ -111,9 +118,11 @@ func latestRows(tx *auth.Scope, day attendance.Day) (rows []ui.Row, err error) {
 // filters select members, by the value of the parameter show.
 var filters = map[string]func(records.Member) bool{
 	"all":     func(records.Member) bool { return true },
-	"arrived": func(m records.Member) bool { return m.In != 0 },
-	"missing": func(m records.Member) bool { return m.In == 0 },
-	"left":    func(m records.Member) bool { return m.Out != 0 },
+	"arrived": records.Member.Arrived,
+	"late":    records.Member.IsLate,
+	"excused": records.Member.Excused,
+	"missing": records.Member.Missing,
+	"left":    records.Member.Left,
 }
 
 // readGroups returns the people that a figure of the dashboard counts, by class.
@@ -122,7 +131,7 @@ func (s *Site) readGroups(r *auth.Request) (d ui.Groups, err error) {
 	d.Show = cmp.Or(q.Text("show"), "all")
 	keep, known := filters[d.Show]
 	if !known {
-		q.Wrong("show", invalid.Choice, "all, arrived, missing, left")
+		q.Wrong("show", invalid.Choice, "all, arrived, late, excused, missing, left")
 	}
 	if err := q.Done(); err != nil {
 		return d, err
@@ -155,12 +164,17 @@ func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
 	return d, err
 }
 
-// roll returns the list of a group, missing members first.
+// rollOrder has those first for whom a teacher has something to do.
+var rollOrder = []ui.Code{ui.Absent, ui.NotYet, ui.Late, ui.Sick, ui.Excused, ui.OnDuty, ui.Present, ui.NoSchool}
+
+// roll returns the list of a group.
 func (z site) roll(roll records.Roll) ui.Roll {
-	byCode := make(map[ui.Code][]ui.Member)
+	var rows []ui.Member
 	for _, m := range roll.Members {
-		row := ui.Member{Name: m.Name, Code: codeOf(m), In: z.local(m.In), Out: z.local(m.Out), Offline: m.Offline}
-		byCode[row.Code] = append(byCode[row.Code], row)
+		rows = append(rows, ui.Member{
+			Name: m.Name, Code: codeOf(m), Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt), Flags: m.Flags.Names(),
+		})
 	}
-	return ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name, Members: slices.Concat(byCode[ui.NotYet], byCode[ui.Present])}
+	slices.SortStableFunc(rows, func(a, b ui.Member) int { return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code) })
+	return ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name, Members: rows}
 }

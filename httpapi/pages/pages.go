@@ -22,6 +22,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
+	"hadir/httpapi/calendar"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
 	"hadir/httpapi/operator"
@@ -71,6 +72,8 @@ const (
 	importsPath   = "/admin/imports/"
 	groupsPath    = "/admin/groups"
 	promotionPath = "/admin/promotion"
+	schedulePath  = "/admin/schedule"
+	calendarPath  = "/admin/calendar"
 	auditPath     = "/admin/audit"
 	journalPath   = "/admin/journal"
 	paramsPath    = "/admin/params"
@@ -96,6 +99,13 @@ func post(path string, access auth.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodPost, Path: path, Access: access, Do: do, Page: true}
 }
 
+// upload returns the route of a large form for administrators.
+func upload(path string, maxBytes int64, do handler) auth.Route {
+	r := post(path, auth.Admins, do)
+	r.MaxBody = maxBytes
+	return r
+}
+
 func file(path string, do handler) auth.Route {
 	return auth.Route{Method: http.MethodGet, Path: path, Access: auth.Anyone, Do: do}
 }
@@ -104,8 +114,6 @@ func file(path string, do handler) auth.Route {
 func (s *Site) Routes() []auth.Route {
 	lists := auth.Staff.About(auth.People)
 	person := auth.Admins.About(auth.Person)
-	upload := post(importPath, auth.Admins, s.postImport)
-	upload.MaxBody = maxUpload
 	table := []auth.Route{
 		get("/", auth.Browsers.About(auth.Self), s.home),
 		post("/sign-in", auth.Browsers, s.signIn),
@@ -140,7 +148,7 @@ func (s *Site) Routes() []auth.Route {
 		get(peoplePath, auth.Admins, s.users),
 		post(peoplePath, auth.Admins, s.createUser),
 		get(importPath, auth.Admins, s.importForm), // before {id}, which would match
-		upload,
+		upload(importPath, maxUpload, s.postImport),
 		get(importsPath+"{job}", auth.Admins, s.importJob),
 		post(importsPath+"{job}", auth.Admins, s.confirmImport),
 		get(importsPath+"{job}/slips", auth.Admins, s.slips),
@@ -161,6 +169,14 @@ func (s *Site) Routes() []auth.Route {
 		get(promotionPath, auth.Admins, s.promotion),
 		post(promotionPath, auth.Admins, s.promote),
 		post(promotionPath+"/undo", auth.Admins, s.undoPromotion),
+		get(schedulePath, auth.Admins, s.schedule),
+		post(schedulePath, auth.Admins, submit(schedulePath, "fact_saved", s.showSchedule, setWeek)),
+		post(schedulePath+"/{id}/delete", auth.Admins, submit(schedulePath, "fact_deleted", s.showSchedule, deleteVersion)),
+		get(calendarPath, auth.Admins, s.calendar),
+		post(calendarPath, auth.Admins, submit(calendarPath, "fact_saved", s.showCalendar, addSpecialDay)),
+		post(calendarPath+"/delete", auth.Admins, submit(calendarPath, "fact_deleted", s.showCalendar, deleteSpecialDay)),
+		upload(calendarPath+"/preview", calendar.MaxBytes, s.previewCalendar),
+		upload(calendarPath+"/import", calendar.MaxBytes, submit(calendarPath, "days_imported", s.showPicked, importCalendar)),
 		get(auditPath, auth.Admins, s.audit),
 		get(journalPath, auth.Admins, s.journal),
 		get(paramsPath, auth.Admins, s.params),

@@ -51,9 +51,10 @@ func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error
 			if card.People == 0 {
 				continue
 			}
-			// The place of a cell must not reveal who is missing.
+			// The cells must reveal neither who is away nor why.
+			card.Missing = card.People - card.Arrived
 			card.Cells = slices.Concat(
-				slices.Repeat([]ui.Code{ui.Present}, card.Arrived), slices.Repeat([]ui.Code{ui.NotYet}, card.Missing()))
+				slices.Repeat([]ui.Code{ui.Present}, card.Arrived), slices.Repeat([]ui.Code{ui.NotYet}, card.Missing))
 			d.Classes = append(d.Classes, card)
 		}
 		return err

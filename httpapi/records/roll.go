@@ -16,12 +16,28 @@ type Roll struct {
 	Members []Member // by name
 }
 
-// Member is a person with the first arrival and the last departure of a day.
+// Member is a person with the mark of the present session.
 type Member struct {
 	attendance.User
-	In, Out attendance.Millis // 0 for none
-	Offline bool              // the phone had no connection at the arrival
+	attendance.Mark
 }
+
+// Arrived reports whether the person is present or late, or has come on a day without school.
+func (m Member) Arrived() bool {
+	return m.Code == attendance.Present || m.IsLate() || (m.Code == attendance.NoSchool && m.ArrivedAt != 0)
+}
+
+// IsLate reports whether the person has arrived late.
+func (m Member) IsLate() bool { return m.Code == attendance.Late }
+
+// Excused reports whether the person is sick, excused or on duty.
+func (m Member) Excused() bool { return m.Code >= attendance.Sick && m.Code <= attendance.OnDuty }
+
+// Missing reports whether the person is expected and has not come.
+func (m Member) Missing() bool { return m.Code == attendance.NotYet || m.Code == attendance.Absent }
+
+// Left reports whether the person has checked out.
+func (m Member) Left() bool { return m.LeftAt != 0 }
 
 // ReadRolls returns the rolls of all groups that the caller may see, in the order of a school.
 func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
@@ -32,7 +48,7 @@ func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	rolls := make([]Roll, len(groups))
 	for i, g := range groups {
-		if rolls[i], err = readRoll(s.ReadTx, g, day); err != nil {
+		if rolls[i], err = readRoll(s, g, day); err != nil {
 			return nil, err
 		}
 	}
@@ -48,36 +64,44 @@ func ReadRoll(s *auth.Scope, group uint64, day attendance.Day) (roll Roll, err e
 	if err != nil {
 		return roll, err
 	}
-	return readRoll(s.ReadTx, g, day)
+	return readRoll(s, g, day)
 }
 
-func readRoll(tx *store.ReadTx, g attendance.Group, day attendance.Day) (Roll, error) {
-	roll := Roll{Group: g}
-	for _, user := range tx.PeopleOf(g.ID, store.Member) {
-		m, err := readMember(tx, user, day)
+func readRoll(s *auth.Scope, g attendance.Group, day attendance.Day) (Roll, error) {
+	roll, now := Roll{Group: g}, s.Now()
+	register, err := s.Register(day.Only())
+	if err != nil {
+		return roll, err
+	}
+	for _, id := range s.PeopleOf(g.ID, store.Member) {
+		u, facts, err := register.Read(id)
 		if err != nil {
 			return roll, err
 		}
-		if m.Active {
-			roll.Members = append(roll.Members, m)
+		if u.Active {
+			roll.Members = append(roll.Members, Member{u, presentMark(facts, day, now)})
 		}
 	}
 	slices.SortStableFunc(roll.Members, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
 	return roll, nil
 }
 
-func readMember(tx *store.ReadTx, user uint64, day attendance.Day) (m Member, err error) {
-	if m.User, err = tx.User(user); err != nil {
-		return m, err
+// presentMark returns the mark of the first session that has yet to end, or of the last one. A person without a schedule
+// is either present or not there yet.
+func presentMark(f attendance.Facts, day attendance.Day, now attendance.Millis) attendance.Mark {
+	marks := attendance.Judge(f, day, now).Marks
+	if len(marks) == 0 { // the membership ended at midnight, and the leader has yet to begin the day
+		return attendance.Mark{Code: attendance.NoSchool}
 	}
-	page, _, err := tx.Attendances(store.Query{From: day, To: day, UserID: user, Limit: store.MaxPage})
-	for _, record := range page { // newest first
-		switch record.Kind {
-		case attendance.In:
-			m.In, m.Offline = record.FirstSeenAt, record.Offline
-		case attendance.Out:
-			m.Out = max(m.Out, record.FirstSeenAt)
-		}
+	m := marks[0]
+	switch {
+	case len(marks) > 1 && now >= f.Zone.At(day, f.Sessions(day)[0].End):
+		return marks[1]
+	case m.Code != attendance.NoSchool || f.Version(day) != nil:
+	case m.ArrivedAt != 0:
+		m.Code = attendance.Present
+	default:
+		m.Code = attendance.NotYet
 	}
-	return m, err
+	return m
 }

@@ -7,8 +7,8 @@ import (
 	"hadir/tests/browser/chromium"
 )
 
-// filledCells is the number of pupils that a page shows as present.
-const filledCells = "document.querySelectorAll('.cells .present').length"
+// filledCells is the number of pupils that a page shows as arrived.
+const filledCells = "document.querySelectorAll('.cells :is(.present, .late)').length"
 
 // skipTime moves the monotonic clock of the page ahead.
 func (p *tab) skipTime(seconds int) {

@@ -8,6 +8,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
 	"hadir/httpapi/password"
 	"hadir/store"
 )
@@ -60,6 +61,8 @@ func (g *genesis) commands() ([]attendance.Command, error) {
 			Name: "Administrator", Email: g.email, Role: attendance.Admin, Active: new(true), PasswordHash: hash,
 		})
 	}
+	out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(g.firstWeek(params.Zone))})
+	out = g.add(out, "assignment", attendance.PutFact{Content: facts.SiteAssignment(1)})
 	secret, err := auth.NewSecret(rand.Reader)
 	if err != nil {
 		return nil, err
@@ -71,6 +74,20 @@ func (g *genesis) commands() ([]attendance.Command, error) {
 		}
 	}
 	return out, nil
+}
+
+// firstWeek returns the school hours from today on. The sample school starts about now, on every day.
+func (g *genesis) firstWeek(zone attendance.Zone) attendance.Version {
+	today, minute := zone.Day(attendance.MillisOf(g.now()))
+	v := attendance.Version{Since: today, Week: facts.UsualWeek()}
+	if g.people == nil {
+		return v
+	}
+	start := attendance.Minute(minute - minute%5)
+	for i := range v.Week {
+		v.Week[i] = []attendance.Hours{attendance.NewHours(start, min(start+7*60, attendance.DayMinutes-1))}
+	}
+	return v
 }
 
 // renew returns the commands that end all sessions of a restored backup, because each copy of the

@@ -106,8 +106,21 @@ func TestGenesisCreatesTheSamplePeople(t *testing.T) {
 	for _, c := range commands {
 		ops = append(ops, c.Body.Op().String())
 	}
-	if got, want := strings.Join(ops, " "), "set_params put_user put_user put_user put_group rotate_secret"; got != want {
+	if got, want := strings.Join(ops, " "), "set_params put_user put_user put_user put_group put_fact put_fact rotate_secret"; got != want {
 		t.Fatalf("got %s, want %s", got, want)
+	}
+}
+
+func TestSampleSchoolStartsAtAnyTimeOfDay(t *testing.T) {
+	g, zone := testGenesis(), attendance.DefaultParams().Zone
+	g.people = func() (*People, error) { return &People{}, nil }
+	const sunday attendance.Day = 20_779
+	for now := range attendance.DayMinutes {
+		g.now = zone.At(sunday, now).Time
+		v := g.firstWeek(zone)
+		if h := v.Week[sunday.Weekday()][0]; v.Since != sunday || h.Check() != nil || now < h.Start || now > min(h.Start+h.Tolerance, h.End) {
+			t.Fatalf("at %s: %+v", now, v)
+		}
 	}
 }
 

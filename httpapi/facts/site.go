@@ -1,0 +1,102 @@
+package facts
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
+)
+
+// UsualHours returns the session of a new cluster: 07:00 to 14:15.
+func UsualHours() attendance.Hours { return attendance.NewHours(7*60, 14*60+15) }
+
+// UsualWeek returns the week of a new cluster: Monday to Friday.
+func UsualWeek() attendance.Week {
+	day := []attendance.Hours{UsualHours()}
+	return attendance.Week{day, day, day, day, day}
+}
+
+// NewSiteSchedule returns the first schedule of a site.
+func NewSiteSchedule(v attendance.Version) attendance.Schedule {
+	return attendance.Schedule{Name: "Reguler", Versions: []attendance.Version{v}}
+}
+
+// SiteAssignment returns the assignment of the first schedule. It begins long ago, so that the versions alone decide
+// from when on it applies, and any other assignment takes precedence.
+func SiteAssignment(schedule uint64) attendance.Assignment {
+	const year2000 attendance.Day = 10_957
+	return attendance.Assignment{ScheduleID: schedule, Period: year2000.Onwards()}
+}
+
+// SiteSchedule returns the schedule that the site has on a day, else today, else in the end. id is 0 for none.
+func SiteSchedule(s *auth.Scope, day attendance.Day) (id uint64, schedule attendance.Schedule, err error) {
+	register, err := s.Register(attendance.Always())
+	if err != nil {
+		return 0, schedule, err
+	}
+	site := register.Site()
+	id = cmp.Or(site.Assigned(day), site.Assigned(s.Today()), site.Assigned(attendance.Forever-1))
+	return id, site.Schedule(id), nil
+}
+
+// SetSiteWeek adds a version to the schedule of the site, which it creates if there is none.
+func SetSiteWeek(ctx context.Context, c *auth.Caller, key string, v attendance.Version) error {
+	var id uint64
+	var schedule attendance.Schedule
+	if _, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
+		id, schedule, err = SiteSchedule(s, v.Since)
+		return err
+	}); err != nil {
+		return web.NotDone(key, err)
+	}
+	if id != 0 {
+		schedule.Versions = []attendance.Version{v}
+		_, err := Replace(ctx, c, key, id, schedule)
+		return err
+	}
+	created, err := Replace(ctx, c, key+".create", 0, NewSiteSchedule(v))
+	if err == nil {
+		_, err = Replace(ctx, c, key+".assign", 0, SiteAssignment(created.ID))
+	}
+	return err
+}
+
+// DaysOff returns the dates of all special days that are off for the whole site.
+func DaysOff(s *auth.Scope) (map[attendance.Dates]bool, error) {
+	off := make(map[attendance.Dates]bool)
+	all, err := s.FactsAbout(0, attendance.Always())
+	for _, f := range all {
+		if d, ok := f.Content.(attendance.SpecialDay); ok && len(d.Groups)+len(d.Sessions) == 0 {
+			off[d.Dates] = true
+		}
+	}
+	return off, err
+}
+
+// AddDaysOff creates the days off whose dates are new. After an error, the same call continues.
+func AddDaysOff(ctx context.Context, c *auth.Caller, key string, days []attendance.SpecialDay) error {
+	var off map[attendance.Dates]bool
+	if _, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
+		off, err = DaysOff(s)
+		return err
+	}); err != nil {
+		return web.NotDone(key, err)
+	}
+	changed := false
+	for _, d := range days {
+		if off[d.Dates] {
+			continue
+		}
+		switch _, err := c.Change(ctx, fmt.Sprintf("%s.%d.%d", key, d.First, d.Last), attendance.PutFact{Content: d}); {
+		case err != nil && changed:
+			return web.NewProblem(web.CodePartlyDone, "Some of the days were added. Send them again to continue.").Because(err)
+		case err != nil:
+			return err
+		}
+		off[d.Dates], changed = true, true
+	}
+	return nil
+}

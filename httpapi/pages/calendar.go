@@ -1,0 +1,166 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/calendar"
+	"hadir/httpapi/facts"
+	"hadir/httpapi/grade"
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+func (s *Site) calendar(r *auth.Request) error { return s.showCalendar(r, http.StatusOK, ui.Inputs{}) }
+
+func (s *Site) showCalendar(r *auth.Request, status int, in ui.Inputs) error {
+	d := ui.Calendar{Inputs: in}
+	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error { return readCalendar(tx, &d) }); err != nil {
+		return err
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+func readCalendar(tx *auth.Scope, d *ui.Calendar) error {
+	groups, errGroups := tx.AllGroups()
+	register, err := tx.Register(attendance.Always())
+	if err := errors.Join(errGroups, err); err != nil {
+		return err
+	}
+	site, today := register.Site(), tx.Today()
+	if d.Values == nil {
+		d.Values = hoursValues(firstHours(cmp.Or(site.Version(today), new(attendance.Version)).Week))
+		d.Values.Set("keep_days_off", "on")
+	}
+	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+	for _, g := range groups {
+		d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: d.Values.Has(fmt.Sprint("pick.", g.ID))})
+	}
+	byFirst := func(a, b attendance.Fact) int { return cmp.Compare(a.Days().Since, b.Days().Since) }
+	for _, f := range slices.SortedStableFunc(slices.Values(site.Entered), byFirst) {
+		switch day, ok := f.Content.(attendance.SpecialDay); {
+		case !ok:
+		case day.Last < today:
+			d.Past = append(d.Past, uiSpecialDay(f.ID, day, groups))
+		default:
+			d.Coming = append(d.Coming, uiSpecialDay(f.ID, day, groups))
+		}
+	}
+	slices.Reverse(d.Past)
+	return nil
+}
+
+func uiSpecialDay(id uint64, day attendance.SpecialDay, groups []attendance.Group) ui.SpecialDay {
+	row := ui.SpecialDay{ID: id, Name: day.Name, Dates: uiDates(day.Dates), Hours: uiHours(day.Sessions), ForAll: len(day.Groups) == 0}
+	for _, g := range groups {
+		if slices.Contains(day.Groups, g.ID) {
+			row.Groups = append(row.Groups, g.Name)
+		}
+	}
+	return row
+}
+
+func uiDates(d attendance.Dates) ui.Dates {
+	if d == (attendance.Dates{}) {
+		return ui.Dates{}
+	}
+	return ui.Dates{First: d.First.Time(), Last: d.Last.Time()}
+}
+
+func addSpecialDay(r *auth.Request, in *form) (err error) {
+	day := attendance.SpecialDay{Name: in.text("name"), Groups: in.pickedIDs()}
+	day.First, err = readDay(in.values, "first")
+	day.Last = day.First
+	if err == nil && in.text("last") != "" {
+		day.Last, err = readDay(in.values, "last")
+	}
+	if err == nil && in.text("kind") == "hours" {
+		var h attendance.Hours
+		h, err = readHours(in.values, "end")
+		day.Sessions, day.KeepDaysOff = []attendance.Hours{h}, in.values.Has("keep_days_off")
+	}
+	if err == nil {
+		_, err = facts.Replace(r.Context(), r.Caller, in.key, 0, day)
+	}
+	return err
+}
+
+func deleteSpecialDay(r *auth.Request, in *form) error {
+	id, err := strconv.ParseUint(in.text("delete"), 10, 63)
+	if err != nil || id == 0 {
+		return invalid.New("delete", invalid.NotID)
+	}
+	return facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), facts.Ref{Kind: attendance.SpecialDayFact, ID: id}, 0)
+}
+
+// previewCalendar shows the entries of a file. The page has them in its form, so any node can apply them.
+func (s *Site) previewCalendar(r *auth.Request) error {
+	var entries []calendar.Entry
+	fields, err := readUpload(r, "calendar")
+	if err == nil {
+		entries, err = calendar.Parse(fields["calendar"])
+	}
+	if err == nil {
+		return s.showPreview(r, http.StatusOK, ui.Inputs{}, entries)
+	}
+	return retry(r, "", web.InvalidField("calendar", invalid.Malformed).Because(err), func(f ui.Form, status int) error {
+		return s.showCalendar(r, status, ui.Inputs{Form: f})
+	})
+}
+
+func (s *Site) showPreview(r *auth.Request, status int, in ui.Inputs, entries []calendar.Entry) error {
+	d := ui.CalendarPreview{Inputs: in}
+	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+		off, err := facts.DaysOff(tx)
+		for _, e := range entries {
+			row := ui.Holiday{Name: web.Shorten(e.Name, attendance.MaxName), Dates: uiDates(e.Dates), Flaw: string(e.Flaw)}
+			if e.Flaw != "" || off[e.Dates] {
+				row.Flaw = cmp.Or(row.Flaw, "known")
+				d.Skipped = append(d.Skipped, row)
+				continue
+			}
+			row.Value = fmt.Sprint(e.First, " ", e.Last, " ", e.Name)
+			row.Picked = e.Last >= tx.Today() || in.Values != nil // past days would change letters
+			d.New = append(d.New, row)
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+// showPicked shows the preview again, with the entries that were sent.
+func (s *Site) showPicked(r *auth.Request, status int, in ui.Inputs) error {
+	return s.showPreview(r, status, in, pickedEntries(in.Values))
+}
+
+func pickedEntries(v url.Values) (entries []calendar.Entry) {
+	for i := range calendar.MaxEntries {
+		if first, rest, picked := strings.Cut(v.Get(fmt.Sprint("pick.", i)), " "); picked {
+			last, name, _ := strings.Cut(rest, " ")
+			entries = append(entries, calendar.NewEntry(name, first, last))
+		}
+	}
+	return entries
+}
+
+func importCalendar(r *auth.Request, in *form) error {
+	var days []attendance.SpecialDay
+	for _, e := range pickedEntries(in.values) {
+		if e.Flaw != "" {
+			return invalid.New("", invalid.BadItem)
+		}
+		days = append(days, attendance.SpecialDay{Name: e.Name, Dates: e.Dates})
+	}
+	return facts.AddDaysOff(r.Context(), r.Caller, in.key, days)
+}

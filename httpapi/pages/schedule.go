@@ -1,0 +1,190 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"reflect"
+	"slices"
+	"strconv"
+	"time"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
+	"hadir/ui"
+)
+
+func (s *Site) schedule(r *auth.Request) error { return s.showSchedule(r, http.StatusOK, ui.Inputs{}) }
+
+func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
+	d := ui.Schedule{Inputs: in}
+	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+		id, schedule, err := facts.SiteSchedule(tx, tx.Today())
+		d.ID = id
+		week := facts.UsualWeek()
+		for _, v := range slices.Backward(schedule.Versions) {
+			row := ui.Version{Since: v.Since.Time(), Spans: spansOf(v.Week)}
+			if current := schedule.On(tx.Today()); current != nil && current.Since == v.Since {
+				week, row.Current = v.Week, true
+			}
+			d.Versions = append(d.Versions, row)
+		}
+		values := weekValues(week)
+		same, wrong := readWeek(values)
+		d.Simplifies = wrong != nil || !reflect.DeepEqual(same, week)
+		if d.Values == nil {
+			d.Values = values
+			d.Values.Set("since", tx.Today().String())
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+// readInputs prepares the form of a page, and reads the rest of the page with read.
+func readInputs(r *auth.Request, in *ui.Inputs, read func(*auth.Scope) error) error {
+	q := query(r)
+	how := latest(r, q)
+	in.Form.Done = q.Text("did")
+	if err := errors.Join(q.Done(), withKey(r, &in.Form)); err != nil {
+		return err
+	}
+	fresh, err := r.Read(how, read)
+	in.Stale = fresh.Stale
+	return err
+}
+
+// submit returns the handler of a form. It reports done on the page at path, or shows the form again.
+func submit(path, done string, show func(*auth.Request, int, ui.Inputs) error, act func(*auth.Request, *form) error) handler {
+	return func(r *auth.Request) error {
+		in, err := parseForm(r)
+		if err != nil {
+			return err
+		}
+		if err = act(r, in); err == nil {
+			return did(r, path, done)
+		}
+		return retry(r, in.key, err, func(f ui.Form, status int) error {
+			if in.values.Has("delete") { // the page's main form keeps its defaults
+				in.values = nil
+			}
+			return show(r, status, ui.Inputs{Form: f, Values: in.values})
+		})
+	}
+}
+
+func setWeek(r *auth.Request, in *form) error {
+	week, wrong := readWeek(in.values)
+	since, notDay := readDay(in.values, "since")
+	if err := cmp.Or(wrong, notDay); err != nil {
+		return err
+	}
+	return facts.SetSiteWeek(r.Context(), r.Caller, in.key, attendance.Version{Since: since, Week: week})
+}
+
+func deleteVersion(r *auth.Request, in *form) error {
+	id, err := r.PathID()
+	since, notDay := readDay(in.values, "delete")
+	if err := cmp.Or(err, notDay); err != nil {
+		return err
+	}
+	return facts.Delete(r.Context(), r.Caller, in.keyFor(since.String()), facts.Ref{Kind: attendance.ScheduleFact, ID: id}, since)
+}
+
+func readDay(v url.Values, field string) (attendance.Day, error) {
+	day, err := attendance.ParseDay(v.Get(field))
+	if err != nil {
+		return 0, invalid.New(field, invalid.NotDay)
+	}
+	return day, attendance.CheckDay(field, day)
+}
+
+// hoursValues returns the fields of a form for a session.
+func hoursValues(h attendance.Hours) url.Values {
+	return url.Values{
+		"start": {h.Start.String()}, "tolerance": {strconv.Itoa(int(h.Tolerance))}, "absent_from": {h.AbsentFrom.String()},
+		"end": {h.End.String()},
+	}
+}
+
+// readHours is the inverse of hoursValues, with the end in a given field.
+func readHours(v url.Values, endField string) (attendance.Hours, error) {
+	minute := func(field string) attendance.Minute {
+		if m, ok := attendance.ParseMinute(v.Get(field)); ok && m < attendance.DayMinutes {
+			return m
+		}
+		return attendance.NoTime // which Check refuses
+	}
+	h := attendance.NewHours(minute("start"), minute(endField))
+	tolerance, err := strconv.ParseUint(v.Get("tolerance"), 10, 16)
+	if err != nil {
+		return h, invalid.New("tolerance", invalid.NotNumber)
+	}
+	h.Tolerance, h.AbsentFrom = attendance.Minute(tolerance), minute("absent_from")
+	return h, h.Check()
+}
+
+// firstHours returns the first session of a week, or else the usual one.
+func firstHours(week attendance.Week) attendance.Hours {
+	return append(slices.Concat(week[:]...), facts.UsualHours())[0]
+}
+
+// weekValues returns the fields of a form for a week, in which only the ends of the days differ.
+func weekValues(week attendance.Week) url.Values {
+	first := firstHours(week)
+	v := hoursValues(first)
+	for i, sessions := range week {
+		v.Set(fmt.Sprint("end.", i), first.End.String())
+		for _, h := range sessions {
+			v.Set(fmt.Sprint("pick.", i), "on")
+			v.Set(fmt.Sprint("end.", i), h.End.String())
+		}
+	}
+	return v
+}
+
+// readWeek is the inverse of weekValues.
+func readWeek(v url.Values) (week attendance.Week, err error) {
+	for i := range week {
+		if !v.Has(fmt.Sprint("pick.", i)) {
+			continue
+		}
+		h, err := readHours(v, fmt.Sprint("end.", i))
+		if err != nil {
+			return week, err
+		}
+		week[i] = []attendance.Hours{h}
+	}
+	if len(slices.Concat(week[:]...)) == 0 {
+		return week, invalid.New("weekdays", invalid.Missing)
+	}
+	return week, nil
+}
+
+// spansOf joins adjacent weekdays with the same sessions, and omits those without.
+func spansOf(week attendance.Week) (spans []ui.Weekdays) {
+	for i, sessions := range week {
+		switch {
+		case len(sessions) == 0:
+		case i > 0 && slices.Equal(sessions, week[i-1]):
+			spans[len(spans)-1].Last = i
+		default:
+			spans = append(spans, ui.Weekdays{First: i, Last: i, Hours: uiHours(sessions)})
+		}
+	}
+	return spans
+}
+
+func uiHours(sessions []attendance.Hours) (all []ui.Hours) {
+	at := func(m attendance.Minute) time.Time { return time.Time{}.Add(time.Duration(m) * time.Minute) }
+	for _, h := range sessions {
+		all = append(all, ui.Hours{Start: at(h.Start), LateFrom: at(h.Start + h.Tolerance + 1), AbsentFrom: at(h.AbsentFrom), End: at(h.End)})
+	}
+	return all
+}

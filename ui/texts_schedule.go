@@ -1,0 +1,57 @@
+package ui
+
+// scheduleTexts are the texts about school hours and the calendar.
+var scheduleTexts = map[string][2]string{
+	"input.start":       {"Masuk pukul berapa?", "When does school start?"},
+	"input.tolerance":   {"Toleransi berapa menit?", "How many minutes of tolerance?"},
+	"input.absent_from": {"Alpa mulai pukul berapa?", "From when is a pupil absent?"},
+	"input.end":         {"Pulang pukul berapa?", "When does school end?"},
+	"input.since":       {"Berlaku mulai", "Applies from"},
+	"input.name":        {"Nama", "Name"},
+	"input.first":       {"Hari pertama", "First day"},
+	"input.last":        {"Hari terakhir (boleh kosong)", "Last day (may be empty)"},
+	"input.calendar":    {"Berkas .ics atau CSV", "File: .ics or CSV"},
+
+	"weekday.0": {"Senin", "Monday"},
+	"weekday.1": {"Selasa", "Tuesday"},
+	"weekday.2": {"Rabu", "Wednesday"},
+	"weekday.3": {"Kamis", "Thursday"},
+	"weekday.4": {"Jumat", "Friday"},
+	"weekday.5": {"Sabtu", "Saturday"},
+	"weekday.6": {"Minggu", "Sunday"},
+
+	"schedule.weekdays":   {"Hari apa saja, dan pulang pukul berapa?", "On which days, and until when?"},
+	"schedule.since":      {"Hari-hari sebelumnya tetap memakai jam yang lama.", "Earlier days keep their hours."},
+	"schedule.none":       {"Jam sekolah belum diatur. Simpan agar terlihat siapa yang terlambat.", "There are no school hours yet. Save them to see who is late."},
+	"schedule.simplifies": {"Jadwal sekarang lebih rinci daripada formulir ini. Menyimpan akan mengganti rincian itu.", "The present schedule has more details than this form. Saving replaces them."},
+	"schedule.versions":   {"Jam yang tersimpan", "Saved hours"},
+	"schedule.from":       {"Mulai {0}", "From {0}"},
+	"schedule.current":    {"berlaku", "in effect"},
+	"schedule.hours":      {"{0}–{1} · terlambat mulai {2} · alpa mulai {3}", "{0}–{1} · late from {2} · absent from {3}"},
+
+	"calendar.add":     {"Tambah libur atau jam khusus", "Add days off or special hours"},
+	"calendar.hours":   {"Jam khusus", "Special hours"},
+	"calendar.keep":    {"Akhir pekan dan hari libur tetap libur", "Weekends and holidays stay free"},
+	"calendar.groups":  {"Hanya untuk kelas tertentu", "Only for some classes"},
+	"calendar.only":    {"hanya {0}", "only {0}"},
+	"calendar.import":  {"Impor hari libur", "Import days off"},
+	"calendar.sample":  {"tanggal,sampai,nama\n2027-08-17,,Hari Kemerdekaan\n2027-12-20,2027-12-31,Libur semester", "first,last,name\n2027-08-17,,Independence Day\n2027-12-20,2027-12-31,Term break"},
+	"calendar.coming":  {"Mulai hari ini", "From today on"},
+	"calendar.past":    {"Sudah lewat ({0})", "Past ({0})"},
+	"calendar.empty":   {"Belum ada. Tambahkan hari libur agar siswa tidak tercatat alpa.", "Nothing yet. Add the days off, or pupils count as absent on them."},
+	"calendar.pick":    {"Centang hari yang libur untuk seluruh sekolah. Hari yang sudah lewat perlu Anda centang sendiri.", "Tick the days that are off for the whole school. Past days are left for you to tick."},
+	"calendar.apply":   {"Masukkan ke kalender", "Add to the calendar"},
+	"calendar.nothing": {"Tidak ada hari libur baru di berkas ini.", "This file has no new days off."},
+	"calendar.skipped": {"Dilewati ({0})", "Skipped ({0})"},
+
+	"flaw.known":     {"Sudah ada di kalender.", "Already in the calendar."},
+	"flaw.name":      {"Namanya kosong, terlalu panjang, atau tidak terbaca.", "The name is empty, too long or unreadable."},
+	"flaw.dates":     {"Tanggalnya salah. Tulis seperti 2027-08-17 atau 17/08/2027.", "The dates are wrong. Write 2027-08-17 or 17/08/2027."},
+	"flaw.repeats":   {"Acara berulang. Tambahkan sendiri.", "A repeating event. Add it by hand."},
+	"flaw.part":      {"Bukan acara sehari penuh.", "Not an all-day event."},
+	"flaw.cancelled": {"Dibatalkan.", "Cancelled."},
+
+	"entry.delete":  {"Hapus", "Delete"},
+	"entry.effect":  {"Kehadiran pada hari-hari itu akan dihitung ulang.", "Attendance on those days will change."},
+	"entry.confirm": {"Ya, hapus", "Yes, delete"},
+}
