@@ -132,20 +132,24 @@ func (f *Facts) Sessions(day Day) (sessions []Hours) {
 // midnight.
 func (f *Facts) Reach(p Period) Period {
 	for day := p.Since - 1; day <= p.Until; day++ {
-		for _, h := range f.Sessions(day) {
-			if h.Start+h.Opens < 0 || h.End+h.Closes >= DayMinutes {
-				return p.Widen(2)
-			}
+		if slices.ContainsFunc(f.Sessions(day), Hours.openAtMidnight) {
+			return p.Widen(nightReach)
 		}
 	}
 	return p
 }
+
+// nightReach is in days: the adjacent one, and the one into which its sessions reach.
+const nightReach = 2
+
+func (h Hours) openAtMidnight() bool { return h.Start+h.Opens < 0 || h.End+h.Closes >= DayMinutes }
 
 // judge decides one day. Its minutes count from the midnight that begins that day.
 type judge struct {
 	*Facts
 	day   Day
 	asOf  Millis
+	reach Period // see Facts.Reach
 	today []Hours
 	near  []session // of the day before, the day and the day after, in order
 	first int       // index in near of the first session of the day
@@ -163,7 +167,7 @@ func (s session) ends() Minute   { return s.midnight + s.End }
 func (s session) closes() Minute { return s.ends() + s.Closes }
 
 func newJudge(f *Facts, day Day, asOf Millis) judge {
-	j := judge{Facts: f, day: day, asOf: asOf, near: make([]session, 0, 3)}
+	j := judge{Facts: f, day: day, asOf: asOf, reach: day.Only(), near: make([]session, 0, 3)}
 	for d := day - 1; d <= day+1; d++ {
 		sessions := f.Sessions(d)
 		if d == day {
@@ -171,6 +175,9 @@ func newJudge(f *Facts, day Day, asOf Millis) judge {
 		}
 		for _, h := range sessions {
 			j.near = append(j.near, session{h, Minute(d-day) * DayMinutes})
+			if h.openAtMidnight() {
+				j.reach = day.Only().Widen(nightReach)
+			}
 		}
 	}
 	return j
@@ -183,13 +190,21 @@ func (j *judge) minute(t Millis) Minute {
 	return Minute(min(max(day-j.day, -far), far))*DayMinutes + Minute(minute)
 }
 
-// admitClaims returns the records with the claims that count without a person, and the other claims.
+// admitClaims returns the records within reach with the claims that count without a person, and the other claimed
+// arrivals.
 func (j *judge) admitClaims() (seen []Sighting, doubted []Claim) {
-	seen = j.Records
+	from, until := j.Zone.Start(j.reach.Since), j.Zone.Start(j.reach.Until)
+	for _, x := range j.Records {
+		if from <= x.At && x.At < until {
+			seen = append(seen, x)
+		}
+	}
 	for _, c := range j.Claims {
-		if c.Kind == Out || j.isHarmless(c, seen) {
+		switch {
+		case c.At < from || c.At >= until:
+		case j.isHarmless(c, seen):
 			seen = with(seen, c.Kind, c.At)
-		} else {
+		case c.Kind == In:
 			doubted = append(doubted, c)
 		}
 	}
@@ -197,12 +212,15 @@ func (j *judge) admitClaims() (seen []Sighting, doubted []Claim) {
 }
 
 // isHarmless reports whether a false claim would gain no letter: a check-in at its delivery would be the arrival for
-// the same session, with the same code.
+// the same session, with the same code. Likewise, a departure replaces another one only if its delivery would.
 func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
-	claimed, delivered := j.marks(with(seen, In, c.At)), j.marks(with(seen, In, c.Delivered))
+	claimed, delivered := j.marks(with(seen, c.Kind, c.At)), j.marks(with(seen, c.Kind, c.Delivered))
 	for i, m := range j.marks(seen) {
 		if claimed[i].ArrivedAt != m.ArrivedAt {
 			return delivered[i].ArrivedAt != m.ArrivedAt && delivered[i].Code == claimed[i].Code
+		}
+		if c.Kind == Out && claimed[i].LeftAt != m.LeftAt {
+			return m.LeftAt == 0 || delivered[i].LeftAt != m.LeftAt
 		}
 	}
 	return true

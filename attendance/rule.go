@@ -24,9 +24,10 @@ func (p Params) DecisionTime(claim, clock, floor Millis) (t Millis, reason Reaso
 	return t, NoReason
 }
 
-// OwnTime is DecisionTime for a check-in that a client made offline. The time is never after its receipt.
+// OwnTime is DecisionTime for a check-in that a client made offline. The time is never after its receipt. The
+// client's clock may be ahead by W.
 func (p Params) OwnTime(client, received, clock, floor Millis) (t Millis, reason Reason) {
-	if client > received+p.Skew {
+	if client > received+p.Window {
 		return received, ClockSuspect
 	}
 	return p.DecisionTime(min(client, received), clock, floor)

@@ -128,7 +128,7 @@ func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 		}
 	}
 	if tap.ReviewOf != 0 {
-		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.DeleteClaim(tap.ReviewOf, tap))
+		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.CloseClaim(tap.ReviewOf, tap))
 	}
 	return nil
 }

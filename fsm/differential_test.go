@@ -275,7 +275,7 @@ func (s *scenario) checkIn() attendance.CheckIn {
 	}
 	if oneIn(s.src, 8) {
 		c.Offline, c.ClaimTrusted = true, oneIn(s.src, 2)
-		c.ClientTime = max(1, t-pick(s.src, 0, 1, s.model.params.Window, -1, -s.model.params.Skew, -s.model.params.Skew-1))
+		c.ClientTime = max(1, t-pick(s.src, 0, 1, s.model.params.Window, -1, -s.model.params.Window, -s.model.params.Window-1))
 	}
 	return c
 }

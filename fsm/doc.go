@@ -53,7 +53,8 @@
 //   - EraseUser takes effect with its event: from then on reads and new events lack the user's personal data.
 //   - Erasure keeps the chain hash, all counters, and the decision under every key.
 //   - A school year is deleted only if it was due on two days that are at least a week apart.
-//   - Every check-in is decided before it is deleted: an open review is rejected first, with an event.
+//   - Every check-in is decided before it is deleted: an open review is rejected first, with an event. A claim has
+//     its effect without that, and is deleted like a record.
 //
 // # What stops the process
 //

@@ -118,10 +118,12 @@ func (a *applier) exceedsLimit(f attendance.Fact) bool {
 		s, _ := f.Content.(attendance.Schedule)
 		return len(s.Versions) > attendance.MaxVersions
 	}
-	if a.sentBy(f.Subject()) && a.CountFacts(f.Subject(), a.today()-attendance.NoteDaysBack) >= attendance.MaxRequests {
-		return true
+	all := a.CountFacts(f.Subject(), 0)
+	if !a.sentBy(f.Subject()) {
+		return all >= attendance.MaxFacts
 	}
-	return a.CountFacts(f.Subject(), 0) >= attendance.MaxFacts
+	recent := a.CountFacts(f.Subject(), a.today()-attendance.NoteDaysBack)
+	return recent >= attendance.MaxRequests || all >= attendance.MaxFacts/2 // the rest is for corrections
 }
 
 // isAssigned reports whether an assignment, also a past one, names a schedule.

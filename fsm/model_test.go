@@ -194,7 +194,7 @@ func (m *model) checkIn(t attendance.Millis, b attendance.CheckIn) attendance.Ou
 	status := attendance.RejectedStatus
 	own := m.ownTime(b)
 	switch p := m.params; {
-	case !own && b.WallClock && b.ReceivedAt > m.clock+p.Skew, own && b.ClientTime > t+p.Skew:
+	case !own && b.WallClock && b.ReceivedAt > m.clock+p.Skew, own && b.ClientTime > t+p.Window:
 		reason, status = attendance.ClockSuspect, attendance.ReviewStatus
 	case t < m.clock-p.Deferral || t < m.floor+p.Window || t+m.setBack <= m.keyFloor:
 		reason, status = attendance.TooOld, attendance.ReviewStatus

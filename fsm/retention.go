@@ -117,7 +117,12 @@ func (a *applier) rejectOldReviews() error {
 		if cmp.Or(tap.Winner, seq) > m.PruneThrough || tap.At-tap.Delta >= m.Floor {
 			continue
 		}
-		if _, err := reviewer.resolve(attendance.Resolve{Seq: seq, Note: "older than the retention"}); err != nil {
+		if tap.Reason == attendance.OfflineClaim { // most stay open, and an event would keep their time for more years
+			err = a.CloseClaim(seq, tap)
+		} else {
+			_, err = reviewer.resolve(attendance.Resolve{Seq: seq, Note: "older than the retention"})
+		}
+		if err != nil {
 			return err
 		}
 	}

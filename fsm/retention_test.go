@@ -211,13 +211,13 @@ func TestOldReviewsAreRejectedBeforeTheirDeletion(t *testing.T) {
 	c.level = attendance.RetentionLevel
 	old := c.do(late, claim)
 	c.level = attendance.Level
-	old = append(old, c.do(claim)...)
+	c.do(claim) // deleted without an event
 	c.now += 4 * year
 	recent := c.do(late)[0].Seq
 	c.pruneAfter(0)
 	c.pruneAfter(noticeDays * attendance.DayMillis)
-	for i, typ := range []attendance.EventType{attendance.ReviewRejected, attendance.ClaimRejected, attendance.ReviewRejected} {
-		seq := c.meta().Seq - 2 + uint64(i)
+	for i, typ := range []attendance.EventType{attendance.ReviewRejected, attendance.ClaimRejected} {
+		seq := c.meta().Seq - 1 + uint64(i)
 		if tap := c.tap(seq); c.event(seq).Type != typ || tap.ReviewOf != old[i].Seq || tap.Location.Known {
 			t.Errorf("want %s of event %d without coordinates: %+v", typ, old[i].Seq, c.event(seq))
 		}

@@ -188,6 +188,10 @@ func TestScenariosOfTheLetter(t *testing.T) {
 			enter("POST /assignments", `{"group_id":1,"schedule_id":2,"since":"2026-11-02"}`), is("late 25"),
 			enter("PATCH /assignments/2", `{"until":"2026-11-23"}`), is("present"),
 		},
+		"a claim days later leaves the gate's departure": {
+			in("06:55"), func(s school) { s.must(aniID, "POST /checkins", offline("out", monday, "14:00")) }, is("present -15 left_early"),
+			gate("out", monday, "09:00"), is("present -315 left_early"),
+		},
 		"no letter without a group": {expect("2026-10-31", ""), expect("2026-11-02", "absent")},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -278,7 +282,8 @@ func TestBufferedCheckInsAreDecidedAtTheirOwnTime(t *testing.T) {
 		{monday, "06:55", 201, `"timestamp":"2026-11-22T23:55:00.000Z"`},
 		{monday, "12:55", 201, `"claim_trusted":true`},
 		{monday, "06:59:59", 409, `"delta_ms":299000`},
-		{monday, "13:31", 202, "clock_suspect"},
+		{monday, "13:31", 201, `"timestamp":"2026-11-23T06:30:00.000Z"`},
+		{monday, "13:36", 202, "clock_suspect"},
 		{"2026-11-16", "06:55", 202, "too_old"},
 	} {
 		r := s.send(deviceID, "POST /checkins", offline("in", c.day, c.clock))
@@ -338,4 +343,15 @@ func TestClaimWithoutALetterNeedsAnotherPerson(t *testing.T) {
 	seq := s.must(adminID, "POST /checkins", `{"type":"in","offline":true,"client_time":"2026-11-23T06:57:00+07:00"}`).doc["seq"]
 	s.wantPage(s.get(adminID, "/reviews"), http.StatusOK, "Terima jam HP", "06.57.00")
 	s.want(s.send(adminID, fmt.Sprint("POST /reviews/", seq), `{"decision":"accept"}`), http.StatusForbidden, "own_case")
+}
+
+func TestClaimOfLevel5ForAnEarlierDayCountsAtItsReceipt(t *testing.T) {
+	s := newSchool(t)
+	s.setClock(tuesday, "06:50")
+	seq := s.checkInAtLevel5(aniID, key1, offline("in", monday, "06:55")).doc["seq"]
+	s.must(adminID, fmt.Sprint("POST /reviews/", seq), `{"decision":"accept"}`)
+	s.wantAni(monday, "absent")
+	if got := s.letters("user_id=3&from=" + monday); got != "absent, present" {
+		t.Errorf("both days: %s", got)
+	}
 }

@@ -121,7 +121,10 @@ func TestChangeOfAFactThatWasChangedMeanwhileIsRefused(t *testing.T) {
 			return err
 		}
 	})
-	s.want(s.send(adminID, "PATCH /schedules/1", `{"name":"second"}`), http.StatusConflict, "fact_changed")
+	for range 2 {
+		r := s.send(adminID, "PATCH /schedules/1", `{`+weekFrom(monday, laterDay)+`}`, "Idempotency-Key", key1)
+		s.want(r, http.StatusConflict, "fact_changed")
+	}
 }
 
 func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {

@@ -49,7 +49,7 @@ func (t *Tx) OpenClaim(seq uint64, tap attendance.Tap) error {
 	)
 }
 
-// DeleteClaim removes the check-in of an event from Claims, if it is there.
-func (t *Tx) DeleteClaim(seq uint64, tap attendance.Tap) error {
-	return t.delete(bucketClaims, keyClaim(tap.UserID, tap.At, seq))
+// CloseClaim deletes what OpenClaim has stored, if anything.
+func (t *Tx) CloseClaim(seq uint64, tap attendance.Tap) error {
+	return errors.Join(t.delete(bucketOpen, keySeq(seq)), t.delete(bucketClaims, keyClaim(tap.UserID, tap.At, seq)))
 }

@@ -102,6 +102,10 @@ func (r *ReadTx) sightings(user uint64, p attendance.Period) (all []attendance.S
 			if err != nil {
 				return nil, err
 			}
+			// A claim that was accepted below attendance.SchoolDayLevel can be for any earlier day.
+			if day, _ := r.params.Zone.Day(record.At - r.params.Window); record.FirstSeenAt < r.params.Zone.Start(day) {
+				record.FirstSeenAt = record.At
+			}
 			all = append(all, attendance.Sighting{Kind: record.Kind, At: record.FirstSeenAt, Offline: record.Offline})
 		}
 	}

@@ -56,10 +56,7 @@ func base(ctx context.Context, c *auth.Caller, key string, ref Ref) (f attendanc
 		return f, nil
 	}
 	_, err = c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
-		f, err = decidedUnder(s, c.Principal(), key)
-		if err == nil && (f.ID != ref.ID || f.Kind() != ref.Kind) {
-			f, err = Find(s, ref)
-		}
+		f, err = findBase(s, c.Principal(), key, ref)
 		return err
 	})
 	if err != nil {
@@ -68,15 +65,26 @@ func base(ctx context.Context, c *auth.Caller, key string, ref Ref) (f attendanc
 	return f, nil
 }
 
-// decidedUnder returns the fact in the decision under a key; zero for none.
-func decidedUnder(s *auth.Scope, p attendance.Principal, key string) (attendance.Fact, error) {
+func findBase(s *auth.Scope, p attendance.Principal, key string, ref Ref) (attendance.Fact, error) {
+	var first attendance.Event
 	row, known, err := s.Key(p, key)
-	if !known {
+	if known {
+		first, err = s.Event(row.Seq)
+	}
+	if err != nil {
 		return attendance.Fact{}, err
 	}
-	e, err := s.Event(row.Seq)
-	f, _ := e.Detail.(attendance.Fact)
-	return f, err
+	switch d := first.Detail.(type) {
+	case attendance.Fact:
+		if (Ref{d.Kind(), d.ID}) == ref {
+			return d, nil
+		}
+	case attendance.Refusal: // the version that the first request had is gone
+		if d.Subject == ref.ID && (d.Reason == attendance.FactChanged || d.Reason == attendance.UnknownFact) {
+			return attendance.Fact{}, refusal(d.Reason)
+		}
+	}
+	return Find(s, ref)
 }
 
 // decide checks the caller's rights, proposes a command and returns the fact in its event.

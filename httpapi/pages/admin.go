@@ -30,10 +30,10 @@ func (s *Site) admin(r *auth.Request) error {
 	var d ui.Hub
 	_, err := r.Read(how, func(tx *auth.Scope) error {
 		m := tx.Meta()
-		open, _, err := records.Reviews(tx, 0, store.MaxPage, false)
+		open, next, err := records.Reviews(tx, 0, store.MaxPage, false)
 		d.Items = []ui.HubItem{
 			{Key: "records", Href: recordsPath, Count: m.Records, Counted: true},
-			{Key: "reviews", Href: reviewsPath, Count: uint64(len(open)), Counted: true, Urgent: len(open) > 0},
+			{Key: "reviews", Href: reviewsPath, Count: uint64(len(open)), Counted: true, Urgent: len(open) > 0 || next != 0},
 			{Key: "people", Href: peoplePath, Count: m.Users, Counted: true},
 			{Key: "groups", Href: groupsPath, Count: m.Groups, Counted: true},
 			{Key: "import", Href: importPath},

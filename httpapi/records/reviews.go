@@ -38,6 +38,9 @@ func (r Review) Kind() string {
 // listing judges those within this time.
 const claimDays = 62
 
+// maxReviews bounds those that a page examines. It is high, because most may be harmless claims.
+const maxReviews = 50_000
+
 // Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which
 // the list continues, or 0. Unless all is set, it has only the claims that need a person.
 func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
@@ -47,7 +50,7 @@ func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, n
 		oldest = 0
 	}
 	for seq := range s.OpenSince(after, oldest) {
-		if len(page) == limit || examined == web.MaxPages*store.MaxPage {
+		if len(page) == limit || examined == maxReviews {
 			return page, next, nil
 		}
 		examined++

@@ -116,8 +116,9 @@ def judge(f):
     taps, doubted = list(f.taps), []
     for kind, at, delivered in f.claims:
         variants = zip(*(marks(f, near, taps + extra) for extra in ([], [(kind, at)], [(kind, delivered)])))
-        harmless = all(late["came"] != without["came"] and late["code"] == claimed["code"]
-                       for without, claimed, late in variants if claimed["came"] != without["came"])
+        t = "came" if kind == IN else "went"
+        harmless = all((kind == OUT and not without[t]) or (late[t] != without[t] and late["code"] == claimed["code"])
+                       for without, claimed, late in variants if claimed[t] != without[t])
         (taps if harmless else doubted).append((kind, at))
     result = marks(f, near, taps)
     for i, m in enumerate(result):
