@@ -160,7 +160,7 @@ func (l *leaderLoop) found() {
 		return
 	}
 	if l.genesis == nil {
-		if l.genesis, err = l.cfg.Genesis(); err != nil {
+		if l.genesis, err = l.cfg.Genesis(l.level()); err != nil {
 			l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err))
 			return
 		}

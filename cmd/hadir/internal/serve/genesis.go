@@ -34,7 +34,7 @@ type genesis struct {
 //
 // The session secret is last: nobody can sign in before everything else exists, and founded checks
 // for it.
-func (g *genesis) commands() ([]attendance.Command, error) {
+func (g *genesis) commands(level uint32) ([]attendance.Command, error) {
 	if g.email == "" && g.people == nil {
 		return nil, errNoAdmin
 	}
@@ -61,8 +61,11 @@ func (g *genesis) commands() ([]attendance.Command, error) {
 			Name: "Administrator", Email: g.email, Role: attendance.Admin, Active: new(true), PasswordHash: hash,
 		})
 	}
-	out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(g.firstWeek(params.Zone))})
-	out = g.add(out, "assignment", attendance.PutFact{Content: facts.SiteAssignment(1)})
+	// A founder that is down keeps the level low. A real school then starts without hours instead of waiting.
+	if level >= attendance.SchoolDayLevel || g.people != nil {
+		out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(g.firstWeek(params.Zone))})
+		out = g.add(out, "assignment", attendance.PutFact{Content: facts.SiteAssignment(1)})
+	}
 	secret, err := auth.NewSecret(rand.Reader)
 	if err != nil {
 		return nil, err
