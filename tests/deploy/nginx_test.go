@@ -416,13 +416,14 @@ func TestOnlyStatusOfSingleNodesIsForwarded(t *testing.T) {
 func TestLargeBodiesAreRefused(t *testing.T) {
 	lb := startNginx(t)
 	for path, tc := range map[string]struct{ size, want int }{
-		"/api/v1/users":         {97 << 10, 413},
-		checkIns:                {97 << 10, 413},
-		"/check-in":             {70 << 10, 200}, // the page of the node explains the error
-		"/api/v1/imports":       {8 << 20, 200},
-		"/admin/people/import":  {9 << 20, 413},
-		"/api/v1/restore":       {9 << 20, 200},
-		"/api/v1/export/verify": {97 << 10, 413},
+		"/api/v1/users":           {97 << 10, 413},
+		checkIns:                  {97 << 10, 413},
+		"/check-in":               {70 << 10, 200}, // the page of the node explains the error
+		"/api/v1/imports":         {8 << 20, 200},
+		"/admin/people/import":    {9 << 20, 413},
+		"/admin/calendar/preview": {1 << 20, 200},
+		"/api/v1/restore":         {9 << 20, 200},
+		"/api/v1/export/verify":   {97 << 10, 413},
 	} {
 		body := strings.Repeat("x", tc.size)
 		out := lb.send(t, "POST", path, body, "Idempotency-Key", "k")
