@@ -193,7 +193,7 @@ func (j *judge) minute(t Millis) Minute {
 // admitClaims returns the records within reach with the claims that count without a person, and the other claimed
 // arrivals.
 func (j *judge) admitClaims() (seen []Sighting, doubted []Claim) {
-	from, until := j.Zone.Start(j.reach.Since), j.Zone.Start(j.reach.Until)
+	from, until := j.Zone.Bounds(j.reach)
 	for _, x := range j.Records {
 		if from <= x.At && x.At < until {
 			seen = append(seen, x)

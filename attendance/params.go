@@ -157,6 +157,9 @@ func (z Zone) Day(t Millis) (Day, int) {
 // Start returns the time at which a local day begins.
 func (z Zone) Start(d Day) Millis { return z.At(d, 0) }
 
+// Bounds returns the times at which a period begins and ends.
+func (z Zone) Bounds(p Period) (from, until Millis) { return z.Start(p.Since), z.Start(p.Until) }
+
 // At returns the time at which the wall clock shows a minute of a local day.
 func (z Zone) At(d Day, m Minute) Millis {
 	local := Millis(d)*DayMillis + Millis(m)*60_000

@@ -35,7 +35,8 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 
 // claim stores a check-in whose time only a phone vouches for. It becomes a record if a person accepts it.
 func (a *applier) claim(tap attendance.Tap) (attendance.Outcome, error) {
-	open, err := a.Claims(tap.UserID, tap.Day.Only())
+	from, until := a.Params().Zone.Bounds(tap.Day.Only())
+	open, err := a.Claims(tap.UserID, from, until)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}

@@ -355,3 +355,13 @@ func TestClaimOfLevel5ForAnEarlierDayCountsAtItsReceipt(t *testing.T) {
 		t.Errorf("both days: %s", got)
 	}
 }
+
+func TestOwnListsShowARepeatedClaimOnce(t *testing.T) {
+	s := newSchool(t)
+	for _, clock := range []string{"06:40", "06:44", "06:45"} {
+		s.must(aniID, "POST /checkins", offline("in", monday, clock))
+	}
+	for _, path := range []string{"/today", "/history"} {
+		wantAbsent(t, s.wantPage(s.get(aniID, path), http.StatusOK, "06.40", "06.45"), "06.44")
+	}
+}

@@ -51,19 +51,21 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	if len(f.Groups) == 0 {
 		return f, nil // no day has a letter
 	}
-	own, err := g.tx.FactsAbout(u.ID, g.period.Widen(1))
-	if err != nil {
+	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
 		return f, err
 	}
-	if len(own) > 0 {
-		f.Entered = slices.Concat(own, g.shared)
-		slices.SortFunc(f.Entered, bySeq)
+	for _, fact := range g.shared {
+		// Judge would skip the assignments of other groups again for each day.
+		if a, _ := fact.Content.(attendance.Assignment); a.GroupID == 0 || f.Groups[a.GroupID] != nil {
+			f.Entered = append(f.Entered, fact)
+		}
 	}
-	reach := f.Reach(g.period)
-	if f.Claims, err = g.tx.Claims(u.ID, reach); err != nil {
+	slices.SortFunc(f.Entered, bySeq)
+	from, until := f.Zone.Bounds(f.Reach(g.period))
+	if f.Claims, err = g.tx.Claims(u.ID, from, until); err != nil {
 		return f, err
 	}
-	f.Records, err = g.tx.sightings(u.ID, reach)
+	f.Records, err = g.tx.sightings(u.ID, from, until)
 	return f, err
 }
 
@@ -90,9 +92,9 @@ func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods,
 	return groups, err
 }
 
-// sightings returns the records of a user that were first seen during a period, and perhaps some later ones.
-func (r *ReadTx) sightings(user uint64, p attendance.Period) (all []attendance.Sighting, err error) {
-	from, until := r.params.Zone.Start(p.Since), r.params.Zone.Start(p.Until)+r.params.Window
+// sightings returns the records of a user that were first seen between two times, and perhaps some later ones.
+func (r *ReadTx) sightings(user uint64, from, until attendance.Millis) (all []attendance.Sighting, err error) {
+	until += r.params.Window
 	for day := attendance.UTCDay(from); day <= attendance.UTCDay(until); day++ {
 		for _, row := range r.userDay(day, user) {
 			if row.at < from || row.at >= until {

@@ -1,7 +1,9 @@
 package ui
 
 // looks are the states of a receipt. Each has an icon of its name.
-var looks = []string{"sending", "accepted", "duplicate", "review", "claimed", "rejected", "recorded", "waiting", "refused", "unrecorded", "unknown"}
+var looks = []string{
+	"sending", "accepted", "duplicate", "review", "claimed", "rejected", "recorded", "waiting", "refused", "unrecorded", "unknown",
+}
 
 const (
 	tick      = "M5 12.5l4.5 4.5L19 7"

@@ -3,13 +3,13 @@ package ui
 // scheduleTexts are the texts about school hours and the calendar.
 var scheduleTexts = map[string][2]string{
 	"input.start":       {"Masuk pukul berapa?", "When does school start?"},
-	"input.tolerance":   {"Toleransi berapa menit?", "How many minutes of tolerance?"},
-	"input.absent_from": {"Alpa mulai pukul berapa?", "From when is a pupil absent?"},
+	"input.tolerance":   {"Toleransi berapa menit?", "Minutes of tolerance?"},
+	"input.absent_from": {"Alpa mulai kapan?", "Absent from when?"},
 	"input.end":         {"Pulang pukul berapa?", "When does school end?"},
 	"input.since":       {"Berlaku mulai", "Applies from"},
 	"input.name":        {"Nama", "Name"},
 	"input.first":       {"Hari pertama", "First day"},
-	"input.last":        {"Hari terakhir (boleh kosong)", "Last day (may be empty)"},
+	"input.last":        {"Sampai (boleh kosong)", "Last day (may be empty)"},
 	"input.calendar":    {"Berkas .ics atau CSV", "File: .ics or CSV"},
 
 	"weekday.0": {"Senin", "Monday"},
@@ -21,7 +21,7 @@ var scheduleTexts = map[string][2]string{
 	"weekday.6": {"Minggu", "Sunday"},
 
 	"schedule.weekdays":   {"Hari apa saja, dan pulang pukul berapa?", "On which days, and until when?"},
-	"schedule.since":      {"Hari-hari sebelumnya tetap memakai jam yang lama.", "Earlier days keep their hours."},
+	"schedule.since":      {"Hari-hari sebelumnya tetap memakai jam yang lama. Jam yang tersimpan dengan tanggal sesudahnya tetap berlaku.", "Earlier days keep their hours. Hours that are saved for a later date still apply then."},
 	"schedule.none":       {"Jam sekolah belum diatur. Simpan agar terlihat siapa yang terlambat.", "There are no school hours yet. Save them to see who is late."},
 	"schedule.simplifies": {"Jadwal sekarang lebih rinci daripada formulir ini. Menyimpan akan mengganti rincian itu.", "The present schedule has more details than this form. Saving replaces them."},
 	"schedule.versions":   {"Jam yang tersimpan", "Saved hours"},

@@ -13,13 +13,14 @@ var (
 	errAdminsOnly = web.Forbidden("Only administrators change schedules and the calendar.")
 	errOwnNote    = web.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
 	errOtherDay   = web.Forbidden("Teachers correct the present day only. Ask an administrator.")
-	errOldNote    = web.Forbidden(fmt.Sprintf("The note begins more than %d days ago. Ask an administrator.", attendance.NoteDaysBack))
+	errOldNote    = web.Forbidden(
+		fmt.Sprintf("The note begins more than %d days ago. Ask an administrator.", attendance.NoteDaysBack))
 )
 
 // mayChange returns a problem unless the caller may replace old by changed. nil stands for a fact that does not exist.
 func mayChange(s *auth.Scope, old, changed attendance.Content) error {
 	if own, ok := old.(attendance.Note); ok && own.UserID == s.Viewer.ID && !attendance.IsRuling(own) {
-		// A request stays as it is, so that a teacher approves what the teacher has read.
+		// A request stays as it is, so that a teacher approves exactly what was shown.
 		own.State = attendance.Withdrawn
 		if changed == nil || changed == own {
 			return nil

@@ -60,7 +60,9 @@ func readCalendar(tx *auth.Scope, d *ui.Calendar) error {
 }
 
 func uiSpecialDay(id uint64, day attendance.SpecialDay, groups []attendance.Group) ui.SpecialDay {
-	row := ui.SpecialDay{ID: id, Name: day.Name, Dates: uiDates(day.Dates), Hours: uiHours(day.Sessions), ForAll: len(day.Groups) == 0}
+	row := ui.SpecialDay{
+		ID: id, Name: day.Name, Dates: uiDates(day.Dates), Hours: uiHours(day.Sessions), ForAll: len(day.Groups) == 0,
+	}
 	for _, g := range groups {
 		if slices.Contains(day.Groups, g.ID) {
 			row.Groups = append(row.Groups, g.Name)

@@ -175,6 +175,8 @@ func (z site) roll(roll records.Roll) ui.Roll {
 			Name: m.Name, Code: codeOf(m), Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt), Flags: m.Flags.Names(),
 		})
 	}
-	slices.SortStableFunc(rows, func(a, b ui.Member) int { return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code) })
+	slices.SortStableFunc(rows, func(a, b ui.Member) int {
+		return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
+	})
 	return ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name, Members: rows}
 }

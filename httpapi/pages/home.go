@@ -184,7 +184,7 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 		if err != nil {
 			return err
 		}
-		from, until := zone.Start(day), zone.Start(day+1)
+		from, until := zone.Bounds(day.Only())
 		if page, err = withClaims(tx, page, from, until); err != nil {
 			return err
 		}
@@ -201,11 +201,15 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 
 // withClaims returns records and the caller's open claims from a time up to before another, newest first.
 func withClaims(tx *auth.Scope, page []attendance.Record, from, until attendance.Millis) ([]attendance.Record, error) {
-	claims, err := tx.Claims(tx.Viewer.ID, attendance.Period{Since: attendance.UTCDay(from) - 1, Until: attendance.UTCDay(until) + 2})
+	claims, err := tx.Claims(tx.Viewer.ID, from, until)
 	for _, c := range claims {
-		if from <= c.At && c.At < until {
-			page = append(page, attendance.Record{Kind: c.Kind, At: c.At, FirstSeenAt: c.At, Offline: true})
+		repeats := func(r attendance.Record) bool {
+			return r.Kind == c.Kind && r.At <= c.At && c.At-r.At < tx.Params().Window
 		}
+		if slices.ContainsFunc(page, repeats) {
+			continue
+		}
+		page = append(page, attendance.Record{Kind: c.Kind, At: c.At, FirstSeenAt: c.At, Offline: true})
 	}
 	slices.SortStableFunc(page, func(a, b attendance.Record) int { return cmp.Compare(b.At, a.At) })
 	return page, err

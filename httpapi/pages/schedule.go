@@ -184,7 +184,9 @@ func spansOf(week attendance.Week) (spans []ui.Weekdays) {
 func uiHours(sessions []attendance.Hours) (all []ui.Hours) {
 	at := func(m attendance.Minute) time.Time { return time.Time{}.Add(time.Duration(m) * time.Minute) }
 	for _, h := range sessions {
-		all = append(all, ui.Hours{Start: at(h.Start), LateFrom: at(h.Start + h.Tolerance + 1), AbsentFrom: at(h.AbsentFrom), End: at(h.End)})
+		all = append(all, ui.Hours{
+			Start: at(h.Start), LateFrom: at(h.Start + h.Tolerance + 1), AbsentFrom: at(h.AbsentFrom), End: at(h.End),
+		})
 	}
 	return all
 }

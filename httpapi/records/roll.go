@@ -18,7 +18,8 @@ type Roll struct {
 
 // Member is a person with the mark of the present session.
 type Member struct {
-	attendance.User
+	ID   uint64
+	Name string
 	attendance.Mark
 }
 
@@ -46,13 +47,7 @@ func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
 		return nil, err
 	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
-	rolls := make([]Roll, len(groups))
-	for i, g := range groups {
-		if rolls[i], err = readRoll(s, g, day); err != nil {
-			return nil, err
-		}
-	}
-	return rolls, nil
+	return readRolls(s, day, groups...)
 }
 
 // ReadRoll returns the roll of a group, or a problem unless the caller may see it.
@@ -64,26 +59,34 @@ func ReadRoll(s *auth.Scope, group uint64, day attendance.Day) (roll Roll, err e
 	if err != nil {
 		return roll, err
 	}
-	return readRoll(s, g, day)
-}
-
-func readRoll(s *auth.Scope, g attendance.Group, day attendance.Day) (Roll, error) {
-	roll, now := Roll{Group: g}, s.Now()
-	register, err := s.Register(day.Only())
+	rolls, err := readRolls(s, day, g)
 	if err != nil {
 		return roll, err
 	}
-	for _, id := range s.PeopleOf(g.ID, store.Member) {
-		u, facts, err := register.Read(id)
-		if err != nil {
-			return roll, err
-		}
-		if u.Active {
-			roll.Members = append(roll.Members, Member{u, presentMark(facts, day, now)})
-		}
+	return rolls[0], nil
+}
+
+func readRolls(s *auth.Scope, day attendance.Day, groups ...attendance.Group) (rolls []Roll, err error) {
+	register, err := s.Register(day.Only())
+	if err != nil {
+		return nil, err
 	}
-	slices.SortStableFunc(roll.Members, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
-	return roll, nil
+	now := s.Now()
+	for _, g := range groups {
+		members := make([]Member, 0, g.Members)
+		for _, id := range s.PeopleOf(g.ID, store.Member) {
+			u, facts, err := register.Read(id)
+			if err != nil {
+				return nil, err
+			}
+			if u.Active {
+				members = append(members, Member{u.ID, u.Name, presentMark(facts, day, now)})
+			}
+		}
+		slices.SortStableFunc(members, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
+		rolls = append(rolls, Roll{g, members})
+	}
+	return rolls, nil
 }
 
 // presentMark returns the mark of the first session that has yet to end, or of the last one. A person without a schedule
