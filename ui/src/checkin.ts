@@ -140,7 +140,7 @@ Alpine.data("checkin", () => ({
       const reachable = navigator.onLine && (connected || performance.now() - lastResponse < recent);
       const now = new Date(Date.now() + profile.ahead); // a claim counts at this time, and the phone's clock may be wrong
       const body: Body = { type, client_time: now.toISOString(), ...locationOf(place, Date.now()) };
-      if (!reachable) body.offline = true;
+      if (!navigator.onLine || !online) body.offline = true; // in other cases the outbox marks it, if it has to wait
       sending = reachable;
       progress.clear();
       look(type, "sending");
