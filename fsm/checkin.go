@@ -129,7 +129,7 @@ func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 		}
 	}
 	if tap.ReviewOf != 0 {
-		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.CloseClaim(tap.ReviewOf, tap))
+		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistClaim(tap.ReviewOf, tap))
 	}
 	return nil
 }

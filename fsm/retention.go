@@ -118,7 +118,7 @@ func (a *applier) rejectOldReviews() error {
 			continue
 		}
 		if tap.Reason == attendance.OfflineClaim { // most stay open, and an event would keep their time for more years
-			err = a.CloseClaim(seq, tap)
+			err = a.DropClaim(seq, tap)
 		} else {
 			_, err = reviewer.resolve(attendance.Resolve{Seq: seq, Note: "older than the retention"})
 		}

@@ -48,7 +48,12 @@ func (t *Tx) OpenClaim(seq uint64, tap attendance.Tap) error {
 	)
 }
 
-// CloseClaim deletes what OpenClaim has stored, if anything.
-func (t *Tx) CloseClaim(seq uint64, tap attendance.Tap) error {
-	return errors.Join(t.delete(bucketOpen, keySeq(seq)), t.delete(bucketClaims, keyClaim(tap.UserID, tap.At, seq)))
+// UnlistClaim removes the check-in of an event from Claims, if it is there.
+func (t *Tx) UnlistClaim(seq uint64, tap attendance.Tap) error {
+	return t.delete(bucketClaims, keyClaim(tap.UserID, tap.At, seq))
+}
+
+// DropClaim deletes what OpenClaim has stored.
+func (t *Tx) DropClaim(seq uint64, tap attendance.Tap) error {
+	return errors.Join(t.delete(bucketOpen, keySeq(seq)), t.UnlistClaim(seq, tap))
 }
