@@ -264,12 +264,18 @@ func (j *judge) marks(seen []Sighting) []Mark {
 	}
 	stays := make([]stay, len(j.near))
 	for _, x := range seen {
-		if i := j.sessionOfArrival(j.minute(x.At)); x.Kind == In && i >= 0 {
+		if x.Kind != In {
+			continue
+		}
+		if i := j.sessionOfArrival(j.minute(x.At)); i >= 0 {
 			stays[i].add(x)
 		}
 	}
 	for _, x := range seen {
-		if i := j.sessionOfDeparture(j.minute(x.At), stays); x.Kind == Out && i >= 0 {
+		if x.Kind != Out {
+			continue
+		}
+		if i := j.sessionOfDeparture(j.minute(x.At), stays); i >= 0 {
 			stays[i].add(x)
 		}
 	}

@@ -67,11 +67,8 @@ func (a *applier) decideMemberships(changes []store.Membership, typ attendance.E
 	attendance.Outcome, error,
 ) {
 	reason, subject, err := a.putMemberships(changes)
-	switch {
-	case err != nil:
-		return attendance.Outcome{}, err
-	case reason != attendance.NoReason:
-		return a.refuse(reason, subject)
+	if err != nil || reason != attendance.NoReason {
+		return a.refuseOrFail(reason, subject, err)
 	}
 	groups := make(map[uint64]bool)
 	for _, m := range changes {

@@ -224,10 +224,8 @@ func (a *applier) decideGroup(typ attendance.EventType, change attendance.GroupC
 	}
 	reason, subject, err := a.putMemberships(memberships)
 	switch {
-	case err != nil:
-		return attendance.Outcome{}, err
-	case reason != attendance.NoReason:
-		return a.refuse(reason, subject)
+	case err != nil || reason != attendance.NoReason:
+		return a.refuseOrFail(reason, subject, err)
 	case typ == attendance.GroupCreated:
 		a.SetMeta(func(m *store.Meta) {
 			m.NextGroup++

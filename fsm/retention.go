@@ -21,10 +21,8 @@ const noticeDays = 7
 func (a *applier) eraseUser(b attendance.EraseUser) (attendance.Outcome, error) {
 	old, reason, err := a.changeableUser(b.UserID)
 	switch {
-	case err != nil:
-		return attendance.Outcome{}, err
-	case reason != attendance.NoReason:
-		return a.refuse(reason, b.UserID)
+	case err != nil || reason != attendance.NoReason:
+		return a.refuseOrFail(reason, b.UserID, err)
 	case old.Active:
 		return a.refuse(attendance.ActiveUser, b.UserID)
 	}

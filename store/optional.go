@@ -5,7 +5,7 @@ import (
 	"iter"
 )
 
-// The methods in this file are for optionalBuckets. A missing bucket is like an empty one.
+// The methods in this file also work on optionalBuckets: a missing bucket is like an empty one.
 
 // value returns the value of a key, or nil. It is memory of the database.
 func (r *ReadTx) value(bucket, key []byte) []byte {

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"math"
@@ -90,10 +89,8 @@ func (r *ReadTx) MembershipsOf(user uint64) ([]Membership, error) {
 // memberships calls read with the rest of each key that begins with id.
 func (r *ReadTx) memberships(bucket []byte, id uint64, read func(Part, uint64) (Membership, error)) ([]Membership, error) {
 	var all []Membership
-	prefix := keySeq(id)
-	c := r.tx.Bucket(bucket).Cursor()
-	for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
-		m, err := read(Part(k[len(prefix)]), seqOf(k[len(prefix)+1:]))
+	for k := range r.rows(bucket, keySeq(id), idLen) {
+		m, err := read(Part(k[idLen]), seqOf(k[idLen+1:]))
 		if err != nil {
 			return nil, err
 		}

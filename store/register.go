@@ -11,8 +11,8 @@ import (
 type Register struct {
 	tx     *ReadTx
 	period attendance.Period
-	shared []attendance.Fact // about groups and the site
-	first  attendance.Day    // see firstDay
+	site   attendance.Facts
+	first  attendance.Day // see firstDay
 }
 
 // Register returns the register of a period.
@@ -21,17 +21,18 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 	if err != nil {
 		return nil, err
 	}
-	shared, err := r.FactsAbout(0, p.Widen(1))
-	slices.SortFunc(shared, bySeq)
-	return &Register{r, p, shared, first}, err
+	site, err := r.SiteFacts(p.Widen(1))
+	return &Register{r, p, site, first}, err
+}
+
+// SiteFacts returns the facts about groups and the site for the days of a period.
+func (r *ReadTx) SiteFacts(p attendance.Period) (attendance.Facts, error) {
+	entered, err := r.FactsAbout(0, p)
+	slices.SortFunc(entered, bySeq)
+	return attendance.Facts{Zone: r.params.Zone, Entered: entered}, err
 }
 
 func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
-
-// Site returns the facts without those of any person.
-func (g *Register) Site() attendance.Facts {
-	return attendance.Facts{Zone: g.tx.params.Zone, Entered: g.shared}
-}
 
 // Read returns a user with the facts, or ErrNotFound.
 func (g *Register) Read(user uint64) (attendance.User, attendance.Facts, error) {
@@ -44,7 +45,7 @@ func (g *Register) Read(user uint64) (attendance.User, attendance.Facts, error) 
 }
 
 func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
-	f = g.Site()
+	f = g.site
 	if f.Groups, err = g.judgedDays(u); err != nil {
 		return f, err
 	}
@@ -54,7 +55,7 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
 		return f, err
 	}
-	for _, fact := range g.shared {
+	for _, fact := range g.site.Entered {
 		// Judge would skip the assignments of other groups again for each day.
 		if a, _ := fact.Content.(attendance.Assignment); a.GroupID == 0 || f.Groups[a.GroupID] != nil {
 			f.Entered = append(f.Entered, fact)

@@ -142,6 +142,12 @@ func (r Route) ForRescue() Route {
 	return r
 }
 
+// WithBody returns the route with MaxBody set.
+func (r Route) WithBody(maxBytes int64) Route {
+	r.MaxBody = maxBytes
+	return r
+}
+
 // Request is a request with its caller.
 type Request struct {
 	*web.Request

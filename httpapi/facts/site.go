@@ -33,11 +33,10 @@ func SiteAssignment(schedule uint64) attendance.Assignment {
 
 // SiteSchedule returns the schedule that the site has on a day, else today, else in the end. id is 0 for none.
 func SiteSchedule(s *auth.Scope, day attendance.Day) (id uint64, schedule attendance.Schedule, err error) {
-	register, err := s.Register(attendance.Always())
+	site, err := s.SiteFacts(attendance.Always())
 	if err != nil {
 		return 0, schedule, err
 	}
-	site := register.Site()
 	id = cmp.Or(site.Assigned(day), site.Assigned(s.Today()), site.Assigned(attendance.Forever-1))
 	return id, site.Schedule(id), nil
 }

@@ -32,11 +32,11 @@ func (s *Site) showCalendar(r *auth.Request, status int, in ui.Inputs) error {
 
 func readCalendar(tx *auth.Scope, d *ui.Calendar) error {
 	groups, errGroups := tx.AllGroups()
-	register, err := tx.Register(attendance.Always())
+	site, err := tx.SiteFacts(attendance.Always())
 	if err := errors.Join(errGroups, err); err != nil {
 		return err
 	}
-	site, today := register.Site(), tx.Today()
+	today := tx.Today()
 	if d.Values == nil {
 		d.Values = hoursValues(firstHours(cmp.Or(site.Version(today), new(attendance.Version)).Week))
 		d.Values.Set("keep_days_off", "on")

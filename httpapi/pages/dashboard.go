@@ -21,11 +21,10 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 		if err != nil {
 			return err
 		}
-		register, err := tx.Register(day.Only())
+		site, err := tx.SiteFacts(day.Only())
 		if err != nil {
 			return err
 		}
-		site := register.Site()
 		d.Hours, d.Scheduled = uiHours(site.Sessions(day)), site.Version(day) != nil
 		d.Count = countOf(classes...)
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)

@@ -101,9 +101,7 @@ func post(path string, access auth.Access, do handler) auth.Route {
 
 // upload returns the route of a large form for administrators.
 func upload(path string, maxBytes int64, do handler) auth.Route {
-	r := post(path, auth.Admins, do)
-	r.MaxBody = maxBytes
-	return r
+	return post(path, auth.Admins, do).WithBody(maxBytes)
 }
 
 func file(path string, do handler) auth.Route {
@@ -517,6 +515,14 @@ func withKey(r *auth.Request, f *ui.Form) (err error) {
 		f.Key, err = r.NewKey()
 	}
 	return err
+}
+
+// prepareForm sets the key of a page's form and the action that has just succeeded. It returns how to read the page.
+func prepareForm(r *auth.Request, f *ui.Form) (cluster.Read, error) {
+	q := query(r)
+	how := latest(r, q)
+	f.Done = q.Text("did")
+	return how, errors.Join(q.Done(), withKey(r, f))
 }
 
 // retry shows a form that failed again, with the reason and the invalid fields. It keeps the

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"net/http"
 
@@ -120,10 +119,8 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 	if err != nil {
 		return err
 	}
-	q := query(r)
-	how := latest(r, q)
-	d.Form.Done = q.Text("did")
-	if err := errors.Join(q.Done(), withKey(r, &d.Form)); err != nil {
+	how, err := prepareForm(r, &d.Form)
+	if err != nil {
 		return err
 	}
 	d.Self = id == r.User.ID

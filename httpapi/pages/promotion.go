@@ -56,10 +56,8 @@ func (s *Site) promotion(r *auth.Request) error {
 }
 
 func (s *Site) showPromotion(r *auth.Request, status int, d ui.Promotion) error {
-	q := query(r)
-	how := latest(r, q)
-	d.Form.Done = q.Text("did")
-	if err := errors.Join(q.Done(), withKey(r, &d.Form)); err != nil {
+	how, err := prepareForm(r, &d.Form)
+	if err != nil {
 		return err
 	}
 	live, err := s.readToday(r, how, func(tx *auth.Scope, today attendance.Day) (err error) {

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -25,10 +24,10 @@ func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
 		id, schedule, err := facts.SiteSchedule(tx, tx.Today())
 		d.ID = id
-		week := facts.UsualWeek()
+		week, current := facts.UsualWeek(), schedule.On(tx.Today())
 		for _, v := range slices.Backward(schedule.Versions) {
 			row := ui.Version{Since: v.Since.Time(), Spans: spansOf(v.Week)}
-			if current := schedule.On(tx.Today()); current != nil && current.Since == v.Since {
+			if current != nil && current.Since == v.Since {
 				week, row.Current = v.Week, true
 			}
 			d.Versions = append(d.Versions, row)
@@ -49,10 +48,8 @@ func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 
 // readInputs prepares the form of a page, and reads the rest of the page with read.
 func readInputs(r *auth.Request, in *ui.Inputs, read func(*auth.Scope) error) error {
-	q := query(r)
-	how := latest(r, q)
-	in.Form.Done = q.Text("did")
-	if err := errors.Join(q.Done(), withKey(r, &in.Form)); err != nil {
+	how, err := prepareForm(r, &in.Form)
+	if err != nil {
 		return err
 	}
 	fresh, err := r.Read(how, read)

@@ -49,6 +49,7 @@ func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, n
 	if all {
 		oldest = 0
 	}
+	registers := make(map[attendance.Day]*store.Register)
 	for seq := range s.OpenSince(after, oldest) {
 		if len(page) == limit || examined == maxReviews {
 			return page, next, nil
@@ -57,7 +58,7 @@ func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, n
 		next = seq
 		r, listed, err := review(s, seq)
 		if listed && !all && r.Tap.Reason == attendance.OfflineClaim {
-			listed, err = needsPerson(s.ReadTx, r)
+			listed, err = needsPerson(s.ReadTx, registers, r)
 		}
 		if err != nil {
 			return nil, 0, err
@@ -69,13 +70,18 @@ func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, n
 	return page, 0, nil
 }
 
-func needsPerson(tx *store.ReadTx, r Review) (bool, error) {
-	register, err := tx.Register(r.Tap.Day.Only().Widen(1))
-	if err != nil {
-		return false, err
+// needsPerson reports whether a person has to decide a claim. It keeps the register of the day in registers.
+func needsPerson(tx *store.ReadTx, registers map[attendance.Day]*store.Register, r Review) (bool, error) {
+	day := r.Tap.Day
+	if registers[day] == nil {
+		register, err := tx.Register(day.Only().Widen(1))
+		if err != nil {
+			return false, err
+		}
+		registers[day] = register
 	}
-	_, facts, err := register.Read(r.Tap.UserID)
-	return err == nil && facts.NeedsPerson(r.Event.Seq, r.Tap.Day), err
+	_, facts, err := registers[day].Read(r.Tap.UserID)
+	return err == nil && facts.NeedsPerson(r.Event.Seq, day), err
 }
 
 // review returns an open review. visible is false for one that the caller may not see, or

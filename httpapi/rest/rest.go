@@ -131,11 +131,6 @@ func del(path string, access auth.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodDelete, Path: web.Prefix + path, Access: access, Do: do}
 }
 
-func withBody(r auth.Route, maxBytes int64) auth.Route {
-	r.MaxBody = maxBytes
-	return r
-}
-
 // Routes returns the route table of the API: who may use each route, and whose data it
 // handles.
 func (a *API) Routes() []auth.Route {
@@ -215,7 +210,7 @@ func (a *API) Routes() []auth.Route {
 		post("/cluster/remove", auth.Admins, a.postRemove),
 		post("/cluster/verify", auth.Admins, a.postVerify),
 		get("/backup", auth.Admins, a.getBackup),
-		withBody(post("/restore", auth.Admins, a.postRestore), unlimited),
+		post("/restore", auth.Admins, a.postRestore).WithBody(unlimited),
 
 		get("/queue", auth.Admins, a.getQueue),
 		post("/queue/retry", auth.Admins, a.postQueueRetry),
@@ -228,7 +223,7 @@ func (a *API) Routes() []auth.Route {
 		post("/export/verify", auth.Admins, a.postExportVerify),
 
 		post("/reports", auth.Admins, a.postReport),
-		withBody(post("/imports", auth.Admins, a.postImport), roster.MaxBytes),
+		post("/imports", auth.Admins, a.postImport).WithBody(roster.MaxBytes),
 		get("/jobs", auth.Admins, a.getJobs),
 		get("/jobs/{job}", auth.Admins, a.getJob),
 		get("/jobs/{job}/result", auth.Admins, a.getJobResult),
