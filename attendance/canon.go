@@ -415,7 +415,7 @@ func (l *Location) canon(c codec) {
 }
 
 func (p *Params) canon(c codec) {
-	version := c.layout(p.School != "", p.KeepYears != 0)
+	version := c.layout(p.School != "", p.KeepYears != 0, p.NoRequests)
 	c.fields(&p.Window, &p.Skew, &p.Deferral, &p.KeyRetention, &p.ExportMargin, &p.Zone.Name)
 	items(c, &p.Zone.Changes, MaxZoneChanges, func(z *ZoneChange, c codec) { c.fields(&z.From, &z.OffsetS) })
 	switch version {
@@ -425,6 +425,9 @@ func (p *Params) canon(c codec) {
 	case 3:
 		c.fields(&p.School, &p.KeepYears)
 		c.requireExtension(p.KeepYears != 0)
+	case 4:
+		c.fields(&p.School, &p.KeepYears, &p.NoRequests)
+		c.requireExtension(p.NoRequests)
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 6
+const Level uint32 = 7
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -28,6 +28,9 @@ const RetentionLevel = 5
 
 // SchoolDayLevel is the lowest command level with facts, and at which offline check-ins have their own time.
 const SchoolDayLevel = 6
+
+// DeskLevel is the lowest command level with duties, roll calls, reasons for lateness and Params.NoRequests.
+const DeskLevel = 7
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -84,7 +87,12 @@ type Command struct {
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
-	case PutFact, DeleteFact:
+	case PutFact:
+		return b.level()
+	case DeleteFact:
+		if b.Kind >= DutyFact {
+			return DeskLevel
+		}
 		return SchoolDayLevel
 	case EraseUser:
 		return RetentionLevel
@@ -93,6 +101,9 @@ func (c Command) Level() uint32 {
 			return RetentionLevel
 		}
 	case SetParams:
+		if b.Params.NoRequests {
+			return DeskLevel
+		}
 		if b.Params.KeepYears != 0 {
 			return RetentionLevel
 		}

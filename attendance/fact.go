@@ -14,7 +14,7 @@ type Fact struct {
 	Content
 }
 
-// Content is a Schedule, an Assignment, a SpecialDay, a Note or a Correction.
+// Content is a Schedule, an Assignment, a SpecialDay, a Note, a Correction, a Duty or a RollCall.
 type Content interface {
 	// Kind returns the type.
 	Kind() FactKind
@@ -38,6 +38,8 @@ const (
 	SpecialDayFact FactKind = 3
 	NoteFact       FactKind = 4
 	CorrectionFact FactKind = 5
+	DutyFact       FactKind = 6
+	RollCallFact   FactKind = 7
 )
 
 // String returns the name used in the API.
@@ -45,12 +47,12 @@ func (k FactKind) String() string { return nameOf(factNames, k) }
 
 var factNames = map[FactKind]string{
 	ScheduleFact: "schedule", AssignmentFact: "assignment", SpecialDayFact: "special_day", NoteFact: "note",
-	CorrectionFact: "correction",
+	CorrectionFact: "correction", DutyFact: "duty", RollCallFact: "roll_call",
 }
 
 var emptyContents = map[FactKind]Content{
 	ScheduleFact: Schedule{}, AssignmentFact: Assignment{}, SpecialDayFact: SpecialDay{}, NoteFact: Note{},
-	CorrectionFact: Correction{},
+	CorrectionFact: Correction{}, DutyFact: Duty{}, RollCallFact: RollCall{},
 }
 
 // Kind implements Content.
@@ -59,6 +61,8 @@ func (Assignment) Kind() FactKind { return AssignmentFact }
 func (SpecialDay) Kind() FactKind { return SpecialDayFact }
 func (Note) Kind() FactKind       { return NoteFact }
 func (Correction) Kind() FactKind { return CorrectionFact }
+func (Duty) Kind() FactKind       { return DutyFact }
+func (RollCall) Kind() FactKind   { return RollCallFact }
 
 // Subject implements Content.
 func (Schedule) Subject() uint64     { return 0 }
@@ -66,12 +70,15 @@ func (a Assignment) Subject() uint64 { return a.UserID }
 func (SpecialDay) Subject() uint64   { return 0 }
 func (n Note) Subject() uint64       { return n.UserID }
 func (x Correction) Subject() uint64 { return x.UserID }
+func (d Duty) Subject() uint64       { return d.UserID }
+func (RollCall) Subject() uint64     { return 0 }
 
 // Days implements Content.
 func (Schedule) Days() Period     { return Always() }
 func (a Assignment) Days() Period { return a.Period }
 func (d Dates) Days() Period      { return Period{d.First, d.Last + 1} }
 func (x Correction) Days() Period { return x.Day.Only() }
+func (r RollCall) Days() Period   { return r.Day.Only() }
 
 // Dates are the days from First to Last, at most MaxDates.
 type Dates struct{ First, Last Day }
@@ -152,7 +159,23 @@ func (b PutFact) check() error {
 	if s, ok := b.Content.(Schedule); ok && b.ID == 0 && len(s.Versions) == 0 {
 		return invalid.New("week", invalid.Missing)
 	}
+	if b.Kind() == RollCallFact && b.ID != 0 {
+		return errors.New("a roll call is replaced by a new one, without an id")
+	}
 	return b.Content.check()
+}
+
+// level returns the lowest command level that has the fact.
+func (b PutFact) level() uint32 {
+	switch c := b.Content.(type) {
+	case Duty, RollCall:
+		return DeskLevel
+	case Note:
+		if c.Code == Late {
+			return DeskLevel
+		}
+	}
+	return SchoolDayLevel
 }
 
 func (b DeleteFact) check() error {

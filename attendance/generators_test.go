@@ -139,8 +139,8 @@ func anySecret(t *rapid.T) Secret {
 func anyParams(t *rapid.T) Params {
 	p := Params{
 		Window: anyMillis(t), Skew: anyMillis(t), Deferral: anyMillis(t), KeyRetention: anyMillis(t), ExportMargin: anyUint(t),
-		KeepYears: uint32(anyUint(t)),
-		Zone:      Zone{Name: anyText(t)}, School: anyText(t),
+		KeepYears: uint32(anyUint(t)), NoRequests: anyBool(t),
+		Zone: Zone{Name: anyText(t)}, School: anyText(t),
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "changes") {
 		p.Zone.Changes = append(p.Zone.Changes, ZoneChange{From: anyMillis(t), OffsetS: rapid.Int32().Draw(t, "offset")})
@@ -281,6 +281,7 @@ func validParams(t *rapid.T) Params {
 	p.Deferral = Millis(rapid.Int64Range(int64(p.Window), int64(MaxDeferral)).Draw(t, "d"))
 	p.KeyRetention = Millis(rapid.Int64Range(int64(p.Window+p.Skew+p.Deferral), int64(MaxKeyRetention)).Draw(t, "k"))
 	p.KeepYears = rapid.Uint32Range(0, MaxKeepYears).Draw(t, "years")
+	p.NoRequests = anyBool(t)
 	p.ExportMargin = rapid.Uint64Range(0, MaxExportMargin).Draw(t, "margin")
 	if anyBool(t) {
 		p.School = validName(t)
@@ -305,14 +306,20 @@ func validSession(t *rapid.T) Session {
 func validFact(t *rapid.T) Fact {
 	day, start := validDay(t), Minute(rapid.Int32Range(0, 600).Draw(t, "start"))
 	sessions := []Hours{NewHours(start, 700), NewHours(1200, 1860)}
-	return Fact{anyUint(t), anyUint(t), rapid.SampledFrom([]Content{
+	f := Fact{anyUint(t), anyUint(t), rapid.SampledFrom([]Content{
 		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}}}},
 		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), Period: day.Only()},
 		Assignment{ScheduleID: validID(t), UserID: anyUint(t), Period: day.Onwards()},
 		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t)},
 		Note{validID(t), Dates{day, day}, 2, Excused, Refused, validName(t)},
 		Correction{validID(t), day, 1, Override{true, start}, Override{true, NoTime}, Late, validName(t), validName(t)},
+		Duty{validID(t), PrincipalDuty, Dates{day, day}, 7},
+		RollCall{GroupID: validID(t), Day: day, Session: 2, Missing: validIDs(t)},
 	}).Draw(t, "content")}
+	if f.Kind() == RollCallFact {
+		f.ID = 0
+	}
+	return f
 }
 
 const lastOp = OpDeleteFact

@@ -11,7 +11,8 @@ type Facts struct {
 	Groups  map[uint64]Periods // days of membership, by group
 	Entered []Fact             // about the person, the site and any group; ascending by Seq
 	Records []Sighting
-	Claims  []Claim // ascending by time
+	Claims  []Claim    // ascending by time
+	Missed  []RollCall // at which the person was missing
 }
 
 // Sighting is the time of an arrival or a departure.
@@ -345,7 +346,19 @@ func (j *judge) mark(number uint8, h Hours, s stay) Mark {
 	if fix != (Correction{}) {
 		m.Flags |= Corrected
 	}
+	j.flagRollCall(&m, number)
 	return m
+}
+
+// flagRollCall flags a person who was missing at a roll call between the arrival and the departure.
+func (j *judge) flagRollCall(m *Mark, number uint8) {
+	for _, r := range j.Missed {
+		atSchool := (m.Code == Present || m.Code == Late) && m.ArrivedAt <= r.At && (m.LeftAt == 0 || m.LeftAt > r.At)
+		if atSchool && r.Day == j.day && r.Session == number {
+			m.Flags |= NotInClass
+			m.NotInClassAt = max(m.NotInClassAt, r.At)
+		}
+	}
 }
 
 // flagStay adds the flags of a person who has arrived.
@@ -371,7 +384,7 @@ func (j *judge) rulings(number uint8) (fix Correction, excuse Code) {
 				fix = c
 			}
 		case Note:
-			if c.State == Approved && c.Days().Has(j.day) && (c.Session == 0 || c.Session == number) {
+			if c.Excuses() && c.Covers(j.day, number) {
 				excuse = c.Code
 			}
 		}

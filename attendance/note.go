@@ -26,26 +26,37 @@ const (
 // String returns the name used in the API.
 func (s NoteState) String() string { return nameOf(noteStateNames, s) }
 
+// ParseNoteState is the inverse of String.
+func ParseNoteState(s string) (NoteState, bool) { return parseName(noteStateNames, s) }
+
 var noteStateNames = map[NoteState]string{
 	Requested: "requested", Approved: "approved", Refused: "refused", Withdrawn: "withdrawn",
 }
 
-// Note explains why a user is away on some days.
+// Note explains why a user is away or late on some days.
 type Note struct {
 	UserID uint64
 	Dates
 	Session uint8 // counted from 1; 0 for all
-	Code    Code  // Sick, Excused or OnDuty
+	Code    Code  // Sick, Excused or OnDuty; or Late, which changes no letter
 	State   NoteState
 	Text    string
 }
+
+// Covers reports whether the note is about a session of a day.
+func (n Note) Covers(day Day, session uint8) bool {
+	return n.Days().Has(day) && (n.Session == 0 || n.Session == session)
+}
+
+// Excuses reports whether the note gives its letter to a person who is away.
+func (n Note) Excuses() bool { return n.State == Approved && n.Code != Late }
 
 func (n Note) check() error {
 	if n.UserID == 0 {
 		return invalid.New("user_id", invalid.Missing)
 	}
 	return cmp.Or(
-		n.CheckDates(), checkRange("session", n.Session, 0, MaxSessions), checkRange("code", n.Code, Sick, OnDuty),
+		n.CheckDates(), checkRange("session", n.Session, 0, MaxSessions), checkRange("code", n.Code, Late, OnDuty),
 		checkRange("state", n.State, Requested, Withdrawn), CheckText("text", n.Text, MaxText),
 	)
 }

@@ -19,6 +19,7 @@ type Params struct {
 	Zone         Zone
 	School       string // name on pages and prints; "" for none
 	KeepYears    uint32 // 0 for the default; see [Params.Years]
+	NoRequests   bool   // pupils cannot request leave themselves
 }
 
 // Years returns how many finished school years are kept besides the current one.

@@ -18,6 +18,9 @@ const (
 // String returns the name used in the API; "" for the zero value.
 func (c Code) String() string { return nameOf(codeNames, c) }
 
+// ParseCode is the inverse of String.
+func ParseCode(s string) (Code, bool) { return parseName(codeNames, s) }
+
 var codeNames = map[Code]string{
 	0: "", Present: "present", Late: "late", Sick: "sick", Excused: "excused", OnDuty: "on_duty", Absent: "absent",
 	NotYet: "not_yet", NoSchool: "no_school",
@@ -34,9 +37,12 @@ const (
 	Offline // a time is from a client that had no connection
 	Corrected
 	ClaimPending // a claim would change the letter, and waits for a person
+	NotInClass   // the person was at school, and missing at the roll call
 )
 
-var flagNames = [...]string{"left_early", "no_check_out", "came_although_excused", "offline", "corrected", "claim_pending"}
+var flagNames = [...]string{
+	"left_early", "no_check_out", "came_although_excused", "offline", "corrected", "claim_pending", "not_in_class",
+}
 
 // Names returns the names used in the API, never nil.
 func (f Flags) Names() []string {
@@ -56,6 +62,7 @@ type Mark struct {
 	Late              Minute // counted from the start; 0 unless the code is Late
 	LeftEarly         Minute // counted to the end
 	ArrivedAt, LeftAt Millis // 0 for none
+	NotInClassAt      Millis // time of the roll call; 0 without the flag NotInClass
 }
 
 // Verdict is the result for one person and day.

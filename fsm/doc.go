@@ -42,6 +42,7 @@
 //   - A change of a fact names the version that it replaces, and is refused if there is a newer one.
 //   - Users cannot decide about themselves, whatever their role is.
 //   - Every assignment names a schedule that exists.
+//   - A group has at most one roll call in a session. Its time is that of the replicated clock.
 //   - An offline check-in of a device is decided at its own time. That of a user is a claim: an open review that
 //     takes no part in the rule until a person accepts it.
 //

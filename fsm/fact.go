@@ -7,6 +7,9 @@ import (
 )
 
 func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
+	if call, ok := b.Content.(attendance.RollCall); ok {
+		return a.putRollCall(call)
+	}
 	f, typ := attendance.Fact(b), attendance.FactCreated
 	if b.ID != 0 {
 		old, reason, err := a.changeableFact(b.Kind(), b.ID, b.Seq)
@@ -23,6 +26,23 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 		return a.refuseOrFail(reason, b.ID, err)
 	}
 	return a.saveFact(typ, f)
+}
+
+// putRollCall stores a roll call in place of the earlier one of its session.
+func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, error) {
+	if _, ok, err := found(a.Group(call.GroupID)); !ok {
+		return a.refuseOrFail(attendance.UnknownGroup, 0, err)
+	}
+	old, replaces, err := found(a.RollCall(call.GroupID, call.Day, call.Session))
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	typ := attendance.FactCreated
+	if replaces {
+		typ = attendance.FactUpdated
+	}
+	call.At = a.Meta().Clock
+	return a.saveFact(typ, attendance.Fact{ID: old.ID, Content: call})
 }
 
 func (a *applier) deleteFact(b attendance.DeleteFact) (attendance.Outcome, error) {
@@ -109,7 +129,10 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 	if f.Subject() == 0 {
 		return attendance.NoReason, nil
 	}
-	_, reason, err := a.changeableUser(f.Subject())
+	u, reason, err := a.changeableUser(f.Subject())
+	if f.Kind() == attendance.DutyFact && reason == attendance.NoReason && u.Role == attendance.Student {
+		return attendance.NotATeacher, err
+	}
 	return reason, err
 }
 

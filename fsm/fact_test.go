@@ -162,3 +162,29 @@ func TestDeletedSchoolYearsHaveNeitherFactsNorLetters(t *testing.T) {
 		t.Errorf("last deleted day %+v, first kept day %+v, facts %+v", before, kept, c.factsAbout(2))
 	}
 }
+
+func TestRollCallReplacesTheEarlierOneOfItsSession(t *testing.T) {
+	c, day := newClass(t)
+	day++
+	zone := attendance.DefaultParams().Zone
+	c.now = zone.At(day, 6*60+55)
+	c.do(attendance.CheckIn{UserID: 2, Kind: attendance.In})
+	call := func(at attendance.Minute, session uint8, missing ...uint64) uint64 {
+		c.now = zone.At(day, at)
+		return c.done(attendance.PutFact{Content: attendance.RollCall{GroupID: 1, Day: day, Session: session, Missing: missing}})
+	}
+	first := call(7*60+20, 1, 2)
+	if other := call(7*60+25, 2); other == first {
+		t.Error("the roll call of another session has the same id")
+	}
+	if m := c.marks(day)[0]; m.Flags != attendance.NotInClass || m.NotInClassAt != c.now-5*60_000 {
+		t.Errorf("after the first roll call: %+v", m)
+	}
+	if again := call(9*60, 1, 1); again != first || c.marks(day)[0].Flags != 0 {
+		t.Errorf("after roll call %d in place of %d: %+v", again, first, c.marks(day))
+	}
+	if site := c.factsAbout(0); len(site) != 2 {
+		t.Errorf("facts of the site: %+v", site)
+	}
+	c.wantValidBackup()
+}

@@ -113,6 +113,13 @@ const deviceKey = "01930000-0000-7000-8000-00000000020{user}"
 
 const formMedia = "application/x-www-form-urlencoded"
 
+const personDay = "/people/{user}/days/" + monday
+
+// button returns the probe of a form that callers cannot send about themselves.
+func button(path, body string) probe {
+	return probe{path: path, body: body, media: formMedia, noOwn: true, want: []int{http.StatusSeeOther}}
+}
+
 // probes has a probe for each route that is about people or has variables, by method and path.
 var probes = map[string]probe{
 	"POST /api/v1/session":                                       {body: `{"email":"ani@sekolah.test","password":"rahasia"}`},
@@ -208,6 +215,32 @@ var probes = map[string]probe{
 	"PATCH /api/v1/corrections/{id}":                 {path: "/api/v1/corrections/{user}", body: `{}`, noOwn: true},
 	"DELETE /api/v1/corrections/{id}":                {path: "/api/v1/corrections/{user}", noOwn: true},
 
+	"POST /api/v1/duties":         {body: `{"user_id":2,"kind":"principal","first":"2026-11-23"}`},
+	"GET /api/v1/duties/{id}":     {path: "/api/v1/duties/1"},
+	"PATCH /api/v1/duties/{id}":   {path: "/api/v1/duties/1", body: `{}`},
+	"DELETE /api/v1/duties/{id}":  {path: "/api/v1/duties/1"},
+	"GET /api/v1/roll-calls":      {shows: `"group_id":{group},`, noOwn: true},
+	"POST /api/v1/roll-calls":     {body: `{"group_id":{group},"date":"2026-11-23","missing":[]}`, noOwn: true},
+	"GET /api/v1/roll-calls/{id}": {path: "/api/v1/roll-calls/{group}", noOwn: true},
+
+	"GET /groups/{id}/board":                           {path: "/groups/{group}/board", noOwn: true},
+	"GET /groups/{id}/roll-call":                       {path: "/groups/{group}/roll-call", noOwn: true},
+	"POST /groups/{id}/roll-call":                      button("/groups/{group}/roll-call", "session=1&date="+monday),
+	"POST /notes/{id}":                                 {path: "/notes/{user}", body: "state=withdrawn&seq=999", media: formMedia},
+	"POST /people/{id}/notes":                          button("/people/{user}/notes", "code=sick&first="+monday),
+	"POST /people/{id}/check-in":                       {path: "/people/{user}/check-in", body: "type=out", media: formMedia},
+	"GET /people/{id}/days/{date}":                     {path: personDay},
+	"GET /people/{id}/days/{date}/slip":                {path: personDay + "/slip"},
+	"POST /people/{id}/days/{date}/slip":               button(personDay+"/slip", "text=x"),
+	"POST /people/{id}/days/{date}/notes":              button(personDay+"/notes", "code=sick&first="+monday),
+	"POST /people/{id}/days/{date}/corrections":        button(personDay+"/corrections", "reason=x"),
+	"POST /people/{id}/days/{date}/corrections/delete": button(personDay+"/corrections/delete", "delete={user}"),
+	"POST /history":                                    button("", "code=sick&first="+monday),
+	"POST /desk/hours":                                 {body: "name=A&session=1&start=07:00&tolerance=5&absent_from=08:00&end=12:00&date=" + monday, media: formMedia, want: []int{http.StatusBadRequest}}, // a day off
+	"POST /desk/hours/delete":                          button("", "delete=1"),
+	"POST /admin/duties":                               button("", "user_id=2&kind=principal&first="+monday),
+	"POST /admin/duties/delete":                        button("", "delete=1"),
+
 	"GET /records":                     {shows: `datetime="{at}"`},
 	"GET /reviews":                     {shows: `datetime="{at}"`},
 	"POST /reviews/{seq}":              {path: "/reviews/{record}", body: "key=" + key1 + "&decision=reject&note=no", media: formMedia, want: []int{http.StatusSeeOther}},
@@ -292,12 +325,15 @@ func newMatrix(t *testing.T) *matrix {
 	return m
 }
 
-// matrixFacts returns facts of each kind. The ids of notes and corrections are those of their users.
+// matrixFacts returns facts of each kind. The ids of notes and corrections are those of their users, and
+// those of roll calls those of their groups.
 func matrixFacts() (all []attendance.Body) {
 	const day attendance.Day = 20_780 // monday
 	dates, schedule := attendance.Dates{First: day, Last: day}, attendance.Schedule{Name: "A", Versions: []attendance.Version{{Since: 1}}}
 	contents := []attendance.Content{
 		schedule, schedule, attendance.Assignment{ScheduleID: 1, Period: day.Onwards()}, attendance.SpecialDay{Name: "A", Dates: dates},
+		attendance.Duty{UserID: teacherID, Post: attendance.FrontDeskDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1}},
+		attendance.RollCall{GroupID: 1, Day: day, Session: 1}, attendance.RollCall{GroupID: 2, Day: day, Session: 1},
 	}
 	for user := uint64(adminID); user <= citraID; user++ {
 		contents = append(contents,

@@ -34,6 +34,11 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 			`{"user_id":3,"date":"2026-11-20","session":1,"in":"06:55","out":"none","code":"","reason":"c"}`,
 			`"date":"2026-11-20","session":1,"in":"06:55","out":"none","reason":"c","text":"b"}`,
 		},
+		{
+			"/duties", `{"user_id":2,"kind":"front_desk","first":"2026-11-23","last":"2026-12-18","weekday":1}`,
+			`{"user_id":2,"kind":"principal","first":"2026-11-24","last":"2027-06-30","weekday":0}`,
+			`"user_id":2,"kind":"principal","first":"2026-11-24","last":"2027-06-30","weekday":0}`,
+		},
 	} {
 		s := newSchool(t)
 		created := s.must(adminID, "POST "+c.path, c.create, "Idempotency-Key", key1)
@@ -149,7 +154,7 @@ func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
 		{"PATCH /assignments/1", `{"group_id":9}`, "unknown_group"},
 		{"POST /special-days", `{"name":"A","first":"2026-11-23","kind":"hours"}`, "kind"},
 		{"POST /notes", `{"user_id":3,"first":"2026-11-23","last":"2026-11-22","code":"sick"}`, "last"},
-		{"POST /notes", `{"user_id":3,"first":"2026-11-23","code":"present"}`, "is not one of: sick, excused, on_duty"},
+		{"POST /notes", `{"user_id":3,"first":"2026-11-23","code":"present"}`, "is not one of: sick, excused, on_duty, late"},
 		{"POST /notes", `{"user_id":99,"first":"2026-11-23","code":"sick"}`, "unknown_user"},
 		{"POST /corrections", `{"user_id":3,"date":"2026-11-23"}`, "reason"},
 		{"POST /corrections", `{"user_id":3,"date":"2026-11-23","in":"09:00","out":"08:00","reason":"x"}`, "is after out"},

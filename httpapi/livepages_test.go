@@ -50,7 +50,7 @@ func TestGroupPages(t *testing.T) {
 		t.Error("a teacher sees a foreign group")
 	}
 	_, page = getPage(w, b, "/groups/1")
-	wantParts(t, page, "1 dari 2 sudah hadir", "Budi", "Belum datang")
+	wantParts(t, page, "<strong>1</strong> Hadir", "1 belum datang", "Budi", "Belum datang")
 	if strings.Index(page, "Budi") > strings.Index(page, "Ani") {
 		t.Error("absent members are not listed first")
 	}
@@ -60,7 +60,7 @@ func TestGroupPages(t *testing.T) {
 		}
 	}
 	_, part := getPage(w, b, "/groups/1/members")
-	if wantParts(t, part, "Budi"); strings.Contains(part, "<html") {
+	if wantParts(t, part, "1 dari 2 sudah hadir", "Budi"); strings.Contains(part, "<html") {
 		t.Error("a part is a whole page")
 	}
 	admin := w.signedIn(adminID)

@@ -129,7 +129,7 @@ func TestStaffPages(t *testing.T) {
 	b := w.browser()
 	_, page := postPage(w, b, "/sign-in", url.Values{"email": {emails[teacherID]}, "password": {testPassword}})
 	wantAbsent(t, page, `href="/cluster"`)
-	wantParts(t, page, ">Ani<", ">Budi<") // in a demo, the dashboard is the first page
+	wantParts(t, page, ">Ani<", ">Budi<") // the teacher's class is the first page
 	if strings.Contains(page, ">Citra<") {
 		t.Error("a teacher sees a foreign class")
 	}

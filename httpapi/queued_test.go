@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -70,6 +72,12 @@ func (q *fakeQueue) Depth() store.OutboxDepth {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	return store.OutboxDepth{Waiting: uint64(len(q.entries))}
+}
+
+func (q *fakeQueue) Waiting(uint64, int) ([]store.OutboxEntry, error) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return slices.Collect(maps.Values(q.entries)), nil
 }
 
 func TestClusterViewShowsOutboxes(t *testing.T) {

@@ -21,7 +21,7 @@
 //	periods      group, part, user → days of the membership; bucket user_periods has the keys by user
 //	promotions   group → its last promotion, until that is undone
 //	sessions     user, id → a session that is listed, or was ended before it expires
-//	facts        subject, end, kind, id → fact; bucket fact_ids has the keys by id
+//	facts        subject or group, end, kind, id → fact; bucket fact_ids has the keys by id
 //	claims       user, claimed time, seq → type, time of delivery: the claims among the open reviews
 //	inactive     user → days of deactivation, as of the user's last change
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks

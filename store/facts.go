@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -9,6 +10,9 @@ import (
 
 	"hadir/attendance"
 )
+
+// groupBit marks the subject of a roll call, which is its group. So reads of the site's facts skip the many roll calls.
+const groupBit = 1 << 63
 
 // facts: subject(8) day after its last(4) kind(1) id(8). So a read of recent days skips the older facts.
 func keyFact(subject uint64, until attendance.Day, id []byte) []byte {
@@ -32,6 +36,7 @@ func (r *ReadTx) Fact(kind attendance.FactKind, id uint64) (attendance.Fact, err
 // FactRow is what the index has of a fact.
 type FactRow struct {
 	ID, Subject uint64
+	Group       uint64 // of a roll call; else 0
 	Until       attendance.Day
 }
 
@@ -39,7 +44,11 @@ type FactRow struct {
 func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRow] {
 	return func(yield func(FactRow) bool) {
 		for k, v := range r.rows(bucketFactIDs, keyFactID(kind, from), 1) {
-			if !yield(FactRow{seqOf(k[1:]), seqOf(v), dayOf(v[idLen:])}) {
+			row := FactRow{ID: seqOf(k[1:]), Subject: seqOf(v), Until: dayOf(v[idLen:])}
+			if kind == attendance.RollCallFact {
+				row.Subject, row.Group = 0, row.Subject&^groupBit
+			}
+			if !yield(row) {
 				return
 			}
 		}
@@ -58,6 +67,22 @@ func (r *ReadTx) FactsAbout(subject uint64, p attendance.Period) (all []attendan
 		}
 	}
 	return all, nil
+}
+
+// RollCalls returns the roll calls of a group in a period, by day.
+func (r *ReadTx) RollCalls(group uint64, p attendance.Period) ([]attendance.Fact, error) {
+	return r.FactsAbout(groupBit|group, p)
+}
+
+// RollCall returns the roll call of a group in a session, or ErrNotFound.
+func (r *ReadTx) RollCall(group uint64, day attendance.Day, session uint8) (attendance.Fact, error) {
+	all, err := r.RollCalls(group, day.Only())
+	for _, f := range all {
+		if call, _ := f.Content.(attendance.RollCall); call.Session == session {
+			return f, nil
+		}
+	}
+	return attendance.Fact{}, cmp.Or(err, ErrNotFound)
 }
 
 // CountFacts returns the number of facts with a subject that apply on a day or later.
@@ -86,7 +111,11 @@ func (t *Tx) NewFactID(kind attendance.FactKind) (uint64, error) {
 // PutFact stores a fact in place of its previous version.
 func (t *Tx) PutFact(f attendance.Fact) error {
 	id := keyFactID(f.Kind(), f.ID)
-	key := keyFact(f.Subject(), f.Days().Until, id)
+	subject := f.Subject()
+	if call, ok := f.Content.(attendance.RollCall); ok {
+		subject = groupBit | call.GroupID
+	}
+	key := keyFact(subject, f.Days().Until, id)
 	return errors.Join(t.DeleteFact(f), t.put(bucketFacts, key, f.Encode()), t.put(bucketFactIDs, id, key))
 }
 

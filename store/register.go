@@ -13,6 +13,8 @@ type Register struct {
 	period attendance.Period
 	site   attendance.Facts
 	first  attendance.Day // see firstDay
+
+	rollCalls map[uint64][]attendance.Fact // of the groups that were read so far
 }
 
 // Register returns the register of a period.
@@ -22,7 +24,7 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 		return nil, err
 	}
 	site, err := r.SiteFacts(p.Widen(1))
-	return &Register{r, p, site, first}, err
+	return &Register{r, p, site, first, make(map[uint64][]attendance.Fact)}, err
 }
 
 // SiteFacts returns the facts about groups and the site for the days of a period.
@@ -49,9 +51,6 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	if f.Groups, err = g.judgedDays(u); err != nil {
 		return f, err
 	}
-	if len(f.Groups) == 0 {
-		return f, nil // no day has a letter
-	}
 	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
 		return f, err
 	}
@@ -62,12 +61,33 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 		}
 	}
 	slices.SortFunc(f.Entered, bySeq)
+	if f.Missed, err = g.missed(u.ID, f.Groups); err != nil {
+		return f, err
+	}
 	from, until := f.Zone.Bounds(f.Reach(g.period))
 	if f.Claims, err = g.tx.Claims(u.ID, from, until); err != nil {
 		return f, err
 	}
 	f.Records, err = g.tx.sightings(u.ID, from, until)
 	return f, err
+}
+
+// missed returns the roll calls of a user's groups at which the user was missing, in any order.
+func (g *Register) missed(user uint64, groups map[uint64]attendance.Periods) (all []attendance.RollCall, err error) {
+	for group, days := range groups {
+		if _, known := g.rollCalls[group]; !known {
+			if g.rollCalls[group], err = g.tx.RollCalls(group, g.period); err != nil {
+				return nil, err
+			}
+		}
+		for _, f := range g.rollCalls[group] {
+			call, _ := f.Content.(attendance.RollCall)
+			if _, missing := slices.BinarySearch(call.Missing, user); missing && days.Overlaps(call.Days()) {
+				all = append(all, call)
+			}
+		}
+	}
+	return all, nil
 }
 
 // judgedDays returns the days of a user in each group, without those on which a check-in was impossible or may have

@@ -24,6 +24,7 @@ var (
 		"date", "from", "to", "event_type", "window", "skew", "deferral", "key_retention", "export_margin", "time_zone",
 		"nis", "nisn", "nip", "login", "card", "machine_pin", "dapodik", "on", "deactivate_missing", "repeated_password",
 		"keep_years", "confirmed", "start", "tolerance", "absent_from", "end", "weekdays", "since", "first", "last", "calendar",
+		"text", "reason", "in", "out", "user_id",
 	}
 )
 
@@ -46,7 +47,7 @@ func adminPages() map[string]any {
 	people := []ui.Person{ani, gone}
 	tabs := ui.Tabs{Admin: true, Current: "records", Items: []ui.NavItem{{Key: "records", Href: "/records"}, {Key: "reviews", Href: "/reviews"}, {Key: "online", Href: "/online"}}}
 	rows := []ui.Row{{Name: bad, Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7, User: 3, Offline: true}, {Name: "Budi", Kind: "out", At: at}}
-	hub := ui.Hub{}
+	hub := ui.Hub{Key: "admin"}
 	for _, key := range []string{"records", "reviews", "online", "people", "groups", "import", "audit", "journal", "params", "tokens", "queue", "export"} {
 		hub.Items = append(hub.Items, ui.HubItem{Key: key, Href: "/x", Count: 3, Counted: key != "online", Urgent: key == "reviews"})
 	}

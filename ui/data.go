@@ -62,6 +62,7 @@ type Tap struct {
 // Live describes the data of a page that a stream updates.
 type Live struct {
 	Now   time.Time // in the site's time zone
+	Next  time.Time // when the data may change without an event
 	Epoch string    // epoch of Seq
 	Seq   uint64    // last event that the data includes
 	Stale bool
@@ -104,12 +105,17 @@ type Session struct {
 	Current bool
 }
 
-// History has the records of the user, newest day first.
+// History has the month, the notes and the records of the user.
 type History struct {
-	Days  []Day
+	Inputs            // of a request for leave
+	Month      *Month // nil for a person without a group
+	Notes      []Note
+	MayRequest bool
+	Earliest   string // first day that a request may have
+
+	Days  []Day  // newest first
 	Older string // cursor of the next page; "" if there is none
 	First bool   // this is the first page
-	Stale bool
 }
 
 // Day has the records of one day, at least one.
@@ -170,4 +176,5 @@ type Notice struct {
 	Status  int
 	Code    string // error code
 	Request string // request id
+	NoDuty  bool   // the page needs a duty that the user lacks today
 }

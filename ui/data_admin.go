@@ -42,7 +42,10 @@ type List struct {
 type Link struct{ Name, Href string }
 
 // Hub is the page that links to all pages for admins.
-type Hub struct{ Items []HubItem }
+type Hub struct {
+	Key   string // of its item in the navigation
+	Items []HubItem
+}
 
 // HubItem is one link of the hub. Its key selects the texts.
 type HubItem struct {
@@ -329,8 +332,9 @@ type Params struct {
 	Now     time.Time
 	Stale   bool
 
-	FirstKept time.Time // first day of the oldest school year that is kept
-	DeleteOn  time.Time // day on which earlier ones will be deleted; zero for none
+	NoRequests bool
+	FirstKept  time.Time // first day of the oldest school year that is kept
+	DeleteOn   time.Time // day on which earlier ones will be deleted; zero for none
 }
 
 // Amount is a duration in a form.

@@ -26,8 +26,8 @@ var letters = map[Code]string{Present: "H", Late: "T", Sick: "S", Excused: "I", 
 // Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.
 func (c Code) Letter() string { return letters[c] }
 
-// Count is a number of people, and how many of them are in each state. Arrived includes Late.
-type Count struct{ People, Arrived, Late, Excused, Missing, Left int }
+// Count is a number of people, and how many of them are in each state. Arrived includes Late, and Excused includes Sick.
+type Count struct{ People, Arrived, Late, Excused, Sick, Missing, Left int }
 
 // Card is a group with one cell for each member.
 type Card struct {
@@ -48,6 +48,7 @@ type Dashboard struct {
 	Chart   *Chart // nil before the first arrival
 	Rows    []Row  // newest first
 
+	OnDuty    bool    // the user sees the whole school because of a duty
 	Scheduled bool    // the site has a schedule
 	Hours     []Hours // of the site; empty on a day off
 }
@@ -122,4 +123,6 @@ type Member struct {
 	In, Out time.Time // zero if there is none yet
 	Late    int       // minutes
 	Flags   []string  // as in the API
+
+	NotInClass time.Time // of the roll call; zero without that flag
 }

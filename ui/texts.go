@@ -46,7 +46,7 @@ func PreferredLang(header string) Lang {
 
 // texts has every text of the pages by key, in Indonesian and in English. {0}, {1} and so on stand for
 // values, in templates and in scripts.
-var texts = merge(pageTexts, adminTexts, scheduleTexts)
+var texts = merge(pageTexts, adminTexts, scheduleTexts, deskTexts)
 
 // merge combines parts of the catalogue, which have no key in common.
 func merge(parts ...map[string][2]string) map[string][2]string {
@@ -204,6 +204,8 @@ var pageTexts = map[string][2]string{
 	"show.arrived":     {"Sudah hadir", "Present"},
 	"show.late":        {"Terlambat", "Late"},
 	"show.excused":     {"Sakit, izin", "Sick, excused"},
+	"show.sick":        {"Sakit", "Sick"},
+	"show.leave":       {"Izin, dispensasi", "Excused, on duty"},
 	"show.missing":     {"Belum datang", "Not here yet"},
 	"show.left":        {"Sudah pulang", "Left"},
 	"sheet.close":      {"Tutup", "Close"},
@@ -231,6 +233,7 @@ var pageTexts = map[string][2]string{
 	"flag.came_although_excused": {"datang meski ada izin", "came although excused"},
 	"flag.offline":               {"tanpa sinyal", "without a signal"},
 	"flag.corrected":             {"dikoreksi", "corrected"},
+	"flag.not_in_class":          {"tidak di kelas {0}", "not in class {0}"},
 	"flag.claim_pending":         {"jam HP menunggu keputusan", "the phone's time awaits a decision"},
 
 	"view.healthy":      {"Absen berjalan. {0} server boleh mati.", "Check-ins work. {0} servers may fail."},
@@ -289,6 +292,7 @@ var pageTexts = map[string][2]string{
 	"act.start":         {"Jalankan", "Start"},
 	"notice.404":        {"Halaman ini tidak ada.", "There is no such page."},
 	"notice.403":        {"Akun ini tidak boleh melakukannya.", "This account may not do that."},
+	"notice.duty":       {"Anda tidak sedang bertugas. Tugas berakhir tengah malam.", "You are not on duty. A duty ends at midnight."},
 	"notice.429":        {"Terlalu banyak percobaan gagal. Tunggu sebentar, lalu coba lagi.", "Too many failed attempts. Wait a moment, then try again."},
 	"notice.4xx":        {"Permintaan ini tidak dapat diterima.", "This request cannot be accepted."},
 	"notice.5xx":        {"Server tidak dapat menjawab sekarang. Tunggu sebentar, lalu coba lagi.", "The server cannot answer right now. Wait a moment, then try again."},

@@ -59,7 +59,7 @@ var assetTypes = map[string]string{
 	".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".svg": "image/svg+xml",
 }
 
-// loadAssets reads the assets. If the style sheet was not built, it uses the source files.
+// loadAssets reads the assets. If the style sheets were not built, it uses the source files.
 func (p *Pages) loadAssets() error {
 	for _, dir := range []string{"assets", "dist"} {
 		entries, err := files.ReadDir(dir)
@@ -87,9 +87,14 @@ func (p *Pages) loadAssets() error {
 	if _, built := p.assets["app.css"]; built {
 		return nil
 	}
-	css, err := plainCSS()
-	p.add("app.css", Asset{Type: assetTypes[".css"], Content: css})
-	return err
+	for _, name := range []string{"app.css", "desk.css"} {
+		css, err := plainCSS(name)
+		if err != nil {
+			return err
+		}
+		p.add(name, Asset{Type: assetTypes[".css"], Content: css})
+	}
+	return nil
 }
 
 func (p *Pages) add(name string, a Asset) {
@@ -99,9 +104,9 @@ func (p *Pages) add(name string, a Asset) {
 	p.links[name] = "/assets/" + strings.TrimSuffix(name, ext) + "." + a.hash + ext
 }
 
-// plainCSS returns app.css with its imports replaced by the imported files.
-func plainCSS() ([]byte, error) {
-	main, err := files.ReadFile("css/app.css")
+// plainCSS returns a style sheet with its imports replaced by the imported files.
+func plainCSS(sheet string) ([]byte, error) {
+	main, err := files.ReadFile("css/" + sheet)
 	if err != nil {
 		return nil, err
 	}
@@ -177,6 +182,7 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 		"clock":  clock,
 		"date":   func(t time.Time) string { return longDate(t, lang) },
 		"day":    func(t time.Time) string { return shortDate(t, lang) },
+		"month":  func(t time.Time) string { return monthName(t, lang) + " " + strconv.Itoa(t.Year()) },
 		"moment": func(t time.Time) string { return shortDate(t, lang) + " " + clock(t) },
 		"iso":    func(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") },
 		"millis": time.Time.UnixMilli,
@@ -200,8 +206,15 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 		},
 		"groupkinds": func() []string { return []string{"class", "department"} },
 		"acts":       func() []string { return []string{"kill", "freeze", "thaw", "start"} },
+		"leaves":     func() []Code { return []Code{Sick, Excused} },
+		"choose":     func(texts, chosen string, values ...string) options { return options{texts, chosen, values} },
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
 		"wrap":       func(part any) view { return view{Page: part} },
+		// desk is titled for a page with the style sheet of the desks.
+		"desk": func(v view, title string) view {
+			v.Title, v.Desk = title, true
+			return v
+		},
 		"titled": func(v view, title string) view {
 			v.Title = title
 			return v
@@ -251,11 +264,20 @@ func longDate(t time.Time, lang Lang) string {
 
 // shortDate returns a date for lists, such as 23 Nov 2026.
 func shortDate(t time.Time, lang Lang) string {
-	month := t.Month().String()
+	return fmt.Sprintf("%d %s %d", t.Day(), monthName(t, lang)[:3], t.Year())
+}
+
+func monthName(t time.Time, lang Lang) string {
 	if lang == Indonesian {
-		month = monthsID[t.Month()-1]
+		return monthsID[t.Month()-1]
 	}
-	return fmt.Sprintf("%d %s %d", t.Day(), month[:3], t.Year())
+	return t.Month().String()
+}
+
+// options are those of a select. The key of a value's text is Texts, a dot and the value.
+type options struct {
+	Texts, Chosen string
+	Values        []string
 }
 
 // view is the data of a template: the frame and the content.
@@ -263,6 +285,7 @@ type view struct {
 	Frame
 	Page  any
 	Title string // "" for a part of a page
+	Desk  bool
 }
 
 // TemplateOf returns the name of the template of a page, which is that of its type.

@@ -72,7 +72,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	keep("home", f, ui.Home{Classes: []string{"X-1"}, Taps: taps, Today: today})
 	keep("empty", f, ui.Home{Taps: taps, Today: ui.Today{Live: ui.Live{Now: at, Stale: true}}})
 	rows := []ui.Row{{Name: "Ani", Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7}}
-	keep("history", f, ui.History{Days: []ui.Day{{Rows: rows}, {Rows: rows}}, Older: "1.2.3", Stale: true})
+	keep("history", f, ui.History{Days: []ui.Day{{Rows: rows}, {Rows: rows}}, Older: "1.2.3", Inputs: ui.Inputs{Stale: true}})
 	keep("no history", f, ui.History{First: true})
 	live, count := ui.Live{Now: at, Stale: true}, ui.Count{People: 2, Arrived: 1, Missing: 1}
 	roll := ui.Roll{ID: 3, Name: "X-1", Members: []ui.Member{
@@ -82,7 +82,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 		keep("groups "+show, f, ui.Groups{Live: live, Show: show, Rolls: []ui.Roll{roll}})
 	}
 	part("no groups", "grouplist", f, ui.Groups{})
-	keep("group", f, ui.Group{Live: live, Count: count, Roll: roll})
+	part("group", "members", f, ui.Group{Live: live, Count: count, Roll: roll})
 	part("empty group", "members", f, ui.Group{})
 	cards := []ui.Card{{Count: count, ID: 3, Name: "<Ani>", Cells: []ui.Code{ui.Present, ui.NotYet}}, {ID: 4, Name: "X-2"}}
 	chart := ui.NewChart(map[int]uint64{415: 3, 417: 5, 418: 5})
@@ -132,6 +132,9 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	keep("components", signedOut, ui.NewComponents())
 	keep("docs", signedOut, docs)
 	for name, d := range adminPages() {
+		keep(name, f, d)
+	}
+	for name, d := range deskPages() {
 		keep(name, f, d)
 	}
 	part("online list", "onlinelist", f, ui.Online{})

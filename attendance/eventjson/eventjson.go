@@ -246,6 +246,7 @@ func (w *writer) params(p attendance.Params) {
 	if p.KeepYears != 0 {
 		w.uint("keep_years", uint64(p.KeepYears))
 	}
+	w.flag("no_requests", p.NoRequests)
 	if p.School != "" {
 		w.string("school_name", p.School)
 	}

@@ -22,6 +22,10 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 		w.note(c)
 	case attendance.Correction:
 		w.correction(c)
+	case attendance.Duty:
+		w.duty(c)
+	case attendance.RollCall:
+		w.rollCall(c)
 	}
 	w.close()
 	return w.b
@@ -87,6 +91,20 @@ func (w *writer) correction(c attendance.Correction) {
 	}
 	w.string("reason", c.Reason)
 	w.string("text", c.Text)
+}
+
+func (w *writer) duty(d attendance.Duty) {
+	w.string("kind", d.Post.String())
+	w.dates(d.Dates)
+	w.uint("weekday", uint64(d.Weekday))
+}
+
+func (w *writer) rollCall(r attendance.RollCall) {
+	w.uint("group_id", r.GroupID)
+	w.string("date", r.Day.String())
+	w.uint("session", uint64(r.Session))
+	w.time("at", r.At)
+	w.ids("missing", r.Missing)
 }
 
 func (w *writer) dates(d attendance.Dates) {

@@ -68,6 +68,8 @@ func (s Subject) String() string { return subjectNames[s] }
 type Access struct {
 	Reach   [Kinds]Reach
 	Subject Subject
+	// FrontDesk admits teachers with that duty. Their scope checks it.
+	FrontDesk bool
 }
 
 // About returns the same rights on a route with a subject.
@@ -85,7 +87,9 @@ func (a Access) AndDisplays() Access {
 // The rights on routes.
 var (
 	Admins = Access{Reach: [Kinds]Reach{Admin: All}}
-	Staff  = Access{Reach: [Kinds]Reach{Teacher: Group, Admin: All}}
+	// FrontDesk are administrators, and the teachers who have that duty today.
+	FrontDesk = Access{Reach: Admins.Reach, FrontDesk: true}
+	Staff     = Access{Reach: [Kinds]Reach{Teacher: Group, Admin: All}}
 	// SignedIn are all users.
 	SignedIn = Access{Reach: [Kinds]Reach{Student: Own, Teacher: Group, Admin: All}}
 	// Themselves are all users for their own account, and administrators for all.
@@ -105,7 +109,7 @@ func (a Access) Public() bool { return a.Reach[Guest] != None }
 // check refuses a caller without any reach; nil is a guest.
 func (a Access) check(c *Caller) error {
 	switch kind := c.Kind(); {
-	case a.Reach[kind] != None:
+	case a.Reach[kind] != None, a.FrontDesk && kind == Teacher:
 		return nil
 	case kind == Guest:
 		return ErrNoSession
@@ -163,10 +167,10 @@ func (r *Request) Read(how cluster.Read, f func(*Scope) error) (cluster.Freshnes
 // errNoScope is an error in a handler.
 var errNoScope = errors.New("handler did not consult its scope")
 
-// Cleared returns an error if the handler of a route about people has not consulted its
+// Cleared returns an error if the handler of a route about people, or of one that needs a duty, has not consulted its
 // scope.
 func (c *Caller) Cleared() error {
-	if c == nil || c.scoped || c.access.Subject <= Self {
+	if c == nil || c.scoped || (c.access.Subject <= Self && !c.needsDuty()) {
 		return nil
 	}
 	return fmt.Errorf("%s: %w", c.route, errNoScope)

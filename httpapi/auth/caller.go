@@ -170,12 +170,21 @@ func (c *Caller) Find(ctx context.Context, f func(*Scope) error) error {
 
 // Need returns an error unless a user exists and the caller may act on them.
 func (c *Caller) Need(ctx context.Context, user uint64) error {
+	return c.need(ctx, user, func(s *Scope) *Scope { return s })
+}
+
+// NeedToday is Need for an action that affects only the present day.
+func (c *Caller) NeedToday(ctx context.Context, user uint64) error {
+	return c.need(ctx, user, func(s *Scope) *Scope { return s.ToChange(s.Today().Only()) })
+}
+
+func (c *Caller) need(ctx context.Context, user uint64, widen func(*Scope) *Scope) error {
 	if c.reaches(user) {
 		c.scoped = true
 		return nil
 	}
 	return c.Find(ctx, func(s *Scope) error {
-		if err := s.Need(user); err != nil {
+		if err := widen(s).Need(user); err != nil {
 			return err
 		}
 		if user >= s.Meta().NextUser { // users are never deleted
@@ -325,7 +334,7 @@ var refusals = map[attendance.Reason]struct {
 		"Another user has this email address, perhaps a deactivated one. Change or reactivate that user.", invalid.New("email", invalid.Taken),
 	},
 	attendance.NotATeacher: {
-		"A student cannot be responsible for a group. Change the role, or remove the responsibility first.", invalid.New("role", invalid.Teaches),
+		"A student cannot have a duty or be responsible for a group. Change the role, or remove the responsibility first.", invalid.New("role", invalid.Teaches),
 	},
 	attendance.LastAdmin: {"Make another user an administrator first.", invalid.New("", invalid.LastAdmin)},
 	attendance.GroupFull: {

@@ -9,6 +9,8 @@
 //     a response nor propose a command.
 //   - Callers are kept in memory until a user, device token, secret or session epoch changes or a session ends,
 //     so a lost right has no effect on any request after the change.
+//   - A duty widens a scope only for the days that a handler names (ToView, ToChange). It ends at midnight by the
+//     clock of the node, also without a quorum.
 //   - Signing in needs no quorum: everything is read from this node's state.
 //   - Failed sign-ins limit only their own source, and there only the accounts that they name.
 //   - A pairing code yields one secret, and authenticates no request itself.

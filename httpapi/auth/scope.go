@@ -26,6 +26,9 @@ type Scope struct {
 	caller *Caller
 	reach  Reach
 	groups []uint64 // for which a teacher is responsible, or that a device names
+
+	duties  []attendance.DutyKind
+	dutyDay attendance.Day // on which the viewer has them
 }
 
 // scope reads the caller's rights again: the state may be newer than when the request was
@@ -47,6 +50,9 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 		return nil, errRole // it changed during the request
 	}
 	s.Viewer = u
+	if err := s.readDuties(); err != nil {
+		return nil, err
+	}
 	if s.reach == Group {
 		s.groups = tx.GroupsOf(u.ID, store.Responsible)
 	}

@@ -1,4 +1,5 @@
-// Package facts reads and changes schedules, assignments, special days, notes and corrections for a caller.
+// Package facts reads and changes the facts of school days for a caller: schedules, assignments, special days, notes,
+// corrections, duties and roll calls.
 //
 // # Invariants
 //

@@ -10,20 +10,38 @@ import (
 // Find returns a fact that the caller may see.
 func Find(s *auth.Scope, ref Ref) (attendance.Fact, error) {
 	f, err := s.Fact(ref.Kind, ref.ID)
-	if err != nil || f.Subject() == 0 {
+	if err != nil {
 		return f, err
 	}
-	return f, s.Need(f.Subject())
+	return f, checkView(s, f)
+}
+
+// Sees reports whether the caller may see a fact.
+func Sees(s *auth.Scope, f attendance.Fact) bool { return checkView(s, f) == nil }
+
+func checkView(s *auth.Scope, f attendance.Fact) error {
+	days := f.Days()
+	if days.Has(s.Today()) { // as in the list of today
+		days = s.Today().Only()
+	}
+	if call, ok := f.Content.(attendance.RollCall); ok {
+		return s.ToView(days).NeedGroup(call.GroupID)
+	}
+	if f.Subject() == 0 {
+		return nil
+	}
+	return s.ToView(days).Need(f.Subject())
 }
 
 // List selects facts of one kind.
 type List struct {
-	Kind   attendance.FactKind
-	Days   attendance.Period    // of which a fact has at least one
-	UserID uint64               // 0 for all
-	State  attendance.NoteState // 0 for all
-	After  uint64
-	Limit  int
+	Kind    attendance.FactKind
+	Days    attendance.Period    // of which a fact has at least one
+	UserID  uint64               // 0 for all
+	GroupID uint64               // of roll calls; 0 for all
+	State   attendance.NoteState // 0 for all
+	After   uint64
+	Limit   int
 }
 
 // ListParams returns the parameters of the list of a kind.
@@ -35,6 +53,8 @@ func ListParams(kind attendance.FactKind) []string {
 		return append(params, "date", "from", "to")
 	case attendance.NoteFact:
 		return append(params, "date", "from", "to", "user_id", "state")
+	case attendance.RollCallFact:
+		return append(params, "date", "from", "to", "group_id")
 	default:
 		return append(params, "date", "from", "to", "user_id")
 	}
@@ -42,7 +62,7 @@ func ListParams(kind attendance.FactKind) []string {
 
 // ReadList reads the filters of a list.
 func ReadList(q *web.Query, kind attendance.FactKind) List {
-	l := List{Kind: kind, UserID: q.ID("user_id"), After: q.ID("cursor"), Limit: q.Limit()}
+	l := List{Kind: kind, UserID: q.ID("user_id"), GroupID: q.ID("group_id"), After: q.ID("cursor"), Limit: q.Limit()}
 	l.Days = q.Dates(attendance.Dates{Last: attendance.Forever}).Days()
 	if name := q.Text("state"); name != "" {
 		l.State = choose(q.Wrong, "state", name, noteStates)
@@ -52,7 +72,8 @@ func ReadList(q *web.Query, kind attendance.FactKind) List {
 
 // Page returns the facts that the caller may see by id, and the id after which the list continues, or 0.
 func (l List) Page(s *auth.Scope) (page []attendance.Fact, next uint64, err error) {
-	if l.Kind == attendance.NoteFact || l.Kind == attendance.CorrectionFact {
+	s = s.ToView(l.Days)
+	if l.Kind == attendance.NoteFact || l.Kind == attendance.CorrectionFact || l.Kind == attendance.RollCallFact {
 		s.Reach() // also if there is none
 	}
 	if l.UserID != 0 {
@@ -60,9 +81,14 @@ func (l List) Page(s *auth.Scope) (page []attendance.Fact, next uint64, err erro
 			return nil, 0, err
 		}
 	}
+	if l.GroupID != 0 {
+		if err := s.NeedGroup(l.GroupID); err != nil {
+			return nil, 0, err
+		}
+	}
 	examined := 0
 	for row := range s.FactRows(l.Kind, l.After+1) {
-		if row.Until <= l.Days.Since || (l.UserID != 0 && row.Subject != l.UserID) {
+		if row.Until <= l.Days.Since || (l.UserID != 0 && row.Subject != l.UserID) || (l.GroupID != 0 && row.Group != l.GroupID) {
 			continue // without a read
 		}
 		if len(page) == l.Limit || examined == web.MaxPages*store.MaxPage {
@@ -70,7 +96,7 @@ func (l List) Page(s *auth.Scope) (page []attendance.Fact, next uint64, err erro
 		}
 		examined++
 		next = row.ID
-		if row.Subject != 0 && !s.Sees(row.Subject) {
+		if (row.Subject != 0 && !s.Sees(row.Subject)) || (row.Group != 0 && s.NeedGroup(row.Group) != nil) {
 			continue
 		}
 		f, err := s.Fact(l.Kind, row.ID)

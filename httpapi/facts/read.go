@@ -14,8 +14,9 @@ import (
 // The choices of fields.
 var (
 	noteStates = []attendance.NoteState{attendance.Requested, attendance.Approved, attendance.Refused, attendance.Withdrawn}
-	noteCodes  = []attendance.Code{attendance.Sick, attendance.Excused, attendance.OnDuty}
-	allCodes   = append([]attendance.Code{0, attendance.Present, attendance.Late, attendance.Absent}, noteCodes...)
+	noteCodes  = []attendance.Code{attendance.Sick, attendance.Excused, attendance.OnDuty, attendance.Late}
+	allCodes   = append([]attendance.Code{0, attendance.Present, attendance.Absent}, noteCodes...)
+	dutyKinds  = []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty}
 	targets    = []attendance.Target{attendance.ToSite, attendance.ToGroup, attendance.ToPerson}
 )
 
@@ -40,6 +41,10 @@ func readContent(in *web.Body, kind attendance.FactKind, old attendance.Content,
 		return r.specialDay(as[attendance.SpecialDay](old))
 	case attendance.NoteFact:
 		return r.note(as[attendance.Note](old), caller)
+	case attendance.DutyFact:
+		return r.duty(as[attendance.Duty](old))
+	case attendance.RollCallFact:
+		return r.rollCall()
 	}
 	return r.correction(as[attendance.Correction](old))
 }
@@ -162,6 +167,28 @@ func (r reader) correction(c attendance.Correction) attendance.Correction {
 	r.text("reason", &c.Reason)
 	r.text("text", &c.Text)
 	return c
+}
+
+func (r reader) duty(d attendance.Duty) attendance.Duty {
+	r.subject(&d.UserID)
+	r.Require("user_id", d.UserID != 0)
+	r.requireIfNew("kind", choice(r, "kind", &d.Post, dutyKinds))
+	r.dates(&d.Dates)
+	if n, ok := r.Int("weekday", 0, len(attendance.Week{})); ok {
+		d.Weekday = uint8(n)
+	}
+	return d
+}
+
+func (r reader) rollCall() attendance.RollCall {
+	call := attendance.RollCall{GroupID: r.ID("group_id"), Session: 1}
+	r.Require("group_id", call.GroupID != 0)
+	r.Require("date", r.day("date", &call.Day))
+	r.session(&call.Session)
+	missing, ok := r.IDs("missing", attendance.MaxMissing)
+	r.Require("missing", ok)
+	call.Missing = missing
+	return call
 }
 
 func (r reader) requireIfNew(field string, present bool) { r.Require(field, present || !r.isNew) }

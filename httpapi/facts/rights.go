@@ -5,54 +5,91 @@ import (
 	"fmt"
 
 	"hadir/attendance"
+	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
+	"hadir/store"
 )
 
 var (
-	errAdminsOnly = web.Forbidden("Only administrators change schedules and the calendar.")
+	errAdminsOnly = web.Forbidden("Only administrators change schedules and the calendar. The front desk sets today's hours.")
 	errOwnNote    = web.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
+	errNoRequests = web.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
 	errOtherDay   = web.Forbidden("Teachers correct the present day only. Ask an administrator.")
 	errOldNote    = web.Forbidden(
 		fmt.Sprintf("The note begins more than %d days ago. Ask an administrator.", attendance.NoteDaysBack))
 )
 
-// mayChange returns a problem unless the caller may replace old by changed. nil stands for a fact that does not exist.
-func mayChange(s *auth.Scope, old, changed attendance.Content) error {
+// MayChange reports whether the caller may replace old by changed. nil stands for a fact that does not exist.
+func MayChange(s *auth.Scope, old, changed attendance.Content) bool {
+	return checkChange(s, old, changed) == nil
+}
+
+// checkChange is MayChange with the problem of a refusal.
+func checkChange(s *auth.Scope, old, changed attendance.Content) error {
 	if own, ok := old.(attendance.Note); ok && own.UserID == s.Viewer.ID && !attendance.IsRuling(own) {
 		// A request stays as it is, so that a teacher approves exactly what was shown.
 		own.State = attendance.Withdrawn
 		if changed == nil || changed == own {
 			return nil
 		}
-		return cmp.Or(mayEnter(s, changed), error(errOwnNote))
+		return cmp.Or(checkRight(s, changed), error(errOwnNote))
 	}
-	return cmp.Or(mayEnter(s, old), mayEnter(s, changed))
+	return cmp.Or(checkRight(s, old), checkRight(s, changed))
 }
 
-func mayEnter(s *auth.Scope, c attendance.Content) error {
+// checkRight returns a problem unless the caller may enter a fact.
+func checkRight(s *auth.Scope, c attendance.Content) error {
 	switch {
 	case c == nil:
 		return nil
 	case c.Subject() == s.Viewer.ID && attendance.IsRuling(c):
 		return refusal(attendance.OwnCase)
-	case s.Everyone():
+	case s.Everyone() && c.Kind() != attendance.RollCallFact:
 		return nil
 	}
+	s = s.ToChange(c.Days())
 	switch c := c.(type) {
 	case attendance.Note:
-		if c.UserID == s.Viewer.ID && (c.State != attendance.Requested || c.Code == attendance.OnDuty) {
-			return errOwnNote
-		}
-		if c.First < s.Today()-attendance.NoteDaysBack {
-			return errOldNote
-		}
+		return checkNote(s, c)
+	case attendance.RollCall:
+		return checkRollCall(s, c)
 	case attendance.Correction:
 		if c.Day != s.Today() {
 			return errOtherDay
 		}
-	default:
-		return errAdminsOnly
+		return s.Need(c.UserID)
+	case attendance.SpecialDay:
+		if s.Everyone() && len(c.Sessions) > 0 {
+			return nil
+		}
 	}
-	return s.Need(c.Subject())
+	return errAdminsOnly
+}
+
+func checkNote(s *auth.Scope, n attendance.Note) error {
+	own := n.UserID == s.Viewer.ID
+	switch {
+	case own && (n.State != attendance.Requested || (n.Code != attendance.Sick && n.Code != attendance.Excused)):
+		return errOwnNote
+	case own && s.Viewer.Role == attendance.Student && s.Params().NoRequests:
+		return errNoRequests
+	case n.First < s.Today()-attendance.NoteDaysBack:
+		return errOldNote
+	}
+	return s.Need(n.UserID)
+}
+
+// checkRollCall holds for administrators, too: the time of a roll call is that of its decision.
+func checkRollCall(s *auth.Scope, call attendance.RollCall) error {
+	if err := s.NeedGroup(call.GroupID); err != nil {
+		return err
+	}
+	if call.Day != s.Today() {
+		return web.InvalidField("date", invalid.Choice, s.Today())
+	}
+	if len(attendance.Minus(call.Missing, s.PeopleOf(call.GroupID, store.Member))) > 0 {
+		return web.InvalidField("missing", invalid.BadItem)
+	}
+	return nil
 }

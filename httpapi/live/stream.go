@@ -22,7 +22,9 @@ import (
 )
 
 // topicAccess is who may subscribe to a topic. All users may subscribe to the others.
-var topicAccess = map[stream.Topic]auth.Access{stream.Cluster: auth.Staff, stream.Presence: auth.Staff, stream.Queue: auth.Admins}
+var topicAccess = map[stream.Topic]auth.Access{
+	stream.Cluster: auth.Staff, stream.Presence: auth.Staff, stream.Facts: auth.Staff, stream.Queue: auth.Admins,
+}
 
 // StreamParams are the parameters of the stream.
 var StreamParams = []string{"topics", "epoch", "after", "ticket"}
@@ -35,7 +37,7 @@ func ReadSubscription(q *web.Query) (topics stream.Topics, from *stream.Position
 		for name := range strings.SplitSeq(names, ",") {
 			topic, known := stream.ParseTopic(name)
 			if !known {
-				q.Wrong("topics", invalid.Choice, "attendance, totals, cluster, presence, queue, pending, progress")
+				q.Wrong("topics", invalid.Choice, "attendance, totals, cluster, presence, queue, pending, progress, facts")
 				break
 			}
 			topics = topics.With(topic)
@@ -209,9 +211,11 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 			// The object of the event, with one more field in front.
 			text = eventjson.Append(append(text[:0], eventPrefix...), e)
 			text[len(eventPrefix)] = ','
-			return f(stream.Event{
-				Seq: seq, Text: text, User: owner(e), Rights: rights(e), Erases: e.Type == attendance.UserErased,
-			})
+			out := stream.Event{Seq: seq, Text: text, User: owner(e), Rights: rights(e), Erases: e.Type == attendance.UserErased}
+			if _, ok := e.Detail.(attendance.Fact); ok {
+				out.FactIndex = e.Index
+			}
+			return f(out)
 		})
 		return broken
 	})
@@ -225,7 +229,7 @@ func owner(e attendance.Event) uint64 {
 	case attendance.Tap:
 		return d.UserID
 	case attendance.Fact:
-		if d.Kind() != attendance.AssignmentFact {
+		if d.Kind() == attendance.NoteFact || d.Kind() == attendance.CorrectionFact {
 			return d.Subject()
 		}
 	}

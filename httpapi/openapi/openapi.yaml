@@ -10,6 +10,7 @@ info:
     Sign in at POST /api/v1/session and send the token as Authorization: Bearer, or let a browser keep the cookie.
     Each operation lists the roles that may use it, and whose data they reach. own: the caller's. group: also that of
     the members of the caller's groups. all: everyone's. allowed: the operation is not about other people.
+    A duty widens a teacher's reach for days, notes, corrections, roll calls and check-ins: see POST /duties.
 
     If a response to an operation with the header Idempotency-Key is lost, send the same request again under the same
     key: it is decided once, and you receive that decision. The response headers Idempotency-Key and
@@ -925,6 +926,7 @@ paths:
       summary: Create a special day
       description: >-
         It replaces the sessions of the week. One for groups comes before one for all; then the later change.
+        The front desk may do this for today's hours.
       x-access: {admin: allowed}
       x-problems: [too_many, unknown_group]
       parameters:
@@ -975,7 +977,7 @@ paths:
       tags: [Days]
       summary: Change a special day
       description: >-
-        Absent fields stay as they are.
+        Absent fields stay as they are. The front desk may do this for today's hours.
       x-access: {admin: allowed}
       x-problems: [fact_changed, too_many, unknown_fact, unknown_group]
       parameters:
@@ -1000,6 +1002,7 @@ paths:
       operationId: deleteSpecialDaysId
       tags: [Days]
       summary: Delete a special day
+      description: The front desk may do this for today's hours.
       x-access: {admin: allowed}
       x-problems: [fact_changed, unknown_fact]
       parameters:
@@ -1046,7 +1049,8 @@ paths:
       tags: [Days]
       summary: Create a note
       description: >-
-        For themselves users request sick or excused. A note that begins more than 7 days ago needs an administrator.
+        For themselves users request sick or excused, pupils only if the school allows it.
+        A note that begins more than 7 days ago needs an administrator.
       x-access: {student: own, teacher: group, admin: all}
       x-problems: [erased_user, own_case, too_many, unknown_user]
       parameters:
@@ -1064,7 +1068,7 @@ paths:
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
                 last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
                 session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
-                code: {type: string, enum: [sick, excused, on_duty], description: 'Letter.'}
+                code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only gives a reason.'}
                 state: {$ref: '#/components/schemas/NoteState'}
                 text: {type: string, description: 'Explanation, at most 300 bytes.'}
             example: {user_id: 7, first: '2026-11-23', code: sick, text: demam}
@@ -1258,6 +1262,211 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/duties:
+    get:
+      operationId: getDuties
+      tags: [Days]
+      summary: List duties, by id
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/Date'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/UserID'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/Duty'}
+                    description: 'Items of this page.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postDuties
+      tags: [Days]
+      summary: Create a duty
+      description: >-
+        On its days the front desk sees and acts for everyone, for that day only. The principal sees the days of everyone.
+      x-access: {admin: allowed}
+      x-problems: [erased_user, not_a_teacher, too_many, unknown_user]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [user_id, kind, first]
+              properties: &duties
+                user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
+                kind: {type: string, enum: [front_desk, principal], description: 'Kind of duty.'}
+                first: {$ref: '#/components/schemas/Date', description: 'First day.'}
+                last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
+                weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}
+            example: {user_id: 2, kind: front_desk, first: '2026-07-13', last: '2026-12-18', weekday: 1}
+      responses:
+        '201':
+          description: The duty.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Duty'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/duties/{id}':
+    get:
+      operationId: getDutiesId
+      tags: [Days]
+      summary: Get a duty
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The duty.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Duty'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchDutiesId
+      tags: [Days]
+      summary: Change a duty
+      description: >-
+        Absent fields stay as they are.
+      x-access: {admin: allowed}
+      x-problems: [erased_user, fact_changed, not_a_teacher, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties: *duties
+            example: {last: '2026-12-26'}
+      responses:
+        '200':
+          description: The duty.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Duty'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteDutiesId
+      tags: [Days]
+      summary: Delete a duty
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/roll-calls:
+    get:
+      operationId: getRollCalls
+      tags: [Days]
+      summary: List roll calls, by id
+      x-access: {teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/Date'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {name: group_id, in: query, description: Only this group., schema: {type: integer}}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/RollCall'}
+                    description: 'Items of this page.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postRollCalls
+      tags: [Days]
+      summary: Take a roll call
+      description: >-
+        It replaces the earlier one of its session. Members who are at school and missing get the flag not_in_class.
+      x-access: {teacher: group, admin: all}
+      x-problems: [unknown_group]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [group_id, date, missing]
+              properties:
+                group_id: {type: integer, description: 'Group.'}
+                date: {$ref: '#/components/schemas/Date', description: 'Day; only today is accepted.'}
+                session: {type: integer, description: '1, which is the default, or 2.'}
+                missing: {type: array, items: {type: integer}, description: 'Members who are not in the room; at most 1000.'}
+            example: {group_id: 1, date: '2026-11-23', missing: [7]}
+      responses:
+        '201':
+          description: The roll call.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RollCall'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/roll-calls/{id}':
+    get:
+      operationId: getRollCallsId
+      tags: [Days]
+      summary: Get a roll call
+      x-access: {teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The roll call.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RollCall'}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/groups:
     get:
@@ -2085,7 +2294,8 @@ paths:
 
         Frames of other topics have the topic's name as t, and data. The topic pending reports each own check-in that
         this node queues (queued), sets aside (set_aside) or decides (decided). The topic queue sends the numbers of
-        GET /queue and GET /export when they change.
+        GET /queue and GET /export when they change. The topic facts sends {"index":n} when any fact has changed: read
+        again with that min_index.
 
         A client may send {"t":"ping"}, which is answered with a mark, and up to 20 messages of 8 KiB in 10 s. Close
         codes: 4001 the node is shutting down, 4003 the permission has ended, 4008 the client reads too slowly, 4010 the
@@ -2097,7 +2307,7 @@ paths:
         - name: topics
           in: query
           description: >-
-            Comma-separated topics: attendance, totals, cluster and presence (teachers and administrators), queue
+            Comma-separated topics: attendance, totals, cluster, presence and facts (teachers and administrators), queue
             (administrators), pending and progress.
           schema: {type: string, default: attendance}
         - {name: epoch, in: query, description: Epoch of the position to resume from., schema: {type: string}}
@@ -3149,7 +3359,7 @@ components:
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
         session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
-        code: {type: string, enum: [sick, excused, on_duty], description: 'Letter.'}
+        code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only gives a reason.'}
         state: {$ref: '#/components/schemas/NoteState'}
         text: {type: string, description: 'Explanation, at most 300 bytes.'}
     Correction:
@@ -3170,6 +3380,30 @@ components:
           description: 'Letter. Without one the times decide.'
         reason: {type: string, description: 'Reason, in a few words.'}
         text: {type: string, description: 'Explanation, at most 300 bytes.'}
+    Duty:
+      type: object
+      additionalProperties: false
+      required: [id, seq, user_id, kind, first, last, weekday]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
+        kind: {type: string, enum: [front_desk, principal], description: 'Kind of duty.'}
+        first: {$ref: '#/components/schemas/Date', description: 'First day.'}
+        last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
+        weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}
+    RollCall:
+      type: object
+      additionalProperties: false
+      required: [id, seq, group_id, date, session, at, missing]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        group_id: {type: integer, description: 'Group.'}
+        date: {$ref: '#/components/schemas/Date', description: 'Day; only today is accepted.'}
+        session: {type: integer, description: '1, which is the default, or 2.'}
+        missing: {type: array, items: {type: integer}, description: 'Members who are not in the room; at most 1000.'}
+        at: {type: string, format: date-time, description: 'Time at which it was taken.'}
     Version:
       type: object
       additionalProperties: false
@@ -3239,16 +3473,20 @@ components:
         left_early_minutes: {type: integer, description: 'Counted to the end; 0 within the tolerance.'}
         flags:
           type: array
-          items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending]}
+          items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class]}
           description: 'Remarks beside the letter.'
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
         left_at: {type: [string, 'null'], format: date-time, description: 'Last departure.'}
+        not_in_class_at: {type: string, format: date-time, description: 'Time of the roll call, with the flag not_in_class.'}
     FactChange:
       type: object
       additionalProperties: false
       required: [kind, fact]
       properties:
-        kind: {type: string, enum: [schedule, assignment, special_day, note, correction], description: 'Type of fact.'}
+        kind:
+          type: string
+          enum: [schedule, assignment, special_day, note, correction, duty, roll_call]
+          description: 'Type of fact.'
         fact:
           description: The fact after the change, or before its deletion.
           oneOf:
@@ -3257,6 +3495,8 @@ components:
             - {$ref: '#/components/schemas/SpecialDay'}
             - {$ref: '#/components/schemas/Note'}
             - {$ref: '#/components/schemas/Correction'}
+            - {$ref: '#/components/schemas/Duty'}
+            - {$ref: '#/components/schemas/RollCall'}
     FieldError:
       type: object
       additionalProperties: false
@@ -3653,6 +3893,7 @@ components:
         deferral_ms: {type: integer, description: Maximum age at which a check-in is decided., examples: [604800000]}
         key_retention_ms: {type: integer, description: How long idempotency keys are kept., examples: [691200000]}
         keep_years: {type: integer, description: Finished school years that are kept; 3 if absent., examples: [5]}
+        no_requests: {type: boolean, description: True if pupils cannot request leave themselves., examples: [true]}
         export_margin: {type: integer, description: Number of exported events that are kept., examples: [10000]}
         school_name: {type: string, description: Name of the school on pages and prints., examples: [SMAN 1 Contoh]}
         time_zone: {type: string, description: Time zone of the site., examples: [Asia/Jakarta]}

@@ -27,11 +27,12 @@ func (s *Site) admin(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	var d ui.Hub
+	d := ui.Hub{Key: "admin"}
 	_, err := r.Read(how, func(tx *auth.Scope) error {
 		m := tx.Meta()
 		open, next, err := records.Reviews(tx, 0, store.MaxPage, false)
 		d.Items = []ui.HubItem{
+			{Key: "desk", Href: deskPath},
 			{Key: "records", Href: recordsPath, Count: m.Records, Counted: true},
 			{Key: "reviews", Href: reviewsPath, Count: uint64(len(open)), Counted: true, Urgent: len(open) > 0 || next != 0},
 			{Key: "people", Href: peoplePath, Count: m.Users, Counted: true},
@@ -40,6 +41,7 @@ func (s *Site) admin(r *auth.Request) error {
 			{Key: "promotion", Href: promotionPath},
 			{Key: "schedule", Href: schedulePath},
 			{Key: "calendar", Href: calendarPath},
+			{Key: "duties", Href: dutiesPath},
 			{Key: "audit", Href: auditPath, Count: m.Seq, Counted: true},
 			{Key: "journal", Href: journalPath},
 			{Key: "params", Href: paramsPath},

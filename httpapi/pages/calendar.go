@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
 	"hadir/attendance"
@@ -19,8 +18,6 @@ import (
 	"hadir/httpapi/web"
 	"hadir/ui"
 )
-
-func (s *Site) calendar(r *auth.Request) error { return s.showCalendar(r, http.StatusOK, ui.Inputs{}) }
 
 func (s *Site) showCalendar(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Calendar{Inputs: in}
@@ -80,11 +77,7 @@ func uiDates(d attendance.Dates) ui.Dates {
 
 func addSpecialDay(r *auth.Request, in *form) (err error) {
 	day := attendance.SpecialDay{Name: in.text("name"), Groups: in.pickedIDs()}
-	day.First, err = readDay(in.values, "first")
-	day.Last = day.First
-	if err == nil && in.text("last") != "" {
-		day.Last, err = readDay(in.values, "last")
-	}
+	day.Dates, err = in.dates()
 	if err == nil && in.text("kind") == "hours" {
 		var h attendance.Hours
 		h, err = readHours(in.values, "end")
@@ -94,14 +87,6 @@ func addSpecialDay(r *auth.Request, in *form) (err error) {
 		_, err = facts.Replace(r.Context(), r.Caller, in.key, 0, day)
 	}
 	return err
-}
-
-func deleteSpecialDay(r *auth.Request, in *form) error {
-	id, err := strconv.ParseUint(in.text("delete"), 10, 63)
-	if err != nil || id == 0 {
-		return invalid.New("delete", invalid.NotID)
-	}
-	return facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), facts.Ref{Kind: attendance.SpecialDayFact, ID: id}, 0)
 }
 
 // previewCalendar shows the entries of a file. The page has them in its form, so any node can apply them.

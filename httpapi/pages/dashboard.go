@@ -6,9 +6,9 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
+	"hadir/httpapi/web"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -16,11 +16,19 @@ import (
 // readDashboard returns the day so far. The chart covers the whole site, and the rest what the
 // caller may see.
 func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
-	d.Live, err = s.readToday(r, cluster.Read{}, func(tx *auth.Scope, day attendance.Day) error {
+	q := query(r, "duty")
+	needsDuty := q.Flag("duty") // an open page reports the end of the duty
+	err = s.readLive(r, q, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+		noDuty := tx.NeedDuty()
+		if needsDuty && noDuty != nil {
+			return noDuty
+		}
+		d.OnDuty = noDuty == nil
 		classes, others, err := readClasses(tx, day)
 		if err != nil {
 			return err
 		}
+		refreshAt(&d.Live, classes...)
 		site, err := tx.SiteFacts(day.Only())
 		if err != nil {
 			return err
@@ -30,7 +38,7 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing, a.Missing) })
 		d.Chart = ui.NewChart(tx.Stats(day).Minutes[attendance.In])
-		d.Rows, err = latestRows(tx, day)
+		d.Rows, err = latestRows(tx.ToView(day.Only()), day)
 		return err
 	})
 	return d, err
@@ -53,6 +61,17 @@ func readClasses(tx *auth.Scope, day attendance.Day) (classes, others []records.
 	return classes, others, err
 }
 
+// refreshAt makes a page refresh when the first member becomes absent.
+func refreshAt(l *ui.Live, rolls ...records.Roll) {
+	for _, roll := range rolls {
+		for _, m := range roll.Members {
+			if m.NextChange != 0 && m.NextChange.Time().Before(l.Next) {
+				l.Next = m.NextChange.Time()
+			}
+		}
+	}
+}
+
 // countOf counts the members of groups, each person once.
 func countOf(rolls ...records.Roll) (c ui.Count) {
 	seen := make(map[uint64]bool)
@@ -66,6 +85,7 @@ func countOf(rolls ...records.Roll) (c ui.Count) {
 			c.Arrived += oneIf(m.Arrived())
 			c.Late += oneIf(m.IsLate())
 			c.Excused += oneIf(m.Excused())
+			c.Sick += oneIf(isSick(m))
 			c.Missing += oneIf(m.Missing())
 			c.Left += oneIf(m.Left())
 		}
@@ -91,7 +111,11 @@ func oneIf(yes bool) int {
 	return 0
 }
 
-func codeOf(m records.Member) ui.Code { return ui.Code(m.Code.String()) }
+func isSick(m records.Member) bool { return m.Code == attendance.Sick }
+
+// codeOf returns the code of a member of a group. A membership that ended at midnight has none until the leader has
+// begun the day.
+func codeOf(m records.Member) ui.Code { return ui.Code(cmp.Or(m.Code, attendance.NoSchool).String()) }
 
 // maxLatestRows bounds the list of records on the dashboard.
 const maxLatestRows = 10
@@ -120,25 +144,29 @@ var filters = map[string]func(records.Member) bool{
 	"arrived": records.Member.Arrived,
 	"late":    records.Member.IsLate,
 	"excused": records.Member.Excused,
+	"sick":    isSick,
+	"leave":   func(m records.Member) bool { return m.Excused() && !isSick(m) },
 	"missing": records.Member.Missing,
 	"left":    records.Member.Left,
+}
+
+// readFilter returns the parameter show, which is a key of filters or "".
+func readFilter(q *web.Query) string {
+	show := q.Text("show")
+	if show != "" && filters[show] == nil {
+		q.Wrong("show", invalid.Choice, "all, arrived, late, excused, sick, leave, missing, left")
+	}
+	return show
 }
 
 // readGroups returns the people that a figure of the dashboard counts, by class.
 func (s *Site) readGroups(r *auth.Request) (d ui.Groups, err error) {
 	q := query(r, "show")
-	d.Show = cmp.Or(q.Text("show"), "all")
-	keep, known := filters[d.Show]
-	if !known {
-		q.Wrong("show", invalid.Choice, "all, arrived, late, excused, missing, left")
-	}
-	if err := q.Done(); err != nil {
-		return d, err
-	}
-	d.Live, err = s.readToday(r, cluster.Read{}, func(tx *auth.Scope, day attendance.Day) error {
+	d.Show = cmp.Or(readFilter(q), "all")
+	err = s.readLive(r, q, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
 		classes, _, err := readClasses(tx, day)
 		for _, roll := range classes {
-			roll.Members = slices.DeleteFunc(roll.Members, func(m records.Member) bool { return !keep(m) })
+			roll.Members = slices.DeleteFunc(roll.Members, func(m records.Member) bool { return !filters[d.Show](m) })
 			if len(roll.Members) > 0 {
 				d.Rolls = append(d.Rolls, site(tx.Params().Zone).roll(roll))
 			}
@@ -154,7 +182,7 @@ func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
 	if err != nil {
 		return d, err
 	}
-	d.Live, err = s.readToday(r, cluster.Read{}, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) error {
 		roll, err := records.ReadRoll(tx, id, day)
 		d.Count = countOf(roll)
 		d.Roll = site(tx.Params().Zone).roll(roll)
@@ -166,16 +194,25 @@ func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
 // rollOrder has those first for whom a teacher has something to do.
 var rollOrder = []ui.Code{ui.Absent, ui.NotYet, ui.Late, ui.Sick, ui.Excused, ui.OnDuty, ui.Present, ui.NoSchool}
 
+func byUrgency(a, b ui.Member) int {
+	return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
+}
+
 // roll returns the list of a group.
 func (z site) roll(roll records.Roll) ui.Roll {
 	var rows []ui.Member
 	for _, m := range roll.Members {
-		rows = append(rows, ui.Member{
-			Name: m.Name, Code: codeOf(m), Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt), Flags: m.Flags.Names(),
-		})
+		row := z.member(m.Name, m.Mark)
+		row.Code = codeOf(m)
+		rows = append(rows, row)
 	}
-	slices.SortStableFunc(rows, func(a, b ui.Member) int {
-		return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
-	})
+	slices.SortStableFunc(rows, byUrgency)
 	return ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name, Members: rows}
+}
+
+func (z site) member(name string, m attendance.Mark) ui.Member {
+	return ui.Member{
+		Name: name, Code: ui.Code(m.Code.String()), Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt),
+		Flags: m.Flags.Names(), NotInClass: z.local(m.NotInClassAt),
+	}
 }

@@ -12,7 +12,6 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/password"
-	"hadir/httpapi/records"
 	"hadir/httpapi/web"
 	"hadir/store"
 	"hadir/ui"
@@ -94,8 +93,15 @@ func (s *Site) signIn(r *auth.Request) error {
 	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
 		return r.Redirect("/cluster")
 	}
-	if s.Operator.Demo != nil && session.User.Role == attendance.Teacher {
-		return r.Redirect("/dashboard")
+	var desks []ui.NavItem
+	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		desks, err = desksOf(tx, session.User, attendance.MillisOf(r.Began))
+		return err
+	}); err != nil {
+		return err
+	}
+	if len(desks) > 0 {
+		return r.Redirect(desks[0].Href)
 	}
 	return r.Redirect("/")
 }
@@ -178,7 +184,7 @@ const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
 // today returns the caller's records of the day.
 func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
 	d.Next = attendance.In.String()
-	d.Live, err = s.readToday(r, how, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readToday(r, how, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
 		page, _, err := tx.Attendances(store.Query{From: day, To: day, UserID: tx.Viewer.ID, Limit: maxRows})
 		if err != nil {
@@ -231,43 +237,6 @@ func classesOf(tx *store.ReadTx, user uint64) (names []string, err error) {
 
 func (s *Site) pulsePart(r *auth.Request) error {
 	return s.part(r, "pulse", nil)
-}
-
-// history lists the caller's own records, newest first.
-func (s *Site) history(r *auth.Request) error {
-	keepLang(r)
-	q := r.Query("cursor", "lang")
-	before, err := store.ParseCursor(q.Text("cursor"))
-	if err != nil {
-		q.Wrong("cursor", invalid.Cursor)
-	}
-	if err := q.Done(); err != nil {
-		return err
-	}
-	var d ui.History
-	fresh, err := r.Read(cluster.Read{}, func(tx *auth.Scope) error {
-		d = ui.History{First: before.IsZero()}
-		l := records.NewList()
-		l.UserID, l.Before, l.Limit = tx.Viewer.ID, before, maxRows
-		page, next, err := l.Page(tx)
-		if err != nil {
-			return err
-		}
-		page, err = withClaims(tx, page, next.Time(), cmp.Or(before.Time(), attendance.MaxMillis))
-		zone := site(tx.Params().Zone)
-		for _, record := range page {
-			d.Days = byDay(d.Days, zone.row(record))
-		}
-		if !next.IsZero() {
-			d.Older = next.String()
-		}
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	d.Stale = fresh.Stale
-	return s.screen(r, http.StatusOK, "history", d)
 }
 
 // byDay adds a row to the last day, or to a new one.

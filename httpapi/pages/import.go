@@ -32,7 +32,8 @@ func (s *Site) showImport(r *auth.Request, status int, d ui.Import) error {
 	if err := query(r).Done(); err != nil {
 		return err
 	}
-	live, err := s.readToday(r, cluster.Read{}, func(_ *auth.Scope, today attendance.Day) error {
+	var live ui.Live
+	err := s.readToday(r, cluster.Read{}, &live, func(_ *auth.Scope, today attendance.Day) error {
 		d.On = cmp.Or(d.On, today.String())
 		return nil
 	})

@@ -66,6 +66,10 @@ func New(c Config) (*Site, error) {
 // Paths that pages link to.
 const (
 	accountPath   = "/account"
+	historyPath   = "/history"
+	deskPath      = "/desk"
+	morePath      = "/more"
+	dutiesPath    = "/admin/duties"
 	adminPath     = "/admin"
 	peoplePath    = "/admin/people"
 	importPath    = "/admin/people/import"
@@ -112,6 +116,7 @@ func file(path string, do handler) auth.Route {
 func (s *Site) Routes() []auth.Route {
 	lists := auth.Staff.About(auth.People)
 	person := auth.Admins.About(auth.Person)
+	pupil, class := auth.Staff.About(auth.Person), auth.Staff.About(auth.OneGroup)
 	table := []auth.Route{
 		get("/", auth.Browsers.About(auth.Self), s.home),
 		post("/sign-in", auth.Browsers, s.signIn),
@@ -120,14 +125,34 @@ func (s *Site) Routes() []auth.Route {
 		post("/check-in", auth.SignedIn.About(auth.Self), s.checkIn),
 		part("/today", auth.SignedIn.About(auth.Self), partOf(s, "today", s.latestToday)),
 		part("/pulse", auth.Browsers, s.pulsePart),
-		get("/history", auth.SignedIn.About(auth.Self), s.history),
+		get(historyPath, auth.SignedIn.About(auth.Self), blank(s.showHistory)),
+		post(historyPath, auth.SignedIn.About(auth.Self), submit(historyPath, "requested", s.showHistory, requestLeave)),
+		get(morePath, auth.Staff, s.more),
 		get(accountPath, auth.SignedIn.About(auth.Self), s.account),
 		post(accountPath+"/password", auth.SignedIn.About(auth.Self), s.changePassword).ForRescue(),
 		post(accountPath+"/sessions", auth.SignedIn.About(auth.Self), s.endOwnSession),
 		get("/groups", lists, screenOf(s, "dashboard", s.readGroups)),
 		part("/groups/list", lists, partOf(s, "grouplist", s.readGroups)), // before {id}, which would match
-		get("/groups/{id}", auth.Staff.About(auth.OneGroup), screenOf(s, "dashboard", s.readGroup)),
-		part("/groups/{id}/members", auth.Staff.About(auth.OneGroup), partOf(s, "members", s.readGroup)),
+		get("/groups/{id}", class, s.class),
+		part("/groups/{id}/board", class, partOf(s, "classboard", s.readClass)),
+		part("/groups/{id}/members", class, partOf(s, "members", s.readGroup)),
+		get("/groups/{id}/roll-call", class, blank(s.showRollCall)),
+		post("/groups/{id}/roll-call", class, submit("/groups/{id}", "called", s.showRollCall, takeRollCall)),
+		post("/notes/{id}", auth.SignedIn.About(auth.Person), button(setNoteState)),
+		post("/people/{id}/notes", pupil, button(excuseButton)),
+		post("/people/{id}/check-in", pupil, button(s.checkInByHand)),
+		get(dayPath, pupil, blank(s.showPersonDay)),
+		post(dayPath+"/notes", pupil, submit(dayPath, "fact_saved", s.showPersonDay, excuse)),
+		post(dayPath+"/corrections", pupil, submit(dayPath, "fact_saved", s.showPersonDay, correct)),
+		post(dayPath+"/corrections/delete", pupil, submit(dayPath, "fact_deleted", s.showPersonDay, deleteFact(attendance.CorrectionFact))),
+		get(dayPath+"/slip", pupil, blank(s.showSlip)),
+		post(dayPath+"/slip", pupil, submit(dayPath+"/slip", "changed", s.showSlip, setLateReason)),
+		get(deskPath, auth.FrontDesk, blank(s.showFrontDesk)),
+		part(deskPath+"/board", auth.FrontDesk, s.deskPart),
+		post(deskPath+"/hours", auth.FrontDesk, submit(deskPath, "fact_saved", s.showFrontDesk, setTodaysHours)),
+		post(deskPath+"/hours/delete", auth.FrontDesk, submit(deskPath, "fact_deleted", s.showFrontDesk, deleteFact(attendance.SpecialDayFact))),
+		get(deskPath+"/inside", auth.FrontDesk, screenOf(s, "desk", s.readInside)),
+		part(deskPath+"/inside/list", auth.FrontDesk, partOf(s, "rooms", s.readInside)),
 		get("/dashboard", lists, screenOf(s, "dashboard", s.readDashboard)),
 		part("/dashboard/board", lists, partOf(s, "board", s.readDashboard)),
 		get(auth.DisplayPath, auth.Browsers.AndDisplays().About(auth.Self), s.wall),
@@ -167,14 +192,17 @@ func (s *Site) Routes() []auth.Route {
 		get(promotionPath, auth.Admins, s.promotion),
 		post(promotionPath, auth.Admins, s.promote),
 		post(promotionPath+"/undo", auth.Admins, s.undoPromotion),
-		get(schedulePath, auth.Admins, s.schedule),
+		get(schedulePath, auth.Admins, blank(s.showSchedule)),
 		post(schedulePath, auth.Admins, submit(schedulePath, "fact_saved", s.showSchedule, setWeek)),
 		post(schedulePath+"/{id}/delete", auth.Admins, submit(schedulePath, "fact_deleted", s.showSchedule, deleteVersion)),
-		get(calendarPath, auth.Admins, s.calendar),
+		get(calendarPath, auth.Admins, blank(s.showCalendar)),
 		post(calendarPath, auth.Admins, submit(calendarPath, "fact_saved", s.showCalendar, addSpecialDay)),
-		post(calendarPath+"/delete", auth.Admins, submit(calendarPath, "fact_deleted", s.showCalendar, deleteSpecialDay)),
+		post(calendarPath+"/delete", auth.Admins, submit(calendarPath, "fact_deleted", s.showCalendar, deleteFact(attendance.SpecialDayFact))),
 		upload(calendarPath+"/preview", calendar.MaxBytes, s.previewCalendar),
 		upload(calendarPath+"/import", calendar.MaxBytes, submit(calendarPath, "days_imported", s.showPicked, importCalendar)),
+		get(dutiesPath, auth.Admins, blank(s.showDuties)),
+		post(dutiesPath, auth.Admins, submit(dutiesPath, "created", s.showDuties, addDuty)),
+		post(dutiesPath+"/delete", auth.Admins, submit(dutiesPath, "changed", s.showDuties, deleteFact(attendance.DutyFact))),
 		get(auditPath, auth.Admins, s.audit),
 		get(journalPath, auth.Admins, s.journal),
 		get(paramsPath, auth.Admins, s.params),
@@ -232,22 +260,9 @@ func keepLang(r *auth.Request) {
 	}
 }
 
-// navigation has the links of each role.
-var navigation = map[attendance.Role][]ui.NavItem{
-	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "account", Href: accountPath}},
-	attendance.Teacher: {
-		{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "dashboard", Href: "/dashboard"},
-		{Key: "records", Href: recordsPath}, {Key: "account", Href: accountPath},
-	},
-	attendance.Admin: {
-		{Key: "home", Href: "/"}, {Key: "history", Href: "/history"}, {Key: "dashboard", Href: "/dashboard"},
-		{Key: "cluster", Href: "/cluster"}, {Key: "admin", Href: adminPath},
-	},
-}
-
-// frame returns what surrounds a page; active is its item in the navigation.
-func (s *Site) frame(r *auth.Request, active string) ui.Frame {
-	f := ui.Frame{Lang: langOf(r), Active: active, Pulse: s.pulse()}
+// frame returns what surrounds a page.
+func (s *Site) frame(r *auth.Request) ui.Frame {
+	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse()}
 	if r.Route != nil && r.HTTP.Method == http.MethodGet && !r.Route.Part {
 		f.Here = r.HTTP.URL.EscapedPath()
 	}
@@ -258,17 +273,26 @@ func (s *Site) frame(r *auth.Request, active string) ui.Frame {
 	return f
 }
 
-// readToday runs f with the present day of the site, and describes the data that f has read.
-func (s *Site) readToday(r *auth.Request, how cluster.Read, f func(*auth.Scope, attendance.Day) error) (l ui.Live, err error) {
+// readToday runs f with the present day of the site, and describes in l the data that f has read.
+func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*auth.Scope, attendance.Day) error) error {
 	fresh, err := r.Read(how, func(tx *auth.Scope) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
-		l = ui.Live{Now: site(zone).local(now), Epoch: s.Node.Status().History(), Seq: tx.Meta().Seq}
 		day, _ := zone.Day(now)
+		*l = ui.Live{Now: site(zone).local(now), Next: zone.Start(day + 1).Time(), Epoch: s.Node.Status().History(), Seq: tx.Meta().Seq}
 		return f(tx, day)
 	})
 	l.Stale = fresh.Stale
 	l.AsOf = fresh.AsOf.In(l.Now.Location())
-	return l, err
+	return err
+}
+
+// readLive is readToday for a page whose handler has read its own parameters from q.
+func (s *Site) readLive(r *auth.Request, q *web.Query, l *ui.Live, f func(*auth.Scope, attendance.Day) error) error {
+	how := latest(r, q)
+	if err := q.Done(); err != nil {
+		return err
+	}
+	return s.readToday(r, how, l, f)
 }
 
 // pulse summarises the state of the cluster.
@@ -306,21 +330,27 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 
 // screen sends a page; active is its item in the navigation.
 func (s *Site) screen(r *auth.Request, status int, active string, page any) error {
-	f := s.frame(r, active)
+	f := s.frame(r)
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School = tx.Params().School
 		f.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
-		return nil
+		if r.Kind() != auth.Teacher {
+			return nil
+		}
+		desks, err := desksOf(tx, r.User, attendance.MillisOf(r.Began))
+		f.Nav = append(desks, f.Nav...)
+		return err
 	})
 	if err != nil { // error pages and the page about the cluster must work without a readable state
-		s.Log.Debug("cannot read the name of the school", "request", r.ID, "error", err)
+		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)
 	}
+	f.Active = activeItem(f.Nav, active)
 	return s.send(r, status, ui.TemplateOf(page), f, page)
 }
 
 // part sends a part of a page.
 func (s *Site) part(r *auth.Request, template string, data any) error {
-	return s.send(r, http.StatusOK, template, s.frame(r, ""), data)
+	return s.send(r, http.StatusOK, template, s.frame(r), data)
 }
 
 // SendProblem shows a problem to a person. Without a session the browser goes to the sign-in
@@ -340,7 +370,7 @@ func (s *Site) SendProblem(r *auth.Request, p *web.Problem) {
 	if r.HTTP.URL.Path == auth.DisplayPath { // a display is unattended
 		r.Header().Set("Refresh", "10")
 	}
-	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID}
+	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID, NoDuty: errors.Is(p, auth.ErrNoDuty)}
 	if err := s.screen(r, p.Status(), "", notice); err != nil {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")

@@ -56,10 +56,11 @@ var spans = []span{
 
 // Names of the other fields.
 const (
-	schoolField = "school_name"
-	marginField = "export_margin"
-	yearsField  = "keep_years"
-	zoneField   = "time_zone"
+	schoolField   = "school_name"
+	marginField   = "export_margin"
+	yearsField    = "keep_years"
+	zoneField     = "time_zone"
+	requestsField = "no_requests"
 )
 
 // commonZones are suggested. Any other zone may be typed.
@@ -94,6 +95,7 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 			d.School, d.Zone = p.School, p.Zone.Name
 			d.Margin = strconv.FormatUint(p.ExportMargin, 10)
 			d.Years = fmt.Sprint(p.Years())
+			d.NoRequests = p.NoRequests
 			d.Seen = fingerprint(p)
 		}
 		return nil
@@ -128,6 +130,7 @@ func (s *Site) setParams(r *auth.Request) error {
 	d := ui.Params{
 		Form: ui.Form{Key: in.key}, Seen: in.text("seen"),
 		School: in.text(schoolField), Margin: in.text(marginField), Zone: in.text(zoneField), Years: in.text(yearsField),
+		NoRequests: in.text(requestsField) != "",
 	}
 	for _, span := range spans {
 		d.Sizes = append(d.Sizes, amount(span.name, in.text(span.name), in.text(span.name+"_unit")))
@@ -171,6 +174,7 @@ func (s *Site) setParams(r *auth.Request) error {
 func (f *form) params(before attendance.Params, now time.Time) (attendance.Params, error) {
 	after := before
 	after.School = f.text(schoolField)
+	after.NoRequests = f.text(requestsField) != ""
 	var wrong []invalid.Field
 	for _, span := range spans {
 		m, ok := f.span(span.name)
@@ -236,6 +240,8 @@ func paramChanges(before, after attendance.Params) (changes []ui.Change) {
 		}
 	}
 	add(schoolField, ui.Quantity{Value: before.School}, ui.Quantity{Value: after.School})
+	answer := map[bool]ui.Quantity{true: {Unit: "yes"}, false: {Unit: "no"}}
+	add(requestsField, answer[before.NoRequests], answer[after.NoRequests])
 	for _, span := range spans {
 		add(span.name, quantity(*span.of(&before)), quantity(*span.of(&after)))
 	}

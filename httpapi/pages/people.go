@@ -124,7 +124,8 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 		return err
 	}
 	d.Self = id == r.User.ID
-	live, err := s.readToday(r, how, func(tx *auth.Scope, today attendance.Day) error {
+	var live ui.Live
+	err = s.readToday(r, how, &live, func(tx *auth.Scope, today attendance.Day) error {
 		u, err := tx.User(id)
 		if err != nil {
 			return err

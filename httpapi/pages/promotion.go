@@ -60,7 +60,8 @@ func (s *Site) showPromotion(r *auth.Request, status int, d ui.Promotion) error 
 	if err != nil {
 		return err
 	}
-	live, err := s.readToday(r, how, func(tx *auth.Scope, today attendance.Day) (err error) {
+	var live ui.Live
+	err = s.readToday(r, how, &live, func(tx *auth.Scope, today attendance.Day) (err error) {
 		if d.Classes, err = allClasses(tx.ReadTx); err != nil {
 			return err
 		}

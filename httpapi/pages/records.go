@@ -25,7 +25,7 @@ func (s *Site) records(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return retry(r, "", err, func(form ui.Form, status int) error {
 			d.Form = form
-			return s.screen(r, status, staffItem(r), d)
+			return s.screen(r, status, "records", d)
 		})
 	}
 	filter := []string{
@@ -63,7 +63,7 @@ func (s *Site) records(r *auth.Request) error {
 		d.Newest = address(recordsPath, filter...)
 	}
 	d.CSV, d.Stale = address(web.Prefix+"/attendances", append(filter, "format", "csv")...), fresh.Stale
-	return s.screen(r, http.StatusOK, staffItem(r), d)
+	return s.screen(r, http.StatusOK, "records", d)
 }
 
 // tabs link the lists for teachers and administrators.
@@ -71,14 +71,6 @@ func tabs(r *auth.Request, current string) ui.Tabs {
 	return ui.Tabs{Admin: r.Kind() == auth.Admin, Current: current, Items: []ui.NavItem{
 		{Key: "records", Href: recordsPath}, {Key: "reviews", Href: reviewsPath}, {Key: "online", Href: onlinePath},
 	}}
-}
-
-// staffItem returns the item in the navigation of these lists.
-func staffItem(r *auth.Request) string {
-	if r.Kind() == auth.Admin {
-		return "admin"
-	}
-	return "records"
 }
 
 // nodeNames returns the names of all nodes, and one that was asked for, which may have left.
@@ -125,7 +117,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 			return err
 		}
 	}
-	return s.screen(r, status, staffItem(r), d)
+	return s.screen(r, status, "records", d)
 }
 
 func (z site) review(v records.Review) ui.Review {
@@ -175,7 +167,7 @@ func (s *Site) online(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.screen(r, http.StatusOK, staffItem(r), d)
+	return s.screen(r, http.StatusOK, "records", d)
 }
 
 func (s *Site) readOnline(r *auth.Request) (d ui.Online, err error) {

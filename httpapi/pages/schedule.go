@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"hadir/attendance"
@@ -16,8 +17,6 @@ import (
 	"hadir/httpapi/facts"
 	"hadir/ui"
 )
-
-func (s *Site) schedule(r *auth.Request) error { return s.showSchedule(r, http.StatusOK, ui.Inputs{}) }
 
 func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Schedule{Inputs: in}
@@ -57,7 +56,13 @@ func readInputs(r *auth.Request, in *ui.Inputs, read func(*auth.Scope) error) er
 	return err
 }
 
-// submit returns the handler of a form. It reports done on the page at path, or shows the form again.
+// blank returns the handler of a page whose form has not been sent.
+func blank(show func(*auth.Request, int, ui.Inputs) error) handler {
+	return func(r *auth.Request) error { return show(r, http.StatusOK, ui.Inputs{}) }
+}
+
+// submit returns the handler of a form. It reports done on the page at path, or shows the form again. path may have the
+// variables of the route.
 func submit(path, done string, show func(*auth.Request, int, ui.Inputs) error, act func(*auth.Request, *form) error) handler {
 	return func(r *auth.Request) error {
 		in, err := parseForm(r)
@@ -65,7 +70,7 @@ func submit(path, done string, show func(*auth.Request, int, ui.Inputs) error, a
 			return err
 		}
 		if err = act(r, in); err == nil {
-			return did(r, path, done)
+			return did(r, strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date")).Replace(path), done)
 		}
 		return retry(r, in.key, err, func(f ui.Form, status int) error {
 			if in.values.Has("delete") { // the page's main form keeps its defaults
@@ -178,11 +183,14 @@ func spansOf(week attendance.Week) (spans []ui.Weekdays) {
 	return spans
 }
 
+// wallTime returns a minute of the day as a time whose date has no meaning.
+func wallTime(m attendance.Minute) time.Time { return time.Time{}.Add(time.Duration(m) * time.Minute) }
+
 func uiHours(sessions []attendance.Hours) (all []ui.Hours) {
-	at := func(m attendance.Minute) time.Time { return time.Time{}.Add(time.Duration(m) * time.Minute) }
 	for _, h := range sessions {
 		all = append(all, ui.Hours{
-			Start: at(h.Start), LateFrom: at(h.Start + h.Tolerance + 1), AbsentFrom: at(h.AbsentFrom), End: at(h.End),
+			Start: wallTime(h.Start), LateFrom: wallTime(h.Start + h.Tolerance + 1), AbsentFrom: wallTime(h.AbsentFrom),
+			End: wallTime(h.End),
 		})
 	}
 	return all

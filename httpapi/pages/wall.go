@@ -40,7 +40,7 @@ func (s *Site) wallPart(r *auth.Request) error {
 
 func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error) {
 	r.KeepPaired()
-	d.Live, err = s.readToday(r, how, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readToday(r, how, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
 		classes, others, err := readClasses(tx, day)
 		if !tx.Everyone() { // the groups were selected for this display
 			classes = append(classes, others...)

@@ -21,6 +21,7 @@ type Queue interface {
 	FindAnywhere(ctx context.Context, p attendance.Principal, key string) (queue.Found, error)
 	Usable() error
 	Depth() store.OutboxDepth
+	Waiting(after uint64, limit int) ([]store.OutboxEntry, error)
 }
 
 // Desk takes check-ins.
@@ -46,7 +47,7 @@ func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, 
 		b.UserID = c.User.ID
 	}
 	if !c.IsSelf(b.UserID) {
-		if err := checkOther(ctx, c, b.UserID); err != nil {
+		if err := checkOther(ctx, c, b); err != nil {
 			return queue.Answer{}, err
 		}
 	}
@@ -66,10 +67,14 @@ func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, 
 }
 
 // checkOther returns an error unless another person exists and the caller may check them in.
-func checkOther(ctx context.Context, c *auth.Caller, user uint64) error {
-	err := c.Need(ctx, user)
+func checkOther(ctx context.Context, c *auth.Caller, b attendance.CheckIn) error {
+	need := c.NeedToday
+	if b.Offline { // it may be for an earlier day
+		need = c.Need
+	}
+	err := need(ctx, b.UserID)
 	if errors.Is(err, store.ErrNotFound) {
-		return web.InvalidField("user_id", invalid.NoUser, user)
+		return web.InvalidField("user_id", invalid.NoUser, b.UserID)
 	}
 	return err
 }
@@ -102,15 +107,36 @@ func LikelyDuplicate(ctx context.Context, c *auth.Caller, e store.OutboxEntry) (
 		return false
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
-		at := e.Receipt.Wall
-		if b.Offline {
-			at = b.ClientTime
-		}
+		at := queuedAt(e, b)
 		prev, next := s.Neighbours(b.UserID, b.Kind, at, s.Params().Window)
 		likely = s.Params().Conflict(at, prev, next) != nil
 		return nil
 	})
 	return likely && err == nil
+}
+
+// queuedAt returns the time at which a queued check-in will probably count.
+func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
+	if b.Offline {
+		return b.ClientTime
+	}
+	return e.Receipt.Wall
+}
+
+// maxWaiting bounds the entries that Waiting reads. It holds a school's day.
+const maxWaiting = 10_000
+
+// Waiting returns each user's latest check-in that waits for its decision on this node and counts between two times.
+func (d *Desk) Waiting(from, until attendance.Millis) (map[uint64]attendance.Sighting, error) {
+	latest := make(map[uint64]attendance.Sighting)
+	entries, err := d.Queue.Waiting(0, maxWaiting)
+	for _, e := range entries {
+		b, ok := e.Command.Body.(attendance.CheckIn)
+		if at := queuedAt(e, b); ok && max(from, latest[b.UserID].At) <= at && at < until {
+			latest[b.UserID] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline}
+		}
+	}
+	return latest, err
 }
 
 // Decision returns the decision about a check-in, or where it is queued. who and key

@@ -48,7 +48,7 @@ func ReadDays(q *web.Query, today attendance.Day, now attendance.Millis) Days {
 // Page returns the days that the caller may see, by user and day, and the cursor of the next page, or 0. Days without a
 // letter are included only for a single user.
 func (d Days) Page(s *auth.Scope) (page []JudgedDay, next uint64, err error) {
-	people, err := d.people(s)
+	people, err := d.people(s.ToView(d.Days()))
 	if err != nil {
 		return nil, 0, err
 	}

@@ -1,6 +1,7 @@
 package records
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -16,11 +17,25 @@ type Roll struct {
 	Members []Member // by name
 }
 
-// Member is a person with the mark of the present session.
+// Session returns the present session of the group, or 0 if no member has one.
+func (r Roll) Session() (session uint8) {
+	for _, m := range r.Members {
+		session = cmp.Or(session, m.Session)
+	}
+	return session
+}
+
+// Member is a person with the mark of the present session. Without a group, the mark is zero.
 type Member struct {
 	ID   uint64
 	Name string
+	Role attendance.Role
 	attendance.Mark
+	Session    uint8             // counted from 1; 0 on a day without sessions
+	NextChange attendance.Millis // when the mark may change without an event; 0 for never
+	Notes      []attendance.Fact // about the session, ascending by seq
+
+	last attendance.Sighting // of the day, recorded, claimed or corrected; zero for none
 }
 
 // Arrived reports whether the person is present or late, or has come on a day without school.
@@ -40,71 +55,177 @@ func (m Member) Missing() bool { return m.Code == attendance.NotYet || m.Code ==
 // Left reports whether the person has checked out.
 func (m Member) Left() bool { return m.LeftAt != 0 }
 
+// HasLeave reports whether a note about leave in the session has one of the states.
+func (m Member) HasLeave(states ...attendance.NoteState) bool {
+	return slices.ContainsFunc(m.Notes, func(f attendance.Fact) bool {
+		n, _ := f.Content.(attendance.Note)
+		return n.Code != attendance.Late && slices.Contains(states, n.State)
+	})
+}
+
+// Inside reports whether the person is at school now, also after a return and between two sessions. queued is a
+// check-in that waits for its decision, or zero.
+func (m Member) Inside(queued attendance.Sighting) bool {
+	m.see(queued.Kind, queued.At)
+	switch {
+	case m.Flags&attendance.Corrected != 0 && !m.Arrived() && queued.At == 0:
+		return false
+	case m.last.At == 0:
+		return m.Arrived()
+	}
+	return m.last.Kind == attendance.In
+}
+
+// see keeps the latest sighting.
+func (m *Member) see(kind attendance.Kind, at attendance.Millis) {
+	if at > m.last.At {
+		m.last = attendance.Sighting{Kind: kind, At: at}
+	}
+}
+
 // ReadRolls returns the rolls of all groups that the caller may see, in the order of a school.
 func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
-	groups, err := s.VisibleGroups()
+	groups, err := s.ToView(day.Only()).VisibleGroups()
 	if err != nil {
 		return nil, err
 	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
-	return readRolls(s, day, groups...)
+	register, err := s.Register(day.Only())
+	rolls := make([]Roll, len(groups))
+	for i := 0; i < len(groups) && err == nil; i++ {
+		rolls[i].Group = groups[i]
+		rolls[i].Members, err = readMembers(register, day, s.Now(), s.PeopleOf(groups[i].ID, store.Member))
+	}
+	return rolls, err
 }
 
 // ReadRoll returns the roll of a group, or a problem unless the caller may see it.
 func ReadRoll(s *auth.Scope, group uint64, day attendance.Day) (roll Roll, err error) {
-	if err := s.NeedGroup(group); err != nil {
+	if err := s.ToView(day.Only()).NeedGroup(group); err != nil {
 		return roll, err
 	}
-	g, err := s.Group(group)
-	if err != nil {
+	if roll.Group, err = s.Group(group); err != nil {
 		return roll, err
 	}
-	rolls, err := readRolls(s, day, g)
-	if err != nil {
-		return roll, err
-	}
-	return rolls[0], nil
+	roll.Members, err = ReadMembers(s, day, s.PeopleOf(group, store.Member))
+	return roll, err
 }
 
-func readRolls(s *auth.Scope, day attendance.Day, groups ...attendance.Group) (rolls []Roll, err error) {
+// ReadMembers returns the active ones among some users by name, or a problem unless the caller may see all.
+func ReadMembers(s *auth.Scope, day attendance.Day, users []uint64) ([]Member, error) {
+	s = s.ToView(day.Only())
+	for _, id := range users {
+		if err := s.Need(id); err != nil {
+			return nil, err
+		}
+	}
 	register, err := s.Register(day.Only())
 	if err != nil {
 		return nil, err
 	}
-	now := s.Now()
-	for _, g := range groups {
-		members := make([]Member, 0, g.Members)
-		for _, id := range s.PeopleOf(g.ID, store.Member) {
-			u, facts, err := register.Read(id)
-			if err != nil {
-				return nil, err
-			}
-			if u.Active {
-				members = append(members, Member{u.ID, u.Name, presentMark(facts, day, now)})
-			}
-		}
-		slices.SortStableFunc(members, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
-		rolls = append(rolls, Roll{g, members})
-	}
-	return rolls, nil
+	return readMembers(register, day, s.Now(), users)
 }
 
-// presentMark returns the mark of the first session that has yet to end, or of the last one. A person without a schedule
-// is either present or not there yet.
-func presentMark(f attendance.Facts, day attendance.Day, now attendance.Millis) attendance.Mark {
-	marks := attendance.Judge(f, day, now).Marks
-	if len(marks) == 0 { // the membership ended at midnight, and the leader has yet to begin the day
-		return attendance.Mark{Code: attendance.NoSchool}
+func readMembers(register *store.Register, day attendance.Day, now attendance.Millis, users []uint64) ([]Member, error) {
+	members := make([]Member, 0, len(users))
+	for _, id := range users {
+		u, facts, err := register.Read(id)
+		if err != nil {
+			return nil, err
+		}
+		if u.Active {
+			members = append(members, newMember(u, facts, day, now))
+		}
+	}
+	slices.SortStableFunc(members, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
+	return members, nil
+}
+
+func newMember(u attendance.User, f attendance.Facts, day attendance.Day, now attendance.Millis) Member {
+	v := attendance.Judge(f, day, now)
+	m := Member{ID: u.ID, Name: u.Name, Role: u.Role, NextChange: v.NextChange}
+	for _, x := range f.Records {
+		m.see(x.Kind, x.At)
+	}
+	for _, c := range f.Claims {
+		m.see(c.Kind, c.At)
+	}
+	if m.last.At < stayBegins(f, day, now) {
+		m.last = attendance.Sighting{}
+	}
+	for _, mark := range v.Marks {
+		m.see(attendance.In, mark.ArrivedAt)
+		m.see(attendance.Out, mark.LeftAt)
+	}
+	m.Mark, m.Session = presentMark(f, v.Marks, day, now)
+	for _, fact := range f.Entered {
+		if n, ok := fact.Content.(attendance.Note); ok && n.Covers(day, m.Session) {
+			m.Notes = append(m.Notes, fact)
+		}
+	}
+	return m
+}
+
+// stayBegins returns the time from which an arrival counts for being inside: midnight, or the opening of a night
+// session that has yet to end.
+func stayBegins(f attendance.Facts, day attendance.Day, now attendance.Millis) attendance.Millis {
+	for _, h := range f.Sessions(day - 1) {
+		if now < f.Zone.At(day-1, h.End) {
+			return f.Zone.At(day-1, h.Start+h.Opens)
+		}
+	}
+	return f.Zone.Start(day)
+}
+
+// presentMark returns the mark and the number of the first session that has yet to end, or of the last one. A person
+// without a schedule is either present or not there yet.
+func presentMark(f attendance.Facts, marks []attendance.Mark, day attendance.Day, now attendance.Millis) (attendance.Mark, uint8) {
+	if len(marks) == 0 {
+		return attendance.Mark{}, 0
 	}
 	m := marks[0]
 	switch {
 	case len(marks) > 1 && now >= f.Zone.At(day, f.Sessions(day)[0].End):
-		return marks[1]
-	case m.Code != attendance.NoSchool || f.Version(day) != nil:
+		return marks[1], 2
+	case m.Code != attendance.NoSchool:
+		return m, 1
+	case f.Version(day) != nil:
 	case m.ArrivedAt != 0:
 		m.Code = attendance.Present
 	default:
 		m.Code = attendance.NotYet
 	}
-	return m
+	return m, 0
+}
+
+// maxAbsentDays bounds how far AbsentDays looks back, in days of the calendar.
+const maxAbsentDays = 14
+
+// AbsentDays returns on how many school days in a row before a day each missing member was absent. It is empty unless
+// the caller may see those days.
+func AbsentDays(s *auth.Scope, roll Roll, day attendance.Day) (map[uint64]int, error) {
+	counts := make(map[uint64]int)
+	before := attendance.Period{Since: day - maxAbsentDays, Until: day}
+	register, err := s.Register(before)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range roll.Members {
+		if !m.Missing() || !s.ToView(before).Sees(m.ID) {
+			continue
+		}
+		_, facts, err := register.Read(m.ID)
+		if err != nil {
+			return nil, err
+		}
+		for d := day - 1; before.Has(d); d-- {
+			totals := Sum(attendance.Judge(facts, d, s.Now()))
+			if totals.Halves[attendance.Absent] == WholeDay {
+				counts[m.ID]++
+			} else if totals.Halves[attendance.NoSchool] == 0 {
+				break
+			}
+		}
+	}
+	return counts, nil
 }

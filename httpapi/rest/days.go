@@ -23,18 +23,21 @@ type dayJSON struct {
 }
 
 type markJSON struct {
-	Code      string            `json:"code"`
-	Late      attendance.Minute `json:"late_minutes"`
-	LeftEarly attendance.Minute `json:"left_early_minutes"`
-	Flags     []string          `json:"flags"`
-	ArrivedAt web.Time          `json:"arrived_at"`
-	LeftAt    web.Time          `json:"left_at"`
+	Code         string            `json:"code"`
+	Late         attendance.Minute `json:"late_minutes"`
+	LeftEarly    attendance.Minute `json:"left_early_minutes"`
+	Flags        []string          `json:"flags"`
+	ArrivedAt    web.Time          `json:"arrived_at"`
+	LeftAt       web.Time          `json:"left_at"`
+	NotInClassAt web.Time          `json:"not_in_class_at,omitzero"`
 }
 
 func jsonDay(d records.JudgedDay) dayJSON {
 	out := dayJSON{d.UserID, d.Day.String(), make([]markJSON, len(d.Marks)), web.Time(d.NextChange), d.Pending}
 	for i, m := range d.Marks {
-		out.Sessions[i] = markJSON{m.Code.String(), m.Late, m.LeftEarly, m.Flags.Names(), web.Time(m.ArrivedAt), web.Time(m.LeftAt)}
+		out.Sessions[i] = markJSON{
+			m.Code.String(), m.Late, m.LeftEarly, m.Flags.Names(), web.Time(m.ArrivedAt), web.Time(m.LeftAt), web.Time(m.NotInClassAt),
+		}
 	}
 	return out
 }

@@ -22,6 +22,8 @@ var (
 	specialDays = collection{attendance.SpecialDayFact}
 	notes       = collection{attendance.NoteFact}
 	corrections = collection{attendance.CorrectionFact}
+	duties      = collection{attendance.DutyFact}
+	rollCalls   = collection{attendance.RollCallFact}
 )
 
 func jsonFact(f attendance.Fact) json.RawMessage { return eventjson.AppendFact(nil, f) }

@@ -17,10 +17,11 @@ const (
 	Queue
 	Pending
 	Progress
+	Facts // the raft index of the latest change of a fact, without its content
 	topics
 )
 
-var topicNames = [topics]string{"attendance", "totals", "cluster", "presence", "queue", "pending", "progress"}
+var topicNames = [topics]string{"attendance", "totals", "cluster", "presence", "queue", "pending", "progress", "facts"}
 
 // String returns the name of the topic, which is also the t of its frames. The frames of
 // Attendance are called event and mark.

@@ -64,7 +64,7 @@ func TestTeacherSeesOnlyOwnGroup(t *testing.T) {
 		}
 		must(t, json.Unmarshal(item, &g))
 		status := p.open(fmt.Sprintf("/groups/%d", g.ID))
-		text := p.text("main")
+		text := value[string](p, "document.querySelector('main').textContent") // with the folded lists
 		switch status {
 		case 200:
 			if !strings.Contains(text, ours.Name) || strings.Contains(text, theirs.Name) {

@@ -159,8 +159,12 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.deletions()
 	}
 	if level >= attendance.SchoolDayLevel {
-		w.level = level
+		w.level = attendance.SchoolDayLevel
 		w.schoolDay()
+	}
+	if level >= attendance.DeskLevel {
+		w.level = level
+		w.desks()
 	}
 	return w.log
 }
@@ -601,4 +605,29 @@ func (w *writer) schoolDay() {
 	claim := w.propose(user(3), "", stored, attendance.ReviewStatus, attendance.OfflineClaim).Seq
 	w.propose(admin, "", attendance.Resolve{Seq: claim, Accept: true}, attendance.AcceptedStatus, attendance.NoReason)
 	w.mustDo(admin, "", attendance.PutUser{UserID: 5, Active: new(true)})
+}
+
+// desks covers duties, roll calls, reasons for lateness, and the switch for requests.
+func (w *writer) desks() {
+	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
+	today, _ := berlin.Day(w.now)
+	dates := attendance.Dates{First: today, Last: today + 30}
+	duty := attendance.Duty{UserID: 3, Post: attendance.FrontDeskDuty, Dates: dates, Weekday: 1}
+	w.mustReject(admin, "", attendance.PutFact{Content: duty}, attendance.NotATeacher)
+	duty.UserID = 1
+	w.mustDo(admin, "duty", attendance.PutFact{Content: duty})
+
+	call := attendance.RollCall{GroupID: 99, Day: today, Session: 1, Missing: []uint64{3, 4}}
+	w.mustReject(admin, "", attendance.PutFact{Content: call}, attendance.UnknownGroup)
+	call.GroupID = 1
+	w.mustDo(admin, "roll call", attendance.PutFact{Content: call})
+	w.now += hour
+	call.Missing = nil
+	w.mustDo(admin, "", attendance.PutFact{Content: call})
+
+	late := attendance.Note{UserID: 3, Dates: dates, Code: attendance.Late, State: attendance.Approved, Text: "macet"}
+	w.mustDo(admin, "", attendance.PutFact{Content: late})
+	params := attendance.DefaultParams()
+	params.Zone, params.NoRequests = berlin, true
+	w.mustDo(admin, "", attendance.SetParams{Params: params})
 }

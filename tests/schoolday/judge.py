@@ -74,7 +74,7 @@ def mark(f, n, s, taps):
     base, (came, went) = f.day * DAY, stay(taps)
     fix = next((x for x in reversed(f.fixes) if x.Day == f.day and x.Session == n), None)
     note = next((x for x in reversed(f.notes)
-                 if x.State == APPROVED and x.First <= f.day <= x.Last and x.Session in (0, n)), None)
+                 if x.State == APPROVED and x.Code != LATE and x.First <= f.day <= x.Last and x.Session in (0, n)), None)
     if fix and fix.In.Set:
         came = 0 if fix.In.At < 0 else base + fix.In.At
     if fix and fix.Out.Set:
@@ -124,6 +124,10 @@ def judge(f):
     for i, m in enumerate(result):
         if any(marks(f, near, taps + [claim])[i]["code"] != m["code"] for claim in doubted):
             m["flags"].append("claim_pending")
+        m["called"] = max((at for day, n, at in f.missed if (day, n) == (f.day, i + 1) and m["code"] in (PRESENT, LATE)
+                           and m["came"] <= at and not 0 < m["went"] <= at), default=0)
+        if m["called"]:
+            m["flags"].append("not_in_class")
     return result
 
 

@@ -32,6 +32,7 @@ type sample struct {
 	Fixes       []attendance.Correction `json:"fixes"`
 	Taps        [][2]int                `json:"taps"`   // kind, instant
 	Claims      [][3]int                `json:"claims"` // kind, claimed and delivered instant
+	Missed      [][3]int                `json:"missed"` // roll calls: day, session, instant
 }
 
 type membership struct {
@@ -46,10 +47,10 @@ type version struct {
 
 // mark is the output of the model for one session.
 type mark struct {
-	Code        attendance.Code
-	Late, Early attendance.Minute
-	Came, Went  int
-	Flags       []string
+	Code               attendance.Code
+	Late, Early        attendance.Minute
+	Came, Went, Called int
+	Flags              []string
 }
 
 func TestJudgeMatchesModel(t *testing.T) {
@@ -76,7 +77,7 @@ func TestJudgeMatchesModel(t *testing.T) {
 		}
 	}
 	t.Logf("%d days: %v", rounds*5_000, seen)
-	if codes, flags := 8, 5; len(seen) != codes+flags {
+	if codes, flags := 8, 6; len(seen) != codes+flags {
 		t.Errorf("the samples lack a code or a flag: %v", seen)
 	}
 }
@@ -182,7 +183,7 @@ func (g *generator) sample() sample {
 	})
 	s.Notes = some(g.IntN(4), func() attendance.Note {
 		return attendance.Note{
-			Dates: g.dates(), Session: uint8(g.IntN(3)), Code: attendance.Sick + attendance.Code(g.IntN(3)),
+			Dates: g.dates(), Session: uint8(g.IntN(3)), Code: attendance.Late + attendance.Code(g.IntN(4)),
 			State: pick(g, attendance.Approved, attendance.NoteState(1+g.IntN(4))),
 		}
 	})
@@ -197,6 +198,7 @@ func (g *generator) sample() sample {
 		at := g.instant()
 		return [3]int{pick(g, 1, 1, 2), at, at + pick(g, 0, 1, int(g.steps(60)))}
 	})
+	s.Missed = some(g.IntN(4), func() [3]int { return [3]int{int(g.near()), 1 + g.IntN(2), g.instant()} })
 	slices.SortFunc(s.Claims, func(a, b [3]int) int { return a[1] - b[1] })
 	return s
 }
@@ -245,10 +247,15 @@ func (g *generator) judge(s sample) []mark {
 			f.Claims = append(f.Claims, attendance.Claim{Kind: attendance.Kind(c[0]), At: millis(c[1]), Delivered: millis(c[2])})
 		}
 	}
+	for _, r := range s.Missed {
+		f.Missed = append(f.Missed, attendance.RollCall{Day: attendance.Day(r[0]), Session: uint8(r[1]), At: millis(r[2])})
+	}
 	marks := []mark{}
 	for _, m := range attendance.Judge(f, s.Day, millis(s.AsOf)).Marks {
 		flags := (m.Flags &^ attendance.Offline).Names()
-		marks = append(marks, mark{m.Code, m.Late, m.LeftEarly, minute(m.ArrivedAt), minute(m.LeftAt), flags})
+		marks = append(marks, mark{
+			m.Code, m.Late, m.LeftEarly, minute(m.ArrivedAt), minute(m.LeftAt), minute(m.NotInClassAt), flags,
+		})
 	}
 	return marks
 }

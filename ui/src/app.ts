@@ -19,20 +19,34 @@ if (printedAt) {
   addEventListener("beforeprint", () => (printedAt.textContent = clock.short(Date.now() + ahead)));
 }
 
-/** refreshSoon makes the parts of the page refresh, at most twice a second. */
-let timer = 0;
-const refreshSoon = (): void => {
-  timer ||= setTimeout(() => {
-    timer = 0;
-    document.dispatchEvent(new CustomEvent("hadir:refresh"));
-  }, 500);
-};
+/** refreshAfter returns a function that makes the parts of the page refresh, at most once in a time. */
+function refreshAfter(ms: number): (index?: number) => void {
+  let timer = 0;
+  let latest: number | undefined;
+  return (index) => {
+    latest = index;
+    timer ||= setTimeout(() => {
+      timer = 0;
+      document.dispatchEvent(new CustomEvent("hadir:refresh", { detail: latest }));
+    }, ms);
+  };
+}
+const refreshSoon = refreshAfter(500);
 
-// A page with data-live refreshes its parts after each event of attendance.
+// A page with data-live refreshes its parts after each event of attendance, and at once after a change of a fact. With
+// the value "school" it also shows people whose events the user does not receive.
 const live = document.querySelector<HTMLElement>("[data-live]");
 if (live) {
+  const refreshNow = refreshAfter(50);
   const position = { epoch: live.dataset["epoch"] ?? "", seq: Number(live.dataset["seq"]) };
-  follow(["attendance"], position, { event: refreshSoon, reset: refreshSoon });
+  follow(["attendance", "facts"], position, {
+    event: (frame) => String(frame["type"]).startsWith("fact.") || refreshSoon(),
+    reset: () => refreshSoon(),
+    other: (frame) => {
+      if (frame.t === "facts") refreshNow((frame["data"] as { index: number }).index);
+      if (frame.t === "totals" && live.dataset["live"] === "school") refreshSoon();
+    },
+  });
 }
 
 // A page with data-topic refreshes its parts after each frame of that topic.

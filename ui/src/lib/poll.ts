@@ -15,26 +15,31 @@ export function poll(part: HTMLElement): void {
   let loading = ""; // URL of the request in flight
   let outdated = false; // there was new data during that request
   let sortedAt = performance.now();
+  let dueAt = dueOf(part); // when the content changes without an event
 
   const show = (fresh: HTMLElement): void => {
     const start = performance.now();
     const list = part.querySelector("[data-steady]");
-    if (list && (start - sortedAt < sortInterval || list.matches(":hover, :has(:focus-visible)"))) keepOrder(list, fresh);
+    const held = part.dataset["held"]; // set by a script that decides when the order may change
+    if (list && (held ? held === "true" : start - sortedAt < sortInterval || list.matches(":hover, :has(:focus-visible)"))) keepOrder(list, fresh);
     else sortedAt = start;
     morphdom(part, fresh, { childrenOnly: true, onBeforeElUpdated: prepare, onBeforeElChildrenUpdated: (shown) => !shown.hasAttribute("data-cells") });
     part.querySelectorAll<HTMLElement>("[data-cells]").forEach(unpack);
+    dueAt = dueOf(part);
     part.dispatchEvent(new Event("hadir:shown"));
   };
 
   const load = async (url: string, index?: number): Promise<void> => {
     const requestedAt = performance.now();
-    const response = await fetch(index ? `${url}?min_index=${index}` : url, { headers: { Accept: "text/html" }, signal: AbortSignal.timeout(3000) });
+    const response = await fetch(index ? `${url}${url.includes("?") ? "&" : "?"}min_index=${index}` : url, { headers: { Accept: "text/html" }, signal: AbortSignal.timeout(3000) });
     if (response.status === 401) return location.assign(part.dataset["signIn"] ?? "/");
-    if (!response.ok) throw new Error(String(response.status));
+    const refused = response.status === 403; // the right has ended: the response is a page that says so
+    if (!response.ok && !refused) throw new Error(String(response.status));
     const html = await response.text();
-    if (requestedAt < shownAt || url !== part.dataset["poll"] || inUse(part)) return;
-    const fresh = new DOMParser().parseFromString(html, "text/html").body;
-    if (seqOf(fresh) < seqOf(part) && requestedAt - shownAt < holdTime) return;
+    if (requestedAt < shownAt || url !== part.dataset["poll"] || (!refused && inUse(part))) return;
+    const page = new DOMParser().parseFromString(html, "text/html");
+    const fresh = page.querySelector("main") ?? page.body;
+    if (!refused && seqOf(fresh) < seqOf(part) && requestedAt - shownAt < holdTime) return;
     shownAt = requestedAt;
     show(fresh);
   };
@@ -53,11 +58,14 @@ export function poll(part: HTMLElement): void {
       part.classList.toggle("lost", failed > (part.hasChildNodes() ? 1 : 0));
     }
     clearTimeout(timer); // of a refresh that ended meanwhile
-    timer = setTimeout(refresh, outdated ? 0 : delay(every, failed, Math.random()));
+    timer = setTimeout(refresh, outdated ? 0 : until(delay(every, failed, Math.random())));
     outdated = false;
   };
 
-  timer = setTimeout(refresh, every);
+  /** until shortens a wait that would pass dueAt. */
+  const until = (wait: number): number => (dueAt > performance.now() ? Math.min(wait, dueAt - performance.now() + 1) : wait);
+
+  timer = setTimeout(refresh, until(every));
   // Other scripts send this event when there is new data, with its index if they know it.
   document.addEventListener("hadir:refresh", (event) => void refresh((event as CustomEvent<number | undefined>).detail));
   document.addEventListener("visibilitychange", () => void refresh());
@@ -66,6 +74,11 @@ export function poll(part: HTMLElement): void {
 /** seqOf returns the last event that the content of a part includes, or 0 if it names none. */
 function seqOf(part: HTMLElement): number {
   return Number(part.querySelector<HTMLElement>("[data-seq]")?.dataset["seq"] ?? 0);
+}
+
+/** dueOf returns the time at which the content of a part is due for a refresh, or NaN if it names none. */
+function dueOf(part: HTMLElement): number {
+  return performance.now() + Number(part.querySelector<HTMLElement>("[data-due]")?.dataset["due"]);
 }
 
 /** prepare keeps what the user has unfolded, and reports whether an element has changed. */
@@ -97,7 +110,7 @@ function keepOrder(list: Element, fresh: Element): void {
 
 /** inUse reports whether the user works in a form of the part, so that it must not change now. */
 export function inUse(part: HTMLElement, page: Document = document): boolean {
-  const form = page.activeElement?.closest("form") ?? null;
+  const form = page.activeElement?.closest("form:not([data-send])") ?? null;
   return part.contains(form) || part.querySelector("input[type=checkbox]:checked, form[data-sent]") !== null;
 }
 

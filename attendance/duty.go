@@ -1,0 +1,51 @@
+package attendance
+
+import (
+	"cmp"
+
+	"hadir/attendance/invalid"
+)
+
+// DutyKind is the kind of a duty. Package httpapi defines the rights of each. The values are append-only.
+type DutyKind uint8
+
+// The kinds of duty.
+const (
+	FrontDeskDuty DutyKind = 1
+	PrincipalDuty DutyKind = 2
+)
+
+// String returns the name used in the API.
+func (k DutyKind) String() string { return nameOf(dutyNames, k) }
+
+// ParseDutyKind is the inverse of String.
+func ParseDutyKind(s string) (DutyKind, bool) { return parseName(dutyNames, s) }
+
+var dutyNames = map[DutyKind]string{FrontDeskDuty: "front_desk", PrincipalDuty: "principal"}
+
+// Duty widens the rights of a teacher on some days.
+type Duty struct {
+	UserID uint64
+	Post   DutyKind
+	Dates
+	Weekday uint8 // 1 for Monday … 7 for Sunday; 0 for every day
+}
+
+// AppliesOn reports whether the teacher has the duty on a day.
+func (d Duty) AppliesOn(day Day) bool {
+	return d.Days().Has(day) && (d.Weekday == 0 || int(d.Weekday) == day.Weekday()+1)
+}
+
+func (d Duty) check() error {
+	if d.UserID == 0 {
+		return invalid.New("user_id", invalid.Missing)
+	}
+	return cmp.Or(
+		checkRange("kind", d.Post, FrontDeskDuty, PrincipalDuty), d.CheckDates(), checkRange("weekday", d.Weekday, 0, 7),
+	)
+}
+
+func (d Duty) canon(c codec) Content {
+	c.fields(&d.UserID, (*uint8)(&d.Post), (*int32)(&d.First), (*int32)(&d.Last), &d.Weekday)
+	return d
+}

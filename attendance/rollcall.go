@@ -1,0 +1,37 @@
+package attendance
+
+import (
+	"cmp"
+	"errors"
+
+	"hadir/attendance/invalid"
+)
+
+// MaxMissing bounds the users of a roll call, so that it fits in a command.
+const MaxMissing = 1_000
+
+// RollCall lists the members of a group who were not in the room. It replaces the earlier one of its session.
+type RollCall struct {
+	GroupID uint64
+	Day     Day
+	Session uint8    // counted from 1
+	At      Millis   // time of the decision; 0 in a command
+	Missing []uint64 // ascending
+}
+
+func (r RollCall) check() error {
+	switch {
+	case r.GroupID == 0:
+		return invalid.New("group_id", invalid.Missing)
+	case len(r.Missing) > MaxMissing:
+		return invalid.New("missing", invalid.TooMany, MaxMissing)
+	case r.At != 0:
+		return errors.New("the state machine sets the time of a roll call")
+	}
+	return cmp.Or(CheckDay("date", r.Day), checkRange("session", r.Session, 1, MaxSessions), checkIDs(r.Missing))
+}
+
+func (r RollCall) canon(c codec) Content {
+	c.fields(&r.GroupID, (*int32)(&r.Day), &r.Session, &r.At, &r.Missing)
+	return r
+}

@@ -1,0 +1,184 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
+	"hadir/httpapi/records"
+	"hadir/store"
+	"hadir/ui"
+)
+
+func classPath(group uint64) string { return fmt.Sprint("/groups/", group) }
+
+func (s *Site) class(r *auth.Request) error {
+	d, err := s.readClass(r)
+	if err != nil {
+		return err
+	}
+	if d.Own {
+		return s.screen(r, http.StatusOK, "class", d)
+	}
+	return s.screen(r, http.StatusOK, "dashboard", d)
+}
+
+// readClass returns who is missing in a group today, and what the caller can do about it.
+func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
+	if d.ID, err = r.PathID(); err != nil {
+		return d, err
+	}
+	q := query(r, "show")
+	d.Show, d.Form.Done = readFilter(q), q.Text("did")
+	err = s.readLive(r, q, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+		roll, err := records.ReadRoll(tx, d.ID, day)
+		if err != nil {
+			return err
+		}
+		d.Name, d.Count = roll.Group.Name, countOf(roll)
+		refreshAt(&d.Live, roll)
+		return errors.Join(s.readPupils(tx, day, roll, &d), readSession(tx, day, roll, &d), readOwnGroups(tx, &d))
+	})
+	return d, err
+}
+
+// readPupils lists those first for whom the teacher has something to do, or those whom the filter selects.
+func (s *Site) readPupils(tx *auth.Scope, day attendance.Day, roll records.Roll, d *ui.Class) error {
+	b, errRows := s.newRows(tx, day, classPath(d.ID))
+	absent, err := records.AbsentDays(tx, roll, day)
+	if err := errors.Join(errRows, err); err != nil {
+		return err
+	}
+	for _, m := range roll.Members {
+		entered, errFacts := tx.FactsAbout(m.ID, (day - attendance.NoteDaysBack).Onwards())
+		slices.SortFunc(entered, func(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) })
+		p, err := b.pupil(m, slices.DeleteFunc(entered, func(f attendance.Fact) bool { return !facts.Sees(tx, f) }))
+		if err := errors.Join(errFacts, err); err != nil {
+			return err
+		}
+		p.AbsentDays = absent[m.ID]
+		switch {
+		case d.Show != "":
+			if filters[d.Show](m) {
+				d.Open = append(d.Open, p)
+			}
+		case !m.Arrived() || p.Request != nil || m.Flags&attendance.NotInClass != 0:
+			d.Open = append(d.Open, p)
+		default:
+			d.Arrivals = append(d.Arrivals, p)
+			if p.In.After(d.LastArrival) {
+				d.LastArrival = p.In
+			}
+		}
+	}
+	slices.SortStableFunc(d.Open, func(a, b ui.Pupil) int {
+		return cmp.Or(oneIf(b.Request != nil)-oneIf(a.Request != nil), byUrgency(a.Member, b.Member), b.AbsentDays-a.AbsentDays)
+	})
+	return nil
+}
+
+// readSession reads the hours and the roll call of the group's present session.
+func readSession(tx *auth.Scope, day attendance.Day, roll records.Roll, d *ui.Class) error {
+	session := roll.Session()
+	if session == 0 {
+		return nil
+	}
+	group, err := tx.SiteFacts(day.Only())
+	if err != nil {
+		return err
+	}
+	group.Groups = map[uint64]attendance.Periods{d.ID: {day.Only()}}
+	if hours := uiHours(group.Sessions(day)); int(session) <= len(hours) { // else a member has a schedule of their own
+		d.Hours = &hours[session-1]
+	}
+	d.MayCall = facts.MayChange(tx, nil, attendance.RollCall{GroupID: d.ID, Day: day})
+	at, err := calledAt(tx, day, roll)
+	d.Called = site(group.Zone).local(at)
+	return err
+}
+
+// calledAt returns the time of the roll call in a group's present session; 0 for none.
+func calledAt(tx *auth.Scope, day attendance.Day, roll records.Roll) (attendance.Millis, error) {
+	f, err := tx.RollCall(roll.Group.ID, day, roll.Session())
+	if errors.Is(err, store.ErrNotFound) {
+		return 0, nil
+	}
+	call, _ := f.Content.(attendance.RollCall)
+	return call.At, err
+}
+
+// readOwnGroups links the other groups of a teacher.
+func readOwnGroups(tx *auth.Scope, d *ui.Class) error {
+	d.Own = slices.Contains(tx.OwnGroups(), d.ID)
+	if !d.Own {
+		return nil
+	}
+	groups, err := tx.VisibleGroups()
+	for _, g := range groups {
+		if g.ID != d.ID {
+			d.Others = append(d.Others, ui.Link{Name: g.Name, Href: classPath(g.ID)})
+		}
+	}
+	return err
+}
+
+// showRollCall shows the form with a tick for each member who is at school, or with those that were sent.
+func (s *Site) showRollCall(r *auth.Request, status int, in ui.Inputs) (err error) {
+	d := ui.RollCall{Inputs: in}
+	if d.ID, err = r.PathID(); err != nil {
+		return err
+	}
+	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+		day := tx.Today()
+		if err := tx.ToChange(day.Only()).NeedGroup(d.ID); err != nil {
+			return err
+		}
+		roll, err := records.ReadRoll(tx, d.ID, day)
+		d.Name, d.Date, d.Session = roll.Group.Name, day.String(), roll.Session()
+		for _, m := range roll.Members {
+			ticked := m.Arrived() && m.Inside(attendance.Sighting{}) && m.Flags&attendance.NotInClass == 0
+			if in.Values != nil {
+				ticked = in.Values.Has(fmt.Sprint("pick.", m.ID))
+			}
+			d.Seats = append(d.Seats, ui.Seat{Choice: ui.Choice{ID: m.ID, Name: m.Name, Picked: ticked}, Code: codeOf(m)})
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "class", d)
+}
+
+// takeRollCall stores who is not ticked. A member who is ticked and has not arrived becomes present.
+func takeRollCall(r *auth.Request, in *form) error {
+	group, errGroup := r.PathID()
+	day, errDay := readDay(in.values, "date")
+	session, errSession := in.session()
+	if err := cmp.Or(errGroup, errDay, errSession); err != nil {
+		return err
+	}
+	var roll records.Roll
+	if _, err := r.Read(auth.Strong, func(tx *auth.Scope) (err error) {
+		roll, err = records.ReadRoll(tx, group, tx.Today())
+		return err
+	}); err != nil {
+		return err
+	}
+	call, ticked := attendance.RollCall{GroupID: group, Day: day, Session: session}, in.pickedIDs()
+	var found []uint64
+	for _, m := range roll.Members {
+		switch {
+		case !slices.Contains(ticked, m.ID):
+			call.Missing = append(call.Missing, m.ID)
+		case !m.Arrived() && m.Session == session && m.ID != r.User.ID:
+			found = append(found, m.ID)
+		}
+	}
+	slices.Sort(call.Missing)
+	return facts.TakeRollCall(r.Context(), r.Caller, in.key, call, found, cmp.Or(in.text("reason"), "roll call"))
+}

@@ -1,0 +1,87 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
+	"hadir/httpapi/people"
+	"hadir/ui"
+)
+
+func (s *Site) showDuties(r *auth.Request, status int, in ui.Inputs) error {
+	d := ui.Duties{Inputs: in}
+	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+		if d.Values == nil {
+			d.Values = url.Values{"first": {tx.Today().String()}}
+		}
+		return errors.Join(readTeachers(tx, &d), readDuties(tx, &d))
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+// maxTeachers bounds the teachers that the form offers.
+const maxTeachers = 1_000
+
+func readTeachers(tx *auth.Scope, d *ui.Duties) error {
+	teachers, _, err := people.Users(tx, people.UserFilter{Role: attendance.Teacher, Active: new(true)}, 0, maxTeachers)
+	for _, u := range teachers {
+		d.Teachers = append(d.Teachers, ui.Choice{ID: u.ID, Name: u.Name, Picked: d.Values.Get("user_id") == fmt.Sprint(u.ID)})
+	}
+	slices.SortStableFunc(d.Teachers, func(a, b ui.Choice) int { return strings.Compare(a.Name, b.Name) })
+	return err
+}
+
+// pastDutyDays is for how long the page lists a duty that has ended.
+const pastDutyDays = 31
+
+func readDuties(tx *auth.Scope, d *ui.Duties) error {
+	names, today := namesOf(tx.ReadTx), tx.Today()
+	for row := range tx.FactRows(attendance.DutyFact, 0) {
+		if row.Until < today-pastDutyDays {
+			continue
+		}
+		f, errFact := tx.Fact(attendance.DutyFact, row.ID)
+		name, err := names(row.Subject)
+		if err := errors.Join(errFact, err); err != nil {
+			return err
+		}
+		duty, _ := f.Content.(attendance.Duty)
+		item := ui.Duty{Dates: uiDates(duty.Dates), ID: f.ID, Name: name, Kind: duty.Post.String(), Weekday: int(duty.Weekday)}
+		if duty.Last < today {
+			d.Past = append(d.Past, item)
+		} else {
+			d.Coming = append(d.Coming, item)
+		}
+	}
+	slices.SortStableFunc(d.Coming, func(a, b ui.Duty) int { return cmp.Or(a.Weekday-b.Weekday, a.First.Compare(b.First)) })
+	return nil
+}
+
+func addDuty(r *auth.Request, in *form) error {
+	user, errUser := in.number("user_id", 63)
+	weekday, errWeekday := in.number("weekday", 8)
+	dates, errDates := in.dates()
+	if err := cmp.Or(errUser, errWeekday, errDates); err != nil {
+		return err
+	}
+	kind, ok := attendance.ParseDutyKind(in.text("kind"))
+	if !ok {
+		return invalid.New("kind", invalid.Unknown)
+	}
+	duty := attendance.Duty{UserID: user, Post: kind, Dates: dates, Weekday: uint8(weekday)}
+	if weekday != 0 && dates.First == dates.Last { // a weekly duty needs its end
+		return invalid.New("last", invalid.Missing)
+	}
+	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, duty)
+	return err
+}

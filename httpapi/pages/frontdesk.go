@@ -1,0 +1,258 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
+	"hadir/httpapi/people"
+	"hadir/httpapi/records"
+	"hadir/store"
+	"hadir/ui"
+)
+
+func (s *Site) showFrontDesk(r *auth.Request, status int, in ui.Inputs) (err error) {
+	d := ui.FrontDesk{Inputs: in}
+	var hours url.Values
+	if d.Board, hours, err = s.readDesk(r); err != nil {
+		return err
+	}
+	if d.Values == nil {
+		d.Values = hours
+	}
+	d.Form.Done = r.HTTP.URL.Query().Get("did")
+	if err := withKey(r, &d.Form); err != nil {
+		return err
+	}
+	return s.screen(r, status, "desk", d)
+}
+
+func (s *Site) deskPart(r *auth.Request) error {
+	d, _, err := s.readDesk(r)
+	if err != nil {
+		return err
+	}
+	return s.part(r, "deskboard", d)
+}
+
+// readDesk returns the lists of the front desk, and the fields of the form for today's hours; nil on a day off.
+func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err error) {
+	q := query(r, "q")
+	d.Query = strings.TrimSpace(q.Text("q"))
+	err = s.readLive(r, q, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+		classes, others, errRolls := readClasses(tx, day)
+		b, errRows := s.newRows(tx, day, deskPath)
+		site, err := tx.SiteFacts(day.Only())
+		if err := errors.Join(errRolls, errRows, err); err != nil {
+			return err
+		}
+		d.Count = countOf(classes...)
+		refreshAt(&d.Live, classes...)
+		hours = readTodaysHours(tx, site, &d)
+		return errors.Join(b.readSections(slices.Concat(classes, others), &d), b.readUncalled(classes, &d), b.search(&d))
+	})
+	return d, hours, err
+}
+
+// deskLists are the lists of the front desk, in the order of the page. A request stays after its decision, so that no
+// other row moves under the finger.
+var deskLists = []struct {
+	key   string
+	keeps func(records.Member) bool
+}{
+	{"late", records.Member.IsLate},
+	{"leave", func(m records.Member) bool {
+		return m.HasLeave(attendance.Requested, attendance.Approved, attendance.Refused)
+	}},
+	{"skipping", func(m records.Member) bool { return m.Flags&attendance.NotInClass != 0 }},
+	{"teachers", func(m records.Member) bool { return m.Role != attendance.Student && !m.Arrived() && m.Session != 0 }},
+}
+
+// maxDeskRows bounds each list of the front desk.
+const maxDeskRows = 30
+
+// readSections fills the lists, each with requests first and then the latest arrivals.
+func (b rows) readSections(rolls []records.Roll, d *ui.DeskBoard) error {
+	var members []records.Member
+	groups := make(map[uint64]string) // the first of each member
+	for _, roll := range rolls {
+		for _, m := range roll.Members {
+			if groups[m.ID] == "" {
+				groups[m.ID] = roll.Group.Name
+				members = append(members, m)
+			}
+		}
+	}
+	slices.SortStableFunc(members, func(a, b records.Member) int {
+		requests := oneIf(b.HasLeave(attendance.Requested)) - oneIf(a.HasLeave(attendance.Requested))
+		return cmp.Or(requests, cmp.Compare(b.ArrivedAt, a.ArrivedAt))
+	})
+	d.NoStaff = !slices.ContainsFunc(members, func(m records.Member) bool { return m.Role != attendance.Student })
+	for _, list := range deskLists {
+		var kept []records.Member
+		for _, m := range members {
+			if list.keeps(m) {
+				kept = append(kept, m)
+			}
+		}
+		section := ui.DeskSection{Key: list.key, Count: len(kept)}
+		for _, m := range kept[:min(len(kept), maxDeskRows)] {
+			p, err := b.deskRow(m, groups[m.ID])
+			if err != nil {
+				return err
+			}
+			section.Rows = append(section.Rows, p)
+		}
+		d.Sections = append(d.Sections, section)
+	}
+	return nil
+}
+
+// deskRow returns a row with the notes of the day.
+func (b rows) deskRow(m records.Member, group string) (ui.Pupil, error) {
+	p, err := b.pupil(m, m.Notes)
+	p.Class, p.MayPrintSlip = group, m.IsLate()
+	return p, err
+}
+
+func (b rows) readUncalled(classes []records.Roll, d *ui.DeskBoard) error {
+	for _, roll := range classes {
+		at, err := calledAt(b.tx, b.day, roll)
+		if err != nil {
+			return err
+		}
+		if at == 0 && roll.Session() != 0 {
+			d.Uncalled = append(d.Uncalled, ui.Choice{ID: roll.Group.ID, Name: roll.Group.Name})
+		}
+	}
+	return nil
+}
+
+// search finds people by name or number, to check them in by hand.
+func (b rows) search(d *ui.DeskBoard) error {
+	if d.Query == "" {
+		return nil
+	}
+	users, more, err := people.Match(b.tx.ToView(b.day.Only()), d.Query)
+	if err != nil {
+		return err
+	}
+	var ids []uint64
+	for _, u := range users {
+		ids = append(ids, u.ID)
+	}
+	members, err := records.ReadMembers(b.tx, b.day, ids)
+	if err != nil {
+		return err
+	}
+	d.MoreFound = more
+	for _, m := range members {
+		classes, errClasses := classesOf(b.tx.ReadTx, m.ID)
+		p, err := b.deskRow(m, strings.Join(classes, ", "))
+		if err := errors.Join(errClasses, err); err != nil {
+			return err
+		}
+		p.MayCheckIn = !m.Inside(b.queued[m.ID])
+		d.Found = append(d.Found, p)
+	}
+	return nil
+}
+
+// readTodaysHours reads the sessions and the special hours of the site. It returns the present session as a form.
+func readTodaysHours(tx *auth.Scope, site attendance.Facts, d *ui.DeskBoard) url.Values {
+	day := tx.Today()
+	sessions := site.Sessions(day)
+	d.Hours = uiHours(sessions)
+	for _, f := range site.Entered {
+		if special, ok := f.Content.(attendance.SpecialDay); ok && isTodaysHours(special, day) {
+			d.Special = append(d.Special, uiSpecialDay(f.ID, special, nil))
+		}
+	}
+	for i, h := range sessions {
+		if i == len(sessions)-1 || tx.Now() < site.Zone.At(day, h.End) {
+			form := hoursValues(h)
+			form.Set("date", day.String())
+			form.Set("session", fmt.Sprint(i+1))
+			return form
+		}
+	}
+	return nil
+}
+
+func isTodaysHours(s attendance.SpecialDay, day attendance.Day) bool {
+	return s.Days() == day.Only() && len(s.Groups) == 0 && len(s.Sessions) > 0
+}
+
+// setTodaysHours replaces one session of the site. Its other session and its margins stay.
+func setTodaysHours(r *auth.Request, in *form) error {
+	day, errDay := readDay(in.values, "date")
+	session, errSession := in.session()
+	h, errHours := readHours(in.values, "end")
+	if err := cmp.Or(errDay, errSession, errHours); err != nil {
+		return err
+	}
+	special := attendance.SpecialDay{Name: in.text("name"), Dates: attendance.Dates{First: day, Last: day}, KeepDaysOff: true}
+	if _, err := r.Read(auth.Strong, func(tx *auth.Scope) error {
+		site, err := tx.SiteFacts(day.Only())
+		special.Sessions = slices.Clone(site.Sessions(day))
+		return err
+	}); err != nil {
+		return err
+	}
+	if session == 0 || int(session) > len(special.Sessions) {
+		return invalid.New("session", invalid.OutOfRange)
+	}
+	old := &special.Sessions[session-1]
+	h.Opens, h.Closes, h.EarlyTolerance = old.Opens, old.Closes, old.EarlyTolerance
+	*old = h
+	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, special)
+	return err
+}
+
+// readInside returns the evacuation list. It includes the check-ins that wait on this node.
+func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
+	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+		classes, others, errRolls := readClasses(tx, day)
+		b, err := s.newRows(tx, day, "")
+		if err := errors.Join(errRolls, err); err != nil {
+			return err
+		}
+		var rest records.Roll
+		if rest.Members, err = records.ReadMembers(tx, day, withoutGroup(tx.ReadTx)); err != nil {
+			return err
+		}
+		listed := make(map[uint64]bool)
+		for _, roll := range slices.Concat(classes, others, []records.Roll{rest}) {
+			room := ui.Room{Name: roll.Group.Name}
+			for _, m := range roll.Members {
+				if !listed[m.ID] && m.Inside(b.queued[m.ID]) {
+					listed[m.ID] = true
+					room.People = append(room.People, site(tx.Params().Zone).member(m.Name, m.Mark))
+				}
+			}
+			if len(room.People) > 0 {
+				d.Rooms = append(d.Rooms, room)
+			}
+		}
+		d.People = len(listed)
+		return nil
+	})
+	return d, err
+}
+
+// withoutGroup returns the users who are members of no group.
+func withoutGroup(tx *store.ReadTx) (users []uint64) {
+	for id := uint64(1); id < tx.Meta().NextUser; id++ {
+		if len(tx.GroupsOf(id, store.Member)) == 0 {
+			users = append(users, id)
+		}
+	}
+	return users
+}

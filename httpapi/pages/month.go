@@ -1,0 +1,143 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
+	"hadir/httpapi/records"
+	"hadir/store"
+	"hadir/ui"
+)
+
+// monthOf returns the days of the month that has a day.
+func monthOf(day attendance.Day) attendance.Period {
+	first := day - attendance.Day(day.Time().Day()-1)
+	return attendance.Period{Since: first, Until: attendance.UTCDay(attendance.MillisOf(first.Time().AddDate(0, 1, 0)))}
+}
+
+// readMonth returns the letters of a person in the month of a day. link returns the page of a day.
+func readMonth(tx *auth.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
+	days, zone := monthOf(current), site(tx.Params().Zone)
+	register, err := tx.Register(days)
+	if err != nil {
+		return nil, err
+	}
+	_, f, err := register.Read(user)
+	if err != nil {
+		return nil, err
+	}
+	month := &ui.Month{First: days.Since.Time(), Previous: link(days.Since - 1), Next: link(days.Until)}
+	var past []attendance.Verdict
+	for day := days.Since; day < days.Until; day++ {
+		if day == days.Since || day.Weekday() == 0 {
+			month.Weeks = append(month.Weeks, [7]*ui.MonthDay{})
+		}
+		cell := &ui.MonthDay{Date: day.Time(), Current: day == tx.Today()}
+		if linkDays {
+			cell.Href, cell.Current = link(day), day == current
+		}
+		v := attendance.Judge(f, day, tx.Now())
+		for _, m := range v.Marks {
+			if m.Code != attendance.NotYet || day <= tx.Today() {
+				cell.Marks = append(cell.Marks, zone.member("", m))
+			}
+		}
+		if day <= tx.Today() {
+			past = append(past, v)
+		}
+		month.Weeks[len(month.Weeks)-1][day.Weekday()] = cell
+	}
+	totals := records.Sum(past...)
+	for code := attendance.Present; code <= attendance.Absent; code++ {
+		month.Totals = append(month.Totals, ui.Total{Code: ui.Code(code.String()), Halves: totals.Halves[code]})
+	}
+	month.Late = int(totals.Late)
+	return month, nil
+}
+
+// showHistory shows the caller's own month, notes and records. The later pages of the records have only those.
+func (s *Site) showHistory(r *auth.Request, status int, in ui.Inputs) error {
+	q := query(r, "cursor", "date")
+	day, hasDay := q.Day("date")
+	if hasDay && attendance.CheckDay("date", day) != nil {
+		q.Wrong("date", invalid.OutOfRange)
+	}
+	before, err := store.ParseCursor(q.Text("cursor"))
+	if err != nil {
+		q.Wrong("cursor", invalid.Cursor)
+	}
+	d, how := ui.History{Inputs: in, First: before.IsZero()}, latest(r, q)
+	d.Form.Done = q.Text("did")
+	if err := errors.Join(q.Done(), withKey(r, &d.Form)); err != nil {
+		return err
+	}
+	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+		if d.First {
+			if err := readOwnMonth(tx, cmp.Or(day, tx.Today()), &d); err != nil {
+				return err
+			}
+		}
+		return readOwnRecords(tx, before, &d)
+	})
+	if err != nil {
+		return err
+	}
+	d.Stale = fresh.Stale
+	return s.screen(r, status, "history", d)
+}
+
+// readOwnMonth reads the month of a day. The notes include those that are yet to come. A person who was never in a
+// group has neither.
+func readOwnMonth(tx *auth.Scope, day attendance.Day, d *ui.History) error {
+	user, today := tx.Viewer.ID, tx.Today()
+	all, err := tx.MembershipsOf(user)
+	if err != nil || !slices.ContainsFunc(all, func(m store.Membership) bool { return m.Part == store.Member }) {
+		return err
+	}
+	link := func(day attendance.Day) string { return address(historyPath, "date", day.String()) }
+	if d.Month, err = readMonth(tx, user, day, link, false); err != nil {
+		return err
+	}
+	days := monthOf(day)
+	if days.Has(today) {
+		days = min(days.Since, today-attendance.NoteDaysBack).Onwards()
+	}
+	request := attendance.Note{
+		UserID: user, Dates: attendance.Dates{First: today, Last: today}, Code: attendance.Sick, State: attendance.Requested,
+	}
+	d.MayRequest, d.Earliest = facts.MayChange(tx, nil, request), (today - attendance.NoteDaysBack).String()
+	if d.Values == nil {
+		d.Values = url.Values{"first": {today.String()}}
+	}
+	d.Notes, err = uiNotes(tx, user, days, historyPath)
+	return err
+}
+
+// readOwnRecords reads a page of the caller's records, newest first.
+func readOwnRecords(tx *auth.Scope, before store.Cursor, d *ui.History) error {
+	l := records.NewList()
+	l.UserID, l.Before, l.Limit = tx.Viewer.ID, before, maxRows
+	page, next, err := l.Page(tx)
+	if err != nil {
+		return err
+	}
+	page, err = withClaims(tx, page, next.Time(), cmp.Or(before.Time(), attendance.MaxMillis))
+	zone := site(tx.Params().Zone)
+	for _, record := range page {
+		d.Days = byDay(d.Days, zone.row(record))
+	}
+	if !next.IsZero() {
+		d.Older = next.String()
+	}
+	return err
+}
+
+func requestLeave(r *auth.Request, in *form) error {
+	return in.addNote(r, r.User.ID, attendance.Requested)
+}

@@ -1,0 +1,53 @@
+package pages
+
+import (
+	"net/http"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/store"
+	"hadir/ui"
+)
+
+// navigation has the links that all users of a role have. The last one of staff leads to all other pages.
+var navigation = map[attendance.Role][]ui.NavItem{
+	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "account", Href: accountPath}},
+	attendance.Teacher: {{Key: "home", Href: "/"}, {Key: "more", Href: morePath}},
+	attendance.Admin: {
+		{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "dashboard", Href: "/dashboard"},
+		{Key: "cluster", Href: "/cluster"}, {Key: "admin", Href: adminPath},
+	},
+}
+
+// desksOf returns the links to the desks that a teacher has at a time, the most specific first.
+func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
+	duties, err := auth.Duties(tx, u, tx.DayAt(now))
+	if slices.Contains(duties, attendance.FrontDeskDuty) {
+		desks = append(desks, ui.NavItem{Key: "desk", Href: deskPath})
+	}
+	if slices.Contains(duties, attendance.PrincipalDuty) {
+		desks = append(desks, ui.NavItem{Key: "dashboard", Href: "/dashboard"})
+	}
+	if groups := tx.GroupsOf(u.ID, store.Responsible); len(groups) > 0 && u.Role == attendance.Teacher {
+		desks = append(desks, ui.NavItem{Key: "class", Href: classPath(groups[0])})
+	}
+	return desks, err
+}
+
+// activeItem returns the key of a page's item in the navigation. A page without its own belongs to the last one.
+func activeItem(nav []ui.NavItem, key string) string {
+	if key == "" || len(nav) == 0 || slices.ContainsFunc(nav, func(item ui.NavItem) bool { return item.Key == key }) {
+		return key
+	}
+	return nav[len(nav)-1].Key
+}
+
+// more links the pages of a teacher that the navigation lacks.
+func (s *Site) more(r *auth.Request) error {
+	keepLang(r)
+	return s.screen(r, http.StatusOK, "more", ui.Hub{Key: "more", Items: []ui.HubItem{
+		{Key: "history", Href: historyPath}, {Key: "dashboard", Href: "/dashboard"}, {Key: "records", Href: recordsPath},
+		{Key: "reviews", Href: reviewsPath}, {Key: "online", Href: onlinePath}, {Key: "account", Href: accountPath},
+	}})
+}

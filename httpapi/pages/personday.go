@@ -1,0 +1,212 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+// dayPath is the route of a person's day.
+const dayPath = "/people/{id}/days/{date}"
+
+func dayOf(user uint64, day attendance.Day) string {
+	return fmt.Sprintf("/people/%d/days/%s", user, day)
+}
+
+// personDay is the day of a person that a path names.
+type personDay struct {
+	user    attendance.User
+	day     attendance.Day
+	class   string
+	marks   []attendance.Mark
+	entered []attendance.Fact // ascending by seq
+}
+
+func pathDay(r *auth.Request) (user uint64, day attendance.Day, err error) {
+	if day, err = attendance.ParseDay(r.Var("date")); err != nil || attendance.CheckDay("date", day) != nil {
+		return 0, 0, web.NotFound("A day is named like 2026-11-23.")
+	}
+	user, err = r.PathID()
+	return user, day, err
+}
+
+// readPersonDay returns the day in the path, or a problem unless the caller may see it.
+func readPersonDay(r *auth.Request, tx *auth.Scope) (p personDay, err error) {
+	user, day, err := pathDay(r)
+	if err := cmp.Or(err, tx.ToView(day.Only()).Need(user)); err != nil {
+		return p, err
+	}
+	register, err := tx.Register(day.Only())
+	if err != nil {
+		return p, err
+	}
+	u, f, err := register.Read(user)
+	if err != nil {
+		return p, err
+	}
+	classes, err := classesOf(tx.ReadTx, user)
+	return personDay{u, day, strings.Join(classes, ", "), attendance.Judge(f, day, tx.Now()).Marks, f.Entered}, err
+}
+
+func (p personDay) subject() ui.Subject {
+	return ui.Subject{User: p.user.ID, Date: p.day.String(), Back: dayOf(p.user.ID, p.day)}
+}
+
+// lateSession returns the number of the last session to which the person came late; 0 for none.
+func (p personDay) lateSession() (session uint8) {
+	for i, m := range p.marks {
+		if m.Code == attendance.Late {
+			session = uint8(i + 1)
+		}
+	}
+	return session
+}
+
+func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
+	d := ui.PersonDay{Inputs: in}
+	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+		p, err := readPersonDay(r, tx)
+		if err != nil {
+			return err
+		}
+		user, zone := p.user.ID, site(tx.Params().Zone)
+		d.Subject, d.Name, d.Class, d.Day = p.subject(), p.user.Name, p.class, p.day.Time()
+		for i, m := range p.marks {
+			d.Marks = append(d.Marks, zone.member(fmt.Sprint(i+1), m))
+		}
+		d.Corrections, d.IsLate = p.corrections(), p.lateSession() != 0
+		d.MayExcuse = mayExcuse(tx, user, p.day)
+		d.MayCorrect = len(p.marks) > 0 && p.marks[0].Code != attendance.NoSchool &&
+			facts.MayChange(tx, nil, attendance.Correction{UserID: user, Day: p.day})
+		d.MayCheckIn = p.day == tx.Today() && p.user.Active && tx.ToChange(p.day.Only()).Sees(user)
+		days := monthOf(p.day)
+		if tx.ToView(days).Sees(user) {
+			d.Month, err = readMonth(tx, user, p.day, func(day attendance.Day) string { return dayOf(user, day) }, true)
+		} else {
+			days = p.day.Only()
+		}
+		if err == nil {
+			d.Notes, err = uiNotes(tx, user, days, d.Back)
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "", d)
+}
+
+// corrections returns those of the day, the latest first.
+func (p personDay) corrections() (all []ui.Correction) {
+	override := func(o attendance.Override) ui.Override {
+		if !o.Set || o.At == attendance.NoTime {
+			return ui.Override{Discards: o.Set}
+		}
+		return ui.Override{At: new(wallTime(o.At))}
+	}
+	for _, f := range slices.Backward(p.entered) {
+		if c, ok := f.Content.(attendance.Correction); ok && c.Day == p.day {
+			all = append(all, ui.Correction{
+				ID: f.ID, Session: c.Session, In: override(c.In), Out: override(c.Out), Code: ui.Code(c.Code.String()), Reason: c.Reason,
+			})
+		}
+	}
+	return all
+}
+
+// correct enters a correction. A time that is left empty stays as it was recorded.
+func correct(r *auth.Request, in *form) error {
+	user, day, errPath := pathDay(r)
+	session, errSession := in.session()
+	code, errCode := in.code()
+	arrival, errIn := in.override("in")
+	departure, errOut := in.override("out")
+	if err := cmp.Or(errPath, errSession, errCode, errIn, errOut); err != nil {
+		return err
+	}
+	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("correct"), 0, attendance.Correction{
+		UserID: user, Day: day, Session: cmp.Or(session, 1), In: arrival, Out: departure, Code: code, Reason: in.text("reason"),
+	})
+	return err
+}
+
+func (f *form) override(field string) (attendance.Override, error) {
+	o, ok := attendance.ParseOverride(cmp.Or(f.text(field), "keep"))
+	if !ok {
+		return o, invalid.New(field, invalid.NotMinute)
+	}
+	return o, nil
+}
+
+// deleteFact returns the action that deletes the fact of a kind whose id is in the field delete.
+func deleteFact(kind attendance.FactKind) func(*auth.Request, *form) error {
+	return func(r *auth.Request, in *form) error {
+		id, err := in.number("delete", 63)
+		if err != nil || id == 0 {
+			return invalid.New("delete", invalid.NotID)
+		}
+		return facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), facts.Ref{Kind: kind, ID: id}, 0)
+	}
+}
+
+// lateNote returns a note about the late arrival, with the latest reason that was entered.
+func (p personDay) lateNote() attendance.Note {
+	note := attendance.Note{
+		UserID: p.user.ID, Dates: attendance.Dates{First: p.day, Last: p.day}, Session: p.lateSession(), Code: attendance.Late,
+		State: attendance.Approved,
+	}
+	for _, f := range slices.Backward(p.entered) {
+		if n, _ := f.Content.(attendance.Note); n.Code == note.Code && n.State == note.State && n.Covers(p.day, note.Session) {
+			note.Text = n.Text
+			break
+		}
+	}
+	return note
+}
+
+func (s *Site) showSlip(r *auth.Request, status int, in ui.Inputs) error {
+	d := ui.LateSlip{Inputs: in}
+	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+		p, err := readPersonDay(r, tx)
+		if err != nil {
+			return err
+		}
+		d.Subject, d.Class, d.Day = p.subject(), p.class, p.day.Time()
+		d.Name = p.user.Name
+		if session := p.lateSession(); session != 0 {
+			note := p.lateNote()
+			d.Member = site(tx.Params().Zone).member(p.user.Name, p.marks[session-1])
+			d.Reason, d.May = note.Text, facts.MayChange(tx, nil, note)
+		}
+		if d.Values == nil {
+			d.Values = url.Values{"text": {d.Reason}}
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "desk", d)
+}
+
+// setLateReason stores the reason for a late arrival. A later one takes the place of an earlier one.
+func setLateReason(r *auth.Request, in *form) error {
+	var note attendance.Note
+	if _, err := r.Read(auth.Strong, func(tx *auth.Scope) error {
+		p, err := readPersonDay(r, tx)
+		note = p.lateNote()
+		return err
+	}); err != nil {
+		return err
+	}
+	note.Text = in.text("text")
+	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, note)
+	return err
+}

@@ -1,0 +1,248 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/facts"
+	"hadir/httpapi/records"
+	"hadir/httpapi/web"
+	"hadir/store"
+	"hadir/ui"
+)
+
+// rows builds the rows of a desk. It is valid as long as its scope.
+type rows struct {
+	tx     *auth.Scope
+	day    attendance.Day
+	back   string                         // see ui.Subject
+	queued map[uint64]attendance.Sighting // by user
+}
+
+func (s *Site) newRows(tx *auth.Scope, day attendance.Day, back string) (rows, error) {
+	queued, err := s.Desk.Waiting(tx.Params().Zone.Bounds(day.Only()))
+	return rows{tx, day, back, queued}, err
+}
+
+// pupil returns the row of a member. entered are the facts in which to look for notes, ascending by seq.
+func (b rows) pupil(m records.Member, entered []attendance.Fact) (ui.Pupil, error) {
+	zone := site(b.tx.Params().Zone)
+	p := ui.Pupil{
+		Member: zone.member(m.Name, m.Mark), Queued: zone.local(b.queued[m.ID].At),
+		Subject: ui.Subject{User: m.ID, Date: b.day.String(), Back: b.back},
+	}
+	if m.Session > 1 { // a leave that begins with the day lasts for all of it
+		p.Session = m.Session
+	}
+	// A note would leave a corrected letter as it is.
+	p.MayExcuse = m.Missing() && m.Session != 0 && m.Flags&attendance.Corrected == 0 && mayExcuse(b.tx, m.ID, b.day)
+	for _, f := range entered {
+		n, ok := f.Content.(attendance.Note)
+		if !ok {
+			continue
+		}
+		note, err := uiNote(b.tx, f, b.back)
+		if err != nil {
+			return p, err
+		}
+		switch covers := n.Covers(b.day, m.Session); {
+		case n.State == attendance.Requested && (covers || (p.Request == nil && len(note.Acts) > 0)):
+			p.Request = &note
+		case !covers || n.State != attendance.Approved:
+		case n.Code == attendance.Late:
+			p.Reason = n.Text
+		case m.Excused() && !note.Changed.IsZero():
+			p.Excuse = &note
+		}
+	}
+	return p, nil
+}
+
+func mayExcuse(tx *auth.Scope, user uint64, day attendance.Day) bool {
+	dates := attendance.Dates{First: day, Last: day}
+	return facts.MayChange(tx, nil, attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Approved})
+}
+
+// uiNote returns a note with the changes of its state that the caller may make.
+func uiNote(tx *auth.Scope, f attendance.Fact, back string) (ui.Note, error) {
+	n, _ := f.Content.(attendance.Note)
+	note := ui.Note{
+		Dates: uiDates(n.Dates), ID: f.ID, Seq: f.Seq, Code: ui.Code(n.Code.String()), State: n.State.String(), Text: n.Text,
+		Session: n.Session, Back: back,
+	}
+	change, err := tx.Event(f.Seq)
+	if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
+		return note, err
+	}
+	if tx.DayAt(change.At) == tx.Today() {
+		note.Changed = site(tx.Params().Zone).local(change.At)
+	}
+	offer := func(key string, state attendance.NoteState) {
+		changed := n
+		changed.State = state
+		if facts.MayChange(tx, n, changed) {
+			note.Acts = append(note.Acts, ui.NoteAct{Key: key, State: state.String()})
+		}
+	}
+	switch {
+	case n.State == attendance.Requested && n.UserID == tx.Viewer.ID:
+		offer("withdraw", attendance.Withdrawn)
+	case n.State == attendance.Requested:
+		offer("approve", attendance.Approved)
+		offer("refuse", attendance.Refused)
+	case n.State == attendance.Refused:
+		offer("approve", attendance.Approved)
+	case n.State == attendance.Approved && change.Type == attendance.FactUpdated:
+		offer("undo", attendance.Requested)
+	case n.State == attendance.Approved:
+		offer("undo", attendance.Withdrawn)
+	}
+	return note, nil
+}
+
+// uiNotes returns a person's notes that have a day of a period, the latest first.
+func uiNotes(tx *auth.Scope, user uint64, days attendance.Period, back string) (notes []ui.Note, err error) {
+	all, err := tx.FactsAbout(user, days)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(all, func(a, b attendance.Fact) int {
+		return cmp.Or(cmp.Compare(b.Days().Since, a.Days().Since), cmp.Compare(b.ID, a.ID))
+	})
+	for _, f := range all {
+		if f.Kind() != attendance.NoteFact {
+			continue
+		}
+		note, err := uiNote(tx, f, back)
+		if err != nil {
+			return nil, err
+		}
+		notes = append(notes, note)
+	}
+	return notes, nil
+}
+
+// localPath matches the paths to which a button may return. No other site has such an address.
+var localPath = regexp.MustCompile(`^(/[a-z0-9-]+)+$`)
+
+// button returns the handler of a button in a row. A script sends no field back, and gets a response without a body.
+func button(act func(*auth.Request, *form) (done string, err error)) handler {
+	return func(r *auth.Request) error {
+		in, err := parseForm(r)
+		if err != nil {
+			return err
+		}
+		back := in.text("back")
+		if back != "" && !localPath.MatchString(back) {
+			return web.InvalidField("back", invalid.Malformed)
+		}
+		done, err := act(r, in)
+		switch {
+		case err != nil:
+			return err
+		case back == "":
+			return r.SendNothing()
+		}
+		return did(r, back, done)
+	}
+}
+
+// number reads a field with an integer; 0 if it is empty.
+func (f *form) number(field string, bits int) (uint64, error) {
+	n, err := strconv.ParseUint(cmp.Or(f.text(field), "0"), 10, bits)
+	if err != nil {
+		return 0, invalid.New(field, invalid.NotNumber)
+	}
+	return n, nil
+}
+
+// session reads the number of a session; 0 if it is empty.
+func (f *form) session() (uint8, error) {
+	n, err := f.number("session", 8)
+	return uint8(n), err
+}
+
+// dates reads the fields first and last. Without a last day they are one day.
+func (f *form) dates() (d attendance.Dates, err error) {
+	d.First, err = readDay(f.values, "first")
+	d.Last = d.First
+	if err == nil && f.text("last") != "" {
+		d.Last, err = readDay(f.values, "last")
+	}
+	return d, err
+}
+
+// code reads a letter; 0 if it is empty.
+func (f *form) code() (attendance.Code, error) {
+	code, ok := attendance.ParseCode(f.text("code"))
+	if !ok {
+		return 0, invalid.New("code", invalid.Unknown)
+	}
+	return code, nil
+}
+
+// addNote creates the note of a form.
+func (f *form) addNote(r *auth.Request, user uint64, state attendance.NoteState) error {
+	dates, errDates := f.dates()
+	session, errSession := f.session()
+	code, errCode := f.code()
+	if err := cmp.Or(errDates, errSession, errCode); err != nil {
+		return err
+	}
+	note := attendance.Note{UserID: user, Dates: dates, Session: session, Code: code, State: state, Text: f.text("text")}
+	_, err := facts.Replace(r.Context(), r.Caller, f.keyFor("note"), 0, note)
+	return err
+}
+
+// excuse enters an approved note about the person in the path.
+func excuse(r *auth.Request, in *form) error {
+	user, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	return in.addNote(r, user, attendance.Approved)
+}
+
+func excuseButton(r *auth.Request, in *form) (string, error) { return "fact_saved", excuse(r, in) }
+
+func setNoteState(r *auth.Request, in *form) (string, error) {
+	id, errID := r.PathID()
+	seq, errSeq := in.number("seq", 63)
+	if err := cmp.Or(errID, errSeq); err != nil {
+		return "", err
+	}
+	state, ok := attendance.ParseNoteState(in.text("state"))
+	if !ok {
+		return "", invalid.New("state", invalid.Unknown)
+	}
+	return "changed", facts.SetState(r.Context(), r.Caller, in.key, id, seq, state)
+}
+
+// checkInByHand checks the person in the path in or out now. Like any check-in, it needs no quorum.
+func (s *Site) checkInByHand(r *auth.Request, in *form) (string, error) {
+	user, err := r.PathID()
+	if err != nil {
+		return "", err
+	}
+	kind, ok := attendance.ParseKind(in.text("type"))
+	if !ok {
+		return "", web.InvalidField("type", invalid.Choice, "in, out")
+	}
+	answer, err := s.Desk.CheckIn(r.Context(), r.Caller, r.Began, in.key, attendance.CheckIn{UserID: user, Kind: kind})
+	switch out := answer.Result.Outcome; {
+	case err != nil:
+		return "", err
+	case answer.Queued != nil || out.Status == attendance.ReviewStatus:
+		return "received", nil
+	case out.Status == attendance.RejectedStatus:
+		return "", web.NewProblem(web.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))
+	}
+	return "checked_in", nil
+}

@@ -1,0 +1,149 @@
+package browser_test
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"hadir/internal/api"
+	"hadir/tests/browser/chromium"
+)
+
+// desks are the three pages of a morning, each on another node. In the class, five pupils are missing.
+type desks struct {
+	*demo
+	class, front, overview *tab
+	missing                []person // the first has requested leave
+	today                  string
+}
+
+func (s *demo) call(t *testing.T, method, path string, body, out any) {
+	t.Helper()
+	must(t, s.admin.Call(within(t, 20*time.Second), method, "/api/v1"+path, api.NewKey(), body, out))
+}
+
+func openDesks(t *testing.T, s *demo, b *chromium.Browser) desks {
+	const classSize = 34
+	d := desks{demo: s, missing: s.students[:5]}
+	var stats struct{ Date string }
+	var teachers struct{ Items []person }
+	s.call(t, http.MethodGet, "/stats/today", nil, &stats)
+	s.call(t, http.MethodGet, "/users?role=teacher", nil, &teachers)
+	d.today = stats.Date
+	for _, pupil := range s.students[len(d.missing):classSize] {
+		s.checkIn(t, pupil, "in")
+	}
+	for i, kind := range []string{"front_desk", "principal"} {
+		s.call(t, http.MethodPost, "/duties", map[string]any{"user_id": teachers.Items[i+1].ID, "kind": kind, "first": d.today}, nil)
+	}
+	s.call(t, http.MethodPost, "/notes", map[string]any{"user_id": d.missing[0].ID, "first": d.today, "code": "sick", "state": "requested"}, nil)
+	open := func(i int, spec chromium.Spec) *tab {
+		must(t, s.admin.At(s.node(i)).Get(within(t, 20*time.Second), "/api/v1/notes/1?consistency=strong", nil))
+		p := newTab(t, newDevice(t, b, spec), s.node(i))
+		p.signIn(person{Email: teachers.Items[i].Email, Password: s.account(t, "teacher").Password}) // leads to the desk
+		return p
+	}
+	d.class, d.front, d.overview = open(0, chromium.Spec{Width: 360, Height: 740}), open(1, chromium.Desktop), open(2, chromium.Desktop)
+	return d
+}
+
+func (p *tab) awaitText(selector, text string) {
+	p.t.Helper()
+	p.await(fmt.Sprintf("document.querySelector(%q)?.innerText.includes(%q)", selector, text))
+}
+
+func row(list string, p person) string { return fmt.Sprintf("#%s-%d", list, p.ID) }
+
+// TestThreeDesksOnOneMorning has one demo for all steps, because each leaves the school changed.
+func TestThreeDesksOnOneMorning(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	s := startDemo(t)
+	defer s.Close()
+	d := openDesks(t, s, b)
+	d.fivePupilsTakeFiveTaps(t)
+	d.approvalShowsOnAllThreePages()
+	d.pagesWorkOnOneSurvivingNode(t)
+	d.openPageReportsTheEndOfItsDuty(t)
+	d.formsAreAccessible(t)
+}
+
+// touch keeps the rows held, however long the test takes for a tap.
+const touch = `window.touching = setInterval(() => document.querySelector("#open").dispatchEvent(new Event("pointermove", { bubbles: true })), 100)`
+
+func (d desks) fivePupilsTakeFiveTaps(t *testing.T) {
+	const places = `[...document.querySelectorAll("#open > li")].map((row) => row.id + " at " + (row.getBoundingClientRect().top + scrollY))`
+	p := d.class
+	if !value[bool](p, `document.querySelector("#open").getBoundingClientRect().bottom <= document.querySelector(".rail").getBoundingClientRect().top`) {
+		t.Error("the five pupils are not in view without scrolling")
+	}
+	before := value[[]string](p, places)
+	value[int](p, touch)
+	for _, pupil := range d.missing {
+		p.click(row("person", pupil) + " button")
+		p.awaitText(row("person", pupil), "Undo")
+	}
+	if after := value[[]string](p, places); len(before) != 5 || !slices.Equal(after, before) {
+		t.Errorf("the rows were %v, and are %v", before, after)
+	}
+	value[bool](p, "clearInterval(window.touching); true")
+}
+
+func (d desks) approvalShowsOnAllThreePages() {
+	for _, p := range []*tab{d.front, d.overview} {
+		p.awaitText(".stats .excused", "5")
+		p.await(`performance.getEntriesByType("resource").some((r) => r.name.includes("min_index"))`) // the stream has caused it
+	}
+	d.front.awaitText(row("leave", d.missing[0]), "Sick")
+}
+
+func (d desks) pagesWorkOnOneSurvivingNode(t *testing.T) {
+	p, undone, found := d.front, d.missing[1], d.missing[2]
+	d.kill(t, "n1")
+	d.kill(t, "n3")
+	must(t, api.Await(within(t, 20*time.Second), func() error {
+		var page struct{ Stale bool }
+		if err := d.admin.At(p.base).Get(t.Context(), "/api/v1/days?limit=1", &page); err != nil || page.Stale {
+			return err
+		}
+		return errors.New("n2 has yet to notice that it is alone")
+	}))
+	for _, path := range []string{"/groups/1", "/dashboard", fmt.Sprintf("/desk?q=%%23%d", found.ID)} {
+		p.open(path)
+		p.awaitText("p.alert[data-seq]", "As of")
+	}
+	p.click(row("found", found) + " .yes")
+	p.awaitText(row("found", found), "to be recorded")
+	p.open("/desk/inside")
+	p.awaitText(".rooms", found.Name)
+
+	p.open("/desk")
+	p.click(row("leave", undone) + " .undo")
+	p.awaitText(".toast", "1 change will be sent later")
+	d.restart(t)
+	p.await(`document.querySelector(".toast").innerText === ""`)
+	d.class.awaitText("#headline", "1 missing")
+	d.class.awaitText("#arrivals", "30 present")
+}
+
+func (d desks) openPageReportsTheEndOfItsDuty(t *testing.T) {
+	for i, p := range []*tab{d.front, d.overview} {
+		d.call(t, http.MethodDelete, fmt.Sprint("/duties/", i+1), nil, nil)
+		p.awaitText("[data-live]", "A duty ends at midnight")
+	}
+}
+
+// formsAreAccessible checks the states that TestPagesAreAccessible does not reach.
+func (d desks) formsAreAccessible(t *testing.T) {
+	p, late := d.class, d.missing[1]
+	d.call(t, http.MethodPost, "/corrections", map[string]any{"user_id": late.ID, "date": d.today, "code": "late", "reason": "x"}, nil)
+	d.call(t, http.MethodPost, "/notes", map[string]any{"user_id": late.ID, "first": d.today, "code": "sick", "state": "requested"}, nil)
+	p.awaitText(row("person", late), "Approve")
+	p.checkAccessibility(requireAxe(t), "a class with a request")
+	p.open(fmt.Sprintf("/people/%d/days/%s/slip", late.ID, d.today))
+	p.awaitText(".slip", late.Name)
+	p.checkAccessibility(requireAxe(t), "a late slip")
+}

@@ -1,0 +1,221 @@
+package ui
+
+import (
+	"strconv"
+	"time"
+)
+
+// Subject identifies the person and the session that the buttons of a row act on.
+type Subject struct {
+	User    uint64
+	Date    string // as in the API
+	Session uint8
+	Back    string // path of the page to which a browser without scripts returns
+}
+
+// Pupil is a row of a desk, with the actions that the user may take.
+type Pupil struct {
+	Member
+	Subject
+	Class      string    // set only in lists of several classes
+	Request    *Note     // waits for a decision
+	Excuse     *Note     // was approved today, and can be undone
+	Reason     string    // of a late arrival
+	AbsentDays int       // in a row, before today
+	Queued     time.Time // of a check-in that waits for its decision; zero for none
+
+	MayExcuse, MayCheckIn, MayPrintSlip bool
+}
+
+// Note is a request for leave, a leave, or the reason for a late arrival.
+type Note struct {
+	Dates
+	ID, Seq uint64
+	Code    Code
+	State   string
+	Text    string
+	Session uint8     // 0 for all
+	Changed time.Time // zero unless the last change was today
+	Acts    []NoteAct
+	Back    string // see Subject
+}
+
+// NoteAct is a button that sets the state of a note. Its key selects the text.
+type NoteAct struct{ Key, State string }
+
+// Class is the desk of a group's teacher.
+type Class struct {
+	Live
+	Count
+	Form        Form
+	ID          uint64
+	Name        string
+	Others      []Link // the teacher's groups, if there are several
+	Own         bool   // the user is responsible for the group
+	Hours       *Hours // of the present session; nil without one
+	Show        string // filter of Open; "" for none
+	Open        []Pupil
+	Arrivals    []Pupil // the members who are not in Open
+	LastArrival time.Time
+	Called      time.Time // time of the session's roll call; zero for none
+	MayCall     bool
+}
+
+// Figure is a count that filters the list of a class.
+type Figure struct {
+	Show  string
+	Count int
+}
+
+// Figures returns the counts of the class.
+func (c Class) Figures() []Figure {
+	return []Figure{
+		{"arrived", c.Arrived}, {"late", c.Late}, {"sick", c.Sick}, {"leave", c.Excused - c.Sick}, {"missing", c.Missing},
+	}
+}
+
+// RollCall is the form on which a teacher ticks who is in the room.
+type RollCall struct {
+	Inputs
+	ID      uint64
+	Name    string
+	Date    string
+	Session uint8 // 0 on a day without sessions
+	Seats   []Seat
+}
+
+// Seat is a member at a roll call.
+type Seat struct {
+	Choice
+	Code Code
+}
+
+// FrontDesk is the desk of the teacher on duty.
+type FrontDesk struct {
+	Inputs // of today's hours
+	Board  DeskBoard
+}
+
+// DeskBoard is the live part of FrontDesk.
+type DeskBoard struct {
+	Live
+	Count
+	Query     string
+	Found     []Pupil
+	MoreFound bool
+	Sections  []DeskSection
+	Uncalled  []Choice // classes without a roll call
+	Hours     []Hours  // of the site; empty on a day off
+	Special   []SpecialDay
+	NoStaff   bool // no teacher is a member of a group, so none has a letter
+}
+
+// DeskSection is a list of the front desk. Its key selects the texts.
+type DeskSection struct {
+	Key   string
+	Count int // may be more than Rows
+	Rows  []Pupil
+}
+
+// Inside is the evacuation list.
+type Inside struct {
+	Live
+	People int
+	Rooms  []Room
+}
+
+// Room has the members of a group who are at school.
+type Room struct {
+	Name   string // "" for people without a group
+	People []Member
+}
+
+// LateSlip is the paper that admits a late pupil to the class.
+type LateSlip struct {
+	Inputs
+	Subject
+	Member // zero but for the name if the person was not late
+	Class  string
+	Day    time.Time
+	Reason string
+	May    bool // the user may enter the reason
+}
+
+// PersonDay is one day of a person, with its notes and corrections.
+type PersonDay struct {
+	Inputs
+	Subject
+	Name, Class string
+	Day         time.Time
+	Marks       []Member // one for each session, named by its number
+	Notes       []Note
+	Corrections []Correction // latest first
+	Month       *Month       // nil if the user may see only this day
+
+	MayExcuse, MayCorrect, MayCheckIn, IsLate bool
+}
+
+// Correction is a change of the times or the letter of a session.
+type Correction struct {
+	ID      uint64
+	Session uint8
+	In, Out Override
+	Code    Code // "" leaves the letter to the times
+	Reason  string
+}
+
+// Override is a corrected time. The zero value keeps the recorded one.
+type Override struct {
+	Discards bool
+	At       *time.Time
+}
+
+// Month has the letters of one person.
+type Month struct {
+	First          time.Time
+	Previous, Next string         // URLs
+	Weeks          [][7]*MonthDay // from Monday on; nil outside the month
+	Totals         []Total
+	Late           int // minutes
+}
+
+// MonthDay is a cell of a Month.
+type MonthDay struct {
+	Date    time.Time
+	Marks   []Member // empty without a group, or for a day that is yet to come
+	Href    string   // "" for no link
+	Current bool
+}
+
+// Total is the number of days with a letter.
+type Total struct {
+	Code   Code
+	Halves int
+}
+
+// Days returns the number, such as 2 or 1½.
+func (t Total) Days() string {
+	switch {
+	case t.Halves%2 == 0:
+		return strconv.Itoa(t.Halves / 2)
+	case t.Halves == 1:
+		return "½"
+	}
+	return strconv.Itoa(t.Halves/2) + "½"
+}
+
+// Duties is the page that gives duties to teachers.
+type Duties struct {
+	Inputs
+	Teachers     []Choice
+	Coming, Past []Duty
+}
+
+// Duty is a row of Duties.
+type Duty struct {
+	Dates
+	ID      uint64
+	Name    string
+	Kind    string // front_desk or principal
+	Weekday int    // 1 for Monday … 7 for Sunday; 0 for every day
+}

@@ -1,0 +1,63 @@
+package ui_test
+
+import (
+	"net/url"
+
+	"hadir/ui"
+)
+
+// deskPages returns the desks and the pages of a person in all states, with data that must be escaped.
+func deskPages() map[string]any {
+	const bad = `<Ani>"'`
+	inputs := ui.Inputs{Form: ui.Form{Key: "k", Problem: "no_leader", Wrong: fields}, Values: url.Values{"text": {bad}}}
+	dates := ui.Dates{First: at, Last: at.AddDate(0, 0, 1)}
+	late := ui.Member{Name: bad, Code: ui.Late, Late: 11, In: at, Flags: []string{"not_in_class"}, NotInClass: at}
+	acts := []ui.NoteAct{{Key: "approve"}, {Key: "refuse"}, {Key: "undo"}, {Key: "withdraw"}}
+	pupils := []ui.Pupil{
+		{Member: late, Class: bad, Reason: bad, Queued: at, MayPrintSlip: true},
+		{Member: ui.Member{Name: bad, Code: ui.NotYet}, AbsentDays: 1, MayExcuse: true, MayCheckIn: true},
+		{Member: ui.Member{Name: bad}}, {Member: ui.Member{Name: bad}, MayCheckIn: true},
+	}
+	var notes []ui.Note
+	for state, code := range map[string]ui.Code{"requested": ui.Sick, "approved": ui.Excused, "refused": ui.OnDuty, "withdrawn": ui.Late} {
+		note := ui.Note{Dates: dates, Code: code, State: state, Text: bad, Session: 2, Acts: acts}
+		notes = append(notes, note)
+		pupils = append(pupils, ui.Pupil{Member: late, Request: &note}, ui.Pupil{Member: late, Excuse: &note})
+	}
+	var sections []ui.DeskSection
+	for _, key := range []string{"late", "skipping", "leave", "teachers"} {
+		sections = append(sections, ui.DeskSection{Key: key, Count: 99, Rows: pupils}, ui.DeskSection{Key: key})
+	}
+	month := &ui.Month{
+		First: at, Late: 11, Totals: []ui.Total{{Code: ui.Late, Halves: 3}},
+		Weeks: [][7]*ui.MonthDay{{nil, {Date: at, Marks: []ui.Member{late, late}, Href: "/", Current: true}, {Date: at}}},
+	}
+	count, choices := ui.Count{People: 2, Arrived: 1}, []ui.Choice{{ID: 1, Name: bad, Picked: true}}
+	duties := []ui.Duty{{Dates: dates, Name: bad, Kind: "front_desk", Weekday: 7}, {Name: bad, Kind: "principal"}}
+	return map[string]any{
+		"class": ui.Class{
+			Count: count, Name: bad, Others: []ui.Link{{Name: bad}}, Hours: &ui.Hours{}, Open: pupils, Arrivals: pupils,
+			LastArrival: at, Called: at, MayCall: true,
+		},
+		"filtered class": ui.Class{Count: count, Name: bad, Show: "leave"},
+		"empty class":    ui.Class{Name: bad},
+		"roll call":      ui.RollCall{Inputs: inputs, Name: bad, Session: 1, Seats: []ui.Seat{{Choice: choices[0], Code: ui.Sick}}},
+		"no roll call":   ui.RollCall{},
+		"front desk": ui.FrontDesk{Inputs: inputs, Board: ui.DeskBoard{
+			Count: count, Query: bad, Found: pupils, MoreFound: true, Sections: sections, Uncalled: choices, NoStaff: true,
+		}},
+		"empty front desk": ui.FrontDesk{Board: ui.DeskBoard{Query: bad}},
+		"inside":           ui.Inside{Live: ui.Live{Stale: true}, People: 1, Rooms: []ui.Room{{Name: bad, People: []ui.Member{late}}, {}}},
+		"late slip":        ui.LateSlip{Inputs: inputs, Member: late, Class: bad, Reason: bad, May: true},
+		"no late slip":     ui.LateSlip{Member: ui.Member{Name: bad}},
+		"day": ui.PersonDay{
+			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, Notes: notes, Month: month,
+			Corrections: []ui.Correction{{In: ui.Override{At: &at}, Out: ui.Override{Discards: true}, Code: ui.Late, Reason: bad}},
+			MayExcuse:   true, MayCorrect: true, MayCheckIn: true, IsLate: true,
+		},
+		"empty day": ui.PersonDay{Name: bad},
+		"month":     ui.History{Inputs: inputs, Month: month, Notes: notes, MayRequest: true},
+		"duties":    ui.Duties{Inputs: inputs, Teachers: choices, Coming: duties, Past: duties},
+		"no duty":   ui.Notice{Status: 403, Code: "forbidden", NoDuty: true},
+	}
+}

@@ -1,0 +1,94 @@
+// The script of the desks. It sends the buttons of the rows without leaving the page, and keeps the rows in their
+// places while the user works on them.
+import { send } from "./lib/send";
+import { Texts } from "./lib/texts";
+import { ulid } from "./lib/ulid";
+
+const holdTime = 4000; // after a touch, for which the rows keep their order
+const minBusyTime = 500; // of a row, so that a double tap misses the button that undoes the first one
+const timeout = 10_000; // of one attempt
+
+const part = document.querySelector("[data-live]") as HTMLElement;
+const toast = document.querySelector(".toast") as HTMLElement;
+const texts = new Texts(toast.dataset["texts"] ?? "{}");
+
+const busy = new Set<string>(); // ids of the rows whose change is being sent
+const waiting = new Set<string>(); // those for which an attempt has failed
+const heights = new Map<string, number>(); // of the rows by id, in pixels, while they are held
+let refusal = "";
+
+const rows = (): NodeListOf<HTMLElement> => part.querySelectorAll("li[id]");
+const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
+const refresh = (index?: number): boolean => document.dispatchEvent(new CustomEvent("hadir:refresh", { detail: index }));
+
+function show(): void {
+  for (const row of rows()) {
+    row.classList.toggle("busy", busy.has(row.id));
+    row.style.minBlockSize = heights.has(row.id) ? `${heights.get(row.id)}px` : "";
+  }
+  toast.textContent = waiting.size > 0 ? texts.count("send.waiting", waiting.size, waiting.size) : refusal;
+}
+
+/** submit sends the form of a row. */
+async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Element): Promise<void> {
+  const body = new URLSearchParams([...new FormData(form)] as string[][]);
+  body.delete("back");
+  body.set(button.name, button.value);
+  body.set("key", ulid(Date.now()));
+  const { action } = form; // a refresh may reuse the form for another one
+  const { id } = row;
+  const name = row.querySelector("strong")?.textContent ?? "";
+  const rested = sleep(minBusyTime);
+  busy.add(id);
+  refusal = "";
+  show();
+  const response = await send({
+    post: () => fetch(action, { method: "POST", body, redirect: "manual", signal: AbortSignal.timeout(timeout) }),
+    waiting: () => {
+      waiting.add(id);
+      show();
+    },
+    sleep,
+    random: Math.random,
+  });
+  waiting.delete(id);
+  if (response.type === "opaqueredirect") return location.assign("/"); // the session has ended
+  if (!response.ok) {
+    const page = new DOMParser().parseFromString(await response.text(), "text/html");
+    refusal = texts.get("send.refused", name, (page.querySelector("[data-reason]") ?? page.querySelector("h1"))?.textContent ?? "");
+  }
+  refresh(Number(response.headers.get("X-Hadir-Index")));
+  await rested;
+  busy.delete(id);
+  show();
+}
+
+let release = 0;
+
+/** hold keeps the order and the heights of the rows for a while after each touch. */
+function hold(event: Event): void {
+  if (!(event.target as Element).closest("[data-steady]")) return;
+  if (heights.size === 0) rows().forEach((row) => row.closest("[data-steady]") && heights.set(row.id, row.getBoundingClientRect().height));
+  part.dataset["held"] = "true";
+  clearTimeout(release);
+  release = setTimeout(() => {
+    part.dataset["held"] = "false";
+    heights.clear();
+    refresh();
+  }, holdTime);
+}
+
+part.dataset["held"] = "false";
+for (const type of ["pointerdown", "pointermove", "keydown"]) part.addEventListener(type, hold);
+part.addEventListener("hadir:shown", show);
+part.addEventListener("submit", (event) => {
+  const form = event.target as HTMLFormElement;
+  const row = form.closest("li[id]");
+  if (!row || !form.matches("[data-send]")) return;
+  event.preventDefault();
+  if (!busy.has(row.id)) void submit(form, event.submitter as HTMLButtonElement, row);
+});
+
+// Changes that wait exist only in this page.
+addEventListener("beforeunload", (event) => waiting.size > 0 && event.preventDefault());
+addEventListener("beforeprint", () => part.querySelectorAll("details").forEach((details) => (details.open = true)));
