@@ -352,8 +352,9 @@ func (j *judge) mark(number uint8, h Hours, s stay) Mark {
 
 // flagRollCall flags a person who was missing at a roll call between the arrival and the departure.
 func (j *judge) flagRollCall(m *Mark, number uint8) {
+	came := m.Code == Present || (m.Code == Late && m.ArrivedAt != 0) // without a time, a late one may have come after it
 	for _, r := range j.Missed {
-		atSchool := (m.Code == Present || m.Code == Late) && m.ArrivedAt <= r.At && (m.LeftAt == 0 || m.LeftAt > r.At)
+		atSchool := came && m.ArrivedAt <= r.At && (m.LeftAt == 0 || m.LeftAt > r.At)
 		if atSchool && r.Day == j.day && r.Session == number {
 			m.Flags |= NotInClass
 			m.NotInClassAt = max(m.NotInClassAt, r.At)

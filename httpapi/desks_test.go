@@ -95,7 +95,7 @@ func TestRightsOfEachDesk(t *testing.T) {
 	}
 	fix := func(day string) string { return fmt.Sprintf(`{"user_id":5,"date":%q,"reason":"x"}`, day) }
 	hours := func(first, last string) string {
-		return fmt.Sprintf(`{"name":"Banjir","first":%q,"last":%q,"kind":"hours","sessions":%s}`, first, last, laterDay)
+		return fmt.Sprintf(`{"name":"Banjir","first":%q,"last":%q,"kind":"hours","sessions":%s,"keep_days_off":true}`, first, last, laterDay)
 	}
 	const api, all, both = "/api/v1", "homeroom front_desk principal", "front_desk principal"
 	for _, duty := range strings.Fields(all) {
@@ -136,6 +136,7 @@ func TestRightsOfEachDesk(t *testing.T) {
 			{"POST", api + "/special-days", hours(monday, monday), "front_desk"},
 			{"POST", api + "/special-days", hours(monday, tuesday), ""},
 			{"POST", api + "/special-days", `{"name":"A","first":"2026-11-23","kind":"off"}`, ""},
+			{"POST", api + "/special-days", strings.Replace(hours(monday, monday), "true", "false", 1), ""},
 			{"POST", api + "/duties", `{"user_id":2,"kind":"front_desk","first":"2026-11-24"}`, ""},
 		} {
 			r := s.do(teacherID, c.method, c.path, c.body)
@@ -264,9 +265,10 @@ func TestFrontDeskRecordsByHandAndPrintsASlip(t *testing.T) {
 	s.must(adminID, "PUT /users/5/identifiers/nis", `{"value":"260005"}`)
 	s.setClock(monday, "07:20")
 	for _, q := range []string{"cit", "260005"} {
-		s.wantRows(teacherID, "/desk?q="+q, "found-5: Citra X-2 · Not here yet – Arrived S I")
+		s.wantRows(teacherID, "/desk?q="+q, "found-5: Citra X-2 · Not here yet – Record S I")
 	}
 	s.press(teacherID, "/desk?q=cit", "in")
+	s.wantPage(s.form(teacherID, "/people/5/check-in", "type=in", http.StatusConflict), http.StatusConflict, "sudah ada absen yang sama")
 	const slip = "/people/5/days/" + monday + "/slip"
 	for _, reason := range []string{"hujan", "ban bocor"} {
 		s.form(teacherID, slip, "text="+reason, http.StatusSeeOther)
@@ -326,15 +328,15 @@ func TestEvacuationListHasEveryoneInside(t *testing.T) {
 		s.checkInAt("07:00", user, "in")
 	}
 	s.checkInAt("09:00", budiID, "out")
-	want("X-1 1 Ani Without a group 1 Guru")
+	want("X-1 (1) Ani Without a group (1) Guru")
 	s.checkInAt("10:00", budiID, "in")
 	s.setClock(monday, "12:30") // between the sessions
-	want("X-1 2 Ani Budi Without a group 1 Guru")
+	want("X-1 (2) Ani Budi Without a group (1) Guru")
 
 	s.queue.set(func(q *fakeQueue) { q.queues = true })
 	s.checkInAt("12:31", aniID, "out")
 	s.press(adminID, "/desk?q=citra", "in")
-	want("X-1 1 Budi X-2 1 Citra Without a group 1 Guru")
+	want("X-1 (1) Budi X-2 (1) Citra Without a group (1) Guru")
 	s.wantRows(adminID, "/desk?q=citra", "found-5: Citra X-2 · Not here yet · check-in received at 12:31, to be recorded – S I")
 	s.queue.set(func(q *fakeQueue) { clear(q.entries) })
 	s.setClock(tuesday, "05:00")
@@ -345,8 +347,40 @@ func TestEvacuationListHasTheNightShift(t *testing.T) {
 	s := newSchool(t)
 	hoursOn(monday, `[{"start":"18:00","end":"31:00"}]`)(s)
 	s.checkInAt("17:55", aniID, "in")
-	s.setClock(tuesday, "02:00")
-	wantParts(t, wordsOf(s.page(adminID, "/desk/inside")), "1 person is at school. X-1 1 Ani")
+	for clock, want := range map[string]string{"02:00": "1 person is at school. X-1 (1) Ani", "07:01": "Ani", "11:01": "0 people"} {
+		s.setClock(tuesday, clock)
+		wantParts(t, wordsOf(s.page(adminID, "/desk/inside")), want)
+	}
+}
+
+func TestEvacuationListFollowsTheLatestSighting(t *testing.T) {
+	at := func(clock string) step { return func(s school) { s.setClock(monday, clock) } }
+	tap := func(clock, kind string) step { return func(s school) { s.checkInAt(clock, aniID, kind) } }
+	in, byHand := tap("07:00", "in"), correct(`"code":"present"`)
+	for name, c := range map[string]struct {
+		steps  []step
+		inside bool
+	}{
+		"present by hand, at noon":         {[]step{at("07:20"), byHand, at("12:30")}, true},
+		"present by hand after a break":    {[]step{in, tap("12:05", "out"), at("13:10"), correct(`"session":2,"code":"present"`)}, true},
+		"present by hand after leaving":    {[]step{tap("11:00", "out"), at("11:30"), byHand}, false},
+		"the morning corrected at night":   {[]step{tap("13:00", "in"), tap("17:00", "out"), at("18:00"), byHand}, false},
+		"sick, but not checked out":        {[]step{in, at("09:00"), correct(`"code":"sick"`)}, true},
+		"checked in by a friend":           {[]step{in, at("07:20"), correct(`"in":"none"`)}, false},
+		"corrected to absent, then came":   {[]step{at("07:20"), correct(`"code":"absent"`), tap("09:00", "in")}, true},
+		"before an announced departure":    {[]step{in, at("09:00"), correct(`"out":"11:00"`)}, true},
+		"after an announced departure":     {[]step{in, at("09:00"), correct(`"out":"11:00"`), at("11:00")}, false},
+		"an arrival that a teacher enters": {[]step{at("09:00"), correct(`"in":"07:05"`)}, true},
+	} {
+		s := newSchool(t)
+		hoursOn(monday, splitDay)(s)
+		for _, step := range c.steps {
+			step(s)
+		}
+		if got := strings.Contains(s.page(adminID, "/desk/inside"), "Ani"); got != c.inside {
+			t.Errorf("%s: inside is %t", name, got)
+		}
+	}
 }
 
 func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {

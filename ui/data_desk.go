@@ -100,14 +100,15 @@ type FrontDesk struct {
 type DeskBoard struct {
 	Live
 	Count
-	Query     string
-	Found     []Pupil
-	MoreFound bool
-	Sections  []DeskSection
-	Uncalled  []Choice // classes without a roll call
-	Hours     []Hours  // of the site; empty on a day off
-	Special   []SpecialDay
-	NoStaff   bool // no teacher is a member of a group, so none has a letter
+	Query      string
+	Found      []Pupil
+	MoreFound  bool
+	Sections   []DeskSection
+	Uncalled   []Choice // classes without a roll call
+	Hours      []Hours  // of the site; empty on a day off
+	Special    []SpecialDay
+	OtherHours bool // a group has another schedule, which special hours would replace, too
+	NoStaff    bool // no teacher is a member of a group, so none has a letter
 }
 
 // DeskSection is a list of the front desk. Its key selects the texts.

@@ -12,7 +12,8 @@ import (
 )
 
 var (
-	errAdminsOnly = web.Forbidden("Only administrators change schedules and the calendar. The front desk sets today's hours.")
+	errAdminsOnly = web.Forbidden(
+		"Only administrators change schedules and the calendar. The front desk sets today's hours, with keep_days_off.")
 	errOwnNote    = web.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
 	errNoRequests = web.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
 	errOtherDay   = web.Forbidden("Teachers correct the present day only. Ask an administrator.")
@@ -60,7 +61,7 @@ func checkRight(s *auth.Scope, c attendance.Content) error {
 		}
 		return s.Need(c.UserID)
 	case attendance.SpecialDay:
-		if s.Everyone() && len(c.Sessions) > 0 {
+		if s.Everyone() && len(c.Sessions) > 0 && c.KeepDaysOff {
 			return nil
 		}
 	}

@@ -926,7 +926,7 @@ paths:
       summary: Create a special day
       description: >-
         It replaces the sessions of the week. One for groups comes before one for all; then the later change.
-        The front desk may do this for today's hours.
+        The front desk may do this for today's hours, with keep_days_off.
       x-access: {admin: allowed}
       x-problems: [too_many, unknown_group]
       parameters:
@@ -977,7 +977,7 @@ paths:
       tags: [Days]
       summary: Change a special day
       description: >-
-        Absent fields stay as they are. The front desk may do this for today's hours.
+        Absent fields stay as they are. The front desk may do this for today's hours, with keep_days_off.
       x-access: {admin: allowed}
       x-problems: [fact_changed, too_many, unknown_fact, unknown_group]
       parameters:
@@ -1002,7 +1002,7 @@ paths:
       operationId: deleteSpecialDaysId
       tags: [Days]
       summary: Delete a special day
-      description: The front desk may do this for today's hours.
+      description: The front desk may do this for today's hours, with keep_days_off.
       x-access: {admin: allowed}
       x-problems: [fact_changed, unknown_fact]
       parameters:

@@ -175,7 +175,8 @@ func takeRollCall(r *auth.Request, in *form) error {
 		switch {
 		case !slices.Contains(ticked, m.ID):
 			call.Missing = append(call.Missing, m.ID)
-		case !m.Arrived() && m.Session == session && m.ID != r.User.ID:
+		case m.Session != session || m.ID == r.User.ID:
+		case m.Missing(), m.Excused() && m.Flags&attendance.Corrected == 0:
 			found = append(found, m.ID)
 		}
 	}

@@ -171,8 +171,13 @@ func readTodaysHours(tx *auth.Scope, site attendance.Facts, d *ui.DeskBoard) url
 	sessions := site.Sessions(day)
 	d.Hours = uiHours(sessions)
 	for _, f := range site.Entered {
-		if special, ok := f.Content.(attendance.SpecialDay); ok && isTodaysHours(special, day) {
-			d.Special = append(d.Special, uiSpecialDay(f.ID, special, nil))
+		switch c := f.Content.(type) {
+		case attendance.SpecialDay:
+			if isTodaysHours(c, day) && facts.MayChange(tx, c, nil) {
+				d.Special = append(d.Special, uiSpecialDay(f.ID, c, nil))
+			}
+		case attendance.Assignment:
+			d.OtherHours = d.OtherHours || c.ScheduleID != site.Assigned(day)
 		}
 	}
 	for i, h := range sessions {

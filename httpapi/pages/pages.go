@@ -371,6 +371,9 @@ func (s *Site) SendProblem(r *auth.Request, p *web.Problem) {
 		r.Header().Set("Refresh", "10")
 	}
 	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID, NoDuty: errors.Is(p, auth.ErrNoDuty)}
+	if errors.Is(p, errDuplicate) {
+		notice.Code = attendance.DuplicateStatus.String()
+	}
 	if err := s.screen(r, p.Status(), "", notice); err != nil {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")

@@ -225,6 +225,8 @@ func setNoteState(r *auth.Request, in *form) (string, error) {
 	return "changed", facts.SetState(r.Context(), r.Caller, in.key, id, seq, state)
 }
 
+var errDuplicate = errors.New("check-in is a duplicate")
+
 // checkInByHand checks the person in the path in or out now. Like any check-in, it needs no quorum.
 func (s *Site) checkInByHand(r *auth.Request, in *form) (string, error) {
 	user, err := r.PathID()
@@ -241,6 +243,8 @@ func (s *Site) checkInByHand(r *auth.Request, in *form) (string, error) {
 		return "", err
 	case answer.Queued != nil || out.Status == attendance.ReviewStatus:
 		return "received", nil
+	case out.Status == attendance.DuplicateStatus:
+		return "", web.NewProblem(web.CodeNotNow, "").Because(errDuplicate)
 	case out.Status == attendance.RejectedStatus:
 		return "", web.NewProblem(web.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))
 	}

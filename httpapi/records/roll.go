@@ -35,7 +35,7 @@ type Member struct {
 	NextChange attendance.Millis // when the mark may change without an event; 0 for never
 	Notes      []attendance.Fact // about the session, ascending by seq
 
-	last attendance.Sighting // of the day, recorded, claimed or corrected; zero for none
+	last attendance.Sighting // see lastSighting
 }
 
 // Arrived reports whether the person is present or late, or has come on a day without school.
@@ -63,26 +63,6 @@ func (m Member) HasLeave(states ...attendance.NoteState) bool {
 	})
 }
 
-// Inside reports whether the person is at school now, also after a return and between two sessions. queued is a
-// check-in that waits for its decision, or zero.
-func (m Member) Inside(queued attendance.Sighting) bool {
-	m.see(queued.Kind, queued.At)
-	switch {
-	case m.Flags&attendance.Corrected != 0 && !m.Arrived() && queued.At == 0:
-		return false
-	case m.last.At == 0:
-		return m.Arrived()
-	}
-	return m.last.Kind == attendance.In
-}
-
-// see keeps the latest sighting.
-func (m *Member) see(kind attendance.Kind, at attendance.Millis) {
-	if at > m.last.At {
-		m.last = attendance.Sighting{Kind: kind, At: at}
-	}
-}
-
 // ReadRolls returns the rolls of all groups that the caller may see, in the order of a school.
 func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
 	groups, err := s.ToView(day.Only()).VisibleGroups()
@@ -94,7 +74,7 @@ func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
 	rolls := make([]Roll, len(groups))
 	for i := 0; i < len(groups) && err == nil; i++ {
 		rolls[i].Group = groups[i]
-		rolls[i].Members, err = readMembers(register, day, s.Now(), s.PeopleOf(groups[i].ID, store.Member))
+		rolls[i].Members, err = readMembers(s, register, day, s.PeopleOf(groups[i].ID, store.Member))
 	}
 	return rolls, err
 }
@@ -123,58 +103,34 @@ func ReadMembers(s *auth.Scope, day attendance.Day, users []uint64) ([]Member, e
 	if err != nil {
 		return nil, err
 	}
-	return readMembers(register, day, s.Now(), users)
+	return readMembers(s, register, day, users)
 }
 
-func readMembers(register *store.Register, day attendance.Day, now attendance.Millis, users []uint64) ([]Member, error) {
-	members := make([]Member, 0, len(users))
+func readMembers(s *auth.Scope, register *store.Register, day attendance.Day, users []uint64) ([]Member, error) {
+	members, now := make([]Member, 0, len(users)), s.Now()
 	for _, id := range users {
 		u, facts, err := register.Read(id)
 		if err != nil {
 			return nil, err
 		}
-		if u.Active {
-			members = append(members, newMember(u, facts, day, now))
+		if !u.Active {
+			continue
 		}
+		v := attendance.Judge(facts, day, now)
+		m := Member{ID: id, Name: u.Name, Role: u.Role, NextChange: v.NextChange}
+		m.Mark, m.Session = presentMark(facts, v.Marks, day, now)
+		for _, f := range facts.Entered {
+			if n, ok := f.Content.(attendance.Note); ok && n.Covers(day, m.Session) {
+				m.Notes = append(m.Notes, f)
+			}
+		}
+		if m.last, err = lastSighting(s.ReadTx, facts, v.Marks, day, now); err != nil {
+			return nil, err
+		}
+		members = append(members, m)
 	}
 	slices.SortStableFunc(members, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
 	return members, nil
-}
-
-func newMember(u attendance.User, f attendance.Facts, day attendance.Day, now attendance.Millis) Member {
-	v := attendance.Judge(f, day, now)
-	m := Member{ID: u.ID, Name: u.Name, Role: u.Role, NextChange: v.NextChange}
-	for _, x := range f.Records {
-		m.see(x.Kind, x.At)
-	}
-	for _, c := range f.Claims {
-		m.see(c.Kind, c.At)
-	}
-	if m.last.At < stayBegins(f, day, now) {
-		m.last = attendance.Sighting{}
-	}
-	for _, mark := range v.Marks {
-		m.see(attendance.In, mark.ArrivedAt)
-		m.see(attendance.Out, mark.LeftAt)
-	}
-	m.Mark, m.Session = presentMark(f, v.Marks, day, now)
-	for _, fact := range f.Entered {
-		if n, ok := fact.Content.(attendance.Note); ok && n.Covers(day, m.Session) {
-			m.Notes = append(m.Notes, fact)
-		}
-	}
-	return m
-}
-
-// stayBegins returns the time from which an arrival counts for being inside: midnight, or the opening of a night
-// session that has yet to end.
-func stayBegins(f attendance.Facts, day attendance.Day, now attendance.Millis) attendance.Millis {
-	for _, h := range f.Sessions(day - 1) {
-		if now < f.Zone.At(day-1, h.End) {
-			return f.Zone.At(day-1, h.Start+h.Opens)
-		}
-	}
-	return f.Zone.Start(day)
 }
 
 // presentMark returns the mark and the number of the first session that has yet to end, or of the last one. A person

@@ -61,18 +61,21 @@ func row(list string, p person) string { return fmt.Sprintf("#%s-%d", list, p.ID
 func TestThreeDesksOnOneMorning(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
-	s := startDemo(t)
+	s := startDemo(t, fmt.Sprintf("HADIR_TIME_ZONE=Etc/GMT%+d", time.Now().UTC().Hour()-12)) // far from midnight
 	defer s.Close()
 	d := openDesks(t, s, b)
+	var before struct{ Index uint64 }
+	d.call(t, http.MethodGet, "/notes?consistency=strong", nil, &before)
 	d.fivePupilsTakeFiveTaps(t)
-	d.approvalShowsOnAllThreePages()
+	d.approvalShowsOnAllThreePages(before.Index)
+	d.rowThatLeavesItsListKeepsItsPlace(t)
 	d.pagesWorkOnOneSurvivingNode(t)
 	d.openPageReportsTheEndOfItsDuty(t)
 	d.formsAreAccessible(t)
 }
 
 // touch keeps the rows held, however long the test takes for a tap.
-const touch = `window.touching = setInterval(() => document.querySelector("#open").dispatchEvent(new Event("pointermove", { bubbles: true })), 100)`
+const touch = `window.touching = setInterval(() => document.querySelector("[data-steady]").dispatchEvent(new Event("pointermove", { bubbles: true })), 100)`
 
 func (d desks) fivePupilsTakeFiveTaps(t *testing.T) {
 	const places = `[...document.querySelectorAll("#open > li")].map((row) => row.id + " at " + (row.getBoundingClientRect().top + scrollY))`
@@ -92,12 +95,24 @@ func (d desks) fivePupilsTakeFiveTaps(t *testing.T) {
 	value[bool](p, "clearInterval(window.touching); true")
 }
 
-func (d desks) approvalShowsOnAllThreePages() {
+func (d desks) approvalShowsOnAllThreePages(before uint64) {
+	const byStream = `performance.getEntriesByType("resource").some((r) => new URL(r.name).searchParams.get("min_index") > %d)`
 	for _, p := range []*tab{d.front, d.overview} {
 		p.awaitText(".stats .excused", "5")
-		p.await(`performance.getEntriesByType("resource").some((r) => r.name.includes("min_index"))`) // the stream has caused it
+		p.await(fmt.Sprintf(byStream, before))
 	}
 	d.front.awaitText(row("leave", d.missing[0]), "Sick")
+}
+
+// rowThatLeavesItsListKeepsItsPlace checks that a second tap cannot reach the button of the next pupil.
+func (d desks) rowThatLeavesItsListKeepsItsPlace(t *testing.T) {
+	p, pupil := d.front, d.missing[3]
+	value[int](p, touch)
+	p.click(row("leave", pupil) + " .undo")
+	p.await(fmt.Sprintf("document.querySelector(%q)?.inert", row("leave", pupil)))
+	value[bool](p, "clearInterval(window.touching); true")
+	d.call(t, http.MethodPost, "/notes", map[string]any{"user_id": pupil.ID, "first": d.today, "code": "sick"}, nil)
+	p.await(fmt.Sprintf("document.querySelector(%q)?.inert === false && !document.querySelector('.busy')", row("leave", pupil)))
 }
 
 func (d desks) pagesWorkOnOneSurvivingNode(t *testing.T) {

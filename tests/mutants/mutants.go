@@ -414,6 +414,16 @@ var mutants = []mutant{
 		edits: []edit{{"store/register.go", "FirstSeq == 1 {", "FirstSeq == 0 {"}},
 		pkgs:  fsmTests, run: "TestCorrectionStopsADeletionThatHasStarted",
 	},
+	{
+		name: "roll-calls-add-up", breaks: "a roll call leaves the earlier one of its session in effect",
+		edits: []edit{{"fsm/fact.go", "Fact{ID: old.ID, Content: call}", "Fact{Seq: old.Seq, Content: call}"}},
+		pkgs:  fsmTests, run: "TestRollCallReplacesTheEarlierOneOfItsSession",
+	},
+	{
+		name: "duty-reaches-other-days", breaks: "the front desk changes days other than today",
+		edits: []edit{{"httpapi/auth/duty.go", "days == s.dutyDay.Only()", "days.Has(s.dutyDay)"}},
+		pkgs:  []string{"./httpapi"}, run: "TestRightsOfEachDesk",
+	},
 
 	// Members.
 	{

@@ -124,7 +124,8 @@ def judge(f):
     for i, m in enumerate(result):
         if any(marks(f, near, taps + [claim])[i]["code"] != m["code"] for claim in doubted):
             m["flags"].append("claim_pending")
-        m["called"] = max((at for day, n, at in f.missed if (day, n) == (f.day, i + 1) and m["code"] in (PRESENT, LATE)
+        came = m["code"] == PRESENT or (m["code"] == LATE and m["came"])
+        m["called"] = max((at for day, n, at in f.missed if (day, n) == (f.day, i + 1) and came
                            and m["came"] <= at and not 0 < m["went"] <= at), default=0)
         if m["called"]:
             m["flags"].append("not_in_class")

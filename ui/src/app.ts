@@ -19,25 +19,25 @@ if (printedAt) {
   addEventListener("beforeprint", () => (printedAt.textContent = clock.short(Date.now() + ahead)));
 }
 
-/** refreshAfter returns a function that makes the parts of the page refresh, at most once in a time. */
-function refreshAfter(ms: number): (index?: number) => void {
+/** throttled returns a function that sends an event to the parts of the page, at most once in a time. */
+function throttled(type: string, ms: number): (index?: number) => void {
   let timer = 0;
   let latest: number | undefined;
   return (index) => {
     latest = index;
     timer ||= setTimeout(() => {
       timer = 0;
-      document.dispatchEvent(new CustomEvent("hadir:refresh", { detail: latest }));
+      document.dispatchEvent(new CustomEvent(type, { detail: latest }));
     }, ms);
   };
 }
-const refreshSoon = refreshAfter(500);
+const refreshSoon = throttled("hadir:refresh", 500);
 
 // A page with data-live refreshes its parts after each event of attendance, and at once after a change of a fact. With
 // the value "school" it also shows people whose events the user does not receive.
 const live = document.querySelector<HTMLElement>("[data-live]");
 if (live) {
-  const refreshNow = refreshAfter(50);
+  const refreshNow = throttled("hadir:changed", 50);
   const position = { epoch: live.dataset["epoch"] ?? "", seq: Number(live.dataset["seq"]) };
   follow(["attendance", "facts"], position, {
     event: (frame) => String(frame["type"]).startsWith("fact.") || refreshSoon(),

@@ -13,9 +13,10 @@ const toast = document.querySelector(".toast") as HTMLElement;
 const texts = new Texts(toast.dataset["texts"] ?? "{}");
 
 const busy = new Set<string>(); // ids of the rows whose change is being sent
+const unanswered = new Set<string>(); // those without a decision
 const waiting = new Set<string>(); // those for which an attempt has failed
+const refusals = new Map<string, string>(); // texts by row, until it is sent again or the toast is touched
 const heights = new Map<string, number>(); // of the rows by id, in pixels, while they are held
-let refusal = "";
 
 const rows = (): NodeListOf<HTMLElement> => part.querySelectorAll("li[id]");
 const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
@@ -26,7 +27,18 @@ function show(): void {
     row.classList.toggle("busy", busy.has(row.id));
     row.style.minBlockSize = heights.has(row.id) ? `${heights.get(row.id)}px` : "";
   }
-  toast.textContent = waiting.size > 0 ? texts.count("send.waiting", waiting.size, waiting.size) : refusal;
+  const later = waiting.size > 0 ? [texts.count("send.waiting", waiting.size, waiting.size)] : [];
+  const text = [...refusals.values(), ...later].join(" ");
+  if (toast.textContent !== text) toast.textContent = text;
+}
+
+/** shown resolves when the rows include a raft index, or after the timeout. */
+function shown(index: number): Promise<void> {
+  const signal = AbortSignal.timeout(timeout);
+  return new Promise((done) => {
+    signal.onabort = () => done();
+    part.addEventListener("hadir:shown", (event) => (event as CustomEvent<number>).detail >= index && done(), { signal });
+  });
 }
 
 /** submit sends the form of a row. */
@@ -40,7 +52,8 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   const name = row.querySelector("strong")?.textContent ?? "";
   const rested = sleep(minBusyTime);
   busy.add(id);
-  refusal = "";
+  unanswered.add(id);
+  refusals.delete(id);
   show();
   const response = await send({
     post: () => fetch(action, { method: "POST", body, redirect: "manual", signal: AbortSignal.timeout(timeout) }),
@@ -51,14 +64,18 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
     sleep,
     random: Math.random,
   });
+  unanswered.delete(id);
   waiting.delete(id);
   if (response.type === "opaqueredirect") return location.assign("/"); // the session has ended
   if (!response.ok) {
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
-    refusal = texts.get("send.refused", name, (page.querySelector("[data-reason]") ?? page.querySelector("h1"))?.textContent ?? "");
+    const reason = page.querySelector("[data-reason]") ?? page.querySelector("h1");
+    refusals.set(id, texts.get("send.refused", name, reason?.textContent ?? ""));
   }
-  refresh(Number(response.headers.get("X-Hadir-Index")));
-  await rested;
+  const index = Number(response.headers.get("X-Hadir-Index"));
+  show();
+  refresh(index);
+  await Promise.all([rested, shown(index)]);
   busy.delete(id);
   show();
 }
@@ -89,6 +106,11 @@ part.addEventListener("submit", (event) => {
   if (!busy.has(row.id)) void submit(form, event.submitter as HTMLButtonElement, row);
 });
 
+toast.addEventListener("click", () => {
+  refusals.clear();
+  show();
+});
+
 // Changes that wait exist only in this page.
-addEventListener("beforeunload", (event) => waiting.size > 0 && event.preventDefault());
+addEventListener("beforeunload", (event) => unanswered.size > 0 && event.preventDefault());
 addEventListener("beforeprint", () => part.querySelectorAll("details").forEach((details) => (details.open = true)));

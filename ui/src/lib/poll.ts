@@ -13,20 +13,21 @@ export function poll(part: HTMLElement): void {
   let timer = 0;
   let shownAt = 0; // when the present content was requested
   let loading = ""; // URL of the request in flight
+  let wanted = 0; // raft index that the next response must include
   let outdated = false; // there was new data during that request
   let sortedAt = performance.now();
   let dueAt = dueOf(part); // when the content changes without an event
 
-  const show = (fresh: HTMLElement): void => {
+  const show = (fresh: HTMLElement, index: number): void => {
     const start = performance.now();
     const list = part.querySelector("[data-steady]");
     const held = part.dataset["held"]; // set by a script that decides when the order may change
-    if (list && (held ? held === "true" : start - sortedAt < sortInterval || list.matches(":hover, :has(:focus-visible)"))) keepOrder(list, fresh);
+    if (list && (held ? held === "true" : start - sortedAt < sortInterval || list.matches(":hover, :has(:focus-visible)"))) keepOrder(list, fresh, held === "true");
     else sortedAt = start;
     morphdom(part, fresh, { childrenOnly: true, onBeforeElUpdated: prepare, onBeforeElChildrenUpdated: (shown) => !shown.hasAttribute("data-cells") });
     part.querySelectorAll<HTMLElement>("[data-cells]").forEach(unpack);
     dueAt = dueOf(part);
-    part.dispatchEvent(new Event("hadir:shown"));
+    part.dispatchEvent(new CustomEvent("hadir:shown", { detail: index }));
   };
 
   const load = async (url: string, index?: number): Promise<void> => {
@@ -41,7 +42,7 @@ export function poll(part: HTMLElement): void {
     const fresh = page.querySelector("main") ?? page.body;
     if (!refused && seqOf(fresh) < seqOf(part) && requestedAt - shownAt < holdTime) return;
     shownAt = requestedAt;
-    show(fresh);
+    show(fresh, Number(response.headers.get("X-Hadir-Index")));
   };
 
   const refresh = async (index?: number): Promise<void> => {
@@ -52,7 +53,9 @@ export function poll(part: HTMLElement): void {
       outdated = loading === url && !index;
       if (outdated) return;
       loading = url;
-      failed = await load(url, index).then(() => 0, () => failed + 1);
+      const minIndex = Math.max(index ?? 0, wanted);
+      wanted = 0;
+      failed = await load(url, minIndex).then(() => 0, () => failed + 1);
       loading = "";
       // After a single failure another node may respond, so only the second one is shown.
       part.classList.toggle("lost", failed > (part.hasChildNodes() ? 1 : 0));
@@ -68,6 +71,11 @@ export function poll(part: HTMLElement): void {
   timer = setTimeout(refresh, until(every));
   // Other scripts send this event when there is new data, with its index if they know it.
   document.addEventListener("hadir:refresh", (event) => void refresh((event as CustomEvent<number | undefined>).detail));
+  // This one is about a change by another user.
+  document.addEventListener("hadir:changed", (event) => {
+    wanted = (event as CustomEvent<number>).detail;
+    void refresh();
+  });
   document.addEventListener("visibilitychange", () => void refresh());
 }
 
@@ -102,9 +110,10 @@ function unpack(cells: HTMLElement): void {
   });
 }
 
-/** keepOrder sorts the items in fresh like those of a list on the page. New items come last. */
-function keepOrder(list: Element, fresh: Element): void {
-  const items = [...list.children].flatMap(({ id }) => fresh.ownerDocument.getElementById(id) ?? []);
+/** keepOrder sorts the items in fresh like those of a list on the page. New items come last. With pad, an inert copy takes the place of one that is gone. */
+function keepOrder(list: Element, fresh: Element, pad: boolean): void {
+  const copy = (item: Element): HTMLElement => Object.assign(item.cloneNode(true) as HTMLElement, { inert: true });
+  const items = [...list.children].flatMap((item) => fresh.ownerDocument.getElementById(item.id) ?? (pad ? copy(item) : []));
   fresh.querySelector("[data-steady]")?.prepend(...items);
 }
 
