@@ -81,7 +81,7 @@ func checkNote(s *auth.Scope, n attendance.Note) error {
 	return s.Need(n.UserID)
 }
 
-// checkRollCall holds for administrators, too: the time of a roll call is that of its decision.
+// checkRollCall limits administrators to today, too: the time of a roll call is that of its decision.
 func checkRollCall(s *auth.Scope, call attendance.RollCall) error {
 	if err := s.NeedGroup(call.GroupID); err != nil {
 		return err

@@ -21,7 +21,8 @@ func monthOf(day attendance.Day) attendance.Period {
 	return attendance.Period{Since: first, Until: attendance.UTCDay(attendance.MillisOf(first.Time().AddDate(0, 1, 0)))}
 }
 
-// readMonth returns the letters of a person in the month of a day. link returns the page of a day.
+// readMonth returns the letters of a person in the month of a day. link returns the page of a day; without linkDays
+// only the adjacent months are links.
 func readMonth(tx *auth.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
 	days, zone := monthOf(current), site(tx.Params().Zone)
 	register, err := tx.Register(days)

@@ -132,7 +132,7 @@ func uiNotes(tx *auth.Scope, user uint64, days attendance.Period, back string) (
 // localPath matches the paths to which a button may return. No other site has such an address.
 var localPath = regexp.MustCompile(`^(/[a-z0-9-]+)+$`)
 
-// button returns the handler of a button in a row. A script sends no field back, and gets a response without a body.
+// button returns the handler of a button in a row. A script omits the field "back", and gets a response without a body.
 func button(act func(*auth.Request, *form) (done string, err error)) handler {
 	return func(r *auth.Request) error {
 		in, err := parseForm(r)

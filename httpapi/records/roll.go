@@ -71,12 +71,18 @@ func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
 	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	register, err := s.Register(day.Only())
-	rolls := make([]Roll, len(groups))
-	for i := 0; i < len(groups) && err == nil; i++ {
-		rolls[i].Group = groups[i]
-		rolls[i].Members, err = readMembers(s, register, day, s.PeopleOf(groups[i].ID, store.Member))
+	if err != nil {
+		return nil, err
 	}
-	return rolls, err
+	rolls := make([]Roll, len(groups))
+	for i, g := range groups {
+		members, err := readMembers(s, register, day, s.PeopleOf(g.ID, store.Member))
+		if err != nil {
+			return nil, err
+		}
+		rolls[i] = Roll{g, members}
+	}
+	return rolls, nil
 }
 
 // ReadRoll returns the roll of a group, or a problem unless the caller may see it.

@@ -22,7 +22,8 @@ export function poll(part: HTMLElement): void {
     const start = performance.now();
     const list = part.querySelector("[data-steady]");
     const held = part.dataset["held"]; // set by a script that decides when the order may change
-    if (list && (held ? held === "true" : start - sortedAt < sortInterval || list.matches(":hover, :has(:focus-visible)"))) keepOrder(list, fresh, held === "true");
+    const steady = held ? held === "true" : start - sortedAt < sortInterval || list?.matches(":hover, :has(:focus-visible)");
+    if (list && steady) keepOrder(list, fresh, held === "true");
     else sortedAt = start;
     morphdom(part, fresh, { childrenOnly: true, onBeforeElUpdated: prepare, onBeforeElChildrenUpdated: (shown) => !shown.hasAttribute("data-cells") });
     part.querySelectorAll<HTMLElement>("[data-cells]").forEach(unpack);
@@ -32,7 +33,8 @@ export function poll(part: HTMLElement): void {
 
   const load = async (url: string, index?: number): Promise<void> => {
     const requestedAt = performance.now();
-    const response = await fetch(index ? `${url}${url.includes("?") ? "&" : "?"}min_index=${index}` : url, { headers: { Accept: "text/html" }, signal: AbortSignal.timeout(3000) });
+    const address = index ? `${url}${url.includes("?") ? "&" : "?"}min_index=${index}` : url;
+    const response = await fetch(address, { headers: { Accept: "text/html" }, signal: AbortSignal.timeout(3000) });
     if (response.status === 401) return location.assign(part.dataset["signIn"] ?? "/");
     const refused = response.status === 403; // the right has ended: the response is a page that says so
     if (!response.ok && !refused) throw new Error(String(response.status));
@@ -110,7 +112,10 @@ function unpack(cells: HTMLElement): void {
   });
 }
 
-/** keepOrder sorts the items in fresh like those of a list on the page. New items come last. With pad, an inert copy takes the place of one that is gone. */
+/**
+ * keepOrder sorts the items in fresh like those of a list on the page. New items come last. With pad, an inert copy takes
+ * the place of one that is gone.
+ */
 function keepOrder(list: Element, fresh: Element, pad: boolean): void {
   const copy = (item: Element): HTMLElement => Object.assign(item.cloneNode(true) as HTMLElement, { inert: true });
   const items = [...list.children].flatMap((item) => fresh.ownerDocument.getElementById(item.id) ?? (pad ? copy(item) : []));
