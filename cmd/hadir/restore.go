@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"strings"
+	"sync"
 
 	"hadir/cluster/transport"
 	"hadir/internal/api"
@@ -38,7 +39,14 @@ func (c *restoreCmd) Run(proc *process) error {
 		return err
 	}
 	bar := proc.bar("sending")
+	var mu sync.Mutex
+	answered := false // after an early response, net/http may still read the backup in a goroutine of its own
 	sent := func(n int64) {
+		mu.Lock()
+		defer mu.Unlock()
+		if answered {
+			return
+		}
 		bar.Set(n, float64(n)/float64(size))
 		if n == size {
 			bar.Done()
@@ -46,6 +54,9 @@ func (c *restoreCmd) Run(proc *process) error {
 		}
 	}
 	done, err := c.send(ctx, client, &countingReader{r: f, seen: sent}, size)
+	mu.Lock()
+	answered = true
+	mu.Unlock()
 	if err != nil {
 		bar.Stop()
 		return err
