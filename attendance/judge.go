@@ -385,7 +385,7 @@ func (j *judge) rulings(number uint8) (fix Correction, excuse Code) {
 				fix = c
 			}
 		case Note:
-			if c.Excuses() && c.Covers(j.day, number) {
+			if c.excuses() && c.Covers(j.day, number) {
 				excuse = c.Code
 			}
 		}

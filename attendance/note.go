@@ -48,8 +48,8 @@ func (n Note) Covers(day Day, session uint8) bool {
 	return n.Days().Has(day) && (n.Session == 0 || n.Session == session)
 }
 
-// Excuses reports whether the note gives its letter to a person who is away.
-func (n Note) Excuses() bool { return n.State == Approved && n.Code != Late }
+// excuses reports whether the note sets the letter of a person who is away.
+func (n Note) excuses() bool { return n.State == Approved && n.Code != Late }
 
 func (n Note) check() error {
 	if n.UserID == 0 {

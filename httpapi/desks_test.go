@@ -13,8 +13,8 @@ import (
 	"hadir/cluster"
 )
 
-// giveDuty gives the teacher a duty on Monday.
-func (s school) giveDuty(kind string) {
+// assignDuty assigns the teacher a duty on Monday.
+func (s school) assignDuty(kind string) {
 	s.t.Helper()
 	s.must(adminID, "POST /duties", fmt.Sprintf(`{"user_id":2,"kind":%q,"first":%q}`, kind, monday))
 }
@@ -53,7 +53,7 @@ func (s school) page(who int, path string) string {
 	return string(r.body)
 }
 
-// wantRows checks the rows of a page, each given as its id and its text.
+// wantRows checks the rows of a page, each written as its id and its text.
 func (s school) wantRows(who int, path string, want ...string) {
 	s.t.Helper()
 	var got []string
@@ -101,7 +101,7 @@ func TestRightsOfEachDesk(t *testing.T) {
 	for _, duty := range strings.Fields(all) {
 		s := newSchool(t)
 		if duty != "homeroom" {
-			s.giveDuty(duty)
+			s.assignDuty(duty)
 		}
 		s.must(adminID, "POST /notes", note(citraID, friday, friday))
 		s.must(adminID, "POST /notes", note(citraID, friday, tuesday))
@@ -150,7 +150,7 @@ func TestRightsOfEachDesk(t *testing.T) {
 func TestDutyEndsAtMidnightAlsoWithoutAQuorum(t *testing.T) {
 	for duty, part := range map[string]string{"front_desk": "/desk/board", "principal": "/dashboard/board?duty=true"} {
 		s := newSchool(t)
-		s.giveDuty(duty)
+		s.assignDuty(duty)
 		s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
 		s.setClock(monday, "23:59:58")
 		wantParts(t, s.page(teacherID, part), `data-due="2000"`, "X-2")
@@ -176,7 +176,7 @@ func TestWeeklyDutyAppliesOnItsWeekday(t *testing.T) {
 
 func TestDutyOfAFormerTeacherHasNoEffect(t *testing.T) {
 	s := newSchool(t)
-	s.giveDuty("principal")
+	s.assignDuty("principal")
 	s.must(adminID, "PATCH /groups/1", `{"teachers":[]}`)
 	s.must(adminID, "PATCH /users/2", `{"role":"student"}`)
 	s.token[teacherID] = ""
@@ -261,7 +261,7 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 
 func TestFrontDeskRecordsByHandAndPrintsASlip(t *testing.T) {
 	s := newSchool(t)
-	s.giveDuty("front_desk")
+	s.assignDuty("front_desk")
 	s.must(adminID, "PUT /users/5/identifiers/nis", `{"value":"260005"}`)
 	s.setClock(monday, "07:20")
 	for _, q := range []string{"cit", "260005"} {
@@ -282,7 +282,7 @@ func TestFrontDeskRecordsByHandAndPrintsASlip(t *testing.T) {
 
 func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
 	s := newSchool(t)
-	s.giveDuty("front_desk")
+	s.assignDuty("front_desk")
 	s.must(adminID, "POST /groups/2/join", `{"users":[4],"since":"2026-11-01"}`)
 	s.setClock(monday, "07:00")
 	s.must(budiID, "POST /notes", `{"first":"2026-11-23","code":"excused"}`)
@@ -303,7 +303,7 @@ func TestFrontDeskListsTeachersWhoAreNotThere(t *testing.T) {
 
 func TestFrontDeskChangesOnlyThePresentSession(t *testing.T) {
 	s := newSchool(t)
-	s.giveDuty("front_desk")
+	s.assignDuty("front_desk")
 	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom(monday, splitDay)+`}`)
 	s.checkInAt("07:45", aniID, "in")
 	s.setClock(monday, "08:10")
@@ -401,7 +401,7 @@ func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {
 
 func TestFrontDeskSeesNothingOfOtherDays(t *testing.T) {
 	s := newSchool(t)
-	s.giveDuty("front_desk")
+	s.assignDuty("front_desk")
 	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-17","code":"sick","text":"tifus"}`)
 	s.must(citraID, "POST /notes", `{"first":"2026-11-24","code":"sick","text":"tifus"}`)
 	for _, path := range []string{"/desk?q=citra", "/groups/2", "/people/5/days/" + monday, "/api/v1/notes"} {
@@ -438,7 +438,7 @@ func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
 // The stream must wake the desks without revealing a fact, because a duty does not widen it.
 func TestStreamReportsOnlyTheIndexOfAForeignFact(t *testing.T) {
 	s := newSchool(t)
-	s.giveDuty("front_desk")
+	s.assignDuty("front_desk")
 	desk := s.subscribe(teacherID, "topics=attendance,facts")
 	s.node.setUp(t, attendance.PutFact{Content: attendance.RollCall{GroupID: 2, Day: 20_780, Session: 1, Missing: []uint64{citraID}}})
 	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-23","code":"sick"}`)

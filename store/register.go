@@ -29,9 +29,15 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 
 // SiteFacts returns the facts about groups and the site for the days of a period.
 func (r *ReadTx) SiteFacts(p attendance.Period) (attendance.Facts, error) {
-	entered, err := r.FactsAbout(0, p)
-	slices.SortFunc(entered, bySeq)
+	entered, err := r.FactsBySeq(0, p)
 	return attendance.Facts{Zone: r.params.Zone, Entered: entered}, err
+}
+
+// FactsBySeq is FactsAbout in the order of the last change.
+func (r *ReadTx) FactsBySeq(subject uint64, p attendance.Period) ([]attendance.Fact, error) {
+	all, err := r.FactsAbout(subject, p)
+	slices.SortFunc(all, bySeq)
+	return all, err
 }
 
 func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }

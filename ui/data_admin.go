@@ -41,7 +41,7 @@ type List struct {
 // Link is a link to another page.
 type Link struct{ Name, Href string }
 
-// Hub is the page that links to all pages for admins.
+// Hub is a page of links to the pages that the navigation lacks.
 type Hub struct {
 	Key   string // of its item in the navigation
 	Items []HubItem

@@ -50,7 +50,7 @@ type Class struct {
 	Form        Form
 	ID          uint64
 	Name        string
-	Others      []Link // the teacher's groups, if there are several
+	Others      []Link // the teacher's other groups
 	Own         bool   // the user is responsible for the group
 	Hours       *Hours // of the present session; nil without one
 	Show        string // filter of Open; "" for none
@@ -205,7 +205,7 @@ func (t Total) Days() string {
 	return strconv.Itoa(t.Halves/2) + "½"
 }
 
-// Duties is the page that gives duties to teachers.
+// Duties is the page that assigns duties to teachers.
 type Duties struct {
 	Inputs
 	Teachers     []Choice

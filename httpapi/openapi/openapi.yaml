@@ -1068,7 +1068,7 @@ paths:
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
                 last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
                 session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
-                code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only gives a reason.'}
+                code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only records a reason.'}
                 state: {$ref: '#/components/schemas/NoteState'}
                 text: {type: string, description: 'Explanation, at most 300 bytes.'}
             example: {user_id: 7, first: '2026-11-23', code: sick, text: demam}
@@ -3359,7 +3359,7 @@ components:
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
         session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
-        code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only gives a reason.'}
+        code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only records a reason.'}
         state: {$ref: '#/components/schemas/NoteState'}
         text: {type: string, description: 'Explanation, at most 300 bytes.'}
     Correction:

@@ -55,25 +55,22 @@ func (s *Site) readPupils(tx *auth.Scope, day attendance.Day, roll records.Roll,
 		return err
 	}
 	for _, m := range roll.Members {
-		entered, errFacts := tx.FactsAbout(m.ID, (day - attendance.NoteDaysBack).Onwards())
-		slices.SortFunc(entered, func(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) })
+		if d.Show != "" && !filters[d.Show](m) {
+			continue
+		}
+		entered, errFacts := tx.FactsBySeq(m.ID, (day - attendance.NoteDaysBack).Onwards())
 		p, err := b.pupil(m, slices.DeleteFunc(entered, func(f attendance.Fact) bool { return !facts.Sees(tx, f) }))
 		if err := errors.Join(errFacts, err); err != nil {
 			return err
 		}
 		p.AbsentDays = absent[m.ID]
-		switch {
-		case d.Show != "":
-			if filters[d.Show](m) {
-				d.Open = append(d.Open, p)
-			}
-		case !m.Arrived() || p.Request != nil || m.Flags&attendance.NotInClass != 0:
+		if d.Show != "" || !m.Arrived() || p.Request != nil || m.Flags&attendance.NotInClass != 0 {
 			d.Open = append(d.Open, p)
-		default:
-			d.Arrivals = append(d.Arrivals, p)
-			if p.In.After(d.LastArrival) {
-				d.LastArrival = p.In
-			}
+			continue
+		}
+		d.Arrivals = append(d.Arrivals, p)
+		if p.In.After(d.LastArrival) {
+			d.LastArrival = p.In
 		}
 	}
 	slices.SortStableFunc(d.Open, func(a, b ui.Pupil) int {

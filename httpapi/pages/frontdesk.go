@@ -90,10 +90,6 @@ func (b rows) readSections(rolls []records.Roll, d *ui.DeskBoard) error {
 			}
 		}
 	}
-	slices.SortStableFunc(members, func(a, b records.Member) int {
-		requests := oneIf(b.HasLeave(attendance.Requested)) - oneIf(a.HasLeave(attendance.Requested))
-		return cmp.Or(requests, cmp.Compare(b.ArrivedAt, a.ArrivedAt))
-	})
 	d.NoStaff = !slices.ContainsFunc(members, func(m records.Member) bool { return m.Role != attendance.Student })
 	for _, list := range deskLists {
 		var kept []records.Member
@@ -102,6 +98,10 @@ func (b rows) readSections(rolls []records.Roll, d *ui.DeskBoard) error {
 				kept = append(kept, m)
 			}
 		}
+		slices.SortStableFunc(kept, func(a, b records.Member) int {
+			requests := oneIf(b.HasLeave(attendance.Requested)) - oneIf(a.HasLeave(attendance.Requested))
+			return cmp.Or(requests, cmp.Compare(b.ArrivedAt, a.ArrivedAt))
+		})
 		section := ui.DeskSection{Key: list.key, Count: len(kept)}
 		for _, m := range kept[:min(len(kept), maxDeskRows)] {
 			p, err := b.deskRow(m, groups[m.ID])
@@ -124,11 +124,14 @@ func (b rows) deskRow(m records.Member, group string) (ui.Pupil, error) {
 
 func (b rows) readUncalled(classes []records.Roll, d *ui.DeskBoard) error {
 	for _, roll := range classes {
+		if roll.Session() == 0 {
+			continue
+		}
 		at, err := calledAt(b.tx, b.day, roll)
 		if err != nil {
 			return err
 		}
-		if at == 0 && roll.Session() != 0 {
+		if at == 0 {
 			d.Uncalled = append(d.Uncalled, ui.Choice{ID: roll.Group.ID, Name: roll.Group.Name})
 		}
 	}

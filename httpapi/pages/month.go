@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"errors"
 	"net/url"
 	"slices"
 
@@ -73,9 +72,9 @@ func (s *Site) showHistory(r *auth.Request, status int, in ui.Inputs) error {
 	if err != nil {
 		q.Wrong("cursor", invalid.Cursor)
 	}
-	d, how := ui.History{Inputs: in, First: before.IsZero()}, latest(r, q)
-	d.Form.Done = q.Text("did")
-	if err := errors.Join(q.Done(), withKey(r, &d.Form)); err != nil {
+	d := ui.History{Inputs: in, First: before.IsZero()}
+	how, err := prepareForm(r, q, &d.Form)
+	if err != nil {
 		return err
 	}
 	fresh, err := r.Read(how, func(tx *auth.Scope) error {

@@ -551,8 +551,8 @@ func withKey(r *auth.Request, f *ui.Form) (err error) {
 }
 
 // prepareForm sets the key of a page's form and the action that has just succeeded. It returns how to read the page.
-func prepareForm(r *auth.Request, f *ui.Form) (cluster.Read, error) {
-	q := query(r)
+// The handler has read its own parameters from q.
+func prepareForm(r *auth.Request, q *web.Query, f *ui.Form) (cluster.Read, error) {
 	how := latest(r, q)
 	f.Done = q.Text("did")
 	return how, errors.Join(q.Done(), withKey(r, f))

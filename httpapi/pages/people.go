@@ -119,7 +119,7 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 	if err != nil {
 		return err
 	}
-	how, err := prepareForm(r, &d.Form)
+	how, err := prepareForm(r, query(r), &d.Form)
 	if err != nil {
 		return err
 	}

@@ -56,7 +56,7 @@ func (s *Site) promotion(r *auth.Request) error {
 }
 
 func (s *Site) showPromotion(r *auth.Request, status int, d ui.Promotion) error {
-	how, err := prepareForm(r, &d.Form)
+	how, err := prepareForm(r, query(r), &d.Form)
 	if err != nil {
 		return err
 	}

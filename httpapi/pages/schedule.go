@@ -47,7 +47,7 @@ func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 
 // readInputs prepares the form of a page, and reads the rest of the page with read.
 func readInputs(r *auth.Request, in *ui.Inputs, read func(*auth.Scope) error) error {
-	how, err := prepareForm(r, &in.Form)
+	how, err := prepareForm(r, query(r), &in.Form)
 	if err != nil {
 		return err
 	}
