@@ -15,7 +15,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 7
+const Level uint32 = 8
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -31,6 +31,9 @@ const SchoolDayLevel = 6
 
 // DeskLevel is the lowest command level with duties, roll calls, reasons for lateness and Params.NoRequests.
 const DeskLevel = 7
+
+// RecapLevel is the lowest command level with closed months.
+const RecapLevel = 8
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.

@@ -34,7 +34,8 @@
 // # Letters
 //
 // [Judge] computes the letters of a day from records, claims and each [Fact] that people have entered. It is the only
-// place that has these rules. No letter is stored, and no decision of the state machine depends on one.
+// place that has these rules. No decision of the state machine depends on a letter. The only stored ones are
+// the copies in a [Closing].
 //
 // # Two encodings
 //

@@ -14,7 +14,7 @@ type Fact struct {
 	Content
 }
 
-// Content is a Schedule, an Assignment, a SpecialDay, a Note, a Correction, a Duty or a RollCall.
+// Content is a Schedule, an Assignment, a SpecialDay, a Note, a Correction, a Duty, a RollCall or a Closing.
 type Content interface {
 	// Kind returns the type.
 	Kind() FactKind
@@ -40,6 +40,7 @@ const (
 	CorrectionFact FactKind = 5
 	DutyFact       FactKind = 6
 	RollCallFact   FactKind = 7
+	ClosingFact    FactKind = 8
 )
 
 // String returns the name used in the API.
@@ -47,12 +48,12 @@ func (k FactKind) String() string { return nameOf(factNames, k) }
 
 var factNames = map[FactKind]string{
 	ScheduleFact: "schedule", AssignmentFact: "assignment", SpecialDayFact: "special_day", NoteFact: "note",
-	CorrectionFact: "correction", DutyFact: "duty", RollCallFact: "roll_call",
+	CorrectionFact: "correction", DutyFact: "duty", RollCallFact: "roll_call", ClosingFact: "closing",
 }
 
 var emptyContents = map[FactKind]Content{
 	ScheduleFact: Schedule{}, AssignmentFact: Assignment{}, SpecialDayFact: SpecialDay{}, NoteFact: Note{},
-	CorrectionFact: Correction{}, DutyFact: Duty{}, RollCallFact: RollCall{},
+	CorrectionFact: Correction{}, DutyFact: Duty{}, RollCallFact: RollCall{}, ClosingFact: Closing{},
 }
 
 // Kind implements Content.
@@ -63,6 +64,7 @@ func (Note) Kind() FactKind       { return NoteFact }
 func (Correction) Kind() FactKind { return CorrectionFact }
 func (Duty) Kind() FactKind       { return DutyFact }
 func (RollCall) Kind() FactKind   { return RollCallFact }
+func (Closing) Kind() FactKind    { return ClosingFact }
 
 // Subject implements Content.
 func (Schedule) Subject() uint64     { return 0 }
@@ -72,6 +74,7 @@ func (n Note) Subject() uint64       { return n.UserID }
 func (x Correction) Subject() uint64 { return x.UserID }
 func (d Duty) Subject() uint64       { return d.UserID }
 func (RollCall) Subject() uint64     { return 0 }
+func (Closing) Subject() uint64      { return 0 }
 
 // Days implements Content.
 func (Schedule) Days() Period     { return Always() }
@@ -79,6 +82,7 @@ func (a Assignment) Days() Period { return a.Period }
 func (d Dates) Days() Period      { return Period{d.First, d.Last + 1} }
 func (x Correction) Days() Period { return x.Day.Only() }
 func (r RollCall) Days() Period   { return r.Day.Only() }
+func (x Closing) Days() Period    { return x.Month.Month() }
 
 // Dates are the days from First to Last, at most MaxDates.
 type Dates struct{ First, Last Day }
@@ -100,6 +104,14 @@ func IsRuling(c Content) bool {
 		return true
 	}
 	return false
+}
+
+// SetsLetters reports whether a fact is a correction or an approved leave.
+func SetsLetters(c Content) bool {
+	if n, ok := c.(Note); ok {
+		return n.excuses()
+	}
+	return IsRuling(c)
 }
 
 // Erase returns the fact without personal data.
@@ -159,8 +171,8 @@ func (b PutFact) check() error {
 	if s, ok := b.Content.(Schedule); ok && b.ID == 0 && len(s.Versions) == 0 {
 		return invalid.New("week", invalid.Missing)
 	}
-	if b.Kind() == RollCallFact && b.ID != 0 {
-		return errors.New("a roll call is replaced by a new one, without an id")
+	if (b.Kind() == RollCallFact || b.Kind() == ClosingFact) && b.ID != 0 {
+		return errors.New("a roll call or a closing is followed by a new one, without an id")
 	}
 	return b.Content.check()
 }
@@ -168,6 +180,8 @@ func (b PutFact) check() error {
 // level returns the lowest command level that has the fact.
 func (b PutFact) level() uint32 {
 	switch c := b.Content.(type) {
+	case Closing:
+		return RecapLevel
 	case Duty, RollCall:
 		return DeskLevel
 	case Note:
@@ -179,7 +193,7 @@ func (b PutFact) level() uint32 {
 }
 
 func (b DeleteFact) check() error {
-	if emptyContents[b.Kind] == nil || (b.Since != 0 && b.Kind != ScheduleFact) {
+	if emptyContents[b.Kind] == nil || b.Kind == ClosingFact || (b.Since != 0 && b.Kind != ScheduleFact) {
 		return errors.New("kind of fact is not valid")
 	}
 	return need("fact id", b.ID)

@@ -3,6 +3,7 @@ package attendance
 import (
 	goflag "flag"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -305,6 +306,7 @@ func validSession(t *rapid.T) Session {
 
 func validFact(t *rapid.T) Fact {
 	day, start := validDay(t), Minute(rapid.Int32Range(0, 600).Draw(t, "start"))
+	const february Day = 31
 	sessions := []Hours{NewHours(start, 700), NewHours(1200, 1860)}
 	f := Fact{anyUint(t), anyUint(t), rapid.SampledFrom([]Content{
 		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}}}},
@@ -315,8 +317,9 @@ func validFact(t *rapid.T) Fact {
 		Correction{validID(t), day, 1, Override{true, start}, Override{true, NoTime}, Late, validName(t), validName(t)},
 		Duty{validID(t), PrincipalDuty, Dates{day, day}, 7},
 		RollCall{GroupID: validID(t), Day: day, Session: 2, Missing: validIDs(t)},
+		Closing{validID(t), february, 1, 0, validName(t), validName(t), []Line{{validID(t), slices.Repeat([]Letters{{Late, Absent}}, 28)}}},
 	}).Draw(t, "content")}
-	if f.Kind() == RollCallFact {
+	if f.Kind() == RollCallFact || f.Kind() == ClosingFact {
 		f.ID = 0
 	}
 	return f

@@ -29,6 +29,12 @@ func (p Period) Has(d Day) bool { return p.Since <= d && d < p.Until }
 // Widen returns the period with n more days at each end.
 func (p Period) Widen(n Day) Period { return Period{p.Since - n, p.Until + n} }
 
+// Within returns the days that the period has in common with another one. The result may be empty.
+func (p Period) Within(q Period) Period { return Period{max(p.Since, q.Since), min(p.Until, q.Until)} }
+
+// Len returns the number of days.
+func (p Period) Len() int { return max(0, int(p.Until-p.Since)) }
+
 // IsEmpty reports whether the period has no day.
 func (p Period) IsEmpty() bool { return p.Since >= p.Until }
 
@@ -39,7 +45,7 @@ type Periods []Period
 // Find returns the first period that has a day in common with p.
 func (s Periods) Find(p Period) (found Period, ok bool) {
 	for _, q := range s {
-		if max(p.Since, q.Since) < min(p.Until, q.Until) {
+		if !p.Within(q).IsEmpty() {
 			return q, true
 		}
 	}

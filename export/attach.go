@@ -77,6 +77,7 @@ func (r *runner) attach(ctx context.Context, term uint64) (err error) {
 		return err
 	}
 	r.pos, r.expired = &position{w.history, w.seq}, 0
+	r.days = nil
 	r.publish(func(s *report.Status) { s.Watermark, s.Known = w.seq, true })
 	return r.updateParked(ctx)
 }

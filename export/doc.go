@@ -28,6 +28,18 @@
 // because its successor has raised the fence. After a lost response to COMMIT, the watermark shows
 // whether the batch was committed. SQLite has one writer, its node, and fence 0.
 //
+// # Letters
+//
+// attendance_days is derived from the state, not from single events, and has a cursor of its own in hadir_days
+// (days.go): the days up to through reflect all events up to seq. After each batch that is not full, one step
+//
+//  1. examines new events. A note or a correction has all days of its person judged again; any other change of the past
+//     lowers through.
+//  2. judges some days after through, up to the last finished one, and writes the rows that differ.
+//
+// Rows and cursor change in one fenced transaction. A step may be repeated, and a missing cursor starts at the first day.
+// The table is outside the invariants below: it may lag behind the watermark, or be ahead of it.
+//
 // # Invariants
 //
 //   - In a target, every seq up to the watermark is in exactly one of attendance_logs, export_failures

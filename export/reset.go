@@ -141,7 +141,7 @@ func (r *runner) empty(ctx context.Context, w watermark, h head, term uint64) er
 		next := watermark{history: h.history, fence: term}
 		for _, del := range []string{
 			`DELETE FROM user_group_members`, `DELETE FROM user_groups`, `DELETE FROM users`, `DELETE FROM export_failures`,
-			`DELETE FROM export_gaps`,
+			`DELETE FROM export_gaps`, `DELETE FROM hadir_days`,
 		} {
 			if _, err := tx.ExecContext(ctx, del); err != nil {
 				return err

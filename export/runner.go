@@ -43,6 +43,7 @@ type runner struct {
 
 	opened        os.FileInfo // of a SQLite file
 	pos           *position   // nil: not attached
+	days          *daysCursor // nil: not read yet
 	conflicts     int         // in a row
 	pause         time.Duration
 	retry         []uint64 // parked events to retry
@@ -128,6 +129,9 @@ func (r *runner) step(ctx context.Context) time.Duration {
 	r.register(ctx)
 	r.proposeEvent(ctx)
 	full, err := r.export(ctx, term)
+	if err == nil && !full {
+		err = r.exportDays(ctx, term)
+	}
 	if err != nil {
 		r.pos = nil
 		return r.handleError(ctx, err)

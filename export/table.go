@@ -69,8 +69,16 @@ var (
 		{"id", integer}, {"cluster", text}, {"epoch", integer}, {"seq", integer}, {"fence", integer}, {"last_hash", text}, {"as_of", instant},
 		{"decision", text},
 	}}
+	daysTable = &table{"attendance_days", []string{"date", "user_id", "session"}, []column{
+		{"user_id", integer}, {"date", date}, {"session", integer}, {"code", text}, {"late_minutes", integer}, {"as_of_seq", integer},
+	}}
+	daysCursorTable = &table{"hadir_days", []string{"id"}, []column{
+		{"id", integer}, {"cluster", text}, {"epoch", integer}, {"seq", integer}, {"dropped", integer}, {"through", date},
+	}}
 
-	tables = []*table{usersTable, groupsTable, membersTable, logsTable, attendancesTable, failuresTable, gapsTable, watermarkTable}
+	tables = []*table{
+		usersTable, groupsTable, membersTable, logsTable, attendancesTable, failuresTable, gapsTable, watermarkTable, daysTable, daysCursorTable,
+	}
 )
 
 // index returns the position of a column.

@@ -7,8 +7,11 @@ import (
 )
 
 func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
-	if call, ok := b.Content.(attendance.RollCall); ok {
-		return a.putRollCall(call)
+	switch c := b.Content.(type) {
+	case attendance.RollCall:
+		return a.putRollCall(c)
+	case attendance.Closing:
+		return a.putClosing(c)
 	}
 	f, typ := attendance.Fact(b), attendance.FactCreated
 	if b.ID != 0 {
@@ -43,6 +46,22 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 	}
 	call.At = a.Meta().Clock
 	return a.saveFact(typ, attendance.Fact{ID: old.ID, Content: call})
+}
+
+// putClosing stores the next revision of a group's month.
+func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
+	if _, ok, err := found(a.Group(x.GroupID)); !ok {
+		return a.refuseOrFail(attendance.UnknownGroup, 0, err)
+	}
+	if n := len(x.Lines); n > 0 && x.Lines[n-1].UserID >= a.Meta().NextUser { // users are never deleted
+		return a.refuse(attendance.UnknownUser, 0)
+	}
+	earlier, err := a.Closings(x.GroupID, x.Days())
+	if err != nil || int(x.Revision) != len(earlier)+1 {
+		return a.refuseOrFail(attendance.FactChanged, 0, err)
+	}
+	x.At = a.Meta().Clock
+	return a.saveFact(attendance.FactCreated, attendance.Fact{Content: x})
 }
 
 func (a *applier) deleteFact(b attendance.DeleteFact) (attendance.Outcome, error) {

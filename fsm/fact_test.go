@@ -188,3 +188,28 @@ func TestRollCallReplacesTheEarlierOneOfItsSession(t *testing.T) {
 	}
 	c.wantValidBackup()
 }
+
+func TestRevisionsOfAMonthAreNumberedWithoutGaps(t *testing.T) {
+	c, day := newClass(t)
+	closing := func(group uint64, month attendance.Period, revision uint32, user uint64) attendance.Reason {
+		lines := []attendance.Line{{UserID: user, Days: make([]attendance.Letters, month.Len())}}
+		x := attendance.Closing{GroupID: group, Month: month.Since, Revision: revision, Name: "X", Lines: lines}
+		return c.do(attendance.PutFact{Content: x})[0].Reason
+	}
+	month := day.Month()
+	got := []attendance.Reason{
+		closing(1, month, 2, 1), closing(1, month.Until.Month(), 1, 1), closing(1, month, 1, 1), closing(1, month, 1, 2),
+		closing(2, month, 1, 1), closing(1, month, 2, 99), closing(1, month, 2, 2),
+	}
+	want := []attendance.Reason{attendance.FactChanged, 0, 0, attendance.FactChanged, attendance.UnknownGroup, attendance.UnknownUser, 0}
+	if !slices.Equal(got, want) {
+		t.Errorf("reasons %v, want %v", got, want)
+	}
+	view(t, c.Machine, func(r *store.ReadTx) {
+		all, err := r.Closings(1, day.Only())
+		if err != nil || len(all) != 2 || all[1].Lines[0].UserID != 2 || all[1].At == 0 || len(c.factsAbout(0)) != 2 {
+			t.Errorf("revisions %+v, %v", all, err)
+		}
+	})
+	c.wantValidBackup()
+}

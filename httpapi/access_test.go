@@ -223,6 +223,11 @@ var probes = map[string]probe{
 	"POST /api/v1/roll-calls":     {body: `{"group_id":{group},"date":"2026-11-23","missing":[]}`, noOwn: true},
 	"GET /api/v1/roll-calls/{id}": {path: "/api/v1/roll-calls/{group}", noOwn: true},
 
+	"GET /api/v1/recap":     {shows: `"user_id":{user},`, noOwn: true},
+	"GET /recap":            {path: "/recap?all=true", shows: `href="/people/{user}/days`, noOwn: true},
+	"POST /api/v1/closings": {body: `{"month":"2026-10"}`, want: []int{http.StatusConflict}},
+	"POST /recap":           {path: "/recap?month=2026-10", media: formMedia, body: "reason=x", want: []int{http.StatusConflict}},
+
 	"GET /groups/{id}/board":                           {path: "/groups/{group}/board", noOwn: true},
 	"GET /groups/{id}/roll-call":                       {path: "/groups/{group}/roll-call", noOwn: true},
 	"POST /groups/{id}/roll-call":                      button("/groups/{group}/roll-call", "session=1&date="+monday),

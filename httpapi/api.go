@@ -162,7 +162,7 @@ func New(c Config) (*API, error) {
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
-		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow,
+		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language,
 	})
 	a.pages, err = pages.New(pages.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Operator: acts,

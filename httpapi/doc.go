@@ -7,7 +7,7 @@
 //	  rest     JSON handlers
 //	    live   what the stream sends: cluster, presence, numbers, progress
 //	    roster imports of people from files
-//	    people, records, facts, operator
+//	    people, records, facts, recap, operator
 //	           what callers read and change, without HTTP
 //	      auth callers, their rights, sessions
 //	        web one request and its response

@@ -20,6 +20,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/roster"
+	"hadir/httpapi/web"
 	"hadir/queue/jobs"
 	"hadir/store"
 )
@@ -244,7 +245,7 @@ func TestUnreadSheetKeepsTheMissingActive(t *testing.T) {
 	); err != nil {
 		t.Fatal(err)
 	}
-	r := w.finish(w.do(adminID, "POST", importPath+"?deactivate_missing=true", file.String(), "Content-Type", roster.MediaXLSX))
+	r := w.finish(w.do(adminID, "POST", importPath+"?deactivate_missing=true", file.String(), "Content-Type", web.MediaXLSX))
 	if r.Unchanged != 1 || r.KeptActive != 2 || w.node.proposals() != 0 {
 		t.Errorf("%+v", r)
 	}
@@ -307,7 +308,7 @@ func TestInvalidImportFiles(t *testing.T) {
 		{"column twice", "name,nama,email,role\n", "text/csv", 400, "invalid_body", "has two columns for name"},
 		{"quotes", "\"name,email,role\n", "text/csv", 400, "invalid_body", "quotation marks"},
 		{"UTF-16", "\xff\xfen\x00a\x00m\x00e\x00", "text/csv", 400, "invalid_body", "UTF-8"},
-		{"damaged workbook", "PK\x03\x04", roster.MediaXLSX, 400, "invalid_body", "cannot be read"},
+		{"damaged workbook", "PK\x03\x04", web.MediaXLSX, 400, "invalid_body", "cannot be read"},
 		{"JSON", `{"name":"A"}`, "application/json", 415, "unsupported_type", "text/csv"},
 		{"Latin", "name,email,role\n", "text/csv; charset=iso-8859-1", 415, "unsupported_type", "UTF-8"},
 		{"too many rows", long, "text/csv", 413, "too_large", "50000"},

@@ -11,8 +11,11 @@ import (
 	"hadir/attendance"
 )
 
-// groupBit marks the subject of a roll call, which is its group. So reads of the site's facts skip the many roll calls.
-const groupBit = 1 << 63
+// These bits mark a group in the place of the subject. So reads of the site's facts skip the many roll calls and closings.
+const (
+	rollCallBit = 1 << 63
+	closingBit  = 1 << 62
+)
 
 // facts: subject(8) day after its last(4) kind(1) id(8). So a read of recent days skips the older facts.
 func keyFact(subject uint64, until attendance.Day, id []byte) []byte {
@@ -36,7 +39,7 @@ func (r *ReadTx) Fact(kind attendance.FactKind, id uint64) (attendance.Fact, err
 // FactRow is what the index has of a fact.
 type FactRow struct {
 	ID, Subject uint64
-	Group       uint64 // of a roll call; else 0
+	Group       uint64 // of a roll call or a closing; else 0
 	Until       attendance.Day
 }
 
@@ -45,8 +48,8 @@ func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRo
 	return func(yield func(FactRow) bool) {
 		for k, v := range r.rows(bucketFactIDs, keyFactID(kind, from), 1) {
 			row := FactRow{ID: seqOf(k[1:]), Subject: seqOf(v), Until: dayOf(v[idLen:])}
-			if kind == attendance.RollCallFact {
-				row.Subject, row.Group = 0, row.Subject&^groupBit
+			if group := row.Subject &^ (rollCallBit | closingBit); group != row.Subject {
+				row.Subject, row.Group = 0, group
 			}
 			if !yield(row) {
 				return
@@ -71,7 +74,7 @@ func (r *ReadTx) FactsAbout(subject uint64, p attendance.Period) (all []attendan
 
 // RollCalls returns the roll calls of a group in a period, by day.
 func (r *ReadTx) RollCalls(group uint64, p attendance.Period) ([]attendance.Fact, error) {
-	return r.FactsAbout(groupBit|group, p)
+	return r.FactsAbout(rollCallBit|group, p)
 }
 
 // RollCall returns the roll call of a group in a session, or ErrNotFound.
@@ -83,6 +86,16 @@ func (r *ReadTx) RollCall(group uint64, day attendance.Day, session uint8) (atte
 		}
 	}
 	return attendance.Fact{}, cmp.Or(err, ErrNotFound)
+}
+
+// Closings returns the revisions of a group's months that have a day of a period, by month and revision.
+func (r *ReadTx) Closings(group uint64, p attendance.Period) (all []attendance.Closing, err error) {
+	facts, err := r.FactsAbout(closingBit|group, p)
+	for _, f := range facts {
+		x, _ := f.Content.(attendance.Closing)
+		all = append(all, x)
+	}
+	return all, err
 }
 
 // CountFacts returns the number of facts with a subject that apply on a day or later.
@@ -112,8 +125,11 @@ func (t *Tx) NewFactID(kind attendance.FactKind) (uint64, error) {
 func (t *Tx) PutFact(f attendance.Fact) error {
 	id := keyFactID(f.Kind(), f.ID)
 	subject := f.Subject()
-	if call, ok := f.Content.(attendance.RollCall); ok {
-		subject = groupBit | call.GroupID
+	switch c := f.Content.(type) {
+	case attendance.RollCall:
+		subject = rollCallBit | c.GroupID
+	case attendance.Closing:
+		subject = closingBit | c.GroupID
 	}
 	key := keyFact(subject, f.Days().Until, id)
 	return errors.Join(t.DeleteFact(f), t.put(bucketFacts, key, f.Encode()), t.put(bucketFactIDs, id, key))

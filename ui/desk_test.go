@@ -61,3 +61,24 @@ func deskPages() map[string]any {
 		"no duty":   ui.Notice{Status: 403, Code: "forbidden", NoDuty: true},
 	}
 }
+
+// recapPages returns the recap in all states.
+func recapPages() map[string]any {
+	const bad = `<Ani>"'`
+	row := []ui.Cell{{Text: bad, Class: "name", Href: "/"}, {Text: "A", Class: "absent", Changed: true}}
+	sheet := ui.Sheet{
+		Name: bad, School: bad, Status: bad, Columns: []ui.Column{{Kind: "name"}, {Kind: "day"}}, Rows: [][]ui.Cell{row}, Foot: row,
+		Notes: []string{bad}, Signatures: []ui.Signature{{Name: bad}}, HasChanges: true,
+	}
+	return map[string]any{
+		"recap": ui.Recap{
+			View: "days", Views: []ui.Link{{Name: "days"}, {Name: "totals"}, {Name: "report_card"}}, Index: "/", Sheets: []ui.Sheet{sheet},
+			Present: "/", Revisions: []ui.Revision{{Number: 2}, {Number: 1, Reason: bad}}, Close: ui.Close{Action: "/", NeedsReason: true},
+		},
+		"list of recaps": ui.Recap{
+			View: "days", List: []ui.SheetSummary{{Link: ui.Link{Name: bad}}, {Revisions: 1}, {Revisions: 1, Changed: true}},
+			Close: ui.Close{Unfinished: true, MaxPeople: 100},
+		},
+		"empty recap": ui.Recap{View: "totals", GroupID: 1},
+	}
+}

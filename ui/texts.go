@@ -1,9 +1,11 @@
 package ui
 
 import (
+	"fmt"
 	"maps"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // Lang is a language of the pages.
@@ -44,9 +46,36 @@ func PreferredLang(header string) Lang {
 	return best
 }
 
+// column returns the index of the language in texts.
+func (l Lang) column() int {
+	if l == English {
+		return 1
+	}
+	return 0
+}
+
+// Text returns the text with a key, filled with values; "" for an unknown key.
+func (l Lang) Text(key string, values ...any) string { return fill(texts[key][l.column()], values) }
+
+// Letter returns the letter of a code.
+func (Lang) Letter(code string) string { return Code(code).Letter() }
+
+// Month returns a month with its year.
+func (l Lang) Month(t time.Time) string { return monthName(t, l) + " " + strconv.Itoa(t.Year()) }
+
+// Date returns a date for lists, such as 23 Nov 2026.
+func (l Lang) Date(t time.Time) string {
+	return fmt.Sprintf("%d %s %d", t.Day(), monthName(t, l)[:3], t.Year())
+}
+
+// Decimal returns a number with as many decimals as it needs.
+func (l Lang) Decimal(n float64) string {
+	return strings.Replace(strconv.FormatFloat(n, 'f', -1, 64), ".", [...]string{",", "."}[l.column()], 1)
+}
+
 // texts has every text of the pages by key, in Indonesian and in English. {0}, {1} and so on stand for
 // values, in templates and in scripts.
-var texts = merge(pageTexts, adminTexts, scheduleTexts, deskTexts)
+var texts = merge(pageTexts, adminTexts, scheduleTexts, deskTexts, recapTexts)
 
 // merge combines parts of the catalogue, which have no key in common.
 func merge(parts ...map[string][2]string) map[string][2]string {

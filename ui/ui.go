@@ -44,8 +44,8 @@ func New() (*Pages, error) {
 	if err := p.loadAssets(); err != nil {
 		return nil, fmt.Errorf("ui: assets: %w", err)
 	}
-	for column, lang := range []Lang{Indonesian, English} {
-		t := template.New("").Funcs(p.funcs(lang, column)).Option("missingkey=error")
+	for _, lang := range []Lang{Indonesian, English} {
+		t := template.New("").Funcs(p.funcs(lang)).Option("missingkey=error")
 		t, err := t.ParseFS(files, "templates/*.html")
 		if err != nil {
 			return nil, fmt.Errorf("ui: templates: %w", err)
@@ -125,20 +125,19 @@ func plainCSS(sheet string) ([]byte, error) {
 	return out, nil
 }
 
-// funcs returns the functions of the templates for one language. column is its index in texts.
-func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
+// funcs returns the functions of the templates for one language.
+func (p *Pages) funcs(lang Lang) template.FuncMap {
 	clockSeparator, thousandsSeparator, decimalPoint := ":", ",", "."
 	if lang == Indonesian {
 		clockSeparator, thousandsSeparator, decimalPoint = ".", ".", ","
 	}
+	known := func(key string) bool { _, ok := texts[key]; return ok }
 	text := func(key string, args ...any) (string, error) {
-		text, ok := texts[key]
-		if !ok {
+		if !known(key) {
 			return "", fmt.Errorf("no text %q", key)
 		}
-		return fill(text[column], args), nil
+		return lang.Text(key, args...), nil
 	}
-	known := func(key string) bool { _, ok := texts[key]; return ok }
 	clock := func(t time.Time) string {
 		return strings.ReplaceAll(t.Format("15:04:05"), ":", clockSeparator) + " " + zoneName(t)
 	}
@@ -162,7 +161,7 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 			out := make(map[string]string)
 			for key, text := range texts {
 				if slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(key, p) }) {
-					out[key] = text[column]
+					out[key] = text[lang.column()]
 				}
 			}
 			return toJSON(out)
@@ -181,9 +180,9 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 		"json":   toJSON,
 		"clock":  clock,
 		"date":   func(t time.Time) string { return longDate(t, lang) },
-		"day":    func(t time.Time) string { return shortDate(t, lang) },
-		"month":  func(t time.Time) string { return monthName(t, lang) + " " + strconv.Itoa(t.Year()) },
-		"moment": func(t time.Time) string { return shortDate(t, lang) + " " + clock(t) },
+		"day":    lang.Date,
+		"month":  lang.Month,
+		"moment": func(t time.Time) string { return lang.Date(t) + " " + clock(t) },
 		"iso":    func(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") },
 		"millis": time.Time.UnixMilli,
 		"offset": func(t time.Time) int { _, offset := t.Zone(); return offset / 60 },
@@ -224,6 +223,9 @@ func (p *Pages) funcs(lang Lang, column int) template.FuncMap {
 
 // fill replaces {0}, {1} and so on in a text by the values.
 func fill(text string, values []any) string {
+	if len(values) == 0 {
+		return text
+	}
 	var pairs []string
 	for i, value := range values {
 		pairs = append(pairs, fmt.Sprintf("{%d}", i), fmt.Sprint(value))
@@ -260,11 +262,6 @@ func longDate(t time.Time, lang Lang) string {
 		return fmt.Sprintf("%s, %d %s %d", daysID[t.Weekday()], t.Day(), monthsID[t.Month()-1], t.Year())
 	}
 	return t.Format("Monday, 2 January 2006")
-}
-
-// shortDate returns a date for lists, such as 23 Nov 2026.
-func shortDate(t time.Time, lang Lang) string {
-	return fmt.Sprintf("%d %s %d", t.Day(), monthName(t, lang)[:3], t.Year())
 }
 
 func monthName(t time.Time, lang Lang) string {

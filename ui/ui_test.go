@@ -137,6 +137,9 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	for name, d := range deskPages() {
 		keep(name, f, d)
 	}
+	for name, d := range recapPages() {
+		keep(name, f, d)
+	}
 	part("online list", "onlinelist", f, ui.Online{})
 	for _, status := range []int{400, 403, 404, 429, 503} {
 		keep("notice", signedOut, ui.Notice{Status: status, Code: "x", Request: "r"})
@@ -223,7 +226,7 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 			t.Errorf("%s has no plural", m[1])
 		}
 		group, _, _ := strings.Cut(key, ".")
-		byPattern := strings.Contains(text, `"`+group+`.%`) || group == "error" || scripts[group]
+		byPattern := strings.Contains(text, `"`+group+`.%`) || group == "error" || group == "sheet" || scripts[group]
 		if !byPattern && !strings.Contains(text, `"`+key+`"`) {
 			t.Errorf("%s is not used", key)
 		}

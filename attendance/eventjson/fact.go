@@ -26,6 +26,8 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 		w.duty(c)
 	case attendance.RollCall:
 		w.rollCall(c)
+	case attendance.Closing:
+		w.closing(c)
 	}
 	w.close()
 	return w.b
@@ -105,6 +107,15 @@ func (w *writer) rollCall(r attendance.RollCall) {
 	w.uint("session", uint64(r.Session))
 	w.time("at", r.At)
 	w.ids("missing", r.Missing)
+}
+
+func (w *writer) closing(x attendance.Closing) {
+	w.uint("group_id", x.GroupID)
+	w.string("month", x.Month.Time().Format(attendance.MonthLayout))
+	w.uint("revision", uint64(x.Revision))
+	w.string("fingerprint", x.Fingerprint())
+	w.time("at", x.At)
+	w.string("reason", x.Reason)
 }
 
 func (w *writer) dates(d attendance.Dates) {

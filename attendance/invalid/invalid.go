@@ -65,6 +65,7 @@ const (
 	List       Code = "list" // maximum number of items
 	NotTime    Code = "not_time"
 	NotDay     Code = "not_day"
+	NotMonth   Code = "not_month"
 	NotMinute  Code = "not_minute"
 	BadItem    Code = "bad_item"
 )
@@ -144,6 +145,7 @@ var texts = map[Code]string{
 	List:       "is not a list of 1 … %v items",
 	NotTime:    "is not a time such as 2026-11-23T06:58:13.902Z",
 	NotDay:     "is not a day such as 2026-11-23",
+	NotMonth:   "must be a month such as 2026-11",
 	NotMinute:  "is not a time of day such as 07:00, or 31:00 for the next morning",
 	BadItem:    "has an invalid item",
 

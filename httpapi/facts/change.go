@@ -8,6 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
+	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
 	"hadir/store"
 )
@@ -116,11 +117,18 @@ func findBase(s *auth.Scope, p attendance.Principal, key string, ref Ref) (atten
 	return Find(s, ref)
 }
 
-// decide checks the caller's rights, proposes a command and returns the fact in its event.
+// decide checks the caller's rights, proposes a command, revises closed months and returns the fact in its event.
 func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
 	var result cluster.Result
-	_, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
+	var closed []recap.Selection
+	put, _ := b.(attendance.PutFact)
+	_, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
 		s.Reach() // callers may see their own earlier decision
+		if s.Viewer.Role == attendance.Admin {
+			if closed, err = closedMonths(s, old.Content, put.Content); err != nil {
+				return err
+			}
+		}
 		first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: b})
 		switch {
 		case errors.Is(err, store.ErrKeyReused):
@@ -132,7 +140,6 @@ func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact
 			c.Replayed(key)
 			return auth.Refusal(first)
 		}
-		put, _ := b.(attendance.PutFact)
 		return checkChange(s, old.Content, put.Content)
 	})
 	if err == nil && !result.Outcome.Replayed {
@@ -140,6 +147,10 @@ func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact
 	}
 	if err != nil {
 		return attendance.Fact{}, web.NotDone(key, err)
+	}
+	if err := recap.Revise(ctx, c, closed); err != nil {
+		const detail = "The change is stored. Send it again under the same idempotency key, or close the month again, to store its revision."
+		return attendance.Fact{}, web.NotDone(key, web.NewProblem(web.CodePartlyDone, detail).Because(err))
 	}
 	return auth.DetailOf[attendance.Fact](ctx, c, key, result)
 }

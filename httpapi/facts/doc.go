@@ -5,5 +5,6 @@
 //
 //   - The caller needs the right to a fact both as it was and as it will be.
 //   - The command names the version that was checked. If another change comes first, it is refused.
-//   - A retry gets the first decision and proposes nothing.
+//   - A retry gets the first decision, and proposes only revisions that are missing.
+//   - A note or a correction in a closed month needs an administrator and a reason.
 package facts

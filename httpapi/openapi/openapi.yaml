@@ -620,6 +620,100 @@ paths:
                   as_of: {$ref: '#/components/schemas/AsOf'}
                   stale: {$ref: '#/components/schemas/Stale'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/recap:
+    get:
+      operationId: getRecap
+      tags: [Days]
+      summary: Get the recap of a month or a semester
+      description: >-
+        One sheet for each group; pupils get their own rows. Accept or format selects a file with the same rows. A closed
+        month has its revision while its letters equal the stored ones. More than 300,000 people times days need
+        POST /reports/recap.
+      x-access: {student: own, teacher: group, admin: all}
+      x-problems: [not_found, too_many_days]
+      parameters: &recap
+        - {name: group_id, in: query, description: Only this group., schema: {type: integer, minimum: 1}}
+        - {name: month, in: query, description: 'Month, such as 2026-11; the present one by default.', schema: {type: string}}
+        - name: from
+          in: query
+          description: First day, instead of month; the start of the semester by default.
+          schema: {type: string, format: date}
+        - name: to
+          in: query
+          description: Last day, instead of month; the end of the semester by default. At most 366 days.
+          schema: {type: string, format: date}
+        - name: view
+          in: query
+          description: >-
+            days has each day of a month, and is the default without from and to. totals has the sums. report_card also
+            counts a person's days in other groups.
+          schema: {type: string, enum: [days, totals, report_card]}
+        - {name: revision, in: query, description: A stored revision of the group's month., schema: {type: integer, minimum: 1}}
+        - name: format
+          in: query
+          description: Media type, for links that cannot set Accept.
+          schema: {type: string, enum: [json, csv, xlsx]}
+        - {name: lang, in: query, description: Language of a file., schema: {type: string, enum: [id, en], default: id}}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The sheets, in the order of a school.
+          headers:
+            Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}
+            X-Hadir-As-Of: {$ref: '#/components/headers/X-Hadir-As-Of'}
+            X-Hadir-Stale: {$ref: '#/components/headers/X-Hadir-Stale'}
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, index, as_of, stale]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/Sheet'}, description: 'Sheets.'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+            text/csv: {schema: {type: string}, example: "No,NIS,NISN,Nama,L/P,1,2,…\r\n1,0042,0051234567,Ani,P,,H,…\r\n"}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}, example: 'PK…'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/closings:
+    post:
+      operationId: postClosings
+      tags: [Days]
+      summary: Close a month
+      description: >-
+        Stores a revision for each group whose letters are new, so it may be repeated. Groups with more than 100 people
+        stay open. From then on a note or a correction of those days needs an administrator and a reason, and stores the
+        next revision.
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, no_leader, not_found, not_now, partly_done, unknown_outcome, upgrading]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [month]
+              properties:
+                month: {type: string, description: 'Month whose letters are all decided.', examples: ['2026-11']}
+                group_id: {type: integer, description: 'Only this group.'}
+                reason: {type: string, description: 'Required after the first revision; at most 200 bytes. It is never erased.'}
+            example: {month: '2026-11'}
+      responses:
+        '200':
+          description: The last revision of each group.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/Closing'}, description: 'Revisions.'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/schedules:
     get:
       operationId: getSchedules
@@ -1052,7 +1146,7 @@ paths:
         For themselves users request sick or excused, pupils only if the school allows it.
         A note that begins more than 7 days ago needs an administrator.
       x-access: {student: own, teacher: group, admin: all}
-      x-problems: [erased_user, own_case, too_many, unknown_user]
+      x-problems: [erased_user, month_closed, own_case, partly_done, too_many, unknown_user]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1103,7 +1197,7 @@ paths:
       description: >-
         Absent fields stay as they are. Users can only withdraw their own request.
       x-access: {student: own, teacher: group, admin: all}
-      x-problems: [erased_user, fact_changed, own_case, too_many, unknown_fact, unknown_user]
+      x-problems: [erased_user, fact_changed, month_closed, own_case, partly_done, too_many, unknown_fact, unknown_user]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1127,7 +1221,7 @@ paths:
       tags: [Days]
       summary: Delete a note
       x-access: {teacher: group, admin: all}
-      x-problems: [fact_changed, own_case, unknown_fact]
+      x-problems: [fact_changed, month_closed, own_case, partly_done, unknown_fact]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1177,7 +1271,7 @@ paths:
         The latest correction of a session holds as a whole. Records stay as they are. Teachers correct the present day
         only.
       x-access: {teacher: group, admin: all}
-      x-problems: [erased_user, own_case, too_many, unknown_user]
+      x-problems: [erased_user, month_closed, own_case, partly_done, too_many, unknown_user]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1232,7 +1326,7 @@ paths:
       description: >-
         Absent fields stay as they are.
       x-access: {teacher: group, admin: all}
-      x-problems: [erased_user, fact_changed, own_case, too_many, unknown_fact, unknown_user]
+      x-problems: [erased_user, fact_changed, month_closed, own_case, partly_done, too_many, unknown_fact, unknown_user]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1256,7 +1350,7 @@ paths:
       tags: [Days]
       summary: Delete a correction
       x-access: {teacher: group, admin: all}
-      x-problems: [fact_changed, own_case, unknown_fact]
+      x-problems: [fact_changed, month_closed, own_case, partly_done, unknown_fact]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -2190,6 +2284,7 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/Import'}}
             text/csv: {schema: {type: string}, example: "id,user_id,name,…\r\n10482,7,Ani,…\r\n"}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}, example: 'PK…'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/reports:
     post:
@@ -2222,6 +2317,21 @@ paths:
                   description: X-Hadir-Index of a response that the report must reflect.
                   examples: [20931]
             example: {date: '2026-11-23'}
+      responses:
+        '202':
+          description: The job was started.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Job'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/reports/recap:
+    post:
+      operationId: postReportsRecap
+      tags: [Jobs]
+      summary: Start a recap as a job
+      description: Writes the file of GET /recap in the background, without its limit. The format is xlsx unless csv is selected.
+      x-access: {admin: allowed}
+      parameters: *recap
       responses:
         '202':
           description: The job was started.
@@ -3404,6 +3514,62 @@ components:
         session: {type: integer, description: '1, which is the default, or 2.'}
         missing: {type: array, items: {type: integer}, description: 'Members who are not in the room; at most 1000.'}
         at: {type: string, format: date-time, description: 'Time at which it was taken.'}
+    Closing:
+      type: object
+      additionalProperties: false
+      required: [group_id, month, revision, fingerprint, at, reason]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id; only in events.'}
+        seq: {type: integer, examples: [10482], description: 'Its event; only in events.'}
+        group_id: {type: integer, description: 'Group.'}
+        month: {type: string, examples: ['2026-11'], description: 'Month.'}
+        revision: {type: integer, examples: [1], description: 'Counted from 1.'}
+        fingerprint: {type: string, examples: [3F2A-91C0-77DE-0B14], description: 'Hash of group, month, user ids and letters.'}
+        at: {type: string, format: date-time, description: 'Time at which it was stored.'}
+        reason: {type: string, description: 'Empty for the first revision, and after a note or a correction.'}
+    Sheet:
+      type: object
+      additionalProperties: false
+      required: [group_id, name, from, to, revision, revisions, rows, totals]
+      properties:
+        group_id: {type: integer, description: 'Group.'}
+        name: {type: string, description: 'Name of the group.'}
+        from: {$ref: '#/components/schemas/Date', description: 'First day.'}
+        to: {$ref: '#/components/schemas/Date', description: 'Last day.'}
+        revision: {type: integer, description: 'Revision that has exactly these letters; 0 for a draft.'}
+        fingerprint: {type: string, description: 'Fingerprint of that revision.'}
+        revisions: {type: array, items: {$ref: '#/components/schemas/Closing'}, description: 'All revisions of the month.'}
+        rows: {type: array, items: {$ref: '#/components/schemas/SheetRow'}, description: 'People, by name.'}
+        totals: {$ref: '#/components/schemas/DayTotals', description: 'Sums of all rows.'}
+    SheetRow:
+      type: object
+      additionalProperties: false
+      required: [user_id, nis, nisn, name, sex, totals]
+      properties:
+        user_id: {type: integer, description: 'Person.'}
+        nis: {type: string, description: 'Number in the school.'}
+        nisn: {type: string, description: 'National number.'}
+        name: {type: string, description: 'Present name.'}
+        sex: {type: string, enum: ['', male, female], description: 'Empty if it is not known.'}
+        days:
+          type: array
+          items: {type: array, items: {enum: [present, late, sick, excused, on_duty, absent, not_yet, no_school]}}
+          description: 'In the view days: the letters of each day; none outside the group.'
+        totals: {$ref: '#/components/schemas/DayTotals', description: 'Sums of the person.'}
+    DayTotals:
+      type: object
+      additionalProperties: false
+      required: [present, late, sick, excused, on_duty, absent, school_days, percent, exact_percent]
+      properties:
+        present: {type: number, description: 'Days on time. Each of two sessions is half a day.'}
+        late: {type: number, description: 'Days late.'}
+        sick: {type: number, description: 'Days sick.'}
+        excused: {type: number, description: 'Days excused.'}
+        on_duty: {type: number, description: 'Days on school duty.'}
+        absent: {type: number, description: 'Days absent.'}
+        school_days: {type: number, description: 'Sum of all six.'}
+        percent: {type: integer, examples: [3], description: 'Sick, excused and absent among the school days; one half is rounded up.'}
+        exact_percent: {type: number, examples: [3.04], description: 'The same with two decimals.'}
     Version:
       type: object
       additionalProperties: false
@@ -3485,7 +3651,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [schedule, assignment, special_day, note, correction, duty, roll_call]
+          enum: [schedule, assignment, special_day, note, correction, duty, roll_call, closing]
           description: 'Type of fact.'
         fact:
           description: The fact after the change, or before its deletion.
@@ -3497,6 +3663,7 @@ components:
             - {$ref: '#/components/schemas/Correction'}
             - {$ref: '#/components/schemas/Duty'}
             - {$ref: '#/components/schemas/RollCall'}
+            - {$ref: '#/components/schemas/Closing'}
     FieldError:
       type: object
       additionalProperties: false
@@ -3670,7 +3837,7 @@ components:
       required: [id, kind, state, owner_id, tries, created_at, ended_at, kept_until, progress, status_url]
       properties:
         id: {type: string, description: 'Id of the job, the same on every node.', examples: [n1-1795388400000001]}
-        kind: {type: string, enum: [report, import, webhook], description: Kind of job.}
+        kind: {type: string, enum: [report, recap, import, webhook], description: Kind of job.}
         state:
           type: string
           enum: [waiting, running, retrying, done, failed]

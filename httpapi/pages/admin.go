@@ -33,6 +33,7 @@ func (s *Site) admin(r *auth.Request) error {
 		open, next, err := records.Reviews(tx, 0, store.MaxPage, false)
 		d.Items = []ui.HubItem{
 			{Key: "desk", Href: deskPath},
+			{Key: "recap", Href: recapPath},
 			{Key: "records", Href: recordsPath, Count: m.Records, Counted: true},
 			{Key: "reviews", Href: reviewsPath, Count: uint64(len(open)), Counted: true, Urgent: len(open) > 0 || next != 0},
 			{Key: "people", Href: peoplePath, Count: m.Users, Counted: true},

@@ -14,16 +14,10 @@ import (
 	"hadir/ui"
 )
 
-// monthOf returns the days of the month that has a day.
-func monthOf(day attendance.Day) attendance.Period {
-	first := day - attendance.Day(day.Time().Day()-1)
-	return attendance.Period{Since: first, Until: attendance.UTCDay(attendance.MillisOf(first.Time().AddDate(0, 1, 0)))}
-}
-
 // readMonth returns the letters of a person in the month of a day. link returns the page of a day; without linkDays
 // only the adjacent months are links.
 func readMonth(tx *auth.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
-	days, zone := monthOf(current), site(tx.Params().Zone)
+	days, zone := current.Month(), site(tx.Params().Zone)
 	register, err := tx.Register(days)
 	if err != nil {
 		return nil, err
@@ -33,7 +27,7 @@ func readMonth(tx *auth.Scope, user uint64, current attendance.Day, link func(at
 		return nil, err
 	}
 	month := &ui.Month{First: days.Since.Time(), Previous: link(days.Since - 1), Next: link(days.Until)}
-	var past []attendance.Verdict
+	var totals attendance.Totals
 	for day := days.Since; day < days.Until; day++ {
 		if day == days.Since || day.Weekday() == 0 {
 			month.Weeks = append(month.Weeks, [7]*ui.MonthDay{})
@@ -46,18 +40,17 @@ func readMonth(tx *auth.Scope, user uint64, current attendance.Day, link func(at
 		for _, m := range v.Marks {
 			if m.Code != attendance.NotYet || day <= tx.Today() {
 				cell.Marks = append(cell.Marks, zone.member("", m))
+				month.Late += int(m.Late)
 			}
 		}
 		if day <= tx.Today() {
-			past = append(past, v)
+			totals.Add(v.Letters())
 		}
 		month.Weeks[len(month.Weeks)-1][day.Weekday()] = cell
 	}
-	totals := records.Sum(past...)
 	for code := attendance.Present; code <= attendance.Absent; code++ {
-		month.Totals = append(month.Totals, ui.Total{Code: ui.Code(code.String()), Halves: totals.Halves[code]})
+		month.Totals = append(month.Totals, ui.Total{Code: ui.Code(code.String()), Halves: int(totals[code])})
 	}
-	month.Late = int(totals.Late)
 	return month, nil
 }
 
@@ -104,7 +97,7 @@ func readOwnMonth(tx *auth.Scope, day attendance.Day, d *ui.History) error {
 	if d.Month, err = readMonth(tx, user, day, link, false); err != nil {
 		return err
 	}
-	days := monthOf(day)
+	days := day.Month()
 	if days.Has(today) {
 		days = min(days.Since, today-attendance.NoteDaysBack).Onwards()
 	}

@@ -13,7 +13,7 @@ import (
 // navigation has the links that all users of a role have. The last one of staff leads to all other pages.
 var navigation = map[attendance.Role][]ui.NavItem{
 	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "account", Href: accountPath}},
-	attendance.Teacher: {{Key: "home", Href: "/"}, {Key: "more", Href: morePath}},
+	attendance.Teacher: {{Key: "home", Href: "/"}, {Key: "recap", Href: recapPath}, {Key: "more", Href: morePath}},
 	attendance.Admin: {
 		{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "dashboard", Href: "/dashboard"},
 		{Key: "cluster", Href: "/cluster"}, {Key: "admin", Href: adminPath},

@@ -153,6 +153,8 @@ func (s *Site) Routes() []auth.Route {
 		post(deskPath+"/hours/delete", auth.FrontDesk, submit(deskPath, "fact_deleted", s.showFrontDesk, deleteFact(attendance.SpecialDayFact))),
 		get(deskPath+"/inside", auth.FrontDesk, screenOf(s, "desk", s.readInside)),
 		part(deskPath+"/inside/list", auth.FrontDesk, partOf(s, "rooms", s.readInside)),
+		get(recapPath, lists, blank(s.showRecap)),
+		post(recapPath, auth.Admins, s.closeMonth),
 		get("/dashboard", lists, screenOf(s, "dashboard", s.readDashboard)),
 		part("/dashboard/board", lists, partOf(s, "board", s.readDashboard)),
 		get(auth.DisplayPath, auth.Browsers.AndDisplays().About(auth.Self), s.wall),

@@ -65,9 +65,13 @@ func (b rows) pupil(m records.Member, entered []attendance.Fact) (ui.Pupil, erro
 	return p, nil
 }
 
+// anyReason stands for the reason that the user has yet to type.
+const anyReason = "reason"
+
 func mayExcuse(tx *auth.Scope, user uint64, day attendance.Day) bool {
 	dates := attendance.Dates{First: day, Last: day}
-	return facts.MayChange(tx, nil, attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Approved})
+	note := attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Approved, Text: anyReason}
+	return facts.MayChange(tx, nil, note)
 }
 
 // uiNote returns a note with the changes of its state that the caller may make.

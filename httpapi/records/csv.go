@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"strconv"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
@@ -18,9 +17,6 @@ const (
 	DegreePlaces   = 7
 	AccuracyPlaces = 2
 )
-
-// MediaCSV is the media type of CSV files.
-const MediaCSV = "text/csv"
 
 var csvColumns = []string{
 	"id", "user_id", "name", "email", "type", "date", "time", "timestamp", "first_seen_at", "latitude", "longitude", "accuracy_m",
@@ -76,7 +72,7 @@ func (w *CSV) Flush() error {
 func csvRow(r attendance.Record, u attendance.User, zone attendance.Zone) []string {
 	local := (r.At + zone.Offset(r.At)).Time()
 	row := []string{
-		strconv.FormatUint(r.ID, 10), strconv.FormatUint(r.UserID, 10), csvText(u.Name), csvText(u.Email), r.Kind.String(),
+		strconv.FormatUint(r.ID, 10), strconv.FormatUint(r.UserID, 10), web.CSVText(u.Name), web.CSVText(u.Email), r.Kind.String(),
 		local.Format("2006-01-02"), local.Format("15:04:05"), csvTime(r.At), csvTime(r.FirstSeenAt),
 	}
 	if l := r.Location; l.Known {
@@ -89,20 +85,11 @@ func csvRow(r attendance.Record, u attendance.User, zone attendance.Zone) []stri
 	if r.Offline {
 		claimed, trusted = csvTime(r.ClaimedAt), strconv.FormatBool(r.ClaimTrusted)
 	}
-	return append(row, strconv.FormatBool(r.Offline), claimed, trusted, csvText(r.Node), csvTime(r.CreatedAt), csvTime(r.UpdatedAt))
+	return append(row, strconv.FormatBool(r.Offline), claimed, trusted, web.CSVText(r.Node), csvTime(r.CreatedAt), csvTime(r.UpdatedAt))
 }
 
 func csvTime(m attendance.Millis) string { return m.Time().Format(web.TimeLayout) }
 
 func csvDecimal(n int64, places int) string {
 	return strconv.FormatFloat(web.Decimal(n, places), 'f', -1, 64)
-}
-
-// csvText keeps a spreadsheet from reading a name as a formula, which starts with =, +, -
-// or @, also after a tab or a return.
-func csvText(s string) string {
-	if s != "" && strings.IndexByte("=+-@\t\r", s[0]) >= 0 {
-		return "'" + s
-	}
-	return s
 }

@@ -181,10 +181,11 @@ func AbsentDays(s *auth.Scope, roll Roll, day attendance.Day) (map[uint64]int, e
 			return nil, err
 		}
 		for d := day - 1; before.Has(d); d-- {
-			totals := Sum(attendance.Judge(facts, d, s.Now()))
-			if totals.Halves[attendance.Absent] == WholeDay {
+			var totals attendance.Totals
+			totals.Add(attendance.Judge(facts, d, s.Now()).Letters())
+			if totals[attendance.Absent] == attendance.WholeDay {
 				counts[m.ID]++
-			} else if totals.Halves[attendance.NoSchool] == 0 {
+			} else if totals[attendance.NoSchool] == 0 {
 				break
 			}
 		}

@@ -17,29 +17,44 @@ import (
 	"hadir/store"
 )
 
-const typeCSV = records.MediaCSV + "; charset=utf-8; header=present"
+const typeCSV = web.MediaCSV + "; charset=utf-8; header=present"
 
-// wantsCSV reports whether a request asks for CSV, in the header Accept or in the parameter
-// format, which a link can set.
-func wantsCSV(r *auth.Request, q *web.Query) bool {
-	switch q.Text("format") {
-	case "csv":
-		return true
-	case "json":
-		return false
-	case "":
-	default:
-		q.Wrong("format", invalid.Choice, "json, csv")
+// fileTypes has the content type of each format of files.
+var fileTypes = map[string]string{"csv": typeCSV, "xlsx": web.MediaXLSX}
+
+// fileFormat returns the one of some formats that a request asks for, or "" for JSON. It is in the header Accept, or in
+// the parameter format, which a link can set.
+func fileFormat(r *auth.Request, q *web.Query, formats ...string) string {
+	switch format := q.Text("format"); {
+	case slices.Contains(formats, format):
+		return format
+	case format == "json":
+		return ""
+	case format != "":
+		q.Wrong("format", invalid.Choice, "json, "+strings.Join(formats, ", "))
 	}
 	for accepted := range strings.SplitSeq(strings.Join(r.HTTP.Header.Values("Accept"), ","), ",") {
 		media, params, err := mime.ParseMediaType(accepted)
-		if err != nil || media != records.MediaCSV {
+		if weight, errWeight := strconv.ParseFloat(params["q"], 64); err != nil || (errWeight == nil && weight <= 0) {
 			continue
 		}
-		weight, err := strconv.ParseFloat(params["q"], 64)
-		return err != nil || weight > 0
+		for _, format := range formats {
+			if offered, _, _ := strings.Cut(fileTypes[format], ";"); offered == media {
+				return format
+			}
+		}
 	}
-	return false
+	return ""
+}
+
+// setFreshness describes the state from which a file was read.
+func setFreshness(r *auth.Request, fresh cluster.Freshness) {
+	r.Header().Set("X-Hadir-As-Of", fresh.AsOf.UTC().Format(web.TimeLayout))
+	r.Header().Set("X-Hadir-Stale", strconv.FormatBool(fresh.Stale))
+}
+
+func setFilename(r *auth.Request, name string) {
+	r.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
 }
 
 // sendCSV streams all records of a list. It holds one page in memory and reads each in its
@@ -61,11 +76,9 @@ func (a *API) sendCSV(r *auth.Request, l records.List, how cluster.Read) error {
 			panic(http.ErrAbortHandler)
 		}
 		if first {
-			h := r.Header()
-			h.Set("Content-Type", typeCSV)
-			h.Set("Content-Disposition", `attachment; filename="`+l.Filename()+`"`)
-			h.Set("X-Hadir-As-Of", fresh.AsOf.UTC().Format(web.TimeLayout))
-			h.Set("X-Hadir-Stale", strconv.FormatBool(fresh.Stale))
+			r.Header().Set("Content-Type", typeCSV)
+			setFilename(r, l.Filename())
+			setFreshness(r, fresh)
 			if !next.IsZero() { // otherwise this part is the whole file
 				if file, hit := a.results.get(r.Context(), key); hit {
 					sendFile(r, file)

@@ -24,6 +24,7 @@ import (
 
 const (
 	jobReport = "report"
+	jobRecap  = "recap"
 	// JobWebhook is a job that delivers an event again. RunJob does not run it.
 	JobWebhook = "webhook"
 
@@ -109,6 +110,16 @@ func (s reportSpec) list() records.List {
 	return l
 }
 
+// fileSpec is the spec of a job whose result is a file.
+type fileSpec interface {
+	send(r *auth.Request, file []byte) error
+}
+
+func (s reportSpec) send(r *auth.Request, file []byte) error {
+	setFilename(r, s.list().Filename())
+	return r.Send(http.StatusOK, typeCSV, file)
+}
+
 // readDay reads a day as text, or "".
 func readDay(in *web.Body, field string) string {
 	if day, ok := in.Day(field); ok {
@@ -162,7 +173,7 @@ func (a *API) postImport(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	file, err := r.ReadBody(roster.MediaXLSX, records.MediaCSV)
+	file, err := r.ReadBody(web.MediaXLSX, web.MediaCSV)
 	if err != nil {
 		return err
 	}
@@ -210,13 +221,15 @@ func (a *API) getJobResult(r *auth.Request) error {
 	if err != nil {
 		return operator.JobProblem(err)
 	}
-	var spec reportSpec
-	if err := json.Unmarshal(job.Spec, &spec); err != nil {
+	var spec fileSpec = new(reportSpec)
+	if job.Kind == jobRecap {
+		spec = new(recapSpec)
+	}
+	if err := json.Unmarshal(job.Spec, spec); err != nil {
 		return fmt.Errorf("job %s: cannot decode its spec: %w", id, err)
 	}
-	r.Header().Set("Content-Disposition", `attachment; filename="`+spec.list().Filename()+`"`)
 	r.Header().Set("X-Hadir-Seq", strconv.FormatUint(job.Seq, 10))
-	return r.Send(http.StatusOK, typeCSV, body)
+	return spec.send(r, body)
 }
 
 // permanent returns the error of a job that a retry cannot help.
@@ -224,7 +237,7 @@ func permanent(format string, args ...any) error {
 	return fmt.Errorf("%w: "+format, append([]any{jobs.ErrPermanent}, args...)...)
 }
 
-// RunJob implements jobs.Runner for reports and imports, with the rights that the owner has
+// RunJob implements jobs.Runner for reports, recaps and imports, with the rights that the owner has
 // now.
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	running := a.Live.StartJob(id, t.Owner)
@@ -239,6 +252,8 @@ func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 	switch t.Kind {
 	case jobReport:
 		return a.runReport(ctx, owner, t, running)
+	case jobRecap:
+		return a.runRecap(ctx, owner, t, running)
 	case roster.JobKind:
 		return a.Importer.Run(ctx, owner, t, running.At)
 	}

@@ -18,7 +18,7 @@ import (
 
 func (a *API) getAttendances(r *auth.Request) error {
 	q := r.FreshQuery(append(records.ListParams, "format")...)
-	l, how, asCSV := records.ReadList(q), q.Fresh(), wantsCSV(r, q)
+	l, how, asCSV := records.ReadList(q), q.Fresh(), fileFormat(r, q, "csv") != ""
 	for _, name := range []string{"limit", "cursor"} {
 		if asCSV && q.Text(name) != "" {
 			q.Wrong(name, invalid.Conflict, "format=csv")

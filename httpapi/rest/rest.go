@@ -15,6 +15,7 @@ import (
 	"hadir/httpapi/metrics"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/people"
+	"hadir/httpapi/recap"
 	"hadir/httpapi/records"
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
@@ -36,8 +37,9 @@ type Config struct {
 	Nodes    Nodes
 	Archive  Archive
 	Jobs     operator.Jobs
-	Cache    Cache              // nil if nodes share no results
-	Accounts []operator.Account // of a demo
+	Language func(name string) recap.Language // of files
+	Cache    Cache                            // nil if nodes share no results
+	Accounts []operator.Account               // of a demo
 
 	BackupKey    []byte
 	MetricsAllow []netip.Prefix
@@ -153,6 +155,8 @@ func (a *API) Routes() []auth.Route {
 		get("/journal", auth.Admins, a.getJournal),
 
 		get("/days", auth.SignedIn.About(auth.People), a.getDays),
+		get("/recap", auth.SignedIn.About(auth.People), a.getRecap),
+		post("/closings", auth.Admins, postClosing),
 		get("/schedules", auth.SignedIn, schedules.list),
 		post("/schedules", auth.Admins, schedules.post),
 		get("/schedules/{id}", auth.SignedIn, schedules.get),
@@ -231,6 +235,7 @@ func (a *API) Routes() []auth.Route {
 		post("/export/verify", auth.Admins, a.postExportVerify),
 
 		post("/reports", auth.Admins, a.postReport),
+		post("/reports/recap", auth.Admins, a.postRecapReport),
 		post("/imports", auth.Admins, a.postImport).WithBody(roster.MaxBytes),
 		get("/jobs", auth.Admins, a.getJobs),
 		get("/jobs/{job}", auth.Admins, a.getJob),

@@ -15,9 +15,6 @@ import (
 	"hadir/httpapi/web"
 )
 
-// MediaXLSX is the media type of an Excel workbook.
-const MediaXLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-
 // line is a line of a CSV file or a row of a sheet.
 type line struct {
 	sheet  string // "" unless the file has several

@@ -3,6 +3,7 @@ package web
 import (
 	"math"
 	"strconv"
+	"strings"
 	"time"
 
 	"hadir/attendance"
@@ -79,4 +80,19 @@ func Cursor(id uint64) string {
 		return ""
 	}
 	return strconv.FormatUint(id, 10)
+}
+
+// Media types of files.
+const (
+	MediaCSV  = "text/csv"
+	MediaXLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+)
+
+// CSVText keeps a spreadsheet from reading a name as a formula, which starts with =, +, -
+// or @, also after a tab or a return.
+func CSVText(s string) string {
+	if s != "" && strings.IndexByte("=+-@\t\r", s[0]) >= 0 {
+		return "'" + s
+	}
+	return s
 }

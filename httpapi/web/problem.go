@@ -65,6 +65,8 @@ const (
 	CodeNoMembers       Code = "no_members"
 	CodeNoPromotion     Code = "no_promotion"
 	CodeJobAway         Code = "job_unavailable"
+	CodeMonthClosed     Code = "month_closed"
+	CodeManyDays        Code = "too_many_days"
 )
 
 type meaning struct {
@@ -107,6 +109,8 @@ var meanings = map[Code]meaning{
 	CodeIncomplete:      {status: http.StatusConflict, title: "Not all nodes of the cluster can be reached"},
 	CodeNoSpace:         {status: http.StatusInsufficientStorage, title: "Not enough disk space"},
 	CodeNotNow:          {status: http.StatusConflict, title: "Not possible in the present state"},
+	CodeMonthClosed:     {status: http.StatusForbidden, title: "The month is closed"},
+	CodeManyDays:        {status: http.StatusUnprocessableEntity, title: "The recap is too large for a request"},
 	CodeWrongPassword:   {status: http.StatusForbidden, title: "The current password is wrong"},
 	CodePartlyDone:      {status: http.StatusServiceUnavailable, title: "Only a part was done", retry: time.Second},
 	CodeUnknownUser:     {status: http.StatusUnprocessableEntity, title: "The user does not exist"},

@@ -163,8 +163,12 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.schoolDay()
 	}
 	if level >= attendance.DeskLevel {
-		w.level = level
+		w.level = attendance.DeskLevel
 		w.desks()
+	}
+	if level >= attendance.RecapLevel {
+		w.level = level
+		w.closings()
 	}
 	return w.log
 }
@@ -630,4 +634,19 @@ func (w *writer) desks() {
 	params := attendance.DefaultParams()
 	params.Zone, params.NoRequests = berlin, true
 	w.mustDo(admin, "", attendance.SetParams{Params: params})
+}
+
+// closings covers the revisions of a month.
+func (w *writer) closings() {
+	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
+	today, _ := berlin.Day(w.now)
+	days := make([]attendance.Letters, today.Month().Len())
+	days[0], days[1] = attendance.Letters{attendance.NoSchool}, attendance.Letters{attendance.Present, attendance.Absent}
+	x := attendance.Closing{
+		GroupID: 1, Month: today.Month().Since, Revision: 1, Name: "X-1", Lines: []attendance.Line{{UserID: 3, Days: days}},
+	}
+	w.mustDo(admin, "closing", attendance.PutFact{Content: x})
+	w.mustReject(admin, "", attendance.PutFact{Content: x}, attendance.FactChanged)
+	x.Revision, x.Reason, x.Lines = 2, "pindah", nil
+	w.mustDo(admin, "", attendance.PutFact{Content: x})
 }

@@ -3,7 +3,6 @@ package export_test
 import (
 	"context"
 	"database/sql"
-	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -24,11 +23,11 @@ func TestQueriesOfTheDocsReturnTheExpectedRows(t *testing.T) {
 	must(t, err)
 	want := map[string]string{
 		"Today's list": "Ani 410 840|Budi 425 NULL|Citra 419 NULL|Dewi NULL NULL",
-		"Monthly recap per group": "X IPA 1 Ani 2 0|X IPA 1 Budi 2 1|X IPA 1 Citra 1 0|X IPA 1 Dewi 1 1|" +
-			"X IPA 2 Ani 2 0",
-		"Who was late":           "Budi 425 5",
+		"Monthly recap per group": "X IPA 1 Ani 2 0 0 0|X IPA 1 Budi 1 1 0 0|X IPA 1 Citra 1 0 1 0|X IPA 1 Dewi 0 1 0 1|" +
+			"X IPA 2 Ani 2 0 0 0",
+		"Who was late":           "Budi 1 5",
 		"Conflicts":              "11 Citra in n1 10 n1 2026-11-23 00:02:00.000",
-		"How fresh is this copy": "17 2026-11-24 00:20:00.000 0",
+		"How fresh is this copy": "20 2026-11-25 00:00:00.000 2026-11-24 0",
 	}
 	for _, kind := range kinds {
 		t.Run(string(kind), func(t *testing.T) {
@@ -45,6 +44,10 @@ func TestQueriesOfTheDocsReturnTheExpectedRows(t *testing.T) {
 				_, err := conn.ExecContext(t.Context(), `SET SESSION sql_mode = 'ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION'`)
 				must(t, err)
 			}
+			r.waitFor("the letters", func(report.Status) bool {
+				through, err := queryRows(t.Context(), conn, `SELECT through FROM hadir_days`)
+				return err == nil && through == "2026-11-24"
+			})
 			seen := 0
 			for _, m := range docQuery.FindAllStringSubmatch(string(text), -1) {
 				seen++
@@ -113,6 +116,15 @@ func smallSchool(t *testing.T) *exporttest.School {
 	checkIn(5, attendance.In)
 	clock(1, 7, 20)
 	late(3, 21) // checked in at 06:59
+	monday, _ := attendance.DefaultParams().Zone.Day(exporttest.Monday)
+	day := []attendance.Hours{attendance.NewHours(7*60, 14*60)}
+	day[0].Tolerance = 0
+	schedule := attendance.Schedule{Name: "Reguler", Versions: []attendance.Version{{Since: monday, Week: attendance.Week{day, day, day}}}}
+	tuesday := attendance.Dates{First: monday + 1, Last: monday + 1}
+	decide(attendance.PutFact{Content: schedule},
+		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: monday.Onwards()}},
+		attendance.PutFact{Content: attendance.Note{UserID: 4, Dates: tuesday, Code: attendance.Sick, State: attendance.Approved}})
+	clock(2, 7, 0)
 	decide(attendance.Audit{Action: "day.over"})
 	return s
 }
@@ -143,7 +155,7 @@ func queryRows(ctx context.Context, conn *sql.Conn, query string) (string, error
 			}
 			line = append(line, v.String)
 		}
-		lines = append(lines, fmt.Sprint(strings.Join(line, " ")))
+		lines = append(lines, strings.ReplaceAll(strings.Join(line, " "), "T00:00:00Z", ""))
 	}
 	return strings.Join(lines, "|"), rows.Err()
 }

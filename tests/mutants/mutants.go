@@ -424,6 +424,16 @@ var mutants = []mutant{
 		edits: []edit{{"httpapi/auth/duty.go", "days == s.dutyDay.Only()", "days.Has(s.dutyDay)"}},
 		pkgs:  []string{"./httpapi"}, run: "TestRightsOfEachDesk",
 	},
+	{
+		name: "revision-twice", breaks: "two requests store the same revision of a month",
+		edits: []edit{{"fsm/fact.go", "int(x.Revision) != len(earlier)+1", "int(x.Revision) > len(earlier)+1"}},
+		pkgs:  fsmTests, run: "TestRevisionsOfAMonthAreNumberedWithoutGaps",
+	},
+	{
+		name: "letters-keep-old-days", breaks: "attendance_days keeps the letters of the days from which a fact was moved",
+		edits: []edit{{"export/days.go", "typ == attendance.FactUpdated", "typ == attendance.FactDeleted"}},
+		pkgs:  []string{"./export"}, run: "TestLettersInSQLEqualThoseOfTheState",
+	},
 
 	// Members.
 	{

@@ -1,0 +1,103 @@
+package attendance
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"hadir/attendance/invalid"
+)
+
+// MonthLayout is the form of a month in the API.
+const MonthLayout = "2006-01"
+
+// Month returns the days of the month that has the day.
+func (d Day) Month() Period {
+	first := d - Day(d.Time().Day()-1)
+	return Period{first, UTCDay(MillisOf(first.Time().AddDate(0, 1, 0)))}
+}
+
+// ParseMonth returns the days of a month in MonthLayout.
+func ParseMonth(s string) (Period, bool) {
+	t, err := time.Parse(MonthLayout, s)
+	first := UTCDay(MillisOf(t))
+	return first.Month(), err == nil && first > 0
+}
+
+// MaxLines bounds the people of a closing, so that it fits in a command.
+const MaxLines = 100
+
+// Closing is one revision of a group's month: its letters as they were signed. It never changes, and no letter depends
+// on it. It has no names of people, so an erasure need not touch it.
+type Closing struct {
+	GroupID  uint64
+	Month    Day    // its first day
+	Revision uint32 // counted from 1
+	At       Millis // time of the decision; 0 in a command
+	Name     string // of the group
+	Reason   string
+	Lines    []Line // ascending by user
+}
+
+// Line has the letters of one person for consecutive days.
+type Line struct {
+	UserID uint64
+	Days   []Letters
+}
+
+// Fingerprint returns a hash of the group, the month and the lines that is short enough to compare on paper.
+func (x Closing) Fingerprint() string {
+	sum := sha256.Sum256(encode(x.canonSheet))
+	return fmt.Sprintf("%X-%X-%X-%X", sum[0:2], sum[2:4], sum[4:6], sum[6:8])
+}
+
+func (x Closing) check() error {
+	days := x.Days()
+	switch {
+	case x.GroupID == 0:
+		return invalid.New("group_id", invalid.Missing)
+	case len(x.Lines) > MaxLines:
+		return invalid.New("group_id", invalid.TooMany, MaxLines)
+	case x.Month != days.Since || x.Revision == 0 || x.At != 0:
+		return errors.New("a closing needs the first day of its month, a revision and no time")
+	}
+	var last uint64
+	for _, l := range x.Lines {
+		if l.UserID <= last || len(l.Days) != days.Len() || slices.ContainsFunc(l.Days, Letters.isInvalid) {
+			return fmt.Errorf("line of user %d is out of order or not valid", l.UserID)
+		}
+		last = l.UserID
+	}
+	return cmp.Or(CheckDay("month", x.Month), CheckName(x.Name), CheckText("reason", x.Reason, MaxName))
+}
+
+func (l Letters) isInvalid() bool { return max(l[0], l[1]) > NoSchool || (l[0] == 0 && l[1] != 0) }
+
+func (x Closing) canon(c codec) Content {
+	c.fields(&x.Revision, &x.At, &x.Name, &x.Reason)
+	x.canonSheet(c)
+	return x
+}
+
+func (x *Closing) canonSheet(c codec) {
+	c.fields(&x.GroupID, (*int32)(&x.Month))
+	items(c, &x.Lines, MaxGroupMembers, (*Line).canon)
+}
+
+// canon has one byte for a day, with the second session in the upper half.
+func (l *Line) canon(c codec) {
+	var packed []byte
+	for _, day := range l.Days {
+		packed = append(packed, byte(day[0]|day[1]<<4))
+	}
+	c.fields(&l.UserID, &packed)
+	if c.r == nil {
+		return
+	}
+	for _, b := range packed {
+		l.Days = append(l.Days, Letters{Code(b & 0xf), Code(b >> 4)})
+	}
+}

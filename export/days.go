@@ -1,0 +1,330 @@
+package export
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"maps"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/store"
+)
+
+// Bounds of one step of attendance_days.
+const (
+	maxDayEvents = 5_000 // events that are examined
+	maxDayUsers  = 10    // users whose days are all judged again
+	maxDayRows   = 8_000 // users times days of the sweep
+)
+
+// daysCursor is the row of hadir_days: the days up to through reflect all events up to seq.
+type daysCursor struct {
+	history
+	seq     uint64
+	dropped uint64 // store.Retention.Dropped
+	through attendance.Day
+}
+
+// dayKey is the primary key of attendance_days.
+type dayKey struct {
+	day     attendance.Day
+	user    uint64
+	session int
+}
+
+// letter is the rest of a row.
+type letter struct {
+	code string
+	late attendance.Minute
+}
+
+// dayRange has the rows that a part of attendance_days should have.
+type dayRange struct {
+	user uint64 // 0 for all
+	days attendance.Period
+	rows map[dayKey]letter
+}
+
+// daysStep is the content of one transaction.
+type daysStep struct {
+	next   daysCursor
+	asOf   uint64 // newest event of the state that was judged
+	ranges []dayRange
+	// unfinished has rows after the clock was set back, or if a session ends later now.
+	unfinished attendance.Period
+}
+
+// exportDays does one step of attendance_days. An idle step writes nothing.
+func (r *runner) exportDays(ctx context.Context, term uint64) (err error) {
+	if r.days == nil {
+		if r.days, err = readDaysCursor(ctx, r.db); err != nil {
+			return err
+		}
+	}
+	var step daysStep
+	if _, err := r.cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		if historyOf(tx.Meta()) != r.pos.history {
+			return errMoved
+		}
+		step, err = planDays(tx, *r.days)
+		return err
+	}); err != nil {
+		return err
+	}
+	if len(step.ranges) > 0 || step.next.through != r.days.through || step.next.seq/maxDayEvents != r.days.seq/maxDayEvents {
+		err = inTransaction(ctx, r.db, func(tx *sql.Tx) error {
+			if err := advance(ctx, tx, *r.pos, *r.pos, term, &chunk{}); err != nil {
+				return err
+			}
+			return r.writeDays(ctx, tx, step)
+		})
+	}
+	r.days = &step.next // after an error, attach discards it
+	return err
+}
+
+// readDaysCursor returns the cursor, which is zero for a new table.
+func readDaysCursor(ctx context.Context, q querier) (*daysCursor, error) {
+	var c daysCursor
+	const query = `SELECT cluster, epoch, seq, dropped, through FROM hadir_days WHERE id = 1`
+	err := q.QueryRowContext(ctx, query).Scan(&c.cluster, &c.epoch, &c.seq, &c.dropped, (*dayColumn)(&c.through))
+	if errors.Is(err, sql.ErrNoRows) {
+		return &c, nil
+	}
+	return &c, err
+}
+
+// dayColumn scans a DATE.
+type dayColumn attendance.Day
+
+// Scan implements sql.Scanner.
+func (d *dayColumn) Scan(value any) error {
+	day, err := attendance.ParseDay(canonical(date, value))
+	*d = dayColumn(day)
+	return err
+}
+
+// planDays returns the step after a cursor: it examines new events, and then continues the sweep over finished days.
+func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
+	m := tx.Meta()
+	cal, err := readCalendar(tx)
+	if err != nil {
+		return step, err
+	}
+	if c.history != historyOf(m) || c.dropped != tx.Retention().Dropped || c.seq+1 < m.FirstSeq || c.seq > m.Seq {
+		c = daysCursor{history: historyOf(m), seq: m.Seq, dropped: tx.Retention().Dropped}
+	}
+	users, err := c.examine(tx, cal)
+	if err != nil {
+		return step, err
+	}
+	last := cal.lastFinished(m.Clock)
+	c.through = min(c.through, last)
+	for _, user := range users {
+		step.ranges = append(step.ranges, dayRange{user: user, days: attendance.Period{Since: cal.first, Until: c.through + 1}})
+	}
+	if skipped := min(cal.first-1, last); c.through < skipped { // without letters, but perhaps with old rows
+		step.ranges = append(step.ranges, dayRange{days: attendance.Period{Since: c.through, Until: skipped + 1}})
+		c.through = skipped
+	}
+	if c.through < last {
+		until := min(c.through+attendance.Day(max(1, maxDayRows/m.NextUser)), last) + 1
+		step.ranges = append(step.ranges, dayRange{days: attendance.Period{Since: c.through + 1, Until: until}})
+		c.through = until - 1
+	}
+	step.next, step.asOf, step.unfinished = c, m.Seq, (last + 1).Onwards()
+	finished := attendance.Period{Since: cal.first, Until: last + 1}
+	for i, part := range step.ranges {
+		if step.ranges[i].rows, err = judgeDays(tx, part.user, part.days.Within(finished)); err != nil {
+			return step, err
+		}
+	}
+	return step, nil
+}
+
+// examine moves the cursor over new events. It lowers through to before the days that they may have changed for anyone,
+// and returns the users whose own facts have changed.
+func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (users []uint64, err error) {
+	events, err := readEvents(tx, c.seq, maxDayEvents)
+	for _, e := range events {
+		user, since := cal.firstChange(e)
+		switch {
+		case since > c.through:
+		case user == 0:
+			c.through = max(0, since-1)
+		case len(users) == maxDayUsers:
+			return users, nil
+		default:
+			users = attendance.Union(users, []uint64{user})
+		}
+		c.seq = e.Seq
+	}
+	return users, err
+}
+
+// calendar bounds the days that have letters.
+type calendar struct {
+	zone   attendance.Zone
+	first  attendance.Day    // Forever if there is no session
+	latest attendance.Minute // end of any session
+}
+
+func readCalendar(tx *store.ReadTx) (calendar, error) {
+	cal := calendar{zone: tx.Params().Zone, first: attendance.Forever}
+	add := func(since attendance.Day, sessions []attendance.Hours) {
+		for _, h := range sessions {
+			cal.first = min(cal.first, since)
+			cal.latest = max(cal.latest, h.End)
+		}
+	}
+	site, err := tx.FactsAbout(0, attendance.Always())
+	for _, f := range site {
+		switch c := f.Content.(type) {
+		case attendance.SpecialDay:
+			add(c.First, c.Sessions)
+		case attendance.Schedule:
+			for _, v := range c.Versions {
+				add(v.Since, slices.Concat(v.Week[:]...))
+			}
+		}
+	}
+	// A school year is deleted a week after it is due. The bound keeps a schedule since 1970 from taking hours.
+	today, _ := cal.zone.Day(tx.Meta().Clock)
+	cal.first = max(cal.first, tx.Params().FirstKeptDay(today)-attendance.MaxDates)
+	return cal, err
+}
+
+// lastFinished returns the last day for which no arrival after a time counts.
+func (cal calendar) lastFinished(at attendance.Millis) attendance.Day {
+	day, minute := cal.zone.Day(at)
+	if attendance.DayMinutes+attendance.Minute(minute) <= cal.latest {
+		day--
+	}
+	return max(0, day-1)
+}
+
+// firstChange returns the first day whose letters an event may change, or Forever. user is 0 unless they are those of
+// one person. A session that reaches into the next day depends on that day, too.
+func (cal calendar) firstChange(e attendance.Event) (user uint64, since attendance.Day) {
+	switch d := e.Detail.(type) {
+	case attendance.Tap:
+		if e.Type == attendance.TapRejected || (e.Type == attendance.TapReview && d.Reason != attendance.OfflineClaim) {
+			break // no letter depends on it, and a client may choose its time
+		}
+		if d.Winner != 0 {
+			d.At = min(d.At, d.FirstSeenAt)
+		}
+		return 0, cal.lastFinished(d.At) + 1
+	case attendance.Fact:
+		return changeOfFact(e.Type, d)
+	case attendance.MembershipChange:
+		return 0, d.Since - 1
+	case attendance.Promotion:
+		return 0, d.On - 1
+	case attendance.UserChange, attendance.GroupChange:
+		if e.Type != attendance.GroupDeleted {
+			return 0, cal.lastFinished(e.At)
+		}
+		return 0, 0
+	case attendance.ParamsChange, attendance.ClockChange:
+		return 0, 0
+	}
+	return 0, attendance.Forever
+}
+
+// changeOfFact is firstChange for a fact. An update has only the new days, and the old ones may be any.
+func changeOfFact(typ attendance.EventType, f attendance.Fact) (user uint64, since attendance.Day) {
+	switch f.Kind() {
+	case attendance.DutyFact, attendance.RollCallFact, attendance.ClosingFact:
+		return 0, attendance.Forever
+	case attendance.NoteFact, attendance.CorrectionFact:
+		user = f.Subject() // the API keeps it in an update
+	}
+	if typ == attendance.FactUpdated {
+		return user, 0
+	}
+	return user, f.Days().Since - 1
+}
+
+// judgeDays returns the rows of a user, or of all users for 0.
+func judgeDays(tx *store.ReadTx, user uint64, days attendance.Period) (map[dayKey]letter, error) {
+	rows, m := make(map[dayKey]letter), tx.Meta()
+	if days.IsEmpty() {
+		return rows, nil
+	}
+	register, err := tx.Register(days)
+	if err != nil {
+		return nil, err
+	}
+	first, last := user, user
+	if user == 0 {
+		first, last = 1, m.NextUser-1
+	}
+	for id := first; id <= last; id++ {
+		_, facts, err := register.Read(id)
+		if err != nil {
+			return nil, err
+		}
+		for day := days.Since; day < days.Until; day++ {
+			for i, mark := range attendance.Judge(facts, day, m.Clock).Marks {
+				if mark.Code != attendance.NoSchool {
+					rows[dayKey{day, id, i + 1}] = letter{mark.Code.String(), mark.Late}
+				}
+			}
+		}
+	}
+	return rows, nil
+}
+
+func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step daysStep) error {
+	for _, part := range append(step.ranges, dayRange{days: step.unfinished}) {
+		if err := w.writeRange(ctx, tx, part, step.asOf); err != nil {
+			return err
+		}
+	}
+	c := step.next
+	row := []any{int64(1), c.cluster, int64(c.epoch), int64(c.seq), int64(c.dropped), sqlDate(c.through)}
+	return w.upsertRows(ctx, tx, daysCursorTable, [][]any{row})
+}
+
+// writeRange writes only the rows that differ, so as_of_seq shows when a letter last changed.
+func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf uint64) error {
+	where, args := ` WHERE date BETWEEN ? AND ?`, []any{sqlDate(part.days.Since), sqlDate(part.days.Until - 1)}
+	if part.user != 0 {
+		where, args = where+` AND user_id = ?`, append(args, int64(part.user))
+	}
+	if len(part.rows) == 0 {
+		_, err := tx.ExecContext(ctx, `DELETE FROM attendance_days`+where, args...)
+		return err
+	}
+	type stored struct {
+		dayKey
+		letter
+	}
+	columns := func(s *stored) []any { return []any{(*dayColumn)(&s.day), &s.user, &s.session, &s.code, &s.late} }
+	changed := maps.Clone(part.rows)
+	var gone []dayKey
+	for s, err := range queryRows(ctx, tx, columns, `SELECT date, user_id, session, code, late_minutes FROM attendance_days`+where, args...) {
+		switch want, ok := changed[s.dayKey]; {
+		case err != nil:
+			return err
+		case !ok:
+			gone = append(gone, s.dayKey)
+		case want == s.letter:
+			delete(changed, s.dayKey)
+		}
+	}
+	for _, k := range gone {
+		const del = `DELETE FROM attendance_days WHERE date = ? AND user_id = ? AND session = ?`
+		if _, err := tx.ExecContext(ctx, del, sqlDate(k.day), int64(k.user), int64(k.session)); err != nil {
+			return err
+		}
+	}
+	var rows [][]any
+	for k, l := range changed {
+		rows = append(rows, []any{int64(k.user), sqlDate(k.day), int64(k.session), l.code, int64(l.late), int64(asOf)})
+	}
+	return w.upsertRows(ctx, tx, daysTable, rows)
+}

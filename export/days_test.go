@@ -1,0 +1,193 @@
+package export
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/export/report"
+	"hadir/store"
+)
+
+// monday is the day of exporttest.Monday.
+const monday attendance.Day = 20_780
+
+func everyDay(since attendance.Day, sessions ...attendance.Hours) attendance.Schedule {
+	week := attendance.Week(slices.Repeat([][]attendance.Hours{sessions}, 7))
+	return attendance.Schedule{Name: "A", Versions: []attendance.Version{{Since: since, Week: week}}}
+}
+
+// newClass returns a runner for three pupils who have school on each day.
+func newClass(t *testing.T) *testRunner {
+	r := newTestRunner(t, newSchool(t, 0))
+	pupil := attendance.PutUser{Name: "Siswa", Role: attendance.Student, Active: new(true)}
+	r.do(pupil, pupil, pupil, attendance.PutGroup{Name: "X", Kind: attendance.Class, AddMembers: []uint64{1, 2, 3}},
+		attendance.PutGroup{Name: "Y", Kind: attendance.Class}, attendance.PutFact{Content: everyDay(monday, attendance.NewHours(7*60, 14*60))},
+		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: monday.Onwards()}})
+	return r
+}
+
+func (r *testRunner) do(bodies ...attendance.Body) {
+	r.t.Helper()
+	_, err := r.school.Do(bodies...)
+	must(r.t, err)
+}
+
+func (r *testRunner) read(f func(*store.ReadTx) error) {
+	r.t.Helper()
+	_, err := r.school.Read(context.Background(), cluster.Read{}, f)
+	must(r.t, err)
+}
+
+// letters exports until a step has nothing to do, and returns the rows of attendance_days.
+func (r *testRunner) letters(columns string) (rows []string) {
+	r.t.Helper()
+	var before daysCursor
+	for range 100 {
+		r.stepUntil(report.Running, "")
+		if *r.days == before {
+			break
+		}
+		before = *r.days
+	}
+	r.sql(func(db *sql.DB) {
+		query := `SELECT concat_ws(' ', ` + columns + `) FROM attendance_days ORDER BY date, user_id, session`
+		for row, err := range queryRows(context.Background(), db, func(s *string) []any { return []any{s} }, query) {
+			must(r.t, err)
+			rows = append(rows, row)
+		}
+	})
+	return rows
+}
+
+func TestLaterFactRewritesOnlyItsRowsOfFinishedDays(t *testing.T) {
+	r := newClass(t)
+	want := func(rows ...string) {
+		t.Helper()
+		if got := r.letters("date, user_id, code, late_minutes, as_of_seq"); !slices.Equal(got, rows) {
+			t.Errorf("rows %q, want %q", got, rows)
+		}
+	}
+	r.school.Advance(85 * time.Minute)
+	r.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	want()
+	r.school.Advance(17 * time.Hour)
+	r.do(attendance.BeginDay{})
+	want("2026-11-23 1 late 25 8", "2026-11-23 2 absent 0 8", "2026-11-23 3 absent 0 8")
+	dates := attendance.Dates{First: monday, Last: monday + 1}
+	r.do(attendance.PutFact{Content: attendance.Note{UserID: 2, Dates: dates, Code: attendance.Sick, State: attendance.Approved}})
+	want("2026-11-23 1 late 25 8", "2026-11-23 2 sick 0 9", "2026-11-23 3 absent 0 8")
+
+	r.exec(`UPDATE attendance_days SET code = 'present' WHERE user_id = 3`)
+	_, err := r.reset(t.Context(), report.ResetEmpty)
+	must(t, err)
+	r.checkedAt = time.Time{}
+	want("2026-11-23 1 late 25 8", "2026-11-23 2 sick 0 9", "2026-11-23 3 absent 0 9")
+	r.do(attendance.PutFact{Content: attendance.SpecialDay{Name: "Libur", Dates: dates}})
+	want()
+}
+
+// anyChange returns a command that may change letters of the past.
+func anyChange(t *rapid.T, r *testRunner) attendance.Body {
+	now := r.school.Now()
+	today, _ := attendance.DefaultParams().Zone.Day(now)
+	user, group := rapid.Uint64Range(1, 3).Draw(t, "user"), rapid.Uint64Range(1, 2).Draw(t, "group")
+	day := attendance.Day(rapid.Int32Range(int32(monday-2), int32(today+1)).Draw(t, "day"))
+	age := attendance.Millis(rapid.Int64Range(0, 60).Draw(t, "hours")) * 3_600_000
+	sessions := rapid.SampledFrom([][]attendance.Hours{
+		nil, {attendance.NewHours(30, 5*60)}, {attendance.NewHours(18*60, 31*60)},
+		{attendance.NewHours(7*60, 12*60), attendance.NewHours(13*60, 17*60)},
+	}).Draw(t, "sessions")
+	dates := attendance.Dates{First: day, Last: day}
+	fact := attendance.PutFact{Content: rapid.SampledFrom([]attendance.Content{
+		attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Approved},
+		attendance.Correction{UserID: user, Day: day, Session: 1, Code: attendance.OnDuty, Reason: "x"},
+		attendance.SpecialDay{Name: "A", Dates: dates, Sessions: sessions}, everyDay(day, sessions...),
+		attendance.Assignment{ScheduleID: group, UserID: user, Period: day.Only()},
+	}).Draw(t, "fact")}
+	update, review := fact, uint64(1)
+	r.read(func(tx *store.ReadTx) error {
+		old, _ := tx.Fact(fact.Kind(), 1) // without one, the command is refused
+		update.ID, update.Seq = 1, old.Seq
+		if old.Content != nil && old.Subject() != fact.Subject() && old.Kind() != attendance.AssignmentFact {
+			update.Content = old.Content
+		}
+		review = append(tx.Open(0, 1), review)[0]
+		return nil
+	})
+	params := attendance.DefaultParams()
+	params.Zone.Changes[0].OffsetS += int32(group) * 3600
+	return rapid.SampledFrom([]attendance.Body{
+		fact, update, attendance.DeleteFact{Kind: fact.Kind(), ID: 1, Seq: update.Seq}, attendance.CheckIn{UserID: user, Kind: attendance.In},
+		attendance.CheckIn{UserID: user, Kind: attendance.In, Recorded: true, Age: age},
+		attendance.CheckIn{UserID: user, Kind: attendance.In, Offline: true, ClientTime: now - age}, attendance.Resolve{Seq: review, Accept: group == 1},
+		attendance.Join{GroupID: group, Users: []uint64{user}, Period: attendance.Period{Since: day, Until: day + attendance.Day(user-1)}},
+		attendance.Promote{From: group, On: day}, attendance.UndoPromotion{From: group}, attendance.DeleteGroup{GroupID: group},
+		attendance.PutGroup{GroupID: group, RemoveMembers: []uint64{user}}, attendance.PutUser{UserID: user, Active: new(group == 1)},
+		attendance.SetParams{Params: params}, attendance.SetClock{Clock: now - age},
+	}).Draw(t, "command")
+}
+
+func TestLettersInSQLEqualThoseOfTheState(t *testing.T) {
+	for seed := range 25 {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			r := newClass(t)
+			changes := rapid.Custom(func(t *rapid.T) attendance.Body { return anyChange(t, r) })
+			for i := range 25 {
+				r.school.Advance(time.Duration((seed+i*i)%14) * time.Hour)
+				change := changes.Example(seed*100 + i)
+				r.do(change)
+				if i%5 == 4 {
+					r.close() // another leader continues with the stored cursor
+				}
+				if diff := cmp.Diff(r.judged(), r.letters("date, user_id, session, code, late_minutes")); diff != "" {
+					t.Fatalf("after change %d, %T %+[2]v:\n%s", i, change, diff)
+				}
+			}
+		})
+	}
+}
+
+// judged returns the letters of all finished days.
+func (r *testRunner) judged() (rows []string) {
+	r.read(func(tx *store.ReadTx) error {
+		cal, err := readCalendar(tx)
+		must(r.t, err)
+		all, err := judgeDays(tx, 0, attendance.Period{Since: monday - 9, Until: cal.lastFinished(tx.Meta().Clock) + 1})
+		for k, l := range all {
+			if l.code == attendance.NotYet.String() {
+				r.t.Errorf("%v is not finished", k)
+			}
+			rows = append(rows, fmt.Sprintf("%s %d %d %s %d", k.day, k.user, k.session, l.code, l.late))
+		}
+		return err
+	})
+	slices.Sort(rows)
+	return rows
+}
+
+func TestDeletedSchoolYearLeavesNoLetters(t *testing.T) {
+	r := newClass(t)
+	params := attendance.DefaultParams()
+	params.KeepYears, params.ExportMargin = 1, 0
+	r.do(attendance.SetParams{Params: params}, attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	r.school.Advance(600 * 24 * time.Hour)
+	r.do(attendance.Audit{Action: "later"}, attendance.Prune{})
+	if first := r.letters("date")[0]; first != monday.String() {
+		t.Fatalf("first day %s before the deletion", first)
+	}
+	r.school.Advance(10 * 24 * time.Hour)
+	r.do(slices.Repeat([]attendance.Body{attendance.Prune{}}, 5)...)
+	if first := r.letters("date")[0]; first != "2027-07-01" {
+		t.Errorf("first day %s after the deletion", first)
+	}
+}

@@ -1,0 +1,204 @@
+package pages
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/recap"
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+const recapPath = "/recap"
+
+// Language returns the words of files in the language with a tag.
+func Language(tag string) recap.Language {
+	lang, _ := ui.ParseLang(tag)
+	return lang
+}
+
+// paramsOf returns the pairs of parameters that make a selection, and some more.
+func paramsOf(sel recap.Selection, more ...string) []string {
+	more = append(more, "group_id", web.Cursor(sel.GroupID), "revision", web.Cursor(uint64(sel.Revision)))
+	if sel.View == recap.Days {
+		return append(more, "month", sel.Days.Since.Time().Format(attendance.MonthLayout))
+	}
+	return append(more, "view", string(sel.View), "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
+}
+
+func recapOf(sel recap.Selection, more ...string) string {
+	return address(recapPath, paramsOf(sel, more...)...)
+}
+
+// showRecap shows a single sheet, or a list of several. The parameter all shows all sheets, for printing.
+func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
+	q := query(r, recap.Params("all")...)
+	d, all := ui.Recap{Inputs: in}, q.Flag("all")
+	d.Form.Done = q.Text("did")
+	var sel recap.Selection
+	var sheets []recap.Sheet
+	var zone site
+	fresh, err := r.Read(latest(r, q), func(tx *auth.Scope) (err error) {
+		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
+		if len(tx.OwnGroups()) > 1 || tx.ToView(sel.Days).Everyone() {
+			d.Index = indexOf(sel, all)
+		}
+		linkPeriods(sel, tx.Today(), &d)
+		if err = q.Done(); err == nil {
+			sheets, err = recap.Read(r.Context(), tx, sel)
+		}
+		return err
+	})
+	if sel.View != recap.Days {
+		d.Values = url.Values{
+			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())}, "to": {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
+		}
+	}
+	if web.IsCode(err, web.CodeInvalidQuery) || web.IsCode(err, web.CodeManyDays) {
+		return retry(r, "", err, func(f ui.Form, status int) error {
+			d.Form = f
+			return s.screen(r, status, "recap", d)
+		})
+	}
+	if err != nil {
+		return err
+	}
+	d.Stale, d.Now = fresh.Stale, zone.local(attendance.MillisOf(r.Began))
+	d.AsOf = fresh.AsOf.In(d.Now.Location())
+	lang := langOf(r)
+	file := func(f recap.Format) string {
+		return address(web.Prefix+recapPath, paramsOf(sel, "format", string(f), "lang", string(lang), "min_index", web.Cursor(fresh.Index))...)
+	}
+	d.XLSX, d.CSV, d.All = file(recap.XLSX), file(recap.CSV), recapOf(sel, "all", "true")
+	for _, sheet := range sheets {
+		if all || len(sheets) == 1 {
+			d.Sheets = append(d.Sheets, uiSheet(sheet, lang))
+		} else {
+			d.List = append(d.List, uiSummary(sheet, lang))
+		}
+	}
+	if len(sheets) == 1 {
+		linkRevisions(sheets[0], sel.Revision != 0, zone, &d)
+	}
+	if r.Kind() == auth.Admin && sel.View == recap.Days {
+		d.Close = uiClose(sel, sheets)
+	}
+	return s.screen(r, status, "recap", d)
+}
+
+// indexOf returns the URL of the list of all groups, or "" on that page.
+func indexOf(sel recap.Selection, all bool) string {
+	if sel.GroupID == 0 && !all {
+		return ""
+	}
+	return recapOf(recap.Selection{Days: sel.Days, View: sel.View})
+}
+
+// linkPeriods links the other views and the adjacent months.
+func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
+	link := func(view recap.View, days attendance.Period) string {
+		return recapOf(recap.Selection{GroupID: sel.GroupID, Days: days, View: view})
+	}
+	month, semester := min(max(today, sel.Days.Since), sel.Days.Until-1).Month(), sel.Days
+	if sel.View == recap.Days {
+		semester = recap.Semester(sel.Days.Since)
+	}
+	d.View, d.GroupID, d.Month = string(sel.View), sel.GroupID, month.Since.Time()
+	d.Previous, d.Next = link(recap.Days, (month.Since-1).Month()), link(recap.Days, month.Until.Month())
+	d.Views = []ui.Link{
+		{Name: string(recap.Days), Href: link(recap.Days, month)}, {Name: string(recap.Totals), Href: link(recap.Totals, semester)},
+		{Name: string(recap.ReportCard), Href: link(recap.ReportCard, semester)},
+	}
+}
+
+func linkRevisions(s recap.Sheet, selected bool, zone site, d *ui.Recap) {
+	sel := s.Selection
+	for _, x := range slices.Backward(s.Revisions) {
+		sel.Revision = x.Revision
+		d.Revisions = append(d.Revisions, ui.Revision{
+			Number: x.Revision, Href: recapOf(sel), Fingerprint: x.Fingerprint(), Reason: x.Reason, At: zone.local(x.At),
+			Current: x.Revision == s.Revision,
+		})
+	}
+	if selected {
+		sel.Revision = 0
+		d.Present = recapOf(sel)
+	}
+}
+
+func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
+	return ui.SheetSummary{
+		Link: ui.Link{Name: s.Name, Href: recapOf(recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View})}, People: len(s.Rows),
+		Absences: lang.Decimal(s.Totals.Absences().Days()), Percent: s.Totals.Rate(100), Revisions: len(s.Revisions), Changed: s.HasChanged(),
+	}
+}
+
+// uiSheet returns the table of a sheet. A name links to the person's month.
+func uiSheet(s recap.Sheet, lang ui.Lang) ui.Sheet {
+	t := s.Table(lang)
+	out := ui.Sheet{Title: t.Title, Name: t.Name, Period: t.Period, School: t.School, Status: t.Status, Notes: t.Notes}
+	for _, c := range t.Columns {
+		out.Columns = append(out.Columns, ui.Column(c))
+	}
+	for _, signature := range t.Signatures {
+		out.Signatures = append(out.Signatures, ui.Signature(signature))
+	}
+	cells := func(row []recap.Cell, href string) (cells []ui.Cell) {
+		for i, c := range row {
+			cell := ui.Cell{Text: c.Text, Class: cmp.Or(c.Code.String(), t.Columns[i].Kind), Changed: c.Changed}
+			if c.IsSplit {
+				cell.Class += " two"
+			}
+			if cell.Class == "name" {
+				cell.Href = href
+			}
+			out.HasChanges = out.HasChanges || c.Changed
+			cells = append(cells, cell)
+		}
+		return cells
+	}
+	for i, row := range t.Rows {
+		out.Rows = append(out.Rows, cells(row, dayOf(s.Rows[i].ID, s.Days.Since)))
+	}
+	out.Foot = cells(t.Foot, "")
+	return out
+}
+
+func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {
+	for _, s := range sheets {
+		if s.IsTooLong() {
+			c.MaxPeople = attendance.MaxLines
+		}
+		if s.NeedsClosing() {
+			c.Action = recapOf(sel)
+			c.Unfinished, c.NeedsReason = c.Unfinished || s.IsUnfinished(), c.NeedsReason || s.HasChanged()
+		}
+	}
+	if c.Unfinished {
+		c.Action = ""
+	}
+	return c
+}
+
+// closeMonth closes the month in the query.
+func (s *Site) closeMonth(r *auth.Request) error {
+	in, err := parseForm(r)
+	if err != nil {
+		return err
+	}
+	q := query(r, "group_id", "month")
+	sel := recap.ReadSelection(q, 0)
+	if err := q.Done(); err != nil {
+		return err
+	}
+	if _, err = recap.Close(r.Context(), r.Caller, sel, in.text("reason")); err == nil {
+		return r.Redirect(recapOf(sel, "did", "closed", "min_index", strconv.FormatUint(r.Trace().Index, 10)))
+	}
+	return retry(r, in.key, err, func(f ui.Form, status int) error {
+		return s.showRecap(r, status, ui.Inputs{Form: f, Values: in.values})
+	})
+}

@@ -1,0 +1,18 @@
+// Package recap sums up the letters of groups over a month or a semester, and closes months.
+//
+// [Read] returns a [Sheet] for each group. [Sheet.Table] lays it out, and screen, print, XLSX and CSV show the cells of
+// that one table.
+//
+// # Invariants
+//
+//   - A day is on the sheet of a group if the person was a member on that day. A report card has all days of a person.
+//   - A sheet is computed from the facts, also for a closed month. It carries a revision only if its letters equal the
+//     stored ones, so a printed revision and fingerprint always belong to stored letters.
+//   - Revisions never change. Closing a month whose letters are unchanged stores nothing, so it may be repeated.
+//
+// # Trade-offs
+//
+//   - A note or a correction and its revision are two commands. If the second is lost, the sheet shows that it differs
+//     from its last revision. So it does after other late changes, such as a holiday or a check-in from a device.
+//   - The API refuses changes of closed days, not the state machine. One that races with the closing has the same result.
+package recap

@@ -1,0 +1,205 @@
+package recap
+
+import (
+	"bytes"
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+
+	"hadir/attendance"
+	"hadir/httpapi/web"
+)
+
+// Format is the type of a file.
+type Format string
+
+// The formats.
+const (
+	CSV  Format = "csv"
+	XLSX Format = "xlsx"
+)
+
+// File returns the sheets of a selection as a file.
+func File(f Format, sel Selection, sheets []Sheet, l Language) ([]byte, error) {
+	if len(sheets) == 0 { // a file has at least its header
+		sel.Revision = 0
+		sheets = []Sheet{{Selection: sel}}
+	}
+	if f == CSV {
+		return encodeCSV(sheets, l)
+	}
+	return encodeXLSX(sheets, l)
+}
+
+// encodeCSV returns one table without totals. Further columns have the group and, for a month, its revision.
+func encodeCSV(sheets []Sheet, l Language) ([]byte, error) {
+	var lines [][]string
+	for _, s := range sheets {
+		t := s.Table(l)
+		labels, values := []string{l.Text("sheet.column.group")}, []string{web.CSVText(s.Name)}
+		if s.View == Days {
+			labels, values = append(labels, l.Text("sheet.column.revision"), l.Text("sheet.column.fingerprint")), append(values, "", "")
+		}
+		if x, ok := s.Closing(); ok {
+			values[1], values[2] = fmt.Sprint(x.Revision), x.Fingerprint()
+		}
+		if lines == nil {
+			lines = append(lines, append(csvLine(t.head()), labels...))
+		}
+		for _, row := range t.Rows {
+			lines = append(lines, append(csvLine(row), values...))
+		}
+	}
+	var b bytes.Buffer
+	w := csv.NewWriter(&b)
+	w.UseCRLF = true
+	err := w.WriteAll(lines)
+	return b.Bytes(), err
+}
+
+// csvLine returns the cells with a decimal point in each language.
+func csvLine(cells []Cell) (line []string) {
+	for _, c := range cells {
+		if c.IsNumber {
+			c.Text = strconv.FormatFloat(c.Number, 'f', -1, 64)
+		}
+		line = append(line, web.CSVText(c.Text))
+	}
+	return line
+}
+
+func (t Table) head() (cells []Cell) {
+	for _, c := range t.Columns {
+		cells = append(cells, Cell{Text: c.Label})
+	}
+	return cells
+}
+
+// workbook writes tables as worksheets.
+type workbook struct {
+	*excelize.File
+	title, head, text, centred, hatched int // styles
+}
+
+func encodeXLSX(sheets []Sheet, l Language) (file []byte, err error) {
+	w := workbook{File: excelize.NewFile()}
+	defer func() { err = errors.Join(err, w.Close()) }()
+	if err := w.addStyles(); err != nil {
+		return nil, err
+	}
+	taken := make(map[string]bool)
+	for i, s := range sheets {
+		name := worksheetName(s, taken)
+		if i == 0 {
+			err = w.SetSheetName(w.GetSheetName(0), name)
+		} else {
+			_, err = w.NewSheet(name)
+		}
+		if err := errors.Join(err, w.write(name, s.Table(l))); err != nil {
+			return nil, fmt.Errorf("cannot write worksheet of group %d: %w", s.GroupID, err)
+		}
+	}
+	b, err := w.WriteToBuffer()
+	return b.Bytes(), err
+}
+
+func (w *workbook) addStyles() (err error) {
+	add := func(s excelize.Style) int {
+		id, errStyle := w.NewStyle(&s)
+		err = errors.Join(err, errStyle)
+		return id
+	}
+	var box []excelize.Border
+	for _, side := range []string{"left", "right", "top", "bottom"} {
+		box = append(box, excelize.Border{Type: side, Color: "808080", Style: 1})
+	}
+	const textFormat, lightUp = 49, 14 // keeps the zeros of a number that is edited; a pattern of thin diagonals
+	bold, centre := &excelize.Font{Bold: true}, &excelize.Alignment{Horizontal: "center"}
+	w.title = add(excelize.Style{Font: bold})
+	w.head = add(excelize.Style{Border: box, Font: bold, Alignment: centre})
+	w.text = add(excelize.Style{Border: box, NumFmt: textFormat})
+	w.centred = add(excelize.Style{Border: box, Alignment: centre})
+	w.hatched = add(excelize.Style{Border: box, Fill: excelize.Fill{Type: "pattern", Pattern: lightUp, Color: []string{"808080"}}})
+	return err
+}
+
+// worksheetName returns a name that Excel permits, and adds it to taken, in lower case.
+func worksheetName(s Sheet, taken map[string]bool) string {
+	const maxBytes = 20 // of 31 characters; the rest is for an id
+	name := strings.Map(func(r rune) rune {
+		if strings.ContainsRune(`:\/?*[]'#`, r) {
+			return '-'
+		}
+		return r
+	}, s.Name)
+	if name == "" || len(name) > excelize.MaxSheetNameLength || taken[strings.ToLower(name)] {
+		name = fmt.Sprint(strings.ToValidUTF8(name[:min(len(name), maxBytes)], ""), "#", s.GroupID)
+	}
+	taken[strings.ToLower(name)] = true
+	return name
+}
+
+// widths of the columns by kind, in characters.
+var widths = map[string]float64{"no": 4, "nis": 12, "nisn": 13, "name": 32, "sex": 4.5, "day": 4, "total": 8, "percent": 5}
+
+// write writes a table that prints on the width of an A4 page.
+func (w workbook) write(name string, t Table) error {
+	const a4 = 9
+	layout := excelize.PageLayoutOptions{Size: new(a4), Orientation: new("landscape"), FitToHeight: new(0)}
+	errPage := errors.Join(w.SetPageLayout(name, &layout), w.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: new(true)}))
+	out, err := w.NewStreamWriter(name)
+	if err := errors.Join(errPage, err); err != nil {
+		return err
+	}
+	for i, c := range t.Columns {
+		err = errors.Join(err, out.SetColWidth(i+1, i+1, widths[c.Kind]))
+	}
+	for i, line := range w.lines(t) {
+		err = errors.Join(err, out.SetRow(fmt.Sprint("A", i+1), line))
+	}
+	return errors.Join(err, out.Flush())
+}
+
+// lines returns the rows of a worksheet.
+func (w workbook) lines(t Table) [][]any {
+	title := excelize.Cell{StyleID: w.title, Value: t.Title + " · " + t.Name + " · " + t.Period}
+	lines := [][]any{{title}, {t.School}, {t.Status}, w.cells(t, t.head(), w.head)}
+	for _, row := range t.Rows {
+		lines = append(lines, w.cells(t, row, 0))
+	}
+	lines = append(lines, w.cells(t, t.Foot, w.head), nil)
+	for _, note := range t.Notes {
+		lines = append(lines, []any{note})
+	}
+	for _, s := range t.Signatures {
+		lines = append(lines, nil, nil, []any{s.Role + ": " + s.Name})
+	}
+	return lines
+}
+
+// cells returns a row in a style, or in the styles of its columns if that is 0.
+func (w workbook) cells(t Table, row []Cell, style int) (cells []any) {
+	for i, c := range row {
+		cell := excelize.Cell{StyleID: style}
+		switch kind := t.Columns[i].Kind; {
+		case style != 0:
+		case c.Code == attendance.NoSchool:
+			cell.StyleID = w.hatched
+		case kind == "nis" || kind == "nisn" || kind == "name":
+			cell.StyleID = w.text
+		default:
+			cell.StyleID = w.centred
+		}
+		if c.IsNumber {
+			cell.Value = c.Number
+		} else if c.Text != "" {
+			cell.Value = c.Text
+		}
+		cells = append(cells, cell)
+	}
+	return cells
+}

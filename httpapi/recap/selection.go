@@ -1,0 +1,106 @@
+package recap
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/web"
+)
+
+// View is the form of a sheet.
+type View string
+
+// The views.
+const (
+	Days       View = "days"        // each day of a month, and the totals
+	Totals     View = "totals"      // of any period
+	ReportCard View = "report_card" // absences, also those in other groups
+)
+
+// Selection selects sheets.
+type Selection struct {
+	GroupID  uint64 // 0 for all groups that the caller may see
+	Days     attendance.Period
+	View     View
+	Revision uint32 // 0 for the present letters
+}
+
+// Params returns the parameters that ReadSelection reads, and some more.
+func Params(more ...string) []string {
+	return append(more, "group_id", "month", "from", "to", "view", "revision")
+}
+
+// ReadSelection reads the parameters. Without dates the days are the present month or, for other views, semester.
+func ReadSelection(q *web.Query, today attendance.Day) Selection {
+	sel := Selection{
+		GroupID: q.ID("group_id"), View: View(q.Text("view")), Revision: uint32(q.Number("revision", 1, math.MaxUint32, 0)),
+	}
+	hasMonth, hasDates := q.Text("month") != "", q.Text("from")+q.Text("to") != ""
+	switch {
+	case hasMonth && hasDates:
+		q.Wrong("month", invalid.Conflict, "from or to")
+	case hasMonth:
+		var ok bool
+		if sel.Days, ok = attendance.ParseMonth(q.Text("month")); !ok {
+			sel.Days = today.Month()
+			q.Wrong("month", invalid.NotMonth)
+		}
+	case hasDates || cmp.Or(sel.View, Days) != Days:
+		sel.Days, sel.View = readDates(q, today), cmp.Or(sel.View, Totals)
+	default:
+		sel.Days = today.Month()
+	}
+	sel.View = cmp.Or(sel.View, Days)
+	switch {
+	case sel.View != Days && sel.View != Totals && sel.View != ReportCard:
+		sel.View = Totals
+		q.Wrong("view", invalid.Choice, "days, totals, report_card")
+	case sel.View == Days && hasDates:
+		q.Wrong("view", invalid.Requires, "month")
+	case sel.Revision != 0 && (sel.GroupID == 0 || sel.View != Days):
+		q.Wrong("revision", invalid.Requires, "group_id and the view days")
+	}
+	return sel
+}
+
+// readDates reads from and to. A missing one is the bound of the other's semester.
+func readDates(q *web.Query, today attendance.Day) attendance.Period {
+	from, _ := attendance.ParseDay(q.Text("from")) // Dates reports the errors
+	to, _ := attendance.ParseDay(q.Text("to"))
+	semester := Semester(cmp.Or(from, to, today))
+	days := q.Dates(attendance.Dates{First: semester.Since, Last: semester.Until - 1}).Days()
+	if days.Since <= 0 {
+		q.Wrong("from", invalid.OutOfRange)
+	}
+	if days.Len() > attendance.MaxDates {
+		q.Wrong("to", invalid.Range, days.Since, days.Since+attendance.MaxDates-1)
+	}
+	return days
+}
+
+// Semester returns the half of the year that has a day.
+func Semester(day attendance.Day) attendance.Period {
+	t := day.Month().Since.Time()
+	first := t.AddDate(0, -(int(t.Month())-1)%6, 0)
+	return attendance.Period{
+		Since: attendance.UTCDay(attendance.MillisOf(first)), Until: attendance.UTCDay(attendance.MillisOf(first.AddDate(0, 6, 0))),
+	}
+}
+
+// Filename returns the name of the file in a format.
+func (sel Selection) Filename(f Format) string {
+	name := fmt.Sprintf("recap-%s-%s-%s", sel.View, sel.Days.Since, sel.Days.Until-1)
+	if sel.View == Days {
+		name = "recap-" + sel.Days.Since.Time().Format(attendance.MonthLayout)
+	}
+	if sel.GroupID != 0 {
+		name += fmt.Sprint("-group-", sel.GroupID)
+	}
+	if sel.Revision != 0 {
+		name += fmt.Sprint("-revision-", sel.Revision)
+	}
+	return name + "." + string(f)
+}

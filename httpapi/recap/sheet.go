@@ -1,0 +1,281 @@
+package recap
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/grade"
+	"hadir/httpapi/web"
+	"hadir/store"
+)
+
+// Sheet is the recap of one group.
+type Sheet struct {
+	Selection // with the group, and with the revision that has exactly these letters, or 0
+	Name      string
+	Rows      []Row // by name
+	Totals    attendance.Totals
+
+	Revisions           []attendance.Closing // of the month, ascending; only for staff, in the view Days
+	Teachers, Principal []attendance.User    // on the last day
+	School              string
+}
+
+// Row is a person with the letters of each day. They are zero outside the group.
+type Row struct {
+	attendance.User
+	Days   []attendance.Letters
+	Totals attendance.Totals
+}
+
+// Closing returns the revision of the sheet; ok is false for a draft.
+func (s Sheet) Closing() (x attendance.Closing, ok bool) {
+	if s.Revision == 0 {
+		return x, false
+	}
+	return s.Revisions[s.Revision-1], true
+}
+
+// HasChanged reports whether the month is closed, and the letters differ from its last revision.
+func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 0 }
+
+// next returns the sheet as the next revision.
+func (s Sheet) next() attendance.Closing {
+	x := attendance.Closing{GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name}
+	for _, row := range s.Rows {
+		x.Lines = append(x.Lines, attendance.Line{UserID: row.ID, Days: row.Days})
+	}
+	slices.SortFunc(x.Lines, func(a, b attendance.Line) int { return cmp.Compare(a.UserID, b.UserID) })
+	return x
+}
+
+// MaxLetters bounds people times days of a request: a semester of 1 600 pupils. A job may read more.
+const MaxLetters = 300_000
+
+var (
+	errTooLarge = web.NewProblem(web.CodeManyDays, "Select one group or fewer days, or start a job with POST /reports/recap.")
+	errNoSheet  = web.NotFound("The month of this group has no such revision.")
+)
+
+// Read returns the sheets that the caller may see, in the order of a school. Pupils get only their own rows. Unless a
+// group is selected, empty sheets are omitted.
+func Read(ctx context.Context, s *auth.Scope, sel Selection) ([]Sheet, error) {
+	letters := 0
+	return ReadEach(s, sel, func(people int) error {
+		if letters += people * sel.Days.Len(); letters > MaxLetters {
+			return errTooLarge
+		}
+		return ctx.Err()
+	})
+}
+
+// ReadEach is Read without a limit. It calls before with the size of each group; an error ends it.
+func ReadEach(s *auth.Scope, sel Selection, before func(people int) error) (sheets []Sheet, err error) {
+	r := reader{Scope: s.ToView(sel.Days), Selection: sel, before: before}
+	groups, err := r.groups()
+	if err != nil {
+		return nil, err
+	}
+	if r.register, err = s.Register(sel.Days); err != nil {
+		return nil, err
+	}
+	if r.principal, err = principalsOn(s.ReadTx, sel.Days.Until-1); err != nil {
+		return nil, err
+	}
+	for _, g := range groups {
+		sheet, err := r.sheet(g)
+		if err != nil {
+			return nil, err
+		}
+		if sel.GroupID != 0 || len(sheet.Rows)+len(sheet.Revisions) > 0 {
+			sheets = append(sheets, sheet)
+		}
+	}
+	return sheets, nil
+}
+
+// reader reads the sheets of a selection.
+type reader struct {
+	*auth.Scope
+	Selection
+	before    func(people int) error
+	register  *store.Register
+	principal []attendance.User
+}
+
+func (r reader) isPupil() bool { return r.Reach() == auth.Own }
+
+// groups returns the selected groups. The zero Kind marks a deleted group that has revisions.
+func (r reader) groups() (groups []attendance.Group, err error) {
+	switch {
+	case r.isPupil():
+		groups, err = r.groupsOfPupil()
+	case r.Everyone() && r.View == Days:
+		groups, err = r.allGroups()
+	default:
+		groups, err = r.VisibleGroups()
+	}
+	if r.GroupID != 0 {
+		groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return g.ID != r.GroupID })
+		if len(groups) == 0 {
+			return nil, cmp.Or(err, r.NeedGroup(r.GroupID), store.ErrNotFound)
+		}
+	}
+	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+	return groups, err
+}
+
+func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
+	all, err := r.MembershipsOf(r.Viewer.ID)
+	for _, m := range all {
+		if m.Part != store.Member {
+			continue
+		}
+		g, err := r.Group(m.Group)
+		if err != nil {
+			return nil, err
+		}
+		groups = append(groups, g)
+	}
+	return groups, err
+}
+
+func (r reader) allGroups() ([]attendance.Group, error) {
+	groups, err := r.AllGroups()
+	for row := range r.FactRows(attendance.ClosingFact, 0) {
+		listed := func(g attendance.Group) bool { return g.ID == row.Group }
+		if row.Until != r.Days.Until || slices.ContainsFunc(groups, listed) {
+			continue
+		}
+		f, err := r.Fact(attendance.ClosingFact, row.ID)
+		if err != nil {
+			return nil, err
+		}
+		x, _ := f.Content.(attendance.Closing)
+		groups = append(groups, attendance.Group{ID: x.GroupID, Name: x.Name})
+	}
+	return groups, err
+}
+
+func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
+	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, Principal: r.principal}
+	s.GroupID = g.ID
+	if r.View == Days && !r.isPupil() {
+		if s.Revisions, err = r.Closings(g.ID, r.Days); err != nil {
+			return s, err
+		}
+	}
+	if g.Kind == 0 {
+		s.Revision = cmp.Or(s.Revision, uint32(len(s.Revisions)))
+	}
+	if int(s.Revision) > len(s.Revisions) {
+		return s, errNoSheet
+	}
+	if x, stored := s.Closing(); stored {
+		s.Name = x.Name
+		s.Rows, err = r.storedRows(x)
+	} else {
+		s.Rows, err = r.judgedRows(g.ID)
+	}
+	if err != nil {
+		return s, err
+	}
+	if n := len(s.Revisions); s.HasChanged() && s.Revisions[n-1].Fingerprint() == s.next().Fingerprint() {
+		s.Revision = uint32(n)
+	}
+	slices.SortStableFunc(s.Rows, func(a, b Row) int { return strings.Compare(attendance.Fold(a.Name), attendance.Fold(b.Name)) })
+	for i, row := range s.Rows {
+		s.Rows[i].Totals.Add(row.Days...)
+		s.Totals.Add(row.Days...)
+	}
+	s.Teachers, err = r.teachers(g.ID)
+	return s, err
+}
+
+func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
+	for _, l := range x.Lines {
+		u, err := r.User(l.UserID)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, Row{User: u, Days: l.Days})
+	}
+	return rows, nil
+}
+
+// judgedRows returns the people who have a letter in a group, by id.
+func (r reader) judgedRows(group uint64) (rows []Row, err error) {
+	people, err := r.PeopleDuring(group, r.Days)
+	members := people[store.Member]
+	if r.isPupil() {
+		members = slices.DeleteFunc(members, func(id uint64) bool { return id != r.Viewer.ID })
+	}
+	if err := cmp.Or(err, r.before(len(members))); err != nil {
+		return nil, err
+	}
+	now, today := r.Now(), r.Today()
+	for _, id := range members {
+		u, facts, err := r.register.Read(id)
+		if err != nil {
+			return nil, err
+		}
+		if !facts.Groups[group].Overlaps(r.Days) { // deactivated all the time
+			continue
+		}
+		row := Row{User: u, Days: make([]attendance.Letters, r.Days.Len())}
+		for i := range row.Days {
+			if day := r.Days.Since + attendance.Day(i); r.View == ReportCard || facts.InAny(day, group) {
+				row.Days[i] = lettersOf(attendance.Judge(facts, day, now), day > today)
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+// lettersOf returns the letters of a day. Leave that is yet to come does not count.
+func lettersOf(v attendance.Verdict, future bool) attendance.Letters {
+	l := v.Letters()
+	for i, code := range l.Codes() {
+		if future && code != attendance.NoSchool {
+			l[i] = attendance.NotYet
+		}
+	}
+	return l
+}
+
+func (r reader) teachers(group uint64) (all []attendance.User, err error) {
+	people, err := r.PeopleDuring(group, min(r.Days.Until-1, r.Today()).Only())
+	for _, id := range people[store.Responsible] {
+		u, err := r.User(id)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, u)
+	}
+	return all, err
+}
+
+func principalsOn(tx *store.ReadTx, day attendance.Day) (all []attendance.User, err error) {
+	var ids []uint64
+	for row := range tx.FactRows(attendance.DutyFact, 0) {
+		if row.Until > day {
+			ids = attendance.Union(ids, []uint64{row.Subject})
+		}
+	}
+	for _, id := range ids {
+		u, errUser := tx.User(id)
+		duties, err := auth.Duties(tx, u, day)
+		if err := cmp.Or(errUser, err); err != nil {
+			return nil, err
+		}
+		if slices.Contains(duties, attendance.PrincipalDuty) {
+			all = append(all, u)
+		}
+	}
+	return all, nil
+}

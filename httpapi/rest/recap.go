@@ -1,0 +1,227 @@
+package rest
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"net/http"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/live"
+	"hadir/httpapi/operator"
+	"hadir/httpapi/recap"
+	"hadir/httpapi/web"
+	"hadir/queue/jobs"
+)
+
+type recapJSON struct {
+	Items []sheetJSON `json:"items"`
+	web.Freshness
+}
+
+type sheetJSON struct {
+	GroupID     uint64        `json:"group_id"`
+	Name        string        `json:"name"`
+	From        string        `json:"from"`
+	To          string        `json:"to"`
+	Revision    uint32        `json:"revision"`
+	Fingerprint string        `json:"fingerprint,omitempty"`
+	Revisions   []closingJSON `json:"revisions"`
+	Rows        []rowJSON     `json:"rows"`
+	Totals      totalsJSON    `json:"totals"`
+}
+
+type closingJSON struct {
+	GroupID     uint64   `json:"group_id"`
+	Month       string   `json:"month"`
+	Revision    uint32   `json:"revision"`
+	Fingerprint string   `json:"fingerprint"`
+	At          web.Time `json:"at"`
+	Reason      string   `json:"reason"`
+}
+
+type rowJSON struct {
+	UserID uint64     `json:"user_id"`
+	NIS    string     `json:"nis"`
+	NISN   string     `json:"nisn"`
+	Name   string     `json:"name"`
+	Sex    string     `json:"sex"`
+	Days   [][]string `json:"days,omitempty"`
+	Totals totalsJSON `json:"totals"`
+}
+
+type totalsJSON struct {
+	Present      float64 `json:"present"`
+	Late         float64 `json:"late"`
+	Sick         float64 `json:"sick"`
+	Excused      float64 `json:"excused"`
+	OnDuty       float64 `json:"on_duty"`
+	Absent       float64 `json:"absent"`
+	SchoolDays   float64 `json:"school_days"`
+	Percent      int     `json:"percent"`
+	ExactPercent float64 `json:"exact_percent"`
+}
+
+func jsonTotals(t attendance.Totals) totalsJSON {
+	return totalsJSON{
+		Present: t[attendance.Present].Days(), Late: t[attendance.Late].Days(), Sick: t[attendance.Sick].Days(),
+		Excused: t[attendance.Excused].Days(), OnDuty: t[attendance.OnDuty].Days(), Absent: t[attendance.Absent].Days(),
+		SchoolDays: t.SchoolDays().Days(), Percent: t.Rate(100), ExactPercent: recap.ExactPercent(t),
+	}
+}
+
+func jsonClosings(all []attendance.Closing) []closingJSON {
+	out := make([]closingJSON, len(all))
+	for i, x := range all {
+		out[i] = closingJSON{x.GroupID, x.Month.Time().Format(attendance.MonthLayout), x.Revision, x.Fingerprint(), web.Time(x.At), x.Reason}
+	}
+	return out
+}
+
+func jsonSheet(s recap.Sheet) sheetJSON {
+	out := sheetJSON{
+		GroupID: s.GroupID, Name: s.Name, From: s.Days.Since.String(), To: (s.Days.Until - 1).String(), Revision: s.Revision,
+		Revisions: jsonClosings(s.Revisions), Rows: make([]rowJSON, len(s.Rows)), Totals: jsonTotals(s.Totals),
+	}
+	if x, ok := s.Closing(); ok {
+		out.Fingerprint = x.Fingerprint()
+	}
+	for i, row := range s.Rows {
+		out.Rows[i] = rowJSON{row.ID, row.NIS, row.NISN, row.Name, row.Sex.String(), nil, jsonTotals(row.Totals)}
+		if s.View == recap.Days {
+			out.Rows[i].Days = jsonLetters(row.Days)
+		}
+	}
+	return out
+}
+
+func jsonLetters(days []attendance.Letters) [][]string {
+	out := make([][]string, len(days))
+	for i, day := range days {
+		out[i] = []string{}
+		for _, code := range day.Codes() {
+			out[i] = append(out[i], code.String())
+		}
+	}
+	return out
+}
+
+// recapSpec describes a file of sheets. Its values were checked when it was created.
+type recapSpec struct {
+	recap.Selection
+	Format   recap.Format // "" for JSON
+	Lang     string
+	MinIndex uint64
+}
+
+// readRecapSpec reads the parameters. It needs the scope for the present day.
+func readRecapSpec(r *auth.Request, q *web.Query, s *auth.Scope) (recapSpec, error) {
+	spec := recapSpec{
+		Selection: recap.ReadSelection(q, s.Today()), Format: recap.Format(fileFormat(r, q, "csv", "xlsx")), Lang: cmp.Or(q.Text("lang"), "id"),
+	}
+	if spec.Lang != "id" && spec.Lang != "en" {
+		q.Wrong("lang", invalid.Choice, "id, en")
+	}
+	return spec, q.Done()
+}
+
+func (spec recapSpec) send(r *auth.Request, file []byte) error {
+	setFilename(r, spec.Filename(spec.Format))
+	return r.Send(http.StatusOK, fileTypes[string(spec.Format)], file)
+}
+
+func (a *API) getRecap(r *auth.Request) error {
+	q := r.FreshQuery(recap.Params("format", "lang")...)
+	var spec recapSpec
+	var sheets []recap.Sheet
+	fresh, err := r.Read(q.Fresh(), func(s *auth.Scope) (err error) {
+		if spec, err = readRecapSpec(r, q, s); err == nil {
+			sheets, err = recap.Read(r.Context(), s, spec.Selection)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if spec.Format != "" {
+		file, err := recap.File(spec.Format, spec.Selection, sheets, a.Language(spec.Lang))
+		if err != nil {
+			return err
+		}
+		setFreshness(r, fresh)
+		return spec.send(r, file)
+	}
+	out := recapJSON{make([]sheetJSON, len(sheets)), web.FreshnessOf(fresh)}
+	for i, s := range sheets {
+		out.Items[i] = jsonSheet(s)
+	}
+	return r.SendJSON(http.StatusOK, out)
+}
+
+func postClosing(r *auth.Request) error {
+	in := r.ReadJSON()
+	group, month := in.ID("group_id"), in.RequiredText("month", attendance.MaxName)
+	days, ok := attendance.ParseMonth(month)
+	if !ok && !in.IsWrong("month") {
+		in.Wrong("month", invalid.NotMonth)
+	}
+	reason, _ := in.Text("reason", attendance.MaxName)
+	if err := in.Done(); err != nil {
+		return err
+	}
+	last, err := recap.Close(r.Context(), r.Caller, recap.Selection{GroupID: group, Days: days, View: recap.Days}, reason)
+	if err != nil {
+		return err
+	}
+	return r.SendJSON(http.StatusOK, map[string]any{"items": jsonClosings(last)})
+}
+
+func (a *API) postRecapReport(r *auth.Request) error {
+	q := r.FreshQuery(recap.Params("format", "lang")...)
+	var spec recapSpec
+	fresh, err := r.Read(q.Fresh(), func(s *auth.Scope) (err error) {
+		if q.Text("format") == "json" {
+			q.Wrong("format", invalid.Choice, "csv, xlsx")
+		}
+		spec, err = readRecapSpec(r, q, s)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	spec.Format, spec.MinIndex = cmp.Or(spec.Format, recap.XLSX), fresh.Index
+	job, err := operator.StartJob(r.Context(), a.Jobs, r.Caller, jobRecap, spec, nil)
+	if err != nil {
+		return err
+	}
+	return a.sendStarted(r, job)
+}
+
+// runRecap writes a file from a single state.
+func (a *API) runRecap(ctx context.Context, owner *auth.Caller, t jobs.Task, running *live.RunningJob) (out jobs.Result, err error) {
+	var spec recapSpec
+	if err := json.Unmarshal(t.Spec, &spec); err != nil {
+		return out, permanent("cannot decode spec: %w", err)
+	}
+	var sheets []recap.Sheet
+	_, err = owner.Read(ctx, cluster.Read{MinIndex: spec.MinIndex}, func(s *auth.Scope) (err error) {
+		done := 0
+		out.Seq = s.Meta().Seq
+		sheets, err = recap.ReadEach(s, spec.Selection, func(people int) error {
+			running.At(done, 0)
+			done += people
+			return ctx.Err()
+		})
+		return err
+	})
+	switch {
+	case err == nil:
+		out.Body, err = recap.File(spec.Format, spec.Selection, sheets, a.Language(spec.Lang))
+	case web.ProblemOf(err).Code == web.CodeNotFound:
+		err = permanent("%w", err)
+	}
+	return out, err
+}

@@ -1,0 +1,73 @@
+package ui
+
+import "time"
+
+// Recap shows sheets or, in their place, a list of them.
+type Recap struct {
+	Inputs
+	Now, AsOf time.Time
+	View      string // days, totals or report_card
+	Views     []Link // named by view
+	GroupID   uint64 // 0 for all
+	Month     time.Time
+
+	// URLs; "" for none.
+	Previous, Next, Index, All, XLSX, CSV string
+
+	List      []SheetSummary
+	Sheets    []Sheet
+	Present   string // URL of the present letters, while a revision is selected
+	Revisions []Revision
+	Close     Close
+}
+
+// SheetSummary is a row of the list of sheets.
+type SheetSummary struct {
+	Link
+	People, Percent int
+	Absences        string
+	Revisions       int
+	Changed         bool // since the last revision
+}
+
+// Sheet is the table of one group.
+type Sheet struct {
+	Title, Name, Period, School, Status string
+
+	Columns    []Column
+	Rows       [][]Cell
+	Foot       []Cell
+	Notes      []string
+	Signatures []Signature
+	HasChanges bool
+}
+
+// Column is the head of a column of a Sheet.
+type Column struct{ Kind, Label string }
+
+// Cell is a cell of a Sheet.
+type Cell struct {
+	Text    string
+	Class   string // the kind of its column, or the code of a day
+	Href    string // "" for no link
+	Changed bool
+}
+
+// Signature is a place to sign.
+type Signature struct{ Role, Name string }
+
+// Revision is a stored state of a month.
+type Revision struct {
+	Number                    uint32
+	Href, Fingerprint, Reason string
+	At                        time.Time
+	Current                   bool
+}
+
+// Close is the form that closes a month. The zero value shows nothing.
+type Close struct {
+	Action      string // URL; "" if there is nothing to close
+	Unfinished  bool
+	NeedsReason bool
+	MaxPeople   int // 0 unless a group has more
+}
