@@ -1,9 +1,12 @@
-// Command days measures how long it takes to read and judge the days of a school, without HTTP.
+// Command days measures how long it takes to read and judge the days of a school, without HTTP. With -cluster it
+// then measures the recap on three processes, which takes three minutes.
 package main
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
+	"flag"
 	"fmt"
 	"log"
 	"os"
@@ -14,7 +17,9 @@ import (
 	"hadir/cluster"
 	"hadir/export/exporttest"
 	"hadir/httpapi/facts"
+	"hadir/httpapi/password"
 	"hadir/store"
+	"hadir/tests/system/harness"
 )
 
 const (
@@ -25,25 +30,32 @@ const (
 )
 
 func main() {
+	withCluster := flag.Bool("cluster", false, "also measure the recap over HTTP, and as a job beside check-ins")
+	flag.Parse()
 	dir, err := os.MkdirTemp("", "hadir-bench-")
 	if err == nil {
-		err = errors.Join(run(dir), os.RemoveAll(dir))
+		err = errors.Join(run(dir, *withCluster), os.RemoveAll(dir))
 	}
 	if err != nil {
 		log.Fatal(err)
 	}
 }
 
-func run(dir string) error {
+func run(dir string, withCluster bool) error {
 	school, err := exporttest.New(dir, "n1")
 	if err != nil {
 		return err
 	}
-	defer school.Close()
+	const week = 7 * 24 * time.Hour
+	school.Advance(time.Since(school.Now().Time()).Truncate(week) - (semester/7+1)*week) // the semester is over
 	first, _ := attendance.DefaultParams().Zone.Day(school.Now())
-	if err := fill(school, first); err != nil {
+	if err := errors.Join(fill(school, first), measureJudge(school, first), school.Close()); err != nil || !withCluster {
 		return err
 	}
+	return measureCluster(dir, first)
+}
+
+func measureJudge(school *exporttest.School, first attendance.Day) error {
 	for _, size := range []struct {
 		pupils uint64
 		days   attendance.Day
@@ -103,6 +115,9 @@ func fill(school *exporttest.School, first attendance.Day) (err error) {
 				attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, GroupID: id / classSize, Period: first.Onwards()}})
 		}
 	}
+	hash, errHash := password.Hash(rand.Reader, harness.AdminPassword)
+	do(attendance.SetLevel{Level: attendance.Level},
+		attendance.PutUser{Name: "Admin", Email: harness.AdminEmail, Role: attendance.Admin, Active: new(true), PasswordHash: hash})
 	for day := first; day < first+semester; day++ {
 		var morning, evening []attendance.Body
 		for _, id := range members {
@@ -122,5 +137,5 @@ func fill(school *exporttest.School, first attendance.Day) (err error) {
 			school.Advance(12 * time.Hour)
 		}
 	}
-	return err
+	return errors.Join(err, errHash)
 }
