@@ -25,6 +25,8 @@ type daysCursor struct {
 	seq     uint64
 	dropped uint64 // store.Retention.Dropped
 	through attendance.Day
+
+	oldest attendance.Day // bounds the rows of the table; not stored
 }
 
 // dayKey is the primary key of attendance_days.
@@ -85,9 +87,13 @@ func (r *runner) exportDays(ctx context.Context, term uint64) (err error) {
 	return err
 }
 
-// readDaysCursor returns the cursor, which is zero for a new table.
+// readDaysCursor returns the cursor. That of a new table has no history.
 func readDaysCursor(ctx context.Context, q querier) (*daysCursor, error) {
 	var c daysCursor
+	const oldest = `SELECT COALESCE(MIN(date), '9999-12-31') FROM attendance_days`
+	if err := q.QueryRowContext(ctx, oldest).Scan((*dayColumn)(&c.oldest)); err != nil {
+		return nil, err
+	}
 	const query = `SELECT cluster, epoch, seq, dropped, through FROM hadir_days WHERE id = 1`
 	err := q.QueryRowContext(ctx, query).Scan(&c.cluster, &c.epoch, &c.seq, &c.dropped, (*dayColumn)(&c.through))
 	if errors.Is(err, sql.ErrNoRows) {
@@ -114,20 +120,17 @@ func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
 		return step, err
 	}
 	if c.history != historyOf(m) || c.dropped != tx.Retention().Dropped || c.seq+1 < m.FirstSeq || c.seq > m.Seq {
-		c = daysCursor{history: historyOf(m), seq: m.Seq, dropped: tx.Retention().Dropped}
+		c = daysCursor{history: historyOf(m), seq: m.Seq, dropped: tx.Retention().Dropped, oldest: c.oldest}
 	}
 	users, err := c.examine(tx, cal)
 	if err != nil {
 		return step, err
 	}
 	last := cal.lastFinished(m.Clock)
-	c.through = min(c.through, last)
+	c.oldest = min(c.oldest, cal.first)
+	c.through = min(max(c.through, c.oldest-1), last)
 	for _, user := range users {
 		step.ranges = append(step.ranges, dayRange{user: user, days: attendance.Period{Since: cal.first, Until: c.through + 1}})
-	}
-	if skipped := min(cal.first-1, last); c.through < skipped { // without letters, but perhaps with old rows
-		step.ranges = append(step.ranges, dayRange{days: attendance.Period{Since: c.through, Until: skipped + 1}})
-		c.through = skipped
 	}
 	if c.through < last {
 		until := min(c.through+attendance.Day(max(1, maxDayRows/m.NextUser)), last) + 1
@@ -258,6 +261,7 @@ func judgeDays(tx *store.ReadTx, user uint64, days attendance.Period) (map[dayKe
 	if err != nil {
 		return nil, err
 	}
+	register.LettersOnly = true
 	first, last := user, user
 	if user == 0 {
 		first, last = 1, m.NextUser-1

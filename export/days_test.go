@@ -126,7 +126,7 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 	params := attendance.DefaultParams()
 	params.Zone.Changes[0].OffsetS += int32(group) * 3600
 	return rapid.SampledFrom([]attendance.Body{
-		fact, update, attendance.DeleteFact{Kind: fact.Kind(), ID: 1, Seq: update.Seq}, attendance.CheckIn{UserID: user, Kind: attendance.In},
+		fact, update, attendance.DeleteFact{Kind: fact.Kind(), ID: 1, Seq: update.Seq}, attendance.CheckIn{UserID: user, Kind: attendance.Kind(group)},
 		attendance.CheckIn{UserID: user, Kind: attendance.In, Recorded: true, Age: age},
 		attendance.CheckIn{UserID: user, Kind: attendance.In, Offline: true, ClientTime: now - age}, attendance.Resolve{Seq: review, Accept: group == 1},
 		attendance.Join{GroupID: group, Users: []uint64{user}, Period: attendance.Period{Since: day, Until: day + attendance.Day(user-1)}},
@@ -157,21 +157,26 @@ func TestLettersInSQLEqualThoseOfTheState(t *testing.T) {
 	}
 }
 
-// judged returns the letters of all finished days.
+// judged returns the letters of all finished days, as the API reads them.
 func (r *testRunner) judged() (rows []string) {
 	r.read(func(tx *store.ReadTx) error {
 		cal, err := readCalendar(tx)
 		must(r.t, err)
-		all, err := judgeDays(tx, 0, attendance.Period{Since: monday - 9, Until: cal.lastFinished(tx.Meta().Clock) + 1})
-		for k, l := range all {
-			if l.code == attendance.NotYet.String() {
-				r.t.Errorf("%v is not finished", k)
+		for day := monday - 9; day <= cal.lastFinished(tx.Meta().Clock); day++ {
+			register, err := tx.Register(day.Only())
+			must(r.t, err)
+			for user := uint64(1); user <= 3; user++ {
+				_, facts, err := register.Read(user)
+				must(r.t, err)
+				for i, m := range attendance.Judge(facts, day, attendance.MaxMillis).Marks {
+					if m.Code != attendance.NoSchool {
+						rows = append(rows, fmt.Sprintf("%s %d %d %s %d", day, user, i+1, m.Code, m.Late))
+					}
+				}
 			}
-			rows = append(rows, fmt.Sprintf("%s %d %d %s %d", k.day, k.user, k.session, l.code, l.late))
 		}
-		return err
+		return nil
 	})
-	slices.Sort(rows)
 	return rows
 }
 

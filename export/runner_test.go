@@ -277,7 +277,9 @@ func (r *testRunner) dump() string {
 	var out strings.Builder
 	r.sql(func(db *sql.DB) {
 		for _, table := range tables {
-			out.WriteString(dumpTable(r.t, db, table))
+			if table != daysCursorTable { // it is stored only now and then
+				out.WriteString(dumpTable(r.t, db, table))
+			}
 		}
 	})
 	return out.String()

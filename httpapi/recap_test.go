@@ -167,7 +167,7 @@ func TestPupilWhoMovesIsOnBothSheets(t *testing.T) {
 	}
 	for query, want := range map[string]string{
 		november: "10 9", "group_id=2&month=2026-11": "11 0", "group_id=2&view=totals": "11 0", "group_id=2&view=report_card&to=2026-12-31": "21 9",
-		"group_id=3&from=2026-11-10&to=2026-11-20": "4 3",
+		"group_id=3&from=2026-11-10&to=2026-11-20": "4 3", "group_id=3&view=report_card": "10 9",
 	} {
 		if got := totals(query); got != want {
 			t.Errorf("%s: school days and sick days %s, want %s", query, got, want)
@@ -207,6 +207,10 @@ func TestCorrectionAfterClosingMakesTheNextRevision(t *testing.T) {
 	s.want(s.send(adminID, "PATCH /notes/1", `{"first":"2026-12-01","last":"2026-12-01"}`), http.StatusBadRequest, "invalid_body")
 	s.must(teacherID, "POST /notes", `{"user_id":9,"first":"2026-12-01","code":"sick"}`)
 	seq := s.must(adminID, "POST /notes", note+`,"text":"the letter stays"}`).doc["seq"]
+	s.must(teacherID, "PATCH /notes/5", `{"last":"2026-12-02"}`)
+	s.want(s.send(teacherID, "PATCH /notes/5", `{"first":"2026-12-01"}`), http.StatusForbidden, "month_closed")
+	s.want(s.send(adminID, "PATCH /notes/5", `{"state":"withdrawn"}`), http.StatusBadRequest, "invalid_body")
+	s.want(s.send(adminID, "PATCH /corrections/1", `{"code":"absent"}`), http.StatusBadRequest, "invalid_body")
 	for range 2 {
 		s.must(adminID, "POST /corrections", fix, "Idempotency-Key", key1)
 	}
@@ -230,8 +234,12 @@ func TestCorrectionAfterClosingMakesTheNextRevision(t *testing.T) {
 func TestOtherChangesOfAClosedMonthAreADraftUntilItIsClosedAgain(t *testing.T) {
 	s := newNovember(t)
 	const path = "/recap?" + november
+	s.setClock("2026-11-30", "11:00")
+	s.form(adminID, path, "", http.StatusConflict)
+	s.setClock("2026-12-01", "07:00")
 	s.form(adminID, path, "", http.StatusSeeOther)
 	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-25","kind":"off"}`)
+	s.must(adminID, "POST /corrections", `{"user_id":9,"date":"2026-11-02","code":"sick","reason":"signs no holiday"}`)
 	wantParts(t, s.page(adminID, path), "Draft: changed since revision 1", "Store a new revision")
 	wantParts(t, s.page(adminID, "/recap?month=2026-11"), "Changed since revision 1", "Open")
 	wantParts(t, string(s.form(adminID, path, "", http.StatusBadRequest).body), `id="wrong-reason"`)

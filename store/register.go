@@ -9,6 +9,9 @@ import (
 
 // Register reads what attendance.Judge needs for the days of a period. It is valid as long as its transaction.
 type Register struct {
+	// LettersOnly skips departures and the flag Offline, and so the events. Codes and minutes late stay the same.
+	LettersOnly bool
+
 	tx     *ReadTx
 	period attendance.Period
 	site   attendance.Facts
@@ -24,7 +27,7 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 		return nil, err
 	}
 	site, err := r.SiteFacts(p.Widen(1))
-	return &Register{r, p, site, first, make(map[uint64][]attendance.Fact)}, err
+	return &Register{tx: r, period: p, site: site, first: first, rollCalls: make(map[uint64][]attendance.Fact)}, err
 }
 
 // SiteFacts returns the facts about groups and the site for the days of a period.
@@ -74,7 +77,7 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	if f.Claims, err = g.tx.Claims(u.ID, from, until); err != nil {
 		return f, err
 	}
-	f.Records, err = g.tx.sightings(u.ID, from, until)
+	f.Records, err = g.sightings(u.ID, from, until)
 	return f, err
 }
 
@@ -120,14 +123,15 @@ func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods,
 }
 
 // sightings returns the records of a user that were first seen between two times, and perhaps some later ones.
-func (r *ReadTx) sightings(user uint64, from, until attendance.Millis) (all []attendance.Sighting, err error) {
+func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []attendance.Sighting, err error) {
+	r := g.tx
 	until += r.params.Window
 	for day := attendance.UTCDay(from); day <= attendance.UTCDay(until); day++ {
 		for _, row := range r.userDay(day, user) {
-			if row.at < from || row.at >= until {
+			if row.at < from || row.at >= until || (g.LettersOnly && row.kind != attendance.In) {
 				continue
 			}
-			record, err := r.Record(row.seq)
+			record, err := g.record(row)
 			if err != nil {
 				return nil, err
 			}
@@ -139,6 +143,13 @@ func (r *ReadTx) sightings(user uint64, from, until attendance.Millis) (all []at
 		}
 	}
 	return all, nil
+}
+
+func (g *Register) record(row timeRow) (attendance.Record, error) {
+	if g.LettersOnly {
+		return g.tx.withOverlay(attendance.Record{ID: row.seq, Kind: row.kind, At: row.at, FirstSeenAt: row.at})
+	}
+	return g.tx.Record(row.seq)
 }
 
 // firstDay returns the local day from which on all records are kept; 0 before the first deletion.

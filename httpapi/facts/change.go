@@ -120,12 +120,13 @@ func findBase(s *auth.Scope, p attendance.Principal, key string, ref Ref) (atten
 // decide checks the caller's rights, proposes a command, revises closed months and returns the fact in its event.
 func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
 	var result cluster.Result
+	var user uint64
 	var closed []recap.Selection
 	put, _ := b.(attendance.PutFact)
 	_, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
 		s.Reach() // callers may see their own earlier decision
 		if s.Viewer.Role == attendance.Admin {
-			if closed, err = closedMonths(s, old.Content, put.Content); err != nil {
+			if user, closed, err = closedMonths(s, old.Content, put.Content); err != nil {
 				return err
 			}
 		}
@@ -148,7 +149,7 @@ func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact
 	if err != nil {
 		return attendance.Fact{}, web.NotDone(key, err)
 	}
-	if err := recap.Revise(ctx, c, closed); err != nil {
+	if err := recap.Revise(ctx, c, user, closed); err != nil {
 		const detail = "The change is stored. Send it again under the same idempotency key, or close the month again, to store its revision."
 		return attendance.Fact{}, web.NotDone(key, web.NewProblem(web.CodePartlyDone, detail).Because(err))
 	}

@@ -7,7 +7,6 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
 	"hadir/store"
 )
@@ -15,12 +14,10 @@ import (
 var (
 	errAdminsOnly = web.Forbidden(
 		"Only administrators change schedules and the calendar. The front desk sets today's hours, with keep_days_off.")
-	errOwnNote        = web.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
-	errNoRequests     = web.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
-	errOtherDay       = web.Forbidden("Teachers correct the present day only. Ask an administrator.")
-	errClosed         = web.NewProblem(web.CodeMonthClosed, "Ask an administrator.")
-	errClosedDeletion = web.NewProblem(web.CodeMonthClosed, "A change needs a reason. Enter another correction, or withdraw the note.")
-	errOldNote        = web.Forbidden(
+	errOwnNote    = web.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
+	errNoRequests = web.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
+	errOtherDay   = web.Forbidden("Teachers correct the present day only. Ask an administrator.")
+	errOldNote    = web.Forbidden(
 		fmt.Sprintf("The note begins more than %d days ago. Ask an administrator.", attendance.NoteDaysBack))
 )
 
@@ -40,37 +37,6 @@ func checkChange(s *auth.Scope, old, changed attendance.Content) error {
 		return cmp.Or(checkRight(s, changed), error(errOwnNote))
 	}
 	return cmp.Or(checkRight(s, old), checkRight(s, changed), checkClosed(s, old, changed))
-}
-
-// closedMonths returns the closed months whose letters some facts set. A fact may be nil.
-func closedMonths(s *auth.Scope, all ...attendance.Content) (months []recap.Selection, err error) {
-	for _, c := range all {
-		if !attendance.SetsLetters(c) {
-			continue
-		}
-		found, err := recap.ClosedMonths(s.ReadTx, c.Subject(), c.Days())
-		if err != nil {
-			return nil, err
-		}
-		months = append(months, found...)
-	}
-	return months, nil
-}
-
-// checkClosed returns a problem if a change of a closed month lacks an administrator or a reason.
-func checkClosed(s *auth.Scope, old, changed attendance.Content) error {
-	months, err := closedMonths(s, old, changed)
-	switch note, isNote := changed.(attendance.Note); {
-	case err != nil || len(months) == 0:
-		return err
-	case s.Viewer.Role != attendance.Admin:
-		return errClosed
-	case changed == nil:
-		return errClosedDeletion
-	case isNote && note.Text == "":
-		return web.InvalidField("text", invalid.Missing)
-	}
-	return nil
 }
 
 // checkRight returns a problem unless the caller may enter a fact.

@@ -646,7 +646,7 @@ paths:
           in: query
           description: >-
             days has each day of a month, and is the default without from and to. totals has the sums. report_card also
-            counts a person's days in other groups.
+            counts a person's days in earlier groups.
           schema: {type: string, enum: [days, totals, report_card]}
         - {name: revision, in: query, description: A stored revision of the group's month., schema: {type: integer, minimum: 1}}
         - name: format
@@ -698,7 +698,7 @@ paths:
               additionalProperties: false
               required: [month]
               properties:
-                month: {type: string, description: 'Month whose letters are all decided.', examples: ['2026-11']}
+                month: {type: string, description: 'Month whose last school day is over.', examples: ['2026-11']}
                 group_id: {type: integer, description: 'Only this group.'}
                 reason: {type: string, description: 'Required after the first revision; at most 200 bytes. It is never erased.'}
             example: {month: '2026-11'}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"hadir/attendance"
+	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
@@ -192,6 +193,9 @@ func (s *Site) closeMonth(r *auth.Request) error {
 	}
 	q := query(r, "group_id", "month")
 	sel := recap.ReadSelection(q, 0)
+	if q.Text("month") == "" {
+		q.Wrong("month", invalid.Missing)
+	}
 	if err := q.Done(); err != nil {
 		return err
 	}

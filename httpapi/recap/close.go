@@ -2,8 +2,8 @@ package recap
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"slices"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	errUnfinished = web.NewProblem(web.CodeNotNow, "The month has letters that are not decided yet. Close it after its last school day.")
+	errUnfinished = web.NewProblem(web.CodeNotNow, "A month can be closed after its last school day.")
 	errEmpty      = web.NewProblem(web.CodeNotNow, "The month has no school days to close.")
 	errManyLines  = web.NewProblem(web.CodeNotNow, fmt.Sprintf("A group with more than %d people cannot be closed.", attendance.MaxLines))
 )
@@ -21,8 +21,13 @@ var (
 // IsTooLong reports whether the sheet has more rows than a revision can store.
 func (s Sheet) IsTooLong() bool { return len(s.Rows) > attendance.MaxLines }
 
-// IsUnfinished reports whether a school day has no letter yet.
-func (s Sheet) IsUnfinished() bool { return s.Totals[attendance.NotYet] > 0 }
+// IsUnfinished reports whether a school day is today or later.
+func (s Sheet) IsUnfinished() bool {
+	past := min(attendance.Period{Since: s.Days.Since, Until: s.today}.Len(), s.Days.Len())
+	return slices.ContainsFunc(s.Rows, func(r Row) bool {
+		return slices.ContainsFunc(r.Days[past:], func(l attendance.Letters) bool { return l[0] != 0 && l[0] != attendance.NoSchool })
+	})
+}
 
 // NeedsClosing reports whether the letters are new, and can be stored once the month is finished.
 func (s Sheet) NeedsClosing() bool {
@@ -81,28 +86,15 @@ func readDecided(ctx context.Context, c *auth.Caller, sel Selection) (sheets []S
 	return sheets, err
 }
 
-// maxAttempts bounds how often a revision is proposed while other requests store theirs first.
-const maxAttempts = 3
-
-// storeRevision stores a sheet as the next revision. If another request is faster, it reads the sheet again.
+// storeRevision stores a sheet as the next revision. It is refused if another request is faster.
 func storeRevision(ctx context.Context, c *auth.Caller, s Sheet, reason string) (attendance.Closing, error) {
-	for attempt := 1; ; attempt++ {
-		x := s.next()
+	x := s.next()
+	if s.HasChanged() {
 		x.Reason = reason
-		result, err := c.Step(ctx, attendance.PutFact{Content: x})
-		if result.Outcome.Reason != attendance.FactChanged || attempt == maxAttempts {
-			x.At = result.Outcome.DecidedAt
-			return x, err
-		}
-		sheets, err := readDecided(ctx, c, s.Selection)
-		if err != nil {
-			return x, err
-		}
-		s = sheets[0]
-		if x, same := s.Closing(); same {
-			return x, nil
-		}
 	}
+	result, err := c.Step(ctx, attendance.PutFact{Content: x})
+	x.At = result.Outcome.DecidedAt
+	return x, err
 }
 
 // ClosedMonths returns the closed months in which a person has one of some days.
@@ -125,14 +117,19 @@ func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.Period) (months
 	return months, err
 }
 
-// Revise stores a revision of each closed month whose letters have changed. It follows a fact that has its own reason.
-func Revise(ctx context.Context, c *auth.Caller, months []Selection) (err error) {
+// Revise stores a revision of closed months after a fact about a user, which has its own reason. A sheet with other
+// changes stays a draft.
+func Revise(ctx context.Context, c *auth.Caller, user uint64, months []Selection) error {
 	for _, sel := range months {
-		sheets, errMonth := readDecided(ctx, c, sel)
-		if errMonth == nil && sheets[0].NeedsClosing() {
-			_, errMonth = storeRevision(ctx, c, sheets[0], "")
+		sheets, err := readDecided(ctx, c, sel)
+		if err != nil {
+			return err
 		}
-		err = errors.Join(err, errMonth)
+		if s := sheets[0]; s.HasChanged() && !s.IsUnfinished() && !s.differsBeyond(user) {
+			if _, err := storeRevision(ctx, c, s, ""); err != nil {
+				return err
+			}
+		}
 	}
-	return err
+	return nil
 }

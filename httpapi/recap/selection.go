@@ -17,7 +17,7 @@ type View string
 const (
 	Days       View = "days"        // each day of a month, and the totals
 	Totals     View = "totals"      // of any period
-	ReportCard View = "report_card" // absences, also those in other groups
+	ReportCard View = "report_card" // absences, also those in earlier groups
 )
 
 // Selection selects sheets.

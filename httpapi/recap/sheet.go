@@ -20,9 +20,13 @@ type Sheet struct {
 	Rows      []Row // by name
 	Totals    attendance.Totals
 
-	Revisions           []attendance.Closing // of the month, ascending; only for staff, in the view Days
+	School    string
+	IsExtract bool // it has a pupil's own row, and lacks the following
+
+	Revisions           []attendance.Closing // of the month, ascending; only in the view Days
 	Teachers, Principal []attendance.User    // on the last day
-	School              string
+
+	today attendance.Day
 }
 
 // Row is a person with the letters of each day. They are zero outside the group.
@@ -53,6 +57,13 @@ func (s Sheet) next() attendance.Closing {
 	return x
 }
 
+// differsBeyond reports whether the letters of anyone but one user differ from the last revision.
+func (s Sheet) differsBeyond(user uint64) bool {
+	return !slices.EqualFunc(s.Revisions[len(s.Revisions)-1].Lines, s.next().Lines, func(a, b attendance.Line) bool {
+		return a.UserID == b.UserID && (a.UserID == user || slices.Equal(a.Days, b.Days))
+	})
+}
+
 // MaxLetters bounds people times days of a request: a semester of 1 600 pupils. A job may read more.
 const MaxLetters = 300_000
 
@@ -65,16 +76,16 @@ var (
 // group is selected, empty sheets are omitted.
 func Read(ctx context.Context, s *auth.Scope, sel Selection) ([]Sheet, error) {
 	letters := 0
-	return ReadEach(s, sel, func(people int) error {
-		if letters += people * sel.Days.Len(); letters > MaxLetters {
+	return ReadEach(s, sel, func() error {
+		if letters += sel.Days.Len(); letters > MaxLetters {
 			return errTooLarge
 		}
 		return ctx.Err()
 	})
 }
 
-// ReadEach is Read without a limit. It calls before with the size of each group; an error ends it.
-func ReadEach(s *auth.Scope, sel Selection, before func(people int) error) (sheets []Sheet, err error) {
+// ReadEach is Read without a limit. It calls before for each person that it judges; an error ends it.
+func ReadEach(s *auth.Scope, sel Selection, before func() error) (sheets []Sheet, err error) {
 	r := reader{Scope: s.ToView(sel.Days), Selection: sel, before: before}
 	groups, err := r.groups()
 	if err != nil {
@@ -83,6 +94,7 @@ func ReadEach(s *auth.Scope, sel Selection, before func(people int) error) (shee
 	if r.register, err = s.Register(sel.Days); err != nil {
 		return nil, err
 	}
+	r.register.LettersOnly = true
 	if r.principal, err = principalsOn(s.ReadTx, sel.Days.Until-1); err != nil {
 		return nil, err
 	}
@@ -102,7 +114,7 @@ func ReadEach(s *auth.Scope, sel Selection, before func(people int) error) (shee
 type reader struct {
 	*auth.Scope
 	Selection
-	before    func(people int) error
+	before    func() error
 	register  *store.Register
 	principal []attendance.User
 }
@@ -162,10 +174,10 @@ func (r reader) allGroups() ([]attendance.Group, error) {
 }
 
 func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
-	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, Principal: r.principal}
+	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, IsExtract: r.isPupil(), today: r.Today()}
 	s.GroupID = g.ID
-	if r.View == Days && !r.isPupil() {
-		if s.Revisions, err = r.Closings(g.ID, r.Days); err != nil {
+	if !s.IsExtract {
+		if err := r.readSignatures(&s); err != nil {
 			return s, err
 		}
 	}
@@ -184,16 +196,28 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	if err != nil {
 		return s, err
 	}
-	if n := len(s.Revisions); s.HasChanged() && s.Revisions[n-1].Fingerprint() == s.next().Fingerprint() {
-		s.Revision = uint32(n)
+	if s.HasChanged() && !s.differsBeyond(0) {
+		s.Revision = uint32(len(s.Revisions))
 	}
 	slices.SortStableFunc(s.Rows, func(a, b Row) int { return strings.Compare(attendance.Fold(a.Name), attendance.Fold(b.Name)) })
 	for i, row := range s.Rows {
 		s.Rows[i].Totals.Add(row.Days...)
 		s.Totals.Add(row.Days...)
 	}
-	s.Teachers, err = r.teachers(g.ID)
-	return s, err
+	return s, nil
+}
+
+// readSignatures reads who signs a sheet, and the revisions of a month.
+func (r reader) readSignatures(s *Sheet) (err error) {
+	s.Principal = r.principal
+	if s.Teachers, err = r.teachers(s.GroupID); err != nil || r.View != Days {
+		return err
+	}
+	all, err := r.Closings(s.GroupID, r.Days)
+	if len(all) > 0 && all[0].Revision == 1 { // else the retention is deleting them
+		s.Revisions = all
+	}
+	return err
 }
 
 func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
@@ -214,13 +238,10 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 	if r.isPupil() {
 		members = slices.DeleteFunc(members, func(id uint64) bool { return id != r.Viewer.ID })
 	}
-	if err := cmp.Or(err, r.before(len(members))); err != nil {
-		return nil, err
-	}
 	now, today := r.Now(), r.Today()
 	for _, id := range members {
 		u, facts, err := r.register.Read(id)
-		if err != nil {
+		if err := cmp.Or(err, r.before()); err != nil {
 			return nil, err
 		}
 		if !facts.Groups[group].Overlaps(r.Days) { // deactivated all the time
@@ -228,13 +249,15 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 		}
 		row := Row{User: u, Days: make([]attendance.Letters, r.Days.Len())}
 		for i := range row.Days {
-			if day := r.Days.Since + attendance.Day(i); r.View == ReportCard || facts.InAny(day, group) {
+			day := r.Days.Since + attendance.Day(i)
+			// A report card has the days in earlier groups, too. Those after leaving are not for this group's teachers.
+			if facts.InAny(day, group) || (r.View == ReportCard && facts.Groups[group].Overlaps(day.Onwards())) {
 				row.Days[i] = lettersOf(attendance.Judge(facts, day, now), day > today)
 			}
 		}
 		rows = append(rows, row)
 	}
-	return rows, nil
+	return rows, err
 }
 
 // lettersOf returns the letters of a day. Leave that is yet to come does not count.

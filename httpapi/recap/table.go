@@ -58,18 +58,18 @@ type Signature struct {
 func (s Sheet) Table(l Language) Table {
 	t := Table{
 		Title: l.Text("sheet.title." + string(s.View)), Name: s.Name, School: s.School, Period: l.Month(s.Days.Since.Time()),
-		Signatures: []Signature{{l.Text("sheet.principal"), signers(s.Principal)}, {l.Text("sheet.teacher"), signers(s.Teachers)}},
+	}
+	if !s.IsExtract {
+		t.Status = s.status(l)
+		t.Signatures = []Signature{{l.Text("sheet.principal"), signers(s.Principal)}, {l.Text("sheet.teacher"), signers(s.Teachers)}}
 	}
 	if s.Days != s.Days.Since.Month() {
 		t.Period = l.Date(s.Days.Since.Time()) + " – " + l.Date((s.Days.Until - 1).Time())
 	}
-	if s.View == Days {
-		t.Status = s.status(l)
-	}
 	if s.View != ReportCard {
-		absences, days := days(l, s.Totals.Absences()), days(l, s.Totals.SchoolDays())
+		absences, all := days(l, s.Totals.Absences()), days(l, s.Totals.SchoolDays())
 		exact := l.Decimal(ExactPercent(s.Totals))
-		t.Notes = []string{l.Text("sheet.percent", absences.Text, days.Text, exact, s.Totals.Rate(100)), l.Text("sheet.legend")}
+		t.Notes = []string{l.Text("sheet.percent", absences.Text, all.Text, exact, s.Totals.Rate(100)), l.Text("sheet.legend")}
 	}
 	t.Rows = make([][]Cell, len(s.Rows))
 	for _, c := range s.columns(l) {
@@ -91,7 +91,10 @@ func (s Sheet) status(l Language) string {
 	if s.HasChanged() {
 		return l.Text("sheet.changed", len(s.Revisions))
 	}
-	return l.Text("sheet.draft")
+	if s.View == Days {
+		return l.Text("sheet.draft")
+	}
+	return ""
 }
 
 func signers(users []attendance.User) string {

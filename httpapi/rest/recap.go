@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"time"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -200,6 +201,9 @@ func (a *API) postRecapReport(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
+// recapPause follows each person of a job. It leaves the processor to check-ins, and spreads the garbage collections.
+const recapPause = 2 * time.Millisecond
+
 // runRecap writes a file from a single state.
 func (a *API) runRecap(ctx context.Context, owner *auth.Caller, t jobs.Task, running *live.RunningJob) (out jobs.Result, err error) {
 	var spec recapSpec
@@ -210,9 +214,10 @@ func (a *API) runRecap(ctx context.Context, owner *auth.Caller, t jobs.Task, run
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: spec.MinIndex}, func(s *auth.Scope) (err error) {
 		done := 0
 		out.Seq = s.Meta().Seq
-		sheets, err = recap.ReadEach(s, spec.Selection, func(people int) error {
+		sheets, err = recap.ReadEach(s, spec.Selection, func() error {
 			running.At(done, 0)
-			done += people
+			done++
+			time.Sleep(recapPause)
 			return ctx.Err()
 		})
 		return err

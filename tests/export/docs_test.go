@@ -33,7 +33,8 @@ func TestQueriesOfTheDocsReturnTheExpectedRows(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
 			url, name := newTarget(t, kind)
-			r := start(t, smallSchool(t), url)
+			school := smallSchool(t)
+			r := start(t, school, url)
 			r.waitForAll()
 			r.wantEqual()
 			db := openDB(t, url, name)
@@ -61,6 +62,14 @@ func TestQueriesOfTheDocsReturnTheExpectedRows(t *testing.T) {
 			if seen != len(want) || seen != strings.Count(string(text), "```sql") {
 				t.Errorf("%d queries were run, %d are known", seen, len(want))
 			}
+			monday, _ := attendance.DefaultParams().Zone.Day(exporttest.Monday)
+			_, err = school.Do(attendance.PutFact{Content: attendance.Correction{UserID: 3, Day: monday, Session: 1, Code: attendance.OnDuty, Reason: "x"}},
+				attendance.PutFact{Content: attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: monday + 1, Last: monday + 1}}})
+			must(t, err)
+			r.waitFor("the rewritten letters", func(report.Status) bool {
+				codes, err := queryRows(t.Context(), conn, `SELECT code FROM attendance_days ORDER BY user_id`)
+				return err == nil && codes == "present|on_duty|present|absent"
+			})
 		})
 	}
 }

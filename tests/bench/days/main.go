@@ -83,6 +83,7 @@ func judge(tx *store.ReadTx, pupils uint64, days attendance.Period) (map[attenda
 	if err != nil {
 		return nil, err
 	}
+	register.LettersOnly = days.Len() > 1 // as in the recap
 	letters := make(map[attendance.Code]int)
 	for i := range pupils {
 		_, f, err := register.Read(i + 1)

@@ -280,6 +280,14 @@ func (p *Page) Screenshot() ([]byte, error) {
 	return shot.Data, err
 }
 
+// PDF returns the page as it is printed, on the paper that its style sheet names.
+func (p *Page) PDF() ([]byte, error) {
+	ctx, cancel := context.WithTimeout(p.ctx, actionTimeout)
+	defer cancel()
+	printed, err := chromedp.Call(ctx, page.PrintToPDF, page.PrintToPDFParams{PreferCSSPageSize: new(true)})
+	return printed.Data, err
+}
+
 // FullScreenshot returns the whole page as PNG, up to maxHeight CSS pixels. It sets the display to
 // spec afterwards.
 func (p *Page) FullScreenshot(spec Spec, maxHeight int64) ([]byte, error) {

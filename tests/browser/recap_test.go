@@ -1,0 +1,83 @@
+package browser_test
+
+import (
+	"bytes"
+	"encoding/csv"
+	"fmt"
+	"net/http"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"hadir/tests/browser/chromium"
+	"hadir/tests/system/harness"
+)
+
+// TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass closes the last month of two classes of 36.
+func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	if _, err := exec.LookPath("pdftotext"); err != nil {
+		harness.SkipWithout(t, "pdftotext", err)
+	}
+	s := startDemo(t)
+	defer s.Close()
+	now := time.Now().UTC()
+	first := now.AddDate(0, 0, 1-now.Day()).AddDate(0, -2, 0) // over in each time zone
+	month, since := first.Format("2006-01"), first.Format(time.DateOnly)
+	for class := range 2 {
+		var pupils []uint64
+		for _, p := range s.students[36*class:][:36] {
+			pupils = append(pupils, p.ID)
+		}
+		s.call(t, http.MethodPost, fmt.Sprintf("/groups/%d/join", class+1), map[string]any{"users": pupils, "since": since}, nil)
+	}
+	day := []map[string]string{{"start": "07:00", "end": "14:00"}}
+	split := []map[string]string{{"start": "07:00", "end": "11:00"}, {"start": "13:00", "end": "15:00"}}
+	s.call(t, http.MethodPatch, "/schedules/1", map[string]any{"since": since, "week": []any{day, day, day, day, split, []any{}, []any{}}}, nil)
+	s.call(t, http.MethodPost, "/notes", map[string]any{"user_id": s.students[0].ID, "first": since, "last": month + "-09", "code": "sick"}, nil)
+	must(t, s.admin.At(s.node(0)).Get(within(t, 20*time.Second), "/api/v1/notes/1?consistency=strong", nil))
+
+	p := newTab(t, newDevice(t, b, chromium.Desktop), s.node(0))
+	p.signIn(s.account(t, "admin"))
+	p.open("/recap?lang=en&month=" + month)
+	p.click(`form[action^="/recap?"] button`)
+	p.awaitText(".summary", "Revision 1")
+	p.open("/recap?all=true&month=" + month)
+	p.checkAccessibility(requireAxe(t), "closed sheets")
+
+	screen := value[[][]string](p, `[...document.querySelectorAll(".recap tbody tr")].map((row) => [...row.cells].map((cell) => cell.innerText))`)
+	file, err := csv.NewReader(strings.NewReader(value[string](p, `fetch(document.querySelector("[href*=csv]").href).then((r) => r.text())`))).ReadAll()
+	must(t, err)
+	pages := printedPages(t, p)
+	if len(screen) != 72 || len(file) != 73 || len(pages) != 2 {
+		t.Fatalf("%d rows on the screen, %d lines in the file, %d pages", len(screen), len(file), len(pages))
+	}
+	for i, row := range screen {
+		want := strings.Join(strings.Fields(strings.Join(row, " ")), " ")
+		if strings.Join(file[i+1][:len(row)], "|") != strings.Join(row, "|") || !strings.Contains(pages[i/36], " "+want+" ") {
+			t.Fatalf("row %q is %q in the file, and the page has %s", row, file[i+1], pages[i/36])
+		}
+	}
+	for i, page := range pages {
+		line := file[1+36*i]
+		if !strings.Contains(page, "Revision 1 · fingerprint "+line[len(line)-1]) || !strings.Contains(page, "Homeroom teacher") {
+			t.Errorf("page %d lacks its fingerprint or signatures: %s", i+1, page)
+		}
+	}
+}
+
+// printedPages returns the text of each page, with single spaces.
+func printedPages(t *testing.T, p *tab) (pages []string) {
+	pdf, err := p.PDF()
+	must(t, err)
+	convert := exec.CommandContext(within(t, time.Minute), "pdftotext", "-layout", "-", "-")
+	convert.Stdin = bytes.NewReader(pdf)
+	text, err := convert.Output()
+	must(t, err)
+	for page := range strings.SplitSeq(strings.TrimSuffix(string(text), "\f"), "\f") {
+		pages = append(pages, strings.Join(strings.Fields(page), " "))
+	}
+	return pages
+}
