@@ -72,13 +72,14 @@ func recapPages() map[string]any {
 	}
 	return map[string]any{
 		"recap": ui.Recap{
-			View: "days", Views: []ui.Link{{Name: "days"}, {Name: "totals"}, {Name: "report_card"}}, Index: "/", Sheets: []ui.Sheet{sheet},
+			AsOf: at, View: "days", Views: []ui.Link{{Name: "days"}, {Name: "totals"}, {Name: "report_card"}}, Index: "/", Sheets: []ui.Sheet{sheet},
 			Present: "/", Revisions: []ui.Revision{{Number: 2}, {Number: 1, Reason: bad}}, Close: ui.Close{Action: "/", NeedsReason: true},
 		},
 		"list of recaps": ui.Recap{
 			View: "days", List: []ui.SheetSummary{{Link: ui.Link{Name: bad}}, {Revisions: 1}, {Revisions: 1, Changed: true}},
 			Close: ui.Close{Unfinished: true, MaxPeople: 100},
 		},
-		"empty recap": ui.Recap{View: "totals", GroupID: 1},
+		"recap of unknown age": ui.Recap{View: "totals", Sheets: []ui.Sheet{sheet}},
+		"empty recap":          ui.Recap{View: "totals", GroupID: 1},
 	}
 }

@@ -40,11 +40,13 @@ func readMonth(tx *auth.Scope, user uint64, current attendance.Day, link func(at
 		for _, m := range v.Marks {
 			if m.Code != attendance.NotYet || day <= tx.Today() {
 				cell.Marks = append(cell.Marks, zone.member("", m))
-				month.Late += int(m.Late)
 			}
 		}
 		if day <= tx.Today() {
 			totals.Add(v.Letters())
+			for _, m := range v.Marks {
+				month.Late += int(m.Late)
+			}
 		}
 		month.Weeks[len(month.Weeks)-1][day.Weekday()] = cell
 	}
