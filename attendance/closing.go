@@ -17,13 +17,13 @@ const MonthLayout = "2006-01"
 // Month returns the days of the month that has the day.
 func (d Day) Month() Period {
 	first := d - Day(d.Time().Day()-1)
-	return Period{first, UTCDay(MillisOf(first.Time().AddDate(0, 1, 0)))}
+	return Period{first, DateOf(first.Time().AddDate(0, 1, 0))}
 }
 
 // ParseMonth returns the days of a month in MonthLayout.
 func ParseMonth(s string) (Period, bool) {
 	t, err := time.Parse(MonthLayout, s)
-	first := UTCDay(MillisOf(t))
+	first := DateOf(t)
 	return first.Month(), err == nil && first > 0
 }
 

@@ -31,7 +31,7 @@ func (p Params) FirstKeptDay(today Day) Day {
 	if month < time.July {
 		year--
 	}
-	return UTCDay(MillisOf(time.Date(year-int(p.Years()), time.July, 1, 0, 0, 0, 0, time.UTC)))
+	return DateOf(time.Date(year-int(p.Years()), time.July, 1, 0, 0, 0, 0, time.UTC))
 }
 
 const defaultKeepYears = 3
@@ -194,13 +194,16 @@ func (d Day) String() string { return d.Time().Format(time.DateOnly) }
 // Time returns midnight UTC of the date, for formatting.
 func (d Day) Time() time.Time { return (Millis(d) * DayMillis).Time() }
 
+// DateOf is the inverse of Time.
+func DateOf(t time.Time) Day { return UTCDay(MillisOf(t)) }
+
 // ParseDay is the inverse of String.
 func ParseDay(s string) (Day, error) {
 	t, err := time.Parse(time.DateOnly, s)
 	if err != nil {
 		return 0, fmt.Errorf("day %q is not of the form 2006-01-02", s)
 	}
-	return UTCDay(MillisOf(t)), nil
+	return DateOf(t), nil
 }
 
 // UTCDay returns the UTC day of t, for partitions that must not depend on the time zone.

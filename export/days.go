@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"maps"
 	"slices"
 
 	"hadir/attendance"
@@ -293,7 +292,7 @@ func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step daysStep) error
 	return w.upsertRows(ctx, tx, daysCursorTable, [][]any{row})
 }
 
-// writeRange writes only the rows that differ, so as_of_seq shows when a letter last changed.
+// writeRange writes only the rows that differ, so as_of_seq shows when a letter last changed. It consumes part.rows.
 func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf uint64) error {
 	where, args := ` WHERE date BETWEEN ? AND ?`, []any{sqlDate(part.days.Since), sqlDate(part.days.Until - 1)}
 	if part.user != 0 {
@@ -308,7 +307,7 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 		letter
 	}
 	columns := func(s *stored) []any { return []any{(*dayColumn)(&s.day), &s.user, &s.session, &s.code, &s.late} }
-	changed := maps.Clone(part.rows)
+	changed := part.rows
 	var gone []dayKey
 	for s, err := range queryRows(ctx, tx, columns, `SELECT date, user_id, session, code, late_minutes FROM attendance_days`+where, args...) {
 		switch want, ok := changed[s.dayKey]; {

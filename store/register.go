@@ -9,7 +9,7 @@ import (
 
 // Register reads what attendance.Judge needs for the days of a period. It is valid as long as its transaction.
 type Register struct {
-	// LettersOnly skips departures and the flag Offline, and so the events. Codes and minutes late stay the same.
+	// LettersOnly skips departures, roll calls and the events of records. Codes and minutes late stay the same.
 	LettersOnly bool
 
 	tx     *ReadTx
@@ -70,8 +70,10 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 		}
 	}
 	slices.SortFunc(f.Entered, bySeq)
-	if f.Missed, err = g.missed(u.ID, f.Groups); err != nil {
-		return f, err
+	if !g.LettersOnly {
+		if f.Missed, err = g.missed(u.ID, f.Groups); err != nil {
+			return f, err
+		}
 	}
 	from, until := f.Zone.Bounds(f.Reach(g.period))
 	if f.Claims, err = g.tx.Claims(u.ID, from, until); err != nil {

@@ -70,8 +70,10 @@ func (l Lang) Date(t time.Time) string {
 
 // Decimal returns a number with as many decimals as it needs.
 func (l Lang) Decimal(n float64) string {
-	return strings.Replace(strconv.FormatFloat(n, 'f', -1, 64), ".", [...]string{",", "."}[l.column()], 1)
+	return strings.Replace(strconv.FormatFloat(n, 'f', -1, 64), ".", l.decimalPoint(), 1)
 }
+
+func (l Lang) decimalPoint() string { return [...]string{",", "."}[l.column()] }
 
 // texts has every text of the pages by key, in Indonesian and in English. {0}, {1} and so on stand for
 // values, in templates and in scripts.

@@ -127,9 +127,9 @@ func plainCSS(sheet string) ([]byte, error) {
 
 // funcs returns the functions of the templates for one language.
 func (p *Pages) funcs(lang Lang) template.FuncMap {
-	clockSeparator, thousandsSeparator, decimalPoint := ":", ",", "."
+	clockSeparator, thousandsSeparator := ":", ","
 	if lang == Indonesian {
-		clockSeparator, thousandsSeparator, decimalPoint = ".", ".", ","
+		clockSeparator, thousandsSeparator = ".", "."
 	}
 	known := func(key string) bool { _, ok := texts[key]; return ok }
 	text := func(key string, args ...any) (string, error) {
@@ -188,7 +188,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"offset": func(t time.Time) int { _, offset := t.Zone(); return offset / 60 },
 		"span":   spanOf,
 		"ms": func(d time.Duration) string {
-			return strings.Replace(strconv.FormatFloat(float64(d.Microseconds())/1000, 'f', 1, 64), ".", decimalPoint, 1)
+			return strings.Replace(strconv.FormatFloat(float64(d.Microseconds())/1000, 'f', 1, 64), ".", lang.decimalPoint(), 1)
 		},
 		"asset": p.Link,
 		"icon": func(key string) (string, error) {

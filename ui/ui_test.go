@@ -201,7 +201,14 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	text := templates.String()
+	text, sheets := templates.String(), ""
+	for _, name := range []string{"table.go", "file.go"} {
+		b, err := os.ReadFile("../httpapi/recap/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		sheets += string(b)
+	}
 	keys := regexp.MustCompile(`(?m)^\t"([a-z_.0-9x]+)":`).FindAllStringSubmatch(catalogue.String(), -1)
 	scripts := make(map[string]bool) // prefixes of the keys that scripts use
 	for _, m := range regexp.MustCompile(`\{\{texts ([^}]*)\}\}`).FindAllStringSubmatch(text, -1) {
@@ -226,7 +233,11 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 			t.Errorf("%s has no plural", m[1])
 		}
 		group, _, _ := strings.Cut(key, ".")
-		byPattern := strings.Contains(text, `"`+group+`.%`) || group == "error" || group == "sheet" || scripts[group]
+		byPattern := strings.Contains(text, `"`+group+`.%`) || group == "error" || scripts[group]
+		if group == "sheet" { // package recap composes some from a prefix
+			prefix := key[:strings.LastIndex(key, ".")+1]
+			byPattern = strings.Contains(sheets, `"`+key+`"`) || strings.Contains(sheets, `"`+prefix+`"`)
+		}
 		if !byPattern && !strings.Contains(text, `"`+key+`"`) {
 			t.Errorf("%s is not used", key)
 		}

@@ -77,7 +77,7 @@ func newEntry(name string, dates attendance.Dates) Entry {
 func parseDay(s string) attendance.Day {
 	for _, layout := range []string{time.DateOnly, "20060102", "2/1/2006", "2-1-2006"} {
 		if t, err := time.Parse(layout, s); err == nil {
-			return attendance.UTCDay(attendance.MillisOf(t))
+			return attendance.DateOf(t)
 		}
 	}
 	return 0

@@ -59,7 +59,8 @@ func Close(ctx context.Context, c *auth.Caller, sel Selection, reason string) (l
 	for _, s := range sheets {
 		x, closed := s.Closing()
 		if s.NeedsClosing() {
-			switch x, err = storeRevision(ctx, c, s, reason); {
+			x, err = storeRevision(ctx, c, s, reason)
+			switch {
 			case err != nil && stored:
 				return nil, web.NewProblem(web.CodePartlyDone, "Some groups are closed. Send it again to close the rest.").Because(err)
 			case err != nil:

@@ -85,9 +85,7 @@ func readDates(q *web.Query, today attendance.Day) attendance.Period {
 func Semester(day attendance.Day) attendance.Period {
 	t := day.Month().Since.Time()
 	first := t.AddDate(0, -(int(t.Month())-1)%6, 0)
-	return attendance.Period{
-		Since: attendance.UTCDay(attendance.MillisOf(first)), Until: attendance.UTCDay(attendance.MillisOf(first.AddDate(0, 6, 0))),
-	}
+	return attendance.Period{Since: attendance.DateOf(first), Until: attendance.DateOf(first.AddDate(0, 6, 0))}
 }
 
 // Filename returns the name of the file in a format.

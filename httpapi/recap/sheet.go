@@ -77,7 +77,8 @@ var (
 func Read(ctx context.Context, s *auth.Scope, sel Selection) ([]Sheet, error) {
 	letters := 0
 	return ReadEach(s, sel, func() error {
-		if letters += sel.Days.Len(); letters > MaxLetters {
+		letters += sel.Days.Len()
+		if letters > MaxLetters {
 			return errTooLarge
 		}
 		return ctx.Err()

@@ -67,9 +67,9 @@ func (s Sheet) Table(l Language) Table {
 		t.Period = l.Date(s.Days.Since.Time()) + " – " + l.Date((s.Days.Until - 1).Time())
 	}
 	if s.View != ReportCard {
-		absences, all := days(l, s.Totals.Absences()), days(l, s.Totals.SchoolDays())
+		absences, all := l.Decimal(s.Totals.Absences().Days()), l.Decimal(s.Totals.SchoolDays().Days())
 		exact := l.Decimal(ExactPercent(s.Totals))
-		t.Notes = []string{l.Text("sheet.percent", absences.Text, all.Text, exact, s.Totals.Rate(100)), l.Text("sheet.legend")}
+		t.Notes = []string{l.Text("sheet.percent", absences, all, exact, s.Totals.Rate(100)), l.Text("sheet.legend")}
 	}
 	t.Rows = make([][]Cell, len(s.Rows))
 	for _, c := range s.columns(l) {
@@ -125,7 +125,7 @@ func (s Sheet) columns(l Language) []column {
 	total := func(code attendance.Code, label string) column {
 		return sum("total", label, func(t attendance.Totals) Cell {
 			t[attendance.Present] += t[attendance.OnDuty] // the paper form has no column for it
-			return days(l, t[code])
+			return number(l, t[code].Days())
 		})
 	}
 	no := column{Column: Column{"no", l.Text("sheet.column.no")}, cell: func(i int) Cell { return number(l, float64(i+1)) }}
@@ -196,5 +196,3 @@ func dayCell(l Language, day attendance.Letters) (c Cell) {
 }
 
 func number(l Language, n float64) Cell { return Cell{Text: l.Decimal(n), Number: n, IsNumber: true} }
-
-func days(l Language, n attendance.Halves) Cell { return number(l, n.Days()) }

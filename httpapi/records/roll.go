@@ -172,6 +172,7 @@ func AbsentDays(s *auth.Scope, roll Roll, day attendance.Day) (map[uint64]int, e
 	if err != nil {
 		return nil, err
 	}
+	register.LettersOnly = true
 	for _, m := range roll.Members {
 		if !m.Missing() || !s.ToView(before).Sees(m.ID) {
 			continue

@@ -15,6 +15,7 @@ import (
 	"hadir/httpapi/operator"
 	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
+	"hadir/internal/clock"
 	"hadir/queue/jobs"
 )
 
@@ -217,8 +218,7 @@ func (a *API) runRecap(ctx context.Context, owner *auth.Caller, t jobs.Task, run
 		sheets, err = recap.ReadEach(s, spec.Selection, func() error {
 			running.At(done, 0)
 			done++
-			time.Sleep(recapPause)
-			return ctx.Err()
+			return clock.Sleep(ctx, a.Clock, recapPause, nil)
 		})
 		return err
 	})

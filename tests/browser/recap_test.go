@@ -14,7 +14,7 @@ import (
 	"hadir/tests/system/harness"
 )
 
-// TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass closes the last month of two classes of 36.
+// TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass closes a past month of two classes of 36.
 func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
