@@ -3,6 +3,7 @@ package demo
 import (
 	"encoding/json"
 	"fmt"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -21,11 +22,16 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func quiet() *slog.Logger { return slog.New(slog.DiscardHandler) }
 
-// The server of this test knows sessions only, so no check-in is sent.
+// The server of this test holds the sign-in of the morning. So the morning runs until it is stopped, and sends nothing.
 func TestOnlyAdminsControlTheMorning(t *testing.T) {
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPost {
+			io.Copy(io.Discard, r.Body) //nolint:errcheck // the server detects a closed connection only after the body
+			<-r.Context().Done()
+			return
+		}
 		role := map[string]string{"Bearer admin": "admin", "Bearer student": "student"}[r.Header.Get("Authorization")]
-		if r.Method != http.MethodGet || role == "" {
+		if role == "" {
 			w.WriteHeader(http.StatusUnauthorized)
 			return
 		}
@@ -63,6 +69,7 @@ func TestOnlyAdminsControlTheMorning(t *testing.T) {
 		{"GET", "/demo/morning", "admin", 200, Idle, nil},
 		{"POST", "/demo/morning/start", "admin", 403, "", []string{"Sec-Fetch-Site", "cross-site"}},
 		{"POST", "/demo/morning/start", "admin", 200, Running, nil},
+		{"POST", "/demo/morning/start", "admin", 409, "", nil},
 		{"DELETE", "/demo/morning", "admin", 405, "", nil},
 		{"POST", "/demo/morning/other", "admin", 405, "", nil},
 		{"POST", "/demo/morning/stop", "admin", 200, "", nil},
