@@ -15,6 +15,7 @@ import (
 type pending struct {
 	command  attendance.Command
 	received time.Time // monotonic; a check-in counts from then
+	dated    bool      // received is a past time of the wall clock; see Dated
 	size     int       // bytes in an entry
 	claimed  atomic.Uint32
 	done     chan decision // buffered: sending never blocks

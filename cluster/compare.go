@@ -144,7 +144,7 @@ func (l *leaderLoop) proposeVerify(ctx context.Context) {
 		l.log.Debug("did not propose verify: too few voters have confirmed this history", "same", same, "others", others)
 		return
 	}
-	if err := l.proposeInOrder(m.Epoch, []attendance.Command{l.system(body)}); err != nil {
+	if err := l.proposeInOrder(m.Epoch, Dated{Command: l.system(body)}); err != nil {
 		l.log.Debug("cannot propose verify", "error", err)
 	}
 }

@@ -60,9 +60,10 @@ type Config struct {
 	Version string
 	// Genesis returns the commands that make a new cluster usable, such as its time zone and
 	// first administrator. The first leader proposes them; each needs a key, because a second
-	// leader may propose them again. Founded reports whether all of them are applied.
+	// leader may propose them again. Those with a time come first, in ascending order.
+	// Founded reports whether all of them are applied.
 	// level is the present command level: the setup waits if a command needs a higher one. Optional.
-	Genesis func(level uint32) ([]attendance.Command, error)
+	Genesis func(level uint32) ([]Dated, error)
 	Founded func(*store.ReadTx) bool
 	// Renew returns commands that are applied to a restored backup, to revoke for example its
 	// sessions. Optional.

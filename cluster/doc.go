@@ -90,6 +90,7 @@
 //     clock is ahead, only its repair is proposed.
 //   - An entry is stamped with the time since the leader's clock was last found right: setting the clock
 //     in between changes nothing.
+//   - Until a new cluster is set up, only the commands of its setup move the replicated clock (genesis.go).
 //   - A leader stops nodes with another history only with the consent of a majority.
 //   - A server that was a member and has no log does not start.
 //   - Futures of raft are waited for in one function, which returns when raft ends: raft forgets some.

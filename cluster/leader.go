@@ -23,8 +23,8 @@ type leaderLoop struct {
 	verdict    atomic.Uint32             // clockRight …
 	checked    atomic.Pointer[time.Time] // when this clock was last found right
 	aheadSince time.Time                 // since when a majority finds the replicated clock ahead
-	genesis    []attendance.Command      // not applied yet
-	founded    bool                      // nothing is left to do for a new cluster
+	genesis    []Dated                   // not applied yet
+	founded    atomic.Bool               // see isFounded
 }
 
 const (
@@ -72,7 +72,8 @@ func (l *leaderLoop) lead(ctx context.Context) {
 	term := l.raft.CurrentTerm()
 	l.refusedSince.Store(0) // of an earlier term
 	l.aheadSince = time.Time{}
-	l.genesis, l.founded = nil, false
+	l.genesis = nil
+	l.founded.Store(false)
 	// The clock first: one entry stamped by a wrong clock moves the replicated one, which does
 	// not go back by itself.
 	if !l.askClocks(ctx) {
@@ -145,44 +146,10 @@ func (n *Node) system(body attendance.Body) attendance.Command {
 	return attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: n.cfg.Name, Body: body}
 }
 
-// found applies the commands that make a new cluster usable. What cannot be decided now is
-// tried again in the next round. Each command has a key, so nothing is done twice.
-func (l *leaderLoop) found() {
-	if l.founded {
-		return
-	}
-	epoch := uint64(0)
-	err := l.state.View(func(tx *store.ReadTx) error {
-		l.founded, epoch = l.cfg.Genesis == nil || l.cfg.Founded(tx), tx.Meta().Epoch
-		return nil
-	})
-	if err != nil || l.founded {
-		return
-	}
-	if l.genesis == nil {
-		if l.genesis, err = l.cfg.Genesis(l.level()); err != nil {
-			l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err))
-			return
-		}
-	}
-	err = l.proposeInOrder(epoch, l.genesis)
-	if errors.Is(err, ErrInvalid) {
-		l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err)) // no other leader can do better
-		return
-	}
-	if err != nil {
-		l.log.Warn("cannot set up the new cluster yet", "error", err)
-		return
-	}
-	l.founded = true
-	l.log.Info("new cluster is set up", "commands", len(l.genesis))
-	l.genesis = nil
-}
-
 // proposeInOrder proposes commands that build on each other, as long as the state is of an
 // epoch. It packs as many into an entry as fit, waits for the decisions before it proposes the
 // next entry, and returns the first error.
-func (l *leaderLoop) proposeInOrder(epoch uint64, commands []attendance.Command) error {
+func (l *leaderLoop) proposeInOrder(epoch uint64, commands ...Dated) error {
 	var batch []*pending
 	size := entryOverhead
 	send := func() error {
@@ -196,15 +163,19 @@ func (l *leaderLoop) proposeInOrder(epoch uint64, commands []attendance.Command)
 		return nil
 	}
 	for _, c := range commands {
-		if !l.supports(c) {
+		if !l.supports(c.Command) {
 			return ErrUpgrading
 		}
 		c.Node = l.cfg.Name
-		p, err := newPending(c, l.clock.Now())
+		p, err := newPending(c.Command, l.clock.Now())
 		if err != nil {
 			return fmt.Errorf("%w: %w", ErrInvalid, err)
 		}
-		if size+p.size > attendance.MaxEntryBytes || len(batch) == attendance.MaxCommands {
+		if c.At != 0 {
+			p.received, p.dated = c.At.Time(), true
+		}
+		full := size+p.size > attendance.MaxEntryBytes || len(batch) == attendance.MaxCommands
+		if full || (len(batch) > 0 && p.received.Sub(batch[0].received) > maxEntrySpan) {
 			if err := send(); err != nil {
 				return err
 			}
@@ -260,7 +231,13 @@ func (l *leaderLoop) raiseLevel(ctx context.Context) {
 	if level == 0 {
 		return
 	}
-	if err := l.proposeSystem(ctx, attendance.SetLevel{Level: level}); err != nil {
+	var err error
+	if body := (attendance.SetLevel{Level: level}); l.isFounded() {
+		err = l.proposeSystem(ctx, body)
+	} else {
+		err = l.proposeInOrder(0, Dated{At: beforeGenesis, Command: l.system(body)})
+	}
+	if err != nil {
 		l.log.Debug("cannot raise the command level", "to", level, "error", err)
 		return
 	}

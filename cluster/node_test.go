@@ -89,17 +89,17 @@ func newGroup(t *testing.T, n int, change ...func(i int, c *Config)) *group {
 			Clock: clock.System{}, Rand: rand.Reader, Log: testLog(t), stall: time.Minute,
 			RaftMultiplier: 4, // many nodes share a busy machine
 			Halt:           func(err error) { t.Errorf("halted: %v", err) },
-			Genesis: func(uint32) ([]attendance.Command, error) {
+			Genesis: func(uint32) ([]Dated, error) {
 				system := attendance.Principal{Kind: attendance.SystemPrincipal}
-				var out []attendance.Command
+				var out []Dated
 				for i := range 9 {
-					out = append(out, attendance.Command{Principal: system, Key: fmt.Sprint("user-", i), Body: attendance.PutUser{
+					out = append(out, Dated{Command: attendance.Command{Principal: system, Key: fmt.Sprint("user-", i), Body: attendance.PutUser{
 						Name: fmt.Sprint("Person ", i), Email: fmt.Sprintf("p%d@example.test", i), Role: attendance.Admin, Active: new(true),
-					}})
+					}}})
 				}
-				return append(out, attendance.Command{
+				return append(out, Dated{Command: attendance.Command{
 					Principal: system, Key: "secret", Body: attendance.RotateSecret{Name: "session", Value: make([]byte, 32)},
-				}), nil
+				}}), nil
 			},
 			Founded: func(tx *store.ReadTx) bool { _, err := tx.Secret("session"); return err == nil },
 		}

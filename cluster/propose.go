@@ -93,7 +93,13 @@ func (n *Node) attempt(ctx context.Context, req Request) (Result, error) {
 
 // propose stamps a batch, appends it to the log as one entry and returns the decision of each
 // command to its caller.
-func (l *leaderLoop) propose(batch []*pending) { l.proposeIn(0, batch) }
+func (l *leaderLoop) propose(batch []*pending) {
+	if !l.isFounded() {
+		failAll(batch, errNotFounded)
+		return
+	}
+	l.proposeIn(0, batch)
+}
 
 // proposeIn is propose for commands that depend on the state of an epoch: none is decided after
 // a restore has replaced that state. Epoch 0 is any.
@@ -163,7 +169,11 @@ const enqueueTimeout = time.Second
 
 // stamp makes the entry, with one proposal time, a salt and the age of each check-in.
 func (l *leaderLoop) stamp(batch []*pending, now time.Time) (attendance.Entry, error) {
-	e, err := attendance.NewEntry(l.level(), l.clusterID(), attendance.MillisOf(l.rightTime(now)), l.cfg.Rand)
+	at := l.rightTime(now)
+	if last := batch[len(batch)-1]; last.dated {
+		at, now = last.received, last.received
+	}
+	e, err := attendance.NewEntry(l.level(), l.clusterID(), attendance.MillisOf(at), l.cfg.Rand)
 	e.Commands = make([]attendance.Command, len(batch))
 	for i, p := range batch {
 		e.Commands[i] = p.aged(now)

@@ -144,7 +144,7 @@ func TestBackupIsRestoredIntoAnotherCluster(t *testing.T) {
 	// A Verify from before the restore would halt every node.
 	late := attendance.Verify{Seq: before.Seq, Hash: before.Chain}
 	l := g.nodes[g.leader()]
-	if err := l.leader.proposeInOrder(before.Epoch, []attendance.Command{l.system(late)}); !errors.Is(err, ErrNoLeader) {
+	if err := l.leader.proposeInOrder(before.Epoch, Dated{Command: l.system(late)}); !errors.Is(err, ErrNoLeader) {
 		t.Errorf("a command for the previous state: %v", err)
 	}
 	if err := g.nodes[0].state.View(func(tx *store.ReadTx) error {

@@ -39,11 +39,11 @@ func newNode(t *testing.T, expect int) cluster.Config {
 		Name: "n1", DataDir: scratch.Dir(t), PeerAddr: ports.Loopback(from), GossipAddr: ports.Loopback(from + 1), BootstrapExpect: expect,
 		Keys: transport.DevelopmentKeys(), Version: "test", Clock: clock.System{}, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler),
 		RaftMultiplier: 4, Halt: func(err error) { t.Errorf("halted: %v", err) },
-		Genesis: func(uint32) (users []attendance.Command, err error) {
+		Genesis: func(uint32) (users []cluster.Dated, err error) {
 			for i := range 2 {
-				users = append(users, attendance.Command{Principal: system, Key: fmt.Sprint("user-", i), Body: attendance.PutUser{
+				users = append(users, cluster.Dated{Command: attendance.Command{Principal: system, Key: fmt.Sprint("user-", i), Body: attendance.PutUser{
 					Name: fmt.Sprint("Person ", i), Email: fmt.Sprintf("p%d@example.test", i), Role: attendance.Admin, Active: new(true),
-				}})
+				}}})
 			}
 			return users, nil
 		},

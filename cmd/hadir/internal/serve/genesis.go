@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/password"
@@ -34,7 +35,7 @@ type genesis struct {
 //
 // The session secret is last: nobody can sign in before everything else exists, and founded checks
 // for it.
-func (g *genesis) commands(level uint32) ([]attendance.Command, error) {
+func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	if g.email == "" && g.people == nil {
 		return nil, errNoAdmin
 	}
@@ -107,14 +108,14 @@ func (g *genesis) renew() ([]attendance.Command, error) {
 	return out, nil
 }
 
-func (g *genesis) add(to []attendance.Command, key string, body attendance.Body) []attendance.Command {
-	return append(to, attendance.Command{
+func (g *genesis) add(to []cluster.Dated, key string, body attendance.Body) []cluster.Dated {
+	return append(to, cluster.Dated{Command: attendance.Command{
 		Principal: attendance.Principal{Kind: attendance.SystemPrincipal},
 		Key:       "genesis-" + key, Node: g.node, Body: body,
-	})
+	}})
 }
 
-func (g *genesis) addPeople(out []attendance.Command, people *People) []attendance.Command {
+func (g *genesis) addPeople(out []cluster.Dated, people *People) []cluster.Dated {
 	for i, u := range people.Users {
 		role, _ := attendance.ParseRole(u.Role) // checked by ReadPeople
 		b := attendance.PutUser{Name: u.Name, Email: u.Email, Role: role, Active: new(true), PasswordHash: u.PasswordHash}

@@ -1,0 +1,71 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// The commands of Config.Genesis may have past times. The replicated clock never goes back, so the leader proposes
+// nothing else with the present time until they are applied.
+
+// Dated is a command with the time at which it counts as received.
+type Dated struct {
+	At attendance.Millis // 0 for the present
+	attendance.Command
+}
+
+const (
+	// beforeGenesis is the time of the entries that raise the command level of a new cluster.
+	beforeGenesis attendance.Millis = 1
+	// maxEntrySpan bounds the times within an entry: all of its commands are decided at that of the last one.
+	maxEntrySpan = time.Hour
+)
+
+var errNotFounded = fmt.Errorf("%w: the new cluster is not set up yet", ErrNoLeader)
+
+// isFounded reports whether the commands of Config.Genesis are applied.
+func (l *leaderLoop) isFounded() bool {
+	if l.cfg.Genesis == nil || l.founded.Load() {
+		return true
+	}
+	err := l.state.View(func(tx *store.ReadTx) error {
+		l.founded.CompareAndSwap(false, l.cfg.Founded(tx))
+		return nil
+	})
+	return err == nil && l.founded.Load()
+}
+
+// found applies the commands that make a new cluster usable. What cannot be decided now is
+// tried again in the next round, maybe by another leader.
+func (l *leaderLoop) found() {
+	before, err := l.meta() // first: its epoch must not be that of a restore after the check
+	if err != nil || l.isFounded() {
+		return
+	}
+	if l.genesis == nil {
+		if l.genesis, err = l.cfg.Genesis(l.level()); err != nil {
+			l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err))
+			return
+		}
+	}
+	// Those before the replicated clock are applied, and their keys may have expired. Keys protect the others.
+	l.genesis = slices.DeleteFunc(l.genesis, func(c Dated) bool { return c.At != 0 && c.At < before.Clock })
+	err = l.proposeInOrder(before.Epoch, l.genesis...)
+	if errors.Is(err, ErrInvalid) {
+		l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err)) // no other leader can do better
+		return
+	}
+	if err != nil {
+		l.log.Warn("cannot set up the new cluster yet", "error", err)
+		return
+	}
+	if l.isFounded() {
+		l.log.Info("new cluster is set up", "commands", len(l.genesis))
+		l.genesis = nil
+	}
+}
