@@ -172,10 +172,10 @@ func (f *founder) agree(ctx context.Context) (plan, error) {
 		p := f.plan(members)
 		if first || !p.equal(last) {
 			f.explain(p, len(members))
-			last = p
-			if err := f.announce(p); err != nil {
+			if err := f.announce(p, first || p.hash != last.hash); err != nil {
 				return plan{}, err
 			}
+			last = p
 		}
 		if p.agreed {
 			return p, nil
@@ -218,13 +218,17 @@ func (f *founder) load() (begun bool, err error) {
 }
 
 // announce publishes which founders this node wants. The set is on disk first: a node
-// that has received it may found the cluster without asking again.
-func (f *founder) announce(p plan) error {
+// that has received it may found the cluster without asking again. Gossip blocks while it spreads a hash, so it gets
+// only a new one.
+func (f *founder) announce(p plan, newHash bool) error {
 	if len(p.set.Servers) > 0 {
 		if err := saveFounders(f.own, p.set); err != nil {
 			return err
 		}
 		f.announced = p.set
+	}
+	if !newHash {
+		return nil
 	}
 	if err := f.gossip.UpdateMeta(f.gossipMeta(p.hash)); err != nil {
 		f.log.Warn("cannot update gossip metadata", "error", err)
@@ -288,7 +292,25 @@ func (f *founder) bootstrap(p plan) error {
 	if err := f.join(false); err != nil {
 		return err
 	}
+	if string(p.set.Servers[0].ID) == f.self {
+		f.Node.run(f.electFirstLeader)
+	}
 	return f.gossip.UpdateMeta(f.gossipMeta(p.hash))
+}
+
+// electFirstLeader starts the first election as soon as all founders can vote. Raft would first wait for the
+// heartbeats of a leader that cannot exist.
+func (f *founder) electFirstLeader(ctx context.Context) {
+	const firstTerm = 1
+	cannotVote := func(s server) bool { return !s.self && (!f.probe(ctx, s) || f.peers.get(s.target.ID).term < firstTerm) }
+	for slices.ContainsFunc(f.servers(), cannotVote) {
+		if f.pause(ctx, retryPause, nil) != nil || f.raft.CurrentTerm() != firstTerm {
+			return
+		}
+	}
+	if role, _, _ := f.role(); role == Follower && f.raft.CurrentTerm() == firstTerm {
+		f.transport.Elect()
+	}
 }
 
 // enter joins the cluster that has admitted this node, as a non-voter without a log. From here
