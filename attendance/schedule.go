@@ -51,6 +51,9 @@ func NewHours(start, end Minute) Hours {
 	return Hours{Start: start, AbsentFrom: min(start+60, end), End: end, Tolerance: 10, Opens: -90, Closes: 240}
 }
 
+// LateFrom returns the first minute in which an arrival is late.
+func (h Hours) LateFrom() Minute { return h.Start + h.Tolerance + 1 }
+
 // Check returns an invalid.Field for the first value that is out of range.
 func (h Hours) Check() error {
 	return cmp.Or(

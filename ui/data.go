@@ -44,7 +44,7 @@ type SignIn struct {
 }
 
 // Account is an account that the sign-in page of a demo offers.
-type Account struct{ Name, Email, Password, Role string }
+type Account struct{ Name, Email, Password, Role, Duty string }
 
 // Home is the check-in page.
 type Home struct {
@@ -69,11 +69,15 @@ type Live struct {
 	AsOf  time.Time // the data includes everything up to then; zero if that is unknown
 }
 
-// Today has the user's own records of today, newest first.
+// Today has the user's own letter and records of today.
 type Today struct {
 	Live
 	Next string // in or out: what the user probably does next
-	Rows []Row
+	Rows []Row  // newest first
+
+	Mark     *Member   // of the present session; nil without a group or a schedule
+	Hours    []Hours   // that session; empty on a day off
+	LateFrom time.Time // zero after the arrival, and after the session
 }
 
 // Row is one attendance record, or an open claim.
@@ -123,12 +127,13 @@ type Day struct{ Rows []Row }
 
 // Result is the receipt of a check-in without a script.
 type Result struct {
-	Look   string // accepted, duplicate, review, rejected, recorded, unrecorded or unknown
+	Look   string // accepted, late, duplicate, review, rejected, recorded, unrecorded or unknown
 	Kind   string // in or out
 	Reason string // code of the state machine; "" for none
 	At     time.Time
 	Key    string
 	Seq    uint64 // number of the decision; 0 for none
+	Mark   Member // zero unless this check-in is the arrival
 }
 
 // Again reports whether the user should send the same check-in again.

@@ -59,6 +59,14 @@ type Wall struct {
 	Count
 	School  string
 	Classes []Card
+	Banner  Banner
+}
+
+// Banner is a line about the hours of the site.
+type Banner struct {
+	Kind   string // starts, started, share, ends or off; "" for none
+	At     time.Time
+	Number int // minutes until the start, or percent
 }
 
 // Pairing is the form for the pairing code of a display.

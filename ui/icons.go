@@ -2,7 +2,8 @@ package ui
 
 // looks are the states of a receipt. Each has an icon of its name.
 var looks = []string{
-	"sending", "accepted", "duplicate", "review", "claimed", "rejected", "recorded", "waiting", "refused", "unrecorded", "unknown",
+	"sending", "accepted", "late", "duplicate", "review", "claimed", "rejected", "recorded", "waiting", "refused", "unrecorded",
+	"unknown",
 }
 
 const (
@@ -16,6 +17,7 @@ const (
 var icons = map[string]string{
 	"sending":    "M5 12h.01M12 12h.01M19 12h.01",
 	"accepted":   tick,
+	"late":       "M12 7v5l3 2M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z",
 	"duplicate":  "M4.5 9.5a8 8 0 1 1-.3 4.5M4 4v5.5h5.5",
 	"review":     hourglass,
 	"claimed":    tick,

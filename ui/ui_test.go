@@ -98,7 +98,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	part("pulse for an administrator", "pulse", admin, nil)
 	admin.Pulse.Leader = ""
 	part("pulse without a leader", "pulse", admin, nil)
-	for _, look := range []string{"accepted", "duplicate", "review", "rejected", "recorded", "unrecorded", "unknown"} {
+	for _, look := range []string{"accepted", "late", "duplicate", "review", "rejected", "recorded", "unrecorded", "unknown"} {
 		for _, reason := range []string{"", "unknown_user", "inactive_user", "key_reused", "too_old", "clock_suspect", "of_tomorrow"} {
 			keep(look+" "+reason, f, ui.Result{Look: look, Kind: "in", Reason: reason, At: at, Key: "k", Seq: 46})
 		}

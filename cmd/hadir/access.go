@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"os"
 
-	"hadir/cmd/hadir/internal/demo"
+	"hadir/cmd/hadir/internal/sample"
 	"hadir/cmd/hadir/internal/serve"
 	"hadir/httpapi/web"
 	"hadir/internal/api"
@@ -69,7 +69,7 @@ func (a *access) signIn(ctx context.Context, c api.Client) (api.Client, error) {
 	if err != nil {
 		return c, err
 	}
-	c, err = c.SignIn(ctx, cmp.Or(a.Email, demo.Admin().Email), password)
+	c, err = c.SignIn(ctx, cmp.Or(a.Email, sample.Admin().Email), password)
 	p, refused := errors.AsType[*api.Problem](err)
 	if !refused {
 		return c, err
@@ -93,7 +93,7 @@ func (a *access) password() (string, error) {
 	case a.PasswordFile != "":
 		return serve.ReadSecret("--password-file", a.PasswordFile)
 	case a.Email == "":
-		return demo.Admin().Password, nil
+		return sample.Admin().Password, nil
 	}
 	return a.Password, nil
 }

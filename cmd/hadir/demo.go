@@ -16,6 +16,7 @@ type demoCmd struct {
 	Port     int      `help:"Port of the load balancer; node i listens on port+i." default:"8080"`
 	Dir      string   `help:"Directory for data and logs, which is kept. Default: a temporary directory." placeholder:"DIR"`
 	Info     string   `help:"Write URLs, process ids and accounts to this file as JSON when all nodes are ready." placeholder:"FILE"`
+	History  int      `help:"Days of check-ins and notes before today in a new school, 0 … 60. With 0, today has none either." default:"30" placeholder:"DAYS"`
 	Morning  bool     `help:"Start a school morning at once: a thousand people arrive within three minutes."`
 	LogLevel string   `name:"demo-log-level" help:"Minimum log level of the demo itself: debug, info, warn or error." enum:"debug,info,warn,error" default:"warn"`
 	Serve    []string `arg:"" optional:"" name:"serve-flags" help:"Flags of hadir serve for all nodes, after --."`
@@ -23,6 +24,7 @@ type demoCmd struct {
 
 const (
 	maxDemoNodes = 9
+	maxHistory   = 60
 	maxPort      = 65535
 )
 
@@ -30,6 +32,9 @@ const (
 func (c *demoCmd) Validate() error {
 	if c.Nodes < 1 || c.Nodes > maxDemoNodes {
 		return fmt.Errorf("--nodes %d is not within 1 … %d", c.Nodes, maxDemoNodes)
+	}
+	if c.History < 0 || c.History > maxHistory {
+		return fmt.Errorf("--history %d is not within 0 … %d", c.History, maxHistory)
 	}
 	if c.Port < 1 || c.Port+c.Nodes > maxPort {
 		return fmt.Errorf("--port %d is not within 1 … %d: each node needs a port after it", c.Port, maxPort-c.Nodes)
@@ -48,7 +53,7 @@ func (c *demoCmd) Run(proc *process) error {
 	}
 	ctx, abort := proc.untilSignal()
 	return demo.Run(ctx, demo.Config{
-		Nodes: c.Nodes, Port: c.Port, Dir: c.Dir, Info: c.Info, Morning: c.Morning, Serve: c.Serve,
+		Nodes: c.Nodes, Port: c.Port, Dir: c.Dir, Info: c.Info, History: c.History, Morning: c.Morning, Serve: c.Serve,
 		Program: proc.program, Env: nodeEnv(proc.environ), Out: proc.stdout, Log: log, Abort: abort,
 	})
 }

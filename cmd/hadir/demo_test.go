@@ -51,7 +51,7 @@ func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
 	}
 	code := make(chan int, 1)
 	go func() {
-		code <- run([]string{"demo", fmt.Sprint("--port=", port), "--dir=" + filepath.Join(dir, "demo"), "--info=" + file, "--", "--raft-multiplier=2"}, &process{
+		code <- run([]string{"demo", fmt.Sprint("--port=", port), "--dir=" + filepath.Join(dir, "demo"), "--info=" + file, "--history=3", "--", "--raft-multiplier=2"}, &process{
 			stdout: out, stderr: errs, environ: append(os.Environ(), asNode+"=1"),
 			program: os.Args[0], signals: signals, exit: func(int) { panic("exit") },
 		})
@@ -80,7 +80,7 @@ func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
 		info, err = demo.ReadInfo(file)
 		return err == nil
 	})
-	if len(info.Nodes) != 3 || len(info.Accounts) != 1051 || info.URL != fmt.Sprint("http://127.0.0.1:", port) {
+	if len(info.Nodes) != 3 || len(info.Accounts) != 1053 || info.URL != fmt.Sprint("http://127.0.0.1:", port) {
 		t.Fatalf("%+v", info)
 	}
 

@@ -205,6 +205,7 @@ func TestErrorsAreOneLineWithAnExitCode(t *testing.T) {
 		{"no port", []string{"serve", "--peer-addr=127.0.0.1"}, 2, []string{"--peer-addr", "host:port"}},
 		{"HTTP port taken", append([]string{"serve", "--http-addr=" + taken.Addr().String()}, local...), 1, []string{"--http-addr", "choose another"}},
 		{"demo nodes", []string{"demo", "--nodes=10"}, 2, []string{"--nodes"}},
+		{"demo history", []string{"demo", "--history=61"}, 2, []string{"--history"}},
 		{"demo port", []string{"demo", "--port=65534"}, 2, []string{"--port"}},
 		{"demo port taken", []string{"demo", "--nodes=1", "--port=" + port(taken)}, 1, []string{"port " + port(taken), "--port"}},
 		{"demo wrong serve flag", []string{"demo", "--", "--dance"}, 2, []string{"--dance"}},

@@ -2984,6 +2984,7 @@ components:
           description: Password of a sample account, which is public.
           examples: [rahasia]
         role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
+        duty: {type: string, enum: [front_desk, principal], description: Duty of a teacher; missing for none.}
     Accounts:
       type: object
       additionalProperties: false

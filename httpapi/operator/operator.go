@@ -59,7 +59,8 @@ type Account struct {
 	Name     string `json:"name"`
 	Email    string `json:"email"`
 	Password string `json:"password"`
-	Role     string `json:"role"` // student, teacher or admin
+	Role     string `json:"role"`           // student, teacher or admin
+	Duty     string `json:"duty,omitempty"` // front_desk or principal
 }
 
 // Errors of a Demo.

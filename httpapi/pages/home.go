@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/password"
+	"hadir/httpapi/records"
 	"hadir/httpapi/web"
 	"hadir/store"
 	"hadir/ui"
@@ -53,13 +55,8 @@ func tapsFor(next string) []ui.Tap {
 
 func (s *Site) signInForm(r *auth.Request, status int, login, trouble string) error {
 	d := ui.SignIn{Login: login, Error: trouble}
-	// The page shows one sample account of each role.
-	seen := make(map[string]bool)
 	for _, a := range s.Accounts {
-		if !seen[a.Role] {
-			seen[a.Role] = true
-			d.Accounts = append(d.Accounts, ui.Account(a))
-		}
+		d.Accounts = append(d.Accounts, ui.Account(a))
 	}
 	return s.screen(r, status, "home", d)
 }
@@ -153,7 +150,28 @@ func (s *Site) checkIn(r *auth.Request) error {
 	if out.Status == attendance.DuplicateStatus && out.Record != nil {
 		d.At = zone.local(out.Record.At)
 	}
+	if out.Status == attendance.AcceptedStatus && kind == attendance.In {
+		if err := s.judgeArrival(r, answer.Result.Index, &d); err != nil {
+			return err
+		}
+	}
 	return s.screen(r, http.StatusOK, "home", d) // also for a duplicate: browsers treat other statuses as errors
+}
+
+// judgeArrival adds the letter to the result of an accepted check-in, if that is the arrival of the present session.
+func (s *Site) judgeArrival(r *auth.Request, index uint64, d *ui.Result) error {
+	today, err := s.today(r, cluster.Read{MinIndex: index})
+	if errors.Is(err, cluster.ErrBehind) {
+		d.Look = "recorded" // it may be late
+		return nil
+	}
+	if m := today.Mark; m != nil && m.In.Equal(d.At) {
+		d.Mark = *m
+		if m.Code == ui.Late {
+			d.Look = "late"
+		}
+	}
+	return err
 }
 
 // readZone returns the time zone of the site.
@@ -178,10 +196,14 @@ func (s *Site) latestToday(r *auth.Request) (d ui.Today, err error) {
 	return s.today(r, how)
 }
 
-// leavesAfter is the time after an arrival from which a user probably leaves next.
-const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
+// A user who has arrived probably leaves next from shortly before the end of the session, or some hours after the
+// arrival if there is no session.
+const (
+	leavesBeforeEnd attendance.Minute = 30
+	leavesAfter                       = attendance.Millis(3 * time.Hour / time.Millisecond)
+)
 
-// today returns the caller's records of the day.
+// today returns the caller's letter and records of the day.
 func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
 	d.Next = attendance.In.String()
 	err = s.readToday(r, how, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
@@ -194,8 +216,18 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 		if page, err = withClaims(tx, page, from, until); err != nil {
 			return err
 		}
-		if len(page) > 0 && page[0].Kind == attendance.In && page[0].At <= now-leavesAfter {
-			d.Next = attendance.Out.String()
+		hours, err := readOwnMark(tx, day, &d)
+		if err != nil {
+			return err
+		}
+		if len(page) > 0 && page[0].Kind == attendance.In {
+			leaves := page[0].At + leavesAfter
+			if hours != nil { // the receipt of a very late arrival stays for a while
+				leaves = max(zone.At(day, hours.End-leavesBeforeEnd), page[0].At+tx.Params().Window)
+			}
+			if now >= leaves {
+				d.Next = attendance.Out.String()
+			}
 		}
 		for _, record := range page {
 			d.Rows = append(d.Rows, site(zone).row(record))
@@ -203,6 +235,29 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 		return nil
 	})
 	return d, err
+}
+
+// readOwnMark reads the caller's letter of the present session, and returns its hours, or nil if there is none.
+func readOwnMark(tx *auth.Scope, day attendance.Day, d *ui.Today) (*attendance.Hours, error) {
+	register, err := tx.Register(day.Only())
+	if err != nil {
+		return nil, err
+	}
+	_, f, err := register.Read(tx.Viewer.ID)
+	if err != nil || !f.IsMember(day) || (f.Version(day) == nil && len(f.Sessions(day)) == 0) {
+		return nil, err
+	}
+	mark, session := records.PresentMark(f, attendance.Judge(f, day, tx.Now()).Marks, day, tx.Now())
+	d.Mark = new(site(f.Zone).member("", mark))
+	if session == 0 {
+		return nil, nil
+	}
+	hours := f.Sessions(day)[session-1 : session]
+	d.Hours = uiHours(hours)
+	if h := hours[0]; mark.ArrivedAt == 0 && tx.Now() < f.Zone.At(day, h.End) {
+		d.LateFrom = f.Zone.At(day, h.LateFrom()).Time()
+	}
+	return &hours[0], nil
 }
 
 // withClaims returns records and the caller's open claims from a time up to before another, newest first.

@@ -189,7 +189,7 @@ func wallTime(m attendance.Minute) time.Time { return time.Time{}.Add(time.Durat
 func uiHours(sessions []attendance.Hours) (all []ui.Hours) {
 	for _, h := range sessions {
 		all = append(all, ui.Hours{
-			Start: wallTime(h.Start), LateFrom: wallTime(h.Start + h.Tolerance + 1), AbsentFrom: wallTime(h.AbsentFrom),
+			Start: wallTime(h.Start), LateFrom: wallTime(h.LateFrom()), AbsentFrom: wallTime(h.AbsentFrom),
 			End: wallTime(h.End),
 		})
 	}

@@ -124,7 +124,7 @@ func readMembers(s *auth.Scope, register *store.Register, day attendance.Day, us
 		}
 		v := attendance.Judge(facts, day, now)
 		m := Member{ID: id, Name: u.Name, Role: u.Role, NextChange: v.NextChange}
-		m.Mark, m.Session = presentMark(facts, v.Marks, day, now)
+		m.Mark, m.Session = PresentMark(facts, v.Marks, day, now)
 		for _, f := range facts.Entered {
 			if n, ok := f.Content.(attendance.Note); ok && n.Covers(day, m.Session) {
 				m.Notes = append(m.Notes, f)
@@ -139,9 +139,9 @@ func readMembers(s *auth.Scope, register *store.Register, day attendance.Day, us
 	return members, nil
 }
 
-// presentMark returns the mark and the number of the first session that has yet to end, or of the last one. A person
+// PresentMark returns the mark and the number of the first session that has yet to end, or of the last one. A person
 // without a schedule is either present or not there yet.
-func presentMark(f attendance.Facts, marks []attendance.Mark, day attendance.Day, now attendance.Millis) (attendance.Mark, uint8) {
+func PresentMark(f attendance.Facts, marks []attendance.Mark, day attendance.Day, now attendance.Millis) (attendance.Mark, uint8) {
 	if len(marks) == 0 {
 		return attendance.Mark{}, 0
 	}

@@ -69,6 +69,26 @@ func (c Client) People(ctx context.Context) (ids []uint64, err error) {
 	return ids, err
 }
 
+// OnLeave returns the users who are sick, excused or on duty in some session of today.
+func (c Client) OnLeave(ctx context.Context) (map[uint64]bool, error) {
+	type day struct {
+		UserID   uint64 `json:"user_id"`
+		Sessions []struct {
+			Code string `json:"code"`
+		} `json:"sessions"`
+	}
+	days, err := list(ctx, c, "/api/v1/days", url.Values{"limit": {"5000"}}, func(day) bool { return false })
+	away := make(map[uint64]bool)
+	for _, d := range days {
+		for _, s := range d.Sessions {
+			if s.Code == "sick" || s.Code == "excused" || s.Code == "on_duty" {
+				away[d.UserID] = true
+			}
+		}
+	}
+	return away, err
+}
+
 // Me returns the user who is signed in.
 func (c Client) Me(ctx context.Context) (User, error) {
 	var out struct {

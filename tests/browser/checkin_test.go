@@ -36,6 +36,7 @@ func newPhone(t *testing.T, b *chromium.Browser, base string, user person) *tab 
 // receiptColours has the colour of each state of the receipt, as the style sheet names it.
 var receiptColours = map[string]string{
 	"sending": "soft", "accepted": "green", "duplicate": "blue", "waiting": "amber", "recorded": "amber", "claimed": "amber",
+	"late": "amber",
 }
 
 // awaitReceipt waits until the receipt has a state and its colour.
@@ -161,7 +162,7 @@ func TestTwoDevicesMakeOneRecord(t *testing.T) {
 	r := onlyRecord(t, demo, user)
 	for _, p := range phones {
 		// Both show the time of the one record.
-		clock := r.FirstSeenAt.In(time.FixedZone("WIB", 7*3600)).Format("15:04")
+		clock := r.FirstSeenAt.In(zone).Format("15:04")
 		if got := p.text("#receipt h2"); !strings.Contains(got, clock) {
 			t.Errorf("receipt %q, want the time %s", got, clock)
 		}

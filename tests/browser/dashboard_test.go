@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"hadir/tests/browser/chromium"
+	"hadir/tests/system/harness"
 )
 
 // filledCells is the number of pupils that a page shows as arrived.
@@ -21,7 +22,7 @@ func (p *tab) skipTime(seconds int) {
 func TestDashboardUpdatesInPlace(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
-	demo := startDemo(t) // not shared, because the order of the classes depends on all check-ins
+	demo := startDemo(t, harness.DemoOptions{}) // not shared, because the order of the classes depends on all check-ins
 	defer demo.Close()
 	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.Client.Base)
 	p.signIn(demo.account(t, "admin"))

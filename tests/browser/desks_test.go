@@ -10,6 +10,7 @@ import (
 
 	"hadir/internal/api"
 	"hadir/tests/browser/chromium"
+	"hadir/tests/system/harness"
 )
 
 // desks are the three pages of a morning, each on another node. In the class, five pupils are missing.
@@ -18,6 +19,7 @@ type desks struct {
 	class, front, overview *tab
 	missing                []person // the first has requested leave
 	today                  string
+	duties                 []uint64 // of front and overview
 }
 
 func (s *demo) call(t *testing.T, method, path string, body, out any) {
@@ -37,7 +39,9 @@ func openDesks(t *testing.T, s *demo, b *chromium.Browser) desks {
 		s.checkIn(t, pupil, "in")
 	}
 	for i, kind := range []string{"front_desk", "principal"} {
-		s.call(t, http.MethodPost, "/duties", map[string]any{"user_id": teachers.Items[i+1].ID, "kind": kind, "first": d.today}, nil)
+		var duty struct{ ID uint64 }
+		s.call(t, http.MethodPost, "/duties", map[string]any{"user_id": teachers.Items[i+1].ID, "kind": kind, "first": d.today}, &duty)
+		d.duties = append(d.duties, duty.ID)
 	}
 	s.call(t, http.MethodPost, "/notes", map[string]any{"user_id": d.missing[0].ID, "first": d.today, "code": "sick", "state": "requested"}, nil)
 	open := func(i int, spec chromium.Spec) *tab {
@@ -61,7 +65,7 @@ func row(list string, p person) string { return fmt.Sprintf("#%s-%d", list, p.ID
 func TestThreeDesksOnOneMorning(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
-	s := startDemo(t, fmt.Sprintf("HADIR_TIME_ZONE=Etc/GMT%+d", time.Now().UTC().Hour()-12)) // far from midnight
+	s := startDemo(t, harness.DemoOptions{})
 	defer s.Close()
 	d := openDesks(t, s, b)
 	var before struct{ Index uint64 }
@@ -146,7 +150,7 @@ func (d desks) pagesWorkOnOneSurvivingNode(t *testing.T) {
 
 func (d desks) openPageReportsTheEndOfItsDuty(t *testing.T) {
 	for i, p := range []*tab{d.front, d.overview} {
-		d.call(t, http.MethodDelete, fmt.Sprint("/duties/", i+1), nil, nil)
+		d.call(t, http.MethodDelete, fmt.Sprint("/duties/", d.duties[i]), nil, nil)
 		p.awaitText("[data-live]", "A duty ends at midnight")
 	}
 }

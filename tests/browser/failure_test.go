@@ -10,6 +10,7 @@ import (
 
 	"hadir/internal/api"
 	"hadir/tests/browser/chromium"
+	"hadir/tests/system/harness"
 )
 
 // checkIn sends a check-in without a browser. After an election a slow node may not know the new
@@ -140,7 +141,7 @@ const watchVerdicts = `(() => {
 func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
-	demo := startDemo(t) // not shared, because everyone checks in
+	demo := startDemo(t, harness.DemoOptions{}) // not shared, because everyone checks in
 	defer demo.Close()
 	t.Cleanup(func() {
 		if t.Failed() {

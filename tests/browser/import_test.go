@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"hadir/tests/browser/chromium"
+	"hadir/tests/system/harness"
 )
 
 // No link leads to these pages before an import, so their accessibility is checked here.
 func TestImportedPupilSignsInWithTheirSlip(t *testing.T) {
 	t.Parallel()
 	b, axe := requireBrowser(t), requireAxe(t)
-	demo := startDemo(t)
+	demo := startDemo(t, harness.DemoOptions{})
 	file, err := os.ReadFile("../../httpapi/testdata/mistyped.csv")
 	must(t, err)
 	p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)

@@ -116,17 +116,24 @@ func requireBrowser(t *testing.T) *chromium.Browser {
 func sharedDemo(t *testing.T) (*demo, *chromium.Browser) {
 	t.Helper()
 	b := requireBrowser(t)
-	d := demos.Take(t, func() *demo { return startDemo(t) })
+	d := demos.Take(t, func() *demo { return startDemo(t, harness.DemoOptions{}) })
 	d.healthy(t)
 	return d, b
 }
 
-// startDemo starts a demo. env is the additional environment of its nodes.
-func startDemo(t *testing.T, env ...string) *demo {
+// zone is that of all demos. It is about noon there, so that no day or session ends during a test.
+var zone = func() *time.Location {
+	west := time.Now().UTC().Hour() - 12
+	return time.FixedZone(fmt.Sprintf("Etc/GMT%+d", west), -west*3600)
+}()
+
+// startDemo starts a demo of three nodes.
+func startDemo(t *testing.T, o harness.DemoOptions) *demo {
 	t.Helper()
-	d, err := harness.StartDemo(within(t, 60*time.Second), harness.DemoOptions{
-		Bin: bin, Nodes: 3, Info: filepath.Join(tmp, api.NewKey()+".json"), Env: env,
-	})
+	o.Bin, o.Nodes = bin, 3
+	o.Info = filepath.Join(tmp, api.NewKey()+".json")
+	o.Env = append(o.Env, "HADIR_TIME_ZONE="+zone.String())
+	d, err := harness.StartDemo(within(t, 60*time.Second), o)
 	s := &demo{Demo: d}
 	if err == nil {
 		s.info, err = d.Info()

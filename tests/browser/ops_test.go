@@ -12,6 +12,7 @@ import (
 
 	"hadir/internal/api"
 	"hadir/tests/browser/chromium"
+	"hadir/tests/system/harness"
 )
 
 // execSQLite waits until a SQLite file exists and runs a statement on it.
@@ -35,7 +36,7 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
 	copies := t.TempDir()
-	demo := startDemo(t, "HADIR_EXPORT_URL=sqlite://"+filepath.Join(copies, "{node}.db")) // not shared, because its databases fail
+	demo := startDemo(t, harness.DemoOptions{Env: []string{"HADIR_EXPORT_URL=sqlite://" + filepath.Join(copies, "{node}.db")}}) // not shared, because its databases fail
 	defer demo.Close()
 	t.Cleanup(func() {
 		if t.Failed() {

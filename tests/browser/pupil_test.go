@@ -42,11 +42,12 @@ func TestEveryWordForAStudent(t *testing.T) {
 		return slices.Concat([]string{"hadir", "SMAN 1 Contoh", "Switch account"}, []string{who, "TIME", "DATE"}, taps, below)
 	}
 	const location = "Location found (± 18 m)"
-	p.awaitWords(page([]string{"I'm here", "I'm leaving"}, location, "Today", "Nothing yet.")...)
+	const hours = "TIME–TIME · late from TIME · absent from TIME"
+	p.awaitWords(page([]string{"I'm here", "I'm leaving"}, location, "Today", "–", "Not here yet", hours)...)
 
 	p.click(checkInButton)
-	arrived := []string{"Arrived TIME", "You can put your phone away.", "I'm leaving"}
-	p.awaitWords(page(arrived, "Proof · safe on 3 servers", location, "Today", "Arrived", "TIME")...)
+	arrived := []string{"Arrived TIME", "On time. You can put your phone away.", "I'm leaving"}
+	p.awaitWords(page(arrived, "Proof · safe on 3 servers", location, "Today", "H", "Present TIME", hours, "Arrived", "TIME")...)
 	p.click(".proof summary")
 	p.await(`document.querySelector(".proof").innerText.includes("Copied to 3 of 3 servers")`)
 
@@ -61,6 +62,6 @@ func TestEveryWordForAStudent(t *testing.T) {
 	p.await(words + `.includes("Check-ins are received and will be recorded.")`)
 	demo.restart(t)
 	known := []string{"Already recorded TIME", "No need to repeat.", "I'm leaving"}
-	p.awaitWords(page(known, "Proof", location, "Today", "Arrived", "TIME")...)
+	p.awaitWords(page(known, "Proof", location, "Today", "H", "Present TIME", hours, "Arrived", "TIME")...)
 	onlyRecord(t, demo, user)
 }

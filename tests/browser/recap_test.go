@@ -21,7 +21,7 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 	if _, err := exec.LookPath("pdftotext"); err != nil {
 		harness.SkipWithout(t, "pdftotext", err)
 	}
-	s := startDemo(t)
+	s := startDemo(t, harness.DemoOptions{})
 	defer s.Close()
 	now := time.Now().UTC()
 	first := now.AddDate(0, 0, 1-now.Day()).AddDate(0, -2, 0) // over in each time zone

@@ -33,10 +33,10 @@ func TestSignIn(t *testing.T) {
 		t.Errorf("after signing out, /history is %d: %q", status, p.text("main"))
 	}
 
-	// The demo has a button for one account of each role.
+	// The demo has a button for one account of each role and duty.
 	buttons := value[int](p, "document.querySelectorAll('form:has([type=hidden]) button').length")
-	if buttons != 3 {
-		t.Errorf("%d buttons to sign in, want 3", buttons)
+	if buttons != 5 {
+		t.Errorf("%d buttons to sign in, want 5", buttons)
 	}
 	p.click("form:has([value^='admin@']) button")
 	p.await("document.querySelector('nav a[href=\"/cluster\"]')")

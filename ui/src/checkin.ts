@@ -5,7 +5,7 @@ import { disk } from "./lib/disk";
 import { type Body, type CheckIn, Outbox } from "./lib/outbox";
 import { recall, remember } from "./lib/profile";
 import { locationOf, type Place, watch } from "./lib/place";
-import { type Decision, decisionOf, type Look, lookOf, type Progress, type Step, stepsOf } from "./lib/receipt";
+import { codeOf, type Decision, decisionOf, type Letter, type Look, lookOf, type Progress, type Step, stepsOf } from "./lib/receipt";
 import { follow } from "./lib/stream";
 import { Texts } from "./lib/texts";
 
@@ -74,19 +74,24 @@ Alpine.data("checkin", () => ({
     // Keys of this person's check-ins that wait on a node, from any device.
     const recorded = new Set<string>();
 
-    const look = (kind: Body["type"], now: Look, at = ""): void => {
+    const look = (kind: Body["type"], now: Look, detail: string, ...values: string[]): void => {
       this.kind = kind;
       this.look = now;
       this.icon = `#${now}`;
-      this.heading = now === "accepted" ? text(`checkin.accepted.${kind}`, at) : text(`checkin.${now}`, at);
-      this.detail = text(`checkin.${now}.text`);
+      this.heading = text(now === "accepted" ? `checkin.accepted.${kind}` : `checkin.${now}`, ...values);
+      this.detail = detail && text(detail, ...values);
     };
 
     const show = (): void => {
       if (!current) return;
       const d = (current.answer ?? {}) as Decision;
       const at = d.attendance?.first_seen_at ?? d.received_at ?? current.body.client_time;
-      look(current.body.type, lookOf(current, sending), clock.short(Date.parse(at)));
+      const letter: Letter = document.querySelector<HTMLElement>("[data-next]")?.dataset ?? {};
+      const now = lookOf(current, sending, letter);
+      let detail = `checkin.${now}.text`;
+      if (codeOf(current, letter) === "present") detail = "checkin.on_time";
+      if (now === "late" && data["role"] === "student") detail = "checkin.late.pupil";
+      look(current.body.type, now, detail, clock.short(Date.parse(at)), letter.late ?? "");
       this.code = current.key;
       // The phone's clock measured the time; the steps show the server's.
       const madeAt = clock.now(performance.now()) - (Date.now() - current.madeAt);
@@ -141,10 +146,10 @@ Alpine.data("checkin", () => ({
       const now = new Date(Date.now() + profile.ahead); // a claim counts at this time, and the phone's clock may be wrong
       const body: Body = { type, client_time: now.toISOString(), ...locationOf(place, Date.now()) };
       if (!navigator.onLine || !online) body.offline = true; // in other cases the outbox marks it, if it has to wait
+      current = undefined; // a refresh of the page must not show the earlier receipt again
       sending = reachable;
       progress.clear();
-      look(type, "sending");
-      this.detail = ""; // it is not on the disk yet
+      look(type, "sending", ""); // it is not on the disk yet
       try {
         current = await outbox.add(body);
       } catch {
@@ -199,6 +204,7 @@ Alpine.data("checkin", () => ({
       },
     });
 
+    document.querySelector(".today")?.addEventListener("hadir:shown", show);
     void navigator.storage?.persist?.().catch(() => false);
     void outbox.drain().then(count);
     for (const [target, name] of [[document, "visibilitychange"], [window, "pageshow"], [window, "online"]] as const) {

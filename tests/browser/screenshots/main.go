@@ -60,7 +60,7 @@ func run(ctx context.Context, dir, bin string, langs []string) (err error) {
 			return err
 		}
 	}
-	demo, err := harness.StartDemo(ctx, harness.DemoOptions{Bin: bin, Nodes: 3, Info: filepath.Join(tmp, "info.json")})
+	demo, err := harness.StartDemo(ctx, harness.DemoOptions{Bin: bin, Nodes: 3, History: 30, Info: filepath.Join(tmp, "info.json")})
 	if demo != nil {
 		defer demo.Close()
 	}

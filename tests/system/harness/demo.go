@@ -46,6 +46,8 @@ type DemoOptions struct {
 	Dir   string // a temporary directory when empty
 	Info  string // path of the Info file
 	Env   []string
+	// History is in days. With 0 no person has a check-in.
+	History int
 }
 
 // DemoPorts returns how many ports a demo uses: one for the load balancer, and three for each node.
@@ -62,7 +64,7 @@ func StartDemo(ctx context.Context, o DemoOptions) (*Demo, error) {
 	if err := os.Remove(o.Info); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
-	args := []string{"demo", "--nodes", fmt.Sprint(o.Nodes), "--port", fmt.Sprint(o.Port), "--info", o.Info}
+	args := []string{"demo", "--nodes", fmt.Sprint(o.Nodes), "--port", fmt.Sprint(o.Port), "--info", o.Info, "--history", fmt.Sprint(o.History)}
 	if o.Dir != "" {
 		args = append(args, "--dir", o.Dir)
 	}

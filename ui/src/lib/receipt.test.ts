@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { CheckIn } from "./outbox";
-import { decisionOf, lookOf, stepsOf } from "./receipt";
+import { codeOf, decisionOf, lookOf, stepsOf } from "./receipt";
 
 const base: CheckIn = { key: "k", owner: 1, body: { type: "in", client_time: "" }, madeAt: 0, tries: 1, state: "waiting", status: 0 };
 const text = (key: string, ...values: Array<string | number>) => [key, ...values].join(" ");
@@ -14,6 +14,18 @@ test("the look follows the state, and the status of a decision", () => {
   for (const status of ["accepted", "duplicate", "review", "rejected"] as const) {
     expect(lookOf({ ...base, state: "decided", answer: { status } }, false)).toBe(status);
   }
+});
+
+test("an arrival after the tolerance is amber until the server has judged it", () => {
+  const answer = { status: "accepted", attendance: { first_seen_at: "1970-01-01T00:00:02Z" } };
+  const arrival: CheckIn = { ...base, state: "decided", answer };
+  expect(lookOf(arrival, false, { lateFrom: "2001" })).toBe("accepted");
+  expect(lookOf(arrival, false, { lateFrom: "2000" })).toBe("recorded");
+  expect(lookOf(arrival, false, { arrived: "2000", code: "late" })).toBe("late");
+  expect(lookOf(arrival, false, { arrived: "1000", code: "late" })).toBe("accepted"); // back from a break
+  expect(lookOf({ ...arrival, body: { ...base.body, type: "out" } }, false, { lateFrom: "2000" })).toBe("accepted");
+  expect(codeOf(arrival, { arrived: "2000", code: "present" })).toBe("present");
+  expect(codeOf(base, {})).toBeUndefined();
 });
 
 test("only a decision is shown as one", () => {

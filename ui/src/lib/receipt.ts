@@ -12,18 +12,39 @@ export interface Decision {
 
 const decisions = ["accepted", "duplicate", "review", "rejected"] as const;
 
-export type Look = (typeof decisions)[number] | "claimed" | "sending" | "recorded" | "waiting" | "refused";
+export type Look = (typeof decisions)[number] | "late" | "claimed" | "sending" | "recorded" | "waiting" | "refused";
 
 /** decisionOf returns the decision of an answer; undefined while there is none. */
 export function decisionOf(answer: unknown): (typeof decisions)[number] | undefined {
   return decisions.find((status) => status === (answer as Decision | undefined)?.status);
 }
 
+/** Letter is what the server has judged about the present session. Times are in milliseconds. */
+export interface Letter {
+  lateFrom?: string; // only until there is an arrival
+  arrived?: string;
+  code?: string;
+  late?: string; // minutes
+}
+
+/** seenAt returns the time of an accepted arrival, or NaN. */
+function seenAt(checkIn: CheckIn): number {
+  const d = checkIn.answer as Decision | undefined;
+  return checkIn.body.type === "in" && d?.status === "accepted" ? Date.parse(d.attendance?.first_seen_at ?? "") : NaN;
+}
+
+/** codeOf returns the code of the letter if the check-in is its arrival. */
+export function codeOf(checkIn: CheckIn, letter: Letter): string | undefined {
+  return seenAt(checkIn) === Number(letter.arrived) ? letter.code : undefined;
+}
+
 /** lookOf returns how the receipt looks. sending is true during the first attempt. */
-export function lookOf(checkIn: CheckIn, sending: boolean): Look {
+export function lookOf(checkIn: CheckIn, sending: boolean, letter: Letter = {}): Look {
   if (checkIn.state === "waiting") return sending ? "sending" : "waiting";
   if (checkIn.state !== "decided") return checkIn.state;
   if ((checkIn.answer as Decision | undefined)?.reason === "offline_claim") return "claimed";
+  if (codeOf(checkIn, letter) === "late") return "late";
+  if (seenAt(checkIn) >= Number(letter.lateFrom)) return "recorded"; // never green before the server has judged it
   return decisionOf(checkIn.answer) ?? "recorded";
 }
 

@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"text/tabwriter"
@@ -20,8 +21,8 @@ func (s *supervisor) describe(took time.Duration) {
 	fmt.Fprintln(&b)
 	t = tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "  sign in as\t\tpassword\n")
-	for _, a := range s.people.Accounts {
-		fmt.Fprintf(t, "  %s\t%s\t%s\n", a.Role, a.Email, a.Password)
+	for _, a := range s.school.Accounts {
+		fmt.Fprintf(t, "  %s\t%s\t%s\n", cmp.Or(a.Duty, a.Role), a.Email, a.Password)
 	}
 	t.Flush() //nolint:errcheck // a strings.Builder returns no errors
 	kept := "removed at the end; use --dir DIR to keep it"

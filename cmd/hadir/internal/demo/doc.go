@@ -1,5 +1,5 @@
 // Package demo runs a cluster on this machine: real node processes, a load balancer (package front),
-// sample people, controls to kill and freeze nodes, and a school morning that sends check-ins and
+// a school (package sample), controls to kill and freeze nodes, and a school morning that sends check-ins and
 // shows that none is lost.
 //
 //   - supervisor (run.go) starts and stops everything. No process is left when it ends.
@@ -11,6 +11,4 @@
 //   - Morning sends check-ins through the load balancer, and repeats each under its key until it is
 //     decided. After a node has ended, and at the end, it compares the nodes with the decisions.
 //   - crowd chooses who checks in when: everyone arrives within three minutes, then everyone leaves.
-//   - people.go has the sample school. The names are made up. The email addresses end in .example,
-//     which cannot be registered.
 package demo

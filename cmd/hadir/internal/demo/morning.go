@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"hadir/cmd/hadir/internal/sample"
 	"hadir/internal/api"
 	"hadir/internal/chaos/load"
 	"hadir/internal/clock"
@@ -171,13 +172,17 @@ func (m *Morning) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	away, err := admin.OnLeave(ctx)
+	if err != nil {
+		return err
+	}
 	before, err := admin.Cluster(ctx)
 	if err != nil {
 		return err
 	}
 	m.mu.Lock()
 	if m.crowd == nil {
-		m.crowd = newCrowd(people)
+		m.crowd = newCrowd(slices.DeleteFunc(people, func(id uint64) bool { return away[id] }))
 	}
 	running := load.Start(load.Config{
 		Rate: 1, Pause: m.crowd.Pause, URLs: []string{m.cfg.Front}, TryTimeout: tryTimeout, StopTimeout: settleTime, MaxOpen: maxOpen,
@@ -210,7 +215,7 @@ func (m *Morning) run(ctx context.Context) error {
 func (m *Morning) signIn(ctx context.Context) (admin api.Client, err error) {
 	front := api.Client{HTTP: m.http, Base: m.cfg.Front}
 	timeout := api.Await(ctx, func() error {
-		admin, err = front.SignIn(ctx, Admin().Email, Admin().Password)
+		admin, err = front.SignIn(ctx, sample.Admin().Email, sample.Admin().Password)
 		if p, ok := errors.AsType[*api.Problem](err); ok && p.Status < http.StatusInternalServerError {
 			return nil // a refusal is final
 		}

@@ -23,6 +23,7 @@ import (
 	"hadir/cluster/faults"
 	"hadir/cmd/hadir/internal/front"
 	"hadir/cmd/hadir/internal/proc"
+	"hadir/cmd/hadir/internal/sample"
 	"hadir/cmd/hadir/internal/serve"
 )
 
@@ -32,6 +33,7 @@ type Config struct {
 	Port    int       // of the load balancer; node i listens on Port + i
 	Dir     string    // optional: a temporary directory that is removed at the end
 	Info    string    // optional: file for scripts
+	History int       // optional: days of check-ins in a new school
 	Morning bool      // start a morning at once
 	Serve   []string  // more flags for each node
 	Program string    // the hadir binary
@@ -55,7 +57,7 @@ const (
 type supervisor struct {
 	cfg     Config
 	layout  *layout
-	people  *serve.People
+	school  *sample.School
 	temp    bool
 	set     *proc.Set
 	front   *front.Front
@@ -145,10 +147,10 @@ func (s *supervisor) prepare() error {
 		return err
 	}
 	s.layout = l
-	if s.people, err = people(); err != nil {
+	if s.school, err = sample.New(s.cfg.History); err != nil {
 		return err
 	}
-	return errors.Join(writeFile(filepath.Join(dir, layoutFile), l), writeFile(s.peopleFile(), s.people))
+	return errors.Join(writeFile(filepath.Join(dir, layoutFile), l), writeFile(s.peopleFile(), s.school))
 }
 
 func (s *supervisor) peopleFile() string { return filepath.Join(s.layout.dir, "people.json") }
@@ -303,8 +305,8 @@ func (s *supervisor) info() Info {
 	for i, n := range s.layout.Nodes {
 		info.Nodes = append(info.Nodes, InfoNode{ID: n.ID, URL: s.layout.url(i), PID: pids[n.ID], DataDir: s.layout.data(n.ID), Faults: s.layout.faults(n.ID)})
 	}
-	for _, u := range s.people.Users {
-		info.Accounts = append(info.Accounts, InfoAccount{u.Email, passwords[u.Role], u.Role})
+	for _, u := range s.school.Users {
+		info.Accounts = append(info.Accounts, InfoAccount{u.Email, u.Account().Password, u.Role})
 	}
 	return info
 }

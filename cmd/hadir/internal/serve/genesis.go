@@ -8,6 +8,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
+	"hadir/cmd/hadir/internal/sample"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/password"
@@ -24,9 +25,7 @@ type genesis struct {
 	zone     *time.Location
 	email    string
 	password string
-	// people reads the sample people. It is called when they are needed, because they may be many
-	// and most nodes never need them. Optional.
-	people func() (*People, error)
+	sample   *sample.School // optional
 }
 
 // commands returns the commands that the first leader proposes, in order. Each has a fixed key. If
@@ -36,7 +35,7 @@ type genesis struct {
 // The session secret is last: nobody can sign in before everything else exists, and founded checks
 // for it.
 func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
-	if g.email == "" && g.people == nil {
+	if g.email == "" && g.sample == nil {
 		return nil, errNoAdmin
 	}
 	params := attendance.DefaultParams()
@@ -44,15 +43,10 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	if params.Zone, err = attendance.SiteZone(g.zone, g.now()); err != nil {
 		return nil, err
 	}
-	people := &People{}
-	if g.people != nil {
-		if people, err = g.people(); err != nil {
-			return nil, err
-		}
-	}
-	params.School = people.School
 	out := g.add(nil, "time-zone", attendance.SetParams{Params: params})
-	out = g.addPeople(out, people)
+	if g.sample != nil {
+		out = g.sample.Commands(params, attendance.MillisOf(g.now()))
+	}
 	if g.email != "" {
 		hash, err := password.Hash(rand.Reader, g.password)
 		if err != nil {
@@ -63,35 +57,17 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 		})
 	}
 	// A founder that is down keeps the level low. A real school then starts without hours instead of waiting.
-	if level >= attendance.SchoolDayLevel || g.people != nil {
-		out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(g.firstWeek(params.Zone))})
+	if level >= attendance.SchoolDayLevel && g.sample == nil {
+		today, _ := params.Zone.Day(attendance.MillisOf(g.now()))
+		week := attendance.Version{Since: today, Week: facts.UsualWeek()}
+		out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(week)})
 		out = g.add(out, "assignment", attendance.PutFact{Content: facts.SiteAssignment(1)})
 	}
 	secret, err := auth.NewSecret(rand.Reader)
 	if err != nil {
 		return nil, err
 	}
-	out = g.add(out, "session-secret", secret)
-	for _, c := range out {
-		if err := c.Check(); err != nil {
-			return nil, err
-		}
-	}
-	return out, nil
-}
-
-// firstWeek returns the school hours from today on. The sample school starts about now, on every day.
-func (g *genesis) firstWeek(zone attendance.Zone) attendance.Version {
-	today, minute := zone.Day(attendance.MillisOf(g.now()))
-	v := attendance.Version{Since: today, Week: facts.UsualWeek()}
-	if g.people == nil {
-		return v
-	}
-	start := attendance.Minute(minute - minute%5)
-	for i := range v.Week {
-		v.Week[i] = []attendance.Hours{attendance.NewHours(start, min(start+7*60, attendance.DayMinutes-1))}
-	}
-	return v
+	return g.add(out, "session-secret", secret), nil
 }
 
 // renew returns the commands that end all sessions of a restored backup, because each copy of the
@@ -113,23 +89,6 @@ func (g *genesis) add(to []cluster.Dated, key string, body attendance.Body) []cl
 		Principal: attendance.Principal{Kind: attendance.SystemPrincipal},
 		Key:       "genesis-" + key, Node: g.node, Body: body,
 	}})
-}
-
-func (g *genesis) addPeople(out []cluster.Dated, people *People) []cluster.Dated {
-	for i, u := range people.Users {
-		role, _ := attendance.ParseRole(u.Role) // checked by ReadPeople
-		b := attendance.PutUser{Name: u.Name, Email: u.Email, Role: role, Active: new(true), PasswordHash: u.PasswordHash}
-		if u.NIS != "" {
-			b.SetIdentifier(attendance.Identifier{Kind: attendance.NIS, Value: u.NIS})
-		}
-		out = g.add(out, fmt.Sprintf("person-%d", i+1), b)
-	}
-	for i, c := range people.Groups {
-		out = g.add(out, fmt.Sprintf("group-%d", i+1), attendance.PutGroup{
-			Name: c.Name, Kind: attendance.Class, AddMembers: c.Members, AddTeachers: c.Teachers,
-		})
-	}
-	return out
 }
 
 // check reports invalid options at the start. Otherwise only the first leader would.

@@ -17,9 +17,9 @@ import (
 
 	"hadir/cluster"
 	"hadir/cluster/transport"
+	"hadir/cmd/hadir/internal/sample"
 	"hadir/export"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/operator"
 	"hadir/queue/webhook"
 	"hadir/store"
 )
@@ -75,7 +75,7 @@ type settings struct {
 	password string // of the first administrator
 	keys     transport.Keys
 	zone     *time.Location
-	accounts []operator.Account // of the sample people
+	sample   *sample.School // nil without --demo-people-file
 	tls      *tls.Config
 	cert     atomic.Pointer[tls.Certificate] // replaced by SIGHUP
 	proxies  []netip.Prefix
@@ -116,11 +116,9 @@ func (o Options) resolve(hostname string) (*settings, error) {
 		return nil, err
 	}
 	if o.DemoPeopleFile != "" {
-		people, err := ReadPeople(o.DemoPeopleFile)
-		if err != nil {
-			return nil, err
+		if p.sample, err = sample.Read(o.DemoPeopleFile); err != nil {
+			return nil, fmt.Errorf("--demo-people-file: %w", err)
 		}
-		p.accounts = people.Accounts
 	}
 	return p, nil
 }

@@ -160,10 +160,7 @@ func (n *running) start(ctx context.Context) error {
 	}
 	g := &genesis{
 		node: n.NodeID, now: n.clock.Now, zone: n.zone,
-		email: n.AdminEmail, password: n.password,
-	}
-	if n.DemoPeopleFile != "" {
-		g.people = func() (*People, error) { return ReadPeople(n.DemoPeopleFile) }
+		email: n.AdminEmail, password: n.password, sample: n.sample,
 	}
 	if err := g.check(); err != nil {
 		return err
@@ -250,7 +247,9 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		if n.proc.Demo == nil {
 			n.log.Warn("demo controls do not work: this node was not started by hadir demo")
 		}
-		config.Accounts = n.accounts
+		if n.sample != nil {
+			config.Accounts = n.sample.Accounts
+		}
 	}
 	if n.api, err = httpapi.New(config); err != nil {
 		return err

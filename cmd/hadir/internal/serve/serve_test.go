@@ -24,6 +24,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/cluster/datadir"
+	"hadir/cmd/hadir/internal/sample"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/password"
 	"hadir/store"
@@ -105,14 +106,13 @@ func TestGenesisHasSchoolHoursIfTheLevelAllowsThem(t *testing.T) {
 
 func TestGenesisCreatesTheSamplePeople(t *testing.T) {
 	g := testGenesis()
-	sample := &People{
-		Users: []Person{
+	g.sample = &sample.School{
+		Users: []sample.Person{
 			{Name: "A", Email: "a@x.example", Role: "admin", PasswordHash: "h"},
 			{Name: "B", Email: "b@x.example", Role: "teacher"}, {Name: "C", Email: "c@x.example", Role: "student"},
 		},
-		Groups: []Group{{Name: "X", Members: []uint64{3}, Teachers: []uint64{2}}},
+		Groups: []sample.Group{{Name: "X", Members: []uint64{3}, Teachers: []uint64{2}}},
 	}
-	g.people = func() (*People, error) { return sample, nil }
 	commands, err := g.commands(attendance.Level)
 	if err != nil {
 		t.Fatal(err)
@@ -123,19 +123,6 @@ func TestGenesisCreatesTheSamplePeople(t *testing.T) {
 	}
 	if got, want := strings.Join(ops, " "), "set_params put_user put_user put_user put_group put_fact put_fact rotate_secret"; got != want {
 		t.Fatalf("got %s, want %s", got, want)
-	}
-}
-
-func TestSampleSchoolStartsAtAnyTimeOfDay(t *testing.T) {
-	g, zone := testGenesis(), attendance.DefaultParams().Zone
-	g.people = func() (*People, error) { return &People{}, nil }
-	const sunday attendance.Day = 20_779
-	for now := range attendance.DayMinutes {
-		g.now = zone.At(sunday, now).Time
-		v := g.firstWeek(zone)
-		if h := v.Week[sunday.Weekday()][0]; v.Since != sunday || h.Check() != nil || now < h.Start || now > min(h.Start+h.Tolerance, h.End) {
-			t.Fatalf("at %s: %+v", now, v)
-		}
 	}
 }
 

@@ -1,11 +1,11 @@
-package demo
+package sample
 
 import (
 	"crypto/rand"
 	"fmt"
 	"strings"
 
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/attendance"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/password"
 )
@@ -45,9 +45,10 @@ func nameOf(i int) string {
 	return givenNames[given] + " " + familyNames[(i/len(givenNames)+given)%len(familyNames)]
 }
 
-// people returns the sample school: the administrator, and a teacher and students for each class. The
-// password of each role is hashed only once, because a thousand hashes would delay the start.
-func people() (*serve.People, error) {
+// New returns the sample school: the administrator, a teacher and students for each class, and two teachers with
+// duties. history is in days. The password of each role is hashed only once, because a thousand hashes would delay the
+// start.
+func New(history int) (*School, error) {
 	hashes := map[string]string{}
 	for role, secret := range passwords {
 		h, err := password.Hash(rand.Reader, secret)
@@ -56,31 +57,33 @@ func people() (*serve.People, error) {
 		}
 		hashes[role] = h
 	}
-	p := &serve.People{School: "SMAN 1 Contoh"}
-	add := func(a operator.Account) uint64 {
-		p.Users = append(p.Users, serve.Person{Name: a.Name, Email: a.Email, Role: a.Role, PasswordHash: hashes[a.Role]})
-		return uint64(len(p.Users))
+	s := &School{Name: "SMAN 1 Contoh", History: history}
+	s.Users = []Person{{Name: Admin().Name, Email: Admin().Email, Role: "admin", PasswordHash: hashes["admin"]}}
+	add := func(role string) uint64 {
+		name := nameOf(len(s.Users) - 1)
+		email := strings.ReplaceAll(strings.ToLower(name), " ", ".") + domain
+		s.Users = append(s.Users, Person{Name: name, Email: email, Role: role, PasswordHash: hashes[role]})
+		return uint64(len(s.Users))
 	}
-	add(Admin())
-	p.Accounts = append(p.Accounts, Admin())
 	for _, year := range years {
 		for i := range parallel {
-			class := serve.Group{Name: fmt.Sprintf("%s-%d", year, i+1)}
+			class := Group{Name: fmt.Sprintf("%s-%d", year, i+1), Early: year == years[len(years)-1]}
 			for range classSize {
-				id := add(account(nameOf(len(p.Users)-1), "student"))
-				p.Users[id-1].NIS = fmt.Sprintf("26%04d", id)
+				id := add("student")
+				s.Users[id-1].NIS = fmt.Sprintf("26%04d", id)
 				class.Members = append(class.Members, id)
 			}
-			class.Teachers = []uint64{add(account(nameOf(len(p.Users)-1), "teacher"))}
-			p.Groups = append(p.Groups, class)
+			class.Teachers = []uint64{add("teacher")}
+			s.Groups = append(s.Groups, class)
 		}
 	}
-	first := p.Groups[0]
-	for _, id := range []uint64{first.Teachers[0], first.Members[0]} {
-		u := p.Users[id-1]
-		p.Accounts = append(p.Accounts, account(u.Name, u.Role))
+	frontDesk, principal := add("teacher"), add("teacher")
+	s.Users[frontDesk-1].Duty = attendance.FrontDeskDuty.String()
+	s.Users[principal-1].Duty = attendance.PrincipalDuty.String()
+	for _, id := range []uint64{1, principal, frontDesk, s.Groups[s.firstEarly()].Teachers[0], s.Groups[0].Members[0]} {
+		s.Accounts = append(s.Accounts, s.Users[id-1].Account())
 	}
-	return p, nil
+	return s, nil
 }
 
 // Admin returns the administrator of every demo.
@@ -88,7 +91,7 @@ func Admin() operator.Account {
 	return operator.Account{Name: "Ratna Kusumawati", Email: "admin" + domain, Password: passwords["admin"], Role: "admin"}
 }
 
-func account(name, role string) operator.Account {
-	email := strings.ReplaceAll(strings.ToLower(name), " ", ".") + domain
-	return operator.Account{Name: name, Email: email, Password: passwords[role], Role: role}
+// Account returns the account of a person whom New has created.
+func (p Person) Account() operator.Account {
+	return operator.Account{Name: p.Name, Email: p.Email, Password: passwords[p.Role], Role: p.Role, Duty: p.Duty}
 }

@@ -7,15 +7,10 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"slices"
 	"strings"
 	"testing"
 
 	"go.uber.org/goleak"
-
-	"hadir/cmd/hadir/internal/serve"
-	"hadir/httpapi/password"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -99,51 +94,5 @@ func TestMorningStartsDuringFailover(t *testing.T) {
 	}
 	if r := <-results; !strings.Contains(r.Error, "401") || len(answers) != 0 {
 		t.Errorf("%+v", r)
-	}
-}
-
-func TestSampleSchoolHasAccountsForAllPeople(t *testing.T) {
-	p, err := people()
-	if err != nil {
-		t.Fatal(err)
-	}
-	hashes := map[string]string{}
-	for role, secret := range passwords {
-		hashes[role] = p.Users[slices.IndexFunc(p.Users, func(u serve.Person) bool { return u.Role == role })].PasswordHash
-		if ok, err := password.Verify(hashes[role], secret); !ok {
-			t.Errorf("%s: the hash is not that of the password, %v", role, err)
-		}
-	}
-	count, seen := map[string]int{}, map[string]bool{}
-	for i, u := range p.Users {
-		count[u.Role]++
-		if seen[u.Email] || u.PasswordHash != hashes[u.Role] {
-			t.Errorf("person %d: %+v", i, u)
-		}
-		seen[u.Email] = true
-	}
-	for _, a := range p.Accounts {
-		if !seen[a.Email] || a.Password != passwords[a.Role] {
-			t.Errorf("account %+v", a)
-		}
-	}
-	if count["admin"] != 1 || count["teacher"] != 30 || count["student"] != 1020 || len(p.Groups) != 30 {
-		t.Fatalf("%v, %d groups", count, len(p.Groups))
-	}
-	for _, g := range p.Groups {
-		if len(g.Members) != classSize || len(g.Teachers) != 1 || p.Users[g.Teachers[0]-1].Role != "teacher" || p.Users[g.Members[classSize-1]-1].Role != "student" {
-			t.Errorf("%+v", g)
-		}
-	}
-	b, err := json.Marshal(p)
-	if err != nil {
-		t.Fatal(err)
-	}
-	path := t.TempDir() + "/people.json"
-	if err := os.WriteFile(path, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if back, err := serve.ReadPeople(path); err != nil || len(back.Users) != 1051 || len(back.Accounts) == 0 {
-		t.Fatalf("%+v %v", back, err)
 	}
 }

@@ -1,0 +1,120 @@
+package sample
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/facts"
+)
+
+const (
+	// startsIn is the time until today's lessons: enough to look at the demo before a morning is started.
+	startsIn attendance.Minute = 15
+	// earlyBy is how much earlier some classes begin: enough for their missing pupils to be absent.
+	earlyBy   attendance.Minute = 90
+	dayLength attendance.Minute = 7 * 60
+	dutyDays                    = 364
+)
+
+// Commands returns the commands that create the school in a new cluster, with its history up to now. Each has a fixed
+// key.
+func (s *School) Commands(params attendance.Params, now attendance.Millis) []cluster.Dated {
+	today, minute := params.Zone.Day(now)
+	first := today - attendance.Day(s.History)
+	b := &builder{School: s, zone: params.Zone}
+	if s.History > 0 {
+		b.foundedAt = b.zone.Start(first)
+	}
+	params.School = s.Name
+	b.found("time-zone", attendance.SetParams{Params: params})
+	b.addPeople(today)
+
+	start := min(attendance.Minute(minute)+startsIn, attendance.DayMinutes-1)
+	start -= start % 5
+	if s.History == 0 {
+		b.assign(facts.SiteAssignment(b.addSchedule(facts.NewSiteSchedule(everyDay(today, start)))))
+		return b.commands
+	}
+	b.assign(facts.SiteAssignment(b.addSchedule(facts.NewSiteSchedule(attendance.Version{Since: first, Week: facts.UsualWeek()}))))
+	early := everyDay(today, max(start-earlyBy, 0))
+	b.addTodaysSchedules(everyDay(today, start), early)
+	b.addHistory(first, today, early.Week[0][0])
+	slices.SortStableFunc(b.commands, func(a, b cluster.Dated) int { return cmp.Compare(a.At, b.At) })
+	return slices.DeleteFunc(b.commands, func(c cluster.Dated) bool { return c.At > now })
+}
+
+// everyDay returns a week whose seven days have the same start.
+func everyDay(since attendance.Day, start attendance.Minute) attendance.Version {
+	v := attendance.Version{Since: since}
+	for i := range v.Week {
+		v.Week[i] = []attendance.Hours{attendance.NewHours(start, min(start+dayLength, attendance.DayMinutes-1))}
+	}
+	return v
+}
+
+// builder collects the commands of a school.
+type builder struct {
+	*School
+	zone      attendance.Zone
+	foundedAt attendance.Millis // 0 without a history
+	schedules uint64            // number so far
+	commands  []cluster.Dated
+}
+
+func (b *builder) add(at attendance.Millis, by attendance.Principal, key string, body attendance.Body) {
+	b.commands = append(b.commands, cluster.Dated{At: at, Command: attendance.Command{Principal: by, Key: key, Body: body}})
+}
+
+// found adds a command that precedes the history.
+func (b *builder) found(key string, body attendance.Body) {
+	b.add(b.foundedAt, attendance.Principal{Kind: attendance.SystemPrincipal}, "genesis-"+key, body)
+}
+
+func (b *builder) addPeople(today attendance.Day) {
+	for i, u := range b.Users {
+		role, _ := attendance.ParseRole(u.Role) // checked by Read
+		user := attendance.PutUser{Name: u.Name, Email: u.Email, Role: role, Active: new(true), PasswordHash: u.PasswordHash}
+		if u.NIS != "" {
+			user.SetIdentifier(attendance.Identifier{Kind: attendance.NIS, Value: u.NIS})
+		}
+		b.found(fmt.Sprint("person-", i+1), user)
+		if post, ok := attendance.ParseDutyKind(u.Duty); ok {
+			b.found(fmt.Sprint("duty-", i+1), attendance.PutFact{Content: attendance.Duty{
+				UserID: uint64(i + 1), Post: post, Dates: attendance.Dates{First: today, Last: today + dutyDays},
+			}})
+		}
+	}
+	for i, g := range b.Groups {
+		b.found(fmt.Sprint("group-", i+1), attendance.PutGroup{
+			Name: g.Name, Kind: attendance.Class, AddMembers: g.Members, AddTeachers: g.Teachers,
+		})
+	}
+}
+
+// addSchedule adds a schedule and returns its id.
+func (b *builder) addSchedule(s attendance.Schedule) uint64 {
+	b.schedules++
+	b.found(fmt.Sprint("schedule-", b.schedules), attendance.PutFact{Content: s})
+	return b.schedules
+}
+
+func (b *builder) assign(a attendance.Assignment) {
+	b.found(fmt.Sprintf("assignment-%d-%d", a.ScheduleID, a.GroupID), attendance.PutFact{Content: a})
+}
+
+// addTodaysSchedules replaces the schedule of the history, for the site and for the early classes.
+func (b *builder) addTodaysSchedules(site, early attendance.Version) {
+	a := attendance.Assignment{Period: site.Since.Onwards()}
+	a.ScheduleID = b.addSchedule(attendance.Schedule{Name: "Demo", Versions: []attendance.Version{site}})
+	b.assign(a)
+	a.ScheduleID = b.addSchedule(attendance.Schedule{Name: "Jam ke-0", Versions: []attendance.Version{early}})
+	for i, g := range b.Groups {
+		if g.Early {
+			a.GroupID = uint64(i + 1)
+			b.assign(a)
+		}
+	}
+}

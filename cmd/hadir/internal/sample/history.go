@@ -1,0 +1,107 @@
+package sample
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"time"
+
+	"hadir/attendance"
+	"hadir/httpapi/facts"
+)
+
+// perMille has the usual shares of the letters. All other pupils are present.
+var perMille = [...]int{attendance.Late: 30, attendance.Sick: 14, attendance.Excused: 6, attendance.OnDuty: 2, attendance.Absent: 8}
+
+var noteTexts = map[attendance.Code]string{
+	attendance.Sick: "Demam", attendance.Excused: "Acara keluarga", attendance.OnDuty: "Lomba tingkat kota",
+}
+
+// The first early class gives its teacher something to do. Its first pupils are missing today: one of them has
+// requested leave, and one was also absent on the days before.
+const (
+	missingToday = 5
+	truantDays   = 4 // of the calendar, so that at least two have school
+)
+
+// addHistory adds the usual weeks from first up to yesterday, and today's notes and arrivals. early has today's
+// hours of the early classes.
+func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours) {
+	shown := b.firstEarly()
+	for day := first; day <= today; day++ {
+		if day < today && len(facts.UsualWeek()[day.Weekday()]) == 0 {
+			continue
+		}
+		for i, class := range b.Groups {
+			for place, user := range class.Members {
+				p := b.newPupilDay(user, day)
+				if day == today {
+					p.hours = early
+				}
+				code := p.drawLetter()
+				switch {
+				case i == shown && day == today && place == 0:
+					p.addNote(user, attendance.Sick, attendance.Requested)
+				case i == shown && day == today && place < missingToday:
+				case i == shown && day >= today-truantDays && place == 1:
+				case noteTexts[code] != "":
+					p.addNote(class.Teachers[0], code, attendance.Approved)
+				case code == attendance.Absent:
+				case day < today:
+					p.addArrival(code)
+					p.addCheckIn(attendance.Out, p.hours.End, 20*time.Minute)
+				case class.Early:
+					p.addArrival(code)
+				}
+			}
+		}
+	}
+}
+
+// pupilDay adds the commands about one pupil and day.
+type pupilDay struct {
+	*builder
+	user   uint64
+	day    attendance.Day
+	hours  attendance.Hours
+	random *rand.Rand
+}
+
+func (b *builder) newPupilDay(user uint64, day attendance.Day) pupilDay {
+	return pupilDay{builder: b, user: user, day: day, hours: facts.UsualHours(), random: rand.New(rand.NewPCG(user, uint64(day)))}
+}
+
+func (p pupilDay) drawLetter() attendance.Code {
+	n := p.random.IntN(1000)
+	for code, share := range perMille {
+		if n -= share; n < 0 {
+			return attendance.Code(code)
+		}
+	}
+	return attendance.Present
+}
+
+func (p pupilDay) addArrival(code attendance.Code) {
+	if code == attendance.Late {
+		p.addCheckIn(attendance.In, p.hours.LateFrom(), 30*time.Minute)
+		return
+	}
+	p.addCheckIn(attendance.In, p.hours.Start-30, 40*time.Minute)
+}
+
+// addCheckIn adds a check-in within a span that begins at a minute. Most are in the middle of the span.
+func (p pupilDay) addCheckIn(kind attendance.Kind, from attendance.Minute, span time.Duration) {
+	half := span.Milliseconds() / 2
+	at := p.zone.At(p.day, from) + attendance.Millis(p.random.Int64N(half)+p.random.Int64N(half))
+	p.addBy(p.user, at, kind.String(), attendance.CheckIn{UserID: p.user, Kind: kind})
+}
+
+func (p pupilDay) addNote(by uint64, code attendance.Code, state attendance.NoteState) {
+	p.addBy(by, p.zone.At(p.day, p.hours.Start-20), "note", attendance.PutFact{Content: attendance.Note{
+		UserID: p.user, Dates: attendance.Dates{First: p.day, Last: p.day}, Code: code, State: state, Text: noteTexts[code],
+	}})
+}
+
+func (p pupilDay) addBy(by uint64, at attendance.Millis, what string, body attendance.Body) {
+	key := fmt.Sprintf("sample-%s-%d-%d", what, int(p.day), p.user)
+	p.add(at, attendance.Principal{Kind: attendance.UserPrincipal, ID: by}, key, body)
+}

@@ -1,0 +1,184 @@
+package sample
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/fsm"
+	"hadir/httpapi/password"
+	"hadir/store"
+)
+
+const sunday attendance.Day = 20_779
+
+var params = attendance.DefaultParams()
+
+func TestSampleSchoolHasAccountsForAllPeople(t *testing.T) {
+	p, err := New(0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	hashes := map[string]string{}
+	for role, secret := range passwords {
+		hashes[role] = p.Users[slices.IndexFunc(p.Users, func(u Person) bool { return u.Role == role })].PasswordHash
+		if ok, err := password.Verify(hashes[role], secret); !ok {
+			t.Errorf("%s: the hash is not that of the password, %v", role, err)
+		}
+	}
+	count, seen := map[string]int{}, map[string]bool{}
+	for i, u := range p.Users {
+		count[u.Role]++
+		if seen[u.Email] || u.PasswordHash != hashes[u.Role] {
+			t.Errorf("person %d: %+v", i, u)
+		}
+		seen[u.Email] = true
+	}
+	for _, a := range p.Accounts {
+		if !seen[a.Email] || a.Password != passwords[a.Role] {
+			t.Errorf("account %+v", a)
+		}
+	}
+	if count["admin"] != 1 || count["teacher"] != 32 || count["student"] != 1020 || len(p.Groups) != 30 {
+		t.Fatalf("%v, %d groups", count, len(p.Groups))
+	}
+	for _, g := range p.Groups {
+		if len(g.Members) != classSize || len(g.Teachers) != 1 || p.Users[g.Teachers[0]-1].Role != "teacher" || p.Users[g.Members[classSize-1]-1].Role != "student" {
+			t.Errorf("%+v", g)
+		}
+	}
+	b, err := json.Marshal(p)
+	if err != nil {
+		t.Fatal(err)
+	}
+	path := t.TempDir() + "/people.json"
+	if err := os.WriteFile(path, b, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if back, err := Read(path); err != nil || len(back.Users) != 1053 || len(back.Accounts) != 5 {
+		t.Fatalf("%+v %v", back, err)
+	}
+}
+
+// twoClasses returns a school with a usual class of 10 pupils, an early one of 40, and a teacher.
+func twoClasses(history int) *School {
+	s := &School{History: history, Groups: []Group{{Name: "X"}, {Name: "XII", Early: true}}}
+	for id := uint64(1); id <= 50; id++ {
+		s.Users = append(s.Users, Person{Name: "Siswa", Role: "student"})
+		class := &s.Groups[min(1, (id-1)/10)]
+		class.Members, class.Teachers = append(class.Members, id), []uint64{51}
+	}
+	s.Users = append(s.Users, Person{Name: "Guru", Role: "teacher", Duty: "front_desk"})
+	return s
+}
+
+// letters applies commands, each at its own time, and returns the letters of the 50 pupils by day.
+func letters(t *testing.T, commands []cluster.Dated, days attendance.Period, now attendance.Millis) map[attendance.Day][]attendance.Code {
+	t.Helper()
+	state, err := store.OpenState(filepath.Join(t.TempDir(), "state.db"), store.Options{NoSync: true, MmapSize: 1 << 26})
+	must(t, err)
+	defer func() { must(t, state.Close()) }()
+	var entries []fsm.Entry
+	for i, c := range commands {
+		c.Node = "n1"
+		data, err := attendance.EncodeEntry(attendance.Entry{
+			Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1}, ProposedAt: c.At,
+			Commands: []attendance.Command{c.Command},
+		})
+		must(t, err)
+		entries = append(entries, fsm.Entry{Index: uint64(i + 1), Term: 1, Data: data})
+	}
+	outcomes, err := fsm.New(state, fsm.Options{Halt: func(error) {}}).Apply(entries)
+	must(t, err)
+	for i, o := range outcomes {
+		if s := o[0].Status; (s != attendance.DoneStatus && s != attendance.AcceptedStatus) || o[0].Replayed || commands[i].At > now {
+			t.Errorf("%+v: %+v", commands[i], o[0])
+		}
+	}
+	out := make(map[attendance.Day][]attendance.Code)
+	must(t, state.View(func(tx *store.ReadTx) error {
+		register, err := tx.Register(days)
+		must(t, err)
+		for id := uint64(1); id <= 50; id++ {
+			_, f, err := register.Read(id)
+			must(t, err)
+			for day := days.Since; day < days.Until; day++ {
+				out[day] = append(out[day], attendance.Judge(f, day, now).Marks[0].Code)
+			}
+		}
+		return nil
+	}))
+	return out
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestHistoryHasAllLettersAndWorkForTheTeacher(t *testing.T) {
+	now := params.Zone.At(sunday, 10*60)
+	byDay := letters(t, twoClasses(30).Commands(params, now), attendance.Period{Since: sunday - 30, Until: sunday + 1}, now)
+	count := make(map[attendance.Code]int)
+	for day := sunday - 30; day < sunday; day++ {
+		for _, code := range byDay[day] {
+			count[code]++
+		}
+	}
+	for code := attendance.Present; code <= attendance.Absent; code++ {
+		if count[code] == 0 {
+			t.Errorf("no pupil was %s", code)
+		}
+	}
+	if count[attendance.NoSchool] != 9*50 || count[attendance.Present] < 21*50*9/10 {
+		t.Errorf("21 school days and 9 others: %v", count)
+	}
+	usual, early := byDay[sunday][:10], byDay[sunday][10:]
+	if !slices.Contains(usual, attendance.NotYet) || slices.Contains(usual, attendance.Present) {
+		t.Errorf("the usual class has begun: %v", usual)
+	}
+	absent := slices.Repeat([]attendance.Code{attendance.Absent}, missingToday)
+	if !slices.Equal(early[:missingToday], absent) || !slices.Contains(early, attendance.Present) {
+		t.Errorf("the early class: %v", early)
+	}
+	if thursday, friday := byDay[sunday-3][11], byDay[sunday-2][11]; thursday != attendance.Absent || friday != attendance.Absent {
+		t.Errorf("the second pupil of the early class was %s and %s", thursday, friday)
+	}
+}
+
+func TestHistoryIsAcceptedAroundMidnight(t *testing.T) {
+	const tuesday = sunday + 2
+	for _, minute := range []attendance.Minute{0, 45, attendance.DayMinutes - 1} {
+		now := params.Zone.At(tuesday, minute)
+		byDay := letters(t, twoClasses(1).Commands(params, now), (tuesday - 1).Only(), now)
+		if !slices.Contains(byDay[tuesday-1], attendance.Present) {
+			t.Errorf("at %s: %v", minute, byDay)
+		}
+	}
+}
+
+func TestAnotherLeaderContinuesTheSameHistory(t *testing.T) {
+	now := params.Zone.At(sunday, 10*60)
+	if diff := cmp.Diff(twoClasses(5).Commands(params, now), twoClasses(5).Commands(params, now+5_000)); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestSampleSchoolStartsAtAnyTimeOfDay(t *testing.T) {
+	for now := range attendance.DayMinutes {
+		commands := (&School{}).Commands(params, params.Zone.At(sunday, now))
+		v := commands[1].Body.(attendance.PutFact).Content.(attendance.Schedule).Versions[0]
+		h := v.Week[sunday.Weekday()][0]
+		if v.Since != sunday || h.Check() != nil || now < h.Start-startsIn || now > min(h.Start+h.Tolerance, h.End) {
+			t.Fatalf("at %s: %+v", now, v)
+		}
+	}
+}

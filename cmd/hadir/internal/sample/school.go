@@ -1,0 +1,63 @@
+package sample
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/httpapi/operator"
+)
+
+// School has the people for a new cluster.
+type School struct {
+	Name   string   `json:"school"`
+	Users  []Person `json:"users"`
+	Groups []Group  `json:"groups"`
+	// Accounts are shown on the sign-in page, to sign in with one click.
+	Accounts []operator.Account `json:"accounts"`
+	// History is the number of days before today that have check-ins. With 0, today has none either.
+	History int `json:"history"`
+}
+
+// Person is one user. The n-th person gets the id n.
+type Person struct {
+	Name         string `json:"name"`
+	Email        string `json:"email"`
+	NIS          string `json:"nis,omitempty"`
+	Role         string `json:"role"`
+	Duty         string `json:"duty,omitempty"` // for a year from today on
+	PasswordHash string `json:"password_hash"`
+}
+
+// Group is a class. Members and Teachers are user ids.
+type Group struct {
+	Name     string   `json:"name"`
+	Members  []uint64 `json:"members"`
+	Teachers []uint64 `json:"teachers"`
+	Early    bool     `json:"early,omitempty"` // with a history, its lessons of today have begun
+}
+
+// firstEarly returns the position of the first early class, or -1.
+func (s *School) firstEarly() int {
+	return slices.IndexFunc(s.Groups, func(g Group) bool { return g.Early })
+}
+
+// Read reads a school from a JSON file.
+func Read(path string) (*School, error) {
+	b, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	var s School
+	if err := json.Unmarshal(b, &s); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	for _, u := range s.Users {
+		if _, ok := attendance.ParseRole(u.Role); !ok {
+			return nil, fmt.Errorf("%s: role %q is unknown", path, u.Role)
+		}
+	}
+	return &s, nil
+}
