@@ -451,4 +451,14 @@ var mutants = []mutant{
 		edits: []edit{{"cluster/node.go", "if m.Level > attendance.Level {", "if m.Level > attendance.Level+1 {"}},
 		pkgs:  clusterTests, run: "TestOlderProgramDoesNotStart",
 	},
+	{
+		name: "past-applied-twice", breaks: "a second leader repeats the part of a setup whose keys have expired",
+		edits: []edit{{"cluster/genesis.go", "c.At != 0 && c.At < before.Clock", "c.At < 0"}},
+		pkgs:  clusterTests, run: "TestPastOfANewCluster",
+	},
+	{
+		name: "present-before-past", breaks: "a command moves the clock during the setup",
+		edits: []edit{{"cluster/propose.go", "if !l.isFounded() {", "if false {"}},
+		pkgs:  clusterTests, run: "TestPastOfANewCluster",
+	},
 }

@@ -20,7 +20,6 @@ import (
 	"image"
 	"image/draw"
 	"image/png"
-	"net/http"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -270,22 +269,25 @@ func inOrder(steps ...func() error) error {
 	return nil
 }
 
-// createStudent creates a student without check-ins, who takes no part in the simulated morning.
-func (s *camera) createStudent(name string) (email, password string, err error) {
-	email, password = strings.ReplaceAll(strings.ToLower(name), " ", ".")+"@sekolah.example", api.NewKey()
-	resp, err := s.admin.Do(s.ctx, http.MethodPost, "/api/v1/users", "", map[string]string{
-		"name": name, "email": email, "role": "student", "password": password,
-	})
-	if err == nil && resp.Status != http.StatusCreated {
-		err = errors.New(resp.String())
+// studentOnLeave returns the account of a student who has no check-in today, and takes no part in the morning.
+func (s *camera) studentOnLeave() (email, password string, err error) {
+	away, errAway := s.admin.OnLeave(s.ctx)
+	info, err := s.demo.Info()
+	if err := errors.Join(errAway, err); err != nil {
+		return "", "", err
 	}
-	return email, password, err
+	for i, a := range info.Accounts {
+		if away[uint64(i+1)] {
+			return a.Email, a.Password, nil
+		}
+	}
+	return "", "", errors.New("no student is on leave")
 }
 
 // checkIns captures the receipts of check-ins: accepted, duplicate, stored on the phone, and, with
 // two nodes down, queued.
 func (s *camera) checkIns(lang string) error {
-	email, password, err := s.createStudent(map[string]string{"id": "Sari Puspita", "en": "Bima Sakti"}[lang])
+	email, password, err := s.studentOnLeave()
 	if err != nil {
 		return err
 	}
