@@ -95,10 +95,12 @@ func (l *leaderLoop) lead(ctx context.Context) {
 		if l.level() == attendance.Level || round >= maxLevelRounds {
 			l.found()
 		}
-		l.beginDay(ctx)
-		if seq, now := l.seq.Load(), l.clock.Now(); seq > verified && (seq >= verified+verifyEvents || now.Sub(at) >= verifyEvery) {
-			l.proposeVerify(ctx)
-			verified, at = seq, now
+		if l.isFounded() { // both move the replicated clock
+			l.beginDay(ctx)
+			if seq, now := l.seq.Load(), l.clock.Now(); seq > verified && (seq >= verified+verifyEvents || now.Sub(at) >= verifyEvery) {
+				l.proposeVerify(ctx)
+				verified, at = seq, now
+			}
 		}
 		if l.pause(ctx, leaderEvery, nil) != nil {
 			return
