@@ -14,6 +14,7 @@ import (
 func TestErasedUserIsInNoResponse(t *testing.T) {
 	w := newWorld(t)
 	live := w.subscribe(adminID, "")
+	live.next("hello") // the stream has the events after it
 	user := fmt.Sprint("/api/v1/users/", aniID)
 	w.want(w.do(adminID, "PATCH", user, `{"name":"Zulaikha"}`), http.StatusOK, "")
 	w.want(w.do(aniID, "POST", "/api/v1/checkins", `{"type":"in","latitude":-6.2009123,"longitude":106.8}`), http.StatusCreated, "")
