@@ -441,6 +441,7 @@ func TestStreamReportsOnlyTheIndexOfAForeignFact(t *testing.T) {
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	desk := s.subscribe(teacherID, "topics=attendance,facts")
+	desk.next("hello")
 	s.node.setUp(t, attendance.PutFact{Content: attendance.RollCall{GroupID: 2, Day: 20_780, Session: 1, Missing: []uint64{citraID}}})
 	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-23","code":"sick"}`)
 	for index := 0.; index < float64(s.node.Applied()); {
