@@ -163,7 +163,7 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 		clusterPage.await(fmt.Sprintf("[...document.querySelectorAll('.acts button')].some((b) => b.innerText === %q && (b.click(), true))", text))
 	}
 	press("Start a school morning")
-	dashboard.await(filledCells + " >= 100")
+	dashboard.await(filledCells + " >= 30") // the morning is under way: the crowd sends so many in 12 s
 	demo.healthy(t)
 	view, err := demo.admin.Cluster(within(t, 5*time.Second))
 	must(t, err)
