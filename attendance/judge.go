@@ -36,7 +36,8 @@ func Judge(f Facts, day Day, asOf Millis) Verdict {
 	if !f.IsMember(day) {
 		return Verdict{}
 	}
-	j := newJudge(&f, day, asOf)
+	var near [maxNear]session // on the stack: a recap judges 100 000 days
+	j := newJudge(&f, day, asOf, near[:0])
 	seen, doubted := j.admitClaims()
 	v := Verdict{Marks: j.marks(seen)}
 	for _, c := range doubted {
@@ -167,20 +168,24 @@ func (s session) opens() Minute  { return s.starts() + s.Opens }
 func (s session) ends() Minute   { return s.midnight + s.End }
 func (s session) closes() Minute { return s.ends() + s.Closes }
 
-func newJudge(f *Facts, day Day, asOf Millis) judge {
-	j := judge{Facts: f, day: day, asOf: asOf, reach: day.Only(), near: make([]session, 0, 3)}
+// maxNear is the number of sessions in three days.
+const maxNear = 3 * MaxSessions
+
+func newJudge(f *Facts, day Day, asOf Millis, near []session) judge {
+	j := judge{Facts: f, day: day, asOf: asOf, reach: day.Only()}
 	for d := day - 1; d <= day+1; d++ {
 		sessions := f.Sessions(d)
 		if d == day {
-			j.today, j.first = sessions, len(j.near)
+			j.today, j.first = sessions, len(near)
 		}
 		for _, h := range sessions {
-			j.near = append(j.near, session{h, Minute(d-day) * DayMinutes})
+			near = append(near, session{h, Minute(d-day) * DayMinutes})
 			if h.openAtMidnight() {
 				j.reach = day.Only().Widen(nightReach)
 			}
 		}
 	}
+	j.near = near
 	return j
 }
 
@@ -263,7 +268,7 @@ func (j *judge) marks(seen []Sighting) []Mark {
 		}
 		return []Mark{all.mark(NoSchool)}
 	}
-	stays := make([]stay, len(j.near))
+	var stays [maxNear]stay
 	for _, x := range seen {
 		if x.Kind != In {
 			continue
@@ -276,7 +281,7 @@ func (j *judge) marks(seen []Sighting) []Mark {
 		if x.Kind != Out {
 			continue
 		}
-		if i := j.sessionOfDeparture(j.minute(x.At), stays); i >= 0 {
+		if i := j.sessionOfDeparture(j.minute(x.At), stays[:]); i >= 0 {
 			stays[i].add(x)
 		}
 	}

@@ -155,7 +155,7 @@ func (p *pager) ofUser() (Cursor, error) {
 		if start-day == maxDays {
 			return Cursor{Day: day, At: attendance.MaxMillis, Seq: 1<<64 - 1}, nil
 		}
-		for _, row := range p.tx.userDay(day, p.q.UserID) {
+		for _, row := range p.tx.userDay(day, p.q.UserID, nil) {
 			if b := p.q.Before; !b.IsZero() && row.cursor().compare(b) >= 0 {
 				continue
 			}
@@ -173,8 +173,9 @@ func (c Cursor) compare(d Cursor) int {
 }
 
 // userDay returns the accepted times of a user on one UTC day, newest first. They are few: at most
-// one per window and type.
-func (r *ReadTx) userDay(day attendance.Day, user uint64) (rows []timeRow) {
+// one per window and type. The result reuses the memory of buffer.
+func (r *ReadTx) userDay(day attendance.Day, user uint64, buffer []timeRow) []timeRow {
+	rows := buffer[:0]
 	r.times(timeRow{day: day, user: user}, func(row timeRow) bool {
 		if row.day != day || row.user != user {
 			return false

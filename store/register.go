@@ -128,8 +128,11 @@ func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods,
 func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []attendance.Sighting, err error) {
 	r := g.tx
 	until += r.params.Window
+	var rows []timeRow
+	all = make([]attendance.Sighting, 0, g.period.Len())
 	for day := attendance.UTCDay(from); day <= attendance.UTCDay(until); day++ {
-		for _, row := range r.userDay(day, user) {
+		rows = r.userDay(day, user, rows)
+		for _, row := range rows {
 			if row.at < from || row.at >= until || (g.LettersOnly && row.kind != attendance.In) {
 				continue
 			}
