@@ -348,6 +348,9 @@ func (b CheckIn) canon(c codec) {
 	c.fields(&b.UserID, (*uint8)(&b.Kind))
 	b.Location.canon(c)
 	c.fields(&b.ClientTime, &b.Offline)
+	if b.Card != "" { // keys of earlier levels keep their hash
+		c.fields(&b.Card)
+	}
 }
 
 func (b PutUser) canon(c codec) {

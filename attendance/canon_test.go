@@ -390,6 +390,8 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 					f.SetUint(1)
 				case reflect.Int64:
 					f.SetInt(1)
+				case reflect.String:
+					f.SetString("1")
 				case reflect.Slice:
 					f.Set(reflect.MakeSlice(f.Type(), 1, 1))
 				default:

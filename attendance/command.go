@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -15,7 +16,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 8
+const Level uint32 = 9
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -34,6 +35,9 @@ const DeskLevel = 7
 
 // RecapLevel is the lowest command level with closed months.
 const RecapLevel = 8
+
+// CardLevel is the lowest command level with check-ins by card, and with kiosks.
+const CardLevel = 9
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -90,6 +94,14 @@ type Command struct {
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
+	case CheckIn:
+		if b.Card != "" {
+			return CardLevel
+		}
+	case PutToken:
+		if b.Scope == KioskScope {
+			return CardLevel
+		}
 	case PutFact:
 		return b.level()
 	case DeleteFact:
@@ -194,17 +206,29 @@ var opNames = map[Op]string{
 // CheckIn records an arrival or a departure.
 type CheckIn struct {
 	UserID       uint64
+	Card         string // from a device, instead of UserID: the state machine finds its holder
 	Kind         Kind
 	Location     Location
-	ClientTime   Millis // evidence only, unless Offline; 0 if the client sent none
+	ClientTime   Millis // evidence only, unless HasOwnTime; 0 if the client sent none
 	Offline      bool   // the client stored the check-in at ClientTime and sent it later
-	ClaimTrusted bool   // the receiving node could verify ClientTime
+	ClaimTrusted bool   // the receiving node vouches for ClientTime, as it does for a kiosk
 
 	// Time of receipt. The idempotency key does not protect it, because a retry is older.
 	Age        Millis // monotonic time from receipt to proposal
 	WallClock  bool   // a restart of the node lost the age: ReceivedAt is used instead
 	ReceivedAt Millis // wall clock of the receiving node
 	Recorded   bool   // waited in an outbox: the client has the response "recorded"
+}
+
+// HasOwnTime reports whether the check-in counts at ClientTime instead of its receipt.
+func (b CheckIn) HasOwnTime() bool { return b.Offline || b.ClaimTrusted }
+
+// Subject returns the same number for all check-ins of a user, and another one for all of a card. It is 0 for neither.
+func (b CheckIn) Subject() uint64 {
+	if number, err := strconv.ParseUint(b.Card, 10, 32); err == nil {
+		return 1<<63 | number
+	}
+	return b.UserID
 }
 
 // PutUser creates (UserID 0) or changes a user. A change keeps the fields that are zero, so that
@@ -405,6 +429,9 @@ func (c Command) Check() error {
 	case c.Node == "" || len(c.Node) > MaxNodeID || !printable(c.Node):
 		return fmt.Errorf("node id needs 1 … %d printable ASCII characters", MaxNodeID)
 	}
+	if b, ok := c.Body.(CheckIn); ok && b.Card != "" && c.Principal.Kind != DevicePrincipal {
+		return errors.New("only a device can check in a card")
+	}
 	if err := c.Body.check(); err != nil {
 		return fmt.Errorf("%s: %w", c.Body.Op(), err)
 	}
@@ -413,16 +440,18 @@ func (c Command) Check() error {
 
 func (b CheckIn) check() error {
 	switch {
-	case b.UserID == 0:
-		return errors.New("user id is missing")
+	case (b.UserID == 0) == (b.Card == ""):
+		return errors.New("needs either a user id or a card")
+	case b.Card != "" && b.Card != cardNumber(b.Card):
+		return errors.New("card is malformed")
 	case b.Kind != In && b.Kind != Out:
 		return errors.New("type is neither in nor out")
 	case !inRange(b.ClientTime) || !inRange(b.Age) || !inRange(b.ReceivedAt):
 		return errors.New("a time is out of range")
 	case b.WallClock && b.Age != 0, !b.WallClock && b.ReceivedAt != 0:
 		return errors.New("needs either an age or a time of receipt, not both")
-	case b.ClaimTrusted && !b.Offline, b.Offline && b.ClientTime == 0:
-		return errors.New("an offline check-in needs a client time, and only its claim can be trusted")
+	case b.ClaimTrusted && !b.Offline && b.Card == "", b.HasOwnTime() && b.ClientTime == 0:
+		return errors.New("an offline check-in needs a client time, and only its claim or that of a card can be trusted")
 	}
 	return b.Location.check()
 }

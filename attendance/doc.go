@@ -46,7 +46,7 @@
 //
 // # Personal data
 //
-// Names, identifiers, coordinates and texts that people wrote have a part of their own in a stored event,
+// Names, identifiers, cards, coordinates and texts that people wrote have a part of their own in a stored event,
 // and the chain hash covers only a salted hash of it. So they can be deleted, and the history can still
 // be verified ([Erase]). Until its key has expired, an event must keep its data: the hash of the
 // command under the key is computed from it. Events of level 1 have no such part.

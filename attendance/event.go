@@ -94,7 +94,9 @@ type Detail interface {
 
 // Tap is the detail of every event about a check-in.
 type Tap struct {
-	UserID       uint64
+	UserID       uint64 // 0 if the card has no holder
+	ByCard       bool
+	Card         string // with ByCard, unless it was erased or ReviewOf is set
 	Kind         Kind
 	At           Millis // decision time
 	Day          Day    // local day of At, in the time zone at the decision
@@ -119,6 +121,9 @@ type Tap struct {
 	ReceivedBy string // with ReviewOf: the node that received the check-in
 	Note       string // with ReviewOf: the person's note
 }
+
+// WasOffline reports whether the client said so, or a kiosk delivered the check-in more than a minute after its time.
+func (t Tap) WasOffline() bool { return t.Offline || t.OwnTime && t.Claim-t.At > 60_000 }
 
 // UserChange is a user after the change.
 type UserChange struct{ User User }
@@ -210,7 +215,11 @@ func (e Event) CheckIn() (body CheckIn, ok bool) {
 	if !ok || tap.ReviewOf != 0 {
 		return CheckIn{}, false
 	}
-	return CheckIn{UserID: tap.UserID, Kind: tap.Kind, Location: tap.Location, ClientTime: tap.ClientTime, Offline: tap.Offline}, true
+	body = CheckIn{Card: tap.Card, Kind: tap.Kind, Location: tap.Location, ClientTime: tap.ClientTime, Offline: tap.Offline}
+	if !tap.ByCard {
+		body.UserID = tap.UserID
+	}
+	return body, true
 }
 
 // Record returns the attendance record that the event created; ok is false if it created none.
@@ -221,9 +230,9 @@ func (e Event) Record() (r Record, ok bool) {
 	}
 	r = Record{
 		ID: e.Seq, UserID: tap.UserID, Kind: tap.Kind, At: tap.At, FirstSeenAt: tap.At, Location: tap.Location,
-		Node: e.ReceivedBy(), Offline: tap.Offline, ClaimTrusted: tap.ClaimTrusted, CreatedAt: e.At, UpdatedAt: e.At,
+		Node: e.ReceivedBy(), Offline: tap.WasOffline(), ClaimTrusted: tap.ClaimTrusted, CreatedAt: e.At, UpdatedAt: e.At,
 	}
-	if tap.Offline {
+	if r.Offline {
 		r.ClaimedAt = tap.ClientTime
 	}
 	return r, true
@@ -308,7 +317,7 @@ func (t Tap) canon(c codec) Detail {
 	t.Claim, t.ProposedAt = t.At+claim, t.At+proposed
 	t.Location.canon(c)
 	c.fields(&t.ClientTime)
-	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime)
+	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &t.ByCard)
 	c.fields((*uint8)(&t.Reason), &t.Winner)
 	if t.Winner != 0 {
 		c.fields(&t.Delta, &t.FirstSeenAt, &t.UpdatedAt)
@@ -317,6 +326,8 @@ func (t Tap) canon(c codec) Detail {
 	if t.ReviewOf != 0 {
 		c.fields(&t.ReceivedBy)
 		c.personalFields(&t.Note)
+	} else if t.ByCard {
+		c.personalFields(&t.Card)
 	}
 	return t
 }

@@ -2,8 +2,6 @@ package attendance
 
 import (
 	"cmp"
-	"fmt"
-	"strconv"
 	"strings"
 
 	"hadir/attendance/invalid"
@@ -63,18 +61,6 @@ func ParseIdentifier(kind IdentifierKind, text string) (Identifier, error) {
 	}
 	id := Identifier{kind, text}
 	return id, id.check()
-}
-
-// cardNumber returns the stored form of the number of a card, or "" if text is none.
-func cardNumber(text string) string {
-	n, err := strconv.ParseUint(text, 10, 32)
-	if err != nil {
-		n, err = strconv.ParseUint(strings.TrimPrefix(text, "0x"), 16, 32)
-	}
-	if err != nil {
-		return ""
-	}
-	return fmt.Sprintf("%010d", n)
 }
 
 func (id Identifier) check() error {

@@ -130,6 +130,23 @@ func (f *Facts) Sessions(day Day) (sessions []Hours) {
 	return sessions
 }
 
+// Departures returns the times at which a gate expects departures from the sessions of some days, ascending. Each span
+// has its first instant and the one after its last. Two sessions share the time between them.
+func (f *Facts) Departures(p Period) (spans [][2]Millis) {
+	var ended Millis
+	for day := p.Since; day < p.Until; day++ {
+		for _, h := range f.Sessions(day) {
+			if len(spans) > 0 {
+				last := &spans[len(spans)-1]
+				last[1] = min(last[1], max(f.Zone.At(day, h.Start+h.Opens), (ended+f.Zone.At(day, h.Start))/2))
+			}
+			spans = append(spans, [2]Millis{f.Zone.At(day, h.LeavesFrom()), f.Zone.At(day, h.End+h.Closes+1)})
+			ended = f.Zone.At(day, h.End)
+		}
+	}
+	return spans
+}
+
 // Reach returns the days whose records and claims can matter during a period. They are more if a session is open at
 // midnight.
 func (f *Facts) Reach(p Period) Period {

@@ -60,6 +60,8 @@ const (
 	UnknownSchedule Reason = 30
 	ScheduleInUse   Reason = 31 // an assignment names it
 	OwnCase         Reason = 32 // users cannot decide about themselves
+	UnknownCard     Reason = 33 // review: the card has no holder
+	OtherGroup      Reason = 34 // review: the holder of the card is outside the groups of the device
 )
 
 // String returns the name used in the API.
@@ -75,6 +77,7 @@ var reasonNames = map[Reason]string{
 	IdentifierTaken: "identifier_taken", NoMembers: "no_members", NoPromotion: "no_promotion",
 	ActiveUser: "active_user", ErasedUser: "erased_user", OfflineClaim: "offline_claim", UnknownFact: "unknown_fact",
 	FactChanged: "fact_changed", UnknownSchedule: "unknown_schedule", ScheduleInUse: "schedule_in_use", OwnCase: "own_case",
+	UnknownCard: "unknown_card", OtherGroup: "other_group",
 }
 
 // Limits of replicated collections that a single command reads.

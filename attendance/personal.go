@@ -118,10 +118,10 @@ func encodeErased(public []byte, sum Hash) []byte {
 }
 
 // EraseUsers returns the stored form of an event without its personal data, if that belongs to one of the users, which
-// are ascending. Otherwise it returns nil.
-func EraseUsers(event []byte, users []uint64) ([]byte, error) {
+// are ascending. Otherwise it returns nil. subjectOf is [Event.DataSubject], or a function that knows more.
+func EraseUsers(event []byte, users []uint64, subjectOf func(Event) uint64) ([]byte, error) {
 	e, err := DecodeEvent(event)
-	if _, found := slices.BinarySearch(users, e.dataSubject()); !found || event[0] == erasedLayout {
+	if _, found := slices.BinarySearch(users, subjectOf(e)); !found || event[0] == erasedLayout {
 		return nil, err
 	}
 	if event[0] == splitLayout {
@@ -138,8 +138,8 @@ func Unchained(event []byte) bool {
 	return bytes.HasPrefix(event, []byte{erasedLayout}) && bytes.HasSuffix(event, make([]byte, sha256.Size))
 }
 
-// dataSubject returns the user whose personal data the event may have; 0 for none.
-func (e Event) dataSubject() uint64 {
+// DataSubject returns the user whose personal data the event may have; 0 for none.
+func (e Event) DataSubject() uint64 {
 	switch d := e.Detail.(type) {
 	case Tap:
 		return d.UserID

@@ -54,6 +54,9 @@ func NewHours(start, end Minute) Hours {
 // LateFrom returns the first minute in which an arrival is late.
 func (h Hours) LateFrom() Minute { return h.Start + h.Tolerance + 1 }
 
+// LeavesFrom returns the first minute in which a departure is more likely than an arrival.
+func (h Hours) LeavesFrom() Minute { return max(h.End-30, (h.Start+h.End)/2) }
+
 // Check returns an invalid.Field for the first value that is out of range.
 func (h Hours) Check() error {
 	return cmp.Or(

@@ -189,6 +189,7 @@ type TokenScope uint8
 const (
 	CheckInScope TokenScope = 0 // checks people in
 	DisplayScope TokenScope = 1 // shows counts on a wall
+	KioskScope   TokenScope = 2 // checks cards in, and shows the result
 )
 
 // String returns the name used in the API.
@@ -197,10 +198,10 @@ func (s TokenScope) String() string { return nameOf(scopeNames, s) }
 // ParseTokenScope is the inverse of String.
 func ParseTokenScope(s string) (TokenScope, bool) { return parseName(scopeNames, s) }
 
-var scopeNames = map[TokenScope]string{CheckInScope: "checkin", DisplayScope: "display"}
+var scopeNames = map[TokenScope]string{CheckInScope: "checkin", DisplayScope: "display", KioskScope: "kiosk"}
 
 // NeedsPairing reports whether the device is a browser, which gets its secret for a short code.
-func (s TokenScope) NeedsPairing() bool { return s == DisplayScope }
+func (s TokenScope) NeedsPairing() bool { return s != CheckInScope }
 
 // PairingTime is how long a pairing code is valid.
 const PairingTime Millis = 10 * 60_000

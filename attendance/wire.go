@@ -229,7 +229,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 			return nil, errRange
 		}
 		return CheckIn{
-			UserID: m.UserId, Kind: Kind(m.Type),
+			UserID: m.UserId, Card: m.Card, Kind: Kind(m.Type),
 			Location: Location{
 				Known: m.HasLocation, LatE7: m.LatitudeE7, LonE7: m.LongitudeE7,
 				AccuracyCM: m.AccuracyCm, Error: LocationError(m.LocationError),
@@ -368,7 +368,7 @@ func (b CheckIn) wire() message {
 		UserId: b.UserID, Type: uint32(b.Kind), HasLocation: b.Location.Known, LatitudeE7: b.Location.LatE7,
 		LongitudeE7: b.Location.LonE7, AccuracyCm: b.Location.AccuracyCM, LocationError: uint32(b.Location.Error),
 		ClientTimeMs: int64(b.ClientTime), Offline: b.Offline, ClaimTrusted: b.ClaimTrusted, AgeMs: int64(b.Age),
-		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded,
+		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded, Card: b.Card,
 	}
 }
 

@@ -80,6 +80,11 @@ func TestCheck(t *testing.T) {
 	long := func(n int) string { return strings.Repeat("x", n) }
 	with := func(f func(*Command)) Command { c := commandOf(DeleteGroup{GroupID: 1}); f(&c); return c }
 	checkIn := func(f func(*CheckIn)) Command { b := CheckIn{UserID: 1, Kind: In}; f(&b); return commandOf(b) }
+	card := func(f func(*CheckIn)) Command {
+		c := checkIn(func(b *CheckIn) { b.UserID, b.Card = 0, "0000000007"; f(b) })
+		c.Principal = Principal{Kind: DevicePrincipal, ID: 1}
+		return c
+	}
 	user := func(f func(*PutUser)) Command {
 		b := PutUser{Name: "N", Email: "a@b", Role: Student}
 		f(&b)
@@ -204,7 +209,14 @@ func TestCheck(t *testing.T) {
 		{"token", token(func(*PutToken) {}), true},
 		{"new token without a hash", token(func(b *PutToken) { b.Hash = nil }), false},
 		{"old token without a hash", token(func(b *PutToken) { b.TokenID, b.Hash = 1, nil }), true},
-		{"unknown scope", token(func(b *PutToken) { b.Scope = DisplayScope + 1 }), false},
+		{"unknown scope", token(func(b *PutToken) { b.Scope = KioskScope + 1 }), false},
+
+		{"card", card(func(*CheckIn) {}), true},
+		{"card at its own time", card(func(b *CheckIn) { b.ClaimTrusted, b.ClientTime = true, 1 }), true},
+		{"trusted card without a time", card(func(b *CheckIn) { b.ClaimTrusted = true }), false},
+		{"card and user", card(func(b *CheckIn) { b.UserID = 1 }), false},
+		{"card in another form", card(func(b *CheckIn) { b.Card = "7" }), false},
+		{"card from a user", checkIn(func(b *CheckIn) { b.UserID, b.Card = 0, "0000000007" }), false},
 		{"short hash", token(func(b *PutToken) { b.TokenID, b.Hash = 1, make([]byte, 31) }), false},
 		{"long hash", token(func(b *PutToken) { b.Hash = make([]byte, 33) }), false},
 		{"token without a name", token(func(b *PutToken) { b.Name = "" }), false},

@@ -20,7 +20,7 @@ type Entry struct {
 const minBudget = 64
 
 // rowsPerCommand is how many collected rows are written for each command of an entry. It must be more
-// than a command adds, which is one.
+// than a command adds on average, which is at most one.
 const rowsPerCommand = 2
 
 // applyEntry applies one entry in the transaction, as described in the package documentation.
@@ -202,7 +202,10 @@ func (a *applier) handle() (attendance.Outcome, error) {
 // refuseKey refuses a command whose key belongs to a different one. The key keeps its first outcome.
 func (a *applier) refuseKey() (attendance.Outcome, error) {
 	if body, ok := a.Body.(attendance.CheckIn); ok {
-		tap := a.newTap(body)
+		tap, err := a.newTap(body)
+		if err != nil {
+			return attendance.Outcome{}, err
+		}
 		tap.Reason = attendance.KeyReused
 		return a.decide(attendance.TapRejected, tap)
 	}

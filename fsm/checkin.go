@@ -1,19 +1,27 @@
 package fsm
 
 import (
+	"cmp"
 	"errors"
 
 	"hadir/attendance"
 )
 
 // checkIn applies the rule to a check-in. The order of the checks is part of the API: key (done by
-// apply), clock_suspect, too_old, user, claim, neighbours.
+// apply), clock_suspect, too_old, card, user, claim, neighbours.
 func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
-	tap := a.newTap(b)
+	tap, err := a.newTap(b)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
 	if tap.Reason != attendance.NoReason {
 		return a.decide(attendance.TapReview, tap)
 	}
-	u, known, err := a.user(b.UserID)
+	u, known, err := a.user(tap.UserID)
+	served := false
+	if err == nil && tap.ByCard {
+		served, err = a.serves(a.Principal.ID, u.ID)
+	}
 	switch {
 	case err != nil:
 		return attendance.Outcome{}, err
@@ -21,6 +29,9 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 		tap.Reason = attendance.UnknownUser
 	case !u.Active:
 		tap.Reason = attendance.InactiveUser
+	case tap.ByCard && !served:
+		tap.Reason = attendance.OtherGroup
+		return a.decide(attendance.TapReview, tap)
 	case tap.OwnTime && !tap.ClaimTrusted:
 		return a.claim(tap)
 	default:
@@ -47,22 +58,26 @@ func (a *applier) claim(tap attendance.Tap) (attendance.Outcome, error) {
 	return a.decide(attendance.TapReview, tap)
 }
 
-// newTap returns the detail of the event about a check-in. Its reason is that of its decision time.
-func (a *applier) newTap(b attendance.CheckIn) attendance.Tap {
+// newTap returns the detail of the event about a check-in. Its reason is that of its decision time, or UnknownCard.
+func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
+	user, err := a.UserOf(b)
 	m, params := a.Meta(), a.Params()
 	claim := b.Claim(a.proposedAt)
 	at, reason := params.DecisionTime(claim, m.Clock, a.floor())
-	ownTime := b.Offline && a.level >= attendance.SchoolDayLevel
+	ownTime := b.HasOwnTime() && a.level >= attendance.SchoolDayLevel
 	if ownTime {
 		at, reason = params.OwnTime(b.ClientTime, at, m.Clock, a.floor())
 		b.ClaimTrusted = a.Principal.Kind == attendance.DevicePrincipal
 	}
+	if user == 0 {
+		reason = cmp.Or(reason, attendance.UnknownCard)
+	}
 	day, minute := params.Zone.Day(at)
 	return attendance.Tap{
-		UserID: b.UserID, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
+		UserID: user, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
 		Location: b.Location, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
-		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason,
-	}
+		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason, ByCard: b.Card != "", Card: b.Card,
+	}, err
 }
 
 // floor returns the time below which a check-in is too old, whatever D is. Below it, neighbours may
@@ -106,8 +121,11 @@ func (a *applier) setWinner(tap *attendance.Tap, id uint64, t attendance.Millis)
 // indexCheckIn writes the rows that follow from an event about a check-in.
 func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 	a.CountCheckIn(tap.Day, e.Type)
-	if tap.Reason == attendance.OfflineClaim {
+	switch tap.Reason {
+	case attendance.OfflineClaim:
 		return a.OpenClaim(e.Seq, tap)
+	case attendance.UnknownCard:
+		return a.OpenCard(e.Seq, tap)
 	}
 	if e.Type.MakesRecord() {
 		if err := a.PutRecord(e); err != nil {
@@ -128,10 +146,10 @@ func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 			return err
 		}
 	}
-	if tap.ReviewOf != 0 {
-		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistClaim(tap.ReviewOf, tap))
+	if tap.ReviewOf == 0 {
+		return nil
 	}
-	return nil
+	return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistClaim(tap.ReviewOf, tap), a.UnlistCard(tap.ReviewOf))
 }
 
 // needsReview reports whether a person has to decide: about a check-in without a record, and about
@@ -164,6 +182,8 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 	if !ok {
 		return a.refuse(attendance.UnknownReview, b.Seq)
 	}
+	card := tap.Card
+	tap.Card = ""
 	tap.ReviewOf, tap.Note = b.Seq, b.Note
 	tap.ReceivedBy = e.ReceivedBy()
 	tap.Reason = attendance.NoReason
@@ -173,10 +193,15 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 	case tap.Winner != 0:
 		return a.resolveClaim(b, tap, tap.Winner)
 	}
+	if tap.UserID == 0 { // the card may have a holder by now
+		if tap.UserID, err = a.UserOf(attendance.CheckIn{Card: card}); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
 	if !b.Accept {
 		return a.decide(attendance.ReviewRejected, tap)
 	}
-	if tap.OwnTime && a.sentBy(tap.UserID) {
+	if (tap.OwnTime || tap.ByCard) && a.sentBy(tap.UserID) {
 		return a.refuse(attendance.OwnCase, b.Seq)
 	}
 	// An unknown user cannot have a record. A user who is inactive now may have been active then.

@@ -47,6 +47,15 @@
 //   - An offline check-in of a device is decided at its own time. That of a user is a claim: an open review that
 //     takes no part in the rule until a person accepts it.
 //
+// # Cards
+//
+//   - A card belongs to the user who has it when the check-in is decided. Outside the groups of the device, the
+//     check-in is a review.
+//   - The check-in of an unknown card is an open review without a user. It keeps its time.
+//   - A command that gives a card to a user also accepts that day's reviews of the card, under the rule. Their events
+//     follow the command's own, and have no idempotency key. Those of other days wait for a person.
+//   - Users cannot gain a record by giving a card to themselves.
+//
 // # Retention and erasure
 //
 // Deletions take many entries. The leader proposes the daily Prune while [store.ReadTx.PruneDue], and each does a
@@ -55,8 +64,8 @@
 //   - EraseUser takes effect with its event: from then on reads and new events lack the user's personal data.
 //   - Erasure keeps the chain hash, all counters, and the decision under every key.
 //   - A school year is deleted only if it was due on two days that are at least a week apart.
-//   - Every check-in is decided before it is deleted: an open review is rejected first, with an event. A claim has
-//     its effect without that, and is deleted like a record.
+//   - Every check-in is decided before it is deleted: an open review is rejected first, with an event. A claim or
+//     an unknown card is deleted like a record.
 //
 // # What stops the process
 //

@@ -80,7 +80,11 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	if err := a.savePassword(u.ID, b.PasswordHash); err != nil {
 		return attendance.Outcome{}, err
 	}
-	return a.decide(typ, attendance.UserChange{User: u})
+	out, err := a.decide(typ, attendance.UserChange{User: u})
+	if err == nil && u.Card != old.Card {
+		err = a.acceptCard(u)
+	}
+	return out, err
 }
 
 // endsSessions reports whether a change ends the sessions of an existing user: it sets a password

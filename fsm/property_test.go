@@ -743,7 +743,7 @@ func unreadable() []unreadableEntry {
 		{name: "negative op", is: attendance.ErrUnknownOp, data: edit(func(e *pb.Entry) { e.Commands[0].Op = -255 })},
 		{name: "op over a byte", is: attendance.ErrUnknownOp, data: edit(func(e *pb.Entry) { e.Commands[0].Op = 256 + 3 })},
 		{name: "higher level", is: attendance.ErrUnknownLevel, data: edit(func(e *pb.Entry) { e.Level = attendance.Level + 1 })},
-		{name: "higher level, unknown op", is: attendance.ErrUnknownLevel, data: edit(func(e *pb.Entry) { e.Level, e.Commands[0].Op = 9, 99 })},
+		{name: "higher level, unknown op", is: attendance.ErrUnknownLevel, data: edit(func(e *pb.Entry) { e.Level, e.Commands[0].Op = attendance.Level+1, 99 })},
 		{name: "higher level, no cluster", is: attendance.ErrUnknownLevel, data: edit(func(e *pb.Entry) { e.Level, e.ClusterId = attendance.Level+1, nil })},
 		{name: "SetLevel above the supported level", is: attendance.ErrUnknownLevel, data: edit(func(e *pb.Entry) {
 			e.Commands[0].Op, e.Commands[0].Body = pb.Op_OP_SET_LEVEL, must(&pb.SetLevel{Level: attendance.Level + 1})

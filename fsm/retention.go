@@ -115,9 +115,13 @@ func (a *applier) rejectOldReviews() error {
 		if cmp.Or(tap.Winner, seq) > m.PruneThrough || tap.At-tap.Delta >= m.Floor {
 			continue
 		}
-		if tap.Reason == attendance.OfflineClaim { // most stay open, and an event would keep their time for more years
+		// Most claims and many unknown cards stay open, and an event would keep their time for more years.
+		switch tap.Reason {
+		case attendance.OfflineClaim:
 			err = a.DropClaim(seq, tap)
-		} else {
+		case attendance.UnknownCard:
+			err = a.DropCard(seq)
+		default:
 			_, err = reviewer.resolve(attendance.Resolve{Seq: seq, Note: "older than the retention"})
 		}
 		if err != nil {

@@ -80,6 +80,7 @@ const (
 	groupDeviceID  = -2
 	displayID      = -3
 	groupDisplayID = -4
+	kioskID        = -5
 )
 
 var columns = []caller{
@@ -91,6 +92,7 @@ var columns = []caller{
 	{name: "a device of a group", kind: "device", user: groupDeviceID, about: []subject{{groupMember, aniID}, {foreign, citraID}}, maxReach: "group"},
 	{name: "a display", kind: "display", user: displayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
 	{name: "a display of a group", kind: "display", user: groupDisplayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}, maxReach: "group"},
+	{name: "a kiosk", kind: "kiosk", user: kioskID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
 }
 
 // groupOf is the class of each person, and the one that the teacher teaches.
@@ -246,6 +248,15 @@ var probes = map[string]probe{
 	"POST /admin/duties":                               button("", "user_id=2&kind=principal&first="+monday),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
+	"POST /kiosk":              {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
+	"POST /kiosk/cards":        {body: `{"type":"in","card":"7"}`},
+	"POST /kiosk/reader":       {body: "card=7", media: formMedia, want: []int{http.StatusBadRequest}},
+	"POST /admin/cards/reader": {body: "card=7", media: formMedia, want: []int{http.StatusBadRequest}},
+	"GET /admin/cards/{id}":    {path: "/admin/cards/1"},
+	"POST /admin/cards/{id}":   button("/admin/cards/1?user_id=3", "card=7"),
+	"GET /desk/cards/{id}":     {path: "/desk/cards/1", want: []int{http.StatusNotFound}},
+	"POST /desk/cards/{id}":    {path: "/desk/cards/1", body: "user_id=3", media: formMedia, want: []int{http.StatusNotFound}},
+
 	"GET /records":                     {shows: `datetime="{at}"`},
 	"GET /reviews":                     {shows: `datetime="{at}"`},
 	"POST /reviews/{seq}":              {path: "/reviews/{record}", body: "key=" + key1 + "&decision=reject&note=no", media: formMedia, want: []int{http.StatusSeeOther}},
@@ -312,6 +323,7 @@ func newMatrix(t *testing.T) *matrix {
 		hash := sha256.Sum256([]byte(m.token[user]))
 		m.node.setUp(t, attendance.PutToken{Name: "hall", Hash: hash[:], Groups: groups, Scope: attendance.DisplayScope})
 	}
+	m.pairKiosk()
 	for _, user := range []int{adminID, teacherID, aniID, budiID, citraID} {
 		m.clock.Advance(time.Second)
 		m.key[user] = fmt.Sprintf("01930000-0000-7000-8000-0000000001%02d", user)

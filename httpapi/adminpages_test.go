@@ -347,7 +347,7 @@ func TestReviewPage(t *testing.T) {
 		w.want(r, http.StatusCreated, "")
 		seqs[who] = fmt.Sprint(r.at("attendance.id"))
 	}
-	page := w.wantPage(w.get(adminID, "/reviews"), http.StatusOK, "Ani", "Citra", "Menurut HP", "Terima jam HP", "Diterima n1")
+	page := w.wantPage(w.get(adminID, "/reviews"), http.StatusOK, "Ani", "Citra", "Menurut perangkat", "Terima jam HP", "Diterima n1")
 	wantAbsent(t, w.wantPage(w.get(teacherID, "/reviews"), http.StatusOK, "Ani", "Keputusan diambil oleh admin."), "Citra", "<form method=\"post\" action=\"/reviews")
 	key := regexp.MustCompile(`action="/reviews/` + seqs[aniID] + `"[^>]*>\s*<input type="hidden" name="key" value="([^"]+)"`).FindStringSubmatch(page)[1]
 	form := "key=" + key + "&note=seen+at+the+gate&decision=accept"

@@ -26,15 +26,15 @@ type drain struct {
 	ready    []store.OutboxEntry // read, in order, and not in flight
 	loaded   uint64              // number of the last entry that was read
 	inFlight map[uint64]bool     // by number of the entry
-	busy     map[uint64]bool     // users with an entry in flight
+	busy     map[uint64]bool     // subjects with an entry in flight
 	results  chan result
 	pausing  time.Time // until then nothing starts
 }
 
 // result is the end of a proposal.
 type result struct {
-	n, user uint64
-	retry   bool // the entry was not decided
+	n, subject uint64
+	retry      bool // the entry was not decided
 }
 
 // Run drains the outbox until ctx ends, and then waits for what is in flight.
@@ -89,7 +89,7 @@ func (d *drain) fill() {
 	}
 }
 
-// start proposes entries in their order, and those of one user one at a time, so that a later one never overtakes.
+// start proposes entries in their order, and those of one user or card one at a time, so that a later one never overtakes.
 func (d *drain) start(ctx context.Context) {
 	kept := d.ready[:0]
 	for i, e := range d.ready {
@@ -97,16 +97,16 @@ func (d *drain) start(ctx context.Context) {
 			kept = append(kept, d.ready[i:]...)
 			break
 		}
-		user := e.User() // 0 for a damaged entry, which waits for no other
-		if user != 0 && d.busy[user] {
+		subject := e.CheckIn().Subject() // 0 for a damaged entry, which waits for no other
+		if subject != 0 && d.busy[subject] {
 			kept = append(kept, e)
 			continue
 		}
 		d.inFlight[e.N] = true
-		if user != 0 {
-			d.busy[user] = true
+		if subject != 0 {
+			d.busy[subject] = true
 		}
-		go func() { d.results <- result{n: e.N, user: user, retry: !d.settle(ctx, e)} }()
+		go func() { d.results <- result{n: e.N, subject: subject, retry: !d.settle(ctx, e)} }()
 	}
 	d.ready = kept
 }
@@ -114,7 +114,7 @@ func (d *drain) start(ctx context.Context) {
 // finish ends a proposal. An entry that was not decided is read again after a pause.
 func (d *drain) finish(r result) {
 	delete(d.inFlight, r.n)
-	delete(d.busy, r.user)
+	delete(d.busy, r.subject)
 	if r.retry {
 		d.rewind.Store(true)
 		d.pausing = d.cfg.Clock.Now().Add(retryPause)

@@ -139,7 +139,7 @@ func (q *Queue) CheckIn(ctx context.Context, req cluster.Request) (Answer, error
 	if !ok || req.Command.Key == "" {
 		return Answer{}, fmt.Errorf("%w: only a check-in with a key can be queued", cluster.ErrInvalid)
 	}
-	to, err := q.route(req.Command, body.UserID)
+	to, err := q.route(req.Command, body.Subject())
 	if err != nil {
 		return Answer{}, err
 	}
@@ -172,7 +172,7 @@ const (
 )
 
 // route decides where a check-in goes.
-func (q *Queue) route(c attendance.Command, user uint64) (route, error) {
+func (q *Queue) route(c attendance.Command, subject uint64) (route, error) {
 	degraded := !q.leaving.Load() && q.degraded()
 	if q.cfg.Outbox.Depth().Waiting > 0 && !degraded {
 		known, err := q.cfg.Outbox.Find(c.Principal, c.Key)
@@ -182,7 +182,7 @@ func (q *Queue) route(c attendance.Command, user uint64) (route, error) {
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return 0, err
 		}
-		waits, err := q.cfg.Outbox.Waits(user)
+		waits, err := q.cfg.Outbox.Waits(subject)
 		if err != nil || waits {
 			return recordBehind, err
 		}

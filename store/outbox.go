@@ -98,10 +98,10 @@ func DecodeOutboxEntry(b []byte) (OutboxEntry, error) {
 	return e, nil
 }
 
-// User returns the id of the user who checked in.
-func (e OutboxEntry) User() uint64 {
+// CheckIn returns the body of the command; zero for a damaged entry.
+func (e OutboxEntry) CheckIn() attendance.CheckIn {
 	b, _ := e.Command.Body.(attendance.CheckIn) // DecodeOutboxEntry and Put have checked the type
-	return b.UserID
+	return b
 }
 
 // OutboxOptions limit an outbox. The zero value is right for production.
@@ -236,8 +236,8 @@ func (o *Outbox) checkSpace(c OutboxDepth, size int) error {
 // ErrOutboxFull, ErrOutboxBroken, ErrKeyReused, ErrClosed, or about an entry that is not a check-in
 // with a key.
 func (o *Outbox) Put(e OutboxEntry) (OutboxEntry, error) {
-	if b, ok := e.Command.Body.(attendance.CheckIn); !ok || b.UserID == 0 || e.Command.Key == "" {
-		return e, errors.New("outbox accepts only check-ins with a user and a key")
+	if e.CheckIn().Subject() == 0 || e.Command.Key == "" {
+		return e, errors.New("outbox accepts only check-ins with a key and a user or a card")
 	}
 	row, err := e.Encode()
 	if err != nil {
@@ -259,7 +259,7 @@ func (o *Outbox) Put(e OutboxEntry) (OutboxEntry, error) {
 			e.N, e.State = t.Newest, OutboxWaiting
 			return errors.Join(
 				t.put(bucketOutboxKeys, appendKey(nil, e.Command.Principal, e.Command.Key), keySeq(e.N)),
-				t.addWaiting(e.N, e.User(), row),
+				t.addWaiting(e.N, e.CheckIn().Subject(), row),
 			)
 		}
 		return nil
@@ -304,7 +304,7 @@ func (o *Outbox) Requeue(after uint64) (count int, err error) {
 		}
 		for _, e := range lost {
 			row, err := e.Encode()
-			if err := errors.Join(err, b.Delete(keySeq(e.N)), t.addWaiting(e.N, e.User(), row)); err != nil {
+			if err := errors.Join(err, b.Delete(keySeq(e.N)), t.addWaiting(e.N, e.CheckIn().Subject(), row)); err != nil {
 				return err
 			}
 			t.Decided--
@@ -319,7 +319,7 @@ func (o *Outbox) Requeue(after uint64) (count int, err error) {
 func (o *Outbox) Forget(state *ReadTx) error {
 	decided, err := o.list(bucketOutboxDecided, OutboxDecided, 0, math.MaxInt)
 	decided = slices.DeleteFunc(decided, func(e OutboxEntry) bool {
-		erased, failed := state.IsErased(e.User())
+		erased, failed := state.isErasedCheckIn(e.CheckIn(), e.Outcome.Seq)
 		err = cmp.Or(err, failed)
 		return e.Outcome.Seq > state.meta.Seq || e.Outcome.Seq >= state.meta.FirstSeq && !erased
 	})
@@ -354,7 +354,7 @@ func (o *Outbox) Retry(n uint64) (found bool, err error) {
 		if found = row != nil; err != nil || !found {
 			return err
 		}
-		return t.addWaiting(n, e.User(), row)
+		return t.addWaiting(n, e.CheckIn().Subject(), row)
 	})
 	return found, err
 }
@@ -404,13 +404,13 @@ func (o *Outbox) Find(p attendance.Principal, key string) (e OutboxEntry, err er
 	return e, err
 }
 
-// Waits reports whether the user has a waiting entry.
-func (o *Outbox) Waits(user uint64) (waits bool, err error) {
+// Waits reports whether a waiting entry has a subject; see [attendance.CheckIn.Subject].
+func (o *Outbox) Waits(subject uint64) (waits bool, err error) {
 	if o.committed.Load().Waiting == 0 {
 		return false, nil
 	}
 	err = o.view(func(t *outboxTx) error {
-		prefix := keySeq(user)
+		prefix := keySeq(subject)
 		k, _ := t.tx.Bucket(bucketOutboxUsers).Cursor().Seek(prefix)
 		waits = bytes.HasPrefix(k, prefix)
 		return nil

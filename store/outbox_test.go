@@ -612,7 +612,7 @@ func TestReadOutboxLeavesTheFileUnchanged(t *testing.T) {
 	}
 	var got []string
 	if _, err := ReadOutbox(path, func(e OutboxEntry) error {
-		got = append(got, fmt.Sprint(e.N, " ", e.State, " ", e.User()))
+		got = append(got, fmt.Sprint(e.N, " ", e.State, " ", e.CheckIn().UserID))
 		return nil
 	}); err != nil {
 		t.Fatal(err)

@@ -53,12 +53,12 @@ func (t *outboxTx) byKey(p attendance.Principal, key string) (e OutboxEntry, fou
 }
 
 // addWaiting adds a row to the waiting ones.
-func (t *outboxTx) addWaiting(n, user uint64, row []byte) error {
+func (t *outboxTx) addWaiting(n, subject uint64, row []byte) error {
 	t.Waiting++
 	t.Bytes += uint64(len(row))
 	err := t.put(bucketOutbox, keySeq(n), row)
-	if user != 0 { // 0 in a damaged row
-		err = errors.Join(err, t.put(bucketOutboxUsers, keyPair(user, n), []byte{}))
+	if subject != 0 { // 0 in a damaged row
+		err = errors.Join(err, t.put(bucketOutboxUsers, keyPair(subject, n), []byte{}))
 	}
 	return err
 }
@@ -77,7 +77,7 @@ func (t *outboxTx) removeWaiting(n uint64) ([]byte, error) {
 	}
 	e := decodeOutboxRow(n, OutboxWaiting, row)
 	if e.Damaged == nil {
-		return row, t.tx.Bucket(bucketOutboxUsers).Delete(keyPair(e.User(), n))
+		return row, t.tx.Bucket(bucketOutboxUsers).Delete(keyPair(e.CheckIn().Subject(), n))
 	}
 	return row, t.deleteWhere(bucketOutboxUsers, func(k, _ []byte) bool { return len(k) == 16 && seqOf(k[8:]) == n })
 }

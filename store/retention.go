@@ -92,7 +92,7 @@ func (r *ReadTx) visible(event []byte) []byte {
 		return event
 	}
 	// The reader of a damaged event gets the error when it decodes it.
-	if erased, _ := attendance.EraseUsers(event, r.retention.Erasing); erased != nil {
+	if erased, _ := attendance.EraseUsers(event, r.retention.Erasing, r.DataSubject); erased != nil {
 		return erased
 	}
 	return event
@@ -105,7 +105,7 @@ func (t *Tx) EraseEvents(limit int) error {
 	for end := min(r.Scanned+uint64(limit), t.meta.Seq); r.Scanned < end; {
 		r.Scanned++
 		key := keySeq(r.Scanned)
-		erased, err := attendance.EraseUsers(events.Get(key), r.Erasing)
+		erased, err := attendance.EraseUsers(events.Get(key), r.Erasing, t.DataSubject)
 		if erased != nil {
 			err = events.Put(key, erased)
 		}

@@ -65,6 +65,7 @@ var (
 	bucketFactIDs     = []byte("fact_ids")
 	bucketClaims      = []byte("claims")
 	bucketInactive    = []byte("inactive")
+	bucketCards       = []byte("cards")
 
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
@@ -75,7 +76,9 @@ var (
 	// have the same state and can read each other's snapshots.
 	datedBuckets = [][]byte{bucketPeriods, bucketUserPeriods, bucketPromotions}
 	// optionalBuckets are created with their first row, by a command of attendance.AccountsLevel or higher.
-	optionalBuckets = [][]byte{bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive}
+	optionalBuckets = [][]byte{
+		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
+	}
 )
 
 // Rows of the meta bucket.

@@ -281,6 +281,7 @@ type Reviews struct {
 
 // Review is a check-in, or the earlier time that a phone claims for one, that waits for a decision.
 type Review struct {
+	Card     string // last digits of a card without a holder
 	Seq      uint64
 	For      string // tap or claim
 	Name     string
@@ -385,7 +386,7 @@ type Token struct {
 	Name      string
 	Groups    []string // names
 	Everybody bool     // the device may act for all people
-	Scope     string   // checkin or display
+	Scope     string   // checkin, display or kiosk
 	Unpaired  bool     // its pairing code is unused
 	Expired   bool     // that code has expired
 	Revoked   bool

@@ -104,8 +104,10 @@ type DeskBoard struct {
 	Found      []Pupil
 	MoreFound  bool
 	Sections   []DeskSection
-	Uncalled   []Choice // classes without a roll call
-	Hours      []Hours  // of the site; empty on a day off
+	Cards      []UnknownCard // the latest first
+	AllCards   int           // may be more than Cards
+	Uncalled   []Choice      // classes without a roll call
+	Hours      []Hours       // of the site; empty on a day off
 	Special    []SpecialDay
 	OtherHours bool // a group has another schedule, which special hours would replace, too
 	NoStaff    bool // no teacher is a member of a group, so none has a letter

@@ -41,7 +41,7 @@ var adminTexts = map[string][2]string{
 	"about.audit":     {"Setiap absen dan setiap tindakan admin.", "Every check-in and every action of an admin."},
 	"about.journal":   {"Permintaan yang tidak diterima server ini.", "Requests that this server did not accept."},
 	"about.params":    {"Nama sekolah, zona waktu, dan batas lain.", "Name of the school, time zone and other limits."},
-	"about.tokens":    {"Pembaca kartu dan layar dinding.", "Card readers and wall displays."},
+	"about.tokens":    {"Kios gerbang, pembaca kartu, dan layar dinding.", "Kiosks, card readers and wall displays."},
 
 	"filter.all":    {"Semua", "All"},
 	"filter.person": {"Nama, nomor, atau email", "Name, number or email"},
@@ -362,7 +362,7 @@ var adminTexts = map[string][2]string{
 	"reviews.admins":       {"Keputusan diambil oleh admin.", "Admins decide."},
 	"reviews.tap":          {"Absen ini belum tercatat.", "This check-in is not recorded yet."},
 	"reviews.claim":        {"HP sedang tanpa sinyal saat absen.", "The phone had no signal at the check-in."},
-	"reviews.claimed":      {"Menurut HP", "According to the phone"},
+	"reviews.claimed":      {"Menurut perangkat", "According to the device"},
 	"reviews.plausible":    {"masuk akal", "plausible"},
 	"reviews.doubtful":     {"tidak dapat dipastikan", "cannot be verified"},
 	"reviews.received":     {"Diterima {0}", "Received by {0}"},
@@ -435,7 +435,7 @@ var adminTexts = map[string][2]string{
 	"params.same":           {"Tidak ada yang berubah.", "Nothing would change."},
 	"params.deletion":       {"Absen sebelum {0} akan dihapus mulai {1}. Untuk menyimpannya, tambah lama penyimpanan.", "Check-ins before {0} will be deleted from {1}. To keep them, raise the number of school years."},
 
-	"tokens.about":       {"Pembaca kartu mencatat absen. Layar dinding hanya menampilkan jumlah, tanpa nama.", "Card readers record check-ins. Wall displays show only counts, without names."},
+	"tokens.about":       {"Kios dan pembaca kartu mencatat absen. Layar dinding hanya menampilkan jumlah, tanpa nama.", "Kiosks and card readers record check-ins. Wall displays show only counts, without names."},
 	"tokens.scope":       {"Jenis perangkat", "Kind of device"},
 	"scope.checkin":      {"Perangkat absen", "Check-in device"},
 	"scope.display":      {"Layar dinding", "Wall display"},

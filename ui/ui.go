@@ -87,7 +87,7 @@ func (p *Pages) loadAssets() error {
 	if _, built := p.assets["app.css"]; built {
 		return nil
 	}
-	for _, name := range []string{"app.css", "desk.css"} {
+	for _, name := range []string{"app.css", "desk.css", "kiosk.css"} {
 		css, err := plainCSS(name)
 		if err != nil {
 			return err

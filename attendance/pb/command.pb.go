@@ -326,10 +326,11 @@ type CheckIn struct {
 	Offline       bool                   `protobuf:"varint,9,opt,name=offline,proto3" json:"offline,omitempty"`                                 // the phone says that it kept the tap for later
 	ClaimTrusted  bool                   `protobuf:"varint,10,opt,name=claim_trusted,json=claimTrusted,proto3" json:"claim_trusted,omitempty"`  // the door could vouch for client_time_ms
 	// How long ago it was received, which is not part of the body that the key protects:
-	AgeMs         int64 `protobuf:"varint,11,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"`             // monotonic, receipt to proposal
-	WallClock     bool  `protobuf:"varint,12,opt,name=wall_clock,json=wallClock,proto3" json:"wall_clock,omitempty"` // the monotonic age was lost by a reboot; received_at_ms holds
-	ReceivedAtMs  int64 `protobuf:"varint,13,opt,name=received_at_ms,json=receivedAtMs,proto3" json:"received_at_ms,omitempty"`
-	Recorded      bool  `protobuf:"varint,14,opt,name=recorded,proto3" json:"recorded,omitempty"` // waited in an outbox (202) before this
+	AgeMs         int64  `protobuf:"varint,11,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"`             // monotonic, receipt to proposal
+	WallClock     bool   `protobuf:"varint,12,opt,name=wall_clock,json=wallClock,proto3" json:"wall_clock,omitempty"` // the monotonic age was lost by a reboot; received_at_ms holds
+	ReceivedAtMs  int64  `protobuf:"varint,13,opt,name=received_at_ms,json=receivedAtMs,proto3" json:"received_at_ms,omitempty"`
+	Recorded      bool   `protobuf:"varint,14,opt,name=recorded,proto3" json:"recorded,omitempty"` // waited in an outbox (202) before this
+	Card          string `protobuf:"bytes,15,opt,name=card,proto3" json:"card,omitempty"`          // instead of user_id; since level 9
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -460,6 +461,13 @@ func (x *CheckIn) GetRecorded() bool {
 		return x.Recorded
 	}
 	return false
+}
+
+func (x *CheckIn) GetCard() string {
+	if x != nil {
+		return x.Card
+	}
+	return ""
 }
 
 // A field that is not set leaves an existing user as it is.
@@ -1359,7 +1367,7 @@ type PutToken struct {
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Hash          []byte                 `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`                                 // SHA-256 of the token; empty leaves it as it is
 	GroupIds      []uint64               `protobuf:"varint,4,rep,packed,name=group_ids,json=groupIds,proto3" json:"group_ids,omitempty"` // empty = may act for everybody
-	Scope         uint32                 `protobuf:"varint,5,opt,name=scope,proto3" json:"scope,omitempty"`                              // 0 check-in, 1 display
+	Scope         uint32                 `protobuf:"varint,5,opt,name=scope,proto3" json:"scope,omitempty"`                              // 0 check-in, 1 display, 2 kiosk (since level 9)
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2025,7 +2033,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fprincipal_id\x18\x03 \x01(\x04R\vprincipalId\x12\x10\n" +
 	"\x03key\x18\x04 \x01(\tR\x03key\x12\x17\n" +
 	"\anode_id\x18\x05 \x01(\tR\x06nodeId\x12\x12\n" +
-	"\x04body\x18\x06 \x01(\fR\x04body\"\xc2\x03\n" +
+	"\x04body\x18\x06 \x01(\fR\x04body\"\xd6\x03\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +
@@ -2044,7 +2052,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\n" +
 	"wall_clock\x18\f \x01(\bR\twallClock\x12$\n" +
 	"\x0ereceived_at_ms\x18\r \x01(\x03R\freceivedAtMs\x12\x1a\n" +
-	"\brecorded\x18\x0e \x01(\bR\brecorded\"\xa8\x02\n" +
+	"\brecorded\x18\x0e \x01(\bR\brecorded\x12\x12\n" +
+	"\x04card\x18\x0f \x01(\tR\x04card\"\xa8\x02\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +

@@ -22,10 +22,11 @@ const (
 	Admin
 	Device  // with a device token that checks people in
 	Display // with the device token of a wall display
+	Kiosk   // with the device token of a kiosk
 	Kinds   // number of kinds
 )
 
-var kindNames = [Kinds]string{"guest", "student", "teacher", "admin", "device", "display"}
+var kindNames = [Kinds]string{"guest", "student", "teacher", "admin", "device", "display", "kiosk"}
 
 // String returns the name used in openapi.yaml.
 func (k Kind) String() string { return kindNames[k] }
@@ -78,9 +79,9 @@ func (a Access) About(s Subject) Access {
 	return a
 }
 
-// AndDisplays returns the same rights, and admits wall displays, too.
-func (a Access) AndDisplays() Access {
-	a.Reach[Display] = All
+// And returns the same rights, and admits a kind of device, too.
+func (a Access) And(device Kind) Access {
+	a.Reach[device] = All
 	return a
 }
 
@@ -97,10 +98,12 @@ var (
 	// Registrars may check in themselves or others.
 	Registrars = Access{Reach: [Kinds]Reach{Student: Own, Teacher: Group, Admin: All, Device: All}}
 	// Displays are paired wall displays.
-	Displays = Access{}.AndDisplays()
+	Displays = Access{}.And(Display)
+	// Kiosks are paired kiosks.
+	Kiosks = Access{}.And(Kiosk)
 	// Browsers are guests and users, without devices.
 	Browsers = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All}}
-	Anyone   = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All, Device: All, Display: All}}
+	Anyone   = Browsers.And(Device).And(Display).And(Kiosk)
 )
 
 // Public reports whether guests may use the route.
@@ -176,7 +179,9 @@ func (c *Caller) Cleared() error {
 	return fmt.Errorf("%s: %w", c.route, errNoScope)
 }
 
-var deviceKinds = map[attendance.TokenScope]Kind{attendance.CheckInScope: Device, attendance.DisplayScope: Display}
+var deviceKinds = map[attendance.TokenScope]Kind{
+	attendance.CheckInScope: Device, attendance.DisplayScope: Display, attendance.KioskScope: Kiosk,
+}
 
 // Kind returns the kind of the caller; nil is a guest.
 func (c *Caller) Kind() Kind {

@@ -42,9 +42,9 @@ var ErrWrongCode = web.NewProblem(web.CodeUnauthenticated, "The pairing code is 
 
 // Pair exchanges a pairing code for the secret of its device, and stores that in the browser. It needs a
 // quorum: the state machine decides which of several requests with one code is the first.
-func (a *Authenticator) Pair(r *web.Request, code string) error {
+func (a *Authenticator) Pair(r *web.Request, code string) (attendance.TokenScope, error) {
 	if err := a.checkPairingRate(r); err != nil {
-		return err
+		return 0, err
 	}
 	var token attendance.Token
 	device := &Caller{identity: identity{Device: &token}, cluster: &a.Cluster}
@@ -56,25 +56,25 @@ func (a *Authenticator) Pair(r *web.Request, code string) error {
 		return err
 	})
 	if errors.Is(err, store.ErrNotFound) {
-		return ErrWrongCode
+		return 0, ErrWrongCode
 	}
 	if err != nil {
-		return err
+		return 0, err
 	}
 	secret, hash, err := NewDeviceSecret(a.Rand)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	change := attendance.PutToken{TokenID: token.ID, Name: token.Name, Hash: hash[:]}
 	result, err := device.Step(r.Context(), change)
 	if result.Outcome.Status == attendance.RejectedStatus {
-		return ErrWrongCode
+		return 0, ErrWrongCode
 	}
 	if err != nil {
-		return err
+		return 0, err
 	}
-	setDisplayCookie(r, secret)
-	return nil
+	setDisplayCookie(r, token.Scope, secret)
+	return token.Scope, nil
 }
 
 func (a *Authenticator) checkPairingRate(r *web.Request) error {
@@ -88,19 +88,26 @@ func (a *Authenticator) checkPairingRate(r *web.Request) error {
 	return nil
 }
 
-// DisplayPath is the page of a wall display. Its cookie is sent only there, so a user of the same
-// browser stays signed in.
-const DisplayPath = "/wall"
+// The pages of paired browsers. The cookie of a device is sent only to its page, so a user of the same browser stays
+// signed in.
+const (
+	DisplayPath = "/wall"
+	KioskPath   = "/kiosk"
+)
+
+// PathOf returns the page of a device that needs pairing.
+func PathOf(scope attendance.TokenScope) string {
+	if scope == attendance.KioskScope {
+		return KioskPath
+	}
+	return DisplayPath
+}
 
 const displayCookie = "hadir_display"
 
-// KeepPaired renews the cookie if the caller is a display.
-func (r *Request) KeepPaired() {
-	if r.Kind() == Display {
-		setDisplayCookie(r.Request, r.token)
-	}
-}
+// KeepPaired renews the cookie of the caller, which must be a paired browser.
+func (r *Request) KeepPaired() { setDisplayCookie(r.Request, r.Device.Scope, r.token) }
 
-func setDisplayCookie(r *web.Request, secret string) {
-	setCookie(r, displayCookie, secret, DisplayPath, maxCookieLife)
+func setDisplayCookie(r *web.Request, scope attendance.TokenScope, secret string) {
+	setCookie(r, displayCookie, secret, PathOf(scope), maxCookieLife)
 }

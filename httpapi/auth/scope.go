@@ -114,12 +114,11 @@ func (s *Scope) VisibleGroups() (all []attendance.Group, err error) {
 
 // Sees reports whether the caller may see a person.
 func (s *Scope) Sees(user uint64) bool {
-	device := s.caller.Device != nil
-	return s.Everyone() || (user == s.Viewer.ID && !device) ||
-		slices.ContainsFunc(s.groups, func(g uint64) bool {
-			// The device of a class also checks in its teachers.
-			return s.Belongs(g, store.Member, user) || (device && s.Belongs(g, store.Responsible, user))
-		})
+	if s.caller.Device != nil { // the device of a class also checks in its teachers
+		return s.Everyone() || s.TakesPart(user, s.groups)
+	}
+	return s.Everyone() || user == s.Viewer.ID ||
+		slices.ContainsFunc(s.groups, func(g uint64) bool { return s.Belongs(g, store.Member, user) })
 }
 
 // Need returns a problem unless the caller may see a person.

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/fsm"
 	"hadir/httpapi/auth"
@@ -269,8 +268,8 @@ var pendingStatus = map[store.OutboxState]string{
 // person and to the clients of the topic queue. It does not block.
 func (l *Live) QueueChanged(e store.OutboxEntry) {
 	l.WakeQueue()
-	checkIn, is := e.Command.Body.(attendance.CheckIn)
-	if e.Damaged != nil || !is {
+	checkIn := e.CheckIn()
+	if e.Damaged != nil || checkIn.UserID == 0 { // a card has no user before its decision
 		return
 	}
 	data := l.encode("pending", pendingFrame{

@@ -149,8 +149,20 @@ paths:
                 type: {type: string, enum: [in, out], description: Direction.}
                 user_id:
                   type: integer
-                  description: User to check in; defaults to the caller. Required for devices.
+                  description: User to check in; defaults to the caller. A device sends this or card.
                   examples: [7]
+                card:
+                  type: string
+                  description: >-
+                    Number of a card, from a device. Its holder is found at the decision. Without one, the status is
+                    review and the reason unknown_card; the check-in counts if a user gets the card on the same day.
+                  examples: ['0563537489']
+                card_format:
+                  type: string
+                  enum: [decimal, decimal_reversed, hex, hex_reversed, untested]
+                  description: >-
+                    How the reader has written the card. By default it is decimal, or hexadecimal if it has a letter
+                    or begins with 0x. untested also takes eight digits for hexadecimal.
                 latitude: {type: number, description: Degrees with up to seven decimals., examples: [-6.2009]}
                 longitude: {type: number, description: Degrees with up to seven decimals., examples: [106.8451]}
                 accuracy_m: {type: number, description: Accuracy in metres., examples: [18]}
@@ -511,7 +523,11 @@ paths:
                           enum: [tap, claim]
                           description: >-
                             tap: a check-in that could not be decided. claim: the time of an offline phone.
-                        user_id: {type: integer, description: Id of the user., examples: [7]}
+                        user_id: {type: integer, description: Id of the user; 0 for a card without a holder., examples: [7]}
+                        card:
+                          type: string
+                          description: Number of a card without a holder.
+                          examples: ['0563537489']
                         event: {$ref: '#/components/schemas/Event', description: Event to be reviewed.}
                         attendance:
                           $ref: '#/components/schemas/Attendance'
@@ -1828,7 +1844,7 @@ paths:
       summary: Create a device token
       description: >-
         A device checks people in with this bearer token. The secret is returned once; a repeated response lacks it.
-        A wall display gets a pairing code instead, which is typed in at /wall.
+        A wall display or a kiosk gets a pairing code instead, which is typed in at /wall or /kiosk.
       x-access: {admin: allowed}
       x-problems: [token_taken, unknown_group]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -4373,7 +4389,8 @@ components:
       additionalProperties: false
       required: [user_id, type, timestamp, day, minute, latitude, longitude, accuracy_m, received_at, proposed_at]
       properties:
-        user_id: {type: integer, description: Id of the user., examples: [7]}
+        user_id: {type: integer, description: Id of the user; 0 for an unknown card., examples: [7]}
+        by_card: {type: boolean, description: True if a device has read a card., examples: [true]}
         type: {type: string, enum: [in, out], description: Direction.}
         timestamp: {$ref: '#/components/schemas/Time', description: 'Time of the check-in, as decided.'}
         day: {type: string, description: Day of the site., examples: ['2026-11-23']}
@@ -4454,7 +4471,7 @@ components:
         scope: {$ref: '#/components/schemas/TokenScope'}
         pairing_code:
           type: string
-          description: Code for one display, returned only when it is created.
+          description: Code for one display or kiosk, returned only when it is created.
           examples: ['042917']
         pair_by: {$ref: '#/components/schemas/Time', description: End of the pairing code; absent once it is used.}
     TokenChange:
@@ -4473,8 +4490,8 @@ components:
         scope: {$ref: '#/components/schemas/TokenScope'}
     TokenScope:
       type: string
-      enum: [checkin, display]
-      description: Whether the device checks people in or shows counts on a wall; checkin by default.
+      enum: [checkin, display, kiosk]
+      description: Whether the device checks people in, shows counts on a wall or is the page /kiosk; checkin by default.
       examples: [checkin]
     User:
       type: object

@@ -39,6 +39,7 @@ func (s *Site) admin(r *auth.Request) error {
 			{Key: "people", Href: peoplePath, Count: m.Users, Counted: true},
 			{Key: "groups", Href: groupsPath, Count: m.Groups, Counted: true},
 			{Key: "import", Href: importPath},
+			{Key: "cards", Href: cardsPath},
 			{Key: "promotion", Href: promotionPath},
 			{Key: "schedule", Href: schedulePath},
 			{Key: "calendar", Href: calendarPath},

@@ -56,7 +56,8 @@ func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err 
 		d.Count = countOf(classes...)
 		refreshAt(&d.Live, classes...)
 		hours = readTodaysHours(tx, site, &d)
-		return errors.Join(b.readSections(slices.Concat(classes, others), &d), b.readUncalled(classes, &d), b.search(&d))
+		return errors.Join(
+			b.readSections(slices.Concat(classes, others), &d), b.readUncalled(classes, &d), b.search(&d), b.readUnknownCards(&d))
 	})
 	return d, hours, err
 }

@@ -196,12 +196,8 @@ func (s *Site) latestToday(r *auth.Request) (d ui.Today, err error) {
 	return s.today(r, how)
 }
 
-// A user who has arrived probably leaves next from shortly before the end of the session, or some hours after the
-// arrival if there is no session.
-const (
-	leavesBeforeEnd attendance.Minute = 30
-	leavesAfter                       = attendance.Millis(3 * time.Hour / time.Millisecond)
-)
+// leavesAfter is the time from an arrival until the page offers the departure first, on a day without a session.
+const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
 
 // today returns the caller's letter and records of the day.
 func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
@@ -223,7 +219,7 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 		if len(page) > 0 && page[0].Kind == attendance.In {
 			leaves := page[0].At + leavesAfter
 			if hours != nil { // the receipt of a very late arrival stays for a while
-				leaves = max(zone.At(day, hours.End-leavesBeforeEnd), page[0].At+tx.Params().Window)
+				leaves = max(zone.At(day, hours.LeavesFrom()), page[0].At+tx.Params().Window)
 			}
 			if now >= leaves {
 				d.Next = attendance.Out.String()

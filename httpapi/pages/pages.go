@@ -78,6 +78,8 @@ const (
 	promotionPath = "/admin/promotion"
 	schedulePath  = "/admin/schedule"
 	calendarPath  = "/admin/calendar"
+	cardsPath     = "/admin/cards"
+	readerPath    = "/reader" // below cardsPath and auth.KioskPath
 	auditPath     = "/admin/audit"
 	journalPath   = "/admin/journal"
 	paramsPath    = "/admin/params"
@@ -151,15 +153,24 @@ func (s *Site) Routes() []auth.Route {
 		part(deskPath+"/board", auth.FrontDesk, s.deskPart),
 		post(deskPath+"/hours", auth.FrontDesk, submit(deskPath, "fact_saved", s.showFrontDesk, setTodaysHours)),
 		post(deskPath+"/hours/delete", auth.FrontDesk, submit(deskPath, "fact_deleted", s.showFrontDesk, deleteFact(attendance.SpecialDayFact))),
+		get(deskPath+"/cards/{id}", auth.FrontDesk, blank(s.showUnknownCard)),
+		post(deskPath+"/cards/{id}", auth.FrontDesk, submit(deskPath, "card_linked", s.showUnknownCard, linkCard)),
 		get(deskPath+"/inside", auth.FrontDesk, screenOf(s, "desk", s.readInside)),
 		part(deskPath+"/inside/list", auth.FrontDesk, partOf(s, "rooms", s.readInside)),
 		get(recapPath, lists, blank(s.showRecap)),
 		post(recapPath, auth.Admins, s.closeMonth),
 		get("/dashboard", lists, screenOf(s, "dashboard", s.readDashboard)),
 		part("/dashboard/board", lists, partOf(s, "board", s.readDashboard)),
-		get(auth.DisplayPath, auth.Browsers.AndDisplays().About(auth.Self), s.wall),
-		post(auth.DisplayPath, auth.Browsers.AndDisplays(), s.pair),
+		get(auth.DisplayPath, auth.Browsers.And(auth.Display).About(auth.Self), s.wall),
+		post(auth.DisplayPath, auth.Browsers.And(auth.Display), s.pair),
 		part(auth.DisplayPath+"/counts", auth.Displays.About(auth.People), s.wallPart),
+		get(auth.KioskPath, auth.Browsers.And(auth.Kiosk), s.kiosk),
+		post(auth.KioskPath, auth.Browsers.And(auth.Kiosk), s.pair),
+		get(auth.KioskPath+"/offline", auth.Browsers.And(auth.Kiosk), screenOf(s, "", blankKiosk)),
+		get(auth.KioskPath+readerPath, auth.Kiosks, blank(s.showReaderTest)),
+		post(auth.KioskPath+readerPath, auth.Kiosks, s.testReader),
+		{Method: http.MethodGet, Path: auth.KioskPath + "/state", Access: auth.Kiosks, Do: kioskState},
+		{Method: http.MethodPost, Path: auth.KioskPath + "/cards", Access: auth.Kiosks, Do: s.checkInCard},
 		get("/cluster", auth.Staff, s.cluster),
 		part("/cluster/nodes", auth.Staff, s.clusterPart),
 		post("/cluster/transfer", auth.Admins, s.transfer),
@@ -205,6 +216,11 @@ func (s *Site) Routes() []auth.Route {
 		get(dutiesPath, auth.Admins, blank(s.showDuties)),
 		post(dutiesPath, auth.Admins, submit(dutiesPath, "created", s.showDuties, addDuty)),
 		post(dutiesPath+"/delete", auth.Admins, submit(dutiesPath, "changed", s.showDuties, deleteFact(attendance.DutyFact))),
+		get(cardsPath, auth.Admins, screenOf(s, "admin", readCards)),
+		get(cardsPath+readerPath, auth.Admins, blank(s.showReaderTest)), // before {id}, which would match
+		post(cardsPath+readerPath, auth.Admins, s.testReader),
+		get(cardsPath+"/{id}", auth.Admins, blank(s.showEnrolment)),
+		post(cardsPath+"/{id}", auth.Admins, s.enrol),
 		get(auditPath, auth.Admins, s.audit),
 		get(journalPath, auth.Admins, s.journal),
 		get(paramsPath, auth.Admins, s.params),
@@ -258,8 +274,13 @@ func langOf(r *auth.Request) ui.Lang {
 // keepLang stores a choice of the language in the browser.
 func keepLang(r *auth.Request) {
 	if lang, ok := ui.ParseLang(r.HTTP.URL.Query().Get("lang")); ok {
-		r.SetCookie(http.Cookie{Name: langCookie, Value: string(lang), Path: "/", MaxAge: 365 * 24 * 3600})
+		keepChoice(r, langCookie, string(lang))
 	}
+}
+
+// keepChoice stores a value in the browser for a year.
+func keepChoice(r *auth.Request, cookie, value string) {
+	r.SetCookie(http.Cookie{Name: cookie, Value: value, Path: "/", MaxAge: 365 * 24 * 3600})
 }
 
 // frame returns what surrounds a page.
@@ -369,7 +390,7 @@ func (s *Site) SendProblem(r *auth.Request, p *web.Problem) {
 			r.Caller = c
 		}
 	}
-	if r.HTTP.URL.Path == auth.DisplayPath { // a display is unattended
+	if path := r.HTTP.URL.Path; path == auth.DisplayPath || path == auth.KioskPath { // both are unattended
 		r.Header().Set("Refresh", "10")
 	}
 	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID, NoDuty: errors.Is(p, auth.ErrNoDuty)}
@@ -440,9 +461,9 @@ func readList(
 	return l, err
 }
 
-// did redirects after a form succeeded, to a page that reports it.
-func did(r *auth.Request, where, what string) error {
-	return r.Redirect(address(where, "did", what, "min_index", strconv.FormatUint(r.Trace().Index, 10)))
+// did redirects after a form succeeded, to a page that reports it. params are further pairs of its query.
+func did(r *auth.Request, where, what string, params ...string) error {
+	return r.Redirect(address(where, append(params, "did", what, "min_index", strconv.FormatUint(r.Trace().Index, 10))...))
 }
 
 // address returns a path with pairs of parameters. Empty ones are omitted.

@@ -125,8 +125,11 @@ func (z site) review(v records.Review) ui.Review {
 		Seq: v.Event.Seq, For: v.Kind(), Kind: v.Tap.Kind.String(), Node: v.Event.ReceivedBy(),
 		Reason: v.Tap.Reason.String(), Received: z.local(v.Tap.Claim), Trusted: v.Tap.ClaimTrusted,
 	}
-	if v.Tap.Offline {
+	if v.Tap.WasOffline() {
 		row.Claimed = z.local(v.Tap.ClientTime)
+	}
+	if v.Tap.UserID == 0 {
+		row.Card = lastDigits(v.Tap.Card)
 	}
 	if v.Record != nil {
 		row.Record = z.local(v.Record.At)

@@ -27,7 +27,7 @@ type rows struct {
 }
 
 func (s *Site) newRows(tx *auth.Scope, day attendance.Day, back string) (rows, error) {
-	queued, err := s.Desk.Waiting(tx.Params().Zone.Bounds(day.Only()))
+	queued, err := s.Desk.Waiting(tx.ReadTx, day)
 	return rows{tx, day, back, queued}, err
 }
 

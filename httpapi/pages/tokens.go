@@ -92,7 +92,7 @@ func (s *Site) createToken(r *auth.Request) error {
 	}
 	d := ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == ""}
 	if token.Scope.NeedsPairing() {
-		d.PairAt = r.HTTP.Host + auth.DisplayPath
+		d.PairAt = r.HTTP.Host + auth.PathOf(token.Scope)
 	}
 	return s.showTokens(r, http.StatusCreated, d, nil)
 }

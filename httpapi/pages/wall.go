@@ -18,7 +18,7 @@ import (
 func (s *Site) wall(r *auth.Request) error {
 	keepLang(r)
 	if r.Kind() != auth.Display {
-		return s.screen(r, http.StatusOK, "", ui.Pairing{})
+		return s.screen(r, http.StatusOK, "", ui.Pairing{Path: auth.DisplayPath})
 	}
 	d, err := s.readWall(r, cluster.Read{})
 	if err != nil {
@@ -101,10 +101,14 @@ func (s *Site) pair(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.Auth.Pair(r.Request, form.Get("code")); err != nil {
+	scope, err := s.Auth.Pair(r.Request, form.Get("code"))
+	if err != nil {
 		p := web.ProblemOf(err)
 		r.Fail(p, err)
-		return s.screen(r, p.Status(), "", ui.Pairing{Error: cmp.Or(pairingErrors[p.Code], "error.not_ready")})
+		return s.screen(r, p.Status(), "", ui.Pairing{Path: r.Route.Path, Error: cmp.Or(pairingErrors[p.Code], "error.not_ready")})
+	}
+	if scope == attendance.KioskScope {
+		return r.Redirect(auth.KioskPath + readerPath)
 	}
 	return r.Redirect(auth.DisplayPath)
 }

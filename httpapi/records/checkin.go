@@ -37,19 +37,14 @@ const (
 	SetAside = "set_aside" // for an administrator
 )
 
-// CheckIn decides or queues a check-in that this node received at a time. Without a user it
+// CheckIn decides or queues a check-in that this node received at a time. Without a user or a card it
 // is the caller's own. Errors name the key.
 func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
-	if b.UserID == 0 && c.Device != nil {
-		return queue.Answer{}, web.InvalidField("user_id", invalid.Missing)
-	}
-	if b.UserID == 0 {
+	if b.Subject() == 0 {
 		b.UserID = c.User.ID
 	}
-	if !c.IsSelf(b.UserID) {
-		if err := checkOther(ctx, c, b); err != nil {
-			return queue.Answer{}, err
-		}
+	if err := checkSubject(ctx, c, b); err != nil {
+		return queue.Answer{}, err
 	}
 	answer, err := d.decide(ctx, c, received, key, b)
 	if err != nil {
@@ -66,8 +61,18 @@ func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, 
 	return answer, nil
 }
 
-// checkOther returns an error unless another person exists and the caller may check them in.
-func checkOther(ctx context.Context, c *auth.Caller, b attendance.CheckIn) error {
+// checkSubject returns an error unless the caller may check in a card, or a person who exists.
+func checkSubject(ctx context.Context, c *auth.Caller, b attendance.CheckIn) error {
+	switch {
+	case b.Card != "":
+		return checkCard(ctx, c)
+	case c.Kind() == auth.Kiosk:
+		return web.InvalidField("card", invalid.Missing)
+	case b.UserID == 0:
+		return web.InvalidField("user_id", invalid.Missing)
+	case c.IsSelf(b.UserID):
+		return nil
+	}
 	need := c.NeedToday
 	if b.Offline { // it may be for an earlier day
 		need = c.Need
@@ -76,6 +81,23 @@ func checkOther(ctx context.Context, c *auth.Caller, b attendance.CheckIn) error
 	if errors.Is(err, store.ErrNotFound) {
 		return web.InvalidField("user_id", invalid.NoUser, b.UserID)
 	}
+	return err
+}
+
+var errNoReader = web.Forbidden("Only a device checks in cards. Send user_id instead.")
+
+// checkCard returns an error unless the caller may check in cards. The state machine applies the groups of the device.
+func checkCard(ctx context.Context, c *auth.Caller) error {
+	if c.Device == nil {
+		return errNoReader
+	}
+	_, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
+		s.Reach()
+		if s.Meta().Level < attendance.CardLevel { // an older node could not read the copy of a queued one
+			return cluster.ErrUpgrading
+		}
+		return nil
+	})
 	return err
 }
 
@@ -108,16 +130,17 @@ func LikelyDuplicate(ctx context.Context, c *auth.Caller, e store.OutboxEntry) (
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
 		at := queuedAt(e, b)
-		prev, next := s.Neighbours(b.UserID, b.Kind, at, s.Params().Window)
+		user, err := s.UserOf(b)
+		prev, next := s.Neighbours(user, b.Kind, at, s.Params().Window)
 		likely = s.Params().Conflict(at, prev, next) != nil
-		return nil
+		return err
 	})
 	return likely && err == nil
 }
 
 // queuedAt returns the time at which a queued check-in will probably count.
 func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
-	if b.Offline {
+	if b.HasOwnTime() {
 		return b.ClientTime
 	}
 	return e.Receipt.Wall
@@ -126,14 +149,19 @@ func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
 // maxWaiting bounds the entries that Waiting reads. It holds a school's day.
 const maxWaiting = 10_000
 
-// Waiting returns each user's latest check-in that waits for its decision on this node and counts between two times.
-func (d *Desk) Waiting(from, until attendance.Millis) (map[uint64]attendance.Sighting, error) {
+// Waiting returns each user's latest check-in that waits for its decision on this node and counts on a day.
+func (d *Desk) Waiting(tx *store.ReadTx, day attendance.Day) (map[uint64]attendance.Sighting, error) {
+	from, until := tx.Params().Zone.Bounds(day.Only())
 	latest := make(map[uint64]attendance.Sighting)
 	entries, err := d.Queue.Waiting(0, maxWaiting)
 	for _, e := range entries {
-		b, ok := e.Command.Body.(attendance.CheckIn)
-		if at := queuedAt(e, b); ok && max(from, latest[b.UserID].At) <= at && at < until {
-			latest[b.UserID] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline}
+		b := e.CheckIn()
+		user, err := tx.UserOf(b)
+		if err != nil {
+			return nil, err
+		}
+		if at := queuedAt(e, b); user != 0 && max(from, latest[user].At) <= at && at < until {
+			latest[user] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline}
 		}
 	}
 	return latest, err
@@ -159,7 +187,7 @@ func (d *Desk) Decision(ctx context.Context, c *auth.Caller, how cluster.Read, w
 	if queueErr != nil {
 		return found, fresh, queueErr
 	}
-	fresh, err = c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error { return mayRead(s, who, found.User()) })
+	fresh, err = c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error { return mayRead(s, who, found.CheckIn().UserID) })
 	return found, fresh, err
 }
 
@@ -170,10 +198,14 @@ var (
 
 // mayRead returns an error unless the caller may read check-ins of a principal. A caller who
 // may see a person may read their check-ins. A device may read those that it sent for people
-// in its present groups.
+// in its present groups, and for cards without a user.
 func mayRead(s *auth.Scope, who attendance.Principal, user uint64) error {
 	if who.Kind == attendance.UserPrincipal {
 		return s.Need(who.ID)
+	}
+	if user == 0 {
+		s.Reach()
+		return nil
 	}
 	return s.Need(user)
 }

@@ -15,7 +15,7 @@ import (
 // Review is an open review: a check-in that could not be decided, or the time that an offline phone claims.
 type Review struct {
 	Event  attendance.Event
-	Tap    attendance.Tap     // of the event
+	Tap    attendance.Tap     // of the event; for a card that was unknown, with its present holder
 	Claim  bool               // a claimed time is to be decided
 	Record *attendance.Record // of a claim from below attendance.SchoolDayLevel, unless it was pruned
 }
@@ -34,6 +34,12 @@ func (r Review) Kind() string {
 	return tapReview
 }
 
+// wasAtDesk reports whether the review is about a card without a holder that the front desk has listed on its day.
+func (r Review) wasAtDesk(zone attendance.Zone) bool {
+	delivered, _ := zone.Day(r.Event.At)
+	return r.Tap.Reason == attendance.UnknownCard && r.Tap.UserID == 0 && delivered == r.Tap.Day
+}
+
 // claimDays is for how long a claim is listed as needing a person. Harmless claims stay open for years, and each
 // listing judges those within this time.
 const claimDays = 62
@@ -42,7 +48,8 @@ const claimDays = 62
 const maxReviews = 50_000
 
 // Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which
-// the list continues, or 0. Unless all is set, it has only the claims that need a person.
+// the list continues, or 0. Unless all is set, it omits harmless claims, and the cards that are a matter for the
+// front desk.
 func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
 	s.Reach() // also if there is no review
 	oldest, examined := s.Today()-claimDays, 0
@@ -57,6 +64,7 @@ func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, n
 		examined++
 		next = seq
 		r, listed, err := review(s, seq)
+		listed = listed && (all || !r.wasAtDesk(s.Params().Zone))
 		if listed && !all && r.Tap.Reason == attendance.OfflineClaim {
 			listed, err = needsPerson(s.ReadTx, registers, r)
 		}
@@ -95,8 +103,11 @@ func review(s *auth.Scope, seq uint64) (r Review, visible bool, err error) {
 		return r, false, err
 	}
 	tap, is := e.Detail.(attendance.Tap)
-	if !is || !s.Sees(tap.UserID) {
-		return r, false, nil
+	if tap.UserID == 0 {
+		tap.UserID, err = s.UserOf(attendance.CheckIn{Card: tap.Card})
+	}
+	if err != nil || !is || !s.Sees(tap.UserID) {
+		return r, false, err
 	}
 	r = Review{Event: e, Tap: tap, Claim: tap.Reason == attendance.OfflineClaim}
 	record := tap.Winner
@@ -174,7 +185,7 @@ func unresolved(ctx context.Context, c *auth.Caller, seq uint64, result cluster.
 		return fmt.Errorf("review %d was refused as unknown and is known", seq)
 	case attendance.UnknownUser:
 		return web.NewProblem(web.CodeUnknownUser,
-			"The user of this check-in does not exist, so it cannot become a record. It can be rejected.")
+			"The user of this check-in does not exist, or its card has no holder. It can be rejected.")
 	case attendance.TooOld:
 		return web.NewProblem(web.CodeTooOld,
 			"Records of that time may have been deleted, so duplicates cannot be recognised. It can be rejected.")

@@ -193,6 +193,7 @@ type reviewJSON struct {
 	Seq        uint64          `json:"seq"`
 	WaitsFor   string          `json:"waits_for"`
 	UserID     uint64          `json:"user_id"`
+	Card       string          `json:"card,omitempty"`
 	Event      json.RawMessage `json:"event"`
 	Attendance *attendanceJSON `json:"attendance,omitempty"`
 }
@@ -205,6 +206,9 @@ func (a *API) getReviews(r *auth.Request) error {
 		reviews, next, err := records.Reviews(s, after, limit, all)
 		for _, v := range reviews {
 			item := reviewJSON{Seq: v.Event.Seq, WaitsFor: v.Kind(), UserID: v.Tap.UserID, Event: eventjson.Append(nil, v.Event)}
+			if v.Tap.UserID == 0 { // only administrators see it
+				item.Card = v.Tap.Card
+			}
 			if v.Record != nil {
 				item.Attendance = new(jsonAttendance(*v.Record))
 			}

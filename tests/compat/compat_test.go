@@ -395,7 +395,7 @@ func acceptsNewEntries(t *testing.T, g golden, state []byte) {
 	}
 	events := g.events(t)
 	for seq := meta.FirstSeq; seq <= meta.Seq; seq++ {
-		if without, _ := attendance.EraseUsers(events[seq-1], erased); without != nil {
+		if without, _ := attendance.EraseUsers(events[seq-1], erased, attendance.Event.DataSubject); without != nil {
 			events[seq-1] = without
 		}
 		if !bytes.Equal(kept[seq], events[seq-1]) {

@@ -167,8 +167,12 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.desks()
 	}
 	if level >= attendance.RecapLevel {
-		w.level = level
+		w.level = attendance.RecapLevel
 		w.closings()
+	}
+	if level >= attendance.CardLevel {
+		w.level = level
+		w.cards()
 	}
 	return w.log
 }
@@ -649,4 +653,24 @@ func (w *writer) closings() {
 	w.mustReject(admin, "", attendance.PutFact{Content: x}, attendance.FactChanged)
 	x.Revision, x.Reason, x.Lines = 2, "pindah", nil
 	w.mustDo(admin, "", attendance.PutFact{Content: x})
+}
+
+// cards covers a kiosk, a card that is linked on the day of its check-in, and one that stays unknown.
+func (w *writer) cards() {
+	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
+	code := sha256.Sum256([]byte("kiosk"))
+	kiosk := device(w.mustDo(admin, "kiosk", attendance.PutToken{Name: "Gerbang", Hash: code[:], Scope: attendance.KioskScope}).ID)
+	b := attendance.CheckIn{Card: "0563537489", Kind: attendance.In}
+	w.propose(kiosk, "card-1", b, attendance.ReviewStatus, attendance.UnknownCard)
+	w.mustDo(admin, "", attendance.PutUser{UserID: 3, Identifiers: []attendance.Identifier{{Kind: attendance.Card, Value: b.Card}}})
+	w.propose(kiosk, "card-2", b, attendance.DuplicateStatus, attendance.NoReason)
+	b.Kind, b.ClientTime, b.ClaimTrusted = attendance.Out, w.now, true
+	w.propose(kiosk, "card-3", b, attendance.AcceptedStatus, attendance.NoReason)
+	code[0]++
+	class := w.mustDo(admin, "", attendance.PutGroup{Name: "Kosong", Kind: attendance.Class}).ID
+	reader := device(w.mustDo(admin, "", attendance.PutToken{Name: "Kelas", Hash: code[:], Groups: []uint64{class}}).ID)
+	w.propose(reader, "card-1", b, attendance.ReviewStatus, attendance.OtherGroup)
+	b.Card = "0000000007"
+	w.propose(kiosk, "card-3", b, attendance.RejectedStatus, attendance.KeyReused)
+	w.propose(kiosk, "card-4", b, attendance.ReviewStatus, attendance.UnknownCard)
 }

@@ -237,6 +237,7 @@ func TestOnlyReadsAndKeyedCheckInsAreRetried(t *testing.T) {
 	}{
 		"a read":                             {"GET", "/api/v1/attendances", nil, breakConnection, 3, 502},
 		"a keyed check-in":                   {"POST", checkIns, key, breakConnection, 3, 502},
+		"a card of a kiosk":                  {"POST", "/kiosk/cards", key, breakConnection, 3, 502},
 		"a keyed check-in that all refuse":   {"POST", checkIns, key, respondWith(503), 3, 503},
 		"a keyed check-in with an empty key": {"POST", checkIns, []string{"Idempotency-Key", ""}, breakConnection, 1, 502},
 		"a check-in without a key":           {"POST", checkIns, nil, breakConnection, 1, 502},

@@ -435,6 +435,18 @@ var mutants = []mutant{
 		pkgs:  []string{"./export"}, run: "TestLettersInSQLEqualThoseOfTheState",
 	},
 
+	// Cards.
+	{
+		name: "card-of-any-group", breaks: "the device of a group checks in the cards of all people",
+		edits: []edit{{"fsm/card.go", "len(token.Groups) == 0 ||", "len(token.Groups) >= 0 ||"}},
+		pkgs:  fsmTests, run: "TestCardOutsideTheGroupsOfTheDeviceIsAReviewOfItsHolder",
+	},
+	{
+		name: "card-outlives-erasure", breaks: "a card that was linked later stays in the events of an erased user",
+		edits: []edit{{"store/cards.go", "tap.ByCard && tap.UserID == 0", "tap.ByCard && tap.UserID != 0"}},
+		pkgs:  fsmTests, run: "TestErasureRemovesTheCardAndKeepsItsKeys",
+	},
+
 	// Members.
 	{
 		name: "retired-starts", breaks: "an old copy of a data directory starts until it is the newest",

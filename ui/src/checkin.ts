@@ -1,7 +1,7 @@
 // The check-in page. Without this script its two buttons are plain forms.
 import Alpine from "@alpinejs/csp";
+import { browser } from "./lib/browser";
 import { Clock } from "./lib/clock";
-import { disk } from "./lib/disk";
 import { type Body, type CheckIn, Outbox } from "./lib/outbox";
 import { recall, remember } from "./lib/profile";
 import { locationOf, type Place, watch } from "./lib/place";
@@ -15,24 +15,6 @@ const maxAccuracy = 100; // metres; above it the location is shown as poor
 const maxSkew = 2 * 60_000;
 const drainInterval = 30_000;
 const decisionInterval = 500; // between requests for a decision that the node does not have yet
-
-async function send(checkIn: CheckIn): Promise<{ status: number; retryAfter: number; answer: unknown }> {
-  const response = await fetch("/api/v1/checkins", {
-    method: "POST",
-    headers: { "Content-Type": "application/json", "Idempotency-Key": checkIn.key },
-    body: JSON.stringify(checkIn.body),
-    credentials: "same-origin",
-    signal: AbortSignal.timeout(responseTimeout),
-  });
-  const answer: unknown = await response.json().catch(() => undefined);
-  return { status: response.status, retryAfter: Math.min(30, Number(response.headers.get("Retry-After")) || 0), answer };
-}
-
-/** exclusive runs work unless another page of this browser is doing so. */
-async function exclusive<T>(work: () => Promise<T>): Promise<T | undefined> {
-  if (!("locks" in navigator)) return work();
-  return navigator.locks.request("hadir-drain", { ifAvailable: true }, (lock) => (lock ? work() : undefined)) as Promise<T | undefined>;
-}
 
 Alpine.data("checkin", () => ({
   time: "",
@@ -106,12 +88,13 @@ Alpine.data("checkin", () => ({
       this.pending = keys.size === 0 ? "" : texts.count("checkin.pending", keys.size, keys.size);
     };
 
+    const deps = browser("/api/v1/checkins", responseTimeout);
     const outbox = new Outbox(
       {
-        store: disk(),
+        ...deps,
         send: async (checkIn) => {
           try {
-            const reply = await send(checkIn);
+            const reply = await deps.send(checkIn);
             lastResponse = performance.now();
             if (reply.status === 401) location.assign("/");
             return reply;
@@ -120,9 +103,6 @@ Alpine.data("checkin", () => ({
             show();
           }
         },
-        now: () => Date.now(),
-        random: () => Math.random(),
-        exclusive,
         changed: (checkIn) => {
           if (!current || current.key === checkIn.key || checkIn.state === "refused") current = checkIn;
           show();
@@ -133,7 +113,6 @@ Alpine.data("checkin", () => ({
             document.dispatchEvent(new CustomEvent("hadir:refresh", { detail: index }));
           }
         },
-        later: (ms, work) => setTimeout(work, ms),
       },
       owner,
     );

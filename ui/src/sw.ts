@@ -1,5 +1,5 @@
 // The service worker. It caches the assets and an empty check-in page for a phone without
-// a connection, and never a page with personal data.
+// a connection, and never a page with personal data. A kiosk has a worker of its own, with its page.
 export {};
 
 interface Extendable extends Event {
@@ -10,6 +10,7 @@ interface Fetching extends Extendable {
   respondWith(response: Promise<Response>): void;
 }
 interface Worker {
+  registration: { scope: string };
   skipWaiting(): Promise<void>;
   clients: { claim(): Promise<void> };
   addEventListener(type: "install" | "activate", work: (event: Extendable) => void): void;
@@ -17,8 +18,9 @@ interface Worker {
 }
 
 const worker = self as unknown as Worker;
-const cacheName = "hadir";
-const shell = "/offline";
+const kiosk = worker.registration.scope.endsWith("/kiosk");
+const cacheName = kiosk ? "hadir-kiosk" : "hadir";
+const shell = kiosk ? "/kiosk/offline" : "/offline";
 
 /** refresh caches the shell and the assets that it names, and deletes all other entries. */
 async function refresh(): Promise<void> {
@@ -33,6 +35,13 @@ async function refresh(): Promise<void> {
     const path = new URL(kept.url).pathname;
     if (path !== shell && !files.includes(path)) await cache.delete(kept);
   }
+}
+
+/** open returns a page, or the shell without a connection. A kiosk also prefers the shell to the error of a server. */
+async function open(request: Request): Promise<Response> {
+  const response = await fetch(request).catch(() => Response.error());
+  const failed = response.type === "error" || (kiosk && response.status >= 500);
+  return (failed && (await caches.match(shell))) || response;
 }
 
 worker.addEventListener("install", (event) => {
@@ -50,12 +59,6 @@ worker.addEventListener("fetch", (event) => {
   if (pathname.startsWith("/assets/")) {
     event.respondWith(caches.match(request).then((kept) => kept ?? fetch(request)));
   } else if (request.mode === "navigate") {
-    event.respondWith(
-      fetch(request).catch(async (error: unknown) => {
-        const kept = await caches.match(shell);
-        if (kept) return kept;
-        throw error;
-      }),
-    );
+    event.respondWith(open(request));
   }
 });

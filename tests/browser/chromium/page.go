@@ -266,6 +266,20 @@ func (p *Page) Type(selector, text string) error {
 	return nil
 }
 
+// ReadCard types like a USB reader, wherever the focus is. The keys have times 5 ms apart, however slow the machine is.
+func (p *Page) ReadCard(text string) error {
+	keys := append(strings.Split(text, ""), "Enter")
+	began := time.Now().Add(-time.Duration(len(keys)) * 5 * time.Millisecond)
+	for i, key := range keys {
+		at := input.TimeSinceEpoch(float64(began.UnixMilli()+5*int64(i)) / 1000)
+		press := input.DispatchKeyEventParams{Type: "keyDown", Key: key, Text: strings.Replace(key, "Enter", "\r", 1), Timestamp: at}
+		if err := call(p, input.DispatchKeyEvent, press); err != nil {
+			return fmt.Errorf("read card %s: %w", text, err)
+		}
+	}
+	return nil
+}
+
 // Text returns the visible text of an element, or "" if there is none.
 func (p *Page) Text(selector string) (string, error) {
 	text, err := Eval[string](p, fmt.Sprintf("document.querySelector(%q)?.innerText ?? ''", selector))

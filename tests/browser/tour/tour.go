@@ -28,7 +28,10 @@ func Home() Page { return Page{"/", "home"} }
 
 // Public returns the pages that are the same for all users. There may be no links to them.
 func Public() []Page {
-	return []Page{{"/api/docs", "api-docs"}, {"/wall", "wall"}, {"/offline", "offline"}, {"/no-such-page", "no-such-page"}}
+	return []Page{
+		{"/api/docs", "api-docs"}, {"/wall", "wall"}, {"/offline", "offline"}, {"/kiosk/offline", "kiosk"},
+		{"/no-such-page", "no-such-page"},
+	}
 }
 
 // Walk opens the given pages, follows links from there to one page of each kind, and calls visit on

@@ -151,3 +151,26 @@ test("a check-in whose response was lost long ago gets its first decision", asyn
   expect(sent.map((c) => c.body.offline)).toEqual([undefined, true, false]);
   expect(states).toEqual(["waiting", "decided"]);
 });
+
+test("each card waits for itself, and all share one retry", async () => {
+  const box = page();
+  for (const card of ["1", "2", "1"]) {
+    await box.add({ ...body, card });
+    await settled();
+  }
+  expect([disk.rows.size, timers.length]).toEqual([2, 1]);
+});
+
+test("cards that wait on a node do not delay a new one", async () => {
+  const box = page();
+  replies = Array(20).fill({ status: 202 });
+  for (const card of ["1", "2", "3"]) {
+    await box.add({ ...body, card });
+    await settled();
+  }
+  expect(sent.map((c) => c.body.card)).toEqual(["1", "2", "1", "3", "1"]);
+  replies = Array(3).fill({ status: 201 });
+  timers.forEach((timer) => timer());
+  await settled();
+  expect(disk.rows.size).toBe(0);
+});

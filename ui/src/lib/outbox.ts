@@ -1,4 +1,4 @@
-// The queue of check-ins on this phone. A check-in is stored here, with its key and
+// The queue of check-ins on this phone or kiosk. A check-in is stored here, with its key and
 // body, before it is sent, and stays until it is decided. After a crash or a lost
 // response the same key and body are sent again, and the cluster counts them once.
 //
@@ -13,6 +13,8 @@ export interface Body extends Location {
   type: "in" | "out";
   client_time: string;
   offline?: boolean;
+  card?: string;
+  card_format?: string;
 }
 
 export type State =
@@ -50,24 +52,31 @@ export interface Deps {
   later(ms: number, work: () => void): void;
 }
 
-const maxWait = 60_000;
-const maxDelay = 30_000; // after it, a check-in is sent as one that was made offline
+/** Limits are in milliseconds. */
+export interface Limits {
+  maxWait: number; // between two attempts
+  maxDelay: number; // after it, a check-in is sent as one that was made offline
+}
+
+const phone: Limits = { maxWait: 60_000, maxDelay: 30_000 };
 const repeatWithin = 5 * 60_000; // a later check-in may be for another session
 
 export class Outbox {
   private failed = 0;
   private draining = false;
   private again = false;
+  private scheduled = false; // a retry
 
-  constructor(private readonly deps: Deps, private readonly owner: number) {}
+  constructor(private readonly deps: Deps, private readonly owner: number, private readonly limits = phone) {}
 
   /**
-   * add stores a check-in and starts to send it. If a recent one of the same type is still
+   * add stores a check-in and starts to send it. If a recent one of the same type and card is still
    * waiting, add returns that one and stores nothing.
    */
   async add(body: Body): Promise<CheckIn> {
     const now = this.deps.now();
-    const waiting = (await this.undecided()).find((c) => c.body.type === body.type && c.state === "waiting" && now - c.madeAt < repeatWithin);
+    const repeats = (c: CheckIn): boolean => c.body.type === body.type && c.body.card === body.card && now - c.madeAt < repeatWithin;
+    const waiting = (await this.undecided()).find((c) => c.state === "waiting" && repeats(c));
     if (waiting) {
       void this.drain();
       return waiting;
@@ -110,8 +119,12 @@ export class Outbox {
     }
   }
 
+  /** sendAll sends the check-ins that no node has before those that wait on one, which must not delay a new one. */
   private async sendAll(): Promise<void> {
-    for (const checkIn of await this.undecided()) {
+    const all = await this.undecided();
+    for (const checkIn of [...all.filter((c) => c.state === "waiting"), ...all.filter((c) => c.state === "recorded")]) {
+      const wasRecorded = checkIn.state === "recorded";
+      if (wasRecorded && this.again) return;
       let reply;
       checkIn.tries += 1;
       await this.deps.store.put(checkIn);
@@ -128,7 +141,9 @@ export class Outbox {
       }
       if (state !== "refused") this.failed = 0;
       await this.finish(checkIn, state, reply.answer);
-      if (state === "recorded") this.retry(2000); // the stream may be down
+      if (state !== "recorded") continue;
+      this.retry(2000); // the stream may be down
+      if (wasRecorded) return; // the cluster still has no quorum
     }
   }
 
@@ -137,7 +152,7 @@ export class Outbox {
    * If an earlier attempt did reach the server, the key belongs to the unmarked body, which then gets the decision.
    */
   private async deliver(checkIn: CheckIn): ReturnType<Deps["send"]> {
-    if (checkIn.state === "waiting" && this.deps.now() - checkIn.madeAt > maxDelay) checkIn.body = { ...checkIn.body, offline: true };
+    if (checkIn.state === "waiting" && this.deps.now() - checkIn.madeAt > this.limits.maxDelay) checkIn.body = { ...checkIn.body, offline: true };
     const reply = await this.deps.send(checkIn);
     if (!checkIn.body.offline || (reply.answer as { code?: unknown } | undefined)?.code !== "key_reused") return reply;
     checkIn.body = { ...checkIn.body, offline: false };
@@ -153,7 +168,12 @@ export class Outbox {
   }
 
   private retry(minDelay: number): void {
-    this.deps.later(minDelay + wait(this.failed++, maxWait, this.deps.random()), () => void this.drain());
+    if (this.scheduled) return;
+    this.scheduled = true;
+    this.deps.later(minDelay + wait(this.failed++, this.limits.maxWait, this.deps.random()), () => {
+      this.scheduled = false;
+      void this.drain();
+    });
   }
 }
 

@@ -228,7 +228,8 @@ func retryable(r *http.Request) bool {
 	case http.MethodGet, http.MethodHead:
 		return true
 	case http.MethodPost:
-		return r.URL.Path == "/api/v1/checkins" && r.Header.Get("Idempotency-Key") != ""
+		isCheckIn := r.URL.Path == "/api/v1/checkins" || r.URL.Path == "/kiosk/cards"
+		return isCheckIn && r.Header.Get("Idempotency-Key") != ""
 	}
 	return false
 }

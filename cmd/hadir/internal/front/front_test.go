@@ -135,6 +135,7 @@ func TestOnlyReadsAndKeyedCheckInsAreRetried(t *testing.T) {
 		{"read", "GET", "/api/v1/attendances?limit=3", "", true},
 		{"head", "HEAD", "/", "", true},
 		{"keyed check-in", "POST", checkIns, "k1", true},
+		{"card of a kiosk", "POST", "/kiosk/cards", "k1", true},
 		{"check-in without a key", "POST", checkIns, "", false},
 		{"keyed, but no check-in", "POST", "/api/v1/users", "k1", false},
 		{"sign-in", "POST", "/api/v1/session", "", false},

@@ -73,12 +73,18 @@ func (b *builder) found(key string, body attendance.Body) {
 	b.add(b.foundedAt, attendance.Principal{Kind: attendance.SystemPrincipal}, "genesis-"+key, body)
 }
 
+// cardOfUser0 plus the id of a pupil is the number of the pupil's card.
+const cardOfUser0 = 1_000_000_000
+
 func (b *builder) addPeople(today attendance.Day) {
 	for i, u := range b.Users {
 		role, _ := attendance.ParseRole(u.Role) // checked by Read
 		user := attendance.PutUser{Name: u.Name, Email: u.Email, Role: role, Active: new(true), PasswordHash: u.PasswordHash}
 		if u.NIS != "" {
 			user.SetIdentifier(attendance.Identifier{Kind: attendance.NIS, Value: u.NIS})
+		}
+		if role == attendance.Student {
+			user.SetIdentifier(attendance.Identifier{Kind: attendance.Card, Value: fmt.Sprint(cardOfUser0 + i + 1)})
 		}
 		b.found(fmt.Sprint("person-", i+1), user)
 		if post, ok := attendance.ParseDutyKind(u.Duty); ok {

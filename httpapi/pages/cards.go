@@ -1,0 +1,235 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/grade"
+	"hadir/httpapi/people"
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+// readerCookie has the format of the reader that is plugged into a browser.
+const readerCookie = "hadir_reader"
+
+// keepReader returns the format of the browser's reader, and renews its cookie.
+func keepReader(r *auth.Request) attendance.CardFormat {
+	cookie, err := r.HTTP.Cookie(readerCookie)
+	if err != nil || !attendance.CardFormat(cookie.Value).IsKnown() {
+		return attendance.UntestedFormat
+	}
+	keepChoice(r, readerCookie, cookie.Value)
+	return attendance.CardFormat(cookie.Value)
+}
+
+// afterReaderTest returns the page that needs the reader.
+func afterReaderTest(r *auth.Request) string { return strings.TrimSuffix(r.Route.Path, readerPath) }
+
+func (s *Site) showReaderTest(r *auth.Request, status int, in ui.Inputs) error {
+	keepLang(r)
+	return s.screen(r, status, "admin", ui.ReaderTest{Inputs: in, Path: r.Route.Path, Back: afterReaderTest(r)})
+}
+
+// testReader learns the format of a reader from one card, and stores it in the browser.
+func (s *Site) testReader(r *auth.Request) error {
+	in, err := parseForm(r)
+	if err != nil {
+		return err
+	}
+	var format attendance.CardFormat
+	if _, err := r.Read(cluster.Read{}, func(tx *auth.Scope) (err error) {
+		format, err = people.LearnFormat(tx, in.text("card"))
+		return err
+	}); err != nil {
+		return retry(r, in.key, err, func(f ui.Form, status int) error { return s.showReaderTest(r, status, ui.Inputs{Form: f}) })
+	}
+	keepChoice(r, readerCookie, string(format))
+	return r.Redirect(afterReaderTest(r))
+}
+
+// readCards returns how many members of each group have a card.
+func readCards(r *auth.Request) (d ui.Cards, err error) {
+	d.Format = string(keepReader(r))
+	_, err = r.Read(cluster.Read{}, func(tx *auth.Scope) error {
+		groups, err := tx.AllGroups()
+		grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+		for _, g := range groups {
+			members, err := people.ActiveMembers(tx.ReadTx, g.ID)
+			if err != nil {
+				return err
+			}
+			d.Groups = append(d.Groups, cardGroup(g, members))
+		}
+		return err
+	})
+	return d, err
+}
+
+func cardGroup(g attendance.Group, members []attendance.User) ui.CardGroup {
+	c := ui.CardGroup{ID: g.ID, Name: g.Name, People: len(members)}
+	for _, u := range members {
+		c.Cards += oneIf(u.Card != "")
+	}
+	return c
+}
+
+// lastDigits returns the end of a card's number. It distinguishes cards, and is useless at a reader.
+func lastDigits(card string) string { return card[max(0, len(card)-4):] }
+
+// showEnrolment asks for the card of one member: the one in user_id, or the next without a card after the one in after.
+func (s *Site) showEnrolment(r *auth.Request, status int, in ui.Inputs) error {
+	d, q := ui.Enrolment{Inputs: in}, query(r, "user_id", "after")
+	picked, after := q.ID("user_id"), q.ID("after")
+	id, errID := r.PathID()
+	how, err := prepareForm(r, q, &d.Form)
+	if err := cmp.Or(errID, err); err != nil {
+		return err
+	}
+	if _, err := r.Read(how, func(tx *auth.Scope) error {
+		g, errGroup := tx.Group(id)
+		members, err := people.ActiveMembers(tx.ReadTx, id)
+		d.CardGroup = cardGroup(g, members)
+		for _, u := range members {
+			d.Members = append(d.Members, ui.CardHolder{ID: u.ID, Name: u.Name, Digits: lastDigits(u.Card)})
+		}
+		return cmp.Or(errGroup, err)
+	}); err != nil {
+		return err
+	}
+	last := slices.IndexFunc(d.Members, func(m ui.CardHolder) bool { return m.ID == after })
+	if last >= 0 && d.Form.Done != "" {
+		d.Saved = d.Members[last].Name
+	}
+	for i, m := range d.Members {
+		if m.ID == picked || picked == 0 && i > last && m.Digits == "" {
+			d.Turn = m
+			break
+		}
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+// enrol gives a card to the user in the query, and continues with the next member.
+func (s *Site) enrol(r *auth.Request) error {
+	q := query(r, "user_id")
+	user := q.ID("user_id")
+	group, errGroup := r.PathID()
+	in, err := parseForm(r)
+	if err := cmp.Or(q.Done(), errGroup, err); err != nil {
+		return err
+	}
+	card, err := keepReader(r).Parse(in.text("card"))
+	if err == nil {
+		err = people.SetCard(r.Context(), r.Caller, in.key, user, card)
+	}
+	if err != nil {
+		return retry(r, in.key, err, func(f ui.Form, status int) error { return s.showEnrolment(r, status, ui.Inputs{Form: f}) })
+	}
+	return did(r, fmt.Sprint(cardsPath, "/", group), "enrolled", "after", fmt.Sprint(user))
+}
+
+// readUnknownCards lists the day's cards without a holder, each with its first check-in.
+func (b rows) readUnknownCards(d *ui.DeskBoard) error {
+	var firsts []uint64
+	previous := ""
+	for card, seq := range b.tx.UnknownCards(b.day, "") {
+		if card == previous {
+			continue
+		}
+		previous = card
+		user, err := b.tx.UserOf(attendance.CheckIn{Card: card})
+		if err != nil {
+			return err
+		}
+		if user == 0 {
+			firsts = append(firsts, seq)
+		}
+	}
+	d.AllCards = len(firsts)
+	slices.Sort(firsts)
+	for _, seq := range slices.Backward(firsts[max(0, len(firsts)-maxDeskRows):]) {
+		row, _, err := readUnknownCard(b.tx, seq)
+		if err != nil {
+			return err
+		}
+		d.Cards = append(d.Cards, row)
+	}
+	return nil
+}
+
+var errNoUnknownCard = web.NotFound("No unknown card of today has this number.")
+
+// readUnknownCard returns today's check-in of an unknown card, and the card.
+func readUnknownCard(tx *auth.Scope, seq uint64) (row ui.UnknownCard, card attendance.Identifier, err error) {
+	e, err := tx.Event(seq)
+	tap, _ := e.Detail.(attendance.Tap)
+	if err != nil || tap.Reason != attendance.UnknownCard || tap.Day != tx.Today() || tap.Card == "" {
+		return row, card, cmp.Or(err, error(errNoUnknownCard))
+	}
+	device, err := tx.Token(e.Principal.ID)
+	row = ui.UnknownCard{Seq: seq, Digits: lastDigits(tap.Card), At: site(tx.Params().Zone).local(tap.At), Device: device.Name}
+	return row, attendance.Identifier{Kind: attendance.Card, Value: tap.Card}, err
+}
+
+// mayGetCard reports whether the caller may give a card to a user. The front desk serves only pupils.
+func mayGetCard(r *auth.Request, u attendance.User) bool {
+	return u.Active && (r.Kind() == auth.Admin || u.Role == attendance.Student)
+}
+
+// showUnknownCard finds the owner of a card.
+func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error {
+	q := query(r, "q")
+	d := ui.CardOwner{Inputs: in, Query: strings.TrimSpace(q.Text("q"))}
+	seq, errSeq := r.PathID()
+	_, err := prepareForm(r, q, &d.Form)
+	if err := cmp.Or(errSeq, err); err != nil {
+		return err
+	}
+	if err := r.Find(r.Context(), func(tx *auth.Scope) (err error) {
+		if d.UnknownCard, _, err = readUnknownCard(tx, seq); err != nil || d.Query == "" {
+			return err
+		}
+		users, more, err := people.Match(tx.ToView(tx.Today().Only()), d.Query)
+		d.More = more
+		for _, u := range slices.DeleteFunc(users, func(u attendance.User) bool { return !mayGetCard(r, u) }) {
+			classes, err := classesOf(tx.ReadTx, u.ID)
+			if err != nil {
+				return err
+			}
+			d.Found = append(d.Found, ui.CardHolder{ID: u.ID, Name: u.Name, Class: strings.Join(classes, ", "), Digits: lastDigits(u.Card)})
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "desk", d)
+}
+
+var errNotForDesk = web.Forbidden("The front desk gives cards to active pupils only.")
+
+// linkCard gives the card of the check-in in the path to a user.
+func linkCard(r *auth.Request, in *form) error {
+	seq, errSeq := r.PathID()
+	user, err := in.number("user_id", 63)
+	if err := cmp.Or(errSeq, err); err != nil {
+		return err
+	}
+	var card attendance.Identifier
+	if err := r.Find(r.Context(), func(tx *auth.Scope) error {
+		u, err := tx.User(user)
+		if err != nil || !mayGetCard(r, u) {
+			return cmp.Or(err, error(errNotForDesk))
+		}
+		_, card, err = readUnknownCard(tx, seq)
+		return err
+	}); err != nil {
+		return err
+	}
+	return people.SetCard(r.Context(), r.Caller, in.key, user, card)
+}

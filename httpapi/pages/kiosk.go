@@ -1,0 +1,137 @@
+package pages
+
+import (
+	"cmp"
+	"net/http"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/records"
+	"hadir/ui"
+)
+
+// kiosk shows the kiosk to a paired browser, and the pairing form to all others.
+func (s *Site) kiosk(r *auth.Request) error {
+	keepLang(r)
+	if r.Kind() != auth.Kiosk {
+		return s.screen(r, http.StatusOK, "", ui.Pairing{Path: auth.KioskPath})
+	}
+	return s.screen(r, http.StatusOK, "", ui.Kiosk{})
+}
+
+// blankKiosk is the page that a kiosk keeps for times without a connection.
+func blankKiosk(*auth.Request) (ui.Kiosk, error) { return ui.Kiosk{}, nil }
+
+// kioskStateJSON is what a kiosk needs to work without a connection. Times are in milliseconds.
+type kioskStateJSON struct {
+	Name       string                 `json:"name"`
+	Now        attendance.Millis      `json:"now"`
+	Offset     attendance.Millis      `json:"offset"` // of the site's time zone
+	Format     attendance.CardFormat  `json:"format"`
+	Departures [][2]attendance.Millis `json:"departures,omitempty"`
+}
+
+// kioskDays is for how many days a kiosk knows the directions.
+const kioskDays = 14
+
+func kioskState(r *auth.Request) error {
+	state := kioskStateJSON{Name: r.Device.Name, Format: keepReader(r)}
+	if _, err := r.Read(cluster.Read{}, func(tx *auth.Scope) error {
+		days := attendance.Period{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
+		f, err := tx.SiteFacts(days)
+		f.Groups = make(map[uint64]attendance.Periods)
+		for _, group := range tx.OwnGroups() { // the kiosk of a group follows its schedule
+			f.Groups[group] = attendance.Periods{days}
+		}
+		state.Now, state.Offset, state.Departures = tx.Now(), f.Zone.Offset(tx.Now()), f.Departures(days)
+		return err
+	}); err != nil {
+		return err
+	}
+	r.KeepPaired()
+	return r.SendJSON(http.StatusOK, state)
+}
+
+// cardResultJSON is what a kiosk shows for a card.
+type cardResultJSON struct {
+	Look   string            `json:"look"`           // in, out, late, again, stored, unknown or desk
+	Code   string            `json:"code,omitempty"` // reason of a review or a rejection
+	At     attendance.Millis `json:"at,omitempty"`
+	Late   attendance.Minute `json:"late,omitempty"`
+	Person string            `json:"person,omitempty"`
+}
+
+// checkInCard responds with 201 for every decision, and with 202 for a check-in that waits on this node.
+func (s *Site) checkInCard(r *auth.Request) error {
+	b, errBody := records.ReadCheckIn(r.ReadJSON())
+	received := s.Clock.Now()
+	key, errKey := r.IdempotencyKey()
+	if err := cmp.Or(errBody, errKey); err != nil {
+		return err
+	}
+	// A kiosk follows the clock of the nodes. So every attempt has the same time, whichever node has it decided.
+	b.ClaimTrusted = b.ClientTime != 0
+	answer, err := s.Desk.CheckIn(r.Context(), r.Caller, received, key, b)
+	if err != nil {
+		return err
+	}
+	if answer.Queued != nil {
+		return r.SendJSON(http.StatusAccepted, cardResultJSON{Look: "stored"})
+	}
+	out := answer.Result.Outcome
+	result := cardResultJSON{Look: "desk", Code: out.Reason.String(), At: out.At}
+	if out.Reason == attendance.UnknownCard {
+		result.Look = "unknown"
+	}
+	if out.Record != nil {
+		// After an error the kiosk sends the card again, and gets the same decision.
+		if _, err := r.Read(cluster.Read{MinIndex: answer.Result.Index}, func(tx *auth.Scope) (err error) {
+			result, err = judgeCard(tx, out)
+			return err
+		}); err != nil {
+			return err
+		}
+	}
+	return r.SendJSON(http.StatusCreated, result)
+}
+
+// judgeCard returns the result of a check-in that has a record. A second try never turns a late arrival into a tick.
+func judgeCard(tx *auth.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
+	record := out.Record
+	day, _ := tx.Params().Zone.Day(record.At)
+	register, err := tx.Register(day.Only())
+	if err != nil {
+		return result, err
+	}
+	u, f, errFacts := register.Read(record.UserID)
+	classes, err := classesOf(tx.ReadTx, u.ID)
+	if err := cmp.Or(errFacts, err); err != nil {
+		return result, err
+	}
+	result = cardResultJSON{Look: record.Kind.String(), At: record.FirstSeenAt}
+	if tx.Sees(u.ID) {
+		result.Person = strings.Join(append([]string{shortName(u.Name)}, classes...), " · ")
+	}
+	mark, _ := records.PresentMark(f, attendance.Judge(f, day, tx.Now()).Marks, day, record.At)
+	arrives := record.Kind == attendance.In
+	switch {
+	case arrives && mark.ArrivedAt == record.FirstSeenAt && mark.Code == attendance.Late:
+		result.Look, result.Late = "late", mark.Late
+	case arrives && mark.ArrivedAt != 0 && mark.ArrivedAt < record.FirstSeenAt:
+		result.Look, result.At = "again", mark.ArrivedAt
+	case out.Status == attendance.DuplicateStatus:
+		result.Look = "again"
+	}
+	return result, nil
+}
+
+// shortName returns the first word of a name and the initial of the last, as in "Aditya P.". A whole queue reads it.
+func shortName(name string) string {
+	words := strings.Fields(name)
+	if len(words) < 2 {
+		return name
+	}
+	return words[0] + " " + string([]rune(words[len(words)-1])[0]) + "."
+}

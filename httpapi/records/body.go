@@ -1,0 +1,84 @@
+package records
+
+import (
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/web"
+)
+
+// Bounds of a location, in the units of attendance.Location.
+const (
+	maxLatitude  = 90 * 1e7
+	maxLongitude = 180 * 1e7
+	anyAccuracy  = 1e15
+)
+
+// ReadCheckIn reads a check-in. UserID is 0 if the body names no user.
+func ReadCheckIn(in *web.Body) (attendance.CheckIn, error) {
+	var b attendance.CheckIn
+	if s := in.RequiredText("type", 16); !in.IsWrong("type") {
+		kind, ok := attendance.ParseKind(s)
+		if !ok {
+			in.Wrong("type", invalid.Choice, "in, out")
+		}
+		b.Kind = kind
+	}
+	b.UserID = in.ID("user_id")
+	b.Card = readCard(in)
+	if b.UserID != 0 && b.Card != "" {
+		in.Wrong("card", invalid.Conflict, "user_id")
+	}
+	b.ClientTime = in.Time("client_time")
+	b.Offline = in.Flag("offline")
+	if b.Offline {
+		in.Require("client_time", b.ClientTime != 0)
+	}
+	b.Location = readLocation(in)
+	return b, in.Done()
+}
+
+// readCard returns the stored form of a card, or "".
+func readCard(in *web.Body) string {
+	text, hasCard := in.Text("card", attendance.MaxIdentifier)
+	name, hasFormat := in.Text("card_format", attendance.MaxName)
+	id, err := attendance.ParseIdentifier(attendance.Card, text)
+	if hasFormat {
+		id, err = attendance.CardFormat(name).Parse(text)
+	}
+	switch {
+	case hasFormat && !attendance.CardFormat(name).IsKnown():
+		in.Wrong("card_format", invalid.Unknown)
+	case hasCard:
+		in.Check(err)
+	case hasFormat:
+		in.Wrong("card_format", invalid.Requires, "card")
+	}
+	return id.Value
+}
+
+func readLocation(in *web.Body) attendance.Location {
+	lat, hasLat := in.Scaled("latitude", DegreePlaces, -maxLatitude, maxLatitude)
+	lon, hasLon := in.Scaled("longitude", DegreePlaces, -maxLongitude, maxLongitude)
+	accuracy, hasAccuracy := in.Scaled("accuracy_m", AccuracyPlaces, 0, anyAccuracy)
+	text, hasError := in.Text("location_error", 32)
+	why, known := attendance.ParseLocationError(text)
+	degreesWrong := in.IsWrong("latitude") || in.IsWrong("longitude")
+	switch {
+	case hasError && (!known || why == attendance.NoLocationError):
+		in.Wrong("location_error", invalid.Choice, "denied, unavailable, timeout")
+	case hasLat != hasLon && !degreesWrong:
+		in.Wrong("latitude", invalid.Requires, "longitude")
+	case hasError && hasLat:
+		in.Wrong("location_error", invalid.Conflict, "latitude")
+	case hasAccuracy && !hasLat && !degreesWrong:
+		in.Wrong("accuracy_m", invalid.Requires, "latitude")
+	}
+	if !hasLat || !hasLon {
+		return attendance.Location{Error: why}
+	}
+	return attendance.Location{
+		Known: true, LatE7: int32(lat), LonE7: int32(lon),
+		// A phone with an error of more than 100 km may check in as well.
+		AccuracyCM: uint32(min(accuracy, attendance.MaxAccuracyCM)),
+	}
+}

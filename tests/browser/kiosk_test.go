@@ -1,0 +1,147 @@
+package browser_test
+
+import (
+	"fmt"
+	"math/bits"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"hadir/internal/api"
+	"hadir/tests/browser/chromium"
+)
+
+// typed returns what a hexadecimal reader with the reverse order types for the card of a pupil of the demo.
+func typed(pupil person) string {
+	return fmt.Sprintf("%08x", bits.ReverseBytes32(1_000_000_000+uint32(pupil.ID)))
+}
+
+// newKiosk pairs a kiosk at an address, and tests its reader.
+func newKiosk(t *testing.T, demo *demo, b *chromium.Browser, base string) *tab {
+	t.Helper()
+	var token struct {
+		Code string `json:"pairing_code"`
+	}
+	body := map[string]string{"name": "Gate", "scope": "kiosk"}
+	must(t, demo.admin.Call(within(t, 20*time.Second), http.MethodPost, "/api/v1/tokens", api.NewKey(), body, &token))
+	p := newTab(t, newDevice(t, b, chromium.Spec{Width: 1280, Height: 800}), base)
+	p.open("/kiosk?lang=en")
+	must(t, p.Type("#code", token.Code))
+	p.click("button.main")
+	p.await("document.querySelector('#card') && document.readyState === 'complete'")
+	must(t, p.ReadCard(typed(demo.students[0])))
+	p.await("document.querySelector('#name')?.innerText.includes('Gate')")
+	return p
+}
+
+// show holds a card to the reader, and waits until the page has shown one of the looks.
+func (p *tab) show(card string, looks ...string) {
+	p.t.Helper()
+	// A result lasts two seconds, so the page keeps the list.
+	value[bool](p, `{ const result = document.querySelector("#result");
+		if (!window.looks) new MutationObserver(() => looks.push(result.dataset.look)).observe(result, { attributes: true });
+		window.looks = []; true }`)
+	must(p.t, p.ReadCard(card))
+	p.await(fmt.Sprintf("looks.some((look) => %q.split(' ').includes(look))", strings.Join(looks, " ")))
+}
+
+// awaitRecord waits for the only record of a pupil.
+func (s *demo) awaitRecord(t *testing.T, pupil person) record {
+	t.Helper()
+	var got []record
+	must(t, api.Await(within(t, 30*time.Second), func() error {
+		if got = s.records(t, pupil); len(got) != 1 {
+			return fmt.Errorf("user %d has the records %+v", pupil.ID, got)
+		}
+		return nil
+	}))
+	return got[0]
+}
+
+func TestKioskDeliversCardsWithTheirTimesAfterAnOutage(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newKiosk(t, demo, b, demo.node(0))
+	first := demo.student(t)
+	p.show(typed(first), "in", "late")
+	p.click("main:has(#result:not([data-look])) #flip")
+	p.show(typed(first), "out") // Enter must not press the button again
+	p.await("document.querySelector('#direction').innerText === 'ARRIVE'")
+
+	p.await("navigator.serviceWorker.controller")
+	must(t, p.SetOffline(true))
+	pupils := []person{demo.student(t), demo.student(t), demo.student(t)}
+	p.show(typed(pupils[0]), "stored")
+	p.show(typed(pupils[0]), "stored")
+	p.open("/kiosk") // as after a power cut
+	p.await("document.querySelector('#name')?.innerText.includes('Gate')")
+	p.show(typed(pupils[1]), "stored")
+	p.show(typed(pupils[2]), "stored")
+	p.await("document.querySelector('#unsent').innerText === '3 not sent yet'")
+	back := time.Now()
+	must(t, p.SetOffline(false))
+	for _, pupil := range pupils {
+		if r := demo.awaitRecord(t, pupil); !r.Timestamp.Before(back) {
+			t.Errorf("record at %v, after the outage ended at %v", r.Timestamp, back)
+		}
+	}
+	p.await("!document.querySelector('#unsent').innerText")
+}
+
+func TestFrontDeskLinksTheCardThatTheKioskDidNotKnow(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	kiosk, pupil := newKiosk(t, demo, b, demo.node(0)), demo.student(t)
+	kiosk.show(fmt.Sprintf("dead%04d", pupil.ID), "unknown") // the demo is shared, so each run needs a new card
+	kiosk.checkAccessibility(requireAxe(t), "the kiosk")
+
+	desk := newTab(t, newDevice(t, b, chromium.Desktop), demo.node(1))
+	desk.signIn(demo.account(t, "admin"))
+	desk.open("/desk")
+	desk.await("document.querySelector('#cards')")
+	desk.click("#cards a")
+	must(t, desk.Type("#q[data-focus]", pupil.Email))
+	desk.click(".find button")
+	desk.await("document.querySelector('button[name=user_id]')")
+	desk.checkAccessibility(requireAxe(t), "the owner of a card")
+	linked := time.Now()
+	desk.click("button[name=user_id]")
+	if r := demo.awaitRecord(t, pupil); !r.Timestamp.Before(linked) {
+		t.Errorf("record at %v, linked at %v", r.Timestamp, linked)
+	}
+}
+
+// The program in gate measures this at the pace of a gate.
+func TestFortyCardsWithTheLeaderKilledAreFortyRecords(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newKiosk(t, demo, b, demo.Client.Base)
+	var pupils []person
+	for i := range 40 {
+		if i == 20 {
+			cluster, err := demo.admin.Cluster(within(t, 20*time.Second))
+			must(t, err)
+			demo.kill(t, cluster.LeaderID)
+			defer demo.restart(t)
+		}
+		pupils = append(pupils, demo.student(t))
+		p.show(typed(pupils[i]), "in", "late", "stored")
+	}
+	for _, pupil := range pupils {
+		demo.awaitRecord(t, pupil)
+	}
+}
+
+func TestEnrolmentTakesACardWhereverTheFocusIs(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.node(0))
+	p.signIn(demo.account(t, "admin"))
+	p.open("/admin/cards/2")
+	p.click(".pupils a")
+	p.await("document.querySelector('#card') && document.readyState === 'complete'")
+	value[bool](p, "document.querySelector('.turn a').focus(), true")
+	must(t, p.ReadCard(fmt.Sprintf("05%04d7489", demo.student(t).ID)))
+	p.await("document.querySelector('.done') && document.querySelector('.pupils li').innerText.includes('7489')")
+}

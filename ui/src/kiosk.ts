@@ -1,0 +1,181 @@
+// The kiosk. Each card is on the disk of the tablet before it is sent, and gets a result within a second.
+import { browser } from "./lib/browser";
+import { Clock } from "./lib/clock";
+import { type Body, type CheckIn, type Deps, Outbox } from "./lib/outbox";
+import { isCard, onCard } from "./lib/reader";
+import { Texts } from "./lib/texts";
+import { play, type Tone } from "./lib/tones";
+
+const responseTimeout = 4000;
+const patience = 800; // after it, a card without a response is shown as stored
+const refreshInterval = 20_000;
+const flipTime = 10_000; // for which the other direction waits for its card
+const owner = -1; // of all cards: a tablet that is paired again still delivers them
+
+/** State is the response to /kiosk/state. Times are in milliseconds. */
+interface State {
+  name: string;
+  now: number;
+  offset: number;
+  format: string;
+  departures?: Array<[number, number]>;
+}
+
+/** Memory outlives the page. */
+interface Memory {
+  state?: State;
+  ahead: number; // server's clock minus this tablet's
+  day: string;
+  count: number; // of the cards on that day
+  latest: string[]; // times of the last ones
+}
+
+/** Result is the response to a card. */
+interface Result {
+  look: keyof typeof tones;
+  at?: number;
+  late?: number;
+  person?: string;
+}
+
+const tones = {
+  in: "pass", out: "pass", again: "pass", stored: "pass", late: "late", unknown: "stop", desk: "stop", unreadable: "stop",
+} satisfies Record<string, Tone>;
+
+const texts = new Texts(document.body.dataset["texts"] ?? "{}");
+const element = (id: string): HTMLElement => document.getElementById(id) as HTMLElement;
+const storageKey = "hadir-kiosk";
+const memory: Memory = { ahead: 0, day: "", count: 0, latest: [], ...JSON.parse(localStorage.getItem(storageKey) ?? "{}") };
+const remember = (): void => localStorage.setItem(storageKey, JSON.stringify(memory));
+let started = Date.now() + memory.ahead - performance.now(); // server's time at the start of this page
+// The monotonic clock stops while the tablet sleeps, and the other one can be set back.
+const now = (): number => Math.max(Date.now() + memory.ahead, started + performance.now());
+const clock = (): Clock => new Clock(0, 0, (memory.state?.offset ?? 0) / 60_000, document.documentElement.lang);
+
+let flippedUntil = 0;
+let current: Body | undefined; // of the card whose result is shown or awaited
+let timer = 0; // shows or hides that result
+
+function write(id: string, text: string): void {
+  if (element(id).textContent !== text) element(id).textContent = text;
+}
+
+function direction(): Body["type"] {
+  const leaves = memory.state?.departures?.some(([from, until]) => from <= now() && now() < until) ?? false;
+  const flipped = performance.now() < flippedUntil;
+  return leaves === flipped ? "in" : "out";
+}
+
+function showWaiting(): void {
+  const day = clock().day(now());
+  if (memory.day !== day) Object.assign(memory, { day, count: 0, latest: [] });
+  write("name", memory.state ? `· ${memory.state.name}` : "");
+  write("direction", texts.get(`kiosk.direction.${direction()}`));
+  write("flip", texts.get(`kiosk.flip.${direction()}`));
+  write("time", clock().short(now()));
+  write("count", [texts.count("kiosk.count", memory.count, memory.count), ...memory.latest].join(" · "));
+}
+
+function showResult({ look, at = now(), late = 0, person = "" }: Result): void {
+  const { dataset } = element("result");
+  const time = clock().short(at);
+  if (tones[dataset["look"] as Result["look"]] !== tones[look]) play(tones[look]);
+  dataset["look"] = look;
+  write("heading", texts.get(`kiosk.${look}`, time, late));
+  write("person", person);
+  write("advice", look === "in" || look === "out" ? "" : texts.get(`kiosk.${look}.text`, time));
+  clearTimeout(timer);
+  timer = setTimeout(hideResult, tones[look] === "pass" ? 2000 : 4000);
+}
+
+function hideResult(): void {
+  clearTimeout(timer);
+  current = undefined;
+  delete element("result").dataset["look"];
+  for (const id of ["heading", "person", "advice"]) write(id, "");
+}
+
+async function countUnsent(): Promise<void> {
+  const unsent = (await outbox.undecided()).filter((c) => c.state === "waiting" && c.body.client_time !== current?.client_time);
+  write("unsent", unsent.length > 0 ? texts.get("kiosk.unsent", unsent.length) : "");
+}
+
+function changed({ body, state, answer }: CheckIn): void {
+  if (state === "waiting" || body.client_time !== current?.client_time || body.card !== current.card) return;
+  const result: Result = state === "refused" ? { look: "desk" } : (answer as Result);
+  if (result.look !== element("result").dataset["look"]) showResult({ at: Date.parse(body.client_time), ...result });
+}
+
+const deps = browser("/kiosk/cards", responseTimeout);
+
+/** send keeps a card waiting unless the card itself is invalid: a proxy or a lost pairing must not end it. */
+async function send(checkIn: CheckIn): ReturnType<Deps["send"]> {
+  const reply = await deps.send(checkIn);
+  return reply.status > 400 ? { ...reply, status: 503 } : reply;
+}
+
+// The cards of a kiosk always count at their own time, so a delay needs no mark.
+const outbox = new Outbox({ ...deps, send, changed }, owner, { maxDelay: Infinity, maxWait: 3000 });
+
+async function checkIn(card: string): Promise<void> {
+  hideResult();
+  await loaded;
+  const format = memory.state?.format ?? "untested";
+  if (!isCard(card, format)) return showResult({ look: "unreadable" });
+  const at = now();
+  const body: Body = { type: direction(), card, card_format: format, client_time: new Date(at).toISOString() };
+  const began = performance.now();
+  current = body;
+  flippedUntil = 0;
+  const stored = await outbox.add(body).catch(() => undefined);
+  if (stored?.body === body) {
+    memory.count += 1;
+    memory.latest = [clock().short(at), ...memory.latest].slice(0, 3);
+    remember();
+  }
+  showWaiting();
+  if (current !== body || element("result").dataset["look"]) return; // another card or the response was faster
+  if (!stored) return showResult({ look: "desk" });
+  current = stored.body; // an earlier one, if the card is still waiting
+  const wait = navigator.onLine ? patience - (performance.now() - began) : 0;
+  timer = setTimeout(() => showResult({ look: "stored", at: Date.parse(stored.body.client_time) }), wait);
+}
+
+/** refresh reads the state. Without a connection the last one stays. */
+async function refresh(): Promise<void> {
+  const response = await fetch("/kiosk/state", { signal: AbortSignal.timeout(responseTimeout) }).catch(() => undefined);
+  if (response?.status === 401 || response?.status === 403) return location.replace("/kiosk"); // the pairing form
+  const state = response?.ok ? ((await response.json().catch(() => undefined)) as State | undefined) : undefined;
+  if (!state) return;
+  Object.assign(memory, { state, ahead: state.now - Date.now() });
+  started = state.now - performance.now();
+  remember();
+  showWaiting();
+}
+
+/** resume does what a lost connection or a hidden page has interrupted. */
+function resume(): Promise<void> {
+  void outbox.drain();
+  void navigator.wakeLock?.request().catch(() => undefined);
+  return refresh();
+}
+
+const first = resume();
+// The first card waits briefly for the state, because the format may be new.
+const loaded = Promise.race([first, new Promise((done) => setTimeout(done, patience))]);
+
+onCard((card) => void checkIn(card));
+element("flip").addEventListener("click", () => {
+  flippedUntil = performance.now() < flippedUntil ? 0 : performance.now() + flipTime;
+  showWaiting();
+});
+addEventListener("online", () => void resume());
+document.addEventListener("visibilitychange", () => void resume());
+setInterval(() => void outbox.drain().then(refresh), refreshInterval);
+setInterval(() => {
+  showWaiting();
+  void countUnsent();
+}, 1000);
+showWaiting();
+void navigator.storage?.persist?.().catch(() => false);
+void navigator.serviceWorker?.register("/sw.js", { scope: "/kiosk" }).catch(() => undefined);

@@ -1,0 +1,24 @@
+// The tones of a kiosk. They tell the teacher at the gate the result without a look at the screen.
+
+/** Each beep has its frequency in hertz, its start and its length in seconds. */
+const beeps = {
+  pass: [[1320, 0, 0.12]],
+  late: [[660, 0, 0.15], [660, 0.25, 0.15]],
+  stop: [[220, 0, 0.7]],
+} as const;
+
+export type Tone = keyof typeof beeps;
+
+let audio: AudioContext | undefined;
+
+/** play needs an earlier key press or touch, which a card is. */
+export function play(tone: Tone): void {
+  audio ??= new AudioContext();
+  void audio.resume();
+  for (const [frequency, start, length] of beeps[tone]) {
+    const beep = new OscillatorNode(audio, { frequency, type: "triangle" });
+    beep.connect(audio.destination);
+    beep.start(audio.currentTime + start);
+    beep.stop(audio.currentTime + start + length);
+  }
+}
