@@ -1,7 +1,6 @@
 package attendance
 
 import (
-	"cmp"
 	"fmt"
 	"math/bits"
 	"slices"
@@ -66,5 +65,8 @@ func (f CardFormat) number(text string) string {
 
 // cardNumber returns the stored form of a number that a person has written, or "" if text is none.
 func cardNumber(text string) string {
-	return cmp.Or(Decimal.number(text), Hex.number(strings.TrimPrefix(text, "0x")))
+	if number := Decimal.number(text); number != "" {
+		return number
+	}
+	return Hex.number(strings.TrimPrefix(text, "0x"))
 }

@@ -225,10 +225,14 @@ func (b CheckIn) HasOwnTime() bool { return b.Offline || b.ClaimTrusted }
 
 // Subject returns the same number for all check-ins of a user, and another one for all of a card. It is 0 for neither.
 func (b CheckIn) Subject() uint64 {
-	if number, err := strconv.ParseUint(b.Card, 10, 32); err == nil {
-		return 1<<63 | number
+	if b.Card == "" {
+		return b.UserID
 	}
-	return b.UserID
+	number, err := strconv.ParseUint(b.Card, 10, 32)
+	if err != nil {
+		return b.UserID
+	}
+	return 1<<63 | number
 }
 
 // PutUser creates (UserID 0) or changes a user. A change keeps the fields that are zero, so that

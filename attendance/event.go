@@ -122,7 +122,7 @@ type Tap struct {
 	Note       string // with ReviewOf: the person's note
 }
 
-// WasOffline reports whether the client said so, or a kiosk delivered the check-in more than a minute after its time.
+// WasOffline reports whether the check-in is marked as offline, or a kiosk delivered it over a minute late.
 func (t Tap) WasOffline() bool { return t.Offline || t.OwnTime && t.Claim-t.At > 60_000 }
 
 // UserChange is a user after the change.

@@ -111,6 +111,13 @@ type applier struct {
 	salt       attendance.Salt
 }
 
+// withoutKey returns an applier for further decisions that the command causes. The key stays with its own.
+func (a *applier) withoutKey() *applier {
+	other := *a
+	other.Key = ""
+	return &other
+}
+
 // apply decides the command. A refusal is an outcome; an error is from the database and stops the
 // process. Every command that is not quiet has exactly one event of its own, refused or not, unless its key
 // was used before.

@@ -5,7 +5,7 @@ import "hadir/attendance"
 // maxPerCard bounds the check-ins that one command accepts for a card. Further ones wait for a person.
 const maxPerCard = 16
 
-// acceptCard accepts today's check-ins of a card that a user has just been given.
+// acceptCard accepts today's check-ins of a user's new card.
 func (a *applier) acceptCard(u attendance.User) error {
 	if u.Card == "" || !u.Active || a.sentBy(u.ID) {
 		return nil
@@ -16,8 +16,7 @@ func (a *applier) acceptCard(u attendance.User) error {
 			break
 		}
 	}
-	reviewer := *a
-	reviewer.Key = ""
+	reviewer := a.withoutKey()
 	for _, seq := range reviews {
 		if err := reviewer.acceptIfServed(seq, u.ID); err != nil {
 			return err

@@ -146,10 +146,13 @@ func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 			return err
 		}
 	}
-	if tap.ReviewOf == 0 {
+	switch {
+	case tap.ReviewOf == 0:
 		return nil
+	case tap.ByCard: // never a claim
+		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistCard(tap.ReviewOf))
 	}
-	return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistClaim(tap.ReviewOf, tap), a.UnlistCard(tap.ReviewOf))
+	return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistClaim(tap.ReviewOf, tap))
 }
 
 // needsReview reports whether a person has to decide: about a check-in without a record, and about
@@ -194,7 +197,7 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 		return a.resolveClaim(b, tap, tap.Winner)
 	}
 	if tap.UserID == 0 { // the card may have a holder by now
-		if tap.UserID, err = a.UserOf(attendance.CheckIn{Card: card}); err != nil {
+		if tap.UserID, err = a.CardHolder(card); err != nil {
 			return attendance.Outcome{}, err
 		}
 	}

@@ -52,9 +52,9 @@
 //   - A card belongs to the user who has it when the check-in is decided. Outside the groups of the device, the
 //     check-in is a review.
 //   - The check-in of an unknown card is an open review without a user. It keeps its time.
-//   - A command that gives a card to a user also accepts that day's reviews of the card, under the rule. Their events
+//   - A command that sets the card of a user also accepts that day's reviews of the card, under the rule. Their events
 //     follow the command's own, and have no idempotency key. Those of other days wait for a person.
-//   - Users cannot gain a record by giving a card to themselves.
+//   - Users cannot gain a record by setting their own card.
 //
 // # Retention and erasure
 //

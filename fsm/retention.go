@@ -104,8 +104,7 @@ func (a *applier) noteRetention(action string, r store.Retention) error {
 
 // rejectOldReviews rejects the oldest open reviews whose check-in or record is released for deletion.
 func (a *applier) rejectOldReviews() error {
-	m, reviewer := a.Meta(), *a
-	reviewer.Key = ""
+	m, reviewer := a.Meta(), a.withoutKey()
 	for _, seq := range a.Open(0, store.MaxPage) {
 		e, err := a.Event(seq)
 		if err != nil {

@@ -18,7 +18,12 @@ func (r *ReadTx) UserOf(b attendance.CheckIn) (uint64, error) {
 	if b.Card == "" {
 		return b.UserID, nil
 	}
-	u, err := r.Holder(attendance.Identifier{Kind: attendance.Card, Value: b.Card})
+	return r.CardHolder(b.Card)
+}
+
+// CardHolder returns the user who has a card, or 0.
+func (r *ReadTx) CardHolder(card string) (uint64, error) {
+	u, err := r.Holder(attendance.Identifier{Kind: attendance.Card, Value: card})
 	if errors.Is(err, ErrNotFound) {
 		return 0, nil
 	}
@@ -45,7 +50,7 @@ func (r *ReadTx) UnknownCards(day attendance.Day, card string) iter.Seq2[string,
 	}
 }
 
-// DataSubject is attendance.Event.DataSubject. It also knows the user to whom an unknown card was given later.
+// DataSubject is attendance.Event.DataSubject. For an unknown card it returns the user of the later decision.
 func (r *ReadTx) DataSubject(e attendance.Event) uint64 {
 	if tap, _ := e.Detail.(attendance.Tap); tap.ByCard && tap.UserID == 0 {
 		if by, resolved := r.ResolvedBy(e.Seq); resolved {

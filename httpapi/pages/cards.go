@@ -115,7 +115,7 @@ func (s *Site) showEnrolment(r *auth.Request, status int, in ui.Inputs) error {
 	return s.screen(r, status, "admin", d)
 }
 
-// enrol gives a card to the user in the query, and continues with the next member.
+// enrol sets the card of the user in the query, and continues with the next member.
 func (s *Site) enrol(r *auth.Request) error {
 	q := query(r, "user_id")
 	user := q.ID("user_id")
@@ -143,7 +143,7 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 			continue
 		}
 		previous = card
-		user, err := b.tx.UserOf(attendance.CheckIn{Card: card})
+		user, err := b.tx.CardHolder(card)
 		if err != nil {
 			return err
 		}
@@ -177,7 +177,7 @@ func readUnknownCard(tx *auth.Scope, seq uint64) (row ui.UnknownCard, card atten
 	return row, attendance.Identifier{Kind: attendance.Card, Value: tap.Card}, err
 }
 
-// mayGetCard reports whether the caller may give a card to a user. The front desk serves only pupils.
+// mayGetCard reports whether the caller may set the card of a user. The front desk serves only pupils.
 func mayGetCard(r *auth.Request, u attendance.User) bool {
 	return u.Active && (r.Kind() == auth.Admin || u.Role == attendance.Student)
 }
@@ -211,9 +211,9 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 	return s.screen(r, status, "desk", d)
 }
 
-var errNotForDesk = web.Forbidden("The front desk gives cards to active pupils only.")
+var errNotForDesk = web.Forbidden("The front desk assigns cards to active pupils only.")
 
-// linkCard gives the card of the check-in in the path to a user.
+// linkCard assigns the card of the check-in in the path to a user.
 func linkCard(r *auth.Request, in *form) error {
 	seq, errSeq := r.PathID()
 	user, err := in.number("user_id", 63)

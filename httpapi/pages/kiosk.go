@@ -16,7 +16,7 @@ import (
 func (s *Site) kiosk(r *auth.Request) error {
 	keepLang(r)
 	if r.Kind() != auth.Kiosk {
-		return s.screen(r, http.StatusOK, "", ui.Pairing{Path: auth.KioskPath})
+		return s.pairingForm(r, http.StatusOK, "")
 	}
 	return s.screen(r, http.StatusOK, "", ui.Kiosk{})
 }
@@ -56,8 +56,7 @@ func kioskState(r *auth.Request) error {
 
 // cardResultJSON is what a kiosk shows for a card.
 type cardResultJSON struct {
-	Look   string            `json:"look"`           // in, out, late, again, stored, unknown or desk
-	Code   string            `json:"code,omitempty"` // reason of a review or a rejection
+	Look   string            `json:"look"` // in, out, late, again, stored, unknown or desk
 	At     attendance.Millis `json:"at,omitempty"`
 	Late   attendance.Minute `json:"late,omitempty"`
 	Person string            `json:"person,omitempty"`
@@ -81,7 +80,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 		return r.SendJSON(http.StatusAccepted, cardResultJSON{Look: "stored"})
 	}
 	out := answer.Result.Outcome
-	result := cardResultJSON{Look: "desk", Code: out.Reason.String(), At: out.At}
+	result := cardResultJSON{Look: "desk", At: out.At}
 	if out.Reason == attendance.UnknownCard {
 		result.Look = "unknown"
 	}

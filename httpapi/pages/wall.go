@@ -18,7 +18,7 @@ import (
 func (s *Site) wall(r *auth.Request) error {
 	keepLang(r)
 	if r.Kind() != auth.Display {
-		return s.screen(r, http.StatusOK, "", ui.Pairing{Path: auth.DisplayPath})
+		return s.pairingForm(r, http.StatusOK, "")
 	}
 	d, err := s.readWall(r, cluster.Read{})
 	if err != nil {
@@ -93,6 +93,11 @@ func bannerOf(sessions []attendance.Hours, now attendance.Minute, c ui.Count) ui
 	return ui.Banner{}
 }
 
+// pairingForm shows the form for a code, which is sent to the path of the request. errorText is a key, or "".
+func (s *Site) pairingForm(r *auth.Request, status int, errorText string) error {
+	return s.screen(r, status, "", ui.Pairing{Path: r.Route.Path, Error: errorText})
+}
+
 // pairingErrors are the texts of the problems that the pairing form shows.
 var pairingErrors = map[web.Code]string{web.CodeUnauthenticated: "error.code", web.CodeRateLimited: "error.limited"}
 
@@ -105,7 +110,7 @@ func (s *Site) pair(r *auth.Request) error {
 	if err != nil {
 		p := web.ProblemOf(err)
 		r.Fail(p, err)
-		return s.screen(r, p.Status(), "", ui.Pairing{Path: r.Route.Path, Error: cmp.Or(pairingErrors[p.Code], "error.not_ready")})
+		return s.pairingForm(r, p.Status(), cmp.Or(pairingErrors[p.Code], "error.not_ready"))
 	}
 	if scope == attendance.KioskScope {
 		return r.Redirect(auth.KioskPath + readerPath)

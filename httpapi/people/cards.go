@@ -11,7 +11,7 @@ import (
 	"hadir/store"
 )
 
-// SetCard gives a card to a user, in place of the earlier one. Today's check-ins of the card then count for the user.
+// SetCard sets or replaces the card of a user. Today's check-ins of the card then count for the user.
 func SetCard(ctx context.Context, c *auth.Caller, key string, user uint64, card attendance.Identifier) error {
 	if user == 0 {
 		return invalid.New("user_id", invalid.Missing)
@@ -29,7 +29,7 @@ func LearnFormat(s *auth.Scope, text string) (attendance.CardFormat, error) {
 		if notCard != nil {
 			continue
 		}
-		user, err := s.UserOf(attendance.CheckIn{Card: card.Value})
+		user, err := s.CardHolder(card.Value)
 		if err != nil {
 			return "", err
 		}

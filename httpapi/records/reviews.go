@@ -104,7 +104,7 @@ func review(s *auth.Scope, seq uint64) (r Review, visible bool, err error) {
 	}
 	tap, is := e.Detail.(attendance.Tap)
 	if tap.UserID == 0 {
-		tap.UserID, err = s.UserOf(attendance.CheckIn{Card: tap.Card})
+		tap.UserID, err = s.CardHolder(tap.Card)
 	}
 	if err != nil || !is || !s.Sees(tap.UserID) {
 		return r, false, err

@@ -1,4 +1,4 @@
-// The tones of a kiosk. They tell the teacher at the gate the result without a look at the screen.
+// The tones of a kiosk. With them the teacher at the gate need not look at the screen.
 
 /** Each beep has its frequency in hertz, its start and its length in seconds. */
 const beeps = {
