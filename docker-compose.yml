@@ -40,6 +40,7 @@ x-node: &node
     mysql: {condition: service_started}
   environment: &node-environment
     HADIR_DATA_DIR: /data
+    HADIR_MACHINE_ADDR: ":8090"
     HADIR_JOIN: node-1:7946,node-2:7946,node-3:7946
     HADIR_BOOTSTRAP_EXPECT: "3"
     HADIR_CLUSTER_KEY_FILE: /run/secrets/cluster_key
@@ -115,6 +116,7 @@ services:
     ports:
       - "${HADIR_BIND:-0.0.0.0}:${HADIR_HTTP_PORT:-8080}:8080"
       - "${HADIR_BIND:-0.0.0.0}:${HADIR_HTTPS_PORT:-8443}:8443"
+      - "${HADIR_MACHINE_BIND:-127.0.0.1}:${HADIR_MACHINE_PORT:-8090}:8090"
     volumes:
       - ./deploy/nginx:/etc/nginx/hadir:ro
     tmpfs: ["/tmp"]

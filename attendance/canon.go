@@ -348,8 +348,8 @@ func (b CheckIn) canon(c codec) {
 	c.fields(&b.UserID, (*uint8)(&b.Kind))
 	b.Location.canon(c)
 	c.fields(&b.ClientTime, &b.Offline)
-	if b.Card != "" { // keys of earlier levels keep their hash
-		c.fields(&b.Card)
+	if b.Badge.Value != "" { // keys of earlier levels keep their hash, also after an erasure
+		c.fields(&b.Badge.Value)
 	}
 }
 
@@ -399,6 +399,9 @@ func (b PutToken) canon(c codec) {
 	c.fields(&b.TokenID, &b.Name, &b.Groups)
 	if b.Scope != CheckInScope { // keys from before there were scopes keep their hash
 		c.fields((*uint8)(&b.Scope))
+	}
+	if b.Serial != "" || b.OwnDirection {
+		c.fields(&b.Serial, &b.OwnDirection)
 	}
 }
 
@@ -498,6 +501,9 @@ func (t *Token) canon(c codec) {
 	if extended {
 		c.fields((*uint8)(&t.Scope), &t.PairBy, &t.SetBack)
 		c.requireExtension(t.Scope != CheckInScope)
+	}
+	if t.Scope == MachineScope {
+		c.fields(&t.Serial, &t.OwnDirection, t.Salt[:])
 	}
 }
 

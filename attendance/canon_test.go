@@ -307,6 +307,8 @@ func exampleBodies() []Body {
 		EraseUser{UserID: 7},
 		PutFact{1, 2, SpecialDay{"Ujian", Dates{20647, 20648}, []uint64{4}, []Hours{NewHours(450, 720)}, true}},
 		DeleteFact{Kind: ScheduleFact, ID: 1, Seq: 2, Since: 20647},
+		Upload{Lines: []MachineLine{{"17", 1_764_000_000_000, In}}, Stamp: "9999"},
+		DecideLines{MachineID: 2, Accept: true, Lines: []MachineLine{{"17", 1_764_000_000_000, Out}}},
 	}
 }
 
@@ -394,6 +396,8 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 					f.SetString("1")
 				case reflect.Slice:
 					f.Set(reflect.MakeSlice(f.Type(), 1, 1))
+				case reflect.Struct:
+					f.Set(reflect.ValueOf(Identifier{MachinePIN, "17"}))
 				default:
 					t.Fatalf("%s is zero in the example", field)
 				}

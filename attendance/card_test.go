@@ -2,6 +2,8 @@ package attendance
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 )
 
@@ -52,5 +54,36 @@ func TestGateExpectsDeparturesAroundTheEndOfEachSession(t *testing.T) {
 		if fmt.Sprint(got) != want {
 			t.Errorf("%v: %v, want %s", sessions, got, want)
 		}
+	}
+}
+
+func TestLargestCommandsOfMachinesFit(t *testing.T) {
+	lines := slices.Repeat([]MachineLine{{strings.Repeat("9", MaxPIN), MaxMillis, Out}}, MaxMachineLines)
+	longest := strings.Repeat("x", MaxKey)
+	for _, b := range []Body{Upload{lines, strings.Repeat("9", MaxStamp)}, DecideLines{1 << 63, true, lines}} {
+		if _, err := (Command{Principal{DevicePrincipal, 1 << 63}, longest, longest, b}).Size(); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+func TestKeyOfALineDependsOnMachinePINAndTime(t *testing.T) {
+	line, machine := MachineLine{PIN: "17", Wall: 1_795_417_094_000}, Token{Serial: "A", Salt: Salt{1}}
+	key := line.Key(machine)
+	if line.Kind = Out; line.Key(machine) != key || key != "01a20732-b770-8c55-8fb8-52fa62472a03" {
+		t.Errorf("keys %s and %s", key, line.Key(machine))
+	}
+	others := []string{
+		line.Key(Token{Serial: "B", Salt: machine.Salt}), line.Key(Token{Serial: "A"}), MachineLine{PIN: "18", Wall: line.Wall}.Key(machine),
+	}
+	if slices.Contains(others, key) {
+		t.Errorf("key %s is among %v", key, others)
+	}
+}
+
+// The state hash covers it, so all versions have to agree.
+func TestErasedBadgeAddsNothingToTheBodyHash(t *testing.T) {
+	if (Command{Body: CheckIn{Badge: Identifier{Kind: Card}}}).BodyHash() != (Command{Body: CheckIn{}}).BodyHash() {
+		t.Error("the hashes differ")
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,7 +17,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 9
+const Level uint32 = 10
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -38,6 +39,9 @@ const RecapLevel = 8
 
 // CardLevel is the lowest command level with check-ins by card, and with kiosks.
 const CardLevel = 9
+
+// MachineLevel is the lowest command level with attendance machines.
+const MachineLevel = 10
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -95,13 +99,21 @@ type Command struct {
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
 	case CheckIn:
-		if b.Card != "" {
+		if b.Badge.Kind == MachinePIN {
+			return MachineLevel
+		}
+		if b.ByBadge() {
 			return CardLevel
 		}
 	case PutToken:
+		if b.Scope == MachineScope {
+			return MachineLevel
+		}
 		if b.Scope == KioskScope {
 			return CardLevel
 		}
+	case Upload, DecideLines:
+		return MachineLevel
 	case PutFact:
 		return b.level()
 	case DeleteFact:
@@ -178,13 +190,15 @@ const (
 	OpEraseUser        Op = 25
 	OpPutFact          Op = 26
 	OpDeleteFact       Op = 27
+	OpUpload           Op = 28
+	OpDecideLines      Op = 29
 )
 
 // Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
-// background.
+// background, or as steps of a bundle.
 func (op Op) Quiet() bool {
 	switch op {
-	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession:
+	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines:
 		return true
 	}
 	return false
@@ -201,12 +215,13 @@ var opNames = map[Op]string{
 	OpRevokeToken: "revoke_token", OpAudit: "audit", OpJoin: "join", OpPromote: "promote",
 	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
+	OpUpload: "upload", OpDecideLines: "decide_lines",
 }
 
 // CheckIn records an arrival or a departure.
 type CheckIn struct {
 	UserID       uint64
-	Card         string // from a device, instead of UserID: the state machine finds its holder
+	Badge        Identifier // a card or a PIN from a device, instead of UserID: the state machine finds its holder
 	Kind         Kind
 	Location     Location
 	ClientTime   Millis // evidence only, unless HasOwnTime; 0 if the client sent none
@@ -223,14 +238,18 @@ type CheckIn struct {
 // HasOwnTime reports whether the check-in counts at ClientTime instead of its receipt.
 func (b CheckIn) HasOwnTime() bool { return b.Offline || b.ClaimTrusted }
 
-// Subject returns the same number for all check-ins of a user, and another one for all of a card. It is 0 for neither.
+// ByBadge reports whether the check-in has a badge instead of a user.
+func (b CheckIn) ByBadge() bool { return b.Badge.Kind != 0 }
+
+// Subject returns the same number for all check-ins of a user, and another one for all of a badge. It is 0 for neither.
+// Two badges may share a number.
 func (b CheckIn) Subject() uint64 {
-	if b.Card == "" {
+	if !b.ByBadge() {
 		return b.UserID
 	}
-	number, err := strconv.ParseUint(b.Card, 10, 32)
-	if err != nil {
-		return b.UserID
+	number, err := strconv.ParseUint(b.Badge.Value, 10, 32)
+	if err != nil { // a PIN with letters
+		number = uint64(crc32.ChecksumIEEE([]byte(b.Badge.Value)))
 	}
 	return 1<<63 | number
 }
@@ -370,11 +389,18 @@ type PutToken struct {
 	Hash    []byte // SHA-256 of the token; empty keeps the present one
 	Groups  []uint64
 	Scope   TokenScope // a change keeps the present one
+
+	// Of a new token with MachineScope; see [Token]. A revoked one with the same hash becomes valid again.
+	Serial       string
+	OwnDirection bool
 }
 
 // NewToken returns the token that the command creates at a time, without its id and hash.
 func (b PutToken) NewToken(now Millis) Token {
-	t := Token{Name: b.Name, Groups: b.Groups, Scope: b.Scope, CreatedAt: now, UpdatedAt: now}
+	t := Token{
+		Name: b.Name, Groups: b.Groups, Scope: b.Scope, Serial: b.Serial, OwnDirection: b.OwnDirection,
+		CreatedAt: now, UpdatedAt: now,
+	}
 	if b.Scope.NeedsPairing() {
 		t.PairBy = now + PairingTime
 	}
@@ -419,6 +445,8 @@ func (EndSession) Op() Op       { return OpEndSession }
 func (EraseUser) Op() Op        { return OpEraseUser }
 func (PutFact) Op() Op          { return OpPutFact }
 func (DeleteFact) Op() Op       { return OpDeleteFact }
+func (Upload) Op() Op           { return OpUpload }
+func (DecideLines) Op() Op      { return OpDecideLines }
 
 // Check returns an error if the command is invalid, whatever the state is. The HTTP API calls it
 // before it proposes a command, and decoding calls it again, so both apply the same rules.
@@ -433,8 +461,12 @@ func (c Command) Check() error {
 	case c.Node == "" || len(c.Node) > MaxNodeID || !printable(c.Node):
 		return fmt.Errorf("node id needs 1 … %d printable ASCII characters", MaxNodeID)
 	}
-	if b, ok := c.Body.(CheckIn); ok && b.Card != "" && c.Principal.Kind != DevicePrincipal {
-		return errors.New("only a device can check in a card")
+	checkIn, _ := c.Body.(CheckIn)
+	switch {
+	case (checkIn.ByBadge() || c.Body.Op() == OpUpload) && c.Principal.Kind != DevicePrincipal:
+		return errors.New("only a device can send a badge")
+	case checkIn.Badge.Kind == MachinePIN && c.Key == "":
+		return errors.New("a PIN needs the key of its line")
 	}
 	if err := c.Body.check(); err != nil {
 		return fmt.Errorf("%s: %w", c.Body.Op(), err)
@@ -444,18 +476,18 @@ func (c Command) Check() error {
 
 func (b CheckIn) check() error {
 	switch {
-	case (b.UserID == 0) == (b.Card == ""):
-		return errors.New("needs either a user id or a card")
-	case b.Card != "" && b.Card != cardNumber(b.Card):
-		return errors.New("card is malformed")
+	case (b.UserID != 0) == b.ByBadge():
+		return errors.New("needs either a user id or a badge")
+	case b.Badge != Identifier{} && (!b.Badge.Kind.IsBadge() || b.Badge.check() != nil):
+		return errors.New("badge is malformed")
 	case b.Kind != In && b.Kind != Out:
 		return errors.New("type is neither in nor out")
 	case !inRange(b.ClientTime) || !inRange(b.Age) || !inRange(b.ReceivedAt):
 		return errors.New("a time is out of range")
 	case b.WallClock && b.Age != 0, !b.WallClock && b.ReceivedAt != 0:
 		return errors.New("needs either an age or a time of receipt, not both")
-	case b.ClaimTrusted && !b.Offline && b.Card == "", b.HasOwnTime() && b.ClientTime == 0:
-		return errors.New("an offline check-in needs a client time, and only its claim or that of a card can be trusted")
+	case b.ClaimTrusted && !b.Offline && !b.ByBadge(), b.HasOwnTime() && b.ClientTime == 0:
+		return errors.New("an offline check-in needs a client time, and only its claim or that of a badge can be trusted")
 	}
 	return b.Location.check()
 }
@@ -592,6 +624,13 @@ func (b PutToken) check() error {
 	}
 	if _, known := scopeNames[b.Scope]; !known {
 		return invalid.New("scope", invalid.Unknown)
+	}
+	if b.Scope == MachineScope {
+		if err := CheckSerial(b.Serial); err != nil {
+			return err
+		}
+	} else if b.Serial != "" || b.OwnDirection {
+		return errors.New("only a machine has a serial number and a direction")
 	}
 	if err := checkIDs(b.Groups); err != nil {
 		return err

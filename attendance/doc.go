@@ -17,6 +17,7 @@
 //     time is after it.
 //   - decision time (t): the time at which a check-in counts: when it was received, by the
 //     monotonic clock of the receiving node, but at most the replicated clock. See also [Params.OwnTime].
+//   - badge: what a device reads from a person: a card, or the PIN in an attendance machine.
 //   - floor: the decision time below which accepted times may have been trimmed. It never falls.
 //
 // # The rule
@@ -46,7 +47,7 @@
 //
 // # Personal data
 //
-// Names, identifiers, cards, coordinates and texts that people wrote have a part of their own in a stored event,
+// Names, identifiers, badges, coordinates and texts that people wrote have a part of their own in a stored event,
 // and the chain hash covers only a salted hash of it. So they can be deleted, and the history can still
 // be verified ([Erase]). Until its key has expired, an event must keep its data: the hash of the
 // command under the key is computed from it. Events of level 1 have no such part.

@@ -94,9 +94,8 @@ type Detail interface {
 
 // Tap is the detail of every event about a check-in.
 type Tap struct {
-	UserID       uint64 // 0 if the card has no holder
-	ByCard       bool
-	Card         string // with ByCard, unless it was erased or ReviewOf is set
+	UserID       uint64     // 0 if the badge has no holder
+	Badge        Identifier // zero for none; only its kind if it was erased or ReviewOf is set
 	Kind         Kind
 	At           Millis // decision time
 	Day          Day    // local day of At, in the time zone at the decision
@@ -122,7 +121,10 @@ type Tap struct {
 	Note       string // with ReviewOf: the person's note
 }
 
-// WasOffline reports whether the check-in is marked as offline, or a kiosk delivered it over a minute late.
+// ByBadge reports whether a device has read a card or a PIN.
+func (t Tap) ByBadge() bool { return t.Badge.Kind != 0 }
+
+// WasOffline reports whether the check-in is marked as offline, or a device delivered it over a minute late.
 func (t Tap) WasOffline() bool { return t.Offline || t.OwnTime && t.Claim-t.At > 60_000 }
 
 // UserChange is a user after the change.
@@ -165,7 +167,7 @@ type SecretChange struct {
 	Dropped bool // the previous value is invalid, too
 }
 
-// TokenChange is a device token after the change, without its hash.
+// TokenChange is a device token after the change, without its hash and serial number.
 type TokenChange struct {
 	ID      uint64
 	Name    string
@@ -215,8 +217,8 @@ func (e Event) CheckIn() (body CheckIn, ok bool) {
 	if !ok || tap.ReviewOf != 0 {
 		return CheckIn{}, false
 	}
-	body = CheckIn{Card: tap.Card, Kind: tap.Kind, Location: tap.Location, ClientTime: tap.ClientTime, Offline: tap.Offline}
-	if !tap.ByCard {
+	body = CheckIn{Badge: tap.Badge, Kind: tap.Kind, Location: tap.Location, ClientTime: tap.ClientTime, Offline: tap.Offline}
+	if !tap.ByBadge() {
 		body.UserID = tap.UserID
 	}
 	return body, true
@@ -317,7 +319,16 @@ func (t Tap) canon(c codec) Detail {
 	t.Claim, t.ProposedAt = t.At+claim, t.At+proposed
 	t.Location.canon(c)
 	c.fields(&t.ClientTime)
-	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &t.ByCard)
+	byCard, byPIN := t.Badge.Kind == Card, t.Badge.Kind == MachinePIN
+	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN)
+	switch {
+	case byCard && byPIN:
+		c.r.fail("badge has two kinds")
+	case byCard:
+		t.Badge.Kind = Card
+	case byPIN:
+		t.Badge.Kind = MachinePIN
+	}
 	c.fields((*uint8)(&t.Reason), &t.Winner)
 	if t.Winner != 0 {
 		c.fields(&t.Delta, &t.FirstSeenAt, &t.UpdatedAt)
@@ -326,8 +337,8 @@ func (t Tap) canon(c codec) Detail {
 	if t.ReviewOf != 0 {
 		c.fields(&t.ReceivedBy)
 		c.personalFields(&t.Note)
-	} else if t.ByCard {
-		c.personalFields(&t.Card)
+	} else if t.ByBadge() {
+		c.personalFields(&t.Badge.Value)
 	}
 	return t
 }

@@ -325,7 +325,15 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpDeleteFact
+const lastOp = OpDecideLines
+
+func validLines(t *rapid.T) (lines []MachineLine) {
+	for range rapid.IntRange(0, 3).Draw(t, "lines") {
+		pin := rapid.StringMatching(`[!-~]{1,24}`).Draw(t, "pin")
+		lines = append(lines, MachineLine{pin, validMillis(t), Kind(rapid.IntRange(1, 2).Draw(t, "kind"))})
+	}
+	return lines
+}
 
 func validBody(t *rapid.T, op Op) Body {
 	switch op {
@@ -382,6 +390,10 @@ func validBody(t *rapid.T, op Op) Body {
 		return PutFact(validFact(t))
 	case OpDeleteFact:
 		return DeleteFact{Kind: ScheduleFact, ID: validID(t), Seq: anyUint(t), Since: validDay(t)}
+	case OpUpload:
+		return Upload{Lines: validLines(t), Stamp: rapid.StringMatching(`[!-~]{0,32}`).Draw(t, "stamp")}
+	case OpDecideLines:
+		return DecideLines{MachineID: validID(t), Accept: anyBool(t), Lines: validLines(t)}
 	case OpEraseUser:
 		return EraseUser{UserID: validID(t)}
 	case OpListSession:
@@ -431,6 +443,9 @@ func validCommand(t *rapid.T, op Op) Command {
 	c := Command{
 		Principal: Principal{Kind: PrincipalKind(rapid.IntRange(1, 3).Draw(t, "kind"))}, Key: printableText(t, 0, MaxKey),
 		Node: printableText(t, 1, MaxNodeID), Body: validBody(t, op),
+	}
+	if op == OpUpload {
+		c.Principal.Kind = DevicePrincipal
 	}
 	if c.Principal.Kind != SystemPrincipal {
 		c.Principal.ID = validID(t)

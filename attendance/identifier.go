@@ -41,6 +41,9 @@ var identifierNames = map[IdentifierKind]string{
 // SignsIn reports whether users sign in with identifiers of this kind.
 func (k IdentifierKind) SignsIn() bool { return k <= NIP }
 
+// IsBadge reports whether devices check users in by identifiers of this kind.
+func (k IdentifierKind) IsBadge() bool { return k == Card || k == MachinePIN }
+
 // MaxIdentifier is the maximum length of an identifier other than an email address, in bytes.
 const MaxIdentifier = 64
 
@@ -64,19 +67,14 @@ func ParseIdentifier(kind IdentifierKind, text string) (Identifier, error) {
 }
 
 func (id Identifier) check() error {
-	switch field := id.Kind.String(); {
-	case id.Kind == Email:
+	if id.Kind == Email {
 		return CheckEmail(id.Value)
-	case id.Value == "":
-		return invalid.New(field, invalid.Missing)
-	case len(id.Value) > MaxIdentifier:
-		return invalid.New(field, invalid.TooLong, MaxIdentifier)
-	case !printable(id.Value) || strings.Contains(id.Value, " "):
-		return invalid.New(field, invalid.NotWord)
-	case id.Kind == Card && id.Value != cardNumber(id.Value):
-		return invalid.New(field, invalid.NotCard)
 	}
-	return nil
+	err := checkWord(id.Kind.String(), id.Value, MaxIdentifier)
+	if err == nil && id.Kind == Card && id.Value != cardNumber(id.Value) {
+		return invalid.New("card", invalid.NotCard)
+	}
+	return err
 }
 
 // Key returns the form in which the identifier is unique. The kinds that sign in share one namespace, and each

@@ -147,6 +147,17 @@ func (f *Facts) Departures(p Period) (spans [][2]Millis) {
 	return spans
 }
 
+// Direction returns what a gate expects at a time.
+func (f *Facts) Direction(t Millis) Kind {
+	day, _ := f.Zone.Day(t)
+	for _, span := range f.Departures(day.Only().Widen(1)) {
+		if span[0] <= t && t < span[1] {
+			return Out
+		}
+	}
+	return In
+}
+
 // Reach returns the days whose records and claims can matter during a period. They are more if a session is open at
 // midnight.
 func (f *Facts) Reach(p Period) Period {

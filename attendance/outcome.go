@@ -46,7 +46,7 @@ const (
 	FloorFalls      Reason = 16 // Prune only raises the floor
 	TooRecent       Reason = 17 // Prune would delete what the rule still needs
 	NotExported     Reason = 18 // Prune would delete what an export target still needs
-	TooMany         Reason = 19 // limit on the number of targets, secrets, facts or claims
+	TooMany         Reason = 19 // limit on the number of targets, secrets, facts, claims or lines
 	UnknownSeq      Reason = 20 // no such event, or no checkpoint at it
 	GroupNotEmpty   Reason = 21 // more than MaxDeletedMembers: remove the members first
 	IdentifierTaken Reason = 22 // another user has the identifier
@@ -60,8 +60,8 @@ const (
 	UnknownSchedule Reason = 30
 	ScheduleInUse   Reason = 31 // an assignment names it
 	OwnCase         Reason = 32 // users cannot decide about themselves
-	UnknownCard     Reason = 33 // review: the card has no holder
-	OtherGroup      Reason = 34 // review: the holder of the card is outside the groups of the device
+	UnknownCard     Reason = 33 // review: the badge has no holder
+	OtherGroup      Reason = 34 // review: the holder of the badge is outside the groups of the device
 )
 
 // String returns the name used in the API.

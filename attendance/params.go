@@ -162,10 +162,10 @@ func (z Zone) Start(d Day) Millis { return z.At(d, 0) }
 func (z Zone) Bounds(p Period) (from, until Millis) { return z.Start(p.Since), z.Start(p.Until) }
 
 // At returns the time at which the wall clock shows a minute of a local day.
-func (z Zone) At(d Day, m Minute) Millis {
-	local := Millis(d)*DayMillis + Millis(m)*60_000
-	return local - z.Offset(local-z.Offset(local))
-}
+func (z Zone) At(d Day, m Minute) Millis { return z.Instant(Millis(d)*DayMillis + Millis(m)*60_000) }
+
+// Instant returns the time at which the wall clock shows a date and a time, which are read as UTC.
+func (z Zone) Instant(wall Millis) Millis { return wall - z.Offset(wall-z.Offset(wall)) }
 
 func (z Zone) validate() error {
 	if z.Name == "" || len(z.Name) > maxZoneName || !printable(z.Name) {

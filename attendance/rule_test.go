@@ -204,9 +204,10 @@ func inverse[T ~uint8](t *testing.T, what string, first, last T, word func(T) st
 	}
 }
 
-// Only maintenance operations of the cluster leave no event.
+// Only maintenance operations of the cluster and the steps of a bundle leave no event.
 func TestQuietOperations(t *testing.T) {
 	quiet := map[Op]bool{OpVerify: true, OpPrune: true, OpSetLevel: true, OpExportMark: true, OpBeginDay: true, OpListSession: true}
+	quiet[OpUpload], quiet[OpDecideLines] = true, true
 	for op := OpCheckIn; op <= lastOp; op++ {
 		if op.Quiet() != quiet[op] {
 			t.Errorf("%s: quiet %v", op, op.Quiet())

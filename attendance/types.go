@@ -190,6 +190,7 @@ const (
 	CheckInScope TokenScope = 0 // checks people in
 	DisplayScope TokenScope = 1 // shows counts on a wall
 	KioskScope   TokenScope = 2 // checks cards in, and shows the result
+	MachineScope TokenScope = 3 // uploads the lines of an attendance machine
 )
 
 // String returns the name used in the API.
@@ -198,10 +199,12 @@ func (s TokenScope) String() string { return nameOf(scopeNames, s) }
 // ParseTokenScope is the inverse of String.
 func ParseTokenScope(s string) (TokenScope, bool) { return parseName(scopeNames, s) }
 
-var scopeNames = map[TokenScope]string{CheckInScope: "checkin", DisplayScope: "display", KioskScope: "kiosk"}
+var scopeNames = map[TokenScope]string{
+	CheckInScope: "checkin", DisplayScope: "display", KioskScope: "kiosk", MachineScope: "machine",
+}
 
 // NeedsPairing reports whether the device is a browser, which gets its secret for a short code.
-func (s TokenScope) NeedsPairing() bool { return s != CheckInScope }
+func (s TokenScope) NeedsPairing() bool { return s == DisplayScope || s == KioskScope }
 
 // PairingTime is how long a pairing code is valid.
 const PairingTime Millis = 10 * 60_000
@@ -219,6 +222,11 @@ type Token struct {
 	Revoked   bool
 	CreatedAt Millis
 	UpdatedAt Millis
+
+	// Of a machine.
+	Serial       string // takes the place of the secret; see [MachineHash]
+	OwnDirection bool   // its in and out buttons count, instead of the schedule
+	Salt         Salt   // of the keys of its lines
 }
 
 // CanPair reports whether the pairing code is valid at a time of the replicated clock. Setting that

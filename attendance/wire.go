@@ -225,11 +225,11 @@ func fromWire(w *pb.Command) (Command, error) {
 // decoders has one function for each operation.
 var decoders = map[Op]func([]byte) (Body, error){
 	OpCheckIn: decoder(func(m *pb.CheckIn) (Body, error) {
-		if m.Type > 255 || m.LocationError > 255 {
+		if m.Type > 255 || m.LocationError > 255 || m.Card != "" && m.Pin != "" {
 			return nil, errRange
 		}
 		return CheckIn{
-			UserID: m.UserId, Card: m.Card, Kind: Kind(m.Type),
+			UserID: m.UserId, Badge: badgeOf(m), Kind: Kind(m.Type),
 			Location: Location{
 				Known: m.HasLocation, LatE7: m.LatitudeE7, LonE7: m.LongitudeE7,
 				AccuracyCM: m.AccuracyCm, Error: LocationError(m.LocationError),
@@ -304,7 +304,10 @@ var decoders = map[Op]func([]byte) (Body, error){
 		if m.Scope > 255 {
 			return nil, errRange
 		}
-		return PutToken{TokenID: m.TokenId, Name: m.Name, Hash: m.Hash, Groups: m.GroupIds, Scope: TokenScope(m.Scope)}, nil
+		return PutToken{
+			TokenID: m.TokenId, Name: m.Name, Hash: m.Hash, Groups: m.GroupIds, Scope: TokenScope(m.Scope),
+			Serial: m.Serial, OwnDirection: m.OwnDirection,
+		}, nil
 	}),
 	OpRevokeToken: decoder(func(m *pb.RevokeToken) (Body, error) { return RevokeToken{TokenID: m.TokenId}, nil }),
 	OpAudit: decoder(func(m *pb.Audit) (Body, error) {
@@ -332,6 +335,37 @@ var decoders = map[Op]func([]byte) (Body, error){
 		}
 		return DeleteFact{Kind: FactKind(m.Kind), ID: m.Id, Seq: m.Seq, Since: Day(m.Since)}, nil
 	}),
+	OpUpload: decoder(func(m *pb.Upload) (Body, error) {
+		lines, err := linesOf(m.Lines)
+		return Upload{Lines: lines, Stamp: m.Stamp}, err
+	}),
+	OpDecideLines: decoder(func(m *pb.DecideLines) (Body, error) {
+		lines, err := linesOf(m.Lines)
+		return DecideLines{MachineID: m.MachineId, Accept: m.Accept, Lines: lines}, err
+	}),
+}
+
+func badgeOf(m *pb.CheckIn) Identifier {
+	switch {
+	case m.Card != "":
+		return Identifier{Card, m.Card}
+	case m.Pin != "":
+		return Identifier{MachinePIN, m.Pin}
+	}
+	return Identifier{}
+}
+
+func linesOf(all []*pb.Line) (lines []MachineLine, err error) {
+	for _, m := range all {
+		switch {
+		case m.Type > 255:
+			return nil, errRange
+		case len(m.ProtoReflect().GetUnknown()) > 0:
+			return nil, errUnknownFields
+		}
+		lines = append(lines, MachineLine{PIN: m.Pin, Wall: Millis(m.WallMs), Kind: Kind(m.Type)})
+	}
+	return lines, nil
 }
 
 func sessionOf(m *pb.Session) Session {
@@ -364,12 +398,18 @@ func decoder[M any, P interface {
 }
 
 func (b CheckIn) wire() message {
-	return &pb.CheckIn{
+	m := &pb.CheckIn{
 		UserId: b.UserID, Type: uint32(b.Kind), HasLocation: b.Location.Known, LatitudeE7: b.Location.LatE7,
 		LongitudeE7: b.Location.LonE7, AccuracyCm: b.Location.AccuracyCM, LocationError: uint32(b.Location.Error),
 		ClientTimeMs: int64(b.ClientTime), Offline: b.Offline, ClaimTrusted: b.ClaimTrusted, AgeMs: int64(b.Age),
-		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded, Card: b.Card,
+		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded,
 	}
+	if b.Badge.Kind == MachinePIN {
+		m.Pin = b.Badge.Value
+	} else {
+		m.Card = b.Badge.Value
+	}
+	return m
 }
 
 func (b PutUser) wire() message {
@@ -435,7 +475,10 @@ func (b Prune) wire() message {
 func (b Verify) wire() message { return &pb.Verify{Seq: b.Seq, Hash: b.Hash[:]} }
 
 func (b PutToken) wire() message {
-	return &pb.PutToken{TokenId: b.TokenID, Name: b.Name, Hash: b.Hash, GroupIds: b.Groups, Scope: uint32(b.Scope)}
+	return &pb.PutToken{
+		TokenId: b.TokenID, Name: b.Name, Hash: b.Hash, GroupIds: b.Groups, Scope: uint32(b.Scope),
+		Serial: b.Serial, OwnDirection: b.OwnDirection,
+	}
 }
 
 func (b RevokeToken) wire() message { return &pb.RevokeToken{TokenId: b.TokenID} }
@@ -469,4 +512,17 @@ func (b PutFact) wire() message { return &pb.PutFact{Fact: Fact(b).Encode()} }
 
 func (b DeleteFact) wire() message {
 	return &pb.DeleteFact{Kind: uint32(b.Kind), Id: b.ID, Seq: b.Seq, Since: int32(b.Since)}
+}
+
+func (b Upload) wire() message { return &pb.Upload{Lines: wireLines(b.Lines), Stamp: b.Stamp} }
+
+func (b DecideLines) wire() message {
+	return &pb.DecideLines{MachineId: b.MachineID, Accept: b.Accept, Lines: wireLines(b.Lines)}
+}
+
+func wireLines(lines []MachineLine) (all []*pb.Line) {
+	for _, l := range lines {
+		all = append(all, &pb.Line{Pin: l.PIN, WallMs: int64(l.Wall), Type: uint32(l.Kind)})
+	}
+	return all
 }

@@ -22,7 +22,11 @@ func entryOf(commands ...Command) Entry {
 }
 
 func commandOf(b Body) Command {
-	return Command{Principal: Principal{Kind: UserPrincipal, ID: 1}, Key: "key-1", Node: "n1", Body: b}
+	c := Command{Principal: Principal{Kind: UserPrincipal, ID: 1}, Key: "key-1", Node: "n1", Body: b}
+	if _, ok := b.(Upload); ok {
+		c.Principal.Kind = DevicePrincipal
+	}
+	return c
 }
 
 // Every operation is decoded as it was proposed.
@@ -81,8 +85,13 @@ func TestCheck(t *testing.T) {
 	with := func(f func(*Command)) Command { c := commandOf(DeleteGroup{GroupID: 1}); f(&c); return c }
 	checkIn := func(f func(*CheckIn)) Command { b := CheckIn{UserID: 1, Kind: In}; f(&b); return commandOf(b) }
 	card := func(f func(*CheckIn)) Command {
-		c := checkIn(func(b *CheckIn) { b.UserID, b.Card = 0, "0000000007"; f(b) })
+		c := checkIn(func(b *CheckIn) { b.UserID, b.Badge = 0, Identifier{Card, "0000000007"}; f(b) })
 		c.Principal = Principal{Kind: DevicePrincipal, ID: 1}
+		return c
+	}
+	pin := func(key string) Command {
+		c := card(func(b *CheckIn) { b.Badge = Identifier{MachinePIN, "7"} })
+		c.Key = key
 		return c
 	}
 	user := func(f func(*PutUser)) Command {
@@ -209,14 +218,24 @@ func TestCheck(t *testing.T) {
 		{"token", token(func(*PutToken) {}), true},
 		{"new token without a hash", token(func(b *PutToken) { b.Hash = nil }), false},
 		{"old token without a hash", token(func(b *PutToken) { b.TokenID, b.Hash = 1, nil }), true},
-		{"unknown scope", token(func(b *PutToken) { b.Scope = KioskScope + 1 }), false},
+		{"unknown scope", token(func(b *PutToken) { b.Scope = MachineScope + 1 }), false},
 
 		{"card", card(func(*CheckIn) {}), true},
 		{"card at its own time", card(func(b *CheckIn) { b.ClaimTrusted, b.ClientTime = true, 1 }), true},
 		{"trusted card without a time", card(func(b *CheckIn) { b.ClaimTrusted = true }), false},
 		{"card and user", card(func(b *CheckIn) { b.UserID = 1 }), false},
-		{"card in another form", card(func(b *CheckIn) { b.Card = "7" }), false},
-		{"card from a user", checkIn(func(b *CheckIn) { b.UserID, b.Card = 0, "0000000007" }), false},
+		{"card in another form", card(func(b *CheckIn) { b.Badge.Value = "7" }), false},
+		{"PIN with a key", pin("k"), true},
+		{"PIN without a key", pin(""), false},
+		{"badge of another kind", card(func(b *CheckIn) { b.Badge.Kind = NIS }), false},
+		{"badge without a kind", checkIn(func(b *CheckIn) { b.Badge.Value = "7" }), false},
+		{"machine", token(func(b *PutToken) { b.Scope, b.Serial = MachineScope, "A1" }), true},
+		{"machine without a serial number", token(func(b *PutToken) { b.Scope = MachineScope }), false},
+		{"serial number of another device", token(func(b *PutToken) { b.Serial = "A1" }), false},
+		{"upload from a user", with(func(c *Command) { c.Body = Upload{} }), false},
+		{"line to accept without a type", commandOf(DecideLines{MachineID: 1, Accept: true, Lines: []MachineLine{{PIN: "7"}}}), false},
+		{"line before 1970", commandOf(DecideLines{MachineID: 1, Lines: []MachineLine{{PIN: "7", Wall: -1}}}), false},
+		{"card from a user", checkIn(func(b *CheckIn) { b.UserID, b.Badge = 0, Identifier{Card, "0000000007"} }), false},
 		{"short hash", token(func(b *PutToken) { b.TokenID, b.Hash = 1, make([]byte, 31) }), false},
 		{"long hash", token(func(b *PutToken) { b.Hash = make([]byte, 33) }), false},
 		{"token without a name", token(func(b *PutToken) { b.Name = "" }), false},

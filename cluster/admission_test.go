@@ -27,10 +27,10 @@ func TestInvalidAdmissionIsRefused(t *testing.T) {
 		refusal bool
 		want    string
 	}{
-		"a voter without its log": {n.self, application{addr: "127.0.0.1:1", level: 9}, true, "lost its log"},
+		"a voter without its log": {n.self, application{addr: "127.0.0.1:1", level: attendance.Level}, true, "lost its log"},
 		"an old program":          {"n2-0000000000000002", application{addr: "127.0.0.1:1", level: 0}, true, "install a newer one"},
-		"a closed port":           {"n2-0000000000000002", application{addr: "127.0.0.1:1", level: 9}, false, "cannot reach it at 127.0.0.1:1"},
-		"another server's port":   {"n2-0000000000000002", application{addr: n.listener.Addr().String(), level: 9}, false, "cannot reach it"},
+		"a closed port":           {"n2-0000000000000002", application{addr: "127.0.0.1:1", level: attendance.Level}, false, "cannot reach it at 127.0.0.1:1"},
+		"another server's port":   {"n2-0000000000000002", application{addr: n.listener.Addr().String(), level: attendance.Level}, false, "cannot reach it"},
 	} {
 		err := n.change(g.ctx(), func(now configuration) error { return n.admitServer(g.ctx(), now, c.id, c.a) })
 		var no *refusal

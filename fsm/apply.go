@@ -19,9 +19,9 @@ type Entry struct {
 // may delete two rows for each, so that deletion is faster than insertion.
 const minBudget = 64
 
-// rowsPerCommand is how many collected rows are written for each command of an entry. It must be more
-// than a command adds on average, which is at most one.
-const rowsPerCommand = 2
+// rowsPerEvent is how many collected rows are written for each event of an entry. It must be more
+// than an event adds, which is at most one.
+const rowsPerEvent = 2
 
 // applyEntry applies one entry in the transaction, as described in the package documentation.
 func (m *Machine) applyEntry(tx *store.Tx, e Entry, content attendance.Entry) ([]attendance.Outcome, error) {
@@ -56,8 +56,8 @@ func (m *Machine) applyEntry(tx *store.Tx, e Entry, content attendance.Entry) ([
 			return nil, fmt.Errorf("entry %d, retention: %w", e.Index, err)
 		}
 	}
-	if tx.Meta().Seq > before.Seq {
-		if err := errors.Join(tx.Checkpoint(), tx.WriteRows(rowsPerCommand*len(outcomes))); err != nil {
+	if events := int(tx.Meta().Seq - before.Seq); events > 0 {
+		if err := errors.Join(tx.Checkpoint(), tx.WriteRows(rowsPerEvent*events)); err != nil {
 			return nil, fmt.Errorf("entry %d, checkpoint: %w", e.Index, err)
 		}
 	}
@@ -144,7 +144,14 @@ func (a *applier) apply() (attendance.Outcome, error) {
 func (a *applier) handle() (attendance.Outcome, error) {
 	switch body := a.Body.(type) {
 	case attendance.CheckIn:
+		if body.Badge.Kind == attendance.MachinePIN {
+			return a.checkInLine(body)
+		}
 		return a.checkIn(body)
+	case attendance.Upload:
+		return a.quiet(a.upload(body))
+	case attendance.DecideLines:
+		return a.quiet(a.decideLines(body))
 	case attendance.Resolve:
 		return a.resolve(body)
 	case attendance.PutUser:

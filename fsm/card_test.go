@@ -31,10 +31,7 @@ func newGate(t *testing.T) *client {
 // readCard sends the arrival of a card from a device.
 func (c *client) readCard(device uint64, key, card string) attendance.Outcome {
 	c.t.Helper()
-	return c.send(attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.DevicePrincipal, ID: device}, Key: key, Node: "n1",
-		Body: attendance.CheckIn{Card: card, Kind: attendance.In},
-	})
+	return c.fromDevice(device, key, attendance.CheckIn{Badge: attendance.Identifier{Kind: attendance.Card, Value: card}, Kind: attendance.In})
 }
 
 // arrivals returns the times of a user's records, ascending.
@@ -58,7 +55,7 @@ func (c *client) wantUnknown(at attendance.Millis, n int) {
 	view(c.t, c.Machine, func(r *store.ReadTx) {
 		day, _ := r.Params().Zone.Day(at)
 		listed := 0
-		for range r.UnknownCards(day, "") {
+		for range r.UnknownBadges(day, attendance.Identifier{}) {
 			listed++
 		}
 		if open := len(r.Open(0, 99)); open != n || listed != n {
@@ -170,7 +167,7 @@ func TestCardOutsideTheGroupsOfTheDeviceIsAReviewOfItsHolder(t *testing.T) {
 
 func TestLinkingDecidesABoundedNumberOfCheckIns(t *testing.T) {
 	c := newGate(t)
-	for range maxPerCard + 2 {
+	for range maxPerCommand + 2 {
 		c.readCard(1, "", aCard)
 	}
 	c.done(identify(2, attendance.Card, aCard))

@@ -8,7 +8,7 @@ import (
 )
 
 // checkIn applies the rule to a check-in. The order of the checks is part of the API: key (done by
-// apply), clock_suspect, too_old, card, user, claim, neighbours.
+// apply), clock_suspect, too_old, badge, user, claim, neighbours.
 func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	tap, err := a.newTap(b)
 	if err != nil {
@@ -19,7 +19,7 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	}
 	u, known, err := a.user(tap.UserID)
 	served := false
-	if err == nil && tap.ByCard {
+	if err == nil && tap.ByBadge() {
 		served, err = a.serves(a.Principal.ID, u.ID)
 	}
 	switch {
@@ -29,7 +29,7 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 		tap.Reason = attendance.UnknownUser
 	case !u.Active:
 		tap.Reason = attendance.InactiveUser
-	case tap.ByCard && !served:
+	case tap.ByBadge() && !served:
 		tap.Reason = attendance.OtherGroup
 		return a.decide(attendance.TapReview, tap)
 	case tap.OwnTime && !tap.ClaimTrusted:
@@ -76,7 +76,7 @@ func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 	return attendance.Tap{
 		UserID: user, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
 		Location: b.Location, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
-		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason, ByCard: b.Card != "", Card: b.Card,
+		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason, Badge: b.Badge,
 	}, err
 }
 
@@ -125,7 +125,7 @@ func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 	case attendance.OfflineClaim:
 		return a.OpenClaim(e.Seq, tap)
 	case attendance.UnknownCard:
-		return a.OpenCard(e.Seq, tap)
+		return a.OpenBadge(e.Seq, tap)
 	}
 	if e.Type.MakesRecord() {
 		if err := a.PutRecord(e); err != nil {
@@ -149,8 +149,8 @@ func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
 	switch {
 	case tap.ReviewOf == 0:
 		return nil
-	case tap.ByCard: // never a claim
-		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistCard(tap.ReviewOf))
+	case tap.ByBadge(): // never a claim
+		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistBadge(tap.ReviewOf))
 	}
 	return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistClaim(tap.ReviewOf, tap))
 }
@@ -185,8 +185,8 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 	if !ok {
 		return a.refuse(attendance.UnknownReview, b.Seq)
 	}
-	card := tap.Card
-	tap.Card = ""
+	badge := tap.Badge
+	tap.Badge.Value = ""
 	tap.ReviewOf, tap.Note = b.Seq, b.Note
 	tap.ReceivedBy = e.ReceivedBy()
 	tap.Reason = attendance.NoReason
@@ -196,15 +196,15 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 	case tap.Winner != 0:
 		return a.resolveClaim(b, tap, tap.Winner)
 	}
-	if tap.UserID == 0 { // the card may have a holder by now
-		if tap.UserID, err = a.CardHolder(card); err != nil {
+	if tap.UserID == 0 { // the badge may have a holder by now
+		if tap.UserID, err = a.HolderID(badge); err != nil {
 			return attendance.Outcome{}, err
 		}
 	}
 	if !b.Accept {
 		return a.decide(attendance.ReviewRejected, tap)
 	}
-	if (tap.OwnTime || tap.ByCard) && a.sentBy(tap.UserID) {
+	if (tap.OwnTime || tap.ByBadge()) && a.sentBy(tap.UserID) {
 		return a.refuse(attendance.OwnCase, b.Seq)
 	}
 	// An unknown user cannot have a record. A user who is inactive now may have been active then.

@@ -47,14 +47,22 @@
 //   - An offline check-in of a device is decided at its own time. That of a user is a claim: an open review that
 //     takes no part in the rule until a person accepts it.
 //
-// # Cards
+// # Badges
 //
-//   - A card belongs to the user who has it when the check-in is decided. Outside the groups of the device, the
+//   - A badge belongs to the user who has it when the check-in is decided. Outside the groups of the device, the
 //     check-in is a review.
-//   - The check-in of an unknown card is an open review without a user. It keeps its time.
-//   - A command that sets the card of a user also accepts that day's reviews of the card, under the rule. Their events
+//   - The check-in of an unknown badge is an open review without a user. It keeps its time.
+//   - A command that sets the badge of a user also accepts that day's reviews of the badge, under the rule. Their events
 //     follow the command's own, and have no idempotency key. Those of other days wait for a person.
-//   - Users cannot gain a record by setting their own card.
+//   - Users cannot gain a record by setting their own badge.
+//
+// # Machines
+//
+//   - A line of a machine is decided at most once: as a check-in under its key, or by a person from the bundle. It is
+//     remembered until its school year is deleted.
+//   - A line leaves the bundle only with a decision, or when the holder of its PIN is erased.
+//   - Lines that a person accepts are subject to the rule. Their events have no idempotency key.
+//   - Users cannot accept their own lines.
 //
 // # Retention and erasure
 //
@@ -65,7 +73,7 @@
 //   - Erasure keeps the chain hash, all counters, and the decision under every key.
 //   - A school year is deleted only if it was due on two days that are at least a week apart.
 //   - Every check-in is decided before it is deleted: an open review is rejected first, with an event. A claim or
-//     an unknown card is deleted like a record.
+//     an unknown badge is deleted like a record.
 //
 // # What stops the process
 //

@@ -94,12 +94,12 @@ func (m *Machine) Apply(entries []Entry) ([][]attendance.Outcome, error) {
 	})
 }
 
-// onlyCheckIns reports whether entries change nothing but check-ins. Everything else is committed
+// onlyCheckIns reports whether entries change nothing but check-ins and uploads. Everything else is committed
 // at once: nobody keeps a right that was taken, and who changes something sees it.
 func onlyCheckIns(entries []attendance.Entry) bool {
 	for _, e := range entries {
 		for _, c := range e.Commands {
-			if _, ok := c.Body.(attendance.CheckIn); !ok {
+			if op := c.Body.Op(); op != attendance.OpCheckIn && op != attendance.OpUpload {
 				return false
 			}
 		}

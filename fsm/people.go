@@ -81,8 +81,8 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 		return attendance.Outcome{}, err
 	}
 	out, err := a.decide(typ, attendance.UserChange{User: u})
-	if err == nil && u.Card != old.Card {
-		err = a.acceptCard(u)
+	if err == nil {
+		err = a.acceptBadges(u, old)
 	}
 	return out, err
 }
@@ -316,6 +316,9 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 	token := b.NewToken(now)
 	if b.TokenID == 0 {
 		token.SetBack = a.Meta().SetBack
+		if b.Scope == attendance.MachineScope {
+			token.Salt = a.salt.Of(0) // no event has this number
+		}
 		typ = attendance.TokenCreated
 	} else {
 		t, ok, err := found(a.Token(b.TokenID))
@@ -339,14 +342,17 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 	}
 	if len(b.Hash) > 0 {
 		token.Hash = [32]byte(b.Hash)
-		if holder, taken, err := found(a.TokenByHash(token.Hash)); err != nil {
+		switch holder, taken, err := found(a.TokenByHash(token.Hash)); {
+		case err != nil:
 			return attendance.Outcome{}, err
-		} else if taken && holder.ID != b.TokenID {
+		case holder.Revoked && token.ID == 0 && token.Serial != "" && token.Serial == holder.Serial:
+			token.ID, token.Salt = holder.ID, holder.Salt // the machine keeps its stamp and its lines
+		case taken && holder.ID != b.TokenID:
 			return a.refuse(attendance.TokenTaken, b.TokenID)
 		}
 	}
 	token.Name, token.Groups, token.UpdatedAt = b.Name, b.Groups, now
-	if b.TokenID == 0 {
+	if token.ID == 0 {
 		a.SetMeta(func(m *store.Meta) {
 			token.ID = m.NextToken
 			m.NextToken++

@@ -27,7 +27,7 @@ func (a *applier) eraseUser(b attendance.EraseUser) (attendance.Outcome, error) 
 		return a.refuse(attendance.ActiveUser, b.UserID)
 	}
 	u := old.Erase(a.Meta().Clock)
-	if err := errors.Join(a.saveUser(u, old), a.EraseUser(u.ID)); err != nil {
+	if err := errors.Join(a.saveUser(u, old), a.EraseUser(u.ID), a.discardLinesOf(old)); err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decide(attendance.UserErased, attendance.UserChange{User: u})
@@ -49,6 +49,9 @@ func (a *applier) pruneDaily() error {
 		return nil // there may be more
 	}
 	if n, err := a.DropFacts(dropPerStep); err != nil || n > 0 {
+		return err
+	}
+	if n, err := a.DropLines(dropPerStep); err != nil || n > 0 {
 		return err
 	}
 	r := a.Retention()
@@ -114,12 +117,12 @@ func (a *applier) rejectOldReviews() error {
 		if cmp.Or(tap.Winner, seq) > m.PruneThrough || tap.At-tap.Delta >= m.Floor {
 			continue
 		}
-		// Most claims and many unknown cards stay open, and an event would keep their time for more years.
+		// Most claims and many unknown badges stay open, and an event would keep their time for more years.
 		switch tap.Reason {
 		case attendance.OfflineClaim:
 			err = a.DropClaim(seq, tap)
 		case attendance.UnknownCard:
-			err = a.DropCard(seq)
+			err = a.DropBadge(seq)
 		default:
 			_, err = reviewer.resolve(attendance.Resolve{Seq: seq, Note: "older than the retention"})
 		}

@@ -257,6 +257,11 @@ var probes = map[string]probe{
 	"GET /desk/cards/{id}":     {path: "/desk/cards/1", want: []int{http.StatusNotFound}},
 	"POST /desk/cards/{id}":    {path: "/desk/cards/1", body: "user_id=3", media: formMedia, want: []int{http.StatusNotFound}},
 
+	"POST /admin/machines":              button("", "name=Lobi&serial=A1"),
+	"GET /admin/machines/{id}":          {path: "/admin/machines/1", want: []int{http.StatusNotFound}},
+	"POST /admin/machines/{id}":         {path: "/admin/machines/1", body: "decision=accept", media: formMedia, want: []int{http.StatusNotFound}},
+	"POST /api/v1/machines/{id}/bundle": {path: "/api/v1/machines/1/bundle", body: `{"decision":"accept"}`, want: []int{http.StatusNotFound}},
+
 	"GET /records":                     {shows: `datetime="{at}"`},
 	"GET /reviews":                     {shows: `datetime="{at}"`},
 	"POST /reviews/{seq}":              {path: "/reviews/{record}", body: "key=" + key1 + "&decision=reject&note=no", media: formMedia, want: []int{http.StatusSeeOther}},

@@ -18,6 +18,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
+	"hadir/httpapi/machine"
 	"hadir/httpapi/metrics"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/pages"
@@ -38,6 +39,7 @@ type Node interface {
 	auth.Node
 	operator.Members
 	rest.Nodes
+	machine.Peers
 }
 
 // Config is what the API needs. Fields without "optional" are required.
@@ -122,6 +124,7 @@ type API struct {
 	pages  *pages.Site
 	origin *http.CrossOriginProtection
 	router *mux.Router
+	iclock *mux.Router // of the listener for machines
 	// trace receives each request at its end. The tests compare it with the description of
 	// the API.
 	trace func(*auth.Request)
@@ -147,6 +150,7 @@ func New(c Config) (*API, error) {
 	users := &people.People{Cluster: node, Hash: a.auth.Hash}
 	importer := &roster.Importer{Cluster: node, Jobs: c.Jobs, Hash: a.auth.Hash, Log: c.Log}
 	desk := &records.Desk{Queue: c.Queue, Count: c.Metrics.CheckedIn}
+	machines := machine.New(machine.Config{Cluster: node, Auth: a.auth, Desk: desk, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
 	day := &records.Day{Cluster: node}
 	a.live, err = live.New(live.Config{
 		Cluster: node, Auth: a.auth, Log: c.Log, Metrics: c.Metrics, Watcher: c.Watcher, Queue: c.Queue, Backlog: c.Backlog, Exports: c.Exports,
@@ -162,17 +166,18 @@ func New(c Config) (*API, error) {
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
-		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language,
+		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: machines,
 	})
 	a.pages, err = pages.New(pages.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Operator: acts,
-		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer,
+		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: machines,
 	})
 	if err != nil {
 		a.Close(context.Background())
 		return nil, err
 	}
 	a.router = newRouter(a.Routes())
+	a.iclock = newRouter(machines.Routes())
 	return a, nil
 }
 
@@ -192,7 +197,7 @@ func (a *API) Close(ctx context.Context) {
 // QueueChanged reports a changed entry of this node's queue to the stream. It does not block.
 func (a *API) QueueChanged(e store.OutboxEntry) { a.live.QueueChanged(e) }
 
-// RunJob implements jobs.Runner for reports and imports.
+// RunJob implements jobs.Runner for reports, imports and bundles.
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	return a.rest.RunJob(ctx, id, t)
 }

@@ -7,6 +7,8 @@
 //	  rest     JSON handlers
 //	    live   what the stream sends: cluster, presence, numbers, progress
 //	    roster imports of people from files
+//	    machine
+//	           attendance machines, on a listener of their own
 //	    people, records, facts, recap, operator
 //	           what callers read and change, without HTTP
 //	      auth callers, their rights, sessions

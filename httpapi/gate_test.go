@@ -59,7 +59,7 @@ func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
 	}
 	s.setClock(monday, "07:20")
 	desk := s.page(teacherID, "/desk")
-	wantParts(t, wordsOf(desk), "Unknown cards 1 Card …7489 06:55 · Gerbang Link")
+	wantParts(t, wordsOf(desk), "Unknown cards and PINs 1 Card …7489 06:55 · Gerbang Link")
 	wantAbsent(t, desk+s.page(adminID, "/reviews")+string(s.must(adminID, "GET /logs", "").body), aniCard)
 	link := regexp.MustCompile(`/desk/cards/\d+`).FindString(desk)
 
@@ -85,7 +85,7 @@ func TestCardLinkedOnALaterDayWaitsForAPerson(t *testing.T) {
 	s.setClock(tuesday, "07:00")
 	s.want(s.get(adminID, fmt.Sprint("/desk/cards/", r.doc["seq"])), http.StatusNotFound, "")
 	s.giveCard(aniID, aniCard)
-	wantParts(t, s.page(adminID, "/reviews"), "Ani", "the card was not enrolled")
+	wantParts(t, s.page(adminID, "/reviews"), "Ani", "the card or PIN was not enrolled")
 	s.must(adminID, fmt.Sprint("POST /reviews/", r.doc["seq"]), `{"decision":"accept"}`)
 	if got := s.letters("user_id=3&date=" + monday); got != "present" {
 		t.Errorf("letter %q", got)

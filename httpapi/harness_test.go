@@ -128,6 +128,13 @@ func (n *fakeNode) Read(ctx context.Context, how cluster.Read, f func(*store.Rea
 	return fresh, n.machine.State().View(f)
 }
 
+// Ask implements machine.Peers: the other nodes have no answers.
+func (n *fakeNode) Ask(context.Context, string, string, []byte) ([]byte, error) {
+	return nil, cluster.ErrUnknownServer
+}
+
+func (n *fakeNode) Answer(string, cluster.Answerer) {}
+
 func (n *fakeNode) Principals() *store.Principals { return n.machine.State().Principals() }
 
 func (n *fakeNode) Status() cluster.Status {

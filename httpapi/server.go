@@ -70,12 +70,20 @@ func newRouter(table []auth.Route) *mux.Router {
 var errNoRoute = web.NotFound("There is nothing at this address.")
 
 // ServeHTTP implements http.Handler.
-func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) { a.serve(a.router, w, r) }
+
+// ServeMachine is the http.HandlerFunc of the listener for attendance machines. It shares no route with ServeHTTP.
+func (a *API) ServeMachine(w http.ResponseWriter, r *http.Request) {
+	r.Header.Del("Accept") // errors are never pages
+	a.serve(a.iclock, w, r)
+}
+
+func (a *API) serve(router *mux.Router, w http.ResponseWriter, r *http.Request) {
 	req := &auth.Request{}
 	applied := a.Node.Applied() // all reads of this request see at least this much
 	req.Request = a.web.NewRequest(w, r, func(status int) error { return beforeResponse(req, status, applied) })
 	defer a.finish(req)
-	if err := a.handle(req); err != nil {
+	if err := a.handle(router, req); err != nil {
 		a.fail(req, err)
 	}
 }
@@ -103,9 +111,9 @@ func beforeResponse(r *auth.Request, status int, applied uint64) error {
 }
 
 // handle finds the route of a request, admits the caller and calls the handler.
-func (a *API) handle(r *auth.Request) error {
+func (a *API) handle(router *mux.Router, r *auth.Request) error {
 	var match mux.RouteMatch
-	if !a.router.Match(r.HTTP, &match) || match.MatchErr != nil {
+	if !router.Match(r.HTTP, &match) || match.MatchErr != nil {
 		return errNoRoute
 	}
 	m, ok := match.Handler.(methods)

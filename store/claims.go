@@ -29,7 +29,7 @@ func (r *ReadTx) Claims(user uint64, from, until attendance.Millis) (all []atten
 	return all, nil
 }
 
-// OpenSince yields the events after a seq that wait for a review, by seq. It omits the claims and the unknown cards
+// OpenSince yields the events after a seq that wait for a review, by seq. It omits the claims and the unknown badges
 // of days before oldest.
 func (r *ReadTx) OpenSince(after uint64, oldest attendance.Day) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {

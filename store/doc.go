@@ -13,7 +13,7 @@
 //	keys         day of decision, principal, key → command hash, time of decision, seq: idempotency of commands that are no check-ins
 //	overlay      seq → first_seen_at, updated_at of records that changed
 //	trail        record, seq → (empty): later events about a record
-//	open         seq → day of a claim or an unknown card, else empty: events that wait for a review
+//	open         seq → day of a claim or an unknown badge, else empty: events that wait for a review
 //	resolved     seq → seq of the event that resolved the review
 //	stats        day, class, … → count
 //	emails       key of an identifier of any kind → user
@@ -23,7 +23,10 @@
 //	sessions     user, id → a session that is listed, or was ended before it expires
 //	facts        subject or group, end, kind, id → fact; bucket fact_ids has the keys by id
 //	claims       user, claimed time, seq → type, time of delivery: the claims among the open reviews
-//	cards        local day, card, seq → (empty): the unknown cards among the open reviews
+//	cards        local day, badge, seq → (empty): the unknown badges among the open reviews
+//	machines     token → stamp, size of the bundle
+//	bundles      token, key of a line → a line that waits for a person
+//	lines        key of a line → 1: the lines of machines that were decided
 //	inactive     user → days of deactivation, as of the user's last change
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //

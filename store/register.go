@@ -55,7 +55,24 @@ func (g *Register) Read(user uint64) (attendance.User, attendance.Facts, error) 
 	return u, f, err
 }
 
-func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
+// ScheduleOf returns the facts that the sessions of a user in a period depend on; for user 0, those of the site.
+func (r *ReadTx) ScheduleOf(user uint64, p attendance.Period) (attendance.Facts, error) {
+	g, err := r.Register(p)
+	if err != nil {
+		return attendance.Facts{}, err
+	}
+	if user == 0 {
+		return g.site, nil
+	}
+	u, err := r.User(user)
+	if err != nil {
+		return attendance.Facts{}, err
+	}
+	return g.entered(u)
+}
+
+// entered returns the memberships of a user, and what people have entered for the user.
+func (g *Register) entered(u attendance.User) (f attendance.Facts, err error) {
 	f = g.site
 	if f.Groups, err = g.judgedDays(u); err != nil {
 		return f, err
@@ -70,6 +87,13 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 		}
 	}
 	slices.SortFunc(f.Entered, bySeq)
+	return f, nil
+}
+
+func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
+	if f, err = g.entered(u); err != nil {
+		return f, err
+	}
 	if !g.LettersOnly {
 		if f.Missed, err = g.missed(u.ID, f.Groups); err != nil {
 			return f, err

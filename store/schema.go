@@ -66,6 +66,9 @@ var (
 	bucketClaims      = []byte("claims")
 	bucketInactive    = []byte("inactive")
 	bucketCards       = []byte("cards")
+	bucketMachines    = []byte("machines")
+	bucketBundles     = []byte("bundles")
+	bucketLines       = []byte("lines")
 
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
@@ -78,6 +81,7 @@ var (
 	// optionalBuckets are created with their first row, by a command of attendance.AccountsLevel or higher.
 	optionalBuckets = [][]byte{
 		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
+		bucketMachines, bucketBundles, bucketLines,
 	}
 )
 

@@ -281,7 +281,7 @@ type Reviews struct {
 
 // Review is a check-in, or the earlier time that a phone claims for one, that waits for a decision.
 type Review struct {
-	Card     string // last digits of a card without a holder
+	Badge    Badge // without a holder; else zero
 	Seq      uint64
 	For      string // tap or claim
 	Name     string

@@ -147,7 +147,8 @@ func (w *writer) checkIn(t attendance.Tap) {
 		w.time("claimed_at", t.ClientTime)
 		w.bool("claim_trusted", t.ClaimTrusted)
 	}
-	w.flag("by_card", t.ByCard) // its number opens the gate, and stays out of streams and exports
+	w.flag("by_card", t.Badge.Kind == attendance.Card) // its number opens the gate, and stays out of streams and exports
+	w.flag("by_machine", t.Badge.Kind == attendance.MachinePIN)
 	w.flag("recorded", t.Recorded)
 	w.flag("wall_clock", t.WallClock)
 	if t.Reason != attendance.NoReason {

@@ -57,7 +57,9 @@ const (
 	Op_OP_END_SESSION        Op = 24
 	Op_OP_ERASE_USER         Op = 25
 	Op_OP_PUT_FACT           Op = 26
-	Op_OP_DELETE_FACT        Op = 27 // ONLY ADD AT THE END.
+	Op_OP_DELETE_FACT        Op = 27
+	Op_OP_UPLOAD             Op = 28
+	Op_OP_DECIDE_LINES       Op = 29 // ONLY ADD AT THE END.
 )
 
 // Enum value maps for Op.
@@ -91,6 +93,8 @@ var (
 		25: "OP_ERASE_USER",
 		26: "OP_PUT_FACT",
 		27: "OP_DELETE_FACT",
+		28: "OP_UPLOAD",
+		29: "OP_DECIDE_LINES",
 	}
 	Op_value = map[string]int32{
 		"OP_UNSPECIFIED":        0,
@@ -121,6 +125,8 @@ var (
 		"OP_ERASE_USER":         25,
 		"OP_PUT_FACT":           26,
 		"OP_DELETE_FACT":        27,
+		"OP_UPLOAD":             28,
+		"OP_DECIDE_LINES":       29,
 	}
 )
 
@@ -331,6 +337,7 @@ type CheckIn struct {
 	ReceivedAtMs  int64  `protobuf:"varint,13,opt,name=received_at_ms,json=receivedAtMs,proto3" json:"received_at_ms,omitempty"`
 	Recorded      bool   `protobuf:"varint,14,opt,name=recorded,proto3" json:"recorded,omitempty"` // waited in an outbox (202) before this
 	Card          string `protobuf:"bytes,15,opt,name=card,proto3" json:"card,omitempty"`          // instead of user_id; since level 9
+	Pin           string `protobuf:"bytes,16,opt,name=pin,proto3" json:"pin,omitempty"`            // instead of user_id; since level 10
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -466,6 +473,13 @@ func (x *CheckIn) GetRecorded() bool {
 func (x *CheckIn) GetCard() string {
 	if x != nil {
 		return x.Card
+	}
+	return ""
+}
+
+func (x *CheckIn) GetPin() string {
+	if x != nil {
+		return x.Pin
 	}
 	return ""
 }
@@ -1367,7 +1381,9 @@ type PutToken struct {
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Hash          []byte                 `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`                                 // SHA-256 of the token; empty leaves it as it is
 	GroupIds      []uint64               `protobuf:"varint,4,rep,packed,name=group_ids,json=groupIds,proto3" json:"group_ids,omitempty"` // empty = may act for everybody
-	Scope         uint32                 `protobuf:"varint,5,opt,name=scope,proto3" json:"scope,omitempty"`                              // 0 check-in, 1 display, 2 kiosk (since level 9)
+	Scope         uint32                 `protobuf:"varint,5,opt,name=scope,proto3" json:"scope,omitempty"`                              // 0 check-in, 1 display, 2 kiosk (since level 9), 3 machine (since level 10)
+	Serial        string                 `protobuf:"bytes,6,opt,name=serial,proto3" json:"serial,omitempty"`                             // of a machine
+	OwnDirection  bool                   `protobuf:"varint,7,opt,name=own_direction,json=ownDirection,proto3" json:"own_direction,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1435,6 +1451,20 @@ func (x *PutToken) GetScope() uint32 {
 		return x.Scope
 	}
 	return 0
+}
+
+func (x *PutToken) GetSerial() string {
+	if x != nil {
+		return x.Serial
+	}
+	return ""
+}
+
+func (x *PutToken) GetOwnDirection() bool {
+	if x != nil {
+		return x.OwnDirection
+	}
+	return false
 }
 
 type RevokeToken struct {
@@ -2015,6 +2045,178 @@ func (x *DeleteFact) GetSince() int32 {
 	return 0
 }
 
+type Line struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Pin           string                 `protobuf:"bytes,1,opt,name=pin,proto3" json:"pin,omitempty"`
+	WallMs        int64                  `protobuf:"varint,2,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"` // the machine's wall clock, read as UTC
+	Type          uint32                 `protobuf:"varint,3,opt,name=type,proto3" json:"type,omitempty"`                   // 0 none, 1 in, 2 out
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Line) Reset() {
+	*x = Line{}
+	mi := &file_attendance_pb_command_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Line) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Line) ProtoMessage() {}
+
+func (x *Line) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Line.ProtoReflect.Descriptor instead.
+func (*Line) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *Line) GetPin() string {
+	if x != nil {
+		return x.Pin
+	}
+	return ""
+}
+
+func (x *Line) GetWallMs() int64 {
+	if x != nil {
+		return x.WallMs
+	}
+	return 0
+}
+
+func (x *Line) GetType() uint32 {
+	if x != nil {
+		return x.Type
+	}
+	return 0
+}
+
+type Upload struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Lines         []*Line                `protobuf:"bytes,1,rep,name=lines,proto3" json:"lines,omitempty"`
+	Stamp         string                 `protobuf:"bytes,2,opt,name=stamp,proto3" json:"stamp,omitempty"` // empty leaves it as it is
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Upload) Reset() {
+	*x = Upload{}
+	mi := &file_attendance_pb_command_proto_msgTypes[29]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Upload) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Upload) ProtoMessage() {}
+
+func (x *Upload) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[29]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Upload.ProtoReflect.Descriptor instead.
+func (*Upload) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{29}
+}
+
+func (x *Upload) GetLines() []*Line {
+	if x != nil {
+		return x.Lines
+	}
+	return nil
+}
+
+func (x *Upload) GetStamp() string {
+	if x != nil {
+		return x.Stamp
+	}
+	return ""
+}
+
+type DecideLines struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	MachineId     uint64                 `protobuf:"varint,1,opt,name=machine_id,json=machineId,proto3" json:"machine_id,omitempty"`
+	Accept        bool                   `protobuf:"varint,2,opt,name=accept,proto3" json:"accept,omitempty"`
+	Lines         []*Line                `protobuf:"bytes,3,rep,name=lines,proto3" json:"lines,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DecideLines) Reset() {
+	*x = DecideLines{}
+	mi := &file_attendance_pb_command_proto_msgTypes[30]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DecideLines) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DecideLines) ProtoMessage() {}
+
+func (x *DecideLines) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[30]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DecideLines.ProtoReflect.Descriptor instead.
+func (*DecideLines) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{30}
+}
+
+func (x *DecideLines) GetMachineId() uint64 {
+	if x != nil {
+		return x.MachineId
+	}
+	return 0
+}
+
+func (x *DecideLines) GetAccept() bool {
+	if x != nil {
+		return x.Accept
+	}
+	return false
+}
+
+func (x *DecideLines) GetLines() []*Line {
+	if x != nil {
+		return x.Lines
+	}
+	return nil
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -2033,7 +2235,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fprincipal_id\x18\x03 \x01(\x04R\vprincipalId\x12\x10\n" +
 	"\x03key\x18\x04 \x01(\tR\x03key\x12\x17\n" +
 	"\anode_id\x18\x05 \x01(\tR\x06nodeId\x12\x12\n" +
-	"\x04body\x18\x06 \x01(\fR\x04body\"\xd6\x03\n" +
+	"\x04body\x18\x06 \x01(\fR\x04body\"\xe8\x03\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +
@@ -2053,7 +2255,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"wall_clock\x18\f \x01(\bR\twallClock\x12$\n" +
 	"\x0ereceived_at_ms\x18\r \x01(\x03R\freceivedAtMs\x12\x1a\n" +
 	"\brecorded\x18\x0e \x01(\bR\brecorded\x12\x12\n" +
-	"\x04card\x18\x0f \x01(\tR\x04card\"\xa8\x02\n" +
+	"\x04card\x18\x0f \x01(\tR\x04card\x12\x10\n" +
+	"\x03pin\x18\x10 \x01(\tR\x03pin\"\xa8\x02\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2125,13 +2328,15 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"throughSeq\".\n" +
 	"\x06Verify\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x12\n" +
-	"\x04hash\x18\x02 \x01(\fR\x04hash\"\x80\x01\n" +
+	"\x04hash\x18\x02 \x01(\fR\x04hash\"\xbd\x01\n" +
 	"\bPutToken\x12\x19\n" +
 	"\btoken_id\x18\x01 \x01(\x04R\atokenId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
 	"\x04hash\x18\x03 \x01(\fR\x04hash\x12\x1b\n" +
 	"\tgroup_ids\x18\x04 \x03(\x04R\bgroupIds\x12\x14\n" +
-	"\x05scope\x18\x05 \x01(\rR\x05scope\"(\n" +
+	"\x05scope\x18\x05 \x01(\rR\x05scope\x12\x16\n" +
+	"\x06serial\x18\x06 \x01(\tR\x06serial\x12#\n" +
+	"\rown_direction\x18\a \x01(\bR\fownDirection\"(\n" +
 	"\vRevokeToken\x12\x19\n" +
 	"\btoken_id\x18\x01 \x01(\x04R\atokenId\"M\n" +
 	"\x05Audit\x12\x16\n" +
@@ -2172,7 +2377,19 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x10\n" +
 	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x14\n" +
-	"\x05since\x18\x04 \x01(\x05R\x05since*\x93\x04\n" +
+	"\x05since\x18\x04 \x01(\x05R\x05since\"E\n" +
+	"\x04Line\x12\x10\n" +
+	"\x03pin\x18\x01 \x01(\tR\x03pin\x12\x17\n" +
+	"\awall_ms\x18\x02 \x01(\x03R\x06wallMs\x12\x12\n" +
+	"\x04type\x18\x03 \x01(\rR\x04type\"D\n" +
+	"\x06Upload\x12$\n" +
+	"\x05lines\x18\x01 \x03(\v2\x0e.hadir.v1.LineR\x05lines\x12\x14\n" +
+	"\x05stamp\x18\x02 \x01(\tR\x05stamp\"j\n" +
+	"\vDecideLines\x12\x1d\n" +
+	"\n" +
+	"machine_id\x18\x01 \x01(\x04R\tmachineId\x12\x16\n" +
+	"\x06accept\x18\x02 \x01(\bR\x06accept\x12$\n" +
+	"\x05lines\x18\x03 \x03(\v2\x0e.hadir.v1.LineR\x05lines*\xb7\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -2204,7 +2421,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x0eOP_END_SESSION\x10\x18\x12\x11\n" +
 	"\rOP_ERASE_USER\x10\x19\x12\x0f\n" +
 	"\vOP_PUT_FACT\x10\x1a\x12\x12\n" +
-	"\x0eOP_DELETE_FACT\x10\x1bB\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\x0eOP_DELETE_FACT\x10\x1b\x12\r\n" +
+	"\tOP_UPLOAD\x10\x1c\x12\x13\n" +
+	"\x0fOP_DECIDE_LINES\x10\x1dB\x15Z\x13hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once
@@ -2219,7 +2438,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 28)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -2250,15 +2469,20 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*EraseUser)(nil),        // 26: hadir.v1.EraseUser
 	(*PutFact)(nil),          // 27: hadir.v1.PutFact
 	(*DeleteFact)(nil),       // 28: hadir.v1.DeleteFact
+	(*Line)(nil),             // 29: hadir.v1.Line
+	(*Upload)(nil),           // 30: hadir.v1.Upload
+	(*DecideLines)(nil),      // 31: hadir.v1.DecideLines
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
-	2, // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
-	0, // 1: hadir.v1.Command.op:type_name -> hadir.v1.Op
-	2, // [2:2] is the sub-list for method output_type
-	2, // [2:2] is the sub-list for method input_type
-	2, // [2:2] is the sub-list for extension type_name
-	2, // [2:2] is the sub-list for extension extendee
-	0, // [0:2] is the sub-list for field type_name
+	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
+	0,  // 1: hadir.v1.Command.op:type_name -> hadir.v1.Op
+	29, // 2: hadir.v1.Upload.lines:type_name -> hadir.v1.Line
+	29, // 3: hadir.v1.DecideLines.lines:type_name -> hadir.v1.Line
+	4,  // [4:4] is the sub-list for method output_type
+	4,  // [4:4] is the sub-list for method input_type
+	4,  // [4:4] is the sub-list for extension type_name
+	4,  // [4:4] is the sub-list for extension extendee
+	0,  // [0:4] is the sub-list for field type_name
 }
 
 func init() { file_attendance_pb_command_proto_init() }
@@ -2272,7 +2496,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   28,
+			NumMessages:   31,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,9 +1,9 @@
 # Adapts deploy/nginx/nginx.conf, which is written for Compose, to the nginx of Debian.
 
 # The addresses of the machines.
-s|node-1:8080|192.168.1.11:8080|
-s|node-2:8080|192.168.1.12:8080|
-s|node-3:8080|192.168.1.13:8080|
+s|node-1:80|192.168.1.11:80|
+s|node-2:80|192.168.1.12:80|
+s|node-3:80|192.168.1.13:80|
 
 s|listen 8080|listen 80|
 s|listen 8443|listen 443|
@@ -15,7 +15,7 @@ s|/dev/stdout|/var/log/nginx/access.log|
 s|/dev/stderr|/var/log/nginx/error.log|
 
 # TLS to the nodes. Every certificate of hadir dev-cert has the name localhost.
-s|proxy_pass http:|proxy_pass https:|
+/machines/!s|proxy_pass http:|proxy_pass https:|
 /proxy_http_version/a\
     proxy_ssl_verify on;\
     proxy_ssl_trusted_certificate /etc/hadir/ca.crt;\

@@ -181,6 +181,7 @@ func (c *Caller) Cleared() error {
 
 var deviceKinds = map[attendance.TokenScope]Kind{
 	attendance.CheckInScope: Device, attendance.DisplayScope: Display, attendance.KioskScope: Kiosk,
+	attendance.MachineScope: Device,
 }
 
 // Kind returns the kind of the caller; nil is a guest.

@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"io"
 
 	"hadir/attendance"
+	"hadir/cluster"
 	"hadir/store"
 )
 
@@ -25,6 +27,18 @@ func NewDeviceSecret(rand io.Reader) (secret string, hash [32]byte, err error) {
 	}
 	secret = devicePrefix + base64.RawURLEncoding.EncodeToString(b)
 	return secret, sha256.Sum256([]byte(secret)), nil
+}
+
+// Machine returns the attendance machine with a serial number, or ErrNoSession.
+func (a *Authenticator) Machine(ctx context.Context, serial string) (*Caller, error) {
+	c := &Caller{cluster: &a.Cluster, access: Access{}.And(Device)}
+	if _, err := c.read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		c.identity, err = deviceOf(tx, attendance.MachineHash(serial))
+		return err
+	}); err != nil {
+		return nil, err
+	}
+	return c, nil
 }
 
 // errUnknownDevice means that the state of this node has no such token.

@@ -528,6 +528,7 @@ paths:
                           type: string
                           description: Number of a card without a holder.
                           examples: ['0563537489']
+                        machine_pin: {type: string, description: PIN without a holder., examples: ['17']}
                         event: {$ref: '#/components/schemas/Event', description: Event to be reviewed.}
                         attendance:
                           $ref: '#/components/schemas/Attendance'
@@ -1844,7 +1845,8 @@ paths:
       summary: Create a device token
       description: >-
         A device checks people in with this bearer token. The secret is returned once; a repeated response lacks it.
-        A wall display or a kiosk gets a pairing code instead, which is typed in at /wall or /kiosk.
+        A wall display or a kiosk gets a pairing code instead, which is typed in at /wall or /kiosk. An
+        attendance machine is known by its serial number, and gets neither; a revoked one becomes valid again.
       x-access: {admin: allowed}
       x-problems: [token_taken, unknown_group]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -1864,6 +1866,8 @@ paths:
                   description: Ids of the groups whose members the device may check in or show; everyone by default.
                   examples: [[4]]
                 scope: {$ref: '#/components/schemas/TokenScope'}
+                serial: {$ref: '#/components/schemas/Serial'}
+                direction: {$ref: '#/components/schemas/MachineDirection'}
             example: {name: gate, groups: [4]}
       responses:
         '201':
@@ -1883,6 +1887,72 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: Revoked. Each node refuses the token as soon as it has applied the change.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/machines:
+    get:
+      operationId: getMachines
+      tags: [People]
+      summary: List attendance machines
+      description: POST /tokens adds a machine, and DELETE /tokens/{id} removes it.
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The machines. A revoked one is listed while it has a bundle.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, unknown, index, as_of, stale]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/Machine'}, description: 'Machines, by id.'}
+                  unknown:
+                    type: array
+                    items: {$ref: '#/components/schemas/Contact'}
+                    description: Machines that a node has refused since its start, the latest first.
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/machines/{id}/bundle':
+    post:
+      operationId: postMachinesIdBundle
+      tags: [People]
+      summary: Accept or discard the old lines of a machine
+      description: >-
+        Accepted lines become check-ins at their own times. Those without a holder, with an impossible time or of the
+        caller stay in the bundle. Discarded lines stay discarded when the machine sends them again. One
+        decision about a machine runs at a time.
+      x-access: {admin: allowed}
+      x-problems: [not_now]
+      parameters:
+        - {name: id, in: path, required: true, description: Id of the token., schema: {type: integer, minimum: 1}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [decision]
+              properties:
+                decision: {type: string, enum: [accept, discard], description: What happens to the lines.}
+                since: {type: string, description: Only lines from this day on., examples: ['2026-07-13']}
+                received_until:
+                  $ref: '#/components/schemas/Time'
+                  description: Only lines that had arrived by this time; now by default.
+            example: {decision: accept, since: '2026-07-13'}
+      responses:
+        '202':
+          description: The job was started.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Job'}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/users:
     get:
@@ -2258,8 +2328,8 @@ paths:
       tags: [Jobs]
       summary: List jobs
       description: >-
-        Reports, imports and webhook deliveries of all nodes, newest first. Failed jobs are also listed by GET /queue,
-        where they can be retried or dismissed.
+        Reports, imports, bundles and webhook deliveries of all nodes, newest first. Failed jobs are also listed by
+        GET /queue, where they can be retried or dismissed.
       x-access: {admin: allowed}
       responses:
         '200':
@@ -2293,12 +2363,13 @@ paths:
       parameters: [{name: job, in: path, required: true, description: Id of the job., schema: {type: string}}]
       responses:
         '200':
-          description: The outcome of each line of an import, or the file of a report.
+          description: The outcome of each line of an import, what is left of a bundle, or the file of a report.
           headers:
             Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}
             X-Hadir-Seq: {$ref: '#/components/headers/X-Hadir-Seq'}
           content:
-            application/json: {schema: {$ref: '#/components/schemas/Import'}}
+            application/json:
+              schema: {oneOf: [{$ref: '#/components/schemas/Import'}, {$ref: '#/components/schemas/BundleResult'}]}
             text/csv: {schema: {type: string}, example: "id,user_id,name,…\r\n10482,7,Ani,…\r\n"}
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}, example: 'PK…'}
         default: {$ref: '#/components/responses/Problem'}
@@ -3854,7 +3925,7 @@ components:
       required: [id, kind, state, owner_id, tries, created_at, ended_at, kept_until, progress, status_url]
       properties:
         id: {type: string, description: 'Id of the job, the same on every node.', examples: [n1-1795388400000001]}
-        kind: {type: string, enum: [report, recap, import, webhook], description: Kind of job.}
+        kind: {type: string, enum: [report, recap, import, bundle, webhook], description: Kind of job.}
         state:
           type: string
           enum: [waiting, running, retrying, done, failed]
@@ -4389,7 +4460,8 @@ components:
       additionalProperties: false
       required: [user_id, type, timestamp, day, minute, latitude, longitude, accuracy_m, received_at, proposed_at]
       properties:
-        user_id: {type: integer, description: Id of the user; 0 for an unknown card., examples: [7]}
+        user_id: {type: integer, description: Id of the user; 0 for an unknown card or PIN., examples: [7]}
+        by_machine: {type: boolean, description: True for a line of an attendance machine., examples: [true]}
         by_card: {type: boolean, description: True if a device has read a card., examples: [true]}
         type: {type: string, enum: [in, out], description: Direction.}
         timestamp: {$ref: '#/components/schemas/Time', description: 'Time of the check-in, as decided.'}
@@ -4474,6 +4546,8 @@ components:
           description: Code for one display or kiosk, returned only when it is created.
           examples: ['042917']
         pair_by: {$ref: '#/components/schemas/Time', description: End of the pairing code; absent once it is used.}
+        serial: {$ref: '#/components/schemas/Serial'}
+        direction: {$ref: '#/components/schemas/MachineDirection'}
     TokenChange:
       type: object
       additionalProperties: false
@@ -4490,9 +4564,43 @@ components:
         scope: {$ref: '#/components/schemas/TokenScope'}
     TokenScope:
       type: string
-      enum: [checkin, display, kiosk]
-      description: Whether the device checks people in, shows counts on a wall or is the page /kiosk; checkin by default.
+      enum: [checkin, display, kiosk, machine]
+      description: >-
+        Whether the device checks people in, shows counts on a wall, is the page /kiosk or is an attendance machine;
+        checkin by default.
       examples: [checkin]
+    Serial:
+      type: string
+      description: Serial number of an attendance machine. It is the machine's only credential.
+      examples: [CKJF192960123]
+    MachineDirection:
+      type: string
+      enum: [schedule, button]
+      description: What decides whether a line of a machine is an arrival or a departure; schedule by default.
+      examples: [schedule]
+    Machine:
+      type: object
+      additionalProperties: false
+      required: [token, stamp, waiting]
+      properties:
+        token: {$ref: '#/components/schemas/Token', description: Device token of the machine.}
+        stamp: {type: string, description: How far the machine has sent its memory; empty at first., examples: ['9999']}
+        waiting: {type: integer, description: Number of lines in its bundle., examples: [30000]}
+        contact: {$ref: '#/components/schemas/Contact', description: Its last request; absent if no node remembers one.}
+    Contact:
+      type: object
+      additionalProperties: false
+      required: [serial, address, at]
+      properties:
+        serial: {$ref: '#/components/schemas/Serial'}
+        address: {type: string, description: IP address of the machine., examples: [192.168.9.20]}
+        at: {$ref: '#/components/schemas/Time', description: Time of the request.}
+    BundleResult:
+      type: object
+      additionalProperties: false
+      required: [waiting]
+      properties:
+        waiting: {type: integer, description: Number of lines that are still in the bundle., examples: [12]}
     User:
       type: object
       additionalProperties: false

@@ -13,6 +13,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/eventjson"
 	"hadir/httpapi/auth"
+	"hadir/httpapi/machine"
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
@@ -31,6 +32,11 @@ func (s *Site) admin(r *auth.Request) error {
 	_, err := r.Read(how, func(tx *auth.Scope) error {
 		m := tx.Meta()
 		open, next, err := records.Reviews(tx, 0, store.MaxPage, false)
+		machines, errMachines := machine.All(tx.ReadTx)
+		var lines uint64
+		for _, m := range machines {
+			lines += m.Waiting
+		}
 		d.Items = []ui.HubItem{
 			{Key: "desk", Href: deskPath},
 			{Key: "recap", Href: recapPath},
@@ -40,6 +46,7 @@ func (s *Site) admin(r *auth.Request) error {
 			{Key: "groups", Href: groupsPath, Count: m.Groups, Counted: true},
 			{Key: "import", Href: importPath},
 			{Key: "cards", Href: cardsPath},
+			{Key: "machines", Href: machinesPath, Count: lines, Counted: lines > 0, Urgent: lines > 0},
 			{Key: "promotion", Href: promotionPath},
 			{Key: "schedule", Href: schedulePath},
 			{Key: "calendar", Href: calendarPath},
@@ -53,7 +60,7 @@ func (s *Site) admin(r *auth.Request) error {
 			{Key: "online", Href: onlinePath},
 			{Key: "account", Href: accountPath},
 		}
-		return err
+		return cmp.Or(err, errMachines)
 	})
 	if err != nil {
 		return err

@@ -79,8 +79,19 @@ func cardGroup(g attendance.Group, members []attendance.User) ui.CardGroup {
 	return c
 }
 
-// lastDigits returns the end of a card's number. It distinguishes cards, and is useless at a reader.
-func lastDigits(card string) string { return card[max(0, len(card)-4):] }
+// uiBadge returns a PIN, or the end of a card's number. That distinguishes cards, and is useless at a reader.
+func uiBadge(id attendance.Identifier) ui.Badge {
+	b := ui.Badge{Kind: id.Kind.String(), Digits: id.Value}
+	if id.Kind == attendance.Card {
+		b.Digits = id.Value[max(0, len(id.Value)-4):]
+	}
+	return b
+}
+
+// holderOf returns a user with the badge of a kind.
+func holderOf(u attendance.User, kind attendance.IdentifierKind) ui.CardHolder {
+	return ui.CardHolder{ID: u.ID, Name: u.Name, Badge: uiBadge(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})}
+}
 
 // showEnrolment asks for the card of one member: the one in user_id, or the next without a card after the one in after.
 func (s *Site) showEnrolment(r *auth.Request, status int, in ui.Inputs) error {
@@ -96,7 +107,7 @@ func (s *Site) showEnrolment(r *auth.Request, status int, in ui.Inputs) error {
 		members, err := people.ActiveMembers(tx.ReadTx, id)
 		d.CardGroup = cardGroup(g, members)
 		for _, u := range members {
-			d.Members = append(d.Members, ui.CardHolder{ID: u.ID, Name: u.Name, Digits: lastDigits(u.Card)})
+			d.Members = append(d.Members, holderOf(u, attendance.Card))
 		}
 		return cmp.Or(errGroup, err)
 	}); err != nil {
@@ -126,7 +137,7 @@ func (s *Site) enrol(r *auth.Request) error {
 	}
 	card, err := keepReader(r).Parse(in.text("card"))
 	if err == nil {
-		err = people.SetCard(r.Context(), r.Caller, in.key, user, card)
+		err = people.SetBadge(r.Context(), r.Caller, in.key, user, card)
 	}
 	if err != nil {
 		return retry(r, in.key, err, func(f ui.Form, status int) error { return s.showEnrolment(r, status, ui.Inputs{Form: f}) })
@@ -134,16 +145,16 @@ func (s *Site) enrol(r *auth.Request) error {
 	return did(r, fmt.Sprint(cardsPath, "/", group), "enrolled", "after", fmt.Sprint(user))
 }
 
-// readUnknownCards lists the day's cards without a holder, each with its first check-in.
+// readUnknownCards lists the day's badges without a holder, each with its first check-in.
 func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 	var firsts []uint64
-	previous := ""
-	for card, seq := range b.tx.UnknownCards(b.day, "") {
-		if card == previous {
+	var previous attendance.Identifier
+	for badge, seq := range b.tx.UnknownBadges(b.day, attendance.Identifier{}) {
+		if badge == previous {
 			continue
 		}
-		previous = card
-		user, err := b.tx.CardHolder(card)
+		previous = badge
+		user, err := b.tx.HolderID(badge)
 		if err != nil {
 			return err
 		}
@@ -165,16 +176,16 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 
 var errNoUnknownCard = web.NotFound("No unknown card of today has this number.")
 
-// readUnknownCard returns today's check-in of an unknown card, and the card.
-func readUnknownCard(tx *auth.Scope, seq uint64) (row ui.UnknownCard, card attendance.Identifier, err error) {
+// readUnknownCard returns today's check-in of an unknown badge, and the badge.
+func readUnknownCard(tx *auth.Scope, seq uint64) (row ui.UnknownCard, badge attendance.Identifier, err error) {
 	e, err := tx.Event(seq)
 	tap, _ := e.Detail.(attendance.Tap)
-	if err != nil || tap.Reason != attendance.UnknownCard || tap.Day != tx.Today() || tap.Card == "" {
-		return row, card, cmp.Or(err, error(errNoUnknownCard))
+	if err != nil || tap.Reason != attendance.UnknownCard || tap.Day != tx.Today() || tap.Badge.Value == "" {
+		return row, badge, cmp.Or(err, error(errNoUnknownCard))
 	}
 	device, err := tx.Token(e.Principal.ID)
-	row = ui.UnknownCard{Seq: seq, Digits: lastDigits(tap.Card), At: site(tx.Params().Zone).local(tap.At), Device: device.Name}
-	return row, attendance.Identifier{Kind: attendance.Card, Value: tap.Card}, err
+	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: site(tx.Params().Zone).local(tap.At), Device: device.Name}
+	return row, tap.Badge, err
 }
 
 // mayGetCard reports whether the caller may set the card of a user. The front desk serves only pupils.
@@ -192,7 +203,8 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 		return err
 	}
 	if err := r.Find(r.Context(), func(tx *auth.Scope) (err error) {
-		if d.UnknownCard, _, err = readUnknownCard(tx, seq); err != nil || d.Query == "" {
+		var badge attendance.Identifier
+		if d.UnknownCard, badge, err = readUnknownCard(tx, seq); err != nil || d.Query == "" {
 			return err
 		}
 		users, more, err := people.Match(tx.ToView(tx.Today().Only()), d.Query)
@@ -202,7 +214,9 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 			if err != nil {
 				return err
 			}
-			d.Found = append(d.Found, ui.CardHolder{ID: u.ID, Name: u.Name, Class: strings.Join(classes, ", "), Digits: lastDigits(u.Card)})
+			holder := holderOf(u, badge.Kind)
+			holder.Class = strings.Join(classes, ", ")
+			d.Found = append(d.Found, holder)
 		}
 		return err
 	}); err != nil {
@@ -213,7 +227,7 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 
 var errNotForDesk = web.Forbidden("The front desk assigns cards to active pupils only.")
 
-// linkCard assigns the card of the check-in in the path to a user.
+// linkCard assigns the badge of the check-in in the path to a user.
 func linkCard(r *auth.Request, in *form) error {
 	seq, errSeq := r.PathID()
 	user, err := in.number("user_id", 63)
@@ -231,5 +245,5 @@ func linkCard(r *auth.Request, in *form) error {
 	}); err != nil {
 		return err
 	}
-	return people.SetCard(r.Context(), r.Caller, in.key, user, card)
+	return people.SetBadge(r.Context(), r.Caller, in.key, user, card)
 }

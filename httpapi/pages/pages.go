@@ -25,6 +25,7 @@ import (
 	"hadir/httpapi/calendar"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
+	"hadir/httpapi/machine"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
@@ -41,6 +42,7 @@ type Config struct {
 	Auth     *auth.Authenticator
 	People   *people.People
 	Importer *roster.Importer
+	Machines *machine.Machines
 	Desk     *records.Desk
 	Operator *operator.Operator
 	Live     *live.Live
@@ -80,6 +82,7 @@ const (
 	calendarPath  = "/admin/calendar"
 	cardsPath     = "/admin/cards"
 	readerPath    = "/reader" // below cardsPath and auth.KioskPath
+	machinesPath  = "/admin/machines"
 	auditPath     = "/admin/audit"
 	journalPath   = "/admin/journal"
 	paramsPath    = "/admin/params"
@@ -221,6 +224,10 @@ func (s *Site) Routes() []auth.Route {
 		post(cardsPath+readerPath, auth.Admins, s.testReader),
 		get(cardsPath+"/{id}", auth.Admins, blank(s.showEnrolment)),
 		post(cardsPath+"/{id}", auth.Admins, s.enrol),
+		get(machinesPath, auth.Admins, blank(s.showMachines)),
+		post(machinesPath, auth.Admins, submit(machinesPath, "machine_added", s.showMachines, s.addMachine)),
+		get(machinesPath+"/{id}", auth.Admins, blank(s.showBundle)),
+		post(machinesPath+"/{id}", auth.Admins, submit(machinesPath, "bundle_decided", s.showBundle, s.decideBundle)),
 		get(auditPath, auth.Admins, s.audit),
 		get(journalPath, auth.Admins, s.journal),
 		get(paramsPath, auth.Admins, s.params),

@@ -129,7 +129,7 @@ func (z site) review(v records.Review) ui.Review {
 		row.Claimed = z.local(v.Tap.ClientTime)
 	}
 	if v.Tap.UserID == 0 {
-		row.Card = lastDigits(v.Tap.Card)
+		row.Badge = uiBadge(v.Tap.Badge)
 	}
 	if v.Record != nil {
 		row.Record = z.local(v.Record.At)

@@ -79,6 +79,7 @@ func (s *Site) createToken(r *auth.Request) error {
 		in.Wrong("pick", invalid.TooMany, people.MaxTokenGroups)
 	}
 	b := attendance.PutToken{Name: name, Groups: picked, Scope: people.TokenScope(in.Body)}
+	people.ReadMachine(in.Body, &b)
 	var token attendance.Token
 	var secret string
 	err = in.Done()

@@ -11,12 +11,12 @@ import (
 	"hadir/store"
 )
 
-// SetCard sets or replaces the card of a user. Today's check-ins of the card then count for the user.
-func SetCard(ctx context.Context, c *auth.Caller, key string, user uint64, card attendance.Identifier) error {
+// SetBadge sets or replaces the card or the PIN of a user. Today's check-ins of it then count for the user.
+func SetBadge(ctx context.Context, c *auth.Caller, key string, user uint64, badge attendance.Identifier) error {
 	if user == 0 {
 		return invalid.New("user_id", invalid.Missing)
 	}
-	_, err := putUser(ctx, c, key, attendance.PutUser{UserID: user, Identifiers: []attendance.Identifier{card}})
+	_, err := putUser(ctx, c, key, attendance.PutUser{UserID: user, Identifiers: []attendance.Identifier{badge}})
 	return err
 }
 
@@ -29,7 +29,7 @@ func LearnFormat(s *auth.Scope, text string) (attendance.CardFormat, error) {
 		if notCard != nil {
 			continue
 		}
-		user, err := s.CardHolder(card.Value)
+		user, err := s.HolderID(card)
 		if err != nil {
 			return "", err
 		}

@@ -28,14 +28,57 @@ func TokenScope(in *web.Body) attendance.TokenScope {
 	name, given := in.Text("scope", attendance.MaxName)
 	scope, known := attendance.ParseTokenScope(name)
 	if given && !known {
-		in.Wrong("scope", invalid.Choice, "checkin, display, kiosk")
+		in.Wrong("scope", invalid.Choice, "checkin, display, kiosk, machine")
 	}
 	return scope
 }
 
+// Names of the sources of a machine's direction.
+const (
+	bySchedule = "schedule"
+	byButton   = "button"
+)
+
+// Direction returns what decides the direction of a machine's lines; "" for another device.
+func Direction(t attendance.Token) string {
+	switch {
+	case t.Scope != attendance.MachineScope:
+		return ""
+	case t.OwnDirection:
+		return byButton
+	}
+	return bySchedule
+}
+
+// ReadMachine reads the fields serial and direction, which only a token with the scope machine has.
+func ReadMachine(in *web.Body, b *attendance.PutToken) {
+	serial, hasSerial := in.Text("serial", attendance.MaxName)
+	direction, hasDirection := in.Text("direction", attendance.MaxName)
+	switch {
+	case hasDirection && direction != bySchedule && direction != byButton:
+		in.Wrong("direction", invalid.Choice, bySchedule+", "+byButton)
+	case b.Scope == attendance.MachineScope:
+		in.Check(attendance.CheckSerial(serial))
+		b.Serial, b.OwnDirection = serial, direction == byButton
+	case hasSerial || hasDirection:
+		in.Wrong("scope", invalid.Choice, attendance.MachineScope.String())
+	}
+}
+
+// newSecret returns the secret of a new token, and its hash.
+func (p *People) newSecret(b attendance.PutToken) (secret string, hash [32]byte, err error) {
+	switch {
+	case b.Scope == attendance.MachineScope:
+		return "", attendance.MachineHash(b.Serial), nil
+	case b.Scope.NeedsPairing():
+		return auth.NewPairingCode(p.Rand)
+	}
+	return auth.NewDeviceSecret(p.Rand)
+}
+
 // CreateToken creates a device token. Without groups the device acts for everyone. The
-// secret is a pairing code if the scope needs one, and "" if an earlier request under the key
-// created the token.
+// secret is a pairing code if the scope needs one, and "" for a machine or if an earlier
+// request under the key created the token.
 func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b attendance.PutToken) (
 	t attendance.Token, secret string, err error,
 ) {
@@ -53,16 +96,15 @@ func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b 
 	if err != nil {
 		return t, "", web.NotDone(key, err)
 	}
-	newSecret := auth.NewDeviceSecret
-	if b.Scope.NeedsPairing() {
-		newSecret = auth.NewPairingCode
-	}
-	secret, hash, err := newSecret(p.Rand)
+	secret, hash, err := p.newSecret(b)
 	if err != nil {
 		return t, "", err
 	}
 	b.Hash = hash[:]
 	result, err := c.Change(ctx, key, b)
+	if b.Serial != "" && web.IsCode(err, web.Code(attendance.TokenTaken.String())) {
+		err = web.InvalidField("serial", invalid.Taken)
+	}
 	if err != nil {
 		return t, "", err
 	}

@@ -24,8 +24,8 @@ func ReadCheckIn(in *web.Body) (attendance.CheckIn, error) {
 		b.Kind = kind
 	}
 	b.UserID = in.ID("user_id")
-	b.Card = readCard(in)
-	if b.UserID != 0 && b.Card != "" {
+	b.Badge = readCard(in)
+	if b.UserID != 0 && b.ByBadge() {
 		in.Wrong("card", invalid.Conflict, "user_id")
 	}
 	b.ClientTime = in.Time("client_time")
@@ -37,8 +37,8 @@ func ReadCheckIn(in *web.Body) (attendance.CheckIn, error) {
 	return b, in.Done()
 }
 
-// readCard returns the stored form of a card, or "".
-func readCard(in *web.Body) string {
+// readCard returns a card, or the zero value.
+func readCard(in *web.Body) attendance.Identifier {
 	text, hasCard := in.Text("card", attendance.MaxIdentifier)
 	name, hasFormat := in.Text("card_format", attendance.MaxName)
 	id, err := attendance.ParseIdentifier(attendance.Card, text)
@@ -50,10 +50,11 @@ func readCard(in *web.Body) string {
 		in.Wrong("card_format", invalid.Unknown)
 	case hasCard:
 		in.Check(err)
+		return id
 	case hasFormat:
 		in.Wrong("card_format", invalid.Requires, "card")
 	}
-	return id.Value
+	return attendance.Identifier{}
 }
 
 func readLocation(in *web.Body) attendance.Location {

@@ -37,7 +37,7 @@ const (
 	SetAside = "set_aside" // for an administrator
 )
 
-// CheckIn decides or queues a check-in that this node received at a time. Without a user or a card it
+// CheckIn decides or queues a check-in that this node received at a time. Without a user or a badge it
 // is the caller's own. Errors name the key.
 func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
 	if b.Subject() == 0 {
@@ -61,10 +61,10 @@ func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, 
 	return answer, nil
 }
 
-// checkSubject returns an error unless the caller may check in a card, or a person who exists.
+// checkSubject returns an error unless the caller may check in a badge, or a person who exists.
 func checkSubject(ctx context.Context, c *auth.Caller, b attendance.CheckIn) error {
 	switch {
-	case b.Card != "":
+	case b.ByBadge():
 		return checkCard(ctx, c)
 	case c.Kind() == auth.Kiosk:
 		return web.InvalidField("card", invalid.Missing)

@@ -15,7 +15,7 @@ import (
 // Review is an open review: a check-in that could not be decided, or the time that an offline phone claims.
 type Review struct {
 	Event  attendance.Event
-	Tap    attendance.Tap     // of the event; for a card that was unknown, with its present holder
+	Tap    attendance.Tap     // of the event; for a badge that was unknown, with its present holder
 	Claim  bool               // a claimed time is to be decided
 	Record *attendance.Record // of a claim from below attendance.SchoolDayLevel, unless it was pruned
 }
@@ -34,7 +34,7 @@ func (r Review) Kind() string {
 	return tapReview
 }
 
-// wasAtDesk reports whether the review is about a card without a holder that the front desk has listed on its day.
+// wasAtDesk reports whether the review is about a badge without a holder that the front desk has listed on its day.
 func (r Review) wasAtDesk(zone attendance.Zone) bool {
 	delivered, _ := zone.Day(r.Event.At)
 	return r.Tap.Reason == attendance.UnknownCard && r.Tap.UserID == 0 && delivered == r.Tap.Day
@@ -48,7 +48,7 @@ const claimDays = 62
 const maxReviews = 50_000
 
 // Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which
-// the list continues, or 0. Unless all is set, it omits harmless claims, and the cards that are a matter for the
+// the list continues, or 0. Unless all is set, it omits harmless claims, and the badges that are a matter for the
 // front desk.
 func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
 	s.Reach() // also if there is no review
@@ -104,7 +104,7 @@ func review(s *auth.Scope, seq uint64) (r Review, visible bool, err error) {
 	}
 	tap, is := e.Detail.(attendance.Tap)
 	if tap.UserID == 0 {
-		tap.UserID, err = s.CardHolder(tap.Card)
+		tap.UserID, err = s.HolderID(tap.Badge)
 	}
 	if err != nil || !is || !s.Sees(tap.UserID) {
 		return r, false, err

@@ -14,6 +14,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
+	"hadir/httpapi/machine"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/records"
 	"hadir/httpapi/roster"
@@ -221,6 +222,9 @@ func (a *API) getJobResult(r *auth.Request) error {
 	if err != nil {
 		return operator.JobProblem(err)
 	}
+	if job.Kind == machine.JobKind {
+		return r.SendJSON(http.StatusOK, json.RawMessage(body))
+	}
 	var spec fileSpec = new(reportSpec)
 	if job.Kind == jobRecap {
 		spec = new(recapSpec)
@@ -237,7 +241,7 @@ func permanent(format string, args ...any) error {
 	return fmt.Errorf("%w: "+format, append([]any{jobs.ErrPermanent}, args...)...)
 }
 
-// RunJob implements jobs.Runner for reports, recaps and imports, with the rights that the owner has
+// RunJob implements jobs.Runner for reports, recaps, imports and bundles, with the rights that the owner has
 // now.
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	running := a.Live.StartJob(id, t.Owner)
@@ -256,6 +260,8 @@ func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 		return a.runRecap(ctx, owner, t, running)
 	case roster.JobKind:
 		return a.Importer.Run(ctx, owner, t, running.At)
+	case machine.JobKind:
+		return a.Machines.Run(ctx, owner, t, running.At)
 	}
 	return jobs.Result{}, permanent("unknown kind of job %q", t.Kind)
 }

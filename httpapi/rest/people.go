@@ -299,12 +299,15 @@ type tokenJSON struct {
 	Scope     string   `json:"scope"`
 	Code      string   `json:"pairing_code,omitempty"`
 	PairBy    web.Time `json:"pair_by,omitzero"`
+	Serial    string   `json:"serial,omitempty"`
+	Direction string   `json:"direction,omitempty"`
 }
 
 func jsonToken(t attendance.Token, secret string) tokenJSON {
 	out := tokenJSON{
 		ID: t.ID, Name: t.Name, Groups: append([]uint64{}, t.Groups...), Revoked: t.Revoked,
 		CreatedAt: web.Time(t.CreatedAt), UpdatedAt: web.Time(t.UpdatedAt), Scope: t.Scope.String(), PairBy: web.Time(t.PairBy),
+		Serial: t.Serial, Direction: people.Direction(t),
 	}
 	if t.Scope.NeedsPairing() {
 		out.Code = secret
@@ -332,6 +335,7 @@ func readToken(in *web.Body) (b attendance.PutToken, err error) {
 	in.Require("name", ok)
 	b.Groups, _ = in.IDs("groups", people.MaxTokenGroups)
 	b.Scope = people.TokenScope(in)
+	people.ReadMachine(in, &b)
 	return b, in.Done()
 }
 

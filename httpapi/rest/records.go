@@ -194,6 +194,7 @@ type reviewJSON struct {
 	WaitsFor   string          `json:"waits_for"`
 	UserID     uint64          `json:"user_id"`
 	Card       string          `json:"card,omitempty"`
+	PIN        string          `json:"machine_pin,omitempty"`
 	Event      json.RawMessage `json:"event"`
 	Attendance *attendanceJSON `json:"attendance,omitempty"`
 }
@@ -206,8 +207,12 @@ func (a *API) getReviews(r *auth.Request) error {
 		reviews, next, err := records.Reviews(s, after, limit, all)
 		for _, v := range reviews {
 			item := reviewJSON{Seq: v.Event.Seq, WaitsFor: v.Kind(), UserID: v.Tap.UserID, Event: eventjson.Append(nil, v.Event)}
-			if v.Tap.UserID == 0 { // only administrators see it
-				item.Card = v.Tap.Card
+			switch {
+			case v.Tap.UserID != 0: // only administrators see the others
+			case v.Tap.Badge.Kind == attendance.MachinePIN:
+				item.PIN = v.Tap.Badge.Value
+			default:
+				item.Card = v.Tap.Badge.Value
 			}
 			if v.Record != nil {
 				item.Attendance = new(jsonAttendance(*v.Record))

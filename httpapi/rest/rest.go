@@ -12,6 +12,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
+	"hadir/httpapi/machine"
 	"hadir/httpapi/metrics"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/people"
@@ -28,6 +29,7 @@ type Config struct {
 	Auth     *auth.Authenticator
 	People   *people.People
 	Importer *roster.Importer
+	Machines *machine.Machines
 	Desk     *records.Desk
 	Day      *records.Day
 	Operator *operator.Operator
@@ -213,6 +215,8 @@ func (a *API) Routes() []auth.Route {
 		post("/groups/{id}/join", auth.Admins, a.postJoin),
 		del("/groups/{id}/promotion", auth.Admins, a.deletePromotion),
 		get("/tokens", auth.Admins, a.getTokens),
+		get("/machines", auth.Admins, a.getMachines),
+		post("/machines/{id}/bundle", auth.Admins, a.postBundle),
 		post("/tokens", auth.Admins, a.postToken),
 		del("/tokens/{id}", auth.Admins, a.deleteToken),
 

@@ -171,8 +171,12 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.closings()
 	}
 	if level >= attendance.CardLevel {
-		w.level = level
+		w.level = attendance.CardLevel
 		w.cards()
+	}
+	if level >= attendance.MachineLevel {
+		w.level = level
+		w.machines()
 	}
 	return w.log
 }
@@ -660,9 +664,9 @@ func (w *writer) cards() {
 	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	code := sha256.Sum256([]byte("kiosk"))
 	kiosk := device(w.mustDo(admin, "kiosk", attendance.PutToken{Name: "Gerbang", Hash: code[:], Scope: attendance.KioskScope}).ID)
-	b := attendance.CheckIn{Card: "0563537489", Kind: attendance.In}
+	b := attendance.CheckIn{Badge: attendance.Identifier{Kind: attendance.Card, Value: "0563537489"}, Kind: attendance.In}
 	w.propose(kiosk, "card-1", b, attendance.ReviewStatus, attendance.UnknownCard)
-	w.mustDo(admin, "", attendance.PutUser{UserID: 3, Identifiers: []attendance.Identifier{{Kind: attendance.Card, Value: b.Card}}})
+	w.mustDo(admin, "", attendance.PutUser{UserID: 3, Identifiers: []attendance.Identifier{b.Badge}})
 	w.propose(kiosk, "card-2", b, attendance.DuplicateStatus, attendance.NoReason)
 	b.Kind, b.ClientTime, b.ClaimTrusted = attendance.Out, w.now, true
 	w.propose(kiosk, "card-3", b, attendance.AcceptedStatus, attendance.NoReason)
@@ -670,7 +674,35 @@ func (w *writer) cards() {
 	class := w.mustDo(admin, "", attendance.PutGroup{Name: "Kosong", Kind: attendance.Class}).ID
 	reader := device(w.mustDo(admin, "", attendance.PutToken{Name: "Kelas", Hash: code[:], Groups: []uint64{class}}).ID)
 	w.propose(reader, "card-1", b, attendance.ReviewStatus, attendance.OtherGroup)
-	b.Card = "0000000007"
+	b.Badge.Value = "0000000007"
 	w.propose(kiosk, "card-3", b, attendance.RejectedStatus, attendance.KeyReused)
 	w.propose(kiosk, "card-4", b, attendance.ReviewStatus, attendance.UnknownCard)
+}
+
+// machines covers a PIN that is linked on the day of its line, a bundle, and a machine that is added again.
+func (w *writer) machines() {
+	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
+	hash := attendance.MachineHash("CKJF1")
+	add := attendance.PutToken{Name: "Mesin", Hash: hash[:], Scope: attendance.MachineScope, Serial: "CKJF1"}
+	id := w.mustDo(admin, "machine", add).ID
+	lines := []attendance.MachineLine{
+		{PIN: "17", Wall: w.now, Kind: attendance.In}, {PIN: "17", Wall: w.now - 9*attendance.DayMillis, Kind: attendance.Out},
+		{PIN: "17", Kind: attendance.In}, {PIN: "18", Wall: 1000},
+	}
+	b := attendance.CheckIn{Badge: lines[0].Badge(), Kind: attendance.In, ClientTime: w.now, ClaimTrusted: true}
+	var token attendance.Token
+	if err := w.machine.State().View(func(tx *store.ReadTx) (err error) {
+		token, err = tx.Token(id)
+		return err
+	}); err != nil {
+		w.t.Fatal(err)
+	}
+	w.propose(device(id), lines[0].Key(token), b, attendance.ReviewStatus, attendance.UnknownCard)
+	w.mustDo(admin, "", attendance.PutUser{UserID: 3, Identifiers: []attendance.Identifier{b.Badge}})
+	w.mustDo(device(id), "", attendance.Upload{Lines: lines, Stamp: "9999"})
+	w.mustDo(admin, "", attendance.DecideLines{MachineID: id, Accept: true, Lines: lines[:3]})
+	w.mustDo(admin, "", attendance.DecideLines{MachineID: id, Lines: lines[3:]})
+	w.mustDo(admin, "", attendance.RevokeToken{TokenID: id})
+	add.OwnDirection = true
+	w.mustDo(admin, "", add)
 }

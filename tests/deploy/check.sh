@@ -18,7 +18,7 @@ trap 'rm -rf "$tmp"' EXIT
 if command -v nginx >/dev/null; then
 	# The host names of the nodes and the secrets exist only in the containers.
 	cp deploy/nginx/* "$tmp/"
-	sed -i -E "s/node-[123]:8080/127.0.0.1:8080/; s#/tmp/#$tmp/#; s#/run/secrets/tls_cert#$tmp/server.crt#; s#/run/secrets/tls_key#$tmp/server.key#" "$tmp/nginx.conf"
+	sed -i -E "s/node-[123]:80/127.0.0.1:80/; s#/tmp/#$tmp/#; s#/run/secrets/tls_cert#$tmp/server.crt#; s#/run/secrets/tls_key#$tmp/server.key#" "$tmp/nginx.conf"
 	go run ./cmd/hadir dev-cert --dir "$tmp" localhost >/dev/null
 	nginx -t -q -p "$tmp" -c "$tmp/nginx.conf"
 	echo "deploy/nginx is valid"

@@ -74,7 +74,7 @@ func newProject(t *testing.T) *composeProject {
 	compose, err := composeCommand()
 	require(t, "docker", err)
 	require(t, "docker", checkImages())
-	port, err := ports.Free(2)
+	port, err := ports.Free(3)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,8 +93,8 @@ func newProject(t *testing.T) *composeProject {
 	if out, err := run.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	settings := fmt.Sprintf("COMPOSE_PROJECT_NAME=%s\nHADIR_SECRETS=./secrets\nHADIR_IMAGE=%s\nHADIR_NET=%s\nHADIR_BIND=127.0.0.1\nHADIR_HTTP_PORT=%d\nHADIR_HTTPS_PORT=%d\n",
-		s.project, image(), s.net, port, port+1)
+	settings := fmt.Sprintf("COMPOSE_PROJECT_NAME=%s\nHADIR_SECRETS=./secrets\nHADIR_IMAGE=%s\nHADIR_NET=%s\nHADIR_BIND=127.0.0.1\nHADIR_HTTP_PORT=%d\nHADIR_HTTPS_PORT=%d\nHADIR_MACHINE_PORT=%d\n",
+		s.project, image(), s.net, port, port+1, port+2)
 	if err := os.WriteFile(filepath.Join(s.dir, ".env"), []byte(settings), 0o600); err != nil {
 		t.Fatal(err)
 	}

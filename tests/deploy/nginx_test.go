@@ -74,6 +74,7 @@ type loadBalancer struct {
 	client *http.Client
 	url    string // https
 	plain  string // http
+	iclock string // for machines
 	log    string // path of the access log
 	errors string // path of the error log
 	tls    *tls.Config
@@ -84,12 +85,13 @@ func startNginx(t *testing.T) *loadBalancer {
 	require(t, "nginx", installed("nginx"))
 	dir := t.TempDir()
 	lb := &loadBalancer{log: filepath.Join(dir, "access.log"), errors: filepath.Join(dir, "error.log")}
-	port, err := ports.Free(2)
+	port, err := ports.Free(3)
 	if err != nil {
 		t.Fatal(err)
 	}
 	changes := []string{
 		"listen 8080 ", "listen " + ports.Loopback(port) + " ", "listen 8443 ", "listen " + ports.Loopback(port+1) + " ",
+		"listen 8090 ", "listen " + ports.Loopback(port+2) + " ",
 		"/run/secrets/tls_cert", dir + "/server.crt", "/run/secrets/tls_key", dir + "/server.key",
 		"/tmp/", dir + "/", "/dev/stdout", lb.log, "/dev/stderr", lb.errors,
 	}
@@ -98,7 +100,7 @@ func startNginx(t *testing.T) *loadBalancer {
 		n.server = httptest.NewServer(n)
 		t.Cleanup(n.server.Close)
 		lb.nodes = append(lb.nodes, n)
-		changes = append(changes, n.id+":8080", n.server.Listener.Addr().String())
+		changes = append(changes, n.id+":8080", n.server.Listener.Addr().String(), n.id+":8090", n.server.Listener.Addr().String())
 	}
 	hadir(t, "dev-cert", "--dir", dir, "absen.lan")
 	adapt := strings.NewReplacer(changes...)
@@ -132,6 +134,7 @@ func startNginx(t *testing.T) *loadBalancer {
 		}
 	})
 	lb.plain, lb.url = "http://"+ports.Loopback(port), "https://"+ports.Loopback(port+1)
+	lb.iclock = "http://" + ports.Loopback(port+2)
 	ca, err := os.ReadFile(filepath.Join(dir, "ca.crt"))
 	if err != nil {
 		t.Fatal(err)
@@ -651,5 +654,25 @@ func TestErrorPageWithoutNodes(t *testing.T) {
 		return nil
 	}); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestUploadOfAMachineIsRetriedAndItsPortServesNothingElse(t *testing.T) {
+	t.Parallel()
+	lb := startNginx(t)
+	lb.url = lb.iclock
+	lb.nodes[0].handle(breakConnection)
+	lb.nodes[1].handle(respondWith(http.StatusServiceUnavailable))
+	lines := strings.Repeat("17\t2026-11-23 06:58:14\t0\t1\n", 30_000)
+	if out := lb.send(t, "POST", "/iclock/cdata?SN=CKJF1&table=ATTLOG", lines); out.header.Get("X-Hadir-Node") != "node-3" {
+		t.Errorf("upload: %+v", out)
+	}
+	if out := lb.send(t, "GET", "/api/v1/users", ""); out.status != http.StatusNotFound {
+		t.Errorf("API: %+v", out)
+	}
+	for _, path := range []string{lb.log, lb.errors} {
+		if b, err := os.ReadFile(path); err != nil || bytes.Contains(b, []byte("CKJF1")) {
+			t.Errorf("%s has the serial number: %s: %v", path, b, err)
+		}
 	}
 }

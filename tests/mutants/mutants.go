@@ -438,13 +438,25 @@ var mutants = []mutant{
 	// Cards.
 	{
 		name: "card-of-any-group", breaks: "the device of a group checks in the cards of all people",
-		edits: []edit{{"fsm/card.go", "len(token.Groups) == 0 ||", "len(token.Groups) >= 0 ||"}},
+		edits: []edit{{"fsm/badge.go", "len(token.Groups) == 0 ||", "len(token.Groups) >= 0 ||"}},
 		pkgs:  fsmTests, run: "TestCardOutsideTheGroupsOfTheDeviceIsAReviewOfItsHolder",
 	},
 	{
 		name: "card-outlives-erasure", breaks: "a card that was linked later stays in the events of an erased user",
-		edits: []edit{{"store/cards.go", "tap.ByCard && tap.UserID == 0", "tap.ByCard && tap.UserID != 0"}},
+		edits: []edit{{"store/badges.go", "tap.ByBadge() && tap.UserID == 0", "tap.ByBadge() && tap.UserID != 0"}},
 		pkgs:  fsmTests, run: "TestErasureRemovesTheCardAndKeepsItsKeys",
+	},
+
+	// Machines.
+	{
+		name: "line-counts-again", breaks: "a line of a machine is decided again after its key has expired",
+		edits: []edit{{"fsm/line.go", "if a.LineDecided(a.Key) {", "if a.LineDecided(a.Node) {"}},
+		pkgs:  fsmTests, run: "TestLineIsDecidedOnceOnEveryPath",
+	},
+	{
+		name: "line-lost-by-acceptance", breaks: "a line that cannot be accepted leaves the bundle",
+		edits: []edit{{"fsm/line.go", "return false, err", "return true, err"}},
+		pkgs:  fsmTests, run: "TestLinesThatCannotBeAcceptedStayInTheBundle",
 	},
 
 	// Members.

@@ -45,6 +45,7 @@ type Options struct {
 	ClassSize int      // maxClassSize when 0
 	Args      []string // additional flags of every node
 	Seeds     []string // additional gossip addresses to join
+	Machines  bool     // the nodes listen for attendance machines
 	Prefix    string   // of the names of the nodes; "n" when empty
 	// Hosts are the addresses of the nodes, 127.0.0.1 when empty. Wrap returns a command that runs
 	// another command on the host of a node.
@@ -64,6 +65,7 @@ type Cluster struct {
 // Node is one node of a cluster.
 type Node struct {
 	ID, URL, Dir, Gossip, Peer string
+	MachineURL                 string // with Options.Machines
 
 	wrap []string
 	bin  string
@@ -92,15 +94,16 @@ func New(opts Options) (*Cluster, error) {
 	); err != nil {
 		return nil, err
 	}
-	base, err := ports.Free(3 * opts.Nodes)
+	const perNode = 4
+	base, err := ports.Free(perNode * opts.Nodes)
 	if err != nil {
 		return nil, err
 	}
 	addr := func(node, port int) string {
 		if opts.Hosts == nil {
-			return ports.Loopback(base + 3*node + port)
+			return ports.Loopback(base + perNode*node + port)
 		}
-		return net.JoinHostPort(opts.Hosts[node], strconv.Itoa(base+3*node+port))
+		return net.JoinHostPort(opts.Hosts[node], strconv.Itoa(base+perNode*node+port))
 	}
 	var seeds []string
 	for i := range opts.Nodes {
@@ -121,6 +124,10 @@ func New(opts Options) (*Cluster, error) {
 			"--gossip-addr", n.Gossip, "--bootstrap-expect", fmt.Sprint(opts.Nodes), "--cluster-key-file", c.KeyFile,
 			"--admin-email", AdminEmail, "--admin-password-file", secret, "--demo-people-file", people,
 		}, opts.Args...)
+		if opts.Machines {
+			n.MachineURL = "http://" + addr(i, 3)
+			n.args = append(n.args, "--machine-addr", addr(i, 3))
+		}
 		if len(seeds) > 1 {
 			n.args = append(n.args, "--join", strings.Join(seeds, ","))
 		}
@@ -236,6 +243,17 @@ func (c *Cluster) SignIn(ctx context.Context) error {
 		c.Admin, err = c.Admin.SignIn(ctx, AdminEmail, AdminPassword)
 	}
 	return err
+}
+
+// AddMachine adds an attendance machine, sets the PIN of each student to the id, and waits until all nodes have both.
+func (c *Cluster) AddMachine(ctx context.Context, serial string) error {
+	machine := map[string]string{"name": "Machine", "scope": "machine", "serial": serial}
+	err := c.Admin.Call(ctx, "POST", "/api/v1/tokens", api.NewKey(), machine, nil)
+	for id := FirstStudent; id < FirstStudent+c.opts.Students && err == nil; id++ {
+		path := fmt.Sprintf("/api/v1/users/%d/identifiers/machine_pin", id)
+		err = c.Admin.Call(ctx, "PUT", path, api.NewKey(), map[string]string{"value": strconv.Itoa(id)}, nil)
+	}
+	return cmp.Or(err, c.Healthy(ctx))
 }
 
 // nodeError returns an error if a node has ended with an error.

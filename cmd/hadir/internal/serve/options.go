@@ -30,6 +30,7 @@ type Options struct {
 	DataDir           string        `help:"Directory for the data of this node." default:"./data"`
 	HTTPAddr          string        `help:"Address of the pages and the API." default:":8080"`
 	HTTPAdvertise     string        `help:"URL at which people reach this node. Default: --http-addr with the host name." placeholder:"URL"`
+	MachineAddr       string        `help:"Address for attendance machines (ZKTeco ADMS), such as :8090. It is plain HTTP without a secret: let only the machines reach it. Default: none." placeholder:"HOST:PORT"`
 	PeerAddr          string        `help:"Address for the other nodes (raft and node RPC)." default:":7400"`
 	PeerAdvertise     string        `help:"Address at which the other nodes reach --peer-addr." placeholder:"HOST:PORT"`
 	GossipAddr        string        `help:"Address for discovering the other nodes, TCP and UDP." default:":7946"`
@@ -149,8 +150,9 @@ func (p *settings) checkAddrs() error {
 	for _, a := range []struct{ flag, addr string }{
 		{"--http-addr", p.HTTPAddr}, {"--peer-addr", p.PeerAddr}, {"--gossip-addr", p.GossipAddr},
 		{"--peer-advertise", p.PeerAdvertise}, {"--gossip-advertise", p.GossipAdvertise}, {"--debug-addr", p.DebugAddr},
+		{"--machine-addr", p.MachineAddr},
 	} {
-		if a.addr == "" && (strings.HasSuffix(a.flag, "-advertise") || a.flag == "--debug-addr") {
+		if a.addr == "" && (strings.HasSuffix(a.flag, "-advertise") || a.flag == "--debug-addr" || a.flag == "--machine-addr") {
 			continue
 		}
 		if err := checkAddr(a.flag, a.addr); err != nil {

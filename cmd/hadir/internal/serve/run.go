@@ -125,6 +125,7 @@ type running struct {
 	exporter *export.Exporter
 	api      *httpapi.API
 	server   *http.Server
+	machines *http.Server // nil without --machine-addr
 	draining atomic.Bool
 	failed   chan error
 	stopping chan struct{} // closed when the shutdown starts
@@ -255,6 +256,9 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		return err
 	}
 	n.sharedAPI.Store(n.api)
+	if err := n.startMachines(); err != nil {
+		return err
+	}
 	n.runJobs()
 	n.server = httpapi.NewServer(n.unlessDraining(n.api), n.log)
 	n.server.TLSConfig = n.tls
@@ -267,6 +271,24 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		}
 		if !errors.Is(err, http.ErrServerClosed) {
 			n.failed <- fmt.Errorf("HTTP server failed: %w", err)
+		}
+	}()
+	return nil
+}
+
+// startMachines serves attendance machines at --machine-addr.
+func (n *running) startMachines() error {
+	if n.MachineAddr == "" {
+		return nil
+	}
+	l, err := net.Listen("tcp", n.MachineAddr)
+	if err != nil {
+		return fmt.Errorf("--machine-addr %s: %w", n.MachineAddr, err)
+	}
+	n.machines = httpapi.NewServer(http.HandlerFunc(n.api.ServeMachine), n.log)
+	go func() {
+		if err := n.machines.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+			n.failed <- fmt.Errorf("HTTP server for machines failed: %w", err)
 		}
 	}()
 	return nil
@@ -330,6 +352,9 @@ func (n *running) shutdown() error {
 	go func() {
 		drain, cancel := context.WithTimeout(ctx, drainTime)
 		defer cancel()
+		if n.machines != nil {
+			n.machines.Close() //nolint:errcheck // a machine repeats its request
+		}
 		var streams sync.WaitGroup
 		streams.Go(func() { n.api.Close(drain) })
 		if err := n.server.Shutdown(drain); err != nil {

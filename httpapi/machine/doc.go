@@ -1,0 +1,30 @@
+// Package machine serves attendance machines on the wall, which speak ZKTeco's push protocol (ADMS).
+//
+// A machine is a device token whose credential is its serial number. It uploads lines with a PIN and a local time, and
+// repeats them until the response is OK. After a restart it sends everything that is newer than the stamp in the
+// response to its handshake.
+//
+// # Where a line goes
+//
+//	condition                                                 action
+//	it was decided, or is in the bundle                       drop it
+//	its time is unreadable, too old, or in the future         add it to the machine's bundle
+//	it is from an earlier day, and would be a review          add it to the machine's bundle
+//	else                                                      check it in at its own time
+//
+// A bundle waits for one decision of an administrator, which a job carries out.
+//
+// # Invariants
+//
+//   - OK is sent only after every line of the request is decided, in the bundle, or in the outbox on disk.
+//   - The stamp is stored last, and only while the outbox of this node is empty.
+//   - The idempotency key of a line depends only on machine, PIN and time. So any node may get any line again.
+//   - A decision about a bundle covers only lines that had arrived by the time that it names.
+//   - An unknown machine changes no replicated state. It is remembered in bounded memory.
+//   - Only the table of attendance is parsed. Fingerprints, faces and photos are discarded.
+//
+// # Trade-offs
+//
+//   - The protocol has neither secret nor encryption, so the network has to keep others from the listener.
+//   - Bundles are written and decided in small commands with pauses. That takes seconds, and check-ins pass in between.
+package machine

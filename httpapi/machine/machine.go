@@ -1,0 +1,145 @@
+package machine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/http"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/operator"
+	"hadir/httpapi/records"
+	"hadir/httpapi/web"
+	"hadir/internal/clock"
+)
+
+// Config is what Machines need.
+type Config struct {
+	auth.Cluster
+	Auth  *auth.Authenticator
+	Desk  *records.Desk
+	Jobs  operator.Jobs
+	Peers Peers
+	Log   *slog.Logger
+}
+
+// Machines serves machines, and the administrators who manage them. Its methods may be called concurrently.
+type Machines struct {
+	Config
+	contacts contacts
+}
+
+// New returns Machines that answer the other nodes.
+func New(c Config) *Machines {
+	m := &Machines{Config: c, contacts: contacts{bySerial: make(map[string]Contact)}}
+	c.Peers.Answer(questionContacts, m.contacts.answer)
+	return m
+}
+
+// Limits of a request. A machine may send its whole memory at once, over a slow link.
+const (
+	maxBody     = 16 << 20
+	bodyTimeout = time.Minute
+)
+
+// Routes returns the route table of the listener for machines.
+func (m *Machines) Routes() []auth.Route {
+	const path = "/iclock/{name}"
+	public := auth.Access{}.And(auth.Guest) // admit identifies the machine
+	return []auth.Route{
+		{Method: http.MethodGet, Path: path, Access: public, Do: m.admit(handshake)},
+		{Method: http.MethodPost, Path: path, Access: public, Do: m.admit(m.receive), MaxBody: maxBody},
+	}
+}
+
+var errUnknown = web.Forbidden("This machine is unknown. An administrator adds it under Machines.")
+
+// admit returns a handler that sends the result of respond to a known machine.
+func (m *Machines) admit(respond func(*auth.Request) (string, error)) func(*auth.Request) error {
+	return func(r *auth.Request) (err error) {
+		serial := r.HTTP.URL.Query().Get("SN")
+		if attendance.CheckSerial(serial) != nil {
+			return web.InvalidQuery(invalid.New("SN", invalid.Malformed))
+		}
+		m.contacts.add(Contact{Serial: serial, Address: r.Address(), At: attendance.MillisOf(r.Began)})
+		r.Caller, err = m.Auth.Machine(r.Context(), serial)
+		if errors.Is(err, auth.ErrNoSession) {
+			return errUnknown
+		}
+		if err != nil {
+			return err
+		}
+		text, err := respond(r)
+		if err != nil {
+			return err
+		}
+		r.WriteWithin(web.ResponseTimeout)
+		r.Header().Set("Date", m.Clock.Now().UTC().Format(http.TimeFormat)) // sets the clock of the machine
+		return r.SendText(http.StatusOK, text)
+	}
+}
+
+// maxClockLag is how far this node's clock may be behind the replicated one in a handshake.
+const maxClockLag attendance.Millis = 60_000
+
+// handshake returns the options of a machine. Other reads ask for commands, and there are none.
+func handshake(r *auth.Request) (text string, err error) {
+	if !strings.HasPrefix(r.Var("name"), "cdata") { // some firmware appends .aspx
+		return "OK", nil
+	}
+	_, err = r.Read(cluster.Read{}, func(s *auth.Scope) error {
+		if s.Now() < s.Meta().Clock-maxClockLag {
+			return web.NewProblem(web.CodeNotReady, "The clock of this node is behind, and would set that of the machine.")
+		}
+		state, err := s.Machine(r.Device.ID)
+		text = options(r.Device.Serial, state.Stamp, s.Params().Zone.Offset(s.Now()).Duration())
+		return err
+	})
+	return text, err
+}
+
+// receive stores the lines of a request, and discards every other table.
+func (m *Machines) receive(r *auth.Request) (string, error) {
+	query := r.HTTP.URL.Query()
+	var body strings.Builder
+	to := io.Discard
+	if hasAttendance(query) {
+		to = &body
+	}
+	r.ReadWithin(bodyTimeout)
+	if _, err := io.Copy(to, r.HTTP.Body); err != nil {
+		return "", web.BodyProblem(err)
+	}
+	if !hasAttendance(query) {
+		return "OK", nil
+	}
+	r.ReadWithin(0)
+	if strings.Count(body.String(), "\n") > attendance.MaxBundle {
+		return "", web.NewProblem(web.CodeTooLarge, "The body has too many lines.")
+	}
+	lines := parse(body.String())
+	return fmt.Sprint("OK: ", len(lines)), m.upload(r.Context(), r.Caller, lines, query.Get("Stamp"))
+}
+
+// The pace of a bundle. A step then costs about as much as a check-in.
+const (
+	linesPerStep = 25
+	pauseFactor  = 4 // times the duration of the step
+)
+
+// step proposes one command of a bundle, and then pauses.
+func (m *Machines) step(ctx context.Context, c *auth.Caller, b attendance.Body) (cluster.Result, error) {
+	began := m.Clock.Now()
+	result, err := c.Step(ctx, b)
+	if took := m.Clock.Now().Sub(began); err == nil && took > 0 {
+		err = clock.Sleep(ctx, m.Clock, pauseFactor*took, nil)
+	}
+	return result, err
+}

@@ -1,0 +1,112 @@
+package machine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/store"
+)
+
+// checkIn is a line that needs no person.
+type checkIn struct {
+	key  string
+	body attendance.CheckIn
+}
+
+// upload stores the new lines of a machine, and then its stamp. After an error the machine sends them again.
+func (m *Machines) upload(ctx context.Context, c *auth.Caller, lines []attendance.MachineLine, stamp string) error {
+	var recent []checkIn
+	var old []attendance.MachineLine
+	var before store.Machine
+	if _, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) (err error) {
+		if before, err = s.Machine(c.Device.ID); err == nil {
+			recent, old, err = sortLines(s, *c.Device, lines)
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	for _, line := range recent {
+		if _, err := m.Desk.CheckIn(ctx, c, m.Clock.Now(), line.key, line.body); err != nil {
+			return err
+		}
+	}
+	for part := range slices.Chunk(old, linesPerStep) {
+		if _, err := m.step(ctx, c, attendance.Upload{Lines: part}); err != nil {
+			return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
+		}
+	}
+	if m.Desk.Queue.Depth().Waiting > 0 || stamp == before.Stamp || attendance.CheckStamp(stamp) != nil {
+		return nil
+	}
+	if _, err := c.Step(ctx, attendance.Upload{Stamp: stamp}); err != nil { // the machine only repeats known lines
+		m.Log.Info("cannot store the stamp of a machine", "machine", c.Device.ID, "error", err)
+	}
+	return nil
+}
+
+// sortLines returns the new lines of a machine: those to check in, and those for its bundle.
+func sortLines(s *auth.Scope, machine attendance.Token, lines []attendance.MachineLine) (
+	recent []checkIn, old []attendance.MachineLine, err error,
+) {
+	seen := make(map[string]bool)
+	for _, line := range lines {
+		key, at := line.Key(machine), s.Params().Zone.Instant(line.Wall)
+		if seen[key] || s.KnowsLine(machine.ID, key) {
+			continue
+		}
+		seen[key] = true
+		waits, err := needsPerson(s, line, at)
+		if err != nil {
+			return nil, nil, err
+		}
+		if waits {
+			old = append(old, line)
+			continue
+		}
+		kind, err := direction(s.ReadTx, machine, line)
+		if err != nil {
+			return nil, nil, err
+		}
+		recent = append(recent, checkIn{key, attendance.CheckIn{Badge: line.Badge(), Kind: kind, ClientTime: at, ClaimTrusted: true}})
+	}
+	return recent, old, nil
+}
+
+// needsPerson reports whether a line with a time belongs in the bundle. Today's unknown PINs are for the front desk.
+func needsPerson(s *auth.Scope, line attendance.MachineLine, at attendance.Millis) (bool, error) {
+	if _, reason := s.Params().OwnTime(at, s.Now(), s.Now(), s.Meta().Floor); reason != attendance.NoReason {
+		return true, nil
+	}
+	if at >= s.Params().Zone.Start(s.Today()) {
+		return false, nil
+	}
+	u, err := s.Holder(line.Badge())
+	if errors.Is(err, store.ErrNotFound) {
+		return true, nil
+	}
+	return !u.Active || !s.Sees(u.ID), err
+}
+
+// direction returns the type of a line: by the button, or by the schedule of its holder or else of the site.
+func direction(tx *store.ReadTx, machine attendance.Token, line attendance.MachineLine) (attendance.Kind, error) {
+	if machine.OwnDirection && line.Kind != 0 {
+		return line.Kind, nil
+	}
+	user, err := tx.HolderID(line.Badge())
+	if err != nil {
+		return 0, err
+	}
+	at := tx.Params().Zone.Instant(line.Wall)
+	day, _ := tx.Params().Zone.Day(at)
+	facts, err := tx.ScheduleOf(user, day.Only().Widen(1))
+	if err != nil {
+		return 0, err
+	}
+	return facts.Direction(at), nil
+}

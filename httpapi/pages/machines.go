@@ -1,0 +1,139 @@
+package pages
+
+import (
+	"cmp"
+	"maps"
+	"net/url"
+	"slices"
+	"time"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/machine"
+	"hadir/httpapi/people"
+
+	"hadir/ui"
+)
+
+func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
+	d := ui.Machines{Inputs: in}
+	q := query(r, "serial")
+	if q.Has("serial") {
+		d.Values = url.Values{"serial": {q.Text("serial")}}
+	}
+	how, err := prepareForm(r, q, &d.Form)
+	if err != nil {
+		return err
+	}
+	known, unknown, fresh, err := s.Machines.List(r.Context(), r.Caller, how)
+	if err != nil {
+		return err
+	}
+	d.Stale = fresh.Stale
+	if _, err := r.Read(how, func(tx *auth.Scope) error {
+		zone := site(tx.Params().Zone)
+		for _, m := range known {
+			d.Known = append(d.Known, zone.machine(m))
+		}
+		for _, c := range unknown {
+			d.Unknown = append(d.Unknown, zone.contact(c))
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+func (z site) contact(c machine.Contact) ui.Contact {
+	return ui.Contact{Serial: c.Serial, Address: c.Address.String(), At: z.local(c.At)}
+}
+
+func (z site) machine(m machine.Machine) ui.Machine {
+	row := ui.Machine{
+		Contact: z.contact(m.Contact), ID: m.ID, Name: m.Name, Direction: people.Direction(m.Token), Revoked: m.Revoked, Waiting: m.Waiting,
+	}
+	row.Serial = m.Serial
+	return row
+}
+
+func (s *Site) addMachine(r *auth.Request, in *form) error {
+	name, hasName := people.Name(in.Body)
+	in.Require("name", hasName)
+	b := attendance.PutToken{Name: name, Scope: attendance.MachineScope}
+	people.ReadMachine(in.Body, &b)
+	if err := in.Done(); err != nil {
+		return err
+	}
+	_, _, err := s.People.CreateToken(r.Context(), r.Caller, in.key, b)
+	return err
+}
+
+// maxListed bounds each list on the page of a bundle.
+const maxListed = 50
+
+// showBundle sums up the lines of a machine that wait for a person.
+func (s *Site) showBundle(r *auth.Request, status int, in ui.Inputs) error {
+	d := ui.Bundle{Inputs: in}
+	id, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	d.Busy = s.Machines.Busy(r.Context(), id)
+	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+		m, err := machine.Find(tx.ReadTx, id)
+		d.Machine = site(tx.Params().Zone).machine(m)
+		return cmp.Or(err, readBundle(tx, &d))
+	}); err != nil {
+		return err
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+func readBundle(tx *auth.Scope, d *ui.Bundle) error {
+	zone, pins := site(tx.Params().Zone), make(map[string]int)
+	var wrong []machine.Line
+	var latest attendance.Millis
+	err := machine.Examine(tx, d.ID, "", func(l machine.Line) bool {
+		latest = max(latest, l.Received)
+		switch l.Obstacle {
+		case machine.None:
+			if d.Ready++; d.Ready == 1 {
+				d.First = zone.local(l.At)
+			}
+			d.Last = zone.local(l.At)
+		case machine.WrongTime:
+			wrong = append(wrong, l)
+		case machine.NoHolder:
+			d.NoHolder++
+			pins[l.PIN]++
+		case machine.OwnLine:
+			d.Own++
+		}
+		return true
+	})
+	d.ReceivedUntil, d.WrongTime = latest.Time().Format(time.RFC3339Nano), len(wrong)
+	mostFirst := slices.SortedFunc(maps.Keys(pins), func(a, b string) int { return cmp.Or(pins[b]-pins[a], cmp.Compare(a, b)) })
+	for _, pin := range mostFirst[:min(len(pins), maxListed)] {
+		d.PINs = append(d.PINs, ui.UnknownPIN{PIN: pin, Lines: pins[pin]})
+	}
+	slices.SortStableFunc(wrong, func(a, b machine.Line) int { return cmp.Compare(b.Received, a.Received) })
+	names := namesOf(tx.ReadTx)
+	for _, l := range wrong[:min(len(wrong), maxListed)] {
+		name, errName := names(l.UserID)
+		err = cmp.Or(err, errName)
+		d.Wrong = append(d.Wrong, ui.WrongLine{PIN: l.PIN, Name: name, Wall: l.Wall.Time().Format(time.DateTime), Received: zone.local(l.Received)})
+	}
+	return err
+}
+
+func (s *Site) decideBundle(r *auth.Request, in *form) error {
+	id, errID := r.PathID()
+	d, err := machine.ReadDecision(in.Body)
+	if err := cmp.Or(errID, err); err != nil {
+		return err
+	}
+	d.MachineID = id
+	_, err = s.Machines.Decide(r.Context(), r.Caller, in.keyFor(in.text("decision")), d)
+	return err
+}

@@ -1,0 +1,101 @@
+package store
+
+import (
+	"errors"
+	"iter"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+)
+
+// pinPrefix distinguishes a PIN from a card, which has only digits.
+const pinPrefix = "p"
+
+// cards: day(4) badge seq(8)
+func keyBadge(seq uint64, tap attendance.Tap) []byte {
+	return append(badgePrefix(tap.Day, tap.Badge), keySeq(seq)...)
+}
+
+func badgePrefix(day attendance.Day, badge attendance.Identifier) []byte {
+	b := appendDay(nil, day)
+	if badge.Kind == attendance.MachinePIN {
+		b = append(b, pinPrefix...)
+	}
+	return append(b, attendance.Fold(badge.Value)...)
+}
+
+func badgeOf(k []byte) attendance.Identifier {
+	value, isPIN := strings.CutPrefix(string(k[dayLen:len(k)-idLen]), pinPrefix)
+	if isPIN {
+		return attendance.Identifier{Kind: attendance.MachinePIN, Value: value}
+	}
+	return attendance.Identifier{Kind: attendance.Card, Value: value}
+}
+
+// UserOf returns the user of a check-in, or 0 if its badge has no holder.
+func (r *ReadTx) UserOf(b attendance.CheckIn) (uint64, error) {
+	if !b.ByBadge() {
+		return b.UserID, nil
+	}
+	return r.HolderID(b.Badge)
+}
+
+// HolderID returns the user who has a badge, or 0.
+func (r *ReadTx) HolderID(badge attendance.Identifier) (uint64, error) {
+	u, err := r.Holder(badge)
+	if errors.Is(err, ErrNotFound) {
+		return 0, nil
+	}
+	return u.ID, err
+}
+
+// TakesPart reports whether a user is a member or a teacher of one of the groups.
+func (r *ReadTx) TakesPart(user uint64, groups []uint64) bool {
+	return slices.ContainsFunc(groups, func(g uint64) bool {
+		return r.Belongs(g, Member, user) || r.Belongs(g, Responsible, user)
+	})
+}
+
+// UnknownBadges yields the badge and the seq of each check-in of a day that waits for a holder, by badge and seq. A
+// badge other than the zero value selects only its own.
+func (r *ReadTx) UnknownBadges(day attendance.Day, only attendance.Identifier) iter.Seq2[attendance.Identifier, uint64] {
+	prefix := badgePrefix(day, only)
+	return func(yield func(attendance.Identifier, uint64) bool) {
+		for k := range r.rows(bucketCards, prefix, len(prefix)) {
+			if only.Kind != 0 && len(k) > len(prefix)+idLen { // a longer PIN with the same beginning
+				return
+			}
+			if !yield(badgeOf(k), seqOf(k[len(k)-idLen:])) {
+				return
+			}
+		}
+	}
+}
+
+// DataSubject is attendance.Event.DataSubject. For an unknown badge it returns the user of the later decision.
+func (r *ReadTx) DataSubject(e attendance.Event) uint64 {
+	if tap, _ := e.Detail.(attendance.Tap); tap.ByBadge() && tap.UserID == 0 {
+		if by, resolved := r.ResolvedBy(e.Seq); resolved {
+			e, _ = r.Event(by) // EraseEvents fails when it reaches a damaged one
+		}
+	}
+	return e.DataSubject()
+}
+
+// OpenBadge is OpenReview for the check-in of an unknown badge.
+func (t *Tx) OpenBadge(seq uint64, tap attendance.Tap) error {
+	return errors.Join(t.put(bucketOpen, keySeq(seq), appendDay(nil, tap.Day)), t.put(bucketCards, keyBadge(seq, tap), []byte{}))
+}
+
+// UnlistBadge removes the check-in of an event from UnknownBadges, if it is there.
+func (t *Tx) UnlistBadge(seq uint64) error {
+	e, err := t.Event(seq)
+	tap, _ := e.Detail.(attendance.Tap)
+	return errors.Join(err, t.delete(bucketCards, keyBadge(seq, tap)))
+}
+
+// DropBadge deletes what OpenBadge has stored.
+func (t *Tx) DropBadge(seq uint64) error {
+	return errors.Join(t.delete(bucketOpen, keySeq(seq)), t.UnlistBadge(seq))
+}
