@@ -5,7 +5,9 @@ import (
 	"crypto/sha256"
 	"crypto/x509"
 	"encoding/base64"
+	"encoding/json"
 	"encoding/pem"
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -28,10 +30,19 @@ func checkInByPhone(t *testing.T, s *composeProject) {
 	}
 	admin := s.client()
 	admin.signIn("admin@hadir.example", s.password)
-	if status, b := admin.do("POST", "/api/v1/users", api.NewKey(), map[string]string{
-		"name": "Siti", "email": "siti@deploy.example", "role": "student", "password": "buku gambar baru",
-	}); status != 201 {
-		t.Fatalf("create a student: %d %s", status, b)
+	status, body := admin.do("POST", "/api/v1/users", api.NewKey(), map[string]string{
+		"name": "Siti", "email": "siti@deploy.example", "role": "student", "password": "hanya sementara",
+	})
+	var user struct{ ID uint64 }
+	if err := json.Unmarshal(body, &user); status != 201 || err != nil {
+		t.Fatalf("create a student: %d %s", status, body)
+	}
+	// A password from an administrator is temporary, and the pages would ask for a new one.
+	student := s.client()
+	student.signIn("siti@deploy.example", "hanya sementara")
+	change := map[string]string{"current_password": "hanya sementara", "password": "buku gambar baru"}
+	if status, body := student.do("POST", fmt.Sprintf("/api/v1/users/%d/password", user.ID), api.NewKey(), change); status != 200 {
+		t.Fatalf("change the password: %d %s", status, body)
 	}
 	// A real phone would trust the certificate authority. This browser trusts the key.
 	b, err := chromium.Start(chromedp.Flag("ignore-certificate-errors-spki-list", s.keyHash()))
