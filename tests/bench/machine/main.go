@@ -95,8 +95,12 @@ func checkInDuring(ctx context.Context, c *harness.Cluster, work func() error) (
 	_, err = harness.OpenLoop(rate, len(each), func(i int) error {
 		body := map[string]any{"user_id": harness.FirstStudent + i, "type": "in"}
 		sent := time.Now()
-		_, err := c.At(c.Nodes[i%len(c.Nodes)]).Do(ctx, http.MethodPost, "/api/v1/checkins", api.NewKey(), body)
+		response, err := c.At(c.Nodes[i%len(c.Nodes)]).Do(ctx, http.MethodPost, "/api/v1/checkins", api.NewKey(), body)
 		each[i] = time.Since(sent)
+		// Each round has the same pupils, so most check-ins are duplicates.
+		if err == nil && response.Status != http.StatusCreated && response.Status != http.StatusConflict {
+			return fmt.Errorf("check-in has no decision: %s", response)
+		}
 		return err
 	})
 	err = errors.Join(err, <-done)
