@@ -38,6 +38,17 @@ func (n *Node) Ask(ctx context.Context, member, question string, body []byte) ([
 	return nil, fmt.Errorf("%w: %s", ErrUnknownServer, member)
 }
 
+// EachPeer calls f concurrently with the name of every other member that is reachable, and waits for all calls.
+func (s Status) EachPeer(f func(name string)) {
+	var wg sync.WaitGroup
+	for _, n := range s.Nodes {
+		if n.Name != s.Node && n.Reachable {
+			wg.Go(func() { f(n.Name) })
+		}
+	}
+	wg.Wait()
+}
+
 func (n *Node) askServer(ctx context.Context, s server, question string, body []byte) ([]byte, error) {
 	return n.call(ctx, s.target, methodAsk+question, body)
 }

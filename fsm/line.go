@@ -17,14 +17,8 @@ func (a *applier) checkInLine(b attendance.CheckIn) (attendance.Outcome, error) 
 	return a.checkIn(b)
 }
 
-// machine returns the token of a machine; ok is false for any other id.
-func (a *applier) machine(id uint64) (t attendance.Token, ok bool, err error) {
-	t, ok, err = found(a.Token(id))
-	return t, ok && t.Scope == attendance.MachineScope, err
-}
-
 func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
-	token, ok, err := a.machine(a.Principal.ID)
+	token, ok, err := found(a.MachineToken(a.Principal.ID))
 	if !ok || token.Revoked {
 		return attendance.UnknownToken, err
 	}
@@ -48,7 +42,7 @@ func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
 }
 
 func (a *applier) decideLines(b attendance.DecideLines) (attendance.Reason, error) {
-	token, ok, err := a.machine(b.MachineID)
+	token, ok, err := found(a.MachineToken(b.MachineID))
 	if !ok {
 		return attendance.UnknownToken, err
 	}

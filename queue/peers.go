@@ -46,28 +46,20 @@ func (q *Queue) FindAnywhere(ctx context.Context, p attendance.Principal, key st
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	var mu sync.Mutex
-	var wg sync.WaitGroup
-	status := q.cfg.Peers.Status()
-	for _, n := range status.Nodes {
-		if n.Name == status.Node || !n.Reachable {
-			continue
+	q.cfg.Peers.Status().EachPeer(func(name string) {
+		e, err := q.FindAt(ctx, name, p, key)
+		if err != nil {
+			if !errors.Is(err, store.ErrNotFound) {
+				q.cfg.Log.Debug("cannot ask a node for a key", "peer", name, "error", err)
+			}
+			return
 		}
-		wg.Go(func() {
-			e, err := q.FindAt(ctx, n.Name, p, key)
-			if err != nil {
-				if !errors.Is(err, store.ErrNotFound) {
-					q.cfg.Log.Debug("cannot ask a node for a key", "peer", n.Name, "error", err)
-				}
-				return
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			if !known || e.State == store.OutboxDecided && best.State != store.OutboxDecided {
-				best, known = Found{e, n.Name}, true
-			}
-		})
-	}
-	wg.Wait()
+		mu.Lock()
+		defer mu.Unlock()
+		if !known || e.State == store.OutboxDecided && best.State != store.OutboxDecided {
+			best, known = Found{e, name}, true
+		}
+	})
 	if !known {
 		return Found{}, store.ErrNotFound
 	}

@@ -16,6 +16,15 @@ type Machine struct {
 	Waiting uint64 // lines in its bundle
 }
 
+// MachineToken returns the token of a machine, or ErrNotFound for any other id.
+func (r *ReadTx) MachineToken(id uint64) (attendance.Token, error) {
+	t, err := r.Token(id)
+	if err == nil && t.Scope != attendance.MachineScope {
+		return attendance.Token{}, fmt.Errorf("machine %d: %w", id, ErrNotFound)
+	}
+	return t, err
+}
+
 // Machine returns the state of the machine with a token id; zero before its first upload.
 func (r *ReadTx) Machine(id uint64) (m Machine, err error) {
 	if v := r.value(bucketMachines, keySeq(id)); v != nil {

@@ -55,18 +55,14 @@ func (g *Register) Read(user uint64) (attendance.User, attendance.Facts, error) 
 	return u, f, err
 }
 
-// ScheduleOf returns the facts that the sessions of a user in a period depend on; for user 0, those of the site.
-func (r *ReadTx) ScheduleOf(user uint64, p attendance.Period) (attendance.Facts, error) {
+// ScheduleOf returns the facts that the sessions of a user in a period depend on; for the zero user, those of the site.
+func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.Period) (attendance.Facts, error) {
 	g, err := r.Register(p)
 	if err != nil {
 		return attendance.Facts{}, err
 	}
-	if user == 0 {
+	if u.ID == 0 {
 		return g.site, nil
-	}
-	u, err := r.User(user)
-	if err != nil {
-		return attendance.Facts{}, err
 	}
 	return g.entered(u)
 }

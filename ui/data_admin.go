@@ -386,7 +386,7 @@ type Token struct {
 	Name      string
 	Groups    []string // names
 	Everybody bool     // the device may act for all people
-	Scope     string   // checkin, display or kiosk
+	Scope     string   // checkin, display, kiosk or machine
 	Unpaired  bool     // its pairing code is unused
 	Expired   bool     // that code has expired
 	Revoked   bool

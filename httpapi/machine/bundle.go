@@ -17,14 +17,14 @@ import (
 )
 
 // Obstacle is why a line cannot be accepted.
-type Obstacle string
+type Obstacle uint8
 
 // The obstacles.
 const (
-	None      Obstacle = ""
-	WrongTime Obstacle = "wrong_time" // after its receipt, or before the school years that are kept
-	NoHolder  Obstacle = "no_holder"
-	OwnLine   Obstacle = "own_line" // another administrator has to accept it
+	None      Obstacle = iota
+	WrongTime          // after its receipt, or before the school years that are kept
+	NoHolder
+	OwnLine // another administrator has to accept it
 )
 
 // Line is a line in a bundle, as an administrator sees it.

@@ -60,33 +60,32 @@ func (all *contacts) list() []Contact {
 // answer answers questionContacts.
 func (all *contacts) answer(context.Context, []byte) ([]byte, error) { return json.Marshal(all.list()) }
 
-// allContacts returns the last contact of each machine at any node that answers in time, by serial number.
-func (m *Machines) allContacts(ctx context.Context) map[string]Contact {
+// Contacts returns the last contact of each machine at any node that answers in time, by serial number.
+func (m *Machines) Contacts(ctx context.Context) map[string]Contact {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	status := m.Node.Status()
-	lists := make([][]Contact, len(status.Nodes))
-	var wg sync.WaitGroup
-	for i, n := range status.Nodes {
-		if n.Name == status.Node || !n.Reachable {
-			continue
-		}
-		wg.Go(func() {
-			answer, err := m.Peers.Ask(ctx, n.Name, questionContacts, nil)
-			if err == nil {
-				err = json.Unmarshal(answer, &lists[i])
-			}
-			if err != nil {
-				m.Log.Debug("cannot ask a node for machines", "peer", n.Name, "error", err)
-			}
-		})
-	}
-	wg.Wait()
+	var mu sync.Mutex
 	latest := make(map[string]Contact)
-	for _, c := range append(slices.Concat(lists...), m.contacts.list()...) {
-		if c.At >= latest[c.Serial].At {
-			latest[c.Serial] = c
+	merge := func(list []Contact) {
+		mu.Lock()
+		defer mu.Unlock()
+		for _, c := range list {
+			if c.At >= latest[c.Serial].At {
+				latest[c.Serial] = c
+			}
 		}
 	}
+	m.Node.Status().EachPeer(func(name string) {
+		var list []Contact
+		answer, err := m.Peers.Ask(ctx, name, questionContacts, nil)
+		if err == nil {
+			err = json.Unmarshal(answer, &list)
+		}
+		if err != nil {
+			m.Log.Debug("cannot ask a node for machines", "peer", name, "error", err)
+		}
+		merge(list)
+	})
+	merge(m.contacts.list())
 	return latest
 }

@@ -2,15 +2,11 @@ package machine
 
 import (
 	"cmp"
-	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 
 	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/store"
 )
 
@@ -23,11 +19,8 @@ type Machine struct {
 
 // Find returns a machine, or store.ErrNotFound.
 func Find(tx *store.ReadTx, id uint64) (m Machine, err error) {
-	if m.Token, err = tx.Token(id); err != nil {
+	if m.Token, err = tx.MachineToken(id); err != nil {
 		return m, err
-	}
-	if m.Scope != attendance.MachineScope {
-		return m, fmt.Errorf("machine %d: %w", id, store.ErrNotFound)
 	}
 	m.Machine, err = tx.Machine(id)
 	return m, err
@@ -47,24 +40,16 @@ func All(tx *store.ReadTx) (all []Machine, err error) {
 	return all, nil
 }
 
-// List is All with the last contacts. It also returns the contacts of unknown machines, the latest first.
-func (m *Machines) List(ctx context.Context, c *auth.Caller, how cluster.Read) (
-	known []Machine, unknown []Contact, fresh cluster.Freshness, err error,
-) {
-	fresh, err = c.Read(ctx, how, func(s *auth.Scope) (err error) {
-		known, err = All(s.ReadTx)
-		return err
-	})
-	if err != nil {
-		return nil, nil, fresh, err
-	}
-	contacts := m.allContacts(ctx)
-	for i, machine := range known {
-		known[i].Contact = contacts[machine.Serial]
-		if !machine.Revoked {
-			delete(contacts, machine.Serial)
+// List is All with the result of Machines.Contacts. It also returns the contacts of unknown machines, the latest first.
+func List(tx *store.ReadTx, contacts map[string]Contact) (known []Machine, unknown []Contact, err error) {
+	known, err = All(tx)
+	others := maps.Clone(contacts)
+	for i, m := range known {
+		known[i].Contact = contacts[m.Serial]
+		if !m.Revoked {
+			delete(others, m.Serial)
 		}
 	}
 	latestFirst := func(a, b Contact) int { return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(a.Serial, b.Serial)) }
-	return known, slices.SortedFunc(maps.Values(contacts), latestFirst), fresh, nil
+	return known, slices.SortedFunc(maps.Values(others), latestFirst), err
 }

@@ -108,24 +108,27 @@ func handshake(r *auth.Request) (text string, err error) {
 // receive stores the lines of a request, and discards every other table.
 func (m *Machines) receive(r *auth.Request) (string, error) {
 	query := r.HTTP.URL.Query()
-	var body strings.Builder
-	to := io.Discard
-	if hasAttendance(query) {
-		to = &body
-	}
-	r.ReadWithin(bodyTimeout)
-	if _, err := io.Copy(to, r.HTTP.Body); err != nil {
-		return "", web.BodyProblem(err)
-	}
 	if !hasAttendance(query) {
-		return "OK", nil
+		return "OK", copyBody(io.Discard, r)
 	}
-	r.ReadWithin(0)
+	var body strings.Builder
+	if err := copyBody(&body, r); err != nil {
+		return "", err
+	}
 	if strings.Count(body.String(), "\n") > attendance.MaxBundle {
 		return "", web.NewProblem(web.CodeTooLarge, "The body has too many lines.")
 	}
 	lines := parse(body.String())
 	return fmt.Sprint("OK: ", len(lines)), m.upload(r.Context(), r.Caller, lines, query.Get("Stamp"))
+}
+
+func copyBody(to io.Writer, r *auth.Request) error {
+	r.ReadWithin(bodyTimeout)
+	if _, err := io.Copy(to, r.HTTP.Body); err != nil {
+		return web.BodyProblem(err)
+	}
+	r.ReadWithin(0)
+	return nil
 }
 
 // The pace of a bundle. A step then costs about as much as a check-in.

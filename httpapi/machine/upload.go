@@ -98,13 +98,13 @@ func direction(tx *store.ReadTx, machine attendance.Token, line attendance.Machi
 	if machine.OwnDirection && line.Kind != 0 {
 		return line.Kind, nil
 	}
-	user, err := tx.HolderID(line.Badge())
-	if err != nil {
+	holder, err := tx.Holder(line.Badge())
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return 0, err
 	}
 	at := tx.Params().Zone.Instant(line.Wall)
 	day, _ := tx.Params().Zone.Day(at)
-	facts, err := tx.ScheduleOf(user, day.Only().Widen(1))
+	facts, err := tx.ScheduleOf(holder, day.Only().Widen(1))
 	if err != nil {
 		return 0, err
 	}

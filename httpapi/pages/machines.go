@@ -11,7 +11,6 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/machine"
 	"hadir/httpapi/people"
-
 	"hadir/ui"
 )
 
@@ -25,12 +24,9 @@ func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
 	if err != nil {
 		return err
 	}
-	known, unknown, fresh, err := s.Machines.List(r.Context(), r.Caller, how)
-	if err != nil {
-		return err
-	}
-	d.Stale = fresh.Stale
-	if _, err := r.Read(how, func(tx *auth.Scope) error {
+	contacts := s.Machines.Contacts(r.Context())
+	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+		known, unknown, err := machine.List(tx.ReadTx, contacts)
 		zone := site(tx.Params().Zone)
 		for _, m := range known {
 			d.Known = append(d.Known, zone.machine(m))
@@ -38,10 +34,12 @@ func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
 		for _, c := range unknown {
 			d.Unknown = append(d.Unknown, zone.contact(c))
 		}
-		return nil
-	}); err != nil {
+		return err
+	})
+	if err != nil {
 		return err
 	}
+	d.Stale = fresh.Stale
 	return s.screen(r, status, "admin", d)
 }
 
@@ -98,7 +96,8 @@ func readBundle(tx *auth.Scope, d *ui.Bundle) error {
 		latest = max(latest, l.Received)
 		switch l.Obstacle {
 		case machine.None:
-			if d.Ready++; d.Ready == 1 {
+			d.Ready++
+			if d.Ready == 1 {
 				d.First = zone.local(l.At)
 			}
 			d.Last = zone.local(l.At)

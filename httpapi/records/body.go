@@ -41,20 +41,20 @@ func ReadCheckIn(in *web.Body) (attendance.CheckIn, error) {
 func readCard(in *web.Body) attendance.Identifier {
 	text, hasCard := in.Text("card", attendance.MaxIdentifier)
 	name, hasFormat := in.Text("card_format", attendance.MaxName)
-	id, err := attendance.ParseIdentifier(attendance.Card, text)
-	if hasFormat {
-		id, err = attendance.CardFormat(name).Parse(text)
-	}
-	switch {
-	case hasFormat && !attendance.CardFormat(name).IsKnown():
+	var card attendance.Identifier
+	var err error
+	switch format := attendance.CardFormat(name); {
+	case hasFormat && !format.IsKnown():
 		in.Wrong("card_format", invalid.Unknown)
-	case hasCard:
-		in.Check(err)
-		return id
-	case hasFormat:
+	case hasFormat && !hasCard:
 		in.Wrong("card_format", invalid.Requires, "card")
+	case hasFormat:
+		card, err = format.Parse(text)
+	case hasCard:
+		card, err = attendance.ParseIdentifier(attendance.Card, text)
 	}
-	return attendance.Identifier{}
+	in.Check(err)
+	return card
 }
 
 func readLocation(in *web.Body) attendance.Location {

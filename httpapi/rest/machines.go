@@ -37,7 +37,13 @@ func (a *API) getMachines(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	known, unknown, fresh, err := a.Machines.List(r.Context(), r.Caller, how)
+	var known []machine.Machine
+	var unknown []machine.Contact
+	contacts := a.Machines.Contacts(r.Context())
+	fresh, err := r.Read(how, func(s *auth.Scope) (err error) {
+		known, unknown, err = machine.List(s.ReadTx, contacts)
+		return err
+	})
 	if err != nil {
 		return err
 	}

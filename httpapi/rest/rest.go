@@ -215,10 +215,10 @@ func (a *API) Routes() []auth.Route {
 		post("/groups/{id}/join", auth.Admins, a.postJoin),
 		del("/groups/{id}/promotion", auth.Admins, a.deletePromotion),
 		get("/tokens", auth.Admins, a.getTokens),
-		get("/machines", auth.Admins, a.getMachines),
-		post("/machines/{id}/bundle", auth.Admins, a.postBundle),
 		post("/tokens", auth.Admins, a.postToken),
 		del("/tokens/{id}", auth.Admins, a.deleteToken),
+		get("/machines", auth.Admins, a.getMachines),
+		post("/machines/{id}/bundle", auth.Admins, a.postBundle),
 
 		get("/cluster", auth.Staff, a.getCluster),
 		get("/cluster/health", auth.Anyone, a.getClusterHealth),

@@ -8,7 +8,6 @@
 package machinetest
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -23,8 +22,6 @@ type Machine struct {
 	URL, Serial string
 	// Wall is its clock, read as UTC. It stands still.
 	Wall time.Time
-	// Batch is the number of lines in a request; 0 for all.
-	Batch int
 
 	memory []string
 	sent   int // lines that need no upload
@@ -71,20 +68,17 @@ func (m *Machine) Handshake(ctx context.Context) error {
 	return nil
 }
 
-// Upload sends the unsent lines, and stops at the first request without OK.
+// Upload sends the unsent lines in one request. Without OK they stay unsent.
 func (m *Machine) Upload(ctx context.Context) error {
-	for m.Unsent() > 0 {
-		n := min(m.Unsent(), cmp.Or(m.Batch, m.Unsent()))
-		lines := strings.Join(m.memory[m.sent:m.sent+n], "")
-		text, _, err := m.Request(ctx, http.MethodPost, "cdata?table=ATTLOG&Stamp="+stamp(m.sent+n), lines)
-		if err != nil {
-			return err
-		}
-		if text != fmt.Sprint("OK: ", n) {
-			return fmt.Errorf("response to %d lines: %q", n, text)
-		}
-		m.sent += n
+	target := "cdata?table=ATTLOG&Stamp=" + stamp(len(m.memory))
+	text, _, err := m.Request(ctx, http.MethodPost, target, strings.Join(m.memory[m.sent:], ""))
+	if err != nil {
+		return err
 	}
+	if text != fmt.Sprint("OK: ", m.Unsent()) {
+		return fmt.Errorf("response to %d lines: %q", m.Unsent(), text)
+	}
+	m.sent = len(m.memory)
 	return nil
 }
 

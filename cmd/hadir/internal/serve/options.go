@@ -147,12 +147,15 @@ func (p *settings) checkAddrs() error {
 	if p.NodeID == "" {
 		return &UsageError{"--node-id is empty: give this node a name"}
 	}
-	for _, a := range []struct{ flag, addr string }{
-		{"--http-addr", p.HTTPAddr}, {"--peer-addr", p.PeerAddr}, {"--gossip-addr", p.GossipAddr},
-		{"--peer-advertise", p.PeerAdvertise}, {"--gossip-advertise", p.GossipAdvertise}, {"--debug-addr", p.DebugAddr},
-		{"--machine-addr", p.MachineAddr},
+	for _, a := range []struct {
+		flag, addr string
+		optional   bool
+	}{
+		{"--http-addr", p.HTTPAddr, false}, {"--peer-addr", p.PeerAddr, false}, {"--gossip-addr", p.GossipAddr, false},
+		{"--peer-advertise", p.PeerAdvertise, true}, {"--gossip-advertise", p.GossipAdvertise, true},
+		{"--debug-addr", p.DebugAddr, true}, {"--machine-addr", p.MachineAddr, true},
 	} {
-		if a.addr == "" && (strings.HasSuffix(a.flag, "-advertise") || a.flag == "--debug-addr" || a.flag == "--machine-addr") {
+		if a.addr == "" && a.optional {
 			continue
 		}
 		if err := checkAddr(a.flag, a.addr); err != nil {

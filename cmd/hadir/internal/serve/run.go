@@ -262,18 +262,21 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 	n.runJobs()
 	n.server = httpapi.NewServer(n.unlessDraining(n.api), n.log)
 	n.server.TLSConfig = n.tls
-	go func() {
-		var err error
-		if n.tls != nil {
-			err = n.server.ServeTLS(n.listener, "", "")
-		} else {
-			err = n.server.Serve(n.listener)
-		}
-		if !errors.Is(err, http.ErrServerClosed) {
-			n.failed <- fmt.Errorf("HTTP server failed: %w", err)
-		}
-	}()
+	go n.serve("HTTP server", n.server, n.listener)
 	return nil
+}
+
+// serve runs a server until it is closed. Its failure stops the node.
+func (n *running) serve(name string, server *http.Server, l net.Listener) {
+	var err error
+	if server.TLSConfig != nil {
+		err = server.ServeTLS(l, "", "")
+	} else {
+		err = server.Serve(l)
+	}
+	if !errors.Is(err, http.ErrServerClosed) {
+		n.failed <- fmt.Errorf("%s failed: %w", name, err)
+	}
 }
 
 // startMachines serves attendance machines at --machine-addr.
@@ -286,11 +289,7 @@ func (n *running) startMachines() error {
 		return fmt.Errorf("--machine-addr %s: %w", n.MachineAddr, err)
 	}
 	n.machines = httpapi.NewServer(http.HandlerFunc(n.api.ServeMachine), n.log)
-	go func() {
-		if err := n.machines.Serve(l); !errors.Is(err, http.ErrServerClosed) {
-			n.failed <- fmt.Errorf("HTTP server for machines failed: %w", err)
-		}
-	}()
+	go n.serve("HTTP server for machines", n.machines, l)
 	return nil
 }
 
