@@ -29,7 +29,7 @@ func Home() Page { return Page{"/", "home"} }
 // Public returns the pages that are the same for all users. There may be no links to them.
 func Public() []Page {
 	return []Page{
-		{"/api/docs", "api-docs"}, {"/wall", "wall"}, {"/offline", "offline"}, {"/kiosk/offline", "kiosk"},
+		{"/api/docs", "api-docs"}, {"/wall", "wall"}, {"/offline", "offline"}, {"/kiosk", "kiosk"},
 		{"/no-such-page", "no-such-page"},
 	}
 }
