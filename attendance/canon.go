@@ -420,6 +420,8 @@ func (l *Location) canon(c codec) {
 	}
 }
 
+func (p *Principal) canon(c codec) { c.fields((*uint8)(&p.Kind), &p.ID) }
+
 func (p *Params) canon(c codec) {
 	version := c.layout(p.School != "", p.KeepYears != 0, p.NoRequests)
 	c.fields(&p.Window, &p.Skew, &p.Deferral, &p.KeyRetention, &p.ExportMargin, &p.Zone.Name)

@@ -236,10 +236,11 @@ func examples() []example {
 		CommandRefused: Refusal{Op: OpPutUser, Reason: EmailTaken, Subject: 7},
 		MembershipSet:  MembershipChange{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
 		Promoted:       promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
-		UserErased:  UserChange{User{ID: 7, Role: Student}.Erase(20)},
-		FactCreated: Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}}}}},
-		FactUpdated: Fact{1, 2, Note{7, Dates{20647, 20648}, 1, Sick, Approved, "demam"}},
-		FactDeleted: Fact{1, 2, Correction{7, 20647, 2, Override{true, 415}, Override{true, NoTime}, Late, "kartu", "hilang"}},
+		UserErased:      UserChange{User{ID: 7, Role: Student}.Erase(20)},
+		FactCreated:     Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}}}}},
+		FactUpdated:     Fact{1, 2, Note{7, Dates{20647, 20648}, 1, Sick, Approved, "demam"}},
+		FactDeleted:     Fact{1, 2, Correction{7, 20647, 2, Override{true, 415}, Override{true, NoTime}, Late, "kartu", "hilang"}},
+		LocationsErased: EventRange{3, 40},
 	}
 	named := DefaultParams()
 	named.School = "SMAN 1"
@@ -265,6 +266,11 @@ func examples() []example {
 			out = append(out, example{"event " + typ.String() + ", salted", e})
 		}
 	}
+	reviewed.Place, reviewed.SentBy = Uncertain, Principal{UserPrincipal, 5}
+	out = append(out,
+		example{"event with evidence", Event{Seq: 42, Type: ReviewAccepted, Detail: reviewed}},
+		example{"event with a place", Event{Seq: 42, Type: FactCreated, Detail: Fact{1, 2, Place{"Kampus", []Point{{-3, 4}}, 150}}}},
+	)
 	for _, body := range exampleBodies() {
 		out = append(out, example{"body " + body.Op().String(), body})
 	}
@@ -363,7 +369,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 	added := map[string]bool{ // by the receiving node
 		"check_in Age": true, "check_in WallClock": true, "check_in ReceivedAt": true, "check_in Recorded": true, "check_in ClaimTrusted": true,
 		"put_user PasswordHash": true, "set_password PasswordHash": true, "rotate_secret Value": true, "put_token Hash": true,
-		"put_fact Seq": true, "delete_fact Seq": true,
+		"check_in Place": true, "put_fact Seq": true, "delete_fact Seq": true,
 	}
 	for _, field := range []string{"Epoch", "Global", "Issued", "Expires", "Device"} { // the id determines them
 		added["list_session "+field], added["end_session "+field] = true, true

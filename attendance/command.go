@@ -17,7 +17,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 10
+const Level uint32 = 11
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -42,6 +42,9 @@ const CardLevel = 9
 
 // MachineLevel is the lowest command level with attendance machines.
 const MachineLevel = 10
+
+// PlaceLevel is the lowest command level with places, with evidence in outcomes, and at which coordinates expire.
+const PlaceLevel = 11
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -99,6 +102,9 @@ type Command struct {
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
 	case CheckIn:
+		if b.Place != 0 {
+			return PlaceLevel
+		}
 		if b.Badge.Kind == MachinePIN {
 			return MachineLevel
 		}
@@ -117,6 +123,9 @@ func (c Command) Level() uint32 {
 	case PutFact:
 		return b.level()
 	case DeleteFact:
+		if b.Kind == PlaceFact {
+			return PlaceLevel
+		}
 		if b.Kind >= DutyFact {
 			return DeskLevel
 		}
@@ -224,9 +233,10 @@ type CheckIn struct {
 	Badge        Identifier // a card or a PIN from a device, instead of UserID: the state machine finds its holder
 	Kind         Kind
 	Location     Location
-	ClientTime   Millis // evidence only, unless HasOwnTime; 0 if the client sent none
-	Offline      bool   // the client stored the check-in at ClientTime and sent it later
-	ClaimTrusted bool   // the receiving node vouches for ClientTime, as it does for a kiosk
+	Place        Placement // from the receiving node; the key does not protect it, because places may change
+	ClientTime   Millis    // evidence only, unless HasOwnTime; 0 if the client sent none
+	Offline      bool      // the client stored the check-in at ClientTime and sent it later
+	ClaimTrusted bool      // the receiving node vouches for ClientTime, as it does for a kiosk
 
 	// Time of receipt. The idempotency key does not protect it, because a retry is older.
 	Age        Millis // monotonic time from receipt to proposal
@@ -488,6 +498,8 @@ func (b CheckIn) check() error {
 		return errors.New("needs either an age or a time of receipt, not both")
 	case b.ClaimTrusted && !b.Offline && !b.ByBadge(), b.HasOwnTime() && b.ClientTime == 0:
 		return errors.New("an offline check-in needs a client time, and only its claim or that of a badge can be trusted")
+	case b.Place > Uncertain, b.Place != 0 && !b.Location.Known:
+		return errors.New("placement is not known, or lacks a location")
 	}
 	return b.Location.check()
 }
@@ -505,14 +517,10 @@ func (l Location) check() error {
 	switch {
 	case l.Error != NoLocationError:
 		return errors.New("a known location has no error")
-	case l.LatE7 < -900_000_000 || l.LatE7 > 900_000_000:
-		return errors.New("latitude is out of range")
-	case l.LonE7 < -1_800_000_000 || l.LonE7 > 1_800_000_000:
-		return errors.New("longitude is out of range")
 	case l.AccuracyCM > MaxAccuracyCM:
 		return errors.New("accuracy is out of range")
 	}
-	return nil
+	return l.Point().check()
 }
 
 func (b PutUser) check() error {

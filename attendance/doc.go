@@ -49,8 +49,10 @@
 //
 // Names, identifiers, badges, coordinates and texts that people wrote have a part of their own in a stored event,
 // and the chain hash covers only a salted hash of it. So they can be deleted, and the history can still
-// be verified ([Erase]). Until its key has expired, an event must keep its data: the hash of the
-// command under the key is computed from it. Events of level 1 have no such part.
+// be verified ([Erase]). The hash of a check-in under its key is computed from its event, so a retry
+// after an erasure is compared without that data. Events of level 1 have no such part.
+//
+// Coordinates are erased after [CoordinateDays]. The [Placement] that was computed from them stays.
 //
 // # Compatibility
 //

@@ -58,6 +58,7 @@ const (
 	FactCreated     EventType = 31 // [Fact]
 	FactUpdated     EventType = 32 // [Fact]
 	FactDeleted     EventType = 33 // [Fact]
+	LocationsErased EventType = 34 // [EventRange] whose coordinates have expired
 )
 
 // String returns the name used in the API and in streams.
@@ -84,6 +85,7 @@ var eventNames = map[EventType]string{
 	MembershipSet: "group.membership_set", Promoted: "group.promoted", PromotionUndone: "group.promotion_undone",
 	SignedOut: "user.signed_out", UserErased: "user.erased",
 	FactCreated: "fact.created", FactUpdated: "fact.updated", FactDeleted: "fact.deleted",
+	LocationsErased: "locations.erased",
 }
 
 // Detail is the content of an event besides its header. The set of implementations is closed.
@@ -103,6 +105,7 @@ type Tap struct {
 	Claim        Millis // time of receipt, see [CheckIn.Claim]
 	ProposedAt   Millis // the leader's wall clock
 	Location     Location
+	Place        Placement
 	ClientTime   Millis // 0 if the client sent none
 	Offline      bool
 	ClaimTrusted bool
@@ -116,9 +119,10 @@ type Tap struct {
 	FirstSeenAt Millis // of the winner, after this event
 	UpdatedAt   Millis // of the winner, after this event
 
-	ReviewOf   uint64 // the event that a person decided; 0 for none
-	ReceivedBy string // with ReviewOf: the node that received the check-in
-	Note       string // with ReviewOf: the person's note
+	ReviewOf   uint64    // the event that a person decided; 0 for none
+	ReceivedBy string    // with ReviewOf: the node that received the check-in
+	SentBy     Principal // with ReviewOf, from PlaceLevel on: the sender of the check-in
+	Note       string    // with ReviewOf: the person's note
 }
 
 // ByBadge reports whether a device has read a card or a PIN.
@@ -232,7 +236,8 @@ func (e Event) Record() (r Record, ok bool) {
 	}
 	r = Record{
 		ID: e.Seq, UserID: tap.UserID, Kind: tap.Kind, At: tap.At, FirstSeenAt: tap.At, Location: tap.Location,
-		Node: e.ReceivedBy(), Offline: tap.WasOffline(), ClaimTrusted: tap.ClaimTrusted, CreatedAt: e.At, UpdatedAt: e.At,
+		Evidence: e.Evidence(), Node: e.ReceivedBy(), Offline: tap.WasOffline(), ClaimTrusted: tap.ClaimTrusted,
+		CreatedAt: e.At, UpdatedAt: e.At,
 	}
 	if r.Offline {
 		r.ClaimedAt = tap.ClientTime
@@ -280,8 +285,9 @@ var checkInStatus = map[EventType]Status{
 
 func (e *Event) canon(c codec) {
 	c.version()
-	c.fields(&e.Seq, &e.Index, &e.At, &e.SetBack, (*uint8)(&e.Type), (*uint8)(&e.Principal.Kind), &e.Principal.ID,
-		&e.Key, &e.Node)
+	c.fields(&e.Seq, &e.Index, &e.At, &e.SetBack, (*uint8)(&e.Type))
+	e.Principal.canon(c)
+	c.fields(&e.Key, &e.Node)
 	if c.r != nil {
 		e.Detail = emptyDetails[e.Type]
 		if e.Detail == nil {
@@ -303,7 +309,7 @@ var emptyDetails = map[EventType]Detail{
 	TokenCreated: TokenChange{}, TokenUpdated: TokenChange{}, TokenRevoked: TokenChange{},
 	AuditNoted: AuditNote{}, CommandRefused: Refusal{},
 	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{}, SignedOut: SessionEnd{},
-	FactCreated: Fact{}, FactUpdated: Fact{}, FactDeleted: Fact{},
+	FactCreated: Fact{}, FactUpdated: Fact{}, FactDeleted: Fact{}, LocationsErased: EventRange{},
 }
 
 func (t Tap) canon(c codec) Detail {
@@ -320,7 +326,16 @@ func (t Tap) canon(c codec) Detail {
 	t.Location.canon(c)
 	c.fields(&t.ClientTime)
 	byCard, byPIN := t.Badge.Kind == Card, t.Badge.Kind == MachinePIN
-	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN)
+	placed, hasSender := t.Place != 0, t.SentBy != Principal{}
+	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender)
+	if placed {
+		c.fields((*uint8)(&t.Place))
+		c.requireExtension(t.Place != 0)
+	}
+	if hasSender {
+		t.SentBy.canon(c)
+		c.requireExtension(t.SentBy != Principal{})
+	}
 	switch {
 	case byCard && byPIN:
 		c.r.fail("badge has two kinds")

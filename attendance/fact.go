@@ -7,14 +7,14 @@ import (
 	"hadir/attendance/invalid"
 )
 
-// Fact is what a person has entered about school days. It is also the detail of the events about it.
+// Fact is what a person has entered about school days and the site. It is also the detail of the events about it.
 type Fact struct {
 	ID  uint64 // counted for each kind
 	Seq uint64 // of the event of its last change
 	Content
 }
 
-// Content is a Schedule, an Assignment, a SpecialDay, a Note, a Correction, a Duty, a RollCall or a Closing.
+// Content is a Schedule, an Assignment, a SpecialDay, a Note, a Correction, a Duty, a RollCall, a Closing or a Place.
 type Content interface {
 	// Kind returns the type.
 	Kind() FactKind
@@ -41,6 +41,7 @@ const (
 	DutyFact       FactKind = 6
 	RollCallFact   FactKind = 7
 	ClosingFact    FactKind = 8
+	PlaceFact      FactKind = 9
 )
 
 // String returns the name used in the API.
@@ -48,12 +49,12 @@ func (k FactKind) String() string { return nameOf(factNames, k) }
 
 var factNames = map[FactKind]string{
 	ScheduleFact: "schedule", AssignmentFact: "assignment", SpecialDayFact: "special_day", NoteFact: "note",
-	CorrectionFact: "correction", DutyFact: "duty", RollCallFact: "roll_call", ClosingFact: "closing",
+	CorrectionFact: "correction", DutyFact: "duty", RollCallFact: "roll_call", ClosingFact: "closing", PlaceFact: "place",
 }
 
 var emptyContents = map[FactKind]Content{
 	ScheduleFact: Schedule{}, AssignmentFact: Assignment{}, SpecialDayFact: SpecialDay{}, NoteFact: Note{},
-	CorrectionFact: Correction{}, DutyFact: Duty{}, RollCallFact: RollCall{}, ClosingFact: Closing{},
+	CorrectionFact: Correction{}, DutyFact: Duty{}, RollCallFact: RollCall{}, ClosingFact: Closing{}, PlaceFact: Place{},
 }
 
 // Kind implements Content.
@@ -65,6 +66,7 @@ func (Correction) Kind() FactKind { return CorrectionFact }
 func (Duty) Kind() FactKind       { return DutyFact }
 func (RollCall) Kind() FactKind   { return RollCallFact }
 func (Closing) Kind() FactKind    { return ClosingFact }
+func (Place) Kind() FactKind      { return PlaceFact }
 
 // Subject implements Content.
 func (Schedule) Subject() uint64     { return 0 }
@@ -75,6 +77,7 @@ func (x Correction) Subject() uint64 { return x.UserID }
 func (d Duty) Subject() uint64       { return d.UserID }
 func (RollCall) Subject() uint64     { return 0 }
 func (Closing) Subject() uint64      { return 0 }
+func (Place) Subject() uint64        { return 0 }
 
 // Days implements Content.
 func (Schedule) Days() Period     { return Always() }
@@ -83,6 +86,7 @@ func (d Dates) Days() Period      { return Period{d.First, d.Last + 1} }
 func (x Correction) Days() Period { return x.Day.Only() }
 func (r RollCall) Days() Period   { return r.Day.Only() }
 func (x Closing) Days() Period    { return x.Month.Month() }
+func (Place) Days() Period        { return Always() }
 
 // Dates are the days from First to Last, at most MaxDates.
 type Dates struct{ First, Last Day }
@@ -180,6 +184,8 @@ func (b PutFact) check() error {
 // level returns the lowest command level that has the fact.
 func (b PutFact) level() uint32 {
 	switch c := b.Content.(type) {
+	case Place:
+		return PlaceLevel
 	case Closing:
 		return RecapLevel
 	case Duty, RollCall:

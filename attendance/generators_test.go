@@ -154,7 +154,7 @@ func anyTap(t *rapid.T) Tap {
 		UserID: anyUint(t), Kind: Kind(rapid.Uint8().Draw(t, "kind")), At: anyMillis(t), Day: Day(rapid.Int32().Draw(t, "day")),
 		Minute: uint16(rapid.IntRange(0, 24*60-1).Draw(t, "minute")), Claim: anyMillis(t), ProposedAt: anyMillis(t), Location: anyLocation(t),
 		ClientTime: anyMillis(t), Offline: anyBool(t), ClaimTrusted: anyBool(t), Recorded: anyBool(t), WallClock: anyBool(t),
-		Reason: Reason(rapid.Uint8().Draw(t, "reason")), OwnTime: anyBool(t),
+		Reason: Reason(rapid.Uint8().Draw(t, "reason")), OwnTime: anyBool(t), Place: Placement(anyUint(t)),
 	}
 	if anyBool(t) {
 		tap.Winner, tap.Delta = max(1, anyUint(t)), anyMillis(t)
@@ -162,6 +162,7 @@ func anyTap(t *rapid.T) Tap {
 	}
 	if anyBool(t) {
 		tap.ReviewOf, tap.Note = max(1, anyUint(t)), anyText(t)
+		tap.SentBy = Principal{PrincipalKind(anyUint(t)), anyUint(t)}
 	}
 	return tap
 }
@@ -182,6 +183,8 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 		return UserChange{anyUser(t).Erase(anyMillis(t))}
 	case FactCreated, FactUpdated, FactDeleted:
 		return validFact(t)
+	case LocationsErased:
+		return EventRange{anyUint(t), anyUint(t)}
 	case SignedOut:
 		return SessionEnd{UserID: anyUint(t), ID: SessionID(anyUint(t))}
 	case MembershipSet:
@@ -205,7 +208,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	return nil
 }
 
-const lastEventType = FactDeleted
+const lastEventType = LocationsErased
 
 func anySalt(t *rapid.T) (s Salt) {
 	copy(s[:], rapid.SliceOfN(rapid.Byte(), len(s), len(s)).Draw(t, "salt"))
@@ -318,6 +321,8 @@ func validFact(t *rapid.T) Fact {
 		Duty{validID(t), PrincipalDuty, Dates{day, day}, 7},
 		RollCall{GroupID: validID(t), Day: day, Session: 2, Missing: validIDs(t)},
 		Closing{validID(t), february, 1, 0, validName(t), validName(t), []Line{{validID(t), slices.Repeat([]Letters{{Late, Absent}}, 28)}}},
+		Place{validName(t), []Point{{-MaxLatE7, MaxLonE7}}, MaxRadiusM},
+		Place{validName(t), []Point{{1, 2}, {3, 9}, {9, 4}}, 0},
 	}).Draw(t, "content")}
 	if f.Kind() == RollCallFact || f.Kind() == ClosingFact {
 		f.ID = 0
@@ -339,6 +344,9 @@ func validBody(t *rapid.T, op Op) Body {
 	switch op {
 	case OpCheckIn:
 		c := CheckIn{UserID: validID(t), Kind: Kind(rapid.IntRange(1, 2).Draw(t, "kind")), Location: validLocation(t), Recorded: anyBool(t)}
+		if c.Location.Known {
+			c.Place = Placement(rapid.IntRange(0, 3).Draw(t, "place"))
+		}
 		if anyBool(t) {
 			c.WallClock, c.ReceivedAt = true, validMillis(t)
 		} else {

@@ -17,8 +17,9 @@ type Facts struct {
 
 // Sighting is the time of an arrival or a departure.
 type Sighting struct {
-	Kind    Kind
+	Seq     uint64 // of its event; 0 for none
 	At      Millis
+	Kind    Kind
 	Offline bool
 }
 
@@ -63,6 +64,17 @@ func (f *Facts) NeedsPerson(claim uint64, day Day) bool {
 	return slices.ContainsFunc([]Day{day, day - 1, day + 1}, func(d Day) bool {
 		return slices.Contains(Judge(*f, d, 0).Pending, claim)
 	})
+}
+
+// ArrivalAt returns the event of the record or the claim of an arrival at a time, or 0.
+func (f *Facts) ArrivalAt(t Millis) (seq uint64) {
+	if i := slices.IndexFunc(f.Records, func(x Sighting) bool { return x.Kind == In && x.At == t }); i >= 0 {
+		return f.Records[i].Seq
+	}
+	if i := slices.IndexFunc(f.Claims, func(c Claim) bool { return c.Kind == In && c.At == t }); i >= 0 {
+		return f.Claims[i].Seq
+	}
+	return 0
 }
 
 // IsMember reports whether the person is a member of some group on a day.
@@ -262,7 +274,7 @@ func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
 
 // with returns a copy of seen with a claimed time.
 func with(seen []Sighting, kind Kind, at Millis) []Sighting {
-	return append(slices.Clip(seen), Sighting{kind, at, true})
+	return append(slices.Clip(seen), Sighting{Kind: kind, At: at, Offline: true})
 }
 
 // stay has the first arrival and the last departure of a session; zero for none.

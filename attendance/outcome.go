@@ -113,24 +113,31 @@ type Outcome struct {
 func (o Outcome) Encode() []byte { return encode(o.canon) }
 
 func (o *Outcome) canon(c codec) {
-	c.version()
+	hasEvidence := func() bool { return o.Record != nil && o.Record.Evidence != Evidence{} }
+	extended := c.layout(hasEvidence()) == 2
 	c.fields((*uint8)(&o.Status), (*uint8)(&o.Reason), &o.Seq, &o.ID, &o.DecidedAt, &o.At, &o.Delta, &o.Replayed)
 	hasRecord := o.Record != nil
 	c.fields(&hasRecord)
-	if !hasRecord {
-		return
+	if hasRecord {
+		if c.r != nil {
+			o.Record = new(Record)
+		}
+		o.Record.canon(c, extended)
 	}
-	if c.r != nil {
-		o.Record = new(Record)
+	if extended {
+		c.requireExtension(hasEvidence())
 	}
-	o.Record.canon(c)
 }
 
 // DecodeOutcome reads what Encode wrote.
 func DecodeOutcome(b []byte) (Outcome, error) { return decode(b, (*Outcome).canon) }
 
-func (r *Record) canon(c codec) {
+func (r *Record) canon(c codec, withEvidence bool) {
 	c.fields(&r.ID, &r.UserID, (*uint8)(&r.Kind), &r.At, &r.FirstSeenAt)
 	r.Location.canon(c)
 	c.fields(&r.Node, &r.Offline, &r.ClaimedAt, &r.ClaimTrusted, &r.CreatedAt, &r.UpdatedAt)
+	if withEvidence {
+		c.fields((*uint8)(&r.Evidence.Place))
+		r.Evidence.By.canon(c)
+	}
 }

@@ -121,16 +121,24 @@ func encodeErased(public []byte, sum Hash) []byte {
 // are ascending. Otherwise it returns nil. subjectOf is [Event.DataSubject], or a function that knows more.
 func EraseUsers(event []byte, users []uint64, subjectOf func(Event) uint64) ([]byte, error) {
 	e, err := DecodeEvent(event)
-	if _, found := slices.BinarySearch(users, subjectOf(e)); !found || event[0] == erasedLayout {
+	if _, found := slices.BinarySearch(users, subjectOf(e)); !found {
 		return nil, err
 	}
-	if event[0] == splitLayout {
-		return Erase(event), nil
+	return e.Erased(event), nil
+}
+
+// Erased returns stored, which is the stored form of e, without its personal data. It returns nil if there is none.
+func (e Event) Erased(stored []byte) []byte {
+	switch stored[0] {
+	case erasedLayout:
+		return nil
+	case splitLayout:
+		return Erase(stored)
 	}
 	if public, personal := e.split(); len(personal) > 0 { // from below saltLevel
-		return encodeErased(public, Hash{}), nil
+		return encodeErased(public, Hash{})
 	}
-	return nil, nil
+	return nil
 }
 
 // Unchained reports whether a stored event has lost data that the chain hash covers: it was erased and had no salt.

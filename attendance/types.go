@@ -109,6 +109,9 @@ type Location struct {
 	Error      LocationError
 }
 
+// Point returns the position of a known location.
+func (l Location) Point() Point { return Point{l.LatE7, l.LonE7} }
+
 // PrincipalKind is the kind of a principal.
 type PrincipalKind uint8
 
@@ -260,7 +263,8 @@ type Record struct {
 	At           Millis // decision time; never changes
 	FirstSeenAt  Millis // ≤ At; decides whether the user was late
 	Location     Location
-	Node         string // the node that received the check-in
+	Evidence     Evidence // zero in an Outcome below PlaceLevel
+	Node         string   // the node that received the check-in
 	Offline      bool
 	ClaimedAt    Millis // time claimed by the client for an offline check-in; else 0
 	ClaimTrusted bool

@@ -225,11 +225,11 @@ func fromWire(w *pb.Command) (Command, error) {
 // decoders has one function for each operation.
 var decoders = map[Op]func([]byte) (Body, error){
 	OpCheckIn: decoder(func(m *pb.CheckIn) (Body, error) {
-		if m.Type > 255 || m.LocationError > 255 || m.Card != "" && m.Pin != "" {
+		if m.Type > 255 || m.LocationError > 255 || m.Place > 255 || m.Card != "" && m.Pin != "" {
 			return nil, errRange
 		}
 		return CheckIn{
-			UserID: m.UserId, Badge: badgeOf(m), Kind: Kind(m.Type),
+			UserID: m.UserId, Badge: badgeOf(m), Kind: Kind(m.Type), Place: Placement(m.Place),
 			Location: Location{
 				Known: m.HasLocation, LatE7: m.LatitudeE7, LonE7: m.LongitudeE7,
 				AccuracyCM: m.AccuracyCm, Error: LocationError(m.LocationError),
@@ -402,7 +402,7 @@ func (b CheckIn) wire() message {
 		UserId: b.UserID, Type: uint32(b.Kind), HasLocation: b.Location.Known, LatitudeE7: b.Location.LatE7,
 		LongitudeE7: b.Location.LonE7, AccuracyCm: b.Location.AccuracyCM, LocationError: uint32(b.Location.Error),
 		ClientTimeMs: int64(b.ClientTime), Offline: b.Offline, ClaimTrusted: b.ClaimTrusted, AgeMs: int64(b.Age),
-		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded,
+		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded, Place: uint32(b.Place),
 	}
 	if b.Badge.Kind == MachinePIN {
 		m.Pin = b.Badge.Value

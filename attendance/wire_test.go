@@ -157,6 +157,8 @@ func TestCheck(t *testing.T) {
 		{"corner of the map", checkIn(func(b *CheckIn) {
 			b.Location = Location{Known: true, LatE7: -900_000_000, LonE7: 1_800_000_000, AccuracyCM: MaxAccuracyCM}
 		}), true},
+		{"placement without a location", checkIn(func(b *CheckIn) { b.Place = Inside }), false},
+		{"unknown placement", checkIn(func(b *CheckIn) { b.Location.Known, b.Place = true, Uncertain+1 }), false},
 		{"north of the pole", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LatE7: 900_000_001} }), false},
 		{"south of the pole", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LatE7: -900_000_001} }), false},
 		{"too far east", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LonE7: 1_800_000_001} }), false},

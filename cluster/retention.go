@@ -36,8 +36,13 @@ func (l *leaderLoop) prune(ctx context.Context) {
 // purge removes the data of finished deletions from this node's files, unless it has done so: from the databases,
 // the snapshots and the log. It may be interrupted anywhere, and then begins again.
 func (n *Node) purge(ctx context.Context) error {
-	index := uint64(0)
-	if err := n.state.View(func(tx *store.ReadTx) error { index = tx.Retention().PurgeIndex; return nil }); err != nil {
+	var index uint64
+	var unfinished bool // each step of the erasure of coordinates moves the index
+	if err := n.state.View(func(tx *store.ReadTx) (err error) {
+		index = tx.Retention().PurgeIndex
+		unfinished, err = tx.LocationsDue(tx.DayAt(tx.Meta().Clock))
+		return err
+	}); err != nil || unfinished {
 		return err
 	}
 	if purged, err := n.own.Purged(); err != nil || purged == index {

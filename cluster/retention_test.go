@@ -107,6 +107,32 @@ func TestInterruptedPurgeEndsWithoutAnotherCommand(t *testing.T) {
 	g.awaitPurge(0)
 }
 
+func TestExpiredCoordinatesLeaveTheFilesOfTheNode(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 1, quickElection)
+	g.startAll()
+	l := attendance.Location{Known: true, LatE7: -62_009_123, LonE7: 1_068_451_456}
+	var latitude attendance.Writer // as both protobuf and the canonical encoding have it
+	latitude.Int(int64(l.LatE7))
+	request := Request{Command: g.nodes[0].system(attendance.CheckIn{UserID: 1, Kind: attendance.In, Location: l}), ReceivedAt: time.Now()}
+	g.await("the cluster has the newest level", func() bool {
+		m, err := g.nodes[0].meta()
+		return err == nil && m.Level == attendance.Level
+	})
+	if _, err := g.nodes[0].Propose(g.ctx(), request); err != nil {
+		t.Fatal(err)
+	}
+	if files := g.filesWith(0, string(latitude.Data())); len(files) < 2 {
+		t.Fatalf("want the latitude in state and log: %v", files)
+	}
+	g.configs[0].Clock = skewedClock{by: attendance.CoordinateDays * 24 * time.Hour}
+	g.start(0)
+	g.awaitPurge(0)
+	if files := g.filesWith(0, string(latitude.Data())); len(files) > 0 {
+		t.Errorf("the latitude is in %v", files)
+	}
+}
+
 func TestLeaderDeletesOldSchoolYears(t *testing.T) {
 	t.Parallel()
 	const key, day = "key of an old check-in", 24 * time.Hour

@@ -45,7 +45,8 @@
 //   - In a target, every seq up to the watermark is in exactly one of attendance_logs, export_failures
 //     (parked: the database refused the event) and export_gaps (pruned: deleted by the retention, or never
 //     exported). No table has a seq above the watermark.
-//   - The transaction that exports the erasure of a user removes the personal data from all earlier rows.
+//   - The transaction that exports the erasure of a user removes the personal data from all earlier rows. The same
+//     holds for expired coordinates.
 //   - Rows depend only on the events and their order, not on the exporter's clock or configuration. Two
 //     exporters write the same rows.
 //   - A position is used only until the first error.

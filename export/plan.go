@@ -80,8 +80,10 @@ func (p *plan) apply(e attendance.Event) {
 		p.users[d.User.ID] = userRow(d.User)
 		delete(p.touched, d.User.ID)
 		if d.User.Erased {
-			p.erased = append(p.erased, erasure{d.User.ID, e.Seq})
+			p.erased = append(p.erased, erasure{eraseUserSQL, d.User.ID, e.Seq})
 		}
+	case attendance.EventRange:
+		p.erased = append(p.erased, erasure{eraseLocationsSQL, d.First, d.Last})
 	case attendance.SessionsChange:
 		if d.UserID == 0 {
 			return

@@ -46,6 +46,8 @@ func readRetryItem(tx *store.ReadTx, seq uint64) (retryItem, error) {
 	case attendance.UserChange:
 		item.rows.apply(e) // for an erasure
 		err = item.rows.readUser(tx, d.User.ID)
+	case attendance.EventRange:
+		item.rows.apply(e)
 	case attendance.SessionsChange:
 		if d.UserID != 0 {
 			err = item.rows.readUser(tx, d.UserID)

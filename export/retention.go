@@ -5,21 +5,35 @@ import (
 	"database/sql"
 )
 
-// eraseSQL changes the rows about a user before an event into those of the erased events.
-var eraseSQL = []string{
-	`UPDATE attendances SET latitude = NULL, longitude = NULL, accuracy_m = NULL WHERE user_id = ? AND id < ?`,
-	`UPDATE attendance_logs SET payload = JSON_REMOVE(JSON_REPLACE(payload, '$.latitude', NULL, '$.longitude', NULL, ` +
-		`'$.accuracy_m', NULL, '$.note', '', '$.name', '', '$.email', '', '$.fact.text', '', '$.fact.reason', ''), ` +
+const (
+	clearColumns = `UPDATE attendances SET latitude = NULL, longitude = NULL, accuracy_m = NULL `
+	clearFields  = `JSON_REPLACE(payload, '$.latitude', NULL, '$.longitude', NULL, '$.accuracy_m', NULL`
+)
+
+// eraseUserSQL changes the rows about a user before an event into those of the erased events.
+var eraseUserSQL = []string{
+	clearColumns + `WHERE user_id = ? AND id < ?`,
+	`UPDATE attendance_logs SET payload = JSON_REMOVE(` + clearFields +
+		`, '$.note', '', '$.name', '', '$.email', '', '$.fact.text', '', '$.fact.reason', ''), ` +
 		`'$.sex', '$.identifiers') WHERE user_id = ? AND id < ?`,
 }
 
-// erasure is the event that erased a user.
-type erasure struct{ user, seq uint64 }
+// eraseLocationsSQL removes the coordinates from the rows of a range of events.
+var eraseLocationsSQL = []string{
+	clearColumns + `WHERE id BETWEEN ? AND ? AND latitude IS NOT NULL`,
+	`UPDATE attendance_logs SET payload = ` + clearFields + `) WHERE id BETWEEN ? AND ? AND type IS NOT NULL`,
+}
+
+// erasure is a list of statements with their two parameters.
+type erasure struct {
+	updates       []string
+	first, second uint64
+}
 
 func erase(ctx context.Context, tx *sql.Tx, all []erasure) error {
 	for _, e := range all {
-		for _, update := range eraseSQL {
-			if _, err := tx.ExecContext(ctx, update, int64(e.user), int64(e.seq)); err != nil {
+		for _, update := range e.updates {
+			if _, err := tx.ExecContext(ctx, update, int64(e.first), int64(e.second)); err != nil {
 				return err
 			}
 		}

@@ -75,7 +75,7 @@ func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 	day, minute := params.Zone.Day(at)
 	return attendance.Tap{
 		UserID: user, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
-		Location: b.Location, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
+		Location: b.Location, Place: b.Place, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
 		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason, Badge: b.Badge,
 	}, err
 }
@@ -190,6 +190,10 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 	tap.ReviewOf, tap.Note = b.Seq, b.Note
 	tap.ReceivedBy = e.ReceivedBy()
 	tap.Reason = attendance.NoReason
+	if a.level >= attendance.PlaceLevel {
+		tap.SentBy = e.Evidence().By
+		tap.Location = tap.Location.Erase() // a copy would expire later than the check-in's
+	}
 	switch {
 	case e.Type.MakesRecord():
 		return a.resolveClaim(b, tap, b.Seq)

@@ -130,6 +130,10 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 	}
 	var groups []uint64
 	switch c := f.Content.(type) {
+	case attendance.Place:
+		if all, err := a.PlaceFacts(); err != nil || f.ID == 0 && len(all) >= attendance.MaxPlaces {
+			return attendance.TooMany, err
+		}
 	case attendance.SpecialDay:
 		groups = c.Groups
 	case attendance.Assignment:

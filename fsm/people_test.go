@@ -680,6 +680,7 @@ func TestResolve(t *testing.T) {
 	// User 1 is active, user 2 is not, user 3 does not exist.
 	setup := func(t *testing.T) *client {
 		c := newClient(t)
+		c.done(attendance.SetLevel{Level: c.level})
 		c.done(person(0, "a@x", student, true))
 		c.done(person(0, "b@x", student, false))
 		return c

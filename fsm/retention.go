@@ -48,6 +48,12 @@ func (a *applier) pruneDaily() error {
 	if a.Meta() != before {
 		return nil // there may be more
 	}
+	switch due, err := a.LocationsDue(a.today()); {
+	case err != nil:
+		return err
+	case due:
+		return a.eraseLocations()
+	}
 	if n, err := a.DropFacts(dropPerStep); err != nil || n > 0 {
 		return err
 	}
@@ -60,6 +66,15 @@ func (a *applier) pruneDaily() error {
 		r.Dropped, r.PurgeIndex = dropped, a.entry
 	}
 	return a.PutRetention(r)
+}
+
+// eraseLocations does one step of the erasure of old coordinates. Its event makes the exports do the same.
+func (a *applier) eraseLocations() error {
+	erased, err := a.EraseLocations(a.today(), erasePerStep)
+	if err == nil && erased.Last != 0 {
+		_, err = a.appendEvent("", attendance.LocationsErased, erased)
+	}
+	return err
 }
 
 // releaseOldYears announces the deletion of the school years that are no longer kept. After noticeDays it permits the

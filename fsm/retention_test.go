@@ -153,10 +153,12 @@ func TestLateCheckInsOfAnErasedUserHaveNoPersonalData(t *testing.T) {
 func TestOldSchoolYearsAreDeletedAWeekAfterTheNotice(t *testing.T) {
 	c := newPupils(t, attendance.Level)
 	c.fillHistory(2 * dropPerStep)
+	c.pruneAfter(keptTime) // erases the coordinates
+	c.pruneAfter(keptTime) // passes the event about that
 	if steps := c.pruneAfter(2 * year); steps != 0 {
 		t.Errorf("%d steps before anything is due", steps)
 	}
-	kept := c.do(arrivalOf(1))[0].Seq
+	kept := c.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})[0].Seq
 	for _, step := range []struct {
 		after  attendance.Millis
 		first  uint64

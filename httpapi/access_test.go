@@ -220,6 +220,10 @@ var probes = map[string]probe{
 	"POST /api/v1/duties":         {body: `{"user_id":2,"kind":"principal","first":"2026-11-23"}`},
 	"GET /api/v1/duties/{id}":     {path: "/api/v1/duties/1"},
 	"PATCH /api/v1/duties/{id}":   {path: "/api/v1/duties/1", body: `{}`},
+	"POST /api/v1/places":         {body: campus},
+	"GET /api/v1/places/{id}":     {path: "/api/v1/places/1"},
+	"PATCH /api/v1/places/{id}":   {path: "/api/v1/places/1", body: `{}`},
+	"DELETE /api/v1/places/{id}":  {path: "/api/v1/places/1"},
 	"DELETE /api/v1/duties/{id}":  {path: "/api/v1/duties/1"},
 	"GET /api/v1/roll-calls":      {shows: `"group_id":{group},`, noOwn: true},
 	"POST /api/v1/roll-calls":     {body: `{"group_id":{group},"date":"2026-11-23","missing":[]}`, noOwn: true},
@@ -246,6 +250,8 @@ var probes = map[string]probe{
 	"POST /desk/hours":                                 {body: "name=A&session=1&start=07:00&tolerance=5&absent_from=08:00&end=12:00&date=" + monday, media: formMedia, want: []int{http.StatusBadRequest}}, // a day off
 	"POST /desk/hours/delete":                          button("", "delete=1"),
 	"POST /admin/duties":                               button("", "user_id=2&kind=principal&first="+monday),
+	"POST /admin/places":                               button("", "name=Kampus&radius_m=100&corners=-6.2,106.8"),
+	"POST /admin/places/delete":                        button("", "delete=1"),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
 	"POST /kiosk":              {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
@@ -262,6 +268,8 @@ var probes = map[string]probe{
 	"POST /admin/machines/{id}":         {path: "/admin/machines/1", body: "decision=accept", media: formMedia, want: []int{http.StatusNotFound}},
 	"POST /api/v1/machines/{id}/bundle": {path: "/api/v1/machines/1/bundle", body: `{"decision":"accept"}`, want: []int{http.StatusNotFound}},
 
+	"GET /doubts":                      {shows: `>{name}</strong>`},
+	"GET /doubts/list":                 {shows: `>{name}</strong>`},
 	"GET /records":                     {shows: `datetime="{at}"`},
 	"GET /reviews":                     {shows: `datetime="{at}"`},
 	"POST /reviews/{seq}":              {path: "/reviews/{record}", body: "key=" + key1 + "&decision=reject&note=no", media: formMedia, want: []int{http.StatusSeeOther}},
@@ -344,6 +352,13 @@ func newMatrix(t *testing.T) *matrix {
 	// From now on one device is limited to a group, and must not see its earlier check-ins of others.
 	m.node.setUp(t, attendance.PutToken{TokenID: 2, Name: "gate", Groups: []uint64{1}})
 	m.node.setUpAll(t, matrixFacts()...)
+	var outside []attendance.Body
+	for user := range m.at { // for the page of doubts
+		outside = append(outside, attendance.CheckIn{
+			UserID: uint64(user), Kind: attendance.In, Location: attendance.Location{Known: true}, Place: attendance.Outside,
+		})
+	}
+	m.node.setUpAll(t, outside...)
 	return m
 }
 
@@ -356,6 +371,7 @@ func matrixFacts() (all []attendance.Body) {
 		schedule, schedule, attendance.Assignment{ScheduleID: 1, Period: day.Onwards()}, attendance.SpecialDay{Name: "A", Dates: dates},
 		attendance.Duty{UserID: teacherID, Post: attendance.FrontDeskDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1}},
 		attendance.RollCall{GroupID: 1, Day: day, Session: 1}, attendance.RollCall{GroupID: 2, Day: day, Session: 1},
+		attendance.Place{Name: "A", Points: []attendance.Point{{}}, RadiusM: 100},
 	}
 	for user := uint64(adminID); user <= citraID; user++ {
 		contents = append(contents,

@@ -149,7 +149,7 @@ func New(c Config) (*API, error) {
 	}
 	users := &people.People{Cluster: node, Hash: a.auth.Hash}
 	importer := &roster.Importer{Cluster: node, Jobs: c.Jobs, Hash: a.auth.Hash, Log: c.Log}
-	desk := &records.Desk{Queue: c.Queue, Count: c.Metrics.CheckedIn}
+	desk := &records.Desk{Queue: c.Queue, Places: c.Node.Places, Count: c.Metrics.CheckedIn}
 	machines := machine.New(machine.Config{Cluster: node, Auth: a.auth, Desk: desk, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
 	day := &records.Day{Cluster: node}
 	a.live, err = live.New(live.Config{

@@ -245,7 +245,7 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	if got := s.letters("group_id=1"); got != "present not_in_class, present corrected, late 30" {
 		t.Errorf("letters: %s", got)
 	}
-	s.wantRows(adminID, "/desk", "late-5: Citra X-1 · Late by 30 min, 07:30 T Slip", "skipping-3: Ani X-1 · Present 07:00 · not in class 07:20 H")
+	s.wantRows(adminID, "/desk", "late-5: Citra X-1 · Late by 30 min, 07:30 · gate T Slip", "skipping-3: Ani X-1 · Present 07:00 · gate · not in class 07:20 H")
 	wantAbsent(t, s.page(adminID, "/desk"), `href="/groups/1">X-1`)
 	wantParts(t, string(s.must(teacherID, "GET /days?user_id=3", "").body), `"not_in_class_at":"2026-11-23T00:20:00.000Z"`)
 
@@ -274,7 +274,7 @@ func TestFrontDeskRecordsByHandAndPrintsASlip(t *testing.T) {
 		s.form(teacherID, slip, "text="+reason, http.StatusSeeOther)
 	}
 	wantParts(t, wordsOf(s.page(teacherID, slip)), "Name Citra Class X-2 Date Monday, 23 November 2026 Arrived 07:20, 20 min late Reason ban bocor")
-	s.wantRows(teacherID, "/desk", "late-5: Citra X-2 · Late by 20 min, 07:20 · ban bocor T Slip")
+	s.wantRows(teacherID, "/desk", "late-5: Citra X-2 · Late by 20 min, 07:20 · by Guru · ban bocor T Slip")
 	if got := s.letters("user_id=5"); got != "late 20" {
 		t.Errorf("the reason has changed the mark to %s", got)
 	}

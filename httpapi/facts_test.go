@@ -39,6 +39,14 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 			`{"user_id":2,"kind":"principal","first":"2026-11-24","last":"2027-06-30","weekday":0}`,
 			`"user_id":2,"kind":"principal","first":"2026-11-24","last":"2027-06-30","weekday":0}`,
 		},
+		{
+			"/places", campus, `{"name":"B","corners":` + triangle + `}`,
+			`"name":"B","shape":"polygon","corners":` + triangle + `}`,
+		},
+		{
+			"/places", `{"name":"A","corners":` + triangle + `}`, `{"latitude":-6.2,"longitude":106.8,"radius_m":10}`,
+			`"name":"A","shape":"circle","latitude":-6.2,"longitude":106.8,"radius_m":10}`,
+		},
 	} {
 		s := newSchool(t)
 		created := s.must(adminID, "POST "+c.path, c.create, "Idempotency-Key", key1)

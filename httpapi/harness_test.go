@@ -137,6 +137,8 @@ func (n *fakeNode) Answer(string, cluster.Answerer) {}
 
 func (n *fakeNode) Principals() *store.Principals { return n.machine.State().Principals() }
 
+func (n *fakeNode) Places() []attendance.Place { return n.machine.State().Places() }
+
 func (n *fakeNode) Status() cluster.Status {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -317,7 +319,7 @@ func (n *fakeNode) setUpAll(t testing.TB, bodies ...attendance.Body) {
 	}
 	n.applied++
 	for _, o := range outcomes[0] {
-		if o.Status != attendance.DoneStatus {
+		if o.Status != attendance.DoneStatus && o.Status != attendance.DuplicateStatus {
 			t.Fatalf("set-up: %+v", o)
 		}
 	}

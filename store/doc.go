@@ -4,7 +4,7 @@
 //
 // # state.db
 //
-//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day, retention, raft configuration
+//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day, progress of deletions, raft configuration
 //	events       seq → event, with personal data in a part of its own; an attendance record is the event that accepted it
 //	chain        seq → chain hash, every 1 000 events, never deleted
 //	recent       seq → chain hash, at the end of each entry, for the last 10 000 events
@@ -57,6 +57,7 @@
 //   - An event stays as long as its key is valid.
 //   - Every read hides the personal data of an erased user at once. Its deletion from the stored events lags behind,
 //     and changes no result.
+//   - Coordinates leave the events in the order of their seq, by a step of the daily Prune (locations.go).
 //   - Data that leaves a transaction is a copy, never memory of the database.
 //   - A page has at most [MaxPage] items, and the search for them reads a bounded number of rows. A
 //     page that ends at that bound is short and has a cursor.

@@ -12,9 +12,11 @@ import (
 )
 
 // These bits mark a group in the place of the subject. So reads of the site's facts skip the many roll calls and closings.
+// Places have a bit without a group.
 const (
 	rollCallBit = 1 << 63
 	closingBit  = 1 << 62
+	placeBit    = 1 << 61
 )
 
 // facts: subject(8) day after its last(4) kind(1) id(8). So a read of recent days skips the older facts.
@@ -48,7 +50,7 @@ func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRo
 	return func(yield func(FactRow) bool) {
 		for k, v := range r.rows(bucketFactIDs, keyFactID(kind, from), 1) {
 			row := FactRow{ID: seqOf(k[1:]), Subject: seqOf(v), Until: dayOf(v[idLen:])}
-			if group := row.Subject &^ (rollCallBit | closingBit); group != row.Subject {
+			if group := row.Subject &^ (rollCallBit | closingBit | placeBit); group != row.Subject {
 				row.Subject, row.Group = 0, group
 			}
 			if !yield(row) {
@@ -98,6 +100,21 @@ func (r *ReadTx) Closings(group uint64, p attendance.Period) (all []attendance.C
 	return all, err
 }
 
+// PlaceFacts returns the places of the site, by id.
+func (r *ReadTx) PlaceFacts() ([]attendance.Fact, error) {
+	return r.FactsAbout(placeBit, attendance.Always())
+}
+
+// loadPlaces reads the places into memory, because each check-in with a location needs them.
+func (r *ReadTx) loadPlaces() error {
+	all, err := r.PlaceFacts()
+	r.places = make([]attendance.Place, len(all))
+	for i, f := range all {
+		r.places[i], _ = f.Content.(attendance.Place)
+	}
+	return err
+}
+
 // CountFacts returns the number of facts with a subject that apply on a day or later.
 func (r *ReadTx) CountFacts(subject uint64, since attendance.Day) (n int) {
 	for range r.rows(bucketFacts, keyFact(subject, since+1, nil), idLen) {
@@ -130,9 +147,19 @@ func (t *Tx) PutFact(f attendance.Fact) error {
 		subject = rollCallBit | c.GroupID
 	case attendance.Closing:
 		subject = closingBit | c.GroupID
+	case attendance.Place:
+		subject = placeBit
 	}
 	key := keyFact(subject, f.Days().Until, id)
-	return errors.Join(t.DeleteFact(f), t.put(bucketFacts, key, f.Encode()), t.put(bucketFactIDs, id, key))
+	return errors.Join(t.DeleteFact(f), t.put(bucketFacts, key, f.Encode()), t.put(bucketFactIDs, id, key), t.reload(f))
+}
+
+// reload updates what is in memory after the change of a fact.
+func (t *Tx) reload(changed attendance.Fact) error {
+	if changed.Kind() != attendance.PlaceFact {
+		return nil
+	}
+	return t.loadPlaces()
 }
 
 // DeleteFact deletes the stored version of a fact, if there is one.
@@ -142,7 +169,7 @@ func (t *Tx) DeleteFact(f attendance.Fact) error {
 	if key == nil {
 		return nil
 	}
-	return errors.Join(t.tx.Bucket(bucketFacts).Delete(key), t.tx.Bucket(bucketFactIDs).Delete(id))
+	return errors.Join(t.tx.Bucket(bucketFacts).Delete(key), t.tx.Bucket(bucketFactIDs).Delete(id), t.reload(f))
 }
 
 // DropFacts deletes at most limit facts that end before the oldest kept day, and returns how many.

@@ -315,13 +315,15 @@ func (o *Outbox) Requeue(after uint64) (count int, err error) {
 	return count, err
 }
 
-// Forget deletes the decided entries whose user the state has erased, or whose event it has deleted.
+// Forget deletes the decided entries whose user the state has erased, or whose event it has deleted or is too old
+// for coordinates. The outcome of a duplicate has those of another event.
 func (o *Outbox) Forget(state *ReadTx) error {
 	decided, err := o.list(bucketOutboxDecided, OutboxDecided, 0, math.MaxInt)
+	expired := state.locationsChecked()
 	decided = slices.DeleteFunc(decided, func(e OutboxEntry) bool {
 		erased, failed := state.isErasedCheckIn(e.CheckIn(), e.Outcome.Seq)
 		err = cmp.Or(err, failed)
-		return e.Outcome.Seq > state.meta.Seq || e.Outcome.Seq >= state.meta.FirstSeq && !erased
+		return e.Outcome.Seq > state.meta.Seq || e.Outcome.Seq > expired && !erased
 	})
 	if err != nil {
 		return err

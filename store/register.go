@@ -164,7 +164,7 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 			if day, _ := r.params.Zone.Day(record.At - r.params.Window); record.FirstSeenAt < r.params.Zone.Start(day) {
 				record.FirstSeenAt = record.At
 			}
-			all = append(all, attendance.Sighting{Kind: record.Kind, At: record.FirstSeenAt, Offline: record.Offline})
+			all = append(all, attendance.Sighting{Seq: row.seq, Kind: record.Kind, At: record.FirstSeenAt, Offline: record.Offline})
 		}
 	}
 	return all, nil

@@ -41,6 +41,9 @@ func (t *Tx) PutRetention(r Retention) error {
 
 // PruneDue reports whether the daily Prune may have work on a day.
 func (r *ReadTx) PruneDue(today attendance.Day) (bool, error) {
+	if due, err := r.LocationsDue(today); due || err != nil {
+		return due, err
+	}
 	switch p := r.retention; {
 	case len(p.Erasing) > 0:
 		return true, nil

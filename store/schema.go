@@ -95,6 +95,7 @@ var (
 	rowFormer        = []byte("former")
 	rowDay           = []byte("day")
 	rowRetention     = []byte("retention")
+	rowLocations     = []byte("locations")
 )
 
 // appendFill is the fill percentage of buckets that grow only at the end: a split then leaves the

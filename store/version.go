@@ -13,7 +13,8 @@ type version struct {
 	meta       Meta
 	params     attendance.Params
 	retention  *Retention
-	principals *Principals // nil after a change, until the commit
+	principals *Principals        // nil after a change, until the commit
+	places     []attendance.Place // never changed, only replaced
 	mem        *memtable
 }
 

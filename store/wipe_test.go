@@ -57,10 +57,10 @@ func TestWipeOverwritesDeletedData(t *testing.T) {
 
 func TestOutboxForgetsOnlyDecisionsThatTheStateHasDeleted(t *testing.T) {
 	s, dir := newState(t), scratch.Dir(t)
-	fill(t, s, 3, 3)
+	fill(t, s, 4, 4)
 	update(t, s, func(tx *Tx) error {
 		tx.SetMeta(func(m *Meta) { m.FirstSeq = 2 })
-		return tx.PutUser(attendance.User{ID: 7}.Erase(1), attendance.User{})
+		return errors.Join(tx.PutUser(attendance.User{ID: 7}.Erase(1), attendance.User{}), tx.put(bucketMeta, rowLocations, keySeq(2)))
 	})
 	node, err := OpenNode(filepath.Join(dir, "node.db"), rand.Reader)
 	if err != nil {
@@ -75,13 +75,16 @@ func TestOutboxForgetsOnlyDecisionsThatTheStateHasDeleted(t *testing.T) {
 		user, seq uint64
 		kept      bool
 	}{
-		"event is deleted": {1, 1, false}, "user is erased": {7, 2, false},
-		"another user": {1, 3, true}, "state is behind": {7, 4, true}, "still waiting": {7, 0, true},
+		"event is deleted": {1, 1, false}, "card is too old": {0, 2, false}, "user is erased": {7, 3, false},
+		"another user": {1, 4, true}, "state is behind": {7, 5, true}, "still waiting": {7, 0, true},
 	}
 	for key, tt := range entries {
+		b := attendance.CheckIn{UserID: tt.user, Kind: attendance.In}
+		if tt.user == 0 {
+			b.Badge = attendance.Identifier{Kind: attendance.Card, Value: "0000000007"}
+		}
 		e, err := o.Put(OutboxEntry{Command: attendance.Command{
-			Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: key, Node: "n1",
-			Body: attendance.CheckIn{UserID: tt.user, Kind: attendance.In},
+			Principal: attendance.Principal{Kind: attendance.DevicePrincipal, ID: 1}, Key: key, Node: "n1", Body: b,
 		}})
 		if err == nil && tt.seq != 0 {
 			err = o.Decide(OutboxDecision{N: e.N, Outcome: attendance.Outcome{Seq: tt.seq}})

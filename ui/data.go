@@ -88,8 +88,10 @@ type Row struct {
 	Seen    time.Time // time when the person was first seen; zero if it is not earlier than At
 	Node    string
 	ID      uint64
-	User    uint64 // set only in lists of several people
-	Offline bool   // the phone had no connection
+	User    uint64
+	Offline bool // the phone had no connection
+
+	Evidence Evidence
 }
 
 // AccountPage has the password form and the sessions of the user.

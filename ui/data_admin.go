@@ -292,6 +292,7 @@ type Review struct {
 	Claimed  time.Time // time that the phone claims; zero for none
 	Trusted  bool      // the claimed time is plausible
 	Record   time.Time // time of the record that the claim would change; zero for none
+	Evidence Evidence
 	Key      string
 }
 

@@ -134,4 +134,5 @@ type Member struct {
 	Flags   []string  // as in the API
 
 	NotInClass time.Time // of the roll call; zero without that flag
+	Evidence   Evidence  // of the arrival; zero hides it
 }

@@ -109,3 +109,50 @@ type WrongLine struct {
 	Wall      string // as the machine wrote it
 	Received  time.Time
 }
+
+// Evidence is what shows that a person was present at a check-in.
+type Evidence struct {
+	Kind string // gate, inside, outside, uncertain or none
+	By   string // name of another user who made the check-in; "" for none
+}
+
+// IsOutside reports whether the check-in was made outside all places.
+func (e Evidence) IsOutside() bool { return e.Kind == "outside" }
+
+// IsEmpty reports whether there is nothing to show to the person.
+func (e Evidence) IsEmpty() bool { return e.By == "" && (e.Kind == "" || e.Kind == "none") }
+
+// Places is the page with the areas of the site.
+type Places struct {
+	Inputs
+	Places []Place
+}
+
+// Place is a circle or a polygon.
+type Place struct {
+	ID      uint64
+	Name    string
+	Points  []string // latitude and longitude
+	Radius  int      // metres; 0 for a polygon
+	Outline string   // corners of a polygon within Box, as SVG has them
+	Box
+}
+
+// Box is a rectangle in metres, with north at the top.
+type Box struct{ Left, Top, Width, Height int }
+
+// Doubts is the page of what looks like cheating today.
+type Doubts struct {
+	Live
+	Date              string // as in the API
+	Admin, HasPlaces  bool
+	Outside, Skipping []Doubt
+}
+
+// Doubt is a person in Doubts, with check-ins outside all places or with a mark.
+type Doubt struct {
+	User        uint64
+	Name, Class string
+	Rows        []Row // oldest first
+	Mark        *Member
+}

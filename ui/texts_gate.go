@@ -1,8 +1,40 @@
 package ui
 
-// gateTexts are the texts of the kiosk and of the pages about cards and machines.
+// gateTexts are the texts of the kiosk and of the pages about cards, machines and evidence.
 var gateTexts = map[string][2]string{
 	"scope.kiosk": {"Kios gerbang", "Kiosk at the gate"},
+
+	"evidence.label":     {"Bukti", "Evidence"},
+	"evidence.gate":      {"gerbang", "gate"},
+	"evidence.inside":    {"di area sekolah", "inside the area"},
+	"evidence.outside":   {"di luar area", "outside the area"},
+	"evidence.uncertain": {"lokasi tidak pasti", "location uncertain"},
+	"evidence.none":      {"tanpa bukti", "no evidence"},
+	"evidence.by":        {"oleh {0}", "by {0}"},
+
+	"hub.doubts":     {"Janggal", "Doubtful"},
+	"about.doubts":   {"Absen hari ini dari luar area, dan yang hadir tetapi tidak di kelas.", "Today's check-ins outside the area, and who arrived but is not in class."},
+	"doubts.hint":    {"Absen hari ini yang tampak janggal. Tanda ini tidak mengubah kehadiran. Tanyakan dulu: lokasi HP bisa keliru.", "Today's check-ins that look doubtful. A flag changes no attendance. Ask first: a phone's location can be wrong."},
+	"doubts.outside": {"Di luar area", "Outside the area"},
+
+	"hub.places":     {"Area sekolah", "School area"},
+	"about.places":   {"Batas sekolah, untuk menandai absen dari tempat lain.", "The school's boundaries, to flag check-ins from elsewhere."},
+	"places.hint":    {"Absen dari HP di luar semua area ditandai, tetapi tetap dihitung. Koordinat absen dihapus setelah 30 hari.", "A check-in from a phone outside all areas is flagged, and still counts. Its coordinates are erased after 30 days."},
+	"places.empty":   {"Belum ada area, jadi lokasi belum diperiksa.", "There is no area yet, so locations are not checked."},
+	"places.circle":  {"Lingkaran, radius {0} m", "Circle with a radius of {0} m"},
+	"places.polygon": {"{0} sudut, {1} × {2} m", "{0} corners, {1} × {2} m"},
+	"places.effect":  {"Bukti pada absen yang sudah ada tidak berubah.", "The evidence of earlier check-ins stays."},
+	"places.new":     {"Area baru", "New area"},
+	"places.how":     {"Untuk lingkaran: satu titik di tengah sekolah. Untuk bentuk lain: kelilingi pagar, satu titik di tiap sudut.", "For a circle: one point in the middle of the school. For another shape: walk along the fence, one point at each corner."},
+	"places.here":    {"Tambah titik di sini", "Add a point here"},
+	"here.seeking":   {"Mencari lokasi…", "Looking for your location…"},
+	"here.poor":      {"Masih ± {0} m. Tunggu di tempat terbuka…", "Still ± {0} m. Wait in the open…"},
+	"here.failed":    {"Lokasi tidak tersedia. Izinkan lokasi di browser, atau ketik koordinatnya.", "Location not available. Allow it in the browser, or type the coordinates."},
+	"here.added":     {"Titik {0} ditambahkan (± {1} m).", "Point {0} added (± {1} m)."},
+	"input.corners":  {"Titik: lintang, bujur; satu per baris", "Points: latitude, longitude; one on each line"},
+	"input.radius_m": {"Radius lingkaran (m)", "Radius of a circle (m)"},
+	"wrong.corners":  {"Isi satu titik, atau 3 sampai 32 sudut yang berdekatan dan berurutan, tanpa garis bersilang. Contoh: -6.2009, 106.8451", "Enter one point, or 3 to 32 nearby corners in order, without crossing lines. Example: -6.2009, 106.8451"},
+	"wrong.radius_m": {"Dari 10 sampai 5000 meter.", "From 10 to 5000 metres."},
 
 	"kiosk.direction.in":    {"MASUK", "ARRIVE"},
 	"kiosk.direction.out":   {"PULANG", "LEAVE"},

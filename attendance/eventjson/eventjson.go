@@ -116,6 +116,9 @@ func (w *writer) detail(e attendance.Event) {
 		if d.Scope != attendance.CheckInScope {
 			w.string("scope", d.Scope.String())
 		}
+	case attendance.EventRange:
+		w.uint("first_seq", d.First)
+		w.uint("last_seq", d.Last)
 	case attendance.AuditNote:
 		w.string("action", d.Action)
 		w.string("subject", d.Subject)
@@ -137,6 +140,9 @@ func (w *writer) checkIn(t attendance.Tap) {
 	w.string("day", t.Day.String())
 	w.int("minute", int64(t.Minute))
 	w.location(t.Location)
+	if t.Place != 0 {
+		w.string("place", t.Place.String())
+	}
 	w.time("received_at", t.Claim)
 	w.time("proposed_at", t.ProposedAt)
 	if t.ClientTime != 0 {
@@ -165,12 +171,14 @@ func (w *writer) checkIn(t attendance.Tap) {
 		w.string("received_by", t.ReceivedBy)
 		w.string("note", t.Note)
 	}
+	if t.SentBy != (attendance.Principal{}) {
+		w.string("sent_by", t.SentBy.String())
+	}
 }
 
 func (w *writer) location(l attendance.Location) {
 	if l.Known {
-		w.decimal("latitude", float64(l.LatE7)/1e7)
-		w.decimal("longitude", float64(l.LonE7)/1e7)
+		w.point(l.Point())
 		w.decimal("accuracy_m", float64(l.AccuracyCM)/100)
 		return
 	}
@@ -180,6 +188,11 @@ func (w *writer) location(l attendance.Location) {
 	if l.Error != attendance.NoLocationError {
 		w.string("location_error", l.Error.String())
 	}
+}
+
+func (w *writer) point(p attendance.Point) {
+	w.decimal("latitude", float64(p.LatE7)/1e7)
+	w.decimal("longitude", float64(p.LonE7)/1e7)
 }
 
 func (w *writer) user(u attendance.User) {

@@ -17,7 +17,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden file")
 
-const lastEventType = attendance.FactDeleted
+const lastEventType = attendance.LocationsErased
 
 // examples returns events of every type. Each field has a different value, so that two swapped
 // fields are found.
@@ -83,6 +83,7 @@ func examples() (out []attendance.Event) {
 		),
 		attendance.FactUpdated:     facts(attendance.Note{UserID: 7, Code: attendance.Sick, State: attendance.Approved, Text: "demam"}),
 		attendance.FactDeleted:     facts(attendance.Correction{UserID: 7, Day: 20647, Session: 1, Code: attendance.Late, Reason: "kartu"}),
+		attendance.LocationsErased: {attendance.EventRange{First: 3, Last: 40}},
 		attendance.PromotionUndone: {attendance.Promotion{From: 4, On: 20647, Users: []uint64{7}}},
 		attendance.CommandRefused: {
 			attendance.Refusal{Op: attendance.OpPutUser, Reason: attendance.EmailTaken, Subject: 7},

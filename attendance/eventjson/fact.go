@@ -28,6 +28,8 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 		w.rollCall(c)
 	case attendance.Closing:
 		w.closing(c)
+	case attendance.Place:
+		w.place(c)
 	}
 	w.close()
 	return w.b
@@ -116,6 +118,17 @@ func (w *writer) closing(x attendance.Closing) {
 	w.string("fingerprint", x.Fingerprint())
 	w.time("at", x.At)
 	w.string("reason", x.Reason)
+}
+
+func (w *writer) place(p attendance.Place) {
+	w.string("name", p.Name)
+	w.string("shape", p.Shape())
+	if len(p.Points) != 1 {
+		objects(w, "corners", p.Points, w.point)
+		return
+	}
+	w.point(p.Points[0])
+	w.uint("radius_m", uint64(p.RadiusM))
 }
 
 func (w *writer) dates(d attendance.Dates) {

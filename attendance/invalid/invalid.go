@@ -91,6 +91,13 @@ const (
 	SessionOrder Code = "session_order"
 )
 
+// Codes about places.
+const (
+	NotPolygon Code = "not_polygon" // maximum number of corners
+	FarApart   Code = "far_apart"
+	Crossing   Code = "crossing"
+)
+
 // Codes of a file of users.
 const (
 	EmptyFile    Code = "empty_file"
@@ -163,6 +170,10 @@ var texts = map[Code]string{
 
 	NotWeek:      "is not a list of seven days, Monday first",
 	SessionOrder: "has a session that starts before the previous one ends",
+
+	NotPolygon: "needs 3 … %v points that enclose an area",
+	FarApart:   "has a point more than 0.1° from the first",
+	Crossing:   "has edges that cross: list the points in their order along the edge",
 
 	EmptyFile:    "is missing: the file has no lines",
 	Encoding:     "is not in UTF-8: save the file as XLSX or CSV UTF-8",

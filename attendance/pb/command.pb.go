@@ -338,6 +338,7 @@ type CheckIn struct {
 	Recorded      bool   `protobuf:"varint,14,opt,name=recorded,proto3" json:"recorded,omitempty"` // waited in an outbox (202) before this
 	Card          string `protobuf:"bytes,15,opt,name=card,proto3" json:"card,omitempty"`          // instead of user_id; since level 9
 	Pin           string `protobuf:"bytes,16,opt,name=pin,proto3" json:"pin,omitempty"`            // instead of user_id; since level 10
+	Place         uint32 `protobuf:"varint,17,opt,name=place,proto3" json:"place,omitempty"`       // 1 inside, 2 outside, 3 uncertain; since level 11
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -482,6 +483,13 @@ func (x *CheckIn) GetPin() string {
 		return x.Pin
 	}
 	return ""
+}
+
+func (x *CheckIn) GetPlace() uint32 {
+	if x != nil {
+		return x.Place
+	}
+	return 0
 }
 
 // A field that is not set leaves an existing user as it is.
@@ -2235,7 +2243,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fprincipal_id\x18\x03 \x01(\x04R\vprincipalId\x12\x10\n" +
 	"\x03key\x18\x04 \x01(\tR\x03key\x12\x17\n" +
 	"\anode_id\x18\x05 \x01(\tR\x06nodeId\x12\x12\n" +
-	"\x04body\x18\x06 \x01(\fR\x04body\"\xe8\x03\n" +
+	"\x04body\x18\x06 \x01(\fR\x04body\"\xfe\x03\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +
@@ -2256,7 +2264,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x0ereceived_at_ms\x18\r \x01(\x03R\freceivedAtMs\x12\x1a\n" +
 	"\brecorded\x18\x0e \x01(\bR\brecorded\x12\x12\n" +
 	"\x04card\x18\x0f \x01(\tR\x04card\x12\x10\n" +
-	"\x03pin\x18\x10 \x01(\tR\x03pin\"\xa8\x02\n" +
+	"\x03pin\x18\x10 \x01(\tR\x03pin\x12\x14\n" +
+	"\x05place\x18\x11 \x01(\rR\x05place\"\xa8\x02\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +

@@ -1,5 +1,5 @@
 // Package facts reads and changes the facts of school days for a caller: schedules, assignments, special days, notes,
-// corrections, duties and roll calls.
+// corrections, duties, roll calls and places.
 //
 // # Invariants
 //

@@ -47,7 +47,7 @@ type List struct {
 // ListParams returns the parameters of the list of a kind.
 func ListParams(kind attendance.FactKind) []string {
 	switch params := []string{"limit", "cursor"}; kind {
-	case attendance.ScheduleFact:
+	case attendance.ScheduleFact, attendance.PlaceFact:
 		return params
 	case attendance.SpecialDayFact:
 		return append(params, "date", "from", "to")

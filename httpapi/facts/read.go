@@ -8,6 +8,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/httpapi/records"
 	"hadir/httpapi/web"
 )
 
@@ -45,6 +46,8 @@ func readContent(in *web.Body, kind attendance.FactKind, old attendance.Content,
 		return r.duty(as[attendance.Duty](old))
 	case attendance.RollCallFact:
 		return r.rollCall()
+	case attendance.PlaceFact:
+		return r.place(as[attendance.Place](old))
 	}
 	return r.correction(as[attendance.Correction](old))
 }
@@ -189,6 +192,39 @@ func (r reader) rollCall() attendance.RollCall {
 	r.Require("missing", ok)
 	call.Missing = missing
 	return call
+}
+
+func (r reader) place(p attendance.Place) attendance.Place {
+	r.text("name", &p.Name)
+	hasCentre := r.Has("latitude") || r.Has("longitude")
+	switch corners, hasCorners := r.Raw("corners"); {
+	case hasCorners && hasCentre, r.isNew && !hasCorners && !hasCentre:
+		r.Wrong("", invalid.OneOf, "corners, latitude and longitude")
+		r.Drop("latitude")
+		r.Drop("longitude")
+	case hasCentre:
+		p.Points = []attendance.Point{r.point()}
+	case hasCorners:
+		p.Points, p.RadiusM = nil, 0
+		r.Objects("corners", corners, attendance.MaxCorners, func(in *web.Body) error {
+			p.Points = append(p.Points, reader{Body: in}.point())
+			return in.Done()
+		})
+		if len(p.Points) == 1 { // it would be a centre
+			r.Wrong("corners", invalid.NotPolygon, attendance.MaxCorners)
+		}
+	}
+	if n, ok := r.Int("radius_m", attendance.MinRadiusM, attendance.MaxRadiusM); ok {
+		p.RadiusM = uint32(n)
+	}
+	return p
+}
+
+func (r reader) point() attendance.Point {
+	p, hasLat, hasLon := records.ReadPoint(r.Body)
+	r.Require("latitude", hasLat)
+	r.Require("longitude", hasLon)
+	return p
 }
 
 func (r reader) requireIfNew(field string, present bool) { r.Require(field, present || !r.isNew) }

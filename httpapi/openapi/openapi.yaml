@@ -1496,6 +1496,127 @@ paths:
       responses:
         '204': {description: Deleted.}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/places:
+    get:
+      operationId: getPlaces
+      tags: [Days]
+      summary: List places, by id
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/Place'}
+                    description: 'Items of this page.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postPlaces
+      tags: [Days]
+      summary: Create a place
+      description: >-
+        A circle or a polygon, at most 16 in all. Check-ins outside all places are flagged, and count like others.
+      x-access: {admin: allowed}
+      x-problems: [too_many]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name]
+              properties: &places
+                name: {type: string, description: 'Name.'}
+                latitude: {type: number, description: 'Centre of a circle, in degrees.'}
+                longitude: {type: number, description: 'Centre of a circle, in degrees.'}
+                radius_m: {type: integer, description: 'Radius of a circle: 10 to 5000 metres.'}
+                corners:
+                  type: array
+                  items: {$ref: '#/components/schemas/Point'}
+                  description: '3 to 32 corners of a polygon, in their order along the edge.'
+            example: {name: Kampus, latitude: -6.2009, longitude: 106.8451, radius_m: 150}
+      responses:
+        '201':
+          description: The place.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Place'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/places/{id}':
+    get:
+      operationId: getPlacesId
+      tags: [Days]
+      summary: Get a place
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The place.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Place'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchPlacesId
+      tags: [Days]
+      summary: Change a place
+      description: >-
+        Absent fields stay as they are, and so does the evidence of earlier check-ins.
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties: *places
+            example: {radius_m: 200}
+      responses:
+        '200':
+          description: The place.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Place'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deletePlacesId
+      tags: [Days]
+      summary: Delete a place
+      x-access: {admin: allowed}
+      x-problems: [fact_changed, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/roll-calls:
     get:
       operationId: getRollCalls
@@ -3044,7 +3165,7 @@ components:
         user.deactivated, user.password_set, user.sessions_ended, group.created, group.updated, group.deleted,
         params.set, clock.set, secret.rotated, token.created, token.updated, token.revoked, audit.noted,
         command.refused, group.membership_set, group.promoted, group.promotion_undone, user.signed_out, user.erased,
-        fact.created, fact.updated, fact.deleted]
+        fact.created, fact.updated, fact.deleted, locations.erased]
       description: Type of event.
     Index: {type: integer, description: Raft index that the response reflects., examples: [20931]}
     AsOf:
@@ -3096,14 +3217,17 @@ components:
             delivered later.
         latitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown.
+          description: Degrees with up to seven decimals; null when unknown or after 30 days.
           examples: [-6.2009]
         longitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown.
+          description: Degrees with up to seven decimals; null when unknown or after 30 days.
           examples: [106.8451]
-        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown., examples: [18]}
+        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or after 30 days., examples: [18]}
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
+        evidence:
+          $ref: '#/components/schemas/Evidence'
+          description: What shows that the person was present. Decisions lack it below command level 11.
         offline:
           type: boolean
           description: True for a check-in that was stored without a connection and sent later.
@@ -3133,14 +3257,17 @@ components:
             delivered later.
         latitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown.
+          description: Degrees with up to seven decimals; null when unknown or after 30 days.
           examples: [-6.2009]
         longitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown.
+          description: Degrees with up to seven decimals; null when unknown or after 30 days.
           examples: [106.8451]
-        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown., examples: [18]}
+        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or after 30 days., examples: [18]}
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
+        evidence:
+          $ref: '#/components/schemas/Evidence'
+          description: What shows that the person was present. Decisions lack it below command level 11.
         offline:
           type: boolean
           description: True for a check-in that was stored without a connection and sent later.
@@ -3212,6 +3339,13 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
+    EventRange:
+      type: object
+      additionalProperties: false
+      required: [first_seq, last_seq]
+      properties:
+        first_seq: {type: integer, description: First event whose coordinates have expired., examples: [10482]}
+        last_seq: {type: integer, description: Last such event., examples: [12907]}
     ClockChange:
       type: object
       additionalProperties: false
@@ -3365,6 +3499,7 @@ components:
             - {$ref: '#/components/schemas/FactChange'}
             - {$ref: '#/components/schemas/Params'}
             - {$ref: '#/components/schemas/ClockChange'}
+            - {$ref: '#/components/schemas/EventRange'}
             - {$ref: '#/components/schemas/SecretChange'}
             - {$ref: '#/components/schemas/TokenChange'}
             - {$ref: '#/components/schemas/AuditNote'}
@@ -3590,6 +3725,41 @@ components:
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
         weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}
+    Place:
+      type: object
+      additionalProperties: false
+      required: [id, seq, name, shape]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        name: {type: string, examples: [Kampus], description: 'Name.'}
+        shape: {type: string, enum: [circle, polygon], description: 'Shape.'}
+        latitude: {type: number, examples: [-6.2009], description: 'Centre of a circle, in degrees.'}
+        longitude: {type: number, examples: [106.8451], description: 'Centre of a circle, in degrees.'}
+        radius_m: {type: integer, examples: [150], description: 'Radius of a circle, in metres.'}
+        corners: {type: array, items: {$ref: '#/components/schemas/Point'}, description: 'Corners of a polygon.'}
+    Point:
+      type: object
+      additionalProperties: false
+      required: [latitude, longitude]
+      properties:
+        latitude: {type: number, examples: [-6.2009], description: 'Degrees with up to seven decimals.'}
+        longitude: {type: number, examples: [106.8451], description: 'Degrees with up to seven decimals.'}
+    Evidence:
+      type: object
+      additionalProperties: false
+      required: [place, by]
+      properties:
+        place:
+          type: string
+          enum: [inside, outside, uncertain, unknown]
+          description: >-
+            The location, compared with the places at the receipt. Uncertain: its accuracy is larger than the distance
+            to the edge. Unknown: there was no location, or no place.
+        by:
+          type: [string, integer]
+          description: 'Sender: self, device, or the id of another user.'
+          examples: [self]
     RollCall:
       type: object
       additionalProperties: false
@@ -3739,7 +3909,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [schedule, assignment, special_day, note, correction, duty, roll_call, closing]
+          enum: [schedule, assignment, special_day, note, correction, duty, roll_call, closing, place]
           description: 'Type of fact.'
         fact:
           description: The fact after the change, or before its deletion.
@@ -3750,6 +3920,7 @@ components:
             - {$ref: '#/components/schemas/Note'}
             - {$ref: '#/components/schemas/Correction'}
             - {$ref: '#/components/schemas/Duty'}
+            - {$ref: '#/components/schemas/Place'}
             - {$ref: '#/components/schemas/RollCall'}
             - {$ref: '#/components/schemas/Closing'}
     FieldError:
@@ -4469,14 +4640,16 @@ components:
         minute: {type: integer, description: Minute of the day., examples: [418]}
         latitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown.
+          description: Degrees with up to seven decimals; null when unknown or after 30 days.
           examples: [-6.2009]
         longitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown.
+          description: Degrees with up to seven decimals; null when unknown or after 30 days.
           examples: [106.8451]
-        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown., examples: [18]}
+        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or after 30 days., examples: [18]}
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
+        place: {type: string, enum: [inside, outside, uncertain], description: 'As in the evidence of a record; absent for unknown.'}
+        sent_by: {type: string, description: 'In the decision of a review: sender of the check-in.', examples: ['user:7']}
         received_at: {$ref: '#/components/schemas/Time', description: Time of receipt by the node's clock.}
         proposed_at: {$ref: '#/components/schemas/Time', description: Time at which the leader proposed it.}
         client_time: {$ref: '#/components/schemas/Time', description: Time by the client's clock; evidence only.}

@@ -64,7 +64,8 @@ func (s *Site) readPupils(tx *auth.Scope, day attendance.Day, roll records.Roll,
 			return err
 		}
 		p.AbsentDays = absent[m.ID]
-		if d.Show != "" || !m.Arrived() || p.Request != nil || m.Flags&attendance.NotInClass != 0 {
+		doubtful := m.Flags&attendance.NotInClass != 0 || p.Evidence.IsOutside()
+		if d.Show != "" || !m.Arrived() || p.Request != nil || doubtful {
 			d.Open = append(d.Open, p)
 			continue
 		}

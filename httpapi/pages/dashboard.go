@@ -121,21 +121,13 @@ func codeOf(m records.Member) ui.Code { return ui.Code(cmp.Or(m.Code, attendance
 const maxLatestRows = 10
 
 // latestRows returns the latest records of a day.
-func latestRows(tx *auth.Scope, day attendance.Day) (rows []ui.Row, err error) {
+func latestRows(tx *auth.Scope, day attendance.Day) ([]ui.Row, error) {
 	l := records.List{Query: store.Query{From: day, To: day, Limit: maxLatestRows}}
 	page, _, err := l.Page(tx)
 	if err != nil {
 		return nil, err
 	}
-	names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
-	for _, record := range page {
-		row := zone.row(record)
-		if row.Name, err = names(record.UserID); err != nil {
-			return nil, err
-		}
-		rows = append(rows, row)
-	}
-	return rows, nil
+	return uiRows(tx.ReadTx, page)
 }
 
 // filters select members, by the value of the parameter show.

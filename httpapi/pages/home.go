@@ -225,10 +225,8 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 				d.Next = attendance.Out.String()
 			}
 		}
-		for _, record := range page {
-			d.Rows = append(d.Rows, site(zone).row(record))
-		}
-		return nil
+		d.Rows, err = uiRows(tx.ReadTx, page)
+		return err
 	})
 	return d, err
 }
@@ -266,7 +264,11 @@ func withClaims(tx *auth.Scope, page []attendance.Record, from, until attendance
 		if slices.ContainsFunc(page, repeats) {
 			continue
 		}
-		page = append(page, attendance.Record{Kind: c.Kind, At: c.At, FirstSeenAt: c.At, Offline: true})
+		e, err := tx.Event(c.Seq)
+		if err != nil {
+			return nil, err
+		}
+		page = append(page, records.RowOf(e))
 	}
 	slices.SortStableFunc(page, func(a, b attendance.Record) int { return cmp.Compare(b.At, a.At) })
 	return page, err
@@ -290,13 +292,15 @@ func (s *Site) pulsePart(r *auth.Request) error {
 	return s.part(r, "pulse", nil)
 }
 
-// byDay adds a row to the last day, or to a new one.
-func byDay(days []ui.Day, row ui.Row) []ui.Day {
-	if len(days) == 0 || !sameDay(days[len(days)-1].Rows[0], row) {
-		days = append(days, ui.Day{})
+// byDay splits rows where their day changes.
+func byDay(rows []ui.Row) (days []ui.Day) {
+	for i, row := range rows {
+		if i == 0 || !sameDay(rows[i-1], row) {
+			days = append(days, ui.Day{})
+		}
+		day := &days[len(days)-1]
+		day.Rows = append(day.Rows, row)
 	}
-	day := &days[len(days)-1]
-	day.Rows = append(day.Rows, row)
 	return days
 }
 

@@ -123,13 +123,14 @@ func readOwnRecords(tx *auth.Scope, before store.Cursor, d *ui.History) error {
 		return err
 	}
 	page, err = withClaims(tx, page, next.Time(), cmp.Or(before.Time(), attendance.MaxMillis))
-	zone := site(tx.Params().Zone)
-	for _, record := range page {
-		d.Days = byDay(d.Days, zone.row(record))
+	if err != nil {
+		return err
 	}
 	if !next.IsZero() {
 		d.Older = next.String()
 	}
+	rows, err := uiRows(tx.ReadTx, page)
+	d.Days = byDay(rows)
 	return err
 }
 

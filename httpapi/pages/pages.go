@@ -83,6 +83,7 @@ const (
 	cardsPath     = "/admin/cards"
 	readerPath    = "/reader" // below cardsPath and auth.KioskPath
 	machinesPath  = "/admin/machines"
+	placesPath    = "/admin/places"
 	auditPath     = "/admin/audit"
 	journalPath   = "/admin/journal"
 	paramsPath    = "/admin/params"
@@ -91,6 +92,7 @@ const (
 	exportPath    = "/admin/export"
 	recordsPath   = "/records"
 	reviewsPath   = "/reviews"
+	doubtsPath    = "/doubts"
 	onlinePath    = "/online"
 )
 
@@ -180,6 +182,8 @@ func (s *Site) Routes() []auth.Route {
 		get(recordsPath, lists, s.records),
 		get(reviewsPath, lists, s.reviews),
 		post(reviewsPath+"/{seq}", auth.Admins, s.decideReview),
+		get(doubtsPath, lists, screenOf(s, "records", s.readDoubts)),
+		part(doubtsPath+"/list", lists, partOf(s, "doubtlists", s.readDoubts)),
 		get(onlinePath, lists, s.online),
 		part(onlinePath+"/list", lists, partOf(s, "onlinelist", s.readOnline)),
 
@@ -228,6 +232,9 @@ func (s *Site) Routes() []auth.Route {
 		post(machinesPath, auth.Admins, submit(machinesPath, "machine_added", s.showMachines, s.addMachine)),
 		get(machinesPath+"/{id}", auth.Admins, blank(s.showBundle)),
 		post(machinesPath+"/{id}", auth.Admins, submit(machinesPath, "bundle_decided", s.showBundle, s.decideBundle)),
+		get(placesPath, auth.Admins, blank(s.showPlaces)),
+		post(placesPath, auth.Admins, submit(placesPath, "created", s.showPlaces, addPlace)),
+		post(placesPath+"/delete", auth.Admins, submit(placesPath, "changed", s.showPlaces, deleteFact(attendance.PlaceFact))),
 		get(auditPath, auth.Admins, s.audit),
 		get(journalPath, auth.Admins, s.journal),
 		get(paramsPath, auth.Admins, s.params),
@@ -625,14 +632,6 @@ func (z site) local(m attendance.Millis) time.Time {
 	}
 	offset := attendance.Zone(z).Offset(m).Duration()
 	return m.Time().In(time.FixedZone(zoneNames[z.Name], int(offset/time.Second)))
-}
-
-func (z site) row(r attendance.Record) ui.Row {
-	row := ui.Row{Kind: r.Kind.String(), At: z.local(r.At), Node: r.Node, ID: r.ID, Offline: r.Offline}
-	if r.FirstSeenAt < r.At {
-		row.Seen = z.local(r.FirstSeenAt)
-	}
-	return row
 }
 
 // namesOf returns a function that reads the names of users, each once. It returns "" for an

@@ -24,11 +24,11 @@ func dayOf(user uint64, day attendance.Day) string {
 
 // personDay is the day of a person that a path names.
 type personDay struct {
-	user    attendance.User
-	day     attendance.Day
-	class   string
-	marks   []attendance.Mark
-	entered []attendance.Fact // ascending by seq
+	user  attendance.User
+	day   attendance.Day
+	class string
+	marks []attendance.Mark
+	facts attendance.Facts
 }
 
 func pathDay(r *auth.Request) (user uint64, day attendance.Day, err error) {
@@ -54,7 +54,7 @@ func readPersonDay(r *auth.Request, tx *auth.Scope) (p personDay, err error) {
 		return p, err
 	}
 	classes, err := classesOf(tx.ReadTx, user)
-	return personDay{u, day, strings.Join(classes, ", "), attendance.Judge(f, day, tx.Now()).Marks, f.Entered}, err
+	return personDay{u, day, strings.Join(classes, ", "), attendance.Judge(f, day, tx.Now()).Marks, f}, err
 }
 
 func (p personDay) subject() ui.Subject {
@@ -81,7 +81,11 @@ func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
 		user, zone := p.user.ID, site(tx.Params().Zone)
 		d.Subject, d.Name, d.Class, d.Day = p.subject(), p.user.Name, p.class, p.day.Time()
 		for i, m := range p.marks {
-			d.Marks = append(d.Marks, zone.member(fmt.Sprint(i+1), m))
+			mark := zone.member(fmt.Sprint(i+1), m)
+			if mark.Evidence, err = evidenceAt(tx.ReadTx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {
+				return err
+			}
+			d.Marks = append(d.Marks, mark)
 		}
 		d.Corrections, d.IsLate = p.corrections(), p.lateSession() != 0
 		d.MayExcuse = mayExcuse(tx, user, p.day)
@@ -112,7 +116,7 @@ func (p personDay) corrections() (all []ui.Correction) {
 		}
 		return ui.Override{At: new(wallTime(o.At))}
 	}
-	for _, f := range slices.Backward(p.entered) {
+	for _, f := range slices.Backward(p.facts.Entered) {
 		if c, ok := f.Content.(attendance.Correction); ok && c.Day == p.day {
 			all = append(all, ui.Correction{
 				ID: f.ID, Session: c.Session, In: override(c.In), Out: override(c.Out), Code: ui.Code(c.Code.String()), Reason: c.Reason,
@@ -163,7 +167,7 @@ func (p personDay) lateNote() attendance.Note {
 		UserID: p.user.ID, Dates: attendance.Dates{First: p.day, Last: p.day}, Session: p.lateSession(), Code: attendance.Late,
 		State: attendance.Approved,
 	}
-	for _, f := range slices.Backward(p.entered) {
+	for _, f := range slices.Backward(p.facts.Entered) {
 		if n, _ := f.Content.(attendance.Note); n.Code == note.Code && n.State == note.State && n.Covers(p.day, note.Session) {
 			note.Text = n.Text
 			break

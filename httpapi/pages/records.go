@@ -37,24 +37,17 @@ func (s *Site) records(r *auth.Request) error {
 		if err != nil {
 			return err
 		}
-		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 		if l.UserID != 0 {
-			if d.Person, err = names(l.UserID); err != nil {
+			if d.Person, err = namesOf(tx.ReadTx)(l.UserID); err != nil {
 				return err
 			}
-		}
-		for _, record := range page {
-			row := zone.row(record)
-			row.User = record.UserID
-			if row.Name, err = names(record.UserID); err != nil {
-				return err
-			}
-			d.Days = byDay(d.Days, row)
 		}
 		if !next.IsZero() {
 			d.Older, d.Sparse = address(recordsPath, append(filter, "cursor", next.String())...), len(page) < l.Limit
 		}
-		return nil
+		rows, err := uiRows(tx.ReadTx, page)
+		d.Days = byDay(rows)
+		return err
 	})
 	if err != nil {
 		return err
@@ -101,6 +94,9 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 		for _, review := range page {
 			row := zone.review(review)
 			if row.Name, err = names(review.Tap.UserID); err != nil {
+				return 0, err
+			}
+			if row.Evidence, err = uiEvidence(tx.ReadTx, review.Tap.UserID, review.Event.Evidence()); err != nil {
 				return 0, err
 			}
 			d.Rows = append(d.Rows, row)

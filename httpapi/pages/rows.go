@@ -32,11 +32,14 @@ func (s *Site) newRows(tx *auth.Scope, day attendance.Day, back string) (rows, e
 }
 
 // pupil returns the row of a member. entered are the facts in which to look for notes, ascending by seq.
-func (b rows) pupil(m records.Member, entered []attendance.Fact) (ui.Pupil, error) {
+func (b rows) pupil(m records.Member, entered []attendance.Fact) (p ui.Pupil, err error) {
 	zone := site(b.tx.Params().Zone)
-	p := ui.Pupil{
+	p = ui.Pupil{
 		Member: zone.member(m.Name, m.Mark), Queued: zone.local(b.queued[m.ID].At),
 		Subject: ui.Subject{User: m.ID, Date: b.day.String(), Back: b.back},
+	}
+	if p.Evidence, err = evidenceAt(b.tx.ReadTx, m.Arrival); err != nil {
+		return p, err
 	}
 	if m.Session > 1 { // a leave that begins with the day lasts for all of it
 		p.Session = m.Session

@@ -6,12 +6,8 @@ import (
 	"hadir/httpapi/web"
 )
 
-// Bounds of a location, in the units of attendance.Location.
-const (
-	maxLatitude  = 90 * 1e7
-	maxLongitude = 180 * 1e7
-	anyAccuracy  = 1e15
-)
+// anyAccuracy bounds the accuracy in a request, in the units of attendance.Location.
+const anyAccuracy = 1e15
 
 // ReadCheckIn reads a check-in. UserID is 0 if the body names no user.
 func ReadCheckIn(in *web.Body) (attendance.CheckIn, error) {
@@ -57,9 +53,15 @@ func readCard(in *web.Body) attendance.Identifier {
 	return card
 }
 
+// ReadPoint reads the fields latitude and longitude, and reports for each whether it is present and valid.
+func ReadPoint(in *web.Body) (p attendance.Point, hasLat, hasLon bool) {
+	lat, hasLat := in.Scaled("latitude", DegreePlaces, -attendance.MaxLatE7, attendance.MaxLatE7)
+	lon, hasLon := in.Scaled("longitude", DegreePlaces, -attendance.MaxLonE7, attendance.MaxLonE7)
+	return attendance.Point{LatE7: int32(lat), LonE7: int32(lon)}, hasLat, hasLon
+}
+
 func readLocation(in *web.Body) attendance.Location {
-	lat, hasLat := in.Scaled("latitude", DegreePlaces, -maxLatitude, maxLatitude)
-	lon, hasLon := in.Scaled("longitude", DegreePlaces, -maxLongitude, maxLongitude)
+	point, hasLat, hasLon := ReadPoint(in)
 	accuracy, hasAccuracy := in.Scaled("accuracy_m", AccuracyPlaces, 0, anyAccuracy)
 	text, hasError := in.Text("location_error", 32)
 	why, known := attendance.ParseLocationError(text)
@@ -78,7 +80,7 @@ func readLocation(in *web.Body) attendance.Location {
 		return attendance.Location{Error: why}
 	}
 	return attendance.Location{
-		Known: true, LatE7: int32(lat), LonE7: int32(lon),
+		Known: true, LatE7: point.LatE7, LonE7: point.LonE7,
 		// A phone with an error of more than 100 km may check in as well.
 		AccuracyCM: uint32(min(accuracy, attendance.MaxAccuracyCM)),
 	}

@@ -8,6 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
+	"hadir/httpapi/area"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/queue"
@@ -27,6 +28,8 @@ type Queue interface {
 // Desk takes check-ins.
 type Desk struct {
 	Queue Queue
+	// Places returns the places that this node knows, also without a quorum.
+	Places func() []attendance.Place
 	// Count receives the outcome of each check-in, or the code of its problem.
 	Count func(outcome string, replayed bool)
 }
@@ -46,6 +49,7 @@ func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, 
 	if err := checkSubject(ctx, c, b); err != nil {
 		return queue.Answer{}, err
 	}
+	b.Place = area.Locate(b.Location, d.Places())
 	answer, err := d.decide(ctx, c, received, key, b)
 	if err != nil {
 		p := *web.ProblemOf(err)

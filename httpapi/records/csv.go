@@ -3,6 +3,7 @@ package records
 import (
 	"encoding/csv"
 	"errors"
+	"fmt"
 	"io"
 	"strconv"
 
@@ -20,7 +21,7 @@ const (
 
 var csvColumns = []string{
 	"id", "user_id", "name", "email", "type", "date", "time", "timestamp", "first_seen_at", "latitude", "longitude", "accuracy_m",
-	"location_error", "offline", "claimed_at", "claim_trusted", "node_id", "created_at", "updated_at",
+	"location_error", "offline", "claimed_at", "claim_trusted", "node_id", "created_at", "updated_at", "place", "by",
 }
 
 // CSV writes records with the names of their people.
@@ -76,8 +77,8 @@ func csvRow(r attendance.Record, u attendance.User, zone attendance.Zone) []stri
 		local.Format("2006-01-02"), local.Format("15:04:05"), csvTime(r.At), csvTime(r.FirstSeenAt),
 	}
 	if l := r.Location; l.Known {
-		row = append(row, csvDecimal(int64(l.LatE7), DegreePlaces), csvDecimal(int64(l.LonE7), DegreePlaces),
-			csvDecimal(int64(l.AccuracyCM), AccuracyPlaces), "")
+		row = append(row, web.DecimalText(int64(l.LatE7), DegreePlaces), web.DecimalText(int64(l.LonE7), DegreePlaces),
+			web.DecimalText(int64(l.AccuracyCM), AccuracyPlaces), "")
 	} else {
 		row = append(row, "", "", "", l.Error.String())
 	}
@@ -85,11 +86,8 @@ func csvRow(r attendance.Record, u attendance.User, zone attendance.Zone) []stri
 	if r.Offline {
 		claimed, trusted = csvTime(r.ClaimedAt), strconv.FormatBool(r.ClaimTrusted)
 	}
-	return append(row, strconv.FormatBool(r.Offline), claimed, trusted, web.CSVText(r.Node), csvTime(r.CreatedAt), csvTime(r.UpdatedAt))
+	return append(row, strconv.FormatBool(r.Offline), claimed, trusted, web.CSVText(r.Node), csvTime(r.CreatedAt),
+		csvTime(r.UpdatedAt), r.Evidence.Place.String(), fmt.Sprint(Sender(r)))
 }
 
 func csvTime(m attendance.Millis) string { return m.Time().Format(web.TimeLayout) }
-
-func csvDecimal(n int64, places int) string {
-	return strconv.FormatFloat(web.Decimal(n, places), 'f', -1, 64)
-}

@@ -31,6 +31,7 @@ type Member struct {
 	Name string
 	Role attendance.Role
 	attendance.Mark
+	Arrival    uint64            // event of the check-in at ArrivedAt; 0 for none
 	Session    uint8             // counted from 1; 0 on a day without sessions
 	NextChange attendance.Millis // when the mark may change without an event; 0 for never
 	Notes      []attendance.Fact // about the session, ascending by seq
@@ -125,6 +126,7 @@ func readMembers(s *auth.Scope, register *store.Register, day attendance.Day, us
 		v := attendance.Judge(facts, day, now)
 		m := Member{ID: id, Name: u.Name, Role: u.Role, NextChange: v.NextChange}
 		m.Mark, m.Session = PresentMark(facts, v.Marks, day, now)
+		m.Arrival = facts.ArrivalAt(m.ArrivedAt)
 		for _, f := range facts.Entered {
 			if n, ok := f.Content.(attendance.Note); ok && n.Covers(day, m.Session) {
 				m.Notes = append(m.Notes, f)

@@ -23,6 +23,7 @@ var (
 	notes       = collection{attendance.NoteFact}
 	corrections = collection{attendance.CorrectionFact}
 	duties      = collection{attendance.DutyFact}
+	places      = collection{attendance.PlaceFact}
 	rollCalls   = collection{attendance.RollCallFact}
 )
 

@@ -56,6 +56,11 @@ func jsonLocation(l attendance.Location) locationJSON {
 	}
 }
 
+type evidenceJSON struct {
+	Place string `json:"place"`
+	By    any    `json:"by"`
+}
+
 type attendanceJSON struct {
 	ID          uint64   `json:"id"`
 	UserID      uint64   `json:"user_id"`
@@ -63,13 +68,14 @@ type attendanceJSON struct {
 	Timestamp   web.Time `json:"timestamp"`
 	FirstSeenAt web.Time `json:"first_seen_at"`
 	locationJSON
-	Offline      bool      `json:"offline,omitempty"`
-	ClaimedAt    *web.Time `json:"claimed_at,omitempty"`
-	ClaimTrusted *bool     `json:"claim_trusted,omitempty"`
-	NodeID       string    `json:"node_id"`
-	Seq          uint64    `json:"seq"`
-	CreatedAt    web.Time  `json:"created_at"`
-	UpdatedAt    web.Time  `json:"updated_at"`
+	Evidence     evidenceJSON `json:"evidence,omitzero"`
+	Offline      bool         `json:"offline,omitempty"`
+	ClaimedAt    *web.Time    `json:"claimed_at,omitempty"`
+	ClaimTrusted *bool        `json:"claim_trusted,omitempty"`
+	NodeID       string       `json:"node_id"`
+	Seq          uint64       `json:"seq"`
+	CreatedAt    web.Time     `json:"created_at"`
+	UpdatedAt    web.Time     `json:"updated_at"`
 }
 
 func jsonAttendance(r attendance.Record) attendanceJSON {
@@ -77,6 +83,9 @@ func jsonAttendance(r attendance.Record) attendanceJSON {
 		ID: r.ID, UserID: r.UserID, Type: r.Kind.String(), Timestamp: web.Time(r.At), FirstSeenAt: web.Time(r.FirstSeenAt),
 		locationJSON: jsonLocation(r.Location), Offline: r.Offline, NodeID: r.Node, Seq: r.ID,
 		CreatedAt: web.Time(r.CreatedAt), UpdatedAt: web.Time(r.UpdatedAt),
+	}
+	if r.Evidence != (attendance.Evidence{}) {
+		out.Evidence = evidenceJSON{r.Evidence.Place.String(), records.Sender(r)}
 	}
 	if r.Offline {
 		out.ClaimedAt, out.ClaimTrusted = new(web.Time(r.ClaimedAt)), &r.ClaimTrusted

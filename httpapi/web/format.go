@@ -35,6 +35,11 @@ func (t Time) MarshalJSON() ([]byte, error) {
 // Decimal returns n divided by 10^places. Its shortest text, as in JSON, is exact up to 15 digits.
 func Decimal(n int64, places int) float64 { return float64(n) / math.Pow10(places) }
 
+// DecimalText returns Decimal without an exponent.
+func DecimalText(n int64, places int) string {
+	return strconv.FormatFloat(Decimal(n, places), 'f', -1, 64)
+}
+
 // Milliseconds returns a duration in milliseconds with one decimal.
 func Milliseconds(d time.Duration) float64 {
 	return Decimal(d.Round(100*time.Microsecond).Microseconds()/100, 1)

@@ -359,6 +359,11 @@ func TestOldStateAcceptsNewEntries(t *testing.T) {
 	})
 }
 
+func hasCoordinates(e attendance.Event) bool {
+	tap, _ := e.Detail.(attendance.Tap)
+	return tap.Location.Known
+}
+
 func acceptsNewEntries(t *testing.T, g golden, state []byte) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "state.db")
@@ -375,11 +380,15 @@ func acceptsNewEntries(t *testing.T, g golden, state []byte) {
 
 	var meta store.Meta
 	var erased []uint64
+	var expired []attendance.EventRange
 	kept := map[uint64][]byte{}
 	if err := old.State().View(func(tx *store.ReadTx) error {
 		meta = tx.Meta()
 		tx.Events(0, 1<<20, func(seq uint64, b []byte) bool {
 			kept[seq] = bytes.Clone(b)
+			if e, _ := attendance.DecodeEvent(b); e.Type == attendance.LocationsErased {
+				expired = append(expired, e.Detail.(attendance.EventRange))
+			}
 			return true
 		})
 		for id := range meta.NextUser {
@@ -395,6 +404,11 @@ func acceptsNewEntries(t *testing.T, g golden, state []byte) {
 	}
 	events := g.events(t)
 	for seq := meta.FirstSeq; seq <= meta.Seq; seq++ {
+		if slices.ContainsFunc(expired, func(r attendance.EventRange) bool { return r.First <= seq && seq <= r.Last }) {
+			if e, _ := attendance.DecodeEvent(events[seq-1]); hasCoordinates(e) {
+				events[seq-1] = e.Erased(events[seq-1])
+			}
+		}
 		if without, _ := attendance.EraseUsers(events[seq-1], erased, attendance.Event.DataSubject); without != nil {
 			events[seq-1] = without
 		}

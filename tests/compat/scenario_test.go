@@ -175,8 +175,12 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.cards()
 	}
 	if level >= attendance.MachineLevel {
-		w.level = level
+		w.level = attendance.MachineLevel
 		w.machines()
+	}
+	if level >= attendance.PlaceLevel {
+		w.level = level
+		w.places()
 	}
 	return w.log
 }
@@ -705,4 +709,28 @@ func (w *writer) machines() {
 	w.mustDo(admin, "", attendance.RevokeToken{TokenID: id})
 	add.OwnDirection = true
 	w.mustDo(admin, "", add)
+}
+
+// places covers both shapes, the evidence of a check-in and of a review, and the expiry of coordinates.
+func (w *writer) places() {
+	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
+	centre := attendance.Point{LatE7: -61_753_924, LonE7: 1_068_271_528}
+	w.mustDo(admin, "place", attendance.PutFact{Content: attendance.Place{Name: "Kampus", Points: []attendance.Point{centre}, RadiusM: 150}})
+	field := attendance.Place{Name: "Lapangan", Points: []attendance.Point{{}, {LatE7: 9_000}, {LonE7: -9_000}}}
+	created := w.mustDo(admin, "", attendance.PutFact{Content: field})
+	w.mustDo(admin, "", attendance.DeleteFact{Kind: attendance.PlaceFact, ID: created.ID, Seq: created.Seq})
+
+	w.now += hour
+	b := attendance.CheckIn{
+		UserID: 3, Kind: attendance.In, Location: attendance.Location{Known: true, LatE7: 1, LonE7: 2}, Place: attendance.Outside,
+	}
+	w.propose(admin, "outside", b, attendance.AcceptedStatus, attendance.NoReason)
+	b.Kind, b.Place = attendance.Out, attendance.Uncertain
+	b.Offline, b.ClientTime = true, w.now-minute
+	claim := w.propose(user(3), "uncertain", b, attendance.ReviewStatus, attendance.OfflineClaim)
+	w.propose(admin, "", attendance.Resolve{Seq: claim.Seq, Accept: true, Note: "benar"}, attendance.AcceptedStatus, attendance.NoReason)
+	w.now += attendance.CoordinateDays * day
+	for range 3 {
+		w.mustDo(system, "", attendance.Prune{})
+	}
 }

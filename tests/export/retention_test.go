@@ -50,6 +50,33 @@ func TestErasureReachesTheExport(t *testing.T) {
 	}
 }
 
+func TestExpiryOfCoordinatesReachesTheExport(t *testing.T) {
+	for _, kind := range kinds {
+		t.Run(string(kind), func(t *testing.T) {
+			t.Parallel()
+			url, name := newTarget(t, kind)
+			school := newSchool(t, 600)
+			r := start(t, school, url)
+			r.waitForAll()
+			db := openDB(t, url, name)
+			const located = `SELECT (SELECT COUNT(*) FROM attendance_logs WHERE payload LIKE '%-6.2%') +
+				(SELECT COUNT(*) FROM attendances WHERE latitude IS NOT NULL)`
+			before := queryCount(t, db, located)
+			school.Advance(40 * 24 * time.Hour)
+			recent := attendance.CheckIn{UserID: 5, Kind: attendance.In, Location: attendance.Location{Known: true, LatE7: -62_000_000}}
+			_, err := school.Do(attendance.SetLevel{Level: attendance.PlaceLevel}, attendance.PutUser{UserID: 5, Active: new(true)}, recent)
+			must(t, err)
+			_, err = school.Do(slices.Repeat([]attendance.Body{attendance.Prune{}}, 50)...)
+			must(t, err)
+			r.waitForAll()
+			r.wantEqual()
+			if after := queryCount(t, db, located); before < 100 || after != 2 {
+				t.Errorf("%d rows with coordinates, then %d", before, after)
+			}
+		})
+	}
+}
+
 func TestRetentionReachesTheExport(t *testing.T) {
 	for _, kind := range kinds {
 		t.Run(string(kind), func(t *testing.T) {

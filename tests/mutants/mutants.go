@@ -183,7 +183,7 @@ var mutants = []mutant{
 		edits: []edit{
 			{tx, "\t\tmeta.Put(rowState, attendance.EncodeRow(t.meta.fields()...)),\n", ""},
 			{tx, "t.state.opts.failpoint(\"commit.after\")", "t.state.opts.failpoint(\"commit.after\")\n" +
-				"\tt.running.file.versions.publish(version{t.running.file.versions.last.Load()[0].id + 1, t.meta, t.params, t.retention, t.principals, t.mem})\n" +
+				"\tt.running.file.versions.publish(version{t.running.file.versions.last.Load()[0].id + 1, t.meta, t.params, t.retention, t.principals, t.places, t.mem})\n" +
 				"\tif err := t.state.file.Update(func(b *bbolt.Tx) error { return b.Bucket(bucketMeta).Put(rowState, attendance.EncodeRow(t.meta.fields()...)) }); err != nil {\n" +
 				"\t\treturn err\n\t}"},
 		},
@@ -433,6 +433,18 @@ var mutants = []mutant{
 		name: "letters-keep-old-days", breaks: "attendance_days keeps the letters of the days from which a fact was moved",
 		edits: []edit{{"export/days.go", "typ == attendance.FactUpdated", "typ == attendance.FactDeleted"}},
 		pkgs:  []string{"./export"}, run: "TestLettersInSQLEqualThoseOfTheState",
+	},
+
+	// Places.
+	{
+		name: "coordinates-stay", breaks: "coordinates are kept for a 31st day",
+		edits: []edit{{"store/locations.go", "attendance.CoordinateDays+1", "attendance.CoordinateDays"}},
+		pkgs:  fsmTests, run: "TestCoordinatesAreErasedOnThe31stDay",
+	},
+	{
+		name: "retry-after-expiry", breaks: "the retry of a check-in is refused once its coordinates have expired",
+		edits: []edit{{"store/read.go", "erased || seq <= r.locationsChecked()", "erased"}},
+		pkgs:  fsmTests, run: "TestRetryAfterTheExpiryOfItsCoordinatesIsReplayed",
 	},
 
 	// Cards.

@@ -34,17 +34,18 @@ export function locationOf(place: Place, now: number): Location {
   }
 }
 
-/** watch calls changed with each new place. */
-export function watch(changed: (place: Place) => void): void {
+/** watch calls changed with each new place, until stop is aborted. */
+export function watch(changed: (place: Place) => void, stop?: AbortSignal): void {
   if (!("geolocation" in navigator) || !isSecureContext) {
     changed({ state: "failed", why: "unavailable" });
     return;
   }
   const reasons = { 1: "denied", 2: "unavailable", 3: "timeout" } as const;
-  navigator.geolocation.watchPosition(
+  const id = navigator.geolocation.watchPosition(
     ({ coords, timestamp }) =>
       changed({ state: "found", latitude: coords.latitude, longitude: coords.longitude, accuracy: coords.accuracy, at: Math.min(timestamp, Date.now()) }),
     (error) => changed({ state: "failed", why: reasons[error.code as 1 | 2 | 3] ?? "unavailable" }),
     { enableHighAccuracy: true, timeout, maximumAge: 0 },
   );
+  stop?.addEventListener("abort", () => navigator.geolocation.clearWatch(id));
 }

@@ -1,0 +1,55 @@
+package attendance
+
+// Placement is where a check-in was made, compared with the places of the site. The values are append-only.
+type Placement uint8
+
+// The placements. The zero value means that the check-in has no location, or the site no place.
+const (
+	Inside    Placement = 1
+	Outside   Placement = 2
+	Uncertain Placement = 3 // the accuracy is larger than the distance to the edge
+)
+
+// String returns the name used in the API.
+func (p Placement) String() string { return nameOf(placementNames, p) }
+
+var placementNames = map[Placement]string{0: "unknown", Inside: "inside", Outside: "outside", Uncertain: "uncertain"}
+
+// Evidence is what shows that a person was present at a check-in. It changes no decision and no letter.
+type Evidence struct {
+	Place Placement
+	By    Principal // sender of the check-in; a device may lack its id
+}
+
+// OtherUser returns the user who made the check-in of another one, or 0.
+func (e Evidence) OtherUser(subject uint64) uint64 {
+	if e.By.Kind != UserPrincipal || e.By.ID == subject {
+		return 0
+	}
+	return e.By.ID
+}
+
+// Evidence returns the evidence of an event about a check-in. The decision of a review from below PlaceLevel names
+// the reviewer as the sender.
+func (e Event) Evidence() Evidence {
+	tap, _ := e.Detail.(Tap)
+	by := e.Principal
+	switch {
+	case tap.SentBy != Principal{}:
+		by = tap.SentBy
+	case tap.ByBadge() && by.Kind != DevicePrincipal:
+		by = Principal{Kind: DevicePrincipal}
+	}
+	return Evidence{tap.Place, by}
+}
+
+// CoordinateDays is for how many days the coordinates of a check-in are kept, including that of its decision.
+const CoordinateDays = 30
+
+// EventRange is the events from First to Last.
+type EventRange struct{ First, Last uint64 }
+
+func (r EventRange) canon(c codec) Detail {
+	c.fields(&r.First, &r.Last)
+	return r
+}

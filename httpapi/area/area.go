@@ -1,0 +1,88 @@
+// Package area compares locations with the places of the site.
+//
+// It uses floats, whose results may differ between machines. So only the node that receives a check-in calls it, and
+// the command carries the result. Each place is projected on a plane at its first point: places are small, and the
+// error grows only where the result is clear.
+package area
+
+import (
+	"math"
+
+	"hadir/attendance"
+)
+
+// Locate returns Inside if a location with its accuracy is within one place, Outside if it touches none, and else
+// Uncertain. It returns 0 for an unknown location, and without places.
+func Locate(l attendance.Location, places []attendance.Place) attendance.Placement {
+	if !l.Known || len(places) == 0 {
+		return 0
+	}
+	nearest := math.Inf(1)
+	for _, p := range places {
+		nearest = min(nearest, distance(p, project(l.Point(), p.Points[0])))
+	}
+	switch accuracy := float64(l.AccuracyCM) / 100; {
+	case nearest <= -accuracy:
+		return attendance.Inside
+	case nearest >= accuracy:
+		return attendance.Outside
+	}
+	return attendance.Uncertain
+}
+
+// Offset is a position in metres from the first point of a place.
+type Offset struct{ East, North float64 }
+
+// Corners returns the corners of a polygon.
+func Corners(p attendance.Place) []Offset {
+	corners := make([]Offset, len(p.Points))
+	for i, point := range p.Points {
+		corners[i] = project(point, p.Points[0])
+	}
+	return corners
+}
+
+func project(p, origin attendance.Point) Offset {
+	const (
+		earthRadius = 6_371_000 // metres
+		radiansE7   = math.Pi / 180 / 1e7
+	)
+	east, north := p.From(origin)
+	return Offset{
+		East:  float64(east) * radiansE7 * earthRadius * math.Cos(float64(origin.LatE7)*radiansE7),
+		North: float64(north) * radiansE7 * earthRadius,
+	}
+}
+
+// distance returns the metres from the edge of a place; negative inside.
+func distance(p attendance.Place, at Offset) float64 {
+	if p.IsCircle() {
+		return math.Hypot(at.East, at.North) - float64(p.RadiusM)
+	}
+	corners := Corners(p)
+	nearest, sign := math.Inf(1), 1.0
+	for i, a := range corners {
+		edge, to := corners[(i+1)%len(corners)].from(a), at.from(a)
+		nearest = min(nearest, to.distanceFrom(edge))
+		// From inside, a ray to the east crosses an odd number of edges.
+		if (to.North < 0) != (to.North < edge.North) && to.East < edge.East*to.North/edge.North {
+			sign = -sign
+		}
+	}
+	return sign * nearest
+}
+
+func (o Offset) from(origin Offset) Offset {
+	return Offset{o.East - origin.East, o.North - origin.North}
+}
+
+func (o Offset) dot(p Offset) float64 { return o.East*p.East + o.North*p.North }
+
+// distanceFrom returns the distance from the line that begins at zero and ends at end.
+func (o Offset) distanceFrom(end Offset) float64 {
+	along := 0.0
+	if end != (Offset{}) {
+		along = min(max(o.dot(end)/end.dot(end), 0), 1)
+	}
+	return math.Hypot(o.East-along*end.East, o.North-along*end.North)
+}

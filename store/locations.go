@@ -1,0 +1,67 @@
+package store
+
+import (
+	"errors"
+
+	"hadir/attendance"
+)
+
+// locationsChecked returns the last event that EraseLocations has examined, or that was deleted before.
+func (r *ReadTx) locationsChecked() uint64 {
+	checked := r.meta.FirstSeq - 1
+	if v := r.tx.Bucket(bucketMeta).Get(rowLocations); v != nil {
+		checked = max(checked, seqOf(v))
+	}
+	return checked
+}
+
+// LocationsDue reports whether EraseLocations has work on a day.
+func (r *ReadTx) LocationsDue(today attendance.Day) (bool, error) {
+	_, due, err := r.nextExpiredLocation(r.locationsChecked(), today)
+	return due, err
+}
+
+// nextExpiredLocation returns the event after a seq, if it is too old to have coordinates on a day.
+func (r *ReadTx) nextExpiredLocation(after uint64, today attendance.Day) (e attendance.Event, ok bool, err error) {
+	if r.meta.Level < attendance.PlaceLevel || after >= r.meta.Seq {
+		return e, false, nil
+	}
+	e, err = r.Event(after + 1)
+	// Elapsed never falls, so an event of a wrong clock cannot delay the later ones.
+	return e, err == nil && e.Elapsed()-r.meta.SetBack < r.params.Zone.Start(today-attendance.CoordinateDays+1), err
+}
+
+// EraseLocations examines at most limit events that have become too old on a day, and erases their coordinates. It
+// returns a range that has none left, or zero if it has erased nothing. The nodes then purge their files.
+func (t *Tx) EraseLocations(today attendance.Day, limit int) (erased attendance.EventRange, err error) {
+	events, from := t.tx.Bucket(bucketEvents), t.locationsChecked()
+	checked := from
+	for range limit {
+		e, ok, err := t.nextExpiredLocation(checked, today)
+		if err != nil {
+			return erased, err
+		}
+		if !ok {
+			break
+		}
+		checked = e.Seq
+		tap, _ := e.Detail.(attendance.Tap)
+		if !tap.Location.Known {
+			continue
+		}
+		// Personal data is erased as a whole. A reviewer's note must stay, and so must a card that lacks a holder.
+		if tap.Note != "" || tap.ByBadge() && tap.UserID == 0 {
+			break
+		}
+		if err := events.Put(keySeq(e.Seq), e.Erased(events.Get(keySeq(e.Seq)))); err != nil {
+			return erased, err
+		}
+		erased = attendance.EventRange{First: from + 1, Last: e.Seq}
+	}
+	if erased.Last != 0 {
+		r := t.Retention()
+		r.PurgeIndex = t.meta.Applied
+		err = t.PutRetention(r)
+	}
+	return erased, errors.Join(err, t.tx.Bucket(bucketMeta).Put(rowLocations, keySeq(checked)))
+}
