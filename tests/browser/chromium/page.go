@@ -152,12 +152,17 @@ func (p *Page) SetSlowdown(factor float64) error {
 
 // SetOffline cuts or restores the network connection, also for the service worker.
 func (p *Page) SetOffline(offline bool) error {
-	worker := offline
-	rules := []*network.Conditions{{Offline: offline, DownloadThroughput: -1, UploadThroughput: -1}}
+	type params struct {
+		network.EmulateNetworkConditionsByRuleParams
+		Offline bool `json:"offline"` // Chromium 148 requires it; later versions have it in each rule
+	}
+	emulate := cdp.Command[params, network.EmulateNetworkConditionsByRuleResult]{Method: network.CommandEmulateNetworkConditionsByRule}
+	rules := network.EmulateNetworkConditionsByRuleParams{
+		MatchedNetworkConditions:    []*network.Conditions{{Offline: offline, DownloadThroughput: -1, UploadThroughput: -1}},
+		EmulateOfflineServiceWorker: &offline,
+	}
 	return errors.Join(
-		call(p, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
-			MatchedNetworkConditions: rules, EmulateOfflineServiceWorker: &worker,
-		}),
+		call(p, emulate, params{rules, offline}),
 		call(p, network.OverrideNetworkState, network.OverrideNetworkStateParams{
 			Offline: offline, DownloadThroughput: -1, UploadThroughput: -1,
 		}),
