@@ -130,10 +130,6 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 	}
 	var groups []uint64
 	switch c := f.Content.(type) {
-	case attendance.Place:
-		if all, err := a.PlaceFacts(); err != nil || f.ID == 0 && len(all) >= attendance.MaxPlaces {
-			return attendance.TooMany, err
-		}
 	case attendance.SpecialDay:
 		groups = c.Groups
 	case attendance.Assignment:
@@ -163,6 +159,9 @@ func (a *applier) exceedsLimit(f attendance.Fact) bool {
 	if f.ID != 0 {
 		s, _ := f.Content.(attendance.Schedule)
 		return len(s.Versions) > attendance.MaxVersions
+	}
+	if f.Kind() == attendance.PlaceFact && len(a.Places()) >= attendance.MaxPlaces {
+		return true
 	}
 	all := a.CountFacts(f.Subject(), 0)
 	if !a.sentBy(f.Subject()) {

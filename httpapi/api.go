@@ -15,6 +15,7 @@ import (
 
 	"github.com/gorilla/mux"
 
+	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
@@ -40,6 +41,7 @@ type Node interface {
 	operator.Members
 	rest.Nodes
 	machine.Peers
+	Places() []attendance.Place
 }
 
 // Config is what the API needs. Fields without "optional" are required.

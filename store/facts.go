@@ -105,6 +105,9 @@ func (r *ReadTx) PlaceFacts() ([]attendance.Fact, error) {
 	return r.FactsAbout(placeBit, attendance.Always())
 }
 
+// Places returns the contents of PlaceFacts from memory. They are read only.
+func (r *ReadTx) Places() []attendance.Place { return r.places }
+
 // loadPlaces reads the places into memory, because each check-in with a location needs them.
 func (r *ReadTx) loadPlaces() error {
 	all, err := r.PlaceFacts()

@@ -25,7 +25,6 @@ type Node interface {
 	Propose(ctx context.Context, req cluster.Request) (cluster.Result, error)
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
 	Principals() *store.Principals
-	Places() []attendance.Place
 }
 
 // Cluster is the cluster as this node reaches it.

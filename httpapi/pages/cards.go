@@ -210,12 +210,12 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 		users, more, err := people.Match(tx.ToView(tx.Today().Only()), d.Query)
 		d.More = more
 		for _, u := range slices.DeleteFunc(users, func(u attendance.User) bool { return !mayGetCard(r, u) }) {
-			classes, err := classesOf(tx.ReadTx, u.ID)
+			class, err := classOf(tx.ReadTx, u.ID)
 			if err != nil {
 				return err
 			}
 			holder := holderOf(u, badge.Kind)
-			holder.Class = strings.Join(classes, ", ")
+			holder.Class = class
 			d.Found = append(d.Found, holder)
 		}
 		return err

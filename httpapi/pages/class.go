@@ -64,8 +64,7 @@ func (s *Site) readPupils(tx *auth.Scope, day attendance.Day, roll records.Roll,
 			return err
 		}
 		p.AbsentDays = absent[m.ID]
-		doubtful := m.Flags&attendance.NotInClass != 0 || p.Evidence.IsOutside()
-		if d.Show != "" || !m.Arrived() || p.Request != nil || doubtful {
+		if d.Show != "" || !m.Arrived() || p.Request != nil || m.Skipping() || p.Evidence.IsOutside() {
 			d.Open = append(d.Open, p)
 			continue
 		}
@@ -139,7 +138,7 @@ func (s *Site) showRollCall(r *auth.Request, status int, in ui.Inputs) (err erro
 		roll, err := records.ReadRoll(tx, d.ID, day)
 		d.Name, d.Date, d.Session = roll.Group.Name, day.String(), roll.Session()
 		for _, m := range roll.Members {
-			ticked := m.Arrived() && m.Inside(attendance.Sighting{}) && m.Flags&attendance.NotInClass == 0
+			ticked := m.Arrived() && m.Inside(attendance.Sighting{}) && !m.Skipping()
 			if in.Values != nil {
 				ticked = in.Values.Has(fmt.Sprint("pick.", m.ID))
 			}

@@ -3,7 +3,6 @@ package pages
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
@@ -12,8 +11,8 @@ import (
 	"hadir/ui"
 )
 
-// uiEvidence returns the evidence of a user's check-in.
-func uiEvidence(tx *store.ReadTx, user uint64, e attendance.Evidence) (out ui.Evidence, err error) {
+// uiEvidence returns the evidence of a user's check-in. names is from namesOf.
+func uiEvidence(names func(uint64) (string, error), user uint64, e attendance.Evidence) (out ui.Evidence, err error) {
 	switch {
 	case e.Place != 0:
 		out.Kind = e.Place.String()
@@ -23,7 +22,7 @@ func uiEvidence(tx *store.ReadTx, user uint64, e attendance.Evidence) (out ui.Ev
 		out.Kind = "none"
 	}
 	if other := e.OtherUser(user); other != 0 {
-		out.By, err = namesOf(tx)(other)
+		out.By, err = names(other)
 	}
 	return out, err
 }
@@ -37,7 +36,7 @@ func evidenceAt(tx *store.ReadTx, seq uint64) (ui.Evidence, error) {
 	if err != nil {
 		return ui.Evidence{}, err
 	}
-	return uiEvidence(tx, e.DataSubject(), e.Evidence())
+	return uiEvidence(namesOf(tx), e.DataSubject(), e.Evidence())
 }
 
 // uiRows returns records with the names of their people and their evidence.
@@ -45,7 +44,7 @@ func uiRows(tx *store.ReadTx, page []attendance.Record) (rows []ui.Row, err erro
 	names, zone := namesOf(tx), site(tx.Params().Zone)
 	for _, r := range page {
 		name, errName := names(r.UserID)
-		evidence, err := uiEvidence(tx, r.UserID, r.Evidence)
+		evidence, err := uiEvidence(names, r.UserID, r.Evidence)
 		if err := errors.Join(errName, err); err != nil {
 			return nil, err
 		}
@@ -63,9 +62,9 @@ func uiRows(tx *store.ReadTx, page []attendance.Record) (rows []ui.Row, err erro
 
 // readDoubts returns what looks like cheating today, among the people whom the caller may see.
 func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
-	d.Admin, d.HasPlaces = r.Kind() == auth.Admin, len(s.Node.Places()) > 0
+	d.Admin = r.Kind() == auth.Admin
 	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) error {
-		d.Date = day.String()
+		d.Date, d.HasPlaces = day.String(), len(tx.Places()) > 0
 		return errors.Join(readOutside(tx, day, &d), readSkipping(tx, day, &d))
 	})
 	return d, err
@@ -84,12 +83,12 @@ func readOutside(tx *auth.Scope, day attendance.Day, d *ui.Doubts) error {
 	position := make(map[uint64]int)
 	for _, row := range rows {
 		if _, listed := position[row.User]; !listed {
-			classes, err := classesOf(tx.ReadTx, row.User)
+			class, err := classOf(tx.ReadTx, row.User)
 			if err != nil {
 				return err
 			}
 			position[row.User] = len(d.Outside)
-			d.Outside = append(d.Outside, ui.Doubt{User: row.User, Name: row.Name, Class: strings.Join(classes, ", ")})
+			d.Outside = append(d.Outside, ui.Doubt{User: row.User, Name: row.Name, Class: class})
 		}
 		doubt := &d.Outside[position[row.User]]
 		doubt.Rows = slices.Insert(doubt.Rows[:min(len(doubt.Rows), maxDoubtRows-1)], 0, row)
@@ -103,19 +102,16 @@ func readSkipping(tx *auth.Scope, day attendance.Day, d *ui.Doubts) error {
 	if err != nil {
 		return err
 	}
-	listed := make(map[uint64]bool)
-	for _, roll := range rolls {
-		for _, m := range roll.Members {
-			if m.Flags&attendance.NotInClass == 0 || listed[m.ID] {
-				continue
-			}
-			listed[m.ID] = true
-			member := site(tx.Params().Zone).member(m.Name, m.Mark)
-			if member.Evidence, err = evidenceAt(tx.ReadTx, m.Arrival); err != nil {
-				return err
-			}
-			d.Skipping = append(d.Skipping, ui.Doubt{User: m.ID, Name: m.Name, Class: roll.Group.Name, Mark: &member})
+	members, groups := membersOf(rolls)
+	for _, m := range members {
+		if !m.Skipping() {
+			continue
 		}
+		member := site(tx.Params().Zone).member(m.Name, m.Mark)
+		if member.Evidence, err = evidenceAt(tx.ReadTx, m.Arrival); err != nil {
+			return err
+		}
+		d.Skipping = append(d.Skipping, ui.Doubt{User: m.ID, Name: m.Name, Class: groups[m.ID], Mark: &member})
 	}
 	return nil
 }

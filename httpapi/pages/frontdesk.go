@@ -72,17 +72,16 @@ var deskLists = []struct {
 	{"leave", func(m records.Member) bool {
 		return m.HasLeave(attendance.Requested, attendance.Approved, attendance.Refused)
 	}},
-	{"skipping", func(m records.Member) bool { return m.Flags&attendance.NotInClass != 0 }},
+	{"skipping", records.Member.Skipping},
 	{"teachers", func(m records.Member) bool { return m.Role != attendance.Student && !m.Arrived() && m.Session != 0 }},
 }
 
 // maxDeskRows bounds each list of the front desk.
 const maxDeskRows = 30
 
-// readSections fills the lists, each with requests first and then the latest arrivals.
-func (b rows) readSections(rolls []records.Roll, d *ui.DeskBoard) error {
-	var members []records.Member
-	groups := make(map[uint64]string) // the first of each member
+// membersOf returns each member of the rolls once, and the name of each one's first group.
+func membersOf(rolls []records.Roll) (members []records.Member, groups map[uint64]string) {
+	groups = make(map[uint64]string)
 	for _, roll := range rolls {
 		for _, m := range roll.Members {
 			if groups[m.ID] == "" {
@@ -91,6 +90,12 @@ func (b rows) readSections(rolls []records.Roll, d *ui.DeskBoard) error {
 			}
 		}
 	}
+	return members, groups
+}
+
+// readSections fills the lists, each with requests first and then the latest arrivals.
+func (b rows) readSections(rolls []records.Roll, d *ui.DeskBoard) error {
+	members, groups := membersOf(rolls)
 	d.NoStaff = !slices.ContainsFunc(members, func(m records.Member) bool { return m.Role != attendance.Student })
 	for _, list := range deskLists {
 		var kept []records.Member
@@ -158,8 +163,8 @@ func (b rows) search(d *ui.DeskBoard) error {
 	}
 	d.MoreFound = more
 	for _, m := range members {
-		classes, errClasses := classesOf(b.tx.ReadTx, m.ID)
-		p, err := b.deskRow(m, strings.Join(classes, ", "))
+		class, errClasses := classOf(b.tx.ReadTx, m.ID)
+		p, err := b.deskRow(m, class)
 		if err := errors.Join(errClasses, err); err != nil {
 			return err
 		}

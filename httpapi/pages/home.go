@@ -288,6 +288,12 @@ func classesOf(tx *store.ReadTx, user uint64) (names []string, err error) {
 	return names, nil
 }
 
+// classOf returns classesOf as one text.
+func classOf(tx *store.ReadTx, user uint64) (string, error) {
+	names, err := classesOf(tx, user)
+	return strings.Join(names, ", "), err
+}
+
 func (s *Site) pulsePart(r *auth.Request) error {
 	return s.part(r, "pulse", nil)
 }

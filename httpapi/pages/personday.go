@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -53,8 +52,8 @@ func readPersonDay(r *auth.Request, tx *auth.Scope) (p personDay, err error) {
 	if err != nil {
 		return p, err
 	}
-	classes, err := classesOf(tx.ReadTx, user)
-	return personDay{u, day, strings.Join(classes, ", "), attendance.Judge(f, day, tx.Now()).Marks, f}, err
+	class, err := classOf(tx.ReadTx, user)
+	return personDay{u, day, class, attendance.Judge(f, day, tx.Now()).Marks, f}, err
 }
 
 func (p personDay) subject() ui.Subject {

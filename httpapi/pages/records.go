@@ -96,7 +96,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 			if row.Name, err = names(review.Tap.UserID); err != nil {
 				return 0, err
 			}
-			if row.Evidence, err = uiEvidence(tx.ReadTx, review.Tap.UserID, review.Event.Evidence()); err != nil {
+			if row.Evidence, err = uiEvidence(names, review.Tap.UserID, review.Event.Evidence()); err != nil {
 				return 0, err
 			}
 			d.Rows = append(d.Rows, row)

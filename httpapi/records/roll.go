@@ -53,6 +53,9 @@ func (m Member) Excused() bool { return m.Code >= attendance.Sick && m.Code <= a
 // Missing reports whether the person is expected and has not come.
 func (m Member) Missing() bool { return m.Code == attendance.NotYet || m.Code == attendance.Absent }
 
+// Skipping reports whether the person was at school, and missing at the roll call.
+func (m Member) Skipping() bool { return m.Flags&attendance.NotInClass != 0 }
+
 // Left reports whether the person has checked out.
 func (m Member) Left() bool { return m.LeftAt != 0 }
 
