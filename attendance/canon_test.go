@@ -271,6 +271,9 @@ func examples() []example {
 		example{"event with evidence", Event{Seq: 42, Type: ReviewAccepted, Detail: reviewed}},
 		example{"event with a place", Event{Seq: 42, Type: FactCreated, Detail: Fact{1, 2, Place{"Kampus", []Point{{-3, 4}}, 150}}}},
 	)
+	reviewed.Proof = Proof{true, SharedPhone, 8}
+	proved := Event{Seq: 42, Type: ReviewAccepted, Detail: reviewed}
+	out = append(out, example{"event with a proof", proved}, example{"outcome with a proof", proved.Outcome(Record{})})
 	for _, body := range exampleBodies() {
 		out = append(out, example{"body " + body.Op().String(), body})
 	}
@@ -369,7 +372,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 	added := map[string]bool{ // by the receiving node
 		"check_in Age": true, "check_in WallClock": true, "check_in ReceivedAt": true, "check_in Recorded": true, "check_in ClaimTrusted": true,
 		"put_user PasswordHash": true, "set_password PasswordHash": true, "rotate_secret Value": true, "put_token Hash": true,
-		"check_in Place": true, "put_fact Seq": true, "delete_fact Seq": true,
+		"check_in Place": true, "check_in GateCode": true, "check_in Phone": true, "put_fact Seq": true, "delete_fact Seq": true,
 	}
 	for _, field := range []string{"Epoch", "Global", "Issued", "Expires", "Device"} { // the id determines them
 		added["list_session "+field], added["end_session "+field] = true, true

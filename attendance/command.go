@@ -17,7 +17,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 11
+const Level uint32 = 12
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -45,6 +45,9 @@ const MachineLevel = 10
 
 // PlaceLevel is the lowest command level with places, with evidence in outcomes, and at which coordinates expire.
 const PlaceLevel = 11
+
+// PhoneLevel is the lowest command level with gate codes and the keys of phones.
+const PhoneLevel = 12
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -102,6 +105,9 @@ type Command struct {
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
 	case CheckIn:
+		if b.hasProof() {
+			return PhoneLevel
+		}
 		if b.Place != 0 {
 			return PlaceLevel
 		}
@@ -112,10 +118,12 @@ func (c Command) Level() uint32 {
 			return CardLevel
 		}
 	case PutToken:
-		if b.Scope == MachineScope {
+		switch b.Scope {
+		case GateScope:
+			return PhoneLevel
+		case MachineScope:
 			return MachineLevel
-		}
-		if b.Scope == KioskScope {
+		case KioskScope:
 			return CardLevel
 		}
 	case Upload, DecideLines:
@@ -153,6 +161,21 @@ func (c Command) Level() uint32 {
 		}
 	}
 	return 1
+}
+
+// AtLevel returns the command without the evidence that a level lacks. A restore can lower the level while a check-in
+// waits, and that must not delay or refuse it.
+func (c Command) AtLevel(level uint32) Command {
+	b, ok := c.Body.(CheckIn)
+	if !ok || c.Level() <= level {
+		return c
+	}
+	b.GateCode, b.Phone = false, 0
+	if level < PlaceLevel {
+		b.Place = 0
+	}
+	c.Body = b
+	return c
 }
 
 // Body is the content of a command. The set of implementations is closed.
@@ -233,10 +256,14 @@ type CheckIn struct {
 	Badge        Identifier // a card or a PIN from a device, instead of UserID: the state machine finds its holder
 	Kind         Kind
 	Location     Location
-	Place        Placement // from the receiving node; the key does not protect it, because places may change
-	ClientTime   Millis    // evidence only, unless HasOwnTime; 0 if the client sent none
-	Offline      bool      // the client stored the check-in at ClientTime and sent it later
-	ClaimTrusted bool      // the receiving node vouches for ClientTime, as it does for a kiosk
+	ClientTime   Millis // evidence only, unless HasOwnTime; 0 if the client sent none
+	Offline      bool   // the client stored the check-in at ClientTime and sent it later
+	ClaimTrusted bool   // the receiving node vouches for ClientTime, as it does for a kiosk
+
+	// What the receiving node has verified. The idempotency key does not protect it, because a retry may differ.
+	Place    Placement
+	GateCode bool    // a fresh one came with the user's own check-in
+	Phone    PhoneID // that signed the user's own check-in
 
 	// Time of receipt. The idempotency key does not protect it, because a retry is older.
 	Age        Millis // monotonic time from receipt to proposal
@@ -247,6 +274,8 @@ type CheckIn struct {
 
 // HasOwnTime reports whether the check-in counts at ClientTime instead of its receipt.
 func (b CheckIn) HasOwnTime() bool { return b.Offline || b.ClaimTrusted }
+
+func (b CheckIn) hasProof() bool { return b.GateCode || b.Phone != 0 }
 
 // ByBadge reports whether the check-in has a badge instead of a user.
 func (b CheckIn) ByBadge() bool { return b.Badge.Kind != 0 }
@@ -356,7 +385,8 @@ type RotateSecret struct {
 	DropPrevious bool
 }
 
-// BumpSessionEpoch ends the sessions of a user, or of all users (UserID 0).
+// BumpSessionEpoch ends the sessions of a user, or of all users (UserID 0). If it names another user than the
+// sender, it also deletes the [Phones] of that user.
 type BumpSessionEpoch struct{ UserID uint64 }
 
 // ExportMark reports the progress of an export target.
@@ -477,6 +507,8 @@ func (c Command) Check() error {
 		return errors.New("only a device can send a badge")
 	case checkIn.Badge.Kind == MachinePIN && c.Key == "":
 		return errors.New("a PIN needs the key of its line")
+	case checkIn.hasProof() && c.Principal != Principal{UserPrincipal, checkIn.UserID}:
+		return errors.New("only a user's own check-in can have a gate code or a phone")
 	}
 	if err := c.Body.check(); err != nil {
 		return fmt.Errorf("%s: %w", c.Body.Op(), err)

@@ -106,6 +106,7 @@ type Tap struct {
 	ProposedAt   Millis // the leader's wall clock
 	Location     Location
 	Place        Placement
+	Proof        Proof
 	ClientTime   Millis // 0 if the client sent none
 	Offline      bool
 	ClaimTrusted bool
@@ -326,8 +327,8 @@ func (t Tap) canon(c codec) Detail {
 	t.Location.canon(c)
 	c.fields(&t.ClientTime)
 	byCard, byPIN := t.Badge.Kind == Card, t.Badge.Kind == MachinePIN
-	placed, hasSender := t.Place != 0, t.SentBy != Principal{}
-	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender)
+	placed, hasSender, hasProof := t.Place != 0, t.SentBy != Principal{}, t.Proof != Proof{}
+	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender, &hasProof)
 	if placed {
 		c.fields((*uint8)(&t.Place))
 		c.requireExtension(t.Place != 0)
@@ -335,6 +336,9 @@ func (t Tap) canon(c codec) Detail {
 	if hasSender {
 		t.SentBy.canon(c)
 		c.requireExtension(t.SentBy != Principal{})
+	}
+	if hasProof {
+		t.Proof.canon(c)
 	}
 	switch {
 	case byCard && byPIN:

@@ -18,8 +18,24 @@ var placementNames = map[Placement]string{0: "unknown", Inside: "inside", Outsid
 // Evidence is what shows that a person was present at a check-in. It changes no decision and no letter.
 type Evidence struct {
 	Place Placement
-	By    Principal // sender of the check-in; a device may lack its id
+	Proof
+	By Principal // sender of the check-in; a device may lack its id
 }
+
+// Proof is the evidence from the phone of a user's own check-in.
+type Proof struct {
+	GateCode   bool
+	Phone      PhoneStatus
+	SharedWith uint64 // with SharedPhone: another user of the phone
+}
+
+func (p *Proof) canon(c codec) {
+	c.fields(&p.GateCode, (*uint8)(&p.Phone), &p.SharedWith)
+	c.requireExtension(*p != Proof{})
+}
+
+// IsDoubtful reports whether the check-in looks like cheating.
+func (e Evidence) IsDoubtful() bool { return e.Place == Outside || e.Phone.IsDoubtful() }
 
 // OtherUser returns the user who made the check-in of another one, or 0.
 func (e Evidence) OtherUser(subject uint64) uint64 {
@@ -40,7 +56,7 @@ func (e Event) Evidence() Evidence {
 	case tap.ByBadge() && by.Kind != DevicePrincipal:
 		by = Principal{Kind: DevicePrincipal}
 	}
-	return Evidence{tap.Place, by}
+	return Evidence{tap.Place, tap.Proof, by}
 }
 
 // CoordinateDays is for how many days the coordinates of a check-in are kept, including that of its decision.

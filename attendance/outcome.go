@@ -114,7 +114,7 @@ func (o Outcome) Encode() []byte { return encode(o.canon) }
 
 func (o *Outcome) canon(c codec) {
 	hasEvidence := func() bool { return o.Record != nil && o.Record.Evidence != Evidence{} }
-	extended := c.layout(hasEvidence()) == 2
+	version := c.layout(hasEvidence(), hasEvidence() && o.Record.Evidence.Proof != Proof{})
 	c.fields((*uint8)(&o.Status), (*uint8)(&o.Reason), &o.Seq, &o.ID, &o.DecidedAt, &o.At, &o.Delta, &o.Replayed)
 	hasRecord := o.Record != nil
 	c.fields(&hasRecord)
@@ -122,9 +122,9 @@ func (o *Outcome) canon(c codec) {
 		if c.r != nil {
 			o.Record = new(Record)
 		}
-		o.Record.canon(c, extended)
+		o.Record.canon(c, version)
 	}
-	if extended {
+	if version > 1 {
 		c.requireExtension(hasEvidence())
 	}
 }
@@ -132,12 +132,15 @@ func (o *Outcome) canon(c codec) {
 // DecodeOutcome reads what Encode wrote.
 func DecodeOutcome(b []byte) (Outcome, error) { return decode(b, (*Outcome).canon) }
 
-func (r *Record) canon(c codec, withEvidence bool) {
+func (r *Record) canon(c codec, version uint64) {
 	c.fields(&r.ID, &r.UserID, (*uint8)(&r.Kind), &r.At, &r.FirstSeenAt)
 	r.Location.canon(c)
 	c.fields(&r.Node, &r.Offline, &r.ClaimedAt, &r.ClaimTrusted, &r.CreatedAt, &r.UpdatedAt)
-	if withEvidence {
+	if version > 1 {
 		c.fields((*uint8)(&r.Evidence.Place))
 		r.Evidence.By.canon(c)
+	}
+	if version > 2 {
+		r.Evidence.Proof.canon(c)
 	}
 }

@@ -194,6 +194,7 @@ const (
 	DisplayScope TokenScope = 1 // shows counts on a wall
 	KioskScope   TokenScope = 2 // checks cards in, and shows the result
 	MachineScope TokenScope = 3 // uploads the lines of an attendance machine
+	GateScope    TokenScope = 4 // shows gate codes
 )
 
 // String returns the name used in the API.
@@ -203,11 +204,13 @@ func (s TokenScope) String() string { return nameOf(scopeNames, s) }
 func ParseTokenScope(s string) (TokenScope, bool) { return parseName(scopeNames, s) }
 
 var scopeNames = map[TokenScope]string{
-	CheckInScope: "checkin", DisplayScope: "display", KioskScope: "kiosk", MachineScope: "machine",
+	CheckInScope: "checkin", DisplayScope: "display", KioskScope: "kiosk", MachineScope: "machine", GateScope: "gate",
 }
 
 // NeedsPairing reports whether the device is a browser, which gets its secret for a short code.
-func (s TokenScope) NeedsPairing() bool { return s == DisplayScope || s == KioskScope }
+func (s TokenScope) NeedsPairing() bool {
+	return s == DisplayScope || s == KioskScope || s == GateScope
+}
 
 // PairingTime is how long a pairing code is valid.
 const PairingTime Millis = 10 * 60_000

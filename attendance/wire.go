@@ -230,6 +230,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		}
 		return CheckIn{
 			UserID: m.UserId, Badge: badgeOf(m), Kind: Kind(m.Type), Place: Placement(m.Place),
+			GateCode: m.GateCode, Phone: PhoneID(m.Phone),
 			Location: Location{
 				Known: m.HasLocation, LatE7: m.LatitudeE7, LonE7: m.LongitudeE7,
 				AccuracyCM: m.AccuracyCm, Error: LocationError(m.LocationError),
@@ -403,6 +404,7 @@ func (b CheckIn) wire() message {
 		LongitudeE7: b.Location.LonE7, AccuracyCm: b.Location.AccuracyCM, LocationError: uint32(b.Location.Error),
 		ClientTimeMs: int64(b.ClientTime), Offline: b.Offline, ClaimTrusted: b.ClaimTrusted, AgeMs: int64(b.Age),
 		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded, Place: uint32(b.Place),
+		GateCode: b.GateCode, Phone: uint64(b.Phone),
 	}
 	if b.Badge.Kind == MachinePIN {
 		m.Pin = b.Badge.Value

@@ -159,6 +159,8 @@ func TestCheck(t *testing.T) {
 		}), true},
 		{"placement without a location", checkIn(func(b *CheckIn) { b.Place = Inside }), false},
 		{"unknown placement", checkIn(func(b *CheckIn) { b.Location.Known, b.Place = true, Uncertain+1 }), false},
+		{"gate code for another user", checkIn(func(b *CheckIn) { b.UserID, b.GateCode = 99, true }), false},
+		{"phone for another user", checkIn(func(b *CheckIn) { b.UserID, b.Phone = 99, 1 }), false},
 		{"north of the pole", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LatE7: 900_000_001} }), false},
 		{"south of the pole", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LatE7: -900_000_001} }), false},
 		{"too far east", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LonE7: 1_800_000_001} }), false},
@@ -220,7 +222,7 @@ func TestCheck(t *testing.T) {
 		{"token", token(func(*PutToken) {}), true},
 		{"new token without a hash", token(func(b *PutToken) { b.Hash = nil }), false},
 		{"old token without a hash", token(func(b *PutToken) { b.TokenID, b.Hash = 1, nil }), true},
-		{"unknown scope", token(func(b *PutToken) { b.Scope = MachineScope + 1 }), false},
+		{"unknown scope", token(func(b *PutToken) { b.Scope = GateScope + 1 }), false},
 
 		{"card", card(func(*CheckIn) {}), true},
 		{"card at its own time", card(func(b *CheckIn) { b.ClaimTrusted, b.ClientTime = true, 1 }), true},

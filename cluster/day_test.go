@@ -68,6 +68,14 @@ func TestCommandWaitsForItsLevel(t *testing.T) {
 		if _, err := n.attempt(g.ctx(), request); !errors.Is(err, ErrUpgrading) {
 			t.Errorf("%s, while a node is away: %v", n.Name(), err)
 		}
+		// A check-in that was queued before a restore lowered the level loses only its evidence.
+		proved := checkIn(1, n.Name())
+		proved.Command.Body = attendance.CheckIn{
+			UserID: 1, Kind: attendance.In, Location: attendance.Location{Known: true}, Place: attendance.Inside, GateCode: true, Phone: 7,
+		}
+		if r, err := n.Propose(g.ctx(), proved); err != nil || r.Outcome.Seq == 0 {
+			t.Errorf("check-in at %s, while a node is away: %+v, %v", n.Name(), r, err)
+		}
 	}
 	g.start(2)
 	if r, err := g.nodes[0].Propose(g.ctx(), request); err != nil || r.Outcome.Status != attendance.DoneStatus {

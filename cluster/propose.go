@@ -176,7 +176,7 @@ func (l *leaderLoop) stamp(batch []*pending, now time.Time) (attendance.Entry, e
 	e, err := attendance.NewEntry(l.level(), l.clusterID(), attendance.MillisOf(at), l.cfg.Rand)
 	e.Commands = make([]attendance.Command, len(batch))
 	for i, p := range batch {
-		e.Commands[i] = p.aged(now)
+		e.Commands[i] = p.aged(now).AtLevel(e.Level)
 	}
 	return e, err
 }

@@ -11,6 +11,9 @@ import (
 // apply), clock_suspect, too_old, badge, user, claim, neighbours.
 func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	tap, err := a.newTap(b)
+	if err == nil && a.sentBy(b.UserID) {
+		err = a.usePhone(b.Phone, b.UserID, &tap.Proof)
+	}
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -42,6 +45,27 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 		return a.decide(attendance.TapReview, tap)
 	}
 	return a.decide(attendance.TapRejected, tap)
+}
+
+// usePhone stores that a user has checked in with a phone, or with none, and adds the status to p.
+func (a *applier) usePhone(id attendance.PhoneID, user uint64, p *attendance.Proof) error {
+	phones, err := a.Phones(user)
+	if err != nil || id == 0 {
+		if phones.OwnInUse(a.today()) { // else a friend would only have to turn scripts off
+			p.Phone = attendance.NewPhone
+		}
+		return err
+	}
+	if u, _, err := a.user(user); err != nil || !u.Active { // an erased user must not get a phone again
+		return err
+	}
+	other, err := a.OtherPhoneUser(id, user, a.today())
+	if err != nil {
+		return err
+	}
+	p.Phone, phones = phones.Use(id, a.today(), other != 0)
+	p.SharedWith = other
+	return a.PutPhones(user, phones)
 }
 
 // claim stores a check-in whose time only a phone vouches for. It becomes a record if a person accepts it.
@@ -77,6 +101,7 @@ func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 		UserID: user, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
 		Location: b.Location, Place: b.Place, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
 		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason, Badge: b.Badge,
+		Proof: attendance.Proof{GateCode: b.GateCode},
 	}, err
 }
 

@@ -56,6 +56,13 @@
 //     follow the command's own, and have no idempotency key. Those of other days wait for a person.
 //   - Users cannot gain a record by setting their own badge.
 //
+// # Phones
+//
+//   - The status of a phone changes no decision. It is set once, in commit order and on the day of the replicated clock.
+//   - The state has at most two phones for each user, and none for an erased one. Events have the status, never the id.
+//   - A phone is the own one of at most one user.
+//   - Users cannot delete their own phones, so they cannot make a friend's phone known at once.
+//
 // # Machines
 //
 //   - A line of a machine is decided at most once: as a check-in under its key, or by a person from the bundle. It is

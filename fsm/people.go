@@ -168,6 +168,11 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 	if err := a.savePassword(id, passwordHash); err != nil {
 		return attendance.Outcome{}, err
 	}
+	if typ == attendance.SessionsEnded && !a.sentBy(id) { // the phone may be lost or replaced
+		if err := a.PutPhones(id, attendance.Phones{}); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
 	u := old
 	u.SessionEpoch++
 	u.UpdatedAt = a.Meta().Clock

@@ -81,6 +81,7 @@ const (
 	displayID      = -3
 	groupDisplayID = -4
 	kioskID        = -5
+	gateID         = -6
 )
 
 var columns = []caller{
@@ -93,6 +94,7 @@ var columns = []caller{
 	{name: "a display", kind: "display", user: displayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
 	{name: "a display of a group", kind: "display", user: groupDisplayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}, maxReach: "group"},
 	{name: "a kiosk", kind: "kiosk", user: kioskID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
+	{name: "a gate screen", kind: "gate", user: gateID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
 }
 
 // groupOf is the class of each person, and the one that the teacher teaches.
@@ -254,6 +256,7 @@ var probes = map[string]probe{
 	"POST /admin/places/delete":                        button("", "delete=1"),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
+	"POST /gate":               {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
 	"POST /kiosk":              {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
 	"POST /kiosk/cards":        {body: `{"type":"in","card":"7"}`},
 	"POST /kiosk/reader":       {body: "card=7", media: formMedia, want: []int{http.StatusBadRequest}},
@@ -337,6 +340,7 @@ func newMatrix(t *testing.T) *matrix {
 		m.node.setUp(t, attendance.PutToken{Name: "hall", Hash: hash[:], Groups: groups, Scope: attendance.DisplayScope})
 	}
 	m.pairKiosk()
+	m.pairAs(gateID, attendance.GateScope)
 	for _, user := range []int{adminID, teacherID, aniID, budiID, citraID} {
 		m.clock.Advance(time.Second)
 		m.key[user] = fmt.Sprintf("01930000-0000-7000-8000-0000000001%02d", user)

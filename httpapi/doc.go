@@ -14,7 +14,7 @@
 //	      auth callers, their rights, sessions
 //	        web one request and its response
 //
-// area, calendar, grade, metrics, journal, openapi, password, stream and today are leaves.
+// area, calendar, grade, metrics, journal, openapi, password, proof, stream and today are leaves.
 //
 // It decides who may ask for what. The state machine decides about check-ins, and ui how a
 // page looks. A node keeps nothing here that another node needs: sessions are signed texts, and

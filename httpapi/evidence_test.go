@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strings"
 	"testing"
 )
 
@@ -44,9 +45,9 @@ func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 		created := s.must(tc.who, "POST /checkins", body)
 		s.must(adminID, "DELETE /places/1", "")
 		for _, r := range []reply{created, s.send(aniID, "POST /checkins", `{"type":"in"}`), s.must(teacherID, "GET /attendances", "")} {
-			wantParts(t, string(r.body), `"evidence":{"place":`+tc.json+`}`)
+			wantParts(t, string(r.body), `"evidence":{"place":`+strings.Replace(tc.json, ",", `,"gate_code":false,"device":"none",`, 1)+`}`)
 		}
-		wantParts(t, string(s.must(teacherID, "GET /attendances?format=csv", "").body), ",place,by\r\n", ","+tc.csv+"\r\n")
+		wantParts(t, string(s.must(teacherID, "GET /attendances?format=csv", "").body), ","+tc.csv+",false,none\r\n")
 		wantParts(t, wordsOf(s.page(teacherID, "/records")), "Ani "+tc.text+" · ")
 		for _, path := range []string{"/groups/1", "/people/3/days/" + tuesday} {
 			wantParts(t, wordsOf(s.page(teacherID, path)), "Present 06:50 · "+tc.text)

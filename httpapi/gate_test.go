@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"hadir/attendance"
 	"hadir/store"
 )
@@ -20,9 +22,15 @@ const aniCard = "0563537489"
 // pairKiosk creates the token of kioskID.
 func (w *world) pairKiosk(groups ...uint64) {
 	w.t.Helper()
-	w.token[kioskID] = "hd1.kiosk"
-	code, secret := sha256.Sum256([]byte("code")), sha256.Sum256([]byte(w.token[kioskID]))
-	w.node.setUp(w.t, attendance.PutToken{Name: "Gerbang", Hash: code[:], Groups: groups, Scope: attendance.KioskScope})
+	w.pairAs(kioskID, attendance.KioskScope, groups...)
+}
+
+// pairAs creates and pairs a token for a caller of the tests.
+func (w *world) pairAs(caller int, scope attendance.TokenScope, groups ...uint64) {
+	w.t.Helper()
+	w.token[caller] = "hd1." + uuid.NewString()
+	code, secret := sha256.Sum256([]byte("code")), sha256.Sum256([]byte(w.token[caller]))
+	w.node.setUp(w.t, attendance.PutToken{Name: "Gerbang", Hash: code[:], Groups: groups, Scope: scope})
 	var id uint64
 	if err := w.node.machine.State().View(func(tx *store.ReadTx) error {
 		id = tx.Meta().NextToken - 1
@@ -242,7 +250,7 @@ func TestKioskTokenIsRefusedOnAnyOtherRoute(t *testing.T) {
 			open = append(open, route.Method+" "+route.Path)
 		}
 	}
-	if got := fmt.Sprint(open); got != "[GET /kiosk/reader POST /kiosk/reader GET /kiosk/state POST /kiosk/cards]" {
+	if got := fmt.Sprint(open); got != "[GET /kiosk/reader POST /kiosk/reader POST /kiosk/cards GET /kiosk/state]" {
 		t.Errorf("a kiosk may use %s", got)
 	}
 }

@@ -27,7 +27,7 @@ func postPage(w *world, b *http.Client, path string, form url.Values) (reply, st
 	return r, string(r.body)
 }
 
-func wantParts(t *testing.T, page string, parts ...string) {
+func wantParts(t testing.TB, page string, parts ...string) {
 	t.Helper()
 	for _, part := range parts {
 		if !strings.Contains(page, part) {

@@ -27,6 +27,7 @@
 //	machines     token → stamp, size of the bundle
 //	bundles      token, key of a line → a line that waits for a person
 //	lines        key of a line → 1: the lines of machines that were decided
+//	phones       user → own phone and last other one, with their last days; bucket phone_users has the users by phone
 //	inactive     user → days of deactivation, as of the user's last change
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //

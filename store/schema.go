@@ -69,6 +69,8 @@ var (
 	bucketMachines    = []byte("machines")
 	bucketBundles     = []byte("bundles")
 	bucketLines       = []byte("lines")
+	bucketPhones      = []byte("phones")
+	bucketPhoneUsers  = []byte("phone_users")
 
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
@@ -81,7 +83,7 @@ var (
 	// optionalBuckets are created with their first row, by a command of attendance.AccountsLevel or higher.
 	optionalBuckets = [][]byte{
 		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
-		bucketMachines, bucketBundles, bucketLines,
+		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
 	}
 )
 
@@ -158,7 +160,7 @@ func appendKey(b []byte, p attendance.Principal, key string) []byte {
 	return append(b, key...)
 }
 
-// trail: record(8) seq(8); outbox_users: user(8) n(8); sessions: user(8) id(8)
+// trail: record(8) seq(8); outbox_users: user(8) n(8); sessions: user(8) id(8); phone_users: phone(8) user(8)
 func keyPair(a, b uint64) []byte { return binary.BigEndian.AppendUint64(keySeq(a), b) }
 
 // members, periods: group(8) part(1) user(8); memberships, user_periods: user(8) part(1) group(8)

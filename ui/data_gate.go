@@ -1,9 +1,15 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Kiosk is the page at the gate. It is the same for all kiosks; its script reads the rest.
 type Kiosk struct{}
+
+// Gate is the screen that shows gate codes. Its script computes them.
+type Gate struct{}
 
 // ReaderTest is the form from which a browser learns the format of its reader.
 type ReaderTest struct {
@@ -112,15 +118,24 @@ type WrongLine struct {
 
 // Evidence is what shows that a person was present at a check-in.
 type Evidence struct {
-	Kind string // gate, inside, outside, uncertain or none
-	By   string // name of another user who made the check-in; "" for none
+	Labels []Label // empty if By is the only evidence
+	By     string  // name of another user who made the check-in; "" for none
 }
 
-// IsOutside reports whether the check-in was made outside all places.
-func (e Evidence) IsOutside() bool { return e.Kind == "outside" }
+// Label is one piece of evidence: gate, code, inside, outside, uncertain, new, shared or none.
+type Label string
+
+// IsDoubtful reports whether the label is a flag.
+func (l Label) IsDoubtful() bool { return l == "outside" || l == "new" || l == "shared" }
+
+// IsDoubtful reports whether the check-in has a flag.
+func (e Evidence) IsDoubtful() bool { return slices.ContainsFunc(e.Labels, Label.IsDoubtful) }
+
+// IsZero reports whether there is no check-in.
+func (e Evidence) IsZero() bool { return e.By == "" && len(e.Labels) == 0 }
 
 // IsEmpty reports whether there is nothing to show to the person.
-func (e Evidence) IsEmpty() bool { return e.By == "" && (e.Kind == "" || e.Kind == "none") }
+func (e Evidence) IsEmpty() bool { return e.IsZero() || slices.Contains(e.Labels, "none") }
 
 // Places is the page with the areas of the site.
 type Places struct {
@@ -144,15 +159,22 @@ type Box struct{ Left, Top, Width, Height int }
 // Doubts is the page of what looks like cheating today.
 type Doubts struct {
 	Live
-	Date              string // as in the API
-	Admin, HasPlaces  bool
-	Outside, Skipping []Doubt
+	Date             string // as in the API
+	Admin, HasPlaces bool
+	Lists            []DoubtList
 }
 
-// Doubt is a person in Doubts, with check-ins outside all places or with a mark.
+// DoubtList has the people with one kind of doubt: shared, new, outside or skipping.
+type DoubtList struct {
+	Kind   string
+	People []Doubt
+}
+
+// Doubt is a person in Doubts, with flagged check-ins or with a mark.
 type Doubt struct {
 	User        uint64
 	Name, Class string
-	Rows        []Row // oldest first
+	Rows        []Row  // oldest first
+	With        string // name of another user of the phone; "" if the viewer may not see one
 	Mark        *Member
 }

@@ -34,12 +34,12 @@ func deskPages() map[string]any {
 	}
 	count, choices := ui.Count{People: 2, Arrived: 1}, []ui.Choice{{ID: 1, Name: bad, Picked: true}}
 	duties := []ui.Duty{{Dates: dates, Name: bad, Kind: "front_desk", Weekday: 7}, {Name: bad, Kind: "principal"}}
-	outside := ui.Evidence{Kind: "outside", By: bad}
-	doubts := []ui.Doubt{{Name: bad, Class: bad, Rows: []ui.Row{{Kind: "in", Offline: true, Evidence: outside}}, Mark: &ui.Member{Code: ui.Late, Evidence: outside}}}
+	outside := ui.Evidence{Labels: []ui.Label{"code", "outside", "shared"}, By: bad}
+	doubts := []ui.Doubt{{Name: bad, Class: bad, With: bad, Rows: []ui.Row{{Kind: "in", Offline: true, Evidence: outside}}, Mark: &ui.Member{Code: ui.Late, Evidence: outside}}}
 	return map[string]any{
 		"places":    ui.Places{Inputs: inputs, Places: []ui.Place{{Name: bad, Radius: 100}, {Name: bad, Points: []string{bad}, Outline: bad}}},
 		"no places": ui.Places{},
-		"doubts":    ui.Doubts{Outside: doubts, Skipping: doubts},
+		"doubts":    ui.Doubts{Lists: []ui.DoubtList{{Kind: "shared", People: doubts}, {Kind: "new"}, {Kind: "outside"}}},
 		"no doubts": ui.Doubts{Admin: true},
 		"class": ui.Class{
 			Count: count, Name: bad, Others: []ui.Link{{Name: bad}}, Hours: &ui.Hours{}, Open: pupils, Arrivals: pupils,

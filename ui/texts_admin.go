@@ -198,7 +198,7 @@ var adminTexts = map[string][2]string{
 	"person.password.current": {"Kata sandi sekarang", "Current password"},
 	"person.password.new":     {"Kata sandi baru", "New password"},
 	"person.sessions":         {"Keluarkan dari semua perangkat", "Sign out on all devices"},
-	"person.sessions.hint":    {"Orang ini harus masuk lagi di setiap perangkat. Kata sandinya tetap.", "This person has to sign in again on every device. The password stays the same."},
+	"person.sessions.hint":    {"Orang ini harus masuk lagi di setiap perangkat. Kata sandinya tetap. HP yang berikutnya dipakai absen dicatat sebagai miliknya.", "This person has to sign in again on every device. The password stays the same. The phone of the next check-in counts as their own."},
 	"person.deactivate":       {"Nonaktifkan", "Deactivate"},
 	"person.deactivate.hint":  {"Orang ini tidak dapat lagi masuk atau absen. Riwayatnya tetap, dan ia dapat diaktifkan lagi.", "This person can no longer sign in or check in. The history stays, and the person can be activated again."},
 	"person.reactivate":       {"Aktifkan lagi", "Activate again"},
@@ -436,7 +436,7 @@ var adminTexts = map[string][2]string{
 	"params.same":           {"Tidak ada yang berubah.", "Nothing would change."},
 	"params.deletion":       {"Absen sebelum {0} akan dihapus mulai {1}. Untuk menyimpannya, tambah lama penyimpanan.", "Check-ins before {0} will be deleted from {1}. To keep them, raise the number of school years."},
 
-	"tokens.about":       {"Kios dan pembaca kartu mencatat absen. Layar dinding hanya menampilkan jumlah, tanpa nama.", "Kiosks and card readers record check-ins. Wall displays show only counts, without names."},
+	"tokens.about":       {"Kios dan pembaca kartu mencatat absen. Layar dinding hanya menampilkan jumlah, tanpa nama. Layar kode gerbang menampilkan kode QR untuk HP.", "Kiosks and card readers record check-ins. Wall displays show only counts, without names. Gate screens show a QR code for phones."},
 	"tokens.scope":       {"Jenis perangkat", "Kind of device"},
 	"scope.checkin":      {"Perangkat absen", "Check-in device"},
 	"scope.display":      {"Layar dinding", "Wall display"},

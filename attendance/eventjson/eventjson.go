@@ -143,6 +143,12 @@ func (w *writer) checkIn(t attendance.Tap) {
 	if t.Place != 0 {
 		w.string("place", t.Place.String())
 	}
+	if t.Proof.GateCode {
+		w.bool("gate_code", true)
+	}
+	if t.Proof.Phone != 0 { // without SharedWith: the reader may have no right to that user
+		w.string("device", t.Proof.Phone.String())
+	}
 	w.time("received_at", t.Claim)
 	w.time("proposed_at", t.ProposedAt)
 	if t.ClientTime != 0 {

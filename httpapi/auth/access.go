@@ -23,10 +23,11 @@ const (
 	Device  // with a device token that checks people in
 	Display // with the device token of a wall display
 	Kiosk   // with the device token of a kiosk
+	Gate    // with the device token of a gate screen
 	Kinds   // number of kinds
 )
 
-var kindNames = [Kinds]string{"guest", "student", "teacher", "admin", "device", "display", "kiosk"}
+var kindNames = [Kinds]string{"guest", "student", "teacher", "admin", "device", "display", "kiosk", "gate"}
 
 // String returns the name used in openapi.yaml.
 func (k Kind) String() string { return kindNames[k] }
@@ -103,11 +104,16 @@ var (
 	Kiosks = Access{}.And(Kiosk)
 	// Browsers are guests and users, without devices.
 	Browsers = Access{Reach: [Kinds]Reach{Guest: Own, Student: Own, Teacher: Group, Admin: All}}
-	Anyone   = Browsers.And(Device).And(Display).And(Kiosk)
+	Anyone   = Browsers.And(Device).And(Display).And(Kiosk).And(Gate)
 )
 
 // Public reports whether guests may use the route.
 func (a Access) Public() bool { return a.Reach[Guest] != None }
+
+// admitsPaired reports whether a paired browser may use the route.
+func (a Access) admitsPaired() bool {
+	return max(a.Reach[Display], a.Reach[Kiosk], a.Reach[Gate]) != None
+}
 
 // check refuses a caller without any reach; nil is a guest.
 func (a Access) check(c *Caller) error {
@@ -181,7 +187,7 @@ func (c *Caller) Cleared() error {
 
 var deviceKinds = map[attendance.TokenScope]Kind{
 	attendance.CheckInScope: Device, attendance.DisplayScope: Display, attendance.KioskScope: Kiosk,
-	attendance.MachineScope: Device,
+	attendance.MachineScope: Device, attendance.GateScope: Gate,
 }
 
 // Kind returns the kind of the caller; nil is a guest.

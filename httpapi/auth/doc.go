@@ -26,8 +26,8 @@
 //     and an address is never blocked as a whole.
 //   - Each node counts for itself, so three nodes allow three times as much.
 //   - A device token names no person: its holder may check in everyone in its groups or, with
-//     the scope display, see their counts. That of a kiosk needs a card, and reveals a short name for it. A token
-//     allows nothing else.
+//     the scope display, see their counts. That of a kiosk needs a card, and reveals a short name for it. That of a
+//     gate screen reads the screen's key. A token allows nothing else.
 //   - A pairing code is short enough to guess, so each node limits all attempts together. A
 //     flood of attempts can therefore delay a pairing, but never a sign-in.
 package auth

@@ -33,6 +33,7 @@ var rates = [Kinds]limit{
 	Admin:   {burst: 2_000, every: 10 * time.Millisecond},
 	Device:  {burst: 5_000, every: 2 * time.Millisecond},
 	Display: {burst: 10, every: time.Second},
+	Gate:    {burst: 10, every: time.Second},
 	Kiosk:   {burst: 2_000, every: 100 * time.Millisecond},
 }
 

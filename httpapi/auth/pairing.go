@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/httpapi/proof"
 	"hadir/httpapi/web"
 	"hadir/store"
 )
@@ -93,14 +94,23 @@ func (a *Authenticator) checkPairingRate(r *web.Request) error {
 const (
 	DisplayPath = "/wall"
 	KioskPath   = "/kiosk"
+	GatePath    = "/gate"
 )
 
 // PathOf returns the page of a device that needs pairing.
-func PathOf(scope attendance.TokenScope) string {
-	if scope == attendance.KioskScope {
-		return KioskPath
+func PathOf(scope attendance.TokenScope) string { return pairedPaths[scope] }
+
+var pairedPaths = map[attendance.TokenScope]string{
+	attendance.DisplayScope: DisplayPath, attendance.KioskScope: KioskPath, attendance.GateScope: GatePath,
+}
+
+// ScreenKey returns the key of a gate screen. It comes from the secret of sessions, so SignOutAll replaces it, too.
+func (s *Scope) ScreenKey(screen attendance.Token) ([]byte, error) {
+	secret, err := s.Secret(SecretName)
+	if err != nil {
+		return nil, orNotReady(err)
 	}
-	return DisplayPath
+	return proof.ScreenKey(secret.Value, screen), nil
 }
 
 const displayCookie = "hadir_display"

@@ -162,7 +162,7 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*Caller, error) {
 	}
 	now := attendance.MillisOf(r.Began)
 	who, err := a.identify(r.Context(), cluster.Read{}, token, now)
-	if errors.Is(err, errUnknownDevice) && max(route.Access.Reach[Display], route.Access.Reach[Kiosk]) != None {
+	if errors.Is(err, errUnknownDevice) && route.Access.admitsPaired() {
 		// A node that is behind must not send a paired browser back to the form.
 		ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
 		defer cancel()

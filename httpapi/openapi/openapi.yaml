@@ -136,7 +136,19 @@ paths:
         same key while the response is 503. 201, 409, 422 and a 202 with the status review are final. After a 202 with
         the status queued, read the decision from status_url.
       x-access: {student: own, teacher: group, admin: all, device: all}
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - name: Hadir-Gate-Code
+          in: header
+          description: The code that the caller has scanned at the gate. One that is wrong or old is ignored.
+          schema: {type: string, examples: [3.119692552.n4bQgYhMfWWaL-qg]}
+        - name: Hadir-Device-Signature
+          in: header
+          description: >-
+            Public key (65 bytes), r and s (32 each) of an ECDSA signature with P-256 and SHA-256, in base64url without
+            padding. The signed text is "hadir-check-in-1", the idempotency key as in the response, and the gate code
+            or nothing, joined by spaces. A wrong one is ignored.
+          schema: {type: string}
       requestBody:
         required: true
         content:
@@ -1966,7 +1978,7 @@ paths:
       summary: Create a device token
       description: >-
         A device checks people in with this bearer token. The secret is returned once; a repeated response lacks it.
-        A wall display or a kiosk gets a pairing code instead, which is typed in at /wall or /kiosk. An
+        A wall display, a kiosk or a gate screen gets a pairing code instead, which is typed in at /wall, /kiosk or /gate. An
         attendance machine is known by its serial number, and gets neither; a revoked one becomes valid again.
       x-access: {admin: allowed}
       x-problems: [token_taken, unknown_group]
@@ -3748,7 +3760,7 @@ components:
     Evidence:
       type: object
       additionalProperties: false
-      required: [place, by]
+      required: [place, gate_code, device, by]
       properties:
         place:
           type: string
@@ -3756,6 +3768,13 @@ components:
           description: >-
             The location, compared with the places at the receipt. Uncertain: its accuracy is larger than the distance
             to the edge. Unknown: there was no location, or no place.
+        gate_code: {type: boolean, description: A node has received the check-in with a gate code that was at most 30 s old.}
+        device:
+          type: string
+          enum: [known, new, shared, none]
+          description: >-
+            The phone that signed it. Known: the user's own, which is the first. New: the user's own check-in lacks the
+            signature of that phone. Shared: another user owns the phone, or has used it on that day. None: all others.
         by:
           type: [string, integer]
           description: 'Sender: self, device, or the id of another user.'
@@ -4649,6 +4668,8 @@ components:
         accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or after 30 days., examples: [18]}
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         place: {type: string, enum: [inside, outside, uncertain], description: 'As in the evidence of a record; absent for unknown.'}
+        gate_code: {type: boolean, description: 'As in the evidence of a record; absent for false.'}
+        device: {type: string, enum: [known, new, shared], description: 'As in the evidence of a record; absent for none.'}
         sent_by: {type: string, description: 'In the decision of a review: sender of the check-in.', examples: ['user:7']}
         received_at: {$ref: '#/components/schemas/Time', description: Time of receipt by the node's clock.}
         proposed_at: {$ref: '#/components/schemas/Time', description: Time at which the leader proposed it.}
@@ -4716,7 +4737,7 @@ components:
         scope: {$ref: '#/components/schemas/TokenScope'}
         pairing_code:
           type: string
-          description: Code for one display or kiosk, returned only when it is created.
+          description: Code for one display, kiosk or gate screen, returned only when it is created.
           examples: ['042917']
         pair_by: {$ref: '#/components/schemas/Time', description: End of the pairing code; absent once it is used.}
         serial: {$ref: '#/components/schemas/Serial'}
@@ -4737,10 +4758,10 @@ components:
         scope: {$ref: '#/components/schemas/TokenScope'}
     TokenScope:
       type: string
-      enum: [checkin, display, kiosk, machine]
+      enum: [checkin, display, kiosk, machine, gate]
       description: >-
-        Whether the device checks people in, shows counts on a wall, is the page /kiosk or is an attendance machine;
-        checkin by default.
+        Whether the device checks people in, shows counts on a wall, is the page /kiosk, is an attendance machine or
+        shows gate codes; checkin by default.
       examples: [checkin]
     Serial:
       type: string

@@ -64,7 +64,7 @@ func (s *Site) readPupils(tx *auth.Scope, day attendance.Day, roll records.Roll,
 			return err
 		}
 		p.AbsentDays = absent[m.ID]
-		if d.Show != "" || !m.Arrived() || p.Request != nil || m.Skipping() || p.Evidence.IsOutside() {
+		if d.Show != "" || !m.Arrived() || p.Request != nil || m.Skipping() || p.Evidence.IsDoubtful() {
 			d.Open = append(d.Open, p)
 			continue
 		}

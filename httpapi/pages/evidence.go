@@ -13,16 +13,23 @@ import (
 
 // uiEvidence returns the evidence of a user's check-in. names is from namesOf.
 func uiEvidence(names func(uint64) (string, error), user uint64, e attendance.Evidence) (out ui.Evidence, err error) {
-	switch {
-	case e.Place != 0:
-		out.Kind = e.Place.String()
-	case e.By.Kind == attendance.DevicePrincipal:
-		out.Kind = "gate"
-	default:
-		out.Kind = "none"
+	if e.GateCode {
+		out.Labels = append(out.Labels, "code")
 	}
-	if other := e.OtherUser(user); other != 0 {
+	if e.Place != 0 {
+		out.Labels = append(out.Labels, ui.Label(e.Place.String()))
+	}
+	if e.Phone.IsDoubtful() {
+		out.Labels = append(out.Labels, ui.Label(e.Phone.String()))
+	}
+	switch other := e.OtherUser(user); {
+	case other != 0:
 		out.By, err = names(other)
+	case len(out.Labels) > 0:
+	case e.By.Kind == attendance.DevicePrincipal:
+		out.Labels = []ui.Label{"gate"}
+	default:
+		out.Labels = []ui.Label{"none"}
 	}
 	return out, err
 }
@@ -65,7 +72,17 @@ func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
 	d.Admin = r.Kind() == auth.Admin
 	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) error {
 		d.Date, d.HasPlaces = day.String(), len(tx.Places()) > 0
-		return errors.Join(readOutside(tx, day, &d), readSkipping(tx, day, &d))
+		found, errFound := records.Doubtful(tx, day)
+		for _, kind := range []ui.Label{"shared", "new", "outside"} {
+			people, err := flaggedPeople(tx, found, kind)
+			if err != nil {
+				return err
+			}
+			d.Lists = append(d.Lists, ui.DoubtList{Kind: string(kind), People: people})
+		}
+		skipping, err := readSkipping(tx, day)
+		d.Lists = append(d.Lists, ui.DoubtList{Kind: "skipping", People: skipping})
+		return errors.Join(errFound, err)
 	})
 	return d, err
 }
@@ -73,34 +90,41 @@ func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
 // maxDoubtRows bounds the check-ins of one person. The earliest are shown.
 const maxDoubtRows = 4
 
-// readOutside lists each person with a check-in outside all places, the latest first.
-func readOutside(tx *auth.Scope, day attendance.Day, d *ui.Doubts) error {
-	found, errFound := records.Outside(tx, day)
+// flaggedPeople returns each person with a check-in that has a label, in the order of found.
+func flaggedPeople(tx *auth.Scope, found []attendance.Record, label ui.Label) (people []ui.Doubt, err error) {
 	rows, err := uiRows(tx.ReadTx, found)
-	if err := errors.Join(errFound, err); err != nil {
-		return err
+	if err != nil {
+		return nil, err
 	}
-	position := make(map[uint64]int)
-	for _, row := range rows {
+	position, names := make(map[uint64]int), namesOf(tx.ReadTx)
+	for i, row := range rows {
+		if !slices.Contains(row.Evidence.Labels, label) {
+			continue
+		}
 		if _, listed := position[row.User]; !listed {
 			class, err := classOf(tx.ReadTx, row.User)
 			if err != nil {
-				return err
+				return nil, err
 			}
-			position[row.User] = len(d.Outside)
-			d.Outside = append(d.Outside, ui.Doubt{User: row.User, Name: row.Name, Class: class})
+			position[row.User] = len(people)
+			people = append(people, ui.Doubt{User: row.User, Name: row.Name, Class: class})
 		}
-		doubt := &d.Outside[position[row.User]]
+		doubt := &people[position[row.User]]
 		doubt.Rows = slices.Insert(doubt.Rows[:min(len(doubt.Rows), maxDoubtRows-1)], 0, row)
+		if other := found[i].Evidence.SharedWith; label == "shared" && tx.ToView(tx.Today().Only()).Sees(other) {
+			if doubt.With, err = names(other); err != nil {
+				return nil, err
+			}
+		}
 	}
-	return nil
+	return people, nil
 }
 
-// readSkipping lists those who had arrived and were missing at a roll call.
-func readSkipping(tx *auth.Scope, day attendance.Day, d *ui.Doubts) error {
+// readSkipping returns those who had arrived and were missing at a roll call.
+func readSkipping(tx *auth.Scope, day attendance.Day) (people []ui.Doubt, err error) {
 	rolls, err := records.ReadRolls(tx, day)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	members, groups := membersOf(rolls)
 	for _, m := range members {
@@ -109,9 +133,9 @@ func readSkipping(tx *auth.Scope, day attendance.Day, d *ui.Doubts) error {
 		}
 		member := site(tx.Params().Zone).member(m.Name, m.Mark)
 		if member.Evidence, err = evidenceAt(tx.ReadTx, m.Arrival); err != nil {
-			return err
+			return nil, err
 		}
-		d.Skipping = append(d.Skipping, ui.Doubt{User: m.ID, Name: m.Name, Class: groups[m.ID], Mark: &member})
+		people = append(people, ui.Doubt{User: m.ID, Name: m.Name, Class: groups[m.ID], Mark: &member})
 	}
-	return nil
+	return people, nil
 }

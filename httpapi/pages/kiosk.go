@@ -9,26 +9,11 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
-	"hadir/ui"
 )
 
-// kiosk shows the kiosk to a paired browser, and the pairing form to all others.
-func (s *Site) kiosk(r *auth.Request) error {
-	keepLang(r)
-	if r.Kind() != auth.Kiosk {
-		return s.pairingForm(r, http.StatusOK, "")
-	}
-	return s.screen(r, http.StatusOK, "", ui.Kiosk{})
-}
-
-// blankKiosk is the page that a kiosk keeps for times without a connection.
-func blankKiosk(*auth.Request) (ui.Kiosk, error) { return ui.Kiosk{}, nil }
-
-// kioskStateJSON is what a kiosk needs to work without a connection. Times are in milliseconds.
+// kioskStateJSON is what a kiosk needs to work without a connection.
 type kioskStateJSON struct {
-	Name       string                 `json:"name"`
-	Now        attendance.Millis      `json:"now"`
-	Offset     attendance.Millis      `json:"offset"` // of the site's time zone
+	pairedJSON
 	Format     attendance.CardFormat  `json:"format"`
 	Departures [][2]attendance.Millis `json:"departures,omitempty"`
 }
@@ -37,7 +22,7 @@ type kioskStateJSON struct {
 const kioskDays = 14
 
 func kioskState(r *auth.Request) error {
-	state := kioskStateJSON{Name: r.Device.Name, Format: keepReader(r)}
+	state := kioskStateJSON{Format: keepReader(r)}
 	if _, err := r.Read(cluster.Read{}, func(tx *auth.Scope) error {
 		days := attendance.Period{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
 		f, err := tx.SiteFacts(days)
@@ -45,7 +30,7 @@ func kioskState(r *auth.Request) error {
 		for _, group := range tx.OwnGroups() { // the kiosk of a group follows its schedule
 			f.Groups[group] = attendance.Periods{days}
 		}
-		state.Now, state.Offset, state.Departures = tx.Now(), f.Zone.Offset(tx.Now()), f.Departures(days)
+		state.pairedJSON, state.Departures = jsonPaired(r, tx), f.Departures(days)
 		return err
 	}); err != nil {
 		return err

@@ -169,12 +169,8 @@ func (s *Site) Routes() []auth.Route {
 		get(auth.DisplayPath, auth.Browsers.And(auth.Display).About(auth.Self), s.wall),
 		post(auth.DisplayPath, auth.Browsers.And(auth.Display), s.pair),
 		part(auth.DisplayPath+"/counts", auth.Displays.About(auth.People), s.wallPart),
-		get(auth.KioskPath, auth.Browsers.And(auth.Kiosk), s.kiosk),
-		post(auth.KioskPath, auth.Browsers.And(auth.Kiosk), s.pair),
-		get(auth.KioskPath+"/offline", auth.Browsers.And(auth.Kiosk), screenOf(s, "", blankKiosk)),
 		get(auth.KioskPath+readerPath, auth.Kiosks, blank(s.showReaderTest)),
 		post(auth.KioskPath+readerPath, auth.Kiosks, s.testReader),
-		{Method: http.MethodGet, Path: auth.KioskPath + "/state", Access: auth.Kiosks, Do: kioskState},
 		{Method: http.MethodPost, Path: auth.KioskPath + "/cards", Access: auth.Kiosks, Do: s.checkInCard},
 		get("/cluster", auth.Staff, s.cluster),
 		part("/cluster/nodes", auth.Staff, s.clusterPart),
@@ -259,6 +255,8 @@ func (s *Site) Routes() []auth.Route {
 		file("/sw.js", s.worker),
 		file("/manifest.webmanifest", s.manifest),
 	}
+	table = append(table, s.pairedRoutes(auth.KioskPath, auth.Kiosk, ui.Kiosk{}, kioskState)...)
+	table = append(table, s.pairedRoutes(auth.GatePath, auth.Gate, ui.Gate{}, gateState)...)
 	if s.Operator.Demo != nil {
 		table = append(table, post("/cluster/demo", auth.Admins, s.actOnDemo))
 	}
@@ -404,7 +402,7 @@ func (s *Site) SendProblem(r *auth.Request, p *web.Problem) {
 			r.Caller = c
 		}
 	}
-	if path := r.HTTP.URL.Path; path == auth.DisplayPath || path == auth.KioskPath { // both are unattended
+	if path := r.HTTP.URL.Path; path == auth.DisplayPath || path == auth.KioskPath || path == auth.GatePath { // unattended
 		r.Header().Set("Refresh", "10")
 	}
 	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID, NoDuty: errors.Is(p, auth.ErrNoDuty)}

@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 	"time"
@@ -9,7 +8,6 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
 	"hadir/ui"
 )
 
@@ -91,29 +89,4 @@ func bannerOf(sessions []attendance.Hours, now attendance.Minute, c ui.Count) ui
 		}
 	}
 	return ui.Banner{}
-}
-
-// pairingForm shows the form for a code, which is sent to the path of the request. errorText is a key, or "".
-func (s *Site) pairingForm(r *auth.Request, status int, errorText string) error {
-	return s.screen(r, status, "", ui.Pairing{Path: r.Route.Path, Error: errorText})
-}
-
-// pairingErrors are the texts of the problems that the pairing form shows.
-var pairingErrors = map[web.Code]string{web.CodeUnauthenticated: "error.code", web.CodeRateLimited: "error.limited"}
-
-func (s *Site) pair(r *auth.Request) error {
-	form, err := readForm(r)
-	if err != nil {
-		return err
-	}
-	scope, err := s.Auth.Pair(r.Request, form.Get("code"))
-	if err != nil {
-		p := web.ProblemOf(err)
-		r.Fail(p, err)
-		return s.pairingForm(r, p.Status(), cmp.Or(pairingErrors[p.Code], "error.not_ready"))
-	}
-	if scope == attendance.KioskScope {
-		return r.Redirect(auth.KioskPath + readerPath)
-	}
-	return r.Redirect(auth.DisplayPath)
 }

@@ -28,7 +28,7 @@ func TokenScope(in *web.Body) attendance.TokenScope {
 	name, given := in.Text("scope", attendance.MaxName)
 	scope, known := attendance.ParseTokenScope(name)
 	if given && !known {
-		in.Wrong("scope", invalid.Choice, "checkin, display, kiosk, machine")
+		in.Wrong("scope", invalid.Choice, "checkin, display, kiosk, machine, gate")
 	}
 	return scope
 }

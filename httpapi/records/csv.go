@@ -22,6 +22,7 @@ const (
 var csvColumns = []string{
 	"id", "user_id", "name", "email", "type", "date", "time", "timestamp", "first_seen_at", "latitude", "longitude", "accuracy_m",
 	"location_error", "offline", "claimed_at", "claim_trusted", "node_id", "created_at", "updated_at", "place", "by",
+	"gate_code", "device",
 }
 
 // CSV writes records with the names of their people.
@@ -87,7 +88,8 @@ func csvRow(r attendance.Record, u attendance.User, zone attendance.Zone) []stri
 		claimed, trusted = csvTime(r.ClaimedAt), strconv.FormatBool(r.ClaimTrusted)
 	}
 	return append(row, strconv.FormatBool(r.Offline), claimed, trusted, web.CSVText(r.Node), csvTime(r.CreatedAt),
-		csvTime(r.UpdatedAt), r.Evidence.Place.String(), fmt.Sprint(Sender(r)))
+		csvTime(r.UpdatedAt), r.Evidence.Place.String(), fmt.Sprint(Sender(r)), strconv.FormatBool(r.Evidence.GateCode),
+		r.Evidence.Phone.String())
 }
 
 func csvTime(m attendance.Millis) string { return m.Time().Format(web.TimeLayout) }

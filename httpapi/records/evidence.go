@@ -19,9 +19,9 @@ func Sender(r attendance.Record) any {
 	return "device"
 }
 
-// Outside returns the check-ins of a day that were made outside all places, newest first. It includes claims and
+// Doubtful returns the check-ins of a day that look like cheating, newest first. It includes claims and
 // duplicates, which can also set the time of an arrival. It omits the people whom the caller may not see.
-func Outside(s *auth.Scope, day attendance.Day) (found []attendance.Record, err error) {
+func Doubtful(s *auth.Scope, day attendance.Day) (found []attendance.Record, err error) {
 	s = s.ToView(day.Only())
 	s.Reach() // also if there is none
 	m, start := s.Meta(), s.Params().Zone.Start(day)
@@ -35,7 +35,7 @@ func Outside(s *auth.Scope, day attendance.Day) (found []attendance.Record, err 
 		}
 		tap, _ := e.Detail.(attendance.Tap)
 		mayCount := tap.UserID != 0 && tap.ReviewOf == 0 && e.Type != attendance.TapRejected
-		if tap.Place == attendance.Outside && tap.Day == day && mayCount && s.Sees(tap.UserID) {
+		if e.Evidence().IsDoubtful() && tap.Day == day && mayCount && s.Sees(tap.UserID) {
 			found = append(found, RowOf(e))
 		}
 	}

@@ -57,8 +57,10 @@ func jsonLocation(l attendance.Location) locationJSON {
 }
 
 type evidenceJSON struct {
-	Place string `json:"place"`
-	By    any    `json:"by"`
+	Place    string `json:"place"`
+	GateCode bool   `json:"gate_code"`
+	Device   string `json:"device"`
+	By       any    `json:"by"`
 }
 
 type attendanceJSON struct {
@@ -84,8 +86,8 @@ func jsonAttendance(r attendance.Record) attendanceJSON {
 		locationJSON: jsonLocation(r.Location), Offline: r.Offline, NodeID: r.Node, Seq: r.ID,
 		CreatedAt: web.Time(r.CreatedAt), UpdatedAt: web.Time(r.UpdatedAt),
 	}
-	if r.Evidence != (attendance.Evidence{}) {
-		out.Evidence = evidenceJSON{r.Evidence.Place.String(), records.Sender(r)}
+	if e := r.Evidence; e != (attendance.Evidence{}) {
+		out.Evidence = evidenceJSON{e.Place.String(), e.GateCode, e.Phone.String(), records.Sender(r)}
 	}
 	if r.Offline {
 		out.ClaimedAt, out.ClaimTrusted = new(web.Time(r.ClaimedAt)), &r.ClaimTrusted

@@ -17,18 +17,25 @@ func typed(pupil person) string {
 	return fmt.Sprintf("%08x", bits.ReverseBytes32(1_000_000_000+uint32(pupil.ID)))
 }
 
-// newKiosk pairs a kiosk at an address, and tests its reader.
-func newKiosk(t *testing.T, demo *demo, b *chromium.Browser, base string) *tab {
+// pair pairs a device with a scope at an address.
+func pair(t *testing.T, demo *demo, b *chromium.Browser, base, scope string) *tab {
 	t.Helper()
 	var token struct {
 		Code string `json:"pairing_code"`
 	}
-	body := map[string]string{"name": "Gate", "scope": "kiosk"}
+	body := map[string]string{"name": "Gate", "scope": scope}
 	must(t, demo.admin.Call(within(t, 20*time.Second), http.MethodPost, "/api/v1/tokens", api.NewKey(), body, &token))
 	p := newTab(t, newDevice(t, b, chromium.Spec{Width: 1280, Height: 800}), base)
-	p.open("/kiosk?lang=en")
+	p.open("/" + scope + "?lang=en")
 	must(t, p.Type("#code", token.Code))
 	p.click("button.main")
+	return p
+}
+
+// newKiosk pairs a kiosk at an address, and tests its reader.
+func newKiosk(t *testing.T, demo *demo, b *chromium.Browser, base string) *tab {
+	t.Helper()
+	p := pair(t, demo, b, base, "kiosk")
 	p.await("document.querySelector('#card') && document.readyState === 'complete'")
 	must(t, p.ReadCard(typed(demo.students[0])))
 	p.await("document.querySelector('#name')?.innerText.includes('Gate')")

@@ -179,8 +179,12 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.machines()
 	}
 	if level >= attendance.PlaceLevel {
-		w.level = level
+		w.level = attendance.PlaceLevel
 		w.places()
+	}
+	if level >= attendance.PhoneLevel {
+		w.level = level
+		w.phones()
 	}
 	return w.log
 }
@@ -733,4 +737,17 @@ func (w *writer) places() {
 	for range 3 {
 		w.mustDo(system, "", attendance.Prune{})
 	}
+}
+
+// phones covers a gate screen, each status of a phone, and the deletion of a user's phones.
+func (w *writer) phones() {
+	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
+	w.mustDo(admin, "", attendance.PutToken{Name: "Gerbang", Hash: bytes.Repeat([]byte{12}, 32), Scope: attendance.GateScope})
+	friend := w.mustDo(admin, "", put("Teman", "teman@sekolah.id", attendance.Student, true)).ID
+	for _, b := range []attendance.CheckIn{{UserID: 3, Phone: 10, GateCode: true}, {UserID: 3, Phone: 20}, {UserID: friend, Phone: 10}} {
+		w.now += hour
+		b.Kind = attendance.In
+		w.propose(user(b.UserID), "", b, attendance.AcceptedStatus, attendance.NoReason)
+	}
+	w.mustDo(admin, "", attendance.BumpSessionEpoch{UserID: friend})
 }

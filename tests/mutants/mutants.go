@@ -471,6 +471,18 @@ var mutants = []mutant{
 		pkgs:  fsmTests, run: "TestLinesThatCannotBeAcceptedStayInTheBundle",
 	},
 
+	// Phones.
+	{
+		name: "erased-phone", breaks: "a queued check-in stores the phone of an erased user",
+		edits: []edit{{"fsm/checkin.go", "err != nil || !u.Active { // an erased", "err != nil || u.ID == 0 { // an erased"}},
+		pkgs:  fsmTests, run: "TestStateHasAtMostTwoPhonesOfAUserAndNoneAfterTheErasure",
+	},
+	{
+		name: "own-phone-deleted", breaks: "pupils make a friend's phone their own",
+		edits: []edit{{"fsm/people.go", "attendance.SessionsEnded && !a.sentBy(id)", "attendance.SessionsEnded"}},
+		pkgs:  fsmTests, run: "TestOnlyAnotherUserDeletesThePhonesByEndingSessions",
+	},
+
 	// Members.
 	{
 		name: "retired-starts", breaks: "an old copy of a data directory starts until it is the newest",

@@ -5,6 +5,7 @@ import { Clock } from "./lib/clock";
 import { type Body, type CheckIn, Outbox } from "./lib/outbox";
 import { recall, remember } from "./lib/profile";
 import { locationOf, type Place, watch } from "./lib/place";
+import { proofHeaders, scanOf } from "./lib/proof";
 import { codeOf, type Decision, decisionOf, type Letter, type Look, lookOf, type Progress, type Step, stepsOf } from "./lib/receipt";
 import { follow } from "./lib/stream";
 import { Texts } from "./lib/texts";
@@ -13,6 +14,7 @@ const responseTimeout = 8000;
 const recent = 10_000; // the server counts as reachable for so long after a response
 const maxAccuracy = 100; // metres; above it the location is shown as poor
 const maxSkew = 2 * 60_000;
+const scanKey = "hadir-scan";
 const drainInterval = 30_000;
 const decisionInterval = 500; // between requests for a decision that the node does not have yet
 
@@ -22,6 +24,8 @@ Alpine.data("checkin", () => ({
   skew: "",
   placeText: "",
   placeState: "seeking",
+  gate: "" as "" | "fresh" | "expired", // the scanned code
+  gateLeft: 0, // seconds
   first: "", // the kind of the larger button
   kind: "" as "" | Body["type"], // of the check-in on the receipt
   look: "" as "" | Look,
@@ -51,6 +55,8 @@ Alpine.data("checkin", () => ({
     let connected = false;
     let current: CheckIn | undefined; // shown on the receipt
     let sending = false;
+    let scan = scanOf(sessionStorage.getItem(scanKey) ?? ""); // from before a reload
+    if (scan && scan.until < clock.now(performance.now())) scan = undefined;
     // By sequence number, because the stream may be faster than the response with the number.
     const progress = new Map<number, Progress>();
     // Keys of this person's check-ins that wait on a node, from any device.
@@ -88,7 +94,7 @@ Alpine.data("checkin", () => ({
       this.pending = keys.size === 0 ? "" : texts.count("checkin.pending", keys.size, keys.size);
     };
 
-    const deps = browser("/api/v1/checkins", responseTimeout);
+    const deps = browser("/api/v1/checkins", responseTimeout, proofHeaders);
     const outbox = new Outbox(
       {
         ...deps,
@@ -130,7 +136,7 @@ Alpine.data("checkin", () => ({
       progress.clear();
       look(type, "sending", ""); // it is not on the disk yet
       try {
-        current = await outbox.add(body);
+        current = await outbox.add(body, scan?.code);
       } catch {
         return form.submit(); // this phone cannot store it
       }
@@ -204,6 +210,18 @@ Alpine.data("checkin", () => ({
     });
     this.placeText ||= text("place.seeking");
 
+    // The code leaves the address, so that no bookmark keeps it.
+    const readScan = (): void => {
+      const found = scanOf(location.hash);
+      if (!found) return;
+      scan = found;
+      sessionStorage.setItem(scanKey, location.hash);
+      history.replaceState(null, "", location.pathname + location.search);
+      if (!sending) this.again();
+    };
+    addEventListener("hashchange", readScan);
+    readScan();
+
     const skew = Math.abs(Date.now() - clock.now(performance.now()));
     if (skew > maxSkew) this.skew = text("checkin.skew", Math.round(skew / 60_000));
     const day = clock.day(clock.now(performance.now()));
@@ -212,6 +230,8 @@ Alpine.data("checkin", () => ({
       const now = clock.now(performance.now());
       this.time = clock.short(now);
       this.seconds = clock.exact(now).slice(5);
+      this.gateLeft = Math.floor(((scan?.until ?? 0) - now) / 1000);
+      this.gate = !scan || this.look ? "" : this.gateLeft > 0 ? "fresh" : "expired";
       const leaves = this.first === "in" && document.querySelector("[data-next=out]"); // the page has other buttons now
       if (clock.day(now) !== day || leaves) return location.reload();
       setTimeout(tick, 1000 - (now % 1000));

@@ -1,30 +1,23 @@
 // The kiosk. Each card is on the disk of the tablet before it is sent, and gets a result within a second.
 import { browser } from "./lib/browser";
-import { Clock } from "./lib/clock";
 import { type Body, type CheckIn, type Deps, Outbox } from "./lib/outbox";
+import { element, onResume, Paired, refreshInterval, responseTimeout, type State, write } from "./lib/paired";
 import { isCard, onCard } from "./lib/reader";
 import { Texts } from "./lib/texts";
 import { play, type Tone } from "./lib/tones";
 
-const responseTimeout = 4000;
 const patience = 800; // after it, a card without a response is shown as stored
-const refreshInterval = 20_000;
 const flipTime = 10_000; // for which the other direction waits for its card
 const owner = -1; // of all cards: a tablet that is paired again still delivers them
 
-/** State is the response to /kiosk/state. Times are in milliseconds. */
-interface State {
-  name: string;
-  now: number;
-  offset: number;
+/** KioskState is the response to /kiosk/state. */
+interface KioskState extends State {
   format: string;
   departures?: Array<[number, number]>;
 }
 
 /** Memory outlives the page. */
 interface Memory {
-  state?: State;
-  ahead: number; // server's clock minus this tablet's
   day: string;
   count: number; // of the cards on that day
   latest: string[]; // times of the last ones
@@ -43,42 +36,32 @@ const tones = {
 } satisfies Record<string, Tone>;
 
 const texts = new Texts(document.body.dataset["texts"] ?? "{}");
-const element = (id: string): HTMLElement => document.getElementById(id) as HTMLElement;
-const storageKey = "hadir-kiosk";
-const memory: Memory = { ahead: 0, day: "", count: 0, latest: [], ...JSON.parse(localStorage.getItem(storageKey) ?? "{}") };
-const remember = (): void => localStorage.setItem(storageKey, JSON.stringify(memory));
-let started = Date.now() + memory.ahead - performance.now(); // server's time at the start of this page
-// The monotonic clock stops while the tablet sleeps, and the other one can be set back.
-const now = (): number => Math.max(Date.now() + memory.ahead, started + performance.now());
-const clock = (): Clock => new Clock(0, 0, (memory.state?.offset ?? 0) / 60_000, document.documentElement.lang);
+const kiosk = new Paired<KioskState, Memory>("kiosk", { day: "", count: 0, latest: [] });
+const { memory } = kiosk;
 
 let flippedUntil = 0;
 let current: Body | undefined; // of the card whose result is shown or awaited
 let timer = 0; // shows or hides that result
 
-function write(id: string, text: string): void {
-  if (element(id).textContent !== text) element(id).textContent = text;
-}
-
 function direction(): Body["type"] {
-  const leaves = memory.state?.departures?.some(([from, until]) => from <= now() && now() < until) ?? false;
+  const leaves = memory.state?.departures?.some(([from, until]) => from <= kiosk.now() && kiosk.now() < until) ?? false;
   const flipped = performance.now() < flippedUntil;
   return leaves === flipped ? "in" : "out";
 }
 
 function showWaiting(): void {
-  const day = clock().day(now());
+  const day = kiosk.clock().day(kiosk.now());
   if (memory.day !== day) Object.assign(memory, { day, count: 0, latest: [] });
   write("name", memory.state ? `· ${memory.state.name}` : "");
   write("direction", texts.get(`kiosk.direction.${direction()}`));
   write("flip", texts.get(`kiosk.flip.${direction()}`));
-  write("time", clock().short(now()));
+  write("time", kiosk.clock().short(kiosk.now()));
   write("count", [texts.count("kiosk.count", memory.count, memory.count), ...memory.latest].join(" · "));
 }
 
-function showResult({ look, at = now(), late = 0, person = "" }: Result): void {
+function showResult({ look, at = kiosk.now(), late = 0, person = "" }: Result): void {
   const { dataset } = element("result");
-  const time = clock().short(at);
+  const time = kiosk.clock().short(at);
   if (tones[dataset["look"] as Result["look"]] !== tones[look]) play(tones[look]);
   dataset["look"] = look;
   write("heading", texts.get(`kiosk.${look}`, time, late));
@@ -122,7 +105,7 @@ async function checkIn(card: string): Promise<void> {
   await loaded;
   const format = memory.state?.format ?? "untested";
   if (!isCard(card, format)) return showResult({ look: "unreadable" });
-  const at = now();
+  const at = kiosk.now();
   const body: Body = { type: direction(), card, card_format: format, client_time: new Date(at).toISOString() };
   const began = performance.now();
   current = body;
@@ -130,8 +113,8 @@ async function checkIn(card: string): Promise<void> {
   const stored = await outbox.add(body).catch(() => undefined);
   if (stored?.body === body) {
     memory.count += 1;
-    memory.latest = [clock().short(at), ...memory.latest].slice(0, 3);
-    remember();
+    memory.latest = [kiosk.clock().short(at), ...memory.latest].slice(0, 3);
+    kiosk.remember();
   }
   showWaiting();
   if (current !== body || element("result").dataset["look"]) return; // another card or the response was faster
@@ -141,26 +124,13 @@ async function checkIn(card: string): Promise<void> {
   timer = setTimeout(() => showResult({ look: "stored", at: Date.parse(stored.body.client_time) }), wait);
 }
 
-/** refresh reads the state. Without a connection the last one stays. */
-async function refresh(): Promise<void> {
-  const response = await fetch("/kiosk/state", { signal: AbortSignal.timeout(responseTimeout) }).catch(() => undefined);
-  if (response?.status === 401 || response?.status === 403) return location.replace("/kiosk"); // the pairing form
-  const state = response?.ok ? ((await response.json().catch(() => undefined)) as State | undefined) : undefined;
-  if (!state) return;
-  Object.assign(memory, { state, ahead: state.now - Date.now() });
-  started = state.now - performance.now();
-  remember();
-  showWaiting();
-}
-
-/** resume does what a lost connection or a hidden page has interrupted. */
+/** resume sends the waiting cards and reads the state. */
 function resume(): Promise<void> {
   void outbox.drain();
-  void navigator.wakeLock?.request().catch(() => undefined);
-  return refresh();
+  return kiosk.refresh().then(showWaiting);
 }
 
-const first = resume();
+const first = onResume(resume);
 // The first card waits briefly for the state, because the format may be new.
 const loaded = Promise.race([first, new Promise((done) => setTimeout(done, patience))]);
 
@@ -169,13 +139,9 @@ element("flip").addEventListener("click", () => {
   flippedUntil = performance.now() < flippedUntil ? 0 : performance.now() + flipTime;
   showWaiting();
 });
-addEventListener("online", () => void resume());
-document.addEventListener("visibilitychange", () => void resume());
-setInterval(() => void outbox.drain().then(refresh), refreshInterval);
+setInterval(() => void resume(), refreshInterval);
 setInterval(() => {
   showWaiting();
   void countUnsent();
 }, 1000);
 showWaiting();
-void navigator.storage?.persist?.().catch(() => false);
-void navigator.serviceWorker?.register("/sw.js", { scope: "/kiosk" }).catch(() => undefined);

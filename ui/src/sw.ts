@@ -1,5 +1,5 @@
 // The service worker. It caches the assets and an empty check-in page for a phone without
-// a connection, and never a page with personal data. A kiosk has a worker of its own, with its page.
+// a connection, and never a page with personal data. A kiosk and a gate screen have workers of their own.
 export {};
 
 interface Extendable extends Event {
@@ -18,9 +18,9 @@ interface Worker {
 }
 
 const worker = self as unknown as Worker;
-const kiosk = worker.registration.scope.endsWith("/kiosk");
-const cacheName = kiosk ? "hadir-kiosk" : "hadir";
-const shell = kiosk ? "/kiosk/offline" : "/offline";
+const device = new URL(worker.registration.scope).pathname.slice(1); // "" for a phone
+const cacheName = device ? `hadir-${device}` : "hadir";
+const shell = device ? `/${device}/offline` : "/offline";
 
 /** refresh caches the shell and the assets that it names, and deletes all other entries. */
 async function refresh(): Promise<void> {
@@ -37,10 +37,10 @@ async function refresh(): Promise<void> {
   }
 }
 
-/** open returns a page, or the shell without a connection. A kiosk also prefers the shell to the error of a server. */
+/** open returns a page, or the shell without a connection. A device also prefers the shell to the error of a server. */
 async function open(request: Request): Promise<Response> {
   const response = await fetch(request).catch(() => Response.error());
-  const failed = response.type === "error" || (kiosk && response.status >= 500);
+  const failed = response.type === "error" || (device !== "" && response.status >= 500);
   return (failed && (await caches.match(shell))) || response;
 }
 

@@ -3,13 +3,13 @@ import { disk } from "./disk";
 import type { CheckIn, Deps } from "./outbox";
 
 /** browser returns the dependencies of an outbox that posts to a path. timeout bounds an attempt, in milliseconds. */
-export function browser(path: string, timeout: number): Omit<Deps, "changed"> {
+export function browser(path: string, timeout: number, headers?: (checkIn: CheckIn) => Promise<object>): Omit<Deps, "changed"> {
   return {
     store: disk(),
     send: async (checkIn: CheckIn) => {
       const response = await fetch(path, {
         method: "POST",
-        headers: { "Content-Type": "application/json", "Idempotency-Key": checkIn.key },
+        headers: { "Content-Type": "application/json", "Idempotency-Key": checkIn.key, ...(await headers?.(checkIn)) },
         body: JSON.stringify(checkIn.body),
         signal: AbortSignal.timeout(timeout),
       });

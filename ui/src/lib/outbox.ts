@@ -28,6 +28,7 @@ export interface CheckIn {
   key: string;
   owner: number; // user id: several people may sign in on one phone
   body: Body;
+  gateCode?: string;
   madeAt: number; // by this phone's clock
   tries: number;
   state: State;
@@ -73,7 +74,7 @@ export class Outbox {
    * add stores a check-in and starts to send it. If a recent one of the same type and card is still
    * waiting, add returns that one and stores nothing.
    */
-  async add(body: Body): Promise<CheckIn> {
+  async add(body: Body, gateCode = ""): Promise<CheckIn> {
     const now = this.deps.now();
     const repeats = (c: CheckIn): boolean => c.body.type === body.type && c.body.card === body.card && now - c.madeAt < repeatWithin;
     const waiting = (await this.undecided()).find((c) => c.state === "waiting" && repeats(c));
@@ -81,7 +82,7 @@ export class Outbox {
       void this.drain();
       return waiting;
     }
-    const checkIn: CheckIn = { key: ulid(now), owner: this.owner, body, madeAt: now, tries: 0, state: "waiting", status: 0 };
+    const checkIn: CheckIn = { key: ulid(now), owner: this.owner, body, gateCode, madeAt: now, tries: 0, state: "waiting", status: 0 };
     await this.deps.store.put(checkIn);
     this.deps.changed(checkIn);
     void this.drain();

@@ -1,0 +1,70 @@
+package pages
+
+import (
+	"cmp"
+	"net/http"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+// pairedRoutes returns the routes of a kind of device that works without a connection. Its page is the same for all
+// devices, and its script reads the state. Other browsers get the pairing form.
+func (s *Site) pairedRoutes(path string, kind auth.Kind, page any, state handler) []auth.Route {
+	offline := func(r *auth.Request) error {
+		keepLang(r)
+		return s.screen(r, http.StatusOK, "", page)
+	}
+	show := func(r *auth.Request) error {
+		if r.Kind() == kind {
+			return offline(r)
+		}
+		keepLang(r)
+		return s.pairingForm(r, http.StatusOK, "")
+	}
+	browsers := auth.Browsers.And(kind)
+	return []auth.Route{
+		get(path, browsers, show),
+		post(path, browsers, s.pair),
+		get(path+"/offline", browsers, offline),
+		{Method: http.MethodGet, Path: path + "/state", Access: auth.Access{}.And(kind), Do: state},
+	}
+}
+
+// pairedJSON is the common part of those states. Times are in milliseconds.
+type pairedJSON struct {
+	Name   string            `json:"name"`
+	Now    attendance.Millis `json:"now"`
+	Offset attendance.Millis `json:"offset"` // of the site's time zone
+}
+
+func jsonPaired(r *auth.Request, tx *auth.Scope) pairedJSON {
+	return pairedJSON{r.Device.Name, tx.Now(), tx.Params().Zone.Offset(tx.Now())}
+}
+
+// pairingForm shows the form for a code, which is sent to the path of the request. errorText is a key, or "".
+func (s *Site) pairingForm(r *auth.Request, status int, errorText string) error {
+	return s.screen(r, status, "", ui.Pairing{Path: r.Route.Path, Error: errorText})
+}
+
+// pairingErrors are the texts of the problems that the pairing form shows.
+var pairingErrors = map[web.Code]string{web.CodeUnauthenticated: "error.code", web.CodeRateLimited: "error.limited"}
+
+func (s *Site) pair(r *auth.Request) error {
+	form, err := readForm(r)
+	if err != nil {
+		return err
+	}
+	scope, err := s.Auth.Pair(r.Request, form.Get("code"))
+	if err != nil {
+		p := web.ProblemOf(err)
+		r.Fail(p, err)
+		return s.pairingForm(r, p.Status(), cmp.Or(pairingErrors[p.Code], "error.not_ready"))
+	}
+	if scope == attendance.KioskScope {
+		return r.Redirect(auth.KioskPath + readerPath)
+	}
+	return r.Redirect(auth.PathOf(scope))
+}

@@ -1,0 +1,49 @@
+package records
+
+import (
+	"errors"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/proof"
+	"hadir/store"
+)
+
+// WithProofs returns a check-in with the gate code and the phone that the headers of its request prove. They count only
+// for the caller's own check-in. It needs no quorum. The check-in is valid also after an error.
+func WithProofs(r *auth.Request, received attendance.Millis, key string, b attendance.CheckIn) (attendance.CheckIn, error) {
+	code, signature := r.HTTP.Header.Get(proof.GateCodeHeader), r.HTTP.Header.Get(proof.SignatureHeader)
+	own := r.Device == nil && (b.Subject() == 0 || b.UserID == r.User.ID)
+	if !own || code == "" && signature == "" {
+		return b, nil
+	}
+	var level uint32
+	var screenKey []byte
+	_, err := r.Read(cluster.Read{}, func(s *auth.Scope) (err error) {
+		level = s.Meta().Level
+		screenKey, err = keyOfScreen(s, proof.ScreenOf(code))
+		return err
+	})
+	if err != nil || level < attendance.PhoneLevel { // an older node could not read the command
+		return b, err
+	}
+	b.Phone = proof.Signer(signature, key, code)
+	b.GateCode = screenKey != nil && proof.IsFresh(code, screenKey, received) &&
+		(!b.Offline || proof.IsFresh(code, screenKey, b.ClientTime))
+	return b, nil
+}
+
+// keyOfScreen returns the key of a gate screen whose codes count for the caller, or nil.
+func keyOfScreen(s *auth.Scope, id uint64) ([]byte, error) {
+	screen, err := s.Token(id)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return nil, nil
+	case err != nil || screen.Scope != attendance.GateScope || screen.Revoked:
+		return nil, err
+	case len(screen.Groups) > 0 && !s.TakesPart(s.Viewer.ID, screen.Groups):
+		return nil, nil
+	}
+	return s.ScreenKey(screen)
+}

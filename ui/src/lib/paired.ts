@@ -1,0 +1,68 @@
+// A paired browser that also works without a connection. It stores its state, and follows the clock of the nodes.
+import { Clock } from "./clock";
+
+export const responseTimeout = 4000;
+export const refreshInterval = 20_000;
+
+/** State is the common part of the states. Times are in milliseconds. */
+export interface State {
+  name: string;
+  now: number;
+  offset: number;
+}
+
+/** Paired has a state from the server, and a memory with more fields of the page. Both outlive the page. */
+export class Paired<S extends State, M = object> {
+  readonly memory: M & { state?: S; ahead: number }; // ahead is the server's clock minus this browser's
+  private started: number; // server's time at the start of this page
+
+  /** name is the path of the page, without its slash. */
+  constructor(private readonly name: string, initial: M) {
+    this.memory = { ahead: 0, ...initial, ...JSON.parse(localStorage.getItem(`hadir-${name}`) ?? "{}") };
+    this.started = Date.now() + this.memory.ahead - performance.now();
+    void navigator.storage?.persist?.().catch(() => false);
+    void navigator.serviceWorker?.register("/sw.js", { scope: `/${name}` }).catch(() => undefined);
+  }
+
+  /** now returns the server's time. The monotonic clock stops while a tablet sleeps, and the other one can be set back. */
+  now(): number {
+    return Math.max(Date.now() + this.memory.ahead, this.started + performance.now());
+  }
+
+  clock(): Clock {
+    return new Clock(0, 0, (this.memory.state?.offset ?? 0) / 60_000, document.documentElement.lang);
+  }
+
+  remember(): void {
+    localStorage.setItem(`hadir-${this.name}`, JSON.stringify(this.memory));
+  }
+
+  /** refresh reads the state. Without a connection the last state stays. */
+  async refresh(): Promise<void> {
+    const response = await fetch(`/${this.name}/state`, { signal: AbortSignal.timeout(responseTimeout) }).catch(() => undefined);
+    if (response?.status === 401 || response?.status === 403) return location.replace(`/${this.name}`); // the pairing form
+    const state = response?.ok ? ((await response.json().catch(() => undefined)) as S | undefined) : undefined;
+    if (!state) return;
+    Object.assign(this.memory, { state, ahead: state.now - Date.now() });
+    this.started = state.now - performance.now();
+    this.remember();
+  }
+}
+
+/** onResume calls work now, and again after a lost connection or a hidden page. It keeps the screen on. */
+export function onResume<T>(work: () => T): T {
+  const resume = (): T => {
+    void navigator.wakeLock?.request().catch(() => undefined);
+    return work();
+  };
+  addEventListener("online", resume);
+  document.addEventListener("visibilitychange", resume);
+  return resume();
+}
+
+export const element = (id: string): HTMLElement => document.getElementById(id) as HTMLElement;
+
+/** write changes the text of an element only if it differs, so that screen readers announce it once. */
+export function write(id: string, text: string): void {
+  if (element(id).textContent !== text) element(id).textContent = text;
+}
