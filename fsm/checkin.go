@@ -11,8 +11,12 @@ import (
 // apply), clock_suspect, too_old, badge, user, claim, neighbours.
 func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	tap, err := a.newTap(b)
-	if err == nil && a.sentBy(b.UserID) {
-		err = a.usePhone(b.Phone, b.UserID, &tap.Proof)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	u, known, err := a.user(tap.UserID)
+	if err == nil && a.sentBy(u.ID) {
+		err = a.usePhone(b.Phone, u, &tap.Proof)
 	}
 	if err != nil {
 		return attendance.Outcome{}, err
@@ -20,9 +24,8 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	if tap.Reason != attendance.NoReason {
 		return a.decide(attendance.TapReview, tap)
 	}
-	u, known, err := a.user(tap.UserID)
 	served := false
-	if err == nil && tap.ByBadge() {
+	if tap.ByBadge() {
 		served, err = a.serves(a.Principal.ID, u.ID)
 	}
 	switch {
@@ -48,24 +51,25 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 }
 
 // usePhone stores that a user has checked in with a phone, or with none, and adds the status to p.
-func (a *applier) usePhone(id attendance.PhoneID, user uint64, p *attendance.Proof) error {
-	phones, err := a.Phones(user)
-	if err != nil || id == 0 {
-		if phones.OwnInUse(a.today()) { // else a friend would only have to turn scripts off
+func (a *applier) usePhone(id attendance.PhoneID, u attendance.User, p *attendance.Proof) error {
+	today := a.today()
+	phones, err := a.Phones(u.ID)
+	switch {
+	case err != nil:
+		return err
+	case id == 0:
+		if phones.OwnInUse(today) { // else a friend would only have to turn scripts off
 			p.Phone = attendance.NewPhone
 		}
+		return nil
+	case !u.Active: // an erased user must not get a phone again
+		return nil
+	}
+	if p.SharedWith, err = a.OtherPhoneUser(id, u.ID, today); err != nil {
 		return err
 	}
-	if u, _, err := a.user(user); err != nil || !u.Active { // an erased user must not get a phone again
-		return err
-	}
-	other, err := a.OtherPhoneUser(id, user, a.today())
-	if err != nil {
-		return err
-	}
-	p.Phone, phones = phones.Use(id, a.today(), other != 0)
-	p.SharedWith = other
-	return a.PutPhones(user, phones)
+	p.Phone, phones = phones.Use(id, today, p.SharedWith != 0)
+	return a.PutPhones(u.ID, phones)
 }
 
 // claim stores a check-in whose time only a phone vouches for. It becomes a record if a person accepts it.

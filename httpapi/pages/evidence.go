@@ -70,19 +70,14 @@ func uiRows(tx *store.ReadTx, page []attendance.Record) (rows []ui.Row, err erro
 // readDoubts returns what looks like cheating today, among the people whom the caller may see.
 func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
 	d.Admin = r.Kind() == auth.Admin
-	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) (err error) {
 		d.Date, d.HasPlaces = day.String(), len(tx.Places()) > 0
-		found, errFound := records.Doubtful(tx, day)
-		for _, kind := range []ui.Label{"shared", "new", "outside"} {
-			people, err := flaggedPeople(tx, found, kind)
-			if err != nil {
-				return err
-			}
-			d.Lists = append(d.Lists, ui.DoubtList{Kind: string(kind), People: people})
+		if d.Lists, err = readFlagged(tx, day); err != nil {
+			return err
 		}
 		skipping, err := readSkipping(tx, day)
 		d.Lists = append(d.Lists, ui.DoubtList{Kind: "skipping", People: skipping})
-		return errors.Join(errFound, err)
+		return err
 	})
 	return d, err
 }
@@ -90,12 +85,26 @@ func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
 // maxDoubtRows bounds the check-ins of one person. The earliest are shown.
 const maxDoubtRows = 4
 
-// flaggedPeople returns each person with a check-in that has a label, in the order of found.
-func flaggedPeople(tx *auth.Scope, found []attendance.Record, label ui.Label) (people []ui.Doubt, err error) {
+// readFlagged returns a list for each flag of a check-in.
+func readFlagged(tx *auth.Scope, day attendance.Day) (lists []ui.DoubtList, err error) {
+	tx = tx.ToView(day.Only())
+	found, errFound := records.Doubtful(tx, day)
 	rows, err := uiRows(tx.ReadTx, found)
-	if err != nil {
+	if err := errors.Join(errFound, err); err != nil {
 		return nil, err
 	}
+	for _, label := range []ui.Label{"shared", "new", "outside"} {
+		people, err := flaggedPeople(tx, found, rows, label)
+		if err != nil {
+			return nil, err
+		}
+		lists = append(lists, ui.DoubtList{Kind: string(label), People: people})
+	}
+	return lists, nil
+}
+
+// flaggedPeople returns each person with a check-in that has a label, in the order of found. rows is uiRows of found.
+func flaggedPeople(tx *auth.Scope, found []attendance.Record, rows []ui.Row, label ui.Label) (people []ui.Doubt, err error) {
 	position, names := make(map[uint64]int), namesOf(tx.ReadTx)
 	for i, row := range rows {
 		if !slices.Contains(row.Evidence.Labels, label) {
@@ -111,7 +120,7 @@ func flaggedPeople(tx *auth.Scope, found []attendance.Record, label ui.Label) (p
 		}
 		doubt := &people[position[row.User]]
 		doubt.Rows = slices.Insert(doubt.Rows[:min(len(doubt.Rows), maxDoubtRows-1)], 0, row)
-		if other := found[i].Evidence.SharedWith; label == "shared" && tx.ToView(tx.Today().Only()).Sees(other) {
+		if other := found[i].Evidence.SharedWith; label == "shared" && tx.Sees(other) {
 			if doubt.With, err = names(other); err != nil {
 				return nil, err
 			}

@@ -1,11 +1,6 @@
 package pages
 
-import (
-	"net/http"
-
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-)
+import "hadir/httpapi/auth"
 
 // gateStateJSON is what a gate screen needs to show codes without a connection.
 type gateStateJSON struct {
@@ -14,15 +9,7 @@ type gateStateJSON struct {
 	Key    []byte `json:"key"`
 }
 
-func gateState(r *auth.Request) error {
-	state := gateStateJSON{Screen: r.Device.ID}
-	if _, err := r.Read(cluster.Read{}, func(tx *auth.Scope) (err error) {
-		state.pairedJSON = jsonPaired(r, tx)
-		state.Key, err = tx.ScreenKey(*r.Device)
-		return err
-	}); err != nil {
-		return err
-	}
-	r.KeepPaired()
-	return r.SendJSON(http.StatusOK, state)
+func gateState(r *auth.Request, tx *auth.Scope, common pairedJSON) (any, error) {
+	key, err := tx.ScreenKey(*r.Device)
+	return gateStateJSON{common, r.Device.ID, key}, err
 }

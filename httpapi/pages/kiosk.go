@@ -21,22 +21,14 @@ type kioskStateJSON struct {
 // kioskDays is for how many days a kiosk knows the directions.
 const kioskDays = 14
 
-func kioskState(r *auth.Request) error {
-	state := kioskStateJSON{Format: keepReader(r)}
-	if _, err := r.Read(cluster.Read{}, func(tx *auth.Scope) error {
-		days := attendance.Period{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
-		f, err := tx.SiteFacts(days)
-		f.Groups = make(map[uint64]attendance.Periods)
-		for _, group := range tx.OwnGroups() { // the kiosk of a group follows its schedule
-			f.Groups[group] = attendance.Periods{days}
-		}
-		state.pairedJSON, state.Departures = jsonPaired(r, tx), f.Departures(days)
-		return err
-	}); err != nil {
-		return err
+func kioskState(r *auth.Request, tx *auth.Scope, common pairedJSON) (any, error) {
+	days := attendance.Period{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
+	f, err := tx.SiteFacts(days)
+	f.Groups = make(map[uint64]attendance.Periods)
+	for _, group := range tx.OwnGroups() { // the kiosk of a group follows its schedule
+		f.Groups[group] = attendance.Periods{days}
 	}
-	r.KeepPaired()
-	return r.SendJSON(http.StatusOK, state)
+	return kioskStateJSON{common, keepReader(r), f.Departures(days)}, err
 }
 
 // cardResultJSON is what a kiosk shows for a card.

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"hadir/attendance"
+	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/ui"
@@ -12,11 +13,8 @@ import (
 
 // pairedRoutes returns the routes of a kind of device that works without a connection. Its page is the same for all
 // devices, and its script reads the state. Other browsers get the pairing form.
-func (s *Site) pairedRoutes(path string, kind auth.Kind, page any, state handler) []auth.Route {
-	offline := func(r *auth.Request) error {
-		keepLang(r)
-		return s.screen(r, http.StatusOK, "", page)
-	}
+func (s *Site) pairedRoutes(path string, kind auth.Kind, page any, read stateReader) []auth.Route {
+	offline := screenOf(s, "", func(*auth.Request) (any, error) { return page, nil })
 	show := func(r *auth.Request) error {
 		if r.Kind() == kind {
 			return offline(r)
@@ -29,7 +27,7 @@ func (s *Site) pairedRoutes(path string, kind auth.Kind, page any, state handler
 		get(path, browsers, show),
 		post(path, browsers, s.pair),
 		get(path+"/offline", browsers, offline),
-		{Method: http.MethodGet, Path: path + "/state", Access: auth.Access{}.And(kind), Do: state},
+		{Method: http.MethodGet, Path: path + "/state", Access: auth.Access{}.And(kind), Do: read.send},
 	}
 }
 
@@ -40,8 +38,21 @@ type pairedJSON struct {
 	Offset attendance.Millis `json:"offset"` // of the site's time zone
 }
 
-func jsonPaired(r *auth.Request, tx *auth.Scope) pairedJSON {
-	return pairedJSON{r.Device.Name, tx.Now(), tx.Params().Zone.Offset(tx.Now())}
+// stateReader returns the state of a device, which includes common.
+type stateReader func(r *auth.Request, tx *auth.Scope, common pairedJSON) (any, error)
+
+// send responds with the state, and renews the pairing.
+func (read stateReader) send(r *auth.Request) error {
+	var state any
+	if _, err := r.Read(cluster.Read{}, func(tx *auth.Scope) (err error) {
+		now := tx.Now()
+		state, err = read(r, tx, pairedJSON{r.Device.Name, now, tx.Params().Zone.Offset(now)})
+		return err
+	}); err != nil {
+		return err
+	}
+	r.KeepPaired()
+	return r.SendJSON(http.StatusOK, state)
 }
 
 // pairingForm shows the form for a code, which is sent to the path of the request. errorText is a key, or "".

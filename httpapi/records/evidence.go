@@ -20,9 +20,8 @@ func Sender(r attendance.Record) any {
 }
 
 // Doubtful returns the check-ins of a day that look like cheating, newest first. It includes claims and
-// duplicates, which can also set the time of an arrival. It omits the people whom the caller may not see.
+// duplicates, which can also set the time of an arrival. It omits the people whom s does not see.
 func Doubtful(s *auth.Scope, day attendance.Day) (found []attendance.Record, err error) {
-	s = s.ToView(day.Only())
 	s.Reach() // also if there is none
 	m, start := s.Meta(), s.Params().Zone.Start(day)
 	for seq := m.Seq; seq >= m.FirstSeq; seq-- {

@@ -2,7 +2,6 @@ package browser_test
 
 import (
 	"bytes"
-	"fmt"
 	"os/exec"
 	"strings"
 	"testing"
@@ -38,13 +37,9 @@ func TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared(t *testing
 	owner, friend := demo.student(t), demo.student(t)
 	phone := newTab(t, newDevice(t, b, chromium.Phone), demo.node(1)) // the screen has its key from another node
 	phone.signIn(owner)
-	shows := func(text string) {
-		t.Helper()
-		phone.await(fmt.Sprintf("document.body.innerText.includes(%q)", text))
-	}
 	phone.awaitScript()
 	value[string](phone, `location.hash = "gate=1.1.AAAAAAAAAAAAAAAA"`)
-	shows("The gate code has expired")
+	phone.awaitText("body", "The gate code has expired")
 
 	// After a power cut, the screen lacks a network, and its clock is ahead.
 	must(t, screen.SetOffline(true))
@@ -57,7 +52,7 @@ func TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared(t *testing
 	}
 	phone.open("/history")
 	phone.open(path)
-	shows("Gate code read")
+	phone.awaitText("body", "Gate code read")
 	phone.click(checkInButton)
 	phone.await(`!location.hash && document.querySelector(".today").innerText.includes("gate code")`)
 
@@ -73,5 +68,5 @@ func TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared(t *testing
 	phone.signIn(friend)
 	phone.awaitScript()
 	phone.click(checkInButton)
-	shows("shared phone")
+	phone.awaitText("body", "shared phone")
 }

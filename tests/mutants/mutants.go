@@ -474,7 +474,7 @@ var mutants = []mutant{
 	// Phones.
 	{
 		name: "erased-phone", breaks: "a queued check-in stores the phone of an erased user",
-		edits: []edit{{"fsm/checkin.go", "err != nil || !u.Active { // an erased", "err != nil || u.ID == 0 { // an erased"}},
+		edits: []edit{{"fsm/checkin.go", "case !u.Active: // an erased", "case false: // an erased"}},
 		pkgs:  fsmTests, run: "TestStateHasAtMostTwoPhonesOfAUserAndNoneAfterTheErasure",
 	},
 	{
