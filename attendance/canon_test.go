@@ -274,6 +274,8 @@ func examples() []example {
 	reviewed.Proof = Proof{true, SharedPhone, 8}
 	proved := Event{Seq: 42, Type: ReviewAccepted, Detail: reviewed}
 	out = append(out, example{"event with a proof", proved}, example{"outcome with a proof", proved.Outcome(Record{})})
+	reviewed.OnlineAt = reviewed.At + 600_000
+	out = append(out, example{"event with a time online", Event{Seq: 42, Type: ReviewAccepted, Detail: reviewed}})
 	for _, body := range exampleBodies() {
 		out = append(out, example{"body " + body.Op().String(), body})
 	}
@@ -372,7 +374,8 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 	added := map[string]bool{ // by the receiving node
 		"check_in Age": true, "check_in WallClock": true, "check_in ReceivedAt": true, "check_in Recorded": true, "check_in ClaimTrusted": true,
 		"put_user PasswordHash": true, "set_password PasswordHash": true, "rotate_secret Value": true, "put_token Hash": true,
-		"check_in Place": true, "check_in GateCode": true, "check_in Phone": true, "put_fact Seq": true, "delete_fact Seq": true,
+		"check_in Place": true, "check_in GateCode": true, "check_in Phone": true, "check_in Session": true, "check_in OnlineAt": true,
+		"put_fact Seq": true, "delete_fact Seq": true,
 	}
 	for _, field := range []string{"Epoch", "Global", "Issued", "Expires", "Device"} { // the id determines them
 		added["list_session "+field], added["end_session "+field] = true, true
@@ -406,7 +409,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 				case reflect.Slice:
 					f.Set(reflect.MakeSlice(f.Type(), 1, 1))
 				case reflect.Struct:
-					f.Set(reflect.ValueOf(Identifier{MachinePIN, "17"}))
+					f.Set(reflect.ValueOf(map[string]any{"Badge": Identifier{MachinePIN, "17"}, "Session": Span{1, 2}}[typ.Field(i).Name]))
 				default:
 					t.Fatalf("%s is zero in the example", field)
 				}

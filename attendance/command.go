@@ -17,7 +17,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 12
+const Level uint32 = 13
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -48,6 +48,9 @@ const PlaceLevel = 11
 
 // PhoneLevel is the lowest command level with gate codes and the keys of phones.
 const PhoneLevel = 12
+
+// ClaimLevel is the lowest command level at which claims expire, and a session has one open claim of each kind.
+const ClaimLevel = 13
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -105,6 +108,9 @@ type Command struct {
 func (c Command) Level() uint32 {
 	switch b := c.Body.(type) {
 	case CheckIn:
+		if b.describesClaim() {
+			return ClaimLevel
+		}
 		if b.hasProof() {
 			return PhoneLevel
 		}
@@ -170,7 +176,10 @@ func (c Command) AtLevel(level uint32) Command {
 	if !ok || c.Level() <= level {
 		return c
 	}
-	b.GateCode, b.Phone = false, 0
+	b.Session, b.OnlineAt = Span{}, 0
+	if level < PhoneLevel {
+		b.GateCode, b.Phone = false, 0
+	}
 	if level < PlaceLevel {
 		b.Place = 0
 	}
@@ -264,6 +273,8 @@ type CheckIn struct {
 	Place    Placement
 	GateCode bool    // a fresh one came with the user's own check-in
 	Phone    PhoneID // that signed the user's own check-in
+	Session  Span    // of a claim, from [Facts.SessionSpan]; zero if it is not known
+	OnlineAt Millis  // of a claim: a request of its sender between ClientTime and the receipt; 0 if none is known
 
 	// Time of receipt. The idempotency key does not protect it, because a retry is older.
 	Age        Millis // monotonic time from receipt to proposal
@@ -276,6 +287,8 @@ type CheckIn struct {
 func (b CheckIn) HasOwnTime() bool { return b.Offline || b.ClaimTrusted }
 
 func (b CheckIn) hasProof() bool { return b.GateCode || b.Phone != 0 }
+
+func (b CheckIn) describesClaim() bool { return b.Session != Span{} || b.OnlineAt != 0 }
 
 // ByBadge reports whether the check-in has a badge instead of a user.
 func (b CheckIn) ByBadge() bool { return b.Badge.Kind != 0 }
@@ -524,8 +537,11 @@ func (b CheckIn) check() error {
 		return errors.New("badge is malformed")
 	case b.Kind != In && b.Kind != Out:
 		return errors.New("type is neither in nor out")
-	case !inRange(b.ClientTime) || !inRange(b.Age) || !inRange(b.ReceivedAt):
+	case !inRange(b.ClientTime) || !inRange(b.Age) || !inRange(b.ReceivedAt),
+		!inRange(b.Session.From) || !inRange(b.Session.Until) || !inRange(b.OnlineAt):
 		return errors.New("a time is out of range")
+	case b.describesClaim() && !b.Offline:
+		return errors.New("only an offline check-in can have a session or a time online")
 	case b.WallClock && b.Age != 0, !b.WallClock && b.ReceivedAt != 0:
 		return errors.New("needs either an age or a time of receipt, not both")
 	case b.ClaimTrusted && !b.Offline && !b.ByBadge(), b.HasOwnTime() && b.ClientTime == 0:

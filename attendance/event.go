@@ -108,6 +108,7 @@ type Tap struct {
 	Place        Placement
 	Proof        Proof
 	ClientTime   Millis // 0 if the client sent none
+	OnlineAt     Millis // see [CheckIn]
 	Offline      bool
 	ClaimTrusted bool
 	Recorded     bool // waited in an outbox
@@ -128,6 +129,9 @@ type Tap struct {
 
 // ByBadge reports whether a device has read a card or a PIN.
 func (t Tap) ByBadge() bool { return t.Badge.Kind != 0 }
+
+// IsClaim reports whether only a user's phone vouches for the decision time.
+func (t Tap) IsClaim() bool { return t.OwnTime && !t.ClaimTrusted }
 
 // WasOffline reports whether the check-in is marked as offline, or a device delivered it over a minute late.
 func (t Tap) WasOffline() bool { return t.Offline || t.OwnTime && t.Claim-t.At > 60_000 }
@@ -328,7 +332,9 @@ func (t Tap) canon(c codec) Detail {
 	c.fields(&t.ClientTime)
 	byCard, byPIN := t.Badge.Kind == Card, t.Badge.Kind == MachinePIN
 	placed, hasSender, hasProof := t.Place != 0, t.SentBy != Principal{}, t.Proof != Proof{}
-	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender, &hasProof)
+	wasOnline := t.OnlineAt != 0
+	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender, &hasProof,
+		&wasOnline)
 	if placed {
 		c.fields((*uint8)(&t.Place))
 		c.requireExtension(t.Place != 0)
@@ -339,6 +345,10 @@ func (t Tap) canon(c codec) Detail {
 	}
 	if hasProof {
 		t.Proof.canon(c)
+	}
+	if wasOnline {
+		c.fields(&t.OnlineAt)
+		c.requireExtension(t.OnlineAt != 0)
 	}
 	switch {
 	case byCard && byPIN:

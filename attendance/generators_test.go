@@ -155,7 +155,7 @@ func anyTap(t *rapid.T) Tap {
 		Minute: uint16(rapid.IntRange(0, 24*60-1).Draw(t, "minute")), Claim: anyMillis(t), ProposedAt: anyMillis(t), Location: anyLocation(t),
 		ClientTime: anyMillis(t), Offline: anyBool(t), ClaimTrusted: anyBool(t), Recorded: anyBool(t), WallClock: anyBool(t),
 		Reason: Reason(rapid.Uint8().Draw(t, "reason")), OwnTime: anyBool(t), Place: Placement(anyUint(t)),
-		Proof: Proof{anyBool(t), PhoneStatus(anyUint(t)), anyUint(t)},
+		Proof: Proof{anyBool(t), PhoneStatus(anyUint(t)), anyUint(t)}, OnlineAt: anyMillis(t),
 	}
 	if anyBool(t) {
 		tap.Winner, tap.Delta = max(1, anyUint(t)), anyMillis(t)
@@ -461,6 +461,9 @@ func validCommand(t *rapid.T, op Op) Command {
 	}
 	if b, ok := c.Body.(CheckIn); ok && c.Principal.Kind == UserPrincipal && anyBool(t) {
 		b.UserID, b.GateCode, b.Phone = c.Principal.ID, anyBool(t), PhoneID(anyUint(t))
+		if b.Offline {
+			b.Session, b.OnlineAt = Span{b.ClientTime / 2, b.ClientTime}, b.ClientTime/3
+		}
 		c.Body = b
 	}
 	return c

@@ -23,14 +23,6 @@ type Sighting struct {
 	Offline bool
 }
 
-// Claim is a check-in that a phone made without a connection, until a person accepts or rejects it.
-type Claim struct {
-	Seq       uint64 // of its event
-	Kind      Kind
-	At        Millis // by the phone's clock
-	Delivered Millis
-}
-
 // Judge returns the letters of a person on a day; docs/school-day.md has the rules. All facts count, also those after
 // asOf, which only decides whether a deadline has passed.
 func Judge(f Facts, day Day, asOf Millis) Verdict {
@@ -308,15 +300,7 @@ func (j *judge) marks(seen []Sighting) []Mark {
 		}
 		return []Mark{all.mark(NoSchool)}
 	}
-	var stays [maxNear]stay
-	for _, x := range seen {
-		if x.Kind != In {
-			continue
-		}
-		if i := j.sessionOfArrival(j.minute(x.At)); i >= 0 {
-			stays[i].add(x)
-		}
-	}
+	stays := j.arrivals(seen)
 	for _, x := range seen {
 		if x.Kind != Out {
 			continue
@@ -330,6 +314,19 @@ func (j *judge) marks(seen []Sighting) []Mark {
 		marks[i] = j.mark(uint8(i+1), h, stays[j.first+i])
 	}
 	return marks
+}
+
+// arrivals returns the stays of the near sessions, without departures.
+func (j *judge) arrivals(seen []Sighting) (stays [maxNear]stay) {
+	for _, x := range seen {
+		if x.Kind != In {
+			continue
+		}
+		if i := j.sessionOfArrival(j.minute(x.At)); i >= 0 {
+			stays[i].add(x)
+		}
+	}
+	return stays
 }
 
 // sessionOfArrival returns the index of the open session that starts nearest, else of the next one on the same day,

@@ -62,6 +62,8 @@ const (
 	OwnCase         Reason = 32 // users cannot decide about themselves
 	UnknownCard     Reason = 33 // review: the badge has no holder
 	OtherGroup      Reason = 34 // review: the holder of the badge is outside the groups of the device
+	ClaimExpired    Reason = 35 // rejected: see [Params.ClaimExpired]
+	ClaimExists     Reason = 36 // rejected: the session has an open claim of that kind
 )
 
 // String returns the name used in the API.
@@ -77,7 +79,7 @@ var reasonNames = map[Reason]string{
 	IdentifierTaken: "identifier_taken", NoMembers: "no_members", NoPromotion: "no_promotion",
 	ActiveUser: "active_user", ErasedUser: "erased_user", OfflineClaim: "offline_claim", UnknownFact: "unknown_fact",
 	FactChanged: "fact_changed", UnknownSchedule: "unknown_schedule", ScheduleInUse: "schedule_in_use", OwnCase: "own_case",
-	UnknownCard: "unknown_card", OtherGroup: "other_group",
+	UnknownCard: "unknown_card", OtherGroup: "other_group", ClaimExpired: "claim_expired", ClaimExists: "claim_exists",
 }
 
 // Limits of replicated collections that a single command reads.
@@ -92,7 +94,7 @@ const (
 
 	MaxFacts    = 5_000 // with one subject
 	MaxRequests = 50    // recent and future facts about a user, from which on only others can add one
-	MaxClaims   = 8     // of one user and day; a person has to decide further ones
+	MaxClaims   = 8     // of one user and day, without a session; a person has to decide further ones
 )
 
 // Outcome is the result of one command. It depends only on the event that it names and on the

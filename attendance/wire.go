@@ -231,6 +231,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		return CheckIn{
 			UserID: m.UserId, Badge: badgeOf(m), Kind: Kind(m.Type), Place: Placement(m.Place),
 			GateCode: m.GateCode, Phone: PhoneID(m.Phone),
+			Session: Span{Millis(m.SessionFromMs), Millis(m.SessionUntilMs)}, OnlineAt: Millis(m.OnlineAtMs),
 			Location: Location{
 				Known: m.HasLocation, LatE7: m.LatitudeE7, LonE7: m.LongitudeE7,
 				AccuracyCM: m.AccuracyCm, Error: LocationError(m.LocationError),
@@ -405,6 +406,7 @@ func (b CheckIn) wire() message {
 		ClientTimeMs: int64(b.ClientTime), Offline: b.Offline, ClaimTrusted: b.ClaimTrusted, AgeMs: int64(b.Age),
 		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded, Place: uint32(b.Place),
 		GateCode: b.GateCode, Phone: uint64(b.Phone),
+		SessionFromMs: int64(b.Session.From), SessionUntilMs: int64(b.Session.Until), OnlineAtMs: int64(b.OnlineAt),
 	}
 	if b.Badge.Kind == MachinePIN {
 		m.Pin = b.Badge.Value

@@ -161,6 +161,8 @@ func TestCheck(t *testing.T) {
 		{"unknown placement", checkIn(func(b *CheckIn) { b.Location.Known, b.Place = true, Uncertain+1 }), false},
 		{"gate code for another user", checkIn(func(b *CheckIn) { b.UserID, b.GateCode = 99, true }), false},
 		{"phone for another user", checkIn(func(b *CheckIn) { b.UserID, b.Phone = 99, 1 }), false},
+		{"session without a claim", checkIn(func(b *CheckIn) { b.Session.Until = 1 }), false},
+		{"session out of range", checkIn(func(b *CheckIn) { b.Offline, b.ClientTime, b.Session.From = true, 1, -1 }), false},
 		{"north of the pole", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LatE7: 900_000_001} }), false},
 		{"south of the pole", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LatE7: -900_000_001} }), false},
 		{"too far east", checkIn(func(b *CheckIn) { b.Location = Location{Known: true, LonE7: 1_800_000_001} }), false},

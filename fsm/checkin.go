@@ -8,7 +8,7 @@ import (
 )
 
 // checkIn applies the rule to a check-in. The order of the checks is part of the API: key (done by
-// apply), clock_suspect, too_old, badge, user, claim, neighbours.
+// apply), claim_expired, clock_suspect, too_old, badge, user, open claims, neighbours.
 func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	tap, err := a.newTap(b)
 	if err != nil {
@@ -20,6 +20,10 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	}
 	if err != nil {
 		return attendance.Outcome{}, err
+	}
+	if tap.IsClaim() && a.level >= attendance.ClaimLevel && a.Params().ClaimExpired(tap.At, a.receipt(tap), b.Session) {
+		tap.Reason = attendance.ClaimExpired
+		return a.decide(attendance.TapRejected, tap)
 	}
 	if tap.Reason != attendance.NoReason {
 		return a.decide(attendance.TapReview, tap)
@@ -38,8 +42,8 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	case tap.ByBadge() && !served:
 		tap.Reason = attendance.OtherGroup
 		return a.decide(attendance.TapReview, tap)
-	case tap.OwnTime && !tap.ClaimTrusted:
-		return a.claim(tap)
+	case tap.IsClaim():
+		return a.claim(tap, b.Session)
 	default:
 		return a.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
 	}
@@ -72,20 +76,6 @@ func (a *applier) usePhone(id attendance.PhoneID, u attendance.User, p *attendan
 	return a.PutPhones(u.ID, phones)
 }
 
-// claim stores a check-in whose time only a phone vouches for. It becomes a record if a person accepts it.
-func (a *applier) claim(tap attendance.Tap) (attendance.Outcome, error) {
-	from, until := a.Params().Zone.Bounds(tap.Day.Only())
-	open, err := a.Claims(tap.UserID, from, until)
-	if err != nil {
-		return attendance.Outcome{}, err
-	}
-	tap.Reason = attendance.OfflineClaim
-	if len(open) >= attendance.MaxClaims {
-		tap.Reason = attendance.TooMany
-	}
-	return a.decide(attendance.TapReview, tap)
-}
-
 // newTap returns the detail of the event about a check-in. Its reason is that of its decision time, or UnknownCard.
 func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 	user, err := a.UserOf(b)
@@ -94,8 +84,13 @@ func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 	at, reason := params.DecisionTime(claim, m.Clock, a.floor())
 	ownTime := b.HasOwnTime() && a.level >= attendance.SchoolDayLevel
 	if ownTime {
-		at, reason = params.OwnTime(b.ClientTime, at, m.Clock, a.floor())
 		b.ClaimTrusted = a.Principal.Kind == attendance.DevicePrincipal
+		client := b.ClientTime
+		// Else each claim from the future would open a review. After a restart, the node's clock may be the wrong one.
+		if a.level >= attendance.ClaimLevel && !b.ClaimTrusted && !b.WallClock {
+			client = min(client, at)
+		}
+		at, reason = params.OwnTime(client, at, m.Clock, a.floor())
 	}
 	if user == 0 {
 		reason = cmp.Or(reason, attendance.UnknownCard)
@@ -105,7 +100,7 @@ func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 		UserID: user, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
 		Location: b.Location, Place: b.Place, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
 		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason, Badge: b.Badge,
-		Proof: attendance.Proof{GateCode: b.GateCode},
+		Proof: attendance.Proof{GateCode: b.GateCode}, OnlineAt: b.OnlineAt,
 	}, err
 }
 

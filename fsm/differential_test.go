@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -111,6 +112,12 @@ func (s *scenario) add(commands ...attendance.Command) step {
 	e := attendance.Entry{Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: testCluster, ProposedAt: s.now, Commands: commands}
 	if s.last < 10 { // the cluster is upgraded on the way
 		e.Level = attendance.RetentionLevel
+	} else if s.last < 14 {
+		e.Level = attendance.PhoneLevel
+	}
+	e.Commands = slices.Clone(commands)
+	for i, c := range commands {
+		e.Commands[i] = c.AtLevel(e.Level)
 	}
 	out := step{index: s.last, entry: e, want: s.model.apply(s.last, e)}
 	s.decided = append(s.decided, s.model.clock+s.model.setBack)
@@ -257,7 +264,20 @@ func (s *scenario) instant() attendance.Millis {
 // age returns the monotonic age of a check-in at t.
 func (s *scenario) age(t attendance.Millis) attendance.Millis { return max(0, s.now-t) }
 
+// rival returns a claim for one of a few times of the present session, so that it meets open ones.
+func (s *scenario) rival() attendance.CheckIn {
+	w := s.model.params.Window
+	return attendance.CheckIn{
+		UserID: 1, Kind: pick(s.src, attendance.In, attendance.Out), Offline: true, Age: pick(s.src, 0, w/2),
+		ClientTime: max(1, s.now-pick(s.src, 0, w-1, w, 2*w, 3*w)),
+		Session:    attendance.Span{From: max(0, s.now-attendance.DayMillis), Until: s.now + pick[attendance.Millis](s.src, 0, 1)},
+	}
+}
+
 func (s *scenario) checkIn() attendance.CheckIn {
+	if oneIn(s.src, 6) {
+		return s.rival()
+	}
 	c := attendance.CheckIn{UserID: 1 + uint64(s.src.below(8))%5, Kind: attendance.In, Recorded: oneIn(s.src, 3)}
 	if c.UserID > 2 {
 		c.UserID = 1 + uint64(s.src.below(4))
@@ -274,8 +294,12 @@ func (s *scenario) checkIn() attendance.CheckIn {
 		c.Age = s.age(t)
 	}
 	if oneIn(s.src, 8) {
+		w := s.model.params.Window
 		c.Offline, c.ClaimTrusted = true, oneIn(s.src, 2)
-		c.ClientTime = max(1, t-pick(s.src, 0, 1, s.model.params.Window, -1, -s.model.params.Window, -s.model.params.Window-1))
+		c.ClientTime = max(1, t-pick(s.src, 0, 1, w, -1, -w, -w-1, attendance.MaxClaimAge, attendance.MaxClaimAge+1))
+		if oneIn(s.src, 2) {
+			c.Session = attendance.Span{From: max(0, c.ClientTime-2*w), Until: c.ClientTime + pick(s.src, w, w+1, attendance.DayMillis)}
+		}
 	}
 	return c
 }

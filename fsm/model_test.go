@@ -21,8 +21,9 @@ type model struct {
 	open                            map[uint64]modelReview // by seq of the event
 	marks                           map[string]uint64
 
-	level  uint32               // of the present entry
-	sender attendance.Principal // of the present command
+	level     uint32               // of the present entry
+	sender    attendance.Principal // of the present command
+	following uint64               // events that follow its own
 }
 
 type modelKey struct {
@@ -41,6 +42,7 @@ type modelRow struct {
 type modelReview struct {
 	checkIn attendance.CheckIn
 	at      attendance.Millis
+	stamped attendance.Millis // time of receipt by the node
 	record  *attendance.Record
 	ownTime bool
 	claim   bool
@@ -56,6 +58,7 @@ func protected(b attendance.Body) attendance.Body {
 	switch b := b.(type) {
 	case attendance.CheckIn:
 		b.Age, b.WallClock, b.ReceivedAt, b.Recorded, b.ClaimTrusted = 0, false, 0, false, false
+		b.Session = attendance.Span{}
 		return b
 	case attendance.PutUser:
 		b.PasswordHash = ""
@@ -109,6 +112,8 @@ func (m *model) command(proposed attendance.Millis, c attendance.Command) attend
 func (m *model) event(o attendance.Outcome) attendance.Outcome {
 	m.seq++
 	o.Seq = m.seq
+	m.seq += m.following
+	m.following = 0
 	if o.Record != nil { // later changes of the record must not change the outcome
 		record := *o.Record
 		o.Record = &record
@@ -148,7 +153,7 @@ func (m *model) decide(proposed attendance.Millis, body attendance.Body) attenda
 	done := attendance.Outcome{Status: attendance.DoneStatus}
 	switch b := body.(type) {
 	case attendance.CheckIn:
-		return m.checkIn(m.decisionTime(proposed, b), b)
+		return m.checkIn(proposed, b)
 	case attendance.Resolve:
 		return m.resolve(b)
 	case attendance.PutUser:
@@ -189,12 +194,20 @@ func (m *model) decide(proposed attendance.Millis, body attendance.Body) attenda
 	return done
 }
 
-func (m *model) checkIn(t attendance.Millis, b attendance.CheckIn) attendance.Outcome {
+func (m *model) checkIn(proposed attendance.Millis, b attendance.CheckIn) attendance.Outcome {
+	t, received, stamped := m.decisionTime(proposed, b), m.receipt(proposed, b), proposed-b.Age
+	if b.WallClock {
+		stamped = b.ReceivedAt
+	}
 	var reason attendance.Reason
 	status := attendance.RejectedStatus
 	own := m.ownTime(b)
+	claim := own && m.sender.Kind != attendance.DevicePrincipal
+	bounded := claim && m.level >= attendance.ClaimLevel
 	switch p := m.params; {
-	case !own && b.WallClock && b.ReceivedAt > m.clock+p.Skew, own && b.ClientTime > t+p.Window:
+	case bounded && m.expired(b, t, received):
+		return attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.ClaimExpired, At: t}
+	case !own && b.WallClock && b.ReceivedAt > m.clock+p.Skew, own && (!bounded || b.WallClock) && b.ClientTime > t+p.Window:
 		reason, status = attendance.ClockSuspect, attendance.ReviewStatus
 	case t < m.clock-p.Deferral || t < m.floor+p.Window || t+m.setBack <= m.keyFloor:
 		reason, status = attendance.TooOld, attendance.ReviewStatus
@@ -202,7 +215,22 @@ func (m *model) checkIn(t attendance.Millis, b attendance.CheckIn) attendance.Ou
 		reason = attendance.UnknownUser
 	case !m.users[b.UserID-1]:
 		reason = attendance.InactiveUser
-	case own && m.sender.Kind != attendance.DevicePrincipal:
+	case claim && b.Session.From <= t+p.Window && t-p.Window < b.Session.Until:
+		reason = attendance.OfflineClaim
+		seq, rival := m.lastRival(b, t)
+		laterDeparture := b.Kind == attendance.Out && t >= rival.at+p.Window && received < b.Session.Until
+		overtaken := b.Kind == attendance.In && t < rival.at && stamped < rival.stamped
+		switch {
+		case seq == 0:
+		case laterDeparture || overtaken:
+			delete(m.open, seq)
+			m.following++
+		case received < t+p.Window:
+			return m.applyRule(m.seq+1, received, b, true)
+		default:
+			return attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.ClaimExists, At: t}
+		}
+	case claim:
 		reason = attendance.OfflineClaim
 		if m.claims(b.UserID, t) >= attendance.MaxClaims {
 			reason = attendance.TooMany
@@ -212,16 +240,38 @@ func (m *model) checkIn(t attendance.Millis, b attendance.CheckIn) attendance.Ou
 	}
 	if status == attendance.ReviewStatus || b.Recorded || own {
 		status = attendance.ReviewStatus
-		m.open[m.seq+1] = modelReview{checkIn: b, at: t, ownTime: own, claim: reason == attendance.OfflineClaim}
+		m.open[m.seq+1] = modelReview{checkIn: b, at: t, stamped: stamped, ownTime: own, claim: reason == attendance.OfflineClaim}
 	}
 	return attendance.Outcome{Status: status, Reason: reason, At: t}
 }
 
+// expired reports whether a claim for t was received too late.
+func (m *model) expired(b attendance.CheckIn, t, received attendance.Millis) bool {
+	sameDay := m.dayOf(t) == m.dayOf(received) || received < b.Session.Until
+	return received-t > 12*3_600_000 || !sameDay && received-t >= m.params.Window
+}
+
+func (m *model) dayOf(t attendance.Millis) attendance.Day {
+	day, _ := m.params.Zone.Day(t)
+	return day
+}
+
+// lastRival returns the latest open claim that shares user, kind and session with a claim for t; 0 for none.
+func (m *model) lastRival(b attendance.CheckIn, t attendance.Millis) (seq uint64, rival modelReview) {
+	for s, r := range m.open {
+		shared := b.Session.From <= r.at && r.at < b.Session.Until || max(r.at-t, t-r.at) < m.params.Window
+		later := r.at > rival.at || r.at == rival.at && s > seq
+		if r.claim && shared && later && r.checkIn.UserID == b.UserID && r.checkIn.Kind == b.Kind {
+			seq, rival = s, r
+		}
+	}
+	return seq, rival
+}
+
 // claims returns the number of open claims of a user for the day of t.
 func (m *model) claims(user uint64, t attendance.Millis) (n int) {
-	day, _ := m.params.Zone.Day(t)
 	for _, r := range m.open {
-		if d, _ := m.params.Zone.Day(r.at); r.claim && r.checkIn.UserID == user && d == day {
+		if r.claim && r.checkIn.UserID == user && m.dayOf(r.at) == m.dayOf(t) {
 			n++
 		}
 	}

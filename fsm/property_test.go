@@ -483,6 +483,7 @@ func (s *scenario) retries(n int) (again []attendance.Command, expected []attend
 		}
 		if checkIn, ok := c.Body.(attendance.CheckIn); ok {
 			checkIn.Age, checkIn.WallClock, checkIn.ReceivedAt, checkIn.Recorded = s.age(s.instant()), false, 0, true
+			checkIn.Session = attendance.Span{}
 			c.Body = checkIn
 		}
 		c.Node = "n3"
@@ -599,6 +600,9 @@ func TestEveryDecisionHasOneEvent(t *testing.T) {
 					again, err := r.Outcome(o.Seq)
 					if again.Replayed = o.Replayed; err != nil || !reflect.DeepEqual(again, o) {
 						t.Fatalf("event %d has the outcome %s, the command had %s, %v", o.Seq, show(again), show(o), err)
+					}
+					if !o.Replayed && o.Reason == attendance.OfflineClaim && replacesClaim(r, o.Seq+1) {
+						seq++
 					}
 				}
 			}

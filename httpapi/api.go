@@ -16,6 +16,7 @@ import (
 	"github.com/gorilla/mux"
 
 	"hadir/attendance"
+	"hadir/httpapi/activity"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
@@ -119,14 +120,15 @@ func (c *Config) complete() error {
 // API serves the HTTP interface of a node.
 type API struct {
 	Config
-	web    web.Config
-	auth   *auth.Authenticator
-	live   *live.Live
-	rest   *rest.API
-	pages  *pages.Site
-	origin *http.CrossOriginProtection
-	router *mux.Router
-	iclock *mux.Router // of the listener for machines
+	web      web.Config
+	auth     *auth.Authenticator
+	activity *activity.Log
+	live     *live.Live
+	rest     *rest.API
+	pages    *pages.Site
+	origin   *http.CrossOriginProtection
+	router   *mux.Router
+	iclock   *mux.Router // of the listener for machines
 	// trace receives each request at its end. The tests compare it with the description of
 	// the API.
 	trace func(*auth.Request)
@@ -141,7 +143,7 @@ func New(c Config) (*API, error) {
 	c.Metrics.WatchExports(c.Exports)
 	node := auth.Cluster{Node: c.Node, Clock: c.Clock, Rand: c.Rand, Budget: c.Budget}
 	a := &API{
-		Config: c, origin: http.NewCrossOriginProtection(),
+		Config: c, origin: http.NewCrossOriginProtection(), activity: activity.New(c.Node, c.Log),
 		web: web.Config{Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies, BodyTimeout: c.BodyTimeout},
 	}
 	var err error
@@ -151,7 +153,7 @@ func New(c Config) (*API, error) {
 	}
 	users := &people.People{Cluster: node, Hash: a.auth.Hash}
 	importer := &roster.Importer{Cluster: node, Jobs: c.Jobs, Hash: a.auth.Hash, Log: c.Log}
-	desk := &records.Desk{Queue: c.Queue, Places: c.Node.Places, Count: c.Metrics.CheckedIn}
+	desk := &records.Desk{Queue: c.Queue, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn}
 	machines := machine.New(machine.Config{Cluster: node, Auth: a.auth, Desk: desk, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
 	day := &records.Day{Cluster: node}
 	a.live, err = live.New(live.Config{

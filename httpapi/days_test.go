@@ -188,10 +188,6 @@ func TestScenariosOfTheLetter(t *testing.T) {
 			enter("POST /assignments", `{"group_id":1,"schedule_id":2,"since":"2026-11-02"}`), is("late 25"),
 			enter("PATCH /assignments/2", `{"until":"2026-11-23"}`), is("present"),
 		},
-		"a claim days later leaves the gate's departure": {
-			in("06:55"), func(s school) { s.must(aniID, "POST /checkins", offline("out", monday, "14:00")) }, is("present -15 left_early"),
-			gate("out", monday, "09:00"), is("present -315 left_early"),
-		},
 		"no letter without a group": {expect("2026-10-31", ""), expect("2026-11-02", "absent")},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -356,12 +352,12 @@ func TestClaimOfLevel5ForAnEarlierDayCountsAtItsReceipt(t *testing.T) {
 	}
 }
 
-func TestOwnListsShowARepeatedClaimOnce(t *testing.T) {
+func TestOwnListsOmitAClaimThatRepeatsARecord(t *testing.T) {
 	s := newSchool(t)
-	for _, clock := range []string{"06:40", "06:44", "06:45"} {
-		s.must(aniID, "POST /checkins", offline("in", monday, clock))
-	}
+	gate("in", monday, "06:40")(s)
+	s.must(aniID, "POST /checkins", offline("in", monday, "06:44"))
+	s.must(aniID, "POST /checkins", offline("out", monday, "06:42"))
 	for _, path := range []string{"/today", "/history"} {
-		wantAbsent(t, s.wantPage(s.get(aniID, path), http.StatusOK, "06.40", "06.45"), "06.44")
+		wantAbsent(t, s.wantPage(s.get(aniID, path), http.StatusOK, "06.40", "06.42"), "06.44")
 	}
 }

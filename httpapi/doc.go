@@ -14,10 +14,10 @@
 //	      auth callers, their rights, sessions
 //	        web one request and its response
 //
-// area, calendar, grade, metrics, journal, openapi, password, proof, stream and today are leaves.
+// activity, area, calendar, grade, metrics, journal, openapi, password, proof, stream and today are leaves.
 //
 // It decides who may ask for what. The state machine decides about check-ins, and ui how a
-// page looks. A node keeps nothing here that another node needs: sessions are signed texts, and
+// page looks. No decision depends on what another node keeps here: sessions are signed texts, and
 // everything else is in the replicated state.
 //
 // # Invariants

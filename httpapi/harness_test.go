@@ -89,7 +89,8 @@ func (n *fakeNode) apply(req cluster.Request) (cluster.Result, error) {
 		req.Command.Body = b
 	}
 	data, err := attendance.EncodeEntry(attendance.Entry{
-		Level: n.level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1, 2, 3}, ProposedAt: attendance.MillisOf(now), Commands: []attendance.Command{req.Command},
+		Level: n.level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1, 2, 3}, ProposedAt: attendance.MillisOf(now),
+		Commands: []attendance.Command{req.Command.AtLevel(n.level)},
 	})
 	if err != nil {
 		return cluster.Result{}, fmt.Errorf("%w: %w", cluster.ErrInvalid, err)

@@ -118,6 +118,7 @@ func TestClaimHasAGateCodeOnlyIfThatIsFreshAtBothTimes(t *testing.T) {
 		if got := s.tapOf(claim).Proof.GateCode; got != tc.want {
 			t.Errorf("%+v: %t", tc, got)
 		}
+		s.must(adminID, fmt.Sprint("POST /reviews/", claim.doc["seq"]), `{"decision":"reject"}`) // the session takes one
 	}
 }
 

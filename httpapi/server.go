@@ -14,6 +14,7 @@ import (
 
 	"github.com/gorilla/mux"
 
+	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/metrics"
 	"hadir/httpapi/web"
@@ -138,6 +139,9 @@ func (a *API) handle(router *mux.Router, r *auth.Request) error {
 	var err error
 	if r.Caller, err = a.auth.Admit(r.Request, route); err != nil {
 		return err
+	}
+	if r.Caller != nil && r.Device == nil {
+		a.activity.Note(r.Session(), attendance.MillisOf(r.Began))
 	}
 	return route.Do(r)
 }

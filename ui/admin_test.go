@@ -78,10 +78,12 @@ func adminPages() map[string]any {
 		audit.Rows = append(audit.Rows, ui.Event{Seq: 7, Type: t, Tone: "good", At: at, Node: "n1", Person: bad, User: 3, Principal: "user:1", Asked: "Admin", Raw: `{"name":"<Ani>"}`})
 	}
 	reviews := ui.Reviews{Tabs: tabs, Form: ui.Form{Key: "k", Problem: "too_old", Wrong: []string{"note"}}, Decide: true, At: 7, Note: bad, List: list}
+	reviews.Outages = []ui.Outage{{First: at, Last: at, Others: 2, Seqs: []uint64{8, 9}, Names: []string{bad, "Budi"}}}
 	for _, reason := range []string{"", "too_old", "clock_suspect", "of_tomorrow"} {
 		reviews.Rows = append(reviews.Rows,
 			ui.Review{Seq: 7, For: "tap", Name: bad, Kind: "in", Node: "n1", Reason: reason, Received: at, Claimed: at, Key: "k"},
-			ui.Review{Seq: 8, For: "claim", Name: "Budi", Kind: "out", Received: at, Claimed: at, Trusted: true, Record: at, Key: "k"})
+			ui.Review{Seq: 8, For: "claim", Name: "Budi", Kind: "out", Received: at, Claimed: at, Trusted: true, Record: at, Key: "k"},
+			ui.Review{Seq: 9, For: "claim", Name: "Ani", Kind: "in", Received: at, Claimed: at, Phone: true, Online: at, Others: 1, Key: "k"})
 	}
 	journal := ui.Journal{Node: "n1", Older: "/o", Newest: "/n", Others: []ui.Link{{Name: "n2", Href: "javascript:alert(1)"}, {Name: "n3"}}}
 	for _, why := range []string{"sign_in_failed", "replayed", "invalid_body", "of_tomorrow"} {

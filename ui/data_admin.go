@@ -271,12 +271,22 @@ type Event struct {
 // Reviews has the check-ins that wait for the decision of an admin, oldest first.
 type Reviews struct {
 	List
-	Tabs   Tabs
-	Form   Form
-	Decide bool   // the user may decide
-	At     uint64 // review whose form was sent; 0 for none
-	Note   string // note in that form
-	Rows   []Review
+	Tabs    Tabs
+	Form    Form
+	Decide  bool   // the user may decide
+	At      uint64 // review whose form was sent; 0 for none, or that of an outage
+	Note    string // note in that form
+	Rows    []Review
+	Outages []Outage
+}
+
+// Outage is the claims of several phones for about the same time.
+type Outage struct {
+	First, Last time.Time // claimed times
+	Delivered   time.Time // of the last one to arrive
+	Others      int       // check-ins that reached a server then
+	Seqs        []uint64
+	Names       []string
 }
 
 // Review is a check-in, or the earlier time that a phone claims for one, that waits for a decision.
@@ -291,7 +301,10 @@ type Review struct {
 	Received time.Time
 	Claimed  time.Time // time that the phone claims; zero for none
 	Trusted  bool      // the claimed time is plausible
-	Record   time.Time // time of the record that the claim would change; zero for none
+	Record   time.Time // time of the record that the claim would change or precede; zero for none
+	Phone    bool      // it is the claim of a phone, and has Online and Others
+	Online   time.Time // when the phone reached a server since the claimed time; zero for none
+	Others   int       // check-ins that reached a server at the claimed time
 	Evidence Evidence
 	Key      string
 }

@@ -160,6 +160,8 @@ var pageTexts = map[string][2]string{
 	"checkin.review.text":     {"Admin sekolah akan memeriksanya.", "The school's admin will check it."},
 	"checkin.claimed":         {"Terkirim, ditekan {0}", "Sent, pressed at {0}"},
 	"checkin.claimed.text":    {"Tadi tanpa sinyal. Sekolah mungkin memeriksa jamnya.", "There was no signal. The school may check the time."},
+	"checkin.claim_exists":    {"Yang dipakai absen sebelumnya.", "Your earlier check-in is used instead."},
+	"checkin.claim_expired":   {"Absen {0} terlambat terkirim. Hubungi guru.", "The one of {0} was sent too late. Tell a teacher."},
 	"checkin.rejected":        {"Tidak dapat dicatat", "Cannot be recorded"},
 	"checkin.rejected.text":   {"Tanyakan kepada guru atau admin.", "Ask a teacher or an admin."},
 	"checkin.recorded":        {"Sudah diterima {0}", "Received at {0}"},

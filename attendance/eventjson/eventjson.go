@@ -159,6 +159,9 @@ func (w *writer) checkIn(t attendance.Tap) {
 		w.time("claimed_at", t.ClientTime)
 		w.bool("claim_trusted", t.ClaimTrusted)
 	}
+	if t.OnlineAt != 0 {
+		w.time("online_at", t.OnlineAt)
+	}
 	w.flag("by_card", t.Badge.Kind == attendance.Card) // its number opens the gate, and stays out of streams and exports
 	w.flag("by_machine", t.Badge.Kind == attendance.MachinePIN)
 	w.flag("recorded", t.Recorded)

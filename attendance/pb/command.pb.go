@@ -332,17 +332,21 @@ type CheckIn struct {
 	Offline       bool                   `protobuf:"varint,9,opt,name=offline,proto3" json:"offline,omitempty"`                                 // the phone says that it kept the tap for later
 	ClaimTrusted  bool                   `protobuf:"varint,10,opt,name=claim_trusted,json=claimTrusted,proto3" json:"claim_trusted,omitempty"`  // the door could vouch for client_time_ms
 	// How long ago it was received, which is not part of the body that the key protects:
-	AgeMs         int64  `protobuf:"varint,11,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"`             // monotonic, receipt to proposal
-	WallClock     bool   `protobuf:"varint,12,opt,name=wall_clock,json=wallClock,proto3" json:"wall_clock,omitempty"` // the monotonic age was lost by a reboot; received_at_ms holds
-	ReceivedAtMs  int64  `protobuf:"varint,13,opt,name=received_at_ms,json=receivedAtMs,proto3" json:"received_at_ms,omitempty"`
-	Recorded      bool   `protobuf:"varint,14,opt,name=recorded,proto3" json:"recorded,omitempty"`                 // waited in an outbox (202) before this
-	Card          string `protobuf:"bytes,15,opt,name=card,proto3" json:"card,omitempty"`                          // instead of user_id; since level 9
-	Pin           string `protobuf:"bytes,16,opt,name=pin,proto3" json:"pin,omitempty"`                            // instead of user_id; since level 10
-	Place         uint32 `protobuf:"varint,17,opt,name=place,proto3" json:"place,omitempty"`                       // 1 inside, 2 outside, 3 uncertain; since level 11
-	GateCode      bool   `protobuf:"varint,18,opt,name=gate_code,json=gateCode,proto3" json:"gate_code,omitempty"` // since level 12
-	Phone         uint64 `protobuf:"fixed64,19,opt,name=phone,proto3" json:"phone,omitempty"`                      // since level 12
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	AgeMs        int64  `protobuf:"varint,11,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"`             // monotonic, receipt to proposal
+	WallClock    bool   `protobuf:"varint,12,opt,name=wall_clock,json=wallClock,proto3" json:"wall_clock,omitempty"` // the monotonic age was lost by a reboot; received_at_ms holds
+	ReceivedAtMs int64  `protobuf:"varint,13,opt,name=received_at_ms,json=receivedAtMs,proto3" json:"received_at_ms,omitempty"`
+	Recorded     bool   `protobuf:"varint,14,opt,name=recorded,proto3" json:"recorded,omitempty"`                 // waited in an outbox (202) before this
+	Card         string `protobuf:"bytes,15,opt,name=card,proto3" json:"card,omitempty"`                          // instead of user_id; since level 9
+	Pin          string `protobuf:"bytes,16,opt,name=pin,proto3" json:"pin,omitempty"`                            // instead of user_id; since level 10
+	Place        uint32 `protobuf:"varint,17,opt,name=place,proto3" json:"place,omitempty"`                       // 1 inside, 2 outside, 3 uncertain; since level 11
+	GateCode     bool   `protobuf:"varint,18,opt,name=gate_code,json=gateCode,proto3" json:"gate_code,omitempty"` // since level 12
+	Phone        uint64 `protobuf:"fixed64,19,opt,name=phone,proto3" json:"phone,omitempty"`                      // since level 12
+	// Of a claim, since level 13:
+	SessionFromMs  int64 `protobuf:"varint,20,opt,name=session_from_ms,json=sessionFromMs,proto3" json:"session_from_ms,omitempty"`
+	SessionUntilMs int64 `protobuf:"varint,21,opt,name=session_until_ms,json=sessionUntilMs,proto3" json:"session_until_ms,omitempty"`
+	OnlineAtMs     int64 `protobuf:"varint,22,opt,name=online_at_ms,json=onlineAtMs,proto3" json:"online_at_ms,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *CheckIn) Reset() {
@@ -504,6 +508,27 @@ func (x *CheckIn) GetGateCode() bool {
 func (x *CheckIn) GetPhone() uint64 {
 	if x != nil {
 		return x.Phone
+	}
+	return 0
+}
+
+func (x *CheckIn) GetSessionFromMs() int64 {
+	if x != nil {
+		return x.SessionFromMs
+	}
+	return 0
+}
+
+func (x *CheckIn) GetSessionUntilMs() int64 {
+	if x != nil {
+		return x.SessionUntilMs
+	}
+	return 0
+}
+
+func (x *CheckIn) GetOnlineAtMs() int64 {
+	if x != nil {
+		return x.OnlineAtMs
 	}
 	return 0
 }
@@ -2259,7 +2284,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fprincipal_id\x18\x03 \x01(\x04R\vprincipalId\x12\x10\n" +
 	"\x03key\x18\x04 \x01(\tR\x03key\x12\x17\n" +
 	"\anode_id\x18\x05 \x01(\tR\x06nodeId\x12\x12\n" +
-	"\x04body\x18\x06 \x01(\fR\x04body\"\xb1\x04\n" +
+	"\x04body\x18\x06 \x01(\fR\x04body\"\xa5\x05\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +
@@ -2283,7 +2308,11 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x03pin\x18\x10 \x01(\tR\x03pin\x12\x14\n" +
 	"\x05place\x18\x11 \x01(\rR\x05place\x12\x1b\n" +
 	"\tgate_code\x18\x12 \x01(\bR\bgateCode\x12\x14\n" +
-	"\x05phone\x18\x13 \x01(\x06R\x05phone\"\xa8\x02\n" +
+	"\x05phone\x18\x13 \x01(\x06R\x05phone\x12&\n" +
+	"\x0fsession_from_ms\x18\x14 \x01(\x03R\rsessionFromMs\x12(\n" +
+	"\x10session_until_ms\x18\x15 \x01(\x03R\x0esessionUntilMs\x12 \n" +
+	"\fonline_at_ms\x18\x16 \x01(\x03R\n" +
+	"onlineAtMs\"\xa8\x02\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +

@@ -12,6 +12,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
+	"hadir/httpapi/activity"
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
 	"hadir/store"
@@ -97,6 +98,11 @@ func (c *Caller) Principal() attendance.Principal {
 		return attendance.Principal{Kind: attendance.DevicePrincipal, ID: c.Device.ID}
 	}
 	return attendance.Principal{Kind: attendance.UserPrincipal, ID: c.User.ID}
+}
+
+// Session returns the session of a person.
+func (c *Caller) Session() activity.Session {
+	return activity.Session{User: c.User.ID, ID: c.claims.ID, Issued: c.claims.Issued}
 }
 
 // IsSelf reports whether the caller is a person, whom every reach includes.

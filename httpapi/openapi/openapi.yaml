@@ -190,6 +190,8 @@ paths:
                   description: >-
                     True for a check-in that was stored at client_time and sent later. From a device it is decided at
                     that time. From a user it is a claim, with the status review and the reason offline_claim.
+                    A claim is rejected if it is over 12 hours old or of an earlier school day (claim_expired), or
+                    if its session has an open one of that type (claim_exists). docs/school-day.md has the exceptions.
             example:
               type: in
               latitude: -6.2009
@@ -544,8 +546,101 @@ paths:
                         event: {$ref: '#/components/schemas/Event', description: Event to be reviewed.}
                         attendance:
                           $ref: '#/components/schemas/Attendance'
-                          description: The new record or, for a duplicate, the record that it conflicts with.
+                          description: The person's first record of that type between the claimed time and the delivery.
+                        others:
+                          type: integer
+                          description: >-
+                            Of a claim: the records of other people that reached a node within a minute of its time.
                     description: Items of this page.
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postReviews
+      tags: [Records]
+      summary: Decide many reviews
+      description: >-
+        Each open review gets an event of its own, and those that are decided already stay as they are. After an error,
+        the same request decides the rest.
+      x-access: {admin: allowed}
+      x-problems: [not_found]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [seqs, decision]
+              properties:
+                seqs:
+                  type: array
+                  maxItems: 5000
+                  items: {type: integer}
+                  description: The reviews, such as those of an outage.
+                decision: {type: string, enum: [accept, reject], description: Whether the check-ins count.}
+                note: {type: string, description: 'Reason, in a sentence.', examples: [the network was down]}
+            example: {seqs: [10482, 10483], decision: accept, note: the network was down}
+      responses:
+        '200':
+          description: Outcome.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [key, missed]
+                properties:
+                  key: {type: string, description: Idempotency key of the request.}
+                  missed:
+                    type: array
+                    items: {type: integer}
+                    description: >-
+                      Reviews that have the opposite decision, or cannot be decided so, such as the caller's own. Decide
+                      one alone to get the reason.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/outages:
+    get:
+      operationId: getOutages
+      tags: [Records]
+      summary: List the claims that can be decided together
+      description: >-
+        An outage is the claims of several people that need a decision, of one day, made at most ten minutes and
+        delivered at most an hour apart. It omits the caller's own, and those with online_at, a record or doubtful evidence.
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: All outages, oldest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [first_claimed_at, last_claimed_at, last_received_at, others, seqs]
+                      properties:
+                        first_claimed_at: {$ref: '#/components/schemas/Time', description: Earliest claimed time.}
+                        last_claimed_at: {$ref: '#/components/schemas/Time', description: Latest claimed time.}
+                        last_received_at: {$ref: '#/components/schemas/Time', description: Delivery of the last one to arrive.}
+                        others:
+                          type: integer
+                          description: Records of other people that reached a node in that time, or within a minute of it.
+                        seqs: {type: array, items: {type: integer}, description: The reviews.}
+                    description: The outages.
                   next_cursor: {$ref: '#/components/schemas/NextCursor'}
                   index: {$ref: '#/components/schemas/Index'}
                   as_of: {$ref: '#/components/schemas/AsOf'}
@@ -4670,6 +4765,9 @@ components:
         place: {type: string, enum: [inside, outside, uncertain], description: 'As in the evidence of a record; absent for unknown.'}
         gate_code: {type: boolean, description: 'As in the evidence of a record; absent for false.'}
         device: {type: string, enum: [known, new, shared], description: 'As in the evidence of a record; absent for none.'}
+        online_at:
+          $ref: '#/components/schemas/Time'
+          description: 'Of a claim: when its session reached a node between the claimed time and the receipt. Absent if not known.'
         sent_by: {type: string, description: 'In the decision of a review: sender of the check-in.', examples: ['user:7']}
         received_at: {$ref: '#/components/schemas/Time', description: Time of receipt by the node's clock.}
         proposed_at: {$ref: '#/components/schemas/Time', description: Time at which the leader proposed it.}

@@ -177,6 +177,7 @@ func (s *Site) Routes() []auth.Route {
 		post("/cluster/transfer", auth.Admins, s.transfer),
 		get(recordsPath, lists, s.records),
 		get(reviewsPath, lists, s.reviews),
+		post(reviewsPath, auth.Admins, s.decideOutage),
 		post(reviewsPath+"/{seq}", auth.Admins, s.decideReview),
 		get(doubtsPath, lists, screenOf(s, "records", s.readDoubts)),
 		part(doubtsPath+"/list", lists, partOf(s, "doubtlists", s.readDoubts)),

@@ -4,8 +4,6 @@ import (
 	"net/http"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
@@ -75,86 +73,6 @@ func (s *Site) nodeNames(asked string) (names []string) {
 		names = append(names, asked)
 	}
 	return names
-}
-
-// reviews lists what must be decided, oldest first. Administrators decide.
-func (s *Site) reviews(r *auth.Request) error { return s.showReviews(r, http.StatusOK, ui.Reviews{}) }
-
-// showReviews shows the list, in which one form may have been sent.
-func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
-	q := query(r, "cursor")
-	d.Tabs, d.Form.Done, d.Decide = tabs(r, "reviews"), q.Text("did"), r.Kind() == auth.Admin
-	var err error
-	d.List, err = readList(r, q, reviewsPath, nil, func(tx *auth.Scope, after uint64) (uint64, error) {
-		page, next, err := records.Reviews(tx, after, web.DefaultLimit, false)
-		if err != nil {
-			return 0, err
-		}
-		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
-		for _, review := range page {
-			row := zone.review(review)
-			if row.Name, err = names(review.Tap.UserID); err != nil {
-				return 0, err
-			}
-			if row.Evidence, err = uiEvidence(names, review.Tap.UserID, review.Event.Evidence()); err != nil {
-				return 0, err
-			}
-			d.Rows = append(d.Rows, row)
-		}
-		return next, nil
-	})
-	if err != nil {
-		return err
-	}
-	for i := range d.Rows {
-		if d.Rows[i].Seq == d.At {
-			d.Rows[i].Key = d.Form.Key
-		} else if d.Rows[i].Key, err = r.NewKey(); err != nil {
-			return err
-		}
-	}
-	return s.screen(r, status, "records", d)
-}
-
-func (z site) review(v records.Review) ui.Review {
-	row := ui.Review{
-		Seq: v.Event.Seq, For: v.Kind(), Kind: v.Tap.Kind.String(), Node: v.Event.ReceivedBy(),
-		Reason: v.Tap.Reason.String(), Received: z.local(v.Tap.Claim), Trusted: v.Tap.ClaimTrusted,
-	}
-	if v.Tap.WasOffline() {
-		row.Claimed = z.local(v.Tap.ClientTime)
-	}
-	if v.Tap.UserID == 0 {
-		row.Badge = uiBadge(v.Tap.Badge)
-	}
-	if v.Record != nil {
-		row.Record = z.local(v.Record.At)
-	}
-	return row
-}
-
-func (s *Site) decideReview(r *auth.Request) error {
-	seq, err := r.PathNumber("seq")
-	if err != nil {
-		return err
-	}
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	body := attendance.Resolve{Seq: seq, Accept: in.text("decision") == "accept", Note: in.text("note")}
-	var o attendance.Outcome
-	if !body.Accept && in.text("decision") != "reject" {
-		err = web.InvalidField("decision", invalid.Choice, "accept, reject")
-	} else {
-		o, err = records.Resolve(r.Context(), r.Caller, in.key, body)
-	}
-	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showReviews(r, status, ui.Reviews{Form: form, At: seq, Note: body.Note})
-		})
-	}
-	return did(r, reviewsPath, records.Became(body, o).String())
 }
 
 // online shows the connected people whom the caller may see.

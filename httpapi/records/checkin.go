@@ -8,6 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
+	"hadir/httpapi/activity"
 	"hadir/httpapi/area"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
@@ -30,6 +31,8 @@ type Desk struct {
 	Queue Queue
 	// Places returns the places that this node knows, also without a quorum.
 	Places func() []attendance.Place
+	// Activity has the recent requests of sessions.
+	Activity *activity.Log
 	// Count receives the outcome of each check-in, or the code of its problem.
 	Count func(outcome string, replayed bool)
 }

@@ -4,8 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
 
 	"hadir/attendance"
+	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
@@ -14,10 +18,12 @@ import (
 
 // Review is an open review: a check-in that could not be decided, or the time that an offline phone claims.
 type Review struct {
-	Event  attendance.Event
-	Tap    attendance.Tap     // of the event; for a badge that was unknown, with its present holder
-	Claim  bool               // a claimed time is to be decided
-	Record *attendance.Record // of a claim from below attendance.SchoolDayLevel, unless it was pruned
+	Event attendance.Event
+	Tap   attendance.Tap // of the event; for a badge that was unknown, with its present holder
+	Claim bool           // a claimed time is to be decided
+	// Record is the user's first one between the time of a claim and its delivery; nil for none. Below
+	// attendance.SchoolDayLevel, it is the record of the claim, unless that was pruned.
+	Record *attendance.Record
 }
 
 // Names of the kinds of reviews.
@@ -33,6 +39,9 @@ func (r Review) Kind() string {
 	}
 	return tapReview
 }
+
+// IsPhoneClaim reports whether the review is an attendance.Claim.
+func (r Review) IsPhoneClaim() bool { return r.Tap.Reason == attendance.OfflineClaim }
 
 // wasAtDesk reports whether the review is about a badge without a holder that the front desk has listed on its day.
 func (r Review) wasAtDesk(zone attendance.Zone) bool {
@@ -65,8 +74,11 @@ func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, n
 		next = seq
 		r, listed, err := review(s, seq)
 		listed = listed && (all || !r.wasAtDesk(s.Params().Zone))
-		if listed && !all && r.Tap.Reason == attendance.OfflineClaim {
+		if listed && !all && r.IsPhoneClaim() {
 			listed, err = needsPerson(s.ReadTx, registers, r)
+		}
+		if listed && r.IsPhoneClaim() {
+			r.Record, err = recordMeanwhile(s.ReadTx, r.Tap)
 		}
 		if err != nil {
 			return nil, 0, err
@@ -127,6 +139,22 @@ func review(s *auth.Scope, seq uint64) (r Review, visible bool, err error) {
 	return r, true, nil
 }
 
+// ReadDecision reads the decision of a review, without its seq.
+func ReadDecision(in *web.Body) (body attendance.Resolve, err error) {
+	switch in.RequiredText("decision", 16) {
+	case "accept":
+		body.Accept = true
+	case "reject":
+	default:
+		if !in.IsWrong("decision") {
+			in.Wrong("decision", invalid.Choice, "accept, reject")
+		}
+	}
+	body.Note, _ = in.Text("note", attendance.MaxNote)
+	in.Check(attendance.CheckText("note", body.Note, attendance.MaxNote))
+	return body, in.Done()
+}
+
 // Resolve decides an open review.
 func Resolve(ctx context.Context, c *auth.Caller, key string, body attendance.Resolve) (attendance.Outcome, error) {
 	if err := checkOpen(ctx, c, body.Seq, key); err != nil {
@@ -140,6 +168,83 @@ func Resolve(ctx context.Context, c *auth.Caller, key string, body attendance.Re
 		return attendance.Outcome{}, web.NotDone(key, err)
 	}
 	return result.Outcome, nil
+}
+
+// MaxDecisions is the number of reviews that ResolveAll takes. Their seqs fit into a request body.
+const MaxDecisions = 5_000
+
+// maxInFlight is the number of decisions that ResolveAll proposes at a time.
+const maxInFlight = 32
+
+// ResolveAll applies one decision to some reviews, ascending by seq. It returns those that it has missed: they have the
+// opposite decision, or the state machine has refused this one. Each review has its own event. After an error, a repeated
+// call decides the rest.
+func ResolveAll(ctx context.Context, c *auth.Caller, key string, seqs []uint64, body attendance.Resolve) (missed []uint64, err error) {
+	open, _, err := reviewStates(ctx, c, auth.Strong, seqs, body.Accept)
+	if err != nil {
+		return nil, web.NotDone(key, err)
+	}
+	note := attendance.Audit{Action: "reviews.reject_all", Subject: fmt.Sprintf("%d from #%d to #%d", len(seqs), seqs[0], seqs[len(seqs)-1])}
+	if body.Accept {
+		note.Action = "reviews.accept_all"
+	}
+	result, err := c.Audit(ctx, key, note)
+	if err == nil {
+		err = auth.Refusal(result.Outcome)
+	}
+	if err != nil {
+		return nil, web.NotDone(key, err)
+	}
+	var opposite []uint64
+	err = resolveEach(ctx, c, open, body)
+	if err == nil {
+		open, opposite, err = reviewStates(ctx, c, cluster.Read{MinIndex: c.Trace().Index}, seqs, body.Accept)
+	}
+	if err != nil { // some may be decided
+		return nil, web.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
+	}
+	return slices.Concat(open, opposite), nil
+}
+
+func resolveEach(ctx context.Context, c *auth.Caller, seqs []uint64, body attendance.Resolve) error {
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(maxInFlight)
+	for _, seq := range seqs {
+		group.Go(func() error {
+			result, err := c.Step(ctx, attendance.Resolve{Seq: seq, Accept: body.Accept, Note: body.Note})
+			if result.Outcome.Status == attendance.RejectedStatus {
+				return nil // ResolveAll finds it in the state
+			}
+			return err
+		})
+	}
+	return group.Wait()
+}
+
+// reviewStates returns which of some reviews are open, and which have the opposite of a decision. It returns a problem if
+// one does not exist.
+func reviewStates(ctx context.Context, c *auth.Caller, how cluster.Read, seqs []uint64, accept bool) (open, opposite []uint64, err error) {
+	_, err = c.Read(ctx, how, func(s *auth.Scope) error {
+		for _, seq := range seqs {
+			if s.IsOpen(seq) {
+				open = append(open, seq)
+				continue
+			}
+			by, resolved := s.ResolvedBy(seq)
+			if !resolved {
+				return web.NotFound(fmt.Sprintf("There is no review with the number %d.", seq))
+			}
+			e, err := s.Event(by)
+			if err != nil {
+				return err
+			}
+			if rejected := e.Type == attendance.ReviewRejected || e.Type == attendance.ClaimRejected; rejected == accept {
+				opposite = append(opposite, seq)
+			}
+		}
+		return nil
+	})
+	return open, opposite, err
 }
 
 // checkOpen returns a problem for a review that does not exist or was decided, so that a

@@ -197,6 +197,7 @@ type reviewJSON struct {
 	PIN        string          `json:"machine_pin,omitempty"`
 	Event      json.RawMessage `json:"event"`
 	Attendance *attendanceJSON `json:"attendance,omitempty"`
+	Others     *int            `json:"others,omitempty"`
 }
 
 func (a *API) getReviews(r *auth.Request) error {
@@ -217,6 +218,13 @@ func (a *API) getReviews(r *auth.Request) error {
 			if v.Record != nil {
 				item.Attendance = new(jsonAttendance(*v.Record))
 			}
+			if v.IsPhoneClaim() {
+				others, err := records.Others(s.ReadTx, v)
+				if err != nil {
+					return "", err
+				}
+				item.Others = &others
+			}
 			page.Items = append(page.Items, item)
 		}
 		return web.Cursor(next), err
@@ -232,27 +240,12 @@ type resolvedJSON struct {
 	DeltaMS    *int64          `json:"delta_ms,omitempty"`
 }
 
-func readDecision(in *web.Body) (body attendance.Resolve, err error) {
-	switch in.RequiredText("decision", 16) {
-	case "accept":
-		body.Accept = true
-	case "reject":
-	default:
-		if !in.IsWrong("decision") {
-			in.Wrong("decision", invalid.Choice, "accept, reject")
-		}
-	}
-	body.Note, _ = in.Text("note", attendance.MaxNote)
-	in.Check(attendance.CheckText("note", body.Note, attendance.MaxNote))
-	return body, in.Done()
-}
-
 func (a *API) postReview(r *auth.Request) error {
 	seq, err := r.PathNumber("seq")
 	if err != nil {
 		return err
 	}
-	body, key, err := readBody(r, readDecision)
+	body, key, err := readBody(r, records.ReadDecision)
 	if err != nil {
 		return err
 	}
@@ -264,6 +257,46 @@ func (a *API) postReview(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, resolvedJSON{
 		ReviewOf: seq, Became: records.Became(body, o).String(), Seq: o.Seq, Key: key, Attendance: recordOf(o), DeltaMS: deltaOf(o),
 	})
+}
+
+type outageJSON struct {
+	First     web.Time `json:"first_claimed_at"`
+	Last      web.Time `json:"last_claimed_at"`
+	Delivered web.Time `json:"last_received_at"`
+	Others    int      `json:"others"`
+	Seqs      []uint64 `json:"seqs"`
+}
+
+func (a *API) getOutages(r *auth.Request) error {
+	return sendList(r, r.FreshQuery(), func(s *auth.Scope, page *web.List[outageJSON]) (string, error) {
+		all, err := records.Outages(s)
+		for _, o := range all {
+			page.Items = append(page.Items, outageJSON{web.Time(o.First), web.Time(o.Last), web.Time(o.Delivered), o.Others, o.Seqs()})
+		}
+		return "", err
+	})
+}
+
+type resolvedAllJSON struct {
+	Key    string   `json:"key"`
+	Missed []uint64 `json:"missed"`
+}
+
+func (a *API) postReviews(r *auth.Request) error {
+	var seqs []uint64
+	body, key, err := readBody(r, func(in *web.Body) (attendance.Resolve, error) {
+		seqs, _ = in.IDs("seqs", records.MaxDecisions)
+		in.Require("seqs", len(seqs) > 0)
+		return records.ReadDecision(in)
+	})
+	if err != nil {
+		return err
+	}
+	missed, err := records.ResolveAll(r.Context(), r.Caller, key, seqs, body)
+	if err != nil {
+		return err
+	}
+	return r.SendJSON(http.StatusOK, resolvedAllJSON{key, append([]uint64{}, missed...)})
 }
 
 type journalRowJSON struct {

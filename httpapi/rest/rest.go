@@ -153,7 +153,9 @@ func (a *API) Routes() []auth.Route {
 		get("/logs", auth.Admins, a.getLogs),
 		get("/stats/today", auth.SignedIn.About(auth.People), a.getStatsToday),
 		get("/reviews", auth.Staff.About(auth.People), a.getReviews),
+		post("/reviews", auth.Admins, a.postReviews),
 		post("/reviews/{seq}", auth.Admins, a.postReview),
+		get("/outages", auth.Admins, a.getOutages),
 		get("/journal", auth.Admins, a.getJournal),
 
 		get("/days", auth.SignedIn.About(auth.People), a.getDays),

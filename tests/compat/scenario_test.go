@@ -183,8 +183,12 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.places()
 	}
 	if level >= attendance.PhoneLevel {
-		w.level = level
+		w.level = attendance.PhoneLevel
 		w.phones()
+	}
+	if level >= attendance.ClaimLevel {
+		w.level = level
+		w.claims()
 	}
 	return w.log
 }
@@ -750,4 +754,28 @@ func (w *writer) phones() {
 		w.propose(user(b.UserID), "", b, attendance.AcceptedStatus, attendance.NoReason)
 	}
 	w.mustDo(admin, "", attendance.BumpSessionEpoch{UserID: friend})
+}
+
+// claims covers each rejection of a claim, a second session, and each way in which a second claim is kept.
+func (w *writer) claims() {
+	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
+	day, _ := berlin.Day(w.now)
+	noon := berlin.At(day+1, 12*60)
+	w.now = noon + 5*hour
+	claim := func(kind attendance.Kind, at, age attendance.Millis, status attendance.Status, reason attendance.Reason) {
+		b := attendance.CheckIn{UserID: 3, Kind: kind, Offline: true, ClientTime: at, Age: age}
+		b.Session = attendance.Span{From: noon - 12*hour, Until: noon}
+		if at >= noon {
+			b.Session, b.OnlineAt = attendance.Span{From: noon, Until: noon + 6*hour}, at+minute
+		}
+		w.propose(user(3), "", b, status, reason)
+	}
+	claim(attendance.In, noon-8*hour, 0, attendance.RejectedStatus, attendance.ClaimExpired)
+	claim(attendance.In, noon-5*hour, 0, attendance.ReviewStatus, attendance.OfflineClaim)
+	claim(attendance.In, noon-4*hour, 0, attendance.RejectedStatus, attendance.ClaimExists)
+	claim(attendance.In, noon-6*hour, hour, attendance.ReviewStatus, attendance.OfflineClaim)
+	claim(attendance.In, noon+hour, 0, attendance.ReviewStatus, attendance.OfflineClaim)
+	claim(attendance.In, noon+6*hour, 0, attendance.AcceptedStatus, attendance.NoReason)
+	claim(attendance.Out, noon+2*hour, 0, attendance.ReviewStatus, attendance.OfflineClaim)
+	claim(attendance.Out, noon+3*hour, 0, attendance.ReviewStatus, attendance.OfflineClaim)
 }

@@ -25,7 +25,7 @@ func TestErasureReachesTheExport(t *testing.T) {
 					UserID: user, Name: "zulaikha", Email: "zulaikha@x.id", Sex: attendance.Female, Active: new(true),
 					Identifiers: []attendance.Identifier{nis},
 				},
-				attendance.CheckIn{UserID: user, Kind: attendance.In, Location: home, Offline: true, ClientTime: 1},
+				attendance.CheckIn{UserID: user, Kind: attendance.In, Location: home, Offline: true, ClientTime: school.Now()},
 				attendance.Resolve{Seq: school.Seq() + 2, Note: "zulaikha was ill"},
 				attendance.CheckIn{UserID: user, Kind: attendance.In, Location: home},
 				attendance.PutFact{Content: attendance.Correction{UserID: user, Day: 1, Session: 1, Reason: "zulaikha", Text: "zulaikha"}},

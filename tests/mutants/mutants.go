@@ -405,6 +405,16 @@ var mutants = []mutant{
 		pkgs:  fsmTests, run: "TestMachineMatchesModel",
 	},
 	{
+		name: "claim-expires-in-queue", breaks: "a claim is rejected because it has waited for a quorum",
+		edits: []edit{{"fsm/claim.go", "min(tap.Claim, a.Meta().Clock)", "max(tap.Claim, a.Meta().Clock)"}},
+		pkgs:  fsmTests, run: "TestClaimExpiresByTheTimeOfItsReceipt",
+	},
+	{
+		name: "arrival-replaced", breaks: "a repeated claim moves an arrival to a later time",
+		edits: []edit{{"fsm/claim.go", "tap.Kind == attendance.Out && ", ""}},
+		pkgs:  fsmTests, run: "TestSessionHasOneOpenClaimOfEachKind",
+	},
+	{
 		name: "fact-overwritten", breaks: "a change replaces a version that its sender has not seen",
 		edits: []edit{{"fsm/fact.go", "f.Seq != seq", "f.Seq < seq"}},
 		pkgs:  fsmTests, run: "TestChangeNeedsTheLatestVersionOfAFact",

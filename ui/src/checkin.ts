@@ -29,6 +29,7 @@ Alpine.data("checkin", () => ({
   first: "", // the kind of the larger button
   kind: "" as "" | Body["type"], // of the check-in on the receipt
   look: "" as "" | Look,
+  failed: false, // the receipt offers another try
   icon: "",
   heading: "",
   detail: "",
@@ -65,6 +66,7 @@ Alpine.data("checkin", () => ({
     const look = (kind: Body["type"], now: Look, detail: string, ...values: string[]): void => {
       this.kind = kind;
       this.look = now;
+      this.failed = now === "refused" || decisionOf(current?.answer) === "rejected";
       this.icon = `#${now}`;
       this.heading = text(now === "accepted" ? `checkin.accepted.${kind}` : `checkin.${now}`, ...values);
       this.detail = detail && text(detail, ...values);
@@ -77,6 +79,7 @@ Alpine.data("checkin", () => ({
       const letter: Letter = document.querySelector<HTMLElement>("[data-next]")?.dataset ?? {};
       const now = lookOf(current, sending, letter);
       let detail = `checkin.${now}.text`;
+      if (d.reason === "claim_exists" || d.reason === "claim_expired") detail = `checkin.${d.reason}`;
       if (codeOf(current, letter) === "present") detail = "checkin.on_time";
       if (now === "late" && data["role"] === "student") detail = "checkin.late.pupil";
       look(current.body.type, now, detail, clock.short(Date.parse(at)), letter.late ?? "");

@@ -16,6 +16,12 @@ test("the look follows the state, and the status of a decision", () => {
   }
 });
 
+test("a second claim looks like the first, and an expired one is rejected", () => {
+  const rejected = (reason: string): CheckIn => ({ ...base, state: "decided", answer: { status: "rejected", reason } });
+  expect(lookOf(rejected("claim_exists"), false)).toBe("claimed");
+  expect(lookOf(rejected("claim_expired"), false)).toBe("rejected");
+});
+
 test("an arrival after the tolerance is amber until the server has judged it", () => {
   const answer = { status: "accepted", attendance: { first_seen_at: "1970-01-01T00:00:02Z" } };
   const arrival: CheckIn = { ...base, state: "decided", answer };

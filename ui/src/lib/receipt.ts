@@ -42,7 +42,8 @@ export function codeOf(checkIn: CheckIn, letter: Letter): string | undefined {
 export function lookOf(checkIn: CheckIn, sending: boolean, letter: Letter = {}): Look {
   if (checkIn.state === "waiting") return sending ? "sending" : "waiting";
   if (checkIn.state !== "decided") return checkIn.state;
-  if ((checkIn.answer as Decision | undefined)?.reason === "offline_claim") return "claimed";
+  const reason = (checkIn.answer as Decision | undefined)?.reason;
+  if (reason === "offline_claim" || reason === "claim_exists") return "claimed";
   if (codeOf(checkIn, letter) === "late") return "late";
   if (seenAt(checkIn) >= Number(letter.lateFrom)) return "recorded"; // never green before the server has judged it
   return decisionOf(checkIn.answer) ?? "recorded";

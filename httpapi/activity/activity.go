@@ -1,0 +1,144 @@
+// Package activity remembers when each session has reached a node. A phone that claims to have been offline may have
+// been online since.
+//
+// Each node has its own log, in memory: a replicated one would turn every read into a write. So a time that the package
+// returns is certain, and one is missing if its node has restarted or does not answer.
+package activity
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"maps"
+	"sync"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+)
+
+// Peers asks the other nodes; *cluster.Node implements it.
+type Peers interface {
+	Status() cluster.Status
+	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
+	Answer(question string, f cluster.Answerer)
+}
+
+// Session identifies a browser or a program in which a user has signed in.
+type Session struct {
+	User   uint64
+	ID     attendance.SessionID
+	Issued attendance.Millis
+}
+
+const (
+	question = "activity.times"
+	// askTimeout bounds the delay of a claim by a node that hangs.
+	askTimeout = 250 * time.Millisecond
+	// minSweep is the number of sessions from which on idle ones are removed.
+	minSweep = 10_000
+
+	minute attendance.Millis = 60_000
+)
+
+// times has the last request in each of the last three minutes with requests, newest first. So a phone that has just
+// connected again cannot displace its earlier time.
+type times [3]attendance.Millis
+
+// Log has the recent requests of the sessions at this node. Its methods may be called concurrently.
+type Log struct {
+	peers Peers
+	log   *slog.Logger
+
+	mu        sync.Mutex
+	bySession map[Session]times
+	sweepAt   int
+}
+
+// New returns an empty log, which answers the other nodes from now on.
+func New(peers Peers, log *slog.Logger) *Log {
+	l := &Log{peers: peers, log: log, bySession: make(map[Session]times), sweepAt: minSweep}
+	peers.Answer(question, l.answer)
+	return l
+}
+
+// Note records a request. It is kept for at least attendance.MaxClaimAge after the last one of its session.
+func (l *Log) Note(s Session, now attendance.Millis) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	t := l.bySession[s]
+	switch {
+	case t[0]-minute < now && now < t[0]: // concurrent requests may be noted out of order
+		return
+	case now/minute != t[0]/minute:
+		copy(t[1:], t[:])
+	}
+	t[0] = now
+	l.bySession[s] = t
+	if len(l.bySession) >= l.sweepAt {
+		maps.DeleteFunc(l.bySession, func(_ Session, t times) bool { return now-t[0] > attendance.MaxClaimAge })
+		l.sweepAt = max(minSweep, 2*len(l.bySession))
+	}
+}
+
+// OnlineAt returns the last known request of a session at any node between the time of a claim and its receipt, or 0. It
+// ignores a minute at each end, in which an honest phone loses and regains its connection. It waits for the other nodes.
+//
+// The sign-in counts up to the receipt. Otherwise a pupil would only have to sign in again.
+func (l *Log) OnlineAt(ctx context.Context, s Session, claimed, received attendance.Millis) (last attendance.Millis) {
+	from, until := claimed+minute, received-minute
+	if from < s.Issued && s.Issued < received+minute {
+		last = s.Issued
+	}
+	if from >= until {
+		return last
+	}
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	var mu sync.Mutex
+	merge := func(all times) {
+		mu.Lock()
+		defer mu.Unlock()
+		for _, t := range all {
+			if from < t && t < until {
+				last = max(last, t)
+			}
+		}
+	}
+	merge(l.timesOf(s))
+	l.peers.Status().EachPeer(func(name string) {
+		t, err := l.ask(ctx, name, s)
+		if err != nil {
+			l.log.Debug("cannot ask a node for the requests of a session", "peer", name, "error", err)
+			return
+		}
+		merge(t)
+	})
+	return last
+}
+
+func (l *Log) timesOf(s Session) times {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.bySession[s]
+}
+
+func (l *Log) ask(ctx context.Context, peer string, s Session) (t times, err error) {
+	body, err := json.Marshal(s)
+	if err != nil {
+		return t, err
+	}
+	if body, err = l.peers.Ask(ctx, peer, question, body); err != nil {
+		return t, err
+	}
+	err = json.Unmarshal(body, &t)
+	return t, err
+}
+
+func (l *Log) answer(_ context.Context, body []byte) ([]byte, error) {
+	var s Session
+	if err := json.Unmarshal(body, &s); err != nil {
+		return nil, err
+	}
+	return json.Marshal(l.timesOf(s))
+}
