@@ -19,6 +19,7 @@ func (d *Desk) WithClaim(ctx context.Context, c *auth.Caller, received attendanc
 	if !b.Offline || c.Device != nil || received-at > attendance.MaxClaimAge {
 		return b, nil
 	}
+	user := cmp.Or(b.UserID, c.User.ID)
 	var level uint32
 	var facts attendance.Facts
 	_, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
@@ -26,7 +27,7 @@ func (d *Desk) WithClaim(ctx context.Context, c *auth.Caller, received attendanc
 		day, _ := s.Params().Zone.Day(at)
 		register, err := s.Register(day.Only())
 		if err == nil {
-			_, facts, err = register.Read(cmp.Or(b.UserID, c.User.ID))
+			_, facts, err = register.Read(user)
 		}
 		return err
 	})
