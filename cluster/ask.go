@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"sync"
@@ -47,6 +48,30 @@ func (s Status) EachPeer(f func(name string)) {
 		}
 	}
 	wg.Wait()
+}
+
+// Asker is the method Ask of a Node.
+type Asker func(ctx context.Context, member, question string, body []byte) ([]byte, error)
+
+// Gather sends a question to every other member that is reachable, and returns their JSON answers in any order. The error
+// names the members whose answer is missing; the other answers are valid.
+func Gather[T any](ctx context.Context, s Status, ask Asker, question string, body []byte) (answers []T, failed error) {
+	var mu sync.Mutex
+	s.EachPeer(func(name string) {
+		var answer T
+		raw, err := ask(ctx, name, question, body)
+		if err == nil {
+			err = json.Unmarshal(raw, &answer)
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		if err != nil {
+			failed = errors.Join(failed, fmt.Errorf("%s: %w", name, err))
+			return
+		}
+		answers = append(answers, answer)
+	})
+	return answers, failed
 }
 
 func (n *Node) askServer(ctx context.Context, s server, question string, body []byte) ([]byte, error) {

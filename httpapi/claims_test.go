@@ -9,6 +9,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
+	"hadir/httpapi/web"
 )
 
 // claim sends a user's own claim of an arrival on Tuesday, with further fields, and returns its seq.
@@ -176,4 +177,15 @@ func TestManyReviewsAreDecidedByOneRequestThatMayBeRepeated(t *testing.T) {
 	if got := s.letters("group_id=1&date=" + tuesday); got != "present, absent" {
 		t.Errorf("letters: %s", got)
 	}
+}
+
+func TestOutageIncludesTheClaimsOfLaterPages(t *testing.T) {
+	s := newSchool(t)
+	s.setClock(tuesday, "08:30")
+	s.claim(aniID, "06:55", "")
+	for range web.DefaultLimit {
+		s.must(deviceID, "POST /checkins", offline("in", "2026-11-02", "06:55")) // too old
+	}
+	s.claim(budiID, "06:56", "")
+	wantParts(t, wordsOf(s.page(adminID, "/reviews")), "Possible outage: 2 check-ins", "Ani, Budi")
 }

@@ -93,27 +93,18 @@ func (l *Log) OnlineAt(ctx context.Context, s Session, claimed, received attenda
 	if from >= until {
 		return last
 	}
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
-	var mu sync.Mutex
-	merge := func(all times) {
-		mu.Lock()
-		defer mu.Unlock()
-		for _, t := range all {
+	own := l.timesOf(s)
+	others, err := l.askPeers(ctx, s)
+	if err != nil {
+		l.log.Debug("cannot ask a node for the requests of a session", "error", err)
+	}
+	for _, ofNode := range append(others, own) {
+		for _, t := range ofNode {
 			if from < t && t < until {
 				last = max(last, t)
 			}
 		}
 	}
-	merge(l.timesOf(s))
-	l.peers.Status().EachPeer(func(name string) {
-		t, err := l.ask(ctx, name, s)
-		if err != nil {
-			l.log.Debug("cannot ask a node for the requests of a session", "peer", name, "error", err)
-			return
-		}
-		merge(t)
-	})
 	return last
 }
 
@@ -123,16 +114,14 @@ func (l *Log) timesOf(s Session) times {
 	return l.bySession[s]
 }
 
-func (l *Log) ask(ctx context.Context, peer string, s Session) (t times, err error) {
+func (l *Log) askPeers(ctx context.Context, s Session) ([]times, error) {
 	body, err := json.Marshal(s)
 	if err != nil {
-		return t, err
+		return nil, err
 	}
-	if body, err = l.peers.Ask(ctx, peer, question, body); err != nil {
-		return t, err
-	}
-	err = json.Unmarshal(body, &t)
-	return t, err
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	return cluster.Gather[times](ctx, l.peers.Status(), l.peers.Ask, question, body)
 }
 
 func (l *Log) answer(_ context.Context, body []byte) ([]byte, error) {

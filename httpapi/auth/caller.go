@@ -273,6 +273,16 @@ func (c *Caller) Audit(ctx context.Context, key string, a attendance.Audit) (clu
 // Change is Propose for changes whose refusal is an error. Errors name the key.
 func (c *Caller) Change(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
 	result, err := c.Propose(ctx, key, body)
+	return requireDone(key, result, err)
+}
+
+// AuditChange is Audit with the errors of Change.
+func (c *Caller) AuditChange(ctx context.Context, key string, a attendance.Audit) (cluster.Result, error) {
+	result, err := c.Audit(ctx, key, a)
+	return requireDone(key, result, err)
+}
+
+func requireDone(key string, result cluster.Result, err error) (cluster.Result, error) {
 	if err == nil {
 		err = Refusal(result.Outcome)
 	}

@@ -128,12 +128,9 @@ func (m *Machines) Decide(ctx context.Context, c *auth.Caller, key string, d Dec
 	}); err != nil {
 		return jobs.Job{}, err
 	}
-	result, err := c.Audit(ctx, key, note)
-	if err == nil {
-		err = auth.Refusal(result.Outcome)
-	}
+	result, err := c.AuditChange(ctx, key, note)
 	if err != nil {
-		return jobs.Job{}, web.NotDone(key, err)
+		return jobs.Job{}, err
 	}
 	if d.ReceivedUntil == 0 {
 		d.ReceivedUntil = result.Outcome.DecidedAt // the same for a repeated request

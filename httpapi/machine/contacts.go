@@ -64,28 +64,15 @@ func (all *contacts) answer(context.Context, []byte) ([]byte, error) { return js
 func (m *Machines) Contacts(ctx context.Context) map[string]Contact {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	var mu sync.Mutex
+	lists, err := cluster.Gather[[]Contact](ctx, m.Node.Status(), m.Peers.Ask, questionContacts, nil)
+	if err != nil {
+		m.Log.Debug("cannot ask a node for machines", "error", err)
+	}
 	latest := make(map[string]Contact)
-	merge := func(list []Contact) {
-		mu.Lock()
-		defer mu.Unlock()
-		for _, c := range list {
-			if c.At >= latest[c.Serial].At {
-				latest[c.Serial] = c
-			}
+	for _, c := range append(slices.Concat(lists...), m.contacts.list()...) {
+		if c.At >= latest[c.Serial].At {
+			latest[c.Serial] = c
 		}
 	}
-	m.Node.Status().EachPeer(func(name string) {
-		var list []Contact
-		answer, err := m.Peers.Ask(ctx, name, questionContacts, nil)
-		if err == nil {
-			err = json.Unmarshal(answer, &list)
-		}
-		if err != nil {
-			m.Log.Debug("cannot ask a node for machines", "peer", name, "error", err)
-		}
-		merge(list)
-	})
-	merge(m.contacts.list())
 	return latest
 }

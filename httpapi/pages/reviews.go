@@ -28,18 +28,19 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 			d.Rows, err = uiReviews(tx, page)
 		}
 		if err == nil && d.Decide && after == 0 {
-			d.Outages, err = readOutages(tx)
+			d.Outages, err = readOutages(tx, page, next)
 		}
 		return next, err
 	})
-	for i, row := range d.Rows {
-		d.Rows[i].Key = d.Form.Key
-		if err == nil && row.Seq != d.At {
-			d.Rows[i].Key, err = r.NewKey()
-		}
-	}
 	if err != nil {
 		return err
+	}
+	for i := range d.Rows {
+		if d.Rows[i].Seq == d.At {
+			d.Rows[i].Key = d.Form.Key
+		} else if d.Rows[i].Key, err = r.NewKey(); err != nil {
+			return err
+		}
 	}
 	return s.screen(r, status, "records", d)
 }
@@ -82,8 +83,15 @@ func (z site) review(v records.Review) ui.Review {
 	return row
 }
 
-func readOutages(tx *auth.Scope) (all []ui.Outage, err error) {
-	outages, err := records.Outages(tx)
+// readOutages returns the outages among the first page of reviews and those that follow next; 0 for none.
+func readOutages(tx *auth.Scope, first []records.Review, next uint64) (all []ui.Outage, err error) {
+	var rest []records.Review
+	if next != 0 {
+		if rest, err = records.AllReviews(tx, next); err != nil {
+			return nil, err
+		}
+	}
+	outages, err := records.Outages(tx, slices.Concat(first, rest))
 	names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 	for _, o := range outages {
 		out := ui.Outage{

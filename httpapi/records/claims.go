@@ -26,9 +26,11 @@ func (d *Desk) WithClaim(ctx context.Context, c *auth.Caller, received attendanc
 		level = s.Meta().Level
 		day, _ := s.Params().Zone.Day(at)
 		register, err := s.Register(day.Only())
-		if err == nil {
-			_, facts, err = register.Read(user)
+		if err != nil {
+			return err
 		}
+		register.LettersOnly = true // a session depends only on arrivals
+		_, facts, err = register.Read(user)
 		return err
 	})
 	switch {
@@ -103,14 +105,10 @@ const (
 	deliveryGap attendance.Millis = 60 * 60_000
 )
 
-// Outages returns the outages among the claims that need a person, in the order of delivery. It omits the claims that need
-// a decision of their own: the caller's, and those with evidence against them.
-func Outages(s *auth.Scope) (all []Outage, err error) {
-	claims, _, err := Reviews(s, 0, maxReviews, false)
-	if err != nil {
-		return nil, err
-	}
-	claims = slices.DeleteFunc(claims, func(r Review) bool {
+// Outages returns the outages among some reviews, in the order of delivery. It omits the claims that need a decision of
+// their own: the caller's, and those with evidence against them.
+func Outages(s *auth.Scope, reviews []Review) (all []Outage, err error) {
+	claims := slices.DeleteFunc(slices.Clone(reviews), func(r Review) bool {
 		doubted := r.Tap.OnlineAt != 0 || r.Record != nil || r.Event.Evidence().IsDoubtful()
 		return !r.IsPhoneClaim() || r.Tap.UserID == s.Viewer.ID || doubted
 	})

@@ -90,6 +90,12 @@ func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, n
 	return page, 0, nil
 }
 
+// AllReviews returns the reviews that need a person after a seq, as many as one call of Reviews examines.
+func AllReviews(s *auth.Scope, after uint64) ([]Review, error) {
+	all, _, err := Reviews(s, after, maxReviews, false)
+	return all, err
+}
+
 // needsPerson reports whether a person has to decide a claim. It keeps the register of the day in registers.
 func needsPerson(tx *store.ReadTx, registers map[attendance.Day]*store.Register, r Review) (bool, error) {
 	day := r.Tap.Day
@@ -188,12 +194,8 @@ func ResolveAll(ctx context.Context, c *auth.Caller, key string, seqs []uint64, 
 	if body.Accept {
 		note.Action = "reviews.accept_all"
 	}
-	result, err := c.Audit(ctx, key, note)
-	if err == nil {
-		err = auth.Refusal(result.Outcome)
-	}
-	if err != nil {
-		return nil, web.NotDone(key, err)
+	if _, err := c.AuditChange(ctx, key, note); err != nil {
+		return nil, err
 	}
 	var opposite []uint64
 	err = resolveEach(ctx, c, open, body)

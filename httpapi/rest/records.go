@@ -269,7 +269,11 @@ type outageJSON struct {
 
 func (a *API) getOutages(r *auth.Request) error {
 	return sendList(r, r.FreshQuery(), func(s *auth.Scope, page *web.List[outageJSON]) (string, error) {
-		all, err := records.Outages(s)
+		reviews, err := records.AllReviews(s, 0)
+		if err != nil {
+			return "", err
+		}
+		all, err := records.Outages(s, reviews)
 		for _, o := range all {
 			page.Items = append(page.Items, outageJSON{web.Time(o.First), web.Time(o.Last), web.Time(o.Delivered), o.Others, o.Seqs()})
 		}
