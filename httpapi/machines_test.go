@@ -1,6 +1,8 @@
 package httpapi_test
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"html"
 	"net/http"
@@ -166,6 +168,51 @@ func TestThirtyThousandOldLinesAreOneBundle(t *testing.T) {
 		w.work()
 	}, counts{events: 1})
 	w.wantNoProposal()
+}
+
+func TestUploadYieldsToOtherCommandsAndContinuesAfterATimeout(t *testing.T) {
+	w := newWall(t).add()
+	w.setClock(monday, "07:00")
+	for i := range 100 {
+		w.touch("2026-11-02", "06:55", fmt.Sprint(i))
+	}
+	first, timers := w.node.Applied()+1, w.clock.Timers()
+	w.node.set(func(n *fakeNode) {
+		n.onPropose = func(cluster.Request) error {
+			if n.applied == first { // another entry precedes the second step, which takes a millisecond
+				n.applied++
+				w.clock.Advance(time.Millisecond)
+			}
+			return nil
+		}
+	})
+	pauses := func() bool { return w.clock.Timers() > timers }
+	w.wantChange(func() {
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		done := make(chan error, 1)
+		go func() { done <- w.Upload(ctx) }()
+		await(t, "the pause", pauses)
+		w.clock.Advance(40 * time.Millisecond)
+		if !pauses() {
+			t.Fatal("the pause has ended within 40 ms")
+		}
+		cancel()
+		if err := <-done; !errors.Is(err, context.Canceled) {
+			t.Errorf("cancelled upload: %v", err)
+		}
+		await(t, "the end of the request", func() bool { return !pauses() })
+	}, counts{waiting: 50})
+	if n := w.restart(); n != 100 {
+		t.Errorf("%d lines after a restart, want all", n)
+	}
+
+	w.touch(monday, "06:59", "13")
+	before := w.node.Applied()
+	w.wantChange(w.upload, counts{events: 1, records: 1, waiting: 100})
+	if n := w.node.Applied() - before; n != 4 {
+		t.Errorf("%d commands, want a check-in, two steps and the stamp", n)
+	}
 }
 
 func TestAcceptedBundleCountsAtItsOwnTimes(t *testing.T) {

@@ -145,6 +145,7 @@ func (m *Machines) Run(ctx context.Context, c *auth.Caller, t jobs.Task, progres
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
 	how, from, done := auth.Strong, "", 0
+	pace := pace{clock: m.Clock}
 	for {
 		var machine Machine
 		command := attendance.DecideLines{MachineID: d.MachineID, Accept: d.Accept}
@@ -161,7 +162,7 @@ func (m *Machines) Run(ctx context.Context, c *auth.Caller, t jobs.Task, progres
 			return out, err
 		}
 		progress(done, done+int(machine.Waiting))
-		result, err := m.step(ctx, c, command)
+		result, err := pace.step(ctx, c, command)
 		if err != nil {
 			return out, err
 		}

@@ -17,6 +17,7 @@
 // # Invariants
 //
 //   - OK is sent only after every line of the request is decided, in the bundle, or in the outbox on disk.
+//   - An upload ends with its request. The lines that it has stored stay, so a repeated one continues.
 //   - The stamp is stored last, and only while the outbox of this node is empty.
 //   - The idempotency key of a line depends only on machine, PIN and time. So any node may get any line again.
 //   - A decision about a bundle covers only lines that had arrived by the time that it names.
@@ -26,5 +27,7 @@
 // # Trade-offs
 //
 //   - The protocol has neither secret nor encryption, so the network has to keep others from the listener.
-//   - Bundles are written and decided in small commands with pauses. That takes seconds, and check-ins pass in between.
+//   - Bundles are written and decided in small commands with pauses, and check-ins pass in between.
+//   - A machine uploads whenever it is connected, so an upload yields to other commands. It may then take minutes, and
+//     several requests. A job keeps its pace: a person has chosen its time, and a run has a time limit.
 package machine

@@ -1,7 +1,6 @@
 package machine
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -17,7 +16,6 @@ import (
 	"hadir/httpapi/operator"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
-	"hadir/internal/clock"
 )
 
 // Config is what Machines need.
@@ -129,20 +127,4 @@ func copyBody(to io.Writer, r *auth.Request) error {
 	}
 	r.ReadWithin(0)
 	return nil
-}
-
-// The pace of a bundle. A step then costs about as much as a check-in.
-const (
-	linesPerStep = 25
-	pauseFactor  = 4 // times the duration of the step
-)
-
-// step proposes one command of a bundle, and then pauses.
-func (m *Machines) step(ctx context.Context, c *auth.Caller, b attendance.Body) (cluster.Result, error) {
-	began := m.Clock.Now()
-	result, err := c.Step(ctx, b)
-	if took := m.Clock.Now().Sub(began); err == nil && took > 0 {
-		err = clock.Sleep(ctx, m.Clock, pauseFactor*took, nil)
-	}
-	return result, err
 }

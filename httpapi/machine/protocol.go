@@ -36,7 +36,8 @@ var buttons = map[string]attendance.Kind{
 }
 
 // parse returns the lines of an upload, without the empty ones.
-func parse(body string) (lines []attendance.MachineLine) {
+func parse(body string) []attendance.MachineLine {
+	lines := make([]attendance.MachineLine, 0, strings.Count(body, "\n")+1)
 	for text := range strings.Lines(body) {
 		if text = strings.Trim(text, "\x00\r\n\t "); text != "" {
 			lines = append(lines, parseLine(text))

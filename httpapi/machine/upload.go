@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"hadir/attendance"
 	"hadir/cluster"
@@ -36,12 +35,11 @@ func (m *Machines) upload(ctx context.Context, c *auth.Caller, lines []attendanc
 			return err
 		}
 	}
-	for part := range slices.Chunk(old, linesPerStep) {
-		if _, err := m.step(ctx, c, attendance.Upload{Lines: part}); err != nil {
-			return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
-		}
+	if err := m.addToBundle(ctx, c, old); err != nil {
+		return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
 	}
-	if m.Desk.Queue.Depth().Waiting > 0 || stamp == before.Stamp || attendance.CheckStamp(stamp) != nil {
+	isNew := stamp != before.Stamp && attendance.CheckStamp(stamp) == nil
+	if !isNew || m.Desk.Queue.Depth().Waiting > 0 {
 		return nil
 	}
 	if _, err := c.Step(ctx, attendance.Upload{Stamp: stamp}); err != nil { // the machine only repeats known lines
@@ -50,17 +48,36 @@ func (m *Machines) upload(ctx context.Context, c *auth.Caller, lines []attendanc
 	return nil
 }
 
-// sortLines returns the new lines of a machine: those to check in, and those for its bundle.
+// addToBundle proposes the new ones among old lines. It looks them up step by step: all at once would delay check-ins.
+func (m *Machines) addToBundle(ctx context.Context, c *auth.Caller, old []attendance.MachineLine) error {
+	pace := pace{clock: m.Clock, yields: true}
+	for len(old) > 0 {
+		var command attendance.Upload
+		if _, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
+			for ; len(old) > 0 && len(command.Lines) < linesPerStep; old = old[1:] {
+				if !s.KnowsLine(c.Device.ID, old[0].Key(*c.Device)) {
+					command.Lines = append(command.Lines, old[0])
+				}
+			}
+			return nil
+		}); err != nil || len(command.Lines) == 0 {
+			return err
+		}
+		if _, err := pace.step(ctx, c, command); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sortLines returns the new lines to check in, and the lines for the bundle, of which some may be known.
 func sortLines(s *auth.Scope, machine attendance.Token, lines []attendance.MachineLine) (
 	recent []checkIn, old []attendance.MachineLine, err error,
 ) {
 	seen := make(map[string]bool)
+	old = make([]attendance.MachineLine, 0, len(lines))
 	for _, line := range lines {
-		key, at := line.Key(machine), s.Params().Zone.Instant(line.Wall)
-		if seen[key] || s.KnowsLine(machine.ID, key) {
-			continue
-		}
-		seen[key] = true
+		at := s.Params().Zone.Instant(line.Wall)
 		waits, err := needsPerson(s, line, at)
 		if err != nil {
 			return nil, nil, err
@@ -69,6 +86,11 @@ func sortLines(s *auth.Scope, machine attendance.Token, lines []attendance.Machi
 			old = append(old, line)
 			continue
 		}
+		key := line.Key(machine)
+		if seen[key] || s.KnowsLine(machine.ID, key) {
+			continue
+		}
+		seen[key] = true
 		kind, err := direction(s.ReadTx, machine, line)
 		if err != nil {
 			return nil, nil, err

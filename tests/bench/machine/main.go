@@ -1,8 +1,9 @@
 // Command machine measures check-ins at three nodes while an attendance machine uploads 30 000 old lines, and compares
-// them with rounds without an upload. It then accepts one bundle.
+// them with turns without an upload. It then accepts one bundle.
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,19 +11,21 @@ import (
 	"net/http"
 	"os"
 	"slices"
+	"sync"
 	"time"
 
 	"hadir/httpapi/machine/machinetest"
 	"hadir/internal/api"
+	"hadir/internal/clock"
 	"hadir/tests/system/harness"
 )
 
 const (
 	pupils = 1_000
 	lines  = 30_000
-	rate   = 50 // check-ins a second
-	rounds = 5  // with and without an upload, in turns
-	round  = 20 * time.Second
+	rate   = 50               // check-ins a second
+	turns  = 24               // short ones, because the speed of a computer drifts from minute to minute
+	pause  = 10 * time.Second // between them
 )
 
 func main() {
@@ -32,7 +35,7 @@ func main() {
 }
 
 func run() error {
-	ctx, cancel := context.WithTimeout(context.Background(), 9*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute)
 	defer cancel()
 	dir, err := os.MkdirTemp("", "hadir-machine")
 	if err != nil {
@@ -54,62 +57,83 @@ func run() error {
 	if err := c.AddMachine(ctx, "M"); err != nil {
 		return err
 	}
-	m := &machinetest.Machine{Serial: "M", Wall: time.Now().UTC().AddDate(0, 0, -8)}
-	var without, with, during, uploads []time.Duration
-	for i := range rounds {
-		quiet, _, errQuiet := checkInDuring(ctx, c, func() error { return nil })
-		m.URL = c.Nodes[i%len(c.Nodes)].MachineURL
-		for k := range lines {
-			m.Wall = m.Wall.Add(-24 * time.Hour / pupils)
-			m.Touch(fmt.Sprint(harness.FirstStudent + k%pupils))
-		}
-		busy, took, err := checkInDuring(ctx, c, func() error { return m.Upload(ctx) })
-		if err := errors.Join(errQuiet, err); err != nil {
-			return err
-		}
-		without = append(without, quiet...)
-		with = append(with, busy...)
-		during = append(during, sentWithin(busy, took)...)
-		uploads = append(uploads, took)
+	m := &machinetest.Machine{URL: c.Nodes[0].MachineURL, Serial: "M", Wall: time.Now().UTC().AddDate(0, 0, -8)}
+	touch(m, lines)
+	began := time.Now()
+	if err := m.Upload(ctx); err != nil {
+		return err
 	}
-	report("check-ins in rounds without an upload", without)
-	report("check-ins in rounds with an upload", with)
-	report("of these, during the upload", during)
-	report("uploads", uploads)
-	busy, took, err := checkInDuring(ctx, c, func() error { return accept(ctx, c, m.Wall.AddDate(0, 0, (rounds-1)*lines/pupils)) })
+	fmt.Printf("an upload without check-ins takes %.0f s\n", time.Since(began).Seconds())
+
+	without, during, err := takeTurns(ctx, c, m)
+	if err != nil {
+		return err
+	}
+	fmt.Printf("without an upload: %s\nduring one, in %d s: %s\nratio of the p99: %.2f\n",
+		summary(without), len(during)/rate, summary(during), percentile(during, 99)/percentile(without, 99))
+
+	since := m.Wall.AddDate(0, 0, lines/pupils)
+	busy, took, err := checkInDuring(ctx, c, func() error { return accept(ctx, c, since) })
 	if err == nil {
-		report(fmt.Sprint("check-ins while one upload is accepted, in ", took), sentWithin(busy, took))
+		fmt.Printf("while one upload is accepted, in %.0f s: %s\n", took.Seconds(), summary(busy))
 	}
 	return err
 }
 
-// checkInDuring sends check-ins for a round while work runs. It returns their durations in order, and that of work.
-func checkInDuring(ctx context.Context, c *harness.Cluster, work func() error) (each []time.Duration, took time.Duration, err error) {
-	began, done := time.Now(), make(chan error, 1)
-	go func() {
-		err := work()
-		took = time.Since(began)
-		done <- err
-	}()
-	each = make([]time.Duration, rate*round/time.Second)
-	_, err = harness.OpenLoop(rate, len(each), func(i int) error {
-		body := map[string]any{"user_id": harness.FirstStudent + i, "type": "in"}
-		sent := time.Now()
-		response, err := c.At(c.Nodes[i%len(c.Nodes)]).Do(ctx, http.MethodPost, "/api/v1/checkins", api.NewKey(), body)
-		each[i] = time.Since(sent)
-		// Each round has the same pupils, so most check-ins are duplicates.
-		if err == nil && response.Status != http.StatusCreated && response.Status != http.StatusConflict {
-			return fmt.Errorf("check-in has no decision: %s", response)
-		}
-		return err
-	})
-	err = errors.Join(err, <-done)
-	return each, took, err
+// touch prepares an upload: n lines that are older than all before them.
+func touch(m *machinetest.Machine, n int) {
+	for i := range n {
+		m.Wall = m.Wall.Add(-24 * time.Hour / pupils)
+		m.Touch(fmt.Sprint(harness.FirstStudent + i%pupils))
+	}
 }
 
-// sentWithin returns the durations of the check-ins at the beginning of a round.
-func sentWithin(each []time.Duration, d time.Duration) []time.Duration {
-	return each[:min(len(each), 1+int(d*rate/time.Second))]
+// takeTurns uploads the lines in parts. It returns the durations of check-ins between and during the parts.
+func takeTurns(ctx context.Context, c *harness.Cluster, m *machinetest.Machine) (without, during []time.Duration, err error) {
+	for i := range turns {
+		m.URL = c.Nodes[i%len(c.Nodes)].MachineURL
+		touch(m, lines/turns)
+		quiet, _, errQuiet := checkInDuring(ctx, c, func() error { return clock.Sleep(ctx, clock.System{}, pause, nil) })
+		busy, _, errBusy := checkInDuring(ctx, c, func() error { return m.Upload(ctx) })
+		if err := errors.Join(errQuiet, errBusy); err != nil {
+			return nil, nil, err
+		}
+		without = append(without, quiet...)
+		during = append(during, busy...)
+	}
+	return without, during, nil
+}
+
+// checkInDuring sends check-ins until work returns. It returns their durations, and that of work.
+func checkInDuring(ctx context.Context, c *harness.Cluster, work func() error) (each []time.Duration, took time.Duration, err error) {
+	var mu sync.Mutex
+	var wg sync.WaitGroup
+	began, done := time.Now(), make(chan error, 1)
+	go func() { done <- work() }()
+	for i := 0; len(done) == 0; i++ {
+		wg.Go(func() {
+			sent := time.Now()
+			failed := checkIn(ctx, c, i)
+			mu.Lock()
+			defer mu.Unlock()
+			each = append(each, time.Since(sent))
+			err = cmp.Or(err, failed)
+		})
+		time.Sleep(time.Until(began.Add(time.Duration(i+1) * time.Second / rate)))
+	}
+	took = time.Since(began)
+	wg.Wait()
+	return each, took, errors.Join(err, <-done)
+}
+
+// checkIn sends check-in number i of a turn. Each turn has the same pupils, so most check-ins are duplicates.
+func checkIn(ctx context.Context, c *harness.Cluster, i int) error {
+	body := map[string]any{"user_id": harness.FirstStudent + i%pupils, "type": "in"}
+	response, err := c.At(c.Nodes[i%len(c.Nodes)]).Do(ctx, http.MethodPost, "/api/v1/checkins", api.NewKey(), body)
+	if err == nil && response.Status != http.StatusCreated && response.Status != http.StatusConflict {
+		return fmt.Errorf("check-in has no decision: %s", response)
+	}
+	return err
 }
 
 func accept(ctx context.Context, c *harness.Cluster, since time.Time) error {
@@ -121,7 +145,11 @@ func accept(ctx context.Context, c *harness.Cluster, since time.Time) error {
 	return c.Admin.AwaitJob(ctx, job, nil, func(int, int) {})
 }
 
-func report(what string, took []time.Duration) {
-	slices.Sort(took)
-	fmt.Printf("%s: %d, p50 %.1f ms, p99 %.1f ms\n", what, len(took), harness.Millis(took[len(took)/2]), harness.Millis(took[len(took)*99/100]))
+func summary(took []time.Duration) string {
+	return fmt.Sprintf("p50 %.1f ms, p99 %.1f ms of %d", percentile(took, 50), percentile(took, 99), len(took))
+}
+
+// percentile returns a percentile in milliseconds.
+func percentile(took []time.Duration, p int) float64 {
+	return harness.Millis(slices.Sorted(slices.Values(took))[len(took)*p/100])
 }
