@@ -1,9 +1,10 @@
 # One static binary on an empty base. Build it with BuildKit (the default of every
 # current Docker):
 #
-#   docker build -t hadir:dev --build-arg VERSION=1.2.3 --build-arg COMMIT=$(git rev-parse HEAD) .
+#   docker build -t hadir:dev --build-arg COMMIT=$(git rev-parse HEAD) .
 #   docker buildx build --platform linux/amd64,linux/arm64 -t hadir:dev .
 #
+# The program has its version from the source; VERSION only labels the image.
 # The build stages run on the builder's own platform and compile for the target,
 # so that nothing is emulated.
 
@@ -29,11 +30,10 @@ COPY . .
 COPY --from=web /src/ui/dist ./ui/dist
 ARG TARGETOS
 ARG TARGETARCH
-ARG VERSION=dev
 ARG COMMIT=
 RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache/go-build \
     CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
-    go build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$VERSION -X main.commit=$COMMIT" -o /out/hadir ./cmd/hadir
+    go build -trimpath -buildvcs=false -ldflags "-s -w -X main.commit=$COMMIT" -o /out/hadir ./cmd/hadir
 # An empty folder that belongs to the node: a new volume takes its owner from it.
 RUN mkdir /out/data
 

@@ -19,7 +19,8 @@ PINS := github.com/hashicorp/raft@v1.8.0 github.com/hashicorp/raft-boltdb/v2@v2.
 	modernc.org/sqlite@v1.50.1
 
 COMMIT  := $(shell git rev-parse -q --verify HEAD 2>/dev/null)
-VERSION ?= $(or $(shell git describe --tags --always --dirty 2>/dev/null),dev)
+STAMP   := $(COMMIT)$(if $(shell git status --porcelain 2>/dev/null),-dirty)
+VERSION := $(shell sed -n 's/^const Current = "\(.*\)"$$/\1/p' internal/release/release.go)
 
 # What is too long for every run rotates by commit: a number from its hash, 1
 # outside git. Tests read it as their seed too.
@@ -63,7 +64,7 @@ endif
 
 .PHONY: build
 build: assets ## bin/hadir
-	go build -trimpath -buildvcs=false -ldflags '-X main.version=$(VERSION) -X main.commit=$(COMMIT)' -o bin/hadir ./cmd/hadir
+	go build -trimpath -buildvcs=false -ldflags '-X main.commit=$(STAMP)' -o bin/hadir ./cmd/hadir
 
 .PHONY: demo
 demo: build ## three nodes, a front and sample people on this machine (DEMO: arguments)
@@ -235,7 +236,7 @@ COMPOSE ?= $(if $(shell docker compose version 2>/dev/null),docker compose,docke
 
 .PHONY: docker
 docker: ## the image IMAGE (hadir:dev; DOCKER_FLAGS: more for docker build)
-	DOCKER_BUILDKIT=1 docker build -t $(IMAGE) --build-arg VERSION=$(VERSION) --build-arg COMMIT=$(COMMIT) $(DOCKER_FLAGS) .
+	DOCKER_BUILDKIT=1 docker build -t $(IMAGE) --build-arg VERSION=$(VERSION) --build-arg COMMIT=$(STAMP) $(DOCKER_FLAGS) .
 
 .PHONY: secrets
 secrets: ## once, for Compose: keys, passwords, certificate (HOSTS="absen.lan 192.168.1.10") into secrets/

@@ -15,12 +15,6 @@ import (
 	"hadir/cmd/hadir/internal/serve"
 )
 
-// Set by the linker: -X main.version=… -X main.commit=…
-var (
-	version = "dev"
-	commit  = ""
-)
-
 // cli is the command line.
 type cli struct {
 	Serve   serveCmd   `cmd:"" help:"Run one node."`

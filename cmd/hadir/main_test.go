@@ -19,6 +19,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/internal/api"
+	"hadir/internal/release"
 )
 
 func TestMain(m *testing.M) {
@@ -249,7 +250,8 @@ func TestHelpAndVersionArePrinted(t *testing.T) {
 		t.Errorf("help of serve: %s", out)
 	}
 	code, out, _ := try(t, "version")
-	if code != 0 || !strings.Contains(out, "hadir dev\n") || !strings.Contains(out, fmt.Sprintf("command level %d\n", attendance.Level)) {
+	level := fmt.Sprintf("command level %d\n", attendance.Level)
+	if code != 0 || !strings.HasPrefix(out, "hadir "+release.Current+"\n") || !strings.Contains(out, level) {
 		t.Errorf("version: %d %q", code, out)
 	}
 }

@@ -26,7 +26,7 @@ func (c *serveCmd) AfterApply(parsed *kong.Context) error { //nolint:unparam // 
 // Run implements the command.
 func (c *serveCmd) Run(proc *process) error {
 	p := serve.Process{
-		Version: version, Stderr: proc.stderr, Signals: proc.signals, Exit: proc.exit,
+		Version: build().Version(), Stderr: proc.stderr, Signals: proc.signals, Exit: proc.exit,
 		Faults: os.Getenv(demo.FaultsEnv),
 	}
 	// A nil *Parent in the interface would not equal nil.

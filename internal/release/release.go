@@ -1,0 +1,36 @@
+// Package release lists the releases of hadir, and names the version of the running program.
+//
+// Two promises hold for every release in the list: a program that was written against it works with all later
+// versions, and what it has stored opens whole in all later versions. tests/compat/promises checks both.
+package release
+
+// Release is a released commit with the formats that its program writes.
+type Release struct {
+	Version string
+	Commit  string
+
+	Schema    int    // of state.db
+	Level     uint32 // highest command level
+	Backup    string // first bytes of a backup
+	Log       string // name of the raft log in the data directory
+	RPC       string // protocol between nodes
+	Migration int    // newest one of the SQL export
+}
+
+// All has the releases, the oldest first.
+var All = []Release{
+	{
+		Version: "0.1.0", Commit: "c68f61d85411f4ae18e2eea92e4703a94d4eceba",
+		Schema: 1, Level: 1, Backup: "HADIRBK1", Log: "raft.db", RPC: "hadir-rpc/1", Migration: 8,
+	},
+	{
+		Version: "0.2.0", Commit: "ea6dc2b12102efe8bb06efc6207ca44275da256c",
+		Schema: 3, Level: 13, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
+	},
+}
+
+// Current is the version of this source. Between two releases it is the next version with the suffix -dev.
+const Current = "0.3.0-dev"
+
+// Newest returns the latest release.
+func Newest() Release { return All[len(All)-1] }

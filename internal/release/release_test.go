@@ -1,0 +1,61 @@
+package release
+
+import (
+	"runtime/debug"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+func TestVersionOfEveryKindOfBuild(t *testing.T) {
+	const commit = "1a2b3c4d5e6f1a2b3c4d5e6f1a2b3c4d5e6f1a2b"
+	recorded := func(modified string) *debug.BuildInfo {
+		return &debug.BuildInfo{Settings: []debug.BuildSetting{
+			{Key: "vcs.revision", Value: commit}, {Key: "vcs.modified", Value: modified},
+		}}
+	}
+	for _, c := range []struct {
+		name, source, stamp string
+		info                *debug.BuildInfo
+		version, commit     string
+	}{
+		{"make build", "0.3.0-dev", commit, &debug.BuildInfo{}, "0.3.0-dev+1a2b3c4", commit},
+		{"make build with changes", "0.3.0-dev", commit + "-dirty", nil, "0.3.0-dev+1a2b3c4-dirty", commit},
+		{"go install", "0.3.0-dev", "", recorded("false"), "0.3.0-dev+1a2b3c4", commit},
+		{"go install with changes", "0.3.0-dev", "", recorded("true"), "0.3.0-dev+1a2b3c4-dirty", commit},
+		{"source without git", "0.3.0-dev", "", &debug.BuildInfo{}, "0.3.0-dev", ""},
+		{"short stamp", "0.3.0-dev", "1a2b", recorded("true"), "0.3.0-dev+1a2b", "1a2b"},
+		{"release", "0.3.0", "", recorded("false"), "0.3.0", commit},
+		{"release with changes", "0.3.0", "", recorded("true"), "0.3.0+1a2b3c4-dirty", commit},
+	} {
+		b := BuildOf(c.stamp, c.info)
+		if got := b.version(c.source); got != c.version || b.Commit != c.commit {
+			t.Errorf("%s: version %q of commit %q, want %q of %q", c.name, got, b.Commit, c.version, c.commit)
+		}
+	}
+}
+
+func TestVersionsAscend(t *testing.T) {
+	var versions []string
+	for _, r := range All {
+		versions = append(versions, r.Version)
+	}
+	versions = append(versions, strings.TrimSuffix(Current, "-dev"))
+
+	var previous []int
+	for _, version := range versions {
+		var numbers []int
+		for part := range strings.SplitSeq(version, ".") {
+			n, err := strconv.Atoi(part)
+			if err != nil {
+				t.Fatal(err)
+			}
+			numbers = append(numbers, n)
+		}
+		if len(numbers) != 3 || slices.Compare(previous, numbers) >= 0 {
+			t.Errorf("version %s follows %v", version, previous)
+		}
+		previous = numbers
+	}
+}
