@@ -273,7 +273,7 @@ func UsageOf(pid int) (Usage, error) {
 // process after a change of the program instead of returning a cached result. It must be called by
 // a test: go test ignores files that TestMain opens.
 func DependOnSources() error {
-	root, err := moduleRoot()
+	root, err := ModuleRoot()
 	if err != nil {
 		return err
 	}
@@ -305,7 +305,7 @@ func Race() bool {
 // Build builds the hadir command into dir and returns its path. With -trimpath all copies of the
 // source share the build cache.
 func Build(ctx context.Context, dir string, race bool) (string, error) {
-	root, err := moduleRoot()
+	root, err := ModuleRoot()
 	if err != nil {
 		return "", err
 	}
@@ -322,7 +322,8 @@ func Build(ctx context.Context, dir string, race bool) (string, error) {
 	return bin, nil
 }
 
-func moduleRoot() (string, error) {
+// ModuleRoot returns the directory of go.mod.
+func ModuleRoot() (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {
 		return "", err

@@ -1,0 +1,82 @@
+// Package released builds the programs of hadir's releases from the git history, for tests of upgrades. The programs
+// have no scripts for their pages, and [timeshift.Env] shifts their clock.
+package released
+
+import (
+	"context"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"hadir/internal/release"
+	"hadir/tests/system/harness"
+	"hadir/tests/timeshift"
+)
+
+// Program builds the program of a release and returns its path. It skips the test if the history lacks the commit.
+func Program(t *testing.T, version string) string {
+	t.Helper()
+	i := slices.IndexFunc(release.All, func(r release.Release) bool { return r.Version == version })
+	if i < 0 {
+		t.Fatalf("%s is no release", version)
+	}
+	commit := release.All[i].Commit
+
+	tree, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
+	// In CI the clone belongs to another user. git archive executes nothing from it.
+	err := run(t.Context(), root(t), "git", "-c", "safe.directory=*", "archive", "--output="+archive, commit)
+	if err != nil {
+		harness.SkipWithout(t, "history", err)
+	}
+	if err := run(t.Context(), tree, "tar", "-xf", archive); err != nil {
+		t.Fatal(err)
+	}
+	return build(t, tree, fmt.Sprintf("-X main.version=%s -X main.commit=%s", version, commit))
+}
+
+// Current builds the program of this source in the same way, and returns its path.
+func Current(t *testing.T) string {
+	t.Helper()
+	if err := harness.DependOnSources(); err != nil {
+		t.Fatal(err)
+	}
+	return build(t, root(t), "")
+}
+
+func build(t *testing.T, tree, linkerFlags string) string {
+	t.Helper()
+	dir := t.TempDir()
+	overlay, err := timeshift.Overlay(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// With -trimpath all copies of a source share the build cache.
+	program := filepath.Join(dir, "hadir")
+	if err := run(t.Context(), tree, "go", "build", "-trimpath", "-buildvcs=false", "-overlay", overlay,
+		"-ldflags", "-w "+linkerFlags, "-o", program, "./cmd/hadir"); err != nil {
+		t.Fatal(err)
+	}
+	return program
+}
+
+func root(t *testing.T) string {
+	t.Helper()
+	dir, err := harness.ModuleRoot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+func run(ctx context.Context, dir, name string, args ...string) error {
+	cmd := exec.CommandContext(ctx, name, args...)
+	cmd.Dir = dir
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s %s: %w\n%s", name, strings.Join(args, " "), err, out)
+	}
+	return nil
+}
