@@ -19,7 +19,8 @@
 // A read is local. Its result names the raft index that it shows, and the time up to which it is
 // proven to be complete (read.go): every 250 ms a node asks the leader for a read index, and is as
 // fresh as the question when it has applied that index. MinIndex lets a client read its own writes
-// on any node; Strong is linearizable.
+// on any node; Strong is linearizable. Two waits end after 250 ms and leave the read to go on (catchup.go):
+// AwaitAcknowledged for the decisions that this node has returned, and CatchUp for those of all nodes.
 //
 // # Members
 //

@@ -47,6 +47,7 @@ func (n *Node) Propose(ctx context.Context, req Request) (Result, error) {
 		result, err := n.attempt(ctx, req)
 		switch {
 		case err == nil:
+			n.acknowledged.raise(result.Index)
 			return result, nil
 		case !unknown && isFinal(err):
 			return Result{}, err

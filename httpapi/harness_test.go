@@ -54,6 +54,7 @@ type fakeNode struct {
 	// onRead, if set, is called before each read of an HTTP request. It is not called for reads of the
 	// stream, because a change by it would wake the stream again.
 	onRead func()
+	lag    lag
 }
 
 func (n *fakeNode) Name() string { return "n1" }

@@ -145,6 +145,8 @@ type Route struct {
 	// Rescue marks a route that ends the caller's session. It stays open when the thief of another session has used
 	// up the user's rate.
 	Rescue bool
+	// CheckIn marks a route that takes check-ins. Its reads never wait for earlier writes.
+	CheckIn bool
 	// MaxBody bounds the request body, in bytes; 0 stands for 64 KiB.
 	MaxBody int64
 }
@@ -152,6 +154,12 @@ type Route struct {
 // ForRescue returns the route with Rescue set.
 func (r Route) ForRescue() Route {
 	r.Rescue = true
+	return r
+}
+
+// ForCheckIn returns the route with CheckIn set.
+func (r Route) ForCheckIn() Route {
+	r.CheckIn = true
 	return r
 }
 

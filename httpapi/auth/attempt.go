@@ -67,8 +67,8 @@ func (f *failures) waitFor(now time.Time, b bucket) time.Duration {
 	return b.wait(now, later(f.until[b], now))
 }
 
-// add counts a failure.
-func (f *failures) add(now time.Time, at attempt) {
+// add counts a failure, and returns the buckets that have it.
+func (f *failures) add(now time.Time, at attempt) []bucket {
 	own, shared, reserved := at.buckets()
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -79,8 +79,21 @@ func (f *failures) add(now time.Time, at attempt) {
 	if f.waitFor(now, shared) > 0 {
 		charged = reserved
 	}
-	for _, b := range []bucket{own, charged} {
+	counted := []bucket{own, charged}
+	for _, b := range counted {
 		f.until[b] = later(f.until[b], now).Add(b.every)
+	}
+	return counted
+}
+
+// forgive undoes add.
+func (f *failures) forgive(counted []bucket) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, b := range counted {
+		if until, ok := f.until[b]; ok {
+			f.until[b] = until.Add(-b.every)
+		}
 	}
 }
 

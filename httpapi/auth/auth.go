@@ -119,45 +119,34 @@ func (acc account) attemptBy(r *web.Request, earlier Claims) attempt {
 // signs in. An unknown one gets the response of a wrong password, in the same time.
 func (a *Authenticator) SignIn(r *web.Request, login, password string) (Session, error) {
 	name := attendance.ParseLogin(login)
-	acc, err := a.readAccount(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (attendance.User, error) {
-		return tx.Holder(name)
+	acc, err := a.verify(r, password, func() (account, attempt, error) {
+		acc, err := a.readAccount(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (attendance.User, error) {
+			return tx.Holder(name)
+		})
+		known := err == nil
+		if !known && !errors.Is(err, store.ErrNotFound) {
+			return acc, attempt{}, err
+		}
+
+		r.SignInAs = journalName(login, known)
+		at := acc.attemptBy(r, earlierSession(r, acc.secret))
+		if !known {
+			at.login = attendance.Fold(name.Value)
+		}
+		return acc, at, nil
 	})
-	known := err == nil
-	if !known && !errors.Is(err, store.ErrNotFound) {
-		return Session{}, err
-	}
-	r.SignInAs = journalName(login, known)
-	at := acc.attemptBy(r, earlierSession(r, acc.secret))
-	if !known {
-		at.login = attendance.Fold(name.Value)
-	}
-	if err := a.verify(r, at, acc.hash, password); err != nil {
+	if err != nil {
 		return Session{}, err
 	}
 	return a.startSession(r, acc)
 }
 
-// verify compares a password with a hash, within the limits of the attempt. No password matches an empty hash.
-func (a *Authenticator) verify(r *web.Request, at attempt, hash, text string) error {
-	if err := a.checkFailures(at); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), 2*a.Budget)
-	defer cancel()
-	err := a.hashers.do(ctx, at, func() error {
-		if err := a.checkFailures(at); err != nil { // other attempts may have failed meanwhile
-			return err
-		}
-		right, err := password.Verify(cmp.Or(hash, a.noUser), text)
-		if err != nil {
-			return fmt.Errorf("user %d: %w", at.user, err)
-		}
-		if hash == "" || !right {
-			a.failures.add(a.Clock.Now(), at)
-			return ErrWrongPassword
-		}
-		return nil
-	})
+// accountReader returns an account from this node's state, and the attempt of a request on it.
+type accountReader func() (account, attempt, error)
+
+// verify returns the account if a text is its password, and records the result.
+func (a *Authenticator) verify(r *web.Request, text string, read accountReader) (account, error) {
+	acc, err := a.compareLatest(r.Context(), text, read)
 	switch {
 	case errors.Is(err, ErrWrongPassword):
 		a.SignedIn("failed")
@@ -167,7 +156,59 @@ func (a *Authenticator) verify(r *web.Request, at attempt, hash, text string) er
 	case err == nil:
 		a.SignedIn("ok")
 	}
-	return err
+	return acc, err
+}
+
+// compareLatest compares a text with the password of an account. After a failure the node catches up, because the
+// account or its password may be new. The failure counts meanwhile, so that parallel guesses stay limited.
+func (a *Authenticator) compareLatest(ctx context.Context, text string, read accountReader) (account, error) {
+	acc, at, err := read()
+	if err != nil {
+		return acc, err
+	}
+	counted, err := a.compare(ctx, at, acc.hash, text)
+	if !errors.Is(err, ErrWrongPassword) {
+		return acc, err
+	}
+
+	if err := a.Node.CatchUp(ctx); err != nil { // signing in needs no quorum
+		a.Log.Debug("cannot catch up before refusing a password", "error", err)
+	}
+	latest, at, err := read()
+	if err != nil {
+		return acc, err
+	}
+	if latest.hash == acc.hash {
+		return acc, ErrWrongPassword
+	}
+	a.failures.forgive(counted)
+	_, err = a.compare(ctx, at, latest.hash, text)
+	return latest, err
+}
+
+// compare compares a password with a hash, within the limits of the attempt. No password matches an empty hash. With
+// ErrWrongPassword it returns the buckets that count the failure.
+func (a *Authenticator) compare(ctx context.Context, at attempt, hash, text string) (counted []bucket, err error) {
+	if err := a.checkFailures(at); err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, 2*a.Budget)
+	defer cancel()
+	err = a.hashers.do(ctx, at, func() error {
+		if err := a.checkFailures(at); err != nil { // other attempts may have failed meanwhile
+			return err
+		}
+		right, err := password.Verify(cmp.Or(hash, a.noUser), text)
+		if err != nil {
+			return fmt.Errorf("user %d: %w", at.user, err)
+		}
+		if hash == "" || !right {
+			counted = a.failures.add(a.Clock.Now(), at)
+			return ErrWrongPassword
+		}
+		return nil
+	})
+	return counted, err
 }
 
 // checkFailures refuses an attempt after too many failed ones.

@@ -22,6 +22,9 @@ import (
 type Node interface {
 	Name() string
 	Applied() uint64
+	Acknowledged() uint64
+	AwaitAcknowledged(ctx context.Context) uint64
+	CatchUp(ctx context.Context) error
 	Status() cluster.Status
 	Propose(ctx context.Context, req cluster.Request) (cluster.Result, error)
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
@@ -47,6 +50,10 @@ type Caller struct {
 	access  Access // of the route
 	route   string
 	scoped  bool // the handler has consulted the scope
+
+	checksIn bool      // the caller's reads never wait for earlier writes
+	awaited  sync.Once // of awaitOwnWrites
+	ownIndex uint64    // a state before it lacks a write that this node has answered
 
 	mu    sync.Mutex
 	trace Trace
@@ -147,14 +154,33 @@ func (c *Caller) Read(ctx context.Context, how cluster.Read, f func(*Scope) erro
 	})
 }
 
-// read runs f on a consistent state within the budget.
+// awaitOwnWrites waits for the writes that this node has answered, once for all reads of a request or a job.
+func (c *Caller) awaitOwnWrites(ctx context.Context) {
+	if !c.checksIn {
+		c.awaited.Do(func() { c.ownIndex = c.cluster.Node.AwaitAcknowledged(ctx) })
+	}
+}
+
+// CatchUp is Node.CatchUp, unless the caller has waited in vain already. Call it before telling the caller that
+// something is unknown.
+func (c *Caller) CatchUp(ctx context.Context) error {
+	if c.cluster.Node.Applied() < c.ownIndex {
+		return cluster.ErrBehind
+	}
+	return c.cluster.Node.CatchUp(ctx)
+}
+
+// read runs f on a consistent state within the budget. The state has the writes that this node has answered, or is
+// stale.
 func (c *Caller) read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error) {
+	c.awaitOwnWrites(ctx)
 	if how != (cluster.Read{}) { // else it does not wait
 		var cancel func()
 		ctx, cancel = context.WithTimeout(ctx, c.cluster.Budget)
 		defer cancel()
 	}
 	fresh, err := c.cluster.Node.Read(ctx, how, f)
+	fresh.Stale = fresh.Stale || fresh.Index < c.ownIndex
 	if err == nil {
 		c.Saw(fresh.Index)
 	}

@@ -31,11 +31,17 @@ func NewDeviceSecret(rand io.Reader) (secret string, hash [32]byte, err error) {
 
 // Machine returns the attendance machine with a serial number, or ErrNoSession.
 func (a *Authenticator) Machine(ctx context.Context, serial string) (*Caller, error) {
-	c := &Caller{cluster: &a.Cluster, access: Access{}.And(Device)}
-	if _, err := c.read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+	c := &Caller{cluster: &a.Cluster, access: Access{}.And(Device), checksIn: true}
+	find := func(tx *store.ReadTx) (err error) {
 		c.identity, err = deviceOf(tx, attendance.MachineHash(serial))
 		return err
-	}); err != nil {
+	}
+
+	_, err := c.read(ctx, cluster.Read{}, find)
+	if errors.Is(err, ErrNoSession) && c.CatchUp(ctx) == nil {
+		_, err = c.read(ctx, cluster.Read{}, find)
+	}
+	if err != nil {
 		return nil, err
 	}
 	return c, nil

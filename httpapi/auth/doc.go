@@ -11,7 +11,10 @@
 //     so a lost right has no effect on any request after the change.
 //   - A duty widens a scope only for the days that a handler names (ToView, ToChange). It ends at midnight by the
 //     clock of the node, also without a quorum.
-//   - Signing in needs no quorum: everything is read from this node's state.
+//   - Signing in needs no quorum: everything is read from this node's state. Before a node with a leader refuses a
+//     password, a token or a serial number, it catches up once.
+//   - A caller's reads show the writes that this node has answered, or are stale. A request waits for them once: a
+//     GET before it is admitted, a check-in or an upload never, any other at its first read.
 //   - Failed sign-ins limit only their own source, and there only the accounts that they name.
 //   - A pairing code yields one secret, and authenticates no request itself.
 //   - Passwords, tokens and keys are never logged.

@@ -54,13 +54,13 @@ func (i *identities) add(hash [sha256.Size]byte, who identity) {
 }
 
 // identify returns who a valid device token or session belongs to.
-func (a *Authenticator) identify(ctx context.Context, how cluster.Read, token string, now attendance.Millis) (identity, error) {
+func (a *Authenticator) identify(ctx context.Context, token string, now attendance.Millis) (identity, error) {
 	hash := sha256.Sum256([]byte(token))
 	who, ok := a.identities.find(a.Node.Principals(), hash)
 	if ok && (who.Device != nil || now < who.Expires) {
 		return who, nil
 	}
-	_, err := a.Node.Read(ctx, how, func(tx *store.ReadTx) (err error) {
+	_, err := a.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		if strings.HasPrefix(token, devicePrefix) {
 			who, err = deviceOf(tx, hash)
 		} else {

@@ -146,14 +146,16 @@ func (a *Authenticator) SetPassword(r *Request, key string, change PasswordChang
 
 // confirm checks the present password of a user. Attempts are limited as at sign-in.
 func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
-	acc, err := a.readAccount(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (attendance.User, error) {
-		return tx.User(id)
+	_, err := a.verify(r.Request, text, func() (account, attempt, error) {
+		acc, err := a.readAccount(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (attendance.User, error) {
+			return tx.User(id)
+		})
+		if err != nil {
+			return acc, attempt{}, err
+		}
+		r.SignInAs = journalName(acc.user.SignInName(), true)
+		return acc, acc.attemptBy(r.Request, r.claims), nil
 	})
-	if err != nil {
-		return err
-	}
-	r.SignInAs = journalName(acc.user.SignInName(), true)
-	err = a.verify(r.Request, acc.attemptBy(r.Request, r.claims), acc.hash, text)
 	if errors.Is(err, ErrWrongPassword) {
 		return errWrongCurrent
 	}

@@ -136,9 +136,6 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*Caller, error) {
 	if err != nil && (!route.Access.Public() || !errors.Is(err, ErrNoSession)) {
 		return nil, err
 	}
-	if c != nil {
-		c.cluster, c.access, c.route = &a.Cluster, route.Access, route.Method+" "+route.Path
-	}
 	if err := route.Access.check(c); err != nil {
 		return c, err
 	}
@@ -161,20 +158,30 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*Caller, error) {
 		return nil, nil
 	}
 	now := attendance.MillisOf(r.Began)
-	who, err := a.identify(r.Context(), cluster.Read{}, token, now)
-	if errors.Is(err, errUnknownDevice) && route.Access.admitsPaired() {
-		// A node that is behind must not send a paired browser back to the form.
-		ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
-		defer cancel()
-		who, err = a.identify(ctx, Strong, token, now)
+	c := &Caller{
+		token: token, cluster: &a.Cluster, access: route.Access, route: route.Method + " " + route.Path,
+		checksIn: route.CheckIn,
+	}
+	if !isWrite(r.HTTP.Method) {
+		c.awaitOwnWrites(r.Context()) // the response also shows who the caller is, and that may have changed
+	}
+
+	var err error
+	c.identity, err = a.identify(r.Context(), token, now)
+	if errors.Is(err, ErrNoSession) || errors.Is(err, cluster.ErrBehind) {
+		behind := c.CatchUp(r.Context())
+		c.identity, err = a.identify(r.Context(), token, now)
+		if behind != nil && errors.Is(err, errUnknownDevice) && route.Access.admitsPaired() {
+			return nil, behind // a node that is behind must not send a paired browser back to the form
+		}
 	}
 	if err != nil {
 		return nil, err
 	}
-	if who.Device != nil && !bearer && !who.Device.Scope.NeedsPairing() {
+	if c.Device != nil && !bearer && !c.Device.Scope.NeedsPairing() {
 		return nil, ErrNoSession
 	}
-	return &Caller{identity: who, token: token}, nil
+	return c, nil
 }
 
 // userOf returns the user whose session a token is.

@@ -19,6 +19,9 @@ info:
     Every response has X-Request-Id, X-Hadir-Node and X-Hadir-Index. Pass the index as min_index to a later read on
     any node to see at least as much. Responses 429 and 503 have Retry-After, in seconds.
 
+    A read shows every write that the same node has answered. It waits for them for at most 250 ms, and is stale after
+    that. Before a node with a leader refuses a password or a token, it catches up once, within the same limit.
+
     A body holds at most 64 KiB unless noted. Unknown fields are refused, and so are unknown parameters of operations
     that have parameters. A field that is null counts as absent.
 
@@ -308,7 +311,9 @@ paths:
       operationId: getCheckinsKey
       tags: [Check-ins]
       summary: Get the decision about a check-in
-      description: Works on every node. 404 means that neither this node nor any reachable one knows the key.
+      description: >-
+        Works on every node. 404 means that no reachable node has queued the key, and that this node knows no decision
+        after it has tried to catch up with the leader.
       x-access: {student: own, teacher: group, admin: all, device: all}
       parameters:
         - name: key
@@ -3223,7 +3228,7 @@ components:
     MinIndex:
       name: min_index
       in: query
-      description: X-Hadir-Index of an earlier response that this one must reflect, to read your own writes on any node.
+      description: X-Hadir-Index of an earlier response that this one must reflect, to read your writes on another node.
       schema: {type: integer, minimum: 0}
     MaxStale:
       name: max_stale_ms
@@ -3279,7 +3284,10 @@ components:
       type: [string, 'null']
       format: date-time
       description: Time up to which the response is known to be complete; null when unknown.
-    Stale: {type: boolean, description: True if freshness was not confirmed for more than 2 s.}
+    Stale:
+      type: boolean
+      description: >-
+        True if freshness was not confirmed for more than 2 s, or if the data lacks a write that this node has answered.
     NextCursor:
       type: [string, 'null']
       description: Cursor of the next page; null on the last one.

@@ -179,17 +179,23 @@ func (d *Desk) Waiting(tx *store.ReadTx, day attendance.Day) (map[uint64]attenda
 func (d *Desk) Decision(ctx context.Context, c *auth.Caller, how cluster.Read, who attendance.Principal, key string) (
 	queue.Found, cluster.Freshness, error,
 ) {
-	found := queue.Found{OutboxEntry: store.OutboxEntry{State: store.OutboxDecided}}
-	fresh, err := c.Read(ctx, how, func(s *auth.Scope) (err error) {
-		found.Outcome, err = decision(s, who, key)
+	decided := queue.Found{OutboxEntry: store.OutboxEntry{State: store.OutboxDecided}}
+	read := func(s *auth.Scope) (err error) {
+		decided.Outcome, err = decision(s, who, key)
 		return err
-	})
-	if !errors.Is(err, errUnknownKey) && !errors.Is(err, errNoCheckIn) {
-		return found, fresh, err
 	}
+	fresh, err := c.Read(ctx, how, read)
+	if !errors.Is(err, errUnknownKey) && !errors.Is(err, errNoCheckIn) {
+		return decided, fresh, err
+	}
+
 	found, queueErr := d.Queue.FindAnywhere(ctx, who, key)
-	if errors.Is(queueErr, store.ErrNotFound) {
-		return found, fresh, err
+	isQueued := queueErr == nil && found.State != store.OutboxDecided
+	if !isQueued && c.CatchUp(ctx) == nil { // another node may have answered it
+		fresh, err = c.Read(ctx, cluster.Read{}, read)
+	}
+	if err == nil || errors.Is(queueErr, store.ErrNotFound) {
+		return decided, fresh, err
 	}
 	if queueErr != nil {
 		return found, fresh, queueErr

@@ -131,7 +131,7 @@ func readDay(in *web.Body, field string) string {
 
 func (a *API) postReport(r *auth.Request) error {
 	in := r.ReadJSON()
-	spec := reportSpec{UserID: in.ID("user_id"), MinIndex: a.Node.Applied()}
+	spec := reportSpec{UserID: in.ID("user_id"), MinIndex: max(a.Node.Applied(), a.Node.Acknowledged())}
 	date := readDay(in, "date")
 	spec.From, spec.To = readDay(in, "from"), readDay(in, "to")
 	switch {

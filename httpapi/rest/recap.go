@@ -194,7 +194,7 @@ func (a *API) postRecapReport(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	spec.Format, spec.MinIndex = cmp.Or(spec.Format, recap.XLSX), fresh.Index
+	spec.Format, spec.MinIndex = cmp.Or(spec.Format, recap.XLSX), max(fresh.Index, a.Node.Acknowledged())
 	job, err := operator.StartJob(r.Context(), a.Jobs, r.Caller, jobRecap, spec, nil)
 	if err != nil {
 		return err

@@ -144,7 +144,7 @@ func (a *API) Routes() []auth.Route {
 		del("/session", auth.SignedIn.About(auth.Self), a.deleteSession).ForRescue(),
 		del("/sessions", auth.Admins, a.deleteSessions).ForRescue(),
 
-		post("/checkins", auth.Registrars.About(auth.Person), a.postCheckIn),
+		post("/checkins", auth.Registrars.About(auth.Person), a.postCheckIn).ForCheckIn(),
 		get("/checkins/{key}", auth.Registrars.About(auth.Person), a.getCheckIn),
 
 		get("/attendances", auth.SignedIn.About(auth.People), a.getAttendances),

@@ -500,6 +500,11 @@ var mutants = []mutant{
 		pkgs:  clusterTests, run: "TestOldCopyOfADataDirectoryIsRefused",
 	},
 	{
+		name: "own-write-unread", breaks: "a read right after a check-in lacks it, on the node that answered",
+		edits: []edit{{"cluster/propose.go", "n.acknowledged.raise(result.Index)", "n.acknowledged.raise(0)"}},
+		pkgs:  clusterTests, run: "TestNodesCatchUpWithAnsweredWrites",
+	},
+	{
 		name: "level-of-one", breaks: "the command level is raised to what one server supports",
 		edits: []edit{{"cluster/leader.go", "level = min(level, l)", "level = max(level, l)"}},
 		pkgs:  clusterTests, run: "TestNextLevel",
