@@ -96,8 +96,8 @@
 //   - A server that was a member and has no log does not start.
 //   - Futures of raft are waited for in one function, which returns when raft ends: raft forgets some.
 //   - A caller that waits for the leader's response gives up when the leader changes.
-//   - A leader serves strong reads only after the barrier of its term, and with the consent of voters:
-//     raft's own proof of leadership counts non-voters, too.
+//   - A leader serves strong reads only after the barrier of its term, and when a majority of the voters
+//     has confirmed that term in response to a question that was sent after the read began (proof.go).
 //   - A server without a log is at most a non-voter. It gets a vote after node.db records that it may not
 //     lose its log.
 //   - A change of the configuration never removes the majority: the remaining voters must have one that

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"net"
@@ -9,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"hadir/cluster/transport"
 	"hadir/store"
 )
 
@@ -21,6 +23,8 @@ type proxy struct {
 	changed *sync.Cond
 	conns   []net.Conn
 	ln      net.Listener
+	late    int // responses of raft that are still to be held back
+	holding bool
 }
 
 func newProxy(t *testing.T, to string) *proxy {
@@ -45,18 +49,28 @@ func newProxy(t *testing.T, to string) *proxy {
 			p.mu.Lock()
 			p.conns = append(p.conns, in, out)
 			p.mu.Unlock()
-			p.wg.Go(func() { p.copy(out, in) })
-			p.wg.Go(func() { p.copy(in, out) })
+			var isRaft atomic.Bool // the TLS handshake names the protocol in clear text
+			p.wg.Go(func() {
+				p.copy(out, in, func(b []byte) { isRaft.CompareAndSwap(false, bytes.Contains(b, []byte(transport.ProtocolRaft))) })
+			})
+			p.wg.Go(func() {
+				p.copy(in, out, func([]byte) {
+					if isRaft.Load() {
+						p.delay()
+					}
+				})
+			})
 		}
 	})
 	return p
 }
 
-func (p *proxy) copy(dst, src net.Conn) {
+func (p *proxy) copy(dst, src net.Conn, received func([]byte)) {
 	defer dst.Close()
 	b := make([]byte, 32<<10)
 	for {
 		n, err := src.Read(b)
+		received(b[:n])
 		p.mu.Lock()
 		for p.frozen.Load() {
 			p.changed.Wait()
@@ -75,7 +89,35 @@ func (p *proxy) freeze(on bool) {
 	p.changed.Broadcast()
 }
 
+// hold holds back the next n responses of raft, until it is called with 0.
+func (p *proxy) hold(n int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.late, p.holding = n, n > 0
+	p.changed.Broadcast()
+}
+
+// holdsAll reports whether all responses that hold has asked for have come.
+func (p *proxy) holdsAll() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.late == 0
+}
+
+func (p *proxy) delay() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.late == 0 {
+		return
+	}
+	p.late--
+	for p.holding {
+		p.changed.Wait()
+	}
+}
+
 func (p *proxy) close() {
+	p.hold(0)
 	p.freeze(false)
 	p.ln.Close() //nolint:errcheck // test
 	p.mu.Lock()

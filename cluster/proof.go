@@ -67,37 +67,20 @@ func (p *prover) run() {
 	}
 }
 
-// proveByQuorum proves that no other node led when it was called. raft's own VerifyLeader
-// counts all servers that answer a heartbeat, non-voters included, against a majority of the
-// voters (hashicorp/raft v1.8.0): a leader that was cut off together with a read replica would
-// go on proving itself. So it is used only while all servers are voters, from before until
-// after it.
-func (n *Node) proveByQuorum() error {
-	before, err := n.configuration()
-	if err != nil {
-		return err
-	}
-	if before.voters() == len(before.servers) {
-		if err := n.wait(n.raft.VerifyLeader()); err != nil {
-			return err
-		}
-		if after, err := n.configuration(); err != nil || after.index == before.index {
-			return err
-		}
-		if before, err = n.configuration(); err != nil {
-			return err
-		}
-	}
-	return n.proveByTerms(before)
-}
-
 // errNotProven means that no majority of the voters has confirmed the term.
 var errNotProven = errors.New("cannot prove leadership")
 
 // proveByTerms proves leadership by the terms of the voters. A voter that answers with this
 // term has not voted in a later one before the question. If a majority does, no other leader
 // can have been elected in a later term.
-func (n *Node) proveByTerms(c configuration) error {
+//
+// raft's VerifyLeader (v1.8.0) is no such proof: it also counts non-voters, and responses to requests
+// that were sent before the call.
+func (n *Node) proveByTerms() error {
+	c, err := n.configuration()
+	if err != nil {
+		return err
+	}
 	term := n.raft.CurrentTerm()
 	ctx, cancel := context.WithTimeout(n.life, proofTimeout*time.Duration(n.cfg.RaftMultiplier))
 	var wg sync.WaitGroup

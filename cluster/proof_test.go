@@ -41,7 +41,7 @@ func TestReplicaDoesNotConfirmLeadership(t *testing.T) {
 			proxies[i].freeze(true)
 		}
 	}
-	if err := g.nodes[leader].proveByQuorum(); err == nil {
+	if err := g.nodes[leader].proof.prove(); err == nil {
 		t.Error("a leader without a majority has confirmed its leadership")
 	}
 	if err := strong(leader, 300*time.Millisecond); err == nil {
@@ -51,4 +51,39 @@ func TestReplicaDoesNotConfirmLeadership(t *testing.T) {
 		proxies[i].freeze(false)
 	}
 	g.await("strong reads continue", func() bool { return strong(leader, 5*time.Second) == nil })
+}
+
+// TestLateResponsesDoNotConfirmLeadership holds back what the followers respond to the leader, while one of them
+// takes over and decides a check-in. The responses then arrive during a proof of the old leader.
+func TestLateResponsesDoNotConfirmLeadership(t *testing.T) {
+	t.Parallel()
+	proxies := make([]*proxy, 3)
+	g := newGroup(t, 3, func(i int, c *Config) {
+		c.RaftMultiplier = 8 // a long lease, during which the test runs
+		proxies[i] = newProxy(t, c.PeerAddr)
+		t.Cleanup(proxies[i].close) // after the nodes have ended
+		c.PeerAdvertise = proxies[i].ln.Addr().String()
+	})
+	g.startAll()
+	old := g.leader()
+	next, other := (old+1)%3, (old+2)%3
+	g.awaitEqual(old, 3)
+
+	// A leader has two requests in flight to each follower: a heartbeat and entries.
+	proxies[next].hold(2)
+	proxies[other].hold(2)
+	g.await("the responses are held back", func() bool { return proxies[next].holdsAll() && proxies[other].holdsAll() })
+	proxies[old].freeze(true)
+	defer proxies[old].freeze(false)
+	g.nodes[next].transport.Elect()
+	g.checkIn(next, 1, "at the successor")
+
+	// A proof that waits for the late responses gets them.
+	release := time.AfterFunc(100*time.Millisecond, func() { proxies[other].hold(0) })
+	defer release.Stop()
+	if err := g.nodes[old].proof.prove(); err == nil {
+		t.Error("the old leader has confirmed its leadership after a decision of its successor")
+	}
+	proxies[next].hold(0)
+	proxies[other].hold(0)
 }

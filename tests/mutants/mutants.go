@@ -493,6 +493,13 @@ var mutants = []mutant{
 		pkgs:  fsmTests, run: "TestOnlyAnotherUserDeletesThePhonesByEndingSessions",
 	},
 
+	// Progress and strong reads.
+	{
+		name: "late-responses-confirm", breaks: "a strong read at a former leader misses decisions of its successor",
+		edits: []edit{{"cluster/node.go", "n.proveByTerms", "func() error { return n.wait(n.raft.VerifyLeader()) }"}},
+		pkgs:  clusterTests, run: "TestLateResponsesDoNotConfirmLeadership",
+	},
+
 	// Members.
 	{
 		name: "retired-starts", breaks: "an old copy of a data directory starts until it is the newest",
