@@ -63,11 +63,6 @@ func (n *Node) purge(ctx context.Context) error {
 	if err := n.deleteOldSnapshots(); err != nil {
 		return err
 	}
-	// raft refuses entries that follow a deleted one. So the leader must get this node's responses, or it would send
-	// old entries again, and all nodes keep the same entry as their first.
-	if _, err := n.readIndex(ctx); err != nil {
-		return err
-	}
 	if err := n.logs.Purge(index); err != nil {
 		return err
 	}

@@ -33,6 +33,7 @@
 //     and LocalAddr return plain host:port. A table from address to id would have a race when two ids share
 //     one address, as after a disk was wiped.
 //   - Heartbeats run through raft's main loop, see [RaftTransport.SetHeartbeatHandler].
+//   - A follower accepts entries that begin within its snapshot, whatever its log has there (covered.go).
 //   - [LogStore] reports no success after it has failed. A vote (term and candidate) is written completely or
 //     not at all.
 //   - raft.db has the list of segments and an entry that the log has reached. So a start sees that one of both is

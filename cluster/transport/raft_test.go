@@ -114,7 +114,7 @@ func (n *raftNode) boot(t *testing.T, servers []raft.Server) {
 	if n.raft, err = raft.NewRaft(conf, n.fsm, n.store, n.store, snaps, n.trans); err != nil {
 		t.Fatal(err)
 	}
-	n.trans.Serve(n.raft)
+	n.trans.Serve(n.raft, n.store)
 	n.raft.RegisterObserver(raft.NewObserver(n.seen, false, nil))
 }
 

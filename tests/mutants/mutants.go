@@ -499,6 +499,16 @@ var mutants = []mutant{
 		edits: []edit{{"cluster/node.go", "n.proveByTerms", "func() error { return n.wait(n.raft.VerifyLeader()) }"}},
 		pkgs:  clusterTests, run: "TestLateResponsesDoNotConfirmLeadership",
 	},
+	{
+		name: "snapshot-not-matched", breaks: "a follower refuses all entries after a snapshot and one lost response",
+		edits: []edit{{"cluster/transport/raft.go", "rpc.Command = r.skipCovered(req)", "rpc.Command = req"}},
+		pkgs:  logTests, run: "TestRepeatedRequestAfterASnapshotIsAccepted",
+	},
+	{
+		name: "leftovers-committed", breaks: "a follower applies entries of a former leader after a snapshot",
+		edits: []edit{{"cluster/transport/covered.go", "next.LeaderCommitIndex = min(", "next.LeaderCommitIndex = max("}},
+		pkgs:  logTests, run: "TestSnapshotReplacesAConflictingLog",
+	},
 
 	// Members.
 	{
