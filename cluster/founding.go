@@ -265,10 +265,6 @@ func (f *founder) explain(p plan, seen int) {
 
 // bootstrap writes the first configuration, which is the same on every founder.
 func (f *founder) bootstrap(p plan) error {
-	snapshots, err := f.openSnapshots(keptSnapshots)
-	if err != nil {
-		return err
-	}
 	// In this order: the founders, the cluster's id, the log, the membership. A node that stops
 	// before the log has an entry founds again with the same set; one that was a member never
 	// does.
@@ -282,7 +278,7 @@ func (f *founder) bootstrap(p plan) error {
 		return err
 	}
 	_, unused := raft.NewInmemTransport("") // only protocol versions before 3 encode peers with it
-	if err := raft.BootstrapCluster(f.raftConfig(false), f.logs, f.logs, snapshots, unused, p.set); err != nil {
+	if err := raft.BootstrapCluster(f.raftConfig(false), f.logs, f.logs, f.snapshots, unused, p.set); err != nil {
 		return err
 	}
 	if err := f.settle(); err != nil {

@@ -48,8 +48,8 @@ func (n *Node) purge(ctx context.Context) error {
 	if purged, err := n.own.Purged(); err != nil || purged == index {
 		return err
 	}
-	if n.Freshness().Stale {
-		return nil // the log may still be replayed
+	if n.Freshness().Stale || n.raft.AppliedIndex() < index {
+		return nil // raft may still read the log to replay it
 	}
 	if n.disk.low.Load() {
 		return errors.New("too little disk space for a snapshot")
@@ -57,11 +57,8 @@ func (n *Node) purge(ctx context.Context) error {
 	if err := n.purgeDatabases(ctx); err != nil {
 		return err
 	}
-	if !n.snapshot() {
-		return errors.New("no new snapshot")
-	}
-	if err := n.deleteOldSnapshots(); err != nil {
-		return err
+	if err := n.renewSnapshots(); err != nil {
+		return fmt.Errorf("take a snapshot: %w", err)
 	}
 	if err := n.logs.Purge(index); err != nil {
 		return err
@@ -95,13 +92,4 @@ func (n *Node) purgeDatabases(ctx context.Context) error {
 		return err
 	}
 	return errors.Join(n.wipe(ctx, outbox.Wipe), n.wipe(ctx, n.state.Wipe))
-}
-
-// deleteOldSnapshots deletes all snapshots but the newest.
-func (n *Node) deleteOldSnapshots() error {
-	snapshots, err := n.openSnapshots(1)
-	if err != nil {
-		return err
-	}
-	return snapshots.ReapSnapshots()
 }

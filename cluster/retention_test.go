@@ -2,9 +2,12 @@ package cluster
 
 import (
 	"bytes"
+	"errors"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -160,4 +163,78 @@ func TestLeaderDeletesOldSchoolYears(t *testing.T) {
 	if files := g.filesWith(0, key); len(files) > 0 {
 		t.Errorf("the check-in is in %v", files)
 	}
+}
+
+// purgedGroup returns three nodes after an erasure that all have purged, or all but a follower that is away.
+func purgedGroup(t *testing.T, away bool) (g *group, leader, follower int) {
+	t.Helper()
+	g = newGroup(t, 3)
+	g.startAll()
+	leader = g.leader()
+	follower = (leader + 1) % 3
+	g.do(leader, attendance.DeactivateUser{UserID: 2})
+	g.awaitEqual(leader, 3)
+	if away {
+		g.stop(follower)
+	}
+	g.do(leader, attendance.EraseUser{UserID: 2})
+	for i, n := range g.nodes {
+		if n != nil {
+			g.awaitPurge(i)
+		}
+	}
+	return g, leader, follower
+}
+
+// After a start raft takes no snapshot until it gets an entry, and no election gives a follower one.
+func TestInterruptedPurgeOfAFollowerEnds(t *testing.T) {
+	t.Parallel()
+	g, leader, follower := purgedGroup(t, false)
+	g.await("a snapshot of the whole log", func() bool {
+		n := g.nodes[follower]
+		return n.snapshot() && n.snapshotIndex() == g.nodes[leader].raft.LastIndex()
+	})
+	g.stop(follower)
+	own, err := store.OpenNode(filepath.Join(g.configs[follower].DataDir, datadir.Node), g.configs[follower].Rand)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(own.SetPurged(0), own.Close()); err != nil { // it has stopped before the last step
+		t.Fatal(err)
+	}
+
+	var failed atomic.Bool
+	g.configs[follower].Log = slog.New(logHook{hook: func(m string) {
+		failed.CompareAndSwap(false, m == "cannot purge deleted data yet")
+	}})
+	g.start(follower)
+	g.await("an attempt to purge", func() bool {
+		index, err := g.nodes[follower].own.Purged()
+		return failed.Load() || (err == nil && index > 0)
+	})
+	if list := g.snapshotDirs(follower); failed.Load() || len(list) != 1 {
+		t.Fatalf("the purge has failed: %v; snapshots: %v", failed.Load(), list)
+	}
+	g.rebuildState(follower)
+}
+
+func (g *group) snapshotDirs(i int) []string {
+	g.t.Helper()
+	dirs, err := filepath.Glob(filepath.Join(g.configs[i].DataDir, datadir.Snapshots, "*"))
+	if err != nil {
+		g.t.Fatal(err)
+	}
+	return dirs
+}
+
+// rebuildState checks that snapshot and log of a node lead to the state of the others.
+func (g *group) rebuildState(i int) {
+	g.t.Helper()
+	g.stop(i)
+	if err := os.Remove(filepath.Join(g.configs[i].DataDir, datadir.State)); err != nil {
+		g.t.Fatal(err)
+	}
+	g.start(i)
+	g.checkIn(i, 3, "after the rebuild")
+	g.awaitEqual(i, len(g.nodes))
 }

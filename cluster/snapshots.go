@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"fmt"
 	"math"
 	"os"
 	"path/filepath"
@@ -12,7 +11,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"hadir/cluster/datadir"
-	"hadir/cluster/transport"
 	"hadir/fsm"
 )
 
@@ -126,10 +124,8 @@ func (n *Node) logSinceSnapshot() int64 {
 
 // snapshotIndex returns the index of the newest snapshot; 0 if none can be read.
 func (n *Node) snapshotIndex() uint64 {
-	if snapshots, err := n.openSnapshots(keptSnapshots); err == nil {
-		if list, err := snapshots.List(); err == nil && len(list) > 0 {
-			return list[0].Index
-		}
+	if list, err := n.snapshots.List(); err == nil && len(list) > 0 {
+		return list[0].Index
 	}
 	return 0
 }
@@ -140,14 +136,6 @@ func (n *Node) stateSize() int64 {
 		return 0
 	}
 	return info.Size()
-}
-
-func (n *Node) openSnapshots(keep int) (*raft.FileSnapshotStore, error) {
-	s, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, keep, transport.NewHCLog(n.log, "snapshots"))
-	if err != nil {
-		return nil, fmt.Errorf("open snapshots in %s: %w", n.cfg.DataDir, err)
-	}
-	return s, nil
 }
 
 // cleanSnapshots removes the incomplete snapshots that a crash has left. Call it before raft starts.

@@ -101,7 +101,7 @@ type snapshot struct {
 // Persist implements raft.FSMSnapshot.
 func (s *snapshot) Persist(sink raft.SnapshotSink) error {
 	// raft ends a snapshot by closing or cancelling the sink, not by a context.
-	if err := s.state.Write(context.Background(), &throttled{sink, s.throttle}); err != nil {
+	if err := s.state.Write(context.Background(), Throttled(sink, s.throttle)); err != nil {
 		return errors.Join(err, sink.Cancel())
 	}
 	if s.failpoint != nil {
@@ -112,6 +112,9 @@ func (s *snapshot) Persist(sink raft.SnapshotSink) error {
 
 // Release implements raft.FSMSnapshot. raft calls it even if Persist never ran.
 func (s *snapshot) Release() { s.state.Release() }
+
+// Throttled returns a writer that calls wait, unless it is nil, with the number of bytes before each write to w.
+func Throttled(w io.Writer, wait func(bytes int)) io.Writer { return &throttled{w, wait} }
 
 type throttled struct {
 	w    io.Writer
@@ -154,6 +157,19 @@ func (r *Raft) checkCluster(h store.Header) error {
 		}
 		return nil
 	})
+}
+
+// DecodeConfiguration decodes what Configure has stored. raft itself panics on damaged bytes.
+func DecodeConfiguration(raw []byte) (c raft.Configuration, err error) {
+	if len(raw) == 0 {
+		return c, nil
+	}
+	defer func() {
+		if p := recover(); p != nil {
+			err = fmt.Errorf("cannot decode raft's configuration: %v", p)
+		}
+	}()
+	return raft.DecodeConfiguration(raw), nil
 }
 
 // Errors of CheckStart.

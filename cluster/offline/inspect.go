@@ -16,6 +16,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster/datadir"
 	"hadir/cluster/transport"
+	"hadir/fsm"
 	"hadir/store"
 )
 
@@ -128,7 +129,7 @@ func (in *Inspection) readState(path string, events int) error {
 		for name, stats := range tx.Sizes() {
 			in.Counts[name] = stats.KeyN
 		}
-		if in.Configuration, err = decodeConfiguration(tx.Configuration()); err != nil {
+		if in.Configuration, err = fsm.DecodeConfiguration(tx.Configuration()); err != nil {
 			return err
 		}
 		after := in.State.Seq - min(in.State.Seq, uint64(max(0, events)))
@@ -255,7 +256,7 @@ func (in *Inspection) readEntries(logs raft.LogStore) error {
 		l.Unapplied++
 		if entry.Type == raft.LogConfiguration {
 			var err error
-			if in.Configuration, err = decodeConfiguration(entry.Data); err != nil {
+			if in.Configuration, err = fsm.DecodeConfiguration(entry.Data); err != nil {
 				return err
 			}
 		}

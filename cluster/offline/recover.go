@@ -276,7 +276,7 @@ func (s *survivor) apply(entry *raft.Log) error {
 
 // findSelf finds this server in the last configuration, by the incarnation of its disk.
 func (s *survivor) findSelf(raw []byte) error {
-	configuration, err := decodeConfiguration(raw)
+	configuration, err := fsm.DecodeConfiguration(raw)
 	if err != nil {
 		return err
 	}
@@ -296,19 +296,6 @@ func (s *survivor) findSelf(raw []byte) error {
 
 func (s *survivor) notMember() error {
 	return fmt.Errorf("nothing to recover in %s: %w", s.cfg.DataDir, ErrNotMember)
-}
-
-// decodeConfiguration decodes a configuration of raft, whose own function panics.
-func decodeConfiguration(raw []byte) (c raft.Configuration, err error) {
-	if len(raw) == 0 {
-		return c, nil
-	}
-	defer func() {
-		if p := recover(); p != nil {
-			err = fmt.Errorf("cannot decode raft's configuration: %v", p)
-		}
-	}()
-	return raft.DecodeConfiguration(raw), nil
 }
 
 // drawEpoch returns a random epoch above the old one.

@@ -1,0 +1,147 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/raft"
+
+	"hadir/cluster/datadir"
+	"hadir/cluster/transport"
+	"hadir/fsm"
+	"hadir/store"
+)
+
+// snapshotStore is the directory of raft's snapshots.
+type snapshotStore struct {
+	*raft.FileSnapshotStore
+	dir string
+}
+
+func (n *Node) openSnapshots() error {
+	files, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, keptSnapshots, transport.NewHCLog(n.log, "snapshots"))
+	if err != nil {
+		return fmt.Errorf("open snapshots in %s: %w", n.cfg.DataDir, err)
+	}
+	n.snapshots = &snapshotStore{FileSnapshotStore: files, dir: n.path(datadir.Snapshots)}
+	return nil
+}
+
+// snapshotName is a snapshot as the name of its directory describes it.
+type snapshotName struct {
+	id          string
+	index, term uint64
+}
+
+// names returns the complete snapshots, also those that List skips because it cannot read them.
+func (s *snapshotStore) names() ([]snapshotName, error) {
+	dirs, err := os.ReadDir(s.dir)
+	var names []snapshotName
+	for _, d := range dirs {
+		name := snapshotName{id: d.Name()}
+		_, err := fmt.Sscanf(name.id, "%d-%d-", &name.term, &name.index)
+		if err == nil && d.IsDir() && !strings.HasSuffix(name.id, ".tmp") {
+			names = append(names, name)
+		}
+	}
+	return names, err
+}
+
+// replace calls write, which must add a snapshot. Then it deletes those from before that the new one covers.
+func (s *snapshotStore) replace(write func() error) error {
+	before, err := s.names()
+	if err != nil {
+		return err
+	}
+	if err := write(); err != nil {
+		return err
+	}
+	after, err := s.names()
+	if err != nil {
+		return err
+	}
+
+	covered := uint64(0)
+	for _, name := range after {
+		if !slices.Contains(before, name) {
+			covered = max(covered, name.index)
+		}
+	}
+	if covered == 0 {
+		return errors.New("the new snapshot is older than all that are kept")
+	}
+	for _, name := range before {
+		if name.index <= covered { // a later one may be from the leader
+			err = errors.Join(err, os.RemoveAll(filepath.Join(s.dir, name.id)))
+		}
+	}
+	return err
+}
+
+// renewSnapshots replaces the snapshots of a running node by one of its present state.
+func (n *Node) renewSnapshots() error {
+	return n.snapshots.replace(func() error {
+		if n.snapshot() {
+			return nil
+		}
+		// After a start, raft takes no snapshot until it has delivered an entry.
+		var last snapshotName
+		last.index, last.term = transport.LastSnapshot(n.raft)
+		return n.writeSnapshot(n.life, last)
+	})
+}
+
+// writeSnapshot writes a snapshot of the state without raft. The state must have all commands of last, an earlier
+// snapshot. If it has no others, the new snapshot gets the same index, which counts barriers, too.
+func (n *Node) writeSnapshot(ctx context.Context, last snapshotName) error {
+	meta, applied, err := n.describeState(last)
+	if err != nil {
+		return err
+	}
+	state, err := n.state.Snapshot()
+	if err != nil {
+		return err
+	}
+	defer state.Release()
+	if state.Header.Index != applied {
+		return errors.New("the state has changed meanwhile")
+	}
+
+	_, unused := raft.NewInmemTransport("") // only protocol versions before 3 encode peers with it
+	sink, err := n.snapshots.Create(
+		raft.SnapshotVersionMax, meta.Index, meta.Term, meta.Configuration, meta.ConfigurationIndex, unused)
+	if err != nil {
+		return err
+	}
+	if err := state.Write(ctx, fsm.Throttled(sink, n.throttle())); err != nil {
+		return errors.Join(err, sink.Cancel())
+	}
+	return sink.Close()
+}
+
+// describeState returns how raft would describe a snapshot of the state, and the state's applied index.
+func (n *Node) describeState(last snapshotName) (meta raft.SnapshotMeta, applied uint64, err error) {
+	err = n.state.View(func(tx *store.ReadTx) (err error) {
+		applied = tx.Meta().Applied
+		meta.Index, meta.Term, meta.ConfigurationIndex = applied, tx.Meta().Term, applied
+		meta.Configuration, err = fsm.DecodeConfiguration(tx.Configuration())
+		return err
+	})
+	if err != nil || last.index < applied {
+		return meta, applied, err
+	}
+
+	meta.Index, meta.Term = last.index, last.term
+	list, err := n.snapshots.List()
+	for _, known := range list {
+		if known.Index == last.index { // after a restore, only raft knows that the others have no vote yet
+			meta.Configuration, meta.ConfigurationIndex = known.Configuration, known.ConfigurationIndex
+		}
+	}
+	return meta, applied, err
+}
