@@ -17,7 +17,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command.
-const Level uint32 = 13
+const Level uint32 = 14
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -51,6 +51,10 @@ const PhoneLevel = 12
 
 // ClaimLevel is the lowest command level at which claims expire, and a session has one open claim of each kind.
 const ClaimLevel = 13
+
+// ChoiceLevel is the lowest command level with Params.CoordinateDays, and at which data from below RetentionLevel is
+// held until an administrator has set them.
+const ChoiceLevel = 14
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
@@ -151,6 +155,9 @@ func (c Command) Level() uint32 {
 			return RetentionLevel
 		}
 	case SetParams:
+		if b.Params.CoordinateDays != 0 {
+			return ChoiceLevel
+		}
 		if b.Params.NoRequests {
 			return DeskLevel
 		}
@@ -469,6 +476,10 @@ type Audit struct {
 	Subject string
 	Note    string
 }
+
+// FoundedAction is the action of the first event of a cluster that is founded below RetentionLevel, because a founder
+// is down. It distinguishes that cluster from one of a program that deleted nothing.
+const FoundedAction = "cluster.founded"
 
 // Op implements Body.
 func (CheckIn) Op() Op          { return OpCheckIn }

@@ -52,7 +52,7 @@
 // be verified ([Erase]). The hash of a check-in under its key is computed from its event, so a retry
 // after an erasure is compared without that data. Events of level 1 have no such part.
 //
-// Coordinates are erased after [CoordinateDays]. The [Placement] that was computed from them stays.
+// Coordinates are erased after [Params.LocationDays]. The [Placement] that was computed from them stays.
 //
 // # Compatibility
 //

@@ -59,7 +59,7 @@ func (e Event) Evidence() Evidence {
 	return Evidence{tap.Place, tap.Proof, by}
 }
 
-// CoordinateDays is for how many days the coordinates of a check-in are kept, including that of its decision.
+// CoordinateDays is the default of [Params.LocationDays].
 const CoordinateDays = 30
 
 // EventRange is the events from First to Last.

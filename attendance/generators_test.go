@@ -140,7 +140,7 @@ func anySecret(t *rapid.T) Secret {
 func anyParams(t *rapid.T) Params {
 	p := Params{
 		Window: anyMillis(t), Skew: anyMillis(t), Deferral: anyMillis(t), KeyRetention: anyMillis(t), ExportMargin: anyUint(t),
-		KeepYears: uint32(anyUint(t)), NoRequests: anyBool(t),
+		KeepYears: uint32(anyUint(t)), NoRequests: anyBool(t), CoordinateDays: uint32(anyUint(t)),
 		Zone: Zone{Name: anyText(t)}, School: anyText(t),
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "changes") {
@@ -286,6 +286,7 @@ func validParams(t *rapid.T) Params {
 	p.Deferral = Millis(rapid.Int64Range(int64(p.Window), int64(MaxDeferral)).Draw(t, "d"))
 	p.KeyRetention = Millis(rapid.Int64Range(int64(p.Window+p.Skew+p.Deferral), int64(MaxKeyRetention)).Draw(t, "k"))
 	p.KeepYears = rapid.Uint32Range(0, MaxKeepYears).Draw(t, "years")
+	p.CoordinateDays = rapid.Uint32Range(0, MaxCoordinateDays).Draw(t, "coordinate days")
 	p.NoRequests = anyBool(t)
 	p.ExportMargin = rapid.Uint64Range(0, MaxExportMargin).Draw(t, "margin")
 	if anyBool(t) {

@@ -20,7 +20,15 @@ type Params struct {
 	School       string // name on pages and prints; "" for none
 	KeepYears    uint32 // 0 for the default; see [Params.Years]
 	NoRequests   bool   // pupils cannot request leave themselves
+
+	CoordinateDays uint32 // 0 until an administrator chooses; see [Params.LocationDays]
 }
+
+// LocationDays returns for how many days the coordinates of a check-in are kept, including that of its decision.
+func (p Params) LocationDays() uint32 { return cmp.Or(p.CoordinateDays, CoordinateDays) }
+
+// FirstLocatedDay returns the first day whose check-ins keep their coordinates.
+func (p Params) FirstLocatedDay(today Day) Day { return today - Day(p.LocationDays()) + 1 }
 
 // Years returns how many finished school years are kept besides the current one.
 func (p Params) Years() uint32 { return cmp.Or(p.KeepYears, defaultKeepYears) }
@@ -63,6 +71,9 @@ const (
 	maxOffsetS             = 18 * 3600
 )
 
+// MaxCoordinateDays is ten years.
+const MaxCoordinateDays = 3650
+
 // Validate returns an error that names the first invalid parameter.
 func (p Params) Validate() error {
 	switch {
@@ -78,6 +89,8 @@ func (p Params) Validate() error {
 		return invalid.New("export_margin", invalid.Range, 0, uint64(MaxExportMargin))
 	case p.KeepYears > MaxKeepYears:
 		return invalid.New("keep_years", invalid.Range, 1, MaxKeepYears)
+	case p.CoordinateDays > MaxCoordinateDays:
+		return invalid.New("coordinate_days", invalid.Range, 1, MaxCoordinateDays)
 	}
 	if err := CheckText("school_name", p.School, MaxName); err != nil {
 		return err

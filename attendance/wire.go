@@ -273,7 +273,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		p := Params{
 			Window: Millis(m.WindowMs), Skew: Millis(m.SkewMs), Deferral: Millis(m.DeferralMs),
 			KeyRetention: Millis(m.KeyRetentionMs), ExportMargin: m.ExportMargin, Zone: Zone{Name: m.ZoneName},
-			School: m.School, KeepYears: m.KeepYears, NoRequests: m.NoRequests,
+			School: m.School, KeepYears: m.KeepYears, NoRequests: m.NoRequests, CoordinateDays: m.CoordinateDays,
 		}
 		if len(m.ZoneFromMs) != len(m.ZoneOffsetS) || len(m.ZoneFromMs) > MaxZoneChanges {
 			return nil, errRange
@@ -449,6 +449,7 @@ func (b SetParams) wire() message {
 		WindowMs: int64(b.Params.Window), SkewMs: int64(b.Params.Skew), DeferralMs: int64(b.Params.Deferral),
 		KeyRetentionMs: int64(b.Params.KeyRetention), ExportMargin: b.Params.ExportMargin, ZoneName: b.Params.Zone.Name,
 		School: b.Params.School, KeepYears: b.Params.KeepYears, NoRequests: b.Params.NoRequests,
+		CoordinateDays: b.Params.CoordinateDays,
 	}
 	for _, c := range b.Params.Zone.Changes {
 		m.ZoneFromMs = append(m.ZoneFromMs, int64(c.From))

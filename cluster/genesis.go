@@ -52,6 +52,7 @@ func (l *leaderLoop) found() {
 			l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err))
 			return
 		}
+		l.genesis = markFounding(l.genesis, before.Level)
 	}
 	// Those before the replicated clock are applied, and their keys may have expired. Keys protect the others.
 	l.genesis = slices.DeleteFunc(l.genesis, func(c Dated) bool { return c.At != 0 && c.At < before.Clock })
@@ -68,4 +69,17 @@ func (l *leaderLoop) found() {
 		l.log.Info("new cluster is set up", "commands", len(l.genesis))
 		l.genesis = nil
 	}
+}
+
+// markFounding returns the commands of a new cluster at a level, after an event that keeps its data from being held
+// like that of an older program.
+func markFounding(commands []Dated, level uint32) []Dated {
+	if level >= attendance.RetentionLevel || len(commands) == 0 {
+		return commands
+	}
+	mark := Dated{At: commands[0].At, Command: attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: "genesis-founded",
+		Body: attendance.Audit{Action: attendance.FoundedAction},
+	}}
+	return append([]Dated{mark}, commands...)
 }

@@ -82,3 +82,14 @@ func TestPastOfANewClusterIsAppliedOnceAndBeforeOtherCommands(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestFoundingAtALowLevelIsMarked(t *testing.T) {
+	commands := []Dated{{At: 7, Command: checkIn(1, "past").Command}}
+	if got := markFounding(commands, attendance.Level); len(got) != 1 {
+		t.Errorf("at the newest level: %+v", got)
+	}
+	got := markFounding(commands, 1)
+	if len(got) != 2 || got[0].At != 7 || got[0].Body != (attendance.Audit{Action: attendance.FoundedAction}) {
+		t.Errorf("at level 1: %+v", got)
+	}
+}

@@ -86,6 +86,10 @@ func (n *Node) Restore(ctx context.Context, backup io.Reader, by string) (Restor
 	case n.isLeader():
 		return n.restores.restore(ctx, backup, by)
 	}
+	backup, err := n.checkLevels(backup) // the leader's program may lack this check
+	if err != nil {
+		return Restored{}, err
+	}
 	return n.restores.restoreAtLeader(ctx, backup, by)
 }
 
@@ -103,6 +107,9 @@ func (r *restorer) restore(ctx context.Context, backup io.Reader, by string) (Re
 		return Restored{}, err
 	}
 	if backup, err = store.Decrypt(ctx, backup, keys); err != nil {
+		return Restored{}, err
+	}
+	if backup, err = r.checkLevels(backup); err != nil {
 		return Restored{}, err
 	}
 	p, err := r.prepare(ctx, backup, by)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"hadir/attendance"
@@ -15,9 +16,16 @@ const prunePause = 20 * time.Millisecond
 
 // prune proposes the daily Prune whenever it has work, until ctx ends.
 func (l *leaderLoop) prune(ctx context.Context) {
+	reportHold := sync.OnceFunc(func() {
+		l.log.Warn("old coordinates and school years are kept until an administrator chooses for how long",
+			"page", "/admin/params")
+	})
 	for wait := leaderEvery; l.pause(ctx, wait, nil) == nil; {
 		due := false
 		err := l.state.View(func(tx *store.ReadTx) (err error) {
+			if tx.IsHeld() {
+				reportHold()
+			}
 			due, err = tx.PruneDue(tx.DayAt(attendance.MillisOf(l.clock.Now())))
 			return err
 		})

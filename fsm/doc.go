@@ -82,6 +82,8 @@
 //
 //   - EraseUser takes effect with its event: from then on reads and new events lack the user's personal data.
 //   - Erasure keeps the chain hash, all counters, and the decision under every key.
+//   - The SetLevel that takes old data from below RetentionLevel to ChoiceLevel also holds it: coordinates and school
+//     years expire only after a SetParams with CoordinateDays. Erasure on request works as always.
 //   - A school year is deleted only if it was due on two days that are at least a week apart.
 //   - Every check-in is decided before it is deleted: an open review is rejected first, with an event. A claim or
 //     an unknown badge is deleted like a record.

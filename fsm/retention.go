@@ -122,6 +122,9 @@ func (a *applier) noteRetention(action string, r store.Retention) error {
 
 // rejectOldReviews rejects the oldest open reviews whose check-in or record is released for deletion.
 func (a *applier) rejectOldReviews() error {
+	if a.IsHeld() {
+		return nil
+	}
 	m, reviewer := a.Meta(), a.withoutKey()
 	for _, seq := range a.Open(0, store.MaxPage) {
 		e, err := a.Event(seq)

@@ -20,6 +20,7 @@ func newPupils(t *testing.T, level uint32) *client {
 	t.Helper()
 	c := newClient(t)
 	c.level = level
+	c.done(attendance.SetLevel{Level: max(level, attendance.RetentionLevel)}) // nothing is held
 	for _, name := range []string{"zulaikha", "bambang"} {
 		c.done(attendance.PutUser{Name: name, Email: name + "@x.id", Role: attendance.Student, Active: new(true), PasswordHash: name})
 	}

@@ -69,8 +69,12 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if b.Level < a.Meta().Level {
 		return attendance.LevelFalls, nil
 	}
+	old, err := a.PredatesRetention()
+	if old && b.Level >= attendance.ChoiceLevel {
+		err = a.Hold()
+	}
 	a.SetMeta(func(m *store.Meta) { m.Level = b.Level })
-	return attendance.NoReason, nil
+	return attendance.NoReason, err
 }
 
 func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/store"
 )
 
 func TestErasedUserIsInNoResponse(t *testing.T) {
@@ -74,4 +75,90 @@ func TestSettingsShowTheNoticeUntilMoreYearsAreKept(t *testing.T) {
 	if strings.Contains(w.wantPage(w.get(adminID, "/admin/params"), http.StatusOK, `value="10"`), notice) {
 		t.Error("the notice is still shown")
 	}
+}
+
+// setLevel changes the command level of the state, as a restore does.
+func (w *world) setLevel(level uint32) {
+	w.t.Helper()
+	if err := w.node.machine.State().Update(func(tx *store.Tx) error {
+		tx.SetMeta(func(m *store.Meta) { m.Level = level })
+		return nil
+	}); err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+// settingsForm returns a form for the present settings, with another window and without the limits of retention.
+func (w *world) settingsForm() string {
+	w.t.Helper()
+	page := w.wantPage(w.get(adminID, "/admin/params"), http.StatusOK)
+	return paramsForm + "&seen=" + seenField.FindStringSubmatch(page)[1]
+}
+
+func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
+	const settings, notice = "/admin/params", "Data lama masih disimpan"
+	w := newWorld(t)
+	wantNotice := func(want bool) {
+		t.Helper()
+		for _, path := range []string{"/", "/dashboard", "/admin"} {
+			if got := strings.Contains(w.wantPage(w.get(adminID, path), http.StatusOK), notice); got != want {
+				t.Errorf("%s has the notice: %v", path, got)
+			}
+		}
+	}
+	w.clock.Advance(5 * 366 * 24 * time.Hour)
+	wantNotice(false)
+	w.setLevel(1)
+	w.wantPage(w.get(adminID, settings), http.StatusOK, "sampai Anda memilih", "setelah semua server diperbarui")
+	w.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
+	wantNotice(true)
+	if strings.Contains(w.wantPage(w.get(aniID, "/"), http.StatusOK), notice) {
+		t.Error("a pupil is asked")
+	}
+	w.wantPage(w.get(adminID, settings), http.StatusOK, "Isi kedua angka", `max="50" step="1" value=""`, `max="3650" step="1" value=""`)
+	w.wantPage(w.get(adminID, "/admin/places"), http.StatusOK, "disimpan sampai lamanya dipilih")
+
+	w.wantDone(w.postForm(adminID, settings, w.settingsForm()+"&school_name=SMA&step=apply"), settings, "params_set")
+	wantNotice(true)
+	form := w.settingsForm() + "&school_name=SMA"
+	for limits, want := range map[string]string{
+		"&keep_years=3": "sampai 3650", "&coordinate_days=30": "sampai 50", "&keep_years=3&coordinate_days=0": "sampai 3650",
+		"&keep_years=3&coordinate_days=3651": "sampai 3650",
+	} {
+		w.wantPage(w.postForm(adminID, settings, form+limits+"&step=apply"), http.StatusBadRequest, "dari 1 "+want)
+	}
+	if page := w.wantPage(w.postForm(adminID, settings, form+"&keep_years=9&coordinate_days=3650"), http.StatusOK,
+		"tanpa batas"); strings.Contains(page, "salinan database.</p>") {
+		t.Errorf("limits beyond the oldest event have a warning: %s", page)
+	}
+	form += "&keep_years=3&coordinate_days=30"
+	w.wantPage(w.postForm(adminID, settings, form), http.StatusOK, "langsung dihapus selamanya", "seminggu lagi")
+	wantNotice(true)
+	w.wantDone(w.postForm(adminID, settings, form+"&step=apply"), settings, "params_set")
+	wantNotice(false)
+}
+
+func TestDaysForCoordinatesAreASetting(t *testing.T) {
+	const settings = "/admin/params"
+	w := newWorld(t)
+	w.clock.Advance(20 * 24 * time.Hour)
+	w.wantPage(w.get(adminID, "/admin/places"), http.StatusOK, "setelah 30 hari")
+	form := w.settingsForm() + "&coordinate_days=7"
+	w.wantPage(w.postForm(adminID, settings, form), http.StatusOK, "langsung dihapus selamanya")
+	w.wantDone(w.postForm(adminID, settings, form+"&step=apply"), settings, "params_set")
+	w.wantPage(w.get(adminID, "/admin/places"), http.StatusOK, "setelah 7 hari")
+	if r := w.get(adminID, "/api/v1/logs?event_type=params.set"); !strings.Contains(string(r.body), `"coordinate_days":7`) {
+		t.Errorf("%s", r.body)
+	}
+}
+
+func TestSettingsAreSavedDuringAnUpgrade(t *testing.T) {
+	w := newWorld(t)
+	w.setLevel(attendance.ClaimLevel)
+	w.node.set(func(n *fakeNode) { n.level = attendance.ClaimLevel })
+	// Version 0.2.0 writes this fingerprint of the default parameters into its form.
+	form := paramsForm + "&seen=f03d047a317437df&step=apply&keep_years=5&coordinate_days="
+	w.wantPage(w.get(adminID, "/admin/params"), http.StatusOK, `value="30" readonly`)
+	w.wantPage(w.postForm(adminID, "/admin/params", form+"60"), http.StatusBadRequest) // no entry of that level has it
+	w.wantDone(w.postForm(adminID, "/admin/params", form+"30"), "/admin/params", "params_set")
 }

@@ -23,12 +23,12 @@ func (r *ReadTx) LocationsDue(today attendance.Day) (bool, error) {
 
 // nextExpiredLocation returns the event after a seq, if it is too old to have coordinates on a day.
 func (r *ReadTx) nextExpiredLocation(after uint64, today attendance.Day) (e attendance.Event, ok bool, err error) {
-	if r.meta.Level < attendance.PlaceLevel || after >= r.meta.Seq {
+	if r.meta.Level < attendance.PlaceLevel || after >= r.meta.Seq || r.IsHeld() {
 		return e, false, nil
 	}
 	e, err = r.Event(after + 1)
 	// Elapsed never falls, so an event of a wrong clock cannot delay the later ones.
-	return e, err == nil && e.Elapsed()-r.meta.SetBack < r.params.Zone.Start(today-attendance.CoordinateDays+1), err
+	return e, err == nil && e.Elapsed()-r.meta.SetBack < r.params.Zone.Start(r.params.FirstLocatedDay(today)), err
 }
 
 // EraseLocations examines at most limit events that have become too old on a day, and erases their coordinates. It

@@ -98,6 +98,7 @@ var (
 	rowDay           = []byte("day")
 	rowRetention     = []byte("retention")
 	rowLocations     = []byte("locations")
+	rowHold          = []byte("hold")
 )
 
 // appendFill is the fill percentage of buckets that grow only at the end: a split then leaves the

@@ -12,6 +12,8 @@ type Frame struct {
 	Pulse  Pulse
 	School string    // "" if it has no name yet
 	Now    time.Time // in the site's time zone; zero if that is unknown
+
+	AskRetention bool // old data waits for a choice in the settings
 }
 
 // NavItem is a link of the navigation. Its key selects the text and the icon.

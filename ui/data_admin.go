@@ -350,7 +350,15 @@ type Params struct {
 	NoRequests bool
 	FirstKept  time.Time // first day of the oldest school year that is kept
 	DeleteOn   time.Time // day on which earlier ones will be deleted; zero for none
+	Days       string    // for which coordinates are kept
+	Oldest     time.Time // day of the oldest event
+	Loss       Loss      // that Changes cause
+	Held       bool      // everything is kept until an administrator chooses Years and Days
+	Upgrading  bool      // the command level does not allow that choice yet
 }
+
+// Loss has the days before which a change of the parameters deletes data. Each is zero if the change keeps as much.
+type Loss struct{ Coordinates, Records time.Time }
 
 // Amount is a duration in a form.
 type Amount struct {

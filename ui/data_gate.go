@@ -141,6 +141,7 @@ func (e Evidence) IsEmpty() bool { return e.IsZero() || slices.Contains(e.Labels
 type Places struct {
 	Inputs
 	Places []Place
+	Days   string // for which coordinates are kept; "" until an administrator chooses
 }
 
 // Place is a circle or a polygon.

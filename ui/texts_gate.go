@@ -37,7 +37,9 @@ var gateTexts = map[string][2]string{
 
 	"hub.places":     {"Area sekolah", "School area"},
 	"about.places":   {"Batas sekolah, untuk menandai absen dari tempat lain.", "The school's boundaries, to flag check-ins from elsewhere."},
-	"places.hint":    {"Absen dari HP di luar semua area ditandai, tetapi tetap dihitung. Koordinat absen dihapus setelah 30 hari.", "A check-in from a phone outside all areas is flagged, and still counts. Its coordinates are erased after 30 days."},
+	"places.hint":    {"Absen dari HP di luar semua area ditandai, tetapi tetap dihitung.", "A check-in from a phone outside all areas is flagged, and still counts."},
+	"places.days":    {"Koordinat absen dihapus setelah {0} hari.", "Its coordinates are erased after {0} days."},
+	"places.held":    {"Koordinat absen disimpan sampai lamanya dipilih di Pengaturan.", "Its coordinates are kept until you choose in Settings for how long."},
 	"places.empty":   {"Belum ada area, jadi lokasi belum diperiksa.", "There is no area yet, so locations are not checked."},
 	"places.circle":  {"Lingkaran, radius {0} m", "Circle with a radius of {0} m"},
 	"places.polygon": {"{0} sudut, {1} × {2} m", "{0} corners, {1} × {2} m"},

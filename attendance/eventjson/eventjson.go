@@ -270,6 +270,9 @@ func (w *writer) params(p attendance.Params) {
 	if p.KeepYears != 0 {
 		w.uint("keep_years", uint64(p.KeepYears))
 	}
+	if p.CoordinateDays != 0 {
+		w.uint("coordinate_days", uint64(p.CoordinateDays))
+	}
 	w.flag("no_requests", p.NoRequests)
 	if p.School != "" {
 		w.string("school_name", p.School)

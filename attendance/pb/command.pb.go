@@ -895,8 +895,9 @@ type SetParams struct {
 	ZoneFromMs     []int64                `protobuf:"varint,7,rep,packed,name=zone_from_ms,json=zoneFromMs,proto3" json:"zone_from_ms,omitempty"`      // two lists of one length: packed numbers
 	ZoneOffsetS    []int32                `protobuf:"zigzag32,8,rep,packed,name=zone_offset_s,json=zoneOffsetS,proto3" json:"zone_offset_s,omitempty"` // unpack to little, messages would not
 	School         string                 `protobuf:"bytes,9,opt,name=school,proto3" json:"school,omitempty"`
-	KeepYears      uint32                 `protobuf:"varint,10,opt,name=keep_years,json=keepYears,proto3" json:"keep_years,omitempty"`    // since level 5; 0 = the default
-	NoRequests     bool                   `protobuf:"varint,11,opt,name=no_requests,json=noRequests,proto3" json:"no_requests,omitempty"` // since level 7
+	KeepYears      uint32                 `protobuf:"varint,10,opt,name=keep_years,json=keepYears,proto3" json:"keep_years,omitempty"`                // since level 5; 0 = the default
+	NoRequests     bool                   `protobuf:"varint,11,opt,name=no_requests,json=noRequests,proto3" json:"no_requests,omitempty"`             // since level 7
+	CoordinateDays uint32                 `protobuf:"varint,12,opt,name=coordinate_days,json=coordinateDays,proto3" json:"coordinate_days,omitempty"` // since level 14; 0 = not chosen
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1006,6 +1007,13 @@ func (x *SetParams) GetNoRequests() bool {
 		return x.NoRequests
 	}
 	return false
+}
+
+func (x *SetParams) GetCoordinateDays() uint32 {
+	if x != nil {
+		return x.CoordinateDays
+	}
+	return 0
 }
 
 type SetClock struct {
@@ -2341,7 +2349,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fadd_teachers\x18\x06 \x03(\x04R\vaddTeachers\x12'\n" +
 	"\x0fremove_teachers\x18\a \x03(\x04R\x0eremoveTeachers\"(\n" +
 	"\vDeleteGroup\x12\x19\n" +
-	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\"\xec\x02\n" +
+	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\"\x95\x03\n" +
 	"\tSetParams\x12\x1b\n" +
 	"\twindow_ms\x18\x01 \x01(\x03R\bwindowMs\x12\x17\n" +
 	"\askew_ms\x18\x02 \x01(\x03R\x06skewMs\x12\x1f\n" +
@@ -2358,7 +2366,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"keep_years\x18\n" +
 	" \x01(\rR\tkeepYears\x12\x1f\n" +
 	"\vno_requests\x18\v \x01(\bR\n" +
-	"noRequests\"%\n" +
+	"noRequests\x12'\n" +
+	"\x0fcoordinate_days\x18\f \x01(\rR\x0ecoordinateDays\"%\n" +
 	"\bSetClock\x12\x19\n" +
 	"\bclock_ms\x18\x01 \x01(\x03R\aclockMs\" \n" +
 	"\bSetLevel\x12\x14\n" +

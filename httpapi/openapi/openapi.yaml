@@ -3332,13 +3332,13 @@ components:
             delivered later.
         latitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown or after 30 days.
+          description: Degrees with up to seven decimals; null when unknown or expired (by default after 30 days).
           examples: [-6.2009]
         longitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown or after 30 days.
+          description: Degrees with up to seven decimals; null when unknown or expired (by default after 30 days).
           examples: [106.8451]
-        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or after 30 days., examples: [18]}
+        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or expired (by default after 30 days)., examples: [18]}
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         evidence:
           $ref: '#/components/schemas/Evidence'
@@ -3372,13 +3372,13 @@ components:
             delivered later.
         latitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown or after 30 days.
+          description: Degrees with up to seven decimals; null when unknown or expired (by default after 30 days).
           examples: [-6.2009]
         longitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown or after 30 days.
+          description: Degrees with up to seven decimals; null when unknown or expired (by default after 30 days).
           examples: [106.8451]
-        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or after 30 days., examples: [18]}
+        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or expired (by default after 30 days)., examples: [18]}
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         evidence:
           $ref: '#/components/schemas/Evidence'
@@ -4441,6 +4441,12 @@ components:
         deferral_ms: {type: integer, description: Maximum age at which a check-in is decided., examples: [604800000]}
         key_retention_ms: {type: integer, description: How long idempotency keys are kept., examples: [691200000]}
         keep_years: {type: integer, description: Finished school years that are kept; 3 if absent., examples: [5]}
+        coordinate_days:
+          type: integer
+          description: >-
+            Days for which coordinates are kept. If it is absent they are 30, and data from version 0.1.0 keeps all
+            coordinates and school years.
+          examples: [60]
         no_requests: {type: boolean, description: True if pupils cannot request leave themselves., examples: [true]}
         export_margin: {type: integer, description: Number of exported events that are kept., examples: [10000]}
         school_name: {type: string, description: Name of the school on pages and prints., examples: [SMAN 1 Contoh]}
@@ -4762,13 +4768,13 @@ components:
         minute: {type: integer, description: Minute of the day., examples: [418]}
         latitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown or after 30 days.
+          description: Degrees with up to seven decimals; null when unknown or expired (by default after 30 days).
           examples: [-6.2009]
         longitude:
           type: [number, 'null']
-          description: Degrees with up to seven decimals; null when unknown or after 30 days.
+          description: Degrees with up to seven decimals; null when unknown or expired (by default after 30 days).
           examples: [106.8451]
-        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or after 30 days., examples: [18]}
+        accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or expired (by default after 30 days)., examples: [18]}
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         place: {type: string, enum: [inside, outside, uncertain], description: 'As in the evidence of a record; absent for unknown.'}
         gate_code: {type: boolean, description: 'As in the evidence of a record; absent for false.'}

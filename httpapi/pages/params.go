@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"hadir/attendance"
@@ -59,6 +60,7 @@ const (
 	schoolField   = "school_name"
 	marginField   = "export_margin"
 	yearsField    = "keep_years"
+	daysField     = "coordinate_days"
 	zoneField     = "time_zone"
 	requestsField = "no_requests"
 )
@@ -82,10 +84,9 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 	fresh, err := r.Read(how, func(tx *auth.Scope) error {
 		p := tx.Params()
 		d.Now = site(p.Zone).local(attendance.MillisOf(r.Began))
-		first := p.FirstKeptDay(tx.DayAt(attendance.MillisOf(r.Began)))
-		d.FirstKept = first.Time()
-		if announced := tx.Retention(); announced.Before == first {
-			d.DeleteOn = announced.Due.Time()
+		today := tx.DayAt(attendance.MillisOf(r.Began))
+		if err := describeRetention(tx.ReadTx, today, &d); err != nil {
+			return err
 		}
 		if d.Sizes == nil {
 			for _, span := range spans {
@@ -94,7 +95,7 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 			}
 			d.School, d.Zone = p.School, p.Zone.Name
 			d.Margin = strconv.FormatUint(p.ExportMargin, 10)
-			d.Years = fmt.Sprint(p.Years())
+			d.Years, d.Days = retentionTexts(p, d.Held)
 			d.NoRequests = p.NoRequests
 			d.Seen = fingerprint(p)
 		}
@@ -118,7 +119,9 @@ func amount(name, value, unit string) ui.Amount {
 // fingerprint identifies the parameters that a form was made from, so that it does not undo
 // a concurrent change.
 func fingerprint(p attendance.Params) string {
-	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%+v", p)))[:16]
+	// During an upgrade, a form may come from a program that lacks this field.
+	text := strings.Replace(fmt.Sprintf("%+v", p), " CoordinateDays:0}", "}", 1)
+	return fmt.Sprintf("%x", sha256.Sum256([]byte(text)))[:16]
 }
 
 // setParams shows what a form would change and, when that page is confirmed, changes it.
@@ -130,23 +133,26 @@ func (s *Site) setParams(r *auth.Request) error {
 	d := ui.Params{
 		Form: ui.Form{Key: in.key}, Seen: in.text("seen"),
 		School: in.text(schoolField), Margin: in.text(marginField), Zone: in.text(zoneField), Years: in.text(yearsField),
-		NoRequests: in.text(requestsField) != "",
+		NoRequests: in.text(requestsField) != "", Days: in.text(daysField),
 	}
 	for _, span := range spans {
 		d.Sizes = append(d.Sizes, amount(span.name, in.text(span.name), in.text(span.name+"_unit")))
 	}
 	var before, after attendance.Params
-	_, err = r.Read(auth.Strong, func(tx *auth.Scope) error {
+	var held bool
+	_, err = r.Read(auth.Strong, func(tx *auth.Scope) (err error) {
 		before = tx.Params()
-		return nil
+		held, err = awaitsChoice(tx.ReadTx)
+		return err
 	})
 	if err != nil {
 		err = web.NotDone(in.key, err)
 	} else {
-		after, err = in.params(before, s.Clock.Now())
+		after, err = in.params(before, held, s.Clock.Now())
 	}
 	if err == nil {
-		d.Changes = paramChanges(before, after)
+		d.Changes = paramChanges(before, after, held)
+		d.Loss = lossOf(before, after, held, attendance.MillisOf(r.Began))
 		switch {
 		case len(d.Changes) == 0:
 			d.Same = true
@@ -171,7 +177,7 @@ func (s *Site) setParams(r *auth.Request) error {
 
 // params returns the parameters in a form. The offsets of the time zone change only with its
 // name, because they have placed records into days.
-func (f *form) params(before attendance.Params, now time.Time) (attendance.Params, error) {
+func (f *form) params(before attendance.Params, held bool, now time.Time) (attendance.Params, error) {
 	after := before
 	after.School = f.text(schoolField)
 	after.NoRequests = f.text(requestsField) != ""
@@ -187,14 +193,7 @@ func (f *form) params(before attendance.Params, now time.Time) (attendance.Param
 	if after.ExportMargin, err = strconv.ParseUint(f.text(marginField), 10, 63); err != nil {
 		wrong = append(wrong, invalid.New(marginField, invalid.NotNumber))
 	}
-	// The default stays unset, so that the form works at every command level.
-	if text := f.text(yearsField); text != "" && text != fmt.Sprint(before.Years()) {
-		years, err := strconv.ParseUint(text, 10, 32)
-		if err != nil || years == 0 {
-			wrong = append(wrong, invalid.New(yearsField, invalid.Range, 1, attendance.MaxKeepYears))
-		}
-		after.KeepYears = uint32(years)
-	}
+	wrong = append(wrong, f.retention(&after, held)...)
 	if name := f.text(zoneField); name != before.Zone.Name {
 		if after.Zone, err = loadZone(name, now); err != nil {
 			wrong = append(wrong, invalid.New(zoneField, invalid.Unknown))
@@ -233,7 +232,7 @@ func loadZone(name string, now time.Time) (attendance.Zone, error) {
 }
 
 // paramChanges returns the differences.
-func paramChanges(before, after attendance.Params) (changes []ui.Change) {
+func paramChanges(before, after attendance.Params, held bool) (changes []ui.Change) {
 	add := func(name string, before, after ui.Quantity) {
 		if before != after {
 			changes = append(changes, ui.Change{Name: name, Before: before, After: after})
@@ -246,7 +245,10 @@ func paramChanges(before, after attendance.Params) (changes []ui.Change) {
 		add(span.name, quantity(*span.of(&before)), quantity(*span.of(&after)))
 	}
 	number := func(n uint64) ui.Quantity { return ui.Quantity{Value: strconv.FormatUint(n, 10)} }
-	add(yearsField, number(uint64(before.Years())), number(uint64(after.Years())))
+	oldYears, oldDays := retentionTexts(before, held)
+	newYears, newDays := retentionTexts(after, held && after.CoordinateDays == 0)
+	add(yearsField, limitOf(oldYears), limitOf(newYears))
+	add(daysField, limitOf(oldDays), limitOf(newDays))
 	add(marginField, number(before.ExportMargin), number(after.ExportMargin))
 	add(zoneField, ui.Quantity{Value: before.Zone.Name}, ui.Quantity{Value: after.Zone.Name})
 	return changes

@@ -24,6 +24,11 @@ func (s *Site) showPlaces(r *auth.Request, status int, in ui.Inputs) error {
 		d.Values = url.Values{"radius_m": {"100"}}
 	}
 	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+		held, err := awaitsChoice(tx.ReadTx)
+		if err != nil {
+			return err
+		}
+		_, d.Days = retentionTexts(tx.Params(), held)
 		all, err := tx.PlaceFacts()
 		for _, f := range all {
 			d.Places = append(d.Places, uiPlace(f))

@@ -137,6 +137,9 @@ func (w *writer) meta() (m store.Meta) {
 func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	// The older parts have offline check-ins, which SchoolDayLevel decides differently.
 	w := &writer{t: t, machine: m, level: min(level, attendance.RetentionLevel), now: springForward - 19*hour, index: 2, term: 1} // 1 and 2 are raft's own
+	if level == attendance.ChoiceLevel {
+		w.level = 1 // only the data of that level is held
+	}
 	w.people()
 	w.housekeeping()
 	w.applyAgain(5)
@@ -149,6 +152,10 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	w.clock()
 	w.retention()
 	w.autumn()
+	if level == attendance.ChoiceLevel {
+		w.upgrade()
+		return w.log
+	}
 	if level >= attendance.PeopleLevel {
 		w.newYear()
 	}

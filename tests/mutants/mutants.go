@@ -448,8 +448,18 @@ var mutants = []mutant{
 	// Places.
 	{
 		name: "coordinates-stay", breaks: "coordinates are kept for a 31st day",
-		edits: []edit{{"store/locations.go", "attendance.CoordinateDays+1", "attendance.CoordinateDays"}},
+		edits: []edit{{"attendance/params.go", "Day(p.LocationDays()) + 1", "Day(p.LocationDays())"}},
 		pkgs:  fsmTests, run: "TestCoordinatesAreErasedOnThe31stDay",
+	},
+	{
+		name: "hold-ignores-years", breaks: "an upgrade deletes school years before an administrator has chosen",
+		edits: []edit{{drop, " && !r.IsHeld() && ", " && "}},
+		pkgs:  fsmTests, run: "TestOldDataIsHeldUntilAnAdministratorChooses",
+	},
+	{
+		name: "any-setting-ends-hold", breaks: "saving the school's name counts as the choice to delete old data",
+		edits: []edit{{"store/hold.go", "r.params.CoordinateDays == 0", `r.params.School == ""`}},
+		pkgs:  fsmTests, run: "TestOldDataIsHeldUntilAnAdministratorChooses",
 	},
 	{
 		name: "retry-after-expiry", breaks: "the retry of a check-in is refused once its coordinates have expired",

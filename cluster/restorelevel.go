@@ -1,0 +1,33 @@
+package cluster
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// checkLevels returns ErrIncomplete if the program of a member is too old for a backup, and otherwise the whole
+// backup. Such a member could not read the state, or would delete old data that ChoiceLevel holds.
+func (n *Node) checkLevels(backup io.Reader) (io.Reader, error) {
+	var start bytes.Buffer
+	h, err := store.ReadHeader(io.TeeReader(backup, &start))
+	if err != nil {
+		return nil, err
+	}
+	needed := min(h.Level, attendance.Level) // the leader refuses a higher one
+	if needed < attendance.RetentionLevel {
+		needed = attendance.ChoiceLevel
+	}
+
+	now := n.clock.Now()
+	for _, s := range n.servers() {
+		if p := n.peers.get(s.target.ID); !s.self && p.reachable(now) && p.level < needed {
+			return nil, fmt.Errorf("%w at command level %d, which this backup needs: upgrade %s first",
+				ErrIncomplete, needed, s.name())
+		}
+	}
+	return io.MultiReader(&start, backup), nil
+}
