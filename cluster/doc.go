@@ -81,7 +81,8 @@
 // clock check and the command level need, and small published states (peerstate.go). Changed reports
 // when any of it has changed. A node whose disk is nearly full transfers leadership and refuses
 // commands (disk.go). A snapshot is taken when the log has grown by a share of the state (snapshots.go),
-// and after an erasure or the deletion of a school year (retention.go).
+// and after an erasure or the deletion of a school year (retention.go). One that cannot be read is written
+// again from state.db, by a running node and at a start (snapshotdamage.go).
 //
 // # Invariants
 //

@@ -57,7 +57,7 @@ const (
 	never = math.MaxUint64 // as raft's own threshold, which counts entries
 )
 
-// takeSnapshots takes snapshots by the policy, and after deletions, until ctx ends.
+// takeSnapshots takes snapshots by the policy, after deletions and after damage, until ctx ends.
 func (n *Node) takeSnapshots(ctx context.Context) {
 	written := n.logs.Written()
 	grown := n.logSinceSnapshot()
@@ -67,6 +67,10 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			written = now
 		}
 		wait := snapshotEvery
+		if err := n.mendSnapshot(); err != nil && ctx.Err() == nil {
+			n.log.Warn("cannot replace a damaged snapshot yet", "error", err)
+			wait = snapshotAgain
+		}
 		if err := n.purge(ctx); err != nil && ctx.Err() == nil {
 			n.log.Warn("cannot purge deleted data yet", "error", err)
 			wait = snapshotAgain
@@ -124,7 +128,7 @@ func (n *Node) logSinceSnapshot() int64 {
 
 // snapshotIndex returns the index of the newest snapshot; 0 if none can be read.
 func (n *Node) snapshotIndex() uint64 {
-	if list, err := n.snapshots.List(); err == nil && len(list) > 0 {
+	if list, err := n.snapshots.FileSnapshotStore.List(); err == nil && len(list) > 0 {
 		return list[0].Index
 	}
 	return 0

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 
@@ -21,6 +22,8 @@ import (
 type snapshotStore struct {
 	*raft.FileSnapshotStore
 	dir string
+
+	unreadable, listed atomic.Bool // since the last check for damage
 }
 
 func (n *Node) openSnapshots() error {
@@ -41,6 +44,9 @@ type snapshotName struct {
 // names returns the complete snapshots, also those that List skips because it cannot read them.
 func (s *snapshotStore) names() ([]snapshotName, error) {
 	dirs, err := os.ReadDir(s.dir)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, nil // the next snapshot creates it
+	}
 	var names []snapshotName
 	for _, d := range dirs {
 		name := snapshotName{id: d.Name()}
@@ -137,7 +143,7 @@ func (n *Node) describeState(last snapshotName) (meta raft.SnapshotMeta, applied
 	}
 
 	meta.Index, meta.Term = last.index, last.term
-	list, err := n.snapshots.List()
+	list, err := n.snapshots.FileSnapshotStore.List()
 	for _, known := range list {
 		if known.Index == last.index { // after a restore, only raft knows that the others have no vote yet
 			meta.Configuration, meta.ConfigurationIndex = known.Configuration, known.ConfigurationIndex

@@ -1,0 +1,142 @@
+package cluster
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"hadir/cluster/transport"
+	"hadir/fsm"
+	"hadir/store"
+)
+
+// A snapshot is a copy of state.db, so a damaged one can be written again. raft only reports that it cannot read it:
+// a leader then fails to bring a follower up to date, and a node fails to start.
+
+var errSnapshotLost = errors.New("the newest snapshot is damaged or missing, and state.db cannot replace it: put back " +
+	"state.db if it was moved, else move the data directory away and start this node as a new one")
+
+// Open implements raft.SnapshotStore. It notes a failure.
+func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+	meta, in, err := s.FileSnapshotStore.Open(id)
+	if err != nil {
+		s.unreadable.Store(true)
+	}
+	return meta, in, err
+}
+
+// List implements raft.SnapshotStore. It notes the call, because it skips snapshots with a damaged description.
+func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
+	s.listed.Store(true)
+	return s.FileSnapshotStore.List()
+}
+
+// mendSnapshot replaces the snapshots of a running node after raft has missed the newest one.
+func (n *Node) mendSnapshot() error {
+	if !n.snapshots.unreadable.Swap(false) && (!n.snapshots.listed.Swap(false) || n.listsLastSnapshot()) {
+		return nil
+	}
+	n.log.Error("snapshot is damaged, taking a new one: check the disk", "dir", n.snapshots.dir)
+	if err := n.checkDisk(); err != nil {
+		return err
+	}
+	return n.renewSnapshots() // after an error, raft's next attempt to read it leads here again
+}
+
+func (n *Node) listsLastSnapshot() bool {
+	last, _ := transport.LastSnapshot(n.raft) // first, because snapshots only get newer
+	return n.snapshotIndex() >= last
+}
+
+// checkStart is fsm.CheckStart that first replaces a damaged snapshot, if state.db and the log allow it.
+func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
+	restore, refusal := fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
+	names, err := n.snapshots.names()
+	if err != nil || !logExisted {
+		return restore, cmp.Or(refusal, err)
+	}
+	first, err := n.logs.FirstIndex()
+	if err != nil {
+		return false, err
+	}
+	newest := slices.MaxFunc(append(names, snapshotName{}), func(a, b snapshotName) int {
+		return cmp.Compare(a.index, b.index)
+	})
+	listed := n.snapshotIndex()
+	needed := n.snapshots.unreadable.Swap(false) || first > listed+1 // raft cannot start
+	if !needed && listed >= newest.index {
+		return restore, refusal
+	}
+
+	switch err := n.rewriteSnapshot(newest); {
+	case errors.Is(err, errSnapshotLost) && !needed:
+		return restore, refusal
+	case errors.Is(err, errSnapshotLost) && refusal != nil:
+		return false, fmt.Errorf("%w (%w)", err, refusal)
+	case err != nil:
+		return false, err
+	}
+	n.log.Error("snapshot was damaged and is replaced: check the disk", "dir", n.snapshots.dir)
+	return fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
+}
+
+// rewriteSnapshot replaces a damaged snapshot before raft starts. It returns errSnapshotLost unless the state
+// is that of the snapshot or the log continues it: otherwise a new snapshot would hide that entries are missing.
+func (n *Node) rewriteSnapshot(damaged snapshotName) error {
+	m, err := n.meta()
+	if err != nil {
+		return err
+	}
+	own, err := n.own.Cluster()
+	if err != nil {
+		return err
+	}
+	last := damaged
+	switch {
+	case m.Applied == 0, !m.Cluster.IsZero() && m.Cluster != own:
+		return errSnapshotLost
+	case n.snapshots.hasState(damaged, m):
+	case n.logContinues(m):
+		last = snapshotName{}
+	default:
+		return errSnapshotLost
+	}
+
+	err = n.snapshots.replace(func() error { return n.writeSnapshot(n.life, last) })
+	if err == nil && damaged.index > m.Applied {
+		err = os.RemoveAll(filepath.Join(n.snapshots.dir, damaged.id))
+	}
+	if err != nil {
+		return fmt.Errorf("cannot replace a damaged snapshot: %w: check the disk, then start this node again", err)
+	}
+	return nil
+}
+
+// hasState reports whether the name or the header of a damaged snapshot shows that it was taken of a state.
+func (s *snapshotStore) hasState(name snapshotName, m store.Meta) bool {
+	if name.index == m.Applied && name.term == m.Term {
+		return true
+	}
+	f, err := os.Open(filepath.Join(s.dir, name.id, "state.bin"))
+	if err != nil {
+		return false
+	}
+	defer f.Close() //nolint:errcheck // it was only read
+	h, err := store.ReadHeader(f)
+	return err == nil && h.Index == m.Applied && h.Term == m.Term
+}
+
+// logContinues reports whether the log has the last entry of a state, or begins right after it.
+func (n *Node) logContinues(m store.Meta) bool {
+	var entry raft.Log
+	if n.logs.GetLog(m.Applied, &entry) == nil {
+		return entry.Term == m.Term
+	}
+	return n.logs.GetLog(m.Applied+1, &entry) == nil
+}
