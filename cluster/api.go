@@ -108,6 +108,10 @@ type Status struct {
 	Fresh     Freshness
 	Health    Health // by the leader's autopilot
 	Warnings  []Warning
+	Refusals  []Refusal // by name
+	// Excluded reports whether the leader refuses this node, or enough nodes to decide without it. A node that only
+	// lacks a quorum is not excluded.
+	Excluded bool
 }
 
 // History returns the id of the history that the answering node has.

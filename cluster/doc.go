@@ -84,6 +84,9 @@
 // and after an erasure or the deletion of a school year (retention.go). One that cannot be read is written
 // again from state.db, by a running node and at a start (snapshotdamage.go).
 //
+// A node that runs but refuses this one, for its version, key, cluster or epoch, is logged and shown by Status
+// (refusals.go).
+//
 // # Invariants
 //
 //   - Only after ErrUnknown may a command have been decided. It is retried under the same key, or not

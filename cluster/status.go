@@ -26,7 +26,8 @@ func (n *Node) Status() Status {
 	}
 	s.Health = leader.health
 	newest, voters, alive, diskLow := own.seq, 0, 0, false
-	for _, member := range n.servers() {
+	servers := n.servers()
+	for _, member := range servers {
 		node := NodeStatus{ID: member.target.ID, Name: member.name(), Address: member.target.Addr, Voter: member.voter}
 		if member.self {
 			node.fill(own)
@@ -63,6 +64,8 @@ func (n *Node) Status() Status {
 		s.Quorum = voters/2 + 1
 	}
 	s.CanLose = max(0, alive-s.Quorum)
+	refused := n.refusals.recent(now)
+	s.Refusals, s.Excluded = refused.list(), refused.excludes(servers, own.leader, s.Quorum)
 	if voters == 2 {
 		s.Warnings = append(s.Warnings, TwoVoters)
 	}

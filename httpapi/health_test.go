@@ -44,6 +44,24 @@ func TestHealth(t *testing.T) {
 	}
 }
 
+func TestRefusalMakesOnlyAnExcludedNodeUnready(t *testing.T) {
+	w := newWorld(t)
+	for excluded, status := range map[bool]int{false: http.StatusOK, true: http.StatusServiceUnavailable} {
+		refuse := func(s *cluster.Status) {
+			s.Refusals, s.Excluded = []cluster.Refusal{{Node: "n3", Cause: cluster.OtherVersion}}, excluded
+		}
+		w.node.set(func(n *fakeNode) { n.status = refuse })
+		r := w.get(0, "/readyz")
+		if r.StatusCode != status || !strings.Contains(string(r.body), "[-]cannot talk to n3: the two versions") {
+			t.Errorf("excluded %v: %d %s", excluded, r.StatusCode, r.body)
+		}
+	}
+	r := w.get(adminID, "/api/v1/cluster")
+	if !strings.Contains(string(r.body), `"refusals":[{"node_id":"n3","cause":"version","detail":"the two versions`) {
+		t.Errorf("cluster: %d %s", r.StatusCode, r.body)
+	}
+}
+
 func TestMetrics(t *testing.T) {
 	m := metrics.New("1.2.3")
 	m.Committed(3, time.Millisecond)

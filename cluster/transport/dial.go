@@ -26,6 +26,9 @@ func (l *Listener) Dial(ctx context.Context, proto Protocol, target Target, time
 	defer end()
 	defer context.AfterFunc(l.life, end)()
 	conn, err := l.dial(ctx, proto, target, local)
+	if ctx.Err() == nil {
+		l.cfg.Dialled(target, proto, err)
+	}
 	switch {
 	case err == nil:
 		return conn, nil

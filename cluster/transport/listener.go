@@ -58,6 +58,9 @@ type Config struct {
 	// Lost is called when an inbound raft connection of a peer has ended. A leader keeps its own while
 	// its process runs. Optional. It is called concurrently and must not block.
 	Lost func(Peer)
+	// Dialled is called with the result of each connection attempt, unless it was interrupted. Optional. It is
+	// called concurrently and must not block.
+	Dialled func(Target, Protocol, error)
 	// Clock drives all timeouts.
 	Clock clock.Clock
 	// Rand is a cryptographic source. It may be unsafe for concurrent use.
@@ -75,6 +78,9 @@ func (c *Config) check() error {
 	}
 	if c.Lost == nil {
 		c.Lost = func(Peer) {}
+	}
+	if c.Dialled == nil {
+		c.Dialled = func(Target, Protocol, error) {}
 	}
 	if c.Wrap == nil {
 		c.Wrap = func(raw net.Conn) net.Conn { return raw }

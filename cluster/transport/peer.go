@@ -16,6 +16,9 @@ func NodeName(id string) string {
 
 // Protocol is one of the two protocols on the port. Its value is the name in ALPN, which gets a new number when the
 // format changes: nodes without a common one refuse each other with ErrVersion.
+//
+// A later protocol is offered beside the one of the newest release, and never replaces it: the listener accepts both,
+// and the dialler offers both, the later one first. So a cluster can be upgraded node by node.
 type Protocol string
 
 // The protocols.

@@ -141,6 +141,9 @@ const maxLag = 500
 
 // missing returns an error that names what a complete cluster would have, or nil.
 func missing(v api.Cluster) error {
+	if len(v.Refusals) > 0 {
+		return fmt.Errorf("%s %w", v.NodeID, v.Refusals[0])
+	}
 	if v.LeaderID == "" {
 		return errors.New("there is no leader")
 	}
@@ -167,6 +170,9 @@ func writeStatus(out io.Writer, v api.Cluster) error {
 	}
 	for _, warning := range v.Warnings {
 		fmt.Fprintf(out, "warning: %s\n", explainWarning(warning))
+	}
+	for _, refusal := range v.Refusals {
+		fmt.Fprintf(out, "warning: %s %v\n", v.NodeID, refusal)
 	}
 	fmt.Fprintln(out)
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)

@@ -30,6 +30,9 @@ func TestMissingNamesWhatIsIncomplete(t *testing.T) {
 		{"nothing", func(*api.Cluster) {}, ""},
 		{"a leader", func(v *api.Cluster) { v.LeaderID = "" }, "no leader"},
 		{"an answer", func(v *api.Cluster) { v.Nodes[1].Reachable = false }, "n2 does not answer"},
+		{"a connection", func(v *api.Cluster) {
+			v.LeaderID, v.Refusals = "", []api.Refusal{{NodeID: "n2", Detail: "another key"}}
+		}, "cannot talk to n2: another key"},
 		{"events", func(v *api.Cluster) { v.Nodes[1].Lag++ }, "n2 is 501 events behind"},
 		{"a vote", func(v *api.Cluster) { v.Nodes[2].Replica = false }, "n3 has no vote yet"},
 		{"the health report", func(v *api.Cluster) { v.Health = nil }, "healthy"},

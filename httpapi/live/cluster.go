@@ -39,6 +39,12 @@ type electionView struct {
 	LeaderlessMS int64    `json:"leaderless_ms"`
 }
 
+type refusalView struct {
+	NodeID string        `json:"node_id"`
+	Cause  cluster.Cause `json:"cause"`
+	Detail string        `json:"detail"`
+}
+
 type healthView struct {
 	Healthy          bool `json:"healthy"`
 	FailureTolerance int  `json:"failure_tolerance"`
@@ -55,6 +61,7 @@ type ClusterView struct {
 	CanLose   int               `json:"can_lose"`
 	Health    *healthView       `json:"health"` // nil while the autopilot has no result
 	Warnings  []cluster.Warning `json:"warnings"`
+	Refusals  []refusalView     `json:"refusals,omitempty"`
 	Nodes     []nodeView        `json:"nodes"`
 	Elections []electionView    `json:"elections"`
 	web.Freshness
@@ -96,6 +103,9 @@ func (l *Live) ClusterView() ClusterView {
 			Lag: n.Lag, Connections: connections[n.Name], Outbox: queued[n.Name], Version: n.Version, Level: n.Level,
 			StartedAt: web.TimeOf(n.StartedAt), Replica: n.Replica, Healthy: n.Healthy, DiskLow: n.DiskLow, DiskFree: n.DiskFree,
 		})
+	}
+	for _, r := range s.Refusals {
+		out.Refusals = append(out.Refusals, refusalView{r.Node, r.Cause, r.Cause.Explain()})
 	}
 	for _, e := range s.Elections {
 		out.Elections = append(out.Elections, electionView{e.Term, e.Leader, web.TimeOf(e.At), e.Leaderless.Milliseconds()})

@@ -3144,6 +3144,9 @@ paths:
       operationId: getReadyz
       tags: [Health]
       summary: Check that the node accepts check-ins
+      description: >-
+        A node without a quorum is ready, because it queues check-ins. A node that cannot talk to another one has a line
+        with the cause, and is not ready if the others can decide without it.
       security: []
       parameters:
         - name: decide
@@ -3499,6 +3502,10 @@ components:
           items: {type: string}
           description: 'Conditions that need attention: two_voters (neither may fail) or disk_low.'
           examples: [[two_voters]]
+        refusals:
+          type: array
+          items: {$ref: '#/components/schemas/RefusingNode'}
+          description: Nodes that run, but that this node cannot talk to. Absent if there are none.
         nodes: {type: array, items: {$ref: '#/components/schemas/Node'}, description: Members as this node sees them.}
         elections:
           type: array
@@ -3507,6 +3514,17 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
+    RefusingNode:
+      type: object
+      additionalProperties: false
+      required: [node_id, cause, detail]
+      properties:
+        node_id: {type: string, description: Name of the other node., examples: [n2]}
+        cause: {type: string, description: 'What differs: version, key, cluster or epoch.', examples: [version]}
+        detail:
+          type: string
+          description: The cause and the remedy in words.
+          examples: ['the two versions of hadir have no common protocol: install the same version on all nodes']
     ClusterHealth:
       type: object
       additionalProperties: false

@@ -211,6 +211,10 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 		{name: "disk space available", ok: diskFree},
 		{name: "queue accepts check-ins", ok: canQueue, optional: s.Leader != ""},
 	}
+	for _, r := range s.Refusals {
+		// An excluded node would only queue what the others can decide.
+		checks = append(checks, check{name: r.String(), optional: !s.Excluded})
+	}
 	if decide {
 		checks = append(checks,
 			check{name: "quorum reachable", ok: s.Quorum > 0 && reachable >= s.Quorum},

@@ -21,6 +21,7 @@ type Cluster struct {
 	// Health is nil while no leader reports it.
 	Health    *Health         `json:"health"`
 	Warnings  []string        `json:"warnings"`
+	Refusals  []Refusal       `json:"refusals"`
 	Nodes     []Node          `json:"nodes"`
 	Elections []Election      `json:"elections"` // newest first, as the node saw them
 	Raw       json.RawMessage `json:"-"`         // the response body
@@ -41,6 +42,16 @@ type Health struct {
 	Healthy          bool `json:"healthy"`
 	FailureTolerance int  `json:"failure_tolerance"`
 }
+
+// Refusal is a node that runs, but that the answering node cannot talk to.
+type Refusal struct {
+	NodeID string `json:"node_id"`
+	Cause  string `json:"cause"`
+	Detail string `json:"detail"` // the cause and the remedy in words
+}
+
+// Error implements error.
+func (r Refusal) Error() string { return "cannot talk to " + r.NodeID + ": " + r.Detail }
 
 // Node is a member of the cluster.
 type Node struct {
@@ -88,9 +99,16 @@ func (c Client) Ready(ctx context.Context) error {
 		return err
 	}
 	if r.Status != http.StatusOK {
-		return fmt.Errorf("%s is not ready: %s", c.Base, strings.Join(strings.Fields(string(r.Body)), " "))
+		return fmt.Errorf("%s is not ready: %s", c.Base, failedChecks(string(r.Body)))
 	}
 	return nil
+}
+
+// failedChecks returns a response of /readyz in one line, without the checks that have passed.
+func failedChecks(body string) string {
+	passed := func(line string) bool { return strings.HasPrefix(line, "[+]") }
+	lines := slices.DeleteFunc(strings.Split(body, "\n"), passed)
+	return strings.Join(strings.Fields(strings.Join(lines, " ")), " ")
 }
 
 // Healthy returns nil when every node is ready, all name the same leader, each reaches all

@@ -537,6 +537,11 @@ var mutants = []mutant{
 		pkgs:  clusterTests, run: "TestNextLevel",
 	},
 	{
+		name: "refused-by-one", breaks: "a node without a quorum stops queueing because one peer refuses it",
+		edits: []edit{{"cluster/refusals.go", "voters >= quorum", "voters > 0"}},
+		pkgs:  clusterTests, run: "TestNodeIsExcludedOnlyIfOthersCanDecide",
+	},
+	{
 		name: "older-program-starts", breaks: "a program uses a state that it cannot read",
 		edits: []edit{{"cluster/node.go", "if m.Level > attendance.Level {", "if m.Level > attendance.Level+1 {"}},
 		pkgs:  clusterTests, run: "TestOlderProgramDoesNotStart",

@@ -1,0 +1,177 @@
+package cluster
+
+import (
+	"cmp"
+	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"hadir/cluster/loglimit"
+	"hadir/cluster/transport"
+)
+
+// Cause is why two nodes refuse each other until a person acts.
+type Cause string
+
+// The causes.
+const (
+	OtherVersion Cause = "version" // the programs have no common protocol
+	OtherKey     Cause = "key"     // the nodes share no cluster key
+	OtherCluster Cause = "cluster" // a node of another cluster has the address of the member
+	OtherEpoch   Cause = "epoch"   // the member was recovered without this node
+)
+
+// Explain returns the cause and the remedy in words. The text is public: it has no address and no version.
+func (c Cause) Explain() string {
+	switch c {
+	case OtherVersion:
+		return "the two versions of hadir have no common protocol: install the same version on all nodes"
+	case OtherKey:
+		return "the two nodes do not share a cluster key: copy the key file from a node that works, and restart"
+	case OtherCluster:
+		return "a node of another cluster answers at its address: stop that node, or start it with an empty directory"
+	case OtherEpoch:
+		return "it was recovered without this node: move this data directory away and start this node as a new one"
+	}
+	return string(c)
+}
+
+// Refusal is a node that runs, but that this node cannot talk to.
+type Refusal struct {
+	Node  string // name
+	Cause Cause
+}
+
+// String returns the node, the cause and the remedy.
+func (r Refusal) String() string { return "cannot talk to " + r.Node + ": " + r.Cause.Explain() }
+
+// refusedFor is how long a refusal counts unless it is repeated. It covers the pause between two probes and a slow
+// handshake.
+const refusedFor = 3 * time.Second
+
+// refusals has the recent refusals of this node's own connection attempts. Inbound connections do not count: any
+// stranger can open one.
+type refusals struct {
+	log   *slog.Logger
+	limit *loglimit.Limit
+
+	mu   sync.Mutex
+	last map[link]refusedAt
+}
+
+// link is one protocol to one server.
+type link struct {
+	server   string // id
+	protocol transport.Protocol
+}
+
+type refusedAt struct {
+	cause Cause
+	at    time.Time
+}
+
+// noteDial implements transport.Config.Dialled.
+func (n *Node) noteDial(to transport.Target, protocol transport.Protocol, err error) {
+	if to.ID == "" {
+		return
+	}
+	if err == nil {
+		n.refusals.clear(link{to.ID, protocol})
+	} else if cause := causeOf(err, n.Cluster()); cause != "" {
+		n.refusals.add(to, protocol, refusedAt{cause, n.clock.Now()})
+	}
+}
+
+// causeOf returns the cause of a failed connection attempt, or "" if it may end by itself: the peer is down, starts,
+// or has a new disk.
+func causeOf(err error, own transport.Cluster) Cause {
+	refused, hasPeer := errors.AsType[*transport.RefusedError](err)
+	switch {
+	case errors.Is(err, transport.ErrVersion):
+		return OtherVersion
+	case errors.Is(err, transport.ErrWrongKey), errors.Is(err, transport.ErrKeyRequired):
+		return OtherKey
+	case !hasPeer || own.ID == "" || refused.Peer.ClusterID == "":
+		return ""
+	case refused.Peer.ClusterID != own.ID: // usually with ErrWrongServer, which is checked first
+		return OtherCluster
+	case refused.Peer.Epoch > own.Epoch:
+		return OtherEpoch
+	}
+	return ""
+}
+
+func (r *refusals) add(to transport.Target, protocol transport.Protocol, refused refusedAt) {
+	r.mu.Lock()
+	if r.last == nil {
+		r.last = make(map[link]refusedAt)
+	}
+	r.last[link{to.ID, protocol}] = refused
+	r.mu.Unlock()
+
+	if r.limit.Allow(to.ID + " " + string(refused.cause)) {
+		r.log.Error("cannot talk to a node",
+			"peer", transport.NodeName(to.ID), "addr", to.Addr, "error", refused.cause.Explain())
+	}
+}
+
+func (r *refusals) clear(l link) {
+	r.mu.Lock()
+	_, refused := r.last[l]
+	delete(r.last, l)
+	r.mu.Unlock()
+
+	if refused {
+		r.log.Info("can talk to a node again", "peer", transport.NodeName(l.server))
+	}
+}
+
+// recent returns the refusals that count at a time.
+func (r *refusals) recent(now time.Time) recentRefusals {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	recent := maps.Clone(r.last)
+	maps.DeleteFunc(recent, func(_ link, refused refusedAt) bool { return now.Sub(refused.at) > refusedFor })
+	return recent
+}
+
+type recentRefusals map[link]refusedAt
+
+// of returns the cause for a server, or "".
+func (r recentRefusals) of(id string) Cause {
+	return cmp.Or(r[link{id, transport.ProtocolRPC}].cause, r[link{id, transport.ProtocolRaft}].cause)
+}
+
+// list returns one refusal for each server, sorted by name.
+func (r recentRefusals) list() []Refusal {
+	var out []Refusal
+	for l := range r {
+		out = append(out, Refusal{transport.NodeName(l.server), r.of(l.server)})
+	}
+	slices.SortFunc(out, func(a, b Refusal) int {
+		return cmp.Or(cmp.Compare(a.Node, b.Node), cmp.Compare(a.Cause, b.Cause))
+	})
+	return slices.Compact(out)
+}
+
+// excludes reports whether the refusals keep this node from decisions that other nodes can make. leader is the server
+// id of the leader that it knows. A leader never dials itself, so it is never excluded.
+func (r recentRefusals) excludes(servers []server, leader string, quorum int) bool {
+	if leader != "" {
+		// Raft's connection from the leader works, but commands travel over node RPC.
+		return r[link{leader, transport.ProtocolRPC}].cause != ""
+	}
+	voters := 0
+	for _, s := range servers {
+		switch cause := r.of(s.target.ID); {
+		case cause == OtherEpoch: // a recovered node decides alone
+			return true
+		case s.voter && (cause == OtherVersion || cause == OtherKey): // with OtherCluster the member itself is gone
+			voters++
+		}
+	}
+	return quorum > 0 && voters >= quorum
+}
