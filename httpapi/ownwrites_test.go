@@ -178,7 +178,8 @@ func TestNewPasswordsWorkOnANodeThatIsBehind(t *testing.T) {
 		var change attendance.Body = attendance.SetPassword{UserID: goneID + 1, PasswordHash: hash}
 		if i == 0 {
 			change = attendance.PutUser{
-				Name: "Baru", Email: "baru@sekolah.test", Role: attendance.Student, Active: new(true), PasswordHash: hash,
+				Name: "Baru", Email: "baru@sekolah.test", Role: attendance.Student, Active: new(true),
+				PasswordHash: hash,
 			}
 		}
 		w.answeredElsewhere(func() { w.node.setUp(t, change) })

@@ -162,3 +162,39 @@ func TestSettingsAreSavedDuringAnUpgrade(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/params", form+"60"), http.StatusBadRequest) // no entry of that level has it
 	w.wantDone(w.postForm(adminID, "/admin/params", form+"30"), "/admin/params", "params_set")
 }
+
+func TestErasedCoordinatesAreNotReplayed(t *testing.T) {
+	w, jobs := newJobsWorld(t)
+	const body, latitude = `{"type":"in","latitude":-6.2009123,"longitude":106.8}`, "-6.2009"
+	day := w.day(0)
+	w.want(w.checkIn(aniID, key1, body), http.StatusCreated, "")
+	w.clock.Advance(32 * 24 * time.Hour)
+	clear(w.token) // the sessions have expired
+
+	live := w.subscribe(adminID, "")
+	last := live.next("hello")["seq"].(float64)
+	report := w.do(adminID, "POST", "/api/v1/reports", fmt.Sprintf(`{"date":%q}`, day)).Header.Get("Location")
+	if err := jobs.work(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	wantCoordinates := func(want bool) {
+		t.Helper()
+		resumed := w.subscribe(adminID, fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last-1))
+		for source, text := range map[string]string{
+			"stream": fmt.Sprint(resumed.next("event")["text"]),
+			"report": string(w.get(adminID, report+"/result").body),
+			"file":   string(w.do(adminID, "GET", "/api/v1/attendances?date="+day, "", "Accept", "text/csv").body),
+			"search": string(w.get(adminID, "/api/v1/attendances?q=ani&date="+day).body),
+		} {
+			if !strings.Contains(text, day[:7]) || strings.Contains(text, latitude) != want {
+				t.Errorf("%s: want the check-in, with coordinates %v: %s", source, want, text)
+			}
+		}
+	}
+	wantCoordinates(true)
+
+	w.node.setUp(t, attendance.Prune{})
+	for live.next("event")["type"] != "locations.erased" {
+	}
+	wantCoordinates(false)
+}

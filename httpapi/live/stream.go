@@ -211,7 +211,8 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 			// The object of the event, with one more field in front.
 			text = eventjson.Append(append(text[:0], eventPrefix...), e)
 			text[len(eventPrefix)] = ','
-			out := stream.Event{Seq: seq, Text: text, User: owner(e), Rights: rights(e), Erases: e.Type == attendance.UserErased}
+			out := stream.Event{Seq: seq, Text: text, User: owner(e), Rights: rights(e)}
+			out.Erases = e.Type == attendance.UserErased || e.Type == attendance.LocationsErased
 			if _, ok := e.Detail.(attendance.Fact); ok {
 				out.FactIndex = e.Index
 			}

@@ -2713,7 +2713,7 @@ paths:
       summary: Subscribe to decisions
       description: |-
         A WebSocket with JSON text frames. The first frame is
-        {"t":"hello","node":"n2","epoch":"c7f2-1","seq":10481,"resume":"ok"}. Events after that seq follow as
+        {"t":"hello","node":"n2","epoch":"c7f2a1e09b3d5c48-1","seq":10481,"resume":"ok"}. Events after that seq follow as
         {"t":"event","seq":10482,…}, each as in GET /logs. Administrators receive all events. Others receive those of
         check-ins that they may see, and {"t":"mark","seq":10490} once all of them up to that seq were sent.
 
@@ -2740,7 +2740,12 @@ paths:
             Comma-separated topics: attendance, totals, cluster, presence and facts (teachers and administrators), queue
             (administrators), pending and progress.
           schema: {type: string, default: attendance}
-        - {name: epoch, in: query, description: Epoch of the position to resume from., schema: {type: string}}
+        - name: epoch
+          in: query
+          description: >-
+            Epoch of the position to resume from. The short form with four digits, such as c7f2-1, is accepted, too; hello
+            then repeats it.
+          schema: {type: string}
         - name: after
           in: query
           description: Seq to resume after; starts with the newest event by default.

@@ -171,7 +171,10 @@ func (s *Site) Routes() []auth.Route {
 		part(auth.DisplayPath+"/counts", auth.Displays.About(auth.People), s.wallPart),
 		get(auth.KioskPath+readerPath, auth.Kiosks, blank(s.showReaderTest)),
 		post(auth.KioskPath+readerPath, auth.Kiosks, s.testReader),
-		{Method: http.MethodPost, Path: auth.KioskPath + "/cards", Access: auth.Kiosks, Do: s.checkInCard, CheckIn: true},
+		{
+			Method: http.MethodPost, Path: auth.KioskPath + "/cards", Access: auth.Kiosks, Do: s.checkInCard,
+			CheckIn: true,
+		},
 		get("/cluster", auth.Staff, s.cluster),
 		part("/cluster/nodes", auth.Staff, s.clusterPart),
 		post("/cluster/transfer", auth.Admins, s.transfer),

@@ -98,6 +98,8 @@ type reportSpec struct {
 	MinIndex uint64 `json:"min_index,omitempty"`
 }
 
+func (s reportSpec) minIndex() uint64 { return s.MinIndex }
+
 func (s reportSpec) list() records.List {
 	l := records.NewList()
 	l.UserID = s.UserID
@@ -113,6 +115,7 @@ func (s reportSpec) list() records.List {
 
 // fileSpec is the spec of a job whose result is a file.
 type fileSpec interface {
+	minIndex() uint64
 	send(r *auth.Request, file []byte) error
 }
 
@@ -232,8 +235,27 @@ func (a *API) getJobResult(r *auth.Request) error {
 	if err := json.Unmarshal(job.Spec, spec); err != nil {
 		return fmt.Errorf("job %s: cannot decode its spec: %w", id, err)
 	}
-	r.Header().Set("X-Hadir-Seq", strconv.FormatUint(job.Seq, 10))
-	return spec.send(r, body)
+	file, err := a.withoutErased(r, job, spec.minIndex(), body)
+	if err != nil {
+		return err
+	}
+	r.Header().Set("X-Hadir-Seq", strconv.FormatUint(file.Seq, 10))
+	return spec.send(r, file.Body)
+}
+
+// withoutErased returns the file of a report or a recap. It writes the file again if personal data or old events were
+// deleted after the raft index at which the job was started.
+func (a *API) withoutErased(r *auth.Request, job jobs.Job, started uint64, body []byte) (jobs.Result, error) {
+	erased := false
+	if _, err := r.Read(cluster.Read{}, func(s *auth.Scope) error {
+		retention := s.Retention()
+		isDeleting := len(retention.Erasing) > 0 || s.Meta().FirstSeq-1 > retention.Dropped
+		erased = isDeleting || retention.PurgeIndex > started
+		return nil
+	}); err != nil || !erased {
+		return jobs.Result{Body: body, Seq: job.Seq}, err
+	}
+	return a.RunJob(r.Context(), job.ID, jobs.Task{Kind: job.Kind, Owner: r.User.ID, Spec: job.Spec})
 }
 
 // permanent returns the error of a job that a retry cannot help.

@@ -119,6 +119,8 @@ type recapSpec struct {
 	MinIndex uint64
 }
 
+func (spec recapSpec) minIndex() uint64 { return spec.MinIndex }
+
 // readRecapSpec reads the parameters. It needs the scope for the present day.
 func readRecapSpec(r *auth.Request, q *web.Query, s *auth.Scope) (recapSpec, error) {
 	spec := recapSpec{

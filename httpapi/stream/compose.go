@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	"hadir/attendance"
 )
 
 const (
@@ -76,7 +78,7 @@ func (c *client) resume(out *output) (bool, *closeStatus) {
 	seq, reset := head, ""
 	switch {
 	case p == nil:
-	case p.Epoch != epoch:
+	case !attendance.NamesHistory(p.Epoch, epoch):
 		reset = "epoch"
 	case p.After <= head:
 		now, err := h.readStore(h.ctx, p.After, 0, nil)
@@ -114,7 +116,11 @@ func (c *client) resume(out *output) (bool, *closeStatus) {
 		}
 		h.cfg.Observe.Resumed(result)
 	}
-	out.addText(hello(h.cfg.Node, epoch, seq, reset))
+	name := epoch
+	if p != nil && reset == "" {
+		name = p.Epoch // a client that has the short form compares it
+	}
+	out.addText(hello(h.cfg.Node, name, seq, reset))
 	c.epoch, c.next = epoch, seq+1
 	c.position.Store(seq)
 	c.lastSent.Store(seq)

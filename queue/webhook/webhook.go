@@ -127,7 +127,7 @@ func (h *Hooks) Redeliver(ctx context.Context, hook, epoch string, seq uint64) e
 		}
 		var e attendance.Event
 		_, err := h.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-			if epoch != tx.Meta().History() {
+			if !attendance.NamesHistory(epoch, tx.Meta().History()) {
 				return fmt.Errorf("%w: event %d of another history", ErrUnknown, seq)
 			}
 			if seq > tx.Meta().Seq {

@@ -343,6 +343,7 @@ func TestEventsAreDeliveredInOrder(t *testing.T) {
 	}{
 		{"other", "0102030000000000-1", 2, ErrUnknown}, {"h", "0102030000000000-1", 0, ErrUnknown}, // not kept
 		{"h", "0102030000000000-2", 2, ErrUnknown}, {"h", "", 2, ErrUnknown}, // another history
+		{"h", "0102-2", 99, ErrUnknown}, {"h", "0102-1", 99, cluster.ErrBehind}, // the short form
 		{"h", "0102030000000000-2", 99, ErrUnknown}, {"h", "0102030000000000-1", 99, cluster.ErrBehind},
 		{"h", "0102030000000000-1", 3, ErrUnknown}, {"h", "0102030000000000-1", 4, ErrUnknown}, // not wanted: a group, and an audit event of this package
 	} {
