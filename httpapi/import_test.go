@@ -275,7 +275,8 @@ func TestImportDeactivatesTheMissingOfItsRoles(t *testing.T) {
 func TestImportSetsAndGeneratesPasswords(t *testing.T) {
 	w := newImportWorld(t)
 	const file = "name,email,nis,password\nAni,ani@sekolah.test,,kata-sandi\nBudi,budi@sekolah.test\nDewi,,1\nAdmin,admin@sekolah.test"
-	w.wantOutcomes(w.importFile(file+",,kata-sandi", ""), "updated password, unchanged, created, password own_account")
+	replaced := w.importFile(file+",,kata-sandi", "replace_passwords=true")
+	w.wantOutcomes(replaced, "updated password, unchanged, created, password own_account")
 	w.want(w.signIn(emails[aniID], "kata-sandi"), http.StatusOK, "")
 	w.want(w.signIn(emails[aniID], testPassword), http.StatusUnauthorized, "unauthenticated")
 	w.want(w.signIn("1", ""), http.StatusUnauthorized, "unauthenticated")
@@ -290,6 +291,60 @@ func TestImportSetsAndGeneratesPasswords(t *testing.T) {
 	w.want(w.signIn(emails[budiID], second.Items[1].Password), http.StatusOK, "")
 	if first.Slips != 1 || second.Slips != 2 || second.Items[0].Password != "" || second.Items[1].Password == second.Items[2].Password {
 		t.Errorf("%+v, then %+v", first, second)
+	}
+}
+
+func TestSecondImportKeepsThePasswordsThatPeopleHaveChosen(t *testing.T) {
+	w := newImportWorld(t)
+	const file = "name,nis,password\nDewi,1,kata-sandi\n"
+	dewi := w.importFile(file, "").Items[0].ID
+	w.want(w.signIn("1", "kata-sandi"), http.StatusOK, "")
+	hash, err := hashPassword()
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.node.setUp(t, attendance.SetPassword{UserID: dewi, PasswordHash: hash})
+
+	w.wantOutcomes(w.importFile(file, ""), "unchanged")
+	w.wantOutcomes(w.importFile(file, "generate_passwords=true"), "unchanged")
+	const common = "name,nis,password\nDewi,1,password123\nEka,2,password123"
+	w.wantOutcomes(w.importFile(common, ""), "unchanged, password common") // only a password that is set is checked
+	w.wantOutcomes(w.importFile(common, "replace_passwords=true"), "password common, password common")
+	w.want(w.signIn("1", testPassword), http.StatusOK, "")
+
+	for _, c := range []struct{ choice, password string }{
+		{"", testPassword}, {"missing", testPassword}, {"all", "kata-sandi"},
+	} {
+		checked := w.upload(upload(file+"Eka,2,\n", "passwords", c.choice)).Header.Get("Location")
+		w.work()
+		w.want(w.postForm(adminID, checked, ""), http.StatusSeeOther, "")
+		w.work()
+		w.want(w.signIn("1", c.password), http.StatusOK, "")
+	}
+}
+
+func TestOnlyTheColumnClassMoves(t *testing.T) {
+	w := newImportWorld(t)
+	const header = "name,email,class,groups\n"
+	const ani, guru = header + "Ani,ani@sekolah.test,", header + "Guru,guru@sekolah.test,"
+	w.wantOutcomes(w.importFile(ani+",X-2", "on="+w.day(1)), "groups second_class")
+	r := w.importFile(ani+",X-2", "")
+	w.wantOutcomes(r, "updated class")
+	if r.Items[0].Class != "X-1, X-2" {
+		t.Errorf("Ani is in %q, want both classes", r.Items[0].Class)
+	}
+	w.wantMembers(0, "[3 4]", "[3 5]")
+
+	w.wantOutcomes(w.importFile(ani+"X-3,X-2", ""), "moved class")
+	w.wantMembers(0, "[4]", "[3 5]", "[3]")
+	w.wantOutcomes(w.importFile(header+"Dewi,dewi@sekolah.test,,X-1|X-3", ""), "created")
+	w.wantMembers(0, "[4 7]", "[3 5]", "[3 7]")
+
+	w.wantOutcomes(w.importFile(guru+",X-2", ""), "updated class")
+	for _, class := range []uint64{1, 2} {
+		if got := w.members(class, store.Responsible); !slices.Equal(got, []uint64{teacherID}) {
+			t.Errorf("class %d has the teachers %v", class, got)
+		}
 	}
 }
 
@@ -319,7 +374,7 @@ func TestInvalidImportFiles(t *testing.T) {
 			t.Errorf("%s: %d %s", c.name, r.StatusCode, r.body)
 		}
 	}
-	for _, query := range []string{"dry_run=maybe", "on=0027-07-12", "replace_passwords=true", "deactivate_missing=true&on=" + w.day(1)} {
+	for _, query := range []string{"dry_run=maybe", "on=0027-07-12", "deactivate_missing=true&on=" + w.day(1)} {
 		w.want(w.send(pupils(1), query), http.StatusBadRequest, "invalid_query")
 	}
 	if n := w.node.proposals(); n != 0 || len(w.jobs.jobs) != 0 {

@@ -28,6 +28,7 @@ var indonesianReasons = map[string]string{
 	"no_identifier": "tidak punya NIS, NISN, NIP, nama pengguna, atau email",
 	"rounded":       "dibulatkan oleh Excel: ubah format kolomnya menjadi teks, lalu tulis lagi",
 	"many_classes":  "lebih dari satu, padahal siswa hanya punya satu kelas",
+	"second_class":  "menambah kelas kedua, yang hanya bisa mulai hari ini: untuk pindah kelas, pakai kolom kelas",
 	"other_name":    "milik “{0}”: perbaiki, atau ubah dulu nama orang itu",
 	"own_account":   "akun Anda sendiri tidak dapat diubah lewat berkas",
 	"not_word":      "berisi spasi atau huruf khusus",

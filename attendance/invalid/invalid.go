@@ -110,6 +110,7 @@ const (
 	NoIdentifier Code = "no_identifier"
 	Rounded      Code = "rounded"
 	ManyClasses  Code = "many_classes"
+	SecondClass  Code = "second_class"
 	OtherName    Code = "other_name" // name
 	OwnAccount   Code = "own_account"
 	Role         Code = "role"  // word
@@ -185,6 +186,7 @@ var texts = map[Code]string{
 	NoIdentifier: "has no NIS, NISN, NIP, login or email address",
 	Rounded:      "was rounded by a spreadsheet: format the column as text and enter it again",
 	ManyClasses:  "names several classes, and a student has one",
+	SecondClass:  "adds a second class, which works only as of today: to move the person, use the column class",
 	OtherName:    "belongs to %q: correct it, or rename that person first",
 	OwnAccount:   "of your own account cannot be changed by a file",
 	Role:         "is %q, which is neither student, teacher nor admin",

@@ -29,7 +29,7 @@ type userImportCmd struct {
 	On                string `help:"First day in the new classes, such as 2027-07-12. Default: today." placeholder:"DAY"`
 	DeactivateMissing bool   `help:"The file is complete: deactivate the students that it lacks, and the teachers if it has any."`
 	GeneratePasswords bool   `help:"Generate a password for each person without one, and make a page of slips to print."`
-	ReplacePasswords  bool   `help:"Like --generate-passwords, but also for people who have one, except administrators."`
+	ReplacePasswords  bool   `help:"Replace the passwords of people who have one: by those in the file, or else by generated ones, except for administrators."`
 	AllRows           bool   `help:"List all rows instead of the first of each outcome."`
 }
 

@@ -2519,9 +2519,9 @@ paths:
       description: >-
         A CSV or XLSX file of up to 8 MiB and 50,000 people, such as an export of Dapodik. It needs the column name, and
         one of dapodik, nisn, nis, nip, login and email: users are matched by them in this order. Optional columns: role,
-        class, groups (separated by |), sex, card, machine_pin, password. A class replaces the user's class; other groups
-        are added, and missing ones are created. Errors of the file as a whole are reported at once, errors of lines in
-        the result. Importing a file again changes nothing.
+        class, groups (separated by |), sex, card, machine_pin, password. The column class replaces the user's class; the
+        column groups only adds, and missing groups are created. A password is set for users who have none. Errors of
+        the file as a whole are reported at once, errors of lines in the result. Importing a file again changes nothing.
       x-access: {admin: allowed}
       parameters:
         - name: dry_run
@@ -2541,7 +2541,9 @@ paths:
           schema: {type: boolean}
         - name: replace_passwords
           in: query
-          description: Also generate one for users who have one, except administrators.
+          description: >-
+            Also set the passwords of users who have one: those of the file and, with generate_passwords, generated
+            ones except for administrators.
           schema: {type: boolean}
       requestBody:
         required: true

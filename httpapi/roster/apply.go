@@ -140,6 +140,7 @@ func (r *run) putUser(ctx context.Context, w *work) error {
 
 // move changes the memberships of the rows that are not refused, and creates the groups that they need. Users join
 // before they leave: the command that joins a class also leaves the old one, so a pupil always has exactly one.
+// Second classes follow, which that command would leave, too.
 func (r *run) move(ctx context.Context, rows []*work, report *Report) error {
 	byMove := make(map[move][]*work)
 	for _, w := range rows {
@@ -147,10 +148,10 @@ func (r *run) move(ctx context.Context, rows []*work, report *Report) error {
 			byMove[m] = append(byMove[m], w)
 		}
 	}
-	for _, leave := range []bool{false, true} {
+	for _, m := range []move{{}, {second: true}, {leave: true}} {
 		for _, g := range r.groups {
 			for _, part := range []store.Part{store.Member, store.Responsible} {
-				m := move{g, part, leave}
+				m.group, m.part = g, part
 				rows := slices.DeleteFunc(byMove[m], func(w *work) bool { return w.Status == Refused })
 				if len(rows) > 0 && g.ID == 0 && !slices.Contains(report.NewGroups, g.Name) {
 					report.NewGroups = append(report.NewGroups, g.Name)
@@ -175,15 +176,12 @@ func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
 		}
 	}
 	for part := range slices.Chunk(rows, people.MaxCommandIDs) {
-		b := attendance.Join{GroupID: m.group.ID, AsTeachers: m.part == store.Responsible, Period: r.On.Onwards()}
-		if m.leave {
-			b.Until = b.Since
-		}
+		var users []uint64
 		for _, w := range part {
-			b.Users = append(b.Users, w.ID)
+			users = append(users, w.ID)
 		}
-		slices.Sort(b.Users)
-		_, err := r.step(ctx, b)
+		slices.Sort(users)
+		_, err := r.step(ctx, m.command(users, r.On))
 		if p, refused := refusal(err); refused {
 			for _, w := range part {
 				w.refuse(invalid.New(fieldOfKind[m.group.Kind], invalid.NotJoined, p.Title()))
@@ -193,6 +191,20 @@ func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
 		}
 	}
 	return nil
+}
+
+// command returns the command that makes a move for users on a day.
+func (m move) command(users []uint64, on attendance.Day) attendance.Body {
+	if m.second {
+		return attendance.PutGroup{GroupID: m.group.ID, AddMembers: users}
+	}
+	b := attendance.Join{
+		GroupID: m.group.ID, Users: users, AsTeachers: m.part == store.Responsible, Period: on.Onwards(),
+	}
+	if m.leave {
+		b.Until = b.Since
+	}
+	return b
 }
 
 // createGroup creates a group, unless another import has just done that, and returns its id.

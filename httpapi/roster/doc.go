@@ -10,6 +10,7 @@
 //   - A user is created with all identifiers by one command, and a group under a key derived from its name. So
 //     neither is created twice, even by two runs at the same time.
 //   - Generated passwords are derived from a secret of the job. Every run of the job reports the same ones.
+//   - Only ReplacePasswords changes the password of a user who has one, and only the column class ends a membership.
 //   - An empty cell keeps what the user has, except the class in a complete list.
 //   - Users are deactivated only if every sheet was read and every row accepted: the others may be about them.
 //

@@ -41,8 +41,10 @@ type Options struct {
 	// are deactivated, students whom it has are activated, and an empty class means none.
 	DeactivateMissing bool
 	GeneratePasswords bool // for users without one
-	ReplacePasswords  bool // generate them for the others, too, except administrators
-	KeepFile          bool // in the result, for Confirm
+	// ReplacePasswords also sets the passwords of users who have one: those of the file, and generated ones except for
+	// administrators.
+	ReplacePasswords bool
+	KeepFile         bool // in the result, for Confirm
 }
 
 // spec has the parameters of a job.
@@ -97,8 +99,6 @@ func (m *Importer) start(ctx context.Context, c *auth.Caller, file []byte, s spe
 		switch {
 		case tx.Meta().Level < attendance.PeopleLevel: // an older node could run the job
 			return cluster.ErrUpgrading
-		case s.ReplacePasswords && !s.GeneratePasswords:
-			return web.InvalidQuery(invalid.New("replace_passwords", invalid.Requires, "generate_passwords"))
 		case s.DeactivateMissing && s.On > m.today(tx): // a deactivation has no date
 			return web.InvalidQuery(invalid.New("deactivate_missing", invalid.Conflict, "a day in the future"))
 		case s.On < 0:
@@ -151,8 +151,9 @@ func (m *Importer) Run(ctx context.Context, c *auth.Caller, t jobs.Task, progres
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
 	if _, err := c.Read(ctx, r.consistency(), func(tx *auth.Scope) (err error) {
-		r.On = cmp.Or(r.On, m.today(tx))
-		r.plan, err = newPlan(tx.ReadTx, c.User.ID, r.Options, file.entries)
+		today := m.today(tx)
+		r.On = cmp.Or(r.On, today)
+		r.plan, err = newPlan(tx.ReadTx, c.User.ID, today, r.Options, file.entries)
 		return err
 	}); err != nil {
 		return out, err

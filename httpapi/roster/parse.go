@@ -74,9 +74,10 @@ type entry struct {
 	line           int
 	user           attendance.User // fields of empty cells are zero
 	password       string
-	groups         []attendance.Group // names, with the kind to create them with
+	groups         []attendance.Group // names, with the kind to create them with: Class in the column class
 	hasClassColumn bool
 	wrong          error // has an invalid.Field, or is nil
+	weak           error // the password is a common one, which matters only if it is set
 }
 
 // parser collects the content of a file.
@@ -197,7 +198,11 @@ func parseEntry(cells map[string]string) entry {
 		errs = append(errs, invalid.New("sex", invalid.Choice, "L, P, M, F"))
 	}
 	if e.password != "" {
-		errs = append(errs, auth.CheckPassword(e.password))
+		err := auth.CheckPassword(e.password)
+		if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.Common {
+			e.weak, err = err, nil
+		}
+		errs = append(errs, err)
 	}
 	addGroups := func(field string, kind attendance.GroupKind) {
 		for name := range strings.SplitSeq(cells[field], "|") {

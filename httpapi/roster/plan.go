@@ -17,7 +17,7 @@ type work struct {
 	old      attendance.User // zero for a new user
 	oldHash  string
 	put      attendance.PutUser
-	password string // from the file
+	password string // from the file, if it is to be set
 	slip     bool   // the password is a generated one
 	moves    []move
 }
@@ -27,6 +27,8 @@ type move struct {
 	group *attendance.Group // its id is 0 until it is created
 	part  store.Part
 	leave bool
+	// second marks a class that a student joins today without leaving the others.
+	second bool
 }
 
 // plan is the difference between a file and a state.
@@ -42,6 +44,7 @@ type planner struct {
 	Options
 	tx      *store.ReadTx
 	caller  uint64
+	today   attendance.Day
 	byName  map[string][]*attendance.Group // by folded name
 	byID    map[uint64]*attendance.Group
 	keys    map[string]string        // place in the file, by key of an identifier
@@ -49,9 +52,9 @@ type planner struct {
 	roles   map[attendance.Role]bool // that the file has
 }
 
-func newPlan(tx *store.ReadTx, caller uint64, o Options, entries []entry) (*plan, error) {
+func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, entries []entry) (*plan, error) {
 	p := &planner{
-		Options: o, tx: tx, caller: caller,
+		Options: o, tx: tx, caller: caller, today: today,
 		byName: make(map[string][]*attendance.Group), byID: make(map[uint64]*attendance.Group),
 		keys: make(map[string]string), matched: make(map[uint64]string), roles: make(map[attendance.Role]bool),
 	}
@@ -59,7 +62,7 @@ func newPlan(tx *store.ReadTx, caller uint64, o Options, entries []entry) (*plan
 		return nil, err
 	}
 	for _, e := range entries {
-		w := &work{Row: Row{Sheet: e.sheet, Line: e.line, Name: shorten(e.user.Name)}, password: e.password}
+		w := &work{Row: Row{Sheet: e.sheet, Line: e.line, Name: shorten(e.user.Name)}}
 		err := p.planRow(w, e)
 		if why, refused := errors.AsType[invalid.Field](err); refused {
 			w.refuse(why)
@@ -105,6 +108,12 @@ func (p *planner) planRow(w *work, e entry) (err error) {
 		return err
 	}
 	w.ID, w.oldHash = w.old.ID, p.tx.PasswordHash(w.old.ID)
+	if w.oldHash == "" || p.ReplacePasswords {
+		w.password = e.password
+	}
+	if w.password != "" && e.weak != nil {
+		return e.weak
+	}
 	w.diff(e.user)
 	u := w.put.Apply(w.old)
 	w.Name, w.Login = u.Name, u.SignInName()
@@ -211,59 +220,76 @@ func (w *work) diff(row attendance.User) {
 	}
 }
 
-// namedGroups returns the groups that a row names, as the moves that join them.
-func (p *planner) namedGroups(e entry, role attendance.Role) (named []move, err error) {
+// namedGroups returns the groups that a row names, as the moves that join them. own are the classes among them that
+// the column class names.
+func (p *planner) namedGroups(e entry, role attendance.Role) (named, own []move, err error) {
 	for _, g := range e.groups {
 		found := p.byName[attendance.Fold(g.Name)]
 		if len(found) > 1 {
-			return nil, invalid.New(fieldOfKind[g.Kind], invalid.ManyGroups, shorten(g.Name))
+			return nil, nil, invalid.New(fieldOfKind[g.Kind], invalid.ManyGroups, shorten(g.Name))
 		}
 		m := move{group: found[0], part: store.Member}
 		if m.isClass() && role != attendance.Student {
 			m.part = store.Responsible
 		}
-		if !slices.Contains(named, m) {
-			named = append(named, m)
+		if slices.Contains(named, m) {
+			continue
+		}
+		named = append(named, m)
+		if m.isClass() && g.Kind == attendance.Class {
+			own = append(own, m)
 		}
 	}
-	if role == attendance.Student && len(classNames(named)) > 1 {
-		return nil, invalid.New("class", invalid.ManyClasses)
+	if role == attendance.Student && len(own) > 1 {
+		return nil, nil, invalid.New("class", invalid.ManyClasses)
 	}
-	return named, nil
+	return named, own, nil
 }
 
-// planMoves makes the named classes the only ones of a user, and adds the user to the other named groups.
+// planMoves adds a user to the named groups. If the column class names any, the user leaves all unnamed classes.
 func (p *planner) planMoves(w *work, e entry, role attendance.Role) error {
-	want, err := p.namedGroups(e, role)
+	want, own, err := p.namedGroups(e, role)
 	if err != nil {
 		return err
 	}
 	all, err := p.tx.MembershipsOf(w.ID)
-	have := p.during(all, p.On.Only())
-	for _, m := range want {
-		if !slices.Contains(have, m) {
-			w.moves = append(w.moves, m)
-			w.change(fieldOfKind[m.group.Kind])
-		}
-	}
-	before := strings.Join(classNames(have), ", ")
-	w.Class = strings.Join(classNames(want), ", ")
-	if replaces := w.Class != "" || (p.DeactivateMissing && e.hasClassColumn); !replaces {
-		w.Class = before
+	if err != nil {
 		return err
 	}
-	changesClass := slices.ContainsFunc(w.moves, move.isClass)
-	for _, m := range p.during(all, p.On.Onwards()) {
+
+	have, later := p.during(all, p.On.Only()), p.during(all, p.On.Onwards())
+	// The command that joins a class takes a student out of all others.
+	changesClass := role == attendance.Student && len(own) > 0 && !slices.Contains(have, own[0])
+	for _, m := range want {
+		isOtherClass := func(other move) bool { return other.isClass() && other != m }
+		second := m.isClass() && m.part == store.Member && !slices.Contains(own, m) &&
+			slices.ContainsFunc(slices.Concat(want, later), isOtherClass)
+		switch {
+		case slices.Contains(have, m) && (!second || !changesClass):
+			continue
+		case second && p.On != p.today:
+			return invalid.New("groups", invalid.SecondClass)
+		}
+		w.moves = append(w.moves, move{group: m.group, part: m.part, second: second})
+		w.change(fieldOfKind[m.group.Kind])
+	}
+
+	if replaces := len(own) > 0 || (p.DeactivateMissing && e.hasClassColumn); !replaces {
+		w.Class = strings.Join(classNames(slices.Concat(have, w.moves)), ", ")
+		return nil
+	}
+	w.Class = strings.Join(classNames(want), ", ")
+	for _, m := range later {
 		switch {
 		case !m.isClass() || slices.Contains(want, m):
 		case slices.Contains(have, m):
-			w.Status, w.OldClass = Moved, before
-			w.moves = append(w.moves, move{m.group, m.part, true})
-		case changesClass && role == attendance.Student: // the new class replaces a planned one, too
+			w.Status, w.OldClass = Moved, strings.Join(classNames(have), ", ")
+			w.moves = append(w.moves, move{group: m.group, part: m.part, leave: true})
+		case changesClass: // the new class replaces a planned one, too
 			w.change("later_classes")
 		}
 	}
-	return err
+	return nil
 }
 
 var fieldOfKind = map[attendance.GroupKind]string{attendance.Class: "class", attendance.Department: "groups"}

@@ -532,6 +532,11 @@ var mutants = []mutant{
 		pkgs:  clusterTests, run: "TestNodesCatchUpWithAnsweredWrites",
 	},
 	{
+		name: "import-resets-passwords", breaks: "a second import resets the passwords that people have chosen",
+		edits: []edit{{"httpapi/roster/plan.go", `if w.oldHash == "" || p.ReplacePasswords {`, "if true {"}},
+		pkgs:  []string{"./httpapi"}, run: "TestSecondImportKeepsThePasswordsThatPeopleHaveChosen",
+	},
+	{
 		name: "level-of-one", breaks: "the command level is raised to what one server supports",
 		edits: []edit{{"cluster/leader.go", "level = min(level, l)", "level = max(level, l)"}},
 		pkgs:  clusterTests, run: "TestNextLevel",
