@@ -103,8 +103,11 @@ const (
 	EmptyFile    Code = "empty_file"
 	Encoding     Code = "encoding"
 	Quotes       Code = "quotes"
-	Columns      Code = "columns"     // of the line, of the header
-	TwoColumns   Code = "two_columns" // name
+	Columns      Code = "columns"      // of the line, of the header
+	TwoColumns   Code = "two_columns"  // name
+	OtherColumn  Code = "other_column" // title
+	NoColumn     Code = "no_column"    // name
+	NoGroup      Code = "no_group"     // name
 	NoHeader     Code = "no_header"
 	Workbook     Code = "workbook"
 	NoIdentifier Code = "no_identifier"
@@ -181,6 +184,9 @@ var texts = map[Code]string{
 	Quotes:       "has quotation marks that do not match",
 	Columns:      "has %v columns, and the header has %v",
 	TwoColumns:   "has two columns for %v",
+	OtherColumn:  "has the column %q, which is not known",
+	NoColumn:     "has no column for %v",
+	NoGroup:      "has %q, which is no group",
 	NoHeader:     "needs the column name, and one of nis, nisn, nip, login and email",
 	Workbook:     "cannot be read: save it as XLSX or CSV UTF-8",
 	NoIdentifier: "has no NIS, NISN, NIP, login or email address",

@@ -2278,6 +2278,34 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/User'}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/users/import:
+    post:
+      operationId: postUsersImport
+      tags: [People]
+      summary: Import users and wait for the report
+      description: >-
+        A CSV file of up to 2 MiB and 5,000 people, with the columns name, email and role, and optionally password and
+        groups (separated by |; class means the same). Other columns are refused. Users are matched by their address.
+        A wrong line does not keep the others from being applied. Groups must exist. No user leaves a group or is
+        deactivated, and a password is set only for users who have none. No change begins after 20 s: if the report has
+        stopped, send the same file again. POST /imports takes larger files and more columns.
+      x-access: {admin: allowed}
+      x-problems: [out_of_time]
+      parameters:
+        - name: dry_run
+          in: query
+          description: Report what would change, without changing it.
+          schema: {type: boolean}
+      requestBody:
+        required: true
+        content:
+          text/csv: {schema: {type: string}, example: "name,email,role,groups\nAni,ani@sekolah.test,student,X-1\n"}
+      responses:
+        '200':
+          description: The outcome of each line.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/BasicImport'}}
+        default: {$ref: '#/components/responses/Problem'}
   '/api/v1/users/{id}':
     get:
       operationId: getUsersId
@@ -4193,10 +4221,10 @@ components:
         properties:
           kind: {$ref: '#/components/schemas/IdentifierKind'}
           value: {$ref: '#/components/schemas/IdentifierValue'}
-    Import:
+    BasicImport:
       type: object
       additionalProperties: false
-      required: [dry_run, 'on', rows, created, updated, moved, unchanged, errors, deactivated, kept_active, slips, items]
+      required: [dry_run, rows, created, updated, unchanged, errors, unknown, skipped, items]
       properties:
         dry_run: {type: boolean, description: True if nothing was changed., examples: [false]}
         rows: {type: integer, description: Number of lines with people., examples: [1]}
@@ -4204,6 +4232,46 @@ components:
         updated: {type: integer, description: Number of users changed.}
         unchanged: {type: integer, description: Number of users who already matched the file.}
         errors: {type: integer, description: Number of refused lines.}
+        unknown: {type: integer, description: Number of lines that may have been applied.}
+        skipped: {type: integer, description: 'Number of lines that were not applied, or not with their groups.'}
+        stopped: {$ref: '#/components/schemas/ImportStop'}
+        items:
+          type: array
+          description: Lines in the order of the file.
+          items:
+            type: object
+            additionalProperties: false
+            required: [row, status]
+            properties:
+              row: {type: integer, description: 'Line of the file, from 1, including the header.', examples: [2]}
+              status: {type: string, enum: [created, updated, unchanged, error, unknown, skipped], description: Outcome.}
+              id: {type: integer, description: Id of the user., examples: [7]}
+              field: {type: string, description: Invalid column., examples: [email]}
+              reason: {type: string, description: 'What is wrong, for people.', examples: [is missing]}
+    ImportStop:
+      type: object
+      description: Why POST /users/import ended early; absent if it came to its end, and in the result of a job.
+      additionalProperties: false
+      required: [code, detail]
+      properties:
+        code: {type: string, description: Code of the problem., examples: [out_of_time]}
+        detail: {type: string, description: What to do., examples: [The time was up. Send the same file again.]}
+    Import:
+      type: object
+      additionalProperties: false
+      required:
+        [dry_run, 'on', rows, created, updated, moved, unchanged, errors, unknown, skipped, deactivated, kept_active,
+        slips, items]
+      properties:
+        dry_run: {type: boolean, description: True if nothing was changed., examples: [false]}
+        rows: {type: integer, description: Number of lines with people., examples: [1]}
+        created: {type: integer, description: Number of users created., examples: [1]}
+        updated: {type: integer, description: Number of users changed.}
+        unchanged: {type: integer, description: Number of users who already matched the file.}
+        errors: {type: integer, description: Number of refused lines.}
+        unknown: {type: integer, description: 'Always 0, because a job that stops runs again.'}
+        skipped: {type: integer, description: 'Always 0, because a job that stops runs again.'}
+        stopped: {$ref: '#/components/schemas/ImportStop'}
         moved: {type: integer, description: Number of users who leave a class.}
         deactivated: {type: integer, description: Number of users deactivated.}
         kept_active: {type: integer, description: Number of missing users who stay active because of refused lines or ignored sheets.}

@@ -203,6 +203,7 @@ func (a *API) Routes() []auth.Route {
 
 		get("/users", auth.Staff.About(auth.People), a.getUsers),
 		post("/users", auth.Admins, a.postUser),
+		post("/users/import", auth.Admins, a.postBasicImport).WithBody(roster.MaxBasicBytes), // before {id}
 		get("/users/{id}", auth.SignedIn.About(auth.Person), a.getUser),
 		patch("/users/{id}", auth.Admins, a.patchUser),
 		del("/users/{id}", auth.Admins.About(auth.Person), a.deleteUser),

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -36,6 +37,23 @@ type run struct {
 	caller   *auth.Caller
 	progress func(done, of int)
 	hashing  chan struct{} // semaphore
+	until    time.Time     // no command begins after it; zero for never
+	changed  atomic.Bool   // a command has taken effect
+}
+
+func (m *Importer) newRun(c *auth.Caller, progress func(done, of int)) *run {
+	return &run{Importer: m, caller: c, progress: progress, hashing: make(chan struct{}, maxHashing)}
+}
+
+// makePlan compares the entries of a file with the state.
+func (r *run) makePlan(ctx context.Context, entries []entry) error {
+	_, err := r.caller.Read(ctx, r.consistency(), func(tx *auth.Scope) (err error) {
+		today := r.today(tx)
+		r.On = cmp.Or(r.On, today)
+		r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, entries)
+		return err
+	})
+	return err
 }
 
 // apply makes the planned changes, and completes the report. After an error some may have been made.
@@ -75,19 +93,20 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 }
 
 // each calls f for the rows that are not refused, several at a time. An error that a retry cannot help refuses the
-// row, and any other ends the calls.
+// row. After any other no call begins, and those that have begun continue, so that their outcome is known.
 func each(ctx context.Context, rows []*work, f func(context.Context, *work) error) error {
-	group, ctx := errgroup.WithContext(ctx)
+	group, going := errgroup.WithContext(ctx)
 	group.SetLimit(maxInFlight)
 	for _, w := range rows {
 		group.Go(func() error {
-			if w.Status == Refused || ctx.Err() != nil {
-				return ctx.Err()
+			if w.Status == Refused || going.Err() != nil {
+				return going.Err()
 			}
 			err := f(ctx, w)
 			p, refused := refusal(err)
 			switch {
 			case !refused:
+				w.uncertain = errors.Is(err, cluster.ErrUnknown)
 				return err
 			case len(p.Fields) > 0:
 				w.refuse(p.Fields[0])
@@ -114,7 +133,13 @@ func (r *run) step(ctx context.Context, body attendance.Body) (uint64, error) {
 	if r.DryRun {
 		return 0, nil
 	}
+	if !r.until.IsZero() && !r.Clock.Now().Before(r.until) {
+		return 0, errOutOfTime
+	}
 	result, err := r.caller.Step(ctx, body)
+	if err == nil {
+		r.changed.Store(true)
+	}
 	return result.Outcome.ID, err
 }
 
@@ -131,7 +156,7 @@ func (r *run) putUser(ctx context.Context, w *work) error {
 		}
 		w.ID = cmp.Or(w.ID, id)
 	}
-	w.slip = generated != ""
+	w.isPut, w.slip = true, generated != ""
 	if !r.DryRun {
 		w.Password = generated
 	}
@@ -182,11 +207,18 @@ func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
 		}
 		slices.Sort(users)
 		_, err := r.step(ctx, m.command(users, r.On))
-		if p, refused := refusal(err); refused {
-			for _, w := range part {
+		p, refused := refusal(err)
+		for _, w := range part {
+			switch {
+			case refused:
 				w.refuse(invalid.New(fieldOfKind[m.group.Kind], invalid.NotJoined, p.Title()))
+			case err == nil:
+				w.movesDone++
+			default:
+				w.uncertain = errors.Is(err, cluster.ErrUnknown)
 			}
-		} else if err != nil {
+		}
+		if err != nil && !refused {
 			return err
 		}
 	}

@@ -3,6 +3,10 @@
 // An import is a job. It parses the file, plans all changes on one state, and applies them: users, their
 // groups, and last the users whom the file lacks. A dry run takes the same path and proposes nothing.
 //
+// A basic import (basic.go) makes the same run while its request waits, by the rules of release 0.1.0: the file has
+// only the columns name, email, role, password and groups, the address alone identifies a user, and groups must exist.
+// It is not queued, because its report must say which rows were applied when it stops.
+//
 // # Invariants
 //
 //   - A run changes only what differs from the file. So a second import changes nothing, and a job that was

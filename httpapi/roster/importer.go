@@ -45,6 +45,8 @@ type Options struct {
 	// administrators.
 	ReplacePasswords bool
 	KeepFile         bool // in the result, for Confirm
+
+	basic bool // see the package comment
 }
 
 // spec has the parameters of a job.
@@ -145,17 +147,12 @@ func (m *Importer) Result(ctx context.Context, id string) (r Result, err error) 
 // Run runs the task of an import. progress is called concurrently, with numbers of rows. After an error, the next run
 // continues.
 func (m *Importer) Run(ctx context.Context, c *auth.Caller, t jobs.Task, progress func(done, of int)) (out jobs.Result, err error) {
-	r := &run{Importer: m, caller: c, progress: progress, hashing: make(chan struct{}, maxHashing)}
+	r := m.newRun(c, progress)
 	file, err := parse(t.File)
 	if err := errors.Join(err, json.Unmarshal(t.Spec, &r.spec)); err != nil {
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
-	if _, err := c.Read(ctx, r.consistency(), func(tx *auth.Scope) (err error) {
-		today := m.today(tx)
-		r.On = cmp.Or(r.On, today)
-		r.plan, err = newPlan(tx.ReadTx, c.User.ID, today, r.Options, file.entries)
-		return err
-	}); err != nil {
+	if err := r.makePlan(ctx, file.entries); err != nil {
 		return out, err
 	}
 	result := Result{Report: Report{

@@ -82,6 +82,7 @@ type entry struct {
 
 // parser collects the content of a file.
 type parser struct {
+	basic  bool    // the file is that of a basic import
 	header *header // of the present sheet; nil until it is found
 	why    error   // the file has no header; nil if it has one
 
@@ -112,15 +113,21 @@ func (p *parser) add(l line) error {
 	for i, cell := range l.cells {
 		l.cells[i] = strings.TrimSpace(cell)
 	}
+	limit := maxRows
+	if p.basic {
+		limit = maxBasicRows
+	}
 	switch {
 	case l.wrong == "" && strings.Join(l.cells, "") == "":
 		return nil
+	case p.header == nil && p.basic:
+		return p.readBasicHeader(l)
 	case p.header == nil && l.number <= maxHeaderLine:
 		return p.findHeader(l)
 	case p.header == nil:
 		return nil
-	case len(p.entries) == maxRows:
-		return web.NewProblem(web.CodeTooLarge, fmt.Sprintf("A file may have up to %d people. Send it in parts.", maxRows))
+	case len(p.entries) == limit:
+		return web.NewProblem(web.CodeTooLarge, fmt.Sprintf("A file may have up to %d people. Send it in parts.", limit))
 	}
 	cells := make(map[string]string)
 	for field, at := range p.header.columns {
@@ -129,6 +136,9 @@ func (p *parser) add(l line) error {
 		}
 	}
 	e := parseEntry(cells)
+	if p.basic {
+		e.wrong = cmp.Or(checkBasicCells(cells), e.wrong)
+	}
 	e.sheet, e.line = l.sheet, l.number
 	_, e.hasClassColumn = p.header.columns["class"]
 	switch width := len(p.header.titles); {

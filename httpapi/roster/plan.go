@@ -20,6 +20,10 @@ type work struct {
 	password string // from the file, if it is to be set
 	slip     bool   // the password is a generated one
 	moves    []move
+
+	isPut     bool // put is done
+	movesDone int
+	uncertain bool // a command may have been decided
 }
 
 // move is a change of a membership on the day of the import.
@@ -127,7 +131,7 @@ func (p *planner) planRow(w *work, e entry) (err error) {
 		return invalid.New(taken.String(), invalid.Taken)
 	case u.ID == 0 && e.user.Role == 0 && u.NIP != "": // not a pupil, and rights are never guessed
 		return invalid.New("role", invalid.Missing)
-	case u.ID == p.caller && u.Role != w.old.Role:
+	case u.ID == p.caller && u.Role != w.old.Role && !p.basic:
 		return invalid.New("role", invalid.OwnAccount)
 	case teaches && u.Role == attendance.Student:
 		return invalid.New("role", invalid.Teaches)
@@ -145,7 +149,7 @@ func (p *planner) match(e entry) (attendance.User, error) {
 		if errors.Is(err, store.ErrNotFound) || (err == nil && !u.Has(id)) {
 			continue
 		}
-		if err == nil && !strings.EqualFold(u.Name, e.user.Name) && !e.mayRename(u, kind) {
+		if err == nil && !p.basic && !strings.EqualFold(u.Name, e.user.Name) && !e.mayRename(u, kind) {
 			err = invalid.New(kind.String(), invalid.OtherName, u.Name)
 		}
 		return u, err
@@ -227,6 +231,9 @@ func (p *planner) namedGroups(e entry, role attendance.Role) (named, own []move,
 		found := p.byName[attendance.Fold(g.Name)]
 		if len(found) > 1 {
 			return nil, nil, invalid.New(fieldOfKind[g.Kind], invalid.ManyGroups, shorten(g.Name))
+		}
+		if p.basic && found[0].ID == 0 {
+			return nil, nil, invalid.New("groups", invalid.NoGroup, shorten(g.Name))
 		}
 		m := move{group: found[0], part: store.Member}
 		if m.isClass() && role != attendance.Student {

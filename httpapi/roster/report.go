@@ -30,6 +30,8 @@ type Report struct {
 	Moved          int      `json:"moved"`
 	Unchanged      int      `json:"unchanged"`
 	Errors         int      `json:"errors"`
+	Unknown        int      `json:"unknown"` // always 0, like Skipped: a job that stops runs again
+	Skipped        int      `json:"skipped"`
 	Deactivated    int      `json:"deactivated"`
 	KeptActive     int      `json:"kept_active"`
 	Slips          int      `json:"slips"`

@@ -65,6 +65,7 @@ const (
 	CodeNoMembers       Code = "no_members"
 	CodeNoPromotion     Code = "no_promotion"
 	CodeJobAway         Code = "job_unavailable"
+	CodeOutOfTime       Code = "out_of_time"
 	CodeMonthClosed     Code = "month_closed"
 	CodeManyDays        Code = "too_many_days"
 )
@@ -122,6 +123,7 @@ var meanings = map[Code]meaning{
 	CodeNotDone:         {status: http.StatusConflict, title: "The job is not done"},
 	CodeUpgrading:       {status: http.StatusServiceUnavailable, title: "The cluster is not upgraded yet", retry: 5 * time.Second},
 	CodeJobAway:         {status: http.StatusServiceUnavailable, title: "The job cannot be reached", retry: 5 * time.Second},
+	CodeOutOfTime:       {status: http.StatusServiceUnavailable, title: "The time was up", retry: time.Second},
 	CodeTarget:          {status: http.StatusServiceUnavailable, title: "The export target cannot be reached", retry: 5 * time.Second},
 
 	// Refused changes: an attendance.Reason is the code.
