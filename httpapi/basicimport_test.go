@@ -73,6 +73,15 @@ func TestBasicImportMatchesByEmailAndOnlyAdds(t *testing.T) {
 	}
 }
 
+func TestImportReadsLinesThatEndWithACarriageReturn(t *testing.T) {
+	w := newImportWorld(t)
+	const file = "name,email,role\rDewi,dewi@sekolah.test,student\rEka,eka@sekolah.test,student\r"
+	if _, rows := w.importBasic(file, "dry_run=true"); rows != "created, created" {
+		t.Errorf("basic import: %s", rows)
+	}
+	w.wantOutcomes(w.importFile(file, ""), "created, created")
+}
+
 func TestBasicImportRefusesInvalidFiles(t *testing.T) {
 	w := newWorld(t)
 	const header = "name,email,role\n"
@@ -130,8 +139,11 @@ func TestBasicImportReportsWhereItStopped(t *testing.T) {
 		})
 		if c.rows == "" { // No change is certain.
 			w.want(w.sendBasic(file, ""), http.StatusServiceUnavailable, c.code)
-		} else if r, rows := w.importBasic(file, ""); r.Stopped == nil || string(r.Stopped.Code) != c.code || rows != c.rows {
-			t.Errorf("%+v: stopped %+v with %s", c, r.Stopped, rows)
+		} else {
+			r, rows := w.importBasic(file, "")
+			if r.Stopped == nil || string(r.Stopped.Code) != c.code || rows != c.rows {
+				t.Errorf("%+v: stopped %+v with %s", c, r.Stopped, rows)
+			}
 		}
 
 		if r, _ := w.importBasic(file, ""); r.Stopped != nil || r.Created != 0 {

@@ -4289,8 +4289,14 @@ components:
       additionalProperties: false
       required: [status]
       properties:
-        row: {type: integer, description: 'Line of the file, from 1, including the header.', examples: [2]}
-        status: {type: string, enum: [created, updated, moved, unchanged, deactivated, error], description: Outcome.}
+        row:
+          type: integer
+          description: Line of the file, from 1, including the header. Absent only for a deactivated user.
+          examples: [2]
+        status:
+          type: string
+          enum: [created, updated, moved, unchanged, deactivated, error, unknown, skipped]
+          description: Outcome. Only POST /users/import leaves lines unknown or skipped.
         id: {type: integer, description: Id of the user., examples: [7]}
         field: {type: string, description: Invalid column., examples: [email]}
         sheet: {type: string, description: 'Sheet of the line, if the file has several.'}

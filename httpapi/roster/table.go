@@ -26,6 +26,9 @@ type line struct {
 // readCSV passes each line to the parser. Lines are split on their own, so that a missing quotation mark invalidates
 // one line only. Line breaks in quotation marks are therefore not supported.
 func readCSV(content []byte, p *parser) error {
+	if !bytes.Contains(content, []byte("\n")) { // Excel's format "CSV (Macintosh)"
+		content = bytes.ReplaceAll(content, []byte("\r"), []byte("\n"))
+	}
 	comma, number := ',', 0
 	for text := range strings.Lines(strings.TrimPrefix(string(content), "\ufeff")) {
 		number++
