@@ -102,7 +102,7 @@ type Status struct {
 	Leader    string                 // name; "" without a leader
 	Term      uint64
 	Quorum    int // voters needed to decide; 0 when this node is not a member
-	CanLose   int // how many of the voters that answer now may fail before nothing can be decided
+	CanLose   int // how many of the voters that answer and make progress may fail before nothing can be decided
 	Nodes     []NodeStatus
 	Elections []Election // newest first, as this node saw them
 	Fresh     Freshness
@@ -132,6 +132,8 @@ const (
 	TwoVoters Warning = "two_voters"
 	// DiskLow: the disk of a node is nearly full, and the node refuses commands.
 	DiskLow Warning = "disk_low"
+	// Stalled: a node runs, but its work stands still.
+	Stalled Warning = "stalled"
 )
 
 // NodeStatus is one member as the answering node sees it.
@@ -155,7 +157,7 @@ type NodeStatus struct {
 	Healthy     bool   // by the leader's autopilot; true while unknown
 	DiskLow     bool   // its disk is nearly full
 	DiskFree    uint64 // bytes left on its disk; 0 when unknown
-	Stuck       bool   // receives the same snapshot again and again (hashicorp/raft#697); known to the leader only
+	Stall       Stall  // why its work stands still; empty while it does not answer
 }
 
 // Election is a change of leader.

@@ -103,6 +103,8 @@ type batcher struct {
 	send  func([]*pending) // sends a batch and answers each command; runs in its own goroutine
 	wg    sync.WaitGroup
 
+	sending atomic.Int32 // batches in flight
+
 	mu     sync.Mutex // orders submit and close
 	closed bool
 }
@@ -165,6 +167,8 @@ func (b *batcher) run(ctx context.Context) {
 		}
 		b.wg.Go(func() {
 			defer func() { <-b.slots }()
+			b.sending.Add(1)
+			defer b.sending.Add(-1)
 			b.send(batch)
 		})
 	}

@@ -53,8 +53,8 @@ type Config struct {
 	Snapshots SnapshotPolicy
 	// Keys are the cluster keys, or transport.DevelopmentKeys for loopback.
 	Keys transport.Keys
-	// RaftMultiplier multiplies all raft timeouts, for slow machines, and the time after which a
-	// disk that does not answer stops the process. Optional: 1.
+	// RaftMultiplier multiplies all raft timeouts, for slow machines, and the times after which a
+	// hanging log stops the process and a leader without progress gives way. Optional: 1.
 	RaftMultiplier int
 	// Version of the program, for people.
 	Version string
@@ -88,6 +88,8 @@ type Config struct {
 
 	stall   time.Duration // how long a call to raft.db may take
 	setBack time.Duration // how long the replicated clock may be ahead before a leader sets it back
+
+	patience time.Duration // how long work may stand still
 }
 
 // Observer receives measurements. Its methods are called often and must not block.
@@ -150,6 +152,9 @@ func (c *Config) check() error {
 	c.RaftMultiplier = max(1, c.RaftMultiplier)
 	if c.stall == 0 {
 		c.stall = transport.DefaultStallAfter * time.Duration(c.RaftMultiplier)
+	}
+	if c.patience == 0 {
+		c.patience = defaultPatience * time.Duration(c.RaftMultiplier)
 	}
 	if c.setBack == 0 {
 		c.setBack = defaultSetBack

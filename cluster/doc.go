@@ -75,6 +75,12 @@
 // first follower that sees it starts an election at once (succession.go). This affects only when an election
 // begins: who may win it is up to raft.
 //
+// Raft keeps a leader that sends heartbeats and decides nothing. So a leader whose work has stood still for five
+// seconds resigns, whatever the cause, if another voter answers whose disk does not hang (stall.go). A commit of
+// state.db is progress, and so is a follower that catches up; a purge works in short transactions between those
+// commits. A node whose disk hangs stands for election only after the others have failed to elect a leader. Its
+// process continues, and reports the stall.
+//
 // # Monitoring
 //
 // The members probe each other every 500 ms (probe.go). The response has what Status, autopilot, the

@@ -265,15 +265,11 @@ func (l *leaderLoop) leaveFullDisk(ctx context.Context) {
 	if !l.disk.low.Load() {
 		return
 	}
-	for _, s := range l.servers() {
-		if s.self || !s.voter || l.peers.get(s.target.ID).diskLow || !l.answers(s.target.ID) {
-			continue
-		}
-		// To this server: raft would choose by the log, and two nodes without disk space would
-		// transfer leadership to each other.
+	// To this server: raft would choose by the log, and two nodes without disk space would
+	// transfer leadership to each other.
+	if s, ok := l.fitVoter(func(p peerProbe) bool { return !p.diskLow && p.stall == "" }); ok {
 		if err := l.transferTo(ctx, s.target); err != nil {
 			l.log.Warn("cannot transfer leadership", "to", s.name(), "error", err)
 		}
-		return
 	}
 }

@@ -304,8 +304,14 @@ func (m *membership) noteApply(err error) {
 	m.refusedSince.CompareAndSwap(0, m.clock.Now().UnixNano())
 }
 
-// transfer transfers leadership to the server that raft chooses, transferTo to one server.
+// transfer transfers leadership to another voter, transferTo to one server.
 func (m *membership) transfer(ctx context.Context) error {
+	// raft chooses by the log, and may choose a stalled voter again and again.
+	if _, stalled := m.fitVoter(func(p peerProbe) bool { return p.stall != "" }); stalled {
+		if s, ok := m.fitVoter(func(p peerProbe) bool { return p.stall == "" }); ok {
+			return m.transferTo(ctx, s.target)
+		}
+	}
 	return m.awaitTransfer(ctx, m.raft.LeadershipTransfer)
 }
 

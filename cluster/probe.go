@@ -107,6 +107,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	sections, err := decodeSections(raw, probeSections)
 	if err == nil {
 		p, err = decodeProbe(sections[sectionProbe])
+		p.stall = decodeStall(sections[sectionStall])
 	}
 	if err == nil {
 		err = n.peers.states.merge(s.target.ID, sections[sectionStates], start)
@@ -129,7 +130,8 @@ func (n *Node) serveProbe(member bool, known []byte) []byte {
 	if member {
 		states = n.peers.states.delta(n.own.Generation(), string(known))
 	}
-	return encodeSections(n.ownProbe().encode(), states)
+	own := n.ownProbe()
+	return encodeSections(own.encode(), states, []byte(own.stall))
 }
 
 // ownProbe returns what this node answers to a probe.
@@ -139,6 +141,7 @@ func (n *Node) ownProbe() probe {
 		wall: attendance.MillisOf(n.clock.Now()), version: n.cfg.Version, level: attendance.Level,
 		startedAt: attendance.MillisOf(n.started), http: n.cfg.HTTPAdvertise,
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
+		stall: n.stall.get(),
 	}
 	if n.member() {
 		p.lastIndex, p.lastTerm = n.lastLog()
@@ -173,6 +176,7 @@ type probe struct {
 	free      uint64 // bytes left on its disk
 	health    Health // of the leader
 	unhealthy []string
+	stall     Stall // in a section of its own
 }
 
 func (p probe) encode() []byte {

@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hashicorp/raft"
-
 	"hadir/cluster/transport"
 )
 
@@ -41,14 +39,13 @@ func (n *Node) Status() Status {
 				node.LastContact = now.Sub(p.at)
 			}
 			if !node.Reachable {
-				node.State = Down
+				node.State, node.Stall = Down, ""
 			}
-			node.Stuck = own.role == Leader && n.transport.Stuck(raft.ServerID(member.target.ID))
 		}
 		node.Healthy = !s.Health.Known || !slices.Contains(leader.unhealthy, node.ID)
 		if member.voter {
 			voters++
-			if node.Reachable {
+			if node.Reachable && node.Stall == "" {
 				alive++
 			}
 		}
@@ -72,12 +69,16 @@ func (n *Node) Status() Status {
 	if diskLow {
 		s.Warnings = append(s.Warnings, DiskLow)
 	}
+	if slices.ContainsFunc(s.Nodes, func(n NodeStatus) bool { return n.Stall != "" }) {
+		s.Warnings = append(s.Warnings, Stalled)
+	}
 	return s
 }
 
 func (s *NodeStatus) fill(p probe) {
 	s.HTTP, s.State, s.Commit, s.Applied, s.Seq = p.http, p.role, p.commit, p.applied, p.seq
 	s.Version, s.Level, s.Replica, s.DiskLow, s.DiskFree = p.version, p.level, p.nonVoter, p.diskLow, p.free
+	s.Stall = p.stall
 	if p.startedAt > 0 {
 		s.StartedAt = p.startedAt.Time()
 	}

@@ -150,6 +150,7 @@ func decodeSections(b []byte, want int) ([][]byte, error) {
 const (
 	sectionProbe = iota
 	sectionStates
+	sectionStall
 	probeSections
 )
 

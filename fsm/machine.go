@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"hadir/attendance"
 	"hadir/store"
@@ -47,6 +48,7 @@ type Machine struct {
 
 	writing sync.Mutex // guards open, and keeps commits in order
 	open    *store.Tx  // has applied entries that are not committed; else nil
+	writes  atomic.Uint64
 
 	mu          sync.Mutex
 	halted      error
@@ -122,11 +124,25 @@ func (m *Machine) Configure(index, term uint64, configuration []byte) error {
 	})
 }
 
+// Writes returns a counter that grows when the machine begins to change or commit the state and when it has finished,
+// so it is odd in between. It never blocks. A restore does not count.
+func (m *Machine) Writes() uint64 { return m.writes.Load() }
+
+func (m *Machine) lock() {
+	m.writing.Lock()
+	m.writes.Add(1)
+}
+
+func (m *Machine) unlock() {
+	m.writes.Add(1)
+	m.writing.Unlock()
+}
+
 // write runs f in the open transaction or begins one. It commits the transaction unless it may stay
 // open.
 func (m *Machine) write(mayWait bool, f func(*store.Tx) error) (err error) {
-	m.writing.Lock()
-	defer m.writing.Unlock()
+	m.lock()
+	defer m.unlock()
 	if err := m.err(); err != nil {
 		return err
 	}
@@ -148,8 +164,8 @@ func (m *Machine) write(mayWait bool, f func(*store.Tx) error) (err error) {
 
 // Sync commits everything that was applied, and calls the subscribers. The only error is ErrHalted.
 func (m *Machine) Sync() error {
-	m.writing.Lock()
-	defer m.writing.Unlock()
+	m.lock()
+	defer m.unlock()
 	if err := m.err(); err != nil || m.open == nil {
 		m.drop()
 		return err

@@ -1,8 +1,10 @@
 package httpapi_test
 
 import (
+	"fmt"
 	"net/http"
 	"net/netip"
+	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -89,4 +91,42 @@ func TestMetrics(t *testing.T) {
 	}
 	// A process may have several APIs with separate metrics.
 	newWorld(t)
+}
+
+func TestStallIsReported(t *testing.T) {
+	w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
+	b := w.browser()
+	postPage(w, b, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
+	for _, c := range []struct {
+		node           int // n1 answers, n2 leads
+		stall          cluster.Stall
+		decides        int
+		metric, id, en string
+	}{
+		{0, cluster.StallDisk, http.StatusServiceUnavailable, "1", "Disknya tidak menjawab", "Its disk does not"},
+		{0, cluster.StallBehind, http.StatusServiceUnavailable, "1", "tidak menyusul", "does not catch up"},
+		{1, cluster.StallUndecided, http.StatusServiceUnavailable, "0", "tidak bisa mencatat", "cannot record"},
+		{2, cluster.StallDisk, http.StatusOK, "0", "disk macet", "disk hangs"},
+	} {
+		w.node.set(func(n *fakeNode) {
+			n.status = func(s *cluster.Status) {
+				s.Nodes[2].State, s.Nodes[2].Reachable = cluster.Follower, true
+				s.Nodes[c.node].Stall = c.stall
+			}
+		})
+		name := fmt.Sprint("n", c.node+1)
+		line := fmt.Sprintf("[-]%s is stalled: %s\n", name, c.stall)
+		if r := w.get(0, "/readyz?decide"); r.StatusCode != c.decides || !strings.Contains(string(r.body), line) {
+			t.Errorf("%s: readyz?decide: %d %s", line, r.StatusCode, r.body)
+		}
+		if r := w.get(0, "/readyz"); r.StatusCode != http.StatusOK { // it can queue
+			t.Errorf("%s: readyz: %d %s", line, r.StatusCode, r.body)
+		}
+		wantParts(t, string(w.get(0, "/metrics").body), "hadir_stalled "+c.metric)
+		wantParts(t, string(w.get(adminID, "/api/v1/cluster").body), fmt.Sprintf(`"stall":%q`, c.stall))
+		_, page := getPage(w, b, "/cluster?lang=id")
+		wantParts(t, page, ">Server "+name+" macet.<", c.id)
+		_, page = getPage(w, b, "/cluster?lang=en")
+		wantParts(t, page, ">Server "+name+" is stuck.<", c.en)
+	}
 }

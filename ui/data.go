@@ -170,6 +170,17 @@ type Node struct {
 	Lag       uint64
 	Version   string
 	Started   time.Time
+	Stall     string // why its work stands still, if it does
+}
+
+// Stalled returns a node whose work stands still, the leader before others, or nil.
+func (c Cluster) Stalled() (found *Node) {
+	for i, n := range c.Nodes {
+		if n.Stall != "" && (found == nil || n.Name == c.Leader) {
+			found = &c.Nodes[i]
+		}
+	}
+	return found
 }
 
 // Election is a change of leader.

@@ -374,4 +374,12 @@ var pageTexts = map[string][2]string{
 	"footer.language":   {"Bahasa", "Language"},
 	"footer.api":        {"Dokumentasi API", "API documentation"},
 	"footer.served":     {"Dilayani oleh server {0}", "Served by server {0}"},
+
+	"stall.disk":           {"disk macet", "disk hangs"},
+	"stall.undecided":      {"tidak bisa mencatat", "cannot record"},
+	"stall.behind":         {"tidak menyusul", "does not catch up"},
+	"view.stalled":         {"Server {0} macet.", "Server {0} is stuck."},
+	"view.stall.disk":      {"Disknya tidak menjawab. Periksa disk server itu.", "Its disk does not respond. Check that disk."},
+	"view.stall.undecided": {"Absen menunggu. Periksa jaringan dan server lain.", "Check-ins wait. Check the network and the other servers."},
+	"view.stall.behind":    {"Salinannya tertinggal dan tidak menyusul. Baca log server itu.", "Its copy is behind and does not catch up. Read its log."},
 }

@@ -28,6 +28,7 @@ type disk struct {
 	opts    LogStoreOptions
 	step    uint64 // entries per DeleteRange of the backend
 	written atomic.Uint64
+	writes  atomic.Uint64 // see LogStore.Writes
 
 	cause  atomic.Pointer[error]
 	closed atomic.Bool
@@ -125,6 +126,8 @@ func (d *disk) GetLog(index uint64, log *raft.Log) error {
 func (d *disk) StoreLog(log *raft.Log) error { return d.StoreLogs([]*raft.Log{log}) }
 
 func (d *disk) StoreLogs(logs []*raft.Log) error {
+	d.writes.Add(1)
+	defer d.writes.Add(1)
 	err := d.run("store_logs", func() error {
 		d.opts.BeforeWrite()
 		return d.backend.StoreLogs(logs)

@@ -168,6 +168,9 @@ func (s *LogStore) loadVote() error {
 // Written returns how many bytes of entries were stored since this store was opened.
 func (s *LogStore) Written() uint64 { return s.written.Load() }
 
+// Writes returns a counter that grows when a write of entries begins and when it ends, so it is odd in between.
+func (s *LogStore) Writes() uint64 { return s.writes.Load() }
+
 // GetLog implements raft.LogStore; raft.ErrLogNotFound is not a failure.
 func (s *LogStore) GetLog(index uint64, log *raft.Log) error {
 	if err := s.err(); err != nil {

@@ -151,6 +151,8 @@ func missing(v api.Cluster) error {
 		switch {
 		case !n.Reachable:
 			return fmt.Errorf("%s does not answer", n.ID)
+		case n.Stall != "":
+			return fmt.Errorf("%s is stalled: %s", n.ID, n.Stall)
 		case n.Lag > maxLag:
 			return fmt.Errorf("%s is %d events behind", n.ID, n.Lag)
 		case !n.Voter && !n.Replica:
@@ -182,6 +184,9 @@ func writeStatus(out io.Writer, v api.Cluster) error {
 		if n.LastContactMS != nil {
 			contact = fmt.Sprintf("%.0f ms", *n.LastContactMS)
 		}
+		if n.Stall != "" {
+			n.State += ",stalled"
+		}
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d\t%d\t%d\t%s\t%s\t%s\n",
 			n.ID, n.State, vote(n), yes(n.Reachable), n.Seq, n.Lag, n.Applied, contact, n.Version, n.HTTP)
 	}
@@ -194,6 +199,8 @@ func explainWarning(warning string) string {
 	switch warning {
 	case "two_voters":
 		return "only two nodes have a vote, so neither may fail: add a third"
+	case "stalled":
+		return "a node runs but makes no progress: read its log"
 	case "disk_low":
 		return "the disk of a node is nearly full, so it accepts no check-ins: free some space there"
 	}

@@ -51,6 +51,14 @@ groups:
           summary: "{{ $labels.instance }} serves stale data"
           description: It does not reach a majority. It marks its responses as stale and queues check-ins.
 
+      - alert: HadirStalled
+        expr: hadir_stalled{job="hadir"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} runs but makes no progress"
+          description: Its disk hangs, it leads and decides nothing, or it does not catch up. Check-ins that it receives are queued. Its log shows the reason.
+
       - alert: HadirBehind
         expr: hadir_apply_lag{job="hadir"} > 1000
         for: 1m

@@ -201,6 +201,7 @@ func (s statusCollector) Collect(to chan<- prometheus.Metric) {
 			put("events", "Seq of the newest event.", float64(n.Seq))
 			put("disk_free_bytes", "Free disk space for this node.", float64(n.DiskFree))
 			put("disk_low", "1 while this node refuses writes because its disk is nearly full.", one(n.DiskLow))
+			put("stalled", "1 while this node's disk hangs, or it decides or catches up nothing.", one(n.Stall != ""))
 		}
 	}
 	put("voters", "Servers with a vote.", float64(voters))

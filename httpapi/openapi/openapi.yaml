@@ -3186,7 +3186,7 @@ paths:
       parameters:
         - name: decide
           in: query
-          description: If present, with any value, also check for a quorum.
+          description: If present, with any value, also check for a quorum, and that neither this node nor the leader is stalled.
           schema: {type: string}
       responses:
         '200':
@@ -3535,7 +3535,7 @@ components:
         warnings:
           type: array
           items: {type: string}
-          description: 'Conditions that need attention: two_voters (neither may fail) or disk_low.'
+          description: 'Conditions that need attention: two_voters (neither may fail), disk_low or stalled.'
           examples: [[two_voters]]
         refusals:
           type: array
@@ -4496,6 +4496,12 @@ components:
           type: boolean
           description: True if the disk is nearly full, so that the node refuses writes.
           examples: [false]
+        stall:
+          type: string
+          description: >-
+            Present while the node answers but its work stands still: disk (a write hangs), undecided (it leads and decides
+            nothing) or behind (it does not catch up).
+          examples: [disk]
         disk_free_bytes:
           type: integer
           description: Free disk space in bytes; 0 if it is not monitored.

@@ -45,7 +45,7 @@ func (s *Site) readCluster(r *auth.Request) ui.Cluster {
 		}
 		d.Nodes = append(d.Nodes, ui.Node{
 			Name: n.Name, URL: n.HTTP, State: string(n.State), Reachable: n.Reachable || n.Name == status.Node,
-			Seq: n.Seq, Lag: n.Lag, Version: n.Version, Started: local(n.StartedAt),
+			Seq: n.Seq, Lag: n.Lag, Version: n.Version, Started: local(n.StartedAt), Stall: string(n.Stall),
 		})
 	}
 	const elections = 10

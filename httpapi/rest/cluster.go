@@ -190,12 +190,17 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 	s := a.Node.Status()
 	state, diskFree := cluster.Joining, true
 	reachable := 0
+	var stalls []check
 	for _, n := range s.Nodes {
 		if n.Name == s.Node {
 			state, diskFree = n.State, !n.DiskLow
 		}
-		if n.Voter && (n.Reachable || n.Name == s.Node) {
+		if n.Voter && (n.Reachable || n.Name == s.Node) && n.Stall == "" {
 			reachable++
+		}
+		if n.Stall != "" {
+			needed := decide && (n.Name == s.Node || n.Name == s.Leader)
+			stalls = append(stalls, check{name: n.Name + " is stalled: " + string(n.Stall), optional: !needed})
 		}
 	}
 	_, err := a.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
@@ -221,7 +226,7 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 			// A node with a stale state queues check-ins.
 			check{name: "state is fresh", ok: !s.Fresh.Stale})
 	}
-	return checks
+	return append(checks, stalls...)
 }
 
 func (a *API) getReady(r *auth.Request) error {

@@ -68,6 +68,7 @@ type Node struct {
 	Lag           uint64   `json:"lag"`
 	Outbox        int      `json:"outbox"` // check-ins in its outbox
 	Version       string   `json:"version"`
+	Stall         string   `json:"stall"` // why its work stands still
 }
 
 // Election is an election that the node saw.

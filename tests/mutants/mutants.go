@@ -519,6 +519,16 @@ var mutants = []mutant{
 		edits: []edit{{"cluster/transport/covered.go", "next.LeaderCommitIndex = min(", "next.LeaderCommitIndex = max("}},
 		pkgs:  logTests, run: "TestSnapshotReplacesAConflictingLog",
 	},
+	{
+		name: "stalled-leader-stays", breaks: "a leader whose state.db hangs stops the cluster",
+		edits: []edit{{"cluster/stall.go", "n.transport.Resign(s.term)", ""}},
+		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay",
+	},
+	{
+		name: "hanging-node-stands", breaks: "leadership comes back to a node whose disk hangs",
+		edits: []edit{{"cluster/stall.go", "n.transport.Abstain(v.abstain)", ""}},
+		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay",
+	},
 
 	// Members.
 	{

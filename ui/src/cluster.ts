@@ -67,7 +67,9 @@ Alpine.data("cluster", () => ({
         gap && !stopped
           ? tell(gap, s.leader, s.leads.at(-1)?.at ?? 0)
           : [s.verdict === "healthy" ? texts.count("view.healthy", s.canLose, s.canLose) : text(`view.${s.verdict}`, dead.join(", ")), ""];
-      this.waiting = stopped || s.verdict === "electing" || (gap !== undefined && !gap.over);
+      const stalled = stopped ? undefined : s.stalled;
+      if (stalled) [this.headline, this.detail] = [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];
+      this.waiting = stopped || !s.leader || stalled?.id === s.leader || (gap !== undefined && !gap.over);
       const exact = gap && gap.ms < 1000 ? 2 : 1;
       this.figure = gap ? (gap.ms / 1000).toLocaleString(lang, { minimumFractionDigits: exact, maximumFractionDigits: exact }) : "";
       this.leader = s.leader;

@@ -30,6 +30,17 @@ test("a cluster that can lose no further node is fragile", () => {
   expect([s.verdict, s.leader, s.canLose]).toEqual(["fragile", "n2", 0]);
 });
 
+test("a node that answers but is stalled is named, the leader before others", () => {
+  const stalled = (self: string, stalls: Record<string, string>): [string, Poll] => {
+    const v = view(self, "n2", 8);
+    return [self, up({ ...v, nodes: v.nodes.map((node) => ({ ...node, stall: stalls[node.id] ?? "" })) })];
+  };
+  const one = summarize(new Map([stalled("n1", { n1: "disk" }), stalled("n2", {}), stalled("n3", {})]));
+  expect([one.verdict, one.stalled?.id, one.stalled?.stall]).toEqual(["stalled", "n1", "disk"]);
+  const two = summarize(new Map([stalled("n1", { n1: "disk" }), stalled("n2", { n2: "undecided" })]));
+  expect(two.stalled?.id).toBe("n2");
+});
+
 test("the terms come from the node that knows most of them", () => {
   const restarted = { ...view("n1", "n2", 8), elections: [{ leader: "n2", at: "1970-01-01T00:00:09Z" }] };
   expect(summarize(new Map([["n1", up(restarted)], ["n2", up(view("n2", "n2", 8))]])).leads).toEqual([{ leader: "n0", at: 1000 }, { leader: "n2", at: 8000 }]);

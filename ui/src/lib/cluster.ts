@@ -7,6 +7,7 @@ export interface NodeView {
   voter: boolean;
   reachable: boolean;
   seq: number;
+  stall?: string; // why its work stands still
 }
 
 export interface View {
@@ -33,7 +34,7 @@ export function viewsFromOne(view: View): Array<[id: string, view: View | undefi
   return view.nodes.map((node) => [node.id, node.id === view.node_id || node.reachable ? { ...view, node_id: node.id } : undefined]);
 }
 
-export type Verdict = "healthy" | "fragile" | "electing" | "stopped" | "unreachable";
+export type Verdict = "healthy" | "fragile" | "electing" | "stalled" | "stopped" | "unreachable";
 
 /** answers reports whether the node responded to the last request. */
 const answers = (poll: Poll): boolean => poll.view !== undefined && poll.answered > 0 && poll.answered === poll.asked;
@@ -51,14 +52,18 @@ export function summarize(all: Map<string, Poll>) {
   const leading = [...alive.values()].find((view) => view.term === term && view.leader_id && alive.has(view.leader_id));
   // A node that was restarted does not know the earlier terms.
   const elections = views.filter((view) => view.term === term).map((view) => view.elections).sort((a, b) => b.length - a.length)[0];
+  const stalls = [...members.values()].filter((node) => node.stall && alive.has(node.id));
+  const stalled = stalls.find((node) => node.id === leading?.leader_id) ?? stalls[0];
   const verdict = ((): Verdict => {
     if (alive.size === 0) return "unreachable";
     if (up < quorum) return "stopped";
+    if (stalled) return "stalled";
     if (!leading) return "electing";
     return leading.can_lose > 0 || voters.length === 1 ? "healthy" : "fragile";
   })();
   return {
     verdict,
+    stalled,
     leader: leading?.leader_id ?? "",
     canLose: up - quorum,
     lanes: [...members.values()].map(({ id, seq }): Lane => ({ id, seq, up: alive.has(id) })).sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true })),

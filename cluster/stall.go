@@ -1,0 +1,189 @@
+package cluster
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+)
+
+// Heartbeats need neither a disk nor the state machine, so raft keeps a leader that decides nothing. Each node
+// therefore watches whether its work moves. A leader whose work stands still resigns, if another voter could do better.
+
+// Stall is why the work of a running node stands still. It is empty while the work moves.
+type Stall string
+
+// The stalls.
+const (
+	// StallDisk: a write to state.db or to the log hangs.
+	StallDisk Stall = "disk"
+	// StallUndecided: the node leads and has work, but decides nothing.
+	StallUndecided Stall = "undecided"
+	// StallBehind: the node follows, but applies none of the entries that it lacks.
+	StallBehind Stall = "behind"
+)
+
+const (
+	// defaultPatience is how long work may stand still, times Config.RaftMultiplier. A hanging write is reported
+	// after half of it, so that the leader knows of it when it decides whether to resign.
+	defaultPatience = 5 * time.Second
+	// watchEvery is the interval of the samples. Each counts as that much time, however late it comes: the time in
+	// which the process was frozen is no stall.
+	watchEvery = 250 * time.Millisecond
+	// abstainElections is how many election timeouts without a leader a node leaves to the others. Then it stands
+	// for election again: it may be the only one with the newest entries.
+	abstainElections = 10
+)
+
+// sample is what a node sees of its own work at one moment. Of the counters only changes matter.
+type sample struct {
+	term        uint64
+	leads       bool
+	leaderKnown bool
+	hasWork     bool // a leader has something to decide, or a follower lacks what the leader has applied
+	otherIsFit  bool // another voter answers, and its disk does not hang
+	replaceable bool // a majority answers without this leader
+
+	stateWrites, logWrites uint64 // odd during a write
+	commits                uint64 // of state.db, also of a restored one
+	replicated             uint64 // entries that followers have accepted
+	installing             bool   // a follower receives or installs a snapshot
+}
+
+// finding is what follows from the samples so far.
+type finding struct {
+	stall   Stall
+	resign  bool // this leader gives way
+	abstain bool // this node must not become the leader
+}
+
+// watchdog judges the samples of one node.
+type watchdog struct {
+	patience, abstainFor time.Duration
+
+	last         sample
+	resignedTerm uint64
+
+	stateHangs, logHangs, stands, blocksOthers, leaderless streak
+}
+
+// streak is for how long a condition has held in all samples.
+type streak time.Duration
+
+func (s *streak) note(holds bool) time.Duration {
+	*s += streak(watchEvery)
+	if !holds {
+		*s = 0
+	}
+	return time.Duration(*s)
+}
+
+func (w *watchdog) judge(s sample) (v finding) {
+	last := w.last
+	w.last = s
+	stateHangs := w.stateHangs.note(s.stateWrites%2 == 1 && s.stateWrites == last.stateWrites)
+	logHangs := w.logHangs.note(s.logWrites%2 == 1 && s.logWrites == last.logWrites)
+	hangs := max(stateHangs, logHangs) >= w.patience/2
+
+	// A follower that catches up may be the one that the majority needs. It does not excuse the leader's own disk.
+	catchUp := s.leads && !hangs && (s.installing || s.replicated != last.replicated)
+	moved := s.commits != last.commits || s.term != last.term || catchUp
+	stands := (s.hasWork || stateHangs > 0) && !moved
+	switch long := w.stands.note(stands) >= w.patience; {
+	case hangs:
+		v.stall = StallDisk
+	case long && s.leads:
+		v.stall = StallUndecided
+	case long:
+		v.stall = StallBehind
+	}
+
+	// A majority that needs this node's vote also needs its log.
+	othersCould := s.otherIsFit && (logHangs == 0 || s.replaceable)
+	if w.blocksOthers.note(s.leads && stands && othersCould) >= w.patience && w.resignedTerm != s.term {
+		v.resign, w.resignedTerm = true, s.term
+	}
+	othersMayWin := w.leaderless.note(!s.leaderKnown) < w.abstainFor
+	v.abstain = othersMayWin && (hangs || (w.resignedTerm != 0 && w.resignedTerm == s.term))
+	return v
+}
+
+// watchProgress samples this node's work and acts on the findings, until ctx ends. It never waits for a disk.
+func (n *Node) watchProgress(ctx context.Context) {
+	w := watchdog{patience: n.cfg.patience, abstainFor: abstainElections * n.raftConfig(false).ElectionTimeout}
+	for n.pause(ctx, watchEvery, nil) == nil {
+		s := n.sample()
+		v := w.judge(s)
+		n.transport.Abstain(v.abstain)
+		if before := n.stall.swap(v.stall); v.stall != before {
+			n.logStall(v.stall)
+		}
+		if v.resign {
+			n.log.Error("leader makes no progress, giving way to another node", "term", s.term, "after", w.patience)
+			n.transport.Resign(s.term)
+		}
+	}
+}
+
+func (n *Node) sample() sample {
+	s := sample{
+		stateWrites: n.machine.Writes(), logWrites: n.logs.Writes(), commits: uint64(n.committedAt.Load()),
+		replaceable: n.replaceable(),
+	}
+	s.replicated, s.installing = n.transport.Replication()
+	_, s.otherIsFit = n.fitVoter(func(p peerProbe) bool { return p.stall != StallDisk })
+
+	role, term, leader := n.role()
+	s.term, s.leads, s.leaderKnown = term, role == Leader, leader != ""
+	if s.leads {
+		s.hasWork = n.entries.sending.Load() > 0 || n.raft.CommitIndex() < n.raft.LastIndex() ||
+			n.readyTerm.Load() != term
+	} else if p := n.peers.get(leader); p.reachable(n.clock.Now()) {
+		s.hasWork = p.applied > n.appliedIndex.Load()
+	}
+	return s
+}
+
+// fitVoter returns another voter that answers and whose last answer fits.
+func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
+	for _, s := range m.servers() {
+		if p := m.peers.get(s.target.ID); s.voter && !s.self && p.reachable(m.clock.Now()) && fits(p) {
+			return s, true
+		}
+	}
+	return server{}, false
+}
+
+func (n *Node) logStall(s Stall) {
+	switch s {
+	case StallDisk:
+		n.log.Error("write to the disk hangs: check the disk", "dir", n.cfg.DataDir)
+	case StallUndecided:
+		n.log.Error("leader decides nothing: check the other nodes and the network to them")
+	case StallBehind:
+		n.log.Error("node does not catch up with the leader: read the log of both")
+	default:
+		n.log.Info("node makes progress again")
+	}
+}
+
+// ownStall is the stall of this node.
+type ownStall struct{ v atomic.Value }
+
+func (o *ownStall) get() Stall {
+	s, _ := o.v.Load().(Stall)
+	return s
+}
+
+func (o *ownStall) swap(s Stall) Stall {
+	before, _ := o.v.Swap(s).(Stall)
+	return before
+}
+
+// decodeStall decodes a section of a probe. A stall of a later version counts as none.
+func decodeStall(b []byte) Stall {
+	if s := Stall(b); slices.Contains([]Stall{StallDisk, StallUndecided, StallBehind}, s) {
+		return s
+	}
+	return ""
+}

@@ -1,0 +1,178 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/fsm"
+)
+
+func TestWatchdogJudgesSamples(t *testing.T) {
+	t.Parallel()
+	const patience = 8 * watchEvery
+	stateHangs := func(s *sample) { s.stateWrites = 1 }
+	gaveWay := func(s Stall) finding { return finding{stall: s, resign: true, abstain: true} }
+	hanging := finding{stall: StallDisk, abstain: true}
+	// Each case changes the sample of a leader with work and healthy peers, before each of many judgements.
+	for name, c := range map[string]struct {
+		change func(s *sample)
+		want   finding
+	}{
+		"no work":                  {func(s *sample) { s.hasWork = false }, finding{}},
+		"commits":                  {func(s *sample) { s.commits++ }, finding{}},
+		"one write after another":  {func(s *sample) { s.commits++; s.stateWrites = 2*s.commits + 1 }, finding{}},
+		"a follower gets entries":  {func(s *sample) { s.replicated++ }, finding{}},
+		"a follower is restored":   {func(s *sample) { s.installing = true }, finding{}},
+		"no decision":              {func(*sample) {}, gaveWay(StallUndecided)},
+		"no decision, no fit peer": {func(s *sample) { s.otherIsFit = false }, finding{stall: StallUndecided}},
+		"state hangs":              {stateHangs, gaveWay(StallDisk)},
+		"last commit hangs":        {func(s *sample) { stateHangs(s); s.hasWork = false }, gaveWay(StallDisk)},
+		"state hangs in a restore": {func(s *sample) { stateHangs(s); s.installing = true }, gaveWay(StallDisk)},
+		"state hangs everywhere":   {func(s *sample) { stateHangs(s); s.otherIsFit = false }, hanging},
+		"log hangs":                {func(s *sample) { s.logWrites = 1 }, gaveWay(StallDisk)},
+		"needed log hangs":         {func(s *sample) { s.logWrites, s.replaceable = 1, false }, hanging},
+		"follower is behind":       {func(s *sample) { s.leads = false }, finding{stall: StallBehind}},
+		"follower hangs":           {func(s *sample) { stateHangs(s); s.leads = false }, hanging},
+		"no other node wins": {
+			func(s *sample) { stateHangs(s); s.leads, s.leaderKnown = false, false }, finding{stall: StallDisk},
+		},
+	} {
+		w := watchdog{patience: patience, abstainFor: patience}
+		s := sample{term: 2, leads: true, leaderKnown: true, hasWork: true, otherIsFit: true, replaceable: true}
+		var got finding
+		resigned := false
+		for waited := watchEvery; waited < 3*patience; waited += watchEvery {
+			c.change(&s)
+			if got = w.judge(s); got.resign && (resigned || waited < patience) {
+				t.Errorf("%s: resigns after %s", name, waited)
+			}
+			resigned = resigned || got.resign
+		}
+		if got.resign = resigned; got != c.want {
+			t.Errorf("%s: %+v, want %+v", name, got, c.want)
+		}
+		if got := w.judge(sample{term: 3, leaderKnown: true}); got != (finding{}) {
+			t.Errorf("%s: as a healthy follower of the next term: %+v", name, got)
+		}
+	}
+}
+
+const testPatience = 3 * time.Second
+
+func impatient(_ int, c *Config) { c.patience = testPatience }
+
+// hangCommits makes the commits of a node's state hang until resume is called or the test ends.
+func (g *group) hangCommits(i int) (resume func()) {
+	resumed := make(chan struct{})
+	g.nodes[i].Subscribe(func(fsm.Commit) { <-resumed })
+	resume = sync.OnceFunc(func() { close(resumed) })
+	g.t.Cleanup(resume)
+	return resume
+}
+
+// awaitStall waits until the status of one node shows a stall of another one.
+func (g *group) awaitStall(at, of int, want Stall) {
+	g.t.Helper()
+	g.await("the status shows the stall "+string(want), func() bool {
+		s := g.nodes[at].Status()
+		return len(s.Nodes) > of && s.Nodes[of].Stall == want && slices.Contains(s.Warnings, Stalled) == (want != "")
+	})
+}
+
+func (g *group) awaitLeaderOtherThan(old int) (next int) {
+	g.t.Helper()
+	g.await("another node leads", func() bool {
+		next = g.leader()
+		_, ready := g.nodes[next].IsLeader()
+		return next != old && ready
+	})
+	return next
+}
+
+func TestLeaderWithAHangingStateGivesWay(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 3, impatient)
+	g.startAll()
+	hung := g.leader()
+	resume := g.hangCommits(hung)
+	g.checkIn(hung, 1, "its commit hangs")
+	g.awaitStall(hung, hung, StallDisk)
+
+	// This one is in the log, and its caller learns nothing.
+	ctx, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
+	defer cancel()
+	if _, err := g.nodes[hung].Propose(ctx, checkIn(2, "at the hanging node")); isFinal(err) {
+		t.Errorf("the check-in would not be queued: %v", err)
+	}
+	next := g.awaitLeaderOtherThan(hung)
+	record := g.checkIn(next, 2, "at the hanging node").Outcome
+	g.awaitStall(next, hung, StallDisk)
+
+	// Leadership goes past the node, and the node refuses it.
+	g.await("a transfer", func() bool { return g.nodes[next].TransferLeadership(g.ctx()) == nil })
+	next = g.awaitLeaderOtherThan(next)
+	to, _ := g.nodes[next].fitVoter(func(p peerProbe) bool { return p.stall == StallDisk })
+	if err := g.nodes[next].transferTo(g.ctx(), to.target); next == hung || err == nil {
+		t.Fatalf("leadership has come back to the hanging node: n%d leads, transfer: %v", next+1, err)
+	}
+
+	resume()
+	g.awaitStall(next, hung, "")
+	again := g.checkIn(hung, 2, "at the hanging node").Outcome
+	if record.Status != attendance.AcceptedStatus || !again.Replayed || again.Record.ID != record.Record.ID {
+		t.Errorf("first %+v, then %+v", record, again)
+	}
+	g.awaitEqual(next, 3)
+}
+
+// The third node is down, so the successor needs the vote of the leader, whose disks work.
+func TestLeaderThatProposesNothingGivesWay(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 3, impatient)
+	g.startAll()
+	blocked := g.leader()
+	g.stop((blocked + 1) % 3)
+	gate := &g.nodes[blocked].restores.gate
+	gate.Lock()
+	defer gate.Unlock()
+	if r := g.checkIn((blocked+2)%3, 1, "k"); r.Leader == g.configs[blocked].Name {
+		t.Errorf("decided by the blocked node: %+v", r)
+	}
+}
+
+func TestPauseOfASharedDiskKeepsTheLeader(t *testing.T) {
+	t.Parallel()
+	for name, nodes := range map[string]int{"single node": 1, "three nodes": 3} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g := newGroup(t, nodes, impatient)
+			g.startAll()
+			leader := g.leader()
+			n := g.nodes[leader]
+			term := n.raft.CurrentTerm()
+			var resumes []func()
+			for i := range g.nodes {
+				resumes = append(resumes, g.hangCommits(i))
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), testPatience*3/2)
+			defer cancel()
+			request := Request{Command: n.system(attendance.Audit{Action: "test"})}
+			if _, err := n.Propose(ctx, request); !errors.Is(err, ErrUnknown) {
+				t.Fatalf("during the pause: %v", err)
+			}
+			g.awaitStall(leader, leader, StallDisk)
+
+			for _, resume := range resumes {
+				resume()
+			}
+			if r := g.checkIn(leader, 1, "after"); r.Term != term {
+				t.Errorf("the leader has changed: %+v", n.Status().Elections)
+			}
+		})
+	}
+}

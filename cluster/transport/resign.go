@@ -1,0 +1,51 @@
+package transport
+
+import (
+	"errors"
+	"io"
+	"sync/atomic"
+)
+
+// raft has no call that makes a leader step down or keeps a node from an election, and a transfer of leadership needs
+// a working main loop and a successor with every entry. So the transport drops requests, as a network may at any time.
+
+var (
+	errResigned = errors.New("transport: this leader has resigned")
+	errAbstains = errors.New("transport: this node does not stand for election now")
+)
+
+// Resign ends this node's leadership of a term: its requests of that term fail from now on. The followers miss the
+// heartbeats and elect another leader, and raft steps down when its lease ends.
+func (t *RaftTransport) Resign(term uint64) { t.resigned.Store(term) }
+
+func (t *RaftTransport) hasResigned(term uint64) bool { return term != 0 && t.resigned.Load() == term }
+
+// Abstain sets whether this node stays out of elections and refuses transfers of leadership. It still votes.
+func (t *RaftTransport) Abstain(now bool) { t.abstains.Store(now) }
+
+// Replication returns how many entries followers have accepted from this node, and whether one is receiving or
+// installing a snapshot that may still help it.
+func (t *RaftTransport) Replication() (entries uint64, installing bool) {
+	return t.accepted.Load(), t.installing.Load() > 0
+}
+
+// installReader counts a snapshot as being installed from its first read, which follows the dial, until done.
+type installReader struct {
+	io.Reader
+	installing *atomic.Int32
+	begun      bool
+}
+
+func (r *installReader) Read(p []byte) (int, error) {
+	if !r.begun {
+		r.begun = true
+		r.installing.Add(1)
+	}
+	return r.Reader.Read(p)
+}
+
+func (r *installReader) done() {
+	if r.begun {
+		r.installing.Add(-1)
+	}
+}
