@@ -510,6 +510,9 @@ func (t *Token) canon(c codec) {
 	if t.Scope == MachineScope {
 		c.fields(&t.Serial, &t.OwnDirection, t.Salt[:])
 	}
+	if t.Scope == APIScope {
+		c.fields(&t.Owner)
+	}
 }
 
 // Encode returns the stored form of the token.

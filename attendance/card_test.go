@@ -61,7 +61,8 @@ func TestLargestCommandsOfMachinesFit(t *testing.T) {
 	lines := slices.Repeat([]MachineLine{{strings.Repeat("9", MaxPIN), MaxMillis, Out}}, MaxMachineLines)
 	longest := strings.Repeat("x", MaxKey)
 	for _, b := range []Body{Upload{lines, strings.Repeat("9", MaxStamp)}, DecideLines{1 << 63, true, lines}} {
-		if _, err := (Command{Principal{DevicePrincipal, 1 << 63}, longest, longest, b}).Size(); err != nil {
+		c := Command{Principal: Principal{DevicePrincipal, 1 << 63}, Key: longest, Node: longest, Body: b}
+		if _, err := c.Size(); err != nil {
 			t.Error(err)
 		}
 	}

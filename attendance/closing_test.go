@@ -24,7 +24,10 @@ func TestLargestClosingFitsInACommand(t *testing.T) {
 	for user := range uint64(MaxLines) {
 		x.Lines = append(x.Lines, Line{1<<20 + user, slices.Repeat([]Letters{{Absent, Absent}}, 31)})
 	}
-	c := Command{Principal{UserPrincipal, 1 << 20}, name[:MaxKey], name[:MaxNodeID], PutFact{Content: x}}
+	c := Command{
+		Principal: Principal{UserPrincipal, 1 << 20}, APIToken: 1 << 63, Key: name[:MaxKey], Node: name[:MaxNodeID],
+		Body: PutFact{Content: x},
+	}
 	if _, err := c.Size(); err != nil {
 		t.Error(err)
 	}

@@ -52,6 +52,9 @@ const PhoneLevel = 12
 // ClaimLevel is the lowest command level at which claims expire, and a session has one open claim of each kind.
 const ClaimLevel = 13
 
+// APILevel is the lowest command level with API tokens.
+const APILevel = 14
+
 // ChoiceLevel is the lowest command level with Params.CoordinateDays, and at which data from below RetentionLevel is
 // held until an administrator has set them.
 const ChoiceLevel = 14
@@ -103,6 +106,7 @@ type Entry struct {
 // Command is one request for a decision.
 type Command struct {
 	Principal Principal
+	APIToken  uint64 // id of the API token that acts for the user in Principal; 0 for none
 	Key       string // idempotency key, 1 … 64 printable ASCII characters; "" for none
 	Node      string // the node that received the request
 	Body      Body
@@ -110,6 +114,9 @@ type Command struct {
 
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
+	if c.APIToken != 0 {
+		return APILevel
+	}
 	switch b := c.Body.(type) {
 	case CheckIn:
 		if b.describesClaim() {
@@ -129,6 +136,8 @@ func (c Command) Level() uint32 {
 		}
 	case PutToken:
 		switch b.Scope {
+		case APIScope:
+			return APILevel
 		case GateScope:
 			return PhoneLevel
 		case MachineScope:
@@ -183,7 +192,10 @@ func (c Command) AtLevel(level uint32) Command {
 	if !ok || c.Level() <= level {
 		return c
 	}
-	b.Session, b.OnlineAt = Span{}, 0
+	c.APIToken = 0
+	if level < ClaimLevel {
+		b.Session, b.OnlineAt = Span{}, 0
+	}
 	if level < PhoneLevel {
 		b.GateCode, b.Phone = false, 0
 	}
@@ -442,7 +454,7 @@ type Verify struct {
 
 // PutToken creates (TokenID 0) or changes a device token. A token that needs pairing is created with
 // the hash of its code. That hash can be replaced once, within PairingTime, by a command that
-// changes nothing else.
+// changes nothing else. An API token belongs to the sender, and never changes.
 type PutToken struct {
 	TokenID uint64
 	Name    string
@@ -520,6 +532,8 @@ func (c Command) Check() error {
 		return errors.New("command has no body")
 	case !c.Principal.valid():
 		return errors.New("principal is not valid")
+	case c.APIToken != 0 && c.Principal.Kind != UserPrincipal:
+		return errors.New("an API token acts only for a user")
 	case len(c.Key) > MaxKey || !printable(c.Key):
 		return fmt.Errorf("idempotency key needs at most %d printable ASCII characters", MaxKey)
 	case c.Node == "" || len(c.Node) > MaxNodeID || !printable(c.Node):
@@ -698,6 +712,9 @@ func (b PutToken) check() error {
 		}
 	} else if b.Serial != "" || b.OwnDirection {
 		return errors.New("only a machine has a serial number and a direction")
+	}
+	if b.Scope == APIScope && len(b.Groups) > 0 {
+		return errors.New("an API token has no groups")
 	}
 	if err := checkIDs(b.Groups); err != nil {
 		return err

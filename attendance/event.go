@@ -14,10 +14,17 @@ type Event struct {
 	SetBack   Millis // sum of all times by which the clock was set back before
 	Type      EventType
 	Principal Principal // sender of the command
+	Via       Via       // API token that acted for the sender; zero for none
 	Key       string    // idempotency key; "" for none
 	Node      string    // the node that received the request
 	Detail    Detail    // its type depends on Type
 	Salt      Salt      // of the personal data in Detail; zero for none
+}
+
+// Via names an API token.
+type Via struct {
+	ID   uint64
+	Name string
 }
 
 // EventType is the type of an event. The numbers are part of stored events: they are append-only.
@@ -183,6 +190,7 @@ type TokenChange struct {
 	Groups  []uint64
 	Revoked bool
 	Scope   TokenScope
+	Owner   uint64 // of an API token
 }
 
 // AuditNote is an action that was only recorded.
@@ -291,7 +299,7 @@ var checkInStatus = map[EventType]Status{
 func (e *Event) canon(c codec) {
 	c.version()
 	c.fields(&e.Seq, &e.Index, &e.At, &e.SetBack, (*uint8)(&e.Type))
-	e.Principal.canon(c)
+	e.sender(c)
 	c.fields(&e.Key, &e.Node)
 	if c.r != nil {
 		e.Detail = emptyDetails[e.Type]
@@ -301,6 +309,23 @@ func (e *Event) canon(c codec) {
 		}
 	}
 	e.Detail = e.Detail.canon(c)
+}
+
+// viaFlag is set in the stored kind of an event's principal if a Via follows.
+const viaFlag = 0x80
+
+// sender writes or reads Principal and Via.
+func (e *Event) sender(c codec) {
+	p := e.Principal
+	if e.Via.ID != 0 {
+		p.Kind |= viaFlag
+	}
+	p.canon(c)
+	if p.Kind&viaFlag != 0 {
+		c.fields(&e.Via.ID, &e.Via.Name)
+		c.requireExtension(e.Via.ID != 0)
+	}
+	e.Principal = Principal{Kind: p.Kind &^ viaFlag, ID: p.ID}
 }
 
 // emptyDetails has the detail that canon reads into, for each event type.
@@ -444,6 +469,9 @@ func (d TokenChange) canon(c codec) Detail {
 	if extended {
 		c.fields((*uint8)(&d.Scope))
 		c.requireExtension(d.Scope != CheckInScope)
+	}
+	if d.Scope == APIScope {
+		c.fields(&d.Owner)
 	}
 	return d
 }

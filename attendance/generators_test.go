@@ -220,8 +220,11 @@ func anySalt(t *rapid.T) (s Salt) {
 func anyEvent(t *rapid.T, typ EventType) Event {
 	e := Event{
 		Seq: anyUint(t), Index: anyUint(t), At: anyMillis(t), SetBack: anyMillis(t), Type: typ,
-		Principal: Principal{Kind: PrincipalKind(rapid.Uint8().Draw(t, "kind")), ID: anyUint(t)}, Key: anyText(t), Node: anyText(t),
-		Detail: anyDetail(t, typ),
+		Principal: Principal{Kind: PrincipalKind(rapid.Uint8Max(viaFlag-1).Draw(t, "kind")), ID: anyUint(t)},
+		Key:       anyText(t), Node: anyText(t), Detail: anyDetail(t, typ),
+	}
+	if anyBool(t) {
+		e.Via = Via{ID: validID(t), Name: anyText(t)}
 	}
 	if anyBool(t) && hasPersonalData(e.Detail) {
 		e.Salt = anySalt(t)
@@ -459,6 +462,9 @@ func validCommand(t *rapid.T, op Op) Command {
 	}
 	if c.Principal.Kind != SystemPrincipal {
 		c.Principal.ID = validID(t)
+	}
+	if c.Principal.Kind == UserPrincipal && anyBool(t) {
+		c.APIToken = validID(t)
 	}
 	if b, ok := c.Body.(CheckIn); ok && c.Principal.Kind == UserPrincipal && anyBool(t) {
 		b.UserID, b.GateCode, b.Phone = c.Principal.ID, anyBool(t), PhoneID(anyUint(t))

@@ -64,6 +64,8 @@ const (
 	OtherGroup      Reason = 34 // review: the holder of the badge is outside the groups of the device
 	ClaimExpired    Reason = 35 // rejected: see [Params.ClaimExpired]
 	ClaimExists     Reason = 36 // rejected: the session has an open claim of that kind
+	RevokedToken    Reason = 37 // the API token of the command is not valid
+	NeedsSession    Reason = 38 // an API token cannot make this change
 )
 
 // String returns the name used in the API.
@@ -80,6 +82,7 @@ var reasonNames = map[Reason]string{
 	ActiveUser: "active_user", ErasedUser: "erased_user", OfflineClaim: "offline_claim", UnknownFact: "unknown_fact",
 	FactChanged: "fact_changed", UnknownSchedule: "unknown_schedule", ScheduleInUse: "schedule_in_use", OwnCase: "own_case",
 	UnknownCard: "unknown_card", OtherGroup: "other_group", ClaimExpired: "claim_expired", ClaimExists: "claim_exists",
+	RevokedToken: "revoked_token", NeedsSession: "needs_session",
 }
 
 // Limits of replicated collections that a single command reads.

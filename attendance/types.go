@@ -118,7 +118,7 @@ type PrincipalKind uint8
 // The kinds of principal.
 const (
 	UserPrincipal   PrincipalKind = 1
-	DevicePrincipal PrincipalKind = 2 // an API token
+	DevicePrincipal PrincipalKind = 2 // a device token
 	SystemPrincipal PrincipalKind = 3 // a node itself, or its operator on the command line
 )
 
@@ -195,6 +195,7 @@ const (
 	KioskScope   TokenScope = 2 // checks cards in, and shows the result
 	MachineScope TokenScope = 3 // uploads the lines of an attendance machine
 	GateScope    TokenScope = 4 // shows gate codes
+	APIScope     TokenScope = 5 // uses the JSON API for an administrator
 )
 
 // String returns the name used in the API.
@@ -205,6 +206,7 @@ func ParseTokenScope(s string) (TokenScope, bool) { return parseName(scopeNames,
 
 var scopeNames = map[TokenScope]string{
 	CheckInScope: "checkin", DisplayScope: "display", KioskScope: "kiosk", MachineScope: "machine", GateScope: "gate",
+	APIScope: "api",
 }
 
 // NeedsPairing reports whether the device is a browser, which gets its secret for a short code.
@@ -215,8 +217,8 @@ func (s TokenScope) NeedsPairing() bool {
 // PairingTime is how long a pairing code is valid.
 const PairingTime Millis = 10 * 60_000
 
-// Token is the API token of a device. Only the device has the secret; Hash is its SHA-256 hash,
-// which no event contains.
+// Token is the token of a device, or the API token of a script. Only its holder has the secret; Hash is its
+// SHA-256 hash, which no event contains.
 type Token struct {
 	ID        uint64
 	Name      string
@@ -229,6 +231,8 @@ type Token struct {
 	CreatedAt Millis
 	UpdatedAt Millis
 
+	Owner uint64 // of an API token: the administrator for whom it acts
+
 	// Of a machine.
 	Serial       string // takes the place of the secret; see [MachineHash]
 	OwnDirection bool   // its in and out buttons count, instead of the schedule
@@ -240,6 +244,9 @@ type Token struct {
 func (t Token) CanPair(now, setBack Millis) bool {
 	return !t.Revoked && t.PairBy != 0 && now+setBack < t.PairBy+t.SetBack
 }
+
+// SessionSecret is the name of the secret that signs sessions.
+const SessionSecret = "session"
 
 // Secret is a key that nodes share, such as the one that signs sessions. The previous value stays
 // valid until it is dropped.

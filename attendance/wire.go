@@ -193,7 +193,7 @@ func (c Command) wire() (*pb.Command, error) {
 	}
 	w := &pb.Command{
 		Op: pb.Op(c.Body.Op()), PrincipalKind: uint32(c.Principal.Kind), PrincipalId: c.Principal.ID,
-		Key: c.Key, NodeId: c.Node, Body: body,
+		Key: c.Key, NodeId: c.Node, Body: body, TokenId: c.APIToken,
 	}
 	if n := proto.Size(w); n > MaxCommandBytes {
 		return nil, fmt.Errorf("%s has %d bytes, more than %d", c.Body.Op(), n, MaxCommandBytes)
@@ -214,7 +214,7 @@ func fromWire(w *pb.Command) (Command, error) {
 	}
 	c := Command{
 		Principal: Principal{Kind: PrincipalKind(w.PrincipalKind), ID: w.PrincipalId},
-		Key:       w.Key, Node: w.NodeId, Body: body,
+		Key:       w.Key, Node: w.NodeId, Body: body, APIToken: w.TokenId,
 	}
 	if err := c.Check(); err != nil {
 		return Command{}, fmt.Errorf("%w: %w", ErrMalformed, err)

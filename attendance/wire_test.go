@@ -224,7 +224,9 @@ func TestCheck(t *testing.T) {
 		{"token", token(func(*PutToken) {}), true},
 		{"new token without a hash", token(func(b *PutToken) { b.Hash = nil }), false},
 		{"old token without a hash", token(func(b *PutToken) { b.TokenID, b.Hash = 1, nil }), true},
-		{"unknown scope", token(func(b *PutToken) { b.Scope = GateScope + 1 }), false},
+		{"unknown scope", token(func(b *PutToken) { b.Scope = APIScope + 1 }), false},
+		{"API token", token(func(b *PutToken) { b.Scope = APIScope }), true},
+		{"API token with groups", token(func(b *PutToken) { b.Scope, b.Groups = APIScope, []uint64{1} }), false},
 
 		{"card", card(func(*CheckIn) {}), true},
 		{"card at its own time", card(func(b *CheckIn) { b.ClaimTrusted, b.ClientTime = true, 1 }), true},

@@ -109,6 +109,7 @@ type applier struct {
 	level      uint32
 	proposedAt attendance.Millis
 	salt       attendance.Salt
+	via        attendance.Via // set by admitToken
 }
 
 // withoutKey returns an applier for further decisions that the command causes. The key stays with its own.
@@ -122,6 +123,10 @@ func (a *applier) withoutKey() *applier {
 // process. Every command that is not quiet has exactly one event of its own, refused or not, unless its key
 // was used before.
 func (a *applier) apply() (attendance.Outcome, error) {
+	refusal, err := a.admitToken()
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
 	if a.Key != "" && !a.Body.Op().Quiet() {
 		out, known, err := a.Answered(a.Command)
 		switch {
@@ -130,6 +135,12 @@ func (a *applier) apply() (attendance.Outcome, error) {
 		case err != nil || known:
 			return out, err
 		}
+	}
+	if refusal != attendance.NoReason {
+		if a.Body.Op().Quiet() {
+			return a.quiet(refusal, nil)
+		}
+		return a.refuse(refusal, 0)
 	}
 	switch a.Body.(type) {
 	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion:
@@ -244,7 +255,7 @@ func (a *applier) appendEvent(key string, typ attendance.EventType, detail atten
 	m := a.Meta()
 	return a.Append(attendance.Event{
 		Index: a.entry, At: m.Clock, SetBack: m.SetBack, Type: typ, Principal: a.Principal, Key: key, Node: a.Node,
-		Detail: detail, Salt: a.salt,
+		Detail: detail, Salt: a.salt, Via: a.via,
 	})
 }
 

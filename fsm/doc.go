@@ -75,6 +75,14 @@
 //   - Lines that a person accepts are subject to the rule. Their events have no idempotency key.
 //   - Users cannot accept their own lines.
 //
+// # API tokens
+//
+//   - A command with an API token is one of its owner. Its events name the token, too.
+//   - A valid token has an owner who is an active administrator. Whatever ends that, or all sessions of the owner,
+//     revokes the token for good.
+//   - A command that is decided after the revocation is refused, unless it is a check-in.
+//   - A token can neither create another one, nor create or change an administrator.
+//
 // # Retention and erasure
 //
 // Deletions take many entries. The leader proposes the daily Prune while [store.ReadTx.PruneDue], and each does a

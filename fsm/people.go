@@ -103,8 +103,13 @@ func (a *applier) losesLastAdmin(old, u attendance.User) bool {
 	return isAdmin(old) && !isAdmin(u) && a.Meta().Admins == 1
 }
 
-// saveUser stores a user and updates the number of administrators.
+// saveUser stores a user, updates the number of administrators, and revokes the API tokens that the change ends.
 func (a *applier) saveUser(u, old attendance.User) error {
+	if endsAPITokens(old, u) {
+		if err := a.revokeAPITokens(u.ID); err != nil {
+			return err
+		}
+	}
 	a.SetMeta(func(m *store.Meta) {
 		if isAdmin(old) {
 			m.Admins--
@@ -145,6 +150,9 @@ func (a *applier) savePassword(user uint64, hash string) error {
 
 func (a *applier) bumpSessionEpoch(b attendance.BumpSessionEpoch) (attendance.Outcome, error) {
 	if b.UserID == 0 {
+		if err := a.revokeAPITokens(0); err != nil {
+			return attendance.Outcome{}, err
+		}
 		var epoch uint64
 		a.SetMeta(func(m *store.Meta) {
 			m.SessionEpoch++
@@ -324,13 +332,19 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 		if b.Scope == attendance.MachineScope {
 			token.Salt = a.salt.Of(0) // no event has this number
 		}
+		if b.Scope == attendance.APIScope {
+			if admin, err := a.sentByAdmin(); err != nil || !admin {
+				return a.refuseOrFail(attendance.NeedsSession, 0, err)
+			}
+			token.Owner = a.Principal.ID
+		}
 		typ = attendance.TokenCreated
 	} else {
 		t, ok, err := found(a.Token(b.TokenID))
 		if err != nil {
 			return attendance.Outcome{}, err
 		}
-		if !ok || t.Revoked {
+		if !ok || t.Revoked || t.Scope == attendance.APIScope {
 			return a.refuse(attendance.UnknownToken, b.TokenID)
 		}
 		if t.Scope.NeedsPairing() && len(b.Hash) > 0 {
@@ -403,5 +417,6 @@ func (a *applier) saveToken(typ attendance.EventType, token, old attendance.Toke
 	}
 	return a.decide(typ, attendance.TokenChange{
 		ID: token.ID, Name: token.Name, Groups: token.Groups, Revoked: token.Revoked, Scope: token.Scope,
+		Owner: token.Owner,
 	})
 }

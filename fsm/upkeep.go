@@ -20,7 +20,11 @@ func (a *applier) rotateSecret(b attendance.RotateSecret) (attendance.Outcome, e
 	if b.DropPrevious {
 		s.Previous = nil
 	}
-	if err := a.PutSecret(s); err != nil {
+	err = a.PutSecret(s)
+	if err == nil && b.DropPrevious && b.Name == attendance.SessionSecret {
+		err = a.revokeAPITokens(0)
+	}
+	if err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decide(attendance.SecretRotated, attendance.SecretChange{Name: s.Name, ID: s.ID, Dropped: b.DropPrevious})

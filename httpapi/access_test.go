@@ -84,11 +84,15 @@ const (
 	gateID         = -6
 )
 
+// scriptID is an API token of the administrator, as a user of the harness.
+const scriptID = -7
+
 var columns = []caller{
 	{name: "a guest", kind: "guest", about: []subject{{groupMember, aniID}, {foreign, citraID}}},
 	{name: "a student", kind: "student", user: aniID, about: []subject{{own, aniID}, {groupMember, budiID}, {foreign, citraID}}},
 	{name: "a teacher", kind: "teacher", user: teacherID, about: []subject{{own, teacherID}, {groupMember, aniID}, {foreign, citraID}}},
 	{name: "an admin", kind: "admin", user: adminID, about: []subject{{own, adminID}, {groupMember, aniID}, {foreign, citraID}}},
+	{name: "an API token", kind: "admin", user: scriptID, about: []subject{{own, adminID}, {foreign, citraID}}},
 	{name: "a device", kind: "device", user: deviceID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
 	{name: "a device of a group", kind: "device", user: groupDeviceID, about: []subject{{groupMember, aniID}, {foreign, citraID}}, maxReach: "group"},
 	{name: "a display", kind: "display", user: displayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
@@ -345,6 +349,7 @@ func newMatrix(t *testing.T) *matrix {
 	}
 	m.pairKiosk()
 	m.pairAs(gateID, attendance.GateScope)
+	m.newAPIToken()
 	for _, user := range []int{adminID, teacherID, aniID, budiID, citraID} {
 		m.clock.Advance(time.Second)
 		m.key[user] = fmt.Sprintf("01930000-0000-7000-8000-0000000001%02d", user)
@@ -401,7 +406,7 @@ func (m *matrix) fill(s string, subject int) string {
 // request sends the request of a cell.
 func (m *matrix) request(route routeInfo, p probe, who, subject int) reply {
 	path := cmp.Or(p.path, route.Path)
-	if who < 0 {
+	if who < 0 && who != scriptID {
 		path = cmp.Or(p.device, path)
 	}
 	var header []string
@@ -450,6 +455,9 @@ func TestAuthorizationMatrix(t *testing.T) {
 				if column.maxReach != "" && reach == "all" {
 					reach = column.maxReach
 				}
+				if column.user == scriptID && !route.AdmitsAPITokens() {
+					reach = "none"
+				}
 				may := reaches(reach, s.to)
 				cells++
 				if may {
@@ -469,12 +477,23 @@ func TestAuthorizationMatrix(t *testing.T) {
 	t.Logf("authorization matrix: %d cells, %d of them allowed, over %d routes", cells, allowed, len(routes))
 }
 
+// changesAccount has the routes about a person whose command is refused if an API token names an administrator.
+var changesAccount = map[string]bool{
+	"DELETE /api/v1/users/{id}": true, "POST /api/v1/users/{id}/password": true,
+	"DELETE /api/v1/users/{id}/sessions": true, "DELETE /api/v1/users/{id}/sessions/{session}": true,
+}
+
 // cell checks one cell of the matrix.
 func (m *matrix) cell(route routeInfo, p probe, column caller, user int, may bool) {
 	m.t.Helper()
 	before, actions := m.node.proposals(), len(m.demo.actions)
 	r := m.request(route, p, column.user, user)
-	if route.Subject == "people" && route.Reach[column.kind] != "none" {
+	script := column.user == scriptID
+	if script && may && user == adminID && changesAccount[route.Method+" "+route.Path] {
+		m.want(r, http.StatusForbidden, "forbidden")
+		return
+	}
+	if route.Subject == "people" && route.Reach[column.kind] != "none" && (!script || route.AdmitsAPITokens()) {
 		// All callers get the list; its content differs.
 		shows := strings.Contains(string(r.body), m.fill(p.shows, user))
 		if r.StatusCode != http.StatusOK || shows != may {

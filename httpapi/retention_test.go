@@ -115,15 +115,16 @@ func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
 	if strings.Contains(w.wantPage(w.get(aniID, "/"), http.StatusOK), notice) {
 		t.Error("a pupil is asked")
 	}
-	w.wantPage(w.get(adminID, settings), http.StatusOK, "Isi kedua angka", `max="50" step="1" value=""`, `max="3650" step="1" value=""`)
+	w.wantPage(w.get(adminID, settings), http.StatusOK, "Isi kedua angka",
+		`max="50" step="1" value=""`, `max="3650" step="1" value=""`)
 	w.wantPage(w.get(adminID, "/admin/places"), http.StatusOK, "disimpan sampai lamanya dipilih")
 
 	w.wantDone(w.postForm(adminID, settings, w.settingsForm()+"&school_name=SMA&step=apply"), settings, "params_set")
 	wantNotice(true)
 	form := w.settingsForm() + "&school_name=SMA"
 	for limits, want := range map[string]string{
-		"&keep_years=3": "sampai 3650", "&coordinate_days=30": "sampai 50", "&keep_years=3&coordinate_days=0": "sampai 3650",
-		"&keep_years=3&coordinate_days=3651": "sampai 3650",
+		"&keep_years=3": "sampai 3650", "&coordinate_days=30": "sampai 50",
+		"&keep_years=3&coordinate_days=0": "sampai 3650", "&keep_years=3&coordinate_days=3651": "sampai 3650",
 	} {
 		w.wantPage(w.postForm(adminID, settings, form+limits+"&step=apply"), http.StatusBadRequest, "dari 1 "+want)
 	}
@@ -147,7 +148,8 @@ func TestDaysForCoordinatesAreASetting(t *testing.T) {
 	w.wantPage(w.postForm(adminID, settings, form), http.StatusOK, "langsung dihapus selamanya")
 	w.wantDone(w.postForm(adminID, settings, form+"&step=apply"), settings, "params_set")
 	w.wantPage(w.get(adminID, "/admin/places"), http.StatusOK, "setelah 7 hari")
-	if r := w.get(adminID, "/api/v1/logs?event_type=params.set"); !strings.Contains(string(r.body), `"coordinate_days":7`) {
+	r := w.get(adminID, "/api/v1/logs?event_type=params.set")
+	if !strings.Contains(string(r.body), `"coordinate_days":7`) {
 		t.Errorf("%s", r.body)
 	}
 }

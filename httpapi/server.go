@@ -140,7 +140,7 @@ func (a *API) handle(router *mux.Router, r *auth.Request) error {
 	if r.Caller, err = a.auth.Admit(r.Request, route); err != nil {
 		return err
 	}
-	if r.Caller != nil && r.Device == nil {
+	if r.HasSession() {
 		a.activity.Note(r.Session(), attendance.MillisOf(r.Began))
 	}
 	return route.Do(r)

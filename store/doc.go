@@ -4,8 +4,8 @@
 //
 // # state.db
 //
-//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day, progress and hold of deletions,
-//	             raft configuration
+//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day,
+//	             progress and hold of deletions, raft configuration
 //	events       seq → event, with personal data in a part of its own; an attendance record is the event that accepted it
 //	chain        seq → chain hash, every 1 000 events, never deleted
 //	recent       seq → chain hash, at the end of each entry, for the last 10 000 events

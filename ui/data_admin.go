@@ -264,6 +264,7 @@ type Event struct {
 	Person    string // name of the person that it concerns; "" for none
 	User      uint64 // id of that person
 	Principal string // caller, such as user:7
+	Via       string // name of the API token that acted for the caller; "" for none
 	Asked     string // name of the caller; "" if the caller is not a person
 	Raw       string // JSON
 }
@@ -393,6 +394,8 @@ type Tokens struct {
 	Lost   bool     // an earlier request created the token, so its secret cannot be shown
 	Rows   []Token
 	Open   bool // the form is open
+
+	ForScript bool // Secret is that of an API token
 }
 
 // Choice is a checkbox.
@@ -407,8 +410,9 @@ type Token struct {
 	ID        uint64
 	Name      string
 	Groups    []string // names
+	Owner     string   // name of the administrator for whom an API token acts
 	Everybody bool     // the device may act for all people
-	Scope     string   // checkin, display, kiosk or machine
+	Scope     string   // name of an attendance.TokenScope
 	Unpaired  bool     // its pairing code is unused
 	Expired   bool     // that code has expired
 	Revoked   bool

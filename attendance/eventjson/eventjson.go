@@ -17,6 +17,10 @@ func Append(dst []byte, e attendance.Event) []byte {
 	w.string("node_id", e.Node)
 	w.uint("index", e.Index)
 	w.string("principal", e.Principal.String())
+	if e.Via.ID != 0 {
+		w.uint("token_id", e.Via.ID)
+		w.string("token_name", e.Via.Name)
+	}
 	if id := UserID(e); id != 0 {
 		w.uint("user_id", id)
 	}
@@ -115,6 +119,9 @@ func (w *writer) detail(e attendance.Event) {
 		w.flag("revoked", d.Revoked)
 		if d.Scope != attendance.CheckInScope {
 			w.string("scope", d.Scope.String())
+		}
+		if d.Owner != 0 {
+			w.uint("owner_id", d.Owner)
 		}
 	case attendance.EventRange:
 		w.uint("first_seq", d.First)

@@ -240,9 +240,10 @@ type Command struct {
 	Op            Op                     `protobuf:"varint,1,opt,name=op,proto3,enum=hadir.v1.Op" json:"op,omitempty"`
 	PrincipalKind uint32                 `protobuf:"varint,2,opt,name=principal_kind,json=principalKind,proto3" json:"principal_kind,omitempty"`
 	PrincipalId   uint64                 `protobuf:"varint,3,opt,name=principal_id,json=principalId,proto3" json:"principal_id,omitempty"`
-	Key           string                 `protobuf:"bytes,4,opt,name=key,proto3" json:"key,omitempty"`                     // idempotency key; empty = none
-	NodeId        string                 `protobuf:"bytes,5,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"` // the node that received the request
-	Body          []byte                 `protobuf:"bytes,6,opt,name=body,proto3" json:"body,omitempty"`                   // the message that belongs to op
+	Key           string                 `protobuf:"bytes,4,opt,name=key,proto3" json:"key,omitempty"`                         // idempotency key; empty = none
+	NodeId        string                 `protobuf:"bytes,5,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`     // the node that received the request
+	Body          []byte                 `protobuf:"bytes,6,opt,name=body,proto3" json:"body,omitempty"`                       // the message that belongs to op
+	TokenId       uint64                 `protobuf:"varint,7,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"` // the API token that acts for the principal; since level 14
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -317,6 +318,13 @@ func (x *Command) GetBody() []byte {
 		return x.Body
 	}
 	return nil
+}
+
+func (x *Command) GetTokenId() uint64 {
+	if x != nil {
+		return x.TokenId
+	}
+	return 0
 }
 
 type CheckIn struct {
@@ -2285,14 +2293,15 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"cluster_id\x18\x02 \x01(\fR\tclusterId\x12$\n" +
 	"\x0eproposed_at_ms\x18\x03 \x01(\x03R\fproposedAtMs\x12-\n" +
 	"\bcommands\x18\x04 \x03(\v2\x11.hadir.v1.CommandR\bcommands\x12\x12\n" +
-	"\x04salt\x18\x05 \x01(\fR\x04salt\"\xb0\x01\n" +
+	"\x04salt\x18\x05 \x01(\fR\x04salt\"\xcb\x01\n" +
 	"\aCommand\x12\x1c\n" +
 	"\x02op\x18\x01 \x01(\x0e2\f.hadir.v1.OpR\x02op\x12%\n" +
 	"\x0eprincipal_kind\x18\x02 \x01(\rR\rprincipalKind\x12!\n" +
 	"\fprincipal_id\x18\x03 \x01(\x04R\vprincipalId\x12\x10\n" +
 	"\x03key\x18\x04 \x01(\tR\x03key\x12\x17\n" +
 	"\anode_id\x18\x05 \x01(\tR\x06nodeId\x12\x12\n" +
-	"\x04body\x18\x06 \x01(\fR\x04body\"\xa5\x05\n" +
+	"\x04body\x18\x06 \x01(\fR\x04body\x12\x19\n" +
+	"\btoken_id\x18\a \x01(\x04R\atokenId\"\xa5\x05\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +

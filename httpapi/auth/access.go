@@ -147,6 +147,8 @@ type Route struct {
 	Rescue bool
 	// CheckIn marks a route that takes check-ins. Its reads never wait for earlier writes.
 	CheckIn bool
+	// SessionOnly refuses API tokens, as every page does.
+	SessionOnly bool
 	// MaxBody bounds the request body, in bytes; 0 stands for 64 KiB.
 	MaxBody int64
 }
@@ -160,6 +162,12 @@ func (r Route) ForRescue() Route {
 // ForCheckIn returns the route with CheckIn set.
 func (r Route) ForCheckIn() Route {
 	r.CheckIn = true
+	return r
+}
+
+// ForSessions returns the route with SessionOnly set.
+func (r Route) ForSessions() Route {
+	r.SessionOnly = true
 	return r
 }
 

@@ -228,7 +228,9 @@ func (c *Caller) need(ctx context.Context, user uint64, widen func(*Scope) *Scop
 
 // Command returns a valid command of the caller, or cluster.ErrInvalid.
 func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, error) {
-	command := attendance.Command{Principal: c.Principal(), Key: key, Node: c.cluster.Node.Name(), Body: body}
+	command := attendance.Command{
+		Principal: c.Principal(), APIToken: c.APIToken, Key: key, Node: c.cluster.Node.Name(), Body: body,
+	}
 	if err := c.Cleared(); err != nil {
 		return command, err
 	}
@@ -356,6 +358,12 @@ func DetailOf[D attendance.Detail](ctx context.Context, c *Caller, key string, r
 func Refusal(o attendance.Outcome) error {
 	if o.Status != attendance.RejectedStatus {
 		return nil
+	}
+	if o.Reason == attendance.RevokedToken {
+		return ErrNoSession
+	}
+	if o.Reason == attendance.NeedsSession {
+		return ErrNeedsSession
 	}
 	r, known := refusals[o.Reason]
 	if !known {

@@ -16,6 +16,8 @@
 //   - A caller's reads show the writes that this node has answered, or are stale. A request waits for them once: a
 //     GET before it is admitted, a check-in or an upload never, any other at its first read.
 //   - Failed sign-ins limit only their own source, and there only the accounts that they name.
+//   - An API token is its owner to every handler, and each command names it. It opens no page. The state machine
+//     refuses the changes with which it could outlive its revocation, also those of its jobs.
 //   - A pairing code yields one secret, and authenticates no request itself.
 //   - Passwords, tokens and keys are never logged.
 //

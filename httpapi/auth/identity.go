@@ -13,9 +13,10 @@ import (
 
 // identity is who a device token or a session belongs to.
 type identity struct {
-	User    attendance.User   // zero for a device
-	Device  *attendance.Token // nil for a person; read only
-	Expires attendance.Millis // end of the session
+	User     attendance.User   // zero for a device
+	Device   *attendance.Token // nil for a person; read only
+	APIToken uint64            // id of the token that acts for User; 0 for a session
+	Expires  attendance.Millis // end of the session
 	// MustChangePassword is set while the user has a temporary password.
 	MustChangePassword bool
 
@@ -61,11 +62,7 @@ func (a *Authenticator) identify(ctx context.Context, token string, now attendan
 		return who, nil
 	}
 	_, err := a.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		if strings.HasPrefix(token, devicePrefix) {
-			who, err = deviceOf(tx, hash)
-		} else {
-			who, err = userOf(tx, token, now)
-		}
+		who, err = holderOf(tx, token, now)
 		return err
 	})
 	if err != nil {
@@ -73,6 +70,18 @@ func (a *Authenticator) identify(ctx context.Context, token string, now attendan
 	}
 	a.identities.add(hash, who)
 	return who, nil
+}
+
+// holderOf returns who a device token, an API token or a session belongs to in a state.
+func holderOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, error) {
+	if !strings.HasPrefix(token, devicePrefix) {
+		return userOf(tx, token, now)
+	}
+	who, err := deviceOf(tx, sha256.Sum256([]byte(token)))
+	if err != nil || who.Device.Scope != attendance.APIScope {
+		return who, err
+	}
+	return ownerOf(tx, *who.Device)
 }
 
 // reaches reports whether the caller may act on everyone and a user exists, without reading the state. It is

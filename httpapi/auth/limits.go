@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"hadir/attendance"
 	"hadir/httpapi/web"
 )
 
@@ -72,8 +73,12 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *Caller) error
 	if c == nil || !isWrite(r.HTTP.Method) {
 		return nil
 	}
-	wait := a.rates.take(r.Began, c.Principal(), rates[c.Kind()])
-	if wait > 0 && route.Rescue {
+	who := c.Principal()
+	if c.APIToken != 0 { // a script must not use up the rate that its owner needs to revoke it
+		who = attendance.Principal{Kind: attendance.DevicePrincipal, ID: c.APIToken}
+	}
+	wait := a.rates.take(r.Began, who, rates[c.Kind()])
+	if wait > 0 && route.Rescue && c.HasSession() {
 		wait = a.rescues.take(r.Began, c.claims.ID, rescueRate)
 	}
 	if wait == 0 {

@@ -38,6 +38,9 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 	if c.Device != nil {
 		return s, s.readDevice()
 	}
+	if err := c.checkAPIToken(tx); err != nil {
+		return nil, err
+	}
 	u, err := tx.User(c.User.ID)
 	switch {
 	case errors.Is(err, store.ErrNotFound):

@@ -55,7 +55,7 @@ const (
 )
 
 // SecretName is the name of the replicated secret that signs sessions.
-const SecretName = "session"
+const SecretName = attendance.SessionSecret
 
 // NewSecret returns the command that replaces the secret of sessions, and so invalidates all tokens.
 func NewSecret(rand io.Reader) (attendance.RotateSecret, error) {
@@ -139,19 +139,23 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*Caller, error) {
 	if err := route.Access.check(c); err != nil {
 		return c, err
 	}
+	if c != nil && c.APIToken != 0 && !route.AdmitsAPITokens() {
+		return c, ErrNeedsSession
+	}
 	return c, a.checkRate(r, route, c)
 }
 
 // caller identifies who sent a request, from this node's state; nil for a guest.
 func (a *Authenticator) caller(r *web.Request, route *Route) (*Caller, error) {
 	token, bearer, ok := credentials(r.HTTP)
+	inCookie := !bearer
 	if route.Ticket {
 		if query := r.HTTP.URL.Query(); query.Has("ticket") {
 			token, ok = a.tickets.redeem(r.Began, query.Get("ticket"))
 			if !ok {
 				return nil, errTicket
 			}
-			bearer = false
+			inCookie = false
 		}
 	}
 	if !ok {
@@ -178,7 +182,7 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*Caller, error) {
 	if err != nil {
 		return nil, err
 	}
-	if c.Device != nil && !bearer && !c.Device.Scope.NeedsPairing() {
+	if inCookie && (c.APIToken != 0 || c.Device != nil && !c.Device.Scope.NeedsPairing()) {
 		return nil, ErrNoSession
 	}
 	return c, nil
@@ -285,16 +289,20 @@ func DropCookie(r *web.Request) {
 }
 
 // Owner returns the administrator who started a job, with their present rights. The error
-// is ErrNotAdmin if they are no longer an administrator.
-func (a *Authenticator) Owner(ctx context.Context, user uint64) (*Caller, error) {
-	c := &Caller{cluster: &a.Cluster, access: Admins}
+// is ErrNotAdmin if they are no longer an administrator, or if the API token that started it is revoked.
+func (a *Authenticator) Owner(ctx context.Context, user, apiToken uint64) (*Caller, error) {
+	c := &Caller{identity: identity{APIToken: apiToken}, cluster: &a.Cluster, access: Admins}
 	_, err := c.read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		c.User, err = tx.User(user)
-		return err
+		if c.User, err = tx.User(user); err != nil {
+			return err
+		}
+		return c.checkAPIToken(tx)
 	})
 	switch {
-	case errors.Is(err, store.ErrNotFound):
-		return nil, cluster.ErrBehind // users are never deleted
+	case errors.Is(err, store.ErrNotFound), errors.Is(err, errUnknownDevice):
+		return nil, cluster.ErrBehind // users and tokens are never deleted
+	case errors.Is(err, ErrNoSession):
+		return nil, fmt.Errorf("%w: the API token is revoked", ErrNotAdmin)
 	case err != nil:
 		return nil, err
 	case !c.User.Active || c.Kind() != Admin:
@@ -310,7 +318,7 @@ var ErrNotAdmin = errors.New("owner is no longer an administrator")
 // session has ended or the role has changed.
 func (a *Authenticator) Recheck(ctx context.Context, c *Caller, f func(*Scope) error) error {
 	_, err := a.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		who, err := userOf(tx, c.token, attendance.MillisOf(a.Clock.Now()))
+		who, err := holderOf(tx, c.token, attendance.MillisOf(a.Clock.Now()))
 		if err != nil {
 			return err
 		}

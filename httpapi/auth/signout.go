@@ -25,7 +25,7 @@ func (r *Request) Sessions(s *Scope, user uint64) (valid []ListedSession, err er
 	if err != nil {
 		return nil, err
 	}
-	if user == r.User.ID {
+	if user == r.User.ID && r.HasSession() {
 		own := r.claims.session()
 		own.Expires, own.Device = r.Expires, deviceName(r.HTTP.UserAgent())
 		valid = append(valid, ListedSession{Session: own, Current: true})
@@ -42,7 +42,7 @@ func (r *Request) Sessions(s *Scope, user uint64) (valid []ListedSession, err er
 }
 
 func (c *Caller) isCurrent(user uint64, id attendance.SessionID) bool {
-	return user == c.User.ID && id == c.claims.ID
+	return c.HasSession() && user == c.User.ID && id == c.claims.ID
 }
 
 // EndSession ends a session that Sessions has returned. id is in the form of the API.

@@ -251,6 +251,10 @@ func rights(e attendance.Event) stream.Rights {
 		return stream.Rights{Users: []uint64{d.UserID}}
 	case attendance.SessionEnd:
 		return stream.Rights{Users: []uint64{d.UserID}}
+	case attendance.TokenChange:
+		if d.Owner != 0 {
+			return stream.Rights{Users: []uint64{d.Owner}}
+		}
 	case attendance.SecretChange:
 		return stream.Rights{Everyone: d.Name == auth.SecretName}
 	case attendance.GroupChange:

@@ -10,6 +10,7 @@ info:
     Sign in at POST /api/v1/session and send the token as Authorization: Bearer, or let a browser keep the cookie.
     Each operation lists the roles that may use it, and whose data they reach. own: the caller's. group: also that of
     the members of the caller's groups. all: everyone's. allowed: the operation is not about other people.
+    A script sends an API token instead (POST /tokens), and has the role admin.
     A duty widens a teacher's reach for days, notes, corrections, roll calls and check-ins: see POST /duties.
 
     If a response to an operation with the header Idempotency-Key is lost, send the same request again under the same
@@ -2048,7 +2049,7 @@ paths:
     get:
       operationId: getTokens
       tags: [People]
-      summary: List device tokens, by id
+      summary: List device and API tokens, by id
       x-access: {admin: allowed}
       parameters:
         - {$ref: '#/components/parameters/Limit'}
@@ -2075,11 +2076,15 @@ paths:
     post:
       operationId: postTokens
       tags: [People]
-      summary: Create a device token
+      summary: Create a device or API token
       description: >-
         A device checks people in with this bearer token. The secret is returned once; a repeated response lacks it.
         A wall display, a kiosk or a gate screen gets a pairing code instead, which is typed in at /wall, /kiosk or /gate. An
         attendance machine is known by its serial number, and gets neither; a revoked one becomes valid again.
+
+        With the scope api, a script acts for the caller without an expiry. It is revoked when its owner is no longer an
+        active administrator, when all sessions of the owner end, as by a new password, and by a restore. It gets a 403 for
+        pages, for signing out, for an unencrypted backup, and when it creates an API token or an administrator or changes one.
       x-access: {admin: allowed}
       x-problems: [token_taken, unknown_group]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -2112,7 +2117,7 @@ paths:
     delete:
       operationId: deleteTokensId
       tags: [People]
-      summary: Revoke a device token
+      summary: Revoke a device or API token
       x-access: {admin: allowed}
       x-problems: [unknown_token]
       parameters:
@@ -3244,7 +3249,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
-    bearer: {type: http, description: 'Token of POST /api/v1/session, or of a device.', scheme: bearer}
+    bearer: {type: http, description: 'Token of POST /api/v1/session, API token, or token of a device.', scheme: bearer}
     cookie: {type: apiKey, description: Cookie of the web pages., in: cookie, name: hadir_session}
     ticket:
       type: apiKey
@@ -3650,6 +3655,8 @@ components:
         node_id: {type: string, description: Name of the node., examples: [n2]}
         index: {type: integer, description: Raft index of the entry that decided it., examples: [20931]}
         principal: {type: string, description: User or device that sent the request., examples: [user:7]}
+        token_id: {type: integer, description: API token that acted for the principal; absent for none., examples: [2]}
+        token_name: {type: string, description: Name of that token., examples: [backup]}
         user_id: {type: integer, description: User that the event is about., examples: [7]}
         attendance_id:
           type: integer
@@ -4790,7 +4797,7 @@ components:
           type: string
           description: 'Session token for Authorization: Bearer, valid on every node.'
           examples: [hs1.AAAA…]
-        expires_at: {$ref: '#/components/schemas/Time', description: Time at which the session ends.}
+        expires_at: {$ref: '#/components/schemas/Time', description: Time at which the session ends; the year 9999 for an API token.}
         user: {$ref: '#/components/schemas/User', description: User who is signed in.}
         must_change_password:
           type: boolean
@@ -4959,6 +4966,7 @@ components:
         pair_by: {$ref: '#/components/schemas/Time', description: End of the pairing code; absent once it is used.}
         serial: {$ref: '#/components/schemas/Serial'}
         direction: {$ref: '#/components/schemas/MachineDirection'}
+        owner_id: {type: integer, description: Administrator for whom an API token acts., examples: [1]}
     TokenChange:
       type: object
       additionalProperties: false
@@ -4973,12 +4981,13 @@ components:
           examples: [[4]]
         revoked: {type: boolean, description: True if the token was revoked., examples: [false]}
         scope: {$ref: '#/components/schemas/TokenScope'}
+        owner_id: {type: integer, description: Administrator for whom an API token acts., examples: [1]}
     TokenScope:
       type: string
-      enum: [checkin, display, kiosk, machine, gate]
+      enum: [checkin, display, kiosk, machine, gate, api]
       description: >-
-        Whether the device checks people in, shows counts on a wall, is the page /kiosk, is an attendance machine or
-        shows gate codes; checkin by default.
+        Whether the device checks people in, shows counts on a wall, is the page /kiosk, is an attendance machine,
+        shows gate codes or is a script with the rights of an administrator; checkin by default.
       examples: [checkin]
     Serial:
       type: string

@@ -148,7 +148,7 @@ func (s *Site) audit(r *auth.Request) error {
 func auditRow(e attendance.Event, names func(uint64) (string, error)) (row ui.Event, err error) {
 	row = ui.Event{
 		Seq: e.Seq, Type: e.Type.String(), Tone: cmp.Or(tones[e.Type], "plain"), Node: e.Node, User: eventjson.UserID(e),
-		Principal: e.Principal.String(),
+		Principal: e.Principal.String(), Via: e.Via.Name,
 	}
 	if row.Person, err = names(row.User); err != nil {
 		return row, err

@@ -305,7 +305,7 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 	if r.Route != nil && r.HTTP.Method == http.MethodGet && !r.Route.Part {
 		f.Here = r.HTTP.URL.EscapedPath()
 	}
-	if r.Caller != nil && r.Device == nil {
+	if r.HasSession() {
 		f.User = &ui.User{ID: r.User.ID, Name: r.User.Name, Role: r.User.Role.String()}
 		f.Nav = navigation[r.User.Role]
 	}

@@ -37,12 +37,15 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 		if err != nil {
 			return 0, err
 		}
-		zone := site(tx.Params().Zone)
+		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 		for _, t := range tokens {
 			row := ui.Token{
 				ID: t.ID, Name: t.Name, Revoked: t.Revoked, Created: zone.local(t.CreatedAt), Everybody: len(t.Groups) == 0,
 				Scope: t.Scope.String(), Unpaired: t.PairBy != 0,
 				Expired: t.PairBy != 0 && !t.CanPair(attendance.MillisOf(r.Began), tx.Meta().SetBack),
+			}
+			if row.Owner, err = names(t.Owner); err != nil {
+				return 0, err
 			}
 			for _, id := range t.Groups {
 				switch g, err := tx.Group(id); {
@@ -91,7 +94,7 @@ func (s *Site) createToken(r *auth.Request) error {
 			return s.showTokens(r, status, ui.Tokens{Form: form, Open: true, Name: in.text("name"), Scope: in.text("scope")}, picked)
 		})
 	}
-	d := ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == ""}
+	d := ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == "", ForScript: token.Owner != 0}
 	if token.Scope.NeedsPairing() {
 		d.PairAt = r.HTTP.Host + auth.PathOf(token.Scope)
 	}

@@ -23,12 +23,15 @@ func Tokens(tx *store.ReadTx, after uint64, limit int) (page []attendance.Token,
 		func(t attendance.Token) uint64 { return t.ID }, after, limit)
 }
 
+// deviceScopes are the scopes that can have groups.
+const deviceScopes = "checkin, display, kiosk, machine, gate"
+
 // TokenScope reads the optional field scope.
 func TokenScope(in *web.Body) attendance.TokenScope {
 	name, given := in.Text("scope", attendance.MaxName)
 	scope, known := attendance.ParseTokenScope(name)
 	if given && !known {
-		in.Wrong("scope", invalid.Choice, "checkin, display, kiosk, machine, gate")
+		in.Wrong("scope", invalid.Choice, deviceScopes+", api")
 	}
 	return scope
 }
@@ -76,12 +79,15 @@ func (p *People) newSecret(b attendance.PutToken) (secret string, hash [32]byte,
 	return auth.NewDeviceSecret(p.Rand)
 }
 
-// CreateToken creates a device token. Without groups the device acts for everyone. The
+// CreateToken creates a device token, or an API token of the caller. Without groups a device acts for everyone. The
 // secret is a pairing code if the scope needs one, and "" for a machine or if an earlier
 // request under the key created the token.
 func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b attendance.PutToken) (
 	t attendance.Token, secret string, err error,
 ) {
+	if b.Scope == attendance.APIScope && len(b.Groups) > 0 {
+		return t, "", web.InvalidBody(invalid.New("scope", invalid.Choice, deviceScopes))
+	}
 	err = c.Find(ctx, func(s *auth.Scope) error {
 		for _, id := range b.Groups {
 			if _, err := s.Group(id); err != nil {
@@ -113,6 +119,9 @@ func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b 
 	}
 	t = b.NewToken(result.Outcome.DecidedAt)
 	t.ID = result.Outcome.ID
+	if b.Scope == attendance.APIScope {
+		t.Owner = c.User.ID
+	}
 	return t, secret, nil
 }
 

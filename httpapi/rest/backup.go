@@ -44,6 +44,9 @@ func (a *API) getBackup(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
+	if plain && !r.HasSession() { // the file has the secret that signs sessions
+		return auth.ErrNeedsSession
+	}
 	if r.HTTP.Method == http.MethodHead {
 		return r.Send(http.StatusOK, mediaBackup, nil)
 	}

@@ -236,6 +236,11 @@ func (a *API) getJobResult(r *auth.Request) error {
 		if err != nil {
 			return err
 		}
+		for i, row := range result.Report.Items {
+			if !r.HasSession() && row.Role == attendance.Admin.String() { // it would outlast the API token
+				result.Report.Items[i].Password = ""
+			}
+		}
 		return r.SendJSON(http.StatusOK, result.Report)
 	}
 	body, err := a.Jobs.Result(r.Context(), id)
@@ -285,7 +290,7 @@ func permanent(format string, args ...any) error {
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	running := a.Live.StartJob(id, t.Owner)
 	defer running.End()
-	owner, err := a.Auth.Owner(ctx, t.Owner)
+	owner, err := a.Auth.Owner(ctx, t.Owner, t.APIToken)
 	if errors.Is(err, auth.ErrNotAdmin) {
 		return jobs.Result{}, permanent("%w", err)
 	}

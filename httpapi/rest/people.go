@@ -301,13 +301,14 @@ type tokenJSON struct {
 	PairBy    web.Time `json:"pair_by,omitzero"`
 	Serial    string   `json:"serial,omitempty"`
 	Direction string   `json:"direction,omitempty"`
+	Owner     uint64   `json:"owner_id,omitempty"`
 }
 
 func jsonToken(t attendance.Token, secret string) tokenJSON {
 	out := tokenJSON{
 		ID: t.ID, Name: t.Name, Groups: append([]uint64{}, t.Groups...), Revoked: t.Revoked,
 		CreatedAt: web.Time(t.CreatedAt), UpdatedAt: web.Time(t.UpdatedAt), Scope: t.Scope.String(), PairBy: web.Time(t.PairBy),
-		Serial: t.Serial, Direction: people.Direction(t),
+		Serial: t.Serial, Direction: people.Direction(t), Owner: t.Owner,
 	}
 	if t.Scope.NeedsPairing() {
 		out.Code = secret

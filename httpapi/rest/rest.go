@@ -141,8 +141,8 @@ func (a *API) Routes() []auth.Route {
 	table := []auth.Route{
 		post("/session", auth.Anyone, a.postSession),
 		get("/session", auth.SignedIn.About(auth.Self), a.getSession),
-		del("/session", auth.SignedIn.About(auth.Self), a.deleteSession).ForRescue(),
-		del("/sessions", auth.Admins, a.deleteSessions).ForRescue(),
+		del("/session", auth.SignedIn.About(auth.Self), a.deleteSession).ForRescue().ForSessions(),
+		del("/sessions", auth.Admins, a.deleteSessions).ForRescue().ForSessions(),
 
 		post("/checkins", auth.Registrars.About(auth.Person), a.postCheckIn).ForCheckIn(),
 		get("/checkins/{key}", auth.Registrars.About(auth.Person), a.getCheckIn),

@@ -69,6 +69,8 @@ type Task struct {
 	Owner uint64 // user who started it
 	Spec  []byte // parameters; small
 	File  []byte // input; may be nil
+
+	APIToken uint64 // id of the token that acted for Owner; 0 for none
 }
 
 // Result is the result of a job.

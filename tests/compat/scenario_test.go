@@ -154,6 +154,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	w.autumn()
 	if level == attendance.ChoiceLevel {
 		w.upgrade()
+		w.apiTokens()
 		return w.log
 	}
 	if level >= attendance.PeopleLevel {

@@ -1,6 +1,10 @@
 package compat_test
 
-import "hadir/attendance"
+import (
+	"bytes"
+
+	"hadir/attendance"
+)
 
 // upgrade takes the school from level 1 to ChoiceLevel. It covers the hold, other settings during it, and the choice.
 func (w *writer) upgrade() {
@@ -27,4 +31,22 @@ func (w *writer) upgrade() {
 	w.mustDo(admin, "choice", attendance.SetParams{Params: p})
 	prune(2) // the notice, and the rejection of a review that was released at level 1
 	prune(1) // the erasure of coordinates
+}
+
+// apiTokens covers a command with an API token, both refusals, and the revocation with the sessions of its owner.
+func (w *writer) apiTokens() {
+	create := attendance.PutToken{Name: "Cadangan", Hash: bytes.Repeat([]byte{14}, 32), Scope: attendance.APIScope}
+	id := w.mustDo(admin, "script", create).ID
+	send := func(body attendance.Body, status attendance.Status, reason attendance.Reason) {
+		w.now += minute
+		out := w.entry(attendance.Command{Principal: admin, APIToken: id, Node: "n1", Body: body})[0]
+		w.expect(body, out, status, reason)
+	}
+	send(put("Dari skrip", "skrip@sekolah.example", attendance.Student, true),
+		attendance.DoneStatus, attendance.NoReason)
+	send(create, attendance.RejectedStatus, attendance.NeedsSession)
+
+	w.mustDo(admin, "", attendance.BumpSessionEpoch{UserID: admin.ID})
+	send(attendance.Audit{Action: "backup.taken"}, attendance.RejectedStatus, attendance.RevokedToken)
+	send(attendance.CheckIn{UserID: 3, Kind: attendance.Out}, attendance.AcceptedStatus, attendance.NoReason)
 }

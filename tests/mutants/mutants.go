@@ -462,6 +462,16 @@ var mutants = []mutant{
 		pkgs:  fsmTests, run: "TestOldDataIsHeldUntilAnAdministratorChooses",
 	},
 	{
+		name: "api-token-survives-role", breaks: "the API token of a former administrator stays valid",
+		edits: []edit{{"fsm/apitoken.go", "u.Role != attendance.Admin || u.SessionEpoch", "u.SessionEpoch"}},
+		pkgs:  fsmTests, run: "TestAPITokenEndsWithTheRightsOrSessionsOfItsOwner",
+	},
+	{
+		name: "api-token-multiplies", breaks: "an API token creates another one, which outlives it",
+		edits: []edit{{"fsm/apitoken.go", "return b.Scope == attendance.APIScope, nil", "return false, nil"}},
+		pkgs:  fsmTests, run: "TestAPITokenCannotOutliveItsRevocation",
+	},
+	{
 		name: "retry-after-expiry", breaks: "the retry of a check-in is refused once its coordinates have expired",
 		edits: []edit{{"store/read.go", "erased || seq <= r.locationsChecked()", "erased"}},
 		pkgs:  fsmTests, run: "TestRetryAfterTheExpiryOfItsCoordinatesIsReplayed",

@@ -1,0 +1,95 @@
+package fsm
+
+import (
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// admitToken sets the API token for the events of the command, and returns the reason to refuse the command.
+func (a *applier) admitToken() (attendance.Reason, error) {
+	if a.APIToken == 0 {
+		return attendance.NoReason, nil
+	}
+	t, ok, err := found(a.Token(a.APIToken))
+	if err != nil {
+		return attendance.NoReason, err
+	}
+	own := ok && t.Scope == attendance.APIScope && a.sentBy(t.Owner) // after a restore the id may be another token's
+	if own {
+		a.via = attendance.Via{ID: t.ID, Name: t.Name}
+	}
+
+	if a.Body.Op() == attendance.OpCheckIn { // it may have waited in an outbox, and must not be lost
+		return attendance.NoReason, nil
+	}
+	if !own || t.Revoked {
+		return attendance.RevokedToken, nil
+	}
+	if needs, err := a.needsSession(); needs || err != nil {
+		return attendance.NeedsSession, err
+	}
+	return attendance.NoReason, nil
+}
+
+// needsSession reports whether the command could give the holder of an API token the rights of an administrator after
+// its revocation, or could lock out the administrators who would revoke it.
+func (a *applier) needsSession() (bool, error) {
+	var user uint64
+	switch b := a.Body.(type) {
+	case attendance.PutToken:
+		return b.Scope == attendance.APIScope, nil
+	case attendance.RotateSecret:
+		return true, nil
+	case attendance.PutUser:
+		if b.Role == attendance.Admin {
+			return true, nil
+		}
+		user = b.UserID
+	case attendance.BumpSessionEpoch:
+		if b.UserID == 0 {
+			return true, nil
+		}
+		user = b.UserID
+	case attendance.SetPassword:
+		user = b.UserID
+	case attendance.DeactivateUser:
+		user = b.UserID
+	case attendance.EndSession:
+		user = b.UserID
+	default:
+		return false, nil
+	}
+	u, _, err := a.user(user)
+	return u.Role == attendance.Admin, err
+}
+
+// sentByAdmin reports whether the sender is an active administrator.
+func (a *applier) sentByAdmin() (bool, error) {
+	u, _, err := a.user(a.Principal.ID)
+	return a.sentBy(u.ID) && u.Active && u.Role == attendance.Admin, err
+}
+
+// endsAPITokens reports whether a change of a user ends the rights or all sessions of an administrator.
+func endsAPITokens(old, u attendance.User) bool {
+	return old.Role == attendance.Admin && (u.Role != attendance.Admin || u.SessionEpoch != old.SessionEpoch)
+}
+
+// revokeAPITokens revokes the valid API tokens of an owner, or of all owners (0). Their events have no idempotency
+// key, and come before the command's own.
+func (a *applier) revokeAPITokens(owner uint64) error {
+	for after := uint64(0); ; {
+		page, err := a.Tokens(after, store.MaxPage)
+		if err != nil || len(page) == 0 {
+			return err
+		}
+		for _, t := range page {
+			after = t.ID
+			if t.Scope != attendance.APIScope || t.Revoked || (owner != 0 && t.Owner != owner) {
+				continue
+			}
+			if _, err := a.withoutKey().revokeToken(attendance.RevokeToken{TokenID: t.ID}); err != nil {
+				return err
+			}
+		}
+	}
+}

@@ -1,0 +1,31 @@
+package auth
+
+import (
+	"hadir/attendance"
+	"hadir/httpapi/web"
+	"hadir/store"
+)
+
+// ErrNeedsSession is the problem of a request that an API token may not make.
+var ErrNeedsSession = web.Forbidden("An API token cannot do this. Sign in as an administrator.")
+
+// ownerOf returns the administrator for whom a valid API token acts. The state machine revokes the token when its
+// owner loses that role.
+func ownerOf(tx *store.ReadTx, t attendance.Token) (identity, error) {
+	owner, err := tx.User(t.Owner)
+	return identity{User: owner, APIToken: t.ID, Expires: attendance.MaxMillis, principals: tx.Principals()}, err
+}
+
+// checkAPIToken returns ErrNoSession if the caller has an API token that is revoked in a state.
+func (c *Caller) checkAPIToken(tx *store.ReadTx) error {
+	if c.APIToken == 0 {
+		return nil
+	}
+	return checkDevice(tx.Token(c.APIToken))
+}
+
+// HasSession reports whether the caller is a person who has signed in; nil is a guest.
+func (c *Caller) HasSession() bool { return c != nil && c.Device == nil && c.APIToken == 0 }
+
+// AdmitsAPITokens reports whether an API token has the rights of its owner on the route.
+func (r Route) AdmitsAPITokens() bool { return !r.Page && !r.SessionOnly }
