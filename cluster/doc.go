@@ -69,6 +69,9 @@
 // and exports; a restore and a recovery raise it. That of the membership is in node.db and in every
 // preamble; only a recovery raises it, and servers of different epochs refuse each other.
 //
+// After a migration of state.db a node postpones its snapshots, so that an older program can rebuild the state
+// (wayback.go, package offline).
+//
 // # Failover
 //
 // Raft replaces a leader whose heartbeats are missing for half a second or more. When its process has ended, the

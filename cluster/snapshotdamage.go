@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"hadir/cluster/datadir"
 	"hadir/cluster/transport"
 	"hadir/fsm"
 	"hadir/store"
@@ -123,7 +124,7 @@ func (s *snapshotStore) hasState(name snapshotName, m store.Meta) bool {
 	if name.index == m.Applied && name.term == m.Term {
 		return true
 	}
-	f, err := os.Open(filepath.Join(s.dir, name.id, "state.bin"))
+	f, err := os.Open(filepath.Join(s.dir, name.id, datadir.SnapshotState))
 	if err != nil {
 		return false
 	}

@@ -75,7 +75,7 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			n.log.Warn("cannot purge deleted data yet", "error", err)
 			wait = snapshotAgain
 		}
-		if n.cfg.Snapshots.due(grown, n.stateSize()) {
+		if n.snapshotDue(grown) {
 			if n.snapshot() {
 				grown = 0
 			} else {

@@ -2,6 +2,8 @@ package store
 
 import (
 	"encoding/hex"
+	"errors"
+	"os"
 
 	"go.etcd.io/bbolt"
 
@@ -27,6 +29,21 @@ func InspectState(path string, f func(*ReadTx) error) error {
 		}
 		return f(read)
 	})
+}
+
+// Schema returns the schema of the file. Only InspectState shows an older one.
+func (r *ReadTx) Schema() uint64 {
+	return attendance.NewReader(r.tx.Bucket(bucketMeta).Get(rowSchema)).Uint()
+}
+
+// ReadFileHeader reads the header of the backup or snapshot at path.
+func ReadFileHeader(path string) (Header, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return Header{}, err
+	}
+	h, err := ReadHeader(f)
+	return h, errors.Join(err, f.Close())
 }
 
 // NodeInfo is the content of a node.db, without its journal and outbox.

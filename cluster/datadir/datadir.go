@@ -21,6 +21,9 @@ const (
 	Snapshots = "snapshots" // directory of raft's snapshots
 )
 
+// SnapshotState is the file with the state in the directory of a snapshot.
+const SnapshotState = "state.bin"
+
 // Markers of a data directory that a node must not start from.
 const (
 	// RetiredMarker: the server may never take part again. Without the marker, the next start

@@ -1,5 +1,6 @@
-// Package offline works on the data directory of a stopped node: [Inspect] reads it, and
-// [Recover] makes the last survivor of a cluster a cluster of its own.
+// Package offline works on the data directory of a stopped node: [Inspect] reads it,
+// [Rollback] makes it fit for an older program, and [Recover] makes the last survivor of a
+// cluster a cluster of its own.
 //
 // A recovery works on a copy inside the data directory and puts it in place at the end:
 //
@@ -12,7 +13,7 @@
 // the event that reports the recovery, and becomes a snapshot with a configuration of this one
 // server. The log is emptied, because replaying it would lead to a state without either.
 //
-// # Invariants
+// # Invariants of a recovery
 //
 //   - The old files are kept, byte for byte.
 //   - An interruption at any point leaves a node that starts as before, or one that refuses to

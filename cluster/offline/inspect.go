@@ -27,6 +27,7 @@ type Inspection struct {
 	Server        string // its raft server id
 	Node          store.NodeInfo
 	State         store.Meta
+	Schema        uint64             // of state.db
 	Zone          string             // of the site
 	Counts        map[string]int     // rows of each bucket of state.db
 	Events        []attendance.Event // the last ones, oldest first
@@ -37,6 +38,7 @@ type Inspection struct {
 	Missing       []string           // files that do not exist
 	Interrupted   bool               // a recovery must be finished
 	Retired       string             // why the node may not start; "" when it may
+	Migration     *datadir.Migration // while the node keeps the way back to an older program
 }
 
 // LogInfo is what raft.db holds.
@@ -94,6 +96,13 @@ func Inspect(dir string, events int) (Inspection, error) {
 	if err := in.read(exists, events); err != nil {
 		return in, err
 	}
+	migration, err := datadir.ReadMigration(dir)
+	if err != nil {
+		return in, err
+	}
+	if migration != nil && migration.Schema < in.Schema { // the marker outlasts a rollback
+		in.Migration = migration
+	}
 	for _, s := range in.Configuration.Servers {
 		if in.Node.Incarnation != "" && strings.HasSuffix(string(s.ID), "-"+in.Node.Incarnation) {
 			in.Server, in.Name = string(s.ID), transport.NodeName(string(s.ID))
@@ -126,6 +135,7 @@ func (in *Inspection) read(exists map[string]bool, events int) (err error) {
 func (in *Inspection) readState(path string, events int) error {
 	return store.InspectState(path, func(tx *store.ReadTx) (err error) {
 		in.State, in.Zone = tx.Meta(), tx.Params().Zone.Name
+		in.Schema = tx.Schema()
 		for name, stats := range tx.Sizes() {
 			in.Counts[name] = stats.KeyN
 		}
@@ -165,7 +175,7 @@ func (in *Inspection) readSnapshots(dir string) error {
 		if err := json.Unmarshal(raw, &meta); err != nil {
 			return fmt.Errorf("snapshot %s: %w", e.Name(), err)
 		}
-		header, err := snapshotHeader(filepath.Join(dir, e.Name(), "state.bin"))
+		header, err := store.ReadFileHeader(filepath.Join(dir, e.Name(), datadir.SnapshotState))
 		if err != nil {
 			return fmt.Errorf("snapshot %s: %w", e.Name(), err)
 		}
@@ -180,15 +190,6 @@ func (in *Inspection) readSnapshots(dir string) error {
 		in.Configuration = newest.Configuration
 	}
 	return nil
-}
-
-func snapshotHeader(path string) (store.Header, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return store.Header{}, err
-	}
-	h, err := store.ReadHeader(f)
-	return h, errors.Join(err, f.Close())
 }
 
 // readLog reads raft.db and its segments, and a configuration in it that is not applied yet.

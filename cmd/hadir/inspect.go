@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"hadir/attendance"
+	"hadir/cluster/datadir"
 	"hadir/cluster/offline"
 	"hadir/cmd/hadir/internal/logs"
 	"hadir/cmd/hadir/internal/progress"
@@ -59,6 +60,8 @@ type inspection struct {
 	Clock       string              `json:"clock"`
 	Chain       string              `json:"chain"`
 	Level       uint32              `json:"level"`
+	Schema      uint64              `json:"schema"`
+	WayBack     *datadir.Migration  `json:"way_back,omitempty"`
 	TimeZone    string              `json:"time_zone"`
 	Users       uint64              `json:"users"`
 	Groups      uint64              `json:"groups"`
@@ -114,6 +117,7 @@ func newInspection(in offline.Inspection) inspection {
 		Applied: in.State.Applied, AppliedTerm: in.State.Term, FirstSeq: in.State.FirstSeq, Seq: in.State.Seq,
 		Clock: formatTime(in.State.Clock), Chain: in.State.Chain.String(), Level: in.State.Level, TimeZone: in.Zone,
 		Users: in.State.Users, Groups: in.State.Groups, Records: in.State.Records, Rows: in.Counts, Sizes: in.Sizes,
+		Schema: in.Schema, WayBack: in.Migration,
 		Log:     inspectedLog(in.Log),
 		Servers: []inspectedServer{}, Snapshots: []inspectedSnapshot{}, Events: []inspectedEvent{},
 	}
@@ -163,6 +167,10 @@ func (v inspection) write(out io.Writer) error {
 	row("chain hash", "%s", v.Chain)
 	row("contains", "%d users, %d groups, %d check-ins, %d keys", v.Users, v.Groups, v.Records, v.Rows["keys"])
 	row("settings", "time zone %s, command level %d", v.TimeZone, v.Level)
+	if m := v.WayBack; m != nil {
+		row("way back", "keeps snapshot and log for schema %d while the command level is %d: see hadir rollback",
+			m.Schema, m.Level)
+	}
 	row("log", "entries %d … %d, the last one of term %d; %d not applied", v.Log.First, v.Log.Last, v.Log.LastTerm, v.Log.Unapplied)
 	if v.Log.Unreadable != "" {
 		row("", "cannot be read: %s", v.Log.Unreadable)

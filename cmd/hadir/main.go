@@ -28,6 +28,9 @@ type cli struct {
 	Outbox  outboxCmd  `cmd:"" help:"Rescue undecided check-ins from the disk of a node that will not run again."`
 	Inspect inspectCmd `cmd:"" help:"Show the data of a stopped node."`
 	Recover recoverCmd `cmd:"" help:"Continue with one node when the others are lost for good."`
+
+	Rollback rollbackCmd `cmd:"" help:"Prepare the data of a stopped node for an older version."`
+
 	Chaos   chaosCmd   `cmd:"" help:"Test a cluster: inject faults under load and check that nothing is lost."`
 	Bench   benchCmd   `cmd:"" help:"Measure the speed of a running cluster."`
 	Health  healthCmd  `cmd:"" help:"Check the node on this machine, for the health check of a container."`

@@ -1,0 +1,213 @@
+package offline
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"hadir/attendance"
+	"hadir/cluster/datadir"
+	"hadir/cluster/transport"
+	"hadir/store"
+)
+
+// Formats is what an older program can read.
+type Formats struct {
+	Schema   uint64 // of state.db and snapshots
+	Level    uint32 // highest command level
+	Segments bool   // it reads a log in raft.wal
+}
+
+// Undone describes what Rollback has changed.
+type Undone struct {
+	MovedLog     bool // from raft.wal to raft.db
+	DeletedState bool // the next start rebuilds it
+}
+
+// Errors of Rollback.
+var (
+	// ErrNoWayBack means that the older program cannot read what is needed to rebuild the state.
+	ErrNoWayBack = errors.New("this node cannot go back")
+	// ErrQueued means that the outbox has check-ins that the older program cannot read.
+	ErrQueued = errors.New("this node cannot go back yet")
+)
+
+// Rollback makes the directory of a stopped node fit for an older program. It moves the log to where that program
+// expects it, and deletes a state.db of a newer schema: the program rebuilds it from the last snapshot and the log.
+// Votes, entries and node.db keep their content, so raft sees only a restart. cfg needs DataDir, Clock and Log.
+//
+// After ErrNoWayBack, ErrQueued, store.ErrLocked, ErrNotMember and datadir.ErrNoSpace nothing has changed. After any
+// other error or an interruption this program can still start, and Rollback can run again.
+func Rollback(ctx context.Context, cfg Config, to Formats) (done Undone, err error) {
+	in, err := Inspect(cfg.DataDir, 0)
+	if err != nil {
+		return done, err
+	}
+	if err := datadir.Check(in.Dir); err != nil {
+		return done, err
+	}
+	release, err := store.LockNode(in.path(datadir.Node)) // against a start meanwhile
+	if err != nil {
+		return done, err
+	}
+	defer func() { err = errors.Join(err, release()) }()
+
+	if err := in.checkWayBack(ctx, to); err != nil {
+		return done, err
+	}
+	// The log comes first: until state.db is gone, its schema keeps the older program from starting without the log.
+	if size, exists := in.Sizes[datadir.Segments]; exists && !to.Segments {
+		if err := moveLogToBolt(cfg, uint64(size)); err != nil {
+			return done, err
+		}
+		done.MovedLog = true
+	}
+	if in.Schema > to.Schema {
+		if err := errors.Join(os.Remove(in.path(datadir.State)), datadir.Sync(in.Dir)); err != nil {
+			return done, err
+		}
+		done.DeletedState = true
+	}
+	return done, nil
+}
+
+func (in *Inspection) path(names ...string) string {
+	return filepath.Join(in.Dir, filepath.Join(names...))
+}
+
+// checkWayBack checks that the older program can read the outbox, and can rebuild at least the present state.
+func (in *Inspection) checkWayBack(ctx context.Context, to Formats) error {
+	switch node, err := store.InspectNode(in.path(datadir.Node)); {
+	case err != nil:
+		return err
+	case node.Generation != in.Node.Generation:
+		return fmt.Errorf("%w: %s was started meanwhile: stop that node first", store.ErrLocked, in.Dir)
+	case !node.Member:
+		return fmt.Errorf("nothing to roll back in %s: %w", in.Dir, ErrNotMember)
+	case in.State.Level > to.Level:
+		return levelError(in.State.Level, to)
+	case slices.Contains(in.Missing, datadir.Log):
+		return noWayBack("%s is missing", datadir.Log)
+	case in.Log.Unreadable != "":
+		return noWayBack("cannot read the log: %s", in.Log.Unreadable)
+	}
+
+	covered := uint64(0)
+	if len(in.Snapshots) > 0 {
+		covered = in.Snapshots[0].Index
+		if err := checkSnapshot(ctx, in.path(datadir.Snapshots, in.Snapshots[0].ID), to); err != nil {
+			return err
+		}
+	}
+	if max(covered, in.Log.Last) < in.State.Applied {
+		return noWayBack("the log ends at entry %d, before the state at %d", in.Log.Last, in.State.Applied)
+	}
+	if err := checkEntries(ctx, in.path(datadir.Log), covered+1, in.Log.Last, to); err != nil {
+		return err
+	}
+	return checkOutbox(in.path(datadir.Node), to)
+}
+
+// noWayBack returns ErrNoWayBack for a cause that concerns only this node.
+func noWayBack(format string, args ...any) error {
+	return fmt.Errorf("%w: %s: let its queue drain and give it an empty directory once the others have gone back, "+
+		"or restore a backup from before the upgrade", ErrNoWayBack, fmt.Sprintf(format, args...))
+}
+
+func levelError(level uint32, to Formats) error {
+	return fmt.Errorf("%w: the cluster has begun to use command level %d, and the older program knows %d: "+
+		"restore a backup from before the upgrade", ErrNoWayBack, level, to.Level)
+}
+
+// checkSnapshot reads the whole snapshot in dir.
+func checkSnapshot(ctx context.Context, dir string, to Formats) error {
+	f, err := os.Open(filepath.Join(dir, datadir.SnapshotState))
+	if err != nil {
+		return err
+	}
+	header, _, err := store.Verify(ctx, f)
+	switch err := errors.Join(err, f.Close()); {
+	case errors.Is(err, store.ErrBackup):
+		return noWayBack("snapshot %s: %v", filepath.Base(dir), err)
+	case err != nil:
+		return err
+	case header.Level > to.Level:
+		return levelError(header.Level, to)
+	case header.Schema > to.Schema:
+		return noWayBack("its last snapshot has schema %d, and the older program knows %d", header.Schema, to.Schema)
+	}
+	return nil
+}
+
+// checkEntries reads a range of the log. Entries that are not applied yet count, too: they may be committed.
+func checkEntries(ctx context.Context, path string, first, last uint64, to Formats) (err error) {
+	logs, err := transport.InspectLogStore(path)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, logs.Close()) }()
+
+	for index := first; index <= last && ctx.Err() == nil; index++ {
+		level, err := levelOfEntry(logs, index)
+		if err != nil {
+			return noWayBack("cannot read entry %d of the log: %v", index, err)
+		}
+		if level > to.Level {
+			return levelError(level, to)
+		}
+	}
+	return ctx.Err()
+}
+
+// levelOfEntry returns the command level that a program needs to apply an entry and to go on.
+func levelOfEntry(logs raft.LogStore, index uint64) (uint32, error) {
+	var stored raft.Log
+	if err := logs.GetLog(index, &stored); err != nil || stored.Type != raft.LogCommand {
+		return 0, err
+	}
+	entry, err := attendance.DecodeEntry(stored.Data)
+	level := entry.Level
+	for _, c := range entry.Commands {
+		if raise, ok := c.Body.(attendance.SetLevel); ok {
+			level = max(level, raise.Level)
+		}
+	}
+	return level, err
+}
+
+// checkOutbox checks the undecided check-ins. They keep evidence that the level of the cluster lacks.
+func checkOutbox(path string, to Formats) error {
+	unreadable := 0
+	_, err := store.ReadOutbox(path, func(e store.OutboxEntry) error {
+		if e.Command.Level() > to.Level {
+			unreadable++
+		}
+		return nil
+	})
+	if err != nil || unreadable == 0 {
+		return err
+	}
+	return fmt.Errorf("%w: the older program cannot read %d of its queued check-ins: start it with this program "+
+		"until they are decided, and retry or dismiss the failed ones", ErrQueued, unreadable)
+}
+
+// moveLogToBolt moves the entries, which have so many bytes, from raft.wal to raft.db.
+func moveLogToBolt(cfg Config, size uint64) error {
+	// bbolt leaves its pages half empty.
+	if err := datadir.Reserve(func() (uint64, error) { return datadir.Free(cfg.DataDir) }, 2*size); err != nil {
+		return err
+	}
+	logs, err := transport.OpenLogStore(filepath.Join(cfg.DataDir, datadir.Log), transport.LogStoreOptions{
+		Clock: cfg.Clock, Log: cfg.Log, Bolt: true,
+		Halt: func(error) {}, // each call returns the reason as its error
+	})
+	if err != nil {
+		return err
+	}
+	return logs.Close()
+}
