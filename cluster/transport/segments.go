@@ -116,10 +116,10 @@ func (s *segmentLog) LastIndex() (uint64, error) {
 	return s.wal.LastIndex()
 }
 
-// DeleteRange implements raft.LogStore.
+// DeleteRange implements raft.LogStore. It excludes reads, because raft-wal may close a file that one still uses.
 func (s *segmentLog) DeleteRange(lo, hi uint64) error {
-	s.closing.RLock()
-	defer s.closing.RUnlock()
+	s.closing.Lock()
+	defer s.closing.Unlock()
 	return s.wal.DeleteRange(lo, hi)
 }
 

@@ -12,9 +12,11 @@ import (
 	"strings"
 	"sync"
 	"syscall"
+	"sync/atomic"
 	"testing"
 
 	"github.com/hashicorp/raft"
+	"github.com/hashicorp/raft-wal/types"
 
 	"hadir/internal/clock"
 	"hadir/tests/scratch"
@@ -490,5 +492,58 @@ func TestPurgeRemovesEntriesFromTheSegments(t *testing.T) {
 				t.Errorf("purged before %d: entry %d is in %v", before, e.Index, files)
 			}
 		}
+	}
+}
+
+// pausingFiler calls a function once, before the next read of an entry from a segment that it has created.
+type pausingFiler struct {
+	types.SegmentFiler
+	beforeRead atomic.Pointer[func()]
+}
+
+type pausingSegment struct {
+	types.SegmentWriter
+	filer *pausingFiler
+}
+
+func (f *pausingFiler) Create(info types.SegmentInfo) (types.SegmentWriter, error) {
+	w, err := f.SegmentFiler.Create(info)
+	return pausingSegment{w, f}, err
+}
+
+func (s pausingSegment) GetLog(index uint64) (*types.PooledBuffer, error) {
+	if pause := s.filer.beforeRead.Swap(nil); pause != nil {
+		(*pause)()
+	}
+	return s.SegmentWriter.GetLog(index)
+}
+
+// raft-wal closes a deleted segment without regard to readers that began before an earlier change of the segments.
+func TestReadBesideDeletionsDoesNotHalt(t *testing.T) {
+	s, err := OpenLogStore(boltFile(scratch.Dir(t)), smallOptions(t, false))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close() //nolint:errcheck // test
+	segments := s.backend.(*segmentLog)
+	filer := &pausingFiler{SegmentFiler: segments.files.SegmentFiler}
+	segments.files.SegmentFiler = filer
+	if err := s.StoreLogs(newEntries(1, 11, 13)); err != nil { // an empty log gets a new segment
+		t.Fatal(err)
+	}
+
+	deleted := make(chan error, 1)
+	filer.beforeRead.Store(new(func() {
+		go func() { deleted <- errors.Join(segments.DeleteRange(11, 11), segments.DeleteRange(12, 13)) }()
+		eventually(t, "the deletions have ended or wait", func() bool {
+			if !segments.closing.TryRLock() {
+				return true
+			}
+			segments.closing.RUnlock()
+			return len(deleted) > 0
+		})
+	}))
+	if err := errors.Join(s.disk.GetLog(12, new(raft.Log)), <-deleted); err != nil {
+		t.Error(err)
 	}
 }
