@@ -183,7 +183,20 @@ func (s *LogStore) GetLog(index uint64, log *raft.Log) error {
 func (s *LogStore) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
 
 // StoreLogs stores all entries in one transaction. They are on disk when it returns.
+//
+// Entries after a gap replace the log. raft leaves a gap after it has installed a snapshot. The entries before it may
+// never have been committed, and as a leader raft would send them to other nodes.
 func (s *LogStore) StoreLogs(logs []*raft.Log) error {
+	if len(logs) > 0 && logs[0].Index > 1 {
+		prev := logs[0].Index - 1
+		err := s.GetLog(prev, new(raft.Log)) // usually from the cache
+		if err != nil && IsNotFound(err) {
+			err = s.DeleteRange(0, prev)
+		}
+		if err != nil {
+			return err
+		}
+	}
 	if err := s.logs.StoreLogs(logs); err != nil {
 		return cmp.Or(s.err(), err) // the cache flattens errors to text
 	}

@@ -544,18 +544,12 @@ func (c *deleteRecorder) DeleteRange(lo, hi uint64) error {
 	return c.LogBackend.DeleteRange(lo, hi)
 }
 
-// TestIndexGapIsDeletedAtOnce deletes the gap of a million indexes that a restore leaves in the
-// log.
+// TestIndexGapIsDeletedAtOnce deletes the gap of a million indexes that a restore by version 0.2.0 has left
+// in raft.db.
 func TestIndexGapIsDeletedAtOnce(t *testing.T) {
-	for name, bolt := range everyStore {
-		t.Run(name, func(t *testing.T) { testIndexGap(t, bolt) })
-	}
-}
-
-func testIndexGap(t *testing.T, bolt bool) {
 	deleted := 0
 	s, err := OpenLogStore(filepath.Join(t.TempDir(), "raft.db"), LogStoreOptions{
-		Clock: clock.System{}, Halt: func(err error) { t.Error(err) }, Bolt: bolt,
+		Clock: clock.System{}, Halt: func(err error) { t.Error(err) }, Bolt: true,
 		Observe: func(op string, _ time.Duration) {
 			if op == "delete_range" {
 				deleted++
@@ -568,7 +562,7 @@ func testIndexGap(t *testing.T, bolt bool) {
 	defer s.Close() //nolint:errcheck // test
 	const gap = 1 << 20
 	for _, i := range []uint64{1, 2, gap, gap + 1} {
-		if err := s.StoreLog(&raft.Log{Index: i}); err != nil {
+		if err := s.backend.StoreLog(&raft.Log{Index: i}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -140,20 +140,10 @@ func (s *segmentLog) GetLog(index uint64, entry *raft.Log) error {
 // StoreLog implements raft.LogStore.
 func (s *segmentLog) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
 
-// StoreLogs implements raft.LogStore. Entries after a gap replace the log: raft leaves one after
-// it has installed a snapshot that has everything before, and raft-wal cannot store it.
+// StoreLogs implements raft.LogStore. raft-wal cannot store a gap; see LogStore.StoreLogs.
 func (s *segmentLog) StoreLogs(logs []*raft.Log) error {
 	s.closing.RLock()
 	defer s.closing.RUnlock()
-	last, err := s.wal.LastIndex()
-	if err != nil {
-		return err
-	}
-	if last > 0 && logs[0].Index > last+1 {
-		if err := s.wal.DeleteRange(0, last); err != nil {
-			return err
-		}
-	}
 	if err := s.wal.StoreLogs(logs); err != nil {
 		return cmp.Or(s.files.failure(), err) // raft-wal creates segments in the background
 	}
