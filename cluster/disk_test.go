@@ -120,3 +120,23 @@ func TestFollowersSeeLeaderWithFullDiskAsNoLeader(t *testing.T) {
 		t.Errorf("through another node: %+v", r.Outcome)
 	}
 }
+
+func TestFollowerWithFullDiskForwardsQueuedCheckIns(t *testing.T) {
+	t.Parallel()
+	free, disks := diskSpace(3)
+	g := newGroup(t, 3, disks)
+	g.startAll()
+	follower := (g.leader() + 1) % 3
+	n := g.nodes[follower]
+	free[follower].Store(10)
+	g.await("the node reports its disk", func() bool { return n.checkDisk() != nil })
+
+	queued := checkIn(1, "from the outbox")
+	queued.Command.Body = attendance.CheckIn{UserID: 1, Kind: attendance.In, Recorded: true}
+	if r, err := n.Propose(g.ctx(), queued); err != nil || r.Outcome.Status != attendance.AcceptedStatus {
+		t.Errorf("a queued check-in: %+v, %v", r.Outcome, err)
+	}
+	if _, err := n.Propose(g.ctx(), checkIn(2, "new")); !errors.Is(err, ErrDiskLow) {
+		t.Errorf("a new check-in: %v, want ErrDiskLow", err)
+	}
+}

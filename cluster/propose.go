@@ -22,7 +22,8 @@ import (
 //	                                                 else ErrUnknown
 //	command malformed                      no        no, unless an earlier attempt is unknown
 //	disk of this node nearly full          no        no, unless an earlier attempt is unknown;
-//	                                                 on the leader it counts as no leader
+//	                                                 on the leader it counts as no leader;
+//	                                                 a queued check-in is forwarded all the same
 //	node not in a cluster                  no        yes, at the next change or after 20 ms
 //	command level not in use yet           no        yes, after 20 ms: this node may be behind
 //	node shutting down                     no        no
@@ -77,12 +78,13 @@ func (n *Node) attempt(ctx context.Context, req Request) (Result, error) {
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
 	}
+	checkIn, _ := req.Command.Body.(attendance.CheckIn) // one that was recorded leaves the outbox
 	switch {
 	case n.life.Err() != nil:
 		return Result{}, ErrClosing
 	case !n.member():
 		return Result{}, fmt.Errorf("%w: %w", ErrNoLeader, ErrNotMember) // the batchers do not run yet
-	case n.checkDisk() != nil && n.successor.Load() == nil: // a removed server forwards what it has
+	case n.checkDisk() != nil && !checkIn.Recorded && n.successor.Load() == nil: // a removed server forwards all
 		return Result{}, n.checkDisk()
 	case !n.supports(req.Command):
 		return Result{}, ErrUpgrading
