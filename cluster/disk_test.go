@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"errors"
+	"log/slog"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -139,4 +141,28 @@ func TestFollowerWithFullDiskForwardsQueuedCheckIns(t *testing.T) {
 	if _, err := n.Propose(g.ctx(), checkIn(2, "new")); !errors.Is(err, ErrDiskLow) {
 		t.Errorf("a new check-in: %v, want ErrDiskLow", err)
 	}
+}
+
+func TestFollowerWithoutRoomRefusesASnapshotAndReportsIt(t *testing.T) {
+	t.Parallel()
+	g, leader, follower := purgedGroup(t, true)
+	free, disks := diskSpace(3)
+	disks(follower, &g.configs[follower])
+	g.configs[follower].MinFree, g.configs[follower].patience = 1, time.Second
+	free[follower].Store(64) // what must stay free, and nothing for the state
+	var refused, installed atomic.Bool
+	g.configs[follower].Log = slog.New(logHook{hook: func(m string) {
+		refused.CompareAndSwap(false, strings.HasPrefix(m, "no room for the leader's snapshot"))
+		installed.CompareAndSwap(false, m == "copied to local snapshot")
+	}})
+	g.start(follower)
+	g.await("the leader sends its snapshot", func() bool { return refused.Load() || installed.Load() })
+	if installed.Load() {
+		t.Fatal("the follower has stored a snapshot that it has no room to install")
+	}
+	g.awaitStall(leader, follower, StallBehind)
+
+	free[follower].Store(65)
+	g.awaitStall(leader, follower, "")
+	g.awaitEqual(leader, 3)
 }

@@ -91,7 +91,8 @@
 // when any of it has changed. A node whose disk is nearly full transfers leadership and refuses
 // commands (disk.go). A snapshot is taken when the log has grown by a share of the state (snapshots.go),
 // and after an erasure or the deletion of a school year (retention.go). One that cannot be read is written
-// again from state.db, by a running node and at a start (snapshotdamage.go).
+// again from state.db, by a running node and at a start (snapshotdamage.go). A follower refuses one that it has no
+// room to unpack (snapshotroom.go).
 //
 // A node that runs but refuses this one, for its version, key, cluster or epoch, is logged and shown by Status
 // (refusals.go).
