@@ -51,7 +51,9 @@ func newProxy(t *testing.T, to string) *proxy {
 			p.mu.Unlock()
 			var isRaft atomic.Bool // the TLS handshake names the protocol in clear text
 			p.wg.Go(func() {
-				p.copy(out, in, func(b []byte) { isRaft.CompareAndSwap(false, bytes.Contains(b, []byte(transport.ProtocolRaft))) })
+				p.copy(out, in, func(b []byte) {
+					isRaft.CompareAndSwap(false, bytes.Contains(b, []byte(transport.ProtocolRaft)))
+				})
 			})
 			p.wg.Go(func() {
 				p.copy(in, out, func([]byte) {

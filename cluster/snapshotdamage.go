@@ -20,8 +20,8 @@ import (
 // A snapshot is a copy of state.db, so a damaged one can be written again. raft only reports that it cannot read it:
 // a leader then fails to bring a follower up to date, and a node fails to start.
 
-var errSnapshotLost = errors.New("the newest snapshot is damaged or missing, and state.db cannot replace it: put back " +
-	"state.db if it was moved, else move the data directory away and start this node as a new one")
+var errSnapshotLost = errors.New("the newest snapshot is damaged or missing, and state.db cannot replace it: " +
+	"put back state.db if it was moved, else move the data directory away and start this node as a new one")
 
 // Open implements raft.SnapshotStore. It notes a failure.
 func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {

@@ -107,7 +107,9 @@ func TestStartReplacesADamagedSnapshot(t *testing.T) {
 func TestStartReplacesADamagedSnapshotOfAnIdleNode(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(n *Node, dir string) error{
-		"the log has the barrier": func(_ *Node, dir string) error { return os.Remove(filepath.Join(dir, "state.bin")) },
+		"the log has the barrier": func(_ *Node, dir string) error {
+			return os.Remove(filepath.Join(dir, "state.bin"))
+		},
 		"the log is empty, as after an installation": func(n *Node, dir string) error {
 			return errors.Join(n.logs.DeleteRange(0, n.raft.LastIndex()), flipBit(filepath.Join(dir, "state.bin")))
 		},

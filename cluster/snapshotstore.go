@@ -27,7 +27,8 @@ type snapshotStore struct {
 }
 
 func (n *Node) openSnapshots() error {
-	files, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, keptSnapshots, transport.NewHCLog(n.log, "snapshots"))
+	log := transport.NewHCLog(n.log, "snapshots")
+	files, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, keptSnapshots, log)
 	if err != nil {
 		return fmt.Errorf("open snapshots in %s: %w", n.cfg.DataDir, err)
 	}

@@ -394,7 +394,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "gap-kept", breaks: "a log accepts nothing after a snapshot was installed",
-		edits: []edit{{logs, "if last > 0 && logs[0].Index > last+1 {", "if last == 0 && logs[0].Index == 0 {"}},
+		edits: []edit{{"cluster/transport/logstore.go", "err = s.DeleteRange(0, prev)", "err = nil"}},
 		pkgs:  logTests, run: "TestCrashKeepsTheLog",
 	},
 
@@ -526,7 +526,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "leftovers-committed", breaks: "a follower applies entries of a former leader after a snapshot",
-		edits: []edit{{"cluster/transport/covered.go", "next.LeaderCommitIndex = min(", "next.LeaderCommitIndex = max("}},
+		edits: []edit{{"cluster/transport/covered.go", "CommitIndex = min(", "CommitIndex = max("}},
 		pkgs:  logTests, run: "TestSnapshotReplacesAConflictingLog",
 	},
 	{
