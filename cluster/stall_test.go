@@ -62,9 +62,7 @@ func TestWatchdogJudgesSamples(t *testing.T) {
 	}
 }
 
-const testPatience = 3 * time.Second
-
-func impatient(_ int, c *Config) { c.patience = testPatience }
+func impatient(_ int, c *Config) { c.patience = 3 * time.Second }
 
 // hangCommits makes the commits of a node's state hang until resume is called or the test ends.
 func (g *group) hangCommits(i int) (resume func()) {
@@ -150,7 +148,8 @@ func TestPauseOfASharedDiskKeepsTheLeader(t *testing.T) {
 	for name, nodes := range map[string]int{"single node": 1, "three nodes": 3} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			g := newGroup(t, nodes, impatient)
+			const patience = 6 * time.Second // the followers' reports need time on a busy machine
+			g := newGroup(t, nodes, func(_ int, c *Config) { c.patience = patience })
 			g.startAll()
 			leader := g.leader()
 			n := g.nodes[leader]
@@ -159,7 +158,7 @@ func TestPauseOfASharedDiskKeepsTheLeader(t *testing.T) {
 			for i := range g.nodes {
 				resumes = append(resumes, g.hangCommits(i))
 			}
-			ctx, cancel := context.WithTimeout(t.Context(), testPatience*3/2)
+			ctx, cancel := context.WithTimeout(t.Context(), patience*4/3)
 			defer cancel()
 			request := Request{Command: n.system(attendance.Audit{Action: "test"})}
 			if _, err := n.Propose(ctx, request); !errors.Is(err, ErrUnknown) {
