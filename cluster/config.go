@@ -10,6 +10,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster/datadir"
 	"hadir/cluster/faults"
+	"hadir/cluster/gossip"
 	"hadir/cluster/transport"
 	"hadir/internal/clock"
 	"hadir/store"
@@ -85,11 +86,35 @@ type Config struct {
 	Observe Observer
 	// Faults injects faults, for hadir chaos. Optional.
 	Faults *faults.Faults
+	// Network and StartGossip replace TCP and memberlist, for the simulation. Optional.
+	Network     transport.Network
+	StartGossip func(gossip.Config) (Gossip, error)
+	// BeforeWrite is called before a write to datadir.State, datadir.Log or datadir.Snapshots, which fails with its
+	// error. It may block. The simulation injects the faults of a disk with it. Optional.
+	BeforeWrite func(file string) error
 
 	stall   time.Duration // how long a call to raft.db may take
 	setBack time.Duration // how long the replicated clock may be ahead before a leader sets it back
 
 	patience time.Duration // how long work may stand still
+}
+
+// Gossip is what a node needs of gossip; *gossip.Gossip implements it.
+type Gossip interface {
+	Members() []gossip.Member
+	Changes() <-chan struct{}
+	OnlyOwnSeeds() bool
+	UpdateMeta(gossip.Meta) error
+	Leave(timeout time.Duration) error
+	Close() error
+}
+
+func startMemberlist(cfg gossip.Config) (Gossip, error) {
+	g, err := gossip.Start(cfg)
+	if err != nil {
+		return nil, err // a nil pointer would be a Gossip
+	}
+	return g, nil
 }
 
 // Observer receives measurements. Its methods are called often and must not block.
@@ -173,6 +198,12 @@ func (c *Config) check() error {
 	c.Snapshots = c.Snapshots.orDefault()
 	if c.Observe == nil {
 		c.Observe = noObserver{}
+	}
+	if c.StartGossip == nil {
+		c.StartGossip = startMemberlist
+	}
+	if c.BeforeWrite == nil {
+		c.BeforeWrite = func(string) error { return nil }
 	}
 	return nil
 }

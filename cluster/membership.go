@@ -10,7 +10,6 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/gossip"
 	"hadir/cluster/transport"
 	"hadir/internal/clock"
 )
@@ -20,7 +19,7 @@ import (
 type membership struct {
 	self   string // raft server id
 	clock  clock.Clock
-	gossip *gossip.Gossip
+	gossip Gossip
 	peers  peers
 
 	raft      *raft.Raft // set once, before joined is closed

@@ -24,6 +24,9 @@ type raftSnapshots struct {
 func (s raftSnapshots) Create(version raft.SnapshotVersion, index, term uint64, c raft.Configuration,
 	configurationIndex uint64, trans raft.Transport,
 ) (raft.SnapshotSink, error) {
+	if err := s.node.cfg.BeforeWrite(datadir.Snapshots); err != nil {
+		return nil, err
+	}
 	sink, err := s.snapshotStore.Create(version, index, term, c, configurationIndex, trans)
 	if err != nil || index <= s.node.raftApplied() { // one of this node's own state is not unpacked
 		return sink, err

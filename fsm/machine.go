@@ -46,8 +46,10 @@ type Machine struct {
 	state *store.State
 	opts  Options
 
-	writing sync.Mutex // guards open, and keeps commits in order
-	open    *store.Tx  // has applied entries that are not committed; else nil
+	// writing guards open, and keeps commits in order. It is a channel because its holder may wait for a disk: virtual
+	// time (testing/synctest) stands still while a goroutine waits for a mutex.
+	writing chan struct{}
+	open    *store.Tx // has applied entries that are not committed; else nil
 	writes  atomic.Uint64
 
 	mu          sync.Mutex
@@ -56,7 +58,9 @@ type Machine struct {
 }
 
 // New returns a machine over an open state, which only this machine may change.
-func New(state *store.State, opts Options) *Machine { return &Machine{state: state, opts: opts} }
+func New(state *store.State, opts Options) *Machine {
+	return &Machine{state: state, opts: opts, writing: make(chan struct{}, 1)}
+}
 
 // State returns the state, for reading.
 func (m *Machine) State() *store.State { return m.state }
@@ -129,13 +133,13 @@ func (m *Machine) Configure(index, term uint64, configuration []byte) error {
 func (m *Machine) Writes() uint64 { return m.writes.Load() }
 
 func (m *Machine) lock() {
-	m.writing.Lock()
+	m.writing <- struct{}{}
 	m.writes.Add(1)
 }
 
 func (m *Machine) unlock() {
 	m.writes.Add(1)
-	m.writing.Unlock()
+	<-m.writing
 }
 
 // write runs f in the open transaction or begins one. It commits the transaction unless it may stay

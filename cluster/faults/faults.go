@@ -115,7 +115,12 @@ func (c Clock) Now() time.Time { return c.Faults.adjust(c.System.Now()) }
 // adjust returns what the node's clock shows at t.
 func (f *Faults) adjust(t time.Time) time.Time {
 	s, _ := f.current()
-	shown := t.Add(time.Duration(s.ClockSeconds) * time.Second)
+	return Step(t, time.Duration(s.ClockSeconds)*time.Second)
+}
+
+// Step returns what a clock shows at t after it was set ahead by d. The monotonic reading stays.
+func Step(t time.Time, d time.Duration) time.Time {
+	shown := t.Add(d)
 	// Add changes the monotonic reading as well, which measures durations.
 	from, to := (*reading)(unsafe.Pointer(&t)), (*reading)(unsafe.Pointer(&shown))
 	if from.wall&to.wall&hasMonotonic != 0 {

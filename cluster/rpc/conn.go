@@ -125,7 +125,8 @@ func (c *Conn) Call(ctx context.Context, method string, body []byte) ([]byte, er
 	case ctx.Err() != nil:
 		return nil, fmt.Errorf("%w: %w", ErrUnreachable, ctx.Err())
 	case limited:
-		f.budget = min(max(time.Millisecond, deadline.Sub(c.clock.Now())), math.MaxUint32*time.Millisecond)
+		left := time.Until(deadline) //nolint:forbidigo // contexts end by the system's clock
+		f.budget = min(max(time.Millisecond, left), math.MaxUint32*time.Millisecond)
 	}
 	got := make(chan frame, 1)
 	id, err := c.request(f, got)

@@ -42,11 +42,7 @@ func (l *Listener) Dial(ctx context.Context, proto Protocol, target Target, time
 }
 
 func (l *Listener) dial(ctx context.Context, proto Protocol, target Target, local Cluster) (*Conn, error) {
-	dialer := net.Dialer{KeepAliveConfig: keepAlive()}
-	if l.cfg.Keys.Insecure() {
-		dialer.Control = loopbackOnly
-	}
-	raw, err := dialer.DialContext(ctx, "tcp", target.Addr)
+	raw, err := l.cfg.Network.Dial(ctx, target.Addr)
 	if err != nil {
 		return nil, err
 	}

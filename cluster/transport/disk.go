@@ -129,7 +129,9 @@ func (d *disk) StoreLogs(logs []*raft.Log) error {
 	d.writes.Add(1)
 	defer d.writes.Add(1)
 	err := d.run("store_logs", func() error {
-		d.opts.BeforeWrite()
+		if err := d.opts.BeforeWrite(); err != nil {
+			return err
+		}
 		return d.backend.StoreLogs(logs)
 	})
 	if err == nil {

@@ -70,6 +70,8 @@ type Config struct {
 	// Wrap returns the connection to use in place of a new one. Optional. hadir chaos uses it to
 	// inject faults.
 	Wrap func(net.Conn) net.Conn
+	// Network carries the connections. Optional: TCP.
+	Network Network
 }
 
 func (c *Config) check() error {
@@ -81,6 +83,9 @@ func (c *Config) check() error {
 	}
 	if c.Dialled == nil {
 		c.Dialled = func(Target, Protocol, error) {}
+	}
+	if c.Network == nil {
+		c.Network = tcp{loopback: c.Keys.Insecure()}
 	}
 	if c.Wrap == nil {
 		c.Wrap = func(raw net.Conn) net.Conn { return raw }
@@ -123,16 +128,12 @@ func Listen(cfg Config) (*Listener, error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
 	}
-	lc := net.ListenConfig{KeepAliveConfig: keepAlive()}
-	if cfg.Keys.Insecure() {
-		lc.Control = loopbackOnly
-	}
 	// The certificate is created first, so that an invalid id or key leaves no port open.
 	l, err := newListener(cfg)
 	if err != nil {
 		return nil, err
 	}
-	ln, err := lc.Listen(l.life, "tcp", cfg.Addr)
+	ln, err := cfg.Network.Listen(l.life, cfg.Addr)
 	if err != nil {
 		l.end()
 		return nil, fmt.Errorf("transport: listen on %s: %w", cfg.Addr, err)

@@ -62,9 +62,8 @@ type LogStoreOptions struct {
 	// returns false, a call may take 15 times as long: a pause of a disk that all nodes share must
 	// not stop all of them. Optional: always true.
 	Replaceable func() bool
-	// BeforeWrite is called before entries are written. Optional. hadir chaos uses it to slow the
-	// disk.
-	BeforeWrite func()
+	// BeforeWrite is called before entries are written, which fails with its error. Optional. It injects faults.
+	BeforeWrite func() error
 	// Bolt keeps the entries in raft.db, where a write needs two flushes. Optional: they are in
 	// segments, where it needs one.
 	Bolt bool
@@ -85,7 +84,7 @@ func (o *LogStoreOptions) check() error {
 		o.Replaceable = func() bool { return true }
 	}
 	if o.BeforeWrite == nil {
-		o.BeforeWrite = func() {}
+		o.BeforeWrite = func() error { return nil }
 	}
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
