@@ -3,6 +3,7 @@ package httpapi_test
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -92,6 +93,17 @@ func TestBackupIsStreamed(t *testing.T) {
 	w.want(w.get(adminID, "/api/v1/backup?x=1"), http.StatusBadRequest, "invalid_query")
 	if r := w.do(adminID, "HEAD", "/api/v1/backup", ""); r.StatusCode != http.StatusOK || len(r.body) != 0 {
 		t.Errorf("HEAD: %d", r.StatusCode)
+	}
+}
+
+func TestBackupOfADamagedNodeFails(t *testing.T) {
+	w, _ := withArchive(t)
+	w.tokenOf(adminID)
+	w.node.machine.State().MarkDamaged(errors.New("event 7 cannot be decoded"))
+	r := w.get(adminID, "/api/v1/backup")
+	w.want(r, http.StatusServiceUnavailable, "storage_unavailable")
+	if !bytes.Contains(r.body, []byte("is damaged")) {
+		t.Errorf("body: %s", r.body)
 	}
 }
 

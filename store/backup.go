@@ -86,8 +86,11 @@ func DecodeHeader(b []byte) (h Header, err error) {
 // Snapshot is a consistent view of the state at one moment. Until Release the database cannot reuse
 // the pages of that moment, so hold it only while it is streamed.
 type Snapshot struct {
-	tx     *transaction
 	Header Header
+
+	path    string
+	tx      *transaction
+	checked progress
 }
 
 // Snapshot opens a snapshot of the current state without copying it.
@@ -96,14 +99,18 @@ func (s *State) Snapshot() (*Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Snapshot{tx: tx, Header: headerOf(tx.read())}, nil
+	return &Snapshot{path: s.path, tx: tx, Header: headerOf(tx.read())}, nil
 }
 
 // Release closes the snapshot after Write has returned. It may be called more than once.
 func (s *Snapshot) Release() { s.tx.end() }
 
-// Write streams the snapshot to w as a backup. It stops between two chunks when ctx ends.
+// Write streams the snapshot to w as a backup. It stops between two chunks when ctx ends. It writes nothing
+// unless Check passes: the digest would vouch for whatever the disk has returned.
 func (s *Snapshot) Write(ctx context.Context, w io.Writer) error {
+	if err := s.Check(ctx); err != nil {
+		return err
+	}
 	return writeBackup(ctx, w, s.Header, func(content io.Writer) error {
 		// One encoder thread: the writes of the raft log are more urgent than a snapshot.
 		z, err := zstd.NewWriter(content, zstd.WithEncoderConcurrency(1), zstd.WithEncoderLevel(zstd.SpeedFastest))
@@ -207,7 +214,7 @@ func damaged(what string, err error) error {
 }
 
 // Receive reads a plain backup into a new file in dir and verifies it: digest, length, schema, that the
-// content matches the header, and that the last events lead to the chain hash. The caller passes
+// content matches the header, and everything that Snapshot.Check checks. The caller passes
 // the path to Replace or removes the file. An error leaves no file behind.
 func Receive(ctx context.Context, r io.Reader, dir string, opts Options) (path string, h Header, err error) {
 	in, err := openBackup(ctx, r)
@@ -223,11 +230,13 @@ func Receive(ctx context.Context, r io.Reader, dir string, opts Options) (path s
 			_ = os.Remove(f.Name()) // if this fails, CleanIncoming removes the file later
 		}
 	}()
-	if err := errors.Join(in.decompress(f), f.Sync(), f.Close()); err != nil {
+	if err := errors.Join(in.unpack(f), f.Sync(), f.Close()); err != nil {
 		return "", Header{}, err
 	}
 	opts.failpoint("receive.written")
-	if err := verifyReceived(f.Name(), in.header, opts); err != nil {
+	if err := verifyReceived(ctx, f.Name(), in.header, opts); errors.Is(err, ErrCorrupt) {
+		return "", Header{}, damaged("the state in it is damaged", err)
+	} else if err != nil {
 		return "", Header{}, err
 	}
 	return f.Name(), in.header, nil
@@ -284,6 +293,17 @@ func (c *backupReader) decompress(w io.Writer) error {
 		return fmt.Errorf("%w: length of the content differs from the %d bytes in the header", ErrBackup, c.header.Size)
 	}
 	return c.drain()
+}
+
+// unpack is decompress that also checks the pages of the state.
+func (c *backupReader) unpack(f *os.File) error {
+	if err := c.decompress(f); err != nil || c.header.Level > attendance.Level { // a later level may have more buckets
+		return err
+	}
+	if err := checkCopy(f); err != nil {
+		return damaged("the state in it is damaged", fmt.Errorf("%w: %w", ErrCorrupt, err))
+	}
+	return nil
 }
 
 // drain reads the rest of the backup.
@@ -346,20 +366,29 @@ func noEOF(err error) error {
 	return err
 }
 
-// verifyReceived opens the received file and compares it with its header.
-func verifyReceived(path string, want Header, opts Options) error {
+// verifyReceived opens the received file, compares it with its header and checks its rows.
+func verifyReceived(ctx context.Context, path string, want Header, opts Options) (err error) {
 	s, err := OpenState(path, opts)
 	if err != nil {
 		return err
 	}
-	return errors.Join(s.View(func(read *ReadTx) error {
-		got := headerOf(read)
-		got.Size, got.Schema = want.Size, want.Schema // decompress has compared the length, and this program opens older schemas
-		if got != want {
-			return fmt.Errorf("%w: content does not match the header", ErrBackup)
-		}
-		return nil
-	}), s.Close())
+	defer func() { err = errors.Join(err, s.Close()) }()
+	snapshot, err := s.Snapshot()
+	if err != nil {
+		return err
+	}
+	defer snapshot.Release()
+
+	got := snapshot.Header
+	got.Size, got.Schema = want.Size, want.Schema // decompress has compared the length, and older schemas are opened
+	if got != want {
+		return fmt.Errorf("%w: content does not match the header", ErrBackup)
+	}
+	if got.Level > attendance.Level {
+		return nil // this program cannot judge its rows, and stops at its next entry
+	}
+	snapshot.checked.pagesDone = true // by unpack
+	return snapshot.Check(ctx)
 }
 
 // CleanIncoming removes the files that an interrupted Receive or CreateFile left in dir.

@@ -70,6 +70,10 @@
 // error for a damaged or foreign file is one line that includes the remedy. [State.Replace] replaces
 // the state with a verified file and does everything that can fail before the rename.
 //
+// [Snapshot.Check] reads everything: bbolt's pages (pages.go), the events against their chain, and rows against
+// each other (rowcheck.go). It runs before a snapshot or backup is written, and after one is received. [State.Scrub]
+// does the same in short transactions. A file in which either finds damage is marked until it is replaced.
+//
 // state.db stores its freelist, unlike raft.db: this keeps opening fast at any size, and the freelist
 // is small because only retention frees many pages.
 //

@@ -65,6 +65,15 @@ func (a *API) getBackup(r *auth.Request) error {
 		return err
 	}
 	defer snapshot.Release()
+	r.WriteWithin(0) // the check takes as long as the disk needs
+	err = snapshot.Check(r.Context())
+	r.WriteWithin(web.ResponseTimeout)
+	if err != nil {
+		return web.Explain(err, []web.Known{{
+			Err: store.ErrCorrupt, Code: web.CodeStorage,
+			Detail: "The data of this node is damaged. Keep the earlier backups, and take one from another node.",
+		}})
+	}
 	head := snapshot.Header
 	h := r.Header()
 	h.Set("Content-Type", mediaBackup)
