@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 
@@ -14,6 +15,10 @@ import (
 func (n *Node) checkLevels(backup io.Reader) (io.Reader, error) {
 	var start bytes.Buffer
 	h, err := store.ReadHeader(io.TeeReader(backup, &start))
+	whole := io.MultiReader(&start, backup)
+	if errors.Is(err, store.ErrBackup) {
+		return whole, nil // the leader reports the damage after its other checks, whichever node was asked
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -29,5 +34,5 @@ func (n *Node) checkLevels(backup io.Reader) (io.Reader, error) {
 				ErrIncomplete, needed, s.name())
 		}
 	}
-	return io.MultiReader(&start, backup), nil
+	return whole, nil
 }
