@@ -79,12 +79,15 @@ test-ui: assets
 	@if [ -n "$(HAVE_NPM)" ]; then cd ui && npm run -s test; else echo "left out: the scripts' tests, Node is not installed"; fi
 
 .PHONY: upgrade-test
-upgrade-test: assets ## the previous commit's program is replaced by this one, node by node, under load (HADIR_UPGRADE_FROM: another revision)
-	HADIR_LONG=1 HADIR_TEST_REQUIRE=history go test -count=1 -v -timeout $(TIMEOUT) -run TestRollingUpgrade ./tests/system
+upgrade-test: assets ## the promises of the newest release, an upgrade from it node by node, and the way back (HADIR_UPGRADE_FROM: a version, or all)
+	HADIR_UPGRADE_FROM=$(or $(HADIR_UPGRADE_FROM),newest) HADIR_TEST_REQUIRE=history,redis,mysql \
+		go test -count=1 -v -trimpath -vet=off -timeout $(TIMEOUT) \
+		-run 'TestReleasesKeepTheirPromises|TestRollingUpgrade|TestNodesGoBack' ./tests/compat/promises ./tests/system
 
 .PHONY: test-full
-test-full: ## everything that rotates in CI, whole: 200 000 property cases, every fuzz target, every mutant, builds for other systems
+test-full: ## everything that rotates in CI, whole: 200 000 property cases, every release, every fuzz target, every mutant, builds for other systems
 	$(MAKE) test HADIR_CASES=200000 HADIR_LONG=1 TIMEOUT=60m
+	$(MAKE) upgrade-test HADIR_UPGRADE_FROM=all
 	$(MAKE) fuzz mutants
 	GOOS=darwin GOARCH=arm64 CGO_ENABLED=0 go build ./...
 	GOOS=linux GOARCH=arm64 CGO_ENABLED=0 go build ./...

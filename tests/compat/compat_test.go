@@ -2,7 +2,7 @@
 // data from the time when the level was new: a log, the resulting state.db, and the outcomes. Later
 // versions must get the same bytes from the same log.
 //
-// Golden data is never rewritten. A new level gets a new directory, which is written once by
+// The golden data of a release is never rewritten. A new level gets a new directory, which is written by
 //
 //	go test ./tests/compat -update
 //

@@ -33,6 +33,7 @@ type mutant struct {
 	edits  []edit
 	pkgs   []string // packages whose tests must fail, the fastest first
 	run    string   // -run pattern; "" for every test
+	slow   bool     // takes minutes, and so belongs to no share
 }
 
 // edit replaces text that occurs exactly once in a file.
@@ -76,7 +77,7 @@ func choose(only, share string) ([]mutant, error) {
 			continue
 		}
 		// A share has neighbouring mutants, so that few packages are compiled.
-		if len(names) == 0 && k*n/len(mutants) != i-1 {
+		if len(names) == 0 && (k*n/len(mutants) != i-1 || m.slow && n > 1) {
 			continue
 		}
 		out = append(out, m)
@@ -160,7 +161,7 @@ func (r *runner) try(m mutant) (test string, err error) {
 	if err != nil || r.noCompile {
 		return "", err
 	}
-	if out, ok := r.command("build", append([]string{"-overlay", overlay}, m.packages()...)...); !ok {
+	if out, ok := r.command(overlay, "build", m.packages()...); !ok {
 		return "", fmt.Errorf("it does not compile:\n%s", out)
 	}
 	if r.compileOnly {
@@ -228,9 +229,6 @@ func (m mutant) packages() []string {
 
 func (r *runner) test(overlay string, pkgs []string, run string) (out string, ok bool) {
 	args := []string{"-count=1", "-vet=off", "-failfast", "-timeout", r.timeout.String()}
-	if overlay != "" {
-		args = append(args, "-overlay", overlay)
-	}
 	if run != "" {
 		args = append(args, "-run", run)
 	}
@@ -239,21 +237,24 @@ func (r *runner) test(overlay string, pkgs []string, run string) (out string, ok
 		// Without a smaller example, and without a file that the tests of the next mutant would read.
 		args = append(args, "-args", "-rapid.nofailfile", "-rapid.shrinktime=0s")
 	}
-	return r.command("test", args...)
+	return r.command(overlay, "test", args...)
 }
 
 // usesRapid reports whether the tests of a package accept the flags of rapid.
 func (r *runner) usesRapid(pkg string) bool {
-	out, _ := r.command("list", "-f", "{{.TestImports}} {{.XTestImports}}", pkg)
+	out, _ := r.command("", "list", "-f", "{{.TestImports}} {{.XTestImports}}", pkg)
 	return strings.Contains(out, "pgregory.net/rapid")
 }
 
 // command runs go in its own process group, so that an interrupt also ends the tests.
-func (r *runner) command(verb string, args ...string) (out string, ok bool) {
+func (r *runner) command(overlay, verb string, args ...string) (out string, ok bool) {
 	cmd := exec.CommandContext(r.ctx, "go", append([]string{verb}, args...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
-	cmd.Env = os.Environ()
+	cmd.Env = append(os.Environ(), "HADIR_UPGRADE_FROM=newest")
+	if overlay != "" { // GOFLAGS also applies to programs that the tests build
+		cmd.Env = append(cmd.Env, "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+overlay)
+	}
 	// A mutant is an obvious mistake, for which fewer random cases are enough.
 	if os.Getenv("HADIR_CASES") == "" {
 		cmd.Env = append(cmd.Env, "HADIR_CASES=2000")

@@ -28,6 +28,7 @@ var (
 
 	clusterTests = []string{"./cluster"}
 	logTests     = []string{"./cluster/transport"}
+	promiseTests = []string{"./tests/compat/promises"}
 )
 
 // mutants are grouped by kind.
@@ -590,5 +591,22 @@ var mutants = []mutant{
 		name: "present-before-past", breaks: "a command moves the clock during the setup",
 		edits: []edit{{"cluster/propose.go", "if !l.isFounded() {", "if false {"}},
 		pkgs:  clusterTests, run: "TestPastOfANewCluster",
+	},
+
+	// The promises of a release.
+	{
+		name: "field-renamed", breaks: "a record lacks a field that a release has",
+		edits: []edit{{"httpapi/rest/shapes.go", `json:"first_seen_at"`, `json:"first_seen"`}},
+		pkgs:  promiseTests, slow: true,
+	},
+	{
+		name: "page-moved", breaks: "a bookmark leads nowhere",
+		edits: []edit{{"httpapi/pages/pages.go", `"/history"`, `"/month"`}},
+		pkgs:  promiseTests, slow: true,
+	},
+	{
+		name: "upgrade-erases", breaks: "an upgrade erases coordinates that the release has kept",
+		edits: []edit{{"attendance/evidence.go", "CoordinateDays = 30", "CoordinateDays = 25"}},
+		pkgs:  promiseTests, slow: true,
 	},
 }

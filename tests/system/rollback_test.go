@@ -137,7 +137,6 @@ func TestNodesGoBackOneByOneWithoutAMigration(t *testing.T) {
 
 func TestNodesGoBackAfterAMigration(t *testing.T) {
 	t.Parallel()
-	skipUnlessLong(t)
 	r := startTrial(t, "0.1.0")
 	r.stop(r.Nodes...)
 	upgraded := r.Nodes[:2] // the third node stays down, and keeps the command level

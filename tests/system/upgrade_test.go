@@ -1,7 +1,6 @@
 package system_test
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -16,11 +15,9 @@ import (
 
 	"hadir/internal/api"
 	"hadir/internal/chaos/load"
+	"hadir/tests/released"
 	"hadir/tests/system/harness"
 )
-
-// upgradeFrom is the revision with which a rolling upgrade starts. HADIR_UPGRADE_FROM overrides it.
-const upgradeFrom = "HEAD~1"
 
 // runIn runs a program in a directory and returns its output.
 func runIn(ctx context.Context, dir, name string, args ...string) (string, error) {
@@ -44,35 +41,6 @@ func compile(t *testing.T, tree string, flags ...string) (path string) {
 	must(t, err)
 	t.Logf("%s built in %.1f s", strings.Join(append(flags, tree), " "), time.Since(start).Seconds())
 	return path
-}
-
-// buildPrevious builds the revision before this one, or returns this program if nodes of the two cannot talk to
-// each other. It skips the test in a source tree without a git history.
-func buildPrevious(t *testing.T) (path string) {
-	t.Helper()
-	revision := cmp.Or(os.Getenv("HADIR_UPGRADE_FROM"), upgradeFrom)
-	tree := t.TempDir()
-	archive := filepath.Join(t.TempDir(), "source.tar")
-	// In CI the clone belongs to another user. git archive executes nothing from it.
-	_, err := runIn(within(t, longTimeout), "../..", "git", "-c", "safe.directory=*", "archive", "--format=tar", "--output="+archive, revision)
-	if err != nil {
-		harness.SkipWithout(t, "history", err)
-	}
-	_, err = runIn(within(t, longTimeout), tree, "tar", "-xf", archive)
-	must(t, err)
-	if before, now := rpcProtocol(t, tree), rpcProtocol(t, "../.."); before != now {
-		t.Logf("%s has another protocol between nodes, so all nodes must be upgraded together: starting with this program", revision)
-		return bin
-	}
-	return compile(t, tree)
-}
-
-// rpcProtocol returns the line of a source tree that declares the protocol between nodes.
-func rpcProtocol(t *testing.T, tree string) string {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join(tree, "cluster/transport/peer.go"))
-	must(t, err)
-	return regexp.MustCompile(`(?m)^\tProtocolRPC .*$`).FindString(string(text))
 }
 
 // declaredLevel matches the declaration of the command level.
@@ -140,18 +108,29 @@ func (i programLink) install(t *testing.T, program string) {
 	must(t, os.Rename(next, i.path))
 }
 
-// TestRollingUpgrade upgrades a cluster node by node from the previous revision to this one, and
+// TestRollingUpgrade upgrades a cluster node by node from a release to this program, and
 // then to one with the next command level, under load and with clients of the stream. Every
 // check-in must be decided, and no client may get a 5xx. The level must rise when the last node
 // supports it, and not before. After that, older programs must refuse to start.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
-	skipUnlessLong(t)
-	before := buildPrevious(t)
+	releases := released.Chosen(t)
 	next, level := buildNext(t)
 	if got, this := supportedLevel(t, next), supportedLevel(t, bin); got != level || this != level-1 {
 		t.Fatalf("programs of level %d and %d, want %d and %d", this, got, level-1, level)
 	}
+	for _, r := range releases {
+		t.Run(r.Version, func(t *testing.T) {
+			if r.Version == "0.1.0" {
+				t.Skip("all nodes of this release are upgraded together")
+			}
+			upgradeNodeByNode(t, released.Program(t, r.Version), next, level)
+		})
+	}
+}
+
+// upgradeNodeByNode upgrades from the program before to this one, and then to next, which supports level.
+func upgradeNodeByNode(t *testing.T, before, next string, level int) {
 	program := programLink{filepath.Join(t.TempDir(), "hadir")}
 	program.install(t, before)
 	c := newCluster(t, harness.Options{Bin: program.path, Prefix: "u", Students: 200})
@@ -183,7 +162,7 @@ func TestRollingUpgrade(t *testing.T) {
 		}
 		if goal > used {
 			must(t, api.Await(within(t, longTimeout), func() error {
-				if !strings.Contains(c.Log(), "raised the command level") {
+				if !regexp.MustCompile(fmt.Sprintf(`raised the command level .*to=%d\b`, goal)).MatchString(c.Log()) {
 					return fmt.Errorf("the command level was not raised to %d", goal)
 				}
 				return nil

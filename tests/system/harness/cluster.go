@@ -69,6 +69,7 @@ type Node struct {
 
 	wrap []string
 	bin  string
+	env  []string
 	args []string
 	proc *Proc
 	logs []*Proc // earlier processes
@@ -345,7 +346,7 @@ func (n *Node) Start() error {
 	}
 	line := slices.Concat(n.wrap, []string{n.bin}, n.args)
 	var err error
-	n.proc, err = Start(n.ID, line[0], line[1:], nil)
+	n.proc, err = Start(n.ID, line[0], line[1:], n.env)
 	return err
 }
 
@@ -357,6 +358,9 @@ func (n *Node) Args() []string { return slices.Clone(n.args) }
 
 // SetArgs sets the command line for the next start.
 func (n *Node) SetArgs(args []string) { n.args = slices.Clone(args) }
+
+// SetProgram sets the program, and variables for its environment, for the next start.
+func (n *Node) SetProgram(path string, env ...string) { n.bin, n.env = path, env }
 
 // Down reports whether the node has no running process.
 func (n *Node) Down() bool { return n.proc == nil || n.proc.Ended() }

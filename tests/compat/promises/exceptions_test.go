@@ -1,0 +1,41 @@
+package promises_test
+
+// exception is a deliberate correction of a release.
+type exception struct {
+	release string
+	promise int
+	pattern string // of the findings that it explains
+	reason  string
+}
+
+// exceptions has only corrections of wrong or unsafe results. CHANGELOG.md says for each of them what to do.
+var exceptions = []exception{
+	{
+		"0.1.0", programs, `^(decide )?offline (phone|device)|^frame claim\.|^GET /(reviews|stats/today): \.200\.`,
+		"an offline check-in counted when it arrived, and no limit applied to the time that it claimed",
+	},
+	{
+		"0.1.0", programs, `^hadir serve --bootstrap-expect: the default`,
+		"a node with a replaced disk founded a second cluster",
+	},
+	{"0.1.0", programs, `^GET /metrics was public|^metrics through a proxy:`, "the metrics were open to the internet"},
+	{"0.1.0", programs, `^common password:`, "common passwords were accepted"},
+	{"0.1.0", programs, `^hours of an administrator's session:`, "an administrator's session lasted 30 days"},
+	{"0.1.0", programs, `^sign out without a quorum:`, "a session stayed valid after signing out"},
+	{"0.1.0", programs, `^hadir backup of the release fails`, "backups had passwords and secrets in the clear"},
+	{"0.1.0", programs, `^webhook: the epoch in X-Hadir-Id`, "two clusters could have the same epoch"},
+	{"0.1.0", programs, `^a pupil's figures count others:`, "pupils got the figures of the whole school"},
+	{"0.1.0", programs, `^POST /queue/dismiss: request: \.body\.note`, "the document omitted that a note is required"},
+	{
+		"0.1.0", programs, `^GET /jobs/\{\}/result: response: .*\.row has become optional`,
+		"it is absent only in the rows that the new parameter deactivate_missing adds",
+	},
+	{
+		"0.2.0", programs, `^(result of import of another password|the password from before the import):`,
+		"an import reset the passwords that people had chosen",
+	},
+	{
+		"0.2.0", programs, `^result of import of a second class:`,
+		"the column groups took pupils out of their class",
+	},
+}

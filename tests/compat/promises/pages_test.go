@@ -1,0 +1,196 @@
+package promises_test
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/net/html"
+
+	"hadir/tests/system/harness"
+)
+
+// cookiesOf returns the cookies of a response as a browser sends them.
+func cookiesOf(r response) string {
+	var pairs []string
+	for _, c := range (&http.Response{Header: r.header}).Cookies() {
+		pairs = append(pairs, c.Name+"="+c.Value)
+	}
+	return strings.Join(pairs, "; ")
+}
+
+// browser signs in with the form, and returns the cookies.
+func (s *site) browser(email, password string) string {
+	form := url.Values{"email": {email}, "password": {password}}
+	return cookiesOf(s.call(newRequest("POST /sign-in", form, atPage(""))))
+}
+
+// open requests a page and follows redirects.
+func (s *site) open(path, cookie string) (r response, root *html.Node) {
+	const maxRedirects = 5
+	for range maxRedirects {
+		r = s.call(newRequest("GET "+path, nil, atPage(cookie)))
+		if path = r.header.Get("Location"); path == "" {
+			break
+		}
+	}
+	root, err := html.Parse(bytes.NewReader(r.raw))
+	must(s.t, err)
+	return r, root
+}
+
+func attribute(n *html.Node, name string) (value string, ok bool) {
+	i := slices.IndexFunc(n.Attr, func(a html.Attribute) bool { return a.Key == name })
+	if i < 0 {
+		return "", false
+	}
+	return n.Attr[i].Val, true
+}
+
+const settingsPath = "/admin/params"
+
+// settingsForm returns what a browser would send for the form of the settings.
+func (s *site) settingsForm(cookie string) url.Values {
+	_, root := s.open(settingsPath, cookie)
+	values := url.Values{}
+	for form := range root.Descendants() {
+		if action, _ := attribute(form, "action"); action != settingsPath {
+			continue
+		}
+		for n := range form.Descendants() {
+			value, _ := attribute(n, "value")
+			kind, _ := attribute(n, "type")
+			_, checked := attribute(n, "checked")
+			name, _ := attribute(n, "name")
+			if n.Data == "input" && (checked || kind != "checkbox" && kind != "radio") {
+				values.Set(name, value)
+			}
+			if _, selected := attribute(n, "selected"); selected {
+				name, _ = attribute(n.Parent, "name")
+				values.Set(name, value)
+			}
+		}
+	}
+	return values
+}
+
+// saveSettings changes those of the settings that the program has.
+func (s *site) saveSettings(changes map[string]string) {
+	cookie := s.browser(harness.AdminEmail, harness.AdminPassword)
+	form := s.settingsForm(cookie)
+	for name, value := range changes {
+		if form.Has(name) {
+			form.Set(name, value)
+		}
+	}
+	form.Set("step", "apply")
+	if r := s.call(newRequest("POST "+settingsPath, form, atPage(cookie))); r.status != http.StatusSeeOther {
+		s.t.Fatalf("the settings %v are not saved: %s", form, r)
+	}
+}
+
+// settings returns the settings, which only their page shows.
+func (s *site) settings() object {
+	all := object{}
+	for name, values := range s.settingsForm(s.browser(harness.AdminEmail, harness.AdminPassword)) {
+		all[name] = values[0]
+	}
+	return without(all, "key", "seen")
+}
+
+// page is an address that a user may have bookmarked or printed.
+type page struct {
+	role, path, media string
+	words             []string // that a print must keep
+}
+
+// unlinked are the pages that no link leads to.
+var unlinked = []string{"/wall", "/kiosk", "/gate", "/offline", "/api/docs", "/manifest.webmanifest"}
+
+var (
+	// printed matches the pages that schools print.
+	printed = regexp.MustCompile(`^/recap|/slip|^/desk/inside|^/groups/\d+$`)
+	// dataWord matches the data on them: names, and fingerprints of closed months.
+	dataWord = regexp.MustCompile(schoolName + `|Student \d+|Ani 李|Class 1|\b[0-9a-f]{4}([ -]?[0-9a-f]{4}){2,}\b`)
+)
+
+func wordsOf(root *html.Node) (words []string) {
+	for n := range root.Descendants() {
+		if n.Type == html.TextNode {
+			words = append(words, dataWord.FindAllString(n.Data, -1)...)
+		}
+	}
+	return words
+}
+
+// crawl follows the links as each role, and returns one page of each kind.
+func (s *school) crawl() (pages []page) {
+	for role, cookie := range s.browsers {
+		seen := map[string]bool{}
+		waiting := append([]string{"/", s.printedRecap()}, unlinked...)
+		for ; len(waiting) > 0; waiting = waiting[1:] {
+			path := waiting[0]
+			kind := kindOfPage(path)
+			if kind == "" || seen[kind] {
+				continue
+			}
+			seen[kind] = true
+			r, root := s.open(path, cookie)
+			if !r.ok() {
+				continue
+			}
+
+			p := page{role: role, path: path, media: r.media}
+			if printed.MatchString(path) {
+				p.words = wordsOf(root)
+			}
+			pages = append(pages, p)
+			for n := range root.Descendants() {
+				if link, ok := attribute(n, "href"); ok && n.Data == "a" {
+					waiting = append(waiting, link)
+				}
+			}
+		}
+	}
+	return pages
+}
+
+// kindOfPage returns the same text for links that differ only in ids, values or language. It returns "" for links
+// that lead to no page of this node.
+func kindOfPage(link string) string {
+	u, err := url.Parse(link)
+	if err != nil || u.Host != "" || !strings.HasPrefix(u.Path, "/") || strings.HasPrefix(u.Path, prefix) {
+		return ""
+	}
+	query := u.Query()
+	query.Del("lang")
+	return digits.ReplaceAllString(u.Path, "N") + "?" + strings.Join(slices.Sorted(maps.Keys(query)), "&")
+}
+
+// comparePages opens each page of the release, with the cookie from before the upgrade.
+func (g *guard) comparePages() {
+	s := g.school
+	for _, p := range s.stored.pages {
+		r, root := s.open(p.path, s.browsers[p.role])
+		if !r.ok() || r.media != p.media {
+			g.add(programs, "the page %s of the %s was %s, is %d %s", p.path, p.role, p.media, r.status, r.media)
+			continue
+		}
+		words := wordsOf(root)
+		for _, word := range p.words {
+			if !slices.Contains(words, word) {
+				g.add(programs, "the page %s of the %s lacks %q", p.path, p.role, word)
+			}
+		}
+	}
+}
+
+// printedRecap returns the address of the closed month.
+func (s *school) printedRecap() string {
+	return fmt.Sprintf("/recap?group_id=%d&month=%.7s", s.class, s.lastMonth(1))
+}

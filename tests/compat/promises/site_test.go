@@ -1,0 +1,173 @@
+package promises_test
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"hadir/internal/api"
+	"hadir/queue/redistest"
+	"hadir/tests/system/harness"
+	"hadir/tests/timeshift"
+)
+
+const (
+	day = 24 * time.Hour
+	// patience bounds each wait. Only a failure takes that long.
+	patience = 60 * time.Second
+	prefix   = "/api/v1"
+	students = 20
+)
+
+// services are the servers beside hadir.
+type services struct {
+	database *harness.MariaDB
+	zone     *time.Location
+}
+
+func startServices(t *testing.T) services {
+	if err := harness.HasMariaDB(); err != nil {
+		harness.SkipWithout(t, "mysql", err)
+	}
+	dir, err := os.MkdirTemp("", "hadir-db-") // the path of a socket must be short
+	must(t, err)
+	t.Cleanup(func() { must(t, os.RemoveAll(dir)) })
+	database, err := harness.StartMariaDB(within(t), dir)
+	must(t, err)
+	t.Cleanup(database.Close)
+
+	// The site is where it is between 11:00 and 12:00 now, so that no run crosses midnight or the end of school.
+	hours := (11-time.Now().UTC().Hour()+35)%24 - 11
+	zone, err := time.LoadLocation(fmt.Sprintf("Etc/GMT%+d", -hours))
+	must(t, err)
+	return services{database, zone}
+}
+
+// site is a cluster with Redis, two SQL exports and a webhook. Its nodes can be started with either program.
+type site struct {
+	*harness.Cluster
+	t       *testing.T
+	zone    *time.Location
+	shift   time.Duration // of the nodes' clock
+	args    []string      // of every node
+	outlets []string      // flags of the exports and the webhook
+	exports map[dialect]*sql.DB
+	hooks   *receiver
+}
+
+// site prepares a site of three nodes, and starts none.
+func (sv services) site(t *testing.T, name, program string) *site {
+	s := &site{t: t, zone: sv.zone, hooks: newReceiver(t)}
+	s.args = []string{
+		"--time-zone", sv.zone.String(), "--raft-multiplier", "2", "--min-free-mib", "16",
+		"--snapshot-kib", "2", "--trailing-logs", "16",
+		"--redis-url", "redis://" + redistest.Start(t).Options().Addr,
+	}
+
+	mysqlURL, err := sv.database.Account(within(t), name, "secret")
+	must(t, err)
+	dir := t.TempDir()
+	s.exports = openExports(t, filepath.Join(dir, "n1.db"), sv.database.Port, name)
+	s.outlets = []string{
+		"--export-url", "sqlite://" + filepath.Join(dir, "{node}.db"), "--export-url", mysqlURL,
+		"--webhook-file", s.hooks.file,
+	}
+	s.prepare(program, 3)
+	return s
+}
+
+// connect adds the exports and the webhook from the next start on.
+func (s *site) connect() {
+	for _, n := range s.Nodes {
+		n.SetArgs(append(n.Args(), s.outlets...))
+	}
+}
+
+func (s *site) prepare(program string, nodes int) {
+	c, err := harness.New(harness.Options{
+		Bin: program, Dir: s.t.TempDir(), Nodes: nodes, Students: students, Args: s.args,
+		Machines: commandsOf(s.t, program, "serve")["hadir serve"].has("--machine-addr"),
+	})
+	must(s.t, err)
+	s.Cluster = c
+	s.t.Cleanup(c.Close)
+}
+
+// replacement returns an empty site of one node with the same key and the same Redis.
+func (s *site) replacement(program string) *site {
+	r := &site{t: s.t, zone: s.zone, args: s.args}
+	r.prepare(program, 1)
+	must(s.t, os.WriteFile(r.KeyFile, readFile(s.t, s.KeyFile), 0o600))
+	return r
+}
+
+// start starts all nodes with a program whose clock is shifted.
+func (s *site) start(program string, shift time.Duration) {
+	s.t.Helper()
+	s.shift = shift
+	for _, n := range s.Nodes {
+		n.SetProgram(program, timeshift.Env(shift))
+	}
+	s.Admin.Token = ""
+	s.check(s.Up(within(s.t)))
+}
+
+func (s *site) stop() {
+	s.t.Helper()
+	ctx := within(s.t)
+	var stops errgroup.Group
+	for _, n := range s.Nodes {
+		if n.Down() {
+			continue
+		}
+		stops.Go(func() error {
+			code, _, err := n.Stop(ctx)
+			if err == nil && code != 0 {
+				err = fmt.Errorf("%s has stopped with code %d", n.ID, code)
+			}
+			return err
+		})
+	}
+	s.check(stops.Wait())
+}
+
+func (s *site) signIn() {
+	s.t.Helper()
+	s.await("the administrator to sign in", func() error { return s.SignIn(within(s.t)) })
+}
+
+func (s *site) now() time.Time { return time.Now().Add(s.shift).In(s.zone) }
+
+// check ends the test with the logs of the nodes after an error.
+func (s *site) check(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Log(s.Log())
+		s.t.Fatal(err)
+	}
+}
+
+func (s *site) await(what string, probe func() error) {
+	s.t.Helper()
+	if err := api.Await(within(s.t), probe); err != nil {
+		s.check(fmt.Errorf("waiting for %s: %w", what, err))
+	}
+}
+
+func within(t *testing.T) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	t.Cleanup(cancel)
+	return ctx
+}
+
+// command runs a command of a program as the administrator, and returns its standard output.
+func (s *site) command(program string, args ...string) (string, error) {
+	return runProgram(s.t, program, args, timeshift.Env(s.shift), "HADIR_URL="+s.Nodes[0].URL,
+		"HADIR_EMAIL="+harness.AdminEmail, "HADIR_PASSWORD="+harness.AdminPassword)
+}
