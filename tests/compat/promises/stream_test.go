@@ -61,7 +61,7 @@ func (s *school) listen() *listener {
 
 // close waits for a frame of each topic, and keeps them as views.
 func (l *listener) close() {
-	topics := append(l.topics, "hello")
+	topics := append([]string{"hello"}, l.topics...)
 	l.school.await("a frame of each topic", func() error {
 		l.mu.Lock()
 		defer l.mu.Unlock()
