@@ -25,8 +25,8 @@ func TestLargestClosingFitsInACommand(t *testing.T) {
 		x.Lines = append(x.Lines, Line{1<<20 + user, slices.Repeat([]Letters{{Absent, Absent}}, 31)})
 	}
 	c := Command{
-		Principal: Principal{UserPrincipal, 1 << 20}, APIToken: 1 << 63, Key: name[:MaxKey], Node: name[:MaxNodeID],
-		Body: PutFact{Content: x},
+		Principal: Principal{UserPrincipal, 1 << 20}, Key: name[:MaxKey], Node: name[:MaxNodeID],
+		Sender: Sender{Admin, 1 << 63, 1 << 20, 1 << 20, 1 << 20}, Body: PutFact{Content: x},
 	}
 	if _, err := c.Size(); err != nil {
 		t.Error(err)

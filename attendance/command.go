@@ -55,6 +55,9 @@ const ClaimLevel = 13
 // APILevel is the lowest command level with API tokens.
 const APILevel = 14
 
+// SenderLevel is the lowest command level with Command.Sender.
+const SenderLevel = 14
+
 // ChoiceLevel is the lowest command level with Params.CoordinateDays, and at which data from below RetentionLevel is
 // held until an administrator has set them.
 const ChoiceLevel = 14
@@ -107,6 +110,7 @@ type Entry struct {
 type Command struct {
 	Principal Principal
 	APIToken  uint64 // id of the API token that acts for the user in Principal; 0 for none
+	Sender    Sender // the session of the user in Principal; zero for none
 	Key       string // idempotency key, 1 … 64 printable ASCII characters; "" for none
 	Node      string // the node that received the request
 	Body      Body
@@ -116,6 +120,9 @@ type Command struct {
 func (c Command) Level() uint32 {
 	if c.APIToken != 0 {
 		return APILevel
+	}
+	if c.Sender != (Sender{}) {
+		return SenderLevel
 	}
 	switch b := c.Body.(type) {
 	case CheckIn:
@@ -538,6 +545,9 @@ func (c Command) Check() error {
 		return fmt.Errorf("idempotency key needs at most %d printable ASCII characters", MaxKey)
 	case c.Node == "" || len(c.Node) > MaxNodeID || !printable(c.Node):
 		return fmt.Errorf("node id needs 1 … %d printable ASCII characters", MaxNodeID)
+	}
+	if err := c.checkSender(); err != nil {
+		return err
 	}
 	checkIn, _ := c.Body.(CheckIn)
 	switch {

@@ -466,6 +466,10 @@ func validCommand(t *rapid.T, op Op) Command {
 	if c.Principal.Kind == UserPrincipal && anyBool(t) {
 		c.APIToken = validID(t)
 	}
+	if c.Principal.Kind == UserPrincipal && c.APIToken == 0 && op != OpCheckIn && anyBool(t) {
+		role := Role(rapid.IntRange(int(Student), int(Admin)).Draw(t, "role"))
+		c.Sender = Sender{role, SessionID(anyUint(t)), anyUint(t), anyUint(t), anyUint(t)}
+	}
 	if b, ok := c.Body.(CheckIn); ok && c.Principal.Kind == UserPrincipal && anyBool(t) {
 		b.UserID, b.GateCode, b.Phone = c.Principal.ID, anyBool(t), PhoneID(anyUint(t))
 		if b.Offline {

@@ -66,7 +66,14 @@ const (
 	ClaimExists     Reason = 36 // rejected: the session has an open claim of that kind
 	RevokedToken    Reason = 37 // the API token of the command is not valid
 	NeedsSession    Reason = 38 // an API token cannot make this change
+	SessionEnded    Reason = 39 // the [Sender] is deactivated or signed out
+	RoleChanged     Reason = 40 // the [Sender] has another role
 )
+
+// IsRevocation reports whether the sender of a command had lost the rights with which it was admitted.
+func (r Reason) IsRevocation() bool {
+	return r == RevokedToken || r == SessionEnded || r == RoleChanged
+}
 
 // String returns the name used in the API.
 func (r Reason) String() string { return nameOf(reasonNames, r) }
@@ -82,7 +89,8 @@ var reasonNames = map[Reason]string{
 	ActiveUser: "active_user", ErasedUser: "erased_user", OfflineClaim: "offline_claim", UnknownFact: "unknown_fact",
 	FactChanged: "fact_changed", UnknownSchedule: "unknown_schedule", ScheduleInUse: "schedule_in_use", OwnCase: "own_case",
 	UnknownCard: "unknown_card", OtherGroup: "other_group", ClaimExpired: "claim_expired", ClaimExists: "claim_exists",
-	RevokedToken: "revoked_token", NeedsSession: "needs_session",
+	RevokedToken: "revoked_token", NeedsSession: "needs_session", SessionEnded: "session_ended",
+	RoleChanged: "role_changed",
 }
 
 // Limits of replicated collections that a single command reads.

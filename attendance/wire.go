@@ -194,6 +194,8 @@ func (c Command) wire() (*pb.Command, error) {
 	w := &pb.Command{
 		Op: pb.Op(c.Body.Op()), PrincipalKind: uint32(c.Principal.Kind), PrincipalId: c.Principal.ID,
 		Key: c.Key, NodeId: c.Node, Body: body, TokenId: c.APIToken,
+		SenderRole: uint32(c.Sender.Role), SenderSession: uint64(c.Sender.Session),
+		SenderEpoch: c.Sender.Epoch, SenderGlobal: c.Sender.Global, SenderSecret: c.Sender.Secret,
 	}
 	if n := proto.Size(w); n > MaxCommandBytes {
 		return nil, fmt.Errorf("%s has %d bytes, more than %d", c.Body.Op(), n, MaxCommandBytes)
@@ -205,7 +207,7 @@ func fromWire(w *pb.Command) (Command, error) {
 	if w.Op <= 0 || w.Op > 255 || decoders[Op(w.Op)] == nil {
 		return Command{}, fmt.Errorf("%w %d", ErrUnknownOp, w.Op)
 	}
-	if len(w.ProtoReflect().GetUnknown()) > 0 || w.PrincipalKind > 255 {
+	if len(w.ProtoReflect().GetUnknown()) > 0 || w.PrincipalKind > 255 || w.SenderRole > 255 {
 		return Command{}, fmt.Errorf("%w: unknown fields", ErrMalformed)
 	}
 	body, err := decoders[Op(w.Op)](w.Body)
@@ -215,6 +217,10 @@ func fromWire(w *pb.Command) (Command, error) {
 	c := Command{
 		Principal: Principal{Kind: PrincipalKind(w.PrincipalKind), ID: w.PrincipalId},
 		Key:       w.Key, Node: w.NodeId, Body: body, APIToken: w.TokenId,
+		Sender: Sender{
+			Role: Role(w.SenderRole), Session: SessionID(w.SenderSession),
+			Epoch: w.SenderEpoch, Global: w.SenderGlobal, Secret: w.SenderSecret,
+		},
 	}
 	if err := c.Check(); err != nil {
 		return Command{}, fmt.Errorf("%w: %w", ErrMalformed, err)

@@ -123,7 +123,7 @@ func (a *applier) withoutKey() *applier {
 // process. Every command that is not quiet has exactly one event of its own, refused or not, unless its key
 // was used before.
 func (a *applier) apply() (attendance.Outcome, error) {
-	refusal, err := a.admitToken()
+	refusal, err := a.admit()
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -137,10 +137,7 @@ func (a *applier) apply() (attendance.Outcome, error) {
 		}
 	}
 	if refusal != attendance.NoReason {
-		if a.Body.Op().Quiet() {
-			return a.quiet(refusal, nil)
-		}
-		return a.refuse(refusal, 0)
+		return a.refuseSender(refusal)
 	}
 	switch a.Body.(type) {
 	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion:

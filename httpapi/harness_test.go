@@ -66,6 +66,9 @@ func (n *fakeNode) Applied() uint64 {
 }
 
 func (n *fakeNode) Propose(ctx context.Context, req cluster.Request) (cluster.Result, error) {
+	if req.Command.Body.Op() != attendance.OpListSession {
+		n.arrive(&n.lag.proposals, &n.lag.onLeader)
+	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if req.Command.Body.Op() == attendance.OpListSession && !n.listSessions {
@@ -108,6 +111,9 @@ func (n *fakeNode) apply(req cluster.Request) (cluster.Result, error) {
 }
 
 func (n *fakeNode) Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error) {
+	if how.Consistency == cluster.Strong {
+		n.arrive(&n.lag.strongReads, &n.lag.onLeader)
+	}
 	n.mu.Lock()
 	reading := n.onRead
 	n.mu.Unlock()

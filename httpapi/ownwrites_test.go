@@ -21,8 +21,9 @@ type lag struct {
 	missing  uint64 // entries that the node has acknowledged and never applies
 	onAwait  func() // applies what the node has acknowledged
 	onAsk    func() // applies what other nodes have acknowledged
-	awaits   int
-	catchUps int
+	onLeader func() // applies what only a proposal or a strong read meets
+
+	awaits, catchUps, proposals, strongReads int
 }
 
 func (n *fakeNode) Acknowledged() uint64 {

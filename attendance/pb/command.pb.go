@@ -244,6 +244,12 @@ type Command struct {
 	NodeId        string                 `protobuf:"bytes,5,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`     // the node that received the request
 	Body          []byte                 `protobuf:"bytes,6,opt,name=body,proto3" json:"body,omitempty"`                       // the message that belongs to op
 	TokenId       uint64                 `protobuf:"varint,7,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"` // the API token that acts for the principal; since level 14
+	// The session from which the principal sent the command, since level 14:
+	SenderRole    uint32 `protobuf:"varint,8,opt,name=sender_role,json=senderRole,proto3" json:"sender_role,omitempty"` // 0 = none
+	SenderSession uint64 `protobuf:"fixed64,9,opt,name=sender_session,json=senderSession,proto3" json:"sender_session,omitempty"`
+	SenderEpoch   uint64 `protobuf:"varint,10,opt,name=sender_epoch,json=senderEpoch,proto3" json:"sender_epoch,omitempty"`
+	SenderGlobal  uint64 `protobuf:"varint,11,opt,name=sender_global,json=senderGlobal,proto3" json:"sender_global,omitempty"`
+	SenderSecret  uint64 `protobuf:"varint,12,opt,name=sender_secret,json=senderSecret,proto3" json:"sender_secret,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -323,6 +329,41 @@ func (x *Command) GetBody() []byte {
 func (x *Command) GetTokenId() uint64 {
 	if x != nil {
 		return x.TokenId
+	}
+	return 0
+}
+
+func (x *Command) GetSenderRole() uint32 {
+	if x != nil {
+		return x.SenderRole
+	}
+	return 0
+}
+
+func (x *Command) GetSenderSession() uint64 {
+	if x != nil {
+		return x.SenderSession
+	}
+	return 0
+}
+
+func (x *Command) GetSenderEpoch() uint64 {
+	if x != nil {
+		return x.SenderEpoch
+	}
+	return 0
+}
+
+func (x *Command) GetSenderGlobal() uint64 {
+	if x != nil {
+		return x.SenderGlobal
+	}
+	return 0
+}
+
+func (x *Command) GetSenderSecret() uint64 {
+	if x != nil {
+		return x.SenderSecret
 	}
 	return 0
 }
@@ -2293,7 +2334,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"cluster_id\x18\x02 \x01(\fR\tclusterId\x12$\n" +
 	"\x0eproposed_at_ms\x18\x03 \x01(\x03R\fproposedAtMs\x12-\n" +
 	"\bcommands\x18\x04 \x03(\v2\x11.hadir.v1.CommandR\bcommands\x12\x12\n" +
-	"\x04salt\x18\x05 \x01(\fR\x04salt\"\xcb\x01\n" +
+	"\x04salt\x18\x05 \x01(\fR\x04salt\"\x80\x03\n" +
 	"\aCommand\x12\x1c\n" +
 	"\x02op\x18\x01 \x01(\x0e2\f.hadir.v1.OpR\x02op\x12%\n" +
 	"\x0eprincipal_kind\x18\x02 \x01(\rR\rprincipalKind\x12!\n" +
@@ -2301,7 +2342,14 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x03key\x18\x04 \x01(\tR\x03key\x12\x17\n" +
 	"\anode_id\x18\x05 \x01(\tR\x06nodeId\x12\x12\n" +
 	"\x04body\x18\x06 \x01(\fR\x04body\x12\x19\n" +
-	"\btoken_id\x18\a \x01(\x04R\atokenId\"\xa5\x05\n" +
+	"\btoken_id\x18\a \x01(\x04R\atokenId\x12\x1f\n" +
+	"\vsender_role\x18\b \x01(\rR\n" +
+	"senderRole\x12%\n" +
+	"\x0esender_session\x18\t \x01(\x06R\rsenderSession\x12!\n" +
+	"\fsender_epoch\x18\n" +
+	" \x01(\x04R\vsenderEpoch\x12#\n" +
+	"\rsender_global\x18\v \x01(\x04R\fsenderGlobal\x12#\n" +
+	"\rsender_secret\x18\f \x01(\x04R\fsenderSecret\"\xa5\x05\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +

@@ -126,7 +126,7 @@ func (a Access) check(c *Caller) error {
 	return errRole
 }
 
-var errRole = web.Forbidden("This needs another role.")
+var errRole = web.Forbidden("This needs another role.").Because(ErrNoRights)
 
 // Route is a row of the route table.
 type Route struct {

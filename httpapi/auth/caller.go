@@ -140,12 +140,17 @@ func (c *Cluster) CheckIndex(index uint64) error {
 	return nil
 }
 
-// Read runs f on a consistent state with the caller's rights.
+// Read runs f on a consistent state with the caller's rights. A strong read also checks the session again.
 func (c *Caller) Read(ctx context.Context, how cluster.Read, f func(*Scope) error) (cluster.Freshness, error) {
 	if err := c.cluster.CheckIndex(how.MinIndex); err != nil {
 		return cluster.Freshness{}, err
 	}
 	return c.read(ctx, how, func(tx *store.ReadTx) error {
+		if how.Consistency == cluster.Strong && !c.checksIn {
+			if err := c.checkSession(tx); err != nil {
+				return err
+			}
+		}
 		s, err := c.scope(tx)
 		if err != nil {
 			return err
@@ -248,12 +253,20 @@ func (c *Cluster) submit(ctx context.Context, command attendance.Command) (clust
 	return c.Node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: c.Clock.Now()})
 }
 
-// propose submits a command and waits for the decision.
+// propose submits a change and waits for the decision. The refusal of a revoked caller is an error.
 func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
 	command, err := c.Command(key, body)
 	if err != nil {
 		return cluster.Result{}, err
 	}
+	if command.Sender, err = c.senderOf(ctx, body); err != nil {
+		return cluster.Result{}, err
+	}
+	return c.decide(ctx, command)
+}
+
+// decide is propose for a complete command.
+func (c *Caller) decide(ctx context.Context, command attendance.Command) (cluster.Result, error) {
 	result, err := c.cluster.submit(ctx, command)
 	if err != nil {
 		return cluster.Result{}, Uncertain(err)
@@ -262,6 +275,9 @@ func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) 
 	defer c.mu.Unlock()
 	c.trace.Index = max(c.trace.Index, result.Index)
 	c.trace.Decided = true
+	if reason := result.Outcome.Reason; reason.IsRevocation() {
+		return cluster.Result{}, problemOf(reason)
+	}
 	return result, nil
 }
 
@@ -292,6 +308,9 @@ func (c *Caller) Propose(ctx context.Context, key string, body attendance.Body) 
 // Audit records an action before it is performed. A repeated request performs it again.
 func (c *Caller) Audit(ctx context.Context, key string, a attendance.Audit) (cluster.Result, error) {
 	result, err := c.Propose(ctx, key, a)
+	if err == nil && (result.Outcome.Replayed || result.Outcome.Reason == attendance.KeyReused) {
+		err = c.Confirm(ctx) // the outcome under a used key says nothing about the present rights
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.trace.Audit = true
@@ -359,17 +378,24 @@ func Refusal(o attendance.Outcome) error {
 	if o.Status != attendance.RejectedStatus {
 		return nil
 	}
-	if o.Reason == attendance.RevokedToken {
+	return problemOf(o.Reason)
+}
+
+// problemOf returns the problem of a reason to refuse a change.
+func problemOf(reason attendance.Reason) error {
+	switch reason {
+	case attendance.RevokedToken, attendance.SessionEnded:
 		return ErrNoSession
-	}
-	if o.Reason == attendance.NeedsSession {
+	case attendance.RoleChanged:
+		return errRole
+	case attendance.NeedsSession:
 		return ErrNeedsSession
 	}
-	r, known := refusals[o.Reason]
+	r, known := refusals[reason]
 	if !known {
-		return fmt.Errorf("change was refused: %s", o.Reason)
+		return fmt.Errorf("change was refused: %s", reason)
 	}
-	p := web.NewProblem(web.Code(o.Reason.String()), r.detail)
+	p := web.NewProblem(web.Code(reason.String()), r.detail)
 	if r.field.Code != "" {
 		p.Fields = []invalid.Field{r.field}
 	}

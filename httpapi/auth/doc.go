@@ -9,6 +9,9 @@
 //     a response nor propose a command.
 //   - Callers are kept in memory until a user, device token, secret or session epoch changes or a session ends,
 //     so a lost right has no effect on any request after the change.
+//   - This node may be behind, so its state alone permits no change other than a check-in. From SenderLevel the
+//     command names the session, and the state machine checks it. Below, a strong read precedes each command. Duties,
+//     groups and actions without a command are checked after a strong read at every level.
 //   - A duty widens a scope only for the days that a handler names (ToView, ToChange). It ends at midnight by the
 //     clock of the node, also without a quorum.
 //   - Signing in needs no quorum: everything is read from this node's state. Before a node with a leader refuses a

@@ -21,6 +21,7 @@ type identity struct {
 	MustChangePassword bool
 
 	claims     Claims            // of the session
+	secret     uint64            // id of the secret of sessions
 	principals *store.Principals // version from which it was read
 }
 

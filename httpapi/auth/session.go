@@ -72,7 +72,7 @@ func randomBytes(rand io.Reader, n int) ([]byte, error) {
 }
 
 // ErrNoSession is the problem of a request without a valid session.
-var ErrNoSession = web.NewProblem(web.CodeUnauthenticated, "Sign in at POST /api/v1/session.")
+var ErrNoSession = web.NewProblem(web.CodeUnauthenticated, "Sign in at POST /api/v1/session.").Because(ErrNoRights)
 
 // Sign returns the token.
 func (c Claims) Sign(secret []byte) string {
@@ -216,7 +216,10 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	}
 	// A token of a later epoch may come from a change of the password that this node lacks.
 	temporary := s.Epoch == user.SessionEpoch && tx.HasTemporaryPassword(user.ID)
-	return identity{User: user, Expires: expires, MustChangePassword: temporary, claims: s, principals: tx.Principals()}, nil
+	return identity{
+		User: user, Expires: expires, MustChangePassword: temporary,
+		claims: s, secret: secret.ID, principals: tx.Principals(),
+	}, nil
 }
 
 // orNotReady replaces store.ErrNotFound, which a new cluster returns until it has its
@@ -290,11 +293,22 @@ func DropCookie(r *web.Request) {
 
 // Owner returns the administrator who started a job, with their present rights. The error
 // is ErrNotAdmin if they are no longer an administrator, or if the API token that started it is revoked.
-func (a *Authenticator) Owner(ctx context.Context, user, apiToken uint64) (*Caller, error) {
-	c := &Caller{identity: identity{APIToken: apiToken}, cluster: &a.Cluster, access: Admins}
+// The job's changes depend on the session that started it. A job that names none depends on the present epochs.
+func (a *Authenticator) Owner(ctx context.Context, user, apiToken uint64, by attendance.Sender) (*Caller, error) {
+	c := &Caller{cluster: &a.Cluster, access: Admins}
+	c.APIToken, c.secret = apiToken, by.Secret
+	c.claims = Claims{ID: by.Session, Epoch: by.Epoch, Global: by.Global}
 	_, err := c.read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		if c.User, err = tx.User(user); err != nil {
 			return err
+		}
+		if by == (attendance.Sender{}) {
+			secret, err := tx.Secret(SecretName)
+			if err != nil {
+				return err
+			}
+			c.claims = Claims{Epoch: c.User.SessionEpoch, Global: tx.Meta().SessionEpoch}
+			c.secret = secret.ID
 		}
 		return c.checkAPIToken(tx)
 	})

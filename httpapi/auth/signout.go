@@ -110,7 +110,16 @@ func (a *Authenticator) SignOutAll(r *Request, key string) error {
 	if err != nil || result.Outcome.Replayed {
 		return err
 	}
-	_, err = r.Step(r.Context(), attendance.BumpSessionEpoch{}) // empties the lists
+
+	// The epoch empties the lists. It has no Sender, because the new secret has ended the caller's session, too.
+	if key, err = r.NewKey(); err != nil {
+		return err
+	}
+	bump, err := r.Command(key, attendance.BumpSessionEpoch{})
+	if err != nil {
+		return err
+	}
+	_, err = r.decide(r.Context(), bump)
 	return err
 }
 

@@ -35,6 +35,8 @@ func StartJob(ctx context.Context, all Jobs, c *auth.Caller, kind string, spec a
 	if err != nil {
 		return jobs.Job{}, err
 	}
-	job, err := all.Start(ctx, jobs.Task{Kind: kind, Owner: c.User.ID, APIToken: c.APIToken, Spec: raw, File: file})
+	job, err := all.Start(ctx, jobs.Task{
+		Kind: kind, Owner: c.User.ID, APIToken: c.APIToken, Sender: c.Sender(), Spec: raw, File: file,
+	})
 	return job, JobProblem(err)
 }

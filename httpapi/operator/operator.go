@@ -169,7 +169,10 @@ func (o *Operator) ResetExport(ctx context.Context, c *auth.Caller, key, target 
 }
 
 // RetryExport retries refused events, all of them without seqs, and returns their number.
-func (o *Operator) RetryExport(ctx context.Context, target string, seqs []uint64) (int, error) {
+func (o *Operator) RetryExport(ctx context.Context, c *auth.Caller, target string, seqs []uint64) (int, error) {
+	if err := c.ConfirmIfLed(ctx); err != nil {
+		return 0, err
+	}
 	ctx, cancel := context.WithTimeout(ctx, exportTimeout)
 	defer cancel()
 	n, err := o.Exports.Retry(ctx, target, seqs)
@@ -181,6 +184,9 @@ const verifyTimeout = 10 * time.Minute
 
 // VerifyExport compares a target with the events. The response may take as long.
 func (o *Operator) VerifyExport(r *auth.Request, target string) (report.Verification, error) {
+	if err := r.ConfirmIfLed(r.Context()); err != nil {
+		return report.Verification{}, err
+	}
 	if !o.verifying.TryLock() {
 		return report.Verification{}, web.NewProblem(web.CodeBusy, "Another verification is running on this node.")
 	}

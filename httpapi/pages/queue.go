@@ -261,7 +261,7 @@ func (s *Site) retryParked(r *auth.Request) error {
 	in.Drop("seq")
 	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
 	if err == nil {
-		_, err = s.Operator.RetryExport(r.Context(), target, seqs)
+		_, err = s.Operator.RetryExport(r.Context(), r.Caller, target, seqs)
 	}
 	if err != nil {
 		return retry(r, in.key, err, func(form ui.Form, status int) error {

@@ -151,6 +151,9 @@ func (a *API) postRestore(r *auth.Request) error {
 	if media, _, err := mime.ParseMediaType(r.HTTP.Header.Get("Content-Type")); err != nil || media != mediaBackup {
 		return web.NewProblem(web.CodeUnsupportedType, "Send the backup as "+mediaBackup+".")
 	}
+	if err := r.Confirm(r.Context()); err != nil {
+		return restoreProblem(err)
+	}
 	if !a.copying.TryLock() {
 		return web.NewProblem(web.CodeBusy, "A backup or another restore is running on this node.")
 	}

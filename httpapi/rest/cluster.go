@@ -107,6 +107,9 @@ type comparisonJSON struct {
 }
 
 func (a *API) postVerify(r *auth.Request) error {
+	if err := r.ConfirmIfLed(r.Context()); err != nil {
+		return err
+	}
 	ctx, cancel := context.WithTimeout(r.Context(), verifyTimeout)
 	defer cancel()
 	found, err := a.Nodes.Compare(ctx)

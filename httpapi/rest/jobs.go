@@ -290,13 +290,24 @@ func permanent(format string, args ...any) error {
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	running := a.Live.StartJob(id, t.Owner)
 	defer running.End()
-	owner, err := a.Auth.Owner(ctx, t.Owner, t.APIToken)
+	owner, err := a.Auth.Owner(ctx, t.Owner, t.APIToken, t.Sender)
 	if errors.Is(err, auth.ErrNotAdmin) {
 		return jobs.Result{}, permanent("%w", err)
 	}
 	if err != nil {
 		return jobs.Result{}, err
 	}
+
+	result, err := a.runTask(ctx, owner, t, running)
+	if errors.Is(err, auth.ErrNoRights) {
+		return result, permanent("stopped early: the session, token or role that started the job has ended")
+	}
+	return result, err
+}
+
+func (a *API) runTask(ctx context.Context, owner *auth.Caller, t jobs.Task, running *live.RunningJob) (
+	jobs.Result, error,
+) {
 	switch t.Kind {
 	case jobReport:
 		return a.runReport(ctx, owner, t, running)

@@ -248,7 +248,7 @@ func (a *API) postExportRetry(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	n, err := a.Operator.RetryExport(r.Context(), target, seqs)
+	n, err := a.Operator.RetryExport(r.Context(), r.Caller, target, seqs)
 	if err != nil {
 		return err
 	}

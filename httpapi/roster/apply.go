@@ -58,14 +58,26 @@ func (r *run) makePlan(ctx context.Context, entries []entry) error {
 
 // apply makes the planned changes, and completes the report. After an error some may have been made.
 func (r *run) apply(ctx context.Context, report *Report) error {
+	var first, last []*work
+	for _, w := range r.rows {
+		if w.ID == r.caller.User.ID && w.put.Role != 0 { // the import ends with the caller's role
+			last = append(last, w)
+		} else {
+			first = append(first, w)
+		}
+	}
+
 	var done atomic.Int64
-	if err := each(ctx, r.rows, func(ctx context.Context, w *work) error {
+	if err := each(ctx, first, func(ctx context.Context, w *work) error {
 		defer func() { r.progress(int(done.Add(1)), len(r.rows)) }()
 		return r.putUser(ctx, w)
 	}); err != nil {
 		return err
 	}
 	if err := r.move(ctx, r.rows, report); err != nil {
+		return err
+	}
+	if err := each(ctx, last, r.putUser); err != nil {
 		return err
 	}
 	for _, w := range r.rows {
@@ -119,9 +131,9 @@ func each(ctx context.Context, rows []*work, f func(context.Context, *work) erro
 	return group.Wait()
 }
 
-// refusal returns the problem of an error, and reports whether a retry cannot help.
+// refusal returns the problem of an error, and reports whether it concerns only some rows, and a retry cannot help.
 func refusal(err error) (p *web.Problem, refused bool) {
-	if err == nil {
+	if err == nil || errors.Is(err, auth.ErrNoRights) {
 		return nil, false
 	}
 	p = web.ProblemOf(err)

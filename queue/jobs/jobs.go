@@ -70,7 +70,8 @@ type Task struct {
 	Spec  []byte // parameters; small
 	File  []byte // input; may be nil
 
-	APIToken uint64 // id of the token that acted for Owner; 0 for none
+	APIToken uint64            // id of the token that acted for Owner; 0 for none
+	Sender   attendance.Sender // session from which Owner started it; zero for none
 }
 
 // Result is the result of a job.

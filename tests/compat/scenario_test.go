@@ -155,6 +155,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level == attendance.ChoiceLevel {
 		w.upgrade()
 		w.apiTokens()
+		w.senders()
 		return w.log
 	}
 	if level >= attendance.PeopleLevel {

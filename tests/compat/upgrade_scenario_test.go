@@ -50,3 +50,25 @@ func (w *writer) apiTokens() {
 	send(attendance.Audit{Action: "backup.taken"}, attendance.RejectedStatus, attendance.RevokedToken)
 	send(attendance.CheckIn{UserID: 3, Kind: attendance.Out}, attendance.AcceptedStatus, attendance.NoReason)
 }
+
+// senders covers a command with a session, both refusals, which leave the key unused, and a retry after the end.
+func (w *writer) senders() {
+	id := w.mustDo(admin, "", put("Wakil", "wakil@sekolah.example", attendance.Admin, true)).ID
+	by := attendance.Sender{Role: attendance.Admin, Session: 14, Global: w.meta().SessionEpoch}
+	send := func(key string, status attendance.Status, reason attendance.Reason) {
+		w.now += minute
+		body := attendance.Audit{Action: "backup.taken"}
+		out := w.entry(attendance.Command{Principal: user(id), Sender: by, Key: key, Node: "n1", Body: body})[0]
+		w.expect(body, out, status, reason)
+	}
+	by.Secret = 1 // the state has none
+	send("first", attendance.RejectedStatus, attendance.SessionEnded)
+	by.Secret = 0
+	send("first", attendance.DoneStatus, attendance.NoReason)
+
+	w.mustDo(admin, "", attendance.PutUser{UserID: id, Role: attendance.Teacher})
+	send("second", attendance.RejectedStatus, attendance.RoleChanged)
+	w.mustDo(admin, "", attendance.DeactivateUser{UserID: id})
+	send("second", attendance.RejectedStatus, attendance.SessionEnded)
+	send("first", attendance.DoneStatus, attendance.NoReason)
+}

@@ -473,6 +473,25 @@ var mutants = []mutant{
 		pkgs:  fsmTests, run: "TestAPITokenCannotOutliveItsRevocation",
 	},
 	{
+		name: "sender-unchecked", breaks: "a deactivated administrator writes through a node that is behind",
+		edits: []edit{{"fsm/sender.go", "if a.Sender != (attendance.Sender{}) {", "if false {"}},
+		pkgs:  fsmTests, run: "TestChangeNeedsTheSessionAndRoleOfItsSender",
+	},
+	{
+		name: "sender-read-locally", breaks: "below level 14, a node that is behind accepts an ended session",
+		edits: []edit{{
+			"httpapi/auth/sender.go", "_, err = c.Read(ctx, Strong, ", "_, err = c.Read(ctx, cluster.Read{}, ",
+		}},
+		pkgs: []string{"./httpapi"}, run: "TestRevokedCallerChangesNothingThroughANodeThatIsBehind",
+	},
+	{
+		name: "action-unconfirmed", breaks: "a deactivated administrator restores through a node that is behind",
+		edits: []edit{{
+			"httpapi/auth/sender.go", "_, err := c.Read(ctx, Strong, ", "_, err := c.Read(ctx, cluster.Read{}, ",
+		}},
+		pkgs: []string{"./httpapi"}, run: "TestRevokedCallerPerformsNoActionThroughANodeThatIsBehind",
+	},
+	{
 		name: "retry-after-expiry", breaks: "the retry of a check-in is refused once its coordinates have expired",
 		edits: []edit{{"store/read.go", "erased || seq <= r.locationsChecked()", "erased"}},
 		pkgs:  fsmTests, run: "TestRetryAfterTheExpiryOfItsCoordinatesIsReplayed",

@@ -1,0 +1,51 @@
+package fsm
+
+import (
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// admit returns the reason to refuse the command because of who has sent it.
+func (a *applier) admit() (attendance.Reason, error) {
+	if a.Sender != (attendance.Sender{}) {
+		return CheckSender(a.ReadTx, a.Principal.ID, a.Sender)
+	}
+	return a.admitToken()
+}
+
+// CheckSender returns the reason to refuse the changes of a user's session in a state, or NoReason.
+func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance.Reason, error) {
+	u, _, err := found(tx.User(user))
+	if err != nil {
+		return attendance.NoReason, err
+	}
+	stored, _, err := found(tx.Session(user, s.Session))
+	if err != nil {
+		return attendance.NoReason, err
+	}
+	secret, _, err := found(tx.Secret(attendance.SessionSecret))
+	if err != nil {
+		return attendance.NoReason, err
+	}
+
+	outdated := attendance.Session{Epoch: s.Epoch, Global: s.Global}.Outdated(u, tx.Meta().SessionEpoch)
+	switch {
+	case !u.Active, outdated, stored.Ended, s.Secret != secret.ID:
+		return attendance.SessionEnded, nil
+	case u.Role != s.Role:
+		return attendance.RoleChanged, nil
+	}
+	return attendance.NoReason, nil
+}
+
+// refuseSender refuses a command that admit has a reason against. A revoked sender leaves the key unused, because it
+// belongs to the user, who may send the change again from a valid session.
+func (a *applier) refuseSender(reason attendance.Reason) (attendance.Outcome, error) {
+	switch {
+	case a.Body.Op().Quiet():
+		return a.quiet(reason, nil)
+	case reason.IsRevocation():
+		return a.withoutKey().refuse(reason, 0)
+	}
+	return a.refuse(reason, 0)
+}

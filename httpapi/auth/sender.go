@@ -1,0 +1,77 @@
+package auth
+
+import (
+	"context"
+	"errors"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/fsm"
+	"hadir/store"
+)
+
+// Sender returns the session on whose rights the caller acts; zero for a device or an API token.
+func (c *Caller) Sender() attendance.Sender {
+	if !c.HasSession() {
+		return attendance.Sender{}
+	}
+	return attendance.Sender{
+		Role: c.User.Role, Session: c.claims.ID, Epoch: c.claims.Epoch, Global: c.claims.Global, Secret: c.secret,
+	}
+}
+
+// ErrNoRights is the cause of the problems of a caller who lacks a valid session or token, or the role. No further
+// change of that caller can succeed.
+var ErrNoRights = errors.New("caller has no rights")
+
+// checkSession returns the problem of a caller whose changes the state machine refuses in a state.
+func (c *Caller) checkSession(tx *store.ReadTx) error {
+	if !c.HasSession() {
+		return nil
+	}
+	reason, err := fsm.CheckSender(tx, c.User.ID, c.Sender())
+	if err != nil || reason == attendance.NoReason {
+		return err
+	}
+	return problemOf(reason)
+}
+
+// Confirm returns an error unless the caller has the rights of the route after all earlier decisions. Call it before
+// an action that proposes no command.
+func (c *Caller) Confirm(ctx context.Context) error {
+	_, err := c.Read(ctx, Strong, func(*Scope) error { return nil })
+	return err
+}
+
+// ConfirmIfLed is Confirm for an action that also works without a leader. This node's state then decides.
+func (c *Caller) ConfirmIfLed(ctx context.Context) error {
+	if err := c.Confirm(ctx); !errors.Is(err, cluster.ErrNoLeader) {
+		return err
+	}
+	return nil
+}
+
+// senderOf returns the Sender of a change. Below SenderLevel it is zero, and a strong read confirms the session.
+// The state machine checks tokens at every level.
+func (c *Caller) senderOf(ctx context.Context, body attendance.Body) (attendance.Sender, error) {
+	end, isEnd := body.(attendance.EndSession)
+	if !c.HasSession() || isEnd && c.isCurrent(end.UserID, end.ID) { // signing out needs no rights
+		return attendance.Sender{}, nil
+	}
+
+	var level uint32
+	_, err := c.cluster.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		level = tx.Meta().Level
+		return nil
+	})
+	if err == nil && level < attendance.SenderLevel {
+		_, err = c.Read(ctx, Strong, func(s *Scope) error {
+			level = s.Meta().Level
+			return nil
+		})
+	}
+	if err != nil || level < attendance.SenderLevel {
+		return attendance.Sender{}, err
+	}
+	return c.Sender(), nil
+}
