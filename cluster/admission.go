@@ -11,6 +11,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster/gossip"
 	"hadir/cluster/transport"
+	"hadir/fsm"
+	"hadir/store"
 )
 
 // verdict is the leader's answer to a node that applies for admission, or to a member that
@@ -146,7 +148,7 @@ type refusal struct{ reason string }
 func (r *refusal) Error() string { return r.reason }
 
 // confirmMember answers a member that asks whether it still is one. Only a leader that has
-// just proven its leadership may say no.
+// just proven its leadership may say no, and only after the removal is committed.
 func (n *Node) confirmMember(ctx context.Context, id string) admission {
 	if _, err := n.leaderIndex(ctx, false); err != nil {
 		return admission{verdict: later, reason: err.Error()}
@@ -158,10 +160,24 @@ func (n *Node) confirmMember(ctx context.Context, id string) admission {
 	if _, member := c.find(id); member {
 		return admission{verdict: admitted, cluster: n.clusterID(), epoch: n.epoch.Load()}
 	}
-	if c.index > n.raft.CommitIndex() {
+	applied, err := n.appliedConfiguration()
+	if err != nil {
+		return admission{verdict: later, reason: err.Error()}
+	}
+	if _, member := applied.find(id); member {
 		return admission{verdict: later, reason: "a change of the members is in progress"}
 	}
 	return admission{verdict: removed}
+}
+
+// appliedConfiguration returns the configuration in the state, which is committed.
+func (r *replica) appliedConfiguration() (c configuration, err error) {
+	err = r.state.View(func(tx *store.ReadTx) error {
+		stored, err := fsm.DecodeConfiguration(tx.Configuration())
+		c.servers = stored.Servers
+		return err
+	})
+	return c, err
 }
 
 // admitServer makes a fresh node a non-voter, if necessary in place of the server that it was
