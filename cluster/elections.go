@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -56,7 +57,7 @@ type view struct {
 	term      uint64
 	role      Role
 	leads     bool   // this node may act as the leader
-	members   uint64 // index of the configuration
+	members   string // with their addresses and votes
 	voters    int
 	reachable string
 	states    uint64
@@ -68,7 +69,7 @@ func (n *Node) view() view {
 	v.role, v.term, v.leader = n.role()
 	_, v.leads = n.IsLeader()
 	if c, err := n.configuration(); err == nil {
-		v.members, v.voters, v.reachable = c.index, c.voters(), n.reachable(c)
+		v.members, v.voters, v.reachable = fmt.Sprint(c.servers), c.voters(), n.reachable(c)
 	}
 	return v
 }
