@@ -84,6 +84,12 @@ upgrade-test: assets ## the promises of the newest release, an upgrade from it n
 		go test -count=1 -v -trimpath -vet=off -timeout $(TIMEOUT) \
 		-run 'TestReleasesKeepTheirPromises|TestRollingUpgrade|TestNodesGoBack' ./tests/compat/promises ./tests/system
 
+SIMULATE ?= 1m
+
+.PHONY: simulation
+simulation: ## the whole core under faults, in virtual time, seed after seed from HADIR_SEED (SIMULATE=1h: for longer than a minute)
+	HADIR_SIMULATE=$(SIMULATE) go test -count=1 -v -timeout 0 -trimpath -vet=off $(if $(RACE),$(RACEFLAGS)) ./tests/simulation | grep -Ev '^(=== |    --- PASS)'
+
 .PHONY: test-full
 test-full: ## everything that rotates in CI, whole: 200 000 property cases, every release, every fuzz target, every mutant, builds for other systems
 	$(MAKE) test HADIR_CASES=200000 HADIR_LONG=1 TIMEOUT=60m

@@ -1,0 +1,182 @@
+package simulation
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"sync"
+	"syscall"
+	"time"
+
+	"hadir/cluster/datadir"
+	"hadir/queue"
+	"hadir/store"
+)
+
+// The files of a node are real. The disk decides how long a write to one of them takes, and whether it happens.
+
+// condition is what happens to the writes to a file.
+type condition int
+
+const (
+	works   condition = iota
+	hangs             // until the condition changes
+	isFull            // they fail
+	crashes           // the next one ends the process
+)
+
+// errDead is the result of writes by a process that has ended.
+var errDead = errors.New("the process has ended")
+
+// fileFault is the condition of a file. strikes is called when a write meets it.
+type fileFault struct {
+	condition
+	strikes func()
+}
+
+// disk is the disk of a machine.
+type disk struct {
+	mu      sync.Mutex
+	rand    *rand.Rand
+	files   map[string]fileFault
+	delay   time.Duration // of each write
+	low     bool          // it reports no free space
+	changed chan struct{} // closed at the next change
+}
+
+func newDisk(random *rand.Rand) *disk {
+	return &disk{rand: random, files: map[string]fileFault{}, changed: make(chan struct{})}
+}
+
+// change calls f, which changes the disk.
+func (d *disk) change(f func()) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	f()
+	close(d.changed)
+	d.changed = make(chan struct{})
+}
+
+func (d *disk) set(file string, f fileFault) { d.change(func() { d.files[file] = f }) }
+
+func (d *disk) heal() {
+	d.change(func() {
+		clear(d.files)
+		d.delay, d.low = 0, false
+	})
+}
+
+func (d *disk) free() (uint64, error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.low {
+		return 0, nil
+	}
+	return 1 << 40, nil
+}
+
+// write returns when a process may write to a file, or the error of that write.
+func (d *disk) write(p *process, file string) error {
+	for {
+		d.mu.Lock()
+		fault, changed := d.files[file], d.changed
+		takes := d.delay + between(d.rand, 200*time.Microsecond, 3*time.Millisecond)
+		if fault.condition == crashes {
+			delete(d.files, file)
+		}
+		d.mu.Unlock()
+
+		if fault.strikes != nil {
+			fault.strikes()
+		}
+		switch fault.condition {
+		case hangs:
+			select {
+			case <-changed:
+				continue
+			case <-p.life.Done():
+			}
+		case isFull:
+			return syscall.ENOSPC
+		case crashes:
+			p.kill()
+		}
+		if sleep(p.life, takes) {
+			return nil
+		}
+		<-p.buried // a failure before that would let the process react to its own end
+		return errDead
+	}
+}
+
+// outbox passes the writes of a queue through the disk.
+type outbox struct {
+	queue.Outbox
+	process *process
+}
+
+func (o outbox) write() error {
+	if o.process.machine.leaving.Load() {
+		return nil // Queue.Leave waits for writes at a mutex
+	}
+	if err := o.process.machine.disk.write(o.process, datadir.Node); err != nil {
+		return fmt.Errorf("%w: %w", store.ErrOutboxBroken, err)
+	}
+	return nil
+}
+
+func (o outbox) Put(e store.OutboxEntry) (store.OutboxEntry, error) {
+	if err := o.write(); err != nil {
+		return e, err
+	}
+	return o.Outbox.Put(e)
+}
+
+func (o outbox) Decide(d store.OutboxDecision) error {
+	if err := o.write(); err != nil {
+		return err
+	}
+	return o.Outbox.Decide(d)
+}
+
+// copyFiles copies a data directory with its permissions.
+func copyFiles(to, from string) error {
+	return filepath.WalkDir(from, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		target := to + path[len(from):]
+		if entry.IsDir() {
+			return os.Mkdir(target, 0o700)
+		}
+		content, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(target, content, 0o600)
+	})
+}
+
+// flipBits flips a bit in each of the bytes of a file that choose returns.
+func flipBits(path string, choose func(content []byte) (offsets []int)) error {
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	offsets := choose(content)
+	if len(offsets) == 0 {
+		return fmt.Errorf("%s has nothing to damage", path)
+	}
+	f, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	for _, at := range offsets {
+		_, failed := f.WriteAt([]byte{content[at] ^ 1}, int64(at))
+		err = errors.Join(err, failed)
+	}
+	return errors.Join(err, f.Close())
+}

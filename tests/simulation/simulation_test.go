@@ -1,0 +1,132 @@
+package simulation
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"hadir/tests/scratch"
+)
+
+// TestSimulation runs the plan of HADIR_SEED. With a duration in HADIR_SIMULATE it continues with the following seeds
+// for that time, and then demands that all faults and rare states have occurred.
+func TestSimulation(t *testing.T) {
+	first, err := strconv.ParseUint(cmp.Or(os.Getenv("HADIR_SEED"), "1"), 10, 64)
+	if err != nil {
+		t.Fatalf("HADIR_SEED: %v", err)
+	}
+	c := newCoverage()
+	if os.Getenv("HADIR_SIMULATE") == "" {
+		runSeed(t, first, c)
+		return
+	}
+	duration, err := time.ParseDuration(os.Getenv("HADIR_SIMULATE"))
+	if err != nil {
+		t.Fatalf("HADIR_SIMULATE: %v", err)
+	}
+
+	// A slow machine takes longer, and so does a run in which a state is late by chance.
+	const maxRounds = 10
+	end := time.Now().Add(duration)
+	wanted := func(n int) bool {
+		return n < seedsForAll || time.Now().Before(end) || (n < maxRounds*seedsForAll && len(c.missing()) > 0)
+	}
+	var seeds atomic.Int64
+	var wg sync.WaitGroup
+	for range runtime.GOMAXPROCS(0) {
+		wg.Go(func() {
+			for n := seeds.Add(1) - 1; !t.Failed() && wanted(int(n)); n = seeds.Add(1) - 1 {
+				runSeed(t, first+uint64(n), c)
+			}
+		})
+	}
+	wg.Wait()
+	t.Log(c)
+	if missing := c.missing(); len(missing) > 0 && !t.Failed() {
+		t.Errorf("never occurred: %s", strings.Join(missing, "; "))
+	}
+}
+
+func runSeed(t *testing.T, seed uint64, c *coverage) {
+	t.Run(fmt.Sprint(seed), func(t *testing.T) {
+		w := &world{plan: newPlan(seed), root: scratch.Dir(t), origin: time.Now(), journal: &journal{coverage: c}, coverage: c}
+		took, err := runInBubble(t, w)
+		if err == nil {
+			err = w.history.check()
+		}
+		if err != nil {
+			t.Fatal(describe(w, err))
+		}
+		c.add(&w.history, took)
+	})
+}
+
+// frozenAfter is how much real time may pass while virtual time stands still.
+const frozenAfter = 2 * time.Minute
+
+var errFrozen = errors.New("virtual time stands still: a goroutine spins, or waits for a mutex whose holder sleeps")
+
+// runInBubble runs a world in virtual time, and returns how much of that has passed.
+func runInBubble(t *testing.T, w *world) (took time.Duration, err error) {
+	var seconds atomic.Int64
+	done := make(chan struct{})
+	defer close(done)
+	go func() {
+		for last := int64(-1); seconds.Load() != last; {
+			last = seconds.Load()
+			select {
+			case <-done:
+				return
+			case <-time.After(frozenAfter):
+			}
+		}
+		debug.SetTraceback("all")
+		panic(describe(w, errFrozen))
+	}()
+
+	ended := false
+	defer func() {
+		// raft forgets some futures when it stops, and their goroutines stay. A bubble panics for that.
+		if p := recover(); p != nil && !(ended && strings.HasPrefix(fmt.Sprint(p), "deadlock")) {
+			panic(describe(w, fmt.Errorf("%v", p)))
+		}
+	}()
+	synctest.Test(t, func(*testing.T) {
+		began := time.Now()
+		var tick func()
+		tick = func() {
+			if seconds.Add(1) < int64(time.Hour/time.Second) { // a run that never ends counts as frozen
+				time.AfterFunc(time.Second, tick)
+			}
+		}
+		tick()
+		err = w.run()
+		took, ended = time.Since(began), true
+	})
+	return took, err
+}
+
+// describe saves the log of a run that has failed, and returns the report.
+func describe(w *world, failure error) string {
+	file, err := os.CreateTemp("", fmt.Sprintf("hadir-simulation-%d-*.log", w.plan.seed))
+	if err == nil {
+		_, err = file.Write(w.journal.bytes())
+		err = errors.Join(err, file.Close())
+	}
+	where := fmt.Sprint(err)
+	if err == nil {
+		where = file.Name()
+	}
+	return fmt.Sprintf("check failed: %v\n%s\nlog of all nodes: %s\nagain: HADIR_SEED=%d go test -count=10 ./tests/simulation",
+		failure, w.plan, where, w.plan.seed)
+}

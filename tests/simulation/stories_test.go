@@ -1,0 +1,252 @@
+package simulation
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/cluster/datadir"
+	"hadir/store"
+)
+
+// story is a step that forces a state which random faults reach too rarely. It gets all machines, the leader first.
+type story struct {
+	name string
+	tell func(w *world, machines []*machine) error
+}
+
+var stories = []story{
+	{"a follower returns by a snapshot and loses a response", lostResponseAfterSnapshot},
+	{"a follower needs a snapshot that has a flipped bit", damagedSnapshot},
+	{"a node crashes in a purge", interruptedPurge},
+	{"leaders with a slow link transfer their leadership", slowTransfers},
+	{"a machine dies with a queue, and returns with an empty disk", lostMachine},
+	{"a server joins, and one with a queue is removed", joinAndRemoval},
+	{"all clocks run ahead and are set back", clocksAhead},
+	{"all machines lose power", blackout},
+}
+
+func (s story) String() string { return s.name }
+
+// run tells the story to a cluster that is healthy, and leaves it so.
+func (s story) run(w *world) error {
+	if err := w.checkProgress(w.all()); err != nil {
+		return err
+	}
+	machines, err := w.roles()
+	if err == nil {
+		err = s.tell(w, machines)
+	}
+	if err != nil {
+		return err
+	}
+	for _, m := range w.all() {
+		m.heal()
+	}
+	return w.checkProgress(w.all())
+}
+
+// leaveBehind stops a machine and has the others drop the entries that it lacks.
+func (w *world) leaveBehind(m *machine) error {
+	m.stop()
+	return w.erase(w.all(m))
+}
+
+func lostResponseAfterSnapshot(w *world, machines []*machine) error {
+	if err := w.passMidnight(); err != nil { // the next snapshot of the leader would free a follower that is stuck
+		return err
+	}
+	follower := machines[1]
+	if err := w.leaveBehind(follower); err != nil {
+		return err
+	}
+	// The first entries that it writes are those after the snapshot.
+	follower.disk.set(datadir.Log, fileFault{works, sync.OnceFunc(func() {
+		w.network.resetAll(follower.name)
+		w.coverage.reach(responseLostAfterSnapshot)
+	})})
+	follower.start()
+	return w.checkProgress(machines)
+}
+
+func damagedSnapshot(w *world, machines []*machine) (err error) {
+	follower := machines[1]
+	if err := w.leaveBehind(follower); err != nil {
+		return err
+	}
+	w.whileStill(func() {
+		var files []string
+		files, err = filepath.Glob(filepath.Join(machines[0].path(datadir.Snapshots), "*[0-9]", "state.bin"))
+		for _, file := range files {
+			err = errors.Join(err, flipBits(file, func(content []byte) []int { return []int{w.rand.IntN(len(content))} }))
+		}
+	})
+	w.coverage.strike(flippedSnapshot)
+	return err
+}
+
+func interruptedPurge(w *world, machines []*machine) error {
+	m := oneOf(w.rand, machines)
+	m.trap.Store(new(func() {
+		if p := m.running(); p != nil {
+			p.reach(purgeInterrupted)
+			p.kill()
+			<-p.buried
+		}
+	}))
+	return w.erase(machines)
+}
+
+// slowTransfers reads from a leader that hears of its successor late, while the successor decides.
+func slowTransfers(w *world, _ []*machine) error {
+	for range 6 {
+		machines, err := w.roles()
+		if err != nil {
+			return err
+		}
+		var loops []func()
+		for _, m := range machines[1:] {
+			loops = append(loops, func() {
+				_, _ = w.send(m.running(), w.command(user(head), attendance.CheckIn{UserID: head, Kind: attendance.Out}))
+				time.Sleep(10 * time.Millisecond)
+			})
+		}
+		for range 3 {
+			c := w.newClient()
+			loops = append(loops, func() {
+				if p := machines[0].running(); p != nil {
+					w.readStrong(p, c.anyPupil())
+				}
+				time.Sleep(between(c.rand, time.Millisecond, 40*time.Millisecond))
+			})
+		}
+
+		w.network.change(machines[0].name, func(l *link) { l.delayIn = 120 * time.Millisecond })
+		stop := w.repeat(loops...)
+		time.Sleep(300 * time.Millisecond)
+		err = w.transfer(machines[:1])
+		stop()
+		machines[0].heal()
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// fillQueue cuts a machine off, and waits until it has queued a check-in.
+func (w *world) fillQueue(m *machine) error {
+	m.isolate()
+	c := w.newClient()
+	return w.awaitEach([]*machine{m}, "a check-in is queued", func(p *process) bool {
+		_, _ = w.send(p, c.newCheckIn()) // the history has the result
+		return p.queue.Depth().Waiting > 0
+	})
+}
+
+// lostMachine saves the queue of a dead machine as hadir outbox export and import do.
+func lostMachine(w *world, machines []*machine) error {
+	m := oneOf(w.rand, machines)
+	if err := w.fillQueue(m); err != nil {
+		return err
+	}
+	m.cutPower()
+	entries, err := waitingIn(m.path(datadir.Node))
+	if err != nil {
+		return err
+	}
+	if err := w.awaitEach(w.all(m)[:1], "the queue is imported", func(p *process) bool {
+		for _, e := range entries {
+			if _, err := p.queue.Import(e); err != nil {
+				return false
+			}
+		}
+		return true
+	}); err != nil {
+		return err
+	}
+	w.coverage.reach(queueDrainedByOther)
+
+	m.replaceDisk()
+	m.heal()
+	return w.awaitVoters()
+}
+
+func waitingIn(path string) (entries []store.OutboxEntry, err error) {
+	file, err := store.OpenNode(path, rand.Reader)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	box, err := file.Outbox(store.OutboxOptions{})
+	if err != nil {
+		return nil, err
+	}
+	return box.Waiting(0, int(box.Depth().Waiting))
+}
+
+// awaitVoters waits until each machine knows that exactly the machines are the voters.
+func (w *world) awaitVoters() error {
+	all := w.all()
+	return w.awaitEach(all, "all servers vote", func(p *process) bool {
+		status, voters := p.node.Status(), 0
+		for _, n := range status.Nodes {
+			if n.Voter && n.Reachable {
+				voters++
+			}
+		}
+		return voters == len(all) && len(status.Nodes) == len(all)
+	})
+}
+
+func joinAndRemoval(w *world, machines []*machine) error {
+	w.addMachine().start()
+	if err := w.awaitVoters(); err != nil {
+		return err
+	}
+	m := oneOf(w.rand, machines)
+	if err := w.fillQueue(m); err != nil {
+		return err
+	}
+	m.leaving.Store(true)
+	if err := w.awaitEach(w.all(m)[:1], "the server is removed", func(p *process) bool {
+		ctx, cancel := context.WithTimeout(p.life, requestTimeout)
+		defer cancel()
+		err := p.node.Remove(ctx, m.name)
+		return err == nil || errors.Is(err, cluster.ErrUnknownServer)
+	}); err != nil {
+		return err
+	}
+
+	m.heal()
+	retired := func() bool { return errors.Is(datadir.CheckRetired(m.path("")), datadir.ErrRetired) }
+	if err := w.await("the removed server has stopped", retired); err != nil {
+		return err
+	}
+	w.dropMachine(m)
+	return w.awaitVoters()
+}
+
+func clocksAhead(w *world, machines []*machine) error {
+	for _, m := range machines {
+		m.offset.Store(int64(maxClockStep / 2))
+	}
+	err := w.await("the replicated clock is ahead", w.clockIsAhead)
+	if err == nil {
+		w.coverage.reach(replicatedClockAhead)
+	}
+	return err
+}
+
+func blackout(w *world, machines []*machine) error {
+	for _, m := range machines {
+		m.cutPower()
+	}
+	sleep(w.ctx, between(w.rand, time.Second, time.Minute))
+	return nil
+}
