@@ -5,7 +5,9 @@
 // The run fails if a mutant survives, does not compile, or is stale: the text that it replaces must
 // occur exactly once.
 //
-//	go run ./tests/mutants [-list] [-check] [-only name,…] [-share i/n]
+// With -simulation it runs only the mutants that tests/simulation must find by itself, and only that test.
+//
+//	go run ./tests/mutants [-list] [-check] [-only name,…] [-share i/n] [-simulation]
 package main
 
 import (
@@ -34,6 +36,8 @@ type mutant struct {
 	pkgs   []string // packages whose tests must fail, the fastest first
 	run    string   // -run pattern; "" for every test
 	slow   bool     // takes minutes, and so belongs to no share
+
+	simulated bool // the simulation finds it, too
 }
 
 // edit replaces text that occurs exactly once in a file.
@@ -45,12 +49,16 @@ func main() {
 	only := flag.String("only", "", "comma-separated `names`")
 	share := flag.String("share", "1/1", "run only share `i/n`")
 	timeout := flag.Duration("timeout", 300*time.Second, "for the tests of one package")
+	simulation := flag.Bool("simulation", false, "try the simulation alone, on the mutants that it must find")
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	chosen, err := choose(*only, *share)
 	if err == nil {
 		r := runner{ctx: ctx, timeout: *timeout, compileOnly: *check || *list, noCompile: *list}
+		if *simulation {
+			chosen, r.env = forSimulation(chosen), []string{"HADIR_SIMULATE=1m"}
+		}
 		err = r.all(chosen)
 	}
 	stop()
@@ -88,10 +96,22 @@ func choose(only, share string) ([]mutant, error) {
 	return out, nil
 }
 
+// forSimulation returns the mutants that the simulation must find, with that as their only test.
+func forSimulation(all []mutant) (found []mutant) {
+	for _, m := range all {
+		if m.simulated {
+			m.pkgs, m.run = []string{"./tests/simulation"}, ""
+			found = append(found, m)
+		}
+	}
+	return found
+}
+
 type runner struct {
 	ctx                    context.Context
 	timeout                time.Duration
 	compileOnly, noCompile bool
+	env                    []string // added to that of the tests
 }
 
 // all runs the chosen mutants. It returns an error if one survived or is stale.
@@ -255,6 +275,7 @@ func (r *runner) command(overlay, verb string, args ...string) (out string, ok b
 	if overlay != "" { // GOFLAGS also applies to programs that the tests build
 		cmd.Env = append(cmd.Env, "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+overlay)
 	}
+	cmd.Env = append(cmd.Env, r.env...)
 	// A mutant is an obvious mistake, for which fewer random cases are enough.
 	if os.Getenv("HADIR_CASES") == "" {
 		cmd.Env = append(cmd.Env, "HADIR_CASES=2000")
@@ -270,6 +291,7 @@ func (r *runner) command(overlay, verb string, args ...string) (out string, ok b
 var (
 	failed  = regexp.MustCompile(`(?m)^\s*--- FAIL: (\S+)`)
 	running = regexp.MustCompile(`(?m)^running tests:\s+(\S+)`)
+	check   = regexp.MustCompile(`check failed: (.*)`) // of the simulation
 )
 
 // failedTest returns the name of the failed test. For subtests that is the longest name.
@@ -279,6 +301,9 @@ func failedTest(out string) string {
 		if strings.HasPrefix(m[1], name) {
 			name = m[1]
 		}
+	}
+	if m := check.FindStringSubmatch(out); m != nil {
+		return name + ": " + m[1]
 	}
 	if name != "" {
 		return name

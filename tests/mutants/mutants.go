@@ -537,12 +537,12 @@ var mutants = []mutant{
 	{
 		name: "late-responses-confirm", breaks: "a strong read at a former leader misses decisions of its successor",
 		edits: []edit{{"cluster/node.go", "n.proveByTerms", "func() error { return n.wait(n.raft.VerifyLeader()) }"}},
-		pkgs:  clusterTests, run: "TestLateResponsesDoNotConfirmLeadership",
+		pkgs:  clusterTests, run: "TestLateResponsesDoNotConfirmLeadership", simulated: true,
 	},
 	{
 		name: "snapshot-not-matched", breaks: "a follower refuses all entries after a snapshot and one lost response",
 		edits: []edit{{"cluster/transport/raft.go", "rpc.Command = r.skipCovered(req)", "rpc.Command = req"}},
-		pkgs:  logTests, run: "TestRepeatedRequestAfterASnapshotIsAccepted",
+		pkgs:  logTests, run: "TestRepeatedRequestAfterASnapshotIsAccepted", simulated: true,
 	},
 	{
 		name: "leftovers-committed", breaks: "a follower applies entries of a former leader after a snapshot",
@@ -552,7 +552,7 @@ var mutants = []mutant{
 	{
 		name: "stalled-leader-stays", breaks: "a leader whose state.db hangs stops the cluster",
 		edits: []edit{{"cluster/stall.go", "n.transport.Resign(s.term)", ""}},
-		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay",
+		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", simulated: true,
 	},
 	{
 		name: "hanging-node-stands", breaks: "leadership comes back to a node whose disk hangs",
