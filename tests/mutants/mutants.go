@@ -475,7 +475,7 @@ var mutants = []mutant{
 	{
 		name: "sender-unchecked", breaks: "a deactivated administrator writes through a node that is behind",
 		edits: []edit{{"fsm/sender.go", "if a.Sender != (attendance.Sender{}) {", "if false {"}},
-		pkgs:  fsmTests, run: "TestChangeNeedsTheSessionAndRoleOfItsSender",
+		pkgs:  fsmTests, run: "TestChangeNeedsTheSessionAndRoleOfItsSender", simulated: true,
 	},
 	{
 		name: "sender-read-locally", breaks: "below level 14, a node that is behind accepts an ended session",

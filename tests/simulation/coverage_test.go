@@ -29,6 +29,7 @@ const (
 	haltedForDisk             rareState = "node halted for its disk"
 	serverPromoted            rareState = "server promoted"
 	serverReplaced            rareState = "server replaced"
+	senderRefused             rareState = "dismissed sender refused"
 	backupVerified            rareState = "backup verified"
 	decidedUnanswered         rareState = "decided without a response"
 	decisionReplayed          rareState = "decision replayed"
@@ -41,7 +42,7 @@ var rareStates = []rareState{
 	snapshotInstalled, responseLostAfterSnapshot, snapshotReplaced, purgeInterrupted, queueDrainedByOther,
 	removedNodeDrains, leaderGaveWay, leaderClockWrong, replicatedClockAhead, leadershipTransferred, conflictTruncated,
 	haltedForDisk, serverPromoted, serverReplaced, backupVerified, decidedUnanswered, decisionReplayed,
-	queuedOverReboot, claimAccepted, coordinatesErased,
+	senderRefused, queuedOverReboot, claimAccepted, coordinatesErased,
 }
 
 // logged has the rare states that only the log of a node shows.

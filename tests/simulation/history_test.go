@@ -63,6 +63,7 @@ func (h *history) end(r *request, got response) {
 	switch {
 	case got.err != nil:
 		r.uncertain = r.uncertain || errors.Is(got.err, cluster.ErrUnknown)
+	case got.outcome.Reason.IsRevocation(): // leaves the key unused
 	case got.queued:
 		r.queued = true
 	default:

@@ -170,6 +170,8 @@ type process struct {
 	started atomic.Bool // the fields below are set
 	node    *cluster.Node
 	queue   *queue.Queue
+
+	installs atomic.Int32 // snapshots since it has last applied an entry
 }
 
 func (p *process) kill() {
@@ -218,11 +220,7 @@ func (p *process) serve(node *cluster.Node, log *slog.Logger) error {
 	if err != nil {
 		return err
 	}
-	node.Subscribe(func(c fsm.Commit) {
-		if c.Restored {
-			p.reach(snapshotInstalled)
-		}
-	})
+	node.Subscribe(p.committed)
 	p.node = node
 	p.queue = queue.New(queue.Config{
 		Node: node, Peers: node, Outbox: outbox{own, p}, Clock: p.machine, Log: log, Origin: node.Own().Incarnation(),
@@ -236,6 +234,21 @@ func (p *process) serve(node *cluster.Node, log *slog.Logger) error {
 	}()
 	p.queue.Run(ctx)
 	return nil
+}
+
+// committed ends a run in which a node gets one snapshot after the other. Waiting for progressWithin would take minutes
+// of real time.
+func (p *process) committed(c fsm.Commit) {
+	const maxInstalls = 50
+	if !c.Restored {
+		p.installs.Store(0)
+		return
+	}
+	p.reach(snapshotInstalled)
+	if p.installs.Add(1) == maxInstalls {
+		p.machine.world.report(fmt.Errorf("%w: %s has installed %d snapshots and applied no entry",
+			errNoProgress, p.machine.name, maxInstalls))
+	}
 }
 
 func (p *process) leave() store.OutboxDepth {

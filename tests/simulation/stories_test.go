@@ -1,9 +1,11 @@
 package simulation
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"sync"
 	"time"
@@ -27,6 +29,7 @@ var stories = []story{
 	{"leaders with a slow link transfer their leadership", slowTransfers},
 	{"a machine dies with a queue, and returns with an empty disk", lostMachine},
 	{"a server joins, and one with a queue is removed", joinAndRemoval},
+	{"a dismissed administrator writes through a node that is behind", writeAfterDismissal},
 	{"all clocks run ahead and are set back", clocksAhead},
 	{"all machines lose power", blackout},
 }
@@ -230,6 +233,35 @@ func joinAndRemoval(w *world, machines []*machine) error {
 	}
 	w.dropMachine(m)
 	return w.awaitVoters()
+}
+
+// writeAfterDismissal has a deputy take their rights back, as the HTTP API would admit it on a node that is behind.
+func writeAfterDismissal(w *world, machines []*machine) error {
+	id, behind := firstDeputy+w.school.dismissed, machines[1]
+	reinstate := func() (out attendance.Outcome, err error) {
+		c := w.command(user(id), attendance.PutUser{UserID: id, Role: attendance.Admin, Active: new(true)})
+		c.Sender = attendance.Sender{Role: attendance.Admin}
+		err = w.awaitEach([]*machine{behind}, "the deputy has a response", func(p *process) bool {
+			var failed error
+			out, failed = w.send(p, c)
+			return failed == nil
+		})
+		return out, err
+	}
+	if out, err := reinstate(); err != nil || out.Status != attendance.DoneStatus {
+		return cmp.Or(err, fmt.Errorf("%w: a deputy in office got %+v", errWrongResponse, out))
+	}
+
+	behind.isolate()
+	if err := w.dismiss(w.all(behind)); err != nil {
+		return err
+	}
+	behind.heal()
+	out, err := reinstate()
+	if out.Reason.IsRevocation() {
+		w.coverage.reach(senderRefused)
+	}
+	return err
 }
 
 func clocksAhead(w *world, machines []*machine) error {
