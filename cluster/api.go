@@ -134,6 +134,8 @@ const (
 	DiskLow Warning = "disk_low"
 	// Stalled: a node runs, but its work stands still.
 	Stalled Warning = "stalled"
+	// Damaged: a node has found damage in its state.db, and has no healthy copy yet.
+	Damaged Warning = "damaged"
 )
 
 // NodeStatus is one member as the answering node sees it.
@@ -158,6 +160,7 @@ type NodeStatus struct {
 	DiskLow     bool   // its disk is nearly full
 	DiskFree    uint64 // bytes left on its disk; 0 when unknown
 	Stall       Stall  // why its work stands still; empty while it does not answer
+	Damaged     bool   // its state.db waits for a repair
 }
 
 // Election is a change of leader.

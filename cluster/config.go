@@ -52,6 +52,8 @@ type Config struct {
 	Free    func() (uint64, error)
 	// Snapshots is when snapshots are taken. Optional.
 	Snapshots SnapshotPolicy
+	// Scrub is the pace of the search for damage in state.db. Optional.
+	Scrub ScrubPolicy
 	// Keys are the cluster keys, or transport.DevelopmentKeys for loopback.
 	Keys transport.Keys
 	// RaftMultiplier multiplies all raft timeouts, for slow machines, and the times after which a
@@ -196,6 +198,7 @@ func (c *Config) check() error {
 	}
 	c.Free = c.Faults.WrapFree(c.Free)
 	c.Snapshots = c.Snapshots.orDefault()
+	c.Scrub = c.Scrub.orDefault()
 	if c.Observe == nil {
 		c.Observe = noObserver{}
 	}

@@ -91,6 +91,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 		l.checkClock(ctx)
 		l.checkTransfer()
 		l.leaveFullDisk(ctx)
+		l.leaveDamage(ctx)
 		l.raiseLevel(ctx)
 		if l.level() == attendance.Level || round >= maxLevelRounds {
 			l.found()

@@ -305,9 +305,9 @@ func (m *membership) noteApply(err error) {
 
 // transfer transfers leadership to another voter, transferTo to one server.
 func (m *membership) transfer(ctx context.Context) error {
-	// raft chooses by the log, and may choose a stalled voter again and again.
-	if _, stalled := m.fitVoter(func(p peerProbe) bool { return p.stall != "" }); stalled {
-		if s, ok := m.fitVoter(func(p peerProbe) bool { return p.stall == "" }); ok {
+	// raft chooses by the log, and may choose a stalled or damaged voter again and again.
+	if _, stalled := m.fitVoter(func(p peerProbe) bool { return !p.fit() }); stalled {
+		if s, ok := m.fitVoter(peerProbe.fit); ok {
 			return m.transferTo(ctx, s.target)
 		}
 	}

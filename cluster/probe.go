@@ -108,6 +108,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	if err == nil {
 		p, err = decodeProbe(sections[sectionProbe])
 		p.stall = decodeStall(sections[sectionStall])
+		p.damaged = len(sections[sectionDamage]) > 0
 	}
 	if err == nil {
 		err = n.peers.states.merge(s.target.ID, sections[sectionStates], start)
@@ -131,7 +132,11 @@ func (n *Node) serveProbe(member bool, known []byte) []byte {
 		states = n.peers.states.delta(n.own.Generation(), string(known))
 	}
 	own := n.ownProbe()
-	return encodeSections(own.encode(), states, []byte(own.stall))
+	var damage []byte
+	if own.damaged {
+		damage = []byte{1}
+	}
+	return encodeSections(own.encode(), states, []byte(own.stall), damage)
 }
 
 // ownProbe returns what this node answers to a probe.
@@ -141,7 +146,7 @@ func (n *Node) ownProbe() probe {
 		wall: attendance.MillisOf(n.clock.Now()), version: n.cfg.Version, level: attendance.Level,
 		startedAt: attendance.MillisOf(n.started), http: n.cfg.HTTPAdvertise,
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
-		stall: n.stall.get(),
+		stall: n.stall.get(), damaged: n.damaged(),
 	}
 	if n.member() {
 		p.lastIndex, p.lastTerm = n.lastLog()
@@ -177,6 +182,7 @@ type probe struct {
 	health    Health // of the leader
 	unhealthy []string
 	stall     Stall // in a section of its own
+	damaged   bool  // in a section of its own
 }
 
 func (p probe) encode() []byte {

@@ -125,7 +125,7 @@ func (l *leaderLoop) proposeIn(epoch uint64, batch []*pending) {
 	l.cfg.Observe.Committed(len(batch), l.clock.Now().Sub(start))
 	outcomes, ok := future.Response().([]attendance.Outcome)
 	if !ok || len(outcomes) != len(batch) {
-		failAll(batch, ErrUnknown) // the state machine has stopped the process
+		failAll(batch, ErrUnknown) // the state machine is suspended, or has stopped the process
 		return
 	}
 	term, now := l.raft.CurrentTerm(), l.clock.Now()
@@ -190,6 +190,8 @@ func (l *leaderLoop) checkPropose(epoch uint64) error {
 	switch {
 	case l.disk.low.Load():
 		return l.checkDisk()
+	case l.machine.Suspended():
+		return fmt.Errorf("%w: the leader's state.db is damaged", ErrNoLeader)
 	case l.restores.running:
 		return fmt.Errorf("%w: a backup is being restored", ErrNoLeader)
 	case epoch != 0 && epoch != l.historyEpoch.Load():

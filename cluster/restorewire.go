@@ -69,7 +69,8 @@ func (r *restorer) serve(ctx context.Context, peer transport.Peer, body []byte) 
 		return nil, err
 	}
 	from, _ := c.find(peer.ID)
-	backup := &remoteBackup{ctx: ctx, from: r.target(from), id: sections[0], call: r.call}
+	to := r.target(from)
+	backup := &remoteBackup{next: func() ([]byte, error) { return r.call(ctx, to, methodBackup, sections[0]) }}
 	return encodeRestored(r.restore(ctx, backup, string(sections[1]))), nil
 }
 
@@ -101,17 +102,14 @@ func (o *offered) serveBackup(id []byte) ([]byte, error) {
 
 // remoteBackup reads the backup that another node offers.
 type remoteBackup struct {
-	ctx  context.Context
-	from transport.Target
-	id   []byte
-	call func(ctx context.Context, to transport.Target, method string, body []byte) ([]byte, error)
-	part []byte // not read yet
+	next func() ([]byte, error) // returns the next part, and nothing at the end
+	part []byte                 // not read yet
 }
 
 func (b *remoteBackup) Read(p []byte) (int, error) {
 	if len(b.part) == 0 {
 		var err error
-		if b.part, err = b.call(b.ctx, b.from, methodBackup, b.id); err != nil {
+		if b.part, err = b.next(); err != nil {
 			return 0, err
 		}
 		if len(b.part) == 0 {

@@ -84,7 +84,7 @@ func (n *Node) wipe(ctx context.Context, try func(context.Context) error) error 
 	for errors.Is(err, store.ErrPagesInUse) && n.pause(ctx, pollEvery, nil) == nil {
 		err = try(ctx)
 	}
-	if err != nil && ctx.Err() == nil {
+	if err != nil && ctx.Err() == nil && (!errors.Is(err, store.ErrCorrupt) || !n.damaged()) { // damage is repaired
 		n.cfg.Halt(fmt.Errorf("cannot overwrite deleted data: %w: check the disk, then start this node again", err))
 	}
 	return err

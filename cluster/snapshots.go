@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"hadir/cluster/datadir"
+	"hadir/cluster/loglimit"
 	"hadir/fsm"
 )
 
@@ -57,11 +58,19 @@ const (
 	never = math.MaxUint64 // as raft's own threshold, which counts entries
 )
 
-// takeSnapshots takes snapshots by the policy, after deletions and after damage, until ctx ends.
+// takeSnapshots takes snapshots by the policy, after deletions and after damage, until ctx ends. A damaged state
+// is repaired first.
 func (n *Node) takeSnapshots(ctx context.Context) {
 	written := n.logs.Written()
 	grown := n.logSinceSnapshot()
+	repairs := repairer{Node: n, limit: loglimit.New(n.clock.Now)}
 	for {
+		if !repairs.repair(ctx) {
+			if n.pause(ctx, snapshotAgain, nil) != nil {
+				return
+			}
+			continue
+		}
 		if now := n.logs.Written(); now > written {
 			grown += int64(now - written)
 			written = now

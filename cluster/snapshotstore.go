@@ -152,3 +152,14 @@ func (n *Node) describeState(last snapshotName) (meta raft.SnapshotMeta, applied
 	}
 	return meta, applied, err
 }
+
+// removeAfter deletes the snapshots beyond an index.
+func (s *snapshotStore) removeAfter(index uint64) error {
+	names, err := s.names()
+	for _, name := range names {
+		if name.index > index {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(s.dir, name.id)))
+		}
+	}
+	return err
+}

@@ -43,6 +43,7 @@ type sample struct {
 	hasWork     bool // a leader has something to decide, or a follower lacks what the leader has applied
 	otherIsFit  bool // another voter answers, and its disk does not hang
 	replaceable bool // a majority answers without this leader
+	givesWay    bool // this node is damaged, and another voter is not
 
 	stateWrites, logWrites uint64 // odd during a write
 	commits                uint64 // of state.db, also of a restored one
@@ -104,7 +105,7 @@ func (w *watchdog) judge(s sample) (v finding) {
 		v.resign, w.resignedTerm = true, s.term
 	}
 	othersMayWin := w.leaderless.note(!s.leaderKnown) < w.abstainFor
-	v.abstain = othersMayWin && (hangs || (w.resignedTerm != 0 && w.resignedTerm == s.term))
+	v.abstain = othersMayWin && (hangs || s.givesWay || (w.resignedTerm != 0 && w.resignedTerm == s.term))
 	return v
 }
 
@@ -131,7 +132,8 @@ func (n *Node) sample() sample {
 		replaceable: n.replaceable(),
 	}
 	s.replicated, s.installing = n.transport.Replication()
-	_, s.otherIsFit = n.fitVoter(func(p peerProbe) bool { return p.stall != StallDisk })
+	_, s.otherIsFit = n.fitVoter(func(p peerProbe) bool { return p.stall != StallDisk && (!p.damaged || p.stall == "") })
+	_, s.givesWay = n.successorOfDamaged()
 
 	role, term, leader := n.role()
 	s.term, s.leads, s.leaderKnown = term, role == Leader, leader != ""
@@ -141,6 +143,7 @@ func (n *Node) sample() sample {
 	} else if p := n.peers.get(leader); p.reachable(n.clock.Now()) {
 		s.hasWork = p.applied > n.appliedIndex.Load()
 	}
+	s.hasWork = s.hasWork || n.machine.Suspended()
 	return s
 }
 

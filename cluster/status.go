@@ -40,6 +40,7 @@ func (n *Node) Status() Status {
 			}
 			if !node.Reachable {
 				node.State, node.Stall = Down, ""
+				node.Damaged = false
 			}
 		}
 		node.Healthy = !s.Health.Known || !slices.Contains(leader.unhealthy, node.ID)
@@ -72,13 +73,16 @@ func (n *Node) Status() Status {
 	if slices.ContainsFunc(s.Nodes, func(n NodeStatus) bool { return n.Stall != "" }) {
 		s.Warnings = append(s.Warnings, Stalled)
 	}
+	if slices.ContainsFunc(s.Nodes, func(n NodeStatus) bool { return n.Damaged }) {
+		s.Warnings = append(s.Warnings, Damaged)
+	}
 	return s
 }
 
 func (s *NodeStatus) fill(p probe) {
 	s.HTTP, s.State, s.Commit, s.Applied, s.Seq = p.http, p.role, p.commit, p.applied, p.seq
 	s.Version, s.Level, s.Replica, s.DiskLow, s.DiskFree = p.version, p.level, p.nonVoter, p.diskLow, p.free
-	s.Stall = p.stall
+	s.Stall, s.Damaged = p.stall, p.damaged
 	if p.startedAt > 0 {
 		s.StartedAt = p.startedAt.Time()
 	}

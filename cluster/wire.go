@@ -151,6 +151,7 @@ const (
 	sectionProbe = iota
 	sectionStates
 	sectionStall
+	sectionDamage
 	probeSections
 )
 

@@ -22,6 +22,9 @@ type Options struct {
 	// Later is called when check-ins up to an index were applied and not committed. The owner must
 	// then call Sync soon, but not from Later. Optional: Apply commits everything.
 	Later func(index uint64)
+	// Repairable suspends the machine at damage in the state, instead of calling Halt. The owner must then call
+	// Raft.Repair.
+	Repairable bool
 	// Failpoint, if set, is called with the name of each place at which tests simulate a crash.
 	Failpoint func(name string)
 
@@ -52,6 +55,9 @@ type Machine struct {
 	open    *store.Tx // has applied entries that are not committed; else nil
 	writes  atomic.Uint64
 
+	applying  chan struct{} // held during raft's calls, and by the last step of a repair
+	suspended atomic.Bool
+
 	mu          sync.Mutex
 	halted      error
 	subscribers []func(Commit)
@@ -59,7 +65,7 @@ type Machine struct {
 
 // New returns a machine over an open state, which only this machine may change.
 func New(state *store.State, opts Options) *Machine {
-	return &Machine{state: state, opts: opts, writing: make(chan struct{}, 1)}
+	return &Machine{state: state, opts: opts, writing: make(chan struct{}, 1), applying: make(chan struct{}, 1)}
 }
 
 // State returns the state, for reading.
@@ -75,7 +81,7 @@ func (m *Machine) Subscribe(f func(Commit)) {
 
 // Apply applies entries and returns the outcomes of each. The log has the entries on the disks of a
 // majority, so the outcomes are final. When it returns, the effects are committed, unless Later was
-// called. The only error is ErrHalted: a node that cannot follow the log must stop.
+// called. The only errors are ErrSuspended and ErrHalted: a node that cannot follow the log must stop.
 func (m *Machine) Apply(entries []Entry) ([][]attendance.Outcome, error) {
 	// Everything is decoded before the first change: a node that cannot read an entry stops before
 	// any change of this batch.
@@ -132,6 +138,12 @@ func (m *Machine) Configure(index, term uint64, configuration []byte) error {
 // so it is odd in between. It never blocks. A restore does not count.
 func (m *Machine) Writes() uint64 { return m.writes.Load() }
 
+// hold takes a lock that is a channel.
+func hold(lock chan struct{}) (release func()) {
+	lock <- struct{}{}
+	return func() { <-lock }
+}
+
 func (m *Machine) lock() {
 	m.writing <- struct{}{}
 	m.writes.Add(1)
@@ -151,13 +163,13 @@ func (m *Machine) write(mayWait bool, f func(*store.Tx) error) (err error) {
 		return err
 	}
 	if m.open == nil {
-		if m.open, err = m.state.Write(); err != nil {
-			return m.halt(applyError(err))
+		if err := store.Guard(func() error { m.open, err = m.state.Write(); return err }); err != nil {
+			return m.fail(err)
 		}
 	}
-	if err := f(m.open); err != nil {
+	if err := store.Guard(func() error { return f(m.open) }); err != nil {
 		m.drop()
-		return m.halt(applyError(err))
+		return m.fail(m.explain(err))
 	}
 	if mayWait && m.opts.Later != nil {
 		m.opts.Later(m.open.Meta().Applied)
@@ -166,7 +178,7 @@ func (m *Machine) write(mayWait bool, f func(*store.Tx) error) (err error) {
 	return m.commit()
 }
 
-// Sync commits everything that was applied, and calls the subscribers. The only error is ErrHalted.
+// Sync commits everything that was applied, and calls the subscribers. The errors are those of Apply.
 func (m *Machine) Sync() error {
 	m.lock()
 	defer m.unlock()
@@ -188,19 +200,30 @@ func (m *Machine) drop() {
 func (m *Machine) commit() error {
 	tx := m.open
 	m.open = nil
-	if err := tx.Commit(); err != nil {
-		return m.halt(applyError(err))
+	if err := store.Guard(tx.Commit); err != nil {
+		return m.fail(err)
 	}
 	meta, events := tx.Meta(), tx.Appended()
 	m.publish(Commit{Index: meta.Applied, Term: meta.Term, FirstSeq: meta.Seq + 1 - uint64(len(events)), Events: events})
 	return nil
 }
 
-// replace installs a state that was received and verified.
+// install installs a state that was received and verified, and has all entries that were applied. If that fails, the
+// process stops.
+func (m *Machine) install(path string) error {
+	defer hold(m.writing)()
+	m.drop()
+	if err := m.replace(path); err != nil {
+		return m.halt(fmt.Errorf("cannot install the snapshot: %w: check the disk, then start this node again", err))
+	}
+	return nil
+}
+
 func (m *Machine) replace(path string) error {
 	if err := m.state.Replace(path); err != nil {
 		return err
 	}
+	m.suspended.Store(false)
 	var commit Commit
 	if err := m.state.View(func(tx *store.ReadTx) error {
 		meta := tx.Meta()
@@ -222,10 +245,13 @@ func (m *Machine) publish(c Commit) {
 	}
 }
 
-// err returns the reason why the machine has stopped, or nil.
+// err returns the reason why the machine has stopped or is suspended, or nil.
 func (m *Machine) err() error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if m.halted == nil && m.Suspended() {
+		return ErrSuspended
+	}
 	return m.halted
 }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 
@@ -24,8 +25,10 @@ type Raft struct {
 	Throttle func(bytes int)
 	// Covered is the index of the newest snapshot at the start. raft delivers only later entries.
 	Covered uint64
+	// Refused, if set, is called when Restore has found damage in a snapshot.
+	Refused func(reason error)
 
-	lastReceived uint64 // last index that raft delivered; used only by raft's goroutine
+	lastReceived atomic.Uint64 // last index that raft delivered
 }
 
 // ErrReplaying reports that no snapshot is possible yet: after a restart, raft delivers applied
@@ -41,11 +44,12 @@ var (
 func (r *Raft) Apply(l *raft.Log) any { return r.ApplyBatch([]*raft.Log{l})[0] }
 
 // ApplyBatch implements raft.BatchingFSM. The response to a command entry is []attendance.Outcome,
-// one for each command, or an error if the process is about to stop.
+// one for each command, or an error if the machine is suspended or the process is about to stop.
 func (r *Raft) ApplyBatch(logs []*raft.Log) []any {
+	defer hold(r.applying)()
 	out := make([]any, len(logs))
 	if len(logs) > 0 {
-		r.lastReceived = logs[len(logs)-1].Index
+		r.lastReceived.Store(logs[len(logs)-1].Index)
 	}
 	for start := 0; start < len(logs); {
 		// raft delivers only commands and configurations. Configurations are rare and have a
@@ -85,7 +89,7 @@ func (r *Raft) Snapshot() (raft.FSMSnapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.Header.Index > max(r.lastReceived, r.Covered) {
+	if s.Header.Index > max(r.lastReceived.Load(), r.Covered) {
 		s.Release()
 		return nil, ErrReplaying
 	}
@@ -132,21 +136,22 @@ func (t *throttled) Write(p []byte) (int, error) {
 // received or verified, the old state stays in use and raft tries again. If it cannot be installed,
 // the process stops.
 func (r *Raft) Restore(in io.ReadCloser) error {
-	if err := r.Sync(); err != nil {
+	defer hold(r.applying)()
+	if err := r.Sync(); err != nil && !errors.Is(err, ErrSuspended) {
 		return errors.Join(err, in.Close())
 	}
 	path, header, err := store.Receive(context.Background(), in, filepath.Dir(r.state.Path()), r.state.Options())
 	if err := errors.Join(err, in.Close()); err != nil {
+		if r.Refused != nil && errors.Is(err, store.ErrBackup) {
+			r.Refused(err)
+		}
 		return err
 	}
 	if err := r.checkCluster(header); err != nil {
 		return errors.Join(err, store.CleanIncoming(filepath.Dir(r.state.Path())))
 	}
-	r.lastReceived = header.Index
-	if err := r.replace(path); err != nil {
-		return r.halt(fmt.Errorf("cannot install the snapshot: %w: check the disk, then start this node again", err))
-	}
-	return nil
+	r.lastReceived.Store(header.Index)
+	return r.install(path)
 }
 
 // checkCluster returns ErrForeignLog for a snapshot of another cluster.

@@ -21,6 +21,9 @@ const (
 	Snapshots = "snapshots" // directory of raft's snapshots
 )
 
+// DamagedState is a state.db that could not be opened. It is kept until the node has rebuilt its state.
+const DamagedState = "state.db.damaged"
+
 // SnapshotState is the file with the state in the directory of a snapshot.
 const SnapshotState = "state.bin"
 

@@ -1,0 +1,118 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// ScrubPolicy is the pace at which a node reads its whole state.db in search of damage.
+type ScrubPolicy struct {
+	// Pause after each step, which checks a thousand events or half a MiB of pages. Optional: 100 ms.
+	Pause time.Duration
+	// Every is the time between two passes. The first begins a minute after the start, or after Every if that is
+	// shorter. Optional: 24 h.
+	Every time.Duration
+}
+
+func (p ScrubPolicy) orDefault() ScrubPolicy {
+	if p.Pause <= 0 {
+		p.Pause = 100 * time.Millisecond
+	}
+	if p.Every <= 0 {
+		p.Every = 24 * time.Hour
+	}
+	return p
+}
+
+const (
+	firstScrub     = time.Minute // servers of schools may never run for a whole day
+	scrubPoll      = time.Second
+	compareTimeout = 10 * time.Minute
+)
+
+// scrub looks for damage until ctx ends: by the policy, and when a read has failed. Each pass is followed by a
+// comparison with the other nodes, as soon as the cluster is idle.
+func (n *Node) scrub(ctx context.Context) {
+	policy := n.cfg.Scrub
+	quiet := min(policy.Every, firstScrub)
+	poll := min(policy.Every, scrubPoll)
+	// Time is counted in polls, so that a step of the clock changes nothing.
+	left, idle := quiet, time.Duration(0)
+	compared, applied := true, n.Applied()
+	for n.pause(ctx, poll, nil) == nil {
+		left, idle = left-poll, idle+poll
+		if now := n.Applied(); now != applied {
+			applied, idle = now, 0
+		}
+		if !compared && idle >= quiet && !n.damaged() {
+			compared, idle = n.compareIdle(ctx, applied), 0
+		}
+		if (n.state.Suspected() || left <= 0) && !n.damaged() {
+			n.scrubOnce(ctx)
+			left, compared = policy.Every, false
+		}
+	}
+}
+
+// scrubOnce is one pass. The state keeps the damage that it finds, and repair reports it.
+func (n *Node) scrubOnce(ctx context.Context) {
+	start := n.clock.Now()
+	err := n.state.Scrub(func() error { return n.pause(ctx, n.cfg.Scrub.Pause, nil) })
+	if err == nil {
+		n.log.Info("checked state.db", "took_ms", n.clock.Now().Sub(start).Milliseconds())
+	} else if !errors.Is(err, store.ErrCorrupt) && ctx.Err() == nil {
+		n.log.Warn("cannot check state.db", "error", err)
+	}
+}
+
+// compareIdle compares the state hashes at an index, for the rows that have no checksum. This node is damaged if a
+// majority of the voters agrees on another hash. It reports whether a majority has answered at that index. Hashing
+// holds a transaction for seconds, which costs nothing while no node writes.
+func (n *Node) compareIdle(ctx context.Context, index uint64) (done bool) {
+	var voters int
+	var asked []server
+	for _, s := range n.servers() {
+		if s.voter {
+			voters++
+		}
+		if p := n.peers.get(s.target.ID); s.voter && !s.self && p.reachable(n.clock.Now()) && p.applied == index {
+			asked = append(asked, s)
+		}
+	}
+	majority := max(2, voters/2+1) // one against one proves nothing
+	if len(asked) < majority {
+		return false
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
+	defer cancel()
+	own := n.compareSelf(ctx, index)
+	if own.Err != "" {
+		return false
+	}
+	votes, answers := make(map[attendance.Hash]int), 0
+	for _, s := range asked {
+		c := n.comparePeer(ctx, s, index)
+		switch {
+		case c.Err != "":
+			continue
+		case c.State == own.State:
+			return true // damage does not strike twice in the same way
+		}
+		answers++
+		if votes[c.State]++; votes[c.State] == majority {
+			n.state.MarkDamaged(fmt.Errorf("a majority has another state hash at entry %d", index))
+			return true
+		}
+	}
+	if answers < majority {
+		return false
+	}
+	n.log.Error("state hashes differ, and none has a majority: check the disks, and run hadir cluster verify")
+	return true
+}
