@@ -130,3 +130,22 @@ func TestStallIsReported(t *testing.T) {
 		wantParts(t, page, ">Server "+name+" is stuck.<", c.en)
 	}
 }
+
+func TestDamageIsReported(t *testing.T) {
+	w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
+	b := w.browser()
+	postPage(w, b, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
+	wantParts(t, string(w.get(0, "/metrics").body), "hadir_damaged 0")
+	w.node.set(func(n *fakeNode) { n.status = func(s *cluster.Status) { s.Nodes[0].Damaged = true } })
+
+	r := w.get(0, "/readyz?decide")
+	if r.StatusCode != http.StatusOK || !strings.Contains(string(r.body), "[-]n1 has damaged data\n") { // it still decides
+		t.Errorf("readyz: %d %s", r.StatusCode, r.body)
+	}
+	wantParts(t, string(w.get(0, "/metrics").body), "hadir_damaged 1")
+	wantParts(t, string(w.get(adminID, "/api/v1/cluster").body), `"damaged":true`)
+	_, page := getPage(w, b, "/cluster?lang=id")
+	wantParts(t, page, ">Data di server n1 rusak.<", "data rusak", "Periksa disk")
+	_, page = getPage(w, b, "/cluster?lang=en")
+	wantParts(t, page, ">Server n1 has damaged data.<", "> damaged data<", "Check its disk")
+}

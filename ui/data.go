@@ -171,6 +171,17 @@ type Node struct {
 	Version   string
 	Started   time.Time
 	Stall     string // why its work stands still, if it does
+	Damaged   bool
+}
+
+// Damaged returns a node whose data is damaged, or nil.
+func (c Cluster) Damaged() *Node {
+	for i, n := range c.Nodes {
+		if n.Damaged {
+			return &c.Nodes[i]
+		}
+	}
+	return nil
 }
 
 // Stalled returns a node whose work stands still, the leader before others, or nil.

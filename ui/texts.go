@@ -382,4 +382,8 @@ var pageTexts = map[string][2]string{
 	"view.stall.disk":      {"Disknya tidak menjawab. Periksa disk server itu.", "Its disk does not respond. Check that disk."},
 	"view.stall.undecided": {"Absen menunggu. Periksa jaringan dan server lain.", "Check-ins wait. Check the network and the other servers."},
 	"view.stall.behind":    {"Salinannya tertinggal dan tidak menyusul. Baca log server itu.", "Its copy is behind and does not catch up. Read its log."},
+
+	"cluster.damaged": {"data rusak", "damaged data"},
+	"view.damaged":    {"Data di server {0} rusak.", "Server {0} has damaged data."},
+	"view.damage":     {"Server itu meminta salinan yang baik. Periksa disk dan lognya.", "It is asking for a healthy copy. Check its disk and its log."},
 }

@@ -153,6 +153,8 @@ func missing(v api.Cluster) error {
 			return fmt.Errorf("%s does not answer", n.ID)
 		case n.Stall != "":
 			return fmt.Errorf("%s is stalled: %s", n.ID, n.Stall)
+		case n.Damaged:
+			return fmt.Errorf("%s has damaged data", n.ID)
 		case n.Lag > maxLag:
 			return fmt.Errorf("%s is %d events behind", n.ID, n.Lag)
 		case !n.Voter && !n.Replica:
@@ -187,6 +189,9 @@ func writeStatus(out io.Writer, v api.Cluster) error {
 		if n.Stall != "" {
 			n.State += ",stalled"
 		}
+		if n.Damaged {
+			n.State += ",damaged"
+		}
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d\t%d\t%d\t%s\t%s\t%s\n",
 			n.ID, n.State, vote(n), yes(n.Reachable), n.Seq, n.Lag, n.Applied, contact, n.Version, n.HTTP)
 	}
@@ -201,6 +206,8 @@ func explainWarning(warning string) string {
 		return "only two nodes have a vote, so neither may fail: add a third"
 	case "stalled":
 		return "a node runs but makes no progress: read its log"
+	case "damaged":
+		return "the data of a node is damaged, and it has no healthy copy yet: read its log and check its disk"
 	case "disk_low":
 		return "the disk of a node is nearly full, so it accepts no check-ins: free some space there"
 	}

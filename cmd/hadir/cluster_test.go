@@ -34,6 +34,7 @@ func TestMissingNamesWhatIsIncomplete(t *testing.T) {
 			v.LeaderID, v.Refusals = "", []api.Refusal{{NodeID: "n2", Detail: "another key"}}
 		}, "cannot talk to n2: another key"},
 		{"progress", func(v *api.Cluster) { v.Nodes[1].Stall = "disk" }, "n2 is stalled: disk"},
+		{"healthy data", func(v *api.Cluster) { v.Nodes[1].Damaged = true }, "n2 has damaged data"},
 		{"events", func(v *api.Cluster) { v.Nodes[1].Lag++ }, "n2 is 501 events behind"},
 		{"a vote", func(v *api.Cluster) { v.Nodes[2].Replica = false }, "n3 has no vote yet"},
 		{"the health report", func(v *api.Cluster) { v.Health = nil }, "healthy"},

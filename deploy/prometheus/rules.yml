@@ -59,6 +59,14 @@ groups:
           summary: "{{ $labels.instance }} runs but makes no progress"
           description: Its disk hangs, it leads and decides nothing, or it does not catch up. Check-ins that it receives are queued. Its log shows the reason.
 
+      - alert: HadirDamaged
+        expr: hadir_damaged{job="hadir"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has damaged data and gets no healthy copy"
+          description: It keeps its files, but takes no snapshots or backups and purges nothing. Its log shows the reason. Check its disk.
+
       - alert: HadirBehind
         expr: hadir_apply_lag{job="hadir"} > 1000
         for: 1m

@@ -31,6 +31,7 @@ type nodeView struct {
 	DiskLow       bool     `json:"disk_low"`
 	DiskFree      uint64   `json:"disk_free_bytes"`
 	Stall         string   `json:"stall,omitempty"`
+	Damaged       bool     `json:"damaged,omitempty"`
 }
 
 type electionView struct {
@@ -103,7 +104,7 @@ func (l *Live) ClusterView() ClusterView {
 			Reachable: n.Reachable, LastContactMS: contact(n.LastContact), Commit: n.Commit, Applied: n.Applied, Seq: n.Seq,
 			Lag: n.Lag, Connections: connections[n.Name], Outbox: queued[n.Name], Version: n.Version, Level: n.Level,
 			StartedAt: web.TimeOf(n.StartedAt), Replica: n.Replica, Healthy: n.Healthy, DiskLow: n.DiskLow, DiskFree: n.DiskFree,
-			Stall: string(n.Stall),
+			Stall: string(n.Stall), Damaged: n.Damaged,
 		})
 	}
 	for _, r := range s.Refusals {

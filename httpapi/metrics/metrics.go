@@ -202,6 +202,7 @@ func (s statusCollector) Collect(to chan<- prometheus.Metric) {
 			put("disk_free_bytes", "Free disk space for this node.", float64(n.DiskFree))
 			put("disk_low", "1 while this node refuses writes because its disk is nearly full.", one(n.DiskLow))
 			put("stalled", "1 while this node's disk hangs, or it decides or catches up nothing.", one(n.Stall != ""))
+			put("damaged", "1 while this node's state.db is damaged and waits for a repair.", one(n.Damaged))
 		}
 	}
 	put("voters", "Servers with a vote.", float64(voters))

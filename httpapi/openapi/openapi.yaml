@@ -2815,7 +2815,7 @@ paths:
       description: >-
         A consistent copy of all decisions, taken from this node while it runs. It is encrypted with the cluster
         key. hadir backup verifies it and hadir restore restores it. Without a leader the backup
-        may lack the latest decisions of other nodes.
+        may lack the latest decisions of other nodes. A node whose data is damaged answers 503 storage_unavailable.
       x-access: {admin: allowed}
       x-problems: [busy]
       parameters:
@@ -3540,7 +3540,7 @@ components:
         warnings:
           type: array
           items: {type: string}
-          description: 'Conditions that need attention: two_voters (neither may fail), disk_low or stalled.'
+          description: 'Conditions that need attention: two_voters (neither may fail), disk_low, stalled or damaged.'
           examples: [[two_voters]]
         refusals:
           type: array
@@ -4509,6 +4509,10 @@ components:
             Present while the node answers but its work stands still: disk (a write hangs), undecided (it leads and decides
             nothing) or behind (it does not catch up).
           examples: [disk]
+        damaged:
+          type: boolean
+          description: Present and true while the node's data is damaged and it has no healthy copy from another node yet.
+          examples: [true]
         disk_free_bytes:
           type: integer
           description: Free disk space in bytes; 0 if it is not monitored.

@@ -46,6 +46,7 @@ func (s *Site) readCluster(r *auth.Request) ui.Cluster {
 		d.Nodes = append(d.Nodes, ui.Node{
 			Name: n.Name, URL: n.HTTP, State: string(n.State), Reachable: n.Reachable || n.Name == status.Node,
 			Seq: n.Seq, Lag: n.Lag, Version: n.Version, Started: local(n.StartedAt), Stall: string(n.Stall),
+			Damaged: n.Damaged,
 		})
 	}
 	const elections = 10

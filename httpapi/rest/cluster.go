@@ -205,6 +205,9 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 			needed := decide && (n.Name == s.Node || n.Name == s.Leader)
 			stalls = append(stalls, check{name: n.Name + " is stalled: " + string(n.Stall), optional: !needed})
 		}
+		if n.Damaged { // it is stalled, too, once the damage keeps it from deciding
+			stalls = append(stalls, check{name: n.Name + " has damaged data", optional: true})
+		}
 	}
 	_, err := a.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		_, err := tx.Secret(auth.SecretName)

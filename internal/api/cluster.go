@@ -69,6 +69,7 @@ type Node struct {
 	Outbox        int      `json:"outbox"` // check-ins in its outbox
 	Version       string   `json:"version"`
 	Stall         string   `json:"stall"` // why its work stands still
+	Damaged       bool     `json:"damaged"`
 }
 
 // Election is an election that the node saw.

@@ -559,6 +559,21 @@ var mutants = []mutant{
 		edits: []edit{{"cluster/stall.go", "n.transport.Abstain(v.abstain)", ""}},
 		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay",
 	},
+	{
+		name: "damage-travels", breaks: "a flipped bit on one disk reaches snapshots and backups, and stays",
+		edits: []edit{{"store/check.go", "for !s.checked.done() {", "for false {"}},
+		pkgs:  clusterTests, run: "TestDamageOfOneDiskStaysOnIt",
+	},
+	{
+		name: "damage-halts", breaks: "a node stops for good at an entry that needs a damaged row",
+		edits: []edit{{"cluster/node.go", "Repairable: true", "Repairable: false"}},
+		pkgs:  clusterTests, run: "TestStateMachineThatMeetsDamageIsRepaired",
+	},
+	{
+		name: "repair-skips-purge", breaks: "a repair brings erased data back into the files of a node",
+		edits: []edit{{"cluster/repair.go", "n.own.SetPurged(0)", "error(nil)"}},
+		pkgs:  clusterTests, run: "TestRepairBringsNoErasedDataBack",
+	},
 
 	// Members.
 	{

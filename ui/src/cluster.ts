@@ -68,8 +68,9 @@ Alpine.data("cluster", () => ({
           ? tell(gap, s.leader, s.leads.at(-1)?.at ?? 0)
           : [s.verdict === "healthy" ? texts.count("view.healthy", s.canLose, s.canLose) : text(`view.${s.verdict}`, dead.join(", ")), ""];
       const stalled = stopped ? undefined : s.stalled;
-      if (stalled) [this.headline, this.detail] = [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];
-      this.waiting = stopped || !s.leader || stalled?.id === s.leader || (gap !== undefined && !gap.over);
+      if (stalled?.damaged) [this.headline, this.detail] = [text("view.damaged", stalled.id), text("view.damage")];
+      else if (stalled) [this.headline, this.detail] = [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];
+      this.waiting = stopped || !s.leader || (stalled?.id === s.leader && Boolean(stalled.stall)) || (gap !== undefined && !gap.over);
       const exact = gap && gap.ms < 1000 ? 2 : 1;
       this.figure = gap ? (gap.ms / 1000).toLocaleString(lang, { minimumFractionDigits: exact, maximumFractionDigits: exact }) : "";
       this.leader = s.leader;

@@ -41,6 +41,12 @@ test("a node that answers but is stalled is named, the leader before others", ()
   expect(two.stalled?.id).toBe("n2");
 });
 
+test("a node with damaged data is named, also while it makes progress", () => {
+  const v = view("n1", "n2", 8);
+  const s = summarize(new Map([["n1", up({ ...v, nodes: v.nodes.map((node) => ({ ...node, damaged: node.id === "n1" })) })], ["n2", up(view("n2", "n2", 8))]]));
+  expect([s.verdict, s.stalled?.id, s.stalled?.damaged]).toEqual(["stalled", "n1", true]);
+});
+
 test("the terms come from the node that knows most of them", () => {
   const restarted = { ...view("n1", "n2", 8), elections: [{ leader: "n2", at: "1970-01-01T00:00:09Z" }] };
   expect(summarize(new Map([["n1", up(restarted)], ["n2", up(view("n2", "n2", 8))]])).leads).toEqual([{ leader: "n0", at: 1000 }, { leader: "n2", at: 8000 }]);

@@ -8,6 +8,7 @@ export interface NodeView {
   reachable: boolean;
   seq: number;
   stall?: string; // why its work stands still
+  damaged?: boolean;
 }
 
 export interface View {
@@ -52,8 +53,9 @@ export function summarize(all: Map<string, Poll>) {
   const leading = [...alive.values()].find((view) => view.term === term && view.leader_id && alive.has(view.leader_id));
   // A node that was restarted does not know the earlier terms.
   const elections = views.filter((view) => view.term === term).map((view) => view.elections).sort((a, b) => b.length - a.length)[0];
-  const stalls = [...members.values()].filter((node) => node.stall && alive.has(node.id));
-  const stalled = stalls.find((node) => node.id === leading?.leader_id) ?? stalls[0];
+  const stalls = [...members.values()].filter((node) => (node.stall || node.damaged) && alive.has(node.id));
+  // Damage comes first: it may be the cause of a stall.
+  const stalled = stalls.find((node) => node.damaged) ?? stalls.find((node) => node.id === leading?.leader_id) ?? stalls[0];
   const verdict = ((): Verdict => {
     if (alive.size === 0) return "unreachable";
     if (up < quorum) return "stopped";
