@@ -209,7 +209,10 @@ func TestStartRebuildsAStateThatCannotBeOpened(t *testing.T) {
 		t.Errorf("the decision is lost: %+v", r.Outcome)
 	}
 	g.awaitEqual(0, 3)
-	g.await("the damaged file is deleted", func() bool { _, err := os.Stat(kept); return errors.Is(err, os.ErrNotExist) })
+	g.await("the damaged file is deleted", func() bool {
+		_, err := os.Stat(kept)
+		return errors.Is(err, os.ErrNotExist)
+	})
 }
 
 // A name has no checksum.
@@ -217,7 +220,8 @@ func TestComparisonFindsWhatTheCheckCannot(t *testing.T) {
 	t.Parallel()
 	g, _ := busyGroup(t, 3, quickScrub)
 	user := func() (u attendance.User) {
-		if err := g.nodes[0].state.View(func(tx *store.ReadTx) (err error) { u, err = tx.User(5); return err }); err != nil {
+		err := g.nodes[0].state.View(func(tx *store.ReadTx) (err error) { u, err = tx.User(5); return err })
+		if err != nil {
 			t.Fatal(err)
 		}
 		return u

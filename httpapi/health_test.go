@@ -138,8 +138,8 @@ func TestDamageIsReported(t *testing.T) {
 	wantParts(t, string(w.get(0, "/metrics").body), "hadir_damaged 0")
 	w.node.set(func(n *fakeNode) { n.status = func(s *cluster.Status) { s.Nodes[0].Damaged = true } })
 
-	r := w.get(0, "/readyz?decide")
-	if r.StatusCode != http.StatusOK || !strings.Contains(string(r.body), "[-]n1 has damaged data\n") { // it still decides
+	r := w.get(0, "/readyz?decide") // it still decides
+	if r.StatusCode != http.StatusOK || !strings.Contains(string(r.body), "[-]n1 has damaged data\n") {
 		t.Errorf("readyz: %d %s", r.StatusCode, r.body)
 	}
 	wantParts(t, string(w.get(0, "/metrics").body), "hadir_damaged 1")

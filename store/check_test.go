@@ -26,7 +26,8 @@ func damageable(t *testing.T) *State {
 			Type: attendance.UserUpdated, Salt: attendance.Salt{1},
 			Detail: attendance.UserChange{User: attendance.User{ID: 2, Name: "Budi Santoso"}},
 		})
-		note := attendance.Note{UserID: 1, Dates: attendance.Dates{First: 9, Last: 9}, Code: attendance.Sick, Text: "demam"}
+		dates := attendance.Dates{First: 9, Last: 9}
+		note := attendance.Note{UserID: 1, Dates: dates, Code: attendance.Sick, Text: "demam"}
 		return errors.Join(err, tx.PutUser(u, attendance.User{}), tx.PutFact(attendance.Fact{ID: 1, Content: note}))
 	})
 	update(t, s, func(tx *Tx) (err error) {
@@ -128,7 +129,8 @@ func TestDamageTravelsInNoSnapshot(t *testing.T) {
 			defer snapshot.Release()
 
 			var out bytes.Buffer
-			if err := snapshot.Write(t.Context(), &out); !errors.Is(err, ErrCorrupt) || out.Len() > 0 || s.Damage() == nil {
+			err = snapshot.Write(t.Context(), &out)
+			if !errors.Is(err, ErrCorrupt) || out.Len() > 0 || s.Damage() == nil {
 				t.Errorf("Write: %v after %d bytes, and the mark is %v", err, out.Len(), s.Damage())
 			}
 			if err := s.Scrub(func() error { return nil }); !errors.Is(err, ErrCorrupt) {

@@ -167,7 +167,7 @@ type treeWalk struct {
 	row   func(element) error // optional
 }
 
-// page checks the tree below a page. It must begin with the key first and end before the key limit, unless they are nil.
+// page checks the tree below a page. It must begin with the key first and end before limit, unless they are nil.
 func (w *treeWalk) page(id uint64, first, limit []byte, depth int) error {
 	page, err := w.read(id)
 	if err != nil {
@@ -224,7 +224,8 @@ func (w *treeWalk) leaf(all []element) error {
 func (p *pages) buckets() (trees []element, err error) {
 	known := slices.Concat(firstBuckets, datedBuckets, optionalBuckets, [][]byte{bucketFiller})
 	w := treeWalk{pages: p, budget: math.MaxInt, flags: bucketFlag, row: func(e element) error {
-		if len(e.value) < bucketValue || !slices.ContainsFunc(known, func(b []byte) bool { return bytes.Equal(b, e.key) }) {
+		named := func(name []byte) bool { return bytes.Equal(name, e.key) }
+		if len(e.value) < bucketValue || !slices.ContainsFunc(known, named) {
 			return errors.New("a bucket is unknown or truncated")
 		}
 		e.child = native.Uint64(e.value)

@@ -67,7 +67,8 @@ func (r *ReadTx) hasRecordRows(e attendance.Event, seekDay func([]byte) (k, v []
 	}
 	tap, _ := e.Detail.(attendance.Tap)
 	key := keyDay(tap.Day, tap.At, e.Seq)
-	if k, v := seekDay(key); !bytes.Equal(k, key) || !bytes.Equal(v, encodeDayRow(tap.Kind, tap.UserID, e.ReceivedBy())) {
+	value := encodeDayRow(tap.Kind, tap.UserID, e.ReceivedBy())
+	if k, v := seekDay(key); !bytes.Equal(k, key) || !bytes.Equal(v, value) {
 		return false
 	}
 	if row.at < r.meta.Floor || e.Seq > r.mem.written && (r.mem.active.Has(row) || r.mem.frozen.Has(row)) {
