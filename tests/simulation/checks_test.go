@@ -24,6 +24,7 @@ var (
 	errWrongResponse   = errors.New("wrong response")
 	errNotLinearizable = errors.New("not linearizable")
 	errDiverged        = errors.New("states differ")
+	errDamaged         = errors.New("damage stays")
 	errRevoked         = errors.New("revoked right was used")
 	errNotErased       = errors.New("not erased")
 	errBadBackup       = errors.New("bad backup")
@@ -35,6 +36,19 @@ func (w *world) checkProgress(healthy []*machine) error {
 		out, err := w.send(p, w.command(user(head), attendance.CheckIn{UserID: head, Kind: attendance.In}))
 		return err == nil && out.Seq != 0 && w.readStrong(p, firstPupil)
 	})
+}
+
+// checkRepaired demands that every node has the event under a key again.
+func (w *world) checkRepaired(key string) error {
+	err := w.awaitEach(w.all(), "the event is intact", func(p *process) bool {
+		var h history
+		hasKey := func(e attendance.Event) bool { return e.Key == key }
+		return p.view(h.loadEvents) == nil && slices.ContainsFunc(h.events, hasKey)
+	})
+	if errors.Is(err, errNoProgress) {
+		return fmt.Errorf("%w: %w", errDamaged, err)
+	}
+	return err
 }
 
 // checkEnd waits until the cluster is at rest, checks its nodes, and adds their events to the history.

@@ -18,6 +18,7 @@ const (
 	snapshotInstalled         rareState = "snapshot installed"
 	responseLostAfterSnapshot rareState = "response lost after a snapshot"
 	snapshotReplaced          rareState = "damaged snapshot replaced"
+	stateRepaired             rareState = "damaged state repaired"
 	purgeInterrupted          rareState = "purge interrupted"
 	queueDrainedByOther       rareState = "queue drained by another node"
 	removedNodeDrains         rareState = "queue drained by a removed node"
@@ -42,22 +43,26 @@ var rareStates = []rareState{
 	snapshotInstalled, responseLostAfterSnapshot, snapshotReplaced, purgeInterrupted, queueDrainedByOther,
 	removedNodeDrains, leaderGaveWay, leaderClockWrong, replicatedClockAhead, leadershipTransferred, conflictTruncated,
 	haltedForDisk, serverPromoted, serverReplaced, backupVerified, decidedUnanswered, decisionReplayed,
-	senderRefused, queuedOverReboot, claimAccepted, coordinatesErased,
+	stateRepaired, senderRefused, queuedOverReboot, claimAccepted, coordinatesErased,
 }
 
 // logged has the rare states that only the log of a node shows.
 var logged = map[rareState]string{
 	snapshotReplaced:  "snapshot is damaged, taking a new one",
+	stateRepaired:     "replaced the damaged state.db",
 	leaderGaveWay:     "leader makes no progress",
 	leaderClockWrong:  "clock of this leader is wrong",
 	conflictTruncated: "clearing log suffix",
 }
 
 // The faults that only stories inject.
-const flippedSnapshot = "flipped bit in a snapshot"
+const (
+	flippedSnapshot = "flipped bit in a snapshot"
+	flippedState    = "flipped bit in state.db"
+)
 
 func faultNames() []string {
-	names := []string{flippedSnapshot}
+	names := []string{flippedSnapshot, flippedState}
 	for _, f := range allFaults {
 		names = append(names, f.name)
 	}

@@ -14,6 +14,7 @@
 //   - Records are a window apart, and each duplicate is within the window of one.
 //   - Decisions and strong reads are linearizable.
 //   - A dismissed administrator changes nothing.
+//   - A flipped bit is repaired, and reaches no other node.
 //   - In the end all states are equal, and no file has an erased name.
 //   - A node halts only for a fault of its own disk, for its removal, or for hashicorp/raft#696.
 //
@@ -26,6 +27,7 @@
 // # Limits
 //
 //   - A crash returns each file to its last commit. Torn sectors are tested in package transport.
+//   - Bits flip only in snapshots and in the events of state.db. Packages store and cluster test other places.
 //   - The HTTP API and Redis are absent. Votes are written without passing the simulated disk.
 //   - Virtual time stands still while a goroutine waits for a mutex. A lock that is held while its holder waits for the
 //     disk, the network or a timer must be a channel. Otherwise the test ends with the stacks of all goroutines.

@@ -30,6 +30,7 @@ var allFaults = []fault{
 		w.network.change(m.name, func(l *link) { l.cutFrom = other })
 	}),
 
+	machineFault("shut down", func(_ *world, m *machine) { m.shutDown() }),
 	machineFault("killed", func(_ *world, m *machine) { m.stop() }),
 	machineFault("power cut", func(_ *world, m *machine) { m.cutPower() }),
 

@@ -23,7 +23,9 @@ type decision struct {
 
 func (d decision) String() string { return fmt.Sprintf("the request %s (event %d)", d.key, d.seq) }
 
-func (r read) String() string { return fmt.Sprintf("a strong read on %s (up to event %d)", r.node, r.seq) }
+func (r read) String() string {
+	return fmt.Sprintf("a strong read on %s (up to event %d)", r.node, r.seq)
+}
 
 // checkLinearizable checks that each decision and each strong read took effect at one instant between its request
 // and its response. A request whose decision reached no client may have taken effect at any later time.

@@ -93,6 +93,24 @@ func (m *machine) stop() {
 	}
 }
 
+// shutDown is stop after a shutdown of the node.
+func (m *machine) shutDown() {
+	if p := m.running(); p != nil {
+		ctx, cancel := context.WithTimeout(p.life, requestTimeout)
+		defer cancel()
+		ended := make(chan struct{})
+		m.world.processes.Go(func() {
+			defer close(ended)
+			_ = p.node.Shutdown(ctx) // fails with a fault of the disk
+		})
+		select {
+		case <-ended:
+		case <-time.After(2 * requestTimeout): // the disk hangs
+		}
+	}
+	m.stop()
+}
+
 // cutPower is stop without a last packet, and with a new boot.
 func (m *machine) cutPower() {
 	m.isolate()
@@ -207,7 +225,7 @@ func (p *process) config(log *slog.Logger) cluster.Config {
 	return cluster.Config{
 		Name: m.name, DataDir: p.dir, PeerAddr: addr, PeerAdvertise: addr, Keys: transport.DevelopmentKeys(),
 		Join: []string{"others"}, BootstrapExpect: w.plan.nodes, Snapshots: w.plan.snapshots,
-		Genesis: genesis, Founded: founded, OnRemoval: p.leave,
+		Scrub: cluster.ScrubPolicy{Every: progressWithin / 2}, Genesis: genesis, Founded: founded, OnRemoval: p.leave,
 		Clock: m, Rand: rand.Reader, Halt: p.halt, Log: log, Observe: observer{p},
 		Network: p.endpoint, StartGossip: p.endpoint.startGossip,
 		Free: m.disk.free, BeforeWrite: func(file string) error { return m.disk.write(p, file) },

@@ -26,7 +26,7 @@ const (
 	kiosk    = 2
 )
 
-// located is how many check-ins of yesterday have coordinates: more than a start or a snapshot checks by decoding.
+// located is how many check-ins of yesterday have coordinates: more than the 1 000 events that a start checks.
 const located = 1100
 
 // params makes check-ins a few seconds apart count, and has midnight delete a school year and a day of coordinates.
@@ -52,7 +52,8 @@ func pin(id uint64) string { return fmt.Sprint(id) }
 
 func nameOf(id uint64) string { return fmt.Sprintf("Person number %03d", id) }
 
-func genesisKey(n int) string { return fmt.Sprintf("genesis-%04d", n) }
+// locatedKey returns the key of one of the check-ins of yesterday.
+func locatedKey(n int) string { return fmt.Sprintf("located-%04d", n) }
 
 var schoolYard = attendance.Location{Known: true, LatE7: -62_000_000, LonE7: 1_068_000_000, AccuracyCM: 900}
 
@@ -61,14 +62,8 @@ func genesis(uint32) (past []cluster.Dated, _ error) {
 	at := attendance.MillisOf(midnight.AddDate(-3, 0, 0))
 	add := func(body attendance.Body) {
 		at += 500
-		past = append(past, cluster.Dated{At: at, Command: attendance.Command{
-			Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: genesisKey(len(past)), Body: body,
-		}})
-	}
-	checkIns := func(n uint64, where attendance.Location) {
-		for i := range n {
-			add(attendance.CheckIn{UserID: firstPupil + i%pupils, Kind: attendance.In, Location: where})
-		}
+		system, key := attendance.Principal{Kind: attendance.SystemPrincipal}, fmt.Sprint("genesis-", len(past))
+		past = append(past, cluster.Dated{At: at, Command: attendance.Command{Principal: system, Key: key, Body: body}})
 	}
 
 	add(attendance.SetParams{Params: params()})
@@ -85,12 +80,17 @@ func genesis(uint32) (past []cluster.Dated, _ error) {
 	hash := attendance.MachineHash("T1")
 	add(attendance.PutToken{Name: "Terminal", Hash: hash[:], Scope: attendance.MachineScope, Serial: "T1"})
 	add(attendance.PutToken{Name: "Kiosk", Hash: make([]byte, 32)})
-	checkIns(50, attendance.Location{})
+	for i := range uint64(pupils) {
+		add(attendance.CheckIn{UserID: firstPupil + i, Kind: attendance.In})
+	}
 
 	at = attendance.MillisOf(midnight.AddDate(0, 0, -7))
 	add(attendance.Prune{}) // announces the deletion of the old year
 	at = attendance.MillisOf(midnight.AddDate(0, 0, -2))
-	checkIns(located, schoolYard)
+	for i := range located {
+		add(attendance.CheckIn{UserID: firstPupil + uint64(i%pupils), Kind: attendance.In, Location: schoolYard})
+		past[len(past)-1].Key = locatedKey(i)
+	}
 	add(attendance.PutGroup{Name: "7A", Kind: attendance.Class, AddMembers: []uint64{firstPupil, firstPupil + 1}})
 	return past, nil
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"sync"
 	"time"
 
@@ -25,6 +26,8 @@ type story struct {
 var stories = []story{
 	{"a follower returns by a snapshot and loses a response", lostResponseAfterSnapshot},
 	{"a follower needs a snapshot that has a flipped bit", damagedSnapshot},
+	{"a follower needs a snapshot of a state that has a flipped bit", damagedLeader},
+	{"the state of a node has a flipped bit", damagedState},
 	{"a node crashes in a purge", interruptedPurge},
 	{"leaders with a slow link transfer their leadership", slowTransfers},
 	{"a machine dies with a queue, and returns with an empty disk", lostMachine},
@@ -91,6 +94,46 @@ func damagedSnapshot(w *world, machines []*machine) (err error) {
 	})
 	w.coverage.strike(flippedSnapshot)
 	return err
+}
+
+func damagedLeader(w *world, machines []*machine) error {
+	machines[1].stop()
+	key, err := w.damageEvent(machines[0])
+	if err == nil {
+		err = w.erase(w.all(machines[1]))
+	}
+	if err != nil {
+		return err
+	}
+	machines[1].start()
+	if err := w.checkProgress(machines); err != nil {
+		return err
+	}
+	return w.checkRepaired(key)
+}
+
+// damagedState leaves it to the scrub to find the damage.
+func damagedState(w *world, machines []*machine) error {
+	key, err := w.damageEvent(oneOf(w.rand, machines))
+	if err != nil {
+		return err
+	}
+	return w.checkRepaired(key)
+}
+
+// damageEvent flips a bit in the key of an old event in the state of a machine, and returns that key.
+func (w *world) damageEvent(m *machine) (key string, err error) {
+	key = locatedKey(w.rand.IntN(located - 1000))
+	w.whileStill(func() {
+		err = flipBits(m.path(datadir.State), func(content []byte) (offsets []int) {
+			for _, match := range regexp.MustCompile(key).FindAllIndex(content, -1) { // free pages may have it, too
+				offsets = append(offsets, match[0])
+			}
+			return offsets
+		})
+	})
+	w.coverage.strike(flippedState)
+	return key, err
 }
 
 func interruptedPurge(w *world, machines []*machine) error {
