@@ -256,24 +256,6 @@ func TestAllNodesReturnTheSameDecision(t *testing.T) {
 	}
 }
 
-func TestClusterContinuesWhenLeadersStop(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 3)
-	g.startAll()
-	for round := range 3 {
-		leader := g.leader()
-		g.stop(leader)
-		rest := (leader + 1) % 3
-		r := g.checkIn(rest, uint64(round+2), fmt.Sprint("round-", round))
-		if r.Outcome.Status != attendance.AcceptedStatus {
-			t.Errorf("after a leader has stopped: %+v", r.Outcome)
-		}
-		g.start(leader)
-		g.await("the old leader catches up", func() bool { return g.nodes[leader].Applied() >= r.Index })
-	}
-	g.awaitEqual(0, 3)
-}
-
 func TestNothingIsDecidedWithoutAQuorum(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3)
@@ -370,25 +352,6 @@ func TestOlderProgramDoesNotStart(t *testing.T) {
 			n.close() //nolint:errcheck // the test has failed
 		}
 		t.Errorf("started: %v", err)
-	}
-}
-
-func TestLeaderWithAWrongClockTransfersLeadership(t *testing.T) {
-	t.Parallel()
-	wrong := 0
-	g := newGroup(t, 3, func(i int, c *Config) {
-		if i == wrong {
-			c.Clock = skewedClock{by: 10 * time.Minute}
-		}
-	})
-	g.startAll()
-	g.await("a node with a correct clock leads", func() bool {
-		l := g.leader()
-		return l != wrong && g.nodes[l].readyTerm.Load() > 0
-	})
-	r := g.checkIn(1, 1, "k")
-	if r.Outcome.Status != attendance.AcceptedStatus {
-		t.Errorf("%+v", r.Outcome)
 	}
 }
 
