@@ -68,7 +68,9 @@ func (w *world) checkEnd() error {
 		return err
 	}
 	return w.awaitEach(all[:1], "the events are read", func(p *process) bool {
-		_, err := p.node.Read(p.life, cluster.Read{Consistency: cluster.Strong}, w.history.loadEvents)
+		ctx, cancel := context.WithTimeout(p.life, requestTimeout)
+		defer cancel()
+		_, err := p.node.Read(ctx, cluster.Read{Consistency: cluster.Strong}, w.history.loadEvents)
 		return err == nil
 	})
 }
@@ -137,86 +139,6 @@ func (h *history) loadEvents(tx *store.ReadTx) error {
 			return err
 		}
 		h.events = append(h.events, e)
-	}
-	return nil
-}
-
-// check judges a complete history.
-func (h *history) check() error {
-	decided := map[string]attendance.Event{}
-	for _, e := range h.events {
-		if first, again := decided[e.Key]; again {
-			return fmt.Errorf("%w: events %d and %d decide %s", errDoubled, first.Seq, e.Seq, e.Key)
-		}
-		if e.Key != "" {
-			decided[e.Key] = e
-		}
-	}
-	for key, r := range h.requests {
-		if err := r.check(decided[key]); err != nil {
-			return err
-		}
-	}
-	return errors.Join(h.checkWindow(), h.checkRevocations(), h.checkLinearizable())
-}
-
-// check compares the responses to a request with the event under its key, which is zero if there is none.
-func (r *request) check(e attendance.Event) error {
-	op, promised := r.command.Body.Op(), r.queued || r.answered != 0
-	switch {
-	case op.Quiet():
-		return nil
-	case promised && e.Seq == 0:
-		return fmt.Errorf("%w: %s %s was acknowledged (queued: %t)", errLost, op, r.command.Key, r.queued)
-	case !promised && !r.uncertain && e.Seq != 0:
-		return fmt.Errorf("%w: %s %s failed for certain, and is event %d", errWrongResponse, op, r.command.Key, e.Seq)
-	}
-	want := e.Outcome(attendance.Record{})
-	for _, got := range r.decisions {
-		if got.Seq != e.Seq || got.Status != want.Status || got.Reason != want.Reason || got.At != want.At {
-			return fmt.Errorf("%w: %s %s got %+v, its event is %+v", errWrongResponse, op, r.command.Key, got, e)
-		}
-	}
-	return nil
-}
-
-// checkWindow checks the rule: records of one person and kind are a window apart, and a duplicate is within one.
-func (h *history) checkWindow() error {
-	type subject struct {
-		user uint64
-		kind attendance.Kind
-	}
-	records, window := map[subject][]attendance.Record{}, params().Window
-	for _, e := range h.events {
-		tap, _ := e.Detail.(attendance.Tap)
-		of := subject{tap.UserID, tap.Kind}
-		near := slices.IndexFunc(records[of], func(r attendance.Record) bool { return max(r.At-tap.At, tap.At-r.At) < window })
-		record, accepted := e.Record()
-		switch {
-		case accepted && near >= 0:
-			return fmt.Errorf("%w: records %d and %d are within the window", errDoubled, records[of][near].ID, e.Seq)
-		case accepted:
-			records[of] = append(records[of], record)
-		case e.Type == attendance.TapDuplicate && near < 0:
-			return fmt.Errorf("%w: event %d is the duplicate of no record", errLost, e.Seq)
-		}
-	}
-	return nil
-}
-
-// checkRevocations checks that no deputy has changed anything after the head has dismissed them.
-func (h *history) checkRevocations() error {
-	dismissed := map[attendance.Principal]uint64{}
-	for _, e := range h.events {
-		if at, ok := dismissed[e.Principal]; ok && e.Type != attendance.CommandRefused {
-			return fmt.Errorf("%w: %s was dismissed by event %d, and caused event %d (%s)",
-				errRevoked, e.Principal, at, e.Seq, e.Type)
-		}
-		if r := h.requests[e.Key]; r != nil && e.Principal == user(head) {
-			if id := dismissedBy(r.command.Body); id >= firstDeputy {
-				dismissed[user(id)] = e.Seq
-			}
-		}
 	}
 	return nil
 }

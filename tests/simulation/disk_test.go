@@ -19,13 +19,13 @@ import (
 // The files of a node are real. The disk decides how long a write to one of them takes, and whether it happens.
 
 // condition is what happens to the writes to a file.
-type condition int
+type condition string
 
 const (
-	works   condition = iota
-	hangs             // until the condition changes
-	isFull            // they fail
-	crashes           // the next one ends the process
+	works   condition = ""
+	hangs   condition = "hangs"              // until the condition changes
+	isFull  condition = "is full"            // they fail
+	crashes condition = "crashes in a write" // the next one ends the process
 )
 
 // errDead is the result of writes by a process that has ended.

@@ -1,6 +1,6 @@
 // Package simulation tests the whole core in one process: three or five nodes with the real raft, TLS, state machine,
 // files and outbox, at their default timeouts. The network is in memory, gossip is a stand-in, and time is virtual
-// (testing/synctest), so no bound depends on the speed of the machine.
+// (testing/synctest), so no bound depends on the speed of the machine. Only the scrub is more frequent than by default.
 //
 // A seed gives a plan (plan_test.go). While clients send check-ins, cards, lines, claims, facts and strong reads
 // (workload_test.go), its steps inject faults (faults_test.go), administer the cluster (operations_test.go) and force

@@ -69,7 +69,7 @@ func linkFault(name string, change func(*world, *link)) fault {
 }
 
 func diskFault(file string, c condition) fault {
-	f := fault{name: file + map[condition]string{hangs: " hangs", isFull: " is full", crashes: " crashes in a write"}[c]}
+	f := fault{name: file + " " + string(c)}
 	f.inject = func(_ *world, m *machine, strikes func()) {
 		m.disk.set(file, fileFault{c, strikes})
 		if file == datadir.Node {

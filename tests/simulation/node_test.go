@@ -151,9 +151,8 @@ func (m *machine) launch() {
 		m.dir = m.world.newDir(m.name)
 		m.world.report(os.Mkdir(m.dir, 0o700))
 	}
-	p := &process{
-		machine: m, dir: m.dir, endpoint: &endpoint{network: m.world.network, host: m.name}, buried: make(chan struct{}),
-	}
+	p := &process{machine: m, dir: m.dir, buried: make(chan struct{})}
+	p.endpoint = &endpoint{network: m.world.network, host: m.name}
 	p.life, p.end = context.WithCancel(context.Background())
 	m.current = p
 	m.world.processes.Go(p.run)

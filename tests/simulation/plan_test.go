@@ -67,7 +67,8 @@ func wholeSeconds(r *rand.Rand, lo, hi int) time.Duration {
 }
 
 func (p plan) String() string {
-	text := fmt.Sprintf("seed %d: %d nodes, %s before midnight, snapshots %+v", p.seed, p.nodes, p.untilMidnight, p.snapshots)
+	text := fmt.Sprintf("seed %d: %d nodes, %s before midnight, snapshots %+v",
+		p.seed, p.nodes, p.untilMidnight, p.snapshots)
 	for i, s := range p.steps {
 		text += fmt.Sprintf("\n%d. %s", i+1, s)
 	}

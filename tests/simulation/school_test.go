@@ -106,9 +106,9 @@ type school struct {
 	erased, dismissed uint64 // how many leavers and deputies
 }
 
-// load reports whether the school exists in the state of a process, which may be nil.
+// load reports whether the school exists in the state of a process.
 func (s *school) load(p *process) bool {
-	return p != nil && p.view(func(tx *store.ReadTx) (err error) {
+	return p.view(func(tx *store.ReadTx) (err error) {
 		if _, err = tx.Group(1); err == nil {
 			s.terminal, err = tx.Token(terminal)
 		}

@@ -59,7 +59,8 @@ func TestSimulation(t *testing.T) {
 
 func runSeed(t *testing.T, seed uint64, c *coverage) {
 	t.Run(fmt.Sprint(seed), func(t *testing.T) {
-		w := &world{plan: newPlan(seed), root: scratch.Dir(t), origin: time.Now(), journal: &journal{coverage: c}, coverage: c}
+		w := &world{plan: newPlan(seed), root: scratch.Dir(t), origin: time.Now(), coverage: c}
+		w.journal = &journal{coverage: c}
 		took, err := runInBubble(t, w)
 		if err == nil {
 			err = w.history.check()
@@ -127,6 +128,6 @@ func describe(w *world, failure error) string {
 	if err == nil {
 		where = file.Name()
 	}
-	return fmt.Sprintf("check failed: %v\n%s\nlog of all nodes: %s\nagain: HADIR_SEED=%d go test -count=10 ./tests/simulation",
-		failure, w.plan, where, w.plan.seed)
+	return fmt.Sprintf("check failed: %v\n%s\nlog of all nodes: %s\n"+
+		"again: HADIR_SEED=%d go test -count=10 ./tests/simulation", failure, w.plan, where, w.plan.seed)
 }

@@ -89,7 +89,8 @@ func damagedSnapshot(w *world, machines []*machine) (err error) {
 		var files []string
 		files, err = filepath.Glob(filepath.Join(machines[0].path(datadir.Snapshots), "*[0-9]", "state.bin"))
 		for _, file := range files {
-			err = errors.Join(err, flipBits(file, func(content []byte) []int { return []int{w.rand.IntN(len(content))} }))
+			anywhere := func(content []byte) []int { return []int{w.rand.IntN(len(content))} }
+			err = errors.Join(err, flipBits(file, anywhere))
 		}
 	})
 	w.coverage.strike(flippedSnapshot)
@@ -158,7 +159,8 @@ func slowTransfers(w *world, _ []*machine) error {
 		var loops []func()
 		for _, m := range machines[1:] {
 			loops = append(loops, func() {
-				_, _ = w.send(m.running(), w.command(user(head), attendance.CheckIn{UserID: head, Kind: attendance.Out}))
+				c := w.command(user(head), attendance.CheckIn{UserID: head, Kind: attendance.Out})
+				_, _ = w.send(m.running(), c) // the history has the result
 				time.Sleep(10 * time.Millisecond)
 			})
 		}

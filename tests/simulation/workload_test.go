@@ -87,9 +87,10 @@ func (c *client) newCheckIn() attendance.Command {
 		return c.command(device(kiosk), attendance.CheckIn{Badge: card(pupil), Kind: kind})
 	case 2:
 		line := lineOf(pupil, now)
-		return attendance.Command{Principal: device(terminal), Key: line.Key(c.school.terminal), Body: attendance.CheckIn{
+		body := attendance.CheckIn{
 			Badge: line.Badge(), Kind: line.Kind, ClientTime: params().Zone.Instant(line.Wall), ClaimTrusted: true,
-		}}
+		}
+		return attendance.Command{Principal: device(terminal), Key: line.Key(c.school.terminal), Body: body}
 	case 3:
 		claimed := now - attendance.Millis(c.rand.IntN(60_000))
 		return c.command(user(pupil), attendance.CheckIn{UserID: pupil, Kind: kind, Offline: true, ClientTime: claimed})
@@ -131,7 +132,8 @@ func (c *client) administer() {
 	case 2:
 		_ = p.view(func(tx *store.ReadTx) error { // fails if the process has just ended
 			for _, seq := range tx.Open(0, 1) {
-				commands = append(commands, c.command(user(head), attendance.Resolve{Seq: seq, Accept: c.rand.IntN(4) > 0}))
+				resolve := attendance.Resolve{Seq: seq, Accept: c.rand.IntN(4) > 0}
+				commands = append(commands, c.command(user(head), resolve))
 			}
 			return nil
 		})

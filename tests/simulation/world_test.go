@@ -69,7 +69,7 @@ func (w *world) run() error {
 }
 
 func (w *world) follow() error {
-	if err := w.await("the cluster is founded", func() bool { return w.school.load(w.all()[0].running()) }); err != nil {
+	if err := w.awaitEach(w.all(), "the school is set up", w.school.load); err != nil {
 		return err
 	}
 	stop := w.startWorkload()
