@@ -562,7 +562,7 @@ var mutants = []mutant{
 	{
 		name: "damage-travels", breaks: "a flipped bit on one disk reaches snapshots and backups, and stays",
 		edits: []edit{{"store/check.go", "for !s.checked.done() {", "for false {"}},
-		pkgs:  clusterTests, run: "TestDamageOfOneDiskStaysOnIt",
+		pkgs:  clusterTests, run: "TestDamageOfOneDiskStaysOnIt", simulated: true,
 	},
 	{
 		name: "damage-halts", breaks: "a node stops for good at an entry that needs a damaged row",
