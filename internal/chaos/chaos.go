@@ -4,6 +4,7 @@
 //   - plan makes a schedule of faults from a seed;
 //   - target injects them into the processes of a demo or the containers of a Compose project;
 //   - load sends check-ins, reads and follows the event stream meanwhile, and records every response;
+//   - revoke takes rights away and erases people meanwhile, and checks that neither comes back;
 //   - judge compares the responses with the state of the nodes after the cluster has recovered;
 //   - report writes the result.
 //
@@ -21,11 +22,14 @@ import (
 	"io"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"hadir/internal/api"
 	"hadir/internal/chaos/judge"
 	"hadir/internal/chaos/load"
 	"hadir/internal/chaos/plan"
 	"hadir/internal/chaos/report"
+	"hadir/internal/chaos/revoke"
 	"hadir/internal/chaos/target"
 )
 
@@ -56,6 +60,7 @@ const (
 	healTimeout    = 90 * time.Second
 	settleTimeout  = 90 * time.Second
 	streamsTimeout = 60 * time.Second
+	dismissTimeout = 30 * time.Second
 	judgeTimeout   = 5 * time.Minute
 
 	pollEvery   = 250 * time.Millisecond // of the monitor
@@ -70,15 +75,18 @@ type run struct {
 	plan  []plan.Episode
 	after uint64 // newest event before the load
 
-	load      *load.Load
-	reader    *load.Reader
-	followers []*load.Follower
-	monitor   *monitor
-	faults    *faults
-	began     time.Time
-	timeline  []report.Second
-	counts    load.Counts // at the end of the last second
-	reads     load.Reads  // likewise
+	load        *load.Load
+	reader      *load.Reader
+	strong      *load.Reader
+	revoked     revoke.People
+	followers   []*load.Follower
+	monitor     *monitor
+	faults      *faults
+	began       time.Time
+	timeline    []report.Second
+	counts      load.Counts // at the end of the last second
+	reads       load.Reads  // likewise
+	strongReads load.Reads  // likewise
 }
 
 // Run runs the load and the faults, and returns the report. It returns an error if there is no
@@ -97,6 +105,11 @@ func Run(ctx context.Context, cfg Config) (r *report.Report, err error) {
 	if err != nil {
 		return nil, err
 	}
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, c.dismiss())
+		}
+	}()
 	people, err := c.prepare(ctx)
 	if err != nil {
 		return nil, interrupted(ctx, err)
@@ -142,19 +155,56 @@ func (c *run) prepare(ctx context.Context) ([]uint64, error) {
 	if err := c.awaitHealthy(ready); err != nil {
 		return nil, fmt.Errorf("cluster is not healthy before the run: %w", err)
 	}
-	people, err := createPeople(ready, c.Admin, peopleNeeded(c.Rate, c.Duration))
+	var people []uint64
+	var group errgroup.Group
+	group.Go(func() (err error) {
+		people, err = createPeople(ready, c.Admin, peopleNeeded(c.Rate, c.Duration))
+		return err
+	})
+	group.Go(func() error { return c.revoked.CreateAdministrators(ready, c.Admin, c.rounds()) })
+	if err := group.Wait(); err != nil {
+		return nil, err
+	}
+
+	newest, err := c.newestEvent(ready)
 	if err != nil {
 		return nil, err
 	}
-	if err := c.awaitHealthy(ready); err != nil {
+	if err := c.revoked.CreateStudents(ready, c.Admin, newest); err != nil {
 		return nil, err
 	}
-	v, err := c.nodes[c.Target.Nodes[0].ID].Cluster(ready)
+	c.after, err = c.newestEvent(ready)
+	return people, err
+}
+
+// newestEvent waits until no node lags behind, and returns the number of the newest event.
+func (c *run) newestEvent(ctx context.Context) (uint64, error) {
+	if err := c.awaitHealthy(ctx); err != nil {
+		return 0, err
+	}
+	v, err := c.nodes[c.Target.Nodes[0].ID].Cluster(ctx)
 	if err != nil {
-		return nil, err
+		return 0, err
 	}
-	c.after = v.Self().Seq
-	return people, nil
+	return v.Self().Seq, nil
+}
+
+// rounds returns how many administrators the run revokes, and how many people it erases.
+func (c *run) rounds() int { return min(len(c.plan), revoke.MaxRounds) }
+
+// roundTimes returns when the rounds begin: during the faults of evenly spread episodes.
+func (c *run) roundTimes() (times []time.Time) {
+	for i := range c.rounds() {
+		times = append(times, c.began.Add(c.plan[i*len(c.plan)/c.rounds()].At()+minDuration))
+	}
+	return times
+}
+
+// dismiss deactivates the administrators of the run, also after its context has ended.
+func (c *run) dismiss() error {
+	ctx, cancel := context.WithTimeout(context.Background(), dismissTimeout)
+	defer cancel()
+	return c.revoked.Dismiss(ctx, c.Admin)
 }
 
 func (c *run) awaitHealthy(ctx context.Context) error {
@@ -181,6 +231,9 @@ func (c *run) runLoad(ctx context.Context, people []uint64) time.Time {
 	}, c.Admin, load.AllPairs(people))
 	c.reader = load.Read(c.Admin, c.load)
 	c.faults = &faults{target: &administrator{run: c}, nodes: ids, leader: c.monitor.leader, began: c.began}
+	c.faults.progress = func(since time.Time) error { return c.awaitDecision(ctx, since) }
+	c.strong = load.ReadStrongly(all, c.load)
+	c.revoked.Start(c.Admin, c.nodes, c.roundTimes())
 
 	limited, cancel := context.WithTimeout(ctx, c.Duration+maxOverrun)
 	defer cancel()
@@ -217,6 +270,8 @@ func (c *run) heal() error {
 func (c *run) abort() {
 	c.load.Abort()
 	c.reader.Stop()
+	c.strong.Stop()
+	c.revoked.Stop()
 	c.monitor.stop()
 	for _, f := range c.followers {
 		f.Stop()
@@ -241,6 +296,8 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	pause, long := pauses(c.timeline, len(c.nodes))
 	add("pauses", fmt.Sprintf("longest time without a decision while most nodes responded: %.0f s (limit %.0f s)",
 		pause.Seconds(), maxPause.Seconds()), long, nil)
+	stayed, stalls := c.faults.stalls()
+	add("majority", fmt.Sprintf("%d faults of a minority stayed until the majority had decided", stayed), stalls, nil)
 	add("queue", "all outboxes and Redis queues are empty, and nothing was set aside", nil, c.awaitQueues(settle))
 	ops := c.finishLoad(settle)
 	r.HealedMS = time.Since(ended).Milliseconds()
@@ -248,6 +305,9 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	r.AcknowledgedGapMS = c.load.AcknowledgedGap(c.began).Milliseconds()
 	reads := c.reader.Stop()
 	r.Reads = c.reader.Counts()
+	missed := c.strong.Stop()
+	r.StrongReads = c.strong.Counts()
+	c.revoked.Stop()
 	elections := c.monitor.stop()
 	r.Elections = c.elections()
 	r.Timeline = c.timeline
@@ -255,6 +315,12 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 
 	judging, cancel := context.WithTimeout(ctx, judgeTimeout)
 	defer cancel()
+	returned, err := c.revoked.Check(judging, c.Admin, c.nodes)
+	r.Revocations = c.revoked.Counts()
+	add("rights", fmt.Sprintf("%d administrators were revoked; %d of their changes were refused",
+		r.Revocations.Revoked, r.Revocations.Refused), returned.Rights, errors.Join(err, c.dismiss()))
+	add("erasures", fmt.Sprintf("%d people were erased; %d strong reads and the log of each node lacked their data",
+		r.Revocations.Erased, r.Revocations.Absent), returned.Erasures, err)
 	evidence, err := judge.Collect(judging, c.nodes, ops, judge.Scope{
 		After: c.after, From: c.firstDay(), Window: c.Window,
 	})
@@ -273,6 +339,12 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	}
 	add("reads", fmt.Sprintf("%d of %d answered, %d of them marked stale; %d had to include a known record", r.Reads.Answered, r.Reads.Sent,
 		r.Reads.Stale, r.Reads.Checked), reads, err)
+	err = nil
+	if r.StrongReads.Checked == 0 {
+		err = errors.New("no strong read was answered")
+	}
+	add("strong", fmt.Sprintf("%d of %d strong reads answered; each had to include all that was acknowledged before it",
+		r.StrongReads.Answered, r.StrongReads.Sent), missed, err)
 	faults, err := c.checkStreams(judging, r)
 	add("streams", "every stream client received each event once, in order, as it is in the log", faults, err)
 	add("leaders", fmt.Sprintf("%d elections, one leader in each term", len(r.Elections)), judge.Elections(elections), nil)

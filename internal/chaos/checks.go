@@ -2,6 +2,7 @@ package chaos
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -40,6 +41,21 @@ func (c *run) awaitQueues(ctx context.Context) error {
 		}
 		if r := q.Redis; r != nil && r.Scheduled+r.Pending+r.Active+r.Retry+r.Archived > 0 {
 			return fmt.Errorf("redis: %+v", *r)
+		}
+		return nil
+	})
+}
+
+// maxStall is how long a majority may need for a decision while the fault of a minority stays.
+const maxStall = 30 * time.Second
+
+// awaitDecision waits until a check-in is decided that began after a time, for at most maxStall.
+func (c *run) awaitDecision(ctx context.Context, since time.Time) error {
+	ctx, cancel := context.WithTimeout(ctx, maxStall)
+	defer cancel()
+	return api.Await(ctx, func() error {
+		if c.load.Recovery(since).Next.IsZero() {
+			return errors.New("no check-in is decided")
 		}
 		return nil
 	})

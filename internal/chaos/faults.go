@@ -26,6 +26,8 @@ type faults struct {
 	nodes  []string
 	leader func() string // "" while there is no leader
 	began  time.Time
+	// progress waits until a check-in is decided that began after a time.
+	progress func(since time.Time) error
 
 	mu     sync.Mutex
 	active []string
@@ -97,12 +99,20 @@ func (f *faults) inject(ctx context.Context, episode string, x plan.Fault, part 
 	if x.Part != part {
 		text += " (" + x.Part + ")"
 	}
+	if x.Stays {
+		text += " stays"
+	}
 	f.setActive(text)
 	begin, cancel := context.WithTimeout(context.WithoutCancel(ctx), beginTimeout)
 	done.BeganMS = time.Since(f.began).Milliseconds()
 	err := f.target.Begin(begin, part, x.Kind)
 	cancel()
 	f.waitUntil(ctx, max(x.End()+late, time.Since(f.began)+minDuration))
+	if x.Stays && err == nil {
+		// A node needs a moment to notice some faults, so only the latest check-ins count.
+		done.Stayed = true
+		done.Stalled = f.progress(time.Now().Add(-minDuration/2)) != nil
+	}
 	end, cancel := context.WithTimeout(context.WithoutCancel(ctx), endTimeout)
 	defer cancel()
 	if err2 := f.target.End(end, part); err == nil {
@@ -159,4 +169,20 @@ func (f *faults) failed() (faults []string) {
 		}
 	}
 	return faults
+}
+
+// stalls returns how many faults stayed, and describes those during which the majority decided nothing.
+func (f *faults) stalls() (stayed int, faults []string) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, x := range f.done {
+		if x.Stayed {
+			stayed++
+		}
+		if x.Stalled {
+			faults = append(faults, fmt.Sprintf("the majority decided nothing for %s during %s %s, until %.0f s",
+				maxStall, x.Kind, x.Part, float64(x.EndedMS)/1000))
+		}
+	}
+	return stayed, faults
 }

@@ -114,6 +114,24 @@ func TestInterruptedFaultsAreUndone(t *testing.T) {
 	}
 }
 
+func TestFaultStaysUntilTheMajorityDecides(t *testing.T) {
+	t.Parallel()
+	for stalls, result := range []error{nil, context.DeadlineExceeded} {
+		b := &fakeTarget{active: map[string]bool{}}
+		f := newTestFaults(b)
+		f.progress = func(time.Time) error {
+			if !b.active["n3"] {
+				t.Error("the fault was undone before the majority had decided")
+			}
+			return result
+		}
+		f.run(t.Context(), []plan.Episode{{Faults: []plan.Fault{{Part: plan.Leader, Kind: plan.Kill, Stays: true}}}})
+		if stayed, faults := f.stalls(); stayed != 1 || len(faults) != stalls || len(b.active) > 0 {
+			t.Errorf("%v: %d stayed, faults %q, still active: %v", result, stayed, faults, b.active)
+		}
+	}
+}
+
 func TestPeopleNeeded(t *testing.T) {
 	for _, tc := range []struct {
 		rate     int

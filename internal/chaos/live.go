@@ -36,10 +36,14 @@ func (c *run) tick() {
 		Recorded: n.Recorded - last.Recorded, Failed: n.Failed - last.Failed,
 		Reads: reads.Sent - lastReads.Sent, Answered: reads.Answered - lastReads.Answered,
 	}
+	strong, taken := c.strong.Counts(), c.revoked.Counts()
+	s.Strong, c.strongReads = strong.Answered-c.strongReads.Answered, strong
+	s.Revoked, s.Erased = taken.Revoked, taken.Erased
 	c.timeline = append(c.timeline, s)
+	added := fmt.Sprintf("strong %2d/s  revoked %d  erased %d  %s", s.Strong, s.Revoked, s.Erased, c.faults.now())
 	fmt.Fprintf(c.Out, "%4.0f s  leader %-7s  up %d/%d  sent %3d/s  decided %3d/s  queued %3d/s  open %4d  longest gap %5.2f s  %s\n",
 		float64(s.AtMS)/1000, cmp.Or(leader, "none"), len(up), len(c.nodes), s.Sent, s.Decided, s.Recorded, s.Open,
-		c.load.Gap(c.began).Seconds(), c.faults.now())
+		c.load.Gap(c.began).Seconds(), added)
 }
 
 // Verdict prints the results of all checks and a summary.

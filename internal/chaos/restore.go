@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"hadir/internal/api"
 	"hadir/internal/chaos/judge"
 	"hadir/internal/chaos/load"
@@ -57,8 +59,13 @@ func (c *run) checkRestore(ctx context.Context) (note string, faults []string, e
 	if err != nil {
 		return "", nil, err
 	}
+	returned, err := c.revoked.Check(ctx, c.Admin, c.nodes)
+	if err != nil {
+		return "", nil, err
+	}
 	compared, err := c.Admin.Verify(ctx)
-	faults = slices.Concat(unanswered(ops), judge.Judge(evidence).Faults, judge.Hashes(compared.Nodes, len(c.nodes)))
+	faults = slices.Concat(unanswered(ops), judge.Judge(evidence).Faults, judge.Hashes(compared.Nodes, len(c.nodes)),
+		returned.Rights, returned.Erasures)
 	note = fmt.Sprintf("every node lost its disk; all %d check-ins in the backup or after the restore have their decision", len(ops))
 	return note, faults, err
 }
@@ -103,12 +110,11 @@ func (c *run) replaceNodes(ctx context.Context) error {
 			return err
 		}
 	}
+	var group errgroup.Group
 	for _, n := range c.Target.Nodes {
-		if err := c.Target.Replace(ctx, n.ID); err != nil {
-			return err
-		}
+		group.Go(func() error { return c.Target.Replace(ctx, n.ID) })
 	}
-	return nil
+	return group.Wait()
 }
 
 // restore restores a backup and returns the sequence number of its newest event. It signs in

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -68,8 +69,13 @@ func TestChaos(t *testing.T) {
 	must(t, err)
 	var r report.Report
 	must(t, json.Unmarshal(text, &r))
-	if !r.OK || r.Counts.Lost != 0 || r.Counts.Doubled != 0 || r.Counts.Accepted == 0 || len(r.Faults) < 5 || len(r.Checks) != 13 || len(r.Timeline) < 15 {
+	if !r.OK || r.Counts.Lost != 0 || r.Counts.Doubled != 0 || r.Counts.Accepted == 0 ||
+		len(r.Faults) < 5 || len(r.Checks) != 17 || len(r.Timeline) < 15 {
 		t.Errorf("report: %s, %d faults, %d checks, %d seconds", r.Line(), len(r.Faults), len(r.Checks), len(r.Timeline))
+	}
+	stayed := slices.ContainsFunc(r.Faults, func(f report.Fault) bool { return f.Stayed })
+	if n := r.Revocations; n.Refused == 0 || n.Absent == 0 || r.StrongReads.Checked == 0 || !stayed {
+		t.Errorf("report: %+v, strong reads %+v, faults %+v", n, r.StrongReads, r.Faults)
 	}
 	if _, err := os.Stat(filepath.Join(temp, "hadir-chaos-"+seed+".html")); err != nil {
 		t.Error(err)

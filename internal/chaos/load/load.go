@@ -51,9 +51,10 @@ type Load struct {
 
 	mu        sync.Mutex
 	ops       []*Op
-	decided   []time.Time // in chronological order
-	acked     []time.Time // when each operation was first acknowledged: decided or recorded
-	decisions map[int]int // by status
+	decided   []time.Time  // in chronological order
+	acked     []time.Time  // when each operation was first acknowledged: decided or recorded
+	decisions map[int]int  // by status
+	newest    api.Decision // see newestDecision
 	recorded  int
 	failed    int // tries without an acknowledgement
 	began     time.Time
@@ -162,6 +163,9 @@ func (l *Load) try(op *Op, base string, body api.CheckIn) (decided bool) {
 	op.Status, op.Answer, op.End = status, d, now
 	op.Replay = r.Header.Get("Idempotency-Replayed") == "true"
 	l.decisions[status]++
+	if d.Attendance != nil && d.Sync.Index >= l.newest.Sync.Index {
+		l.newest = d
+	}
 	l.decided = append(l.decided, now)
 	if op.Recorded.IsZero() {
 		l.acked = append(l.acked, now)

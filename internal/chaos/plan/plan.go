@@ -5,6 +5,9 @@
 // at about the same time. After the last of them ends, the cluster has time to elect a leader and
 // to catch up. Nodes have roles, which are assigned when an episode begins: a fault of the leader
 // goes to the node that leads at that time.
+//
+// The fault of a single node among three or more stays until the others have decided a check-in, which may be later
+// than planned. Every plan for such a cluster ends with one.
 package plan
 
 import (
@@ -74,6 +77,8 @@ type Fault struct {
 	Kind Kind          `json:"kind"`
 	At   time.Duration `json:"at"` // since the load began
 	For  time.Duration `json:"for"`
+	// Stays is set if the fault is undone only after the majority has decided a check-in.
+	Stays bool `json:"stays"`
 }
 
 // End returns when the fault is undone, counted from the beginning of the load.
@@ -81,7 +86,11 @@ func (f Fault) End() time.Duration { return f.At + f.For }
 
 // String implements fmt.Stringer.
 func (f Fault) String() string {
-	return fmt.Sprintf("%s %s at %.1f s for %.1f s", f.Kind, f.Part, f.At.Seconds(), f.For.Seconds())
+	s := fmt.Sprintf("%s %s at %.1f s for %.1f s", f.Kind, f.Part, f.At.Seconds(), f.For.Seconds())
+	if f.Stays {
+		s += ", and until the majority decides"
+	}
+	return s
 }
 
 // Episode is a group of faults that overlap in time.
@@ -106,6 +115,7 @@ const (
 	SlowFollowers  = "slow followers"   // slow disks, for longer than the limit of a time without decisions
 	NodeRemoved    = "node removed"
 	ExportReset    = "export reset" // while the leader is down
+	Minority       = "minority"     // after the last slot
 )
 
 // Options are what a plan depends on.
@@ -164,6 +174,11 @@ func Make(o Options) ([]Episode, error) {
 			m.at += time.Duration(t.slots) * Slot
 		}
 	}
+	if o.Nodes > 2 {
+		last := Fault{Part: m.role(), Kind: m.pick(m.disabling()), At: m.at, Stays: true}
+		last.For = o.Duration - RecoveryTime - last.At
+		episodes = append(episodes, Episode{Minority, []Fault{last}})
+	}
 	return episodes, nil
 }
 
@@ -220,7 +235,11 @@ func (m *maker) templates() []template {
 	return append(first, rest...)
 }
 
-func (m *maker) one(part string, k Kind) Episode { return Episode{OneNode, []Fault{m.fault(part, k)}} }
+func (m *maker) one(part string, k Kind) Episode {
+	f := m.fault(part, k)
+	f.Stays = m.Nodes > 2
+	return Episode{OneNode, []Fault{f}}
+}
 
 // noQuorum disables a majority of the nodes. The faults overlap for long enough that nodes record
 // check-ins, which takes 2.5 s.

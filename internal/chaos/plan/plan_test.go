@@ -60,13 +60,17 @@ func TestEveryPlanLeavesTimeToRecover(t *testing.T) {
 				for _, f := range e.Faults {
 					recovered = max(recovered, f.End()+RecoveryTime)
 					maxFault := Slot - RecoveryTime
-					if e.Name == SlowFollowers || e.Name == NodeRemoved {
+					if e.Name == SlowFollowers || e.Name == NodeRemoved || e.Name == Minority {
 						maxFault += (longSlots - 1) * Slot
 					}
 					if f.For < minFault || f.For > maxFault || parts[f.Part] {
 						t.Fatalf("seed %d: %s: %+v", seed, e.Name, e)
 					}
 					parts[f.Part] = true
+					alone := o.Nodes > 2 && (e.Name == OneNode || e.Name == Minority)
+					if f.Stays != alone || e.Name != Minority && f.End() > o.Duration-Tail {
+						t.Fatalf("seed %d: %s of %d nodes: %+v", seed, e.Name, o.Nodes, f)
+					}
 					supported := o.NodeKinds
 					if f.Part != Leader && FollowerNumber(f.Part) == 0 {
 						supported = o.Services[f.Part]
@@ -79,8 +83,8 @@ func TestEveryPlanLeavesTimeToRecover(t *testing.T) {
 					}
 				}
 			}
-			if recovered-RecoveryTime > o.Duration-Tail {
-				t.Fatalf("seed %d: recovered only at %s of %s", seed, recovered-RecoveryTime, o.Duration)
+			if recovered > o.Duration {
+				t.Fatalf("seed %d: recovered only at %s of %s", seed, recovered, o.Duration)
 			}
 		}
 	}
@@ -90,8 +94,8 @@ func TestEveryPlanLeavesTimeToRecover(t *testing.T) {
 func TestLongPlansHaveEveryFault(t *testing.T) {
 	for seed := range uint64(100) {
 		short := mustMake(t, compose(seed, 20*time.Second))
-		for _, e := range short {
-			if e.Name != NoQuorum && e.Name != AllNodes {
+		for i, e := range short {
+			if e.Name != NoQuorum && e.Name != AllNodes && (e.Name != Minority || i != 2) {
 				t.Errorf("seed %d, 20 s: %s", seed, e.Name)
 			}
 		}
@@ -112,7 +116,7 @@ func TestLongPlansHaveEveryFault(t *testing.T) {
 				t.Errorf("seed %d: %s disables %d nodes together for %s: %+v", seed, e.Name, len(down), earliest-latest, e)
 			}
 		}
-		if len(kinds) != 8 || len(parts) != 6 || len(names) != 7 {
+		if len(kinds) != 8 || len(parts) != 6 || len(names) != 8 {
 			t.Errorf("seed %d, 4 min: kinds %v, parts %v, episodes %v", seed, kinds, parts, names)
 		}
 	}

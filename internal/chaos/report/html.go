@@ -91,7 +91,7 @@ func (r *Report) chart() chart {
 		}
 		y += laneHeight + laneGap
 	}
-	y += laneGap
+	y = c.checkLanes(r.Timeline, x, y+laneGap) + laneGap
 	for _, part := range r.parts() {
 		c.lane("fault "+part, y)
 		for _, f := range r.Faults {
@@ -150,6 +150,30 @@ func (c *chart) bars(seconds []Second, x func(int64) float64) {
 		last = s.AtMS
 	}
 	c.Labels = append(c.Labels, label{0, top + 10, fmt.Sprintf("%d/s", highest)}, label{0, bottom, "check-ins"})
+}
+
+// checkLanes draws the seconds with strong reads, revocations and erasures, and returns the position below them.
+func (c *chart) checkLanes(seconds []Second, x func(int64) float64, y float64) float64 {
+	for _, lane := range []struct {
+		name  string
+		count func(s, last Second) int
+	}{
+		{"strong reads", func(s, _ Second) int { return s.Strong }},
+		{"revocations", func(s, last Second) int { return s.Revoked - last.Revoked }},
+		{"erasures", func(s, last Second) int { return s.Erased - last.Erased }},
+	} {
+		c.lane(lane.name, y)
+		var last Second
+		for _, s := range seconds {
+			if n := lane.count(s, last); n > 0 {
+				from, title := x(last.AtMS), fmt.Sprintf("%s: %d", lane.name, n)
+				c.Boxes = append(c.Boxes, box{from, y, max(1, x(s.AtMS)-from-1), laneHeight, "decided", title, ""})
+			}
+			last = s
+		}
+		y += laneHeight + laneGap
+	}
+	return y
 }
 
 func (c *chart) lane(name string, y float64) {

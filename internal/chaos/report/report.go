@@ -14,6 +14,7 @@ import (
 	"hadir/internal/chaos/judge"
 	"hadir/internal/chaos/load"
 	"hadir/internal/chaos/plan"
+	"hadir/internal/chaos/revoke"
 )
 
 // Report is the result of a run. Times are in milliseconds since the load began.
@@ -35,6 +36,9 @@ type Report struct {
 	Streams   []string       `json:"streams"`
 	Reads     load.Reads     `json:"reads"`
 
+	StrongReads load.Reads    `json:"strong_reads"`
+	Revocations revoke.Counts `json:"revocations"`
+
 	Counts            judge.Verdict `json:"verdict"`
 	GapMS             int64         `json:"longest_gap_ms"`      // between two decisions
 	AcknowledgedGapMS int64         `json:"longest_kept_gap_ms"` // between two check-ins that were decided or recorded
@@ -51,6 +55,8 @@ type Fault struct {
 	BeganMS int64     `json:"began_ms"`
 	EndedMS int64     `json:"ended_ms"`
 	Error   string    `json:"error,omitempty"`
+	Stayed  bool      `json:"stayed"`  // until the majority had decided
+	Stalled bool      `json:"stalled"` // the majority decided nothing in time
 }
 
 // Election is an election that at least one node saw.
@@ -74,6 +80,9 @@ type Second struct {
 	Open     int      `json:"open"`   // check-ins without a decision
 	Reads    int      `json:"reads"`
 	Answered int      `json:"answered"` // of the reads
+	Strong   int      `json:"strong"`   // strong reads that were answered
+	Revoked  int      `json:"revoked"`  // administrators so far
+	Erased   int      `json:"erased"`   // people so far
 }
 
 // Check is the result of one check. It has passed if there are no faults.
