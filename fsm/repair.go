@@ -1,11 +1,7 @@
 package fsm
 
 import (
-	"cmp"
 	"errors"
-	"fmt"
-
-	"github.com/hashicorp/raft"
 
 	"hadir/store"
 )
@@ -44,72 +40,4 @@ func (m *Machine) explain(err error) error {
 		return damage
 	}
 	return err
-}
-
-// Delivered returns the last entry that the state has or that raft has delivered. All entries up to it are committed.
-func (r *Raft) Delivered() (index uint64, err error) {
-	err = r.state.View(func(tx *store.ReadTx) error {
-		index = max(tx.Meta().Applied, r.lastReceived.Load())
-		return nil
-	})
-	return index, err
-}
-
-// Repair replaces the state by the copy that store.Receive has put at path. It first applies the entries to the copy
-// that were delivered since, so the state never goes back, and is never ahead of the log. raft notices nothing.
-// After an error the file at path is the caller's.
-func (r *Raft) Repair(path string, h store.Header, logs raft.LogStore) error {
-	delivered, err := r.Delivered()
-	if err := cmp.Or(err, r.checkCluster(h)); err != nil {
-		return err
-	}
-	if h.Index > delivered {
-		return ErrCopyAhead
-	}
-	state, err := store.OpenState(path, r.state.Options())
-	if err != nil {
-		return err
-	}
-	copied := &Raft{Machine: New(state, Options{Halt: func(error) {}})} // each call returns the reason as its error
-	if err := copied.catchUp(r, logs); err != nil {
-		return errors.Join(err, state.Close())
-	}
-
-	defer hold(r.applying)() // only for the entries that have come during the first round
-	if err := errors.Join(copied.catchUp(r, logs), state.Close()); err != nil {
-		return err
-	}
-	return r.install(path)
-}
-
-// catchUp applies the entries of the log that were delivered to another machine.
-func (r *Raft) catchUp(other *Raft, logs raft.LogStore) error {
-	const batchSize = 64
-	from, err := r.Delivered()
-	if err != nil {
-		return err
-	}
-	to, err := other.Delivered()
-	if err != nil {
-		return err
-	}
-
-	var batch []*raft.Log
-	for index := from + 1; index <= to; index++ {
-		entry := new(raft.Log)
-		if err := logs.GetLog(index, entry); err != nil {
-			return fmt.Errorf("cannot read log entry %d for the copy: %w", index, err)
-		}
-		if entry.Type == raft.LogCommand || entry.Type == raft.LogConfiguration {
-			batch = append(batch, entry)
-		}
-		if len(batch) == batchSize || index == to {
-			r.ApplyBatch(batch)
-			if err := r.err(); err != nil {
-				return fmt.Errorf("cannot bring the copy up to date: %w", err)
-			}
-			batch = nil
-		}
-	}
-	return nil
 }
