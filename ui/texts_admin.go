@@ -449,7 +449,7 @@ var adminTexts = map[string][2]string{
 	"params.same":           {"Tidak ada yang berubah.", "Nothing would change."},
 	"params.deletion":       {"Absen sebelum {0} akan dihapus mulai {1}. Untuk menyimpannya, tambah lama penyimpanan.", "Check-ins before {0} will be deleted from {1}. To keep them, raise the number of school years."},
 
-	"tokens.about":       {"Kios dan pembaca kartu mencatat absen. Layar dinding hanya menampilkan jumlah, tanpa nama. Layar kode gerbang menampilkan kode QR untuk HP.", "Kiosks and card readers record check-ins. Wall displays show only counts, without names. Gate screens show a QR code for phones."},
+	"tokens.about":       {"Kios dan pembaca kartu mencatat absen. Layar dinding hanya menampilkan jumlah, tanpa nama. Layar kode gerbang menampilkan kode QR untuk HP. Skrip mendapat token API.", "Kiosks and card readers record check-ins. Wall displays show only counts, without names. Gate screens show a QR code for phones. Scripts get an API token."},
 	"tokens.scope":       {"Jenis perangkat", "Kind of device"},
 	"scope.checkin":      {"Perangkat absen", "Check-in device"},
 	"scope.display":      {"Layar dinding", "Wall display"},
