@@ -172,6 +172,9 @@ func TestImportEndsWithTheRightsThatStartedIt(t *testing.T) {
 	const file = "name,email,role,class\nDewi,dewi@sekolah.test,student,X-9\n"
 	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
 		for name, lost := range revocations {
+			if name == "one session" {
+				continue // see TestImportOutlivesItsSession
+			}
 			for _, running := range []bool{false, true} {
 				t.Run(fmt.Sprint(name, " running ", running), func(t *testing.T) {
 					w := newImportWorld(t)
@@ -196,6 +199,22 @@ func TestImportEndsWithTheRightsThatStartedIt(t *testing.T) {
 				})
 			}
 		}
+	})
+}
+
+func TestImportOutlivesItsSession(t *testing.T) {
+	const file = "name,email,role\nDewi,dewi@sekolah.test,student\n"
+	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
+		w := newImportWorld(t)
+		prepare(w.world)
+		w.want(w.send(file, ""), http.StatusAccepted, "")
+		w.decidedElsewhere(endOfSession(w.world))
+		w.want(w.send(file, ""), http.StatusUnauthorized, "unauthenticated") // the ended session starts no other
+
+		if err := w.jobs.work(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		w.wantUsers(1)
 	})
 }
 

@@ -293,7 +293,7 @@ func DropCookie(r *web.Request) {
 
 // Owner returns the administrator who started a job, with their present rights. The error
 // is ErrNotAdmin if they are no longer an administrator, or if the API token that started it is revoked.
-// The job's changes depend on the session that started it. A job that names none depends on the present epochs.
+// The job's changes depend on the epochs under which it was started, or on the present ones if it names none.
 func (a *Authenticator) Owner(ctx context.Context, user, apiToken uint64, by attendance.Sender) (*Caller, error) {
 	c := &Caller{cluster: &a.Cluster, access: Admins}
 	c.APIToken, c.secret = apiToken, by.Secret

@@ -35,8 +35,12 @@ func StartJob(ctx context.Context, all Jobs, c *auth.Caller, kind string, spec a
 	if err != nil {
 		return jobs.Job{}, err
 	}
+
+	// A script may start a job and sign out. So the job depends on the user's role and epochs, and on no single session.
+	sender := c.Sender()
+	sender.Session = 0
 	job, err := all.Start(ctx, jobs.Task{
-		Kind: kind, Owner: c.User.ID, APIToken: c.APIToken, Sender: c.Sender(), Spec: raw, File: file,
+		Kind: kind, Owner: c.User.ID, APIToken: c.APIToken, Sender: sender, Spec: raw, File: file,
 	})
 	return job, JobProblem(err)
 }

@@ -300,7 +300,7 @@ func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 
 	result, err := a.runTask(ctx, owner, t, running)
 	if errors.Is(err, auth.ErrNoRights) {
-		return result, permanent("stopped early: the session, token or role that started the job has ended")
+		return result, permanent("stopped early: the rights under which the job was started have ended")
 	}
 	return result, err
 }
