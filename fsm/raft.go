@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"sync/atomic"
 
@@ -187,6 +188,10 @@ func (r *Raft) Repair(path string, h store.Header, logs raft.LogStore) error {
 	defer hold(r.applying)() // only for the entries that have come during the first round
 	if err := errors.Join(copied.catchUp(r, logs), state.Close()); err != nil {
 		return err
+	}
+	if r.state.Damage() == nil {
+		// A snapshot has replaced the state meanwhile. The log before it may have entries that were never committed.
+		return os.Remove(path)
 	}
 	return r.install(path)
 }
