@@ -195,15 +195,15 @@ func (n *Node) admitServer(ctx context.Context, c configuration, id string, a ap
 	if !n.reaches(ctx, transport.Target{ID: id, Addr: a.addr}) {
 		return fmt.Errorf("leader %s cannot reach it at %s: check --peer-advertise and the network", n.cfg.Name, a.addr)
 	}
-	act := "admitted"
+	act, previous := "admitted", uint64(unconditional)
 	if old, ok := c.predecessor(id); ok {
 		index, err := n.removePredecessor(ctx, c, old, a)
 		if err != nil {
 			return err
 		}
-		c.index, act = index, "replaced"
+		act, previous = "replaced", index
 	}
-	err := n.awaitChange(n.raft.AddNonvoter(raft.ServerID(id), raft.ServerAddress(a.addr), c.index, changeTimeout))
+	err := n.awaitChange(n.raft.AddNonvoter(raft.ServerID(id), raft.ServerAddress(a.addr), previous, changeTimeout))
 	if err != nil {
 		return err
 	}
@@ -239,7 +239,7 @@ func (n *Node) removePredecessor(ctx context.Context, c configuration, old raft.
 	if err := c.checkRemoval(id, n.answers); err != nil {
 		return 0, fmt.Errorf("cannot replace its old server %s now: %w", id, err)
 	}
-	future := n.raft.RemoveServer(old.ID, c.index, changeTimeout)
+	future := n.raft.RemoveServer(old.ID, unconditional, changeTimeout)
 	if err := n.awaitChange(future); err != nil {
 		return 0, err
 	}

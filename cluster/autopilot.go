@@ -173,7 +173,7 @@ func (p pilotRaft) AddVoter(id raft.ServerID, _ raft.ServerAddress, _ uint64, _ 
 		if !known || s.Suffrage != raft.Nonvoter || !l.promotable(string(id)) {
 			return fmt.Errorf("server %s may not be promoted any more", id)
 		}
-		if err := l.awaitChange(l.raft.AddVoter(id, s.Address, c.index, changeTimeout)); err != nil {
+		if err := l.awaitChange(l.raft.AddVoter(id, s.Address, unconditional, changeTimeout)); err != nil {
 			return err
 		}
 		l.log.Info("promoted a server to voter", "server", string(id))

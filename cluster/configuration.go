@@ -8,9 +8,12 @@ import (
 	"hadir/cluster/transport"
 )
 
-// configuration is the servers of the Raft group at one index.
+// unconditional is the previous index of a change that raft makes whatever its configuration is. raft (v1.8.0) does
+// not reveal the index of that configuration.
+const unconditional = 0
+
+// configuration is the servers of the Raft group at one moment.
 type configuration struct {
-	index   uint64
 	servers []raft.Server
 }
 

@@ -55,8 +55,8 @@
 // A server that was removed, or that is an old copy, is retired: a marker in its data directory
 // prevents every later start.
 //
-// Only the leader changes the configuration, one change at a time, on the condition that the
-// configuration is still the one that the change was checked against (membership.go).
+// Only the leader changes the configuration, one change at a time, each checked and made under one
+// lock (membership.go). The check is outdated only if the node loses and regains leadership in between.
 //
 // # Backup, restore, recovery
 //

@@ -9,7 +9,7 @@ func TestViewChangesWithAMemberThatDoesNotAnswer(t *testing.T) {
 	n := g.nodes[0]
 	g.await("the leader is ready", func() bool { _, ok := n.IsLeader(); return ok })
 	before := n.view()
-	if err := n.awaitChange(n.raft.AddNonvoter("a-1", "127.0.0.1:1", 0, changeTimeout)); err != nil {
+	if err := n.awaitChange(n.raft.AddNonvoter("a-1", "127.0.0.1:1", unconditional, changeTimeout)); err != nil {
 		t.Fatal(err)
 	}
 	if n.view() == before {

@@ -138,7 +138,7 @@ func (m *membership) configuration() (configuration, error) {
 	if err := future.Error(); err != nil {
 		return configuration{}, err
 	}
-	return configuration{index: future.Index(), servers: future.Configuration().Servers}, nil
+	return configuration{servers: future.Configuration().Servers}, nil
 }
 
 // countVoters returns the number of voters among the servers, and how many of them match.
@@ -245,8 +245,7 @@ func (m *membership) lock(ctx context.Context) (unlock func(), err error) {
 }
 
 // change runs f with the configuration while this node may act as the leader and makes no
-// other change. f must name the index of that configuration to raft, which then refuses the
-// change if another one has come in between. Errors: ErrNoLeader, or f's.
+// other change. Errors: ErrNoLeader, or f's.
 func (m *membership) change(ctx context.Context, f func(configuration) error) error {
 	unlock, err := m.lock(ctx)
 	if err != nil {

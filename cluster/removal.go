@@ -70,7 +70,7 @@ func (n *Node) removeServer(ctx context.Context, who string) error {
 			}
 			return fmt.Errorf("%w: leader %s is to be removed and has transferred leadership", ErrNoLeader, n.cfg.Name)
 		}
-		if err := n.awaitChange(n.raft.RemoveServer(s.ID, c.index, changeTimeout)); err != nil {
+		if err := n.awaitChange(n.raft.RemoveServer(s.ID, unconditional, changeTimeout)); err != nil {
 			return err
 		}
 		n.log.Warn("removed a server", "server", id)

@@ -367,17 +367,18 @@ func (f futureOf) Error() error { return f() }
 // demoteOthers makes this leader the only voter. It returns the others that were voters, as far
 // as it got.
 func (r *restorer) demoteOthers(c configuration) (others []raft.Server, err error) {
+	previous := uint64(unconditional)
 	for _, s := range c.servers {
 		if string(s.ID) == r.self || s.Suffrage != raft.Voter {
 			continue
 		}
 		others = append(others, s)
-		future := r.raft.DemoteVoter(s.ID, c.index, changeTimeout)
+		future := r.raft.DemoteVoter(s.ID, previous, changeTimeout)
 		if err := r.awaitChange(future); err != nil {
 			// Whether or not that change was made, nothing was restored.
 			return others, fmt.Errorf("%w: cannot make %s a non-voter: %s", ErrNoLeader, s.ID, err.Error())
 		}
-		c.index = future.Index()
+		previous = future.Index()
 	}
 	return others, nil
 }
@@ -432,7 +433,7 @@ func (r *restorer) promoteOne(id raft.ServerID, index uint64) bool {
 		if !known || s.Suffrage == raft.Voter {
 			return nil
 		}
-		return r.awaitChange(r.raft.AddVoter(id, s.Address, c.index, changeTimeout))
+		return r.awaitChange(r.raft.AddVoter(id, s.Address, unconditional, changeTimeout))
 	})
 	if err != nil {
 		r.log.Warn("cannot make a server a voter again yet", "server", string(id), "error", err)
