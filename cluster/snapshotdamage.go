@@ -7,11 +7,9 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/datadir"
 	"hadir/cluster/transport"
 	"hadir/fsm"
 	"hadir/store"
@@ -58,7 +56,7 @@ func (n *Node) listsLastSnapshot() bool {
 // checkStart is fsm.CheckStart that first replaces a damaged snapshot, if state.db and the log allow it.
 func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 	restore, refusal := fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
-	names, err := n.snapshots.names()
+	newest, err := n.snapshots.newest()
 	if err != nil || !logExisted {
 		return restore, cmp.Or(refusal, err)
 	}
@@ -66,9 +64,6 @@ func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	newest := slices.MaxFunc(append(names, snapshotName{}), func(a, b snapshotName) int {
-		return cmp.Compare(a.index, b.index)
-	})
 	listed := n.snapshotIndex()
 	needed := n.snapshots.unreadable.Swap(false) || first > listed+1 // raft cannot start
 	if !needed && listed >= newest.index {
@@ -124,12 +119,7 @@ func (s *snapshotStore) hasState(name snapshotName, m store.Meta) bool {
 	if name.index == m.Applied && name.term == m.Term {
 		return true
 	}
-	f, err := os.Open(filepath.Join(s.dir, name.id, datadir.SnapshotState))
-	if err != nil {
-		return false
-	}
-	defer f.Close() //nolint:errcheck // it was only read
-	h, err := store.ReadHeader(f)
+	h, err := s.header(name)
 	return err == nil && h.Index == m.Applied && h.Term == m.Term
 }
 

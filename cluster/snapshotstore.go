@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,6 +58,19 @@ func (s *snapshotStore) names() ([]snapshotName, error) {
 		}
 	}
 	return names, err
+}
+
+// newest returns the last of names by index, and the zero value if there is none.
+func (s *snapshotStore) newest() (snapshotName, error) {
+	names, err := s.names()
+	return slices.MaxFunc(append(names, snapshotName{}), func(a, b snapshotName) int {
+		return cmp.Or(cmp.Compare(a.index, b.index), cmp.Compare(a.id, b.id))
+	}), err
+}
+
+// header reads the header of a snapshot, without a check of the rest.
+func (s *snapshotStore) header(name snapshotName) (store.Header, error) {
+	return store.ReadFileHeader(filepath.Join(s.dir, name.id, datadir.SnapshotState))
 }
 
 // replace calls write, which must add a snapshot. Then it deletes those from before that the new one covers.

@@ -1,11 +1,8 @@
 package cluster
 
 import (
-	"cmp"
 	"errors"
 	"os"
-	"path/filepath"
-	"slices"
 
 	"hadir/cluster/datadir"
 	"hadir/store"
@@ -67,14 +64,11 @@ func (n *Node) hasRoomToPostpone() bool {
 // newestSnapshotSchema returns the schema of the newest snapshot; 0 if there is none or it cannot be read.
 // mendSnapshot reports and replaces a damaged one.
 func (n *Node) newestSnapshotSchema() uint64 {
-	names, err := n.snapshots.names()
-	if err != nil || len(names) == 0 {
+	newest, err := n.snapshots.newest()
+	if err != nil {
 		return 0
 	}
-	newest := slices.MaxFunc(names, func(a, b snapshotName) int {
-		return cmp.Or(cmp.Compare(a.index, b.index), cmp.Compare(a.id, b.id))
-	})
-	header, err := store.ReadFileHeader(filepath.Join(n.snapshots.dir, newest.id, datadir.SnapshotState))
+	header, err := n.snapshots.header(newest)
 	if err != nil {
 		return 0
 	}
