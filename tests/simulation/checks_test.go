@@ -24,7 +24,7 @@ var (
 	errWrongResponse   = errors.New("wrong response")
 	errNotLinearizable = errors.New("not linearizable")
 	errDiverged        = errors.New("states differ")
-	errDamaged         = errors.New("damage stays")
+	errDamaged         = errors.New("damage has spread")
 	errRevoked         = errors.New("revoked right was used")
 	errNotErased       = errors.New("not erased")
 	errBadBackup       = errors.New("bad backup")
@@ -40,15 +40,21 @@ func (w *world) checkProgress(healthy []*machine) error {
 
 // checkRepaired demands that every node has the event under a key again.
 func (w *world) checkRepaired(key string) error {
-	err := w.awaitEach(w.all(), "the event is intact", func(p *process) bool {
+	return w.awaitEach(w.all(), "the damage is repaired", func(p *process) bool { return p.view(hasEvent(key)) == nil })
+}
+
+// hasEvent returns a reader that fails with errDamaged unless a state has an event under a key.
+func hasEvent(key string) func(*store.ReadTx) error {
+	return func(tx *store.ReadTx) error {
 		var h history
-		hasKey := func(e attendance.Event) bool { return e.Key == key }
-		return p.view(h.loadEvents) == nil && slices.ContainsFunc(h.events, hasKey)
-	})
-	if errors.Is(err, errNoProgress) {
-		return fmt.Errorf("%w: %w", errDamaged, err)
+		if err := h.loadEvents(tx); err != nil {
+			return fmt.Errorf("%w: %w", errDamaged, err)
+		}
+		if !slices.ContainsFunc(h.events, func(e attendance.Event) bool { return e.Key == key }) {
+			return fmt.Errorf("%w: no event has the key %s", errDamaged, key)
+		}
+		return nil
 	}
-	return err
 }
 
 // checkEnd waits until the cluster is at rest, checks its nodes, and adds their events to the history.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 
 	"hadir/attendance"
 	"hadir/store"
@@ -116,15 +117,27 @@ func (w *world) backUp(healthy []*machine) error {
 	}); err != nil {
 		return err
 	}
-	header, _, err := store.Verify(w.ctx, &file)
-	if err == nil && header.Seq < decided.Seq {
-		err = errors.New("it lacks an event that was acknowledged before")
-	}
-	if err != nil {
+	if err := w.viewBackup(&file, func(tx *store.ReadTx) error {
+		_, err := tx.Event(decided.Seq)
+		return err
+	}); err != nil {
 		return fmt.Errorf("%w: of %s: %w", errBadBackup, m.name, err)
 	}
 	w.coverage.reach(backupVerified)
 	return nil
+}
+
+// viewBackup unpacks a backup and runs f on its state.
+func (w *world) viewBackup(file *bytes.Buffer, f func(*store.ReadTx) error) error {
+	path, _, err := store.Receive(w.ctx, file, w.root, store.Options{})
+	if err != nil {
+		return err
+	}
+	state, err := store.OpenState(path, store.Options{})
+	if err != nil {
+		return err
+	}
+	return errors.Join(state.View(f), state.Close(), os.Remove(path))
 }
 
 func (p *process) backUp(to *bytes.Buffer) error {

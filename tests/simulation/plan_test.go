@@ -39,7 +39,7 @@ var seedsForAll = max((len(stories)-1)/storiesPerPlan, (len(allFaults)-1)/faults
 func newPlan(seed uint64) plan {
 	r := rand.New(rand.NewPCG(seed, 0))
 	p := plan{seed: seed, nodes: oneOf(r, []int{3, 3, 5}), untilMidnight: wholeSeconds(r, 5, 45)}
-	if seed%3 == 0 {
+	if seed%5 == 0 {
 		p.snapshots = cluster.SnapshotPolicy{Share: 1e-9, MinGrowth: 16 << 10, Trailing: 16}
 	}
 

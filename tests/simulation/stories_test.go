@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/rand"
@@ -27,6 +28,7 @@ var stories = []story{
 	{"a follower returns by a snapshot and loses a response", lostResponseAfterSnapshot},
 	{"a follower needs a snapshot that has a flipped bit", damagedSnapshot},
 	{"a follower needs a snapshot of a state that has a flipped bit", damagedLeader},
+	{"a backup is wanted of a state that has a flipped bit", damagedBackup},
 	{"the state of a node has a flipped bit", damagedState},
 	{"a node crashes in a purge", interruptedPurge},
 	{"leaders with a slow link transfer their leadership", slowTransfers},
@@ -107,8 +109,27 @@ func damagedLeader(w *world, machines []*machine) error {
 		return err
 	}
 	machines[1].start()
-	if err := w.checkProgress(machines); err != nil {
+	if err := w.checkProgress(machines[1:2]); err != nil {
 		return err
+	}
+	// At once: the scrub would repair what a snapshot has brought.
+	if p := machines[1].running(); p != nil && errors.Is(p.view(hasEvent(key)), errDamaged) {
+		return fmt.Errorf("%w: a snapshot has brought it from %s to %s", errDamaged, machines[0].name, machines[1].name)
+	}
+	return w.checkRepaired(key)
+}
+
+func damagedBackup(w *world, machines []*machine) error {
+	m := oneOf(w.rand, machines)
+	key, err := w.damageEvent(m)
+	if err != nil {
+		return err
+	}
+	var file bytes.Buffer
+	if p := m.running(); p != nil && p.backUp(&file) == nil {
+		if err := w.viewBackup(&file, hasEvent(key)); err != nil {
+			return fmt.Errorf("%w: of %s: %w", errBadBackup, m.name, err)
+		}
 	}
 	return w.checkRepaired(key)
 }
