@@ -552,27 +552,27 @@ var mutants = []mutant{
 	{
 		name: "stalled-leader-stays", breaks: "a leader whose state.db hangs stops the cluster",
 		edits: []edit{{"cluster/stall.go", "n.transport.Resign(s.term)", ""}},
-		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", simulated: true,
+		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", simulated: true, slow: true,
 	},
 	{
 		name: "hanging-node-stands", breaks: "leadership comes back to a node whose disk hangs",
 		edits: []edit{{"cluster/stall.go", "n.transport.Abstain(v.abstain)", ""}},
-		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay",
+		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", slow: true,
 	},
 	{
 		name: "damage-travels", breaks: "a flipped bit on one disk reaches snapshots and backups, and stays",
 		edits: []edit{{"store/check.go", "for !s.checked.done() {", "for false {"}},
-		pkgs:  clusterTests, run: "TestDamageOfOneDiskStaysOnIt", simulated: true,
+		pkgs:  clusterTests, run: "TestDamageOfOneDiskStaysOnIt", simulated: true, slow: true,
 	},
 	{
 		name: "damage-halts", breaks: "a node stops for good at an entry that needs a damaged row",
 		edits: []edit{{"cluster/node.go", "Repairable: true", "Repairable: false"}},
-		pkgs:  clusterTests, run: "TestStateMachineThatMeetsDamageIsRepaired",
+		pkgs:  clusterTests, run: "TestStateMachineThatMeetsDamageIsRepaired", slow: true,
 	},
 	{
 		name: "repair-skips-purge", breaks: "a repair brings erased data back into the files of a node",
 		edits: []edit{{"cluster/repair.go", "n.own.SetPurged(0)", "error(nil)"}},
-		pkgs:  clusterTests, run: "TestRepairBringsNoErasedDataBack",
+		pkgs:  clusterTests, run: "TestRepairBringsNoErasedDataBack", slow: true,
 	},
 
 	// Members.
