@@ -3,6 +3,7 @@
 //   - checkins: check-ins per second beside transactions of etcd
 //   - stream: how fast 1 000 clients of one node get events, beside a bare WebSocket server
 //   - failover: how long nothing is decided after the leader was killed, beside etcd
+//   - freeze: the same after the leader fell silent, as a machine does in a power cut
 //
 // `make bench-peers` runs the first two, and PEERS="…" replaces its arguments.
 //

@@ -59,6 +59,7 @@ var measurements = []measurement{
 	{"checkins", system{"etcd", startEtcd}, []string{"per second", "p50 ms", "p99 ms", "CPU s per 1000", "MiB", "flushes each", "kB written each"}, checkIns},
 	{"stream", system{"bare server", startBare}, []string{"p99 ms", "p50 ms", "max ms"}, stream},
 	{"failover", system{"etcd", startEtcd}, []string{"longest gap ms", "failed requests"}, failover},
+	{"freeze", system{"etcd", startEtcd}, []string{"longest gap ms", "failed requests"}, freeze},
 }
 
 // The names under which this program starts itself as a peer.
@@ -113,7 +114,7 @@ func compare(ctx context.Context) error {
 	flag.IntVar(&c.people, "people", 60_000, "people of hadir; each has two check-ins that are no duplicates")
 	flag.Parse()
 	if len(c.hadir) == 0 || c.rounds < 1 || flag.NArg() == 0 {
-		return errors.New("usage: peers -hadir PROGRAM [flags] checkins|stream|failover …")
+		return errors.New("usage: peers -hadir PROGRAM [flags] checkins|stream|failover|freeze …")
 	}
 	tmp, err := os.MkdirTemp(c.dir, "hadir-peers-")
 	if err != nil {
@@ -124,7 +125,7 @@ func compare(ctx context.Context) error {
 	for _, name := range flag.Args() {
 		i := slices.IndexFunc(measurements, func(m measurement) bool { return m.name == name })
 		if i < 0 {
-			return fmt.Errorf("%s: want checkins, stream or failover", name)
+			return fmt.Errorf("%s: want checkins, stream, failover or freeze", name)
 		}
 		if err := c.measure(ctx, measurements[i]); err != nil {
 			return err

@@ -107,7 +107,18 @@ const (
 	attemptPause   = 20 * time.Millisecond
 )
 
+// failover kills the leader's process. The kernel closes its connections, so the followers notice at once.
 func failover(ctx context.Context, _ config, running *cluster, _ string, add func(string, ...float64)) error {
+	return longestGap(ctx, running, syscall.SIGKILL, add)
+}
+
+// freeze suspends the leader's process. Its connections stay open and silent, as after a power cut.
+func freeze(ctx context.Context, _ config, running *cluster, _ string, add func(string, ...float64)) error {
+	return longestGap(ctx, running, syscall.SIGSTOP, add)
+}
+
+// longestGap sends a signal to the leader under load and measures the longest time between two decisions.
+func longestGap(ctx context.Context, running *cluster, signal syscall.Signal, add func(string, ...float64)) error {
 	leader, err := running.leader(ctx)
 	if err != nil {
 		return err
@@ -117,8 +128,8 @@ func failover(ctx context.Context, _ config, running *cluster, _ string, add fun
 	var last time.Time
 	var longest time.Duration
 	var failed atomic.Int64
-	killed := time.AfterFunc(beforeKill, running.procs[leader].Kill)
-	defer killed.Stop()
+	signalled := make(chan error, 1)
+	time.AfterFunc(beforeKill, func() { signalled <- running.procs[leader].Signal(signal) })
 	n := int((beforeKill + afterKill).Seconds() * failoverRate)
 	_, err = harness.OpenLoop(failoverRate, n, func(i int) error {
 		for ; ctx.Err() == nil; i++ { // the next client uses the next node
@@ -141,5 +152,5 @@ func failover(ctx context.Context, _ config, running *cluster, _ string, add fun
 		return ctx.Err()
 	})
 	add(fmt.Sprint(failoverRate), float64(longest.Milliseconds()), float64(failed.Load()))
-	return errors.Join(err, ctx.Err())
+	return errors.Join(err, <-signalled, ctx.Err())
 }
