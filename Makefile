@@ -9,9 +9,15 @@ MAKEFLAGS += --no-builtin-rules
 # go.mod, so that their dependencies cannot move ours.
 GOLANGCI_VERSION    := v2.15.0
 GOVULNCHECK_VERSION := v1.9.0
+RUFF_VERSION        := 0.16.9
 TOOLS       := $(CURDIR)/.cache/bin
 GOLANGCI    := $(TOOLS)/golangci-lint@$(GOLANGCI_VERSION)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck@$(GOVULNCHECK_VERSION)/govulncheck
+RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
+ESLINT      := tests/tools/eslint
+
+# make check-new ignores the lines that this commit has, in whatever file.
+LINT_BASELINE := 8f9c285
 
 # Exact, whatever the resolver prefers: raft-boltdb v2.3.1 and raft-wal v0.4.2 do not build with
 # raft v1.8.0, and the bbolt that raft-boltdb asks for is too old.
@@ -102,7 +108,7 @@ test-full: ## everything that rotates in CI, whole: 200 000 property cases, ever
 check: check-code check-darwin check-vulnerabilities ## everything but tests: check-code, a build for another system, known vulnerabilities
 
 .PHONY: check-code
-check-code: check-format check-ui check-modules check-generated check-mutants lint check-deploy ## format, modules, generated code, stale mutants, lint, files of deploy/
+check-code: check-format check-ui check-modules check-generated check-mutants check-new lint check-deploy ## format, modules, generated code, stale mutants, new lines, lint, files of deploy/
 
 .PHONY: check-format
 check-format:
@@ -112,7 +118,9 @@ check-format:
 .PHONY: check-ui
 check-ui: assets
 	@if [ -n "$(HAVE_NPM)" ]; then cd ui && npm run -s check; else echo "left out: the scripts' types, Node is not installed"; fi
-	@if grep -nE '"(resolved|funding)"|https?:' ui/package-lock.json; then echo "ui/package-lock.json holds addresses: run npm run lock in ui/"; exit 1; fi
+	@if grep -nE '"(resolved|funding)"|https?:' {ui,$(ESLINT)}/package-lock.json; then \
+		echo "a lock file holds addresses: run npm run lock in its folder"; exit 1; \
+	fi
 
 .PHONY: check-modules
 check-modules:
@@ -154,6 +162,24 @@ check-darwin:
 lint: $(GOLANGCI) ## golangci-lint, go vet in it
 	$(GOLANGCI) run ./...
 
+.PHONY: check-new
+check-new: linters ## new and changed lines: their width, eslint, shellcheck, ruff
+	@go run ./tests/tools/lintnew $(LINT_BASELINE)
+
+# Without micromamba, an installed ruff serves. check-new names the linters that are missing.
+export PATH := $(RUFF)/bin:$(PATH)
+
+.PHONY: linters
+linters: $(if $(HAVE_NPM),$(ESLINT)/node_modules/.installed) $(if $(shell command -v micromamba),$(RUFF)/bin/ruff)
+
+$(ESLINT)/node_modules/.installed: $(ESLINT)/package.json $(ESLINT)/package-lock.json
+	cd $(ESLINT) && npm ci --silent --no-audit --no-fund
+	@touch $@
+
+# The package asks for Python, which the program does not need.
+$(RUFF)/bin/ruff:
+	micromamba create -q -y -p $(RUFF) --override-channels -c conda-forge --no-deps ruff=$(RUFF_VERSION)
+
 .PHONY: imports
 imports: ## the packages from top to bottom, each with those that it imports
 	@edges=$$(go list -f '{{$$p := .ImportPath}}{{range .Imports}}{{$$p}} {{.}}{{"\n"}}{{end}}' ./... | \
@@ -189,7 +215,7 @@ $(GOVULNCHECK):
 	GOBIN=$(@D) go install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)
 
 .PHONY: tools
-tools: $(GOLANGCI) $(GOVULNCHECK) ## the pinned tools of make check
+tools: $(GOLANGCI) $(GOVULNCHECK) linters ## the pinned tools of make check
 
 PROTO := attendance/pb/command.proto
 
@@ -261,4 +287,4 @@ down: ## ends it; the data stays
 
 .PHONY: clean
 clean: ## what make built, pinned tools included
-	rm -rf bin .cache screenshots ui/node_modules ui/dist/*
+	rm -rf bin .cache screenshots ui/node_modules ui/dist/* $(ESLINT)/node_modules

@@ -91,4 +91,7 @@ require (
 	modernc.org/memory v1.11.0 // indirect
 )
 
+// An npm package of eslint contains Go code.
+ignore node_modules
+
 tool google.golang.org/protobuf/cmd/protoc-gen-go

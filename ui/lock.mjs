@@ -1,8 +1,8 @@
-// Removes all URLs from package-lock.json. Each build may use its own registry; the hashes
-// fix the content of the packages.
+// Removes all URLs from the package-lock.json of the working directory. Each build may use its
+// own registry; the hashes fix the content of the packages.
 import { readFile, writeFile } from "node:fs/promises";
 
-const file = new URL("package-lock.json", import.meta.url);
+const file = "package-lock.json";
 const lock = JSON.parse(await readFile(file, "utf8"));
 for (const entry of Object.values(lock.packages)) {
   delete entry.resolved;

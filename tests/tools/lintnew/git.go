@@ -1,0 +1,84 @@
+package main
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+)
+
+// A file is a file of the working tree.
+type file struct {
+	path  string // from the top of the clone
+	lines []string
+}
+
+// readFiles reads the regular files that git tracks or would add.
+func readFiles() ([]file, error) {
+	list, err := git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate")
+	if err != nil {
+		return nil, err
+	}
+	var files []file
+	for path := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == 0 }) {
+		info, err := os.Lstat(path)
+		if errors.Is(err, fs.ErrNotExist) || err == nil && !info.Mode().IsRegular() {
+			continue
+		}
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, file{path, strings.Split(string(text), "\n")})
+	}
+	return files, nil
+}
+
+// A baseline is the set of all lines in the text files of a commit, without their alignment.
+type baseline map[string]bool
+
+func readBaseline(commit string) (baseline, error) {
+	text, err := git("grep", "-I", "-h", "--no-color", "--no-line-number", "--no-column", "-e", "", commit, "--")
+	if err != nil {
+		return nil, err
+	}
+	old := make(baseline)
+	for line := range strings.SplitSeq(text, "\n") {
+		old[unaligned(line)] = true
+	}
+	return old, nil
+}
+
+// hasLineOf reports whether a finding is on an old line of one of the files.
+func (b baseline) hasLineOf(f finding, files []file) bool {
+	i := slices.IndexFunc(files, func(in file) bool { return in.path == f.path })
+	if i < 0 || f.line < 1 || f.line > len(files[i].lines) {
+		return false
+	}
+	return b[unaligned(files[i].lines[f.line-1])]
+}
+
+// unaligned returns a line with its indentation and single spaces, because gofmt realigns the neighbours of a new line.
+func unaligned(line string) string {
+	text := strings.TrimLeft(line, " \t")
+	return line[:len(line)-len(text)] + strings.Join(strings.Fields(text), " ")
+}
+
+// git runs git and returns its output. In CI, the clone may have another owner.
+func git(args ...string) (string, error) {
+	out, err := output("git", append([]string{"-c", "safe.directory=*"}, args...)...)
+	return string(out), err
+}
+
+// output runs a program and returns its output, also if it fails. The error includes the program's own message.
+func output(program string, args ...string) ([]byte, error) {
+	out, err := exec.Command(program, args...).Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		err = fmt.Errorf("%w: %s", err, bytes.TrimSpace(exit.Stderr))
+	}
+	return out, err
+}
