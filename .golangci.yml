@@ -24,7 +24,8 @@ linters:
 
   settings:
     # Imports point one way:
-    #   cmd → httpapi → ui, queue, export/report → cluster → fsm → store → attendance
+    #   cmd → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
+    #   httpapi/pages → ui     school → export/report     export → cluster     cmd → client
     # A rule denies all of ours and allows what lies below; the longer prefix wins.
     depguard:
       rules:
@@ -59,34 +60,58 @@ linters:
             - {pkg: github.com/hashicorp/raft, desc: "raft is known to the adapter fsm/raft.go alone"}
         cluster:
           list-mode: lax
-          files: ["${base-path}/cluster/**", "!${base-path}/cluster/transport/**", "!${base-path}/cluster/rpc/**", "!${base-path}/cluster/gossip/**"]
-          allow: [hadir/internal/clock, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          files: ["${base-path}/cluster/**"]
+          allow: [hadir/internal, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "cluster sees fsm, store and attendance only"}
         carriers:
           list-mode: lax
           files: ["${base-path}/cluster/transport/**", "${base-path}/cluster/rpc/**", "${base-path}/cluster/gossip/**"]
-          allow: [hadir/internal/clock, hadir/cluster/transport, hadir/cluster/rpc, hadir/cluster/gossip, hadir/cluster/loglimit, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/cluster/transport, hadir/cluster/raftlog, hadir/cluster/rpc, hadir/cluster/gossip, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "transport, rpc and gossip carry bytes: they see no state and no state machine"}
+        raftlog:
+          list-mode: lax
+          files: ["${base-path}/cluster/raftlog/**"]
+          allow: [hadir/internal, hadir/tests/scratch]
+          deny:
+            - {pkg: hadir, desc: "raftlog stores bytes: it sees no network and no state"}
+        redis:
+          list-mode: lax
+          files: ["${base-path}/redis/**"]
+          allow: [hadir/internal, hadir/redis, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          deny:
+            - {pkg: hadir, desc: "redis sees nothing beside or above itself"}
+        jobs:
+          list-mode: lax
+          files: ["${base-path}/jobs/**"]
+          allow: [hadir/internal, hadir/jobs, hadir/redis, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          deny:
+            - {pkg: hadir, desc: "jobs sees nothing beside or above itself"}
         queue:
           list-mode: lax
           files: ["${base-path}/queue/**"]
-          allow: [hadir/internal/clock, hadir/queue, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/queue, hadir/jobs, hadir/redis, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "queue sees nothing beside or above itself"}
         export:
           list-mode: lax
           files: ["${base-path}/export/**"]
-          allow: [hadir/internal/clock, hadir/export, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/export, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "export sees nothing beside or above itself"}
-        api:
+        internal:
           list-mode: lax
           files: ["${base-path}/internal/**"]
-          allow: [hadir/internal, hadir/cluster/faults]
+          allow: [hadir/internal]
           deny:
-            - {pkg: hadir, desc: "internal uses the API as any client does, and none of the server but the faults that it asks for"}
+            - {pkg: hadir, desc: "internal imports nothing of ours: every floor may use it"}
+        client:
+          list-mode: lax
+          files: ["${base-path}/client/**"]
+          allow: [hadir/client, hadir/internal, hadir/cluster/faults]
+          deny:
+            - {pkg: hadir, desc: "client uses hadir from outside, and none of the server but the faults that it asks for"}
         ui:
           list-mode: lax
           files: ["${base-path}/ui/**"]
@@ -96,7 +121,7 @@ linters:
         httpapi:
           list-mode: lax
           files: ["${base-path}/httpapi/**"]
-          allow: [hadir/internal/clock, hadir/httpapi, hadir/ui, hadir/queue, hadir/export/report, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/httpapi, hadir/ui, hadir/queue, hadir/jobs, hadir/redis, hadir/export/report, hadir/export/webhook, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "httpapi sees no command and no database driver"}
         handlers:
@@ -119,6 +144,8 @@ linters:
             - "${base-path}/store/**"
             - "${base-path}/fsm/**"
             - "${base-path}/cluster/**"
+            - "${base-path}/redis/**"
+            - "${base-path}/jobs/**"
             - "${base-path}/queue/**"
             - "${base-path}/export/**"
             - "!$test"
@@ -168,17 +195,17 @@ linters:
   exclusions:
     generated: strict # "Code generated … DO NOT EDIT."
     rules:
-      - path-except: ^(attendance|store|fsm|cluster|queue|export)/
+      - path-except: ^(attendance|store|fsm|cluster|redis|jobs|queue|export)/
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo, unparam]
-      - path: ^queue/redistest/ # for tests alone
+      - path: ^redis/redistest/ # for tests alone
         linters: [forbidigo]
       # Closed after it was only read, or when there is another error to report.
       - source: ^\s*defer .*[.][cC]lose\(\)$
         linters: [errcheck]
       # Programs that print: a closed pipe ends them anyway.
-      - path: ^(cmd|internal|tests)/
+      - path: ^(cmd|client|internal|tests)/
         text: (fmt\.Fprint(f|ln)?|os\.RemoveAll).? is not checked
         linters: [errcheck]
       # One line for each type, documented at the interfaces Body and Content.

@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 	autopilot "github.com/hashicorp/raft-autopilot"
 
-	"hadir/cluster/transport"
+	"hadir/internal/logs"
 )
 
 // Health is the leader's judgement of the cluster, by raft-autopilot.
@@ -31,7 +31,7 @@ const (
 // runAutopilot starts autopilot. stop ends it and waits.
 func (l *leaderLoop) runAutopilot(ctx context.Context) (stop func()) {
 	pilot := autopilot.New(pilotRaft{l.raft, l}, pilotView{l},
-		autopilot.WithLogger(transport.NewHCLog(l.log, "raft")),
+		autopilot.WithLogger(logs.NewHCLog(l.log, "raft")),
 		autopilot.WithTimeProvider(l.clock),
 		autopilot.WithPromoter(&promoter{leader: l}),
 		autopilot.WithUpdateInterval(pilotEvery),

@@ -11,6 +11,7 @@ import (
 	"hadir/cluster/datadir"
 	"hadir/cluster/faults"
 	"hadir/cluster/gossip"
+	"hadir/cluster/raftlog"
 	"hadir/cluster/transport"
 	"hadir/internal/clock"
 	"hadir/store"
@@ -178,7 +179,7 @@ func (c *Config) check() error {
 	}
 	c.RaftMultiplier = max(1, c.RaftMultiplier)
 	if c.stall == 0 {
-		c.stall = transport.DefaultStallAfter * time.Duration(c.RaftMultiplier)
+		c.stall = raftlog.DefaultStallAfter * time.Duration(c.RaftMultiplier)
 	}
 	if c.patience == 0 {
 		c.patience = defaultPatience * time.Duration(c.RaftMultiplier)

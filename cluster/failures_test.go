@@ -21,6 +21,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster/faults"
 	"hadir/cluster/gossip"
+	"hadir/cluster/raftlog"
 	"hadir/cluster/rpc"
 	"hadir/cluster/transport"
 	"hadir/fsm"
@@ -78,7 +79,7 @@ func TestMemberWithoutItsLogDoesNotStart(t *testing.T) {
 	for i, tc := range []struct {
 		log  string
 		want error
-	}{{"raft.wal", transport.ErrLogIncomplete}, {"raft.db", fsm.ErrLogMissing}, {"raft.db", transport.ErrLogIncomplete}} {
+	}{{"raft.wal", raftlog.ErrLogIncomplete}, {"raft.db", fsm.ErrLogMissing}, {"raft.db", raftlog.ErrLogIncomplete}} {
 		for _, f := range []string{tc.log, "state.db"} {
 			if err := os.RemoveAll(filepath.Join(g.configs[i].DataDir, f)); err != nil {
 				t.Fatal(err)
@@ -111,11 +112,11 @@ func TestFoundingContinuesAfterPowerLoss(t *testing.T) {
 				t.Fatal(err)
 			}
 			if term {
-				logs, err := transport.OpenLogStore(path("raft.db"), transport.LogStoreOptions{Clock: clock.System{}, Halt: func(error) {}})
+				logs, err := raftlog.OpenLogStore(path("raft.db"), raftlog.LogStoreOptions{Clock: clock.System{}, Halt: func(error) {}})
 				if err != nil {
 					t.Fatal(err)
 				}
-				if err := errors.Join(logs.SetUint64(transport.KeyTerm, 1), logs.Close()); err != nil {
+				if err := errors.Join(logs.SetUint64(raftlog.KeyTerm, 1), logs.Close()); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -14,6 +14,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster/gossip"
+	"hadir/cluster/raftlog"
 	"hadir/cluster/transport"
 	"hadir/store"
 )
@@ -274,7 +275,7 @@ func (f *founder) bootstrap(p plan) error {
 	}
 	// An earlier attempt may have left the term without the entry. Raft has never run on it, so
 	// nothing was voted.
-	if err := f.logs.SetUint64(transport.KeyTerm, 0); err != nil {
+	if err := f.logs.SetUint64(raftlog.KeyTerm, 0); err != nil {
 		return err
 	}
 	_, unused := raft.NewInmemTransport("") // only protocol versions before 3 encode peers with it

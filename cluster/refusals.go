@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster/loglimit"
 	"hadir/cluster/transport"
+	"hadir/internal/logs"
 )
 
 // Cause is why two nodes refuse each other until a person acts.
@@ -56,7 +56,7 @@ const refusedFor = 3 * time.Second
 // stranger can open one.
 type refusals struct {
 	log   *slog.Logger
-	limit *loglimit.Limit
+	limit *logs.Limit
 
 	mu   sync.Mutex
 	last map[link]refusedAt

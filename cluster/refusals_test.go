@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/cluster/loglimit"
 	"hadir/cluster/transport"
+	"hadir/internal/logs"
 )
 
 func TestOnlyLastingRefusalsHaveACause(t *testing.T) {
@@ -74,7 +74,7 @@ func TestNodeIsExcludedOnlyIfOthersCanDecide(t *testing.T) {
 
 func TestRefusalEndsWithAConnectionOrWithSilence(t *testing.T) {
 	now := time.Unix(0, 0)
-	r := refusals{log: slog.New(slog.DiscardHandler), limit: loglimit.New(func() time.Time { return now })}
+	r := refusals{log: slog.New(slog.DiscardHandler), limit: logs.NewLimit(func() time.Time { return now })}
 	want := func(when string, want ...Refusal) {
 		t.Helper()
 		if got := r.recent(now).list(); !slices.Equal(got, want) {

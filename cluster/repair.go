@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"hadir/cluster/datadir"
-	"hadir/cluster/loglimit"
 	"hadir/fsm"
+	"hadir/internal/logs"
 	"hadir/store"
 )
 
@@ -33,7 +33,7 @@ func (p peerProbe) fit() bool { return p.stall == "" && !p.damaged }
 type repairer struct {
 	*Node
 	reported bool
-	limit    *loglimit.Limit
+	limit    *logs.Limit
 }
 
 // repair makes one attempt to replace a damaged state, and reports whether the state is free of known damage.

@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"hadir/attendance"
-	"hadir/cluster/transport"
+	"hadir/internal/logs"
 	"hadir/store"
 )
 
@@ -275,7 +275,7 @@ func (g *group) restore(i int, backup []byte) (done Restored, err error) {
 // putSnapshot writes the snapshot that raft writes first in a restore.
 func putSnapshot(t *testing.T, dir string, p prepared, c raft.Configuration) {
 	t.Helper()
-	snapshots, err := raft.NewFileSnapshotStoreWithLogger(dir, 2, transport.NewHCLog(testLog(t), "test"))
+	snapshots, err := raft.NewFileSnapshotStoreWithLogger(dir, 2, logs.NewHCLog(testLog(t), "test"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"hadir/cluster/datadir"
-	"hadir/cluster/loglimit"
 	"hadir/fsm"
+	"hadir/internal/logs"
 )
 
 // SnapshotPolicy is when a node takes a snapshot of its state: when the log has grown by a share
@@ -63,7 +63,7 @@ const (
 func (n *Node) takeSnapshots(ctx context.Context) {
 	written := n.logs.Written()
 	grown := n.logSinceSnapshot()
-	repairs := repairer{Node: n, limit: loglimit.New(n.clock.Now)}
+	repairs := repairer{Node: n, limit: logs.NewLimit(n.clock.Now)}
 	for {
 		if !repairs.repair(ctx) {
 			if n.pause(ctx, snapshotAgain, nil) != nil {

@@ -16,6 +16,7 @@ import (
 	"hadir/cluster/datadir"
 	"hadir/cluster/transport"
 	"hadir/fsm"
+	"hadir/internal/logs"
 	"hadir/store"
 )
 
@@ -28,7 +29,7 @@ type snapshotStore struct {
 }
 
 func (n *Node) openSnapshots() error {
-	log := transport.NewHCLog(n.log, "snapshots")
+	log := logs.NewHCLog(n.log, "snapshots")
 	files, err := raft.NewFileSnapshotStoreWithLogger(n.cfg.DataDir, keptSnapshots, log)
 	if err != nil {
 		return fmt.Errorf("open snapshots in %s: %w", n.cfg.DataDir, err)

@@ -10,7 +10,7 @@ import (
 
 	"hadir/export/report"
 	"hadir/httpapi"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 )
 
 func newOpsWorld(t *testing.T) (*world, *fakeBacklog, *fakeExports) {

@@ -32,7 +32,7 @@ import (
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 	"hadir/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/queue/jobs"
+	"hadir/jobs"
 )
 
 // newAPIToken creates the token of scriptID, and returns its path.

@@ -21,7 +21,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 	"hadir/store"
 )
 

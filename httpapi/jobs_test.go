@@ -12,7 +12,7 @@ import (
 
 	"hadir/cluster"
 	"hadir/httpapi"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 )
 
 // fakeJobs runs a job when the test calls work.

@@ -14,9 +14,9 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi"
+	"hadir/jobs"
 	"hadir/queue"
 	"hadir/queue/backlog"
-	"hadir/queue/jobs"
 	"hadir/queue/mirror"
 	"hadir/store"
 )

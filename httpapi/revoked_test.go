@@ -12,7 +12,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi"
 	"hadir/httpapi/auth"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 	"hadir/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"hadir/export/webhook"
 	"hadir/httpapi"
-	"hadir/queue/webhook"
 )
 
 // noHooks has no webhooks.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"hadir/cluster/loglimit"
+	"hadir/internal/logs"
 )
 
 const (
@@ -25,7 +25,7 @@ type Gossip struct {
 	cfg     Config
 	hooks   *hooks
 	members *members
-	limit   *loglimit.Limit
+	limit   *logs.Limit
 	ml      *memberlist.Memberlist
 	self    string // own advertised gossip address, host:port
 	port    int    // part of self
@@ -51,7 +51,7 @@ func Start(cfg Config) (*Gossip, error) {
 	if err != nil {
 		return nil, err
 	}
-	g := &Gossip{cfg: cfg, members: newMembers(cfg.Meta.ID), limit: loglimit.New(cfg.Clock.Now)}
+	g := &Gossip{cfg: cfg, members: newMembers(cfg.Meta.ID), limit: logs.NewLimit(cfg.Clock.Now)}
 	g.hooks = &hooks{loopback: cfg.Keys.Insecure(), limit: g.limit, logger: cfg.Logger}
 	g.hooks.local.Store(&local{meta: cfg.Meta, encoded: encoded})
 	g.life, g.end = context.WithCancel(context.Background())

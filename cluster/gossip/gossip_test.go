@@ -13,8 +13,8 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"hadir/cluster/loglimit"
 	"hadir/cluster/transport"
+	"hadir/internal/logs"
 )
 
 func TestNodesFindEachOther(t *testing.T) {
@@ -295,7 +295,7 @@ func TestLogBridge(t *testing.T) {
 	}
 	buf := &syncBuffer{}
 	now := time.Unix(0, 0)
-	b := &logBridge{logger: slog.New(slog.NewTextHandler(buf, nil)), limit: loglimit.New(func() time.Time { return now })}
+	b := &logBridge{logger: slog.New(slog.NewTextHandler(buf, nil)), limit: logs.NewLimit(func() time.Time { return now })}
 	write := func() {
 		for range 5 {
 			if _, err := b.Write([]byte("[ERR] memberlist: Conflicting address for n1\n")); err != nil {

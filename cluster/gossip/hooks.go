@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"hadir/cluster/loglimit"
+	"hadir/internal/logs"
 )
 
 var (
@@ -27,7 +27,7 @@ type local struct {
 type hooks struct {
 	local    atomic.Pointer[local]
 	loopback bool
-	limit    *loglimit.Limit
+	limit    *logs.Limit
 	logger   *slog.Logger
 }
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"hadir/cluster/loglimit"
+	"hadir/internal/logs"
 )
 
 func node(name, ip string, meta []byte) *memberlist.Node {
@@ -32,7 +32,7 @@ func TestOtherClustersAndInvalidNodesAreRejected(t *testing.T) {
 	self := node("n1", "192.0.2.1", []byte("anything"))
 
 	hooksOf := func(cluster string) *hooks {
-		h := &hooks{limit: loglimit.New(func() time.Time { return time.Unix(0, 0) }), logger: slog.New(slog.DiscardHandler)}
+		h := &hooks{limit: logs.NewLimit(func() time.Time { return time.Unix(0, 0) }), logger: slog.New(slog.DiscardHandler)}
 		h.local.Store(&local{meta: Meta{ID: "n1", ClusterID: cluster}})
 		return h
 	}

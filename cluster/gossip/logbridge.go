@@ -5,7 +5,7 @@ import (
 	"log/slog"
 	"strings"
 
-	"hadir/cluster/loglimit"
+	"hadir/internal/logs"
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 // prints descriptions of nodes as lists of numbers, so long lines are cut.
 type logBridge struct {
 	logger *slog.Logger
-	limit  *loglimit.Limit
+	limit  *logs.Limit
 }
 
 // Write logs one line. It never returns an error.

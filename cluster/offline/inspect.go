@@ -15,6 +15,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster/datadir"
+	"hadir/cluster/raftlog"
 	"hadir/cluster/transport"
 	"hadir/fsm"
 	"hadir/store"
@@ -210,11 +211,11 @@ func (in *Inspection) readLog(path string) (err error) {
 		}
 		in.Sizes[datadir.Segments] += info.Size()
 	}
-	logs, err := transport.InspectLogStore(path)
+	logs, err := raftlog.InspectLogStore(path)
 	switch {
-	case errors.Is(err, transport.ErrLocked):
+	case errors.Is(err, raftlog.ErrLocked):
 		return fmt.Errorf("%w: %s: stop that node first", store.ErrLocked, path)
-	case errors.Is(err, transport.ErrLogIncomplete):
+	case errors.Is(err, raftlog.ErrLogIncomplete):
 		in.Log.Unreadable = err.Error()
 		return nil
 	case err != nil:
@@ -228,10 +229,10 @@ func (in *Inspection) readLog(path string) (err error) {
 	if l.Last, err = logs.LastIndex(); err != nil {
 		return err
 	}
-	if l.Term, err = logs.GetUint64(transport.KeyTerm); err != nil && !transport.IsNotFound(err) {
+	if l.Term, err = logs.GetUint64(raftlog.KeyTerm); err != nil && !raftlog.IsNotFound(err) {
 		return err
 	}
-	if l.VotedTerm, l.VotedFor, err = transport.ReadVote(logs); err != nil {
+	if l.VotedTerm, l.VotedFor, err = raftlog.ReadVote(logs); err != nil {
 		return err
 	}
 	return in.readEntries(logs)

@@ -18,9 +18,11 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster/datadir"
+	"hadir/cluster/raftlog"
 	"hadir/cluster/transport"
 	"hadir/fsm"
 	"hadir/internal/clock"
+	"hadir/internal/logs"
 	"hadir/store"
 )
 
@@ -118,7 +120,7 @@ type survivor struct {
 	dir       string
 	own       *store.Node
 	state     *store.State
-	logs      *transport.LogStore
+	logs      *raftlog.LogStore
 	snapshots raft.SnapshotStore
 	machine   *fsm.Raft
 	done      Recovery
@@ -135,11 +137,11 @@ func (s *survivor) open() (err error) {
 		return err
 	}
 	halt := func(error) {} // each call returns the reason as its error
-	if s.logs, err = transport.OpenLogStore(path(datadir.Log), transport.LogStoreOptions{Clock: s.cfg.Clock, Halt: halt}); err != nil {
+	if s.logs, err = raftlog.OpenLogStore(path(datadir.Log), raftlog.LogStoreOptions{Clock: s.cfg.Clock, Halt: halt}); err != nil {
 		return err
 	}
 	// Only the newest is kept: an older one has the old configuration.
-	s.snapshots, err = raft.NewFileSnapshotStoreWithLogger(s.dir, 1, transport.NewHCLog(s.cfg.Log, "snapshots"))
+	s.snapshots, err = raft.NewFileSnapshotStoreWithLogger(s.dir, 1, logs.NewHCLog(s.cfg.Log, "snapshots"))
 	if err != nil {
 		return err
 	}
@@ -172,7 +174,7 @@ func (s *survivor) recover() error {
 	if err != nil {
 		return err
 	}
-	term, err := s.logs.GetUint64(transport.KeyTerm)
+	term, err := s.logs.GetUint64(raftlog.KeyTerm)
 	if err != nil {
 		return fmt.Errorf("read raft.db: %w", err)
 	}
@@ -370,7 +372,7 @@ func (s *survivor) replaceLog(configuration raft.Configuration, index, term, epo
 			return fmt.Errorf("write raft.db: %w", err)
 		}
 	}
-	return errors.Join(s.logs.SetUint64(transport.KeyTerm, term), s.own.SetEpoch(epoch), s.own.SetMember())
+	return errors.Join(s.logs.SetUint64(raftlog.KeyTerm, term), s.own.SetEpoch(epoch), s.own.SetMember())
 }
 
 // finish puts a complete copy in place, if there is one. Each step may have been done before.

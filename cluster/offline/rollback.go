@@ -12,7 +12,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster/datadir"
-	"hadir/cluster/transport"
+	"hadir/cluster/raftlog"
 	"hadir/store"
 )
 
@@ -146,7 +146,7 @@ func checkSnapshot(ctx context.Context, dir string, to Formats) error {
 
 // checkEntries reads a range of the log. Entries that are not applied yet count, too: they may be committed.
 func checkEntries(ctx context.Context, path string, first, last uint64, to Formats) (err error) {
-	logs, err := transport.InspectLogStore(path)
+	logs, err := raftlog.InspectLogStore(path)
 	if err != nil {
 		return err
 	}
@@ -202,7 +202,7 @@ func moveLogToBolt(cfg Config, size uint64) error {
 	if err := datadir.Reserve(func() (uint64, error) { return datadir.Free(cfg.DataDir) }, 2*size); err != nil {
 		return err
 	}
-	logs, err := transport.OpenLogStore(filepath.Join(cfg.DataDir, datadir.Log), transport.LogStoreOptions{
+	logs, err := raftlog.OpenLogStore(filepath.Join(cfg.DataDir, datadir.Log), raftlog.LogStoreOptions{
 		Clock: cfg.Clock, Log: cfg.Log, Bolt: true,
 		Halt: func(error) {}, // each call returns the reason as its error
 	})

@@ -15,7 +15,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/cluster/datadir"
-	"hadir/cluster/transport"
+	"hadir/cluster/raftlog"
 	"hadir/internal/clock"
 	"hadir/store"
 )
@@ -101,8 +101,8 @@ func TestRollbackRefusesAndChangesNothing(t *testing.T) {
 			noError(t, os.Truncate(snapshotState(t, cfg), 500))
 		},
 		"cannot read entry 1": func(t *testing.T, cfg cluster.Config, _ *Formats) {
-			opts := transport.LogStoreOptions{Clock: cfg.Clock, Halt: cfg.Halt}
-			logs, err := transport.OpenLogStore(filepath.Join(cfg.DataDir, datadir.Log), opts)
+			opts := raftlog.LogStoreOptions{Clock: cfg.Clock, Halt: cfg.Halt}
+			logs, err := raftlog.OpenLogStore(filepath.Join(cfg.DataDir, datadir.Log), opts)
 			noError(t, err)
 			noError(t, errors.Join(logs.DeleteRange(1, 2), logs.Close()))
 		},

@@ -5,6 +5,8 @@ import (
 	"strconv"
 
 	"github.com/hashicorp/raft"
+
+	"hadir/cluster/raftlog"
 )
 
 // skipCovered rewrites a request that begins within this node's snapshot, so that raft accepts it.
@@ -51,7 +53,7 @@ func (s *served) dropLeftovers(index, term uint64) error {
 	switch err := s.logs.GetLog(index, &last); {
 	case err == nil && last.Term != term:
 		return s.logs.DeleteRange(0, index)
-	case err == nil, IsNotFound(err):
+	case err == nil, raftlog.IsNotFound(err):
 		return nil
 	default:
 		return err

@@ -132,25 +132,3 @@ func TestSnapshotReplacesAConflictingLog(t *testing.T) {
 		})
 	}
 }
-
-// Entries before a gap may never have been committed. As a leader, the node would send them to others.
-func TestEntriesAfterAGapReplaceTheLog(t *testing.T) {
-	for name, bolt := range everyStore {
-		t.Run(name, func(t *testing.T) {
-			s, err := OpenLogStore(boltFile(t.TempDir()), smallOptions(t, bolt))
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer s.Close() //nolint:errcheck // test
-			if err := errors.Join(s.StoreLogs(newEntries(1, 1, 5)), s.StoreLogs(newEntries(2, 11, 12))); err != nil {
-				t.Fatal(err)
-			}
-			if err := s.GetLog(5, new(raft.Log)); !errors.Is(err, raft.ErrLogNotFound) {
-				t.Errorf("an entry before the gap: %v", err)
-			}
-			if got := logOf(t, s); got != "11: 2 2" {
-				t.Errorf("the log is %s", got)
-			}
-		})
-	}
-}

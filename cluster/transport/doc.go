@@ -1,4 +1,4 @@
-// Package transport connects hadir nodes over TCP, and stores the Raft log and votes.
+// Package transport connects hadir nodes over TCP.
 //
 // # Purpose
 //
@@ -9,9 +9,7 @@
 //   - Each connection starts with a preamble in which both sides send cluster id, epoch, server id,
 //     incarnation and generation. A mismatch ends the connection before any RPC, with a numeric code, so
 //     that the dialler gets the reason instead of "connection reset" ([RefusedError]).
-//   - [RaftTransport] is the transport of hashicorp/raft. [LogStore] is its log and stable store, and
-//     stops the node when the disk fails or hangs. raft.db (bbolt) has the term and the vote, and segments in
-//     raft.wal (raft-wal) have the entries, or raft.db has them, too ([LogStoreOptions].Bolt).
+//   - [RaftTransport] is the transport of hashicorp/raft.
 //
 // # Non-goals
 //
@@ -34,12 +32,6 @@
 //     one address, as after a disk was wiped.
 //   - Heartbeats run through raft's main loop, see [RaftTransport.SetHeartbeatHandler].
 //   - A follower accepts entries that begin within its snapshot, whatever its log has there (covered.go).
-//   - [LogStore] reports no success after it has failed. A vote (term and candidate) is written completely or
-//     not at all.
-//   - raft.db has the list of segments and an entry that the log has reached. So a start sees that one of both is
-//     missing, shorter or older, and [OpenLogStore] returns [ErrLogIncomplete]. The entry is written with each new
-//     segment, start and stop, and not with each write. Each start begins a new segment, so a copy of only one
-//     of both from before it is refused.
 //   - Without a cluster key, nodes listen on and dial loopback addresses only.
 //   - A wrong wall clock does not disconnect a node: certificates are valid from 2000 to 9999 and are verified
 //     at a fixed time in between.
@@ -64,11 +56,5 @@
 //   - Node RPC has a protocol of its own ([hadir/cluster/rpc]) instead of HTTP/2: followers send small commands one by
 //     one, and HTTP/2 has headers, flow control and several goroutines for each of them.
 //   - The preamble costs one round trip per connection. Connections are long-lived.
-//   - The watchdog of [LogStore] fires while a system call hangs (pwrite, fdatasync). It cannot fire when a page
-//     fault on the memory map hangs and a garbage collection waits for that thread: only a supervisor outside of
-//     the process can help then.
-//   - For raft, both places for the entries behave in the same way. raft-wal asks for [raft.MonotonicLogStore], with
-//     which raft deletes the whole log after it has installed a snapshot. A follower whose log was longer than the
-//     snapshot then refuses all entries until it is restarted. Instead, entries after a gap replace the log.
 //   - A certificate cannot be revoked. Rotate the key to lock out a node that has it.
 package transport

@@ -17,8 +17,8 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/cluster/loglimit"
 	"hadir/internal/clock"
+	"hadir/internal/logs"
 )
 
 const (
@@ -102,7 +102,7 @@ type Listener struct {
 	creds     *credentials
 	serverTLS *tls.Config
 	run       uint64
-	limit     *loglimit.Limit
+	limit     *logs.Limit
 	rpc       *queue
 
 	clientsMu sync.Mutex // locked before mu
@@ -167,7 +167,7 @@ func newListener(cfg Config) (*Listener, error) {
 		creds:     creds,
 		serverTLS: creds.server(),
 		run:       binary.BigEndian.Uint64(run[:]),
-		limit:     loglimit.New(cfg.Clock.Now),
+		limit:     logs.NewLimit(cfg.Clock.Now),
 		clients:   make(map[Target]*client),
 		maxConns:  maxConns,
 		open:      make(map[net.Conn]*Conn),

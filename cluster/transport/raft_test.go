@@ -15,7 +15,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"hadir/cluster/raftlog"
 	"hadir/internal/clock"
+	"hadir/internal/logs"
 )
 
 // memFSM stores the commands that it applied.
@@ -70,22 +72,23 @@ type raftNode struct {
 	trans *RaftTransport
 	raft  *raft.Raft
 	fsm   *memFSM
-	halt  *haltRecorder
-	store *LogStore
+	store *raftlog.LogStore
 	seen  chan raft.Observation
 	once  sync.Once
 }
 
 func startRaft(t *testing.T, keys Keys, id string, servers []raft.Server, addr string) *raftNode {
 	t.Helper()
-	n := &raftNode{fsm: &memFSM{}, halt: newHaltRecorder(), seen: make(chan raft.Observation, 1000)}
+	n := &raftNode{fsm: &memFSM{}, seen: make(chan raft.Observation, 1000)}
 	n.testNode = startNode(t, keys, id, func(c *Config) {
 		if addr != "" {
 			c.Addr = addr
 		}
 	})
 	var err error
-	if n.store, err = OpenLogStore(filepath.Join(t.TempDir(), "raft.db"), LogStoreOptions{Clock: clock.System{}, Halt: n.halt.halt, StallAfter: 20 * time.Second}); err != nil {
+	halt := func(err error) { t.Errorf("%s halted: %v", id, err) }
+	opts := raftlog.LogStoreOptions{Clock: clock.System{}, Halt: halt, StallAfter: 20 * time.Second}
+	if n.store, err = raftlog.OpenLogStore(filepath.Join(t.TempDir(), "raft.db"), opts); err != nil {
 		t.Fatal(err)
 	}
 	if n.trans, err = NewRaftTransport(n.Listener, addressBook{}); err != nil {
@@ -103,7 +106,7 @@ func (n *raftNode) boot(t *testing.T, servers []raft.Server) {
 	// Long enough to keep a leader on a busy machine.
 	conf.HeartbeatTimeout, conf.ElectionTimeout, conf.LeaderLeaseTimeout = 600*time.Millisecond, 600*time.Millisecond, 600*time.Millisecond
 	conf.CommitTimeout = time.Hour // the transport sends the commit index
-	conf.Logger = NewHCLog(n.cfg.Logger, "raft")
+	conf.Logger = logs.NewHCLog(n.cfg.Logger, "raft")
 	snaps := raft.NewInmemSnapshotStore()
 	if len(servers) > 0 {
 		if err := raft.BootstrapCluster(conf, n.store, n.store, snaps, n.trans, raft.Configuration{Servers: servers}); err != nil {
@@ -124,9 +127,6 @@ func (n *raftNode) stop(t *testing.T) {
 	n.once.Do(func() {
 		if err := errors.Join(n.trans.Close(), n.raft.Shutdown().Error(), n.store.Close(), n.Close()); err != nil {
 			t.Error(err)
-		}
-		if c := n.halt.all(); len(c) != 0 {
-			t.Errorf("%s halted: %v", n.cfg.Self.ID, c)
 		}
 	})
 }

@@ -47,7 +47,7 @@ var (
 	ErrStaleGeneration = errors.New("transport: stale generation")
 	// ErrHandshakeTimeout means that TLS and preamble took too long.
 	ErrHandshakeTimeout = errors.New("transport: handshake timeout")
-	// ErrClosed means that the listener, stream or store was closed.
+	// ErrClosed means that the listener or stream was closed.
 	ErrClosed = errors.New("transport: closed")
 )
 

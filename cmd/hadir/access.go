@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"os"
 
+	"hadir/client/api"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/cmd/hadir/internal/serve"
 	"hadir/httpapi/web"
-	"hadir/internal/api"
 )
 
 // access holds the credentials of the commands that use the API.

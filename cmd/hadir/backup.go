@@ -11,9 +11,9 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster/transport"
-	"hadir/cmd/hadir/internal/logs"
 	"hadir/cmd/hadir/internal/progress"
 	"hadir/cmd/hadir/internal/serve"
+	"hadir/internal/logs"
 	"hadir/store"
 )
 

@@ -12,10 +12,10 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"hadir/client/api"
+	"hadir/client/bench"
 	"hadir/cmd/hadir/internal/demo"
 	"hadir/cmd/hadir/internal/serve"
-	"hadir/internal/api"
-	"hadir/internal/bench"
 )
 
 // benchCmd measures a cluster.

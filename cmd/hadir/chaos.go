@@ -10,13 +10,13 @@ import (
 	"strings"
 	"time"
 
+	"hadir/client/api"
+	"hadir/client/chaos"
+	"hadir/client/chaos/plan"
+	chaostarget "hadir/client/chaos/target"
 	"hadir/cmd/hadir/internal/demo"
-	"hadir/cmd/hadir/internal/logs"
 	"hadir/cmd/hadir/internal/serve"
-	"hadir/internal/api"
-	"hadir/internal/chaos"
-	"hadir/internal/chaos/plan"
-	chaostarget "hadir/internal/chaos/target"
+	"hadir/internal/logs"
 )
 
 // chaosCmd injects faults into a cluster under load and checks that it loses nothing.

@@ -10,7 +10,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 )
 
 // clusterCmd manages a cluster through any of its nodes.

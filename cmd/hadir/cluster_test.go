@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 )
 
 func TestMissingNamesWhatIsIncomplete(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"hadir/cmd/hadir/internal/demo"
-	"hadir/cmd/hadir/internal/logs"
 	"hadir/cmd/hadir/internal/serve"
+	"hadir/internal/logs"
 )
 
 // demoCmd runs a cluster of real processes on this machine.

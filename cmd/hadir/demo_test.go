@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"hadir/client/api"
 	"hadir/cmd/hadir/internal/demo"
-	"hadir/internal/api"
 	"hadir/tests/ports"
 )
 

@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"strings"
 
+	"hadir/client/api"
 	"hadir/httpapi/web"
-	"hadir/internal/api"
 )
 
 const (

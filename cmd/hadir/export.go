@@ -9,8 +9,8 @@ import (
 	"io"
 	"text/tabwriter"
 
+	"hadir/client/api"
 	"hadir/cmd/hadir/internal/serve"
-	"hadir/internal/api"
 )
 
 // exportCmd manages the exports to SQL databases.

@@ -7,9 +7,9 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"hadir/client/api"
+	"hadir/client/bench"
 	"hadir/cmd/hadir/internal/serve"
-	"hadir/internal/api"
-	"hadir/internal/bench"
 )
 
 // benchFanoutCmd measures the event stream: it sends check-ins to the leader, and connects clients

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"hadir/client/api"
 	"hadir/httpapi/roster"
-	"hadir/internal/api"
 )
 
 const (

@@ -14,8 +14,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster/datadir"
 	"hadir/cluster/offline"
-	"hadir/cmd/hadir/internal/logs"
 	"hadir/cmd/hadir/internal/progress"
+	"hadir/internal/logs"
 )
 
 // inspectCmd shows the data of a stopped node.

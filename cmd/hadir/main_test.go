@@ -18,7 +18,7 @@ import (
 	"go.uber.org/goleak"
 
 	"hadir/attendance"
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/internal/release"
 )
 

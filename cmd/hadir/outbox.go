@@ -11,9 +11,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"hadir/client/api"
 	"hadir/cluster/transport"
 	"hadir/cmd/hadir/internal/serve"
-	"hadir/internal/api"
 	"hadir/queue/mirror"
 	"hadir/store"
 )

@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"hadir/cluster/offline"
-	"hadir/cmd/hadir/internal/logs"
 	"hadir/cmd/hadir/internal/serve"
 	"hadir/internal/clock"
+	"hadir/internal/logs"
 )
 
 // recoverCmd makes the last remaining node a cluster of its own.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"sync"
 
+	"hadir/client/api"
 	"hadir/cluster/transport"
-	"hadir/internal/api"
 	"hadir/store"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"hadir/cluster/datadir"
 	"hadir/cluster/offline"
-	"hadir/cmd/hadir/internal/logs"
 	"hadir/cmd/hadir/internal/serve"
 	"hadir/internal/clock"
+	"hadir/internal/logs"
 	"hadir/internal/release"
 )
 

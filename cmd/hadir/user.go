@@ -12,9 +12,9 @@ import (
 
 	"golang.org/x/term"
 
+	"hadir/client/api"
 	"hadir/cmd/hadir/internal/local"
 	"hadir/cmd/hadir/internal/serve"
-	"hadir/internal/api"
 )
 
 // userCmd manages people through any node of a cluster.

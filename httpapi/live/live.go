@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hadir/cluster"
+	"hadir/export/webhook"
 	"hadir/fsm"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/metrics"
@@ -17,7 +18,6 @@ import (
 	"hadir/httpapi/stream"
 	"hadir/httpapi/today"
 	"hadir/httpapi/web"
-	"hadir/queue/webhook"
 	"hadir/store"
 )
 

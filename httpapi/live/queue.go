@@ -8,8 +8,8 @@ import (
 	"hadir/export/report"
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
+	"hadir/jobs"
 	"hadir/queue/backlog"
-	"hadir/queue/jobs"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/web"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 	"hadir/store"
 )
 

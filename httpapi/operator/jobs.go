@@ -6,7 +6,7 @@ import (
 
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 )
 
 // Jobs runs work that takes too long for a request; *jobs.Jobs implements it and documents

@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/calendar"
 	"hadir/httpapi/facts"
-	"hadir/httpapi/grade"
 	"hadir/httpapi/web"
 	"hadir/ui"
 )

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/grade"
 	"hadir/httpapi/people"
 	"hadir/httpapi/web"
 	"hadir/ui"

@@ -12,13 +12,13 @@ import (
 	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/grade"
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 	"hadir/ui"
 )
 

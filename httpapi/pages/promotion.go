@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/grade"
 	"hadir/httpapi/people"
 	"hadir/httpapi/web"
 	"hadir/store"

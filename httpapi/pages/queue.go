@@ -13,13 +13,13 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
+	"hadir/export/webhook"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/web"
+	"hadir/jobs"
 	"hadir/queue/backlog"
-	"hadir/queue/jobs"
-	"hadir/queue/webhook"
 	"hadir/ui"
 )
 

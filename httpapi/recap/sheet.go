@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/grade"
 	"hadir/httpapi/web"
 	"hadir/store"
 )

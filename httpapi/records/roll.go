@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/grade"
 	"hadir/store"
 )
 

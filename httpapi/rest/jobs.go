@@ -19,8 +19,8 @@ import (
 	"hadir/httpapi/records"
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
+	"hadir/jobs"
 	"hadir/queue/backlog"
-	"hadir/queue/jobs"
 )
 
 const (

@@ -16,7 +16,7 @@ import (
 	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 )
 
 type recapJSON struct {

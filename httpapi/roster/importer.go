@@ -12,13 +12,13 @@ import (
 	"slices"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/grade"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/web"
-	"hadir/queue/jobs"
+	"hadir/jobs"
 )
 
 // JobKind is the kind of the jobs of this package.

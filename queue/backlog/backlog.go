@@ -11,8 +11,8 @@ import (
 	"strconv"
 
 	"hadir/attendance"
+	"hadir/jobs"
 	"hadir/queue"
-	"hadir/queue/jobs"
 	"hadir/queue/mirror"
 )
 

@@ -17,11 +17,11 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/internal/clock"
+	"hadir/jobs"
 	"hadir/queue"
 	"hadir/queue/backlog"
-	"hadir/queue/jobs"
 	"hadir/queue/mirror"
-	"hadir/queue/redistest"
+	"hadir/redis/redistest"
 	"hadir/store"
 	"hadir/tests/scratch"
 )

@@ -19,7 +19,7 @@ import (
 	"hadir/cluster"
 	"hadir/internal/clock"
 	"hadir/queue"
-	"hadir/queue/redis"
+	"hadir/redis"
 	"hadir/store"
 )
 

@@ -22,7 +22,7 @@ import (
 	"hadir/internal/clock"
 	"hadir/internal/clock/clocktest"
 	"hadir/queue"
-	"hadir/queue/redistest"
+	"hadir/redis/redistest"
 	"hadir/store"
 	"hadir/tests/scratch"
 )

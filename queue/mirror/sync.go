@@ -13,7 +13,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/queue"
-	"hadir/queue/redis"
+	"hadir/redis"
 	"hadir/store"
 )
 

@@ -11,7 +11,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/queue"
-	"hadir/queue/redis"
+	"hadir/redis"
 	"hadir/store"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/browser/chromium"
 )
 

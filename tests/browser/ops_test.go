@@ -10,7 +10,7 @@ import (
 
 	_ "modernc.org/sqlite"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/browser/chromium"
 	"hadir/tests/system/harness"
 )

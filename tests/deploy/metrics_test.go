@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )

@@ -22,7 +22,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/ports"
 )
 

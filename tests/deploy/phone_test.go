@@ -15,7 +15,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/browser/chromium"
 )
 

@@ -20,11 +20,11 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
+	"hadir/client/api"
 	"hadir/cluster"
 	"hadir/export"
 	"hadir/export/exporttest"
 	"hadir/export/report"
-	"hadir/internal/api"
 	"hadir/internal/clock"
 	"hadir/tests/ports"
 	"hadir/tests/scratch"

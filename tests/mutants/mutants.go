@@ -15,7 +15,7 @@ const (
 	checkin = "fsm/checkin.go"
 	people  = "fsm/people.go"
 	upkeep  = "fsm/upkeep.go"
-	logs    = "cluster/transport/segments.go"
+	logs    = "cluster/raftlog/segments.go"
 
 	memtable = "store/memtable.go"
 )
@@ -28,6 +28,7 @@ var (
 
 	clusterTests = []string{"./cluster"}
 	logTests     = []string{"./cluster/transport"}
+	raftlogTests = []string{"./cluster/raftlog"}
 	promiseTests = []string{"./tests/compat/promises"}
 )
 
@@ -386,17 +387,17 @@ var mutants = []mutant{
 	{
 		name: "short-log-starts", breaks: "a node starts with an incomplete copy of its log",
 		edits: []edit{{logs, "end < reached {", "end < reached && end == 0 {"}},
-		pkgs:  logTests, run: "TestShortenedSegmentIsRefused",
+		pkgs:  raftlogTests, run: "TestShortenedSegmentIsRefused",
 	},
 	{
 		name: "full-segment-stays", breaks: "a node that ends when a segment is full never writes again",
 		edits: []edit{{logs, "err != nil || f.readOnly {", "err != nil || !f.readOnly {"}},
-		pkgs:  logTests, run: "TestCrashKeepsTheLog",
+		pkgs:  raftlogTests, run: "TestCrashKeepsTheLog",
 	},
 	{
 		name: "gap-kept", breaks: "a log accepts nothing after a snapshot was installed",
-		edits: []edit{{"cluster/transport/logstore.go", "err = s.DeleteRange(0, prev)", "err = nil"}},
-		pkgs:  logTests, run: "TestCrashKeepsTheLog",
+		edits: []edit{{"cluster/raftlog/logstore.go", "err = s.DeleteRange(0, prev)", "err = nil"}},
+		pkgs:  raftlogTests, run: "TestCrashKeepsTheLog",
 	},
 
 	// Facts and claims.

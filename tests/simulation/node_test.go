@@ -17,6 +17,7 @@ import (
 	"hadir/cluster"
 	"hadir/cluster/datadir"
 	"hadir/cluster/faults"
+	"hadir/cluster/raftlog"
 	"hadir/cluster/transport"
 	"hadir/fsm"
 	"hadir/queue"
@@ -287,7 +288,7 @@ func (p *process) halt(reason error) {
 	m := p.machine
 	m.world.log.Error("halted", "node", m.name, "reason", reason)
 	switch {
-	case errors.Is(reason, syscall.ENOSPC), errors.Is(reason, transport.ErrStalled):
+	case errors.Is(reason, syscall.ENOSPC), errors.Is(reason, raftlog.ErrStalled):
 		p.reach(haltedForDisk)
 	case errors.Is(reason, datadir.ErrRetired) && m.leaving.Load():
 		m.mu.Lock()

@@ -17,8 +17,8 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/tests/system/harness"
 )
 

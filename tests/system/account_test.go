@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/system/harness"
 )
 

@@ -17,9 +17,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/judge"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/judge"
+	"hadir/client/chaos/load"
 	"hadir/tests/system/harness"
 )
 

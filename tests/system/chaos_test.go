@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/report"
+	"hadir/client/api"
+	"hadir/client/chaos/report"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"hadir/client/api"
 	"hadir/export"
-	"hadir/internal/api"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )

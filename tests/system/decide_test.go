@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/judge"
+	"hadir/client/api"
+	"hadir/client/chaos/judge"
 	"hadir/tests/system/harness"
 )
 

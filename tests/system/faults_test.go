@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/tests/system/harness"
 )
 

@@ -6,8 +6,8 @@ import (
 	"net/url"
 	"testing"
 
+	"hadir/client/api"
 	"hadir/httpapi/roster"
-	"hadir/internal/api"
 	"hadir/tests/system/harness"
 )
 

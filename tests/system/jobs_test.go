@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/queue/redistest"
+	"hadir/client/api"
+	"hadir/redis/redistest"
 	"hadir/tests/system/harness"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/tests/system/harness"
 )
 

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/store"
 	"hadir/tests/system/harness"
 )

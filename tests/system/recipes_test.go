@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/system/harness"
 )
 

@@ -13,8 +13,8 @@ import (
 
 	"github.com/hibiken/asynq"
 
-	"hadir/internal/api"
-	"hadir/queue/redistest"
+	"hadir/client/api"
+	"hadir/redis/redistest"
 	"hadir/tests/system/harness"
 )
 

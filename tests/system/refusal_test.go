@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/released"
 	"hadir/tests/system/harness"
 )

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/tests/released"
 	"hadir/tests/system/harness"
 )

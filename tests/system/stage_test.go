@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/judge"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/judge"
+	"hadir/client/chaos/load"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )

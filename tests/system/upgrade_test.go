@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/tests/released"
 	"hadir/tests/system/harness"
 )

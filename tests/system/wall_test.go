@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"hadir/client/api"
 	"hadir/httpapi/machine/machinetest"
-	"hadir/internal/api"
 	"hadir/tests/system/harness"
 )
 

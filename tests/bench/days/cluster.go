@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/store"
 	"hadir/tests/system/harness"
 )

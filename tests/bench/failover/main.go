@@ -27,8 +27,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/internal/clock"
 	"hadir/tests/system/harness"
 )

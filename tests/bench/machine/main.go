@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
+	"hadir/client/api"
 	"hadir/httpapi/machine/machinetest"
-	"hadir/internal/api"
 	"hadir/internal/clock"
 	"hadir/tests/system/harness"
 )

@@ -11,7 +11,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )

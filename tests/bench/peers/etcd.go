@@ -14,7 +14,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )

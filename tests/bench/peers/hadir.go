@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/bench"
+	"hadir/client/api"
+	"hadir/client/bench"
 	"hadir/tests/system/harness"
 )
 

@@ -16,7 +16,7 @@ import (
 
 	"go.etcd.io/etcd/server/v3/etcdmain"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/system/harness"
 )
 

@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/internal/api"
-	"hadir/internal/bench"
+	"hadir/client/api"
+	"hadir/client/bench"
 	"hadir/internal/clock"
 	"hadir/tests/system/harness"
 )

@@ -16,7 +16,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/system/harness"
 )
 

@@ -19,7 +19,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/system/harness"
 )
 

@@ -24,7 +24,7 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/browser/chromium"
 	"hadir/tests/system/harness"
 )

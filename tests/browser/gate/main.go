@@ -24,7 +24,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/internal/clock"
 	"hadir/tests/browser/chromium"
 	"hadir/tests/system/harness"

@@ -27,7 +27,7 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/internal/clock"
 	"hadir/tests/browser/chromium"
 	"hadir/tests/browser/tour"

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/system/harness"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"hadir/internal/api"
-	"hadir/queue/redistest"
+	"hadir/client/api"
+	"hadir/redis/redistest"
 	"hadir/tests/system/harness"
 	"hadir/tests/timeshift"
 )

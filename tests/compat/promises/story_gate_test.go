@@ -12,8 +12,8 @@ import (
 	"slices"
 	"time"
 
+	"hadir/client/api"
 	"hadir/httpapi/machine/machinetest"
-	"hadir/internal/api"
 )
 
 const (

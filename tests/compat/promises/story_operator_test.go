@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 )
 
 // operate does what an operator and a monitor do.

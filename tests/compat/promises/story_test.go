@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/system/harness"
 )
 

@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 )
 
 // listener collects the frames of all topics that a release has.

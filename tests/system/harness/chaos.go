@@ -3,9 +3,9 @@ package harness
 import (
 	"context"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/judge"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/judge"
+	"hadir/client/chaos/load"
 )
 
 // Judge compares the responses that clients got with the state of every node. The cluster must be

@@ -17,9 +17,9 @@ import (
 	"syscall"
 	"time"
 
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/httpapi/password"
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
 	"hadir/tests/ports"
 )
 

@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/tests/ports"
 )
 

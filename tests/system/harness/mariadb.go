@@ -11,7 +11,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 	"hadir/tests/ports"
 )
 

@@ -18,7 +18,7 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 )
 
 // Output keeps the beginning and the end of what a process writes.

@@ -31,4 +31,4 @@ func shiftDate(dir, date string, now time.Time) (env, flags []string, err error)
 
 // services are the packages with which tests start Redis, MariaDB, nginx and
 // Chromium. Those programs read the real clock.
-var services = []string{"hadir/queue/redistest", "hadir/tests/system/harness", "hadir/tests/browser/chromium"}
+var services = []string{"hadir/redis/redistest", "hadir/tests/system/harness", "hadir/tests/browser/chromium"}

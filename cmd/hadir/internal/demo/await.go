@@ -7,8 +7,8 @@ import (
 	"os"
 	"time"
 
-	"hadir/cmd/hadir/internal/logs"
-	"hadir/internal/api"
+	"hadir/client/api"
+	"hadir/internal/logs"
 )
 
 // awaitNodes waits until every node can decide and has the sample people. A node is ready when it

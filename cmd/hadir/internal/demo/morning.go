@@ -15,9 +15,9 @@ import (
 	"sync"
 	"time"
 
+	"hadir/client/api"
+	"hadir/client/chaos/load"
 	"hadir/cmd/hadir/internal/sample"
-	"hadir/internal/api"
-	"hadir/internal/chaos/load"
 	"hadir/internal/clock"
 )
 

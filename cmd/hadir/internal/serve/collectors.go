@@ -3,8 +3,8 @@ package serve
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
+	"hadir/jobs"
 	"hadir/queue"
-	"hadir/queue/jobs"
 )
 
 // collector is a prometheus.Collector that sends its metrics without describing them before.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"syscall"
 
-	"hadir/cluster/transport"
-	"hadir/cmd/hadir/internal/logs"
+	"hadir/cluster/raftlog"
+	"hadir/internal/logs"
 )
 
 // UsageError means wrong usage: exit code 2.
@@ -23,7 +23,7 @@ var hints = []struct {
 }{
 	{syscall.EADDRINUSE, "stop the program that uses this address, or choose another one"},
 	{syscall.EADDRNOTAVAIL, "this machine has no such address: give one of its own, or only :PORT"},
-	{transport.ErrLocked, "another hadir uses this data directory: stop it, or give this node its own --data-dir"},
+	{raftlog.ErrLocked, "another hadir uses this data directory: stop it, or give this node its own --data-dir"},
 	{syscall.ENOSPC, "free disk space and start again"},
 	{syscall.EDQUOT, "the disk quota is exhausted: free disk space and start again"},
 	{syscall.EROFS, "this file system is read-only: choose another --data-dir"},

@@ -5,9 +5,9 @@ import (
 	"crypto/rand"
 	"sync"
 
+	"hadir/export/webhook"
 	"hadir/httpapi/rest"
-	"hadir/queue/jobs"
-	"hadir/queue/webhook"
+	"hadir/jobs"
 )
 
 // newJobs creates the jobs and webhooks of this node. runJobs runs them.

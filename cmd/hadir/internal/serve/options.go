@@ -19,8 +19,8 @@ import (
 	"hadir/cluster/transport"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/export"
+	"hadir/export/webhook"
 	"hadir/httpapi/auth"
-	"hadir/queue/webhook"
 	"hadir/store"
 )
 

@@ -15,9 +15,9 @@ import (
 	"hadir/httpapi/metrics"
 	"hadir/queue"
 	"hadir/queue/backlog"
-	"hadir/queue/cache"
 	"hadir/queue/mirror"
-	"hadir/queue/redis"
+	"hadir/redis"
+	"hadir/redis/cache"
 	"hadir/store"
 )
 

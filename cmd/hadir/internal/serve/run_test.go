@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/api"
+	"hadir/client/api"
 )
 
 // singleNode returns the options of a new cluster with one node.

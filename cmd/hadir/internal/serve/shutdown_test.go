@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"testing"
 
-	"hadir/queue/redistest"
+	"hadir/redis/redistest"
 )
 
 func TestShutdownDoesNotWaitForAHangingRedis(t *testing.T) {

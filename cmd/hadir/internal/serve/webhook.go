@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"os"
 
+	"hadir/export/webhook"
 	"hadir/httpapi/rest"
-	"hadir/queue/jobs"
-	"hadir/queue/webhook"
+	"hadir/jobs"
 )
 
 // readWebhooks reads the webhooks. Errors do not contain the line, because it contains a secret.

@@ -13,8 +13,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/queue/redistest"
-	"hadir/queue/webhook"
+	"hadir/export/webhook"
+	"hadir/redis/redistest"
 )
 
 // request sends a request to a node and returns the response body as an object.

@@ -1,0 +1,389 @@
+// Package chaos injects faults into a cluster under load and checks that no check-in was lost
+// or counted twice. The command hadir chaos, the demo and the system tests use it.
+//
+//   - plan makes a schedule of faults from a seed;
+//   - target injects them into the processes of a demo or the containers of a Compose project;
+//   - load sends check-ins, reads and follows the event stream meanwhile, and records every response;
+//   - revoke takes rights away and erases people meanwhile, and checks that neither comes back;
+//   - judge compares the responses with the state of the nodes after the cluster has recovered;
+//   - report writes the result.
+//
+// # Invariants
+//
+//   - Every run, however it ends, first undoes all faults.
+//   - Every phase has a time limit.
+//   - A check that cannot be made counts as failed.
+package chaos
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"hadir/client/api"
+	"hadir/client/chaos/judge"
+	"hadir/client/chaos/load"
+	"hadir/client/chaos/plan"
+	"hadir/client/chaos/report"
+	"hadir/client/chaos/revoke"
+	"hadir/client/chaos/target"
+)
+
+// Config configures Run.
+type Config struct {
+	Target *target.Target
+	// Admin is a client of the target's front with the session of an administrator.
+	Admin api.Client
+	// SignIn signs the administrator in again. If it is set, the run ends with a restore, which
+	// needs a target that may lose all its data and ends every session.
+	SignIn   func(context.Context) (api.Client, error)
+	Seed     uint64
+	Duration time.Duration // of the load; slow faults may extend it by up to 30 s
+	Rate     int           // check-ins per second
+	Window   time.Duration // the cluster's duplicate window
+	Out      io.Writer     // gets one line per second
+}
+
+var (
+	// ErrInterrupted means that ctx ended before the verdict.
+	ErrInterrupted = errors.New("interrupted: all faults were undone, and there is no verdict")
+	// ErrNotHealed means that some faults may remain. The error names them.
+	ErrNotHealed = errors.New("cannot undo all faults")
+)
+
+const (
+	readyTimeout   = 60 * time.Second
+	healTimeout    = 90 * time.Second
+	settleTimeout  = 90 * time.Second
+	streamsTimeout = 60 * time.Second
+	dismissTimeout = 30 * time.Second
+	judgeTimeout   = 5 * time.Minute
+
+	pollEvery   = 250 * time.Millisecond // of the monitor
+	pollTimeout = time.Second
+	maxOverrun  = 30 * time.Second // of the load, if faults take longer than planned
+)
+
+// run is the state of one run.
+type run struct {
+	Config
+	nodes map[string]api.Client
+	plan  []plan.Episode
+	after uint64 // newest event before the load
+
+	load        *load.Load
+	reader      *load.Reader
+	strong      *load.Reader
+	revoked     revoke.People
+	followers   []*load.Follower
+	monitor     *monitor
+	faults      *faults
+	began       time.Time
+	timeline    []report.Second
+	counts      load.Counts // at the end of the last second
+	reads       load.Reads  // likewise
+	strongReads load.Reads  // likewise
+}
+
+// Run runs the load and the faults, and returns the report. It returns an error if there is no
+// verdict. All faults are undone when it returns, unless the error is ErrNotHealed.
+func Run(ctx context.Context, cfg Config) (r *report.Report, err error) {
+	c := &run{Config: cfg, nodes: map[string]api.Client{}}
+	c.setAdmin(cfg.Admin)
+	exports, err := configuredExports(ctx, cfg.Admin)
+	if err != nil {
+		return nil, interrupted(ctx, err)
+	}
+	c.plan, err = plan.Make(plan.Options{
+		Seed: cfg.Seed, Duration: cfg.Duration, Nodes: len(c.nodes), NodeKinds: cfg.Target.NodeKinds, Services: cfg.Target.Services,
+		Exports: len(exports) > 0,
+	})
+	if err != nil {
+		return nil, err
+	}
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, c.dismiss())
+		}
+	}()
+	people, err := c.prepare(ctx)
+	if err != nil {
+		return nil, interrupted(ctx, err)
+	}
+	c.printPlan(len(people))
+	ended := c.runLoad(ctx, people)
+	if ctx.Err() != nil {
+		c.abort()
+		return nil, errors.Join(interrupted(ctx, ctx.Err()), c.heal())
+	}
+	r = c.newReport(len(people))
+	r.LastedMS = ended.Sub(c.began).Milliseconds()
+	if err := c.heal(); err != nil {
+		c.abort()
+		return nil, err
+	}
+	c.check(ctx, r, ended)
+	if ctx.Err() != nil {
+		return nil, interrupted(ctx, ctx.Err())
+	}
+	return r, nil
+}
+
+// setAdmin sets the session that the run uses at every node.
+func (c *run) setAdmin(admin api.Client) {
+	c.Admin = admin
+	for _, n := range c.Target.Nodes {
+		c.nodes[n.ID] = admin.At(n.URL)
+	}
+}
+
+func interrupted(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return ErrInterrupted
+	}
+	return err
+}
+
+// prepare waits until the cluster is healthy, and creates the people for the load.
+func (c *run) prepare(ctx context.Context) ([]uint64, error) {
+	ready, cancel := context.WithTimeout(ctx, readyTimeout)
+	defer cancel()
+	if err := c.awaitHealthy(ready); err != nil {
+		return nil, fmt.Errorf("cluster is not healthy before the run: %w", err)
+	}
+	var people []uint64
+	var group errgroup.Group
+	group.Go(func() (err error) {
+		people, err = createPeople(ready, c.Admin, peopleNeeded(c.Rate, c.Duration))
+		return err
+	})
+	group.Go(func() error { return c.revoked.CreateAdministrators(ready, c.Admin, c.rounds()) })
+	if err := group.Wait(); err != nil {
+		return nil, err
+	}
+
+	newest, err := c.newestEvent(ready)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.revoked.CreateStudents(ready, c.Admin, newest); err != nil {
+		return nil, err
+	}
+	c.after, err = c.newestEvent(ready)
+	return people, err
+}
+
+// newestEvent waits until no node lags behind, and returns the number of the newest event.
+func (c *run) newestEvent(ctx context.Context) (uint64, error) {
+	if err := c.awaitHealthy(ctx); err != nil {
+		return 0, err
+	}
+	v, err := c.nodes[c.Target.Nodes[0].ID].Cluster(ctx)
+	if err != nil {
+		return 0, err
+	}
+	return v.Self().Seq, nil
+}
+
+// rounds returns how many administrators the run revokes, and how many people it erases.
+func (c *run) rounds() int { return min(len(c.plan), revoke.MaxRounds) }
+
+// roundTimes returns when the rounds begin: during the faults of evenly spread episodes.
+func (c *run) roundTimes() (times []time.Time) {
+	for i := range c.rounds() {
+		times = append(times, c.began.Add(c.plan[i*len(c.plan)/c.rounds()].At()+minDuration))
+	}
+	return times
+}
+
+// dismiss deactivates the administrators of the run, also after its context has ended.
+func (c *run) dismiss() error {
+	ctx, cancel := context.WithTimeout(context.Background(), dismissTimeout)
+	defer cancel()
+	return c.revoked.Dismiss(ctx, c.Admin)
+}
+
+func (c *run) awaitHealthy(ctx context.Context) error {
+	return api.Await(ctx, func() error { return api.Healthy(ctx, c.nodes, nil, 0) })
+}
+
+// runLoad runs the load and the faults to their end, or to the end of ctx, and returns when the
+// load ended.
+func (c *run) runLoad(ctx context.Context, people []uint64) time.Time {
+	var ids []string
+	var all []api.Client
+	for _, n := range c.Target.Nodes {
+		ids = append(ids, n.ID)
+		all = append(all, c.nodes[n.ID])
+	}
+	c.followers = append(c.followers, load.Follow("moving", all, true, 0))
+	for i, id := range ids {
+		c.followers = append(c.followers, load.Follow("at "+id, all[i:i+1], true, 0))
+	}
+	c.monitor = startMonitor(c.nodes)
+	c.began = time.Now()
+	c.load = load.Start(load.Config{
+		Rate: c.Rate, URLs: []string{c.Target.Front}, TryTimeout: 5 * time.Second, StopTimeout: settleTimeout, PollRecorded: true,
+	}, c.Admin, load.AllPairs(people))
+	c.reader = load.Read(c.Admin, c.load)
+	c.faults = &faults{target: &administrator{run: c}, nodes: ids, leader: c.monitor.leader, began: c.began}
+	c.faults.progress = func(since time.Time) error { return c.awaitDecision(ctx, since) }
+	c.strong = load.ReadStrongly(all, c.load)
+	c.revoked.Start(c.Admin, c.nodes, c.roundTimes())
+
+	limited, cancel := context.WithTimeout(ctx, c.Duration+maxOverrun)
+	defer cancel()
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		c.faults.run(limited, c.plan)
+		c.faults.waitUntil(limited, c.Duration)
+	}()
+	ticker := time.NewTicker(time.Second)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ticker.C:
+			c.tick()
+		case <-done:
+			c.load.Halt()
+			return time.Now()
+		}
+	}
+}
+
+// heal undoes all faults, also after the context of the run has ended.
+func (c *run) heal() error {
+	ctx, cancel := context.WithTimeout(context.Background(), healTimeout)
+	defer cancel()
+	if err := c.Target.Heal(ctx); err != nil {
+		return fmt.Errorf("%w: %w", ErrNotHealed, err)
+	}
+	return nil
+}
+
+// abort stops the load without a verdict.
+func (c *run) abort() {
+	c.load.Abort()
+	c.reader.Stop()
+	c.strong.Stop()
+	c.revoked.Stop()
+	c.monitor.stop()
+	for _, f := range c.followers {
+		f.Stop()
+	}
+}
+
+// check waits until the cluster is healthy and has decided every check-in, stops the load, and
+// adds the results of all checks to the report.
+func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
+	settle, cancel := context.WithTimeout(ctx, settleTimeout)
+	defer cancel()
+	add := func(name, note string, faults []string, err error) {
+		if err != nil {
+			faults = append(faults, "cannot check: "+err.Error())
+		}
+		r.Checks = append(r.Checks, report.Check{Name: name, Faults: faults, Note: note})
+	}
+	add("faults", fmt.Sprintf("%d faults injected and undone", len(c.faults.done)), c.faults.failed(), nil)
+	add("healthy", "every node is ready, all name the same leader, and none lags behind", nil, c.awaitHealthy(settle))
+	exits, err := c.Target.UnexpectedExits(settle)
+	add("processes", "no process ended unexpectedly", exits, err)
+	pause, long := pauses(c.timeline, len(c.nodes))
+	add("pauses", fmt.Sprintf("longest time without a decision while most nodes responded: %.0f s (limit %.0f s)",
+		pause.Seconds(), maxPause.Seconds()), long, nil)
+	stayed, stalls := c.faults.stalls()
+	add("majority", fmt.Sprintf("%d faults of a minority stayed until the majority had decided", stayed), stalls, nil)
+	add("queue", "all outboxes and Redis queues are empty, and nothing was set aside", nil, c.awaitQueues(settle))
+	ops := c.finishLoad(settle)
+	r.HealedMS = time.Since(ended).Milliseconds()
+	r.GapMS = c.load.Gap(c.began).Milliseconds()
+	r.AcknowledgedGapMS = c.load.AcknowledgedGap(c.began).Milliseconds()
+	reads := c.reader.Stop()
+	r.Reads = c.reader.Counts()
+	missed := c.strong.Stop()
+	r.StrongReads = c.strong.Counts()
+	c.revoked.Stop()
+	elections := c.monitor.stop()
+	r.Elections = c.elections()
+	r.Timeline = c.timeline
+	r.Faults = c.faults.done
+
+	judging, cancel := context.WithTimeout(ctx, judgeTimeout)
+	defer cancel()
+	returned, err := c.revoked.Check(judging, c.Admin, c.nodes)
+	r.Revocations = c.revoked.Counts()
+	add("rights", fmt.Sprintf("%d administrators were revoked; %d of their changes were refused",
+		r.Revocations.Revoked, r.Revocations.Refused), returned.Rights, errors.Join(err, c.dismiss()))
+	add("erasures", fmt.Sprintf("%d people were erased; %d strong reads and the log of each node lacked their data",
+		r.Revocations.Erased, r.Revocations.Absent), returned.Erasures, err)
+	evidence, err := judge.Collect(judging, c.nodes, ops, judge.Scope{
+		After: c.after, From: c.firstDay(), Window: c.Window,
+	})
+	if err != nil {
+		add("decisions", "", nil, err)
+		r.Counts.Sent = len(ops)
+	} else {
+		r.Counts = *judge.Judge(evidence)
+		add("decisions", "every check-in has one decision, the same on all nodes and in the response; "+
+			"no person has two of one type within "+c.Window.String(), r.Counts.Faults, nil)
+	}
+	add("answers", "every check-in got a final response", unanswered(ops), nil)
+	err = nil
+	if r.Reads.Checked == 0 {
+		err = errors.New("no read should have included a known record")
+	}
+	add("reads", fmt.Sprintf("%d of %d answered, %d of them marked stale; %d had to include a known record", r.Reads.Answered, r.Reads.Sent,
+		r.Reads.Stale, r.Reads.Checked), reads, err)
+	err = nil
+	if r.StrongReads.Checked == 0 {
+		err = errors.New("no strong read was answered")
+	}
+	add("strong", fmt.Sprintf("%d of %d strong reads answered; each had to include all that was acknowledged before it",
+		r.StrongReads.Answered, r.StrongReads.Sent), missed, err)
+	faults, err := c.checkStreams(judging, r)
+	add("streams", "every stream client received each event once, in order, as it is in the log", faults, err)
+	add("leaders", fmt.Sprintf("%d elections, one leader in each term", len(r.Elections)), judge.Elections(elections), nil)
+	compared, err := c.Admin.Verify(judging)
+	add("hashes", "the hashes of history and state are equal on all nodes", judge.Hashes(compared.Nodes, len(c.nodes)), err)
+	note, faults, err := c.checkExports(judging)
+	add("export", note, faults, err)
+	if c.SignIn != nil {
+		note, faults, err := c.checkRestore(ctx)
+		add("restore", note, faults, err)
+	}
+	r.OK = r.Counts.Lost == 0 && r.Counts.Doubled == 0
+	for _, x := range r.Checks {
+		r.OK = r.OK && x.OK()
+	}
+}
+
+// firstDay returns the earliest day on which this run can have a record.
+func (c *run) firstDay() time.Time { return c.began.Add(-c.Window).AddDate(0, 0, -1) }
+
+// finishLoad waits until every check-in has a final response, or ctx ends.
+func (c *run) finishLoad(ctx context.Context) []*load.Op {
+	stop := context.AfterFunc(ctx, func() { c.load.Abort() })
+	defer stop()
+	return c.load.Stop()
+}
+
+func unanswered(ops []*load.Op) (faults []string) {
+	for _, op := range ops {
+		if !op.Final() {
+			faults = append(faults, fmt.Sprintf("check-in %d (key %s) got no final response in %d tries", op.N, op.Key, len(op.Tries)))
+		}
+	}
+	return faults
+}
+
+func (c *run) newReport(people int) *report.Report {
+	return &report.Report{
+		Target: c.Target.Name, Front: c.Target.Front, Nodes: c.faults.nodes, Seed: c.Seed, StartedAt: c.began.UTC(),
+		Rate: c.Rate, People: people, Plan: c.plan,
+	}
+}

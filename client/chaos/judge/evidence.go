@@ -1,0 +1,134 @@
+package judge
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"hadir/client/api"
+	"hadir/client/chaos/load"
+)
+
+// Window is the default duplicate window of a cluster: the minimum time between two accepted
+// check-ins of one person and type.
+const Window = 300_000 * time.Millisecond
+
+// Evidence is the operations of the clients and the state of the nodes.
+type Evidence struct {
+	Scope
+	Ops   []*load.Op
+	Nodes []Node
+}
+
+// Node is the state of one node.
+type Node struct {
+	Name    string
+	Records []json.RawMessage // newest first
+	Events  []json.RawMessage // by seq
+	Keys    map[string]State  // by key, for the keys that this node was asked about
+}
+
+// State is a node's response about a key.
+type State struct {
+	Status   int
+	Decision api.Decision
+	Text     string // the whole response, for messages
+}
+
+// Scope limits what is collected. The zero Scope has no limits.
+type Scope struct {
+	After  uint64        // exclude events up to this one
+	From   time.Time     // exclude records of earlier days
+	Window time.Duration // the cluster's duplicate window; 0 means the default
+	// Token is that of the device that sent the operations, as only the sender of a key can look it
+	// up. It is empty if the administrator sent them.
+	Token string
+}
+
+// Nodes collects the state of healthy nodes and judges it.
+func Nodes(ctx context.Context, nodes map[string]api.Client, ops []*load.Op) (*Verdict, error) {
+	e, err := Collect(ctx, nodes, ops, Scope{})
+	if err != nil {
+		return nil, err
+	}
+	return Judge(e), nil
+}
+
+// Collect reads the records, the events and the state of the keys from every node. A key with a
+// decision is looked up on one node, any other on all. No other client may send check-ins
+// meanwhile, because the nodes are read one after the other.
+func Collect(ctx context.Context, nodes map[string]api.Client, ops []*load.Op, scope Scope) (Evidence, error) {
+	e := Evidence{Scope: scope, Ops: ops}
+	newest := uint64(0)
+	for _, op := range ops {
+		newest = max(newest, op.Answer.Sync.Index)
+	}
+	names := slices.Sorted(maps.Keys(nodes))
+	index := strconv.FormatUint(newest, 10)
+	for i, name := range names {
+		n := Node{Name: name, Keys: map[string]State{}}
+		// A strong read includes the check-ins that are not among ops, and so do all later reads of the node.
+		q := url.Values{"min_index": {index}, "consistency": {"strong"}}
+		if !scope.From.IsZero() {
+			q.Set("from", scope.From.UTC().Format(time.DateOnly))
+		}
+		sender := nodes[name]
+		sender.Token = cmp.Or(scope.Token, sender.Token)
+		var err error
+		if n.Records, err = nodes[name].List(ctx, "/api/v1/attendances", q); err != nil {
+			return e, fmt.Errorf("%s: %w", name, err)
+		}
+		after := url.Values{"after": {strconv.FormatUint(scope.After, 10)}, "min_index": {index}}
+		if n.Events, err = nodes[name].List(ctx, "/api/v1/logs", after); err != nil {
+			return e, fmt.Errorf("%s: %w", name, err)
+		}
+		slices.SortStableFunc(n.Events, func(a, b json.RawMessage) int { return cmp.Compare(seqOf(a), seqOf(b)) })
+		for j, op := range ops {
+			if op.Final() && j%len(names) != i {
+				continue
+			}
+			if n.Keys[op.Key], err = lookUp(ctx, sender, op.Key, index); err != nil {
+				return e, fmt.Errorf("%s: %w", name, err)
+			}
+		}
+		e.Nodes = append(e.Nodes, n)
+	}
+	return e, nil
+}
+
+func lookUp(ctx context.Context, at api.Client, key, index string) (State, error) {
+	r, err := at.Do(ctx, http.MethodGet, "/api/v1/checkins/"+key+"?min_index="+index, "", nil)
+	if err != nil {
+		return State{}, err
+	}
+	s := State{Status: r.Status, Text: r.String()}
+	if r.Status != http.StatusOK { // the body is a problem, not a decision
+		return s, nil
+	}
+	if err := json.Unmarshal(r.Body, &s.Decision); err != nil {
+		return s, fmt.Errorf("invalid response for key %s: %s: %w", key, r, err)
+	}
+	return s, nil
+}
+
+// event has the fields of an event that the judge needs.
+type event struct {
+	Seq  uint64  `json:"seq"`
+	ID   *string `json:"id"` // idempotency key
+	Type string  `json:"type"`
+}
+
+func seqOf(item json.RawMessage) uint64 {
+	var e event
+	if json.Unmarshal(item, &e) != nil {
+		return 0
+	}
+	return e.Seq
+}

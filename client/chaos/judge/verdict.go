@@ -1,0 +1,67 @@
+package judge
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"hadir/client/chaos/load"
+)
+
+// Verdict is the result of Judge. It counts each operation once, from Accepted to Unanswered, by
+// the decision of the cluster, whether or not the client received it.
+type Verdict struct {
+	Sent       int `json:"sent"`
+	Accepted   int `json:"accepted"`
+	Duplicate  int `json:"duplicate"`
+	Review     int `json:"review"`
+	Rejected   int `json:"rejected"`
+	Queued     int `json:"queued"`     // recorded, without a decision
+	Unanswered int `json:"unanswered"` // without a decision or an acknowledgement
+
+	Acknowledged int `json:"acknowledged"` // operations that got 201
+	Lost         int `json:"lost"`         // acknowledged operations that at least one node lacks
+	Doubled      int `json:"doubled"`      // keys decided twice, records sent to two clients, records too close to another
+	// Faults describes everything that is wrong, including what is lost and doubled.
+	Faults []string `json:"faults"`
+
+	lost    map[*load.Op]bool
+	doubled map[string]bool
+}
+
+func (v *Verdict) fault(format string, args ...any) {
+	v.Faults = append(v.Faults, fmt.Sprintf(format, args...))
+}
+
+func (v *Verdict) lose(op *load.Op, format string, args ...any) {
+	v.lost[op] = true
+	v.Lost = len(v.lost)
+	v.fault(format, args...)
+}
+
+func (v *Verdict) double(what, format string, args ...any) {
+	v.doubled[what] = true
+	v.Doubled = len(v.doubled)
+	v.fault(format, args...)
+}
+
+// String returns the counts and the first faults.
+func (v *Verdict) String() string {
+	const maxFaults = 20
+	s := fmt.Sprintf("acknowledged %d, lost %d, doubled %d, faults %d", v.Acknowledged, v.Lost, v.Doubled, len(v.Faults))
+	for i, f := range v.Faults {
+		if i == maxFaults {
+			return s + "\n  …"
+		}
+		s += "\n  " + f
+	}
+	return s
+}
+
+func tries(op *load.Op) string {
+	var b strings.Builder
+	for _, t := range op.Tries {
+		fmt.Fprintf(&b, "[+%s %s %d in %s]", t.After.Round(time.Millisecond), t.URL, t.Status, t.Took.Round(time.Millisecond))
+	}
+	return b.String()
+}

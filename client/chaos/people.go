@@ -1,0 +1,50 @@
+package chaos
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"hadir/client/api"
+)
+
+const maxPeople = 2000
+
+// peopleNeeded returns how many people a load needs if most check-ins are to be accepted: seven
+// of ten are the first of a person and type, and each person has two types.
+func peopleNeeded(rate int, duration time.Duration) int {
+	checkIns := float64(rate) * (duration + maxOverrun).Seconds()
+	return min(maxPeople, int(checkIns*0.7/2)+1)
+}
+
+// createPeople creates people without check-ins and returns their ids. They have no password:
+// the administrator sends their check-ins.
+func createPeople(ctx context.Context, admin api.Client, n int) ([]uint64, error) {
+	now := time.Now()
+	file := []byte("name,email\n")
+	for i := 1; i <= n; i++ {
+		file = fmt.Appendf(file, "Chaos %d,chaos-%d-%d@chaos.example\n", i, now.UnixMilli(), i)
+	}
+	var ids []uint64
+	err := api.Await(ctx, func() error {
+		var report struct{ Items []struct{ ID uint64 } }
+		job, err := admin.StartImport(ctx, file, nil)
+		if err == nil {
+			err = admin.AwaitJob(ctx, job, &report, func(_, _ int) {})
+		}
+		if err != nil {
+			return fmt.Errorf("create people for the load: %w", err)
+		}
+		ids = nil
+		for _, item := range report.Items {
+			if item.ID != 0 {
+				ids = append(ids, item.ID)
+			}
+		}
+		if len(ids) != n {
+			return fmt.Errorf("only %d of %d people were imported by job %s", len(ids), n, job.ID)
+		}
+		return nil
+	})
+	return ids, err
+}

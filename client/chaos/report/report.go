@@ -1,0 +1,125 @@
+// Package report writes the result of a chaos run: a JSON document, and an HTML page with the
+// timeline. The page has no scripts and loads nothing.
+package report
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"hadir/client/chaos/judge"
+	"hadir/client/chaos/load"
+	"hadir/client/chaos/plan"
+	"hadir/client/chaos/revoke"
+)
+
+// Report is the result of a run. Times are in milliseconds since the load began.
+type Report struct {
+	Target    string    `json:"target"`
+	Front     string    `json:"front"`
+	Nodes     []string  `json:"nodes"`
+	Seed      uint64    `json:"seed"`
+	StartedAt time.Time `json:"started_at"`
+	Rate      int       `json:"rate"`
+	People    int       `json:"people"`
+	LastedMS  int64     `json:"lasted_ms"` // duration of the load
+	HealedMS  int64     `json:"healed_ms"` // from the end of the load until the cluster was healthy and the queues empty
+
+	Plan      []plan.Episode `json:"plan"`
+	Faults    []Fault        `json:"faults"`
+	Elections []Election     `json:"elections"`
+	Timeline  []Second       `json:"timeline"`
+	Streams   []string       `json:"streams"`
+	Reads     load.Reads     `json:"reads"`
+
+	StrongReads load.Reads    `json:"strong_reads"`
+	Revocations revoke.Counts `json:"revocations"`
+
+	Counts            judge.Verdict `json:"verdict"`
+	GapMS             int64         `json:"longest_gap_ms"`      // between two decisions
+	AcknowledgedGapMS int64         `json:"longest_kept_gap_ms"` // between two check-ins that were decided or recorded
+	Checks            []Check       `json:"checks"`
+	OK                bool          `json:"ok"`
+}
+
+// Fault is a fault that was injected, or that could not be.
+type Fault struct {
+	Episode string    `json:"episode"`
+	Kind    plan.Kind `json:"kind"`
+	Role    string    `json:"role"`
+	Part    string    `json:"part"` // node that had the role, or service
+	BeganMS int64     `json:"began_ms"`
+	EndedMS int64     `json:"ended_ms"`
+	Error   string    `json:"error,omitempty"`
+	Stayed  bool      `json:"stayed"`  // until the majority had decided
+	Stalled bool      `json:"stalled"` // the majority decided nothing in time
+}
+
+// Election is an election that at least one node saw.
+type Election struct {
+	Term         uint64 `json:"term"`
+	Leader       string `json:"leader"`
+	AtMS         int64  `json:"at_ms"`
+	LeaderlessMS int64  `json:"leaderless_ms"`
+}
+
+// Second has the counts of about one second.
+type Second struct {
+	AtMS     int64    `json:"at_ms"` // end of the second
+	Leader   string   `json:"leader"`
+	Term     uint64   `json:"term"`
+	Up       []string `json:"up"` // nodes that respond
+	Sent     int      `json:"sent"`
+	Decided  int      `json:"decided"`
+	Recorded int      `json:"recorded"`
+	Failed   int      `json:"failed"` // requests without an acknowledgement
+	Open     int      `json:"open"`   // check-ins without a decision
+	Reads    int      `json:"reads"`
+	Answered int      `json:"answered"` // of the reads
+	Strong   int      `json:"strong"`   // strong reads that were answered
+	Revoked  int      `json:"revoked"`  // administrators so far
+	Erased   int      `json:"erased"`   // people so far
+}
+
+// Check is the result of one check. It has passed if there are no faults.
+type Check struct {
+	Name   string   `json:"name"`
+	Faults []string `json:"faults"`
+	Note   string   `json:"note,omitempty"`
+}
+
+// OK reports whether the check has passed.
+func (c Check) OK() bool { return len(c.Faults) == 0 }
+
+// Line returns the result in one line.
+func (r *Report) Line() string {
+	v := r.Counts
+	s := fmt.Sprintf("sent %d = accepted %d + duplicate %d + review %d + rejected %d + queued %d", v.Sent, v.Accepted, v.Duplicate, v.Review,
+		v.Rejected, v.Queued)
+	if v.Unanswered > 0 {
+		s += fmt.Sprintf(" + unanswered %d", v.Unanswered)
+	}
+	return s + fmt.Sprintf(", lost %d, doubled %d, longest gap %.2f s", v.Lost, v.Doubled, float64(r.GapMS)/1000)
+}
+
+// Save writes the document and the page to a directory, named after the seed, and returns the names
+// of the files.
+func (r *Report) Save(dir string) (names []string, err error) {
+	document, err := json.MarshalIndent(r, "", "  ")
+	if err != nil {
+		return nil, err
+	}
+	var page bytes.Buffer
+	if err := r.WriteHTML(&page); err != nil {
+		return nil, err
+	}
+	base := filepath.Join(dir, fmt.Sprintf("hadir-chaos-%d", r.Seed))
+	names = []string{base + ".json", base + ".html"}
+	return names, errors.Join(
+		os.WriteFile(names[0], append(document, '\n'), 0o666),
+		os.WriteFile(names[1], page.Bytes(), 0o666))
+}

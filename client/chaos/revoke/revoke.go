@@ -1,0 +1,233 @@
+// Package revoke takes rights away and erases people during the faults of a run, and checks on every node that neither
+// comes back.
+//
+// The people exist before the load, and those to erase are deactivated by then. So no erasure changes an event that
+// the run compares.
+package revoke
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"hadir/client/api"
+	"hadir/internal/clock"
+)
+
+// MaxRounds bounds the rounds of a run, so that the events about the people to erase fit in one page of the log.
+const MaxRounds = 30
+
+const (
+	probeEvery   = 150 * time.Millisecond // at each node
+	probeTimeout = 3 * time.Second
+)
+
+// way is a request that takes something from a person.
+type way struct {
+	name, method, path string // the path follows that of the user
+	body               any
+}
+
+var (
+	deactivation = way{"deactivation", http.MethodDelete, "", nil}
+	erasure      = way{"erasure", http.MethodPost, "/erase", nil}
+	revocations  = []way{
+		deactivation,
+		{"change of role", http.MethodPatch, "", map[string]string{"role": "student"}},
+		{"end of all sessions", http.MethodDelete, "/sessions", nil},
+	}
+)
+
+// person is an administrator who loses the rights, or a student who is erased.
+type person struct {
+	api.User
+	way   way
+	key   string // of that request
+	token string // of the administrator's session
+}
+
+func (p person) path() string { return fmt.Sprint("/api/v1/users/", p.ID) }
+
+func (p person) isErased() bool { return p.way.name == erasure.name }
+
+// Counts is the progress of a run.
+type Counts struct {
+	Revoked int `json:"revoked"`
+	Refused int `json:"refused"` // changes that revoked administrators have tried
+	Erased  int `json:"erased"`
+	Absent  int `json:"absent"` // strong reads that lacked the data of an erased person
+}
+
+// Faults describes what came back.
+type Faults struct{ Rights, Erasures []string }
+
+// People are those whom a run revokes and erases. Counts may be called concurrently with the other methods.
+type People struct {
+	all       []person // for each round an administrator, and then a student
+	after     uint64   // newest event before the first student
+	mark      string   // distinguishes the people of this run
+	dismissed bool
+
+	mu     sync.Mutex
+	done   int // the first people, whose revocation or erasure is acknowledged
+	counts Counts
+	faults Faults
+
+	end context.CancelFunc
+	wg  sync.WaitGroup
+}
+
+// CreateAdministrators creates the administrators of some rounds, and signs them in. Call Dismiss in the end, also
+// after an error.
+func (p *People) CreateAdministrators(ctx context.Context, admin api.Client, rounds int) error {
+	p.mark = rand.Text()
+	for i := range rounds {
+		user := api.NewUser{
+			Name: fmt.Sprint("Chaos administrator ", i+1), Email: fmt.Sprintf("%s-a%d@chaos.example", p.mark, i),
+			Role: "admin", Password: rand.Text(),
+		}
+		created, err := addUser(ctx, admin, user)
+		if err != nil {
+			return err
+		}
+		p.all = append(p.all, person{User: created, way: revocations[i%len(revocations)], key: api.NewKey()})
+		if err := api.Await(ctx, func() error {
+			session, err := admin.SignIn(ctx, user.Email, user.Password)
+			p.all[i].token = session.Token
+			return err
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// CreateStudents creates a person to erase for each administrator. after is the newest event, and no other client
+// may cause one meanwhile.
+func (p *People) CreateStudents(ctx context.Context, admin api.Client, after uint64) error {
+	p.after = after
+	for i := range len(p.all) {
+		name := fmt.Sprintf("%s-%02d", p.mark, i)
+		user := api.NewUser{Name: "Chaos " + name, Email: name + "@chaos.example", Role: "student"}
+		created, err := addUser(ctx, admin, user)
+		if err != nil {
+			return err
+		}
+		student := person{User: created, way: erasure, key: api.NewKey()}
+		if err := send(ctx, admin, student, deactivation, api.NewKey()); err != nil {
+			return err
+		}
+		p.all = slices.Insert(p.all, 2*i+1, student)
+	}
+	return p.checkVisible(ctx, admin)
+}
+
+func addUser(ctx context.Context, admin api.Client, user api.NewUser) (created api.User, err error) {
+	key := api.NewKey()
+	err = api.Await(ctx, func() (err error) {
+		created, err = admin.AddUser(ctx, key, user)
+		return err
+	})
+	if err != nil {
+		return created, fmt.Errorf("create %s: %w", user.Name, err)
+	}
+	return created, nil
+}
+
+// send repeats a request about a person under one key, until it succeeds.
+func send(ctx context.Context, admin api.Client, who person, w way, key string) error {
+	if err := api.Await(ctx, func() error {
+		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+		defer cancel()
+		return admin.Call(ctx, w.method, who.path()+w.path, key, w.body, nil)
+	}); err != nil {
+		return fmt.Errorf("%s of user %d: %w", w.name, who.ID, err)
+	}
+	return nil
+}
+
+// Start begins each round at its time, and probes the nodes until Stop.
+func (p *People) Start(admin api.Client, nodes map[string]api.Client, times []time.Time) {
+	ctx, end := context.WithCancel(context.Background())
+	p.end = end
+	p.wg.Go(func() {
+		for i := range p.all {
+			due := clock.Sleep(ctx, clock.System{}, time.Until(times[i/2]), nil) == nil
+			if !due || p.takeNext(ctx, admin) != nil {
+				return // Stop was called, and Check does the rest
+			}
+		}
+	})
+	for name, at := range nodes {
+		p.wg.Go(func() {
+			for n := 0; clock.Sleep(ctx, clock.System{}, probeEvery, nil) == nil; n++ {
+				if who, ok := p.pick(n); ok {
+					_ = p.probe(ctx, name, at, who) // a node need not respond during faults
+				}
+			}
+		})
+	}
+}
+
+// takeNext revokes or erases the next person. Only one goroutine calls it at a time.
+func (p *People) takeNext(ctx context.Context, admin api.Client) error {
+	who := p.all[p.done]
+	if err := send(ctx, admin, who, who.way, who.key); err != nil {
+		return err
+	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.done++
+	if who.isErased() {
+		p.counts.Erased++
+	} else {
+		p.counts.Revoked++
+	}
+	return nil
+}
+
+// pick returns the person for the n-th probe: one of the last two rounds, which a node that returns may have missed.
+func (p *People) pick(n int) (who person, ok bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.done == 0 {
+		return who, false
+	}
+	return p.all[p.done-1-n%min(p.done, 4)], true
+}
+
+// Stop ends what Start has begun.
+func (p *People) Stop() {
+	p.end()
+	p.wg.Wait()
+}
+
+// Counts returns the counts so far.
+func (p *People) Counts() Counts {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.counts
+}
+
+// Dismiss deactivates the administrators, so that none of them counts as the last one of the cluster. Only the
+// first call has an effect.
+func (p *People) Dismiss(ctx context.Context, admin api.Client) error {
+	if p.dismissed {
+		return nil
+	}
+	p.dismissed = true
+	for _, who := range p.all {
+		if who.isErased() {
+			continue
+		}
+		if err := send(ctx, admin, who, deactivation, api.NewKey()); err != nil {
+			return fmt.Errorf("cannot deactivate the administrators of the run: %w", err)
+		}
+	}
+	return nil
+}

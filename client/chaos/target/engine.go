@@ -1,0 +1,101 @@
+package target
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"hadir/client/api"
+)
+
+// engine is a client of a container engine on a Unix socket.
+type engine struct{ client api.Client }
+
+func newEngine(socket string) *engine {
+	return &engine{api.Client{Base: "http://engine", HTTP: &http.Client{Transport: &http.Transport{
+		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return (&net.Dialer{}).DialContext(ctx, "unix", socket)
+		},
+		MaxIdleConnsPerHost: 16,
+	}}}}
+}
+
+// do sends a request and decodes the response into out. Statuses that are not in want are errors.
+func (e *engine) do(ctx context.Context, method, path string, in, out any, want ...int) error {
+	r, err := e.client.Do(ctx, method, path, "", in)
+	if err != nil {
+		return fmt.Errorf("no response from the container engine: %w", err)
+	}
+	if !slices.Contains(want, r.Status) {
+		return fmt.Errorf("container engine: %s %s: status %d: %.300s", method, path, r.Status, strings.TrimSpace(string(r.Body)))
+	}
+	if out == nil {
+		return nil
+	}
+	if err := json.Unmarshal(r.Body, out); err != nil {
+		return fmt.Errorf("container engine: %s %s: %w", method, path, err)
+	}
+	return nil
+}
+
+// listed is a container in the list of containers.
+type listed struct {
+	ID     string `json:"Id"`
+	Labels map[string]string
+}
+
+const (
+	projectLabel = "com.docker.compose.project"
+	serviceLabel = "com.docker.compose.service"
+	oneoffLabel  = "com.docker.compose.oneoff"
+)
+
+// containers returns the containers of a project, including stopped ones.
+func (e *engine) containers(ctx context.Context, project string) ([]listed, error) {
+	filters, err := json.Marshal(map[string][]string{"label": {projectLabel + "=" + project}})
+	if err != nil {
+		return nil, err
+	}
+	var all []listed
+	query := url.Values{"all": {"1"}, "filters": {string(filters)}}
+	err = e.do(ctx, http.MethodGet, "/containers/json?"+query.Encode(), nil, &all, http.StatusOK)
+	// The engine has filtered them already. A container of another project must never be killed.
+	return slices.DeleteFunc(all, func(c listed) bool { return c.Labels[projectLabel] != project }), err
+}
+
+// inspected is the state of one container.
+type inspected struct {
+	ID    string `json:"Id"`
+	State struct{ Running, Paused, Restarting bool }
+	// RestartCount is how often the engine restarted the container after it ended.
+	RestartCount int
+	// Config.Labels is compared before each change: the id may belong to another container by then.
+	Config          struct{ Labels map[string]string }
+	NetworkSettings struct{ Networks map[string]endpoint }
+}
+
+// endpoint is the configuration of a container on a network.
+type endpoint struct {
+	IPAMConfig *ipam    `json:"IPAMConfig,omitempty"`
+	Aliases    []string `json:"Aliases,omitempty"`
+}
+
+type ipam struct {
+	IPv4Address string `json:"IPv4Address,omitempty"`
+	IPv6Address string `json:"IPv6Address,omitempty"`
+}
+
+func (e *engine) inspect(ctx context.Context, id string) (c inspected, err error) {
+	err = e.do(ctx, http.MethodGet, "/containers/"+id+"/json", nil, &c, http.StatusOK)
+	return c, err
+}
+
+// order sends an action to a container. A container that is in that state already is fine.
+func (e *engine) order(ctx context.Context, id, action string) error {
+	return e.do(ctx, http.MethodPost, "/containers/"+id+"/"+action, nil, nil, http.StatusNoContent, http.StatusNotModified)
+}

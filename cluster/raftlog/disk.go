@@ -1,0 +1,193 @@
+package raftlog
+
+import (
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+var (
+	// ErrHalted is returned by every call after the first failure of a store, and wraps the cause.
+	// The failed write may or may not be on disk.
+	ErrHalted = errors.New("raftlog: the raft log has failed, the node must stop")
+	// ErrStalled is the cause when a call took longer than StallAfter.
+	ErrStalled = errors.New("raftlog: disk operation timed out")
+	// ErrClosed is returned by every call after Close.
+	ErrClosed = errors.New("raftlog: closed")
+)
+
+// disk runs the calls to the backend of a LogStore and refuses all calls after the first failure.
+// A failed fsync must not be repeated: the kernel drops the dirty pages, the next fsync "succeeds",
+// and the failed transaction can be visible or lost. A call that hangs is a failure, too:
+// heartbeats need no disk, so raft would never depose a leader whose disk hangs.
+//
+// It is the raft.LogStore below the cache, so that cached reads need no timer.
+type disk struct {
+	backend LogBackend
+	opts    LogStoreOptions
+	step    uint64 // entries per DeleteRange of the backend
+	written atomic.Uint64
+	writes  atomic.Uint64 // see LogStore.Writes
+
+	cause  atomic.Pointer[error]
+	closed atomic.Bool
+}
+
+// err returns nil, or the error of all later calls.
+func (d *disk) err() error {
+	if cause := d.cause.Load(); cause != nil {
+		return fmt.Errorf("%w: %w", ErrHalted, *cause)
+	}
+	if d.closed.Load() {
+		return ErrClosed
+	}
+	return nil
+}
+
+// halt stores the first cause, reports it once, and returns the error for callers.
+func (d *disk) halt(cause error) error {
+	if d.cause.CompareAndSwap(nil, &cause) {
+		d.opts.Halt(cause)
+	}
+	return d.err()
+}
+
+// run makes one call to the store. A call that outlives the watchdog fails, even if the store
+// reports success later.
+func (d *disk) run(op string, call func() error) error {
+	if err := d.err(); err != nil {
+		return err
+	}
+	start := d.opts.Clock.Now()
+	stop := d.watch(op)
+	err := call()
+	stop()
+	d.opts.Observe(op, d.opts.Clock.Now().Sub(start))
+	switch {
+	case d.cause.Load() != nil:
+		return d.err()
+	case err == nil, IsNotFound(err):
+		return err
+	case d.closed.Load():
+		// raft's metrics goroutine may outlive raft and read a closed file.
+		return ErrClosed
+	default:
+		return d.halt(fmt.Errorf("%s: %w", op, err))
+	}
+}
+
+const (
+	// watchSteps is how many timers in a row a call must outlive to count as stalled.
+	watchSteps = 10
+	// watchLimits is how many limits a call may take on a node that is not replaceable.
+	watchLimits = 15
+)
+
+// watch halts the node when a call outlives the limit. Time in which this process was frozen or got
+// no processor does not count: the limit is divided into steps, and a step that ends late counts as
+// one.
+func (d *disk) watch(op string) (stop func()) {
+	var ended atomic.Bool
+	var next func(step int) func() bool
+	next = func(step int) func() bool {
+		return d.opts.Clock.AfterFunc(d.opts.StallAfter/watchSteps, func() {
+			switch {
+			case ended.Load():
+			case step < watchSteps || (step < watchSteps*watchLimits && !d.opts.Replaceable()):
+				next(step + 1)
+			default:
+				// The stuck caller gets the error when its call returns.
+				_ = d.halt(fmt.Errorf("%s: %w after %s", op, ErrStalled, time.Duration(step)*d.opts.StallAfter/watchSteps))
+			}
+		})
+	}
+	first := next(1)
+	return func() {
+		ended.Store(true)
+		first()
+	}
+}
+
+func (d *disk) FirstIndex() (index uint64, err error) {
+	err = d.run("first_index", func() error { index, err = d.backend.FirstIndex(); return err })
+	return index, err
+}
+
+func (d *disk) LastIndex() (index uint64, err error) {
+	err = d.run("last_index", func() error { index, err = d.backend.LastIndex(); return err })
+	return index, err
+}
+
+func (d *disk) GetLog(index uint64, log *raft.Log) error {
+	return d.run("get_log", func() error { return d.backend.GetLog(index, log) })
+}
+
+func (d *disk) StoreLog(log *raft.Log) error { return d.StoreLogs([]*raft.Log{log}) }
+
+func (d *disk) StoreLogs(logs []*raft.Log) error {
+	d.writes.Add(1)
+	defer d.writes.Add(1)
+	err := d.run("store_logs", func() error {
+		if err := d.opts.BeforeWrite(); err != nil {
+			return err
+		}
+		return d.backend.StoreLogs(logs)
+	})
+	if err == nil {
+		for _, l := range logs {
+			d.written.Add(uint64(len(l.Data)))
+		}
+	}
+	return err
+}
+
+// DeleteRange deletes in steps. raft deletes either a tail that conflicts with the leader, or a
+// head that a snapshot covers. A tail is deleted from its end, and a head from its start, so that
+// after a crash the remaining log has no gap. Any other range is deleted in one transaction.
+func (d *disk) DeleteRange(lo, hi uint64) error {
+	first, err := d.FirstIndex()
+	if err != nil {
+		return err
+	}
+	last, err := d.LastIndex()
+	if err != nil {
+		return err
+	}
+	tail, head := hi >= last, lo <= first
+	lo, hi = max(lo, first), min(hi, last)
+	switch {
+	case last == 0 || lo > hi:
+		return nil
+	case tail:
+		for hi-lo >= d.step {
+			if err := d.deleteOnce(hi-d.step+1, hi); err != nil {
+				return err
+			}
+			hi -= d.step
+		}
+	case head:
+		for lo <= hi {
+			if err := d.deleteOnce(lo, min(hi, lo+d.step-1)); err != nil {
+				return err
+			}
+			if lo, err = d.FirstIndex(); err != nil { // skips the gap of a million indexes that a restore leaves
+				return err
+			}
+		}
+		return nil
+	}
+	return d.deleteOnce(lo, hi)
+}
+
+func (d *disk) deleteOnce(lo, hi uint64) error {
+	return d.run("delete_range", func() error { return d.backend.DeleteRange(lo, hi) })
+}
+
+// IsNotFound reports whether err means that an entry or a key does not exist. Stores keep working.
+// raft itself compares the text for keys.
+func IsNotFound(err error) bool {
+	return errors.Is(err, raft.ErrLogNotFound) || err.Error() == "not found"
+}

@@ -1,0 +1,329 @@
+package raftlog
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+
+	"hadir/internal/clock"
+)
+
+const (
+	// DefaultStallAfter is the default of LogStoreOptions.StallAfter.
+	DefaultStallAfter = 2 * time.Second
+
+	logCacheEntries = 512
+	// deleteChunk keeps each transaction of a long DeleteRange far below the limit of the watchdog.
+	// Deleting a million entries at once takes seconds on a slow disk, and the node would halt
+	// again after each restart.
+	deleteChunk = 4096
+)
+
+// ErrForeignVote means that another program has written a vote to the store. It may be torn, so it
+// can be neither trusted nor ignored.
+var ErrForeignVote = errors.New("raftlog: raft.db holds a vote written by another program")
+
+// errVoteOrder means that raft stored a candidate without storing a term first.
+var errVoteOrder = errors.New("raftlog: a vote without a term")
+
+// LogBackend is the store below a LogStore: raft-boltdb's BoltStore, the segments, or a fake.
+type LogBackend interface {
+	raft.LogStore
+	raft.StableStore
+	io.Closer
+}
+
+// finisher is a LogBackend that writes something before it is closed, unless it has failed.
+type finisher interface{ Finish() error }
+
+// LogStoreOptions configure a LogStore. Fields without "optional" are required.
+type LogStoreOptions struct {
+	// Clock drives the watchdog and measures calls.
+	Clock clock.Clock
+	// Halt must end the process. It is called at most once, with the cause, from any goroutine,
+	// possibly while a call to the disk still hangs. If it returns, the store remains unusable.
+	Halt func(error)
+	// Observe receives the duration of each call to the disk: store_logs, get_log, delete_range,
+	// first_index, last_index, set, get, vote, open, purge. Optional. It is called concurrently and must
+	// not block.
+	Observe func(op string, d time.Duration)
+	// StallAfter limits one call to the disk while the node is Replaceable. Optional:
+	// DefaultStallAfter.
+	StallAfter time.Duration
+	// Replaceable reports whether the other nodes can continue at once without this one. While it
+	// returns false, a call may take 15 times as long: a pause of a disk that all nodes share must
+	// not stop all of them. Optional: always true.
+	Replaceable func() bool
+	// BeforeWrite is called before entries are written, which fails with its error. Optional. It injects faults.
+	BeforeWrite func() error
+	// Bolt keeps the entries in raft.db, where a write needs two flushes. Optional: they are in
+	// segments, where it needs one.
+	Bolt bool
+	// Log receives what happens to the files. Optional.
+	Log *slog.Logger
+
+	segmentSize int // other than the constant, in tests
+}
+
+func (o *LogStoreOptions) check() error {
+	if o.Clock == nil || o.Halt == nil {
+		return errors.New("raftlog: LogStoreOptions requires Clock and Halt")
+	}
+	if o.Observe == nil {
+		o.Observe = func(string, time.Duration) {}
+	}
+	if o.Replaceable == nil {
+		o.Replaceable = func() bool { return true }
+	}
+	if o.BeforeWrite == nil {
+		o.BeforeWrite = func() error { return nil }
+	}
+	if o.Log == nil {
+		o.Log = slog.New(slog.DiscardHandler)
+	}
+	o.StallAfter = cmp.Or(o.StallAfter, DefaultStallAfter)
+	return nil
+}
+
+// LogStore is the raft.LogStore and raft.StableStore of a node. It adds to its backend: a stop
+// after any error or hanging call, atomic votes, a cache of the newest entries, and deletes in
+// steps.
+//
+// It does not implement raft.MonotonicLogStore, because raft would then empty the store on
+// InstallSnapshot while it keeps its own last index. It accepts a gap instead. Neither backend
+// supports raft.CommitTrackingLogStore.
+type LogStore struct {
+	*disk
+	logs *raft.LogCache
+
+	mu      sync.Mutex
+	voted   *vote   // on disk; nil: never voted
+	pending *uint64 // term of a vote whose candidate is not stored yet
+}
+
+var (
+	_ raft.LogStore    = (*LogStore)(nil)
+	_ raft.StableStore = (*LogStore)(nil)
+)
+
+// KeyTerm is the key of raft's current term.
+var KeyTerm = []byte("CurrentTerm")
+
+// The two keys of raft that form one vote, and the key that holds both.
+const (
+	keyVoteTerm = "LastVoteTerm"
+	keyVoteCand = "LastVoteCand"
+	keyVote     = "hadir/vote"
+)
+
+// newLogStore wraps a backend and reads the last vote. Errors: invalid options; or ErrCorrupt,
+// ErrForeignVote and those of the backend, which are also passed to Halt.
+func newLogStore(backend LogBackend, opts LogStoreOptions) (*LogStore, error) {
+	if err := opts.check(); err != nil {
+		return nil, err
+	}
+	s := &LogStore{disk: &disk{backend: backend, opts: opts, step: deleteChunk}}
+	var err error
+	if s.logs, err = raft.NewLogCache(logCacheEntries, s.disk); err != nil {
+		return nil, fmt.Errorf("raftlog: log cache: %w", err)
+	}
+	if err := s.loadVote(); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+func (s *LogStore) loadVote() error {
+	raw, err := s.get([]byte(keyVote))
+	switch {
+	case err == nil:
+		v, err := decodeVote(raw)
+		if err != nil {
+			return s.halt(err)
+		}
+		s.voted = &v
+		return nil
+	case !IsNotFound(err):
+		return err
+	}
+	for _, key := range []string{keyVoteTerm, keyVoteCand} {
+		if _, err := s.get([]byte(key)); err == nil {
+			return s.halt(ErrForeignVote)
+		} else if !IsNotFound(err) {
+			return err
+		}
+	}
+	return nil
+}
+
+// Written returns how many bytes of entries were stored since this store was opened.
+func (s *LogStore) Written() uint64 { return s.written.Load() }
+
+// Writes returns a counter that grows when a write of entries begins and when it ends, so it is odd in between.
+func (s *LogStore) Writes() uint64 { return s.writes.Load() }
+
+// GetLog implements raft.LogStore; raft.ErrLogNotFound is not a failure.
+func (s *LogStore) GetLog(index uint64, log *raft.Log) error {
+	if err := s.err(); err != nil {
+		return err // the cache would still have the entry
+	}
+	return s.logs.GetLog(index, log)
+}
+
+// StoreLog implements raft.LogStore.
+func (s *LogStore) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
+
+// StoreLogs stores all entries in one transaction. They are on disk when it returns.
+//
+// Entries after a gap replace the log. raft leaves a gap after it has installed a snapshot. The entries before it may
+// never have been committed, and as a leader raft would send them to other nodes.
+func (s *LogStore) StoreLogs(logs []*raft.Log) error {
+	if len(logs) > 0 && logs[0].Index > 1 {
+		prev := logs[0].Index - 1
+		err := s.GetLog(prev, new(raft.Log)) // usually from the cache
+		if err != nil && IsNotFound(err) {
+			err = s.DeleteRange(0, prev)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if err := s.logs.StoreLogs(logs); err != nil {
+		return cmp.Or(s.err(), err) // the cache flattens errors to text
+	}
+	return nil
+}
+
+// DeleteRange deletes the entries from lo to hi, both included, in several transactions if there
+// are many. A crash in between leaves no gap, see disk.DeleteRange.
+func (s *LogStore) DeleteRange(lo, hi uint64) error { return s.logs.DeleteRange(lo, hi) }
+
+// Purge deletes the entries before an index, which a snapshot must cover, and removes them from the segments. Other
+// calls wait while up to two segments are copied. With LogStoreOptions.Bolt the entries stay in free pages.
+func (s *LogStore) Purge(before uint64) error {
+	err := s.DeleteRange(0, before-1)
+	if segments, ok := s.backend.(*segmentLog); ok && err == nil {
+		err = s.run("purge", segments.reopen)
+	}
+	return err
+}
+
+// Set implements raft.StableStore. The candidate of a vote is stored together with its term, in one
+// transaction.
+func (s *LogStore) Set(key, val []byte) error {
+	if string(key) == keyVoteCand {
+		return s.storeVote(val)
+	}
+	return s.run("set", func() error { return s.backend.Set(key, val) })
+}
+
+// SetUint64 implements raft.StableStore. The term of a vote stays in memory until its candidate is
+// stored; the previous vote is valid until then.
+func (s *LogStore) SetUint64(key []byte, val uint64) error {
+	if string(key) == keyVoteTerm {
+		if err := s.err(); err != nil {
+			return err
+		}
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.pending = &val
+		return nil
+	}
+	return s.Set(key, encodeUint64(val))
+}
+
+// Get implements raft.StableStore. The error for an unknown key has the text "not found", which
+// raft compares.
+func (s *LogStore) Get(key []byte) ([]byte, error) {
+	switch string(key) {
+	case keyVoteCand:
+		v, err := s.lastVote()
+		return bytes.Clone(v.candidate), err
+	case keyVoteTerm:
+		v, err := s.lastVote()
+		if err != nil {
+			return nil, err
+		}
+		return encodeUint64(v.term), nil
+	default:
+		return s.get(key)
+	}
+}
+
+// GetUint64 implements raft.StableStore.
+func (s *LogStore) GetUint64(key []byte) (uint64, error) {
+	raw, err := s.Get(key)
+	if err != nil {
+		return 0, err
+	}
+	n, err := decodeUint64(raw)
+	if err != nil {
+		return 0, s.halt(fmt.Errorf("key %q: %w", key, err))
+	}
+	return n, nil
+}
+
+func (s *LogStore) get(key []byte) (val []byte, err error) {
+	err = s.run("get", func() error { val, err = s.backend.Get(key); return err })
+	if err != nil {
+		return nil, err
+	}
+	return val, nil
+}
+
+func (s *LogStore) lastVote() (vote, error) {
+	if err := s.err(); err != nil {
+		return vote{}, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.voted == nil {
+		return vote{}, raftboltdb.ErrKeyNotFound
+	}
+	return *s.voted, nil
+}
+
+func (s *LogStore) storeVote(candidate []byte) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.err(); err != nil {
+		return err
+	}
+	if s.pending == nil {
+		return s.halt(errVoteOrder)
+	}
+	v := vote{term: *s.pending, candidate: bytes.Clone(candidate)}
+	if err := s.run("vote", func() error { return s.backend.Set([]byte(keyVote), v.encode()) }); err != nil {
+		return err
+	}
+	s.voted, s.pending = &v, nil
+	return nil
+}
+
+// Close closes the backend. Later calls return ErrClosed. After a stall it
+// returns the error that matches ErrHalted without closing the backend, because the stuck call may
+// hold its locks. Close raft first.
+func (s *LogStore) Close() error {
+	if s.closed.Swap(true) {
+		return nil
+	}
+	if err := s.err(); errors.Is(err, ErrStalled) {
+		return err
+	}
+	var err error
+	if f, ok := s.backend.(finisher); ok && s.cause.Load() == nil {
+		err = f.Finish()
+	}
+	if err := errors.Join(err, s.backend.Close()); err != nil {
+		return fmt.Errorf("raftlog: close the raft log: %w", err)
+	}
+	return nil
+}

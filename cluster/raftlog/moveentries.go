@@ -1,0 +1,185 @@
+package raftlog
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/hashicorp/raft"
+)
+
+// moveBatch is how many bytes of entries are copied at a time.
+const moveBatch = 1 << 20
+
+// placeEntries returns a backend with the entries where opts wants them: in bolt, or in segments in
+// dir. One write to bolt, of the segment list, moves them. Before it the copy does not count, and
+// after it the original does not; the next start removes what a crash has left of either.
+func placeEntries(bolt LogBackend, dir string, opts LogStoreOptions) (LogBackend, error) {
+	list, err := readSegmentList(bolt)
+	if err == nil && list.Moving {
+		err = removeCopy(bolt, dir)
+	}
+	if err != nil {
+		return nil, err
+	}
+	files := newSegmentFiles(dir, bolt)
+	if len(list.Segments) == 0 {
+		if _, err := os.Lstat(dir); err == nil {
+			return nil, incomplete(dir, "raft.db is missing or an old copy")
+		} else if !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
+		if opts.Bolt {
+			return bolt, nil
+		}
+		return moveToSegments(files, bolt, opts)
+	}
+	files.list = list
+	segments, err := openSegments(files, bolt, opts)
+	if err != nil {
+		return nil, err
+	}
+	if err := clearLog(bolt); err != nil {
+		return nil, errors.Join(err, segments.wal.Close())
+	}
+	if opts.Bolt {
+		return moveToBolt(bolt, segments, opts)
+	}
+	return segments, nil
+}
+
+// readSegmentList returns the list of segments, which is empty if the entries are in bolt.
+func readSegmentList(bolt raft.StableStore) (list segmentList, err error) {
+	raw, err := bolt.Get(keySegments)
+	switch {
+	case err == nil:
+	case IsNotFound(err):
+		return list, nil
+	default:
+		return list, fmt.Errorf("raftlog: read raft.db: %w", err)
+	}
+	if err := json.Unmarshal(raw, &list); err != nil {
+		return list, fmt.Errorf("%w: list of segments: %w", ErrCorrupt, err)
+	}
+	return list, nil
+}
+
+func writeSegmentList(bolt raft.StableStore, list segmentList) error {
+	raw, err := json.Marshal(list)
+	if err != nil {
+		return err
+	}
+	return bolt.Set(keySegments, raw)
+}
+
+// removeCopy removes the segments that an interrupted move has left. If a crash brought them back
+// after the list was written, raft.db would look like an old copy.
+func removeCopy(bolt raft.StableStore, dir string) error {
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	if err := syncDir(filepath.Dir(dir)); err != nil {
+		return err
+	}
+	return writeSegmentList(bolt, segmentList{})
+}
+
+func moveToSegments(files *segmentFiles, bolt LogBackend, opts LogStoreOptions) (LogBackend, error) {
+	if err := writeSegmentList(bolt, segmentList{Moving: true}); err != nil {
+		return nil, err
+	}
+	if err := os.Mkdir(files.dir, 0o700); err != nil {
+		return nil, err
+	}
+	files.hidden = true
+	segments, err := openSegments(files, bolt, opts)
+	if err != nil {
+		return nil, errors.Join(err, os.RemoveAll(files.dir))
+	}
+	moved, err := copyLog(segments, bolt)
+	if err != nil {
+		err = fmt.Errorf("move the raft log from raft.db to %s: %w", files.dir, err)
+		return nil, errors.Join(err, segments.wal.Close(), os.RemoveAll(files.dir))
+	}
+	err = errors.Join(segments.Finish(), syncDir(filepath.Dir(files.dir)))
+	if err == nil {
+		err = files.publish()
+	}
+	if err == nil {
+		err = clearLog(bolt)
+	}
+	if err != nil {
+		return nil, errors.Join(err, segments.wal.Close())
+	}
+	if moved > 0 {
+		opts.Log.Info("moved the raft log", "entries", moved, "to", files.dir)
+	}
+	return segments, nil
+}
+
+func moveToBolt(bolt LogBackend, segments *segmentLog, opts LogStoreOptions) (LogBackend, error) {
+	moved, err := copyLog(bolt, segments)
+	if err != nil {
+		err = fmt.Errorf("move the raft log from %s to raft.db: %w", segments.files.dir, err)
+		return nil, errors.Join(err, segments.wal.Close())
+	}
+	err = errors.Join(writeSegmentList(bolt, segmentList{Moving: true}), segments.wal.Close())
+	if err == nil {
+		err = removeCopy(bolt, segments.files.dir)
+	}
+	if err != nil {
+		return nil, err
+	}
+	opts.Log.Info("moved the raft log", "entries", moved, "to", "raft.db")
+	return bolt, nil
+}
+
+// copyLog copies the entries after the last gap, which a snapshot leaves that has everything before
+// it, and returns their number.
+func copyLog(to, from raft.LogStore) (copied uint64, err error) {
+	last, err := from.LastIndex()
+	if err != nil || last == 0 {
+		return 0, err
+	}
+	first := last
+	for ; first > 1; first-- {
+		if err := from.GetLog(first-1, new(raft.Log)); errors.Is(err, raft.ErrLogNotFound) {
+			break
+		} else if err != nil {
+			return 0, err
+		}
+	}
+	var batch []*raft.Log
+	size := 0
+	for i := first; i <= last; i++ {
+		entry := new(raft.Log)
+		if err := from.GetLog(i, entry); err != nil {
+			return 0, err
+		}
+		batch = append(batch, entry)
+		if size += len(entry.Data); size < moveBatch && i < last {
+			continue
+		}
+		if err := to.StoreLogs(batch); err != nil {
+			return 0, err
+		}
+		batch, size = nil, 0
+	}
+	return last - first + 1, nil
+}
+
+// clearLog removes all entries.
+func clearLog(log raft.LogStore) error {
+	for {
+		first, err := log.FirstIndex()
+		if err != nil || first == 0 {
+			return err
+		}
+		if err := log.DeleteRange(first, first+deleteChunk-1); err != nil {
+			return err
+		}
+	}
+}

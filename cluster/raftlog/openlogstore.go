@@ -1,0 +1,128 @@
+package raftlog
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"math"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+	"go.etcd.io/bbolt"
+	bbolterrors "go.etcd.io/bbolt/errors"
+)
+
+// ErrLocked means that another process has the file open: two nodes use one data directory.
+var ErrLocked = errors.New("raftlog: raft.db is in use by another process")
+
+// OpenLogStore opens or creates the log of a node: the bbolt file at path, for example raft.db, and
+// the directory raft.wal beside it with the entries (modes 0600 and 0700, every write is synced).
+// With opts.Bolt the entries are in the bbolt file, too. If they are in the other place, it moves
+// them, which takes as long as it takes to write them; after a crash the next call does it again.
+//
+// It waits a second for the file lock. Then it scans the bbolt file once for free pages, which takes
+// minutes for gigabytes on a cold disk, so that commits need not write the free list. The watchdog
+// ignores all of this. Errors: ErrLocked, ErrCorrupt for damaged files, ErrLogIncomplete, those of
+// newLogStore and of the operating system.
+func OpenLogStore(path string, opts LogStoreOptions) (*LogStore, error) {
+	if err := opts.check(); err != nil {
+		return nil, err
+	}
+	start := opts.Clock.Now()
+	bolt, err := openBolt(path, false)
+	if err != nil {
+		return nil, err
+	}
+	backend, err := placeEntries(bolt, segmentDir(path), opts)
+	if err != nil {
+		return nil, errors.Join(err, bolt.Close())
+	}
+	opts.Observe("open", opts.Clock.Now().Sub(start))
+	s, err := newLogStore(backend, opts)
+	if err != nil {
+		return nil, errors.Join(err, backend.Close())
+	}
+	if !opts.Bolt {
+		s.step = math.MaxInt64 // deleting segments takes as long as deleting one
+	}
+	return s, nil
+}
+
+// segmentDir returns the directory of the segments beside a bbolt file.
+func segmentDir(path string) string { return strings.TrimSuffix(path, filepath.Ext(path)) + ".wal" }
+
+// InspectLogStore opens the log of a stopped node for reading and changes no file. Errors: as for
+// OpenLogStore.
+func InspectLogStore(path string) (LogBackend, error) {
+	bolt, err := openBolt(path, true)
+	if err != nil {
+		return nil, err
+	}
+	list, err := readSegmentList(bolt)
+	if err != nil {
+		return nil, errors.Join(err, bolt.Close())
+	}
+	if len(list.Segments) == 0 {
+		return bolt, nil
+	}
+	files := newSegmentFiles(segmentDir(path), bolt)
+	files.list, files.readOnly = list, true
+	backend, err := openSegments(files, bolt, LogStoreOptions{Log: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		return nil, errors.Join(err, bolt.Close())
+	}
+	return backend, nil
+}
+
+func openBolt(path string, readOnly bool) (store *raftboltdb.BoltStore, err error) {
+	defer func() {
+		// bbolt panics while it scans a damaged file. An error with the path is more useful than
+		// the stack trace.
+		if p := recover(); p != nil {
+			store, err = nil, fmt.Errorf("%w: %s: %v", ErrCorrupt, path, p)
+		}
+	}()
+	store, err = raftboltdb.New(raftboltdb.Options{
+		Path: path,
+		BoltOptions: &bbolt.Options{
+			ReadOnly:       readOnly,
+			Timeout:        time.Second,
+			NoFreelistSync: true,
+			FreelistType:   bbolt.FreelistMapType,
+		},
+		MsgpackUseNewTimeFormat: true,
+	})
+	switch {
+	case errors.Is(err, bbolterrors.ErrTimeout):
+		return nil, fmt.Errorf("%w: %s", ErrLocked, path)
+	case errors.Is(err, bbolterrors.ErrInvalid), errors.Is(err, bbolterrors.ErrChecksum), errors.Is(err, bbolterrors.ErrVersionMismatch):
+		return nil, fmt.Errorf("%w: %s: %w", ErrCorrupt, path, err)
+	case err != nil:
+		return nil, fmt.Errorf("raftlog: open raft.db: %w", err)
+	}
+	if readOnly {
+		return store, nil
+	}
+	// A killed process may have left a vote that is not on disk yet.
+	if err := errors.Join(store.Sync(), syncDir(filepath.Dir(path))); err != nil {
+		return nil, errors.Join(err, store.Close())
+	}
+	return store, nil
+}
+
+// syncDir syncs the directory entry of a new file. bbolt syncs only the file, and a voter that
+// loses its whole log in a power cut has lost its votes.
+func syncDir(dir string) (err error) {
+	d, err := os.Open(dir)
+	if err != nil {
+		return fmt.Errorf("raftlog: sync directory of raft.db: %w", err)
+	}
+	defer func() { err = errors.Join(err, d.Close()) }()
+	if err := d.Sync(); err != nil {
+		return fmt.Errorf("raftlog: sync directory of raft.db: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,55 @@
+package logs
+
+import (
+	"sync"
+	"time"
+)
+
+const (
+	interval = time.Minute
+	maxKeys  = 256
+)
+
+// Limit allows each key, such as that of a line about a refused peer, once a minute. It may be used concurrently.
+type Limit struct {
+	now  func() time.Time
+	mu   sync.Mutex
+	last map[string]line
+}
+
+type line struct {
+	at      time.Time
+	dropped int
+}
+
+// NewLimit returns a Limit. Only differences between the results of now are used.
+func NewLimit(now func() time.Time) *Limit {
+	return &Limit{now: now, last: make(map[string]line)}
+}
+
+// Allow reports whether the line with this key may be written now.
+func (l *Limit) Allow(key string) bool {
+	_, ok := l.Take(key)
+	return ok
+}
+
+// Take is like Allow, and also returns how many lines with this key were dropped since the last
+// one.
+func (l *Limit) Take(key string) (dropped int, ok bool) {
+	now := l.now()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	last, known := l.last[key]
+	if known && now.Sub(last.at) < interval {
+		last.dropped++
+		l.last[key] = last
+		return 0, false
+	}
+	if len(l.last) >= maxKeys {
+		// Peers without a cluster key can cause new keys, so the map must be limited. Clearing it
+		// costs only a few repeated lines.
+		clear(l.last)
+	}
+	l.last[key] = line{at: now}
+	return last.dropped, true
+}

@@ -1,0 +1,158 @@
+// Package cache shares results of heavy reads between nodes through Redis.
+//
+// A request never waits long for Redis: Get returns within 100 ms, and results are stored in the
+// background.
+//
+// The caller derives each key from everything that the result depends on, so a hit is never out of
+// date. Values are sealed in Redis: they hold personal data, and a value written by another program
+// must not be served. A value has at most 4 MiB and lives for a minute; a node stores at most 16 MiB
+// in each minute.
+package cache
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"io"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	goredis "github.com/redis/go-redis/v9"
+
+	"hadir/internal/clock"
+	"hadir/redis"
+	"hadir/redis/sealed"
+)
+
+const (
+	getTimeout = 100 * time.Millisecond
+	// failPause is the time without reads after a failed one. Within it the probe of package redis
+	// notices that Redis hangs.
+	failPause  = 2 * time.Second
+	setTimeout = time.Second // no request waits for it
+	lifetime   = time.Minute // of a value
+	maxPending = 16          // values that wait to be stored
+
+	// maxStored bounds the bytes that this node stores in one lifetime. Redis must keep room for the
+	// copies of queued check-ins.
+	maxStored = 16 << 20
+
+	// MaxValue is the size limit of a value, in bytes.
+	MaxValue = 4 << 20
+)
+
+// Config configures a cache. All fields are required.
+type Config struct {
+	Redis *redis.Client
+	Clock clock.Clock
+	Rand  io.Reader // cryptographic
+	Log   *slog.Logger
+	// Keys open values; the first one seals them.
+	Keys [][]byte
+}
+
+// Cache is one node's access to the shared results. All methods may be called concurrently.
+type Cache struct {
+	cfg    Config
+	space  atomic.Pointer[keyspace] // nil before Run knows the cluster
+	writes chan write
+	paused atomic.Int64 // end of the time without reads, in nanoseconds since 1970
+
+	stored int64     // bytes since began; only Run uses both
+	began  time.Time // of the present lifetime
+}
+
+// keyspace holds this cluster's keys.
+type keyspace struct {
+	prefix string
+	sealer *sealed.Sealer
+}
+
+type write struct {
+	key   string
+	value []byte
+}
+
+// New returns a cache that is empty until Run has started.
+func New(c Config) *Cache { return &Cache{cfg: c, writes: make(chan write, maxPending)} }
+
+// Up reports whether results are shared at the moment.
+func (c *Cache) Up() bool {
+	return c.space.Load() != nil && c.cfg.Redis.Err() == nil && c.cfg.Clock.Now().UnixNano() >= c.paused.Load()
+}
+
+// Get returns the value under a key. A value that Redis does not return within 100 ms, or that this
+// cluster did not write, counts as missing.
+func (c *Cache) Get(ctx context.Context, key [sha256.Size]byte) ([]byte, bool) {
+	if !c.Up() {
+		return nil, false
+	}
+	short, cancel := context.WithTimeout(ctx, getTimeout)
+	defer cancel()
+	space, name := c.space.Load(), hex.EncodeToString(key[:])
+	raw, err := c.cfg.Redis.Get(short, space.prefix+name).Bytes()
+	if err != nil {
+		if !errors.Is(err, goredis.Nil) && ctx.Err() == nil {
+			c.paused.Store(c.cfg.Clock.Now().Add(failPause).UnixNano())
+		}
+		return nil, false
+	}
+	value, err := space.sealer.Open(name, raw)
+	return value, err == nil
+}
+
+// Put stores a value in the background, or drops it when Redis is slow or unreachable. It does not
+// block. The caller must not change value afterwards.
+func (c *Cache) Put(key [sha256.Size]byte, value []byte) {
+	if !c.Up() || len(value) > MaxValue {
+		return
+	}
+	select {
+	case c.writes <- write{hex.EncodeToString(key[:]), value}:
+	default: // Redis is slower than this node
+	}
+}
+
+// Run stores what Put received until ctx ends.
+func (c *Cache) Run(ctx context.Context) {
+	id, err := c.cfg.Redis.AwaitCluster(ctx)
+	if err != nil {
+		return // the node stops
+	}
+	sealer, err := sealed.New(c.cfg.Keys, id, "cache", c.cfg.Rand)
+	if err != nil {
+		c.cfg.Log.Error("cannot share results through redis", "error", err)
+		return
+	}
+	c.space.Store(&keyspace{prefix: redis.QueueOf(id) + ":result:", sealer: sealer})
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case w := <-c.writes:
+			if err := c.store(ctx, w); err != nil {
+				c.cfg.Log.Debug("cannot store a result in redis", "error", err)
+			}
+		}
+	}
+}
+
+func (c *Cache) store(ctx context.Context, w write) error {
+	space := c.space.Load()
+	sealed, err := space.sealer.Seal(w.key, w.value)
+	if err != nil {
+		return err
+	}
+	if now := c.cfg.Clock.Now(); now.Sub(c.began) >= lifetime {
+		c.began, c.stored = now, 0
+	}
+	if c.stored+int64(len(sealed)) > maxStored {
+		return nil // a smaller one may still fit
+	}
+	c.stored += int64(len(sealed))
+	ctx, cancel := context.WithTimeout(ctx, setTimeout)
+	defer cancel()
+	return c.cfg.Redis.Set(ctx, space.prefix+w.key, sealed, lifetime).Err()
+}

@@ -1,0 +1,212 @@
+// Package redis is a node's connection to Redis, shared by all that use it, and runs asynq's
+// workers.
+//
+// Redis never holds up a request: every call has a short timeout, the first one without a reply opens
+// a circuit breaker for all callers, and a probe closes it again. While it is open, calls fail at once
+// with [ErrDown].
+package redis
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/hibiken/asynq"
+	"github.com/redis/go-redis/v9"
+	"github.com/redis/go-redis/v9/maintnotifications"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/internal/clock"
+)
+
+const (
+	probeEvery   = time.Second
+	probeTimeout = 500 * time.Millisecond
+	// ioTimeout bounds calls without a shorter one, such as those of asynq, whose contexts never
+	// end.
+	ioTimeout = time.Second
+)
+
+// ErrDown means that Redis cannot be reached or written to. It is wrapped with the cause.
+var ErrDown = errors.New("redis is unreachable")
+
+// Node is what this package needs of the cluster; *cluster.Node implements it.
+type Node interface{ Status() cluster.Status }
+
+// Config configures a Client. Fields without "optional" are required.
+type Config struct {
+	Options *redis.Options // New replaces the timeouts
+	Node    Node
+	Clock   clock.Clock
+	Log     *slog.Logger
+	Pace    int // divides the interval of probes, for tests; optional: 1
+}
+
+// Client is the connection. All methods may be called concurrently.
+type Client struct {
+	*redis.Client
+	Tasks     *asynq.Client
+	Inspector *asynq.Inspector
+	cfg       Config
+
+	mu      sync.Mutex
+	cause   error  // why the breaker is open; nil when it is closed
+	session uint64 // counts how often it was closed
+}
+
+// New returns a client whose breaker is open until Run has reached Redis. Close it after all that
+// use it have stopped.
+func New(c Config) *Client {
+	c.Pace = max(1, c.Pace)
+	out := &Client{cfg: c, Client: connect(c.Options), cause: errors.New("not connected yet")}
+	out.AddHook(hook(out.breaker))
+	out.Tasks, out.Inspector = asynq.NewClientFromRedisClient(out.Client), asynq.NewInspectorFromRedisClient(out.Client)
+	return out
+}
+
+func connect(o *redis.Options) *redis.Client {
+	own := *o
+	own.ContextTimeoutEnabled = true // else the timeouts of contexts do not apply
+	own.DialTimeout, own.ReadTimeout, own.WriteTimeout, own.PoolTimeout = ioTimeout, ioTimeout, ioTimeout, ioTimeout
+	own.MaxRetries, own.DialerRetries = -1, 1 // one attempt each
+	// Commands at the start of a connection that many servers answer with an error.
+	own.DisableIdentity = true
+	own.MaintNotificationsConfig = &maintnotifications.Config{Mode: maintnotifications.ModeDisabled}
+	return redis.NewClient(&own)
+}
+
+// Run probes Redis until ctx ends.
+func (c *Client) Run(ctx context.Context) {
+	for ctx.Err() == nil {
+		c.probe(ctx)
+		_ = clock.Sleep(ctx, c.cfg.Clock, probeEvery/time.Duration(c.cfg.Pace), nil) // the loop checks ctx
+	}
+}
+
+type probing struct{} // marks the context of a probe, which passes the open breaker
+
+// probe opens or closes the breaker. It writes a key: a Redis that is read-only or full answers reads.
+func (c *Client) probe(ctx context.Context) {
+	short, cancel := context.WithTimeout(context.WithValue(ctx, probing{}, true), probeTimeout)
+	defer cancel()
+	err := c.Set(short, "hadir-probe", 1, time.Minute).Err()
+	if ctx.Err() != nil {
+		return // the node stops
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case err != nil:
+		c.open(err)
+	case c.cause != nil:
+		c.cause = nil
+		c.session++
+		c.cfg.Log.Info("connected to redis")
+	}
+}
+
+// open opens the breaker. The caller holds mu.
+func (c *Client) open(cause error) {
+	if c.cause == nil {
+		c.cfg.Log.Warn("redis failed: queued check-ins are only on this node's disk", "error", cause)
+	}
+	c.cause = cause
+}
+
+// Err returns nil while the breaker is closed, and else ErrDown with the cause.
+func (c *Client) Err() error {
+	_, err := c.Session()
+	return err
+}
+
+// Session returns a number that changes when the connection was lost and found again, and Err.
+func (c *Client) Session() (uint64, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.cause != nil {
+		return 0, fmt.Errorf("%w: %w", ErrDown, c.cause)
+	}
+	return c.session, nil
+}
+
+// note opens the breaker if a call of a session failed because Redis is unreachable.
+func (c *Client) note(session uint64, cmd redis.Cmder, err error) {
+	var reply redis.Error
+	switch {
+	case err == nil, errors.Is(err, context.Canceled):
+		return
+	case errors.As(err, &reply): // it may concern one key or command; the probe notices the others
+		return
+	case slices.Contains([]string{"get", "set"}, cmd.Name()): // megabytes may only be slow
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.cause == nil && c.session == session {
+		c.open(err)
+	}
+}
+
+// breaker runs a call, or fails it at once while the breaker is open.
+func (c *Client) breaker(ctx context.Context, cmds []redis.Cmder, call func() error) error {
+	session, err := c.Session()
+	if ctx.Value(probing{}) != nil {
+		session, err = 0, nil
+	}
+	if err != nil {
+		for _, cmd := range cmds {
+			cmd.SetErr(err)
+		}
+		return err
+	}
+	err = call()
+	c.note(session, cmds[0], err)
+	return err
+}
+
+// hook is a Hook that runs each call: of one command, or of a pipeline.
+type hook func(ctx context.Context, cmds []redis.Cmder, call func() error) error
+
+// DialHook implements Hook.
+func (hook) DialHook(next redis.DialHook) redis.DialHook { return next }
+
+// ProcessHook implements Hook.
+func (h hook) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
+	return func(ctx context.Context, cmd redis.Cmder) error {
+		return h(ctx, []redis.Cmder{cmd}, func() error { return next(ctx, cmd) })
+	}
+}
+
+// ProcessPipelineHook implements Hook.
+func (h hook) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.ProcessPipelineHook {
+	return func(ctx context.Context, cmds []redis.Cmder) error {
+		return h(ctx, cmds, func() error { return next(ctx, cmds) })
+	}
+}
+
+// AwaitCluster waits until this node belongs to a cluster, and returns its id. The error is that of
+// ctx.
+func (c *Client) AwaitCluster(ctx context.Context) (attendance.ClusterID, error) {
+	for {
+		if id := c.cfg.Node.Status().Cluster; !id.IsZero() {
+			return id, nil
+		}
+		if err := clock.Sleep(ctx, c.cfg.Clock, probeEvery/time.Duration(c.cfg.Pace), nil); err != nil {
+			return attendance.ClusterID{}, err
+		}
+	}
+}
+
+// QueueOf returns the name of a cluster's queue, with which all its keys begin.
+func QueueOf(c attendance.ClusterID) string { return "hadir-" + c.String()[:16] }
+
+// AnnounceQueue makes a queue visible to the inspector. asynq's client does so once, before a Redis
+// may have been flushed.
+func (c *Client) AnnounceQueue(ctx context.Context, name string) error {
+	return c.SAdd(ctx, "asynq:queues", name).Err()
+}
