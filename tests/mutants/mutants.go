@@ -546,6 +546,11 @@ var mutants = []mutant{
 		pkgs:  logTests, run: "TestRepeatedRequestAfterASnapshotIsAccepted", simulated: true,
 	},
 	{
+		name: "transfers-pile-up", breaks: "each abandoned snapshot transfer blocks a follower for ten seconds",
+		edits: []edit{{"cluster/transport/raft.go", "rpc = t.pipeSnapshot(rpc, req.Term)", ""}},
+		pkgs:  []string{"./cluster/transport"}, run: "TestSupersededSnapshotTransferEndsAtOnce",
+	},
+	{
 		name: "leftovers-committed", breaks: "a follower applies entries of a former leader after a snapshot",
 		edits: []edit{{"cluster/transport/covered.go", "CommitIndex = min(", "CommitIndex = max("}},
 		pkgs:  logTests, run: "TestSnapshotReplacesAConflictingLog",
