@@ -268,7 +268,7 @@ func (l *leaderLoop) leaveFullDisk(ctx context.Context) {
 	}
 	// To this server: raft would choose by the log, and two nodes without disk space would
 	// transfer leadership to each other.
-	if s, ok := l.fitVoter(func(p peerProbe) bool { return !p.diskLow && p.stall == "" }); ok {
+	if s, ok := l.transferTarget(func(p peerProbe) bool { return !p.diskLow && p.stall == "" }); ok {
 		if err := l.transferTo(ctx, s.target); err != nil {
 			l.log.Warn("cannot transfer leadership", "to", s.name(), "error", err)
 		}

@@ -32,6 +32,7 @@ type peerProbe struct {
 	asked  time.Time         // middle of the call, when the peer read its clock
 	doubt  attendance.Millis // half of the round trip
 	answer bool
+	behind bool // it lacked entries that were committed before the question
 }
 
 func (p *peers) put(id string, got peerProbe) {
@@ -98,6 +99,10 @@ func (n *Node) probeLoop(ctx context.Context) {
 func (n *Node) probe(ctx context.Context, s server) bool {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
+	var committed uint64
+	if n.member() {
+		committed = n.raft.CommitIndex()
+	}
 	start := n.clock.Now()
 	raw, err := n.call(ctx, s.target, methodProbe, n.peers.states.known(s.target.ID))
 	if err != nil {
@@ -121,6 +126,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	trip := now.Sub(start)
 	n.peers.put(s.target.ID, peerProbe{
 		probe: p, at: now, asked: start.Add(trip / 2), doubt: attendance.Millis(trip.Milliseconds()/2 + 1), answer: true,
+		behind: max(p.lastIndex, p.commit) < committed, // after a snapshot the log may end before the commit index
 	})
 	return true
 }

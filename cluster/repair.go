@@ -132,7 +132,7 @@ func (n *Node) successorOfDamaged() (server, bool) {
 	if !n.damaged() {
 		return server{}, false
 	}
-	return n.fitVoter(func(p peerProbe) bool { return p.fit() && !p.diskLow })
+	return n.transferTarget(func(p peerProbe) bool { return p.fit() && !p.diskLow })
 }
 
 // openState opens state.db. A member of a group sets a file aside that is too damaged to open: raft then rebuilds the

@@ -157,6 +157,12 @@ func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
 	return server{}, false
 }
 
+// transferTarget returns a fit voter that is not behind. raft refuses all entries while a transfer of leadership waits for
+// its target to catch up, and then fails after an election timeout.
+func (m *membership) transferTarget(fits func(peerProbe) bool) (server, bool) {
+	return m.fitVoter(func(p peerProbe) bool { return !p.behind && fits(p) })
+}
+
 func (n *Node) logStall(s Stall) {
 	switch s {
 	case StallDisk:

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/cluster/datadir"
 	"hadir/fsm"
 )
 
@@ -172,6 +173,47 @@ func TestPauseOfASharedDiskKeepsTheLeader(t *testing.T) {
 			if r := g.checkIn(leader, 1, "after"); r.Term != term {
 				t.Errorf("the leader has changed: %+v", n.Status().Elections)
 			}
+		})
+	}
+}
+
+// The log of the first follower hangs, but not for long enough to count as a stall.
+func TestUnfitLeaderSkipsAVoterThatIsBehind(t *testing.T) {
+	t.Parallel()
+	for _, cause := range []string{"damage", "full disk"} {
+		t.Run(cause, func(t *testing.T) {
+			t.Parallel()
+			free, disks := diskSpace(3)
+			var logs [3]sync.RWMutex
+			g := newGroup(t, 3, disks, func(i int, c *Config) {
+				c.patience, c.stall = time.Hour, time.Hour
+				c.BeforeWrite = func(file string) error {
+					if file == datadir.Log {
+						logs[i].RLock()
+						defer logs[i].RUnlock()
+					}
+					return nil
+				}
+			})
+			g.startAll()
+			leader := g.leader()
+			n := g.nodes[leader]
+			servers := n.servers()
+			first := servers[slices.IndexFunc(servers, func(s server) bool { return !s.self })]
+			behind := slices.IndexFunc(g.nodes, func(n *Node) bool { return n.self == first.target.ID })
+			logs[behind].Lock()
+			defer logs[behind].Unlock()
+			g.checkIn(leader, 1, "one follower lacks it")
+
+			if cause == "damage" {
+				for _, peer := range g.nodes {
+					peer.Answer(questionCopy, nil) // so that the damage stays
+				}
+				n.state.MarkDamaged(errors.New("a flipped bit"))
+			} else {
+				free[leader].Store(10)
+			}
+			g.await("the other follower leads", g.nodes[3-leader-behind].isLeader)
 		})
 	}
 }

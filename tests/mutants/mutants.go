@@ -566,6 +566,11 @@ var mutants = []mutant{
 		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", slow: true,
 	},
 	{
+		name: "successor-behind", breaks: "a leader that must go offers its place to a voter that is behind, for ever",
+		edits: []edit{{"cluster/stall.go", "!p.behind && fits(p)", "fits(p)"}},
+		pkgs:  clusterTests, run: "TestUnfitLeaderSkipsAVoterThatIsBehind", slow: true,
+	},
+	{
 		name: "damage-travels", breaks: "a flipped bit on one disk reaches snapshots and backups, and stays",
 		edits: []edit{{"store/check.go", "for !s.checked.done() {", "for false {"}},
 		pkgs:  clusterTests, run: "TestDamageOfOneDiskStaysOnIt", simulated: true, slow: true,
