@@ -84,3 +84,19 @@ func TestEarlierDuplicateLowersFirstSeen(t *testing.T) {
 		t.Errorf("%+v, record %+v", earlier, earlier.Record)
 	}
 }
+
+func TestKeyIsValidForEightDays(t *testing.T) {
+	c := newClient(t)
+	c.done(person(0, "a@x", student, true))
+	checkIn := command(attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	checkIn.Key = "k"
+	first := c.send(checkIn)
+
+	c.now += 8*attendance.DayMillis - 1_001 // the next entry is one second later
+	if o := c.send(checkIn); !o.Replayed || o.Seq != first.Seq {
+		t.Errorf("just before the end: %s", show(o))
+	}
+	if o := c.send(checkIn); o.Replayed {
+		t.Errorf("a second later: %s", show(o))
+	}
+}

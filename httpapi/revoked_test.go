@@ -250,3 +250,18 @@ func TestCheckInsNeedNoStrongRead(t *testing.T) {
 		})
 	})
 }
+
+func TestBundleEndsWithTheRightsThatAcceptedIt(t *testing.T) {
+	w := newWall(t).add()
+	w.setClock(monday, "07:00")
+	w.touch("2026-11-02", "06:55", "13")
+	w.wantChange(w.upload, counts{waiting: 1})
+	w.must(adminID, "POST /machines/2/bundle", `{"decision":"accept"}`)
+
+	w.decidedElsewhere(attendance.BumpSessionEpoch{UserID: adminID})
+	if err := w.jobs.work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
+		t.Errorf("the job ended with %v", err)
+	}
+	delete(w.token, adminID)
+	w.wantAni("2026-11-02", "absent")
+}

@@ -87,14 +87,20 @@ func TestEveryRecipeIsRun(t *testing.T) {
 	}
 }
 
-// testName matches a test or fuzz target in docs/guarantees.md.
+// testName matches a test or fuzz target in the pages of guarantees.
 var testName = regexp.MustCompile("`((?:Test|Fuzz)[A-Za-z0-9]+)`")
 
-// TestGuaranteesNameExistingTests checks that every test in docs/guarantees.md exists.
+// TestGuaranteesNameExistingTests checks that every test in docs/develop/guarantees*.md exists.
 func TestGuaranteesNameExistingTests(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../docs/guarantees.md")
+	pages, err := filepath.Glob("../../docs/develop/guarantees*.md")
 	must(t, err)
+	var text []byte
+	for _, page := range pages {
+		b, err := os.ReadFile(page)
+		must(t, err)
+		text = append(text, b...)
+	}
 	existing := map[string]bool{}
 	function := regexp.MustCompile(`(?m)^func ((?:Test|Fuzz)[A-Za-z0-9]+)\(`)
 	must(t, filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
@@ -114,11 +120,11 @@ func TestGuaranteesNameExistingTests(t *testing.T) {
 	}))
 	named := testName.FindAllStringSubmatch(string(text), -1)
 	if len(named) < 20 {
-		t.Fatalf("docs/guarantees.md names only %d tests", len(named))
+		t.Fatalf("the guarantees name only %d tests", len(named))
 	}
 	for _, m := range named {
 		if !existing[m[1]] {
-			t.Errorf("docs/guarantees.md names %s, which does not exist", m[1])
+			t.Errorf("the guarantees name %s, which does not exist", m[1])
 		}
 	}
 }
