@@ -148,7 +148,7 @@ type refusal struct{ reason string }
 func (r *refusal) Error() string { return r.reason }
 
 // confirmMember answers a member that asks whether it still is one. Only a leader that has
-// just proven its leadership may say no, and only after the removal is committed.
+// just proven its leadership may deny it, and only after the removal is committed.
 func (n *Node) confirmMember(ctx context.Context, id string) admission {
 	if _, err := n.leaderIndex(ctx, false); err != nil {
 		return admission{verdict: later, reason: err.Error()}

@@ -39,7 +39,7 @@ func (r *replica) Acknowledged() uint64 { return r.acknowledged.Load() }
 // AwaitAcknowledged waits until this node's state has every decision that Propose has returned here, for at most
 // 250 ms. It returns the index that it waited for: a state before that index is stale.
 //
-// After one caller has waited in vain, later ones wait only for a newer decision. So a node that is cut off
+// After one caller has timed out, later ones wait only for a newer decision. So a node that is cut off
 // responds at once.
 func (r *replica) AwaitAcknowledged(ctx context.Context) uint64 {
 	index := r.acknowledged.Load()
@@ -66,7 +66,7 @@ func (n *Node) CatchUp(ctx context.Context) error {
 
 	ctx, cancel := n.limitCatchUp(ctx)
 	defer cancel()
-	if err := n.progress.rounds.proveLeader(ctx); err != nil {
+	if err := n.progress.rounds.await(ctx); err != nil {
 		return fmt.Errorf("%w: %w", ErrNoLeader, err)
 	}
 	return n.hurry(ctx, n.progress.decided.Load())

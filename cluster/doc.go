@@ -87,7 +87,7 @@
 // # Damage
 //
 // Each node reads its whole state.db slowly, and compares its state hash with the others' while the cluster is idle
-// (scrub.go). Snapshots, backups and the state machine may find damage first. A damaged node gives no snapshots, leaves
+// (scrub.go). Snapshots, backups and the state machine may find damage first. A damaged node takes no snapshots, leaves
 // leadership to a healthy voter, and applies entries for as long as it can. It reads a checked copy from another member
 // (statecopy.go), brings that up to date from its own log, and replaces state.db (repair.go).
 //

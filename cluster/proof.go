@@ -14,8 +14,8 @@ import (
 // proofTimeout bounds one proof of leadership.
 const proofTimeout = time.Second
 
-// prover proves that this node leads, one round for all callers that wait. A round serves only
-// callers that came before it began: an older proof proves nothing to them.
+// prover runs a proof, of leadership or of the leader's progress, once for all callers that wait. A round serves
+// only callers that came before it began: an older proof proves nothing to them.
 type prover struct {
 	prove func() error
 
@@ -29,8 +29,8 @@ type round struct {
 	err  error
 }
 
-// proveLeader returns nil if no other node led when it was called.
-func (p *prover) proveLeader(ctx context.Context) error {
+// await returns the result of a round that begins after the call.
+func (p *prover) await(ctx context.Context) error {
 	p.mu.Lock()
 	r := p.next
 	if r == nil {
@@ -74,7 +74,7 @@ var errNotProven = errors.New("cannot prove leadership")
 // term has not voted in a later one before the question. If a majority does, no other leader
 // can have been elected in a later term.
 //
-// raft's VerifyLeader (v1.8.0) is no such proof: it also counts non-voters, and responses to requests
+// raft's VerifyLeader (v1.8.0) does not prove that: it also counts non-voters, and responses to requests
 // that were sent before the call.
 func (n *Node) proveByTerms() error {
 	c, err := n.configuration()

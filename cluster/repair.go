@@ -26,7 +26,7 @@ var errNoSource = errors.New("no other node with healthy data answers")
 // damaged reports whether damage was found in this node's state.db.
 func (r *replica) damaged() bool { return r.state.Damage() != nil }
 
-// fit reports whether a peer could lead, or give a copy of its state.
+// fit reports whether a peer could lead, or send a copy of its state.
 func (p peerProbe) fit() bool { return p.stall == "" && !p.damaged }
 
 // repairer repairs the state of a node. It runs in takeSnapshots, so no snapshot or purge shortens the log meanwhile.

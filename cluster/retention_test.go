@@ -186,7 +186,7 @@ func purgedGroup(t *testing.T, away bool) (g *group, leader, follower int) {
 	return g, leader, follower
 }
 
-// After a start raft takes no snapshot until it gets an entry, and no election gives a follower one.
+// After a start raft takes no snapshot until it gets an entry, and a follower gets none without an election.
 func TestInterruptedPurgeOfAFollowerEnds(t *testing.T) {
 	t.Parallel()
 	g, leader, follower := purgedGroup(t, false)

@@ -28,7 +28,7 @@ const (
 	// after half of it, so that the leader knows of it when it decides whether to resign.
 	defaultPatience = 5 * time.Second
 	// watchEvery is the interval of the samples. Each counts as that much time, however late it comes: the time in
-	// which the process was frozen is no stall.
+	// which the process was frozen does not count as a stall.
 	watchEvery = 250 * time.Millisecond
 	// abstainElections is how many election timeouts without a leader a node leaves to the others. Then it stands
 	// for election again: it may be the only one with the newest entries.

@@ -79,7 +79,7 @@
 //
 //   - A command with a Sender takes effect only if its user is active and has the same role, and its session has not
 //     ended. Nodes leave it out for check-ins, for a session's own sign-out and for their own commands.
-//   - A key that has a decision keeps it, whoever repeats the command. The refusal of a revoked sender uses no key.
+//   - A key that has a decision keeps it, whichever session retries. The refusal of a revoked sender uses no key.
 //   - A revoked device can neither upload nor pair.
 //
 // # API tokens

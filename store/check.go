@@ -145,7 +145,7 @@ func (f *file) damaged() error {
 	return nil
 }
 
-// Damage returns the first damage that was found in the current file, or nil. It is an ErrCorrupt. A damaged file gives
+// Damage returns the first damage that was found in the current file, or nil. It is an ErrCorrupt. A damaged file yields
 // no snapshots. The mark is in memory, and ends with Replace.
 func (s *State) Damage() error {
 	s.mu.RLock()

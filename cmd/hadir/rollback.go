@@ -53,6 +53,6 @@ func formatsOf(version string) (offline.Formats, error) {
 		}
 		known = append(known, r.Version)
 	}
-	text := fmt.Sprintf("--to %q is no release: choose one of %s", version, strings.Join(known, ", "))
+	text := fmt.Sprintf("--to %q is not a release: choose one of %s", version, strings.Join(known, ", "))
 	return offline.Formats{}, &serve.UsageError{Text: text}
 }

@@ -166,7 +166,7 @@ func (c *Caller) awaitOwnWrites(ctx context.Context) {
 	}
 }
 
-// CatchUp is Node.CatchUp, unless the caller has waited in vain already. Call it before telling the caller that
+// CatchUp is Node.CatchUp, unless this request has already timed out waiting. Call it before responding that
 // something is unknown.
 func (c *Caller) CatchUp(ctx context.Context) error {
 	if c.cluster.Node.Applied() < c.ownIndex {

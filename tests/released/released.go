@@ -38,7 +38,7 @@ func find(t *testing.T, version string) release.Release {
 	t.Helper()
 	i := slices.IndexFunc(release.All, func(r release.Release) bool { return r.Version == version })
 	if i < 0 {
-		t.Fatalf("%s is no release: see internal/release/release.go", version)
+		t.Fatalf("%s is not a release: see internal/release/release.go", version)
 	}
 	return release.All[i]
 }

@@ -2,7 +2,7 @@
 // files and outbox, at their default timeouts. The network is in memory, gossip is a stand-in, and time is virtual
 // (testing/synctest), so no bound depends on the speed of the machine. Only the scrub is more frequent than by default.
 //
-// A seed gives a plan (plan_test.go). While clients send check-ins, cards, lines, claims, facts and strong reads
+// A seed selects a plan (plan_test.go). While clients send check-ins, cards, lines, claims, facts and strong reads
 // (workload_test.go), its steps inject faults (faults_test.go), administer the cluster (operations_test.go) and force
 // rare states (stories_test.go). Every run passes a midnight that deletes a school year and a day of coordinates.
 //

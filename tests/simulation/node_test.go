@@ -125,7 +125,7 @@ func (m *machine) isolate() {
 	m.world.network.change(m.name, func(l *link) { l.deaf, l.mute = true, true })
 }
 
-// replaceDisk stops the machine and gives it an empty disk.
+// replaceDisk stops the machine and empties its disk.
 func (m *machine) replaceDisk() {
 	m.stop()
 	m.mu.Lock()

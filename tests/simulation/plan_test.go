@@ -75,7 +75,7 @@ func (p plan) String() string {
 	return text
 }
 
-// trouble gives faults to some machines. If those are a minority, the others must decide while the faults stay.
+// trouble injects faults into some machines. If those are a minority, the others must decide while the faults stay.
 type trouble struct {
 	faults    [][]fault // of each victim
 	leader    bool      // is the first victim

@@ -21,7 +21,7 @@ import (
 // story is a step that forces a state which random faults reach too rarely. It gets all machines, the leader first.
 type story struct {
 	name string
-	tell func(w *world, machines []*machine) error
+	play func(w *world, machines []*machine) error
 }
 
 var stories = []story{
@@ -41,14 +41,14 @@ var stories = []story{
 
 func (s story) String() string { return s.name }
 
-// run tells the story to a cluster that is healthy, and leaves it so.
+// run plays the story on a cluster that is healthy, and leaves it so.
 func (s story) run(w *world) error {
 	if err := w.checkProgress(w.all()); err != nil {
 		return err
 	}
 	machines, err := w.roles()
 	if err == nil {
-		err = s.tell(w, machines)
+		err = s.play(w, machines)
 	}
 	if err != nil {
 		return err
@@ -59,7 +59,7 @@ func (s story) run(w *world) error {
 	return w.checkProgress(w.all())
 }
 
-// leaveBehind stops a machine and has the others drop the entries that it lacks.
+// leaveBehind stops a machine and makes the others drop the entries that it lacks.
 func (w *world) leaveBehind(m *machine) error {
 	m.stop()
 	return w.erase(w.all(m))
@@ -170,7 +170,7 @@ func interruptedPurge(w *world, machines []*machine) error {
 	return w.erase(machines)
 }
 
-// slowTransfers reads from a leader that hears of its successor late, while the successor decides.
+// slowTransfers reads from a leader that learns of its successor late, while the successor decides.
 func slowTransfers(w *world, _ []*machine) error {
 	for range 6 {
 		machines, err := w.roles()
@@ -301,7 +301,7 @@ func joinAndRemoval(w *world, machines []*machine) error {
 	return w.awaitVoters()
 }
 
-// writeAfterDismissal has a deputy take their rights back, as the HTTP API would admit it on a node that is behind.
+// writeAfterDismissal sends a deputy's own reinstatement, as the HTTP API would admit it on a node that is behind.
 func writeAfterDismissal(w *world, machines []*machine) error {
 	id, behind := firstDeputy+w.school.dismissed, machines[1]
 	reinstate := func() (out attendance.Outcome, err error) {

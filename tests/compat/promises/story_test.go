@@ -180,7 +180,7 @@ func (s *school) signInPeople() {
 	s.do("sign out", "DELETE /session", nil, as(text(admin.body, "token")))
 }
 
-// observe keeps a result that is no response.
+// observe keeps a result that is not a response.
 func (s *school) observe(label string, value any) {
 	s.responses[label] = response{body: object{"value": value}}
 }
