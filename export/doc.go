@@ -85,7 +85,7 @@
 //   - The pause between two batches is half a second, unless the last one was full: two transactions a
 //     second do not slow down check-ins, and the lag stays far below five seconds.
 //   - Prepared statements with many rows are used instead of LOAD DATA: they work on both dialects and
-//     are fast enough (docs/sql.md has the figures).
+//     are fast enough (TestThroughputAndLag in tests/export measures them).
 //   - Both dialects share one set of migrations; comments mark lines for one dialect (migrate.go). Each
 //     file has one statement, because MySQL commits after each: an interrupted migration can be repeated.
 //   - Outages within ten seconds of each other are reported as one: the key of the event contains the

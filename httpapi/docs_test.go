@@ -9,7 +9,7 @@ import (
 )
 
 func TestKeyOfTheDocumentedCheckInIsAccepted(t *testing.T) {
-	text, err := os.ReadFile("../docs/api.md")
+	text, err := os.ReadFile("../docs/integrate/api.md")
 	if err != nil {
 		t.Fatal(err)
 	}

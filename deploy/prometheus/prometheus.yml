@@ -8,7 +8,7 @@ scrape_configs:
   - job_name: hadir
     static_configs:
       - targets: ["node-1:8080", "node-2:8080", "node-3:8080"]
-    # From outside the networks of --metrics-allow, send an API token (docs/api.md):
+    # From outside the networks of --metrics-allow, send an API token (docs/integrate/api.md):
     #
     # authorization:
     #   credentials_file: /etc/prometheus/hadir.token

@@ -195,7 +195,8 @@ paths:
                     True for a check-in that was stored at client_time and sent later. From a device it is decided at
                     that time. From a user it is a claim, with the status review and the reason offline_claim.
                     A claim is rejected if it is over 12 hours old or of an earlier school day (claim_expired), or
-                    if its session has an open one of that type (claim_exists). docs/school-day.md has the exceptions.
+                    if its session has an open one of that type (claim_exists).
+                    docs/integrate/checkins.md has the exceptions.
             example:
               type: in
               latitude: -6.2009

@@ -14,12 +14,12 @@ import (
 	"hadir/export/report"
 )
 
-// docQuery matches a query of docs/sql.md and its heading.
+// docQuery matches a query of docs/integrate/sql.md and its heading.
 var docQuery = regexp.MustCompile("(?s)\n### ([^\n]+)\n.*?\n```sql\n(.*?);\n```")
 
-// TestQueriesOfTheDocsReturnTheExpectedRows runs every query of docs/sql.md on both databases.
+// TestQueriesOfTheDocsReturnTheExpectedRows runs every query of the manual on both databases.
 func TestQueriesOfTheDocsReturnTheExpectedRows(t *testing.T) {
-	text, err := os.ReadFile("../../docs/sql.md")
+	text, err := os.ReadFile("../../docs/integrate/sql.md")
 	must(t, err)
 	want := map[string]string{
 		"Today's list": "Ani 410 840|Budi 425 NULL|Citra 419 NULL|Dewi NULL NULL",
