@@ -2751,7 +2751,8 @@ paths:
         A WebSocket with JSON text frames. The first frame is
         {"t":"hello","node":"n2","epoch":"c7f2a1e09b3d5c48-1","seq":10481,"resume":"ok"}. Events after that seq follow as
         {"t":"event","seq":10482,…}, each as in GET /logs. Administrators receive all events. Others receive those of
-        check-ins that they may see, and {"t":"mark","seq":10490} once all of them up to that seq were sent.
+        the check-ins, notes and corrections of people whom they may see, and {"t":"mark","seq":10490} once all of them
+        up to that seq were sent.
 
         To resume after a break, connect to any node with the epoch and the last seq. If the node cannot continue from
         there, the field resume has the value reset, and reason says why (epoch, pruned or future): fetch the data, then
@@ -2773,8 +2774,8 @@ paths:
         - name: topics
           in: query
           description: >-
-            Comma-separated topics: attendance, totals, cluster, presence and facts (teachers and administrators), queue
-            (administrators), pending and progress.
+            Comma-separated topics: attendance, totals, pending and progress (all users); cluster, presence and facts
+            (teachers and administrators); queue (administrators).
           schema: {type: string, default: attendance}
         - name: epoch
           in: query
@@ -3393,7 +3394,7 @@ components:
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean
-          description: True if the claimed time is plausible by the clocks of phone and node.
+          description: True if a device token sent the claimed time; false for the claim of a user.
         node_id: {type: string, description: Name of the node., examples: [n2]}
         seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
@@ -3433,7 +3434,7 @@ components:
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean
-          description: True if the claimed time is plausible by the clocks of phone and node.
+          description: True if a device token sent the claimed time; false for the claim of a user.
         node_id: {type: string, description: Name of the node., examples: [n2]}
         seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
@@ -4909,7 +4910,7 @@ components:
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean
-          description: True if the claimed time is plausible by the clocks of phone and node.
+          description: True if a device token sent the claimed time; false for the claim of a user.
         recorded:
           type: boolean
           description: True for a check-in that was queued until there was a leader.
