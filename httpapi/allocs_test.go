@@ -35,19 +35,8 @@ func TestCheckInAllocatesLittle(t *testing.T) {
 	}
 }
 
-func BenchmarkCheckIn(b *testing.B) {
-	for sender, send := range checkInSenders(b) {
-		b.Run(sender, func(b *testing.B) {
-			b.ReportAllocs()
-			for b.Loop() {
-				send()
-			}
-		})
-	}
-}
-
 // checkInSenders returns functions that pass a check-in to the handlers, by the kind of the sender.
-func checkInSenders(t testing.TB) map[string]func() {
+func checkInSenders(t *testing.T) map[string]func() {
 	w := newWorld(t)
 	secret, hash, err := auth.NewDeviceSecret(rand.Reader)
 	if err != nil {

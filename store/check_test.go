@@ -186,34 +186,3 @@ func TestDamagedPageIsAnErrorOfAView(t *testing.T) {
 	}()
 	t.Error(s.View(func(*ReadTx) error { return errors.New(strings.Repeat("x", -len(s.Path()))) }))
 }
-
-// BenchmarkCheck compares the check of 200 000 check-ins with the rest of a snapshot.
-func BenchmarkCheck(b *testing.B) {
-	s, err := OpenState(filepath.Join(scratch.Dir(b), "state.db"), Options{NoSync: true})
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer s.Close()
-	fill(b, s, 200_000, 1_000)
-	b.Run("check", func(b *testing.B) {
-		for b.Loop() {
-			if err := s.Check(); err != nil {
-				b.Fatal(err)
-			}
-		}
-	})
-	b.Run("copy", func(b *testing.B) {
-		snapshot, err := s.Snapshot()
-		if err != nil {
-			b.Fatal(err)
-		}
-		defer snapshot.Release()
-		snapshot.checked.check = len(rowChecks)
-		for b.Loop() {
-			if err := snapshot.Write(b.Context(), io.Discard); err != nil {
-				b.Fatal(err)
-			}
-		}
-		b.ReportMetric(float64(snapshot.Header.Size>>20), "MiB")
-	})
-}

@@ -84,7 +84,6 @@ type Spec struct {
 	Width, Height int64 // CSS pixels; 390 × 844 when 0
 	Scale         float64
 	Dark          bool
-	Motion        bool   // without it, the user prefers reduced motion
 	Media         string // "print", or "" for a screen
 }
 

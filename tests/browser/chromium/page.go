@@ -116,12 +116,9 @@ func (p *Page) Events() []uint64 {
 
 // SetDisplay changes the size and the colour scheme.
 func (p *Page) SetDisplay(spec Spec) error {
-	scheme, motion := "light", "reduce"
+	scheme := "light"
 	if spec.Dark {
 		scheme = "dark"
-	}
-	if spec.Motion {
-		motion = "no-preference"
 	}
 	mobile := spec.Width < 600
 	return errors.Join(
@@ -132,7 +129,7 @@ func (p *Page) SetDisplay(spec Spec) error {
 		call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
 			Media: spec.Media,
 			Features: []*emulation.MediaFeature{
-				{Name: "prefers-color-scheme", Value: scheme}, {Name: "prefers-reduced-motion", Value: motion},
+				{Name: "prefers-color-scheme", Value: scheme}, {Name: "prefers-reduced-motion", Value: "reduce"},
 			},
 		}),
 	)
@@ -143,11 +140,6 @@ func (p *Page) SetLocation(latitude, longitude, accuracy float64) error {
 	return call(p, emulation.SetGeolocationOverride, emulation.SetGeolocationOverrideParams{
 		Latitude: &latitude, Longitude: &longitude, Accuracy: &accuracy,
 	})
-}
-
-// SetSlowdown makes the page's processor slower by a factor.
-func (p *Page) SetSlowdown(factor float64) error {
-	return call(p, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: factor})
 }
 
 // SetOffline cuts or restores the network connection, also for the service worker.

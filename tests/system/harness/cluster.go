@@ -38,15 +38,14 @@ func StudentEmail(n int) string { return fmt.Sprintf("student%d@system.example",
 
 // Options configure a cluster.
 type Options struct {
-	Bin       string
-	Dir       string   // contains the data directories of the nodes
-	Nodes     int      // 3 when 0
-	Students  int      // 40 when 0
-	ClassSize int      // maxClassSize when 0
-	Args      []string // additional flags of every node
-	Seeds     []string // additional gossip addresses to join
-	Machines  bool     // the nodes listen for attendance machines
-	Prefix    string   // of the names of the nodes; "n" when empty
+	Bin      string
+	Dir      string   // contains the data directories of the nodes
+	Nodes    int      // 3 when 0
+	Students int      // 40 when 0
+	Args     []string // additional flags of every node
+	Seeds    []string // additional gossip addresses to join
+	Machines bool     // the nodes listen for attendance machines
+	Prefix   string   // of the names of the nodes; "n" when empty
 	// Hosts are the addresses of the nodes, 127.0.0.1 when empty. Wrap returns a command that runs
 	// another command on the host of a node.
 	Hosts []string
@@ -90,7 +89,7 @@ func New(opts Options) (*Cluster, error) {
 	people := filepath.Join(opts.Dir, "people.json")
 	secret := filepath.Join(opts.Dir, "admin.password")
 	if err := errors.Join(
-		os.MkdirAll(opts.Dir, 0o700), NewKey(opts.Bin, c.KeyFile), writePeople(people, opts.Students, cmp.Or(opts.ClassSize, maxClassSize)),
+		os.MkdirAll(opts.Dir, 0o700), NewKey(opts.Bin, c.KeyFile), writePeople(people, opts.Students),
 		os.WriteFile(secret, []byte(AdminPassword+"\n"), 0o600),
 	); err != nil {
 		return nil, err
@@ -153,11 +152,11 @@ func NewKey(bin, path string) error {
 	return os.WriteFile(path, []byte(p.Stdout.String()), 0o600)
 }
 
-const maxClassSize = 500
+const classSize = 500
 
 // writePeople writes the file from which a new cluster reads its users. The administrator comes
 // from the flags of hadir serve, which are tested in this way.
-func writePeople(path string, students, classSize int) error {
+func writePeople(path string, students int) error {
 	hash, err := password.Hash(rand.Reader, StudentPassword)
 	if err != nil {
 		return err
