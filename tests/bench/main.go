@@ -24,6 +24,7 @@ import (
 	"hadir/attendance"
 	"hadir/fsm"
 	"hadir/store"
+	"hadir/tests/system/harness"
 )
 
 func main() {
@@ -398,18 +399,14 @@ func report(all []*dataset) error {
 	fmt.Fprintln(w, "records\tcheck-ins/s\tratio\tCPU µs\tbytes written\tpages\tfile MiB\topen ms\theap MiB\tday page p50/p99 µs\tmonth p50/p99 µs\t")
 	for _, s := range all {
 		fmt.Fprintf(w, "%d\t%.0f\t%.2f\t%.1f\t%.0f\t%.2f\t%.0f\t%.1f\t%.0f\t%s\t%s\t\n",
-			s.records, median(s.rates), median(s.rates)/median(all[0].rates), median(s.cpu), median(s.bytesWritten), median(s.pages),
+			s.records, harness.Median(s.rates), harness.Median(s.rates)/harness.Median(all[0].rates),
+			harness.Median(s.cpu), harness.Median(s.bytesWritten), harness.Median(s.pages),
 			s.sizeMiB, float64(s.opened.Microseconds())/1000, s.heapMiB, percentiles(s.dayPage), percentiles(s.userMonth))
 	}
 	return w.Flush()
 }
 
-func median(v []float64) float64 {
-	v = slices.Sorted(slices.Values(v))
-	return v[len(v)/2]
-}
-
 func percentiles(v []time.Duration) string {
 	v = slices.Sorted(slices.Values(v))
-	return fmt.Sprintf("%d/%d", v[len(v)/2].Microseconds(), v[len(v)*99/100].Microseconds())
+	return fmt.Sprintf("%d/%d", harness.Median(v).Microseconds(), v[len(v)*99/100].Microseconds())
 }

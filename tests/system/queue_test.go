@@ -102,7 +102,7 @@ func TestQueuedCheckInsAreDecidedAfterAnOutage(t *testing.T) {
 		t.FailNow()
 	}
 	slices.Sort(took)
-	t.Logf("%d queued: median %s, p99 %s", checkIns, took[checkIns/2], took[checkIns*99/100])
+	t.Logf("%d queued: median %s, p99 %s", checkIns, harness.Median(took), took[checkIns*99/100])
 
 	// After a restart the survivor still has all of them, and one from four minutes ago.
 	survivor.Kill()

@@ -47,7 +47,7 @@ func measureCluster(dir string, first attendance.Day) error {
 		if err != nil {
 			return err
 		}
-		fmt.Printf("month of a class as %s: %v\n", format, took[len(took)/2])
+		fmt.Printf("month of a class as %s: %v\n", format, harness.Median(took))
 	}
 	for group := jobClasses + 1; group <= pupils/classSize; group++ {
 		if err := c.Admin.Call(ctx, http.MethodDelete, fmt.Sprint("/api/v1/groups/", group), api.NewKey(), nil, nil); err != nil {
@@ -109,11 +109,12 @@ func measureJobs(ctx context.Context, c *harness.Cluster, path string) error {
 		}
 		latency[i%2] = append(latency[i%2], took...)
 	}
-	slices.Sort(jobs)
-	fmt.Printf("semester of the school as a job: %v, slowest of %d %v\n", jobs[len(jobs)/2], len(jobs), slices.Max(jobs))
+	fmt.Printf("semester of the school as a job: %v, slowest of %d %v\n",
+		harness.Median(jobs), len(jobs), slices.Max(jobs))
 	for i, name := range []string{"without", "with"} {
 		took := slices.Sorted(slices.Values(latency[i]))
-		fmt.Printf("%d check-ins %s jobs: p50 %v, p99 %v\n", len(took), name, took[len(took)/2], took[len(took)*99/100])
+		fmt.Printf("%d check-ins %s jobs: p50 %v, p99 %v\n",
+			len(took), name, harness.Median(took), took[len(took)*99/100])
 	}
 	return nil
 }

@@ -72,8 +72,7 @@ func measureJudge(school *exporttest.School, first attendance.Day) error {
 			}
 			times = append(times, time.Since(began))
 		}
-		slices.Sort(times)
-		fmt.Printf("%d pupils × %d days: %v, %v\n", size.pupils, int(size.days), times[runs/2], letters)
+		fmt.Printf("%d pupils × %d days: %v, %v\n", size.pupils, int(size.days), harness.Median(times), letters)
 	}
 	return nil
 }

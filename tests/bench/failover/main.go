@@ -186,8 +186,7 @@ func failovers(ctx context.Context, c config) (*failoverResult, error) {
 	for _, result := range r.Trials {
 		gaps = append(gaps, result.GapMS)
 	}
-	slices.Sort(gaps)
-	r.GapP50MS, r.GapMaxMS = gaps[(len(gaps)-1)/2], gaps[len(gaps)-1]
+	r.GapP50MS, r.GapMaxMS = harness.Median(gaps), slices.Max(gaps)
 	fmt.Printf("\nlongest gap between decisions: p50 %.0f ms, max %.0f ms\n", r.GapP50MS, r.GapMaxMS)
 	fmt.Printf("sent %d = accepted %d + duplicate %d + undecided %d; lost %d, doubled %d, faults %d\n",
 		r.Sent, r.Accepted, r.Duplicate, r.Undecided, r.Lost, r.Doubled, len(r.Faults))
@@ -311,8 +310,7 @@ func idle(ctx context.Context, c config) (*idleResult, error) {
 		}
 		r.ColdStartsMS = append(r.ColdStartsMS, harness.Millis(took))
 	}
-	sorted := slices.Sorted(slices.Values(r.ColdStartsMS))
-	r.ColdStartP50MS, r.ColdStartMaxMS = sorted[(len(sorted)-1)/2], sorted[len(sorted)-1]
+	r.ColdStartP50MS, r.ColdStartMaxMS = harness.Median(r.ColdStartsMS), slices.Max(r.ColdStartsMS)
 	if err := within(ctx, waitTime, cluster.Healthy); err != nil {
 		return nil, err
 	}
@@ -417,6 +415,7 @@ func (r *idleResult) measureStaleness(ctx context.Context, c *harness.Cluster) e
 	}
 	slices.Sort(ages)
 	quantile := func(q float64) float64 { return ages[int(q*float64(len(ages)-1))] }
-	r.StalenessP50MS, r.StalenessP99MS, r.StalenessMaxMS = quantile(0.5), quantile(0.99), quantile(1)
+	r.StalenessP50MS = harness.Median(ages)
+	r.StalenessP99MS, r.StalenessMaxMS = quantile(0.99), quantile(1)
 	return nil
 }

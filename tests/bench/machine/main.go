@@ -146,7 +146,8 @@ func accept(ctx context.Context, c *harness.Cluster, since time.Time) error {
 }
 
 func summary(took []time.Duration) string {
-	return fmt.Sprintf("p50 %.1f ms, p99 %.1f ms of %d", percentile(took, 50), percentile(took, 99), len(took))
+	return fmt.Sprintf("p50 %.1f ms, p99 %.1f ms of %d",
+		harness.Millis(harness.Median(took)), percentile(took, 99), len(took))
 }
 
 // percentile returns a percentile in milliseconds.

@@ -5,6 +5,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"hadir/tests/system/harness"
 )
 
 // table collects the figures of all rounds.
@@ -63,10 +65,10 @@ func (l *line) write(b *strings.Builder, peer line) {
 	for i, v := range l.columns[0] {
 		ratios = append(ratios, v/peer.columns[0][i])
 	}
-	fmt.Fprintf(b, "| %s | %s | %s | %.2f (%.2f, %.2f) |", l.row, l.system, short(median(l.columns[0])),
-		median(ratios), slices.Min(ratios), slices.Max(ratios))
+	fmt.Fprintf(b, "| %s | %s | %s | %.2f (%.2f, %.2f) |", l.row, l.system, short(harness.Median(l.columns[0])),
+		harness.Median(ratios), slices.Min(ratios), slices.Max(ratios))
 	for _, c := range l.columns[1:] {
-		fmt.Fprintf(b, " %s |", short(median(c)))
+		fmt.Fprintf(b, " %s |", short(harness.Median(c)))
 	}
 	b.WriteString("\n")
 }
@@ -80,9 +82,4 @@ func short(v float64) string {
 		return fmt.Sprintf("%.1f", v)
 	}
 	return fmt.Sprintf("%.2f", v)
-}
-
-func median(values []float64) float64 {
-	v := slices.Sorted(slices.Values(values))
-	return (v[(len(v)-1)/2] + v[len(v)/2]) / 2
 }

@@ -86,7 +86,10 @@ func run(queued, rate, seconds int, redis string) (r result, err error) {
 	if err != nil {
 		return r, err
 	}
-	r = result{Rate: rate, Receipts: n, P50: harness.Millis(took[n/2]), P99: harness.Millis(took[n*99/100]), Max: harness.Millis(took[n-1])}
+	r = result{
+		Rate: rate, Receipts: n,
+		P50: harness.Millis(harness.Median(took)), P99: harness.Millis(took[n*99/100]), Max: harness.Millis(took[n-1]),
+	}
 
 	// Queue the rest as fast as possible.
 	var mu sync.Mutex

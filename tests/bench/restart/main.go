@@ -25,6 +25,7 @@ import (
 	"hadir/cluster/transport"
 	"hadir/internal/clock"
 	"hadir/store"
+	"hadir/tests/system/harness"
 )
 
 func main() {
@@ -63,9 +64,8 @@ func run(records, rounds int, dir string) (err error) {
 		}
 		took = append(took, d)
 	}
-	slices.Sort(took)
 	fmt.Printf("%d records: start to first decision median %s, longest %s, %d restarts\n",
-		records, took[len(took)/2].Round(time.Millisecond), took[len(took)-1].Round(time.Millisecond), rounds)
+		records, harness.Median(took).Round(time.Millisecond), slices.Max(took).Round(time.Millisecond), rounds)
 	return n.Shutdown(context.Background())
 }
 

@@ -215,7 +215,7 @@ func report(ctx context.Context, pages []*chromium.Page) error {
 	for i, ms := range [][]float64{shown, decided} {
 		slices.Sort(ms)
 		fmt.Printf("%d %s on the screen: median %.0f ms, p99 %.0f ms, slowest %.0f ms\n",
-			len(ms), []string{"results", "decisions"}[i], ms[len(ms)/2], ms[len(ms)*99/100], slices.Max(ms))
+			len(ms), []string{"results", "decisions"}[i], harness.Median(ms), ms[len(ms)*99/100], slices.Max(ms))
 	}
 	return nil
 }
