@@ -63,8 +63,8 @@ type Quantiles struct {
 	P99 float64 `json:"p99"`
 }
 
-func (s metrics) quantiles(name, labels string) Quantiles {
-	return Quantiles{1000 * s.quantile(name, labels, 0.5), 1000 * s.quantile(name, labels, 0.99)}
+func (s metrics) quantiles(name, route string) Quantiles {
+	return Quantiles{1000 * s.quantile(name, route, 0.5), 1000 * s.quantile(name, route, 0.99)}
 }
 
 // FanoutNode is what a node measured.
@@ -89,7 +89,7 @@ const (
 	memoryMetric  = "process_resident_memory_bytes"
 	delayMetric   = "hadir_stream_apply_to_frame_seconds"
 	requestMetric = "hadir_http_request_seconds"
-	checkInRoute  = `route="/api/v1/checkins",`
+	checkInRoute  = "/api/v1/checkins"
 )
 
 // Fanout measures check-ins without clients, then connects the clients, and measures check-ins
@@ -296,13 +296,13 @@ func (n *FanoutNode) fill(after metrics) {
 	const mib = 1 << 20
 	grown := after.since(n.idle)
 	n.ApplyToFrame = grown.quantiles(delayMetric, "")
-	n.Writes, n.Frames = grown["hadir_stream_writes_total"], grown["hadir_stream_frames_total"]
-	n.SlowCloses = grown["hadir_stream_slow_closes_total"]
-	n.RSSBefore, n.RSSIdle = n.before[memoryMetric]/mib, n.idle[memoryMetric]/mib
+	n.Writes, n.Frames = grown.value("hadir_stream_writes_total"), grown.value("hadir_stream_frames_total")
+	n.SlowCloses = grown.value("hadir_stream_slow_closes_total")
+	n.RSSBefore, n.RSSIdle = n.before.value(memoryMetric)/mib, n.idle.value(memoryMetric)/mib
 	if n.Clients > 0 {
 		n.RSSPer1000 = (n.RSSIdle - n.RSSBefore) * 1000 / float64(n.Clients)
 	}
 	if n.Frames > 0 {
-		n.CPUPerFrame = grown["process_cpu_seconds_total"] * 1e6 / n.Frames
+		n.CPUPerFrame = grown.value("process_cpu_seconds_total") * 1e6 / n.Frames
 	}
 }

@@ -25,18 +25,35 @@ func TestEventSeqIsReadFromTheFrame(t *testing.T) {
 	}
 }
 
+func mustParse(t *testing.T, text string) metrics {
+	t.Helper()
+	m, err := parseMetrics([]byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return m
+}
+
+func TestMalformedMetricsAreAnError(t *testing.T) {
+	for _, text := range []string{"<html>Sign in</html>\n", "x_total many\n", "x_total 12"} {
+		if m, err := parseMetrics([]byte(text)); err == nil {
+			t.Errorf("%q: got %v, want an error", text, m)
+		}
+	}
+}
+
 func TestQuantilesComeFromHistogramBuckets(t *testing.T) {
-	before := parseMetrics([]byte("# HELP x\nx_total 3\n"))
-	after := parseMetrics([]byte(`# TYPE h histogram
+	before := mustParse(t, "# HELP x\nx_total 3\n")
+	after := mustParse(t, `# TYPE h histogram
 x_total 5
 h_bucket{le="0.001"} 10
 h_bucket{le="0.002"} 90
 h_bucket{le="0.004"} 100
 h_bucket{le="+Inf"} 100
 h_sum 0.2
-nonsense
-`))
-	if got := after.since(before)["x_total"]; got != 2 {
+h_count 100
+`)
+	if got := after.since(before).value("x_total"); got != 2 {
 		t.Errorf("x_total grew by %v", got)
 	}
 	for q, want := range map[float64]float64{0.05: 0.0005, 0.5: 0.0015, 0.95: 0.003, 1: 0.004} {
@@ -44,14 +61,14 @@ nonsense
 			t.Errorf("quantile %v is %v, want %v", q, got, want)
 		}
 	}
-	labels := parseMetrics([]byte("h_bucket{route=\"/x\",le=\"1\"} 4\nh_bucket{route=\"/y\",le=\"9\"} 4\n"))
-	if got := labels.quantiles("h", `route="/x",`); got != (Quantiles{500, 990}) {
+	labels := mustParse(t, "h_bucket{route=\"/x\",le=\"1\"} 4\nh_bucket{route=\"/y\",le=\"9\"} 4\n")
+	if got := labels.quantiles("h", "/x"); got != (Quantiles{500, 990}) {
 		t.Errorf("with labels: %v", got)
 	}
 	if got := after.quantile("other", "", 0.5); got != 0 {
 		t.Errorf("nothing: %v", got)
 	}
-	if got := parseMetrics([]byte("h_bucket{le=\"1\"} 1\nh_bucket{le=\"+Inf\"} 4\n")).quantile("h", "", 0.9); got != 1 {
+	if got := mustParse(t, "h_bucket{le=\"1\"} 1\nh_bucket{le=\"+Inf\"} 4\n").quantile("h", "", 0.9); got != 1 {
 		t.Errorf("beyond the last bound: %v", got)
 	}
 }

@@ -1,20 +1,27 @@
 package bench
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"math"
 	"net/http"
 	"slices"
 	"strconv"
-	"strings"
+
+	"github.com/prometheus/common/expfmt"
+	"github.com/prometheus/common/model"
 
 	"hadir/client/api"
 )
 
-// metrics are values from a node, by name and labels.
-type metrics map[string]float64
+// metrics are the samples of a node, by name and labels. The key of a sample without labels is its name.
+type metrics map[string]model.Sample
+
+// value returns the value of a sample, or 0 if there is none.
+func (s metrics) value(key string) float64 { return float64(s[key].Value) }
 
 // scrape reads the metrics of a node.
 func scrape(ctx context.Context, as api.Client) (metrics, error) {
@@ -25,7 +32,11 @@ func scrape(ctx context.Context, as api.Client) (metrics, error) {
 	if a.Status != http.StatusOK {
 		return nil, fmt.Errorf("metrics of %s: %w", as.Base, a.Problem())
 	}
-	return parseMetrics(a.Body), nil
+	m, err := parseMetrics(a.Body)
+	if err != nil {
+		return nil, fmt.Errorf("metrics of %s: %w", as.Base, err)
+	}
+	return m, nil
 }
 
 // usage adds up the processor time, in seconds, and the memory of nodes since they started.
@@ -35,50 +46,54 @@ func usage(ctx context.Context, nodes []api.Client) (all Usage, err error) {
 		if err != nil {
 			return all, err
 		}
-		all.CPUSeconds += m["process_cpu_seconds_total"]
-		all.RSSMiB += m[memoryMetric] / (1 << 20)
+		all.CPUSeconds += m.value("process_cpu_seconds_total")
+		all.RSSMiB += m.value(memoryMetric) / (1 << 20)
 	}
 	return all, nil
 }
 
-// parseMetrics reads the Prometheus text format. The keys are names with their labels, as written.
-func parseMetrics(text []byte) metrics {
-	out := make(metrics)
-	for line := range strings.Lines(string(text)) {
-		line = strings.TrimSpace(line)
-		i := strings.LastIndexByte(line, ' ')
-		if i < 0 || strings.HasPrefix(line, "#") {
-			continue
-		}
-		if v, err := strconv.ParseFloat(line[i+1:], 64); err == nil {
-			out[line[:i]] = v
-		}
+// parseMetrics reads the Prometheus text format.
+func parseMetrics(text []byte) (metrics, error) {
+	parser := expfmt.NewTextParser(model.UTF8Validation)
+	families, err := parser.TextToMetricFamilies(bytes.NewReader(text))
+	if err != nil {
+		return nil, err
 	}
-	return out
+	samples, err := expfmt.ExtractSamples(&expfmt.DecodeOptions{}, slices.Collect(maps.Values(families))...)
+	if err != nil {
+		return nil, err
+	}
+
+	out := make(metrics, len(samples))
+	for _, sample := range samples {
+		out[sample.Metric.String()] = *sample
+	}
+	return out, nil
 }
 
 // since returns the increase since an earlier scrape.
 func (s metrics) since(before metrics) metrics {
 	out := make(metrics, len(s))
-	for name, v := range s {
-		out[name] = v - before[name]
+	for key, sample := range s {
+		sample.Value -= before[key].Value
+		out[key] = sample
 	}
 	return out
 }
 
 // quantile estimates a quantile of a histogram by interpolation within its bucket, like Prometheus.
-// It returns 0 for an empty histogram. labels is empty or ends with a comma.
-func (s metrics) quantile(name, labels string, q float64) float64 {
+// It returns 0 for an empty histogram. route is the value of that label, or empty for a histogram without it.
+func (s metrics) quantile(name, route string, q float64) float64 {
 	type bucket struct{ le, count float64 }
 	var buckets []bucket
-	for line, count := range s {
-		rest, ok := strings.CutPrefix(line, name+`_bucket{`+labels+`le="`)
-		if !ok {
+	for _, sample := range s {
+		labels := sample.Metric
+		if string(labels[model.MetricNameLabel]) != name+"_bucket" || string(labels["route"]) != route {
 			continue
 		}
-		le, err := strconv.ParseFloat(strings.TrimSuffix(rest, `"}`), 64)
+		le, err := strconv.ParseFloat(string(labels[model.BucketLabel]), 64)
 		if err == nil {
-			buckets = append(buckets, bucket{le, count})
+			buckets = append(buckets, bucket{le, float64(sample.Value)})
 		}
 	}
 	slices.SortFunc(buckets, func(a, b bucket) int { return cmp.Compare(a.le, b.le) })

@@ -1,7 +1,6 @@
 package deploy_test
 
 import (
-	"bufio"
 	"context"
 	"fmt"
 	"io"
@@ -15,6 +14,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/common/expfmt"
+	"github.com/prometheus/common/model"
+
 	"hadir/client/api"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
@@ -25,37 +27,28 @@ type nodeMetrics map[string]*family
 
 type family struct {
 	kind   string
-	labels []map[string]string
+	labels []model.Metric
 }
-
-var (
-	sampleLine = regexp.MustCompile(`^([a-z_][a-z0-9_]*)(?:\{(.*)\})? `)
-	labelPair  = regexp.MustCompile(`([a-z_]+)="((?:[^"\\]|\\.)*)"`)
-)
 
 func parseMetrics(t *testing.T, text string) nodeMetrics {
 	t.Helper()
+	parser := expfmt.NewTextParser(model.LegacyValidation)
+	families, err := parser.TextToMetricFamilies(strings.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+
 	out := make(nodeMetrics)
-	for lines := bufio.NewScanner(strings.NewReader(text)); lines.Scan(); {
-		line := lines.Text()
-		if rest, ok := strings.CutPrefix(line, "# TYPE "); ok {
-			name, kind, _ := strings.Cut(rest, " ")
-			out[name] = &family{kind: kind}
-			continue
+	for name, parsed := range families {
+		f := &family{kind: strings.ToLower(parsed.GetType().String())}
+		samples, err := expfmt.ExtractSamples(&expfmt.DecodeOptions{}, parsed)
+		if err != nil || f.kind == "untyped" {
+			t.Fatalf("%s is %s: %v", name, f.kind, err)
 		}
-		m := sampleLine.FindStringSubmatch(line)
-		if m == nil {
-			continue
+		for _, sample := range samples {
+			f.labels = append(f.labels, sample.Metric)
 		}
-		f := out.family(m[1])
-		if f == nil {
-			t.Fatalf("sample without a type: %s", line)
-		}
-		labels := make(map[string]string)
-		for _, pair := range labelPair.FindAllStringSubmatch(m[2], -1) {
-			labels[pair[1]] = pair[2]
-		}
-		f.labels = append(f.labels, labels)
+		out[name] = f
 	}
 	return out
 }
@@ -95,16 +88,16 @@ func (e nodeMetrics) check(expr string) error {
 		}
 		for _, l := range f.labels {
 			for name := range l {
-				known[name] = true
+				known[string(name)] = true
 			}
 		}
 		for _, m := range matcher.FindAllStringSubmatch(s[2], -1) {
 			if m[1] == "job" {
 				continue
 			}
-			if !slices.ContainsFunc(f.labels, func(l map[string]string) bool {
-				value, ok := l[m[1]]
-				return ok && (m[2] != "=" || value == m[3])
+			if !slices.ContainsFunc(f.labels, func(l model.Metric) bool {
+				value, ok := l[model.LabelName(m[1])]
+				return ok && (m[2] != "=" || string(value) == m[3])
 			}) {
 				return fmt.Errorf("no series of %s has %s%s%q", s[1], m[1], m[2], m[3])
 			}
