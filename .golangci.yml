@@ -38,7 +38,7 @@ linters:
         store:
           list-mode: lax
           files: ["${base-path}/store/**"]
-          allow: [hadir/store, hadir/attendance, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/store, hadir/attendance, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "store sees attendance only"}
         fsm:

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 
 	"go.etcd.io/bbolt"
+
+	"hadir/internal/fsync"
 )
 
 // emptyFileSize is the size of an empty bbolt file.
@@ -52,7 +54,7 @@ func linkNew(path string) (err error) {
 	// Unlike a rename, a link never replaces the file of another process. It fails if that file
 	// exists by now, and on file systems without links, where bbolt creates the file in place.
 	_ = os.Link(f.Name(), path)
-	return syncDir(dir)
+	return fsync.Dir(dir)
 }
 
 // openFile opens or creates a bbolt file and runs load on it. After an error the file is closed.

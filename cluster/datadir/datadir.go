@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"hadir/internal/fsync"
 )
 
 // Files that belong together: none of them may be replaced alone.
@@ -110,14 +112,5 @@ func WriteMarker(dir, name string, content any) error {
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
 	}
-	return errors.Join(os.Rename(path+".new", path), Sync(dir))
-}
-
-// Sync makes the names in a directory durable.
-func Sync(dir string) error {
-	f, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
+	return errors.Join(os.Rename(path+".new", path), fsync.Dir(dir))
 }

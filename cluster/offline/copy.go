@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 
 	"hadir/cluster/datadir"
+	"hadir/internal/fsync"
 )
 
 // files of a data directory that belong together.
@@ -101,6 +102,6 @@ func syncTree(dir string) error {
 		if err != nil || !d.IsDir() {
 			return err
 		}
-		return datadir.Sync(path)
+		return fsync.Dir(path)
 	})
 }

@@ -22,6 +22,7 @@ import (
 	"hadir/cluster/transport"
 	"hadir/fsm"
 	"hadir/internal/clock"
+	"hadir/internal/fsync"
 	"hadir/internal/logs"
 	"hadir/store"
 )
@@ -406,7 +407,7 @@ func finish(dir string) (done Recovery, begun bool, err error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)
 	}
-	err = errors.Join(datadir.Sync(before), datadir.Sync(work), datadir.Sync(dir), os.Remove(path), datadir.Sync(dir))
+	err = errors.Join(fsync.Dir(before), fsync.Dir(work), fsync.Dir(dir), os.Remove(path), fsync.Dir(dir))
 	if err == nil {
 		err = os.RemoveAll(work)
 	}

@@ -13,6 +13,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster/datadir"
 	"hadir/cluster/raftlog"
+	"hadir/internal/fsync"
 	"hadir/store"
 )
 
@@ -68,7 +69,7 @@ func Rollback(ctx context.Context, cfg Config, to Formats) (done Undone, err err
 		done.MovedLog = true
 	}
 	if in.Schema > to.Schema {
-		if err := errors.Join(os.Remove(in.path(datadir.State)), datadir.Sync(in.Dir)); err != nil {
+		if err := errors.Join(os.Remove(in.path(datadir.State)), fsync.Dir(in.Dir)); err != nil {
 			return done, err
 		}
 		done.DeletedState = true

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 
 	"github.com/hashicorp/raft"
+
+	"hadir/internal/fsync"
 )
 
 // moveBatch is how many bytes of entries are copied at a time.
@@ -81,7 +83,7 @@ func removeCopy(bolt raft.StableStore, dir string) error {
 	if err := os.RemoveAll(dir); err != nil {
 		return err
 	}
-	if err := syncDir(filepath.Dir(dir)); err != nil {
+	if err := fsync.Dir(filepath.Dir(dir)); err != nil {
 		return err
 	}
 	return writeSegmentList(bolt, segmentList{})
@@ -104,7 +106,7 @@ func moveToSegments(files *segmentFiles, bolt LogBackend, opts LogStoreOptions) 
 		err = fmt.Errorf("move the raft log from raft.db to %s: %w", files.dir, err)
 		return nil, errors.Join(err, segments.wal.Close(), os.RemoveAll(files.dir))
 	}
-	err = errors.Join(segments.Finish(), syncDir(filepath.Dir(files.dir)))
+	err = errors.Join(segments.Finish(), fsync.Dir(filepath.Dir(files.dir)))
 	if err == nil {
 		err = files.publish()
 	}

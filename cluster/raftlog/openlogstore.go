@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"log/slog"
 	"math"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -13,6 +12,8 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 	bbolterrors "go.etcd.io/bbolt/errors"
+
+	"hadir/internal/fsync"
 )
 
 // ErrLocked means that another process has the file open: two nodes use one data directory.
@@ -107,22 +108,9 @@ func openBolt(path string, readOnly bool) (store *raftboltdb.BoltStore, err erro
 		return store, nil
 	}
 	// A killed process may have left a vote that is not on disk yet.
-	if err := errors.Join(store.Sync(), syncDir(filepath.Dir(path))); err != nil {
+	// bbolt syncs only the file. A voter that loses its whole log in a power cut has lost its votes.
+	if err := errors.Join(store.Sync(), fsync.Dir(filepath.Dir(path))); err != nil {
 		return nil, errors.Join(err, store.Close())
 	}
 	return store, nil
-}
-
-// syncDir syncs the directory entry of a new file. bbolt syncs only the file, and a voter that
-// loses its whole log in a power cut has lost its votes.
-func syncDir(dir string) (err error) {
-	d, err := os.Open(dir)
-	if err != nil {
-		return fmt.Errorf("raftlog: sync directory of raft.db: %w", err)
-	}
-	defer func() { err = errors.Join(err, d.Close()) }()
-	if err := d.Sync(); err != nil {
-		return fmt.Errorf("raftlog: sync directory of raft.db: %w", err)
-	}
-	return nil
 }

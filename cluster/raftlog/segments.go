@@ -20,6 +20,7 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
+	"hadir/internal/fsync"
 	"hadir/internal/logs"
 )
 
@@ -371,7 +372,7 @@ func (f *segmentFiles) renew(i int, entries []types.LogEntry) error {
 	} else if err == nil {
 		info.IndexStart, err = w.ForceSeal()
 	}
-	if err := errors.Join(err, w.Close(), syncDir(f.dir)); err != nil {
+	if err := errors.Join(err, w.Close(), fsync.Dir(f.dir)); err != nil {
 		return err
 	}
 	next.Segments = slices.Clone(next.Segments)

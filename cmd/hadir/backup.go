@@ -13,6 +13,7 @@ import (
 	"hadir/cluster/transport"
 	"hadir/cmd/hadir/internal/progress"
 	"hadir/cmd/hadir/internal/serve"
+	"hadir/internal/fsync"
 	"hadir/internal/logs"
 	"hadir/store"
 )
@@ -90,7 +91,7 @@ func writeBackup(ctx context.Context, proc *process, in io.Reader, file string, 
 	if err := errors.Join(err, part.Sync(), part.Close()); err != nil {
 		return h, sum, err
 	}
-	return h, sum, errors.Join(publish(part.Name(), file, force), syncDir(dir))
+	return h, sum, errors.Join(publish(part.Name(), file, force), fsync.Dir(dir))
 }
 
 // publish renames a file. Without force it replaces nothing, not even a file that was created after
@@ -108,14 +109,6 @@ func publish(part, file string, force bool) error {
 		return err
 	}
 	return os.Rename(part, file)
-}
-
-func syncDir(dir string) error {
-	f, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
 }
 
 // receiveBackup copies a backup to out and verifies it.
