@@ -112,6 +112,13 @@ linters:
           allow: [hadir/client, hadir/internal, hadir/cluster/faults]
           deny:
             - {pkg: hadir, desc: "client uses hadir from outside, and none of the server but the faults that it asks for"}
+        school:
+          list-mode: lax
+          files: ["${base-path}/school/**"]
+          allow: [hadir/internal, hadir/school, hadir/queue, hadir/jobs, hadir/export/report, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
+          deny:
+            - {pkg: hadir, desc: "school sees nothing beside or above itself"}
+            - {pkg: net/http, desc: "school would be the same without HTTP"}
         ui:
           list-mode: lax
           files: ["${base-path}/ui/**"]
@@ -121,7 +128,7 @@ linters:
         httpapi:
           list-mode: lax
           files: ["${base-path}/httpapi/**"]
-          allow: [hadir/internal, hadir/httpapi, hadir/ui, hadir/queue, hadir/jobs, hadir/redis, hadir/export/report, hadir/export/webhook, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/httpapi, hadir/ui, hadir/school, hadir/queue, hadir/jobs, hadir/redis, hadir/export/report, hadir/export/webhook, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "httpapi sees no command and no database driver"}
         handlers:
@@ -148,6 +155,7 @@ linters:
             - "${base-path}/jobs/**"
             - "${base-path}/queue/**"
             - "${base-path}/export/**"
+            - "${base-path}/school/**"
             - "!$test"
           deny:
             - {pkg: math/rand, desc: "Rand is injected below httpapi"}
@@ -195,7 +203,7 @@ linters:
   exclusions:
     generated: strict # "Code generated … DO NOT EDIT."
     rules:
-      - path-except: ^(attendance|store|fsm|cluster|redis|jobs|queue|export)/
+      - path-except: ^(attendance|store|fsm|cluster|redis|jobs|queue|export|school)/
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo, unparam]

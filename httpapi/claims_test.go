@@ -9,7 +9,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 // claim sends a user's own claim of an arrival on Tuesday, with further fields, and returns its seq.
@@ -183,7 +183,7 @@ func TestOutageIncludesTheClaimsOfLaterPages(t *testing.T) {
 	s := newSchool(t)
 	s.setClock(tuesday, "08:30")
 	s.claim(aniID, "06:55", "")
-	for range web.DefaultLimit {
+	for range input.DefaultLimit {
 		s.must(deviceID, "POST /checkins", offline("in", "2026-11-02", "06:55")) // too old
 	}
 	s.claim(budiID, "06:56", "")

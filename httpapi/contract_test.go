@@ -19,7 +19,7 @@ import (
 	"hadir/httpapi"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/openapi"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // ledger compares all responses of the tests with the contract, and records which parts of it they
@@ -380,7 +380,7 @@ func TestContractIsComplete(t *testing.T) {
 			}
 		}
 	}
-	for _, code := range web.Codes() {
+	for _, code := range problem.Codes() {
 		if !codes[string(code)] {
 			t.Errorf("openapi.yaml does not list the problem %s", code)
 		}

@@ -18,6 +18,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/metrics"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -68,7 +69,7 @@ func newRouter(table []auth.Route) *mux.Router {
 	return router
 }
 
-var errNoRoute = web.NotFound("There is nothing at this address.")
+var errNoRoute = problem.NotFound("There is nothing at this address.")
 
 // ServeHTTP implements http.Handler.
 func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) { a.serve(a.router, w, r) }
@@ -124,7 +125,7 @@ func (a *API) handle(router *mux.Router, r *auth.Request) error {
 	route, ok := m[r.HTTP.Method]
 	if !ok {
 		r.Header().Set("Allow", strings.Join(slices.Sorted(maps.Keys(m)), ", "))
-		return web.NewProblem(web.CodeMethod, "")
+		return problem.New(problem.CodeMethod, "")
 	}
 	r.Route = route
 	maxBody := route.MaxBody
@@ -134,7 +135,7 @@ func (a *API) handle(router *mux.Router, r *auth.Request) error {
 	r.Match(match.Vars, maxBody)
 	// Another site cannot make a browser send a bearer token, but a cookie.
 	if r.HTTP.Header.Get("Authorization") == "" && a.origin.Check(r.HTTP) != nil {
-		return web.NewProblem(web.CodeCrossOrigin, "")
+		return problem.New(problem.CodeCrossOrigin, "")
 	}
 	var err error
 	if r.Caller, err = a.auth.Admit(r.Request, route); err != nil {
@@ -148,7 +149,7 @@ func (a *API) handle(router *mux.Router, r *auth.Request) error {
 
 // fail sends the problem of an error, as a document or as a page.
 func (a *API) fail(r *auth.Request, err error) {
-	p := web.ProblemOf(err)
+	p := problem.Of(err)
 	r.Fail(p, err)
 	switch {
 	case r.Status() != 0: // the response has started
@@ -178,7 +179,7 @@ func (a *API) finish(r *auth.Request) {
 		if r.Status() != 0 {
 			panic(http.ErrAbortHandler) // too late for a response
 		}
-		a.fail(r, web.NewProblem(web.CodeInternal, "Look up the request id in the log of this node."))
+		a.fail(r, problem.New(problem.CodeInternal, "Look up the request id in the log of this node."))
 	}
 	if a.trace != nil {
 		a.trace(r)

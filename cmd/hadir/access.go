@@ -11,7 +11,7 @@ import (
 	"hadir/client/api"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/cmd/hadir/internal/serve"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // access holds the credentials of the commands that use the API.
@@ -74,12 +74,12 @@ func (a *access) signIn(ctx context.Context, c api.Client) (api.Client, error) {
 	if !refused {
 		return c, err
 	}
-	switch code := web.Code(p.Code); {
-	case code == web.CodeNotFound:
+	switch code := problem.Code(p.Code); {
+	case code == problem.CodeNotFound:
 		err = fmt.Errorf("cannot find hadir at %s: check --url", c.Base)
-	case code == web.CodeUnauthenticated && a.Email == "":
+	case code == problem.CodeUnauthenticated && a.Email == "":
 		err = errors.New("no account was given, and this is not a demo: use --email and --password-file, or --token-file")
-	case code == web.CodeUnauthenticated, code == web.CodeInvalidBody:
+	case code == problem.CodeUnauthenticated, code == problem.CodeInvalidBody:
 		err = fmt.Errorf("cannot sign in as %s: the login or the password is wrong: check --email and --password-file", a.Email)
 	}
 	return c, err

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"hadir/client/api"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 const (
@@ -21,30 +21,30 @@ const (
 
 // problemTexts replace details that are written for clients of the API. Other problems keep their
 // detail, which may have facts that only the node knows.
-var problemTexts = map[web.Code]string{
-	web.CodeUnauthenticated: "the token is wrong, or its session has ended: sign in with --email and --password-file",
-	web.CodeForbidden:       "this account lacks the right: give --email and --password-file of an administrator",
-	web.CodeWrongPassword:   "the current password is wrong: type it again, or use hadir user passwd --local on a node",
-	web.CodeRateLimited:     "too many requests or wrong passwords: wait a few minutes and try again",
-	web.CodeTooLarge:        "the file is too large: split it, or remove other sheets and columns",
-	"email_taken":           adviceTaken,
-	web.CodeIdentifierTaken: adviceTaken,
+var problemTexts = map[problem.Code]string{
+	problem.CodeUnauthenticated: "the token is wrong, or its session has ended: sign in with --email and --password-file",
+	problem.CodeForbidden:       "this account lacks the right: give --email and --password-file of an administrator",
+	problem.CodeWrongPassword:   "the current password is wrong: type it again, or use hadir user passwd --local on a node",
+	problem.CodeRateLimited:     "too many requests or wrong passwords: wait a few minutes and try again",
+	problem.CodeTooLarge:        "the file is too large: split it, or remove other sheets and columns",
+	"email_taken":               adviceTaken,
+	problem.CodeIdentifierTaken: adviceTaken,
 
-	web.CodeNoLeader:       "the cluster has no leader: start the nodes that hadir cluster status shows as down, and try again",
-	web.CodeUnknownOutcome: "the change may have been made: run hadir cluster status, and check the result before you try again",
-	web.CodeQuorumAtRisk:   "too few voters would remain: first start or remove the nodes that hadir cluster status shows as down",
-	web.CodeTransfer:       "no other voter became the leader in time: see hadir cluster status",
-	web.CodeNotLeader:      "another node is the leader: see hadir cluster status, and give its --url",
-	web.CodeNotReady:       "the node is not ready: wait with hadir cluster status --wait 2m",
-	web.CodeOverloaded:     "the node is overloaded: " + adviceLater,
-	web.CodeClosing:        "the node is shutting down: " + adviceLater,
-	web.CodeBehind:         "the node is behind the others: " + adviceLater,
-	web.CodeInternal:       "the node had an internal error: read its log",
-	"no_node":              "the load balancer got no response from a node: start the nodes, and check the result before you try again",
+	problem.CodeNoLeader:       "the cluster has no leader: start the nodes that hadir cluster status shows as down, and try again",
+	problem.CodeUnknownOutcome: "the change may have been made: run hadir cluster status, and check the result before you try again",
+	problem.CodeQuorumAtRisk:   "too few voters would remain: first start or remove the nodes that hadir cluster status shows as down",
+	problem.CodeTransfer:       "no other voter became the leader in time: see hadir cluster status",
+	problem.CodeNotLeader:      "another node is the leader: see hadir cluster status, and give its --url",
+	problem.CodeNotReady:       "the node is not ready: wait with hadir cluster status --wait 2m",
+	problem.CodeOverloaded:     "the node is overloaded: " + adviceLater,
+	problem.CodeClosing:        "the node is shutting down: " + adviceLater,
+	problem.CodeBehind:         "the node is behind the others: " + adviceLater,
+	problem.CodeInternal:       "the node had an internal error: read its log",
+	"no_node":                  "the load balancer got no response from a node: start the nodes, and check the result before you try again",
 
-	web.CodeInOrder:    "the export needs no reset: add --empty to export everything again",
-	web.CodeNeedsEmpty: "the database must be emptied, which loses the rows of pruned events: add --empty to do so",
-	web.CodeConfigured: "the target is in use: first remove it from --export-url of every node",
+	problem.CodeInOrder:    "the export needs no reset: add --empty to export everything again",
+	problem.CodeNeedsEmpty: "the database must be emptied, which loses the rows of pruned events: add --empty to do so",
+	problem.CodeConfigured: "the target is in use: first remove it from --export-url of every node",
 }
 
 // notFoundTexts name what is missing, by command.
@@ -81,19 +81,19 @@ func explain(err error, command string) error {
 
 // describeProblem returns what failed and what to do. It ends with the code, for scripts.
 func describeProblem(p *api.Problem, command string) string {
-	code := web.Code(p.Code)
+	code := problem.Code(p.Code)
 	if code == "" {
 		return fmt.Sprintf("unexpected response %d %s: check --url, and whether it needs https://", p.Status, http.StatusText(p.Status))
 	}
 	text := problemTexts[code]
-	if code == web.CodeNotFound {
+	if code == problem.CodeNotFound {
 		text = notFoundTexts[command]
 	}
 	if text == "" && len(p.Errors) > 0 {
 		var fields []string
 		for _, e := range p.Errors {
 			name := cmp.Or(fieldNames[e.Field], e.Field, "the input")
-			if code == web.CodeInvalidQuery { // flags are named after their parameters
+			if code == problem.CodeInvalidQuery { // flags are named after their parameters
 				name = "--" + strings.ReplaceAll(e.Field, "_", "-")
 			}
 			fields = append(fields, name+" "+e.Reason)

@@ -76,8 +76,8 @@ func newFakeUsers(t *testing.T) *fakeUsers {
 	return o
 }
 
-// problem returns a response with a problem.
-func problem(status int, code, detail string) func(http.ResponseWriter) {
+// problemResponse returns a response with a problem.
+func problemResponse(status int, code, detail string) func(http.ResponseWriter) {
 	return func(w http.ResponseWriter) {
 		w.Header().Set("Content-Type", "application/problem+json")
 		w.WriteHeader(status)
@@ -155,7 +155,7 @@ func TestUserAddSendsThePasswordFromFileOrTerminal(t *testing.T) {
 
 func TestUserAddIsRetriedUnderOneKeyUntilDecided(t *testing.T) {
 	o := newFakeUsers(t)
-	o.responses = []func(http.ResponseWriter){problem(503, "no_leader", "Wait."), problem(503, "unknown_outcome", "Wait.")}
+	o.responses = []func(http.ResponseWriter){problemResponse(503, "no_leader", "Wait."), problemResponse(503, "unknown_outcome", "Wait.")}
 	if code, out, errs := o.user(t, nil, "add", "dewi@sekolah.test", "Dewi", "--no-password"); code != 0 {
 		t.Errorf("code %d, %s %s", code, out, errs)
 	}
@@ -168,7 +168,7 @@ func TestUserAddIsRetriedUnderOneKeyUntilDecided(t *testing.T) {
 	if len(keys) != 1 || keys[o.requests[len(o.requests)-1].key] != 3 {
 		t.Errorf("keys %v", keys)
 	}
-	o.responses = []func(http.ResponseWriter){problem(409, "email_taken", "Another person has it.")}
+	o.responses = []func(http.ResponseWriter){problemResponse(409, "email_taken", "Another person has it.")}
 	code, _, errs := o.user(t, nil, "add", "ani@sekolah.test", "Ani", "--no-password")
 	if want := "hadir: " + adviceTaken + " (email_taken)\n"; code != 1 || errs != want {
 		t.Errorf("code %d, %q, want %q", code, errs, want)
@@ -235,7 +235,7 @@ func TestUserImportWaitsForItsJobAndSummarisesIt(t *testing.T) {
 	}{
 		"through a failover": {
 			[]func(http.ResponseWriter){
-				problem(503, "no_leader", "Wait."), job("waiting"), job("running"), problem(502, "", ""), job("done"),
+				problemResponse(503, "no_leader", "Wait."), job("waiting"), job("running"), problemResponse(502, "", ""), job("done"),
 				jsonResponse(roster.Report{On: "DAY", Rows: 1, Moved: 1, Slips: 1, NewGroups: []string{"X-2"}, Items: []roster.Row{ani}}),
 			}, nil,
 			0, "moved       Ani, 12, X-1 → X-2, changed: class\nnew groups (1): X-2\n" +
@@ -251,14 +251,14 @@ func TestUserImportWaitsForItsJobAndSummarisesIt(t *testing.T) {
 				"dry run: nothing was changed\n", "5 of 5 rows were refused", 1,
 		},
 		"refused as a whole": {
-			[]func(http.ResponseWriter){problem(400, "invalid_body", "Correct it.")}, nil, 1, "", "hadir: email is another person's: see hadir user import --help (invalid_body)", 1,
+			[]func(http.ResponseWriter){problemResponse(400, "invalid_body", "Correct it.")}, nil, 1, "", "hadir: email is another person's: see hadir user import --help (invalid_body)", 1,
 		},
 		"never a quorum": {
-			slices.Repeat([]func(http.ResponseWriter){problem(503, "no_leader", "Nothing was changed.")}, maxTries), nil,
+			slices.Repeat([]func(http.ResponseWriter){problemResponse(503, "no_leader", "Nothing was changed.")}, maxTries), nil,
 			1, "", "hadir: the cluster has no leader: start the nodes that hadir cluster status shows as down, and try again (no_leader)", maxTries,
 		},
 		"failed": {[]func(http.ResponseWriter){job("waiting"), job("failed")}, nil, 1, "", "incomplete: job failed: no leader", 1},
-		"lost":   {[]func(http.ResponseWriter){job("waiting"), problem(404, "not_found", "")}, nil, 1, "", "/admin/imports/j", 1},
+		"lost":   {[]func(http.ResponseWriter){job("waiting"), problemResponse(404, "not_found", "")}, nil, 1, "", "/admin/imports/j", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

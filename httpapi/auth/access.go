@@ -9,6 +9,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // Kind distinguishes callers by their rights.
@@ -126,7 +127,7 @@ func (a Access) check(c *Caller) error {
 	return errRole
 }
 
-var errRole = web.Forbidden("This needs another role.").Because(ErrNoRights)
+var errRole = problem.Forbidden("This needs another role.").Because(ErrNoRights)
 
 // Route is a row of the route table.
 type Route struct {

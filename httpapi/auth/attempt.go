@@ -10,7 +10,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/password"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // source is where attempts to sign in come from: the account's own browsers, or else a network. The other known
@@ -142,7 +142,7 @@ func (h hashers) do(ctx context.Context, at attempt, f func() error) error {
 // orOverloaded replaces the errors of a gate by their problem.
 func orOverloaded(err error) error {
 	if errors.Is(err, password.ErrBusy) || errors.Is(err, context.DeadlineExceeded) {
-		return web.NewProblem(web.CodeOverloaded, "Too many people are signing in. Try again in a moment.").Because(err)
+		return problem.New(problem.CodeOverloaded, "Too many people are signing in. Try again in a moment.").Because(err)
 	}
 	return err
 }

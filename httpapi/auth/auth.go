@@ -13,6 +13,8 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/password"
 	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -75,7 +77,7 @@ func (a *Authenticator) Close() {
 const MaxLogin = 512
 
 // ErrWrongPassword is the problem of a failed sign-in. It does not reveal what is wrong.
-var ErrWrongPassword = web.NewProblem(web.CodeUnauthenticated, "The login or the password is wrong.")
+var ErrWrongPassword = problem.New(problem.CodeUnauthenticated, "The login or the password is wrong.")
 
 // account is what signing in needs of the state.
 type account struct {
@@ -151,7 +153,7 @@ func (a *Authenticator) verify(r *web.Request, text string, read accountReader) 
 	case errors.Is(err, ErrWrongPassword):
 		a.SignedIn("failed")
 		a.Log.Info("sign-in failed", "request", r.ID, "from", r.Address())
-	case web.IsCode(err, web.CodeOverloaded):
+	case problem.IsCode(err, problem.CodeOverloaded):
 		a.SignedIn("overloaded")
 	case err == nil:
 		a.SignedIn("ok")
@@ -230,5 +232,5 @@ func journalName(login string, known bool) string {
 	if !known && !strings.Contains(login, "@") {
 		return "(not shown)"
 	}
-	return web.Shorten(attendance.Fold(strings.ToValidUTF8(login, "?")), maxJournalName)
+	return input.Shorten(attendance.Fold(strings.ToValidUTF8(login, "?")), maxJournalName)
 }

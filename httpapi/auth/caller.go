@@ -15,6 +15,7 @@ import (
 	"hadir/httpapi/activity"
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -135,7 +136,7 @@ func (c *Cluster) CheckIndex(index uint64) error {
 		newest = max(newest, n.Commit, n.Applied)
 	}
 	if index > newest+maxAhead {
-		return web.InvalidQuery(invalid.New("min_index", invalid.Future))
+		return problem.InvalidQuery(invalid.New("min_index", invalid.Future))
 	}
 	return nil
 }
@@ -334,7 +335,7 @@ func requireDone(key string, result cluster.Result, err error) (cluster.Result, 
 		err = Refusal(result.Outcome)
 	}
 	if err != nil {
-		return cluster.Result{}, web.NotDone(key, err)
+		return cluster.Result{}, problem.NotDone(key, err)
 	}
 	return result, nil
 }
@@ -366,7 +367,7 @@ func DetailOf[D attendance.Detail](ctx context.Context, c *Caller, key string, r
 	e, err := c.Event(ctx, r)
 	if err != nil {
 		// The change was decided, and a request under the same key returns it.
-		return detail, web.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
+		return detail, problem.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
 	}
 	detail, _ = e.Detail.(D)
 	return detail, nil
@@ -395,7 +396,7 @@ func problemOf(reason attendance.Reason) error {
 	if !known {
 		return fmt.Errorf("change was refused: %s", reason)
 	}
-	p := web.NewProblem(web.Code(reason.String()), r.detail)
+	p := problem.New(problem.Code(reason.String()), r.detail)
 	if r.field.Code != "" {
 		p.Fields = []invalid.Field{r.field}
 	}

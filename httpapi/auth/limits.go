@@ -8,6 +8,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // limit allows burst requests at once, and one more after each interval.
@@ -89,7 +90,7 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *Caller) error
 
 // rateLimited returns the problem of a request that may be repeated after a wait.
 func rateLimited(wait time.Duration, detail string) error {
-	p := web.NewProblem(web.CodeRateLimited, detail)
+	p := problem.New(problem.CodeRateLimited, detail)
 	p.Retry = wait
 	return p
 }

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 func guess(from netip.Addr, login string) attempt {
@@ -152,7 +152,7 @@ func TestFloodOfSignInsWaitsBehindItself(t *testing.T) {
 			for i := range 300 {
 				flood.Go(func() {
 					switch err := hash(attempt{login: fmt.Sprint(i % tc.accounts)}); {
-					case web.IsCode(err, web.CodeOverloaded) && web.ProblemOf(err).Status() == http.StatusServiceUnavailable:
+					case problem.IsCode(err, problem.CodeOverloaded) && problem.Of(err).Status() == http.StatusServiceUnavailable:
 						refused.Add(1)
 					case err != nil:
 						t.Errorf("%s: a waiting request got %v", name, err)

@@ -13,6 +13,7 @@ import (
 	"hadir/attendance"
 	"hadir/httpapi/proof"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -39,7 +40,7 @@ var (
 )
 
 // ErrWrongCode is the problem of a pairing code that is unknown, used or expired.
-var ErrWrongCode = web.NewProblem(web.CodeUnauthenticated, "The pairing code is wrong or has expired.")
+var ErrWrongCode = problem.New(problem.CodeUnauthenticated, "The pairing code is wrong or has expired.")
 
 // Pair exchanges a pairing code for the secret of its device, and stores that in the browser. It needs a
 // quorum: the state machine decides which of several requests with one code is the first.

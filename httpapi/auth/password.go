@@ -17,7 +17,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/password"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -68,7 +69,7 @@ func isCommon(text string) bool {
 }
 
 // NewPassword reads the field password, which can be a new password.
-func NewPassword(in *web.Body) (text string, ok bool) {
+func NewPassword(in *input.Body) (text string, ok bool) {
 	text, ok = in.Text("password", password.MaxLen)
 	if ok {
 		in.Check(CheckPassword(text))
@@ -91,7 +92,7 @@ func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err
 }
 
 // errWrongCurrent is not 401, because the session is valid.
-var errWrongCurrent = web.NewProblem(web.CodeWrongPassword, "Nothing was changed.")
+var errWrongCurrent = problem.New(problem.CodeWrongPassword, "Nothing was changed.")
 
 // PasswordChange sets a user's password.
 type PasswordChange struct {
@@ -102,7 +103,7 @@ type PasswordChange struct {
 
 // ReadPasswordChange reads the password fields of a form or a body. Callers must know
 // their own current password.
-func ReadPasswordChange(in *web.Body, c *Caller, user uint64) (PasswordChange, error) {
+func ReadPasswordChange(in *input.Body, c *Caller, user uint64) (PasswordChange, error) {
 	text, ok := NewPassword(in)
 	in.Require("password", ok)
 	change := PasswordChange{User: user, Password: text}

@@ -5,16 +5,16 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
 // The refusals of a person or group out of scope.
 var (
-	errDeviceScope  = web.Forbidden("A device acts for the members of its own groups only.")
-	errTeacherScope = web.Forbidden("Teachers see and act for the members of their own groups only.")
-	errOwnScope     = web.Forbidden("This account sees and acts for itself only.")
-	errOtherGroup   = web.Forbidden("Teachers see their own groups only.")
+	errDeviceScope  = problem.Forbidden("A device acts for the members of its own groups only.")
+	errTeacherScope = problem.Forbidden("Teachers see and act for the members of their own groups only.")
+	errOwnScope     = problem.Forbidden("This account sees and acts for itself only.")
+	errOtherGroup   = problem.Forbidden("Teachers see their own groups only.")
 )
 
 // Scope is a consistent state with the rights that the caller has in it. It is valid

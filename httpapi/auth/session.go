@@ -16,6 +16,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -72,7 +73,7 @@ func randomBytes(rand io.Reader, n int) ([]byte, error) {
 }
 
 // ErrNoSession is the problem of a request without a valid session.
-var ErrNoSession = web.NewProblem(web.CodeUnauthenticated, "Sign in at POST /api/v1/session.").Because(ErrNoRights)
+var ErrNoSession = problem.New(problem.CodeUnauthenticated, "Sign in at POST /api/v1/session.").Because(ErrNoRights)
 
 // Sign returns the token.
 func (c Claims) Sign(secret []byte) string {
@@ -226,7 +227,7 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 // secrets.
 func orNotReady(err error) error {
 	if errors.Is(err, store.ErrNotFound) {
-		return web.NewProblem(web.CodeNotReady, "The cluster is being set up. Try again in a moment.")
+		return problem.New(problem.CodeNotReady, "The cluster is being set up. Try again in a moment.")
 	}
 	return err
 }

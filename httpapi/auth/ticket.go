@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // A ticket stands for a session in the URL of one WebSocket. Browser programs with a
@@ -17,7 +17,7 @@ const (
 	ticketsPerPerson = 20 // unused ones
 )
 
-var errTicket = web.NewProblem(web.CodeUnauthenticated,
+var errTicket = problem.New(problem.CodeUnauthenticated,
 	"The ticket is not valid. It can be used for one connection, within 30 seconds, to the node that created it.")
 
 // tickets are the unused tickets of this node.

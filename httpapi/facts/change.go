@@ -9,7 +9,8 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/recap"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -20,7 +21,7 @@ type Ref struct {
 }
 
 // Put creates a fact from a body, or changes the fields that the body has. It returns the result.
-func Put(ctx context.Context, c *auth.Caller, key string, ref Ref, in *web.Body) (attendance.Fact, error) {
+func Put(ctx context.Context, c *auth.Caller, key string, ref Ref, in *input.Body) (attendance.Fact, error) {
 	old, err := base(ctx, c, key, ref)
 	if err != nil {
 		return attendance.Fact{}, err
@@ -63,7 +64,7 @@ func TakeRollCall(ctx context.Context, c *auth.Caller, key string, call attendan
 	for _, user := range found {
 		fix := attendance.Correction{UserID: user, Day: call.Day, Session: call.Session, Code: attendance.Present, Reason: reason}
 		if _, err := Replace(ctx, c, fmt.Sprintf("%s.%d", key, user), 0, fix); err != nil {
-			return web.NewProblem(web.CodePartlyDone, "The roll call is stored. Send it again to correct the rest.").Because(err)
+			return problem.New(problem.CodePartlyDone, "The roll call is stored. Send it again to correct the rest.").Because(err)
 		}
 	}
 	return nil
@@ -90,7 +91,7 @@ func base(ctx context.Context, c *auth.Caller, key string, ref Ref) (f attendanc
 		return err
 	})
 	if err != nil {
-		return f, web.NotDone(key, err)
+		return f, problem.NotDone(key, err)
 	}
 	return f, nil
 }
@@ -147,11 +148,11 @@ func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact
 		result, err = c.Change(ctx, key, b)
 	}
 	if err != nil {
-		return attendance.Fact{}, web.NotDone(key, err)
+		return attendance.Fact{}, problem.NotDone(key, err)
 	}
 	if err := recap.Revise(ctx, c, user, closed); err != nil {
 		const detail = "The change is stored. Send it again under the same idempotency key, or close the month again, to store its revision."
-		return attendance.Fact{}, web.NotDone(key, web.NewProblem(web.CodePartlyDone, detail).Because(err))
+		return attendance.Fact{}, problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
 	}
 	return auth.DetailOf[attendance.Fact](ctx, c, key, result)
 }

@@ -7,12 +7,12 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/recap"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 var (
-	errClosed         = web.NewProblem(web.CodeMonthClosed, "Ask an administrator.")
-	errClosedDeletion = web.NewProblem(web.CodeMonthClosed, "A deletion has no reason. Enter a correction instead.")
+	errClosed         = problem.New(problem.CodeMonthClosed, "Ask an administrator.")
+	errClosedDeletion = problem.New(problem.CodeMonthClosed, "A deletion has no reason. Enter a correction instead.")
 )
 
 // closedMonths returns the closed months whose letters some facts about one user set. A fact may be nil.
@@ -51,9 +51,9 @@ func checkClosed(s *auth.Scope, old, changed attendance.Content) error {
 	case changed == nil:
 		return errClosedDeletion
 	case isNote && (after.Text == "" || after.Text == before.Text):
-		return web.InvalidField("text", invalid.Missing)
+		return problem.InvalidField("text", invalid.Missing)
 	case !isNote && as[attendance.Correction](changed).Reason == as[attendance.Correction](old).Reason:
-		return web.InvalidField("reason", invalid.Missing)
+		return problem.InvalidField("reason", invalid.Missing)
 	}
 	return nil
 }

@@ -3,7 +3,7 @@ package facts
 import (
 	"hadir/attendance"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -61,7 +61,7 @@ func ListParams(kind attendance.FactKind) []string {
 }
 
 // ReadList reads the filters of a list.
-func ReadList(q *web.Query, kind attendance.FactKind) List {
+func ReadList(q *input.Query, kind attendance.FactKind) List {
 	l := List{Kind: kind, UserID: q.ID("user_id"), GroupID: q.ID("group_id"), After: q.ID("cursor"), Limit: q.Limit()}
 	l.Days = q.Dates(attendance.Dates{Last: attendance.Forever}).Days()
 	if name := q.Text("state"); name != "" {
@@ -91,7 +91,7 @@ func (l List) Page(s *auth.Scope) (page []attendance.Fact, next uint64, err erro
 		if row.Until <= l.Days.Since || (l.UserID != 0 && row.Subject != l.UserID) || (l.GroupID != 0 && row.Group != l.GroupID) {
 			continue // without a read
 		}
-		if len(page) == l.Limit || examined == web.MaxPages*store.MaxPage {
+		if len(page) == l.Limit || examined == input.MaxPages*store.MaxPage {
 			return page, next, nil
 		}
 		examined++

@@ -9,7 +9,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/records"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 // The choices of fields.
@@ -26,12 +26,12 @@ const maxWord = 32
 
 // reader overwrites values with the fields that a body has. attendance.Command.Check validates the result.
 type reader struct {
-	*web.Body
+	*input.Body
 	isNew bool
 }
 
 // readContent returns old, which is nil for a new fact, with the fields of a body.
-func readContent(in *web.Body, kind attendance.FactKind, old attendance.Content, caller uint64) attendance.Content {
+func readContent(in *input.Body, kind attendance.FactKind, old attendance.Content, caller uint64) attendance.Content {
 	r := reader{in, old == nil}
 	switch kind {
 	case attendance.ScheduleFact:
@@ -82,7 +82,7 @@ func (r reader) schedule(s attendance.Schedule) attendance.Schedule {
 }
 
 func (r reader) sessions(field string, raw json.RawMessage) (sessions []attendance.Hours) {
-	r.Objects(field, raw, attendance.MaxSessions, func(in *web.Body) error {
+	r.Objects(field, raw, attendance.MaxSessions, func(in *input.Body) error {
 		r := reader{Body: in}
 		var start, end attendance.Minute
 		r.Require("start", r.minute("start", &start))
@@ -206,7 +206,7 @@ func (r reader) place(p attendance.Place) attendance.Place {
 		p.Points = []attendance.Point{r.point()}
 	case hasCorners:
 		p.Points, p.RadiusM = nil, 0
-		r.Objects("corners", corners, attendance.MaxCorners, func(in *web.Body) error {
+		r.Objects("corners", corners, attendance.MaxCorners, func(in *input.Body) error {
 			p.Points = append(p.Points, reader{Body: in}.point())
 			return in.Done()
 		})

@@ -7,17 +7,17 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
 var (
-	errAdminsOnly = web.Forbidden(
+	errAdminsOnly = problem.Forbidden(
 		"Only administrators change schedules and the calendar. The front desk sets today's hours, with keep_days_off.")
-	errOwnNote    = web.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
-	errNoRequests = web.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
-	errOtherDay   = web.Forbidden("Teachers correct the present day only. Ask an administrator.")
-	errOldNote    = web.Forbidden(
+	errOwnNote    = problem.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
+	errNoRequests = problem.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
+	errOtherDay   = problem.Forbidden("Teachers correct the present day only. Ask an administrator.")
+	errOldNote    = problem.Forbidden(
 		fmt.Sprintf("The note begins more than %d days ago. Ask an administrator.", attendance.NoteDaysBack))
 )
 
@@ -87,10 +87,10 @@ func checkRollCall(s *auth.Scope, call attendance.RollCall) error {
 		return err
 	}
 	if call.Day != s.Today() {
-		return web.InvalidField("date", invalid.Choice, s.Today())
+		return problem.InvalidField("date", invalid.Choice, s.Today())
 	}
 	if len(attendance.Minus(call.Missing, s.PeopleOf(call.GroupID, store.Member))) > 0 {
-		return web.InvalidField("missing", invalid.BadItem)
+		return problem.InvalidField("missing", invalid.BadItem)
 	}
 	return nil
 }

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // UsualHours returns the session of a new cluster: 07:00 to 14:15.
@@ -49,7 +49,7 @@ func SetSiteWeek(ctx context.Context, c *auth.Caller, key string, v attendance.V
 		id, schedule, err = SiteSchedule(s, v.Since)
 		return err
 	}); err != nil {
-		return web.NotDone(key, err)
+		return problem.NotDone(key, err)
 	}
 	if id != 0 {
 		schedule.Versions = []attendance.Version{v}
@@ -82,7 +82,7 @@ func AddDaysOff(ctx context.Context, c *auth.Caller, key string, days []attendan
 		off, err = DaysOff(s)
 		return err
 	}); err != nil {
-		return web.NotDone(key, err)
+		return problem.NotDone(key, err)
 	}
 	changed := false
 	for _, d := range days {
@@ -91,7 +91,7 @@ func AddDaysOff(ctx context.Context, c *auth.Caller, key string, days []attendan
 		}
 		switch _, err := c.Change(ctx, fmt.Sprintf("%s.%d.%d", key, d.First, d.Last), attendance.PutFact{Content: d}); {
 		case err != nil && changed:
-			return web.NewProblem(web.CodePartlyDone, "Some of the days were added. Send them again to continue.").Because(err)
+			return problem.New(problem.CodePartlyDone, "Some of the days were added. Send them again to continue.").Because(err)
 		case err != nil:
 			return err
 		}

@@ -7,9 +7,9 @@ import (
 
 	"hadir/export/report"
 	"hadir/httpapi/stream"
-	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/queue/backlog"
+	"hadir/school/input"
 )
 
 const (
@@ -102,7 +102,7 @@ type ExportNumbers struct {
 func ExportNumbersOf(s report.Status) ExportNumbers {
 	return ExportNumbers{
 		Target: s.Target, State: string(s.State), Watermark: s.Watermark, LagEvents: s.LagEvents,
-		LagS: web.Decimal(s.Lag.Milliseconds(), 3), Parked: s.Parked,
+		LagS: input.Decimal(s.Lag.Milliseconds(), 3), Parked: s.Parked,
 	}
 }
 

@@ -18,6 +18,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -30,7 +32,7 @@ var topicAccess = map[stream.Topic]auth.Access{
 var StreamParams = []string{"topics", "epoch", "after", "ticket"}
 
 // ReadSubscription reads the topics and the position to resume from, which may be nil.
-func ReadSubscription(q *web.Query) (topics stream.Topics, from *stream.Position) {
+func ReadSubscription(q *input.Query) (topics stream.Topics, from *stream.Position) {
 	if names := q.Text("topics"); names == "" {
 		topics = topics.With(stream.Attendance)
 	} else {
@@ -52,7 +54,7 @@ func ReadSubscription(q *web.Query) (topics stream.Topics, from *stream.Position
 	case hasAfter && q.Text("after") == "":
 		q.Wrong("after", invalid.Missing)
 	case hasAfter:
-		from = &stream.Position{Epoch: q.Text("epoch"), After: q.Number("after", 0, web.MaxID, 0)}
+		from = &stream.Position{Epoch: q.Text("epoch"), After: q.Number("after", 0, input.MaxID, 0)}
 	}
 	return topics, from
 }
@@ -70,7 +72,7 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	kind := r.Kind()
 	for topic, access := range topicAccess {
 		if topics.Has(topic) && access.Reach[kind] == auth.None {
-			return web.Forbidden("The topic " + topic.String() + " needs another role.")
+			return problem.Forbidden("The topic " + topic.String() + " needs another role.")
 		}
 	}
 	if topics.Has(stream.Attendance) && kind != auth.Admin {
@@ -78,7 +80,7 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	}
 	if r.HTTP.Method != http.MethodGet || !websocket.IsWebSocketUpgrade(r.HTTP) {
 		r.Header().Set("Upgrade", "websocket")
-		return web.NewProblem(web.CodeUpgrade, "This is a WebSocket.")
+		return problem.New(problem.CodeUpgrade, "This is a WebSocket.")
 	}
 	sub := stream.Subscriber{Topics: topics, Position: from, Until: r.Expires.Time(), Recheck: l.recheck(r.Caller)}
 	var err error
@@ -105,7 +107,7 @@ func (l *Live) upgrade(r *auth.Request, sub stream.Subscriber) error {
 			refused = reason
 			return
 		}
-		refused = web.NewProblem(web.CodeHandshake, strings.TrimPrefix(reason.Error(), "websocket: "))
+		refused = problem.New(problem.CodeHandshake, strings.TrimPrefix(reason.Error(), "websocket: "))
 	}
 	header := make(http.Header)
 	for _, name := range []string{"X-Request-Id", "X-Hadir-Node"} {
@@ -131,14 +133,14 @@ func (l *Live) upgrade(r *auth.Request, sub stream.Subscriber) error {
 func (l *Live) limitProblem(err error) error {
 	switch {
 	case errors.Is(err, stream.ErrTooMany):
-		p := web.NewProblem(web.CodeRateLimited, fmt.Sprintf("A user may have %d connections to a node. Close one, or use another node.",
+		p := problem.New(problem.CodeRateLimited, fmt.Sprintf("A user may have %d connections to a node. Close one, or use another node.",
 			l.hub.Limits().PerPerson))
 		p.Retry = 5 * time.Second
 		return p
 	case errors.Is(err, stream.ErrFull):
-		return web.NewProblem(web.CodeOverloaded, "This node has no free connections. Use another node.")
+		return problem.New(problem.CodeOverloaded, "This node has no free connections. Use another node.")
 	case errors.Is(err, stream.ErrClosing):
-		return web.NewProblem(web.CodeClosing, "Use another node.")
+		return problem.New(problem.CodeClosing, "Use another node.")
 	}
 	return err
 }
@@ -152,7 +154,7 @@ func checkOrigin(r *web.Request) error {
 	}
 	u, err := url.Parse(origin[0])
 	if err != nil || len(origin) > 1 || u.Host == "" || !r.ServesHost(u.Host) {
-		return web.NewProblem(web.CodeCrossOrigin, "")
+		return problem.New(problem.CodeCrossOrigin, "")
 	}
 	return nil
 }

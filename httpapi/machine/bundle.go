@@ -11,8 +11,9 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/operator"
-	"hadir/httpapi/web"
 	"hadir/jobs"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -76,7 +77,7 @@ type Decision struct {
 }
 
 // ReadDecision reads a decision, without its machine.
-func ReadDecision(in *web.Body) (d Decision, err error) {
+func ReadDecision(in *input.Body) (d Decision, err error) {
 	decision := in.RequiredText("decision", 16)
 	d.Accept = decision == "accept"
 	if !d.Accept && decision != "discard" && !in.IsWrong("decision") {
@@ -107,7 +108,7 @@ func (m *Machines) Busy(ctx context.Context, machine uint64) bool {
 	})
 }
 
-var errBusy = web.NewProblem(web.CodeNotNow, "An earlier decision about this bundle is in progress. See GET /jobs.")
+var errBusy = problem.New(problem.CodeNotNow, "An earlier decision about this bundle is in progress. See GET /jobs.")
 
 // Decide records a decision in the audit trail, and starts the job that carries it out.
 func (m *Machines) Decide(ctx context.Context, c *auth.Caller, key string, d Decision) (jobs.Job, error) {

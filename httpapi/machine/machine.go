@@ -16,6 +16,7 @@ import (
 	"hadir/httpapi/operator"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // Config is what Machines need.
@@ -57,14 +58,14 @@ func (m *Machines) Routes() []auth.Route {
 	}
 }
 
-var errUnknown = web.Forbidden("This machine is unknown. An administrator adds it under Machines.")
+var errUnknown = problem.Forbidden("This machine is unknown. An administrator adds it under Machines.")
 
 // admit returns a handler that sends the result of respond to a known machine.
 func (m *Machines) admit(respond func(*auth.Request) (string, error)) func(*auth.Request) error {
 	return func(r *auth.Request) (err error) {
 		serial := r.HTTP.URL.Query().Get("SN")
 		if attendance.CheckSerial(serial) != nil {
-			return web.InvalidQuery(invalid.New("SN", invalid.Malformed))
+			return problem.InvalidQuery(invalid.New("SN", invalid.Malformed))
 		}
 		m.contacts.add(Contact{Serial: serial, Address: r.Address(), At: attendance.MillisOf(r.Began)})
 		r.Caller, err = m.Auth.Machine(r.Context(), serial)
@@ -94,7 +95,7 @@ func handshake(r *auth.Request) (text string, err error) {
 	}
 	_, err = r.Read(cluster.Read{}, func(s *auth.Scope) error {
 		if s.Now() < s.Meta().Clock-maxClockLag {
-			return web.NewProblem(web.CodeNotReady, "The clock of this node is behind, and would set that of the machine.")
+			return problem.New(problem.CodeNotReady, "The clock of this node is behind, and would set that of the machine.")
 		}
 		state, err := s.Machine(r.Device.ID)
 		text = options(r.Device.Serial, state.Stamp, s.Params().Zone.Offset(s.Now()).Duration())
@@ -114,7 +115,7 @@ func (m *Machines) receive(r *auth.Request) (string, error) {
 		return "", err
 	}
 	if strings.Count(body.String(), "\n") > attendance.MaxBundle {
-		return "", web.NewProblem(web.CodeTooLarge, "The body has too many lines.")
+		return "", problem.New(problem.CodeTooLarge, "The body has too many lines.")
 	}
 	lines := parse(body.String())
 	return fmt.Sprint("OK: ", len(lines)), m.upload(r.Context(), r.Caller, lines, query.Get("Stamp"))

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
 	"hadir/jobs"
+	"hadir/school/problem"
 )
 
 // Jobs runs work that takes too long for a request; *jobs.Jobs implements it and documents
@@ -20,12 +20,12 @@ type Jobs interface {
 
 // JobProblem returns the problem of an error of Jobs, and nil for nil.
 func JobProblem(err error) error {
-	return web.Explain(err, []web.Known{
-		{Err: jobs.ErrUnknown, Code: web.CodeNotFound, Detail: "The job does not exist, or was deleted."},
-		{Err: jobs.ErrNotDone, Code: web.CodeNotDone, Detail: "Wait until its state is done."},
-		{Err: jobs.ErrFull, Code: web.CodeOverloaded, Detail: "Too many jobs are waiting. Nothing was started. Try again in a moment."},
-		{Err: jobs.ErrTooLarge, Code: web.CodeTooLarge, Detail: "Send the file in parts."},
-		{Err: jobs.ErrAway, Code: web.CodeJobAway, Detail: "The node or the Redis that has the job does not respond. Try again later."},
+	return problem.Explain(err, []problem.Known{
+		{Err: jobs.ErrUnknown, Code: problem.CodeNotFound, Detail: "The job does not exist, or was deleted."},
+		{Err: jobs.ErrNotDone, Code: problem.CodeNotDone, Detail: "Wait until its state is done."},
+		{Err: jobs.ErrFull, Code: problem.CodeOverloaded, Detail: "Too many jobs are waiting. Nothing was started. Try again in a moment."},
+		{Err: jobs.ErrTooLarge, Code: problem.CodeTooLarge, Detail: "Send the file in parts."},
+		{Err: jobs.ErrAway, Code: problem.CodeJobAway, Detail: "The node or the Redis that has the job does not respond. Try again later."},
 	})
 }
 

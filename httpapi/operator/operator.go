@@ -20,6 +20,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/queue/backlog"
+	"hadir/school/input"
+	"hadir/school/problem"
 )
 
 // Members changes the members of a cluster; *cluster.Node implements it.
@@ -100,7 +102,7 @@ func (o *Operator) Transfer(ctx context.Context, c *auth.Caller) error {
 	if err == nil || errors.Is(err, cluster.ErrNoLeader) || errors.Is(err, cluster.ErrClosing) || errors.Is(err, cluster.ErrNotLeader) {
 		return err
 	}
-	return web.NewProblem(web.CodeTransfer, "No other voter became the leader in time. Check the cluster and try again.").Because(err)
+	return problem.New(problem.CodeTransfer, "No other voter became the leader in time. Check the cluster and try again.").Because(err)
 }
 
 // Remove removes a node by id or name, and returns its server id.
@@ -124,11 +126,11 @@ func (o *Operator) ActOnDemo(ctx context.Context, c *auth.Caller, node, act stri
 	err := o.Demo.Act(ctx, node, act)
 	switch {
 	case errors.Is(err, ErrUnknownNode):
-		return web.NotFound("The demo has no such node.").Because(err)
+		return problem.NotFound("The demo has no such node.").Because(err)
 	case errors.Is(err, ErrNotNow):
-		return web.NewProblem(web.CodeNotNow, "Check the state of the node first.").Because(err)
+		return problem.New(problem.CodeNotNow, "Check the state of the node first.").Because(err)
 	case err != nil:
-		return web.NewProblem(web.CodeDemo, err.Error()).Because(err)
+		return problem.New(problem.CodeDemo, err.Error()).Because(err)
 	}
 	o.Log.Info("demo action", "node", node, "action", act, "user", c.User.ID)
 	return nil
@@ -138,7 +140,7 @@ func (o *Operator) ActOnDemo(ctx context.Context, c *auth.Caller, node, act stri
 const exportTimeout = 20 * time.Second
 
 // ReadTarget reads the last field of a request, an export target that must exist.
-func (o *Operator) ReadTarget(ctx context.Context, in *web.Body) (string, error) {
+func (o *Operator) ReadTarget(ctx context.Context, in *input.Body) (string, error) {
 	name := in.RequiredText("target", attendance.MaxTarget)
 	if err := in.Done(); err != nil {
 		return "", err
@@ -188,7 +190,7 @@ func (o *Operator) VerifyExport(r *auth.Request, target string) (report.Verifica
 		return report.Verification{}, err
 	}
 	if !o.verifying.TryLock() {
-		return report.Verification{}, web.NewProblem(web.CodeBusy, "Another verification is running on this node.")
+		return report.Verification{}, problem.New(problem.CodeBusy, "Another verification is running on this node.")
 	}
 	defer o.verifying.Unlock()
 	r.WriteWithin(verifyTimeout + web.ResponseTimeout)
@@ -201,13 +203,13 @@ func (o *Operator) VerifyExport(r *auth.Request, target string) (report.Verifica
 // exportProblem returns the problem for an error of Exports.
 func exportProblem(err error) error {
 	if errors.Is(err, report.ErrTarget) {
-		return web.NewProblem(web.CodeTarget, err.Error()).Because(err)
+		return problem.New(problem.CodeTarget, err.Error()).Because(err)
 	}
-	return web.Explain(err, []web.Known{
-		{Err: report.ErrUnknownTarget, Code: web.CodeNotFound, Detail: "This export target does not exist. GET /api/v1/export lists them."},
-		{Err: report.ErrNothingToDo, Code: web.CodeInOrder, Detail: "The export to this target is not stopped."},
-		{Err: report.ErrNeedsEmpty, Code: web.CodeNeedsEmpty, Detail: "The content of the target cannot be kept, and the oldest events " +
+	return problem.Explain(err, []problem.Known{
+		{Err: report.ErrUnknownTarget, Code: problem.CodeNotFound, Detail: "This export target does not exist. GET /api/v1/export lists them."},
+		{Err: report.ErrNothingToDo, Code: problem.CodeInOrder, Detail: "The export to this target is not stopped."},
+		{Err: report.ErrNeedsEmpty, Code: problem.CodeNeedsEmpty, Detail: "The content of the target cannot be kept, and the oldest events " +
 			"were pruned, so emptying it loses their rows. Repeat the request with how: empty to do so."},
-		{Err: report.ErrConfigured, Code: web.CodeConfigured, Detail: "Remove the target from the command line of every node first."},
+		{Err: report.ErrConfigured, Code: problem.CodeConfigured, Detail: "Remove the target from the command line of every node first."},
 	})
 }

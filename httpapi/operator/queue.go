@@ -10,8 +10,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
 	"hadir/queue/backlog"
+	"hadir/school/input"
 )
 
 const (
@@ -32,7 +32,7 @@ type QueueAction struct {
 }
 
 // ReadQueueAction reads an action on failures that are named by ids, by a reason, or all.
-func ReadQueueAction(in *web.Body, dismiss bool) (QueueAction, error) {
+func ReadQueueAction(in *input.Body, dismiss bool) (QueueAction, error) {
 	a := QueueAction{Dismiss: dismiss, acts: make(map[string]backlog.Action)}
 	ids, byID := in.Texts("ids", maxQueueIDs)
 	reason, byReason := in.Text("reason", attendance.MaxNote)

@@ -17,6 +17,7 @@ import (
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -82,7 +83,7 @@ func (s *Site) audit(r *auth.Request) error {
 	q := query(r, "who", "event_type", "node_id", "before", "at")
 	events, how, who := records.ReadEvents(q), latest(r, q), strings.TrimSpace(q.Text("who"))
 	d := ui.Audit{
-		At: q.Number("at", 1, web.MaxID-1, 0), Person: who, Type: q.Text("event_type"), Node: q.Text("node_id"), Types: eventTypes(),
+		At: q.Number("at", 1, input.MaxID-1, 0), Person: who, Type: q.Text("event_type"), Node: q.Text("node_id"), Types: eventTypes(),
 		Nodes: s.nodeNames(q.Text("node_id")),
 	}
 	if err := q.Done(); err != nil {
@@ -98,7 +99,7 @@ func (s *Site) audit(r *auth.Request) error {
 	if events.Before != 0 {
 		d.Newest = address(auditPath, filter...)
 	} else {
-		events.Before = web.MaxID
+		events.Before = input.MaxID
 	}
 	fresh, err := r.Read(how, func(tx *auth.Scope) error {
 		m := tx.Meta()
@@ -195,7 +196,7 @@ func (s *Site) journal(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	rows, next, err := s.Journal.Page(below, web.DefaultLimit)
+	rows, next, err := s.Journal.Page(below, input.DefaultLimit)
 	if err != nil {
 		return err
 	}

@@ -15,7 +15,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/calendar"
 	"hadir/httpapi/facts"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -99,7 +100,7 @@ func (s *Site) previewCalendar(r *auth.Request) error {
 	if err == nil {
 		return s.showPreview(r, http.StatusOK, ui.Inputs{}, entries)
 	}
-	return retry(r, "", web.InvalidField("calendar", invalid.Malformed).Because(err), func(f ui.Form, status int) error {
+	return retry(r, "", problem.InvalidField("calendar", invalid.Malformed).Because(err), func(f ui.Form, status int) error {
 		return s.showCalendar(r, status, ui.Inputs{Form: f})
 	})
 }
@@ -109,7 +110,7 @@ func (s *Site) showPreview(r *auth.Request, status int, in ui.Inputs, entries []
 	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
 		off, err := facts.DaysOff(tx)
 		for _, e := range entries {
-			row := ui.Holiday{Name: web.Shorten(e.Name, attendance.MaxName), Dates: uiDates(e.Dates), Flaw: string(e.Flaw)}
+			row := ui.Holiday{Name: input.Shorten(e.Name, attendance.MaxName), Dates: uiDates(e.Dates), Flaw: string(e.Flaw)}
 			if e.Flaw != "" || off[e.Dates] {
 				row.Flaw = cmp.Or(row.Flaw, "known")
 				d.Skipped = append(d.Skipped, row)

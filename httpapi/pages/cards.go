@@ -11,7 +11,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -174,7 +174,7 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 	return nil
 }
 
-var errNoUnknownCard = web.NotFound("No unknown card of today has this number.")
+var errNoUnknownCard = problem.NotFound("No unknown card of today has this number.")
 
 // readUnknownCard returns today's check-in of an unknown badge, and the badge.
 func readUnknownCard(tx *auth.Scope, seq uint64) (row ui.UnknownCard, badge attendance.Identifier, err error) {
@@ -225,7 +225,7 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 	return s.screen(r, status, "desk", d)
 }
 
-var errNotForDesk = web.Forbidden("The front desk assigns cards to active pupils only.")
+var errNotForDesk = problem.Forbidden("The front desk assigns cards to active pupils only.")
 
 // linkCard assigns the badge of the check-in in the path to a user.
 func linkCard(r *auth.Request, in *form) error {

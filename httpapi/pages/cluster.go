@@ -7,7 +7,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -72,7 +72,7 @@ func (s *Site) actOnDemo(r *auth.Request) error {
 	switch act {
 	case "kill", "freeze", "thaw", "start", "stop":
 	default:
-		return web.InvalidField("act", invalid.Choice, "kill, freeze, thaw, start, stop")
+		return problem.InvalidField("act", invalid.Choice, "kill, freeze, thaw, start, stop")
 	}
 	if err := s.Operator.ActOnDemo(r.Context(), r.Caller, node, act); err != nil {
 		return err

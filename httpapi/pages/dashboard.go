@@ -8,7 +8,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -143,7 +143,7 @@ var filters = map[string]func(records.Member) bool{
 }
 
 // readFilter returns the parameter show, which is a key of filters or "".
-func readFilter(q *web.Query) string {
+func readFilter(q *input.Query) string {
 	show := q.Text("show")
 	if show != "" && filters[show] == nil {
 		q.Wrong("show", invalid.Choice, "all, arrived, late, excused, sick, leave, missing, left")

@@ -13,6 +13,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/openapi"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -119,7 +120,7 @@ func docOperation(d *openapi.Document, method, path string, op openapi.Operation
 func docProblems(codes []string) (out []ui.DocProblem) {
 	byStatus := make(map[int][]string)
 	for _, c := range codes {
-		status := web.Code(c).Status()
+		status := problem.Code(c).Status()
 		byStatus[status] = append(byStatus[status], c)
 	}
 	for _, status := range slices.Sorted(maps.Keys(byStatus)) {

@@ -9,7 +9,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/export/report"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -85,7 +85,7 @@ func (s *Site) actOnExport(r *auth.Request) error {
 	act, _ := in.Text("act", 16)
 	decision, decides := exportActs[act]
 	if act != "verify" && !decides {
-		return web.InvalidField("act", invalid.Choice, "verify, keep, empty, retire")
+		return problem.InvalidField("act", invalid.Choice, "verify, keep, empty, retire")
 	}
 	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
 	if err == nil && !decides {

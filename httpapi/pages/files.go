@@ -10,7 +10,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -25,7 +25,7 @@ func (s *Site) offline(r *auth.Request) error {
 func (s *Site) worker(r *auth.Request) error {
 	script := s.ui.ServiceWorker()
 	if script == nil {
-		return web.NotFound("The scripts of the pages were not built.")
+		return problem.NotFound("The scripts of the pages were not built.")
 	}
 	return r.Send(http.StatusOK, "text/javascript; charset=utf-8", script)
 }
@@ -63,7 +63,7 @@ func (s *Site) manifest(r *auth.Request) error {
 func (s *Site) asset(r *auth.Request) error {
 	a, exact, exists := s.ui.Asset(r.Var("name"))
 	if !exists {
-		return web.NotFound("The file does not exist.")
+		return problem.NotFound("The file does not exist.")
 	}
 	h := r.Header()
 	if exact {

@@ -12,7 +12,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -35,7 +36,7 @@ func (s *Site) showGroups(r *auth.Request, status int, d ui.GroupList) error {
 		if filter.IsZero() {
 			d.Total = tx.Meta().Groups
 		}
-		groups, next, err := people.Groups(tx, filter, after, web.DefaultLimit)
+		groups, next, err := people.Groups(tx, filter, after, input.DefaultLimit)
 		for _, g := range groups {
 			d.Rows = append(d.Rows, uiGroup(g))
 		}
@@ -187,7 +188,7 @@ func (s *Site) leaveGroup(r *auth.Request) error {
 	return s.groupForm(r, "remove", func(in *form, id uint64) error {
 		ids := in.pickedIDs()
 		if len(ids) == 0 {
-			return web.InvalidField("pick", invalid.Missing)
+			return problem.InvalidField("pick", invalid.Missing)
 		}
 		return in.changePeople(r.Context(), r.Caller, in.keyFor("remove"), id, people.Edit{Remove: ids})
 	})
@@ -202,7 +203,7 @@ func (f *form) changePeople(ctx context.Context, c *auth.Caller, key string, id 
 	case people.TeacherRole:
 		change.Teachers = e
 	default:
-		return web.InvalidField("as", invalid.Choice, "member, teacher")
+		return problem.InvalidField("as", invalid.Choice, "member, teacher")
 	}
 	_, err := people.ChangeGroup(ctx, c, key, id, change)
 	return err
@@ -225,13 +226,13 @@ func (s *Site) joinGroup(r *auth.Request) error {
 			return err
 		}
 		if len(found.unclear) > 0 {
-			r.Problem = web.CodeUnknownUser
+			r.Problem = problem.CodeUnknownUser
 			return &unclearPeople{ui.GroupPage{
 				Form: ui.Form{Act: "add", Problem: "unclear"}, Who: strings.Join(found.text, "\n"), As: in.text("as"), Matches: found.unclear,
 			}}
 		}
 		if len(found.ids) == 0 {
-			return web.InvalidField("who", invalid.Missing)
+			return problem.InvalidField("who", invalid.Missing)
 		}
 		return in.changePeople(r.Context(), r.Caller, in.keyFor("add"), id, people.Edit{Add: found.ids})
 	})
@@ -249,7 +250,7 @@ func (f *form) findPeople(r *auth.Request) (found matches, err error) {
 	f.Drop("who")
 	picked, lines := f.pickedIDs(), linesOf(f.text("who"))
 	if len(picked)+len(lines) > maxLines {
-		return found, web.InvalidField("who", invalid.TooMany, maxLines)
+		return found, problem.InvalidField("who", invalid.TooMany, maxLines)
 	}
 	err = r.Find(r.Context(), func(tx *auth.Scope) (err error) {
 		found, err = matchPeople(tx, picked, lines)

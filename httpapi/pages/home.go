@@ -15,6 +15,7 @@ import (
 	"hadir/httpapi/password"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -62,9 +63,9 @@ func (s *Site) signInForm(r *auth.Request, status int, login, trouble string) er
 }
 
 // signInErrors are the texts of the problems that the sign-in form shows.
-var signInErrors = map[web.Code]string{
-	web.CodeUnauthenticated: "error.wrong", web.CodeRateLimited: "error.limited", web.CodeOverloaded: "error.busy",
-	web.CodeNotReady: "error.not_ready",
+var signInErrors = map[problem.Code]string{
+	problem.CodeUnauthenticated: "error.wrong", problem.CodeRateLimited: "error.limited", problem.CodeOverloaded: "error.busy",
+	problem.CodeNotReady: "error.not_ready",
 }
 
 func (s *Site) signIn(r *auth.Request) error {
@@ -79,7 +80,7 @@ func (s *Site) signIn(r *auth.Request) error {
 	}
 	session, err := s.Auth.SignIn(r.Request, login, secret)
 	if err != nil {
-		p := web.ProblemOf(err)
+		p := problem.Of(err)
 		text, known := signInErrors[p.Code]
 		if !known {
 			return err
@@ -117,21 +118,21 @@ func (s *Site) checkIn(r *auth.Request) error {
 	}
 	kind, ok := attendance.ParseKind(form.Get("type"))
 	if !ok {
-		return web.InvalidField("type", invalid.Choice, "in, out")
+		return problem.InvalidField("type", invalid.Choice, "in, out")
 	}
 	key, ok := web.ParseKey(form.Get("key"))
 	if !ok {
-		return web.NewProblem(web.CodeInvalidKey, "")
+		return problem.New(problem.CodeInvalidKey, "")
 	}
 	answer, err := s.Desk.CheckIn(r.Context(), r.Caller, received, key, attendance.CheckIn{Kind: kind})
 	d := ui.Result{Kind: kind.String(), Key: key}
 	if err != nil {
-		p := web.ProblemOf(err)
+		p := problem.Of(err)
 		if p.Status() != http.StatusServiceUnavailable {
 			return err
 		}
 		d.Look = "unrecorded"
-		if p.Code == web.CodeUnknownOutcome {
+		if p.Code == problem.CodeUnknownOutcome {
 			d.Look = "unknown"
 		}
 		r.Fail(p, err)

@@ -19,6 +19,7 @@ import (
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/jobs"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -66,7 +67,7 @@ func (s *Site) postImport(r *auth.Request) error {
 	}
 	return retry(r, "", err, func(form ui.Form, status int) error {
 		d.Form = form
-		for _, f := range web.ProblemOf(err).Fields {
+		for _, f := range problem.Of(err).Fields {
 			if f.Name == "header" || f.Name == "file" {
 				d.FileError = ui.Reason{Code: string(f.Code), Args: f.Args, Text: f.Error()}
 			}
@@ -79,7 +80,7 @@ func (s *Site) postImport(r *auth.Request) error {
 func readUpload(r *auth.Request, known ...string) (map[string][]byte, error) {
 	media, params, err := mime.ParseMediaType(r.HTTP.Header.Get("Content-Type"))
 	if err != nil || media != "multipart/form-data" || params["boundary"] == "" {
-		return nil, web.NewProblem(web.CodeUnsupportedType, "Send multipart/form-data.")
+		return nil, problem.New(problem.CodeUnsupportedType, "Send multipart/form-data.")
 	}
 	fields := make(map[string][]byte)
 	parts := multipart.NewReader(r.HTTP.Body, params["boundary"])
@@ -101,11 +102,11 @@ func readUpload(r *auth.Request, known ...string) (map[string][]byte, error) {
 			break
 		}
 		if _, repeated := fields[name]; repeated {
-			return nil, web.InvalidField("", invalid.Repeated)
+			return nil, problem.InvalidField("", invalid.Repeated)
 		}
 		fields[name] = content
 	}
-	return nil, web.InvalidField("", invalid.Unknown)
+	return nil, problem.InvalidField("", invalid.Unknown)
 }
 
 // withImport calls show with the import that the path names. Without one it shows the form, and why.

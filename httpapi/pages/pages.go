@@ -31,6 +31,8 @@ import (
 	"hadir/httpapi/records"
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -326,7 +328,7 @@ func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*
 }
 
 // readLive is readToday for a page whose handler has read its own parameters from q.
-func (s *Site) readLive(r *auth.Request, q *web.Query, l *ui.Live, f func(*auth.Scope, attendance.Day) error) error {
+func (s *Site) readLive(r *auth.Request, q *input.Query, l *ui.Live, f func(*auth.Scope, attendance.Day) error) error {
 	how := latest(r, q)
 	if err := q.Done(); err != nil {
 		return err
@@ -395,7 +397,7 @@ func (s *Site) part(r *auth.Request, template string, data any) error {
 
 // SendProblem shows a problem to a person. Without a session the browser goes to the sign-in
 // page; a script that reads a part of a page sees the status.
-func (s *Site) SendProblem(r *auth.Request, p *web.Problem) {
+func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	isPart := r.Route != nil && r.Route.Part && r.HTTP.Method == http.MethodGet
 	if p.Status() == http.StatusUnauthorized && r.Route != nil && !isPart {
 		_ = r.Redirect("/")
@@ -444,21 +446,21 @@ func partOf[T any](s *Site, template string, read func(*auth.Request) (T, error)
 }
 
 // query reads the parameters of a page. did and min_index come from a form that succeeded.
-func query(r *auth.Request, known ...string) *web.Query {
+func query(r *auth.Request, known ...string) *input.Query {
 	keepLang(r)
 	return r.Query(append(known, "lang", "did", "min_index")...)
 }
 
 // latest returns a read that reflects this request and the form before it, whichever node
 // processed that.
-func latest(r *auth.Request, q *web.Query) cluster.Read {
-	return cluster.Read{MinIndex: max(r.Trace().Index, q.Number("min_index", 0, web.MaxID, 0))}
+func latest(r *auth.Request, q *input.Query) cluster.Read {
+	return cluster.Read{MinIndex: max(r.Trace().Index, q.Number("min_index", 0, input.MaxID, 0))}
 }
 
 // readList reads a page of a list in the order of ids. read returns the id after which the next
 // page starts, or 0.
 func readList(
-	r *auth.Request, q *web.Query, path string, filter []string, read func(tx *auth.Scope, after uint64) (uint64, error),
+	r *auth.Request, q *input.Query, path string, filter []string, read func(tx *auth.Scope, after uint64) (uint64, error),
 ) (l ui.List, err error) {
 	after, how := q.ID("cursor"), latest(r, q)
 	if err := q.Done(); err != nil {
@@ -505,11 +507,11 @@ func readForm(r *auth.Request) (url.Values, error) {
 	}
 	values, err := url.ParseQuery(string(body))
 	if err != nil {
-		return nil, web.InvalidField("", invalid.Malformed)
+		return nil, problem.InvalidField("", invalid.Malformed)
 	}
 	for name, v := range values {
 		if len(v) != 1 || !utf8.ValidString(v[0]) || !utf8.ValidString(name) {
-			return nil, web.InvalidField("", invalid.Malformed)
+			return nil, problem.InvalidField("", invalid.Malformed)
 		}
 	}
 	return values, nil
@@ -517,7 +519,7 @@ func readForm(r *auth.Request) (url.Values, error) {
 
 // form is a form that was sent. Its body has the same fields as a request of the JSON API.
 type form struct {
-	*web.Body
+	*input.Body
 	values url.Values
 	key    string
 }
@@ -532,7 +534,7 @@ func parseForm(r *auth.Request) (*form, error) {
 	if values.Has("key") {
 		var ok bool
 		if f.key, ok = web.ParseKey(values.Get("key")); !ok {
-			return nil, web.NewProblem(web.CodeInvalidKey, "")
+			return nil, problem.New(problem.CodeInvalidKey, "")
 		}
 	} else if f.key, err = r.NewKey(); err != nil {
 		return nil, err
@@ -543,7 +545,7 @@ func parseForm(r *auth.Request) (*form, error) {
 			fields[name] = text
 		}
 	}
-	f.Body, err = web.NewBody(fields)
+	f.Body, err = input.NewBody(fields)
 	return f, err
 }
 
@@ -592,7 +594,7 @@ func withKey(r *auth.Request, f *ui.Form) (err error) {
 
 // prepareForm sets the key of a page's form and the action that has just succeeded. It returns how to read the page.
 // The handler has read its own parameters from q.
-func prepareForm(r *auth.Request, q *web.Query, f *ui.Form) (cluster.Read, error) {
+func prepareForm(r *auth.Request, q *input.Query, f *ui.Form) (cluster.Read, error) {
 	how := latest(r, q)
 	f.Done = q.Text("did")
 	return how, errors.Join(q.Done(), withKey(r, f))
@@ -601,9 +603,9 @@ func prepareForm(r *auth.Request, q *web.Query, f *ui.Form) (cluster.Read, error
 // retry shows a form that failed again, with the reason and the invalid fields. It keeps the
 // key if the outcome is unknown. Errors that another attempt cannot help are returned.
 func retry(r *auth.Request, key string, why error, show func(f ui.Form, status int) error) (err error) {
-	p := web.ProblemOf(why)
+	p := problem.Of(why)
 	switch p.Code {
-	case web.CodeUnauthenticated, web.CodeForbidden, web.CodeCrossOrigin, web.CodeNotFound, web.CodeMethod, web.CodeInternal:
+	case problem.CodeUnauthenticated, problem.CodeForbidden, problem.CodeCrossOrigin, problem.CodeNotFound, problem.CodeMethod, problem.CodeInternal:
 		return why
 	}
 	r.Fail(p, why)

@@ -7,7 +7,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -61,7 +61,7 @@ func (s *Site) pairingForm(r *auth.Request, status int, errorText string) error 
 }
 
 // pairingErrors are the texts of the problems that the pairing form shows.
-var pairingErrors = map[web.Code]string{web.CodeUnauthenticated: "error.code", web.CodeRateLimited: "error.limited"}
+var pairingErrors = map[problem.Code]string{problem.CodeUnauthenticated: "error.code", problem.CodeRateLimited: "error.limited"}
 
 func (s *Site) pair(r *auth.Request) error {
 	form, err := readForm(r)
@@ -70,7 +70,7 @@ func (s *Site) pair(r *auth.Request) error {
 	}
 	scope, err := s.Auth.Pair(r.Request, form.Get("code"))
 	if err != nil {
-		p := web.ProblemOf(err)
+		p := problem.Of(err)
 		r.Fail(p, err)
 		return s.pairingForm(r, p.Status(), cmp.Or(pairingErrors[p.Code], "error.not_ready"))
 	}

@@ -12,7 +12,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -146,7 +146,7 @@ func (s *Site) setParams(r *auth.Request) error {
 		return err
 	})
 	if err != nil {
-		err = web.NotDone(in.key, err)
+		err = problem.NotDone(in.key, err)
 	} else {
 		after, err = in.params(before, held, s.Clock.Now())
 	}
@@ -158,7 +158,7 @@ func (s *Site) setParams(r *auth.Request) error {
 			d.Same = true
 			return s.showParams(r, http.StatusOK, d)
 		case d.Seen != fingerprint(before):
-			r.Problem = web.CodeNotNow
+			r.Problem = problem.CodeNotNow
 			d.Seen, d.Form.Problem = fingerprint(before), "changed_meanwhile"
 			return s.showParams(r, http.StatusConflict, d)
 		case in.text("step") != "apply":
@@ -200,7 +200,7 @@ func (f *form) params(before attendance.Params, held bool, now time.Time) (atten
 		}
 	}
 	if wrong != nil {
-		return after, web.InvalidBody(wrong...)
+		return after, problem.InvalidBody(wrong...)
 	}
 	return after, after.Validate()
 }

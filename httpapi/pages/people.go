@@ -9,7 +9,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -31,7 +32,7 @@ func (s *Site) showUsers(r *auth.Request, status int, d ui.People) error {
 		if filter.IsZero() {
 			d.Total = tx.Meta().Users
 		}
-		users, next, err := people.Users(tx, filter, after, web.DefaultLimit)
+		users, next, err := people.Users(tx, filter, after, input.DefaultLimit)
 		for _, u := range users {
 			d.Rows = append(d.Rows, uiPerson(u))
 		}
@@ -203,14 +204,14 @@ func (s *Site) activateUser(r *auth.Request) error {
 		case "false":
 			return people.DeactivateUser(r.Context(), r.Caller, in.keyFor("deactivate"), id)
 		}
-		return web.InvalidField("active", invalid.NotBoolean)
+		return problem.InvalidField("active", invalid.NotBoolean)
 	})
 }
 
 func (s *Site) eraseUser(r *auth.Request) error {
 	return s.userForm(r, "erase", "erased", func(in *form, id uint64) error {
 		if in.text("confirmed") == "" {
-			return web.InvalidField("confirmed", invalid.Missing)
+			return problem.InvalidField("confirmed", invalid.Missing)
 		}
 		return people.EraseUser(r.Context(), r.Caller, in.keyFor("erase"), id)
 	})

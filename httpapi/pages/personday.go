@@ -10,7 +10,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -32,7 +32,7 @@ type personDay struct {
 
 func pathDay(r *auth.Request) (user uint64, day attendance.Day, err error) {
 	if day, err = attendance.ParseDay(r.Var("date")); err != nil || attendance.CheckDay("date", day) != nil {
-		return 0, 0, web.NotFound("A day is named like 2026-11-23.")
+		return 0, 0, problem.NotFound("A day is named like 2026-11-23.")
 	}
 	user, err = r.PathID()
 	return user, day, err

@@ -13,7 +13,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -116,7 +116,7 @@ func (s *Site) promote(r *auth.Request) error {
 		d.Who, d.Matches = strings.Join(staying.text, "\n"), staying.unclear
 	}
 	if len(d.Matches) > 0 {
-		r.Problem = web.CodeUnknownUser
+		r.Problem = problem.CodeUnknownUser
 		d.Form.Problem = "unclear"
 		return s.showPromotion(r, http.StatusUnprocessableEntity, d)
 	}

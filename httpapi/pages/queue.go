@@ -17,9 +17,10 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
 	"hadir/httpapi/operator"
-	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/queue/backlog"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -190,7 +191,7 @@ func (s *Site) actOnQueue(r *auth.Request) error {
 	act, all := strings.CutSuffix(act, "_all")
 	done, known := queueActs[act]
 	if !known {
-		return web.InvalidField("act", invalid.Choice, "retry, dismiss")
+		return problem.InvalidField("act", invalid.Choice, "retry, dismiss")
 	}
 	shown := ui.Queue{Reason: in.text("reason"), Where: in.text("where"), Note: in.text("note")}
 	switch {
@@ -198,7 +199,7 @@ func (s *Site) actOnQueue(r *auth.Request) error {
 		shown.Form.Problem = "nothing_picked"
 		return s.showQueue(r, http.StatusBadRequest, shown)
 	case act == "dismiss" && shown.Note == "":
-		shown.Form.Problem, shown.Form.Wrong = string(web.CodeInvalidBody), []string{"why"}
+		shown.Form.Problem, shown.Form.Wrong = string(problem.CodeInvalidBody), []string{"why"}
 		return s.showQueue(r, http.StatusBadRequest, shown)
 	}
 	var missing []string
@@ -233,7 +234,7 @@ func readQueueAction(d ui.Queue, dismiss, all bool, picked []string) (a operator
 	if d.Note != "" {
 		fields["note"] = d.Note
 	}
-	body, err := web.NewBody(fields)
+	body, err := input.NewBody(fields)
 	if err != nil {
 		return a, err
 	}
@@ -253,7 +254,7 @@ func (s *Site) retryParked(r *auth.Request) error {
 	if in.text("all") == "" {
 		seq, err := strconv.ParseUint(in.text("seq"), 10, 63)
 		if err != nil || seq == 0 {
-			return web.InvalidField("seq", invalid.NotID)
+			return problem.InvalidField("seq", invalid.NotID)
 		}
 		seqs = []uint64{seq}
 	}

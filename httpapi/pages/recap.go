@@ -11,6 +11,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -59,7 +60,7 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())}, "to": {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
 		}
 	}
-	if web.IsCode(err, web.CodeInvalidQuery) || web.IsCode(err, web.CodeManyDays) {
+	if problem.IsCode(err, problem.CodeInvalidQuery) || problem.IsCode(err, problem.CodeManyDays) {
 		return retry(r, "", err, func(f ui.Form, status int) error {
 			d.Form = f
 			return s.screen(r, status, "recap", d)

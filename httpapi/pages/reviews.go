@@ -10,7 +10,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/ui"
 )
 
@@ -23,7 +23,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 	d.Tabs, d.Form.Done, d.Decide = tabs(r, "reviews"), q.Text("did"), r.Kind() == auth.Admin
 	var err error
 	d.List, err = readList(r, q, reviewsPath, nil, func(tx *auth.Scope, after uint64) (uint64, error) {
-		page, next, err := records.Reviews(tx, after, web.DefaultLimit, false)
+		page, next, err := records.Reviews(tx, after, input.DefaultLimit, false)
 		if err == nil {
 			d.Rows, err = uiReviews(tx, page)
 		}

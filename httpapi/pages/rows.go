@@ -13,7 +13,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/records"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -148,7 +148,7 @@ func button(act func(*auth.Request, *form) (done string, err error)) handler {
 		}
 		back := in.text("back")
 		if back != "" && !localPath.MatchString(back) {
-			return web.InvalidField("back", invalid.Malformed)
+			return problem.InvalidField("back", invalid.Malformed)
 		}
 		done, err := act(r, in)
 		switch {
@@ -242,7 +242,7 @@ func (s *Site) checkInByHand(r *auth.Request, in *form) (string, error) {
 	}
 	kind, ok := attendance.ParseKind(in.text("type"))
 	if !ok {
-		return "", web.InvalidField("type", invalid.Choice, "in, out")
+		return "", problem.InvalidField("type", invalid.Choice, "in, out")
 	}
 	answer, err := s.Desk.CheckIn(r.Context(), r.Caller, r.Began, in.key, attendance.CheckIn{UserID: user, Kind: kind})
 	switch out := answer.Result.Outcome; {
@@ -251,9 +251,9 @@ func (s *Site) checkInByHand(r *auth.Request, in *form) (string, error) {
 	case answer.Queued != nil || out.Status == attendance.ReviewStatus:
 		return "received", nil
 	case out.Status == attendance.DuplicateStatus:
-		return "", web.NewProblem(web.CodeNotNow, "").Because(errDuplicate)
+		return "", problem.New(problem.CodeNotNow, "").Because(errDuplicate)
 	case out.Status == attendance.RejectedStatus:
-		return "", web.NewProblem(web.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))
+		return "", problem.New(problem.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))
 	}
 	return "checked_in", nil
 }

@@ -10,7 +10,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -33,7 +33,7 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 	}
 	var err error
 	d.List, err = readList(r, q, tokensPath, nil, func(tx *auth.Scope, after uint64) (uint64, error) {
-		tokens, next, err := people.Tokens(tx.ReadTx, after, web.DefaultLimit)
+		tokens, next, err := people.Tokens(tx.ReadTx, after, input.DefaultLimit)
 		if err != nil {
 			return 0, err
 		}

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"net/http"
 	"slices"
 	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -33,7 +33,7 @@ type GroupFilter struct {
 }
 
 // ReadGroupFilter reads the parameters q and kind.
-func ReadGroupFilter(q *web.Query) GroupFilter {
+func ReadGroupFilter(q *input.Query) GroupFilter {
 	f := GroupFilter{Text: attendance.Fold(q.Text("q"))}
 	if s := q.Text("kind"); s != "" {
 		kind, ok := attendance.ParseGroupKind(s)
@@ -86,7 +86,7 @@ type Edit struct {
 }
 
 // readEdit reads a field with the whole list, or its variants with add_ and remove_.
-func readEdit(in *web.Body, field string, maxItems int) (e Edit) {
+func readEdit(in *input.Body, field string, maxItems int) (e Edit) {
 	whole, hasWhole := in.IDs(field, maxItems)
 	add, hasAdd := in.IDs("add_"+field, maxItems)
 	remove, hasRemove := in.IDs("remove_"+field, maxItems)
@@ -128,7 +128,7 @@ type GroupChange struct {
 	Members, Teachers Edit
 }
 
-func readGroup(in *web.Body) GroupChange {
+func readGroup(in *input.Body) GroupChange {
 	c := GroupChange{
 		Members: readEdit(in, "members", attendance.MaxGroupMembers), Teachers: readEdit(in, "teachers", attendance.MaxGroupTeachers),
 	}
@@ -138,17 +138,17 @@ func readGroup(in *web.Body) GroupChange {
 }
 
 // ReadGroupChange reads a change, which must not be empty.
-func ReadGroupChange(in *web.Body) (GroupChange, error) {
+func ReadGroupChange(in *input.Body) (GroupChange, error) {
 	c := readGroup(in)
 	err := in.Done()
 	if err == nil && c.isZero() {
-		err = web.InvalidField("", invalid.NoChange)
+		err = problem.InvalidField("", invalid.NoChange)
 	}
 	return c, err
 }
 
 // ReadNewGroup reads a new group.
-func ReadNewGroup(in *web.Body) (GroupChange, error) {
+func ReadNewGroup(in *input.Body) (GroupChange, error) {
 	for _, field := range []string{"add_members", "remove_members", "add_teachers", "remove_teachers"} {
 		if in.Has(field) {
 			in.Wrong(field, invalid.NewGroup)
@@ -200,7 +200,7 @@ func checkPeople(tx *store.ReadTx, field string, ids []uint64, teachers bool) er
 		}
 	}
 	if wrong != nil {
-		return web.InvalidBody(wrong...)
+		return problem.InvalidBody(wrong...)
 	}
 	return nil
 }
@@ -239,7 +239,7 @@ func CreateGroup(ctx context.Context, c *auth.Caller, key string, change GroupCh
 		b, will, err = change.plan(s.ReadTx, attendance.Group{})
 		return err
 	}); err != nil {
-		return will, web.NotDone(key, err)
+		return will, problem.NotDone(key, err)
 	}
 	if len(split(b)) == 1 {
 		result, err := c.Change(ctx, key, b)
@@ -253,7 +253,7 @@ func CreateGroup(ctx context.Context, c *auth.Caller, key string, change GroupCh
 	// request sent again continues with the same group.
 	result, err := c.Change(ctx, key+".group", attendance.PutGroup{Name: b.Name, Kind: b.Kind})
 	if err != nil {
-		return will, web.NotDone(key, err)
+		return will, problem.NotDone(key, err)
 	}
 	if will, err = ChangeGroup(ctx, c, key, result.Outcome.ID, change); err != nil {
 		return will, partly(key, err)
@@ -287,7 +287,7 @@ func ChangeGroup(ctx context.Context, c *auth.Caller, key string, id uint64, cha
 	case errors.Is(err, store.ErrNotFound):
 		return will, err
 	case err != nil:
-		return will, web.NotDone(key, err)
+		return will, problem.NotDone(key, err)
 	case replayed:
 		c.Replayed(key)
 		return will, nil
@@ -334,7 +334,7 @@ func steps(ctx context.Context, c *auth.Caller, key string, parts []attendance.P
 			if i > 0 {
 				return partly(key, err)
 			}
-			return web.NotDone(key, err)
+			return problem.NotDone(key, err)
 		}
 	}
 	return nil
@@ -342,10 +342,10 @@ func steps(ctx context.Context, c *auth.Caller, key string, parts []attendance.P
 
 // partly returns the problem of a change that failed after it had begun.
 func partly(key string, err error) error {
-	if web.ProblemOf(err).Status() < http.StatusInternalServerError {
-		return web.NotDone(key, err)
+	if problem.Of(err).IsRefusal() {
+		return problem.NotDone(key, err)
 	}
-	p := web.NewProblem(web.CodePartlyDone, "Some of the people were changed. Send the same request again under the same idempotency key "+
+	p := problem.New(problem.CodePartlyDone, "Some of the people were changed. Send the same request again under the same idempotency key "+
 		"to continue.").Because(err)
 	p.Key = key
 	return p
@@ -374,7 +374,7 @@ func DeleteGroup(ctx context.Context, c *auth.Caller, key string, id uint64) err
 		return err
 	}
 	if err != nil {
-		return web.NotDone(key, err)
+		return problem.NotDone(key, err)
 	}
 	if err := steps(ctx, c, key, empty); err != nil {
 		return err

@@ -12,12 +12,13 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 )
 
 // SetIdentifier adds an identifier, as a person wrote it, to a command. An empty text removes it. If it is invalid,
 // in has the error.
-func SetIdentifier(in *web.Body, b *attendance.PutUser, kind attendance.IdentifierKind, text string) {
+func SetIdentifier(in *input.Body, b *attendance.PutUser, kind attendance.IdentifierKind, text string) {
 	id, err := attendance.ParseIdentifier(kind, text)
 	if text != "" {
 		in.Check(err)
@@ -26,7 +27,7 @@ func SetIdentifier(in *web.Body, b *attendance.PutUser, kind attendance.Identifi
 }
 
 // readIdentifiers adds the fields email and identifiers to a command.
-func readIdentifiers(in *web.Body, b *attendance.PutUser) {
+func readIdentifiers(in *input.Body, b *attendance.PutUser) {
 	seen := make(map[attendance.IdentifierKind]bool)
 	if text, ok := in.Text("email", attendance.MaxEmail); ok {
 		seen[attendance.Email] = true
@@ -58,7 +59,7 @@ func readIdentifiers(in *web.Body, b *attendance.PutUser) {
 }
 
 // queryIdentifier reads the parameter identifier, such as nis:12345. It returns the zero value without one.
-func queryIdentifier(q *web.Query) attendance.Identifier {
+func queryIdentifier(q *input.Query) attendance.Identifier {
 	if !q.Has("identifier") {
 		return attendance.Identifier{}
 	}
@@ -74,10 +75,10 @@ func queryIdentifier(q *web.Query) attendance.Identifier {
 // putUser decides a command. The problem of an identifier that is taken names its kind, if this node can find it.
 func putUser(ctx context.Context, c *auth.Caller, key string, b attendance.PutUser) (cluster.Result, error) {
 	result, err := c.Change(ctx, key, b)
-	if !web.IsCode(err, web.CodeIdentifierTaken) {
+	if !problem.IsCode(err, problem.CodeIdentifierTaken) {
 		return result, err
 	}
-	p := web.ProblemOf(err)
+	p := problem.Of(err)
 	_, err = c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *auth.Scope) error {
 		if kind := s.Taken(b.Apply(attendance.User{ID: b.UserID})); kind != 0 {
 			p.Fields = []invalid.Field{invalid.New(kind.String(), invalid.Taken)}

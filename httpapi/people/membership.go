@@ -10,7 +10,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -60,7 +61,7 @@ func ReadGroupOn(tx *store.ReadTx, g attendance.Group, day attendance.Day) (Grou
 }
 
 // RequiredDay reads a day on which a membership can begin.
-func RequiredDay(in *web.Body, field string) attendance.Day {
+func RequiredDay(in *input.Body, field string) attendance.Day {
 	day, ok := in.Day(field)
 	in.Require(field, ok)
 	in.Check(attendance.CheckDay(field, day))
@@ -72,7 +73,7 @@ func Promote(ctx context.Context, c *auth.Caller, key string, b attendance.Promo
 	if _, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
 		return checkPeople(s.ReadTx, "except", b.Except, false)
 	}); err != nil {
-		return attendance.Promotion{}, web.NotDone(key, err)
+		return attendance.Promotion{}, problem.NotDone(key, err)
 	}
 	result, err := c.Change(ctx, key, b)
 	if err != nil {
@@ -90,13 +91,13 @@ func UndoPromotion(ctx context.Context, c *auth.Caller, key string, from uint64)
 // ChangeClasses decides one promotion or undo for each class, under keys derived from the request's. A class for
 // which there is nothing to do is an error only if that holds for all.
 func ChangeClasses(ctx context.Context, c *auth.Caller, key string, byClass map[uint64]attendance.Body) error {
-	var nothing error = web.InvalidField("", invalid.NoChange)
+	var nothing error = problem.InvalidField("", invalid.NoChange)
 	changed := false
 	for _, class := range slices.Sorted(maps.Keys(byClass)) {
 		switch _, err := c.Change(ctx, fmt.Sprint(key, ".", class), byClass[class]); {
 		case err == nil:
 			changed = true
-		case web.IsCode(err, web.CodeNoMembers), web.IsCode(err, web.CodeNoPromotion):
+		case problem.IsCode(err, problem.CodeNoMembers), problem.IsCode(err, problem.CodeNoPromotion):
 			nothing = err
 		case changed:
 			return partly(key, err)

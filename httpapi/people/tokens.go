@@ -7,7 +7,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -27,7 +28,7 @@ func Tokens(tx *store.ReadTx, after uint64, limit int) (page []attendance.Token,
 const deviceScopes = "checkin, display, kiosk, machine, gate"
 
 // TokenScope reads the optional field scope.
-func TokenScope(in *web.Body) attendance.TokenScope {
+func TokenScope(in *input.Body) attendance.TokenScope {
 	name, given := in.Text("scope", attendance.MaxName)
 	scope, known := attendance.ParseTokenScope(name)
 	if given && !known {
@@ -54,7 +55,7 @@ func Direction(t attendance.Token) string {
 }
 
 // ReadMachine reads the fields serial and direction, which only a token with the scope machine has.
-func ReadMachine(in *web.Body, b *attendance.PutToken) {
+func ReadMachine(in *input.Body, b *attendance.PutToken) {
 	serial, hasSerial := in.Text("serial", attendance.MaxName)
 	direction, hasDirection := in.Text("direction", attendance.MaxName)
 	switch {
@@ -86,7 +87,7 @@ func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b 
 	t attendance.Token, secret string, err error,
 ) {
 	if b.Scope == attendance.APIScope && len(b.Groups) > 0 {
-		return t, "", web.InvalidBody(invalid.New("scope", invalid.Choice, deviceScopes))
+		return t, "", problem.InvalidBody(invalid.New("scope", invalid.Choice, deviceScopes))
 	}
 	err = c.Find(ctx, func(s *auth.Scope) error {
 		for _, id := range b.Groups {
@@ -97,10 +98,10 @@ func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b 
 		return nil
 	})
 	if errors.Is(err, store.ErrNotFound) {
-		return t, "", web.InvalidField("groups", invalid.BadItem)
+		return t, "", problem.InvalidField("groups", invalid.BadItem)
 	}
 	if err != nil {
-		return t, "", web.NotDone(key, err)
+		return t, "", problem.NotDone(key, err)
 	}
 	secret, hash, err := p.newSecret(b)
 	if err != nil {
@@ -108,8 +109,8 @@ func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b 
 	}
 	b.Hash = hash[:]
 	result, err := c.Change(ctx, key, b)
-	if b.Serial != "" && web.IsCode(err, web.Code(attendance.TokenTaken.String())) {
-		err = web.InvalidField("serial", invalid.Taken)
+	if b.Serial != "" && problem.IsCode(err, problem.Code(attendance.TokenTaken.String())) {
+		err = problem.InvalidField("serial", invalid.Taken)
 	}
 	if err != nil {
 		return t, "", err

@@ -11,7 +11,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -27,7 +27,7 @@ type People struct {
 func filtered[T any](
 	page func(after uint64) ([]T, error), keeps func(T) bool, id func(T) uint64, after uint64, limit int,
 ) (kept []T, next uint64, err error) {
-	for range web.MaxPages {
+	for range input.MaxPages {
 		all, err := page(after)
 		if err != nil {
 			return nil, 0, err
@@ -59,7 +59,7 @@ type UserFilter struct {
 }
 
 // ReadUserFilter reads the parameters q, role, active, group and identifier.
-func ReadUserFilter(q *web.Query) UserFilter {
+func ReadUserFilter(q *input.Query) UserFilter {
 	f := UserFilter{Text: attendance.Fold(q.Text("q")), Group: q.ID("group"), Identifier: queryIdentifier(q)}
 	if s := q.Text("role"); s != "" {
 		role, ok := attendance.ParseRole(s)
@@ -166,7 +166,7 @@ func single(u attendance.User, err error) ([]attendance.User, bool, error) {
 }
 
 // Name reads the field name as the state machine accepts it.
-func Name(in *web.Body) (string, bool) {
+func Name(in *input.Body) (string, bool) {
 	s, ok := in.Text("name", attendance.MaxName)
 	if ok {
 		in.Check(attendance.CheckName(s))
@@ -175,7 +175,7 @@ func Name(in *web.Body) (string, bool) {
 }
 
 // ReadUser reads the fields of a user that are present; id is 0 for a new one. The caller ends with in.Done.
-func ReadUser(in *web.Body, id uint64) attendance.PutUser {
+func ReadUser(in *input.Body, id uint64) attendance.PutUser {
 	b := attendance.PutUser{UserID: id, Active: in.Bool("active")}
 	b.Name, _ = Name(in)
 	readIdentifiers(in, &b)
@@ -190,7 +190,7 @@ func ReadUser(in *web.Body, id uint64) attendance.PutUser {
 }
 
 // choice reads a field that has one of a few names. It returns the zero value without one.
-func choice[T any](in *web.Body, field string, parse func(string) (T, bool), names string) T {
+func choice[T any](in *input.Body, field string, parse func(string) (T, bool), names string) T {
 	s, ok := in.Text(field, 16)
 	v, known := parse(s)
 	if ok && !known {

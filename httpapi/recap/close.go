@@ -8,14 +8,14 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
 var (
-	errUnfinished = web.NewProblem(web.CodeNotNow, "A month can be closed after its last school day.")
-	errEmpty      = web.NewProblem(web.CodeNotNow, "The month has no school days to close.")
-	errManyLines  = web.NewProblem(web.CodeNotNow, fmt.Sprintf("A group with more than %d people cannot be closed.", attendance.MaxLines))
+	errUnfinished = problem.New(problem.CodeNotNow, "A month can be closed after its last school day.")
+	errEmpty      = problem.New(problem.CodeNotNow, "The month has no school days to close.")
+	errManyLines  = problem.New(problem.CodeNotNow, fmt.Sprintf("A group with more than %d people cannot be closed.", attendance.MaxLines))
 )
 
 // IsTooLong reports whether the sheet has more rows than a revision can store.
@@ -52,7 +52,7 @@ func Close(ctx context.Context, c *auth.Caller, sel Selection, reason string) (l
 		case s.IsUnfinished():
 			return nil, errUnfinished
 		case s.HasChanged() && reason == "":
-			return nil, web.InvalidField("reason", invalid.Missing)
+			return nil, problem.InvalidField("reason", invalid.Missing)
 		}
 	}
 	stored := false
@@ -62,7 +62,7 @@ func Close(ctx context.Context, c *auth.Caller, sel Selection, reason string) (l
 			x, err = storeRevision(ctx, c, s, reason)
 			switch {
 			case err != nil && stored:
-				return nil, web.NewProblem(web.CodePartlyDone, "Some groups are closed. Send it again to close the rest.").Because(err)
+				return nil, problem.New(problem.CodePartlyDone, "Some groups are closed. Send it again to close the rest.").Because(err)
 			case err != nil:
 				return nil, err
 			}

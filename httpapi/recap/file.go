@@ -11,7 +11,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"hadir/attendance"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 // Format is the type of a file.
@@ -40,7 +40,7 @@ func encodeCSV(sheets []Sheet, l Language) ([]byte, error) {
 	var lines [][]string
 	for _, s := range sheets {
 		t := s.Table(l)
-		labels, values := []string{l.Text("sheet.column.group")}, []string{web.CSVText(s.Name)}
+		labels, values := []string{l.Text("sheet.column.group")}, []string{input.CSVText(s.Name)}
 		if s.View == Days {
 			labels, values = append(labels, l.Text("sheet.column.revision"), l.Text("sheet.column.fingerprint")), append(values, "", "")
 		}
@@ -67,7 +67,7 @@ func csvLine(cells []Cell) (line []string) {
 		if c.IsNumber {
 			c.Text = strconv.FormatFloat(c.Number, 'f', -1, 64)
 		}
-		line = append(line, web.CSVText(c.Text))
+		line = append(line, input.CSVText(c.Text))
 	}
 	return line
 }

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 // View is the form of a sheet.
@@ -34,7 +34,7 @@ func Params(more ...string) []string {
 }
 
 // ReadSelection reads the parameters. Without dates the days are the present month or, for other views, semester.
-func ReadSelection(q *web.Query, today attendance.Day) Selection {
+func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	sel := Selection{
 		GroupID: q.ID("group_id"), View: View(q.Text("view")), Revision: uint32(q.Number("revision", 1, math.MaxUint32, 0)),
 	}
@@ -67,7 +67,7 @@ func ReadSelection(q *web.Query, today attendance.Day) Selection {
 }
 
 // readDates reads from and to. A missing one is the bound of the other's semester.
-func readDates(q *web.Query, today attendance.Day) attendance.Period {
+func readDates(q *input.Query, today attendance.Day) attendance.Period {
 	from, _ := attendance.ParseDay(q.Text("from")) // Dates reports the errors
 	to, _ := attendance.ParseDay(q.Text("to"))
 	semester := Semester(cmp.Or(from, to, today))

@@ -9,7 +9,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/grade"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -68,8 +68,8 @@ func (s Sheet) differsBeyond(user uint64) bool {
 const MaxLetters = 300_000
 
 var (
-	errTooLarge = web.NewProblem(web.CodeManyDays, "Select one group or fewer days, or start a job with POST /reports/recap.")
-	errNoSheet  = web.NotFound("The month of this group has no such revision.")
+	errTooLarge = problem.New(problem.CodeManyDays, "Select one group or fewer days, or start a job with POST /reports/recap.")
+	errNoSheet  = problem.NotFound("The month of this group has no such revision.")
 )
 
 // Read returns the sheets that the caller may see, in the order of a school. Pupils get only their own rows. Unless a

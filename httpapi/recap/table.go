@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 // Language has the words of a table. Package ui has the implementations.
@@ -82,7 +82,7 @@ func (s Sheet) Table(l Language) Table {
 }
 
 // ExactPercent returns the percentage of absences with two decimals.
-func ExactPercent(t attendance.Totals) float64 { return web.Decimal(int64(t.Rate(10_000)), 2) }
+func ExactPercent(t attendance.Totals) float64 { return input.Decimal(int64(t.Rate(10_000)), 2) }
 
 func (s Sheet) status(l Language) string {
 	if x, ok := s.Closing(); ok {

@@ -3,14 +3,14 @@ package records
 import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 // anyAccuracy bounds the accuracy in a request, in the units of attendance.Location.
 const anyAccuracy = 1e15
 
 // ReadCheckIn reads a check-in. UserID is 0 if the body names no user.
-func ReadCheckIn(in *web.Body) (attendance.CheckIn, error) {
+func ReadCheckIn(in *input.Body) (attendance.CheckIn, error) {
 	var b attendance.CheckIn
 	if s := in.RequiredText("type", 16); !in.IsWrong("type") {
 		kind, ok := attendance.ParseKind(s)
@@ -34,7 +34,7 @@ func ReadCheckIn(in *web.Body) (attendance.CheckIn, error) {
 }
 
 // readCard returns a card, or the zero value.
-func readCard(in *web.Body) attendance.Identifier {
+func readCard(in *input.Body) attendance.Identifier {
 	text, hasCard := in.Text("card", attendance.MaxIdentifier)
 	name, hasFormat := in.Text("card_format", attendance.MaxName)
 	var card attendance.Identifier
@@ -54,13 +54,13 @@ func readCard(in *web.Body) attendance.Identifier {
 }
 
 // ReadPoint reads the fields latitude and longitude, and reports for each whether it is present and valid.
-func ReadPoint(in *web.Body) (p attendance.Point, hasLat, hasLon bool) {
+func ReadPoint(in *input.Body) (p attendance.Point, hasLat, hasLon bool) {
 	lat, hasLat := in.Scaled("latitude", DegreePlaces, -attendance.MaxLatE7, attendance.MaxLatE7)
 	lon, hasLon := in.Scaled("longitude", DegreePlaces, -attendance.MaxLonE7, attendance.MaxLonE7)
 	return attendance.Point{LatE7: int32(lat), LonE7: int32(lon)}, hasLat, hasLon
 }
 
-func readLocation(in *web.Body) attendance.Location {
+func readLocation(in *input.Body) attendance.Location {
 	point, hasLat, hasLon := ReadPoint(in)
 	accuracy, hasAccuracy := in.Scaled("accuracy_m", AccuracyPlaces, 0, anyAccuracy)
 	text, hasError := in.Text("location_error", 32)

@@ -11,8 +11,8 @@ import (
 	"hadir/httpapi/activity"
 	"hadir/httpapi/area"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
 	"hadir/queue"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -55,7 +55,7 @@ func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, 
 	b.Place = area.Locate(b.Location, d.Places())
 	answer, err := d.decide(ctx, c, received, key, b)
 	if err != nil {
-		p := *web.ProblemOf(err)
+		p := *problem.Of(err)
 		p.Key = key
 		d.Count(string(p.Code), false)
 		return queue.Answer{}, &p
@@ -74,9 +74,9 @@ func checkSubject(ctx context.Context, c *auth.Caller, b attendance.CheckIn) err
 	case b.ByBadge():
 		return checkCard(ctx, c)
 	case c.Kind() == auth.Kiosk:
-		return web.InvalidField("card", invalid.Missing)
+		return problem.InvalidField("card", invalid.Missing)
 	case b.UserID == 0:
-		return web.InvalidField("user_id", invalid.Missing)
+		return problem.InvalidField("user_id", invalid.Missing)
 	case c.IsSelf(b.UserID):
 		return nil
 	}
@@ -86,12 +86,12 @@ func checkSubject(ctx context.Context, c *auth.Caller, b attendance.CheckIn) err
 	}
 	err := need(ctx, b.UserID)
 	if errors.Is(err, store.ErrNotFound) {
-		return web.InvalidField("user_id", invalid.NoUser, b.UserID)
+		return problem.InvalidField("user_id", invalid.NoUser, b.UserID)
 	}
 	return err
 }
 
-var errNoReader = web.Forbidden("Only a device checks in cards. Send user_id instead.")
+var errNoReader = problem.Forbidden("Only a device checks in cards. Send user_id instead.")
 
 // checkCard returns an error unless the caller may check in cards. The state machine applies the groups of the device.
 func checkCard(ctx context.Context, c *auth.Caller) error {
@@ -205,8 +205,8 @@ func (d *Desk) Decision(ctx context.Context, c *auth.Caller, how cluster.Read, w
 }
 
 var (
-	errUnknownKey = web.NotFound("This node does not know the key. Another one may.")
-	errNoCheckIn  = web.NotFound("The key does not belong to a check-in.")
+	errUnknownKey = problem.NotFound("This node does not know the key. Another one may.")
+	errNoCheckIn  = problem.NotFound("The key does not belong to a check-in.")
 )
 
 // mayRead returns an error unless the caller may read check-ins of a principal. A caller who

@@ -9,7 +9,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -74,12 +74,12 @@ func (w *CSV) Flush() error {
 func csvRow(r attendance.Record, u attendance.User, zone attendance.Zone) []string {
 	local := (r.At + zone.Offset(r.At)).Time()
 	row := []string{
-		strconv.FormatUint(r.ID, 10), strconv.FormatUint(r.UserID, 10), web.CSVText(u.Name), web.CSVText(u.Email), r.Kind.String(),
+		strconv.FormatUint(r.ID, 10), strconv.FormatUint(r.UserID, 10), input.CSVText(u.Name), input.CSVText(u.Email), r.Kind.String(),
 		local.Format("2006-01-02"), local.Format("15:04:05"), csvTime(r.At), csvTime(r.FirstSeenAt),
 	}
 	if l := r.Location; l.Known {
-		row = append(row, web.DecimalText(int64(l.LatE7), DegreePlaces), web.DecimalText(int64(l.LonE7), DegreePlaces),
-			web.DecimalText(int64(l.AccuracyCM), AccuracyPlaces), "")
+		row = append(row, input.DecimalText(int64(l.LatE7), DegreePlaces), input.DecimalText(int64(l.LonE7), DegreePlaces),
+			input.DecimalText(int64(l.AccuracyCM), AccuracyPlaces), "")
 	} else {
 		row = append(row, "", "", "", l.Error.String())
 	}
@@ -87,9 +87,9 @@ func csvRow(r attendance.Record, u attendance.User, zone attendance.Zone) []stri
 	if r.Offline {
 		claimed, trusted = csvTime(r.ClaimedAt), strconv.FormatBool(r.ClaimTrusted)
 	}
-	return append(row, strconv.FormatBool(r.Offline), claimed, trusted, web.CSVText(r.Node), csvTime(r.CreatedAt),
+	return append(row, strconv.FormatBool(r.Offline), claimed, trusted, input.CSVText(r.Node), csvTime(r.CreatedAt),
 		csvTime(r.UpdatedAt), r.Evidence.Place.String(), fmt.Sprint(Sender(r)), strconv.FormatBool(r.Evidence.GateCode),
 		r.Evidence.Phone.String())
 }
 
-func csvTime(m attendance.Millis) string { return m.Time().Format(web.TimeLayout) }
+func csvTime(m attendance.Millis) string { return m.Time().Format(input.TimeLayout) }

@@ -7,7 +7,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -34,7 +34,7 @@ var DaysParams = []string{"date", "from", "to", "group_id", "user_id", "as_of", 
 const maxDays = 5_000
 
 // ReadDays reads the filters of a list. Missing dates are today.
-func ReadDays(q *web.Query, today attendance.Day, now attendance.Millis) Days {
+func ReadDays(q *input.Query, today attendance.Day, now attendance.Millis) Days {
 	d := Days{
 		Dates: q.Dates(attendance.Dates{First: today, Last: today}), GroupID: q.ID("group_id"), UserID: q.ID("user_id"),
 		AsOf: q.Time("as_of", now), Cursor: q.ID("cursor"), Limit: int(q.Number("limit", 1, maxDays, maxDays)),

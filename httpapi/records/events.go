@@ -4,7 +4,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/eventjson"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -24,9 +24,9 @@ type Events struct {
 var EventParams = []string{"after", "before", "user_id", "event_type", "node_id", "limit"}
 
 // ReadEvents reads the filters of a list of events.
-func ReadEvents(q *web.Query) Events {
+func ReadEvents(q *input.Query) Events {
 	e := Events{
-		After: q.Number("after", 0, web.MaxID, 0), Before: q.ID("before"), User: q.ID("user_id"), Node: q.Text("node_id"), Limit: q.Limit(),
+		After: q.Number("after", 0, input.MaxID, 0), Before: q.ID("before"), User: q.ID("user_id"), Node: q.Text("node_id"), Limit: q.Limit(),
 	}
 	if q.Text("after") != "" && q.Text("before") != "" {
 		q.Wrong("before", invalid.Conflict, "after")

@@ -8,7 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -30,7 +30,7 @@ func NewList() List {
 var ListParams = []string{"date", "from", "to", "user_id", "type", "node_id", "q", "limit", "cursor"}
 
 // ReadList reads the filters of a list.
-func ReadList(q *web.Query) List {
+func ReadList(q *input.Query) List {
 	l := NewList()
 	l.UserID, l.Node, l.Limit, l.Name = q.ID("user_id"), q.Text("node_id"), q.Limit(), attendance.Fold(q.Text("q"))
 	dates := q.Dates(attendance.Dates{First: l.From, Last: l.To})
@@ -77,7 +77,7 @@ func (l List) Page(s *auth.Scope) (page []attendance.Record, next store.Cursor, 
 	}
 	limit, keeps := l.Limit, make(map[uint64]bool)
 	l.Limit = store.MaxPage
-	for range web.MaxPages {
+	for range input.MaxPages {
 		rows, after, err := s.Attendances(l.Query)
 		if err != nil {
 			return nil, store.Cursor{}, err

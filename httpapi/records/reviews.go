@@ -12,7 +12,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -146,7 +147,7 @@ func review(s *auth.Scope, seq uint64) (r Review, visible bool, err error) {
 }
 
 // ReadDecision reads the decision of a review, without its seq.
-func ReadDecision(in *web.Body) (body attendance.Resolve, err error) {
+func ReadDecision(in *input.Body) (body attendance.Resolve, err error) {
 	switch in.RequiredText("decision", 16) {
 	case "accept":
 		body.Accept = true
@@ -171,7 +172,7 @@ func Resolve(ctx context.Context, c *auth.Caller, key string, body attendance.Re
 		err = unresolved(ctx, c, body.Seq, result)
 	}
 	if err != nil {
-		return attendance.Outcome{}, web.NotDone(key, err)
+		return attendance.Outcome{}, problem.NotDone(key, err)
 	}
 	return result.Outcome, nil
 }
@@ -188,7 +189,7 @@ const maxInFlight = 32
 func ResolveAll(ctx context.Context, c *auth.Caller, key string, seqs []uint64, body attendance.Resolve) (missed []uint64, err error) {
 	open, _, err := reviewStates(ctx, c, auth.Strong, seqs, body.Accept)
 	if err != nil {
-		return nil, web.NotDone(key, err)
+		return nil, problem.NotDone(key, err)
 	}
 	note := attendance.Audit{Action: "reviews.reject_all", Subject: fmt.Sprintf("%d from #%d to #%d", len(seqs), seqs[0], seqs[len(seqs)-1])}
 	if body.Accept {
@@ -203,7 +204,7 @@ func ResolveAll(ctx context.Context, c *auth.Caller, key string, seqs []uint64, 
 		open, opposite, err = reviewStates(ctx, c, cluster.Read{MinIndex: c.Trace().Index}, seqs, body.Accept)
 	}
 	if err != nil { // some may be decided
-		return nil, web.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
+		return nil, problem.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
 	}
 	return slices.Concat(open, opposite), nil
 }
@@ -234,7 +235,7 @@ func reviewStates(ctx context.Context, c *auth.Caller, how cluster.Read, seqs []
 			}
 			by, resolved := s.ResolvedBy(seq)
 			if !resolved {
-				return web.NotFound(fmt.Sprintf("There is no review with the number %d.", seq))
+				return problem.NotFound(fmt.Sprintf("There is no review with the number %d.", seq))
 			}
 			e, err := s.Event(by)
 			if err != nil {
@@ -267,9 +268,9 @@ func checkOpen(ctx context.Context, c *auth.Caller, seq uint64, key string) erro
 func closedReview(s *auth.Scope, seq uint64) error {
 	by, resolved := s.ResolvedBy(seq)
 	if !resolved {
-		return web.NotFound("There is no review with this number.")
+		return problem.NotFound("There is no review with this number.")
 	}
-	p := web.NewProblem(web.CodeResolved, "Another request has decided this review.")
+	p := problem.New(problem.CodeResolved, "Another request has decided this review.")
 	p.Seq = by
 	e, err := s.Event(by)
 	switch {
@@ -291,10 +292,10 @@ func unresolved(ctx context.Context, c *auth.Caller, seq uint64, result cluster.
 		}
 		return fmt.Errorf("review %d was refused as unknown and is known", seq)
 	case attendance.UnknownUser:
-		return web.NewProblem(web.CodeUnknownUser,
+		return problem.New(problem.CodeUnknownUser,
 			"The user of this check-in does not exist, or its card has no holder. It can be rejected.")
 	case attendance.TooOld:
-		return web.NewProblem(web.CodeTooOld,
+		return problem.New(problem.CodeTooOld,
 			"Records of that time may have been deleted, so duplicates cannot be recognised. It can be rejected.")
 	}
 	return auth.Refusal(result.Outcome)

@@ -17,6 +17,7 @@ import (
 	"hadir/cluster/datadir"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -51,7 +52,7 @@ func (a *API) getBackup(r *auth.Request) error {
 		return r.Send(http.StatusOK, mediaBackup, nil)
 	}
 	if !a.copying.TryLock() {
-		return web.NewProblem(web.CodeBusy, "Another backup or a restore is running on this node.")
+		return problem.New(problem.CodeBusy, "Another backup or a restore is running on this node.")
 	}
 	defer a.copying.Unlock()
 	index, err := a.recordBackup(r, plain)
@@ -69,8 +70,8 @@ func (a *API) getBackup(r *auth.Request) error {
 	err = snapshot.Check(r.Context())
 	r.WriteWithin(web.ResponseTimeout)
 	if err != nil {
-		return web.Explain(err, []web.Known{{
-			Err: store.ErrCorrupt, Code: web.CodeStorage,
+		return problem.Explain(err, []problem.Known{{
+			Err: store.ErrCorrupt, Code: problem.CodeStorage,
 			Detail: "The data of this node is damaged. Keep the earlier backups, and take one from another node.",
 		}})
 	}
@@ -149,13 +150,13 @@ func (a *API) postRestore(r *auth.Request) error {
 		return err
 	}
 	if media, _, err := mime.ParseMediaType(r.HTTP.Header.Get("Content-Type")); err != nil || media != mediaBackup {
-		return web.NewProblem(web.CodeUnsupportedType, "Send the backup as "+mediaBackup+".")
+		return problem.New(problem.CodeUnsupportedType, "Send the backup as "+mediaBackup+".")
 	}
 	if err := r.Confirm(r.Context()); err != nil {
 		return restoreProblem(err)
 	}
 	if !a.copying.TryLock() {
-		return web.NewProblem(web.CodeBusy, "A backup or another restore is running on this node.")
+		return problem.New(problem.CodeBusy, "A backup or another restore is running on this node.")
 	}
 	defer a.copying.Unlock()
 	r.WriteWithin(0) // after the body the restore takes as long as the disks need
@@ -179,17 +180,17 @@ func (a *API) postRestore(r *auth.Request) error {
 // changed.
 func restoreProblem(err error) error {
 	const unchanged = ". Nothing has changed."
-	return web.Explain(err, []web.Known{
-		{Err: store.ErrBackup, Code: web.CodeInvalidBackup, Detail: err.Error() + unchanged},
-		{Err: store.ErrBackupKey, Code: web.CodeInvalidBackup, Detail: err.Error() + unchanged},
-		{Err: store.ErrFutureSchema, Code: web.CodeInvalidBackup, Detail: err.Error() + unchanged},
-		{Err: cluster.ErrNotEmpty, Code: web.CodeNotEmpty, Detail: err.Error() + unchanged},
-		{Err: cluster.ErrIncomplete, Code: web.CodeIncomplete, Detail: err.Error() + unchanged},
-		{Err: cluster.ErrRestoring, Code: web.CodeBusy, Detail: err.Error() + unchanged},
-		{Err: datadir.ErrNoSpace, Code: web.CodeNoSpace, Detail: err.Error() + unchanged},
-		{Err: os.ErrDeadlineExceeded, Code: web.CodeTimeout, Detail: "The backup made no progress for half a minute" + unchanged},
-		{Err: cluster.ErrNoLeader, Code: web.CodeNoLeader, Detail: "Nothing has changed. Check the cluster and restore again."},
-		{Err: cluster.ErrNotLeader, Code: web.CodeNoLeader, Detail: "Nothing has changed. Check the cluster and restore again."},
-		{Err: cluster.ErrUnknown, Code: web.CodeUnknownOutcome, Detail: "Check the cluster: it has another epoch if the backup was restored."},
+	return problem.Explain(err, []problem.Known{
+		{Err: store.ErrBackup, Code: problem.CodeInvalidBackup, Detail: err.Error() + unchanged},
+		{Err: store.ErrBackupKey, Code: problem.CodeInvalidBackup, Detail: err.Error() + unchanged},
+		{Err: store.ErrFutureSchema, Code: problem.CodeInvalidBackup, Detail: err.Error() + unchanged},
+		{Err: cluster.ErrNotEmpty, Code: problem.CodeNotEmpty, Detail: err.Error() + unchanged},
+		{Err: cluster.ErrIncomplete, Code: problem.CodeIncomplete, Detail: err.Error() + unchanged},
+		{Err: cluster.ErrRestoring, Code: problem.CodeBusy, Detail: err.Error() + unchanged},
+		{Err: datadir.ErrNoSpace, Code: problem.CodeNoSpace, Detail: err.Error() + unchanged},
+		{Err: os.ErrDeadlineExceeded, Code: problem.CodeTimeout, Detail: "The backup made no progress for half a minute" + unchanged},
+		{Err: cluster.ErrNoLeader, Code: problem.CodeNoLeader, Detail: "Nothing has changed. Check the cluster and restore again."},
+		{Err: cluster.ErrNotLeader, Code: problem.CodeNoLeader, Detail: "Nothing has changed. Check the cluster and restore again."},
+		{Err: cluster.ErrUnknown, Code: problem.CodeUnknownOutcome, Detail: "Check the cluster: it has another epoch if the backup was restored."},
 	})
 }

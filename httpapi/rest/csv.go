@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -24,7 +25,7 @@ var fileTypes = map[string]string{"csv": typeCSV, "xlsx": web.MediaXLSX}
 
 // fileFormat returns the one of some formats that a request asks for, or "" for JSON. It is in the header Accept, or in
 // the parameter format, which a link can set.
-func fileFormat(r *auth.Request, q *web.Query, formats ...string) string {
+func fileFormat(r *auth.Request, q *input.Query, formats ...string) string {
 	switch format := q.Text("format"); {
 	case slices.Contains(formats, format):
 		return format
@@ -49,7 +50,7 @@ func fileFormat(r *auth.Request, q *web.Query, formats ...string) string {
 
 // setFreshness describes the state from which a file was read.
 func setFreshness(r *auth.Request, fresh cluster.Freshness) {
-	r.Header().Set("X-Hadir-As-Of", fresh.AsOf.UTC().Format(web.TimeLayout))
+	r.Header().Set("X-Hadir-As-Of", fresh.AsOf.UTC().Format(input.TimeLayout))
 	r.Header().Set("X-Hadir-Stale", strconv.FormatBool(fresh.Stale))
 }
 

@@ -11,6 +11,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // collection serves the facts of one kind.
@@ -96,7 +97,7 @@ func (c collection) deleteVersion(r *auth.Request, since attendance.Day) error {
 func deleteScheduleVersion(r *auth.Request) error {
 	since, err := attendance.ParseDay(r.Var("since"))
 	if err != nil || since == 0 {
-		return web.NotFound("A version is named by its first day, such as 2026-11-23.")
+		return problem.NotFound("A version is named by its first day, such as 2026-11-23.")
 	}
 	return schedules.deleteVersion(r, since)
 }

@@ -21,6 +21,8 @@ import (
 	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/queue/backlog"
+	"hadir/school/input"
+	"hadir/school/problem"
 )
 
 const (
@@ -125,7 +127,7 @@ func (s reportSpec) send(r *auth.Request, file []byte) error {
 }
 
 // readDay reads a day as text, or "".
-func readDay(in *web.Body, field string) string {
+func readDay(in *input.Body, field string) string {
 	if day, ok := in.Day(field); ok {
 		return day.String()
 	}
@@ -230,7 +232,7 @@ func (a *API) getJobResult(r *auth.Request) error {
 	}
 	switch job.Kind {
 	case JobWebhook:
-		return web.NotFound("A delivery has no result.")
+		return problem.NotFound("A delivery has no result.")
 	case roster.JobKind:
 		result, err := a.Importer.Result(r.Context(), id)
 		if err != nil {

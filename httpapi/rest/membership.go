@@ -7,7 +7,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
-	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 type membershipJSON struct {
@@ -54,7 +54,7 @@ type promotionJSON struct {
 	Users []uint64 `json:"users"`
 }
 
-func readPromote(in *web.Body) (attendance.Promote, error) {
+func readPromote(in *input.Body) (attendance.Promote, error) {
 	b := attendance.Promote{From: in.ID("from"), To: in.ID("to"), On: people.RequiredDay(in, "on")}
 	b.Except, _ = in.IDs("except", people.MaxCommandIDs)
 	in.Require("from", b.From != 0)

@@ -15,6 +15,7 @@ import (
 	"hadir/httpapi/operator"
 	"hadir/httpapi/web"
 	"hadir/queue/backlog"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -67,7 +68,7 @@ func (a *API) postQueueRetry(r *auth.Request) error   { return a.actOnQueue(r, f
 func (a *API) postQueueDismiss(r *auth.Request) error { return a.actOnQueue(r, true) }
 
 func (a *API) actOnQueue(r *auth.Request, dismiss bool) error {
-	action, key, err := readBody(r, func(in *web.Body) (operator.QueueAction, error) { return operator.ReadQueueAction(in, dismiss) })
+	action, key, err := readBody(r, func(in *input.Body) (operator.QueueAction, error) { return operator.ReadQueueAction(in, dismiss) })
 	if err != nil {
 		return err
 	}
@@ -94,7 +95,7 @@ type queueRowError struct {
 
 // postQueueImport queues check-ins from the disk of a dead node on this node.
 func (a *API) postQueueImport(r *auth.Request) error {
-	entries, key, err := readBody(r, func(in *web.Body) ([]string, error) {
+	entries, key, err := readBody(r, func(in *input.Body) ([]string, error) {
 		entries, ok := in.Texts("entries", maxQueueImport)
 		if !ok {
 			in.Wrong("entries", invalid.List, maxQueueImport)

@@ -10,6 +10,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
 	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 )
 
 func (a *API) getUsers(r *auth.Request) error {
@@ -90,7 +92,7 @@ func (a *API) patchUser(r *auth.Request) error { return changeUser(r, people.Rea
 func identifierKind(r *auth.Request) (attendance.IdentifierKind, error) {
 	kind, known := attendance.ParseIdentifierKind(r.Var("kind"))
 	if !known {
-		return 0, web.NotFound(fmt.Sprintf("The kinds of identifier are %v.", attendance.IdentifierKinds()))
+		return 0, problem.NotFound(fmt.Sprintf("The kinds of identifier are %v.", attendance.IdentifierKinds()))
 	}
 	return kind, nil
 }
@@ -100,7 +102,7 @@ func (a *API) putIdentifier(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return changeUser(r, func(in *web.Body, id uint64) attendance.PutUser {
+	return changeUser(r, func(in *input.Body, id uint64) attendance.PutUser {
 		b := attendance.PutUser{UserID: id}
 		text, _ := in.Text("value", attendance.MaxEmail)
 		in.Require("value", text != "")
@@ -121,16 +123,16 @@ func (a *API) deleteIdentifier(r *auth.Request) error {
 }
 
 // changeUser makes the change that read returns for the user in the path, and sends the user.
-func changeUser(r *auth.Request, read func(in *web.Body, id uint64) attendance.PutUser) error {
+func changeUser(r *auth.Request, read func(in *input.Body, id uint64) attendance.PutUser) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	b, key, err := readBody(r, func(in *web.Body) (attendance.PutUser, error) {
+	b, key, err := readBody(r, func(in *input.Body) (attendance.PutUser, error) {
 		b := read(in, id)
 		err := in.Done()
 		if err == nil && b.IsEmpty() {
-			err = web.InvalidField("", invalid.NoChange)
+			err = problem.InvalidField("", invalid.NoChange)
 		}
 		return b, err
 	})
@@ -163,7 +165,7 @@ func (a *API) postUserPassword(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	change, key, err := readBody(r, func(in *web.Body) (auth.PasswordChange, error) {
+	change, key, err := readBody(r, func(in *input.Body) (auth.PasswordChange, error) {
 		return auth.ReadPasswordChange(in, r.Caller, id)
 	})
 	if err != nil {
@@ -330,7 +332,7 @@ func (a *API) getTokens(r *auth.Request) error {
 	})
 }
 
-func readToken(in *web.Body) (b attendance.PutToken, err error) {
+func readToken(in *input.Body) (b attendance.PutToken, err error) {
 	var ok bool
 	b.Name, ok = people.Name(in)
 	in.Require("name", ok)

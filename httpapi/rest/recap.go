@@ -17,6 +17,8 @@ import (
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
 	"hadir/jobs"
+	"hadir/school/input"
+	"hadir/school/problem"
 )
 
 type recapJSON struct {
@@ -122,7 +124,7 @@ type recapSpec struct {
 func (spec recapSpec) minIndex() uint64 { return spec.MinIndex }
 
 // readRecapSpec reads the parameters. It needs the scope for the present day.
-func readRecapSpec(r *auth.Request, q *web.Query, s *auth.Scope) (recapSpec, error) {
+func readRecapSpec(r *auth.Request, q *input.Query, s *auth.Scope) (recapSpec, error) {
 	spec := recapSpec{
 		Selection: recap.ReadSelection(q, s.Today()), Format: recap.Format(fileFormat(r, q, "csv", "xlsx")), Lang: cmp.Or(q.Text("lang"), "id"),
 	}
@@ -227,7 +229,7 @@ func (a *API) runRecap(ctx context.Context, owner *auth.Caller, t jobs.Task, run
 	switch {
 	case err == nil:
 		out.Body, err = recap.File(spec.Format, spec.Selection, sheets, a.Language(spec.Lang))
-	case web.ProblemOf(err).Code == web.CodeNotFound:
+	case problem.Of(err).Code == problem.CodeNotFound:
 		err = permanent("%w", err)
 	}
 	return out, err

@@ -13,6 +13,7 @@ import (
 	"hadir/httpapi/records"
 	"hadir/httpapi/today"
 	"hadir/httpapi/web"
+	"hadir/school/input"
 	"hadir/store"
 )
 
@@ -288,7 +289,7 @@ type resolvedAllJSON struct {
 
 func (a *API) postReviews(r *auth.Request) error {
 	var seqs []uint64
-	body, key, err := readBody(r, func(in *web.Body) (attendance.Resolve, error) {
+	body, key, err := readBody(r, func(in *input.Body) (attendance.Resolve, error) {
 		seqs, _ = in.IDs("seqs", records.MaxDecisions)
 		in.Require("seqs", len(seqs) > 0)
 		return records.ReadDecision(in)

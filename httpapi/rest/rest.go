@@ -20,6 +20,7 @@ import (
 	"hadir/httpapi/records"
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 // Config is what the API needs.
@@ -59,7 +60,7 @@ func New(c Config) *API { return &API{Config: c, results: newResults(c.Cache)} }
 
 // sendList reads a page of a list and sends it. read adds the items and returns the cursor of
 // the next page, or "". The handler has read its own parameters from q.
-func sendList[T any](r *auth.Request, q *web.Query, read func(*auth.Scope, *web.List[T]) (next string, err error)) error {
+func sendList[T any](r *auth.Request, q *input.Query, read func(*auth.Scope, *web.List[T]) (next string, err error)) error {
 	how := q.Fresh()
 	if err := q.Done(); err != nil {
 		return err
@@ -79,7 +80,7 @@ func sendList[T any](r *auth.Request, q *web.Query, read func(*auth.Scope, *web.
 }
 
 // readOne reads what the id in the path names.
-func readOne(r *auth.Request, q *web.Query, read func(s *auth.Scope, id uint64) error) (web.Freshness, error) {
+func readOne(r *auth.Request, q *input.Query, read func(s *auth.Scope, id uint64) error) (web.Freshness, error) {
 	how := q.Fresh()
 	if err := q.Done(); err != nil {
 		return web.Freshness{}, err
@@ -93,7 +94,7 @@ func readOne(r *auth.Request, q *web.Query, read func(s *auth.Scope, id uint64) 
 }
 
 // readBody reads the JSON body of a request with read, and its idempotency key.
-func readBody[T any](r *auth.Request, read func(*web.Body) (T, error)) (body T, key string, err error) {
+func readBody[T any](r *auth.Request, read func(*input.Body) (T, error)) (body T, key string, err error) {
 	if body, err = read(r.ReadJSON()); err != nil {
 		return body, "", err
 	}

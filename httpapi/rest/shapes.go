@@ -7,6 +7,7 @@ import (
 	"hadir/attendance/eventjson"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/input"
 )
 
 type userJSON struct {
@@ -50,9 +51,9 @@ func jsonLocation(l attendance.Location) locationJSON {
 		return locationJSON{Error: l.Error.String()}
 	}
 	return locationJSON{
-		Latitude:  new(web.Decimal(int64(l.LatE7), records.DegreePlaces)),
-		Longitude: new(web.Decimal(int64(l.LonE7), records.DegreePlaces)),
-		Accuracy:  new(web.Decimal(int64(l.AccuracyCM), records.AccuracyPlaces)),
+		Latitude:  new(input.Decimal(int64(l.LatE7), records.DegreePlaces)),
+		Longitude: new(input.Decimal(int64(l.LonE7), records.DegreePlaces)),
+		Accuracy:  new(input.Decimal(int64(l.AccuracyCM), records.AccuracyPlaces)),
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -18,7 +17,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -132,12 +131,12 @@ func each(ctx context.Context, rows []*work, f func(context.Context, *work) erro
 }
 
 // refusal returns the problem of an error, and reports whether it concerns only some rows, and a retry cannot help.
-func refusal(err error) (p *web.Problem, refused bool) {
+func refusal(err error) (p *problem.Problem, refused bool) {
 	if err == nil || errors.Is(err, auth.ErrNoRights) {
 		return nil, false
 	}
-	p = web.ProblemOf(err)
-	return p, p.Status() < http.StatusInternalServerError
+	p = problem.Of(err)
+	return p, p.IsRefusal()
 }
 
 // step decides a command, except in a dry run, and returns the id in its outcome.

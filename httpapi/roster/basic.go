@@ -8,7 +8,7 @@ import (
 
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // Limits of a basic import.
@@ -26,7 +26,7 @@ const (
 
 const sendAgain = "Send the same file again: what was done stays, and the import continues."
 
-var errOutOfTime = web.NewProblem(web.CodeOutOfTime, sendAgain)
+var errOutOfTime = problem.New(problem.CodeOutOfTime, sendAgain)
 
 // BasicReport is the outcome of a basic import. The schema BasicImport of openapi.yaml describes its fields.
 type BasicReport struct {
@@ -44,8 +44,8 @@ type BasicReport struct {
 
 // Stop is why an import ended early.
 type Stop struct {
-	Code   web.Code `json:"code"`
-	Detail string   `json:"detail"`
+	Code   problem.Code `json:"code"`
+	Detail string       `json:"detail"`
 }
 
 // BasicRow is the outcome of a line of a basic import.
@@ -68,12 +68,12 @@ func (m *Importer) RunBasic(ctx context.Context, c *auth.Caller, content []byte,
 		return BasicReport{}, err
 	}
 	if err := r.makePlan(ctx, file.entries); err != nil {
-		return BasicReport{}, web.NotDone("", err)
+		return BasicReport{}, problem.NotDone("", err)
 	}
 
 	report := BasicReport{DryRun: dryRun, Rows: len(r.rows), Items: []BasicRow{}}
 	if err := r.apply(ctx, new(Report)); err != nil {
-		p := web.NotDone("", err)
+		p := problem.NotDone("", err)
 		if !r.changed.Load() {
 			return BasicReport{}, p
 		}
@@ -164,7 +164,7 @@ func (p *parser) readBasicHeader(l line) error {
 		}
 	}
 	if wrong != nil {
-		return web.InvalidBody(wrong...)
+		return problem.InvalidBody(wrong...)
 	}
 	p.header, p.why = h, nil
 	return nil

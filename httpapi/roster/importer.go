@@ -17,8 +17,8 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/operator"
-	"hadir/httpapi/web"
 	"hadir/jobs"
+	"hadir/school/problem"
 )
 
 // JobKind is the kind of the jobs of this package.
@@ -83,7 +83,7 @@ func (m *Importer) Confirm(ctx context.Context, c *auth.Caller, dryRun jobs.Job)
 	}
 	var s spec
 	if json.Unmarshal(dryRun.Spec, &s) != nil || !s.KeepFile {
-		return jobs.Job{}, web.NotFound("The job has no file.")
+		return jobs.Job{}, problem.NotFound("The job has no file.")
 	}
 	for _, job := range m.Recent(ctx) {
 		var other spec
@@ -102,13 +102,13 @@ func (m *Importer) start(ctx context.Context, c *auth.Caller, file []byte, s spe
 		case tx.Meta().Level < attendance.PeopleLevel: // an older node could run the job
 			return cluster.ErrUpgrading
 		case s.DeactivateMissing && s.On > m.today(tx): // a deactivation has no date
-			return web.InvalidQuery(invalid.New("deactivate_missing", invalid.Conflict, "a day in the future"))
+			return problem.InvalidQuery(invalid.New("deactivate_missing", invalid.Conflict, "a day in the future"))
 		case s.On < 0:
-			return web.InvalidQuery(invalid.New("on", invalid.OutOfRange))
+			return problem.InvalidQuery(invalid.New("on", invalid.OutOfRange))
 		}
 		return nil
 	}); err != nil {
-		return jobs.Job{}, web.NotDone("", err)
+		return jobs.Job{}, problem.NotDone("", err)
 	}
 	return operator.StartJob(ctx, m.Jobs, c, JobKind, s, file)
 }

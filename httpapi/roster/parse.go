@@ -12,7 +12,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
 )
 
 // Limits of a file.
@@ -127,7 +128,7 @@ func (p *parser) add(l line) error {
 	case p.header == nil:
 		return nil
 	case len(p.entries) == limit:
-		return web.NewProblem(web.CodeTooLarge, fmt.Sprintf("A file may have up to %d people. Send it in parts.", limit))
+		return problem.New(problem.CodeTooLarge, fmt.Sprintf("A file may have up to %d people. Send it in parts.", limit))
 	}
 	cells := make(map[string]string)
 	for field, at := range p.header.columns {
@@ -249,4 +250,4 @@ func parseIdentifier(kind attendance.IdentifierKind, text string) (attendance.Id
 }
 
 // shorten limits text that a report quotes.
-func shorten(s string) string { return web.Shorten(s, 40) }
+func shorten(s string) string { return input.Shorten(s, 40) }

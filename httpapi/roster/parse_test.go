@@ -12,7 +12,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // workbook returns a file with the sheets Sheet1, Sheet2 and so on.
@@ -91,8 +91,8 @@ func TestDamagedAndInflatedWorkbooksAreRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	inflated := workbook(t, [][]any{{"nama", "nis"}, slices.Repeat([]any{strings.Repeat("x", 30_000)}, 600)})
-	for want, file := range map[web.Code][]byte{web.CodeInvalidBody: damaged.Bytes(), web.CodeTooLarge: inflated} {
-		if _, err := parse(file); !web.IsCode(err, want) {
+	for want, file := range map[problem.Code][]byte{problem.CodeInvalidBody: damaged.Bytes(), problem.CodeTooLarge: inflated} {
+		if _, err := parse(file); !problem.IsCode(err, want) {
 			t.Errorf("%v, want %s", err, want)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"hadir/attendance/invalid"
-	"hadir/httpapi/web"
+	"hadir/school/problem"
 )
 
 // line is a line of a CSV file or a row of a sheet.
@@ -64,13 +64,13 @@ const maxUnzipped = 64 << 20
 // maxContent bounds a workbook by its size as CSV. A small file can repeat one text in any number of cells.
 const maxContent = 2 * MaxBytes
 
-var errTooManyCells = web.NewProblem(web.CodeTooLarge, "The workbook has too many cells. Remove other sheets and columns.")
+var errTooManyCells = problem.New(problem.CodeTooLarge, "The workbook has too many cells. Remove other sheets and columns.")
 
 func notWorkbook(err error) error {
 	if err == nil {
 		return nil
 	}
-	return web.InvalidField("file", invalid.Workbook).Because(err)
+	return problem.InvalidField("file", invalid.Workbook).Because(err)
 }
 
 // readXLSX passes the rows of all visible sheets to the parser, as Excel shows them.

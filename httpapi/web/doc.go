@@ -5,13 +5,8 @@
 //
 // # Invariants
 //
-//   - Each error becomes a status in one place, ProblemOf.
+//   - Each error becomes a status in one place, problem.Of.
 //   - Every response has X-Request-Id, X-Hadir-Node and X-Hadir-Index, and every error
 //     response of the API is a problem document (RFC 9457).
 //   - Bodies have a size limit, a deadline and one media type.
-//   - Unknown fields and parameters are errors, never ignored. All errors of a request
-//     are reported together.
-//
-// JSON objects are read field by field (Body) instead of into structs, because
-// encoding/json ignores case and repeated fields and stops at the first mistake.
 package web

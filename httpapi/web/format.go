@@ -1,17 +1,13 @@
 package web
 
 import (
-	"math"
 	"strconv"
-	"strings"
 	"time"
 
 	"hadir/attendance"
 	"hadir/cluster"
+	"hadir/school/input"
 )
-
-// TimeLayout is the layout of times in the API.
-const TimeLayout = "2006-01-02T15:04:05.000Z"
 
 // Time is a time in JSON: RFC 3339 in UTC with milliseconds, or null for 0.
 type Time attendance.Millis
@@ -29,20 +25,12 @@ func (t Time) MarshalJSON() ([]byte, error) {
 	if t == 0 {
 		return []byte("null"), nil
 	}
-	return attendance.Millis(t).Time().AppendFormat(make([]byte, 0, 32), `"`+TimeLayout+`"`), nil
-}
-
-// Decimal returns n divided by 10^places. Its shortest text, as in JSON, is exact up to 15 digits.
-func Decimal(n int64, places int) float64 { return float64(n) / math.Pow10(places) }
-
-// DecimalText returns Decimal without an exponent.
-func DecimalText(n int64, places int) string {
-	return strconv.FormatFloat(Decimal(n, places), 'f', -1, 64)
+	return attendance.Millis(t).Time().AppendFormat(make([]byte, 0, 32), `"`+input.TimeLayout+`"`), nil
 }
 
 // Milliseconds returns a duration in milliseconds with one decimal.
 func Milliseconds(d time.Duration) float64 {
-	return Decimal(d.Round(100*time.Microsecond).Microseconds()/100, 1)
+	return input.Decimal(d.Round(100*time.Microsecond).Microseconds()/100, 1)
 }
 
 // Freshness reports how recent a response is.
@@ -92,12 +80,3 @@ const (
 	MediaCSV  = "text/csv"
 	MediaXLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 )
-
-// CSVText keeps a spreadsheet from reading a name as a formula, which starts with =, +, -
-// or @, also after a tab or a return.
-func CSVText(s string) string {
-	if s != "" && strings.IndexByte("=+-@\t\r", s[0]) >= 0 {
-		return "'" + s
-	}
-	return s
-}

@@ -1,4 +1,4 @@
-package web
+package input
 
 import (
 	"encoding/json"

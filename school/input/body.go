@@ -1,4 +1,4 @@
-package web
+package input
 
 import (
 	"bytes"
@@ -15,6 +15,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/school/problem"
 )
 
 // Body is a JSON object whose fields are read one by one. Done reports all errors at
@@ -39,13 +40,26 @@ func NewBody(fields map[string]any) (*Body, error) {
 	return b, nil
 }
 
+// ParseBody returns the object that a text is. readErr is the error of reading the text. Done reports it, and also a
+// text that is no object.
+func ParseBody(text []byte, readErr error) *Body {
+	b := &Body{err: readErr}
+	if readErr == nil {
+		b.err = b.parse(text)
+	}
+	return b
+}
+
+// Taken returns the names of the fields that were present and read.
+func (b *Body) Taken() []string { return b.taken }
+
 // parse reads exactly one object.
 func (b *Body) parse(text []byte) error {
 	if !utf8.Valid(text) {
-		return InvalidField("", invalid.NotUTF8)
+		return problem.InvalidField("", invalid.NotUTF8)
 	}
 	if !json.Valid(text) {
-		p := InvalidField("", invalid.NotJSON)
+		p := problem.InvalidField("", invalid.NotJSON)
 		if syntax, is := errors.AsType[*json.SyntaxError](json.Unmarshal(text, new(any))); is {
 			p.Detail = fmt.Sprintf("%v at byte %d", syntax, syntax.Offset)
 		}
@@ -53,7 +67,7 @@ func (b *Body) parse(text []byte) error {
 	}
 	text = bytes.TrimSpace(text)
 	if text[0] != '{' {
-		return InvalidField("", invalid.NotObject)
+		return problem.InvalidField("", invalid.NotObject)
 	}
 	b.raw = make(map[string]json.RawMessage)
 	for text[0] != '}' {
@@ -149,7 +163,7 @@ func (b *Body) Done() error {
 	for _, field := range slices.Sorted(maps.Keys(b.raw)) {
 		b.Wrong(field, invalid.Unknown)
 	}
-	return InvalidBody(b.errs...)
+	return problem.InvalidBody(b.errs...)
 }
 
 // Has reports whether a field is present and not read yet.
@@ -272,7 +286,7 @@ func (b *Body) Objects(field string, list json.RawMessage, maxItems int, read fu
 		if err == nil {
 			continue
 		}
-		for _, f := range ProblemOf(err).Fields {
+		for _, f := range problem.Of(err).Fields {
 			b.Wrong(strings.TrimSuffix(fmt.Sprintf("%s[%d].%s", field, i, f.Name), "."), f.Code, f.Args...)
 		}
 	}

@@ -1,4 +1,4 @@
-package web
+package input
 
 import (
 	"net/url"
@@ -11,6 +11,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -24,14 +25,9 @@ type Query struct {
 // FreshParams are the parameters that Fresh reads.
 var FreshParams = []string{"min_index", "max_stale_ms", "consistency"}
 
-// Query reads the query, which may have the known parameters, each once. Done reports errors.
-func (r *Request) Query(known ...string) *Query {
-	r.params = append([]string{}, known...)
-	values, err := url.ParseQuery(r.HTTP.URL.RawQuery)
+// NewQuery returns a query that may have the known parameters, each once. Done reports errors.
+func NewQuery(values url.Values, known ...string) *Query {
 	q := &Query{values: values}
-	if err != nil {
-		q.Wrong("", invalid.Malformed)
-	}
 	for name, v := range values {
 		switch {
 		case !slices.Contains(known, name):
@@ -45,11 +41,6 @@ func (r *Request) Query(known ...string) *Query {
 	return q
 }
 
-// FreshQuery is Query with FreshParams added.
-func (r *Request) FreshQuery(known ...string) *Query {
-	return r.Query(append(known, FreshParams...)...)
-}
-
 // Wrong records an invalid parameter.
 func (q *Query) Wrong(name string, code invalid.Code, args ...any) {
 	q.errs = append(q.errs, invalid.New(name, code, args...))
@@ -61,7 +52,7 @@ func (q *Query) Done() error {
 		return nil
 	}
 	slices.SortFunc(q.errs, func(a, b invalid.Field) int { return strings.Compare(a.Name, b.Name) })
-	return InvalidQuery(q.errs...)
+	return problem.InvalidQuery(q.errs...)
 }
 
 // Has reports whether a parameter is present, perhaps empty.

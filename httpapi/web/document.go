@@ -1,0 +1,37 @@
+package web
+
+import (
+	"hadir/attendance/invalid"
+	"hadir/school/problem"
+)
+
+type fieldJSON struct {
+	Field  string       `json:"field"` // "" for the whole body or query
+	Code   invalid.Code `json:"code"`
+	Reason string       `json:"reason"`
+}
+
+type problemJSON struct {
+	Type     string       `json:"type"`
+	Title    string       `json:"title"`
+	Status   int          `json:"status"`
+	Detail   string       `json:"detail,omitempty"`
+	Instance string       `json:"instance,omitempty"`
+	Code     problem.Code `json:"code"`
+	Errors   []fieldJSON  `json:"errors,omitempty"`
+	Key      string       `json:"key,omitempty"`
+	Became   string       `json:"became,omitempty"`
+	Seq      uint64       `json:"seq,omitempty"`
+}
+
+// document returns the problem document for a request.
+func document(p *problem.Problem, request string) problemJSON {
+	out := problemJSON{
+		Type: "urn:hadir:problem:" + string(p.Code), Title: p.Title(), Status: p.Status(), Detail: p.Detail,
+		Instance: "urn:hadir:request:" + request, Code: p.Code, Key: p.Key, Became: p.Became, Seq: p.Seq,
+	}
+	for _, f := range p.Fields {
+		out.Errors = append(out.Errors, fieldJSON{f.Name, f.Code, f.Text()})
+	}
+	return out
+}
