@@ -209,6 +209,10 @@ linters:
         linters: [forbidigo, unparam]
       - path: ^redis/redistest/ # for tests alone
         linters: [forbidigo]
+      # rand.Int reads the injected source.
+      - path: ^school/access/pairing\.go$
+        text: crypto/rand
+        linters: [depguard]
       # Closed after it was only read, or when there is another error to report.
       - source: ^\s*defer .*[.][cC]lose\(\)$
         linters: [errcheck]

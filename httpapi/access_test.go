@@ -16,6 +16,7 @@ import (
 	"hadir/attendance"
 	"hadir/httpapi"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 )
 
 // routeInfo is a row of the route table.
@@ -31,7 +32,7 @@ func (r routeInfo) Public() bool { return r.Access.Public() }
 func (w *world) routes() (table []routeInfo) {
 	for _, r := range w.api.Routes() {
 		info := routeInfo{Route: r, Subject: r.Access.Subject.String(), Reach: make(map[string]string)}
-		for kind := range auth.Kinds {
+		for kind := range access.Kinds {
 			info.Reach[kind.String()] = r.Access.Reach[kind].String()
 		}
 		table = append(table, info)

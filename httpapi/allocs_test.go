@@ -14,8 +14,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi"
-	"hadir/httpapi/auth"
 	"hadir/queue"
+	"hadir/school/access"
 )
 
 // maxAllocations bounds what the handlers allocate for one check-in. Under load, a fifth of the
@@ -38,7 +38,7 @@ func TestCheckInAllocatesLittle(t *testing.T) {
 // checkInSenders returns functions that pass a check-in to the handlers, by the kind of the sender.
 func checkInSenders(t *testing.T) map[string]func() {
 	w := newWorld(t)
-	secret, hash, err := auth.NewDeviceSecret(rand.Reader)
+	secret, hash, err := access.NewDeviceSecret(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}

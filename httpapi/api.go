@@ -16,7 +16,6 @@ import (
 	"github.com/gorilla/mux"
 
 	"hadir/attendance"
-	"hadir/httpapi/activity"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
@@ -24,7 +23,6 @@ import (
 	"hadir/httpapi/metrics"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/pages"
-	"hadir/httpapi/password"
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
 	"hadir/httpapi/rest"
@@ -33,12 +31,15 @@ import (
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
 	"hadir/jobs"
+	"hadir/school/access"
+	"hadir/school/access/activity"
+	"hadir/school/password"
 	"hadir/store"
 )
 
 // Node is a node of the cluster; *cluster.Node implements it.
 type Node interface {
-	auth.Node
+	access.Node
 	operator.Members
 	rest.Nodes
 	machine.Peers
@@ -141,7 +142,7 @@ func New(c Config) (*API, error) {
 	}
 	c.Metrics.Watch(c.Node)
 	c.Metrics.WatchExports(c.Exports)
-	node := auth.Cluster{Node: c.Node, Clock: c.Clock, Rand: c.Rand, Budget: c.Budget}
+	node := access.Cluster{Node: c.Node, Clock: c.Clock, Rand: c.Rand, Budget: c.Budget}
 	a := &API{
 		Config: c, origin: http.NewCrossOriginProtection(), activity: activity.New(c.Node, c.Log),
 		web: web.Config{Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies, BodyTimeout: c.BodyTimeout},

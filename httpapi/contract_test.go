@@ -17,8 +17,8 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"hadir/httpapi"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/openapi"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -214,7 +214,7 @@ func (l *ledger) validate(body []byte, keys ...string) error {
 // record records what a handler has read of a request.
 func (l *ledger) record(c httpapi.Call) error {
 	op := lookup(l.doc, "paths", c.Path, strings.ToLower(c.Method))
-	if c.Scoped && c.Narrow && c.Subject == auth.Nothing {
+	if c.Scoped && c.Narrow && c.Subject == access.Nothing {
 		return fmt.Errorf("%s consults its scope, but its subject is %s: set the subject in the route table", c.Key, c.Subject)
 	}
 	if op == nil {

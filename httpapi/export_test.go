@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/pages"
 	"hadir/httpapi/rest"
 	"hadir/httpapi/stream"
+	"hadir/school/access"
 )
 
 // AddRoutesWithoutScope adds routes about people whose handlers do not consult their scope, and
@@ -31,7 +32,7 @@ func (a *API) AddRoutesWithoutScope() (paths []string) {
 		},
 	} {
 		paths = append(paths, path)
-		table = append(table, auth.Route{Method: http.MethodPost, Path: path, Access: auth.SignedIn.About(auth.Person), Do: do})
+		table = append(table, auth.Route{Method: http.MethodPost, Path: path, Access: access.SignedIn.About(access.Person), Do: do})
 	}
 	a.router = newRouter(table)
 	return paths
@@ -74,7 +75,7 @@ var fullRouter = sync.OnceValue(func() *mux.Router { return newRouter(fullTable(
 // Call is what a handler has read of a request, and what it did.
 type Call struct {
 	Key, Method, Path string
-	Subject           auth.Subject
+	Subject           access.Subject
 	Scoped            bool // the handler consulted its scope
 	Narrow            bool // some callers reach less than all
 	Params            []string
@@ -93,7 +94,7 @@ func (a *API) Trace(f func(Call)) {
 		if r.Caller != nil {
 			c.Scoped = r.Trace().Scoped
 		}
-		c.Narrow = slices.ContainsFunc(r.Route.Access.Reach[auth.Student:], func(r auth.Reach) bool { return r == auth.Own || r == auth.Group })
+		c.Narrow = slices.ContainsFunc(r.Route.Access.Reach[access.Student:], func(r access.Reach) bool { return r == access.Own || r == access.Group })
 		c.Params, c.Fields = r.Reads()
 		f(c)
 	}

@@ -22,10 +22,10 @@ import (
 	"hadir/cluster"
 	"hadir/fsm"
 	"hadir/httpapi"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/operator"
-	"hadir/httpapi/password"
 	"hadir/internal/clock/clocktest"
+	"hadir/school/access"
+	"hadir/school/password"
 	"hadir/store"
 	"hadir/tests/scratch"
 )
@@ -350,7 +350,7 @@ func (n *fakeNode) replaceState(t testing.TB) {
 // signToken returns the token of a session.
 func signToken(secret []byte, user, epoch, global uint64, until time.Time) string {
 	issued, expires := attendance.MillisOf(until.Add(-time.Hour)), attendance.MillisOf(until)
-	return auth.Claims{User: user, Epoch: epoch, Global: global, Issued: issued, Expires: expires}.Sign(secret)
+	return access.Claims{User: user, Epoch: epoch, Global: global, Issued: issued, Expires: expires}.Sign(secret)
 }
 
 // newWorld returns a world. Options change the configuration.

@@ -13,7 +13,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 )
 
 // lag is how far a fakeNode is behind.
@@ -200,7 +200,7 @@ func TestNewTokensAndKeysAreKnownOnANodeThatIsBehind(t *testing.T) {
 	w := newWall(t)
 	apply := func(body attendance.Body) { w.answeredElsewhere(func() { w.node.setUp(t, body) }) }
 
-	secret, hash, err := auth.NewDeviceSecret(rand.Reader)
+	secret, hash, err := access.NewDeviceSecret(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -216,7 +216,7 @@ func TestNewTokensAndKeysAreKnownOnANodeThatIsBehind(t *testing.T) {
 	w.touch(w.day(0), "06:50", "11")
 	w.upload()
 
-	rotation, err := auth.NewSecret(rand.Reader)
+	rotation, err := access.NewSecret(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/google/uuid"
 
 	"hadir/attendance"
-	"hadir/httpapi/proof"
+	"hadir/school/checkin/proof"
 	"hadir/store"
 )
 

@@ -11,8 +11,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi"
-	"hadir/httpapi/auth"
 	"hadir/jobs"
+	"hadir/school/access"
 	"hadir/store"
 )
 
@@ -53,7 +53,7 @@ var revocations = map[string]revocation{
 	"own sessions": {always(attendance.BumpSessionEpoch{UserID: adminID}), http.StatusUnauthorized},
 	"all sessions": {always(attendance.BumpSessionEpoch{}), http.StatusUnauthorized},
 	"new secret": {
-		always(attendance.RotateSecret{Name: auth.SecretName, Value: make([]byte, 32), DropPrevious: true}),
+		always(attendance.RotateSecret{Name: access.SecretName, Value: make([]byte, 32), DropPrevious: true}),
 		http.StatusUnauthorized,
 	},
 	"one session": {endOfSession, http.StatusUnauthorized},

@@ -18,6 +18,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/metrics"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -208,7 +209,7 @@ var recorded = map[int]bool{
 // decision is an event, so it does not belong there.
 func (a *API) record(r *auth.Request) {
 	row := store.JournalRow{Why: string(r.Problem), Status: uint64(r.Status()), Tried: r.SignInAs, Request: r.ID}
-	var t auth.Trace
+	var t access.Trace
 	if r.Caller != nil {
 		t = r.Trace()
 	}

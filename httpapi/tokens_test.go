@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"hadir/attendance"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 )
 
 // newDevice creates a device token. It returns its id and the Authorization header.
@@ -178,7 +178,7 @@ func (w *world) checkInFrom(bearer string, body io.Reader) int {
 // TestDeviceLosesRightsAtOnce: a change applies to the next request of a device, and to one whose body
 // is still being received.
 func TestDeviceLosesRightsAtOnce(t *testing.T) {
-	_, otherHash, err := auth.NewDeviceSecret(rand.Reader)
+	_, otherHash, err := access.NewDeviceSecret(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/httpapi/password"
+	"hadir/school/password"
 	"hadir/school/problem"
 )
 

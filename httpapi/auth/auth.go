@@ -11,16 +11,17 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/password"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/password"
 	"hadir/school/problem"
 	"hadir/store"
 )
 
 // Config is what an Authenticator needs.
 type Config struct {
-	Cluster
+	access.Cluster
 	Log *slog.Logger
 	// SignedIn receives the result of each attempt to sign in: ok, failed, limited or
 	// overloaded.
@@ -34,14 +35,14 @@ type Config struct {
 // concurrently.
 type Authenticator struct {
 	Config
-	hashers    hashers
-	failures   *failures
-	rates      *rateLimiter[attendance.Principal]
-	pairings   *rateLimiter[string] // by network; "" for all together
-	rescues    *rateLimiter[attendance.SessionID]
-	tickets    *tickets
-	identities identities
-	noUser     string // hash that is checked for an unknown user, to take as long
+	hashers  hashers
+	failures *failures
+	rates    *rateLimiter[attendance.Principal]
+	pairings *rateLimiter[string] // by network; "" for all together
+	rescues  *rateLimiter[attendance.SessionID]
+	tickets  *tickets
+	callers  access.Callers
+	noUser   string // hash that is checked for an unknown user, to take as long
 
 	signIns, signOuts backlog
 	stop              context.CancelFunc
@@ -56,7 +57,7 @@ func New(c Config) (*Authenticator, error) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	a := &Authenticator{
-		Config: c, hashers: newHashers(c.Hashers), failures: newFailures(),
+		Config: c, callers: access.Callers{Cluster: c.Cluster}, hashers: newHashers(c.Hashers), failures: newFailures(),
 		rates: newRateLimiter[attendance.Principal](), pairings: newRateLimiter[string](),
 		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser,
 		rescues: newRateLimiter[attendance.SessionID](), signIns: newBacklog(), signOuts: newBacklog(), stop: stop,
@@ -93,8 +94,8 @@ func (a *Authenticator) readAccount(
 	ctx context.Context, how cluster.Read, find func(*store.ReadTx) (attendance.User, error),
 ) (acc account, err error) {
 	_, err = a.Node.Read(ctx, how, func(tx *store.ReadTx) (err error) {
-		if acc.secret, err = tx.Secret(SecretName); err != nil {
-			return orNotReady(err)
+		if acc.secret, err = access.SessionSecret(tx); err != nil {
+			return err
 		}
 		acc.global = tx.Meta().SessionEpoch
 		acc.user, err = find(tx)
@@ -109,7 +110,7 @@ func (a *Authenticator) readAccount(
 
 // attemptBy returns the attempt of a request on the account. earlier is the last session of its client, or zero. A
 // browser is the account's own until all sessions of the user end.
-func (acc account) attemptBy(r *web.Request, earlier Claims) attempt {
+func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
 	user, known := acc.user.ID, earlier.User != 0
 	if known && earlier.User == user && earlier.Epoch >= acc.user.SessionEpoch {
 		return attempt{source: source{owner: user}, user: user, browser: earlier.ID}

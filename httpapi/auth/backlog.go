@@ -56,7 +56,7 @@ func (a *Authenticator) drain(ctx context.Context, b backlog) {
 // retry proposes a command until it is decided or ctx ends.
 func (a *Authenticator) retry(ctx context.Context, c attendance.Command) {
 	for ctx.Err() == nil {
-		_, err := a.submit(ctx, c)
+		_, err := a.Submit(ctx, c)
 		if err == nil {
 			return
 		}

@@ -8,6 +8,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -29,14 +30,14 @@ const maxBuckets = 20_000
 // rates limit the requests of a caller that may change something, by kind. Without them a
 // script or a stuck client could fill the log, because duplicates are events too. The
 // tablet at a gate stands for a whole school, and an administrator for scripts.
-var rates = [Kinds]limit{
-	Student: {burst: 120, every: 500 * time.Millisecond},
-	Teacher: {burst: 300, every: 200 * time.Millisecond},
-	Admin:   {burst: 2_000, every: 10 * time.Millisecond},
-	Device:  {burst: 5_000, every: 2 * time.Millisecond},
-	Display: {burst: 10, every: time.Second},
-	Gate:    {burst: 10, every: time.Second},
-	Kiosk:   {burst: 2_000, every: 100 * time.Millisecond},
+var rates = [access.Kinds]limit{
+	access.Student: {burst: 120, every: 500 * time.Millisecond},
+	access.Teacher: {burst: 300, every: 200 * time.Millisecond},
+	access.Admin:   {burst: 2_000, every: 10 * time.Millisecond},
+	access.Device:  {burst: 5_000, every: 2 * time.Millisecond},
+	access.Display: {burst: 10, every: time.Second},
+	access.Gate:    {burst: 10, every: time.Second},
+	access.Kiosk:   {burst: 2_000, every: 100 * time.Millisecond},
 }
 
 // rateLimiter has a token bucket for each key.
@@ -70,7 +71,7 @@ func (l *rateLimiter[K]) take(now time.Time, who K, by limit) (wait time.Duratio
 var rescueRate = limit{burst: 1, every: time.Second}
 
 // checkRate refuses a request that comes too soon. Reading has no limit.
-func (a *Authenticator) checkRate(r *web.Request, route *Route, c *Caller) error {
+func (a *Authenticator) checkRate(r *web.Request, route *Route, c *access.Caller) error {
 	if c == nil || !isWrite(r.HTTP.Method) {
 		return nil
 	}
@@ -80,7 +81,7 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *Caller) error
 	}
 	wait := a.rates.take(r.Began, who, rates[c.Kind()])
 	if wait > 0 && route.Rescue && c.HasSession() {
-		wait = a.rescues.take(r.Began, c.claims.ID, rescueRate)
+		wait = a.rescues.take(r.Began, c.Claims().ID, rescueRate)
 	}
 	if wait == 0 {
 		return nil

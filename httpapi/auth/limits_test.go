@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -106,11 +107,11 @@ func TestSchoolMorningIsNotLimited(t *testing.T) {
 				t.Fatalf("person %d waits %s to sign in", i, wait)
 			}
 		}
-		if wait := p.take(now, attendance.Principal{Kind: attendance.UserPrincipal, ID: i + 1}, rates[Student]); wait != 0 {
+		if wait := p.take(now, attendance.Principal{Kind: attendance.UserPrincipal, ID: i + 1}, rates[access.Student]); wait != 0 {
 			t.Fatalf("person %d waits %s", i, wait)
 		}
 		// The tablet at the gate stands for all of them.
-		if wait := p.take(now, attendance.Principal{Kind: attendance.DevicePrincipal, ID: 1}, rates[Device]); wait != 0 {
+		if wait := p.take(now, attendance.Principal{Kind: attendance.DevicePrincipal, ID: 1}, rates[access.Device]); wait != 0 {
 			t.Fatalf("the tablet waits %s for person %d", wait, i)
 		}
 	}
@@ -198,8 +199,8 @@ func TestRateLimiter(t *testing.T) {
 	if n := len(p.full); n > maxBuckets+3_001 {
 		t.Errorf("%d rows", n)
 	}
-	for k := range Kinds {
-		if k != Guest && (rates[k].burst == 0 || rates[k].every == 0) {
+	for k := range access.Kinds {
+		if k != access.Guest && (rates[k].burst == 0 || rates[k].every == 0) {
 			t.Errorf("%s has no pace", k)
 		}
 	}

@@ -4,78 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"regexp"
-	"slices"
-	"strings"
-	"sync"
-	"unicode/utf8"
-
-	"github.com/trustelem/zxcvbn/frequency"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/httpapi/password"
+	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/password"
 	"hadir/school/problem"
 	"hadir/store"
 )
-
-// minPassword is the minimum length of a new password in characters.
-const minPassword = 8
-
-// CheckPassword returns an invalid.Field unless a text can be a new password.
-func CheckPassword(text string) error {
-	switch {
-	case utf8.RuneCountInString(text) < minPassword:
-		return invalid.New("password", invalid.TooShort, minPassword)
-	case len(text) > password.MaxLen:
-		return invalid.New("password", invalid.TooLong, password.MaxLen)
-	case isCommon(strings.ToLower(text)):
-		return invalid.New("password", invalid.Common)
-	}
-	return nil
-}
-
-// commonWords is sorted, because an import checks up to 50 000 passwords in one request. A map needs 9 MB.
-var commonWords = sync.OnceValue(func() []string {
-	words := slices.Concat(slices.Collect(maps.Values(frequency.FrequencyLists))...)
-	slices.Sort(words)
-	return words
-})
-
-func isListed(text string) bool {
-	_, found := slices.BinarySearch(commonWords(), text)
-	return found
-}
-
-// localWords are what people at an Indonesian school think of first.
-var localWords = []string{"guru", "hadir", "katasandi", "sandi", "sekolah", "siswa"}
-
-// counting matches the digits that people append most often.
-var counting = regexp.MustCompile(`(1|12|123|1234|12345|123456)$`)
-
-// isCommon reports whether a text is a common password, word or name, also with 123 after it, or a run along the
-// keyboard, or a few characters that repeat.
-func isCommon(text string) bool {
-	word := counting.ReplaceAllString(text, "")
-	if isListed(text) || isListed(word) {
-		return true
-	}
-	const runs = "01234567890 09876543210 abcdefghijklmnopqrstuvwxyz qwertyuiop asdfghjkl"
-	period := 1 + strings.Index((text + text)[1:], text)
-	return period <= minPassword/2 || strings.Contains(runs, text) || slices.Contains(localWords, word)
-}
-
-// NewPassword reads the field password, which can be a new password.
-func NewPassword(in *input.Body) (text string, ok bool) {
-	text, ok = in.Text("password", password.MaxLen)
-	if ok {
-		in.Check(CheckPassword(text))
-	}
-	return text, ok
-}
 
 // Hash returns the hash of a new password, or "" for "". It waits for its turn.
 func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err error) {
@@ -103,8 +41,8 @@ type PasswordChange struct {
 
 // ReadPasswordChange reads the password fields of a form or a body. Callers must know
 // their own current password.
-func ReadPasswordChange(in *input.Body, c *Caller, user uint64) (PasswordChange, error) {
-	text, ok := NewPassword(in)
+func ReadPasswordChange(in *input.Body, c *access.Caller, user uint64) (PasswordChange, error) {
+	text, ok := password.ReadNew(in)
 	in.Require("password", ok)
 	change := PasswordChange{User: user, Password: text}
 	current, hasCurrent := in.Text("current_password", password.MaxLen)
@@ -155,7 +93,7 @@ func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
 			return acc, attempt{}, err
 		}
 		r.SignInAs = journalName(acc.user.SignInName(), true)
-		return acc, acc.attemptBy(r.Request, r.claims), nil
+		return acc, acc.attemptBy(r.Request, r.Claims()), nil
 	})
 	if errors.Is(err, ErrWrongPassword) {
 		return errWrongCurrent

@@ -6,43 +6,13 @@ import (
 	"strings"
 
 	"hadir/attendance"
+	"hadir/school/access"
 	"hadir/store"
 )
 
-// ListedSession is a session in the list of a user.
-type ListedSession struct {
-	attendance.Session
-	Current bool // the request belongs to it
-}
-
-// Sessions returns the valid sessions of a user that are listed, newest first. The caller's own session comes first,
-// listed or not.
-func (r *Request) Sessions(s *Scope, user uint64) (valid []ListedSession, err error) {
-	if err := s.Need(user); err != nil {
-		return nil, err
-	}
-	u, err := s.User(user)
-	if err != nil {
-		return nil, err
-	}
-	if user == r.User.ID && r.HasSession() {
-		own := r.claims.session()
-		own.Expires, own.Device = r.Expires, deviceName(r.HTTP.UserAgent())
-		valid = append(valid, ListedSession{Session: own, Current: true})
-	}
-	stored, err := s.Sessions(user)
-	for _, row := range stored {
-		row.Expires = expiry(row.Session, u)
-		over := row.Ended || row.Outdated(u, s.Meta().SessionEpoch) || row.Expires <= attendance.MillisOf(r.Began)
-		if !over && !r.isCurrent(user, row.ID) {
-			valid = append(valid, ListedSession{Session: row.Session})
-		}
-	}
-	return valid, err
-}
-
-func (c *Caller) isCurrent(user uint64, id attendance.SessionID) bool {
-	return c.HasSession() && user == c.User.ID && id == c.claims.ID
+// Sessions is Caller.Sessions with the name of the browser that sent the request.
+func (r *Request) Sessions(s *access.Scope, user uint64) ([]access.ListedSession, error) {
+	return r.Caller.Sessions(s, user, deviceName(r.HTTP.UserAgent()))
 }
 
 // EndSession ends a session that Sessions has returned. id is in the form of the API.
@@ -54,11 +24,11 @@ func (r *Request) EndSession(key string, user uint64, id string) error {
 	if err != nil {
 		return store.ErrNotFound
 	}
-	if r.isCurrent(user, attendance.SessionID(number)) {
+	if r.IsCurrent(user, attendance.SessionID(number)) {
 		return r.SignOut(key)
 	}
 	var stored store.Session
-	err = r.Find(r.Context(), func(s *Scope) (err error) {
+	err = r.Find(r.Context(), func(s *access.Scope) (err error) {
 		stored, err = s.Session(user, attendance.SessionID(number))
 		return err
 	})
@@ -71,7 +41,7 @@ func (r *Request) EndSession(key string, user uint64, id string) error {
 
 // SignOut ends the caller's session on all nodes, and then deletes its cookie. It needs a quorum.
 func (r *Request) SignOut(key string) error {
-	return r.signOut(key, attendance.EndSession(r.claims.session()))
+	return r.signOut(key, attendance.EndSession(r.Claims().Session()))
 }
 
 // SignOutEverywhere is SignOut for all sessions of the caller.
@@ -94,33 +64,10 @@ func (a *Authenticator) SignOutBrowser(r *Request) {
 	if r.Caller == nil {
 		return
 	}
-	end := attendance.EndSession(r.claims.session())
+	end := attendance.EndSession(r.Claims().Session())
 	if _, err := r.Step(r.Context(), end); err != nil {
 		a.proposeLater(a.signOuts, r.User.ID, end)
 	}
-}
-
-// SignOutAll ends the sessions of all users. It replaces the secret first: a thief of the secret can sign any epoch.
-func (a *Authenticator) SignOutAll(r *Request, key string) error {
-	secret, err := NewSecret(a.Rand)
-	if err != nil {
-		return err
-	}
-	result, err := r.Change(r.Context(), key, secret)
-	if err != nil || result.Outcome.Replayed {
-		return err
-	}
-
-	// The epoch empties the lists. It has no Sender, because the new secret has ended the caller's session, too.
-	if key, err = r.NewKey(); err != nil {
-		return err
-	}
-	bump, err := r.Command(key, attendance.BumpSessionEpoch{})
-	if err != nil {
-		return err
-	}
-	_, err = r.decide(r.Context(), bump)
-	return err
 }
 
 // product is a word of the header User-Agent, and the name that people know.

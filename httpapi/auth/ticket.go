@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -34,12 +35,12 @@ type ticket struct {
 
 // NewTicket returns a ticket for the caller's session and its end.
 func (a *Authenticator) NewTicket(r *Request) (name string, until time.Time, err error) {
-	b, err := randomBytes(a.Rand, ticketBytes)
+	b, err := access.RandomBytes(a.Rand, ticketBytes)
 	if err != nil {
 		return "", until, err
 	}
 	name, until = base64.RawURLEncoding.EncodeToString(b), r.Began.Add(ticketLife)
-	if !a.tickets.add(r.Began, name, ticket{r.User.ID, r.token, until}) {
+	if !a.tickets.add(r.Began, name, ticket{r.User.ID, r.Token(), until}) {
 		return "", until, rateLimited(ticketLife, "This account has many unused tickets. Use one, or wait.")
 	}
 	return name, until, nil

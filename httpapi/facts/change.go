@@ -7,8 +7,8 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/recap"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
@@ -21,7 +21,7 @@ type Ref struct {
 }
 
 // Put creates a fact from a body, or changes the fields that the body has. It returns the result.
-func Put(ctx context.Context, c *auth.Caller, key string, ref Ref, in *input.Body) (attendance.Fact, error) {
+func Put(ctx context.Context, c *access.Caller, key string, ref Ref, in *input.Body) (attendance.Fact, error) {
 	old, err := base(ctx, c, key, ref)
 	if err != nil {
 		return attendance.Fact{}, err
@@ -34,7 +34,7 @@ func Put(ctx context.Context, c *auth.Caller, key string, ref Ref, in *input.Bod
 }
 
 // Replace is Put with the whole content.
-func Replace(ctx context.Context, c *auth.Caller, key string, id uint64, content attendance.Content) (attendance.Fact, error) {
+func Replace(ctx context.Context, c *access.Caller, key string, id uint64, content attendance.Content) (attendance.Fact, error) {
 	old, err := base(ctx, c, key, Ref{content.Kind(), id})
 	if err != nil {
 		return attendance.Fact{}, err
@@ -43,7 +43,7 @@ func Replace(ctx context.Context, c *auth.Caller, key string, id uint64, content
 }
 
 // SetState changes the state of a note. It is refused unless the note still has the seq that the caller has seen.
-func SetState(ctx context.Context, c *auth.Caller, key string, id, seq uint64, state attendance.NoteState) error {
+func SetState(ctx context.Context, c *access.Caller, key string, id, seq uint64, state attendance.NoteState) error {
 	old, err := base(ctx, c, key, Ref{attendance.NoteFact, id})
 	if err != nil {
 		return err
@@ -57,7 +57,7 @@ func SetState(ctx context.Context, c *auth.Caller, key string, id, seq uint64, s
 
 // TakeRollCall stores a roll call, and makes the users present who are in the room without an arrival. reason is that
 // of their corrections. After an error, the same call continues.
-func TakeRollCall(ctx context.Context, c *auth.Caller, key string, call attendance.RollCall, found []uint64, reason string) error {
+func TakeRollCall(ctx context.Context, c *access.Caller, key string, call attendance.RollCall, found []uint64, reason string) error {
 	if _, err := Replace(ctx, c, key, 0, call); err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func TakeRollCall(ctx context.Context, c *auth.Caller, key string, call attendan
 }
 
 // Delete deletes a fact or, unless since is 0, one version of a schedule.
-func Delete(ctx context.Context, c *auth.Caller, key string, ref Ref, since attendance.Day) error {
+func Delete(ctx context.Context, c *access.Caller, key string, ref Ref, since attendance.Day) error {
 	old, err := base(ctx, c, key, ref)
 	if err != nil {
 		return err
@@ -82,11 +82,11 @@ func Delete(ctx context.Context, c *auth.Caller, key string, ref Ref, since atte
 
 // base returns the fact that a request changes; zero for a new one. For a retry it is the result of the first request,
 // from which the same command follows.
-func base(ctx context.Context, c *auth.Caller, key string, ref Ref) (f attendance.Fact, err error) {
+func base(ctx context.Context, c *access.Caller, key string, ref Ref) (f attendance.Fact, err error) {
 	if ref.ID == 0 {
 		return f, nil
 	}
-	_, err = c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		f, err = findBase(s, c.Principal(), key, ref)
 		return err
 	})
@@ -96,7 +96,7 @@ func base(ctx context.Context, c *auth.Caller, key string, ref Ref) (f attendanc
 	return f, nil
 }
 
-func findBase(s *auth.Scope, p attendance.Principal, key string, ref Ref) (attendance.Fact, error) {
+func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (attendance.Fact, error) {
 	var first attendance.Event
 	row, known, err := s.Key(p, key)
 	if known {
@@ -119,12 +119,12 @@ func findBase(s *auth.Scope, p attendance.Principal, key string, ref Ref) (atten
 }
 
 // decide checks the caller's rights, proposes a command, revises closed months and returns the fact in its event.
-func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
+func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
 	var result cluster.Result
 	var user uint64
 	var closed []recap.Selection
 	put, _ := b.(attendance.PutFact)
-	_, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		s.Reach() // callers may see their own earlier decision
 		if s.Viewer.Role == attendance.Admin {
 			if user, closed, err = closedMonths(s, old.Content, put.Content); err != nil {
@@ -140,7 +140,7 @@ func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact
 		case known:
 			result.Outcome = first
 			c.Replayed(key)
-			return auth.Refusal(first)
+			return access.Refusal(first)
 		}
 		return checkChange(s, old.Content, put.Content)
 	})
@@ -154,10 +154,10 @@ func decide(ctx context.Context, c *auth.Caller, key string, old attendance.Fact
 		const detail = "The change is stored. Send it again under the same idempotency key, or close the month again, to store its revision."
 		return attendance.Fact{}, problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
 	}
-	return auth.DetailOf[attendance.Fact](ctx, c, key, result)
+	return access.DetailOf[attendance.Fact](ctx, c, key, result)
 }
 
 // refusal returns the problem that a refusal by the state machine would cause.
 func refusal(reason attendance.Reason) error {
-	return auth.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: reason})
+	return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: reason})
 }

@@ -5,8 +5,8 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/recap"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -16,7 +16,7 @@ var (
 )
 
 // closedMonths returns the closed months whose letters some facts about one user set. A fact may be nil.
-func closedMonths(s *auth.Scope, all ...attendance.Content) (user uint64, months []recap.Selection, err error) {
+func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, months []recap.Selection, err error) {
 	for _, c := range all {
 		if !attendance.SetsLetters(c) {
 			continue
@@ -36,7 +36,7 @@ func closedMonths(s *auth.Scope, all ...attendance.Content) (user uint64, months
 }
 
 // checkClosed returns a problem if a change of a closed month lacks an administrator or a reason of its own.
-func checkClosed(s *auth.Scope, old, changed attendance.Content) error {
+func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	_, months, err := closedMonths(s, old, changed)
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	isNote := after.UserID != 0

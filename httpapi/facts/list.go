@@ -2,13 +2,13 @@ package facts
 
 import (
 	"hadir/attendance"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 )
 
 // Find returns a fact that the caller may see.
-func Find(s *auth.Scope, ref Ref) (attendance.Fact, error) {
+func Find(s *access.Scope, ref Ref) (attendance.Fact, error) {
 	f, err := s.Fact(ref.Kind, ref.ID)
 	if err != nil {
 		return f, err
@@ -17,9 +17,9 @@ func Find(s *auth.Scope, ref Ref) (attendance.Fact, error) {
 }
 
 // Sees reports whether the caller may see a fact.
-func Sees(s *auth.Scope, f attendance.Fact) bool { return checkView(s, f) == nil }
+func Sees(s *access.Scope, f attendance.Fact) bool { return checkView(s, f) == nil }
 
-func checkView(s *auth.Scope, f attendance.Fact) error {
+func checkView(s *access.Scope, f attendance.Fact) error {
 	days := f.Days()
 	if days.Has(s.Today()) { // as in the list of today
 		days = s.Today().Only()
@@ -71,7 +71,7 @@ func ReadList(q *input.Query, kind attendance.FactKind) List {
 }
 
 // Page returns the facts that the caller may see by id, and the id after which the list continues, or 0.
-func (l List) Page(s *auth.Scope) (page []attendance.Fact, next uint64, err error) {
+func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err error) {
 	s = s.ToView(l.Days)
 	if l.Kind == attendance.NoteFact || l.Kind == attendance.CorrectionFact || l.Kind == attendance.RollCallFact {
 		s.Reach() // also if there is none

@@ -6,7 +6,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -22,12 +22,12 @@ var (
 )
 
 // MayChange reports whether the caller may replace old by changed. nil stands for a fact that does not exist.
-func MayChange(s *auth.Scope, old, changed attendance.Content) bool {
+func MayChange(s *access.Scope, old, changed attendance.Content) bool {
 	return checkChange(s, old, changed) == nil
 }
 
 // checkChange is MayChange with the problem of a refusal.
-func checkChange(s *auth.Scope, old, changed attendance.Content) error {
+func checkChange(s *access.Scope, old, changed attendance.Content) error {
 	if own, ok := old.(attendance.Note); ok && own.UserID == s.Viewer.ID && !attendance.IsRuling(own) {
 		// A request stays as it is, so that a teacher approves exactly what was shown.
 		own.State = attendance.Withdrawn
@@ -40,7 +40,7 @@ func checkChange(s *auth.Scope, old, changed attendance.Content) error {
 }
 
 // checkRight returns a problem unless the caller may enter a fact.
-func checkRight(s *auth.Scope, c attendance.Content) error {
+func checkRight(s *access.Scope, c attendance.Content) error {
 	switch {
 	case c == nil:
 		return nil
@@ -68,7 +68,7 @@ func checkRight(s *auth.Scope, c attendance.Content) error {
 	return errAdminsOnly
 }
 
-func checkNote(s *auth.Scope, n attendance.Note) error {
+func checkNote(s *access.Scope, n attendance.Note) error {
 	own := n.UserID == s.Viewer.ID
 	switch {
 	case own && (n.State != attendance.Requested || (n.Code != attendance.Sick && n.Code != attendance.Excused)):
@@ -82,7 +82,7 @@ func checkNote(s *auth.Scope, n attendance.Note) error {
 }
 
 // checkRollCall limits administrators to today, too: the time of a roll call is that of its decision.
-func checkRollCall(s *auth.Scope, call attendance.RollCall) error {
+func checkRollCall(s *access.Scope, call attendance.RollCall) error {
 	if err := s.NeedGroup(call.GroupID); err != nil {
 		return err
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"hadir/attendance"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -32,7 +32,7 @@ func SiteAssignment(schedule uint64) attendance.Assignment {
 }
 
 // SiteSchedule returns the schedule that the site has on a day, else today, else in the end. id is 0 for none.
-func SiteSchedule(s *auth.Scope, day attendance.Day) (id uint64, schedule attendance.Schedule, err error) {
+func SiteSchedule(s *access.Scope, day attendance.Day) (id uint64, schedule attendance.Schedule, err error) {
 	site, err := s.SiteFacts(attendance.Always())
 	if err != nil {
 		return 0, schedule, err
@@ -42,10 +42,10 @@ func SiteSchedule(s *auth.Scope, day attendance.Day) (id uint64, schedule attend
 }
 
 // SetSiteWeek adds a version to the schedule of the site, which it creates if there is none.
-func SetSiteWeek(ctx context.Context, c *auth.Caller, key string, v attendance.Version) error {
+func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance.Version) error {
 	var id uint64
 	var schedule attendance.Schedule
-	if _, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		id, schedule, err = SiteSchedule(s, v.Since)
 		return err
 	}); err != nil {
@@ -64,7 +64,7 @@ func SetSiteWeek(ctx context.Context, c *auth.Caller, key string, v attendance.V
 }
 
 // DaysOff returns the dates of all special days that are off for the whole site.
-func DaysOff(s *auth.Scope) (map[attendance.Dates]bool, error) {
+func DaysOff(s *access.Scope) (map[attendance.Dates]bool, error) {
 	off := make(map[attendance.Dates]bool)
 	all, err := s.FactsAbout(0, attendance.Always())
 	for _, f := range all {
@@ -76,9 +76,9 @@ func DaysOff(s *auth.Scope) (map[attendance.Dates]bool, error) {
 }
 
 // AddDaysOff creates the days off whose dates are new. After an error, the same call continues.
-func AddDaysOff(ctx context.Context, c *auth.Caller, key string, days []attendance.SpecialDay) error {
+func AddDaysOff(ctx context.Context, c *access.Caller, key string, days []attendance.SpecialDay) error {
 	var off map[attendance.Dates]bool
-	if _, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		off, err = DaysOff(s)
 		return err
 	}); err != nil {

@@ -18,6 +18,7 @@ import (
 	"hadir/httpapi/stream"
 	"hadir/httpapi/today"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/store"
 )
 
@@ -42,7 +43,7 @@ type Webhooks interface {
 
 // Config is what a Live needs.
 type Config struct {
-	auth.Cluster
+	access.Cluster
 	Auth     *auth.Authenticator
 	Log      *slog.Logger
 	Metrics  *metrics.Metrics

@@ -12,6 +12,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/stream"
+	"hadir/school/access"
 	"hadir/store"
 )
 
@@ -165,7 +166,7 @@ func (l *Live) Present(r *auth.Request, how cluster.Read, after uint64, limit in
 			found[user].Nodes = append(found[user].Nodes, n.node)
 		}
 	}
-	fresh, err = r.Read(how, func(s *auth.Scope) error {
+	fresh, err = r.Read(how, func(s *access.Scope) error {
 		page, next = nil, 0
 		s.Reach() // also if no one is connected
 		for _, id := range slices.Sorted(maps.Keys(found)) {

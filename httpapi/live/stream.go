@@ -18,14 +18,15 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
 )
 
 // topicAccess is who may subscribe to a topic. All users may subscribe to the others.
-var topicAccess = map[stream.Topic]auth.Access{
-	stream.Cluster: auth.Staff, stream.Presence: auth.Staff, stream.Facts: auth.Staff, stream.Queue: auth.Admins,
+var topicAccess = map[stream.Topic]access.Access{
+	stream.Cluster: access.Staff, stream.Presence: access.Staff, stream.Facts: access.Staff, stream.Queue: access.Admins,
 }
 
 // StreamParams are the parameters of the stream.
@@ -70,12 +71,12 @@ func (l *Live) Subscribe(r *auth.Request) error {
 		return err
 	}
 	kind := r.Kind()
-	for topic, access := range topicAccess {
-		if topics.Has(topic) && access.Reach[kind] == auth.None {
+	for topic, rights := range topicAccess {
+		if topics.Has(topic) && rights.Reach[kind] == access.None {
 			return problem.Forbidden("The topic " + topic.String() + " needs another role.")
 		}
 	}
-	if topics.Has(stream.Attendance) && kind != auth.Admin {
+	if topics.Has(stream.Attendance) && kind != access.Admin {
 		topics = topics.With(stream.Totals) // administrators see all events and can count
 	}
 	if r.HTTP.Method != http.MethodGet || !websocket.IsWebSocketUpgrade(r.HTTP) {
@@ -86,7 +87,7 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	var err error
 	if sub.Audience, err = sub.Recheck(r.Context()); err != nil {
 		if errors.Is(err, stream.ErrForbidden) {
-			return auth.ErrNoSession // the session has just ended
+			return access.ErrNoSession // the session has just ended
 		}
 		return err
 	}
@@ -160,13 +161,13 @@ func checkOrigin(r *web.Request) error {
 }
 
 // recheck returns a function that reads whom a caller may see now.
-func (l *Live) recheck(c *auth.Caller) func(context.Context) (stream.Audience, error) {
+func (l *Live) recheck(c *access.Caller) func(context.Context) (stream.Audience, error) {
 	return func(ctx context.Context) (out stream.Audience, err error) {
-		err = l.Auth.Recheck(ctx, c, func(s *auth.Scope) error {
+		err = c.Recheck(ctx, func(s *access.Scope) error {
 			out = audience(s)
 			return nil
 		})
-		if errors.Is(err, auth.ErrNoSession) {
+		if errors.Is(err, access.ErrNoSession) {
 			err = stream.ErrForbidden
 		}
 		return out, err
@@ -174,10 +175,10 @@ func (l *Live) recheck(c *auth.Caller) func(context.Context) (stream.Audience, e
 }
 
 // audience returns a scope in a form that outlives its transaction.
-func audience(s *auth.Scope) stream.Audience {
+func audience(s *access.Scope) stream.Audience {
 	m := s.Meta()
 	a := stream.Audience{All: s.Everyone(), Self: s.Viewer.ID, Epoch: m.History(), AsOf: m.Seq}
-	if s.Reach() != auth.Group {
+	if s.Reach() != access.Group {
 		return a
 	}
 	a.People = make(map[uint64]struct{})
@@ -190,7 +191,7 @@ func audience(s *auth.Scope) stream.Audience {
 }
 
 // source returns the events of this node to the hub.
-type source struct{ node auth.Node }
+type source struct{ node access.Node }
 
 // Current implements stream.Source.
 func (s source) Current(at time.Time) bool { return !s.node.Status().Fresh.AsOf.Before(at) }
@@ -258,7 +259,7 @@ func rights(e attendance.Event) stream.Rights {
 			return stream.Rights{Users: []uint64{d.Owner}}
 		}
 	case attendance.SecretChange:
-		return stream.Rights{Everyone: d.Name == auth.SecretName}
+		return stream.Rights{Everyone: d.Name == access.SecretName}
 	case attendance.GroupChange:
 		return stream.Rights{Groups: true}
 	}

@@ -9,9 +9,9 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/operator"
 	"hadir/jobs"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
@@ -37,7 +37,7 @@ type Line struct {
 }
 
 // Examine calls visit with the lines of a bundle from a key on, by time, until it returns false.
-func Examine(s *auth.Scope, machine uint64, from string, visit func(Line) bool) error {
+func Examine(s *access.Scope, machine uint64, from string, visit func(Line) bool) error {
 	p, now := s.Params(), s.Now()
 	holders := make(map[string]uint64)
 	for waiting, err := range s.Bundle(machine, from) {
@@ -111,7 +111,7 @@ func (m *Machines) Busy(ctx context.Context, machine uint64) bool {
 var errBusy = problem.New(problem.CodeNotNow, "An earlier decision about this bundle is in progress. See GET /jobs.")
 
 // Decide records a decision in the audit trail, and starts the job that carries it out.
-func (m *Machines) Decide(ctx context.Context, c *auth.Caller, key string, d Decision) (jobs.Job, error) {
+func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d Decision) (jobs.Job, error) {
 	if m.Busy(ctx, d.MachineID) { // else discarding the rest would overtake an acceptance
 		return jobs.Job{}, errBusy
 	}
@@ -122,7 +122,7 @@ func (m *Machines) Decide(ctx context.Context, c *auth.Caller, key string, d Dec
 	if d.Since != 0 {
 		note.Note = "since " + d.Since.String()
 	}
-	if err := c.Find(ctx, func(s *auth.Scope) error {
+	if err := c.Find(ctx, func(s *access.Scope) error {
 		machine, err := Find(s.ReadTx, d.MachineID)
 		note.Subject = machine.Name
 		return err
@@ -140,17 +140,17 @@ func (m *Machines) Decide(ctx context.Context, c *auth.Caller, key string, d Dec
 }
 
 // Run carries out a decision. progress receives numbers of lines. After an error, the next run continues.
-func (m *Machines) Run(ctx context.Context, c *auth.Caller, t jobs.Task, progress func(done, of int)) (out jobs.Result, err error) {
+func (m *Machines) Run(ctx context.Context, c *access.Caller, t jobs.Task, progress func(done, of int)) (out jobs.Result, err error) {
 	var d Decision
 	if err := json.Unmarshal(t.Spec, &d); err != nil {
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
-	how, from, done := auth.Strong, "", 0
+	how, from, done := access.Strong, "", 0
 	pace := pace{clock: m.Clock}
 	for {
 		var machine Machine
 		command := attendance.DecideLines{MachineID: d.MachineID, Accept: d.Accept}
-		if _, err := c.Read(ctx, how, func(s *auth.Scope) (err error) {
+		if _, err := c.Read(ctx, how, func(s *access.Scope) (err error) {
 			if machine, err = Find(s.ReadTx, d.MachineID); err == nil {
 				command.Lines, from, err = nextLines(s, machine.Token, d, from)
 			}
@@ -173,7 +173,7 @@ func (m *Machines) Run(ctx context.Context, c *auth.Caller, t jobs.Task, progres
 }
 
 // nextLines returns the lines for one command after a key, and the key of the last.
-func nextLines(s *auth.Scope, machine attendance.Token, d Decision, after string) (
+func nextLines(s *access.Scope, machine attendance.Token, d Decision, after string) (
 	lines []attendance.MachineLine, last string, err error,
 ) {
 	err = Examine(s, machine.ID, after, func(l Line) bool {

@@ -16,12 +16,13 @@ import (
 	"hadir/httpapi/operator"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
 // Config is what Machines need.
 type Config struct {
-	auth.Cluster
+	access.Cluster
 	Auth  *auth.Authenticator
 	Desk  *records.Desk
 	Jobs  operator.Jobs
@@ -51,7 +52,7 @@ const (
 // Routes returns the route table of the listener for machines.
 func (m *Machines) Routes() []auth.Route {
 	const path = "/iclock/{name}"
-	public := auth.Access{}.And(auth.Guest) // admit identifies the machine
+	public := access.Access{}.And(access.Guest) // admit identifies the machine
 	return []auth.Route{
 		{Method: http.MethodGet, Path: path, Access: public, Do: m.admit(handshake)},
 		{Method: http.MethodPost, Path: path, Access: public, Do: m.admit(m.receive), MaxBody: maxBody},
@@ -69,7 +70,7 @@ func (m *Machines) admit(respond func(*auth.Request) (string, error)) func(*auth
 		}
 		m.contacts.add(Contact{Serial: serial, Address: r.Address(), At: attendance.MillisOf(r.Began)})
 		r.Caller, err = m.Auth.Machine(r.Context(), serial)
-		if errors.Is(err, auth.ErrNoSession) {
+		if errors.Is(err, access.ErrNoSession) {
 			return errUnknown
 		}
 		if err != nil {
@@ -93,7 +94,7 @@ func handshake(r *auth.Request) (text string, err error) {
 	if !strings.HasPrefix(r.Var("name"), "cdata") { // some firmware appends .aspx
 		return "OK", nil
 	}
-	_, err = r.Read(cluster.Read{}, func(s *auth.Scope) error {
+	_, err = r.Read(cluster.Read{}, func(s *access.Scope) error {
 		if s.Now() < s.Meta().Clock-maxClockLag {
 			return problem.New(problem.CodeNotReady, "The clock of this node is behind, and would set that of the machine.")
 		}

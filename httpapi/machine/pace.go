@@ -6,8 +6,8 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/internal/clock"
+	"hadir/school/access"
 )
 
 // The pace of a bundle. A factor is the length of a pause divided by that of the step before it.
@@ -29,7 +29,7 @@ type pace struct {
 }
 
 // step proposes one command of a bundle, and then pauses.
-func (p *pace) step(ctx context.Context, c *auth.Caller, b attendance.Body) (cluster.Result, error) {
+func (p *pace) step(ctx context.Context, c *access.Caller, b attendance.Body) (cluster.Result, error) {
 	began := p.clock.Now()
 	result, err := c.Step(ctx, b)
 	if err != nil {

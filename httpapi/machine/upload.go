@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/store"
 )
 
@@ -18,11 +18,11 @@ type checkIn struct {
 }
 
 // upload stores the new lines of a machine, and then its stamp. After an error the machine sends them again.
-func (m *Machines) upload(ctx context.Context, c *auth.Caller, lines []attendance.MachineLine, stamp string) error {
+func (m *Machines) upload(ctx context.Context, c *access.Caller, lines []attendance.MachineLine, stamp string) error {
 	var recent []checkIn
 	var old []attendance.MachineLine
 	var before store.Machine
-	if _, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) (err error) {
+	if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		if before, err = s.Machine(c.Device.ID); err == nil {
 			recent, old, err = sortLines(s, *c.Device, lines)
 		}
@@ -49,11 +49,11 @@ func (m *Machines) upload(ctx context.Context, c *auth.Caller, lines []attendanc
 }
 
 // addToBundle proposes the new ones among old lines. It looks them up step by step: all at once would delay check-ins.
-func (m *Machines) addToBundle(ctx context.Context, c *auth.Caller, old []attendance.MachineLine) error {
+func (m *Machines) addToBundle(ctx context.Context, c *access.Caller, old []attendance.MachineLine) error {
 	pace := pace{clock: m.Clock, yields: true}
 	for len(old) > 0 {
 		var command attendance.Upload
-		if _, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
+		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 			for ; len(old) > 0 && len(command.Lines) < linesPerStep; old = old[1:] {
 				if !s.KnowsLine(c.Device.ID, old[0].Key(*c.Device)) {
 					command.Lines = append(command.Lines, old[0])
@@ -71,7 +71,7 @@ func (m *Machines) addToBundle(ctx context.Context, c *auth.Caller, old []attend
 }
 
 // sortLines returns the new lines to check in, and the lines for the bundle, of which some may be known.
-func sortLines(s *auth.Scope, machine attendance.Token, lines []attendance.MachineLine) (
+func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (
 	recent []checkIn, old []attendance.MachineLine, err error,
 ) {
 	seen := make(map[string]bool)
@@ -101,7 +101,7 @@ func sortLines(s *auth.Scope, machine attendance.Token, lines []attendance.Machi
 }
 
 // needsPerson reports whether a line with a time belongs in the bundle. Today's unknown PINs are for the front desk.
-func needsPerson(s *auth.Scope, line attendance.MachineLine, at attendance.Millis) (bool, error) {
+func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Millis) (bool, error) {
 	if _, reason := s.Params().OwnTime(at, s.Now(), s.Now(), s.Meta().Floor); reason != attendance.NoReason {
 		return true, nil
 	}

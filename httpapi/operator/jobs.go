@@ -4,8 +4,8 @@ import (
 	"context"
 	"encoding/json"
 
-	"hadir/httpapi/auth"
 	"hadir/jobs"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -30,7 +30,7 @@ func JobProblem(err error) error {
 }
 
 // StartJob starts a job of the caller. spec is encoded as JSON.
-func StartJob(ctx context.Context, all Jobs, c *auth.Caller, kind string, spec any, file []byte) (jobs.Job, error) {
+func StartJob(ctx context.Context, all Jobs, c *access.Caller, kind string, spec any, file []byte) (jobs.Job, error) {
 	raw, err := json.Marshal(spec)
 	if err != nil {
 		return jobs.Job{}, err

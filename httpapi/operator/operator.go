@@ -20,6 +20,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/queue/backlog"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 )
@@ -73,7 +74,7 @@ var (
 
 // Operator performs the actions. Its methods may be called concurrently.
 type Operator struct {
-	auth.Cluster
+	access.Cluster
 	Log     *slog.Logger
 	Members Members
 	Backlog Backlog
@@ -86,13 +87,13 @@ type Operator struct {
 }
 
 // audit records an action.
-func audit(ctx context.Context, c *auth.Caller, key, action, subject, note string) error {
+func audit(ctx context.Context, c *access.Caller, key, action, subject, note string) error {
 	_, err := c.Audit(ctx, key, attendance.Audit{Action: action, Subject: subject, Note: note})
 	return err
 }
 
 // Transfer makes another node the leader.
-func (o *Operator) Transfer(ctx context.Context, c *auth.Caller) error {
+func (o *Operator) Transfer(ctx context.Context, c *access.Caller) error {
 	if err := audit(ctx, c, "", "cluster.transfer", o.Node.Status().Leader, ""); err != nil {
 		return err
 	}
@@ -106,7 +107,7 @@ func (o *Operator) Transfer(ctx context.Context, c *auth.Caller) error {
 }
 
 // Remove removes a node by id or name, and returns its server id.
-func (o *Operator) Remove(ctx context.Context, c *auth.Caller, server string) (id string, err error) {
+func (o *Operator) Remove(ctx context.Context, c *access.Caller, server string) (id string, err error) {
 	nodes := o.Node.Status().Nodes
 	i := slices.IndexFunc(nodes, func(n cluster.NodeStatus) bool { return n.ID == server || n.Name == server })
 	if i < 0 {
@@ -122,7 +123,7 @@ func (o *Operator) Remove(ctx context.Context, c *auth.Caller, server string) (i
 }
 
 // ActOnDemo kills, freezes, thaws, starts or stops a process of the demo.
-func (o *Operator) ActOnDemo(ctx context.Context, c *auth.Caller, node, act string) error {
+func (o *Operator) ActOnDemo(ctx context.Context, c *access.Caller, node, act string) error {
 	err := o.Demo.Act(ctx, node, act)
 	switch {
 	case errors.Is(err, ErrUnknownNode):
@@ -156,7 +157,7 @@ func (o *Operator) ReadTarget(ctx context.Context, in *input.Body) (string, erro
 }
 
 // ResetExport decides about a stopped export target and returns the decision in words.
-func (o *Operator) ResetExport(ctx context.Context, c *auth.Caller, key, target string, how report.Reset) (decision string, err error) {
+func (o *Operator) ResetExport(ctx context.Context, c *access.Caller, key, target string, how report.Reset) (decision string, err error) {
 	note := string(how)
 	if how == report.ResetAuto {
 		note = "continue, or empty the target if that loses nothing"
@@ -171,7 +172,7 @@ func (o *Operator) ResetExport(ctx context.Context, c *auth.Caller, key, target 
 }
 
 // RetryExport retries refused events, all of them without seqs, and returns their number.
-func (o *Operator) RetryExport(ctx context.Context, c *auth.Caller, target string, seqs []uint64) (int, error) {
+func (o *Operator) RetryExport(ctx context.Context, c *access.Caller, target string, seqs []uint64) (int, error) {
 	if err := c.ConfirmIfLed(ctx); err != nil {
 		return 0, err
 	}

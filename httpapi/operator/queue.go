@@ -9,8 +9,8 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
 	"hadir/queue/backlog"
+	"hadir/school/access"
 	"hadir/school/input"
 )
 
@@ -86,7 +86,7 @@ func (a *QueueAction) At(place string) {
 
 // ActOnQueue performs an action. It returns the number of entries, and the places that
 // could not be reached.
-func (o *Operator) ActOnQueue(ctx context.Context, c *auth.Caller, key string, a QueueAction) (done int, missing []string, err error) {
+func (o *Operator) ActOnQueue(ctx context.Context, c *access.Caller, key string, a QueueAction) (done int, missing []string, err error) {
 	action := "queue.retried"
 	if a.Dismiss {
 		action = "queue.dismissed"

@@ -5,6 +5,7 @@ import (
 
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/ui"
 )
 
@@ -39,7 +40,7 @@ func (s *Site) showAccount(r *auth.Request, status int, form ui.Form) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		d.Temporary = tx.HasTemporaryPassword(r.User.ID)
 		zone := site(tx.Params().Zone)
 		sessions, err := r.Sessions(tx, r.User.ID)

@@ -17,6 +17,7 @@ import (
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 	"hadir/ui"
@@ -30,7 +31,7 @@ func (s *Site) admin(r *auth.Request) error {
 		return err
 	}
 	d := ui.Hub{Key: "admin"}
-	_, err := r.Read(how, func(tx *auth.Scope) error {
+	_, err := r.Read(how, func(tx *access.Scope) error {
 		m := tx.Meta()
 		open, next, err := records.Reviews(tx, 0, store.MaxPage, false)
 		machines, errMachines := machine.All(tx.ReadTx)
@@ -101,7 +102,7 @@ func (s *Site) audit(r *auth.Request) error {
 	} else {
 		events.Before = input.MaxID
 	}
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		m := tx.Meta()
 		d.Seq, d.Chain = m.Seq, hex.EncodeToString(m.Chain[:])
 		if who != "" {
@@ -201,7 +202,7 @@ func (s *Site) journal(r *auth.Request) error {
 		return err
 	}
 	d := ui.Journal{Node: s.Node.Name(), Others: s.otherNodes(journalPath)}
-	_, err = r.Read(how, func(tx *auth.Scope) error {
+	_, err = r.Read(how, func(tx *access.Scope) error {
 		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 		for _, entry := range rows {
 			row := ui.JournalRow{

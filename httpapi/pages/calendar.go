@@ -15,6 +15,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/calendar"
 	"hadir/httpapi/facts"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/ui"
@@ -22,13 +23,13 @@ import (
 
 func (s *Site) showCalendar(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Calendar{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error { return readCalendar(tx, &d) }); err != nil {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error { return readCalendar(tx, &d) }); err != nil {
 		return err
 	}
 	return s.screen(r, status, "admin", d)
 }
 
-func readCalendar(tx *auth.Scope, d *ui.Calendar) error {
+func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 	groups, errGroups := tx.AllGroups()
 	site, err := tx.SiteFacts(attendance.Always())
 	if err := errors.Join(errGroups, err); err != nil {
@@ -107,7 +108,7 @@ func (s *Site) previewCalendar(r *auth.Request) error {
 
 func (s *Site) showPreview(r *auth.Request, status int, in ui.Inputs, entries []calendar.Entry) error {
 	d := ui.CalendarPreview{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
 		off, err := facts.DaysOff(tx)
 		for _, e := range entries {
 			row := ui.Holiday{Name: input.Shorten(e.Name, attendance.MaxName), Dates: uiDates(e.Dates), Flaw: string(e.Flaw)}

@@ -11,6 +11,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -43,7 +44,7 @@ func (s *Site) testReader(r *auth.Request) error {
 		return err
 	}
 	var format attendance.CardFormat
-	if _, err := r.Read(cluster.Read{}, func(tx *auth.Scope) (err error) {
+	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		format, err = people.LearnFormat(tx, in.text("card"))
 		return err
 	}); err != nil {
@@ -56,7 +57,7 @@ func (s *Site) testReader(r *auth.Request) error {
 // readCards returns how many members of each group have a card.
 func readCards(r *auth.Request) (d ui.Cards, err error) {
 	d.Format = string(keepReader(r))
-	_, err = r.Read(cluster.Read{}, func(tx *auth.Scope) error {
+	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		groups, err := tx.AllGroups()
 		grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 		for _, g := range groups {
@@ -102,7 +103,7 @@ func (s *Site) showEnrolment(r *auth.Request, status int, in ui.Inputs) error {
 	if err := cmp.Or(errID, err); err != nil {
 		return err
 	}
-	if _, err := r.Read(how, func(tx *auth.Scope) error {
+	if _, err := r.Read(how, func(tx *access.Scope) error {
 		g, errGroup := tx.Group(id)
 		members, err := people.ActiveMembers(tx.ReadTx, id)
 		d.CardGroup = cardGroup(g, members)
@@ -177,7 +178,7 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 var errNoUnknownCard = problem.NotFound("No unknown card of today has this number.")
 
 // readUnknownCard returns today's check-in of an unknown badge, and the badge.
-func readUnknownCard(tx *auth.Scope, seq uint64) (row ui.UnknownCard, badge attendance.Identifier, err error) {
+func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge attendance.Identifier, err error) {
 	e, err := tx.Event(seq)
 	tap, _ := e.Detail.(attendance.Tap)
 	if err != nil || tap.Reason != attendance.UnknownCard || tap.Day != tx.Today() || tap.Badge.Value == "" {
@@ -190,7 +191,7 @@ func readUnknownCard(tx *auth.Scope, seq uint64) (row ui.UnknownCard, badge atte
 
 // mayGetCard reports whether the caller may set the card of a user. The front desk serves only pupils.
 func mayGetCard(r *auth.Request, u attendance.User) bool {
-	return u.Active && (r.Kind() == auth.Admin || u.Role == attendance.Student)
+	return u.Active && (r.Kind() == access.Admin || u.Role == attendance.Student)
 }
 
 // showUnknownCard finds the owner of a card.
@@ -202,7 +203,7 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 	if err := cmp.Or(errSeq, err); err != nil {
 		return err
 	}
-	if err := r.Find(r.Context(), func(tx *auth.Scope) (err error) {
+	if err := r.Find(r.Context(), func(tx *access.Scope) (err error) {
 		var badge attendance.Identifier
 		if d.UnknownCard, badge, err = readUnknownCard(tx, seq); err != nil || d.Query == "" {
 			return err
@@ -235,7 +236,7 @@ func linkCard(r *auth.Request, in *form) error {
 		return err
 	}
 	var card attendance.Identifier
-	if err := r.Find(r.Context(), func(tx *auth.Scope) error {
+	if err := r.Find(r.Context(), func(tx *access.Scope) error {
 		u, err := tx.User(user)
 		if err != nil || !mayGetCard(r, u) {
 			return cmp.Or(err, error(errNotForDesk))

@@ -11,6 +11,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -35,7 +36,7 @@ func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
 	}
 	q := query(r, "show")
 	d.Show, d.Form.Done = readFilter(q), q.Text("did")
-	err = s.readLive(r, q, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		roll, err := records.ReadRoll(tx, d.ID, day)
 		if err != nil {
 			return err
@@ -48,7 +49,7 @@ func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
 }
 
 // readPupils lists those first for whom the teacher has something to do, or those whom the filter selects.
-func (s *Site) readPupils(tx *auth.Scope, day attendance.Day, roll records.Roll, d *ui.Class) error {
+func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll records.Roll, d *ui.Class) error {
 	b, errRows := s.newRows(tx, day, classPath(d.ID))
 	absent, err := records.AbsentDays(tx, roll, day)
 	if err := errors.Join(errRows, err); err != nil {
@@ -80,7 +81,7 @@ func (s *Site) readPupils(tx *auth.Scope, day attendance.Day, roll records.Roll,
 }
 
 // readSession reads the hours and the roll call of the group's present session.
-func readSession(tx *auth.Scope, day attendance.Day, roll records.Roll, d *ui.Class) error {
+func readSession(tx *access.Scope, day attendance.Day, roll records.Roll, d *ui.Class) error {
 	session := roll.Session()
 	if session == 0 {
 		return nil
@@ -100,7 +101,7 @@ func readSession(tx *auth.Scope, day attendance.Day, roll records.Roll, d *ui.Cl
 }
 
 // calledAt returns the time of the roll call in a group's present session; 0 for none.
-func calledAt(tx *auth.Scope, day attendance.Day, roll records.Roll) (attendance.Millis, error) {
+func calledAt(tx *access.Scope, day attendance.Day, roll records.Roll) (attendance.Millis, error) {
 	f, err := tx.RollCall(roll.Group.ID, day, roll.Session())
 	if errors.Is(err, store.ErrNotFound) {
 		return 0, nil
@@ -110,7 +111,7 @@ func calledAt(tx *auth.Scope, day attendance.Day, roll records.Roll) (attendance
 }
 
 // readOwnGroups links the other groups of a teacher.
-func readOwnGroups(tx *auth.Scope, d *ui.Class) error {
+func readOwnGroups(tx *access.Scope, d *ui.Class) error {
 	d.Own = slices.Contains(tx.OwnGroups(), d.ID)
 	if !d.Own {
 		return nil
@@ -130,7 +131,7 @@ func (s *Site) showRollCall(r *auth.Request, status int, in ui.Inputs) (err erro
 	if d.ID, err = r.PathID(); err != nil {
 		return err
 	}
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
 		day := tx.Today()
 		if err := tx.ToChange(day.Only()).NeedGroup(d.ID); err != nil {
 			return err
@@ -160,7 +161,7 @@ func takeRollCall(r *auth.Request, in *form) error {
 		return err
 	}
 	var roll records.Roll
-	if _, err := r.Read(auth.Strong, func(tx *auth.Scope) (err error) {
+	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
 		roll, err = records.ReadRoll(tx, group, tx.Today())
 		return err
 	}); err != nil {

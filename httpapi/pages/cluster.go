@@ -7,6 +7,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -27,7 +28,7 @@ func (s *Site) readCluster(r *auth.Request) ui.Cluster {
 		zone = site{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
 	}
 	status, pulse := s.Node.Status(), s.pulse()
-	isAdmin := r.Kind() == auth.Admin
+	isAdmin := r.Kind() == access.Admin
 	d := ui.Cluster{
 		Now: zone.local(attendance.MillisOf(r.Began)), Decides: status.Quorum > 0 && pulse.Answer >= status.Quorum,
 		Node: status.Node, ID: status.History(), Leader: status.Leader, Term: status.Term, Quorum: status.Quorum, CanLose: status.CanLose,

@@ -8,6 +8,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 	"hadir/ui"
@@ -18,7 +19,7 @@ import (
 func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 	q := query(r, "duty")
 	needsDuty := q.Flag("duty") // an open page reports the end of the duty
-	err = s.readLive(r, q, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		noDuty := tx.NeedDuty()
 		if needsDuty && noDuty != nil {
 			return noDuty
@@ -46,7 +47,7 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 
 // readClasses returns the rolls of the classes that the caller may see, and those of the other
 // groups. Without pupils, as in a company, all groups count as classes.
-func readClasses(tx *auth.Scope, day attendance.Day) (classes, others []records.Roll, err error) {
+func readClasses(tx *access.Scope, day attendance.Day) (classes, others []records.Roll, err error) {
 	rolls, err := records.ReadRolls(tx, day)
 	for _, roll := range rolls {
 		if roll.Group.Kind == attendance.Class {
@@ -121,7 +122,7 @@ func codeOf(m records.Member) ui.Code { return ui.Code(cmp.Or(m.Code, attendance
 const maxLatestRows = 10
 
 // latestRows returns the latest records of a day.
-func latestRows(tx *auth.Scope, day attendance.Day) ([]ui.Row, error) {
+func latestRows(tx *access.Scope, day attendance.Day) ([]ui.Row, error) {
 	l := records.List{Query: store.Query{From: day, To: day, Limit: maxLatestRows}}
 	page, _, err := l.Page(tx)
 	if err != nil {
@@ -155,7 +156,7 @@ func readFilter(q *input.Query) string {
 func (s *Site) readGroups(r *auth.Request) (d ui.Groups, err error) {
 	q := query(r, "show")
 	d.Show = cmp.Or(readFilter(q), "all")
-	err = s.readLive(r, q, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, _, err := readClasses(tx, day)
 		for _, roll := range classes {
 			roll.Members = slices.DeleteFunc(roll.Members, func(m records.Member) bool { return !filters[d.Show](m) })
@@ -174,7 +175,7 @@ func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
 	if err != nil {
 		return d, err
 	}
-	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		roll, err := records.ReadRoll(tx, id, day)
 		d.Count = countOf(roll)
 		d.Roll = site(tx.Params().Zone).roll(roll)

@@ -13,12 +13,13 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/people"
+	"hadir/school/access"
 	"hadir/ui"
 )
 
 func (s *Site) showDuties(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Duties{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
 		if d.Values == nil {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}
@@ -32,7 +33,7 @@ func (s *Site) showDuties(r *auth.Request, status int, in ui.Inputs) error {
 // maxTeachers bounds the teachers that the form offers.
 const maxTeachers = 1_000
 
-func readTeachers(tx *auth.Scope, d *ui.Duties) error {
+func readTeachers(tx *access.Scope, d *ui.Duties) error {
 	teachers, _, err := people.Users(tx, people.UserFilter{Role: attendance.Teacher, Active: new(true)}, 0, maxTeachers)
 	for _, u := range teachers {
 		d.Teachers = append(d.Teachers, ui.Choice{ID: u.ID, Name: u.Name, Picked: d.Values.Get("user_id") == fmt.Sprint(u.ID)})
@@ -44,7 +45,7 @@ func readTeachers(tx *auth.Scope, d *ui.Duties) error {
 // pastDutyDays is for how long the page lists a duty that has ended.
 const pastDutyDays = 31
 
-func readDuties(tx *auth.Scope, d *ui.Duties) error {
+func readDuties(tx *access.Scope, d *ui.Duties) error {
 	names, today := namesOf(tx.ReadTx), tx.Today()
 	for row := range tx.FactRows(attendance.DutyFact, 0) {
 		if row.Until < today-pastDutyDays {

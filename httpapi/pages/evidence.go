@@ -7,6 +7,7 @@ import (
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -69,8 +70,8 @@ func uiRows(tx *store.ReadTx, page []attendance.Record) (rows []ui.Row, err erro
 
 // readDoubts returns what looks like cheating today, among the people whom the caller may see.
 func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
-	d.Admin = r.Kind() == auth.Admin
-	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) (err error) {
+	d.Admin = r.Kind() == access.Admin
+	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
 		d.Date, d.HasPlaces = day.String(), len(tx.Places()) > 0
 		if d.Lists, err = readFlagged(tx, day); err != nil {
 			return err
@@ -86,7 +87,7 @@ func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
 const maxDoubtRows = 4
 
 // readFlagged returns a list for each flag of a check-in.
-func readFlagged(tx *auth.Scope, day attendance.Day) (lists []ui.DoubtList, err error) {
+func readFlagged(tx *access.Scope, day attendance.Day) (lists []ui.DoubtList, err error) {
 	tx = tx.ToView(day.Only())
 	found, errFound := records.Doubtful(tx, day)
 	rows, err := uiRows(tx.ReadTx, found)
@@ -104,7 +105,7 @@ func readFlagged(tx *auth.Scope, day attendance.Day) (lists []ui.DoubtList, err 
 }
 
 // flaggedPeople returns each person with a check-in that has a label, in the order of found. rows is uiRows of found.
-func flaggedPeople(tx *auth.Scope, found []attendance.Record, rows []ui.Row, label ui.Label) (people []ui.Doubt, err error) {
+func flaggedPeople(tx *access.Scope, found []attendance.Record, rows []ui.Row, label ui.Label) (people []ui.Doubt, err error) {
 	position, names := make(map[uint64]int), namesOf(tx.ReadTx)
 	for i, row := range rows {
 		if !slices.Contains(row.Evidence.Labels, label) {
@@ -130,7 +131,7 @@ func flaggedPeople(tx *auth.Scope, found []attendance.Record, rows []ui.Row, lab
 }
 
 // readSkipping returns those who had arrived and were missing at a roll call.
-func readSkipping(tx *auth.Scope, day attendance.Day) (people []ui.Doubt, err error) {
+func readSkipping(tx *access.Scope, day attendance.Day) (people []ui.Doubt, err error) {
 	rolls, err := records.ReadRolls(tx, day)
 	if err != nil {
 		return nil, err

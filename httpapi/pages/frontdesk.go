@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/facts"
 	"hadir/httpapi/people"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -46,7 +47,7 @@ func (s *Site) deskPart(r *auth.Request) error {
 func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err error) {
 	q := query(r, "q")
 	d.Query = strings.TrimSpace(q.Text("q"))
-	err = s.readLive(r, q, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, errRolls := readClasses(tx, day)
 		b, errRows := s.newRows(tx, day, deskPath)
 		site, err := tx.SiteFacts(day.Only())
@@ -175,7 +176,7 @@ func (b rows) search(d *ui.DeskBoard) error {
 }
 
 // readTodaysHours reads the sessions and the special hours of the site. It returns the present session as a form.
-func readTodaysHours(tx *auth.Scope, site attendance.Facts, d *ui.DeskBoard) url.Values {
+func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) url.Values {
 	day := tx.Today()
 	sessions := site.Sessions(day)
 	d.Hours = uiHours(sessions)
@@ -213,7 +214,7 @@ func setTodaysHours(r *auth.Request, in *form) error {
 		return err
 	}
 	special := attendance.SpecialDay{Name: in.text("name"), Dates: attendance.Dates{First: day, Last: day}, KeepDaysOff: true}
-	if _, err := r.Read(auth.Strong, func(tx *auth.Scope) error {
+	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		site, err := tx.SiteFacts(day.Only())
 		special.Sessions = slices.Clone(site.Sessions(day))
 		return err
@@ -232,7 +233,7 @@ func setTodaysHours(r *auth.Request, in *form) error {
 
 // readInside returns the evacuation list. It includes the check-ins that wait on this node.
 func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
-	err = s.readLive(r, query(r), &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, errRolls := readClasses(tx, day)
 		b, err := s.newRows(tx, day, "")
 		if err := errors.Join(errRolls, err); err != nil {

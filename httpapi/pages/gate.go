@@ -1,6 +1,10 @@
 package pages
 
-import "hadir/httpapi/auth"
+import (
+	"hadir/httpapi/auth"
+	"hadir/httpapi/records"
+	"hadir/school/access"
+)
 
 // gateStateJSON is what a gate screen needs to show codes without a connection.
 type gateStateJSON struct {
@@ -9,7 +13,7 @@ type gateStateJSON struct {
 	Key    []byte `json:"key"`
 }
 
-func gateState(r *auth.Request, tx *auth.Scope, common pairedJSON) (any, error) {
-	key, err := tx.ScreenKey(*r.Device)
+func gateState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
+	key, err := records.ScreenKey(tx.ReadTx, *r.Device)
 	return gateStateJSON{common, r.Device.ID, key}, err
 }

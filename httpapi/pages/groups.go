@@ -12,6 +12,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
@@ -32,7 +33,7 @@ func (s *Site) showGroups(r *auth.Request, status int, d ui.GroupList) error {
 	}
 	same := []string{"q", d.Query, "kind", d.Only}
 	var err error
-	d.List, err = readList(r, q, groupsPath, same, func(tx *auth.Scope, after uint64) (uint64, error) {
+	d.List, err = readList(r, q, groupsPath, same, func(tx *access.Scope, after uint64) (uint64, error) {
 		if filter.IsZero() {
 			d.Total = tx.Meta().Groups
 		}
@@ -95,7 +96,7 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 	if err := withKey(r, &d.Form); err != nil {
 		return err
 	}
-	d.List, err = readList(r, q, groupPath(id), []string{"date", d.Date}, func(tx *auth.Scope, after uint64) (next uint64, err error) {
+	d.List, err = readList(r, q, groupPath(id), []string{"date", d.Date}, func(tx *access.Scope, after uint64) (next uint64, err error) {
 		g, err := tx.Group(id)
 		if err != nil {
 			return 0, err
@@ -195,7 +196,7 @@ func (s *Site) leaveGroup(r *auth.Request) error {
 }
 
 // changePeople changes the members or the teachers of a group.
-func (f *form) changePeople(ctx context.Context, c *auth.Caller, key string, id uint64, e people.Edit) error {
+func (f *form) changePeople(ctx context.Context, c *access.Caller, key string, id uint64, e people.Edit) error {
 	var change people.GroupChange
 	switch f.text("as") {
 	case people.MemberRole:
@@ -252,14 +253,14 @@ func (f *form) findPeople(r *auth.Request) (found matches, err error) {
 	if len(picked)+len(lines) > maxLines {
 		return found, problem.InvalidField("who", invalid.TooMany, maxLines)
 	}
-	err = r.Find(r.Context(), func(tx *auth.Scope) (err error) {
+	err = r.Find(r.Context(), func(tx *access.Scope) (err error) {
 		found, err = matchPeople(tx, picked, lines)
 		return err
 	})
 	return found, err
 }
 
-func matchPeople(tx *auth.Scope, picked []uint64, lines []string) (m matches, err error) {
+func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, err error) {
 	var unknown []string
 	add := func(u attendance.User) {
 		m.ids = append(m.ids, u.ID)

@@ -12,9 +12,10 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/password"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/access"
+	"hadir/school/password"
 	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
@@ -35,7 +36,7 @@ func (s *Site) home(r *auth.Request) error {
 			return err
 		}
 	}
-	_, err = r.Read(cluster.Read{}, func(tx *auth.Scope) (err error) {
+	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID)
 		return err
 	})
@@ -177,7 +178,7 @@ func (s *Site) judgeArrival(r *auth.Request, index uint64, d *ui.Result) error {
 
 // readZone returns the time zone of the site.
 func readZone(r *auth.Request) (z site, err error) {
-	_, err = r.Read(cluster.Read{}, func(tx *auth.Scope) error {
+	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		z = site(tx.Params().Zone)
 		return nil
 	})
@@ -203,7 +204,7 @@ const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
 // today returns the caller's letter and records of the day.
 func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
 	d.Next = attendance.In.String()
-	err = s.readToday(r, how, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
 		page, _, err := tx.Attendances(store.Query{From: day, To: day, UserID: tx.Viewer.ID, Limit: maxRows})
 		if err != nil {
@@ -233,7 +234,7 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 }
 
 // readOwnMark reads the caller's letter of the present session, and returns its hours, or nil if there is none.
-func readOwnMark(tx *auth.Scope, day attendance.Day, d *ui.Today) (*attendance.Hours, error) {
+func readOwnMark(tx *access.Scope, day attendance.Day, d *ui.Today) (*attendance.Hours, error) {
 	register, err := tx.Register(day.Only())
 	if err != nil {
 		return nil, err
@@ -256,7 +257,7 @@ func readOwnMark(tx *auth.Scope, day attendance.Day, d *ui.Today) (*attendance.H
 }
 
 // withClaims returns records and the caller's open claims from a time up to before another, newest first.
-func withClaims(tx *auth.Scope, page []attendance.Record, from, until attendance.Millis) ([]attendance.Record, error) {
+func withClaims(tx *access.Scope, page []attendance.Record, from, until attendance.Millis) ([]attendance.Record, error) {
 	claims, err := tx.Claims(tx.Viewer.ID, from, until)
 	for _, c := range claims {
 		repeats := func(r attendance.Record) bool {

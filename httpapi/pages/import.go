@@ -19,6 +19,7 @@ import (
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/jobs"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -34,7 +35,7 @@ func (s *Site) showImport(r *auth.Request, status int, d ui.Import) error {
 		return err
 	}
 	var live ui.Live
-	err := s.readToday(r, cluster.Read{}, &live, func(_ *auth.Scope, today attendance.Day) error {
+	err := s.readToday(r, cluster.Read{}, &live, func(_ *access.Scope, today attendance.Day) error {
 		d.On = cmp.Or(d.On, today.String())
 		return nil
 	})

@@ -9,6 +9,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 )
 
 // kioskStateJSON is what a kiosk needs to work without a connection.
@@ -21,7 +22,7 @@ type kioskStateJSON struct {
 // kioskDays is for how many days a kiosk knows the directions.
 const kioskDays = 14
 
-func kioskState(r *auth.Request, tx *auth.Scope, common pairedJSON) (any, error) {
+func kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
 	days := attendance.Period{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
 	f, err := tx.SiteFacts(days)
 	f.Groups = make(map[uint64]attendance.Periods)
@@ -63,7 +64,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 	}
 	if out.Record != nil {
 		// After an error the kiosk sends the card again, and gets the same decision.
-		if _, err := r.Read(cluster.Read{MinIndex: answer.Result.Index}, func(tx *auth.Scope) (err error) {
+		if _, err := r.Read(cluster.Read{MinIndex: answer.Result.Index}, func(tx *access.Scope) (err error) {
 			result, err = judgeCard(tx, out)
 			return err
 		}); err != nil {
@@ -74,7 +75,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 }
 
 // judgeCard returns the result of a check-in that has a record. A second try never turns a late arrival into a tick.
-func judgeCard(tx *auth.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
+func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
 	record := out.Record
 	day, _ := tx.Params().Zone.Day(record.At)
 	register, err := tx.Register(day.Only())

@@ -11,6 +11,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/machine"
 	"hadir/httpapi/people"
+	"hadir/school/access"
 	"hadir/ui"
 )
 
@@ -25,7 +26,7 @@ func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
 		return err
 	}
 	contacts := s.Machines.Contacts(r.Context())
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		known, unknown, err := machine.List(tx.ReadTx, contacts)
 		zone := site(tx.Params().Zone)
 		for _, m := range known {
@@ -78,7 +79,7 @@ func (s *Site) showBundle(r *auth.Request, status int, in ui.Inputs) error {
 		return err
 	}
 	d.Busy = s.Machines.Busy(r.Context(), id)
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
 		m, err := machine.Find(tx.ReadTx, id)
 		d.Machine = site(tx.Params().Zone).machine(m)
 		return cmp.Or(err, readBundle(tx, &d))
@@ -88,7 +89,7 @@ func (s *Site) showBundle(r *auth.Request, status int, in ui.Inputs) error {
 	return s.screen(r, status, "admin", d)
 }
 
-func readBundle(tx *auth.Scope, d *ui.Bundle) error {
+func readBundle(tx *access.Scope, d *ui.Bundle) error {
 	zone, pins := site(tx.Params().Zone), make(map[string]int)
 	var wrong []machine.Line
 	var latest attendance.Millis

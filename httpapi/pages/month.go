@@ -10,13 +10,14 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/store"
 	"hadir/ui"
 )
 
 // readMonth returns the letters of a person in the month of a day. link returns the page of a day; without linkDays
 // only the adjacent months are links.
-func readMonth(tx *auth.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
+func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
 	days, zone := current.Month(), site(tx.Params().Zone)
 	register, err := tx.Register(days)
 	if err != nil {
@@ -72,7 +73,7 @@ func (s *Site) showHistory(r *auth.Request, status int, in ui.Inputs) error {
 	if err != nil {
 		return err
 	}
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		if d.First {
 			if err := readOwnMonth(tx, cmp.Or(day, tx.Today()), &d); err != nil {
 				return err
@@ -89,7 +90,7 @@ func (s *Site) showHistory(r *auth.Request, status int, in ui.Inputs) error {
 
 // readOwnMonth reads the month of a day. The notes include those that are yet to come. A person who was never in a
 // group has neither.
-func readOwnMonth(tx *auth.Scope, day attendance.Day, d *ui.History) error {
+func readOwnMonth(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	user, today := tx.Viewer.ID, tx.Today()
 	all, err := tx.MembershipsOf(user)
 	if err != nil || !slices.ContainsFunc(all, func(m store.Membership) bool { return m.Part == store.Member }) {
@@ -115,7 +116,7 @@ func readOwnMonth(tx *auth.Scope, day attendance.Day, d *ui.History) error {
 }
 
 // readOwnRecords reads a page of the caller's records, newest first.
-func readOwnRecords(tx *auth.Scope, before store.Cursor, d *ui.History) error {
+func readOwnRecords(tx *access.Scope, before store.Cursor, d *ui.History) error {
 	l := records.NewList()
 	l.UserID, l.Before, l.Limit = tx.Viewer.ID, before, maxRows
 	page, next, err := l.Page(tx)

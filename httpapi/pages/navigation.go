@@ -6,6 +6,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -22,7 +23,7 @@ var navigation = map[attendance.Role][]ui.NavItem{
 
 // desksOf returns the links to the desks that a teacher has at a time, the most specific first.
 func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
-	duties, err := auth.Duties(tx, u, tx.DayAt(now))
+	duties, err := access.Duties(tx, u, tx.DayAt(now))
 	if slices.Contains(duties, attendance.FrontDeskDuty) {
 		desks = append(desks, ui.NavItem{Key: "desk", Href: deskPath})
 	}

@@ -31,6 +31,7 @@ import (
 	"hadir/httpapi/records"
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
@@ -39,7 +40,7 @@ import (
 
 // Config is what the pages need.
 type Config struct {
-	auth.Cluster
+	access.Cluster
 	Log      *slog.Logger
 	Auth     *auth.Authenticator
 	People   *people.People
@@ -100,46 +101,46 @@ const (
 
 type handler = func(*auth.Request) error
 
-func get(path string, access auth.Access, do handler) auth.Route {
+func get(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodGet, Path: path, Access: access, Do: do, Page: true}
 }
 
-func part(path string, access auth.Access, do handler) auth.Route {
+func part(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodGet, Path: path, Access: access, Do: do, Page: true, Part: true}
 }
 
-func post(path string, access auth.Access, do handler) auth.Route {
+func post(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodPost, Path: path, Access: access, Do: do, Page: true}
 }
 
 // upload returns the route of a large form for administrators.
 func upload(path string, maxBytes int64, do handler) auth.Route {
-	return post(path, auth.Admins, do).WithBody(maxBytes)
+	return post(path, access.Admins, do).WithBody(maxBytes)
 }
 
 func file(path string, do handler) auth.Route {
-	return auth.Route{Method: http.MethodGet, Path: path, Access: auth.Anyone, Do: do}
+	return auth.Route{Method: http.MethodGet, Path: path, Access: access.Anyone, Do: do}
 }
 
 // Routes returns the route table of the pages.
 func (s *Site) Routes() []auth.Route {
-	lists := auth.Staff.About(auth.People)
-	person := auth.Admins.About(auth.Person)
-	pupil, class := auth.Staff.About(auth.Person), auth.Staff.About(auth.OneGroup)
+	lists := access.Staff.About(access.People)
+	person := access.Admins.About(access.Person)
+	pupil, class := access.Staff.About(access.Person), access.Staff.About(access.OneGroup)
 	table := []auth.Route{
-		get("/", auth.Browsers.About(auth.Self), s.home),
-		post("/sign-in", auth.Browsers, s.signIn),
-		post("/sign-out", auth.Browsers, s.signOut).ForRescue(),
-		post("/sign-out/everywhere", auth.SignedIn.About(auth.Self), s.signOutEverywhere).ForRescue(),
-		post("/check-in", auth.SignedIn.About(auth.Self), s.checkIn).ForCheckIn(),
-		part("/today", auth.SignedIn.About(auth.Self), partOf(s, "today", s.latestToday)),
-		part("/pulse", auth.Browsers, s.pulsePart),
-		get(historyPath, auth.SignedIn.About(auth.Self), blank(s.showHistory)),
-		post(historyPath, auth.SignedIn.About(auth.Self), submit(historyPath, "requested", s.showHistory, requestLeave)),
-		get(morePath, auth.Staff, s.more),
-		get(accountPath, auth.SignedIn.About(auth.Self), s.account),
-		post(accountPath+"/password", auth.SignedIn.About(auth.Self), s.changePassword).ForRescue(),
-		post(accountPath+"/sessions", auth.SignedIn.About(auth.Self), s.endOwnSession),
+		get("/", access.Browsers.About(access.Self), s.home),
+		post("/sign-in", access.Browsers, s.signIn),
+		post("/sign-out", access.Browsers, s.signOut).ForRescue(),
+		post("/sign-out/everywhere", access.SignedIn.About(access.Self), s.signOutEverywhere).ForRescue(),
+		post("/check-in", access.SignedIn.About(access.Self), s.checkIn).ForCheckIn(),
+		part("/today", access.SignedIn.About(access.Self), partOf(s, "today", s.latestToday)),
+		part("/pulse", access.Browsers, s.pulsePart),
+		get(historyPath, access.SignedIn.About(access.Self), blank(s.showHistory)),
+		post(historyPath, access.SignedIn.About(access.Self), submit(historyPath, "requested", s.showHistory, requestLeave)),
+		get(morePath, access.Staff, s.more),
+		get(accountPath, access.SignedIn.About(access.Self), s.account),
+		post(accountPath+"/password", access.SignedIn.About(access.Self), s.changePassword).ForRescue(),
+		post(accountPath+"/sessions", access.SignedIn.About(access.Self), s.endOwnSession),
 		get("/groups", lists, screenOf(s, "dashboard", s.readGroups)),
 		part("/groups/list", lists, partOf(s, "grouplist", s.readGroups)), // before {id}, which would match
 		get("/groups/{id}", class, s.class),
@@ -147,7 +148,7 @@ func (s *Site) Routes() []auth.Route {
 		part("/groups/{id}/members", class, partOf(s, "members", s.readGroup)),
 		get("/groups/{id}/roll-call", class, blank(s.showRollCall)),
 		post("/groups/{id}/roll-call", class, submit("/groups/{id}", "called", s.showRollCall, takeRollCall)),
-		post("/notes/{id}", auth.SignedIn.About(auth.Person), button(setNoteState)),
+		post("/notes/{id}", access.SignedIn.About(access.Person), button(setNoteState)),
 		post("/people/{id}/notes", pupil, button(excuseButton)),
 		post("/people/{id}/check-in", pupil, button(s.checkInByHand)).ForCheckIn(),
 		get(dayPath, pupil, blank(s.showPersonDay)),
@@ -156,115 +157,115 @@ func (s *Site) Routes() []auth.Route {
 		post(dayPath+"/corrections/delete", pupil, submit(dayPath, "fact_deleted", s.showPersonDay, deleteFact(attendance.CorrectionFact))),
 		get(dayPath+"/slip", pupil, blank(s.showSlip)),
 		post(dayPath+"/slip", pupil, submit(dayPath+"/slip", "changed", s.showSlip, setLateReason)),
-		get(deskPath, auth.FrontDesk, blank(s.showFrontDesk)),
-		part(deskPath+"/board", auth.FrontDesk, s.deskPart),
-		post(deskPath+"/hours", auth.FrontDesk, submit(deskPath, "fact_saved", s.showFrontDesk, setTodaysHours)),
-		post(deskPath+"/hours/delete", auth.FrontDesk, submit(deskPath, "fact_deleted", s.showFrontDesk, deleteFact(attendance.SpecialDayFact))),
-		get(deskPath+"/cards/{id}", auth.FrontDesk, blank(s.showUnknownCard)),
-		post(deskPath+"/cards/{id}", auth.FrontDesk, submit(deskPath, "card_linked", s.showUnknownCard, linkCard)),
-		get(deskPath+"/inside", auth.FrontDesk, screenOf(s, "desk", s.readInside)),
-		part(deskPath+"/inside/list", auth.FrontDesk, partOf(s, "rooms", s.readInside)),
+		get(deskPath, access.FrontDesk, blank(s.showFrontDesk)),
+		part(deskPath+"/board", access.FrontDesk, s.deskPart),
+		post(deskPath+"/hours", access.FrontDesk, submit(deskPath, "fact_saved", s.showFrontDesk, setTodaysHours)),
+		post(deskPath+"/hours/delete", access.FrontDesk, submit(deskPath, "fact_deleted", s.showFrontDesk, deleteFact(attendance.SpecialDayFact))),
+		get(deskPath+"/cards/{id}", access.FrontDesk, blank(s.showUnknownCard)),
+		post(deskPath+"/cards/{id}", access.FrontDesk, submit(deskPath, "card_linked", s.showUnknownCard, linkCard)),
+		get(deskPath+"/inside", access.FrontDesk, screenOf(s, "desk", s.readInside)),
+		part(deskPath+"/inside/list", access.FrontDesk, partOf(s, "rooms", s.readInside)),
 		get(recapPath, lists, blank(s.showRecap)),
-		post(recapPath, auth.Admins, s.closeMonth),
+		post(recapPath, access.Admins, s.closeMonth),
 		get("/dashboard", lists, screenOf(s, "dashboard", s.readDashboard)),
 		part("/dashboard/board", lists, partOf(s, "board", s.readDashboard)),
-		get(auth.DisplayPath, auth.Browsers.And(auth.Display).About(auth.Self), s.wall),
-		post(auth.DisplayPath, auth.Browsers.And(auth.Display), s.pair),
-		part(auth.DisplayPath+"/counts", auth.Displays.About(auth.People), s.wallPart),
-		get(auth.KioskPath+readerPath, auth.Kiosks, blank(s.showReaderTest)),
-		post(auth.KioskPath+readerPath, auth.Kiosks, s.testReader),
+		get(auth.DisplayPath, access.Browsers.And(access.Display).About(access.Self), s.wall),
+		post(auth.DisplayPath, access.Browsers.And(access.Display), s.pair),
+		part(auth.DisplayPath+"/counts", access.Displays.About(access.People), s.wallPart),
+		get(auth.KioskPath+readerPath, access.Kiosks, blank(s.showReaderTest)),
+		post(auth.KioskPath+readerPath, access.Kiosks, s.testReader),
 		{
-			Method: http.MethodPost, Path: auth.KioskPath + "/cards", Access: auth.Kiosks, Do: s.checkInCard,
+			Method: http.MethodPost, Path: auth.KioskPath + "/cards", Access: access.Kiosks, Do: s.checkInCard,
 			CheckIn: true,
 		},
-		get("/cluster", auth.Staff, s.cluster),
-		part("/cluster/nodes", auth.Staff, s.clusterPart),
-		post("/cluster/transfer", auth.Admins, s.transfer),
+		get("/cluster", access.Staff, s.cluster),
+		part("/cluster/nodes", access.Staff, s.clusterPart),
+		post("/cluster/transfer", access.Admins, s.transfer),
 		get(recordsPath, lists, s.records),
 		get(reviewsPath, lists, s.reviews),
-		post(reviewsPath, auth.Admins, s.decideOutage),
-		post(reviewsPath+"/{seq}", auth.Admins, s.decideReview),
+		post(reviewsPath, access.Admins, s.decideOutage),
+		post(reviewsPath+"/{seq}", access.Admins, s.decideReview),
 		get(doubtsPath, lists, screenOf(s, "records", s.readDoubts)),
 		part(doubtsPath+"/list", lists, partOf(s, "doubtlists", s.readDoubts)),
 		get(onlinePath, lists, s.online),
 		part(onlinePath+"/list", lists, partOf(s, "onlinelist", s.readOnline)),
 
-		get(adminPath, auth.Admins, s.admin),
-		get(peoplePath, auth.Admins, s.users),
-		post(peoplePath, auth.Admins, s.createUser),
-		get(importPath, auth.Admins, s.importForm), // before {id}, which would match
+		get(adminPath, access.Admins, s.admin),
+		get(peoplePath, access.Admins, s.users),
+		post(peoplePath, access.Admins, s.createUser),
+		get(importPath, access.Admins, s.importForm), // before {id}, which would match
 		upload(importPath, maxUpload, s.postImport),
-		get(importsPath+"{job}", auth.Admins, s.importJob),
-		post(importsPath+"{job}", auth.Admins, s.confirmImport),
-		get(importsPath+"{job}/slips", auth.Admins, s.slips),
-		get(peoplePath+"/{id}", auth.Admins, s.user),
-		post(peoplePath+"/{id}", auth.Admins, s.editUser),
+		get(importsPath+"{job}", access.Admins, s.importJob),
+		post(importsPath+"{job}", access.Admins, s.confirmImport),
+		get(importsPath+"{job}/slips", access.Admins, s.slips),
+		get(peoplePath+"/{id}", access.Admins, s.user),
+		post(peoplePath+"/{id}", access.Admins, s.editUser),
 		post(peoplePath+"/{id}/password", person, s.setPassword),
 		post(peoplePath+"/{id}/sessions", person, s.endSessions),
 		post(peoplePath+"/{id}/active", person, s.activateUser),
 		post(peoplePath+"/{id}/erase", person, s.eraseUser),
-		post(peoplePath+"/{id}/class", auth.Admins, s.moveUser),
-		get(groupsPath, auth.Admins, s.groups),
-		post(groupsPath, auth.Admins, s.createGroup),
-		get(groupsPath+"/{id}", auth.Admins, s.group),
-		post(groupsPath+"/{id}", auth.Admins, s.editGroup),
-		post(groupsPath+"/{id}/join", auth.Admins, s.joinGroup),
-		post(groupsPath+"/{id}/leave", auth.Admins, s.leaveGroup),
-		post(groupsPath+"/{id}/delete", auth.Admins, s.deleteGroup),
-		get(promotionPath, auth.Admins, s.promotion),
-		post(promotionPath, auth.Admins, s.promote),
-		post(promotionPath+"/undo", auth.Admins, s.undoPromotion),
-		get(schedulePath, auth.Admins, blank(s.showSchedule)),
-		post(schedulePath, auth.Admins, submit(schedulePath, "fact_saved", s.showSchedule, setWeek)),
-		post(schedulePath+"/{id}/delete", auth.Admins, submit(schedulePath, "fact_deleted", s.showSchedule, deleteVersion)),
-		get(calendarPath, auth.Admins, blank(s.showCalendar)),
-		post(calendarPath, auth.Admins, submit(calendarPath, "fact_saved", s.showCalendar, addSpecialDay)),
-		post(calendarPath+"/delete", auth.Admins, submit(calendarPath, "fact_deleted", s.showCalendar, deleteFact(attendance.SpecialDayFact))),
+		post(peoplePath+"/{id}/class", access.Admins, s.moveUser),
+		get(groupsPath, access.Admins, s.groups),
+		post(groupsPath, access.Admins, s.createGroup),
+		get(groupsPath+"/{id}", access.Admins, s.group),
+		post(groupsPath+"/{id}", access.Admins, s.editGroup),
+		post(groupsPath+"/{id}/join", access.Admins, s.joinGroup),
+		post(groupsPath+"/{id}/leave", access.Admins, s.leaveGroup),
+		post(groupsPath+"/{id}/delete", access.Admins, s.deleteGroup),
+		get(promotionPath, access.Admins, s.promotion),
+		post(promotionPath, access.Admins, s.promote),
+		post(promotionPath+"/undo", access.Admins, s.undoPromotion),
+		get(schedulePath, access.Admins, blank(s.showSchedule)),
+		post(schedulePath, access.Admins, submit(schedulePath, "fact_saved", s.showSchedule, setWeek)),
+		post(schedulePath+"/{id}/delete", access.Admins, submit(schedulePath, "fact_deleted", s.showSchedule, deleteVersion)),
+		get(calendarPath, access.Admins, blank(s.showCalendar)),
+		post(calendarPath, access.Admins, submit(calendarPath, "fact_saved", s.showCalendar, addSpecialDay)),
+		post(calendarPath+"/delete", access.Admins, submit(calendarPath, "fact_deleted", s.showCalendar, deleteFact(attendance.SpecialDayFact))),
 		upload(calendarPath+"/preview", calendar.MaxBytes, s.previewCalendar),
 		upload(calendarPath+"/import", calendar.MaxBytes, submit(calendarPath, "days_imported", s.showPicked, importCalendar)),
-		get(dutiesPath, auth.Admins, blank(s.showDuties)),
-		post(dutiesPath, auth.Admins, submit(dutiesPath, "created", s.showDuties, addDuty)),
-		post(dutiesPath+"/delete", auth.Admins, submit(dutiesPath, "changed", s.showDuties, deleteFact(attendance.DutyFact))),
-		get(cardsPath, auth.Admins, screenOf(s, "admin", readCards)),
-		get(cardsPath+readerPath, auth.Admins, blank(s.showReaderTest)), // before {id}, which would match
-		post(cardsPath+readerPath, auth.Admins, s.testReader),
-		get(cardsPath+"/{id}", auth.Admins, blank(s.showEnrolment)),
-		post(cardsPath+"/{id}", auth.Admins, s.enrol),
-		get(machinesPath, auth.Admins, blank(s.showMachines)),
-		post(machinesPath, auth.Admins, submit(machinesPath, "machine_added", s.showMachines, s.addMachine)),
-		get(machinesPath+"/{id}", auth.Admins, blank(s.showBundle)),
-		post(machinesPath+"/{id}", auth.Admins, submit(machinesPath, "bundle_decided", s.showBundle, s.decideBundle)),
-		get(placesPath, auth.Admins, blank(s.showPlaces)),
-		post(placesPath, auth.Admins, submit(placesPath, "created", s.showPlaces, addPlace)),
-		post(placesPath+"/delete", auth.Admins, submit(placesPath, "changed", s.showPlaces, deleteFact(attendance.PlaceFact))),
-		get(auditPath, auth.Admins, s.audit),
-		get(journalPath, auth.Admins, s.journal),
-		get(paramsPath, auth.Admins, s.params),
-		post(paramsPath, auth.Admins, s.setParams),
-		get(tokensPath, auth.Admins, s.tokens),
-		post(tokensPath, auth.Admins, s.createToken),
-		post(tokensPath+"/{id}/revoke", auth.Admins, s.revokeToken),
-		get(queuePath, auth.Admins, s.queue),
-		part(queuePath+"/numbers", auth.Admins, s.queueNumbersPart),
-		part(queuePath+"/failed", auth.Admins, s.queueFailedPart),
-		post(queuePath+"/act", auth.Admins, s.actOnQueue),
-		post(queuePath+"/parked", auth.Admins, s.retryParked),
-		get(exportPath, auth.Admins, s.export),
-		part(exportPath+"/list", auth.Admins, s.exportPart),
-		post(exportPath+"/act", auth.Admins, s.actOnExport),
+		get(dutiesPath, access.Admins, blank(s.showDuties)),
+		post(dutiesPath, access.Admins, submit(dutiesPath, "created", s.showDuties, addDuty)),
+		post(dutiesPath+"/delete", access.Admins, submit(dutiesPath, "changed", s.showDuties, deleteFact(attendance.DutyFact))),
+		get(cardsPath, access.Admins, screenOf(s, "admin", readCards)),
+		get(cardsPath+readerPath, access.Admins, blank(s.showReaderTest)), // before {id}, which would match
+		post(cardsPath+readerPath, access.Admins, s.testReader),
+		get(cardsPath+"/{id}", access.Admins, blank(s.showEnrolment)),
+		post(cardsPath+"/{id}", access.Admins, s.enrol),
+		get(machinesPath, access.Admins, blank(s.showMachines)),
+		post(machinesPath, access.Admins, submit(machinesPath, "machine_added", s.showMachines, s.addMachine)),
+		get(machinesPath+"/{id}", access.Admins, blank(s.showBundle)),
+		post(machinesPath+"/{id}", access.Admins, submit(machinesPath, "bundle_decided", s.showBundle, s.decideBundle)),
+		get(placesPath, access.Admins, blank(s.showPlaces)),
+		post(placesPath, access.Admins, submit(placesPath, "created", s.showPlaces, addPlace)),
+		post(placesPath+"/delete", access.Admins, submit(placesPath, "changed", s.showPlaces, deleteFact(attendance.PlaceFact))),
+		get(auditPath, access.Admins, s.audit),
+		get(journalPath, access.Admins, s.journal),
+		get(paramsPath, access.Admins, s.params),
+		post(paramsPath, access.Admins, s.setParams),
+		get(tokensPath, access.Admins, s.tokens),
+		post(tokensPath, access.Admins, s.createToken),
+		post(tokensPath+"/{id}/revoke", access.Admins, s.revokeToken),
+		get(queuePath, access.Admins, s.queue),
+		part(queuePath+"/numbers", access.Admins, s.queueNumbersPart),
+		part(queuePath+"/failed", access.Admins, s.queueFailedPart),
+		post(queuePath+"/act", access.Admins, s.actOnQueue),
+		post(queuePath+"/parked", access.Admins, s.retryParked),
+		get(exportPath, access.Admins, s.export),
+		part(exportPath+"/list", access.Admins, s.exportPart),
+		post(exportPath+"/act", access.Admins, s.actOnExport),
 
-		get("/api/docs", auth.Browsers, s.docs),
-		get("/api/docs/components", auth.Browsers, screenOf(s, "", components)),
-		part("/api/docs/components/sheet", auth.Browsers, partOf(s, "samplesheet", components)),
-		get("/offline", auth.Browsers, s.offline),
+		get("/api/docs", access.Browsers, s.docs),
+		get("/api/docs/components", access.Browsers, screenOf(s, "", components)),
+		part("/api/docs/components/sheet", access.Browsers, partOf(s, "samplesheet", components)),
+		get("/offline", access.Browsers, s.offline),
 		file("/assets/{name}", s.asset),
 		file("/sw.js", s.worker),
 		file("/manifest.webmanifest", s.manifest),
 	}
-	table = append(table, s.pairedRoutes(auth.KioskPath, auth.Kiosk, ui.Kiosk{}, kioskState)...)
-	table = append(table, s.pairedRoutes(auth.GatePath, auth.Gate, ui.Gate{}, gateState)...)
+	table = append(table, s.pairedRoutes(auth.KioskPath, access.Kiosk, ui.Kiosk{}, kioskState)...)
+	table = append(table, s.pairedRoutes(auth.GatePath, access.Gate, ui.Gate{}, gateState)...)
 	if s.Operator.Demo != nil {
-		table = append(table, post("/cluster/demo", auth.Admins, s.actOnDemo))
+		table = append(table, post("/cluster/demo", access.Admins, s.actOnDemo))
 	}
 	for i, route := range table {
 		if needsOwnPassword(route) {
@@ -315,8 +316,8 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 }
 
 // readToday runs f with the present day of the site, and describes in l the data that f has read.
-func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*auth.Scope, attendance.Day) error) error {
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
 		day, _ := zone.Day(now)
 		*l = ui.Live{Now: site(zone).local(now), Next: zone.Start(day + 1).Time(), Epoch: s.Node.Status().History(), Seq: tx.Meta().Seq}
@@ -328,7 +329,7 @@ func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*
 }
 
 // readLive is readToday for a page whose handler has read its own parameters from q.
-func (s *Site) readLive(r *auth.Request, q *input.Query, l *ui.Live, f func(*auth.Scope, attendance.Day) error) error {
+func (s *Site) readLive(r *auth.Request, q *input.Query, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
 	how := latest(r, q)
 	if err := q.Done(); err != nil {
 		return err
@@ -376,7 +377,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		f.School = tx.Params().School
 		f.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
 		f.AskRetention = f.Admin() && isStartPage(f.Here) && tx.IsHeld()
-		if r.Kind() != auth.Teacher {
+		if r.Kind() != access.Teacher {
 			return nil
 		}
 		desks, err := desksOf(tx, r.User, attendance.MillisOf(r.Began))
@@ -404,7 +405,7 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 		return
 	}
 	if r.Route == nil { // the request was not admitted, and the navigation depends on the caller
-		route := get("", auth.Browsers, nil)
+		route := get("", access.Browsers, nil)
 		if c, err := s.Auth.Admit(r.Request, &route); err == nil {
 			r.Caller = c
 		}
@@ -412,7 +413,7 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	if path := r.HTTP.URL.Path; path == auth.DisplayPath || path == auth.KioskPath || path == auth.GatePath { // unattended
 		r.Header().Set("Refresh", "10")
 	}
-	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID, NoDuty: errors.Is(p, auth.ErrNoDuty)}
+	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID, NoDuty: errors.Is(p, access.ErrNoDuty)}
 	if errors.Is(p, errDuplicate) {
 		notice.Code = attendance.DuplicateStatus.String()
 	}
@@ -460,13 +461,13 @@ func latest(r *auth.Request, q *input.Query) cluster.Read {
 // readList reads a page of a list in the order of ids. read returns the id after which the next
 // page starts, or 0.
 func readList(
-	r *auth.Request, q *input.Query, path string, filter []string, read func(tx *auth.Scope, after uint64) (uint64, error),
+	r *auth.Request, q *input.Query, path string, filter []string, read func(tx *access.Scope, after uint64) (uint64, error),
 ) (l ui.List, err error) {
 	after, how := q.ID("cursor"), latest(r, q)
 	if err := q.Done(); err != nil {
 		return l, err
 	}
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		next, err := read(tx, after)
 		if next != 0 {
 			l.Older = address(path, append(filter, "cursor", web.Cursor(next))...)

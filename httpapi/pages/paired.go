@@ -7,13 +7,14 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
 
 // pairedRoutes returns the routes of a kind of device that works without a connection. Its page is the same for all
 // devices, and its script reads the state. Other browsers get the pairing form.
-func (s *Site) pairedRoutes(path string, kind auth.Kind, page any, read stateReader) []auth.Route {
+func (s *Site) pairedRoutes(path string, kind access.Kind, page any, read stateReader) []auth.Route {
 	offline := screenOf(s, "", func(*auth.Request) (any, error) { return page, nil })
 	show := func(r *auth.Request) error {
 		if r.Kind() == kind {
@@ -22,12 +23,12 @@ func (s *Site) pairedRoutes(path string, kind auth.Kind, page any, read stateRea
 		keepLang(r)
 		return s.pairingForm(r, http.StatusOK, "")
 	}
-	browsers := auth.Browsers.And(kind)
+	browsers := access.Browsers.And(kind)
 	return []auth.Route{
 		get(path, browsers, show),
 		post(path, browsers, s.pair),
 		get(path+"/offline", browsers, offline),
-		{Method: http.MethodGet, Path: path + "/state", Access: auth.Access{}.And(kind), Do: read.send},
+		{Method: http.MethodGet, Path: path + "/state", Access: access.Access{}.And(kind), Do: read.send},
 	}
 }
 
@@ -39,12 +40,12 @@ type pairedJSON struct {
 }
 
 // stateReader returns the state of a device, which includes common.
-type stateReader func(r *auth.Request, tx *auth.Scope, common pairedJSON) (any, error)
+type stateReader func(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error)
 
 // send responds with the state, and renews the pairing.
 func (read stateReader) send(r *auth.Request) error {
 	var state any
-	if _, err := r.Read(cluster.Read{}, func(tx *auth.Scope) (err error) {
+	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		now := tx.Now()
 		state, err = read(r, tx, pairedJSON{r.Device.Name, now, tx.Params().Zone.Offset(now)})
 		return err

@@ -12,6 +12,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -81,7 +82,7 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 	if err := errors.Join(q.Done(), withKey(r, &d.Form)); err != nil {
 		return err
 	}
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		p := tx.Params()
 		d.Now = site(p.Zone).local(attendance.MillisOf(r.Began))
 		today := tx.DayAt(attendance.MillisOf(r.Began))
@@ -140,7 +141,7 @@ func (s *Site) setParams(r *auth.Request) error {
 	}
 	var before, after attendance.Params
 	var held bool
-	_, err = r.Read(auth.Strong, func(tx *auth.Scope) (err error) {
+	_, err = r.Read(access.Strong, func(tx *access.Scope) (err error) {
 		before = tx.Params()
 		held, err = awaitsChoice(tx.ReadTx)
 		return err

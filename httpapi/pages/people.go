@@ -9,7 +9,9 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
+	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/password"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -28,7 +30,7 @@ func (s *Site) showUsers(r *auth.Request, status int, d ui.People) error {
 	}
 	same := []string{"q", d.Query, "role", d.Role, "active", d.Active}
 	var err error
-	d.List, err = readList(r, q, peoplePath, same, func(tx *auth.Scope, after uint64) (uint64, error) {
+	d.List, err = readList(r, q, peoplePath, same, func(tx *access.Scope, after uint64) (uint64, error) {
 		if filter.IsZero() {
 			d.Total = tx.Meta().Users
 		}
@@ -50,7 +52,7 @@ func (s *Site) createUser(r *auth.Request) error {
 		return err
 	}
 	b := in.readUser(0)
-	password, _ := auth.NewPassword(in.Body)
+	password, _ := password.ReadNew(in.Body)
 	err = in.Done()
 	var u attendance.User
 	var replayed bool
@@ -126,7 +128,7 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 	}
 	d.Self = id == r.User.ID
 	var live ui.Live
-	err = s.readToday(r, how, &live, func(tx *auth.Scope, today attendance.Day) error {
+	err = s.readToday(r, how, &live, func(tx *access.Scope, today attendance.Day) error {
 		u, err := tx.User(id)
 		if err != nil {
 			return err

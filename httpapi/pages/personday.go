@@ -10,6 +10,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -39,7 +40,7 @@ func pathDay(r *auth.Request) (user uint64, day attendance.Day, err error) {
 }
 
 // readPersonDay returns the day in the path, or a problem unless the caller may see it.
-func readPersonDay(r *auth.Request, tx *auth.Scope) (p personDay, err error) {
+func readPersonDay(r *auth.Request, tx *access.Scope) (p personDay, err error) {
 	user, day, err := pathDay(r)
 	if err := cmp.Or(err, tx.ToView(day.Only()).Need(user)); err != nil {
 		return p, err
@@ -72,7 +73,7 @@ func (p personDay) lateSession() (session uint8) {
 
 func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.PersonDay{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
 		if err != nil {
 			return err
@@ -177,7 +178,7 @@ func (p personDay) lateNote() attendance.Note {
 
 func (s *Site) showSlip(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.LateSlip{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
 		if err != nil {
 			return err
@@ -202,7 +203,7 @@ func (s *Site) showSlip(r *auth.Request, status int, in ui.Inputs) error {
 // setLateReason stores the reason for a late arrival. A later one takes the place of an earlier one.
 func setLateReason(r *auth.Request, in *form) error {
 	var note attendance.Note
-	if _, err := r.Read(auth.Strong, func(tx *auth.Scope) error {
+	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
 		note = p.lateNote()
 		return err

@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/ui"
 )
@@ -23,7 +24,7 @@ func (s *Site) showPlaces(r *auth.Request, status int, in ui.Inputs) error {
 	if d.Values == nil {
 		d.Values = url.Values{"radius_m": {"100"}}
 	}
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
 		held, err := awaitsChoice(tx.ReadTx)
 		if err != nil {
 			return err

@@ -19,6 +19,7 @@ import (
 	"hadir/httpapi/operator"
 	"hadir/jobs"
 	"hadir/queue/backlog"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/ui"
@@ -135,7 +136,7 @@ func setQueueNodes(d *ui.Queue, view backlog.View) {
 // by.
 func setFailures(r *auth.Request, d *ui.Queue, failed []backlog.Failed, hooks []webhook.Status) error {
 	reasons, places := make(map[string]int), make(map[string]int)
-	_, err := r.Read(cluster.Read{}, func(tx *auth.Scope) error {
+	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 		for _, h := range hooks {
 			row := ui.Webhook{Name: h.Name, Place: h.Place, State: string(h.State), Lag: h.Lag, Reason: h.Reason}

@@ -11,6 +11,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -44,7 +45,7 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 	var sel recap.Selection
 	var sheets []recap.Sheet
 	var zone site
-	fresh, err := r.Read(latest(r, q), func(tx *auth.Scope) (err error) {
+	fresh, err := r.Read(latest(r, q), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
 		if len(tx.OwnGroups()) > 1 || tx.ToView(sel.Days).Everyone() {
 			d.Index = indexOf(sel, all)
@@ -86,7 +87,7 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 	if len(sheets) == 1 {
 		linkRevisions(sheets[0], sel.Revision != 0, zone, &d)
 	}
-	if r.Kind() == auth.Admin && sel.View == recap.Days {
+	if r.Kind() == access.Admin && sel.View == recap.Days {
 		d.Close = uiClose(sel, sheets)
 	}
 	return s.screen(r, status, "recap", d)

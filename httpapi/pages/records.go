@@ -8,6 +8,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -30,7 +31,7 @@ func (s *Site) records(r *auth.Request) error {
 		"date", d.Filter.Date, "from", d.Filter.From, "to", d.Filter.To, "user_id", q.Text("user_id"), "type", d.Filter.Kind,
 		"node_id", d.Filter.Node, "q", d.Filter.Name,
 	}
-	fresh, err := r.Read(how, func(tx *auth.Scope) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		page, next, err := l.Page(tx)
 		if err != nil {
 			return err
@@ -59,7 +60,7 @@ func (s *Site) records(r *auth.Request) error {
 
 // tabs link the lists for teachers and administrators.
 func tabs(r *auth.Request, current string) ui.Tabs {
-	return ui.Tabs{Admin: r.Kind() == auth.Admin, Current: current, Items: []ui.NavItem{
+	return ui.Tabs{Admin: r.Kind() == access.Admin, Current: current, Items: []ui.NavItem{
 		{Key: "records", Href: recordsPath}, {Key: "reviews", Href: reviewsPath}, {Key: "online", Href: onlinePath},
 	}}
 }

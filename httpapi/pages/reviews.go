@@ -10,6 +10,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/ui"
 )
@@ -20,9 +21,9 @@ func (s *Site) reviews(r *auth.Request) error { return s.showReviews(r, http.Sta
 // showReviews shows the list, in which one form may have been sent.
 func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 	q := query(r, "cursor")
-	d.Tabs, d.Form.Done, d.Decide = tabs(r, "reviews"), q.Text("did"), r.Kind() == auth.Admin
+	d.Tabs, d.Form.Done, d.Decide = tabs(r, "reviews"), q.Text("did"), r.Kind() == access.Admin
 	var err error
-	d.List, err = readList(r, q, reviewsPath, nil, func(tx *auth.Scope, after uint64) (uint64, error) {
+	d.List, err = readList(r, q, reviewsPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
 		page, next, err := records.Reviews(tx, after, input.DefaultLimit, false)
 		if err == nil {
 			d.Rows, err = uiReviews(tx, page)
@@ -45,7 +46,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 	return s.screen(r, status, "records", d)
 }
 
-func uiReviews(tx *auth.Scope, page []records.Review) (rows []ui.Review, err error) {
+func uiReviews(tx *access.Scope, page []records.Review) (rows []ui.Review, err error) {
 	names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 	for _, review := range page {
 		row := zone.review(review)
@@ -84,7 +85,7 @@ func (z site) review(v records.Review) ui.Review {
 }
 
 // readOutages returns the outages among the first page of reviews and those that follow next; 0 for none.
-func readOutages(tx *auth.Scope, first []records.Review, next uint64) (all []ui.Outage, err error) {
+func readOutages(tx *access.Scope, first []records.Review, next uint64) (all []ui.Outage, err error) {
 	var rest []records.Review
 	if next != 0 {
 		if rest, err = records.AllReviews(tx, next); err != nil {

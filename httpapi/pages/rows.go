@@ -13,6 +13,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
@@ -20,13 +21,13 @@ import (
 
 // rows builds the rows of a desk. It is valid as long as its scope.
 type rows struct {
-	tx     *auth.Scope
+	tx     *access.Scope
 	day    attendance.Day
 	back   string                         // see ui.Subject
 	queued map[uint64]attendance.Sighting // by user
 }
 
-func (s *Site) newRows(tx *auth.Scope, day attendance.Day, back string) (rows, error) {
+func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows, error) {
 	queued, err := s.Desk.Waiting(tx.ReadTx, day)
 	return rows{tx, day, back, queued}, err
 }
@@ -71,14 +72,14 @@ func (b rows) pupil(m records.Member, entered []attendance.Fact) (p ui.Pupil, er
 // anyReason stands for the reason that the user has yet to type.
 const anyReason = "reason"
 
-func mayExcuse(tx *auth.Scope, user uint64, day attendance.Day) bool {
+func mayExcuse(tx *access.Scope, user uint64, day attendance.Day) bool {
 	dates := attendance.Dates{First: day, Last: day}
 	note := attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Approved, Text: anyReason}
 	return facts.MayChange(tx, nil, note)
 }
 
 // uiNote returns a note with the changes of its state that the caller may make.
-func uiNote(tx *auth.Scope, f attendance.Fact, back string) (ui.Note, error) {
+func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	n, _ := f.Content.(attendance.Note)
 	note := ui.Note{
 		Dates: uiDates(n.Dates), ID: f.ID, Seq: f.Seq, Code: ui.Code(n.Code.String()), State: n.State.String(), Text: n.Text,
@@ -115,7 +116,7 @@ func uiNote(tx *auth.Scope, f attendance.Fact, back string) (ui.Note, error) {
 }
 
 // uiNotes returns a person's notes that have a day of a period, the latest first.
-func uiNotes(tx *auth.Scope, user uint64, days attendance.Period, back string) (notes []ui.Note, err error) {
+func uiNotes(tx *access.Scope, user uint64, days attendance.Period, back string) (notes []ui.Note, err error) {
 	all, err := tx.FactsAbout(user, days)
 	if err != nil {
 		return nil, err

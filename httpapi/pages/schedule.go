@@ -15,12 +15,13 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
+	"hadir/school/access"
 	"hadir/ui"
 )
 
 func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Schedule{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *auth.Scope) error {
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
 		id, schedule, err := facts.SiteSchedule(tx, tx.Today())
 		d.ID = id
 		week, current := facts.UsualWeek(), schedule.On(tx.Today())
@@ -46,7 +47,7 @@ func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 }
 
 // readInputs prepares the form of a page, and reads the rest of the page with read.
-func readInputs(r *auth.Request, in *ui.Inputs, read func(*auth.Scope) error) error {
+func readInputs(r *auth.Request, in *ui.Inputs, read func(*access.Scope) error) error {
 	how, err := prepareForm(r, query(r), &in.Form)
 	if err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 	"hadir/ui"
@@ -32,7 +33,7 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 		return err
 	}
 	var err error
-	d.List, err = readList(r, q, tokensPath, nil, func(tx *auth.Scope, after uint64) (uint64, error) {
+	d.List, err = readList(r, q, tokensPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
 		tokens, next, err := people.Tokens(tx.ReadTx, after, input.DefaultLimit)
 		if err != nil {
 			return 0, err

@@ -8,6 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/ui"
 )
 
@@ -15,7 +16,7 @@ import (
 // too, so that no session is left open in a corridor.
 func (s *Site) wall(r *auth.Request) error {
 	keepLang(r)
-	if r.Kind() != auth.Display {
+	if r.Kind() != access.Display {
 		return s.pairingForm(r, http.StatusOK, "")
 	}
 	d, err := s.readWall(r, cluster.Read{})
@@ -38,7 +39,7 @@ func (s *Site) wallPart(r *auth.Request) error {
 
 func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error) {
 	r.KeepPaired()
-	err = s.readToday(r, how, &d.Live, func(tx *auth.Scope, day attendance.Day) error {
+	err = s.readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, err := readClasses(tx, day)
 		if err != nil {
 			return err

@@ -7,12 +7,12 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/store"
 )
 
 // SetBadge sets or replaces the card or the PIN of a user. Today's check-ins of it then count for the user.
-func SetBadge(ctx context.Context, c *auth.Caller, key string, user uint64, badge attendance.Identifier) error {
+func SetBadge(ctx context.Context, c *access.Caller, key string, user uint64, badge attendance.Identifier) error {
 	if user == 0 {
 		return invalid.New("user_id", invalid.Missing)
 	}
@@ -22,7 +22,7 @@ func SetBadge(ctx context.Context, c *auth.Caller, key string, user uint64, badg
 
 // LearnFormat returns the format of a reader from the text that it wrote for an enrolled card. The error is an
 // invalid.Field unless exactly one format finds a user whom the caller may see.
-func LearnFormat(s *auth.Scope, text string) (attendance.CardFormat, error) {
+func LearnFormat(s *access.Scope, text string) (attendance.CardFormat, error) {
 	var found []attendance.CardFormat
 	for _, format := range attendance.CardFormats() {
 		card, notCard := format.Parse(text)

@@ -9,7 +9,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
@@ -54,13 +54,13 @@ func (f GroupFilter) keeps(g attendance.Group) bool {
 
 // Groups returns up to limit groups that the caller may see, by id after one, and the id
 // after which the list continues, or 0. It may return fewer and still continue.
-func Groups(s *auth.Scope, f GroupFilter, after uint64, limit int) (groups []attendance.Group, next uint64, err error) {
+func Groups(s *access.Scope, f GroupFilter, after uint64, limit int) (groups []attendance.Group, next uint64, err error) {
 	page := func(after uint64) ([]attendance.Group, error) { return groupPage(s, after) }
 	return filtered(page, f.keeps, func(g attendance.Group) uint64 { return g.ID }, after, limit)
 }
 
 // groupPage returns a full page of visible groups.
-func groupPage(s *auth.Scope, after uint64) (page []attendance.Group, err error) {
+func groupPage(s *access.Scope, after uint64) (page []attendance.Group, err error) {
 	if s.Everyone() {
 		return s.Groups(after, store.MaxPage)
 	}
@@ -180,7 +180,7 @@ func (c GroupChange) plan(tx *store.ReadTx, g attendance.Group) (b attendance.Pu
 	will.TeacherIDs = attendance.Union(attendance.Minus(will.TeacherIDs, b.RemoveTeachers), b.AddTeachers)
 	will.Members = uint64(len(will.MemberIDs))
 	if len(will.MemberIDs) > attendance.MaxGroupMembers || len(will.TeacherIDs) > attendance.MaxGroupTeachers {
-		return b, will, auth.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.GroupFull})
+		return b, will, access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.GroupFull})
 	}
 	return b, will, nil
 }
@@ -233,9 +233,9 @@ func split(b attendance.PutGroup) (parts []attendance.PutGroup) {
 }
 
 // CreateGroup creates a group with its people.
-func CreateGroup(ctx context.Context, c *auth.Caller, key string, change GroupChange) (will Group, err error) {
+func CreateGroup(ctx context.Context, c *access.Caller, key string, change GroupChange) (will Group, err error) {
 	var b attendance.PutGroup
-	if _, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		b, will, err = change.plan(s.ReadTx, attendance.Group{})
 		return err
 	}); err != nil {
@@ -262,10 +262,10 @@ func CreateGroup(ctx context.Context, c *auth.Caller, key string, change GroupCh
 }
 
 // ChangeGroup changes a group and returns the group after the change.
-func ChangeGroup(ctx context.Context, c *auth.Caller, key string, id uint64, change GroupChange) (will Group, err error) {
+func ChangeGroup(ctx context.Context, c *access.Caller, key string, id uint64, change GroupChange) (will Group, err error) {
 	var b attendance.PutGroup
 	replayed := false
-	_, err = c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		g, err := s.Group(id)
 		if err != nil {
 			return err
@@ -278,7 +278,7 @@ func ChangeGroup(ctx context.Context, c *auth.Caller, key string, id uint64, cha
 			b, will, err = change.plan(s.ReadTx, g)
 			return err
 		case before.Group.ID != id || !change.allows(before):
-			return auth.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused})
+			return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused})
 		}
 		will, replayed = ReadGroup(s.ReadTx, g), true
 		return nil
@@ -308,7 +308,7 @@ func ChangeGroup(ctx context.Context, c *auth.Caller, key string, id uint64, cha
 }
 
 // decidedChange returns the change of a group that was decided under a key.
-func decidedChange(tx *store.ReadTx, c *auth.Caller, key string) (change attendance.GroupChange, known bool, err error) {
+func decidedChange(tx *store.ReadTx, c *access.Caller, key string) (change attendance.GroupChange, known bool, err error) {
 	row, known, err := tx.Key(c.Principal(), key)
 	if err != nil || !known {
 		return change, false, err
@@ -328,7 +328,7 @@ func (c GroupChange) allows(d attendance.GroupChange) bool {
 }
 
 // steps decides the first parts of a change.
-func steps(ctx context.Context, c *auth.Caller, key string, parts []attendance.PutGroup) error {
+func steps(ctx context.Context, c *access.Caller, key string, parts []attendance.PutGroup) error {
 	for i, part := range parts {
 		if _, err := c.Step(ctx, part); err != nil {
 			if i > 0 {
@@ -353,9 +353,9 @@ func partly(key string, err error) error {
 
 // DeleteGroup deletes a group; its people stay. A group with too many people for one
 // command is emptied first.
-func DeleteGroup(ctx context.Context, c *auth.Caller, key string, id uint64) error {
+func DeleteGroup(ctx context.Context, c *access.Caller, key string, id uint64) error {
 	var empty []attendance.PutGroup
-	_, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		g, err := s.Group(id)
 		if errors.Is(err, store.ErrNotFound) {
 			if before, known, err := decidedChange(s.ReadTx, c, key); err != nil || (known && before.Group.ID == id) {

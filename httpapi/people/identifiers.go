@@ -11,7 +11,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 )
@@ -73,13 +73,13 @@ func queryIdentifier(q *input.Query) attendance.Identifier {
 }
 
 // putUser decides a command. The problem of an identifier that is taken names its kind, if this node can find it.
-func putUser(ctx context.Context, c *auth.Caller, key string, b attendance.PutUser) (cluster.Result, error) {
+func putUser(ctx context.Context, c *access.Caller, key string, b attendance.PutUser) (cluster.Result, error) {
 	result, err := c.Change(ctx, key, b)
 	if !problem.IsCode(err, problem.CodeIdentifierTaken) {
 		return result, err
 	}
 	p := problem.Of(err)
-	_, err = c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *auth.Scope) error {
+	_, err = c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) error {
 		if kind := s.Taken(b.Apply(attendance.User{ID: b.UserID})); kind != 0 {
 			p.Fields = []invalid.Field{invalid.New(kind.String(), invalid.Taken)}
 		}

@@ -9,7 +9,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
@@ -69,8 +69,8 @@ func RequiredDay(in *input.Body, field string) attendance.Day {
 }
 
 // Promote promotes a class and returns the result.
-func Promote(ctx context.Context, c *auth.Caller, key string, b attendance.Promote) (attendance.Promotion, error) {
-	if _, err := c.Read(ctx, auth.Strong, func(s *auth.Scope) error {
+func Promote(ctx context.Context, c *access.Caller, key string, b attendance.Promote) (attendance.Promotion, error) {
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		return checkPeople(s.ReadTx, "except", b.Except, false)
 	}); err != nil {
 		return attendance.Promotion{}, problem.NotDone(key, err)
@@ -79,18 +79,18 @@ func Promote(ctx context.Context, c *auth.Caller, key string, b attendance.Promo
 	if err != nil {
 		return attendance.Promotion{}, err
 	}
-	return auth.DetailOf[attendance.Promotion](ctx, c, key, result)
+	return access.DetailOf[attendance.Promotion](ctx, c, key, result)
 }
 
 // UndoPromotion undoes the last promotion of a class.
-func UndoPromotion(ctx context.Context, c *auth.Caller, key string, from uint64) error {
+func UndoPromotion(ctx context.Context, c *access.Caller, key string, from uint64) error {
 	_, err := c.Change(ctx, key, attendance.UndoPromotion{From: from})
 	return err
 }
 
 // ChangeClasses decides one promotion or undo for each class, under keys derived from the request's. A class for
 // which there is nothing to do is an error only if that holds for all.
-func ChangeClasses(ctx context.Context, c *auth.Caller, key string, byClass map[uint64]attendance.Body) error {
+func ChangeClasses(ctx context.Context, c *access.Caller, key string, byClass map[uint64]attendance.Body) error {
 	var nothing error = problem.InvalidField("", invalid.NoChange)
 	changed := false
 	for _, class := range slices.Sorted(maps.Keys(byClass)) {

@@ -6,7 +6,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
@@ -75,21 +75,21 @@ func (p *People) newSecret(b attendance.PutToken) (secret string, hash [32]byte,
 	case b.Scope == attendance.MachineScope:
 		return "", attendance.MachineHash(b.Serial), nil
 	case b.Scope.NeedsPairing():
-		return auth.NewPairingCode(p.Rand)
+		return access.NewPairingCode(p.Rand)
 	}
-	return auth.NewDeviceSecret(p.Rand)
+	return access.NewDeviceSecret(p.Rand)
 }
 
 // CreateToken creates a device token, or an API token of the caller. Without groups a device acts for everyone. The
 // secret is a pairing code if the scope needs one, and "" for a machine or if an earlier
 // request under the key created the token.
-func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b attendance.PutToken) (
+func (p *People) CreateToken(ctx context.Context, c *access.Caller, key string, b attendance.PutToken) (
 	t attendance.Token, secret string, err error,
 ) {
 	if b.Scope == attendance.APIScope && len(b.Groups) > 0 {
 		return t, "", problem.InvalidBody(invalid.New("scope", invalid.Choice, deviceScopes))
 	}
-	err = c.Find(ctx, func(s *auth.Scope) error {
+	err = c.Find(ctx, func(s *access.Scope) error {
 		for _, id := range b.Groups {
 			if _, err := s.Group(id); err != nil {
 				return err
@@ -128,8 +128,8 @@ func (p *People) CreateToken(ctx context.Context, c *auth.Caller, key string, b 
 
 // RevokeToken revokes a device token. Each node refuses the device once it has applied the
 // change.
-func RevokeToken(ctx context.Context, c *auth.Caller, key string, id uint64) error {
-	err := c.Find(ctx, func(s *auth.Scope) error {
+func RevokeToken(ctx context.Context, c *access.Caller, key string, id uint64) error {
+	err := c.Find(ctx, func(s *access.Scope) error {
 		_, err := s.Token(id)
 		return err
 	})

@@ -10,14 +10,14 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 )
 
 // People makes the changes that need more than a caller.
 type People struct {
-	auth.Cluster
+	access.Cluster
 	// Hash returns the hash of a password, or "" for "".
 	Hash func(ctx context.Context, password string) (string, error)
 }
@@ -92,7 +92,7 @@ func (f UserFilter) matchesText(u attendance.User) bool {
 
 // Users returns up to limit users whom the caller may see, by id after one, and the id
 // after which the list continues, or 0. It may return fewer and still continue.
-func Users(s *auth.Scope, f UserFilter, after uint64, limit int) (users []attendance.User, next uint64, err error) {
+func Users(s *access.Scope, f UserFilter, after uint64, limit int) (users []attendance.User, next uint64, err error) {
 	if f.Group != 0 {
 		if err := s.NeedGroup(f.Group); err != nil {
 			return nil, 0, err
@@ -103,7 +103,7 @@ func Users(s *auth.Scope, f UserFilter, after uint64, limit int) (users []attend
 }
 
 // userPage returns a full page of visible users, or only those whom the indexes have for a filter.
-func userPage(s *auth.Scope, f UserFilter, after uint64) ([]attendance.User, error) {
+func userPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, error) {
 	var ids []uint64
 	switch group := f.Group; {
 	case group != 0:
@@ -134,7 +134,7 @@ const maxMatches = 20
 // Match returns the users whom a text may mean: the one with that #id, sign-in name or
 // exact name, or else all whose name or address contains it. more reports that there are
 // others.
-func Match(s *auth.Scope, text string) (found []attendance.User, more bool, err error) {
+func Match(s *access.Scope, text string) (found []attendance.User, more bool, err error) {
 	number, marked := strings.CutPrefix(text, "#")
 	if id, notNumber := strconv.ParseUint(number, 10, 63); marked && notNumber == nil {
 		return single(s.User(id))
@@ -201,7 +201,7 @@ func choice[T any](in *input.Body, field string, parse func(string) (T, bool), n
 
 // CreateUser creates a user with a password, or without one for "". replayed reports that
 // an earlier request under the key created the user, with the password of that request.
-func (p *People) CreateUser(ctx context.Context, c *auth.Caller, key string, b attendance.PutUser, password string) (
+func (p *People) CreateUser(ctx context.Context, c *access.Caller, key string, b attendance.PutUser, password string) (
 	u attendance.User, replayed bool, err error,
 ) {
 	if b.PasswordHash, err = p.Hash(ctx, password); err != nil {
@@ -216,7 +216,7 @@ func (p *People) CreateUser(ctx context.Context, c *auth.Caller, key string, b a
 }
 
 // ChangeUser changes a user and returns the user as that decision left them.
-func ChangeUser(ctx context.Context, c *auth.Caller, key string, b attendance.PutUser) (u attendance.User, err error) {
+func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.PutUser) (u attendance.User, err error) {
 	if err := c.Need(ctx, b.UserID); err != nil {
 		return u, err
 	}
@@ -224,26 +224,26 @@ func ChangeUser(ctx context.Context, c *auth.Caller, key string, b attendance.Pu
 	if err != nil {
 		return u, err
 	}
-	change, err := auth.DetailOf[attendance.UserChange](ctx, c, key, result)
+	change, err := access.DetailOf[attendance.UserChange](ctx, c, key, result)
 	return change.User, err
 }
 
 // DeactivateUser keeps a user from signing in and checking in.
-func DeactivateUser(ctx context.Context, c *auth.Caller, key string, id uint64) error {
+func DeactivateUser(ctx context.Context, c *access.Caller, key string, id uint64) error {
 	return actOnUser(ctx, c, key, id, attendance.DeactivateUser{UserID: id})
 }
 
 // EraseUser deletes the personal data of a deactivated user for good.
-func EraseUser(ctx context.Context, c *auth.Caller, key string, id uint64) error {
+func EraseUser(ctx context.Context, c *access.Caller, key string, id uint64) error {
 	return actOnUser(ctx, c, key, id, attendance.EraseUser{UserID: id})
 }
 
 // EndSessions signs a user out everywhere.
-func EndSessions(ctx context.Context, c *auth.Caller, key string, id uint64) error {
+func EndSessions(ctx context.Context, c *access.Caller, key string, id uint64) error {
 	return actOnUser(ctx, c, key, id, attendance.BumpSessionEpoch{UserID: id})
 }
 
-func actOnUser(ctx context.Context, c *auth.Caller, key string, id uint64, body attendance.Body) error {
+func actOnUser(ctx context.Context, c *access.Caller, key string, id uint64, body attendance.Body) error {
 	if err := c.Need(ctx, id); err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -36,7 +36,7 @@ func (s Sheet) NeedsClosing() bool {
 
 // Close stores a revision for each selected group whose letters are new, and returns the last revisions of all. Every
 // revision after the first needs a reason. After an error, the same call continues.
-func Close(ctx context.Context, c *auth.Caller, sel Selection, reason string) (last []attendance.Closing, err error) {
+func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) (last []attendance.Closing, err error) {
 	if err := attendance.CheckText("reason", reason, attendance.MaxName); err != nil {
 		return nil, err
 	}
@@ -79,8 +79,8 @@ func Close(ctx context.Context, c *auth.Caller, sel Selection, reason string) (l
 }
 
 // readDecided returns the sheets after all earlier decisions.
-func readDecided(ctx context.Context, c *auth.Caller, sel Selection) (sheets []Sheet, err error) {
-	_, err = c.Read(ctx, auth.Strong, func(s *auth.Scope) (err error) {
+func readDecided(ctx context.Context, c *access.Caller, sel Selection) (sheets []Sheet, err error) {
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		sheets, err = Read(ctx, s, sel)
 		return err
 	})
@@ -88,7 +88,7 @@ func readDecided(ctx context.Context, c *auth.Caller, sel Selection) (sheets []S
 }
 
 // storeRevision stores a sheet as the next revision. It is refused if another request is faster.
-func storeRevision(ctx context.Context, c *auth.Caller, s Sheet, reason string) (attendance.Closing, error) {
+func storeRevision(ctx context.Context, c *access.Caller, s Sheet, reason string) (attendance.Closing, error) {
 	x := s.next()
 	if s.HasChanged() {
 		x.Reason = reason
@@ -120,7 +120,7 @@ func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.Period) (months
 
 // Revise stores a revision of closed months after a fact about a user, which has its own reason. A sheet with other
 // changes stays a draft.
-func Revise(ctx context.Context, c *auth.Caller, user uint64, months []Selection) error {
+func Revise(ctx context.Context, c *access.Caller, user uint64, months []Selection) error {
 	for _, sel := range months {
 		sheets, err := readDecided(ctx, c, sel)
 		if err != nil {

@@ -8,7 +8,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/grade"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -74,7 +74,7 @@ var (
 
 // Read returns the sheets that the caller may see, in the order of a school. Pupils get only their own rows. Unless a
 // group is selected, empty sheets are omitted.
-func Read(ctx context.Context, s *auth.Scope, sel Selection) ([]Sheet, error) {
+func Read(ctx context.Context, s *access.Scope, sel Selection) ([]Sheet, error) {
 	letters := 0
 	return ReadEach(s, sel, func() error {
 		letters += sel.Days.Len()
@@ -86,7 +86,7 @@ func Read(ctx context.Context, s *auth.Scope, sel Selection) ([]Sheet, error) {
 }
 
 // ReadEach is Read without a limit. It calls before for each person that it judges; an error ends it.
-func ReadEach(s *auth.Scope, sel Selection, before func() error) (sheets []Sheet, err error) {
+func ReadEach(s *access.Scope, sel Selection, before func() error) (sheets []Sheet, err error) {
 	r := reader{Scope: s.ToView(sel.Days), Selection: sel, before: before}
 	groups, err := r.groups()
 	if err != nil {
@@ -113,14 +113,14 @@ func ReadEach(s *auth.Scope, sel Selection, before func() error) (sheets []Sheet
 
 // reader reads the sheets of a selection.
 type reader struct {
-	*auth.Scope
+	*access.Scope
 	Selection
 	before    func() error
 	register  *store.Register
 	principal []attendance.User
 }
 
-func (r reader) isPupil() bool { return r.Reach() == auth.Own }
+func (r reader) isPupil() bool { return r.Reach() == access.Own }
 
 // groups returns the selected groups. The zero Kind marks a deleted group that has revisions.
 func (r reader) groups() (groups []attendance.Group, err error) {
@@ -293,7 +293,7 @@ func principalsOn(tx *store.ReadTx, day attendance.Day) (all []attendance.User, 
 	}
 	for _, id := range ids {
 		u, errUser := tx.User(id)
-		duties, err := auth.Duties(tx, u, day)
+		duties, err := access.Duties(tx, u, day)
 		if err := cmp.Or(errUser, err); err != nil {
 			return nil, err
 		}

@@ -8,10 +8,10 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/httpapi/activity"
 	"hadir/httpapi/area"
-	"hadir/httpapi/auth"
 	"hadir/queue"
+	"hadir/school/access"
+	"hadir/school/access/activity"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -45,7 +45,7 @@ const (
 
 // CheckIn decides or queues a check-in that this node received at a time. Without a user or a badge it
 // is the caller's own. Errors name the key.
-func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
+func (d *Desk) CheckIn(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
 	if b.Subject() == 0 {
 		b.UserID = c.User.ID
 	}
@@ -69,11 +69,11 @@ func (d *Desk) CheckIn(ctx context.Context, c *auth.Caller, received time.Time, 
 }
 
 // checkSubject returns an error unless the caller may check in a badge, or a person who exists.
-func checkSubject(ctx context.Context, c *auth.Caller, b attendance.CheckIn) error {
+func checkSubject(ctx context.Context, c *access.Caller, b attendance.CheckIn) error {
 	switch {
 	case b.ByBadge():
 		return checkCard(ctx, c)
-	case c.Kind() == auth.Kiosk:
+	case c.Kind() == access.Kiosk:
 		return problem.InvalidField("card", invalid.Missing)
 	case b.UserID == 0:
 		return problem.InvalidField("user_id", invalid.Missing)
@@ -94,11 +94,11 @@ func checkSubject(ctx context.Context, c *auth.Caller, b attendance.CheckIn) err
 var errNoReader = problem.Forbidden("Only a device checks in cards. Send user_id instead.")
 
 // checkCard returns an error unless the caller may check in cards. The state machine applies the groups of the device.
-func checkCard(ctx context.Context, c *auth.Caller) error {
+func checkCard(ctx context.Context, c *access.Caller) error {
 	if c.Device == nil {
 		return errNoReader
 	}
-	_, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		s.Reach()
 		if s.Meta().Level < attendance.CardLevel { // an older node could not read the copy of a queued one
 			return cluster.ErrUpgrading
@@ -108,7 +108,7 @@ func checkCard(ctx context.Context, c *auth.Caller) error {
 	return err
 }
 
-func (d *Desk) decide(ctx context.Context, c *auth.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
+func (d *Desk) decide(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
 	command, err := c.Command(key, b)
 	if err != nil {
 		return queue.Answer{}, err
@@ -120,7 +120,7 @@ func (d *Desk) decide(ctx context.Context, c *auth.Caller, received time.Time, k
 		return queue.Answer{Result: cluster.Result{Outcome: rejected}}, nil
 	}
 	if err != nil {
-		return answer, auth.Uncertain(err)
+		return answer, access.Uncertain(err)
 	}
 	if answer.Queued == nil {
 		c.Decided(key, answer.Result)
@@ -130,12 +130,12 @@ func (d *Desk) decide(ctx context.Context, c *auth.Caller, received time.Time, k
 
 // LikelyDuplicate reports whether this node knows an accepted check-in within the window of
 // a queued one. It is a hint, so an unreadable state means no.
-func LikelyDuplicate(ctx context.Context, c *auth.Caller, e store.OutboxEntry) (likely bool) {
+func LikelyDuplicate(ctx context.Context, c *access.Caller, e store.OutboxEntry) (likely bool) {
 	b, is := e.Command.Body.(attendance.CheckIn)
 	if !is {
 		return false
 	}
-	_, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		at := queuedAt(e, b)
 		user, err := s.UserOf(b)
 		prev, next := s.Neighbours(user, b.Kind, at, s.Params().Window)
@@ -176,11 +176,11 @@ func (d *Desk) Waiting(tx *store.ReadTx, day attendance.Day) (map[uint64]attenda
 
 // Decision returns the decision about a check-in, or where it is queued. who and key
 // identify it.
-func (d *Desk) Decision(ctx context.Context, c *auth.Caller, how cluster.Read, who attendance.Principal, key string) (
+func (d *Desk) Decision(ctx context.Context, c *access.Caller, how cluster.Read, who attendance.Principal, key string) (
 	queue.Found, cluster.Freshness, error,
 ) {
 	decided := queue.Found{OutboxEntry: store.OutboxEntry{State: store.OutboxDecided}}
-	read := func(s *auth.Scope) (err error) {
+	read := func(s *access.Scope) (err error) {
 		decided.Outcome, err = decision(s, who, key)
 		return err
 	}
@@ -200,7 +200,7 @@ func (d *Desk) Decision(ctx context.Context, c *auth.Caller, how cluster.Read, w
 	if queueErr != nil {
 		return found, fresh, queueErr
 	}
-	fresh, err = c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error { return mayRead(s, who, found.CheckIn().UserID) })
+	fresh, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return mayRead(s, who, found.CheckIn().UserID) })
 	return found, fresh, err
 }
 
@@ -212,7 +212,7 @@ var (
 // mayRead returns an error unless the caller may read check-ins of a principal. A caller who
 // may see a person may read their check-ins. A device may read those that it sent for people
 // in its present groups, and for cards without a user.
-func mayRead(s *auth.Scope, who attendance.Principal, user uint64) error {
+func mayRead(s *access.Scope, who attendance.Principal, user uint64) error {
 	if who.Kind == attendance.UserPrincipal {
 		return s.Need(who.ID)
 	}
@@ -223,7 +223,7 @@ func mayRead(s *auth.Scope, who attendance.Principal, user uint64) error {
 	return s.Need(user)
 }
 
-func decision(s *auth.Scope, who attendance.Principal, key string) (out attendance.Outcome, err error) {
+func decision(s *access.Scope, who attendance.Principal, key string) (out attendance.Outcome, err error) {
 	if who.Kind == attendance.UserPrincipal {
 		if err := s.Need(who.ID); err != nil {
 			return out, err

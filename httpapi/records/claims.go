@@ -8,13 +8,13 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/store"
 )
 
 // WithClaim returns a user's offline check-in with its session, and with the time at which its phone was online since.
 // Other check-ins stay as they are. It needs no quorum. The check-in is valid also after an error.
-func (d *Desk) WithClaim(ctx context.Context, c *auth.Caller, received attendance.Millis, b attendance.CheckIn) (attendance.CheckIn, error) {
+func (d *Desk) WithClaim(ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn) (attendance.CheckIn, error) {
 	at := min(b.ClientTime, received)
 	if !b.Offline || c.Device != nil || received-at > attendance.MaxClaimAge {
 		return b, nil
@@ -22,7 +22,7 @@ func (d *Desk) WithClaim(ctx context.Context, c *auth.Caller, received attendanc
 	user := cmp.Or(b.UserID, c.User.ID)
 	var level uint32
 	var facts attendance.Facts
-	_, err := c.Read(ctx, cluster.Read{}, func(s *auth.Scope) error {
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		level = s.Meta().Level
 		day, _ := s.Params().Zone.Day(at)
 		register, err := s.Register(day.Only())
@@ -107,7 +107,7 @@ const (
 
 // Outages returns the outages among some reviews, in the order of delivery. It omits the claims that need a decision of
 // their own: the caller's, and those with evidence against them.
-func Outages(s *auth.Scope, reviews []Review) (all []Outage, err error) {
+func Outages(s *access.Scope, reviews []Review) (all []Outage, err error) {
 	claims := slices.DeleteFunc(slices.Clone(reviews), func(r Review) bool {
 		doubted := r.Tap.OnlineAt != 0 || r.Record != nil || r.Event.Evidence().IsDoubtful()
 		return !r.IsPhoneClaim() || r.Tap.UserID == s.Viewer.ID || doubted

@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"hadir/attendance"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 )
@@ -43,7 +43,7 @@ func NewCSV(to io.Writer, first bool) (*CSV, error) {
 
 // WritePage writes a page of a list, and returns the number of its records and where the
 // next page starts.
-func (w *CSV) WritePage(s *auth.Scope, l List) (next store.Cursor, rows int, err error) {
+func (w *CSV) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, err error) {
 	page, next, err := l.Page(s)
 	if err != nil {
 		return next, 0, err

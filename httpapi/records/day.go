@@ -6,14 +6,14 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/today"
+	"hadir/school/access"
 	"hadir/store"
 )
 
 // Day counts the people of the present day.
 type Day struct {
-	auth.Cluster
+	access.Cluster
 	counter today.Counter
 }
 
@@ -24,14 +24,14 @@ func (d *Day) Step(tx *store.ReadTx) (totals today.Totals, ok bool, err error) {
 }
 
 // Read runs f with the totals of the day.
-func (d *Day) Read(ctx context.Context, c *auth.Caller, how cluster.Read, f func(*auth.Scope, today.Totals) error) (
+func (d *Day) Read(ctx context.Context, c *access.Caller, how cluster.Read, f func(*access.Scope, today.Totals) error) (
 	cluster.Freshness, error,
 ) {
 	ctx, cancel := context.WithTimeout(ctx, d.Budget)
 	defer cancel()
 	for {
 		complete := false
-		fresh, err := c.Read(ctx, how, func(s *auth.Scope) error {
+		fresh, err := c.Read(ctx, how, func(s *access.Scope) error {
 			totals, ok, err := d.Step(s.ReadTx)
 			if err != nil || !ok {
 				return err

@@ -6,7 +6,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 )
@@ -47,7 +47,7 @@ func ReadDays(q *input.Query, today attendance.Day, now attendance.Millis) Days 
 
 // Page returns the days that the caller may see, by user and day, and the cursor of the next page, or 0. Days without a
 // letter are included only for a single user.
-func (d Days) Page(s *auth.Scope) (page []JudgedDay, next uint64, err error) {
+func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 	people, err := d.people(s.ToView(d.Days()))
 	if err != nil {
 		return nil, 0, err
@@ -86,7 +86,7 @@ func (d Days) lists(f *attendance.Facts, day attendance.Day) bool {
 }
 
 // people returns the users from the cursor on. They are more than maxDays if a page cannot examine all.
-func (d Days) people(s *auth.Scope) (ids []uint64, err error) {
+func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 	first := max(1, d.Cursor/attendance.MaxDates)
 	switch {
 	case d.GroupID != 0:

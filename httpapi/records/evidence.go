@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 )
 
 // Sender returns who made the check-in of a record, as the API names it: "self", "device" or the id of another user.
@@ -21,7 +21,7 @@ func Sender(r attendance.Record) any {
 
 // Doubtful returns the check-ins of a day that look like cheating, newest first. It includes claims and
 // duplicates, which can also set the time of an arrival. It omits the people whom s does not see.
-func Doubtful(s *auth.Scope, day attendance.Day) (found []attendance.Record, err error) {
+func Doubtful(s *access.Scope, day attendance.Day) (found []attendance.Record, err error) {
 	s.Reach() // also if there is none
 	m, start := s.Meta(), s.Params().Zone.Start(day)
 	for seq := m.Seq; seq >= m.FirstSeq; seq-- {

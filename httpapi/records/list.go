@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 )
@@ -63,8 +63,8 @@ func (l List) Filename() string {
 
 // Page returns the records of a page that the caller may see, and where the next page
 // starts. It may be short and still have a next one.
-func (l List) Page(s *auth.Scope) (page []attendance.Record, next store.Cursor, err error) {
-	if l.UserID == 0 && s.Reach() == auth.Own {
+func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor, err error) {
+	if l.UserID == 0 && s.Reach() == access.Own {
 		l.UserID = s.Viewer.ID
 	}
 	if l.UserID != 0 {
@@ -112,7 +112,7 @@ func (l List) Page(s *auth.Scope) (page []attendance.Record, next store.Cursor, 
 }
 
 // keeps reports whether the list contains records of a person.
-func (l List) keeps(s *auth.Scope, user uint64) (bool, error) {
+func (l List) keeps(s *access.Scope, user uint64) (bool, error) {
 	if !s.Sees(user) {
 		return false, nil
 	}
@@ -141,7 +141,7 @@ func (l List) cursorAt(tx *store.ReadTx, r attendance.Record) (store.Cursor, err
 }
 
 // Find returns a record that the caller may see.
-func Find(s *auth.Scope, id uint64) (attendance.Record, error) {
+func Find(s *access.Scope, id uint64) (attendance.Record, error) {
 	record, err := s.Record(id)
 	if err != nil {
 		return attendance.Record{}, err
@@ -151,7 +151,7 @@ func Find(s *auth.Scope, id uint64) (attendance.Record, error) {
 
 // Trail returns up to limit events about a record after a seq, oldest first, starting with
 // the event that created it. next is the seq after which the trail continues, or 0.
-func Trail(s *auth.Scope, id, after uint64, limit int) (events []attendance.Event, next uint64, err error) {
+func Trail(s *access.Scope, id, after uint64, limit int) (events []attendance.Event, next uint64, err error) {
 	if _, err := Find(s, id); err != nil {
 		return nil, 0, err
 	}

@@ -6,7 +6,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/proof"
+	"hadir/school/access"
+	"hadir/school/checkin/proof"
 	"hadir/store"
 )
 
@@ -20,7 +21,7 @@ func WithProofs(r *auth.Request, received attendance.Millis, key string, b atten
 	}
 	var level uint32
 	var screenKey []byte
-	_, err := r.Read(cluster.Read{}, func(s *auth.Scope) (err error) {
+	_, err := r.Read(cluster.Read{}, func(s *access.Scope) (err error) {
 		level = s.Meta().Level
 		screenKey, err = keyOfScreen(s, proof.ScreenOf(code))
 		return err
@@ -35,7 +36,7 @@ func WithProofs(r *auth.Request, received attendance.Millis, key string, b atten
 }
 
 // keyOfScreen returns the key of a gate screen whose codes count for the caller, or nil.
-func keyOfScreen(s *auth.Scope, id uint64) ([]byte, error) {
+func keyOfScreen(s *access.Scope, id uint64) ([]byte, error) {
 	screen, err := s.Token(id)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
@@ -45,5 +46,14 @@ func keyOfScreen(s *auth.Scope, id uint64) ([]byte, error) {
 	case len(screen.Groups) > 0 && !s.TakesPart(s.Viewer.ID, screen.Groups):
 		return nil, nil
 	}
-	return s.ScreenKey(screen)
+	return ScreenKey(s.ReadTx, screen)
+}
+
+// ScreenKey returns the key of a gate screen. It comes from the secret of sessions, so SignOutAll replaces it, too.
+func ScreenKey(tx *store.ReadTx, screen attendance.Token) ([]byte, error) {
+	secret, err := access.SessionSecret(tx)
+	if err != nil {
+		return nil, err
+	}
+	return proof.ScreenKey(secret.Value, screen), nil
 }

@@ -11,7 +11,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
@@ -60,7 +60,7 @@ const maxReviews = 50_000
 // Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which
 // the list continues, or 0. Unless all is set, it omits harmless claims, and the badges that are a matter for the
 // front desk.
-func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
+func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
 	s.Reach() // also if there is no review
 	oldest, examined := s.Today()-claimDays, 0
 	if all {
@@ -92,7 +92,7 @@ func Reviews(s *auth.Scope, after uint64, limit int, all bool) (page []Review, n
 }
 
 // AllReviews returns the reviews that need a person after a seq, as many as one call of Reviews examines.
-func AllReviews(s *auth.Scope, after uint64) ([]Review, error) {
+func AllReviews(s *access.Scope, after uint64) ([]Review, error) {
 	all, _, err := Reviews(s, after, maxReviews, false)
 	return all, err
 }
@@ -113,7 +113,7 @@ func needsPerson(tx *store.ReadTx, registers map[attendance.Day]*store.Register,
 
 // review returns an open review. visible is false for one that the caller may not see, or
 // whose event was pruned, so that it cannot be decided any more.
-func review(s *auth.Scope, seq uint64) (r Review, visible bool, err error) {
+func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 	e, err := s.Event(seq)
 	if errors.Is(err, store.ErrNotFound) {
 		return r, false, nil
@@ -163,7 +163,7 @@ func ReadDecision(in *input.Body) (body attendance.Resolve, err error) {
 }
 
 // Resolve decides an open review.
-func Resolve(ctx context.Context, c *auth.Caller, key string, body attendance.Resolve) (attendance.Outcome, error) {
+func Resolve(ctx context.Context, c *access.Caller, key string, body attendance.Resolve) (attendance.Outcome, error) {
 	if err := checkOpen(ctx, c, body.Seq, key); err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -186,8 +186,8 @@ const maxInFlight = 32
 // ResolveAll applies one decision to some reviews, ascending by seq. It returns those that it has missed: they have the
 // opposite decision, or the state machine has refused this one. Each review has its own event. After an error, a repeated
 // call decides the rest.
-func ResolveAll(ctx context.Context, c *auth.Caller, key string, seqs []uint64, body attendance.Resolve) (missed []uint64, err error) {
-	open, _, err := reviewStates(ctx, c, auth.Strong, seqs, body.Accept)
+func ResolveAll(ctx context.Context, c *access.Caller, key string, seqs []uint64, body attendance.Resolve) (missed []uint64, err error) {
+	open, _, err := reviewStates(ctx, c, access.Strong, seqs, body.Accept)
 	if err != nil {
 		return nil, problem.NotDone(key, err)
 	}
@@ -209,7 +209,7 @@ func ResolveAll(ctx context.Context, c *auth.Caller, key string, seqs []uint64, 
 	return slices.Concat(open, opposite), nil
 }
 
-func resolveEach(ctx context.Context, c *auth.Caller, seqs []uint64, body attendance.Resolve) error {
+func resolveEach(ctx context.Context, c *access.Caller, seqs []uint64, body attendance.Resolve) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(maxInFlight)
 	for _, seq := range seqs {
@@ -226,8 +226,8 @@ func resolveEach(ctx context.Context, c *auth.Caller, seqs []uint64, body attend
 
 // reviewStates returns which of some reviews are open, and which have the opposite of a decision. It returns a problem if
 // one does not exist.
-func reviewStates(ctx context.Context, c *auth.Caller, how cluster.Read, seqs []uint64, accept bool) (open, opposite []uint64, err error) {
-	_, err = c.Read(ctx, how, func(s *auth.Scope) error {
+func reviewStates(ctx context.Context, c *access.Caller, how cluster.Read, seqs []uint64, accept bool) (open, opposite []uint64, err error) {
+	_, err = c.Read(ctx, how, func(s *access.Scope) error {
 		for _, seq := range seqs {
 			if s.IsOpen(seq) {
 				open = append(open, seq)
@@ -252,8 +252,8 @@ func reviewStates(ctx context.Context, c *auth.Caller, how cluster.Read, seqs []
 
 // checkOpen returns a problem for a review that does not exist or was decided, so that a
 // guessed seq creates no event. A known key is proposed in any case: it returns its decision.
-func checkOpen(ctx context.Context, c *auth.Caller, seq uint64, key string) error {
-	return c.Find(ctx, func(s *auth.Scope) error {
+func checkOpen(ctx context.Context, c *access.Caller, seq uint64, key string) error {
+	return c.Find(ctx, func(s *access.Scope) error {
 		if _, known, err := s.Key(c.Principal(), key); err != nil || known {
 			return err
 		}
@@ -265,7 +265,7 @@ func checkOpen(ctx context.Context, c *auth.Caller, seq uint64, key string) erro
 }
 
 // closedReview returns the problem of a review that is not open.
-func closedReview(s *auth.Scope, seq uint64) error {
+func closedReview(s *access.Scope, seq uint64) error {
 	by, resolved := s.ResolvedBy(seq)
 	if !resolved {
 		return problem.NotFound("There is no review with this number.")
@@ -283,10 +283,10 @@ func closedReview(s *auth.Scope, seq uint64) error {
 }
 
 // unresolved returns the problem of a decision that did not resolve the review.
-func unresolved(ctx context.Context, c *auth.Caller, seq uint64, result cluster.Result) error {
+func unresolved(ctx context.Context, c *access.Caller, seq uint64, result cluster.Result) error {
 	switch result.Outcome.Reason {
 	case attendance.UnknownReview: // another request was faster
-		_, err := c.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *auth.Scope) error { return closedReview(s, seq) })
+		_, err := c.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *access.Scope) error { return closedReview(s, seq) })
 		if err != nil {
 			return err
 		}
@@ -298,7 +298,7 @@ func unresolved(ctx context.Context, c *auth.Caller, seq uint64, result cluster.
 		return problem.New(problem.CodeTooOld,
 			"Records of that time may have been deleted, so duplicates cannot be recognised. It can be rejected.")
 	}
-	return auth.Refusal(result.Outcome)
+	return access.Refusal(result.Outcome)
 }
 
 // Became returns the type of the event that resolved a review with an outcome.

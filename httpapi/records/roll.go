@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/grade"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/store"
 )
 
@@ -68,7 +68,7 @@ func (m Member) HasLeave(states ...attendance.NoteState) bool {
 }
 
 // ReadRolls returns the rolls of all groups that the caller may see, in the order of a school.
-func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
+func ReadRolls(s *access.Scope, day attendance.Day) ([]Roll, error) {
 	groups, err := s.ToView(day.Only()).VisibleGroups()
 	if err != nil {
 		return nil, err
@@ -90,7 +90,7 @@ func ReadRolls(s *auth.Scope, day attendance.Day) ([]Roll, error) {
 }
 
 // ReadRoll returns the roll of a group, or a problem unless the caller may see it.
-func ReadRoll(s *auth.Scope, group uint64, day attendance.Day) (roll Roll, err error) {
+func ReadRoll(s *access.Scope, group uint64, day attendance.Day) (roll Roll, err error) {
 	if err := s.ToView(day.Only()).NeedGroup(group); err != nil {
 		return roll, err
 	}
@@ -102,7 +102,7 @@ func ReadRoll(s *auth.Scope, group uint64, day attendance.Day) (roll Roll, err e
 }
 
 // ReadMembers returns the active ones among some users by name, or a problem unless the caller may see all.
-func ReadMembers(s *auth.Scope, day attendance.Day, users []uint64) ([]Member, error) {
+func ReadMembers(s *access.Scope, day attendance.Day, users []uint64) ([]Member, error) {
 	s = s.ToView(day.Only())
 	for _, id := range users {
 		if err := s.Need(id); err != nil {
@@ -116,7 +116,7 @@ func ReadMembers(s *auth.Scope, day attendance.Day, users []uint64) ([]Member, e
 	return readMembers(s, register, day, users)
 }
 
-func readMembers(s *auth.Scope, register *store.Register, day attendance.Day, users []uint64) ([]Member, error) {
+func readMembers(s *access.Scope, register *store.Register, day attendance.Day, users []uint64) ([]Member, error) {
 	members, now := make([]Member, 0, len(users)), s.Now()
 	for _, id := range users {
 		u, facts, err := register.Read(id)
@@ -170,7 +170,7 @@ const maxAbsentDays = 14
 
 // AbsentDays returns on how many school days in a row before a day each missing member was absent. It is empty unless
 // the caller may see those days.
-func AbsentDays(s *auth.Scope, roll Roll, day attendance.Day) (map[uint64]int, error) {
+func AbsentDays(s *access.Scope, roll Roll, day attendance.Day) (map[uint64]int, error) {
 	counts := make(map[uint64]int)
 	before := attendance.Period{Since: day - maxAbsentDays, Until: day}
 	register, err := s.Register(before)

@@ -17,6 +17,7 @@ import (
 	"hadir/cluster/datadir"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -46,7 +47,7 @@ func (a *API) getBackup(r *auth.Request) error {
 		return err
 	}
 	if plain && !r.HasSession() { // the file has the secret that signs sessions
-		return auth.ErrNeedsSession
+		return access.ErrNeedsSession
 	}
 	if r.HTTP.Method == http.MethodHead {
 		return r.Send(http.StatusOK, mediaBackup, nil)

@@ -12,6 +12,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
+	"hadir/school/access"
 	"hadir/store"
 )
 
@@ -101,7 +102,7 @@ func (r *results) add(key resultKey, body []byte) {
 
 // keyOf returns the key of a list in one state. A result must depend on nothing else, such
 // as the node, the clock or earlier requests.
-func keyOf(kind string, s *auth.Scope, l records.List) resultKey {
+func keyOf(kind string, s *access.Scope, l records.List) resultKey {
 	m := s.Meta()
 	viewer := uint64(0) // all who see everyone see the same
 	if !s.Everyone() {
@@ -113,8 +114,8 @@ func keyOf(kind string, s *auth.Scope, l records.List) resultKey {
 }
 
 // isExpensive reports whether a page reads many records that are not on it.
-func isExpensive(c *auth.Caller, l records.List) bool {
-	return l.Name != "" || (c.Kind() == auth.Teacher && l.UserID == 0)
+func isExpensive(c *access.Caller, l records.List) bool {
+	return l.Name != "" || (c.Kind() == access.Teacher && l.UserID == 0)
 }
 
 // cachedPage is a page of a list as it is cached.
@@ -126,7 +127,7 @@ type cachedPage struct {
 // expensivePage returns a page from the cache, or reads and caches it.
 func (a *API) expensivePage(r *auth.Request, l records.List, how cluster.Read) (page cachedPage, fresh cluster.Freshness, err error) {
 	var key resultKey
-	fresh, err = r.Read(how, func(s *auth.Scope) error {
+	fresh, err = r.Read(how, func(s *access.Scope) error {
 		key = keyOf("page", s, l)
 		return nil
 	})
@@ -138,7 +139,7 @@ func (a *API) expensivePage(r *auth.Request, l records.List, how cluster.Read) (
 	}
 	var rows []attendance.Record
 	var next store.Cursor
-	fresh, err = r.Read(how, func(s *auth.Scope) (err error) {
+	fresh, err = r.Read(how, func(s *access.Scope) (err error) {
 		key = keyOf("page", s, l) // the state may be newer
 		rows, next, err = l.Page(s)
 		return err

@@ -13,6 +13,7 @@ import (
 	"hadir/httpapi/openapi"
 	"hadir/httpapi/operator"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/store"
 )
 
@@ -210,7 +211,7 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 		}
 	}
 	_, err := a.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		_, err := tx.Secret(auth.SecretName)
+		_, err := tx.Secret(access.SecretName)
 		return err
 	})
 	canQueue := a.Desk.Queue.Usable() == nil

@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 )
@@ -152,7 +153,7 @@ func csvPart(r *auth.Request, to *bytes.Buffer, l records.List, how cluster.Read
 	if err != nil {
 		return next, key, fresh, err
 	}
-	fresh, err = r.Read(how, func(s *auth.Scope) (err error) {
+	fresh, err = r.Read(how, func(s *access.Scope) (err error) {
 		whole := l
 		whole.Before = store.Cursor{}
 		key = keyOf("csv", s, whole)

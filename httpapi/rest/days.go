@@ -7,6 +7,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 )
 
 type daysJSON struct {
@@ -46,7 +47,7 @@ func (a *API) getDays(r *auth.Request) error {
 	q := r.FreshQuery(records.DaysParams...)
 	var page []records.JudgedDay
 	var next uint64
-	fresh, err := r.Read(q.Fresh(), func(s *auth.Scope) (err error) {
+	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
 		days := records.ReadDays(q, s.Today(), s.Now())
 		if err := q.Done(); err != nil {
 			return err

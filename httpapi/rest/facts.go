@@ -11,6 +11,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -35,7 +36,7 @@ func (c collection) ref(id uint64) facts.Ref { return facts.Ref{Kind: c.kind, ID
 func (c collection) list(r *auth.Request) error {
 	q := r.FreshQuery(facts.ListParams(c.kind)...)
 	l := facts.ReadList(q, c.kind)
-	return sendList(r, q, func(s *auth.Scope, page *web.List[json.RawMessage]) (string, error) {
+	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
 		found, next, err := l.Page(s)
 		for _, f := range found {
 			page.Items = append(page.Items, jsonFact(f))
@@ -46,7 +47,7 @@ func (c collection) list(r *auth.Request) error {
 
 func (c collection) get(r *auth.Request) error {
 	var f attendance.Fact
-	_, err := readOne(r, r.FreshQuery(), func(s *auth.Scope, id uint64) (err error) {
+	_, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) (err error) {
 		f, err = facts.Find(s, c.ref(id))
 		return err
 	})
@@ -89,7 +90,7 @@ func (c collection) put(r *auth.Request, id uint64) (attendance.Fact, error) {
 func (c collection) delete(r *auth.Request) error { return c.deleteVersion(r, 0) }
 
 func (c collection) deleteVersion(r *auth.Request, since attendance.Day) error {
-	return actByID(r, func(ctx context.Context, caller *auth.Caller, key string, id uint64) error {
+	return actByID(r, func(ctx context.Context, caller *access.Caller, key string, id uint64) error {
 		return facts.Delete(ctx, caller, key, c.ref(id), since)
 	})
 }

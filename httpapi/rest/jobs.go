@@ -21,6 +21,7 @@ import (
 	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/queue/backlog"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 )
@@ -271,7 +272,7 @@ func (a *API) getJobResult(r *auth.Request) error {
 // deleted after the raft index at which the job was started.
 func (a *API) withoutErased(r *auth.Request, job jobs.Job, started uint64, body []byte) (jobs.Result, error) {
 	erased := false
-	if _, err := r.Read(cluster.Read{}, func(s *auth.Scope) error {
+	if _, err := r.Read(cluster.Read{}, func(s *access.Scope) error {
 		retention := s.Retention()
 		isDeleting := len(retention.Erasing) > 0 || s.Meta().FirstSeq-1 > retention.Dropped
 		erased = isDeleting || retention.PurgeIndex > started
@@ -293,7 +294,7 @@ func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 	running := a.Live.StartJob(id, t.Owner)
 	defer running.End()
 	owner, err := a.Auth.Owner(ctx, t.Owner, t.APIToken, t.Sender)
-	if errors.Is(err, auth.ErrNotAdmin) {
+	if errors.Is(err, access.ErrNotAdmin) {
 		return jobs.Result{}, permanent("%w", err)
 	}
 	if err != nil {
@@ -301,13 +302,13 @@ func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 	}
 
 	result, err := a.runTask(ctx, owner, t, running)
-	if errors.Is(err, auth.ErrNoRights) {
+	if errors.Is(err, access.ErrNoRights) {
 		return result, permanent("stopped early: the rights under which the job was started have ended")
 	}
 	return result, err
 }
 
-func (a *API) runTask(ctx context.Context, owner *auth.Caller, t jobs.Task, running *live.RunningJob) (
+func (a *API) runTask(ctx context.Context, owner *access.Caller, t jobs.Task, running *live.RunningJob) (
 	jobs.Result, error,
 ) {
 	switch t.Kind {
@@ -324,13 +325,13 @@ func (a *API) runTask(ctx context.Context, owner *auth.Caller, t jobs.Task, runn
 }
 
 // runReport writes a file from a single state.
-func (a *API) runReport(ctx context.Context, owner *auth.Caller, t jobs.Task, running *live.RunningJob) (out jobs.Result, err error) {
+func (a *API) runReport(ctx context.Context, owner *access.Caller, t jobs.Task, running *live.RunningJob) (out jobs.Result, err error) {
 	var spec reportSpec
 	if err := json.Unmarshal(t.Spec, &spec); err != nil {
 		return out, permanent("cannot decode spec: %w", err)
 	}
 	var b bytes.Buffer
-	_, err = owner.Read(ctx, cluster.Read{MinIndex: spec.MinIndex}, func(s *auth.Scope) error {
+	_, err = owner.Read(ctx, cluster.Read{MinIndex: spec.MinIndex}, func(s *access.Scope) error {
 		file, err := records.NewCSV(&b, true)
 		if err != nil {
 			return err

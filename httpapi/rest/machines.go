@@ -6,6 +6,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/machine"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 )
 
 type machinesJSON struct {
@@ -40,7 +41,7 @@ func (a *API) getMachines(r *auth.Request) error {
 	var known []machine.Machine
 	var unknown []machine.Contact
 	contacts := a.Machines.Contacts(r.Context())
-	fresh, err := r.Read(how, func(s *auth.Scope) (err error) {
+	fresh, err := r.Read(how, func(s *access.Scope) (err error) {
 		known, unknown, err = machine.List(s.ReadTx, contacts)
 		return err
 	})

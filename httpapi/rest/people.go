@@ -10,14 +10,16 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/password"
 	"hadir/school/problem"
 )
 
 func (a *API) getUsers(r *auth.Request) error {
 	q := r.FreshQuery("q", "role", "active", "group", "identifier", "limit", "cursor")
 	limit, after, filter := q.Limit(), q.ID("cursor"), people.ReadUserFilter(q)
-	return sendList(r, q, func(s *auth.Scope, page *web.List[userJSON]) (string, error) {
+	return sendList(r, q, func(s *access.Scope, page *web.List[userJSON]) (string, error) {
 		if s.Everyone() && filter.IsZero() {
 			page.Total = new(s.Meta().Users)
 		}
@@ -39,7 +41,7 @@ type userDetailJSON struct {
 
 func (a *API) getUser(r *auth.Request) error {
 	var out userDetailJSON
-	fresh, err := readOne(r, r.FreshQuery(), func(s *auth.Scope, id uint64) error {
+	fresh, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) error {
 		if err := s.Need(id); err != nil {
 			return err
 		}
@@ -70,7 +72,7 @@ func (a *API) getUser(r *auth.Request) error {
 func (a *API) postUser(r *auth.Request) error {
 	in := r.ReadJSON()
 	b := people.ReadUser(in, 0)
-	password, _ := auth.NewPassword(in)
+	password, _ := password.ReadNew(in)
 	if err := in.Done(); err != nil {
 		return err
 	}
@@ -116,7 +118,7 @@ func (a *API) deleteIdentifier(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return actByID(r, func(ctx context.Context, c *auth.Caller, key string, id uint64) error {
+	return actByID(r, func(ctx context.Context, c *access.Caller, key string, id uint64) error {
 		_, err := people.ChangeUser(ctx, c, key, attendance.PutUser{UserID: id, Identifiers: []attendance.Identifier{{Kind: kind}}})
 		return err
 	})
@@ -152,7 +154,7 @@ func (a *API) deleteUser(r *auth.Request) error         { return actByID(r, peop
 func (a *API) deleteUserSessions(r *auth.Request) error { return actByID(r, people.EndSessions) }
 
 // actByID performs an action on what the id in the path names.
-func actByID(r *auth.Request, change func(ctx context.Context, c *auth.Caller, key string, id uint64) error) error {
+func actByID(r *auth.Request, change func(ctx context.Context, c *access.Caller, key string, id uint64) error) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
@@ -211,7 +213,7 @@ const maxListed = 20_000
 func (a *API) getGroups(r *auth.Request) error {
 	q := r.FreshQuery("q", "kind", "limit", "cursor")
 	limit, after, filter := q.Limit(), q.ID("cursor"), people.ReadGroupFilter(q)
-	return sendList(r, q, func(s *auth.Scope, page *web.List[groupJSON]) (string, error) {
+	return sendList(r, q, func(s *access.Scope, page *web.List[groupJSON]) (string, error) {
 		if s.Everyone() && filter.IsZero() {
 			page.Total = new(s.Meta().Groups)
 		}
@@ -238,7 +240,7 @@ func (a *API) getGroup(r *auth.Request) error {
 	var out people.Group
 	q := r.FreshQuery("date")
 	day, hasDay := q.Day("date")
-	fresh, err := readOne(r, q, func(s *auth.Scope, id uint64) error {
+	fresh, err := readOne(r, q, func(s *access.Scope, id uint64) error {
 		if err := s.NeedGroup(id); err != nil {
 			return err
 		}
@@ -323,7 +325,7 @@ func jsonToken(t attendance.Token, secret string) tokenJSON {
 func (a *API) getTokens(r *auth.Request) error {
 	q := r.FreshQuery("limit", "cursor")
 	limit, after := q.Limit(), q.ID("cursor")
-	return sendList(r, q, func(s *auth.Scope, page *web.List[tokenJSON]) (string, error) {
+	return sendList(r, q, func(s *access.Scope, page *web.List[tokenJSON]) (string, error) {
 		tokens, next, err := people.Tokens(s.ReadTx, after, limit)
 		for _, t := range tokens {
 			page.Items = append(page.Items, jsonToken(t, ""))

@@ -17,6 +17,7 @@ import (
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
 	"hadir/jobs"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
 )
@@ -124,7 +125,7 @@ type recapSpec struct {
 func (spec recapSpec) minIndex() uint64 { return spec.MinIndex }
 
 // readRecapSpec reads the parameters. It needs the scope for the present day.
-func readRecapSpec(r *auth.Request, q *input.Query, s *auth.Scope) (recapSpec, error) {
+func readRecapSpec(r *auth.Request, q *input.Query, s *access.Scope) (recapSpec, error) {
 	spec := recapSpec{
 		Selection: recap.ReadSelection(q, s.Today()), Format: recap.Format(fileFormat(r, q, "csv", "xlsx")), Lang: cmp.Or(q.Text("lang"), "id"),
 	}
@@ -143,7 +144,7 @@ func (a *API) getRecap(r *auth.Request) error {
 	q := r.FreshQuery(recap.Params("format", "lang")...)
 	var spec recapSpec
 	var sheets []recap.Sheet
-	fresh, err := r.Read(q.Fresh(), func(s *auth.Scope) (err error) {
+	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
 		if spec, err = readRecapSpec(r, q, s); err == nil {
 			sheets, err = recap.Read(r.Context(), s, spec.Selection)
 		}
@@ -188,7 +189,7 @@ func postClosing(r *auth.Request) error {
 func (a *API) postRecapReport(r *auth.Request) error {
 	q := r.FreshQuery(recap.Params("format", "lang")...)
 	var spec recapSpec
-	fresh, err := r.Read(q.Fresh(), func(s *auth.Scope) (err error) {
+	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
 		if q.Text("format") == "json" {
 			q.Wrong("format", invalid.Choice, "csv, xlsx")
 		}
@@ -210,13 +211,13 @@ func (a *API) postRecapReport(r *auth.Request) error {
 const recapPause = 2 * time.Millisecond
 
 // runRecap writes a file from a single state.
-func (a *API) runRecap(ctx context.Context, owner *auth.Caller, t jobs.Task, running *live.RunningJob) (out jobs.Result, err error) {
+func (a *API) runRecap(ctx context.Context, owner *access.Caller, t jobs.Task, running *live.RunningJob) (out jobs.Result, err error) {
 	var spec recapSpec
 	if err := json.Unmarshal(t.Spec, &spec); err != nil {
 		return out, permanent("cannot decode spec: %w", err)
 	}
 	var sheets []recap.Sheet
-	_, err = owner.Read(ctx, cluster.Read{MinIndex: spec.MinIndex}, func(s *auth.Scope) (err error) {
+	_, err = owner.Read(ctx, cluster.Read{MinIndex: spec.MinIndex}, func(s *access.Scope) (err error) {
 		done := 0
 		out.Seq = s.Meta().Seq
 		sheets, err = recap.ReadEach(s, spec.Selection, func() error {

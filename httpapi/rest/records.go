@@ -13,6 +13,7 @@ import (
 	"hadir/httpapi/records"
 	"hadir/httpapi/today"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
 )
@@ -39,7 +40,7 @@ func (a *API) getAttendances(r *auth.Request) error {
 		}
 		return r.SendJSON(http.StatusOK, web.NewList(page.Items, page.Next, fresh))
 	}
-	return sendList(r, q, func(s *auth.Scope, page *web.List[attendanceJSON]) (string, error) {
+	return sendList(r, q, func(s *access.Scope, page *web.List[attendanceJSON]) (string, error) {
 		rows, next, err := l.Page(s)
 		for _, record := range rows {
 			page.Items = append(page.Items, jsonAttendance(record))
@@ -55,7 +56,7 @@ type attendanceStateJSON struct {
 
 func (a *API) getAttendance(r *auth.Request) error {
 	var record attendance.Record
-	fresh, err := readOne(r, r.FreshQuery(), func(s *auth.Scope, id uint64) (err error) {
+	fresh, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) (err error) {
 		record, err = records.Find(s, id)
 		return err
 	})
@@ -75,7 +76,7 @@ func (a *API) getAttendanceLogs(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return sendList(r, q, func(s *auth.Scope, page *web.List[json.RawMessage]) (string, error) {
+	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
 		events, next, err := records.Trail(s, id, after, limit)
 		page.Items = jsonEvents(events)
 		return web.Cursor(next), err
@@ -85,7 +86,7 @@ func (a *API) getAttendanceLogs(r *auth.Request) error {
 func (a *API) getLogs(r *auth.Request) error {
 	q := r.FreshQuery(records.EventParams...)
 	events := records.ReadEvents(q)
-	return sendList(r, q, func(s *auth.Scope, page *web.List[json.RawMessage]) (string, error) {
+	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
 		found, next, err := events.Page(s.ReadTx)
 		page.Items = jsonEvents(found)
 		return web.Cursor(next), err
@@ -133,9 +134,9 @@ func (a *API) getStatsToday(r *auth.Request) error {
 		return err
 	}
 	var out statsJSON
-	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *auth.Scope, totals today.Totals) (err error) {
+	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *access.Scope, totals today.Totals) (err error) {
 		var stats store.DayStats
-		if s.Reach() > auth.Own {
+		if s.Reach() > access.Own {
 			stats = s.Stats(totals.Day)
 		} else {
 			stats, totals.People, err = today.OfUser(s.ReadTx, totals.Day, s.Viewer.ID)
@@ -205,7 +206,7 @@ func (a *API) getReviews(r *auth.Request) error {
 	q := r.FreshQuery("limit", "cursor", "all")
 	all := q.Flag("all")
 	limit, after := q.Limit(), q.ID("cursor")
-	return sendList(r, q, func(s *auth.Scope, page *web.List[reviewJSON]) (string, error) {
+	return sendList(r, q, func(s *access.Scope, page *web.List[reviewJSON]) (string, error) {
 		reviews, next, err := records.Reviews(s, after, limit, all)
 		for _, v := range reviews {
 			item := reviewJSON{Seq: v.Event.Seq, WaitsFor: v.Kind(), UserID: v.Tap.UserID, Event: eventjson.Append(nil, v.Event)}
@@ -269,7 +270,7 @@ type outageJSON struct {
 }
 
 func (a *API) getOutages(r *auth.Request) error {
-	return sendList(r, r.FreshQuery(), func(s *auth.Scope, page *web.List[outageJSON]) (string, error) {
+	return sendList(r, r.FreshQuery(), func(s *access.Scope, page *web.List[outageJSON]) (string, error) {
 		reviews, err := records.AllReviews(s, 0)
 		if err != nil {
 			return "", err

@@ -20,12 +20,13 @@ import (
 	"hadir/httpapi/records"
 	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/input"
 )
 
 // Config is what the API needs.
 type Config struct {
-	auth.Cluster
+	access.Cluster
 	Log      *slog.Logger
 	Auth     *auth.Authenticator
 	People   *people.People
@@ -60,13 +61,13 @@ func New(c Config) *API { return &API{Config: c, results: newResults(c.Cache)} }
 
 // sendList reads a page of a list and sends it. read adds the items and returns the cursor of
 // the next page, or "". The handler has read its own parameters from q.
-func sendList[T any](r *auth.Request, q *input.Query, read func(*auth.Scope, *web.List[T]) (next string, err error)) error {
+func sendList[T any](r *auth.Request, q *input.Query, read func(*access.Scope, *web.List[T]) (next string, err error)) error {
 	how := q.Fresh()
 	if err := q.Done(); err != nil {
 		return err
 	}
 	var page web.List[T]
-	fresh, err := r.Read(how, func(s *auth.Scope) error {
+	fresh, err := r.Read(how, func(s *access.Scope) error {
 		page = web.List[T]{Items: []T{}} // a read may run twice
 		next, err := read(s, &page)
 		page.Continue(next)
@@ -80,7 +81,7 @@ func sendList[T any](r *auth.Request, q *input.Query, read func(*auth.Scope, *we
 }
 
 // readOne reads what the id in the path names.
-func readOne(r *auth.Request, q *input.Query, read func(s *auth.Scope, id uint64) error) (web.Freshness, error) {
+func readOne(r *auth.Request, q *input.Query, read func(s *access.Scope, id uint64) error) (web.Freshness, error) {
 	how := q.Fresh()
 	if err := q.Done(); err != nil {
 		return web.Freshness{}, err
@@ -89,7 +90,7 @@ func readOne(r *auth.Request, q *input.Query, read func(s *auth.Scope, id uint64
 	if err != nil {
 		return web.Freshness{}, err
 	}
-	fresh, err := r.Read(how, func(s *auth.Scope) error { return read(s, id) })
+	fresh, err := r.Read(how, func(s *access.Scope) error { return read(s, id) })
 	return web.FreshnessOf(fresh), err
 }
 
@@ -116,23 +117,23 @@ func act(r *auth.Request, change func(key string) error) error {
 
 type handler = func(*auth.Request) error
 
-func get(path string, access auth.Access, do handler) auth.Route {
+func get(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodGet, Path: web.Prefix + path, Access: access, Do: do}
 }
 
-func post(path string, access auth.Access, do handler) auth.Route {
+func post(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodPost, Path: web.Prefix + path, Access: access, Do: do}
 }
 
-func put(path string, access auth.Access, do handler) auth.Route {
+func put(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodPut, Path: web.Prefix + path, Access: access, Do: do}
 }
 
-func patch(path string, access auth.Access, do handler) auth.Route {
+func patch(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodPatch, Path: web.Prefix + path, Access: access, Do: do}
 }
 
-func del(path string, access auth.Access, do handler) auth.Route {
+func del(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodDelete, Path: web.Prefix + path, Access: access, Do: do}
 }
 
@@ -140,138 +141,138 @@ func del(path string, access auth.Access, do handler) auth.Route {
 // handles.
 func (a *API) Routes() []auth.Route {
 	table := []auth.Route{
-		post("/session", auth.Anyone, a.postSession),
-		get("/session", auth.SignedIn.About(auth.Self), a.getSession),
-		del("/session", auth.SignedIn.About(auth.Self), a.deleteSession).ForRescue().ForSessions(),
-		del("/sessions", auth.Admins, a.deleteSessions).ForRescue().ForSessions(),
+		post("/session", access.Anyone, a.postSession),
+		get("/session", access.SignedIn.About(access.Self), a.getSession),
+		del("/session", access.SignedIn.About(access.Self), a.deleteSession).ForRescue().ForSessions(),
+		del("/sessions", access.Admins, a.deleteSessions).ForRescue().ForSessions(),
 
-		post("/checkins", auth.Registrars.About(auth.Person), a.postCheckIn).ForCheckIn(),
-		get("/checkins/{key}", auth.Registrars.About(auth.Person), a.getCheckIn),
+		post("/checkins", access.Registrars.About(access.Person), a.postCheckIn).ForCheckIn(),
+		get("/checkins/{key}", access.Registrars.About(access.Person), a.getCheckIn),
 
-		get("/attendances", auth.SignedIn.About(auth.People), a.getAttendances),
-		get("/attendances/{id}", auth.SignedIn.About(auth.Record), a.getAttendance),
-		get("/attendances/{id}/logs", auth.SignedIn.About(auth.Record), a.getAttendanceLogs),
-		get("/logs", auth.Admins, a.getLogs),
-		get("/stats/today", auth.SignedIn.About(auth.People), a.getStatsToday),
-		get("/reviews", auth.Staff.About(auth.People), a.getReviews),
-		post("/reviews", auth.Admins, a.postReviews),
-		post("/reviews/{seq}", auth.Admins, a.postReview),
-		get("/outages", auth.Admins, a.getOutages),
-		get("/journal", auth.Admins, a.getJournal),
+		get("/attendances", access.SignedIn.About(access.People), a.getAttendances),
+		get("/attendances/{id}", access.SignedIn.About(access.Record), a.getAttendance),
+		get("/attendances/{id}/logs", access.SignedIn.About(access.Record), a.getAttendanceLogs),
+		get("/logs", access.Admins, a.getLogs),
+		get("/stats/today", access.SignedIn.About(access.People), a.getStatsToday),
+		get("/reviews", access.Staff.About(access.People), a.getReviews),
+		post("/reviews", access.Admins, a.postReviews),
+		post("/reviews/{seq}", access.Admins, a.postReview),
+		get("/outages", access.Admins, a.getOutages),
+		get("/journal", access.Admins, a.getJournal),
 
-		get("/days", auth.SignedIn.About(auth.People), a.getDays),
-		get("/recap", auth.SignedIn.About(auth.People), a.getRecap),
-		post("/closings", auth.Admins, postClosing),
-		get("/schedules", auth.SignedIn, schedules.list),
-		post("/schedules", auth.Admins, schedules.post),
-		get("/schedules/{id}", auth.SignedIn, schedules.get),
-		patch("/schedules/{id}", auth.Admins, schedules.patch),
-		del("/schedules/{id}", auth.Admins, schedules.delete),
-		del("/schedules/{id}/versions/{since}", auth.Admins, deleteScheduleVersion),
-		get("/assignments", auth.Admins, assignments.list),
-		post("/assignments", auth.Admins, assignments.post),
-		get("/assignments/{id}", auth.Admins, assignments.get),
-		patch("/assignments/{id}", auth.Admins, assignments.patch),
-		del("/assignments/{id}", auth.Admins, assignments.delete),
-		get("/special-days", auth.SignedIn, specialDays.list),
-		post("/special-days", auth.FrontDesk, specialDays.post),
-		get("/special-days/{id}", auth.SignedIn, specialDays.get),
-		patch("/special-days/{id}", auth.FrontDesk, specialDays.patch),
-		del("/special-days/{id}", auth.FrontDesk, specialDays.delete),
-		get("/notes", auth.SignedIn.About(auth.People), notes.list),
-		post("/notes", auth.SignedIn.About(auth.Person), notes.post),
-		get("/notes/{id}", auth.SignedIn.About(auth.Person), notes.get),
-		patch("/notes/{id}", auth.SignedIn.About(auth.Person), notes.patch),
-		del("/notes/{id}", auth.Staff.About(auth.Person), notes.delete),
-		get("/corrections", auth.SignedIn.About(auth.People), corrections.list),
-		post("/corrections", auth.Staff.About(auth.Person), corrections.post),
-		get("/corrections/{id}", auth.SignedIn.About(auth.Person), corrections.get),
-		patch("/corrections/{id}", auth.Staff.About(auth.Person), corrections.patch),
-		del("/corrections/{id}", auth.Staff.About(auth.Person), corrections.delete),
-		get("/duties", auth.Admins, duties.list),
-		post("/duties", auth.Admins, duties.post),
-		get("/duties/{id}", auth.Admins, duties.get),
-		patch("/duties/{id}", auth.Admins, duties.patch),
-		del("/duties/{id}", auth.Admins, duties.delete),
-		get("/places", auth.Admins, places.list),
-		post("/places", auth.Admins, places.post),
-		get("/places/{id}", auth.Admins, places.get),
-		patch("/places/{id}", auth.Admins, places.patch),
-		del("/places/{id}", auth.Admins, places.delete),
-		get("/roll-calls", auth.Staff.About(auth.People), rollCalls.list),
-		post("/roll-calls", auth.Staff.About(auth.OneGroup), rollCalls.post),
-		get("/roll-calls/{id}", auth.Staff.About(auth.OneGroup), rollCalls.get),
+		get("/days", access.SignedIn.About(access.People), a.getDays),
+		get("/recap", access.SignedIn.About(access.People), a.getRecap),
+		post("/closings", access.Admins, postClosing),
+		get("/schedules", access.SignedIn, schedules.list),
+		post("/schedules", access.Admins, schedules.post),
+		get("/schedules/{id}", access.SignedIn, schedules.get),
+		patch("/schedules/{id}", access.Admins, schedules.patch),
+		del("/schedules/{id}", access.Admins, schedules.delete),
+		del("/schedules/{id}/versions/{since}", access.Admins, deleteScheduleVersion),
+		get("/assignments", access.Admins, assignments.list),
+		post("/assignments", access.Admins, assignments.post),
+		get("/assignments/{id}", access.Admins, assignments.get),
+		patch("/assignments/{id}", access.Admins, assignments.patch),
+		del("/assignments/{id}", access.Admins, assignments.delete),
+		get("/special-days", access.SignedIn, specialDays.list),
+		post("/special-days", access.FrontDesk, specialDays.post),
+		get("/special-days/{id}", access.SignedIn, specialDays.get),
+		patch("/special-days/{id}", access.FrontDesk, specialDays.patch),
+		del("/special-days/{id}", access.FrontDesk, specialDays.delete),
+		get("/notes", access.SignedIn.About(access.People), notes.list),
+		post("/notes", access.SignedIn.About(access.Person), notes.post),
+		get("/notes/{id}", access.SignedIn.About(access.Person), notes.get),
+		patch("/notes/{id}", access.SignedIn.About(access.Person), notes.patch),
+		del("/notes/{id}", access.Staff.About(access.Person), notes.delete),
+		get("/corrections", access.SignedIn.About(access.People), corrections.list),
+		post("/corrections", access.Staff.About(access.Person), corrections.post),
+		get("/corrections/{id}", access.SignedIn.About(access.Person), corrections.get),
+		patch("/corrections/{id}", access.Staff.About(access.Person), corrections.patch),
+		del("/corrections/{id}", access.Staff.About(access.Person), corrections.delete),
+		get("/duties", access.Admins, duties.list),
+		post("/duties", access.Admins, duties.post),
+		get("/duties/{id}", access.Admins, duties.get),
+		patch("/duties/{id}", access.Admins, duties.patch),
+		del("/duties/{id}", access.Admins, duties.delete),
+		get("/places", access.Admins, places.list),
+		post("/places", access.Admins, places.post),
+		get("/places/{id}", access.Admins, places.get),
+		patch("/places/{id}", access.Admins, places.patch),
+		del("/places/{id}", access.Admins, places.delete),
+		get("/roll-calls", access.Staff.About(access.People), rollCalls.list),
+		post("/roll-calls", access.Staff.About(access.OneGroup), rollCalls.post),
+		get("/roll-calls/{id}", access.Staff.About(access.OneGroup), rollCalls.get),
 
-		get("/users", auth.Staff.About(auth.People), a.getUsers),
-		post("/users", auth.Admins, a.postUser),
-		post("/users/import", auth.Admins, a.postBasicImport).WithBody(roster.MaxBasicBytes), // before {id}
-		get("/users/{id}", auth.SignedIn.About(auth.Person), a.getUser),
-		patch("/users/{id}", auth.Admins, a.patchUser),
-		del("/users/{id}", auth.Admins.About(auth.Person), a.deleteUser),
-		post("/users/{id}/erase", auth.Admins.About(auth.Person), a.postErase),
-		put("/users/{id}/identifiers/{kind}", auth.Admins, a.putIdentifier),
-		del("/users/{id}/identifiers/{kind}", auth.Admins, a.deleteIdentifier),
-		post("/users/{id}/password", auth.Themselves.About(auth.Person), a.postUserPassword).ForRescue(),
-		get("/users/{id}/sessions", auth.Themselves.About(auth.Person), a.getUserSessions),
-		del("/users/{id}/sessions", auth.Themselves.About(auth.Person), a.deleteUserSessions),
-		del("/users/{id}/sessions/{session}", auth.Themselves.About(auth.Person), a.deleteUserSession),
-		get("/groups", auth.Staff.About(auth.People), a.getGroups),
-		post("/groups", auth.Admins, a.postGroup),
-		post("/groups/promote", auth.Admins, a.postPromote), // before {id}, which would match
-		get("/groups/{id}", auth.Staff.About(auth.OneGroup), a.getGroup),
-		patch("/groups/{id}", auth.Admins, a.patchGroup),
-		del("/groups/{id}", auth.Admins, a.deleteGroup),
-		post("/groups/{id}/join", auth.Admins, a.postJoin),
-		del("/groups/{id}/promotion", auth.Admins, a.deletePromotion),
-		get("/tokens", auth.Admins, a.getTokens),
-		post("/tokens", auth.Admins, a.postToken),
-		del("/tokens/{id}", auth.Admins, a.deleteToken),
-		get("/machines", auth.Admins, a.getMachines),
-		post("/machines/{id}/bundle", auth.Admins, a.postBundle),
+		get("/users", access.Staff.About(access.People), a.getUsers),
+		post("/users", access.Admins, a.postUser),
+		post("/users/import", access.Admins, a.postBasicImport).WithBody(roster.MaxBasicBytes), // before {id}
+		get("/users/{id}", access.SignedIn.About(access.Person), a.getUser),
+		patch("/users/{id}", access.Admins, a.patchUser),
+		del("/users/{id}", access.Admins.About(access.Person), a.deleteUser),
+		post("/users/{id}/erase", access.Admins.About(access.Person), a.postErase),
+		put("/users/{id}/identifiers/{kind}", access.Admins, a.putIdentifier),
+		del("/users/{id}/identifiers/{kind}", access.Admins, a.deleteIdentifier),
+		post("/users/{id}/password", access.Themselves.About(access.Person), a.postUserPassword).ForRescue(),
+		get("/users/{id}/sessions", access.Themselves.About(access.Person), a.getUserSessions),
+		del("/users/{id}/sessions", access.Themselves.About(access.Person), a.deleteUserSessions),
+		del("/users/{id}/sessions/{session}", access.Themselves.About(access.Person), a.deleteUserSession),
+		get("/groups", access.Staff.About(access.People), a.getGroups),
+		post("/groups", access.Admins, a.postGroup),
+		post("/groups/promote", access.Admins, a.postPromote), // before {id}, which would match
+		get("/groups/{id}", access.Staff.About(access.OneGroup), a.getGroup),
+		patch("/groups/{id}", access.Admins, a.patchGroup),
+		del("/groups/{id}", access.Admins, a.deleteGroup),
+		post("/groups/{id}/join", access.Admins, a.postJoin),
+		del("/groups/{id}/promotion", access.Admins, a.deletePromotion),
+		get("/tokens", access.Admins, a.getTokens),
+		post("/tokens", access.Admins, a.postToken),
+		del("/tokens/{id}", access.Admins, a.deleteToken),
+		get("/machines", access.Admins, a.getMachines),
+		post("/machines/{id}/bundle", access.Admins, a.postBundle),
 
-		get("/cluster", auth.Staff, a.getCluster),
-		get("/cluster/health", auth.Anyone, a.getClusterHealth),
-		post("/cluster/transfer", auth.Admins, a.postTransfer),
-		post("/cluster/remove", auth.Admins, a.postRemove),
-		post("/cluster/verify", auth.Admins, a.postVerify),
-		get("/backup", auth.Admins, a.getBackup),
-		post("/restore", auth.Admins, a.postRestore).WithBody(unlimited),
+		get("/cluster", access.Staff, a.getCluster),
+		get("/cluster/health", access.Anyone, a.getClusterHealth),
+		post("/cluster/transfer", access.Admins, a.postTransfer),
+		post("/cluster/remove", access.Admins, a.postRemove),
+		post("/cluster/verify", access.Admins, a.postVerify),
+		get("/backup", access.Admins, a.getBackup),
+		post("/restore", access.Admins, a.postRestore).WithBody(unlimited),
 
-		get("/queue", auth.Admins, a.getQueue),
-		post("/queue/retry", auth.Admins, a.postQueueRetry),
-		post("/queue/dismiss", auth.Admins, a.postQueueDismiss),
-		post("/queue/import", auth.Admins, a.postQueueImport),
-		get("/webhooks", auth.Admins, a.getWebhooks),
-		get("/export", auth.Admins, a.getExport),
-		post("/export/reset", auth.Admins, a.postExportReset),
-		post("/export/retry", auth.Admins, a.postExportRetry),
-		post("/export/verify", auth.Admins, a.postExportVerify),
+		get("/queue", access.Admins, a.getQueue),
+		post("/queue/retry", access.Admins, a.postQueueRetry),
+		post("/queue/dismiss", access.Admins, a.postQueueDismiss),
+		post("/queue/import", access.Admins, a.postQueueImport),
+		get("/webhooks", access.Admins, a.getWebhooks),
+		get("/export", access.Admins, a.getExport),
+		post("/export/reset", access.Admins, a.postExportReset),
+		post("/export/retry", access.Admins, a.postExportRetry),
+		post("/export/verify", access.Admins, a.postExportVerify),
 
-		post("/reports", auth.Admins, a.postReport),
-		post("/reports/recap", auth.Admins, a.postRecapReport),
-		post("/imports", auth.Admins, a.postImport).WithBody(roster.MaxBytes),
-		get("/jobs", auth.Admins, a.getJobs),
-		get("/jobs/{job}", auth.Admins, a.getJob),
-		get("/jobs/{job}/result", auth.Admins, a.getJobResult),
+		post("/reports", access.Admins, a.postReport),
+		post("/reports/recap", access.Admins, a.postRecapReport),
+		post("/imports", access.Admins, a.postImport).WithBody(roster.MaxBytes),
+		get("/jobs", access.Admins, a.getJobs),
+		get("/jobs/{job}", access.Admins, a.getJob),
+		get("/jobs/{job}/result", access.Admins, a.getJobResult),
 
-		{Method: http.MethodGet, Path: web.Prefix + "/stream", Access: auth.SignedIn, Do: a.Live.Subscribe, Ticket: true},
-		post("/stream-ticket", auth.SignedIn.About(auth.Self), a.postTicket),
-		get("/presence", auth.Staff.About(auth.People), a.getPresence),
+		{Method: http.MethodGet, Path: web.Prefix + "/stream", Access: access.SignedIn, Do: a.Live.Subscribe, Ticket: true},
+		post("/stream-ticket", access.SignedIn.About(access.Self), a.postTicket),
+		get("/presence", access.Staff.About(access.People), a.getPresence),
 
-		get("/openapi.json", auth.Anyone, getDescription),
+		get("/openapi.json", access.Anyone, getDescription),
 	}
-	scrape := get("/metrics", auth.Admins, a.getMetrics)
+	scrape := get("/metrics", access.Admins, a.getMetrics)
 	scrape.OpenTo = a.MetricsAllow
-	for _, probe := range []auth.Route{get("/healthz", auth.Anyone, getHealth), get("/readyz", auth.Anyone, a.getReady), scrape} {
+	for _, probe := range []auth.Route{get("/healthz", access.Anyone, getHealth), get("/readyz", access.Anyone, a.getReady), scrape} {
 		table = append(table, probe)
 		probe.Path = strings.TrimPrefix(probe.Path, web.Prefix) // also at the root, where probes look
 		table = append(table, probe)
 	}
 	if a.Operator.Demo != nil {
-		table = append(table, post("/demo/{node}/{act:kill|freeze|thaw|start|stop}", auth.Admins, a.postDemo))
+		table = append(table, post("/demo/{node}/{act:kill|freeze|thaw|start|stop}", access.Admins, a.postDemo))
 	}
 	if len(a.Accounts) > 0 {
-		table = append(table, get("/demo/accounts", auth.Anyone, a.getDemoAccounts))
+		table = append(table, get("/demo/accounts", access.Anyone, a.getDemoAccounts))
 	}
 	return table
 }

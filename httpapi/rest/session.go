@@ -6,8 +6,9 @@ import (
 
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/password"
 	"hadir/httpapi/web"
+	"hadir/school/access"
+	"hadir/school/password"
 )
 
 type sessionJSON struct {
@@ -65,7 +66,7 @@ func (a *API) deleteSessions(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	return act(r, func(key string) error { return a.Auth.SignOutAll(r, key) })
+	return act(r, func(key string) error { return r.SignOutAll(r.Context(), key) })
 }
 
 type listedSessionJSON struct {
@@ -81,7 +82,7 @@ func (a *API) getUserSessions(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return sendList(r, r.FreshQuery(), func(scope *auth.Scope, page *web.List[listedSessionJSON]) (string, error) {
+	return sendList(r, r.FreshQuery(), func(scope *access.Scope, page *web.List[listedSessionJSON]) (string, error) {
 		sessions, err := r.Sessions(scope, user)
 		for _, s := range sessions {
 			item := listedSessionJSON{s.ID.String(), s.Device, web.Time(s.Issued), web.Time(s.Expires), s.Current}

@@ -15,8 +15,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/people"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -33,20 +33,20 @@ type run struct {
 	*Importer
 	*plan
 	spec
-	caller   *auth.Caller
+	caller   *access.Caller
 	progress func(done, of int)
 	hashing  chan struct{} // semaphore
 	until    time.Time     // no command begins after it; zero for never
 	changed  atomic.Bool   // a command has taken effect
 }
 
-func (m *Importer) newRun(c *auth.Caller, progress func(done, of int)) *run {
+func (m *Importer) newRun(c *access.Caller, progress func(done, of int)) *run {
 	return &run{Importer: m, caller: c, progress: progress, hashing: make(chan struct{}, maxHashing)}
 }
 
 // makePlan compares the entries of a file with the state.
 func (r *run) makePlan(ctx context.Context, entries []entry) error {
-	_, err := r.caller.Read(ctx, r.consistency(), func(tx *auth.Scope) (err error) {
+	_, err := r.caller.Read(ctx, r.consistency(), func(tx *access.Scope) (err error) {
 		today := r.today(tx)
 		r.On = cmp.Or(r.On, today)
 		r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, entries)
@@ -132,7 +132,7 @@ func each(ctx context.Context, rows []*work, f func(context.Context, *work) erro
 
 // refusal returns the problem of an error, and reports whether it concerns only some rows, and a retry cannot help.
 func refusal(err error) (p *problem.Problem, refused bool) {
-	if err == nil || errors.Is(err, auth.ErrNoRights) {
+	if err == nil || errors.Is(err, access.ErrNoRights) {
 		return nil, false
 	}
 	p = problem.Of(err)
@@ -259,7 +259,7 @@ func (r *run) createGroup(ctx context.Context, g attendance.Group) (uint64, erro
 		return result.Outcome.ID, err
 	}
 	var earlier attendance.Group
-	_, err = r.caller.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *auth.Scope) (err error) {
+	_, err = r.caller.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *access.Scope) (err error) {
 		earlier, err = s.Group(result.Outcome.ID)
 		return err
 	})

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -59,7 +59,7 @@ type BasicRow struct {
 
 // RunBasic runs a basic import while the caller waits. It begins no change after 20 s. If it stops after a change, the
 // report says why; before the first one the reason is the error.
-func (m *Importer) RunBasic(ctx context.Context, c *auth.Caller, content []byte, dryRun bool) (BasicReport, error) {
+func (m *Importer) RunBasic(ctx context.Context, c *access.Caller, content []byte, dryRun bool) (BasicReport, error) {
 	r := m.newRun(c, func(int, int) {})
 	r.Options = Options{DryRun: dryRun, basic: true}
 	r.until = m.Clock.Now().Add(basicTime)

@@ -15,9 +15,9 @@ import (
 	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/operator"
 	"hadir/jobs"
+	"hadir/school/access"
 	"hadir/school/problem"
 )
 
@@ -26,7 +26,7 @@ const JobKind = "import"
 
 // Importer starts and runs imports for administrators. Its methods may be called concurrently.
 type Importer struct {
-	auth.Cluster
+	access.Cluster
 	Jobs operator.Jobs
 	// Hash returns the hash of a password.
 	Hash func(ctx context.Context, password string) (string, error)
@@ -63,7 +63,7 @@ type Result struct {
 }
 
 // Start starts an import. Errors of the options and of the file as a whole are returned at once.
-func (m *Importer) Start(ctx context.Context, c *auth.Caller, file []byte, o Options) (jobs.Job, error) {
+func (m *Importer) Start(ctx context.Context, c *access.Caller, file []byte, o Options) (jobs.Job, error) {
 	if _, err := parse(file); err != nil {
 		return jobs.Job{}, err
 	}
@@ -76,7 +76,7 @@ func (m *Importer) Start(ctx context.Context, c *auth.Caller, file []byte, o Opt
 
 // Confirm starts the import that a dry run with KeepFile has checked. A second call returns the same job, unless that
 // has failed.
-func (m *Importer) Confirm(ctx context.Context, c *auth.Caller, dryRun jobs.Job) (jobs.Job, error) {
+func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Job) (jobs.Job, error) {
 	result, err := m.Result(ctx, dryRun.ID)
 	if err != nil {
 		return jobs.Job{}, err
@@ -95,8 +95,8 @@ func (m *Importer) Confirm(ctx context.Context, c *auth.Caller, dryRun jobs.Job)
 	return m.start(ctx, c, result.File, s)
 }
 
-func (m *Importer) start(ctx context.Context, c *auth.Caller, file []byte, s spec) (jobs.Job, error) {
-	if _, err := c.Read(ctx, s.consistency(), func(tx *auth.Scope) error {
+func (m *Importer) start(ctx context.Context, c *access.Caller, file []byte, s spec) (jobs.Job, error) {
+	if _, err := c.Read(ctx, s.consistency(), func(tx *access.Scope) error {
 		s.Began = cmp.Or(s.Began, tx.Meta().Clock)
 		switch {
 		case tx.Meta().Level < attendance.PeopleLevel: // an older node could run the job
@@ -118,10 +118,10 @@ func (o Options) consistency() cluster.Read {
 	if o.DryRun {
 		return cluster.Read{}
 	}
-	return auth.Strong
+	return access.Strong
 }
 
-func (m *Importer) today(tx *auth.Scope) attendance.Day {
+func (m *Importer) today(tx *access.Scope) attendance.Day {
 	return tx.DayAt(attendance.MillisOf(m.Clock.Now()))
 }
 
@@ -146,7 +146,7 @@ func (m *Importer) Result(ctx context.Context, id string) (r Result, err error) 
 
 // Run runs the task of an import. progress is called concurrently, with numbers of rows. After an error, the next run
 // continues.
-func (m *Importer) Run(ctx context.Context, c *auth.Caller, t jobs.Task, progress func(done, of int)) (out jobs.Result, err error) {
+func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progress func(done, of int)) (out jobs.Result, err error) {
 	r := m.newRun(c, progress)
 	file, err := parse(t.File)
 	if err := errors.Join(err, json.Unmarshal(t.Spec, &r.spec)); err != nil {

@@ -11,8 +11,8 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
 	"hadir/school/input"
+	"hadir/school/password"
 	"hadir/school/problem"
 )
 
@@ -209,7 +209,7 @@ func parseEntry(cells map[string]string) entry {
 		errs = append(errs, invalid.New("sex", invalid.Choice, "L, P, M, F"))
 	}
 	if e.password != "" {
-		err := auth.CheckPassword(e.password)
+		err := password.Check(e.password)
 		if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.Common {
 			e.weak, err = err, nil
 		}

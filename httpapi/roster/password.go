@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/password"
+	"hadir/school/password"
 )
 
 // alphabet has no characters that look alike on paper.

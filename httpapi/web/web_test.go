@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"hadir/httpapi/web"
+	"hadir/school/access"
 )
 
 const key1 = "01930000-0000-7000-8000-000000000001"
@@ -21,14 +22,14 @@ func TestKeys(t *testing.T) {
 			t.Errorf("ParseKey(%q) = %q %v", in, got, ok)
 		}
 	}
-	key, err := web.NewKey(strings.NewReader("0123456789abcdef"))
+	key, err := access.NewKey(strings.NewReader("0123456789abcdef"))
 	if err != nil || key[14] != '7' {
 		t.Errorf("NewKey: %q %v", key, err)
 	}
 	if got, ok := web.ParseKey(key); !ok || got != key {
 		t.Errorf("a made key is not canonical: %q", got)
 	}
-	if _, err := web.NewKey(strings.NewReader("")); err == nil {
+	if _, err := access.NewKey(strings.NewReader("")); err == nil {
 		t.Error("a key was made without chance")
 	}
 }

@@ -433,7 +433,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "duty-reaches-other-days", breaks: "the front desk changes days other than today",
-		edits: []edit{{"httpapi/auth/duty.go", "days == s.dutyDay.Only()", "days.Has(s.dutyDay)"}},
+		edits: []edit{{"school/access/duty.go", "days == s.dutyDay.Only()", "days.Has(s.dutyDay)"}},
 		pkgs:  []string{"./httpapi"}, run: "TestRightsOfEachDesk",
 	},
 	{
@@ -481,14 +481,14 @@ var mutants = []mutant{
 	{
 		name: "sender-read-locally", breaks: "below level 14, a node that is behind accepts an ended session",
 		edits: []edit{{
-			"httpapi/auth/sender.go", "_, err = c.Read(ctx, Strong, ", "_, err = c.Read(ctx, cluster.Read{}, ",
+			"school/access/sender.go", "_, err = c.Read(ctx, Strong, ", "_, err = c.Read(ctx, cluster.Read{}, ",
 		}},
 		pkgs: []string{"./httpapi"}, run: "TestRevokedCallerChangesNothingThroughANodeThatIsBehind",
 	},
 	{
 		name: "action-unconfirmed", breaks: "a deactivated administrator restores through a node that is behind",
 		edits: []edit{{
-			"httpapi/auth/sender.go", "_, err := c.Read(ctx, Strong, ", "_, err := c.Read(ctx, cluster.Read{}, ",
+			"school/access/sender.go", "_, err := c.Read(ctx, Strong, ", "_, err := c.Read(ctx, cluster.Read{}, ",
 		}},
 		pkgs: []string{"./httpapi"}, run: "TestRevokedCallerPerformsNoActionThroughANodeThatIsBehind",
 	},

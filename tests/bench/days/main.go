@@ -17,7 +17,7 @@ import (
 	"hadir/cluster"
 	"hadir/export/exporttest"
 	"hadir/httpapi/facts"
-	"hadir/httpapi/password"
+	"hadir/school/password"
 	"hadir/store"
 	"hadir/tests/system/harness"
 )

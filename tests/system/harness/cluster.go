@@ -19,7 +19,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/chaos/load"
-	"hadir/httpapi/password"
+	"hadir/school/password"
 	"hadir/tests/ports"
 )
 

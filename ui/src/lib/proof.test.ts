@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { fragmentAt, proofHeaders, scanOf } from "./proof";
 
-// httpapi/proof/proof_test.go has the same code.
+// school/checkin/proof/proof_test.go has the same code.
 const shown = 1_795_388_280_000;
 const code = "3.119692552.xqFAuPgO3_XV7w-b";
 

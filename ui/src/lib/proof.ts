@@ -1,4 +1,4 @@
-// Gate codes and the signature of a phone. Package httpapi/proof verifies both.
+// Gate codes and the signature of a phone. Package school/checkin/proof verifies both.
 import { openStore } from "./disk";
 
 /** stepTime is for how long a screen shows one code, in milliseconds. */

@@ -22,8 +22,8 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/password"
+	"hadir/school/access"
+	"hadir/school/password"
 	"hadir/store"
 )
 
@@ -78,7 +78,7 @@ func (h handler) setHash(ctx context.Context, login, hash string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	var user attendance.User
-	_, err := h.node.Read(ctx, auth.Strong, func(tx *store.ReadTx) (err error) {
+	_, err := h.node.Read(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
 		user, err = tx.Holder(attendance.ParseLogin(login))
 		return err
 	})
@@ -95,13 +95,13 @@ func (h handler) setHash(ctx context.Context, login, hash string) error {
 	if err != nil {
 		return err
 	}
-	return auth.Refusal(result.Outcome)
+	return access.Refusal(result.Outcome)
 }
 
 // SetPassword sets the password of a user through the node that runs on a data directory. It needs a quorum. Only the
 // hash is sent: after a crash of the node, another program may have its port.
 func SetPassword(ctx context.Context, dir, login, text string) error {
-	if err := auth.CheckPassword(text); err != nil {
+	if err := password.Check(text); err != nil {
 		return err
 	}
 	file, err := os.ReadFile(filepath.Join(dir, fileName))

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/operator"
-	"hadir/httpapi/password"
+	"hadir/school/password"
 )
 
 // passwords has one password for each role. They are printed and shown on the sign-in page, because

@@ -12,7 +12,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/fsm"
-	"hadir/httpapi/password"
+	"hadir/school/password"
 	"hadir/store"
 )
 

@@ -9,9 +9,9 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/cmd/hadir/internal/sample"
-	"hadir/httpapi/auth"
 	"hadir/httpapi/facts"
-	"hadir/httpapi/password"
+	"hadir/school/access"
+	"hadir/school/password"
 	"hadir/store"
 )
 
@@ -63,7 +63,7 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 		out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(week)})
 		out = g.add(out, "assignment", attendance.PutFact{Content: facts.SiteAssignment(1)})
 	}
-	secret, err := auth.NewSecret(rand.Reader)
+	secret, err := access.NewSecret(rand.Reader)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 // renew returns the commands that end all sessions of a restored backup, because each copy of the
 // backup contains the key that signed them.
 func (g *genesis) renew() ([]attendance.Command, error) {
-	secret, err := auth.NewSecret(rand.Reader)
+	secret, err := access.NewSecret(rand.Reader)
 	if err != nil {
 		return nil, err
 	}
@@ -108,6 +108,6 @@ func (g *genesis) check() error {
 
 // founded reports whether all commands of genesis have been applied.
 func founded(tx *store.ReadTx) bool {
-	_, err := tx.Secret(auth.SecretName)
+	_, err := tx.Secret(access.SecretName)
 	return err == nil
 }

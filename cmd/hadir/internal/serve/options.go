@@ -20,7 +20,7 @@ import (
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/export"
 	"hadir/export/webhook"
-	"hadir/httpapi/auth"
+	"hadir/school/password"
 	"hadir/store"
 )
 
@@ -210,7 +210,7 @@ func (p *settings) readAdmin() error {
 	if p.AdminPasswordFile == "" {
 		return nil
 	}
-	password, err := ReadSecret("--admin-password-file", p.AdminPasswordFile)
+	text, err := ReadSecret("--admin-password-file", p.AdminPasswordFile)
 	if errors.Is(err, fs.ErrNotExist) && p.member() {
 		// The same command line as at the first start, but the secret has been removed.
 		p.AdminEmail = ""
@@ -219,10 +219,10 @@ func (p *settings) readAdmin() error {
 	if err != nil {
 		return err
 	}
-	if err := auth.CheckPassword(password); err != nil && !p.member() {
+	if err := password.Check(text); err != nil && !p.member() {
 		return &UsageError{fmt.Sprintf("--admin-password-file: %s: choose another one", err)}
 	}
-	p.password = password
+	p.password = text
 	return nil
 }
 

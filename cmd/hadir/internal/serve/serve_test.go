@@ -25,8 +25,8 @@ import (
 	"hadir/cluster"
 	"hadir/cluster/datadir"
 	"hadir/cmd/hadir/internal/sample"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/password"
+	"hadir/school/access"
+	"hadir/school/password"
 	"hadir/store"
 )
 
@@ -75,7 +75,7 @@ func TestGenesisUsesTheSameKeysEachTime(t *testing.T) {
 		t.Errorf("the hash is not that of the password, %v", err)
 	}
 	secret, ok := commands[len(commands)-1].Body.(attendance.RotateSecret)
-	if !ok || secret.Name != auth.SecretName || len(secret.Value) != 32 || bytes.Equal(secret.Value, make([]byte, 32)) {
+	if !ok || secret.Name != access.SecretName || len(secret.Value) != 32 || bytes.Equal(secret.Value, make([]byte, 32)) {
 		t.Errorf("last: %+v", commands[len(commands)-1])
 	}
 	again, err := g.commands(attendance.Level)

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/password"
+	"hadir/school/access"
+	"hadir/school/password"
 	"hadir/store"
 )
 
@@ -39,7 +39,7 @@ func (n *running) compareFlags(ctx context.Context) error {
 	defer cancel()
 	var zone, hash string
 	var admin attendance.User
-	_, err := n.node.Read(ctx, auth.Strong, func(tx *store.ReadTx) (err error) {
+	_, err := n.node.Read(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
 		if !founded(tx) {
 			return errNotFounded
 		}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"hadir/attendance"
-	"hadir/httpapi/password"
+	"hadir/school/password"
 )
 
 func TestHashAndVerify(t *testing.T) {

@@ -1,14 +1,10 @@
-package auth
+package access
 
 import (
 	"errors"
 	"fmt"
-	"net/http"
-	"net/netip"
 
 	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/web"
 	"hadir/school/problem"
 )
 
@@ -116,8 +112,8 @@ func (a Access) admitsPaired() bool {
 	return max(a.Reach[Display], a.Reach[Kiosk], a.Reach[Gate]) != None
 }
 
-// check refuses a caller without any reach; nil is a guest.
-func (a Access) check(c *Caller) error {
+// Check refuses a caller without any reach; nil is a guest.
+func (a Access) Check(c *Caller) error {
 	switch kind := c.Kind(); {
 	case a.Reach[kind] != None, a.FrontDesk && kind == Teacher:
 		return nil
@@ -128,67 +124,6 @@ func (a Access) check(c *Caller) error {
 }
 
 var errRole = problem.Forbidden("This needs another role.").Because(ErrNoRights)
-
-// Route is a row of the route table.
-type Route struct {
-	Method string
-	Path   string // in the syntax of gorilla/mux
-	Access Access
-	Do     func(*Request) error
-	// OpenTo are networks whose direct requests need no credentials.
-	OpenTo []netip.Prefix
-	// Page marks a route for browsers. Its errors are pages.
-	Page bool
-	// Part marks a page that replaces a part of another one.
-	Part bool
-	// Ticket allows a ticket in the query instead of a session.
-	Ticket bool
-	// Rescue marks a route that ends the caller's session. It stays open when the thief of another session has used
-	// up the user's rate.
-	Rescue bool
-	// CheckIn marks a route that takes check-ins. Its reads never wait for earlier writes.
-	CheckIn bool
-	// SessionOnly refuses API tokens, as every page does.
-	SessionOnly bool
-	// MaxBody bounds the request body, in bytes; 0 stands for 64 KiB.
-	MaxBody int64
-}
-
-// ForRescue returns the route with Rescue set.
-func (r Route) ForRescue() Route {
-	r.Rescue = true
-	return r
-}
-
-// ForCheckIn returns the route with CheckIn set.
-func (r Route) ForCheckIn() Route {
-	r.CheckIn = true
-	return r
-}
-
-// ForSessions returns the route with SessionOnly set.
-func (r Route) ForSessions() Route {
-	r.SessionOnly = true
-	return r
-}
-
-// WithBody returns the route with MaxBody set.
-func (r Route) WithBody(maxBytes int64) Route {
-	r.MaxBody = maxBytes
-	return r
-}
-
-// Request is a request with its caller.
-type Request struct {
-	*web.Request
-	*Caller        // nil for a guest
-	Route   *Route // nil if no route matches
-}
-
-// Read is Caller.Read in the context of the request.
-func (r *Request) Read(how cluster.Read, f func(*Scope) error) (cluster.Freshness, error) {
-	return r.Caller.Read(r.Context(), how, f)
-}
 
 // errNoScope is an error in a handler.
 var errNoScope = errors.New("handler did not consult its scope")
@@ -225,6 +160,3 @@ func (c *Caller) Kind() Kind {
 	}
 	return Guest
 }
-
-// isWrite reports whether a method may change something.
-func isWrite(method string) bool { return method != http.MethodGet && method != http.MethodHead }

@@ -1,4 +1,4 @@
-package auth
+package access
 
 import (
 	"context"
@@ -21,7 +21,7 @@ const (
 
 // NewDeviceSecret returns a secret and its hash.
 func NewDeviceSecret(rand io.Reader) (secret string, hash [32]byte, err error) {
-	b, err := randomBytes(rand, deviceBytes)
+	b, err := RandomBytes(rand, deviceBytes)
 	if err != nil {
 		return "", hash, err
 	}
@@ -30,8 +30,8 @@ func NewDeviceSecret(rand io.Reader) (secret string, hash [32]byte, err error) {
 }
 
 // Machine returns the attendance machine with a serial number, or ErrNoSession.
-func (a *Authenticator) Machine(ctx context.Context, serial string) (*Caller, error) {
-	c := &Caller{cluster: &a.Cluster, access: Access{}.And(Device), checksIn: true}
+func (n *Cluster) Machine(ctx context.Context, serial string) (*Caller, error) {
+	c := &Caller{cluster: n, access: Access{}.And(Device), checksIn: true}
 	find := func(tx *store.ReadTx) (err error) {
 		c.identity, err = deviceOf(tx, attendance.MachineHash(serial))
 		return err

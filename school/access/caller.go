@@ -1,4 +1,4 @@
-package auth
+package access
 
 import (
 	"context"
@@ -9,12 +9,13 @@ import (
 	"sync"
 	"time"
 
+	"github.com/google/uuid"
+
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/httpapi/activity"
-	"hadir/httpapi/web"
 	"hadir/internal/clock"
+	"hadir/school/access/activity"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -127,13 +128,13 @@ func (c *Caller) IsSelf(user uint64) bool {
 const maxAhead = 1 << 20
 
 // CheckIndex refuses an index that no node can have.
-func (c *Cluster) CheckIndex(index uint64) error {
-	if index <= c.Node.Applied()+maxAhead {
+func (n *Cluster) CheckIndex(index uint64) error {
+	if index <= n.Node.Applied()+maxAhead {
 		return nil
 	}
 	newest := uint64(0)
-	for _, n := range c.Node.Status().Nodes {
-		newest = max(newest, n.Commit, n.Applied)
+	for _, node := range n.Node.Status().Nodes {
+		newest = max(newest, node.Commit, node.Applied)
 	}
 	if index > newest+maxAhead {
 		return problem.InvalidQuery(invalid.New("min_index", invalid.Future))
@@ -247,11 +248,11 @@ func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, 
 	return command, nil
 }
 
-// submit proposes a command and waits for the decision within the budget.
-func (c *Cluster) submit(ctx context.Context, command attendance.Command) (cluster.Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.Budget)
+// Submit proposes a command and waits for the decision within the budget.
+func (n *Cluster) Submit(ctx context.Context, command attendance.Command) (cluster.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, n.Budget)
 	defer cancel()
-	return c.Node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: c.Clock.Now()})
+	return n.Node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: n.Clock.Now()})
 }
 
 // propose submits a change and waits for the decision. The refusal of a revoked caller is an error.
@@ -268,7 +269,7 @@ func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) 
 
 // decide is propose for a complete command.
 func (c *Caller) decide(ctx context.Context, command attendance.Command) (cluster.Result, error) {
-	result, err := c.cluster.submit(ctx, command)
+	result, err := c.cluster.Submit(ctx, command)
 	if err != nil {
 		return cluster.Result{}, Uncertain(err)
 	}
@@ -342,7 +343,7 @@ func requireDone(key string, result cluster.Result, err error) (cluster.Result, 
 
 // Step is Change for a part of a larger change, under a key of its own.
 func (c *Caller) Step(ctx context.Context, body attendance.Body) (cluster.Result, error) {
-	key, err := web.NewKey(c.cluster.Rand)
+	key, err := NewKey(c.cluster.Rand)
 	if err != nil {
 		return cluster.Result{}, err
 	}
@@ -434,4 +435,10 @@ var refusals = map[attendance.Reason]struct {
 	attendance.OwnCase:         {detail: "Ask another teacher or administrator."},
 	attendance.TooMany:         {detail: "Ask a teacher or an administrator to delete some."},
 	attendance.KeyReused:       {detail: "Use a new key for a new change."},
+}
+
+// NewKey returns a new idempotency key: a UUID of version 7.
+func NewKey(rand io.Reader) (string, error) {
+	id, err := uuid.NewV7FromReader(rand)
+	return id.String(), err
 }

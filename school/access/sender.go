@@ -1,4 +1,4 @@
-package auth
+package access
 
 import (
 	"context"
@@ -55,7 +55,7 @@ func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 // The state machine checks tokens at every level.
 func (c *Caller) senderOf(ctx context.Context, body attendance.Body) (attendance.Sender, error) {
 	end, isEnd := body.(attendance.EndSession)
-	if !c.HasSession() || isEnd && c.isCurrent(end.UserID, end.ID) { // signing out needs no rights
+	if !c.HasSession() || isEnd && c.IsCurrent(end.UserID, end.ID) { // signing out needs no rights
 		return attendance.Sender{}, nil
 	}
 

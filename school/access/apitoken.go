@@ -1,4 +1,4 @@
-package auth
+package access
 
 import (
 	"hadir/attendance"
@@ -26,6 +26,3 @@ func (c *Caller) checkAPIToken(tx *store.ReadTx) error {
 
 // HasSession reports whether the caller is a person who has signed in; nil is a guest.
 func (c *Caller) HasSession() bool { return c != nil && c.Device == nil && c.APIToken == 0 }
-
-// AdmitsAPITokens reports whether an API token has the rights of its owner on the route.
-func (r Route) AdmitsAPITokens() bool { return !r.Page && !r.SessionOnly }

@@ -1,8 +1,9 @@
-package auth
+package access
 
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 	"strings"
 	"sync"
 
@@ -55,21 +56,63 @@ func (i *identities) add(hash [sha256.Size]byte, who identity) {
 	i.byHash[hash] = who
 }
 
+// Callers recognises callers by their tokens. Its methods may be called concurrently.
+type Callers struct {
+	Cluster
+	identities identities
+}
+
+// Purpose is what a caller asks for.
+type Purpose struct {
+	Name   string // for errors
+	Access Access
+	// ReadOnly marks a request that changes nothing. It waits for earlier writes before the caller is identified.
+	ReadOnly bool
+	// CheckIn marks a request that takes check-ins. Its reads never wait for earlier writes.
+	CheckIn bool
+}
+
+// ByToken returns the caller who holds a session, a device token or an API token, or ErrNoSession. It reads this
+// node's state, and catches up once before it refuses a token. [Access.Check] then admits the caller.
+func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now attendance.Millis) (*Caller, error) {
+	c := &Caller{token: token, cluster: &all.Cluster, access: p.Access, route: p.Name, checksIn: p.CheckIn}
+	if p.ReadOnly {
+		c.awaitOwnWrites(ctx) // the response also shows who the caller is, and that may have changed
+	}
+
+	var err error
+	c.identity, err = all.identify(ctx, token, now)
+	if errors.Is(err, ErrNoSession) || errors.Is(err, cluster.ErrBehind) {
+		behind := c.CatchUp(ctx)
+		c.identity, err = all.identify(ctx, token, now)
+		if behind != nil && errors.Is(err, errUnknownDevice) && p.Access.admitsPaired() {
+			return nil, behind // a node that is behind must not send a paired browser back to the form
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+// Token returns the secret that the caller has presented.
+func (c *Caller) Token() string { return c.token }
+
 // identify returns who a valid device token or session belongs to.
-func (a *Authenticator) identify(ctx context.Context, token string, now attendance.Millis) (identity, error) {
+func (all *Callers) identify(ctx context.Context, token string, now attendance.Millis) (identity, error) {
 	hash := sha256.Sum256([]byte(token))
-	who, ok := a.identities.find(a.Node.Principals(), hash)
+	who, ok := all.identities.find(all.Node.Principals(), hash)
 	if ok && (who.Device != nil || now < who.Expires) {
 		return who, nil
 	}
-	_, err := a.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+	_, err := all.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		who, err = holderOf(tx, token, now)
 		return err
 	})
 	if err != nil {
 		return identity{}, err
 	}
-	a.identities.add(hash, who)
+	all.identities.add(hash, who)
 	return who, nil
 }
 
@@ -93,4 +136,25 @@ func (c *Caller) reaches(user uint64) bool {
 	}
 	now := c.cluster.Node.Principals()
 	return now != nil && now == c.principals && user < now.NextUser
+}
+
+// Recheck runs f with the rights that a user has now. The error is ErrNoSession if the
+// session has ended or the role has changed.
+func (c *Caller) Recheck(ctx context.Context, f func(*Scope) error) error {
+	_, err := c.cluster.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		who, err := holderOf(tx, c.token, attendance.MillisOf(c.cluster.Clock.Now()))
+		if err != nil {
+			return err
+		}
+		if who.User.Role != c.User.Role {
+			return ErrNoSession
+		}
+		now := &Caller{identity: who, cluster: c.cluster, access: c.access, route: c.route}
+		s, err := now.scope(tx)
+		if err != nil {
+			return err
+		}
+		return f(s)
+	})
+	return err
 }

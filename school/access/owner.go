@@ -1,0 +1,48 @@
+package access
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/store"
+)
+
+// Owner returns the administrator who started a job, with their present rights. The error
+// is ErrNotAdmin if they are no longer an administrator, or if the API token that started it is revoked.
+// The job's changes depend on the epochs under which it was started, or on the present ones if it names none.
+func (n *Cluster) Owner(ctx context.Context, user, apiToken uint64, by attendance.Sender) (*Caller, error) {
+	c := &Caller{cluster: n, access: Admins}
+	c.APIToken, c.secret = apiToken, by.Secret
+	c.claims = Claims{ID: by.Session, Epoch: by.Epoch, Global: by.Global}
+	_, err := c.read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		if c.User, err = tx.User(user); err != nil {
+			return err
+		}
+		if by == (attendance.Sender{}) {
+			secret, err := tx.Secret(SecretName)
+			if err != nil {
+				return err
+			}
+			c.claims = Claims{Epoch: c.User.SessionEpoch, Global: tx.Meta().SessionEpoch}
+			c.secret = secret.ID
+		}
+		return c.checkAPIToken(tx)
+	})
+	switch {
+	case errors.Is(err, store.ErrNotFound), errors.Is(err, errUnknownDevice):
+		return nil, cluster.ErrBehind // users and tokens are never deleted
+	case errors.Is(err, ErrNoSession):
+		return nil, fmt.Errorf("%w: the API token is revoked", ErrNotAdmin)
+	case err != nil:
+		return nil, err
+	case !c.User.Active || c.Kind() != Admin:
+		return nil, ErrNotAdmin
+	}
+	return c, nil
+}
+
+// ErrNotAdmin is returned by Owner.
+var ErrNotAdmin = errors.New("owner is no longer an administrator")

@@ -1,0 +1,216 @@
+package access
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+// Claims are the content of a session token, in the order of its bytes.
+type Claims struct {
+	User    uint64
+	Epoch   uint64 // of the user's sessions
+	Global  uint64 // epoch of all sessions
+	Issued  attendance.Millis
+	Expires attendance.Millis
+	ID      attendance.SessionID
+}
+
+// Session returns the session as the state lists it.
+func (c Claims) Session() attendance.Session {
+	return attendance.Session{UserID: c.User, ID: c.ID, Epoch: c.Epoch, Global: c.Global, Issued: c.Issued, Expires: c.Expires}
+}
+
+// SessionLife returns how long the sessions of a user last.
+func SessionLife(u attendance.User) time.Duration {
+	if u.Role == attendance.Admin {
+		return 12 * time.Hour
+	}
+	return 30 * 24 * time.Hour
+}
+
+// expiry returns when a session expires. That is earlier than in its token if the user has become an administrator.
+func expiry(s attendance.Session, u attendance.User) attendance.Millis {
+	return min(s.Expires, attendance.MillisOf(s.Issued.Time().Add(SessionLife(u))))
+}
+
+const (
+	tokenPrefix   = "hs1."
+	claimsBytes   = 6 * 8
+	tokenBytes    = claimsBytes + sha256.Size
+	signatureNote = "hadir-session-1"
+)
+
+// SecretName is the name of the replicated secret that signs sessions.
+const SecretName = attendance.SessionSecret
+
+// NewSecret returns the command that replaces the secret of sessions, and so invalidates all tokens.
+func NewSecret(rand io.Reader) (attendance.RotateSecret, error) {
+	value, err := RandomBytes(rand, sha256.Size)
+	return attendance.RotateSecret{Name: SecretName, Value: value, DropPrevious: true}, err
+}
+
+// RandomBytes reads n bytes from a source of random numbers.
+func RandomBytes(rand io.Reader, n int) ([]byte, error) {
+	b := make([]byte, n)
+	if _, err := io.ReadFull(rand, b); err != nil {
+		return nil, fmt.Errorf("cannot read random bytes: %w", err)
+	}
+	return b, nil
+}
+
+// ErrNoSession is the problem of a request without a valid session.
+var ErrNoSession = problem.New(problem.CodeUnauthenticated, "Sign in at POST /api/v1/session.").Because(ErrNoRights)
+
+// Sign returns the token.
+func (c Claims) Sign(secret []byte) string {
+	b, _ := binary.Append(nil, binary.BigEndian, c) // cannot fail: all fields are integers
+	b = append(b, Signature(secret, b)...)
+	return tokenPrefix + base64.RawURLEncoding.EncodeToString(b)
+}
+
+// Signature returns the code that authenticates content under a secret of sessions.
+func Signature(secret, content []byte) []byte {
+	h := hmac.New(sha256.New, secret)
+	h.Write([]byte(signatureNote))
+	h.Write(content)
+	return h.Sum(nil)
+}
+
+// OpenToken returns the content of a token that one of the secrets signed.
+func OpenToken(token string, secrets ...[]byte) (c Claims, ok bool) {
+	text, ok := strings.CutPrefix(token, tokenPrefix)
+	if !ok || len(text) != base64.RawURLEncoding.EncodedLen(tokenBytes) {
+		return c, false
+	}
+	b, err := base64.RawURLEncoding.Strict().DecodeString(text)
+	if err != nil {
+		return c, false
+	}
+	content, mac := b[:claimsBytes], b[claimsBytes:]
+	for _, secret := range secrets {
+		if len(secret) > 0 && hmac.Equal(mac, Signature(secret, content)) {
+			_, err := binary.Decode(content, binary.BigEndian, &c)
+			return c, err == nil
+		}
+	}
+	return c, false
+}
+
+// userOf returns the user whose session a token is.
+func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, error) {
+	secret, err := SessionSecret(tx)
+	if err != nil {
+		return identity{}, err
+	}
+	s, ok := OpenToken(token, secret.Value, secret.Previous)
+	if !ok || now >= s.Expires || s.Global < tx.Meta().SessionEpoch {
+		return identity{}, ErrNoSession
+	}
+	user, err := tx.User(s.User)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		// Users are never deleted and the signature is valid, so this node is behind.
+		return identity{}, cluster.ErrBehind
+	case err != nil:
+		return identity{}, err
+	}
+	stored, err := tx.Session(s.User, s.ID)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return identity{}, err
+	}
+	expires := expiry(s.Session(), user)
+	if !user.Active || s.Epoch < user.SessionEpoch || stored.Ended || now >= expires {
+		return identity{}, ErrNoSession
+	}
+	// A token of a later epoch may come from a change of the password that this node lacks.
+	temporary := s.Epoch == user.SessionEpoch && tx.HasTemporaryPassword(user.ID)
+	return identity{
+		User: user, Expires: expires, MustChangePassword: temporary,
+		claims: s, secret: secret.ID, principals: tx.Principals(),
+	}, nil
+}
+
+// SessionSecret returns the secret that signs sessions. A new cluster is not ready until it has one.
+func SessionSecret(tx *store.ReadTx) (attendance.Secret, error) {
+	secret, err := tx.Secret(SecretName)
+	if errors.Is(err, store.ErrNotFound) {
+		return secret, problem.New(problem.CodeNotReady, "The cluster is being set up. Try again in a moment.")
+	}
+	return secret, err
+}
+
+// ListedSession is a session in the list of a user.
+type ListedSession struct {
+	attendance.Session
+	Current bool // the request belongs to it
+}
+
+// Sessions returns the valid sessions of a user that are listed, newest first. The caller's own session comes first,
+// listed or not, with the name of its device.
+func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedSession, err error) {
+	if err := s.Need(user); err != nil {
+		return nil, err
+	}
+	u, err := s.User(user)
+	if err != nil {
+		return nil, err
+	}
+	if user == c.User.ID && c.HasSession() {
+		own := c.claims.Session()
+		own.Expires, own.Device = c.Expires, device
+		valid = append(valid, ListedSession{Session: own, Current: true})
+	}
+	stored, err := s.Sessions(user)
+	for _, row := range stored {
+		row.Expires = expiry(row.Session, u)
+		over := row.Ended || row.Outdated(u, s.Meta().SessionEpoch) || row.Expires <= s.Now()
+		if !over && !c.IsCurrent(user, row.ID) {
+			valid = append(valid, ListedSession{Session: row.Session})
+		}
+	}
+	return valid, err
+}
+
+// Claims returns those of the caller's session.
+func (c *Caller) Claims() Claims { return c.claims }
+
+// IsCurrent reports whether a session is the caller's own.
+func (c *Caller) IsCurrent(user uint64, id attendance.SessionID) bool {
+	return c.HasSession() && user == c.User.ID && id == c.claims.ID
+}
+
+// SignOutAll ends the sessions of all users. It replaces the secret first: a thief of the secret can sign any epoch.
+func (c *Caller) SignOutAll(ctx context.Context, key string) error {
+	secret, err := NewSecret(c.cluster.Rand)
+	if err != nil {
+		return err
+	}
+	result, err := c.Change(ctx, key, secret)
+	if err != nil || result.Outcome.Replayed {
+		return err
+	}
+
+	// The epoch empties the lists. It has no Sender, because the new secret has ended the caller's session, too.
+	if key, err = NewKey(c.cluster.Rand); err != nil {
+		return err
+	}
+	bump, err := c.Command(key, attendance.BumpSessionEpoch{})
+	if err != nil {
+		return err
+	}
+	_, err = c.decide(ctx, bump)
+	return err
+}
