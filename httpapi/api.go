@@ -29,6 +29,7 @@ import (
 	"hadir/httpapi/roster"
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
+	"hadir/httpapi/zkteco"
 	"hadir/internal/clock"
 	"hadir/jobs"
 	"hadir/school/access"
@@ -155,7 +156,7 @@ func New(c Config) (*API, error) {
 	users := &people.People{Cluster: node, Hash: a.auth.Hash}
 	importer := &roster.Importer{Cluster: node, Jobs: c.Jobs, Hash: a.auth.Hash, Log: c.Log}
 	desk := &records.Desk{Queue: c.Queue, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn}
-	machines := machine.New(machine.Config{Cluster: node, Auth: a.auth, Desk: desk, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
+	machines := machine.New(machine.Config{Cluster: node, Desk: desk, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
 	day := &records.Day{Cluster: node}
 	a.live, err = live.New(live.Config{
 		Cluster: node, Auth: a.auth, Log: c.Log, Metrics: c.Metrics, Watcher: c.Watcher, Queue: c.Queue, Backlog: c.Backlog, Exports: c.Exports,
@@ -182,7 +183,7 @@ func New(c Config) (*API, error) {
 		return nil, err
 	}
 	a.router = newRouter(a.Routes())
-	a.iclock = newRouter(machines.Routes())
+	a.iclock = newRouter(zkteco.Handlers{Machines: machines}.Routes())
 	return a, nil
 }
 

@@ -15,7 +15,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi"
-	"hadir/httpapi/machine/machinetest"
+	"hadir/httpapi/zkteco/machinetest"
 	"hadir/store"
 )
 

@@ -60,6 +60,9 @@ func (all *contacts) list() []Contact {
 // answer answers questionContacts.
 func (all *contacts) answer(context.Context, []byte) ([]byte, error) { return json.Marshal(all.list()) }
 
+// AddContact records a request of a machine, also of an unknown one.
+func (m *Machines) AddContact(c Contact) { m.contacts.add(c) }
+
 // Contacts returns the last contact of each machine at any node that answers in time, by serial number.
 func (m *Machines) Contacts(ctx context.Context) map[string]Contact {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)

@@ -17,8 +17,8 @@ type checkIn struct {
 	body attendance.CheckIn
 }
 
-// upload stores the new lines of a machine, and then its stamp. After an error the machine sends them again.
-func (m *Machines) upload(ctx context.Context, c *access.Caller, lines []attendance.MachineLine, stamp string) error {
+// Upload stores the new lines of a machine, and then its stamp. After an error the machine sends them again.
+func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attendance.MachineLine, stamp string) error {
 	var recent []checkIn
 	var old []attendance.MachineLine
 	var before store.Machine

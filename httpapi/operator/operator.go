@@ -17,8 +17,6 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/export/report"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
 	"hadir/queue/backlog"
 	"hadir/school/access"
 	"hadir/school/input"
@@ -182,20 +180,19 @@ func (o *Operator) RetryExport(ctx context.Context, c *access.Caller, target str
 	return n, exportProblem(err)
 }
 
-// verifyTimeout is for reading a whole database.
-const verifyTimeout = 10 * time.Minute
+// VerifyTimeout bounds VerifyExport, which reads a whole database.
+const VerifyTimeout = 10 * time.Minute
 
-// VerifyExport compares a target with the events. The response may take as long.
-func (o *Operator) VerifyExport(r *auth.Request, target string) (report.Verification, error) {
-	if err := r.ConfirmIfLed(r.Context()); err != nil {
+// VerifyExport compares a target with the events.
+func (o *Operator) VerifyExport(ctx context.Context, c *access.Caller, target string) (report.Verification, error) {
+	if err := c.ConfirmIfLed(ctx); err != nil {
 		return report.Verification{}, err
 	}
 	if !o.verifying.TryLock() {
 		return report.Verification{}, problem.New(problem.CodeBusy, "Another verification is running on this node.")
 	}
 	defer o.verifying.Unlock()
-	r.WriteWithin(verifyTimeout + web.ResponseTimeout)
-	ctx, cancel := context.WithTimeout(r.Context(), verifyTimeout)
+	ctx, cancel := context.WithTimeout(ctx, VerifyTimeout)
 	defer cancel()
 	found, err := o.Exports.Verify(ctx, target)
 	return found, exportProblem(err)

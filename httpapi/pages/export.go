@@ -9,6 +9,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/export/report"
 	"hadir/httpapi/auth"
+	"hadir/httpapi/operator"
+	"hadir/httpapi/web"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -90,7 +92,8 @@ func (s *Site) actOnExport(r *auth.Request) error {
 	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
 	if err == nil && !decides {
 		var found report.Verification
-		if found, err = s.Operator.VerifyExport(r, target); err == nil {
+		r.WriteWithin(operator.VerifyTimeout + web.ResponseTimeout)
+		if found, err = s.Operator.VerifyExport(r.Context(), r.Caller, target); err == nil {
 			return s.showExport(r, http.StatusOK, ui.Export{Report: uiComparison(found)})
 		}
 	}

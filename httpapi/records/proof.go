@@ -1,27 +1,32 @@
 package records
 
 import (
+	"context"
 	"errors"
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/checkin/proof"
 	"hadir/store"
 )
 
-// WithProofs returns a check-in with the gate code and the phone that the headers of its request prove. They count only
+// Proofs are what a phone sends with a check-in, unchecked. Each may be empty.
+type Proofs struct{ GateCode, Signature string }
+
+// WithProofs returns a check-in with the gate code and the phone that its proofs show. They count only
 // for the caller's own check-in. It needs no quorum. The check-in is valid also after an error.
-func WithProofs(r *auth.Request, received attendance.Millis, key string, b attendance.CheckIn) (attendance.CheckIn, error) {
-	code, signature := r.HTTP.Header.Get(proof.GateCodeHeader), r.HTTP.Header.Get(proof.SignatureHeader)
-	own := r.Device == nil && (b.Subject() == 0 || b.UserID == r.User.ID)
+func WithProofs(
+	ctx context.Context, c *access.Caller, received attendance.Millis, key string, b attendance.CheckIn, p Proofs,
+) (attendance.CheckIn, error) {
+	code, signature := p.GateCode, p.Signature
+	own := c.Device == nil && (b.Subject() == 0 || b.UserID == c.User.ID)
 	if !own || code == "" && signature == "" {
 		return b, nil
 	}
 	var level uint32
 	var screenKey []byte
-	_, err := r.Read(cluster.Read{}, func(s *access.Scope) (err error) {
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		level = s.Meta().Level
 		screenKey, err = keyOfScreen(s, proof.ScreenOf(code))
 		return err

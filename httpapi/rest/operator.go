@@ -301,7 +301,8 @@ func (a *API) postExportVerify(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	found, err := a.Operator.VerifyExport(r, target)
+	r.WriteWithin(operator.VerifyTimeout + web.ResponseTimeout)
+	found, err := a.Operator.VerifyExport(r.Context(), r.Caller, target)
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"hadir/client/api"
-	"hadir/httpapi/machine/machinetest"
+	"hadir/httpapi/zkteco/machinetest"
 	"hadir/tests/system/harness"
 )
 

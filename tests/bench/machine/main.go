@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"hadir/client/api"
-	"hadir/httpapi/machine/machinetest"
+	"hadir/httpapi/zkteco/machinetest"
 	"hadir/internal/clock"
 	"hadir/tests/system/harness"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/httpapi/machine/machinetest"
+	"hadir/httpapi/zkteco/machinetest"
 	"hadir/tests/system/harness"
 )
 

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"hadir/client/api"
-	"hadir/httpapi/machine/machinetest"
+	"hadir/httpapi/zkteco/machinetest"
 )
 
 const (

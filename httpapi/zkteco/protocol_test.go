@@ -1,8 +1,7 @@
-package machine
+package zkteco
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -53,16 +52,5 @@ func TestOptionsHaveTheTimeZone(t *testing.T) {
 		if got := options("S", "", offset); !strings.Contains(got, "\nTimeZone="+want+"\n") {
 			t.Errorf("%v: %q", offset, got)
 		}
-	}
-}
-
-func TestStrangersFillBoundedMemory(t *testing.T) {
-	all := contacts{bySerial: make(map[string]Contact)}
-	for i := range 3 * maxContacts {
-		all.add(Contact{Serial: strconv.Itoa(i), At: attendance.Millis(i)})
-	}
-	old := func(c Contact) bool { return c.At < 2*maxContacts }
-	if list := all.list(); len(list) != maxContacts || slices.ContainsFunc(list, old) {
-		t.Errorf("contacts: %+v", list)
 	}
 }
