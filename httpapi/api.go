@@ -19,14 +19,9 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
-	"hadir/httpapi/machine"
 	"hadir/httpapi/metrics"
-	"hadir/httpapi/operator"
 	"hadir/httpapi/pages"
-	"hadir/httpapi/people"
-	"hadir/httpapi/records"
 	"hadir/httpapi/rest"
-	"hadir/httpapi/roster"
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
 	"hadir/httpapi/zkteco"
@@ -34,16 +29,22 @@ import (
 	"hadir/jobs"
 	"hadir/school/access"
 	"hadir/school/access/activity"
+	"hadir/school/admin"
+	"hadir/school/checkin"
+	"hadir/school/machines"
 	"hadir/school/password"
+	"hadir/school/people"
+	"hadir/school/register"
+	"hadir/school/roster"
 	"hadir/store"
 )
 
 // Node is a node of the cluster; *cluster.Node implements it.
 type Node interface {
 	access.Node
-	operator.Members
+	admin.Members
 	rest.Nodes
-	machine.Peers
+	machines.Peers
 	Places() []attendance.Place
 }
 
@@ -62,11 +63,11 @@ type Config struct {
 	TrustedProxies []netip.Prefix
 	// Journal records refused requests. Optional.
 	Journal  *journal.Journal
-	Queue    records.Queue
-	Backlog  operator.Backlog
-	Jobs     operator.Jobs
+	Queue    checkin.Queue
+	Backlog  admin.Backlog
+	Jobs     admin.Jobs
 	Webhooks live.Webhooks
-	Exports  operator.Exports
+	Exports  admin.Exports
 	Archive  rest.Archive
 	Watcher  live.Watcher
 	// BackupKey encrypts backups.
@@ -79,8 +80,8 @@ type Config struct {
 	// Cache shares results of expensive reads between nodes. Optional.
 	Cache rest.Cache
 	// Demo and Accounts enable the routes of a demo. Optional.
-	Demo     operator.Demo
-	Accounts []operator.Account
+	Demo     admin.Demo
+	Accounts []admin.Account
 	// Budget bounds the wait for a decision or a fresh read. Optional: 2.5 s.
 	Budget time.Duration
 	// BodyTimeout bounds the time in which a body must arrive. Optional: 10 s.
@@ -155,9 +156,9 @@ func New(c Config) (*API, error) {
 	}
 	users := &people.People{Cluster: node, Hash: a.auth.Hash}
 	importer := &roster.Importer{Cluster: node, Jobs: c.Jobs, Hash: a.auth.Hash, Log: c.Log}
-	desk := &records.Desk{Queue: c.Queue, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn}
-	machines := machine.New(machine.Config{Cluster: node, Desk: desk, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
-	day := &records.Day{Cluster: node}
+	desk := &checkin.Desk{Queue: c.Queue, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn}
+	uploads := machines.New(machines.Config{Cluster: node, Desk: desk, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
+	day := &register.Day{Cluster: node}
 	a.live, err = live.New(live.Config{
 		Cluster: node, Auth: a.auth, Log: c.Log, Metrics: c.Metrics, Watcher: c.Watcher, Queue: c.Queue, Backlog: c.Backlog, Exports: c.Exports,
 		Webhooks: c.Webhooks, Day: day, Limits: c.StreamLimits, Exported: c.Exported,
@@ -166,24 +167,24 @@ func New(c Config) (*API, error) {
 		a.auth.Close()
 		return nil, err
 	}
-	acts := &operator.Operator{
+	acts := &admin.Operator{
 		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Exports: c.Exports, Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
-		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: machines,
+		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
 	})
 	a.pages, err = pages.New(pages.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Operator: acts,
-		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: machines,
+		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 	})
 	if err != nil {
 		a.Close(context.Background())
 		return nil, err
 	}
 	a.router = newRouter(a.Routes())
-	a.iclock = newRouter(zkteco.Handlers{Machines: machines}.Routes())
+	a.iclock = newRouter(zkteco.Handlers{Machines: uploads}.Routes())
 	return a, nil
 }
 

@@ -11,7 +11,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/roster"
+	"hadir/school/roster"
 )
 
 func (w *world) sendBasic(file, query string) reply {

@@ -10,11 +10,11 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/operator"
 	"hadir/httpapi/pages"
 	"hadir/httpapi/rest"
 	"hadir/httpapi/stream"
 	"hadir/school/access"
+	"hadir/school/admin"
 )
 
 // AddRoutesWithoutScope adds routes about people whose handlers do not consult their scope, and
@@ -40,14 +40,14 @@ func (a *API) AddRoutesWithoutScope() (paths []string) {
 
 // fullTable returns the routes of a demo, which has all of them.
 func fullTable() []auth.Route {
-	acts := &operator.Operator{Demo: noDemo{}}
+	acts := &admin.Operator{Demo: noDemo{}}
 	a := &API{
-		rest: rest.New(rest.Config{Operator: acts, Accounts: []operator.Account{{}}}), pages: &pages.Site{Config: pages.Config{Operator: acts}},
+		rest: rest.New(rest.Config{Operator: acts, Accounts: []admin.Account{{}}}), pages: &pages.Site{Config: pages.Config{Operator: acts}},
 	}
 	return a.Routes()
 }
 
-type noDemo struct{ operator.Demo }
+type noDemo struct{ admin.Demo }
 
 var pathVariable = regexp.MustCompile(`\{([a-z]+)(?::[^}]*)?\}`)
 

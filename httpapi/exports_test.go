@@ -12,13 +12,13 @@ import (
 
 	"hadir/export/report"
 	"hadir/httpapi"
-	"hadir/httpapi/operator"
+	"hadir/school/admin"
 )
 
 const copyName = "mysql://db.example:3306/hadir"
 
 // noExports has no targets.
-type noExports struct{ operator.Exports }
+type noExports struct{ admin.Exports }
 
 func (noExports) Status(context.Context) ([]report.Status, error) { return nil, nil }
 

@@ -22,9 +22,9 @@ import (
 	"hadir/cluster"
 	"hadir/fsm"
 	"hadir/httpapi"
-	"hadir/httpapi/operator"
 	"hadir/internal/clock/clocktest"
 	"hadir/school/access"
+	"hadir/school/admin"
 	"hadir/school/password"
 	"hadir/store"
 	"hadir/tests/scratch"
@@ -136,7 +136,7 @@ func (n *fakeNode) Read(ctx context.Context, how cluster.Read, f func(*store.Rea
 	return fresh, n.machine.State().View(f)
 }
 
-// Ask implements machine.Peers: the other nodes have no answers.
+// Ask implements machines.Peers: the other nodes have no answers.
 func (n *fakeNode) Ask(context.Context, string, string, []byte) ([]byte, error) {
 	return nil, cluster.ErrUnknownServer
 }
@@ -258,7 +258,7 @@ type fakeDemo struct{ actions []string }
 
 func (d *fakeDemo) Act(_ context.Context, node, act string) error {
 	if node == "n9" {
-		return fmt.Errorf("%w: n9", operator.ErrUnknownNode)
+		return fmt.Errorf("%w: n9", admin.ErrUnknownNode)
 	}
 	if node == "n8" {
 		return io.ErrUnexpectedEOF
@@ -378,7 +378,7 @@ func newWorld(t testing.TB, options ...func(*httpapi.Config)) *world {
 	c := httpapi.Config{
 		Node: w.node, Clock: clock, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler), Hashers: 1, PasswordCost: testCost, BodyTimeout: time.Minute,
 		Queue: w.queue, Backlog: &fakeBacklog{}, Jobs: &fakeJobs{}, Webhooks: noHooks{}, Exports: noExports{}, Archive: noArchive{},
-		BackupKey: bytes.Repeat([]byte{5}, 32), Watcher: w.watch, Demo: w.demo, Accounts: []operator.Account{
+		BackupKey: bytes.Repeat([]byte{5}, 32), Watcher: w.watch, Demo: w.demo, Accounts: []admin.Account{
 			{Name: "Admin", Email: emails[adminID], Password: testPassword, Role: "admin"},
 			{Name: "Ani", Email: emails[aniID], Password: testPassword, Role: "student"},
 		},

@@ -19,9 +19,9 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/jobs"
+	"hadir/school/roster"
 	"hadir/store"
 )
 

@@ -203,7 +203,7 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 	}
 	text, sheets := templates.String(), ""
 	for _, name := range []string{"table.go", "file.go"} {
-		b, err := os.ReadFile("../httpapi/recap/" + name)
+		b, err := os.ReadFile("../school/recap/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}

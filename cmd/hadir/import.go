@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"hadir/client/api"
-	"hadir/httpapi/roster"
+	"hadir/school/roster"
 )
 
 const (

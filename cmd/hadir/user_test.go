@@ -15,7 +15,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/httpapi/roster"
+	"hadir/school/roster"
 )
 
 // request is one that a fakeUsers has received.

@@ -13,12 +13,13 @@ import (
 	"hadir/fsm"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/metrics"
-	"hadir/httpapi/operator"
-	"hadir/httpapi/records"
 	"hadir/httpapi/stream"
-	"hadir/httpapi/today"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/admin"
+	"hadir/school/checkin"
+	"hadir/school/register"
+	"hadir/school/register/today"
 	"hadir/store"
 )
 
@@ -48,11 +49,11 @@ type Config struct {
 	Log      *slog.Logger
 	Metrics  *metrics.Metrics
 	Watcher  Watcher
-	Queue    records.Queue
-	Backlog  operator.Backlog
-	Exports  operator.Exports
+	Queue    checkin.Queue
+	Backlog  admin.Backlog
+	Exports  admin.Exports
 	Webhooks Webhooks
-	Day      *records.Day
+	Day      *register.Day
 	Limits   stream.Limits
 	// Exported returns the kinds of the export targets that have an event. It must not
 	// block. nil without targets.
@@ -262,7 +263,7 @@ type pendingFrame struct {
 }
 
 var pendingStatus = map[store.OutboxState]string{
-	store.OutboxWaiting: records.Queued, store.OutboxFailed: records.SetAside, store.OutboxDecided: "decided",
+	store.OutboxWaiting: checkin.Queued, store.OutboxFailed: checkin.SetAside, store.OutboxDecided: "decided",
 }
 
 // QueueChanged reports a queued check-in that was recorded, decided or set aside to the

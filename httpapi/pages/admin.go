@@ -13,12 +13,13 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/eventjson"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/machine"
-	"hadir/httpapi/people"
-	"hadir/httpapi/records"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/checkin"
 	"hadir/school/input"
+	"hadir/school/machines"
+	"hadir/school/people"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -33,8 +34,8 @@ func (s *Site) admin(r *auth.Request) error {
 	d := ui.Hub{Key: "admin"}
 	_, err := r.Read(how, func(tx *access.Scope) error {
 		m := tx.Meta()
-		open, next, err := records.Reviews(tx, 0, store.MaxPage, false)
-		machines, errMachines := machine.All(tx.ReadTx)
+		open, next, err := checkin.Reviews(tx, 0, store.MaxPage, false)
+		machines, errMachines := machines.All(tx.ReadTx)
 		var lines uint64
 		for _, m := range machines {
 			lines += m.Waiting
@@ -82,7 +83,7 @@ var tones = map[attendance.EventType]string{
 // audit lists all events, newest first.
 func (s *Site) audit(r *auth.Request) error {
 	q := query(r, "who", "event_type", "node_id", "before", "at")
-	events, how, who := records.ReadEvents(q), latest(r, q), strings.TrimSpace(q.Text("who"))
+	events, how, who := register.ReadEvents(q), latest(r, q), strings.TrimSpace(q.Text("who"))
 	d := ui.Audit{
 		At: q.Number("at", 1, input.MaxID-1, 0), Person: who, Type: q.Text("event_type"), Node: q.Text("node_id"), Types: eventTypes(),
 		Nodes: s.nodeNames(q.Text("node_id")),

@@ -10,8 +10,8 @@ import (
 	"hadir/attendance/grade"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/people"
 	"hadir/school/access"
+	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/ui"
 )

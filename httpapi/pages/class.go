@@ -9,9 +9,9 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -37,7 +37,7 @@ func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
 	q := query(r, "show")
 	d.Show, d.Form.Done = readFilter(q), q.Text("did")
 	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		roll, err := records.ReadRoll(tx, d.ID, day)
+		roll, err := register.ReadRoll(tx, d.ID, day)
 		if err != nil {
 			return err
 		}
@@ -49,9 +49,9 @@ func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
 }
 
 // readPupils lists those first for whom the teacher has something to do, or those whom the filter selects.
-func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll records.Roll, d *ui.Class) error {
+func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Roll, d *ui.Class) error {
 	b, errRows := s.newRows(tx, day, classPath(d.ID))
-	absent, err := records.AbsentDays(tx, roll, day)
+	absent, err := register.AbsentDays(tx, roll, day)
 	if err := errors.Join(errRows, err); err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll records.Rol
 }
 
 // readSession reads the hours and the roll call of the group's present session.
-func readSession(tx *access.Scope, day attendance.Day, roll records.Roll, d *ui.Class) error {
+func readSession(tx *access.Scope, day attendance.Day, roll register.Roll, d *ui.Class) error {
 	session := roll.Session()
 	if session == 0 {
 		return nil
@@ -101,7 +101,7 @@ func readSession(tx *access.Scope, day attendance.Day, roll records.Roll, d *ui.
 }
 
 // calledAt returns the time of the roll call in a group's present session; 0 for none.
-func calledAt(tx *access.Scope, day attendance.Day, roll records.Roll) (attendance.Millis, error) {
+func calledAt(tx *access.Scope, day attendance.Day, roll register.Roll) (attendance.Millis, error) {
 	f, err := tx.RollCall(roll.Group.ID, day, roll.Session())
 	if errors.Is(err, store.ErrNotFound) {
 		return 0, nil
@@ -136,7 +136,7 @@ func (s *Site) showRollCall(r *auth.Request, status int, in ui.Inputs) (err erro
 		if err := tx.ToChange(day.Only()).NeedGroup(d.ID); err != nil {
 			return err
 		}
-		roll, err := records.ReadRoll(tx, d.ID, day)
+		roll, err := register.ReadRoll(tx, d.ID, day)
 		d.Name, d.Date, d.Session = roll.Group.Name, day.String(), roll.Session()
 		for _, m := range roll.Members {
 			ticked := m.Arrived() && m.Inside(attendance.Sighting{}) && !m.Skipping()
@@ -160,9 +160,9 @@ func takeRollCall(r *auth.Request, in *form) error {
 	if err := cmp.Or(errGroup, errDay, errSession); err != nil {
 		return err
 	}
-	var roll records.Roll
+	var roll register.Roll
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
-		roll, err = records.ReadRoll(tx, group, tx.Today())
+		roll, err = register.ReadRoll(tx, group, tx.Today())
 		return err
 	}); err != nil {
 		return err

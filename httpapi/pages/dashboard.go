@@ -7,9 +7,9 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -47,8 +47,8 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 
 // readClasses returns the rolls of the classes that the caller may see, and those of the other
 // groups. Without pupils, as in a company, all groups count as classes.
-func readClasses(tx *access.Scope, day attendance.Day) (classes, others []records.Roll, err error) {
-	rolls, err := records.ReadRolls(tx, day)
+func readClasses(tx *access.Scope, day attendance.Day) (classes, others []register.Roll, err error) {
+	rolls, err := register.ReadRolls(tx, day)
 	for _, roll := range rolls {
 		if roll.Group.Kind == attendance.Class {
 			classes = append(classes, roll)
@@ -56,14 +56,14 @@ func readClasses(tx *access.Scope, day attendance.Day) (classes, others []record
 			others = append(others, roll)
 		}
 	}
-	if !slices.ContainsFunc(classes, func(class records.Roll) bool { return len(class.Members) > 0 }) {
+	if !slices.ContainsFunc(classes, func(class register.Roll) bool { return len(class.Members) > 0 }) {
 		return rolls, nil, err
 	}
 	return classes, others, err
 }
 
 // refreshAt makes a page refresh when the first member becomes absent.
-func refreshAt(l *ui.Live, rolls ...records.Roll) {
+func refreshAt(l *ui.Live, rolls ...register.Roll) {
 	for _, roll := range rolls {
 		for _, m := range roll.Members {
 			if m.NextChange != 0 && m.NextChange.Time().Before(l.Next) {
@@ -74,7 +74,7 @@ func refreshAt(l *ui.Live, rolls ...records.Roll) {
 }
 
 // countOf counts the members of groups, each person once.
-func countOf(rolls ...records.Roll) (c ui.Count) {
+func countOf(rolls ...register.Roll) (c ui.Count) {
 	seen := make(map[uint64]bool)
 	for _, roll := range rolls {
 		for _, m := range roll.Members {
@@ -94,7 +94,7 @@ func countOf(rolls ...records.Roll) (c ui.Count) {
 	return c
 }
 
-func cardsOf(r *auth.Request, rolls []records.Roll) (cards []ui.Card) {
+func cardsOf(r *auth.Request, rolls []register.Roll) (cards []ui.Card) {
 	for _, roll := range rolls {
 		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll), Packed: r.Route.Part}
 		for _, m := range roll.Members {
@@ -112,18 +112,18 @@ func oneIf(yes bool) int {
 	return 0
 }
 
-func isSick(m records.Member) bool { return m.Code == attendance.Sick }
+func isSick(m register.Member) bool { return m.Code == attendance.Sick }
 
 // codeOf returns the code of a member of a group. A membership that ended at midnight has none until the leader has
 // begun the day.
-func codeOf(m records.Member) ui.Code { return ui.Code(cmp.Or(m.Code, attendance.NoSchool).String()) }
+func codeOf(m register.Member) ui.Code { return ui.Code(cmp.Or(m.Code, attendance.NoSchool).String()) }
 
 // maxLatestRows bounds the list of records on the dashboard.
 const maxLatestRows = 10
 
 // latestRows returns the latest records of a day.
 func latestRows(tx *access.Scope, day attendance.Day) ([]ui.Row, error) {
-	l := records.List{Query: store.Query{From: day, To: day, Limit: maxLatestRows}}
+	l := register.List{Query: store.Query{From: day, To: day, Limit: maxLatestRows}}
 	page, _, err := l.Page(tx)
 	if err != nil {
 		return nil, err
@@ -132,15 +132,15 @@ func latestRows(tx *access.Scope, day attendance.Day) ([]ui.Row, error) {
 }
 
 // filters select members, by the value of the parameter show.
-var filters = map[string]func(records.Member) bool{
-	"all":     func(records.Member) bool { return true },
-	"arrived": records.Member.Arrived,
-	"late":    records.Member.IsLate,
-	"excused": records.Member.Excused,
+var filters = map[string]func(register.Member) bool{
+	"all":     func(register.Member) bool { return true },
+	"arrived": register.Member.Arrived,
+	"late":    register.Member.IsLate,
+	"excused": register.Member.Excused,
 	"sick":    isSick,
-	"leave":   func(m records.Member) bool { return m.Excused() && !isSick(m) },
-	"missing": records.Member.Missing,
-	"left":    records.Member.Left,
+	"leave":   func(m register.Member) bool { return m.Excused() && !isSick(m) },
+	"missing": register.Member.Missing,
+	"left":    register.Member.Left,
 }
 
 // readFilter returns the parameter show, which is a key of filters or "".
@@ -159,7 +159,7 @@ func (s *Site) readGroups(r *auth.Request) (d ui.Groups, err error) {
 	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, _, err := readClasses(tx, day)
 		for _, roll := range classes {
-			roll.Members = slices.DeleteFunc(roll.Members, func(m records.Member) bool { return !filters[d.Show](m) })
+			roll.Members = slices.DeleteFunc(roll.Members, func(m register.Member) bool { return !filters[d.Show](m) })
 			if len(roll.Members) > 0 {
 				d.Rolls = append(d.Rolls, site(tx.Params().Zone).roll(roll))
 			}
@@ -176,7 +176,7 @@ func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
 		return d, err
 	}
 	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		roll, err := records.ReadRoll(tx, id, day)
+		roll, err := register.ReadRoll(tx, id, day)
 		d.Count = countOf(roll)
 		d.Roll = site(tx.Params().Zone).roll(roll)
 		return err
@@ -192,7 +192,7 @@ func byUrgency(a, b ui.Member) int {
 }
 
 // roll returns the list of a group.
-func (z site) roll(roll records.Roll) ui.Roll {
+func (z site) roll(roll register.Roll) ui.Roll {
 	var rows []ui.Member
 	for _, m := range roll.Members {
 		row := z.member(m.Name, m.Mark)

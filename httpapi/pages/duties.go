@@ -11,9 +11,9 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
-	"hadir/httpapi/people"
 	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/school/people"
 	"hadir/ui"
 )
 

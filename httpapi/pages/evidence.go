@@ -6,8 +6,8 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -89,7 +89,7 @@ const maxDoubtRows = 4
 // readFlagged returns a list for each flag of a check-in.
 func readFlagged(tx *access.Scope, day attendance.Day) (lists []ui.DoubtList, err error) {
 	tx = tx.ToView(day.Only())
-	found, errFound := records.Doubtful(tx, day)
+	found, errFound := register.Doubtful(tx, day)
 	rows, err := uiRows(tx.ReadTx, found)
 	if err := errors.Join(errFound, err); err != nil {
 		return nil, err
@@ -132,7 +132,7 @@ func flaggedPeople(tx *access.Scope, found []attendance.Record, rows []ui.Row, l
 
 // readSkipping returns those who had arrived and were missing at a roll call.
 func readSkipping(tx *access.Scope, day attendance.Day) (people []ui.Doubt, err error) {
-	rolls, err := records.ReadRolls(tx, day)
+	rolls, err := register.ReadRolls(tx, day)
 	if err != nil {
 		return nil, err
 	}

@@ -9,8 +9,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/export/report"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/operator"
 	"hadir/httpapi/web"
+	"hadir/school/admin"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -92,7 +92,7 @@ func (s *Site) actOnExport(r *auth.Request) error {
 	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
 	if err == nil && !decides {
 		var found report.Verification
-		r.WriteWithin(operator.VerifyTimeout + web.ResponseTimeout)
+		r.WriteWithin(admin.VerifyTimeout + web.ResponseTimeout)
 		if found, err = s.Operator.VerifyExport(r.Context(), r.Caller, target); err == nil {
 			return s.showExport(r, http.StatusOK, ui.Export{Report: uiComparison(found)})
 		}

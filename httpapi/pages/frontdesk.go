@@ -11,10 +11,10 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
-	"hadir/httpapi/people"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/school/people"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -67,21 +67,21 @@ func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err 
 // other row moves under the finger.
 var deskLists = []struct {
 	key   string
-	keeps func(records.Member) bool
+	keeps func(register.Member) bool
 }{
-	{"late", records.Member.IsLate},
-	{"leave", func(m records.Member) bool {
+	{"late", register.Member.IsLate},
+	{"leave", func(m register.Member) bool {
 		return m.HasLeave(attendance.Requested, attendance.Approved, attendance.Refused)
 	}},
-	{"skipping", records.Member.Skipping},
-	{"teachers", func(m records.Member) bool { return m.Role != attendance.Student && !m.Arrived() && m.Session != 0 }},
+	{"skipping", register.Member.Skipping},
+	{"teachers", func(m register.Member) bool { return m.Role != attendance.Student && !m.Arrived() && m.Session != 0 }},
 }
 
 // maxDeskRows bounds each list of the front desk.
 const maxDeskRows = 30
 
 // membersOf returns each member of the rolls once, and the name of each one's first group.
-func membersOf(rolls []records.Roll) (members []records.Member, groups map[uint64]string) {
+func membersOf(rolls []register.Roll) (members []register.Member, groups map[uint64]string) {
 	groups = make(map[uint64]string)
 	for _, roll := range rolls {
 		for _, m := range roll.Members {
@@ -95,17 +95,17 @@ func membersOf(rolls []records.Roll) (members []records.Member, groups map[uint6
 }
 
 // readSections fills the lists, each with requests first and then the latest arrivals.
-func (b rows) readSections(rolls []records.Roll, d *ui.DeskBoard) error {
+func (b rows) readSections(rolls []register.Roll, d *ui.DeskBoard) error {
 	members, groups := membersOf(rolls)
-	d.NoStaff = !slices.ContainsFunc(members, func(m records.Member) bool { return m.Role != attendance.Student })
+	d.NoStaff = !slices.ContainsFunc(members, func(m register.Member) bool { return m.Role != attendance.Student })
 	for _, list := range deskLists {
-		var kept []records.Member
+		var kept []register.Member
 		for _, m := range members {
 			if list.keeps(m) {
 				kept = append(kept, m)
 			}
 		}
-		slices.SortStableFunc(kept, func(a, b records.Member) int {
+		slices.SortStableFunc(kept, func(a, b register.Member) int {
 			requests := oneIf(b.HasLeave(attendance.Requested)) - oneIf(a.HasLeave(attendance.Requested))
 			return cmp.Or(requests, cmp.Compare(b.ArrivedAt, a.ArrivedAt))
 		})
@@ -123,13 +123,13 @@ func (b rows) readSections(rolls []records.Roll, d *ui.DeskBoard) error {
 }
 
 // deskRow returns a row with the notes of the day.
-func (b rows) deskRow(m records.Member, group string) (ui.Pupil, error) {
+func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
 	p, err := b.pupil(m, m.Notes)
 	p.Class, p.MayPrintSlip = group, m.IsLate()
 	return p, err
 }
 
-func (b rows) readUncalled(classes []records.Roll, d *ui.DeskBoard) error {
+func (b rows) readUncalled(classes []register.Roll, d *ui.DeskBoard) error {
 	for _, roll := range classes {
 		if roll.Session() == 0 {
 			continue
@@ -158,7 +158,7 @@ func (b rows) search(d *ui.DeskBoard) error {
 	for _, u := range users {
 		ids = append(ids, u.ID)
 	}
-	members, err := records.ReadMembers(b.tx, b.day, ids)
+	members, err := register.ReadMembers(b.tx, b.day, ids)
 	if err != nil {
 		return err
 	}
@@ -239,12 +239,12 @@ func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
 		if err := errors.Join(errRolls, err); err != nil {
 			return err
 		}
-		var rest records.Roll
-		if rest.Members, err = records.ReadMembers(tx, day, withoutGroup(tx.ReadTx)); err != nil {
+		var rest register.Roll
+		if rest.Members, err = register.ReadMembers(tx, day, withoutGroup(tx.ReadTx)); err != nil {
 			return err
 		}
 		listed := make(map[uint64]bool)
-		for _, roll := range slices.Concat(classes, others, []records.Roll{rest}) {
+		for _, roll := range slices.Concat(classes, others, []register.Roll{rest}) {
 			room := ui.Room{Name: roll.Group.Name}
 			for _, m := range roll.Members {
 				if !listed[m.ID] && m.Inside(b.queued[m.ID]) {

@@ -2,8 +2,8 @@ package pages
 
 import (
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/checkin"
 )
 
 // gateStateJSON is what a gate screen needs to show codes without a connection.
@@ -14,6 +14,6 @@ type gateStateJSON struct {
 }
 
 func gateState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
-	key, err := records.ScreenKey(tx.ReadTx, *r.Device)
+	key, err := checkin.ScreenKey(tx.ReadTx, *r.Device)
 	return gateStateJSON{common, r.Device.ID, key}, err
 }

@@ -12,11 +12,11 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/password"
 	"hadir/school/problem"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -235,15 +235,15 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 
 // readOwnMark reads the caller's letter of the present session, and returns its hours, or nil if there is none.
 func readOwnMark(tx *access.Scope, day attendance.Day, d *ui.Today) (*attendance.Hours, error) {
-	register, err := tx.Register(day.Only())
+	reg, err := tx.Register(day.Only())
 	if err != nil {
 		return nil, err
 	}
-	_, f, err := register.Read(tx.Viewer.ID)
+	_, f, err := reg.Read(tx.Viewer.ID)
 	if err != nil || !f.IsMember(day) || (f.Version(day) == nil && len(f.Sessions(day)) == 0) {
 		return nil, err
 	}
-	mark, session := records.PresentMark(f, attendance.Judge(f, day, tx.Now()).Marks, day, tx.Now())
+	mark, session := register.PresentMark(f, attendance.Judge(f, day, tx.Now()).Marks, day, tx.Now())
 	d.Mark = new(site(f.Zone).member("", mark))
 	if session == 0 {
 		return nil, nil
@@ -270,7 +270,7 @@ func withClaims(tx *access.Scope, page []attendance.Record, from, until attendan
 		if err != nil {
 			return nil, err
 		}
-		page = append(page, records.RowOf(e))
+		page = append(page, register.RowOf(e))
 	}
 	slices.SortStableFunc(page, func(a, b attendance.Record) int { return cmp.Compare(b.At, a.At) })
 	return page, err

@@ -16,11 +16,11 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/school/access"
 	"hadir/school/problem"
+	"hadir/school/roster"
 	"hadir/ui"
 )
 

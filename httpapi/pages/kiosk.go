@@ -8,8 +8,9 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/checkin"
+	"hadir/school/register"
 )
 
 // kioskStateJSON is what a kiosk needs to work without a connection.
@@ -42,7 +43,7 @@ type cardResultJSON struct {
 
 // checkInCard responds with 201 for every decision, and with 202 for a check-in that waits on this node.
 func (s *Site) checkInCard(r *auth.Request) error {
-	b, errBody := records.ReadCheckIn(r.ReadJSON())
+	b, errBody := checkin.ReadCheckIn(r.ReadJSON())
 	received := s.Clock.Now()
 	key, errKey := r.IdempotencyKey()
 	if err := cmp.Or(errBody, errKey); err != nil {
@@ -78,11 +79,11 @@ func (s *Site) checkInCard(r *auth.Request) error {
 func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
 	record := out.Record
 	day, _ := tx.Params().Zone.Day(record.At)
-	register, err := tx.Register(day.Only())
+	reg, err := tx.Register(day.Only())
 	if err != nil {
 		return result, err
 	}
-	u, f, errFacts := register.Read(record.UserID)
+	u, f, errFacts := reg.Read(record.UserID)
 	classes, err := classesOf(tx.ReadTx, u.ID)
 	if err := cmp.Or(errFacts, err); err != nil {
 		return result, err
@@ -91,7 +92,7 @@ func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON,
 	if tx.Sees(u.ID) {
 		result.Person = strings.Join(append([]string{shortName(u.Name)}, classes...), " · ")
 	}
-	mark, _ := records.PresentMark(f, attendance.Judge(f, day, tx.Now()).Marks, day, record.At)
+	mark, _ := register.PresentMark(f, attendance.Judge(f, day, tx.Now()).Marks, day, record.At)
 	arrives := record.Kind == attendance.In
 	switch {
 	case arrives && mark.ArrivedAt == record.FirstSeenAt && mark.Code == attendance.Late:

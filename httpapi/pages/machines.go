@@ -9,9 +9,9 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/machine"
-	"hadir/httpapi/people"
 	"hadir/school/access"
+	"hadir/school/machines"
+	"hadir/school/people"
 	"hadir/ui"
 )
 
@@ -27,7 +27,7 @@ func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
 	}
 	contacts := s.Machines.Contacts(r.Context())
 	fresh, err := r.Read(how, func(tx *access.Scope) error {
-		known, unknown, err := machine.List(tx.ReadTx, contacts)
+		known, unknown, err := machines.List(tx.ReadTx, contacts)
 		zone := site(tx.Params().Zone)
 		for _, m := range known {
 			d.Known = append(d.Known, zone.machine(m))
@@ -44,11 +44,11 @@ func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
 	return s.screen(r, status, "admin", d)
 }
 
-func (z site) contact(c machine.Contact) ui.Contact {
+func (z site) contact(c machines.Contact) ui.Contact {
 	return ui.Contact{Serial: c.Serial, Address: c.Address.String(), At: z.local(c.At)}
 }
 
-func (z site) machine(m machine.Machine) ui.Machine {
+func (z site) machine(m machines.Machine) ui.Machine {
 	row := ui.Machine{
 		Contact: z.contact(m.Contact), ID: m.ID, Name: m.Name, Direction: people.Direction(m.Token), Revoked: m.Revoked, Waiting: m.Waiting,
 	}
@@ -80,7 +80,7 @@ func (s *Site) showBundle(r *auth.Request, status int, in ui.Inputs) error {
 	}
 	d.Busy = s.Machines.Busy(r.Context(), id)
 	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
-		m, err := machine.Find(tx.ReadTx, id)
+		m, err := machines.Find(tx.ReadTx, id)
 		d.Machine = site(tx.Params().Zone).machine(m)
 		return cmp.Or(err, readBundle(tx, &d))
 	}); err != nil {
@@ -91,23 +91,23 @@ func (s *Site) showBundle(r *auth.Request, status int, in ui.Inputs) error {
 
 func readBundle(tx *access.Scope, d *ui.Bundle) error {
 	zone, pins := site(tx.Params().Zone), make(map[string]int)
-	var wrong []machine.Line
+	var wrong []machines.Line
 	var latest attendance.Millis
-	err := machine.Examine(tx, d.ID, "", func(l machine.Line) bool {
+	err := machines.Examine(tx, d.ID, "", func(l machines.Line) bool {
 		latest = max(latest, l.Received)
 		switch l.Obstacle {
-		case machine.None:
+		case machines.None:
 			d.Ready++
 			if d.Ready == 1 {
 				d.First = zone.local(l.At)
 			}
 			d.Last = zone.local(l.At)
-		case machine.WrongTime:
+		case machines.WrongTime:
 			wrong = append(wrong, l)
-		case machine.NoHolder:
+		case machines.NoHolder:
 			d.NoHolder++
 			pins[l.PIN]++
-		case machine.OwnLine:
+		case machines.OwnLine:
 			d.Own++
 		}
 		return true
@@ -117,7 +117,7 @@ func readBundle(tx *access.Scope, d *ui.Bundle) error {
 	for _, pin := range mostFirst[:min(len(pins), maxListed)] {
 		d.PINs = append(d.PINs, ui.UnknownPIN{PIN: pin, Lines: pins[pin]})
 	}
-	slices.SortStableFunc(wrong, func(a, b machine.Line) int { return cmp.Compare(b.Received, a.Received) })
+	slices.SortStableFunc(wrong, func(a, b machines.Line) int { return cmp.Compare(b.Received, a.Received) })
 	names := namesOf(tx.ReadTx)
 	for _, l := range wrong[:min(len(wrong), maxListed)] {
 		name, errName := names(l.UserID)
@@ -129,7 +129,7 @@ func readBundle(tx *access.Scope, d *ui.Bundle) error {
 
 func (s *Site) decideBundle(r *auth.Request, in *form) error {
 	id, errID := r.PathID()
-	d, err := machine.ReadDecision(in.Body)
+	d, err := machines.ReadDecision(in.Body)
 	if err := cmp.Or(errID, err); err != nil {
 		return err
 	}

@@ -8,9 +8,9 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -117,7 +117,7 @@ func readOwnMonth(tx *access.Scope, day attendance.Day, d *ui.History) error {
 
 // readOwnRecords reads a page of the caller's records, newest first.
 func readOwnRecords(tx *access.Scope, before store.Cursor, d *ui.History) error {
-	l := records.NewList()
+	l := register.NewList()
 	l.UserID, l.Before, l.Limit = tx.Viewer.ID, before, maxRows
 	page, next, err := l.Page(tx)
 	if err != nil {

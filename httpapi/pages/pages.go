@@ -22,18 +22,18 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/calendar"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
-	"hadir/httpapi/machine"
-	"hadir/httpapi/operator"
-	"hadir/httpapi/people"
-	"hadir/httpapi/records"
-	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/admin"
+	"hadir/school/checkin"
+	"hadir/school/facts/calendar"
 	"hadir/school/input"
+	"hadir/school/machines"
+	"hadir/school/people"
 	"hadir/school/problem"
+	"hadir/school/roster"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -45,12 +45,12 @@ type Config struct {
 	Auth     *auth.Authenticator
 	People   *people.People
 	Importer *roster.Importer
-	Machines *machine.Machines
-	Desk     *records.Desk
-	Operator *operator.Operator
+	Machines *machines.Machines
+	Desk     *checkin.Desk
+	Operator *admin.Operator
 	Live     *live.Live
 	Journal  *journal.Journal
-	Accounts []operator.Account // of a demo
+	Accounts []admin.Account // of a demo
 }
 
 // Site serves the pages. Its methods may be called concurrently.

@@ -8,10 +8,10 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/people"
 	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/password"
+	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/ui"
 )

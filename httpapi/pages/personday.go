@@ -9,8 +9,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
 	"hadir/school/access"
+	"hadir/school/facts"
 	"hadir/school/problem"
 	"hadir/ui"
 )

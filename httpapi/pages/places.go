@@ -10,11 +10,11 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/area"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/checkin"
+	"hadir/school/checkin/area"
+	"hadir/school/facts"
 	"hadir/school/input"
 	"hadir/ui"
 )
@@ -44,7 +44,7 @@ func (s *Site) showPlaces(r *auth.Request, status int, in ui.Inputs) error {
 func uiPlace(f attendance.Fact) ui.Place {
 	p, _ := f.Content.(attendance.Place)
 	row := ui.Place{ID: f.ID, Name: p.Name, Radius: int(p.RadiusM)}
-	degrees := func(e7 int32) string { return input.DecimalText(int64(e7), records.DegreePlaces) }
+	degrees := func(e7 int32) string { return input.DecimalText(int64(e7), checkin.DegreePlaces) }
 	for _, point := range p.Points {
 		row.Points = append(row.Points, degrees(point.LatE7)+", "+degrees(point.LonE7))
 	}
@@ -83,7 +83,7 @@ var pointLine = regexp.MustCompile(`^(-?\d+[.,]\d+)[,;\s]+(-?\d+[.,]\d+)$`)
 // readPoints reads one point from each line that has text.
 func readPoints(text string) (points []attendance.Point, err error) {
 	degrees := func(s string, limit int64) (int32, bool) {
-		n, ok := input.FixedPoint(strings.Replace(s, ",", ".", 1), records.DegreePlaces, -limit, limit)
+		n, ok := input.FixedPoint(strings.Replace(s, ",", ".", 1), checkin.DegreePlaces, -limit, limit)
 		return int32(n), ok
 	}
 	for line := range strings.Lines(text) {

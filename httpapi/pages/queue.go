@@ -16,10 +16,10 @@ import (
 	"hadir/export/webhook"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
-	"hadir/httpapi/operator"
 	"hadir/jobs"
 	"hadir/queue/backlog"
 	"hadir/school/access"
+	"hadir/school/admin"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/ui"
@@ -152,7 +152,7 @@ func setFailures(r *auth.Request, d *ui.Queue, failed []backlog.Failed, hooks []
 				continue
 			}
 			row := ui.SetAside{
-				ID: operator.QueueID(f.Place, f.ID), Where: f.Place, Reason: f.Reason, Key: f.Key, Kind: f.Kind, User: f.UserID,
+				ID: admin.QueueID(f.Place, f.ID), Where: f.Place, Reason: f.Reason, Key: f.Key, Kind: f.Kind, User: f.UserID,
 				Received: zone.local(f.ReceivedAt), Failed: zone.local(f.FailedAt),
 			}
 			var err error
@@ -222,7 +222,7 @@ func (s *Site) actOnQueue(r *auth.Request) error {
 }
 
 // readQueueAction returns the action of a form, as the JSON API would read it.
-func readQueueAction(d ui.Queue, dismiss, all bool, picked []string) (a operator.QueueAction, err error) {
+func readQueueAction(d ui.Queue, dismiss, all bool, picked []string) (a admin.QueueAction, err error) {
 	fields := make(map[string]any)
 	switch {
 	case !all:
@@ -239,7 +239,7 @@ func readQueueAction(d ui.Queue, dismiss, all bool, picked []string) (a operator
 	if err != nil {
 		return a, err
 	}
-	if a, err = operator.ReadQueueAction(body, dismiss); err == nil {
+	if a, err = admin.ReadQueueAction(body, dismiss); err == nil {
 		a.At(d.Where)
 	}
 	return a, err

@@ -9,10 +9,10 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/problem"
+	"hadir/school/recap"
 	"hadir/ui"
 )
 

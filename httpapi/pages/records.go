@@ -6,9 +6,9 @@ import (
 
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -16,7 +16,7 @@ import (
 // records lists the records that the caller may see, newest first.
 func (s *Site) records(r *auth.Request) error {
 	q := query(r, "date", "from", "to", "user_id", "type", "node_id", "q", "cursor")
-	l, how := records.ReadList(q), latest(r, q)
+	l, how := register.ReadList(q), latest(r, q)
 	d := ui.Records{Filter: ui.RecordFilter{
 		Date: q.Text("date"), From: q.Text("from"), To: q.Text("to"), Name: q.Text("q"), Kind: q.Text("type"), Node: q.Text("node_id"),
 		User: l.UserID, Nodes: s.nodeNames(q.Text("node_id")),

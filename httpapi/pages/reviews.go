@@ -9,8 +9,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/checkin"
 	"hadir/school/input"
 	"hadir/ui"
 )
@@ -24,7 +24,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 	d.Tabs, d.Form.Done, d.Decide = tabs(r, "reviews"), q.Text("did"), r.Kind() == access.Admin
 	var err error
 	d.List, err = readList(r, q, reviewsPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
-		page, next, err := records.Reviews(tx, after, input.DefaultLimit, false)
+		page, next, err := checkin.Reviews(tx, after, input.DefaultLimit, false)
 		if err == nil {
 			d.Rows, err = uiReviews(tx, page)
 		}
@@ -46,7 +46,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 	return s.screen(r, status, "records", d)
 }
 
-func uiReviews(tx *access.Scope, page []records.Review) (rows []ui.Review, err error) {
+func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err error) {
 	names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 	for _, review := range page {
 		row := zone.review(review)
@@ -57,7 +57,7 @@ func uiReviews(tx *access.Scope, page []records.Review) (rows []ui.Review, err e
 			return nil, err
 		}
 		if row.Phone {
-			if row.Others, err = records.Others(tx.ReadTx, review); err != nil {
+			if row.Others, err = checkin.Others(tx.ReadTx, review); err != nil {
 				return nil, err
 			}
 		}
@@ -66,7 +66,7 @@ func uiReviews(tx *access.Scope, page []records.Review) (rows []ui.Review, err e
 	return rows, nil
 }
 
-func (z site) review(v records.Review) ui.Review {
+func (z site) review(v checkin.Review) ui.Review {
 	row := ui.Review{
 		Seq: v.Event.Seq, For: v.Kind(), Kind: v.Tap.Kind.String(), Node: v.Event.ReceivedBy(),
 		Reason: v.Tap.Reason.String(), Received: z.local(v.Tap.Claim), Trusted: v.Tap.ClaimTrusted,
@@ -85,14 +85,14 @@ func (z site) review(v records.Review) ui.Review {
 }
 
 // readOutages returns the outages among the first page of reviews and those that follow next; 0 for none.
-func readOutages(tx *access.Scope, first []records.Review, next uint64) (all []ui.Outage, err error) {
-	var rest []records.Review
+func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []ui.Outage, err error) {
+	var rest []checkin.Review
 	if next != 0 {
-		if rest, err = records.AllReviews(tx, next); err != nil {
+		if rest, err = checkin.AllReviews(tx, next); err != nil {
 			return nil, err
 		}
 	}
-	outages, err := records.Outages(tx, slices.Concat(first, rest))
+	outages, err := checkin.Outages(tx, slices.Concat(first, rest))
 	names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 	for _, o := range outages {
 		out := ui.Outage{
@@ -121,17 +121,17 @@ func (s *Site) decideReview(r *auth.Request) error {
 		return err
 	}
 	var o attendance.Outcome
-	body, err := records.ReadDecision(in.Body)
+	body, err := checkin.ReadDecision(in.Body)
 	if err == nil {
 		body.Seq = seq
-		o, err = records.Resolve(r.Context(), r.Caller, in.key, body)
+		o, err = checkin.Resolve(r.Context(), r.Caller, in.key, body)
 	}
 	if err != nil {
 		return retry(r, in.key, err, func(form ui.Form, status int) error {
 			return s.showReviews(r, status, ui.Reviews{Form: form, At: seq, Note: in.text("note")})
 		})
 	}
-	return did(r, reviewsPath, records.Became(body, o).String())
+	return did(r, reviewsPath, checkin.Became(body, o).String())
 }
 
 // decideOutage decides the claims that the page has shown. Those that have arrived since then stay open.
@@ -142,9 +142,9 @@ func (s *Site) decideOutage(r *auth.Request) error {
 	}
 	seqs := readSeqs(in)
 	var missed []uint64
-	body, err := records.ReadDecision(in.Body)
+	body, err := checkin.ReadDecision(in.Body)
 	if err == nil {
-		missed, err = records.ResolveAll(r.Context(), r.Caller, in.key, seqs, body)
+		missed, err = checkin.ResolveAll(r.Context(), r.Caller, in.key, seqs, body)
 	}
 	switch {
 	case err != nil:
@@ -159,9 +159,9 @@ func (s *Site) decideOutage(r *auth.Request) error {
 
 // readSeqs returns the numbers in the field seqs, ascending.
 func readSeqs(in *form) (seqs []uint64) {
-	for text := range strings.FieldsSeq(in.RequiredText("seqs", records.MaxDecisions*maxSeqDigits)) {
+	for text := range strings.FieldsSeq(in.RequiredText("seqs", checkin.MaxDecisions*maxSeqDigits)) {
 		seq, err := strconv.ParseUint(text, 10, 63)
-		if err != nil || len(seqs) == records.MaxDecisions {
+		if err != nil || len(seqs) == checkin.MaxDecisions {
 			in.Wrong("seqs", invalid.BadItem)
 			return nil
 		}

@@ -11,10 +11,10 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/facts"
 	"hadir/school/problem"
+	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -33,7 +33,7 @@ func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows,
 }
 
 // pupil returns the row of a member. entered are the facts in which to look for notes, ascending by seq.
-func (b rows) pupil(m records.Member, entered []attendance.Fact) (p ui.Pupil, err error) {
+func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, err error) {
 	zone := site(b.tx.Params().Zone)
 	p = ui.Pupil{
 		Member: zone.member(m.Name, m.Mark), Queued: zone.local(b.queued[m.ID].At),

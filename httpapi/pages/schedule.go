@@ -14,8 +14,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
 	"hadir/school/access"
+	"hadir/school/facts"
 	"hadir/ui"
 )
 

@@ -9,9 +9,9 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/people"
 	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/people"
 	"hadir/store"
 	"hadir/ui"
 )

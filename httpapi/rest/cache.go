@@ -11,8 +11,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/school/access"
+	"hadir/school/register"
 	"hadir/store"
 )
 
@@ -102,7 +102,7 @@ func (r *results) add(key resultKey, body []byte) {
 
 // keyOf returns the key of a list in one state. A result must depend on nothing else, such
 // as the node, the clock or earlier requests.
-func keyOf(kind string, s *access.Scope, l records.List) resultKey {
+func keyOf(kind string, s *access.Scope, l register.List) resultKey {
 	m := s.Meta()
 	viewer := uint64(0) // all who see everyone see the same
 	if !s.Everyone() {
@@ -114,7 +114,7 @@ func keyOf(kind string, s *access.Scope, l records.List) resultKey {
 }
 
 // isExpensive reports whether a page reads many records that are not on it.
-func isExpensive(c *access.Caller, l records.List) bool {
+func isExpensive(c *access.Caller, l register.List) bool {
 	return l.Name != "" || (c.Kind() == access.Teacher && l.UserID == 0)
 }
 
@@ -125,7 +125,7 @@ type cachedPage struct {
 }
 
 // expensivePage returns a page from the cache, or reads and caches it.
-func (a *API) expensivePage(r *auth.Request, l records.List, how cluster.Read) (page cachedPage, fresh cluster.Freshness, err error) {
+func (a *API) expensivePage(r *auth.Request, l register.List, how cluster.Read) (page cachedPage, fresh cluster.Freshness, err error) {
 	var key resultKey
 	fresh, err = r.Read(how, func(s *access.Scope) error {
 		key = keyOf("page", s, l)

@@ -11,9 +11,9 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
 	"hadir/httpapi/openapi"
-	"hadir/httpapi/operator"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/admin"
 	"hadir/store"
 )
 
@@ -144,7 +144,7 @@ func (a *API) getPresence(r *auth.Request) error {
 }
 
 type accountsJSON struct {
-	Items []operator.Account `json:"items"`
+	Items []admin.Account `json:"items"`
 }
 
 func (a *API) getDemoAccounts(r *auth.Request) error {

@@ -12,10 +12,10 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/register"
 	"hadir/store"
 )
 
@@ -63,7 +63,7 @@ func setFilename(r *auth.Request, name string) {
 // own transaction, so a slow client blocks nothing. A client that stops reading is
 // disconnected. So is one for which an error occurs on the way: an incomplete file must not
 // look complete.
-func (a *API) sendCSV(r *auth.Request, l records.List, how cluster.Read) error {
+func (a *API) sendCSV(r *auth.Request, l register.List, how cluster.Read) error {
 	l.Limit = store.MaxPage
 	var whole csvFile
 	var b bytes.Buffer
@@ -146,10 +146,10 @@ func (f *csvFile) add(key resultKey, part []byte) {
 
 // csvPart writes a page of a list. It returns where the next one starts, and the key under
 // which the whole file may be cached.
-func csvPart(r *auth.Request, to *bytes.Buffer, l records.List, how cluster.Read, first bool) (
+func csvPart(r *auth.Request, to *bytes.Buffer, l register.List, how cluster.Read, first bool) (
 	next store.Cursor, key resultKey, fresh cluster.Freshness, err error,
 ) {
-	out, err := records.NewCSV(to, first)
+	out, err := register.NewCSV(to, first)
 	if err != nil {
 		return next, key, fresh, err
 	}

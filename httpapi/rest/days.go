@@ -5,9 +5,9 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/register"
 )
 
 type daysJSON struct {
@@ -33,7 +33,7 @@ type markJSON struct {
 	NotInClassAt web.Time          `json:"not_in_class_at,omitzero"`
 }
 
-func jsonDay(d records.JudgedDay) dayJSON {
+func jsonDay(d register.JudgedDay) dayJSON {
 	out := dayJSON{d.UserID, d.Day.String(), make([]markJSON, len(d.Marks)), web.Time(d.NextChange), d.Pending}
 	for i, m := range d.Marks {
 		out.Sessions[i] = markJSON{
@@ -44,11 +44,11 @@ func jsonDay(d records.JudgedDay) dayJSON {
 }
 
 func (a *API) getDays(r *auth.Request) error {
-	q := r.FreshQuery(records.DaysParams...)
-	var page []records.JudgedDay
+	q := r.FreshQuery(register.DaysParams...)
+	var page []register.JudgedDay
 	var next uint64
 	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
-		days := records.ReadDays(q, s.Today(), s.Now())
+		days := register.ReadDays(q, s.Today(), s.Now())
 		if err := q.Done(); err != nil {
 			return err
 		}

@@ -9,9 +9,9 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/eventjson"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/facts"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/facts"
 	"hadir/school/problem"
 )
 

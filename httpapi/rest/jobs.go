@@ -14,16 +14,16 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
-	"hadir/httpapi/machine"
-	"hadir/httpapi/operator"
-	"hadir/httpapi/records"
-	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/queue/backlog"
 	"hadir/school/access"
+	"hadir/school/admin"
 	"hadir/school/input"
+	"hadir/school/machines"
 	"hadir/school/problem"
+	"hadir/school/register"
+	"hadir/school/roster"
 )
 
 const (
@@ -76,7 +76,7 @@ func (a *API) jsonJob(j jobs.Job) jobJSON {
 			out.ResultURL = out.StatusURL + "/result"
 		}
 	case jobs.Failed:
-		out.QueueID = operator.QueueID(backlog.Locate(j.ID))
+		out.QueueID = admin.QueueID(backlog.Locate(j.ID))
 	default:
 		if done, of := a.Live.JobProgress(j.ID); of > 0 {
 			out.Progress = &jobProgressJSON{done, of}
@@ -103,8 +103,8 @@ type reportSpec struct {
 
 func (s reportSpec) minIndex() uint64 { return s.MinIndex }
 
-func (s reportSpec) list() records.List {
-	l := records.NewList()
+func (s reportSpec) list() register.List {
+	l := register.NewList()
 	l.UserID = s.UserID
 	if day, err := attendance.ParseDay(s.From); err == nil {
 		l.From = day
@@ -163,7 +163,7 @@ func (a *API) postReport(r *auth.Request) error {
 	if err := in.Done(); err != nil {
 		return err
 	}
-	job, err := operator.StartJob(r.Context(), a.Jobs, r.Caller, jobReport, spec, nil)
+	job, err := admin.StartJob(r.Context(), a.Jobs, r.Caller, jobReport, spec, nil)
 	if err != nil {
 		return err
 	}
@@ -220,7 +220,7 @@ func (a *API) getJobs(r *auth.Request) error {
 func (a *API) getJob(r *auth.Request) error {
 	job, err := a.Jobs.Find(r.Context(), r.Var("job"))
 	if err != nil {
-		return operator.JobProblem(err)
+		return admin.JobProblem(err)
 	}
 	return r.SendJSON(http.StatusOK, a.jsonJob(job))
 }
@@ -229,7 +229,7 @@ func (a *API) getJobResult(r *auth.Request) error {
 	id := r.Var("job")
 	job, err := a.Jobs.Find(r.Context(), id)
 	if err != nil {
-		return operator.JobProblem(err)
+		return admin.JobProblem(err)
 	}
 	switch job.Kind {
 	case JobWebhook:
@@ -248,9 +248,9 @@ func (a *API) getJobResult(r *auth.Request) error {
 	}
 	body, err := a.Jobs.Result(r.Context(), id)
 	if err != nil {
-		return operator.JobProblem(err)
+		return admin.JobProblem(err)
 	}
-	if job.Kind == machine.JobKind {
+	if job.Kind == machines.JobKind {
 		return r.SendJSON(http.StatusOK, json.RawMessage(body))
 	}
 	var spec fileSpec = new(reportSpec)
@@ -318,7 +318,7 @@ func (a *API) runTask(ctx context.Context, owner *access.Caller, t jobs.Task, ru
 		return a.runRecap(ctx, owner, t, running)
 	case roster.JobKind:
 		return a.Importer.Run(ctx, owner, t, running.At)
-	case machine.JobKind:
+	case machines.JobKind:
 		return a.Machines.Run(ctx, owner, t, running.At)
 	}
 	return jobs.Result{}, permanent("unknown kind of job %q", t.Kind)
@@ -332,7 +332,7 @@ func (a *API) runReport(ctx context.Context, owner *access.Caller, t jobs.Task, 
 	}
 	var b bytes.Buffer
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: spec.MinIndex}, func(s *access.Scope) error {
-		file, err := records.NewCSV(&b, true)
+		file, err := register.NewCSV(&b, true)
 		if err != nil {
 			return err
 		}

@@ -4,9 +4,9 @@ import (
 	"net/http"
 
 	"hadir/httpapi/auth"
-	"hadir/httpapi/machine"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/machines"
 )
 
 type machinesJSON struct {
@@ -28,7 +28,7 @@ type contactJSON struct {
 	At      web.Time `json:"at"`
 }
 
-func jsonContact(c machine.Contact) contactJSON {
+func jsonContact(c machines.Contact) contactJSON {
 	return contactJSON{Serial: c.Serial, Address: c.Address.String(), At: web.Time(c.At)}
 }
 
@@ -38,11 +38,11 @@ func (a *API) getMachines(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	var known []machine.Machine
-	var unknown []machine.Contact
+	var known []machines.Machine
+	var unknown []machines.Contact
 	contacts := a.Machines.Contacts(r.Context())
 	fresh, err := r.Read(how, func(s *access.Scope) (err error) {
-		known, unknown, err = machine.List(s.ReadTx, contacts)
+		known, unknown, err = machines.List(s.ReadTx, contacts)
 		return err
 	})
 	if err != nil {
@@ -63,7 +63,7 @@ func (a *API) getMachines(r *auth.Request) error {
 }
 
 func (a *API) postBundle(r *auth.Request) error {
-	d, key, err := readBody(r, machine.ReadDecision)
+	d, key, err := readBody(r, machines.ReadDecision)
 	if err != nil {
 		return err
 	}

@@ -6,8 +6,8 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/people"
 	"hadir/school/input"
+	"hadir/school/people"
 )
 
 type membershipJSON struct {

@@ -12,9 +12,9 @@ import (
 	"hadir/export/report"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
-	"hadir/httpapi/operator"
 	"hadir/httpapi/web"
 	"hadir/queue/backlog"
+	"hadir/school/admin"
 	"hadir/school/input"
 	"hadir/store"
 )
@@ -39,7 +39,7 @@ type queueFailedJSON struct {
 
 func jsonFailed(f backlog.Failed) queueFailedJSON {
 	return queueFailedJSON{
-		ID: operator.QueueID(f.Place, f.ID), Node: f.Place, Principal: f.Principal, Key: f.Key, UserID: f.UserID, Kind: f.Kind,
+		ID: admin.QueueID(f.Place, f.ID), Node: f.Place, Principal: f.Principal, Key: f.Key, UserID: f.UserID, Kind: f.Kind,
 		ReceivedAt: web.Time(f.ReceivedAt), FailedAt: web.Time(f.FailedAt), Reason: f.Reason,
 	}
 }
@@ -68,7 +68,7 @@ func (a *API) postQueueRetry(r *auth.Request) error   { return a.actOnQueue(r, f
 func (a *API) postQueueDismiss(r *auth.Request) error { return a.actOnQueue(r, true) }
 
 func (a *API) actOnQueue(r *auth.Request, dismiss bool) error {
-	action, key, err := readBody(r, func(in *input.Body) (operator.QueueAction, error) { return operator.ReadQueueAction(in, dismiss) })
+	action, key, err := readBody(r, func(in *input.Body) (admin.QueueAction, error) { return admin.ReadQueueAction(in, dismiss) })
 	if err != nil {
 		return err
 	}
@@ -301,7 +301,7 @@ func (a *API) postExportVerify(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	r.WriteWithin(operator.VerifyTimeout + web.ResponseTimeout)
+	r.WriteWithin(admin.VerifyTimeout + web.ResponseTimeout)
 	found, err := a.Operator.VerifyExport(r.Context(), r.Caller, target)
 	if err != nil {
 		return err

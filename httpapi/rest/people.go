@@ -8,11 +8,11 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/people"
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/password"
+	"hadir/school/people"
 	"hadir/school/problem"
 )
 

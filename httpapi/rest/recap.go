@@ -12,14 +12,14 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
-	"hadir/httpapi/operator"
-	"hadir/httpapi/recap"
 	"hadir/httpapi/web"
 	"hadir/internal/clock"
 	"hadir/jobs"
 	"hadir/school/access"
+	"hadir/school/admin"
 	"hadir/school/input"
 	"hadir/school/problem"
+	"hadir/school/recap"
 )
 
 type recapJSON struct {
@@ -200,7 +200,7 @@ func (a *API) postRecapReport(r *auth.Request) error {
 		return err
 	}
 	spec.Format, spec.MinIndex = cmp.Or(spec.Format, recap.XLSX), max(fresh.Index, a.Node.Acknowledged())
-	job, err := operator.StartJob(r.Context(), a.Jobs, r.Caller, jobRecap, spec, nil)
+	job, err := admin.StartJob(r.Context(), a.Jobs, r.Caller, jobRecap, spec, nil)
 	if err != nil {
 		return err
 	}

@@ -10,17 +10,18 @@ import (
 	"hadir/attendance/eventjson"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/records"
-	"hadir/httpapi/today"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/checkin"
 	"hadir/school/input"
+	"hadir/school/register"
+	"hadir/school/register/today"
 	"hadir/store"
 )
 
 func (a *API) getAttendances(r *auth.Request) error {
-	q := r.FreshQuery(append(records.ListParams, "format")...)
-	l, how, asCSV := records.ReadList(q), q.Fresh(), fileFormat(r, q, "csv") != ""
+	q := r.FreshQuery(append(register.ListParams, "format")...)
+	l, how, asCSV := register.ReadList(q), q.Fresh(), fileFormat(r, q, "csv") != ""
 	for _, name := range []string{"limit", "cursor"} {
 		if asCSV && q.Text(name) != "" {
 			q.Wrong(name, invalid.Conflict, "format=csv")
@@ -57,7 +58,7 @@ type attendanceStateJSON struct {
 func (a *API) getAttendance(r *auth.Request) error {
 	var record attendance.Record
 	fresh, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) (err error) {
-		record, err = records.Find(s, id)
+		record, err = register.Find(s, id)
 		return err
 	})
 	if err != nil {
@@ -77,15 +78,15 @@ func (a *API) getAttendanceLogs(r *auth.Request) error {
 		return err
 	}
 	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
-		events, next, err := records.Trail(s, id, after, limit)
+		events, next, err := register.Trail(s, id, after, limit)
 		page.Items = jsonEvents(events)
 		return web.Cursor(next), err
 	})
 }
 
 func (a *API) getLogs(r *auth.Request) error {
-	q := r.FreshQuery(records.EventParams...)
-	events := records.ReadEvents(q)
+	q := r.FreshQuery(register.EventParams...)
+	events := register.ReadEvents(q)
 	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
 		found, next, err := events.Page(s.ReadTx)
 		page.Items = jsonEvents(found)
@@ -207,7 +208,7 @@ func (a *API) getReviews(r *auth.Request) error {
 	all := q.Flag("all")
 	limit, after := q.Limit(), q.ID("cursor")
 	return sendList(r, q, func(s *access.Scope, page *web.List[reviewJSON]) (string, error) {
-		reviews, next, err := records.Reviews(s, after, limit, all)
+		reviews, next, err := checkin.Reviews(s, after, limit, all)
 		for _, v := range reviews {
 			item := reviewJSON{Seq: v.Event.Seq, WaitsFor: v.Kind(), UserID: v.Tap.UserID, Event: eventjson.Append(nil, v.Event)}
 			switch {
@@ -221,7 +222,7 @@ func (a *API) getReviews(r *auth.Request) error {
 				item.Attendance = new(jsonAttendance(*v.Record))
 			}
 			if v.IsPhoneClaim() {
-				others, err := records.Others(s.ReadTx, v)
+				others, err := checkin.Others(s.ReadTx, v)
 				if err != nil {
 					return "", err
 				}
@@ -247,17 +248,17 @@ func (a *API) postReview(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	body, key, err := readBody(r, records.ReadDecision)
+	body, key, err := readBody(r, checkin.ReadDecision)
 	if err != nil {
 		return err
 	}
 	body.Seq = seq
-	o, err := records.Resolve(r.Context(), r.Caller, key, body)
+	o, err := checkin.Resolve(r.Context(), r.Caller, key, body)
 	if err != nil {
 		return err
 	}
 	return r.SendJSON(http.StatusOK, resolvedJSON{
-		ReviewOf: seq, Became: records.Became(body, o).String(), Seq: o.Seq, Key: key, Attendance: recordOf(o), DeltaMS: deltaOf(o),
+		ReviewOf: seq, Became: checkin.Became(body, o).String(), Seq: o.Seq, Key: key, Attendance: recordOf(o), DeltaMS: deltaOf(o),
 	})
 }
 
@@ -271,11 +272,11 @@ type outageJSON struct {
 
 func (a *API) getOutages(r *auth.Request) error {
 	return sendList(r, r.FreshQuery(), func(s *access.Scope, page *web.List[outageJSON]) (string, error) {
-		reviews, err := records.AllReviews(s, 0)
+		reviews, err := checkin.AllReviews(s, 0)
 		if err != nil {
 			return "", err
 		}
-		all, err := records.Outages(s, reviews)
+		all, err := checkin.Outages(s, reviews)
 		for _, o := range all {
 			page.Items = append(page.Items, outageJSON{web.Time(o.First), web.Time(o.Last), web.Time(o.Delivered), o.Others, o.Seqs()})
 		}
@@ -291,14 +292,14 @@ type resolvedAllJSON struct {
 func (a *API) postReviews(r *auth.Request) error {
 	var seqs []uint64
 	body, key, err := readBody(r, func(in *input.Body) (attendance.Resolve, error) {
-		seqs, _ = in.IDs("seqs", records.MaxDecisions)
+		seqs, _ = in.IDs("seqs", checkin.MaxDecisions)
 		in.Require("seqs", len(seqs) > 0)
-		return records.ReadDecision(in)
+		return checkin.ReadDecision(in)
 	})
 	if err != nil {
 		return err
 	}
-	missed, err := records.ResolveAll(r.Context(), r.Caller, key, seqs, body)
+	missed, err := checkin.ResolveAll(r.Context(), r.Caller, key, seqs, body)
 	if err != nil {
 		return err
 	}

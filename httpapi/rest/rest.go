@@ -12,16 +12,17 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
-	"hadir/httpapi/machine"
 	"hadir/httpapi/metrics"
-	"hadir/httpapi/operator"
-	"hadir/httpapi/people"
-	"hadir/httpapi/recap"
-	"hadir/httpapi/records"
-	"hadir/httpapi/roster"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/admin"
+	"hadir/school/checkin"
 	"hadir/school/input"
+	"hadir/school/machines"
+	"hadir/school/people"
+	"hadir/school/recap"
+	"hadir/school/register"
+	"hadir/school/roster"
 )
 
 // Config is what the API needs.
@@ -31,19 +32,19 @@ type Config struct {
 	Auth     *auth.Authenticator
 	People   *people.People
 	Importer *roster.Importer
-	Machines *machine.Machines
-	Desk     *records.Desk
-	Day      *records.Day
-	Operator *operator.Operator
+	Machines *machines.Machines
+	Desk     *checkin.Desk
+	Day      *register.Day
+	Operator *admin.Operator
 	Live     *live.Live
 	Journal  *journal.Journal
 	Metrics  *metrics.Metrics
 	Nodes    Nodes
 	Archive  Archive
-	Jobs     operator.Jobs
+	Jobs     admin.Jobs
 	Language func(name string) recap.Language // of files
 	Cache    Cache                            // nil if nodes share no results
-	Accounts []operator.Account               // of a demo
+	Accounts []admin.Account                  // of a demo
 
 	BackupKey    []byte
 	MetricsAllow []netip.Prefix

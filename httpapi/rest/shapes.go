@@ -5,9 +5,10 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/eventjson"
-	"hadir/httpapi/records"
 	"hadir/httpapi/web"
+	"hadir/school/checkin"
 	"hadir/school/input"
+	"hadir/school/register"
 )
 
 type userJSON struct {
@@ -51,9 +52,9 @@ func jsonLocation(l attendance.Location) locationJSON {
 		return locationJSON{Error: l.Error.String()}
 	}
 	return locationJSON{
-		Latitude:  new(input.Decimal(int64(l.LatE7), records.DegreePlaces)),
-		Longitude: new(input.Decimal(int64(l.LonE7), records.DegreePlaces)),
-		Accuracy:  new(input.Decimal(int64(l.AccuracyCM), records.AccuracyPlaces)),
+		Latitude:  new(input.Decimal(int64(l.LatE7), checkin.DegreePlaces)),
+		Longitude: new(input.Decimal(int64(l.LonE7), checkin.DegreePlaces)),
+		Accuracy:  new(input.Decimal(int64(l.AccuracyCM), checkin.AccuracyPlaces)),
 	}
 }
 
@@ -88,7 +89,7 @@ func jsonAttendance(r attendance.Record) attendanceJSON {
 		CreatedAt: web.Time(r.CreatedAt), UpdatedAt: web.Time(r.UpdatedAt),
 	}
 	if e := r.Evidence; e != (attendance.Evidence{}) {
-		out.Evidence = evidenceJSON{e.Place.String(), e.GateCode, e.Phone.String(), records.Sender(r)}
+		out.Evidence = evidenceJSON{e.Place.String(), e.GateCode, e.Phone.String(), register.Sender(r)}
 	}
 	if r.Offline {
 		out.ClaimedAt, out.ClaimTrusted = new(web.Time(r.ClaimedAt)), &r.ClaimTrusted

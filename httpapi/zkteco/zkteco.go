@@ -1,5 +1,5 @@
 // Package zkteco speaks the push protocol (ADMS) of ZKTeco's attendance machines, on a listener of its own. Package
-// machine decides what becomes of their lines.
+// machines decides what becomes of their lines.
 //
 // A machine uploads lines with a PIN and a local time, and repeats them until the response is OK. After a restart it
 // sends everything that is newer than the stamp in the response to its handshake.
@@ -20,14 +20,14 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/machine"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/machines"
 	"hadir/school/problem"
 )
 
 // Handlers serves the requests of machines.
-type Handlers struct{ Machines *machine.Machines }
+type Handlers struct{ Machines *machines.Machines }
 
 // Limits of a request. A machine may send its whole memory at once, over a slow link.
 const (
@@ -54,7 +54,7 @@ func (h Handlers) admit(respond func(*auth.Request) (string, error)) func(*auth.
 		if attendance.CheckSerial(serial) != nil {
 			return problem.InvalidQuery(invalid.New("SN", invalid.Malformed))
 		}
-		h.Machines.AddContact(machine.Contact{Serial: serial, Address: r.Address(), At: attendance.MillisOf(r.Began)})
+		h.Machines.AddContact(machines.Contact{Serial: serial, Address: r.Address(), At: attendance.MillisOf(r.Began)})
 		r.Caller, err = h.Machines.Machine(r.Context(), serial)
 		if errors.Is(err, access.ErrNoSession) {
 			return errUnknown

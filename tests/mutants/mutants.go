@@ -599,7 +599,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "import-resets-passwords", breaks: "a second import resets the passwords that people have chosen",
-		edits: []edit{{"httpapi/roster/plan.go", `if w.oldHash == "" || p.ReplacePasswords {`, "if true {"}},
+		edits: []edit{{"school/roster/plan.go", `if w.oldHash == "" || p.ReplacePasswords {`, "if true {"}},
 		pkgs:  []string{"./httpapi"}, run: "TestSecondImportKeepsThePasswordsThatPeopleHaveChosen",
 	},
 	{

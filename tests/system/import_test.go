@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"hadir/client/api"
-	"hadir/httpapi/roster"
+	"hadir/school/roster"
 	"hadir/tests/system/harness"
 )
 

@@ -16,7 +16,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/export/exporttest"
-	"hadir/httpapi/facts"
+	"hadir/school/facts"
 	"hadir/school/password"
 	"hadir/store"
 	"hadir/tests/system/harness"

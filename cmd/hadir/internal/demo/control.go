@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"hadir/cmd/hadir/internal/proc"
-	"hadir/httpapi/operator"
+	"hadir/school/admin"
 )
 
 // A node finds its parent process through these environment variables. Every user of the machine can
@@ -119,9 +119,9 @@ func (c *control) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 func (c *control) post(w http.ResponseWriter, node, action string) {
 	switch err := c.do(node, action); {
-	case errors.Is(err, operator.ErrUnknownNode):
+	case errors.Is(err, admin.ErrUnknownNode):
 		http.Error(w, err.Error(), http.StatusNotFound)
-	case errors.Is(err, operator.ErrNotNow):
+	case errors.Is(err, admin.ErrNotNow):
 		http.Error(w, err.Error(), http.StatusConflict)
 	case err != nil:
 		http.Error(w, err.Error(), http.StatusBadRequest)
@@ -142,7 +142,7 @@ func (c *control) do(node, action string) error {
 		}
 	}
 	if state == "" {
-		return operator.ErrUnknownNode
+		return admin.ErrUnknownNode
 	}
 	a, known := map[string]struct {
 		act  func(name string) error
@@ -158,7 +158,7 @@ func (c *control) do(node, action string) error {
 		return ErrBadRequest
 	}
 	if !slices.Contains(a.from, state) {
-		return operator.ErrNotNow
+		return admin.ErrNotNow
 	}
 	return c.schedule(node, action, a.act)
 }
@@ -168,7 +168,7 @@ func (c *control) controlMorning(action string) error {
 	switch action {
 	case Start:
 		if err := c.morning.Start(); err != nil {
-			return fmt.Errorf("%w: %w", operator.ErrNotNow, err)
+			return fmt.Errorf("%w: %w", admin.ErrNotNow, err)
 		}
 		return nil
 	case Stop:
@@ -182,7 +182,7 @@ func (c *control) schedule(node, action string, act func(name string) error) err
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.life.Err() != nil {
-		return operator.ErrNotNow
+		return admin.ErrNotNow
 	}
 	c.wg.Go(func() {
 		select {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hadir/cmd/hadir/internal/proc"
-	"hadir/httpapi/operator"
+	"hadir/school/admin"
 )
 
 // fakeProcesses records the actions.
@@ -58,16 +58,16 @@ func TestControlActsOnNodesInTheRightState(t *testing.T) {
 		node, action string
 		want         error
 	}{
-		{"n9", Kill, operator.ErrUnknownNode},
+		{"n9", Kill, admin.ErrUnknownNode},
 		{"n1", "dance", ErrBadRequest},
-		{"n1", Start, operator.ErrNotNow},
-		{"n1", Thaw, operator.ErrNotNow},
+		{"n1", Start, admin.ErrNotNow},
+		{"n1", Thaw, admin.ErrNotNow},
 		{"n1", Freeze, nil},
-		{"n1", Freeze, operator.ErrNotNow},
+		{"n1", Freeze, admin.ErrNotNow},
 		{"n1", Thaw, nil},
 		{"n1", Kill, nil},
-		{"n1", Kill, operator.ErrNotNow},
-		{"n1", Stop, operator.ErrNotNow},
+		{"n1", Kill, admin.ErrNotNow},
+		{"n1", Stop, admin.ErrNotNow},
 		{"n1", Start, nil},
 		{"n1", Stop, nil},
 		{"n1", Start, nil},
@@ -103,7 +103,7 @@ func TestControlDropsWaitingActionsOnClose(t *testing.T) {
 	if len(a.done) != 0 {
 		t.Fatal("the action was done")
 	}
-	if err := c.do("n1", Kill); !errors.Is(err, operator.ErrNotNow) {
+	if err := c.do("n1", Kill); !errors.Is(err, admin.ErrNotNow) {
 		t.Fatalf("after close: %v", err)
 	}
 }
@@ -128,7 +128,7 @@ func TestControlStartsAndStopsTheMorning(t *testing.T) {
 	for _, test := range []struct {
 		action string
 		want   error
-	}{{Start, nil}, {Start, operator.ErrNotNow}, {Stop, nil}, {Kill, ErrBadRequest}} {
+	}{{Start, nil}, {Start, admin.ErrNotNow}, {Stop, nil}, {Kill, ErrBadRequest}} {
 		if err := c.do(School, test.action); !errors.Is(err, test.want) {
 			t.Errorf("%s: %v, want %v", test.action, err, test.want)
 		}

@@ -9,7 +9,7 @@ import (
 	"net/url"
 	"time"
 
-	"hadir/httpapi/operator"
+	"hadir/school/admin"
 )
 
 // Parent is the connection of a node to the control of its parent process.
@@ -31,7 +31,7 @@ func FindParent(getenv func(string) string) *Parent {
 }
 
 // Act implements httpapi.Demo: it asks the parent process to act on a node. The action follows
-// shortly after Act has returned. Errors: operator.ErrUnknownNode, operator.ErrNotNow, or those of the
+// shortly after Act has returned. Errors: admin.ErrUnknownNode, admin.ErrNotNow, or those of the
 // connection.
 func (p *Parent) Act(ctx context.Context, node, action string) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, p.url+"/"+url.PathEscape(node)+"/"+url.PathEscape(action), http.NoBody)
@@ -49,9 +49,9 @@ func (p *Parent) Act(ctx context.Context, node, action string) error {
 	case http.StatusAccepted:
 		return nil
 	case http.StatusNotFound:
-		return operator.ErrUnknownNode
+		return admin.ErrUnknownNode
 	case http.StatusConflict:
-		return operator.ErrNotNow
+		return admin.ErrNotNow
 	}
 	return fmt.Errorf("%w: status %d", ErrBadRequest, resp.StatusCode)
 }

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/httpapi/facts"
+	"hadir/school/facts"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/httpapi/facts"
+	"hadir/school/facts"
 )
 
 // perMille has the usual shares of the letters. All other pupils are present.

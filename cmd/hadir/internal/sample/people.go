@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"hadir/attendance"
-	"hadir/httpapi/operator"
+	"hadir/school/admin"
 	"hadir/school/password"
 )
 
@@ -87,11 +87,11 @@ func New(history int) (*School, error) {
 }
 
 // Admin returns the administrator of every demo.
-func Admin() operator.Account {
-	return operator.Account{Name: "Ratna Kusumawati", Email: "admin" + domain, Password: passwords["admin"], Role: "admin"}
+func Admin() admin.Account {
+	return admin.Account{Name: "Ratna Kusumawati", Email: "admin" + domain, Password: passwords["admin"], Role: "admin"}
 }
 
 // Account returns the account of a person whom New has created.
-func (p Person) Account() operator.Account {
-	return operator.Account{Name: p.Name, Email: p.Email, Password: passwords[p.Role], Role: p.Role, Duty: p.Duty}
+func (p Person) Account() admin.Account {
+	return admin.Account{Name: p.Name, Email: p.Email, Password: passwords[p.Role], Role: p.Role, Duty: p.Duty}
 }

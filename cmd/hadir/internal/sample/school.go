@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/httpapi/operator"
+	"hadir/school/admin"
 )
 
 // School has the people for a new cluster.
@@ -16,7 +16,7 @@ type School struct {
 	Users  []Person `json:"users"`
 	Groups []Group  `json:"groups"`
 	// Accounts are shown on the sign-in page, to sign in with one click.
-	Accounts []operator.Account `json:"accounts"`
+	Accounts []admin.Account `json:"accounts"`
 	// History is the number of days before today that have check-ins. With 0, today has none either.
 	History int `json:"history"`
 }

@@ -9,8 +9,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/cmd/hadir/internal/sample"
-	"hadir/httpapi/facts"
 	"hadir/school/access"
+	"hadir/school/facts"
 	"hadir/school/password"
 	"hadir/store"
 )

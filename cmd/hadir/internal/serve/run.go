@@ -25,7 +25,6 @@ import (
 	"hadir/httpapi"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/metrics"
-	"hadir/httpapi/operator"
 	"hadir/httpapi/stream"
 	"hadir/internal/logs"
 	"hadir/jobs"
@@ -34,6 +33,7 @@ import (
 	"hadir/queue/mirror"
 	"hadir/redis"
 	"hadir/redis/cache"
+	"hadir/school/admin"
 	"hadir/store"
 )
 
@@ -47,7 +47,7 @@ type Process struct {
 	// Exit ends the process.
 	Exit func(code int)
 	// Demo controls the processes of a demo; nil without a demo.
-	Demo operator.Demo
+	Demo admin.Demo
 	// Faults is the file with the faults.State of a demo node; "" without faults.
 	Faults string
 }

@@ -1,0 +1,46 @@
+package admin
+
+import (
+	"context"
+	"encoding/json"
+
+	"hadir/jobs"
+	"hadir/school/access"
+	"hadir/school/problem"
+)
+
+// Jobs runs work that takes too long for a request; *jobs.Jobs implements it and documents
+// the methods.
+type Jobs interface {
+	Start(ctx context.Context, t jobs.Task) (jobs.Job, error)
+	Find(ctx context.Context, id string) (jobs.Job, error)
+	Result(ctx context.Context, id string) ([]byte, error)
+	List(ctx context.Context) (all []jobs.Job, away []string)
+}
+
+// JobProblem returns the problem of an error of Jobs, and nil for nil.
+func JobProblem(err error) error {
+	return problem.Explain(err, []problem.Known{
+		{Err: jobs.ErrUnknown, Code: problem.CodeNotFound, Detail: "The job does not exist, or was deleted."},
+		{Err: jobs.ErrNotDone, Code: problem.CodeNotDone, Detail: "Wait until its state is done."},
+		{Err: jobs.ErrFull, Code: problem.CodeOverloaded, Detail: "Too many jobs are waiting. Nothing was started. Try again in a moment."},
+		{Err: jobs.ErrTooLarge, Code: problem.CodeTooLarge, Detail: "Send the file in parts."},
+		{Err: jobs.ErrAway, Code: problem.CodeJobAway, Detail: "The node or the Redis that has the job does not respond. Try again later."},
+	})
+}
+
+// StartJob starts a job of the caller. spec is encoded as JSON.
+func StartJob(ctx context.Context, all Jobs, c *access.Caller, kind string, spec any, file []byte) (jobs.Job, error) {
+	raw, err := json.Marshal(spec)
+	if err != nil {
+		return jobs.Job{}, err
+	}
+
+	// A script may start a job and sign out. So the job depends on the user's role and epochs, and on no single session.
+	sender := c.Sender()
+	sender.Session = 0
+	job, err := all.Start(ctx, jobs.Task{
+		Kind: kind, Owner: c.User.ID, APIToken: c.APIToken, Sender: sender, Spec: raw, File: file,
+	})
+	return job, JobProblem(err)
+}

@@ -1,0 +1,93 @@
+package checkin
+
+import (
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/input"
+)
+
+// anyAccuracy bounds the accuracy in a request, in the units of attendance.Location.
+const anyAccuracy = 1e15
+
+// ReadCheckIn reads a check-in. UserID is 0 if the body names no user.
+func ReadCheckIn(in *input.Body) (attendance.CheckIn, error) {
+	var b attendance.CheckIn
+	if s := in.RequiredText("type", 16); !in.IsWrong("type") {
+		kind, ok := attendance.ParseKind(s)
+		if !ok {
+			in.Wrong("type", invalid.Choice, "in, out")
+		}
+		b.Kind = kind
+	}
+	b.UserID = in.ID("user_id")
+	b.Badge = readCard(in)
+	if b.UserID != 0 && b.ByBadge() {
+		in.Wrong("card", invalid.Conflict, "user_id")
+	}
+	b.ClientTime = in.Time("client_time")
+	b.Offline = in.Flag("offline")
+	if b.Offline {
+		in.Require("client_time", b.ClientTime != 0)
+	}
+	b.Location = readLocation(in)
+	return b, in.Done()
+}
+
+// readCard returns a card, or the zero value.
+func readCard(in *input.Body) attendance.Identifier {
+	text, hasCard := in.Text("card", attendance.MaxIdentifier)
+	name, hasFormat := in.Text("card_format", attendance.MaxName)
+	var card attendance.Identifier
+	var err error
+	switch format := attendance.CardFormat(name); {
+	case hasFormat && !format.IsKnown():
+		in.Wrong("card_format", invalid.Unknown)
+	case hasFormat && !hasCard:
+		in.Wrong("card_format", invalid.Requires, "card")
+	case hasFormat:
+		card, err = format.Parse(text)
+	case hasCard:
+		card, err = attendance.ParseIdentifier(attendance.Card, text)
+	}
+	in.Check(err)
+	return card
+}
+
+// ReadPoint reads the fields latitude and longitude, and reports for each whether it is present and valid.
+func ReadPoint(in *input.Body) (p attendance.Point, hasLat, hasLon bool) {
+	lat, hasLat := in.Scaled("latitude", DegreePlaces, -attendance.MaxLatE7, attendance.MaxLatE7)
+	lon, hasLon := in.Scaled("longitude", DegreePlaces, -attendance.MaxLonE7, attendance.MaxLonE7)
+	return attendance.Point{LatE7: int32(lat), LonE7: int32(lon)}, hasLat, hasLon
+}
+
+func readLocation(in *input.Body) attendance.Location {
+	point, hasLat, hasLon := ReadPoint(in)
+	accuracy, hasAccuracy := in.Scaled("accuracy_m", AccuracyPlaces, 0, anyAccuracy)
+	text, hasError := in.Text("location_error", 32)
+	why, known := attendance.ParseLocationError(text)
+	degreesWrong := in.IsWrong("latitude") || in.IsWrong("longitude")
+	switch {
+	case hasError && (!known || why == attendance.NoLocationError):
+		in.Wrong("location_error", invalid.Choice, "denied, unavailable, timeout")
+	case hasLat != hasLon && !degreesWrong:
+		in.Wrong("latitude", invalid.Requires, "longitude")
+	case hasError && hasLat:
+		in.Wrong("location_error", invalid.Conflict, "latitude")
+	case hasAccuracy && !hasLat && !degreesWrong:
+		in.Wrong("accuracy_m", invalid.Requires, "latitude")
+	}
+	if !hasLat || !hasLon {
+		return attendance.Location{Error: why}
+	}
+	return attendance.Location{
+		Known: true, LatE7: point.LatE7, LonE7: point.LonE7,
+		// A phone with an error of more than 100 km may check in as well.
+		AccuracyCM: uint32(min(accuracy, attendance.MaxAccuracyCM)),
+	}
+}
+
+// Units of a location.
+const (
+	DegreePlaces   = 7
+	AccuracyPlaces = 2
+)

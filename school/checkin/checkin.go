@@ -1,0 +1,251 @@
+package checkin
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/queue"
+	"hadir/school/access"
+	"hadir/school/access/activity"
+	"hadir/school/checkin/area"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+// Queue decides check-ins, or queues those that cannot be decided now; *queue.Queue
+// implements it and documents the methods.
+type Queue interface {
+	CheckIn(ctx context.Context, req cluster.Request) (queue.Answer, error)
+	FindAnywhere(ctx context.Context, p attendance.Principal, key string) (queue.Found, error)
+	Usable() error
+	Depth() store.OutboxDepth
+	Waiting(after uint64, limit int) ([]store.OutboxEntry, error)
+}
+
+// Desk takes check-ins.
+type Desk struct {
+	Queue Queue
+	// Places returns the places that this node knows, also without a quorum.
+	Places func() []attendance.Place
+	// Activity has the recent requests of sessions.
+	Activity *activity.Log
+	// Count receives the outcome of each check-in, or the code of its problem.
+	Count func(outcome string, replayed bool)
+}
+
+// States of a check-in without a decision.
+const (
+	Queued   = "queued"
+	SetAside = "set_aside" // for an administrator
+)
+
+// CheckIn decides or queues a check-in that this node received at a time. Without a user or a badge it
+// is the caller's own. Errors name the key.
+func (d *Desk) CheckIn(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
+	if b.Subject() == 0 {
+		b.UserID = c.User.ID
+	}
+	if err := checkSubject(ctx, c, b); err != nil {
+		return queue.Answer{}, err
+	}
+	b.Place = area.Locate(b.Location, d.Places())
+	answer, err := d.decide(ctx, c, received, key, b)
+	if err != nil {
+		p := *problem.Of(err)
+		p.Key = key
+		d.Count(string(p.Code), false)
+		return queue.Answer{}, &p
+	}
+	if answer.Queued != nil {
+		d.Count(Queued, false)
+	} else {
+		d.Count(answer.Result.Outcome.Status.String(), answer.Result.Outcome.Replayed)
+	}
+	return answer, nil
+}
+
+// checkSubject returns an error unless the caller may check in a badge, or a person who exists.
+func checkSubject(ctx context.Context, c *access.Caller, b attendance.CheckIn) error {
+	switch {
+	case b.ByBadge():
+		return checkCard(ctx, c)
+	case c.Kind() == access.Kiosk:
+		return problem.InvalidField("card", invalid.Missing)
+	case b.UserID == 0:
+		return problem.InvalidField("user_id", invalid.Missing)
+	case c.IsSelf(b.UserID):
+		return nil
+	}
+	need := c.NeedToday
+	if b.Offline { // it may be for an earlier day
+		need = c.Need
+	}
+	err := need(ctx, b.UserID)
+	if errors.Is(err, store.ErrNotFound) {
+		return problem.InvalidField("user_id", invalid.NoUser, b.UserID)
+	}
+	return err
+}
+
+var errNoReader = problem.Forbidden("Only a device checks in cards. Send user_id instead.")
+
+// checkCard returns an error unless the caller may check in cards. The state machine applies the groups of the device.
+func checkCard(ctx context.Context, c *access.Caller) error {
+	if c.Device == nil {
+		return errNoReader
+	}
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		s.Reach()
+		if s.Meta().Level < attendance.CardLevel { // an older node could not read the copy of a queued one
+			return cluster.ErrUpgrading
+		}
+		return nil
+	})
+	return err
+}
+
+func (d *Desk) decide(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
+	command, err := c.Command(key, b)
+	if err != nil {
+		return queue.Answer{}, err
+	}
+	answer, err := d.Queue.CheckIn(ctx, cluster.Request{Command: command, ReceivedAt: received})
+	if errors.Is(err, store.ErrKeyReused) {
+		// The state machine decides the same.
+		rejected := attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused}
+		return queue.Answer{Result: cluster.Result{Outcome: rejected}}, nil
+	}
+	if err != nil {
+		return answer, access.Uncertain(err)
+	}
+	if answer.Queued == nil {
+		c.Decided(key, answer.Result)
+	}
+	return answer, nil
+}
+
+// LikelyDuplicate reports whether this node knows an accepted check-in within the window of
+// a queued one. It is a hint, so an unreadable state means no.
+func LikelyDuplicate(ctx context.Context, c *access.Caller, e store.OutboxEntry) (likely bool) {
+	b, is := e.Command.Body.(attendance.CheckIn)
+	if !is {
+		return false
+	}
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		at := queuedAt(e, b)
+		user, err := s.UserOf(b)
+		prev, next := s.Neighbours(user, b.Kind, at, s.Params().Window)
+		likely = s.Params().Conflict(at, prev, next) != nil
+		return err
+	})
+	return likely && err == nil
+}
+
+// queuedAt returns the time at which a queued check-in will probably count.
+func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
+	if b.HasOwnTime() {
+		return b.ClientTime
+	}
+	return e.Receipt.Wall
+}
+
+// maxWaiting bounds the entries that Waiting reads. It holds a school's day.
+const maxWaiting = 10_000
+
+// Waiting returns each user's latest check-in that waits for its decision on this node and counts on a day.
+func (d *Desk) Waiting(tx *store.ReadTx, day attendance.Day) (map[uint64]attendance.Sighting, error) {
+	from, until := tx.Params().Zone.Bounds(day.Only())
+	latest := make(map[uint64]attendance.Sighting)
+	entries, err := d.Queue.Waiting(0, maxWaiting)
+	for _, e := range entries {
+		b := e.CheckIn()
+		user, err := tx.UserOf(b)
+		if err != nil {
+			return nil, err
+		}
+		if at := queuedAt(e, b); user != 0 && max(from, latest[user].At) <= at && at < until {
+			latest[user] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline}
+		}
+	}
+	return latest, err
+}
+
+// Decision returns the decision about a check-in, or where it is queued. who and key
+// identify it.
+func (d *Desk) Decision(ctx context.Context, c *access.Caller, how cluster.Read, who attendance.Principal, key string) (
+	queue.Found, cluster.Freshness, error,
+) {
+	decided := queue.Found{OutboxEntry: store.OutboxEntry{State: store.OutboxDecided}}
+	read := func(s *access.Scope) (err error) {
+		decided.Outcome, err = decision(s, who, key)
+		return err
+	}
+	fresh, err := c.Read(ctx, how, read)
+	if !errors.Is(err, errUnknownKey) && !errors.Is(err, errNoCheckIn) {
+		return decided, fresh, err
+	}
+
+	found, queueErr := d.Queue.FindAnywhere(ctx, who, key)
+	isQueued := queueErr == nil && found.State != store.OutboxDecided
+	if !isQueued && c.CatchUp(ctx) == nil { // another node may have answered it
+		fresh, err = c.Read(ctx, cluster.Read{}, read)
+	}
+	if err == nil || errors.Is(queueErr, store.ErrNotFound) {
+		return decided, fresh, err
+	}
+	if queueErr != nil {
+		return found, fresh, queueErr
+	}
+	fresh, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return mayRead(s, who, found.CheckIn().UserID) })
+	return found, fresh, err
+}
+
+var (
+	errUnknownKey = problem.NotFound("This node does not know the key. Another one may.")
+	errNoCheckIn  = problem.NotFound("The key does not belong to a check-in.")
+)
+
+// mayRead returns an error unless the caller may read check-ins of a principal. A caller who
+// may see a person may read their check-ins. A device may read those that it sent for people
+// in its present groups, and for cards without a user.
+func mayRead(s *access.Scope, who attendance.Principal, user uint64) error {
+	if who.Kind == attendance.UserPrincipal {
+		return s.Need(who.ID)
+	}
+	if user == 0 {
+		s.Reach()
+		return nil
+	}
+	return s.Need(user)
+}
+
+func decision(s *access.Scope, who attendance.Principal, key string) (out attendance.Outcome, err error) {
+	if who.Kind == attendance.UserPrincipal {
+		if err := s.Need(who.ID); err != nil {
+			return out, err
+		}
+	}
+	row, known, err := s.Key(who, key)
+	if err != nil {
+		return out, err
+	}
+	if !known {
+		return out, errUnknownKey
+	}
+	event, err := s.Event(row.Seq)
+	if err != nil {
+		return out, err
+	}
+	tap, is := event.Detail.(attendance.Tap)
+	if !is {
+		return out, errNoCheckIn
+	}
+	if err := mayRead(s, who, tap.UserID); err != nil {
+		return out, err
+	}
+	return s.OutcomeOf(event)
+}

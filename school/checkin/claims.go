@@ -1,0 +1,147 @@
+package checkin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// WithClaim returns a user's offline check-in with its session, and with the time at which its phone was online since.
+// Other check-ins stay as they are. It needs no quorum. The check-in is valid also after an error.
+func (d *Desk) WithClaim(ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn) (attendance.CheckIn, error) {
+	at := min(b.ClientTime, received)
+	if !b.Offline || c.Device != nil || received-at > attendance.MaxClaimAge {
+		return b, nil
+	}
+	user := cmp.Or(b.UserID, c.User.ID)
+	var level uint32
+	var facts attendance.Facts
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		level = s.Meta().Level
+		day, _ := s.Params().Zone.Day(at)
+		register, err := s.Register(day.Only())
+		if err != nil {
+			return err
+		}
+		register.LettersOnly = true // a session depends only on arrivals
+		_, facts, err = register.Read(user)
+		return err
+	})
+	switch {
+	case errors.Is(err, store.ErrNotFound): // CheckIn reports it
+		return b, nil
+	case err != nil || level < attendance.ClaimLevel: // an older node could not read the command
+		return b, err
+	}
+	b.Session = facts.SessionSpan(b.Kind, at)
+	b.OnlineAt = d.Activity.OnlineAt(ctx, c.Session(), at, received)
+	return b, nil
+}
+
+// recordMeanwhile returns the user's first record of that kind that reached a node between the time of a claim and its
+// delivery, or nil.
+func recordMeanwhile(tx *store.ReadTx, claim attendance.Tap) (*attendance.Record, error) {
+	q := store.Query{From: claim.Day, To: claim.Day, UserID: claim.UserID, Kind: claim.Kind, Limit: store.MaxPage}
+	page, _, err := tx.Attendances(q)
+	for _, r := range slices.Backward(page) {
+		if !r.Offline && claim.At < r.At && r.At < claim.Claim {
+			return &r, nil
+		}
+	}
+	return nil, err
+}
+
+// othersMargin is how far from a claimed time the check-ins of others count.
+const othersMargin attendance.Millis = 60_000
+
+// Others returns how many records of other users reached a node around the times of some claims, in the whole site. The
+// claims are of one day, and ascending by time.
+func Others(tx *store.ReadTx, claims ...Review) (n int, err error) {
+	first, last := claims[0].Tap, claims[len(claims)-1].Tap
+	q := store.Query{From: last.Day, To: last.Day, Before: store.Cursor{Day: last.Day, At: last.At + othersMargin + 1}, Limit: 50}
+	for !q.Before.IsZero() {
+		var page []attendance.Record
+		if page, q.Before, err = tx.Attendances(q); err != nil {
+			return 0, err
+		}
+		for _, r := range page {
+			if r.At < first.At-othersMargin {
+				return n, nil
+			}
+			if !r.Offline && !slices.ContainsFunc(claims, func(c Review) bool { return c.Tap.UserID == r.UserID }) {
+				n++
+			}
+		}
+	}
+	return n, nil
+}
+
+// Outage is the claims of several users that were made and delivered at about the same time. An administrator may decide
+// them together.
+type Outage struct {
+	Claims      []Review          // ascending by time
+	First, Last attendance.Millis // claimed times
+	Delivered   attendance.Millis // of the last one to arrive
+	Others      int               // see [Others]
+}
+
+// Seqs returns the seqs of the claims.
+func (o Outage) Seqs() (seqs []uint64) {
+	for _, r := range o.Claims {
+		seqs = append(seqs, r.Event.Seq)
+	}
+	return seqs
+}
+
+// The longest gaps within an outage. A claim that is delivered much later may come from a pupil who has heard of it.
+const (
+	claimGap    attendance.Millis = 10 * 60_000
+	deliveryGap attendance.Millis = 60 * 60_000
+)
+
+// Outages returns the outages among some reviews, in the order of delivery. It omits the claims that need a decision of
+// their own: the caller's, and those with evidence against them.
+func Outages(s *access.Scope, reviews []Review) (all []Outage, err error) {
+	claims := slices.DeleteFunc(slices.Clone(reviews), func(r Review) bool {
+		doubted := r.Tap.OnlineAt != 0 || r.Record != nil || r.Event.Evidence().IsDoubtful()
+		return !r.IsPhoneClaim() || r.Tap.UserID == s.Viewer.ID || doubted
+	})
+	for _, delivered := range runs(claims, deliveryGap, func(r Review) attendance.Millis { return r.Tap.Claim }) {
+		for _, run := range runs(delivered, claimGap, func(r Review) attendance.Millis { return r.Tap.At }) {
+			if !slices.ContainsFunc(run, func(r Review) bool { return r.Tap.UserID != run[0].Tap.UserID }) {
+				continue
+			}
+			o := Outage{Claims: run, First: run[0].Tap.At, Last: run[len(run)-1].Tap.At}
+			for _, r := range run {
+				o.Delivered = max(o.Delivered, r.Tap.Claim)
+			}
+			if o.Others, err = Others(s.ReadTx, run...); err != nil {
+				return nil, err
+			}
+			all = append(all, o)
+		}
+	}
+	return all, nil
+}
+
+// runs sorts claims by their day and a time, and splits them at each new day, at longer gaps, and after MaxDecisions.
+func runs(claims []Review, gap attendance.Millis, timeOf func(Review) attendance.Millis) (all [][]Review) {
+	slices.SortStableFunc(claims, func(a, b Review) int {
+		return cmp.Or(cmp.Compare(a.Tap.Day, b.Tap.Day), cmp.Compare(timeOf(a), timeOf(b)))
+	})
+	first := 0
+	for i, r := range claims {
+		next := i + 1
+		if next == len(claims) || next-first == MaxDecisions || claims[next].Tap.Day != r.Tap.Day || timeOf(claims[next])-timeOf(r) > gap {
+			all = append(all, claims[first:next])
+			first = next
+		}
+	}
+	return all
+}

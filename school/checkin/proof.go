@@ -1,0 +1,64 @@
+package checkin
+
+import (
+	"context"
+	"errors"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/checkin/proof"
+	"hadir/store"
+)
+
+// Proofs are what a phone sends with a check-in, unchecked. Each may be empty.
+type Proofs struct{ GateCode, Signature string }
+
+// WithProofs returns a check-in with the gate code and the phone that its proofs show. They count only
+// for the caller's own check-in. It needs no quorum. The check-in is valid also after an error.
+func WithProofs(
+	ctx context.Context, c *access.Caller, received attendance.Millis, key string, b attendance.CheckIn, p Proofs,
+) (attendance.CheckIn, error) {
+	code, signature := p.GateCode, p.Signature
+	own := c.Device == nil && (b.Subject() == 0 || b.UserID == c.User.ID)
+	if !own || code == "" && signature == "" {
+		return b, nil
+	}
+	var level uint32
+	var screenKey []byte
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
+		level = s.Meta().Level
+		screenKey, err = keyOfScreen(s, proof.ScreenOf(code))
+		return err
+	})
+	if err != nil || level < attendance.PhoneLevel { // an older node could not read the command
+		return b, err
+	}
+	b.Phone = proof.Signer(signature, key, code)
+	b.GateCode = screenKey != nil && proof.IsFresh(code, screenKey, received) &&
+		(!b.Offline || proof.IsFresh(code, screenKey, b.ClientTime))
+	return b, nil
+}
+
+// keyOfScreen returns the key of a gate screen whose codes count for the caller, or nil.
+func keyOfScreen(s *access.Scope, id uint64) ([]byte, error) {
+	screen, err := s.Token(id)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return nil, nil
+	case err != nil || screen.Scope != attendance.GateScope || screen.Revoked:
+		return nil, err
+	case len(screen.Groups) > 0 && !s.TakesPart(s.Viewer.ID, screen.Groups):
+		return nil, nil
+	}
+	return ScreenKey(s.ReadTx, screen)
+}
+
+// ScreenKey returns the key of a gate screen. It comes from the secret of sessions, so SignOutAll replaces it, too.
+func ScreenKey(tx *store.ReadTx, screen attendance.Token) ([]byte, error) {
+	secret, err := access.SessionSecret(tx)
+	if err != nil {
+		return nil, err
+	}
+	return proof.ScreenKey(secret.Value, screen), nil
+}

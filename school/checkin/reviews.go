@@ -1,0 +1,317 @@
+package checkin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+// Review is an open review: a check-in that could not be decided, or the time that an offline phone claims.
+type Review struct {
+	Event attendance.Event
+	Tap   attendance.Tap // of the event; for a badge that was unknown, with its present holder
+	Claim bool           // a claimed time is to be decided
+	// Record is the user's first one between the time of a claim and its delivery; nil for none. Below
+	// attendance.SchoolDayLevel, it is the record of the claim, unless that was pruned.
+	Record *attendance.Record
+}
+
+// Names of the kinds of reviews.
+const (
+	tapReview   = "tap"
+	claimReview = "claim"
+)
+
+// Kind returns "tap" or "claim".
+func (r Review) Kind() string {
+	if r.Claim {
+		return claimReview
+	}
+	return tapReview
+}
+
+// IsPhoneClaim reports whether the review is an attendance.Claim.
+func (r Review) IsPhoneClaim() bool { return r.Tap.Reason == attendance.OfflineClaim }
+
+// wasAtDesk reports whether the review is about a badge without a holder that the front desk has listed on its day.
+func (r Review) wasAtDesk(zone attendance.Zone) bool {
+	delivered, _ := zone.Day(r.Event.At)
+	return r.Tap.Reason == attendance.UnknownCard && r.Tap.UserID == 0 && delivered == r.Tap.Day
+}
+
+// claimDays is for how long a claim is listed as needing a person. Harmless claims stay open for years, and each
+// listing judges those within this time.
+const claimDays = 62
+
+// maxReviews bounds those that a page examines. It is high, because most may be harmless claims.
+const maxReviews = 50_000
+
+// Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which
+// the list continues, or 0. Unless all is set, it omits harmless claims, and the badges that are a matter for the
+// front desk.
+func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
+	s.Reach() // also if there is no review
+	oldest, examined := s.Today()-claimDays, 0
+	if all {
+		oldest = 0
+	}
+	registers := make(map[attendance.Day]*store.Register)
+	for seq := range s.OpenSince(after, oldest) {
+		if len(page) == limit || examined == maxReviews {
+			return page, next, nil
+		}
+		examined++
+		next = seq
+		r, listed, err := review(s, seq)
+		listed = listed && (all || !r.wasAtDesk(s.Params().Zone))
+		if listed && !all && r.IsPhoneClaim() {
+			listed, err = needsPerson(s.ReadTx, registers, r)
+		}
+		if listed && r.IsPhoneClaim() {
+			r.Record, err = recordMeanwhile(s.ReadTx, r.Tap)
+		}
+		if err != nil {
+			return nil, 0, err
+		}
+		if listed {
+			page = append(page, r)
+		}
+	}
+	return page, 0, nil
+}
+
+// AllReviews returns the reviews that need a person after a seq, as many as one call of Reviews examines.
+func AllReviews(s *access.Scope, after uint64) ([]Review, error) {
+	all, _, err := Reviews(s, after, maxReviews, false)
+	return all, err
+}
+
+// needsPerson reports whether a person has to decide a claim. It keeps the register of the day in registers.
+func needsPerson(tx *store.ReadTx, registers map[attendance.Day]*store.Register, r Review) (bool, error) {
+	day := r.Tap.Day
+	if registers[day] == nil {
+		register, err := tx.Register(day.Only().Widen(1))
+		if err != nil {
+			return false, err
+		}
+		registers[day] = register
+	}
+	_, facts, err := registers[day].Read(r.Tap.UserID)
+	return err == nil && facts.NeedsPerson(r.Event.Seq, day), err
+}
+
+// review returns an open review. visible is false for one that the caller may not see, or
+// whose event was pruned, so that it cannot be decided any more.
+func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
+	e, err := s.Event(seq)
+	if errors.Is(err, store.ErrNotFound) {
+		return r, false, nil
+	}
+	if err != nil {
+		return r, false, err
+	}
+	tap, is := e.Detail.(attendance.Tap)
+	if tap.UserID == 0 {
+		tap.UserID, err = s.HolderID(tap.Badge)
+	}
+	if err != nil || !is || !s.Sees(tap.UserID) {
+		return r, false, err
+	}
+	r = Review{Event: e, Tap: tap, Claim: tap.Reason == attendance.OfflineClaim}
+	record := tap.Winner
+	if e.Type.MakesRecord() {
+		record = seq
+	}
+	if record == 0 {
+		return r, true, nil
+	}
+	r.Claim = true
+	switch of, err := s.Record(record); {
+	case err == nil:
+		r.Record = &of
+	case !errors.Is(err, store.ErrNotFound): // the record may be pruned
+		return r, false, err
+	}
+	return r, true, nil
+}
+
+// ReadDecision reads the decision of a review, without its seq.
+func ReadDecision(in *input.Body) (body attendance.Resolve, err error) {
+	switch in.RequiredText("decision", 16) {
+	case "accept":
+		body.Accept = true
+	case "reject":
+	default:
+		if !in.IsWrong("decision") {
+			in.Wrong("decision", invalid.Choice, "accept, reject")
+		}
+	}
+	body.Note, _ = in.Text("note", attendance.MaxNote)
+	in.Check(attendance.CheckText("note", body.Note, attendance.MaxNote))
+	return body, in.Done()
+}
+
+// Resolve decides an open review.
+func Resolve(ctx context.Context, c *access.Caller, key string, body attendance.Resolve) (attendance.Outcome, error) {
+	if err := checkOpen(ctx, c, body.Seq, key); err != nil {
+		return attendance.Outcome{}, err
+	}
+	result, err := c.Propose(ctx, key, body)
+	if err == nil && result.Outcome.Status == attendance.RejectedStatus {
+		err = unresolved(ctx, c, body.Seq, result)
+	}
+	if err != nil {
+		return attendance.Outcome{}, problem.NotDone(key, err)
+	}
+	return result.Outcome, nil
+}
+
+// MaxDecisions is the number of reviews that ResolveAll takes. Their seqs fit into a request body.
+const MaxDecisions = 5_000
+
+// maxInFlight is the number of decisions that ResolveAll proposes at a time.
+const maxInFlight = 32
+
+// ResolveAll applies one decision to some reviews, ascending by seq. It returns those that it has missed: they have the
+// opposite decision, or the state machine has refused this one. Each review has its own event. After an error, a repeated
+// call decides the rest.
+func ResolveAll(ctx context.Context, c *access.Caller, key string, seqs []uint64, body attendance.Resolve) (missed []uint64, err error) {
+	open, _, err := reviewStates(ctx, c, access.Strong, seqs, body.Accept)
+	if err != nil {
+		return nil, problem.NotDone(key, err)
+	}
+	note := attendance.Audit{Action: "reviews.reject_all", Subject: fmt.Sprintf("%d from #%d to #%d", len(seqs), seqs[0], seqs[len(seqs)-1])}
+	if body.Accept {
+		note.Action = "reviews.accept_all"
+	}
+	if _, err := c.AuditChange(ctx, key, note); err != nil {
+		return nil, err
+	}
+	var opposite []uint64
+	err = resolveEach(ctx, c, open, body)
+	if err == nil {
+		open, opposite, err = reviewStates(ctx, c, cluster.Read{MinIndex: c.Trace().Index}, seqs, body.Accept)
+	}
+	if err != nil { // some may be decided
+		return nil, problem.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
+	}
+	return slices.Concat(open, opposite), nil
+}
+
+func resolveEach(ctx context.Context, c *access.Caller, seqs []uint64, body attendance.Resolve) error {
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(maxInFlight)
+	for _, seq := range seqs {
+		group.Go(func() error {
+			result, err := c.Step(ctx, attendance.Resolve{Seq: seq, Accept: body.Accept, Note: body.Note})
+			if result.Outcome.Status == attendance.RejectedStatus {
+				return nil // ResolveAll finds it in the state
+			}
+			return err
+		})
+	}
+	return group.Wait()
+}
+
+// reviewStates returns which of some reviews are open, and which have the opposite of a decision. It returns a problem if
+// one does not exist.
+func reviewStates(ctx context.Context, c *access.Caller, how cluster.Read, seqs []uint64, accept bool) (open, opposite []uint64, err error) {
+	_, err = c.Read(ctx, how, func(s *access.Scope) error {
+		for _, seq := range seqs {
+			if s.IsOpen(seq) {
+				open = append(open, seq)
+				continue
+			}
+			by, resolved := s.ResolvedBy(seq)
+			if !resolved {
+				return problem.NotFound(fmt.Sprintf("There is no review with the number %d.", seq))
+			}
+			e, err := s.Event(by)
+			if err != nil {
+				return err
+			}
+			if rejected := e.Type == attendance.ReviewRejected || e.Type == attendance.ClaimRejected; rejected == accept {
+				opposite = append(opposite, seq)
+			}
+		}
+		return nil
+	})
+	return open, opposite, err
+}
+
+// checkOpen returns a problem for a review that does not exist or was decided, so that a
+// guessed seq creates no event. A known key is proposed in any case: it returns its decision.
+func checkOpen(ctx context.Context, c *access.Caller, seq uint64, key string) error {
+	return c.Find(ctx, func(s *access.Scope) error {
+		if _, known, err := s.Key(c.Principal(), key); err != nil || known {
+			return err
+		}
+		if s.IsOpen(seq) {
+			return nil
+		}
+		return closedReview(s, seq)
+	})
+}
+
+// closedReview returns the problem of a review that is not open.
+func closedReview(s *access.Scope, seq uint64) error {
+	by, resolved := s.ResolvedBy(seq)
+	if !resolved {
+		return problem.NotFound("There is no review with this number.")
+	}
+	p := problem.New(problem.CodeResolved, "Another request has decided this review.")
+	p.Seq = by
+	e, err := s.Event(by)
+	switch {
+	case err == nil:
+		p.Became = e.Type.String()
+	case !errors.Is(err, store.ErrNotFound): // the event may be pruned
+		return err
+	}
+	return p
+}
+
+// unresolved returns the problem of a decision that did not resolve the review.
+func unresolved(ctx context.Context, c *access.Caller, seq uint64, result cluster.Result) error {
+	switch result.Outcome.Reason {
+	case attendance.UnknownReview: // another request was faster
+		_, err := c.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *access.Scope) error { return closedReview(s, seq) })
+		if err != nil {
+			return err
+		}
+		return fmt.Errorf("review %d was refused as unknown and is known", seq)
+	case attendance.UnknownUser:
+		return problem.New(problem.CodeUnknownUser,
+			"The user of this check-in does not exist, or its card has no holder. It can be rejected.")
+	case attendance.TooOld:
+		return problem.New(problem.CodeTooOld,
+			"Records of that time may have been deleted, so duplicates cannot be recognised. It can be rejected.")
+	}
+	return access.Refusal(result.Outcome)
+}
+
+// Became returns the type of the event that resolved a review with an outcome.
+func Became(body attendance.Resolve, o attendance.Outcome) attendance.EventType {
+	switch {
+	case o.Status == attendance.AcceptedStatus:
+		return attendance.ReviewAccepted
+	case o.Status == attendance.DuplicateStatus:
+		return attendance.ReviewDuplicate
+	case o.Record == nil:
+		return attendance.ReviewRejected
+	case body.Accept:
+		return attendance.ClaimAccepted
+	}
+	return attendance.ClaimRejected
+}

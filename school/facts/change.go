@@ -1,0 +1,163 @@
+package facts
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/problem"
+	"hadir/school/recap"
+	"hadir/store"
+)
+
+// Ref names a fact. ID is 0 for a new one.
+type Ref struct {
+	Kind attendance.FactKind
+	ID   uint64
+}
+
+// Put creates a fact from a body, or changes the fields that the body has. It returns the result.
+func Put(ctx context.Context, c *access.Caller, key string, ref Ref, in *input.Body) (attendance.Fact, error) {
+	old, err := base(ctx, c, key, ref)
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	content := readContent(in, ref.Kind, old.Content, c.User.ID)
+	if err := in.Done(); err != nil {
+		return attendance.Fact{}, err
+	}
+	return decide(ctx, c, key, old, attendance.PutFact{ID: ref.ID, Seq: old.Seq, Content: content})
+}
+
+// Replace is Put with the whole content.
+func Replace(ctx context.Context, c *access.Caller, key string, id uint64, content attendance.Content) (attendance.Fact, error) {
+	old, err := base(ctx, c, key, Ref{content.Kind(), id})
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	return decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: old.Seq, Content: content})
+}
+
+// SetState changes the state of a note. It is refused unless the note still has the seq that the caller has seen.
+func SetState(ctx context.Context, c *access.Caller, key string, id, seq uint64, state attendance.NoteState) error {
+	old, err := base(ctx, c, key, Ref{attendance.NoteFact, id})
+	if err != nil {
+		return err
+	}
+	note := as[attendance.Note](old.Content)
+	note.State = state
+	// A higher seq could name a later version than the one whose rights are checked.
+	_, err = decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: min(seq, old.Seq), Content: note})
+	return err
+}
+
+// TakeRollCall stores a roll call, and makes the users present who are in the room without an arrival. reason is that
+// of their corrections. After an error, the same call continues.
+func TakeRollCall(ctx context.Context, c *access.Caller, key string, call attendance.RollCall, found []uint64, reason string) error {
+	if _, err := Replace(ctx, c, key, 0, call); err != nil {
+		return err
+	}
+	for _, user := range found {
+		fix := attendance.Correction{UserID: user, Day: call.Day, Session: call.Session, Code: attendance.Present, Reason: reason}
+		if _, err := Replace(ctx, c, fmt.Sprintf("%s.%d", key, user), 0, fix); err != nil {
+			return problem.New(problem.CodePartlyDone, "The roll call is stored. Send it again to correct the rest.").Because(err)
+		}
+	}
+	return nil
+}
+
+// Delete deletes a fact or, unless since is 0, one version of a schedule.
+func Delete(ctx context.Context, c *access.Caller, key string, ref Ref, since attendance.Day) error {
+	old, err := base(ctx, c, key, ref)
+	if err != nil {
+		return err
+	}
+	_, err = decide(ctx, c, key, old, attendance.DeleteFact{Kind: ref.Kind, ID: ref.ID, Seq: old.Seq, Since: since})
+	return err
+}
+
+// base returns the fact that a request changes; zero for a new one. For a retry it is the result of the first request,
+// from which the same command follows.
+func base(ctx context.Context, c *access.Caller, key string, ref Ref) (f attendance.Fact, err error) {
+	if ref.ID == 0 {
+		return f, nil
+	}
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		f, err = findBase(s, c.Principal(), key, ref)
+		return err
+	})
+	if err != nil {
+		return f, problem.NotDone(key, err)
+	}
+	return f, nil
+}
+
+func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (attendance.Fact, error) {
+	var first attendance.Event
+	row, known, err := s.Key(p, key)
+	if known {
+		first, err = s.Event(row.Seq)
+	}
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	switch d := first.Detail.(type) {
+	case attendance.Fact:
+		if (Ref{d.Kind(), d.ID}) == ref {
+			return d, nil
+		}
+	case attendance.Refusal: // the version that the first request had is gone
+		if d.Subject == ref.ID && (d.Reason == attendance.FactChanged || d.Reason == attendance.UnknownFact) {
+			return attendance.Fact{}, refusal(d.Reason)
+		}
+	}
+	return Find(s, ref)
+}
+
+// decide checks the caller's rights, proposes a command, revises closed months and returns the fact in its event.
+func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
+	var result cluster.Result
+	var user uint64
+	var closed []recap.Selection
+	put, _ := b.(attendance.PutFact)
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		s.Reach() // callers may see their own earlier decision
+		if s.Viewer.Role == attendance.Admin {
+			if user, closed, err = closedMonths(s, old.Content, put.Content); err != nil {
+				return err
+			}
+		}
+		first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: b})
+		switch {
+		case errors.Is(err, store.ErrKeyReused):
+			return refusal(attendance.KeyReused)
+		case err != nil:
+			return err
+		case known:
+			result.Outcome = first
+			c.Replayed(key)
+			return access.Refusal(first)
+		}
+		return checkChange(s, old.Content, put.Content)
+	})
+	if err == nil && !result.Outcome.Replayed {
+		result, err = c.Change(ctx, key, b)
+	}
+	if err != nil {
+		return attendance.Fact{}, problem.NotDone(key, err)
+	}
+	if err := recap.Revise(ctx, c, user, closed); err != nil {
+		const detail = "The change is stored. Send it again under the same idempotency key, or close the month again, to store its revision."
+		return attendance.Fact{}, problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
+	}
+	return access.DetailOf[attendance.Fact](ctx, c, key, result)
+}
+
+// refusal returns the problem that a refusal by the state machine would cause.
+func refusal(reason attendance.Reason) error {
+	return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: reason})
+}

@@ -1,0 +1,20 @@
+package machines
+
+import (
+	"slices"
+	"strconv"
+	"testing"
+
+	"hadir/attendance"
+)
+
+func TestStrangersFillBoundedMemory(t *testing.T) {
+	all := contacts{bySerial: make(map[string]Contact)}
+	for i := range 3 * maxContacts {
+		all.add(Contact{Serial: strconv.Itoa(i), At: attendance.Millis(i)})
+	}
+	old := func(c Contact) bool { return c.At < 2*maxContacts }
+	if list := all.list(); len(list) != maxContacts || slices.ContainsFunc(list, old) {
+		t.Errorf("contacts: %+v", list)
+	}
+}

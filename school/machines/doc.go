@@ -1,0 +1,30 @@
+// Package machines takes the uploads of attendance machines on the wall. Package zkteco speaks their protocol.
+//
+// A machine is a device token whose credential is its serial number. It uploads lines with a PIN and a local time, and
+// repeats them until an upload succeeds. After a restart it sends everything that is newer than the stored stamp.
+//
+// # Where a line goes
+//
+//	condition                                                 action
+//	it was decided, or is in the bundle                       drop it
+//	its time is unreadable, too old, or in the future         add it to the machine's bundle
+//	it is from an earlier day, and would be a review          add it to the machine's bundle
+//	else                                                      check it in at its own time
+//
+// A bundle waits for one decision of an administrator, which a job carries out.
+//
+// # Invariants
+//
+//   - An upload succeeds only after each of its lines is decided, in the bundle, or in the outbox on disk.
+//   - An upload ends with its request. The lines that it has stored stay, so a repeated one continues.
+//   - The stamp is stored last, and only while the outbox of this node is empty.
+//   - The idempotency key of a line depends only on machine, PIN and time. So any node may get any line again.
+//   - A decision about a bundle covers only lines that had arrived by the time that it names.
+//   - An unknown machine changes no replicated state. It is remembered in bounded memory.
+//
+// # Trade-offs
+//
+//   - Bundles are written and decided in small commands with pauses, and check-ins pass in between.
+//   - A machine uploads whenever it is connected, so an upload yields to other commands. It may then take minutes, and
+//     several requests. A job keeps its pace: a person has chosen its time, and a run has a time limit.
+package machines

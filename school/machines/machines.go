@@ -1,0 +1,31 @@
+package machines
+
+import (
+	"log/slog"
+
+	"hadir/school/access"
+	"hadir/school/admin"
+	"hadir/school/checkin"
+)
+
+// Config is what Machines need.
+type Config struct {
+	access.Cluster
+	Desk  *checkin.Desk
+	Jobs  admin.Jobs
+	Peers Peers
+	Log   *slog.Logger
+}
+
+// Machines serves machines, and the administrators who manage them. Its methods may be called concurrently.
+type Machines struct {
+	Config
+	contacts contacts
+}
+
+// New returns Machines that answer the other nodes.
+func New(c Config) *Machines {
+	m := &Machines{Config: c, contacts: contacts{bySerial: make(map[string]Contact)}}
+	c.Peers.Answer(questionContacts, m.contacts.answer)
+	return m
+}

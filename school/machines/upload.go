@@ -1,0 +1,134 @@
+package machines
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// checkIn is a line that needs no person.
+type checkIn struct {
+	key  string
+	body attendance.CheckIn
+}
+
+// Upload stores the new lines of a machine, and then its stamp. After an error the machine sends them again.
+func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attendance.MachineLine, stamp string) error {
+	var recent []checkIn
+	var old []attendance.MachineLine
+	var before store.Machine
+	if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
+		if before, err = s.Machine(c.Device.ID); err == nil {
+			recent, old, err = sortLines(s, *c.Device, lines)
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	for _, line := range recent {
+		if _, err := m.Desk.CheckIn(ctx, c, m.Clock.Now(), line.key, line.body); err != nil {
+			return err
+		}
+	}
+	if err := m.addToBundle(ctx, c, old); err != nil {
+		return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
+	}
+	isNew := stamp != before.Stamp && attendance.CheckStamp(stamp) == nil
+	if !isNew || m.Desk.Queue.Depth().Waiting > 0 {
+		return nil
+	}
+	if _, err := c.Step(ctx, attendance.Upload{Stamp: stamp}); err != nil { // the machine only repeats known lines
+		m.Log.Info("cannot store the stamp of a machine", "machine", c.Device.ID, "error", err)
+	}
+	return nil
+}
+
+// addToBundle proposes the new ones among old lines. It looks them up step by step: all at once would delay check-ins.
+func (m *Machines) addToBundle(ctx context.Context, c *access.Caller, old []attendance.MachineLine) error {
+	pace := pace{clock: m.Clock, yields: true}
+	for len(old) > 0 {
+		var command attendance.Upload
+		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+			for ; len(old) > 0 && len(command.Lines) < linesPerStep; old = old[1:] {
+				if !s.KnowsLine(c.Device.ID, old[0].Key(*c.Device)) {
+					command.Lines = append(command.Lines, old[0])
+				}
+			}
+			return nil
+		}); err != nil || len(command.Lines) == 0 {
+			return err
+		}
+		if _, err := pace.step(ctx, c, command); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sortLines returns the new lines to check in, and the lines for the bundle, of which some may be known.
+func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (
+	recent []checkIn, old []attendance.MachineLine, err error,
+) {
+	seen := make(map[string]bool)
+	old = make([]attendance.MachineLine, 0, len(lines))
+	for _, line := range lines {
+		at := s.Params().Zone.Instant(line.Wall)
+		waits, err := needsPerson(s, line, at)
+		if err != nil {
+			return nil, nil, err
+		}
+		if waits {
+			old = append(old, line)
+			continue
+		}
+		key := line.Key(machine)
+		if seen[key] || s.KnowsLine(machine.ID, key) {
+			continue
+		}
+		seen[key] = true
+		kind, err := direction(s.ReadTx, machine, line)
+		if err != nil {
+			return nil, nil, err
+		}
+		recent = append(recent, checkIn{key, attendance.CheckIn{Badge: line.Badge(), Kind: kind, ClientTime: at, ClaimTrusted: true}})
+	}
+	return recent, old, nil
+}
+
+// needsPerson reports whether a line with a time belongs in the bundle. Today's unknown PINs are for the front desk.
+func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Millis) (bool, error) {
+	if _, reason := s.Params().OwnTime(at, s.Now(), s.Now(), s.Meta().Floor); reason != attendance.NoReason {
+		return true, nil
+	}
+	if at >= s.Params().Zone.Start(s.Today()) {
+		return false, nil
+	}
+	u, err := s.Holder(line.Badge())
+	if errors.Is(err, store.ErrNotFound) {
+		return true, nil
+	}
+	return !u.Active || !s.Sees(u.ID), err
+}
+
+// direction returns the type of a line: by the button, or by the schedule of its holder or else of the site.
+func direction(tx *store.ReadTx, machine attendance.Token, line attendance.MachineLine) (attendance.Kind, error) {
+	if machine.OwnDirection && line.Kind != 0 {
+		return line.Kind, nil
+	}
+	holder, err := tx.Holder(line.Badge())
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return 0, err
+	}
+	at := tx.Params().Zone.Instant(line.Wall)
+	day, _ := tx.Params().Zone.Day(at)
+	facts, err := tx.ScheduleOf(holder, day.Only().Widen(1))
+	if err != nil {
+		return 0, err
+	}
+	return facts.Direction(at), nil
+}

@@ -1,0 +1,50 @@
+package register
+
+import (
+	"context"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/register/today"
+	"hadir/store"
+)
+
+// Day counts the people of the present day.
+type Day struct {
+	access.Cluster
+	counter today.Counter
+}
+
+// Step continues the count in a read transaction. ok is false until it is complete, which
+// takes several steps after a start and at midnight.
+func (d *Day) Step(tx *store.ReadTx) (totals today.Totals, ok bool, err error) {
+	return d.counter.Step(tx, attendance.MillisOf(d.Clock.Now()))
+}
+
+// Read runs f with the totals of the day.
+func (d *Day) Read(ctx context.Context, c *access.Caller, how cluster.Read, f func(*access.Scope, today.Totals) error) (
+	cluster.Freshness, error,
+) {
+	ctx, cancel := context.WithTimeout(ctx, d.Budget)
+	defer cancel()
+	for {
+		complete := false
+		fresh, err := c.Read(ctx, how, func(s *access.Scope) error {
+			totals, ok, err := d.Step(s.ReadTx)
+			if err != nil || !ok {
+				return err
+			}
+			complete = true
+			return f(s, totals)
+		})
+		if err != nil || complete {
+			return fresh, err
+		}
+		if ctx.Err() != nil {
+			return fresh, fmt.Errorf("day is still being counted: %w", ctx.Err())
+		}
+		how = cluster.Read{MinIndex: fresh.Index}
+	}
+}

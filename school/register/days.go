@@ -1,0 +1,114 @@
+package register
+
+import (
+	"cmp"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/store"
+)
+
+// JudgedDay is the verdict about a person on a day.
+type JudgedDay struct {
+	UserID uint64
+	Day    attendance.Day
+	attendance.Verdict
+}
+
+// Days selects judged days.
+type Days struct {
+	attendance.Dates
+	GroupID, UserID uint64 // 0 for all
+	AsOf            attendance.Millis
+	Cursor          uint64 // first item of the page: user × attendance.MaxDates + days after First
+	Limit           int
+}
+
+// DaysParams are the parameters that ReadDays reads.
+var DaysParams = []string{"date", "from", "to", "group_id", "user_id", "as_of", "limit", "cursor"}
+
+// maxDays bounds the items of a page, and the users that it examines. It holds a school's day or a class's month.
+const maxDays = 5_000
+
+// ReadDays reads the filters of a list. Missing dates are today.
+func ReadDays(q *input.Query, today attendance.Day, now attendance.Millis) Days {
+	d := Days{
+		Dates: q.Dates(attendance.Dates{First: today, Last: today}), GroupID: q.ID("group_id"), UserID: q.ID("user_id"),
+		AsOf: q.Time("as_of", now), Cursor: q.ID("cursor"), Limit: int(q.Number("limit", 1, maxDays, maxDays)),
+	}
+	if latest := d.First + attendance.MaxDates - 1; d.Last > latest {
+		q.Wrong("to", invalid.Range, d.First, latest)
+	}
+	return d
+}
+
+// Page returns the days that the caller may see, by user and day, and the cursor of the next page, or 0. Days without a
+// letter are included only for a single user.
+func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
+	people, err := d.people(s.ToView(d.Days()))
+	if err != nil {
+		return nil, 0, err
+	}
+	register, err := s.Register(d.Days())
+	if err != nil {
+		return nil, 0, err
+	}
+	for i, id := range people {
+		if i == maxDays {
+			return page, id * attendance.MaxDates, nil
+		}
+		_, facts, err := register.Read(id)
+		if err != nil {
+			return nil, 0, err
+		}
+		for day := d.First; day <= d.Last; day++ {
+			position := id*attendance.MaxDates + uint64(day-d.First)
+			switch {
+			case position < d.Cursor || !d.lists(&facts, day):
+			case len(page) == d.Limit:
+				return page, position, nil
+			default:
+				page = append(page, JudgedDay{id, day, attendance.Judge(facts, day, d.AsOf)})
+			}
+		}
+	}
+	return page, 0, nil
+}
+
+func (d Days) lists(f *attendance.Facts, day attendance.Day) bool {
+	if d.GroupID != 0 {
+		return f.InAny(day, d.GroupID)
+	}
+	return d.UserID != 0 || f.IsMember(day)
+}
+
+// people returns the users from the cursor on. They are more than maxDays if a page cannot examine all.
+func (d Days) people(s *access.Scope) (ids []uint64, err error) {
+	first := max(1, d.Cursor/attendance.MaxDates)
+	switch {
+	case d.GroupID != 0:
+		_, err := s.Group(d.GroupID)
+		if err := cmp.Or(s.NeedGroup(d.GroupID), err); err != nil {
+			return nil, err
+		}
+		all, err := s.PeopleDuring(d.GroupID, d.Days())
+		return slices.DeleteFunc(all[store.Member], func(id uint64) bool {
+			return id < first || (d.UserID != 0 && id != d.UserID)
+		}), err
+	case d.UserID != 0:
+		return []uint64{d.UserID}, s.Need(d.UserID)
+	case !s.Everyone():
+		ids = []uint64{s.Viewer.ID}
+		for _, group := range s.OwnGroups() {
+			ids = attendance.Union(ids, s.PeopleOf(group, store.Member))
+		}
+		return slices.DeleteFunc(ids, func(id uint64) bool { return id < first }), nil
+	}
+	for id := first; id < s.Meta().NextUser && len(ids) <= maxDays; id++ {
+		ids = append(ids, id)
+	}
+	return ids, nil
+}

@@ -1,0 +1,70 @@
+package register
+
+import (
+	"hadir/attendance"
+	"hadir/attendance/eventjson"
+	"hadir/attendance/invalid"
+	"hadir/school/input"
+	"hadir/store"
+)
+
+// maxEvents bounds how many events one request reads.
+const maxEvents = 5_000
+
+// Events selects events by seq: upwards after one, or downwards before one.
+type Events struct {
+	After, Before uint64 // Before is 0 for upwards
+	User          uint64 // that the event is about; 0 for all
+	Type          attendance.EventType
+	Node          string
+	Limit         int
+}
+
+// EventParams are the parameters that ReadEvents reads.
+var EventParams = []string{"after", "before", "user_id", "event_type", "node_id", "limit"}
+
+// ReadEvents reads the filters of a list of events.
+func ReadEvents(q *input.Query) Events {
+	e := Events{
+		After: q.Number("after", 0, input.MaxID, 0), Before: q.ID("before"), User: q.ID("user_id"), Node: q.Text("node_id"), Limit: q.Limit(),
+	}
+	if q.Text("after") != "" && q.Text("before") != "" {
+		q.Wrong("before", invalid.Conflict, "after")
+	}
+	if s := q.Text("event_type"); s != "" {
+		t, ok := attendance.ParseEventType(s)
+		if !ok {
+			q.Wrong("event_type", invalid.Unknown)
+		}
+		e.Type = t
+	}
+	return e
+}
+
+func (q Events) keeps(e attendance.Event) bool {
+	return (q.Type == 0 || e.Type == q.Type) && (q.Node == "" || e.Node == q.Node) && (q.User == 0 || eventjson.UserID(e) == q.User)
+}
+
+// Page returns a page and the seq from which the next one continues, or 0. It may be short
+// or empty and still have a next one.
+func (q Events) Page(tx *store.ReadTx) (page []attendance.Event, next uint64, err error) {
+	m := tx.Meta()
+	step, at := uint64(1), max(q.After+1, m.FirstSeq)
+	if q.Before != 0 {
+		step, at = ^uint64(0), min(q.Before-1, m.Seq) // -1
+	}
+	for read := 0; at >= m.FirstSeq && at <= m.Seq && at != 0; at += step {
+		if read == maxEvents || len(page) == q.Limit {
+			return page, at - step, nil
+		}
+		read++
+		e, err := tx.Event(at)
+		if err != nil {
+			return nil, 0, err
+		}
+		if q.keeps(e) {
+			page = append(page, e)
+		}
+	}
+	return page, 0, nil
+}

@@ -1,0 +1,175 @@
+package register
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/store"
+)
+
+// List selects records.
+type List struct {
+	store.Query
+	Name string // part of a person's name, folded; "" for all
+}
+
+// The bounds that include every record.
+var firstDay, lastDay = attendance.UTCDay(0), attendance.UTCDay(attendance.MaxMillis)
+
+// NewList returns a list of all records.
+func NewList() List {
+	return List{Query: store.Query{From: firstDay, To: lastDay, Limit: store.MaxPage}}
+}
+
+// ListParams are the parameters that ReadList reads.
+var ListParams = []string{"date", "from", "to", "user_id", "type", "node_id", "q", "limit", "cursor"}
+
+// ReadList reads the filters of a list.
+func ReadList(q *input.Query) List {
+	l := NewList()
+	l.UserID, l.Node, l.Limit, l.Name = q.ID("user_id"), q.Text("node_id"), q.Limit(), attendance.Fold(q.Text("q"))
+	dates := q.Dates(attendance.Dates{First: l.From, Last: l.To})
+	l.From, l.To = dates.First, dates.Last
+	if s := q.Text("type"); s != "" {
+		kind, ok := attendance.ParseKind(s)
+		if !ok {
+			q.Wrong("type", invalid.Choice, "in, out")
+		}
+		l.Kind = kind
+	}
+	var err error
+	if l.Before, err = store.ParseCursor(q.Text("cursor")); err != nil {
+		q.Wrong("cursor", invalid.Cursor)
+	}
+	return l
+}
+
+// Filename returns a name for a file with the list.
+func (l List) Filename() string {
+	name := "attendances"
+	if l.From != firstDay {
+		name += "-" + l.From.String()
+	}
+	if l.To != lastDay && l.To != l.From {
+		name += "-to-" + l.To.String()
+	}
+	return name + ".csv"
+}
+
+// Page returns the records of a page that the caller may see, and where the next page
+// starts. It may be short and still have a next one.
+func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor, err error) {
+	if l.UserID == 0 && s.Reach() == access.Own {
+		l.UserID = s.Viewer.ID
+	}
+	if l.UserID != 0 {
+		if err := s.Need(l.UserID); err != nil {
+			return nil, store.Cursor{}, err
+		}
+	}
+	if l.Name == "" && (l.UserID != 0 || s.Everyone()) {
+		return s.Attendances(l.Query)
+	}
+	limit, keeps := l.Limit, make(map[uint64]bool)
+	l.Limit = store.MaxPage
+	for range input.MaxPages {
+		rows, after, err := s.Attendances(l.Query)
+		if err != nil {
+			return nil, store.Cursor{}, err
+		}
+		for i, r := range rows {
+			keep, known := keeps[r.UserID]
+			if !known {
+				if keep, err = l.keeps(s, r.UserID); err != nil {
+					return nil, store.Cursor{}, err
+				}
+				keeps[r.UserID] = keep
+			}
+			if !keep {
+				continue
+			}
+			page = append(page, r)
+			if len(page) < limit {
+				continue
+			}
+			if i == len(rows)-1 {
+				return page, after, nil
+			}
+			cursor, err := l.cursorAt(s.ReadTx, r)
+			return page, cursor, err
+		}
+		if after.IsZero() {
+			return page, after, nil
+		}
+		l.Before = after
+	}
+	return page, l.Before, nil
+}
+
+// keeps reports whether the list contains records of a person.
+func (l List) keeps(s *access.Scope, user uint64) (bool, error) {
+	if !s.Sees(user) {
+		return false, nil
+	}
+	if l.Name == "" {
+		return true, nil
+	}
+	u, err := s.User(user)
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	return strings.Contains(attendance.Fold(u.Name), l.Name), err
+}
+
+// cursorAt returns the position of a record in the order of the list. The store returns
+// only that of the last record of its page.
+func (l List) cursorAt(tx *store.ReadTx, r attendance.Record) (store.Cursor, error) {
+	if l.UserID != 0 {
+		return store.Cursor{Day: attendance.UTCDay(r.At), At: r.At, Seq: r.ID}, nil
+	}
+	e, err := tx.Event(r.ID)
+	if err != nil {
+		return store.Cursor{}, err
+	}
+	tap, _ := e.Detail.(attendance.Tap)
+	return store.Cursor{Day: tap.Day, At: r.At, Seq: r.ID}, nil
+}
+
+// Find returns a record that the caller may see.
+func Find(s *access.Scope, id uint64) (attendance.Record, error) {
+	record, err := s.Record(id)
+	if err != nil {
+		return attendance.Record{}, err
+	}
+	return record, s.Need(record.UserID)
+}
+
+// Trail returns up to limit events about a record after a seq, oldest first, starting with
+// the event that created it. next is the seq after which the trail continues, or 0.
+func Trail(s *access.Scope, id, after uint64, limit int) (events []attendance.Event, next uint64, err error) {
+	if _, err := Find(s, id); err != nil {
+		return nil, 0, err
+	}
+	var seqs []uint64
+	if after < id {
+		seqs = append(seqs, id)
+	}
+	seqs = slices.Concat(seqs, s.Trail(id, after, limit))
+	seqs = seqs[:min(len(seqs), limit)]
+	for _, seq := range seqs {
+		e, err := s.Event(seq)
+		if err != nil {
+			return nil, 0, err
+		}
+		events = append(events, e)
+	}
+	if len(seqs) == limit && len(s.Trail(id, seqs[limit-1], 1)) > 0 {
+		next = seqs[limit-1]
+	}
+	return events, next, nil
+}

@@ -1,0 +1,270 @@
+package roster
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/people"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+// maxInFlight is the number of people that are decided at a time: enough to share log entries, few enough to leave
+// room for check-ins.
+const maxInFlight = 16
+
+// maxHashing is the number of passwords that are hashed at a time. A sign-in waits for at most one of them.
+const maxHashing = 2
+
+// run is one run of an import.
+type run struct {
+	*Importer
+	*plan
+	spec
+	caller   *access.Caller
+	progress func(done, of int)
+	hashing  chan struct{} // semaphore
+	until    time.Time     // no command begins after it; zero for never
+	changed  atomic.Bool   // a command has taken effect
+}
+
+func (m *Importer) newRun(c *access.Caller, progress func(done, of int)) *run {
+	return &run{Importer: m, caller: c, progress: progress, hashing: make(chan struct{}, maxHashing)}
+}
+
+// makePlan compares the entries of a file with the state.
+func (r *run) makePlan(ctx context.Context, entries []entry) error {
+	_, err := r.caller.Read(ctx, r.consistency(), func(tx *access.Scope) (err error) {
+		today := r.today(tx)
+		r.On = cmp.Or(r.On, today)
+		r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, entries)
+		return err
+	})
+	return err
+}
+
+// apply makes the planned changes, and completes the report. After an error some may have been made.
+func (r *run) apply(ctx context.Context, report *Report) error {
+	var first, last []*work
+	for _, w := range r.rows {
+		if w.ID == r.caller.User.ID && w.put.Role != 0 { // the import ends with the caller's role
+			last = append(last, w)
+		} else {
+			first = append(first, w)
+		}
+	}
+
+	var done atomic.Int64
+	if err := each(ctx, first, func(ctx context.Context, w *work) error {
+		defer func() { r.progress(int(done.Add(1)), len(r.rows)) }()
+		return r.putUser(ctx, w)
+	}); err != nil {
+		return err
+	}
+	if err := r.move(ctx, r.rows, report); err != nil {
+		return err
+	}
+	if err := each(ctx, last, r.putUser); err != nil {
+		return err
+	}
+	for _, w := range r.rows {
+		report.add(w.Row)
+		if w.slip {
+			report.Slips++
+		}
+	}
+	if report.Errors > 0 || len(report.IgnoredSheets) > 0 {
+		report.KeptActive = len(r.missing)
+		return nil
+	}
+	// The groups first: the next run looks only at active users.
+	if err := r.move(ctx, r.missing, report); err != nil {
+		return err
+	}
+	err := each(ctx, r.missing, func(ctx context.Context, w *work) error {
+		_, err := r.step(ctx, attendance.DeactivateUser{UserID: w.ID})
+		return err
+	})
+	for _, w := range r.missing {
+		report.add(w.Row)
+	}
+	return err
+}
+
+// each calls f for the rows that are not refused, several at a time. An error that a retry cannot help refuses the
+// row. After any other no call begins, and those that have begun continue, so that their outcome is known.
+func each(ctx context.Context, rows []*work, f func(context.Context, *work) error) error {
+	group, going := errgroup.WithContext(ctx)
+	group.SetLimit(maxInFlight)
+	for _, w := range rows {
+		group.Go(func() error {
+			if w.Status == Refused || going.Err() != nil {
+				return going.Err()
+			}
+			err := f(ctx, w)
+			p, refused := refusal(err)
+			switch {
+			case !refused:
+				w.uncertain = errors.Is(err, cluster.ErrUnknown)
+				return err
+			case len(p.Fields) > 0:
+				w.refuse(p.Fields[0])
+			default:
+				w.refuse(invalid.New("", invalid.Refused, p.Title()))
+			}
+			return nil
+		})
+	}
+	return group.Wait()
+}
+
+// refusal returns the problem of an error, and reports whether it concerns only some rows, and a retry cannot help.
+func refusal(err error) (p *problem.Problem, refused bool) {
+	if err == nil || errors.Is(err, access.ErrNoRights) {
+		return nil, false
+	}
+	p = problem.Of(err)
+	return p, p.IsRefusal()
+}
+
+// step decides a command, except in a dry run, and returns the id in its outcome.
+func (r *run) step(ctx context.Context, body attendance.Body) (uint64, error) {
+	if r.DryRun {
+		return 0, nil
+	}
+	if !r.until.IsZero() && !r.Clock.Now().Before(r.until) {
+		return 0, errOutOfTime
+	}
+	result, err := r.caller.Step(ctx, body)
+	if err == nil {
+		r.changed.Store(true)
+	}
+	return result.Outcome.ID, err
+}
+
+// putUser creates or changes a user.
+func (r *run) putUser(ctx context.Context, w *work) error {
+	generated, err := r.planPassword(ctx, w)
+	if err != nil {
+		return err
+	}
+	if !w.put.IsEmpty() {
+		id, err := r.step(ctx, w.put)
+		if err != nil {
+			return err
+		}
+		w.ID = cmp.Or(w.ID, id)
+	}
+	w.isPut, w.slip = true, generated != ""
+	if !r.DryRun {
+		w.Password = generated
+	}
+	return nil
+}
+
+// move changes the memberships of the rows that are not refused, and creates the groups that they need. Users join
+// before they leave: the command that joins a class also leaves the old one, so a pupil always has exactly one.
+// Second classes follow, which that command would leave, too.
+func (r *run) move(ctx context.Context, rows []*work, report *Report) error {
+	byMove := make(map[move][]*work)
+	for _, w := range rows {
+		for _, m := range w.moves {
+			byMove[m] = append(byMove[m], w)
+		}
+	}
+	for _, m := range []move{{}, {second: true}, {leave: true}} {
+		for _, g := range r.groups {
+			for _, part := range []store.Part{store.Member, store.Responsible} {
+				m.group, m.part = g, part
+				rows := slices.DeleteFunc(byMove[m], func(w *work) bool { return w.Status == Refused })
+				if len(rows) > 0 && g.ID == 0 && !slices.Contains(report.NewGroups, g.Name) {
+					report.NewGroups = append(report.NewGroups, g.Name)
+				}
+				if err := r.join(ctx, m, rows); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// join makes one move for many users.
+func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
+	if r.DryRun || len(rows) == 0 {
+		return nil
+	}
+	if m.group.ID == 0 {
+		if m.group.ID, err = r.createGroup(ctx, *m.group); err != nil {
+			return err
+		}
+	}
+	for part := range slices.Chunk(rows, people.MaxCommandIDs) {
+		var users []uint64
+		for _, w := range part {
+			users = append(users, w.ID)
+		}
+		slices.Sort(users)
+		_, err := r.step(ctx, m.command(users, r.On))
+		p, refused := refusal(err)
+		for _, w := range part {
+			switch {
+			case refused:
+				w.refuse(invalid.New(fieldOfKind[m.group.Kind], invalid.NotJoined, p.Title()))
+			case err == nil:
+				w.movesDone++
+			default:
+				w.uncertain = errors.Is(err, cluster.ErrUnknown)
+			}
+		}
+		if err != nil && !refused {
+			return err
+		}
+	}
+	return nil
+}
+
+// command returns the command that makes a move for users on a day.
+func (m move) command(users []uint64, on attendance.Day) attendance.Body {
+	if m.second {
+		return attendance.PutGroup{GroupID: m.group.ID, AddMembers: users}
+	}
+	b := attendance.Join{
+		GroupID: m.group.ID, Users: users, AsTeachers: m.part == store.Responsible, Period: on.Onwards(),
+	}
+	if m.leave {
+		b.Until = b.Since
+	}
+	return b
+}
+
+// createGroup creates a group, unless another import has just done that, and returns its id.
+func (r *run) createGroup(ctx context.Context, g attendance.Group) (uint64, error) {
+	b := attendance.PutGroup{Name: g.Name, Kind: g.Kind}
+	sum := sha256.Sum256([]byte(g.Kind.String() + " " + g.Name))
+	result, err := r.caller.Change(ctx, fmt.Sprintf("import.%x", sum[:16]), b)
+	if err != nil || !result.Outcome.Replayed {
+		return result.Outcome.ID, err
+	}
+	var earlier attendance.Group
+	_, err = r.caller.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *access.Scope) (err error) {
+		earlier, err = s.Group(result.Outcome.ID)
+		return err
+	})
+	if errors.Is(err, store.ErrNotFound) || (err == nil && earlier.Name != g.Name) {
+		return r.step(ctx, b) // it was deleted or renamed since
+	}
+	return earlier.ID, err
+}
