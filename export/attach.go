@@ -24,7 +24,7 @@ func readHead(ctx context.Context, from Cluster, how cluster.Read, target string
 	_, err = from.Read(ctx, how, func(tx *store.ReadTx) error {
 		m := tx.Meta()
 		h = head{history: historyOf(m), first: m.FirstSeq, seq: m.Seq}
-		h.mark, h.hasMark = tx.Marks()[target]
+		h.mark, h.hasMark = tx.Watermarks()[target]
 		if b, err := tx.EventBytes(seq); err == nil && !attendance.Unchained(b) {
 			h.hash = hashOf(b)
 		}

@@ -99,7 +99,7 @@ func (e *Exporter) addLag(ctx context.Context, list []report.Status) ([]report.S
 	now := attendance.MillisOf(e.cfg.Clock.Now())
 	_, err := e.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		m := tx.Meta()
-		marks := tx.Marks()
+		marks := tx.Watermarks()
 		for i := range list {
 			s := &list[i]
 			s.Mark = marks[s.Target]

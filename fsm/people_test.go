@@ -125,7 +125,7 @@ func (c *client) rows() string {
 	view(c.t, c.Machine, func(r *store.ReadTx) {
 		m := r.Meta()
 		m.Cluster, m.Applied, m.Term, m.Clock, m.KeyFloor, m.Seq, m.Chain = attendance.ClusterID{}, 0, 0, 0, 0, 0, attendance.Hash{}
-		fmt.Fprintf(&out, "meta %+v\nparams %+v\nmarks %v\nopen %v\n", m, r.Params(), r.Marks(), r.Open(0, 1000))
+		fmt.Fprintf(&out, "meta %+v\nparams %+v\nmarks %v\nopen %v\n", m, r.Params(), r.Watermarks(), r.Open(0, 1000))
 		users, err := r.Users(0, 1000)
 		for _, u := range users {
 			holder, missing := r.Holder(attendance.ParseLogin(u.Email))
@@ -609,7 +609,7 @@ func TestLevel(t *testing.T) {
 func TestExportMarks(t *testing.T) {
 	c := newClient(t)
 	marks := func() (m map[string]uint64) {
-		view(t, c.Machine, func(r *store.ReadTx) { m = r.Marks() })
+		view(t, c.Machine, func(r *store.ReadTx) { m = r.Watermarks() })
 		return m
 	}
 	c.do(attendance.Audit{Action: "a"}, attendance.Audit{Action: "a"}, attendance.Audit{Action: "a"})

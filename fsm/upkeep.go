@@ -82,18 +82,18 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 }
 
 func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error) {
-	marks := a.Marks()
+	marks := a.Watermarks()
 	_, known := marks[b.Target]
 	switch {
 	case b.Retired:
-		return attendance.NoReason, a.DeleteMark(b.Target)
+		return attendance.NoReason, a.DeleteWatermark(b.Target)
 	case b.Seq > a.Meta().Seq:
 		return attendance.UnknownSeq, nil
 	case !known && len(marks) >= attendance.MaxTargets:
 		return attendance.TooMany, nil
 	}
 	// A mark may fall: a target that was restored from a backup needs its events again.
-	return attendance.NoReason, a.PutMark(b.Target, b.Seq)
+	return attendance.NoReason, a.PutWatermark(b.Target, b.Seq)
 }
 
 // prune raises the floor at once and permits the deletion of events up to ThroughSeq, which later
@@ -108,7 +108,7 @@ func (a *applier) prune(b attendance.Prune) attendance.Reason {
 		return attendance.UnknownSeq
 	}
 	if b.ThroughSeq > 0 {
-		for _, seq := range a.Marks() {
+		for _, seq := range a.Watermarks() {
 			if b.ThroughSeq+params.ExportMargin > seq {
 				return attendance.NotExported
 			}

@@ -156,8 +156,8 @@ func New(c Config) (*API, error) {
 	}
 	users := &people.People{Cluster: node, Hash: a.auth.Hash}
 	importer := &roster.Importer{Cluster: node, Jobs: c.Jobs, Hash: a.auth.Hash, Log: c.Log}
-	desk := &checkin.Desk{Queue: c.Queue, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn}
-	uploads := machines.New(machines.Config{Cluster: node, Desk: desk, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
+	checkIns := &checkin.Service{Queue: c.Queue, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn}
+	uploads := machines.New(machines.Config{Cluster: node, CheckIns: checkIns, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
 	day := &register.Day{Cluster: node}
 	a.live, err = live.New(live.Config{
 		Cluster: node, Auth: a.auth, Log: c.Log, Metrics: c.Metrics, Watcher: c.Watcher, Queue: c.Queue, Backlog: c.Backlog, Exports: c.Exports,
@@ -171,12 +171,12 @@ func New(c Config) (*API, error) {
 		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Exports: c.Exports, Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
 	a.rest = rest.New(rest.Config{
-		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
+		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
 	})
 	a.pages, err = pages.New(pages.Config{
-		Cluster: node, Log: c.Log, Auth: a.auth, People: users, Desk: desk, Operator: acts,
+		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: acts,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 	})
 	if err != nil {

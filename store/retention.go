@@ -132,7 +132,7 @@ func (t *Tx) DropEvents(limit int) error {
 	if t.meta.FirstSeq > through {
 		return nil
 	}
-	for _, mark := range t.Marks() {
+	for _, mark := range t.Watermarks() {
 		through = min(through, mark-min(mark, t.params.ExportMargin))
 	}
 	for n := 0; n < limit && t.meta.FirstSeq <= through; n++ {

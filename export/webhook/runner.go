@@ -109,7 +109,7 @@ func (r *runner) begin(ctx context.Context, term uint64) error {
 	var at uint64
 	_, err := r.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		r.epoch = tx.Meta().History()
-		if at, known = tx.Marks()[r.target]; !known {
+		if at, known = tx.Watermarks()[r.target]; !known {
 			at = tx.Meta().Seq
 		}
 		return nil

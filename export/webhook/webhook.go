@@ -166,7 +166,7 @@ func (h *Hooks) Status(ctx context.Context) ([]Status, error) {
 
 func (h *Hooks) own(ctx context.Context) (all []Status, err error) {
 	_, err = h.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		marks, newest := tx.Marks(), tx.Meta().Seq
+		marks, newest := tx.Watermarks(), tx.Meta().Seq
 		for _, r := range h.runners {
 			s := r.status()
 			s.Name, s.Place, s.Node = r.sender.hook.Name, r.sender.hook.place(), h.cfg.Cluster.Name()

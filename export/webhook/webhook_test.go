@@ -118,7 +118,7 @@ func (h *history) state() *store.State {
 
 func (h *history) mark(hook string) (seq uint64) {
 	err := h.state().View(func(tx *store.ReadTx) error {
-		seq = tx.Marks()[MarkPrefix+hook]
+		seq = tx.Watermarks()[MarkPrefix+hook]
 		return nil
 	})
 	if err != nil {

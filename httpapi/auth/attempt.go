@@ -112,23 +112,23 @@ func (f *failures) sweep(now time.Time) {
 	}
 }
 
-// waitingPerHasher bounds the requests that wait at a gate.
+// waitingPerHasher bounds the requests that wait at a limiter.
 const waitingPerHasher = 128
 
 // hashers bounds the passwords that are hashed at a time: one for equal attempts, half of all for a source. So a flood
 // waits behind itself, and delays other requests by a few hashes.
 type hashers struct {
-	byAttempt *password.Gates[attempt]
-	bySource  *password.Gates[source]
-	all       *password.Gate
+	byAttempt *password.Limiters[attempt]
+	bySource  *password.Limiters[source]
+	all       *password.Limiter
 }
 
 func newHashers(n int) hashers {
 	half := max(1, n/2)
 	return hashers{
-		byAttempt: password.NewGates[attempt](1, waitingPerHasher),
-		bySource:  password.NewGates[source](half, waitingPerHasher*half),
-		all:       password.NewGate(n, waitingPerHasher*n),
+		byAttempt: password.NewLimiters[attempt](1, waitingPerHasher),
+		bySource:  password.NewLimiters[source](half, waitingPerHasher*half),
+		all:       password.NewLimiter(n, waitingPerHasher*n),
 	}
 }
 
@@ -139,7 +139,7 @@ func (h hashers) do(ctx context.Context, at attempt, f func() error) error {
 	}))
 }
 
-// orOverloaded replaces the errors of a gate by their problem.
+// orOverloaded replaces the errors of a limiter by their problem.
 func orOverloaded(err error) error {
 	if errors.Is(err, password.ErrBusy) || errors.Is(err, context.DeadlineExceeded) {
 		return problem.New(problem.CodeOverloaded, "Too many people are signing in. Try again in a moment.").Because(err)

@@ -168,7 +168,7 @@ func (l *Live) Present(r *auth.Request, how cluster.Read, after uint64, limit in
 	}
 	fresh, err = r.Read(how, func(s *access.Scope) error {
 		page, next = nil, 0
-		s.Reach() // also if no one is connected
+		s.MarkChecked() // An empty list also counts as checked.
 		for _, id := range slices.Sorted(maps.Keys(found)) {
 			if !s.Sees(id) {
 				continue

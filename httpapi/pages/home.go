@@ -125,7 +125,7 @@ func (s *Site) checkIn(r *auth.Request) error {
 	if !ok {
 		return problem.New(problem.CodeInvalidKey, "")
 	}
-	answer, err := s.Desk.CheckIn(r.Context(), r.Caller, received, key, attendance.CheckIn{Kind: kind})
+	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, received, key, attendance.CheckIn{Kind: kind})
 	d := ui.Result{Kind: kind.String(), Key: key}
 	if err != nil {
 		p := problem.Of(err)

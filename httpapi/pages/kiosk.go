@@ -51,7 +51,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 	}
 	// A kiosk follows the clock of the nodes. So every attempt has the same time, whichever node has it decided.
 	b.ClaimTrusted = b.ClientTime != 0
-	answer, err := s.Desk.CheckIn(r.Context(), r.Caller, received, key, b)
+	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, received, key, b)
 	if err != nil {
 		return err
 	}

@@ -46,7 +46,7 @@ type Config struct {
 	People   *people.People
 	Importer *roster.Importer
 	Machines *machines.Machines
-	Desk     *checkin.Desk
+	CheckIns *checkin.Service
 	Operator *admin.Operator
 	Live     *live.Live
 	Journal  *journal.Journal

@@ -28,7 +28,7 @@ type rows struct {
 }
 
 func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows, error) {
-	queued, err := s.Desk.Waiting(tx.ReadTx, day)
+	queued, err := s.CheckIns.Waiting(tx.ReadTx, day)
 	return rows{tx, day, back, queued}, err
 }
 
@@ -245,7 +245,7 @@ func (s *Site) checkInByHand(r *auth.Request, in *form) (string, error) {
 	if !ok {
 		return "", problem.InvalidField("type", invalid.Choice, "in, out")
 	}
-	answer, err := s.Desk.CheckIn(r.Context(), r.Caller, r.Began, in.key, attendance.CheckIn{UserID: user, Kind: kind})
+	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, r.Began, in.key, attendance.CheckIn{UserID: user, Kind: kind})
 	switch out := answer.Result.Outcome; {
 	case err != nil:
 		return "", err

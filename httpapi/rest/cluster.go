@@ -214,7 +214,7 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 		_, err := tx.Secret(access.SecretName)
 		return err
 	})
-	canQueue := a.Desk.Queue.Usable() == nil
+	canQueue := a.CheckIns.Queue.Usable() == nil
 	checks := []check{
 		{name: "member of a cluster", ok: state != cluster.Joining},
 		{name: "not shutting down", ok: state != cluster.Stopping},

@@ -33,7 +33,7 @@ type Config struct {
 	People   *people.People
 	Importer *roster.Importer
 	Machines *machines.Machines
-	Desk     *checkin.Desk
+	CheckIns *checkin.Service
 	Day      *register.Day
 	Operator *admin.Operator
 	Live     *live.Live

@@ -90,9 +90,13 @@ func (s *Scope) Everyone() bool { return s.Reach() == All }
 
 // Reach returns whose data the caller may see.
 func (s *Scope) Reach() Reach {
-	s.caller.scoped = true
+	s.MarkChecked()
 	return s.reach
 }
+
+// MarkChecked records that the use case has checked the caller's rights, as [Caller.Cleared] demands. The methods that
+// check a right call it themselves.
+func (s *Scope) MarkChecked() { s.caller.scoped = true }
 
 // OwnGroups returns the ids of the groups that the caller's rights come from, ascending.
 func (s *Scope) OwnGroups() []uint64 { return s.groups }

@@ -26,8 +26,8 @@ type Queue interface {
 	Waiting(after uint64, limit int) ([]store.OutboxEntry, error)
 }
 
-// Desk takes check-ins.
-type Desk struct {
+// Service takes check-ins.
+type Service struct {
 	Queue Queue
 	// Places returns the places that this node knows, also without a quorum.
 	Places func() []attendance.Place
@@ -45,25 +45,25 @@ const (
 
 // CheckIn decides or queues a check-in that this node received at a time. Without a user or a badge it
 // is the caller's own. Errors name the key.
-func (d *Desk) CheckIn(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
+func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
 	if b.Subject() == 0 {
 		b.UserID = c.User.ID
 	}
 	if err := checkSubject(ctx, c, b); err != nil {
 		return queue.Answer{}, err
 	}
-	b.Place = area.Locate(b.Location, d.Places())
-	answer, err := d.decide(ctx, c, received, key, b)
+	b.Place = area.Locate(b.Location, svc.Places())
+	answer, err := svc.decide(ctx, c, received, key, b)
 	if err != nil {
 		p := *problem.Of(err)
 		p.Key = key
-		d.Count(string(p.Code), false)
+		svc.Count(string(p.Code), false)
 		return queue.Answer{}, &p
 	}
 	if answer.Queued != nil {
-		d.Count(Queued, false)
+		svc.Count(Queued, false)
 	} else {
-		d.Count(answer.Result.Outcome.Status.String(), answer.Result.Outcome.Replayed)
+		svc.Count(answer.Result.Outcome.Status.String(), answer.Result.Outcome.Replayed)
 	}
 	return answer, nil
 }
@@ -99,7 +99,7 @@ func checkCard(ctx context.Context, c *access.Caller) error {
 		return errNoReader
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
-		s.Reach()
+		s.MarkChecked()
 		if s.Meta().Level < attendance.CardLevel { // an older node could not read the copy of a queued one
 			return cluster.ErrUpgrading
 		}
@@ -108,12 +108,12 @@ func checkCard(ctx context.Context, c *access.Caller) error {
 	return err
 }
 
-func (d *Desk) decide(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
+func (svc *Service) decide(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
 	command, err := c.Command(key, b)
 	if err != nil {
 		return queue.Answer{}, err
 	}
-	answer, err := d.Queue.CheckIn(ctx, cluster.Request{Command: command, ReceivedAt: received})
+	answer, err := svc.Queue.CheckIn(ctx, cluster.Request{Command: command, ReceivedAt: received})
 	if errors.Is(err, store.ErrKeyReused) {
 		// The state machine decides the same.
 		rejected := attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused}
@@ -157,10 +157,10 @@ func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
 const maxWaiting = 10_000
 
 // Waiting returns each user's latest check-in that waits for its decision on this node and counts on a day.
-func (d *Desk) Waiting(tx *store.ReadTx, day attendance.Day) (map[uint64]attendance.Sighting, error) {
+func (svc *Service) Waiting(tx *store.ReadTx, day attendance.Day) (map[uint64]attendance.Sighting, error) {
 	from, until := tx.Params().Zone.Bounds(day.Only())
 	latest := make(map[uint64]attendance.Sighting)
-	entries, err := d.Queue.Waiting(0, maxWaiting)
+	entries, err := svc.Queue.Waiting(0, maxWaiting)
 	for _, e := range entries {
 		b := e.CheckIn()
 		user, err := tx.UserOf(b)
@@ -176,7 +176,7 @@ func (d *Desk) Waiting(tx *store.ReadTx, day attendance.Day) (map[uint64]attenda
 
 // Decision returns the decision about a check-in, or where it is queued. who and key
 // identify it.
-func (d *Desk) Decision(ctx context.Context, c *access.Caller, how cluster.Read, who attendance.Principal, key string) (
+func (svc *Service) Decision(ctx context.Context, c *access.Caller, how cluster.Read, who attendance.Principal, key string) (
 	queue.Found, cluster.Freshness, error,
 ) {
 	decided := queue.Found{OutboxEntry: store.OutboxEntry{State: store.OutboxDecided}}
@@ -189,7 +189,7 @@ func (d *Desk) Decision(ctx context.Context, c *access.Caller, how cluster.Read,
 		return decided, fresh, err
 	}
 
-	found, queueErr := d.Queue.FindAnywhere(ctx, who, key)
+	found, queueErr := svc.Queue.FindAnywhere(ctx, who, key)
 	isQueued := queueErr == nil && found.State != store.OutboxDecided
 	if !isQueued && c.CatchUp(ctx) == nil { // another node may have answered it
 		fresh, err = c.Read(ctx, cluster.Read{}, read)
@@ -217,7 +217,7 @@ func mayRead(s *access.Scope, who attendance.Principal, user uint64) error {
 		return s.Need(who.ID)
 	}
 	if user == 0 {
-		s.Reach()
+		s.MarkChecked()
 		return nil
 	}
 	return s.Need(user)

@@ -14,7 +14,7 @@ import (
 
 // WithClaim returns a user's offline check-in with its session, and with the time at which its phone was online since.
 // Other check-ins stay as they are. It needs no quorum. The check-in is valid also after an error.
-func (d *Desk) WithClaim(ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn) (attendance.CheckIn, error) {
+func (svc *Service) WithClaim(ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn) (attendance.CheckIn, error) {
 	at := min(b.ClientTime, received)
 	if !b.Offline || c.Device != nil || received-at > attendance.MaxClaimAge {
 		return b, nil
@@ -40,7 +40,7 @@ func (d *Desk) WithClaim(ctx context.Context, c *access.Caller, received attenda
 		return b, err
 	}
 	b.Session = facts.SessionSpan(b.Kind, at)
-	b.OnlineAt = d.Activity.OnlineAt(ctx, c.Session(), at, received)
+	b.OnlineAt = svc.Activity.OnlineAt(ctx, c.Session(), at, received)
 	return b, nil
 }
 

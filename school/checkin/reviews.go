@@ -61,7 +61,7 @@ const maxReviews = 50_000
 // the list continues, or 0. Unless all is set, it omits harmless claims, and the badges that are a matter for the
 // front desk.
 func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
-	s.Reach() // also if there is no review
+	s.MarkChecked() // An empty list also counts as checked.
 	oldest, examined := s.Today()-claimDays, 0
 	if all {
 		oldest = 0

@@ -125,7 +125,7 @@ func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fa
 	var closed []recap.Selection
 	put, _ := b.(attendance.PutFact)
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		s.Reach() // callers may see their own earlier decision
+		s.MarkChecked() // callers may see their own earlier decision
 		if s.Viewer.Role == attendance.Admin {
 			if user, closed, err = closedMonths(s, old.Content, put.Content); err != nil {
 				return err

@@ -74,7 +74,7 @@ func ReadList(q *input.Query, kind attendance.FactKind) List {
 func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err error) {
 	s = s.ToView(l.Days)
 	if l.Kind == attendance.NoteFact || l.Kind == attendance.CorrectionFact || l.Kind == attendance.RollCallFact {
-		s.Reach() // also if there is none
+		s.MarkChecked() // An empty list also counts as checked.
 	}
 	if l.UserID != 0 {
 		if err := s.Need(l.UserID); err != nil {

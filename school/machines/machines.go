@@ -11,10 +11,10 @@ import (
 // Config is what Machines need.
 type Config struct {
 	access.Cluster
-	Desk  *checkin.Desk
-	Jobs  admin.Jobs
-	Peers Peers
-	Log   *slog.Logger
+	CheckIns *checkin.Service
+	Jobs     admin.Jobs
+	Peers    Peers
+	Log      *slog.Logger
 }
 
 // Machines serves machines, and the administrators who manage them. Its methods may be called concurrently.

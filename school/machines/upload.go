@@ -31,7 +31,7 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 		return err
 	}
 	for _, line := range recent {
-		if _, err := m.Desk.CheckIn(ctx, c, m.Clock.Now(), line.key, line.body); err != nil {
+		if _, err := m.CheckIns.CheckIn(ctx, c, m.Clock.Now(), line.key, line.body); err != nil {
 			return err
 		}
 	}
@@ -39,7 +39,7 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 		return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
 	}
 	isNew := stamp != before.Stamp && attendance.CheckStamp(stamp) == nil
-	if !isNew || m.Desk.Queue.Depth().Waiting > 0 {
+	if !isNew || m.CheckIns.Queue.Depth().Waiting > 0 {
 		return nil
 	}
 	if _, err := c.Step(ctx, attendance.Upload{Stamp: stamp}); err != nil { // the machine only repeats known lines

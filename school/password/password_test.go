@@ -60,8 +60,8 @@ func TestMalformedHashIsRejected(t *testing.T) {
 	}
 }
 
-func TestGateLimitsCallers(t *testing.T) {
-	g := password.NewGate(1, 1)
+func TestLimiterLimitsCallers(t *testing.T) {
+	g := password.NewLimiter(1, 1)
 	inside, leave := make(chan struct{}), make(chan struct{})
 	var all sync.WaitGroup
 	all.Go(func() {

@@ -22,7 +22,7 @@ func Sender(r attendance.Record) any {
 // Doubtful returns the check-ins of a day that look like cheating, newest first. It includes claims and
 // duplicates, which can also set the time of an arrival. It omits the people whom s does not see.
 func Doubtful(s *access.Scope, day attendance.Day) (found []attendance.Record, err error) {
-	s.Reach() // also if there is none
+	s.MarkChecked() // An empty list also counts as checked.
 	m, start := s.Meta(), s.Params().Zone.Start(day)
 	for seq := m.Seq; seq >= m.FirstSeq; seq-- {
 		e, err := s.Event(seq)

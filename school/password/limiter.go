@@ -1,0 +1,79 @@
+package password
+
+import (
+	"context"
+	"errors"
+	"sync"
+)
+
+// ErrBusy is returned when too many callers are waiting.
+var ErrBusy = errors.New("too many sign-ins at once")
+
+// Limiter limits how many functions run at a time and how many wait.
+type Limiter struct {
+	admitted chan struct{} // semaphore of functions that run or wait
+	running  chan struct{} // semaphore of those that run
+}
+
+// NewLimiter returns a limiter with these limits.
+func NewLimiter(running, waiting int) *Limiter {
+	return &Limiter{admitted: make(chan struct{}, running+waiting), running: make(chan struct{}, running)}
+}
+
+// Do waits until f may run, and calls it. Errors: ErrBusy without waiting when too many wait, the
+// context's error when it ends first, or f's.
+func (l *Limiter) Do(ctx context.Context, f func() error) error {
+	select {
+	case l.admitted <- struct{}{}:
+	default:
+		return ErrBusy
+	}
+	defer func() { <-l.admitted }()
+	select {
+	case l.running <- struct{}{}:
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	defer func() { <-l.running }()
+	return f()
+}
+
+// Limiters has a limiter with the same limits for each key, while that is in use. It is safe for concurrent use.
+type Limiters[K comparable] struct {
+	running, waiting int
+
+	mu    sync.Mutex
+	byKey map[K]*sharedLimiter
+}
+
+type sharedLimiter struct {
+	*Limiter
+	callers int
+}
+
+// NewLimiters returns limiters with these limits.
+func NewLimiters[K comparable](running, waiting int) *Limiters[K] {
+	return &Limiters[K]{running: running, waiting: waiting, byKey: make(map[K]*sharedLimiter)}
+}
+
+// Do is Limiter.Do at the limiter of a key.
+func (l *Limiters[K]) Do(ctx context.Context, key K, f func() error) error {
+	limiter := l.addCallers(key, 1)
+	defer l.addCallers(key, -1)
+	return limiter.Do(ctx, f)
+}
+
+func (l *Limiters[K]) addCallers(key K, n int) *Limiter {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	limiter := l.byKey[key]
+	if limiter == nil {
+		limiter = &sharedLimiter{Limiter: NewLimiter(l.running, l.waiting)}
+		l.byKey[key] = limiter
+	}
+	limiter.callers += n
+	if limiter.callers == 0 {
+		delete(l.byKey, key)
+	}
+	return limiter.Limiter
+}
