@@ -6,7 +6,7 @@
 // [Node.Propose] runs on any node. The leader packs waiting commands into log entries (batch.go:
 // up to 256 commands or 128 KiB, two entries in flight, no timer), stamps each entry with its wall
 // clock and each check-in with its age, and returns what the state machine decided. A follower sends
-// each command to the leader at once, over the node RPC (rpc.go, package rpc), one hop, with what is left of
+// each command to the leader at once, over the node RPC (forward.go, package rpc), one hop, with what is left of
 // the deadline: commands wait and are packed only at the leader. The retry table in propose.go decides what is
 // retried after a failure.
 //
@@ -75,7 +75,7 @@
 // # Failover
 //
 // Raft replaces a leader whose heartbeats are missing for half a second or more. When its process has ended, the
-// first follower that sees it starts an election at once (succession.go). This affects only when an election
+// first follower that sees it starts an election at once (failover.go). This affects only when an election
 // begins: who may win it is up to raft.
 //
 // Raft keeps a leader that sends heartbeats and decides nothing. So a leader whose work has stood still for five
@@ -118,7 +118,7 @@
 //   - Futures of raft are waited for in one function, which returns when raft ends: raft forgets some.
 //   - A caller that waits for the leader's response gives up when the leader changes.
 //   - A leader serves strong reads only after the barrier of its term, and when a majority of the voters
-//     has confirmed that term in response to a question that was sent after the read began (proof.go).
+//     has confirmed that term in response to a question that was sent after the read began (leadercheck.go).
 //   - A server without a log is at most a non-voter. It gets a vote after node.db records that it may not
 //     lose its log.
 //   - A change of the configuration never removes the majority: the remaining voters must have one that
