@@ -2,7 +2,6 @@ package httpapi_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"html"
 	"net/http"
@@ -170,38 +169,25 @@ func TestThirtyThousandOldLinesAreOneBundle(t *testing.T) {
 	w.wantNoProposal()
 }
 
-func TestUploadYieldsToOtherCommandsAndContinuesAfterATimeout(t *testing.T) {
+func TestUploadContinuesAfterATimeout(t *testing.T) {
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")
 	for i := range 100 {
 		w.touch("2026-11-02", "06:55", fmt.Sprint(i))
 	}
-	first, timers := w.node.Applied()+1, w.clock.Timers()
+	steps := 0
 	w.node.set(func(n *fakeNode) {
 		n.onPropose = func(cluster.Request) error {
-			if n.applied == first { // another entry precedes the second step, which takes a millisecond
-				n.applied++
-				w.clock.Advance(time.Millisecond)
+			if steps++; steps == 3 {
+				return context.DeadlineExceeded
 			}
 			return nil
 		}
 	})
-	pauses := func() bool { return w.clock.Timers() > timers }
 	w.wantChange(func() {
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
-		done := make(chan error, 1)
-		go func() { done <- w.Upload(ctx) }()
-		await(t, "the pause", pauses)
-		w.clock.Advance(40 * time.Millisecond)
-		if !pauses() {
-			t.Fatal("the pause has ended within 40 ms")
+		if err := w.Upload(t.Context()); err == nil {
+			t.Error("an incomplete upload got OK")
 		}
-		cancel()
-		if err := <-done; !errors.Is(err, context.Canceled) {
-			t.Errorf("cancelled upload: %v", err)
-		}
-		await(t, "the end of the request", func() bool { return !pauses() })
 	}, counts{waiting: 50})
 	if n := w.restart(); n != 100 {
 		t.Errorf("%d lines after a restart, want all", n)

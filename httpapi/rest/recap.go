@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
-	"time"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -13,7 +12,6 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/live"
 	"hadir/httpapi/web"
-	"hadir/internal/clock"
 	"hadir/jobs"
 	"hadir/school/access"
 	"hadir/school/admin"
@@ -207,9 +205,6 @@ func (a *API) postRecapReport(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
-// recapPause follows each person of a job. It leaves the processor to check-ins, and spreads the garbage collections.
-const recapPause = 2 * time.Millisecond
-
 // runRecap writes a file from a single state.
 func (a *API) runRecap(ctx context.Context, owner *access.Caller, t jobs.Task, running *live.RunningJob) (out jobs.Result, err error) {
 	var spec recapSpec
@@ -223,7 +218,7 @@ func (a *API) runRecap(ctx context.Context, owner *access.Caller, t jobs.Task, r
 		sheets, err = recap.ReadEach(s, spec.Selection, func() error {
 			running.At(done, 0)
 			done++
-			return clock.Sleep(ctx, a.Clock, recapPause, nil)
+			return ctx.Err()
 		})
 		return err
 	})

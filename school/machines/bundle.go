@@ -146,7 +146,6 @@ func (m *Machines) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
 	how, from, done := access.Strong, "", 0
-	pace := pace{clock: m.Clock}
 	for {
 		var machine Machine
 		command := attendance.DecideLines{MachineID: d.MachineID, Accept: d.Accept}
@@ -163,7 +162,7 @@ func (m *Machines) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 			return out, err
 		}
 		progress(done, done+int(machine.Waiting))
-		result, err := pace.step(ctx, c, command)
+		result, err := c.Step(ctx, command)
 		if err != nil {
 			return out, err
 		}

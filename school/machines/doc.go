@@ -24,7 +24,5 @@
 //
 // # Trade-offs
 //
-//   - Bundles are written and decided in small commands with pauses, and check-ins pass in between.
-//   - A machine uploads whenever it is connected, so an upload yields to other commands. It may then take minutes, and
-//     several requests. A job keeps its pace: a person has chosen its time, and a run has a time limit.
+//   - Bundles are written and decided in small commands, one at a time, so check-ins pass in between.
 package machines

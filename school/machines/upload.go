@@ -11,6 +11,9 @@ import (
 	"hadir/store"
 )
 
+// linesPerStep is the number of lines in one command about a bundle. A step then costs about as much as a check-in.
+const linesPerStep = 25
+
 // checkIn is a line that needs no person.
 type checkIn struct {
 	key  string
@@ -35,7 +38,7 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 			return err
 		}
 	}
-	if err := m.addToBundle(ctx, c, old); err != nil {
+	if err := addToBundle(ctx, c, old); err != nil {
 		return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
 	}
 	isNew := stamp != before.Stamp && attendance.CheckStamp(stamp) == nil
@@ -49,8 +52,7 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 }
 
 // addToBundle proposes the new ones among old lines. It looks them up step by step: all at once would delay check-ins.
-func (m *Machines) addToBundle(ctx context.Context, c *access.Caller, old []attendance.MachineLine) error {
-	pace := pace{clock: m.Clock, yields: true}
+func addToBundle(ctx context.Context, c *access.Caller, old []attendance.MachineLine) error {
 	for len(old) > 0 {
 		var command attendance.Upload
 		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
@@ -63,7 +65,7 @@ func (m *Machines) addToBundle(ctx context.Context, c *access.Caller, old []atte
 		}); err != nil || len(command.Lines) == 0 {
 			return err
 		}
-		if _, err := pace.step(ctx, c, command); err != nil {
+		if _, err := c.Step(ctx, command); err != nil {
 			return err
 		}
 	}

@@ -18,9 +18,9 @@ import (
 )
 
 const (
-	rate   = 25 // check-ins a second
+	rate   = 50 // check-ins a second
 	rounds = 7  // with and without jobs, in turns; more would repeat check-ins
-	round  = 8 * time.Second
+	round  = 4 * time.Second
 
 	jobClasses = 29 // 1 044 pupils
 )

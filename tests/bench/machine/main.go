@@ -1,5 +1,5 @@
-// Command machine measures check-ins at three nodes while an attendance machine uploads 30 000 old lines, and compares
-// them with turns without an upload. It then accepts one bundle.
+// Command machine measures check-ins at three nodes while an attendance machine uploads 30 000 old lines in one request,
+// in turns with times without an upload. It then accepts one upload.
 package main
 
 import (
@@ -23,9 +23,9 @@ import (
 const (
 	pupils = 1_000
 	lines  = 30_000
-	rate   = 50               // check-ins a second
-	turns  = 24               // short ones, because the speed of a computer drifts from minute to minute
-	pause  = 10 * time.Second // between them
+	rate   = 50 // check-ins a second
+	rounds = 5
+	quiet  = 10 * time.Second // before each upload
 )
 
 func main() {
@@ -58,21 +58,11 @@ func run() error {
 		return err
 	}
 	m := &machinetest.Machine{URL: c.Nodes[0].MachineURL, Serial: "M", Wall: time.Now().UTC().AddDate(0, 0, -8)}
-	touch(m, lines)
-	began := time.Now()
-	if err := m.Upload(ctx); err != nil {
+	since := m.Wall.AddDate(0, 0, -lines/pupils) // the first upload
+	if err := takeTurns(ctx, c, m); err != nil {
 		return err
 	}
-	fmt.Printf("an upload without check-ins takes %.0f s\n", time.Since(began).Seconds())
 
-	without, during, err := takeTurns(ctx, c, m)
-	if err != nil {
-		return err
-	}
-	fmt.Printf("without an upload: %s\nduring one, in %d s: %s\nratio of the p99: %.2f\n",
-		summary(without), len(during)/rate, summary(during), percentile(during, 99)/percentile(without, 99))
-
-	since := m.Wall.AddDate(0, 0, lines/pupils)
 	busy, took, err := checkInDuring(ctx, c, func() error { return accept(ctx, c, since) })
 	if err == nil {
 		fmt.Printf("while one upload is accepted, in %.0f s: %s\n", took.Seconds(), summary(busy))
@@ -88,20 +78,24 @@ func touch(m *machinetest.Machine, n int) {
 	}
 }
 
-// takeTurns uploads the lines in parts. It returns the durations of check-ins between and during the parts.
-func takeTurns(ctx context.Context, c *harness.Cluster, m *machinetest.Machine) (without, during []time.Duration, err error) {
-	for i := range turns {
+// takeTurns prints the time of an upload, and that of check-ins between and during the uploads.
+func takeTurns(ctx context.Context, c *harness.Cluster, m *machinetest.Machine) error {
+	var without, during, uploads []time.Duration
+	for i := range rounds {
 		m.URL = c.Nodes[i%len(c.Nodes)].MachineURL
-		touch(m, lines/turns)
-		quiet, _, errQuiet := checkInDuring(ctx, c, func() error { return clock.Sleep(ctx, clock.System{}, pause, nil) })
-		busy, _, errBusy := checkInDuring(ctx, c, func() error { return m.Upload(ctx) })
-		if err := errors.Join(errQuiet, errBusy); err != nil {
-			return nil, nil, err
+		touch(m, lines)
+		alone, _, errAlone := checkInDuring(ctx, c, func() error { return clock.Sleep(ctx, clock.System{}, quiet, nil) })
+		busy, took, errBusy := checkInDuring(ctx, c, func() error { return m.Upload(ctx) })
+		if err := errors.Join(errAlone, errBusy); err != nil {
+			return err
 		}
-		without = append(without, quiet...)
+		without = append(without, alone...)
 		during = append(during, busy...)
+		uploads = append(uploads, took)
 	}
-	return without, during, nil
+	fmt.Printf("an upload takes %.1f s (median of %d)\n", harness.Median(uploads).Seconds(), rounds)
+	fmt.Printf("without an upload: %s\nduring one: %s\n", summary(without), summary(during))
+	return nil
 }
 
 // checkInDuring sends check-ins until work returns. It returns their durations, and that of work.
