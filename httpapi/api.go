@@ -77,7 +77,7 @@ type Config struct {
 	// Exported returns the kinds of the export targets that have an event. It must not
 	// block. Optional: there are no targets.
 	Exported func(seq uint64) []string
-	// Cache shares results of expensive reads between nodes. Optional.
+	// Cache shares files of records between nodes. Optional.
 	Cache rest.Cache
 	// Demo and Accounts enable the routes of a demo. Optional.
 	Demo     admin.Demo

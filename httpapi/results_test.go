@@ -70,7 +70,7 @@ func TestResultsAreNeverStale(t *testing.T) {
 	w := newWorld(t, func(c *httpapi.Config) { c.Cache = f })
 	w.clock.Freeze()
 	w.addCheckIns(2*store.MaxPage + 10) // of Ani and Citra in turn
-	questions := []string{"?format=csv", "?q=a", "?q=a&type=in&limit=3", "?q=a&limit=3&node_id=n1", "?format=csv&type=out", "?limit=5"}
+	questions := []string{"?format=csv", "?format=csv&q=a", "?format=csv&type=out"}
 	compare := func() {
 		t.Helper()
 		for range 2 { // the second time from the cache
@@ -116,59 +116,25 @@ func TestResultsAreNeverStale(t *testing.T) {
 // A cached result is only used for callers with the same scope.
 func TestResultsAreCachedForEachScope(t *testing.T) {
 	w := newWorld(t)
-	for i, user := range []int{aniID, citraID} {
-		w.want(w.checkIn(user, fmt.Sprintf("01930000-0000-7000-8000-00000000070%d", i), checkInBody), http.StatusCreated, "")
-	}
+	w.clock.Freeze()
+	w.addCheckIns(2*store.MaxPage + 10) // each of Ani and Citra has more than one part
 	of := func(who int) string {
 		t.Helper()
-		r := w.get(who, "/api/v1/attendances?q=a")
+		r := w.get(who, "/api/v1/attendances?format=csv")
 		w.want(r, http.StatusOK, "")
 		return string(r.body)
 	}
-	citra := fmt.Sprintf(`"user_id":%d`, citraID)
+	citra := emails[citraID]
 	for range 2 {
 		if !strings.Contains(of(adminID), citra) || strings.Contains(of(teacherID), citra) || strings.Contains(of(aniID), citra) || !strings.Contains(of(citraID), citra) {
 			t.Fatal("a caller gets the result of another scope")
 		}
 	}
-	w.want(w.get(teacherID, fmt.Sprintf("/api/v1/attendances?q=a&user_id=%d", citraID)), http.StatusForbidden, "forbidden")
+	w.want(w.get(teacherID, fmt.Sprintf("/api/v1/attendances?format=csv&user_id=%d", citraID)), http.StatusForbidden, "forbidden")
 	// A request for a newer state gets no cached result.
-	w.want(w.get(adminID, "/api/v1/attendances?q=a&min_index=99999"), http.StatusServiceUnavailable, "behind")
+	w.want(w.get(adminID, "/api/v1/attendances?format=csv&min_index=99999"), http.StatusServiceUnavailable, "behind")
 	w.node.set(func(n *fakeNode) { n.readErr = cluster.ErrBehind })
-	if r := w.get(adminID, "/api/v1/attendances?q=a"); r.StatusCode != http.StatusServiceUnavailable {
+	if r := w.get(adminID, "/api/v1/attendances?format=csv"); r.StatusCode != http.StatusServiceUnavailable {
 		t.Errorf("an unreadable state: %d", r.StatusCode)
-	}
-}
-
-// BenchmarkHeavyReads measures the effect of the cache on a file of 10 000 records and on a page with a
-// name filter that matches none of them.
-func BenchmarkHeavyReads(b *testing.B) {
-	w := newWorld(b)
-	w.clock.Freeze()
-	w.addCheckIns(10_000)
-	token := w.tokenOf(adminID)
-	for _, question := range []string{"?format=csv", "?q=gone"} {
-		for _, kept := range []bool{false, true} {
-			b.Run(fmt.Sprintf("%s/kept=%v", question[1:4], kept), func(b *testing.B) {
-				for b.Loop() {
-					if !kept {
-						b.StopTimer()
-						w.api.Close(b.Context())
-						var err error
-						if w.api, err = httpapi.New(w.config); err != nil {
-							b.Fatal(err)
-						}
-						b.StartTimer()
-					}
-					r := httptest.NewRequest(http.MethodGet, "/api/v1/attendances"+question, nil)
-					r.Header.Set("Authorization", "Bearer "+token)
-					to := httptest.NewRecorder()
-					w.api.ServeHTTP(to, r)
-					if to.Code != http.StatusOK {
-						b.Fatal(to.Code, to.Body)
-					}
-				}
-			})
-		}
 	}
 }

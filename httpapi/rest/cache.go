@@ -4,16 +4,11 @@ import (
 	"container/list"
 	"context"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/register"
-	"hadir/store"
 )
 
 // Cache shares results between nodes. A result never becomes stale: its key contains
@@ -35,7 +30,7 @@ const (
 // result reflects.
 type resultKey [sha256.Size]byte
 
-// results keeps the latest responses to expensive reads. While people check in they are
+// results keeps the latest files of records. While people check in they are
 // rarely used again; they serve the file that many download at the end of a day.
 type results struct {
 	shared Cache // nil if nodes share no results
@@ -100,69 +95,15 @@ func (r *results) add(key resultKey, body []byte) {
 	}
 }
 
-// keyOf returns the key of a list in one state. A result must depend on nothing else, such
+// keyOf returns the key of a file in one state. A result must depend on nothing else, such
 // as the node, the clock or earlier requests.
-func keyOf(kind string, s *access.Scope, l register.List) resultKey {
+func keyOf(s *access.Scope, l register.List) resultKey {
 	m := s.Meta()
 	viewer := uint64(0) // all who see everyone see the same
 	if !s.Everyone() {
 		viewer = s.Viewer.ID
 	}
 	// FirstSeq: pruning creates no event.
-	return sha256.Sum256(fmt.Appendf(nil, "%s %x %d %d %d %d %d %q %#v",
-		kind, m.Cluster, m.Epoch, m.FirstSeq, m.Seq, s.Reach(), viewer, l.Name, l.Query))
-}
-
-// isExpensive reports whether a page reads many records that are not on it.
-func isExpensive(c *access.Caller, l register.List) bool {
-	return l.Name != "" || (c.Kind() == access.Teacher && l.UserID == 0)
-}
-
-// cachedPage is a page of a list as it is cached.
-type cachedPage struct {
-	Items []json.RawMessage `json:"items"`
-	Next  string            `json:"next"`
-}
-
-// expensivePage returns a page from the cache, or reads and caches it.
-func (a *API) expensivePage(r *auth.Request, l register.List, how cluster.Read) (page cachedPage, fresh cluster.Freshness, err error) {
-	var key resultKey
-	fresh, err = r.Read(how, func(s *access.Scope) error {
-		key = keyOf("page", s, l)
-		return nil
-	})
-	if err != nil {
-		return page, fresh, err
-	}
-	if body, hit := a.results.get(r.Context(), key); hit && json.Unmarshal(body, &page) == nil {
-		return page, fresh, nil
-	}
-	var rows []attendance.Record
-	var next store.Cursor
-	fresh, err = r.Read(how, func(s *access.Scope) (err error) {
-		key = keyOf("page", s, l) // the state may be newer
-		rows, next, err = l.Page(s)
-		return err
-	})
-	if err != nil {
-		return page, fresh, err
-	}
-	page = cachedPage{Items: make([]json.RawMessage, len(rows)), Next: cursorText(next)}
-	for i, row := range rows {
-		if page.Items[i], err = json.Marshal(jsonAttendance(row)); err != nil {
-			return page, fresh, err
-		}
-	}
-	body, err := json.Marshal(page)
-	if err == nil {
-		a.results.put(key, body)
-	}
-	return page, fresh, err
-}
-
-func cursorText(c store.Cursor) string {
-	if c.IsZero() {
-		return ""
-	}
-	return c.String()
+	return sha256.Sum256(fmt.Appendf(nil, "csv %x %d %d %d %d %d %q %#v",
+		m.Cluster, m.Epoch, m.FirstSeq, m.Seq, s.Reach(), viewer, l.Name, l.Query))
 }

@@ -96,7 +96,7 @@ func (a *API) sendCSV(r *auth.Request, l register.List, how cluster.Read) error 
 		writePart(r, b.Bytes())
 		whole.add(key, b.Bytes())
 		if next.IsZero() {
-			if !whole.dropped {
+			if !first && !whole.dropped { // a file of one part is never looked up
 				a.results.put(whole.key, whole.content)
 			}
 			return nil
@@ -156,7 +156,7 @@ func csvPart(r *auth.Request, to *bytes.Buffer, l register.List, how cluster.Rea
 	fresh, err = r.Read(how, func(s *access.Scope) (err error) {
 		whole := l
 		whole.Before = store.Cursor{}
-		key = keyOf("csv", s, whole)
+		key = keyOf(s, whole)
 		next, _, err = out.WritePage(s, l)
 		return err
 	})

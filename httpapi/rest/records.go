@@ -34,13 +34,6 @@ func (a *API) getAttendances(r *auth.Request) error {
 	if asCSV {
 		return a.sendCSV(r, l, how)
 	}
-	if isExpensive(r.Caller, l) {
-		page, fresh, err := a.expensivePage(r, l, how)
-		if err != nil {
-			return err
-		}
-		return r.SendJSON(http.StatusOK, web.NewList(page.Items, page.Next, fresh))
-	}
 	return sendList(r, q, func(s *access.Scope, page *web.List[attendanceJSON]) (string, error) {
 		rows, next, err := l.Page(s)
 		for _, record := range rows {
@@ -348,4 +341,11 @@ func (a *API) getJournal(r *auth.Request) error {
 		out.NextCursor = new(web.Cursor(next))
 	}
 	return r.SendJSON(http.StatusOK, out)
+}
+
+func cursorText(c store.Cursor) string {
+	if c.IsZero() {
+		return ""
+	}
+	return c.String()
 }

@@ -1,4 +1,4 @@
-// Package cache shares results of heavy reads between nodes through Redis.
+// Package cache shares files of records between nodes through Redis.
 //
 // A request never waits long for Redis: Get returns within 100 ms, and results are stored in the
 // background.
