@@ -1,12 +1,15 @@
 package pages
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/checkin"
+	"hadir/school/machines"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -52,4 +55,53 @@ func (s *Site) more(r *auth.Request) error {
 		{Key: "reviews", Href: reviewsPath}, {Key: "doubts", Href: doubtsPath}, {Key: "online", Href: onlinePath},
 		{Key: "account", Href: accountPath},
 	}})
+}
+
+// admin links all pages for administrators.
+func (s *Site) admin(r *auth.Request) error {
+	q := query(r)
+	how := latest(r, q)
+	if err := q.Done(); err != nil {
+		return err
+	}
+	d := ui.Hub{Key: "admin"}
+	_, err := r.Read(how, func(tx *access.Scope) error {
+		m := tx.Meta()
+		open, next, err := checkin.Reviews(tx, 0, store.MaxPage, false)
+		machines, errMachines := machines.All(tx.ReadTx)
+		var lines uint64
+		for _, m := range machines {
+			lines += m.Waiting
+		}
+		d.Items = []ui.HubItem{
+			{Key: "desk", Href: deskPath},
+			{Key: "recap", Href: recapPath},
+			{Key: "records", Href: recordsPath, Count: m.Records, Counted: true},
+			{Key: "reviews", Href: reviewsPath, Count: uint64(len(open)), Counted: true, Urgent: len(open) > 0 || next != 0},
+			{Key: "doubts", Href: doubtsPath},
+			{Key: "people", Href: peoplePath, Count: m.Users, Counted: true},
+			{Key: "groups", Href: groupsPath, Count: m.Groups, Counted: true},
+			{Key: "import", Href: importPath},
+			{Key: "cards", Href: cardsPath},
+			{Key: "machines", Href: machinesPath, Count: lines, Counted: lines > 0, Urgent: lines > 0},
+			{Key: "places", Href: placesPath},
+			{Key: "promotion", Href: promotionPath},
+			{Key: "schedule", Href: schedulePath},
+			{Key: "calendar", Href: calendarPath},
+			{Key: "duties", Href: dutiesPath},
+			{Key: "audit", Href: auditPath, Count: m.Seq, Counted: true},
+			{Key: "journal", Href: journalPath},
+			{Key: "params", Href: paramsPath},
+			{Key: "tokens", Href: tokensPath},
+			{Key: "queue", Href: queuePath},
+			{Key: "export", Href: exportPath},
+			{Key: "online", Href: onlinePath},
+			{Key: "account", Href: accountPath},
+		}
+		return cmp.Or(err, errMachines)
+	})
+	if err != nil {
+		return err
+	}
+	return s.screen(r, http.StatusOK, "admin", d)
 }

@@ -3,12 +3,10 @@ package pages
 import (
 	"cmp"
 	"fmt"
-	"net/http"
 	"net/url"
 	"reflect"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"hadir/attendance"
@@ -46,42 +44,6 @@ func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 	return s.screen(r, status, "admin", d)
 }
 
-// readInputs prepares the form of a page, and reads the rest of the page with read.
-func readInputs(r *auth.Request, in *ui.Inputs, read func(*access.Scope) error) error {
-	how, err := prepareForm(r, query(r), &in.Form)
-	if err != nil {
-		return err
-	}
-	fresh, err := r.Read(how, read)
-	in.Stale = fresh.Stale
-	return err
-}
-
-// blank returns the handler of a page whose form has not been sent.
-func blank(show func(*auth.Request, int, ui.Inputs) error) handler {
-	return func(r *auth.Request) error { return show(r, http.StatusOK, ui.Inputs{}) }
-}
-
-// submit returns the handler of a form. It reports done on the page at path, or shows the form again. path may have the
-// variables of the route.
-func submit(path, done string, show func(*auth.Request, int, ui.Inputs) error, act func(*auth.Request, *form) error) handler {
-	return func(r *auth.Request) error {
-		in, err := parseForm(r)
-		if err != nil {
-			return err
-		}
-		if err = act(r, in); err == nil {
-			return did(r, strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date")).Replace(path), done)
-		}
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			if in.values.Has("delete") { // the page's main form keeps its defaults
-				in.values = nil
-			}
-			return show(r, status, ui.Inputs{Form: f, Values: in.values})
-		})
-	}
-}
-
 func setWeek(r *auth.Request, in *form) error {
 	week, wrong := readWeek(in.values)
 	since, notDay := readDay(in.values, "since")
@@ -98,14 +60,6 @@ func deleteVersion(r *auth.Request, in *form) error {
 		return err
 	}
 	return facts.Delete(r.Context(), r.Caller, in.keyFor(since.String()), facts.Ref{Kind: attendance.ScheduleFact, ID: id}, since)
-}
-
-func readDay(v url.Values, field string) (attendance.Day, error) {
-	day, err := attendance.ParseDay(v.Get(field))
-	if err != nil {
-		return 0, invalid.New(field, invalid.NotDay)
-	}
-	return day, attendance.CheckDay(field, day)
 }
 
 // hoursValues returns the fields of a form for a session.

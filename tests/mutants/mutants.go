@@ -646,7 +646,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "page-moved", breaks: "a bookmark leads nowhere",
-		edits: []edit{{"httpapi/pages/pages.go", `"/history"`, `"/month"`}},
+		edits: []edit{{"httpapi/pages/routes.go", `"/history"`, `"/month"`}},
 		pkgs:  promiseTests, slow: true,
 	},
 	{

@@ -1,0 +1,129 @@
+package pages
+
+import (
+	"errors"
+	"net/url"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/store"
+	"hadir/ui"
+)
+
+// readToday runs f with the present day of the site, and describes in l the data that f has read.
+func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
+		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
+		day, _ := zone.Day(now)
+		*l = ui.Live{Now: site(zone).local(now), Next: zone.Start(day + 1).Time(), Epoch: s.Node.Status().History(), Seq: tx.Meta().Seq}
+		return f(tx, day)
+	})
+	l.Stale = fresh.Stale
+	l.AsOf = fresh.AsOf.In(l.Now.Location())
+	return err
+}
+
+// readLive is readToday for a page whose handler has read its own parameters from q.
+func (s *Site) readLive(r *auth.Request, q *input.Query, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
+	how := latest(r, q)
+	if err := q.Done(); err != nil {
+		return err
+	}
+	return s.readToday(r, how, l, f)
+}
+
+// query reads the parameters of a page. did and min_index come from a form that succeeded.
+func query(r *auth.Request, known ...string) *input.Query {
+	keepLang(r)
+	return r.Query(append(known, "lang", "did", "min_index")...)
+}
+
+// latest returns a read that reflects this request and the form before it, whichever node
+// processed that.
+func latest(r *auth.Request, q *input.Query) cluster.Read {
+	return cluster.Read{MinIndex: max(r.Trace().Index, q.Number("min_index", 0, input.MaxID, 0))}
+}
+
+// readList reads a page of a list in the order of ids. read returns the id after which the next
+// page starts, or 0.
+func readList(
+	r *auth.Request, q *input.Query, path string, filter []string, read func(tx *access.Scope, after uint64) (uint64, error),
+) (l ui.List, err error) {
+	after, how := q.ID("cursor"), latest(r, q)
+	if err := q.Done(); err != nil {
+		return l, err
+	}
+	fresh, err := r.Read(how, func(tx *access.Scope) error {
+		next, err := read(tx, after)
+		if next != 0 {
+			l.Older = address(path, append(filter, "cursor", web.Cursor(next))...)
+		}
+		return err
+	})
+	if after != 0 {
+		l.Newest = address(path, filter...)
+	}
+	l.Stale = fresh.Stale
+	return l, err
+}
+
+// address returns a path with pairs of parameters. Empty ones are omitted.
+func address(path string, params ...string) string {
+	values := make(url.Values)
+	for i := 0; i < len(params); i += 2 {
+		if params[i+1] != "" {
+			values.Set(params[i], params[i+1])
+		}
+	}
+	if len(values) == 0 {
+		return path
+	}
+	return path + "?" + values.Encode()
+}
+
+// site is the time zone of the site.
+type site attendance.Zone
+
+// zoneNames are the usual names of the zones of Indonesia. Those of the time zone database
+// differ between editions.
+var zoneNames = map[string]string{
+	"Asia/Jakarta": "WIB", "Asia/Pontianak": "WIB", "Asia/Makassar": "WITA", "Asia/Jayapura": "WIT",
+}
+
+// local returns a time as the clocks of the site show it; zero for 0.
+func (z site) local(m attendance.Millis) time.Time {
+	if m == 0 {
+		return time.Time{}
+	}
+	offset := attendance.Zone(z).Offset(m).Duration()
+	return m.Time().In(time.FixedZone(zoneNames[z.Name], int(offset/time.Second)))
+}
+
+// namesOf returns a function that reads the names of users, each once. It returns "" for an
+// unknown user.
+func namesOf(tx *store.ReadTx) func(uint64) (string, error) {
+	names := make(map[uint64]string)
+	return func(id uint64) (string, error) {
+		name, known := names[id]
+		if known {
+			return name, nil
+		}
+		u, err := tx.User(id)
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return "", err
+		}
+		names[id] = u.Name
+		return u.Name, nil
+	}
+}
+
+func uiPerson(u attendance.User) ui.Person {
+	return ui.Person{
+		ID: u.ID, Name: u.Name, Login: u.SignInName(), Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
+	}
+}
