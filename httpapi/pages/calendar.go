@@ -21,6 +21,22 @@ import (
 	"hadir/ui"
 )
 
+const calendarPath = "/admin/calendar"
+
+var calendarPage = adminPage{key: "calendar", path: calendarPath, routes: (*Site).calendarRoutes}
+
+func (s *Site) calendarRoutes() []auth.Route {
+	remove := deleteFact(attendance.SpecialDayFact)
+	apply := submit(calendarPath, "days_imported", s.showPicked, importCalendar)
+	return []auth.Route{
+		get(calendarPath, access.Admins, blank(s.showCalendar)),
+		post(calendarPath, access.Admins, submit(calendarPath, "fact_saved", s.showCalendar, addSpecialDay)),
+		post(calendarPath+"/delete", access.Admins, submit(calendarPath, "fact_deleted", s.showCalendar, remove)),
+		upload(calendarPath+"/preview", calendar.MaxBytes, s.previewCalendar),
+		upload(calendarPath+"/import", calendar.MaxBytes, apply),
+	}
+}
+
 func (s *Site) showCalendar(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Calendar{Inputs: in}
 	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error { return readCalendar(tx, &d) }); err != nil {

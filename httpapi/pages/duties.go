@@ -17,6 +17,19 @@ import (
 	"hadir/ui"
 )
 
+const dutiesPath = "/admin/duties"
+
+var dutiesPage = adminPage{key: "duties", path: dutiesPath, routes: (*Site).dutiesRoutes}
+
+func (s *Site) dutiesRoutes() []auth.Route {
+	remove := deleteFact(attendance.DutyFact)
+	return []auth.Route{
+		get(dutiesPath, access.Admins, blank(s.showDuties)),
+		post(dutiesPath, access.Admins, submit(dutiesPath, "created", s.showDuties, addDuty)),
+		post(dutiesPath+"/delete", access.Admins, submit(dutiesPath, "changed", s.showDuties, remove)),
+	}
+}
+
 func (s *Site) showDuties(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Duties{Inputs: in}
 	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {

@@ -19,6 +19,19 @@ import (
 	"hadir/ui"
 )
 
+const placesPath = "/admin/places"
+
+var placesPage = adminPage{key: "places", path: placesPath, routes: (*Site).placesRoutes}
+
+func (s *Site) placesRoutes() []auth.Route {
+	remove := deleteFact(attendance.PlaceFact)
+	return []auth.Route{
+		get(placesPath, access.Admins, blank(s.showPlaces)),
+		post(placesPath, access.Admins, submit(placesPath, "created", s.showPlaces, addPlace)),
+		post(placesPath+"/delete", access.Admins, submit(placesPath, "changed", s.showPlaces, remove)),
+	}
+}
+
 func (s *Site) showPlaces(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Places{Inputs: in}
 	if d.Values == nil {

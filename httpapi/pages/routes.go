@@ -6,7 +6,6 @@ import (
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/facts/calendar"
 	"hadir/ui"
 )
 
@@ -16,19 +15,15 @@ const (
 	historyPath   = "/history"
 	deskPath      = "/desk"
 	morePath      = "/more"
-	dutiesPath    = "/admin/duties"
 	adminPath     = "/admin"
 	peoplePath    = "/admin/people"
 	importPath    = "/admin/people/import"
 	importsPath   = "/admin/imports/"
 	groupsPath    = "/admin/groups"
 	promotionPath = "/admin/promotion"
-	schedulePath  = "/admin/schedule"
-	calendarPath  = "/admin/calendar"
 	cardsPath     = "/admin/cards"
 	readerPath    = "/reader" // below cardsPath and auth.KioskPath
 	machinesPath  = "/admin/machines"
-	placesPath    = "/admin/places"
 	auditPath     = "/admin/audit"
 	journalPath   = "/admin/journal"
 	paramsPath    = "/admin/params"
@@ -64,7 +59,7 @@ func file(path string, do handler) auth.Route {
 	return auth.Route{Method: http.MethodGet, Path: path, Access: access.Anyone, Do: do}
 }
 
-// Routes returns the route table of the pages.
+// Routes returns the route table of the pages, with the routes that those in adminPages declare themselves.
 func (s *Site) Routes() []auth.Route {
 	lists := access.Staff.About(access.People)
 	person := access.Admins.About(access.Person)
@@ -157,17 +152,6 @@ func (s *Site) Routes() []auth.Route {
 		get(promotionPath, access.Admins, s.promotion),
 		post(promotionPath, access.Admins, s.promote),
 		post(promotionPath+"/undo", access.Admins, s.undoPromotion),
-		get(schedulePath, access.Admins, blank(s.showSchedule)),
-		post(schedulePath, access.Admins, submit(schedulePath, "fact_saved", s.showSchedule, setWeek)),
-		post(schedulePath+"/{id}/delete", access.Admins, submit(schedulePath, "fact_deleted", s.showSchedule, deleteVersion)),
-		get(calendarPath, access.Admins, blank(s.showCalendar)),
-		post(calendarPath, access.Admins, submit(calendarPath, "fact_saved", s.showCalendar, addSpecialDay)),
-		post(calendarPath+"/delete", access.Admins, submit(calendarPath, "fact_deleted", s.showCalendar, deleteFact(attendance.SpecialDayFact))),
-		upload(calendarPath+"/preview", calendar.MaxBytes, s.previewCalendar),
-		upload(calendarPath+"/import", calendar.MaxBytes, submit(calendarPath, "days_imported", s.showPicked, importCalendar)),
-		get(dutiesPath, access.Admins, blank(s.showDuties)),
-		post(dutiesPath, access.Admins, submit(dutiesPath, "created", s.showDuties, addDuty)),
-		post(dutiesPath+"/delete", access.Admins, submit(dutiesPath, "changed", s.showDuties, deleteFact(attendance.DutyFact))),
 		get(cardsPath, access.Admins, screenOf(s, "admin", readCards)),
 		get(cardsPath+readerPath, access.Admins, blank(s.showReaderTest)), // before {id}, which would match
 		post(cardsPath+readerPath, access.Admins, s.testReader),
@@ -177,9 +161,6 @@ func (s *Site) Routes() []auth.Route {
 		post(machinesPath, access.Admins, submit(machinesPath, "machine_added", s.showMachines, s.addMachine)),
 		get(machinesPath+"/{id}", access.Admins, blank(s.showBundle)),
 		post(machinesPath+"/{id}", access.Admins, submit(machinesPath, "bundle_decided", s.showBundle, s.decideBundle)),
-		get(placesPath, access.Admins, blank(s.showPlaces)),
-		post(placesPath, access.Admins, submit(placesPath, "created", s.showPlaces, addPlace)),
-		post(placesPath+"/delete", access.Admins, submit(placesPath, "changed", s.showPlaces, deleteFact(attendance.PlaceFact))),
 		get(auditPath, access.Admins, s.audit),
 		get(journalPath, access.Admins, s.journal),
 		get(paramsPath, access.Admins, s.params),
@@ -203,6 +184,11 @@ func (s *Site) Routes() []auth.Route {
 		file("/assets/{name}", s.asset),
 		file("/sw.js", s.worker),
 		file("/manifest.webmanifest", s.manifest),
+	}
+	for _, p := range adminPages {
+		if p.routes != nil {
+			table = append(table, p.routes(s)...)
+		}
 	}
 	table = append(table, s.pairedRoutes(auth.KioskPath, access.Kiosk, ui.Kiosk{}, kioskState)...)
 	table = append(table, s.pairedRoutes(auth.GatePath, access.Gate, ui.Gate{}, gateState)...)

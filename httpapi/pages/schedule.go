@@ -17,6 +17,19 @@ import (
 	"hadir/ui"
 )
 
+const schedulePath = "/admin/schedule"
+
+var schedulePage = adminPage{key: "schedule", path: schedulePath, routes: (*Site).scheduleRoutes}
+
+func (s *Site) scheduleRoutes() []auth.Route {
+	remove := submit(schedulePath, "fact_deleted", s.showSchedule, deleteVersion)
+	return []auth.Route{
+		get(schedulePath, access.Admins, blank(s.showSchedule)),
+		post(schedulePath, access.Admins, submit(schedulePath, "fact_saved", s.showSchedule, setWeek)),
+		post(schedulePath+"/{id}/delete", access.Admins, remove),
+	}
+}
+
 func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 	d := ui.Schedule{Inputs: in}
 	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
