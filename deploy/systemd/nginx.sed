@@ -5,6 +5,9 @@ s|node-1:80|192.168.1.11:80|
 s|node-2:80|192.168.1.12:80|
 s|node-3:80|192.168.1.13:80|
 
+# nginx has port 8090 of each machine, so the node takes attendance machines on 8091.
+/^ *server /s|:8090|:8091|
+
 s|listen 8080|listen 80|
 s|listen 8443|listen 443|
 s|/run/secrets/tls_cert|/etc/hadir/server.crt|

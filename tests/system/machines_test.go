@@ -112,6 +112,7 @@ func TestThreeMachinesServeHTTPSAndRenewTheirCertificate(t *testing.T) {
 	}
 	computer, servers := bootSchool(t)
 	computer.run(prepare + certify)
+	computer.run("sed -i 's/^#HADIR_MACHINE_ADDR/HADIR_MACHINE_ADDR/' site/hadir.env.example")
 	for i, m := range servers {
 		m.run(fmt.Sprintf("node=node-%d address=192.168.1.1%[1]d\n", i+1) + install)
 		t.Cleanup(func() {
@@ -130,6 +131,11 @@ func TestThreeMachinesServeHTTPSAndRenewTheirCertificate(t *testing.T) {
 		m.run(status + servesCertificate)
 	}
 	computer.run("bin/hadir user add nis:1 Ani --no-password" + throughNginx)
+	// The request of an attendance machine passes nginx, and a node answers it.
+	out := computer.run("curl -sS 'http://absen.lan:8090/iclock/cdata?SN=NEW1'")
+	if !strings.Contains(out, "is unknown") {
+		t.Errorf("response to a new machine: %s", out)
+	}
 
 	computer.run(certify)
 	for _, m := range servers {
