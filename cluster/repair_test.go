@@ -285,7 +285,7 @@ func TestDamagedSingleNodeKeepsItsFilesAndGoesOn(t *testing.T) {
 		t.Error("a suspended leader vouches for its state")
 	}
 
-	g.rebuildState(0) // the remedy of docs/operations.md
+	g.rebuildState(0) // the remedy of docs/operate/recovery.md
 	if r := g.checkIn(0, 1, "again"); !r.Outcome.Replayed || r.Outcome.Status != attendance.DuplicateStatus {
 		t.Errorf("the entry that met the damage: %+v", r.Outcome)
 	}

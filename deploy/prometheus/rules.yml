@@ -1,4 +1,4 @@
-# What each alert means and what to do: docs/operations.md, "Alerts".
+# What each alert means and what to do: docs/operate/alerts.md.
 #
 # critical: check-ins are undecided or refused, a person has to act now.
 # warning:  the cluster tolerates it, but may not tolerate another failure.

@@ -91,9 +91,9 @@ func rules(t *testing.T) (out []rule) {
 	return out
 }
 
-// TestEveryAlertIsExplained checks that docs/operations.md explains every alert, and no other.
+// TestEveryAlertIsExplained checks that docs/operate/alerts.md explains every alert with its severity, and no other.
 func TestEveryAlertIsExplained(t *testing.T) {
-	docs := file(t, "docs/operations.md")
+	docs := file(t, "docs/operate/alerts.md")
 	seen := make(map[string]bool)
 	for _, r := range rules(t) {
 		if seen[r.Alert] {
@@ -106,8 +106,8 @@ func TestEveryAlertIsExplained(t *testing.T) {
 		if r.Annotations["summary"] == "" {
 			t.Errorf("%s has no summary", r.Alert)
 		}
-		if !strings.Contains(docs, "`"+r.Alert+"`") {
-			t.Errorf("%s is not explained in docs/operations.md", r.Alert)
+		if !strings.Contains(docs, "| `"+r.Alert+"` | "+r.Labels["severity"]+" |") {
+			t.Errorf("docs/operate/alerts.md has no row for %s with its severity", r.Alert)
 		}
 	}
 	if len(seen) < 15 {
@@ -115,7 +115,7 @@ func TestEveryAlertIsExplained(t *testing.T) {
 	}
 	for _, name := range regexp.MustCompile("`(Hadir[A-Za-z]+)`").FindAllStringSubmatch(docs, -1) {
 		if !seen[name[1]] {
-			t.Errorf("docs/operations.md explains %s, which does not exist", name[1])
+			t.Errorf("docs/operate/alerts.md explains %s, which does not exist", name[1])
 		}
 	}
 }

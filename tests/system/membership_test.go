@@ -58,7 +58,7 @@ func runRecipe(t *testing.T, c *harness.Cluster, n *harness.Node, section, prefi
 	return out
 }
 
-// Sections of docs/operations.md about members.
+// Sections of docs/operate about members.
 const (
 	recipeLook    = "Look at the cluster"
 	recipeRestart = "Restart or upgrade, node by node"

@@ -228,19 +228,10 @@ func TestImportedOutboxIsDecidedOnce(t *testing.T) {
 		t.Errorf("exported the outbox of a running node: %s", out)
 	}
 	dead.Kill()
-	export := func(key string) string {
-		args := []string{"outbox", "export", dead.Dir}
-		if key != "" {
-			args = append(args, "--cluster-key-file", key)
-		}
-		cmd := exec.Command(bin, args...)
-		out, err := cmd.Output()
-		must(t, err)
-		path := filepath.Join(t.TempDir(), "outbox")
-		must(t, os.WriteFile(path, out, 0o600))
-		return path
-	}
-	good, otherKey := export(c.KeyFile), export("")
+	withoutKey, err := exec.Command(bin, "outbox", "export", dead.Dir).Output()
+	must(t, err)
+	otherKey := filepath.Join(t.TempDir(), "outbox")
+	must(t, os.WriteFile(otherKey, withoutKey, 0o600))
 	for _, n := range others {
 		must(t, n.Start())
 	}
@@ -248,9 +239,12 @@ func TestImportedOutboxIsDecidedOnce(t *testing.T) {
 	if out, err := command(t, "outbox", "import", otherKey, "--url", others[0].URL, "--token", c.Admin.Token); err == nil || !strings.Contains(out, "refused 8") {
 		t.Errorf("import of an outbox that is signed with another key: %v, %s", err, out)
 	}
+	dir := t.TempDir()
+	must(t, os.Symlink(dead.Dir, filepath.Join(dir, "data.old")))
+	must(t, os.Symlink(c.KeyFile, filepath.Join(dir, "cluster.key")))
 	for i, want := range []string{"imported 8, already known 0", "imported 0, already known 8", "imported 8, already known 0"} {
 		// The third import goes to another node, to which they are new.
-		out, err := command(t, "outbox", "import", good, "--url", others[i/2].URL, "--token", c.Admin.Token)
+		out, err := runSection(t, "Rescue queued check-ins", "", dir, "", c.At(others[i/2]))
 		if err != nil || !strings.Contains(out, want) {
 			t.Errorf("import %d: want %q, got %v, %s", i, want, err, out)
 		}

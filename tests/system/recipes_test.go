@@ -18,26 +18,52 @@ import (
 // shellBlock matches the blocks of a section that contain commands.
 var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
 
-// recipe returns the shell blocks of a section of docs/operations.md that start with prefix.
+// manualPages returns the pages of docs/operate by the name of their file.
+func manualPages(t *testing.T) map[string]string {
+	t.Helper()
+	paths, err := filepath.Glob("../../docs/operate/*.md")
+	must(t, err)
+	pages := make(map[string]string)
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		must(t, err)
+		pages[filepath.Base(path)] = string(text)
+	}
+	return pages
+}
+
+// manualSection returns the text of the one section of docs/operate that has a heading.
+func manualSection(t *testing.T, heading string) string {
+	t.Helper()
+	var found []string
+	for _, page := range manualPages(t) {
+		for _, rest := range strings.Split(page, "\n## "+heading+"\n")[1:] {
+			body, _, _ := strings.Cut(rest, "\n## ")
+			found = append(found, body)
+		}
+	}
+	if len(found) != 1 {
+		t.Fatalf("docs/operate has %d sections %q, want one", len(found), heading)
+	}
+	return found[0]
+}
+
+// recipe returns the shell blocks of a section of docs/operate that start with prefix.
 func recipe(t *testing.T, section, prefix string) string {
 	t.Helper()
-	text, err := os.ReadFile("../../docs/operations.md")
-	must(t, err)
-	_, rest, found := strings.Cut(string(text), "\n## "+section+"\n")
-	body, _, _ := strings.Cut(rest, "\n## ")
 	var script strings.Builder
-	for _, m := range shellBlock.FindAllStringSubmatch(body, -1) {
+	for _, m := range shellBlock.FindAllStringSubmatch(manualSection(t, section), -1) {
 		if strings.HasPrefix(m[1], prefix) {
 			script.WriteString(m[1])
 		}
 	}
-	if !found || script.Len() == 0 {
-		t.Fatalf("docs/operations.md has no recipe %q", section)
+	if script.Len() == 0 {
+		t.Fatalf("the section %q of docs/operate has no recipe that starts with %q", section, prefix)
 	}
 	return script.String()
 }
 
-// runSection runs the shell blocks of a section of docs/operations.md in a directory, as the
+// runSection runs the shell blocks of a section of docs/operate in a directory, as the
 // administrator of a cluster. If prefix is not empty, it runs only the blocks that start with it.
 func runSection(t *testing.T, section, prefix, dir, stdin string, at api.Client) (string, error) {
 	t.Helper()
@@ -57,16 +83,13 @@ func runSection(t *testing.T, section, prefix, dir, stdin string, at api.Client)
 	return string(out), err
 }
 
-// TestEveryRecipeIsRun checks that a test names each section of docs/operations.md that contains
-// commands. The recipes end where the section about the log begins.
+// codeBlock matches a block of Markdown, with its language.
+var codeBlock = regexp.MustCompile("(?s)```([a-z]*)\n.*?```")
+
+// TestEveryRecipeIsRun checks that a test names each section of docs/operate that contains commands. A block without
+// commands has the language text. The README of the folder names the pages that are exempt.
 func TestEveryRecipeIsRun(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../docs/operations.md")
-	must(t, err)
-	recipes, _, found := strings.Cut(string(text), "\n## What the log says\n")
-	if !found {
-		t.Fatal("docs/operations.md has no section after its recipes")
-	}
 	files, err := filepath.Glob("*_test.go")
 	must(t, err)
 	var tests strings.Builder
@@ -75,15 +98,28 @@ func TestEveryRecipeIsRun(t *testing.T) {
 		must(t, err)
 		tests.Write(b)
 	}
-	sections := strings.Split(recipes, "\n## ")[1:]
-	for _, section := range sections {
-		name, body, _ := strings.Cut(section, "\n")
-		if shellBlock.MatchString(body) && !strings.Contains(tests.String(), fmt.Sprintf("%q", name)) {
-			t.Errorf("no test runs the recipe %q", name)
+
+	pages := manualPages(t)
+	delete(pages, "compose.md") // needs a container engine
+	delete(pages, "chaos.md")   // takes minutes
+	recipes := 0
+	for name, page := range pages {
+		for _, section := range strings.Split(page, "\n## ") {
+			heading, body, _ := strings.Cut(section, "\n")
+			for _, block := range codeBlock.FindAllStringSubmatch(body, -1) {
+				if block[1] == "text" {
+					continue
+				}
+				recipes++
+				runnable := block[1] == "sh" || block[1] == "sql"
+				if !runnable || !strings.Contains(tests.String(), fmt.Sprintf("%q", heading)) {
+					t.Errorf("no test runs this block of %q in %s:\n%s", heading, name, block[0])
+				}
+			}
 		}
 	}
-	if len(sections) < 5 {
-		t.Errorf("docs/operations.md has only %d sections of recipes", len(sections))
+	if recipes < 20 {
+		t.Errorf("docs/operate has only %d blocks of commands", recipes)
 	}
 }
 

@@ -3,7 +3,6 @@ package system_test
 import (
 	"database/sql"
 	"errors"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -108,10 +107,7 @@ func (r *trial) verifyExports(program string) {
 // undoExportMigration runs the statements of the recipe on the export of a node.
 func (r *trial) undoExportMigration(n *harness.Node) {
 	r.t.Helper()
-	manual, err := os.ReadFile("../../docs/operations.md")
-	must(r.t, err)
-	_, section, _ := strings.Cut(string(manual), "\n## "+recipeGoBack+"\n")
-	_, block, _ := strings.Cut(section, "```sql\n")
+	_, block, _ := strings.Cut(manualSection(r.t, recipeGoBack), "```sql\n")
 	statements, _, _ := strings.Cut(block, "```")
 
 	db, err := sql.Open("sqlite", filepath.Join(r.exports, n.ID+".db"))

@@ -24,6 +24,10 @@ import (
 	"hadir/store"
 )
 
+// RedisHelp is the help text of --redis-url. The parser needs it as the variable redis_help.
+const RedisHelp = "Redis for second copies of queued check-ins, for jobs, and for cached downloads: " +
+	"redis://user:password@host:6379/0. Other users of this machine can see the password: prefer --redis-url-file."
+
 // Options are the flags of hadir serve.
 type Options struct {
 	NodeID            string        `help:"Name of this node, unique in the cluster." default:"${hostname}"`
@@ -44,7 +48,7 @@ type Options struct {
 	ClusterKeyFile    string        `help:"File with the cluster key. It has several lines while the key is changed." placeholder:"FILE" xor:"key"`
 	ExportURL         []string      `help:"Database to export events to: mysql://user:password@host:3306/database, or sqlite:///path, where {node} stands for the name of this node. Repeatable. Other users of this machine can see the password: prefer --export-url-file." placeholder:"URL" sep:" "`
 	ExportURLFile     string        `help:"File with export URLs, one per line." placeholder:"FILE"`
-	RedisURL          string        `name:"redis-url" help:"Redis for second copies of queued check-ins, for jobs, and for shared results and limits: redis://user:password@host:6379/0. Other users of this machine can see the password: prefer --redis-url-file." placeholder:"URL" xor:"redis"`
+	RedisURL          string        `name:"redis-url" help:"${redis_help}" placeholder:"URL" xor:"redis"`
 	RedisURLFile      string        `name:"redis-url-file" help:"File with the Redis URL." placeholder:"FILE" xor:"redis"`
 	WebhookFile       string        `help:"File with webhooks, one per line: name, URL, secret, event kinds or all, and private to allow private addresses. The same on every node." placeholder:"FILE"`
 	TimeZone          string        `help:"Time zone of the site, for a new cluster." default:"Asia/Jakarta"`

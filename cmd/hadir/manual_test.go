@@ -1,0 +1,232 @@
+package main
+
+import (
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/alecthomas/kong"
+	"github.com/google/go-cmp/cmp"
+)
+
+var update = flag.Bool("update", false, "rewrite the reference pages of the manual")
+
+const (
+	manualDir = "../../docs/operate"
+	// generatedMark ends the part of a reference page that is written by hand.
+	generatedMark = "<!-- The rest is written from the program: " +
+		"go test ./cmd/hadir -run TestReferencePages -update -->\n"
+)
+
+// model returns the root of the commands and flags of the program.
+func model(t *testing.T) *kong.Node {
+	t.Helper()
+	parser, err := newParser(&cli{}, &process{stdout: io.Discard, stderr: io.Discard}, func(int) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return parser.Model.Node
+}
+
+func readText(t *testing.T, path string) string {
+	t.Helper()
+	b, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(b)
+}
+
+// child returns the subcommand with a name, or nil.
+func child(parent *kong.Node, name string) *kong.Node {
+	for _, c := range parent.Children {
+		if c.Name == name {
+			return c
+		}
+	}
+	return nil
+}
+
+func TestReferencePagesAreUpToDate(t *testing.T) {
+	root := model(t)
+	commands, tools := commandPages(root)
+	for name, want := range map[string]string{"flags.md": flagsPage(root), "commands.md": commands, "tools.md": tools} {
+		path := filepath.Join(manualDir, name)
+		head, got, found := strings.Cut(readText(t, path), generatedMark)
+		if !found {
+			t.Fatalf("%s lacks the line %s", name, generatedMark)
+		}
+		if *update {
+			if err := os.WriteFile(path, []byte(head+generatedMark+want), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		} else if diff := cmp.Diff(strings.Split(got, "\n"), strings.Split(want, "\n")); diff != "" {
+			t.Errorf("%s is out of date: run this test with -update (-page +program):\n%s", name, diff)
+		}
+	}
+}
+
+// flagsPage returns the reference of hadir serve.
+func flagsPage(root *kong.Node) string {
+	var shown, hidden []*kong.Flag
+	for _, f := range child(root, "serve").Flags {
+		if f.Hidden {
+			hidden = append(hidden, f)
+		} else {
+			shown = append(shown, f)
+		}
+	}
+	return table(nil, shown) + "\n`--help` omits the flags that exist for tests and the demo:\n" + table(nil, hidden)
+}
+
+// commandPages returns the references of the other commands: those that operate a cluster, and the tools that try one.
+// The flags of access stand there once.
+func commandPages(root *kong.Node) (commands, tools string) {
+	_, signIn := splitAccess(child(root, "backup"))
+	commands = "\n## Signing in\n\nEvery command that signs in has these flags.\n" + table(nil, signIn)
+	for _, c := range root.Leaves(false) {
+		switch strings.Fields(c.Path())[0] {
+		case "serve":
+		case "demo", "chaos", "bench":
+			tools += section(c)
+		default:
+			commands += section(c)
+		}
+	}
+	return commands, tools
+}
+
+// section returns the reference of one command.
+func section(c *kong.Node) string {
+	help := cell(c.Help)
+	own, signIn := splitAccess(c)
+	if len(signIn) > 0 {
+		help += " It [signs in](commands.md#signing-in)."
+	}
+	return fmt.Sprintf("\n## %s\n\n%s\n%s", c.FullPath(), help, table(c.Positional, own))
+}
+
+// splitAccess separates the flags of a command from those that it has from an embedded access.
+func splitAccess(c *kong.Node) (own, signIn []*kong.Flag) {
+	var fields []uintptr
+	if embedded := c.Target.FieldByName("access"); embedded.IsValid() {
+		for i := range embedded.NumField() {
+			fields = append(fields, embedded.Field(i).UnsafeAddr())
+		}
+	}
+	for _, f := range c.Flags {
+		if slices.Contains(fields, f.Target.UnsafeAddr()) {
+			signIn = append(signIn, f)
+		} else {
+			own = append(own, f)
+		}
+	}
+	return own, signIn
+}
+
+// table returns a Markdown table of arguments and flags, or "" if there are none.
+func table(args []*kong.Positional, flags []*kong.Flag) string {
+	var rows strings.Builder
+	for _, a := range args {
+		fmt.Fprintf(&rows, "| `%s` | %s | %s |\n", a.Summary(), defaultOf(a), cell(a.Help))
+	}
+	for _, f := range flags {
+		usage := strings.TrimSpace("--" + f.Name + " " + f.PlaceHolder)
+		fmt.Fprintf(&rows, "| `%s` | %s | %s |\n", usage, defaultOf(f.Value), cell(f.Help))
+	}
+	if rows.Len() == 0 {
+		return ""
+	}
+	return "\n| option | default | meaning |\n|---|---|---|\n" + rows.String()
+}
+
+func defaultOf(v *kong.Value) string {
+	switch {
+	case v.Tag.Get("default") == "${hostname}":
+		return "the host name"
+	case v.Required:
+		return "required"
+	case v.Default == "":
+		return ""
+	}
+	return "`" + v.Default + "`"
+}
+
+// literal matches the parts of a help text that Markdown would turn into links or break apart: URLs and flags.
+var literal = regexp.MustCompile(`[a-z]+://[^ ,]*[^ ,.]|--[a-z][a-z-]*`)
+
+// cell returns a help text as Markdown.
+func cell(help string) string {
+	return strings.ReplaceAll(literal.ReplaceAllString(help, "`$0`"), "|", `\|`)
+}
+
+var (
+	// code matches a block or a span of code in Markdown.
+	code = regexp.MustCompile("(?s)```.*?```|`[^`]+`")
+	// invocation matches hadir as the name of a program, with the rest of its command line.
+	invocation = regexp.MustCompile("(?m)(?:^|`|^bin/|node-\\d |=\\S+ )hadir ([a-z][^`#>\n]*)")
+	flagName   = regexp.MustCompile(`--([a-z][a-z-]*)`)
+	variable   = regexp.MustCompile(`HADIR_[A-Z_]+`)
+)
+
+// TestManualNamesOnlyWhatExists checks the commands, flags and variables in the code of the operator's pages.
+func TestManualNamesOnlyWhatExists(t *testing.T) {
+	root := model(t)
+	flags := map[string]bool{"help": true}
+	variables := variable.FindAllString(readText(t, "../../.env.example"), -1)
+	for _, c := range root.Leaves(false) {
+		for _, f := range c.Flags {
+			flags[f.Name] = true
+			variables = append(variables, f.Envs...)
+		}
+	}
+	pages, err := filepath.Glob(filepath.Join(manualDir, "*.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	commands := 0
+	for _, page := range pages {
+		for _, text := range code.FindAllString(readText(t, page), -1) {
+			for _, m := range invocation.FindAllStringSubmatch(strings.ReplaceAll(text, "\\\n", ""), -1) {
+				commands++
+				if err := checkCommandLine(root, m[1]); err != nil {
+					t.Errorf("%s: hadir %s: %v", page, m[1], err)
+				}
+			}
+			if m := flagName.FindStringSubmatch(text); strings.HasPrefix(text, "`--") && m != nil && !flags[m[1]] {
+				t.Errorf("%s: no command has the flag %s", page, m[0])
+			}
+			for _, name := range variable.FindAllString(text, -1) {
+				if !slices.Contains(variables, name) {
+					t.Errorf("%s: neither hadir nor Compose reads %s", page, name)
+				}
+			}
+		}
+	}
+	if commands < 50 {
+		t.Errorf("found only %d commands in %d pages", commands, len(pages))
+	}
+}
+
+// checkCommandLine returns an error if the command of a line does not exist, or lacks one of its flags.
+func checkCommandLine(command *kong.Node, line string) error {
+	for words := strings.Fields(line); len(command.Children) > 0; words = words[1:] {
+		if len(words) == 0 || child(command, words[0]) == nil {
+			return fmt.Errorf("%s has no such command", command.FullPath())
+		}
+		command = child(command, words[0])
+	}
+	for _, m := range flagName.FindAllStringSubmatch(line, -1) {
+		if !slices.ContainsFunc(command.Flags, func(f *kong.Flag) bool { return f.Name == m[1] }) {
+			return fmt.Errorf("%s has no flag %s", command.FullPath(), m[0])
+		}
+	}
+	return nil
+}
