@@ -118,6 +118,7 @@ type node struct{ url string }
 
 func startNode(t *testing.T) *node {
 	t.Helper()
+	bin := program(t) // the first call builds it, which is no part of the node's start
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	dir := t.TempDir()
@@ -130,7 +131,7 @@ func startNode(t *testing.T) *node {
 		t.Fatal(err)
 	}
 	n := &node{url: "http://" + ports.Loopback(port)}
-	proc, err := harness.Start("node", program(t), []string{
+	proc, err := harness.Start("node", bin, []string{
 		"serve", "--node-id=node-1", "--data-dir=" + filepath.Join(dir, "data"), "--http-addr=" + ports.Loopback(port),
 		"--peer-addr=" + ports.Loopback(port+1), "--gossip-addr=" + ports.Loopback(port+2),
 		"--bootstrap-expect=1", "--admin-email=admin@deploy.example", "--admin-password-file=" + password, "--min-free-mib=1",
