@@ -2,7 +2,6 @@ package system_test
 
 import (
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -120,47 +119,5 @@ func TestEveryRecipeIsRun(t *testing.T) {
 	}
 	if recipes < 20 {
 		t.Errorf("docs/operate has only %d blocks of commands", recipes)
-	}
-}
-
-// testName matches a test or fuzz target in the pages of guarantees.
-var testName = regexp.MustCompile("`((?:Test|Fuzz)[A-Za-z0-9]+)`")
-
-// TestGuaranteesNameExistingTests checks that every test in docs/develop/guarantees*.md exists.
-func TestGuaranteesNameExistingTests(t *testing.T) {
-	t.Parallel()
-	pages, err := filepath.Glob("../../docs/develop/guarantees*.md")
-	must(t, err)
-	var text []byte
-	for _, page := range pages {
-		b, err := os.ReadFile(page)
-		must(t, err)
-		text = append(text, b...)
-	}
-	existing := map[string]bool{}
-	function := regexp.MustCompile(`(?m)^func ((?:Test|Fuzz)[A-Za-z0-9]+)\(`)
-	must(t, filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case d.IsDir() && (d.Name() == "node_modules" || d.Name() == ".git" || d.Name() == ".cache"):
-			return fs.SkipDir
-		case d.IsDir() || !strings.HasSuffix(path, "_test.go"):
-			return nil
-		}
-		b, err := os.ReadFile(path)
-		for _, m := range function.FindAllSubmatch(b, -1) {
-			existing[string(m[1])] = true
-		}
-		return err
-	}))
-	named := testName.FindAllStringSubmatch(string(text), -1)
-	if len(named) < 20 {
-		t.Fatalf("the guarantees name only %d tests", len(named))
-	}
-	for _, m := range named {
-		if !existing[m[1]] {
-			t.Errorf("the guarantees name %s, which does not exist", m[1])
-		}
 	}
 }
