@@ -235,15 +235,12 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 
 // readOwnMark reads the caller's letter of the present session, and returns its hours, or nil if there is none.
 func readOwnMark(tx *access.Scope, day attendance.Day, d *ui.Today) (*attendance.Hours, error) {
-	reg, err := tx.Register(day.Only())
-	if err != nil {
-		return nil, err
-	}
-	_, f, err := reg.Read(tx.Viewer.ID)
+	p, err := register.ReadPerson(tx, tx.Viewer.ID, day.Only())
+	f := p.Facts
 	if err != nil || !f.IsMember(day) || (f.Version(day) == nil && len(f.Sessions(day)) == 0) {
 		return nil, err
 	}
-	mark, session := register.PresentMark(f, attendance.Judge(f, day, tx.Now()).Marks, day, tx.Now())
+	mark, session := p.MarkAt(day, tx.Now())
 	d.Mark = new(site(f.Zone).member("", mark))
 	if session == 0 {
 		return nil, nil

@@ -79,20 +79,19 @@ func (s *Site) checkInCard(r *auth.Request) error {
 func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
 	record := out.Record
 	day, _ := tx.Params().Zone.Day(record.At)
-	reg, err := tx.Register(day.Only())
+	p, err := register.ReadPerson(tx, record.UserID, day.Only())
 	if err != nil {
 		return result, err
 	}
-	u, f, errFacts := reg.Read(record.UserID)
-	classes, err := classesOf(tx.ReadTx, u.ID)
-	if err := cmp.Or(errFacts, err); err != nil {
+	classes, err := classesOf(tx.ReadTx, p.User.ID)
+	if err != nil {
 		return result, err
 	}
 	result = cardResultJSON{Look: record.Kind.String(), At: record.FirstSeenAt}
-	if tx.Sees(u.ID) {
-		result.Person = strings.Join(append([]string{shortName(u.Name)}, classes...), " · ")
+	if tx.Sees(p.User.ID) {
+		result.Person = strings.Join(append([]string{shortName(p.User.Name)}, classes...), " · ")
 	}
-	mark, _ := register.PresentMark(f, attendance.Judge(f, day, tx.Now()).Marks, day, record.At)
+	mark, _ := p.MarkAt(day, record.At)
 	arrives := record.Kind == attendance.In
 	switch {
 	case arrives && mark.ArrivedAt == record.FirstSeenAt && mark.Code == attendance.Late:

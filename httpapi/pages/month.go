@@ -19,11 +19,7 @@ import (
 // only the adjacent months are links.
 func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
 	days, zone := current.Month(), site(tx.Params().Zone)
-	register, err := tx.Register(days)
-	if err != nil {
-		return nil, err
-	}
-	_, f, err := register.Read(user)
+	person, err := register.ReadPerson(tx, user, days)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +33,7 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 		if linkDays {
 			cell.Href, cell.Current = link(day), day == current
 		}
-		v := attendance.Judge(f, day, tx.Now())
+		v := person.Verdict(day)
 		for _, m := range v.Marks {
 			if m.Code != attendance.NotYet || day <= tx.Today() {
 				cell.Marks = append(cell.Marks, zone.member("", m))

@@ -12,6 +12,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/problem"
+	"hadir/school/register"
 	"hadir/ui"
 )
 
@@ -45,16 +46,12 @@ func readPersonDay(r *auth.Request, tx *access.Scope) (p personDay, err error) {
 	if err := cmp.Or(err, tx.ToView(day.Only()).Need(user)); err != nil {
 		return p, err
 	}
-	register, err := tx.Register(day.Only())
-	if err != nil {
-		return p, err
-	}
-	u, f, err := register.Read(user)
+	person, err := register.ReadPerson(tx, user, day.Only())
 	if err != nil {
 		return p, err
 	}
 	class, err := classOf(tx.ReadTx, user)
-	return personDay{u, day, class, attendance.Judge(f, day, tx.Now()).Marks, f}, err
+	return personDay{person.User, day, class, person.Verdict(day).Marks, person.Facts}, err
 }
 
 func (p personDay) subject() ui.Subject {

@@ -128,7 +128,7 @@ func readMembers(s *access.Scope, register *store.Register, day attendance.Day, 
 		}
 		v := attendance.Judge(facts, day, now)
 		m := Member{ID: id, Name: u.Name, Role: u.Role, NextChange: v.NextChange}
-		m.Mark, m.Session = PresentMark(facts, v.Marks, day, now)
+		m.Mark, m.Session = presentMark(facts, v.Marks, day, now)
 		m.Arrival = facts.ArrivalAt(m.ArrivedAt)
 		for _, f := range facts.Entered {
 			if n, ok := f.Content.(attendance.Note); ok && n.Covers(day, m.Session) {
@@ -144,9 +144,11 @@ func readMembers(s *access.Scope, register *store.Register, day attendance.Day, 
 	return members, nil
 }
 
-// PresentMark returns the mark and the number of the first session that has yet to end, or of the last one. A person
+// presentMark returns the mark and the number of the first session that has yet to end, or of the last one. A person
 // without a schedule is either present or not there yet.
-func PresentMark(f attendance.Facts, marks []attendance.Mark, day attendance.Day, now attendance.Millis) (attendance.Mark, uint8) {
+func presentMark(
+	f attendance.Facts, marks []attendance.Mark, day attendance.Day, now attendance.Millis,
+) (attendance.Mark, uint8) {
 	if len(marks) == 0 {
 		return attendance.Mark{}, 0
 	}
