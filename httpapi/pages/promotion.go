@@ -102,15 +102,14 @@ func (s *Site) promote(r *auth.Request) error {
 	}
 	d := ui.Promotion{On: in.text("on"), Who: in.text("who"), Targets: make(map[uint64]string)}
 	staying, findErr := in.findPeople(r)
-	on := people.RequiredDay(in.Body, "on")
-	commands := make(map[uint64]attendance.Body)
+	all := people.Promotions{Targets: make(map[uint64]uint64), On: people.RequiredDay(in.Body, "on"), Except: staying.ids}
 	for name := range in.values {
 		from, errFrom := strconv.ParseUint(strings.TrimPrefix(name, "to."), 10, 63)
 		to, errTo := strconv.ParseUint(in.text(name), 10, 63)
 		if errFrom == nil && errTo == nil {
 			in.Drop(name)
 			d.Targets[from] = in.text(name)
-			commands[from] = attendance.Promote{From: from, To: to, On: on, Except: staying.ids}
+			all.Targets[from] = to
 		}
 	}
 	if findErr == nil {
@@ -122,7 +121,7 @@ func (s *Site) promote(r *auth.Request) error {
 		return s.showPromotion(r, http.StatusUnprocessableEntity, d)
 	}
 	if err = errors.Join(findErr, in.Done()); err == nil {
-		err = people.ChangeClasses(r.Context(), r.Caller, in.key, commands)
+		err = people.PromoteClasses(r.Context(), r.Caller, in.key, all)
 	}
 	return s.endPromotion(r, in, d, "promoted", err)
 }
@@ -133,11 +132,7 @@ func (s *Site) undoPromotion(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	commands := make(map[uint64]attendance.Body)
-	for _, id := range in.pickedIDs() {
-		commands[id] = attendance.UndoPromotion{From: id}
-	}
-	err = people.ChangeClasses(r.Context(), r.Caller, in.keyFor("undo"), commands)
+	err = people.UndoPromotions(r.Context(), r.Caller, in.keyFor("undo"), in.pickedIDs())
 	return s.endPromotion(r, in, ui.Promotion{}, "promotion_undone", err)
 }
 
@@ -162,11 +157,10 @@ func (s *Site) moveUser(r *auth.Request) error {
 		if err != nil {
 			in.Check(invalid.New("class", invalid.NotID))
 		}
-		b := attendance.Join{GroupID: class, Users: []uint64{id}, Period: people.RequiredDay(in.Body, "on").Onwards()}
+		on := people.RequiredDay(in.Body, "on")
 		if err := in.Done(); err != nil {
 			return err
 		}
-		_, err = r.Change(r.Context(), in.keyFor("class"), b)
-		return err
+		return people.MoveToClass(r.Context(), r.Caller, in.keyFor("class"), id, class, on)
 	})
 }

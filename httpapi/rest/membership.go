@@ -4,9 +4,7 @@ import (
 	"net/http"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/school/input"
 	"hadir/school/people"
 )
 
@@ -32,19 +30,11 @@ func (a *API) postJoin(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	in := r.ReadJSON()
-	b := attendance.Join{GroupID: id, AsTeachers: in.Flag("as_teachers"), Period: people.RequiredDay(in, "since").Onwards()}
-	b.Users, _ = in.IDs("users", people.MaxCommandIDs)
-	if until, ok := in.Day("until"); ok {
-		b.Until = until
-	}
-	if err := in.Done(); err != nil {
+	b, err := people.ReadJoin(r.ReadJSON(), id)
+	if err != nil {
 		return err
 	}
-	return act(r, func(key string) error {
-		_, err := r.Change(r.Context(), key, b)
-		return err
-	})
+	return act(r, func(key string) error { return people.Join(r.Context(), r.Caller, key, b) })
 }
 
 type promotionJSON struct {
@@ -54,18 +44,8 @@ type promotionJSON struct {
 	Users []uint64 `json:"users"`
 }
 
-func readPromote(in *input.Body) (attendance.Promote, error) {
-	b := attendance.Promote{From: in.ID("from"), To: in.ID("to"), On: people.RequiredDay(in, "on")}
-	b.Except, _ = in.IDs("except", people.MaxCommandIDs)
-	in.Require("from", b.From != 0)
-	if in.Flag("graduate") != (b.To == 0) {
-		in.Check(invalid.New("to", invalid.OneOf, "to, graduate"))
-	}
-	return b, in.Done()
-}
-
 func (a *API) postPromote(r *auth.Request) error {
-	b, key, err := readBody(r, readPromote)
+	b, key, err := readBody(r, people.ReadPromote)
 	if err != nil {
 		return err
 	}
