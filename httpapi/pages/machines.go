@@ -57,14 +57,11 @@ func (z site) machine(m machines.Machine) ui.Machine {
 }
 
 func (s *Site) addMachine(r *auth.Request, in *form) error {
-	name, hasName := people.Name(in.Body)
-	in.Require("name", hasName)
-	b := attendance.PutToken{Name: name, Scope: attendance.MachineScope}
-	people.ReadMachine(in.Body, &b)
-	if err := in.Done(); err != nil {
+	b, err := people.ReadMachineToken(in.Body)
+	if err != nil {
 		return err
 	}
-	_, _, err := s.People.CreateToken(r.Context(), r.Caller, in.key, b)
+	_, _, err = s.People.CreateToken(r.Context(), r.Caller, in.key, b)
 	return err
 }
 

@@ -201,8 +201,7 @@ func (s *Site) activateUser(r *auth.Request) error {
 	return s.userForm(r, "active", "changed", func(in *form, id uint64) error {
 		switch in.text("active") {
 		case "true":
-			_, err := people.ChangeUser(r.Context(), r.Caller, in.keyFor("activate"), attendance.PutUser{UserID: id, Active: new(true)})
-			return err
+			return people.ActivateUser(r.Context(), r.Caller, in.keyFor("activate"), id)
 		case "false":
 			return people.DeactivateUser(r.Context(), r.Caller, in.keyFor("deactivate"), id)
 		}

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/input"
@@ -77,16 +76,9 @@ func (s *Site) createToken(r *auth.Request) error {
 		return err
 	}
 	picked := in.pickedIDs()
-	name, hasName := people.Name(in.Body)
-	in.Require("name", hasName)
-	if len(picked) > people.MaxTokenGroups {
-		in.Wrong("pick", invalid.TooMany, people.MaxTokenGroups)
-	}
-	b := attendance.PutToken{Name: name, Groups: picked, Scope: people.TokenScope(in.Body)}
-	people.ReadMachine(in.Body, &b)
 	var token attendance.Token
 	var secret string
-	err = in.Done()
+	b, err := people.ReadPickedToken(in.Body, picked)
 	if err == nil {
 		token, secret, err = s.People.CreateToken(r.Context(), r.Caller, in.key, b)
 	}

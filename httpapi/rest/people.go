@@ -105,11 +105,7 @@ func (a *API) putIdentifier(r *auth.Request) error {
 		return err
 	}
 	return changeUser(r, func(in *input.Body, id uint64) attendance.PutUser {
-		b := attendance.PutUser{UserID: id}
-		text, _ := in.Text("value", attendance.MaxEmail)
-		in.Require("value", text != "")
-		people.SetIdentifier(in, &b, kind, text)
-		return b
+		return people.ReadIdentifier(in, id, kind)
 	})
 }
 
@@ -119,8 +115,7 @@ func (a *API) deleteIdentifier(r *auth.Request) error {
 		return err
 	}
 	return actByID(r, func(ctx context.Context, c *access.Caller, key string, id uint64) error {
-		_, err := people.ChangeUser(ctx, c, key, attendance.PutUser{UserID: id, Identifiers: []attendance.Identifier{{Kind: kind}}})
-		return err
+		return people.RemoveIdentifier(ctx, c, key, id, kind)
 	})
 }
 
@@ -334,18 +329,8 @@ func (a *API) getTokens(r *auth.Request) error {
 	})
 }
 
-func readToken(in *input.Body) (b attendance.PutToken, err error) {
-	var ok bool
-	b.Name, ok = people.Name(in)
-	in.Require("name", ok)
-	b.Groups, _ = in.IDs("groups", people.MaxTokenGroups)
-	b.Scope = people.TokenScope(in)
-	people.ReadMachine(in, &b)
-	return b, in.Done()
-}
-
 func (a *API) postToken(r *auth.Request) error {
-	b, key, err := readBody(r, readToken)
+	b, key, err := readBody(r, people.ReadToken)
 	if err != nil {
 		return err
 	}

@@ -26,6 +26,23 @@ func SetIdentifier(in *input.Body, b *attendance.PutUser, kind attendance.Identi
 	b.SetIdentifier(id)
 }
 
+// ReadIdentifier reads the field value as a user's identifier of a kind. The caller ends with in.Done.
+func ReadIdentifier(in *input.Body, user uint64, kind attendance.IdentifierKind) attendance.PutUser {
+	b := attendance.PutUser{UserID: user}
+	text, _ := in.Text("value", attendance.MaxEmail)
+	in.Require("value", text != "")
+	SetIdentifier(in, &b, kind, text)
+	return b
+}
+
+// RemoveIdentifier removes a user's identifier of a kind.
+func RemoveIdentifier(
+	ctx context.Context, c *access.Caller, key string, user uint64, kind attendance.IdentifierKind,
+) error {
+	_, err := ChangeUser(ctx, c, key, attendance.PutUser{UserID: user, Identifiers: []attendance.Identifier{{Kind: kind}}})
+	return err
+}
+
 // readIdentifiers adds the fields email and identifiers to a command.
 func readIdentifiers(in *input.Body, b *attendance.PutUser) {
 	seen := make(map[attendance.IdentifierKind]bool)

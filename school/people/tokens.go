@@ -27,8 +27,41 @@ func Tokens(tx *store.ReadTx, after uint64, limit int) (page []attendance.Token,
 // deviceScopes are the scopes that can have groups.
 const deviceScopes = "checkin, display, kiosk, machine, gate"
 
-// TokenScope reads the optional field scope.
-func TokenScope(in *input.Body) attendance.TokenScope {
+// ReadToken reads a new token that has its groups in the field groups.
+func ReadToken(in *input.Body) (attendance.PutToken, error) {
+	b := attendance.PutToken{Name: requiredName(in)}
+	b.Groups, _ = in.IDs("groups", MaxTokenGroups)
+	b.Scope = tokenScope(in)
+	readMachine(in, &b)
+	return b, in.Done()
+}
+
+// ReadPickedToken reads a new token for the groups that were picked in a form.
+func ReadPickedToken(in *input.Body, picked []uint64) (attendance.PutToken, error) {
+	b := attendance.PutToken{Name: requiredName(in), Groups: picked}
+	if len(picked) > MaxTokenGroups {
+		in.Wrong("pick", invalid.TooMany, MaxTokenGroups)
+	}
+	b.Scope = tokenScope(in)
+	readMachine(in, &b)
+	return b, in.Done()
+}
+
+// ReadMachineToken reads the token of a new machine that serves everyone.
+func ReadMachineToken(in *input.Body) (attendance.PutToken, error) {
+	b := attendance.PutToken{Name: requiredName(in), Scope: attendance.MachineScope}
+	readMachine(in, &b)
+	return b, in.Done()
+}
+
+func requiredName(in *input.Body) string {
+	name, ok := Name(in)
+	in.Require("name", ok)
+	return name
+}
+
+// tokenScope reads the optional field scope.
+func tokenScope(in *input.Body) attendance.TokenScope {
 	name, given := in.Text("scope", attendance.MaxName)
 	scope, known := attendance.ParseTokenScope(name)
 	if given && !known {
@@ -54,8 +87,8 @@ func Direction(t attendance.Token) string {
 	return bySchedule
 }
 
-// ReadMachine reads the fields serial and direction, which only a token with the scope machine has.
-func ReadMachine(in *input.Body, b *attendance.PutToken) {
+// readMachine reads the fields serial and direction, which only a token with the scope machine has.
+func readMachine(in *input.Body, b *attendance.PutToken) {
 	serial, hasSerial := in.Text("serial", attendance.MaxName)
 	direction, hasDirection := in.Text("direction", attendance.MaxName)
 	switch {
