@@ -13,6 +13,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/admin"
 	"hadir/school/problem"
 	"hadir/ui"
 )
@@ -139,16 +140,9 @@ func (s *Site) setParams(r *auth.Request) error {
 	for _, span := range spans {
 		d.Sizes = append(d.Sizes, amount(span.name, in.text(span.name), in.text(span.name+"_unit")))
 	}
-	var before, after attendance.Params
-	var held bool
-	_, err = r.Read(access.Strong, func(tx *access.Scope) (err error) {
-		before = tx.Params()
-		held, err = awaitsChoice(tx.ReadTx)
-		return err
-	})
-	if err != nil {
-		err = problem.NotDone(in.key, err)
-	} else {
+	var after attendance.Params
+	before, held, err := admin.ParamsToChange(r.Context(), r.Caller, in.key)
+	if err == nil {
 		after, err = in.params(before, held, s.Clock.Now())
 	}
 	if err == nil {
@@ -165,7 +159,7 @@ func (s *Site) setParams(r *auth.Request) error {
 		case in.text("step") != "apply":
 			return s.showParams(r, http.StatusOK, d)
 		}
-		_, err = r.Change(r.Context(), in.key, attendance.SetParams{Params: after})
+		err = admin.SetParams(r.Context(), r.Caller, in.key, after)
 	}
 	if err != nil {
 		return retry(r, in.key, err, func(form ui.Form, status int) error {

@@ -7,15 +7,12 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/school/admin"
 	"hadir/store"
 	"hadir/ui"
 )
 
-// awaitsChoice reports whether old data is held, or will be when the command level rises.
-func awaitsChoice(tx *store.ReadTx) (bool, error) {
-	old, err := tx.PredatesRetention()
-	return old || tx.IsHeld(), err
-}
+func awaitsChoice(tx *store.ReadTx) (bool, error) { return admin.AwaitsChoice(tx) }
 
 // isStartPage reports whether administrators begin their work at a path.
 func isStartPage(path string) bool { return path == "/" || path == "/dashboard" || path == adminPath }

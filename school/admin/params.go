@@ -1,0 +1,35 @@
+package admin
+
+import (
+	"context"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+// AwaitsChoice reports whether old data is held, or will be when the command level rises.
+func AwaitsChoice(tx *store.ReadTx) (bool, error) {
+	old, err := tx.PredatesRetention()
+	return old || tx.IsHeld(), err
+}
+
+// ParamsToChange returns the parameters after all earlier decisions, and whether the site [AwaitsChoice]. Errors name
+// the key of the change.
+func ParamsToChange(ctx context.Context, c *access.Caller, key string) (p attendance.Params, held bool, err error) {
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		p = s.Params()
+		held, err = AwaitsChoice(s.ReadTx)
+		return err
+	}); err != nil {
+		return p, held, problem.NotDone(key, err)
+	}
+	return p, held, nil
+}
+
+// SetParams replaces the parameters of the site.
+func SetParams(ctx context.Context, c *access.Caller, key string, p attendance.Params) error {
+	_, err := c.Change(ctx, key, attendance.SetParams{Params: p})
+	return err
+}
