@@ -43,7 +43,6 @@ import (
 type Node interface {
 	access.Node
 	admin.Members
-	rest.Nodes
 	machines.Peers
 	Places() []attendance.Place
 }
@@ -68,7 +67,7 @@ type Config struct {
 	Jobs     admin.Jobs
 	Webhooks live.Webhooks
 	Exports  admin.Exports
-	Archive  rest.Archive
+	Archive  admin.Archive
 	Watcher  live.Watcher
 	// BackupKey encrypts backups.
 	BackupKey []byte
@@ -168,11 +167,12 @@ func New(c Config) (*API, error) {
 		return nil, err
 	}
 	acts := &admin.Operator{
-		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Exports: c.Exports, Demo: c.Demo, QueueChanged: a.live.WakeQueue,
+		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Exports: c.Exports, Archive: c.Archive,
+		Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
-		Metrics: c.Metrics, Nodes: c.Node, Archive: c.Archive, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
+		Metrics: c.Metrics, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
 	})
 	a.pages, err = pages.New(pages.Config{

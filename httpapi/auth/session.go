@@ -68,7 +68,7 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 		return nil, nil
 	}
 	purpose := access.Purpose{
-		Name: route.Method + " " + route.Path, Access: route.Access,
+		Name: route.Method + " " + route.Path, Request: r.ID, Access: route.Access,
 		ReadOnly: !isWrite(r.HTTP.Method), CheckIn: route.CheckIn,
 	}
 	c, err := a.callers.ByToken(r.Context(), token, purpose, attendance.MillisOf(r.Began))

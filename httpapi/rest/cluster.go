@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"strings"
 	"sync"
-	"time"
 
 	"hadir/cluster"
 	"hadir/httpapi/auth"
@@ -16,11 +15,6 @@ import (
 	"hadir/school/admin"
 	"hadir/store"
 )
-
-// Nodes compares the state of all nodes; *cluster.Node implements it.
-type Nodes interface {
-	Compare(ctx context.Context) ([]cluster.Comparison, error)
-}
 
 func (a *API) getCluster(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, a.Live.ClusterView())
@@ -90,9 +84,6 @@ func (a *API) postRemove(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, removedJSON{id, leadershipJSON{live.LeaderOf(s), s.Term}})
 }
 
-// verifyTimeout is longer than the budget of other requests: every node reads its whole state.
-const verifyTimeout = 30 * time.Second
-
 type hashesJSON struct {
 	NodeID string  `json:"node_id"`
 	Index  uint64  `json:"index"`
@@ -108,23 +99,16 @@ type comparisonJSON struct {
 }
 
 func (a *API) postVerify(r *auth.Request) error {
-	if err := r.ConfirmIfLed(r.Context()); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), verifyTimeout)
-	defer cancel()
-	found, err := a.Nodes.Compare(ctx)
+	found, equal, err := a.Operator.Compare(r.Context(), r.Caller)
 	if err != nil {
 		return err
 	}
-	out := comparisonJSON{Equal: len(found) > 0, Items: []hashesJSON{}}
+	out := comparisonJSON{Equal: equal, Items: []hashesJSON{}}
 	for _, f := range found {
 		item := hashesJSON{NodeID: f.Node, Index: f.Index, Seq: f.Seq, Chain: f.Chain.String(), State: f.State.String()}
 		if f.Err != "" {
 			item.Error, item.Chain, item.State = &f.Err, "", ""
 		}
-		first := found[0]
-		out.Equal = out.Equal && f.Err == "" && f.Seq == first.Seq && f.Chain == first.Chain && f.State == first.State
 		out.Items = append(out.Items, item)
 	}
 	return r.SendJSON(http.StatusOK, out)

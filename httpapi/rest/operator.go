@@ -2,12 +2,8 @@ package rest
 
 import (
 	"context"
-	"encoding/base64"
-	"errors"
-	"fmt"
 	"net/http"
 
-	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/export/report"
 	"hadir/httpapi/auth"
@@ -16,7 +12,6 @@ import (
 	"hadir/queue/backlog"
 	"hadir/school/admin"
 	"hadir/school/input"
-	"hadir/store"
 )
 
 type queueJSON struct {
@@ -79,9 +74,6 @@ func (a *API) actOnQueue(r *auth.Request, dismiss bool) error {
 	return r.SendJSON(http.StatusOK, queueActJSON{done, missing})
 }
 
-// maxQueueImport bounds the check-ins of one request.
-const maxQueueImport = 200
-
 type queueImportJSON struct {
 	Taken  int             `json:"taken"`
 	Known  int             `json:"known"`
@@ -93,39 +85,18 @@ type queueRowError struct {
 	Reason string `json:"reason"`
 }
 
-// postQueueImport queues check-ins from the disk of a dead node on this node.
 func (a *API) postQueueImport(r *auth.Request) error {
-	entries, key, err := readBody(r, func(in *input.Body) ([]string, error) {
-		entries, ok := in.Texts("entries", maxQueueImport)
-		if !ok {
-			in.Wrong("entries", invalid.List, maxQueueImport)
-		}
-		return entries, in.Done()
-	})
+	entries, key, err := readBody(r, admin.ReadQueueImport)
 	if err != nil {
 		return err
 	}
-	note := attendance.Audit{Action: "outbox.imported", Subject: fmt.Sprintf("%d check-ins", len(entries))}
-	if _, err := r.Audit(r.Context(), key, note); err != nil {
+	done, err := a.Operator.ImportQueue(r.Context(), r.Caller, key, entries)
+	if err != nil {
 		return err
 	}
-	out := queueImportJSON{Errors: []queueRowError{}}
-	for i, text := range entries {
-		known := false
-		sealed, err := base64.StdEncoding.DecodeString(text)
-		if err == nil {
-			known, err = a.Operator.Backlog.Import(sealed)
-		}
-		switch {
-		case err == nil && known:
-			out.Known++
-		case err == nil:
-			out.Taken++
-		case errors.Is(err, store.ErrOutboxFull), errors.Is(err, store.ErrOutboxBroken), errors.Is(err, store.ErrClosed):
-			return err // the next ones would fail too; in a repeated request the first ones are known
-		default:
-			out.Errors = append(out.Errors, queueRowError{Row: i + 1, Reason: err.Error()})
-		}
+	out := queueImportJSON{Taken: done.Taken, Known: done.Known, Errors: []queueRowError{}}
+	for _, e := range done.Refused {
+		out.Errors = append(out.Errors, queueRowError(e))
 	}
 	return r.SendJSON(http.StatusOK, out)
 }

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/netip"
 	"strings"
-	"sync"
 
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
@@ -39,8 +38,6 @@ type Config struct {
 	Live     *live.Live
 	Journal  *journal.Journal
 	Metrics  *metrics.Metrics
-	Nodes    Nodes
-	Archive  Archive
 	Jobs     admin.Jobs
 	Language func(name string) recap.Language // of files
 	Cache    Cache                            // nil if nodes share no results
@@ -54,7 +51,6 @@ type Config struct {
 type API struct {
 	Config
 	results *results
-	copying sync.Mutex // one backup or restore at a time
 }
 
 // New returns the API.

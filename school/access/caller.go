@@ -51,7 +51,8 @@ type Caller struct {
 	token   string // of the session
 	access  Access // of the route
 	route   string
-	scoped  bool // the handler has consulted the scope
+	request string // id
+	scoped  bool   // the handler has consulted the scope
 
 	checksIn bool      // the caller's reads never wait for earlier writes
 	awaited  sync.Once // of awaitOwnWrites

@@ -64,8 +64,9 @@ type Callers struct {
 
 // Purpose is what a caller asks for.
 type Purpose struct {
-	Name   string // for errors
-	Access Access
+	Name    string // for errors
+	Request string // id of the request, for logs
+	Access  Access
 	// ReadOnly marks a request that changes nothing. It waits for earlier writes before the caller is identified.
 	ReadOnly bool
 	// CheckIn marks a request that takes check-ins. Its reads never wait for earlier writes.
@@ -75,7 +76,9 @@ type Purpose struct {
 // ByToken returns the caller who holds a session, a device token or an API token, or ErrNoSession. It reads this
 // node's state, and catches up once before it refuses a token. [Access.Check] then admits the caller.
 func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now attendance.Millis) (*Caller, error) {
-	c := &Caller{token: token, cluster: &all.Cluster, access: p.Access, route: p.Name, checksIn: p.CheckIn}
+	c := &Caller{
+		token: token, cluster: &all.Cluster, access: p.Access, route: p.Name, request: p.Request, checksIn: p.CheckIn,
+	}
 	if p.ReadOnly {
 		c.awaitOwnWrites(ctx) // the response also shows who the caller is, and that may have changed
 	}
@@ -97,6 +100,9 @@ func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now at
 
 // Token returns the secret that the caller has presented.
 func (c *Caller) Token() string { return c.token }
+
+// RequestID returns the id of the caller's request, for logs. It is empty for a job or a machine.
+func (c *Caller) RequestID() string { return c.request }
 
 // identify returns who a valid device token or session belongs to.
 func (all *Callers) identify(ctx context.Context, token string, now attendance.Millis) (identity, error) {

@@ -1,9 +1,9 @@
 // Package admin performs the actions of administrators on the cluster: leadership,
-// membership, queues, exports and the processes of a demo.
+// membership, parameters, backups, queues, exports and the processes of a demo.
 //
 // An action is written to the audit log before it is performed. One that cannot be recorded
-// is not performed. The demo is an exception: it kills nodes, perhaps more than the quorum
-// allows, and is recorded in the log of the node only.
+// is not performed. Two actions are recorded in the log of the node only: a backup without a leader, and the acts
+// of the demo, which may kill more nodes than the quorum allows.
 package admin
 
 import (
@@ -23,11 +23,13 @@ import (
 	"hadir/school/problem"
 )
 
-// Members changes the members of a cluster; *cluster.Node implements it.
+// Members changes and compares the members of a cluster; *cluster.Node implements it.
 type Members interface {
 	TransferLeadership(ctx context.Context) error
 	// Remove removes a server by id or name.
 	Remove(ctx context.Context, server string) error
+	// Compare returns the hashes of the state of all nodes.
+	Compare(ctx context.Context) ([]cluster.Comparison, error)
 }
 
 // Backlog shows the queues and jobs of all nodes, and acts on failures;
@@ -77,10 +79,12 @@ type Operator struct {
 	Members Members
 	Backlog Backlog
 	Exports Exports
+	Archive Archive
 	Demo    Demo // nil outside of a demo
 	// QueueChanged is called after an action on the queues.
 	QueueChanged func()
 
+	copying   sync.Mutex // one backup or restore at a time
 	verifying sync.Mutex // one verification of an export at a time
 }
 
@@ -118,6 +122,26 @@ func (o *Operator) Remove(ctx context.Context, c *access.Caller, server string) 
 	ctx, cancel := context.WithTimeout(ctx, o.Budget)
 	defer cancel()
 	return id, o.Members.Remove(ctx, id)
+}
+
+// compareTimeout is longer than the budget of other requests: every node reads its whole state.
+const compareTimeout = 30 * time.Second
+
+// Compare returns the hashes of the state of all nodes, and reports whether all have responded with the same.
+func (o *Operator) Compare(ctx context.Context, c *access.Caller) (all []cluster.Comparison, equal bool, err error) {
+	if err := c.ConfirmIfLed(ctx); err != nil {
+		return nil, false, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
+	defer cancel()
+	if all, err = o.Members.Compare(ctx); err != nil {
+		return nil, false, err
+	}
+
+	differs := func(n cluster.Comparison) bool {
+		return n.Err != "" || n.Seq != all[0].Seq || n.Chain != all[0].Chain || n.State != all[0].State
+	}
+	return all, len(all) > 0 && !slices.ContainsFunc(all, differs), nil
 }
 
 // ActOnDemo kills, freezes, thaws, starts or stops a process of the demo.

@@ -2,6 +2,8 @@ package admin
 
 import (
 	"context"
+	"encoding/base64"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -12,6 +14,7 @@ import (
 	"hadir/queue/backlog"
 	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/store"
 )
 
 const (
@@ -124,4 +127,56 @@ func (o *Operator) ActOnQueue(ctx context.Context, c *access.Caller, key string,
 	slices.Sort(missing)
 	o.QueueChanged()
 	return done, missing, nil
+}
+
+// maxQueueImport bounds the check-ins of one request.
+const maxQueueImport = 200
+
+// ReadQueueImport reads the entries for ImportQueue.
+func ReadQueueImport(in *input.Body) ([]string, error) {
+	entries, ok := in.Texts("entries", maxQueueImport)
+	if !ok {
+		in.Wrong("entries", invalid.List, maxQueueImport)
+	}
+	return entries, in.Done()
+}
+
+// QueueImport is the result of ImportQueue.
+type QueueImport struct {
+	Taken, Known int
+	Refused      []RefusedEntry
+}
+
+// RefusedEntry is an entry that ImportQueue cannot use.
+type RefusedEntry struct {
+	Row    int // counted from 1
+	Reason string
+}
+
+// ImportQueue queues check-ins from the disk of a dead node on this node. Each entry is sealed, and in base64. After
+// an error some may be queued: a repeated request counts those as known.
+func (o *Operator) ImportQueue(
+	ctx context.Context, c *access.Caller, key string, entries []string,
+) (done QueueImport, err error) {
+	if err := audit(ctx, c, key, "outbox.imported", fmt.Sprintf("%d check-ins", len(entries)), ""); err != nil {
+		return done, err
+	}
+	for i, text := range entries {
+		known := false
+		sealed, err := base64.StdEncoding.DecodeString(text)
+		if err == nil {
+			known, err = o.Backlog.Import(sealed)
+		}
+		switch {
+		case err == nil && known:
+			done.Known++
+		case err == nil:
+			done.Taken++
+		case errors.Is(err, store.ErrOutboxFull), errors.Is(err, store.ErrOutboxBroken), errors.Is(err, store.ErrClosed):
+			return done, err // the next ones would fail too
+		default:
+			done.Refused = append(done.Refused, RefusedEntry{Row: i + 1, Reason: err.Error()})
+		}
+	}
+	return done, nil
 }
