@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"log/slog"
 	"strings"
-	"sync"
 
 	"hadir/attendance"
 	"hadir/cluster"
@@ -44,9 +43,8 @@ type Authenticator struct {
 	callers  access.Callers
 	noUser   string // hash that is checked for an unknown user, to take as long
 
-	signIns, signOuts backlog
-	stop              context.CancelFunc
-	running           sync.WaitGroup
+	backlog     *access.Backlog
+	backlogUses *rateLimiter[backlogUse]
 }
 
 // New starts an Authenticator. End it with Close.
@@ -55,23 +53,17 @@ func New(c Config) (*Authenticator, error) {
 	if err != nil {
 		return nil, err
 	}
-	ctx, stop := context.WithCancel(context.Background())
-	a := &Authenticator{
+	return &Authenticator{
 		Config: c, callers: access.Callers{Cluster: c.Cluster}, hashers: newHashers(c.Hashers), failures: newFailures(),
 		rates: newRateLimiter[attendance.Principal](), pairings: newRateLimiter[string](),
 		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser,
-		rescues: newRateLimiter[attendance.SessionID](), signIns: newBacklog(), signOuts: newBacklog(), stop: stop,
-	}
-	a.running.Go(func() { a.drain(ctx, a.signIns) })
-	a.running.Go(func() { a.drain(ctx, a.signOuts) })
-	return a, nil
+		rescues: newRateLimiter[attendance.SessionID](),
+		backlog: access.StartBacklog(c.Cluster, c.Log), backlogUses: newRateLimiter[backlogUse](),
+	}, nil
 }
 
 // Close stops replicating sign-ins and sign-outs in the background. It may be called again.
-func (a *Authenticator) Close() {
-	a.stop()
-	a.running.Wait()
-}
+func (a *Authenticator) Close() { a.backlog.Close() }
 
 // MaxLogin bounds the length of a login at sign-in. It is higher than that of an
 // identifier, because a longer one is simply wrong.

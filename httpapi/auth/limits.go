@@ -89,6 +89,24 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *access.Caller
 	return rateLimited(wait, "This account sends too many requests. Nothing was done. Wait before the next one.")
 }
 
+// backlogRate keeps one user from filling the backlog, or the log. Sign-ins and sign-outs count separately.
+var backlogRate = limit{burst: 20, every: time.Minute}
+
+// backlogUse is the commands of one kind that a user adds to the backlog.
+type backlogUse struct {
+	user uint64
+	op   attendance.Op
+}
+
+// admitToBacklog counts a command of a user, and reports whether it may enter the backlog.
+func (a *Authenticator) admitToBacklog(user uint64, op attendance.Op) bool {
+	if a.backlogUses.take(a.Clock.Now(), backlogUse{user, op}, backlogRate) > 0 {
+		a.Log.Info("cannot replicate a sign-in or sign-out: too many of one user", "command", op, "user", user)
+		return false
+	}
+	return true
+}
+
 // rateLimited returns the problem of a request that may be repeated after a wait.
 func rateLimited(wait time.Duration, detail string) error {
 	p := problem.New(problem.CodeRateLimited, detail)

@@ -6,11 +6,8 @@ import (
 	"fmt"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/password"
+	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -32,35 +29,9 @@ func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err
 // errWrongCurrent is not 401, because the session is valid.
 var errWrongCurrent = problem.New(problem.CodeWrongPassword, "Nothing was changed.")
 
-// PasswordChange sets a user's password.
-type PasswordChange struct {
-	User     uint64
-	Password string
-	Current  *string // is checked if it is set
-}
-
-// ReadPasswordChange reads the password fields of a form or a body. Callers must know
-// their own current password.
-func ReadPasswordChange(in *input.Body, c *access.Caller, user uint64) (PasswordChange, error) {
-	text, ok := password.ReadNew(in)
-	in.Require("password", ok)
-	change := PasswordChange{User: user, Password: text}
-	current, hasCurrent := in.Text("current_password", password.MaxLen)
-	if hasCurrent {
-		change.Current = &current
-	}
-	if user == c.User.ID {
-		in.Require("current_password", hasCurrent)
-	}
-	if ok && c.MustChangePassword && text == current {
-		in.Wrong("password", invalid.NoChange)
-	}
-	return change, in.Done()
-}
-
 // SetPassword changes a password and ends all sessions of the user. For the caller's own
 // password it returns a new session, or a zero one if this node cannot create it yet.
-func (a *Authenticator) SetPassword(r *Request, key string, change PasswordChange) (Session, error) {
+func (a *Authenticator) SetPassword(r *Request, key string, change people.PasswordChange) (Session, error) {
 	if change.Current != nil {
 		if err := a.confirm(r, change.User, *change.Current); err != nil {
 			return Session{}, err
@@ -70,7 +41,7 @@ func (a *Authenticator) SetPassword(r *Request, key string, change PasswordChang
 	if err != nil {
 		return Session{}, err
 	}
-	result, err := r.Change(r.Context(), key, attendance.SetPassword{UserID: change.User, PasswordHash: hash})
+	result, err := people.SetPassword(r.Context(), r.Caller, key, change.User, hash)
 	if err != nil || change.User != r.User.ID {
 		return Session{}, err
 	}

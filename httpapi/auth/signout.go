@@ -1,13 +1,12 @@
 package auth
 
 import (
+	"context"
 	"slices"
-	"strconv"
 	"strings"
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/store"
 )
 
 // Sessions is Caller.Sessions with the name of the browser that sent the request.
@@ -15,42 +14,25 @@ func (r *Request) Sessions(s *access.Scope, user uint64) ([]access.ListedSession
 	return r.Caller.Sessions(s, user, deviceName(r.HTTP.UserAgent()))
 }
 
-// EndSession ends a session that Sessions has returned. id is in the form of the API.
+// EndSession is Caller.EndSession. It deletes the cookie if the caller's own session has ended.
 func (r *Request) EndSession(key string, user uint64, id string) error {
-	if err := r.Need(r.Context(), user); err != nil {
-		return err
+	own, err := r.Caller.EndSession(r.Context(), key, user, id)
+	if own && err == nil {
+		DropCookie(r.Request)
 	}
-	number, err := strconv.ParseUint(id, 16, 64)
-	if err != nil {
-		return store.ErrNotFound
-	}
-	if r.IsCurrent(user, attendance.SessionID(number)) {
-		return r.SignOut(key)
-	}
-	var stored store.Session
-	err = r.Find(r.Context(), func(s *access.Scope) (err error) {
-		stored, err = s.Session(user, attendance.SessionID(number))
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	_, err = r.Change(r.Context(), key, attendance.EndSession(stored.Session))
 	return err
 }
 
-// SignOut ends the caller's session on all nodes, and then deletes its cookie. It needs a quorum.
-func (r *Request) SignOut(key string) error {
-	return r.signOut(key, attendance.EndSession(r.Claims().Session()))
-}
+// SignOut is Caller.SignOut, and then deletes the cookie.
+func (r *Request) SignOut(key string) error { return r.signOut(key, r.Caller.SignOut) }
 
-// SignOutEverywhere is SignOut for all sessions of the caller.
+// SignOutEverywhere is Caller.SignOutEverywhere, and then deletes the cookie.
 func (r *Request) SignOutEverywhere(key string) error {
-	return r.signOut(key, attendance.BumpSessionEpoch{UserID: r.User.ID})
+	return r.signOut(key, r.Caller.SignOutEverywhere)
 }
 
-func (r *Request) signOut(key string, body attendance.Body) error {
-	if _, err := r.Change(r.Context(), key, body); err != nil {
+func (r *Request) signOut(key string, end func(ctx context.Context, key string) error) error {
+	if err := end(r.Context(), key); err != nil {
 		return err
 	}
 	DropCookie(r.Request)
@@ -64,9 +46,8 @@ func (a *Authenticator) SignOutBrowser(r *Request) {
 	if r.Caller == nil {
 		return
 	}
-	end := attendance.EndSession(r.Claims().Session())
-	if _, err := r.Step(r.Context(), end); err != nil {
-		a.proposeLater(a.signOuts, r.User.ID, end)
+	if err := r.SignOutOnce(r.Context()); err != nil && a.admitToBacklog(r.User.ID, attendance.OpEndSession) {
+		a.backlog.EndSession(r.Claims().Session())
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/people"
 	"hadir/ui"
 )
 
@@ -77,7 +78,7 @@ func (s *Site) changePassword(r *auth.Request) error {
 		if in.text("repeated_password") != in.text("password") {
 			in.Wrong("repeated_password", invalid.Conflict, "password")
 		}
-		change, err := auth.ReadPasswordChange(in.Body, r.Caller, r.User.ID)
+		change, err := people.ReadPasswordChange(in.Body, r.Caller, r.User.ID)
 		if err != nil {
 			return err
 		}

@@ -228,7 +228,7 @@ func (s *Site) endSessions(r *auth.Request) error {
 // another password.
 func (s *Site) setPassword(r *auth.Request) error {
 	return s.userForm(r, "password", "password_set", func(in *form, id uint64) error {
-		change, err := auth.ReadPasswordChange(in.Body, r.Caller, id)
+		change, err := people.ReadPasswordChange(in.Body, r.Caller, id)
 		if err != nil {
 			return err
 		}

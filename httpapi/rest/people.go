@@ -162,8 +162,8 @@ func (a *API) postUserPassword(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	change, key, err := readBody(r, func(in *input.Body) (auth.PasswordChange, error) {
-		return auth.ReadPasswordChange(in, r.Caller, id)
+	change, key, err := readBody(r, func(in *input.Body) (people.PasswordChange, error) {
+		return people.ReadPasswordChange(in, r.Caller, id)
 	})
 	if err != nil {
 		return err

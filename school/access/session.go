@@ -1,7 +1,6 @@
 package access
 
 import (
-	"context"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
@@ -190,27 +189,4 @@ func (c *Caller) Claims() Claims { return c.claims }
 // IsCurrent reports whether a session is the caller's own.
 func (c *Caller) IsCurrent(user uint64, id attendance.SessionID) bool {
 	return c.HasSession() && user == c.User.ID && id == c.claims.ID
-}
-
-// SignOutAll ends the sessions of all users. It replaces the secret first: a thief of the secret can sign any epoch.
-func (c *Caller) SignOutAll(ctx context.Context, key string) error {
-	secret, err := NewSecret(c.cluster.Rand)
-	if err != nil {
-		return err
-	}
-	result, err := c.Change(ctx, key, secret)
-	if err != nil || result.Outcome.Replayed {
-		return err
-	}
-
-	// The epoch empties the lists. It has no Sender, because the new secret has ended the caller's session, too.
-	if key, err = NewKey(c.cluster.Rand); err != nil {
-		return err
-	}
-	bump, err := c.Command(key, attendance.BumpSessionEpoch{})
-	if err != nil {
-		return err
-	}
-	_, err = c.decide(ctx, bump)
-	return err
 }

@@ -1,0 +1,76 @@
+package access
+
+import (
+	"context"
+	"strconv"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// SignOut ends the caller's session on all nodes. It needs a quorum.
+func (c *Caller) SignOut(ctx context.Context, key string) error {
+	_, err := c.Change(ctx, key, attendance.EndSession(c.claims.Session()))
+	return err
+}
+
+// SignOutOnce is SignOut under a key of its own, for a request that is never repeated.
+func (c *Caller) SignOutOnce(ctx context.Context) error {
+	_, err := c.Step(ctx, attendance.EndSession(c.claims.Session()))
+	return err
+}
+
+// SignOutEverywhere is SignOut for all sessions of the caller.
+func (c *Caller) SignOutEverywhere(ctx context.Context, key string) error {
+	_, err := c.Change(ctx, key, attendance.BumpSessionEpoch{UserID: c.User.ID})
+	return err
+}
+
+// EndSession ends a session that Sessions has returned, and reports whether it is the caller's own. id is the text of
+// an attendance.SessionID.
+func (c *Caller) EndSession(ctx context.Context, key string, user uint64, id string) (own bool, err error) {
+	if err := c.Need(ctx, user); err != nil {
+		return false, err
+	}
+	number, err := strconv.ParseUint(id, 16, 64)
+	if err != nil {
+		return false, store.ErrNotFound
+	}
+	if c.IsCurrent(user, attendance.SessionID(number)) {
+		return true, c.SignOut(ctx, key)
+	}
+
+	var stored store.Session
+	err = c.Find(ctx, func(s *Scope) (err error) {
+		stored, err = s.Session(user, attendance.SessionID(number))
+		return err
+	})
+	if err != nil {
+		return false, err
+	}
+	_, err = c.Change(ctx, key, attendance.EndSession(stored.Session))
+	return false, err
+}
+
+// SignOutAll ends the sessions of all users. It replaces the secret first: a thief of the secret can sign any epoch.
+func (c *Caller) SignOutAll(ctx context.Context, key string) error {
+	secret, err := NewSecret(c.cluster.Rand)
+	if err != nil {
+		return err
+	}
+	result, err := c.Change(ctx, key, secret)
+	if err != nil || result.Outcome.Replayed {
+		return err
+	}
+
+	// The epoch empties the lists. It has no Sender, because the new secret has ended the caller's session, too.
+	if key, err = NewKey(c.cluster.Rand); err != nil {
+		return err
+	}
+	bump, err := c.Command(key, attendance.BumpSessionEpoch{})
+	if err != nil {
+		return err
+	}
+	_, err = c.decide(ctx, bump)
+	return err
+}

@@ -1,0 +1,43 @@
+package people
+
+import (
+	"context"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/password"
+)
+
+// PasswordChange sets a user's password.
+type PasswordChange struct {
+	User     uint64
+	Password string
+	Current  *string // is checked if it is set
+}
+
+// ReadPasswordChange reads the password fields of a form or a body. Callers must know
+// their own current password.
+func ReadPasswordChange(in *input.Body, c *access.Caller, user uint64) (PasswordChange, error) {
+	text, ok := password.ReadNew(in)
+	in.Require("password", ok)
+	change := PasswordChange{User: user, Password: text}
+	current, hasCurrent := in.Text("current_password", password.MaxLen)
+	if hasCurrent {
+		change.Current = &current
+	}
+	if user == c.User.ID {
+		in.Require("current_password", hasCurrent)
+	}
+	if ok && c.MustChangePassword && text == current {
+		in.Wrong("password", invalid.NoChange)
+	}
+	return change, in.Done()
+}
+
+// SetPassword stores the hash of a user's password, and so ends all their sessions. Check PasswordChange.Current first.
+func SetPassword(ctx context.Context, c *access.Caller, key string, user uint64, hash string) (cluster.Result, error) {
+	return c.Change(ctx, key, attendance.SetPassword{UserID: user, PasswordHash: hash})
+}
