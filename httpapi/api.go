@@ -155,7 +155,9 @@ func New(c Config) (*API, error) {
 	}
 	users := &people.People{Cluster: node, Hash: a.auth.Hash}
 	importer := &roster.Importer{Cluster: node, Jobs: c.Jobs, Hash: a.auth.Hash, Log: c.Log}
-	checkIns := &checkin.Service{Queue: c.Queue, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn}
+	checkIns := &checkin.Service{
+		Queue: c.Queue, Log: c.Log, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn,
+	}
 	uploads := machines.New(machines.Config{Cluster: node, CheckIns: checkIns, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
 	day := &register.Day{Cluster: node}
 	a.live, err = live.New(live.Config{

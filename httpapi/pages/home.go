@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/checkin"
 	"hadir/school/password"
 	"hadir/school/problem"
 	"hadir/school/register"
@@ -125,7 +126,8 @@ func (s *Site) checkIn(r *auth.Request) error {
 	if !ok {
 		return problem.New(problem.CodeInvalidKey, "")
 	}
-	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, received, key, attendance.CheckIn{Kind: kind})
+	req := checkin.Request{Body: attendance.CheckIn{Kind: kind}, Key: key, Received: received}
+	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, req)
 	d := ui.Result{Kind: kind.String(), Key: key}
 	if err != nil {
 		p := problem.Of(err)

@@ -49,9 +49,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 	if err := cmp.Or(errBody, errKey); err != nil {
 		return err
 	}
-	// A kiosk follows the clock of the nodes. So every attempt has the same time, whichever node has it decided.
-	b.ClaimTrusted = b.ClientTime != 0
-	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, received, key, b)
+	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, checkin.Request{Body: b, Key: key, Received: received})
 	if err != nil {
 		return err
 	}

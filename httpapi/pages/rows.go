@@ -12,6 +12,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/checkin"
 	"hadir/school/facts"
 	"hadir/school/problem"
 	"hadir/school/register"
@@ -245,7 +246,8 @@ func (s *Site) checkInByHand(r *auth.Request, in *form) (string, error) {
 	if !ok {
 		return "", problem.InvalidField("type", invalid.Choice, "in, out")
 	}
-	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, r.Began, in.key, attendance.CheckIn{UserID: user, Kind: kind})
+	req := checkin.Request{Body: attendance.CheckIn{UserID: user, Kind: kind}, Key: in.key, Received: r.Began}
+	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, req)
 	switch out := answer.Result.Outcome; {
 	case err != nil:
 		return "", err

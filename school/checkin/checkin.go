@@ -3,6 +3,7 @@ package checkin
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"time"
 
 	"hadir/attendance"
@@ -29,6 +30,7 @@ type Queue interface {
 // Service takes check-ins.
 type Service struct {
 	Queue Queue
+	Log   *slog.Logger
 	// Places returns the places that this node knows, also without a quorum.
 	Places func() []attendance.Place
 	// Activity has the recent requests of sessions.
@@ -43,9 +45,18 @@ const (
 	SetAside = "set_aside" // for an administrator
 )
 
-// CheckIn decides or queues a check-in that this node received at a time. Without a user or a badge it
-// is the caller's own. Errors name the key.
-func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
+// Request is a check-in as this node received it.
+type Request struct {
+	// Body is the caller's own check-in if it has neither a user nor a badge.
+	Body     attendance.CheckIn
+	Key      string
+	Received time.Time
+	Proofs   Proofs
+}
+
+// CheckIn adds the evidence to a check-in, and decides or queues it. Errors name the key.
+func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) (queue.Answer, error) {
+	b := svc.withEvidence(ctx, c, req)
 	if b.Subject() == 0 {
 		b.UserID = c.User.ID
 	}
@@ -53,10 +64,10 @@ func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, received time
 		return queue.Answer{}, err
 	}
 	b.Place = area.Locate(b.Location, svc.Places())
-	answer, err := svc.decide(ctx, c, received, key, b)
+	answer, err := svc.decide(ctx, c, req.Received, req.Key, b)
 	if err != nil {
 		p := *problem.Of(err)
-		p.Key = key
+		p.Key = req.Key
 		svc.Count(string(p.Code), false)
 		return queue.Answer{}, &p
 	}
@@ -66,6 +77,26 @@ func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, received time
 		svc.Count(answer.Result.Outcome.Status.String(), answer.Result.Outcome.Replayed)
 	}
 	return answer, nil
+}
+
+// withEvidence returns the check-in of a request with what supports its place and its time. Evidence that cannot be
+// read is left out, because it must never cause a refusal.
+func (svc *Service) withEvidence(ctx context.Context, c *access.Caller, req Request) attendance.CheckIn {
+	received := attendance.MillisOf(req.Received)
+	b, err := withProofs(ctx, c, received, req.Key, req.Body, req.Proofs)
+	if err != nil {
+		svc.Log.Warn("cannot verify the proofs of a check-in: it continues without them",
+			"request", c.RequestID(), "error", err)
+	}
+	if b, err = svc.withClaim(ctx, c, received, b); err != nil {
+		svc.Log.Warn("cannot find the session of a claim: it continues without one", "request", c.RequestID(), "error", err)
+	}
+
+	// A kiosk follows the clock of the nodes. So every attempt has the same time, whichever node has it decided.
+	if c.Kind() == access.Kiosk {
+		b.ClaimTrusted = b.ClientTime != 0
+	}
+	return b
 }
 
 // checkSubject returns an error unless the caller may check in a badge, or a person who exists.

@@ -12,9 +12,11 @@ import (
 	"hadir/store"
 )
 
-// WithClaim returns a user's offline check-in with its session, and with the time at which its phone was online since.
+// withClaim returns a user's offline check-in with its session, and with the time at which its phone was online since.
 // Other check-ins stay as they are. It needs no quorum. The check-in is valid also after an error.
-func (svc *Service) WithClaim(ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn) (attendance.CheckIn, error) {
+func (svc *Service) withClaim(
+	ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn,
+) (attendance.CheckIn, error) {
 	at := min(b.ClientTime, received)
 	if !b.Offline || c.Device != nil || received-at > attendance.MaxClaimAge {
 		return b, nil

@@ -14,9 +14,9 @@ import (
 // Proofs are what a phone sends with a check-in, unchecked. Each may be empty.
 type Proofs struct{ GateCode, Signature string }
 
-// WithProofs returns a check-in with the gate code and the phone that its proofs show. They count only
+// withProofs returns a check-in with the gate code and the phone that its proofs show. They count only
 // for the caller's own check-in. It needs no quorum. The check-in is valid also after an error.
-func WithProofs(
+func withProofs(
 	ctx context.Context, c *access.Caller, received attendance.Millis, key string, b attendance.CheckIn, p Proofs,
 ) (attendance.CheckIn, error) {
 	code, signature := p.GateCode, p.Signature

@@ -8,6 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/school/access"
+	"hadir/school/checkin"
 	"hadir/store"
 )
 
@@ -34,7 +35,8 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 		return err
 	}
 	for _, line := range recent {
-		if _, err := m.CheckIns.CheckIn(ctx, c, m.Clock.Now(), line.key, line.body); err != nil {
+		req := checkin.Request{Body: line.body, Key: line.key, Received: m.Clock.Now()}
+		if _, err := m.CheckIns.CheckIn(ctx, c, req); err != nil {
 			return err
 		}
 	}
