@@ -26,7 +26,6 @@ import (
 	"hadir/httpapi/web"
 	"hadir/httpapi/zkteco"
 	"hadir/internal/clock"
-	"hadir/jobs"
 	"hadir/school/access"
 	"hadir/school/access/activity"
 	"hadir/school/admin"
@@ -126,6 +125,8 @@ type API struct {
 	auth     *auth.Authenticator
 	activity *activity.Log
 	live     *live.Live
+	importer *roster.Importer
+	machines *machines.Machines
 	rest     *rest.API
 	pages    *pages.Site
 	origin   *http.CrossOriginProtection
@@ -159,6 +160,7 @@ func New(c Config) (*API, error) {
 		Queue: c.Queue, Log: c.Log, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn,
 	}
 	uploads := machines.New(machines.Config{Cluster: node, CheckIns: checkIns, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
+	a.importer, a.machines = importer, uploads
 	day := &register.Day{Cluster: node}
 	a.live, err = live.New(live.Config{
 		Cluster: node, Auth: a.auth, Log: c.Log, Metrics: c.Metrics, Watcher: c.Watcher, Queue: c.Queue, Backlog: c.Backlog, Exports: c.Exports,
@@ -174,7 +176,7 @@ func New(c Config) (*API, error) {
 	}
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
-		Metrics: c.Metrics, Jobs: c.Jobs, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
+		Metrics: c.Metrics, Jobs: c.Jobs, Runner: a, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
 	})
 	a.pages, err = pages.New(pages.Config{
@@ -205,8 +207,3 @@ func (a *API) Close(ctx context.Context) {
 
 // QueueChanged reports a changed entry of this node's queue to the stream. It does not block.
 func (a *API) QueueChanged(e store.OutboxEntry) { a.live.QueueChanged(e) }
-
-// RunJob implements jobs.Runner for reports, imports and bundles.
-func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
-	return a.rest.RunJob(ctx, id, t)
-}

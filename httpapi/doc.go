@@ -3,7 +3,7 @@
 // A handler decodes a request, calls a package of school, and encodes the result. The packages import each other in
 // one direction:
 //
-//	httpapi    route table, server
+//	httpapi    route table, server, dispatch of jobs
 //	  pages    HTML handlers, the only importer of ui
 //	  rest     JSON handlers
 //	  zkteco   handlers for attendance machines, on a listener of their own

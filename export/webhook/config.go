@@ -26,6 +26,8 @@ const (
 	minSecret = 16
 	// MarkPrefix begins the names of hooks among the replicated marks, which exports use, too.
 	MarkPrefix = "webhook:"
+	// JobKind is the kind of the jobs that deliver a refused event again.
+	JobKind = "webhook"
 )
 
 var namePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,31}$`)

@@ -136,7 +136,7 @@ func (s *Site) showImportJob(r *auth.Request, status int, job jobs.Job, form ui.
 	d := ui.ImportJob{Form: form, Href: importsPath + job.ID}
 	switch job.State {
 	case jobs.Done:
-		result, err := s.Importer.Result(r.Context(), job.ID)
+		result, err := s.Importer.Result(r.Context(), r.Caller, job.ID)
 		if err != nil {
 			return err
 		}
@@ -205,7 +205,7 @@ func uiImportRow(row roster.Row) ui.ImportRow {
 // slips shows the generated passwords of an import, to be printed and cut apart.
 func (s *Site) slips(r *auth.Request) error {
 	return s.withImport(r, func(job jobs.Job) error {
-		result, err := s.Importer.Result(r.Context(), job.ID)
+		result, err := s.Importer.Result(r.Context(), r.Caller, job.ID)
 		if err != nil {
 			return err
 		}

@@ -2,21 +2,14 @@ package rest
 
 import (
 	"cmp"
-	"context"
-	"encoding/json"
 	"net/http"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/live"
 	"hadir/httpapi/web"
-	"hadir/jobs"
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/input"
-	"hadir/school/problem"
 	"hadir/school/recap"
 )
 
@@ -112,38 +105,24 @@ func jsonLetters(days []attendance.Letters) [][]string {
 	return out
 }
 
-// recapSpec describes a file of sheets. Its values were checked when it was created.
-type recapSpec struct {
-	recap.Selection
-	Format   recap.Format // "" for JSON
-	Lang     string
-	MinIndex uint64
-}
-
-func (spec recapSpec) minIndex() uint64 { return spec.MinIndex }
-
-// readRecapSpec reads the parameters. It needs the scope for the present day.
-func readRecapSpec(r *auth.Request, q *input.Query, s *access.Scope) (recapSpec, error) {
-	spec := recapSpec{
-		Selection: recap.ReadSelection(q, s.Today()), Format: recap.Format(fileFormat(r, q, "csv", "xlsx")), Lang: cmp.Or(q.Text("lang"), "id"),
+// readRecap reads which sheets a request asks for, and in which form. It needs the scope for the present day.
+func readRecap(r *auth.Request, q *input.Query, s *access.Scope) (recap.Report, error) {
+	report := recap.Report{
+		Selection: recap.ReadSelection(q, s.Today()), Format: recap.Format(fileFormat(r, q, "csv", "xlsx")),
+		Lang: cmp.Or(q.Text("lang"), "id"),
 	}
-	if spec.Lang != "id" && spec.Lang != "en" {
+	if report.Lang != "id" && report.Lang != "en" {
 		q.Wrong("lang", invalid.Choice, "id, en")
 	}
-	return spec, q.Done()
-}
-
-func (spec recapSpec) send(r *auth.Request, file []byte) error {
-	setFilename(r, spec.Filename(spec.Format))
-	return r.Send(http.StatusOK, fileTypes[string(spec.Format)], file)
+	return report, q.Done()
 }
 
 func (a *API) getRecap(r *auth.Request) error {
 	q := r.FreshQuery(recap.Params("format", "lang")...)
-	var spec recapSpec
+	var spec recap.Report
 	var sheets []recap.Sheet
 	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
-		if spec, err = readRecapSpec(r, q, s); err == nil {
+		if spec, err = readRecap(r, q, s); err == nil {
 			sheets, err = recap.Read(r.Context(), s, spec.Selection)
 		}
 		return err
@@ -157,7 +136,8 @@ func (a *API) getRecap(r *auth.Request) error {
 			return err
 		}
 		setFreshness(r, fresh)
-		return spec.send(r, file)
+		setFilename(r, spec.Filename(spec.Format))
+		return r.Send(http.StatusOK, fileTypes[string(spec.Format)], file)
 	}
 	out := recapJSON{make([]sheetJSON, len(sheets)), web.FreshnessOf(fresh)}
 	for i, s := range sheets {
@@ -186,47 +166,21 @@ func postClosing(r *auth.Request) error {
 
 func (a *API) postRecapReport(r *auth.Request) error {
 	q := r.FreshQuery(recap.Params("format", "lang")...)
-	var spec recapSpec
+	var spec recap.Report
 	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
 		if q.Text("format") == "json" {
 			q.Wrong("format", invalid.Choice, "csv, xlsx")
 		}
-		spec, err = readRecapSpec(r, q, s)
+		spec, err = readRecap(r, q, s)
 		return err
 	})
 	if err != nil {
 		return err
 	}
 	spec.Format, spec.MinIndex = cmp.Or(spec.Format, recap.XLSX), max(fresh.Index, a.Node.Acknowledged())
-	job, err := admin.StartJob(r.Context(), a.Jobs, r.Caller, jobRecap, spec, nil)
+	job, err := spec.Start(r.Context(), a.Jobs, r.Caller)
 	if err != nil {
 		return err
 	}
 	return a.sendStarted(r, job)
-}
-
-// runRecap writes a file from a single state.
-func (a *API) runRecap(ctx context.Context, owner *access.Caller, t jobs.Task, running *live.RunningJob) (out jobs.Result, err error) {
-	var spec recapSpec
-	if err := json.Unmarshal(t.Spec, &spec); err != nil {
-		return out, permanent("cannot decode spec: %w", err)
-	}
-	var sheets []recap.Sheet
-	_, err = owner.Read(ctx, cluster.Read{MinIndex: spec.MinIndex}, func(s *access.Scope) (err error) {
-		done := 0
-		out.Seq = s.Meta().Seq
-		sheets, err = recap.ReadEach(s, spec.Selection, func() error {
-			running.At(done, 0)
-			done++
-			return ctx.Err()
-		})
-		return err
-	})
-	switch {
-	case err == nil:
-		out.Body, err = recap.File(spec.Format, spec.Selection, sheets, a.Language(spec.Lang))
-	case problem.Of(err).Code == problem.CodeNotFound:
-		err = permanent("%w", err)
-	}
-	return out, err
 }

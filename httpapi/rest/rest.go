@@ -13,6 +13,7 @@ import (
 	"hadir/httpapi/live"
 	"hadir/httpapi/metrics"
 	"hadir/httpapi/web"
+	"hadir/jobs"
 	"hadir/school/access"
 	"hadir/school/admin"
 	"hadir/school/checkin"
@@ -39,6 +40,7 @@ type Config struct {
 	Journal  *journal.Journal
 	Metrics  *metrics.Metrics
 	Jobs     admin.Jobs
+	Runner   jobs.Runner                      // writes the file of a job again
 	Language func(name string) recap.Language // of files
 	Cache    Cache                            // nil if nodes share no results
 	Accounts []admin.Account                  // of a demo

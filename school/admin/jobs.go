@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
+	"hadir/cluster"
 	"hadir/jobs"
 	"hadir/school/access"
 	"hadir/school/problem"
@@ -43,4 +44,16 @@ func StartJob(ctx context.Context, all Jobs, c *access.Caller, kind string, spec
 		Kind: kind, Owner: c.User.ID, APIToken: c.APIToken, Sender: sender, Spec: raw, File: file,
 	})
 	return job, JobProblem(err)
+}
+
+// ErasedSince reports whether personal data or old events are being deleted, or were deleted after a raft index. The
+// file of a job that was started at that index must then be written again.
+func ErasedSince(ctx context.Context, c *access.Caller, index uint64) (erased bool, err error) {
+	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		retention := s.Retention()
+		isDeleting := len(retention.Erasing) > 0 || s.Meta().FirstSeq-1 > retention.Dropped
+		erased = isDeleting || retention.PurgeIndex > index
+		return nil
+	})
+	return erased, err
 }

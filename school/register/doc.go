@@ -1,4 +1,5 @@
 // Package register reads what people did: records, events, letters, the roll of a class and the numbers of the day.
+// It writes records to CSV files, large ones in a job.
 //
 // Lists contain what the caller may see. A request reads a bounded number of rows, so a page may be short and still
 // have a next one.

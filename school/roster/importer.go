@@ -77,7 +77,7 @@ func (m *Importer) Start(ctx context.Context, c *access.Caller, file []byte, o O
 // Confirm starts the import that a dry run with KeepFile has checked. A second call returns the same job, unless that
 // has failed.
 func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Job) (jobs.Job, error) {
-	result, err := m.Result(ctx, dryRun.ID)
+	result, err := m.Result(ctx, c, dryRun.ID)
 	if err != nil {
 		return jobs.Job{}, err
 	}
@@ -134,14 +134,22 @@ func (m *Importer) Recent(ctx context.Context) []jobs.Job {
 	})
 }
 
-// Result returns the result of an import that is done.
-func (m *Importer) Result(ctx context.Context, id string) (r Result, err error) {
+// Result returns the result of an import that is done. An API token gets no passwords of administrators, because they
+// would outlast it.
+func (m *Importer) Result(ctx context.Context, c *access.Caller, id string) (r Result, err error) {
 	body, err := m.Jobs.Result(ctx, id)
 	if err != nil {
 		return r, admin.JobProblem(err)
 	}
-	err = json.Unmarshal(body, &r)
-	return r, err
+	if err := json.Unmarshal(body, &r); err != nil {
+		return Result{}, err
+	}
+	for i, row := range r.Items {
+		if !c.HasSession() && row.Role == attendance.Admin.String() {
+			r.Items[i].Password = ""
+		}
+	}
+	return r, nil
 }
 
 // Run runs the task of an import. progress is called concurrently, with numbers of rows. After an error, the next run

@@ -6,7 +6,6 @@ import (
 	"sync"
 
 	"hadir/export/webhook"
-	"hadir/httpapi/rest"
 	"hadir/jobs"
 )
 
@@ -33,7 +32,7 @@ func (n *running) runJobs() {
 
 // RunJob implements jobs.Runner: webhook deliveries run here, all others in the HTTP API.
 func (n *running) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
-	if t.Kind == rest.JobWebhook {
+	if t.Kind == webhook.JobKind {
 		return jobs.Result{}, n.deliver(ctx, t.Spec)
 	}
 	return n.api.RunJob(ctx, id, t)

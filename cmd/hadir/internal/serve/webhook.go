@@ -8,7 +8,6 @@ import (
 	"os"
 
 	"hadir/export/webhook"
-	"hadir/httpapi/rest"
 	"hadir/jobs"
 )
 
@@ -40,7 +39,7 @@ func (n *running) startDelivery(ctx context.Context, hook, epoch string, seq uin
 	if err != nil {
 		return err
 	}
-	_, err = n.jobs.Start(ctx, jobs.Task{Kind: rest.JobWebhook, Spec: spec})
+	_, err = n.jobs.Start(ctx, jobs.Task{Kind: webhook.JobKind, Spec: spec})
 	return err
 }
 

@@ -1,0 +1,55 @@
+package httpapi
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"hadir/httpapi/pages"
+	"hadir/jobs"
+	"hadir/school/access"
+	"hadir/school/machines"
+	"hadir/school/recap"
+	"hadir/school/register"
+	"hadir/school/roster"
+)
+
+var errRightsEnded = fmt.Errorf(
+	"%w: stopped early: the rights under which the job was started have ended", jobs.ErrPermanent)
+
+// RunJob implements jobs.Runner for reports, recaps, imports and bundles, with the rights that the owner has now. It
+// reports the progress to the stream.
+func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
+	running := a.live.StartJob(id, t.Owner)
+	defer running.End()
+	owner, err := a.auth.Owner(ctx, t.Owner, t.APIToken, t.Sender)
+	if errors.Is(err, access.ErrNotAdmin) {
+		return jobs.Result{}, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
+	}
+	if err != nil {
+		return jobs.Result{}, err
+	}
+
+	result, err := a.dispatch(ctx, owner, t, running.At)
+	if errors.Is(err, access.ErrNoRights) {
+		return result, errRightsEnded
+	}
+	return result, err
+}
+
+// dispatch runs a task in the package that its kind belongs to.
+func (a *API) dispatch(
+	ctx context.Context, owner *access.Caller, t jobs.Task, progress func(done, of int),
+) (jobs.Result, error) {
+	switch t.Kind {
+	case register.JobKind:
+		return register.RunReport(ctx, owner, t, progress)
+	case recap.JobKind:
+		return recap.RunReport(ctx, owner, t, pages.Language, progress)
+	case roster.JobKind:
+		return a.importer.Run(ctx, owner, t, progress)
+	case machines.JobKind:
+		return a.machines.Run(ctx, owner, t, progress)
+	}
+	return jobs.Result{}, fmt.Errorf("%w: unknown kind of job %q", jobs.ErrPermanent, t.Kind)
+}
