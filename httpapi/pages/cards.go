@@ -12,7 +12,6 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/people"
-	"hadir/school/problem"
 	"hadir/ui"
 )
 
@@ -175,23 +174,15 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 	return nil
 }
 
-var errNoUnknownCard = problem.NotFound("No unknown card of today has this number.")
-
 // readUnknownCard returns today's check-in of an unknown badge, and the badge.
 func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge attendance.Identifier, err error) {
-	e, err := tx.Event(seq)
-	tap, _ := e.Detail.(attendance.Tap)
-	if err != nil || tap.Reason != attendance.UnknownCard || tap.Day != tx.Today() || tap.Badge.Value == "" {
-		return row, badge, cmp.Or(err, error(errNoUnknownCard))
+	tap, sender, err := people.UnknownBadge(tx, seq)
+	if err != nil {
+		return row, badge, err
 	}
-	device, err := tx.Token(e.Principal.ID)
+	device, err := tx.Token(sender)
 	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: site(tx.Params().Zone).local(tap.At), Device: device.Name}
 	return row, tap.Badge, err
-}
-
-// mayGetCard reports whether the caller may set the card of a user. The front desk serves only pupils.
-func mayGetCard(r *auth.Request, u attendance.User) bool {
-	return u.Active && (r.Kind() == access.Admin || u.Role == attendance.Student)
 }
 
 // showUnknownCard finds the owner of a card.
@@ -210,7 +201,10 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 		}
 		users, more, err := people.Match(tx.ToView(tx.Today().Only()), d.Query)
 		d.More = more
-		for _, u := range slices.DeleteFunc(users, func(u attendance.User) bool { return !mayGetCard(r, u) }) {
+		for _, u := range users {
+			if !people.MayLinkBadge(r.Caller, u) {
+				continue
+			}
 			class, err := classOf(tx.ReadTx, u.ID)
 			if err != nil {
 				return err
@@ -226,8 +220,6 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 	return s.screen(r, status, "desk", d)
 }
 
-var errNotForDesk = problem.Forbidden("The front desk assigns cards to active pupils only.")
-
 // linkCard assigns the badge of the check-in in the path to a user.
 func linkCard(r *auth.Request, in *form) error {
 	seq, errSeq := r.PathID()
@@ -235,16 +227,5 @@ func linkCard(r *auth.Request, in *form) error {
 	if err := cmp.Or(errSeq, err); err != nil {
 		return err
 	}
-	var card attendance.Identifier
-	if err := r.Find(r.Context(), func(tx *access.Scope) error {
-		u, err := tx.User(user)
-		if err != nil || !mayGetCard(r, u) {
-			return cmp.Or(err, error(errNotForDesk))
-		}
-		_, card, err = readUnknownCard(tx, seq)
-		return err
-	}); err != nil {
-		return err
-	}
-	return people.SetBadge(r.Context(), r.Caller, in.key, user, card)
+	return people.LinkBadge(r.Context(), r.Caller, in.key, seq, user)
 }

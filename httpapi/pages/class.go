@@ -152,7 +152,6 @@ func (s *Site) showRollCall(r *auth.Request, status int, in ui.Inputs) (err erro
 	return s.screen(r, status, "class", d)
 }
 
-// takeRollCall stores who is not ticked. A member who is ticked and has not arrived becomes present.
 func takeRollCall(r *auth.Request, in *form) error {
 	group, errGroup := r.PathID()
 	day, errDay := readDay(in.values, "date")
@@ -160,24 +159,6 @@ func takeRollCall(r *auth.Request, in *form) error {
 	if err := cmp.Or(errGroup, errDay, errSession); err != nil {
 		return err
 	}
-	var roll register.Roll
-	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
-		roll, err = register.ReadRoll(tx, group, tx.Today())
-		return err
-	}); err != nil {
-		return err
-	}
-	call, ticked := attendance.RollCall{GroupID: group, Day: day, Session: session}, in.pickedIDs()
-	var found []uint64
-	for _, m := range roll.Members {
-		switch {
-		case !slices.Contains(ticked, m.ID):
-			call.Missing = append(call.Missing, m.ID)
-		case m.Session != session || m.ID == r.User.ID:
-		case m.Missing(), m.Excused() && m.Flags&attendance.Corrected == 0:
-			found = append(found, m.ID)
-		}
-	}
-	slices.Sort(call.Missing)
-	return facts.TakeRollCall(r.Context(), r.Caller, in.key, call, found, cmp.Or(in.text("reason"), "roll call"))
+	ticks := register.Ticks{GroupID: group, Day: day, Session: session, Users: in.pickedIDs()}
+	return register.TakeRollCall(r.Context(), r.Caller, in.key, ticks, cmp.Or(in.text("reason"), "roll call"))
 }

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/access"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -18,6 +20,42 @@ func SetBadge(ctx context.Context, c *access.Caller, key string, user uint64, ba
 	}
 	_, err := putUser(ctx, c, key, attendance.PutUser{UserID: user, Identifiers: []attendance.Identifier{badge}})
 	return err
+}
+
+var (
+	errNoUnknownCard = problem.NotFound("No unknown card of today has this number.")
+	errNotForDesk    = problem.Forbidden("The front desk assigns cards to active pupils only.")
+)
+
+// UnknownBadge returns today's check-in of an unknown badge by its seq, and the id of the device that sent it.
+func UnknownBadge(s *access.Scope, seq uint64) (tap attendance.Tap, device uint64, err error) {
+	e, err := s.Event(seq)
+	tap, _ = e.Detail.(attendance.Tap)
+	if err != nil || tap.Reason != attendance.UnknownCard || tap.Day != s.Today() || tap.Badge.Value == "" {
+		return attendance.Tap{}, 0, cmp.Or(err, error(errNoUnknownCard))
+	}
+	return tap, e.Principal.ID, nil
+}
+
+// MayLinkBadge reports whether the caller may assign an unknown badge to a user. The front desk serves only pupils.
+func MayLinkBadge(c *access.Caller, u attendance.User) bool {
+	return u.Active && (c.Kind() == access.Admin || u.Role == attendance.Student)
+}
+
+// LinkBadge assigns the [UnknownBadge] of a check-in to a user.
+func LinkBadge(ctx context.Context, c *access.Caller, key string, seq, user uint64) error {
+	var tap attendance.Tap
+	if err := c.Find(ctx, func(s *access.Scope) error {
+		u, err := s.User(user)
+		if err != nil || !MayLinkBadge(c, u) {
+			return cmp.Or(err, error(errNotForDesk))
+		}
+		tap, _, err = UnknownBadge(s, seq)
+		return err
+	}); err != nil {
+		return err
+	}
+	return SetBadge(ctx, c, key, user, tap.Badge)
 }
 
 // LearnFormat returns the format of a reader from the text that it wrote for an enrolled card. The error is an
