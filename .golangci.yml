@@ -176,6 +176,13 @@ linters:
         - pattern: ^log\.Logger\.(Fatal|Panic)(f|ln)?$
           pkg: ^log$
           msg: Halt is injected below httpapi
+        # A handler decodes, calls school, and encodes.
+        - pattern: ^attendance\.Judge$
+          pkg: ^hadir/attendance$
+          msg: only school judges a letter
+        - pattern: \.(Caller|Request|Cluster|Node|API|Site|Authenticator)\.(Change|Propose|Step|Audit|AuditChange|Command|Submit)$
+          pkg: ^hadir/
+          msg: only school proposes a command
 
     staticcheck:
       # The default, less what only suggests another way to write the same.
@@ -204,6 +211,10 @@ linters:
     generated: strict # "Code generated … DO NOT EDIT."
     rules:
       - path-except: ^(attendance|store|fsm|cluster|redis|jobs|queue|export|school)/
+        text: is injected below httpapi
+        linters: [forbidigo]
+      - path-except: ^httpapi/
+        text: only school
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo, unparam]
