@@ -1,11 +1,11 @@
 // Package auth finds the caller of an HTTP request: sign-in, cookies, tickets and limits. Package access has the
-// rights.
+// rights, and the commands that list and end sessions.
 //
 // # Invariants
 //
-//   - Each route is one row of the route table, with who may use it (Access). That is
+//   - Each route is one row of the route table, with who may use it (access.Access). That is
 //     checked before the handler runs, and again in the read transaction that returns
-//     data about a person (Scope), because rights may change in between.
+//     data about a person (access.Scope), because rights may change in between.
 //   - Signing in needs no quorum: everything is read from this node's state. Before a node with a leader refuses a
 //     password, a token or a serial number, it catches up once.
 //   - Failed sign-ins limit only their own source, and there only the accounts that they name.

@@ -102,7 +102,8 @@ func (s *Site) promote(r *auth.Request) error {
 	}
 	d := ui.Promotion{On: in.text("on"), Who: in.text("who"), Targets: make(map[uint64]string)}
 	staying, findErr := in.findPeople(r)
-	all := people.Promotions{Targets: make(map[uint64]uint64), On: people.RequiredDay(in.Body, "on"), Except: staying.ids}
+	on := people.RequiredDay(in.Body, "on")
+	all := people.Promotions{Targets: make(map[uint64]uint64), On: on, Except: staying.ids}
 	for name := range in.values {
 		from, errFrom := strconv.ParseUint(strings.TrimPrefix(name, "to."), 10, 63)
 		to, errTo := strconv.ParseUint(in.text(name), 10, 63)

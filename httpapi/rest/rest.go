@@ -1,5 +1,5 @@
 // Package rest serves the JSON API that openapi.yaml describes: it decodes requests, calls
-// the packages that act for the caller, and encodes responses.
+// the packages of school, and encodes responses.
 package rest
 
 import (

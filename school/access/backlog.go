@@ -27,10 +27,10 @@ type Backlog struct {
 }
 
 // StartBacklog starts a Backlog. End it with Close.
-func StartBacklog(cluster Cluster, log *slog.Logger) *Backlog {
+func StartBacklog(n Cluster, log *slog.Logger) *Backlog {
 	ctx, stop := context.WithCancel(context.Background())
 	b := &Backlog{
-		cluster: cluster, log: log, stop: stop,
+		cluster: n, log: log, stop: stop,
 		signIns: make(chan attendance.Command, maxBacklog), signOuts: make(chan attendance.Command, maxBacklog),
 	}
 	b.running.Go(func() { b.drain(ctx, b.signIns) })
@@ -60,7 +60,8 @@ func (b *Backlog) add(queue chan<- attendance.Command, user uint64, body attenda
 	select {
 	case queue <- attendance.Command{Principal: by, Node: b.cluster.Node.Name(), Body: body}:
 	default:
-		b.log.Warn("cannot replicate a sign-in or sign-out: too many wait for a quorum", "command", body.Op(), "user", user)
+		b.log.Warn("cannot replicate a sign-in or sign-out: too many wait for a quorum",
+			"command", body.Op(), "user", user)
 	}
 }
 

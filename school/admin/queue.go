@@ -172,7 +172,8 @@ func (o *Operator) ImportQueue(
 			done.Known++
 		case err == nil:
 			done.Taken++
-		case errors.Is(err, store.ErrOutboxFull), errors.Is(err, store.ErrOutboxBroken), errors.Is(err, store.ErrClosed):
+		case errors.Is(err, store.ErrOutboxFull), errors.Is(err, store.ErrOutboxBroken),
+			errors.Is(err, store.ErrClosed):
 			return done, err // the next ones would fail too
 		default:
 			done.Refused = append(done.Refused, RefusedEntry{Row: i + 1, Reason: err.Error()})

@@ -89,7 +89,8 @@ func (svc *Service) withEvidence(ctx context.Context, c *access.Caller, req Requ
 			"request", c.RequestID(), "error", err)
 	}
 	if b, err = svc.withClaim(ctx, c, received, b); err != nil {
-		svc.Log.Warn("cannot find the session of a claim: it continues without one", "request", c.RequestID(), "error", err)
+		svc.Log.Warn("cannot find the session of a claim: it continues without one",
+			"request", c.RequestID(), "error", err)
 	}
 
 	// A kiosk follows the clock of the nodes. So every attempt has the same time, whichever node has it decided.

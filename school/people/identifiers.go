@@ -39,7 +39,8 @@ func ReadIdentifier(in *input.Body, user uint64, kind attendance.IdentifierKind)
 func RemoveIdentifier(
 	ctx context.Context, c *access.Caller, key string, user uint64, kind attendance.IdentifierKind,
 ) error {
-	_, err := ChangeUser(ctx, c, key, attendance.PutUser{UserID: user, Identifiers: []attendance.Identifier{{Kind: kind}}})
+	b := attendance.PutUser{UserID: user, Identifiers: []attendance.Identifier{{Kind: kind}}}
+	_, err := ChangeUser(ctx, c, key, b)
 	return err
 }
 
