@@ -70,13 +70,6 @@ func (h Hours) Check() error {
 	)
 }
 
-func checkRange[T cmp.Ordered](field string, v, lowest, highest T) error {
-	if v < lowest || v > highest {
-		return invalid.New(field, invalid.Range, lowest, highest)
-	}
-	return nil
-}
-
 func (h *Hours) canon(c codec) {
 	for _, m := range []*Minute{&h.Start, &h.AbsentFrom, &h.End, &h.Tolerance, &h.EarlyTolerance, &h.Opens, &h.Closes} {
 		c.fields((*int32)(m))
@@ -162,82 +155,5 @@ func (s Schedule) check() error {
 func (s Schedule) canon(c codec) Content {
 	c.fields(&s.Name)
 	items(c, &s.Versions, MaxVersions, (*Version).canon)
-	return s
-}
-
-// Target is to whom a schedule is assigned. A higher one takes precedence.
-type Target uint8
-
-// The targets.
-const (
-	ToSite Target = iota + 1
-	ToGroup
-	ToPerson
-)
-
-// String returns the name used in the API.
-func (t Target) String() string { return nameOf(targetNames, t) }
-
-var targetNames = map[Target]string{ToSite: "site", ToGroup: "group", ToPerson: "person"}
-
-// Assignment applies a schedule to a user, to the members of a group or, without either, to the site.
-type Assignment struct {
-	ScheduleID, GroupID, UserID uint64
-	Period
-}
-
-// To returns the target.
-func (a Assignment) To() Target {
-	switch {
-	case a.UserID != 0:
-		return ToPerson
-	case a.GroupID != 0:
-		return ToGroup
-	}
-	return ToSite
-}
-
-func (a Assignment) check() error {
-	switch {
-	case a.ScheduleID == 0:
-		return invalid.New("schedule_id", invalid.Missing)
-	case a.GroupID != 0 && a.UserID != 0:
-		return invalid.New("group_id", invalid.Conflict, "user_id")
-	}
-	return cmp.Or(CheckDay("since", a.Since), checkRange("until", a.Until, a.Since+1, Forever))
-}
-
-func (a Assignment) canon(c codec) Content {
-	c.fields(&a.ScheduleID, &a.GroupID, &a.UserID, (*int32)(&a.Since), (*int32)(&a.Until))
-	return a
-}
-
-// SpecialDay replaces the sessions of the week on some days.
-type SpecialDay struct {
-	Name string
-	Dates
-	Groups      []uint64 // ascending; empty for all
-	Sessions    []Hours  // empty for days off
-	KeepDaysOff bool     // weekends and holidays among the days stay free
-}
-
-// Effect returns "off" or "hours", as in the API.
-func (s SpecialDay) Effect() string {
-	if len(s.Sessions) == 0 {
-		return "off"
-	}
-	return "hours"
-}
-
-func (s SpecialDay) check() error {
-	if len(s.Groups) > MaxSpecialGroups {
-		return invalid.New("groups", invalid.TooMany, MaxSpecialGroups)
-	}
-	return cmp.Or(CheckName(s.Name), s.CheckDates(), checkIDs(s.Groups), checkSessions("sessions", s.Sessions))
-}
-
-func (s SpecialDay) canon(c codec) Content {
-	c.fields(&s.Name, (*int32)(&s.First), (*int32)(&s.Last), &s.Groups, &s.KeepDaysOff)
-	items(c, &s.Sessions, MaxSessions, (*Hours).canon)
 	return s
 }

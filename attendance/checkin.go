@@ -1,0 +1,110 @@
+package attendance
+
+import (
+	"errors"
+	"hash/crc32"
+	"strconv"
+)
+
+// CheckIn records an arrival or a departure.
+type CheckIn struct {
+	UserID       uint64
+	Badge        Identifier // a card or a PIN from a device, instead of UserID: the state machine finds its holder
+	Kind         Kind
+	Location     Location
+	ClientTime   Millis // evidence only, unless HasOwnTime; 0 if the client sent none
+	Offline      bool   // the client stored the check-in at ClientTime and sent it later
+	ClaimTrusted bool   // the receiving node vouches for ClientTime, as it does for a kiosk
+
+	// What the receiving node has verified. The idempotency key does not protect it, because a retry may differ.
+	Place    Placement
+	GateCode bool    // a fresh one came with the user's own check-in
+	Phone    PhoneID // that signed the user's own check-in
+	Session  Span    // of a claim, from [Facts.SessionSpan]; zero if it is not known
+	OnlineAt Millis  // of a claim: a request of its sender between ClientTime and the receipt; 0 if none is known
+
+	// Time of receipt. The idempotency key does not protect it, because a retry is older.
+	Age        Millis // monotonic time from receipt to proposal
+	WallClock  bool   // a restart of the node lost the age: ReceivedAt is used instead
+	ReceivedAt Millis // wall clock of the receiving node
+	Recorded   bool   // waited in an outbox: the client has the response "recorded"
+}
+
+// HasOwnTime reports whether the check-in counts at ClientTime instead of its receipt.
+func (b CheckIn) HasOwnTime() bool { return b.Offline || b.ClaimTrusted }
+
+func (b CheckIn) hasProof() bool { return b.GateCode || b.Phone != 0 }
+
+func (b CheckIn) describesClaim() bool { return b.Session != Span{} || b.OnlineAt != 0 }
+
+// ByBadge reports whether the check-in has a badge instead of a user.
+func (b CheckIn) ByBadge() bool { return b.Badge.Kind != 0 }
+
+// Subject returns the same number for all check-ins of a user, and another one for all of a badge. It is 0 for neither.
+// Two badges may share a number.
+func (b CheckIn) Subject() uint64 {
+	if !b.ByBadge() {
+		return b.UserID
+	}
+	number, err := strconv.ParseUint(b.Badge.Value, 10, 32)
+	if err != nil { // a PIN with letters
+		number = uint64(crc32.ChecksumIEEE([]byte(b.Badge.Value)))
+	}
+	return 1<<63 | number
+}
+
+func (b CheckIn) check() error {
+	switch {
+	case (b.UserID != 0) == b.ByBadge():
+		return errors.New("needs either a user id or a badge")
+	case b.Badge != Identifier{} && (!b.Badge.Kind.IsBadge() || b.Badge.check() != nil):
+		return errors.New("badge is malformed")
+	case b.Kind != In && b.Kind != Out:
+		return errors.New("type is neither in nor out")
+	case !inRange(b.ClientTime) || !inRange(b.Age) || !inRange(b.ReceivedAt),
+		!inRange(b.Session.From) || !inRange(b.Session.Until) || !inRange(b.OnlineAt):
+		return errors.New("a time is out of range")
+	case b.describesClaim() && !b.Offline:
+		return errors.New("only an offline check-in can have a session or a time online")
+	case b.WallClock && b.Age != 0, !b.WallClock && b.ReceivedAt != 0:
+		return errors.New("needs either an age or a time of receipt, not both")
+	case b.ClaimTrusted && !b.Offline && !b.ByBadge(), b.HasOwnTime() && b.ClientTime == 0:
+		return errors.New("an offline check-in needs a client time, and only its claim or that of a badge can be trusted")
+	case b.Place > Uncertain, b.Place != 0 && !b.Location.Known:
+		return errors.New("placement is not known, or lacks a location")
+	}
+	return b.Location.check()
+}
+
+func (l Location) check() error {
+	if !l.Known {
+		if l.LatE7 != 0 || l.LonE7 != 0 || l.AccuracyCM != 0 {
+			return errors.New("an unknown location has no coordinates")
+		}
+		if l.Error > LocationTimeout {
+			return errors.New("location error is not known")
+		}
+		return nil
+	}
+	switch {
+	case l.Error != NoLocationError:
+		return errors.New("a known location has no error")
+	case l.AccuracyCM > MaxAccuracyCM:
+		return errors.New("accuracy is out of range")
+	}
+	return l.Point().check()
+}
+
+// Resolve decides a review.
+type Resolve struct {
+	Seq    uint64
+	Accept bool
+	Note   string
+}
+
+func (b Resolve) check() error {
+	if b.Seq == 0 {
+		return errors.New("seq of the review is missing")
+	}
+	return CheckText("note", b.Note, MaxNote)
+}

@@ -1,0 +1,92 @@
+package attendance
+
+// Op is the code of an operation. Codes are append-only and never reused.
+type Op uint8
+
+// The operations.
+const (
+	OpCheckIn          Op = 1
+	OpPutUser          Op = 2
+	OpDeactivateUser   Op = 3
+	OpSetPassword      Op = 4
+	OpPutGroup         Op = 5
+	OpDeleteGroup      Op = 6
+	OpSetParams        Op = 7
+	OpSetClock         Op = 8
+	OpSetLevel         Op = 9
+	OpRotateSecret     Op = 10
+	OpBumpSessionEpoch Op = 11
+	OpExportMark       Op = 12
+	OpResolve          Op = 13
+	OpPrune            Op = 14
+	OpVerify           Op = 15
+	OpPutToken         Op = 16
+	OpRevokeToken      Op = 17
+	OpAudit            Op = 18
+	OpJoin             Op = 19
+	OpPromote          Op = 20
+	OpUndoPromotion    Op = 21
+	OpBeginDay         Op = 22
+	OpListSession      Op = 23
+	OpEndSession       Op = 24
+	OpEraseUser        Op = 25
+	OpPutFact          Op = 26
+	OpDeleteFact       Op = 27
+	OpUpload           Op = 28
+	OpDecideLines      Op = 29
+)
+
+// Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
+// background, or as steps of a bundle.
+func (op Op) Quiet() bool {
+	switch op {
+	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines:
+		return true
+	}
+	return false
+}
+
+// String returns the name of the operation, as in logs and audit events.
+func (op Op) String() string { return nameOf(opNames, op) }
+
+var opNames = map[Op]string{
+	OpCheckIn: "check_in", OpPutUser: "put_user", OpDeactivateUser: "deactivate_user", OpSetPassword: "set_password",
+	OpPutGroup: "put_group", OpDeleteGroup: "delete_group", OpSetParams: "set_params", OpSetClock: "set_clock",
+	OpSetLevel: "set_level", OpRotateSecret: "rotate_secret", OpBumpSessionEpoch: "bump_session_epoch",
+	OpExportMark: "export_mark", OpResolve: "resolve", OpPrune: "prune", OpVerify: "verify", OpPutToken: "put_token",
+	OpRevokeToken: "revoke_token", OpAudit: "audit", OpJoin: "join", OpPromote: "promote",
+	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
+	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
+	OpUpload: "upload", OpDecideLines: "decide_lines",
+}
+
+// Op implements Body.
+func (CheckIn) Op() Op          { return OpCheckIn }
+func (PutUser) Op() Op          { return OpPutUser }
+func (DeactivateUser) Op() Op   { return OpDeactivateUser }
+func (SetPassword) Op() Op      { return OpSetPassword }
+func (PutGroup) Op() Op         { return OpPutGroup }
+func (DeleteGroup) Op() Op      { return OpDeleteGroup }
+func (SetParams) Op() Op        { return OpSetParams }
+func (SetClock) Op() Op         { return OpSetClock }
+func (SetLevel) Op() Op         { return OpSetLevel }
+func (RotateSecret) Op() Op     { return OpRotateSecret }
+func (BumpSessionEpoch) Op() Op { return OpBumpSessionEpoch }
+func (ExportMark) Op() Op       { return OpExportMark }
+func (Resolve) Op() Op          { return OpResolve }
+func (Prune) Op() Op            { return OpPrune }
+func (Verify) Op() Op           { return OpVerify }
+func (PutToken) Op() Op         { return OpPutToken }
+func (RevokeToken) Op() Op      { return OpRevokeToken }
+func (Audit) Op() Op            { return OpAudit }
+func (Join) Op() Op             { return OpJoin }
+func (Promote) Op() Op          { return OpPromote }
+func (UndoPromotion) Op() Op    { return OpUndoPromotion }
+func (BeginDay) Op() Op         { return OpBeginDay }
+func (ListSession) Op() Op      { return OpListSession }
+func (EndSession) Op() Op       { return OpEndSession }
+func (EraseUser) Op() Op        { return OpEraseUser }
+func (PutFact) Op() Op          { return OpPutFact }
+func (DeleteFact) Op() Op       { return OpDeleteFact }
+func (Upload) Op() Op           { return OpUpload }
+func (DecideLines) Op() Op      { return OpDecideLines }

@@ -1,0 +1,143 @@
+package attendance
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"hadir/attendance/invalid"
+)
+
+// PutUser creates (UserID 0) or changes a user. A change keeps the fields that are zero, so that
+// two concurrent changes both take effect.
+type PutUser struct {
+	UserID       uint64
+	Name         string
+	Email        string
+	Role         Role
+	Active       *bool // nil creates an inactive user
+	PasswordHash string
+	Sex          Sex
+	Identifiers  []Identifier // to set, by kind; an empty value removes one
+}
+
+// SetIdentifier adds the change of an identifier to the command. An empty value removes the identifier.
+func (b *PutUser) SetIdentifier(id Identifier) {
+	if id.Kind == Email && id.Value != "" {
+		b.Email = id.Value // works at every level
+		return
+	}
+	b.Identifiers = append(b.Identifiers, id)
+	slices.SortFunc(b.Identifiers, func(x, y Identifier) int { return cmp.Compare(x.Kind, y.Kind) })
+}
+
+// Apply returns the user with the fields that the command sets.
+func (b PutUser) Apply(u User) User {
+	u.Name = cmp.Or(b.Name, u.Name)
+	u.Email = cmp.Or(b.Email, u.Email)
+	u.Role = cmp.Or(b.Role, u.Role)
+	u.Sex = cmp.Or(b.Sex, u.Sex)
+	if b.Active != nil {
+		u.Active = *b.Active
+	}
+	for _, id := range b.Identifiers {
+		*u.identifier(id.Kind) = id.Value
+	}
+	return u
+}
+
+// IsEmpty reports whether the command sets nothing.
+func (b PutUser) IsEmpty() bool {
+	return b.Name == "" && b.Email == "" && b.Role == 0 && b.Active == nil && b.PasswordHash == "" && !b.extended()
+}
+
+// extended reports whether the command has fields of PeopleLevel.
+func (b PutUser) extended() bool { return b.Sex != 0 || len(b.Identifiers) > 0 }
+
+// DeactivateUser ends the rights and sessions of a user. Earlier records stay.
+type DeactivateUser struct{ UserID uint64 }
+
+// EraseUser deletes the personal data of a deactivated user for good, also from earlier events. Records and
+// memberships stay under the id.
+type EraseUser struct{ UserID uint64 }
+
+// SetPassword replaces the password and ends the user's sessions. A password that another user sets, here or by
+// PutUser, is temporary.
+type SetPassword struct {
+	UserID       uint64
+	PasswordHash string
+}
+
+// PutGroup creates (GroupID 0) or changes a group. A change keeps Name and Kind if they are zero.
+// It lists the members and teachers to add and remove instead of all, so that a group may be larger
+// than a command. They join and leave today.
+type PutGroup struct {
+	GroupID        uint64
+	Name           string
+	Kind           GroupKind
+	AddMembers     []uint64
+	RemoveMembers  []uint64
+	AddTeachers    []uint64
+	RemoveTeachers []uint64
+}
+
+// DeleteGroup deletes a group with its past and planned memberships. Its users stay.
+type DeleteGroup struct{ GroupID uint64 }
+
+func (b PutUser) check() error {
+	create := b.UserID == 0
+	switch {
+	case (create || b.Role != 0) && (b.Role < Student || b.Role > Admin):
+		return invalid.New("role", invalid.Unknown)
+	case len(b.PasswordHash) > MaxHash || !printable(b.PasswordHash):
+		return errors.New("password hash is malformed")
+	case b.Sex > Female:
+		return invalid.New("sex", invalid.Unknown)
+	}
+	for i, id := range b.Identifiers {
+		if _, known := identifierNames[id.Kind]; !known || (i > 0 && id.Kind <= b.Identifiers[i-1].Kind) {
+			return errors.New("kinds of identifiers need to be known, ascending and different")
+		}
+		if err := id.check(); err != nil && id.Value != "" {
+			return err
+		}
+	}
+	if b.Email != "" {
+		if err := CheckEmail(b.Email); err != nil {
+			return err
+		}
+	}
+	if create || b.Name != "" {
+		return CheckName(b.Name)
+	}
+	return nil
+}
+
+func (b EraseUser) check() error { return need("user id", b.UserID) }
+
+func (b DeactivateUser) check() error { return need("user id", b.UserID) }
+
+func (b SetPassword) check() error {
+	if b.PasswordHash == "" || len(b.PasswordHash) > MaxHash || !printable(b.PasswordHash) {
+		return errors.New("password hash is malformed")
+	}
+	return need("user id", b.UserID)
+}
+
+func (b PutGroup) check() error {
+	create := b.GroupID == 0
+	if (create || b.Kind != 0) && b.Kind != Class && b.Kind != Department {
+		return invalid.New("kind", invalid.Unknown)
+	}
+	for _, ids := range [][]uint64{b.AddMembers, b.RemoveMembers, b.AddTeachers, b.RemoveTeachers} {
+		if err := checkIDs(ids); err != nil {
+			return err
+		}
+	}
+	if create || b.Name != "" {
+		return CheckName(b.Name)
+	}
+	return nil
+}
+
+func (b DeleteGroup) check() error { return need("group id", b.GroupID) }
