@@ -27,6 +27,25 @@ type Assignment struct {
 	Period
 }
 
+var assignmentDescriptor = descriptor{name: "assignment", empty: Assignment{}, level: SchoolDayLevel}
+
+// Kind implements Content.
+func (Assignment) Kind() FactKind { return AssignmentFact }
+
+// Subject implements Content.
+func (a Assignment) Subject() uint64 { return a.UserID }
+
+// Days implements Content.
+func (a Assignment) Days() Period { return a.Period }
+
+// NamedGroups implements Content.
+func (a Assignment) NamedGroups() []uint64 {
+	if a.GroupID == 0 {
+		return nil
+	}
+	return []uint64{a.GroupID}
+}
+
 // To returns the target.
 func (a Assignment) To() Target {
 	switch {

@@ -42,6 +42,25 @@ type Closing struct {
 	Lines    []Line // ascending by user
 }
 
+var closingDescriptor = descriptor{
+	name: "closing", empty: Closing{}, level: RecapLevel, keepsLetters: true, immutable: true, permanent: true,
+}
+
+// Kind implements Content.
+func (Closing) Kind() FactKind { return ClosingFact }
+
+// Subject implements Content.
+func (Closing) Subject() uint64 { return 0 }
+
+// Days implements Content.
+func (x Closing) Days() Period { return x.Month.Month() }
+
+// NamedGroups implements Content.
+func (x Closing) NamedGroups() []uint64 { return []uint64{x.GroupID} }
+
+// Group implements GroupContent.
+func (x Closing) Group() uint64 { return x.GroupID }
+
 // Line has the letters of one person for consecutive days.
 type Line struct {
 	UserID uint64

@@ -148,13 +148,7 @@ func (c Command) Level() uint32 {
 	case PutFact:
 		return b.level()
 	case DeleteFact:
-		if b.Kind == PlaceFact {
-			return PlaceLevel
-		}
-		if b.Kind >= DutyFact {
-			return DeskLevel
-		}
-		return SchoolDayLevel
+		return b.level()
 	case EraseUser:
 		return RetentionLevel
 	case Prune:

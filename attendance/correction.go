@@ -55,6 +55,28 @@ type Correction struct {
 	Reason, Text string
 }
 
+var correctionDescriptor = descriptor{name: "correction", empty: Correction{}, level: SchoolDayLevel, personal: true}
+
+// Kind implements Content.
+func (Correction) Kind() FactKind { return CorrectionFact }
+
+// Subject implements Content.
+func (x Correction) Subject() uint64 { return x.UserID }
+
+// Days implements Content.
+func (x Correction) Days() Period { return x.Day.Only() }
+
+// NamedGroups implements Content.
+func (Correction) NamedGroups() []uint64 { return nil }
+
+func (Correction) isRuling() bool    { return true }
+func (Correction) setsLetters() bool { return true }
+
+func (x Correction) erase() Content {
+	x.Reason, x.Text = "", ""
+	return x
+}
+
 func (x Correction) check() error {
 	switch {
 	case x.UserID == 0:

@@ -6,7 +6,7 @@ import (
 	"hadir/attendance/invalid"
 )
 
-// DutyKind is the kind of a duty. Package httpapi defines the rights of each. The values are append-only.
+// DutyKind is the kind of a duty. Package school/access defines the rights of each. The values are append-only.
 type DutyKind uint8
 
 // The kinds of duty.
@@ -30,6 +30,17 @@ type Duty struct {
 	Dates
 	Weekday uint8 // 1 for Monday … 7 for Sunday; 0 for every day
 }
+
+var dutyDescriptor = descriptor{name: "duty", empty: Duty{}, level: DeskLevel, keepsLetters: true}
+
+// Kind implements Content.
+func (Duty) Kind() FactKind { return DutyFact }
+
+// Subject implements Content.
+func (d Duty) Subject() uint64 { return d.UserID }
+
+// NamedGroups implements Content.
+func (Duty) NamedGroups() []uint64 { return nil }
 
 // AppliesOn reports whether the teacher has the duty on a day.
 func (d Duty) AppliesOn(day Day) bool {

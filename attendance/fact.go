@@ -3,6 +3,7 @@ package attendance
 import (
 	"cmp"
 	"errors"
+	"fmt"
 
 	"hadir/attendance/invalid"
 )
@@ -14,7 +15,7 @@ type Fact struct {
 	Content
 }
 
-// Content is a Schedule, an Assignment, a SpecialDay, a Note, a Correction, a Duty, a RollCall, a Closing or a Place.
+// Content is the part of a fact that depends on its kind. Each kind has a file with its type and its [descriptor].
 type Content interface {
 	// Kind returns the type.
 	Kind() FactKind
@@ -22,10 +23,37 @@ type Content interface {
 	Subject() uint64
 	// Days returns the days on which it may apply.
 	Days() Period
+	// NamedGroups returns the groups that must exist when it is stored.
+	NamedGroups() []uint64
 	// check returns an error if a command cannot have it, whatever the state is.
 	check() error
 	// canon writes the fields, or reads them and returns the content that has them.
 	canon(c codec) Content
+}
+
+// GroupContent is content about one group instead of a user.
+type GroupContent interface {
+	Content
+	// Group returns the group that the fact is about.
+	Group() uint64
+}
+
+// ruling is content that can be a decision about its subject. See [IsRuling] and [SetsLetters].
+type ruling interface {
+	isRuling() bool
+	setsLetters() bool
+}
+
+// erasable is content whose canon has personal fields.
+type erasable interface {
+	// erase returns the content without them.
+	erase() Content
+}
+
+// extended is content with values that are newer than its kind.
+type extended interface {
+	// level returns the lowest command level that has its values.
+	level() uint32
 }
 
 // FactKind is the type of a fact. The values are append-only.
@@ -44,55 +72,72 @@ const (
 	PlaceFact      FactKind = 9
 )
 
+// descriptors has a row for each kind.
+var descriptors = [...]descriptor{
+	ScheduleFact:   scheduleDescriptor,
+	AssignmentFact: assignmentDescriptor,
+	SpecialDayFact: specialDayDescriptor,
+	NoteFact:       noteDescriptor,
+	CorrectionFact: correctionDescriptor,
+	DutyFact:       dutyDescriptor,
+	RollCallFact:   rollCallDescriptor,
+	ClosingFact:    closingDescriptor,
+	PlaceFact:      placeDescriptor,
+}
+
+// descriptor has what all facts of a kind share. That of an unknown kind is zero.
+type descriptor struct {
+	name  string  // in the API
+	empty Content // the zero value of its type
+	level uint32  // lowest command level that has the kind
+
+	keepsLetters bool // no letter depends on it
+	personal     bool // see [FactKind.IsPersonal]
+	immutable    bool // a command cannot change it by its id
+	permanent    bool // a command cannot delete it
+}
+
+func (k FactKind) describe() descriptor {
+	if int(k) >= len(descriptors) {
+		return descriptor{}
+	}
+	return descriptors[k]
+}
+
+// FactKinds returns all kinds, ascending.
+func FactKinds() (all []FactKind) {
+	for k := 1; k < len(descriptors); k++ {
+		all = append(all, FactKind(k))
+	}
+	return all
+}
+
 // String returns the name used in the API.
-func (k FactKind) String() string { return nameOf(factNames, k) }
-
-var factNames = map[FactKind]string{
-	ScheduleFact: "schedule", AssignmentFact: "assignment", SpecialDayFact: "special_day", NoteFact: "note",
-	CorrectionFact: "correction", DutyFact: "duty", RollCallFact: "roll_call", ClosingFact: "closing", PlaceFact: "place",
+func (k FactKind) String() string {
+	if name := k.describe().name; name != "" {
+		return name
+	}
+	return nameOf(nil, k)
 }
 
-var emptyContents = map[FactKind]Content{
-	ScheduleFact: Schedule{}, AssignmentFact: Assignment{}, SpecialDayFact: SpecialDay{}, NoteFact: Note{},
-	CorrectionFact: Correction{}, DutyFact: Duty{}, RollCallFact: RollCall{}, ClosingFact: Closing{}, PlaceFact: Place{},
-}
+// Empty returns the zero value of the kind's type, or nil for an unknown kind.
+func (k FactKind) Empty() Content { return k.describe().empty }
 
-// Kind implements Content.
-func (Schedule) Kind() FactKind   { return ScheduleFact }
-func (Assignment) Kind() FactKind { return AssignmentFact }
-func (SpecialDay) Kind() FactKind { return SpecialDayFact }
-func (Note) Kind() FactKind       { return NoteFact }
-func (Correction) Kind() FactKind { return CorrectionFact }
-func (Duty) Kind() FactKind       { return DutyFact }
-func (RollCall) Kind() FactKind   { return RollCallFact }
-func (Closing) Kind() FactKind    { return ClosingFact }
-func (Place) Kind() FactKind      { return PlaceFact }
+// ChangesLetters reports whether a letter may depend on a fact of the kind.
+func (k FactKind) ChangesLetters() bool { return !k.describe().keepsLetters }
 
-// Subject implements Content.
-func (Schedule) Subject() uint64     { return 0 }
-func (a Assignment) Subject() uint64 { return a.UserID }
-func (SpecialDay) Subject() uint64   { return 0 }
-func (n Note) Subject() uint64       { return n.UserID }
-func (x Correction) Subject() uint64 { return x.UserID }
-func (d Duty) Subject() uint64       { return d.UserID }
-func (RollCall) Subject() uint64     { return 0 }
-func (Closing) Subject() uint64      { return 0 }
-func (Place) Subject() uint64        { return 0 }
-
-// Days implements Content.
-func (Schedule) Days() Period     { return Always() }
-func (a Assignment) Days() Period { return a.Period }
-func (d Dates) Days() Period      { return Period{d.First, d.Last + 1} }
-func (x Correction) Days() Period { return x.Day.Only() }
-func (r RollCall) Days() Period   { return r.Day.Only() }
-func (x Closing) Days() Period    { return x.Month.Month() }
-func (Place) Days() Period        { return Always() }
+// IsPersonal reports whether a fact of the kind belongs to its subject. The subject then stays the same in a change,
+// may see its events, and is the only person whose letters may depend on it.
+func (k FactKind) IsPersonal() bool { return k.describe().personal }
 
 // Dates are the days from First to Last, at most MaxDates.
 type Dates struct{ First, Last Day }
 
 // MaxDates is the number of days of a leap year.
 const MaxDates = 366
+
+// Days returns the dates as a period.
+func (d Dates) Days() Period { return Period{d.First, d.Last + 1} }
 
 // CheckDates returns an invalid.Field named first or last for invalid dates.
 func (d Dates) CheckDates() error {
@@ -101,32 +146,20 @@ func (d Dates) CheckDates() error {
 
 // IsRuling reports whether a fact is a decision about its subject, which another person has to make.
 func IsRuling(c Content) bool {
-	switch c := c.(type) {
-	case Note:
-		return c.State == Approved || c.State == Refused
-	case Correction:
-		return true
-	}
-	return false
+	r, ok := c.(ruling)
+	return ok && r.isRuling()
 }
 
-// SetsLetters reports whether a fact is a correction or an approved leave.
+// SetsLetters reports whether a fact is a ruling that sets letters of its subject, as a correction does.
 func SetsLetters(c Content) bool {
-	if n, ok := c.(Note); ok {
-		return n.excuses()
-	}
-	return IsRuling(c)
+	r, ok := c.(ruling)
+	return ok && r.setsLetters()
 }
 
 // Erase returns the fact without personal data.
 func (f Fact) Erase() Fact {
-	switch c := f.Content.(type) {
-	case Note:
-		c.Text = ""
-		f.Content = c
-	case Correction:
-		c.Reason, c.Text = "", ""
-		f.Content = c
+	if c, ok := f.Content.(erasable); ok {
+		f.Content = c.erase()
 	}
 	return f
 }
@@ -139,7 +172,7 @@ func (f Fact) canon(c codec) Detail {
 	c.version()
 	c.fields(&f.ID, &f.Seq, (*uint8)(&kind))
 	if c.r != nil {
-		f.Content = emptyContents[kind]
+		f.Content = kind.Empty()
 	}
 	if f.Content == nil {
 		c.r.fail("kind of fact is not known")
@@ -172,10 +205,13 @@ func (b PutFact) check() error {
 	if b.Content == nil {
 		return errors.New("fact is missing")
 	}
+	if b.Kind().Empty() == nil { // no node could decode the command
+		return fmt.Errorf("%T has no row in descriptors", b.Content)
+	}
 	if s, ok := b.Content.(Schedule); ok && b.ID == 0 && len(s.Versions) == 0 {
 		return invalid.New("week", invalid.Missing)
 	}
-	if (b.Kind() == RollCallFact || b.Kind() == ClosingFact) && b.ID != 0 {
+	if b.Kind().describe().immutable && b.ID != 0 {
 		return errors.New("a roll call or a closing is followed by a new one, without an id")
 	}
 	return b.Content.check()
@@ -183,23 +219,21 @@ func (b PutFact) check() error {
 
 // level returns the lowest command level that has the fact.
 func (b PutFact) level() uint32 {
-	switch c := b.Content.(type) {
-	case Place:
-		return PlaceLevel
-	case Closing:
-		return RecapLevel
-	case Duty, RollCall:
-		return DeskLevel
-	case Note:
-		if c.Code == Late {
-			return DeskLevel
-		}
+	if b.Content == nil { // check refuses it
+		return SchoolDayLevel
 	}
-	return SchoolDayLevel
+	level := b.Kind().describe().level
+	if c, ok := b.Content.(extended); ok {
+		level = max(level, c.level())
+	}
+	return level
 }
 
+// level returns the lowest command level that has the kind.
+func (b DeleteFact) level() uint32 { return max(SchoolDayLevel, b.Kind.describe().level) }
+
 func (b DeleteFact) check() error {
-	if emptyContents[b.Kind] == nil || b.Kind == ClosingFact || (b.Since != 0 && b.Kind != ScheduleFact) {
+	if d := b.Kind.describe(); d.empty == nil || d.permanent || (b.Since != 0 && b.Kind != ScheduleFact) {
 		return errors.New("kind of fact is not valid")
 	}
 	return need("fact id", b.ID)

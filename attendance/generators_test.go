@@ -237,7 +237,8 @@ func hasPersonalData(d Detail) bool {
 	case Tap:
 		return d.Location.Known || d.ReviewOf != 0
 	case Fact:
-		return d.Kind() == NoteFact || d.Kind() == CorrectionFact
+		_, ok := d.Content.(erasable)
+		return ok
 	case UserChange, GroupChange, TokenChange, AuditNote:
 		return true
 	}
@@ -312,11 +313,12 @@ func validSession(t *rapid.T) Session {
 	return Session{validID(t), SessionID(anyUint(t)), anyUint(t), anyUint(t), validMillis(t), validMillis(t), "Chrome"}
 }
 
-func validFact(t *rapid.T) Fact {
+// validContents returns at least one content of each kind, with text in all personal fields.
+func validContents(t *rapid.T) []Content {
 	day, start := validDay(t), Minute(rapid.Int32Range(0, 600).Draw(t, "start"))
 	const february Day = 31
 	sessions := []Hours{NewHours(start, 700), NewHours(1200, 1860)}
-	f := Fact{anyUint(t), anyUint(t), rapid.SampledFrom([]Content{
+	return []Content{
 		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}}}},
 		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), Period: day.Only()},
 		Assignment{ScheduleID: validID(t), UserID: anyUint(t), Period: day.Onwards()},
@@ -328,8 +330,12 @@ func validFact(t *rapid.T) Fact {
 		Closing{validID(t), february, 1, 0, validName(t), validName(t), []Line{{validID(t), slices.Repeat([]Letters{{Late, Absent}}, 28)}}},
 		Place{validName(t), []Point{{-MaxLatE7, MaxLonE7}}, MaxRadiusM},
 		Place{validName(t), []Point{{1, 2}, {3, 9}, {9, 4}}, 0},
-	}).Draw(t, "content")}
-	if f.Kind() == RollCallFact || f.Kind() == ClosingFact {
+	}
+}
+
+func validFact(t *rapid.T) Fact {
+	f := Fact{anyUint(t), anyUint(t), rapid.SampledFrom(validContents(t)).Draw(t, "content")}
+	if f.Kind().describe().immutable {
 		f.ID = 0
 	}
 	return f

@@ -43,6 +43,17 @@ type Note struct {
 	Text    string
 }
 
+var noteDescriptor = descriptor{name: "note", empty: Note{}, level: SchoolDayLevel, personal: true}
+
+// Kind implements Content.
+func (Note) Kind() FactKind { return NoteFact }
+
+// Subject implements Content.
+func (n Note) Subject() uint64 { return n.UserID }
+
+// NamedGroups implements Content.
+func (Note) NamedGroups() []uint64 { return nil }
+
 // Covers reports whether the note is about a session of a day.
 func (n Note) Covers(day Day, session uint8) bool {
 	return n.Days().Has(day) && (n.Session == 0 || n.Session == session)
@@ -50,6 +61,21 @@ func (n Note) Covers(day Day, session uint8) bool {
 
 // excuses reports whether the note sets the letter of a person who is away.
 func (n Note) excuses() bool { return n.State == Approved && n.Code != Late }
+
+func (n Note) isRuling() bool    { return n.State == Approved || n.State == Refused }
+func (n Note) setsLetters() bool { return n.excuses() }
+
+func (n Note) level() uint32 {
+	if n.Code == Late {
+		return DeskLevel
+	}
+	return SchoolDayLevel
+}
+
+func (n Note) erase() Content {
+	n.Text = ""
+	return n
+}
 
 func (n Note) check() error {
 	if n.UserID == 0 {

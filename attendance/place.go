@@ -13,6 +13,20 @@ type Place struct {
 	RadiusM uint32  // 0 for a polygon
 }
 
+var placeDescriptor = descriptor{name: "place", empty: Place{}, level: PlaceLevel, keepsLetters: true}
+
+// Kind implements Content.
+func (Place) Kind() FactKind { return PlaceFact }
+
+// Subject implements Content.
+func (Place) Subject() uint64 { return 0 }
+
+// Days implements Content.
+func (Place) Days() Period { return Always() }
+
+// NamedGroups implements Content.
+func (Place) NamedGroups() []uint64 { return nil }
+
 // Point is a position in the units of [Location].
 type Point struct{ LatE7, LonE7 int32 }
 

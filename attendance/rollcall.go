@@ -19,6 +19,25 @@ type RollCall struct {
 	Missing []uint64 // ascending
 }
 
+var rollCallDescriptor = descriptor{
+	name: "roll_call", empty: RollCall{}, level: DeskLevel, keepsLetters: true, immutable: true,
+}
+
+// Kind implements Content.
+func (RollCall) Kind() FactKind { return RollCallFact }
+
+// Subject implements Content.
+func (RollCall) Subject() uint64 { return 0 }
+
+// Days implements Content.
+func (r RollCall) Days() Period { return r.Day.Only() }
+
+// NamedGroups implements Content.
+func (r RollCall) NamedGroups() []uint64 { return []uint64{r.GroupID} }
+
+// Group implements GroupContent.
+func (r RollCall) Group() uint64 { return r.GroupID }
+
 func (r RollCall) check() error {
 	switch {
 	case r.GroupID == 0:

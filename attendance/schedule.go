@@ -116,6 +116,20 @@ type Schedule struct {
 	Versions []Version // ascending by Since
 }
 
+var scheduleDescriptor = descriptor{name: "schedule", empty: Schedule{}, level: SchoolDayLevel}
+
+// Kind implements Content.
+func (Schedule) Kind() FactKind { return ScheduleFact }
+
+// Subject implements Content.
+func (Schedule) Subject() uint64 { return 0 }
+
+// Days implements Content.
+func (Schedule) Days() Period { return Always() }
+
+// NamedGroups implements Content.
+func (Schedule) NamedGroups() []uint64 { return nil }
+
 // On returns the version that applies on a day, or nil before the first.
 func (s Schedule) On(day Day) *Version {
 	for i := len(s.Versions) - 1; i >= 0; i-- {

@@ -15,6 +15,17 @@ type SpecialDay struct {
 	KeepDaysOff bool     // weekends and holidays among the days stay free
 }
 
+var specialDayDescriptor = descriptor{name: "special_day", empty: SpecialDay{}, level: SchoolDayLevel}
+
+// Kind implements Content.
+func (SpecialDay) Kind() FactKind { return SpecialDayFact }
+
+// Subject implements Content.
+func (SpecialDay) Subject() uint64 { return 0 }
+
+// NamedGroups implements Content.
+func (s SpecialDay) NamedGroups() []uint64 { return s.Groups }
+
 // Effect returns "off" or "hours", as in the API.
 func (s SpecialDay) Effect() string {
 	if len(s.Sessions) == 0 {

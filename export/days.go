@@ -238,10 +238,10 @@ func (cal calendar) firstChange(e attendance.Event) (user uint64, since attendan
 
 // changeOfFact is firstChange for a fact. An update has only the new days, and the old ones may be any.
 func changeOfFact(typ attendance.EventType, f attendance.Fact) (user uint64, since attendance.Day) {
-	switch f.Kind() {
-	case attendance.DutyFact, attendance.RollCallFact, attendance.ClosingFact, attendance.PlaceFact:
+	if !f.Kind().ChangesLetters() {
 		return 0, attendance.Forever
-	case attendance.NoteFact, attendance.CorrectionFact:
+	}
+	if f.Kind().IsPersonal() {
 		user = f.Subject() // the API keeps it in an update
 	}
 	if typ == attendance.FactUpdated {

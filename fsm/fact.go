@@ -128,19 +128,12 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 	case a.exceedsLimit(f):
 		return attendance.TooMany, nil
 	}
-	var groups []uint64
-	switch c := f.Content.(type) {
-	case attendance.SpecialDay:
-		groups = c.Groups
-	case attendance.Assignment:
+	if c, ok := f.Content.(attendance.Assignment); ok {
 		if _, ok, err := found(a.Fact(attendance.ScheduleFact, c.ScheduleID)); !ok {
 			return attendance.UnknownSchedule, err
 		}
-		if c.GroupID != 0 {
-			groups = []uint64{c.GroupID}
-		}
 	}
-	for _, id := range groups {
+	for _, id := range f.NamedGroups() {
 		if _, ok, err := found(a.Group(id)); !ok {
 			return attendance.UnknownGroup, err
 		}

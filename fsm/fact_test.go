@@ -213,3 +213,14 @@ func TestRevisionsOfAMonthAreNumberedWithoutGaps(t *testing.T) {
 	})
 	c.wantValidBackup()
 }
+
+func TestFactThatNamesAnUnknownGroupIsRefused(t *testing.T) {
+	c, day := newClass(t)
+	for _, content := range []attendance.Content{
+		attendance.Assignment{ScheduleID: 1, GroupID: 9, Period: day.Onwards()},
+		attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: day, Last: day}, Groups: []uint64{1, 9}},
+		attendance.RollCall{GroupID: 9, Day: day, Session: 1},
+	} {
+		c.refused(attendance.PutFact{Content: content}, attendance.UnknownGroup)
+	}
+}

@@ -19,6 +19,28 @@ const (
 	placeBit    = 1 << 61
 )
 
+// factBits has the kinds that are not filed under their subject. Each attendance.GroupContent needs a bit.
+var factBits = map[attendance.FactKind]uint64{
+	attendance.RollCallFact: rollCallBit,
+	attendance.ClosingFact:  closingBit,
+	attendance.PlaceFact:    placeBit,
+}
+
+// filedUnder returns what the key of a fact has in the place of the subject.
+func filedUnder(c attendance.Content) (uint64, error) {
+	bit := factBits[c.Kind()]
+	g, ofGroup := c.(attendance.GroupContent)
+	switch {
+	case ofGroup && bit == 0:
+		return 0, fmt.Errorf("cannot store a %s: it is about a group and has no row in factBits", c.Kind())
+	case ofGroup:
+		return bit | g.Group(), nil
+	case bit != 0:
+		return bit, nil
+	}
+	return c.Subject(), nil
+}
+
 // facts: subject(8) day after its last(4) kind(1) id(8). So a read of recent days skips the older facts.
 func keyFact(subject uint64, until attendance.Day, id []byte) []byte {
 	return append(appendDay(keySeq(subject), until), id...)
@@ -41,17 +63,18 @@ func (r *ReadTx) Fact(kind attendance.FactKind, id uint64) (attendance.Fact, err
 // FactRow is what the index has of a fact.
 type FactRow struct {
 	ID, Subject uint64
-	Group       uint64 // of a roll call or a closing; else 0
+	Group       uint64 // of an attendance.GroupContent; else 0
 	Until       attendance.Day
 }
 
 // FactRows yields the facts of a kind from an id on.
 func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRow] {
+	bit := factBits[kind]
 	return func(yield func(FactRow) bool) {
 		for k, v := range r.rows(bucketFactIDs, keyFactID(kind, from), 1) {
 			row := FactRow{ID: seqOf(k[1:]), Subject: seqOf(v), Until: dayOf(v[idLen:])}
-			if group := row.Subject &^ (rollCallBit | closingBit | placeBit); group != row.Subject {
-				row.Subject, row.Group = 0, group
+			if bit != 0 {
+				row.Subject, row.Group = 0, row.Subject&^bit
 			}
 			if !yield(row) {
 				return
@@ -144,14 +167,9 @@ func (t *Tx) NewFactID(kind attendance.FactKind) (uint64, error) {
 // PutFact stores a fact in place of its previous version.
 func (t *Tx) PutFact(f attendance.Fact) error {
 	id := keyFactID(f.Kind(), f.ID)
-	subject := f.Subject()
-	switch c := f.Content.(type) {
-	case attendance.RollCall:
-		subject = rollCallBit | c.GroupID
-	case attendance.Closing:
-		subject = closingBit | c.GroupID
-	case attendance.Place:
-		subject = placeBit
+	subject, err := filedUnder(f.Content)
+	if err != nil {
+		return err
 	}
 	key := keyFact(subject, f.Days().Until, id)
 	return errors.Join(t.DeleteFact(f), t.put(bucketFacts, key, f.Encode()), t.put(bucketFactIDs, id, key), t.reload(f))

@@ -1,6 +1,10 @@
 package eventjson
 
-import "hadir/attendance"
+import (
+	"fmt"
+
+	"hadir/attendance"
+)
 
 // AppendFact appends the JSON object of a fact, as the API and the events about it have it.
 func AppendFact(dst []byte, f attendance.Fact) []byte {
@@ -30,6 +34,8 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 		w.closing(c)
 	case attendance.Place:
 		w.place(c)
+	default:
+		panic(fmt.Sprintf("eventjson: a %s has no JSON form", f.Kind()))
 	}
 	w.close()
 	return w.b

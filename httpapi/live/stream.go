@@ -226,14 +226,14 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 	return now, err
 }
 
-// owner returns the person who may see an event: the one who checked in, or whom a note or correction is about.
+// owner returns the person who may see an event: the one who checked in, or whom a personal fact is about.
 // Only administrators see all other events.
 func owner(e attendance.Event) uint64 {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		return d.UserID
 	case attendance.Fact:
-		if d.Kind() == attendance.NoteFact || d.Kind() == attendance.CorrectionFact {
+		if d.Kind().IsPersonal() {
 			return d.Subject()
 		}
 	}

@@ -1,0 +1,120 @@
+package attendance
+
+import (
+	"os"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+)
+
+func TestEveryKindOfFactHasADescriptor(t *testing.T) {
+	described, names := make(map[string]bool), make(map[string]bool)
+	for _, k := range FactKinds() {
+		d := k.describe()
+		if d.empty == nil || d.empty.Kind() != k {
+			t.Fatalf("row %d of descriptors is missing, or has the type of another kind: %T", k, d.empty)
+		}
+		if d.name == "" || names[d.name] {
+			t.Errorf("%T needs a name of its own, not %q", d.empty, d.name)
+		}
+		described[reflect.TypeOf(d.empty).Name()], names[d.name] = true, true
+	}
+
+	types := contentTypes(t)
+	if len(types) < len(described) {
+		t.Fatalf("the source has the types %v, fewer than descriptors has rows", types)
+	}
+	for _, name := range types {
+		if !described[name] {
+			t.Errorf("%s has no row in descriptors", name)
+		}
+	}
+}
+
+// contentTypes returns the names of the types in the source that implement Content.
+func contentTypes(t *testing.T) (names []string) {
+	t.Helper()
+	method := regexp.MustCompile(`(?m)^func \((?:\w+ )?([A-Z]\w*)\) Kind\(\) FactKind`)
+	files, err := filepath.Glob("*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range method.FindAllSubmatch(source, -1) {
+			names = append(names, string(m[1]))
+		}
+	}
+	return names
+}
+
+// undescribed is a valid content of a kind without a row.
+type undescribed struct{ Duty }
+
+func (undescribed) Kind() FactKind { return 255 }
+
+func TestFactWithoutADescriptorCannotBeProposed(t *testing.T) {
+	duty := Duty{UserID: 7, Post: FrontDeskDuty, Dates: Dates{20647, 20647}}
+	if err := (PutFact{Content: duty}).check(); err != nil {
+		t.Fatal(err)
+	}
+	if (PutFact{Content: undescribed{duty}}).check() == nil {
+		t.Error("the command is valid")
+	}
+}
+
+// A node of an older release stops at a kind that it lacks, so a new kind needs a level that no release has.
+func TestKindsOfFactsHaveTheLevelOfTheirRelease(t *testing.T) {
+	const releasedLevel = 13
+	released := map[FactKind]uint32{
+		ScheduleFact: 6, AssignmentFact: 6, SpecialDayFact: 6, NoteFact: 6, CorrectionFact: 6,
+		DutyFact: 7, RollCallFact: 7, ClosingFact: 8, PlaceFact: 11,
+	}
+	for _, k := range FactKinds() {
+		put, del := Command{Body: PutFact{Content: k.Empty()}}.Level(), Command{Body: DeleteFact{Kind: k}}.Level()
+		switch want, isReleased := released[k]; {
+		case put != del:
+			t.Errorf("a %s is stored at level %d and deleted at level %d", k, put, del)
+		case isReleased && put != want:
+			t.Errorf("a %s has level %d, and was released with %d", k, put, want)
+		case !isReleased && (put <= releasedLevel || put > Level):
+			t.Errorf("a %s is new and has level %d, want %d … %d", k, put, releasedLevel+1, Level)
+		}
+	}
+}
+
+func TestEveryKindOfFactHasAnExample(t *testing.T) {
+	examples := rapid.Custom(validContents).Example(1)
+	for _, k := range FactKinds() {
+		if !slices.ContainsFunc(examples, func(c Content) bool { return c.Kind() == k }) {
+			t.Errorf("validContents has no %s", k)
+		}
+	}
+}
+
+// An erasure deletes the personal part of events, and stores the result of Fact.Erase. Both must lose the same fields.
+func TestErasedFactEqualsThatOfItsErasedEvent(t *testing.T) {
+	for _, c := range rapid.Custom(validContents).Example(1) {
+		f := Fact{ID: 1, Seq: 2, Content: c}
+		event := Event{Seq: 2, Type: FactCreated, Detail: f}
+		if _, personal := event.split(); len(personal) > 0 {
+			if c.Subject() == 0 {
+				t.Errorf("a %s has personal fields and no subject, by whom an erasure finds them", c.Kind())
+			}
+			var err error
+			if event, err = DecodeEvent(event.Erased(event.Encode())); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if got := f.Erase(); !reflect.DeepEqual(got, event.Detail) {
+			t.Errorf("erase of a %s returns %+v, and its event keeps %+v", c.Kind(), got, event.Detail)
+		}
+	}
+}
