@@ -3,7 +3,6 @@ package facts
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"hadir/attendance"
 	"hadir/cluster"
@@ -40,34 +39,6 @@ func Replace(ctx context.Context, c *access.Caller, key string, id uint64, conte
 		return attendance.Fact{}, err
 	}
 	return decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: old.Seq, Content: content})
-}
-
-// SetState changes the state of a note. It is refused unless the note still has the seq that the caller has seen.
-func SetState(ctx context.Context, c *access.Caller, key string, id, seq uint64, state attendance.NoteState) error {
-	old, err := base(ctx, c, key, Ref{attendance.NoteFact, id})
-	if err != nil {
-		return err
-	}
-	note := as[attendance.Note](old.Content)
-	note.State = state
-	// A higher seq could name a later version than the one whose rights are checked.
-	_, err = decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: min(seq, old.Seq), Content: note})
-	return err
-}
-
-// TakeRollCall stores a roll call, and makes the users present who are in the room without an arrival. reason is that
-// of their corrections. After an error, the same call continues.
-func TakeRollCall(ctx context.Context, c *access.Caller, key string, call attendance.RollCall, found []uint64, reason string) error {
-	if _, err := Replace(ctx, c, key, 0, call); err != nil {
-		return err
-	}
-	for _, user := range found {
-		fix := attendance.Correction{UserID: user, Day: call.Day, Session: call.Session, Code: attendance.Present, Reason: reason}
-		if _, err := Replace(ctx, c, fmt.Sprintf("%s.%d", key, user), 0, fix); err != nil {
-			return problem.New(problem.CodePartlyDone, "The roll call is stored. Send it again to correct the rest.").Because(err)
-		}
-	}
-	return nil
 }
 
 // Delete deletes a fact or, unless since is 0, one version of a schedule.

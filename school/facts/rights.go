@@ -5,10 +5,8 @@ import (
 	"fmt"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/school/access"
 	"hadir/school/problem"
-	"hadir/store"
 )
 
 var (
@@ -66,31 +64,4 @@ func checkRight(s *access.Scope, c attendance.Content) error {
 		}
 	}
 	return errAdminsOnly
-}
-
-func checkNote(s *access.Scope, n attendance.Note) error {
-	own := n.UserID == s.Viewer.ID
-	switch {
-	case own && (n.State != attendance.Requested || (n.Code != attendance.Sick && n.Code != attendance.Excused)):
-		return errOwnNote
-	case own && s.Viewer.Role == attendance.Student && s.Params().NoRequests:
-		return errNoRequests
-	case n.First < s.Today()-attendance.NoteDaysBack:
-		return errOldNote
-	}
-	return s.Need(n.UserID)
-}
-
-// checkRollCall limits administrators to today, too: the time of a roll call is that of its decision.
-func checkRollCall(s *access.Scope, call attendance.RollCall) error {
-	if err := s.NeedGroup(call.GroupID); err != nil {
-		return err
-	}
-	if call.Day != s.Today() {
-		return problem.InvalidField("date", invalid.Choice, s.Today())
-	}
-	if len(attendance.Minus(call.Missing, s.PeopleOf(call.GroupID, store.Member))) > 0 {
-		return problem.InvalidField("missing", invalid.BadItem)
-	}
-	return nil
 }

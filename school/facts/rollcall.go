@@ -1,0 +1,52 @@
+package facts
+
+import (
+	"context"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+func (r reader) rollCall() attendance.RollCall {
+	call := attendance.RollCall{GroupID: r.ID("group_id"), Session: 1}
+	r.Require("group_id", call.GroupID != 0)
+	r.Require("date", r.day("date", &call.Day))
+	r.session(&call.Session)
+	missing, ok := r.IDs("missing", attendance.MaxMissing)
+	r.Require("missing", ok)
+	call.Missing = missing
+	return call
+}
+
+// checkRollCall limits administrators to today, too: the time of a roll call is that of its decision.
+func checkRollCall(s *access.Scope, call attendance.RollCall) error {
+	if err := s.NeedGroup(call.GroupID); err != nil {
+		return err
+	}
+	if call.Day != s.Today() {
+		return problem.InvalidField("date", invalid.Choice, s.Today())
+	}
+	if len(attendance.Minus(call.Missing, s.PeopleOf(call.GroupID, store.Member))) > 0 {
+		return problem.InvalidField("missing", invalid.BadItem)
+	}
+	return nil
+}
+
+// TakeRollCall stores a roll call, and makes the users present who are in the room without an arrival. reason is that
+// of their corrections. After an error, the same call continues.
+func TakeRollCall(ctx context.Context, c *access.Caller, key string, call attendance.RollCall, found []uint64, reason string) error {
+	if _, err := Replace(ctx, c, key, 0, call); err != nil {
+		return err
+	}
+	for _, user := range found {
+		fix := attendance.Correction{UserID: user, Day: call.Day, Session: call.Session, Code: attendance.Present, Reason: reason}
+		if _, err := Replace(ctx, c, fmt.Sprintf("%s.%d", key, user), 0, fix); err != nil {
+			return problem.New(problem.CodePartlyDone, "The roll call is stored. Send it again to correct the rest.").Because(err)
+		}
+	}
+	return nil
+}
