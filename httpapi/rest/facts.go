@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 
 	"hadir/attendance"
 	"hadir/attendance/eventjson"
@@ -16,26 +17,29 @@ import (
 )
 
 // collection serves the facts of one kind.
-type collection struct{ kind attendance.FactKind }
+type collection struct{ kind facts.Kind }
 
-var (
-	schedules   = collection{attendance.ScheduleFact}
-	assignments = collection{attendance.AssignmentFact}
-	specialDays = collection{attendance.SpecialDayFact}
-	notes       = collection{attendance.NoteFact}
-	corrections = collection{attendance.CorrectionFact}
-	duties      = collection{attendance.DutyFact}
-	places      = collection{attendance.PlaceFact}
-	rollCalls   = collection{attendance.RollCallFact}
-)
+// factRoutes returns the routes of all kinds of facts, with the rights that package facts declares.
+func factRoutes() (table []auth.Route) {
+	for _, k := range facts.Kinds() {
+		c, all := collection{k}, "/"+k.Collection
+		one := all + "/{id}"
+		table = append(table,
+			get(all, k.Rights.List, c.list),
+			post(all, k.Rights.Create, c.post),
+			get(one, k.Rights.Get, c.get),
+			patch(one, k.Rights.Change, c.patch),
+			del(one, k.Rights.Delete, c.delete),
+		)
+	}
+	return slices.DeleteFunc(table, func(r auth.Route) bool { return r.Access == access.Access{} })
+}
 
 func jsonFact(f attendance.Fact) json.RawMessage { return eventjson.AppendFact(nil, f) }
 
-func (c collection) ref(id uint64) facts.Ref { return facts.Ref{Kind: c.kind, ID: id} }
-
 func (c collection) list(r *auth.Request) error {
-	q := r.FreshQuery(facts.ListParams(c.kind)...)
-	l := facts.ReadList(q, c.kind)
+	q := r.FreshQuery(c.kind.ListParams()...)
+	l := c.kind.ReadList(q)
 	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
 		found, next, err := l.Page(s)
 		for _, f := range found {
@@ -48,7 +52,7 @@ func (c collection) list(r *auth.Request) error {
 func (c collection) get(r *auth.Request) error {
 	var f attendance.Fact
 	_, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) (err error) {
-		f, err = facts.Find(s, c.ref(id))
+		f, err = facts.Find(s, facts.Ref{Kind: c.kind.Of, ID: id})
 		return err
 	})
 	if err != nil {
@@ -84,14 +88,14 @@ func (c collection) put(r *auth.Request, id uint64) (attendance.Fact, error) {
 	if err != nil {
 		return attendance.Fact{}, err
 	}
-	return facts.Put(r.Context(), r.Caller, key, c.ref(id), in)
+	return c.kind.Put(r.Context(), r.Caller, key, id, in)
 }
 
-func (c collection) delete(r *auth.Request) error { return c.deleteVersion(r, 0) }
+func (c collection) delete(r *auth.Request) error { return deleteFact(r, c.kind.Of, 0) }
 
-func (c collection) deleteVersion(r *auth.Request, since attendance.Day) error {
+func deleteFact(r *auth.Request, kind attendance.FactKind, since attendance.Day) error {
 	return actByID(r, func(ctx context.Context, caller *access.Caller, key string, id uint64) error {
-		return facts.Delete(ctx, caller, key, c.ref(id), since)
+		return facts.Delete(ctx, caller, key, facts.Ref{Kind: kind, ID: id}, since)
 	})
 }
 
@@ -100,5 +104,5 @@ func deleteScheduleVersion(r *auth.Request) error {
 	if err != nil || since == 0 {
 		return problem.NotFound("A version is named by its first day, such as 2026-11-23.")
 	}
-	return schedules.deleteVersion(r, since)
+	return deleteFact(r, attendance.ScheduleFact, since)
 }

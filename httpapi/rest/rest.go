@@ -137,7 +137,7 @@ func del(path string, access access.Access, do handler) auth.Route {
 }
 
 // Routes returns the route table of the API: who may use each route, and whose data it
-// handles.
+// handles. The rights on facts are in package facts.
 func (a *API) Routes() []auth.Route {
 	table := []auth.Route{
 		post("/session", access.Anyone, a.postSession),
@@ -162,45 +162,7 @@ func (a *API) Routes() []auth.Route {
 		get("/days", access.SignedIn.About(access.People), a.getDays),
 		get("/recap", access.SignedIn.About(access.People), a.getRecap),
 		post("/closings", access.Admins, postClosing),
-		get("/schedules", access.SignedIn, schedules.list),
-		post("/schedules", access.Admins, schedules.post),
-		get("/schedules/{id}", access.SignedIn, schedules.get),
-		patch("/schedules/{id}", access.Admins, schedules.patch),
-		del("/schedules/{id}", access.Admins, schedules.delete),
 		del("/schedules/{id}/versions/{since}", access.Admins, deleteScheduleVersion),
-		get("/assignments", access.Admins, assignments.list),
-		post("/assignments", access.Admins, assignments.post),
-		get("/assignments/{id}", access.Admins, assignments.get),
-		patch("/assignments/{id}", access.Admins, assignments.patch),
-		del("/assignments/{id}", access.Admins, assignments.delete),
-		get("/special-days", access.SignedIn, specialDays.list),
-		post("/special-days", access.FrontDesk, specialDays.post),
-		get("/special-days/{id}", access.SignedIn, specialDays.get),
-		patch("/special-days/{id}", access.FrontDesk, specialDays.patch),
-		del("/special-days/{id}", access.FrontDesk, specialDays.delete),
-		get("/notes", access.SignedIn.About(access.People), notes.list),
-		post("/notes", access.SignedIn.About(access.Person), notes.post),
-		get("/notes/{id}", access.SignedIn.About(access.Person), notes.get),
-		patch("/notes/{id}", access.SignedIn.About(access.Person), notes.patch),
-		del("/notes/{id}", access.Staff.About(access.Person), notes.delete),
-		get("/corrections", access.SignedIn.About(access.People), corrections.list),
-		post("/corrections", access.Staff.About(access.Person), corrections.post),
-		get("/corrections/{id}", access.SignedIn.About(access.Person), corrections.get),
-		patch("/corrections/{id}", access.Staff.About(access.Person), corrections.patch),
-		del("/corrections/{id}", access.Staff.About(access.Person), corrections.delete),
-		get("/duties", access.Admins, duties.list),
-		post("/duties", access.Admins, duties.post),
-		get("/duties/{id}", access.Admins, duties.get),
-		patch("/duties/{id}", access.Admins, duties.patch),
-		del("/duties/{id}", access.Admins, duties.delete),
-		get("/places", access.Admins, places.list),
-		post("/places", access.Admins, places.post),
-		get("/places/{id}", access.Admins, places.get),
-		patch("/places/{id}", access.Admins, places.patch),
-		del("/places/{id}", access.Admins, places.delete),
-		get("/roll-calls", access.Staff.About(access.People), rollCalls.list),
-		post("/roll-calls", access.Staff.About(access.OneGroup), rollCalls.post),
-		get("/roll-calls/{id}", access.Staff.About(access.OneGroup), rollCalls.get),
 
 		get("/users", access.Staff.About(access.People), a.getUsers),
 		post("/users", access.Admins, a.postUser),
@@ -260,6 +222,7 @@ func (a *API) Routes() []auth.Route {
 
 		get("/openapi.json", access.Anyone, getDescription),
 	}
+	table = append(table, factRoutes()...)
 	scrape := get("/metrics", access.Admins, a.getMetrics)
 	scrape.OpenTo = a.MetricsAllow
 	for _, probe := range []auth.Route{get("/healthz", access.Anyone, getHealth), get("/readyz", access.Anyone, a.getReady), scrape} {

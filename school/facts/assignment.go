@@ -7,7 +7,18 @@ import (
 	"hadir/attendance/invalid"
 )
 
-func (r reader) assignment(a attendance.Assignment) attendance.Assignment {
+var assignments = Kind{
+	Of:         attendance.AssignmentFact,
+	Collection: "assignments",
+	Rights:     adminsOnly,
+	filters:    []string{"date", "from", "to", "user_id"},
+	read:       readAssignment,
+}
+
+var targets = []attendance.Target{attendance.ToSite, attendance.ToGroup, attendance.ToPerson}
+
+func readAssignment(r reader, old attendance.Content) attendance.Content {
+	a := as[attendance.Assignment](old)
 	var to attendance.Target
 	hasTarget := choice(r, "to", &to, targets)
 	group, user := r.ID("group_id"), r.ID("user_id")

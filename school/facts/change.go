@@ -19,17 +19,20 @@ type Ref struct {
 	ID   uint64
 }
 
-// Put creates a fact from a body, or changes the fields that the body has. It returns the result.
-func Put(ctx context.Context, c *access.Caller, key string, ref Ref, in *input.Body) (attendance.Fact, error) {
-	old, err := base(ctx, c, key, ref)
+// Put creates a fact (id 0) from a body, or changes the fields that the body has. It returns the result. The kind must
+// have the right Create or Change.
+func (k Kind) Put(
+	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body,
+) (attendance.Fact, error) {
+	old, err := base(ctx, c, key, Ref{k.Of, id})
 	if err != nil {
 		return attendance.Fact{}, err
 	}
-	content := readContent(in, ref.Kind, old.Content, c.User.ID)
+	content := k.read(reader{Body: in, isNew: old.Content == nil, caller: c.User.ID}, old.Content)
 	if err := in.Done(); err != nil {
 		return attendance.Fact{}, err
 	}
-	return decide(ctx, c, key, old, attendance.PutFact{ID: ref.ID, Seq: old.Seq, Content: content})
+	return decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: old.Seq, Content: content})
 }
 
 // Replace is Put with the whole content.

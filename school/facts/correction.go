@@ -5,9 +5,31 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/problem"
 )
 
-func (r reader) correction(c attendance.Correction) attendance.Correction {
+var corrections = Kind{
+	Of:         attendance.CorrectionFact,
+	Collection: "corrections",
+	Rights: Rights{
+		List:   access.SignedIn.About(access.People),
+		Get:    access.SignedIn.About(access.Person),
+		Create: access.Staff.About(access.Person),
+		Change: access.Staff.About(access.Person),
+		Delete: access.Staff.About(access.Person),
+	},
+	filters: []string{"date", "from", "to", "user_id"},
+	read:    readCorrection,
+	check:   checkCorrection,
+}
+
+var allCodes = append([]attendance.Code{0, attendance.Present, attendance.Absent}, noteCodes...)
+
+var errOtherDay = problem.Forbidden("Teachers correct the present day only. Ask an administrator.")
+
+func readCorrection(r reader, old attendance.Content) attendance.Content {
+	c := as[attendance.Correction](old)
 	r.subject(&c.UserID)
 	r.Require("user_id", c.UserID != 0)
 	r.requireIfNew("date", r.day("date", &c.Day))
@@ -23,4 +45,11 @@ func (r reader) correction(c attendance.Correction) attendance.Correction {
 
 func (r reader) override(field string, to *attendance.Override) {
 	parse(r, to, attendance.ParseOverride, invalid.New(field, invalid.Choice, "keep, none, a time such as 07:00"))
+}
+
+func checkCorrection(s *access.Scope, c attendance.Content) error {
+	if as[attendance.Correction](c).Day != s.Today() {
+		return errOtherDay
+	}
+	return s.Need(c.Subject())
 }

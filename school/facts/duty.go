@@ -4,7 +4,18 @@ import (
 	"hadir/attendance"
 )
 
-func (r reader) duty(d attendance.Duty) attendance.Duty {
+var duties = Kind{
+	Of:         attendance.DutyFact,
+	Collection: "duties",
+	Rights:     adminsOnly,
+	filters:    []string{"date", "from", "to", "user_id"},
+	read:       readDuty,
+}
+
+var dutyKinds = []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty}
+
+func readDuty(r reader, old attendance.Content) attendance.Content {
+	d := as[attendance.Duty](old)
 	r.subject(&d.UserID)
 	r.Require("user_id", d.UserID != 0)
 	r.requireIfNew("kind", choice(r, "kind", &d.Post, dutyKinds))

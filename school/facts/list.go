@@ -24,8 +24,8 @@ func checkView(s *access.Scope, f attendance.Fact) error {
 	if days.Has(s.Today()) { // as in the list of today
 		days = s.Today().Only()
 	}
-	if call, ok := f.Content.(attendance.RollCall); ok {
-		return s.ToView(days).NeedGroup(call.GroupID)
+	if c, ok := f.Content.(attendance.GroupContent); ok {
+		return s.ToView(days).NeedGroup(c.Group())
 	}
 	if f.Subject() == 0 {
 		return nil
@@ -35,34 +35,21 @@ func checkView(s *access.Scope, f attendance.Fact) error {
 
 // List selects facts of one kind.
 type List struct {
-	Kind    attendance.FactKind
+	Kind    Kind
 	Days    attendance.Period    // of which a fact has at least one
 	UserID  uint64               // 0 for all
-	GroupID uint64               // of roll calls; 0 for all
+	GroupID uint64               // of facts about a group; 0 for all
 	State   attendance.NoteState // 0 for all
 	After   uint64
 	Limit   int
 }
 
-// ListParams returns the parameters of the list of a kind.
-func ListParams(kind attendance.FactKind) []string {
-	switch params := []string{"limit", "cursor"}; kind {
-	case attendance.ScheduleFact, attendance.PlaceFact:
-		return params
-	case attendance.SpecialDayFact:
-		return append(params, "date", "from", "to")
-	case attendance.NoteFact:
-		return append(params, "date", "from", "to", "user_id", "state")
-	case attendance.RollCallFact:
-		return append(params, "date", "from", "to", "group_id")
-	default:
-		return append(params, "date", "from", "to", "user_id")
-	}
-}
+// ListParams returns the parameters of the kind's list.
+func (k Kind) ListParams() []string { return append([]string{"limit", "cursor"}, k.filters...) }
 
 // ReadList reads the filters of a list.
-func ReadList(q *input.Query, kind attendance.FactKind) List {
-	l := List{Kind: kind, UserID: q.ID("user_id"), GroupID: q.ID("group_id"), After: q.ID("cursor"), Limit: q.Limit()}
+func (k Kind) ReadList(q *input.Query) List {
+	l := List{Kind: k, UserID: q.ID("user_id"), GroupID: q.ID("group_id"), After: q.ID("cursor"), Limit: q.Limit()}
 	l.Days = q.Dates(attendance.Dates{Last: attendance.Forever}).Days()
 	if name := q.Text("state"); name != "" {
 		l.State = choose(q.Wrong, "state", name, noteStates)
@@ -73,7 +60,7 @@ func ReadList(q *input.Query, kind attendance.FactKind) List {
 // Page returns the facts that the caller may see by id, and the id after which the list continues, or 0.
 func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err error) {
 	s = s.ToView(l.Days)
-	if l.Kind == attendance.NoteFact || l.Kind == attendance.CorrectionFact || l.Kind == attendance.RollCallFact {
+	if l.Kind.Rights.List.Subject == access.People {
 		s.MarkChecked() // An empty list also counts as checked.
 	}
 	if l.UserID != 0 {
@@ -87,7 +74,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 		}
 	}
 	examined := 0
-	for row := range s.FactRows(l.Kind, l.After+1) {
+	for row := range s.FactRows(l.Kind.Of, l.After+1) {
 		if row.Until <= l.Days.Since || (l.UserID != 0 && row.Subject != l.UserID) || (l.GroupID != 0 && row.Group != l.GroupID) {
 			continue // without a read
 		}
@@ -99,7 +86,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 		if (row.Subject != 0 && !s.Sees(row.Subject)) || (row.Group != 0 && s.NeedGroup(row.Group) != nil) {
 			continue
 		}
-		f, err := s.Fact(l.Kind, row.ID)
+		f, err := s.Fact(l.Kind.Of, row.ID)
 		if err != nil {
 			return nil, 0, err
 		}

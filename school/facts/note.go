@@ -3,21 +3,53 @@ package facts
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	"hadir/attendance"
 	"hadir/school/access"
+	"hadir/school/problem"
 )
 
-func (r reader) note(n attendance.Note, caller uint64) attendance.Note {
+var notes = Kind{
+	Of:         attendance.NoteFact,
+	Collection: "notes",
+	Rights: Rights{
+		List:   access.SignedIn.About(access.People),
+		Get:    access.SignedIn.About(access.Person),
+		Create: access.SignedIn.About(access.Person),
+		Change: access.SignedIn.About(access.Person),
+		Delete: access.Staff.About(access.Person),
+	},
+	filters: []string{"date", "from", "to", "user_id", "state"},
+	read:    readNote,
+	check:   checkNote,
+}
+
+var (
+	noteCodes  = []attendance.Code{attendance.Sick, attendance.Excused, attendance.OnDuty, attendance.Late}
+	noteStates = []attendance.NoteState{
+		attendance.Requested, attendance.Approved, attendance.Refused, attendance.Withdrawn,
+	}
+)
+
+var (
+	errOwnNote    = problem.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
+	errNoRequests = problem.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
+	errOldNote    = problem.Forbidden(
+		fmt.Sprintf("The note begins more than %d days ago. Ask an administrator.", attendance.NoteDaysBack))
+)
+
+func readNote(r reader, old attendance.Content) attendance.Content {
+	n := as[attendance.Note](old)
 	r.subject(&n.UserID)
-	n.UserID = cmp.Or(n.UserID, caller)
+	n.UserID = cmp.Or(n.UserID, r.caller)
 	r.dates(&n.Dates)
 	r.session(&n.Session)
 	r.requireIfNew("code", choice(r, "code", &n.Code, noteCodes))
 	r.text("text", &n.Text)
 	switch {
 	case choice(r, "state", &n.State, noteStates), !r.isNew:
-	case n.UserID == caller:
+	case n.UserID == r.caller:
 		n.State = attendance.Requested
 	default:
 		n.State = attendance.Approved
@@ -25,7 +57,8 @@ func (r reader) note(n attendance.Note, caller uint64) attendance.Note {
 	return n
 }
 
-func checkNote(s *access.Scope, n attendance.Note) error {
+func checkNote(s *access.Scope, c attendance.Content) error {
+	n := as[attendance.Note](c)
 	own := n.UserID == s.Viewer.ID
 	switch {
 	case own && (n.State != attendance.Requested || (n.Code != attendance.Sick && n.Code != attendance.Excused)):

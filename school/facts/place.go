@@ -7,7 +7,15 @@ import (
 	"hadir/school/input"
 )
 
-func (r reader) place(p attendance.Place) attendance.Place {
+var places = Kind{
+	Of:         attendance.PlaceFact,
+	Collection: "places",
+	Rights:     adminsOnly,
+	read:       readPlace,
+}
+
+func readPlace(r reader, old attendance.Content) attendance.Content {
+	p := as[attendance.Place](old)
 	r.text("name", &p.Name)
 	hasCentre := r.Has("latitude") || r.Has("longitude")
 	switch corners, hasCorners := r.Raw("corners"); {

@@ -10,44 +10,14 @@ import (
 	"hadir/school/input"
 )
 
-// The choices of fields.
-var (
-	noteStates = []attendance.NoteState{attendance.Requested, attendance.Approved, attendance.Refused, attendance.Withdrawn}
-	noteCodes  = []attendance.Code{attendance.Sick, attendance.Excused, attendance.OnDuty, attendance.Late}
-	allCodes   = append([]attendance.Code{0, attendance.Present, attendance.Absent}, noteCodes...)
-	dutyKinds  = []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty}
-	targets    = []attendance.Target{attendance.ToSite, attendance.ToGroup, attendance.ToPerson}
-)
-
 // maxWord bounds a choice or a time of day, in bytes.
 const maxWord = 32
 
 // reader overwrites values with the fields that a body has. attendance.Command.Check validates the result.
 type reader struct {
 	*input.Body
-	isNew bool
-}
-
-// readContent returns old, which is nil for a new fact, with the fields of a body.
-func readContent(in *input.Body, kind attendance.FactKind, old attendance.Content, caller uint64) attendance.Content {
-	r := reader{in, old == nil}
-	switch kind {
-	case attendance.ScheduleFact:
-		return r.schedule(as[attendance.Schedule](old))
-	case attendance.AssignmentFact:
-		return r.assignment(as[attendance.Assignment](old))
-	case attendance.SpecialDayFact:
-		return r.specialDay(as[attendance.SpecialDay](old))
-	case attendance.NoteFact:
-		return r.note(as[attendance.Note](old), caller)
-	case attendance.DutyFact:
-		return r.duty(as[attendance.Duty](old))
-	case attendance.RollCallFact:
-		return r.rollCall()
-	case attendance.PlaceFact:
-		return r.place(as[attendance.Place](old))
-	}
-	return r.correction(as[attendance.Correction](old))
+	isNew  bool
+	caller uint64
 }
 
 // as returns the zero value for nil.

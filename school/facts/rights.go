@@ -2,22 +2,14 @@ package facts
 
 import (
 	"cmp"
-	"fmt"
 
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/problem"
 )
 
-var (
-	errAdminsOnly = problem.Forbidden(
-		"Only administrators change schedules and the calendar. The front desk sets today's hours, with keep_days_off.")
-	errOwnNote    = problem.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
-	errNoRequests = problem.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
-	errOtherDay   = problem.Forbidden("Teachers correct the present day only. Ask an administrator.")
-	errOldNote    = problem.Forbidden(
-		fmt.Sprintf("The note begins more than %d days ago. Ask an administrator.", attendance.NoteDaysBack))
-)
+var errAdminsOnly = problem.Forbidden(
+	"Only administrators change schedules and the calendar. The front desk sets today's hours, with keep_days_off.")
 
 // MayChange reports whether the caller may replace old by changed. nil stands for a fact that does not exist.
 func MayChange(s *access.Scope, old, changed attendance.Content) bool {
@@ -39,29 +31,19 @@ func checkChange(s *access.Scope, old, changed attendance.Content) error {
 
 // checkRight returns a problem unless the caller may enter a fact.
 func checkRight(s *access.Scope, c attendance.Content) error {
-	switch {
-	case c == nil:
+	if c == nil {
 		return nil
+	}
+	k, err := kindOf(c.Kind())
+	switch {
+	case err != nil:
+		return err
 	case c.Subject() == s.Viewer.ID && attendance.IsRuling(c):
 		return refusal(attendance.OwnCase)
-	case s.Everyone() && c.Kind() != attendance.RollCallFact:
+	case s.Everyone() && !k.checksAdmins:
 		return nil
+	case k.check == nil:
+		return errAdminsOnly
 	}
-	s = s.ToChange(c.Days())
-	switch c := c.(type) {
-	case attendance.Note:
-		return checkNote(s, c)
-	case attendance.RollCall:
-		return checkRollCall(s, c)
-	case attendance.Correction:
-		if c.Day != s.Today() {
-			return errOtherDay
-		}
-		return s.Need(c.UserID)
-	case attendance.SpecialDay:
-		if s.Everyone() && len(c.Sessions) > 0 && c.KeepDaysOff {
-			return nil
-		}
-	}
-	return errAdminsOnly
+	return k.check(s.ToChange(c.Days()), c)
 }

@@ -11,7 +11,21 @@ import (
 	"hadir/store"
 )
 
-func (r reader) rollCall() attendance.RollCall {
+var rollCalls = Kind{
+	Of:         attendance.RollCallFact,
+	Collection: "roll-calls",
+	Rights: Rights{
+		List:   access.Staff.About(access.People),
+		Get:    access.Staff.About(access.OneGroup),
+		Create: access.Staff.About(access.OneGroup),
+	},
+	filters:      []string{"date", "from", "to", "group_id"},
+	read:         readRollCall,
+	check:        checkRollCall,
+	checksAdmins: true,
+}
+
+func readRollCall(r reader, _ attendance.Content) attendance.Content {
 	call := attendance.RollCall{GroupID: r.ID("group_id"), Session: 1}
 	r.Require("group_id", call.GroupID != 0)
 	r.Require("date", r.day("date", &call.Day))
@@ -23,7 +37,8 @@ func (r reader) rollCall() attendance.RollCall {
 }
 
 // checkRollCall limits administrators to today, too: the time of a roll call is that of its decision.
-func checkRollCall(s *access.Scope, call attendance.RollCall) error {
+func checkRollCall(s *access.Scope, c attendance.Content) error {
+	call := as[attendance.RollCall](c)
 	if err := s.NeedGroup(call.GroupID); err != nil {
 		return err
 	}

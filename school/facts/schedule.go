@@ -7,10 +7,25 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/school/access"
 	"hadir/school/input"
 )
 
-func (r reader) schedule(s attendance.Schedule) attendance.Schedule {
+var schedules = Kind{
+	Of:         attendance.ScheduleFact,
+	Collection: "schedules",
+	Rights: Rights{
+		List:   access.SignedIn,
+		Get:    access.SignedIn,
+		Create: access.Admins,
+		Change: access.Admins,
+		Delete: access.Admins,
+	},
+	read: readSchedule,
+}
+
+func readSchedule(r reader, old attendance.Content) attendance.Content {
+	s := as[attendance.Schedule](old)
 	r.text("name", &s.Name)
 	s.Versions = nil
 	since, hasSince := r.Day("since")

@@ -3,9 +3,26 @@ package facts
 import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/school/access"
 )
 
-func (r reader) specialDay(s attendance.SpecialDay) attendance.SpecialDay {
+var specialDays = Kind{
+	Of:         attendance.SpecialDayFact,
+	Collection: "special-days",
+	Rights: Rights{
+		List:   access.SignedIn,
+		Get:    access.SignedIn,
+		Create: access.FrontDesk,
+		Change: access.FrontDesk,
+		Delete: access.FrontDesk,
+	},
+	filters: []string{"date", "from", "to"},
+	read:    readSpecialDay,
+	check:   checkSpecialDay,
+}
+
+func readSpecialDay(r reader, old attendance.Content) attendance.Content {
+	s := as[attendance.SpecialDay](old)
 	r.text("name", &s.Name)
 	r.dates(&s.Dates)
 	if groups, ok := r.IDs("groups", attendance.MaxSpecialGroups); ok {
@@ -25,4 +42,12 @@ func (r reader) specialDay(s attendance.SpecialDay) attendance.SpecialDay {
 		r.Wrong("kind", invalid.Choice, "off (without sessions), hours (with sessions)")
 	}
 	return s
+}
+
+// checkSpecialDay lets the front desk set the hours of its day.
+func checkSpecialDay(s *access.Scope, c attendance.Content) error {
+	if day := as[attendance.SpecialDay](c); s.Everyone() && len(day.Sessions) > 0 && day.KeepDaysOff {
+		return nil
+	}
+	return errAdminsOnly
 }

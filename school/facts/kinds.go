@@ -1,0 +1,60 @@
+package facts
+
+import (
+	"fmt"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+)
+
+// kinds has a row for each attendance.FactKind.
+var kinds = []Kind{
+	schedules,
+	assignments,
+	specialDays,
+	notes,
+	corrections,
+	duties,
+	places,
+	rollCalls,
+	closings,
+}
+
+// Kind describes how callers read and change the facts of one kind. A field that is left out grants nothing.
+type Kind struct {
+	Of         attendance.FactKind
+	Collection string // its name in the API
+	Rights     Rights
+
+	// filters are the parameters of its list, beside limit and cursor. ReadList reads them.
+	filters []string
+	// read returns old, which is nil for a new fact, with the fields of a body.
+	read func(r reader, old attendance.Content) attendance.Content
+	// check returns a problem unless the caller may enter a fact. The scope has the rights for the days of the fact.
+	// Without check, only administrators may.
+	check func(s *access.Scope, c attendance.Content) error
+	// checksAdmins applies check to administrators, too.
+	checksAdmins bool
+}
+
+// Rights has the callers that the API admits to each operation. An operation without callers has no route.
+type Rights struct{ List, Get, Create, Change, Delete access.Access }
+
+// adminsOnly admits administrators to all operations.
+var adminsOnly = Rights{
+	List: access.Admins, Get: access.Admins, Create: access.Admins, Change: access.Admins, Delete: access.Admins,
+}
+
+// Kinds returns all kinds.
+func Kinds() []Kind { return slices.Clone(kinds) }
+
+// kindOf returns the row of a kind. A missing row is an error in the program.
+func kindOf(of attendance.FactKind) (Kind, error) {
+	for _, k := range kinds {
+		if k.Of == of {
+			return k, nil
+		}
+	}
+	return Kind{}, fmt.Errorf("facts: a %s has no row in kinds", of)
+}
