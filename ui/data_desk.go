@@ -206,19 +206,3 @@ func (t Total) Days() string {
 	}
 	return strconv.Itoa(t.Halves/2) + "½"
 }
-
-// Duties is the page that assigns duties to teachers.
-type Duties struct {
-	Inputs
-	Teachers     []Choice
-	Coming, Past []Duty
-}
-
-// Duty is a row of Duties.
-type Duty struct {
-	Dates
-	ID      uint64
-	Name    string
-	Kind    string // front_desk or principal
-	Weekday int    // 1 for Monday … 7 for Sunday; 0 for every day
-}

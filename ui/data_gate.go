@@ -137,26 +137,6 @@ func (e Evidence) IsZero() bool { return e.By == "" && len(e.Labels) == 0 }
 // IsEmpty reports whether there is nothing to show to the person.
 func (e Evidence) IsEmpty() bool { return e.IsZero() || slices.Contains(e.Labels, "none") }
 
-// Places is the page with the areas of the site.
-type Places struct {
-	Inputs
-	Places []Place
-	Days   string // for which coordinates are kept; "" until an administrator chooses
-}
-
-// Place is a circle or a polygon.
-type Place struct {
-	ID      uint64
-	Name    string
-	Points  []string // latitude and longitude
-	Radius  int      // metres; 0 for a polygon
-	Outline string   // corners of a polygon within Box, as SVG has them
-	Box
-}
-
-// Box is a rectangle in metres, with north at the top.
-type Box struct{ Left, Top, Width, Height int }
-
 // Doubts is the page of what looks like cheating today.
 type Doubts struct {
 	Live

@@ -1,7 +1,8 @@
 // Package ui renders the web pages and embeds their style sheet, scripts and icon.
 //
-// Package httpapi/pages decides what a page shows: it fills the structs of data.go and its
-// siblings. Package ui reads no data, and knows neither requests nor permissions.
+// Package httpapi/pages decides what a page shows: it fills the structs of this package. A page of facts has its
+// structs and its texts in one file, such as duties.go. Package ui reads no data, and knows neither requests nor
+// permissions.
 //
 // # Invariants
 //

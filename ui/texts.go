@@ -77,7 +77,10 @@ func (l Lang) decimalPoint() string { return [...]string{",", "."}[l.column()] }
 
 // texts has every text of the pages by key, in Indonesian and in English. {0}, {1} and so on stand for
 // values, in templates and in scripts.
-var texts = merge(pageTexts, adminTexts, scheduleTexts, deskTexts, recapTexts, gateTexts, retentionTexts)
+var texts = merge(
+	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
+	scheduleTexts, calendarTexts, dutyTexts, placeTexts,
+)
 
 // merge combines parts of the catalogue, which have no key in common.
 func merge(parts ...map[string][2]string) map[string][2]string {

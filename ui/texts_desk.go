@@ -1,16 +1,14 @@
 package ui
 
-// deskTexts are the texts of the desks, a person's day and the duties.
+// deskTexts are the texts of the desks and of a person's day.
 var deskTexts = map[string][2]string{
 	"nav.class":       {"Kelas saya", "My class"},
 	"nav.desk":        {"Piket", "Front desk"},
 	"nav.more":        {"Lainnya", "More"},
 	"hub.desk":        {"Meja piket", "Front desk"},
-	"hub.duties":      {"Tugas guru", "Duties"},
 	"hub.history":     {"Riwayat saya", "My history"},
 	"hub.dashboard":   {"Ringkasan", "Overview"},
 	"about.desk":      {"Siswa terlambat, kartu tertinggal, dan daftar evakuasi.", "Late pupils, forgotten cards and the evacuation list."},
-	"about.duties":    {"Guru piket dan kepala sekolah.", "Who is at the front desk, and who is the principal."},
 	"about.history":   {"Absen dan izin Anda sendiri.", "Your own check-ins and leave."},
 	"about.dashboard": {"Semua kelas Anda hari ini.", "All your classes today."},
 
@@ -113,23 +111,6 @@ var deskTexts = map[string][2]string{
 	"month.late.one":  {"Terlambat 1 menit bulan ini.", "1 minute late in this month."},
 	"history.request": {"Minta izin atau sakit", "Request leave"},
 	"history.send":    {"Kirim permintaan", "Send the request"},
-
-	"duty.front_desk": {"Guru piket", "Front desk"},
-	"duty.principal":  {"Kepala sekolah", "Principal"},
-	"duties.hint":     {"Guru piket melihat dan mengurus semua siswa, hanya untuk hari tugasnya. Kepala sekolah melihat semua hari, tanpa mengubah.", "The front desk sees and acts for all pupils, for the day of the duty only. The principal sees all days and changes nothing."},
-	"duties.dates":    {"Tanpa tanggal akhir, tugas berlaku satu hari. Tugas mingguan perlu tanggal akhir.", "Without a last day, a duty lasts one day. A weekly duty needs a last day."},
-	"duties.teacher":  {"Guru", "Teacher"},
-	"duties.kind":     {"Tugas", "Duty"},
-	"duties.weekday":  {"Hari", "Days"},
-	"duties.empty":    {"Belum ada guru yang bertugas.", "No teacher has a duty yet."},
-	"every.0":         {"Setiap hari", "Every day"},
-	"every.1":         {"Setiap Senin", "Every Monday"},
-	"every.2":         {"Setiap Selasa", "Every Tuesday"},
-	"every.3":         {"Setiap Rabu", "Every Wednesday"},
-	"every.4":         {"Setiap Kamis", "Every Thursday"},
-	"every.5":         {"Setiap Jumat", "Every Friday"},
-	"every.6":         {"Setiap Sabtu", "Every Saturday"},
-	"every.7":         {"Setiap Minggu", "Every Sunday"},
 
 	"did.called":        {"Cek kelas tersimpan.", "The roll call is saved."},
 	"did.requested":     {"Permintaan terkirim. Guru akan memutuskannya.", "The request is sent. A teacher will decide."},

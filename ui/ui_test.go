@@ -194,7 +194,7 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 		b, err := fs.ReadFile(os.DirFS("."), path)
 		if strings.HasSuffix(path, ".html") {
 			templates.Write(b)
-		} else if strings.HasPrefix(path, "texts") {
+		} else if !strings.HasSuffix(path, "_test.go") && strings.Contains(string(b), "Texts = map[string][2]string{") {
 			catalogue.Write(b)
 		}
 		return err
@@ -223,6 +223,9 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 			t.Errorf("%s is in the catalogue twice", m[1])
 		}
 		seen[m[1]] = true
+		if ui.English.Text(m[1]) == "" {
+			t.Errorf("%s is not in the catalogue: add its map to texts in texts.go", m[1])
+		}
 	}
 	if len(keys) < 50 {
 		t.Fatalf("only %d keys were found", len(keys))
