@@ -32,7 +32,7 @@ func filedUnder(c attendance.Content) (uint64, error) {
 	g, ofGroup := c.(attendance.GroupContent)
 	switch {
 	case ofGroup && bit == 0:
-		return 0, fmt.Errorf("cannot store a %s: it is about a group and has no row in factBits", c.Kind())
+		return 0, fmt.Errorf("cannot store fact: kind %s is about a group and has no row in factBits", c.Kind())
 	case ofGroup:
 		return bit | g.Group(), nil
 	case bit != 0:

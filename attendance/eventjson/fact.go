@@ -35,7 +35,7 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 	case attendance.Place:
 		w.place(c)
 	default:
-		panic(fmt.Sprintf("eventjson: a %s has no JSON form", f.Kind()))
+		panic(fmt.Sprintf("eventjson: kind %s has no JSON form", f.Kind()))
 	}
 	w.close()
 	return w.b

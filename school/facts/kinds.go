@@ -56,5 +56,5 @@ func kindOf(of attendance.FactKind) (Kind, error) {
 			return k, nil
 		}
 	}
-	return Kind{}, fmt.Errorf("facts: a %s has no row in kinds", of)
+	return Kind{}, fmt.Errorf("facts: kind %s has no row in kinds", of)
 }
