@@ -82,7 +82,8 @@
 // seconds resigns, whatever the cause, if another voter answers whose disk does not hang (stall.go). A commit of
 // state.db is progress, and so is a follower that catches up; a purge works in short transactions between those
 // commits. A node whose disk hangs stands for election only after the others have failed to elect a leader. Its
-// process continues, and reports the stall.
+// process continues, and reports the stall. A leader also resigns, once, if a voter has not caught up for ten seconds
+// without receiving a snapshot: its own link may be the cause.
 //
 // # Damage
 //

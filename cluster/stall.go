@@ -44,6 +44,9 @@ type sample struct {
 	otherIsFit  bool // another voter answers, and its disk does not hang
 	replaceable bool // a majority answers without this leader
 	givesWay    bool // this node is damaged, and another voter is not
+	voterStands bool // another voter with a sound disk reports that it does not catch up
+	voterLags   bool // another voter lacks committed entries
+	successor   bool // another voter is up to date, and makes progress
 
 	stateWrites, logWrites uint64 // odd during a write
 	commits                uint64 // of state.db, also of a restored one
@@ -64,8 +67,10 @@ type watchdog struct {
 
 	last         sample
 	resignedTerm uint64
+	starved      time.Duration // for which a voter has stood still under this leader
+	leftVoter    bool          // this node has resigned for that voter
 
-	stateHangs, logHangs, stands, blocksOthers, leaderless streak
+	stateHangs, logHangs, stands, blocksOthers, leaderless, allFollow, recovers streak
 }
 
 // streak is for how long a condition has held in all samples.
@@ -101,12 +106,35 @@ func (w *watchdog) judge(s sample) (v finding) {
 
 	// A majority that needs this node's vote also needs its log.
 	othersCould := s.otherIsFit && (logHangs == 0 || s.replaceable)
-	if w.blocksOthers.note(s.leads && stands && othersCould) >= w.patience && w.resignedTerm != s.term {
+	blocks := w.blocksOthers.note(s.leads && stands && othersCould) >= w.patience
+	if starves := w.starvesVoter(s); (blocks || starves) && w.resignedTerm != s.term {
 		v.resign, w.resignedTerm = true, s.term
 	}
 	othersMayWin := w.leaderless.note(!s.leaderKnown) < w.abstainFor
 	v.abstain = othersMayWin && (hangs || s.givesWay || (w.resignedTerm != 0 && w.resignedTerm == s.term))
 	return v
+}
+
+// starvesVoter reports whether this leader should leave a voter that does not catch up to another leader. Only the
+// leader sends entries and snapshots, and its own link may be the cause. The voter may also be the cause, so a node
+// tries this once, until all voters follow again. It waits longer than raft does between two attempts.
+func (w *watchdog) starvesVoter(s sample) bool {
+	// Each new term clears the stall of the voter for a while, but not its lag.
+	if w.allFollow.note(!s.voterStands && !s.voterLags) >= w.patience {
+		w.leftVoter = false
+	}
+	recovered := w.recovers.note(!s.voterStands) >= w.patience // A lost probe does not count.
+	switch {
+	case recovered || !s.leads || s.installing:
+		w.starved = 0
+	case s.voterStands:
+		w.starved += watchEvery
+	}
+	if w.starved < 2*w.patience || !s.successor || w.leftVoter {
+		return false
+	}
+	w.leftVoter = true
+	return true
 }
 
 // watchProgress samples this node's work and acts on the findings, until ctx ends. It never waits for a disk.
@@ -120,7 +148,8 @@ func (n *Node) watchProgress(ctx context.Context) {
 			n.logStall(v.stall)
 		}
 		if v.resign {
-			n.log.Error("leader makes no progress, giving way to another node", "term", s.term, "after", w.patience)
+			n.log.Error("leader makes no progress, giving way to another node", "term", s.term, "after", w.patience,
+				"voter_behind", s.voterStands)
 			n.transport.Resign(s.term)
 		}
 	}
@@ -134,6 +163,9 @@ func (n *Node) sample() sample {
 	s.replicated, s.installing = n.transport.Replication()
 	_, s.otherIsFit = n.fitVoter(func(p peerProbe) bool { return p.stall != StallDisk && (!p.damaged || p.stall == "") })
 	_, s.givesWay = n.successorOfDamaged()
+	_, s.voterStands = n.fitVoter(func(p peerProbe) bool { return p.stall == StallBehind && !p.damaged && !p.diskLow })
+	_, s.voterLags = n.fitVoter(func(p peerProbe) bool { return p.behind })
+	_, s.successor = n.transferTarget(func(p peerProbe) bool { return p.stall == "" && !p.damaged && !p.diskLow })
 
 	role, term, leader := n.role()
 	s.term, s.leads, s.leaderKnown = term, role == Leader, leader != ""

@@ -63,6 +63,38 @@ func TestWatchdogJudgesSamples(t *testing.T) {
 	}
 }
 
+func TestLeaderLeavesAVoterThatStandsToAnotherOnce(t *testing.T) {
+	t.Parallel()
+	const patience = 8 * watchEvery
+	// Each case changes the samples of an idle leader with a voter that does not catch up. It leads in every term.
+	for name, c := range map[string]struct {
+		change func(s *sample, i int)
+		want   int
+	}{
+		"the voter stays behind":  {func(*sample, int) {}, 1},
+		"some probes are lost":    {func(s *sample, i int) { s.voterStands = i%3 != 0 }, 1},
+		"it falls behind again":   {func(s *sample, i int) { s.voterStands = i < 40 || i > 60 }, 2},
+		"new terms hide it":       {func(s *sample, i int) { s.voterStands, s.voterLags = i%30 < 20, true }, 1},
+		"it catches up in time":   {func(s *sample, i int) { s.voterStands = i%30 < 15 }, 0},
+		"it receives a snapshot":  {func(s *sample, _ int) { s.installing = true }, 0},
+		"no other voter can lead": {func(s *sample, _ int) { s.successor = false }, 0},
+		"another node leads":      {func(s *sample, _ int) { s.leads = false }, 0},
+	} {
+		w := watchdog{patience: patience, abstainFor: patience}
+		s := sample{term: 2, leads: true, leaderKnown: true, otherIsFit: true, voterStands: true, successor: true}
+		resigned := 0
+		for i := range 100 {
+			if c.change(&s, i); w.judge(s).resign {
+				resigned++
+				s.term++
+			}
+		}
+		if resigned != c.want {
+			t.Errorf("%s: resigns %d times, want %d", name, resigned, c.want)
+		}
+	}
+}
+
 func impatient(_ int, c *Config) { c.patience = 3 * time.Second }
 
 // hangCommits makes the commits of a node's state hang until resume is called or the test ends.
