@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
@@ -213,22 +212,9 @@ func setTodaysHours(r *auth.Request, in *form) error {
 	if err := cmp.Or(errDay, errSession, errHours); err != nil {
 		return err
 	}
-	special := attendance.SpecialDay{Name: in.text("name"), Dates: attendance.Dates{First: day, Last: day}, KeepDaysOff: true}
-	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
-		site, err := tx.SiteFacts(day.Only())
-		special.Sessions = slices.Clone(site.Sessions(day))
-		return err
-	}); err != nil {
-		return err
-	}
-	if session == 0 || int(session) > len(special.Sessions) {
-		return invalid.New("session", invalid.OutOfRange)
-	}
-	old := &special.Sessions[session-1]
-	h.Opens, h.Closes, h.EarlyTolerance = old.Opens, old.Closes, old.EarlyTolerance
-	*old = h
-	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, special)
-	return err
+	return facts.SetHours(r.Context(), r.Caller, in.key, facts.HoursChange{
+		Name: in.text("name"), Day: day, Session: session, Hours: h,
+	})
 }
 
 // readInside returns the evacuation list. It includes the check-ins that wait on this node.

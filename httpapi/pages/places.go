@@ -12,6 +12,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/admin"
 	"hadir/school/checkin"
 	"hadir/school/checkin/area"
 	"hadir/school/facts"
@@ -38,7 +39,7 @@ func (s *Site) showPlaces(r *auth.Request, status int, in ui.Inputs) error {
 		d.Values = url.Values{"radius_m": {"100"}}
 	}
 	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
-		held, err := awaitsChoice(tx.ReadTx)
+		held, err := admin.AwaitsChoice(tx.ReadTx)
 		if err != nil {
 			return err
 		}

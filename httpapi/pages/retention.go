@@ -12,8 +12,6 @@ import (
 	"hadir/ui"
 )
 
-func awaitsChoice(tx *store.ReadTx) (bool, error) { return admin.AwaitsChoice(tx) }
-
 // isStartPage reports whether administrators begin their work at a path.
 func isStartPage(path string) bool { return path == "/" || path == "/dashboard" || path == adminPath }
 
@@ -27,7 +25,7 @@ func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) (er
 
 	m := tx.Meta()
 	d.Upgrading = m.Level < attendance.ChoiceLevel
-	if d.Held, err = awaitsChoice(tx); err != nil || m.FirstSeq > m.Seq {
+	if d.Held, err = admin.AwaitsChoice(tx); err != nil || m.FirstSeq > m.Seq {
 		return err
 	}
 	oldest, err := tx.Event(m.FirstSeq)

@@ -1,6 +1,9 @@
 package facts
 
 import (
+	"context"
+	"slices"
+
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/access"
@@ -50,4 +53,36 @@ func checkSpecialDay(s *access.Scope, c attendance.Content) error {
 		return nil
 	}
 	return errAdminsOnly
+}
+
+// HoursChange is new hours for one session of the site on one day.
+type HoursChange struct {
+	Name    string
+	Day     attendance.Day
+	Session uint8 // from 1
+	Hours   attendance.Hours
+}
+
+// SetHours stores a change as a special day. The other sessions stay as they are, and so do the margins of this one.
+func SetHours(ctx context.Context, c *access.Caller, key string, change HoursChange) error {
+	day := change.Day
+	special := attendance.SpecialDay{Name: change.Name, KeepDaysOff: true}
+	special.Dates = attendance.Dates{First: day, Last: day}
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		site, err := s.SiteFacts(day.Only())
+		special.Sessions = slices.Clone(site.Sessions(day))
+		return err
+	}); err != nil {
+		return err
+	}
+	if change.Session == 0 || int(change.Session) > len(special.Sessions) {
+		return invalid.New("session", invalid.OutOfRange)
+	}
+
+	h, old := change.Hours, &special.Sessions[change.Session-1]
+	h.Opens, h.Closes = old.Opens, old.Closes
+	h.EarlyTolerance = old.EarlyTolerance
+	*old = h
+	_, err := Replace(ctx, c, key, 0, special)
+	return err
 }
