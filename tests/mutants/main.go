@@ -237,9 +237,9 @@ func (m mutant) write(dir string) (string, error) {
 	return overlay, os.WriteFile(overlay, b, 0o600)
 }
 
-// packages returns the packages that must compile: those of the edits and those of the tests.
+// packages returns the packages that the mutant edits. Those of its tests may have no other files, and cannot be built.
 func (m mutant) packages() []string {
-	pkgs := slices.Clone(m.pkgs)
+	var pkgs []string
 	for _, e := range m.edits {
 		pkgs = append(pkgs, "./"+filepath.ToSlash(filepath.Dir(e.file)))
 	}
