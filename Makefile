@@ -17,7 +17,7 @@ RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
 ESLINT      := tests/tools/eslint
 
 # make check-new ignores the lines that this commit has, in whatever file.
-LINT_BASELINE := 8f9c285
+LINT_BASELINE := f35afcc
 
 # Exact, whatever the resolver prefers: raft-boltdb v2.3.1 and raft-wal v0.4.2 do not build with
 # raft v1.8.0, and the bbolt that raft-boltdb asks for is too old.

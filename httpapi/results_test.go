@@ -126,7 +126,8 @@ func TestResultsAreCachedForEachScope(t *testing.T) {
 	}
 	citra := emails[citraID]
 	for range 2 {
-		if !strings.Contains(of(adminID), citra) || strings.Contains(of(teacherID), citra) || strings.Contains(of(aniID), citra) || !strings.Contains(of(citraID), citra) {
+		sees := func(who int) bool { return strings.Contains(of(who), citra) }
+		if !sees(adminID) || sees(teacherID) || sees(aniID) || !sees(citraID) {
 			t.Fatal("a caller gets the result of another scope")
 		}
 	}

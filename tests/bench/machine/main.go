@@ -1,5 +1,5 @@
-// Command machine measures check-ins at three nodes while an attendance machine uploads 30 000 old lines in one request,
-// in turns with times without an upload. It then accepts one upload.
+// Command machine measures check-ins at three nodes while an attendance machine uploads 30 000 old lines in one
+// request, in turns with times without an upload. It then accepts one upload.
 package main
 
 import (
@@ -81,10 +81,11 @@ func touch(m *machinetest.Machine, n int) {
 // takeTurns prints the time of an upload, and that of check-ins between and during the uploads.
 func takeTurns(ctx context.Context, c *harness.Cluster, m *machinetest.Machine) error {
 	var without, during, uploads []time.Duration
+	wait := func() error { return clock.Sleep(ctx, clock.System{}, quiet, nil) }
 	for i := range rounds {
 		m.URL = c.Nodes[i%len(c.Nodes)].MachineURL
 		touch(m, lines)
-		alone, _, errAlone := checkInDuring(ctx, c, func() error { return clock.Sleep(ctx, clock.System{}, quiet, nil) })
+		alone, _, errAlone := checkInDuring(ctx, c, wait)
 		busy, took, errBusy := checkInDuring(ctx, c, func() error { return m.Upload(ctx) })
 		if err := errors.Join(errAlone, errBusy); err != nil {
 			return err
