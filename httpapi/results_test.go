@@ -131,7 +131,8 @@ func TestResultsAreCachedForEachScope(t *testing.T) {
 			t.Fatal("a caller gets the result of another scope")
 		}
 	}
-	w.want(w.get(teacherID, fmt.Sprintf("/api/v1/attendances?format=csv&user_id=%d", citraID)), http.StatusForbidden, "forbidden")
+	ofCitra := fmt.Sprintf("/api/v1/attendances?format=csv&user_id=%d", citraID)
+	w.want(w.get(teacherID, ofCitra), http.StatusForbidden, "forbidden")
 	// A request for a newer state gets no cached result.
 	w.want(w.get(adminID, "/api/v1/attendances?format=csv&min_index=99999"), http.StatusServiceUnavailable, "behind")
 	w.node.set(func(n *fakeNode) { n.readErr = cluster.ErrBehind })
