@@ -97,7 +97,7 @@ linters:
         export:
           list-mode: lax
           files: ["${base-path}/export/**"]
-          allow: [hadir/internal, hadir/export, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/export, hadir/redis/redistest, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "export sees nothing beside or above itself"}
         internal:
