@@ -108,6 +108,11 @@ func (d *disk) write(p *process, file string) error {
 			return nil
 		}
 		<-p.buried // a failure before that would let the process react to its own end
+		if file == datadir.Log {
+			// raft outlives the process here, and panics if it gets a new term after a failed write. The process is
+			// offline, and the machine has other copies of its files, so the write has no effect.
+			return nil
+		}
 		return errDead
 	}
 }
