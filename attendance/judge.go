@@ -1,7 +1,6 @@
 package attendance
 
 import (
-	"cmp"
 	"slices"
 )
 
@@ -82,84 +81,6 @@ func (f *Facts) IsMember(day Day) bool {
 // InAny reports whether the person is a member of one of the groups on a day.
 func (f *Facts) InAny(day Day, groups ...uint64) bool {
 	return slices.ContainsFunc(groups, func(g uint64) bool { return f.Groups[g].Overlaps(day.Only()) })
-}
-
-// Version returns the version of the schedule that applies to the person on a day, or nil.
-func (f *Facts) Version(day Day) *Version { return f.Schedule(f.Assigned(day)).On(day) }
-
-// Assigned returns the id of that schedule, or 0. The assignment with the highest target wins,
-// then the one that begins last, then the one that was entered last.
-func (f *Facts) Assigned(day Day) uint64 {
-	var best Assignment
-	for _, fact := range f.Entered {
-		a, ok := fact.Content.(Assignment)
-		if !ok || !a.Has(day) || (a.GroupID != 0 && !f.InAny(day, a.GroupID)) {
-			continue
-		}
-		wins := cmp.Or(cmp.Compare(a.To(), best.To()), cmp.Compare(a.Since, best.Since)) >= 0
-		if wins && f.Schedule(a.ScheduleID).On(day) != nil {
-			best = a
-		}
-	}
-	return best.ScheduleID
-}
-
-// Schedule returns the schedule with an id; zero for none.
-func (f *Facts) Schedule(id uint64) Schedule {
-	for _, fact := range f.Entered {
-		if s, ok := fact.Content.(Schedule); ok && fact.ID == id {
-			return s
-		}
-	}
-	return Schedule{}
-}
-
-// Sessions returns the sessions of the person on a day. Special days replace those of the week in the order of their
-// entry, first those for all and then those for groups.
-func (f *Facts) Sessions(day Day) (sessions []Hours) {
-	if v := f.Version(day); v != nil {
-		sessions = v.Week[day.Weekday()]
-	}
-	for _, target := range []Target{ToSite, ToGroup} {
-		for _, fact := range f.Entered {
-			s, ok := fact.Content.(SpecialDay)
-			if !ok || !s.Days().Has(day) || (s.KeepDaysOff && len(sessions) == 0) {
-				continue
-			}
-			if (target == ToSite && len(s.Groups) == 0) || (target == ToGroup && f.InAny(day, s.Groups...)) {
-				sessions = s.Sessions
-			}
-		}
-	}
-	return sessions
-}
-
-// Departures returns the times at which a gate expects departures from the sessions of some days, ascending. Each span
-// has its first instant and the one after its last. Two sessions share the time between them.
-func (f *Facts) Departures(p Period) (spans [][2]Millis) {
-	var ended Millis
-	for day := p.Since; day < p.Until; day++ {
-		for _, h := range f.Sessions(day) {
-			if len(spans) > 0 {
-				last := &spans[len(spans)-1]
-				last[1] = min(last[1], max(f.Zone.At(day, h.Start+h.Opens), (ended+f.Zone.At(day, h.Start))/2))
-			}
-			spans = append(spans, [2]Millis{f.Zone.At(day, h.LeavesFrom()), f.Zone.At(day, h.End+h.Closes+1)})
-			ended = f.Zone.At(day, h.End)
-		}
-	}
-	return spans
-}
-
-// Direction returns what a gate expects at a time.
-func (f *Facts) Direction(t Millis) Kind {
-	day, _ := f.Zone.Day(t)
-	for _, span := range f.Departures(day.Only().Widen(1)) {
-		if span[0] <= t && t < span[1] {
-			return Out
-		}
-	}
-	return In
 }
 
 // Reach returns the days whose records and claims can matter during a period. They are more if a session is open at
