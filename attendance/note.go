@@ -9,7 +9,7 @@ import (
 // MaxText bounds the texts of notes and corrections, in bytes.
 const MaxText = 300
 
-// NoteDaysBack is how many days before today a note may begin, unless an administrator enters it.
+// NoteDaysBack is how many days before today a note or a correction may begin, unless an administrator enters it.
 const NoteDaysBack = 7
 
 // NoteState is the state of a request for leave. The values are append-only.

@@ -393,7 +393,8 @@ func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {
 	s.press(teacherID, today, "1")
 	s.wantAni(monday, "late 25")
 
-	wantAbsent(t, s.page(teacherID, earlier), earlier+"/corrections")
+	wantParts(t, s.page(teacherID, earlier), earlier+"/corrections")
+	wantAbsent(t, s.page(teacherID, "/people/3/days/2026-11-14"), "/corrections")
 	s.form(teacherID, earlier+"/notes", "code=on_duty&first=2026-11-19&last=2026-11-20&text=lomba", http.StatusSeeOther)
 	wantParts(t, wordsOf(s.page(teacherID, today)), "On school duty · approved 19 Nov 2026 – 20 Nov 2026 · lomba Undo")
 	s.want(s.get(teacherID, "/people/3/days/0001-01-01"), http.StatusNotFound, "")

@@ -1399,8 +1399,8 @@ paths:
       tags: [Days]
       summary: Create a correction
       description: >-
-        The latest correction of a session holds as a whole. Records stay as they are. Teachers correct the present day
-        only.
+        The latest correction of a session holds as a whole. Records stay as they are. Teachers correct today and the 7
+        days before.
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, month_closed, own_case, partly_done, too_many, unknown_user]
       parameters:

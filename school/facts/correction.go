@@ -2,6 +2,7 @@ package facts
 
 import (
 	"cmp"
+	"fmt"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -26,7 +27,8 @@ var corrections = Kind{
 
 var allCodes = append([]attendance.Code{0, attendance.Present, attendance.Absent}, noteCodes...)
 
-var errOtherDay = problem.Forbidden("Teachers correct the present day only. Ask an administrator.")
+var errOtherDay = problem.Forbidden(
+	fmt.Sprintf("Teachers correct today and the %d days before. Ask an administrator.", attendance.NoteDaysBack))
 
 func readCorrection(r reader, old attendance.Content) attendance.Content {
 	c := as[attendance.Correction](old)
@@ -48,7 +50,7 @@ func (r reader) override(field string, to *attendance.Override) {
 }
 
 func checkCorrection(s *access.Scope, c attendance.Content) error {
-	if as[attendance.Correction](c).Day != s.Today() {
+	if day := as[attendance.Correction](c).Day; day < s.Today()-attendance.NoteDaysBack || day > s.Today() {
 		return errOtherDay
 	}
 	return s.Need(c.Subject())
