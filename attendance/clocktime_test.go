@@ -1,0 +1,29 @@
+package attendance
+
+import "testing"
+
+func TestTypedTimes(t *testing.T) {
+	for typed, want := range map[string]string{
+		"07:30": "07:30", "07.30": "07:30", "7.30": "07:30", " 7:30 ": "07:30", "30:00": "30:00",
+		"7.3": "", "07.3": "", "0730": "", "07.60": "", "07.30.00": "", "-7:30": "", "": "",
+	} {
+		if m, ok := ParseTypedMinute(typed); ok != (want != "") || (ok && m.String() != want) {
+			t.Errorf("%q is %s (%t), want %q", typed, m, ok, want)
+		}
+	}
+}
+
+func TestEndBeforeTheStartIsTheNextMorning(t *testing.T) {
+	for _, tc := range []struct{ start, end, want string }{
+		{"22:00", "06:00", "30:00"}, {"22:00", "00:00", "24:00"}, {"22:00", "30:00", "30:00"},
+		{"14:00", "02:00", "26:00"}, {"16:00", "07:00", "31:00"}, {"07:00", "14:15", "14:15"},
+		{"07:00", "02:15", "02:15"}, {"13:00", "05:00", "05:00"}, {"22:00", "21:00", "21:00"},
+		{"22:00", "22:00", "22:00"},
+	} {
+		start, _ := ParseMinute(tc.start)
+		end, _ := ParseMinute(tc.end)
+		if got := EndAfter(start, end).String(); got != tc.want {
+			t.Errorf("%s–%s ends at %s, want %s", tc.start, tc.end, got, tc.want)
+		}
+	}
+}
