@@ -16,10 +16,10 @@ type Span struct{ From, Until Millis }
 
 // ClaimExpired reports whether a claim for a time has reached a node too late: after MaxClaimAge, or after the end of both
 // its day and its session. One that is less than W old is always in time.
-func (p Params) ClaimExpired(at, received Millis, session Span) bool {
+func (p Params) ClaimExpired(level uint32, at, received Millis, session Span) bool {
 	day, _ := p.Zone.Day(at)
 	age := received - at
-	return age > MaxClaimAge || age >= p.Window && received >= max(p.Zone.Start(day+1), session.Until)
+	return age > MaxClaimAge || age >= p.Window && received >= max(p.Zone.StartFor(level, day+1), session.Until)
 }
 
 // SessionSpan returns the times around t at which a check-in of one kind is for the same session. Outside all

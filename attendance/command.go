@@ -53,6 +53,9 @@ const SenderLevel = 14
 // held until an administrator has set them.
 const ChoiceLevel = 14
 
+// ZoneLevel is the lowest command level at which decisions use [Zone.Instant] and [Zone.Start] as they are.
+const ZoneLevel = 14
+
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
 const (

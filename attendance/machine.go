@@ -112,9 +112,9 @@ func (b DecideLines) canon(c codec) {
 
 // CanAccept reports whether a person can accept a line with a time: it is in the past, within the school years that
 // are kept, and far enough above the floor for the rule.
-func (p Params) CanAccept(t, clock, floor Millis) bool {
+func (p Params) CanAccept(level uint32, t, clock, floor Millis) bool {
 	today, _ := p.Zone.Day(clock)
-	return t <= clock && t >= p.Zone.Start(p.FirstKeptDay(today)) && p.NeighboursKept(t, floor)
+	return t <= clock && t >= p.Zone.StartFor(level, p.FirstKeptDay(today)) && p.NeighboursKept(t, floor)
 }
 
 // checkWord returns an invalid.Field unless s has 1 … maxBytes printable ASCII characters other than spaces.

@@ -21,7 +21,8 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	if tap.IsClaim() && a.level >= attendance.ClaimLevel && a.Params().ClaimExpired(tap.At, a.receipt(tap), b.Session) {
+	if tap.IsClaim() && a.level >= attendance.ClaimLevel &&
+		a.Params().ClaimExpired(a.level, tap.At, a.receipt(tap), b.Session) {
 		tap.Reason = attendance.ClaimExpired
 		return a.decide(attendance.TapRejected, tap)
 	}

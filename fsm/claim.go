@@ -60,8 +60,8 @@ func (a *applier) replaceClaim(old attendance.Claim, tap attendance.Tap) (attend
 
 // claimOfDay is claim without a session, as below attendance.ClaimLevel.
 func (a *applier) claimOfDay(tap attendance.Tap) (attendance.Outcome, error) {
-	from, until := a.Params().Zone.Bounds(tap.Day.Only())
-	open, err := a.Claims(tap.UserID, from, until)
+	zone := a.Params().Zone
+	open, err := a.Claims(tap.UserID, zone.StartFor(a.level, tap.Day), zone.StartFor(a.level, tap.Day+1))
 	if err != nil {
 		return attendance.Outcome{}, err
 	}

@@ -65,9 +65,10 @@ func (a *applier) decideLines(b attendance.DecideLines) (attendance.Reason, erro
 
 // acceptLine applies the rule to a line at its own time, and reports whether that was possible.
 func (a *applier) acceptLine(line attendance.MachineLine) (bool, error) {
-	at := a.Params().Zone.Instant(line.Wall)
+	at := a.Params().Zone.InstantFor(a.level, line.Wall)
 	tap, err := a.newTap(attendance.CheckIn{Badge: line.Badge(), Kind: line.Kind, ClientTime: at, ClaimTrusted: true})
-	if err != nil || tap.UserID == 0 || a.sentBy(tap.UserID) || !a.Params().CanAccept(at, tap.Claim, a.Meta().Floor) {
+	if err != nil || tap.UserID == 0 || a.sentBy(tap.UserID) ||
+		!a.Params().CanAccept(a.level, at, tap.Claim, a.Meta().Floor) {
 		return false, err
 	}
 	tap.Reason = attendance.NoReason // a person has waived its age

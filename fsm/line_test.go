@@ -191,3 +191,23 @@ func TestDecidedLinesAreForgottenWithTheirYear(t *testing.T) {
 	c.decideLines(true, old)
 	c.wantBundle(old)
 }
+
+func TestLineInASkippedHourKeepsItsTimeOfOlderLevels(t *testing.T) {
+	const hour = 3_600_000
+	for level, afterChange := range map[uint32]attendance.Millis{
+		attendance.ZoneLevel - 1: -hour / 2,
+		attendance.ZoneLevel:     hour / 2,
+	} {
+		c := newWall(t)
+		c.level = level
+		change, p := c.now-2*hour, attendance.DefaultParams()
+		p.Zone.Changes = []attendance.ZoneChange{{OffsetS: -4 * 3600}, {From: change, OffsetS: -3 * 3600}}
+		c.done(attendance.SetParams{Params: p})
+		line := attendance.MachineLine{PIN: aPIN, Wall: change - 4*hour + hour/2, Kind: attendance.In}
+		c.upload(line)
+		c.decideLines(true, line)
+		if got, want := c.arrivals(2), change+afterChange; !slices.Equal(got, []attendance.Millis{want}) {
+			t.Errorf("level %d: records at %v, want one at %d", level, got, want)
+		}
+	}
+}

@@ -82,7 +82,7 @@ func (a *applier) eraseLocations() error {
 func (a *applier) releaseOldYears() error {
 	r, today := a.Retention(), a.today()
 	first := a.Params().FirstKeptDay(today)
-	floor := a.Params().Zone.Start(first)
+	floor := a.Params().Zone.StartFor(a.level, first)
 	through, err := a.LastExpired(today)
 	switch {
 	case err != nil:

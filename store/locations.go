@@ -27,8 +27,9 @@ func (r *ReadTx) nextExpiredLocation(after uint64, today attendance.Day) (e atte
 		return e, false, nil
 	}
 	e, err = r.Event(after + 1)
+	floor := r.params.Zone.StartFor(r.meta.Level, r.params.FirstLocatedDay(today))
 	// Elapsed never falls, so an event of a wrong clock cannot delay the later ones.
-	return e, err == nil && e.Elapsed()-r.meta.SetBack < r.params.Zone.Start(r.params.FirstLocatedDay(today)), err
+	return e, err == nil && e.Elapsed()-r.meta.SetBack < floor, err
 }
 
 // EraseLocations examines at most limit events that have become too old on a day, and erases their coordinates. It

@@ -58,7 +58,7 @@ func (r *ReadTx) PruneDue(today attendance.Day) (bool, error) {
 
 // LastExpired returns the last event before the school years that are kept on a day, at least FirstSeq − 1.
 func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
-	floor := r.params.Zone.Start(r.params.FirstKeptDay(today))
+	floor := r.params.Zone.StartFor(r.meta.Level, r.params.FirstKeptDay(today))
 	later := func(i int) bool {
 		e, failed := r.Event(r.meta.FirstSeq + uint64(i))
 		err = cmp.Or(err, failed)

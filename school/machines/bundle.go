@@ -49,9 +49,9 @@ func Examine(s *access.Scope, machine uint64, from string, visit func(Line) bool
 		if err != nil {
 			return err
 		}
-		l := Line{WaitingLine: waiting, At: p.Zone.Instant(waiting.Wall), UserID: user}
+		l := Line{WaitingLine: waiting, At: p.Zone.InstantFor(s.Meta().Level, waiting.Wall), UserID: user}
 		switch {
-		case l.At > l.Received+p.Window || !p.CanAccept(l.At, now, s.Meta().Floor):
+		case l.At > l.Received+p.Window || !p.CanAccept(s.Meta().Level, l.At, now, s.Meta().Floor):
 			l.Obstacle = WrongTime
 		case user == 0:
 			l.Obstacle = NoHolder
