@@ -4039,7 +4039,7 @@ components:
         absent_from:
           type: string
           description: 'Time at which not_yet becomes absent; defaults to an hour after start.'
-        end: {type: string, examples: ['14:15'], description: 'Time of day; 31:00 is 07:00 on the next day.'}
+        end: {type: string, examples: ['14:15'], description: 'Time of day; 31:00 is 07:00 on the next day. After a start in the evening, a request may send 07:00 for it.'}
         opens:
           type: integer
           default: -90

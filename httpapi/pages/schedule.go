@@ -78,25 +78,26 @@ func deleteVersion(r *auth.Request, in *form) error {
 // hoursValues returns the fields of a form for a session.
 func hoursValues(h attendance.Hours) url.Values {
 	return url.Values{
-		"start": {h.Start.String()}, "tolerance": {strconv.Itoa(int(h.Tolerance))}, "absent_from": {h.AbsentFrom.String()},
-		"end": {h.End.String()},
+		"start": {h.Start.String()}, "tolerance": {strconv.Itoa(int(h.Tolerance))},
+		"absent_from": {h.AbsentFrom.OnClock().String()}, "end": {h.End.OnClock().String()},
 	}
 }
 
 // readHours is the inverse of hoursValues, with the end in a given field.
 func readHours(v url.Values, endField string) (attendance.Hours, error) {
 	minute := func(field string) attendance.Minute {
-		if m, ok := attendance.ParseMinute(v.Get(field)); ok && m < attendance.DayMinutes {
+		if m, ok := attendance.ParseTypedMinute(v.Get(field)); ok {
 			return m
 		}
 		return attendance.NoTime // which Check refuses
 	}
-	h := attendance.NewHours(minute("start"), minute(endField))
+	start := minute("start")
+	h := attendance.NewHours(start, attendance.EndAfter(start, minute(endField)))
 	tolerance, err := strconv.ParseUint(v.Get("tolerance"), 10, 16)
 	if err != nil {
 		return h, invalid.New("tolerance", invalid.NotNumber)
 	}
-	h.Tolerance, h.AbsentFrom = attendance.Minute(tolerance), minute("absent_from")
+	h.Tolerance, h.AbsentFrom = attendance.Minute(tolerance), h.During(minute("absent_from"))
 	return h, h.Check()
 }
 
@@ -110,10 +111,10 @@ func weekValues(week attendance.Week) url.Values {
 	first := firstHours(week)
 	v := hoursValues(first)
 	for i, sessions := range week {
-		v.Set(fmt.Sprint("end.", i), first.End.String())
+		v.Set(fmt.Sprint("end.", i), first.End.OnClock().String())
 		for _, h := range sessions {
 			v.Set(fmt.Sprint("pick.", i), "on")
-			v.Set(fmt.Sprint("end.", i), h.End.String())
+			v.Set(fmt.Sprint("end.", i), h.End.OnClock().String())
 		}
 	}
 	return v

@@ -54,8 +54,9 @@ func (r reader) sessions(field string, raw json.RawMessage) (sessions []attendan
 		var start, end attendance.Minute
 		r.Require("start", r.minute("start", &start))
 		r.Require("end", r.minute("end", &end))
-		h := attendance.NewHours(start, end)
+		h := attendance.NewHours(start, attendance.EndAfter(start, end))
 		r.minute("absent_from", &h.AbsentFrom)
+		h.AbsentFrom = h.During(h.AbsentFrom)
 		r.minutes("tolerance", &h.Tolerance)
 		r.minutes("early_tolerance", &h.EarlyTolerance)
 		r.minutes("opens", &h.Opens)
