@@ -151,7 +151,7 @@ func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
 		{"PATCH /schedules/1", week(`null`), "week[0]"},
 		{"PATCH /schedules/1", week(`[7]`), "week[0][0]"},
 		{"PATCH /schedules/1", week(`[{"start":"7.00","end":"14:00"}]`), "week[0][0].start"},
-		{"PATCH /schedules/1", week(`[{"start":"07:00","end":"02:15"}]`), "is not within 18:01 … 42:00"},
+		{"PATCH /schedules/1", week(`[{"start":"07:00","end":"02:15"}]`), "is not within 07:01 … 31:00"},
 		{"PATCH /schedules/1", week(`[{"start":"07:00","end":"14:00","late":5}]`), "week[0][0].late"},
 		{"PATCH /schedules/1", week(`[{"start":"07:00","end":"14:00"},{"start":"13:00","end":"15:00"}]`), "session_order"},
 		{"DELETE /schedules/1", "", "schedule_in_use"},
