@@ -1,4 +1,4 @@
-// Package grade reads the school year in the names of classes, such as X-1, XI IPA 2 or Kelas 7B.
+// Package grade reads the school year in the names of classes, such as X-1, XI IPA 2, VIIA or Kelas 7B.
 package grade
 
 import (
@@ -7,35 +7,63 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"hadir/attendance/names"
 )
 
 var (
-	roman = []string{"I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII", "XIII"}
-	// numerals matches numbers, and Roman ones only at the start: the I of VII-I is a letter.
-	numerals = regexp.MustCompile(`^[IVX]+\b|\d+`)
+	roman = []string{"i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x", "xi", "xii", "xiii"}
+	// tokens matches the numbers and the words of a key.
+	tokens = regexp.MustCompile(`\d+|[^\d ]+`)
+	// titles are words that may stand before the year.
+	titles = []string{"kelas", "kls", "tingkat", "class", "grade", "year"}
+	// joined matches a Roman year with the rest of its word. The first pattern that fits wins.
+	joined = []*regexp.Regexp{
+		regexp.MustCompile(`^(xi{0,3})(ipa|ips|iis|ibb|ipk)$`), // XIPA is X IPA
+		regexp.MustCompile(`^(xi{0,3})([a-z]{1,4})$`),          // XITKJ, but not Xaverius
+		regexp.MustCompile(`^(viii?|ix)([a-z])$`),              // VIIA, but not Ixora
+		regexp.MustCompile(`^(i{1,3}|iv|vi?)([a-h])$`),         // IVB, but not IT
+	}
 )
 
 // width is the number of digits of each number in a key.
 const width = 8
 
-// key returns a name in capitals, with all numbers as digits of one width.
-func key(name string) string {
-	name = strings.TrimPrefix(strings.ToUpper(name), "KELAS ")
-	return numerals.ReplaceAllStringFunc(name, func(number string) string {
-		if i := slices.Index(roman, number); i >= 0 {
-			number = strconv.Itoa(i + 1)
+// words returns the numbers and the words of a name. Only the first can be a Roman number: the I of VII-I is a letter.
+func words(name string) []string {
+	all := tokens.FindAllString(names.Key(name), -1)
+	if len(all) > 1 && slices.Contains(titles, all[0]) {
+		all = all[1:]
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	for _, pattern := range joined {
+		if m := pattern.FindStringSubmatch(all[0]); m != nil && !slices.Contains(roman, all[0]) {
+			all = slices.Replace(all, 0, 1, m[1], m[2])
+			break
 		}
-		return fmt.Sprintf("%0*s", width, number)
-	})
+	}
+	if i := slices.Index(roman, all[0]); i >= 0 {
+		all[0] = strconv.Itoa(i + 1)
+	}
+	return all
+}
+
+// key returns the words of a name, with all numbers as digits of one width.
+func key(name string) string {
+	all := words(name)
+	for i, word := range all {
+		if '0' <= word[0] && word[0] <= '9' {
+			all[i] = fmt.Sprintf("%0*s", width, word)
+		}
+	}
+	return strings.Join(all, " ")
 }
 
 // Sort sorts items by their names, in the order of a school: VIII-2, VIII-10, IX-1. It is stable.
 func Sort[T any](items []T, name func(T) string) {
-	keys := make(map[string]string)
-	for _, item := range items {
-		keys[name(item)] = key(name(item))
-	}
-	slices.SortStableFunc(items, func(a, b T) int { return strings.Compare(keys[name(a)], keys[name(b)]) })
+	names.SortByKey(items, func(item T) string { return key(name(item)) })
 }
 
 // Class is the meaning of a name. Two spellings of a name have the same one.
@@ -47,12 +75,12 @@ type Class struct {
 // Parse returns the meaning of a name.
 func Parse(name string) Class {
 	k := key(name)
-	digits := min(len(k), width)
-	year, err := strconv.Atoi(k[:digits])
+	first, rest, _ := strings.Cut(k, " ")
+	year, err := strconv.Atoi(first)
 	if err != nil || year < 1 || year > len(roman) {
 		return Class{rest: k}
 	}
-	return Class{year, k[digits:]}
+	return Class{year, rest}
 }
 
 // Next returns the same class one year later.

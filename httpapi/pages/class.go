@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
@@ -117,6 +118,7 @@ func readOwnGroups(tx *access.Scope, d *ui.Class) error {
 		return nil
 	}
 	groups, err := tx.VisibleGroups()
+	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	for _, g := range groups {
 		if g.ID != d.ID {
 			d.Others = append(d.Others, ui.Link{Name: g.Name, Href: classPath(g.ID)})

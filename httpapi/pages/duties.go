@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/attendance/names"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
@@ -51,7 +51,7 @@ func readTeachers(tx *access.Scope, d *ui.Duties) error {
 	for _, u := range teachers {
 		d.Teachers = append(d.Teachers, ui.Choice{ID: u.ID, Name: u.Name, Picked: d.Values.Get("user_id") == fmt.Sprint(u.ID)})
 	}
-	slices.SortStableFunc(d.Teachers, func(a, b ui.Choice) int { return strings.Compare(a.Name, b.Name) })
+	names.Sort(d.Teachers, func(c ui.Choice) string { return c.Name })
 	return err
 }
 

@@ -9,11 +9,11 @@ import (
 	"mime/multipart"
 	"net/http"
 	"slices"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
+	"hadir/attendance/names"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
@@ -209,7 +209,7 @@ func (s *Site) slips(r *auth.Request) error {
 		if err != nil {
 			return err
 		}
-		slices.SortStableFunc(result.Items, func(a, b roster.Row) int { return strings.Compare(a.Name, b.Name) })
+		names.Sort(result.Items, func(row roster.Row) string { return row.Name })
 		byClass := make(map[string][]ui.Slip)
 		for _, row := range result.Items {
 			if row.Role != attendance.Student.String() {

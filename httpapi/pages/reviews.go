@@ -8,6 +8,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/attendance/names"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/checkin"
@@ -93,19 +94,19 @@ func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []u
 		}
 	}
 	outages, err := checkin.Outages(tx, slices.Concat(first, rest))
-	names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
+	nameOf, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 	for _, o := range outages {
 		out := ui.Outage{
 			First: zone.local(o.First), Last: zone.local(o.Last), Delivered: zone.local(o.Delivered), Others: o.Others, Seqs: o.Seqs(),
 		}
 		for _, claim := range o.Claims {
-			name, err := names(claim.Tap.UserID)
+			name, err := nameOf(claim.Tap.UserID)
 			if err != nil {
 				return nil, err
 			}
 			out.Names = append(out.Names, name)
 		}
-		slices.Sort(out.Names)
+		names.Sort(out.Names, func(name string) string { return name })
 		all = append(all, out)
 	}
 	return all, err

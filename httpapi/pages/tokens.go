@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/input"
@@ -58,6 +59,7 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 			d.Rows = append(d.Rows, row)
 		}
 		groups, _, err := people.Groups(tx, people.GroupFilter{}, 0, maxChoices)
+		grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 		for _, g := range groups {
 			d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: slices.Contains(picked, g.ID)})
 		}

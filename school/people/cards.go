@@ -3,11 +3,10 @@ package people
 import (
 	"cmp"
 	"context"
-	"slices"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/attendance/names"
 	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
@@ -92,8 +91,6 @@ func ActiveMembers(tx *store.ReadTx, group uint64) (members []attendance.User, e
 			members = append(members, u)
 		}
 	}
-	slices.SortStableFunc(members, func(a, b attendance.User) int {
-		return strings.Compare(attendance.Fold(a.Name), attendance.Fold(b.Name))
-	})
+	names.Sort(members, func(u attendance.User) string { return u.Name })
 	return members, nil
 }

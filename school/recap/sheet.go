@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/grade"
+	"hadir/attendance/names"
 	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
@@ -200,7 +200,7 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	if s.HasChanged() && !s.differsBeyond(0) {
 		s.Revision = uint32(len(s.Revisions))
 	}
-	slices.SortStableFunc(s.Rows, func(a, b Row) int { return strings.Compare(attendance.Fold(a.Name), attendance.Fold(b.Name)) })
+	names.Sort(s.Rows, func(row Row) string { return row.Name })
 	for i, row := range s.Rows {
 		s.Rows[i].Totals.Add(row.Days...)
 		s.Totals.Add(row.Days...)

@@ -3,10 +3,10 @@ package register
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/grade"
+	"hadir/attendance/names"
 	"hadir/school/access"
 	"hadir/store"
 )
@@ -140,7 +140,7 @@ func readMembers(s *access.Scope, register *store.Register, day attendance.Day, 
 		}
 		members = append(members, m)
 	}
-	slices.SortStableFunc(members, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
+	names.Sort(members, func(m Member) string { return m.Name })
 	return members, nil
 }
 

@@ -1,0 +1,134 @@
+// Package names orders, compares and searches names, whatever their case, accents, apostrophes and spaces are. Package
+// grade builds the order of classes on it.
+//
+// All of it works on keys, which are plain strings. So it has no state, and is safe for concurrent use. A key may
+// change with the version of Unicode: it must not be stored, and the state machine must not depend on it.
+package names
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// apostrophes are the signs that people and their keyboards write in a name such as Ma'ruf.
+const apostrophes = "'`´‘’‛′ʹʻʼʽʾʿ＇"
+
+// plain has the small letters that Unicode does not split into a plain letter and an accent.
+var plain = map[rune]string{
+	'ß': "ss", 'æ': "ae", 'œ': "oe", 'þ': "th", 'ø': "o", 'đ': "d", 'ð': "d", 'ħ': "h", 'ı': "i", 'ł': "l", 'ς': "σ",
+}
+
+// Key returns the words of a name in small letters, without accents and apostrophes, with one space between them.
+// Two spellings of a name have the same key, and keys are in alphabetical order.
+func Key(name string) string {
+	key := make([]byte, 0, 64)
+	for _, r := range name {
+		if r < utf8.RuneSelf || strings.ContainsRune(apostrophes, r) { // ´ would decompose into a space
+			key = appendRune(key, r)
+			continue
+		}
+		for _, part := range norm.NFKD.String(string(r)) {
+			key = appendRune(key, part)
+		}
+	}
+	return strings.TrimSuffix(string(key), " ")
+}
+
+// appendRune appends what a rune of a decomposed name contributes to its key.
+func appendRune(key []byte, r rune) []byte {
+	switch r = unicode.ToLower(r); {
+	case 'a' <= r && r <= 'z', '0' <= r && r <= '9':
+		return append(key, byte(r))
+	case unicode.IsSpace(r), strings.ContainsRune(".,_/", r), unicode.Is(unicode.Dash, r):
+		if len(key) == 0 || key[len(key)-1] == ' ' {
+			return key
+		}
+		return append(key, ' ')
+	case strings.ContainsRune(apostrophes, r), unicode.In(r, unicode.Mn, unicode.Cf):
+		return key
+	case plain[r] != "":
+		return append(key, plain[r]...)
+	}
+	return utf8.AppendRune(key, r)
+}
+
+// Sort sorts items in the alphabetical order of their names. It is stable.
+func Sort[T any](items []T, name func(T) string) {
+	SortByKey(items, func(item T) string { return Key(name(item)) })
+}
+
+// SortByKey sorts items by a key that it computes once for each. It is stable.
+func SortByKey[T any](items []T, key func(T) string) {
+	type place struct {
+		key   string
+		index int
+	}
+	places := make([]place, len(items))
+	for i, item := range items {
+		places[i] = place{key(item), i}
+	}
+	slices.SortFunc(places, func(a, b place) int { return cmp.Or(strings.Compare(a.key, b.key), a.index-b.index) })
+
+	before := slices.Clone(items)
+	for i, p := range places {
+		items[i] = before[p.index]
+	}
+}
+
+// Fit is how well a name fits a search. Better ones are greater.
+type Fit uint8
+
+// The fits.
+const (
+	None      Fit = iota
+	Inside        // "ani" in Rani
+	WordStart     // "ani" in Dewi Anita, or "nuraini" in Nur Aini
+	Whole
+)
+
+// Find returns how well a name fits a search. Both are keys. The empty search fits no name.
+func Find(search, name string) Fit {
+	switch search {
+	case "":
+		return None
+	case name:
+		return Whole
+	}
+	for rest, more := name, true; more; _, rest, more = strings.Cut(rest, " ") {
+		if beginsWith(rest, search) {
+			return WordStart
+		}
+	}
+	if strings.Contains(name, search) {
+		return Inside
+	}
+	return None
+}
+
+// beginsWith is strings.HasPrefix without regard to spaces, except that they keep numbers apart: X 1 2 is not X 12.
+func beginsWith(s, prefix string) bool {
+	for s != "" && prefix != "" {
+		a, b := s[0], prefix[0]
+		switch {
+		case a == b:
+			s, prefix = s[1:], prefix[1:]
+			if isDigit(a) && s != "" && prefix != "" && isDigit(s[0]) != isDigit(prefix[0]) {
+				return false
+			}
+		case a == ' ':
+			s = s[1:]
+		case b == ' ':
+			prefix = prefix[1:]
+		default:
+			return false
+		}
+	}
+	return prefix == ""
+}
+
+func isDigit(c byte) bool { return '0' <= c && c <= '9' }
