@@ -100,18 +100,22 @@ func TestUserList(t *testing.T) {
 }
 
 // A request with a filter that matches few users reads a bounded number of them. The cursors still lead
-// to the end of the list.
+// to the end of the list. A search reads all, so its first page has everyone whom it finds.
 func TestUserListIsBounded(t *testing.T) {
 	w := newWorld(t)
 	const scanned = 25 * store.MaxPage
 	w.node.addStudents(t, scanned+10)
-	first := w.get(adminID, "/api/v1/users?q=nobody-is-called-so")
+	first := w.get(adminID, "/api/v1/users?role=admin&active=false")
 	w.want(first, http.StatusOK, "")
 	if next, more := first.doc["next_cursor"].(string); !more || next != fmt.Sprint(scanned) || len(ids(first, "id")) != 0 {
 		t.Errorf("first page: %s", first.body)
 	}
-	if got := w.readPages(adminID, "/api/v1/users?q=person%20"+fmt.Sprint(scanned+10), 10); len(got) != 1 {
+	if got := ids(w.get(adminID, "/api/v1/users?q=person%20"+fmt.Sprint(scanned+10)), "id"); len(got) != 1 {
 		t.Errorf("the last user: %v", got)
+	}
+	for _, page := range []string{"/desk", "/admin/people"} {
+		found := w.get(adminID, page+"?q=person%20"+fmt.Sprint(scanned+10))
+		wantParts(t, string(found.body), fmt.Sprint("Person ", scanned+10))
 	}
 }
 

@@ -83,6 +83,11 @@ func Parse(name string) Class {
 	return Class{year, rest}
 }
 
+// Fits reports whether a search finds a name: as a part of it, or as another spelling, such as 7a for VII-A.
+func Fits(search, name string) bool {
+	return names.Find(names.Key(search), names.Key(name)) != names.None || key(search) == key(name)
+}
+
 // Next returns the same class one year later.
 func (c Class) Next() Class { return Class{c.Year + 1, c.rest} }
 

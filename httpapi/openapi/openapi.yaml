@@ -353,7 +353,7 @@ paths:
         - {name: user_id, in: query, description: Only records of this user., schema: {type: integer, minimum: 1}}
         - {name: type, in: query, description: Direction., schema: {type: string, enum: [in, out]}}
         - {name: node_id, in: query, description: Only records received by this node., schema: {type: string}}
-        - {name: q, in: query, description: Only people whose name contains this text., schema: {type: string}}
+        - {name: q, in: query, description: 'Only people whose name contains this text, in any spelling.', schema: {type: string}}
         - name: format
           in: query
           description: Media type, for links that cannot set Accept.
@@ -1822,7 +1822,7 @@ paths:
       description: With the ids of their members and teachers. A page may be short and still have a next one.
       x-access: {teacher: group, admin: all}
       parameters:
-        - {name: q, in: query, description: Only groups whose name contains this text., schema: {type: string}}
+        - {name: q, in: query, description: 'Only groups whose name contains this text, in any spelling.', schema: {type: string}}
         - name: kind
           in: query
           description: Only groups of this kind.
@@ -2203,7 +2203,9 @@ paths:
       parameters:
         - name: q
           in: query
-          description: Only people whose name or email address contains this text, or who have it as an identifier.
+          description: >-
+            Only people whose name or email address contains this text, or who have it as an identifier. Case,
+            accents, apostrophes and spaces of a name make no difference.
           schema: {type: string}
         - name: identifier
           in: query

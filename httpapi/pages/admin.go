@@ -56,11 +56,12 @@ func (s *Site) audit(r *auth.Request) error {
 		m := tx.Meta()
 		d.Seq, d.Chain = m.Seq, hex.EncodeToString(m.Chain[:])
 		if who != "" {
-			found, more, err := people.Match(tx, who)
+			matches, err := people.Match(tx, who)
 			if err != nil {
 				return err
 			}
-			if len(found) != 1 || more {
+			found := matches[0].Users
+			if len(found) != 1 {
 				d.Form = ui.Form{Problem: "who_is_meant"}
 				for _, u := range found {
 					d.People = append(d.People, ui.Link{

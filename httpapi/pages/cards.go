@@ -199,12 +199,10 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 		if d.UnknownCard, badge, err = readUnknownCard(tx, seq); err != nil || d.Query == "" {
 			return err
 		}
-		users, more, err := people.Match(tx.ToView(tx.Today().Only()), d.Query)
-		d.More = more
-		for _, u := range users {
-			if !people.MayLinkBadge(r.Caller, u) {
-				continue
-			}
+		mayLink := func(u attendance.User) bool { return people.MayLinkBadge(r.Caller, u) }
+		found, err := people.Search(tx.ToView(tx.Today().Only()), d.Query, mayLink)
+		d.More = found.More
+		for _, u := range found.Users {
 			class, err := classOf(tx.ReadTx, u.ID)
 			if err != nil {
 				return err

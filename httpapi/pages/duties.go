@@ -9,7 +9,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/attendance/names"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
@@ -47,11 +46,11 @@ func (s *Site) showDuties(r *auth.Request, status int, in ui.Inputs) error {
 const maxTeachers = 1_000
 
 func readTeachers(tx *access.Scope, d *ui.Duties) error {
-	teachers, _, err := people.Users(tx, people.UserFilter{Role: attendance.Teacher, Active: new(true)}, 0, maxTeachers)
+	active := people.UserFilter{Role: attendance.Teacher, Active: new(true)}
+	teachers, _, err := people.UsersByName(tx, active, 0, maxTeachers)
 	for _, u := range teachers {
 		d.Teachers = append(d.Teachers, ui.Choice{ID: u.ID, Name: u.Name, Picked: d.Values.Get("user_id") == fmt.Sprint(u.ID)})
 	}
-	names.Sort(d.Teachers, func(c ui.Choice) string { return c.Name })
 	return err
 }
 

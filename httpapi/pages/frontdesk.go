@@ -149,19 +149,22 @@ func (b rows) search(d *ui.DeskBoard) error {
 	if d.Query == "" {
 		return nil
 	}
-	users, more, err := people.Match(b.tx.ToView(b.day.Only()), d.Query)
+	found, err := people.Search(b.tx.ToView(b.day.Only()), d.Query, nil)
 	if err != nil {
 		return err
 	}
 	var ids []uint64
-	for _, u := range users {
+	for _, u := range found.Users {
 		ids = append(ids, u.ID)
 	}
 	members, err := register.ReadMembers(b.tx, b.day, ids)
 	if err != nil {
 		return err
 	}
-	d.MoreFound = more
+	slices.SortFunc(members, func(a, b register.Member) int {
+		return slices.Index(ids, a.ID) - slices.Index(ids, b.ID)
+	})
+	d.MoreFound = found.More
 	for _, m := range members {
 		class, errClasses := classOf(b.tx.ReadTx, m.ID)
 		p, err := b.deskRow(m, class)

@@ -37,7 +37,7 @@ func (s *Site) showGroups(r *auth.Request, status int, d ui.GroupList) error {
 		if filter.IsZero() {
 			d.Total = tx.Meta().Groups
 		}
-		groups, next, err := people.Groups(tx, filter, after, input.DefaultLimit)
+		groups, next, err := people.GroupsByName(tx, filter, after, input.DefaultLimit)
 		for _, g := range groups {
 			d.Rows = append(d.Rows, uiGroup(g))
 		}
@@ -108,15 +108,10 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 			return 0, err
 		}
 		d.Group = uiGroup(group.Group)
-		members := slices.DeleteFunc(group.MemberIDs, func(id uint64) bool { return id <= after })
-		if len(members) > store.MaxPage {
-			members = members[:store.MaxPage]
-			next = members[store.MaxPage-1]
-		}
-		if d.Members, err = personRows(tx.ReadTx, members); err != nil {
+		if d.Members, next, err = personRows(tx.ReadTx, group.MemberIDs, after); err != nil {
 			return 0, err
 		}
-		d.Teachers, err = personRows(tx.ReadTx, group.TeacherIDs)
+		d.Teachers, _, err = personRows(tx.ReadTx, group.TeacherIDs, 0)
 		return next, err
 	})
 	if err != nil {
@@ -128,15 +123,13 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 	return s.screen(r, status, "admin", d)
 }
 
-func personRows(tx *store.ReadTx, ids []uint64) (rows []ui.Person, err error) {
-	for _, id := range ids {
-		u, err := tx.User(id)
-		if err != nil {
-			return nil, err
-		}
+// personRows returns a page of some users by name, and the id after which the next one starts, or 0.
+func personRows(tx *store.ReadTx, ids []uint64, after uint64) (rows []ui.Person, next uint64, err error) {
+	users, next, err := people.ByName(tx, ids, after, store.MaxPage)
+	for _, u := range users {
 		rows = append(rows, uiPerson(u))
 	}
-	return rows, nil
+	return rows, next, err
 }
 
 // groupForm reads a form of a group's page and processes it. If that fails, it shows the page
@@ -273,12 +266,13 @@ func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, 
 		}
 		add(u)
 	}
-	for _, line := range lines {
-		found, more, err := people.Match(tx, line)
-		if err != nil {
-			return m, err
-		}
-		if len(found) == 1 && !more {
+	all, err := people.Match(tx, lines...)
+	if err != nil {
+		return m, err
+	}
+	for i, line := range lines {
+		found, more := all[i].Users, all[i].More
+		if len(found) == 1 {
 			add(found[0])
 			continue
 		}

@@ -34,7 +34,7 @@ func (s *Site) showUsers(r *auth.Request, status int, d ui.People) error {
 		if filter.IsZero() {
 			d.Total = tx.Meta().Users
 		}
-		users, next, err := people.Users(tx, filter, after, input.DefaultLimit)
+		users, next, err := people.UsersByName(tx, filter, after, input.DefaultLimit)
 		for _, u := range users {
 			d.Rows = append(d.Rows, uiPerson(u))
 		}

@@ -49,7 +49,7 @@ func latest(r *auth.Request, q *input.Query) cluster.Read {
 	return cluster.Read{MinIndex: max(r.Trace().Index, q.Number("min_index", 0, input.MaxID, 0))}
 }
 
-// readList reads a page of a list in the order of ids. read returns the id after which the next
+// readList reads a page of a list whose cursor is an id. read returns the id after which the next
 // page starts, or 0.
 func readList(
 	r *auth.Request, q *input.Query, path string, filter []string, read func(tx *access.Scope, after uint64) (uint64, error),

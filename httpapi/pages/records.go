@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"slices"
 
+	"hadir/attendance/names"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
@@ -94,6 +95,7 @@ func (s *Site) readOnline(r *auth.Request) (d ui.Online, err error) {
 		d.Rows = append(d.Rows, ui.OnlinePerson{ID: p.UserID, Name: p.Name, Nodes: p.Nodes, Times: p.Connections})
 		d.Connections += p.Connections
 	}
+	names.Sort(d.Rows, func(p ui.OnlinePerson) string { return p.Name })
 	d.More, d.Stale, d.Tabs = next != 0, fresh.Stale, tabs(r, "online")
 	return d, err
 }

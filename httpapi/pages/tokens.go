@@ -56,10 +56,10 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 					return 0, err
 				}
 			}
+			grade.Sort(row.Groups, func(name string) string { return name })
 			d.Rows = append(d.Rows, row)
 		}
-		groups, _, err := people.Groups(tx, people.GroupFilter{}, 0, maxChoices)
-		grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+		groups, _, err := people.GroupsByName(tx, people.GroupFilter{}, 0, maxChoices)
 		for _, g := range groups {
 			d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: slices.Contains(picked, g.ID)})
 		}

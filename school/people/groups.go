@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/school/access"
 	"hadir/school/input"
@@ -28,13 +29,13 @@ func ReadGroup(tx *store.ReadTx, g attendance.Group) Group {
 
 // GroupFilter selects groups; its zero value selects all.
 type GroupFilter struct {
-	Text string // part of a name, folded
+	Text string // part of a name, or another spelling of it
 	Kind attendance.GroupKind
 }
 
 // ReadGroupFilter reads the parameters q and kind.
 func ReadGroupFilter(q *input.Query) GroupFilter {
-	f := GroupFilter{Text: attendance.Fold(q.Text("q"))}
+	f := GroupFilter{Text: strings.TrimSpace(q.Text("q"))}
 	if s := q.Text("kind"); s != "" {
 		kind, ok := attendance.ParseGroupKind(s)
 		if !ok {
@@ -49,14 +50,14 @@ func ReadGroupFilter(q *input.Query) GroupFilter {
 func (f GroupFilter) IsZero() bool { return f == GroupFilter{} }
 
 func (f GroupFilter) keeps(g attendance.Group) bool {
-	return (f.Kind == 0 || g.Kind == f.Kind) && (f.Text == "" || strings.Contains(attendance.Fold(g.Name), f.Text))
+	return (f.Kind == 0 || g.Kind == f.Kind) && (f.Text == "" || grade.Fits(f.Text, g.Name))
 }
 
 // Groups returns up to limit groups that the caller may see, by id after one, and the id
-// after which the list continues, or 0. It may return fewer and still continue.
+// after which the list continues, or 0. Without a text, it may return fewer and still continue.
 func Groups(s *access.Scope, f GroupFilter, after uint64, limit int) (groups []attendance.Group, next uint64, err error) {
 	page := func(after uint64) ([]attendance.Group, error) { return groupPage(s, after) }
-	return filtered(page, f.keeps, func(g attendance.Group) uint64 { return g.ID }, after, limit)
+	return filtered(page, f.keeps, func(g attendance.Group) uint64 { return g.ID }, after, limit, f.Text != "")
 }
 
 // groupPage returns a full page of visible groups.

@@ -21,7 +21,7 @@ func Tokens(tx *store.ReadTx, after uint64, limit int) (page []attendance.Token,
 	return filtered(
 		func(after uint64) ([]attendance.Token, error) { return tx.Tokens(after, store.MaxPage) },
 		func(attendance.Token) bool { return true },
-		func(t attendance.Token) uint64 { return t.ID }, after, limit)
+		func(t attendance.Token) uint64 { return t.ID }, after, limit, false)
 }
 
 // deviceScopes are the scopes that can have groups.

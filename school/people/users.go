@@ -5,11 +5,10 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strconv"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/attendance/names"
 	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
@@ -23,11 +22,12 @@ type People struct {
 }
 
 // filtered returns up to limit items that a filter keeps, in the order of their ids, and
-// the id after which the list continues, or 0. It may return fewer and still continue.
+// the id after which the list continues, or 0. Unless it is a search, it may return fewer and still continue.
 func filtered[T any](
 	page func(after uint64) ([]T, error), keeps func(T) bool, id func(T) uint64, after uint64, limit int,
+	isSearch bool,
 ) (kept []T, next uint64, err error) {
-	for range input.MaxPages {
+	for read := 0; isSearch || read < input.MaxPages; read++ {
 		all, err := page(after)
 		if err != nil {
 			return nil, 0, err
@@ -51,16 +51,17 @@ func filtered[T any](
 
 // UserFilter selects users; its zero value selects all.
 type UserFilter struct {
-	Text       string          // part of a name or an email address, or a whole identifier; folded
 	Role       attendance.Role // 0 for all
 	Active     *bool
 	Identifier attendance.Identifier // zero for all
 	Group      uint64                // 0 for all
+
+	text search // zero for all
 }
 
 // ReadUserFilter reads the parameters q, role, active, group and identifier.
 func ReadUserFilter(q *input.Query) UserFilter {
-	f := UserFilter{Text: attendance.Fold(q.Text("q")), Group: q.ID("group"), Identifier: queryIdentifier(q)}
+	f := UserFilter{text: newSearch(q.Text("q")), Group: q.ID("group"), Identifier: queryIdentifier(q)}
 	if s := q.Text("role"); s != "" {
 		role, ok := attendance.ParseRole(s)
 		if !ok {
@@ -79,27 +80,26 @@ func (f UserFilter) IsZero() bool { return f == UserFilter{} }
 
 func (f UserFilter) keeps(u attendance.User) bool {
 	return (f.Role == 0 || u.Role == f.Role) && (f.Active == nil || u.Active == *f.Active) &&
-		(f.Identifier.Kind == 0 || u.Has(f.Identifier)) && f.matchesText(u)
+		(f.Identifier.Kind == 0 || u.Has(f.Identifier)) &&
+		(f.text == search{} || f.text.fit(u, names.Key(u.Name)) != names.None)
 }
 
-func (f UserFilter) matchesText(u attendance.User) bool {
-	if f.Text == "" {
-		return true
+// check returns a problem unless the caller may use the filter.
+func (f UserFilter) check(s *access.Scope) error {
+	if f.Group == 0 {
+		return nil
 	}
-	return strings.Contains(attendance.Fold(u.Name), f.Text) || strings.Contains(attendance.Fold(u.Email), f.Text) ||
-		slices.ContainsFunc(u.Identifiers(), func(id attendance.Identifier) bool { return attendance.Fold(id.Value) == f.Text })
+	return s.NeedGroup(f.Group)
 }
 
 // Users returns up to limit users whom the caller may see, by id after one, and the id
-// after which the list continues, or 0. It may return fewer and still continue.
+// after which the list continues, or 0. Without a text, it may return fewer and still continue.
 func Users(s *access.Scope, f UserFilter, after uint64, limit int) (users []attendance.User, next uint64, err error) {
-	if f.Group != 0 {
-		if err := s.NeedGroup(f.Group); err != nil {
-			return nil, 0, err
-		}
+	if err := f.check(s); err != nil {
+		return nil, 0, err
 	}
 	page := func(after uint64) ([]attendance.User, error) { return userPage(s, f, after) }
-	return filtered(page, f.keeps, func(u attendance.User) uint64 { return u.ID }, after, limit)
+	return filtered(page, f.keeps, func(u attendance.User) uint64 { return u.ID }, after, limit, f.text != search{})
 }
 
 // userPage returns a full page of visible users, or only those whom the indexes have for a filter.
@@ -126,36 +126,6 @@ func userPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, e
 		}
 	}
 	return users, nil
-}
-
-// maxMatches is the number of people that Match offers.
-const maxMatches = 20
-
-// Match returns the users whom a text may mean: the one with that #id, sign-in name or
-// exact name, or else all whose name or address contains it. more reports that there are
-// others.
-func Match(s *access.Scope, text string) (found []attendance.User, more bool, err error) {
-	number, marked := strings.CutPrefix(text, "#")
-	if id, notNumber := strconv.ParseUint(number, 10, 63); marked && notNumber == nil {
-		return single(s.User(id))
-	}
-	if u, err := s.Holder(attendance.ParseLogin(text)); !errors.Is(err, store.ErrNotFound) {
-		return single(u, err)
-	}
-	found, next, err := Users(s, UserFilter{Text: attendance.Fold(text)}, 0, maxMatches)
-	if err != nil || next != 0 {
-		return found, next != 0, err
-	}
-	var exact []attendance.User
-	for _, u := range found {
-		if attendance.Fold(u.Name) == attendance.Fold(text) {
-			exact = append(exact, u)
-		}
-	}
-	if len(exact) > 0 {
-		found = exact
-	}
-	return found, false, nil
 }
 
 func single(u attendance.User, err error) ([]attendance.User, bool, error) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/attendance/names"
 	"hadir/school/input"
 )
 
@@ -98,14 +99,15 @@ func (s Sheet) status(l Language) string {
 }
 
 func signers(users []attendance.User) string {
-	var names []string
+	var all []string
 	for _, u := range users {
 		if u.NIP != "" {
 			u.Name += ", NIP " + u.NIP
 		}
-		names = append(names, u.Name)
+		all = append(all, u.Name)
 	}
-	return strings.Join(names, " / ")
+	names.Sort(all, func(name string) string { return name })
+	return strings.Join(all, " / ")
 }
 
 // column is a Column with its cells.

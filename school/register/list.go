@@ -7,6 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/attendance/names"
 	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/store"
@@ -32,7 +33,7 @@ var ListParams = []string{"date", "from", "to", "user_id", "type", "node_id", "q
 // ReadList reads the filters of a list.
 func ReadList(q *input.Query) List {
 	l := NewList()
-	l.UserID, l.Node, l.Limit, l.Name = q.ID("user_id"), q.Text("node_id"), q.Limit(), attendance.Fold(q.Text("q"))
+	l.UserID, l.Node, l.Limit, l.Name = q.ID("user_id"), q.Text("node_id"), q.Limit(), strings.TrimSpace(q.Text("q"))
 	dates := q.Dates(attendance.Dates{First: l.From, Last: l.To})
 	l.From, l.To = dates.First, dates.Last
 	if s := q.Text("type"); s != "" {
@@ -123,7 +124,7 @@ func (l List) keeps(s *access.Scope, user uint64) (bool, error) {
 	if errors.Is(err, store.ErrNotFound) {
 		return false, nil
 	}
-	return strings.Contains(attendance.Fold(u.Name), l.Name), err
+	return names.Find(names.Key(l.Name), names.Key(u.Name)) != names.None, err
 }
 
 // cursorAt returns the position of a record in the order of the list. The store returns

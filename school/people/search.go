@@ -1,0 +1,282 @@
+package people
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/grade"
+	"hadir/attendance/names"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// search is a text that people are searched by.
+type search struct {
+	folded string // for addresses and identifiers
+	key    string // for names
+}
+
+func newSearch(text string) search {
+	return search{attendance.Fold(strings.TrimSpace(text)), names.Key(text)}
+}
+
+// fit returns how well a user fits, by the key of their name, a part of their address, or a whole identifier.
+func (q search) fit(u attendance.User, name string) names.Fit {
+	if fit := names.Find(q.key, name); fit != names.None || q.folded == "" {
+		return fit
+	}
+	if slices.ContainsFunc(u.Identifiers(), func(id attendance.Identifier) bool {
+		return strings.EqualFold(id.Value, q.folded)
+	}) {
+		return names.WordStart
+	}
+	if strings.Contains(attendance.Fold(u.Email), q.folded) {
+		return names.Inside
+	}
+	return names.None
+}
+
+// rank is the place of a user in a list: active people first, then the better fit, then by name.
+type rank struct {
+	active bool
+	fit    names.Fit
+	name   string // its key
+	id     uint64
+}
+
+func rankOf(u attendance.User) rank { return rank{active: u.Active, name: names.Key(u.Name), id: u.ID} }
+
+func (a rank) compare(b rank) int {
+	switch {
+	case a.active && !b.active:
+		return -1
+	case b.active && !a.active:
+		return 1
+	}
+	return cmp.Or(cmp.Compare(b.fit, a.fit), strings.Compare(a.name, b.name), cmp.Compare(a.id, b.id))
+}
+
+// top keeps the first few of all ranks that it receives.
+type top struct {
+	limit int
+	ranks []rank // ascending
+	more  bool   // it has dropped some
+}
+
+func (t *top) add(r rank) {
+	if i, _ := slices.BinarySearchFunc(t.ranks, r, rank.compare); i < t.limit {
+		t.ranks = slices.Insert(t.ranks, i, r)
+	} else {
+		t.more = true
+	}
+	if len(t.ranks) > t.limit {
+		t.ranks, t.more = t.ranks[:t.limit], true
+	}
+}
+
+func (t *top) read(tx *store.ReadTx) (Found, error) {
+	found := Found{More: t.more}
+	for _, r := range t.ranks {
+		u, err := tx.User(r.id)
+		if err != nil {
+			return Found{}, err
+		}
+		found.Users = append(found.Users, u)
+	}
+	return found, nil
+}
+
+// Found is the beginning of a list of users.
+type Found struct {
+	Users []attendance.User
+	More  bool
+}
+
+// eachUser calls visit with every visible user. An index for the filter may leave out those whom it rejects.
+func eachUser(s *access.Scope, f UserFilter, visit func(attendance.User)) error {
+	for after := uint64(0); ; {
+		page, err := userPage(s, f, after)
+		for _, u := range page {
+			visit(u)
+		}
+		if err != nil || len(page) < store.MaxPage {
+			return err
+		}
+		after = page[len(page)-1].ID
+	}
+}
+
+// UsersByName is Users in the order of a page: active people first, and then by name.
+func UsersByName(s *access.Scope, f UserFilter, after uint64, limit int) ([]attendance.User, uint64, error) {
+	if err := f.check(s); err != nil {
+		return nil, 0, err
+	}
+	return pageByName(s.ReadTx, after, limit, func(visit func(attendance.User)) error {
+		return eachUser(s, f, func(u attendance.User) {
+			if f.keeps(u) {
+				visit(u)
+			}
+		})
+	})
+}
+
+// ByName is UsersByName for a list of users.
+func ByName(tx *store.ReadTx, users []uint64, after uint64, limit int) ([]attendance.User, uint64, error) {
+	return pageByName(tx, after, limit, func(visit func(attendance.User)) error {
+		for _, id := range users {
+			u, err := tx.User(id)
+			if err != nil {
+				return err
+			}
+			visit(u)
+		}
+		return nil
+	})
+}
+
+func pageByName(tx *store.ReadTx, after uint64, limit int, each func(visit func(attendance.User)) error) (
+	users []attendance.User, next uint64, err error,
+) {
+	var last rank
+	if after != 0 {
+		u, err := tx.User(after)
+		if err != nil {
+			return nil, 0, err
+		}
+		last = rankOf(u)
+	}
+	page := top{limit: limit}
+	if err := each(func(u attendance.User) {
+		if r := rankOf(u); after == 0 || r.compare(last) > 0 {
+			page.add(r)
+		}
+	}); err != nil {
+		return nil, 0, err
+	}
+
+	found, err := page.read(tx)
+	if found.More {
+		next = found.Users[limit-1].ID
+	}
+	return found.Users, next, err
+}
+
+// GroupsByName is Groups in the order of a school. After a group that is gone, the list begins again.
+func GroupsByName(s *access.Scope, f GroupFilter, after uint64, limit int) ([]attendance.Group, uint64, error) {
+	groups, err := s.VisibleGroups()
+	groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return !f.keeps(g) })
+	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+	groups = groups[1+slices.IndexFunc(groups, func(g attendance.Group) bool { return g.ID == after }):]
+	if len(groups) <= limit {
+		return groups, 0, err
+	}
+	return groups[:limit], groups[limit-1].ID, err
+}
+
+// maxMatches is the number of people that a search offers.
+const maxMatches = 20
+
+// Search returns the active people whom a text fits and whom keep accepts, the best first. A nil keep accepts all.
+// Nobody hides another: Rahmat also finds Rahmat Hidayat.
+func Search(s *access.Scope, text string, keep func(attendance.User) bool) (Found, error) {
+	named, _, err := mentioned(s, text)
+	if err != nil {
+		return Found{}, err
+	}
+	q, best := newSearch(text), top{limit: maxMatches}
+	if err := eachUser(s, UserFilter{}, func(u attendance.User) {
+		if !u.Active || (keep != nil && !keep(u)) {
+			return
+		}
+		r := rankOf(u)
+		if r.fit = q.fit(u, r.name); u.ID == named.ID {
+			r.fit = names.Whole
+		}
+		if r.fit != names.None {
+			best.add(r)
+		}
+	}); err != nil {
+		return Found{}, err
+	}
+	return best.read(s.ReadTx)
+}
+
+// Match returns for each text the users whom it may mean, active ones first: the one with that #id, the active one with
+// that sign-in name, those with exactly that name, or else all whom it fits. Someone who has left hides no active
+// person. It reads the users at most once.
+func Match(s *access.Scope, texts ...string) ([]Found, error) {
+	all, open := make([]Found, len(texts)), make(map[int]*candidates)
+	for i, text := range texts {
+		named, byID, err := mentioned(s, text)
+		switch {
+		case err != nil:
+			return nil, err
+		case named.Active, byID && named.ID != 0:
+			all[i].Users = []attendance.User{named}
+		case !byID:
+			open[i] = &candidates{newSearch(text), named.ID, top{limit: maxMatches}, top{limit: maxMatches}}
+		}
+	}
+	if len(open) == 0 {
+		return all, nil
+	}
+
+	err := eachUser(s, UserFilter{}, func(u attendance.User) {
+		r := rankOf(u)
+		for _, c := range open {
+			c.add(u, r)
+		}
+	})
+	for i, c := range open {
+		if err == nil {
+			all[i], err = c.best().read(s.ReadTx)
+		}
+	}
+	return all, err
+}
+
+// candidates are the users whom one text of Match fits.
+type candidates struct {
+	search
+	leaver     uint64 // who has the text as their sign-in name; 0 for none
+	exact, all top
+}
+
+func (c *candidates) add(u attendance.User, r rank) {
+	if r.fit = c.fit(u, r.name); u.ID == c.leaver {
+		r.fit = names.Whole
+	}
+	if r.fit == names.Whole {
+		c.exact.add(r)
+	}
+	if r.fit != names.None {
+		c.all.add(r)
+	}
+}
+
+// best returns the exact matches, unless there are none, or they have all left and an active person fits.
+func (c *candidates) best() *top {
+	if len(c.exact.ranks) > 0 && c.exact.ranks[0].active == c.all.ranks[0].active {
+		return &c.exact
+	}
+	return &c.all
+}
+
+// mentioned returns the visible user whose [Mention] a text is, or the zero user. byID reports that the text is an #id.
+func mentioned(s *access.Scope, text string) (u attendance.User, byID bool, err error) {
+	number, marked := strings.CutPrefix(text, "#")
+	id, notNumber := strconv.ParseUint(number, 10, 63)
+	if byID = marked && notNumber == nil; byID {
+		u, err = s.User(id)
+	} else {
+		u, err = s.Holder(attendance.ParseLogin(text))
+	}
+	if errors.Is(err, store.ErrNotFound) || (err == nil && !s.Sees(u.ID)) {
+		return attendance.User{}, byID, nil
+	}
+	return u, byID, err
+}
