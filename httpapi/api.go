@@ -30,6 +30,7 @@ import (
 	"hadir/school/access/activity"
 	"hadir/school/admin"
 	"hadir/school/checkin"
+	"hadir/school/incomplete"
 	"hadir/school/machines"
 	"hadir/school/password"
 	"hadir/school/people"
@@ -68,6 +69,8 @@ type Config struct {
 	Exports  admin.Exports
 	Archive  admin.Archive
 	Watcher  live.Watcher
+	// Incomplete is incomplete.Monitor.Reasons.
+	Incomplete func() incomplete.Reasons
 	// BackupKey encrypts backups.
 	BackupKey []byte
 	// StreamLimits are optional.
@@ -105,8 +108,8 @@ func (c *Config) complete() error {
 			return fmt.Errorf("httpapi: Config.%s is required", name)
 		}
 	}
-	if c.Log == nil || len(c.BackupKey) == 0 {
-		return errors.New("httpapi: Config.Log and Config.BackupKey are required")
+	if c.Log == nil || len(c.BackupKey) == 0 || c.Incomplete == nil {
+		return errors.New("httpapi: Config.Log, Config.BackupKey and Config.Incomplete are required")
 	}
 	c.Budget = cmp.Or(c.Budget, defaultBudget)
 	c.BodyTimeout = cmp.Or(c.BodyTimeout, defaultBodyTimeout)
@@ -144,7 +147,7 @@ func New(c Config) (*API, error) {
 	}
 	c.Metrics.Watch(c.Node)
 	c.Metrics.WatchExports(c.Exports)
-	node := access.Cluster{Node: c.Node, Clock: c.Clock, Rand: c.Rand, Budget: c.Budget}
+	node := access.Cluster{Node: c.Node, Clock: c.Clock, Rand: c.Rand, Budget: c.Budget, Incomplete: c.Incomplete}
 	a := &API{
 		Config: c, origin: http.NewCrossOriginProtection(), activity: activity.New(c.Node, c.Log),
 		web: web.Config{Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies, BodyTimeout: c.BodyTimeout},

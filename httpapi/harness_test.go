@@ -25,6 +25,7 @@ import (
 	"hadir/internal/clock/clocktest"
 	"hadir/school/access"
 	"hadir/school/admin"
+	"hadir/school/incomplete"
 	"hadir/school/password"
 	"hadir/store"
 	"hadir/tests/scratch"
@@ -55,6 +56,14 @@ type fakeNode struct {
 	// stream, because a change by it would wake the stream again.
 	onRead func()
 	lag    lag
+
+	incomplete incomplete.Reasons
+}
+
+func (n *fakeNode) reasons() incomplete.Reasons {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.incomplete
 }
 
 func (n *fakeNode) Name() string { return "n1" }
@@ -382,6 +391,7 @@ func newWorld(t testing.TB, options ...func(*httpapi.Config)) *world {
 			{Name: "Admin", Email: emails[adminID], Password: testPassword, Role: "admin"},
 			{Name: "Ani", Email: emails[aniID], Password: testPassword, Role: "student"},
 		},
+		Incomplete: w.node.reasons,
 	}
 	for _, option := range options {
 		option(&c)

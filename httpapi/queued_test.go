@@ -93,7 +93,6 @@ func TestClusterViewShowsOutboxes(t *testing.T) {
 			t.Errorf("%v, want an outbox of %s", node, want)
 		}
 	}
-	await(t, "the note", func() bool { return string(w.watch.published("outbox")) == "1" })
 }
 
 const queuedKey = "01930000-0000-7000-8000-0000000000aa"

@@ -491,7 +491,7 @@ func TestStatsToday(t *testing.T) {
 		t.Helper()
 		r := w.get(who, "/api/v1/stats/today")
 		w.want(r, http.StatusOK, "")
-		for _, name := range []string{"index", "as_of", "stale"} {
+		for _, name := range []string{"index", "as_of", "stale", "incomplete"} {
 			delete(r.doc, name)
 		}
 		got, err := json.Marshal(r.doc)

@@ -210,3 +210,16 @@ func QueueOf(c attendance.ClusterID) string { return "hadir-" + c.String()[:16] 
 func (c *Client) AnnounceQueue(ctx context.Context, name string) error {
 	return c.SAdd(ctx, "asynq:queues", name).Err()
 }
+
+// HasTasks reports whether the queue of one of the clusters has a task that is neither done nor archived. It costs one
+// cheap command, unlike asynq's inspector, which also measures the memory of a queue.
+func (c *Client) HasTasks(ctx context.Context, clusters []attendance.ClusterID) (bool, error) {
+	var keys []string
+	for _, id := range clusters {
+		for _, state := range []string{"scheduled", "pending", "active", "retry"} {
+			keys = append(keys, "asynq:{"+QueueOf(id)+"}:"+state)
+		}
+	}
+	n, err := c.Exists(ctx, keys...).Result()
+	return n > 0, err
+}

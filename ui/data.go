@@ -14,6 +14,7 @@ type Frame struct {
 	Now    time.Time // in the site's time zone; zero if that is unknown
 
 	AskRetention bool // old data waits for a choice in the settings
+	Snapshot     bool // the page has letters or records, does not refresh them, and may be loaded again
 }
 
 // NavItem is a link of the navigation. Its key selects the text and the icon.
@@ -36,6 +37,8 @@ type Pulse struct {
 	Voters int
 	Answer int // number of voters that answer
 	Stale  bool
+	// Incomplete is why check-ins may be missing, as the end of the key of a text; "" if none is.
+	Incomplete string
 }
 
 // SignIn is the sign-in page.

@@ -10,6 +10,7 @@ type Recap struct {
 	Views     []Link // named by view
 	GroupID   uint64 // 0 for all
 	Month     time.Time
+	Warning   string // that check-ins may be missing from the letters, or ""
 
 	// URLs; "" for none.
 	Previous, Next, Index, All, XLSX, CSV string
@@ -69,5 +70,6 @@ type Close struct {
 	Action      string // URL; "" if there is nothing to close
 	Unfinished  bool
 	NeedsReason bool
-	MaxPeople   int // 0 unless a group has more
+	Asks        bool // the form was sent while check-ins may be missing, and nothing was closed
+	MaxPeople   int  // 0 unless a group has more
 }

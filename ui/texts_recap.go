@@ -1,6 +1,7 @@
 package ui
 
-// recapTexts are the texts of the recap. Package recap uses those that begin with "sheet.", also in files.
+// recapTexts are the texts of the recap. Package recap uses those that begin with "sheet." or "incomplete.",
+// also in files.
 var recapTexts = map[string][2]string{
 	"nav.recap":   {"Rekap", "Recap"},
 	"hub.recap":   {"Rekap", "Recap"},
@@ -37,8 +38,16 @@ var recapTexts = map[string][2]string{
 	"close.again":      {"Simpan revisi baru", "Store a new revision"},
 	"close.hint":       {"Lembar disimpan dengan nomor revisi dan kode pemeriksa. Sesudah itu hanya admin yang dapat mengubah harinya, dengan alasan.", "The sheet is stored with a revision and a fingerprint. After that only an admin can change its days, with a reason."},
 	"close.reason":     {"Alasan ikut tersimpan di revisi. Jangan tulis nama orang.", "The reason stays with the revision. Do not write names of people."},
+	"close.ask":        {"Siswa yang sudah absen bisa tersimpan sebagai alpa. Sebaiknya tunggu sampai peringatan ini hilang.", "A pupil who has checked in could be stored as absent. It is better to wait until this warning is gone."},
+	"close.anyway":     {"Tetap tutup bulan ini", "Close the month anyway"},
 	"close.unfinished": {"Bulan ini dapat ditutup setelah hari sekolah terakhirnya.", "This month can be closed after its last school day."},
 	"did.closed":       {"Bulan ditutup.", "The month is closed."},
+
+	"incomplete.no_leader": {"Data absen mungkin belum lengkap: belum ada server pencatat.", "Check-ins may be missing: no server is recording."},
+	"incomplete.behind":    {"Data absen mungkin belum lengkap: data ini belum terbaru.", "Check-ins may be missing: this data is not the latest."},
+	"incomplete.node_away": {"Data absen mungkin belum lengkap: ada server yang tidak menjawab.", "Check-ins may be missing: a server does not answer."},
+	"incomplete.queued":    {"Data absen mungkin belum lengkap: sebagian masih dalam antrean.", "Check-ins may be missing: some still wait in a queue."},
+	"incomplete.set_aside": {"Data absen mungkin belum lengkap: sebagian menunggu admin di antrean.", "Check-ins may be missing: some wait in the queue for an admin."},
 
 	"problem.too_many_days": {"Terlalu banyak untuk sekali tampil. Pilih rentang yang lebih pendek, atau satu kelas.", "This is too much at once. Choose fewer days, or one class."},
 	"problem.month_closed":  {"Bulan ini sudah ditutup. Admin dapat menambah koreksi, dengan alasan.", "This month is closed. An admin can add a correction, with a reason."},
@@ -63,5 +72,6 @@ var recapTexts = map[string][2]string{
 	"sheet.column.sex":         {"L/P", "Sex"},
 	"sheet.column.group":       {"Kelas", "Class"},
 	"sheet.column.revision":    {"Revisi", "Revision"},
+	"sheet.column.warning":     {"Peringatan", "Warning"},
 	"sheet.column.fingerprint": {"Kode pemeriksa", "Fingerprint"},
 }

@@ -6,6 +6,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
+	"hadir/school/incomplete"
 )
 
 type nodeView struct {
@@ -88,7 +89,8 @@ func contact(d time.Duration) *int64 {
 // ClusterView returns the present view. It needs neither a leader nor a readable state.
 func (l *Live) ClusterView() ClusterView {
 	s := l.Node.Status()
-	connections, queued := l.counts(connectionsTopic, l.hub.Connections()), l.counts(outboxTopic, l.queued())
+	connections := l.counts(connectionsTopic, l.hub.Connections())
+	queued := l.counts(incomplete.WaitingTopic, l.queued())
 	out := ClusterView{
 		NodeID: s.Node, ClusterID: s.Cluster.String(), Epoch: s.History(), LeaderID: LeaderOf(s), Term: s.Term,
 		Quorum: s.Quorum, CanLose: s.CanLose,

@@ -96,7 +96,6 @@ const (
 // Topics that nodes publish to each other.
 const (
 	connectionsTopic = "connections" // number of stream clients
-	outboxTopic      = "outbox"      // number of queued check-ins
 	peopleTopic      = "people"      // who is connected
 	jobsTopic        = "jobs"        // progress of jobs
 )
@@ -169,10 +168,8 @@ func (l *Live) feed() {
 
 func (l *Live) update() {
 	now := l.Clock.Now()
-	for topic, count := range map[string]int{connectionsTopic: l.hub.Connections(), outboxTopic: l.queued()} {
-		if err := l.Watcher.Publish(topic, strconv.AppendInt(nil, int64(count), 10)); err != nil {
-			l.Log.Warn("cannot publish state to other nodes", "topic", topic, "error", err)
-		}
+	if err := l.Watcher.Publish(connectionsTopic, []byte(strconv.Itoa(l.hub.Connections()))); err != nil {
+		l.Log.Warn("cannot publish state to other nodes", "topic", connectionsTopic, "error", err)
 	}
 	l.Watcher.Watched(l.hub.Connections() > 0)
 	l.sendCluster(now)

@@ -344,7 +344,7 @@ paths:
       summary: List records, newest first
       description: >-
         Accept: text/csv returns the whole list as one file with names, without limit and cursor. The file is complete
-        only if the chunked body ends properly.
+        only if the chunked body ends properly. While check-ins may be missing, it has a last column, warning.
       x-access: {student: own, teacher: group, admin: all}
       parameters:
         - {name: date, in: query, description: A single day of the site., schema: {type: string, format: date}}
@@ -739,7 +739,7 @@ paths:
               schema:
                 type: object
                 additionalProperties: false
-                required: [items, next_change_at, next_cursor, index, as_of, stale]
+                required: [items, next_change_at, next_cursor, index, as_of, stale, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Day'}, description: 'Items of this page.'}
                   next_change_at:
@@ -750,6 +750,7 @@ paths:
                   index: {$ref: '#/components/schemas/Index'}
                   as_of: {$ref: '#/components/schemas/AsOf'}
                   stale: {$ref: '#/components/schemas/Stale'}
+                  incomplete: {$ref: '#/components/schemas/Incomplete'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/recap:
     get:
@@ -800,12 +801,13 @@ paths:
               schema:
                 type: object
                 additionalProperties: false
-                required: [items, index, as_of, stale]
+                required: [items, index, as_of, stale, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Sheet'}, description: 'Sheets.'}
                   index: {$ref: '#/components/schemas/Index'}
                   as_of: {$ref: '#/components/schemas/AsOf'}
                   stale: {$ref: '#/components/schemas/Stale'}
+                  incomplete: {$ref: '#/components/schemas/Incomplete'}
             text/csv: {schema: {type: string}, example: "No,NIS,NISN,Nama,L/P,1,2,…\r\n1,0042,0051234567,Ani,P,,H,…\r\n"}
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}, example: 'PK…'}
         default: {$ref: '#/components/responses/Problem'}
@@ -841,9 +843,10 @@ paths:
               schema:
                 type: object
                 additionalProperties: false
-                required: [items]
+                required: [items, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Closing'}, description: 'Revisions.'}
+                  incomplete: {$ref: '#/components/schemas/Incomplete'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/schedules:
     get:
@@ -3335,6 +3338,14 @@ components:
       type: boolean
       description: >-
         True if freshness was not confirmed for more than 2 s, or if the data lacks a write that this node has answered.
+    Incomplete:
+      type: array
+      description: >-
+        Why check-ins may be missing from this response; empty if none is. no_leader and behind are about this node.
+        node_away: a member does not answer. queued: check-ins wait on a node or in Redis. set_aside: check-ins wait for an
+        administrator. More reasons may be added.
+      items: {type: string, enum: [no_leader, behind, node_away, queued, set_aside]}
+      examples: [[]]
     NextCursor:
       type: [string, 'null']
       description: Cursor of the next page; null on the last one.
@@ -4838,7 +4849,7 @@ components:
     Stats:
       type: object
       additionalProperties: false
-      required: [date, time_zone, in, out, people, types, nodes, minutes, groups, index, as_of, stale]
+      required: [date, time_zone, in, out, people, types, nodes, minutes, groups, index, as_of, stale, incomplete]
       properties:
         date: {type: string, description: Day of the site., examples: ['2026-11-23']}
         time_zone: {type: string, description: Time zone of the site., examples: [Asia/Jakarta]}
@@ -4862,6 +4873,7 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
+        incomplete: {$ref: '#/components/schemas/Incomplete'}
     Sync:
       type: object
       additionalProperties: false

@@ -102,6 +102,7 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 func (s *Site) pulse() ui.Pulse {
 	status := s.Node.Status()
 	p := ui.Pulse{Node: s.Node.Name(), Leader: status.Leader, Stale: status.Fresh.Stale}
+	p.Incomplete = s.Incomplete().Gravest()
 	for _, n := range status.Nodes {
 		if !n.Voter {
 			continue
@@ -149,6 +150,10 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)
 	}
 	f.Active = activeItem(f.Nav, active)
+	switch page.(type) {
+	case ui.Recap, ui.History, ui.Records, ui.PersonDay:
+		f.Snapshot = f.Here != ""
+	}
 	return s.send(r, status, ui.TemplateOf(page), f, page)
 }
 

@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -45,6 +46,7 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 	var sel recap.Selection
 	var sheets []recap.Sheet
 	var zone site
+	d.Warning = recap.Warning(r.Incomplete(), langOf(r))
 	fresh, err := r.Read(latest(r, q), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
 		if len(tx.OwnGroups()) > 1 || tx.ToView(sel.Days).Everyone() {
@@ -89,6 +91,7 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 	}
 	if r.Kind() == access.Admin && sel.View == recap.Days {
 		d.Close = uiClose(sel, sheets)
+		d.Close.Asks = status == http.StatusConflict
 	}
 	return s.screen(r, status, "recap", d)
 }
@@ -187,7 +190,7 @@ func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {
 	return c
 }
 
-// closeMonth closes the month in the query.
+// closeMonth closes the month in the query. While check-ins may be missing, it asks first.
 func (s *Site) closeMonth(r *auth.Request) error {
 	in, err := parseForm(r)
 	if err != nil {
@@ -200,6 +203,9 @@ func (s *Site) closeMonth(r *auth.Request) error {
 	}
 	if err := q.Done(); err != nil {
 		return err
+	}
+	if r.Incomplete() != 0 && in.text("anyway") == "" {
+		return s.showRecap(r, http.StatusConflict, ui.Inputs{Values: in.values})
 	}
 	if _, err = recap.Close(r.Context(), r.Caller, sel, in.text("reason")); err == nil {
 		return r.Redirect(recapOf(sel, "did", "closed", "min_index", strconv.FormatUint(r.Trace().Index, 10)))

@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/incomplete"
 	"hadir/school/input"
 	"hadir/school/register"
 	"hadir/store"
@@ -67,9 +68,10 @@ func (a *API) sendCSV(r *auth.Request, l register.List, how cluster.Read) error 
 	l.Limit = store.MaxPage
 	var whole csvFile
 	var b bytes.Buffer
+	missing := r.Incomplete()
 	for first := true; ; first = false {
 		b.Reset()
-		next, key, fresh, err := csvPart(r, &b, l, how, first)
+		next, key, fresh, err := csvPart(r, &b, l, how, first, missing)
 		if err != nil {
 			if first {
 				return err
@@ -146,17 +148,17 @@ func (f *csvFile) add(key resultKey, part []byte) {
 
 // csvPart writes a page of a list. It returns where the next one starts, and the key under
 // which the whole file may be cached.
-func csvPart(r *auth.Request, to *bytes.Buffer, l register.List, how cluster.Read, first bool) (
-	next store.Cursor, key resultKey, fresh cluster.Freshness, err error,
-) {
-	out, err := register.NewCSV(to, first)
+func csvPart(
+	r *auth.Request, to *bytes.Buffer, l register.List, how cluster.Read, first bool, missing incomplete.Reasons,
+) (next store.Cursor, key resultKey, fresh cluster.Freshness, err error) {
+	out, err := register.NewCSV(to, first, missing)
 	if err != nil {
 		return next, key, fresh, err
 	}
 	fresh, err = r.Read(how, func(s *access.Scope) (err error) {
 		whole := l
 		whole.Before = store.Cursor{}
-		key = keyOf(s, whole)
+		key = keyOf(s, whole, missing)
 		next, _, err = out.WritePage(s, l)
 		return err
 	})

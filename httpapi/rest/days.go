@@ -7,12 +7,14 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/incomplete"
 	"hadir/school/register"
 )
 
 type daysJSON struct {
 	web.List[dayJSON]
-	NextChangeAt web.Time `json:"next_change_at"`
+	NextChangeAt web.Time           `json:"next_change_at"`
+	Incomplete   incomplete.Reasons `json:"incomplete"`
 }
 
 type dayJSON struct {
@@ -47,6 +49,7 @@ func (a *API) getDays(r *auth.Request) error {
 	q := r.FreshQuery(register.DaysParams...)
 	var page []register.JudgedDay
 	var next uint64
+	missing := r.Incomplete()
 	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
 		days := register.ReadDays(q, s.Today(), s.Now())
 		if err := q.Done(); err != nil {
@@ -58,7 +61,7 @@ func (a *API) getDays(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	out := daysJSON{List: web.NewList[dayJSON](nil, web.Cursor(next), fresh)}
+	out := daysJSON{List: web.NewList[dayJSON](nil, web.Cursor(next), fresh), Incomplete: missing}
 	for _, d := range page {
 		out.Items = append(out.Items, jsonDay(d))
 		if at := web.Time(d.NextChange); at != 0 && (out.NextChangeAt == 0 || at < out.NextChangeAt) {

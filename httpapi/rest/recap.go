@@ -9,6 +9,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/incomplete"
 	"hadir/school/input"
 	"hadir/school/recap"
 )
@@ -16,6 +17,7 @@ import (
 type recapJSON struct {
 	Items []sheetJSON `json:"items"`
 	web.Freshness
+	Incomplete incomplete.Reasons `json:"incomplete"`
 }
 
 type sheetJSON struct {
@@ -121,6 +123,7 @@ func (a *API) getRecap(r *auth.Request) error {
 	q := r.FreshQuery(recap.Params("format", "lang")...)
 	var spec recap.Report
 	var sheets []recap.Sheet
+	missing := r.Incomplete()
 	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
 		if spec, err = readRecap(r, q, s); err == nil {
 			sheets, err = recap.Read(r.Context(), s, spec.Selection)
@@ -131,7 +134,7 @@ func (a *API) getRecap(r *auth.Request) error {
 		return err
 	}
 	if spec.Format != "" {
-		file, err := recap.File(spec.Format, spec.Selection, sheets, a.Language(spec.Lang))
+		file, err := recap.File(spec.Format, spec.Selection, sheets, missing, a.Language(spec.Lang))
 		if err != nil {
 			return err
 		}
@@ -139,7 +142,7 @@ func (a *API) getRecap(r *auth.Request) error {
 		setFilename(r, spec.Filename(spec.Format))
 		return r.Send(http.StatusOK, fileTypes[string(spec.Format)], file)
 	}
-	out := recapJSON{make([]sheetJSON, len(sheets)), web.FreshnessOf(fresh)}
+	out := recapJSON{make([]sheetJSON, len(sheets)), web.FreshnessOf(fresh), missing}
 	for i, s := range sheets {
 		out.Items[i] = jsonSheet(s)
 	}
@@ -157,11 +160,12 @@ func postClosing(r *auth.Request) error {
 	if err := in.Done(); err != nil {
 		return err
 	}
+	missing := r.Incomplete()
 	last, err := recap.Close(r.Context(), r.Caller, recap.Selection{GroupID: group, Days: days, View: recap.Days}, reason)
 	if err != nil {
 		return err
 	}
-	return r.SendJSON(http.StatusOK, map[string]any{"items": jsonClosings(last)})
+	return r.SendJSON(http.StatusOK, map[string]any{"items": jsonClosings(last), "incomplete": missing})
 }
 
 func (a *API) postRecapReport(r *auth.Request) error {

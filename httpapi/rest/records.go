@@ -13,6 +13,7 @@ import (
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/checkin"
+	"hadir/school/incomplete"
 	"hadir/school/input"
 	"hadir/school/register"
 	"hadir/school/register/today"
@@ -99,6 +100,7 @@ type statsJSON struct {
 	Minutes  []minuteCountJSON `json:"minutes"`
 	Groups   []groupCountJSON  `json:"groups"`
 	web.Freshness
+	Incomplete incomplete.Reasons `json:"incomplete"`
 }
 
 type nodeCountJSON struct {
@@ -128,6 +130,7 @@ func (a *API) getStatsToday(r *auth.Request) error {
 		return err
 	}
 	var out statsJSON
+	missing := r.Incomplete()
 	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *access.Scope, totals today.Totals) (err error) {
 		var stats store.DayStats
 		if s.Reach() > access.Own {
@@ -149,7 +152,7 @@ func (a *API) getStatsToday(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	out.Freshness = web.FreshnessOf(fresh)
+	out.Freshness, out.Incomplete = web.FreshnessOf(fresh), missing
 	return r.SendJSON(http.StatusOK, out)
 }
 

@@ -72,6 +72,7 @@ type Mirror struct {
 	cluster    atomic.Pointer[attendance.ClusterID] // nil before Run knows it
 	safe       atomic.Uint64                        // session of Redis in which copies survive a power cut; 0 = none
 	incomplete atomic.Bool                          // a waiting check-in may have no copy
+	occupied   atomic.Bool                          // Redis had copies at the last look
 
 	mu        sync.Mutex
 	reachable map[string]time.Time // when other nodes were last reachable, by incarnation
@@ -120,6 +121,7 @@ func (m *Mirror) Copy(ctx context.Context, e store.OutboxEntry, orphan bool) (qu
 		m.incomplete.Store(true)
 		return queue.Copy{}, err
 	}
+	m.occupied.Store(true)
 	return queue.Copy{Where: Where, Fsync: safe}, nil
 }
 
@@ -173,6 +175,20 @@ func (m *Mirror) View() queue.MirrorView {
 		return queue.MirrorView{Why: err.Error()}
 	}
 	return queue.MirrorView{Up: true, Fsync: m.safe.Load() == session}
+}
+
+// HasCopies reports whether Redis had check-ins of any node a second ago. It is false while Redis does not answer.
+func (m *Mirror) HasCopies() bool { return m.occupied.Load() }
+
+// noteCopies looks for copies that wait.
+func (m *Mirror) noteCopies(ctx context.Context, clusters []attendance.ClusterID) {
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	found, err := m.cfg.Redis.HasTasks(ctx, clusters)
+	if err != nil {
+		m.cfg.Log.Debug("cannot look for copies in redis", "error", err)
+	}
+	m.occupied.Store(found)
 }
 
 // Tasks counts the copies of all nodes in Redis.
@@ -250,6 +266,7 @@ func (m *Mirror) Run(ctx context.Context, source *queue.Queue) {
 			m.cfg.Log.Debug("cannot copy queued check-ins to redis", "error", err)
 		}
 		m.noteReachable()
+		m.noteCopies(ctx, w.clusters)
 		m.pause(ctx, checkEvery)
 	}
 }

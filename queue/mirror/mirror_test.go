@@ -300,6 +300,7 @@ func TestCopiesOfDeadNodeAreTakenOver(t *testing.T) {
 	for i := range 20 {
 		a.awaitCopy(uint64(i + 1))
 	}
+	redistest.Await(t, "b knows that copies wait", b.mirror.HasCopies)
 	a.die()
 	redistest.Await(t, "b has decided", func() bool {
 		for i := range 20 {
@@ -307,7 +308,7 @@ func TestCopiesOfDeadNodeAreTakenOver(t *testing.T) {
 				return false
 			}
 		}
-		return copies(t, b) == 0
+		return copies(t, b) == 0 && !b.mirror.HasCopies()
 	})
 	for i := range 20 {
 		if n := s.decisions(i+1, "k"); n != 1 {

@@ -16,6 +16,7 @@ import (
 	"hadir/cluster"
 	"hadir/internal/clock"
 	"hadir/school/access/activity"
+	"hadir/school/incomplete"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -40,6 +41,8 @@ type Cluster struct {
 	Rand  io.Reader
 	// Budget bounds each read and each decision.
 	Budget time.Duration
+	// Incomplete is incomplete.Monitor.Reasons.
+	Incomplete func() incomplete.Reasons
 }
 
 // Caller is the person or device for whom a request or a job acts. Propose, Change and
@@ -194,6 +197,9 @@ func (c *Caller) read(ctx context.Context, how cluster.Read, f func(*store.ReadT
 	}
 	return fresh, err
 }
+
+// Incomplete returns why check-ins may be missing from a read that begins now.
+func (c *Caller) Incomplete() incomplete.Reasons { return c.cluster.Incomplete() }
 
 // Strong makes a read reflect all earlier decisions.
 var Strong = cluster.Read{Consistency: cluster.Strong}

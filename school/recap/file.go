@@ -11,6 +11,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"hadir/attendance"
+	"hadir/school/incomplete"
 	"hadir/school/input"
 )
 
@@ -24,19 +25,20 @@ const (
 )
 
 // File returns the sheets of a selection as a file.
-func File(f Format, sel Selection, sheets []Sheet, l Language) ([]byte, error) {
+func File(f Format, sel Selection, sheets []Sheet, missing incomplete.Reasons, l Language) ([]byte, error) {
 	if len(sheets) == 0 { // a file has at least its header
 		sel.Revision = 0
 		sheets = []Sheet{{Selection: sel}}
 	}
 	if f == CSV {
-		return encodeCSV(sheets, l)
+		return encodeCSV(sheets, Warning(missing, l), l)
 	}
-	return encodeXLSX(sheets, l)
+	return encodeXLSX(sheets, Warning(missing, l), l)
 }
 
-// encodeCSV returns one table without totals. Further columns have the group and, for a month, its revision.
-func encodeCSV(sheets []Sheet, l Language) ([]byte, error) {
+// encodeCSV returns one table without totals. Further columns have the group and, for a month, its revision. A
+// warning adds a last one.
+func encodeCSV(sheets []Sheet, warning string, l Language) ([]byte, error) {
 	var lines [][]string
 	for _, s := range sheets {
 		t := s.Table(l)
@@ -46,6 +48,9 @@ func encodeCSV(sheets []Sheet, l Language) ([]byte, error) {
 		}
 		if x, ok := s.Closing(); ok {
 			values[1], values[2] = fmt.Sprint(x.Revision), x.Fingerprint()
+		}
+		if warning != "" {
+			labels, values = append(labels, l.Text("sheet.column.warning")), append(values, warning)
 		}
 		if lines == nil {
 			lines = append(lines, append(csvLine(t.head()), labels...))
@@ -82,11 +87,13 @@ func (t Table) head() (cells []Cell) {
 // workbook writes tables as worksheets.
 type workbook struct {
 	*excelize.File
+	warning string // that check-ins may be missing, or ""
+
 	title, head, text, centred, hatched int // styles
 }
 
-func encodeXLSX(sheets []Sheet, l Language) (file []byte, err error) {
-	w := workbook{File: excelize.NewFile()}
+func encodeXLSX(sheets []Sheet, warning string, l Language) (file []byte, err error) {
+	w := workbook{File: excelize.NewFile(), warning: warning}
 	defer func() { err = errors.Join(err, w.Close()) }()
 	if err := w.addStyles(); err != nil {
 		return nil, err
@@ -167,7 +174,11 @@ func (w workbook) write(name string, t Table) error {
 // lines returns the rows of a worksheet.
 func (w workbook) lines(t Table) [][]any {
 	title := excelize.Cell{StyleID: w.title, Value: t.Title + " · " + t.Name + " · " + t.Period}
-	lines := [][]any{{title}, {t.School}, {t.Status}, w.cells(t, t.head(), w.head)}
+	var status any = t.Status
+	if w.warning != "" { // it shares a row, so that the table keeps its place
+		status = excelize.Cell{StyleID: w.title, Value: strings.TrimPrefix(t.Status+" · "+w.warning, " · ")}
+	}
+	lines := [][]any{{title}, {t.School}, {status}, w.cells(t, t.head(), w.head)}
 	for _, row := range t.Rows {
 		lines = append(lines, w.cells(t, row, 0))
 	}

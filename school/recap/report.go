@@ -39,6 +39,7 @@ func RunReport(
 		return out, fmt.Errorf("%w: cannot decode spec: %w", jobs.ErrPermanent, err)
 	}
 	var sheets []Sheet
+	missing := owner.Incomplete()
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: r.MinIndex}, func(s *access.Scope) (err error) {
 		done := 0
 		out.Seq = s.Meta().Seq
@@ -51,7 +52,7 @@ func RunReport(
 	})
 	switch {
 	case err == nil:
-		out.Body, err = File(r.Format, r.Selection, sheets, language(r.Lang))
+		out.Body, err = File(r.Format, r.Selection, sheets, missing, language(r.Lang))
 	case problem.Of(err).Code == problem.CodeNotFound:
 		err = fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}

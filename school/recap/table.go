@@ -7,6 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/names"
+	"hadir/school/incomplete"
 	"hadir/school/input"
 )
 
@@ -53,6 +54,14 @@ type Cell struct {
 // Signature is a place to sign.
 type Signature struct {
 	Role, Name string
+}
+
+// Warning returns the sentence that check-ins may be missing, or "" without a reason.
+func Warning(missing incomplete.Reasons, l Language) string {
+	if missing == 0 {
+		return ""
+	}
+	return l.Text("incomplete." + missing.Gravest())
 }
 
 // Table returns the sheet in a language.

@@ -5,11 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
+	"strings"
 
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/checkin"
+	"hadir/school/incomplete"
 	"hadir/school/input"
 	"hadir/store"
 )
@@ -22,18 +25,25 @@ var csvColumns = []string{
 
 // CSV writes records with the names of their people.
 type CSV struct {
-	out   *csv.Writer
-	users map[uint64]attendance.User // read so far
+	out     *csv.Writer
+	users   map[uint64]attendance.User // read so far
+	warning []string                   // the last cell of each row, if check-ins may be missing
 }
 
-// NewCSV returns a writer. The first part of a file starts with the header.
-func NewCSV(to io.Writer, first bool) (*CSV, error) {
+// NewCSV returns a writer. The first part of a file starts with the header. While check-ins may be missing, a last
+// column says so.
+func NewCSV(to io.Writer, first bool, missing incomplete.Reasons) (*CSV, error) {
 	w := &CSV{out: csv.NewWriter(to), users: make(map[uint64]attendance.User)}
 	w.out.UseCRLF = true
+	columns := csvColumns
+	if missing != 0 {
+		columns = slices.Concat(columns, []string{"warning"})
+		w.warning = []string{"check-ins may be missing: " + strings.Join(missing.Names(), " ")}
+	}
 	if !first {
 		return w, nil
 	}
-	return w, w.out.Write(csvColumns)
+	return w, w.out.Write(columns)
 }
 
 // WritePage writes a page of a list, and returns the number of its records and where the
@@ -52,7 +62,7 @@ func (w *CSV) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, e
 			}
 			w.users[r.UserID] = u
 		}
-		if err := w.out.Write(csvRow(r, u, zone)); err != nil {
+		if err := w.out.Write(append(csvRow(r, u, zone), w.warning...)); err != nil {
 			return next, 0, err
 		}
 	}

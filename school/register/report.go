@@ -95,8 +95,9 @@ func RunReport(
 		return out, fmt.Errorf("%w: cannot decode spec: %w", jobs.ErrPermanent, err)
 	}
 	var b bytes.Buffer
+	missing := owner.Incomplete()
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: r.MinIndex}, func(s *access.Scope) error {
-		file, err := NewCSV(&b, true)
+		file, err := NewCSV(&b, true, missing)
 		if err != nil {
 			return err
 		}

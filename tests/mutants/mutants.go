@@ -638,6 +638,13 @@ var mutants = []mutant{
 		pkgs:  clusterTests, run: "TestPastOfANewCluster",
 	},
 
+	// Incomplete data says so.
+	{
+		name: "warning-ends-early", breaks: "a node shows an A without a warning before the queued check-in reaches it",
+		edits: []edit{{"school/incomplete/monitor.go", "case status.Fresh.AsOf.After(m.ended):", "default:"}},
+		pkgs:  []string{"./school/incomplete"},
+	},
+
 	// The promises of a release.
 	{
 		name: "field-renamed", breaks: "a record lacks a field that a release has",

@@ -49,6 +49,23 @@ if (live) {
   });
 }
 
+// When the warning about missing check-ins ends, the letters that lack them must go, too. A page that cannot refresh
+// its parts is loaded again, unless the user has begun to fill in a form.
+const pulse = document.querySelector<HTMLElement>(".pulse");
+if (pulse) {
+  const warns = (): boolean => pulse.querySelector(".incomplete") !== null;
+  let warned = warns();
+  let typed = false;
+  document.addEventListener("input", () => (typed = true));
+  pulse.addEventListener("hadir:shown", () => {
+    const ended = warned && !warns();
+    warned = warns();
+    if (!ended) return;
+    if (pulse.hasAttribute("data-reload") && !typed) location.reload();
+    else refreshSoon();
+  });
+}
+
 // A page with data-topic refreshes its parts after each frame of that topic.
 const topic = document.querySelector<HTMLElement>("[data-topic]")?.dataset["topic"];
 if (topic) {

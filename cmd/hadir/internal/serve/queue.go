@@ -18,6 +18,7 @@ import (
 	"hadir/queue/mirror"
 	"hadir/redis"
 	"hadir/redis/cache"
+	"hadir/school/incomplete"
 	"hadir/store"
 )
 
@@ -63,6 +64,11 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	}
 	n.queue = queue.New(config)
 	n.sharedQueue.Store(n.queue)
+	watched := incomplete.Config{Node: n.node, Clock: n.clock, Log: n.log, Depth: n.queue.Depth}
+	if n.mirror != nil {
+		watched.InRedis = n.mirror.HasCopies
+	}
+	n.incomplete = incomplete.New(watched)
 	n.newJobs(keys)
 	n.backlog = &backlog.Backlog{
 		Queue: n.queue, Jobs: n.jobs, Mirror: n.mirror, Keys: keys, Clusters: func() []attendance.ClusterID { return n.node.Status().Clusters() },
@@ -76,6 +82,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
 	wg.Go(func() { n.queue.Run(ctx) })
+	wg.Go(func() { n.incomplete.Run(ctx) })
 	if n.redis != nil {
 		wg.Go(func() { n.redis.Run(ctx) })
 		wg.Go(func() { n.mirror.Run(ctx, n.queue) })

@@ -34,6 +34,7 @@ import (
 	"hadir/redis"
 	"hadir/redis/cache"
 	"hadir/school/admin"
+	"hadir/school/incomplete"
 	"hadir/store"
 )
 
@@ -111,24 +112,25 @@ type running struct {
 	clock    faults.Clock
 	hostname string
 
-	listener net.Listener
-	debug    *http.Server
-	node     *cluster.Node
-	journal  *journal.Journal
-	queue    *queue.Queue
-	redis    *redis.Client // nil without Redis, as are mirror and cache
-	mirror   *mirror.Mirror
-	backlog  *backlog.Backlog
-	jobs     *jobs.Jobs
-	webhooks *webhook.Hooks
-	cache    *cache.Cache // nil without Redis
-	exporter *export.Exporter
-	api      *httpapi.API
-	server   *http.Server
-	machines *http.Server // nil without --machine-addr
-	draining atomic.Bool
-	failed   chan error
-	stopping chan struct{} // closed when the shutdown starts
+	listener   net.Listener
+	debug      *http.Server
+	node       *cluster.Node
+	journal    *journal.Journal
+	queue      *queue.Queue
+	redis      *redis.Client // nil without Redis, as are mirror and cache
+	mirror     *mirror.Mirror
+	backlog    *backlog.Backlog
+	incomplete *incomplete.Monitor
+	jobs       *jobs.Jobs
+	webhooks   *webhook.Hooks
+	cache      *cache.Cache // nil without Redis
+	exporter   *export.Exporter
+	api        *httpapi.API
+	server     *http.Server
+	machines   *http.Server // nil without --machine-addr
+	draining   atomic.Bool
+	failed     chan error
+	stopping   chan struct{} // closed when the shutdown starts
 
 	stopQueue func() // nil before startQueue
 	stopJobs  func() // nil before runJobs
@@ -236,6 +238,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		Journal: n.journal, Queue: n.queue, Backlog: n.backlog, Jobs: n.jobs, Webhooks: n.webhooks,
 		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node, MetricsAllow: n.scrapers,
 		StreamLimits: stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
+		Incomplete:   n.incomplete.Reasons,
 	}
 	if n.cache != nil {
 		config.Cache = n.cache

@@ -1,0 +1,120 @@
+package incomplete
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"hadir/cluster"
+	"hadir/internal/clock"
+	"hadir/store"
+)
+
+// Topics on which each node publishes a number of check-ins in its queue.
+const (
+	WaitingTopic  = "outbox"
+	setAsideTopic = "set_aside" // unknown to 0.2.0
+)
+
+const interval = 250 * time.Millisecond
+
+// Node is what a Monitor needs of the cluster; *cluster.Node implements it.
+type Node interface {
+	Status() cluster.Status
+	Publish(topic string, body []byte) error
+	PeerStates(topic string) []cluster.PeerState
+}
+
+// Config configures a Monitor. Fields without "optional" are required.
+type Config struct {
+	Node  Node
+	Clock clock.Clock
+	Log   *slog.Logger
+	// Depth returns how much is in this node's queue. It must not block.
+	Depth func() store.OutboxDepth
+	// InRedis reports whether check-ins wait in Redis. It must not block. Optional.
+	InRedis func() bool
+}
+
+// Monitor watches the nodes and their queues. Its methods may be called concurrently.
+type Monitor struct {
+	cfg Config
+
+	mu    sync.Mutex
+	last  Reasons   // the latest ones of the queues
+	ended time.Time // when they were first seen to be gone; zero while they hold
+}
+
+// New returns a monitor. The other nodes count this one as away until Run is called.
+func New(c Config) *Monitor { return &Monitor{cfg: c} }
+
+// Run publishes this node's queue, and notes reasons that hold while nothing asks for them, until ctx ends.
+func (m *Monitor) Run(ctx context.Context) {
+	for {
+		depth := m.cfg.Depth()
+		m.publish(setAsideTopic, depth.Failed)
+		m.publish(WaitingTopic, depth.Waiting)
+		m.Reasons()
+		if clock.Sleep(ctx, m.cfg.Clock, interval, nil) != nil {
+			return
+		}
+	}
+}
+
+func (m *Monitor) publish(topic string, count uint64) {
+	if err := m.cfg.Node.Publish(topic, strconv.AppendUint(nil, count, 10)); err != nil {
+		m.cfg.Log.Warn("cannot publish state to other nodes", "topic", topic, "error", err)
+	}
+}
+
+// Reasons returns why check-ins may be missing from a read that begins now. Call it before the read: afterwards a queue
+// may be empty whose check-ins the read has missed.
+func (m *Monitor) Reasons() Reasons {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	status := m.cfg.Node.Status()
+
+	// The decisions that have emptied a queue reach this node a moment later.
+	switch present := m.ofQueues(status); {
+	case present != 0:
+		m.last, m.ended = present, time.Time{}
+	case m.ended.IsZero():
+		m.ended = m.cfg.Clock.Now()
+	case status.Fresh.AsOf.After(m.ended):
+		m.last = 0
+	}
+
+	r := m.last
+	if status.Leader == "" {
+		r |= NoLeader
+	}
+	if status.Fresh.Stale {
+		r |= Behind
+	}
+	return r
+}
+
+// ofQueues returns the reasons that lie in the queues of the members and in Redis.
+func (m *Monitor) ofQueues(status cluster.Status) (r Reasons) {
+	waiting := m.cfg.Node.PeerStates(WaitingTopic)
+	for _, n := range status.Nodes {
+		published := func(s cluster.PeerState) bool { return s.ID == n.ID }
+		if !n.Reachable || (n.Name != status.Node && !slices.ContainsFunc(waiting, published)) {
+			r |= NodeAway
+		}
+	}
+
+	own := m.cfg.Depth()
+	if own.Waiting > 0 || slices.ContainsFunc(waiting, hasSome) || (m.cfg.InRedis != nil && m.cfg.InRedis()) {
+		r |= Queued
+	}
+	if own.Failed > 0 || slices.ContainsFunc(m.cfg.Node.PeerStates(setAsideTopic), hasSome) {
+		r |= SetAside
+	}
+	return r
+}
+
+func hasSome(s cluster.PeerState) bool { return string(s.Body) != "0" }
