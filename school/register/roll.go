@@ -166,37 +166,3 @@ func presentMark(
 	}
 	return m, 0
 }
-
-// maxAbsentDays bounds how far AbsentDays looks back, in days of the calendar.
-const maxAbsentDays = 14
-
-// AbsentDays returns on how many school days in a row before a day each missing member was absent. It is empty unless
-// the caller may see those days.
-func AbsentDays(s *access.Scope, roll Roll, day attendance.Day) (map[uint64]int, error) {
-	counts := make(map[uint64]int)
-	before := attendance.Period{Since: day - maxAbsentDays, Until: day}
-	register, err := s.Register(before)
-	if err != nil {
-		return nil, err
-	}
-	register.LettersOnly = true
-	for _, m := range roll.Members {
-		if !m.Missing() || !s.ToView(before).Sees(m.ID) {
-			continue
-		}
-		_, facts, err := register.Read(m.ID)
-		if err != nil {
-			return nil, err
-		}
-		for d := day - 1; before.Has(d); d-- {
-			var totals attendance.Totals
-			totals.Add(attendance.Judge(facts, d, s.Now()).Letters())
-			if totals[attendance.Absent] == attendance.WholeDay {
-				counts[m.ID]++
-			} else if totals[attendance.NoSchool] == 0 {
-				break
-			}
-		}
-	}
-	return counts, nil
-}

@@ -644,6 +644,11 @@ var mutants = []mutant{
 		edits: []edit{{"school/incomplete/monitor.go", "case status.Fresh.AsOf.After(m.ended):", "default:"}},
 		pkgs:  []string{"./school/incomplete"},
 	},
+	{
+		name: "streak-capped", breaks: "the days of absence in a row end after a week",
+		edits: []edit{{"school/register/streak.go", "k.ended || k.floor >= days.Since", "true"}},
+		pkgs:  []string{"./httpapi"}, run: "TestDaysOfAbsenceInARowAreExact",
+	},
 
 	// The promises of a release.
 	{
