@@ -125,9 +125,9 @@ func (w *watchdog) starvesVoter(s sample) bool {
 	}
 	recovered := w.recovers.note(!s.voterStands) >= w.patience // A lost probe does not count.
 	switch {
-	case recovered || !s.leads || s.installing:
+	case recovered || !s.leads:
 		w.starved = 0
-	case s.voterStands:
+	case s.voterStands && !s.installing: // A transfer that breaks is no progress, so it only stops the count.
 		w.starved += watchEvery
 	}
 	if w.starved < 2*w.patience || !s.successor || w.leftVoter {

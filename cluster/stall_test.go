@@ -77,6 +77,7 @@ func TestLeaderLeavesAVoterThatStandsToAnotherOnce(t *testing.T) {
 		"new terms hide it":       {func(s *sample, i int) { s.voterStands, s.voterLags = i%30 < 20, true }, 1},
 		"it catches up in time":   {func(s *sample, i int) { s.voterStands = i%30 < 15 }, 0},
 		"it receives a snapshot":  {func(s *sample, _ int) { s.installing = true }, 0},
+		"each snapshot breaks":    {func(s *sample, i int) { s.installing = i%10 == 0 }, 1},
 		"no other voter can lead": {func(s *sample, _ int) { s.successor = false }, 0},
 		"another node leads":      {func(s *sample, _ int) { s.leads = false }, 0},
 	} {

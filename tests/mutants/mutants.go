@@ -561,6 +561,11 @@ var mutants = []mutant{
 		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", simulated: true, slow: true,
 	},
 	{
+		name: "starving-leader-stays", breaks: "a follower never gets a snapshot that the leader's link cannot carry",
+		edits: []edit{{"cluster/stall.go", "(blocks || starves)", "(blocks || starves && false)"}},
+		pkgs:  clusterTests, run: "TestLeaderLeavesAVoterThatStandsToAnotherOnce", simulated: true,
+	},
+	{
 		name: "hanging-node-stands", breaks: "leadership comes back to a node whose disk hangs",
 		edits: []edit{{"cluster/stall.go", "n.transport.Abstain(v.abstain)", ""}},
 		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", slow: true,

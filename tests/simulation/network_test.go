@@ -22,6 +22,7 @@ type link struct {
 	cutFrom           string // packets between it and that host are lost
 	delayIn, delayOut time.Duration
 	resets            float64 // share of the writes that are lost with their connection
+	maxWrite          int     // a longer write of this host is lost with its connection; 0 for no limit
 }
 
 // network behaves like TCP: bytes arrive in order, lost packets are sent again, and a connection that stays silent
@@ -246,10 +247,10 @@ func (c *conn) Write(p []byte) (int, error) {
 	n := c.owner.network
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	switch {
+	switch own := n.links[c.owner.host]; {
 	case c.err != nil:
 		return 0, c.err
-	case n.rand.Float64() < n.links[c.owner.host].resets+n.links[c.peer.owner.host].resets:
+	case n.rand.Float64() < own.resets+n.links[c.peer.owner.host].resets, own.maxWrite > 0 && len(p) > own.maxWrite:
 		c.reset()
 	case len(p) > 0:
 		c.send(slices.Clone(p))

@@ -26,6 +26,7 @@ type story struct {
 
 var stories = []story{
 	{"a follower returns by a snapshot and loses a response", lostResponseAfterSnapshot},
+	{"a follower needs a snapshot that the leader's link cannot carry", undeliverableSnapshot},
 	{"a follower needs a snapshot that has a flipped bit", damagedSnapshot},
 	{"a follower needs a snapshot of a state that has a flipped bit", damagedLeader},
 	{"a backup is wanted of a state that has a flipped bit", damagedBackup},
@@ -80,6 +81,18 @@ func lostResponseAfterSnapshot(w *world, machines []*machine) error {
 	})})
 	follower.start()
 	return w.checkProgress(machines)
+}
+
+func undeliverableSnapshot(w *world, machines []*machine) error {
+	const longestPause = 12 * time.Second // by then raft waits 10 s between two attempts
+	leader, follower := machines[0], machines[1]
+	if err := w.leaveBehind(follower); err != nil {
+		return err
+	}
+	time.Sleep(longestPause)
+	w.network.change(leader.name, func(l *link) { l.maxWrite = 4 << 10 })
+	follower.start()
+	return w.checkProgress(machines[1:])
 }
 
 func damagedSnapshot(w *world, machines []*machine) (err error) {
