@@ -56,6 +56,10 @@ const ChoiceLevel = 14
 // ZoneLevel is the lowest command level at which decisions use [Zone.Instant] and [Zone.Start] as they are.
 const ZoneLevel = 14
 
+// ListsLevel is the lowest command level at which a change of groups or accounts leaves the day its letters, and a
+// deleted group with a history is archived.
+const ListsLevel = 14
+
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
 const (

@@ -51,5 +51,5 @@ func (f *Facts) Sessions(day Day) (sessions []Hours) {
 			}
 		}
 	}
-	return sessions
+	return f.beforeLeaving(day, sessions)
 }

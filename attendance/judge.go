@@ -12,6 +12,8 @@ type Facts struct {
 	Records []Sighting
 	Claims  []Claim    // ascending by time
 	Missed  []RollCall // at which the person was missing
+
+	LastDays []LastDay // on which the person left between two sessions
 }
 
 // Sighting is the time of an arrival or a departure.

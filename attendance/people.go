@@ -81,7 +81,8 @@ type PutGroup struct {
 	RemoveTeachers []uint64
 }
 
-// DeleteGroup deletes a group with its past and planned memberships. Its users stay.
+// DeleteGroup deletes a group with its memberships. Its users stay. From ListsLevel a group with a history is
+// archived, and keeps the memberships before today.
 type DeleteGroup struct{ GroupID uint64 }
 
 func (b PutUser) check() error {

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"errors"
+	"math"
 
 	"hadir/attendance"
 	"hadir/store"
@@ -21,6 +22,9 @@ func (a *applier) beginDay() error {
 		return a.rewritePeriods(func(d attendance.Day) attendance.Day { return d })
 	case today < last:
 		// The clock was set back, or the time zone changed. What has taken effect stays so, and is dated today.
+		if _, err := a.DropListChanges((today + 1).Onwards(), math.MaxInt); err != nil {
+			return err
+		}
 		return a.rewritePeriods(func(d attendance.Day) attendance.Day {
 			if d <= last {
 				return min(d, today)
@@ -42,12 +46,13 @@ func (a *applier) beginDay() error {
 
 // rewritePeriods sets the day, and stores all memberships and promotions with the days that move returns.
 func (a *applier) rewritePeriods(move func(attendance.Day) attendance.Day) error {
-	groups, err := a.AllGroups()
-	if err != nil {
+	groups, errGroups := a.AllGroups()
+	archived, err := a.ArchivedGroups()
+	if err := errors.Join(errGroups, err); err != nil {
 		return err
 	}
 	var all []store.Membership
-	for _, g := range groups {
+	for _, g := range append(groups, archived...) {
 		more, err := a.MembershipsIn(g.ID)
 		if err != nil {
 			return err

@@ -34,6 +34,10 @@
 //     idempotency key, and come before the command's own.
 //   - A command changes no day before the one that it names.
 //   - A clock that is set back gives no right back.
+//   - A change of a member or an account as of today also records the groups that the user had until then. Readers
+//     decide from that which groups count for the day, so no decision depends on the rules of letters.
+//   - A deleted group that has had members is archived: its memberships end with yesterday, and only a closing can
+//     name it anew. It goes with the last school year in which it had a member.
 //
 // # Facts and claims
 //

@@ -50,7 +50,7 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 
 // putClosing stores the next revision of a group's month.
 func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
-	if _, ok, err := found(a.Group(x.GroupID)); !ok {
+	if _, ok, err := found(a.AnyGroup(x.GroupID)); !ok {
 		return a.refuseOrFail(attendance.UnknownGroup, 0, err)
 	}
 	if n := len(x.Lines); n > 0 && x.Lines[n-1].UserID >= a.Meta().NextUser { // users are never deleted
@@ -134,6 +134,9 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 		}
 	}
 	for _, id := range f.NamedGroups() {
+		if f.ID != 0 && a.IsArchived(id) { // the hours of its past days can still be mended
+			continue
+		}
 		if _, ok, err := found(a.Group(id)); !ok {
 			return attendance.UnknownGroup, err
 		}

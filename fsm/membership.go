@@ -41,7 +41,7 @@ func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
 			changes = append(changes, other)
 		}
 	}
-	return a.decideMemberships(changes, attendance.MembershipSet, attendance.MembershipChange(b))
+	return a.decideMemberships(changes, b.Since, attendance.MembershipSet, attendance.MembershipChange(b))
 }
 
 // otherClasses returns the memberships of a user in all classes but one, except those as a teacher.
@@ -51,7 +51,7 @@ func (a *applier) otherClasses(user, but uint64) (classes []store.Membership, er
 		return nil, err
 	}
 	for _, m := range all {
-		g, err := a.Group(m.Group)
+		g, err := a.AnyGroup(m.Group)
 		if err != nil {
 			return nil, err
 		}
@@ -62,17 +62,19 @@ func (a *applier) otherClasses(user, but uint64) (classes []store.Membership, er
 	return classes, nil
 }
 
-// decideMemberships stores memberships and puts them into effect, or refuses all of them.
-func (a *applier) decideMemberships(changes []store.Membership, typ attendance.EventType, detail attendance.Detail) (
-	attendance.Outcome, error,
-) {
-	reason, subject, err := a.putMemberships(changes)
+// decideMemberships stores memberships that change from a day on and puts them into effect, or refuses all of them.
+func (a *applier) decideMemberships(
+	changes []store.Membership, since attendance.Day, typ attendance.EventType, detail attendance.Detail,
+) (attendance.Outcome, error) {
+	reason, subject, err := a.putMemberships(changes, since)
 	if err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, subject, err)
 	}
 	groups := make(map[uint64]bool)
 	for _, m := range changes {
-		groups[m.Group] = true
+		if !a.IsArchived(m.Group) {
+			groups[m.Group] = true
+		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(groups)) {
 		if err := a.updateGroup(id); err != nil {
@@ -86,7 +88,7 @@ var maxPeople = map[store.Part]int{store.Member: attendance.MaxGroupMembers, sto
 
 // putMemberships stores all memberships, or returns the reason to refuse them with the id of the user or group.
 // Planned people count towards the size of a group, because the beginning of a day refuses nothing.
-func (a *applier) putMemberships(changes []store.Membership) (attendance.Reason, uint64, error) {
+func (a *applier) putMemberships(changes []store.Membership, since attendance.Day) (attendance.Reason, uint64, error) {
 	type list struct {
 		group uint64
 		part  store.Part
@@ -118,11 +120,7 @@ func (a *applier) putMemberships(changes []store.Membership) (attendance.Reason,
 			return attendance.GroupFull, m.Group, nil
 		}
 	}
-	var err error
-	for _, m := range changes {
-		err = errors.Join(err, a.PutMembership(m))
-	}
-	return attendance.NoReason, 0, err
+	return attendance.NoReason, 0, a.storeMemberships(changes, since)
 }
 
 // datedToday returns the memberships after a change of a group that takes effect today. It returns none while
@@ -172,7 +170,7 @@ func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	out, err := a.decideMemberships(changes, attendance.Promoted, p)
+	out, err := a.decideMemberships(changes, p.On, attendance.Promoted, p)
 	if err != nil || out.Status != attendance.DoneStatus {
 		return out, err
 	}
@@ -212,7 +210,7 @@ func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome,
 		return a.refuse(attendance.NoPromotion, b.From)
 	}
 	p := all[i]
-	to, _, err := found(a.Group(p.To)) // a deleted group counts as none
+	to, _, err := found(a.AnyGroup(p.To)) // a deleted group counts as none
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -220,7 +218,7 @@ func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome,
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	out, err := a.decideMemberships(changes, attendance.PromotionUndone, p)
+	out, err := a.decideMemberships(changes, p.On, attendance.PromotionUndone, p)
 	if err != nil || out.Status != attendance.DoneStatus {
 		return out, err
 	}
@@ -236,7 +234,13 @@ func (a *applier) transfer(users []uint64, from, to uint64, on attendance.Day) (
 		if err := errors.Join(errSource, errTarget); err != nil {
 			return nil, err
 		}
-		stay, ok := source.Periods.Find(on.Only())
+		days := source.Periods
+		if a.IsArchived(from) { // the stay would have lasted until the next class
+			if days, err = a.gaps(user, from); err != nil {
+				return nil, err
+			}
+		}
+		stay, ok := days.Find(on.Only())
 		if !ok {
 			continue
 		}
@@ -253,12 +257,18 @@ func (a *applier) membershipOrGaps(group, user uint64) (store.Membership, error)
 	if group != 0 {
 		return a.Membership(group, store.Member, user)
 	}
+	gaps, err := a.gaps(user, 0)
+	return store.Membership{Periods: gaps}, err
+}
+
+// gaps returns the days on which a user is in no class, except perhaps one.
+func (a *applier) gaps(user, but uint64) (attendance.Periods, error) {
 	gaps := attendance.Periods{{Until: attendance.Forever}}
-	classes, err := a.otherClasses(user, 0)
+	classes, err := a.otherClasses(user, but)
 	for _, m := range classes {
 		for _, p := range m.Periods {
 			gaps = gaps.Without(p)
 		}
 	}
-	return store.Membership{Periods: gaps}, err
+	return gaps, err
 }

@@ -118,7 +118,7 @@ func (a *applier) saveUser(u, old attendance.User) error {
 			m.Admins++
 		}
 	})
-	return errors.Join(a.saveInactiveDays(u, old), a.PutUser(u, old))
+	return errors.Join(a.recordAccount(u, old), a.saveInactiveDays(u, old), a.PutUser(u, old))
 }
 
 // saveInactiveDays keeps the days on which a user was deactivated, because they have no letter.
@@ -239,7 +239,7 @@ func (a *applier) decideGroup(typ attendance.EventType, change attendance.GroupC
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	reason, subject, err := a.putMemberships(memberships)
+	reason, subject, err := a.putMemberships(memberships, undated)
 	switch {
 	case err != nil || reason != attendance.NoReason:
 		return a.refuseOrFail(reason, subject, err)
@@ -306,6 +306,11 @@ func (a *applier) saveGroup(c attendance.GroupChange) error {
 }
 
 func (a *applier) deleteGroup(b attendance.DeleteGroup) (attendance.Outcome, error) {
+	if a.level >= attendance.ListsLevel {
+		if err := a.beginDay(); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
 	g, ok, err := found(a.Group(b.GroupID))
 	switch {
 	case err != nil:
@@ -315,7 +320,7 @@ func (a *applier) deleteGroup(b attendance.DeleteGroup) (attendance.Outcome, err
 	case g.Members+g.Teachers > attendance.MaxDeletedMembers:
 		return a.refuse(attendance.GroupNotEmpty, b.GroupID)
 	}
-	if err := a.DeleteGroup(g.ID); err != nil {
+	if err := a.removeGroup(g); err != nil {
 		return attendance.Outcome{}, err
 	}
 	a.SetMeta(func(m *store.Meta) { m.Groups-- })

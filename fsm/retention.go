@@ -60,6 +60,9 @@ func (a *applier) pruneDaily() error {
 	if n, err := a.DropLines(dropPerStep); err != nil || n > 0 {
 		return err
 	}
+	if n, err := a.DropHistory(a.today(), dropPerStep); err != nil || n > 0 {
+		return err
+	}
 	r := a.Retention()
 	r.DoneOn = a.today()
 	if dropped := before.FirstSeq - 1; dropped > r.Dropped {

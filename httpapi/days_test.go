@@ -262,7 +262,7 @@ func TestDeactivatedDaysHaveNoLetter(t *testing.T) {
 		s.setClock(change[0], "12:00")
 		s.must(adminID, change[1], change[2])
 	}
-	if got := s.letters("user_id=3&from=" + monday + "&to=" + friday); got != "absent, , , absent, " {
+	if got := s.letters("user_id=3&from=" + monday + "&to=" + friday); got != "absent, absent, , absent, absent" {
 		t.Errorf("Monday to Friday: %q", got)
 	}
 }

@@ -30,6 +30,8 @@
 //	lines        key of a line → 1: the lines of machines that were decided
 //	phones       user → own phone and last other one, with their last days; bucket phone_users has the users by phone
 //	inactive     user → days of deactivation, as of the user's last change
+//	archive      group → a deleted group with a history; its past memberships stay in periods
+//	list_changes user, day, seq → time of a change, and the groups until then; former_members has them by group
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //
 // The history is partitioned by day through the leading bytes of the keys. Compared with nested

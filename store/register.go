@@ -73,8 +73,17 @@ func (g *Register) entered(u attendance.User) (f attendance.Facts, err error) {
 	if f.Groups, err = g.judgedDays(u); err != nil {
 		return f, err
 	}
-	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
+	if err := g.settle(u, &f); err != nil {
 		return f, err
+	}
+	err = g.addEntered(u, &f)
+	return f, err
+}
+
+// addEntered sets what people have entered for a user and for the groups in f.
+func (g *Register) addEntered(u attendance.User, f *attendance.Facts) (err error) {
+	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
+		return err
 	}
 	for _, fact := range g.site.Entered {
 		// Judge would skip the assignments of other groups again for each day.
@@ -83,7 +92,7 @@ func (g *Register) entered(u attendance.User) (f attendance.Facts, err error) {
 		}
 	}
 	slices.SortFunc(f.Entered, bySeq)
-	return f, nil
+	return nil
 }
 
 func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {

@@ -96,6 +96,18 @@ var rowChecks = []struct {
 		g, err := attendance.DecodeGroup(v)
 		return err == nil && g.ID == seqOf(k)
 	}},
+	{bucketArchive, func(r *ReadTx, k, v []byte) bool {
+		g, err := attendance.DecodeGroup(v)
+		return err == nil && g.ID == seqOf(k) && r.value(bucketGroups, k) == nil
+	}},
+	{bucketListChanges, func(r *ReadTx, k, v []byte) bool {
+		c, err := decodeListChange(k, v)
+		unlisted := func(group uint64) bool {
+			return r.value(bucketFormerMembers, keyOnDay(group, c.Day, seqOf(k))) == nil
+		}
+		return err == nil && !slices.ContainsFunc(c.Before, unlisted)
+	}},
+	{bucketFormerMembers, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketUsers, k[idLen+dayLen:]) != nil }},
 	{bucketMembers, mirroredIn(bucketMemberships)},
 	{bucketMemberships, mirroredIn(bucketMembers)},
 	{bucketPeriods, mirroredIn(bucketUserPeriods)},

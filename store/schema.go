@@ -72,6 +72,10 @@ var (
 	bucketPhones      = []byte("phones")
 	bucketPhoneUsers  = []byte("phone_users")
 
+	bucketArchive       = []byte("archive")
+	bucketListChanges   = []byte("list_changes")
+	bucketFormerMembers = []byte("former_members")
+
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
 		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketIdentifiers, bucketPasswords,
@@ -84,6 +88,7 @@ var (
 	optionalBuckets = [][]byte{
 		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
+		bucketArchive, bucketListChanges, bucketFormerMembers,
 	}
 )
 

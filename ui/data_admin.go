@@ -123,6 +123,7 @@ type Membership struct {
 	Name        string
 	As          string // member or teacher
 	Current     bool
+	Archived    bool      // the group was deleted
 	First, Last time.Time // days; Last is zero without an end
 }
 
@@ -230,6 +231,7 @@ type GroupPage struct {
 	Members, Teachers []Person
 	Who, As           string // values in the form that adds people
 	Matches           []Match
+	HasHistory        bool // a deletion archives the group
 }
 
 // Match is an entered line that does not identify one person, with the people that it matches:

@@ -2040,7 +2040,9 @@ paths:
       operationId: deleteGroupsId
       tags: [People]
       summary: Delete a group
-      description: Its members and their records stay.
+      description: >-
+        Its members and their records stay. A group that has had members is archived: it is gone for all routes about groups and users, and its
+        days keep their letters. `/recap`, `/days` and `/closings` still take its id for those days.
       x-access: {admin: allowed}
       x-problems: [group_not_empty, partly_done, unknown_group]
       parameters:

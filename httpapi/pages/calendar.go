@@ -47,8 +47,9 @@ func (s *Site) showCalendar(r *auth.Request, status int, in ui.Inputs) error {
 
 func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 	groups, errGroups := tx.AllGroups()
+	archived, errArchived := tx.ArchivedGroups()
 	site, err := tx.SiteFacts(attendance.Always())
-	if err := errors.Join(errGroups, err); err != nil {
+	if err := errors.Join(errGroups, errArchived, err); err != nil {
 		return err
 	}
 	today := tx.Today()
@@ -60,6 +61,7 @@ func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 	for _, g := range groups {
 		d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: d.Values.Has(fmt.Sprint("pick.", g.ID))})
 	}
+	groups = append(groups, archived...)
 	byFirst := func(a, b attendance.Fact) int { return cmp.Compare(a.Days().Since, b.Days().Since) }
 	for _, f := range slices.SortedStableFunc(slices.Values(site.Entered), byFirst) {
 		switch day, ok := f.Content.(attendance.SpecialDay); {

@@ -108,6 +108,9 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 			return 0, err
 		}
 		d.Group = uiGroup(group.Group)
+		if d.HasHistory, err = tx.HasHistory(id, tx.Today()); err != nil {
+			return 0, err
+		}
 		if d.Members, next, err = personRows(tx.ReadTx, group.MemberIDs, after); err != nil {
 			return 0, err
 		}

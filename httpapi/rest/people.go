@@ -55,6 +55,9 @@ func (a *API) getUser(r *auth.Request) error {
 		}
 		groups, err := people.Memberships(s.ReadTx, id)
 		for _, g := range groups {
+			if g.Archived { // GET /groups/{id} does not have it
+				continue
+			}
 			out.Memberships = append(out.Memberships, jsonMembership(g))
 			if g.Current {
 				out.Groups = append(out.Groups, jsonMembership(g))

@@ -21,6 +21,8 @@ type Membership struct {
 	attendance.Period
 	As      string // MemberRole or TeacherRole
 	Current bool   // it is in effect
+
+	Archived bool // the group was deleted
 }
 
 // How a user belongs to a group.
@@ -39,13 +41,15 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 	}
 	today, dated := tx.Day()
 	for _, m := range stored {
-		g, err := tx.Group(m.Group)
+		g, err := tx.AnyGroup(m.Group)
 		if err != nil {
 			return nil, err
 		}
 		current, _ := m.Periods.Find(today.Only())
 		for _, p := range m.Periods {
-			all = append(all, Membership{Group: g, Period: p, As: roleOf[m.Part], Current: !dated || p == current})
+			all = append(all, Membership{
+				Group: g, Period: p, As: roleOf[m.Part], Current: !dated || p == current, Archived: tx.IsArchived(g.ID),
+			})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Membership) int { return cmp.Compare(b.Since, a.Since) })

@@ -3,6 +3,7 @@ package recap
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"hadir/attendance"
@@ -100,18 +101,18 @@ func storeRevision(ctx context.Context, c *access.Caller, s Sheet, reason string
 
 // ClosedMonths returns the closed months in which a person has one of some days.
 func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.Period) (months []Selection, err error) {
-	memberships, err := tx.MembershipsOf(user)
-	for _, m := range memberships {
-		if m.Part != store.Member || !m.Periods.Overlaps(days) {
+	groups, err := tx.DaysIn(user)
+	for _, group := range slices.Sorted(maps.Keys(groups)) {
+		if !groups[group].Overlaps(days) {
 			continue
 		}
-		all, err := tx.Closings(m.Group, days)
+		all, err := tx.Closings(group, days)
 		if err != nil {
 			return nil, err
 		}
 		for _, x := range all {
-			if x.Revision == 1 && m.Periods.Overlaps(days.Within(x.Days())) {
-				months = append(months, Selection{GroupID: m.Group, Days: x.Days(), View: Days})
+			if x.Revision == 1 && groups[group].Overlaps(days.Within(x.Days())) {
+				months = append(months, Selection{GroupID: group, Days: x.Days(), View: Days})
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package recap
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 
 	"hadir/attendance"
@@ -129,6 +130,8 @@ func (r reader) groups() (groups []attendance.Group, err error) {
 		groups, err = r.groupsOfPupil()
 	case r.Everyone() && r.View == Days:
 		groups, err = r.allGroups()
+	case r.Everyone():
+		groups, err = r.GroupsDuring(r.Days)
 	default:
 		groups, err = r.VisibleGroups()
 	}
@@ -143,12 +146,9 @@ func (r reader) groups() (groups []attendance.Group, err error) {
 }
 
 func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
-	all, err := r.MembershipsOf(r.Viewer.ID)
-	for _, m := range all {
-		if m.Part != store.Member {
-			continue
-		}
-		g, err := r.Group(m.Group)
+	all, err := r.DaysIn(r.Viewer.ID)
+	for _, id := range slices.Sorted(maps.Keys(all)) {
+		g, err := r.AnyGroup(id)
 		if err != nil {
 			return nil, err
 		}
@@ -158,7 +158,7 @@ func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
 }
 
 func (r reader) allGroups() ([]attendance.Group, error) {
-	groups, err := r.AllGroups()
+	groups, err := r.GroupsDuring(r.Days)
 	for row := range r.FactRows(attendance.ClosingFact, 0) {
 		listed := func(g attendance.Group) bool { return g.ID == row.Group }
 		if row.Until != r.Days.Until || slices.ContainsFunc(groups, listed) {
@@ -234,8 +234,7 @@ func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
 
 // judgedRows returns the people who have a letter in a group, by id.
 func (r reader) judgedRows(group uint64) (rows []Row, err error) {
-	people, err := r.PeopleDuring(group, r.Days)
-	members := people[store.Member]
+	members, err := r.MembersDuring(group, r.Days)
 	if r.isPupil() {
 		members = slices.DeleteFunc(members, func(id uint64) bool { return id != r.Viewer.ID })
 	}

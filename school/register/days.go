@@ -90,12 +90,12 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 	first := max(1, d.Cursor/attendance.MaxDates)
 	switch {
 	case d.GroupID != 0:
-		_, err := s.Group(d.GroupID)
+		_, err := s.GroupDuring(d.GroupID, d.Days())
 		if err := cmp.Or(s.NeedGroup(d.GroupID), err); err != nil {
 			return nil, err
 		}
-		all, err := s.PeopleDuring(d.GroupID, d.Days())
-		return slices.DeleteFunc(all[store.Member], func(id uint64) bool {
+		all, err := s.MembersDuring(d.GroupID, d.Days())
+		return slices.DeleteFunc(all, func(id uint64) bool {
 			return id < first || (d.UserID != 0 && id != d.UserID)
 		}), err
 	case d.UserID != 0:

@@ -315,7 +315,7 @@ func classNames(moves []move) (names []string) {
 // during returns the memberships that have a day of a period, as the moves that join their groups.
 func (p *planner) during(all []store.Membership, period attendance.Period) (moves []move) {
 	for _, m := range all {
-		if m.Periods.Overlaps(period) {
+		if m.Periods.Overlaps(period) && !p.tx.IsArchived(m.Group) {
 			moves = append(moves, move{group: p.byID[m.Group], part: m.Part})
 		}
 	}
@@ -337,7 +337,8 @@ func (p *planner) findMissing() error {
 		if err != nil {
 			return err
 		}
-		if len(all) > 0 && p.during(all, attendance.Period{Until: p.On + 1}) == nil {
+		hasBegun := func(m store.Membership) bool { return m.Periods.Overlaps(attendance.Period{Until: p.On + 1}) }
+		if len(all) > 0 && !slices.ContainsFunc(all, hasBegun) {
 			continue // joins the school later
 		}
 		w := &work{Row: Row{Status: Deactivated, ID: id, Name: u.Name, Login: u.SignInName(), Role: u.Role.String()}}

@@ -72,3 +72,19 @@ func (w *writer) senders() {
 	send("second", attendance.RejectedStatus, attendance.SessionEnded)
 	send("first", attendance.DoneStatus, attendance.NoReason)
 }
+
+// lists covers the records of changes during a day, an earlier day that overrules one, and both kinds of deletion.
+func (w *writer) lists() {
+	pupil := w.mustDo(admin, "", put("Pindah", "pindah@sekolah.example", attendance.Student, true)).ID
+	create := attendance.PutGroup{Name: "X-9", Kind: attendance.Class}
+	old, next := w.mustDo(admin, "", create).ID, w.mustDo(admin, "", create).ID
+	today, _ := berlin.Day(w.now)
+	w.mustDo(admin, "", attendance.PutGroup{GroupID: old, AddMembers: []uint64{pupil}})
+	w.mustDo(admin, "", attendance.Join{GroupID: old, Users: []uint64{pupil}, Period: (today - 3).Onwards()})
+	w.mustDo(admin, "", attendance.DeleteGroup{GroupID: old})
+	w.mustReject(admin, "", attendance.DeleteGroup{GroupID: old}, attendance.UnknownGroup)
+
+	w.mustDo(admin, "", attendance.Join{GroupID: next, Users: []uint64{pupil}, Period: (today - 1).Onwards()})
+	w.mustDo(admin, "", attendance.DeactivateUser{UserID: pupil})
+	w.mustDo(admin, "", attendance.DeleteGroup{GroupID: w.mustDo(admin, "", create).ID})
+}

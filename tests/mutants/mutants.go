@@ -363,6 +363,11 @@ var mutants = []mutant{
 		pkgs:  fsmTests, run: "TestMoveTakesEffectWhenItsDayBegins",
 	},
 	{
+		name: "removal-takes-today", breaks: "a pupil who leaves at 10:00 loses the letter of that morning",
+		edits: []edit{{"fsm/listchange.go", "case since == today || since == undated:", "case since == today:"}},
+		pkgs:  []string{"./httpapi"}, run: "TestChangesOfListsLeaveTheDayItsLetters",
+	},
+	{
 		name: "revoked-device-in-memory", breaks: "a device keeps the rights that it had when it was used last",
 		edits: []edit{{tx, "old attendance.Token) error {\n\tt.principals = nil\n", "old attendance.Token) error {\n"}},
 		pkgs:  []string{"./httpapi"}, run: "TestDeviceLosesRightsAtOnce",

@@ -1,0 +1,128 @@
+package attendance
+
+import (
+	"maps"
+	"slices"
+)
+
+// ListChange records that the groups or the account of a person changed during a day.
+type ListChange struct {
+	Day    Day
+	At     Millis
+	Named  bool     // the command named the day as the first one
+	Before []uint64 // the groups of the person until At, ascending; none for a deactivated one
+}
+
+// Settled is what counts for a person on a day with changes.
+type Settled struct {
+	Groups   []uint64
+	Sessions int // number of sessions that the person had before leaving all groups; 0 for all
+}
+
+// LastDay is a day on which a person left all groups, with the number of sessions until then.
+type LastDay struct {
+	Day      Day
+	Sessions int
+}
+
+// beforeLeaving returns the sessions of a day without those that the person had left before.
+func (f *Facts) beforeLeaving(day Day, sessions []Hours) []Hours {
+	for _, last := range f.LastDays {
+		if last.Day == day {
+			return sessions[:min(len(sessions), last.Sessions)]
+		}
+	}
+	return sessions
+}
+
+// Settle returns what counts on the day of some changes, which are ascending by time. f.Groups has the lists after the
+// last one, and the other facts must also cover the earlier groups. docs/school/letters.md has the rules.
+func (f *Facts) Settle(changes []ListChange) Settled {
+	day := changes[0].Day
+	settled := Settled{Groups: changes[0].Before}
+	byChange := false // an earlier change has made the person absent
+	for i, c := range changes {
+		after := f.groupsOn(day)
+		if i+1 < len(changes) {
+			after = changes[i+1].Before
+		}
+		old, changed := f.withGroups(day, settled.Groups), f.withGroups(day, after)
+		had := old.marksAt(day, c.At)
+
+		if !keepsDay(old, changed, c) || (byChange && hasOnly(had, Absent, NotYet)) {
+			byChange = (byChange || !hasCode(had, Absent)) && hasCode(changed.marksAt(day, c.At), Absent)
+			settled = Settled{Groups: after}
+			continue
+		}
+		if len(after) > 0 {
+			settled.Sessions = 0
+		} else if settled.Sessions == 0 {
+			settled.Sessions = max(0, slices.IndexFunc(had, func(m Mark) bool { return m.Code == NotYet }))
+		}
+	}
+	return settled
+}
+
+// keepsDay reports whether the day of a change stays with the old groups.
+func keepsDay(old, changed Facts, c ListChange) bool {
+	had := old.marksAt(c.Day, c.At)
+	var hours []Hours
+	if changed.IsMember(c.Day) {
+		hours = changed.Sessions(c.Day)
+	}
+	switch {
+	case !changed.IsMember(c.Day) && slices.ContainsFunc(had, func(m Mark) bool { return m.ArrivedAt != 0 }):
+		return true
+	case hasOnly(had, NoSchool): // the person was not expected
+		over := len(hours) > 0 && c.At > changed.Zone.At(c.Day, hours[len(hours)-1].End)
+		return over && !c.Named && hasOnly(Judge(changed, c.Day, c.At).Marks, Absent)
+	case slices.Equal(old.Sessions(c.Day), hours):
+		return false
+	case hasOnly(had, NotYet):
+		return hasCode(changed.marksAt(c.Day, c.At), Absent)
+	case hasOnly(had, Absent, NotYet): // the person may still come at the new hours
+		return len(hours) == 0
+	}
+	return true
+}
+
+// groupsOn returns the groups of the person on a day, ascending.
+func (f *Facts) groupsOn(day Day) []uint64 {
+	all := slices.Sorted(maps.Keys(f.Groups))
+	return slices.DeleteFunc(all, func(g uint64) bool { return !f.InAny(day, g) })
+}
+
+// withGroups returns a copy in which the person is in exactly these groups on a day.
+func (f *Facts) withGroups(day Day, groups []uint64) Facts {
+	other := *f
+	other.Groups = WithGroups(f.Groups, day, groups)
+	return other
+}
+
+// WithGroups returns the days of a person in each group, with exactly these groups on one day.
+func WithGroups(days map[uint64]Periods, day Day, groups []uint64) map[uint64]Periods {
+	changed := make(map[uint64]Periods, len(days))
+	for g, periods := range days {
+		changed[g] = periods.Without(day.Only())
+	}
+	for _, g := range groups {
+		changed[g] = changed[g].With(day.Only())
+	}
+	return changed
+}
+
+// marksAt returns the marks of a day from the check-ins up to a time.
+func (f *Facts) marksAt(day Day, at Millis) []Mark {
+	then := *f
+	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x Sighting) bool { return x.At > at })
+	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c Claim) bool { return c.At > at })
+	return Judge(then, day, at).Marks
+}
+
+func hasCode(marks []Mark, code Code) bool {
+	return slices.ContainsFunc(marks, func(m Mark) bool { return m.Code == code })
+}
+
+func hasOnly(marks []Mark, codes ...Code) bool {
+	return !slices.ContainsFunc(marks, func(m Mark) bool { return !slices.Contains(codes, m.Code) })
+}

@@ -1,0 +1,106 @@
+package store
+
+import (
+	"cmp"
+	"errors"
+	"math"
+	"slices"
+
+	"hadir/attendance"
+)
+
+// ArchivedGroups returns the groups that were deleted and have a history, by id.
+func (r *ReadTx) ArchivedGroups() ([]attendance.Group, error) {
+	if r.tx.Bucket(bucketArchive) == nil {
+		return nil, nil
+	}
+	return list(r.tx, bucketArchive, 0, math.MaxInt, attendance.DecodeGroup)
+}
+
+// IsArchived reports whether a group was deleted and has a history.
+func (r *ReadTx) IsArchived(group uint64) bool { return r.value(bucketArchive, keySeq(group)) != nil }
+
+// AnyGroup is Group, and also finds an archived one.
+func (r *ReadTx) AnyGroup(id uint64) (attendance.Group, error) {
+	if r.IsArchived(id) {
+		return get(r.tx, bucketArchive, keySeq(id), attendance.DecodeGroup)
+	}
+	return r.Group(id)
+}
+
+// GroupDuring is Group, and also finds an archived one that had members in a period.
+func (r *ReadTx) GroupDuring(id uint64, p attendance.Period) (attendance.Group, error) {
+	if !r.IsArchived(id) {
+		return r.Group(id)
+	}
+	members, err := r.MembersDuring(id, p)
+	if err != nil || len(members) == 0 {
+		return attendance.Group{}, cmp.Or(err, ErrNotFound)
+	}
+	return r.AnyGroup(id)
+}
+
+// GroupsDuring returns all groups, and the archived ones that had members in a period, by id.
+func (r *ReadTx) GroupsDuring(p attendance.Period) ([]attendance.Group, error) {
+	groups, errGroups := r.AllGroups()
+	archived, err := r.ArchivedGroups()
+	if err := errors.Join(errGroups, err); err != nil {
+		return nil, err
+	}
+	for _, g := range archived {
+		members, err := r.MembersDuring(g.ID, p)
+		if err != nil {
+			return nil, err
+		}
+		if len(members) > 0 {
+			groups = append(groups, g)
+		}
+	}
+	slices.SortFunc(groups, func(a, b attendance.Group) int { return cmp.Compare(a.ID, b.ID) })
+	return groups, nil
+}
+
+// HasHistory reports whether a group has had a member on a day that is kept, up to today.
+func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
+	first, errFirst := r.firstDay()
+	members, err := r.MembersDuring(group, attendance.Period{Since: first, Until: today + 1})
+	return len(members) > 0, errors.Join(errFirst, err)
+}
+
+// ArchiveGroup is DeleteGroup, and keeps the group with its memberships before today.
+func (t *Tx) ArchiveGroup(g attendance.Group, today attendance.Day) error {
+	all, err := t.MembershipsIn(g.ID)
+	if err := errors.Join(err, t.DeleteGroup(g.ID)); err != nil {
+		return err
+	}
+	for _, m := range all {
+		m.Periods = m.Periods.Without(today.Onwards())
+		if err := t.PutMembership(m); err != nil {
+			return err
+		}
+	}
+	g.Members, g.Teachers = 0, 0
+	return t.put(bucketArchive, keySeq(g.ID), g.Encode())
+}
+
+// DropHistory deletes at most limit rows about changes before the oldest kept day, or else one archived group without
+// a later member. It returns how many.
+func (t *Tx) DropHistory(today attendance.Day, limit int) (int, error) {
+	first, errFirst := t.firstDay()
+	archived, err := t.ArchivedGroups()
+	if err := errors.Join(errFirst, err); err != nil {
+		return 0, err
+	}
+	if n, err := t.DropListChanges(attendance.Period{Until: first}, limit); err != nil || n > 0 {
+		return n, err
+	}
+	for _, g := range archived {
+		switch needed, err := t.HasHistory(g.ID, today); {
+		case err != nil:
+			return 0, err
+		case !needed:
+			return 1, errors.Join(t.deletePeriods(g.ID), t.delete(bucketArchive, keySeq(g.ID)))
+		}
+	}
+	return 0, nil
+}
