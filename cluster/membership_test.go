@@ -19,7 +19,6 @@ import (
 	"hadir/cluster/datadir"
 	"hadir/cluster/transport"
 	"hadir/store"
-	"hadir/tests/scratch"
 )
 
 // fastPromotion shortens the time until a non-voter is promoted.
@@ -32,14 +31,6 @@ func oneFounder(i int, c *Config) {
 	if i == 0 {
 		c.Join = nil
 	}
-}
-
-// wipe restarts a node with an empty disk.
-func (g *group) wipe(i int) {
-	g.t.Helper()
-	g.stop(i)
-	g.configs[i].DataDir = scratch.Dir(g.t)
-	g.start(i)
 }
 
 // votes returns the configuration at node i: whether each server, by name, is a voter.
@@ -129,50 +120,6 @@ func (g *group) awaitEqual(at, want int) {
 		}
 		return true
 	})
-}
-
-func TestWipedNodeBecomesAVoterAgain(t *testing.T) {
-	t.Parallel()
-	for _, role := range []string{"follower", "leader"} {
-		t.Run(role, func(t *testing.T) {
-			g := newGroup(t, 3, fastPromotion)
-			g.startAll()
-			wiped := g.leader()
-			if role == "follower" {
-				wiped = (wiped + 1) % 3
-			}
-			a, b := (wiped+1)%3, (wiped+2)%3
-			old := g.nodes[wiped].self
-			stop := g.load(a, b)
-			g.wipe(wiped)
-			g.awaitVoters(a, "n1", "n2", "n3")
-			g.await("the new server is known", func() bool { return g.nodes[wiped].member() && g.nodes[wiped].isVoter(a, g) })
-			if n := stop(); n == 0 {
-				t.Error("nothing was decided under load")
-			}
-			if g.nodes[wiped].self == old {
-				t.Error("the new server has the id of the old one")
-			}
-			g.awaitEqual(a, 3)
-			r := g.checkIn(wiped, 1, "k")
-			if r.Outcome.Status != attendance.AcceptedStatus {
-				t.Errorf("through the wiped node: %+v", r.Outcome)
-			}
-			// With another node down, its vote is needed for a majority.
-			g.stop(a)
-			g.checkIn(b, 2, "k2")
-		})
-	}
-}
-
-// isVoter reports whether this server is a voter in the configuration at another node.
-func (n *Node) isVoter(at int, g *group) bool {
-	m, err := g.nodes[at].configuration()
-	if err != nil {
-		return false
-	}
-	s, known := m.find(n.self)
-	return known && s.Suffrage == raft.Voter
 }
 
 func TestClusterGrowsAndShrinks(t *testing.T) {

@@ -103,6 +103,9 @@ func newGroup(t *testing.T, n int, change ...func(i int, c *Config)) *group {
 			},
 			Founded: func(tx *store.ReadTx) bool { _, err := tx.Secret("session"); return err == nil },
 		}
+		if n == 1 {
+			c.RaftMultiplier = 1 // each restart waits for an election timeout, and no other node can be late
+		}
 		for _, f := range change {
 			f(i, &c)
 		}

@@ -16,10 +16,10 @@ import (
 )
 
 // In each round a user is erased while one node has a fault. Then all nodes must catch up, and in the end they must
-// have every decision that was acknowledged.
+// have every decision that was acknowledged. The simulation checks the same in memory, so one round is the default.
 func TestPurgesUnderFaultsKeepEveryDecision(t *testing.T) {
 	t.Parallel()
-	rounds := 3
+	rounds := 1
 	if os.Getenv("HADIR_LONG") == "1" {
 		rounds = 30
 	}

@@ -31,7 +31,7 @@ func TestStateIsStaleTwoSecondsAfterItsLastProof(t *testing.T) {
 
 func TestReadBeyondTheAppliedIndexIsBehind(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 1, noSeeds, quickElection)
+	g := newGroup(t, 1, noSeeds)
 	g.startAll()
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()

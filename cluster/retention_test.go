@@ -93,11 +93,9 @@ func TestErasedNameLeavesTheFilesOfEveryNode(t *testing.T) {
 	g.awaitEqual(away, 3)
 }
 
-func quickElection(_ int, c *Config) { c.RaftMultiplier = 1 }
-
 func TestInterruptedPurgeEndsWithoutAnotherCommand(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 1, quickElection)
+	g := newGroup(t, 1)
 	g.startAll()
 	g.do(0, attendance.DeactivateUser{UserID: 2})
 	g.do(0, attendance.EraseUser{UserID: 2})
@@ -112,7 +110,7 @@ func TestInterruptedPurgeEndsWithoutAnotherCommand(t *testing.T) {
 
 func TestExpiredCoordinatesLeaveTheFilesOfTheNode(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 1, quickElection)
+	g := newGroup(t, 1)
 	g.startAll()
 	l := attendance.Location{Known: true, LatE7: -62_009_123, LonE7: 1_068_451_456}
 	var latitude attendance.Writer // as both protobuf and the canonical encoding have it
@@ -139,7 +137,7 @@ func TestExpiredCoordinatesLeaveTheFilesOfTheNode(t *testing.T) {
 func TestLeaderDeletesOldSchoolYears(t *testing.T) {
 	t.Parallel()
 	const key, day = "key of an old check-in", 24 * time.Hour
-	g := newGroup(t, 1, quickElection)
+	g := newGroup(t, 1)
 	g.startAll()
 	last := g.checkIn(0, 1, key).Outcome.Seq
 	for _, later := range []time.Duration{5 * 365 * day, 7 * day, 7 * day} { // a school year may end in one of the weeks

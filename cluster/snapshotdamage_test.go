@@ -75,7 +75,7 @@ func TestLeaderReplacesItsDamagedSnapshot(t *testing.T) {
 
 func purgedNode(t *testing.T) *group {
 	t.Helper()
-	g := newGroup(t, 1, quickElection)
+	g := newGroup(t, 1)
 	g.startAll()
 	g.do(0, attendance.DeactivateUser{UserID: 2})
 	g.do(0, attendance.EraseUser{UserID: 2})

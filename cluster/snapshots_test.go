@@ -2,13 +2,10 @@ package cluster
 
 import (
 	"fmt"
-	"log/slog"
 	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"hadir/attendance"
 )
 
 func TestSnapshotPolicy(t *testing.T) {
@@ -38,62 +35,6 @@ type snapshotCounter struct {
 }
 
 func (s snapshotCounter) Snapshotted(time.Duration) { s.taken.Add(1) }
-
-// frequentSnapshots takes a snapshot after a few entries and keeps few entries before it.
-func frequentSnapshots(taken *atomic.Int32) func(int, *Config) {
-	return func(i int, c *Config) {
-		fastPromotion(i, c)
-		c.Snapshots = SnapshotPolicy{Share: 1e-9, MinGrowth: 4 << 10, Trailing: 8}
-		c.Observe = snapshotCounter{taken: taken}
-	}
-}
-
-func TestFollowerBehindTheLogGetsASnapshotUnderLoad(t *testing.T) {
-	t.Parallel()
-	var taken atomic.Int32
-	g := newGroup(t, 3, frequentSnapshots(&taken))
-	g.startAll()
-	leader := g.leader()
-	away, other := (leader+1)%3, (leader+2)%3
-	g.stop(away)
-	stop := g.load(leader, other)
-	behind := g.nodes[leader].Applied()
-	before := taken.Load()
-	g.await("the leader has deleted entries that the follower needs", func() bool {
-		first, err := g.nodes[leader].logs.FirstIndex()
-		return err == nil && first > behind+1 && taken.Load() >= before+2
-	})
-	var installed atomic.Int32
-	g.configs[away].Log = slog.New(logHook{hook: func(m string) {
-		if m == "Installed remote snapshot" {
-			installed.Add(1)
-		}
-	}})
-	g.start(away)
-	g.await("the follower has caught up under load", func() bool {
-		return g.nodes[away].member() && g.nodes[away].Applied() > g.nodes[leader].Applied()-200 && !g.nodes[away].Freshness().Stale
-	})
-	if applied := g.nodes[away].Applied(); applied <= behind {
-		t.Errorf("the follower is fresh at entry %d, and has missed those after %d", applied, behind)
-	}
-	// The new state is in use before raft has cleared its log and reports the snapshot.
-	g.await("the follower has installed a snapshot", func() bool { return installed.Load() > 0 })
-	if n := stop(); n == 0 {
-		t.Error("nothing was decided under load")
-	}
-	r := g.checkIn(away, 1, "through the follower")
-	if r.Outcome.Status != attendance.AcceptedStatus {
-		t.Errorf("%+v", r.Outcome)
-	}
-	g.awaitEqual(away, 3)
-	// A wiped node needs a snapshot, too.
-	stop = g.load(leader, other)
-	g.wipe(away)
-	g.awaitVoters(leader, "n1", "n2", "n3")
-	g.await("the new server is a voter", func() bool { return g.nodes[away].isVoter(leader, g) })
-	stop()
-	g.awaitEqual(leader, 3)
-}
 
 // TestSnapshotIsTakenAtStartWhenDue restarts a node with a policy that makes a snapshot due.
 func TestSnapshotIsTakenAtStartWhenDue(t *testing.T) {

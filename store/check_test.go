@@ -100,6 +100,10 @@ func TestDamageTravelsInNoSnapshot(t *testing.T) {
 	}
 	day, _ := attendance.DefaultParams().Zone.Day(testClock)
 	first := timeRow{day: attendance.UTCDay(testClock), kind: attendance.In, user: 1, at: testClock}
+	healthy, err := os.ReadFile(damageable(t).Path())
+	if err != nil {
+		t.Fatal(err)
+	}
 	for name, find := range map[string]func(*State, *ReadTx) spot{
 		"old event":        event(7, 9),
 		"recent event":     event(13_400, 9),
@@ -115,7 +119,11 @@ func TestDamageTravelsInNoSnapshot(t *testing.T) {
 		"child of a page":  page(pageHeader + pageElement + 8),
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := damageable(t)
+			path := filepath.Join(scratch.Dir(t), "state.db")
+			if err := os.WriteFile(path, healthy, 0o600); err != nil {
+				t.Fatal(err)
+			}
+			s := openState(t, path)
 			if err := s.Check(); err != nil {
 				t.Fatal(err)
 			}

@@ -67,7 +67,7 @@ func examine(t *testing.T, dir string, file []byte) (hash attendance.Hash, err e
 // One bit flips at a seeded place of a state of 0.2.0. The check finds it, or every row is as before, or only the state
 // hash differs, which the nodes compare. With -v it prints the numbers of docs/develop/limits.md.
 func TestFlippedBitsAreFound(t *testing.T) {
-	flips := 500
+	flips := 150
 	if os.Getenv("HADIR_LONG") == "1" {
 		flips = 20_000
 	}

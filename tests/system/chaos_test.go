@@ -19,8 +19,8 @@ import (
 	"hadir/tests/system/harness"
 )
 
-// chaosDuration returns how long hadir chaos injects faults: HADIR_CHAOS, or a minute in make
-// test-full, or just long enough for the worst faults.
+// chaosDuration returns how long hadir chaos injects faults: HADIR_CHAOS, which CI sets, or a minute in make
+// test-full. Otherwise it skips the test: the simulation checks the same promises in seconds.
 func chaosDuration(t *testing.T) time.Duration {
 	t.Helper()
 	if s := os.Getenv("HADIR_CHAOS"); s != "" {
@@ -28,10 +28,10 @@ func chaosDuration(t *testing.T) time.Duration {
 		must(t, err)
 		return d
 	}
-	if harness.Long() {
-		return time.Minute
+	if !harness.Long() {
+		t.Skip("takes a minute: HADIR_CHAOS=20s or make test-full runs it")
 	}
-	return 20 * time.Second
+	return time.Minute
 }
 
 // startChaos starts hadir chaos. It starts its own demo unless args name another one.
