@@ -1,5 +1,7 @@
 package attendance
 
+import "slices"
+
 // DatedSession is one session of one day.
 type DatedSession struct {
 	Day    Day   // on which it starts
@@ -51,4 +53,24 @@ func (f *Facts) Running(t Millis) DatedSession {
 		return ended
 	}
 	return DatedSession{Day: today}
+}
+
+// HasNights reports whether a schedule or a special day has a session that is open at midnight. Without one, each
+// running session is of its calendar day.
+func (f *Facts) HasNights() bool {
+	for _, fact := range f.Entered {
+		switch c := fact.Content.(type) {
+		case SpecialDay:
+			if slices.ContainsFunc(c.Sessions, Hours.openAtMidnight) {
+				return true
+			}
+		case Schedule:
+			for _, v := range c.Versions {
+				if slices.ContainsFunc(slices.Concat(v.Week[:]...), Hours.openAtMidnight) {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }

@@ -155,7 +155,7 @@ func TestDutyEndsAtMidnightAlsoWithoutAQuorum(t *testing.T) {
 		s.setClock(monday, "23:59:58")
 		wantParts(t, s.page(teacherID, part), `data-due="2000"`, "X-2")
 		s.setClock(tuesday, "00:00")
-		s.wantPage(s.get(teacherID, part), http.StatusForbidden, "Tugas berakhir tengah malam.")
+		s.wantPage(s.get(teacherID, part), http.StatusForbidden, "Tugas berakhir tengah malam")
 		s.want(s.send(teacherID, "GET /days?group_id=2", ""), http.StatusForbidden, "forbidden")
 	}
 }

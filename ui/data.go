@@ -72,6 +72,8 @@ type Live struct {
 	Seq   uint64    // last event that the data includes
 	Stale bool
 	AsOf  time.Time // the data includes everything up to then; zero if that is unknown
+
+	Nights []Night // that the data is about
 }
 
 // Today has the user's own letter and records of today.

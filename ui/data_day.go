@@ -29,6 +29,13 @@ func (c Code) Letter() string { return letters[c] }
 // Count is a number of people, and how many of them are in each state. Arrived includes Late, and Excused includes Sick.
 type Count struct{ People, Arrived, Late, Excused, Sick, Missing, Left int }
 
+// Night is a running session that belongs to another day than today.
+type Night struct {
+	Day        time.Time
+	Start, End time.Time
+	Groups     []string // empty on a page of one group
+}
+
 // Card is a group with one cell for each member.
 type Card struct {
 	Count

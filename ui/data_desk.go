@@ -80,7 +80,8 @@ type RollCall struct {
 	ID      uint64
 	Name    string
 	Date    string
-	Session uint8 // 0 on a day without sessions
+	Session uint8   // 0 on a day without sessions
+	Nights  []Night // has the session unless it is of today
 	Seats   []Seat
 }
 

@@ -140,7 +140,6 @@ func (e Evidence) IsEmpty() bool { return e.IsZero() || slices.Contains(e.Labels
 // Doubts is the page of what looks like cheating today.
 type Doubts struct {
 	Live
-	Date             string // as in the API
 	Admin, HasPlaces bool
 	Lists            []DoubtList
 }
@@ -155,6 +154,7 @@ type DoubtList struct {
 type Doubt struct {
 	User        uint64
 	Name, Class string
+	Date        string // of the session, as in the API
 	Rows        []Row  // oldest first
 	With        string // name of another user of the phone; "" if the viewer may not see one
 	Mark        *Member

@@ -338,7 +338,7 @@ var pageTexts = map[string][2]string{
 	"act.start":         {"Jalankan", "Start"},
 	"notice.404":        {"Halaman ini tidak ada.", "There is no such page."},
 	"notice.403":        {"Akun ini tidak boleh melakukannya.", "This account may not do that."},
-	"notice.duty":       {"Anda tidak sedang bertugas. Tugas berakhir tengah malam.", "You are not on duty. A duty ends at midnight."},
+	"notice.duty":       {"Anda tidak sedang bertugas. Tugas berakhir tengah malam, atau di akhir sesi malam.", "You are not on duty. A duty ends at midnight, or with its night session."},
 	"notice.429":        {"Terlalu banyak percobaan gagal. Tunggu sebentar, lalu coba lagi.", "Too many failed attempts. Wait a moment, then try again."},
 	"notice.4xx":        {"Permintaan ini tidak dapat diterima.", "This request cannot be accepted."},
 	"notice.5xx":        {"Server tidak dapat menjawab sekarang. Tunggu sebentar, lalu coba lagi.", "The server cannot answer right now. Wait a moment, then try again."},

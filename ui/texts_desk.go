@@ -17,6 +17,7 @@ var deskTexts = map[string][2]string{
 	"figure.sick":      {"Sakit", "Sick"},
 	"figure.leave":     {"Izin", "Excused"},
 	"figure.missing":   {"Belum", "Missing"},
+	"night.session":    {"Sesi {0}, {1}–{2}", "Session of {0}, {1}–{2}"},
 	"class.figures":    {"Tampilkan hanya", "Show only"},
 	"class.missing":    {"{0} belum datang", "{0} missing"},
 	"class.complete":   {"Lengkap. {0} dari {0}.", "Complete. {0} of {0}."},

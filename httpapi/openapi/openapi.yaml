@@ -710,7 +710,8 @@ paths:
       tags: [Days]
       summary: List letters, by person and day
       description: >-
-        Letters are computed for each request from all facts that are known now. Missing dates are today; the range has
+        Letters are computed for each request from all facts that are known now. Without any date, each person has the
+        day of their running session, which is today except during a night. Otherwise a missing date is today. The range has
         at most 366 days. A day on which a person is in no group has no sessions, and is listed only with user_id.
       x-access: {student: own, teacher: group, admin: all}
       parameters:
@@ -4857,7 +4858,7 @@ components:
         time_zone: {type: string, description: Time zone of the site., examples: [Asia/Jakarta]}
         in: {type: integer, description: Accepted check-ins., examples: [1482]}
         out: {type: integer, description: Accepted check-outs., examples: [0]}
-        people: {$ref: '#/components/schemas/Heads', description: 'Number of people, each counted once.'}
+        people: {$ref: '#/components/schemas/Heads', description: 'Number of people, each counted once. A person in a night counts with the records of that night.'}
         types:
           type: object
           description: Decisions about check-ins, by type of event.

@@ -145,21 +145,24 @@ func (s *Site) enrol(r *auth.Request) error {
 	return did(r, fmt.Sprint(cardsPath, "/", group), "enrolled", "after", fmt.Sprint(user))
 }
 
-// readUnknownCards lists the day's badges without a holder, each with its first check-in.
+// readUnknownCards lists the badges of today and of a running night that have no holder, each with its first check-in.
 func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 	var firsts []uint64
-	var previous attendance.Identifier
-	for badge, seq := range b.tx.UnknownBadges(b.day, attendance.Identifier{}) {
-		if badge == previous {
-			continue
-		}
-		previous = badge
-		user, err := b.tx.HolderID(badge)
-		if err != nil {
-			return err
-		}
-		if user == 0 {
-			firsts = append(firsts, seq)
+	seen := make(map[attendance.Identifier]bool)
+	for day, _ := b.tx.Params().Zone.Day(b.since); day <= b.day; day++ {
+		for badge, seq := range b.tx.UnknownBadges(day, attendance.Identifier{}) {
+			if seen[badge] {
+				continue
+			}
+			e, errEvent := b.tx.Event(seq)
+			user, err := b.tx.HolderID(badge)
+			if err := cmp.Or(errEvent, err); err != nil {
+				return err
+			}
+			if tap, _ := e.Detail.(attendance.Tap); user == 0 && tap.At >= b.since {
+				seen[badge] = true
+				firsts = append(firsts, seq)
+			}
 		}
 	}
 	d.AllCards = len(firsts)

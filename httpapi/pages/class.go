@@ -38,13 +38,14 @@ func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
 	q := query(r, "show")
 	d.Show, d.Form.Done = readFilter(q), q.Text("did")
 	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		roll, err := register.ReadRoll(tx, d.ID, day)
+		roll, err := register.ReadRoll(tx, d.ID)
 		if err != nil {
 			return err
 		}
 		d.Name, d.Count = roll.Group.Name, countOf(roll)
+		d.Nights = nightsOf(tx, roll)
 		refreshAt(&d.Live, roll)
-		return errors.Join(s.readPupils(tx, day, roll, &d), readSession(tx, day, roll, &d), readOwnGroups(tx, &d))
+		return errors.Join(s.readPupils(tx, day, roll, &d), readSession(tx, roll, &d), readOwnGroups(tx, &d))
 	})
 	return d, err
 }
@@ -52,7 +53,7 @@ func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
 // readPupils lists those first for whom the teacher has something to do, or those whom the filter selects.
 func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Roll, d *ui.Class) error {
 	b, errRows := s.newRows(tx, day, classPath(d.ID))
-	absent, err := register.AbsentDays(tx, roll, day)
+	absent, err := register.AbsentDays(tx, roll)
 	if err := errors.Join(errRows, err); err != nil {
 		return err
 	}
@@ -81,29 +82,23 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 	return nil
 }
 
-// readSession reads the hours and the roll call of the group's present session.
-func readSession(tx *access.Scope, day attendance.Day, roll register.Roll, d *ui.Class) error {
+// readSession reads the hours and the roll call of the group's running session.
+func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) error {
 	session := roll.Session()
-	if session == 0 {
+	if session.Number == 0 {
 		return nil
 	}
-	group, err := tx.SiteFacts(day.Only())
-	if err != nil {
-		return err
-	}
-	group.Groups = map[uint64]attendance.Periods{d.ID: {day.Only()}}
-	if hours := uiHours(group.Sessions(day)); int(session) <= len(hours) { // else a member has a schedule of their own
-		d.Hours = &hours[session-1]
-	}
-	d.MayCall = facts.MayChange(tx, nil, attendance.RollCall{GroupID: d.ID, Day: day})
-	at, err := calledAt(tx, day, roll)
-	d.Called = site(group.Zone).local(at)
+	d.Hours = &uiHours([]attendance.Hours{session.Hours})[0]
+	d.MayCall = facts.MayChange(tx, nil, attendance.RollCall{GroupID: d.ID, Day: session.Day})
+	at, err := calledAt(tx, roll)
+	d.Called = site(tx.Params().Zone).local(at)
 	return err
 }
 
-// calledAt returns the time of the roll call in a group's present session; 0 for none.
-func calledAt(tx *access.Scope, day attendance.Day, roll register.Roll) (attendance.Millis, error) {
-	f, err := tx.RollCall(roll.Group.ID, day, roll.Session())
+// calledAt returns the time of the roll call in a group's running session; 0 for none.
+func calledAt(tx *access.Scope, roll register.Roll) (attendance.Millis, error) {
+	session := roll.Session()
+	f, err := tx.RollCall(roll.Group.ID, session.Day, session.Number)
 	if errors.Is(err, store.ErrNotFound) {
 		return 0, nil
 	}
@@ -134,20 +129,28 @@ func (s *Site) showRollCall(r *auth.Request, status int, in ui.Inputs) (err erro
 		return err
 	}
 	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
-		day := tx.Today()
-		if err := tx.ToChange(day.Only()).NeedGroup(d.ID); err != nil {
+		roll, err := register.ReadRoll(tx, d.ID)
+		if err != nil {
 			return err
 		}
-		roll, err := register.ReadRoll(tx, d.ID, day)
-		d.Name, d.Date, d.Session = roll.Group.Name, day.String(), roll.Session()
-		for _, m := range roll.Members {
+		session := roll.Session()
+		day := cmp.Or(session.Day, tx.Today())
+		mine, err := tx.ToChangeFor(day.Only(), tx.PeopleOf(d.ID, store.Member)...)
+		if err := cmp.Or(err, mine.NeedGroup(d.ID)); err != nil {
+			return err
+		}
+		d.Name, d.Date, d.Session = roll.Group.Name, day.String(), session.Number
+		d.Nights = nightsOf(tx, roll)
+		// Ticks that were sent for another session say nothing about this one.
+		wasSent := in.Values.Get("date") == d.Date && in.Values.Get("session") == fmt.Sprint(d.Session)
+		for _, m := range roll.Called() {
 			ticked := m.Arrived() && m.Inside(attendance.Sighting{}) && !m.Skipping()
-			if in.Values != nil {
+			if wasSent {
 				ticked = in.Values.Has(fmt.Sprint("pick.", m.ID))
 			}
 			d.Seats = append(d.Seats, ui.Seat{Choice: ui.Choice{ID: m.ID, Name: m.Name, Picked: ticked}, Code: codeOf(m)})
 		}
-		return err
+		return nil
 	}); err != nil {
 		return err
 	}

@@ -25,21 +25,22 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 			return noDuty
 		}
 		d.OnDuty = noDuty == nil
-		classes, others, err := readClasses(tx, day)
+		classes, others, err := readClasses(tx)
 		if err != nil {
 			return err
 		}
 		refreshAt(&d.Live, classes...)
-		site, err := tx.SiteFacts(day.Only())
-		if err != nil {
+		site, errSite := tx.SiteFacts(day.Only().Widen(1))
+		since, err := tx.PresentSince(tx.Now())
+		if err := cmp.Or(errSite, err); err != nil {
 			return err
 		}
-		d.Hours, d.Scheduled = uiHours(site.Sessions(day)), site.Version(day) != nil
-		d.Count = countOf(classes...)
+		d.Hours, d.Scheduled = uiHours(site.Sessions(site.Running(tx.Now()).Day)), site.Version(day) != nil
+		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing, a.Missing) })
-		d.Chart = ui.NewChart(tx.Stats(day).Minutes[attendance.In])
-		d.Rows, err = latestRows(tx.ToView(day.Only()), day)
+		d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
+		d.Rows, err = latestRows(tx.ToView(day.Only()), since, day)
 		return err
 	})
 	return d, err
@@ -47,8 +48,8 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 
 // readClasses returns the rolls of the classes that the caller may see, and those of the other
 // groups. Without pupils, as in a company, all groups count as classes.
-func readClasses(tx *access.Scope, day attendance.Day) (classes, others []register.Roll, err error) {
-	rolls, err := register.ReadRolls(tx, day)
+func readClasses(tx *access.Scope) (classes, others []register.Roll, err error) {
+	rolls, err := register.ReadRolls(tx)
 	for _, roll := range rolls {
 		if roll.Group.Kind == attendance.Class {
 			classes = append(classes, roll)
@@ -71,6 +72,25 @@ func refreshAt(l *ui.Live, rolls ...register.Roll) {
 			}
 		}
 	}
+}
+
+// nightsOf returns the sessions of groups that belong to another day than today.
+func nightsOf(tx *access.Scope, rolls ...register.Roll) (nights []ui.Night) {
+	var sessions []attendance.DatedSession
+	for _, roll := range rolls {
+		s := roll.Session()
+		if s.Number == 0 || s.Day == tx.Today() {
+			continue
+		}
+		if !slices.Contains(sessions, s) {
+			sessions = append(sessions, s)
+			nights = append(nights, ui.Night{Day: s.Day.Time(), Start: wallTime(s.Start), End: wallTime(s.End)})
+		}
+		if night := &nights[slices.Index(sessions, s)]; len(rolls) > 1 {
+			night.Groups = append(night.Groups, roll.Group.Name)
+		}
+	}
+	return nights
 }
 
 // countOf counts the members of groups, each person once.
@@ -121,14 +141,29 @@ func codeOf(m register.Member) ui.Code { return ui.Code(cmp.Or(m.Code, attendanc
 // maxLatestRows bounds the list of records on the dashboard.
 const maxLatestRows = 10
 
-// latestRows returns the latest records of a day.
-func latestRows(tx *access.Scope, day attendance.Day) ([]ui.Row, error) {
-	l := register.List{Query: store.Query{From: day, To: day, Limit: maxLatestRows}}
+// arrivalsSince returns the arrivals by minute from a time until the end of a day. Those before its midnight have
+// negative minutes.
+func arrivalsSince(tx *access.Scope, since attendance.Millis, day attendance.Day) map[int]uint64 {
+	arrivals := tx.Stats(day).Minutes[attendance.In]
+	if before, first := tx.Params().Zone.Day(since); before < day {
+		for minute, n := range tx.Stats(before).Minutes[attendance.In] {
+			if minute >= first {
+				arrivals[minute-int(attendance.DayMinutes)] = n
+			}
+		}
+	}
+	return arrivals
+}
+
+// latestRows returns the latest records from a time until the end of a day.
+func latestRows(tx *access.Scope, since attendance.Millis, day attendance.Day) ([]ui.Row, error) {
+	first, _ := tx.Params().Zone.Day(since)
+	l := register.List{Query: store.Query{From: first, To: day, Limit: maxLatestRows}}
 	page, _, err := l.Page(tx)
 	if err != nil {
 		return nil, err
 	}
-	return uiRows(tx.ReadTx, page)
+	return uiRows(tx.ReadTx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < since }))
 }
 
 // filters select members, by the value of the parameter show.
@@ -156,8 +191,8 @@ func readFilter(q *input.Query) string {
 func (s *Site) readGroups(r *auth.Request) (d ui.Groups, err error) {
 	q := query(r, "show")
 	d.Show = cmp.Or(readFilter(q), "all")
-	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		classes, _, err := readClasses(tx, day)
+	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, _ attendance.Day) error {
+		classes, _, err := readClasses(tx)
 		for _, roll := range classes {
 			roll.Members = slices.DeleteFunc(roll.Members, func(m register.Member) bool { return !filters[d.Show](m) })
 			if len(roll.Members) > 0 {
@@ -175,9 +210,9 @@ func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
 	if err != nil {
 		return d, err
 	}
-	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		roll, err := register.ReadRoll(tx, id, day)
-		d.Count = countOf(roll)
+	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, _ attendance.Day) error {
+		roll, err := register.ReadRoll(tx, id)
+		d.Count, d.Nights = countOf(roll), nightsOf(tx, roll)
 		d.Roll = site(tx.Params().Zone).roll(roll)
 		return err
 	})

@@ -72,11 +72,11 @@ func uiRows(tx *store.ReadTx, page []attendance.Record) (rows []ui.Row, err erro
 func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
 	d.Admin = r.Kind() == access.Admin
 	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
-		d.Date, d.HasPlaces = day.String(), len(tx.Places()) > 0
+		d.HasPlaces = len(tx.Places()) > 0
 		if d.Lists, err = readFlagged(tx, day); err != nil {
 			return err
 		}
-		skipping, err := readSkipping(tx, day)
+		skipping, err := readSkipping(tx)
 		d.Lists = append(d.Lists, ui.DoubtList{Kind: "skipping", People: skipping})
 		return err
 	})
@@ -89,7 +89,7 @@ const maxDoubtRows = 4
 // readFlagged returns a list for each flag of a check-in.
 func readFlagged(tx *access.Scope, day attendance.Day) (lists []ui.DoubtList, err error) {
 	tx = tx.ToView(day.Only())
-	found, errFound := register.Doubtful(tx, day)
+	found, errFound := register.Doubtful(tx)
 	rows, err := uiRows(tx.ReadTx, found)
 	if err := errors.Join(errFound, err); err != nil {
 		return nil, err
@@ -112,12 +112,13 @@ func flaggedPeople(tx *access.Scope, found []attendance.Record, rows []ui.Row, l
 			continue
 		}
 		if _, listed := position[row.User]; !listed {
-			class, err := classOf(tx.ReadTx, row.User)
-			if err != nil {
+			class, errClass := classOf(tx.ReadTx, row.User)
+			session, err := tx.Running(row.User, found[i].At)
+			if err := errors.Join(errClass, err); err != nil {
 				return nil, err
 			}
 			position[row.User] = len(people)
-			people = append(people, ui.Doubt{User: row.User, Name: row.Name, Class: class})
+			people = append(people, ui.Doubt{User: row.User, Name: row.Name, Class: class, Date: session.Day.String()})
 		}
 		doubt := &people[position[row.User]]
 		doubt.Rows = slices.Insert(doubt.Rows[:min(len(doubt.Rows), maxDoubtRows-1)], 0, row)
@@ -131,8 +132,8 @@ func flaggedPeople(tx *access.Scope, found []attendance.Record, rows []ui.Row, l
 }
 
 // readSkipping returns those who had arrived and were missing at a roll call.
-func readSkipping(tx *access.Scope, day attendance.Day) (people []ui.Doubt, err error) {
-	rolls, err := register.ReadRolls(tx, day)
+func readSkipping(tx *access.Scope) (people []ui.Doubt, err error) {
+	rolls, err := register.ReadRolls(tx)
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +146,9 @@ func readSkipping(tx *access.Scope, day attendance.Day) (people []ui.Doubt, err 
 		if member.Evidence, err = evidenceAt(tx.ReadTx, m.Arrival); err != nil {
 			return nil, err
 		}
-		people = append(people, ui.Doubt{User: m.ID, Name: m.Name, Class: groups[m.ID], Mark: &member})
+		people = append(people, ui.Doubt{
+			User: m.ID, Name: m.Name, Class: groups[m.ID], Date: m.Session.Day.String(), Mark: &member,
+		})
 	}
 	return people, nil
 }

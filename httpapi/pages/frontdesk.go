@@ -47,13 +47,13 @@ func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err 
 	q := query(r, "q")
 	d.Query = strings.TrimSpace(q.Text("q"))
 	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		classes, others, errRolls := readClasses(tx, day)
+		classes, others, errRolls := readClasses(tx)
 		b, errRows := s.newRows(tx, day, deskPath)
-		site, err := tx.SiteFacts(day.Only())
+		site, err := tx.SiteFacts(day.Only().Widen(1))
 		if err := errors.Join(errRolls, errRows, err); err != nil {
 			return err
 		}
-		d.Count = countOf(classes...)
+		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
 		refreshAt(&d.Live, classes...)
 		hours = readTodaysHours(tx, site, &d)
 		return errors.Join(
@@ -73,7 +73,9 @@ var deskLists = []struct {
 		return m.HasLeave(attendance.Requested, attendance.Approved, attendance.Refused)
 	}},
 	{"skipping", register.Member.Skipping},
-	{"teachers", func(m register.Member) bool { return m.Role != attendance.Student && !m.Arrived() && m.Session != 0 }},
+	{"teachers", func(m register.Member) bool {
+		return m.Role != attendance.Student && !m.Arrived() && m.Session.Number != 0
+	}},
 }
 
 // maxDeskRows bounds each list of the front desk.
@@ -130,10 +132,10 @@ func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
 
 func (b rows) readUncalled(classes []register.Roll, d *ui.DeskBoard) error {
 	for _, roll := range classes {
-		if roll.Session() == 0 {
+		if roll.Session().Number == 0 {
 			continue
 		}
-		at, err := calledAt(b.tx, b.day, roll)
+		at, err := calledAt(b.tx, roll)
 		if err != nil {
 			return err
 		}
@@ -157,7 +159,7 @@ func (b rows) search(d *ui.DeskBoard) error {
 	for _, u := range found.Users {
 		ids = append(ids, u.ID)
 	}
-	members, err := register.ReadMembers(b.tx, b.day, ids)
+	members, err := register.ReadMembers(b.tx, ids)
 	if err != nil {
 		return err
 	}
@@ -177,11 +179,11 @@ func (b rows) search(d *ui.DeskBoard) error {
 	return nil
 }
 
-// readTodaysHours reads the sessions and the special hours of the site. It returns the present session as a form.
+// readTodaysHours reads the sessions and the special hours of the site. It returns the running session as a form.
 func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) url.Values {
-	day := tx.Today()
-	sessions := site.Sessions(day)
-	d.Hours = uiHours(sessions)
+	running := site.Running(tx.Now())
+	day := running.Day
+	d.Hours = uiHours(site.Sessions(day))
 	for _, f := range site.Entered {
 		switch c := f.Content.(type) {
 		case attendance.SpecialDay:
@@ -192,15 +194,13 @@ func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) u
 			d.OtherHours = d.OtherHours || c.ScheduleID != site.Assigned(day)
 		}
 	}
-	for i, h := range sessions {
-		if i == len(sessions)-1 || tx.Now() < site.Zone.At(day, h.End) {
-			form := hoursValues(h)
-			form.Set("date", day.String())
-			form.Set("session", fmt.Sprint(i+1))
-			return form
-		}
+	if running.Number == 0 {
+		return nil
 	}
-	return nil
+	form := hoursValues(running.Hours)
+	form.Set("date", day.String())
+	form.Set("session", fmt.Sprint(running.Number))
+	return form
 }
 
 func isTodaysHours(s attendance.SpecialDay, day attendance.Day) bool {
@@ -223,13 +223,13 @@ func setTodaysHours(r *auth.Request, in *form) error {
 // readInside returns the evacuation list. It includes the check-ins that wait on this node.
 func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
 	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		classes, others, errRolls := readClasses(tx, day)
+		classes, others, errRolls := readClasses(tx)
 		b, err := s.newRows(tx, day, "")
 		if err := errors.Join(errRolls, err); err != nil {
 			return err
 		}
 		var rest register.Roll
-		if rest.Members, err = register.ReadMembers(tx, day, withoutGroup(tx.ReadTx)); err != nil {
+		if rest.Members, err = register.ReadMembers(tx, withoutGroup(tx.ReadTx)); err != nil {
 			return err
 		}
 		listed := make(map[uint64]bool)

@@ -203,27 +203,24 @@ func (s *Site) latestToday(r *auth.Request) (d ui.Today, err error) {
 // leavesAfter is the time from an arrival until the page offers the departure first, on a day without a session.
 const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
 
-// today returns the caller's letter and records of the day.
+// today returns the caller's letter and records of the running session.
 func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
 	d.Next = attendance.In.String()
 	err = s.readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
-		page, _, err := tx.Attendances(store.Query{From: day, To: day, UserID: tx.Viewer.ID, Limit: maxRows})
+		me, err := register.ReadAttendee(tx, tx.Viewer.ID, now)
 		if err != nil {
 			return err
 		}
-		from, until := zone.Bounds(day.Only())
-		if page, err = withClaims(tx, page, from, until); err != nil {
-			return err
-		}
-		hours, err := readOwnMark(tx, day, &d)
+		page, err := readPresentRecords(tx, me, day)
 		if err != nil {
 			return err
 		}
+		hours := readOwnMark(me, now, &d)
 		if len(page) > 0 && page[0].Kind == attendance.In {
 			leaves := page[0].At + leavesAfter
 			if hours != nil { // the receipt of a very late arrival stays for a while
-				leaves = max(zone.At(day, hours.LeavesFrom()), page[0].At+tx.Params().Window)
+				leaves = max(zone.At(me.Session.Day, hours.LeavesFrom()), page[0].At+tx.Params().Window)
 			}
 			if now >= leaves {
 				d.Next = attendance.Out.String()
@@ -235,24 +232,37 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 	return d, err
 }
 
-// readOwnMark reads the caller's letter of the present session, and returns its hours, or nil if there is none.
-func readOwnMark(tx *access.Scope, day attendance.Day, d *ui.Today) (*attendance.Hours, error) {
-	p, err := register.ReadPerson(tx, tx.Viewer.ID, day.Only())
-	f := p.Facts
-	if err != nil || !f.IsMember(day) || (f.Version(day) == nil && len(f.Sessions(day)) == 0) {
+// readPresentRecords returns a person's records and open claims of today and of the running session, newest first.
+func readPresentRecords(tx *access.Scope, me register.Attendee, today attendance.Day) ([]attendance.Record, error) {
+	zone, s := tx.Params().Zone, me.Session
+	from, until := zone.Bounds(today.Only())
+	if s.Number != 0 {
+		from = min(from, zone.At(s.Day, s.Start+s.Opens), cmp.Or(me.Mark().ArrivedAt, from))
+	}
+	first, _ := zone.Day(from)
+	page, _, err := tx.Attendances(store.Query{From: first, To: today, UserID: me.User.ID, Limit: maxRows})
+	if err != nil {
 		return nil, err
 	}
-	mark, session := p.MarkAt(day, tx.Now())
+	return withClaims(tx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < from }), from, until)
+}
+
+// readOwnMark reads the caller's letter of the running session, and returns its hours, or nil if there is none.
+func readOwnMark(me register.Attendee, now attendance.Millis, d *ui.Today) *attendance.Hours {
+	f, s := me.Facts, me.Session
+	if !f.IsMember(s.Day) || (f.Version(s.Day) == nil && s.Number == 0) {
+		return nil
+	}
+	mark := me.Mark()
 	d.Mark = new(site(f.Zone).member("", mark))
-	if session == 0 {
-		return nil, nil
+	if s.Number == 0 {
+		return nil
 	}
-	hours := f.Sessions(day)[session-1 : session]
-	d.Hours = uiHours(hours)
-	if h := hours[0]; mark.ArrivedAt == 0 && tx.Now() < f.Zone.At(day, h.End) {
-		d.LateFrom = f.Zone.At(day, h.LateFrom()).Time()
+	d.Hours = uiHours([]attendance.Hours{s.Hours})
+	if mark.ArrivedAt == 0 && now < f.Zone.At(s.Day, s.End) {
+		d.LateFrom = f.Zone.At(s.Day, s.LateFrom()).Time()
 	}
-	return &hours[0], nil
+	return &s.Hours
 }
 
 // withClaims returns records and the caller's open claims from a time up to before another, newest first.

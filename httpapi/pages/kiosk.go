@@ -76,8 +76,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 // judgeCard returns the result of a check-in that has a record. A second try never turns a late arrival into a tick.
 func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
 	record := out.Record
-	day, _ := tx.Params().Zone.Day(record.At)
-	p, err := register.ReadPerson(tx, record.UserID, day.Only())
+	p, err := register.ReadAttendee(tx, record.UserID, record.At)
 	if err != nil {
 		return result, err
 	}
@@ -89,7 +88,7 @@ func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON,
 	if tx.Sees(p.User.ID) {
 		result.Person = strings.Join(append([]string{shortName(p.User.Name)}, classes...), " · ")
 	}
-	mark, _ := p.MarkAt(day, record.At)
+	mark := p.Mark()
 	arrives := record.Kind == attendance.In
 	switch {
 	case arrives && mark.ArrivedAt == record.FirstSeenAt && mark.Code == attendance.Late:

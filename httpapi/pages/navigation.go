@@ -26,11 +26,11 @@ var navigation = map[attendance.Role][]ui.NavItem{
 
 // desksOf returns the links to the desks that a teacher has at a time, the most specific first.
 func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
-	duties, err := access.Duties(tx, u, tx.DayAt(now))
-	if slices.Contains(duties, attendance.FrontDeskDuty) {
+	post, err := access.PostOf(tx, u, now)
+	if post.Has(attendance.FrontDeskDuty) {
 		desks = append(desks, ui.NavItem{Key: "desk", Href: deskPath})
 	}
-	if slices.Contains(duties, attendance.PrincipalDuty) {
+	if post.Has(attendance.PrincipalDuty) {
 		desks = append(desks, ui.NavItem{Key: "dashboard", Href: "/dashboard"})
 	}
 	if groups := tx.GroupsOf(u.ID, store.Responsible); len(groups) > 0 && u.Role == attendance.Teacher {

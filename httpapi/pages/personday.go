@@ -88,7 +88,11 @@ func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
 		d.MayExcuse = mayExcuse(tx, user, p.day)
 		d.MayCorrect = len(p.marks) > 0 && p.marks[0].Code != attendance.NoSchool &&
 			facts.MayChange(tx, nil, attendance.Correction{UserID: user, Day: p.day, Reason: anyReason})
-		d.MayCheckIn = p.day == tx.Today() && p.user.Active && tx.ToChange(p.day.Only()).Sees(user)
+		running, err := tx.IsRunning(p.day, user)
+		if err != nil {
+			return err
+		}
+		d.MayCheckIn = running && p.user.Active && tx.NeedNow(user) == nil
 		days := p.day.Month()
 		if tx.ToView(days).Sees(user) {
 			d.Month, err = readMonth(tx, user, p.day, func(day attendance.Day) string { return dayOf(user, day) }, true)

@@ -23,31 +23,36 @@ import (
 // rows builds the rows of a desk. It is valid as long as its scope.
 type rows struct {
 	tx     *access.Scope
-	day    attendance.Day
+	day    attendance.Day                 // today
+	since  attendance.Millis              // see store.ReadTx.PresentSince
 	back   string                         // see ui.Subject
 	queued map[uint64]attendance.Sighting // by user
 }
 
 func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows, error) {
-	queued, err := s.CheckIns.Waiting(tx.ReadTx, day)
-	return rows{tx, day, back, queued}, err
+	since, err := tx.PresentSince(tx.Now())
+	if err != nil {
+		return rows{}, err
+	}
+	queued, err := s.CheckIns.Waiting(tx.ReadTx, since, tx.Params().Zone.Start(day+1))
+	return rows{tx, day, since, back, queued}, err
 }
 
 // pupil returns the row of a member. entered are the facts in which to look for notes, ascending by seq.
 func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, err error) {
-	zone := site(b.tx.Params().Zone)
+	zone, day, number := site(b.tx.Params().Zone), m.Session.Day, m.Session.Number
 	p = ui.Pupil{
 		Member: zone.member(m.Name, m.Mark), Queued: zone.local(b.queued[m.ID].At),
-		Subject: ui.Subject{User: m.ID, Date: b.day.String(), Back: b.back},
+		Subject: ui.Subject{User: m.ID, Date: day.String(), Back: b.back},
 	}
 	if p.Evidence, err = evidenceAt(b.tx.ReadTx, m.Arrival); err != nil {
 		return p, err
 	}
-	if m.Session > 1 { // a leave that begins with the day lasts for all of it
-		p.Session = m.Session
+	if number > 1 { // a leave that begins with the day lasts for all of it
+		p.Session = number
 	}
 	// A note would leave a corrected letter as it is.
-	p.MayExcuse = m.Missing() && m.Session != 0 && m.Flags&attendance.Corrected == 0 && mayExcuse(b.tx, m.ID, b.day)
+	p.MayExcuse = m.Missing() && number != 0 && m.Flags&attendance.Corrected == 0 && mayExcuse(b.tx, m.ID, day)
 	for _, f := range entered {
 		n, ok := f.Content.(attendance.Note)
 		if !ok {
@@ -57,7 +62,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		if err != nil {
 			return p, err
 		}
-		switch covers := n.Covers(b.day, m.Session); {
+		switch covers := n.Covers(day, number); {
 		case n.State == attendance.Requested && (covers || (p.Request == nil && len(note.Acts) > 0)):
 			p.Request = &note
 		case !covers || n.State != attendance.Approved:
@@ -90,7 +95,11 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
 		return note, err
 	}
-	if tx.DayAt(change.At) == tx.Today() {
+	isRecent, err := isOfPresent(tx, n.UserID, change.At)
+	if err != nil {
+		return note, err
+	}
+	if isRecent {
 		note.Changed = site(tx.Params().Zone).local(change.At)
 	}
 	offer := func(key string, state attendance.NoteState) {
@@ -114,6 +123,15 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 		offer("undo", attendance.Withdrawn)
 	}
 	return note, nil
+}
+
+// isOfPresent reports whether a time is of today, or of the day on which the running night of a user began.
+func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, error) {
+	day, _ := tx.Params().Zone.Day(at)
+	if day == tx.Today()-1 {
+		return tx.IsRunning(day, user)
+	}
+	return day >= tx.Today(), nil
 }
 
 // uiNotes returns a person's notes that have a day of a period, the latest first.

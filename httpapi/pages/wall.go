@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"math"
 	"net/http"
 	"slices"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/register"
 	"hadir/ui"
 )
 
@@ -40,7 +42,7 @@ func (s *Site) wallPart(r *auth.Request) error {
 func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error) {
 	r.KeepPaired()
 	err = s.readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		classes, others, err := readClasses(tx, day)
+		classes, others, err := readClasses(tx)
 		if err != nil {
 			return err
 		}
@@ -59,9 +61,9 @@ func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error
 				slices.Repeat([]ui.Code{ui.Present}, card.Arrived), slices.Repeat([]ui.Code{ui.NotYet}, card.Missing))
 			d.Classes = append(d.Classes, card)
 		}
-		site, err := tx.SiteFacts(day.Only())
-		if _, minute := tx.Params().Zone.Day(tx.Now()); site.Version(day) != nil {
-			d.Banner = bannerOf(site.Sessions(day), attendance.Minute(minute), d.Count)
+		site, err := tx.SiteFacts(day.Only().Widen(1))
+		if session := wallSession(classes, site, tx.Now()); session.Number != 0 || site.Version(day) != nil {
+			d.Banner = bannerOf(site.Zone, session, tx.Now(), d.Count)
 		}
 		return err
 	})
@@ -71,23 +73,41 @@ func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error
 // From how many minutes before them the wall shows the start and the end of a session.
 const announceStart, announceEnd attendance.Minute = 90, 15
 
-// bannerOf returns what the wall shows about the sessions of a day at a minute.
-func bannerOf(sessions []attendance.Hours, now attendance.Minute, c ui.Count) ui.Banner {
-	if len(sessions) == 0 {
-		return ui.Banner{Kind: "off"}
-	}
-	for _, h := range sessions {
-		switch {
-		case now < h.Start-announceStart || now > h.End:
-		case now < h.Start:
-			return ui.Banner{Kind: "starts", At: wallTime(h.Start), Number: int(h.Start - now)}
-		case now >= h.End-announceEnd:
-			return ui.Banner{Kind: "ends", At: wallTime(h.End)}
-		case now < h.AbsentFrom:
-			return ui.Banner{Kind: "started", At: wallTime(h.Start)}
-		default:
-			return ui.Banner{Kind: "share", Number: 100 * c.Arrived / max(1, c.People)}
+// wallSession returns the session that the wall announces: that of the most pupils among those that it is time for.
+// Without one, it returns any session of the groups, or else that of the site.
+func wallSession(rolls []register.Roll, site attendance.Facts, now attendance.Millis) attendance.DatedSession {
+	best := site.Running(now)
+	pupils := make(map[attendance.DatedSession]int)
+	for _, roll := range rolls {
+		s := roll.Session()
+		if isAnnounced(site.Zone, s, now) {
+			pupils[s] += len(roll.Members)
+		}
+		if pupils[s] > pupils[best] || (pupils[best] == 0 && s.Number != 0) {
+			best = s
 		}
 	}
-	return ui.Banner{}
+	return best
+}
+
+func isAnnounced(zone attendance.Zone, s attendance.DatedSession, now attendance.Millis) bool {
+	return s.Number != 0 && zone.At(s.Day, s.Start-announceStart) <= now && now < zone.At(s.Day, s.End+1)
+}
+
+// bannerOf returns what the wall shows about a session at a time.
+func bannerOf(zone attendance.Zone, s attendance.DatedSession, now attendance.Millis, c ui.Count) ui.Banner {
+	switch start := zone.At(s.Day, s.Start); {
+	case s.Number == 0:
+		return ui.Banner{Kind: "off"}
+	case !isAnnounced(zone, s, now):
+		return ui.Banner{}
+	case now < start:
+		minutes := math.Ceil((start - now).Duration().Minutes())
+		return ui.Banner{Kind: "starts", At: wallTime(s.Start), Number: int(minutes)}
+	case now >= zone.At(s.Day, s.End-announceEnd):
+		return ui.Banner{Kind: "ends", At: wallTime(s.End)}
+	case now < zone.At(s.Day, s.AbsentFrom):
+		return ui.Banner{Kind: "started", At: wallTime(s.Start)}
+	}
+	return ui.Banner{Kind: "share", Number: 100 * c.Arrived / max(1, c.People)}
 }

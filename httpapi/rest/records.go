@@ -136,7 +136,7 @@ func (a *API) getStatsToday(r *auth.Request) error {
 		if s.Reach() > access.Own {
 			stats = s.Stats(totals.Day)
 		} else {
-			stats, totals.People, err = today.OfUser(s.ReadTx, totals.Day, s.Viewer.ID)
+			stats, totals.People, err = today.OfUser(s.ReadTx, totals.Day, s.Viewer.ID, s.Now())
 		}
 		if err != nil {
 			return err

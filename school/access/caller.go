@@ -216,21 +216,21 @@ func (c *Caller) Find(ctx context.Context, f func(*Scope) error) error {
 
 // Need returns an error unless a user exists and the caller may act on them.
 func (c *Caller) Need(ctx context.Context, user uint64) error {
-	return c.need(ctx, user, func(s *Scope) *Scope { return s })
+	return c.need(ctx, user, func(s *Scope) error { return s.Need(user) })
 }
 
-// NeedToday is Need for an action that affects only the present day.
+// NeedToday is Need for an action that affects only the running session of the user.
 func (c *Caller) NeedToday(ctx context.Context, user uint64) error {
-	return c.need(ctx, user, func(s *Scope) *Scope { return s.ToChange(s.Today().Only()) })
+	return c.need(ctx, user, func(s *Scope) error { return s.NeedNow(user) })
 }
 
-func (c *Caller) need(ctx context.Context, user uint64, widen func(*Scope) *Scope) error {
+func (c *Caller) need(ctx context.Context, user uint64, check func(*Scope) error) error {
 	if c.reaches(user) {
 		c.scoped = true
 		return nil
 	}
 	return c.Find(ctx, func(s *Scope) error {
-		if err := widen(s).Need(user); err != nil {
+		if err := check(s); err != nil {
 			return err
 		}
 		if user >= s.Meta().NextUser { // users are never deleted

@@ -12,7 +12,7 @@ import (
 // ErrNoDuty is the cause of the problem of a teacher who needs a duty and has none today.
 var ErrNoDuty = errors.New("teacher has no duty today")
 
-var errNoDuty = problem.Forbidden("This needs a duty for today. A duty ends at midnight.").Because(ErrNoDuty)
+var errNoDuty = problem.Forbidden("This needs a duty for today. A duty ends with its day or its night.").Because(ErrNoDuty)
 
 // Duties returns the duties of a user on a day. Only those of teachers count.
 func Duties(tx *store.ReadTx, u attendance.User, day attendance.Day) (kinds []attendance.DutyKind, err error) {
@@ -28,13 +28,59 @@ func Duties(tx *store.ReadTx, u attendance.User, day attendance.Day) (kinds []at
 	return kinds, err
 }
 
+// Post is what the duties of a user mean at one time. A duty holds on its day, and from the opening to the end of each
+// session of that day.
+type Post struct {
+	Duties []attendance.DutyKind
+
+	today    attendance.Day
+	nights   store.Nights     // are read only for a user with a duty
+	deskDays []attendance.Day // of the duties as the front desk
+}
+
+// PostOf returns the post of a user at a time.
+func PostOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (p Post, err error) {
+	zone := tx.Params().Zone
+	p.today, _ = zone.Day(now)
+	read := false
+	for day := p.today - 1; day <= p.today+1; day++ {
+		duties, err := Duties(tx, u, day)
+		if err == nil && len(duties) > 0 && !read {
+			p.nights, err = tx.Nights(now)
+			read = true
+		}
+		if err != nil {
+			return p, err
+		}
+		lasts := func(s attendance.DatedSession) bool { return s.Day == day && now < zone.At(day, s.End) }
+		if day != p.today && !slices.ContainsFunc(p.nights, lasts) {
+			continue
+		}
+		p.Duties = append(p.Duties, duties...)
+		if slices.Contains(duties, attendance.FrontDeskDuty) {
+			p.deskDays = append(p.deskDays, day)
+		}
+	}
+	return p, nil
+}
+
+// Has reports whether the user has a duty of a kind.
+func (p Post) Has(kind attendance.DutyKind) bool { return slices.Contains(p.Duties, kind) }
+
+// atDesk reports whether the user is the front desk of a day.
+func (p Post) atDesk(day attendance.Day) bool { return slices.Contains(p.deskDays, day) }
+
+// isPresent reports whether the days are today alone, or the day of a running night.
+func (p Post) isPresent(days attendance.Period) bool {
+	return days == days.Since.Only() && (days.Since == p.today || p.nights.Has(days.Since))
+}
+
 // readDuties reads the duties of the viewer, and admits the front desk to its routes.
 func (s *Scope) readDuties() (err error) {
-	s.dutyDay = s.Today()
-	if s.duties, err = Duties(s.ReadTx, s.Viewer, s.dutyDay); err != nil || !s.caller.needsDuty() {
+	if s.post, err = PostOf(s.ReadTx, s.Viewer, s.Now()); err != nil || !s.caller.needsDuty() {
 		return err
 	}
-	if !slices.Contains(s.duties, attendance.FrontDeskDuty) {
+	if !s.post.Has(attendance.FrontDeskDuty) {
 		return errNoDuty
 	}
 	s.reach = Group
@@ -47,7 +93,7 @@ func (c *Caller) needsDuty() bool { return c.access.FrontDesk && c.Kind() == Tea
 
 // NeedDuty returns a problem unless the caller has some duty today.
 func (s *Scope) NeedDuty() error {
-	if len(s.duties) == 0 {
+	if len(s.post.Duties) == 0 {
 		return errNoDuty
 	}
 	return nil
@@ -55,12 +101,63 @@ func (s *Scope) NeedDuty() error {
 
 // ToChange returns the scope for a change that affects only these days. The front desk reaches everyone today.
 func (s *Scope) ToChange(days attendance.Period) *Scope {
-	return s.widenIf(days == s.dutyDay.Only() && slices.Contains(s.duties, attendance.FrontDeskDuty))
+	return s.widenIf(days == s.post.today.Only() && s.post.atDesk(s.post.today))
 }
 
-// ToView is ToChange for reading. The principal sees everyone on all days.
+// ToChangeFor is ToChange for a change about some users; the user 0 is the site. The front desk also reaches a night
+// that is the running session of one of them.
+func (s *Scope) ToChangeFor(days attendance.Period, users ...uint64) (*Scope, error) {
+	p, day := s.post, days.Since
+	if day == p.today || !p.isPresent(days) || (!p.atDesk(day) && !p.atDesk(p.today)) {
+		return s.ToChange(days), nil
+	}
+	running, err := s.IsRunning(day, users...)
+	return s.ToChange(days).widenIf(running), err
+}
+
+// NeedNow is Need for an action that affects only the running session of a user.
+func (s *Scope) NeedNow(user uint64) error {
+	refused := s.ToChange(s.post.today.Only()).Need(user)
+	for _, day := range s.post.deskDays {
+		if refused == nil {
+			break
+		}
+		if running, err := s.IsRunning(day, user); running || err != nil {
+			return err
+		}
+	}
+	return refused
+}
+
+// IsRunning reports whether the running session of one of some users is of a day. The user 0 is the site.
+func (s *Scope) IsRunning(day attendance.Day, users ...uint64) (bool, error) {
+	for _, user := range users {
+		session, err := s.Running(user, s.Now())
+		switch {
+		case errors.Is(err, store.ErrNotFound):
+		case err != nil:
+			return false, err
+		case session.Day == day:
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// ToView is ToChange for reading. The front desk sees today and the running nights, and the principal all days.
 func (s *Scope) ToView(days attendance.Period) *Scope {
-	return s.ToChange(days).widenIf(slices.Contains(s.duties, attendance.PrincipalDuty))
+	atDesk := s.post.Has(attendance.FrontDeskDuty) && s.post.isPresent(days)
+	return s.ToChange(days).widenIf(atDesk || s.post.Has(attendance.PrincipalDuty))
+}
+
+// Narrow returns today or the day of a running night, if the days have one. Otherwise it returns the days.
+func (s *Scope) Narrow(days attendance.Period) attendance.Period {
+	for _, day := range []attendance.Day{s.post.today, s.post.today - 1, s.post.today + 1} {
+		if days.Has(day) && s.post.isPresent(day.Only()) {
+			return day.Only()
+		}
+	}
+	return days
 }
 
 func (s *Scope) widenIf(onDuty bool) *Scope {

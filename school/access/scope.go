@@ -27,8 +27,7 @@ type Scope struct {
 	reach  Reach
 	groups []uint64 // for which a teacher is responsible, or that a device names
 
-	duties  []attendance.DutyKind
-	dutyDay attendance.Day // on which the viewer has them
+	post Post
 }
 
 // scope reads the caller's rights again: the state may be newer than when the request was

@@ -188,9 +188,9 @@ func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
 // maxWaiting bounds the entries that Waiting reads. It holds a school's day.
 const maxWaiting = 10_000
 
-// Waiting returns each user's latest check-in that waits for its decision on this node and counts on a day.
-func (svc *Service) Waiting(tx *store.ReadTx, day attendance.Day) (map[uint64]attendance.Sighting, error) {
-	from, until := tx.Params().Zone.Bounds(day.Only())
+// Waiting returns each user's latest check-in that waits for its decision on this node, from a time up to before
+// another.
+func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (map[uint64]attendance.Sighting, error) {
 	latest := make(map[uint64]attendance.Sighting)
 	entries, err := svc.Queue.Waiting(0, maxWaiting)
 	for _, e := range entries {

@@ -50,8 +50,12 @@ func (r reader) override(field string, to *attendance.Override) {
 }
 
 func checkCorrection(s *access.Scope, c attendance.Content) error {
-	if day := as[attendance.Correction](c).Day; day < s.Today()-attendance.NoteDaysBack || day > s.Today() {
-		return errOtherDay
+	day := as[attendance.Correction](c).Day
+	if day < s.Today()-attendance.NoteDaysBack || day > s.Today() {
+		// A session of tomorrow may have opened.
+		if running, err := s.IsRunning(day, c.Subject()); !running {
+			return cmp.Or(err, error(errOtherDay))
+		}
 	}
 	return s.Need(c.Subject())
 }

@@ -20,10 +20,7 @@ func Find(s *access.Scope, ref Ref) (attendance.Fact, error) {
 func Sees(s *access.Scope, f attendance.Fact) bool { return checkView(s, f) == nil }
 
 func checkView(s *access.Scope, f attendance.Fact) error {
-	days := f.Days()
-	if days.Has(s.Today()) { // as in the list of today
-		days = s.Today().Only()
-	}
+	days := s.Narrow(f.Days()) // as in the list of today
 	if c, ok := f.Content.(attendance.GroupContent); ok {
 		return s.ToView(days).NeedGroup(c.Group())
 	}

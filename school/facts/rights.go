@@ -6,6 +6,7 @@ import (
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/problem"
+	"hadir/store"
 )
 
 var errAdminsOnly = problem.Forbidden(
@@ -45,5 +46,16 @@ func checkRight(s *access.Scope, c attendance.Content) error {
 	case k.check == nil:
 		return errAdminsOnly
 	}
-	return k.check(s.ToChange(c.Days()), c)
+	if s, err = s.ToChangeFor(c.Days(), concerned(s, c)...); err != nil {
+		return err
+	}
+	return k.check(s, c)
+}
+
+// concerned returns the users whom a fact is about. The user 0 is the site.
+func concerned(s *access.Scope, c attendance.Content) []uint64 {
+	if c, ok := c.(attendance.GroupContent); ok {
+		return s.PeopleOf(c.Group(), store.Member)
+	}
+	return []uint64{c.Subject()}
 }

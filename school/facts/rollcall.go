@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -36,16 +37,24 @@ func readRollCall(r reader, _ attendance.Content) attendance.Content {
 	return call
 }
 
-// checkRollCall limits administrators to today, too: the time of a roll call is that of its decision.
+// checkRollCall limits administrators to today and a running night, too: the time of a roll call is that of its
+// decision.
 func checkRollCall(s *access.Scope, c attendance.Content) error {
 	call := as[attendance.RollCall](c)
 	if err := s.NeedGroup(call.GroupID); err != nil {
 		return err
 	}
+	members := s.PeopleOf(call.GroupID, store.Member)
 	if call.Day != s.Today() {
-		return problem.InvalidField("date", invalid.Choice, s.Today())
+		var err error
+		if members, err = s.MembersDuring(call.GroupID, call.Days()); err != nil {
+			return err
+		}
+		if running, err := s.IsRunning(call.Day, members...); !running {
+			return cmp.Or(err, error(problem.InvalidField("date", invalid.Choice, s.Today())))
+		}
 	}
-	if len(attendance.Minus(call.Missing, s.PeopleOf(call.GroupID, store.Member))) > 0 {
+	if len(attendance.Minus(call.Missing, members)) > 0 {
 		return problem.InvalidField("missing", invalid.BadItem)
 	}
 	return nil

@@ -26,12 +26,15 @@ var (
 	errNotForDesk    = problem.Forbidden("The front desk assigns cards to active pupils only.")
 )
 
-// UnknownBadge returns today's check-in of an unknown badge by its seq, and the id of the device that sent it.
+// UnknownBadge returns a check-in of an unknown badge by its seq, and the id of the device that sent it. It must be of
+// today or of a running night.
 func UnknownBadge(s *access.Scope, seq uint64) (tap attendance.Tap, device uint64, err error) {
 	e, err := s.Event(seq)
 	tap, _ = e.Detail.(attendance.Tap)
-	if err != nil || tap.Reason != attendance.UnknownCard || tap.Day != s.Today() || tap.Badge.Value == "" {
-		return attendance.Tap{}, 0, cmp.Or(err, error(errNoUnknownCard))
+	since, errSince := s.PresentSince(s.Now())
+	isPresent := tap.At >= since && tap.Day <= s.Today()
+	if err != nil || errSince != nil || tap.Reason != attendance.UnknownCard || !isPresent || tap.Badge.Value == "" {
+		return attendance.Tap{}, 0, cmp.Or(err, errSince, error(errNoUnknownCard))
 	}
 	return tap, e.Principal.ID, nil
 }

@@ -25,6 +25,8 @@ type Days struct {
 	AsOf            attendance.Millis
 	Cursor          uint64 // first item of the page: user × attendance.MaxDates + days after First
 	Limit           int
+
+	running bool // the days are not named, so each person has that of the running session
 }
 
 // DaysParams are the parameters that ReadDays reads.
@@ -33,12 +35,13 @@ var DaysParams = []string{"date", "from", "to", "group_id", "user_id", "as_of", 
 // maxDays bounds the items of a page, and the users that it examines. It holds a school's day or a class's month.
 const maxDays = 5_000
 
-// ReadDays reads the filters of a list. Missing dates are today.
+// ReadDays reads the filters of a list. Without dates, it selects the running session of each person.
 func ReadDays(q *input.Query, today attendance.Day, now attendance.Millis) Days {
 	d := Days{
 		Dates: q.Dates(attendance.Dates{First: today, Last: today}), GroupID: q.ID("group_id"), UserID: q.ID("user_id"),
 		AsOf: q.Time("as_of", now), Cursor: q.ID("cursor"), Limit: int(q.Number("limit", 1, maxDays, maxDays)),
 	}
+	d.running = q.Text("date")+q.Text("from")+q.Text("to") == ""
 	if latest := d.First + attendance.MaxDates - 1; d.Last > latest {
 		q.Wrong("to", invalid.Range, d.First, latest)
 	}
@@ -56,6 +59,7 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
+	nights := newAttendees(s, s.Now())
 	for i, id := range people {
 		if i == maxDays {
 			return page, id * attendance.MaxDates, nil
@@ -64,8 +68,20 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 		if err != nil {
 			return nil, 0, err
 		}
-		for day := d.First; day <= d.Last; day++ {
-			position := id*attendance.MaxDates + uint64(day-d.First)
+		days := d.Dates
+		if d.running {
+			days.First = facts.Running(s.Now()).Day
+			days.Last = days.First
+		}
+		if days != d.Dates {
+			night, err := nights.on(id, days.First)
+			if err != nil {
+				return nil, 0, err
+			}
+			facts = night.Facts
+		}
+		for day := days.First; day <= days.Last; day++ {
+			position := id*attendance.MaxDates + uint64(day-days.First)
 			switch {
 			case position < d.Cursor || !d.lists(&facts, day):
 			case len(page) == d.Limit:
@@ -94,7 +110,11 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 		if err := cmp.Or(s.NeedGroup(d.GroupID), err); err != nil {
 			return nil, err
 		}
-		all, err := s.MembersDuring(d.GroupID, d.Days())
+		days := d.Days()
+		if d.running {
+			days = days.Widen(1)
+		}
+		all, err := s.MembersDuring(d.GroupID, days)
 		return slices.DeleteFunc(all, func(id uint64) bool {
 			return id < first || (d.UserID != 0 && id != d.UserID)
 		}), err

@@ -19,11 +19,15 @@ func Sender(r attendance.Record) any {
 	return "device"
 }
 
-// Doubtful returns the check-ins of a day that look like cheating, newest first. It includes claims and
-// duplicates, which can also set the time of an arrival. It omits the people whom s does not see.
-func Doubtful(s *access.Scope, day attendance.Day) (found []attendance.Record, err error) {
+// Doubtful returns the check-ins of today and of a running night that look like cheating, newest first. It includes
+// claims and duplicates, which can also set the time of an arrival. It omits the people whom s does not see.
+func Doubtful(s *access.Scope) (found []attendance.Record, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
-	m, start := s.Meta(), s.Params().Zone.Start(day)
+	start, err := s.PresentSince(s.Now())
+	if err != nil {
+		return nil, err
+	}
+	m, today := s.Meta(), s.Today()
 	for seq := m.Seq; seq >= m.FirstSeq; seq-- {
 		e, err := s.Event(seq)
 		if err != nil {
@@ -34,7 +38,7 @@ func Doubtful(s *access.Scope, day attendance.Day) (found []attendance.Record, e
 		}
 		tap, _ := e.Detail.(attendance.Tap)
 		mayCount := tap.UserID != 0 && tap.ReviewOf == 0 && e.Type != attendance.TapRejected
-		if e.Evidence().IsDoubtful() && tap.Day == day && mayCount && s.Sees(tap.UserID) {
+		if e.Evidence().IsDoubtful() && tap.At >= start && tap.Day <= today && mayCount && s.Sees(tap.UserID) {
 			found = append(found, RowOf(e))
 		}
 	}

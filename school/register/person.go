@@ -28,8 +28,3 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.Period) (Person, e
 func (p Person) Verdict(day attendance.Day) attendance.Verdict {
 	return attendance.Judge(p.Facts, day, p.now)
 }
-
-// MarkAt returns the mark and the number of the session that is the present one at a time of a day.
-func (p Person) MarkAt(day attendance.Day, at attendance.Millis) (mark attendance.Mark, session uint8) {
-	return presentMark(p.Facts, p.Verdict(day).Marks, day, at)
-}

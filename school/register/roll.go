@@ -1,7 +1,6 @@
 package register
 
 import (
-	"cmp"
 	"slices"
 
 	"hadir/attendance"
@@ -11,28 +10,39 @@ import (
 	"hadir/store"
 )
 
-// Roll is a group with the attendance of its active members on one day.
+// Roll is a group with the attendance of its active members, each in their running session.
 type Roll struct {
 	Group   attendance.Group
 	Members []Member // by name
 }
 
-// Session returns the present session of the group, or 0 if no member has one.
-func (r Roll) Session() (session uint8) {
+// Session returns the session that most members are in, with the hours of the first of them. Its number is 0 if no
+// member has one.
+func (r Roll) Session() (most attendance.DatedSession) {
+	key := func(s attendance.DatedSession) [2]int { return [2]int{int(s.Day), int(s.Number)} }
+	counts := make(map[[2]int]int)
 	for _, m := range r.Members {
-		session = cmp.Or(session, m.Session)
+		if m.Session.Number != 0 {
+			counts[key(m.Session)]++
+		}
 	}
-	return session
+	for i, m := range r.Members {
+		if i == 0 || counts[key(m.Session)] > counts[key(most)] {
+			most = m.Session
+		}
+	}
+	return most
 }
 
-// Member is a person with the mark of the present session. Without a group, the mark is zero.
+// Member is a person with the mark of one session. Without a group, the mark is zero.
 type Member struct {
 	ID   uint64
 	Name string
 	Role attendance.Role
 	attendance.Mark
+	Session attendance.DatedSession
+
 	Arrival    uint64            // event of the check-in at ArrivedAt; 0 for none
-	Session    uint8             // counted from 1; 0 on a day without sessions
 	NextChange attendance.Millis // when the mark may change without an event; 0 for never
 	Notes      []attendance.Fact // about the session, ascending by seq
 
@@ -68,74 +78,85 @@ func (m Member) HasLeave(states ...attendance.NoteState) bool {
 }
 
 // ReadRolls returns the rolls of all groups that the caller may see, in the order of a school.
-func ReadRolls(s *access.Scope, day attendance.Day) ([]Roll, error) {
-	groups, err := s.ToView(day.Only()).VisibleGroups()
+func ReadRolls(s *access.Scope) ([]Roll, error) {
+	all := newAttendees(s, s.Now())
+	groups, err := s.ToView(all.today.Only()).VisibleGroups()
 	if err != nil {
 		return nil, err
 	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
-	register, err := s.Register(day.Only())
-	if err != nil {
-		return nil, err
-	}
 	rolls := make([]Roll, len(groups))
 	for i, g := range groups {
-		members, err := readMembers(s, register, day, s.PeopleOf(g.ID, store.Member))
-		if err != nil {
+		if rolls[i], err = all.roll(g); err != nil {
 			return nil, err
 		}
-		rolls[i] = Roll{g, members}
 	}
 	return rolls, nil
 }
 
 // ReadRoll returns the roll of a group, or a problem unless the caller may see it.
-func ReadRoll(s *access.Scope, group uint64, day attendance.Day) (roll Roll, err error) {
-	if err := s.ToView(day.Only()).NeedGroup(group); err != nil {
-		return roll, err
+func ReadRoll(s *access.Scope, group uint64) (Roll, error) {
+	all := newAttendees(s, s.Now())
+	if err := s.ToView(all.today.Only()).NeedGroup(group); err != nil {
+		return Roll{}, err
 	}
-	if roll.Group, err = s.Group(group); err != nil {
-		return roll, err
+	g, err := s.Group(group)
+	if err != nil {
+		return Roll{}, err
 	}
-	roll.Members, err = ReadMembers(s, day, s.PeopleOf(group, store.Member))
-	return roll, err
+	return all.roll(g)
 }
 
 // ReadMembers returns the active ones among some users by name, or a problem unless the caller may see all.
-func ReadMembers(s *access.Scope, day attendance.Day, users []uint64) ([]Member, error) {
-	s = s.ToView(day.Only())
+func ReadMembers(s *access.Scope, users []uint64) ([]Member, error) {
+	all := newAttendees(s, s.Now())
+	s = s.ToView(all.today.Only())
 	for _, id := range users {
 		if err := s.Need(id); err != nil {
 			return nil, err
 		}
 	}
-	register, err := s.Register(day.Only())
-	if err != nil {
-		return nil, err
-	}
-	return readMembers(s, register, day, users)
+	return all.members(users, func(Attendee) bool { return true })
 }
 
-func readMembers(s *access.Scope, register *store.Register, day attendance.Day, users []uint64) ([]Member, error) {
-	members, now := make([]Member, 0, len(users)), s.Now()
+// roll returns the roll of a group. A person in a night stays in the group of its day until the night is over.
+func (all attendees) roll(g attendance.Group) (Roll, error) {
+	register, err := all.register(all.today)
+	if err != nil {
+		return Roll{}, err
+	}
+	present := all.s.PeopleOf(g.ID, store.Member)
+	users := present
+	if register.HasNights() {
+		near, err := all.s.MembersDuring(g.ID, all.today.Only().Widen(1))
+		if err != nil {
+			return Roll{}, err
+		}
+		users = attendance.Union(present, near)
+	}
+	members, err := all.members(users, func(a Attendee) bool {
+		if day := a.Session.Day; day != all.today && a.Facts.IsMember(day) {
+			return a.Facts.InAny(day, g.ID)
+		}
+		_, is := slices.BinarySearch(present, a.User.ID)
+		return is
+	})
+	return Roll{g, members}, err
+}
+
+// members returns the active users that keep selects, by name.
+func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member, error) {
+	members := make([]Member, 0, len(users))
 	for _, id := range users {
-		u, facts, err := register.Read(id)
+		a, err := all.running(id)
 		if err != nil {
 			return nil, err
 		}
-		if !u.Active {
+		if !a.User.Active || !keep(a) {
 			continue
 		}
-		v := attendance.Judge(facts, day, now)
-		m := Member{ID: id, Name: u.Name, Role: u.Role, NextChange: v.NextChange}
-		m.Mark, m.Session = presentMark(facts, v.Marks, day, now)
-		m.Arrival = facts.ArrivalAt(m.ArrivedAt)
-		for _, f := range facts.Entered {
-			if n, ok := f.Content.(attendance.Note); ok && n.Covers(day, m.Session) {
-				m.Notes = append(m.Notes, f)
-			}
-		}
-		if m.last, err = lastSighting(s.ReadTx, facts, v.Marks, day, now); err != nil {
+		m, err := all.member(a)
+		if err != nil {
 			return nil, err
 		}
 		members = append(members, m)
@@ -144,25 +165,22 @@ func readMembers(s *access.Scope, register *store.Register, day attendance.Day, 
 	return members, nil
 }
 
-// presentMark returns the mark and the number of the first session that has yet to end, or of the last one. A person
-// without a schedule is either present or not there yet.
-func presentMark(
-	f attendance.Facts, marks []attendance.Mark, day attendance.Day, now attendance.Millis,
-) (attendance.Mark, uint8) {
-	if len(marks) == 0 {
-		return attendance.Mark{}, 0
+func (all attendees) member(a Attendee) (m Member, err error) {
+	day := a.Session.Day
+	v := a.Verdict(day)
+	m = Member{ID: a.User.ID, Name: a.User.Name, Role: a.User.Role, Mark: a.markIn(v), NextChange: v.NextChange}
+	if m.Session = a.Session; len(v.Marks) == 0 {
+		m.Session = attendance.DatedSession{Day: day}
 	}
-	m := marks[0]
-	switch {
-	case len(marks) > 1 && now >= f.Zone.At(day, f.Sessions(day)[0].End):
-		return marks[1], 2
-	case m.Code != attendance.NoSchool:
-		return m, 1
-	case f.Version(day) != nil:
-	case m.ArrivedAt != 0:
-		m.Code = attendance.Present
-	default:
-		m.Code = attendance.NotYet
+	m.Arrival = a.Facts.ArrivalAt(m.ArrivedAt)
+	for _, f := range a.Facts.Entered {
+		if n, ok := f.Content.(attendance.Note); ok && n.Covers(day, m.Session.Number) {
+			m.Notes = append(m.Notes, f)
+		}
 	}
-	return m, 0
+	if day > all.today {
+		day, v = all.today, a.Verdict(all.today)
+	}
+	m.last, err = lastSighting(all.s.ReadTx, a.Facts, v.Marks, day, all.at)
+	return m, err
 }

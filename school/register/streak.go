@@ -1,6 +1,7 @@
 package register
 
 import (
+	"maps"
 	"slices"
 
 	"hadir/attendance"
@@ -19,13 +20,29 @@ type streak struct {
 	ended bool
 }
 
-// AbsentDays returns on how many school days in a row before a day each missing member was absent. Days without school
-// or without a class are skipped, however many. Any session with another letter ends the row, also one on the day
-// itself. The result lacks the people whose earlier days the caller may not see.
-func AbsentDays(s *access.Scope, roll Roll, day attendance.Day) (map[uint64]int, error) {
+// AbsentDays returns on how many school days in a row each missing member was absent before the day of their running
+// session. Days without school or without a class are skipped, however many. Any session with another letter ends the
+// row, also one on that day itself. The result lacks the people whose earlier days the caller may not see.
+func AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
+	byDay := make(map[attendance.Day][]Member)
+	for _, m := range roll.Members {
+		byDay[m.Session.Day] = append(byDay[m.Session.Day], m)
+	}
+	all := make(map[uint64]int)
+	for day, members := range byDay {
+		counts, err := absentDaysBefore(s, members, day)
+		if err != nil {
+			return nil, err
+		}
+		maps.Copy(all, counts)
+	}
+	return all, nil
+}
+
+func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (map[uint64]int, error) {
 	days := attendance.Period{Since: day + 1 - firstLook, Until: day + 1}
 	var open []*streak
-	for _, m := range roll.Members {
+	for _, m := range members {
 		if !m.Missing() || !s.ToView(days).Sees(m.ID) {
 			continue
 		}

@@ -438,8 +438,18 @@ var mutants = []mutant{
 	},
 	{
 		name: "duty-reaches-other-days", breaks: "the front desk changes days other than today",
-		edits: []edit{{"school/access/duty.go", "days == s.dutyDay.Only()", "days.Has(s.dutyDay)"}},
+		edits: []edit{{"school/access/duty.go", "days == s.post.today.Only()", "days.Has(s.post.today)"}},
 		pkgs:  []string{"./httpapi"}, run: "TestRightsOfEachDesk",
+	},
+	{
+		name: "night-ends-at-midnight", breaks: "pages and buttons switch to the next night at midnight",
+		edits: []edit{{"attendance/running.go", "day := today - 1;", "day := today;"}},
+		pkgs:  []string{"./attendance"}, run: "TestRunningSession",
+	},
+	{
+		name: "night-opens-all-of-yesterday", breaks: "during a night, the front desk changes yesterday of day classes",
+		edits: []edit{{"school/access/duty.go", "widenIf(running)", "widenIf(running || err == nil)"}},
+		pkgs:  []string{"./httpapi"}, run: "TestFrontDeskReachesTheRunningNight",
 	},
 	{
 		name: "revision-twice", breaks: "two requests store the same revision of a month",

@@ -1,6 +1,7 @@
 package today
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -45,6 +46,20 @@ type count struct {
 	people  map[uint64]*person
 	all     Count
 	groups  map[uint64]Count
+
+	nights   store.Nights // that are running
+	atNight  bool         // a session is open at midnight, so a record may count for another day than its own
+	outdated bool         // an event has changed whose records count
+}
+
+// hoursFacts are the kinds of fact that the sessions of a person depend on.
+var hoursFacts = []attendance.FactKind{attendance.ScheduleFact, attendance.AssignmentFact, attendance.SpecialDayFact}
+
+// source is what one step reads.
+type source struct {
+	*store.ReadTx
+	register *store.Register // of the day
+	now      attendance.Millis
 }
 
 // person is a user with a record today.
@@ -60,39 +75,50 @@ func (c *Counter) Step(tx *store.ReadTx, now attendance.Millis) (totals Totals, 
 	defer c.mu.Unlock()
 	m := tx.Meta()
 	day, _ := tx.Params().Zone.Day(now)
-	if !c.started || c.day != day || c.epoch != m.Epoch || m.FirstSeq > c.seq+1 {
+	register, errRegister := tx.Register(day.Only())
+	nights, err := tx.Nights(now)
+	if err := cmp.Or(errRegister, err); err != nil {
+		return Totals{}, false, err
+	}
+	isOver := c.day != day || c.outdated || c.atNight != register.HasNights() || !slices.Equal(c.nights, nights)
+	if !c.started || isOver || c.epoch != m.Epoch || m.FirstSeq > c.seq+1 {
 		c.count = count{
 			started: true, epoch: m.Epoch, day: day, seq: m.Seq, loading: true,
+			nights: nights, atNight: register.HasNights(),
 			people: make(map[uint64]*person), groups: make(map[uint64]Count),
 		}
 	}
+	in := source{tx, register, now}
 	switch {
 	case c.loading && m.Seq < c.seq:
 		return Totals{}, false, nil // an older snapshot lacks records that must be counted
 	case c.loading:
-		err = c.readRecords(tx)
+		err = c.readRecords(in)
 	case m.Seq > c.seq:
-		err = c.readEvents(tx)
+		err = c.readEvents(in)
 	}
 	if err != nil {
 		c.started = false // the step may be partly counted
 		return Totals{}, false, err
 	}
-	if c.loading || c.seq < m.Seq {
+	if c.loading || c.outdated || c.seq < m.Seq {
 		return Totals{}, false, nil
 	}
 	return Totals{Day: c.day, Seq: c.seq, People: c.all, Groups: maps.Clone(c.groups)}, true, nil
 }
 
 // readRecords counts one page of the records that the day had when the counter started.
-func (c *count) readRecords(tx *store.ReadTx) error {
-	page, next, err := tx.Attendances(store.Query{From: c.day, To: c.day, Before: c.before, Limit: store.MaxPage})
+func (c *count) readRecords(tx source) error {
+	page, next, err := tx.Attendances(store.Query{From: c.firstDay(), To: c.day, Before: c.before, Limit: store.MaxPage})
 	if err != nil {
 		return err
 	}
 	for _, r := range page {
-		if r.ID <= c.seq { // newer ones are read as events
-			c.addRecord(tx, r)
+		if r.ID > c.seq { // newer ones are read as events
+			continue
+		}
+		if err := c.addRecord(tx, r); err != nil {
+			return err
 		}
 	}
 	c.before, c.loading = next, !next.IsZero()
@@ -100,7 +126,7 @@ func (c *count) readRecords(tx *store.ReadTx) error {
 }
 
 // readEvents counts the next events.
-func (c *count) readEvents(tx *store.ReadTx) (err error) {
+func (c *count) readEvents(tx source) (err error) {
 	tx.Events(c.seq, maxEvents, func(seq uint64, event []byte) bool {
 		if seq != c.seq+1 {
 			err = fmt.Errorf("%w: event %d follows %d", store.ErrCorrupt, seq, c.seq)
@@ -111,20 +137,23 @@ func (c *count) readEvents(tx *store.ReadTx) (err error) {
 			err = fmt.Errorf("%w: event %d: %w", store.ErrCorrupt, seq, err)
 			return false
 		}
-		c.addEvent(tx, e)
+		err = c.addEvent(tx, e)
 		c.seq = seq
-		return true
+		return err == nil
 	})
 	return err
 }
 
-func (c *count) addEvent(tx *store.ReadTx, e attendance.Event) {
+func (c *count) addEvent(tx source, e attendance.Event) error {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
-		if record, ok := e.Record(); ok && d.Day == c.day {
-			c.addRecord(tx, record)
+		if record, ok := e.Record(); ok && c.firstDay() <= d.Day && d.Day <= c.day {
+			return c.addRecord(tx, record)
 		}
+	case attendance.Fact:
+		c.outdated = c.outdated || (c.atNight && slices.Contains(hoursFacts, d.Kind()))
 	case attendance.GroupChange:
+		c.outdated = c.outdated || c.atNight
 		changed := slices.Concat(d.AddedMembers, d.RemovedMembers)
 		if e.Type == attendance.GroupDeleted {
 			// The event does not name the members: check everyone.
@@ -136,11 +165,28 @@ func (c *count) addEvent(tx *store.ReadTx, e attendance.Event) {
 			}
 		}
 	}
+	return nil
 }
 
-// addRecord counts a record. The groups in tx may be newer than the record; the event that changed
+// firstDay returns the first day whose records may count.
+func (c *count) firstDay() attendance.Day {
+	if c.atNight {
+		return c.day - 1
+	}
+	return c.day
+}
+
+// addRecord counts a record if it is of the day of its user's running session.
+//
+// The groups in tx may be newer than the record; the event that changed
 // them comes later and makes the counter read them again.
-func (c *count) addRecord(tx *store.ReadTx, r attendance.Record) {
+func (c *count) addRecord(tx source, r attendance.Record) error {
+	if c.atNight {
+		f, err := tx.register.Schedule(r.UserID)
+		if err != nil || f.Running(r.At).Day != f.Running(tx.now).Day {
+			return err
+		}
+	}
 	if c.people[r.UserID] == nil {
 		c.people[r.UserID] = &person{groups: tx.GroupsOf(r.UserID, store.Member)}
 	}
@@ -151,6 +197,7 @@ func (c *count) addRecord(tx *store.ReadTx, r attendance.Record) {
 			p.out = max(p.out, r.At)
 		}
 	})
+	return nil
 }
 
 // change changes a person and updates the counts.
@@ -184,11 +231,18 @@ func (c *count) addToCounts(p *person, n int) {
 	}
 }
 
-// OfUser counts the records of one user on a day. Decisions without a record are left out.
-func OfUser(tx *store.ReadTx, day attendance.Day, user uint64) (store.DayStats, Count, error) {
+// OfUser counts the records of one user on a day, and the user as Step does. Decisions without a record are left out.
+func OfUser(tx *store.ReadTx, day attendance.Day, user uint64, now attendance.Millis) (store.DayStats, Count, error) {
 	stats := store.NewDayStats()
-	c := count{people: map[uint64]*person{user: {}}}
+	register, err := tx.Register(day.Only())
+	if err != nil {
+		return stats, Count{}, err
+	}
+	c := count{people: map[uint64]*person{user: {}}, atNight: register.HasNights()}
 	q := store.Query{From: day, To: day, UserID: user, Limit: store.MaxPage}
+	if c.atNight {
+		q.From--
+	}
 	for {
 		page, next, err := tx.Attendances(q)
 		if err != nil {
@@ -196,14 +250,14 @@ func OfUser(tx *store.ReadTx, day attendance.Day, user uint64) (store.DayStats, 
 		}
 		for _, r := range page {
 			e, err := tx.Event(r.ID)
-			if err != nil {
+			if err := cmp.Or(err, c.addRecord(source{tx, register, now}, r)); err != nil {
 				return stats, Count{}, err
 			}
-			tap, _ := e.Detail.(attendance.Tap)
-			stats.Minutes[r.Kind][int(tap.Minute)]++
-			stats.Nodes[r.Kind][r.Node]++
-			stats.Types[e.Type]++
-			c.addRecord(tx, r)
+			if tap, _ := e.Detail.(attendance.Tap); !c.atNight || tap.Day == day {
+				stats.Minutes[r.Kind][int(tap.Minute)]++
+				stats.Nodes[r.Kind][r.Node]++
+				stats.Types[e.Type]++
+			}
 		}
 		if next.IsZero() {
 			return stats, c.all, nil

@@ -9,5 +9,8 @@
 // same moment as what else the caller reads. The counter starts again when the local day changes,
 // when a backup was restored (another epoch), or when events were pruned before it has read them.
 //
+// A person in a night counts with the records of that night, and not with those of the next. So the counter also
+// starts again when a night opens or closes, and when hours or groups change in a school with nights.
+//
 // Groups are the present ones: who changes class at noon counts in the new class for the whole day.
 package today

@@ -1,0 +1,90 @@
+package register
+
+import (
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// Attendee is a person in one session. The facts are those of its day.
+type Attendee struct {
+	Person
+	Session attendance.DatedSession
+}
+
+// ReadAttendee returns a person in the session that is running at a time. Like ReadPerson, it checks no rights.
+func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee, error) {
+	return newAttendees(s, at).running(user)
+}
+
+// Mark returns the mark of the session; zero without a group.
+func (a Attendee) Mark() attendance.Mark { return a.markIn(a.Verdict(a.Session.Day)) }
+
+// markIn is Mark with the verdict of the day. A person without a schedule is either present or not there yet.
+func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
+	if len(v.Marks) == 0 {
+		return attendance.Mark{}
+	}
+	m := v.Marks[min(max(int(a.Session.Number), 1), len(v.Marks))-1]
+	switch {
+	case m.Code != attendance.NoSchool || a.Facts.Version(a.Session.Day) != nil:
+	case m.ArrivedAt != 0:
+		m.Code = attendance.Present
+	default:
+		m.Code = attendance.NotYet
+	}
+	return m
+}
+
+// attendees reads people as of one time. It is valid as long as its scope.
+type attendees struct {
+	s         *access.Scope
+	at        attendance.Millis
+	today     attendance.Day
+	registers map[attendance.Day]*store.Register
+}
+
+func newAttendees(s *access.Scope, at attendance.Millis) attendees {
+	today, _ := s.Params().Zone.Day(at)
+	return attendees{s, at, today, make(map[attendance.Day]*store.Register)}
+}
+
+func (all attendees) register(day attendance.Day) (g *store.Register, err error) {
+	if g = all.registers[day]; g == nil {
+		if g, err = all.s.Register(day.Only()); err == nil {
+			all.registers[day] = g
+		}
+	}
+	return g, err
+}
+
+// on returns a user with the facts of a day.
+func (all attendees) on(user uint64, day attendance.Day) (Person, error) {
+	g, err := all.register(day)
+	if err != nil {
+		return Person{}, err
+	}
+	u, facts, err := g.Read(user)
+	return Person{u, facts, all.s.Now()}, err
+}
+
+// running returns a user in the running session.
+func (all attendees) running(user uint64) (a Attendee, err error) {
+	if a.Person, err = all.on(user, all.today); err != nil {
+		return a, err
+	}
+	if a.Session = a.Facts.Running(all.at); a.Session.Day != all.today {
+		a.Person, err = all.on(user, a.Session.Day)
+	}
+	return a, err
+}
+
+// named returns a user in a session of a day. Its number is 0 if the user does not have that session.
+func (all attendees) named(user uint64, day attendance.Day, number uint8) (a Attendee, err error) {
+	a.Session.Day = day
+	a.Person, err = all.on(user, day)
+	if sessions := a.Facts.Sessions(day); number > 0 && int(number) <= len(sessions) {
+		a.Session.Number, a.Session.Hours = number, sessions[number-1]
+	}
+	return a, err
+}

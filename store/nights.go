@@ -1,0 +1,103 @@
+package store
+
+import (
+	"slices"
+
+	"hadir/attendance"
+)
+
+// Nights are the running sessions that belong to another day than the calendar's, each once.
+type Nights []attendance.DatedSession
+
+// Nights returns those that the site, a group or a person has at a time.
+func (r *ReadTx) Nights(now attendance.Millis) (Nights, error) {
+	today := r.dayOf(now)
+	all, err := r.runningSessions(now)
+	return slices.DeleteFunc(all, func(s attendance.DatedSession) bool { return s.Day == today }), err
+}
+
+// runningSessions returns those of the site, the groups and the people, each once. It returns none for a school without
+// nights.
+func (r *ReadTx) runningSessions(now attendance.Millis) (all []attendance.DatedSession, err error) {
+	today := r.dayOf(now)
+	g, err := r.Register(today.Only())
+	if err != nil || !g.HasNights() {
+		return nil, err
+	}
+	add := func(f attendance.Facts) {
+		if s := f.Running(now); s.Number != 0 && !slices.Contains(all, s) {
+			all = append(all, s)
+		}
+	}
+
+	add(g.site)
+	var groups []uint64
+	for _, fact := range g.site.Entered {
+		groups = append(groups, fact.Content.NamedGroups()...)
+	}
+	slices.Sort(groups)
+	for _, group := range slices.Compact(groups) {
+		f := g.site
+		f.Groups = map[uint64]attendance.Periods{group: {attendance.Always()}}
+		add(f)
+	}
+	for row := range r.FactRows(attendance.AssignmentFact, 1) {
+		if row.Subject == 0 || row.Until < today {
+			continue
+		}
+		f, err := g.Schedule(row.Subject)
+		if err != nil {
+			return nil, err
+		}
+		add(f)
+	}
+	return all, nil
+}
+
+// Has reports whether one of the nights belongs to a day.
+func (n Nights) Has(day attendance.Day) bool {
+	return slices.ContainsFunc(n, func(s attendance.DatedSession) bool { return s.Day == day })
+}
+
+// PresentSince returns the time from which check-ins are those of the present: midnight, or the earlier opening of a
+// running session.
+func (r *ReadTx) PresentSince(now attendance.Millis) (attendance.Millis, error) {
+	zone := r.params.Zone
+	since := zone.Start(r.dayOf(now))
+	all, err := r.runningSessions(now)
+	for _, s := range all {
+		since = min(since, zone.At(s.Day, s.Start+s.Opens))
+	}
+	return since, err
+}
+
+// Running returns the running session of a user at a time; for the user 0, that of the site.
+func (r *ReadTx) Running(user uint64, at attendance.Millis) (attendance.DatedSession, error) {
+	g, err := r.Register(r.dayOf(at).Only())
+	if err != nil {
+		return attendance.DatedSession{}, err
+	}
+	f, err := g.Schedule(user)
+	return f.Running(at), err
+}
+
+// dayOf returns the local day of a time. Unlike DayAt, it ignores the replicated clock.
+func (r *ReadTx) dayOf(t attendance.Millis) attendance.Day {
+	day, _ := r.params.Zone.Day(t)
+	return day
+}
+
+// HasNights is [attendance.Facts.HasNights] for everyone.
+func (g *Register) HasNights() bool { return g.site.HasNights() }
+
+// Schedule returns the facts that the sessions of a user depend on, or ErrNotFound; for the user 0, those of the site.
+func (g *Register) Schedule(user uint64) (attendance.Facts, error) {
+	if user == 0 {
+		return g.site, nil
+	}
+	u, err := g.tx.User(user)
+	if err != nil {
+		return g.site, err
+	}
+	return g.entered(u)
+}
