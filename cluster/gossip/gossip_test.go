@@ -250,7 +250,8 @@ func TestStartRejectsInvalidConfig(t *testing.T) {
 func TestDevelopmentStaysOnLoopback(t *testing.T) {
 	dev := transport.DevelopmentKeys()
 	a := start(t, dev, "n1", nil)
-	b := start(t, dev, "n2", nil, a.self, "192.0.2.1:9")
+	notLoopback := strings.Replace(a.self, "127.0.0.1", "0.0.0.0", 1) // without the guard it reaches a
+	b := start(t, dev, "n2", nil, a.self, notLoopback)
 	allSee(t, "n1 n2", a, b)
 	eventually(t, "foreign seed is ignored", func() bool { return strings.Contains(b.out.String(), ErrKeyRequired.Error()) })
 	encoded, err := (Meta{ID: "n3"}).encode()

@@ -17,7 +17,8 @@ var errSuperseded = errors.New("transport: snapshot transfer superseded by a new
 
 // inboundSnapshot is the one snapshot transfer that raft may wait for. A transfer ends early only for one of two
 // reasons, and its speed is neither:
-//   - Another snapshot request has arrived. A leader sends a follower one at a time, so it has abandoned the first.
+//   - Another snapshot request has arrived. A leader sends a follower one at a time, so it has abandoned one of them.
+//     If a late one has ended the living one, the leader sends it again.
 //   - Its term has ended. A request for a vote is no proof of that: raft ignores it while it has a leader.
 type inboundSnapshot struct {
 	mu   sync.Mutex

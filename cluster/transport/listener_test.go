@@ -236,7 +236,8 @@ func TestWithoutAKeyOnlyLoopbackIsAllowed(t *testing.T) {
 	if _, err := a.dial(ProtocolRPC, b.target()); err != nil {
 		t.Errorf("loopback: %v", err)
 	}
-	if _, err := a.dial(ProtocolRPC, Target{Addr: "192.0.2.1:9"}); !errors.Is(err, ErrKeyRequired) {
+	notLoopback := strings.Replace(b.target().Addr, "127.0.0.1", "0.0.0.0", 1) // without the guard it reaches b
+	if _, err := a.dial(ProtocolRPC, Target{Addr: notLoopback}); !errors.Is(err, ErrKeyRequired) {
 		t.Errorf("dial: %v", err)
 	}
 	if _, err := Listen(Config{}); err == nil {

@@ -186,7 +186,10 @@ func TestErrorsAreOneLineWithAnExitCode(t *testing.T) {
 		{"log level", []string{"serve", "--log-level=loud"}, 2, []string{"--log-level", "debug"}},
 		{"no key, all interfaces", []string{"serve"}, 2, []string{"--peer-addr :7400", "hadir keygen", "--cluster-key-file"}},
 		{"no key, foreign gossip", append([]string{"serve", "--gossip-advertise=192.0.2.1:7946"}, local...), 2, []string{"--gossip-advertise", "cluster key"}},
-		{"no key, foreign seed", append([]string{"serve", "--join=192.0.2.1:7946"}, local...), 2, []string{"--join", "cluster key"}},
+		{
+			"no key, foreign seed", append([]string{"serve", "--join=0.0.0.0:" + port(taken)}, local...), 2,
+			[]string{"--join", "cluster key"},
+		},
 		{"no key, gossip on all interfaces", []string{"serve", "--peer-addr=127.0.0.1:1"}, 2, []string{"--gossip-addr :7946"}},
 		{"key twice", []string{"serve", "--cluster-key=a", "--cluster-key-file=b"}, 2, []string{"--cluster-key"}},
 		{"key file missing", append([]string{"serve", "--cluster-key-file=" + filepath.Join(dir, "no")}, local...), 1, []string{"--cluster-key-file", "check the name"}},
