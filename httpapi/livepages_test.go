@@ -60,7 +60,7 @@ func TestGroupPages(t *testing.T) {
 		}
 	}
 	_, part := getPage(w, b, "/groups/1/members")
-	if wantParts(t, part, "1 dari 2 sudah hadir", "Budi"); strings.Contains(part, "<html") {
+	if wantParts(t, part, "1 dari 2 sudah datang", "Budi"); strings.Contains(part, "<html") {
 		t.Error("a part is a whole page")
 	}
 	admin := w.signedIn(adminID)
@@ -82,7 +82,7 @@ func TestDashboardHasOneCellForEachPupil(t *testing.T) {
 	w.want(w.checkIn(teacherID, key1, checkInBody), http.StatusCreated, "")
 	// The figure counts neither the teacher nor the deactivated pupil, and a member of two classes once.
 	page := w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>1</strong> dari 3 hadir", "Staf, 1 dari 1",
-		`X-3, 1 dari 3 sudah hadir"><i class="not_yet"></i><i class="present"></i><i class="not_yet"></i></span>`)
+		`X-3, 1 dari 3 sudah datang"><i class="not_yet"></i><i class="present"></i><i class="not_yet"></i></span>`)
 	if strings.Index(page, "X-3") > strings.Index(page, "X-1") {
 		t.Error("the class with the most missing pupils is not first")
 	}

@@ -107,8 +107,9 @@ func TestDashboardShowsTheLettersOfThePresentSession(t *testing.T) {
 	hoursOn(monday, splitDay)(s)
 	gate("in", monday, "07:11")(s)
 	s.must(teacherID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
-	s.wantPage(s.get(adminID, "/dashboard"), http.StatusOK, "<strong>1</strong> dari 3 hadir", "<strong>1</strong> Terlambat",
-		"<strong>1</strong> Sakit, izin", "<strong>1</strong> Belum datang", `<i class="late"></i><i class="sick">`, `hadir"><i class="absent">`)
+	s.wantPage(s.get(adminID, "/dashboard"), http.StatusOK, "<strong>0</strong> dari 3 hadir",
+		"<strong>1</strong> Terlambat", "<strong>1</strong> Sakit", "<strong>1</strong> Alpa",
+		`<i class="late"></i><i class="sick">`, `datang"><i class="absent">`)
 	wantAbsent(t, s.wantPage(s.get(adminID, "/groups?show=late"), http.StatusOK, "Terlambat 11 menit"), "Budi", "Citra")
 
 	s.token[displayID] = "hd1.hall"

@@ -23,13 +23,18 @@ func NewComponents() Components {
 	c := Components{
 		Icons: slices.Sorted(maps.Keys(icons)),
 		Cards: []Card{
-			{ID: 1, Name: "X-1", Count: Count{People: 32, Arrived: 8, Late: 4, Excused: 12, Missing: 8}, Cells: slices.Repeat(codes, 4)},
-			{ID: 2, Name: "X-2", Count: Count{People: 32, Arrived: 32}, Cells: slices.Repeat([]Code{Present}, 32)},
+			{ID: 1, Name: "X-1", Count: Count{Left: 2, Requests: 1}, Cells: slices.Repeat(codes, 4)},
+			{ID: 2, Name: "X-2", Cells: slices.Repeat([]Code{Present}, 32)},
 			{ID: 3, Name: "X-3"},
 		},
 		Chart: NewChart(map[int]uint64{400: 1, 409: 3, 410: 8, 411: 14, 412: 9, 413: 4, 420: 1}),
 		Fresh: Live{Now: at, AsOf: at},
 		Stale: Live{Now: at, AsOf: at, Stale: true},
+	}
+	for i, card := range c.Cards {
+		for _, code := range card.Cells {
+			c.Cards[i].Add(code)
+		}
 	}
 	for _, code := range codes {
 		c.Members = append(c.Members, Member{Name: "Ayu Lestari", Code: code})

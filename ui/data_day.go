@@ -26,9 +26,6 @@ var letters = map[Code]string{Present: "H", Late: "T", Sick: "S", Excused: "I", 
 // Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.
 func (c Code) Letter() string { return letters[c] }
 
-// Count is a number of people, and how many of them are in each state. Arrived includes Late, and Excused includes Sick.
-type Count struct{ People, Arrived, Late, Excused, Sick, Missing, Left int }
-
 // Night is a running session that belongs to another day than today.
 type Night struct {
 	Day        time.Time
@@ -114,7 +111,7 @@ func NewChart(arrivals map[int]uint64) *Chart {
 // Groups has selected members of all classes.
 type Groups struct {
 	Live
-	Show  string // all, arrived, late, excused, missing or left
+	Show  string // the name of a figure of Count, or all, arrived, missing or leave
 	Rolls []Roll
 }
 

@@ -47,31 +47,19 @@ type NoteAct struct{ Key, State string }
 type Class struct {
 	Live
 	Count
-	Form        Form
-	ID          uint64
-	Name        string
-	Others      []Link // the teacher's other groups
-	Own         bool   // the user is responsible for the group
-	Hours       *Hours // of the present session; nil without one
-	Show        string // filter of Open; "" for none
-	Open        []Pupil
-	Arrivals    []Pupil // the members who are not in Open
-	LastArrival time.Time
-	Called      time.Time // time of the session's roll call; zero for none
-	MayCall     bool
-}
-
-// Figure is a count that filters the list of a class.
-type Figure struct {
-	Show  string
-	Count int
-}
-
-// Figures returns the counts of the class.
-func (c Class) Figures() []Figure {
-	return []Figure{
-		{"arrived", c.Arrived}, {"late", c.Late}, {"sick", c.Sick}, {"leave", c.Excused - c.Sick}, {"missing", c.Missing},
-	}
+	Form          Form
+	ID            uint64
+	Name          string
+	Others        []Link // the teacher's other groups
+	Own           bool   // the user is responsible for the group
+	Hours         *Hours // of the present session; nil without one
+	Show          string // filter of Open; "" for none
+	Open          []Pupil
+	Arrivals      []Pupil // the members who are not in Open
+	ArrivalsAbove int     // present and late members in Open
+	LastArrival   time.Time
+	Called        time.Time // time of the session's roll call; zero for none
+	MayCall       bool
 }
 
 // RollCall is the form on which a teacher ticks who is in the room.
@@ -105,6 +93,7 @@ type DeskBoard struct {
 	Found      []Pupil
 	MoreFound  bool
 	Sections   []DeskSection
+	Settled    int           // on the list of leave, with neither leave nor an open request
 	Cards      []UnknownCard // the latest first
 	AllCards   int           // may be more than Cards
 	Uncalled   []Choice      // classes without a roll call

@@ -156,6 +156,13 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			}
 			return text(key, number(n))
 		},
+		// figure returns the title of a figure of a Count, or of another filter of members.
+		"figure": func(name string) (string, error) {
+			if known("code." + name) {
+				return text("code." + name)
+			}
+			return text("show." + name)
+		},
 		// texts returns the texts whose keys have one of the prefixes, for a script.
 		"texts": func(prefixes ...string) (string, error) {
 			out := make(map[string]string)

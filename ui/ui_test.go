@@ -74,7 +74,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	rows := []ui.Row{{Name: "Ani", Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7}}
 	keep("history", f, ui.History{Days: []ui.Day{{Rows: rows}, {Rows: rows}}, Older: "1.2.3", Inputs: ui.Inputs{Stale: true}})
 	keep("no history", f, ui.History{First: true})
-	live, count := ui.Live{Now: at, Stale: true}, ui.Count{People: 2, Arrived: 1, Missing: 1}
+	live, count := ui.Live{Now: at, Stale: true}, ui.Count{People: 2, Present: 1, NotYet: 1}
 	roll := ui.Roll{ID: 3, Name: "X-1", Members: []ui.Member{
 		{Name: "Budi", Code: ui.NotYet}, {Name: "<Ani>", Code: ui.Present, In: at, Out: at.Add(time.Hour), Flags: []string{"offline"}},
 	}}
@@ -166,7 +166,7 @@ func TestPagesRenderInBothLanguages(t *testing.T) {
 		id["home"]:      {"Senin, 23 November 2026", "&lt;Ani&gt; · X-1", ">06.58<", "hadir sejak 06.57", "2026-11-22T23:58:14.000Z", "Data pukul 06.58.14 WIB"},
 		en["home"]:      {"Monday, 23 November 2026", "06:58", "present since"},
 		id["accepted "]: {"Hadir 06.58", "Disahkan, nomor 46"}, en["accepted "]: {"Arrived 06:58"}, id["accepted of_tomorrow"]: {"of_tomorrow"},
-		id["group"]: {"1 dari 2 sudah hadir", "pulang 07.58"}, en["dashboard"]: {`d="M0 0v-3M2 0v-5M3 0v-5"`, "Peak 06:57: 5 per minute"}, en["history"]: {"/history?cursor=1.2.3"},
+		id["group"]: {"1 dari 2 sudah datang", "pulang 07.58"}, en["dashboard"]: {`d="M0 0v-3M2 0v-5M3 0v-5"`, "Peak 06:57: 5 per minute"}, en["history"]: {"/history?cursor=1.2.3"},
 		id["unknown "]: {"tidak akan tercatat dua kali", "Coba lagi"}, en["no quorum"]: {"Too few servers answer: nothing can be recorded for now."},
 	} {
 		for _, part := range parts {
@@ -237,6 +237,9 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 		}
 		group, _, _ := strings.Cut(key, ".")
 		byPattern := strings.Contains(text, `"`+group+`.%`) || group == "error" || scripts[group]
+		if group == "show" { // the function figure selects them
+			byPattern = strings.Contains(text, "{{figure ")
+		}
 		if group == "sheet" { // package recap composes some from a prefix
 			prefix := key[:strings.LastIndex(key, ".")+1]
 			byPattern = strings.Contains(sheets, `"`+key+`"`) || strings.Contains(sheets, `"`+prefix+`"`)

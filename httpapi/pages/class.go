@@ -67,7 +67,9 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 			return err
 		}
 		p.AbsentDays = absent[m.ID]
-		if d.Show != "" || !m.Arrived() || p.Request != nil || m.Skipping() || p.Evidence.IsDoubtful() {
+		came := m.Arrived() && !isVisitor(m)
+		if d.Show != "" || !came || p.Request != nil || m.Skipping() || p.Evidence.IsDoubtful() {
+			d.ArrivalsAbove += oneIf(came)
 			d.Open = append(d.Open, p)
 			continue
 		}

@@ -5,10 +5,8 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/input"
 	"hadir/school/register"
 	"hadir/store"
 	"hadir/ui"
@@ -38,7 +36,7 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 		d.Hours, d.Scheduled = uiHours(site.Sessions(site.Running(tx.Now()).Day)), site.Version(day) != nil
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
-		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing, a.Missing) })
+		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
 		d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
 		d.Rows, err = latestRows(tx.ToView(day.Only()), since, day)
 		return err
@@ -93,27 +91,6 @@ func nightsOf(tx *access.Scope, rolls ...register.Roll) (nights []ui.Night) {
 	return nights
 }
 
-// countOf counts the members of groups, each person once.
-func countOf(rolls ...register.Roll) (c ui.Count) {
-	seen := make(map[uint64]bool)
-	for _, roll := range rolls {
-		for _, m := range roll.Members {
-			if seen[m.ID] {
-				continue
-			}
-			seen[m.ID] = true
-			c.People++
-			c.Arrived += oneIf(m.Arrived())
-			c.Late += oneIf(m.IsLate())
-			c.Excused += oneIf(m.Excused())
-			c.Sick += oneIf(isSick(m))
-			c.Missing += oneIf(m.Missing())
-			c.Left += oneIf(m.Left())
-		}
-	}
-	return c
-}
-
 func cardsOf(r *auth.Request, rolls []register.Roll) (cards []ui.Card) {
 	for _, roll := range rolls {
 		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll), Packed: r.Route.Part}
@@ -131,12 +108,6 @@ func oneIf(yes bool) int {
 	}
 	return 0
 }
-
-func isSick(m register.Member) bool { return m.Code == attendance.Sick }
-
-// codeOf returns the code of a member of a group. A membership that ended at midnight has none until the leader has
-// begun the day.
-func codeOf(m register.Member) ui.Code { return ui.Code(cmp.Or(m.Code, attendance.NoSchool).String()) }
 
 // maxLatestRows bounds the list of records on the dashboard.
 const maxLatestRows = 10
@@ -164,27 +135,6 @@ func latestRows(tx *access.Scope, since attendance.Millis, day attendance.Day) (
 		return nil, err
 	}
 	return uiRows(tx.ReadTx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < since }))
-}
-
-// filters select members, by the value of the parameter show.
-var filters = map[string]func(register.Member) bool{
-	"all":     func(register.Member) bool { return true },
-	"arrived": register.Member.Arrived,
-	"late":    register.Member.IsLate,
-	"excused": register.Member.Excused,
-	"sick":    isSick,
-	"leave":   func(m register.Member) bool { return m.Excused() && !isSick(m) },
-	"missing": register.Member.Missing,
-	"left":    register.Member.Left,
-}
-
-// readFilter returns the parameter show, which is a key of filters or "".
-func readFilter(q *input.Query) string {
-	show := q.Text("show")
-	if show != "" && filters[show] == nil {
-		q.Wrong("show", invalid.Choice, "all, arrived, late, excused, sick, leave, missing, left")
-	}
-	return show
 }
 
 // readGroups returns the people that a figure of the dashboard counts, by class.

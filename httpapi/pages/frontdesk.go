@@ -57,25 +57,23 @@ func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err 
 		refreshAt(&d.Live, classes...)
 		hours = readTodaysHours(tx, site, &d)
 		return errors.Join(
-			b.readSections(slices.Concat(classes, others), &d), b.readUncalled(classes, &d), b.search(&d), b.readUnknownCards(&d))
+			b.readSections(classes, others, &d), b.readUncalled(classes, &d), b.search(&d), b.readUnknownCards(&d))
 	})
 	return d, hours, err
 }
 
-// deskLists are the lists of the front desk, in the order of the page. A request stays after its decision, so that no
+// isOnLeaveList reports whether a member has leave or has requested it. A request stays after its decision, so that no
 // other row moves under the finger.
-var deskLists = []struct {
-	key   string
-	keeps func(register.Member) bool
-}{
-	{"late", register.Member.IsLate},
-	{"leave", func(m register.Member) bool {
-		return m.HasLeave(attendance.Requested, attendance.Approved, attendance.Refused)
-	}},
-	{"skipping", register.Member.Skipping},
-	{"teachers", func(m register.Member) bool {
-		return m.Role != attendance.Student && !m.Arrived() && m.Session.Number != 0
-	}},
+func isOnLeaveList(m register.Member) bool {
+	return m.Excused() || m.HasLeave(attendance.Requested, attendance.Approved, attendance.Refused)
+}
+
+func isMissingTeacher(m register.Member) bool {
+	return m.Role != attendance.Student && !m.Arrived() && m.Session.Number != 0
+}
+
+func needsTheDesk(m register.Member) bool {
+	return !isMissingTeacher(m) && (m.IsLate() || isOnLeaveList(m) || m.Skipping())
 }
 
 // maxDeskRows bounds each list of the front desk.
@@ -95,19 +93,34 @@ func membersOf(rolls []register.Roll) (members []register.Member, groups map[uin
 	return members, groups
 }
 
-// readSections fills the lists, each with requests first and then the latest arrivals.
-func (b rows) readSections(rolls []register.Roll, d *ui.DeskBoard) error {
-	members, groups := membersOf(rolls)
+// readSections fills the lists, each with requests first and then the latest arrivals. The first three have the people
+// whom the figures count.
+func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) error {
+	members, groups := membersOf(slices.Concat(classes, others))
+	counted, rest := members[:d.People], members[d.People:]
 	d.NoStaff = !slices.ContainsFunc(members, func(m register.Member) bool { return m.Role != attendance.Student })
-	for _, list := range deskLists {
+	for _, m := range counted {
+		d.Settled += oneIf(isOnLeaveList(m) && !m.Excused() && !hasRequest(m))
+	}
+	for _, list := range []struct {
+		key   string
+		of    []register.Member
+		keeps func(register.Member) bool
+	}{
+		{"late", counted, register.Member.IsLate},
+		{"leave", counted, isOnLeaveList},
+		{"skipping", counted, register.Member.Skipping},
+		{"teachers", members, isMissingTeacher},
+		{"others", rest, needsTheDesk},
+	} {
 		var kept []register.Member
-		for _, m := range members {
+		for _, m := range list.of {
 			if list.keeps(m) {
 				kept = append(kept, m)
 			}
 		}
 		slices.SortStableFunc(kept, func(a, b register.Member) int {
-			requests := oneIf(b.HasLeave(attendance.Requested)) - oneIf(a.HasLeave(attendance.Requested))
+			requests := oneIf(hasRequest(b)) - oneIf(hasRequest(a))
 			return cmp.Or(requests, cmp.Compare(b.ArrivedAt, a.ArrivedAt))
 		})
 		section := ui.DeskSection{Key: list.key, Count: len(kept)}

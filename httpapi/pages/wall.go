@@ -56,9 +56,9 @@ func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error
 				continue
 			}
 			// The cells must reveal neither who is away nor why.
-			card.Missing = card.People - card.Arrived
 			card.Cells = slices.Concat(
-				slices.Repeat([]ui.Code{ui.Present}, card.Arrived), slices.Repeat([]ui.Code{ui.NotYet}, card.Missing))
+				slices.Repeat([]ui.Code{ui.Present}, card.Arrived()), slices.Repeat([]ui.Code{ui.NotYet}, card.Away()),
+				slices.Repeat([]ui.Code{ui.NoSchool}, card.Free()))
 			d.Classes = append(d.Classes, card)
 		}
 		site, err := tx.SiteFacts(day.Only().Widen(1))
@@ -109,5 +109,5 @@ func bannerOf(zone attendance.Zone, s attendance.DatedSession, now attendance.Mi
 	case now < zone.At(s.Day, s.AbsentFrom):
 		return ui.Banner{Kind: "started", At: wallTime(s.Start)}
 	}
-	return ui.Banner{Kind: "share", Number: 100 * c.Arrived / max(1, c.People)}
+	return ui.Banner{Kind: "share", Number: 100 * c.Arrived() / max(1, c.People)}
 }

@@ -12,8 +12,8 @@
 //   - This node may be behind, so its state alone permits no change other than a check-in. From SenderLevel the
 //     command names the session, and the state machine checks it. Below, a strong read precedes each command. Duties,
 //     groups and actions without a command are checked after a strong read at every level.
-//   - A duty widens a scope only for the days that a handler names (ToView, ToChange). It ends at midnight by the
-//     clock of the node, also without a quorum.
+//   - A duty widens a scope only for the days that a handler names (ToView, ToChange). It ends at midnight, or with
+//     the night of its day, by the clock of the node, also without a quorum.
 //   - A caller's reads show the writes that this node has answered, or are stale. A request waits for them once: a
 //     GET before it is admitted, a check-in or an upload never, any other at its first read.
 //   - An API token is its owner to every handler, and each command names it. It opens no page. The state machine

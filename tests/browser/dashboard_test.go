@@ -45,9 +45,9 @@ func TestDashboardUpdatesInPlace(t *testing.T) {
 	}
 
 	p.click("#group-1 a")
-	p.await("document.querySelector('.sheet').innerText.includes('2 of 34 are present')")
+	p.await("document.querySelector('.sheet').innerText.includes('2 of 34 have arrived')")
 	demo.checkIn(t, demo.students[2], "in")
-	p.await("document.querySelector('.sheet').innerText.includes('3 of 34 are present')")
+	p.await("document.querySelector('.sheet').innerText.includes('3 of 34 have arrived')")
 	p.checkAccessibility(requireAxe(t), "the sheet of a class")
 	p.click(".sheet button")
 	p.click(".stats a")

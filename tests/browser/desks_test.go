@@ -102,7 +102,7 @@ func (d desks) fivePupilsTakeFiveTaps(t *testing.T) {
 func (d desks) approvalShowsOnAllThreePages(before uint64) {
 	const byStream = `performance.getEntriesByType("resource").some((r) => new URL(r.name).searchParams.get("min_index") > %d)`
 	for _, p := range []*tab{d.front, d.overview} {
-		p.awaitText(".stats .excused", "5")
+		p.awaitText(".stats .sick", "5")
 		p.await(fmt.Sprintf(byStream, before))
 	}
 	d.front.awaitText(row("leave", d.missing[0]), "Sick")
@@ -144,7 +144,7 @@ func (d desks) pagesWorkOnOneSurvivingNode(t *testing.T) {
 	p.awaitText(".toast", "1 change will be sent later")
 	d.restart(t)
 	p.await(`document.querySelector(".toast").innerText === ""`)
-	d.class.awaitText("#headline", "1 missing")
+	d.class.awaitText("#headline", "1 not here yet")
 	d.class.awaitText("#arrivals", "30 present")
 }
 

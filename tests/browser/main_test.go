@@ -121,7 +121,7 @@ func sharedDemo(t *testing.T) (*demo, *chromium.Browser) {
 	return d, b
 }
 
-// zone is that of all demos. It is about noon there, so that no day or session ends during a test.
+// zone is the default of the demos. It is about noon there, so that no day or session ends during a test.
 var zone = func() *time.Location {
 	west := time.Now().UTC().Hour() - 12
 	return time.FixedZone(fmt.Sprintf("Etc/GMT%+d", west), -west*3600)
@@ -132,7 +132,7 @@ func startDemo(t *testing.T, o harness.DemoOptions) *demo {
 	t.Helper()
 	o.Bin, o.Nodes = bin, 3
 	o.Info = filepath.Join(tmp, api.NewKey()+".json")
-	o.Env = append(o.Env, "HADIR_TIME_ZONE="+zone.String())
+	o.Env = append([]string{"HADIR_TIME_ZONE=" + zone.String()}, o.Env...)
 	d, err := harness.StartDemo(within(t, 60*time.Second), o)
 	s := &demo{Demo: d}
 	if err == nil {

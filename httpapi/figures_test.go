@@ -1,0 +1,74 @@
+package httpapi_test
+
+import (
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+
+	"hadir/attendance"
+)
+
+// newSchoolOfAllLetters returns a school at 09:00 whose X-1 has 7 pupils. Ani is present and has requested leave, Budi
+// is late and has left, and the others are sick, excused, on duty and twice absent. Citra in X-2 has the day off. The
+// teacher is late.
+func newSchoolOfAllLetters(t *testing.T) school {
+	t.Helper()
+	s := newSchool(t)
+	for _, name := range []string{"Sinta", "Indra", "Dewi", "Agus", "Asep"} {
+		s.node.setUp(t, attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)})
+	}
+	s.must(adminID, "POST /groups/1/join", `{"users":[7,8,9,10,11],"since":"2026-11-23"}`)
+	s.must(adminID, "POST /groups", `{"name":"Guru","kind":"department","members":[2]}`)
+	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-23","kind":"off","groups":[2]}`)
+	s.must(adminID, "POST /corrections", `{"user_id":7,"date":"2026-11-23","code":"sick","reason":"x"}`)
+	s.must(adminID, "POST /notes", `{"user_id":8,"first":"2026-11-23","code":"excused"}`)
+	s.must(adminID, "POST /notes", `{"user_id":9,"first":"2026-11-23","code":"on_duty"}`)
+	s.must(aniID, "POST /notes", `{"first":"2026-11-23","code":"sick"}`)
+	s.checkInAt("06:59", aniID, "in")
+	s.checkInAt("07:30", budiID, "in")
+	s.checkInAt("07:30", teacherID, "in")
+	s.checkInAt("07:45", budiID, "out")
+	s.setClock(monday, "09:00")
+	return s
+}
+
+func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
+	s := newSchoolOfAllLetters(t)
+	const rest = " 1 Late 1 Sick 1 Excused 1 On school duty 2 Absent 0 Not here yet"
+	const apart = "Included above: 1 left"
+	for path, want := range map[string][]string{
+		"/dashboard": {"1 of 8 present" + rest + " 1 No school " + apart + " 1 open request", "X-1 2 absent"},
+		"/desk": {
+			"1 of 8 present" + rest + " 1 No school " + apart, "Late 1 Budi", "Departments: late or on leave 1 Guru",
+			"Sick 1 · Excused 1 · On school duty 1 Also on this list: 1 open request Ani", "Sinta X-1 · Sick",
+		},
+		"/groups/1":         {"1 Present" + rest + " 2 absent", "1 present · 1 late 1 of them above", apart},
+		"/groups/1/members": {"2 of 7 have arrived 1 present · 1 late · 1 sick · 1 excused · 1 on school duty · 2 absent"},
+	} {
+		wantParts(t, wordsOf(s.page(adminID, path)), want...)
+	}
+
+	for show, want := range map[string]string{
+		"present": "Ani", "late": "Budi", "sick": "Sinta", "excused": "Indra", "on_duty": "Dewi", "absent": "Agus Asep",
+		"not_yet": "", "no_school": "Citra", "left": "Budi", "requests": "Ani", "visitors": "",
+	} {
+		page := s.page(adminID, "/groups?show="+show)
+		for name := range strings.FieldsSeq("Ani Budi Citra Sinta Indra Dewi Agus Asep") {
+			if listed := strings.Contains(page, name); listed != strings.Contains(want, name) {
+				t.Errorf("%s: %s is listed: %t", show, name, listed)
+			}
+		}
+	}
+
+	wall := s.signedIn(aniID)
+	postPage(s.world, wall, "/wall", url.Values{"code": {s.newDisplay("[]")}})
+	_, page := getPage(s.world, wall, "/wall/counts")
+	wantParts(t, wordsOf(page), "2 dari 8 sudah datang", "2 alpa · 3 berhalangan 1 libur")
+	wantAbsent(t, page, "belum datang", "sick", "absent")
+
+	for _, user := range []int{10, 11} {
+		s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-23","code":"sick"}`, user))
+	}
+	wantParts(t, wordsOf(s.page(adminID, "/dashboard")), "X-1 3 sick · 1 excused · 1 on school duty")
+}

@@ -1,0 +1,70 @@
+package ui
+
+import "slices"
+
+// Count has the figures of a class or a school. Each person is in exactly one of the parts, by their code.
+type Count struct {
+	People int
+
+	Present, Late, Sick, Excused, OnDuty, Absent, NotYet, NoSchool int // the parts
+
+	// These people are in one of the parts, too.
+	Left     int
+	Requests int // with a request for leave that waits for a decision
+	Visitors int // have come although they have no school
+}
+
+// partOrder is the order of the parts on all pages.
+var partOrder = []Code{Present, Late, Sick, Excused, OnDuty, Absent, NotYet, NoSchool}
+
+func (c *Count) part(code Code) *int {
+	parts := [...]*int{&c.Present, &c.Late, &c.Sick, &c.Excused, &c.OnDuty, &c.Absent, &c.NotYet, &c.NoSchool}
+	return parts[slices.Index(partOrder, code)]
+}
+
+// Add counts a person with one of the codes.
+func (c *Count) Add(code Code) {
+	c.People++
+	*c.part(code)++
+}
+
+// Parts returns the figures that add up to People, named by their codes. The two rare ones are omitted if they are 0.
+func (c Count) Parts() (parts []Tally) {
+	for _, code := range partOrder {
+		if n := *c.part(code); n > 0 || (code != OnDuty && code != NoSchool) {
+			parts = append(parts, Tally{string(code), n})
+		}
+	}
+	return parts
+}
+
+// Apart returns the figures that are no part of People, unless they are 0.
+func (c Count) Apart() []Tally {
+	all := []Tally{{"left", c.Left}, {"requests", c.Requests}, {"visitors", c.Visitors}}
+	return slices.DeleteFunc(all, func(t Tally) bool { return t.Count == 0 })
+}
+
+// Only returns the parts with some codes, unless they are 0.
+func (c Count) Only(codes ...Code) (parts []Tally) {
+	for _, code := range codes {
+		if n := *c.part(code); n > 0 {
+			parts = append(parts, Tally{string(code), n})
+		}
+	}
+	return parts
+}
+
+// Arrived returns how many have come, on time or not.
+func (c Count) Arrived() int { return c.Present + c.Late + c.Visitors }
+
+// Missing returns how many are expected, and have neither come nor leave.
+func (c Count) Missing() int { return c.Absent + c.NotYet }
+
+// OnLeave returns how many are away for a reason.
+func (c Count) OnLeave() int { return c.Sick + c.Excused + c.OnDuty }
+
+// Away returns how many have school and have not come.
+func (c Count) Away() int { return c.Missing() + c.OnLeave() }
+
+// Free returns how many have no school and have not come.
+func (c Count) Free() int { return c.NoSchool - c.Visitors }
