@@ -147,6 +147,9 @@ func TestScreenXLSXAndCSVAreEqualCellByCell(t *testing.T) {
 		for i := range lines {
 			lines[i] = lines[i][:len(screen[0])]
 		}
+		if head := &lines[0][len(screen[0])-1]; *head == "%" { // a later column of the file explains it
+			*head = "% absent"
+		}
 		if diff := cmp.Diff(screen[:37], lines) + cmp.Diff(screen, rows[3:41]); diff != "" {
 			t.Errorf("%s: %s", view, diff)
 		}

@@ -53,6 +53,7 @@ type HubItem struct {
 	Count     uint64
 	Counted   bool // show Count
 	Urgent    bool // an admin should look at it
+	More      bool // the search for Count stopped at its limit
 }
 
 // Tabs links the lists for teachers and admins.
@@ -423,6 +424,7 @@ type Token struct {
 
 // Online is the list of people who are connected.
 type Online struct {
+	People      int // also those beyond Rows
 	Tabs        Tabs
 	Connections int
 	Rows        []OnlinePerson

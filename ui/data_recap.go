@@ -15,6 +15,9 @@ type Recap struct {
 	// URLs; "" for none.
 	Previous, Next, Index, All, XLSX, CSV string
 
+	NoClass  bool // the user sees no group on these days
+	TooLarge bool // for files, and for all sheets on one page
+
 	List      []SheetSummary
 	Sheets    []Sheet
 	Present   string // URL of the present letters, while a revision is selected
@@ -25,8 +28,10 @@ type Recap struct {
 // SheetSummary is a row of the list of sheets.
 type SheetSummary struct {
 	Link
+	ID              uint64
 	People, Percent int
-	Absences        string
+	Absences, Days  string // of all people
+	Figures         string // URL of a list with the figures of this row, if it has none
 	Revisions       int
 	Changed         bool // since the last revision
 }
@@ -67,9 +72,10 @@ type Revision struct {
 
 // Close is the form that closes a month. The zero value shows nothing.
 type Close struct {
-	Action      string // URL; "" if there is nothing to close
-	Unfinished  bool
-	NeedsReason bool
-	Asks        bool // the form was sent while check-ins may be missing, and nothing was closed
-	MaxPeople   int  // 0 unless a group has more
+	Action        string // URL; "" if there is nothing to close
+	Unfinished    bool
+	NeedsReason   bool
+	MayNeedReason bool // some sheets were not compared with their revisions
+	Asks          bool // the form was sent while check-ins may be missing, and nothing was closed
+	MaxPeople     int  // 0 unless a group has more
 }

@@ -17,7 +17,7 @@ import (
 // navigation has the links that all users of a role have. The last one of staff leads to all other pages.
 var navigation = map[attendance.Role][]ui.NavItem{
 	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "account", Href: accountPath}},
-	attendance.Teacher: {{Key: "home", Href: "/"}, {Key: "recap", Href: recapPath}, {Key: "more", Href: morePath}},
+	attendance.Teacher: {{Key: "home", Href: "/"}, {Key: "more", Href: morePath}},
 	attendance.Admin: {
 		{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "dashboard", Href: "/dashboard"},
 		{Key: "cluster", Href: "/cluster"}, {Key: "admin", Href: adminPath},
@@ -37,6 +37,18 @@ func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks 
 		desks = append(desks, ui.NavItem{Key: "class", Href: classPath(groups[0])})
 	}
 	return desks, err
+}
+
+// navigationOf returns the links of a teacher at a time. The recap is for those who have, or had, something in it.
+func navigationOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.NavItem, error) {
+	desks, errDesks := desksOf(tx, u, now)
+	groups, err := tx.MembershipsOf(u.ID)
+	nav := slices.Concat(desks, navigation[attendance.Teacher])
+	if slices.ContainsFunc(groups, func(m store.Membership) bool { return m.Part == store.Responsible }) ||
+		slices.ContainsFunc(desks, func(item ui.NavItem) bool { return item.Key == "dashboard" }) {
+		nav = slices.Insert(nav, len(nav)-1, ui.NavItem{Key: "recap", Href: recapPath})
+	}
+	return nav, cmp.Or(errDesks, err)
 }
 
 // activeItem returns the key of a page's item in the navigation. A page without its own belongs to the last one.
@@ -119,7 +131,7 @@ func (s *Site) admin(r *auth.Request) error {
 		}
 		d.Items = adminMenu(map[string]ui.HubItem{
 			"records":  {Count: m.Records, Counted: true},
-			"reviews":  {Count: uint64(len(open)), Counted: true, Urgent: len(open) > 0 || next != 0},
+			"reviews":  {Count: uint64(len(open)), Counted: true, Urgent: len(open) > 0 || next != 0, More: next != 0},
 			"people":   {Count: m.Users, Counted: true},
 			"groups":   {Count: m.Groups, Counted: true},
 			"machines": {Count: lines, Counted: lines > 0, Urgent: lines > 0},

@@ -142,8 +142,8 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		if r.Kind() != access.Teacher {
 			return nil
 		}
-		desks, err := desksOf(tx, r.User, attendance.MillisOf(r.Began))
-		f.Nav = append(desks, f.Nav...)
+		var err error
+		f.Nav, err = navigationOf(tx, r.User, attendance.MillisOf(r.Began))
 		return err
 	})
 	if err != nil { // error pages and the page about the cluster must work without a readable state

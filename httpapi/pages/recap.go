@@ -39,22 +39,30 @@ func recapOf(sel recap.Selection, more ...string) string {
 }
 
 // showRecap shows a single sheet, or a list of several. The parameter all shows all sheets, for printing.
+// start is the group from which a long list has figures.
 func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
-	q := query(r, recap.Params("all")...)
+	q := query(r, recap.Params("all", "start")...)
 	d, all := ui.Recap{Inputs: in}, q.Flag("all")
 	d.Form.Done = q.Text("did")
+	start := q.ID("start")
 	var sel recap.Selection
-	var sheets []recap.Sheet
+	var list recap.List
 	var zone site
 	d.Warning = recap.Warning(r.Incomplete(), langOf(r))
 	fresh, err := r.Read(latest(r, q), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
-		if len(tx.OwnGroups()) > 1 || tx.ToView(sel.Days).Everyone() {
+		view := tx.ToView(sel.Days)
+		if len(view.OwnGroups()) > 1 || view.Everyone() {
 			d.Index = indexOf(sel, all)
 		}
+		d.NoClass = len(view.OwnGroups()) == 0 && !view.Everyone()
 		linkPeriods(sel, tx.Today(), &d)
-		if err = q.Done(); err == nil {
-			sheets, err = recap.Read(r.Context(), tx, sel)
+		switch err = q.Done(); {
+		case err != nil:
+		case sel.GroupID == 0 && !all:
+			list, err = recap.ReadList(r.Context(), tx, sel, start)
+		default:
+			list.Sheets, err = recap.Read(r.Context(), tx, sel)
 		}
 		return err
 	})
@@ -79,18 +87,20 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 		return address(web.Prefix+recapPath, paramsOf(sel, "format", string(f), "lang", string(lang), "min_index", web.Cursor(fresh.Index))...)
 	}
 	d.XLSX, d.CSV, d.All = file(recap.XLSX), file(recap.CSV), recapOf(sel, "all", "true")
-	for _, sheet := range sheets {
-		if all || len(sheets) == 1 {
+	d.TooLarge = list.IsTooLarge
+	single := len(list.Sheets) == 1 && !list.IsTooLarge
+	for _, sheet := range list.Sheets {
+		if all || single {
 			d.Sheets = append(d.Sheets, uiSheet(sheet, lang))
 		} else {
 			d.List = append(d.List, uiSummary(sheet, lang))
 		}
 	}
-	if len(sheets) == 1 {
-		linkRevisions(sheets[0], sel.Revision != 0, zone, &d)
+	if single {
+		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, &d)
 	}
 	if r.Kind() == access.Admin && sel.View == recap.Days {
-		d.Close = uiClose(sel, sheets)
+		d.Close = uiClose(sel, list.Sheets)
 		d.Close.Asks = status == http.StatusConflict
 	}
 	return s.screen(r, status, "recap", d)
@@ -137,10 +147,18 @@ func linkRevisions(s recap.Sheet, selected bool, zone site, d *ui.Recap) {
 }
 
 func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
-	return ui.SheetSummary{
-		Link: ui.Link{Name: s.Name, Href: recapOf(recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View})}, People: len(s.Rows),
-		Absences: lang.Decimal(s.Totals.Absences().Days()), Percent: s.Totals.Rate(100), Revisions: len(s.Revisions), Changed: s.HasChanged(),
+	sel := recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View}
+	row := ui.SheetSummary{
+		Link: ui.Link{Name: s.Name, Href: recapOf(sel)}, ID: s.GroupID, People: len(s.Rows),
+		Absences: lang.Decimal(s.Totals.Absences().Days()), Days: lang.Decimal(s.Totals.SchoolDays().Days()),
+		Percent: s.Totals.Rate(100), Revisions: len(s.Revisions), Changed: s.HasChanged(),
 	}
+	if s.IsOutline {
+		id := web.Cursor(s.GroupID)
+		sel.GroupID = 0
+		row.Figures = recapOf(sel, "start", id) + "#group-" + id
+	}
+	return row
 }
 
 // uiSheet returns the table of a sheet. A name links to the person's month.
@@ -178,6 +196,9 @@ func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {
 	for _, s := range sheets {
 		if s.IsTooLong() {
 			c.MaxPeople = attendance.MaxLines
+		}
+		if s.IsOutline {
+			c.Action, c.MayNeedReason = recapOf(sel), true
 		}
 		if s.NeedsClosing() {
 			c.Action = recapOf(sel)

@@ -1,9 +1,11 @@
 package pages
 
 import (
+	"math"
 	"net/http"
 	"slices"
 
+	"hadir/attendance"
 	"hadir/attendance/names"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
@@ -33,7 +35,12 @@ func (s *Site) records(r *auth.Request) error {
 		"node_id", d.Filter.Node, "q", d.Filter.Name,
 	}
 	fresh, err := r.Read(how, func(tx *access.Scope) error {
-		page, next, err := l.Page(tx)
+		// The page has no coordinates or addresses, so the principal sees everyone on it. The file has both.
+		view := tx.ToView(attendance.Day(0).Onwards())
+		if view.Everyone() == tx.Everyone() {
+			d.CSV = address(web.Prefix+"/attendances", append(filter, "format", "csv")...)
+		}
+		page, next, err := l.Page(view)
 		if err != nil {
 			return err
 		}
@@ -55,7 +62,7 @@ func (s *Site) records(r *auth.Request) error {
 	if !l.Before.IsZero() {
 		d.Newest = address(recordsPath, filter...)
 	}
-	d.CSV, d.Stale = address(web.Prefix+"/attendances", append(filter, "format", "csv")...), fresh.Stale
+	d.Stale = fresh.Stale
 	return s.screen(r, http.StatusOK, "records", d)
 }
 
@@ -90,12 +97,14 @@ func (s *Site) online(r *auth.Request) error {
 }
 
 func (s *Site) readOnline(r *auth.Request) (d ui.Online, err error) {
-	page, next, fresh, err := s.Live.Present(r, cluster.Read{}, 0, store.MaxPage)
-	for _, p := range page {
+	all, _, fresh, err := s.Live.Present(r, cluster.Read{}, 0, math.MaxInt)
+	for _, p := range all {
 		d.Rows = append(d.Rows, ui.OnlinePerson{ID: p.UserID, Name: p.Name, Nodes: p.Nodes, Times: p.Connections})
 		d.Connections += p.Connections
 	}
 	names.Sort(d.Rows, func(p ui.OnlinePerson) string { return p.Name })
-	d.More, d.Stale, d.Tabs = next != 0, fresh.Stale, tabs(r, "online")
+	d.People, d.More = len(all), len(all) > store.MaxPage
+	d.Rows = d.Rows[:min(len(all), store.MaxPage)]
+	d.Stale, d.Tabs = fresh.Stale, tabs(r, "online")
 	return d, err
 }

@@ -79,10 +79,10 @@ func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) 
 	return last, nil
 }
 
-// readDecided returns the sheets after all earlier decisions.
+// readDecided returns the sheets of a month after all earlier decisions, however many.
 func readDecided(ctx context.Context, c *access.Caller, sel Selection) (sheets []Sheet, err error) {
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		sheets, err = Read(ctx, s, sel)
+		sheets, err = ReadEach(s, sel, ctx.Err)
 		return err
 	})
 	return sheets, err

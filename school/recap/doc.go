@@ -1,7 +1,7 @@
 // Package recap sums up the letters of groups over a month or a semester, and closes months.
 //
 // [Read] returns a [Sheet] for each group. [Sheet.Table] lays it out, and screen, print, XLSX and CSV show the cells of
-// that one table. [RunReport] writes a large file in a job.
+// that one table. [RunReport] writes a large file in a job, and [ReadList] lists the groups of a large school.
 //
 // # Invariants
 //

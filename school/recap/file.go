@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -36,27 +37,23 @@ func File(f Format, sel Selection, sheets []Sheet, missing incomplete.Reasons, l
 	return encodeXLSX(sheets, Warning(missing, l), l)
 }
 
-// encodeCSV returns one table without totals. Further columns have the group and, for a month, its revision. A
-// warning adds a last one.
+// encodeCSV returns one table without totals.
 func encodeCSV(sheets []Sheet, warning string, l Language) ([]byte, error) {
 	var lines [][]string
 	for _, s := range sheets {
-		t := s.Table(l)
-		labels, values := []string{l.Text("sheet.column.group")}, []string{input.CSVText(s.Name)}
-		if s.View == Days {
-			labels, values = append(labels, l.Text("sheet.column.revision"), l.Text("sheet.column.fingerprint")), append(values, "", "")
-		}
-		if x, ok := s.Closing(); ok {
-			values[1], values[2] = fmt.Sprint(x.Revision), x.Fingerprint()
-		}
-		if warning != "" {
-			labels, values = append(labels, l.Text("sheet.column.warning")), append(values, warning)
+		columns := s.csvColumns(warning, l)
+		line := func(cell func(column) Cell) {
+			var cells []Cell
+			for _, c := range columns {
+				cells = append(cells, cell(c))
+			}
+			lines = append(lines, csvLine(cells))
 		}
 		if lines == nil {
-			lines = append(lines, append(csvLine(t.head()), labels...))
+			line(func(c column) Cell { return Cell{Text: c.Label} })
 		}
-		for _, row := range t.Rows {
-			lines = append(lines, append(csvLine(row), values...))
+		for i := range s.Rows {
+			line(func(c column) Cell { return c.cell(i) })
 		}
 	}
 	var b bytes.Buffer
@@ -64,6 +61,39 @@ func encodeCSV(sheets []Sheet, warning string, l Language) ([]byte, error) {
 	w.UseCRLF = true
 	err := w.WriteAll(lines)
 	return b.Bytes(), err
+}
+
+// csvColumns returns the columns of the table, and further ones for what a page has around it. Programs read the file,
+// so a column keeps its name and its place, and a new one comes last.
+func (s Sheet) csvColumns(warning string, l Language) []column {
+	all := s.columns(l)
+	add := func(key string, text func(Row) string) {
+		cell := func(i int) Cell { return Cell{Text: text(s.Rows[i])} }
+		all = append(all, column{Column: Column{Label: l.Text("sheet.column." + key)}, cell: cell})
+	}
+	same := func(key, text string) { add(key, func(Row) string { return text }) }
+
+	percent := slices.IndexFunc(all, func(c column) bool { return c.Kind == "percent" })
+	same("group", s.Name)
+	if s.View == Days {
+		var revision, fingerprint string
+		if x, ok := s.Closing(); ok {
+			revision, fingerprint = fmt.Sprint(x.Revision), x.Fingerprint()
+		}
+		same("revision", revision)
+		same("fingerprint", fingerprint)
+	}
+	if percent >= 0 {
+		all[percent].Label = "%"
+		add("meaning", func(r Row) string {
+			absent, of := r.Totals.Absences(), r.Totals.SchoolDays()
+			return l.Text("sheet.meaning", l.Decimal(absent.Days()), l.Decimal(of.Days()))
+		})
+	}
+	if warning != "" {
+		same("warning", warning)
+	}
+	return all
 }
 
 // csvLine returns the cells with a decimal point in each language.
@@ -151,7 +181,9 @@ func worksheetName(s Sheet, taken map[string]bool) string {
 }
 
 // widths of the columns by kind, in characters.
-var widths = map[string]float64{"no": 4, "nis": 12, "nisn": 13, "name": 32, "sex": 4.5, "day": 4, "total": 8, "percent": 5}
+var widths = map[string]float64{
+	"no": 4, "nis": 12, "nisn": 13, "name": 32, "sex": 4.5, "day": 4, "total": 8, "percent": 13,
+}
 
 // write writes a table that prints on the width of an A4 page.
 func (w workbook) write(name string, t Table) error {

@@ -22,6 +22,7 @@ type Sheet struct {
 	Totals    attendance.Totals
 
 	School    string
+	IsOutline bool // it has only the selection and the name; see ReadList
 	IsExtract bool // it has a pupil's own row, and lacks the following
 
 	Revisions           []attendance.Closing // of the month, ascending; only in the view Days
@@ -87,29 +88,42 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) ([]Sheet, error) 
 }
 
 // ReadEach is Read without a limit. It calls before for each person that it judges; an error ends it.
-func ReadEach(s *access.Scope, sel Selection, before func() error) (sheets []Sheet, err error) {
-	r := reader{Scope: s.ToView(sel.Days), Selection: sel, before: before}
+func ReadEach(s *access.Scope, sel Selection, before func() error) ([]Sheet, error) {
+	return reader{Selection: sel, before: before}.read(s)
+}
+
+func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
+	r.Scope = s.ToView(r.Days)
 	groups, err := r.groups()
 	if err != nil {
 		return nil, err
 	}
-	if r.register, err = s.Register(sel.Days); err != nil {
+	if r.register, err = s.Register(r.Days); err != nil {
 		return nil, err
 	}
 	r.register.LettersOnly = true
-	if r.principal, err = principalsOn(s.ReadTx, sel.Days.Until-1); err != nil {
+	if r.principal, err = principalsOn(s.ReadTx, r.Days.Until-1); err != nil {
 		return nil, err
 	}
 	for _, g := range groups {
-		sheet, err := r.sheet(g)
+		sheet, listed, err := r.item(g)
 		if err != nil {
 			return nil, err
 		}
-		if sel.GroupID != 0 || len(sheet.Rows)+len(sheet.Revisions) > 0 {
+		if listed {
 			sheets = append(sheets, sheet)
 		}
 	}
 	return sheets, nil
+}
+
+// item returns the sheet or the outline of a group, and whether it belongs in the result.
+func (r reader) item(g attendance.Group) (s Sheet, listed bool, err error) {
+	if r.skips != nil && r.skips(g) {
+		return r.outline(g)
+	}
+	s, err = r.sheet(g)
+	return s, r.GroupID != 0 || len(s.Rows)+len(s.Revisions) > 0, err
 }
 
 // reader reads the sheets of a selection.
@@ -117,6 +131,7 @@ type reader struct {
 	*access.Scope
 	Selection
 	before    func() error
+	skips     func(attendance.Group) bool // selects outlines; optional
 	register  *store.Register
 	principal []attendance.User
 }

@@ -160,7 +160,8 @@ func (s Sheet) columns(l Language) []column {
 	for _, code := range append(absences, attendance.Present, attendance.Late) {
 		all = append(all, total(code, l.Letter(code.String())))
 	}
-	return append(all, sum("percent", "%", func(t attendance.Totals) Cell { return number(l, float64(t.Rate(100))) }))
+	percent := func(t attendance.Totals) Cell { return number(l, float64(t.Rate(100))) }
+	return append(all, sum("percent", l.Text("sheet.column.percent"), percent))
 }
 
 func (s Sheet) dayColumns(l Language) (all []column) {

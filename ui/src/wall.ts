@@ -10,11 +10,12 @@ const time = wall.querySelector("time") as HTMLElement;
 const classes = wall.querySelector("ul") as HTMLElement;
 let clock = clockOf(time);
 let shownAt = performance.now();
-let fitted = ""; // the sizes of the screen and the classes that the cells were fitted to
+let fitted = ""; // the screen, the warning and the classes that the cells were fitted to
 
 /** fit sets the largest size of the cells at which all classes are visible. */
 function fit(): void {
-  const sizes = [innerWidth, innerHeight, ...[...classes.querySelectorAll(".cells")].map((cells) => cells.childElementCount)].join();
+  const counts = [...classes.querySelectorAll(".cells")].map((cells) => cells.childElementCount);
+  const sizes = [innerWidth, innerHeight, wall.querySelector(".incomplete")?.textContent, ...counts].join();
   if (sizes === fitted) return;
   fitted = sizes;
   for (let size = maxCell; size >= minCell; size--) {

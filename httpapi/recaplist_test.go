@@ -1,0 +1,109 @@
+package httpapi_test
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"hadir/attendance"
+	"hadir/school/recap"
+)
+
+func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
+	const size, classes = attendance.MaxLines, recap.MaxLetters/30/attendance.MaxLines + 2
+	s := newSchool(t)
+	for class := range uint64(classes) {
+		var bodies []attendance.Body
+		join := attendance.Join{GroupID: 3 + class, Period: attendance.Period{Since: firstOfNovember + 1}}
+		join.Period.Until = join.Period.Since + 1
+		for i := range uint64(size) {
+			bodies = append(bodies, attendance.PutUser{
+				Name: "Siswa", Email: fmt.Sprintf("%d.%d@sekolah.test", class, i), Role: attendance.Student,
+				Active: new(true),
+			})
+			join.Users = append(join.Users, firstPupil+class*size+i)
+		}
+		group := attendance.PutGroup{Name: fmt.Sprint("XI-", class+1), Kind: attendance.Class}
+		s.node.setUpAll(t, append(bodies, group, join)...)
+	}
+	s.setClock("2026-12-01", "07:00")
+
+	last := fmt.Sprint("XI-", classes)
+	for _, query := range []string{"month=2026-11", "view=report_card"} {
+		page := s.page(adminID, "/recap?"+query)
+		rows := cellsOf(page)[1:]
+		if len(rows) != classes+2 || rows[0][1] != "2" || strings.Join(rows[classes+1], "|") != last+"|Show figures" {
+			t.Fatalf("%s: %q", query, rows)
+		}
+		wantAbsent(t, page, "format=csv", "all=true")
+	}
+	rows := cellsOf(s.page(adminID, fmt.Sprint("/recap?view=totals&start=", classes+2)))
+	if got := strings.Join(rows[classes+2], "|"); got != last+"|100|100|100|100" {
+		t.Errorf("figures of the last class: %s", got)
+	}
+
+	s.form(adminID, "/recap?month=2026-11", "", http.StatusSeeOther)
+	if got := s.sheet(fmt.Sprint("month=2026-11&group_id=", classes+2)).Revision; got != 1 {
+		t.Errorf("the last class has revision %d", got)
+	}
+}
+
+func TestPercentageSaysWhatItIsOf(t *testing.T) {
+	s := newNovember(t)
+	list := cellsOf(s.page(adminID, "/recap?month=2026-11"))
+	want := [][]string{
+		{"Class", "People", "Days absent", "School days", "% absent", "State"},
+		{"X/3", "36", "23", "756", "3", "Open"},
+	}
+	for _, row := range want {
+		if !slices.ContainsFunc(list, func(got []string) bool { return slices.Equal(got, row) }) {
+			t.Errorf("the list lacks %q: %q", row, list)
+		}
+	}
+	wantParts(t, s.page(teacherID, "/recap?lang=id&view=totals&"+november), `class="percent">% tidak hadir<`)
+
+	// The columns of 0.2.0 keep their names and places.
+	lines := s.linesOf(s.must(teacherID, "GET /recap?format=csv&lang=en&view=totals&"+november, "").body)
+	for i, want := range map[int]string{
+		0: "No,NIS,NISN,Name,Sex,S,I,A,H,T,%,Class,Meaning of %",
+		2: "2,0001,0051234501,Siswa 02,F,0,5,0,16,0,24,X/3,absent (S + I + A) on 5 of 21 days",
+	} {
+		if got := strings.Join(lines[i], ","); got != want {
+			t.Errorf("line %d is %s", i, got)
+		}
+	}
+}
+
+func TestTeacherWithoutAClassHasNoRecap(t *testing.T) {
+	s := newSchool(t)
+	const tab = `<a href="/recap"`
+	wantParts(t, s.page(teacherID, "/"), tab)
+	s.node.setUp(t, attendance.PutUser{
+		Name: "Piket", Email: "piket@sekolah.test", Role: attendance.Teacher, Active: new(true),
+	})
+	const other = 7
+	s.token[other] = signToken(slices.Repeat([]byte{7}, 32), other, 0, 0, s.clock.Now().AddDate(0, 0, 1))
+	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"front_desk","first":"`+monday+`"}`)
+	wantAbsent(t, s.page(other, "/desk"), tab)
+	wantParts(t, s.page(other, "/recap"), "You were in charge of no class")
+	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"`+monday+`"}`)
+	wantParts(t, s.page(other, "/recap"), tab, "X-2")
+}
+
+func TestPrincipalSeesAllRecordsOnThePage(t *testing.T) {
+	s := newSchool(t)
+	s.must(citraID, "POST /checkins", `{"type":"in"}`)
+	s.assignDuty("front_desk")
+	page := s.page(teacherID, "/records?date="+monday)
+	wantAbsent(t, page, "Citra")
+	wantParts(t, page, "Download CSV")
+
+	s.assignDuty("principal")
+	for _, query := range []string{"", "?q=cit", "?user_id=5"} {
+		page := s.page(teacherID, "/records"+query)
+		wantParts(t, page, "Citra")
+		wantAbsent(t, page, "Download CSV") // the file would have fewer records than the page
+	}
+}

@@ -1,0 +1,41 @@
+package recap
+
+import (
+	"context"
+
+	"hadir/attendance"
+	"hadir/school/access"
+)
+
+// List has the sheets of all groups, however large the school is.
+type List struct {
+	Sheets []Sheet
+	// IsTooLarge reports whether Read would refuse the selection, or may. Some sheets may then be outlines.
+	IsTooLarge bool
+}
+
+// ReadList is Read for a list of groups. It judges them from the group start on, or from the first one if that is 0,
+// until it has MaxLetters. The other sheets are outlines.
+func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64) (l List, err error) {
+	letters, started := 0, start == 0
+	r := reader{Selection: sel}
+	r.before = func() error {
+		letters += sel.Days.Len()
+		return ctx.Err()
+	}
+	r.skips = func(g attendance.Group) bool {
+		started = started || g.ID == start
+		return !started || letters > MaxLetters
+	}
+	l.Sheets, err = r.read(s)
+	l.IsTooLarge = letters > MaxLetters || start != 0
+	return l, err
+}
+
+// outline returns a sheet without letters. ok is false if it would be empty.
+func (r reader) outline(g attendance.Group) (s Sheet, ok bool, err error) {
+	s = Sheet{Selection: r.Selection, Name: g.Name, IsOutline: true}
+	s.GroupID = g.ID
+	members, err := r.MembersDuring(g.ID, r.Days)
+	return s, len(members) > 0 || g.Kind == 0, err
+}
