@@ -236,10 +236,13 @@ func examples() []example {
 		CommandRefused: Refusal{Op: OpPutUser, Reason: EmailTaken, Subject: 7},
 		MembershipSet:  MembershipChange{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
 		Promoted:       promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
-		UserErased:      UserChange{User{ID: 7, Role: Student}.Erase(20)},
-		FactCreated:     Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}}}}},
-		FactUpdated:     Fact{1, 2, Note{7, Dates{20647, 20648}, 1, Sick, Approved, "demam"}},
-		FactDeleted:     Fact{1, 2, Correction{7, 20647, 2, Override{true, 415}, Override{true, NoTime}, Late, "kartu", "hilang"}},
+		UserErased:  UserChange{User{ID: 7, Role: Student}.Erase(20)},
+		FactCreated: Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}}}}},
+		FactUpdated: Fact{1, 2, Note{7, Dates{20647, 20648}, 1, Sick, Approved, "demam"}},
+		FactDeleted: Fact{1, 2, Correction{
+			UserID: 7, Day: 20647, Session: 2, In: Override{true, 415}, Out: Override{true, NoTime}, Code: Late,
+			Reason: "kartu", Text: "hilang",
+		}},
 		LocationsErased: EventRange{3, 40},
 	}
 	named := DefaultParams()

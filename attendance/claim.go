@@ -1,5 +1,10 @@
 package attendance
 
+import (
+	"slices"
+	"sort"
+)
+
 // Claim is a check-in that a phone made without a connection, until a person accepts or rejects it.
 type Claim struct {
 	Seq       uint64 // of its event
@@ -29,12 +34,11 @@ func (f *Facts) SessionSpan(kind Kind, t Millis) Span {
 	j := newJudge(f, day, t, nil)
 	sessionOf := j.sessionOfArrival
 	if kind == Out {
-		seen := f.Records
-		for _, c := range f.Claims {
-			seen = with(seen, c.Kind, c.At)
+		steps := j.sequence(j.withClaims(), nil)
+		sessionOf = func(at Minute) int {
+			before := sort.Search(len(steps), func(k int) bool { return steps[k].minute >= at })
+			return j.sessionOfDeparture(at, j.arrivedFor(steps[:before]))
 		}
-		stays := j.arrivals(seen)
-		sessionOf = func(at Minute) int { return j.sessionOfDeparture(at, stays[:]) }
 	}
 	at := j.minute(t)
 	own := sessionOf(at)
@@ -47,4 +51,66 @@ func (f *Facts) SessionSpan(kind Kind, t Millis) Span {
 		last++
 	}
 	return Span{max(0, f.Zone.At(day, first)), f.Zone.At(day, last+1)}
+}
+
+// withinReach appends the records within reach to seen, and returns the claims within reach.
+func (j *judge) withinReach(seen []Sighting) ([]Sighting, []Claim) {
+	from, until := j.Zone.Bounds(j.reach)
+	for _, x := range j.Records {
+		if from <= x.At && x.At < until {
+			seen = append(seen, x)
+		}
+	}
+	first := sort.Search(len(j.Claims), func(i int) bool { return j.Claims[i].At >= from })
+	end := sort.Search(len(j.Claims), func(i int) bool { return j.Claims[i].At >= until })
+	return seen, j.Claims[first:end]
+}
+
+// withClaims returns the records and all claims within reach.
+func (j *judge) withClaims() []Sighting {
+	seen, claims := j.withinReach(nil)
+	for _, c := range claims {
+		seen = with(seen, c, c.At)
+	}
+	return seen
+}
+
+// admitClaims returns the records within reach with the claims that count without a person, and the other claims. It
+// uses the memory of buffer.
+func (j *judge) admitClaims(buffer []Sighting) (seen []Sighting, doubted []Claim) {
+	seen, claims := j.withinReach(buffer)
+	for _, c := range claims {
+		if j.isHarmless(c, seen) {
+			seen = with(seen, c, c.At)
+		} else {
+			doubted = append(doubted, c)
+		}
+	}
+	return seen, doubted
+}
+
+// isHarmless reports whether a false claim would gain nothing over a check-in at its delivery. That would be the
+// arrival for the same session, with the same code. Likewise, it would replace a departure or undo an early one.
+func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
+	claimed, delivered := j.marks(with(seen, c, c.At)), j.marks(with(seen, c, c.Delivered))
+	for i, m := range j.marks(seen) {
+		gains := false
+		switch claimed, delivered := claimed[i], delivered[i]; {
+		case claimed.ArrivedAt != m.ArrivedAt:
+			gains = delivered.ArrivedAt == m.ArrivedAt || delivered.Code != claimed.Code
+		case c.Kind == Out && claimed.LeftAt != m.LeftAt:
+			gains = m.LeftAt != 0 && delivered.LeftAt == m.LeftAt
+		case c.Kind == In && claimed.LeftEarly != m.LeftEarly:
+			gains = delivered.LeftEarly == m.LeftEarly
+		}
+		if gains {
+			return false
+		}
+	}
+	return true
+}
+
+// with returns a copy of seen with a claim at a time.
+func with(seen []Sighting, c Claim, at Millis) []Sighting {
+	return append(slices.Clip(seen), Sighting{Seq: c.Seq, Kind: c.Kind, At: at, Offline: true})
 }

@@ -33,3 +33,28 @@ func (h Hours) During(m Minute) Minute {
 	}
 	return m
 }
+
+// ArrivalAt returns an arrival that was given as on a clock, on the day on which it is nearest to the session. One from
+// before the midnight that begins the day is that midnight, since a corrected time is never negative.
+func (h Hours) ArrivalAt(m Minute) Minute {
+	opens, next := h.Start+h.Opens, m+DayMinutes
+	switch {
+	case m > h.End && m < DayMinutes && m-DayMinutes >= opens:
+		return 0
+	case m < opens && next-h.End < opens-m:
+		return next
+	}
+	return m
+}
+
+// DepartureAt returns a departure that was given as on a clock. It is on the next day if the session has it only then,
+// or nearer to its end.
+func (h Hours) DepartureAt(m Minute) Minute {
+	next := m + DayMinutes
+	onlyThen := m < h.Start+h.Opens && next < h.End+MaxOvertime
+	nearer := next <= h.End+h.Closes && next-h.End < h.End-m
+	if m < DayMinutes && (onlyThen || nearer) {
+		return next
+	}
+	return m
+}

@@ -53,12 +53,18 @@ const SenderLevel = 14
 // held until an administrator has set them.
 const ChoiceLevel = 14
 
+// HoursLevel is the lowest command level with ClassWeek, SpecialDay.Except and Params.CountsFrom.
+const HoursLevel = 14
+
 // ZoneLevel is the lowest command level at which decisions use [Zone.Instant] and [Zone.Start] as they are.
 const ZoneLevel = 14
 
 // ListsLevel is the lowest command level at which a change of groups or accounts leaves the day its letters, and a
 // deleted group with a history is archived.
 const ListsLevel = 14
+
+// SequenceLevel is the lowest command level with partial corrections.
+const SequenceLevel = 14
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.

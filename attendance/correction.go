@@ -2,6 +2,8 @@ package attendance
 
 import (
 	"cmp"
+	"errors"
+	"slices"
 
 	"hadir/attendance/invalid"
 )
@@ -45,7 +47,50 @@ func (o Override) check(field string) error {
 	return nil
 }
 
-// Correction overrides the times or the letter of one session. The latest one holds as a whole.
+// Discard names a check-in that does not count.
+type Discard struct {
+	Kind Kind
+	At   Millis // when it was first seen
+}
+
+// MaxDiscards bounds the check-ins that one correction discards.
+const MaxDiscards = 50
+
+// Parts is a set of the parts of a [Standing].
+type Parts uint8
+
+// The parts. The values are append-only.
+const (
+	InPart Parts = 1 << iota
+	OutPart
+	CodePart
+	DiscardsPart
+
+	allParts = DiscardsPart<<1 - 1
+)
+
+var partNames = []string{"in", "out", "code", "discards"}
+
+// Names returns the names used in the API.
+func (p Parts) Names() (names []string) {
+	for i, name := range partNames {
+		if p&(1<<i) != 0 {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// ParsePart is the inverse of Names for one part.
+func ParsePart(name string) (Parts, bool) {
+	if i := slices.Index(partNames, name); i >= 0 {
+		return 1 << i, true
+	}
+	return 0, false
+}
+
+// Correction overrides the times or the letter of one session. A partial one changes only what it names; see
+// [Facts.Standing]. A whole one replaces the whole ones before it, and its NoTime discards all check-ins of that kind.
 type Correction struct {
 	UserID       uint64
 	Day          Day
@@ -53,7 +98,15 @@ type Correction struct {
 	In, Out      Override
 	Code         Code // Present … Absent; 0 leaves the letter to the times
 	Reason, Text string
+
+	// These are zero in a whole correction, as in all from below SequenceLevel.
+	After    uint64    // the newest event when it was entered; orders the partial ones
+	Clears   Parts     // of the standing correction, which it takes back
+	Discards []Discard // with the check-ins that a NoTime has meant
 }
+
+// IsPartial reports whether the correction changes only what it names.
+func (x Correction) IsPartial() bool { return x.After != 0 }
 
 var correctionDescriptor = descriptor{name: "correction", empty: Correction{}, level: SchoolDayLevel, personal: true}
 
@@ -85,6 +138,14 @@ func (x Correction) check() error {
 		return invalid.New("reason", invalid.Missing)
 	case x.Out.Set && x.Out.At != NoTime && x.In.At > x.Out.At:
 		return invalid.New("in", invalid.After, "out")
+	case len(x.Discards) > MaxDiscards:
+		return invalid.New("discards", invalid.TooMany, MaxDiscards)
+	case slices.ContainsFunc(x.Discards, func(d Discard) bool { return (d.Kind != In && d.Kind != Out) || d.At <= 0 }):
+		return invalid.New("discards", invalid.BadItem)
+	case x.Clears > allParts:
+		return invalid.New("clear", invalid.BadItem)
+	case x.hasAppended() && !x.IsPartial():
+		return errors.New("only a partial correction takes parts back or names check-ins")
 	}
 	return cmp.Or(
 		CheckDay("date", x.Day), checkRange("session", x.Session, 1, MaxSessions), x.In.check("in"), x.Out.check("out"),
@@ -96,5 +157,18 @@ func (x Correction) canon(c codec) Content {
 	c.fields(&x.UserID, (*int32)(&x.Day), &x.Session, (*uint8)(&x.Code))
 	c.fields(&x.In.Set, (*int32)(&x.In.At), &x.Out.Set, (*int32)(&x.Out.At))
 	c.personalFields(&x.Reason, &x.Text)
+	return x
+}
+
+func (x Correction) hasAppended() bool { return x.After != 0 || x.Clears != 0 || len(x.Discards) > 0 }
+
+func (x Correction) canonAppended(c codec) Content {
+	c.fields(&x.After, (*uint8)(&x.Clears))
+	items(c, &x.Discards, MaxDiscards, func(d *Discard, c codec) { c.fields((*uint8)(&d.Kind), &d.At) })
+	return x
+}
+
+func (x Correction) chosen() Content {
+	x.After, x.Discards = 0, nil
 	return x
 }

@@ -56,6 +56,21 @@ type extended interface {
 	level() uint32
 }
 
+// appended is content with fields that follow those of canon in layout 2 of a fact, from HoursLevel on.
+type appended interface {
+	// hasAppended reports whether one of them is set.
+	hasAppended() bool
+	// canonAppended is canon for them.
+	canonAppended(c codec) Content
+	// chosen returns the content without what the receiving node adds, so that a retry has the same hash.
+	chosen() Content
+}
+
+func hasAppended(c Content) bool {
+	a, ok := c.(appended)
+	return ok && a.hasAppended()
+}
+
 // FactKind is the type of a fact. The values are append-only.
 type FactKind uint8
 
@@ -169,7 +184,7 @@ func (f Fact) canon(c codec) Detail {
 	if c.r == nil {
 		kind = f.Kind()
 	}
-	c.version()
+	version := c.layout(hasAppended(f.Content))
 	c.fields(&f.ID, &f.Seq, (*uint8)(&kind))
 	if c.r != nil {
 		f.Content = kind.Empty()
@@ -179,6 +194,12 @@ func (f Fact) canon(c codec) Detail {
 		return f
 	}
 	f.Content = f.Content.canon(c)
+	if version == 2 {
+		if a, ok := f.Content.(appended); ok {
+			f.Content = a.canonAppended(c)
+		}
+		c.requireExtension(hasAppended(f.Content))
+	}
 	return f
 }
 
@@ -226,6 +247,9 @@ func (b PutFact) level() uint32 {
 	if c, ok := b.Content.(extended); ok {
 		level = max(level, c.level())
 	}
+	if hasAppended(b.Content) {
+		level = max(level, HoursLevel)
+	}
 	return level
 }
 
@@ -240,5 +264,11 @@ func (b DeleteFact) check() error {
 }
 
 // The key does not protect Seq, because a retry finds a newer one.
-func (b PutFact) canon(c codec)    { Fact{ID: b.ID, Content: b.Content}.canon(c) }
+func (b PutFact) canon(c codec) {
+	if a, ok := b.Content.(appended); ok {
+		b.Content = a.chosen()
+	}
+	Fact{ID: b.ID, Content: b.Content}.canon(c)
+}
+
 func (b DeleteFact) canon(c codec) { c.fields((*uint8)(&b.Kind), &b.ID, (*int32)(&b.Since)) }

@@ -324,7 +324,14 @@ func validContents(t *rapid.T) []Content {
 		Assignment{ScheduleID: validID(t), UserID: anyUint(t), Period: day.Onwards()},
 		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t)},
 		Note{validID(t), Dates{day, day}, 2, Excused, Refused, validName(t)},
-		Correction{validID(t), day, 1, Override{true, start}, Override{true, NoTime}, Late, validName(t), validName(t)},
+		Correction{
+			UserID: validID(t), Day: day, Session: 1, In: Override{true, start}, Out: Override{true, NoTime}, Code: Late,
+			Reason: validName(t), Text: validName(t),
+		},
+		Correction{
+			UserID: validID(t), Day: day, Session: 2, Reason: validName(t),
+			After: validID(t), Clears: InPart | DiscardsPart, Discards: []Discard{{Out, 1_795_391_400_000}},
+		},
 		Duty{validID(t), PrincipalDuty, Dates{day, day}, 7},
 		RollCall{GroupID: validID(t), Day: day, Session: 2, Missing: validIDs(t)},
 		Closing{validID(t), february, 1, 0, validName(t), validName(t), []Line{{validID(t), slices.Repeat([]Letters{{Late, Absent}}, 28)}}},

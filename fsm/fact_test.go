@@ -87,7 +87,7 @@ func TestFiveFactsInAll120OrdersHaveOneResult(t *testing.T) {
 		c.do(bodies...)
 		want := attendance.Mark{
 			Code: attendance.Late, Late: 20, LeftEarly: 60, ArrivedAt: zone.At(day, 7*60+25), LeftAt: zone.At(day, 11*60),
-			Flags: attendance.LeftEarly | attendance.CameAlthoughExcused | attendance.Corrected,
+			Flags: attendance.LeftEarly | attendance.Corrected,
 		}
 		if got := c.marks(day); !slices.Equal(got, []attendance.Mark{want}) {
 			t.Fatalf("order %d: %+v", order, got)

@@ -80,12 +80,13 @@ func TestLastClaimedDepartureCounts(t *testing.T) {
 
 func TestClaimAfterClosingLeavesTheGatesDeparture(t *testing.T) {
 	s := newSchool(t)
+	hoursOn(monday, splitDay)(s) // so a check-out at the delivery would be for the afternoon
 	s.setClock(monday, "20:00")
 	gate("in", monday, "06:55")(s)
-	s.must(aniID, "POST /checkins", offline("out", monday, "14:00"))
-	s.wantAni(monday, "present -15 left_early")
+	s.must(aniID, "POST /checkins", offline("out", monday, "11:45"))
+	s.wantAni(monday, "present -15 left_early/absent")
 	gate("out", monday, "09:00")(s)
-	s.wantAni(monday, "present -315 left_early")
+	s.wantAni(monday, "present -180 left_early/absent")
 }
 
 func TestClaimShowsThatItsPhoneWasOnlineAndOthersCheckedIn(t *testing.T) {

@@ -173,11 +173,6 @@ func TestScenariosOfTheLetter(t *testing.T) {
 			enter("PATCH /notes/1", `{"state":"approved"}`), is("sick"), expect(sunday, "no_school"),
 			gate("in", tuesday, "06:58"), expect(tuesday, "present came_although_excused"),
 		},
-		"corrections of corrections": {
-			in("07:25"), correct(`"in":"06:55"`), is("present corrected"), correct(`"out":"14:15"`), is("late 25 corrected"),
-			correct(`"in":"none"`), is("absent corrected"), correct(`"code":"on_duty"`), is("on_duty corrected"),
-			enter("DELETE /corrections/4", ""), is("absent corrected"), enter("PATCH /corrections/1", `{"text":"benar"}`), is("present corrected"),
-		},
 		"a group's holiday comes before later hours for all": {
 			enter("POST /special-days", `{"name":"Ujian","first":"2026-11-23","kind":"off","groups":[1]}`),
 			hoursOn(monday, splitDay), is("no_school"), enter("PATCH /special-days/1", `{"groups":[2]}`), is("absent/absent"),

@@ -31,8 +31,9 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 		},
 		{
 			"/corrections", `{"user_id":3,"date":"2026-11-23","session":2,"code":"late","reason":"a","text":"b"}`,
-			`{"user_id":3,"date":"2026-11-20","session":1,"in":"06:55","out":"none","code":"","reason":"c"}`,
-			`"date":"2026-11-20","session":1,"in":"06:55","out":"none","reason":"c","text":"b"}`,
+			`{"user_id":3,"date":"2026-11-20","session":1,"in":"06:55","out":"none","code":"","reason":"c",` +
+				`"clear":["code"]}`,
+			`"date":"2026-11-20","session":1,"in":"06:55","out":"none","reason":"c","text":"b","clear":["code"]}`,
 		},
 		{
 			"/duties", `{"user_id":2,"kind":"front_desk","first":"2026-11-23","last":"2026-12-18","weekday":1}`,
@@ -167,6 +168,7 @@ func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
 		{"POST /notes", `{"user_id":3,"first":"2026-11-23","code":"present"}`, "is not one of: sick, excused, on_duty, late"},
 		{"POST /notes", `{"user_id":99,"first":"2026-11-23","code":"sick"}`, "unknown_user"},
 		{"POST /corrections", `{"user_id":3,"date":"2026-11-23"}`, "reason"},
+		{"POST /corrections", `{"user_id":3,"date":"2026-11-23","clear":["all"],"reason":"x"}`, "clear"},
 		{"POST /corrections", `{"user_id":3,"date":"2026-11-23","in":"09:00","out":"08:00","reason":"x"}`, "is after out"},
 	} {
 		if r := s.send(adminID, c[0], c[1]); r.StatusCode/100 != 4 || !bytes.Contains(r.body, []byte(`:"`+c[2]+`"`)) {

@@ -9,7 +9,7 @@ import (
 
 // Register reads what attendance.Judge needs for the days of a period. It is valid as long as its transaction.
 type Register struct {
-	// LettersOnly skips departures, roll calls and the events of records. Codes and minutes late stay the same.
+	// LettersOnly skips roll calls and the events of records. Codes and minutes late stay the same.
 	LettersOnly bool
 
 	tx     *ReadTx
@@ -108,7 +108,11 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	if f.Claims, err = g.tx.Claims(u.ID, from, until); err != nil {
 		return f, err
 	}
-	f.Records, err = g.sightings(u.ID, from, until)
+	if f.Records, err = g.sightings(u.ID, from, until); err != nil {
+		return f, err
+	}
+	repeats, err := g.tx.repeatsOfDiscarded(f)
+	f.Records = append(f.Records, repeats...)
 	return f, err
 }
 
@@ -162,7 +166,7 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 	for day := attendance.UTCDay(from); day <= attendance.UTCDay(until); day++ {
 		rows = r.userDay(day, user, rows)
 		for _, row := range rows {
-			if row.at < from || row.at >= until || (g.LettersOnly && row.kind != attendance.In) {
+			if row.at < from || row.at >= until {
 				continue
 			}
 			record, err := g.record(row)

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"fmt"
 	"strconv"
 	"time"
 )
@@ -115,6 +116,7 @@ type Inside struct {
 	Live
 	People int
 	Rooms  []Room
+	Unsure []Pupil // who may have left without a check-out; People omits them
 }
 
 // Room has the members of a group who are at school.
@@ -143,18 +145,49 @@ type PersonDay struct {
 	Marks       []Member // one for each session, named by its number
 	Notes       []Note
 	Corrections []Correction // latest first
+	Fixes       []FixForm    // one for each session; none if the user may not correct
 	Month       *Month       // nil if the user may see only this day
 
-	MayExcuse, MayCorrect, MayCheckIn, IsLate bool
+	MayExcuse, MayCheckIn, IsLate bool
 }
 
 // Correction is a change of the times or the letter of a session.
 type Correction struct {
-	ID      uint64
-	Session uint8
-	In, Out Override
-	Code    Code // "" leaves the letter to the times
-	Reason  string
+	ID       uint64
+	Session  uint8
+	In, Out  Override
+	Code     Code // "" leaves the letter to the times
+	Discards []Discard
+	Clears   []string // the parts that it takes back
+	Reason   string
+
+	MayDelete bool
+}
+
+// FixForm is the form that corrects one session.
+type FixForm struct {
+	Inputs
+	Session  uint8
+	Open     bool      // it was sent and refused
+	CheckIns []Discard // in order
+}
+
+// FixField is a field of a FixForm, with an id that the form of another session lacks.
+type FixField struct {
+	Input
+	ID string
+}
+
+// Field returns a field with an HTML input type.
+func (f FixForm) Field(name, inputType string) FixField {
+	return FixField{f.Input(name, inputType), fmt.Sprint(name, "-", f.Session)}
+}
+
+// Discard is a check-in that a correction may discard.
+type Discard struct {
+	Name, Kind string
+	At         time.Time // zero for all check-ins of the kind
+	Picked     bool
 }
 
 // Override is a corrected time. The zero value keeps the recorded one.

@@ -59,7 +59,8 @@ func deskPages() map[string]any {
 		"day": ui.PersonDay{
 			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, Notes: notes, Month: month,
 			Corrections: []ui.Correction{{In: ui.Override{At: &at}, Out: ui.Override{Discards: true}, Code: ui.Late, Reason: bad}},
-			MayExcuse:   true, MayCorrect: true, MayCheckIn: true, IsLate: true,
+			Fixes:       []ui.FixForm{{Session: 1, CheckIns: []ui.Discard{{Name: bad, Kind: "in", At: at}, {Kind: "out"}}}},
+			MayExcuse:   true, MayCheckIn: true, IsLate: true,
 		},
 		"empty day": ui.PersonDay{Name: bad},
 		"month":     ui.History{Inputs: inputs, Month: month, Notes: notes, MayRequest: true},

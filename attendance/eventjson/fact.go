@@ -2,6 +2,7 @@ package eventjson
 
 import (
 	"fmt"
+	"strconv"
 
 	"hadir/attendance"
 )
@@ -101,6 +102,16 @@ func (w *writer) correction(c attendance.Correction) {
 	}
 	w.string("reason", c.Reason)
 	w.string("text", c.Text)
+	if c.Clears != 0 {
+		w.name("clear")
+		list(w, c.Clears.Names(), func(name string) { w.raw(strconv.Quote(name)) })
+	}
+	if len(c.Discards) > 0 {
+		objects(w, "discards", c.Discards, func(d attendance.Discard) {
+			w.string("type", d.Kind.String())
+			w.time("at", d.At)
+		})
+	}
 }
 
 func (w *writer) duty(d attendance.Duty) {

@@ -1403,8 +1403,8 @@ paths:
       tags: [Days]
       summary: Create a correction
       description: >-
-        The latest correction of a session holds as a whole. Records stay as they are. Teachers correct today and the 7
-        days before.
+        A correction changes only what it names, and a new arrival time ends a standing letter. Records stay as they are.
+        Teachers correct today and the 7 days before.
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, month_closed, own_case, partly_done, too_many, unknown_user]
       parameters:
@@ -1421,8 +1421,12 @@ paths:
                 user_id: {type: integer, description: 'Person. It cannot be changed.'}
                 date: {$ref: '#/components/schemas/Date', description: 'Day.'}
                 session: {type: integer, description: '1, which is the default, or 2.'}
-                in: {type: string, description: 'Arrival: keep, which is the default, none, or a time of day.'}
+                in: {type: string, description: 'Arrival: keep, which is the default, a time of day up to 47:59, or none, which discards the check-in that is the arrival now.'}
                 out: {type: string, description: 'Departure, like in.'}
+                clear:
+                  type: array
+                  items: {type: string, enum: [in, out, code, discards]}
+                  description: 'Parts of the earlier corrections of the session that this one takes back.'
                 code:
                   type: string
                   enum: [present, late, sick, excused, on_duty, absent, '']
@@ -3898,8 +3902,22 @@ components:
         user_id: {type: integer, description: 'Person. It cannot be changed.'}
         date: {$ref: '#/components/schemas/Date', description: 'Day.'}
         session: {type: integer, description: '1, which is the default, or 2.'}
-        in: {type: string, description: 'Arrival: keep, which is the default, none, or a time of day.'}
+        in: {type: string, description: 'Arrival: keep, which is the default, a time of day up to 47:59, or none, which discards the check-in that is the arrival now.'}
         out: {type: string, description: 'Departure, like in.'}
+        clear:
+          type: array
+          items: {type: string, enum: [in, out, code, discards]}
+          description: 'Parts of the earlier corrections of the session that this one takes back.'
+        discards:
+          type: array
+          description: 'The check-ins that it discards.'
+          items:
+            type: object
+            additionalProperties: false
+            required: [type, at]
+            properties:
+              type: {type: string, enum: [in, out], description: 'Direction.'}
+              at: {$ref: '#/components/schemas/Time', description: 'Its first_seen_at.'}
         code:
           type: string
           enum: [present, late, sick, excused, on_duty, absent, '']
@@ -4100,7 +4118,7 @@ components:
           items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class]}
           description: 'Remarks beside the letter.'
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
-        left_at: {type: [string, 'null'], format: date-time, description: 'Last departure.'}
+        left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}
         not_in_class_at: {type: string, format: date-time, description: 'Time of the roll call, with the flag not_in_class.'}
     FactChange:
       type: object

@@ -249,16 +249,22 @@ func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
 		for _, roll := range slices.Concat(classes, others, []register.Roll{rest}) {
 			room := ui.Room{Name: roll.Group.Name}
 			for _, m := range roll.Members {
-				if !listed[m.ID] && m.Inside(b.queued[m.ID]) {
-					listed[m.ID] = true
-					room.People = append(room.People, site(tx.Params().Zone).member(m.Name, m.Mark))
+				if listed[m.ID] || !m.Inside(b.queued[m.ID]) {
+					continue
+				}
+				listed[m.ID] = true
+				person := site(tx.Params().Zone).member(m.Name, m.Mark)
+				if m.MayHaveLeft(b.queued[m.ID]) {
+					d.Unsure = append(d.Unsure, ui.Pupil{Member: person, Class: room.Name})
+				} else {
+					room.People = append(room.People, person)
 				}
 			}
 			if len(room.People) > 0 {
 				d.Rooms = append(d.Rooms, room)
 			}
 		}
-		d.People = len(listed)
+		d.People = len(listed) - len(d.Unsure)
 		return nil
 	})
 	return d, err

@@ -84,10 +84,9 @@ func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
 			}
 			d.Marks = append(d.Marks, mark)
 		}
-		d.Corrections, d.IsLate = p.corrections(), p.lateSession() != 0
+		d.Corrections, d.IsLate = p.corrections(tx), p.lateSession() != 0
 		d.MayExcuse = mayExcuse(tx, user, p.day)
-		d.MayCorrect = len(p.marks) > 0 && p.marks[0].Code != attendance.NoSchool &&
-			facts.MayChange(tx, nil, attendance.Correction{UserID: user, Day: p.day, Reason: anyReason})
+		d.Fixes = p.fixForms(tx, d.Inputs)
 		running, err := tx.IsRunning(p.day, user)
 		if err != nil {
 			return err
@@ -107,48 +106,6 @@ func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
 		return err
 	}
 	return s.screen(r, status, "", d)
-}
-
-// corrections returns those of the day, the latest first.
-func (p personDay) corrections() (all []ui.Correction) {
-	override := func(o attendance.Override) ui.Override {
-		if !o.Set || o.At == attendance.NoTime {
-			return ui.Override{Discards: o.Set}
-		}
-		return ui.Override{At: new(wallTime(o.At))}
-	}
-	for _, f := range slices.Backward(p.facts.Entered) {
-		if c, ok := f.Content.(attendance.Correction); ok && c.Day == p.day {
-			all = append(all, ui.Correction{
-				ID: f.ID, Session: c.Session, In: override(c.In), Out: override(c.Out), Code: ui.Code(c.Code.String()), Reason: c.Reason,
-			})
-		}
-	}
-	return all
-}
-
-// correct enters a correction. A time that is left empty stays as it was recorded.
-func correct(r *auth.Request, in *form) error {
-	user, day, errPath := pathDay(r)
-	session, errSession := in.session()
-	code, errCode := in.code()
-	arrival, errIn := in.override("in")
-	departure, errOut := in.override("out")
-	if err := cmp.Or(errPath, errSession, errCode, errIn, errOut); err != nil {
-		return err
-	}
-	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("correct"), 0, attendance.Correction{
-		UserID: user, Day: day, Session: cmp.Or(session, 1), In: arrival, Out: departure, Code: code, Reason: in.text("reason"),
-	})
-	return err
-}
-
-func (f *form) override(field string) (attendance.Override, error) {
-	o, ok := attendance.ParseOverride(cmp.Or(f.text(field), "keep"))
-	if !ok {
-		return o, invalid.New(field, invalid.NotMinute)
-	}
-	return o, nil
 }
 
 // deleteFact returns the action that deletes the fact of a kind whose id is in the field delete.

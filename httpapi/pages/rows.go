@@ -52,7 +52,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		p.Session = number
 	}
 	// A note would leave a corrected letter as it is.
-	p.MayExcuse = m.Missing() && number != 0 && m.Flags&attendance.Corrected == 0 && mayExcuse(b.tx, m.ID, day)
+	p.MayExcuse = m.Missing() && number != 0 && !m.HasCorrectedLetter && mayExcuse(b.tx, m.ID, day)
 	for _, f := range entered {
 		n, ok := f.Content.(attendance.Note)
 		if !ok {

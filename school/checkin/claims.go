@@ -31,7 +31,7 @@ func (svc *Service) withClaim(
 		if err != nil {
 			return err
 		}
-		register.LettersOnly = true // a session depends only on arrivals
+		register.LettersOnly = true // a session depends only on the times
 		_, facts, err = register.Read(user)
 		return err
 	})

@@ -95,6 +95,7 @@ func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (att
 // decide checks the caller's rights, proposes a command, revises closed months and returns the fact in its event.
 func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
 	var result cluster.Result
+	var completed attendance.Body
 	var user uint64
 	var closed []recap.Selection
 	put, _ := b.(attendance.PutFact)
@@ -116,10 +117,14 @@ func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fa
 			c.Replayed(key)
 			return access.Refusal(first)
 		}
-		return checkChange(s, old.Content, put.Content)
+		if err := checkChange(s, old.Content, put.Content); err != nil {
+			return err
+		}
+		completed, err = complete(s, old, b)
+		return err
 	})
 	if err == nil && !result.Outcome.Replayed {
-		result, err = c.Change(ctx, key, b)
+		result, err = c.Change(ctx, key, completed)
 	}
 	if err != nil {
 		return attendance.Fact{}, problem.NotDone(key, err)
@@ -129,6 +134,26 @@ func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fa
 		return attendance.Fact{}, problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
 	}
 	return access.DetailOf[attendance.Fact](ctx, c, key, result)
+}
+
+// complete returns a command with what its kind adds from the state.
+func complete(s *access.Scope, old attendance.Fact, b attendance.Body) (attendance.Body, error) {
+	put, isPut := b.(attendance.PutFact)
+	content := old.Content
+	if isPut {
+		content = put.Content
+	}
+	if content == nil { // the state machine refuses the deletion of id 0
+		return b, nil
+	}
+	k, err := kindOf(content.Kind())
+	if err != nil || k.complete == nil {
+		return b, err
+	}
+	if put.Content, err = k.complete(s, old, put.Content); isPut {
+		return put, err
+	}
+	return b, err
 }
 
 // refusal returns the problem that a refusal by the state machine would cause.

@@ -2,12 +2,15 @@ package facts
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"slices"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/access"
 	"hadir/school/problem"
+	"hadir/store"
 )
 
 var corrections = Kind{
@@ -20,9 +23,10 @@ var corrections = Kind{
 		Change: access.Staff.About(access.Person),
 		Delete: access.Staff.About(access.Person),
 	},
-	filters: []string{"date", "from", "to", "user_id"},
-	read:    readCorrection,
-	check:   checkCorrection,
+	filters:  []string{"date", "from", "to", "user_id"},
+	read:     readCorrection,
+	check:    checkCorrection,
+	complete: completeCorrection,
 }
 
 var allCodes = append([]attendance.Code{0, attendance.Present, attendance.Absent}, noteCodes...)
@@ -40,6 +44,7 @@ func readCorrection(r reader, old attendance.Content) attendance.Content {
 	r.override("in", &c.In)
 	r.override("out", &c.Out)
 	choice(r, "code", &c.Code, allCodes)
+	r.parts("clear", &c.Clears)
 	r.text("reason", &c.Reason)
 	r.text("text", &c.Text)
 	return c
@@ -47,6 +52,80 @@ func readCorrection(r reader, old attendance.Content) attendance.Content {
 
 func (r reader) override(field string, to *attendance.Override) {
 	parse(r, to, attendance.ParseOverride, invalid.New(field, invalid.Choice, "keep, none, a time such as 07:00"))
+}
+
+func (r reader) parts(field string, to *attendance.Parts) {
+	names, present := r.Texts(field, maxParts)
+	if present {
+		*to = 0
+	}
+	for _, name := range names {
+		part, ok := attendance.ParsePart(name)
+		if !ok {
+			r.Wrong(field, invalid.Choice, "in, out, code, discards")
+		}
+		*to |= part
+	}
+}
+
+// maxParts is the number of attendance.Parts.
+const maxParts = 4
+
+// completeCorrection makes a new correction partial, and names the check-ins that its "none" means.
+func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
+	before := as[attendance.Correction](old.Content)
+	c, isPut := changed.(attendance.Correction)
+	isNew := old.Content == nil && s.Meta().Level >= attendance.SequenceLevel
+	switch {
+	case !isPut:
+		return changed, nil
+	case old.Content != nil && !before.IsPartial() && c.Clears != 0:
+		return nil, problem.InvalidField("clear", invalid.Unknown)
+	case isNew || (old.Content == nil && c.Clears != 0): // below the level, the cluster refuses the latter
+		c.After = s.Meta().Seq
+	case !before.IsPartial():
+		return c, nil
+	}
+
+	none := attendance.Override{Set: true, At: attendance.NoTime}
+	moved := old.Content != nil && (c.Day != before.Day || c.Session != before.Session)
+	isStale := map[attendance.Kind]bool{
+		attendance.In:  moved || (c.In == none) != (before.In == none),
+		attendance.Out: moved || (c.Out == none) != (before.Out == none),
+	}
+	c.Discards = slices.DeleteFunc(slices.Clone(c.Discards), func(d attendance.Discard) bool { return isStale[d.Kind] })
+	if c.In != none && c.Out != none {
+		return c, nil
+	}
+	m, err := markWith(s, old.ID, c)
+	if c.In == none && isStale[attendance.In] && m.ArrivedAt != 0 {
+		c.Discards = append(c.Discards, attendance.Discard{Kind: attendance.In, At: m.ArrivedAt})
+	}
+	if c.Out == none && isStale[attendance.Out] && m.LeftAt != 0 {
+		c.Discards = append(c.Discards, attendance.Discard{Kind: attendance.Out, At: m.LeftAt})
+	}
+	return c, err
+}
+
+// markWith returns the mark of a correction's session as if it replaced the correction with an id; zero for none.
+func markWith(s *access.Scope, id uint64, c attendance.Correction) (attendance.Mark, error) {
+	register, err := s.Register(c.Days())
+	if err != nil {
+		return attendance.Mark{}, err
+	}
+	_, f, err := register.Read(c.UserID)
+	switch {
+	case errors.Is(err, store.ErrNotFound): // the state machine reports it
+		return attendance.Mark{}, nil
+	case err != nil:
+		return attendance.Mark{}, err
+	}
+	f.Entered = slices.DeleteFunc(f.Entered, func(x attendance.Fact) bool { return x.Kind() == c.Kind() && x.ID == id })
+	f.Entered = append(f.Entered, attendance.Fact{Content: c})
+	if marks := attendance.Judge(f, c.Day, s.Now()).Marks; 0 < c.Session && int(c.Session) <= len(marks) {
+		return marks[c.Session-1], nil
+	}
+	return attendance.Mark{}, nil
 }
 
 func checkCorrection(s *access.Scope, c attendance.Content) error {

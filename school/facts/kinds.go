@@ -34,6 +34,9 @@ type Kind struct {
 	// check returns a problem unless the caller may enter a fact. The scope has the rights for the days of the fact.
 	// Without check, only administrators may.
 	check func(s *access.Scope, c attendance.Content) error
+	// complete returns a change, which is nil for a deletion, with what this node adds from the state, or a problem.
+	// The additions must not be part of the hash that the idempotency key protects.
+	complete func(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error)
 	// checksAdmins applies check to administrators, too.
 	checksAdmins bool
 }

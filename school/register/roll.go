@@ -46,7 +46,9 @@ type Member struct {
 	NextChange attendance.Millis // when the mark may change without an event; 0 for never
 	Notes      []attendance.Fact // about the session, ascending by seq
 
-	last attendance.Sighting // see lastSighting
+	HasCorrectedLetter bool // so a note changes nothing
+
+	presence attendance.Presence
 }
 
 // Arrived reports whether the person is present or late, or has come on a day without school.
@@ -66,8 +68,9 @@ func (m Member) Missing() bool { return m.Code == attendance.NotYet || m.Code ==
 // Skipping reports whether the person was at school, and missing at the roll call.
 func (m Member) Skipping() bool { return m.Flags&attendance.NotInClass != 0 }
 
-// Left reports whether the person has checked out.
-func (m Member) Left() bool { return m.LeftAt != 0 }
+// Left reports whether the person has checked out, and is not back. A departure that a correction announces counts
+// from its time on.
+func (m Member) Left() bool { return m.LeftAt != 0 && !m.Inside(attendance.Sighting{}) }
 
 // HasLeave reports whether a note about leave in the session has one of the states.
 func (m Member) HasLeave(states ...attendance.NoteState) bool {
@@ -155,20 +158,16 @@ func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member
 		if !a.User.Active || !keep(a) {
 			continue
 		}
-		m, err := all.member(a)
-		if err != nil {
-			return nil, err
-		}
-		members = append(members, m)
+		members = append(members, all.member(a))
 	}
 	names.Sort(members, func(m Member) string { return m.Name })
 	return members, nil
 }
 
-func (all attendees) member(a Attendee) (m Member, err error) {
+func (all attendees) member(a Attendee) Member {
 	day := a.Session.Day
 	v := a.Verdict(day)
-	m = Member{ID: a.User.ID, Name: a.User.Name, Role: a.User.Role, Mark: a.markIn(v), NextChange: v.NextChange}
+	m := Member{ID: a.User.ID, Name: a.User.Name, Role: a.User.Role, Mark: a.markIn(v), NextChange: v.NextChange}
 	if m.Session = a.Session; len(v.Marks) == 0 {
 		m.Session = attendance.DatedSession{Day: day}
 	}
@@ -178,9 +177,7 @@ func (all attendees) member(a Attendee) (m Member, err error) {
 			m.Notes = append(m.Notes, f)
 		}
 	}
-	if day > all.today {
-		day, v = all.today, a.Verdict(all.today)
-	}
-	m.last, err = lastSighting(all.s.ReadTx, a.Facts, v.Marks, day, all.at)
-	return m, err
+	m.HasCorrectedLetter = a.Facts.Standing(day, m.Session.Number).Code != 0
+	m.presence = a.Facts.Presence(day, all.at)
+	return m
 }

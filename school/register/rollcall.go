@@ -44,7 +44,7 @@ func TakeRollCall(ctx context.Context, c *access.Caller, key string, t Ticks, re
 		case !slices.Contains(t.Users, m.ID):
 			call.Missing = append(call.Missing, m.ID)
 		case m.Session.Number == 0 || m.ID == c.User.ID:
-		case m.Missing(), m.Excused() && m.Flags&attendance.Corrected == 0:
+		case m.Missing(), m.Excused() && !m.HasCorrectedLetter:
 			found = append(found, m.ID)
 		}
 	}
@@ -61,12 +61,10 @@ func readCalled(s *access.Scope, t Ticks) ([]Member, error) {
 	all := newAttendees(s, s.Now())
 	for i, m := range roll.Members {
 		a, err := all.named(m.ID, t.Day, t.Session)
-		if err == nil {
-			roll.Members[i], err = all.member(a)
-		}
 		if err != nil {
 			return nil, err
 		}
+		roll.Members[i] = all.member(a)
 	}
 	return roll.Members, nil
 }

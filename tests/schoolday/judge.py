@@ -4,6 +4,7 @@
 It reads one person's facts from each line of standard input, and writes the marks of the day as one line.
 model_test.go has the formats. Times of sessions are minutes of their day; instants are local minutes since 1970.
 """
+import itertools
 import json
 import sys
 from types import SimpleNamespace
@@ -11,7 +12,8 @@ from types import SimpleNamespace
 DAY = 1440
 PRESENT, LATE, SICK, EXCUSED, ON_DUTY, ABSENT, NOT_YET, NO_SCHOOL = range(1, 9)
 APPROVED = 2
-IN, OUT = 1, 2
+IN, OUT = 1, 2  # also the parts of a correction
+CODE_PART, DISCARDS_PART = 4, 8
 
 
 def groups_on(f, day):
@@ -44,92 +46,191 @@ def sessions_of(f, day):
         reverse=True)) or []
 
 
-def attribute(taps, near):
-    """Return the taps of each (day, number) of a session.
-
-    in:  of the sessions whose start+opens … end holds it, the one that starts nearest; else the next one of that day.
-    out: of those whose start+opens … end+closes holds it, the latest one to which the person had come; else the latest.
-    """
-    owner = {}
-    at = lambda x, minute: x[0] * DAY + minute
-    for t in (t for kind, t in taps if kind == IN):
-        hits = [x for x in near if at(x, x[2].Start + x[2].Opens) <= t <= at(x, x[2].End)]
-        hits = hits or [x for x in near if x[0] == t // DAY and at(x, x[2].Start) > t]
-        if hits:
-            owner.setdefault(min(hits, key=lambda x: (abs(t - at(x, x[2].Start)), x[:2]))[:2], []).append((IN, t))
-    came = {k: min(t for _, t in ts) for k, ts in owner.items()}
-    for t in (t for kind, t in taps if kind == OUT):
-        hits = [x for x in near if at(x, x[2].Start + x[2].Opens) <= t <= at(x, x[2].End + x[2].Closes)]
-        hits = [x for x in hits if came.get(x[:2], t) < t] or hits
-        if hits:
-            owner.setdefault(max(x[:2] for x in hits), []).append((OUT, t))
-    return owner
-
-
-def stay(taps):
-    return min((t for k, t in taps if k == IN), default=0), max((t for k, t in taps if k == OUT), default=0)
+def standing(f, day, n):
+    """The last whole correction, and then each partial one in the order of entry. A time is None, -1 or a minute."""
+    fixes = [x for x in f.fixes if (x.Day, x.Session) == (day, n)]
+    r = SimpleNamespace(exists=bool(fixes), code=0, discards=[], time={IN: None, OUT: None}, seq={}, final=set())
+    for x in [x for x in fixes if not x.After][-1:]:
+        r.code, r.final, r.seq = x.Code, {IN, OUT}, {IN: x.Seq, OUT: x.Seq}
+        r.time = {IN: x.In.At if x.In.Set else None, OUT: x.Out.At if x.Out.Set else None}
+    for x in sorted((x for x in fixes if x.After), key=lambda x: x.After):
+        if x.Clears & CODE_PART or (x.In.Set and x.In.At not in (-1, r.time[IN])):
+            r.code = 0
+        r.code = x.Code or r.code
+        r.discards = ([] if x.Clears & DISCARDS_PART else r.discards) + [(d.Kind, d.At) for d in x.Discards or []]
+        for kind, named in (IN, x.In), (OUT, x.Out):
+            if named.Set and named.At >= 0:
+                r.time[kind], r.seq[kind] = named.At, x.After
+                r.final.discard(kind)
+            elif x.Clears & kind or (named.Set and r.time[kind] != -1):
+                r.time[kind] = None
+    return r
 
 
-def mark(f, n, s, taps):
-    base, (came, went) = f.day * DAY, stay(taps)
-    fix = next((x for x in reversed(f.fixes) if x.Day == f.day and x.Session == n), None)
-    note = next((x for x in reversed(f.notes)
-                 if x.State == APPROVED and x.Code != LATE and x.First <= f.day <= x.Last and x.Session in (0, n)), None)
-    if fix and fix.In.Set:
-        came = 0 if fix.In.At < 0 else base + fix.In.At
-    if fix and fix.Out.Set:
-        went = 0 if fix.Out.At < 0 else base + fix.Out.At
-    m = dict(came=came, went=went, flags=[])
-    if fix and fix.Code:
-        m["code"] = fix.Code
+def near_sessions(f):
+    """Return the sessions of three days, with their times as instants."""
+    near = [
+        SimpleNamespace(day=d, n=n, hours=s, fix=standing(f, d, n), start=d * DAY + s.Start, end=d * DAY + s.End,
+                        opens=d * DAY + s.Start + s.Opens, closes=d * DAY + s.End + s.Closes)
+        for d in range(f.day - 1, f.day + 2) for n, s in enumerate(sessions_of(f, d), 1)
+    ]
+    for s in near:
+        overtime = max(s.day * DAY + DAY - 1, s.end + 720)
+        s.last_out = max(s.closes, min([overtime] + [x.opens - 1 for x in near if x.day > s.day]))
+    return near
+
+
+def session_of_arrival(near, t):
+    """Of the sessions whose start+opens … end holds it, the one that starts nearest; else the next one of that day."""
+    hits = [i for i, s in enumerate(near) if s.opens <= t <= s.end]
+    hits = hits or [i for i, s in enumerate(near) if s.day == t // DAY and s.start > t]
+    return min(hits, key=lambda i: abs(t - near[i].start), default=None)
+
+
+def arrivals(near, steps, i):
+    return [x for x in steps if x.kind == IN and i in x.of and (x.t <= near[i].end or x.fixes == i)]
+
+
+def in_overtime(near, t):
+    return set([i for i, s in enumerate(near) if s.start <= t <= s.last_out][-1:])
+
+
+def end_stay(near, before, out):
+    """Return the sessions of the stay that a departure ends. Proof of a longer or shorter stay changes its arrivals."""
+    stay = list(itertools.takewhile(lambda x: x.kind == IN, reversed(before)))
+    if not stay or not stay[0].of:
+        return set()
+    i = max(stay[0].of)
+    s = near[i]
+    for then in near[i + 1:i + 2]:
+        if ((then.day == s.day or then.start <= s.closes)
+                and stay[0].t <= then.start and then.start + then.hours.Tolerance < out.t <= then.last_out):
+            stay[0].of.add(i + 1)
+            return set(stay[0].of)
+    if out.t > s.last_out:
+        return set()
+    if out.t < s.start and out.fixes is None:
+        for x in itertools.takewhile(lambda x: x.of == {i - 1, i}, stay):
+            x.of = {i - 1}
+    return set(stay[0].of)
+
+
+def attribute(near, steps):
+    """Sort the steps, and give each the indexes of its sessions."""
+    steps.sort(key=lambda x: (x.t, x.kind, x.kind == OUT and x.fixes is not None))
+    for k, x in enumerate(steps):
+        came = {i for i in range(len(near)) if arrivals(near, steps[:k], i)}
+        if x.kind == OUT:
+            hits = [i for i, s in enumerate(near) if s.opens <= x.t <= s.closes]
+            hits = [i for i in hits if i in came] or hits
+            x.of = end_stay(near, steps[:k], x)
+            if x.fixes is not None and x.fixes not in x.of:
+                x.of = {x.fixes}
+            x.of = x.of or set(hits[-1:]) or in_overtime(near, x.t)
+        elif x.fixes is not None:
+            x.of = {x.fixes}
+        elif (i := session_of_arrival(near, x.t)) is None:
+            x.of = in_overtime(near, x.t)
+        else:
+            x.of = {i - 1, i} if i - 1 in came and x.t <= near[i - 1].end else {i}
+
+
+def sequence(near, taps):
+    def step(kind, t, seq, fixes=None):
+        return SimpleNamespace(kind=kind, t=t, seq=seq, fixes=fixes, of=set())
+
+    steps = [step(*tap) for tap in taps if not any(tuple(tap[:2]) in s.fix.discards for s in near)]
+    for i, s in enumerate(near):
+        if (time := s.fix.time[IN]) is not None:
+            t, seq = s.day * DAY + time, s.fix.seq[IN]
+            own = [x for x in steps if x.kind == IN and x.fixes is None and session_of_arrival(near, x.t) == i]
+            steps = [x for x in steps if x not in own or (x.seq > seq if time < 0 else x.t > t)]
+            steps += [step(IN, t, seq, i)] if time >= 0 else []
+    attribute(near, steps)
+    for i, s in enumerate(near):
+        if (time := s.fix.time[OUT]) is not None:
+            t, seq = s.day * DAY + time, s.fix.seq[OUT]
+            stays = lambda until: sum(x.kind == IN and x.t <= until for x in steps)
+            own = [x for x in steps if x.kind == OUT and x.fixes is None and max(x.of, default=None) == i]
+            steps = [x for x in steps if x not in own or (x.seq > seq if time < 0 else stays(x.t) != stays(t))]
+            steps += [step(OUT, t, seq, i)] if time >= 0 else []
+            attribute(near, steps)
+    return steps
+
+
+def departure(steps):
+    return steps[-1].t if steps and steps[-1].kind == OUT else 0
+
+
+def mark(f, near, i, steps):
+    s, fix, own, ins = near[i], near[i].fix, [x for x in steps if i in x.of], arrivals(near, steps, i)
+    fixed = {kind: 0 if time < 0 else s.day * DAY + time for kind, time in fix.time.items() if time is not None}
+    rest = own[max((k for k, x in enumerate(own) if x in ins), default=-1) + 1:]
+    came = fixed.get(IN, ins[0].t if ins else 0)
+    went, gone = departure(own), departure(list(itertools.takewhile(lambda x: x.kind == OUT, rest)))
+    if OUT in fixed and OUT in fix.final:
+        went = gone = fixed[OUT]
+    notes = [x for x in f.notes
+             if x.State == APPROVED and x.Code != LATE and x.First <= f.day <= x.Last and x.Session in (0, s.n)]
+    m = dict(came=came, went=went, early=0, called=0, flags=set())
+    if fix.code:
+        m["code"] = fix.code
     elif came:
-        m["code"] = LATE if came - base - s.Start > s.Tolerance else PRESENT
-        if went and went < base + s.End - s.EarlyTolerance:
-            m["early"] = base + s.End - went
-            m["flags"].append("left_early")
-        if not went and f.as_of > base + s.End + s.Closes:
-            m["flags"].append("no_check_out")
-        if note:
-            m["flags"].append("came_although_excused")
-    elif note:
-        m["code"] = note.Code
+        m["code"] = LATE if came - s.start > s.hours.Tolerance else PRESENT
+    elif notes:
+        m["code"] = notes[-1].Code
     else:
-        m["code"] = NOT_YET if f.as_of < base + s.AbsentFrom else ABSENT
+        m["code"] = NOT_YET if f.as_of < s.day * DAY + s.hours.AbsentFrom else ABSENT
     if m["code"] == LATE:
-        m["late"] = max(0, came - base - s.Start)
-    if fix:
-        m["flags"].append("corrected")
+        m["late"] = max(0, came - s.start)
+    if fix.exists:
+        m["flags"].add("corrected")
+    if m["code"] not in (PRESENT, LATE):
+        return m
+    if gone and gone < s.end - s.hours.EarlyTolerance and (came or gone >= s.start):
+        m["early"] = s.end - gone
+        m["flags"].add("left_early")
+    if not fix.code and not went and f.as_of > s.closes:
+        m["flags"].add("no_check_out")
+    if not fix.code and not m["early"] and any(all(note.Seq <= x.seq for x in ins) for note in notes):
+        m["flags"].add("came_although_excused")
+    for day, n, at in f.missed:
+        away = departure([x for x in own if x.t <= at])
+        if (day, n) == (s.day, s.n) and (came or m["code"] == PRESENT) and came <= at and not away:
+            m["called"] = max(m["called"], at)
+            m["flags"].add("not_in_class")
     return m
 
 
 def marks(f, near, taps):
-    owner = attribute(taps, near)
-    came, went = stay([(kind, t) for kind, t in taps if t // DAY == f.day])
-    no_school = dict(code=NO_SCHOOL, came=came, went=went, flags=[])
-    return [mark(f, n, s, owner.get((d, n), [])) for d, n, s in near if d == f.day] or [no_school]
+    steps = sequence(near, taps)
+    visit = [x for x in steps if x.t // DAY == f.day and x.fixes is None]
+    came = next((x.t for x in visit if x.kind == IN), 0)
+    no_school = dict(code=NO_SCHOOL, came=came, went=departure(visit), early=0, flags=set())
+    return [mark(f, near, i, steps) for i, s in enumerate(near) if s.day == f.day] or [no_school]
+
+
+def gains(kind, without, claimed, delivered):
+    """Report whether a claim gains anything over a check-in at its delivery."""
+    if claimed["came"] != without["came"]:
+        return delivered["came"] == without["came"] or delivered["code"] != claimed["code"]
+    t = "early" if kind == IN else "went"
+    return claimed[t] != without[t] == delivered[t] and (kind == IN or without[t] != 0)
 
 
 def judge(f):
     if not groups_on(f, f.day):
         return []
-    near = [(d, n, s) for d in range(f.day - 1, f.day + 2) for n, s in enumerate(sessions_of(f, d), 1)]
-    taps, doubted = list(f.taps), []
-    for kind, at, delivered in f.claims:
-        variants = zip(*(marks(f, near, taps + extra) for extra in ([], [(kind, at)], [(kind, delivered)])))
-        t = "came" if kind == IN else "went"
-        harmless = all((kind == OUT and not without[t]) or (late[t] != without[t] and late["code"] == claimed["code"])
-                       for without, claimed, late in variants if claimed[t] != without[t])
-        (taps if harmless else doubted).append((kind, at))
+    near, taps, doubted = near_sessions(f), list(f.taps), []
+    for kind, at, delivered, seq in f.claims:
+        variants = zip(*(marks(f, near, taps + extra) for extra in ([], [(kind, at, seq)], [(kind, delivered, seq)])))
+        (doubted if any(gains(kind, *v) for v in variants) else taps).append((kind, at, seq))
     result = marks(f, near, taps)
-    for i, m in enumerate(result):
-        if any(marks(f, near, taps + [claim])[i]["code"] != m["code"] for claim in doubted):
-            m["flags"].append("claim_pending")
-        came = m["code"] == PRESENT or (m["code"] == LATE and m["came"])
-        m["called"] = max((at for day, n, at in f.missed if (day, n) == (f.day, i + 1) and came
-                           and m["came"] <= at and not 0 < m["went"] <= at), default=0)
-        if m["called"]:
-            m["flags"].append("not_in_class")
-    return result
+    for claim in doubted:
+        for m, changed in zip(result, marks(f, near, taps + [claim])):
+            if changed["code"] != m["code"]:
+                m["flags"].add("claim_pending")
+    return [m | dict(flags=sorted(m["flags"])) for m in result]
 
 
 for line in sys.stdin:

@@ -7,6 +7,7 @@ package schoolday_test
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"math/rand/v2"
@@ -28,10 +29,10 @@ type sample struct {
 	Versions    []version               `json:"versions"`
 	Assignments []attendance.Assignment `json:"assignments"`
 	Specials    []attendance.SpecialDay `json:"specials"`
-	Notes       []attendance.Note       `json:"notes"`
-	Fixes       []attendance.Correction `json:"fixes"`
-	Taps        [][2]int                `json:"taps"`   // kind, instant
-	Claims      [][3]int                `json:"claims"` // kind, claimed and delivered instant
+	Notes       []note                  `json:"notes"`
+	Fixes       []fix                   `json:"fixes"`
+	Taps        [][3]int                `json:"taps"`   // kind, instant, seq
+	Claims      [][4]int                `json:"claims"` // kind, claimed and delivered instant, seq
 	Missed      [][3]int                `json:"missed"` // roll calls: day, session, instant
 }
 
@@ -43,6 +44,17 @@ type membership struct {
 type version struct {
 	Schedule uint64
 	attendance.Version
+}
+
+type note struct {
+	attendance.Note
+	Seq uint64
+}
+
+// fix is a correction whose discards have the instants of the model.
+type fix struct {
+	attendance.Correction
+	Seq uint64
 }
 
 // mark is the output of the model for one session.
@@ -164,6 +176,26 @@ func (g *generator) override() attendance.Override {
 	return attendance.Override{Set: g.IntN(2) == 0, At: pick(g, attendance.NoTime, g.steps(60))}
 }
 
+func (g *generator) seq() uint64 { return 1 + g.Uint64N(20) }
+
+// fix returns a whole or a partial correction, which may discard some of the taps.
+func (g *generator) fix(taps [][3]int) fix {
+	c := attendance.Correction{
+		Day: g.near(), Session: uint8(1 + g.IntN(2)), In: g.override(), Out: g.override(),
+		Code: attendance.Code(pick(g, 0, g.IntN(7))),
+	}
+	if g.IntN(3) > 0 {
+		c.After, c.Clears = g.seq(), attendance.Parts(pick(g, 0, g.IntN(16)))
+		for _, t := range taps {
+			if g.IntN(8) == 0 {
+				discard := attendance.Discard{Kind: attendance.Kind(t[0]), At: attendance.Millis(t[1])}
+				c.Discards = append(c.Discards, discard)
+			}
+		}
+	}
+	return fix{c, g.seq()}
+}
+
 func (g *generator) sample() sample {
 	g.day = 20_780 + attendance.Day(g.IntN(7))
 	s := sample{Day: g.day, AsOf: g.instant()}
@@ -181,25 +213,21 @@ func (g *generator) sample() sample {
 			Dates: g.dates(), Groups: some(g.IntN(3), g.id), Sessions: g.sessions(), KeepDaysOff: g.IntN(3) == 0,
 		}
 	})
-	s.Notes = some(g.IntN(4), func() attendance.Note {
-		return attendance.Note{
+	s.Notes = some(g.IntN(4), func() note {
+		return note{Note: attendance.Note{
 			Dates: g.dates(), Session: uint8(g.IntN(3)), Code: attendance.Late + attendance.Code(g.IntN(4)),
 			State: pick(g, attendance.Approved, attendance.NoteState(1+g.IntN(4))),
-		}
+		}, Seq: g.seq()}
 	})
-	s.Fixes = some(pick(g, 0, 0, 1, 3), func() attendance.Correction {
-		return attendance.Correction{
-			Day: g.near(), Session: uint8(1 + g.IntN(2)), In: g.override(), Out: g.override(),
-			Code: attendance.Code(pick(g, 0, g.IntN(7))),
-		}
-	})
-	s.Taps = some(g.IntN(14), func() [2]int { return [2]int{1 + g.IntN(2), g.instant()} })
-	s.Claims = some(g.IntN(4), func() [3]int {
+	slices.SortFunc(s.Notes, func(a, b note) int { return cmp.Compare(a.Seq, b.Seq) })
+	s.Taps = some(g.IntN(14), func() [3]int { return [3]int{1 + g.IntN(2), g.instant(), int(g.seq())} })
+	s.Fixes = some(pick(g, 0, 0, 1, 3, 6), func() fix { return g.fix(s.Taps) })
+	s.Claims = some(g.IntN(4), func() [4]int {
 		at := g.instant()
-		return [3]int{pick(g, 1, 1, 2), at, at + pick(g, 0, 1, int(g.steps(60)))}
+		return [4]int{pick(g, 1, 1, 2), at, at + pick(g, 0, 1, int(g.steps(60))), int(g.seq())}
 	})
 	s.Missed = some(g.IntN(4), func() [3]int { return [3]int{int(g.near()), 1 + g.IntN(2), g.instant()} })
-	slices.SortFunc(s.Claims, func(a, b [3]int) int { return a[1] - b[1] })
+	slices.SortFunc(s.Claims, func(a, b [4]int) int { return a[1] - b[1] })
 	return s
 }
 
@@ -234,17 +262,28 @@ func (g *generator) judge(s sample) []mark {
 	}
 	enter(&f, s.Assignments)
 	enter(&f, s.Specials)
-	enter(&f, s.Notes)
-	enter(&f, s.Fixes)
+	for _, n := range s.Notes {
+		f.Entered = append(f.Entered, attendance.Fact{Seq: n.Seq, Content: n.Note})
+	}
+	for _, c := range s.Fixes {
+		c.Discards = slices.Clone(c.Discards)
+		for i, d := range c.Discards {
+			c.Discards[i].At = millis(int(d.At))
+		}
+		f.Entered = append(f.Entered, attendance.Fact{Seq: c.Seq, Content: c.Correction})
+	}
 	reach := f.Reach(s.Day.Only())
 	for _, t := range s.Taps {
 		if reach.Has(attendance.Day(t[1] / dayMinutes)) {
-			f.Records = append(f.Records, attendance.Sighting{Kind: attendance.Kind(t[0]), At: millis(t[1])})
+			x := attendance.Sighting{Seq: uint64(t[2]), Kind: attendance.Kind(t[0]), At: millis(t[1])}
+			f.Records = append(f.Records, x)
 		}
 	}
 	for _, c := range s.Claims {
 		if reach.Has(attendance.Day(c[1] / dayMinutes)) {
-			f.Claims = append(f.Claims, attendance.Claim{Kind: attendance.Kind(c[0]), At: millis(c[1]), Delivered: millis(c[2])})
+			f.Claims = append(f.Claims, attendance.Claim{
+				Seq: uint64(c[3]), Kind: attendance.Kind(c[0]), At: millis(c[1]), Delivered: millis(c[2]),
+			})
 		}
 	}
 	for _, r := range s.Missed {
@@ -253,6 +292,7 @@ func (g *generator) judge(s sample) []mark {
 	marks := []mark{}
 	for _, m := range attendance.Judge(f, s.Day, millis(s.AsOf)).Marks {
 		flags := (m.Flags &^ attendance.Offline).Names()
+		slices.Sort(flags)
 		marks = append(marks, mark{
 			m.Code, m.Late, m.LeftEarly, minute(m.ArrivedAt), minute(m.LeftAt), minute(m.NotInClassAt), flags,
 		})

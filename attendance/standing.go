@@ -1,0 +1,94 @@
+package attendance
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Standing is what all corrections of one session say together.
+type Standing struct {
+	Code     Code // 0 leaves the letter to the times
+	Discards []Discard
+
+	exists    bool
+	in, out   correctedTime
+	codeAfter uint64 // see correctedTime.after
+}
+
+// correctedTime is a standing arrival or departure. It has NoTime only if it is final.
+type correctedTime struct {
+	Override
+	after uint64 // the newest event that its author could know
+	final bool   // of a whole correction: no check-in changes it
+}
+
+func (o Override) isTime() bool { return o.Set && o.At != NoTime }
+
+// In returns the standing arrival.
+func (s Standing) In() Override { return s.in.Override }
+
+// Out returns the standing departure.
+func (s Standing) Out() Override { return s.out.Override }
+
+// Standing returns the corrections of a session, applied in the order of their entry.
+func (f *Facts) Standing(day Day, session uint8) (s Standing) {
+	var partial []Correction
+	for _, fact := range f.Entered {
+		switch c, ok := fact.Content.(Correction); {
+		case !ok || c.Day != day || c.Session != session:
+		case c.IsPartial():
+			partial = append(partial, c)
+		default:
+			in, out := correctedTime{c.In, fact.Seq, true}, correctedTime{c.Out, fact.Seq, true}
+			s = Standing{Code: c.Code, exists: true, in: in, out: out, codeAfter: fact.Seq}
+		}
+	}
+	slices.SortStableFunc(partial, func(a, b Correction) int { return cmp.Compare(a.After, b.After) })
+	for _, c := range partial {
+		s.apply(c)
+	}
+	return s
+}
+
+// apply changes the parts that a correction names.
+func (s *Standing) apply(c Correction) {
+	s.exists = true
+	if c.Clears&CodePart != 0 || (c.In.isTime() && c.In != s.In()) {
+		s.Code = 0
+	}
+	if c.Code != 0 {
+		s.Code, s.codeAfter = c.Code, c.After
+	}
+
+	if c.Clears&DiscardsPart != 0 {
+		s.Discards = nil
+	}
+	s.Discards = append(s.Discards, c.Discards...)
+	s.in.apply(c.In, c.After, c.Clears&InPart != 0)
+	s.out.apply(c.Out, c.After, c.Clears&OutPart != 0)
+}
+
+func (t *correctedTime) apply(o Override, after uint64, clears bool) {
+	switch {
+	case o.isTime():
+		*t = correctedTime{Override: o, after: after}
+	case clears, o.Set && t.isTime():
+		*t = correctedTime{}
+	}
+}
+
+// Whole returns a correction together with the standing parts that it leaves alone, for a cluster below SequenceLevel.
+// There, a discard is of all check-ins of its kind.
+func (s Standing) Whole(c Correction) Correction {
+	s.apply(c)
+	whole := func(kind Kind, named, standing Override) Override {
+		discards := slices.ContainsFunc(c.Discards, func(d Discard) bool { return d.Kind == kind })
+		if !standing.Set && (named.Set || discards) {
+			return Override{true, NoTime}
+		}
+		return standing
+	}
+	c.In, c.Out, c.Code = whole(In, c.In, s.In()), whole(Out, c.Out, s.Out()), s.Code
+	c.After, c.Clears, c.Discards = 0, 0, nil
+	return c
+}

@@ -1,0 +1,234 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/ui"
+)
+
+// The form of a correction shows the standing one, and repeats it in hidden fields such as was_in. Only what differs
+// from those is named, so a form that was open for a while keeps the work of another teacher.
+
+// corrections returns those of the day, the latest first.
+func (p personDay) corrections(tx *access.Scope) (all []ui.Correction) {
+	entered := slices.Clone(p.facts.Entered)
+	after := func(f attendance.Fact) uint64 {
+		c, _ := f.Content.(attendance.Correction)
+		return c.After
+	}
+	slices.SortStableFunc(entered, func(a, b attendance.Fact) int { return cmp.Compare(after(a), after(b)) })
+	for _, f := range slices.Backward(entered) {
+		c, ok := f.Content.(attendance.Correction)
+		if !ok || c.Day != p.day {
+			continue
+		}
+		row := ui.Correction{
+			ID: f.ID, Session: c.Session, In: uiOverride(c, c.In), Out: uiOverride(c, c.Out),
+			Code: ui.Code(c.Code.String()), Clears: c.Clears.Names(), Reason: c.Reason,
+			MayDelete: facts.MayChange(tx, c, nil),
+		}
+		for _, d := range c.Discards {
+			row.Discards = append(row.Discards, p.discardBox(d))
+		}
+		all = append(all, row)
+	}
+	return all
+}
+
+func uiOverride(c attendance.Correction, o attendance.Override) ui.Override {
+	if !o.Set || o.At == attendance.NoTime {
+		return ui.Override{Discards: o.Set && !c.IsPartial()}
+	}
+	return ui.Override{At: new(wallTime(o.At))}
+}
+
+// fixForms returns a form for each session that the caller may correct. sent is what a refused form had.
+func (p personDay) fixForms(tx *access.Scope, sent ui.Inputs) (all []ui.FixForm) {
+	if len(p.marks) == 0 || p.marks[0].Code == attendance.NoSchool ||
+		!facts.MayChange(tx, nil, attendance.Correction{UserID: p.user.ID, Day: p.day, Reason: anyReason}) {
+		return nil
+	}
+	for i := range p.marks {
+		form := p.fixForm(uint8(i + 1))
+		if sent.Values.Has("reason") && cmp.Or(sent.Values.Get("session"), "1") == fmt.Sprint(form.Session) {
+			form.Inputs, form.Open = sent, true
+			for k, box := range form.CheckIns {
+				form.CheckIns[k].Picked = sent.Values.Has("pick." + box.Name)
+			}
+		}
+		all = append(all, form)
+	}
+	return all
+}
+
+// fixForm returns the form of a session with its standing correction.
+func (p personDay) fixForm(session uint8) ui.FixForm {
+	standing := p.facts.Standing(p.day, session)
+	form := ui.FixForm{Session: session, Inputs: ui.Inputs{Values: make(url.Values)}}
+	show := func(field, value string) {
+		form.Values.Set(field, value)
+		form.Values.Set("was_"+field, value)
+	}
+	discards := slices.Clone(standing.Discards)
+	showTime := func(kind attendance.Kind, o attendance.Override) {
+		if o.At == attendance.NoTime {
+			discards = append(discards, attendance.Discard{Kind: kind})
+		} else if o.Set {
+			show(kind.String(), o.At.OnClock().String())
+		}
+	}
+	showTime(attendance.In, standing.In())
+	showTime(attendance.Out, standing.Out())
+	show("code", standing.Code.String())
+
+	var picked []string
+	for _, d := range discards {
+		if box := p.discardBox(d); !slices.Contains(picked, box.Name) {
+			box.Picked = true
+			form.CheckIns, picked = append(form.CheckIns, box), append(picked, box.Name)
+		}
+	}
+	form.Values.Set("was_picked", strings.Join(picked, " "))
+	for _, x := range p.facts.CheckIns(p.day, session) {
+		form.CheckIns = append(form.CheckIns, p.discardBox(attendance.Discard{Kind: x.Kind, At: x.At}))
+	}
+	slices.SortStableFunc(form.CheckIns, func(a, b ui.Discard) int { return a.At.Compare(b.At) })
+	return form
+}
+
+// discardBox returns the box that discards a check-in. Without a time it stands for all check-ins of a kind.
+func (p personDay) discardBox(d attendance.Discard) ui.Discard {
+	return ui.Discard{
+		Name: fmt.Sprintf("%s.%d", d.Kind, int64(d.At)), Kind: d.Kind.String(), At: site(p.facts.Zone).local(d.At),
+	}
+}
+
+func parseDiscard(box string) (attendance.Discard, error) {
+	name, millis, _ := strings.Cut(box, ".")
+	kind, ok := attendance.ParseKind(name)
+	at, err := strconv.ParseUint(millis, 10, 63)
+	if !ok || err != nil {
+		return attendance.Discard{}, invalid.New("discards", invalid.BadItem)
+	}
+	return attendance.Discard{Kind: kind, At: attendance.Millis(at)}, nil
+}
+
+// correct enters a correction with the fields that differ from what the form has shown.
+func correct(r *auth.Request, in *form) error {
+	var c attendance.Correction
+	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
+		p, err := readPersonDay(r, tx)
+		if err != nil {
+			return err
+		}
+		if c, err = p.readCorrection(in); err == nil && tx.Meta().Level < attendance.SequenceLevel {
+			c = p.facts.Standing(c.Day, c.Session).Whole(c)
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("correct"), 0, c)
+	return err
+}
+
+func (p personDay) readCorrection(in *form) (attendance.Correction, error) {
+	session, errSession := in.session()
+	c := attendance.Correction{UserID: p.user.ID, Day: p.day, Session: cmp.Or(session, 1), Reason: in.text("reason")}
+	var hours attendance.Hours
+	if sessions := p.facts.Sessions(p.day); int(c.Session) <= len(sessions) {
+		hours = sessions[c.Session-1]
+	}
+	var errIn, errOut, errCode error
+	if in.differs("in", attendance.InPart, &c.Clears) {
+		c.In, errIn = in.override("in", hours.ArrivalAt)
+	}
+	if in.differs("out", attendance.OutPart, &c.Clears) {
+		c.Out, errOut = in.override("out", hours.DepartureAt)
+	}
+	if in.differs("code", attendance.CodePart, &c.Clears) {
+		c.Code, errCode = in.code()
+	}
+	if err := cmp.Or(errSession, errIn, errOut, errCode, in.readDiscards(&c)); err != nil {
+		return c, err
+	}
+	return c, p.checkOrder(c)
+}
+
+// differs reports whether a field has a new value. It adds the part of a field that was emptied to clears.
+func (f *form) differs(field string, part attendance.Parts, clears *attendance.Parts) bool {
+	value, was := f.text(field), f.text("was_"+field)
+	if value == "" && was != "" {
+		*clears |= part
+	}
+	return value != "" && value != was
+}
+
+// override reads a time as on a clock, which place puts on its day.
+func (f *form) override(field string, place func(attendance.Minute) attendance.Minute) (attendance.Override, error) {
+	if m, ok := attendance.ParseTypedMinute(f.text(field)); ok {
+		return attendance.Override{Set: true, At: place(m)}, nil
+	}
+	o, ok := attendance.ParseOverride(f.text(field))
+	if !ok {
+		return o, invalid.New(field, invalid.NotMinute)
+	}
+	return o, nil
+}
+
+// readDiscards reads the boxes. To take one discard back, a correction takes all back and names the others again.
+func (f *form) readDiscards(c *attendance.Correction) error {
+	picked, was := f.picked(), strings.Fields(f.text("was_picked"))
+	for _, box := range was {
+		switch d, err := parseDiscard(box); {
+		case err != nil:
+			return err
+		case slices.Contains(picked, box):
+		case d.At != 0:
+			c.Clears |= attendance.DiscardsPart
+		case d.Kind == attendance.In:
+			c.Clears |= attendance.InPart
+		default:
+			c.Clears |= attendance.OutPart
+		}
+	}
+	for _, box := range picked {
+		d, err := parseDiscard(box)
+		if err != nil {
+			return err
+		}
+		if d.At != 0 && (c.Clears&attendance.DiscardsPart != 0 || !slices.Contains(was, box)) {
+			c.Discards = append(c.Discards, d)
+		}
+	}
+	return nil
+}
+
+// checkOrder refuses a time that would put the corrected departure before the arrival, where it has no effect.
+func (p personDay) checkOrder(c attendance.Correction) error {
+	if c.Session == 0 || int(c.Session) > len(p.marks) || (!c.In.Set && !c.Out.Set) {
+		return nil
+	}
+	c.After = math.MaxUint64
+	f := p.facts
+	f.Entered = append(slices.Clip(f.Entered), attendance.Fact{Content: c})
+	out, arrived := f.Standing(c.Day, c.Session).Out(), attendance.Judge(f, c.Day, 0).Marks[c.Session-1].ArrivedAt
+	if !out.Set || out.At == attendance.NoTime || arrived < f.Zone.At(c.Day, out.At+1) {
+		return nil
+	}
+	if c.In.Set {
+		return invalid.New("in", invalid.After, "out")
+	}
+	return invalid.New("out", invalid.OutOfRange)
+}
