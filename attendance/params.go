@@ -33,13 +33,18 @@ func (p Params) FirstLocatedDay(today Day) Day { return today - Day(p.LocationDa
 // Years returns how many finished school years are kept besides the current one.
 func (p Params) Years() uint32 { return cmp.Or(p.KeepYears, defaultKeepYears) }
 
-// FirstKeptDay returns the first day of the oldest school year that is kept. A school year begins on 1 July.
+// FirstKeptDay returns the first day of the oldest school year that is kept.
 func (p Params) FirstKeptDay(today Day) Day {
-	year, month, _ := today.Time().Date()
+	return DateOf(today.FirstOfSchoolYear().Time().AddDate(-int(p.Years()), 0, 0))
+}
+
+// FirstOfSchoolYear returns the last 1 July up to this day.
+func (d Day) FirstOfSchoolYear() Day {
+	year, month, _ := d.Time().Date()
 	if month < time.July {
 		year--
 	}
-	return DateOf(time.Date(year-int(p.Years()), time.July, 1, 0, 0, 0, 0, time.UTC))
+	return DateOf(time.Date(year, time.July, 1, 0, 0, 0, 0, time.UTC))
 }
 
 const defaultKeepYears = 3

@@ -62,6 +62,7 @@ var recapTexts = map[string][2]string{
 	"sheet.title.report_card":  {"Ketidakhadiran untuk rapor", "Absences for the report card"},
 	"sheet.revision":           {"Revisi {0} · kode pemeriksa {1}", "Revision {0} · fingerprint {1}"},
 	"sheet.changed":            {"Draf: berubah sejak revisi {0}", "Draft: changed since revision {0}"},
+	"sheet.partial":            {"Kutipan: hanya siswa dan hari yang Anda ampu", "Extract: only the pupils and days that were yours"},
 	"sheet.draft":              {"Draf", "Draft"},
 	"sheet.sum":                {"Jumlah", "Total"},
 	"sheet.percent":            {"Ketidakhadiran (S + I + A): {0} dari {1} hari = {2} %, dibulatkan {3} %", "Absences (S + I + A): {0} of {1} days = {2} %, rounded {3} %"},

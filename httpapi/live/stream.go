@@ -164,8 +164,8 @@ func checkOrigin(r *web.Request) error {
 func (l *Live) recheck(c *access.Caller) func(context.Context) (stream.Audience, error) {
 	return func(ctx context.Context) (out stream.Audience, err error) {
 		err = c.Recheck(ctx, func(s *access.Scope) error {
-			out = audience(s)
-			return nil
+			out, err = audience(s)
+			return err
 		})
 		if errors.Is(err, access.ErrNoSession) {
 			err = stream.ErrForbidden
@@ -175,11 +175,11 @@ func (l *Live) recheck(c *access.Caller) func(context.Context) (stream.Audience,
 }
 
 // audience returns a scope in a form that outlives its transaction.
-func audience(s *access.Scope) stream.Audience {
+func audience(s *access.Scope) (a stream.Audience, err error) {
 	m := s.Meta()
-	a := stream.Audience{All: s.Everyone(), Self: s.Viewer.ID, Epoch: m.History(), AsOf: m.Seq}
+	a = stream.Audience{All: s.Everyone(), Self: s.Viewer.ID, Epoch: m.History(), AsOf: m.Seq}
 	if s.Reach() != access.Group {
-		return a
+		return a, nil
 	}
 	a.People = make(map[uint64]struct{})
 	for _, g := range s.OwnGroups() {
@@ -187,7 +187,8 @@ func audience(s *access.Scope) stream.Audience {
 			a.People[id] = struct{}{}
 		}
 	}
-	return a
+	a.Days, err = s.DaysDuring(attendance.Always())
+	return a, err
 }
 
 // source returns the events of this node to the hub.
@@ -214,7 +215,8 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 			// The object of the event, with one more field in front.
 			text = eventjson.Append(append(text[:0], eventPrefix...), e)
 			text[len(eventPrefix)] = ','
-			out := stream.Event{Seq: seq, Text: text, User: owner(e), Rights: rights(e)}
+			out := stream.Event{Seq: seq, Text: text, Rights: rights(e)}
+			out.User, out.Days = owner(e)
 			out.Erases = e.Type == attendance.UserErased || e.Type == attendance.LocationsErased
 			if _, ok := e.Detail.(attendance.Fact); ok {
 				out.FactIndex = e.Index
@@ -227,17 +229,17 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 }
 
 // owner returns the person who may see an event: the one who checked in, or whom a personal fact is about.
-// Only administrators see all other events.
-func owner(e attendance.Event) uint64 {
+// Only administrators see all other events. days are those that the event is about.
+func owner(e attendance.Event) (user uint64, days attendance.Period) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
-		return d.UserID
+		return d.UserID, d.Day.Only()
 	case attendance.Fact:
 		if d.Kind().IsPersonal() {
-			return d.Subject()
+			return d.Subject(), d.Days()
 		}
 	}
-	return 0
+	return 0, days
 }
 
 // rights returns whose rights an event may have changed.
@@ -260,7 +262,7 @@ func rights(e attendance.Event) stream.Rights {
 		}
 	case attendance.SecretChange:
 		return stream.Rights{Everyone: d.Name == access.SecretName}
-	case attendance.GroupChange:
+	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion:
 		return stream.Rights{Groups: true}
 	}
 	return stream.Rights{}

@@ -4014,6 +4014,7 @@ components:
         to: {$ref: '#/components/schemas/Date', description: 'Last day.'}
         revision: {type: integer, description: 'Revision that has exactly these letters; 0 for a draft.'}
         fingerprint: {type: string, description: 'Fingerprint of that revision.'}
+        partial: {type: boolean, description: 'Present if the sheet lacks days that the calling teacher may not see. It then has no revisions.'}
         revisions: {type: array, items: {$ref: '#/components/schemas/Closing'}, description: 'All revisions of the month.'}
         rows: {type: array, items: {$ref: '#/components/schemas/SheetRow'}, description: 'People, by name.'}
         totals: {$ref: '#/components/schemas/DayTotals', description: 'Sums of all rows.'}

@@ -104,7 +104,7 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 		var group people.Group
 		if !hasDay {
 			group = people.ReadGroup(tx.ReadTx, g)
-		} else if group, err = people.ReadGroupOn(tx.ReadTx, g, day); err != nil {
+		} else if group, err = people.ReadGroupOn(tx, g, day); err != nil {
 			return 0, err
 		}
 		d.Group = uiGroup(group.Group)

@@ -16,20 +16,34 @@ import (
 )
 
 // readMonth returns the letters of a person in the month of a day. link returns the page of a day; without linkDays
-// only the adjacent months are links.
+// only the adjacent months are links. It has only the days that the caller may see, and is nil without one.
 func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
 	days, zone := current.Month(), site(tx.Params().Zone)
+	visible, err := tx.ToView(days).DaysOf(user)
+	if err != nil || !visible.Overlaps(days) {
+		return nil, err
+	}
 	person, err := register.ReadPerson(tx, user, days)
 	if err != nil {
 		return nil, err
 	}
-	month := &ui.Month{First: days.Since.Time(), Previous: link(days.Since - 1), Next: link(days.Until)}
+	month := &ui.Month{First: days.Since.Time()}
+	if earlier := visible.Without(days.Since.Onwards()); len(earlier) > 0 {
+		month.Previous = link(earlier[len(earlier)-1].Until - 1)
+	}
+	if later, ok := visible.Find(days.Until.Onwards()); ok {
+		month.Next = link(max(later.Since, days.Until))
+	}
 	var totals attendance.Totals
 	for day := days.Since; day < days.Until; day++ {
 		if day == days.Since || day.Weekday() == 0 {
 			month.Weeks = append(month.Weeks, [7]*ui.MonthDay{})
 		}
 		cell := &ui.MonthDay{Date: day.Time(), Current: day == tx.Today()}
+		month.Weeks[len(month.Weeks)-1][day.Weekday()] = cell
+		if !visible.Overlaps(day.Only()) {
+			continue
+		}
 		if linkDays {
 			cell.Href, cell.Current = link(day), day == current
 		}
@@ -45,7 +59,6 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 				month.Late += int(m.Late)
 			}
 		}
-		month.Weeks[len(month.Weeks)-1][day.Weekday()] = cell
 	}
 	for code := attendance.Present; code <= attendance.Absent; code++ {
 		month.Totals = append(month.Totals, ui.Total{Code: ui.Code(code.String()), Halves: int(totals[code])})

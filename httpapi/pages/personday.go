@@ -3,8 +3,10 @@ package pages
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"net/url"
 	"slices"
+	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -43,15 +45,30 @@ func pathDay(r *auth.Request) (user uint64, day attendance.Day, err error) {
 // readPersonDay returns the day in the path, or a problem unless the caller may see it.
 func readPersonDay(r *auth.Request, tx *access.Scope) (p personDay, err error) {
 	user, day, err := pathDay(r)
-	if err := cmp.Or(err, tx.ToView(day.Only()).Need(user)); err != nil {
+	if err := cmp.Or(err, tx.ToView(day.Only()).NeedSome(user, day.Only())); err != nil {
 		return p, err
 	}
 	person, err := register.ReadPerson(tx, user, day.Only())
 	if err != nil {
 		return p, err
 	}
-	class, err := classOf(tx.ReadTx, user)
+	class, err := classOn(tx, person.Facts, day)
 	return personDay{person.User, day, class, person.Verdict(day).Marks, person.Facts}, err
+}
+
+// classOn returns the names of a person's classes on a day.
+func classOn(tx *access.Scope, f attendance.Facts, day attendance.Day) (string, error) {
+	var names []string
+	for _, id := range slices.Sorted(maps.Keys(f.Groups)) {
+		g, err := tx.AnyGroup(id)
+		if err != nil {
+			return "", err
+		}
+		if g.Kind == attendance.Class && f.InAny(day, id) {
+			names = append(names, g.Name)
+		}
+	}
+	return strings.Join(names, ", "), nil
 }
 
 func (p personDay) subject() ui.Subject {
@@ -93,14 +110,14 @@ func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
 		}
 		d.MayCheckIn = running && p.user.Active && tx.NeedNow(user) == nil
 		days := p.day.Month()
-		if tx.ToView(days).Sees(user) {
-			d.Month, err = readMonth(tx, user, p.day, func(day attendance.Day) string { return dayOf(user, day) }, true)
-		} else {
+		link := func(day attendance.Day) string { return dayOf(user, day) }
+		if d.Month, err = readMonth(tx, user, p.day, link, true); err != nil {
+			return err
+		}
+		if d.Month == nil {
 			days = p.day.Only()
 		}
-		if err == nil {
-			d.Notes, err = uiNotes(tx, user, days, d.Back)
-		}
+		d.Notes, err = uiNotes(tx, user, days, d.Back)
 		return err
 	}); err != nil {
 		return err

@@ -52,10 +52,14 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 	fresh, err := r.Read(latest(r, q), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
 		view := tx.ToView(sel.Days)
-		if len(view.OwnGroups()) > 1 || view.Everyone() {
+		own, err := tx.OwnGroupsDuring(sel.Days)
+		if err != nil {
+			return err
+		}
+		if len(own) > 1 || view.Everyone() {
 			d.Index = indexOf(sel, all)
 		}
-		d.NoClass = len(view.OwnGroups()) == 0 && !view.Everyone()
+		d.NoClass = len(own) == 0 && !view.Everyone()
 		linkPeriods(sel, tx.Today(), &d)
 		switch err = q.Done(); {
 		case err != nil:
@@ -186,7 +190,7 @@ func uiSheet(s recap.Sheet, lang ui.Lang) ui.Sheet {
 		return cells
 	}
 	for i, row := range t.Rows {
-		out.Rows = append(out.Rows, cells(row, dayOf(s.Rows[i].ID, s.Days.Since)))
+		out.Rows = append(out.Rows, cells(row, dayOf(s.Rows[i].ID, s.Rows[i].First)))
 	}
 	out.Foot = cells(t.Foot, "")
 	return out

@@ -144,7 +144,7 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.Period, back string)
 		return cmp.Or(cmp.Compare(b.Days().Since, a.Days().Since), cmp.Compare(b.ID, a.ID))
 	})
 	for _, f := range all {
-		if f.Kind() != attendance.NoteFact {
+		if f.Kind() != attendance.NoteFact || !facts.Sees(tx, f) {
 			continue
 		}
 		note, err := uiNote(tx, f, back)

@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -239,15 +240,16 @@ func (a *API) getGroup(r *auth.Request) error {
 	q := r.FreshQuery("date")
 	day, hasDay := q.Day("date")
 	fresh, err := readOne(r, q, func(s *access.Scope, id uint64) error {
-		if err := s.NeedGroup(id); err != nil {
-			return err
+		refused := s.NeedGroup(id)
+		if hasDay {
+			refused = s.NeedGroupDuring(id, day.Only())
 		}
 		g, err := s.Group(id)
-		if err != nil {
+		if err := cmp.Or(refused, err); err != nil {
 			return err
 		}
 		if hasDay {
-			out, err = people.ReadGroupOn(s.ReadTx, g, day)
+			out, err = people.ReadGroupOn(s, g, day)
 		} else {
 			out = people.ReadGroup(s.ReadTx, g)
 		}

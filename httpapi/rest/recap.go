@@ -27,6 +27,7 @@ type sheetJSON struct {
 	To          string        `json:"to"`
 	Revision    uint32        `json:"revision"`
 	Fingerprint string        `json:"fingerprint,omitempty"`
+	Partial     bool          `json:"partial,omitempty"`
 	Revisions   []closingJSON `json:"revisions"`
 	Rows        []rowJSON     `json:"rows"`
 	Totals      totalsJSON    `json:"totals"`
@@ -83,6 +84,7 @@ func jsonSheet(s recap.Sheet) sheetJSON {
 	out := sheetJSON{
 		GroupID: s.GroupID, Name: s.Name, From: s.Days.Since.String(), To: (s.Days.Until - 1).String(), Revision: s.Revision,
 		Revisions: jsonClosings(s.Revisions), Rows: make([]rowJSON, len(s.Rows)), Totals: jsonTotals(s.Totals),
+		Partial: s.IsPartial,
 	}
 	if x, ok := s.Closing(); ok {
 		out.Fingerprint = x.Fingerprint()

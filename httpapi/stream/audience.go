@@ -3,6 +3,9 @@ package stream
 import (
 	"fmt"
 	"maps"
+	"slices"
+
+	"hadir/attendance"
 )
 
 // Topic is something to subscribe to.
@@ -58,8 +61,10 @@ type Audience struct {
 	// People are the members of the groups that the user is responsible for; nil for a role
 	// without groups.
 	People map[uint64]struct{}
-	Epoch  string // history that the rights were read from
-	AsOf   uint64 // newest event that they reflect
+	// Days are those of present and former members that the user may see.
+	Days  map[uint64]attendance.Periods
+	Epoch string // history that the rights were read from
+	AsOf  uint64 // newest event that they reflect
 }
 
 // Sees reports whether the audience may see events about a user. 0 stands for events that only
@@ -78,9 +83,18 @@ func (a *Audience) Sees(user uint64) bool {
 	return ok
 }
 
+// seesOn is Sees for an event about some days. An event without days is about the person.
+func (a *Audience) seesOn(user uint64, days attendance.Period) bool {
+	if days.IsEmpty() || a.All || user == a.Self {
+		return a.Sees(user)
+	}
+	return a.Days[user].Overlaps(days)
+}
+
 // sameAs reports whether both audiences see the same people.
 func (a *Audience) sameAs(b *Audience) bool {
-	return a.All == b.All && a.Self == b.Self && maps.Equal(a.People, b.People)
+	return a.All == b.All && a.Self == b.Self && maps.Equal(a.People, b.People) &&
+		maps.EqualFunc(a.Days, b.Days, slices.Equal)
 }
 
 // Rights names the users whose rights an event may have changed; none for the zero value.

@@ -208,7 +208,7 @@ func (c *client) addEvents(out *output) *closeStatus {
 			return
 		}
 		out.next++
-		if a.Sees(e.User) {
+		if a.seesOn(e.User, e.Days) {
 			out.buf = appendFrame(out.buf, textFrame, e.Text)
 			out.countEvent(e.Seq, -1)
 		}

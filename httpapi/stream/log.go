@@ -4,6 +4,8 @@ import (
 	"net"
 	"sync"
 	"time"
+
+	"hadir/attendance"
 )
 
 // The log keeps the newest events in at most maxChunks chunks of chunkBytes: 8 MiB, about
@@ -33,8 +35,9 @@ type chunk struct {
 }
 
 type entry struct {
-	end  int           // of its frame in data
-	user uint64        // see Event.User
+	end  int    // of its frame in data
+	user uint64 // see Event.User
+	days attendance.Period
 	at   time.Duration // when it was applied; see Hub.now
 }
 
@@ -73,7 +76,7 @@ func (l *frameLog) append(e Event, at time.Duration) {
 		l.chunks = append(l.chunks, c)
 	}
 	c.data = appendFrame(c.data, textFrame, e.Text)
-	c.entries = append(c.entries, entry{end: len(c.data), user: e.User, at: at})
+	c.entries = append(c.entries, entry{end: len(c.data), user: e.User, days: e.Days, at: at})
 	l.next++
 }
 
@@ -159,7 +162,7 @@ func (c *chunk) gather(o *output, i int, a *Audience, maxBytes int) {
 	for ; i < len(c.entries) && o.bytes+to-from < maxBytes; i++ {
 		e := c.entries[i]
 		o.next = c.first + uint64(i) + 1
-		if !a.Sees(e.user) {
+		if !a.seesOn(e.user, e.days) {
 			continue
 		}
 		o.countEvent(o.next-1, e.at)

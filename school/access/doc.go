@@ -12,6 +12,8 @@
 //   - This node may be behind, so its state alone permits no change other than a check-in. From SenderLevel the
 //     command names the session, and the state machine checks it. Below, a strong read precedes each command. Duties,
 //     groups and actions without a command are checked after a strong read at every level.
+//   - Sees and Need are about people, and follow the lists in effect. Whatever belongs to a day needs DaysOf, which
+//     follows the groups of that day.
 //   - A duty widens a scope only for the days that a handler names (ToView, ToChange). It ends at midnight, or with
 //     the night of its day, by the clock of the node, also without a quorum.
 //   - A caller's reads show the writes that this node has answered, or are stale. A request waits for them once: a

@@ -26,6 +26,7 @@ type Scope struct {
 	caller *Caller
 	reach  Reach
 	groups []uint64 // for which a teacher is responsible, or that a device names
+	terms  []term   // nil until readTerms
 
 	post Post
 }

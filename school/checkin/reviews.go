@@ -125,8 +125,13 @@ func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 	if tap.UserID == 0 {
 		tap.UserID, err = s.HolderID(tap.Badge)
 	}
-	if err != nil || !is || !s.Sees(tap.UserID) {
+	if err != nil || !is {
 		return r, false, err
+	}
+	if !s.Everyone() {
+		if days, err := s.DaysOf(tap.UserID); err != nil || !days.Overlaps(tap.Day.Only()) {
+			return r, false, err
+		}
 	}
 	r = Review{Event: e, Tap: tap, Claim: tap.Reason == attendance.OfflineClaim}
 	record := tap.Winner

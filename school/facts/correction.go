@@ -136,5 +136,5 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 			return cmp.Or(err, error(errOtherDay))
 		}
 	}
-	return s.Need(c.Subject())
+	return s.NeedAll(c.Subject(), c.Days())
 }

@@ -4,6 +4,7 @@ import (
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -21,13 +22,18 @@ func Sees(s *access.Scope, f attendance.Fact) bool { return checkView(s, f) == n
 
 func checkView(s *access.Scope, f attendance.Fact) error {
 	days := s.Narrow(f.Days()) // as in the list of today
+	return needDays(s.ToView(days), f, f.Days())
+}
+
+// needDays returns a problem unless the caller may see one of some days of a fact.
+func needDays(s *access.Scope, f attendance.Fact, days attendance.Period) error {
 	if c, ok := f.Content.(attendance.GroupContent); ok {
-		return s.ToView(days).NeedGroup(c.Group())
+		return s.NeedGroupDuring(c.Group(), days)
 	}
 	if f.Subject() == 0 {
 		return nil
 	}
-	return s.ToView(days).Need(f.Subject())
+	return s.NeedSome(f.Subject(), days)
 }
 
 // List selects facts of one kind.
@@ -57,16 +63,20 @@ func (k Kind) ReadList(q *input.Query) List {
 // Page returns the facts that the caller may see by id, and the id after which the list continues, or 0.
 func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err error) {
 	s = s.ToView(l.Days)
+	var people map[uint64]attendance.Periods
 	if l.Kind.Rights.List.Subject == access.People {
 		s.MarkChecked() // An empty list also counts as checked.
+		if people, err = s.DaysDuring(l.Days); err != nil {
+			return nil, 0, err
+		}
 	}
-	if l.UserID != 0 {
-		if err := s.Need(l.UserID); err != nil {
+	if l.UserID != 0 && !s.Sees(l.UserID) {
+		if err := s.NeedSome(l.UserID, l.Days); err != nil {
 			return nil, 0, err
 		}
 	}
 	if l.GroupID != 0 {
-		if err := s.NeedGroup(l.GroupID); err != nil {
+		if err := s.NeedGroupDuring(l.GroupID, l.Days); err != nil {
 			return nil, 0, err
 		}
 	}
@@ -80,15 +90,22 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 		}
 		examined++
 		next = row.ID
-		if (row.Subject != 0 && !s.Sees(row.Subject)) || (row.Group != 0 && s.NeedGroup(row.Group) != nil) {
+		if _, known := people[row.Subject]; row.Subject != 0 && !known && !s.Sees(row.Subject) {
 			continue
 		}
 		f, err := s.Fact(l.Kind.Of, row.ID)
 		if err != nil {
 			return nil, 0, err
 		}
-		if note, _ := f.Content.(attendance.Note); f.Days().Since < l.Days.Until && (l.State == 0 || l.State == note.State) {
+		note, _ := f.Content.(attendance.Note)
+		if f.Days().Since >= l.Days.Until || (l.State != 0 && l.State != note.State) {
+			continue
+		}
+		switch err := needDays(s, f, f.Days().Within(l.Days)); {
+		case err == nil:
 			page = append(page, f)
+		case !problem.IsCode(err, problem.CodeForbidden):
+			return nil, 0, err
 		}
 	}
 	return page, 0, nil

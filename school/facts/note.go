@@ -68,7 +68,7 @@ func checkNote(s *access.Scope, c attendance.Content) error {
 	case n.First < s.Today()-attendance.NoteDaysBack:
 		return errOldNote
 	}
-	return s.Need(n.UserID)
+	return s.NeedAll(n.UserID, n.Days())
 }
 
 // SetState changes the state of a note. It is refused unless the note still has the seq that the caller has seen.

@@ -56,10 +56,20 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 	return all, nil
 }
 
-// ReadGroupOn returns a group with the people that it has on a day.
-func ReadGroupOn(tx *store.ReadTx, g attendance.Group, day attendance.Day) (Group, error) {
-	users, err := tx.PeopleDuring(g.ID, day.Only())
-	members, teachers := users[store.Member], users[store.Responsible]
+// ReadGroupOn returns a group with the people that it has on a day, without members whose day the caller may not see.
+func ReadGroupOn(s *access.Scope, g attendance.Group, day attendance.Day) (Group, error) {
+	users, err := s.PeopleDuring(g.ID, day.Only())
+	var members []uint64
+	for _, id := range users[store.Member] {
+		days, err := s.DaysOf(id)
+		if err != nil {
+			return Group{}, err
+		}
+		if days.Overlaps(day.Only()) {
+			members = append(members, id)
+		}
+	}
+	teachers := users[store.Responsible]
 	g.Members, g.Teachers = uint64(len(members)), uint64(len(teachers))
 	return Group{g, members, teachers}, err
 }

@@ -6,6 +6,8 @@
 // # Invariants
 //
 //   - A day is on the sheet of a group if the person was a member on that day. A report card adds the earlier days.
+//   - A teacher's sheet has only the days that the teacher may see. If that leaves a letter out, it says so, and has
+//     neither revisions nor signatures.
 //   - A sheet is computed from the facts, also for a closed month. It carries a revision only if its letters equal the
 //     stored ones, so a printed revision and fingerprint always belong to stored letters.
 //   - Revisions never change. Closing a month whose letters are unchanged stores nothing, so it may be repeated.

@@ -23,7 +23,8 @@ type Sheet struct {
 
 	School    string
 	IsOutline bool // it has only the selection and the name; see ReadList
-	IsExtract bool // it has a pupil's own row, and lacks the following
+	IsPartial bool // it lacks days that the calling teacher may not see
+	IsExtract bool // it is partial or has a pupil's own row, and lacks the following
 
 	Revisions           []attendance.Closing // of the month, ascending; only in the view Days
 	Teachers, Principal []attendance.User    // on the last day
@@ -34,6 +35,7 @@ type Sheet struct {
 // Row is a person with the letters of each day. They are zero outside the group.
 type Row struct {
 	attendance.User
+	First  attendance.Day // of those that the caller may see
 	Days   []attendance.Letters
 	Totals attendance.Totals
 }
@@ -148,7 +150,7 @@ func (r reader) groups() (groups []attendance.Group, err error) {
 	case r.Everyone():
 		groups, err = r.GroupsDuring(r.Days)
 	default:
-		groups, err = r.VisibleGroups()
+		groups, err = r.taughtGroups()
 	}
 	if r.GroupID != 0 {
 		groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return g.ID != r.GroupID })
@@ -214,6 +216,9 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	}
 	if s.HasChanged() && !s.differsBeyond(0) {
 		s.Revision = uint32(len(s.Revisions))
+	}
+	if err := r.limit(&s); err != nil {
+		return s, err
 	}
 	names.Sort(s.Rows, func(row Row) string { return row.Name })
 	for i, row := range s.Rows {

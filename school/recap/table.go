@@ -69,6 +69,9 @@ func (s Sheet) Table(l Language) Table {
 	t := Table{
 		Title: l.Text("sheet.title." + string(s.View)), Name: s.Name, School: s.School, Period: l.Month(s.Days.Since.Time()),
 	}
+	if s.IsPartial {
+		t.Status = l.Text("sheet.partial")
+	}
 	if !s.IsExtract {
 		t.Status = s.status(l)
 		t.Signatures = []Signature{{l.Text("sheet.principal"), signers(s.Principal)}, {l.Text("sheet.teacher"), signers(s.Teachers)}}

@@ -2,13 +2,13 @@ package register
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/access"
 	"hadir/school/input"
-	"hadir/store"
 )
 
 // JudgedDay is the verdict about a person on a day.
@@ -51,7 +51,8 @@ func ReadDays(q *input.Query, today attendance.Day, now attendance.Millis) Days 
 // Page returns the days that the caller may see, by user and day, and the cursor of the next page, or 0. Days without a
 // letter are included only for a single user.
 func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
-	people, err := d.people(s.ToView(d.Days()))
+	s = s.ToView(d.Days())
+	people, err := d.people(s)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -64,8 +65,9 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 		if i == maxDays {
 			return page, id * attendance.MaxDates, nil
 		}
+		visible, errVisible := s.DaysOf(id)
 		_, facts, err := register.Read(id)
-		if err != nil {
+		if err := cmp.Or(errVisible, err); err != nil {
 			return nil, 0, err
 		}
 		days := d.Dates
@@ -83,7 +85,7 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 		for day := days.First; day <= days.Last; day++ {
 			position := id*attendance.MaxDates + uint64(day-days.First)
 			switch {
-			case position < d.Cursor || !d.lists(&facts, day):
+			case position < d.Cursor || !d.lists(&facts, day) || !visible.Overlaps(day.Only()):
 			case len(page) == d.Limit:
 				return page, position, nil
 			default:
@@ -107,7 +109,7 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 	switch {
 	case d.GroupID != 0:
 		_, err := s.GroupDuring(d.GroupID, d.Days())
-		if err := cmp.Or(s.NeedGroup(d.GroupID), err); err != nil {
+		if err := cmp.Or(s.NeedGroupDuring(d.GroupID, d.Days()), err); err != nil {
 			return nil, err
 		}
 		days := d.Days()
@@ -119,13 +121,11 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 			return id < first || (d.UserID != 0 && id != d.UserID)
 		}), err
 	case d.UserID != 0:
-		return []uint64{d.UserID}, s.Need(d.UserID)
+		return []uint64{d.UserID}, s.NeedSome(d.UserID, d.Days())
 	case !s.Everyone():
-		ids = []uint64{s.Viewer.ID}
-		for _, group := range s.OwnGroups() {
-			ids = attendance.Union(ids, s.PeopleOf(group, store.Member))
-		}
-		return slices.DeleteFunc(ids, func(id uint64) bool { return id < first }), nil
+		taught, err := s.DaysDuring(d.Days())
+		ids = attendance.Union([]uint64{s.Viewer.ID}, slices.Collect(maps.Keys(taught)))
+		return slices.DeleteFunc(ids, func(id uint64) bool { return id < first }), err
 	}
 	for id := first; id < s.Meta().NextUser && len(ids) <= maxDays; id++ {
 		ids = append(ids, id)

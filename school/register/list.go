@@ -69,15 +69,15 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 	if l.UserID == 0 && seesOnlyOwn {
 		l.UserID = s.Viewer.ID
 	}
-	if l.UserID != 0 {
-		if err := s.Need(l.UserID); err != nil {
+	if l.UserID != 0 && !s.Sees(l.UserID) {
+		if err := s.NeedSome(l.UserID, attendance.Period{Since: l.From, Until: l.To + 1}); err != nil {
 			return nil, store.Cursor{}, err
 		}
 	}
-	if l.Name == "" && (l.UserID != 0 || s.Everyone()) {
+	if l.Name == "" && (s.Everyone() || (l.UserID != 0 && l.UserID == s.Viewer.ID)) {
 		return s.Attendances(l.Query)
 	}
-	limit, keeps := l.Limit, make(map[uint64]bool)
+	limit, keeps := l.Limit, make(map[uint64]attendance.Periods)
 	l.Limit = store.MaxPage
 	for range input.MaxPages {
 		rows, after, err := s.Attendances(l.Query)
@@ -92,7 +92,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 				}
 				keeps[r.UserID] = keep
 			}
-			if !keep {
+			if !keep.Overlaps(dayOf(s, r)) {
 				continue
 			}
 			page = append(page, r)
@@ -113,19 +113,26 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 	return page, l.Before, nil
 }
 
-// keeps reports whether the list contains records of a person.
-func (l List) keeps(s *access.Scope, user uint64) (bool, error) {
-	if !s.Sees(user) {
-		return false, nil
-	}
-	if l.Name == "" {
-		return true, nil
+// keeps returns the days on which the list contains records of a person.
+func (l List) keeps(s *access.Scope, user uint64) (attendance.Periods, error) {
+	days, err := s.DaysOf(user)
+	if err != nil || len(days) == 0 || l.Name == "" {
+		return days, err
 	}
 	u, err := s.User(user)
 	if errors.Is(err, store.ErrNotFound) {
-		return false, nil
+		return nil, nil
 	}
-	return names.Find(names.Key(l.Name), names.Key(u.Name)) != names.None, err
+	if names.Find(names.Key(l.Name), names.Key(u.Name)) == names.None {
+		return nil, err
+	}
+	return days, err
+}
+
+// dayOf returns the local day of a record.
+func dayOf(s *access.Scope, r attendance.Record) attendance.Period {
+	day, _ := s.Params().Zone.Day(r.At)
+	return day.Only()
 }
 
 // cursorAt returns the position of a record in the order of the list. The store returns
@@ -148,7 +155,7 @@ func Find(s *access.Scope, id uint64) (attendance.Record, error) {
 	if err != nil {
 		return attendance.Record{}, err
 	}
-	return record, s.Need(record.UserID)
+	return record, s.NeedSome(record.UserID, dayOf(s, record))
 }
 
 // Trail returns up to limit events about a record after a seq, oldest first, starting with

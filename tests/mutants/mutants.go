@@ -368,6 +368,11 @@ var mutants = []mutant{
 		pkgs:  []string{"./httpapi"}, run: "TestChangesOfListsLeaveTheDayItsLetters",
 	},
 	{
+		name: "new-teacher-has-old-days", breaks: "a teacher reads and changes the days of a pupil in an earlier class",
+		edits: []edit{{"school/access/days.go", "days = days.Without(stay)", "_ = stay"}},
+		pkgs:  []string{"./httpapi"}, run: "TestRightsToADayFollowTheClassOfThatDay",
+	},
+	{
 		name: "revoked-device-in-memory", breaks: "a device keeps the rights that it had when it was used last",
 		edits: []edit{{tx, "old attendance.Token) error {\n\tt.principals = nil\n", "old attendance.Token) error {\n"}},
 		pkgs:  []string{"./httpapi"}, run: "TestDeviceLosesRightsAtOnce",

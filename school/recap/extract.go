@@ -1,0 +1,58 @@
+package recap
+
+import (
+	"hadir/attendance"
+	"hadir/school/problem"
+)
+
+var errPartOnly = problem.Forbidden("A revision is for those who may see all days of its sheet.")
+
+// taughtGroups returns the groups of a teacher in the selected days.
+func (r reader) taughtGroups() (groups []attendance.Group, err error) {
+	own, err := r.OwnGroupsDuring(r.Days)
+	for _, id := range own {
+		g, err := r.AnyGroup(id)
+		if err != nil {
+			return nil, err
+		}
+		groups = append(groups, g)
+	}
+	return groups, err
+}
+
+// limit removes the days that the caller may not see from a sheet. If one is a school day, what is left is an extract.
+// A report card keeps the days before the caller's own.
+func (r reader) limit(s *Sheet) error {
+	var rows []Row
+	for _, row := range s.Rows {
+		visible, err := r.DaysOf(row.ID)
+		if err != nil {
+			return err
+		}
+		first, sees := visible.Find(r.Days)
+		row.First = max(first.Since, r.Days.Since)
+		for i, letters := range row.Days {
+			days := (r.Days.Since + attendance.Day(i)).Only()
+			if r.View == ReportCard {
+				days.Until = r.Days.Until
+			}
+			if !visible.Overlaps(days) {
+				row.Days[i] = attendance.Letters{}
+				s.IsPartial = s.IsPartial || (letters[0] != 0 && letters[0] != attendance.NoSchool)
+			}
+		}
+		if sees {
+			rows = append(rows, row)
+		}
+	}
+	s.Rows = rows
+	switch {
+	case !s.IsPartial:
+		return nil
+	case r.Revision != 0:
+		return errPartOnly
+	}
+	s.IsExtract, s.Revision = true, 0
+	s.Revisions, s.Teachers, s.Principal = nil, nil, nil
+	return nil
+}
