@@ -206,3 +206,25 @@ func TestDeletedClassKeepsItsPast(t *testing.T) {
 		t.Error("the page does not announce the deletion")
 	}
 }
+
+func TestDesksKeepWhoseDayStaysWithTheClass(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]step{
+		"deactivated": enter("DELETE /users/3", ""),
+		"removed":     enter("PATCH /groups/1", `{"remove_members":[3]}`),
+		"moved":       enter("POST /groups/2/join", `{"users":[3],"since":"2026-11-23"}`),
+	} {
+		s := newSchool(t)
+		groupHours(2, laterDay)(s)
+		s.checkInAt("09:00", aniID, "in")
+		change(s)
+		for path, want := range map[string]bool{"/groups/1": true, "/groups/2": false, "/desk/inside": true} {
+			if got := strings.Contains(s.page(adminID, path), "Ani"); got != want {
+				t.Errorf("%s: %s has Ani: %v", name, path, got)
+			}
+		}
+		s.must(teacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","missing":[3]}`)
+		s.must(teacherID, "POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"sick","reason":"pulang"}`)
+		s.wantAni(monday, "sick corrected")
+	}
+}

@@ -44,7 +44,7 @@ func checkRollCall(s *access.Scope, c attendance.Content) error {
 	if err := s.NeedGroup(call.GroupID); err != nil {
 		return err
 	}
-	members := s.PeopleOf(call.GroupID, store.Member)
+	members := attendance.Union(s.PeopleOf(call.GroupID, store.Member), s.FormerMembers(call.GroupID, call.Days()))
 	if call.Day != s.Today() {
 		var err error
 		if members, err = s.MembersDuring(call.GroupID, call.Days()); err != nil {

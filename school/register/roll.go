@@ -10,7 +10,7 @@ import (
 	"hadir/store"
 )
 
-// Roll is a group with the attendance of its active members, each in their running session.
+// Roll is a group with the attendance of its members, each in their running session.
 type Roll struct {
 	Group   attendance.Group
 	Members []Member // by name
@@ -119,17 +119,18 @@ func ReadMembers(s *access.Scope, users []uint64) ([]Member, error) {
 			return nil, err
 		}
 	}
-	return all.members(users, func(Attendee) bool { return true })
+	return all.members(users, func(a Attendee) bool { return a.User.Active })
 }
 
-// roll returns the roll of a group. A person in a night stays in the group of its day until the night is over.
+// roll returns the roll of a group. A person is in the groups for which the day of the running session counts, also
+// after a change of the lists during that day or its night.
 func (all attendees) roll(g attendance.Group) (Roll, error) {
 	register, err := all.register(all.today)
 	if err != nil {
 		return Roll{}, err
 	}
 	present := all.s.PeopleOf(g.ID, store.Member)
-	users := present
+	users := attendance.Union(present, all.s.FormerMembers(g.ID, all.today.Only()))
 	if register.HasNights() {
 		near, err := all.s.MembersDuring(g.ID, all.today.Only().Widen(1))
 		if err != nil {
@@ -137,17 +138,18 @@ func (all attendees) roll(g attendance.Group) (Roll, error) {
 		}
 		users = attendance.Union(present, near)
 	}
+	inEffect, _ := all.s.Day() // is an earlier day while there is no quorum
 	members, err := all.members(users, func(a Attendee) bool {
-		if day := a.Session.Day; day != all.today && a.Facts.IsMember(day) {
+		if day := a.Session.Day; (day != all.today || day == inEffect || !a.User.Active) && a.Facts.IsMember(day) {
 			return a.Facts.InAny(day, g.ID)
 		}
 		_, is := slices.BinarySearch(present, a.User.ID)
-		return is
+		return is && a.User.Active
 	})
 	return Roll{g, members}, err
 }
 
-// members returns the active users that keep selects, by name.
+// members returns the users that keep selects, by name.
 func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member, error) {
 	members := make([]Member, 0, len(users))
 	for _, id := range users {
@@ -155,7 +157,7 @@ func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member
 		if err != nil {
 			return nil, err
 		}
-		if !a.User.Active || !keep(a) {
+		if !keep(a) {
 			continue
 		}
 		members = append(members, all.member(a))
