@@ -304,6 +304,7 @@ var probes = map[string]probe{
 	"POST /admin/promotion":            {body: "to.1=2&on=2099-07-12", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/promotion/undo":       {body: "pick.1=on", media: formMedia, want: []int{http.StatusConflict}},
 	"POST /admin/people/import":        {body: upload("name,email,role\nDewi,dewi@sekolah.test,student\n"), media: uploadMedia, want: []int{http.StatusSeeOther}},
+	"GET /n/{node}/api/v1/cluster":     {path: "/n/n1/api/v1/cluster"},
 	"GET /admin/imports/{job}":         {path: "/admin/imports/" + jobID, want: []int{http.StatusNotFound}},
 	"POST /admin/imports/{job}":        {path: "/admin/imports/" + jobID, media: formMedia, want: []int{http.StatusNotFound}},
 	"GET /admin/imports/{job}/slips":   {path: "/admin/imports/" + jobID + "/slips", want: []int{http.StatusNotFound}},

@@ -21,6 +21,10 @@ func (s *Site) clusterPart(r *auth.Request) error {
 	return s.part(r, "nodes", s.readCluster(r))
 }
 
+// withoutFront answers a request that a front would have sent to the node in its path. A 404 would be an error in the
+// console of each browser that opens the page.
+func withoutFront(r *auth.Request) error { return r.SendNothing() }
+
 // readCluster needs no leader. Without a readable state its times are in UTC.
 func (s *Site) readCluster(r *auth.Request) ui.Cluster {
 	zone, err := readZone(r)

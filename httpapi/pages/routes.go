@@ -117,6 +117,7 @@ func (s *Site) Routes() []auth.Route {
 		},
 		get("/cluster", access.Staff, s.cluster),
 		part("/cluster/nodes", access.Staff, s.clusterPart),
+		part("/n/{node}/api/v1/cluster", access.Staff, withoutFront),
 		post("/cluster/transfer", access.Admins, s.transfer),
 		get(recordsPath, lists, s.records),
 		get(reviewsPath, lists, s.reviews),

@@ -3,7 +3,7 @@
 // respond. Without a front it shows the view of one node.
 import Alpine from "@alpinejs/csp";
 import { clockOf } from "./lib/clock";
-import { type Poll, summarize, type View, viewsFromOne } from "./lib/cluster";
+import { isCurrent, type Poll, summarize, type View, viewsFromOne } from "./lib/cluster";
 import { type Gap, Lanes } from "./lib/lanes";
 import { follow } from "./lib/stream";
 import { Texts } from "./lib/texts";
@@ -63,8 +63,9 @@ Alpine.data("cluster", () => ({
       this.verdict = s.verdict;
       const dead = s.lanes.filter((lane) => !lane.up).map((lane) => lane.id);
       const stopped = s.verdict === "stopped" || s.verdict === "unreachable";
+      const current = gap !== undefined && isCurrent(gap, polls);
       [this.headline, this.detail] =
-        gap && !stopped
+        gap && current && !stopped
           ? tell(gap, s.leader, s.leads.at(-1)?.at ?? 0)
           : [s.verdict === "healthy" ? texts.count("view.healthy", s.canLose, s.canLose) : text(`view.${s.verdict}`, dead.join(", ")), ""];
       const stalled = stopped ? undefined : s.stalled;
@@ -72,7 +73,8 @@ Alpine.data("cluster", () => ({
       else if (stalled) [this.headline, this.detail] = [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];
       this.waiting = stopped || !s.leader || (stalled?.id === s.leader && Boolean(stalled.stall)) || (gap !== undefined && !gap.over);
       const exact = gap && gap.ms < 1000 ? 2 : 1;
-      this.figure = gap ? (gap.ms / 1000).toLocaleString(lang, { minimumFractionDigits: exact, maximumFractionDigits: exact }) : "";
+      // The figure of an earlier failure must not stand beside the sentence about another one.
+      this.figure = gap && (current || !dead.length) ? (gap.ms / 1000).toLocaleString(lang, { minimumFractionDigits: exact, maximumFractionDigits: exact }) : "";
       this.leader = s.leader;
       this.killText = text("view.kill", s.leader);
       this.dead = dead.map((id) => ({ id, text: text("view.start", id) }));
@@ -92,9 +94,9 @@ Alpine.data("cluster", () => ({
       for (let tries = 0; tries < 2; tries++) {
         try {
           const response = await fetch(`${prefix}/api/v1/cluster`, { signal: AbortSignal.timeout(timeout), cache: "no-store" });
-          if (response.ok) return (await response.json()) as View;
-          // A response with the name of a node comes from a node: there is no front.
-          if (prefix && response.status === 404 && response.headers.has("X-Hadir-Node")) front = false;
+          if (response.status === 200) return (await response.json()) as View;
+          // A node itself answers 204, and one of an earlier release 404: there is no front.
+          if (prefix && [204, 404].includes(response.status) && response.headers.has("X-Hadir-Node")) front = false;
           return undefined;
         } catch {
           // the node does not respond

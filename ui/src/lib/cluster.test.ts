@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Poll, summarize, type View, viewsFromOne } from "./cluster";
+import { isCurrent, type Poll, summarize, type View, viewsFromOne } from "./cluster";
 
 const view = (self: string, leader: string | null, term: number, seq: Record<string, number> = {}, can_lose = 1): View => ({
   node_id: self,
@@ -23,6 +23,19 @@ test("after the leader fails there is none until a node names itself", () => {
   const s = summarize(new Map([["n1", down(view("n1", "n1", 7))], ["n2", up(view("n2", null, 8))], ["n3", up(view("n3", "n1", 7))]]));
   expect([s.verdict, s.leader]).toEqual(["electing", ""]);
   expect(s.lanes[0]).toEqual({ id: "n1", seq: 100, up: false });
+});
+
+test("a failure is current until its node has started again or another one is down", () => {
+  const started = (second: number): View => {
+    const v = view("n1", "n3", 8);
+    return { ...v, nodes: v.nodes.map((node) => ({ ...node, started_at: `1970-01-01T00:00:0${second}Z` })) };
+  };
+  const n2 = view("n2", "n3", 8);
+  const current = (first: Poll, second: Poll): boolean =>
+    isCurrent({ node: "n1", at: 3000 }, new Map([["n1", first], ["n2", second], ["n3", up(view("n3", "n3", 8))]]));
+  expect([up(started(1)), down(started(1)), down(undefined)].map((n1) => current(n1, up(n2)))).toEqual([true, true, true]);
+  expect([up(started(4)), down(started(4))].map((n1) => current(n1, up(n2)))).toEqual([false, false]);
+  expect(current(down(started(1)), down(n2))).toBe(false);
 });
 
 test("a cluster that can lose no further node is fragile", () => {

@@ -7,6 +7,7 @@ export interface NodeView {
   voter: boolean;
   reachable: boolean;
   seq: number;
+  started_at?: string | null;
   stall?: string; // why its work stands still
   damaged?: boolean;
 }
@@ -39,6 +40,16 @@ export type Verdict = "healthy" | "fragile" | "electing" | "stalled" | "stopped"
 
 /** answers reports whether the node responded to the last request. */
 const answers = (poll: Poll): boolean => poll.view !== undefined && poll.answered > 0 && poll.answered === poll.asked;
+
+/**
+ * isCurrent reports whether a failure still describes the cluster: its node has not started again, and no other node
+ * is down.
+ */
+export function isCurrent(failure: { node: string; at: number }, all: Map<string, Poll>): boolean {
+  const own = all.get(failure.node)?.view?.nodes.find((node) => node.id === failure.node);
+  const restarted = Date.parse(own?.started_at ?? "") > failure.at;
+  return !restarted && [...all].every(([id, poll]) => id === failure.node || answers(poll));
+}
 
 /** summarize returns the state of the cluster. */
 export function summarize(all: Map<string, Poll>) {
