@@ -345,6 +345,9 @@ func (c Command) BodyHash() BodyHash {
 }
 
 func (b CheckIn) canon(c codec) {
+	if b.BySchedule { // the estimate of a retry may differ
+		b.Kind = 0
+	}
 	c.fields(&b.UserID, (*uint8)(&b.Kind))
 	b.Location.canon(c)
 	c.fields(&b.ClientTime, &b.Offline)

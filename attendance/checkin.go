@@ -11,6 +11,7 @@ type CheckIn struct {
 	UserID       uint64
 	Badge        Identifier // a card or a PIN from a device, instead of UserID: the state machine finds its holder
 	Kind         Kind
+	BySchedule   bool // of a badge: the state machine takes the direction from its holder, and Kind is only an estimate
 	Location     Location
 	ClientTime   Millis // evidence only, unless HasOwnTime; 0 if the client sent none
 	Offline      bool   // the client stored the check-in at ClientTime and sent it later
@@ -61,6 +62,8 @@ func (b CheckIn) check() error {
 		return errors.New("badge is malformed")
 	case b.Kind != In && b.Kind != Out:
 		return errors.New("type is neither in nor out")
+	case b.BySchedule && !b.ByBadge():
+		return errors.New("only a badge can follow the schedule")
 	case !inRange(b.ClientTime) || !inRange(b.Age) || !inRange(b.ReceivedAt),
 		!inRange(b.Session.From) || !inRange(b.Session.Until) || !inRange(b.OnlineAt):
 		return errors.New("a time is out of range")

@@ -66,6 +66,9 @@ const ListsLevel = 14
 // SequenceLevel is the lowest command level with partial corrections.
 const SequenceLevel = 14
 
+// DirectionLevel is the lowest command level with CheckIn.BySchedule.
+const DirectionLevel = 14
+
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded.
 const (
@@ -130,6 +133,9 @@ func (c Command) Level() uint32 {
 	}
 	switch b := c.Body.(type) {
 	case CheckIn:
+		if b.BySchedule {
+			return DirectionLevel
+		}
 		if b.describesClaim() {
 			return ClaimLevel
 		}
@@ -198,6 +204,9 @@ func (c Command) AtLevel(level uint32) Command {
 		return c
 	}
 	c.APIToken = 0
+	if level < DirectionLevel {
+		b.BySchedule = false
+	}
 	if level < ClaimLevel {
 		b.Session, b.OnlineAt = Span{}, 0
 	}

@@ -1,8 +1,74 @@
 package attendance
 
-// Departures returns the times at which a gate expects departures from the sessions of some days, ascending. Each span
-// has its first instant and the one after its last. Two sessions share the time between them.
-func (f *Facts) Departures(p Period) (spans [][2]Millis) {
+import "slices"
+
+// dawn is the time from which a card belongs to the new day, however early that is for its first session.
+const dawn Minute = 3 * 60
+
+// Direction returns what a card of the person means at a time. It is a departure from shortly before the end of a
+// session until the next one draws near, and else an arrival. Check-ins have no effect on it.
+//
+// f must cover the two adjacent days, too. The state machine uses the result, so a change needs a command level.
+func (f *Facts) Direction(t Millis) Kind {
+	day, _ := f.Zone.Day(t)
+	all := slices.Concat(f.gateSessions(day-1), f.gateSessions(day), f.gateSessions(day+1))
+	for i, s := range all {
+		until := max(s.closes, s.dawn+DayMillis)
+		if i+1 < len(all) {
+			until = s.turn(all[i+1])
+		}
+		if s.leaves <= t && t < until {
+			return Out
+		}
+	}
+	return In
+}
+
+// gateSession has the times of a session at which the direction may turn.
+type gateSession struct {
+	dawn, opens, starts, leaves, ends, closes Millis
+
+	dayOff bool // the session does not take place
+}
+
+// gateSessions returns the sessions of a day. People also come and go on a day off, so it has the hours of the same
+// or the next school day of the week.
+func (f *Facts) gateSessions(day Day) (all []gateSession) {
+	hours := f.Sessions(day)
+	dayOff := len(hours) == 0
+	if v := f.Version(day); v != nil {
+		for i := 0; i < len(v.Week) && len(hours) == 0; i++ {
+			hours = v.Week[(day + Day(i)).Weekday()]
+		}
+	}
+	at := func(m Minute) Millis { return f.Zone.At(day, m) }
+	for _, h := range hours {
+		all = append(all, gateSession{
+			dawn: at(dawn), opens: at(h.Start + h.Opens), starts: at(h.Start), leaves: at(h.LeavesFrom()),
+			ends: at(h.End), closes: at(h.End + h.Closes + 1), dayOff: dayOff,
+		})
+	}
+	return all
+}
+
+// turn returns when the departures from s give way to the arrivals for the next session.
+func (s gateSession) turn(next gateSession) Millis {
+	halfway := (s.ends + next.starts) / 2
+	near := min(next.opens, max(halfway, next.dawn))
+	switch {
+	case s.dayOff && !next.dayOff:
+		return near
+	case next.dayOff && !s.dayOff:
+		return max(near, s.closes)
+	}
+	// Until it closes, s keeps the first half of the break, and all of it before the next session opens.
+	return max(near, min(s.closes, max(halfway, next.opens)))
+}
+
+// Departures returns the times of some days at which most cards are departures, for a kiosk that has to choose before
+// it knows the holder. They are ascending, and each has its first instant and the one after its last. Two sessions share
+// the time between them. The arrivals of some classes are left out, because a lost arrival would be an absence.
+func (f *Facts) Departures(p Period, classes ...uint64) (spans [][2]Millis) {
 	var ended Millis
 	for day := p.Since; day < p.Until; day++ {
 		for _, h := range f.Sessions(day) {
@@ -14,16 +80,29 @@ func (f *Facts) Departures(p Period) (spans [][2]Millis) {
 			ended = f.Zone.At(day, h.End)
 		}
 	}
+
+	member := *f
+	for _, class := range classes {
+		member.Groups = map[uint64]Periods{class: {p}}
+		for day := p.Since; day < p.Until; day++ {
+			if hours := member.Sessions(day); len(hours) > 0 {
+				h := hours[0]
+				spans = without(spans, f.Zone.At(day, h.Start+h.Opens), f.Zone.At(day, min(h.AbsentFrom, h.LeavesFrom())))
+			}
+		}
+	}
 	return spans
 }
 
-// Direction returns what a gate expects at a time.
-func (f *Facts) Direction(t Millis) Kind {
-	day, _ := f.Zone.Day(t)
-	for _, span := range f.Departures(day.Only().Widen(1)) {
-		if span[0] <= t && t < span[1] {
-			return Out
+// without returns what is left of spans outside the time from one instant until another.
+func without(spans [][2]Millis, from, until Millis) (left [][2]Millis) {
+	for _, s := range spans {
+		if s[0] < from {
+			left = append(left, [2]Millis{s[0], min(s[1], from)})
+		}
+		if s[1] > until {
+			left = append(left, [2]Millis{max(s[0], until), s[1]})
 		}
 	}
-	return In
+	return left
 }

@@ -121,6 +121,7 @@ type Tap struct {
 	Recorded     bool // waited in an outbox
 	WallClock    bool // Claim is from a wall clock
 	OwnTime      bool // At is from ClientTime; offline check-ins below SchoolDayLevel have their time of receipt
+	BySchedule   bool // Kind is from the schedule of the holder; without one, from that of the site
 	Reason       Reason
 
 	Winner      uint64 // the existing record of a duplicate, or the record whose claim was decided; 0 for none
@@ -235,6 +236,7 @@ func (e Event) CheckIn() (body CheckIn, ok bool) {
 		return CheckIn{}, false
 	}
 	body = CheckIn{Badge: tap.Badge, Kind: tap.Kind, Location: tap.Location, ClientTime: tap.ClientTime, Offline: tap.Offline}
+	body.BySchedule = tap.BySchedule
 	if !tap.ByBadge() {
 		body.UserID = tap.UserID
 	}
@@ -359,7 +361,7 @@ func (t Tap) canon(c codec) Detail {
 	placed, hasSender, hasProof := t.Place != 0, t.SentBy != Principal{}, t.Proof != Proof{}
 	wasOnline := t.OnlineAt != 0
 	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender, &hasProof,
-		&wasOnline)
+		&wasOnline, &t.BySchedule)
 	if placed {
 		c.fields((*uint8)(&t.Place))
 		c.requireExtension(t.Place != 0)

@@ -156,6 +156,7 @@ func anyTap(t *rapid.T) Tap {
 		ClientTime: anyMillis(t), Offline: anyBool(t), ClaimTrusted: anyBool(t), Recorded: anyBool(t), WallClock: anyBool(t),
 		Reason: Reason(rapid.Uint8().Draw(t, "reason")), OwnTime: anyBool(t), Place: Placement(anyUint(t)),
 		Proof: Proof{anyBool(t), PhoneStatus(anyUint(t)), anyUint(t)}, OnlineAt: anyMillis(t),
+		BySchedule: anyBool(t),
 	}
 	if anyBool(t) {
 		tap.Winner, tap.Delta = max(1, anyUint(t)), anyMillis(t)
@@ -488,6 +489,10 @@ func validCommand(t *rapid.T, op Op) Command {
 		if b.Offline {
 			b.Session, b.OnlineAt = Span{b.ClientTime / 2, b.ClientTime}, b.ClientTime/3
 		}
+		c.Body = b
+	}
+	if b, ok := c.Body.(CheckIn); ok && b.ByBadge() {
+		b.BySchedule = anyBool(t)
 		c.Body = b
 	}
 	return c

@@ -96,12 +96,15 @@ func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 	if user == 0 {
 		reason = cmp.Or(reason, attendance.UnknownCard)
 	}
+	if b.BySchedule && err == nil {
+		b.Kind, err = a.Direction(user, at)
+	}
 	day, minute := params.Zone.Day(at)
 	return attendance.Tap{
 		UserID: user, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
 		Location: b.Location, Place: b.Place, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
 		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason, Badge: b.Badge,
-		Proof: attendance.Proof{GateCode: b.GateCode}, OnlineAt: b.OnlineAt,
+		Proof: attendance.Proof{GateCode: b.GateCode}, OnlineAt: b.OnlineAt, BySchedule: b.BySchedule,
 	}, err
 }
 
@@ -226,7 +229,11 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 		return a.resolveClaim(b, tap, tap.Winner)
 	}
 	if tap.UserID == 0 { // the badge may have a holder by now
-		if tap.UserID, err = a.HolderID(badge); err != nil {
+		tap.UserID, err = a.HolderID(badge)
+		if tap.BySchedule && err == nil {
+			tap.Kind, err = a.Direction(tap.UserID, tap.At)
+		}
+		if err != nil {
 			return attendance.Outcome{}, err
 		}
 	}

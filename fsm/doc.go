@@ -50,6 +50,7 @@
 //   - The revisions of a group's month are numbered without gaps, and never change. Their letters are the sender's.
 //   - An offline check-in of a device is decided at its own time. That of a user is a claim: an open review that
 //     takes no part in the rule until a person accepts it.
+//   - A badge that follows the schedule gets its direction when its holder is known: at its decision, or at its review.
 //   - A claim expires by the time of its receipt. The wait for a quorum does not count.
 //   - A user has at most one open claim of each kind in a session. The receiving node names the session, so the rules of
 //     schedules can change without a new command level. Claims without one are bounded by MaxClaims.

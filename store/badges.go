@@ -50,6 +50,19 @@ func (r *ReadTx) HolderID(badge attendance.Identifier) (uint64, error) {
 	return u.ID, err
 }
 
+// Direction returns what a card means at a time by the schedule of a user, or by that of the site for user 0.
+func (r *ReadTx) Direction(user uint64, at attendance.Millis) (_ attendance.Kind, err error) {
+	var u attendance.User
+	if user != 0 {
+		if u, err = r.User(user); err != nil {
+			return 0, err
+		}
+	}
+	day, _ := r.params.Zone.Day(at)
+	f, err := r.ScheduleOf(u, day.Only().Widen(1))
+	return f.Direction(at), err
+}
+
 // TakesPart reports whether a user is a member or a teacher of one of the groups.
 func (r *ReadTx) TakesPart(user uint64, groups []uint64) bool {
 	return slices.ContainsFunc(groups, func(g uint64) bool {

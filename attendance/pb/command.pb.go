@@ -394,6 +394,7 @@ type CheckIn struct {
 	SessionFromMs  int64 `protobuf:"varint,20,opt,name=session_from_ms,json=sessionFromMs,proto3" json:"session_from_ms,omitempty"`
 	SessionUntilMs int64 `protobuf:"varint,21,opt,name=session_until_ms,json=sessionUntilMs,proto3" json:"session_until_ms,omitempty"`
 	OnlineAtMs     int64 `protobuf:"varint,22,opt,name=online_at_ms,json=onlineAtMs,proto3" json:"online_at_ms,omitempty"`
+	BySchedule     bool  `protobuf:"varint,23,opt,name=by_schedule,json=bySchedule,proto3" json:"by_schedule,omitempty"` // type is only an estimate; since level 14
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -580,6 +581,13 @@ func (x *CheckIn) GetOnlineAtMs() int64 {
 		return x.OnlineAtMs
 	}
 	return 0
+}
+
+func (x *CheckIn) GetBySchedule() bool {
+	if x != nil {
+		return x.BySchedule
+	}
+	return false
 }
 
 // A field that is not set leaves an existing user as it is.
@@ -2349,7 +2357,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fsender_epoch\x18\n" +
 	" \x01(\x04R\vsenderEpoch\x12#\n" +
 	"\rsender_global\x18\v \x01(\x04R\fsenderGlobal\x12#\n" +
-	"\rsender_secret\x18\f \x01(\x04R\fsenderSecret\"\xa5\x05\n" +
+	"\rsender_secret\x18\f \x01(\x04R\fsenderSecret\"\xc6\x05\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +
@@ -2377,7 +2385,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x0fsession_from_ms\x18\x14 \x01(\x03R\rsessionFromMs\x12(\n" +
 	"\x10session_until_ms\x18\x15 \x01(\x03R\x0esessionUntilMs\x12 \n" +
 	"\fonline_at_ms\x18\x16 \x01(\x03R\n" +
-	"onlineAtMs\"\xa8\x02\n" +
+	"onlineAtMs\x12\x1f\n" +
+	"\vby_schedule\x18\x17 \x01(\bR\n" +
+	"bySchedule\"\xa8\x02\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +

@@ -18,6 +18,8 @@ type kioskStateJSON struct {
 	pairedJSON
 	Format     attendance.CardFormat  `json:"format"`
 	Departures [][2]attendance.Millis `json:"departures,omitempty"`
+	// BySchedule reports that every node takes a card without a type. Else the kiosk chooses one by Departures.
+	BySchedule bool `json:"by_schedule,omitempty"`
 }
 
 // kioskDays is for how many days a kiosk knows the directions.
@@ -26,16 +28,39 @@ const kioskDays = 14
 func kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
 	days := attendance.Period{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
 	f, err := tx.SiteFacts(days)
+	if err != nil {
+		return nil, err
+	}
 	f.Groups = make(map[uint64]attendance.Periods)
 	for _, group := range tx.OwnGroups() { // the kiosk of a group follows its schedule
 		f.Groups[group] = attendance.Periods{days}
 	}
-	return kioskStateJSON{common, keepReader(r), f.Departures(days)}, err
+	classes, err := classesWithHours(tx, f)
+	bySchedule := tx.Meta().Level >= attendance.DirectionLevel
+	return kioskStateJSON{common, keepReader(r), f.Departures(days, classes...), bySchedule}, err
+}
+
+// classesWithHours returns the classes of a kiosk that have pupils and a schedule of their own.
+func classesWithHours(tx *access.Scope, site attendance.Facts) (classes []uint64, err error) {
+	assigned := make(map[uint64]bool)
+	for _, fact := range site.Entered {
+		if a, ok := fact.Content.(attendance.Assignment); ok {
+			assigned[a.GroupID] = true
+		}
+	}
+	groups, err := tx.VisibleGroups()
+	for _, g := range groups {
+		if assigned[g.ID] && g.Kind == attendance.Class && g.Members > 0 {
+			classes = append(classes, g.ID)
+		}
+	}
+	return classes, err
 }
 
 // cardResultJSON is what a kiosk shows for a card.
 type cardResultJSON struct {
-	Look   string            `json:"look"` // in, out, late, again, stored, unknown or desk
+	Look   string            `json:"look"`           // in, out, late, again, stored, unknown or desk
+	Type   string            `json:"type,omitempty"` // of the record
 	At     attendance.Millis `json:"at,omitempty"`
 	Late   attendance.Minute `json:"late,omitempty"`
 	Person string            `json:"person,omitempty"`
@@ -43,7 +68,7 @@ type cardResultJSON struct {
 
 // checkInCard responds with 201 for every decision, and with 202 for a check-in that waits on this node.
 func (s *Site) checkInCard(r *auth.Request) error {
-	b, errBody := checkin.ReadCheckIn(r.ReadJSON())
+	b, errBody := checkin.ReadKioskCard(r.ReadJSON())
 	received := s.Clock.Now()
 	key, errKey := r.IdempotencyKey()
 	if err := cmp.Or(errBody, errKey); err != nil {
@@ -69,6 +94,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 		}); err != nil {
 			return err
 		}
+		result.Type = out.Record.Kind.String()
 	}
 	return r.SendJSON(http.StatusCreated, result)
 }

@@ -10,14 +10,17 @@ import (
 const anyAccuracy = 1e15
 
 // ReadCheckIn reads a check-in. UserID is 0 if the body names no user.
-func ReadCheckIn(in *input.Body) (attendance.CheckIn, error) {
+func ReadCheckIn(in *input.Body) (attendance.CheckIn, error) { return readCheckIn(in, true) }
+
+// ReadKioskCard is ReadCheckIn for a kiosk, which may leave out the type. Kind is then 0.
+func ReadKioskCard(in *input.Body) (attendance.CheckIn, error) {
+	return readCheckIn(in, in.Has("type"))
+}
+
+func readCheckIn(in *input.Body, needsType bool) (attendance.CheckIn, error) {
 	var b attendance.CheckIn
-	if s := in.RequiredText("type", 16); !in.IsWrong("type") {
-		kind, ok := attendance.ParseKind(s)
-		if !ok {
-			in.Wrong("type", invalid.Choice, "in, out")
-		}
-		b.Kind = kind
+	if needsType {
+		b.Kind = readKind(in)
 	}
 	b.UserID = in.ID("user_id")
 	b.Badge = readCard(in)
@@ -31,6 +34,14 @@ func ReadCheckIn(in *input.Body) (attendance.CheckIn, error) {
 	}
 	b.Location = readLocation(in)
 	return b, in.Done()
+}
+
+func readKind(in *input.Body) attendance.Kind {
+	kind, ok := attendance.ParseKind(in.RequiredText("type", 16))
+	if !ok && !in.IsWrong("type") {
+		in.Wrong("type", invalid.Choice, "in, out")
+	}
+	return kind
 }
 
 // readCard returns a card, or the zero value.

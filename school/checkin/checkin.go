@@ -47,7 +47,8 @@ const (
 
 // Request is a check-in as this node received it.
 type Request struct {
-	// Body is the caller's own check-in if it has neither a user nor a badge.
+	// Body is the caller's own check-in if it has neither a user nor a badge. A badge without a Kind follows the
+	// schedule of its holder.
 	Body     attendance.CheckIn
 	Key      string
 	Received time.Time
@@ -62,6 +63,13 @@ func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) 
 	}
 	if err := checkSubject(ctx, c, b); err != nil {
 		return queue.Answer{}, err
+	}
+	if b.Kind == 0 && b.ByBadge() {
+		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+			return followSchedule(s.ReadTx, c.Principal(), req, &b)
+		}); err != nil {
+			return queue.Answer{}, err
+		}
 	}
 	b.Place = area.Locate(b.Location, svc.Places())
 	answer, err := svc.decide(ctx, c, req.Received, req.Key, b)
@@ -98,6 +106,34 @@ func (svc *Service) withEvidence(ctx context.Context, c *access.Caller, req Requ
 		b.ClaimTrusted = b.ClientTime != 0
 	}
 	return b
+}
+
+// followSchedule leaves the direction of a badge to the state machine, and adds an estimate for the lists of queued
+// check-ins. Below attendance.DirectionLevel the estimate counts, so a retry repeats the one that was decided.
+func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, b *attendance.CheckIn) error {
+	row, known, err := tx.Key(sender, req.Key)
+	if err != nil {
+		return err
+	}
+	if known {
+		e, err := tx.Event(row.Seq)
+		if first, is := e.CheckIn(); is || err != nil {
+			b.Kind, b.BySchedule = first.Kind, first.BySchedule
+			return err
+		}
+	}
+
+	at := attendance.MillisOf(req.Received)
+	if b.HasOwnTime() {
+		at = b.ClientTime
+	}
+	holder, err := tx.HolderID(b.Badge)
+	if err != nil {
+		return err
+	}
+	b.BySchedule = tx.Meta().Level >= attendance.DirectionLevel
+	b.Kind, err = tx.Direction(holder, at)
+	return err
 }
 
 // checkSubject returns an error unless the caller may check in a badge, or a person who exists.

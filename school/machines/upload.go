@@ -95,11 +95,8 @@ func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 			continue
 		}
 		seen[key] = true
-		kind, err := direction(s.ReadTx, machine, line)
-		if err != nil {
-			return nil, nil, err
-		}
-		recent = append(recent, checkIn{key, attendance.CheckIn{Badge: line.Badge(), Kind: kind, ClientTime: at, ClaimTrusted: true}})
+		b := attendance.CheckIn{Badge: line.Badge(), Kind: button(machine, line), ClientTime: at, ClaimTrusted: true}
+		recent = append(recent, checkIn{key, b})
 	}
 	return recent, old, nil
 }
@@ -119,20 +116,22 @@ func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Mil
 	return !u.Active || !s.Sees(u.ID), err
 }
 
+// button returns the type that was pressed for a line, or 0 if the schedule decides.
+func button(machine attendance.Token, line attendance.MachineLine) attendance.Kind {
+	if machine.OwnDirection {
+		return line.Kind
+	}
+	return 0
+}
+
 // direction returns the type of a line: by the button, or by the schedule of its holder or else of the site.
 func direction(tx *store.ReadTx, machine attendance.Token, line attendance.MachineLine) (attendance.Kind, error) {
-	if machine.OwnDirection && line.Kind != 0 {
-		return line.Kind, nil
+	if kind := button(machine, line); kind != 0 {
+		return kind, nil
 	}
-	holder, err := tx.Holder(line.Badge())
-	if err != nil && !errors.Is(err, store.ErrNotFound) {
-		return 0, err
-	}
-	at := tx.Params().Zone.Instant(line.Wall)
-	day, _ := tx.Params().Zone.Day(at)
-	facts, err := tx.ScheduleOf(holder, day.Only().Widen(1))
+	holder, err := tx.HolderID(line.Badge())
 	if err != nil {
 		return 0, err
 	}
-	return facts.Direction(at), nil
+	return tx.Direction(holder, tx.Params().Zone.Instant(line.Wall))
 }

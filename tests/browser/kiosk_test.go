@@ -74,7 +74,7 @@ func TestKioskDeliversCardsWithTheirTimesAfterAnOutage(t *testing.T) {
 	p.show(typed(first), "in", "late")
 	p.click("main:has(#result:not([data-look])) #flip")
 	p.show(typed(first), "out") // Enter must not press the button again
-	p.await("document.querySelector('#direction').innerText === 'ARRIVE'")
+	p.await("document.querySelector('#direction').innerText === 'ARRIVE / LEAVE'")
 
 	p.await("navigator.serviceWorker.controller")
 	must(t, p.SetOffline(true))

@@ -157,6 +157,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.apiTokens()
 		w.senders()
 		w.lists()
+		w.directions()
 		return w.log
 	}
 	if level >= attendance.PeopleLevel {

@@ -88,3 +88,26 @@ func (w *writer) lists() {
 	w.mustDo(admin, "", attendance.DeactivateUser{UserID: pupil})
 	w.mustDo(admin, "", attendance.DeleteGroup{GroupID: w.mustDo(admin, "", create).ID})
 }
+
+// directions covers cards that follow the schedule of their holder: on a day off, at night, and when linked later.
+func (w *writer) directions() {
+	today, _ := berlin.Day(w.now)
+	var week attendance.Week
+	week[(today + 2).Weekday()] = []attendance.Hours{attendance.NewHours(795, 1065)}
+	schedule := attendance.Schedule{Name: "Siang", Versions: []attendance.Version{{Since: today, Week: week}}}
+	own := attendance.Assignment{UserID: 3, Period: today.Onwards()}
+	own.ScheduleID = w.mustDo(admin, "", attendance.PutFact{Content: schedule}).ID
+	w.mustDo(admin, "", attendance.PutFact{Content: own})
+	token := attendance.PutToken{Name: "Siang", Hash: bytes.Repeat([]byte{44}, 32)}
+	reader := device(w.mustDo(admin, "", token).ID)
+
+	card := attendance.Identifier{Kind: attendance.Card, Value: "0000000044"}
+	b := attendance.CheckIn{Badge: card, Kind: attendance.Out, BySchedule: true}
+	w.now = berlin.At(today+1, 18*60)
+	w.propose(reader, "linked", b, attendance.ReviewStatus, attendance.UnknownCard)
+	w.mustDo(admin, "", attendance.PutUser{UserID: 3, Identifiers: []attendance.Identifier{card}})
+	for _, at := range []attendance.Minute{2 * 60, 12 * 60, 23 * 60} {
+		w.now = berlin.At(today+2, at)
+		w.propose(reader, "", b, attendance.AcceptedStatus, attendance.NoReason)
+	}
+}

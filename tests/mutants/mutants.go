@@ -675,6 +675,13 @@ var mutants = []mutant{
 		pkgs:  []string{"./httpapi"}, run: "TestDaysOfAbsenceInARowAreExact",
 	},
 
+	// The holder's schedule decides the direction.
+	{
+		name: "linked-card-keeps-guess", breaks: "an afternoon pupil with a new card has left instead of arrived",
+		edits: []edit{{"fsm/checkin.go", "if tap.BySchedule && err == nil {", "if false {"}},
+		pkgs:  []string{"./tests/compat"},
+	},
+
 	// The promises of a release.
 	{
 		name: "field-renamed", breaks: "a record lacks a field that a release has",

@@ -2,7 +2,7 @@
 import Alpine from "@alpinejs/csp";
 import { browser } from "./lib/browser";
 import { Clock } from "./lib/clock";
-import { type Body, type CheckIn, Outbox } from "./lib/outbox";
+import { type Body, type CheckIn, type Direction, Outbox } from "./lib/outbox";
 import { recall, remember } from "./lib/profile";
 import { locationOf, type Place, watch } from "./lib/place";
 import { proofHeaders, scanOf } from "./lib/proof";
@@ -27,7 +27,7 @@ Alpine.data("checkin", () => ({
   gate: "" as "" | "fresh" | "expired", // the scanned code
   gateLeft: 0, // seconds
   first: "", // the kind of the larger button
-  kind: "" as "" | Body["type"], // of the check-in on the receipt
+  kind: "" as "" | Direction, // of the check-in on the receipt
   look: "" as "" | Look,
   failed: false, // the receipt offers another try
   icon: "",
@@ -63,7 +63,7 @@ Alpine.data("checkin", () => ({
     // Keys of this person's check-ins that wait on a node, from any device.
     const recorded = new Set<string>();
 
-    const look = (kind: Body["type"], now: Look, detail: string, ...values: string[]): void => {
+    const look = (kind: Direction, now: Look, detail: string, ...values: string[]): void => {
       this.kind = kind;
       this.look = now;
       this.failed = now === "refused" || decisionOf(current?.answer) === "rejected";
@@ -82,7 +82,7 @@ Alpine.data("checkin", () => ({
       if (d.reason === "claim_exists" || d.reason === "claim_expired") detail = `checkin.${d.reason}`;
       if (codeOf(current, letter) === "present") detail = "checkin.on_time";
       if (now === "late" && data["role"] === "student") detail = "checkin.late.pupil";
-      look(current.body.type, now, detail, clock.short(Date.parse(at)), letter.late ?? "");
+      look(current.body.type ?? "in", now, detail, clock.short(Date.parse(at)), letter.late ?? "");
       this.code = current.key;
       // The phone's clock measured the time; the steps show the server's.
       const madeAt = clock.now(performance.now()) - (Date.now() - current.madeAt);
@@ -128,7 +128,7 @@ Alpine.data("checkin", () => ({
 
     this.checkIn = async (event) => {
       const form = event.target as HTMLFormElement;
-      const type = form.dataset["kind"] as Body["type"];
+      const type = form.dataset["kind"] as Direction;
       if (sending) return;
       const reachable = navigator.onLine && (connected || performance.now() - lastResponse < recent);
       const now = new Date(Date.now() + profile.ahead); // a claim counts at this time, and the phone's clock may be wrong
@@ -235,8 +235,9 @@ Alpine.data("checkin", () => ({
       this.seconds = clock.exact(now).slice(5);
       this.gateLeft = Math.floor(((scan?.until ?? 0) - now) / 1000);
       this.gate = !scan || this.look ? "" : this.gateLeft > 0 ? "fresh" : "expired";
-      const leaves = this.first === "in" && document.querySelector("[data-next=out]"); // the page has other buttons now
-      if (clock.day(now) !== day || leaves) return location.reload();
+      const next = document.querySelector<HTMLElement>("[data-next]")?.dataset["next"] ?? this.first;
+      const turned = next !== this.first && (next === "out" || !this.look); // the page has other buttons now
+      if (clock.day(now) !== day || turned) return location.reload();
       setTimeout(tick, 1000 - (now % 1000));
     };
     tick();

@@ -1,19 +1,20 @@
 // The kiosk. Each card is on the disk of the tablet before it is sent, and gets a result within a second.
 import { browser } from "./lib/browser";
-import { type Body, type CheckIn, type Deps, Outbox } from "./lib/outbox";
+import { type Body, type CheckIn, type Deps, type Direction, Outbox } from "./lib/outbox";
 import { element, onResume, Paired, refreshInterval, responseTimeout, type State, write } from "./lib/paired";
 import { isCard, onCard } from "./lib/reader";
 import { Texts } from "./lib/texts";
 import { play, type Tone } from "./lib/tones";
 
 const patience = 800; // after it, a card without a response is shown as stored
-const flipTime = 10_000; // for which the other direction waits for its card
+const flipTime = 10_000; // for which a chosen direction waits for its card
 const owner = -1; // of all cards: a tablet that is paired again still delivers them
 
 /** KioskState is the response to /kiosk/state. */
 interface KioskState extends State {
   format: string;
-  departures?: Array<[number, number]>;
+  departures?: Array<[number, number]>; // when most cards are departures
+  by_schedule?: boolean; // every node takes a card without a type
 }
 
 /** Memory outlives the page. */
@@ -26,6 +27,7 @@ interface Memory {
 /** Result is the response to a card. */
 interface Result {
   look: keyof typeof tones;
+  type?: Direction;
   at?: number;
   late?: number;
   person?: string;
@@ -39,34 +41,49 @@ const texts = new Texts(document.body.dataset["texts"] ?? "{}");
 const kiosk = new Paired<KioskState, Memory>("kiosk", { day: "", count: 0, latest: [] });
 const { memory } = kiosk;
 
-let flippedUntil = 0;
+let pressed: { direction: Direction | undefined; until: number } | undefined; // the button
 let current: Body | undefined; // of the card whose result is shown or awaited
 let timer = 0; // shows or hides that result
 
-function direction(): Body["type"] {
-  const leaves = memory.state?.departures?.some(([from, until]) => from <= kiosk.now() && kiosk.now() < until) ?? false;
-  const flipped = performance.now() < flippedUntil;
-  return leaves === flipped ? "in" : "out";
+/** usual returns the direction of most cards at this time. */
+function usual(): Direction {
+  return memory.state?.departures?.some(([from, until]) => from <= kiosk.now() && kiosk.now() < until) ? "out" : "in";
+}
+
+function chosen(): Direction | undefined {
+  return pressed && performance.now() < pressed.until ? pressed.direction : undefined;
+}
+
+/** direction returns the type of the next card, or nothing if the schedule of its holder decides. */
+function direction(): Direction | undefined {
+  return chosen() ?? (memory.state && !memory.state.by_schedule ? usual() : undefined);
+}
+
+/** offered returns what the button chooses next: the unusual direction, then the usual one, then none. */
+function offered(): Direction | undefined {
+  if (!chosen()) return usual() === "in" ? "out" : "in";
+  return chosen() === usual() ? undefined : usual();
 }
 
 function showWaiting(): void {
   const day = kiosk.clock().day(kiosk.now());
   if (memory.day !== day) Object.assign(memory, { day, count: 0, latest: [] });
   write("name", memory.state ? `· ${memory.state.name}` : "");
-  write("direction", texts.get(`kiosk.direction.${direction()}`));
-  write("flip", texts.get(`kiosk.flip.${direction()}`));
+  write("direction", texts.get(`kiosk.direction.${direction() ?? "any"}`));
+  write("flip", texts.get(`kiosk.choose.${offered() ?? "none"}`));
   write("time", kiosk.clock().short(kiosk.now()));
   write("count", [texts.count("kiosk.count", memory.count, memory.count), ...memory.latest].join(" · "));
 }
 
-function showResult({ look, at = kiosk.now(), late = 0, person = "" }: Result): void {
+function showResult({ look, type, at = kiosk.now(), late = 0, person = "" }: Result): void {
   const { dataset } = element("result");
   const time = kiosk.clock().short(at);
   if (tones[dataset["look"] as Result["look"]] !== tones[look]) play(tones[look]);
   dataset["look"] = look;
   write("heading", texts.get(`kiosk.${look}`, time, late));
   write("person", person);
-  write("advice", look === "in" || look === "out" ? "" : texts.get(`kiosk.${look}.text`, time));
+  const advice = look === "again" && type ? `kiosk.again.${type}` : `kiosk.${look}.text`;
+  write("advice", look === "in" || look === "out" ? "" : texts.get(advice, time));
   clearTimeout(timer);
   timer = setTimeout(hideResult, tones[look] === "pass" ? 2000 : 4000);
 }
@@ -106,10 +123,11 @@ async function checkIn(card: string): Promise<void> {
   const format = memory.state?.format ?? "untested";
   if (!isCard(card, format)) return showResult({ look: "unreadable" });
   const at = kiosk.now();
-  const body: Body = { type: direction(), card, card_format: format, client_time: new Date(at).toISOString() };
+  const type = direction();
+  const body: Body = { ...(type && { type }), card, card_format: format, client_time: new Date(at).toISOString() };
   const began = performance.now();
   current = body;
-  flippedUntil = 0;
+  pressed = undefined;
   const stored = await outbox.add(body).catch(() => undefined);
   if (stored?.body === body) {
     memory.count += 1;
@@ -136,7 +154,7 @@ const loaded = Promise.race([first, new Promise((done) => setTimeout(done, patie
 
 onCard((card) => void checkIn(card));
 element("flip").addEventListener("click", () => {
-  flippedUntil = performance.now() < flippedUntil ? 0 : performance.now() + flipTime;
+  pressed = { direction: offered(), until: performance.now() + flipTime };
   showWaiting();
 });
 setInterval(() => void resume(), refreshInterval);

@@ -8,9 +8,11 @@ import { wait } from "./backoff";
 import type { Location } from "./place";
 import { ulid } from "./ulid";
 
+export type Direction = "in" | "out";
+
 /** Body is the body of the request. The key stands for it, so only `offline` may change: see deliver. */
 export interface Body extends Location {
-  type: "in" | "out";
+  type?: Direction; // a kiosk may leave it to the schedule
   client_time: string;
   offline?: boolean;
   card?: string;
