@@ -71,6 +71,22 @@ func TestKioskFollowsTheScheduleOfTheHolder(t *testing.T) {
 	s.want(s.send(aniID, "POST /checkins", `{}`), http.StatusBadRequest, "invalid_body")
 }
 
+func TestOwnPageOffersTheDirectionOfTheSchedule(t *testing.T) {
+	s := newTwoShifts(t)
+	s.checkInAt("06:55", aniID, "in")
+	for _, step := range []struct {
+		day, clock string
+		pupil      int
+		want       string
+	}{
+		{monday, "11:29", aniID, "in"}, {monday, "12:30", aniID, "out"}, {monday, "12:30", citraID, "in"},
+		{monday, "17:45", citraID, "out"}, {tuesday, "00:30", aniID, "out"}, {tuesday, "05:00", aniID, "in"},
+	} {
+		s.setClock(step.day, step.clock)
+		wantParts(t, s.page(step.pupil, "/"), `data-first="`+step.want+`"`)
+	}
+}
+
 func TestRetryOfACardGetsTheFirstDirection(t *testing.T) {
 	for _, level := range []uint32{attendance.DirectionLevel - 1, attendance.DirectionLevel} {
 		s := newTwoShifts(t)

@@ -205,9 +205,8 @@ const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
 
 // today returns the caller's letter and records of the running session.
 func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
-	d.Next = attendance.In.String()
 	err = s.readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
+		now := attendance.MillisOf(r.Began)
 		me, err := register.ReadAttendee(tx, tx.Viewer.ID, now)
 		if err != nil {
 			return err
@@ -217,15 +216,16 @@ func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) 
 			return err
 		}
 		hours := readOwnMark(me, now, &d)
+		next := me.Facts.Direction(now)
 		if len(page) > 0 && page[0].Kind == attendance.In {
-			leaves := page[0].At + leavesAfter
-			if hours != nil { // the receipt of a very late arrival stays for a while
-				leaves = max(zone.At(me.Session.Day, hours.LeavesFrom()), page[0].At+tx.Params().Window)
-			}
-			if now >= leaves {
-				d.Next = attendance.Out.String()
+			switch since := now - page[0].At; {
+			case since < tx.Params().Window: // the receipt of a very late arrival stays for a while
+				next = attendance.In
+			case hours == nil && since >= leavesAfter:
+				next = attendance.Out
 			}
 		}
+		d.Next = next.String()
 		d.Rows, err = uiRows(tx.ReadTx, page)
 		return err
 	})
