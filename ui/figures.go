@@ -38,10 +38,13 @@ func (c Count) Parts() (parts []Tally) {
 	return parts
 }
 
-// Apart returns the figures that are no part of People, unless they are 0.
+// Apart returns the figures that are no part of People. The rare one is omitted if it is 0.
 func (c Count) Apart() []Tally {
-	all := []Tally{{"left", c.Left}, {"requests", c.Requests}, {"visitors", c.Visitors}}
-	return slices.DeleteFunc(all, func(t Tally) bool { return t.Count == 0 })
+	all := []Tally{{"left", c.Left}, {"requests", c.Requests}}
+	if c.Visitors > 0 {
+		all = append(all, Tally{"visitors", c.Visitors})
+	}
+	return all
 }
 
 // Only returns the parts with some codes, unless they are 0.
