@@ -86,6 +86,10 @@ func TestArrivalAfterMidnightIsLateForTheRunningNight(t *testing.T) {
 	s := newNightSchool(t)
 	r := s.do(budiID, "POST", "/check-in", "type=in&key="+key1, "Content-Type", formMedia, "Accept-Language", "en")
 	wantParts(t, wordsOf(string(r.body)), "150 min late")
+	s.pairKiosk()
+	s.giveCard(budiID, aniCard)
+	card := s.do(kioskID, "POST", "/kiosk/cards", `{"type":"in","card":"`+aniCard+`"}`)
+	wantParts(t, string(card.body), `"look":"late"`, `"late":150`)
 	wantParts(t, s.page(adminID, "/desk"), `href="/people/4/days/`+monday+`/slip"`)
 	wantParts(t, s.page(teacherID, "/people/4/days/"+monday), "/people/4/check-in")
 	wantAbsent(t, s.page(teacherID, "/people/4/days/"+tuesday), "/people/4/check-in")
@@ -124,6 +128,9 @@ func TestPupilStaysInTheClassOfTheRunningNight(t *testing.T) {
 	s.node.setUp(t, attendance.Promote{From: 1, To: 2, Except: []uint64{budiID}, On: day})
 	wantParts(t, s.page(teacherID, "/groups/1"), "Ani")
 	wantAbsent(t, s.page(adminID, "/groups/2"), "Ani")
+
+	s.must(adminID, "DELETE /groups/1", "")
+	wantParts(t, s.page(adminID, "/desk/inside"), "Ani")
 }
 
 func TestFrontDeskReachesTheRunningNight(t *testing.T) {

@@ -242,7 +242,7 @@ func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
 			return err
 		}
 		var rest register.Roll
-		if rest.Members, err = register.ReadMembers(tx, withoutGroup(tx.ReadTx)); err != nil {
+		if rest.Members, err = register.ReadMembers(tx, onNoRoll(tx.ReadTx, slices.Concat(classes, others))); err != nil {
 			return err
 		}
 		listed := make(map[uint64]bool)
@@ -270,10 +270,11 @@ func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
 	return d, err
 }
 
-// withoutGroup returns the users who are members of no group.
-func withoutGroup(tx *store.ReadTx) (users []uint64) {
+// onNoRoll returns the users whom the rolls lack: those without a group, or whose group of the day is archived.
+func onNoRoll(tx *store.ReadTx, rolls []register.Roll) (users []uint64) {
+	_, groups := membersOf(rolls)
 	for id := uint64(1); id < tx.Meta().NextUser; id++ {
-		if len(tx.GroupsOf(id, store.Member)) == 0 {
+		if _, listed := groups[id]; !listed {
 			users = append(users, id)
 		}
 	}
