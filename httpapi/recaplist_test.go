@@ -107,3 +107,12 @@ func TestPrincipalSeesAllRecordsOnThePage(t *testing.T) {
 		wantAbsent(t, page, "Download CSV") // the file would have fewer records than the page
 	}
 }
+
+func TestFormerTeacherListsTheRecordsOfTheirDays(t *testing.T) {
+	s := newSchool(t)
+	s.must(adminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
+	s.must(aniID, "POST /checkins", `{"type":"in"}`)
+	s.setClock(tuesday, "09:00")
+	s.node.setUp(t, attendance.PutGroup{GroupID: 1, RemoveTeachers: []uint64{teacherID}})
+	wantParts(t, s.page(teacherID, "/records"), ">Ani<")
+}

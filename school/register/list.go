@@ -65,7 +65,11 @@ func (l List) Filename() string {
 // Page returns the records of a page that the caller may see, and where the next page
 // starts. It may be short and still have a next one.
 func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor, err error) {
-	seesOnlyOwn := s.Reach() == access.Own || (!s.Everyone() && len(s.OwnGroups()) == 0)
+	taught, err := s.OwnGroupsDuring(attendance.Always())
+	if err != nil {
+		return nil, store.Cursor{}, err
+	}
+	seesOnlyOwn := s.Reach() == access.Own || (!s.Everyone() && len(taught) == 0)
 	if l.UserID == 0 && seesOnlyOwn {
 		l.UserID = s.Viewer.ID
 	}
