@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -61,8 +62,8 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 		}
 	}
 	for i, page := range pages {
-		line := file[1+36*i]
-		if !strings.Contains(page, "Revision 1 · fingerprint "+line[len(line)-1]) || !strings.Contains(page, "Homeroom teacher") {
+		code := file[1+36*i][slices.Index(file[0], "Fingerprint")]
+		if !strings.Contains(page, "Revision 1 · fingerprint "+code) || !strings.Contains(page, "Homeroom teacher") {
 			t.Errorf("page %d lacks its fingerprint or signatures: %s", i+1, page)
 		}
 	}
