@@ -51,7 +51,7 @@ func (h Hours) ArrivalAt(m Minute) Minute {
 // or nearer to its end.
 func (h Hours) DepartureAt(m Minute) Minute {
 	next := m + DayMinutes
-	onlyThen := m < h.Start+h.Opens && next < h.End+MaxOvertime
+	onlyThen := m < h.Start+h.Opens && next < h.End+maxOvertime
 	nearer := next <= h.End+h.Closes && next-h.End < h.End-m
 	if m < DayMinutes && (onlyThen || nearer) {
 		return next

@@ -206,13 +206,17 @@ func (j *judge) lastsIntoNext(i int, in, out Minute) bool {
 	return follows && in <= next.starts() && next.starts()+next.Tolerance < out && out <= j.lastDeparture(i+1)
 }
 
-// MaxOvertime is how long after the end of its session a stay may last, if that is later than midnight.
-const MaxOvertime = maxMargin
+// maxOvertime is how long after the end of its session a stay may always last.
+const maxOvertime = maxMargin
+
+// LastDeparture returns the last minute in which a stay can end, for a session that ends at a time. The evening lasts
+// until 03:00.
+func LastDeparture(end Minute) Minute { return max(end+maxOvertime, DayMinutes+3*60-1) }
 
 // lastDeparture returns the last minute in which a stay for a session can end.
 func (j *judge) lastDeparture(i int) Minute {
 	s := &j.near[i]
-	last := max(s.midnight+DayMinutes-1, s.ends()+MaxOvertime)
+	last := s.midnight + LastDeparture(s.End)
 	for k := i + 1; k < len(j.near); k++ {
 		if j.near[k].midnight > s.midnight {
 			last = min(last, j.near[k].opens()-1)

@@ -127,8 +127,8 @@ func TestDepartureFollowsFromTheWholeSequence(t *testing.T) {
 	checkStories(t, []storyCase{
 		{oneSession, "in 06:55, out 18:30", "present 06:55–18:30"},
 		{shortFriday, "in 06:55, out 23:50", "present 06:55–23:50"},
-		{oneSession, "in 06:55, out 24:30", "present 06:55–24:30"},
-		{oneSession, "in 06:55, out 29:00", "present 06:55–"},
+		{shortFriday, "in 06:55, out 26:59", "present 06:55–26:59"},
+		{oneSession, "in 06:55, out 27:00", "present 06:55–"},
 		{nightShift, "in 21:55, out 35:00", "present 21:55–35:00"},
 		{nightShift, "in 21:55, out 30:05, in 45:55", "present 21:55–30:05"},
 		{oneSession, "in 06:55, out 09:00, in 10:00", "present 06:55–"},
@@ -163,13 +163,13 @@ func TestStayThatACheckOutProvesIsPresentInBothSessions(t *testing.T) {
 		{twoSessions, "in 07:55, in 11:45, out 17:05, fix 1 out=12:00", "present 07:55–12:00 / present 11:45–17:05"},
 	})
 	for _, c := range []storyCase{
-		{oneSession, "in 06:55, out 38:20", "absent –14:20"},
-		{nightShift, "in 21:55, out 47:00", "absent –23:00"},
-		{[]Hours{NewHours(7*60, 12*60), NewHours(19*60, 30*60)}, "in 18:55, out 36:05", "present -5:-5–12:05 / absent"},
+		{oneSession, "in 06:55, out 38:20", "absent"},
+		{nightShift, "in 21:55, out 47:00", "absent"},
+		{[]Hours{NewHours(7*60, 12*60), NewHours(19*60, 30*60)}, "in 18:55, out 36:05", "present"},
 	} {
 		got := Judge(story(t, c.sessions, c.events), storyDay+1, MaxMillis).Marks[0].Code.String()
-		if want, _, _ := strings.Cut(c.want, " "); got != want {
-			t.Errorf("the day after %s: %s, want %s", c.events, got, want)
+		if got != c.want {
+			t.Errorf("the day after %s: %s, want %s", c.events, got, c.want)
 		}
 	}
 }

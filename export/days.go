@@ -218,7 +218,7 @@ func (cal calendar) firstChange(e attendance.Event) (user uint64, since attendan
 		if d.Winner != 0 {
 			d.At = min(d.At, d.FirstSeenAt)
 		}
-		cal.latest += attendance.MaxOvertime // a check-out may prove a stay until then
+		cal.latest = attendance.LastDeparture(cal.latest) // a check-out may prove a stay until then
 		return 0, cal.lastFinished(d.At) + 1
 	case attendance.Fact:
 		return changeOfFact(e.Type, d)

@@ -95,6 +95,27 @@ func TestLaterFactRewritesOnlyItsRowsOfFinishedDays(t *testing.T) {
 	want()
 }
 
+func TestCheckOutAfterMidnightRewritesAFinishedDay(t *testing.T) {
+	r := newClass(t)
+	sessions := []attendance.Hours{attendance.NewHours(7*60, 12*60), attendance.NewHours(13*60, 22*60)}
+	dates := attendance.Dates{First: monday, Last: monday}
+	r.do(attendance.PutFact{Content: attendance.SpecialDay{Name: "A", Dates: dates, Sessions: sessions}},
+		attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	r.school.Advance(18*time.Hour + 30*time.Minute)
+	for _, c := range []struct {
+		attendance.Body
+		want string
+	}{
+		{attendance.BeginDay{}, "1 2 absent"},
+		{attendance.CheckIn{UserID: 1, Kind: attendance.Out}, "1 2 present"},
+	} {
+		r.do(c.Body)
+		if got := r.letters("user_id, session, code"); !slices.Contains(got, c.want) {
+			t.Errorf("after %T: %q, want %q", c.Body, got, c.want)
+		}
+	}
+}
+
 // anyChange returns a command that may change letters of the past.
 func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 	now := r.school.Now()

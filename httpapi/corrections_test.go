@@ -62,6 +62,13 @@ func refuse(changes ...string) step {
 	return func(s school) { s.sendFix(s.fixForm(), http.StatusBadRequest, changes...) }
 }
 
+func atLevel(level uint32) step {
+	return func(s school) {
+		s.setLevel(level)
+		s.node.set(func(n *fakeNode) { n.level = level })
+	}
+}
+
 func shows(field, want string) step {
 	return func(s school) {
 		if got := s.fixForm().Get(field); got != want {
@@ -140,16 +147,14 @@ func TestScenariosOfCorrections(t *testing.T) {
 			},
 			is("late 120 corrected"),
 		},
-		"a correction of 0.2.0": {
-			in("06:50"),
+		"during and after an upgrade": {
+			atLevel(attendance.ClaimLevel), in("06:50"), fill("in=07:30"), fill("out=14:00"),
+			is("late 30 -15 left_early corrected"), fill("in="), fill(box0650 + "=on"), is("absent corrected"),
 			func(s school) {
-				day, _ := attendance.ParseDay(monday)
-				none := attendance.Override{Set: true, At: attendance.NoTime}
-				s.node.setUp(s.t.(*testing.T), attendance.PutFact{
-					Content: attendance.Correction{UserID: aniID, Day: day, Session: 1, In: none, Reason: "x"},
-				})
+				const clears = `{"user_id":3,"date":"2026-11-23","reason":"x","clear":["in"]}`
+				s.want(s.send(adminID, "POST /corrections", clears), http.StatusBadRequest, "")
 			},
-			in("09:00"), is("absent corrected"), fill("out=14:15"), is("absent corrected"),
+			atLevel(attendance.Level), in("09:00"), is("absent corrected"), fill("out=14:15"), is("absent corrected"),
 			fill("pick.in.0=off"), is("present corrected"),
 		},
 	} {

@@ -437,6 +437,16 @@ var mutants = []mutant{
 		pkgs:  fsmTests, run: "TestCorrectionStopsADeletionThatHasStarted",
 	},
 	{
+		name: "stay-ends-with-its-session", breaks: "a stay across two sessions is absent in the second",
+		edits: []edit{{"attendance/sequence.go", "in.of |= only(i + 1)", "in.of |= only(i)"}},
+		pkgs:  []string{"./attendance"}, run: "TestStayThatACheckOutProvesIsPresentInBothSessions",
+	},
+	{
+		name: "correction-replaces-all", breaks: "a correction takes back the times that it does not name",
+		edits: []edit{{"attendance/standing.go", "case clears, o.Set && t.isTime():", "case clears, t.isTime():"}},
+		pkgs:  []string{"./attendance"}, run: "TestCorrectionChangesOnlyWhatItNames",
+	},
+	{
 		name: "roll-calls-add-up", breaks: "a roll call leaves the earlier one of its session in effect",
 		edits: []edit{{"fsm/fact.go", "Fact{ID: old.ID, Content: call}", "Fact{Seq: old.Seq, Content: call}"}},
 		pkgs:  fsmTests, run: "TestRollCallReplacesTheEarlierOneOfItsSession",

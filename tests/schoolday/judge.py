@@ -75,7 +75,7 @@ def near_sessions(f):
         for d in range(f.day - 1, f.day + 2) for n, s in enumerate(sessions_of(f, d), 1)
     ]
     for s in near:
-        overtime = max(s.day * DAY + DAY - 1, s.end + 720)
+        overtime = max(s.day * DAY + DAY + 179, s.end + 720)
         s.last_out = max(s.closes, min([overtime] + [x.opens - 1 for x in near if x.day > s.day]))
     return near
 
