@@ -21,10 +21,36 @@ func (t Target) String() string { return nameOf(targetNames, t) }
 
 var targetNames = map[Target]string{ToSite: "site", ToGroup: "group", ToPerson: "person"}
 
+// ClassWeek is what a fact about a department does to the week of those members who are in a class. The values are
+// append-only.
+type ClassWeek uint8
+
+// The effects. The zero value, which all facts from below HoursLevel have, replaces the week as a class's fact does.
+const (
+	KeepClass    ClassWeek = 1 // as for a club: the fact applies only to members without a class
+	ReplaceClass ClassWeek = 2 // as for a work placement: an assignment also beats that of the class
+)
+
+func (w ClassWeek) check(groups []uint64) error {
+	if w > ReplaceClass || (w != 0 && len(groups) == 0) {
+		return invalid.New("replaces_class", invalid.OutOfRange)
+	}
+	return nil
+}
+
+// chosen returns the value without the default, which a node adds.
+func (w ClassWeek) chosen() ClassWeek {
+	if w == KeepClass {
+		return 0
+	}
+	return w
+}
+
 // Assignment applies a schedule to a user, to the members of a group or, without either, to the site.
 type Assignment struct {
 	ScheduleID, GroupID, UserID uint64
 	Period
+	ClassWeek ClassWeek // 0 without a group
 }
 
 var assignmentDescriptor = descriptor{name: "assignment", empty: Assignment{}, level: SchoolDayLevel}
@@ -57,6 +83,14 @@ func (a Assignment) To() Target {
 	return ToSite
 }
 
+// rank orders assignments by their target. One that replaces the week of a class is between a group and a person.
+func (a Assignment) rank() int {
+	if a.ClassWeek == ReplaceClass {
+		return 2*int(ToGroup) + 1
+	}
+	return 2 * int(a.To())
+}
+
 func (a Assignment) check() error {
 	switch {
 	case a.ScheduleID == 0:
@@ -64,10 +98,26 @@ func (a Assignment) check() error {
 	case a.GroupID != 0 && a.UserID != 0:
 		return invalid.New("group_id", invalid.Conflict, "user_id")
 	}
-	return cmp.Or(CheckDay("since", a.Since), checkRange("until", a.Until, a.Since+1, Forever))
+	return cmp.Or(
+		CheckDay("since", a.Since),
+		checkRange("until", a.Until, a.Since+1, Forever),
+		a.ClassWeek.check(a.NamedGroups()),
+	)
 }
 
 func (a Assignment) canon(c codec) Content {
 	c.fields(&a.ScheduleID, &a.GroupID, &a.UserID, (*int32)(&a.Since), (*int32)(&a.Until))
+	return a
+}
+
+func (a Assignment) hasAppended() bool { return a.ClassWeek != 0 }
+
+func (a Assignment) canonAppended(c codec) Content {
+	c.fields((*uint8)(&a.ClassWeek))
+	return a
+}
+
+func (a Assignment) chosen() Content {
+	a.ClassWeek = a.ClassWeek.chosen()
 	return a
 }

@@ -426,7 +426,7 @@ func (l *Location) canon(c codec) {
 func (p *Principal) canon(c codec) { c.fields((*uint8)(&p.Kind), &p.ID) }
 
 func (p *Params) canon(c codec) {
-	version := c.layout(p.School != "", p.KeepYears != 0, p.NoRequests, p.CoordinateDays != 0)
+	version := c.layout(p.School != "", p.KeepYears != 0, p.NoRequests, p.CoordinateDays != 0, p.CountsFrom != 0)
 	c.fields(&p.Window, &p.Skew, &p.Deferral, &p.KeyRetention, &p.ExportMargin, &p.Zone.Name)
 	items(c, &p.Zone.Changes, MaxZoneChanges, func(z *ZoneChange, c codec) { c.fields(&z.From, &z.OffsetS) })
 	switch version {
@@ -442,6 +442,9 @@ func (p *Params) canon(c codec) {
 	case 5:
 		c.fields(&p.School, &p.KeepYears, &p.NoRequests, &p.CoordinateDays)
 		c.requireExtension(p.CoordinateDays != 0)
+	case 6:
+		c.fields(&p.School, &p.KeepYears, &p.NoRequests, &p.CoordinateDays, (*int32)(&p.CountsFrom))
+		c.requireExtension(p.CountsFrom != 0)
 	}
 }
 

@@ -319,7 +319,9 @@ func exampleBodies() []Body {
 		ListSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
 		EndSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
 		EraseUser{UserID: 7},
-		PutFact{1, 2, SpecialDay{"Ujian", Dates{20647, 20648}, []uint64{4}, []Hours{NewHours(450, 720)}, true}},
+		PutFact{1, 2, SpecialDay{
+			"Ujian", Dates{20647, 20648}, []uint64{4}, []Hours{NewHours(450, 720)}, true, 0, Exception{},
+		}},
 		DeleteFact{Kind: ScheduleFact, ID: 1, Seq: 2, Since: 20647},
 		Upload{Lines: []MachineLine{{"17", 1_764_000_000_000, In}}, Stamp: "9999"},
 		DecideLines{MachineID: 2, Accept: true, Lines: []MachineLine{{"17", 1_764_000_000_000, Out}}},

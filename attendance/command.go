@@ -175,6 +175,9 @@ func (c Command) Level() uint32 {
 			return RetentionLevel
 		}
 	case SetParams:
+		if b.Params.CountsFrom != 0 {
+			return HoursLevel
+		}
 		if b.Params.CoordinateDays != 0 {
 			return ChoiceLevel
 		}

@@ -71,7 +71,7 @@ func (s gateSession) turn(next gateSession) Millis {
 func (f *Facts) Departures(p Period, classes ...uint64) (spans [][2]Millis) {
 	var ended Millis
 	for day := p.Since; day < p.Until; day++ {
-		for _, h := range f.Sessions(day) {
+		for _, h := range f.Timetable(day) {
 			if len(spans) > 0 {
 				last := &spans[len(spans)-1]
 				last[1] = min(last[1], max(f.Zone.At(day, h.Start+h.Opens), (ended+f.Zone.At(day, h.Start))/2))

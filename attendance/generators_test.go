@@ -141,7 +141,8 @@ func anyParams(t *rapid.T) Params {
 	p := Params{
 		Window: anyMillis(t), Skew: anyMillis(t), Deferral: anyMillis(t), KeyRetention: anyMillis(t), ExportMargin: anyUint(t),
 		KeepYears: uint32(anyUint(t)), NoRequests: anyBool(t), CoordinateDays: uint32(anyUint(t)),
-		Zone: Zone{Name: anyText(t)}, School: anyText(t),
+		CountsFrom: Day(anyUint(t)),
+		Zone:       Zone{Name: anyText(t)}, School: anyText(t),
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "changes") {
 		p.Zone.Changes = append(p.Zone.Changes, ZoneChange{From: anyMillis(t), OffsetS: rapid.Int32().Draw(t, "offset")})
@@ -292,6 +293,7 @@ func validParams(t *rapid.T) Params {
 	p.KeyRetention = Millis(rapid.Int64Range(int64(p.Window+p.Skew+p.Deferral), int64(MaxKeyRetention)).Draw(t, "k"))
 	p.KeepYears = rapid.Uint32Range(0, MaxKeepYears).Draw(t, "years")
 	p.CoordinateDays = rapid.Uint32Range(0, MaxCoordinateDays).Draw(t, "coordinate days")
+	p.CountsFrom = Day(rapid.Int32Range(0, int32(Undecided)).Draw(t, "counts from"))
 	p.NoRequests = anyBool(t)
 	p.ExportMargin = rapid.Uint64Range(0, MaxExportMargin).Draw(t, "margin")
 	if anyBool(t) {
@@ -323,7 +325,9 @@ func validContents(t *rapid.T) []Content {
 		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}}}},
 		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), Period: day.Only()},
 		Assignment{ScheduleID: validID(t), UserID: anyUint(t), Period: day.Onwards()},
-		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t)},
+		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t), 0, Exception{}},
+		SpecialDay{validName(t), Dates{day, day}, []uint64{1}, nil, false, KeepClass, Exception{validID(t), day}},
+		Assignment{ScheduleID: validID(t), GroupID: validID(t), Period: day.Only(), ClassWeek: ReplaceClass},
 		Note{validID(t), Dates{day, day}, 2, Excused, Refused, validName(t)},
 		Correction{
 			UserID: validID(t), Day: day, Session: 1, In: Override{true, start}, Out: Override{true, NoTime}, Code: Late,

@@ -2,26 +2,55 @@ package attendance
 
 import (
 	"cmp"
+	"slices"
 )
+
+// sameShift is how far from the site's start that of another schedule may be, for special hours for all to replace it.
+const sameShift Minute = 3 * 60
 
 // Version returns the version of the schedule that applies to the person on a day, or nil.
 func (f *Facts) Version(day Day) *Version { return f.Schedule(f.Assigned(day)).On(day) }
 
-// Assigned returns the id of that schedule, or 0. The assignment with the highest target wins,
-// then the one that begins last, then the one that was entered last.
-func (f *Facts) Assigned(day Day) uint64 {
-	var best Assignment
+// Assigned returns the id of that schedule, or 0.
+func (f *Facts) Assigned(day Day) uint64 { return f.Assignment(day).ScheduleID }
+
+// Assignment returns the assignment that applies to the person on a day; zero for none.
+func (f *Facts) Assignment(day Day) Assignment { return f.assignmentUpTo(ToPerson, day) }
+
+// assignmentUpTo is Assignment without those to a higher target. Of equal ones, the last entered wins.
+func (f *Facts) assignmentUpTo(limit Target, day Day) (best Assignment) {
 	for _, fact := range f.Entered {
 		a, ok := fact.Content.(Assignment)
-		if !ok || !a.Has(day) || (a.GroupID != 0 && !f.InAny(day, a.GroupID)) {
+		if !ok || !a.Has(day) || a.To() > limit || (a.GroupID != 0 && !f.follows(day, a.ClassWeek, a.GroupID)) {
 			continue
 		}
-		wins := cmp.Or(cmp.Compare(a.To(), best.To()), cmp.Compare(a.Since, best.Since)) >= 0
+		wins := cmp.Or(cmp.Compare(a.rank(), best.rank()), cmp.Compare(a.Since, best.Since)) >= 0
 		if wins && f.Schedule(a.ScheduleID).On(day) != nil {
 			best = a
 		}
 	}
-	return best.ScheduleID
+	return best
+}
+
+// follows reports whether a fact about some groups applies to the person on a day.
+func (f *Facts) follows(day Day, week ClassWeek, groups ...uint64) bool {
+	for _, g := range groups {
+		if f.InAny(day, g) && (week != KeepClass || !f.isDepartment(g) || !f.hasClass(day)) {
+			return true
+		}
+	}
+	return false
+}
+
+func (f *Facts) isDepartment(group uint64) bool { return slices.Contains(f.Departments, group) }
+
+func (f *Facts) hasClass(day Day) bool {
+	for g, days := range f.Groups {
+		if days.Overlaps(day.Only()) && !f.isDepartment(g) {
+			return true
+		}
+	}
+	return false
 }
 
 // Schedule returns the schedule with an id; zero for none.
@@ -34,9 +63,21 @@ func (f *Facts) Schedule(id uint64) Schedule {
 	return Schedule{}
 }
 
-// Sessions returns the sessions of the person on a day. Special days replace those of the week in the order of their
+// Counts reports whether attendance counts on a day.
+func (f *Facts) Counts(day Day) bool { return f.CountsFrom == 0 || day >= f.CountsFrom }
+
+// Sessions returns the sessions for which the person gets letters on a day: those of the Timetable, once attendance
+// counts.
+func (f *Facts) Sessions(day Day) []Hours {
+	if !f.Counts(day) {
+		return nil
+	}
+	return f.Timetable(day)
+}
+
+// Timetable returns the hours of the person on a day. Special days replace those of the week in the order of their
 // entry, first those for all and then those for groups.
-func (f *Facts) Sessions(day Day) (sessions []Hours) {
+func (f *Facts) Timetable(day Day) (sessions []Hours) {
 	if v := f.Version(day); v != nil {
 		sessions = v.Week[day.Weekday()]
 	}
@@ -46,10 +87,46 @@ func (f *Facts) Sessions(day Day) (sessions []Hours) {
 			if !ok || !s.Days().Has(day) || (s.KeepDaysOff && len(sessions) == 0) {
 				continue
 			}
-			if (target == ToSite && len(s.Groups) == 0) || (target == ToGroup && f.InAny(day, s.Groups...)) {
+			forAll := target == ToSite && len(s.Groups) == 0 && !f.KeepsOwnHours(s, day)
+			if forAll || (target == ToGroup && f.follows(day, s.ClassWeek, s.Groups...)) {
 				sessions = s.Sessions
 			}
 		}
 	}
 	return f.beforeLeaving(day, sessions)
+}
+
+// KeepsOwnHours reports whether special hours for all leave out the person on a day, who usually starts more than
+// three hours before or after the site. A site without a week starts with the special hours.
+func (f *Facts) KeepsOwnHours(s SpecialDay, day Day) bool {
+	if len(s.Sessions) == 0 || len(s.Groups) > 0 {
+		return false
+	}
+	own, site := f.Assigned(day), f.assignmentUpTo(ToSite, day).ScheduleID
+	if own == site {
+		return false
+	}
+	siteStart, ok := f.Schedule(site).usualStart(day)
+	if !ok {
+		siteStart = s.Sessions[0].Start
+	}
+	start, ok := f.Schedule(own).usualStart(day)
+	return !ok || max(start-siteStart, siteStart-start) > sameShift
+}
+
+// usualStart returns the first start on the weekday of a day or, if that is free, on the first school day of the week.
+func (s Schedule) usualStart(day Day) (start Minute, ok bool) {
+	v := s.On(day)
+	if v == nil {
+		return 0, false
+	}
+	if sessions := v.Week[day.Weekday()]; len(sessions) > 0 {
+		return sessions[0].Start, true
+	}
+	for _, sessions := range v.Week {
+		if len(sessions) > 0 {
+			return sessions[0].Start, true
+		}
+	}
+	return 0, false
 }

@@ -14,6 +14,9 @@ type Facts struct {
 	Missed  []RollCall // at which the person was missing
 
 	LastDays []LastDay // on which the person left between two sessions
+
+	Departments []uint64 // the groups that are no classes
+	CountsFrom  Day      // see Params
 }
 
 // Sighting is the time of an arrival or a departure.

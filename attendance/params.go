@@ -22,6 +22,37 @@ type Params struct {
 	NoRequests   bool   // pupils cannot request leave themselves
 
 	CoordinateDays uint32 // 0 until an administrator chooses; see [Params.LocationDays]
+
+	CountsFrom Day // first day on which attendance counts; 0 for all days, or Undecided
+}
+
+// Undecided is the value of Params.CountsFrom while no day counts, because the school has yet to choose the first.
+const Undecided = Forever
+
+// The names of the values of Params.CountsFrom that are no dates.
+const alwaysName, undecidedName = "always", "undecided"
+
+// FormatCountsFrom returns a value of Params.CountsFrom as in the API.
+func FormatCountsFrom(d Day) string {
+	switch d {
+	case 0:
+		return alwaysName
+	case Undecided:
+		return undecidedName
+	}
+	return d.String()
+}
+
+// ParseCountsFrom is the inverse of FormatCountsFrom.
+func ParseCountsFrom(s string) (d Day, ok bool) {
+	switch s {
+	case alwaysName:
+		return 0, true
+	case undecidedName:
+		return Undecided, true
+	}
+	d, err := ParseDay(s)
+	return d, err == nil && CheckDay("", d) == nil
 }
 
 // LocationDays returns for how many days the coordinates of a check-in are kept, including that of its decision.
@@ -96,6 +127,8 @@ func (p Params) Validate() error {
 		return invalid.New("keep_years", invalid.Range, 1, MaxKeepYears)
 	case p.CoordinateDays > MaxCoordinateDays:
 		return invalid.New("coordinate_days", invalid.Range, 1, MaxCoordinateDays)
+	case p.CountsFrom < 0 || p.CountsFrom > Undecided:
+		return invalid.New("counts_from", invalid.OutOfRange)
 	}
 	if err := CheckText("school_name", p.School, MaxName); err != nil {
 		return err

@@ -280,6 +280,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 			Window: Millis(m.WindowMs), Skew: Millis(m.SkewMs), Deferral: Millis(m.DeferralMs),
 			KeyRetention: Millis(m.KeyRetentionMs), ExportMargin: m.ExportMargin, Zone: Zone{Name: m.ZoneName},
 			School: m.School, KeepYears: m.KeepYears, NoRequests: m.NoRequests, CoordinateDays: m.CoordinateDays,
+			CountsFrom: Day(m.CountsFrom),
 		}
 		if len(m.ZoneFromMs) != len(m.ZoneOffsetS) || len(m.ZoneFromMs) > MaxZoneChanges {
 			return nil, errRange
@@ -455,7 +456,7 @@ func (b SetParams) wire() message {
 		WindowMs: int64(b.Params.Window), SkewMs: int64(b.Params.Skew), DeferralMs: int64(b.Params.Deferral),
 		KeyRetentionMs: int64(b.Params.KeyRetention), ExportMargin: b.Params.ExportMargin, ZoneName: b.Params.Zone.Name,
 		School: b.Params.School, KeepYears: b.Params.KeepYears, NoRequests: b.Params.NoRequests,
-		CoordinateDays: b.Params.CoordinateDays,
+		CoordinateDays: b.Params.CoordinateDays, CountsFrom: int32(b.Params.CountsFrom),
 	}
 	for _, c := range b.Params.Zone.Changes {
 		m.ZoneFromMs = append(m.ZoneFromMs, int64(c.From))

@@ -214,6 +214,8 @@ var probes = map[string]probe{
 	"DELETE /api/v1/assignments/{id}":                {path: "/api/v1/assignments/1"},
 	"POST /api/v1/special-days":                      {body: `{"name":"A","first":"2026-11-23","kind":"off"}`},
 	"GET /api/v1/special-days/{id}":                  {path: "/api/v1/special-days/1"},
+	"GET /api/v1/special-days/{id}/own-hours":        {path: "/api/v1/special-days/1/own-hours"},
+	"PATCH /api/v1/settings":                         {body: `{"counts_from":"always"}`},
 	"PATCH /api/v1/special-days/{id}":                {path: "/api/v1/special-days/1", body: `{}`},
 	"DELETE /api/v1/special-days/{id}":               {path: "/api/v1/special-days/1"},
 	"GET /api/v1/notes":                              {shows: `"user_id":{user},`},

@@ -16,8 +16,9 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 		{"/schedules", `{"name":"A",` + weekFrom(monday, splitDay) + `}`, `{"name":"B"}`, `"name":"B","versions":[{"since":"2026-11-23"`},
 		{
 			"/assignments", `{"to":"person","user_id":3,"schedule_id":1,"since":"2026-11-02","until":"2026-12-01"}`,
-			`{"to":"group","user_id":null,"group_id":2,"schedule_id":1,"since":"2026-11-03"}`,
-			`"to":"group","group_id":2,"schedule_id":1,"since":"2026-11-03","until":"2026-12-01"}`,
+			`{"to":"group","user_id":null,"group_id":2,"schedule_id":1,"since":"2026-11-03","replaces_class":true}`,
+			`"to":"group","group_id":2,"schedule_id":1,"since":"2026-11-03",` +
+				`"until":"2026-12-01","replaces_class":true}`,
 		},
 		{
 			"/special-days", `{"name":"A","first":"2027-02-08","last":"2027-02-09","kind":"off","groups":[2],"keep_days_off":false}`,

@@ -33,7 +33,24 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 // SiteFacts returns the facts about groups and the site for the days of a period.
 func (r *ReadTx) SiteFacts(p attendance.Period) (attendance.Facts, error) {
 	entered, err := r.FactsBySeq(0, p)
-	return attendance.Facts{Zone: r.params.Zone, Entered: entered}, err
+	f := attendance.Facts{Zone: r.params.Zone, Entered: entered, CountsFrom: r.params.CountsFrom}
+	if err != nil {
+		return f, err
+	}
+	f.Departments, err = r.departments()
+	return f, err
+}
+
+// departments returns the ids of the groups that are no classes, also the archived ones.
+func (r *ReadTx) departments() (ids []uint64, err error) {
+	groups, errGroups := r.AllGroups()
+	archived, err := r.ArchivedGroups()
+	for _, g := range append(groups, archived...) {
+		if g.Kind != attendance.Class {
+			ids = append(ids, g.ID)
+		}
+	}
+	return ids, cmp.Or(errGroups, err)
 }
 
 // FactsBySeq is FactsAbout in the order of the last change.
@@ -85,11 +102,16 @@ func (g *Register) addEntered(u attendance.User, f *attendance.Facts) (err error
 	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
 		return err
 	}
+	isMember := func(group uint64) bool { return f.Groups[group] != nil }
 	for _, fact := range g.site.Entered {
-		// Judge would skip the assignments of other groups again for each day.
-		if a, _ := fact.Content.(attendance.Assignment); a.GroupID == 0 || f.Groups[a.GroupID] != nil {
-			f.Entered = append(f.Entered, fact)
+		// Judge would skip the facts of other groups again for each day.
+		if groups := fact.NamedGroups(); len(groups) > 0 && !slices.ContainsFunc(groups, isMember) {
+			continue
 		}
+		if s, ok := fact.Content.(attendance.SpecialDay); ok && s.Except.UserID == u.ID {
+			fact.Content = s.For(u.ID)
+		}
+		f.Entered = append(f.Entered, fact)
 	}
 	slices.SortFunc(f.Entered, bySeq)
 	return nil

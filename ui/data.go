@@ -74,6 +74,8 @@ type Live struct {
 	AsOf  time.Time // the data includes everything up to then; zero if that is unknown
 
 	Nights []Night // that the data is about
+
+	Counting Counting
 }
 
 // Today has the user's own letter and records of today.

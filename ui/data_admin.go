@@ -154,6 +154,7 @@ type Import struct {
 	Deactivate    bool
 	FileError     Reason // why the file cannot be read
 	Recent        []RecentImport
+	Counting      Counting
 }
 
 // RecentImport is a link to the report of an import.
@@ -352,6 +353,8 @@ type Params struct {
 	Stale   bool
 
 	NoRequests bool
+	CountsFrom string
+	Undecided  bool      // no day counts until one is saved
 	FirstKept  time.Time // first day of the oldest school year that is kept
 	DeleteOn   time.Time // day on which earlier ones will be deleted; zero for none
 	Days       string    // for which coordinates are kept

@@ -90,18 +90,17 @@ type FrontDesk struct {
 type DeskBoard struct {
 	Live
 	Count
-	Query      string
-	Found      []Pupil
-	MoreFound  bool
-	Sections   []DeskSection
-	Settled    int           // on the list of leave, with neither leave nor an open request
-	Cards      []UnknownCard // the latest first
-	AllCards   int           // may be more than Cards
-	Uncalled   []Choice      // classes without a roll call
-	Hours      []Hours       // of the site; empty on a day off
-	Special    []SpecialDay
-	OtherHours bool // a group has another schedule, which special hours would replace, too
-	NoStaff    bool // no teacher is a member of a group, so none has a letter
+	Query     string
+	Found     []Pupil
+	MoreFound bool
+	Sections  []DeskSection
+	Settled   int           // on the list of leave, with neither leave nor an open request
+	Cards     []UnknownCard // the latest first
+	AllCards  int           // may be more than Cards
+	Uncalled  []Choice      // classes without a roll call
+	Hours     []Hours       // of the site; empty on a day off
+	Day       HoursOfDay    // zero in the live part
+	NoStaff   bool          // no teacher is a member of a group, so none has a letter
 }
 
 // DeskSection is a list of the front desk. Its key selects the texts.

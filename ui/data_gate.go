@@ -21,6 +21,8 @@ type ReaderTest struct {
 type Cards struct {
 	Format string // of this browser's reader
 	Groups []CardGroup
+
+	Counting Counting
 }
 
 // CardGroup is a group with the number of its members and of their cards.

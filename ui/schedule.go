@@ -7,6 +7,17 @@ import (
 // Hours are the times of a session. Their date has no meaning.
 type Hours struct{ Start, LateFrom, AbsentFrom, End time.Time }
 
+// LateAfterCutOff reports whether the tolerance lasts beyond the time "absent from".
+func (h Hours) LateAfterCutOff() bool { return h.LateFrom.After(h.AbsentFrom) }
+
+// OnTimeUntil returns the last minute in which an arrival is on time.
+func (h Hours) OnTimeUntil() time.Time {
+	if h.LateFrom.After(h.End) {
+		return h.End
+	}
+	return h.LateFrom.Add(-time.Minute)
+}
+
 // Schedule is the page with the hours of the site.
 type Schedule struct {
 	Inputs
@@ -40,5 +51,6 @@ var scheduleTexts = map[string][2]string{
 	"schedule.versions":   {"Jam yang tersimpan", "Saved hours"},
 	"schedule.from":       {"Mulai {0}", "From {0}"},
 	"schedule.current":    {"berlaku", "in effect"},
+	"schedule.tolerant":   {"{0}–{1} · tepat waktu sampai {2} · alpa mulai {3} selama belum datang", "{0}–{1} · on time until {2} · absent from {3} until they arrive"},
 	"schedule.hours":      {"{0}–{1} · terlambat mulai {2} · alpa mulai {3}", "{0}–{1} · late from {2} · absent from {3}"},
 }

@@ -79,7 +79,7 @@ func (l Lang) decimalPoint() string { return [...]string{",", "."}[l.column()] }
 // values, in templates and in scripts.
 var texts = merge(
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
-	scheduleTexts, calendarTexts, dutyTexts, placeTexts,
+	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts,
 )
 
 // merge combines parts of the catalogue, which have no key in common.

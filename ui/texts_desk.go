@@ -74,7 +74,7 @@ var deskTexts = map[string][2]string{
 	"desk.staff":        {"Agar tampil di sini, guru perlu menjadi anggota sebuah bagian. Minta admin sekolah.", "Teachers appear here once they are members of a department. Ask the school's admin."},
 	"desk.uncalled":     {"Kelas belum dicek", "Classes without a roll call"},
 	"desk.hours":        {"Jam khusus hari ini", "Special hours for today"},
-	"desk.hours.others": {"Ada kelas dengan jadwal sendiri. Jam ini menggantikan jadwal mereka juga. Untuk sebagian kelas saja, minta admin.", "Some classes have their own schedule. These hours replace theirs, too. For some classes only, ask the admin."},
+	"desk.shifts":       {"Jam lain hari ini", "Other hours today"},
 	"desk.hours.hint":   {"Berlaku untuk seluruh sekolah. Beri nama, misalnya Banjir.", "They apply to the whole school. Give them a name, such as Flood."},
 	"desklist.late":     {"Terlambat", "Late"},
 	"desklist.skipping": {"Tidak di kelas", "Not in class"},

@@ -280,6 +280,9 @@ func (w *writer) params(p attendance.Params) {
 	if p.CoordinateDays != 0 {
 		w.uint("coordinate_days", uint64(p.CoordinateDays))
 	}
+	if p.CountsFrom != 0 {
+		w.string("counts_from", attendance.FormatCountsFrom(p.CountsFrom))
+	}
 	w.flag("no_requests", p.NoRequests)
 	if p.School != "" {
 		w.string("school_name", p.School)

@@ -72,6 +72,14 @@ func (w *writer) assignment(a attendance.Assignment) {
 	}
 	w.uint("schedule_id", a.ScheduleID)
 	w.period(a.Period)
+	w.classWeek(a.ClassWeek)
+}
+
+// classWeek omits the zero value, so that the JSON of older events stays the same.
+func (w *writer) classWeek(week attendance.ClassWeek) {
+	if week != 0 {
+		w.bool("replaces_class", week == attendance.ReplaceClass)
+	}
 }
 
 func (w *writer) specialDay(s attendance.SpecialDay) {
@@ -82,6 +90,11 @@ func (w *writer) specialDay(s attendance.SpecialDay) {
 	w.name("sessions")
 	w.sessions(s.Sessions)
 	w.bool("keep_days_off", s.KeepDaysOff)
+	w.classWeek(s.ClassWeek)
+	if s.Except.UserID != 0 {
+		w.uint("except_user_id", s.Except.UserID)
+		w.string("except_until", s.Except.Until.String())
+	}
 }
 
 func (w *writer) note(n attendance.Note) {

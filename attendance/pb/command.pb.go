@@ -955,6 +955,7 @@ type SetParams struct {
 	KeepYears      uint32                 `protobuf:"varint,10,opt,name=keep_years,json=keepYears,proto3" json:"keep_years,omitempty"`                // since level 5; 0 = the default
 	NoRequests     bool                   `protobuf:"varint,11,opt,name=no_requests,json=noRequests,proto3" json:"no_requests,omitempty"`             // since level 7
 	CoordinateDays uint32                 `protobuf:"varint,12,opt,name=coordinate_days,json=coordinateDays,proto3" json:"coordinate_days,omitempty"` // since level 14; 0 = not chosen
+	CountsFrom     int32                  `protobuf:"varint,13,opt,name=counts_from,json=countsFrom,proto3" json:"counts_from,omitempty"`             // since level 14; a day, 0 = all days
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1069,6 +1070,13 @@ func (x *SetParams) GetNoRequests() bool {
 func (x *SetParams) GetCoordinateDays() uint32 {
 	if x != nil {
 		return x.CoordinateDays
+	}
+	return 0
+}
+
+func (x *SetParams) GetCountsFrom() int32 {
+	if x != nil {
+		return x.CountsFrom
 	}
 	return 0
 }
@@ -2416,7 +2424,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fadd_teachers\x18\x06 \x03(\x04R\vaddTeachers\x12'\n" +
 	"\x0fremove_teachers\x18\a \x03(\x04R\x0eremoveTeachers\"(\n" +
 	"\vDeleteGroup\x12\x19\n" +
-	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\"\x95\x03\n" +
+	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\"\xb6\x03\n" +
 	"\tSetParams\x12\x1b\n" +
 	"\twindow_ms\x18\x01 \x01(\x03R\bwindowMs\x12\x17\n" +
 	"\askew_ms\x18\x02 \x01(\x03R\x06skewMs\x12\x1f\n" +
@@ -2434,7 +2442,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	" \x01(\rR\tkeepYears\x12\x1f\n" +
 	"\vno_requests\x18\v \x01(\bR\n" +
 	"noRequests\x12'\n" +
-	"\x0fcoordinate_days\x18\f \x01(\rR\x0ecoordinateDays\"%\n" +
+	"\x0fcoordinate_days\x18\f \x01(\rR\x0ecoordinateDays\x12\x1f\n" +
+	"\vcounts_from\x18\r \x01(\x05R\n" +
+	"countsFrom\"%\n" +
 	"\bSetClock\x12\x19\n" +
 	"\bclock_ms\x18\x01 \x01(\x03R\aclockMs\" \n" +
 	"\bSetLevel\x12\x14\n" +

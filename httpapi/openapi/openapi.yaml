@@ -1032,7 +1032,8 @@ paths:
       tags: [Days]
       summary: Create an assignment
       description: >-
-        A person comes before a group, and a group before the site; then the later since, then the later change.
+        A person comes before a group, and a group before the site; then the later since, then the later change. Among
+        groups, one with replaces_class comes first.
       x-access: {admin: allowed}
       x-problems: [erased_user, too_many, unknown_group, unknown_schedule, unknown_user]
       parameters:
@@ -1052,6 +1053,7 @@ paths:
                 schedule_id: {type: integer, description: 'Schedule.'}
                 since: {$ref: '#/components/schemas/Date', description: 'First day.'}
                 until: {$ref: '#/components/schemas/Date', description: 'Day after the last; absent for no end.'}
+                replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
             example: {to: site, schedule_id: 1, since: '2026-07-13'}
       responses:
         '201':
@@ -1155,9 +1157,10 @@ paths:
       summary: Create a special day
       description: >-
         It replaces the sessions of the week. One for groups comes before one for all; then the later change.
+        Hours for all leave out those who usually start more than three hours before or after the site: see own-hours.
         The front desk may do this for today's hours, with keep_days_off.
       x-access: {admin: allowed}
-      x-problems: [too_many, unknown_group]
+      x-problems: [own_case, too_many, unknown_group]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -1176,6 +1179,7 @@ paths:
                 kind: {type: string, enum: ['off', hours], description: 'No school, or other sessions.'}
                 sessions: {$ref: '#/components/schemas/Sessions'}
                 keep_days_off: {type: boolean, description: 'True if weekends and holidays among the days stay free.'}
+                replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
             example: {name: Natal, first: '2026-12-25', kind: 'off'}
       responses:
         '201':
@@ -1208,7 +1212,7 @@ paths:
       description: >-
         Absent fields stay as they are. The front desk may do this for today's hours, with keep_days_off.
       x-access: {admin: allowed}
-      x-problems: [fact_changed, too_many, unknown_fact, unknown_group]
+      x-problems: [fact_changed, own_case, too_many, unknown_fact, unknown_group]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1233,12 +1237,89 @@ paths:
       summary: Delete a special day
       description: The front desk may do this for today's hours, with keep_days_off.
       x-access: {admin: allowed}
-      x-problems: [fact_changed, unknown_fact]
+      x-problems: [fact_changed, own_case, unknown_fact]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/special-days/{id}/own-hours':
+    get:
+      operationId: getSpecialDaysIdOwnHours
+      tags: [Days]
+      summary: List who keeps their own hours on a special day
+      description: >-
+        The groups and people whose schedule starts more than three hours before or after that of the site, on some of
+        its days. The list is empty for days off, and for a special day with groups.
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The groups and people, in the order of their assignments.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items]
+                properties:
+                  items:
+                    type: array
+                    description: Groups and people.
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [id, name, kind]
+                      properties:
+                        id: {type: integer, description: Id of the group or the user., examples: [5]}
+                        name: {type: string, description: Name., examples: [VII-5]}
+                        kind: {type: string, enum: [class, department, person], description: What the id names.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/settings:
+    get:
+      operationId: getSettings
+      tags: [Days]
+      summary: Get the day from which attendance counts
+      x-access: {student: allowed, teacher: allowed, admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The settings.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Settings'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchSettings
+      tags: [Days]
+      summary: Set the day from which attendance counts
+      description: Earlier days have the code no_school, and keep their check-ins. Closed months keep their revisions.
+      x-access: {admin: allowed}
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [counts_from]
+              properties:
+                counts_from: {type: string, description: 'A day, always or undecided.'}
+            example: {counts_from: '2026-07-20'}
+      responses:
+        '200':
+          description: The settings.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Settings'}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/notes:
     get:
@@ -3864,6 +3945,23 @@ components:
         schedule_id: {type: integer, description: 'Schedule.'}
         since: {$ref: '#/components/schemas/Date', description: 'First day.'}
         until: {$ref: '#/components/schemas/Date', description: 'Day after the last; absent for no end.'}
+        replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
+    ReplacesClass:
+      type: boolean
+      description: >-
+        True if the fact of a department also applies to its members who are in a class, as for a work placement. False
+        leaves the week of their class alone, as for a club, and is the default. It is absent without a group, and in
+        facts from version 0.2.0, which replace the week.
+      examples: [true]
+    Settings:
+      type: object
+      additionalProperties: false
+      required: [counts_from]
+      properties:
+        counts_from:
+          type: string
+          description: The first day on which attendance counts. always for every day; undecided for none so far.
+          examples: ['2026-07-20']
     SpecialDay:
       type: object
       additionalProperties: false
@@ -3878,6 +3976,9 @@ components:
         kind: {type: string, enum: ['off', hours], description: 'No school, or other sessions.'}
         sessions: {$ref: '#/components/schemas/Sessions'}
         keep_days_off: {type: boolean, description: 'True if weekends and holidays among the days stay free.'}
+        replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
+        except_user_id: {type: integer, description: 'The author, if it would have changed their own letter.'}
+        except_until: {$ref: '#/components/schemas/Date', description: 'First day on which it applies to that user.'}
     Note:
       type: object
       additionalProperties: false
@@ -4600,6 +4701,10 @@ components:
             Days for which coordinates are kept. If it is absent they are 30, and data from version 0.1.0 keeps all
             coordinates and school years.
           examples: [60]
+        counts_from:
+          type: string
+          description: The first day on which attendance counts, or undecided. It is absent if every day counts.
+          examples: ['2026-07-20']
         no_requests: {type: boolean, description: True if pupils cannot request leave themselves., examples: [true]}
         export_margin: {type: integer, description: Number of exported events that are kept., examples: [10000]}
         school_name: {type: string, description: Name of the school on pages and prints., examples: [SMAN 1 Contoh]}

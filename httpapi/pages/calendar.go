@@ -53,10 +53,19 @@ func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 		return err
 	}
 	today := tx.Today()
+	usual := firstHours(cmp.Or(site.Version(today), new(attendance.Version)).Week)
 	if d.Values == nil {
-		d.Values = hoursValues(firstHours(cmp.Or(site.Version(today), new(attendance.Version)).Week))
+		d.Values = hoursValues(usual)
 		d.Values.Set("keep_days_off", "on")
 	}
+	year := attendance.Dates{First: today, Last: today + attendance.MaxDates - 1}
+	keeping, err := facts.OwnHours(tx, attendance.SpecialDay{Dates: year, Sessions: []attendance.Hours{usual}})
+	if err != nil {
+		return err
+	}
+	d.OwnHours = namesOfShifts(keeping)
+	d.MayReplace = len(site.Departments) > 0 && tx.Meta().Level >= attendance.HoursLevel
+
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	for _, g := range groups {
 		d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: d.Values.Has(fmt.Sprint("pick.", g.ID))})
@@ -64,28 +73,48 @@ func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 	groups = append(groups, archived...)
 	byFirst := func(a, b attendance.Fact) int { return cmp.Compare(a.Days().Since, b.Days().Since) }
 	for _, f := range slices.SortedStableFunc(slices.Values(site.Entered), byFirst) {
-		switch day, ok := f.Content.(attendance.SpecialDay); {
-		case !ok:
-		case day.Last < today:
-			d.Past = append(d.Past, uiSpecialDay(f.ID, day, groups))
-		default:
-			d.Coming = append(d.Coming, uiSpecialDay(f.ID, day, groups))
+		day, ok := f.Content.(attendance.SpecialDay)
+		if !ok {
+			continue
+		}
+		row, err := readSpecialDay(tx, f.ID, day, groups)
+		if err != nil {
+			return err
+		}
+		row.MayDelete = true
+		if day.Last < today {
+			d.Past = append(d.Past, row)
+		} else {
+			d.Coming = append(d.Coming, row)
 		}
 	}
 	slices.Reverse(d.Past)
 	return nil
 }
 
-func uiSpecialDay(id uint64, day attendance.SpecialDay, groups []attendance.Group) ui.SpecialDay {
+// readSpecialDay returns the row of a special day, with those whom it leaves out.
+func readSpecialDay(
+	tx *access.Scope, id uint64, day attendance.SpecialDay, groups []attendance.Group,
+) (ui.SpecialDay, error) {
 	row := ui.SpecialDay{
 		ID: id, Name: day.Name, Dates: uiDates(day.Dates), Hours: uiHours(day.Sessions), ForAll: len(day.Groups) == 0,
 	}
 	for _, g := range groups {
 		if slices.Contains(day.Groups, g.ID) {
 			row.Groups = append(row.Groups, g.Name)
+			isDepartment := g.Kind != attendance.Class
+			row.KeepsClass = row.KeepsClass || (isDepartment && day.ClassWeek == attendance.KeepClass)
+			row.ReplacesClass = row.ReplacesClass || (isDepartment && day.ClassWeek != attendance.KeepClass)
 		}
 	}
-	return row
+	keeping, err := facts.OwnHours(tx, day)
+	row.OwnHours = namesOfShifts(keeping)
+	if err != nil || day.Except.Until <= day.First {
+		return row, err
+	}
+	author, err := tx.User(day.Except.UserID)
+	row.Author, row.AuthorThrough = author.Name, min(day.Except.Until-1, day.Last).Time()
+	return row, err
 }
 
 func uiDates(d attendance.Dates) ui.Dates {
@@ -97,6 +126,9 @@ func uiDates(d attendance.Dates) ui.Dates {
 
 func addSpecialDay(r *auth.Request, in *form) (err error) {
 	day := attendance.SpecialDay{Name: in.text("name"), Groups: in.pickedIDs()}
+	if len(day.Groups) > 0 && in.values.Has("replaces_class") {
+		day.ClassWeek = attendance.ReplaceClass
+	}
 	day.Dates, err = in.dates()
 	if err == nil && in.text("kind") == "hours" {
 		var h attendance.Hours

@@ -57,6 +57,7 @@ func (s *Site) testReader(r *auth.Request) error {
 func readCards(r *auth.Request) (d ui.Cards, err error) {
 	d.Format = string(keepReader(r))
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error {
+		d.Counting = countingOn(tx.Params(), tx.Today())
 		groups, err := tx.AllGroups()
 		grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 		for _, g := range groups {

@@ -56,6 +56,11 @@ func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err 
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
 		refreshAt(&d.Live, classes...)
 		hours = readTodaysHours(tx, site, &d)
+		if !r.Route.Part {
+			if d.Day, err = readHoursOfDay(tx, site); err != nil {
+				return err
+			}
+		}
 		return errors.Join(
 			b.readSections(classes, others, &d), b.readUncalled(classes, &d), b.search(&d), b.readUnknownCards(&d))
 	})
@@ -192,21 +197,11 @@ func (b rows) search(d *ui.DeskBoard) error {
 	return nil
 }
 
-// readTodaysHours reads the sessions and the special hours of the site. It returns the running session as a form.
+// readTodaysHours reads the sessions of the site. It returns the running session as a form.
 func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) url.Values {
 	running := site.Running(tx.Now())
 	day := running.Day
 	d.Hours = uiHours(site.Sessions(day))
-	for _, f := range site.Entered {
-		switch c := f.Content.(type) {
-		case attendance.SpecialDay:
-			if isTodaysHours(c, day) && facts.MayChange(tx, c, nil) {
-				d.Special = append(d.Special, uiSpecialDay(f.ID, c, nil))
-			}
-		case attendance.Assignment:
-			d.OtherHours = d.OtherHours || c.ScheduleID != site.Assigned(day)
-		}
-	}
 	if running.Number == 0 {
 		return nil
 	}
@@ -216,15 +211,11 @@ func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) u
 	return form
 }
 
-func isTodaysHours(s attendance.SpecialDay, day attendance.Day) bool {
-	return s.Days() == day.Only() && len(s.Groups) == 0 && len(s.Sessions) > 0
-}
-
 // setTodaysHours replaces one session of the site. Its other session and its margins stay.
 func setTodaysHours(r *auth.Request, in *form) error {
 	day, errDay := readDay(in.values, "date")
 	session, errSession := in.session()
-	h, errHours := readHours(in.values, "end")
+	h, errHours := parseHours(in.values, "end")
 	if err := cmp.Or(errDay, errSession, errHours); err != nil {
 		return err
 	}

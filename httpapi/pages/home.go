@@ -250,7 +250,7 @@ func readPresentRecords(tx *access.Scope, me register.Attendee, today attendance
 // readOwnMark reads the caller's letter of the running session, and returns its hours, or nil if there is none.
 func readOwnMark(me register.Attendee, now attendance.Millis, d *ui.Today) *attendance.Hours {
 	f, s := me.Facts, me.Session
-	if !f.IsMember(s.Day) || (f.Version(s.Day) == nil && s.Number == 0) {
+	if !f.IsMember(s.Day) || !f.Counts(s.Day) || (f.Version(s.Day) == nil && s.Number == 0) {
 		return nil
 	}
 	mark := me.Mark()

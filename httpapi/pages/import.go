@@ -42,6 +42,7 @@ func (s *Site) showImport(r *auth.Request, status int, d ui.Import) error {
 	if err != nil {
 		return err
 	}
+	d.Counting = live.Counting
 	for _, job := range s.Importer.Recent(r.Context()) {
 		d.Recent = append(d.Recent, ui.RecentImport{Href: importsPath + job.ID, At: job.CreatedAt.In(live.Now.Location())})
 	}

@@ -90,6 +90,7 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 		if err := describeRetention(tx.ReadTx, today, &d); err != nil {
 			return err
 		}
+		d.Undecided = p.CountsFrom == attendance.Undecided
 		if d.Sizes == nil {
 			for _, span := range spans {
 				q := quantity(*span.of(&p))
@@ -98,7 +99,7 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 			d.School, d.Zone = p.School, p.Zone.Name
 			d.Margin = strconv.FormatUint(p.ExportMargin, 10)
 			d.Years, d.Days = retentionTexts(p, d.Held)
-			d.NoRequests = p.NoRequests
+			d.NoRequests, d.CountsFrom = p.NoRequests, countsText(p)
 			d.Seen = fingerprint(p)
 		}
 		return nil
@@ -121,8 +122,9 @@ func amount(name, value, unit string) ui.Amount {
 // fingerprint identifies the parameters that a form was made from, so that it does not undo
 // a concurrent change.
 func fingerprint(p attendance.Params) string {
-	// During an upgrade, a form may come from a program that lacks this field.
-	text := strings.Replace(fmt.Sprintf("%+v", p), " CoordinateDays:0}", "}", 1)
+	// During an upgrade, a form may come from a program that lacks these fields.
+	text := strings.Replace(fmt.Sprintf("%+v", p), " CountsFrom:1970-01-01}", "}", 1)
+	text = strings.Replace(text, " CoordinateDays:0}", "}", 1)
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(text)))[:16]
 }
 
@@ -135,13 +137,16 @@ func (s *Site) setParams(r *auth.Request) error {
 	d := ui.Params{
 		Form: ui.Form{Key: in.key}, Seen: in.text("seen"),
 		School: in.text(schoolField), Margin: in.text(marginField), Zone: in.text(zoneField), Years: in.text(yearsField),
-		NoRequests: in.text(requestsField) != "", Days: in.text(daysField),
+		NoRequests: in.text(requestsField) != "", Days: in.text(daysField), CountsFrom: in.text(countsField),
 	}
 	for _, span := range spans {
 		d.Sizes = append(d.Sizes, amount(span.name, in.text(span.name), in.text(span.name+"_unit")))
 	}
 	var after attendance.Params
 	before, held, err := admin.ParamsToChange(r.Context(), r.Caller, in.key)
+	if !in.values.Has(countsField) { // the form of an older program
+		d.CountsFrom = countsText(before)
+	}
 	if err == nil {
 		after, err = in.params(before, held, s.Clock.Now())
 	}
@@ -176,7 +181,7 @@ func (f *form) params(before attendance.Params, held bool, now time.Time) (atten
 	after := before
 	after.School = f.text(schoolField)
 	after.NoRequests = f.text(requestsField) != ""
-	var wrong []invalid.Field
+	wrong := f.countsFrom(&after)
 	for _, span := range spans {
 		m, ok := f.span(span.name)
 		if !ok {
@@ -233,6 +238,7 @@ func paramChanges(before, after attendance.Params, held bool) (changes []ui.Chan
 			changes = append(changes, ui.Change{Name: name, Before: before, After: after})
 		}
 	}
+	add(countsField, countsQuantity(before), countsQuantity(after))
 	add(schoolField, ui.Quantity{Value: before.School}, ui.Quantity{Value: after.School})
 	answer := map[bool]ui.Quantity{true: {Unit: "yes"}, false: {Unit: "no"}}
 	add(requestsField, answer[before.NoRequests], answer[after.NoRequests])

@@ -21,6 +21,7 @@ func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
 		day, _ := zone.Day(now)
 		*l = ui.Live{Now: site(zone).local(now), Next: zone.Start(day + 1).Time(), Epoch: s.Node.Status().History(), Seq: tx.Meta().Seq}
+		l.Counting = countingOn(tx.Params(), day)
 		return f(tx, day)
 	})
 	l.Stale = fresh.Stale

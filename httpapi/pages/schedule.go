@@ -85,6 +85,12 @@ func hoursValues(h attendance.Hours) url.Values {
 
 // readHours is the inverse of hoursValues, with the end in a given field.
 func readHours(v url.Values, endField string) (attendance.Hours, error) {
+	h, err := parseHours(v, endField)
+	return h, cmp.Or(err, h.Check())
+}
+
+// parseHours is readHours without the check of the result.
+func parseHours(v url.Values, endField string) (attendance.Hours, error) {
 	minute := func(field string) attendance.Minute {
 		if m, ok := attendance.ParseTypedMinute(v.Get(field)); ok {
 			return m
@@ -98,7 +104,7 @@ func readHours(v url.Values, endField string) (attendance.Hours, error) {
 		return h, invalid.New("tolerance", invalid.NotNumber)
 	}
 	h.Tolerance, h.AbsentFrom = attendance.Minute(tolerance), h.During(minute("absent_from"))
-	return h, h.Check()
+	return h, nil
 }
 
 // firstHours returns the first session of a week, or else the usual one.

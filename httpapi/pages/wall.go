@@ -62,7 +62,8 @@ func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error
 			d.Classes = append(d.Classes, card)
 		}
 		site, err := tx.SiteFacts(day.Only().Widen(1))
-		if session := wallSession(classes, site, tx.Now()); session.Number != 0 || site.Version(day) != nil {
+		session := wallSession(classes, site, tx.Now())
+		if session.Number != 0 || (site.Version(day) != nil && site.Counts(day)) {
 			d.Banner = bannerOf(site.Zone, session, tx.Now(), d.Count)
 		}
 		return err

@@ -106,3 +106,31 @@ func deleteScheduleVersion(r *auth.Request) error {
 	}
 	return deleteFact(r, attendance.ScheduleFact, since)
 }
+
+type namedJSON struct {
+	ID   uint64 `json:"id"`
+	Name string `json:"name"`
+	Kind string `json:"kind"`
+}
+
+type ownHoursJSON struct {
+	Items []namedJSON `json:"items"`
+}
+
+func getOwnHours(r *auth.Request) error {
+	var shifts []facts.Shift
+	if _, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) error {
+		f, err := facts.Find(s, facts.Ref{Kind: attendance.SpecialDayFact, ID: id})
+		if day, ok := f.Content.(attendance.SpecialDay); ok && err == nil {
+			shifts, err = facts.OwnHours(s, day)
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	out := ownHoursJSON{Items: []namedJSON{}}
+	for _, s := range shifts {
+		out.Items = append(out.Items, namedJSON{s.ID, s.Name, s.Kind})
+	}
+	return r.SendJSON(http.StatusOK, out)
+}

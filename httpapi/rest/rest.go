@@ -163,6 +163,9 @@ func (a *API) Routes() []auth.Route {
 		get("/recap", access.SignedIn.About(access.People), a.getRecap),
 		post("/closings", access.Admins, postClosing),
 		del("/schedules/{id}/versions/{since}", access.Admins, deleteScheduleVersion),
+		get("/special-days/{id}/own-hours", access.Admins, getOwnHours),
+		get("/settings", access.SignedIn, getSettings),
+		patch("/settings", access.Admins, patchSettings),
 
 		get("/users", access.Staff.About(access.People), a.getUsers),
 		post("/users", access.Admins, a.postUser),

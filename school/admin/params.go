@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"hadir/attendance"
+	"hadir/attendance/invalid"
 	"hadir/school/access"
+	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -32,4 +34,26 @@ func ParamsToChange(ctx context.Context, c *access.Caller, key string) (p attend
 func SetParams(ctx context.Context, c *access.Caller, key string, p attendance.Params) error {
 	_, err := c.Change(ctx, key, attendance.SetParams{Params: p})
 	return err
+}
+
+// ReadCountsFrom reads a body with a value of attendance.Params.CountsFrom.
+func ReadCountsFrom(in *input.Body) (attendance.Day, error) {
+	const field = "counts_from"
+	text, present := in.Text(field, attendance.MaxName)
+	in.Require(field, present)
+	day, ok := attendance.ParseCountsFrom(text)
+	if present && !ok {
+		in.Wrong(field, invalid.Choice, "a day such as 2026-11-23, always, undecided")
+	}
+	return day, in.Done()
+}
+
+// SetCountsFrom sets the day from which attendance counts, and returns the new parameters.
+func SetCountsFrom(ctx context.Context, c *access.Caller, key string, day attendance.Day) (attendance.Params, error) {
+	p, _, err := ParamsToChange(ctx, c, key)
+	if err != nil {
+		return p, err
+	}
+	p.CountsFrom = day
+	return p, SetParams(ctx, c, key, p)
 }

@@ -5,6 +5,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/school/access"
 )
 
 var assignments = Kind{
@@ -13,6 +14,7 @@ var assignments = Kind{
 	Rights:     adminsOnly,
 	filters:    []string{"date", "from", "to", "user_id"},
 	read:       readAssignment,
+	complete:   completeAssignment,
 }
 
 var targets = []attendance.Target{attendance.ToSite, attendance.ToGroup, attendance.ToPerson}
@@ -35,5 +37,40 @@ func readAssignment(r reader, old attendance.Content) attendance.Content {
 	if !r.day("until", &a.Until) && r.isNew {
 		a.Until = attendance.Forever
 	}
+	r.classWeek(&a.ClassWeek, a.NamedGroups())
 	return a
+}
+
+// classWeek reads whether a fact about some groups replaces the week of a class.
+func (r reader) classWeek(to *attendance.ClassWeek, groups []uint64) {
+	switch replaces := r.Bool("replaces_class"); {
+	case len(groups) == 0:
+		*to = 0
+		if replaces != nil && *replaces {
+			r.Wrong("replaces_class", invalid.Requires, "a group")
+		}
+	case replaces == nil:
+	case *replaces:
+		*to = attendance.ReplaceClass
+	default:
+		*to = attendance.KeepClass
+	}
+}
+
+// defaultClassWeek returns the ClassWeek of a change that has none. A fact that named groups before keeps its effect.
+func defaultClassWeek(s *access.Scope, old, changed attendance.Content) attendance.ClassWeek {
+	isOld := old != nil && len(old.NamedGroups()) > 0
+	if isOld || len(changed.NamedGroups()) == 0 || s.Meta().Level < attendance.HoursLevel {
+		return 0
+	}
+	return attendance.KeepClass
+}
+
+func completeAssignment(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
+	a, ok := c.(attendance.Assignment)
+	if !ok {
+		return c, nil
+	}
+	a.ClassWeek = cmp.Or(a.ClassWeek, defaultClassWeek(s, old.Content, a))
+	return a, nil
 }

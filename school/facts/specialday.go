@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -22,6 +23,8 @@ var specialDays = Kind{
 	filters: []string{"date", "from", "to"},
 	read:    readSpecialDay,
 	check:   checkSpecialDay,
+
+	complete: completeSpecialDay,
 }
 
 func readSpecialDay(r reader, old attendance.Content) attendance.Content {
@@ -31,6 +34,8 @@ func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 	if groups, ok := r.IDs("groups", attendance.MaxSpecialGroups); ok {
 		s.Groups = groups
 	}
+	r.classWeek(&s.ClassWeek, s.Groups)
+	s.Except = attendance.Exception{} // that of another author ends with this decision
 	if keep := r.Bool("keep_days_off"); keep != nil {
 		s.KeepDaysOff = *keep
 	}
@@ -45,6 +50,14 @@ func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 		r.Wrong("kind", invalid.Choice, "off (without sessions), hours (with sessions)")
 	}
 	return s
+}
+
+func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
+	if day, ok := c.(attendance.SpecialDay); ok {
+		day.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(s, old.Content, day))
+		c = day
+	}
+	return keepOwnLetters(s, old, c)
 }
 
 // checkSpecialDay lets the front desk set the hours of its day.
@@ -64,13 +77,18 @@ type HoursChange struct {
 }
 
 // SetHours stores a change as a special day. The other sessions stay as they are, and so do the margins of this one.
+// A cut-off that was left where it was moves with a start that passes it.
 func SetHours(ctx context.Context, c *access.Caller, key string, change HoursChange) error {
 	day := change.Day
 	special := attendance.SpecialDay{Name: change.Name, KeepDaysOff: true}
 	special.Dates = attendance.Dates{First: day, Last: day}
+	var isRetry bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		site, err := s.SiteFacts(day.Only())
 		special.Sessions = slices.Clone(site.Sessions(day))
+		if err == nil {
+			_, isRetry, err = s.Key(c.Principal(), key)
+		}
 		return err
 	}); err != nil {
 		return err
@@ -82,6 +100,12 @@ func SetHours(ctx context.Context, c *access.Caller, key string, change HoursCha
 	h, old := change.Hours, &special.Sessions[change.Session-1]
 	h.Opens, h.Closes = old.Opens, old.Closes
 	h.EarlyTolerance = old.EarlyTolerance
+	if h.AbsentFrom < h.Start && (h.AbsentFrom == old.AbsentFrom.OnClock() || isRetry) {
+		h.AbsentFrom = min(h.Start+old.AbsentFrom-old.Start, h.End)
+	}
+	if err := h.Check(); err != nil {
+		return err
+	}
 	*old = h
 	_, err := Replace(ctx, c, key, 0, special)
 	return err

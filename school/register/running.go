@@ -27,7 +27,7 @@ func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 	}
 	m := v.Marks[min(max(int(a.Session.Number), 1), len(v.Marks))-1]
 	switch {
-	case m.Code != attendance.NoSchool || a.Facts.Version(a.Session.Day) != nil:
+	case m.Code != attendance.NoSchool || a.Facts.Version(a.Session.Day) != nil || !a.Facts.Counts(a.Session.Day):
 	case m.ArrivedAt != 0:
 		m.Code = attendance.Present
 	default:

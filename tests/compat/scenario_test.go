@@ -158,6 +158,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.senders()
 		w.lists()
 		w.directions()
+		w.hours()
 		return w.log
 	}
 	if level >= attendance.PeopleLevel {

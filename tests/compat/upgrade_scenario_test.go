@@ -111,3 +111,24 @@ func (w *writer) directions() {
 		w.propose(reader, "", b, attendance.AcceptedStatus, attendance.NoReason)
 	}
 }
+
+// hours covers the appended fields of assignments and special days, and both kinds of Params.CountsFrom.
+func (w *writer) hours() {
+	enter := func(c attendance.Content) uint64 { return w.mustDo(admin, "", attendance.PutFact{Content: c}).ID }
+	today, _ := berlin.Day(w.now)
+	club := w.mustDo(admin, "", attendance.PutGroup{Name: "Pramuka", Kind: attendance.Department}).ID
+	schedule := enter(attendance.Schedule{Name: "Sore", Versions: []attendance.Version{{Since: today}}})
+	enter(attendance.Assignment{
+		ScheduleID: schedule, GroupID: club, Period: today.Onwards(), ClassWeek: attendance.KeepClass,
+	})
+	enter(attendance.SpecialDay{
+		Name: "PKL", Dates: attendance.Dates{First: today, Last: today}, Groups: []uint64{club},
+		ClassWeek: attendance.ReplaceClass, Except: attendance.Exception{UserID: admin.ID, Until: today + 1},
+	})
+
+	p := attendance.DefaultParams()
+	p.Zone, p.KeepYears, p.CoordinateDays = berlin, 2, 45
+	for _, p.CountsFrom = range []attendance.Day{attendance.Undecided, today} {
+		w.mustDo(admin, "", attendance.SetParams{Params: p})
+	}
+}

@@ -447,6 +447,16 @@ var mutants = []mutant{
 		pkgs:  []string{"./attendance"}, run: "TestCorrectionChangesOnlyWhatItNames",
 	},
 	{
+		name: "hours-for-all-shifts", breaks: "special hours for all make an afternoon class absent",
+		edits: []edit{{"attendance/hours.go", "sameShift Minute = 3 * 60", "sameShift Minute = 24 * 60"}},
+		pkgs:  []string{"./attendance"}, run: "TestHoursApplyToThoseTheyAreMeantFor",
+	},
+	{
+		name: "club-replaces-class", breaks: "a club's days off erase absences from the sheet of a class",
+		edits: []edit{{"attendance/hours.go", "week != KeepClass ||", "week <= ReplaceClass ||"}},
+		pkgs:  []string{"./attendance"}, run: "TestHoursApplyToThoseTheyAreMeantFor",
+	},
+	{
 		name: "roll-calls-add-up", breaks: "a roll call leaves the earlier one of its session in effect",
 		edits: []edit{{"fsm/fact.go", "Fact{ID: old.ID, Content: call}", "Fact{Seq: old.Seq, Content: call}"}},
 		pkgs:  fsmTests, run: "TestRollCallReplacesTheEarlierOneOfItsSession",

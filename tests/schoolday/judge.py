@@ -14,35 +14,61 @@ PRESENT, LATE, SICK, EXCUSED, ON_DUTY, ABSENT, NOT_YET, NO_SCHOOL = range(1, 9)
 APPROVED = 2
 IN, OUT = 1, 2  # also the parts of a correction
 CODE_PART, DISCARDS_PART = 4, 8
+KEEP_CLASS, REPLACE_CLASS = 1, 2
 
 
 def groups_on(f, day):
     return {m.Group for m in f.memberships if m.Since <= day < m.Until}
 
 
-def week_on(f, day):
-    """Person before group before site, then the later since, then the higher seq."""
+def followed(f, day, fact):
+    """Return the groups through which a fact can reach the person: not departments, if it keeps a class's week."""
+    classes = groups_on(f, day) - set(f.departments)
+    return classes if classes and fact.ClassWeek == KEEP_CLASS else groups_on(f, day)
+
+
+def schedule_on(f, day, assignments):
+    """Person before placement before group before site, then the later since, then the higher seq."""
     candidates = [
-        ((bool(a.UserID), bool(a.GroupID), a.Since, seq, v.Since, n), v.Week)
-        for seq, a in enumerate(f.assignments)
-        if a.Since <= day < a.Until and (not a.GroupID or a.GroupID in groups_on(f, day))
+        ((bool(a.UserID), a.ClassWeek == REPLACE_CLASS, bool(a.GroupID), a.Since, seq, v.Since, n), v)
+        for seq, a in enumerate(assignments)
+        if a.Since <= day < a.Until and (not a.GroupID or a.GroupID in followed(f, day, a))
         for n, v in enumerate(f.versions)
         if v.Schedule == a.ScheduleID and v.Since <= day
     ]
-    return max(candidates)[1][(day + 3) % 7] if candidates else None
+    return max(candidates)[1] if candidates else None
+
+
+def usual_start(version, day):
+    days = [version.Week[(day + 3) % 7], *version.Week] if version else []
+    return next((sessions[0].Start for sessions in days if sessions), None)
+
+
+def meant_for(f, day, special):
+    if special.Groups:
+        return bool(followed(f, day, special) & set(special.Groups))
+    own = schedule_on(f, day, f.assignments)
+    site = schedule_on(f, day, [a for a in f.assignments if not a.GroupID and not a.UserID])
+    if not special.Sessions or own is site:
+        return True
+    start, others = usual_start(own, day), usual_start(site, day)
+    return start is not None and abs(start - (special.Sessions[0].Start if others is None else others)) <= 180
 
 
 def sessions_of(f, day):
     """Group before all, then the higher seq."""
     def first(specials):
         if not specials:
-            return week_on(f, day)
+            version = schedule_on(f, day, f.assignments)
+            return version and version.Week[(day + 3) % 7]
         s = specials[0][-1]
         return None if s.KeepDaysOff and not first(specials[1:]) else s.Sessions
 
+    if day < f.counts_from:
+        return []
     return first(sorted(
         ((bool(s.Groups), seq, s) for seq, s in enumerate(f.specials)
-         if s.First <= day <= s.Last and (not s.Groups or groups_on(f, day) & set(s.Groups))),
+         if s.First <= day <= s.Last and meant_for(f, day, s)),
         reverse=True)) or []
 
 

@@ -26,6 +26,8 @@ type sample struct {
 	Day         attendance.Day          `json:"day"`
 	AsOf        int                     `json:"as_of"`
 	Memberships []membership            `json:"memberships"`
+	Departments []uint64                `json:"departments"`
+	CountsFrom  attendance.Day          `json:"counts_from"`
 	Versions    []version               `json:"versions"`
 	Assignments []attendance.Assignment `json:"assignments"`
 	Specials    []attendance.SpecialDay `json:"specials"`
@@ -200,17 +202,21 @@ func (g *generator) sample() sample {
 	g.day = 20_780 + attendance.Day(g.IntN(7))
 	s := sample{Day: g.day, AsOf: g.instant()}
 	s.Memberships = some(1+g.IntN(3), func() membership { return membership{g.id(), g.period()} })
+	s.Departments = some(g.IntN(3), g.id)
+	s.CountsFrom = pick(g, 0, 0, 0, g.day-9, g.near())
 	s.Versions = some(2+g.IntN(3), func() version {
 		return version{g.id(), attendance.Version{Since: g.period().Since, Week: attendance.Week(some(7, g.sessions))}}
 	})
 	s.Assignments = some(1+g.IntN(6), func() attendance.Assignment {
-		a := pick(g, attendance.Assignment{}, attendance.Assignment{GroupID: g.id()}, attendance.Assignment{UserID: 1})
+		toGroup := attendance.Assignment{GroupID: g.id(), ClassWeek: attendance.ClassWeek(g.IntN(3))}
+		a := pick(g, attendance.Assignment{}, toGroup, attendance.Assignment{UserID: 1})
 		a.ScheduleID, a.Period = g.id(), g.period()
 		return a
 	})
 	s.Specials = some(g.IntN(4), func() attendance.SpecialDay {
 		return attendance.SpecialDay{
 			Dates: g.dates(), Groups: some(g.IntN(3), g.id), Sessions: g.sessions(), KeepDaysOff: g.IntN(3) == 0,
+			ClassWeek: attendance.ClassWeek(g.IntN(3)),
 		}
 	})
 	s.Notes = some(g.IntN(4), func() note {
@@ -249,6 +255,7 @@ func (g *generator) judge(s sample) []mark {
 		return int(t)/60_000 + offset
 	}
 	f := attendance.Facts{Groups: make(map[uint64]attendance.Periods)}
+	f.Departments, f.CountsFrom = s.Departments, s.CountsFrom
 	f.Zone.Changes = []attendance.ZoneChange{{OffsetS: int32(60 * offset)}}
 	for _, m := range s.Memberships {
 		f.Groups[m.Group] = f.Groups[m.Group].With(m.Period)

@@ -1,5 +1,6 @@
 // The script of every page.
 import { clockOf } from "./lib/clock";
+import { keepCutOff } from "./lib/hours";
 import { poll } from "./lib/poll";
 import { forget } from "./lib/profile";
 import { sheet } from "./lib/sheet";
@@ -94,4 +95,11 @@ addEventListener("pageshow", (event) => {
   if (event.persisted) location.reload();
 });
 
-document.querySelector<HTMLElement>("[data-focus]")?.focus();
+document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
+
+// The first invalid field comes into view with its reason, wherever its form is on the page.
+const wrong = document.querySelector<HTMLElement>('.wrong[id^="wrong-"]');
+const invalid = wrong && document.querySelector<HTMLElement>('[aria-invalid="true"]');
+document.querySelectorAll("details").forEach((details) => (details.open ||= details.contains(wrong)));
+(invalid ?? document.querySelector<HTMLElement>("[data-focus]"))?.focus();
+wrong?.scrollIntoView({ block: "center" });

@@ -16,6 +16,7 @@ const (
 	// earlyBy is how much earlier some classes begin: enough for their missing pupils to be absent.
 	earlyBy   attendance.Minute = 90
 	dayLength attendance.Minute = 7 * 60
+	minLength attendance.Minute = 90
 	dutyDays                    = 364
 )
 
@@ -46,11 +47,16 @@ func (s *School) Commands(params attendance.Params, now attendance.Millis) []clu
 	return slices.DeleteFunc(b.commands, func(c cluster.Dated) bool { return c.At > now })
 }
 
-// everyDay returns a week whose seven days have the same start.
+// everyDay returns a week whose seven days have the same start. Lessons end with the day, unless that leaves
+// too little of them.
 func everyDay(since attendance.Day, start attendance.Minute) attendance.Version {
 	v := attendance.Version{Since: since}
+	end := min(start+dayLength, attendance.DayMinutes-1)
+	if end-start < minLength {
+		end = start + dayLength
+	}
 	for i := range v.Week {
-		v.Week[i] = []attendance.Hours{attendance.NewHours(start, min(start+dayLength, attendance.DayMinutes-1))}
+		v.Week[i] = []attendance.Hours{attendance.NewHours(start, end)}
 	}
 	return v
 }

@@ -180,5 +180,8 @@ func TestSampleSchoolStartsAtAnyTimeOfDay(t *testing.T) {
 		if v.Since != sunday || h.Check() != nil || now < h.Start-startsIn || now > min(h.Start+h.Tolerance, h.End) {
 			t.Fatalf("at %s: %+v", now, v)
 		}
+		if h.LateFrom() >= h.AbsentFrom || h.AbsentFrom >= h.End {
+			t.Fatalf("at %s, the times are out of order: %+v", now, h)
+		}
 	}
 }

@@ -1,0 +1,58 @@
+package pages
+
+import (
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/ui"
+)
+
+// readHoursOfDay returns all that decides the hours of the site's running day besides its week.
+func readHoursOfDay(tx *access.Scope, site attendance.Facts) (d ui.HoursOfDay, err error) {
+	day := site.Running(tx.Now()).Day
+	if !tx.ToView(day.Only()).Everyone() {
+		day = tx.Today()
+	}
+	flood := attendance.SpecialDay{Dates: attendance.Dates{First: day, Last: day}, Sessions: site.Timetable(day)}
+	keeping, errKeeping := facts.OwnHours(tx, flood)
+	others, errOthers := facts.OtherHours(tx, day)
+	groups, err := tx.AllGroups()
+	if err := errors.Join(errKeeping, errOthers, err); err != nil {
+		return d, err
+	}
+	d.OwnHours = namesOfShifts(keeping)
+
+	for _, shift := range others {
+		hours := uiHours(shift.Sessions)
+		i := slices.IndexFunc(d.Shifts, func(s ui.Shift) bool { return slices.Equal(s.Hours, hours) })
+		if i < 0 {
+			i, d.Shifts = len(d.Shifts), append(d.Shifts, ui.Shift{Hours: hours})
+		}
+		d.Shifts[i].Names = append(d.Shifts[i].Names, shift.Name)
+	}
+
+	for _, f := range site.Entered {
+		special, ok := f.Content.(attendance.SpecialDay)
+		if !ok || !special.Days().Has(day) {
+			continue
+		}
+		special.First, special.Last = day, day // the front desk sees nothing of other days
+		row, err := readSpecialDay(tx, f.ID, special, groups)
+		if err != nil {
+			return d, err
+		}
+		row.MayDelete = f.Days() == day.Only() && facts.MayDeleteSpecialDay(tx, f)
+		d.Special = append(d.Special, row)
+	}
+	return d, nil
+}
+
+func namesOfShifts(shifts []facts.Shift) (names []string) {
+	for _, s := range shifts {
+		names = append(names, s.Name)
+	}
+	return names
+}

@@ -1,0 +1,105 @@
+package facts
+
+import (
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+)
+
+// keepOwnLetters returns a special day that changes no letter of the caller on a day that has begun, if need be with
+// an exception. changed is nil for a deletion. It returns a problem if no exception helps.
+//
+// A school may have one administrator, who therefore can always give everyone a day off, and delete a mistake.
+func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
+	day, isAdmin := as[attendance.SpecialDay](changed), s.Viewer.Role == attendance.Admin
+	canExcept := s.Meta().Level >= attendance.HoursLevel
+	exceptions := []attendance.Exception{{}}
+	switch {
+	case isAdmin && (len(day.Groups)+len(day.Sessions) == 0 || !canExcept):
+		return changed, nil
+	case canExcept && changed != nil && (isAdmin || len(day.Groups) == 0):
+		if earlier := as[attendance.SpecialDay](old.Content).Except; earlier.UserID == s.Viewer.ID {
+			exceptions = append(exceptions, earlier)
+		}
+		until := min(begunDays(s).Until, day.Last+1)
+		exceptions = append(exceptions, attendance.Exception{UserID: s.Viewer.ID, Until: until})
+	}
+
+	for _, except := range exceptions {
+		if changed != nil {
+			day.Except = except
+			changed = day
+		}
+		if changes, err := changesOwnLetters(s, old, changed); err != nil || !changes {
+			return changed, err
+		}
+	}
+	return nil, refusal(attendance.OwnCase)
+}
+
+// begunDays returns the days up to today. The front desk reaches tomorrow only once a session of it has opened.
+func begunDays(s *access.Scope) attendance.Period {
+	if s.Viewer.Role == attendance.Admin {
+		return attendance.Period{Until: s.Today() + 1}
+	}
+	return attendance.Period{Until: s.Today() + 2}
+}
+
+// changesOwnLetters reports whether replacing a special day could change a letter of the caller on a day that has
+// begun. old has no content for a new one, and changed is nil for a deletion.
+func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (bool, error) {
+	for _, c := range []attendance.Content{old.Content, changed} {
+		if c == nil || c.Days().Within(begunDays(s)).IsEmpty() {
+			continue
+		}
+		days := c.Days().Within(begunDays(s))
+		register, err := s.Register(days.Widen(1)) // the new hours may last over night
+		if err != nil {
+			return false, err
+		}
+		_, before, err := register.Read(s.Viewer.ID)
+		if err != nil {
+			return false, err
+		}
+
+		after := before
+		after.Entered = slices.DeleteFunc(slices.Clone(before.Entered), func(f attendance.Fact) bool {
+			return f.Kind() == attendance.SpecialDayFact && f.ID == old.ID
+		})
+		if day, ok := changed.(attendance.SpecialDay); ok {
+			after.Entered = append(after.Entered, attendance.Fact{Content: day.For(s.Viewer.ID)})
+		}
+		for day := days.Since; day < days.Until; day++ {
+			if mayDiffer(before, after, day, s.Now()) {
+				return true, nil
+			}
+		}
+	}
+	return false, nil
+}
+
+// mayDiffer reports whether two sets of facts give a person other letters on a day, now or after an arrival.
+func mayDiffer(a, b attendance.Facts, day attendance.Day, now attendance.Millis) bool {
+	marks := attendance.Judge(a, day, now).Marks
+	same := func(x, y attendance.Mark) bool { return x.Code == y.Code && x.Late == y.Late }
+	if !slices.EqualFunc(marks, attendance.Judge(b, day, now).Marks, same) {
+		return true
+	}
+	if len(marks) == 0 {
+		return false
+	}
+	others := b.Sessions(day)
+	for i, h := range a.Sessions(day) {
+		if h != others[i] && marks[i].ArrivedAt == 0 && now < a.Zone.At(day, max(h.End, others[i].End)+1) {
+			return true
+		}
+	}
+	return false
+}
+
+// MayDeleteSpecialDay reports whether the caller may delete a special day.
+func MayDeleteSpecialDay(s *access.Scope, f attendance.Fact) bool {
+	_, err := keepOwnLetters(s, f, nil)
+	return err == nil && MayChange(s, f.Content, nil)
+}

@@ -1,0 +1,137 @@
+package facts
+
+import (
+	"iter"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// Shift is a group or a person with a schedule of their own.
+type Shift struct {
+	ID       uint64
+	Name     string
+	Kind     string             // class, department or person
+	Sessions []attendance.Hours // on the first day that was selected
+}
+
+// OwnHours returns who keeps their own hours on some day of a special day. The caller must see everyone on those days.
+func OwnHours(s *access.Scope, special attendance.SpecialDay) ([]Shift, error) {
+	if len(special.Sessions) == 0 || len(special.Groups) > 0 {
+		return nil, nil
+	}
+	return shifts(s, special.Days(), func(f *attendance.Facts, day attendance.Day) bool {
+		return f.KeepsOwnHours(special, day)
+	})
+}
+
+// OtherHours returns whose schedule has other hours on a day than the site. The caller must see everyone on that day.
+func OtherHours(s *access.Scope, day attendance.Day) ([]Shift, error) {
+	site, err := s.SiteFacts(day.Only())
+	if err != nil {
+		return nil, err
+	}
+	return shifts(s, day.Only(), func(f *attendance.Facts, _ attendance.Day) bool {
+		return !slices.Equal(f.Timetable(day), site.Timetable(day))
+	})
+}
+
+// shifts returns the groups and people whose schedule someone follows on a day that selects accepts, in the order of
+// their assignments.
+func shifts(
+	s *access.Scope, days attendance.Period, selects func(*attendance.Facts, attendance.Day) bool,
+) (all []Shift, err error) {
+	if !s.ToView(days).Everyone() {
+		return nil, errAdminsOnly
+	}
+	register, err := s.Register(days)
+	if err != nil {
+		return nil, err
+	}
+
+	listed := make(map[[2]uint64]bool) // by group and user
+	for row := range s.FactRows(attendance.AssignmentFact, 0) {
+		fact, err := s.Fact(attendance.AssignmentFact, row.ID)
+		if err != nil {
+			return nil, err
+		}
+		a := as[attendance.Assignment](fact.Content)
+		common, target := a.Within(days), [2]uint64{a.GroupID, a.UserID}
+		if a.To() == attendance.ToSite || common.IsEmpty() || listed[target] {
+			continue
+		}
+		sessions, ok, err := firstSelected(factsOfTarget(s.ReadTx, register, a, common), a, common, selects)
+		if err != nil {
+			return nil, err
+		}
+		if !ok {
+			continue
+		}
+		shift, err := targetOf(s.ReadTx, a)
+		if err != nil {
+			return nil, err
+		}
+		shift.Sessions, listed[target] = sessions, true
+		all = append(all, shift)
+	}
+	return all, nil
+}
+
+// firstSelected returns the hours of the first person and day that follow an assignment and that selects accepts.
+func firstSelected(
+	people iter.Seq2[attendance.Facts, error], a attendance.Assignment, days attendance.Period,
+	selects func(*attendance.Facts, attendance.Day) bool,
+) (sessions []attendance.Hours, ok bool, err error) {
+	for f, err := range people {
+		if err != nil {
+			return nil, false, err
+		}
+		followed := 0
+		for day := days.Since; day < days.Until; day++ {
+			if !f.IsMember(day) || f.Assignment(day) != a {
+				continue
+			}
+			if selects(&f, day) {
+				return f.Timetable(day), true, nil
+			}
+			followed++
+		}
+		if followed == days.Len() { // one who follows it throughout stands for all
+			break
+		}
+	}
+	return nil, false, nil
+}
+
+// factsOfTarget yields the facts of each person to whom an assignment may apply in a period.
+func factsOfTarget(
+	tx *store.ReadTx, r *store.Register, a attendance.Assignment, days attendance.Period,
+) iter.Seq2[attendance.Facts, error] {
+	return func(yield func(attendance.Facts, error) bool) {
+		if a.UserID != 0 {
+			yield(r.Schedule(a.UserID))
+			return
+		}
+		people, err := tx.PeopleDuring(a.GroupID, days)
+		if err != nil {
+			yield(attendance.Facts{}, err)
+			return
+		}
+		for _, id := range people[store.Member] {
+			if !yield(r.Schedule(id)) {
+				return
+			}
+		}
+	}
+}
+
+func targetOf(tx *store.ReadTx, a attendance.Assignment) (Shift, error) {
+	if a.UserID != 0 {
+		u, err := tx.User(a.UserID)
+		return Shift{ID: u.ID, Name: u.Name, Kind: attendance.ToPerson.String()}, err
+	}
+	g, err := tx.AnyGroup(a.GroupID)
+	return Shift{ID: g.ID, Name: g.Name, Kind: g.Kind.String()}, err
+}
