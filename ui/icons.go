@@ -46,6 +46,11 @@ var icons = map[string]string{
 	"class":     "M9 4a3.5 3.5 0 1 1 0 7 3.5 3.5 0 0 1 0-7zM2 20c0-7 14-7 14 0M16 4.5a3.5 3.5 0 0 1 0 6M18 15c2.5.7 4 2.5 4 5",
 	"desk":      "M9 3h6v4H9zM9 5H5v16h14V5h-4M9 12h6M9 16h4",
 	"recap":     "M4 4h16v16H4zM4 9h16M4 14.5h16M10 9v11",
+	"today":     "M12 7v5l3 2M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z",
+	"people":    "M12 4a4 4 0 1 1 0 8 4 4 0 0 1 0-8zM4 21c0-7 16-7 16 0",
+	"school":    "M3 21h18M5 21V10l7-6 7 6v11M10 21v-6h4v6",
+	"devices":   "M3 5h18v12H3zM9 21h6M12 17v4",
+	"server":    "M4 4h16v7H4zM4 13h16v7H4zM8 7.5h.01M8 16.5h.01",
 	"more":      "M4 6h16M4 12h16M4 18h16",
 	"cluster":   "M12 3a2 2 0 1 1 0 4 2 2 0 0 1 0-4zM5 17a2 2 0 1 1 0 4 2 2 0 0 1 0-4zM19 17a2 2 0 1 1 0 4 2 2 0 0 1 0-4zM11 7l-5 10M13 7l5 10M7 19h10",
 }

@@ -80,6 +80,7 @@ func (l Lang) decimalPoint() string { return [...]string{",", "."}[l.column()] }
 var texts = merge(
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
 	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts,
+	menuTexts, checklistTexts,
 )
 
 // merge combines parts of the catalogue, which have no key in common.

@@ -156,6 +156,19 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			}
 			return text(key, number(n))
 		},
+		// say returns a text with a list of values. It writes times as dates, and groups the digits of counts.
+		"say": func(key string, values []any) (string, error) {
+			written := slices.Clone(values)
+			for i, value := range values {
+				switch v := value.(type) {
+				case time.Time:
+					written[i] = lang.Date(v)
+				case int, uint64:
+					written[i] = number(v)
+				}
+			}
+			return text(key, written...)
+		},
 		// figure returns the title of a figure of a Count, or of another filter of members.
 		"figure": func(name string) (string, error) {
 			if known("code." + name) {

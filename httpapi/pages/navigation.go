@@ -8,8 +8,6 @@ import (
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/checkin"
-	"hadir/school/machines"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -67,80 +65,4 @@ func (s *Site) more(r *auth.Request) error {
 		{Key: "reviews", Href: reviewsPath}, {Key: "doubts", Href: doubtsPath}, {Key: "online", Href: onlinePath},
 		{Key: "account", Href: accountPath},
 	}})
-}
-
-// adminPage is a page in the menu of administrators.
-type adminPage struct {
-	key    string // of its texts hub.KEY and about.KEY
-	path   string
-	routes func(*Site) []auth.Route // nil if Site.Routes lists them
-}
-
-// adminPages is the menu of administrators, in its order.
-var adminPages = []adminPage{
-	{key: "desk", path: deskPath},
-	{key: "recap", path: recapPath},
-	{key: "records", path: recordsPath},
-	{key: "reviews", path: reviewsPath},
-	{key: "doubts", path: doubtsPath},
-	{key: "people", path: peoplePath},
-	{key: "groups", path: groupsPath},
-	{key: "import", path: importPath},
-	{key: "cards", path: cardsPath},
-	{key: "machines", path: machinesPath},
-	placesPage,
-	{key: "promotion", path: promotionPath},
-	schedulePage,
-	calendarPage,
-	dutiesPage,
-	{key: "audit", path: auditPath},
-	{key: "journal", path: journalPath},
-	{key: "params", path: paramsPath},
-	{key: "tokens", path: tokensPath},
-	{key: "queue", path: queuePath},
-	{key: "export", path: exportPath},
-	{key: "online", path: onlinePath},
-	{key: "account", path: accountPath},
-}
-
-// adminMenu returns the items of adminPages. counts has the numbers that some of them show, by key.
-func adminMenu(counts map[string]ui.HubItem) (menu []ui.HubItem) {
-	for _, p := range adminPages {
-		item := counts[p.key]
-		item.Key, item.Href = p.key, p.path
-		menu = append(menu, item)
-	}
-	return menu
-}
-
-// admin links all pages for administrators.
-func (s *Site) admin(r *auth.Request) error {
-	q := query(r)
-	how := latest(r, q)
-	if err := q.Done(); err != nil {
-		return err
-	}
-	d := ui.Hub{Key: "admin"}
-	_, err := r.Read(how, func(tx *access.Scope) error {
-		m := tx.Meta()
-		open, next, err := checkin.Reviews(tx, 0, store.MaxPage, false)
-		machines, errMachines := machines.All(tx.ReadTx)
-		var lines uint64
-		for _, m := range machines {
-			lines += m.Waiting
-		}
-		d.Items = adminMenu(map[string]ui.HubItem{
-			"records":  {Count: m.Records, Counted: true},
-			"reviews":  {Count: uint64(len(open)), Counted: true, Urgent: len(open) > 0 || next != 0, More: next != 0},
-			"people":   {Count: m.Users, Counted: true},
-			"groups":   {Count: m.Groups, Counted: true},
-			"machines": {Count: lines, Counted: lines > 0, Urgent: lines > 0},
-			"audit":    {Count: m.Seq, Counted: true},
-		})
-		return cmp.Or(err, errMachines)
-	})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, http.StatusOK, "admin", d)
 }

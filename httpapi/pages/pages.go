@@ -138,7 +138,9 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School = tx.Params().School
 		f.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
-		f.AskRetention = f.Admin() && isStartPage(f.Here) && tx.IsHeld()
+		if f.Admin() && isStartPage(f.Here) {
+			f.Warnings = s.warnings(r, tx)
+		}
 		if r.Kind() != access.Teacher {
 			return nil
 		}

@@ -12,9 +12,6 @@ import (
 	"hadir/ui"
 )
 
-// isStartPage reports whether administrators begin their work at a path.
-func isStartPage(path string) bool { return path == "/" || path == "/dashboard" || path == adminPath }
-
 // describeRetention adds to the settings what is kept on a day, and what is about to be deleted.
 func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) (err error) {
 	first := tx.Params().FirstKeptDay(today)

@@ -59,7 +59,7 @@ func file(path string, do handler) auth.Route {
 	return auth.Route{Method: http.MethodGet, Path: path, Access: access.Anyone, Do: do}
 }
 
-// Routes returns the route table of the pages, with the routes that those in adminPages declare themselves.
+// Routes returns the route table of the pages, with the routes that those in adminMenu declare themselves.
 func (s *Site) Routes() []auth.Route {
 	lists := access.Staff.About(access.People)
 	person := access.Admins.About(access.Person)
@@ -186,11 +186,7 @@ func (s *Site) Routes() []auth.Route {
 		file("/sw.js", s.worker),
 		file("/manifest.webmanifest", s.manifest),
 	}
-	for _, p := range adminPages {
-		if p.routes != nil {
-			table = append(table, p.routes(s)...)
-		}
-	}
+	table = append(table, s.menuRoutes()...)
 	table = append(table, s.pairedRoutes(auth.KioskPath, access.Kiosk, ui.Kiosk{}, kioskState)...)
 	table = append(table, s.pairedRoutes(auth.GatePath, access.Gate, ui.Gate{}, gateState)...)
 	if s.Operator.Demo != nil {

@@ -1,0 +1,141 @@
+package pages
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"hadir/httpapi/auth"
+	"hadir/school/access"
+	"hadir/school/checkin"
+	"hadir/school/machines"
+	"hadir/store"
+	"hadir/ui"
+)
+
+// adminPage is a page in the menu of administrators.
+type adminPage struct {
+	key    string // of its texts hub.KEY and about.KEY
+	path   string
+	routes func(*Site) []auth.Route // nil if Site.Routes lists them
+}
+
+// adminGroup is a part of that menu.
+type adminGroup struct {
+	key         string // of its text menu.KEY, and of its icon
+	pages       []adminPage
+	diagnostics []adminPage // folded, because a school seldom needs them
+}
+
+// adminMenu returns the menu of administrators, in its order.
+func adminMenu() []adminGroup {
+	return []adminGroup{
+		{key: "today", pages: []adminPage{
+			{key: "desk", path: deskPath},
+			{key: "reviews", path: reviewsPath},
+			{key: "doubts", path: doubtsPath},
+			{key: "records", path: recordsPath},
+			{key: "recap", path: recapPath},
+		}},
+		{key: "people", pages: []adminPage{
+			{key: "people", path: peoplePath},
+			{key: "groups", path: groupsPath},
+			{key: "import", path: importPath},
+			dutiesPage,
+			{key: "promotion", path: promotionPath},
+			{key: "account", path: accountPath},
+		}},
+		{key: "school", pages: []adminPage{
+			schedulePage,
+			calendarPage,
+			placesPage,
+			{key: "params", path: paramsPath},
+			checklistPage,
+		}},
+		{key: "devices", pages: []adminPage{
+			{key: "tokens", path: tokensPath},
+			{key: "cards", path: cardsPath},
+			{key: "machines", path: machinesPath},
+		}},
+		{key: "server", pages: []adminPage{
+			{key: "cluster", path: "/cluster"},
+		}, diagnostics: []adminPage{
+			{key: "audit", path: auditPath},
+			{key: "journal", path: journalPath},
+			{key: "queue", path: queuePath},
+			{key: "export", path: exportPath},
+			{key: "online", path: onlinePath},
+		}},
+	}
+}
+
+// menuRoutes returns the routes that the pages in the menu declare themselves.
+func (s *Site) menuRoutes() (table []auth.Route) {
+	for _, g := range adminMenu() {
+		for _, p := range slices.Concat(g.pages, g.diagnostics) {
+			if p.routes != nil {
+				table = append(table, p.routes(s)...)
+			}
+		}
+	}
+	return table
+}
+
+// admin links all pages for administrators.
+func (s *Site) admin(r *auth.Request) error {
+	keepLang(r)
+	q := query(r)
+	how := latest(r, q)
+	if err := q.Done(); err != nil {
+		return err
+	}
+	var d ui.AdminMenu
+	_, err := r.Read(how, func(tx *access.Scope) error {
+		counts, err := menuCounts(tx)
+		if err != nil {
+			return err
+		}
+		for _, g := range adminMenu() {
+			d.Groups = append(d.Groups, ui.MenuGroup{
+				Key: g.key, Items: menuItems(g.pages, counts), Diagnostics: menuItems(g.diagnostics, counts),
+			})
+		}
+		if s.Operator.Demo == nil {
+			d.Steps, err = s.readSteps(tx)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return s.screen(r, http.StatusOK, "admin", d)
+}
+
+// menuCounts returns the numbers that some items of the menu show, by key.
+func menuCounts(tx *access.Scope) (map[string]ui.HubItem, error) {
+	m := tx.Meta()
+	open, next, err := checkin.Reviews(tx, 0, store.MaxPage, false)
+	all, errMachines := machines.All(tx.ReadTx)
+	var lines uint64
+	for _, machine := range all {
+		lines += machine.Waiting
+	}
+	waiting := len(open) > 0 || next != 0
+	return map[string]ui.HubItem{
+		"records":  {Count: m.Records, Counted: true},
+		"reviews":  {Count: uint64(len(open)), Counted: true, Urgent: waiting, More: next != 0},
+		"people":   {Count: m.Users, Counted: true},
+		"groups":   {Count: m.Groups, Counted: true},
+		"machines": {Count: lines, Counted: lines > 0, Urgent: lines > 0},
+		"audit":    {Count: m.Seq, Counted: true},
+	}, cmp.Or(err, errMachines)
+}
+
+func menuItems(pages []adminPage, counts map[string]ui.HubItem) (items []ui.HubItem) {
+	for _, p := range pages {
+		item := counts[p.key]
+		item.Key, item.Href = p.key, p.path
+		items = append(items, item)
+	}
+	return items
+}

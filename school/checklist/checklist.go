@@ -1,0 +1,135 @@
+// Package checklist computes from the state how far a school has come with its setup. Nothing is ticked by hand.
+package checklist
+
+import (
+	"errors"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/store"
+)
+
+// Progress is the state of one step.
+type Progress struct {
+	Done bool
+	// Figures describe what exists so far, as numbers and times. They are empty if nothing does.
+	Figures []any
+}
+
+// Hours is done when a person has saved the school's hours. Those of a new cluster are only a proposal.
+func Hours(s *access.Scope) (Progress, error) {
+	id, _, err := facts.SiteSchedule(s, s.Today())
+	if err != nil || id == 0 {
+		return Progress{}, err
+	}
+	schedule, err := s.Fact(attendance.ScheduleFact, id)
+	if err != nil || schedule.Seq < s.Meta().FirstSeq {
+		return Progress{Done: err == nil}, err
+	}
+	saved, err := s.Event(schedule.Seq)
+	return Progress{Done: saved.Principal.Kind != attendance.SystemPrincipal}, err
+}
+
+// People is done when a group has members. Its figures are the users and the groups.
+func People(s *access.Scope) (Progress, error) {
+	groups, err := s.AllGroups()
+	for _, g := range groups {
+		if g.Members > 0 {
+			return Progress{Done: true, Figures: []any{s.Meta().Users, len(groups)}}, err
+		}
+	}
+	return Progress{}, err
+}
+
+// Calendar is done when the calendar has an entry. Its figure is their number.
+func Calendar(s *access.Scope) (Progress, error) {
+	n := 0
+	for range s.FactRows(attendance.SpecialDayFact, 0) {
+		n++
+	}
+	return counted(n), nil
+}
+
+// cardsPercent is the share of pupils with a card that is enough. Some are always away when cards are handed out.
+const cardsPercent = 90
+
+// Cards is done when nearly all active pupils have a card, or a PIN of a machine. Its figures are those who have, and
+// all of them.
+func Cards(s *access.Scope) (Progress, error) {
+	var with, pupils int
+	for after := uint64(0); ; {
+		page, err := s.Users(after, store.MaxPage)
+		if err != nil {
+			return Progress{}, err
+		}
+		if len(page) == 0 {
+			break
+		}
+		for _, u := range page {
+			if u.Active && u.Role == attendance.Student {
+				pupils++
+				if u.Card != "" || u.MachinePIN != "" {
+					with++
+				}
+			}
+		}
+		after = page[len(page)-1].ID
+	}
+	if with == 0 {
+		return Progress{}, nil
+	}
+	return Progress{Done: 100*with >= cardsPercent*pupils, Figures: []any{with, pupils}}, nil
+}
+
+// Kiosk is done when a device takes check-ins: a paired kiosk, a reader or a machine. Its figure is their number.
+func Kiosk(s *access.Scope) (Progress, error) {
+	n := 0
+	for id := uint64(1); id < s.Meta().NextToken; id++ {
+		t, err := s.Token(id)
+		if errors.Is(err, store.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return Progress{}, err
+		}
+		switch t.Scope {
+		case attendance.KioskScope, attendance.CheckInScope, attendance.MachineScope:
+			if !t.Revoked && t.PairBy == 0 {
+				n++
+			}
+		default:
+		}
+	}
+	return counted(n), nil
+}
+
+// Counting is done when the first day that counts is chosen, which is its figure. A school in use needs no such day.
+func Counting(s *access.Scope) (Progress, error) {
+	from := s.Params().CountsFrom
+	if from == 0 || from == attendance.Undecided {
+		return Progress{Done: from == 0 && InUse(s.ReadTx)}, nil
+	}
+	return Progress{Done: true, Figures: []any{from.Time()}}, nil
+}
+
+func counted(n int) Progress {
+	if n == 0 {
+		return Progress{}
+	}
+	return Progress{Done: true, Figures: []any{n}}
+}
+
+// settledRecords is the number of records for each user after which a school has left its setup behind: about six
+// weeks of arrivals and departures.
+const settledRecords = 60
+
+// InUse reports whether the school is past its setup, whatever the steps say. A school without a first day that counts
+// never went through them: it is in use when it has a record for each user.
+func InUse(tx *store.ReadTx) bool {
+	m := tx.Meta()
+	if tx.Params().CountsFrom == 0 {
+		return m.Users > 1 && m.Records >= m.Users
+	}
+	return m.Records >= settledRecords*m.Users
+}

@@ -1,0 +1,38 @@
+package ui
+
+// AdminMenu is the page that links all pages of administrators.
+type AdminMenu struct {
+	Groups []MenuGroup
+	Steps  Steps // empty unless the school is being set up
+}
+
+// MenuGroup is a part of AdminMenu. Its key selects the text menu.KEY and the icon.
+type MenuGroup struct {
+	Key         string
+	Items       []HubItem
+	Diagnostics []HubItem // folded
+}
+
+// Warning is something that administrators should attend to. Its key selects two texts: warning.KEY states the fact,
+// and remedy.KEY is the link.
+type Warning struct {
+	Key, Href string
+	Values    []any // of warning.KEY
+	Grave     bool  // red instead of amber
+}
+
+// menuTexts are the texts of AdminMenu and of warnings.
+var menuTexts = map[string][2]string{
+	"menu.today":       {"Hari ini", "Today"},
+	"menu.people":      {"Warga sekolah", "People"},
+	"menu.school":      {"Sekolah", "School"},
+	"menu.devices":     {"Perangkat", "Devices"},
+	"menu.server":      {"Server", "Server"},
+	"menu.diagnostics": {"Untuk teknisi", "For technicians"},
+
+	"hub.cluster":   {"Keadaan server", "State of the servers"},
+	"about.cluster": {"Server mana yang berjalan, dan berapa yang boleh mati.", "Which servers run, and how many may fail."},
+
+	"warning.unreadable": {"Sebagian peringatan tidak dapat dibaca. Log server menyebut sebabnya, pada permintaan {0}.", "Some warnings cannot be read. The server's log has the reason, under request {0}."},
+	"remedy.unreadable":  {"Lihat server", "See the servers"},
+}
