@@ -1,0 +1,103 @@
+package backup
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/sys/unix"
+)
+
+// dropCache makes the next read of a synced file come from the disk.
+func dropCache(f *os.File) {
+	_ = unix.Fadvise(int(f.Fd()), 0, 0, unix.FADV_DONTNEED) // only advice: a file system may ignore it
+}
+
+// mount is a mounted file system.
+type mount struct{ source, dir string }
+
+// readMounts returns the mounts of this process, or none if /proc is absent.
+func readMounts() []mount {
+	table, err := os.ReadFile("/proc/self/mounts")
+	if err != nil {
+		return nil
+	}
+	return parseMounts(string(table))
+}
+
+func parseMounts(table string) (mounts []mount) {
+	unescape := strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`).Replace
+	for line := range strings.Lines(table) {
+		if fields := strings.Fields(line); len(fields) >= 2 {
+			mounts = append(mounts, mount{source: unescape(fields[0]), dir: unescape(fields[1])})
+		}
+	}
+	return mounts
+}
+
+// mountedDisks returns the directories of the disks in mountRoots, also of those that this process may not enter.
+func mountedDisks() (dirs []string) {
+	for _, m := range readMounts() {
+		// systemd mounts a root onto itself to make it writable.
+		isDisk := func(root string) bool {
+			return within(m.dir, root) && (m.dir != root || !sameVolume(root, filepath.Dir(root)))
+		}
+		if slices.ContainsFunc(mountRoots, isDisk) {
+			dirs = append(dirs, m.dir)
+		}
+	}
+	slices.Sort(dirs)
+	return slices.Compact(dirs)
+}
+
+// sameDisk reports whether two paths are on one file system, or on partitions of one drive.
+func sameDisk(a, b string) bool {
+	mounts := readMounts()
+	others := drivesAt(b, mounts)
+	shared := func(drive string) bool { return slices.Contains(others, drive) }
+	return sameVolume(a, b) || slices.ContainsFunc(drivesAt(a, mounts), shared)
+}
+
+// drivesAt returns the drives that hold a path, as far as the system shows them.
+func drivesAt(path string, mounts []mount) []string {
+	if volume, err := volumeOf(path); err == nil {
+		if drives := drivesOf("/sys/dev/block/" + volume); drives != nil {
+			return drives
+		}
+	}
+	// A subvolume of btrfs has a device number of its own.
+	var deepest mount
+	for _, m := range mounts {
+		if within(path, m.dir) && len(m.dir) >= len(deepest.dir) {
+			deepest = m
+		}
+	}
+	name, isDevice := strings.CutPrefix(deepest.source, "/dev/")
+	if !isDevice {
+		return nil
+	}
+	if drives := drivesOf("/sys/class/block/" + name); drives != nil {
+		return drives
+	}
+	return []string{deepest.source}
+}
+
+// drivesOf returns the drives below a block device in sysfs, which may be a partition or a logical volume.
+func drivesOf(device string) (drives []string) {
+	device, err := filepath.EvalSymlinks(device)
+	if err != nil {
+		return nil
+	}
+	if _, err := os.Stat(filepath.Join(device, "partition")); err == nil {
+		device = filepath.Dir(device)
+	}
+	parts, err := os.ReadDir(filepath.Join(device, "slaves"))
+	if err != nil || len(parts) == 0 {
+		return []string{device}
+	}
+	for _, part := range parts {
+		drives = append(drives, drivesOf(filepath.Join(device, "slaves", part.Name()))...)
+	}
+	return drives
+}

@@ -1,0 +1,25 @@
+//go:build unix && !linux
+
+package backup
+
+import (
+	"os"
+	"path/filepath"
+)
+
+func dropCache(*os.File) {}
+
+// mountedDisks returns the directories of the disks in mountRoots.
+func mountedDisks() (dirs []string) {
+	for _, root := range mountRoots {
+		entries, _ := os.ReadDir(root) // each system has only some of the roots
+		for _, e := range entries {
+			if dir := filepath.Join(root, e.Name()); e.IsDir() && !sameVolume(dir, root) {
+				dirs = append(dirs, dir)
+			}
+		}
+	}
+	return dirs
+}
+
+func sameDisk(a, b string) bool { return sameVolume(a, b) }

@@ -1,0 +1,187 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"hadir/internal/fsync"
+	"hadir/store"
+)
+
+// The name of a file is namePrefix, the school's time, "-", the owner, and nameSuffix.
+const (
+	namePrefix = "hadir-"
+	timeLayout = "2006-01-02-150405"
+	nameSuffix = ".backup"
+	partSuffix = ".part"
+)
+
+// File is a backup in a folder.
+type File struct {
+	Name string
+	At   time.Time
+	Size int64
+	Key  store.Fingerprint // zero if the header cannot be read
+}
+
+// folder has the backups of one owner, and perhaps other files.
+type folder struct {
+	dir   string
+	owner string
+	zone  *time.Location // of the times in names
+}
+
+func (f folder) nameAt(t time.Time) string {
+	return namePrefix + t.In(f.zone).Format(timeLayout) + "-" + f.owner + nameSuffix
+}
+
+// timeOf returns the time in a name, and reports whether the name is that of an own backup.
+func (f folder) timeOf(name string) (time.Time, bool) {
+	stamp := strings.TrimSuffix(strings.TrimPrefix(name, namePrefix), "-"+f.owner+nameSuffix)
+	t, err := time.ParseInLocation(timeLayout, stamp, f.zone)
+	return t, err == nil && f.nameAt(t) == name
+}
+
+// write adds a backup. check reads it back. An error leaves no file, and a crash one that ends in partSuffix.
+func (f folder) write(at time.Time, fill func(io.Writer) error, check func(io.Reader) error) (err error) {
+	if err := f.removeParts(); err != nil {
+		return err
+	}
+	path := filepath.Join(f.dir, f.nameAt(at))
+	part, err := os.OpenFile(path+partSuffix, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	defer func() {
+		if err != nil {
+			_ = os.Remove(part.Name()) // if this fails, the next write removes it
+		}
+	}()
+
+	if err := errors.Join(fillAndCheck(part, fill, check), part.Close()); err != nil {
+		return err
+	}
+	if err := os.Rename(part.Name(), path); err != nil {
+		return err
+	}
+	return syncDir(f.dir)
+}
+
+func fillAndCheck(part *os.File, fill func(io.Writer) error, check func(io.Reader) error) error {
+	if err := fill(part); err != nil {
+		return err
+	}
+	if err := part.Sync(); err != nil {
+		return err
+	}
+	dropCache(part)
+	if _, err := part.Seek(0, io.SeekStart); err != nil {
+		return err
+	}
+	return check(part)
+}
+
+// syncDir is fsync.Dir for any file system. Some network shares cannot sync a directory.
+func syncDir(dir string) error {
+	if err := fsync.Dir(dir); !errors.Is(err, syscall.EINVAL) && !errors.Is(err, errors.ErrUnsupported) {
+		return err
+	}
+	return nil
+}
+
+// removeParts removes what interrupted writes of the owner have left.
+func (f folder) removeParts() error {
+	entries, err := os.ReadDir(f.dir)
+	for _, e := range entries {
+		name, isPart := strings.CutSuffix(e.Name(), partSuffix)
+		if _, own := f.timeOf(name); isPart && own && e.Type().IsRegular() {
+			err = errors.Join(err, os.Remove(filepath.Join(f.dir, e.Name())))
+		}
+	}
+	return err
+}
+
+// list returns the owner's backups, the newest first.
+func (f folder) list() (files []File, err error) {
+	entries, err := os.ReadDir(f.dir)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range slices.Backward(entries) {
+		file, err := f.describe(e.Name())
+		if errors.Is(err, ErrNoFile) {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		files = append(files, file)
+	}
+	return files, nil
+}
+
+func (f folder) describe(name string) (File, error) {
+	in, size, err := f.open(name)
+	if err != nil {
+		return File{}, err
+	}
+	defer in.Close()
+	at, _ := f.timeOf(name)
+	file := File{Name: name, At: at, Size: size}
+	if h, err := store.ReadHeader(in); err == nil {
+		file.Key = h.Key
+	}
+	return file, nil
+}
+
+// open opens an own backup and returns its size. Any other name, and a link, is ErrNoFile.
+func (f folder) open(name string) (*os.File, int64, error) {
+	if _, own := f.timeOf(name); !own {
+		return nil, 0, ErrNoFile
+	}
+	info, err := os.Lstat(filepath.Join(f.dir, name))
+	if errors.Is(err, fs.ErrNotExist) || err == nil && !info.Mode().IsRegular() {
+		return nil, 0, ErrNoFile
+	} else if err != nil {
+		return nil, 0, err
+	}
+	in, err := os.OpenInRoot(f.dir, name)
+	return in, info.Size(), err
+}
+
+// remove deletes the backups that choose selects from the result of list.
+func (f folder) remove(choose func([]File) []File) error {
+	files, err := f.list()
+	if err != nil {
+		return err
+	}
+	for _, file := range choose(files) {
+		err = errors.Join(err, os.Remove(filepath.Join(f.dir, file.Name)))
+	}
+	return err
+}
+
+// Check reads a backup as a restore does, and returns its header. It needs room for the unpacked state in dir, and
+// leaves nothing there. Errors: store.ErrBackup, store.ErrBackupKey, store.ErrFutureSchema, or the system's.
+func Check(ctx context.Context, r io.Reader, keys [][]byte, dir string) (store.Header, error) {
+	plain, err := store.Decrypt(ctx, r, keys)
+	if err != nil {
+		return store.Header{}, err
+	}
+	path, h, err := store.Receive(ctx, plain, dir, store.Options{})
+	if err != nil {
+		return store.Header{}, err
+	}
+	if err := os.Remove(path); err != nil {
+		return store.Header{}, fmt.Errorf("cannot remove the unpacked backup: %w", err)
+	}
+	return h, nil
+}

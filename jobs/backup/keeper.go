@@ -1,0 +1,380 @@
+package backup
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/cluster/datadir"
+	"hadir/internal/clock"
+	"hadir/store"
+)
+
+const (
+	// Hour is the hour of the school's day at which a backup becomes due.
+	Hour = 2
+	// MaxAge is how long a node may be without a backup before administrators are warned.
+	MaxAge = 48 * time.Hour
+
+	startDelay = 10 * time.Second
+	// pollEvery is short, because timers stand still while a PC sleeps.
+	pollEvery    = time.Minute
+	retryAfter   = 15 * time.Minute
+	catchUpLimit = 3 * time.Second
+
+	// headroom is for the growth of the node's log, beyond Config.MinFree.
+	headroom = 256 << 20
+	// recordName is the file in the data directory with the folder and the last results.
+	recordName = "backups.json"
+)
+
+// Cluster is a node of the cluster; *cluster.Node implements it and documents the methods.
+type Cluster interface {
+	Name() string
+	Status() cluster.Status
+	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
+	Backup(ctx context.Context, minIndex uint64) (*store.Snapshot, error)
+	Answer(question string, f cluster.Answerer)
+	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
+	Publish(topic string, body []byte) error
+	PeerStates(topic string) []cluster.PeerState
+}
+
+// Config is what a Keeper needs.
+type Config struct {
+	Cluster Cluster
+	Clock   clock.Clock
+	Rand    io.Reader
+	Log     *slog.Logger
+	DataDir string
+	// Key encrypts the backups.
+	Key []byte
+	// MinFree is the free space in bytes below which the node refuses changes.
+	MinFree uint64
+	// Free is datadir.Free.
+	Free func(dir string) (uint64, error)
+	// Nightly reports whether a state asks for nightly backups.
+	Nightly func(*store.ReadTx) (bool, error)
+}
+
+// Result is how the backups of one node have ended.
+type Result struct {
+	Since time.Time `json:"since,omitzero"` // when nightly backups were switched on; zero while they are off
+
+	Good     time.Time `json:"good,omitzero"`      // when the last good backup began
+	History  string    `json:"history,omitempty"`  // of its state
+	SameDisk bool      `json:"same_disk,omitzero"` // it is on the disk of the data directory
+	Alone    bool      `json:"alone,omitzero"`     // it was made without a leader, and may lack decisions
+
+	Tried  time.Time `json:"tried,omitzero"`   // when the last attempt began
+	Fault  Fault     `json:"fault,omitempty"`  // of that attempt
+	Detail string    `json:"detail,omitempty"` // the text of its error
+}
+
+// Age returns how long a node has been without a backup while nightly ones were on.
+func (r Result) Age(now time.Time) time.Duration {
+	if r.Since.IsZero() {
+		return 0
+	}
+	if r.Good.After(r.Since) {
+		return now.Sub(r.Good)
+	}
+	return now.Sub(r.Since)
+}
+
+// record is the content of recordName.
+type record struct {
+	Place  place  `json:"place"`
+	Result Result `json:"result"`
+}
+
+// Keeper makes the backups of one node, and reaches those of the others. Its methods may be called concurrently.
+type Keeper struct {
+	cfg  Config
+	wake chan struct{}
+
+	saving sync.Mutex // orders the changes of record; held while the disk works
+
+	mu      sync.Mutex
+	record  record
+	running bool
+	wanted  chan struct{} // closed after the next attempt; nil unless a person waits for one
+}
+
+// New reads the folder and the last results of a node. Run makes its backups.
+func New(c Config) (*Keeper, error) {
+	var err error
+	if c.DataDir, err = filepath.Abs(c.DataDir); err != nil {
+		return nil, err
+	}
+	k := &Keeper{cfg: c, wake: make(chan struct{}, 1)}
+	raw, err := os.ReadFile(filepath.Join(c.DataDir, recordName))
+	if err == nil {
+		err = json.Unmarshal(raw, &k.record)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		// Check-ins matter more than this setting, so the node starts.
+		c.Log.Error("cannot read the backup folder's setting: choose the folder again on the page", "error", err)
+		k.record = record{}
+	}
+	k.publish(k.record.Result)
+	c.Cluster.Answer(question, k.answer)
+	return k, nil
+}
+
+// Run makes backups when they are due or wanted, until ctx ends.
+func (k *Keeper) Run(ctx context.Context) {
+	// A failure before the start is tried again at once: the disk may have been mended meanwhile.
+	var tried time.Time
+	for pause := startDelay; clock.Sleep(ctx, k.cfg.Clock, pause, k.wake) == nil; pause = pollEvery {
+		due, err := k.isDue(ctx)
+		if err != nil && ctx.Err() == nil {
+			k.cfg.Log.Warn("cannot read whether a backup is due", "error", err)
+		}
+		now := k.cfg.Clock.Now()
+		due = due && (tried.IsZero() || now.Sub(tried).Abs() >= retryAfter)
+
+		k.mu.Lock()
+		wanted := k.wanted
+		k.wanted, k.running = nil, due || wanted != nil
+		k.mu.Unlock()
+		if !due && wanted == nil {
+			continue
+		}
+
+		tried = now
+		k.attempt(ctx)
+		k.mu.Lock()
+		k.running = false
+		k.mu.Unlock()
+		if wanted != nil {
+			close(wanted)
+		}
+	}
+}
+
+// want asks Run for a backup, and returns a channel that is closed after the attempt.
+func (k *Keeper) want() <-chan struct{} {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.wanted == nil {
+		k.wanted = make(chan struct{})
+	}
+	select {
+	case k.wake <- struct{}{}:
+	default:
+	}
+	return k.wanted
+}
+
+// isDue reports whether nightly backups are on, and this night's is missing. It notes when they are switched on or off.
+func (k *Keeper) isDue(ctx context.Context) (bool, error) {
+	var on bool
+	var zone attendance.Zone
+	_, err := k.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		zone = tx.Params().Zone
+		on, err = k.cfg.Nightly(tx)
+		return err
+	})
+	if err != nil {
+		return false, err
+	}
+
+	now, last := k.cfg.Clock.Now(), k.current().Result
+	if on == last.Since.IsZero() || last.Since.After(now) {
+		k.note(func(r *Result) {
+			r.Since = time.Time{}
+			if on {
+				r.Since = now
+			}
+		})
+	}
+	night := func(t time.Time) attendance.Day {
+		day, _ := zone.Day(attendance.MillisOf(t.Add(-Hour * time.Hour)))
+		return day
+	}
+	status := k.cfg.Cluster.Status()
+	done := last.History == status.History() && night(last.Good) == night(now) && last.Fault == ""
+	return on && (!done || last.Alone && status.Leader != ""), nil
+}
+
+// attempt makes a backup and notes the result.
+func (k *Keeper) attempt(ctx context.Context) {
+	catchUp, cancel := context.WithTimeout(ctx, catchUpLimit)
+	_, behind := k.cfg.Cluster.Read(catchUp, cluster.Read{Consistency: cluster.Strong}, func(*store.ReadTx) error {
+		return nil
+	})
+	cancel()
+
+	began := k.cfg.Clock.Now()
+	f, err := k.folder(ctx)
+	var h store.Header
+	if err == nil {
+		h, err = k.write(ctx, f, began)
+	}
+	if err != nil {
+		if ctx.Err() == nil {
+			k.cfg.Log.Error("cannot make a backup", "cause", FaultOf(err), "error", err)
+			k.note(func(r *Result) { r.Tried, r.Fault, r.Detail = began, FaultOf(err), err.Error() })
+		}
+		return
+	}
+
+	k.cfg.Log.Info("backup created", "file", filepath.Join(f.dir, f.nameAt(began)), "seq", h.Seq)
+	if err := k.thin(f, began); err != nil {
+		k.cfg.Log.Warn("cannot delete old backups", "error", err)
+	}
+	good := Result{
+		Good: began, Tried: began, History: h.Cluster.History(h.Epoch), Alone: behind != nil,
+		SameDisk: sameDisk(f.dir, k.cfg.DataDir),
+	}
+	k.note(func(r *Result) {
+		good.Since = r.Since
+		*r = good
+	})
+}
+
+// folder returns the present folder of this node.
+func (k *Keeper) folder(ctx context.Context) (f folder, err error) {
+	_, err = k.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		offset := tx.Params().Zone.Offset(attendance.MillisOf(k.cfg.Clock.Now())).Duration()
+		f.zone = time.FixedZone("", int(offset/time.Second))
+		f.owner = k.cfg.Cluster.Name() + "-" + tx.Meta().Cluster.String()[:8]
+		return nil
+	})
+	if err == nil {
+		f.dir, err = k.current().Place.find(k.cfg.DataDir)
+	}
+	return f, err
+}
+
+// write adds a backup of the present state to a folder.
+func (k *Keeper) write(ctx context.Context, f folder, at time.Time) (store.Header, error) {
+	snapshot, err := k.cfg.Cluster.Backup(ctx, 0)
+	if err != nil {
+		return store.Header{}, err
+	}
+	defer snapshot.Release()
+
+	h := snapshot.Header
+	// The check unpacks one copy of the state, and the node may write a snapshot at any time.
+	needed := k.cfg.MinFree + headroom + 2*h.Size
+	room := func() error {
+		free, err := k.cfg.Free(k.cfg.DataDir)
+		if err == nil && free < needed {
+			err = fmt.Errorf("%w: %d MiB are free and %d MiB are needed", ErrDataFull, free>>20, needed>>20)
+		}
+		return err
+	}
+	fill := func(w io.Writer) error {
+		defer snapshot.Release()
+		return snapshot.WriteEncrypted(ctx, guardedWriter{w, room}, k.cfg.Key)
+	}
+	check := func(r io.Reader) error {
+		got, err := Check(ctx, r, [][]byte{k.cfg.Key}, k.cfg.DataDir)
+		switch {
+		case FaultOf(err) == ErrFull:
+			return fmt.Errorf("%w: %w", ErrDataFull, err)
+		case errors.Is(err, store.ErrBackupKey), errors.Is(err, store.ErrFutureSchema):
+			return fmt.Errorf("%w: its header has changed", ErrReadBack)
+		case err == nil && got != h:
+			return fmt.Errorf("%w: it has another state", ErrReadBack)
+		}
+		return err
+	}
+	return h, f.write(at, fill, check)
+}
+
+// guardedWriter calls guard before each write, and fails with its error.
+type guardedWriter struct {
+	w     io.Writer
+	guard func() error
+}
+
+func (g guardedWriter) Write(p []byte) (int, error) {
+	if err := g.guard(); err != nil {
+		return 0, err
+	}
+	return g.w.Write(p)
+}
+
+// thin deletes the surplus of a folder that has just received a backup. The default folder is not thinned while another
+// is chosen, so its files are deleted by age.
+func (k *Keeper) thin(f folder, now time.Time) error {
+	err := f.remove(func(files []File) []File { return surplus(files, now) })
+	former := f
+	former.dir = filepath.Join(k.cfg.DataDir, defaultName)
+	if err != nil || former.dir == f.dir {
+		return err
+	}
+	err = former.remove(func(files []File) []File {
+		return slices.DeleteFunc(files, func(f File) bool { return f.At.AddDate(0, Months, 0).After(now) })
+	})
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+// choose makes the folder in a directory this node's, or the default one for "". An error changes nothing.
+func (k *Keeper) choose(parent string) (err error) {
+	var chosen place
+	if parent != "" {
+		chosen, err = newPlace(parent, k.cfg.DataDir, k.cfg.Rand)
+	}
+	unused := chosen
+	defer func() { unused.abandon() }()
+	if err != nil {
+		return err
+	}
+
+	k.saving.Lock()
+	defer k.saving.Unlock()
+	r := k.current()
+	before := r.Place
+	r.Place = chosen
+	if err := datadir.WriteMarker(k.cfg.DataDir, recordName, r); FaultOf(err) == ErrFull {
+		return fmt.Errorf("%w: %w", ErrDataFull, err)
+	} else if err != nil {
+		return err
+	}
+	k.set(r)
+	unused = before
+	return nil
+}
+
+// note changes the result. It holds even if the disk does not take it.
+func (k *Keeper) note(change func(*Result)) {
+	k.saving.Lock()
+	defer k.saving.Unlock()
+	r := k.current()
+	change(&r.Result)
+	k.set(r)
+	k.publish(r.Result)
+	if err := datadir.WriteMarker(k.cfg.DataDir, recordName, r); err != nil {
+		k.cfg.Log.Warn("cannot store the result of a backup", "error", err)
+	}
+}
+
+func (k *Keeper) current() record {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	return k.record
+}
+
+func (k *Keeper) set(r record) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.record = r
+}

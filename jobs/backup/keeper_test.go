@@ -1,0 +1,280 @@
+package backup
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"errors"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"hadir/cluster"
+	"hadir/internal/clock"
+	"hadir/store"
+	"hadir/tests/scratch"
+)
+
+var testKey = bytes.Repeat([]byte{1}, 32)
+
+// node is a Cluster with an empty state. Its virtual time begins on 1 January 2000, at 07:00 in the school.
+type node struct {
+	*Keeper
+	t          *testing.T
+	name, dir  string
+	state      *store.State
+	peer       *node
+	off, alone atomic.Bool
+	free       atomic.Uint64
+	published  atomic.Pointer[[]byte]
+	stop       func()
+}
+
+func startNode(t *testing.T, name string) *node {
+	n := &node{t: t, name: name, dir: scratch.Dir(t)}
+	n.free.Store(1 << 40)
+	var err error
+	n.state, err = store.OpenState(filepath.Join(n.dir, "state.db"), store.Options{})
+	must(t, err)
+	n.start()
+	t.Cleanup(func() {
+		n.stop()
+		must(t, n.state.Close())
+	})
+	synctest.Wait()
+	return n
+}
+
+func (n *node) start() {
+	var err error
+	n.Keeper, err = New(Config{
+		Cluster: n, Clock: clock.System{}, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler), DataDir: n.dir,
+		Key: testKey, MinFree: 256 << 20, Free: func(string) (uint64, error) { return n.free.Load(), nil },
+		Nightly: func(*store.ReadTx) (bool, error) { return !n.off.Load(), nil },
+	})
+	must(n.t, err)
+	ctx, cancel := context.WithCancel(n.t.Context())
+	var wg sync.WaitGroup
+	wg.Go(func() { n.Run(ctx) })
+	n.stop = func() {
+		cancel()
+		wg.Wait()
+	}
+}
+
+func (n *node) Name() string                    { return n.name }
+func (n *node) Answer(string, cluster.Answerer) {}
+
+func (n *node) Status() cluster.Status {
+	s := cluster.Status{Epoch: 1, Nodes: []cluster.NodeStatus{{Name: n.name}}}
+	if n.peer != nil {
+		s.Nodes = []cluster.NodeStatus{{Name: n.name}, {Name: n.peer.name, Reachable: true}, {Name: "n3"}}
+	}
+	if !n.alone.Load() {
+		s.Leader = n.name
+	}
+	return s
+}
+
+func (n *node) Read(_ context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error) {
+	if how.Consistency == cluster.Strong && n.alone.Load() {
+		return cluster.Freshness{}, cluster.ErrNoLeader
+	}
+	return cluster.Freshness{}, n.state.View(f)
+}
+
+func (n *node) Backup(context.Context, uint64) (*store.Snapshot, error) { return n.state.Snapshot() }
+
+func (n *node) Ask(ctx context.Context, _, _ string, body []byte) ([]byte, error) {
+	return n.peer.answer(ctx, body)
+}
+
+func (n *node) Publish(_ string, body []byte) error {
+	n.published.Store(&body)
+	return nil
+}
+
+func (n *node) PeerStates(string) []cluster.PeerState {
+	return []cluster.PeerState{{Node: n.peer.name, Body: *n.peer.published.Load()}}
+}
+
+// after waits, and then checks the last fault and the times of the files, the oldest first.
+func (n *node) after(d time.Duration, fault Fault, times ...string) {
+	n.t.Helper()
+	time.Sleep(d)
+	synctest.Wait()
+	r := n.report(n.t.Context())
+	var got []string
+	for _, f := range slices.Backward(r.Files) {
+		got = append(got, f.At.Format("2 15:04"))
+	}
+	if r.Fault != fault || !slices.Equal(got, times) {
+		n.t.Fatalf("fault %q (%s) and files %q, want %q and %q", r.Fault, r.Detail, got, fault, times)
+	}
+}
+
+func TestBackupIsMadeEachNightAndAfterAMissedOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		n.after(startDelay, "", "1 07:00")
+		n.after(24*time.Hour, "", "1 07:00", "2 02:00")
+
+		n.stop()
+		n.start()
+		n.after(time.Hour, "", "1 07:00", "2 02:00")
+		n.stop()
+		time.Sleep(70 * time.Hour)
+		if age := n.Result().Age(time.Now()); age < MaxAge {
+			t.Errorf("age after three days: %v", age)
+		}
+		n.start()
+		n.after(startDelay, "", "1 07:00", "2 02:00", "5 06:00")
+		if r := n.Result(); r.Age(time.Now()) != 0 || !r.SameDisk || r.Alone {
+			t.Errorf("result: %+v", r)
+		}
+	})
+}
+
+func TestNothingIsWrittenUntilBackupsAreOn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		n.off.Store(true)
+		time.Sleep(3 * 24 * time.Hour)
+		if got := namesIn(t, n.dir); len(got) != 1 || n.Result().Age(time.Now()) != 0 {
+			t.Errorf("data directory %q, result %+v", got, n.Result())
+		}
+		n.off.Store(false)
+		n.after(pollEvery, "", "4 07:00")
+	})
+}
+
+func TestBackupWithoutLeaderIsRepeatedWithOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		n.alone.Store(true)
+		n.after(time.Hour, "", "1 07:00")
+		n.alone.Store(false)
+		n.after(time.Hour, "", "1 07:00", "1 08:00")
+	})
+}
+
+func TestBackupLeavesTheNodeItsDiskSpace(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		n.after(startDelay, "", "1 07:00")
+		n.free.Store(500 << 20)
+		n.after(20*time.Hour, ErrDataFull, "1 07:00")
+		if got := namesIn(t, filepath.Join(n.dir, defaultName)); len(got) != 1 {
+			t.Errorf("folder: %q", got)
+		}
+		n.free.Store(600 << 20)
+		n.after(retryAfter, "", "1 07:00", "2 03:15")
+	})
+}
+
+func TestUnpluggedDiskIsNotReplacedByItsMountPoint(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		disk, away := scratch.Dir(t), filepath.Join(scratch.Dir(t), "away")
+		must(t, n.Choose(t.Context(), "n1", disk))
+		n.after(0, "", "1 07:00")
+
+		must(t, os.Rename(disk, away))
+		must(t, os.MkdirAll(filepath.Join(disk, chosenName), 0o700))
+		n.stop()
+		n.start()
+		n.after(20*time.Hour+time.Minute, ErrMissing)
+		if got := namesIn(t, filepath.Join(disk, chosenName)); got != nil {
+			t.Errorf("the mount point has %q", got)
+		}
+		must(t, errors.Join(os.RemoveAll(disk), os.Rename(away, disk)))
+		n.after(retryAfter, "", "1 07:00", "2 03:15")
+	})
+}
+
+func TestUnfitFolderIsRefusedAndChangesNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n, other := startNode(t, "n1"), scratch.Dir(t)
+		at := func(path string) string { return filepath.Join(other, path) }
+		must(t, errors.Join(
+			os.WriteFile(at("file"), nil, 0o600), os.Symlink(n.dir, at("link")), os.Symlink(n.dir, at(chosenName)),
+			os.MkdirAll(at("media/usb"), 0o700),
+		))
+		defer func(roots []string) { mountRoots = roots }(mountRoots)
+		mountRoots = []string{at("media")}
+
+		for dir, want := range map[string]Fault{
+			"relative": ErrFolder, n.dir: ErrFolder, at("link"): ErrFolder, at("file"): ErrFolder, other: ErrFolder,
+			at("file/below"): ErrFolder, at("absent"): ErrMissing, at("media/usb"): ErrMissing,
+		} {
+			if got := FaultOf(n.Choose(t.Context(), "n1", dir)); got != want {
+				t.Errorf("%s: %q, want %q", dir, got, want)
+			}
+		}
+		if got := namesIn(t, n.dir); len(got) != 1 || n.current() != (record{}) {
+			t.Errorf("data directory %q, record %+v", got, n.current())
+		}
+	})
+}
+
+func TestOldFilesAreDeletedOnlyAfterAGoodOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		for range 6 {
+			n.BackUp(t.Context())
+			time.Sleep(time.Minute)
+		}
+		n.after(0, "", "1 07:00", "1 07:03", "1 07:04", "1 07:05")
+
+		must(t, n.Choose(t.Context(), "n1", scratch.Dir(t)))
+		n.stop()
+		time.Sleep(400 * 24 * time.Hour)
+		n.free.Store(0)
+		n.start()
+		n.after(startDelay, ErrDataFull, "1 07:06")
+		if got := namesIn(t, filepath.Join(n.dir, defaultName)); len(got) != 4 {
+			t.Errorf("the default folder after a failure: %q", got)
+		}
+		n.free.Store(1 << 40)
+		n.BackUp(t.Context())
+		if got := namesIn(t, filepath.Join(n.dir, defaultName)); got != nil {
+			t.Errorf("the default folder after a year: %q", got)
+		}
+	})
+}
+
+func TestAnyNodeReachesTheBackupsOfTheOthers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a, b := startNode(t, "n1"), startNode(t, "n2")
+		a.peer = b
+		a.BackUp(t.Context())
+		reports := a.Reports(t.Context())
+		if len(reports[0].Files) != 1 || len(reports[1].Files) != 1 || reports[2].Unlisted != ErrNoAnswer ||
+			a.Results()["n2"].Good.IsZero() {
+			t.Fatalf("reports %+v, results %+v", reports, a.Results())
+		}
+
+		file := reports[1].Files[0]
+		in, _, err := a.Open(t.Context(), "n2", file.Name)
+		must(t, err)
+		_, err = Check(t.Context(), in, [][]byte{testKey}, a.dir)
+		must(t, err)
+		long := bytes.Repeat([]byte("seven b"), partSize/3)
+		must(t, os.WriteFile(filepath.Join(reports[1].Dir, file.Name), long, 0o600))
+		in, _, err = a.Open(t.Context(), "n2", file.Name)
+		must(t, err)
+		if got, err := io.ReadAll(in); err != nil || !bytes.Equal(got, long) {
+			t.Errorf("%d of %d bytes, %v", len(got), len(long), err)
+		}
+		if _, _, err := a.Open(t.Context(), "n2", "../state.db"); !errors.Is(err, ErrNoFile) {
+			t.Errorf("another file: %v", err)
+		}
+	})
+}

@@ -1,0 +1,120 @@
+package backup
+
+import (
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+const (
+	// defaultName is the folder in the data directory, and chosenName the one that is created in a chosen directory.
+	defaultName = "backups"
+	chosenName  = "hadir-backups"
+	// markPrefix and a random id are the name of an empty file in a chosen folder.
+	markPrefix = ".hadir-"
+)
+
+// place is a chosen folder. The zero place is the default one.
+type place struct {
+	Dir  string `json:"dir,omitempty"`
+	Mark string `json:"mark,omitempty"`
+}
+
+// find returns the directory of a place, or ErrMissing. Only the default one is created.
+func (p place) find(dataDir string) (string, error) {
+	if p.Dir == "" {
+		dir := filepath.Join(dataDir, defaultName)
+		return dir, os.MkdirAll(dir, 0o700)
+	}
+	_, err := os.Lstat(filepath.Join(p.Dir, p.Mark))
+	if errors.Is(err, fs.ErrNotExist) {
+		err = fmt.Errorf("%w: %s", ErrMissing, p.Dir)
+	}
+	return p.Dir, err
+}
+
+// newPlace creates and marks the folder for backups in an existing directory.
+func newPlace(parent, dataDir string, rand io.Reader) (place, error) {
+	parent, err := checkParent(parent, dataDir)
+	if err != nil {
+		return place{}, err
+	}
+	dir := parent
+	if filepath.Base(dir) != chosenName {
+		dir = filepath.Join(parent, chosenName)
+	}
+	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
+		return place{}, err
+	}
+	if info, err := os.Lstat(dir); err != nil {
+		return place{}, err
+	} else if !info.IsDir() {
+		return place{}, ErrFolder
+	}
+
+	id := make([]byte, 8)
+	if _, err := io.ReadFull(rand, id); err != nil {
+		return place{}, err
+	}
+	p := place{Dir: dir, Mark: markPrefix + hex.EncodeToString(id)}
+	mark, err := os.OpenFile(filepath.Join(dir, p.Mark), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return place{}, err
+	}
+	return p, errors.Join(mark.Sync(), mark.Close(), syncDir(dir), syncDir(parent))
+}
+
+// abandon removes the mark of a place that is not in use.
+func (p place) abandon() {
+	if p.Dir != "" {
+		_ = os.Remove(filepath.Join(p.Dir, p.Mark)) // its disk may be gone, and an unused mark does no harm
+	}
+}
+
+// checkParent returns the path of a directory without links, if it may have the folder for backups.
+func checkParent(path, dataDir string) (string, error) {
+	if !filepath.IsAbs(path) {
+		return "", ErrFolder
+	}
+	path, err := filepath.EvalSymlinks(path)
+	if f := FaultOf(err); f == ErrOther {
+		return "", fmt.Errorf("%w: %w", ErrFolder, err)
+	} else if err != nil {
+		return "", err
+	}
+	info, err := os.Stat(path)
+	if err != nil {
+		return "", err
+	}
+	if dataDir, err = filepath.EvalSymlinks(dataDir); err != nil {
+		return "", err
+	}
+
+	// A directory for disks that is on the file system above it has no disk mounted.
+	unmounted := func(root string) bool { return within(path, root) && sameVolume(path, filepath.Dir(root)) }
+	switch {
+	case !info.IsDir(), within(path, dataDir):
+		return "", ErrFolder
+	case slices.ContainsFunc(mountRoots, unmounted):
+		return "", ErrMissing
+	}
+	return path, nil
+}
+
+// within reports whether path is dir or below it. Both are absolute.
+func within(path, dir string) bool {
+	rel, err := filepath.Rel(dir, path)
+	return err == nil && filepath.IsLocal(rel)
+}
+
+// sameVolume reports whether two paths are on one file system, or one of them cannot be read.
+func sameVolume(a, b string) bool {
+	first, errFirst := volumeOf(a)
+	second, errSecond := volumeOf(b)
+	return errFirst != nil || errSecond != nil || first == second
+}
