@@ -1,0 +1,102 @@
+package transport
+
+import (
+	"crypto/sha256"
+	"encoding/base32"
+	"encoding/base64"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// On paper a key is followed by three bytes of its SHA-256, and written in Crockford's base 32, which has no letters
+// that look like digits. Each group has four of those characters and a check character. That finds the group with a
+// wrong character or two exchanged ones, and the hash finds the rest.
+const (
+	// PaperGroups is the number of groups of a key on paper.
+	PaperGroups = 14
+
+	paperAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+	paperData     = 4
+	paperGroup    = paperData + 1
+	paperHash     = 3
+)
+
+var paperEncoding = base32.NewEncoding(paperAlphabet).WithPadding(base32.NoPadding)
+
+// TypingError is a mistake in a key that was typed from paper. It matches ErrBadKey.
+type TypingError struct {
+	Group int // the first wrong or missing one, from 1; 0 if the mistake may be anywhere
+}
+
+// Error implements error.
+func (e *TypingError) Error() string {
+	if e.Group == 0 {
+		return "the key has a typing mistake: compare it with the recovery sheet"
+	}
+	return fmt.Sprintf("group %d of the key has a typing mistake: compare it with the recovery sheet", e.Group)
+}
+
+// Unwrap returns ErrBadKey.
+func (e *TypingError) Unwrap() error { return ErrBadKey }
+
+// Paper returns each key in groups that a person can type. They are the secrets themselves.
+func (ks Keys) Paper() (keys [][]string) {
+	for _, k := range ks.keys {
+		key := k()
+		sum := sha256.Sum256(key[:])
+		text := paperEncoding.EncodeToString(slices.Concat(key[:], sum[:paperHash]))
+		groups := make([]string, PaperGroups)
+		for i := range groups {
+			data := text[i*paperData:][:paperData]
+			groups[i] = data + string(checkCharacter(i, data))
+		}
+		keys = append(keys, groups)
+	}
+	return keys
+}
+
+// checkCharacter evaluates the position and the characters of a group as a polynomial over GF(32).
+func checkCharacter(position int, data string) byte {
+	double := func(n int) int { return n<<1 ^ n>>4*0b100101 }
+	sum := position + 1
+	for i := range len(data) {
+		sum = double(sum) ^ strings.IndexByte(paperAlphabet, data[i])
+	}
+	return paperAlphabet[double(sum)]
+}
+
+// ParsePaper returns the line of a key file for a key that was typed from paper. It ignores case, spaces and dashes,
+// and reads O as 0, and I and L as 1. Its error is a *TypingError.
+func ParsePaper(typed string) (string, error) {
+	text := strings.Map(func(r rune) rune {
+		switch r = unicode.ToUpper(r); {
+		case unicode.IsSpace(r), unicode.Is(unicode.Dash, r):
+			return -1
+		case r == 'O':
+			return '0'
+		case r == 'I', r == 'L':
+			return '1'
+		}
+		return r
+	}, typed)
+
+	var data strings.Builder
+	for i := range PaperGroups {
+		if len(text) < paperGroup || strings.Trim(text[:paperGroup], paperAlphabet) != "" ||
+			checkCharacter(i, text[:paperData]) != text[paperData] {
+			return "", &TypingError{Group: i + 1}
+		}
+		data.WriteString(text[:paperData])
+		text = text[paperGroup:]
+	}
+	raw, err := paperEncoding.DecodeString(data.String())
+	if err != nil || text != "" {
+		return "", &TypingError{}
+	}
+	if sum := sha256.Sum256(raw[:keySize]); !slices.Equal(sum[:paperHash], raw[keySize:]) {
+		return "", &TypingError{}
+	}
+	return base64.StdEncoding.EncodeToString(raw[:keySize]), nil
+}
