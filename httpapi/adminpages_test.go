@@ -224,7 +224,8 @@ func TestPeoplePages(t *testing.T) {
 		`name="was.name" value="Dewi S"`, `name="was.email" value="dewi@sekolah.test"`)
 	w.wantDone(w.postForm(adminID, "/admin/people/7", "name=Dewi+S"), "/admin/people/7", "changed")
 	w.wantPage(w.postForm(adminID, "/admin/people/7", "name=Dewi&email=budi@sekolah.test&role=teacher"), http.StatusConflict, `value="budi@sekolah.test"`, "<h1>Dewi S</h1>")
-	w.wantPage(w.postForm(adminID, "/admin/people/2", "name=Guru&email=guru@sekolah.test&role=student"), http.StatusUnprocessableEntity, "Siswa tidak dapat menjadi penanggung jawab")
+	w.wantPage(w.postForm(adminID, "/admin/people/2", "name=Guru&email=guru@sekolah.test&role=student"),
+		http.StatusUnprocessableEntity, "Siswa tidak dapat menjadi wali kelas")
 	w.wantPage(w.postForm(adminID, "/admin/people/1/active", "active=false"), http.StatusConflict, "Ini admin aktif yang terakhir")
 	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/people/7/active", "active=false"), "/admin/people/7", "changed"), "nonaktif", "Aktifkan lagi")
 	w.wantDone(w.postForm(adminID, "/admin/people/7/active", "active=true"), "/admin/people/7", "changed")
@@ -273,11 +274,12 @@ func TestOwnPasswordPage(t *testing.T) {
 
 func TestGroupAdminPages(t *testing.T) {
 	w := newWorld(t)
-	w.wantPage(w.get(adminID, "/admin/groups"), http.StatusOK, "X-1", "2 anggota · 1 penanggung jawab", "X-2")
+	w.wantPage(w.get(adminID, "/admin/groups"), http.StatusOK, "X-1", "2 siswa · 1 wali kelas", "X-2")
+	w.wantPage(w.get(adminID, "/admin/groups/1"), http.StatusOK, "Wali kelas", "Tambahkan ke kelas", "Hapus kelas")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/groups?q=x-2"), http.StatusOK, "X-2"), "X-1")
 	w.wantPage(w.postForm(adminID, "/admin/groups", "name=&kind=club"), http.StatusBadRequest, `id="wrong-name"`, `id="wrong-kind"`)
 	page := w.wantDone(w.postForm(adminID, "/admin/groups", "key="+key1+"&name=TU&kind=department"), "/admin/groups/3", "created")
-	wantParts(t, page, "TU", "bagian", "Belum ada.")
+	wantParts(t, page, "TU", "Kepala bagian", "Belum ada.")
 	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/groups/3", "name=Tata+Usaha&kind=department"), "/admin/groups/3", "changed"), "Tata Usaha")
 	w.wantPage(w.postForm(adminID, "/admin/groups/3", "name=&kind=department"), http.StatusBadRequest, `id="wrong-name"`, "<h1>Tata Usaha</h1>")
 
@@ -399,6 +401,7 @@ func TestParamsPage(t *testing.T) {
 	}
 	page := w.wantPage(w.get(adminID, "/admin/params"), http.StatusOK, `name="window" type="number" min="0" step="1" required value="5"`, "Asia/Makassar", " WIB")
 	seen := seenField.FindStringSubmatch(page)[1]
+	wantParts(t, page, `<details class="advanced">`)
 	start := params()
 	before := w.node.proposals()
 
@@ -439,7 +442,11 @@ func TestParamsPage(t *testing.T) {
 	} {
 		from, to, _ := strings.Cut(change, ">")
 		before := w.node.proposals()
-		w.wantPage(w.postForm(adminID, "/admin/params", strings.Replace(paramsForm, from, to, 1)+"&step=apply"), http.StatusBadRequest, fmt.Sprintf(`id="wrong-%s"`, field))
+		refused := w.postForm(adminID, "/admin/params", strings.Replace(paramsForm, from, to, 1)+"&step=apply")
+		page := w.wantPage(refused, http.StatusBadRequest, fmt.Sprintf(`id="wrong-%s"`, field))
+		if field != "time_zone" {
+			wantParts(t, page, `<details class="advanced" open>`)
+		}
 		if w.node.proposals() != before {
 			t.Errorf("%s was proposed", change)
 		}

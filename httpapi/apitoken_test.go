@@ -82,7 +82,7 @@ func TestAPITokenGetsNoOtherCredentialOfAnAdministrator(t *testing.T) {
 func TestPageCreatesAPITokensWithoutGroups(t *testing.T) {
 	w := newWorld(t)
 	withGroup := w.postForm(adminID, "/admin/tokens", "name=a&scope=api&pick.1=on")
-	w.wantPage(withGroup, http.StatusBadRequest, "Hapus pilihan grup")
+	w.wantPage(withGroup, http.StatusBadRequest, "Hapus pilihan kelas")
 	w.wantPage(w.postForm(adminID, "/admin/tokens", "name=a&scope=api"), http.StatusCreated, "hd1.", "--token-file")
 }
 

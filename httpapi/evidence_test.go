@@ -35,7 +35,7 @@ func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 		{aniID, inBed, `"outside","by":"self"`, "outside,self", "outside the area"},
 		{aniID, inParis, `"outside","by":"self"`, "outside,self", "outside the area"},
 		{aniID, `"latitude":-6.2109,"longitude":106.8451,"accuracy_m":2000`, `"uncertain","by":"self"`, "uncertain,self", "location uncertain"},
-		{aniID, `"location_error":"denied"`, `"unknown","by":"self"`, "unknown,self", "no evidence"},
+		{aniID, `"location_error":"denied"`, `"unknown","by":"self"`, "unknown,self", "self check-in"},
 		{teacherID, `"user_id":3`, `"unknown","by":2`, "unknown,2", "by Guru"},
 		{teacherID, `"user_id":3,` + inBed, `"outside","by":2`, "outside,2", "outside the area by Guru"},
 		{deviceID, `"user_id":3`, `"unknown","by":"device"`, "unknown,device", "gate"},

@@ -119,17 +119,21 @@ func adminPages() map[string]any {
 		export.Targets = append(export.Targets, ui.Target{Name: "sqlite:///x", State: "stopped", Reason: reason, Detail: bad, Since: at, Outage: 61 * time.Minute})
 	}
 	return map[string]any{
-		"queue":         queue,
-		"no queue":      ui.Queue{Form: ui.Form{Key: "k"}, Totals: ui.QueueTotals{}},
-		"export":        export,
-		"no export":     ui.Export{Report: &ui.Comparison{Equal: true}, Form: ui.Form{Problem: "target_unavailable"}},
-		"hub":           hub,
-		"records":       ui.Records{Tabs: tabs, Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", Nodes: []string{"n1"}, User: 3}, Person: bad, Days: []ui.Day{{Rows: rows}}, List: list, CSV: "/c?q=%3C", Sparse: true},
-		"no records":    ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
-		"bad records":   ui.Records{Tabs: tabs, Form: ui.Form{Problem: "invalid_query", Wrong: fields}},
-		"people":        ui.People{Form: done("created"), Query: bad, Rows: people, Total: 2, List: list},
-		"no people":     ui.People{Form: wrong, Open: true, Edit: edit, Role: "admin", Active: "false"},
-		"person":        ui.PersonPage{Form: form, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{{ID: 1, Name: bad, As: "member"}, {ID: 2, As: "teacher"}}},
+		"queue":       queue,
+		"no queue":    ui.Queue{Form: ui.Form{Key: "k"}, Totals: ui.QueueTotals{}},
+		"export":      export,
+		"no export":   ui.Export{Report: &ui.Comparison{Equal: true}, Form: ui.Form{Problem: "target_unavailable"}},
+		"hub":         hub,
+		"records":     ui.Records{Tabs: tabs, Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", Nodes: []string{"n1"}, User: 3}, Person: bad, Days: []ui.Day{{Rows: rows}}, List: list, CSV: "/c?q=%3C", Sparse: true},
+		"no records":  ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
+		"bad records": ui.Records{Tabs: tabs, Form: ui.Form{Problem: "invalid_query", Wrong: fields}},
+		"people":      ui.People{Form: done("created"), Query: bad, Rows: people, Total: 2, List: list},
+		"no people":   ui.People{Form: wrong, Open: true, Edit: edit, Role: "admin", Active: "false"},
+		"person": ui.PersonPage{
+			Form: form, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{
+				{ID: 1, Name: bad, Kind: "class", As: "member"}, {ID: 2, Kind: "department", As: "teacher"},
+			},
+		},
 		"bad person":    ui.PersonPage{Form: wrongIn("edit", "no such text"), Person: gone, Edit: edit, Self: true, Created: at, Updated: at.Add(time.Hour), Stale: true},
 		"erased person": ui.PersonPage{Form: done("erased"), Person: ui.Person{ID: 7, Name: "#7", Role: "student", Erased: true}},
 		"due deletion":  ui.Params{FirstKept: at, DeleteOn: at},

@@ -122,6 +122,7 @@ type PersonPage struct {
 type Membership struct {
 	ID          uint64
 	Name        string
+	Kind        string // class or department
 	As          string // member or teacher
 	Current     bool
 	Archived    bool      // the group was deleted
@@ -362,6 +363,15 @@ type Params struct {
 	Loss       Loss      // that Changes cause
 	Held       bool      // everything is kept until an administrator chooses Years and Days
 	Upgrading  bool      // the command level does not allow that choice yet
+}
+
+// ShowsAdvanced reports whether the folded settings are open, because one of them is invalid or about to change.
+func (p Params) ShowsAdvanced() bool {
+	isAdvanced := func(name string) bool {
+		return name == "export_margin" || slices.ContainsFunc(p.Sizes, func(a Amount) bool { return a.Name == name })
+	}
+	return slices.ContainsFunc(p.Form.Wrong, isAdvanced) ||
+		slices.ContainsFunc(p.Changes, func(c Change) bool { return isAdvanced(c.Name) })
 }
 
 // Loss has the days before which a change of the parameters deletes data. Each is zero if the change keeps as much.

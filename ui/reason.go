@@ -40,5 +40,5 @@ var indonesianReasons = map[string]string{
 	"deactivated":   "milik orang yang dinonaktifkan: aktifkan dulu",
 	"many_groups":   "“{0}” ada lebih dari satu",
 	"taken":         "sudah dipakai orang lain",
-	"teaches":       "penanggung jawab grup tidak boleh menjadi siswa",
+	"teaches":       "wali kelas dan kepala bagian tidak boleh menjadi siswa",
 }

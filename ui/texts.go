@@ -80,7 +80,7 @@ func (l Lang) decimalPoint() string { return [...]string{",", "."}[l.column()] }
 var texts = merge(
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
 	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts,
-	menuTexts, checklistTexts,
+	menuTexts, checklistTexts, groupTexts,
 )
 
 // merge combines parts of the catalogue, which have no key in common.
@@ -218,12 +218,12 @@ var pageTexts = map[string][2]string{
 	"history.empty":    {"Absen pertama akan muncul di sini.", "Your first check-in will appear here."},
 	"list.newest":      {"Terbaru", "Newest"},
 	"list.older":       {"Lebih lama", "Older"},
-	"groups.empty":     {"Tidak ada grup.", "There are no groups."},
+	"groups.empty":     {"Tidak ada kelas atau bagian.", "There is no class or department."},
 	"groups.nobody":    {"Tidak ada siapa pun di daftar ini.", "There is no one on this list."},
 	"group.tally":      {"{0} dari {1} sudah datang", "{0} of {1} have arrived"},
 	"group.minutes":    {"{0} menit", "by {0} min"},
 	"group.out":        {"pulang {0}", "left {0}"},
-	"group.empty":      {"Grup ini belum punya anggota.", "This group has no members yet."},
+	"group.empty":      {"Belum ada anggotanya.", "It has no members yet."},
 	"group.fill":       {"Tambahkan siswa", "Add pupils"},
 	"group.ask":        {"Minta admin sekolah menambahkannya.", "Ask the school's admin to add them."},
 	"board.heading":    {"Kehadiran hari ini", "Attendance today"},
@@ -354,7 +354,7 @@ var pageTexts = map[string][2]string{
 	"visitor.admin":     {"admin", "admins"},
 	"visitor.device":    {"perangkat", "devices"},
 	"reach.own":         {"miliknya sendiri", "their own"},
-	"reach.group":       {"grupnya", "their groups"},
+	"reach.group":       {"kelasnya", "their groups"},
 	"reach.all":         {"semua", "all"},
 	"docs.params":       {"Parameter", "Parameters"},
 	"place.path":        {"di alamat", "in the path"},

@@ -87,7 +87,7 @@ var deskTexts = map[string][2]string{
 	"inside.stale":       {"Absen yang diterima server lain sesudah waktu di atas belum termasuk.", "Check-ins that other servers received after the time above are missing."},
 	"inside.unsure":      {"Mungkin masih di sekolah", "May still be at school"},
 	"inside.unsure.hint": {"Sudah datang, lalu dikoreksi menjadi tidak hadir, tanpa jam pulang. Periksa juga UKS.", "They came, and were then corrected to away, without a departure. Look in the sick room, too."},
-	"inside.others":      {"Tanpa grup", "Without a group"},
+	"inside.others":      {"Tanpa kelas", "Without a class"},
 
 	"slip.link":     {"Surat", "Slip"},
 	"slip.heading":  {"Surat izin masuk", "Late slip"},
@@ -99,7 +99,7 @@ var deskTexts = map[string][2]string{
 	"day.open":         {"Rincian: {0}", "Details: {0}"},
 	"day.session":      {"Sesi {0}", "Session {0}"},
 	"day.sessions":     {"Sesi", "Session"},
-	"day.vacant":       {"Tidak dalam grup mana pun pada hari ini.", "In no group on this day."},
+	"day.vacant":       {"Tidak dalam kelas atau bagian mana pun pada hari ini.", "In no class or department on this day."},
 	"day.in":           {"Catat datang", "Record arrival"},
 	"day.out":          {"Catat pulang", "Record departure"},
 	"day.excuse":       {"Catat sakit atau izin", "Enter sick leave or other leave"},

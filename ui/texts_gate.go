@@ -5,9 +5,9 @@ var gateTexts = map[string][2]string{
 	"scope.kiosk": {"Kios gerbang", "Kiosk at the gate"},
 
 	"scope.api":      {"Skrip (token API)", "Script (API token)"},
-	"tokens.api":     {"Skrip bertindak atas nama Anda, untuk semua grup. Izinnya dicabut bila kata sandi Anda diganti atau semua sesi Anda diakhiri.", "A script acts for you, in all groups. Its permission is withdrawn when your password changes or all your sessions are ended."},
+	"tokens.api":     {"Skrip bertindak atas nama Anda, untuk seluruh sekolah. Izinnya dicabut bila kata sandi Anda diganti atau semua sesi Anda diakhiri.", "A script acts for you, in the whole school. Its permission is withdrawn when your password changes or all your sessions are ended."},
 	"tokens.api.use": {"Simpan di berkas untuk hadir --token-file, atau kirim sebagai Authorization: Bearer.", "Keep it in a file for hadir --token-file, or send it as Authorization: Bearer."},
-	"wrong.scope":    {"Skrip tidak dapat dibatasi pada grup. Hapus pilihan grup.", "A script cannot be limited to groups. Clear the groups."},
+	"wrong.scope":    {"Skrip tidak dapat dibatasi pada kelas. Hapus pilihan kelas.", "A script cannot be limited to classes. Clear the classes."},
 	"tokens.owner":   {"atas nama {0}", "acts for {0}"},
 	"audit.via":      {"lewat token API {0}", "through the API token {0}"},
 	"scope.gate":     {"Layar kode gerbang", "Screen for gate codes"},
@@ -29,7 +29,7 @@ var gateTexts = map[string][2]string{
 	"evidence.inside":    {"di area sekolah", "inside the area"},
 	"evidence.outside":   {"di luar area", "outside the area"},
 	"evidence.uncertain": {"lokasi tidak pasti", "location uncertain"},
-	"evidence.none":      {"tanpa bukti", "no evidence"},
+	"evidence.none":      {"absen mandiri", "self check-in"},
 	"evidence.by":        {"oleh {0}", "by {0}"},
 
 	"hub.doubts":      {"Janggal", "Doubtful"},

@@ -36,7 +36,7 @@ var recapTexts = map[string][2]string{
 	"recap.revisions": {"Revisi", "Revisions"},
 	"recap.present":   {"Keadaan sekarang", "Present state"},
 	"recap.automatic": {"setelah izin atau koreksi", "after a note or a correction"},
-	"recap.long":      {"Grup dengan lebih dari {0} orang tidak dapat ditutup.", "A group with more than {0} people cannot be closed."},
+	"recap.long":      {"Kelas atau bagian dengan lebih dari {0} orang tidak dapat ditutup.", "A class or department with more than {0} people cannot be closed."},
 
 	"close.heading":    {"Tutup bulan", "Close the month"},
 	"close.again":      {"Simpan revisi baru", "Store a new revision"},

@@ -149,7 +149,7 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 		groups, err := people.Memberships(tx.ReadTx, id)
 		for _, g := range groups {
 			m := ui.Membership{ID: g.ID, Name: g.Name, As: g.As, Current: g.Current, First: g.Since.Time()}
-			m.Archived = g.Archived
+			m.Kind, m.Archived = g.Kind.String(), g.Archived
 			if g.Until != attendance.Forever {
 				m.Last = (g.Until - 1).Time()
 			}
