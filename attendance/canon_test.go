@@ -325,6 +325,7 @@ func exampleBodies() []Body {
 		DeleteFact{Kind: ScheduleFact, ID: 1, Seq: 2, Since: 20647},
 		Upload{Lines: []MachineLine{{"17", 1_764_000_000_000, In}}, Stamp: "9999"},
 		DecideLines{MachineID: 2, Accept: true, Lines: []MachineLine{{"17", 1_764_000_000_000, Out}}},
+		PutItem{Name: "logo", Value: []byte{1, 2}, Compare: true, Version: 40},
 	}
 }
 

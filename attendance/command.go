@@ -70,11 +70,13 @@ const SequenceLevel = 14
 const DirectionLevel = 14
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
-// heartbeats. An entry that exceeds a limit is not decoded.
+// heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem may exceed MaxCommandBytes, and only one
+// that is alone in its entry may make that exceed MaxEntryBytes.
 const (
 	MaxCommands     = 256
 	MaxEntryBytes   = 128 << 10
 	MaxCommandBytes = 4 << 10
+	maxItemCommand  = MaxItemBytes + MaxCommandBytes
 
 	MaxKey         = 64
 	MaxNodeID      = 64
@@ -164,6 +166,8 @@ func (c Command) Level() uint32 {
 		}
 	case Upload, DecideLines:
 		return MachineLevel
+	case PutItem:
+		return ItemLevel
 	case PutFact:
 		return b.level()
 	case DeleteFact:

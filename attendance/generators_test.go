@@ -353,7 +353,7 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpDecideLines
+const lastOp = OpPutItem
 
 func validLines(t *rapid.T) (lines []MachineLine) {
 	for range rapid.IntRange(0, 3).Draw(t, "lines") {
@@ -425,6 +425,15 @@ func validBody(t *rapid.T, op Op) Body {
 		return Upload{Lines: validLines(t), Stamp: rapid.StringMatching(`[!-~]{0,32}`).Draw(t, "stamp")}
 	case OpDecideLines:
 		return DecideLines{MachineID: validID(t), Accept: anyBool(t), Lines: validLines(t)}
+	case OpPutItem:
+		b := PutItem{Name: rapid.StringMatching(`[a-z0-9._/-]{1,128}`).Draw(t, "name")}
+		if anyBool(t) {
+			b.Value = rapid.SliceOfN(rapid.Byte(), 1, 64).Draw(t, "value")
+		}
+		if anyBool(t) {
+			b = b.IfVersion(anyUint(t))
+		}
+		return b
 	case OpEraseUser:
 		return EraseUser{UserID: validID(t)}
 	case OpListSession:

@@ -34,6 +34,7 @@ const (
 	OpDeleteFact       Op = 27
 	OpUpload           Op = 28
 	OpDecideLines      Op = 29
+	OpPutItem          Op = 30
 )
 
 // Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
@@ -44,6 +45,14 @@ func (op Op) Quiet() bool {
 		return true
 	}
 	return false
+}
+
+// maxBytes returns the limit for an encoded command.
+func (op Op) maxBytes() int {
+	if op == OpPutItem {
+		return maxItemCommand
+	}
+	return MaxCommandBytes
 }
 
 // String returns the name of the operation, as in logs and audit events.
@@ -57,7 +66,7 @@ var opNames = map[Op]string{
 	OpRevokeToken: "revoke_token", OpAudit: "audit", OpJoin: "join", OpPromote: "promote",
 	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
-	OpUpload: "upload", OpDecideLines: "decide_lines",
+	OpUpload: "upload", OpDecideLines: "decide_lines", OpPutItem: "put_item",
 }
 
 // Op implements Body.

@@ -56,7 +56,7 @@ const (
 	ErasedUser      Reason = 26 // an erased user cannot be changed
 	OfflineClaim    Reason = 27 // review: a [Claim]; see [Facts.NeedsPerson]
 	UnknownFact     Reason = 28
-	FactChanged     Reason = 29 // another command has changed the fact first
+	FactChanged     Reason = 29 // another command has changed the fact or item first
 	UnknownSchedule Reason = 30
 	ScheduleInUse   Reason = 31 // an assignment names it
 	OwnCase         Reason = 32 // users cannot decide about themselves

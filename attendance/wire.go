@@ -46,17 +46,25 @@ func EncodeEntry(e Entry) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
-	if len(b) > MaxEntryBytes {
-		return nil, fmt.Errorf("%w: entry has %d bytes, more than %d", ErrMalformed, len(b), MaxEntryBytes)
+	if limit := maxEntryBytes(len(e.Commands)); len(b) > limit {
+		return nil, fmt.Errorf("%w: entry has %d bytes, more than %d", ErrMalformed, len(b), limit)
 	}
 	return b, nil
+}
+
+// maxEntryBytes returns the limit for an entry with a number of commands.
+func maxEntryBytes(commands int) int {
+	if commands == 1 {
+		return maxItemCommand
+	}
+	return MaxEntryBytes
 }
 
 // DecodeEntry reads what EncodeEntry wrote. Unknown fields, operations and levels, exceeded limits
 // and values out of range are errors. Protobuf has several encodings of one value, and all are
 // accepted: entries are never hashed. Memory is bounded by a small multiple of len(b).
 func DecodeEntry(b []byte) (Entry, error) {
-	level, err := scan(b)
+	level, commands, err := scan(b)
 	// The level is checked first: a newer entry may follow other rules.
 	if level > uint64(Level) {
 		return Entry{}, fmt.Errorf("%w %d: this program supports levels up to %d", ErrUnknownLevel, level, Level)
@@ -64,8 +72,8 @@ func DecodeEntry(b []byte) (Entry, error) {
 	if err != nil {
 		return Entry{}, err
 	}
-	if len(b) > MaxEntryBytes {
-		return Entry{}, fmt.Errorf("%w: %d bytes, more than %d", ErrMalformed, len(b), MaxEntryBytes)
+	if limit := maxEntryBytes(commands); len(b) > limit {
+		return Entry{}, fmt.Errorf("%w: %d bytes, more than %d", ErrMalformed, len(b), limit)
 	}
 	var m pb.Entry
 	if err := proto.Unmarshal(b, &m); err != nil {
@@ -100,8 +108,9 @@ func (c Command) Size() (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	// Plus the field tag (1 byte) and the length (up to 2 bytes).
-	return proto.Size(w) + 3, nil
+	// Plus the field tag (1 byte) and the length (2 bytes, unless it needs more).
+	size := proto.Size(w)
+	return size + 1 + max(2, protowire.SizeVarint(uint64(size))), nil
 }
 
 // EncodeCommand returns the bytes of one command, which a node sends to the leader.
@@ -115,7 +124,7 @@ func EncodeCommand(c Command) ([]byte, error) {
 
 // DecodeCommand reads what EncodeCommand wrote, as strictly as DecodeEntry.
 func DecodeCommand(b []byte) (Command, error) {
-	if len(b) > MaxCommandBytes {
+	if len(b) > maxItemCommand {
 		return Command{}, fmt.Errorf("%w: command has %d bytes", ErrMalformed, len(b))
 	}
 	var w pb.Command
@@ -128,11 +137,11 @@ func DecodeCommand(b []byte) (Command, error) {
 // scan reads the level of an entry and counts its commands before anything is decoded: an entry of
 // a newer level may exceed today's limits, and 65 000 empty commands fit in an entry but take 60
 // times its memory.
-func scan(b []byte) (level uint64, err error) {
-	malformed := func(code int) (uint64, error) {
-		return level, fmt.Errorf("%w: %w", ErrMalformed, protowire.ParseError(code))
+func scan(b []byte) (level uint64, n int, err error) {
+	malformed := func(code int) (uint64, int, error) {
+		return level, n, fmt.Errorf("%w: %w", ErrMalformed, protowire.ParseError(code))
 	}
-	for n := 0; len(b) > 0; {
+	for len(b) > 0 {
 		num, typ, tag := protowire.ConsumeTag(b)
 		if tag < 0 {
 			return malformed(tag)
@@ -145,15 +154,14 @@ func scan(b []byte) (level uint64, err error) {
 		case num == fieldLevel && typ == protowire.VarintType:
 			level, _ = protowire.ConsumeVarint(value)
 		case num == fieldCommands && typ == protowire.BytesType:
-			command, _ := protowire.ConsumeBytes(value)
 			n++
-			if err == nil && (n > MaxCommands || len(command) > MaxCommandBytes) {
-				err = fmt.Errorf("%w: more than %d commands, or one over %d bytes", ErrMalformed, MaxCommands, MaxCommandBytes)
+			if err == nil && n > MaxCommands {
+				err = fmt.Errorf("%w: more than %d commands", ErrMalformed, MaxCommands)
 			}
 		}
 		b = b[tag+size:]
 	}
-	return level, err
+	return level, n, err
 }
 
 // Field numbers of pb.Entry that scan reads.
@@ -197,8 +205,8 @@ func (c Command) wire() (*pb.Command, error) {
 		SenderRole: uint32(c.Sender.Role), SenderSession: uint64(c.Sender.Session),
 		SenderEpoch: c.Sender.Epoch, SenderGlobal: c.Sender.Global, SenderSecret: c.Sender.Secret,
 	}
-	if n := proto.Size(w); n > MaxCommandBytes {
-		return nil, fmt.Errorf("%s has %d bytes, more than %d", c.Body.Op(), n, MaxCommandBytes)
+	if n := proto.Size(w); n > c.Body.Op().maxBytes() {
+		return nil, fmt.Errorf("%s has %d bytes, more than %d", c.Body.Op(), n, c.Body.Op().maxBytes())
 	}
 	return w, nil
 }
@@ -209,6 +217,9 @@ func fromWire(w *pb.Command) (Command, error) {
 	}
 	if len(w.ProtoReflect().GetUnknown()) > 0 || w.PrincipalKind > 255 || w.SenderRole > 255 {
 		return Command{}, fmt.Errorf("%w: unknown fields", ErrMalformed)
+	}
+	if n := proto.Size(w); n > Op(w.Op).maxBytes() {
+		return Command{}, fmt.Errorf("%w: %s has %d bytes", ErrMalformed, Op(w.Op), n)
 	}
 	body, err := decoders[Op(w.Op)](w.Body)
 	if err != nil {
@@ -351,6 +362,9 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpDecideLines: decoder(func(m *pb.DecideLines) (Body, error) {
 		lines, err := linesOf(m.Lines)
 		return DecideLines{MachineID: m.MachineId, Accept: m.Accept, Lines: lines}, err
+	}),
+	OpPutItem: decoder(func(m *pb.PutItem) (Body, error) {
+		return PutItem{Name: m.Name, Value: m.Value, Compare: m.Compare, Version: m.Version}, nil
 	}),
 }
 

@@ -447,6 +447,7 @@ func TestEncodeEntryRefuses(t *testing.T) {
 		ids[i] = 1<<63 + uint64(i)
 	}
 	big := commandOf(PutGroup{Name: "N", Kind: Class, AddMembers: ids[:380]})
+	item := commandOf(PutItem{Name: "a", Value: make([]byte, MaxItemBytes)})
 	repeat := func(c Command, n int) (out []Command) {
 		for range n {
 			out = append(out, c)
@@ -464,6 +465,9 @@ func TestEncodeEntryRefuses(t *testing.T) {
 		{"big", entryOf(big), true},
 		{"too many bytes", entryOf(repeat(big, MaxEntryBytes/3_000)...), false},
 		{"command too long", entryOf(commandOf(PutGroup{Name: "N", Kind: Class, AddMembers: ids})), false},
+		{"largest item", entryOf(item), true},
+		{"largest item with another command", entryOf(item, small), false},
+		{"item too long", entryOf(commandOf(PutItem{Name: "a", Value: make([]byte, MaxItemBytes+1)})), false},
 		{"level 0", Entry{Cluster: someCluster, Commands: repeat(small, 1)}, false},
 		{"no salt", Entry{Level: 2, Cluster: someCluster, Commands: repeat(small, 1)}, false},
 		{"salt at level 1", Entry{Level: 1, Cluster: someCluster, Salt: Salt{1}, Commands: repeat(small, 1)}, false},
@@ -474,7 +478,8 @@ func TestEncodeEntryRefuses(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			b, err := EncodeEntry(tt.e)
-			if (err == nil) != tt.ok || (err != nil && !errors.Is(err, ErrMalformed)) || len(b) > MaxEntryBytes {
+			tooLong := len(b) > MaxEntryBytes && tt.e.Commands[0].Body.Op() != OpPutItem
+			if (err == nil) != tt.ok || (err != nil && !errors.Is(err, ErrMalformed)) || tooLong {
 				t.Fatalf("%d bytes, %v", len(b), err)
 			}
 		})

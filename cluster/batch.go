@@ -179,7 +179,7 @@ func (b *batcher) run(ctx context.Context) {
 func (b *batcher) pack(first *pending) (batch []*pending, next *pending) {
 	size := entryOverhead
 	for p := first; ; {
-		if size+p.size > attendance.MaxEntryBytes {
+		if len(batch) > 0 && size+p.size > attendance.MaxEntryBytes { // a large item has an entry of its own
 			return batch, p
 		}
 		if p.claim(sent) {

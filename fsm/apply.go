@@ -198,6 +198,8 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.revokeToken(body)
 	case attendance.RotateSecret:
 		return a.rotateSecret(body)
+	case attendance.PutItem:
+		return a.putItem(body)
 	case attendance.SetParams:
 		return a.setParams(body)
 	case attendance.SetClock:

@@ -32,6 +32,7 @@
 //	inactive     user → days of deactivation, as of the user's last change
 //	archive      group → a deleted group with a history; its past memberships stay in periods
 //	list_changes user, day, seq → time of a change, and the groups until then; former_members has them by group
+//	items        name → version, value, checksum
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //
 // The history is partitioned by day through the leading bytes of the keys. Compared with nested

@@ -159,6 +159,10 @@ var rowChecks = []struct {
 		_, err := r.Phones(seqOf(k))
 		return err == nil
 	}},
+	{bucketItems, func(r *ReadTx, k, _ []byte) bool {
+		_, err := r.Item(string(k))
+		return err == nil
+	}},
 }
 
 func decodes[T any](decode func([]byte) (T, error)) func(*ReadTx, []byte, []byte) bool {

@@ -75,6 +75,7 @@ var (
 	bucketArchive       = []byte("archive")
 	bucketListChanges   = []byte("list_changes")
 	bucketFormerMembers = []byte("former_members")
+	bucketItems         = []byte("items")
 
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
@@ -88,7 +89,7 @@ var (
 	optionalBuckets = [][]byte{
 		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
-		bucketArchive, bucketListChanges, bucketFormerMembers,
+		bucketArchive, bucketListChanges, bucketFormerMembers, bucketItems,
 	}
 )
 

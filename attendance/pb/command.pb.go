@@ -59,7 +59,8 @@ const (
 	Op_OP_PUT_FACT           Op = 26
 	Op_OP_DELETE_FACT        Op = 27
 	Op_OP_UPLOAD             Op = 28
-	Op_OP_DECIDE_LINES       Op = 29 // ONLY ADD AT THE END.
+	Op_OP_DECIDE_LINES       Op = 29
+	Op_OP_PUT_ITEM           Op = 30 // ONLY ADD AT THE END.
 )
 
 // Enum value maps for Op.
@@ -95,6 +96,7 @@ var (
 		27: "OP_DELETE_FACT",
 		28: "OP_UPLOAD",
 		29: "OP_DECIDE_LINES",
+		30: "OP_PUT_ITEM",
 	}
 	Op_value = map[string]int32{
 		"OP_UNSPECIFIED":        0,
@@ -127,6 +129,7 @@ var (
 		"OP_DELETE_FACT":        27,
 		"OP_UPLOAD":             28,
 		"OP_DECIDE_LINES":       29,
+		"OP_PUT_ITEM":           30,
 	}
 )
 
@@ -2339,6 +2342,74 @@ func (x *DecideLines) GetLines() []*Line {
 	return nil
 }
 
+type PutItem struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Value         []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"` // empty deletes the item
+	Compare       bool                   `protobuf:"varint,3,opt,name=compare,proto3" json:"compare,omitempty"`
+	Version       uint64                 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutItem) Reset() {
+	*x = PutItem{}
+	mi := &file_attendance_pb_command_proto_msgTypes[31]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutItem) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutItem) ProtoMessage() {}
+
+func (x *PutItem) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[31]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutItem.ProtoReflect.Descriptor instead.
+func (*PutItem) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{31}
+}
+
+func (x *PutItem) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *PutItem) GetValue() []byte {
+	if x != nil {
+		return x.Value
+	}
+	return nil
+}
+
+func (x *PutItem) GetCompare() bool {
+	if x != nil {
+		return x.Compare
+	}
+	return false
+}
+
+func (x *PutItem) GetVersion() uint64 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -2531,7 +2602,12 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\n" +
 	"machine_id\x18\x01 \x01(\x04R\tmachineId\x12\x16\n" +
 	"\x06accept\x18\x02 \x01(\bR\x06accept\x12$\n" +
-	"\x05lines\x18\x03 \x03(\v2\x0e.hadir.v1.LineR\x05lines*\xb7\x04\n" +
+	"\x05lines\x18\x03 \x03(\v2\x0e.hadir.v1.LineR\x05lines\"g\n" +
+	"\aPutItem\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value\x12\x18\n" +
+	"\acompare\x18\x03 \x01(\bR\acompare\x12\x18\n" +
+	"\aversion\x18\x04 \x01(\x04R\aversion*\xc8\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -2565,7 +2641,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\vOP_PUT_FACT\x10\x1a\x12\x12\n" +
 	"\x0eOP_DELETE_FACT\x10\x1b\x12\r\n" +
 	"\tOP_UPLOAD\x10\x1c\x12\x13\n" +
-	"\x0fOP_DECIDE_LINES\x10\x1dB\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\x0fOP_DECIDE_LINES\x10\x1d\x12\x0f\n" +
+	"\vOP_PUT_ITEM\x10\x1eB\x15Z\x13hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once
@@ -2580,7 +2657,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -2614,6 +2691,7 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*Line)(nil),             // 29: hadir.v1.Line
 	(*Upload)(nil),           // 30: hadir.v1.Upload
 	(*DecideLines)(nil),      // 31: hadir.v1.DecideLines
+	(*PutItem)(nil),          // 32: hadir.v1.PutItem
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -2638,7 +2716,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   31,
+			NumMessages:   32,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

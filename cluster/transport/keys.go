@@ -26,6 +26,7 @@ const (
 	infoGossipKey = "hadir/v1 gossip key"
 	infoMirrorKey = "hadir/v1 mirror key"
 	infoBackupKey = "hadir/v1 backup key"
+	infoItemKey   = "hadir/v1 item key"
 	infoCASeed    = "hadir/v1 ca seed"
 	infoCASerial  = "hadir/v1 ca serial"
 )
@@ -131,6 +132,9 @@ func (ks Keys) GossipKeys() ([][]byte, error) {
 // MirrorKeys returns the keys that authenticate copies of check-ins outside of the cluster, each of
 // 32 bytes. The first one signs. They are secrets.
 func (ks Keys) MirrorKeys() ([][]byte, error) { return ks.derive(infoMirrorKey) }
+
+// ItemKeys returns the keys of the secrets in items, each of 32 bytes. The first one seals. They are secrets.
+func (ks Keys) ItemKeys() ([][]byte, error) { return ks.derive(infoItemKey) }
 
 // BackupKeys returns the keys of backups, each of 32 bytes. The first one encrypts. The last one belongs to the
 // DevelopmentKeys, whose backups any cluster may restore. They are secrets.

@@ -156,6 +156,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.upgrade()
 		w.apiTokens()
 		w.senders()
+		w.items()
 		w.lists()
 		w.directions()
 		w.hours()

@@ -132,3 +132,12 @@ func (w *writer) hours() {
 		w.mustDo(admin, "", attendance.SetParams{Params: p})
 	}
 }
+
+// items covers an item that is set, compared and deleted, and one that stays.
+func (w *writer) items() {
+	logo := attendance.PutItem{Name: "logo", Value: []byte{0, 1, 255}}
+	version := w.mustDo(system, "", logo.IfVersion(0)).Seq
+	w.mustReject(system, "", logo.IfVersion(0), attendance.FactChanged)
+	w.mustDo(system, "", attendance.PutItem{Name: "logo"}.IfVersion(version))
+	w.mustDo(system, "logo", logo)
+}

@@ -21,6 +21,7 @@ func (n *running) runJobs() {
 	var wg sync.WaitGroup
 	wg.Go(func() { n.jobs.Run(ctx, n) })
 	wg.Go(func() { n.webhooks.Run(ctx) })
+	wg.Go(func() { n.reseal(ctx) })
 	if n.cache != nil {
 		wg.Go(func() { n.cache.Run(ctx) })
 	}

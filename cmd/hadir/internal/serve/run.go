@@ -35,6 +35,7 @@ import (
 	"hadir/redis/cache"
 	"hadir/school/admin"
 	"hadir/school/incomplete"
+	"hadir/school/items"
 	"hadir/store"
 )
 
@@ -115,6 +116,7 @@ type running struct {
 	listener   net.Listener
 	debug      *http.Server
 	node       *cluster.Node
+	items      *items.System
 	journal    *journal.Journal
 	queue      *queue.Queue
 	redis      *redis.Client // nil without Redis, as are mirror and cache
@@ -192,6 +194,9 @@ func (n *running) start(ctx context.Context) error {
 	if wrong, ok := errors.AsType[*cluster.ConfigError](err); ok {
 		return &UsageError{wrong.Text}
 	} else if err != nil {
+		return err
+	}
+	if err := n.newItems(); err != nil {
 		return err
 	}
 	if err := n.startQueue(measure); err != nil {

@@ -1,0 +1,73 @@
+package attendance
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"hadir/attendance/pb"
+)
+
+// ItemLevel is the lowest command level with items.
+const ItemLevel = 14
+
+// Limits of items.
+const (
+	MaxItemName  = 128
+	MaxItemBytes = 256 << 10
+	MaxItems     = 256
+)
+
+// Actions of the audit events about items. The subject is the name of the item.
+const (
+	ItemSetAction     = "item.set"
+	ItemDeletedAction = "item.deleted"
+)
+
+// Item is a named value that all nodes share, such as the school's logo. No decision depends on it, and no event
+// contains its value.
+type Item struct {
+	Name    string
+	Value   []byte
+	Version uint64 // seq of the event that set it; 0 for an item that does not exist
+}
+
+// PutItem sets an item, or deletes it if Value is empty. The seq of its outcome is the new version.
+type PutItem struct {
+	Name  string // lower-case letters, digits and . _ - /
+	Value []byte
+	// With Compare, the command is refused as FactChanged unless the item has Version.
+	Compare bool
+	Version uint64
+}
+
+// IfVersion returns the command for an item that still has a version. Version 0 means that it does not exist.
+func (b PutItem) IfVersion(version uint64) PutItem {
+	b.Compare, b.Version = true, version
+	return b
+}
+
+// Op implements Body.
+func (PutItem) Op() Op { return OpPutItem }
+
+func (b PutItem) check() error {
+	switch {
+	case b.Name == "" || len(b.Name) > MaxItemName,
+		strings.Trim(b.Name, "abcdefghijklmnopqrstuvwxyz0123456789._-/") != "":
+		return errors.New("item name is malformed")
+	case len(b.Value) > MaxItemBytes:
+		return fmt.Errorf("item has %d bytes, more than %d", len(b.Value), MaxItemBytes)
+	case b.Version != 0 && !b.Compare:
+		return errors.New("item has a version without a comparison")
+	}
+	return nil
+}
+
+func (b PutItem) canon(c codec) {
+	c.fields(&b.Name, &b.Compare, &b.Version)
+	c.w.Bytes(b.Value)
+}
+
+func (b PutItem) wire() message {
+	return &pb.PutItem{Name: b.Name, Value: b.Value, Compare: b.Compare, Version: b.Version}
+}

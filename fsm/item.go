@@ -1,0 +1,26 @@
+package fsm
+
+import "hadir/attendance"
+
+// putItem sets or deletes an item. Its event has only the name.
+func (a *applier) putItem(b attendance.PutItem) (attendance.Outcome, error) {
+	old, err := a.Item(b.Name)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	note := attendance.AuditNote{Action: attendance.ItemSetAction, Subject: b.Name}
+	switch {
+	case b.Compare && b.Version != old.Version:
+		return a.refuse(attendance.FactChanged, 0)
+	case len(b.Value) == 0:
+		note.Action = attendance.ItemDeletedAction
+	case old.Version == 0 && len(a.ItemNames("")) >= attendance.MaxItems:
+		return a.refuse(attendance.TooMany, 0)
+	}
+
+	out, err := a.decide(attendance.AuditNoted, note)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	return out, a.PutItem(attendance.Item{Name: b.Name, Value: b.Value, Version: out.Seq})
+}

@@ -1,0 +1,106 @@
+package items
+
+import (
+	"context"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/hkdf"
+	"crypto/hmac"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// ErrSealed means that none of this node's keys opens a secret, as after the restore of another cluster's backup.
+var ErrSealed = errors.New("sealed with another cluster key: add that key as the second line of the key file")
+
+// secretPrefix begins the names of the sealed items.
+const secretPrefix = "secret/"
+
+// Keys are transport.Keys.ItemKeys: the first one seals, and all open. They do not depend on the id of the cluster,
+// which a restore changes.
+type Keys [][]byte
+
+// nonceSize is that of AES-GCM.
+const nonceSize = 12
+
+// derive returns the cipher of one item, and the key of its nonces.
+func derive(key []byte, name string) (aead cipher.AEAD, nonceKey []byte, err error) {
+	both, err := hkdf.Expand(sha256.New, key, name, 2*sha256.Size)
+	if err != nil {
+		return nil, nil, err
+	}
+	block, err := aes.NewCipher(both[:sha256.Size])
+	if err != nil {
+		return nil, nil, err
+	}
+	aead, err = cipher.NewGCM(block)
+	return aead, both[sha256.Size:], err
+}
+
+// seal derives the nonce from the value, so that a repeated request matches its idempotency key.
+func (k Keys) seal(name string, plain []byte) ([]byte, error) {
+	if len(k) == 0 {
+		return nil, fmt.Errorf("cannot seal item %s: no key", name)
+	}
+	aead, nonceKey, err := derive(k[0], name)
+	if err != nil {
+		return nil, err
+	}
+	mac := hmac.New(sha256.New, nonceKey)
+	mac.Write(plain)
+	nonce := mac.Sum(nil)[:nonceSize:nonceSize]
+	return aead.Seal(nonce, nonce, plain, nil), nil
+}
+
+// open returns the value of a secret, and the position of the key that opens it.
+func (k Keys) open(item attendance.Item) (plain []byte, position int, err error) {
+	for i, key := range k {
+		aead, _, err := derive(key, item.Name)
+		if err != nil {
+			return nil, 0, err
+		}
+		if len(item.Value) < nonceSize {
+			break
+		}
+		if plain, err := aead.Open(nil, item.Value[:nonceSize], item.Value[nonceSize:], nil); err == nil {
+			return plain, i, nil
+		}
+	}
+	return nil, 0, fmt.Errorf("item %s is %w", item.Name, ErrSealed)
+}
+
+// Reseal seals with the first key what another of the keys has sealed. A node calls it once after its start and after
+// a restore: two nodes that kept doing it would undo each other's work while the cluster key changes.
+func (s *System) Reseal(ctx context.Context) error {
+	var puts []attendance.PutItem
+	err := s.View(ctx, func(tx *store.ReadTx) error {
+		for _, name := range tx.ItemNames(secretPrefix) {
+			item, err := tx.Item(name)
+			if err != nil {
+				return err
+			}
+			plain, position, err := s.Keys.open(item)
+			if errors.Is(err, ErrSealed) || err == nil && position == 0 { // the reader of an item reports ErrSealed
+				continue
+			} else if err != nil {
+				return err
+			}
+			sealed, err := s.Keys.seal(name, plain)
+			if err != nil {
+				return err
+			}
+			puts = append(puts, attendance.PutItem{Name: name, Value: sealed}.IfVersion(item.Version))
+		}
+		return nil
+	})
+	for _, put := range puts {
+		if err == nil {
+			_, err = s.Write(ctx, put)
+		}
+	}
+	return err
+}

@@ -1,0 +1,96 @@
+package items
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/internal/clock"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// Writer reads and changes items in the name of a person or a node.
+type Writer interface {
+	// View runs f on a state that has all earlier decisions.
+	View(ctx context.Context, f func(*store.ReadTx) error) error
+	// Write returns the new version, or ErrChanged. After cluster.ErrUnknown the change may have happened.
+	Write(ctx context.Context, put attendance.PutItem) (version uint64, err error)
+}
+
+// For returns the Writer of a caller. It checks no rights: the route must admit only those who may change the item.
+func For(c *access.Caller) Writer { return person{c} }
+
+type person struct{ caller *access.Caller }
+
+func (p person) View(ctx context.Context, f func(*store.ReadTx) error) error {
+	_, err := p.caller.Read(ctx, access.Strong, func(s *access.Scope) error { return f(s.ReadTx) })
+	return err
+}
+
+func (p person) Write(ctx context.Context, put attendance.PutItem) (uint64, error) {
+	return versionOf(p.caller.Step(ctx, put))
+}
+
+func versionOf(result cluster.Result, err error) (uint64, error) {
+	if result.Outcome.Reason == attendance.FactChanged {
+		return 0, ErrChanged
+	}
+	if err != nil {
+		return 0, err
+	}
+	return result.Outcome.Seq, nil
+}
+
+// Node is a node of the cluster; *cluster.Node implements it and documents the methods.
+type Node interface {
+	Name() string
+	Propose(ctx context.Context, req cluster.Request) (cluster.Result, error)
+	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
+}
+
+// System is the Writer of a node. A cluster with only its changes is still empty for a restore.
+type System struct {
+	Node  Node
+	Clock clock.Clock
+	Rand  io.Reader
+	Keys  Keys
+}
+
+// budget bounds each read and each decision of a System.
+const budget = 10 * time.Second
+
+// View implements Writer.
+func (s *System) View(ctx context.Context, f func(*store.ReadTx) error) error {
+	ctx, cancel := context.WithTimeout(ctx, budget)
+	defer cancel()
+	_, err := s.Node.Read(ctx, access.Strong, f)
+	return err
+}
+
+// ViewLocal runs f on the state of this node, which may lag. It needs no leader.
+func (s *System) ViewLocal(ctx context.Context, f func(*store.ReadTx) error) error {
+	_, err := s.Node.Read(ctx, cluster.Read{}, f)
+	return err
+}
+
+// Write implements Writer.
+func (s *System) Write(ctx context.Context, put attendance.PutItem) (uint64, error) {
+	key, err := access.NewKey(s.Rand)
+	if err != nil {
+		return 0, err
+	}
+	command := attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: key, Node: s.Node.Name(), Body: put,
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, budget)
+	defer cancel()
+	result, err := s.Node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: s.Clock.Now()})
+	if err != nil {
+		return 0, access.Uncertain(err)
+	}
+	return versionOf(result, access.Refusal(result.Outcome))
+}

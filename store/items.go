@@ -1,0 +1,54 @@
+package store
+
+import (
+	"bytes"
+	"fmt"
+	"hash/crc32"
+
+	"hadir/attendance"
+)
+
+// A row of the bucket items has a checksum, because no event can prove its value.
+func encodeItem(item attendance.Item) []byte {
+	w := attendance.NewWriter(nil)
+	w.Uint(item.Version)
+	w.Bytes(item.Value)
+	w.Uint(uint64(crc32.ChecksumIEEE(append([]byte(item.Name), w.Data()...))))
+	return w.Data()
+}
+
+// Item returns an item. One that does not exist has version 0 and no value.
+func (r *ReadTx) Item(name string) (attendance.Item, error) {
+	item := attendance.Item{Name: name}
+	row := r.value(bucketItems, []byte(name))
+	if row == nil {
+		return item, nil
+	}
+	fields := attendance.NewReader(row)
+	item.Version, item.Value = fields.Uint(), fields.Bytes()
+	if !bytes.Equal(row, encodeItem(item)) {
+		return attendance.Item{}, fmt.Errorf("%w: %s: checksum of %q does not match", ErrCorrupt, bucketItems, name)
+	}
+	return item, nil
+}
+
+// ItemVersion returns the version of an item without copying its value; 0 if it does not exist.
+func (r *ReadTx) ItemVersion(name string) uint64 {
+	return attendance.NewReader(r.value(bucketItems, []byte(name))).Uint()
+}
+
+// ItemNames returns the names of the items with a prefix, in order.
+func (r *ReadTx) ItemNames(prefix string) (names []string) {
+	for k := range r.rows(bucketItems, []byte(prefix), len(prefix)) {
+		names = append(names, string(k))
+	}
+	return names
+}
+
+// PutItem stores an item, or deletes one without a value.
+func (t *Tx) PutItem(item attendance.Item) error {
+	if len(item.Value) == 0 {
+		return t.delete(bucketItems, []byte(item.Name))
+	}
+	return t.put(bucketItems, []byte(item.Name), encodeItem(item))
+}
