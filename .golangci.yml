@@ -122,7 +122,7 @@ linters:
         ui:
           list-mode: lax
           files: ["${base-path}/ui/**"]
-          allow: [hadir/ui]
+          allow: [hadir/ui, hadir/docs]
           deny:
             - {pkg: hadir, desc: "ui renders what it is given: it reads no data"}
         httpapi:

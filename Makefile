@@ -263,8 +263,8 @@ chaos-full: build ## three seeds, three minutes each
 	@for seed in 1 2 3; do bin/hadir chaos --out chaos-report --duration 3m --seed $$seed; done
 
 .PHONY: screenshots
-screenshots: assets ## pictures of every page into screenshots/ (needs Chromium)
-	go run ./tests/browser/screenshots
+screenshots: assets ## pictures of every page into screenshots/ (GUIDE=1: those of the guide, into docs/school; needs Chromium)
+	go run ./tests/browser/screenshots $(if $(GUIDE),-guide -dir docs/school)
 
 IMAGE   ?= hadir:dev
 COMPOSE ?= $(if $(shell docker compose version 2>/dev/null),docker compose,docker-compose)

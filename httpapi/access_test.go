@@ -202,6 +202,9 @@ var probes = map[string]probe{
 	"POST /cluster/demo":       {body: "node=n2&act=kill", media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /assets/{name}":       {path: "/assets/icon.0.svg"},
 
+	"GET /guide/{page}":               {path: "/guide/cards"},
+	"GET /guide/images/{lang}/{name}": {path: "/guide/images/id/kiosk.png"},
+
 	"GET /api/v1/days": {shows: `"user_id":{user},`, noOwn: true},
 	"DELETE /api/v1/schedules/{id}/versions/{since}": {path: "/api/v1/schedules/2/versions/1970-01-02"},
 	"POST /api/v1/schedules":                         {body: `{"name":"A",` + weekFrom(monday, usualDay) + `}`},

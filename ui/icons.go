@@ -32,6 +32,7 @@ var icons = map[string]string{
 	"cross":    cross,
 	"equal":    "M5 9h14M5 15h14",
 	"question": "M8 8.5a4 4 0 1 1 6 3.5c-1.3.8-2 1.5-2 3M12 20h.01",
+	"help":     "M12 2a10 10 0 1 0 0 20 10 10 0 0 0 0-20zM9.2 9.5a2.8 2.8 0 1 1 4.2 2.4c-.9.6-1.4 1-1.4 2M12 17h.01",
 	"warning":  "M12 5v9M12 19h.01",
 	"dot":      "M12 11a1 1 0 1 0 0 2 1 1 0 0 0 0-2z",
 	"next":     "M9 6l6 6-6 6",

@@ -78,6 +78,7 @@ func (l Lang) decimalPoint() string { return [...]string{",", "."}[l.column()] }
 // texts has every text of the pages by key, in Indonesian and in English. {0}, {1} and so on stand for
 // values, in templates and in scripts.
 var texts = merge(
+	guideTexts,
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
 	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts,
 	menuTexts, checklistTexts, groupTexts,

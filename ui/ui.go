@@ -303,6 +303,7 @@ type view struct {
 	Page  any
 	Title string // "" for a part of a page
 	Desk  bool
+	Help  string // address of the page's section in the guide
 }
 
 // TemplateOf returns the name of the template of a page, which is that of its type.
@@ -315,7 +316,7 @@ func (p *Pages) Render(name string, f Frame, data any) ([]byte, error) {
 		t = p.templates[Indonesian]
 	}
 	var b bytes.Buffer
-	if err := t.ExecuteTemplate(&b, name, view{Frame: f, Page: data}); err != nil {
+	if err := t.ExecuteTemplate(&b, name, view{Frame: f, Page: data, Help: helpFor(name)}); err != nil {
 		return nil, fmt.Errorf("ui: %s: %w", name, err)
 	}
 	return b.Bytes(), nil

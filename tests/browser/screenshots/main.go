@@ -1,6 +1,6 @@
 // Command screenshots captures every page of hadir for review.
 //
-//	go run ./tests/browser/screenshots [-dir screenshots] [-lang en,id] [-bin path]
+//	go run ./tests/browser/screenshots [-dir screenshots] [-lang en,id] [-bin path] [-guide]
 //
 // It runs a demo with a simulated school morning on this machine. It captures each page that a link
 // leads to, 390 px and 1440 px wide, in Indonesian and English, with light and dark colours, and at
@@ -9,6 +9,8 @@
 //
 // The subdirectory seen has the part of each page that is visible without scrolling, for the
 // README.
+//
+// With -guide it captures only the pictures of the guide, into the folders that docs/school has for them.
 package main
 
 import (
@@ -38,9 +40,10 @@ func main() {
 	dir := flag.String("dir", "screenshots", "directory for the images")
 	langs := flag.String("lang", "en,id", "languages of the pages")
 	bin := flag.String("bin", "", "binary to run (default: built from this source)")
+	guide := flag.Bool("guide", false, "capture only the pictures of the guide")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	err := run(ctx, *dir, *bin, strings.Split(*langs, ","))
+	err := run(ctx, *dir, *bin, strings.Split(*langs, ","), *guide)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "screenshots:", err)
@@ -48,7 +51,7 @@ func main() {
 	}
 }
 
-func run(ctx context.Context, dir, bin string, langs []string) (err error) {
+func run(ctx context.Context, dir, bin string, langs []string, guide bool) (err error) {
 	tmp, err := os.MkdirTemp("", "hadir-screenshots-")
 	if err != nil {
 		return err
@@ -75,8 +78,15 @@ func run(ctx context.Context, dir, bin string, langs []string) (err error) {
 	if s.admin, err = demo.SignIn(ctx, "admin"); err != nil {
 		return err
 	}
+	if guide {
+		return s.guide(langs)
+	}
 	for _, lang := range langs {
-		if err := inOrder(s.startMorning, func() error { return s.pages(lang) }, func() error { return s.checkIns(lang) }); err != nil {
+		if err := inOrder(
+			func() error { return s.startMorning(minRows) },
+			func() error { return s.pages(lang) },
+			func() error { return s.checkIns(lang) },
+		); err != nil {
 			return err
 		}
 	}
@@ -98,17 +108,17 @@ type camera struct {
 // minRows is how many check-ins there are before the first image.
 const minRows = 30
 
-// startMorning starts the simulated school morning and waits until there are enough check-ins.
-func (s *camera) startMorning() error {
+// startMorning starts the simulated school morning and waits until there are so many check-ins.
+func (s *camera) startMorning(rows int) error {
 	if err := s.demo.Control(s.ctx, s.admin, "school", "start"); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(s.ctx, time.Minute)
+	ctx, cancel := context.WithTimeout(s.ctx, 4*time.Minute)
 	defer cancel()
 	return api.Await(ctx, func() error {
 		items, err := s.admin.List(ctx, "/api/v1/attendances", nil)
-		if err == nil && len(items) < minRows {
-			err = fmt.Errorf("%d of %d rows", len(items), minRows)
+		if err == nil && len(items) < rows {
+			err = fmt.Errorf("%d of %d rows", len(items), rows)
 		}
 		return err
 	})

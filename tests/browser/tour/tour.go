@@ -30,7 +30,7 @@ func Home() Page { return Page{"/", "home"} }
 func Public() []Page {
 	return []Page{
 		{"/api/docs", "api-docs"}, {"/wall", "wall"}, {"/offline", "offline"}, {"/kiosk", "kiosk"},
-		{"/no-such-page", "no-such-page"},
+		{"/guide/desks", "guide"}, {"/no-such-page", "no-such-page"},
 	}
 }
 
@@ -81,6 +81,9 @@ func pageName(path string) string {
 	name := strings.Trim(u.Path, "/")
 	if name == "" {
 		return "home"
+	}
+	if strings.HasPrefix(name, "guide/") { // Its pages are of one kind.
+		return "guide"
 	}
 	return strings.ReplaceAll(number.ReplaceAllString(name, "N"), "/", "-")
 }

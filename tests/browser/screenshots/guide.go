@@ -1,0 +1,157 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"hadir/client/api"
+	"hadir/tests/browser/chromium"
+)
+
+// The displays of the guide's pictures. They are small, so that their text stays readable in a column.
+var (
+	guidePhone   = chromium.Spec{Width: 360, Height: 640}
+	guideDesktop = chromium.Spec{Width: 1100, Height: 640}
+	guideTablet  = chromium.Spec{Width: 1100, Height: 690, Scale: 0.5}
+)
+
+// screen is a page as a role sees it.
+type screen struct {
+	role, path string
+	display    chromium.Spec
+}
+
+// demoPictures has the screens of the pictures that show a school at work.
+var demoPictures = map[string][]screen{
+	"desks": {
+		{"teacher", "/groups/1", guidePhone}, {"admin", "/desk", guidePhone}, {"student", "/history", guidePhone},
+	},
+	"overview": {{"admin", "/dashboard", guideDesktop}},
+	"recap":    {{"admin", "/recap?group_id=1", guideDesktop}},
+}
+
+// mostPupils is the number of check-ins with which a morning looks usual.
+const mostPupils = 850
+
+// guide captures the pictures of the guide that show the demo.
+func (s *camera) guide(langs []string) error {
+	if err := s.startMorning(mostPupils); err != nil {
+		return err
+	}
+	if err := s.demo.Control(s.ctx, s.admin, "school", "stop"); err != nil {
+		return err
+	}
+	// The morning leaves these pupils out, so each of them can arrive at a kiosk.
+	away, err := s.admin.OnLeave(s.ctx)
+	if err != nil {
+		return err
+	}
+	pupils := slices.Sorted(maps.Keys(away))
+	if len(pupils) < len(langs) {
+		return errors.New("too few pupils are on leave")
+	}
+
+	for i, lang := range langs {
+		for name, screens := range demoPictures {
+			if err := s.demoPicture(lang, name, screens); err != nil {
+				return fmt.Errorf("%s: %w", name, err)
+			}
+		}
+		if err := s.kiosk(lang, pupils[len(pupils)-1-i]); err != nil {
+			return fmt.Errorf("kiosk: %w", err)
+		}
+	}
+	return nil
+}
+
+// savePicture saves screenshots as one picture, where the guide of a language has it.
+func (s *camera) savePicture(lang, name string, shots ...[]byte) error {
+	picture, err := compose(shots...)
+	if err != nil {
+		return err
+	}
+	if lang == "en" {
+		lang = ""
+	}
+	return s.save(filepath.Join(lang, "images", name+".png"), picture)
+}
+
+// shoot opens an address on a display, and returns what is visible.
+func (s *camera) shoot(p *chromium.Page, address string, display chromium.Spec) ([]byte, error) {
+	if err := p.SetDisplay(display); err != nil {
+		return nil, err
+	}
+	if status, err := p.Open(address); err != nil || status != http.StatusOK {
+		return nil, errors.Join(err, fmt.Errorf("%s has the status %d", address, status))
+	}
+	if err := s.awaitLoaded(p); err != nil {
+		return nil, err
+	}
+	return p.Screenshot()
+}
+
+func (s *camera) demoPicture(lang, name string, screens []screen) error {
+	var shots [][]byte
+	for _, screen := range screens {
+		email, password, err := s.account(screen.role)
+		if err != nil {
+			return err
+		}
+		p, closeDevice, err := s.openPage(lang, email, password)
+		if err != nil {
+			return err
+		}
+		shot, err := s.shoot(p, s.demo.Client.Base+screen.path, screen.display)
+		closeDevice()
+		if err != nil {
+			return err
+		}
+		shots = append(shots, shot)
+	}
+	return s.savePicture(lang, name, shots...)
+}
+
+// firstCard plus the id of a pupil of the demo is the number of their card.
+const firstCard = 1_000_000_000
+
+// kiosk captures a kiosk before and after the card of a pupil.
+func (s *camera) kiosk(lang string, pupil uint64) error {
+	ctx, cancel := context.WithTimeout(s.ctx, time.Minute)
+	defer cancel()
+	var token struct {
+		Code string `json:"pairing_code"`
+	}
+	body := map[string]string{"name": "Gerbang depan", "scope": "kiosk"}
+	if err := s.admin.Call(ctx, http.MethodPost, "/api/v1/tokens", api.NewKey(), body, &token); err != nil {
+		return err
+	}
+	p, closeDevice, err := s.openPage(lang, "", "")
+	if err != nil {
+		return err
+	}
+	defer closeDevice()
+
+	card := fmt.Sprint(firstCard + pupil)
+	var waiting, result []byte
+	await := func(condition string) func() error { return func() error { return p.Await(ctx, condition) } }
+	const showsResult = "document.querySelector('#result').dataset.look"
+	return inOrder(
+		func() error { _, err := s.shoot(p, s.demo.Client.Base+"/kiosk", guideTablet); return err },
+		func() error { return errors.Join(p.Type("#code", token.Code), p.Click("button.main")) },
+		await("document.querySelector('#card') && document.readyState === 'complete'"),
+		func() error { return p.ReadCard(card) }, // This is the test of the reader.
+		await("document.querySelector('#name')?.innerText && document.querySelector('#time').innerText"),
+		func() (err error) { waiting, err = p.Screenshot(); return err },
+		func() error { return p.ReadCard(card) },
+		await(showsResult),
+		func() (err error) { result, err = p.Screenshot(); return err },
+		await(showsResult), // A result is brief, and must have lasted until now.
+		func() error { return s.savePicture(lang, "kiosk", waiting, result) },
+	)
+}

@@ -1,0 +1,84 @@
+package ui
+
+import (
+	"path"
+
+	"hadir/ui/guide"
+)
+
+// Guide is a page of the guide.
+type Guide struct{ guide.Page }
+
+// sections has the section of the guide that explains a page, by the name of the page's template: a file of
+// docs/school, and the anchor of its English heading. "" is the first page.
+var sections = map[string]string{
+	"SignIn":      "people#passwords",
+	"AccountPage": "people#passwords",
+	"Home":        "phones",
+	"Result":      "phones",
+	"offline":     "phones#without-a-signal",
+	"History":     "letters",
+
+	"Class":     "desks#my-class",
+	"RollCall":  "desks#the-roll-call",
+	"PersonDay": "desks#a-pupils-day",
+	"FrontDesk": "desks#the-front-desk",
+	"Inside":    "desks#the-front-desk",
+	"LateSlip":  "desks#the-front-desk",
+	"Dashboard": "desks#the-overview",
+	"Groups":    "desks#the-overview",
+	"Recap":     "recap",
+	"Reviews":   "phones#decide-a-phones-time",
+	"Doubts":    "evidence#doubtful-check-ins",
+	"Places":    "evidence#the-schools-area",
+
+	"People":     "people",
+	"PersonPage": "people#roles-and-numbers",
+	"GroupList":  "people#classes-and-departments",
+	"GroupPage":  "people#classes-and-departments",
+	"Import":     "people#import",
+	"ImportJob":  "people#import",
+	"Slips":      "people#password-slips",
+	"Promotion":  "school-year#a-new-school-year",
+
+	"Schedule":        "hours#school-hours",
+	"Calendar":        "hours#days-off-and-special-hours",
+	"CalendarPreview": "hours#import-days-off",
+	"Duties":          "hours#duties",
+
+	"Cards":      "cards#enrol-cards",
+	"Enrolment":  "cards#enrol-cards",
+	"ReaderTest": "cards#enrol-cards",
+	"CardOwner":  "cards#unknown-cards",
+	"Machines":   "machines",
+	"Bundle":     "machines#old-check-ins",
+
+	"Params":     "admin#settings",
+	"Tokens":     "admin#devices",
+	"Pairing":    "admin#devices",
+	"Records":    "admin#what-has-happened",
+	"Audit":      "admin#what-has-happened",
+	"Journal":    "admin#what-has-happened",
+	"Online":     "admin#what-has-happened",
+	"Cluster":    "admin#the-servers",
+	"Queue":      "admin#for-the-technician",
+	"Export":     "admin#for-the-technician",
+	"Docs":       "admin#for-the-technician",
+	"Components": "admin#for-the-technician",
+
+	"AdminMenu": "admin",
+	"Checklist": "first-week",
+
+	"Hub":    "",
+	"Notice": "",
+	"Guide":  "",
+}
+
+// helpFor returns the address of the section that explains a page, or "" if the template has none.
+func helpFor(template string) string {
+	section, ok := sections[template]
+	if !ok {
+		return ""
+	}
+	return path.Join(guide.Path, section)
+}

@@ -1,0 +1,71 @@
+// Package guide turns docs/school into the pages below /guide.
+//
+// The Markdown files are written to be read in the repository, too, so their links name files and the anchors that
+// GitHub derives from headings. Here a heading has its English anchor in both languages: the nth heading of a
+// translation is the nth of the original. One address therefore leads to the same section for every reader.
+package guide
+
+import (
+	"errors"
+	"fmt"
+	"html/template"
+	"io/fs"
+	"path"
+	"sync"
+
+	"hadir/docs"
+)
+
+// Path is the address of the first page. The others lie below it.
+const Path = "/guide"
+
+// ErrNotFound means that the guide has no such page or picture.
+var ErrNotFound = errors.New("guide: not found")
+
+// original is the language that the others are translated from.
+const original = "en"
+
+// folders has the folder of each language.
+var folders = map[string]string{original: "school", "id": "school/id"}
+
+// Page is a rendered page. Callers must not change it.
+type Page struct {
+	Name     string // "" for the first page
+	Title    string
+	Sections []Section     // the headings of the second level
+	Body     template.HTML // all but the title
+}
+
+// Section is a heading with its anchor.
+type Section struct{ ID, Title string }
+
+type key struct{ lang, name string }
+
+// rendered has all pages. They take no memory until one is opened.
+var rendered = sync.OnceValues(func() (map[key]Page, error) { return render(docs.School) })
+
+// Open returns a page in the language "en" or "id". The first page has the name "".
+func Open(lang, name string) (Page, error) {
+	pages, err := rendered()
+	if err != nil {
+		return Page{}, fmt.Errorf("guide: %w", err)
+	}
+	page, ok := pages[key{lang, name}]
+	if !ok {
+		return Page{}, ErrNotFound
+	}
+	return page, nil
+}
+
+// Picture returns a PNG file that a page shows.
+func Picture(lang, name string) ([]byte, error) {
+	folder, ok := folders[lang]
+	if !ok || path.Ext(name) != ".png" {
+		return nil, ErrNotFound
+	}
+	content, err := docs.School.ReadFile(folder + "/images/" + name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, ErrNotFound
+	}
+	return content, err
+}

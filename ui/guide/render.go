@@ -1,0 +1,232 @@
+package guide
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"html/template"
+	"image/png"
+	"io/fs"
+	"net/url"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	tables "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/text"
+)
+
+// document is a parsed file.
+type document struct {
+	key
+	file     string // below docs
+	source   []byte
+	root     ast.Node
+	nodes    []ast.Node // all, in the order of the text
+	headings []*ast.Heading
+	anchors  []string // of the headings, in the repository
+}
+
+// book has the files of all languages.
+type book struct {
+	files     fs.FS
+	markdown  goldmark.Markdown
+	documents map[string]*document // by file
+}
+
+// render returns the pages of all languages. Raw HTML is left out.
+func render(files fs.FS) (map[key]Page, error) {
+	b, err := parse(files)
+	if err != nil {
+		return nil, err
+	}
+
+	pages := make(map[key]Page)
+	for _, d := range b.documents {
+		if pages[d.key], err = b.page(d); err != nil {
+			return nil, fmt.Errorf("%s: %w", d.file, err)
+		}
+	}
+	return pages, nil
+}
+
+func parse(files fs.FS) (*book, error) {
+	// The content policy forbids the style attribute, which would align cells by default.
+	table := extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
+	b := &book{files, goldmark.New(goldmark.WithExtensions(table)), make(map[string]*document)}
+	for lang, folder := range folders {
+		names, err := fs.Glob(files, folder+"/*.md")
+		if err != nil {
+			return nil, err
+		}
+		for _, file := range names {
+			d := &document{key: key{lang, pageName(file)}, file: file}
+			if d.source, err = fs.ReadFile(files, file); err != nil {
+				return nil, err
+			}
+			d.root = b.markdown.Parser().Parse(text.NewReader(d.source))
+			d.index()
+			b.documents[file] = d
+		}
+	}
+	return b, nil
+}
+
+func pageName(file string) string {
+	if path.Base(file) == "README.md" {
+		return ""
+	}
+	return strings.TrimSuffix(path.Base(file), ".md")
+}
+
+// descendants returns the nodes below a node, in the order of the text.
+func descendants(n ast.Node) (all []ast.Node) {
+	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
+		all = append(append(all, child), descendants(child)...)
+	}
+	return all
+}
+
+// index lists the nodes and the headings.
+func (d *document) index() {
+	d.nodes = descendants(d.root)
+	for _, n := range d.nodes {
+		if h, ok := n.(*ast.Heading); ok {
+			d.headings = append(d.headings, h)
+			d.anchors = append(d.anchors, anchor(d.text(h)))
+		}
+	}
+}
+
+// text returns the words of a node without their markup.
+func (d *document) text(n ast.Node) string {
+	var words strings.Builder
+	for _, n := range descendants(n) {
+		if t, ok := n.(*ast.Text); ok {
+			words.Write(t.Value(d.source))
+		}
+	}
+	return words.String()
+}
+
+// anchor returns the anchor that GitHub gives to a heading.
+func anchor(heading string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == ' ':
+			return '-'
+		case r == '-', r == '_', unicode.IsLetter(r), unicode.IsNumber(r):
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, heading)
+}
+
+// ids returns the anchors of the headings on the page. A translation that is out of step keeps its own.
+func (b *book) ids(d *document) []string {
+	o, ok := b.documents[path.Join(folders[original], path.Base(d.file))]
+	if !ok || len(o.anchors) != len(d.anchors) {
+		return d.anchors
+	}
+	return o.anchors
+}
+
+// page renders a document. It changes the document's tree.
+func (b *book) page(d *document) (Page, error) {
+	if len(d.headings) == 0 || d.root.FirstChild() != d.headings[0] {
+		return Page{}, errors.New("the first line is no heading")
+	}
+	page := Page{Name: d.name, Title: d.text(d.headings[0])}
+	d.root.RemoveChild(d.root, d.headings[0])
+
+	for i, id := range b.ids(d) {
+		h := d.headings[i]
+		h.SetAttributeString("id", id)
+		if h.Level == 2 {
+			page.Sections = append(page.Sections, Section{id, d.text(h)})
+		}
+	}
+
+	for _, n := range d.nodes {
+		var err error
+		switch n := n.(type) {
+		case *ast.Link:
+			err = b.relink(d, n)
+		case *ast.Image:
+			err = b.place(d, n)
+		case *tables.Table:
+			n.SetAttributeString("tabindex", "0") // A wide table scrolls, also by the keyboard.
+		}
+		if err != nil {
+			return Page{}, err
+		}
+	}
+
+	var body bytes.Buffer
+	err := b.markdown.Renderer().Render(&body, d.source, d.root)
+	page.Body = template.HTML(body.String())
+	return page, err
+}
+
+// relink gives a link its address in the program. The program lacks the rest of the manual, so a link to that becomes
+// text, followed by the name of the file.
+func (b *book) relink(d *document, link *ast.Link) error {
+	from, err := url.Parse(string(link.Destination))
+	if err != nil || from.IsAbs() {
+		return err
+	}
+	file := path.Join(path.Dir(d.file), cmp.Or(from.Path, path.Base(d.file)))
+	target, ok := b.documents[file]
+	if !ok {
+		unlink(link, path.Join("docs", file))
+		return nil
+	}
+
+	to := url.URL{Path: path.Join(Path, target.name)}
+	if target.lang != d.lang {
+		to.RawQuery = url.Values{"lang": {target.lang}}.Encode()
+	}
+	if i := slices.Index(target.anchors, from.Fragment); i > 0 {
+		to.Fragment = b.ids(target)[i]
+	}
+	link.Destination = []byte(to.String())
+	return nil
+}
+
+func unlink(link *ast.Link, file string) {
+	parent := link.Parent()
+	for link.HasChildren() {
+		parent.InsertBefore(parent, link, link.FirstChild())
+	}
+	parent.ReplaceChild(parent, link, ast.NewString([]byte(" ("+file+")")))
+}
+
+// place gives a picture its address, and its size, so that a section stays in view while pictures above it load.
+func (b *book) place(d *document, picture *ast.Image) error {
+	file := path.Join(path.Dir(d.file), string(picture.Destination))
+	content, err := fs.ReadFile(b.files, file)
+	if err != nil {
+		return err
+	}
+	size, err := png.DecodeConfig(bytes.NewReader(content))
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
+	}
+
+	picture.Destination = []byte(path.Join(Path, "images", d.lang, path.Base(file)))
+	picture.SetAttributeString("width", strconv.Itoa(size.Width))
+	picture.SetAttributeString("height", strconv.Itoa(size.Height))
+
+	// On a phone, the link opens the picture at its full size.
+	link := ast.NewLink()
+	link.Destination = picture.Destination
+	picture.Parent().ReplaceChild(picture.Parent(), picture, link)
+	link.AppendChild(link, picture)
+	return nil
+}

@@ -1,0 +1,34 @@
+package ui
+
+import (
+	"strings"
+	"testing"
+
+	"hadir/ui/guide"
+)
+
+func TestEveryPageLinksToASectionOfTheGuide(t *testing.T) {
+	p, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, page := range p.templates[English].Templates() {
+		hasFrame := page.Tree != nil && strings.Contains(page.Tree.Root.String(), `{{template "top"`)
+		if hasFrame && helpFor(page.Name()) == "" {
+			t.Errorf("the page %s has no section of the guide: add it to sections in guide.go", page.Name())
+		}
+	}
+
+	for template, section := range sections {
+		if p.templates[English].Lookup(template) == nil {
+			t.Errorf("sections has %s, which is no template", template)
+		}
+		name, anchor, _ := strings.Cut(section, "#")
+		for _, lang := range []Lang{Indonesian, English} {
+			page, err := guide.Open(string(lang), name)
+			if err != nil || anchor != "" && !strings.Contains(string(page.Body), ` id="`+anchor+`"`) {
+				t.Errorf("%s links to %s, which the guide lacks in %q (error: %v)", template, section, lang, err)
+			}
+		}
+	}
+}
