@@ -34,7 +34,7 @@ type gateSession struct {
 // gateSessions returns the sessions of a day. People also come and go on a day off, so it has the hours of the same
 // or the next school day of the week.
 func (f *Facts) gateSessions(day Day) (all []gateSession) {
-	hours := f.Sessions(day)
+	hours := f.Timetable(day)
 	dayOff := len(hours) == 0
 	if v := f.Version(day); v != nil {
 		for i := 0; i < len(v.Week) && len(hours) == 0; i++ {
@@ -85,7 +85,7 @@ func (f *Facts) Departures(p Period, classes ...uint64) (spans [][2]Millis) {
 	for _, class := range classes {
 		member.Groups = map[uint64]Periods{class: {p}}
 		for day := p.Since; day < p.Until; day++ {
-			if hours := member.Sessions(day); len(hours) > 0 {
+			if hours := member.Timetable(day); len(hours) > 0 {
 				h := hours[0]
 				spans = without(spans, f.Zone.At(day, h.Start+h.Opens), f.Zone.At(day, min(h.AbsentFrom, h.LeavesFrom())))
 			}

@@ -66,6 +66,10 @@ func TestCardIsADepartureUntilTheNextSessionDrawsNear(t *testing.T) {
 		if got := turnsOn(tt.facts, tt.day); got != tt.want {
 			t.Errorf("%s: %s, want %s", name, got, tt.want)
 		}
+		tt.facts.CountsFrom = Undecided
+		if got := turnsOn(tt.facts, tt.day); got != tt.want {
+			t.Errorf("%s, before attendance counts: %s, want %s", name, got, tt.want)
+		}
 	}
 }
 
@@ -73,13 +77,15 @@ func TestDeparturesLeaveOutTheArrivalsOfOtherClasses(t *testing.T) {
 	f := gateFacts(weekdays(NewHours(420, 720)),
 		Schedule{Versions: []Version{{Week: weekdays(NewHours(795, 1065))}}},
 		Assignment{ScheduleID: 2, GroupID: 7, Period: Always()})
-	var got []Minute
-	for _, span := range f.Departures(gateMonday.Only(), 6, 7) {
-		for _, at := range span {
-			got = append(got, Minute((at-f.Zone.Start(gateMonday))/60_000))
+	for _, f.CountsFrom = range []Day{0, Undecided} {
+		var got []Minute
+		for _, span := range f.Departures(gateMonday.Only(), 6, 7) {
+			for _, at := range span {
+				got = append(got, Minute((at-f.Zone.Start(gateMonday))/60_000))
+			}
 		}
-	}
-	if want := "[11:30 11:45 14:15 16:01]"; fmt.Sprint(got) != want {
-		t.Errorf("%v, want %s", got, want)
+		if want := "[11:30 11:45 14:15 16:01]"; fmt.Sprint(got) != want {
+			t.Errorf("counting from %s: %v, want %s", FormatCountsFrom(f.CountsFrom), got, want)
+		}
 	}
 }

@@ -176,6 +176,16 @@ func TestCutOffMovesWithTheStartOfTodaysHours(t *testing.T) {
 	wantParts(t, s.page(adminID, "/desk"), "08:30–14:15 · on time until 10:00 · absent from 09:30")
 }
 
+func TestHoursOfADayAreSetBeforeAttendanceCounts(t *testing.T) {
+	s := newSchool(t)
+	s.checkInAt("08:05", aniID, "in")
+	s.must(adminID, "PATCH /settings", `{"counts_from":"undecided"}`)
+	const flood = "name=Banjir&session=1&start=08:00&tolerance=10&absent_from=09:00&end=14:15&date="
+	s.form(adminID, "/desk/hours", flood+monday, http.StatusSeeOther)
+	s.must(adminID, "PATCH /settings", `{"counts_from":"always"}`)
+	s.wantAni(monday, "present")
+}
+
 func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 	s := newSchool(t)
 	s.checkInAt("09:00", aniID, "in")

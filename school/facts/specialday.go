@@ -85,7 +85,7 @@ func SetHours(ctx context.Context, c *access.Caller, key string, change HoursCha
 	var isRetry bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		site, err := s.SiteFacts(day.Only())
-		special.Sessions = slices.Clone(site.Sessions(day))
+		special.Sessions = slices.Clone(site.Timetable(day))
 		if err == nil {
 			_, isRetry, err = s.Key(c.Principal(), key)
 		}
