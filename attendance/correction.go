@@ -168,7 +168,12 @@ func (x Correction) canonAppended(c codec) Content {
 	return x
 }
 
+// chosen keeps the discards that the sender has named. Those of a NoTime are the node's.
 func (x Correction) chosen() Content {
-	x.After, x.Discards = 0, nil
+	none := Override{true, NoTime}
+	x.After = 0
+	x.Discards = slices.DeleteFunc(slices.Clone(x.Discards), func(d Discard) bool {
+		return (d.Kind == In && x.In == none) || (d.Kind == Out && x.Out == none)
+	})
 	return x
 }

@@ -48,7 +48,7 @@ const usualSteps = 8
 // memory of steps.
 func (j *judge) sequence(seen []Sighting, steps []step) []step {
 	for _, x := range seen {
-		if next := (step{Sighting: x, minute: j.minute(x.At)}); !j.isDiscarded(x) && !j.isReplacedArrival(next) {
+		if next := (step{Sighting: x, minute: j.minute(x.At)}); !j.isDiscarded(next) && !j.isReplacedArrival(next) {
 			steps = append(steps, next)
 		}
 	}
@@ -65,16 +65,42 @@ func (j *judge) sequence(seen []Sighting, steps []step) []step {
 			j.attribute(steps)
 		}
 	}
+	j.discardBorrowed(steps)
 	return steps
 }
 
-func (j *judge) isDiscarded(x Sighting) bool {
+func (j *judge) isDiscarded(x step) bool {
 	for i := range j.near {
-		if slices.Contains(j.near[i].fix.Discards, Discard{x.Kind, x.At}) {
+		if slices.Contains(j.near[i].fix.Discards, Discard{x.Kind, x.At}) && !j.isBorrowed(x, i) {
 			return true
 		}
 	}
 	return false
+}
+
+// isBorrowed reports whether a step is the arrival for the session before i, or a departure from the one after it. A
+// stay that spans both lends it to session i.
+func (j *judge) isBorrowed(x step, i int) bool {
+	switch {
+	case x.corrected != 0:
+		return !x.corrected.has(i)
+	case x.Kind == In:
+		return i > 0 && j.sessionOfArrival(x.minute) == i-1
+	}
+	return i+1 < len(j.near) && j.near[i+1].starts()+j.near[i+1].Tolerance < x.minute
+}
+
+// discardBorrowed takes from each session the borrowed steps that it discards. They still count for their own.
+func (j *judge) discardBorrowed(steps []step) {
+	for i := range j.near {
+		for _, d := range j.near[i].fix.Discards {
+			for k, x := range steps {
+				if x.Kind == d.Kind && x.minute == j.minute(d.At) && j.isBorrowed(x, i) {
+					steps[k].of &^= only(i)
+				}
+			}
+		}
+	}
 }
 
 // isReplacedArrival reports whether the corrected arrival of a session takes the place of a check-in.
@@ -186,13 +212,28 @@ func (j *judge) endStay(out step, before []step) sessionSet {
 		in.of |= only(i + 1)
 	case out.minute > j.lastDeparture(i):
 		return 0
-	case out.minute < j.near[i].starts() && out.corrected == 0:
-		// A return that ends this early was for the session before.
-		for k := len(before) - 1; k >= 0 && before[k].Kind == In && before[k].of == only(i-1)|only(i) && i > 0; k-- {
-			before[k].of = only(i - 1)
-		}
+	case out.minute < j.near[i].starts() && i > 0:
+		j.endBefore(i, out, before)
 	}
 	return in.of
+}
+
+// endBefore gives a stay that ends before session i starts to the session before, if it began during that one. A
+// corrected departure does so only for a person who would otherwise not have come to the session that it names.
+func (j *judge) endBefore(i int, out step, before []step) {
+	first := len(before)
+	for first > 0 && before[first-1].Kind == In && before[first-1].of.has(i) && before[first-1].corrected == 0 {
+		first--
+	}
+	stay, running := before[first:], &j.near[i-1]
+	if len(stay) == 0 || stay[0].minute < running.starts() || stay[0].minute > running.ends() {
+		return
+	}
+	if out.corrected == 0 || (out.corrected.has(i-1) && !j.arrivedFor(before).has(i-1)) {
+		for k := range stay {
+			stay[k].of = only(i - 1)
+		}
+	}
 }
 
 // lastsIntoNext reports whether a stay for one session spans the next one, too. A departure within the tolerance of the

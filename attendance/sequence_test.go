@@ -23,7 +23,8 @@ var (
 //	in 07:00, out 14:15     a check-in
 //	missed 1 10:00          missing at the roll call of a session
 //	note 2                  an approved sick note for a session
-//	fix 1 in=07:00 sick     a partial correction; also -in (takes a part back) and !07:00 (discards an arrival)
+//	fix 1 in=07:00 sick     a partial correction; also -in (takes a part back)
+//	fix 1 !07:00 ^14:15     a partial correction that discards an arrival and a departure
 //	whole 1 in=none         a whole correction
 func story(t *testing.T, sessions []Hours, events string) Facts {
 	t.Helper()
@@ -76,6 +77,8 @@ func storyCorrection(t *testing.T, words []string) Correction {
 			c.Clears, ok = ParsePart(word[1:])
 		case word[0] == '!':
 			c.Discards = append(c.Discards, Discard{In, storyTime(t, word[1:])})
+		case word[0] == '^':
+			c.Discards = append(c.Discards, Discard{Out, storyTime(t, word[1:])})
 		default:
 			c.Code, ok = ParseCode(word)
 		}
@@ -158,6 +161,12 @@ func TestStayThatACheckOutProvesIsPresentInBothSessions(t *testing.T) {
 		{twoSessions, "in 07:55, out 12:05, out 17:05", "present 07:55–12:05 / absent –17:05"},
 		{twoSessions, "in 07:55, in 13:20, out 17:05", "present 07:55– / late 13:20–17:05"},
 		{twoSessions, "in 11:40, out 17:05", "absent / present 11:40–17:05"},
+		{twoSessions, "in 11:40, out 12:05", "late 11:40–12:05 / absent"},
+		{twoSessions, "in 11:40, in 12:10, out 12:20", "late 11:40–12:20 / absent"},
+		{twoSessions, "in 11:40, out 12:05, in 12:55", "late 11:40–12:05 / present 12:55–"},
+		{twoSessions, "in 11:40, out 12:05, fix 1 out=12:00", "late 11:40–12:00 / absent"},
+		{twoSessions, "fix 2 in=11:40, out 12:05", "absent / present 11:40–12:05 -295"},
+		{twoSessions, "in 07:55, out 11:00, in 11:40, in 12:10, out 12:20", "present 07:55–12:20 / absent"},
 		{twoSessions, "in 07:55, out 11:00, in 11:40, out 12:00", "present 07:55–12:00 / absent"},
 		{twoSessions, "in 07:55, out 11:00, in 11:40, out 17:05", "present 07:55–17:05 / present 11:40–17:05"},
 		{twoSessions, "in 07:55, in 11:45, out 17:05, fix 1 out=12:00", "present 07:55–12:00 / present 11:45–17:05"},
@@ -192,6 +201,11 @@ func TestCorrectionChangesOnlyWhatItNames(t *testing.T) {
 		{oneSession, "in 06:50, fix 1 in=none !06:50, in 06:30", "present 06:30–"},
 		{oneSession, "in 06:50, fix 1 !06:50, fix 1 -discards", "present 06:50–"},
 		{twoSessions, "in 07:55, out 17:05, fix 1 !07:55", "absent / absent –17:05"},
+		{twoSessions, "in 07:55, out 17:05, fix 2 in=none !07:55", "present 07:55–17:05 / absent –17:05"},
+		{twoSessions, "fix 1 in=07:55, out 17:05, fix 2 in=none !07:55", "present 07:55–17:05 / absent –17:05"},
+		{twoSessions, "in 07:55, out 17:05, fix 1 out=none ^17:05", "present 07:55– / present 07:55–17:05"},
+		{twoSessions, "in 07:55, out 17:05, fix 2 out=none ^17:05", "present 07:55– / absent"},
+		{twoSessions, "in 07:55, out 12:05, out 17:05, fix 1 ^12:05", "present 07:55–17:05 / present 07:55–17:05"},
 	})
 }
 

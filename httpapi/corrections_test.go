@@ -85,7 +85,7 @@ func TestScenariosOfCorrections(t *testing.T) {
 			s.want(s.send(deviceID, "POST /checkins", offline("in", monday, clock)), http.StatusConflict, "")
 		}
 	}
-	const box0650 = "pick.in.1795391400000"
+	const box0650, box0900 = "pick.in.1795391400000", "pick.in.1795399200000"
 	for name, steps := range map[string][]step{
 		"the form shows the standing correction": {
 			fill("in=06.55"), shows("in", "06:55"), fill("out=11:30"), is("present -165 left_early corrected"),
@@ -130,6 +130,21 @@ func TestScenariosOfCorrections(t *testing.T) {
 		"none discards the last departure": {
 			in("06:50"), gate("out", monday, "09:00"), correct(`"out":"none"`), is("present corrected"),
 			gate("out", monday, "14:00"), is("present -15 left_early corrected"),
+		},
+		"none leaves the other session of a stay alone": {
+			hoursOn(monday, splitDay), in("06:55"), gate("out", monday, "17:05"),
+			correct(`"session":2,"in":"none"`), is("present/absent corrected"), enter("DELETE /corrections/1", ""),
+			correct(`"session":1,"out":"none"`), is("present corrected/present"),
+		},
+		"a key protects the boxes": {
+			in("06:50"), in("09:00"),
+			func(s school) {
+				first, again, other := s.fixForm(), s.fixForm(), s.fixForm()
+				s.sendFix(first, http.StatusSeeOther, "key="+key1, box0900+"=on")
+				s.sendFix(again, http.StatusSeeOther, "key="+key1, box0900+"=on")
+				s.sendFix(other, http.StatusUnprocessableEntity, "key="+key1, box0650+"=on")
+			},
+			is("present corrected"),
 		},
 		"deleting one of several": {
 			in("07:25"), correct(`"in":"06:55"`), correct(`"out":"14:00"`), correct(`"code":"sick"`),

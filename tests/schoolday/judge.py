@@ -135,8 +135,10 @@ def end_stay(near, before, out):
             return set(stay[0].of)
     if out.t > s.last_out:
         return set()
-    if out.t < s.start and out.fixes is None:
-        for x in itertools.takewhile(lambda x: x.of == {i - 1, i}, stay):
+    early = list(itertools.takewhile(lambda x: i in x.of and x.fixes is None, stay))
+    if (i and early and out.t < s.start and near[i - 1].start <= early[-1].t <= near[i - 1].end
+            and (out.fixes is None or (out.fixes == i - 1 and not arrivals(near, before, i - 1)))):
+        for x in early:
             x.of = {i - 1}
     return set(stay[0].of)
 
@@ -161,11 +163,23 @@ def attribute(near, steps):
             x.of = {i - 1, i} if i - 1 in came and x.t <= near[i - 1].end else {i}
 
 
+def borrowed(near, x, i):
+    """Report whether a step is the arrival for the session before i, or a departure from the one after it."""
+    if x.fixes is not None:
+        return x.fixes != i
+    if x.kind == IN:
+        return session_of_arrival(near, x.t) == i - 1
+    return any(x.t > then.start + then.hours.Tolerance for then in near[i + 1:i + 2])
+
+
 def sequence(near, taps):
     def step(kind, t, seq, fixes=None):
         return SimpleNamespace(kind=kind, t=t, seq=seq, fixes=fixes, of=set())
 
-    steps = [step(*tap) for tap in taps if not any(tuple(tap[:2]) in s.fix.discards for s in near)]
+    def discarding(x):
+        return [i for i, s in enumerate(near) if (x.kind, x.t) in s.fix.discards]
+
+    steps = [x for x in itertools.starmap(step, taps) if all(borrowed(near, x, i) for i in discarding(x))]
     for i, s in enumerate(near):
         if (time := s.fix.time[IN]) is not None:
             t, seq = s.day * DAY + time, s.fix.seq[IN]
@@ -181,6 +195,8 @@ def sequence(near, taps):
             steps = [x for x in steps if x not in own or (x.seq > seq if time < 0 else stays(x.t) != stays(t))]
             steps += [step(OUT, t, seq, i)] if time >= 0 else []
             attribute(near, steps)
+    for x in steps:
+        x.of -= {i for i in discarding(x) if borrowed(near, x, i)}
     return steps
 
 

@@ -198,6 +198,12 @@ func (g *generator) fix(taps [][3]int) fix {
 	return fix{c, g.seq()}
 }
 
+// stay returns an arrival and a departure of the day that are a few hours apart.
+func (g *generator) stay() [][3]int {
+	in := int(g.day)*dayMinutes + int(420+g.steps(12))
+	return [][3]int{{1, in, int(g.seq())}, {2, in + int(g.steps(pick(g, 3, 16))), int(g.seq())}}
+}
+
 func (g *generator) sample() sample {
 	g.day = 20_780 + attendance.Day(g.IntN(7))
 	s := sample{Day: g.day, AsOf: g.instant()}
@@ -227,6 +233,7 @@ func (g *generator) sample() sample {
 	})
 	slices.SortFunc(s.Notes, func(a, b note) int { return cmp.Compare(a.Seq, b.Seq) })
 	s.Taps = some(g.IntN(14), func() [3]int { return [3]int{1 + g.IntN(2), g.instant(), int(g.seq())} })
+	s.Taps = append(s.Taps, pick(g, nil, nil, g.stay())...)
 	s.Fixes = some(pick(g, 0, 0, 1, 3, 6), func() fix { return g.fix(s.Taps) })
 	s.Claims = some(g.IntN(4), func() [4]int {
 		at := g.instant()
