@@ -161,6 +161,9 @@ type NodeStatus struct {
 	DiskFree    uint64 // bytes left on its disk; 0 when unknown
 	Stall       Stall  // why its work stands still; empty while it does not answer
 	Damaged     bool   // its state.db waits for a repair
+
+	Paired     bool          // see Config.Paired
+	ClockAhead time.Duration // of the answering node's clock, at least; 0 while it does not answer
 }
 
 // Election is a change of leader.

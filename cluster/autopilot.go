@@ -129,21 +129,21 @@ func (v pilotView) RemoveFailedServer(s *autopilot.Server) {
 	v.log.Error("autopilot tried to remove a server, which only people may do", "server", s.ID)
 }
 
-// promoter promotes non-voters. The library's promoter skips the stabilisation time on a new
-// leader; this one always waits for it.
+// promoter names the non-voters that are due (promotion.go).
 type promoter struct {
 	autopilot.StablePromoter
 	leader *leaderLoop
 }
 
 // CalculatePromotionsAndDemotions implements autopilot.Promoter.
-func (p *promoter) CalculatePromotionsAndDemotions(c *autopilot.Config, s *autopilot.State) autopilot.RaftChanges {
+func (p *promoter) CalculatePromotionsAndDemotions(_ *autopilot.Config, s *autopilot.State) autopilot.RaftChanges {
 	var changes autopilot.RaftChanges
-	now := p.leader.clock.Now()
-	for id, server := range s.Servers {
-		if server.State == autopilot.RaftNonVoter && server.Health.IsStable(now, c.ServerStabilizationTime) && p.leader.promotable(string(id)) {
-			changes.Promotions = append(changes.Promotions, id)
-		}
+	c, err := p.leader.configuration()
+	if err != nil {
+		return changes // shutting down
+	}
+	for _, due := range p.leader.dueVoters(c, s) {
+		changes.Promotions = append(changes.Promotions, due.ID)
 	}
 	return changes
 }
@@ -173,12 +173,10 @@ func (p pilotRaft) AddVoter(id raft.ServerID, _ raft.ServerAddress, _ uint64, _ 
 		if !known || s.Suffrage != raft.Nonvoter || !l.promotable(string(id)) {
 			return fmt.Errorf("server %s may not be promoted any more", id)
 		}
-		if err := l.awaitChange(l.raft.AddVoter(id, s.Address, unconditional, changeTimeout)); err != nil {
-			return err
+		if l.peers.get(string(id)).paired {
+			return l.promotePaired(ctx, c, l.pilot.Load().GetState())
 		}
-		l.log.Info("promoted a server to voter", "server", string(id))
-		l.cfg.Observe.MemberChanged("promoted")
-		return nil
+		return l.promote(s)
 	})}
 }
 

@@ -43,6 +43,9 @@ type Config struct {
 	// NonVoter makes a fresh node a permanent read replica: it founds no cluster and never gets
 	// a vote. Started later without it, the node becomes a voter.
 	NonVoter bool
+	// Paired makes this node wait for its vote until that leaves an odd number of voters. Until then it is a
+	// non-voter with a full copy. Servers that were added by a token are paired. Optional.
+	Paired bool
 	// Stabilization is how long a new node must have kept up before it gets a vote.
 	// Optional: 3 s.
 	Stabilization time.Duration

@@ -52,6 +52,10 @@
 // from a leader that has just proven its leadership, has that leader decide what it has queued, and
 // stops. Its data stays.
 //
+// A paired server gets its vote only if that leaves an odd number of voters (promotion.go): alone when the number is
+// even, or else directly before or after a second one. Raft changes one server at a time, so the number is even for one
+// commit. A failure in that moment can stop decisions until the server is back; the next leader completes the pair.
+//
 // A server that was removed, or that is an old copy, is retired: a marker in its data directory
 // prevents every later start.
 //

@@ -68,6 +68,12 @@ func (p peerProbe) ahead(now time.Time) attendance.Millis {
 	return p.wall + attendance.Millis(now.Sub(p.asked).Milliseconds()) - attendance.MillisOf(now)
 }
 
+// surelyAhead is ahead without the part that the round trip may explain.
+func (p peerProbe) surelyAhead(now time.Time) attendance.Millis {
+	ahead := p.ahead(now)
+	return ahead - max(-p.doubt, min(ahead, p.doubt))
+}
+
 // reachable reports whether the peer answered lately.
 func (p peerProbe) reachable(now time.Time) bool { return p.answer && now.Sub(p.at) <= reachableFor }
 
@@ -114,6 +120,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 		p, err = decodeProbe(sections[sectionProbe])
 		p.stall = decodeStall(sections[sectionStall])
 		p.damaged = len(sections[sectionDamage]) > 0
+		p.paired = len(sections[sectionPaired]) > 0
 	}
 	if err == nil {
 		err = n.peers.states.merge(s.target.ID, sections[sectionStates], start)
@@ -138,11 +145,15 @@ func (n *Node) serveProbe(member bool, known []byte) []byte {
 		states = n.peers.states.delta(n.own.Generation(), string(known))
 	}
 	own := n.ownProbe()
-	var damage []byte
-	if own.damaged {
-		damage = []byte{1}
+	return encodeSections(own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired))
+}
+
+// flagSection returns a section that is empty for false, as is one that an older version did not send.
+func flagSection(set bool) []byte {
+	if set {
+		return []byte{1}
 	}
-	return encodeSections(own.encode(), states, []byte(own.stall), damage)
+	return nil
 }
 
 // ownProbe returns what this node answers to a probe.
@@ -152,7 +163,7 @@ func (n *Node) ownProbe() probe {
 		wall: attendance.MillisOf(n.clock.Now()), version: n.cfg.Version, level: attendance.Level,
 		startedAt: attendance.MillisOf(n.started), http: n.cfg.HTTPAdvertise,
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
-		stall: n.stall.get(), damaged: n.damaged(),
+		stall: n.stall.get(), damaged: n.damaged(), paired: n.cfg.Paired,
 	}
 	if n.member() {
 		p.lastIndex, p.lastTerm = n.lastLog()
@@ -189,6 +200,7 @@ type probe struct {
 	unhealthy []string
 	stall     Stall // in a section of its own
 	damaged   bool  // in a section of its own
+	paired    bool  // in a section of its own
 }
 
 func (p probe) encode() []byte {

@@ -41,6 +41,8 @@ func (n *Node) Status() Status {
 			if !node.Reachable {
 				node.State, node.Stall = Down, ""
 				node.Damaged = false
+			} else {
+				node.ClockAhead = p.surelyAhead(now).Duration()
 			}
 		}
 		node.Healthy = !s.Health.Known || !slices.Contains(leader.unhealthy, node.ID)
@@ -83,6 +85,7 @@ func (s *NodeStatus) fill(p probe) {
 	s.HTTP, s.State, s.Commit, s.Applied, s.Seq = p.http, p.role, p.commit, p.applied, p.seq
 	s.Version, s.Level, s.Replica, s.DiskLow, s.DiskFree = p.version, p.level, p.nonVoter, p.diskLow, p.free
 	s.Stall, s.Damaged = p.stall, p.damaged
+	s.Paired = p.paired
 	if p.startedAt > 0 {
 		s.StartedAt = p.startedAt.Time()
 	}

@@ -152,6 +152,7 @@ const (
 	sectionStates
 	sectionStall
 	sectionDamage
+	sectionPaired
 	probeSections
 )
 

@@ -1,0 +1,85 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+	autopilot "github.com/hashicorp/raft-autopilot"
+)
+
+// MaxPairClockOff is how far the clock of a server may be from the leader's when it is promoted as one of a pair. Two
+// new voters with wrong clocks would outvote the right one.
+const MaxPairClockOff = time.Minute
+
+// candidate is a non-voter that has caught up and may have a vote.
+type candidate struct {
+	raft.Server
+	paired   bool // see Config.Paired
+	clockOff time.Duration
+}
+
+// nextVoters returns the candidates to promote now, in order. Paired ones leave an odd number of voters: one completes
+// an even number, and two extend an odd one.
+func nextVoters(voters int, ready []candidate) []candidate {
+	alone := slices.DeleteFunc(slices.Clone(ready), func(c candidate) bool { return c.paired })
+	if len(alone) > 0 || len(ready) == 0 {
+		return alone
+	}
+
+	byClock := slices.SortedStableFunc(slices.Values(ready), func(a, b candidate) int {
+		return cmp.Compare(a.clockOff.Abs(), b.clockOff.Abs())
+	})
+	switch {
+	case voters%2 == 0:
+		return byClock[:1]
+	case len(byClock) >= 2 && byClock[1].clockOff.Abs() <= MaxPairClockOff:
+		return byClock[:2]
+	}
+	return nil
+}
+
+// dueVoters returns the servers of a configuration to promote now. The library's promoter skips the stabilisation
+// time on a new leader; this one always waits for it.
+func (l *leaderLoop) dueVoters(c configuration, state *autopilot.State) []candidate {
+	now := l.clock.Now()
+	var ready []candidate
+	for _, s := range c.servers {
+		seen, p := state.Servers[s.ID], l.peers.get(string(s.ID))
+		stable := seen != nil && seen.Health.IsStable(now, l.cfg.Stabilization)
+		if s.Suffrage == raft.Nonvoter && stable && l.promotable(string(s.ID)) && (!p.paired || p.fit()) {
+			ready = append(ready, candidate{Server: s, paired: p.paired, clockOff: p.surelyAhead(now).Duration()})
+		}
+	}
+	return nextVoters(c.voters(), ready)
+}
+
+// promote gives a server its vote. The caller holds the lock of changes.
+func (l *leaderLoop) promote(s raft.Server) error {
+	if err := l.awaitChange(l.raft.AddVoter(s.ID, s.Address, unconditional, changeTimeout)); err != nil {
+		return err
+	}
+	l.log.Info("promoted a server to voter", "server", string(s.ID))
+	l.cfg.Observe.MemberChanged("promoted")
+	return nil
+}
+
+// promotePaired promotes the servers that are due, one directly after the other. The first promotion of a pair
+// commits only with that server, so all of them must answer once more before it.
+func (l *leaderLoop) promotePaired(ctx context.Context, c configuration, state *autopilot.State) error {
+	due := l.dueVoters(c, state)
+	for _, s := range due {
+		if !l.reaches(ctx, l.target(s.Server)) {
+			return fmt.Errorf("server %s does not answer", s.ID)
+		}
+	}
+	for _, s := range due {
+		if err := l.promote(s.Server); err != nil {
+			return err
+		}
+	}
+	return nil
+}
