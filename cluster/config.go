@@ -150,8 +150,10 @@ func (noObserver) Elected(time.Duration)            {}
 func (noObserver) MemberChanged(string)             {}
 func (noObserver) Snapshotted(time.Duration)        {}
 
+// MaxName is the maximum length of Config.Name.
+const MaxName = 32
+
 const (
-	maxNodeName          = 32
 	defaultStabilization = 3 * time.Second
 	defaultMinFree       = 256 << 20
 	// Machines without a battery for their clock get the time from the network within minutes of
@@ -169,8 +171,8 @@ func (c *Config) check() error {
 	switch {
 	case c.Clock == nil, c.Rand == nil, c.Halt == nil, c.Log == nil:
 		return errors.New("cluster: Clock, Rand, Halt and Log are required")
-	case !validName(c.Name):
-		return &ConfigError{fmt.Sprintf("node id %q needs 1 … %d of a-z A-Z 0-9 . _ -", c.Name, maxNodeName)}
+	case !ValidName(c.Name):
+		return &ConfigError{fmt.Sprintf("node id %q needs 1 … %d of a-z A-Z 0-9 . _ -", c.Name, MaxName)}
 	case (c.Genesis == nil) != (c.Founded == nil):
 		return errors.New("cluster: Genesis and Founded go together")
 	case c.DataDir == "":
@@ -215,8 +217,9 @@ func (c *Config) check() error {
 	return nil
 }
 
-func validName(s string) bool {
-	if s == "" || len(s) > maxNodeName {
+// ValidName reports whether a text can be Config.Name.
+func ValidName(s string) bool {
+	if s == "" || len(s) > MaxName {
 		return false
 	}
 	for i := range len(s) {

@@ -42,6 +42,8 @@
 // the node and adds it as a non-voter. Only then does the node open its raft port, so a server that
 // is in no configuration never votes.
 //
+// A node without the key gets it for a token first (guests.go, package join).
+//
 // A name that comes back with another incarnation has lost its disk. The leader removes the old
 // server first, if it is really gone and a majority of the other voters answers: no two servers have
 // the same name. The two changes are two entries, and every step can be repeated.

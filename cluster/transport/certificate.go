@@ -133,9 +133,10 @@ func serialNumber(b []byte) *big.Int {
 
 // credentials are this node's certificate and the CAs that it accepts.
 type credentials struct {
-	leaf  tls.Certificate
-	roots *x509.CertPool
-	rand  io.Reader
+	leaf   tls.Certificate
+	issuer *x509.Certificate // of leaf
+	roots  *x509.CertPool
+	rand   io.Reader
 }
 
 func newCredentials(keys Keys, id string, rand io.Reader) (*credentials, error) {
@@ -155,6 +156,7 @@ func newCredentials(keys Keys, id string, rand io.Reader) (*credentials, error) 
 		if i > 0 {
 			continue
 		}
+		c.issuer = ca.cert
 		if c.leaf, err = ca.issue(id, rand); err != nil {
 			return nil, err
 		}

@@ -9,6 +9,7 @@
 //   - Each connection starts with a preamble in which both sides send cluster id, epoch, server id,
 //     incarnation and generation. A mismatch ends the connection before any RPC, with a numeric code, so
 //     that the dialler gets the reason instead of "connection reset" ([RefusedError]).
+//   - A guest has no key yet. It verifies the node by a [Pin], and reaches only [Config.Guest] (guest.go).
 //   - [RaftTransport] is the transport of hashicorp/raft.
 //
 // # Non-goals

@@ -22,6 +22,9 @@ func (l *Listener) serverHandshake(ctx context.Context, raw net.Conn) (*Conn, er
 		// A client that offers no ALPN at all passes TLS.
 		return nil, fmt.Errorf("%w: no protocol was negotiated", ErrBadPreamble)
 	}
+	if proto == ProtocolJoin {
+		return &Conn{Conn: conn, raw: raw, peer: Peer{Protocol: proto}, l: l}, nil
+	}
 	certID, err := certificateID(state.PeerCertificates[0])
 	if err != nil {
 		return nil, err

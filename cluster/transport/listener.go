@@ -61,6 +61,8 @@ type Config struct {
 	// Dialled is called with the result of each connection attempt, unless it was interrupted. Optional. It is
 	// called concurrently and must not block.
 	Dialled func(Target, Protocol, error)
+	// Guest serves a connection of ProtocolJoin until it returns or ctx ends. Optional: guests are refused.
+	Guest func(ctx context.Context, conn net.Conn) error
 	// Clock drives all timeouts.
 	Clock clock.Clock
 	// Rand is a cryptographic source. It may be unsafe for concurrent use.
@@ -171,6 +173,9 @@ func newListener(cfg Config) (*Listener, error) {
 		clients:   make(map[Target]*client),
 		maxConns:  maxConns,
 		open:      make(map[net.Conn]*Conn),
+	}
+	if cfg.Guest != nil {
+		l.serverTLS = creds.withGuests(l.serverTLS)
 	}
 	l.life, l.end = context.WithCancel(context.Background())
 	l.rpc = l.newQueue()
@@ -298,6 +303,10 @@ func (l *Listener) serve(raw net.Conn) {
 	ctx, end := l.withTimeout(l.life, handshakeTimeout)
 	conn, err := interruptible(ctx, raw, func() (*Conn, error) { return l.serverHandshake(ctx, raw) })
 	end()
+	if err == nil && conn.peer.Protocol == ProtocolJoin {
+		l.serveGuest(conn)
+		return
+	}
 	if err == nil {
 		err = l.deliver(conn)
 	}

@@ -1,0 +1,62 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"slices"
+
+	"hadir/cluster/join"
+)
+
+// ErrNoKey means that the cluster runs on one machine without a cluster key, so it has none to give to a new server.
+var ErrNoKey = errors.New("cluster has no cluster key")
+
+// maxTokenAddrs keeps a token short.
+const maxTokenAddrs = 3
+
+// AcceptTokens makes this node give the cluster key to the new servers that a ledger admits. Before that, they are
+// told to try again.
+func (n *Node) AcceptTokens(l join.Ledger) { n.ledger.Store(&l) }
+
+// NewToken returns a token with a new secret and the addresses of members that answer. It is worthless until the
+// ledger has it. Errors: ErrNoKey, ErrNotMember.
+func (n *Node) NewToken() (join.Token, error) {
+	if n.cfg.Keys.Insecure() {
+		return join.Token{}, ErrNoKey
+	}
+	if !n.member() {
+		return join.Token{}, ErrNotMember
+	}
+	t := join.Token{Pin: n.listener.Pin(), Addrs: []string{n.listener.Addr().String()}}
+	if _, err := io.ReadFull(n.cfg.Rand, t.Secret[:]); err != nil {
+		return join.Token{}, fmt.Errorf("cannot create a token: %w", err)
+	}
+
+	for _, s := range n.servers() {
+		if !s.self && n.answers(s.target.ID) && len(t.Addrs) < maxTokenAddrs {
+			t.Addrs = append(t.Addrs, s.target.Addr)
+		}
+	}
+	return t, nil
+}
+
+// serveGuest implements transport.Config.Guest.
+func (n *Node) serveGuest(ctx context.Context, conn net.Conn) error {
+	ledger := n.ledger.Load()
+	if ledger == nil || !n.member() || n.cfg.Keys.Insecure() {
+		return join.Host{}.Serve(ctx, conn)
+	}
+	grant := join.Grant{Keys: n.cfg.Keys.Reveal()}
+	for _, m := range n.gossip.Members() {
+		switch {
+		case m.Self:
+			grant.Seeds = slices.Insert(grant.Seeds, 0, m.Addr)
+		case m.ClusterID == n.clusterID().String():
+			grant.Seeds = append(grant.Seeds, m.Addr)
+		}
+	}
+	return join.Host{Ledger: *ledger, Level: n.level(), Grant: grant}.Serve(ctx, conn)
+}

@@ -1,0 +1,78 @@
+package join
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Code is the reason of a failure, on the wire and in the keys of translations. Values are never changed.
+type Code string
+
+// Error says why a server cannot join, and what to do. Two errors with the same code match.
+type Error struct {
+	Code Code   `json:"code"`
+	Addr string `json:"addr,omitempty"` // that could not be reached or opened
+	// Cause is for the log of the side that has it.
+	Cause error `json:"-"`
+}
+
+// The errors. Some are returned with an address.
+var (
+	ErrMangled      = &Error{Code: "mangled"}
+	ErrUnknown      = &Error{Code: "unknown"}
+	ErrExpired      = &Error{Code: "expired"}
+	ErrUsed         = &Error{Code: "used"}
+	ErrUnreachable  = &Error{Code: "unreachable"}
+	ErrOtherCluster = &Error{Code: "other_cluster"}
+	ErrWayBack      = &Error{Code: "way_back"}
+	ErrPort         = &Error{Code: "port"}
+	ErrOld          = &Error{Code: "old"}
+	ErrNotNow       = &Error{Code: "not_now"}
+)
+
+const newToken = "create a new one under Admin, Add a server"
+
+// advice has the text of each code. ADDR stands for the address.
+var advice = map[Code]string{
+	ErrMangled.Code: "the token is incomplete or has a wrong character: copy all of it again, from " + prefix + " on",
+	ErrUnknown.Code: "the school does not know this token, or it was cancelled: " + newToken,
+	ErrExpired.Code: "the token has expired: " + newToken,
+	ErrUsed.Code:    "another server has used this token: " + newToken,
+	ErrUnreachable.Code: "cannot reach the school's server at ADDR: check that it runs, that both are on the same " +
+		"network, and that its firewall allows this port; then try again with the same token",
+	ErrOtherCluster.Code: "the server at ADDR is not the one that created this token: check that both are on the " +
+		"same network, and " + newToken,
+	ErrWayBack.Code: "the school's server cannot reach this one at ADDR: allow hadir in the firewall of this " +
+		"machine, TCP and UDP; then try again with the same token",
+	ErrPort.Code: "cannot listen on ADDR: stop the program that uses this port; then try again with the same token",
+	ErrOld.Code:  "this hadir is older than the school's: install the same version; then try again with the same token",
+	ErrNotNow.Code: "the school's servers cannot record a new one now: start those that are down; then try again " +
+		"with the same token",
+}
+
+// Codes returns the codes of all errors, in any order.
+func Codes() (all []Code) {
+	for code := range advice {
+		all = append(all, code)
+	}
+	return all
+}
+
+// Error implements error.
+func (e *Error) Error() string {
+	text := strings.ReplaceAll(advice[e.Code], "ADDR", e.Addr)
+	if e.Cause != nil {
+		return fmt.Sprintf("%s (%v)", text, e.Cause)
+	}
+	return text
+}
+
+// Is reports whether target has the same code.
+func (e *Error) Is(target error) bool {
+	other, ok := target.(*Error)
+	return ok && other.Code == e.Code
+}
+
+func (e *Error) at(addr string, cause error) *Error {
+	return &Error{Code: e.Code, Addr: addr, Cause: cause}
+}

@@ -1,0 +1,119 @@
+package join
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"net"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/cluster/transport"
+)
+
+// Guest is a new server.
+type Guest struct {
+	Name  string // that it would like, such as its host name
+	Claim string // random, and the same in each attempt
+	// PeerAddr and GossipAddr are the host:port on which it will listen.
+	PeerAddr, GossipAddr string
+	// PeerAdvertise and GossipAdvertise are where the members reach those. Optional: the address from which this
+	// machine reaches the members.
+	PeerAdvertise, GossipAdvertise string
+}
+
+// Welcome is what a new server needs for its first start.
+type Welcome struct {
+	Grant
+	PeerAdvertise, GossipAdvertise string
+}
+
+// Redeem exchanges a token for the cluster key, at the first member that can answer. Errors are of the type *Error.
+func Redeem(ctx context.Context, t Token, g Guest) (Welcome, error) {
+	for _, addr := range []string{g.PeerAddr, g.GossipAddr} {
+		// The system completes a connection that is never accepted, and the member needs no more.
+		l, err := new(net.ListenConfig).Listen(ctx, "tcp", addr)
+		if err != nil {
+			return Welcome{}, ErrPort.at(addr, err)
+		}
+		defer l.Close() //nolint:errcheck // nothing was accepted on it
+	}
+
+	var failed *Error
+	for _, addr := range t.Addrs {
+		w, err := g.ask(ctx, t, addr)
+		switch {
+		case err == nil:
+			return w, nil
+		case !err.Is(ErrUnreachable) && !err.Is(ErrOtherCluster) && !err.Is(ErrNotNow):
+			return Welcome{}, err
+		case failed == nil || failed.Is(ErrUnreachable) && !err.Is(ErrUnreachable): // an answer explains more
+			failed = err
+		}
+	}
+	if failed == nil {
+		return Welcome{}, ErrMangled
+	}
+	return Welcome{}, failed
+}
+
+func (g Guest) ask(ctx context.Context, t Token, addr string) (Welcome, *Error) {
+	ctx, cancel := context.WithTimeout(ctx, transport.GuestTimeout)
+	defer cancel()
+	raw, err := dial(ctx, addr)
+	if err != nil {
+		return Welcome{}, ErrUnreachable.at(addr, err)
+	}
+	context.AfterFunc(ctx, func() { raw.Close() }) //nolint:errcheck // a call in progress gets the error
+
+	conn, err := transport.GuestHandshake(ctx, raw, t.Pin)
+	if errors.Is(err, transport.ErrWrongKey) || errors.Is(err, transport.ErrVersion) {
+		return Welcome{}, ErrOtherCluster.at(addr, nil)
+	} else if err != nil {
+		return Welcome{}, ErrUnreachable.at(addr, err)
+	}
+
+	r := Request{
+		Secret: t.Secret, Claim: g.Claim, Name: g.Name, Level: attendance.Level,
+		PeerAddr:   advertise(g.PeerAdvertise, g.PeerAddr, raw.LocalAddr()),
+		GossipAddr: advertise(g.GossipAdvertise, g.GossipAddr, raw.LocalAddr()),
+	}
+	out, err := exchange(conn, r)
+	switch {
+	case err != nil:
+		return Welcome{}, ErrUnreachable.at(addr, err)
+	case out.Error != nil && advice[out.Error.Code] == "": // the code of a later version
+		return Welcome{}, ErrOld
+	case out.Error != nil:
+		return Welcome{}, out.Error
+	case len(out.Grant.Seeds) == 0:
+		return Welcome{}, ErrNotNow
+	}
+
+	// The node finds the cluster by gossip, which has a port of its own.
+	if err := reach(ctx, out.Grant.Seeds[0]); err != nil {
+		return Welcome{}, ErrUnreachable.at(out.Grant.Seeds[0], err)
+	}
+	return Welcome{Grant: out.Grant, PeerAdvertise: r.PeerAddr, GossipAdvertise: r.GossipAddr}, nil
+}
+
+func exchange(conn io.ReadWriter, r Request) (out response, err error) {
+	if err := json.NewEncoder(conn).Encode(r); err != nil {
+		return out, err
+	}
+	err = json.NewDecoder(io.LimitReader(conn, maxMessage)).Decode(&out)
+	return out, err
+}
+
+// advertise returns the given address, or else the bound one, with the host of local if it names none.
+func advertise(given, bound string, local net.Addr) string {
+	if given != "" {
+		return given
+	}
+	host, port, _ := net.SplitHostPort(bound) // Redeem listens on it
+	if strings.Trim(host, "0.:") == "" {
+		host, _, _ = net.SplitHostPort(local.String())
+	}
+	return net.JoinHostPort(host, port)
+}

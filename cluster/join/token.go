@@ -1,0 +1,134 @@
+package join
+
+import (
+	"encoding/base32"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"log/slog"
+	"net/netip"
+	"strings"
+
+	"golang.org/x/crypto/cryptobyte"
+
+	"hadir/cluster/transport"
+)
+
+// Secret is the random part of a token.
+type Secret [16]byte
+
+// Token lets one server join a cluster. It prints as a placeholder.
+type Token struct {
+	Pin    transport.Pin
+	Secret Secret
+	Addrs  []string // of the members' peer ports, in the order to try
+}
+
+// The text of a token is the prefix, and these bytes in base32, which has no character that a messenger takes for
+// markup:
+//
+//	pin | secret | length u16 | addresses | CRC-32 of all before
+//	address: kind u8 | length u8 | netip.AddrPort in binary, or host:port as text
+const (
+	prefix    = "HADIR1"
+	groupSize = 6
+
+	binaryAddr = 0
+	textAddr   = 1
+
+	redacted = "[join token]"
+)
+
+var alphabet = base32.StdEncoding.WithPadding(base32.NoPadding)
+
+// Reveal returns the text that a person copies. It is the secret itself.
+func (t Token) Reveal() (string, error) {
+	var b cryptobyte.Builder
+	b.AddBytes(t.Pin[:])
+	b.AddBytes(t.Secret[:])
+	b.AddUint16LengthPrefixed(func(b *cryptobyte.Builder) {
+		for _, addr := range t.Addrs {
+			addAddr(b, addr)
+		}
+	})
+	raw, err := b.Bytes()
+	if err != nil {
+		return "", fmt.Errorf("cannot encode token: %w", err)
+	}
+
+	text := alphabet.EncodeToString(binary.BigEndian.AppendUint32(raw, crc32.ChecksumIEEE(raw)))
+	groups := []string{prefix}
+	for i := 0; i < len(text); i += groupSize {
+		groups = append(groups, text[i:min(i+groupSize, len(text))])
+	}
+	return strings.Join(groups, "-"), nil
+}
+
+func addAddr(b *cryptobyte.Builder, addr string) {
+	kind, raw := uint8(textAddr), []byte(addr)
+	if ip, err := netip.ParseAddrPort(addr); err == nil {
+		kind = binaryAddr
+		raw, _ = ip.MarshalBinary() // it has no errors
+	}
+	b.AddUint8(kind)
+	b.AddUint8LengthPrefixed(func(b *cryptobyte.Builder) { b.AddBytes(raw) })
+}
+
+// Parse finds a token in a text. Case, spaces, line breaks, punctuation and the words around it do not matter. The
+// error is ErrMangled.
+func Parse(text string) (Token, error) {
+	text = strings.Map(func(r rune) rune {
+		if 'A' <= r && r <= 'Z' || '0' <= r && r <= '9' {
+			return r
+		}
+		return -1
+	}, strings.ToUpper(text))
+
+	// The alphabet lacks the digits that look like its letters. The others can only belong to words after the token.
+	digits := strings.NewReplacer("0", "O", "1", "I", "8", "B", "9", "A")
+	for _, part := range strings.Split(text, prefix)[1:] {
+		const block = 8 // characters that decode to whole bytes
+		raw, err := alphabet.DecodeString(digits.Replace(part) + strings.Repeat("A", (block-len(part)%block)%block))
+		if t, ok := decodeToken(raw); err == nil && ok {
+			return t, nil
+		}
+	}
+	return Token{}, ErrMangled
+}
+
+// decodeToken ignores the bytes after the token.
+func decodeToken(raw []byte) (t Token, ok bool) {
+	var addrs cryptobyte.String
+	var sum uint32
+	rest := cryptobyte.String(raw)
+	if !rest.CopyBytes(t.Pin[:]) || !rest.CopyBytes(t.Secret[:]) || !rest.ReadUint16LengthPrefixed(&addrs) {
+		return Token{}, false
+	}
+	summed := raw[:len(raw)-len(rest)]
+	if !rest.ReadUint32(&sum) || sum != crc32.ChecksumIEEE(summed) {
+		return Token{}, false
+	}
+
+	for !addrs.Empty() {
+		var kind uint8
+		var addr cryptobyte.String
+		var ip netip.AddrPort
+		switch {
+		case !addrs.ReadUint8(&kind) || !addrs.ReadUint8LengthPrefixed(&addr):
+			return Token{}, false
+		case kind == textAddr:
+			t.Addrs = append(t.Addrs, string(addr))
+		case kind == binaryAddr && ip.UnmarshalBinary(addr) == nil:
+			t.Addrs = append(t.Addrs, ip.String())
+		default:
+			return Token{}, false
+		}
+	}
+	return t, len(t.Addrs) > 0
+}
+
+// Format prints the placeholder for every verb.
+func (Token) Format(f fmt.State, _ rune) { fmt.Fprint(f, redacted) }
+
+// LogValue keeps the token out of structured logs.
+func (Token) LogValue() slog.Value { return slog.StringValue(redacted) }

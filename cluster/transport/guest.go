@@ -1,0 +1,96 @@
+package transport
+
+import (
+	"context"
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/base64"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+	"time"
+)
+
+// ProtocolJoin is the protocol of guests: new servers that have a token and no key yet (package join). A guest has no
+// certificate and sends no preamble.
+const ProtocolJoin Protocol = "hadir-join/1"
+
+// GuestTimeout bounds the connection of a guest after TLS.
+const GuestTimeout = 30 * time.Second
+
+// Pin identifies a cluster key to a guest: the first half of the SHA-256 hash of its CA's public key. It is no secret.
+type Pin [16]byte
+
+func pinOf(ca *x509.Certificate) Pin {
+	sum := sha256.Sum256(ca.RawSubjectPublicKeyInfo)
+	return Pin(sum[:len(Pin{})])
+}
+
+// Pin returns the pin that this node proves to guests.
+func (l *Listener) Pin() Pin { return pinOf(l.creds.issuer) }
+
+// Reveal returns the content of a key file with these keys. It is the secret itself.
+func (ks Keys) Reveal() string {
+	var text strings.Builder
+	for _, k := range ks.keys {
+		key := k()
+		text.WriteString(base64.StdEncoding.EncodeToString(key[:]) + "\n")
+	}
+	return text.String()
+}
+
+// withGuests extends the configuration of a server: a client that offers only ProtocolJoin needs no certificate, and
+// also receives that of the CA.
+func (c *credentials) withGuests(members *tls.Config) *tls.Config {
+	guests := c.base(x509.ExtKeyUsageClientAuth)
+	guests.NextProtos = []string{string(ProtocolJoin)}
+	guests.VerifyConnection = nil
+	guests.Certificates[0].Certificate = [][]byte{c.leaf.Certificate[0], c.issuer.Raw}
+	members.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+		if slices.Equal(hello.SupportedProtos, guests.NextProtos) {
+			return guests, nil
+		}
+		return nil, nil
+	}
+	return members
+}
+
+// serveGuest passes a guest to Config.Guest and closes its connection. That counts as one in handshake until then, so
+// guests cannot block members.
+func (l *Listener) serveGuest(conn *Conn) {
+	ctx, end := l.withTimeout(l.life, GuestTimeout)
+	defer end()
+	_, err := interruptible(ctx, conn.raw, func() (*Conn, error) {
+		defer conn.Close() //nolint:errcheck // the guest repeats a request whose response is lost
+		return nil, l.cfg.Guest(ctx, conn)
+	})
+	if err != nil {
+		l.reject(conn.raw, err)
+	}
+}
+
+// GuestHandshake runs TLS as a guest. It fails with ErrWrongKey unless the other end proves a certificate of the
+// pinned CA, and with ErrVersion if that node accepts no guests. The caller closes raw.
+func GuestHandshake(ctx context.Context, raw net.Conn, pin Pin) (net.Conn, error) {
+	conn := tls.Client(raw, &tls.Config{
+		MinVersion: tls.VersionTLS13,
+		NextProtos: []string{string(ProtocolJoin)},
+		// VerifyConnection replaces the standard verification, as between nodes.
+		InsecureSkipVerify: true,
+		VerifyConnection: func(cs tls.ConnectionState) error {
+			if len(cs.PeerCertificates) != 2 || pinOf(cs.PeerCertificates[1]) != pin {
+				return fmt.Errorf("%w: its CA is not the pinned one", ErrWrongKey)
+			}
+			pinned := credentials{roots: x509.NewCertPool()}
+			pinned.roots.AddCert(cs.PeerCertificates[1])
+			_, err := pinned.verify(cs, x509.ExtKeyUsageServerAuth)
+			return err
+		},
+	})
+	if err := conn.HandshakeContext(ctx); err != nil {
+		return nil, explainTLS(err)
+	}
+	return conn, nil
+}
