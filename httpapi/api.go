@@ -36,6 +36,7 @@ import (
 	"hadir/school/people"
 	"hadir/school/register"
 	"hadir/school/roster"
+	"hadir/school/servers"
 	"hadir/store"
 )
 
@@ -44,6 +45,7 @@ type Node interface {
 	access.Node
 	admin.Members
 	machines.Peers
+	servers.Node
 	Places() []attendance.Place
 }
 
@@ -185,6 +187,7 @@ func New(c Config) (*API, error) {
 	a.pages, err = pages.New(pages.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: acts,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
+		Servers: servers.NewTokens(node, c.Node),
 	})
 	if err != nil {
 		a.Close(context.Background())

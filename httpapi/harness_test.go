@@ -56,6 +56,7 @@ type fakeNode struct {
 	// stream, because a change by it would wake the stream again.
 	onRead func()
 	lag    lag
+	guests fakeGuests
 
 	incomplete incomplete.Reasons
 }

@@ -165,6 +165,8 @@ type Cluster struct {
 	Elections []Election
 	Transfer  bool // show the button that transfers leadership
 	Demo      bool // show the controls of a demo
+
+	Servers *Servers // for administrators outside of a demo; else nil
 }
 
 // Node is one node of the cluster.

@@ -80,7 +80,7 @@ func (l Lang) decimalPoint() string { return [...]string{",", "."}[l.column()] }
 var texts = merge(
 	guideTexts,
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
-	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts,
+	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts, serverTexts,
 	menuTexts, checklistTexts, groupTexts,
 )
 

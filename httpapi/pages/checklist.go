@@ -34,6 +34,7 @@ func (s *Site) steps() []step {
 		{key: "cards", path: cardsPath, optional: true, progress: checklist.Cards},
 		{key: "kiosk", path: tokensPath + "?scope=kiosk", optional: true, progress: checklist.Kiosk},
 		{key: "counting", path: paramsPath + "#" + countsField, progress: checklist.Counting},
+		{key: "servers", path: addServerPath, optional: true, progress: s.serversProgress},
 	}
 }
 

@@ -14,7 +14,11 @@ import (
 
 func (s *Site) cluster(r *auth.Request) error {
 	keepLang(r)
-	return s.screen(r, http.StatusOK, "cluster", s.readCluster(r))
+	d := s.readCluster(r)
+	if d.Transfer && !d.Demo {
+		d.Servers = new(s.readServers(r))
+	}
+	return s.screen(r, http.StatusOK, "cluster", d)
 }
 
 func (s *Site) clusterPart(r *auth.Request) error {

@@ -59,6 +59,7 @@ func adminMenu() []adminGroup {
 		}},
 		{key: "server", pages: []adminPage{
 			{key: "cluster", path: "/cluster"},
+			addServerPage,
 		}, diagnostics: []adminPage{
 			{key: "audit", path: auditPath},
 			{key: "journal", path: journalPath},

@@ -24,6 +24,7 @@ import (
 	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/school/roster"
+	"hadir/school/servers"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -38,6 +39,7 @@ type Config struct {
 	Machines *machines.Machines
 	CheckIns *checkin.Service
 	Operator *admin.Operator
+	Servers  *servers.Tokens
 	Live     *live.Live
 	Journal  *journal.Journal
 	Accounts []admin.Account // of a demo

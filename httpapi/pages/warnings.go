@@ -14,6 +14,7 @@ type warner func(tx *store.ReadTx, now attendance.Millis) ([]ui.Warning, error)
 // warners returns the sources of warnings, the gravest first.
 func (s *Site) warners() []warner {
 	return []warner{
+		s.warnOfServers,
 		warnOfHeldData,
 	}
 }

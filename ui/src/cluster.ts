@@ -64,10 +64,12 @@ Alpine.data("cluster", () => ({
       const dead = s.lanes.filter((lane) => !lane.up).map((lane) => lane.id);
       const stopped = s.verdict === "stopped" || s.verdict === "unreachable";
       const current = gap !== undefined && isCurrent(gap, polls);
+      const healthy = s.canLose > 0 ? texts.count("view.healthy", s.canLose, s.canLose) : text("view.few");
+      const whole = s.verdict === "healthy" || (s.verdict === "fragile" && !dead.length);
       [this.headline, this.detail] =
         gap && current && !stopped
           ? tell(gap, s.leader, s.leads.at(-1)?.at ?? 0)
-          : [s.verdict === "healthy" ? texts.count("view.healthy", s.canLose, s.canLose) : text(`view.${s.verdict}`, dead.join(", ")), ""];
+          : [whole ? healthy : text(`view.${s.verdict}`, dead.join(", ")), ""];
       const stalled = stopped ? undefined : s.stalled;
       if (stalled?.damaged) [this.headline, this.detail] = [text("view.damaged", stalled.id), text("view.damage")];
       else if (stalled) [this.headline, this.detail] = [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];

@@ -1,0 +1,93 @@
+package ui
+
+import "time"
+
+// Servers tells an administrator what a failure would mean now.
+type Servers struct {
+	Outlook string // selects the texts outlook.KEY and meaning.KEY
+	CanLose int
+	Rows    []Server
+}
+
+// Server is a row of Servers.
+type Server struct {
+	ID, Name string
+	URL      string // empty if the answering node has never heard from it
+	Here     bool   // it has sent this page
+	Voter    bool
+	Replica  bool // it never gets a vote
+	Out      bool // down or stuck
+	Down     bool
+	// ClockAhead is how far its clock is ahead of the answering node's; 0 if that does no harm.
+	ClockAhead  time.Duration
+	HeldByClock bool // it gets no vote until its clock is set
+}
+
+// Role returns the last part of the key of its text serverrole.KEY.
+func (s Server) Role() string {
+	switch {
+	case s.Down:
+		return "down"
+	case s.Out:
+		return "stuck"
+	case s.Voter:
+		return "voter"
+	case s.Replica:
+		return "replica"
+	}
+	return "copy"
+}
+
+// ClockOff returns the size of ClockAhead, as a number and the last part of the key of its unit.
+func (s Server) ClockOff() Tally {
+	switch off := s.ClockAhead.Abs(); {
+	case off < 2*time.Minute:
+		return Tally{"seconds", int(off / time.Second)}
+	case off < 2*time.Hour:
+		return Tally{"minutes", int(off.Round(time.Minute) / time.Minute)}
+	case off < 48*time.Hour:
+		return Tally{"hours", int(off.Round(time.Hour) / time.Hour)}
+	default:
+		return Tally{"days", int(off / (24 * time.Hour))}
+	}
+}
+
+// Tone returns the class that colours the outlook.
+func (s Servers) Tone() string {
+	switch s.Outlook {
+	case "safe":
+		return "good"
+	case "stopped":
+		return "bad"
+	}
+	return "warn"
+}
+
+// Out returns the names of the voters that are down or stuck.
+func (s Servers) Out() (names []string) {
+	for _, row := range s.Rows {
+		if row.Out && row.Voter {
+			names = append(names, row.Name)
+		}
+	}
+	return names
+}
+
+// AddServer is the page that creates the token for a new server.
+type AddServer struct {
+	Inputs
+	Servers  Servers
+	Minutes  int    // for which a token works
+	Open     int    // tokens that could still be used
+	Obstacle string // selects the text addserver.KEY; empty for none
+
+	Token   string // just created; else empty, as are the fields below
+	Expires time.Time
+	Local   bool // the token has only loopback addresses
+}
+
+// RemoveServer is the page that asks before a server is removed.
+type RemoveServer struct {
+	Inputs
+	Server Server
+}

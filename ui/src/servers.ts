@@ -1,0 +1,14 @@
+// The button that copies the token for a new server. Without HTTPS a page has no clipboard, so it only selects it.
+const button = document.querySelector<HTMLButtonElement>("#copy");
+const token = document.querySelector("#token");
+
+if (button && token) {
+  button.addEventListener("click", () => {
+    getSelection()?.selectAllChildren(token);
+    if (!isSecureContext) return;
+    const copied = button.dataset["copied"] ?? "";
+    void navigator.clipboard.writeText(token.textContent).then(() => (button.textContent = copied));
+  });
+}
+
+export {};
