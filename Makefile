@@ -105,7 +105,7 @@ test-full: ## everything that rotates in CI, whole: 200 000 property cases, ever
 	GOOS=linux GOARCH=arm64 CGO_ENABLED=0 go build ./...
 
 .PHONY: check
-check: check-code check-darwin check-vulnerabilities ## everything but tests: check-code, a build for another system, known vulnerabilities
+check: check-code check-darwin check-windows check-vulnerabilities ## everything but tests: check-code, other systems, known vulnerabilities
 
 .PHONY: check-code
 check-code: check-format check-ui check-modules check-generated check-mutants check-new lint check-deploy ## format, modules, generated code, stale mutants, new lines, lint, files of deploy/
@@ -157,6 +157,11 @@ check-mutants:
 .PHONY: check-darwin
 check-darwin:
 	GOOS=darwin GOARCH=arm64 CGO_ENABLED=0 go build $$(find . -name '*_other.go' -exec dirname {} \; | sort -u)
+
+# The types of the whole program, without the minutes of a build. make test-full builds and runs it.
+.PHONY: check-windows
+check-windows:
+	go run -exec 'env GOOS=windows GOARCH=amd64' ./tests/tools/crosscheck ./cmd/hadir
 
 .PHONY: lint
 lint: $(GOLANGCI) ## golangci-lint, go vet in it

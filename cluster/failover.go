@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"syscall"
 	"time"
 
 	"hadir/cluster/transport"
+	"hadir/internal/errno"
 )
 
 // Raft replaces a leader when its heartbeats have been missing for a while, because a slow network must
@@ -60,7 +60,7 @@ func (n *Node) refuses(ctx context.Context, to transport.Target) bool {
 			conn.Close() //nolint:errcheck // nothing was sent
 			return false
 		}
-		if errors.Is(err, syscall.ECONNREFUSED) {
+		if errors.Is(err, errno.ConnRefused) {
 			return true
 		}
 		if n.pause(ctx, retryPause, nil) != nil {

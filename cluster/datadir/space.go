@@ -1,11 +1,8 @@
-//go:build unix
-
 package datadir
 
 import (
 	"errors"
 	"fmt"
-	"syscall"
 )
 
 // ErrNoSpace means that the disk has too little room for an operation, which has changed
@@ -30,9 +27,9 @@ func Reserve(free func() (uint64, error), bytes uint64) error {
 
 // Free returns how many bytes can still be written below dir.
 func Free(dir string) (uint64, error) {
-	var s syscall.Statfs_t
-	if err := syscall.Statfs(dir, &s); err != nil {
+	bytes, err := available(dir)
+	if err != nil {
 		return 0, fmt.Errorf("read free space of %s: %w", dir, err)
 	}
-	return s.Bavail * uint64(s.Bsize), nil //nolint:unconvert,nolintlint // another type on other systems
+	return bytes, nil
 }

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"math"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"time"
 
@@ -21,7 +22,7 @@ var ErrLocked = errors.New("raftlog: raft.db is in use by another process")
 
 // OpenLogStore opens or creates the log of a node: the bbolt file at path, for example raft.db, and
 // the directory raft.wal beside it with the entries (modes 0600 and 0700, every write is synced).
-// With opts.Bolt the entries are in the bbolt file, too. If they are in the other place, it moves
+// With opts.Bolt, and on Windows, the entries are in the bbolt file, too. If they are in the other place, it moves
 // them, which takes as long as it takes to write them; after a crash the next call does it again.
 //
 // It waits a second for the file lock. Then it scans the bbolt file once for free pages, which takes
@@ -32,6 +33,8 @@ func OpenLogStore(path string, opts LogStoreOptions) (*LogStore, error) {
 	if err := opts.check(); err != nil {
 		return nil, err
 	}
+	// raft-wal syncs its directory and deletes open segments. Windows refuses both.
+	opts.Bolt = opts.Bolt || runtime.GOOS == "windows"
 	start := opts.Clock.Now()
 	bolt, err := openBolt(path, false)
 	if err != nil {

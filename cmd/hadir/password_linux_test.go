@@ -65,7 +65,7 @@ func TestPasswordIsReadWithoutEcho(t *testing.T) {
 	terminal, tty := newPTY(t)
 	got := make(chan string, 1)
 	go func() {
-		password, err := readPasswordFrom(t.Context(), tty, "Password: ")
+		password, err := readPasswordFrom(t.Context(), tty, tty, "Password: ")
 		if err != nil {
 			password = err.Error()
 		}
@@ -90,7 +90,7 @@ func TestInterruptedPasswordPromptRestoresTheTerminal(t *testing.T) {
 	defer interrupt()
 	got := make(chan error, 1)
 	go func() {
-		_, err := readPasswordFrom(ctx, tty, "Password: ")
+		_, err := readPasswordFrom(ctx, tty, tty, "Password: ")
 		got <- err
 	}()
 	await(t, func() bool { return !terminal.echoes(t) })
@@ -109,7 +109,7 @@ func TestPasswordIsNotReadFromAFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := readPasswordFrom(t.Context(), file, "Password: "); err == nil {
+	if _, err := readPasswordFrom(t.Context(), file, file, "Password: "); err == nil {
 		t.Error("a file is taken for a terminal")
 	}
 }

@@ -53,22 +53,23 @@ var errInterrupted = errors.New("interrupted")
 // readPassword reads a password from the terminal without showing it, until ctx ends. It opens the
 // terminal itself, so that standard input and output may be files.
 func readPassword(ctx context.Context, prompt string) (string, error) {
-	tty, err := os.OpenFile("/dev/tty", os.O_RDWR, 0)
+	tty, screen, err := openTerminal()
 	if err != nil {
 		return "", fmt.Errorf("cannot ask for a password without a terminal: %w", err)
 	}
-	return readPasswordFrom(ctx, tty, prompt)
+	return readPasswordFrom(ctx, tty, screen, prompt)
 }
 
-func readPasswordFrom(ctx context.Context, tty *os.File, prompt string) (string, error) {
+func readPasswordFrom(ctx context.Context, tty, screen *os.File, prompt string) (string, error) {
 	defer tty.Close()
+	defer screen.Close()
 	fd := int(tty.Fd())
 	state, err := term.GetState(fd)
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", tty.Name(), err)
 	}
-	fmt.Fprint(tty, prompt)
-	defer fmt.Fprintln(tty) // the line break that ends the password is not shown
+	fmt.Fprint(screen, prompt)
+	defer fmt.Fprintln(screen) // the line break that ends the password is not shown
 	var password []byte
 	done := make(chan error, 1)
 	go func() {

@@ -1,17 +1,6 @@
 // Package fsync makes changes of directories durable.
 package fsync
 
-import (
-	"errors"
-	"os"
-)
-
 // Dir syncs the entries of a directory. Until then, a power cut can undo the creation, renaming or removal of a file
 // in it, even if the file itself is synced.
-func Dir(dir string) error {
-	f, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
-}
+func Dir(dir string) error { return syncDir(dir) }

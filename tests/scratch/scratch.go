@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"syscall"
 	"testing"
 )
 
@@ -18,8 +17,7 @@ const minFree = 1 << 30
 // "", for which os.MkdirTemp uses the temporary directory of the system.
 func Root() string {
 	const memory = "/dev/shm"
-	var s syscall.Statfs_t
-	if err := syscall.Statfs(memory, &s); err != nil || s.Bavail*uint64(s.Bsize) < minFree { //nolint:unconvert,nolintlint // another type on other systems
+	if free(memory) < minFree {
 		return ""
 	}
 	return memory

@@ -9,7 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
-	"syscall"
+
+	"hadir/internal/errno"
 )
 
 // layout has the ports and directories of the nodes. It is stored in the demo's directory.
@@ -84,7 +85,7 @@ func (l *layout) checkPorts() error {
 			{n.Gossip, true, " in " + l.dir, "--dir"},
 		} {
 			err := tryPort(p.port, p.udp)
-			if errors.Is(err, syscall.EADDRINUSE) {
+			if errors.Is(err, errno.AddrInUse) {
 				return fmt.Errorf("port %d for node %s of the demo%s is taken: stop the program that uses it, or give another %s",
 					p.port, n.ID, p.dir, p.other)
 			} else if err != nil {

@@ -17,7 +17,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 
 	"hadir/cluster/faults"
@@ -25,6 +24,7 @@ import (
 	"hadir/cmd/hadir/internal/proc"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/cmd/hadir/internal/serve"
+	"hadir/internal/errno"
 )
 
 // Config is what Run needs. Fields without "optional" are required.
@@ -79,11 +79,14 @@ type supervisor struct {
 
 // Run runs a demo until ctx ends. No process is left when it returns.
 func Run(ctx context.Context, cfg Config) (err error) {
+	if !proc.Supported {
+		return errors.New("the demo does not run on Windows: use Linux or macOS, or try a school with hadir open")
+	}
 	s := &supervisor{cfg: cfg, startFailed: make(chan error, 1), client: &http.Client{Timeout: tryTimeout}}
 	defer func() { err = errors.Join(err, s.close()) }()
 	// Bind the port before anything is written: it may be taken.
 	l, err := net.Listen("tcp", loopback(cfg.Port))
-	if errors.Is(err, syscall.EADDRINUSE) {
+	if errors.Is(err, errno.AddrInUse) {
 		return fmt.Errorf("port %d is taken: stop the program that uses it, or give another --port", cfg.Port)
 	} else if err != nil {
 		return err

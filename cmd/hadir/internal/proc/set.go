@@ -78,7 +78,7 @@ func (s *Set) start(name string) (Info, error) {
 	}
 	cmd := exec.Command(c.spec.Path, c.spec.Args...)
 	cmd.Env, cmd.Stdout, cmd.Stderr = c.spec.Env, c.spec.Out, c.spec.Out
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.SysProcAttr = ownGroup()
 	dieWithParent(cmd.SysProcAttr)
 	done := make(chan error)
 	s.starts <- func() { done <- cmd.Start() }
@@ -130,13 +130,13 @@ func (s *Set) Stop(name string) error {
 
 // Freeze suspends a child. It keeps its sockets and does not respond.
 func (s *Set) Freeze(name string) error {
-	_, err := s.signal(name, syscall.SIGSTOP, func(c *child) { c.state = Frozen })
+	_, err := s.signal(name, sigStop, func(c *child) { c.state = Frozen })
 	return err
 }
 
 // Thaw resumes a frozen child.
 func (s *Set) Thaw(name string) error {
-	_, err := s.signal(name, syscall.SIGCONT, func(c *child) { c.state = Running })
+	_, err := s.signal(name, sigContinue, func(c *child) { c.state = Running })
 	return err
 }
 
@@ -188,7 +188,7 @@ func (s *Set) Close(ctx context.Context) {
 		c.expected = true
 		// Errors mean that the child has ended.
 		c.cmd.Process.Signal(syscall.SIGTERM) //nolint:errcheck
-		c.cmd.Process.Signal(syscall.SIGCONT) //nolint:errcheck
+		c.cmd.Process.Signal(sigContinue)     //nolint:errcheck
 		running = append(running, c)
 	}
 	s.mu.Unlock()

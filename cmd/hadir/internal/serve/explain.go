@@ -4,9 +4,9 @@ import (
 	"errors"
 	"io/fs"
 	"strings"
-	"syscall"
 
 	"hadir/cluster/raftlog"
+	"hadir/internal/errno"
 	"hadir/internal/logs"
 )
 
@@ -21,12 +21,12 @@ var hints = []struct {
 	err  error
 	hint string
 }{
-	{syscall.EADDRINUSE, "stop the program that uses this address, or choose another one"},
-	{syscall.EADDRNOTAVAIL, "this machine has no such address: give one of its own, or only :PORT"},
+	{errno.AddrInUse, "stop the program that uses this address, or choose another one"},
+	{errno.AddrNotAvailable, "this machine has no such address: give one of its own, or only :PORT"},
 	{raftlog.ErrLocked, "another hadir uses this data directory: stop it, or give this node its own --data-dir"},
-	{syscall.ENOSPC, "free disk space and start again"},
-	{syscall.EDQUOT, "the disk quota is exhausted: free disk space and start again"},
-	{syscall.EROFS, "this file system is read-only: choose another --data-dir"},
+	{errno.NoSpace, "free disk space and start again"},
+	{errno.Quota, "the disk quota is exhausted: free disk space and start again"},
+	{errno.ReadOnly, "this file system is read-only: choose another --data-dir"},
 	{fs.ErrPermission, "give this user access, or choose another path"},
 	{fs.ErrNotExist, "check the name"},
 }
