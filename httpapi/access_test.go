@@ -276,6 +276,12 @@ var probes = map[string]probe{
 	"POST /admin/places/delete":                        button("", "delete=1"),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
+	"POST /admin/backups/now":     button("", ""),
+	"POST /admin/backups/nightly": button("", "nightly=on"),
+	"POST /admin/backups/folder":  button("", "node=n1&dir=/mnt/usb"),
+	"POST /admin/backups/file":    button("", "node=n1&file="+backupName),
+	"POST /admin/backups/sheet":   button("", "current_password="+testPassword),
+
 	"POST /gate":               {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
 	"POST /kiosk":              {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
 	"POST /kiosk/cards":        {body: `{"type":"in","card":"7"}`},

@@ -29,6 +29,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/access/activity"
 	"hadir/school/admin"
+	"hadir/school/backups"
 	"hadir/school/checkin"
 	"hadir/school/incomplete"
 	"hadir/school/machines"
@@ -70,6 +71,7 @@ type Config struct {
 	Webhooks live.Webhooks
 	Exports  admin.Exports
 	Archive  admin.Archive
+	Backups  *backups.Backups
 	Watcher  live.Watcher
 	// Incomplete is incomplete.Monitor.Reasons.
 	Incomplete func() incomplete.Reasons
@@ -112,6 +114,9 @@ func (c *Config) complete() error {
 	}
 	if c.Log == nil || len(c.BackupKey) == 0 || c.Incomplete == nil {
 		return errors.New("httpapi: Config.Log, Config.BackupKey and Config.Incomplete are required")
+	}
+	if c.Backups == nil {
+		return errors.New("httpapi: Config.Backups is required")
 	}
 	c.Budget = cmp.Or(c.Budget, defaultBudget)
 	c.BodyTimeout = cmp.Or(c.BodyTimeout, defaultBodyTimeout)
@@ -188,6 +193,7 @@ func New(c Config) (*API, error) {
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: acts,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node),
+		Backups: c.Backups,
 	})
 	if err != nil {
 		a.Close(context.Background())

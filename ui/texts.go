@@ -82,6 +82,7 @@ var texts = merge(
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
 	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts, serverTexts,
 	menuTexts, checklistTexts, groupTexts,
+	backupTexts,
 )
 
 // merge combines parts of the catalogue, which have no key in common.

@@ -159,6 +159,16 @@ groups:
           summary: Many stream clients were disconnected because they were too slow
           description: They resume without a gap. The line to the site is too slow, or a node is overloaded.
 
+  - name: hadir-backup
+    rules:
+      - alert: HadirBackupOverdue
+        expr: hadir_backup_age_seconds{job="hadir"} > 2 * 24 * 3600
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has made no backup for {{ $value | humanizeDuration }}"
+          description: The page /admin/backups shows the reason, and what to do.
+
   - name: hadir-export
     rules:
       - alert: HadirExportStopped

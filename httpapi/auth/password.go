@@ -7,6 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
+	"hadir/school/access"
 	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/store"
@@ -52,6 +53,14 @@ func (a *Authenticator) SetPassword(r *Request, key string, change people.Passwo
 		return Session{}, nil
 	}
 	return s, nil
+}
+
+// ConfirmPassword checks the password of the caller again, before an action that a stolen session must not allow.
+func (a *Authenticator) ConfirmPassword(r *Request, text string) error {
+	if !r.HasSession() {
+		return access.ErrNeedsSession
+	}
+	return a.confirm(r, r.User.ID, text)
 }
 
 // confirm checks the present password of a user. Attempts are limited as at sign-in.

@@ -34,6 +34,8 @@ func (s *Site) steps() []step {
 		{key: "cards", path: cardsPath, optional: true, progress: checklist.Cards},
 		{key: "kiosk", path: tokensPath + "?scope=kiosk", optional: true, progress: checklist.Kiosk},
 		{key: "counting", path: paramsPath + "#" + countsField, progress: checklist.Counting},
+		{key: "backup", path: backupsPath, optional: true, progress: s.backupProgress},
+		{key: "sheet", path: sheetPath, optional: true, progress: s.sheetProgress},
 		{key: "servers", path: addServerPath, optional: true, progress: s.serversProgress},
 	}
 }

@@ -60,6 +60,7 @@ func adminMenu() []adminGroup {
 		{key: "server", pages: []adminPage{
 			{key: "cluster", path: "/cluster"},
 			addServerPage,
+			backupsPage,
 		}, diagnostics: []adminPage{
 			{key: "audit", path: auditPath},
 			{key: "journal", path: journalPath},

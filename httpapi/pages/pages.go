@@ -19,6 +19,7 @@ import (
 	"hadir/httpapi/live"
 	"hadir/school/access"
 	"hadir/school/admin"
+	"hadir/school/backups"
 	"hadir/school/checkin"
 	"hadir/school/machines"
 	"hadir/school/people"
@@ -40,6 +41,7 @@ type Config struct {
 	CheckIns *checkin.Service
 	Operator *admin.Operator
 	Servers  *servers.Tokens
+	Backups  *backups.Backups
 	Live     *live.Live
 	Journal  *journal.Journal
 	Accounts []admin.Account // of a demo

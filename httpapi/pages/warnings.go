@@ -15,6 +15,7 @@ type warner func(tx *store.ReadTx, now attendance.Millis) ([]ui.Warning, error)
 func (s *Site) warners() []warner {
 	return []warner{
 		s.warnOfServers,
+		s.warnOfBackups,
 		warnOfHeldData,
 	}
 }

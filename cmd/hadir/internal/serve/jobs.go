@@ -22,6 +22,7 @@ func (n *running) runJobs() {
 	wg.Go(func() { n.jobs.Run(ctx, n) })
 	wg.Go(func() { n.webhooks.Run(ctx) })
 	wg.Go(func() { n.reseal(ctx) })
+	wg.Go(func() { n.runBackups(ctx) })
 	if n.cache != nil {
 		wg.Go(func() { n.cache.Run(ctx) })
 	}

@@ -28,6 +28,7 @@ import (
 	"hadir/httpapi/stream"
 	"hadir/internal/logs"
 	"hadir/jobs"
+	"hadir/jobs/backup"
 	"hadir/queue"
 	"hadir/queue/backlog"
 	"hadir/queue/mirror"
@@ -124,6 +125,7 @@ type running struct {
 	backlog    *backlog.Backlog
 	incomplete *incomplete.Monitor
 	jobs       *jobs.Jobs
+	keeper     *backup.Keeper
 	webhooks   *webhook.Hooks
 	cache      *cache.Cache // nil without Redis
 	exporter   *export.Exporter
@@ -244,6 +246,9 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node, MetricsAllow: n.scrapers,
 		StreamLimits: stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
 		Incomplete:   n.incomplete.Reasons,
+	}
+	if config.Backups, err = n.newBackups(backupKeys, measure); err != nil {
+		return err
 	}
 	if n.cache != nil {
 		config.Cache = n.cache

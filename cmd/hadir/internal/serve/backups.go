@@ -1,0 +1,75 @@
+package serve
+
+import (
+	"context"
+	"crypto/rand"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"hadir/cluster/datadir"
+	"hadir/httpapi/metrics"
+	"hadir/jobs/backup"
+	"hadir/school/backups"
+	"hadir/store"
+)
+
+// backupStopTime bounds the wait for a backup at a shutdown, so that a slow USB disk does not prevent the transfer of
+// leadership.
+const backupStopTime = 300 * time.Millisecond
+
+// newBackups creates the keeper of this node's backups, and returns the actions on them.
+func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.Backups, error) {
+	b := &backups.Backups{Log: n.log}
+	if !n.keys.Insecure() {
+		for i, groups := range n.keys.Paper() {
+			key := backups.Key{ID: store.FingerprintOf(keys[i]), Groups: func() []string { return groups }}
+			b.Keys = append(b.Keys, key)
+		}
+	}
+
+	var err error
+	n.keeper, err = backup.New(backup.Config{
+		Cluster: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, DataDir: n.DataDir, Key: keys[0],
+		MinFree: uint64(n.MinFreeMiB) << 20, Free: datadir.Free,
+		Nightly: func(tx *store.ReadTx) (bool, error) {
+			on, err := b.Nightly(tx)
+			return on && founded(tx), err
+		},
+	})
+	if err != nil {
+		return nil, err
+	}
+	b.Keeper = n.keeper
+	return b, measure.Register(n.backupCollector())
+}
+
+// runBackups makes backups until ctx ends.
+func (n *running) runBackups(ctx context.Context) {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		n.keeper.Run(ctx)
+	}()
+	<-ctx.Done()
+	select {
+	case <-done:
+	case <-time.After(backupStopTime):
+		n.log.Warn("timed out stopping a backup: the next start repeats it")
+	}
+}
+
+// backupCollector exports the result of this node's nightly backups.
+func (n *running) backupCollector() collector {
+	return func(to chan<- prometheus.Metric) {
+		send := func(name, help string, value float64) {
+			desc := prometheus.NewDesc("hadir_backup_"+name, help, nil, nil)
+			to <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, value)
+		}
+		r := n.keeper.Result()
+		send("nightly", "1 if this node makes nightly backups.", one(!r.Since.IsZero()))
+		send("age_seconds", "Time without a backup on this node while nightly backups were on.",
+			r.Age(n.clock.Now()).Seconds())
+		send("failed", "1 if the last backup of this node failed.", one(r.Fault != ""))
+	}
+}
