@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,7 +17,7 @@ import (
 
 // The displays of the guide's pictures. They are small, so that their text stays readable in a column.
 var (
-	guidePhone   = chromium.Spec{Width: 360, Height: 640}
+	guidePhone   = chromium.Spec{Width: 360, Height: 700}
 	guideDesktop = chromium.Spec{Width: 1100, Height: 640}
 	guideTablet  = chromium.Spec{Width: 1100, Height: 690, Scale: 0.5}
 )
@@ -33,11 +34,11 @@ var demoPictures = map[string][]screen{
 		{"teacher", "/groups/1", guidePhone}, {"admin", "/desk", guidePhone}, {"student", "/history", guidePhone},
 	},
 	"overview": {{"admin", "/dashboard", guideDesktop}},
-	"recap":    {{"admin", "/recap?group_id=1", guideDesktop}},
+	"recap":    {{"admin", "/recap?group_id=1", chromium.Spec{Width: 1366, Height: 700}}},
 }
 
 // mostPupils is the number of check-ins with which a morning looks usual.
-const mostPupils = 850
+const mostPupils = 900
 
 // guide captures the pictures of the guide that show the demo.
 func (s *camera) guide(langs []string) error {
@@ -47,28 +48,38 @@ func (s *camera) guide(langs []string) error {
 	if err := s.demo.Control(s.ctx, s.admin, "school", "stop"); err != nil {
 		return err
 	}
+
+	for _, lang := range langs {
+		for name, screens := range demoPictures {
+			if err := s.demoPicture(lang, name, screens); err != nil {
+				return fmt.Errorf("%s: %w", name, err)
+			}
+		}
+	}
+
 	// The morning leaves these pupils out, so each of them can arrive at a kiosk.
 	away, err := s.admin.OnLeave(s.ctx)
 	if err != nil {
 		return err
 	}
 	pupils := slices.Sorted(maps.Keys(away))
-	if len(pupils) < len(langs) {
-		return errors.New("too few pupils are on leave")
-	}
-
-	for i, lang := range langs {
-		for name, screens := range demoPictures {
-			if err := s.demoPicture(lang, name, screens); err != nil {
-				return fmt.Errorf("%s: %w", name, err)
-			}
-		}
-		if err := s.kiosk(lang, pupils[len(pupils)-1-i]); err != nil {
+	for len(langs) > 0 && len(pupils) > 0 {
+		switch err := s.kiosk(langs[0], pupils[0]); {
+		case err == nil:
+			langs = langs[1:]
+		case !errors.Is(err, errMissed):
 			return fmt.Errorf("kiosk: %w", err)
 		}
+		pupils = pupils[1:]
+	}
+	if len(langs) > 0 {
+		return errMissed
 	}
 	return nil
 }
+
+// errMissed means that the machine was too slow: the kiosk only saved the card, or its result had gone.
+var errMissed = errors.New("the kiosk did not show an arrival")
 
 // savePicture saves screenshots as one picture, where the guide of a language has it.
 func (s *camera) savePicture(lang, name string, shots ...[]byte) error {
@@ -140,8 +151,8 @@ func (s *camera) kiosk(lang string, pupil uint64) error {
 	card := fmt.Sprint(firstCard + pupil)
 	var waiting, result []byte
 	await := func(condition string) func() error { return func() error { return p.Await(ctx, condition) } }
-	const showsResult = "document.querySelector('#result').dataset.look"
-	return inOrder(
+	const look = "document.querySelector('#result').dataset.look"
+	if err := inOrder(
 		func() error { _, err := s.shoot(p, s.demo.Client.Base+"/kiosk", guideTablet); return err },
 		func() error { return errors.Join(p.Type("#code", token.Code), p.Click("button.main")) },
 		await("document.querySelector('#card') && document.readyState === 'complete'"),
@@ -149,9 +160,13 @@ func (s *camera) kiosk(lang string, pupil uint64) error {
 		await("document.querySelector('#name')?.innerText && document.querySelector('#time').innerText"),
 		func() (err error) { waiting, err = p.Screenshot(); return err },
 		func() error { return p.ReadCard(card) },
-		await(showsResult),
+		await(look),
 		func() (err error) { result, err = p.Screenshot(); return err },
-		await(showsResult), // A result is brief, and must have lasted until now.
-		func() error { return s.savePicture(lang, "kiosk", waiting, result) },
-	)
+	); err != nil {
+		return err
+	}
+	if arrived, err := chromium.Eval[bool](p, "['in', 'late'].includes("+look+")"); err != nil || !arrived {
+		return cmp.Or(err, errMissed)
+	}
+	return s.savePicture(lang, "kiosk", waiting, result)
 }

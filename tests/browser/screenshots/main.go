@@ -108,7 +108,7 @@ type camera struct {
 // minRows is how many check-ins there are before the first image.
 const minRows = 30
 
-// startMorning starts the simulated school morning and waits until there are so many check-ins.
+// startMorning starts the simulated school morning and waits until there are so many check-ins today.
 func (s *camera) startMorning(rows int) error {
 	if err := s.demo.Control(s.ctx, s.admin, "school", "start"); err != nil {
 		return err
@@ -116,9 +116,10 @@ func (s *camera) startMorning(rows int) error {
 	ctx, cancel := context.WithTimeout(s.ctx, 4*time.Minute)
 	defer cancel()
 	return api.Await(ctx, func() error {
-		items, err := s.admin.List(ctx, "/api/v1/attendances", nil)
-		if err == nil && len(items) < rows {
-			err = fmt.Errorf("%d of %d rows", len(items), rows)
+		var today struct{ In int }
+		err := s.admin.Get(ctx, "/api/v1/stats/today", &today)
+		if err == nil && today.In < rows {
+			err = fmt.Errorf("%d of %d rows", today.In, rows)
 		}
 		return err
 	})
