@@ -37,12 +37,12 @@ var demoPictures = map[string][]screen{
 	"recap":    {{"admin", "/recap?group_id=1", chromium.Spec{Width: 1366, Height: 700}}},
 }
 
-// mostPupils is the number of check-ins with which a morning looks usual.
-const mostPupils = 900
+// enoughRows is the number of check-ins with which every class has some.
+const enoughRows = 900
 
 // guide captures the pictures of the guide that show the demo.
 func (s *camera) guide(langs []string) error {
-	if err := s.startMorning(mostPupils); err != nil {
+	if err := s.startMorning(enoughRows); err != nil {
 		return err
 	}
 	if err := s.demo.Control(s.ctx, s.admin, "school", "stop"); err != nil {
