@@ -66,8 +66,8 @@ func (s gateSession) turn(next gateSession) Millis {
 }
 
 // Departures returns the times of some days at which most cards are departures, for a kiosk that has to choose before
-// it knows the holder. They are ascending, and each has its first instant and the one after its last. Two sessions share
-// the time between them. The arrivals of some classes are left out, because a lost arrival would be an absence.
+// it knows the holder. They are ascending, and each has its first instant and the one after its last. Two sessions
+// share the time between them. The arrivals of some classes are left out, because a lost arrival would be an absence.
 func (f *Facts) Departures(p Period, classes ...uint64) (spans [][2]Millis) {
 	var ended Millis
 	for day := p.Since; day < p.Until; day++ {
@@ -87,7 +87,8 @@ func (f *Facts) Departures(p Period, classes ...uint64) (spans [][2]Millis) {
 		for day := p.Since; day < p.Until; day++ {
 			if hours := member.Timetable(day); len(hours) > 0 {
 				h := hours[0]
-				spans = without(spans, f.Zone.At(day, h.Start+h.Opens), f.Zone.At(day, min(h.AbsentFrom, h.LeavesFrom())))
+				opens, closes := h.Start+h.Opens, min(h.AbsentFrom, h.LeavesFrom())
+				spans = without(spans, f.Zone.At(day, opens), f.Zone.At(day, closes))
 			}
 		}
 	}

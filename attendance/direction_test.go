@@ -46,18 +46,24 @@ func TestCardIsADepartureUntilTheNextSessionDrawsNear(t *testing.T) {
 		day   Day
 		want  string
 	}{
-		"morning":           {gateFacts(weekdays(usual)), tuesday, "out 03:00 13:45"},
-		"afternoon":         {gateFacts(weekdays(NewHours(795, 1065))), tuesday, "out 03:30 17:15"},
-		"before dawn":       {gateFacts(weekdays(NewHours(240, 600))), tuesday, "out 02:30 09:30"},
-		"night":             {gateFacts(weekdays(night)), tuesday, "in 05:30 14:00"},
-		"after the nights":  {gateFacts(weekdays(night)), saturday, "in 05:30 14:00"},
-		"short break":       {gateFacts(weekdays(NewHours(420, 720), NewHours(780, 1020))), tuesday, "out 03:00 11:30 12:30 16:30"},
-		"long break":        {gateFacts(weekdays(NewHours(420, 600), NewHours(900, 1020))), tuesday, "out 03:00 09:30 13:30 16:30"},
-		"short Friday":      {gateFacts(shortFriday), gateMonday + 4, "out 03:00 10:30"},
-		"Saturday":          {gateFacts(shortFriday), saturday, "out 03:00 13:45"},
-		"Monday":            {gateFacts(shortFriday), gateMonday, "out 03:00 13:45"},
-		"holiday":           {gateFacts(weekdays(usual), special(tuesday)), tuesday, "out 03:00 13:45"},
-		"special hours":     {gateFacts(weekdays(usual), special(tuesday, NewHours(480, 720))), tuesday, "out 03:00 11:30"},
+		"morning":          {gateFacts(weekdays(usual)), tuesday, "out 03:00 13:45"},
+		"afternoon":        {gateFacts(weekdays(NewHours(795, 1065))), tuesday, "out 03:30 17:15"},
+		"before dawn":      {gateFacts(weekdays(NewHours(240, 600))), tuesday, "out 02:30 09:30"},
+		"night":            {gateFacts(weekdays(night)), tuesday, "in 05:30 14:00"},
+		"after the nights": {gateFacts(weekdays(night)), saturday, "in 05:30 14:00"},
+		"short break": {
+			gateFacts(weekdays(NewHours(420, 720), NewHours(780, 1020))), tuesday, "out 03:00 11:30 12:30 16:30",
+		},
+		"long break": {
+			gateFacts(weekdays(NewHours(420, 600), NewHours(900, 1020))), tuesday, "out 03:00 09:30 13:30 16:30",
+		},
+		"short Friday": {gateFacts(shortFriday), gateMonday + 4, "out 03:00 10:30"},
+		"Saturday":     {gateFacts(shortFriday), saturday, "out 03:00 13:45"},
+		"Monday":       {gateFacts(shortFriday), gateMonday, "out 03:00 13:45"},
+		"holiday":      {gateFacts(weekdays(usual), special(tuesday)), tuesday, "out 03:00 13:45"},
+		"special hours": {
+			gateFacts(weekdays(usual), special(tuesday, NewHours(480, 720))), tuesday, "out 03:00 11:30",
+		},
 		"after a night off": {gateFacts(rotating, special(gateMonday)), tuesday, "in 13:45"},
 		"night, then off":   {gateFacts(rotating, special(tuesday)), tuesday, "in 05:30 10:01 13:45"},
 		"after a lone day":  {gateFacts(Week{}, special(gateMonday, usual)), tuesday, "out 03:00"},

@@ -330,8 +330,8 @@ func validContents(t *rapid.T) []Content {
 		Assignment{ScheduleID: validID(t), GroupID: validID(t), Period: day.Only(), ClassWeek: ReplaceClass},
 		Note{validID(t), Dates{day, day}, 2, Excused, Refused, validName(t)},
 		Correction{
-			UserID: validID(t), Day: day, Session: 1, In: Override{true, start}, Out: Override{true, NoTime}, Code: Late,
-			Reason: validName(t), Text: validName(t),
+			UserID: validID(t), Day: day, Session: 1, In: Override{true, start}, Out: Override{true, NoTime},
+			Code: Late, Reason: validName(t), Text: validName(t),
 		},
 		Correction{
 			UserID: validID(t), Day: day, Session: 2, Reason: validName(t),

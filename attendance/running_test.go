@@ -30,18 +30,19 @@ func TestRunningSession(t *testing.T) {
 	}
 	joined := siteWithHours(zone, 22, 30)
 	joined.Groups = map[uint64]Periods{1: {today.Onwards()}}
+	type times map[string]string // by time: days after today, and the number
 	for name, tc := range map[string]struct {
 		facts Facts
-		want  map[string]string // by time: days after today, and the number
+		want  times
 	}{
-		"day":            {siteWithHours(zone, 7, 14), map[string]string{"00:00": "0/1", "09:00": "0/1", "23:59": "0/1"}},
-		"two":            {siteWithHours(zone, 7, 12, 15, 17), map[string]string{"11:59": "0/1", "12:00": "0/2", "23:59": "0/2"}},
-		"night":          {siteWithHours(zone, 22, 30), map[string]string{"00:00": "-1/1", "10:00": "-1/1", "10:01": "0/1"}},
-		"day and night":  {siteWithHours(zone, 7, 12, 22, 30), map[string]string{"05:59": "-1/2", "06:00": "0/1"}},
-		"overlap":        {siteWithHours(zone, 7, 12, 22, 32), map[string]string{"06:59": "-1/2", "07:00": "0/1"}},
-		"from midnight":  {siteWithHours(zone, 0, 8), map[string]string{"22:29": "0/1", "22:30": "1/1"}},
-		"into a day off": {off(siteWithHours(zone, 22, 30), today), map[string]string{"00:30": "-1/1", "10:01": "0/0"}},
-		"after one":      {off(siteWithHours(zone, 22, 30), today-1), map[string]string{"00:30": "0/1"}},
+		"day":            {siteWithHours(zone, 7, 14), times{"00:00": "0/1", "09:00": "0/1", "23:59": "0/1"}},
+		"two":            {siteWithHours(zone, 7, 12, 15, 17), times{"11:59": "0/1", "12:00": "0/2", "23:59": "0/2"}},
+		"night":          {siteWithHours(zone, 22, 30), times{"00:00": "-1/1", "10:00": "-1/1", "10:01": "0/1"}},
+		"day and night":  {siteWithHours(zone, 7, 12, 22, 30), times{"05:59": "-1/2", "06:00": "0/1"}},
+		"overlap":        {siteWithHours(zone, 7, 12, 22, 32), times{"06:59": "-1/2", "07:00": "0/1"}},
+		"from midnight":  {siteWithHours(zone, 0, 8), times{"22:29": "0/1", "22:30": "1/1"}},
+		"into a day off": {off(siteWithHours(zone, 22, 30), today), times{"00:30": "-1/1", "10:01": "0/0"}},
+		"after one":      {off(siteWithHours(zone, 22, 30), today-1), times{"00:30": "0/1"}},
 		"joined today":   {joined, map[string]string{"00:30": "0/1"}},
 		"no schedule":    {Facts{Zone: zone}, map[string]string{"00:30": "0/0"}},
 	} {

@@ -29,7 +29,8 @@ var (
 func story(t *testing.T, sessions []Hours, events string) Facts {
 	t.Helper()
 	f := Facts{Zone: DefaultParams().Zone, Groups: map[uint64]Periods{1: {Always()}}}
-	f.Entered = []Fact{{Content: SpecialDay{Dates: Dates{storyDay - 3, storyDay + 3}, Groups: []uint64{1}, Sessions: sessions}}}
+	hours := SpecialDay{Dates: Dates{storyDay - 3, storyDay + 3}, Groups: []uint64{1}, Sessions: sessions}
+	f.Entered = []Fact{{Content: hours}}
 	for i, event := range strings.Split(events, ", ") {
 		words, seq := strings.Fields(event), uint64(i+2)
 		number := words[1][0] - '0'

@@ -3,9 +3,7 @@ package cluster
 import (
 	"fmt"
 	"path/filepath"
-	"sync/atomic"
 	"testing"
-	"time"
 )
 
 func TestSnapshotPolicy(t *testing.T) {
@@ -28,13 +26,6 @@ func TestSnapshotPolicy(t *testing.T) {
 		}
 	}
 }
-
-type snapshotCounter struct {
-	noObserver
-	taken *atomic.Int32
-}
-
-func (s snapshotCounter) Snapshotted(time.Duration) { s.taken.Add(1) }
 
 // TestSnapshotIsTakenAtStartWhenDue restarts a node with a policy that makes a snapshot due.
 func TestSnapshotIsTakenAtStartWhenDue(t *testing.T) {

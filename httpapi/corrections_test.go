@@ -209,7 +209,8 @@ func TestEvacuationListNamesThoseWhoMayHaveLeft(t *testing.T) {
 	s.checkInAt("07:00", aniID, "in")
 	s.setClock(monday, "09:00")
 	correct(`"code":"sick"`)(s)
-	wantParts(t, wordsOf(s.page(adminID, "/desk/inside")), "0 people are at school", "May still be at school (1)", "Ani")
+	wantParts(t, wordsOf(s.page(adminID, "/desk/inside")),
+		"0 people are at school", "May still be at school (1)", "Ani")
 	correct(`"out":"09:00"`)(s)
 	wantAbsent(t, s.page(adminID, "/desk/inside"), "Ani", "May still be")
 }

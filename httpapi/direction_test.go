@@ -15,7 +15,8 @@ import (
 func (s school) addAfternoonClass() {
 	s.t.Helper()
 	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom("2026-11-01", `[{"start":"07:00","end":"12:00"}]`)+`}`)
-	s.must(adminID, "POST /schedules", `{"name":"Siang",`+weekFrom("2026-11-01", `[{"start":"13:15","end":"17:45"}]`)+`}`)
+	afternoon := weekFrom("2026-11-01", `[{"start":"13:15","end":"17:45"}]`)
+	s.must(adminID, "POST /schedules", `{"name":"Siang",`+afternoon+`}`)
 	s.must(adminID, "POST /assignments", `{"to":"group","group_id":2,"schedule_id":2,"since":"2026-11-01"}`)
 }
 

@@ -43,8 +43,10 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 			"1 of 8 present" + rest + " 1 No school " + apart, "Late 1 Budi", "Departments: late or on leave 1 Guru",
 			"Sick 1 · Excused 1 · On school duty 1 Ani", "Sinta X-1 · Sick", "Also on this list: 1 open request",
 		},
-		"/groups/1":         {"1 Present" + rest + " 2 absent", "1 present · 1 late 1 of them above", apart},
-		"/groups/1/members": {"2 of 7 have arrived 1 present · 1 late · 1 sick · 1 excused · 1 on school duty · 2 absent"},
+		"/groups/1": {"1 Present" + rest + " 2 absent", "1 present · 1 late 1 of them above", apart},
+		"/groups/1/members": {
+			"2 of 7 have arrived 1 present · 1 late · 1 sick · 1 excused · 1 on school duty · 2 absent",
+		},
 	} {
 		wantParts(t, wordsOf(s.page(adminID, path)), want...)
 	}

@@ -58,7 +58,8 @@ func TestEveryListHasOneOrderOfNames(t *testing.T) {
 
 	classes := []string{"VIIA", "Kelas 7B", "VIIIA", "IXA", "X-3", "X-10"}
 	for _, name := range reversed(classes) {
-		s.must(adminID, "POST /groups", fmt.Sprintf(`{"name":%q,"kind":"class","members":%s}`, name, s.addPupils(true, "P")))
+		members := s.addPupils(true, "P")
+		s.must(adminID, "POST /groups", fmt.Sprintf(`{"name":%q,"kind":"class","members":%s}`, name, members))
 	}
 	for _, path := range []string{
 		"/admin/groups", "/admin/tokens", "/admin/calendar", "/admin/promotion", "/api/v1/recap",

@@ -104,7 +104,8 @@ func TestButtonsActOnTheRunningNight(t *testing.T) {
 
 func TestRollCallActsOnTheSessionThatItShowed(t *testing.T) {
 	s := newNightSchool(t)
-	wantParts(t, s.page(teacherID, "/groups/1/roll-call"), `name="date" value="`+monday, `name="pick.3" value="on" checked`)
+	wantParts(t, s.page(teacherID, "/groups/1/roll-call"),
+		`name="date" value="`+monday, `name="pick.3" value="on" checked`)
 	s.form(teacherID, "/groups/1/roll-call", "pick.4=on&session=1&date="+monday, http.StatusSeeOther)
 	s.wantNights(aniID, "present not_in_class, not_yet")
 	s.wantNights(budiID, "present corrected, not_yet")

@@ -12,7 +12,8 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.Facts) (all []attendance.Sighti
 	for _, fact := range f.Entered {
 		c, _ := fact.Content.(attendance.Correction)
 		for _, d := range c.Discards {
-			i := slices.IndexFunc(f.Records, func(x attendance.Sighting) bool { return x.Kind == d.Kind && x.At == d.At })
+			discarded := func(x attendance.Sighting) bool { return x.Kind == d.Kind && x.At == d.At }
+			i := slices.IndexFunc(f.Records, discarded)
 			if i < 0 {
 				continue
 			}

@@ -32,7 +32,8 @@ func deskPages() map[string]any {
 		First: at, Late: 11, Totals: []ui.Total{{Code: ui.Late, Halves: 3}},
 		Weeks: [][7]*ui.MonthDay{{nil, {Date: at, Marks: []ui.Member{late, late}, Href: "/", Current: true}, {Date: at}}},
 	}
-	count, choices := ui.Count{People: 2, Present: 1, Sick: 1, Left: 1, Requests: 1, Visitors: 1}, []ui.Choice{{ID: 1, Name: bad, Picked: true}}
+	count := ui.Count{People: 2, Present: 1, Sick: 1, Left: 1, Requests: 1, Visitors: 1}
+	choices := []ui.Choice{{ID: 1, Name: bad, Picked: true}}
 	duties := []ui.Duty{{Dates: dates, Name: bad, Kind: "front_desk", Weekday: 7}, {Name: bad, Kind: "principal"}}
 	outside := ui.Evidence{Labels: []ui.Label{"code", "outside", "shared"}, By: bad}
 	doubts := []ui.Doubt{{Name: bad, Class: bad, With: bad, Rows: []ui.Row{{Kind: "in", Offline: true, Evidence: outside}}, Mark: &ui.Member{Code: ui.Late, Evidence: outside}}}
@@ -59,8 +60,10 @@ func deskPages() map[string]any {
 		"day": ui.PersonDay{
 			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, Notes: notes, Month: month,
 			Corrections: []ui.Correction{{In: ui.Override{At: &at}, Out: ui.Override{Discards: true}, Code: ui.Late, Reason: bad}},
-			Fixes:       []ui.FixForm{{Session: 1, CheckIns: []ui.Discard{{Name: bad, Kind: "in", At: at}, {Kind: "out"}}}},
-			MayExcuse:   true, MayCheckIn: true, IsLate: true,
+			Fixes: []ui.FixForm{
+				{Session: 1, CheckIns: []ui.Discard{{Name: bad, Kind: "in", At: at}, {Kind: "out"}}},
+			},
+			MayExcuse: true, MayCheckIn: true, IsLate: true,
 		},
 		"empty day": ui.PersonDay{Name: bad},
 		"month":     ui.History{Inputs: inputs, Month: month, Notes: notes, MayRequest: true},

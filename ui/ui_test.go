@@ -166,8 +166,10 @@ func TestPagesRenderInBothLanguages(t *testing.T) {
 		id["home"]:      {"Senin, 23 November 2026", "&lt;Ani&gt; · X-1", ">06.58<", "hadir sejak 06.57", "2026-11-22T23:58:14.000Z", "Data pukul 06.58.14 WIB"},
 		en["home"]:      {"Monday, 23 November 2026", "06:58", "present since"},
 		id["accepted "]: {"Hadir 06.58", "Disahkan, nomor 46"}, en["accepted "]: {"Arrived 06:58"}, id["accepted of_tomorrow"]: {"of_tomorrow"},
-		id["group"]: {"1 dari 2 sudah datang", "pulang 07.58"}, en["dashboard"]: {`d="M0 0v-3M2 0v-5M3 0v-5"`, "Peak 06:57: 5 per minute"}, en["history"]: {"/history?cursor=1.2.3"},
-		id["unknown "]: {"tidak akan tercatat dua kali", "Coba lagi"}, en["no quorum"]: {"Too few servers answer: nothing can be recorded for now."},
+		id["group"]:     {"1 dari 2 sudah datang", "pulang 07.58"},
+		en["dashboard"]: {`d="M0 0v-3M2 0v-5M3 0v-5"`, "Peak 06:57: 5 per minute"},
+		en["history"]:   {"/history?cursor=1.2.3"},
+		id["unknown "]:  {"tidak akan tercatat dua kali", "Coba lagi"}, en["no quorum"]: {"Too few servers answer: nothing can be recorded for now."},
 	} {
 		for _, part := range parts {
 			if !strings.Contains(page, part) {

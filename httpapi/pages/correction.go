@@ -3,7 +3,6 @@ package pages
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"net/url"
 	"slices"
 	"strconv"
@@ -163,7 +162,7 @@ func (p personDay) readCorrection(in *form) (attendance.Correction, error) {
 	if err := cmp.Or(errSession, errIn, errOut, errCode, in.readDiscards(&c)); err != nil {
 		return c, err
 	}
-	return c, p.checkOrder(c)
+	return c, facts.CheckOrder(p.facts, c)
 }
 
 // differs reports whether a field has a new value. It adds the part of a field that was emptied to clears.
@@ -213,22 +212,4 @@ func (f *form) readDiscards(c *attendance.Correction) error {
 		}
 	}
 	return nil
-}
-
-// checkOrder refuses a time that would put the corrected departure before the arrival, where it has no effect.
-func (p personDay) checkOrder(c attendance.Correction) error {
-	if c.Session == 0 || int(c.Session) > len(p.marks) || (!c.In.Set && !c.Out.Set) {
-		return nil
-	}
-	c.After = math.MaxUint64
-	f := p.facts
-	f.Entered = append(slices.Clip(f.Entered), attendance.Fact{Content: c})
-	out, arrived := f.Standing(c.Day, c.Session).Out(), attendance.Judge(f, c.Day, 0).Marks[c.Session-1].ArrivedAt
-	if !out.Set || out.At == attendance.NoTime || arrived < f.Zone.At(c.Day, out.At+1) {
-		return nil
-	}
-	if c.In.Set {
-		return invalid.New("in", invalid.After, "out")
-	}
-	return invalid.New("out", invalid.OutOfRange)
 }

@@ -233,7 +233,8 @@ func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
 			return err
 		}
 		var rest register.Roll
-		if rest.Members, err = register.ReadMembers(tx, onNoRoll(tx.ReadTx, slices.Concat(classes, others))); err != nil {
+		unlisted := onNoRoll(tx.ReadTx, slices.Concat(classes, others))
+		if rest.Members, err = register.ReadMembers(tx, unlisted); err != nil {
 			return err
 		}
 		listed := make(map[uint64]bool)

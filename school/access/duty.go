@@ -12,7 +12,8 @@ import (
 // ErrNoDuty is the cause of the problem of a teacher who needs a duty and has none today.
 var ErrNoDuty = errors.New("teacher has no duty today")
 
-var errNoDuty = problem.Forbidden("This needs a duty for today. A duty ends with its day or its night.").Because(ErrNoDuty)
+var errNoDuty = problem.Forbidden("This needs a duty for today. A duty ends with its day or its night.").
+	Because(ErrNoDuty)
 
 // Duties returns the duties of a user on a day. Only those of teachers count.
 func Duties(tx *store.ReadTx, u attendance.User, day attendance.Day) (kinds []attendance.DutyKind, err error) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"hadir/attendance"
@@ -137,4 +138,25 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 		}
 	}
 	return s.NeedAll(c.Subject(), c.Days())
+}
+
+// CheckOrder refuses a time that would put the corrected departure before the arrival, where it has no effect.
+func CheckOrder(f attendance.Facts, c attendance.Correction) error {
+	if c.Session == 0 || (!c.In.Set && !c.Out.Set) {
+		return nil
+	}
+	c.After = math.MaxUint64
+	f.Entered = append(slices.Clip(f.Entered), attendance.Fact{Content: c})
+	marks := attendance.Judge(f, c.Day, 0).Marks
+	if int(c.Session) > len(marks) {
+		return nil
+	}
+	out, arrived := f.Standing(c.Day, c.Session).Out(), marks[c.Session-1].ArrivedAt
+	if !out.Set || out.At == attendance.NoTime || arrived < f.Zone.At(c.Day, out.At+1) {
+		return nil
+	}
+	if c.In.Set {
+		return invalid.New("in", invalid.After, "out")
+	}
+	return invalid.New("out", invalid.OutOfRange)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -111,8 +110,11 @@ func userPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, e
 		ids = attendance.Union(members, s.People(group, store.Responsible, after, store.MaxPage))
 		ids = ids[:min(len(ids), store.MaxPage)]
 	case s.Everyone() && f.Identifier.Kind != 0:
-		users, _, err := single(s.Holder(f.Identifier))
-		return slices.DeleteFunc(users, func(u attendance.User) bool { return u.ID <= after }), err
+		u, err := s.Holder(f.Identifier)
+		if errors.Is(err, store.ErrNotFound) || (err == nil && u.ID <= after) {
+			return nil, nil
+		}
+		return []attendance.User{u}, err
 	case s.Everyone():
 		return s.Users(after, store.MaxPage)
 	default:
@@ -126,13 +128,6 @@ func userPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, e
 		}
 	}
 	return users, nil
-}
-
-func single(u attendance.User, err error) ([]attendance.User, bool, error) {
-	if errors.Is(err, store.ErrNotFound) {
-		return nil, false, nil
-	}
-	return []attendance.User{u}, false, err
 }
 
 // Name reads the field name as the state machine accepts it.

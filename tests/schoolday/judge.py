@@ -143,6 +143,10 @@ def end_stay(near, before, out):
     return set(stay[0].of)
 
 
+def stays(steps: list[SimpleNamespace], until: int) -> int:
+    return sum(x.kind == IN and x.t <= until for x in steps)
+
+
 def attribute(near, steps):
     """Sort the steps, and give each the indexes of its sessions."""
     steps.sort(key=lambda x: (x.t, x.kind, x.kind == OUT and x.fixes is not None))
@@ -190,9 +194,9 @@ def sequence(near, taps):
     for i, s in enumerate(near):
         if (time := s.fix.time[OUT]) is not None:
             t, seq = s.day * DAY + time, s.fix.seq[OUT]
-            stays = lambda until: sum(x.kind == IN and x.t <= until for x in steps)
             own = [x for x in steps if x.kind == OUT and x.fixes is None and max(x.of, default=None) == i]
-            steps = [x for x in steps if x not in own or (x.seq > seq if time < 0 else stays(x.t) != stays(t))]
+            kept = [x for x in own if (x.seq > seq if time < 0 else stays(steps, x.t) != stays(steps, t))]
+            steps = [x for x in steps if x not in own or x in kept]
             steps += [step(OUT, t, seq, i)] if time >= 0 else []
             attribute(near, steps)
     for x in steps:
@@ -265,11 +269,12 @@ def judge(f):
         return []
     near, taps, doubted = near_sessions(f), list(f.taps), []
     for kind, at, delivered, seq in f.claims:
-        variants = zip(*(marks(f, near, taps + extra) for extra in ([], [(kind, at, seq)], [(kind, delivered, seq)])))
+        extras = ([], [(kind, at, seq)], [(kind, delivered, seq)])
+        variants = zip(*(marks(f, near, taps + extra) for extra in extras), strict=True)
         (doubted if any(gains(kind, *v) for v in variants) else taps).append((kind, at, seq))
     result = marks(f, near, taps)
     for claim in doubted:
-        for m, changed in zip(result, marks(f, near, taps + [claim])):
+        for m, changed in zip(result, marks(f, near, taps + [claim]), strict=True):
             if changed["code"] != m["code"]:
                 m["flags"].add("claim_pending")
     return [m | dict(flags=sorted(m["flags"])) for m in result]

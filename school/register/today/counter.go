@@ -109,7 +109,8 @@ func (c *Counter) Step(tx *store.ReadTx, now attendance.Millis) (totals Totals, 
 
 // readRecords counts one page of the records that the day had when the counter started.
 func (c *count) readRecords(tx source) error {
-	page, next, err := tx.Attendances(store.Query{From: c.firstDay(), To: c.day, Before: c.before, Limit: store.MaxPage})
+	q := store.Query{From: c.firstDay(), To: c.day, Before: c.before, Limit: store.MaxPage}
+	page, next, err := tx.Attendances(q)
 	if err != nil {
 		return err
 	}
