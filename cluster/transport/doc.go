@@ -32,6 +32,7 @@
 //     and LocalAddr return plain host:port. A table from address to id would have a race when two ids share
 //     one address, as after a disk was wiped.
 //   - Heartbeats run through raft's main loop, see [RaftTransport.SetHeartbeatHandler].
+//   - A former leader sends nothing once it knows a later term (resign.go).
 //   - Abandoned snapshot transfers hold raft's main loop for one stallTimeout, however many there are (inbound.go).
 //   - A follower accepts entries that begin within its snapshot, whatever its log has there (covered.go).
 //   - Without a cluster key, nodes listen on and dial loopback addresses only.

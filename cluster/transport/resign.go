@@ -11,6 +11,7 @@ import (
 
 var (
 	errResigned = errors.New("transport: this leader has resigned")
+	errTermOver = errors.New("transport: the term of this leader is over")
 	errAbstains = errors.New("transport: this node does not stand for election now")
 )
 
@@ -18,7 +19,21 @@ var (
 // heartbeats and elect another leader, and raft steps down when its lease ends.
 func (t *RaftTransport) Resign(term uint64) { t.resigned.Store(term) }
 
-func (t *RaftTransport) hasResigned(term uint64) bool { return term != 0 && t.resigned.Load() == term }
+// leads returns an error unless this node may send a finished request as the leader of a term.
+//
+// raft (v1.8.0) does not wait for its replication when a leader steps down. A goroutine that was slow, in a dial for
+// example, then reads the next leader's entries or snapshot and sends them under the old term. Their receiver would
+// have an entry of a term that it has never stored, and could not start again. The log changes only after the term has
+// risen, so a request is whole if the term is still the same after it was built.
+func (t *RaftTransport) leads(term uint64) error {
+	if term != 0 && t.resigned.Load() == term {
+		return errResigned
+	}
+	if r := t.raft.Load(); r != nil && r.CurrentTerm() > term {
+		return errTermOver
+	}
+	return nil
+}
 
 // Abstain sets whether this node stays out of elections and refuses transfers of leadership. It still votes.
 func (t *RaftTransport) Abstain(now bool) { t.abstains.Store(now) }
