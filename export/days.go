@@ -18,11 +18,19 @@ const (
 	maxDayRows   = 8_000 // users times days of the sweep
 )
 
+// rules counts the releases that have changed letters of stored days. It is kept in the top byte of hadir_days.dropped,
+// because a new column would stop the export of 0.2.0. Each release judges all days again if that column differs from
+// its own value, so the rows follow the rules of the leader during an upgrade and after a return.
+const rules = 1
+
+// basisOf returns what all rows depend on, apart from events.
+func basisOf(tx *store.ReadTx) uint64 { return rules<<56 | tx.Retention().Dropped }
+
 // daysCursor is the row of hadir_days: the days up to through reflect all events up to seq.
 type daysCursor struct {
 	history
 	seq     uint64
-	dropped uint64 // store.Retention.Dropped
+	basis   uint64 // see basisOf
 	through attendance.Day
 
 	oldest attendance.Day // bounds the rows of the table; not stored
@@ -94,7 +102,7 @@ func readDaysCursor(ctx context.Context, q querier) (*daysCursor, error) {
 		return nil, err
 	}
 	const query = `SELECT cluster, epoch, seq, dropped, through FROM hadir_days WHERE id = 1`
-	err := q.QueryRowContext(ctx, query).Scan(&c.cluster, &c.epoch, &c.seq, &c.dropped, (*dayColumn)(&c.through))
+	err := q.QueryRowContext(ctx, query).Scan(&c.cluster, &c.epoch, &c.seq, &c.basis, (*dayColumn)(&c.through))
 	if errors.Is(err, sql.ErrNoRows) {
 		return &c, nil
 	}
@@ -118,8 +126,8 @@ func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
 	if err != nil {
 		return step, err
 	}
-	if c.history != historyOf(m) || c.dropped != tx.Retention().Dropped || c.seq+1 < m.FirstSeq || c.seq > m.Seq {
-		c = daysCursor{history: historyOf(m), seq: m.Seq, dropped: tx.Retention().Dropped, oldest: c.oldest}
+	if c.history != historyOf(m) || c.basis != basisOf(tx) || c.seq+1 < m.FirstSeq || c.seq > m.Seq {
+		c = daysCursor{history: historyOf(m), seq: m.Seq, basis: basisOf(tx), oldest: c.oldest}
 	}
 	users, err := c.examine(tx, cal)
 	if err != nil {
@@ -289,7 +297,7 @@ func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step daysStep) error
 		}
 	}
 	c := step.next
-	row := []any{int64(1), c.cluster, int64(c.epoch), int64(c.seq), int64(c.dropped), sqlDate(c.through)}
+	row := []any{int64(1), c.cluster, int64(c.epoch), int64(c.seq), int64(c.basis), sqlDate(c.through)}
 	return w.upsertRows(ctx, tx, daysCursorTable, [][]any{row})
 }
 

@@ -116,6 +116,21 @@ func TestCheckOutAfterMidnightRewritesAFinishedDay(t *testing.T) {
 	}
 }
 
+func TestRowsOfOtherRulesAreJudgedAgain(t *testing.T) {
+	r := newClass(t)
+	r.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	r.school.Advance(24 * time.Hour)
+	r.do(attendance.BeginDay{})
+	want := r.letters("user_id, code")
+
+	r.close()
+	r.exec(`UPDATE attendance_days SET code = 'absent'`)
+	r.exec(`UPDATE hadir_days SET dropped = 0`) // as 0.2.0 writes it
+	if got := r.letters("user_id, code"); !slices.Equal(got, want) || got[0] != "1 present" {
+		t.Errorf("rows %q, want %q", got, want)
+	}
+}
+
 // anyChange returns a command that may change letters of the past.
 func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 	now := r.school.Now()
@@ -133,6 +148,7 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 		attendance.Correction{UserID: user, Day: day, Session: 1, Code: attendance.OnDuty, Reason: "x"},
 		attendance.SpecialDay{Name: "A", Dates: dates, Sessions: sessions}, everyDay(day, sessions...),
 		attendance.Assignment{ScheduleID: group, UserID: user, Period: day.Only()},
+		attendance.SpecialDay{Name: "B", Dates: dates, Sessions: sessions, Groups: []uint64{group}},
 	}).Draw(t, "fact")}
 	update, review := fact, uint64(1)
 	r.read(func(tx *store.ReadTx) error {
@@ -146,7 +162,10 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 	})
 	params := attendance.DefaultParams()
 	params.Zone.Changes[0].OffsetS += int32(group) * 3600
+	params.CountsFrom = rapid.SampledFrom([]attendance.Day{0, day, attendance.Undecided}).Draw(t, "counts from")
 	return rapid.SampledFrom([]attendance.Body{
+		attendance.CheckIn{UserID: user, Kind: attendance.Out, Recorded: true, Age: age},
+		attendance.PutGroup{GroupID: group, AddMembers: []uint64{user}},
 		fact, update, attendance.DeleteFact{Kind: fact.Kind(), ID: 1, Seq: update.Seq}, attendance.CheckIn{UserID: user, Kind: attendance.Kind(group)},
 		attendance.CheckIn{UserID: user, Kind: attendance.In, Recorded: true, Age: age},
 		attendance.CheckIn{UserID: user, Kind: attendance.In, Offline: true, ClientTime: now - age}, attendance.Resolve{Seq: review, Accept: group == 1},
