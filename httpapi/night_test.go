@@ -54,10 +54,10 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 
 	wall := s.signedIn(aniID)
 	postPage(s.world, wall, "/wall", url.Values{"code": {s.newDisplay("[1]")}})
-	for at, want := range map[string]string{"00:30": "50 %", "05:50": "Pulang 06.00"} {
-		s.setClock(tuesday, at)
+	for _, step := range []struct{ at, want string }{{"00:30", "50 %"}, {"05:50", "Pulang 06.00"}} {
+		s.setClock(tuesday, step.at)
 		_, page := getPage(s.world, wall, "/wall/counts")
-		wantParts(t, wordsOf(page), "1 dari 2", want)
+		wantParts(t, wordsOf(page), "1 dari 2", step.want)
 	}
 	wantParts(t, s.page(aniID, "/"), `data-first="out"`)
 
