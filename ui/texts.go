@@ -79,6 +79,7 @@ func (l Lang) decimalPoint() string { return [...]string{",", "."}[l.column()] }
 // values, in templates and in scripts.
 var texts = merge(
 	guideTexts,
+	setupTexts,
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
 	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts, serverTexts,
 	menuTexts, checklistTexts, groupTexts,

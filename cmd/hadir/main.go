@@ -29,6 +29,8 @@ type cli struct {
 	Inspect inspectCmd `cmd:"" help:"Show the data of a stopped node."`
 	Recover recoverCmd `cmd:"" help:"Continue with one node when the others are lost for good."`
 
+	SetupLink setupLinkCmd `cmd:"" help:"Show the link to the setup of the node on this machine again."`
+
 	Rollback rollbackCmd `cmd:"" help:"Prepare the data of a stopped node for an older version."`
 
 	Chaos   chaosCmd   `cmd:"" help:"Test a cluster: inject faults under load and check that nothing is lost."`

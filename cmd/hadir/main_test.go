@@ -184,13 +184,23 @@ func TestErrorsAreOneLineWithAnExitCode(t *testing.T) {
 		{"unknown flag", []string{"serve", "--dance"}, 2, []string{"--dance", "hadir serve --help"}},
 		{"not a number", []string{"serve", "--bootstrap-expect=x"}, 2, []string{"--bootstrap-expect"}},
 		{"log level", []string{"serve", "--log-level=loud"}, 2, []string{"--log-level", "debug"}},
-		{"no key, all interfaces", []string{"serve"}, 2, []string{"--peer-addr :7400", "hadir keygen", "--cluster-key-file"}},
-		{"no key, foreign gossip", append([]string{"serve", "--gossip-advertise=192.0.2.1:7946"}, local...), 2, []string{"--gossip-advertise", "cluster key"}},
+		{
+			"no key, all interfaces", []string{"serve", "--bootstrap-expect=1"}, 2,
+			[]string{"--peer-addr :7400", "hadir keygen", "--cluster-key-file"},
+		},
+		{
+			"no key, foreign gossip",
+			append([]string{"serve", "--bootstrap-expect=1", "--gossip-advertise=192.0.2.1:7946"}, local...), 2,
+			[]string{"--gossip-advertise", "cluster key"},
+		},
 		{
 			"no key, foreign seed", append([]string{"serve", "--join=0.0.0.0:" + port(taken)}, local...), 2,
 			[]string{"--join", "cluster key"},
 		},
-		{"no key, gossip on all interfaces", []string{"serve", "--peer-addr=127.0.0.1:1"}, 2, []string{"--gossip-addr :7946"}},
+		{
+			"no key, gossip on all interfaces", []string{"serve", "--bootstrap-expect=1", "--peer-addr=127.0.0.1:1"}, 2,
+			[]string{"--gossip-addr :7946"},
+		},
 		{"key twice", []string{"serve", "--cluster-key=a", "--cluster-key-file=b"}, 2, []string{"--cluster-key"}},
 		{"key file missing", append([]string{"serve", "--cluster-key-file=" + filepath.Join(dir, "no")}, local...), 1, []string{"--cluster-key-file", "check the name"}},
 		{"key file is a directory", append([]string{"serve", "--cluster-key-file=" + dir}, local...), 1, []string{"--cluster-key-file"}},

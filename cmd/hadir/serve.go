@@ -2,10 +2,12 @@ package main
 
 import (
 	"context"
+	"io"
 	"os"
 	"slices"
 
 	"github.com/alecthomas/kong"
+	"golang.org/x/term"
 
 	"hadir/cmd/hadir/internal/demo"
 	"hadir/cmd/hadir/internal/serve"
@@ -18,9 +20,29 @@ type serveCmd struct {
 
 // AfterApply implements kong's hook.
 func (c *serveCmd) AfterApply(parsed *kong.Context) error { //nolint:unparam // kong needs the result
-	c.TimeZoneGiven = os.Getenv("HADIR_TIME_ZONE") != "" ||
-		slices.ContainsFunc(parsed.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "time-zone" })
+	c.Given = givenFlags(parsed)
+	c.TimeZoneGiven = slices.Contains(c.Given, "time-zone")
 	return nil
+}
+
+// givenFlags returns the names of the flags that the command line or a variable has set.
+func givenFlags(parsed *kong.Context) (names []string) {
+	for _, flag := range parsed.Flags() {
+		if slices.ContainsFunc(parsed.Path, func(p *kong.Path) bool { return p.Flag == flag }) ||
+			slices.ContainsFunc(flag.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
+			names = append(names, flag.Name)
+		}
+	}
+	return names
+}
+
+// isServiceLog reports whether the output is kept in the log of systemd or of a container, which others may read.
+// A terminal of a desktop also inherits the variables of systemd.
+func isServiceLog(out io.Writer) bool {
+	if f, ok := out.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+		return false
+	}
+	return os.Getenv("JOURNAL_STREAM") != "" || os.Getenv("INVOCATION_ID") != "" || os.Getpid() == 1
 }
 
 // Run implements the command.
@@ -28,6 +50,9 @@ func (c *serveCmd) Run(proc *process) error {
 	p := serve.Process{
 		Version: build().Version(), Stderr: proc.stderr, Signals: proc.signals, Exit: proc.exit,
 		Faults: os.Getenv(demo.FaultsEnv),
+	}
+	if !isServiceLog(proc.stdout) {
+		p.Terminal = proc.stdout
 	}
 	// A nil *Parent in the interface would not equal nil.
 	if parent := demo.FindParent(os.Getenv); parent != nil {

@@ -8,6 +8,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
+	"hadir/cmd/hadir/internal/choices"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/school/access"
 	"hadir/school/facts"
@@ -25,7 +26,8 @@ type genesis struct {
 	zone     *time.Location
 	email    string
 	password string
-	sample   *sample.School // optional
+	sample   *sample.School    // optional
+	school   *choices.Founding // from the setup; optional
 }
 
 // commands returns the commands that the first leader proposes, in order. Each has a fixed key. If
@@ -35,7 +37,7 @@ type genesis struct {
 // The session secret is last: nobody can sign in before everything else exists, and founded checks
 // for it.
 func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
-	if g.email == "" && g.sample == nil {
+	if g.email == "" && g.sample == nil && g.school == nil {
 		return nil, errNoAdmin
 	}
 	params := attendance.DefaultParams()
@@ -43,11 +45,19 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	if params.Zone, err = attendance.SiteZone(g.zone, g.now()); err != nil {
 		return nil, err
 	}
+	if g.school != nil {
+		params.School, params.CountsFrom = g.school.School, attendance.Undecided
+	}
 	out := g.add(nil, "time-zone", attendance.SetParams{Params: params})
 	if g.sample != nil {
 		out = g.sample.Commands(params, attendance.MillisOf(g.now()))
 	}
-	if g.email != "" {
+	if g.school != nil {
+		out = g.add(out, "admin", attendance.PutUser{
+			Name: g.school.AdminName, Email: g.school.AdminEmail, PasswordHash: g.school.AdminHash,
+			Role: attendance.Admin, Active: new(true),
+		})
+	} else if g.email != "" {
 		hash, err := password.Hash(rand.Reader, g.password)
 		if err != nil {
 			return nil, fmt.Errorf("cannot hash the password of the first administrator: %w", err)

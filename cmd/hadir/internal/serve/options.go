@@ -17,7 +17,9 @@ import (
 
 	"hadir/cluster"
 	"hadir/cluster/transport"
+	"hadir/cmd/hadir/internal/choices"
 	"hadir/cmd/hadir/internal/sample"
+	"hadir/cmd/hadir/internal/setup"
 	"hadir/export"
 	"hadir/export/webhook"
 	"hadir/school/password"
@@ -72,12 +74,20 @@ type Options struct {
 
 	// TimeZoneGiven distinguishes a chosen TimeZone from the default.
 	TimeZoneGiven bool `kong:"-"`
+	// Given names the flags that the command line or a variable has set. They win over the stored choices.
+	Given []string `kong:"-"`
+	// Chosen is what /setup or hadir join has stored; nil for a node that runs by flags alone. Run sets it.
+	Chosen *choices.Choices `kong:"-"`
+
+	keyComes bool // the setup has yet to create the cluster key
 }
 
 // settings are the validated options and the content of their files.
 type settings struct {
 	Options
-	password string // of the first administrator
+	setup    setup.Result // zero unless this process has served the setup
+	host     string       // name or address under which this machine announces itself
+	password string       // of the first administrator
 	keys     transport.Keys
 	zone     *time.Location
 	sample   *sample.School // nil without --demo-people-file
@@ -105,9 +115,12 @@ func (o Options) resolve(hostname string) (*settings, error) {
 	if err := errors.Join(p.checkAddrs(), p.readKey(), p.readRedis()); err != nil {
 		return nil, err
 	}
-	p.PeerAdvertise = advertised(o.PeerAdvertise, o.PeerAddr, hostname)
-	p.GossipAdvertise = advertised(o.GossipAdvertise, o.GossipAddr, hostname)
 	var err error
+	if p.host, err = o.ownHost(hostname); err != nil {
+		return nil, err
+	}
+	p.PeerAdvertise = advertised(o.PeerAdvertise, o.PeerAddr, p.host)
+	p.GossipAdvertise = advertised(o.GossipAdvertise, o.GossipAddr, p.host)
 	if p.zone, err = time.LoadLocation(o.TimeZone); err != nil || o.TimeZone == "" || o.TimeZone == "Local" {
 		return nil, &UsageError{fmt.Sprintf("--time-zone %q is unknown: give a name such as Asia/Jakarta, Asia/Makassar or Asia/Jayapura", o.TimeZone)}
 	}
@@ -187,6 +200,9 @@ func (p *settings) readKey() error {
 		if p.keys, err = transport.ParseKeys(text); err != nil {
 			return fmt.Errorf("%s: %s: create a key with hadir keygen", from, strings.TrimPrefix(err.Error(), "transport: "))
 		}
+		return nil
+	}
+	if p.keyComes {
 		return nil
 	}
 	p.keys = transport.DevelopmentKeys()

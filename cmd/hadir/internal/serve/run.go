@@ -44,6 +44,8 @@ import (
 type Process struct {
 	Version string
 	Stderr  io.Writer
+	// Terminal gets the link to the setup; nil if the output is the log of a service.
+	Terminal io.Writer
 	// Signals receives the signals to shut down. The second one ends the process at once.
 	// SIGHUP only reloads the certificate.
 	Signals <-chan os.Signal
@@ -73,8 +75,10 @@ func Run(ctx context.Context, o Options, proc Process) error {
 	if err != nil {
 		return fmt.Errorf("cannot read the host name: %w", err)
 	}
-	p, err := o.resolve(hostname)
-	if err != nil {
+	p, err := o.prepare(ctx, proc, hostname)
+	if errors.Is(err, errStopped) {
+		return nil
+	} else if err != nil {
 		return err
 	}
 	log, err := logs.New(proc.Stderr, o.LogFormat, o.LogLevel)
@@ -82,7 +86,7 @@ func Run(ctx context.Context, o Options, proc Process) error {
 		return &UsageError{err.Error()}
 	}
 	log = log.With("node", p.NodeID)
-	n := &running{settings: p, proc: proc, log: log, hostname: hostname, failed: make(chan error, 2), stopping: make(chan struct{})}
+	n := &running{settings: p, proc: proc, log: log, failed: make(chan error, 2), stopping: make(chan struct{})}
 	signalled := make(chan struct{})
 	go func() {
 		if _, ok := n.awaitStopSignal(); !ok {
@@ -109,10 +113,9 @@ func Run(ctx context.Context, o Options, proc Process) error {
 // running is a running node.
 type running struct {
 	*settings
-	proc     Process
-	log      *slog.Logger
-	clock    faults.Clock
-	hostname string
+	proc  Process
+	log   *slog.Logger
+	clock faults.Clock
 
 	listener   net.Listener
 	debug      *http.Server
@@ -167,19 +170,19 @@ func (n *running) start(ctx context.Context) error {
 	}
 	g := &genesis{
 		node: n.NodeID, now: n.clock.Now, zone: n.zone,
-		email: n.AdminEmail, password: n.password, sample: n.sample,
+		email: n.AdminEmail, password: n.password, sample: n.sample, school: n.founding(),
 	}
 	if err := g.check(); err != nil {
 		return err
 	}
 	var err error
-	if n.listener, err = net.Listen("tcp", n.HTTPAddr); err != nil {
+	if n.listener, err = n.listen(); err != nil {
 		return fmt.Errorf("--http-addr %s: %w", n.HTTPAddr, err)
 	}
 	if err := n.startDebug(); err != nil {
 		return err
 	}
-	public := httpURL(n.HTTPAdvertise, n.listener.Addr().String(), n.hostname, n.tls != nil)
+	public := httpURL(n.HTTPAdvertise, n.listener.Addr().String(), n.host, n.tls != nil)
 	measure := metrics.New(n.proc.Version)
 	n.node, err = cluster.Start(ctx, cluster.Config{
 		Name: n.NodeID, DataDir: n.DataDir, BoltLog: n.LogStore == "boltdb",
@@ -199,6 +202,9 @@ func (n *running) start(ctx context.Context) error {
 		return err
 	}
 	if err := n.newItems(); err != nil {
+		return err
+	}
+	if err := n.completeFounding(ctx); err != nil {
 		return err
 	}
 	if err := n.startQueue(measure); err != nil {
@@ -273,7 +279,11 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		return err
 	}
 	n.runJobs()
-	n.server = httpapi.NewServer(n.unlessDraining(n.api), n.log)
+	handler, err := n.welcome(n.unlessDraining(n.api))
+	if err != nil {
+		return err
+	}
+	n.server = httpapi.NewServer(handler, n.log)
 	n.server.TLSConfig = n.tls
 	go n.serve("HTTP server", n.server, n.listener)
 	return nil

@@ -1,0 +1,109 @@
+package setup
+
+import (
+	"crypto/sha256"
+	"crypto/subtle"
+	"encoding/hex"
+	"net/http"
+	"strings"
+
+	"hadir/httpapi/web"
+	"hadir/school/problem"
+	"hadir/ui"
+)
+
+const firstPath = "/setup"
+
+// way is one answer to the question what this machine is for.
+type way struct {
+	name    string // last part of its path and of the keys of its texts
+	maxBody int64  // bytes
+	// serve handles GET, HEAD and POST.
+	serve func(*Server, *web.Request) error
+}
+
+// ways are in the order of the first page.
+var ways = []way{
+	{"new", maxForm, (*Server).newSchool},
+}
+
+// ServeHTTP implements http.Handler.
+func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.serve(w, r, s.route) }
+
+func (s *Server) route(r *web.Request) error {
+	select {
+	case <-s.ended: // the request is for the node, which a new connection reaches
+		r.Header().Set("Connection", "close")
+		r.Header().Set("Location", "/"+strings.TrimLeft(r.HTTP.URL.EscapedPath(), "/"))
+		return r.SendText(http.StatusTemporaryRedirect, "")
+	default:
+	}
+	switch path := r.HTTP.URL.Path; {
+	case strings.HasSuffix(path, "/healthz"):
+		return r.SendText(http.StatusOK, "ok\n")
+	case strings.HasSuffix(path, "/readyz"):
+		return r.SendText(http.StatusServiceUnavailable, "[-]node waits for its setup: run hadir setup-link\n")
+	case strings.HasPrefix(path, web.Prefix+"/"), path == "/metrics":
+		p := problem.New(problem.CodeNotReady, "This node waits for its setup. Run hadir setup-link on its machine.")
+		r.Fail(p, p)
+		r.SendProblem(p)
+		return nil
+	case strings.HasPrefix(path, "/assets/"):
+		return s.pages.SendAsset(r, strings.TrimPrefix(path, "/assets/"))
+	case path == "/manifest.webmanifest":
+		return s.pages.SendManifest(r)
+	case path == firstPath, strings.HasPrefix(path, firstPath+"/"):
+		return s.guard(r)
+	}
+	return r.Redirect(firstPath)
+}
+
+// guard admits the holder of the link to the pages of the setup.
+func (s *Server) guard(r *web.Request) error {
+	if query := r.HTTP.URL.Query(); query.Has("key") && isRead(r) {
+		// A link that was typed may be in lower case.
+		if !isSame(strings.ToUpper(query.Get("key")), s.link.Secret) {
+			return s.pages.Send(r, http.StatusForbidden, ui.SetupLocked{Wrong: true})
+		}
+		r.SetCookie(http.Cookie{Name: cookieName(s.link.Secret), Value: s.link.Secret, Path: firstPath})
+		return r.Redirect(firstPath)
+	}
+	cookie, err := r.HTTP.Cookie(cookieName(s.link.Secret))
+	if err != nil || !isSame(cookie.Value, s.link.Secret) {
+		return s.pages.Send(r, http.StatusForbidden, ui.SetupLocked{})
+	}
+	if new(http.CrossOriginProtection).Check(r.HTTP) != nil {
+		return problem.New(problem.CodeCrossOrigin, "")
+	}
+	if !isRead(r) && r.HTTP.Method != http.MethodPost {
+		r.Header().Set("Allow", "GET, HEAD, POST")
+		return problem.New(problem.CodeMethod, "")
+	}
+	return s.admitted(r)
+}
+
+// admitted serves a way, or the first page.
+func (s *Server) admitted(r *web.Request) error {
+	first := ui.Setup{Lost: s.lost}
+	for _, w := range ways {
+		if r.HTTP.URL.Path == firstPath+"/"+w.name {
+			r.Match(nil, w.maxBody)
+			return w.serve(s, r)
+		}
+		first.Ways = append(first.Ways, w.name)
+	}
+	if r.HTTP.URL.Path != firstPath || !isRead(r) {
+		return r.Redirect(firstPath)
+	}
+	return s.pages.Send(r, http.StatusOK, first)
+}
+
+// cookieName returns a name of its own for each secret, because the ports of a machine share their cookies.
+func cookieName(secret string) string {
+	sum := sha256.Sum256([]byte(secret))
+	return "hadir_setup_" + hex.EncodeToString(sum[:4])
+}
+
+func isSame(given, secret string) bool {
+	return subtle.ConstantTimeCompare([]byte(given), []byte(secret)) == 1
+}

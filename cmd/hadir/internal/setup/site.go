@@ -1,0 +1,52 @@
+package setup
+
+import (
+	"crypto/rand"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"hadir/httpapi/pages"
+	"hadir/httpapi/web"
+	"hadir/internal/clock"
+	"hadir/school/problem"
+	"hadir/ui"
+)
+
+const (
+	bodyTimeout = 10 * time.Second
+	maxForm     = 16 << 10 // bytes
+)
+
+// site has what the pages before and after the end of the setup share.
+type site struct {
+	web   web.Config
+	pages pages.Plain
+}
+
+func newSite(log *slog.Logger) (*site, error) {
+	plain, err := pages.NewPlain()
+	config := web.Config{Node: "setup", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: bodyTimeout}
+	return &site{web: config, pages: plain}, err
+}
+
+// serve calls a handler, and shows its error as a page.
+func (s *site) serve(w http.ResponseWriter, req *http.Request, handler func(*web.Request) error) {
+	r := s.web.NewRequest(w, req, func(int) error { return nil })
+	err := handler(r)
+	if err == nil {
+		return
+	}
+	p := problem.Of(err)
+	r.Fail(p, err)
+	if r.Status() != 0 {
+		return
+	}
+	if err := s.pages.Send(r, p.Status(), ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID}); err != nil {
+		s.web.Log.Error("cannot render problem", "request", r.ID, "error", err)
+	}
+}
+
+func isRead(r *web.Request) bool {
+	return r.HTTP.Method == http.MethodGet || r.HTTP.Method == http.MethodHead
+}

@@ -1,0 +1,134 @@
+package setup
+
+import (
+	"crypto/rand"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+const (
+	donePath  = firstPath + "/done"
+	latePath  = firstPath + "/late"
+	enterPath = firstPath + "/enter"
+
+	// firstSignInLife leaves time to install the certificate.
+	firstSignInLife = 30 * time.Minute
+)
+
+// FirstSignIn lets the browser that has created the first administrator sign in once without typing the password
+// again. It exists only in the memory of the process. A nil one signs no browser in.
+type FirstSignIn struct {
+	ticket string
+	form   atomic.Pointer[string] // of the sign-in page; nil once it is used or has expired
+}
+
+func newFirstSignIn(login, password string) *FirstSignIn {
+	f := &FirstSignIn{ticket: rand.Text()}
+	f.form.Store(new(url.Values{"login": {login}, "password": {password}}.Encode()))
+	time.AfterFunc(firstSignInLife, func() { f.form.Store(nil) })
+	return f
+}
+
+// isSame reports whether both have the same login and password.
+func (f *FirstSignIn) isSame(other *FirstSignIn) bool {
+	if f == nil || other == nil {
+		return false
+	}
+	a, b := f.form.Load(), other.form.Load()
+	return a != nil && b != nil && isSame(*a, *b)
+}
+
+// offer stores the ticket in the browser of a request.
+func (f *FirstSignIn) offer(r *web.Request) {
+	if f != nil {
+		life := int(firstSignInLife / time.Second)
+		r.SetCookie(http.Cookie{Name: cookieName(f.ticket), Value: f.ticket, Path: firstPath, MaxAge: life})
+	}
+}
+
+// isHeldBy reports whether a request has the ticket.
+func (f *FirstSignIn) isHeldBy(r *http.Request) bool {
+	if f == nil {
+		return false
+	}
+	cookie, err := r.Cookie(cookieName(f.ticket))
+	return err == nil && isSame(cookie.Value, f.ticket)
+}
+
+// redeem returns a request that signs the administrator in, or nil unless r has the unused ticket.
+func (f *FirstSignIn) redeem(r *http.Request) *http.Request {
+	if r.Method != http.MethodGet || !f.isHeldBy(r) {
+		return nil
+	}
+	form := f.form.Swap(nil)
+	if form == nil {
+		return nil
+	}
+	in := r.Clone(r.Context())
+	in.Method, in.URL = http.MethodPost, &url.URL{Path: "/sign-in"}
+	in.Body, in.ContentLength = io.NopCloser(strings.NewReader(*form)), int64(len(*form))
+	in.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	in.Header.Set("Sec-Fetch-Site", "same-origin") // a link from HTTP to HTTPS counts as one from another site
+	return in
+}
+
+// Welcome serves the paths of the setup on a running node: the last page, which shows no secret, and the first
+// sign-in. The last page is also served over plain HTTP, because it prepares the reader for HTTPS.
+type Welcome struct {
+	Node   http.Handler // serves all other paths
+	Secure bool         // the node speaks HTTPS
+	First  *FirstSignIn // optional
+	Log    *slog.Logger
+}
+
+// Handler returns the handler for all paths.
+func (c Welcome) Handler() (http.Handler, error) {
+	site, err := newSite(c.Log)
+	return &welcome{Welcome: c, site: site}, err
+}
+
+type welcome struct {
+	Welcome
+	*site
+}
+
+// ServeHTTP implements http.Handler.
+func (h *welcome) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path != firstPath && !strings.HasPrefix(r.URL.Path, firstPath+"/") {
+		h.Node.ServeHTTP(w, r)
+		return
+	}
+	if r.URL.Path == enterPath && h.Secure == (r.TLS != nil) {
+		if in := h.First.redeem(r); in != nil {
+			h.Node.ServeHTTP(w, in)
+			return
+		}
+	}
+	h.serve(w, r, h.route)
+}
+
+func (h *welcome) route(r *web.Request) error {
+	switch path := r.HTTP.URL.Path; {
+	case path == enterPath:
+		return r.Redirect("/")
+	case isRead(r) && (path == donePath || path == latePath):
+		base := url.URL{Scheme: "http", Host: r.HTTP.Host}
+		if h.Secure {
+			base.Scheme = "https"
+		}
+		return h.pages.Send(r, http.StatusOK, ui.SetupDone{
+			URL: base.String(), Late: path == latePath, Warning: h.Secure && r.HTTP.TLS == nil,
+		})
+	case isRead(r), h.First.isHeldBy(r.HTTP):
+		return r.Redirect(donePath)
+	}
+	return r.Redirect(latePath)
+}

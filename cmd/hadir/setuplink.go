@@ -1,0 +1,37 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"hadir/cmd/hadir/internal/choices"
+	"hadir/cmd/hadir/internal/setup"
+)
+
+// setupLinkCmd prints the link to the setup again.
+type setupLinkCmd struct {
+	DataDir string `help:"Data directory of the node. If ./data does not exist: /var/lib/hadir." default:"./data"`
+}
+
+// Run implements the command.
+func (c *setupLinkCmd) Run(proc *process) error {
+	dir := choices.Find(c.DataDir)
+	needed, err := choices.NeedsSetup(dir)
+	if errors.Is(err, fs.ErrPermission) {
+		return fmt.Errorf("only the owner of %s may read the link: run sudo hadir setup-link", dir)
+	} else if err != nil {
+		return err
+	}
+	if !needed {
+		return fmt.Errorf("the node in %s is already set up: sign in on its pages, "+
+			"or set a forgotten password with hadir user passwd --local", dir)
+	}
+	link, err := choices.LoadLink(dir)
+	if errors.Is(err, choices.ErrNoLink) {
+		return fmt.Errorf("%w in %s: start hadir serve first, or give its --data-dir", err, dir)
+	} else if err != nil {
+		return err
+	}
+	return setup.PrintLink(proc.stdout, link)
+}

@@ -1,0 +1,33 @@
+package pages
+
+import (
+	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+// Plain sends pages that need neither a node nor a caller, such as those of the setup.
+type Plain struct{ site *Site }
+
+// NewPlain returns a Plain.
+func NewPlain() (Plain, error) {
+	site, err := New(Config{})
+	return Plain{site}, err
+}
+
+// Send sends a page in the language of the browser.
+func (p Plain) Send(req *web.Request, status int, page any) error {
+	r := &auth.Request{Request: req}
+	keepLang(r)
+	f := ui.Frame{Lang: langOf(r), Here: r.HTTP.URL.EscapedPath()}
+	return p.site.send(r, status, ui.TemplateOf(page), f, page)
+}
+
+// SendAsset sends a file of the pages by its name below /assets/.
+func (p Plain) SendAsset(r *web.Request, name string) error {
+	r.Match(map[string]string{"name": name}, 0)
+	return p.site.asset(&auth.Request{Request: r})
+}
+
+// SendManifest sends the manifest that every page refers to.
+func (p Plain) SendManifest(r *web.Request) error { return p.site.manifest(&auth.Request{Request: r}) }
