@@ -91,3 +91,11 @@ type RemoveServer struct {
 	Inputs
 	Server Server
 }
+
+// SetupJoin is the form of the setup for the token of a school.
+type SetupJoin struct {
+	Token    string         // as it was pasted
+	Refusal  string         // selects the text joinstop.KEY; empty for none
+	Addr     string         // that the refusal is about
+	Obstacle *SetupObstacle // optional
+}

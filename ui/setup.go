@@ -40,6 +40,7 @@ func (SetupNew) Zones() []SetupZone {
 type SetupDone struct {
 	URL     string // of the node, without a path
 	Late    bool   // another browser has ended the setup
+	Joined  bool   // the node was added to a school
 	Warning bool   // the next page is the first over HTTPS
 }
 

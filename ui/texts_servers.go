@@ -1,6 +1,6 @@
 package ui
 
-// serverTexts are the texts of Servers, AddServer and RemoveServer.
+// serverTexts are the texts of Servers, AddServer, RemoveServer and SetupJoin.
 var serverTexts = map[string][2]string{
 	"hub.addserver":   {"Tambah server", "Add a server"},
 	"about.addserver": {"Dengan tiga server, satu boleh mati.", "With three servers, one may fail."},
@@ -77,6 +77,23 @@ var serverTexts = map[string][2]string{
 	"removeserver.effect":  {"Semua yang sudah tercatat tetap ada di server lain. Untuk kembali, komputer itu perlu folder data kosong dan token baru.", "Everything that was recorded stays on the other servers. To come back, that computer needs an empty data folder and a new token."},
 	"removeserver.confirm": {"Ya, keluarkan", "Yes, remove it"},
 	"removeserver.keep":    {"Batal", "Keep it"},
+
+	"join.where": {"Di server sekolah yang sudah berjalan, buka Admin, lalu Tambah server, lalu Buat token.", "On the school's running server, open Admin, then Add a server, then Create a token."},
+	"join.token": {"Tempel token di sini", "Paste the token here"},
+	"join.about": {"Komputer ini akan menyimpan salinan semua data sekolah.", "This computer will keep a copy of all the school's data."},
+	"join.send":  {"Gabung", "Join"},
+	"join.done":  {"Server ini bergabung dan menyalin data sekolah. Masuk dengan akun Anda yang biasa. Halaman Server menunjukkan kapan ia siap.", "This server joins the school and copies its data. Sign in with your usual account. The page Servers shows when it is ready."},
+
+	"joinstop.mangled":       {"Token ini terpotong atau ada huruf yang salah. Salin lagi seluruhnya, mulai dari HADIR1.", "This token is incomplete or has a wrong character. Copy all of it again, from HADIR1 on."},
+	"joinstop.unknown":       {"Sekolah tidak mengenal token ini, atau token sudah dibatalkan. Buat token baru.", "The school does not know this token, or it was cancelled. Create a new one."},
+	"joinstop.expired":       {"Token ini sudah kedaluwarsa. Buat token baru.", "This token has expired. Create a new one."},
+	"joinstop.used":          {"Token ini sudah dipakai server lain. Buat token baru untuk komputer ini.", "Another server has used this token. Create a new one for this computer."},
+	"joinstop.unreachable":   {"Server sekolah di {0} tidak terjangkau. Pastikan ia menyala, kedua komputer satu jaringan, dan firewall di sana mengizinkan hadir. Lalu tekan Gabung lagi.", "The school's server at {0} cannot be reached. Check that it runs, that both computers are on one network, and that its firewall allows hadir. Then press Join again."},
+	"joinstop.other_cluster": {"Server di {0} bukan pembuat token ini. Pastikan kedua komputer satu jaringan, lalu buat token baru.", "The server at {0} did not create this token. Check that both computers are on one network, then create a new token."},
+	"joinstop.way_back":      {"Server sekolah tidak bisa menghubungi komputer ini di {0}. Izinkan hadir di firewall komputer ini (TCP dan UDP), lalu tekan Gabung lagi.", "The school's server cannot reach this computer at {0}. Allow hadir in this computer's firewall (TCP and UDP), then press Join again."},
+	"joinstop.port":          {"Alamat {0} dipakai program lain. Hentikan program itu, lalu tekan Gabung lagi.", "Another program uses the address {0}. Stop that program, then press Join again."},
+	"joinstop.old":           {"hadir di komputer ini lebih lama daripada di server sekolah. Pasang versi yang sama, lalu coba lagi.", "hadir on this computer is older than on the school's server. Install the same version, then try again."},
+	"joinstop.not_now":       {"Sekolah belum bisa menerima server baru. Nyalakan server yang mati, lalu tekan Gabung lagi.", "The school cannot accept a new server now. Start the servers that are down, then press Join again."},
 
 	"problem.quorum_at_risk": {"Tanpa server ini, terlalu sedikit server yang berjalan. Nyalakan atau tambahkan server lain dahulu.", "Without this server, too few would run. Start or add other servers first."},
 }

@@ -18,6 +18,7 @@ import (
 // cli is the command line.
 type cli struct {
 	Serve   serveCmd   `cmd:"" help:"Run one node."`
+	Join    joinCmd    `cmd:"" help:"Add this machine to a running school, with a token from its pages."`
 	Demo    demoCmd    `cmd:"" help:"Run a cluster with sample people on this machine."`
 	Keygen  keygenCmd  `cmd:"" help:"Create a cluster key."`
 	Cluster clusterCmd `cmd:"" help:"Show and manage the nodes of a running cluster."`

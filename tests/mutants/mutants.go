@@ -702,6 +702,18 @@ var mutants = []mutant{
 		pkgs:  []string{"./tests/compat"},
 	},
 
+	// Tokens for new servers.
+	{
+		name: "token-used-twice", breaks: "a second server gets the cluster key for a used token",
+		edits: []edit{{"school/servers/tokens.go", `all[i].Claim != "" &&`, `all[i].Claim == "-" &&`}},
+		pkgs:  []string{"./httpapi"}, slow: true,
+	},
+	{
+		name: "pin-ignored", breaks: "a new server sends its token to a stranger",
+		edits: []edit{{"cluster/transport/guest.go", " || pinOf(cs.PeerCertificates[1]) != pin", ""}},
+		pkgs:  logTests,
+	},
+
 	// The promises of a release.
 	{
 		name: "field-renamed", breaks: "a record lacks a field that a release has",

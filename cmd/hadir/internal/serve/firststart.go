@@ -194,6 +194,9 @@ func (o *Options) founding() *choices.Founding {
 	return o.Chosen.Founding
 }
 
+// joinedByToken reports whether the setup or hadir join has added this node to a school.
+func (o *Options) joinedByToken() bool { return o.Chosen != nil && len(o.Chosen.Join) > 0 }
+
 // listen opens the port of the pages, or takes it over from the setup.
 func (p *settings) listen() (net.Listener, error) {
 	if p.setup.Listener != nil {
@@ -235,5 +238,7 @@ func (n *running) welcome(node http.Handler) (http.Handler, error) {
 	if n.Chosen == nil {
 		return node, nil
 	}
-	return setup.Welcome{Node: node, Secure: n.tls != nil, First: n.setup.First, Log: n.log}.Handler()
+	return setup.Welcome{
+		Node: node, Secure: n.tls != nil, Joined: n.joinedByToken(), First: n.setup.First, Log: n.log,
+	}.Handler()
 }

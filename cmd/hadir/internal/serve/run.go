@@ -189,7 +189,7 @@ func (n *running) start(ctx context.Context) error {
 		PeerAddr: n.PeerAddr, PeerAdvertise: n.PeerAdvertise,
 		GossipAddr: n.GossipAddr, GossipAdvertise: n.GossipAdvertise,
 		HTTPAdvertise: public, Join: n.Join, BootstrapExpect: n.BootstrapExpect,
-		NonVoter: n.NonVoter, MinFree: max(1, uint64(n.MinFreeMiB)<<20),
+		NonVoter: n.NonVoter, Paired: n.joinedByToken(), MinFree: max(1, uint64(n.MinFreeMiB)<<20),
 		Stabilization: n.Stabilization, Snapshots: n.snapshotPolicy(),
 		Keys: n.keys, RaftMultiplier: n.RaftMultiplier, Version: n.proc.Version,
 		Genesis: g.commands, Founded: founded, Renew: g.renew,

@@ -25,6 +25,7 @@ type way struct {
 // ways are in the order of the first page.
 var ways = []way{
 	{"new", maxForm, (*Server).newSchool},
+	{"join", maxForm, (*Server).joinSchool},
 }
 
 // ServeHTTP implements http.Handler.

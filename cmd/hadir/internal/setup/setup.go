@@ -40,6 +40,8 @@ type Server struct {
 	listener *net.TCPListener
 	lost     bool // a node has run in this directory, and its data is gone
 
+	joining sync.Mutex // one token at a time
+
 	mu    sync.Mutex
 	ended chan struct{} // closed by finish
 	first *FirstSignIn  // set by finish

@@ -85,6 +85,7 @@ func (f *FirstSignIn) redeem(r *http.Request) *http.Request {
 type Welcome struct {
 	Node   http.Handler // serves all other paths
 	Secure bool         // the node speaks HTTPS
+	Joined bool         // the node was added to a school
 	First  *FirstSignIn // optional
 	Log    *slog.Logger
 }
@@ -126,6 +127,7 @@ func (h *welcome) route(r *web.Request) error {
 		}
 		return h.pages.Send(r, http.StatusOK, ui.SetupDone{
 			URL: base.String(), Late: path == latePath, Warning: h.Secure && r.HTTP.TLS == nil,
+			Joined: h.Joined,
 		})
 	case isRead(r), h.First.isHeldBy(r.HTTP):
 		return r.Redirect(donePath)

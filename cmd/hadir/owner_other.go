@@ -1,0 +1,6 @@
+//go:build !unix
+
+package main
+
+// actAsOwner does nothing: new files inherit the rights of their directory.
+func actAsOwner(string) error { return nil }
