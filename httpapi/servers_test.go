@@ -250,7 +250,7 @@ func TestServerIsRemovedOnThePage(t *testing.T) {
 	s := newServerPages(t)
 	const path = "/admin/servers/n3-cc/remove"
 	wantParts(t, s.open("/cluster"), `href="`+path+`"`)
-	wantParts(t, s.open(path), "Remove server n3?", "If it is only off, just start it.")
+	wantParts(t, s.open(path), "Remove server n3?", "If it is only off, just start it", "Two servers will remain")
 	wantParts(t, s.open("/admin/servers/n2-bb/remove"), "This server still runs.")
 
 	s.node.set(func(n *fakeNode) { n.changeErr = cluster.ErrQuorumAtRisk })
@@ -260,4 +260,9 @@ func TestServerIsRemovedOnThePage(t *testing.T) {
 	if !slices.Equal(s.node.removed, []string{"n3-cc"}) {
 		t.Errorf("removed %q", s.node.removed)
 	}
+
+	s.setServers("vvVc", 0)
+	page := s.open("/admin/servers/n3-id/remove")
+	wantParts(t, page, "Remove server n3?")
+	wantAbsent(t, page, "Two servers will remain")
 }

@@ -89,7 +89,8 @@ type AddServer struct {
 // RemoveServer is the page that asks before a server is removed.
 type RemoveServer struct {
 	Inputs
-	Server Server
+	Server    Server
+	LeavesTwo bool // two voters would remain, and no copy to take its place
 }
 
 // SetupJoin is the form of the setup for the token of a school.

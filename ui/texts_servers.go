@@ -26,7 +26,7 @@ var serverTexts = map[string][2]string{
 	"outlook.two":      {"Dua server, dan keduanya harus menyala.", "Two servers, and both must run."},
 	"meaning.two":      {"Jika salah satu mati, absen menunggu sampai ia menyala lagi. Tambahkan server ketiga.", "If either fails, check-ins wait until it runs again. Add a third server."},
 	"outlook.fragile":  {"Absen berjalan tanpa {0}.", "Check-ins work without {0}."},
-	"meaning.fragile":  {"Tidak ada yang hilang. Jika satu lagi mati, absen harus menunggu. Nyalakan {0}. Jika sudah rusak, tambahkan server baru dan keluarkan yang lama.", "Nothing is lost. If one more fails, check-ins have to wait. Start {0}. If it is broken, add a new server and remove the old one."},
+	"meaning.fragile":  {"Yang sudah tercatat tetap aman. Jika satu lagi mati, absen harus menunggu. Nyalakan {0}. Jika sudah rusak, tambahkan server baru dan keluarkan yang lama.", "What was recorded is safe. If one more fails, check-ins have to wait. Start {0}. If it is broken, add a new server and remove the old one."},
 	"outlook.stopped":  {"Terlalu sedikit server yang berjalan.", "Too few servers run."},
 	"meaning.stopped":  {"Absen disimpan di server ini dan dicatat nanti dengan jamnya sendiri. Nyalakan {0}. Jika tidak bisa menyala lagi, teknisi dapat melanjutkan dari server ini dengan perintah hadir recover.", "Check-ins are kept on this server, and recorded later with their own time. Start {0}. If that is impossible, a technician can continue from this server with the command hadir recover."},
 	"outlook.safe":     {"{0} server mana pun boleh mati.", "Any {0} servers may fail."},
@@ -72,9 +72,10 @@ var serverTexts = map[string][2]string{
 	"did.server_removed":   {"Server sudah dikeluarkan.", "The server is removed."},
 
 	"removeserver.heading": {"Keluarkan server {0}?", "Remove server {0}?"},
-	"removeserver.down":    {"Lakukan ini hanya jika komputernya rusak atau tidak dipakai lagi. Jika hanya mati, cukup nyalakan.", "Do this only if its computer is broken or no longer used. If it is only off, just start it."},
+	"removeserver.down":    {"Lakukan ini hanya jika komputernya rusak atau tidak dipakai lagi. Jika hanya mati, cukup nyalakan: mungkin ada absen yang masih menunggu di sana.", "Do this only if its computer is broken or no longer used. If it is only off, just start it: check-ins may still wait there."},
 	"removeserver.running": {"Server ini masih berjalan. Setelah dikeluarkan, ia berhenti dan alamatnya tidak bisa dipakai lagi.", "This server still runs. Once removed, it stops and its address no longer works."},
 	"removeserver.effect":  {"Semua yang sudah tercatat tetap ada di server lain. Untuk kembali, komputer itu perlu folder data kosong dan token baru.", "Everything that was recorded stays on the other servers. To come back, that computer needs an empty data folder and a new token."},
+	"removeserver.two":     {"Akan tersisa dua server, dan keduanya harus menyala. Tambahkan penggantinya segera.", "Two servers will remain, and both must run. Add its replacement soon."},
 	"removeserver.confirm": {"Ya, keluarkan", "Yes, remove it"},
 	"removeserver.keep":    {"Batal", "Keep it"},
 

@@ -123,7 +123,7 @@ func (s *Site) showRemoveServer(r *auth.Request, status int, in ui.Inputs) error
 	if i < 0 { // it has been removed, or replaced
 		return r.Redirect(addServerPath)
 	}
-	d := ui.RemoveServer{Inputs: in, Server: all[i]}
+	d := ui.RemoveServer{Inputs: in, Server: all[i], LeavesTwo: servers.LeavesTwo(s.Node.Status(), all[i].ID)}
 	if err := withKey(r, &d.Form); err != nil {
 		return err
 	}

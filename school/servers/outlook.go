@@ -56,6 +56,21 @@ func OutlookOf(s cluster.Status) Outlook {
 	return Safe
 }
 
+// LeavesTwo reports whether the removal of a server would leave two voters, and no other that could get a vote.
+func LeavesTwo(s cluster.Status, id string) bool {
+	remaining := 0
+	for _, n := range s.Nodes {
+		switch {
+		case n.ID == id:
+		case n.Voter:
+			remaining++
+		case !n.Replica && !IsOut(n):
+			return false
+		}
+	}
+	return remaining == 2
+}
+
 // IsOut reports whether a server is down or stuck.
 func IsOut(n cluster.NodeStatus) bool { return !n.Reachable || n.Stall != "" }
 

@@ -30,6 +30,7 @@ export interface Gap {
 const scale = 0.05; // pixels for a millisecond
 const moveTime = 10_000; // longer than the time between two draws
 const [top, step, height, left] = [24, 62, 28, 56];
+const letterWidth = 15; // pixels that a letter of a name needs
 const names = "http://www.w3.org/2000/svg";
 
 /** barsOf returns the path of the check-ins that a node has. */
@@ -99,7 +100,8 @@ export class Lanes {
       path("kill", 0, `M${x(gap.at)} 0V${bottom + 24}`);
     }
     const ground = this.add(this.labels, "rect", "");
-    ground.setAttribute("width", String(left));
+    const names = Math.max(left, ...lanes.map((lane) => lane.id.length * letterWidth));
+    ground.setAttribute("width", String(Math.min(names, width / 2)));
     ground.setAttribute("height", "100%");
     lanes.forEach((lane, i) => label("", 0, top + step * i + 21, lane.id));
     if (gap?.held.length) label("small", 0, bottom + 14, this.heldText);
