@@ -63,6 +63,7 @@ var sections = map[string]string{
 	"Cluster":      "admin#the-servers",
 	"AddServer":    "admin#the-servers",
 	"RemoveServer": "admin#the-servers",
+	"SetupJoin":    "admin#the-servers",
 	"Queue":        "admin#for-the-technician",
 	"Export":       "admin#for-the-technician",
 	"Docs":         "admin#for-the-technician",
