@@ -1,0 +1,44 @@
+package httpapi_test
+
+import (
+	"net/http"
+	"testing"
+
+	"hadir/attendance"
+)
+
+func TestEasyPasswordsAreRefusedWhereverTheyAreSet(t *testing.T) {
+	w := newWorld(t)
+	params := attendance.DefaultParams()
+	params.School = "SMAN 1 Cibadak"
+	w.node.setUp(t, attendance.SetParams{Params: params})
+	w.node.setUp(t, attendance.PutUser{UserID: aniID, Name: "Ani Kusumawati"})
+	w.tokenOf(adminID)
+	w.tokenOf(aniID)
+
+	before := w.node.proposals()
+	for _, text := range []string{"Admin123!", "sman1cibadak", "Kusumawati09"} {
+		field := `"password":"` + text + `"`
+		for _, r := range []reply{
+			w.do(adminID, "POST", "/api/v1/users", `{"name":"Kusumawati","login":"kus","role":"student",`+field+`}`),
+			w.do(adminID, "POST", "/api/v1/users/3/password", `{`+field+`}`),
+			w.do(aniID, "POST", "/api/v1/users/3/password", `{"current_password":"`+testPassword+`",`+field+`}`),
+		} {
+			w.want(r, http.StatusBadRequest, "invalid_body")
+			wantParts(t, string(r.body), `"password"`)
+		}
+		for _, r := range []reply{
+			w.postForm(adminID, "/admin/people", "name=Kusumawati&login=kus&role=student&password="+text),
+			w.postForm(adminID, "/admin/people/3/password", "password="+text),
+			w.postForm(aniID, "/account/password", passwordForm(testPassword, text, text)),
+		} {
+			w.wantPage(r, http.StatusBadRequest, "bukan nama orangnya atau nama sekolah")
+		}
+		file := "name,email,role,password\nKusumawati,k@sekolah.test,student," + text
+		r := w.do(adminID, "POST", "/api/v1/users/import", file, "Content-Type", "text/csv")
+		wantParts(t, string(r.body), `"errors":1`, `"field":"password"`)
+	}
+	if w.node.proposals() != before {
+		t.Error("an easy password was proposed")
+	}
+}
