@@ -209,6 +209,9 @@ var probes = map[string]probe{
 	"POST /cluster/demo":     {body: "node=n2&act=kill", media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /assets/{name}":     {path: "/assets/icon.0.svg"},
 
+	"GET /check-in":         {shows: `datetime="{at}"`},
+	"POST /admin/checklist": button("", "aside=cards"),
+
 	"GET /guide/{page}":               {path: "/guide/cards"},
 	"GET /guide/images/{lang}/{name}": {path: "/guide/images/id/kiosk.png"},
 

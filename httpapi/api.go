@@ -91,6 +91,8 @@ type Config struct {
 	Budget time.Duration
 	// BodyTimeout bounds the time in which a body must arrive. Optional: 10 s.
 	BodyTimeout time.Duration
+	// DevicesFile keeps when each device was last heard. Optional: only memory does.
+	DevicesFile string
 	// Hashers is the number of passwords that are hashed at a time. Optional: one per core.
 	Hashers int
 	// PasswordCost is that of new passwords. Optional: password.DefaultCost.
@@ -134,6 +136,7 @@ type API struct {
 	web      web.Config
 	auth     *auth.Authenticator
 	activity *activity.Log
+	devices  *activity.Devices
 	live     *live.Live
 	importer *roster.Importer
 	machines *machines.Machines
@@ -159,6 +162,7 @@ func New(c Config) (*API, error) {
 		Config: c, origin: http.NewCrossOriginProtection(), activity: activity.New(c.Node, c.Log),
 		web: web.Config{Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies, BodyTimeout: c.BodyTimeout},
 	}
+	a.devices = activity.OpenDevices(c.Node, c.Log, c.DevicesFile)
 	var err error
 	a.auth, err = auth.New(auth.Config{Cluster: node, Log: c.Log, SignedIn: c.Metrics.SignedIn, Hashers: c.Hashers, Cost: c.PasswordCost})
 	if err != nil {
@@ -194,13 +198,14 @@ func New(c Config) (*API, error) {
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node),
 		Backups: c.Backups,
+		Devices: a.devices,
 	})
 	if err != nil {
 		a.Close(context.Background())
 		return nil, err
 	}
 	a.router = newRouter(a.Routes())
-	a.iclock = newRouter(zkteco.Handlers{Machines: uploads}.Routes())
+	a.iclock = newRouter(zkteco.Handlers{Machines: uploads, Devices: a.devices}.Routes())
 	return a, nil
 }
 
@@ -215,6 +220,7 @@ func (a *API) Routes() []auth.Route {
 func (a *API) Close(ctx context.Context) {
 	a.live.Close(ctx)
 	a.auth.Close()
+	a.devices.Close()
 }
 
 // QueueChanged reports a changed entry of this node's queue to the stream. It does not block.

@@ -292,6 +292,25 @@ func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
 		"leave-5: Citra X-2 · requests sick leave 23 Nov 2026 – 24 Nov 2026 – S I", "leave-4: Budi X-2 · Excused I Undo")
 }
 
+func TestFrontDeskFoldsWhatIsSettled(t *testing.T) {
+	s := newSchool(t)
+	s.setClock(monday, "07:00")
+	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"sick"}`)
+	s.must(budiID, "POST /notes", `{"first":"2026-11-23","code":"excused"}`)
+	s.checkInAt("07:12", citraID, "in")
+	wantAbsent(t, s.page(adminID, "/desk/board"), "<details")
+
+	s.setClock(monday, "07:30")
+	parts := regexp.MustCompile(`id="((?:leave|late)-\w+)"`).FindAllStringSubmatch(s.page(adminID, "/desk/board"), -1)
+	var got []string
+	for _, part := range parts {
+		got = append(got, part[1])
+	}
+	if want := "leave-4 leave-settled leave-3 late-settled late-5"; strings.Join(got, " ") != want {
+		t.Errorf("the desk has %v, want %s", got, want)
+	}
+}
+
 func TestFrontDeskListsTeachersWhoAreNotThere(t *testing.T) {
 	s := newSchool(t)
 	wantParts(t, s.page(adminID, "/desk"), "members of a department")

@@ -40,7 +40,8 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	for path, want := range map[string][]string{
 		"/dashboard": {"1 of 8 present" + rest + " 1 No school " + apart + " 1 open request", "X-1 2 absent"},
 		"/desk": {
-			"1 of 8 present" + rest + " 1 No school " + apart, "Late 1 Budi", "Departments: late or on leave 1 Guru",
+			"1 of 8 present" + rest + " 1 No school " + apart,
+			"Late 1 Show 1 Budi", "Departments: late or on leave 1 Show 1 Guru",
 			"Sick 1 · Excused 1 · On school duty 1 Ani", "Sinta X-1 · Sick", "Also on this list: 1 open request",
 		},
 		"/groups/1": {"1 Present" + rest + " 2 absent", "1 present · 1 late 1 of them above", apart},

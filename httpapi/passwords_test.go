@@ -20,7 +20,7 @@ func TestEasyPasswordsAreRefusedWhereverTheyAreSet(t *testing.T) {
 	for _, text := range []string{"Admin123!", "sman1cibadak", "Kusumawati09"} {
 		field := `"password":"` + text + `"`
 		for _, r := range []reply{
-			w.do(adminID, "POST", "/api/v1/users", `{"name":"Kusumawati","login":"kus","role":"student",`+field+`}`),
+			w.do(adminID, "POST", "/api/v1/users", `{"name":"Kusumawati","role":"admin",`+field+`}`),
 			w.do(adminID, "POST", "/api/v1/users/3/password", `{`+field+`}`),
 			w.do(aniID, "POST", "/api/v1/users/3/password", `{"current_password":"`+testPassword+`",`+field+`}`),
 		} {

@@ -145,6 +145,9 @@ func (a *API) handle(router *mux.Router, r *auth.Request) error {
 	if r.HasSession() {
 		a.activity.Note(r.Session(), attendance.MillisOf(r.Began))
 	}
+	if r.Caller != nil && r.Device != nil {
+		a.devices.Note(r.Device.ID, attendance.MillisOf(r.Began))
+	}
 	return route.Do(r)
 }
 

@@ -47,9 +47,14 @@ var checklistTexts = map[string][2]string{
 	"about.checklist": {"Langkah sampai hari pertama absen.", "The steps up to the first day of attendance."},
 
 	"checklist.tally":    {"{0} dari {1} langkah selesai", "{0} of {1} steps are done"},
-	"checklist.complete": {"Sekolah siap. Semua langkah selesai.", "The school is ready. All steps are done."},
+	"checklist.complete": {"Sekolah siap. Tidak ada langkah yang tersisa.", "The school is ready. No step is left."},
 	"checklist.done":     {"selesai", "done"},
+	"checklist.aside":    {"Lewati", "Skip"},
+	"checklist.skipped":  {"Dilewati.", "Skipped."},
+	"checklist.resume":   {"Kembalikan", "Put back"},
 	"checklist.start":    {"Mulai", "Start"},
+
+	"board.import": {"Impor siswa dari Dapodik atau Excel", "Import pupils from Dapodik or Excel"},
 
 	"step.hours":     {"Jam sekolah", "School hours"},
 	"todo.hours":     {"Periksa jam masuk, jam pulang, dan hari sekolah, lalu simpan.", "Check the start, the end and the school days, then save."},

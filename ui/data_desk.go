@@ -105,10 +105,14 @@ type DeskBoard struct {
 
 // DeskSection is a list of the front desk. Its key selects the texts.
 type DeskSection struct {
-	Key   string
-	Count int // may be more than Rows
-	Rows  []Pupil
+	Key    string
+	Count  int     // may be more than Shown
+	Rows   []Pupil // need action, or have just been settled
+	Folded []Pupil
 }
+
+// Shown returns the number of rows, also of folded ones.
+func (s DeskSection) Shown() int { return len(s.Rows) + len(s.Folded) }
 
 // Inside is the evacuation list.
 type Inside struct {

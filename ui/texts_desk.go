@@ -68,6 +68,8 @@ var deskTexts = map[string][2]string{
 	"desk.rest":         {"Hanya {0} yang tampil. Cari yang lain dengan namanya.", "Only {0} are shown. Find the others by name."},
 	"desk.also":         {"Juga di daftar ini:", "Also on this list:"},
 	"desk.settled":      {"{0} ditolak atau tetap datang", "{0} refused, or came anyway"},
+	"desk.folded":       {"Tampilkan {0}", "Show {0}"},
+	"desk.folded.more":  {"Tampilkan {0} lainnya", "Show {0} more"},
 	"desk.none":         {"Tidak ada.", "None."},
 	"desk.inside":       {"Di sekolah", "At school"},
 	"desk.outside":      {"Tidak di sekolah", "Not at school"},

@@ -1,8 +1,14 @@
 package pages
 
 import (
+	"cmp"
 	"fmt"
+	"net/http"
+	"slices"
 
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/checklist"
@@ -41,7 +47,42 @@ func (s *Site) steps() []step {
 }
 
 func (s *Site) checklistRoutes() []auth.Route {
-	return []auth.Route{get(checklistPath, access.Admins, blank(s.showChecklist))}
+	return []auth.Route{
+		get(checklistPath, access.Admins, blank(s.showChecklist)),
+		post(checklistPath, access.Admins, submit(checklistPath, "changed", s.showChecklist, s.setAside)),
+	}
+}
+
+// firstPage shows the checklist to an administrator until it is done, and otherwise the check-in page.
+func (s *Site) firstPage(r *auth.Request) error {
+	params := r.HTTP.URL.Query()
+	params.Del("lang")
+	if r.Kind() != access.Admin || s.Operator.Demo != nil || len(params) > 0 {
+		return s.home(r)
+	}
+	var steps ui.Steps
+	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
+		// During an upgrade no step can be put aside.
+		if tx.Meta().Level >= attendance.ItemLevel && !checklist.InUse(tx.ReadTx) {
+			steps, err = s.readSteps(tx)
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	if steps.Next() == "" {
+		return s.home(r)
+	}
+	return s.showChecklist(r, http.StatusOK, ui.Inputs{})
+}
+
+// setAside puts the step in the field aside aside, or takes up the one in the field resume.
+func (s *Site) setAside(r *auth.Request, in *form) error {
+	key := cmp.Or(in.text("aside"), in.text("resume"))
+	if !slices.ContainsFunc(s.steps(), func(st step) bool { return st.key == key && st.optional }) {
+		return invalid.New("aside", invalid.Unknown)
+	}
+	return checklist.SetAside(r.Context(), r.Caller, key, in.text("aside") != "")
 }
 
 func (s *Site) showChecklist(r *auth.Request, status int, in ui.Inputs) error {
@@ -57,12 +98,19 @@ func (s *Site) showChecklist(r *auth.Request, status int, in ui.Inputs) error {
 }
 
 func (s *Site) readSteps(tx *access.Scope) (all ui.Steps, err error) {
+	aside, err := checklist.Aside(tx.ReadTx)
+	if err != nil {
+		return nil, err
+	}
 	for _, st := range s.steps() {
 		p, err := st.progress(tx)
 		if err != nil {
 			return nil, fmt.Errorf("step %s of the checklist: %w", st.key, err)
 		}
-		all = append(all, ui.Step{Key: st.key, Href: st.path, Optional: st.optional, Done: p.Done, Figures: p.Figures})
+		all = append(all, ui.Step{
+			Key: st.key, Href: st.path, Done: p.Done, Figures: p.Figures,
+			Optional: st.optional, Aside: !p.Done && slices.Contains(aside, st.key),
+		})
 	}
 	return all, nil
 }

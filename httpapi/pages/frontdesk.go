@@ -98,8 +98,8 @@ func membersOf(rolls []register.Roll) (members []register.Member, groups map[uin
 	return members, groups
 }
 
-// readSections fills the lists, each with requests first and then the latest arrivals. The first three have the people
-// whom the figures count.
+// readSections fills the lists, those that need action first. Leave, skipping and late have the people whom the figures
+// count.
 func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) error {
 	members, groups := membersOf(slices.Concat(classes, others))
 	counted, rest := members[:d.People], members[d.People:]
@@ -112,10 +112,10 @@ func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) err
 		of    []register.Member
 		keeps func(register.Member) bool
 	}{
-		{"late", counted, register.Member.IsLate},
 		{"leave", counted, isOnLeaveList},
 		{"skipping", counted, register.Member.Skipping},
 		{"teachers", members, isMissingTeacher},
+		{"late", counted, register.Member.IsLate},
 		{"others", rest, needsTheDesk},
 	} {
 		var kept []register.Member
@@ -124,21 +124,64 @@ func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) err
 				kept = append(kept, m)
 			}
 		}
-		slices.SortStableFunc(kept, func(a, b register.Member) int {
-			requests := oneIf(hasRequest(b)) - oneIf(hasRequest(a))
-			return cmp.Or(requests, cmp.Compare(b.ArrivedAt, a.ArrivedAt))
-		})
-		section := ui.DeskSection{Key: list.key, Count: len(kept)}
-		for _, m := range kept[:min(len(kept), maxDeskRows)] {
-			p, err := b.deskRow(m, groups[m.ID])
-			if err != nil {
-				return err
-			}
-			section.Rows = append(section.Rows, p)
+		section, err := b.section(list.key, kept, groups)
+		if err != nil {
+			return err
 		}
 		d.Sections = append(d.Sections, section)
 	}
 	return nil
+}
+
+// The latest settled rows of a list stay unfolded for a while, for a late slip or to undo a decision.
+const (
+	maxRecentRows                   = 5
+	recentFor     attendance.Millis = 15 * 60_000
+)
+
+// section returns a list with requests first and then the latest changes. It folds the rows that are settled.
+func (b rows) section(key string, members []register.Member, groups map[uint64]string) (ui.DeskSection, error) {
+	section, changed := ui.DeskSection{Key: key, Count: len(members)}, make(map[uint64]attendance.Millis)
+	for _, m := range members {
+		var err error
+		if changed[m.ID], err = b.lastChange(m); err != nil {
+			return section, err
+		}
+	}
+	slices.SortStableFunc(members, func(a, b register.Member) int {
+		requests := oneIf(hasRequest(b)) - oneIf(hasRequest(a))
+		return cmp.Or(requests, cmp.Compare(changed[b.ID], changed[a.ID]))
+	})
+
+	recent := 0
+	for _, m := range members[:min(len(members), maxDeskRows)] {
+		p, err := b.deskRow(m, groups[m.ID])
+		switch {
+		case err != nil:
+			return section, err
+		case hasRequest(m) || m.Skipping() || isMissingTeacher(m) && !m.Excused():
+			section.Rows = append(section.Rows, p)
+		case recent < maxRecentRows && b.tx.Now()-changed[m.ID] < recentFor:
+			section.Rows = append(section.Rows, p)
+			recent++
+		default:
+			section.Folded = append(section.Folded, p)
+		}
+	}
+	return section, nil
+}
+
+// lastChange returns when a member arrived or one of their notes changed, whichever is later.
+func (b rows) lastChange(m register.Member) (attendance.Millis, error) {
+	last := m.ArrivedAt
+	for _, note := range m.Notes {
+		change, err := b.tx.Event(note.Seq)
+		if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
+			return 0, err
+		}
+		last = max(last, change.At)
+	}
+	return last, nil
 }
 
 // deskRow returns a row with the notes of the day.

@@ -26,11 +26,16 @@ func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
 		return err
 	}
 	contacts := s.Machines.Contacts(r.Context())
+	heard, _ := s.Devices.Last(r.Context())
 	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		known, unknown, err := machines.List(tx.ReadTx, contacts)
 		zone := site(tx.Params().Zone)
 		for _, m := range known {
-			d.Known = append(d.Known, zone.machine(m))
+			row := zone.machine(m)
+			if at := heard[m.ID]; at > m.Contact.At { // its node has restarted, and kept only the time
+				row.At, row.Address = zone.local(at), ""
+			}
+			d.Known = append(d.Known, row)
 		}
 		for _, c := range unknown {
 			d.Unknown = append(d.Unknown, zone.contact(c))

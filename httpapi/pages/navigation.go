@@ -17,7 +17,7 @@ var navigation = map[attendance.Role][]ui.NavItem{
 	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "account", Href: accountPath}},
 	attendance.Teacher: {{Key: "home", Href: "/"}, {Key: "more", Href: morePath}},
 	attendance.Admin: {
-		{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "dashboard", Href: "/dashboard"},
+		{Key: "home", Href: checkInPath}, {Key: "history", Href: historyPath}, {Key: "dashboard", Href: "/dashboard"},
 		{Key: "cluster", Href: "/cluster"}, {Key: "admin", Href: adminPath},
 	},
 }

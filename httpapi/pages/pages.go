@@ -18,6 +18,7 @@ import (
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
 	"hadir/school/access"
+	"hadir/school/access/activity"
 	"hadir/school/admin"
 	"hadir/school/backups"
 	"hadir/school/checkin"
@@ -38,6 +39,7 @@ type Config struct {
 	People   *people.People
 	Importer *roster.Importer
 	Machines *machines.Machines
+	Devices  *activity.Devices
 	CheckIns *checkin.Service
 	Operator *admin.Operator
 	Servers  *servers.Tokens

@@ -12,6 +12,7 @@ import (
 // Paths that pages link to.
 const (
 	accountPath   = "/account"
+	checkInPath   = "/check-in"
 	historyPath   = "/history"
 	deskPath      = "/desk"
 	morePath      = "/more"
@@ -65,11 +66,12 @@ func (s *Site) Routes() []auth.Route {
 	person := access.Admins.About(access.Person)
 	pupil, class := access.Staff.About(access.Person), access.Staff.About(access.OneGroup)
 	table := []auth.Route{
-		get("/", access.Browsers.About(access.Self), s.home),
+		get("/", access.Browsers.About(access.Self), s.firstPage),
+		get(checkInPath, access.SignedIn.About(access.Self), s.home),
 		post("/sign-in", access.Browsers, s.signIn),
 		post("/sign-out", access.Browsers, s.signOut).ForRescue(),
 		post("/sign-out/everywhere", access.SignedIn.About(access.Self), s.signOutEverywhere).ForRescue(),
-		post("/check-in", access.SignedIn.About(access.Self), s.checkIn).ForCheckIn(),
+		post(checkInPath, access.SignedIn.About(access.Self), s.checkIn).ForCheckIn(),
 		part("/today", access.SignedIn.About(access.Self), partOf(s, "today", s.latestToday)),
 		part("/pulse", access.Browsers, s.pulsePart),
 		get(historyPath, access.SignedIn.About(access.Self), blank(s.showHistory)),

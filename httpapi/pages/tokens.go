@@ -21,6 +21,9 @@ func (s *Site) tokens(r *auth.Request) error { return s.showTokens(r, http.Statu
 // maxChoices bounds the groups that the form offers.
 const maxChoices = 1_000
 
+// connectedFor is for how long after its last request a device counts as connected. A kiosk asks every 20 s.
+const connectedFor attendance.Millis = 2 * 60_000
+
 // showTokens shows the list of devices with the form for a new one, in which groups may have
 // been picked.
 func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uint64) error {
@@ -32,6 +35,8 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 	if err := withKey(r, &d.Form); err != nil {
 		return err
 	}
+	heard, complete := s.Devices.Last(r.Context())
+	d.Partial = !complete
 	var err error
 	d.List, err = readList(r, q, tokensPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
 		tokens, next, err := people.Tokens(tx.ReadTx, after, input.DefaultLimit)
@@ -44,6 +49,9 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 				ID: t.ID, Name: t.Name, Revoked: t.Revoked, Created: zone.local(t.CreatedAt), Everybody: len(t.Groups) == 0,
 				Scope: t.Scope.String(), Unpaired: t.PairBy != 0,
 				Expired: t.PairBy != 0 && !t.CanPair(attendance.MillisOf(r.Began), tx.Meta().SetBack),
+			}
+			if at := heard[t.ID]; at != 0 {
+				row.Heard, row.Connected = zone.local(at), tx.Now()-at < connectedFor
 			}
 			if row.Owner, err = names(t.Owner); err != nil {
 				return 0, err

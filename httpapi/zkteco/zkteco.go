@@ -22,12 +22,16 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/access/activity"
 	"hadir/school/machines"
 	"hadir/school/problem"
 )
 
 // Handlers serves the requests of machines.
-type Handlers struct{ Machines *machines.Machines }
+type Handlers struct {
+	Machines *machines.Machines
+	Devices  *activity.Devices
+}
 
 // Limits of a request. A machine may send its whole memory at once, over a slow link.
 const (
@@ -62,6 +66,7 @@ func (h Handlers) admit(respond func(*auth.Request) (string, error)) func(*auth.
 		if err != nil {
 			return err
 		}
+		h.Devices.Note(r.Device.ID, attendance.MillisOf(r.Began))
 		text, err := respond(r)
 		if err != nil {
 			return err

@@ -1,4 +1,5 @@
-// Package checklist computes from the state how far a school has come with its setup. Nothing is ticked by hand.
+// Package checklist computes from the state how far a school has come with its setup. Nothing is ticked by hand,
+// but a school can put aside a step that it does not want.
 package checklist
 
 import (

@@ -1,7 +1,7 @@
 // Package activity remembers when each session has reached a node. A phone that claims to have been offline may have
-// been online since.
+// been online since. [Devices] does the same for kiosks, screens and machines.
 //
-// Each node has its own log, in memory: a replicated one would turn every read into a write. So a time that the package
+// Each node has its own [Log], in memory: a replicated one would turn every read into a write. So a time that it
 // returns is certain, and one is missing if its node has restarted or does not answer.
 package activity
 

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/http/pprof"
 	"os"
+	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -252,6 +253,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node, MetricsAllow: n.scrapers,
 		StreamLimits: stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
 		Incomplete:   n.incomplete.Reasons,
+		DevicesFile:  filepath.Join(n.DataDir, "devices.json"),
 	}
 	if config.Backups, err = n.newBackups(backupKeys, measure); err != nil {
 		return err

@@ -83,6 +83,9 @@ func TestChangedFirstStartFlagsAreLogged(t *testing.T) {
 		{"zone and password", func(o *Options) {
 			o.TimeZone, o.AdminPasswordFile = "Asia/Jakarta", secretFile(t, "rahasia lain")
 		}, []string{"--time-zone applies", "--admin-password-file applies"}},
+		{"well-known password", func(o *Options) {
+			o.AdminPasswordFile = secretFile(t, "rahasia123!")
+		}, []string{"--admin-password-file applies"}},
 		{"vote and administrator", func(o *Options) {
 			o.NonVoter, o.AdminEmail = true, "wakil@sekolah.example"
 		}, []string{"--non-voter applies", "--admin-email applies"}},

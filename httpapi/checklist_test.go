@@ -1,0 +1,131 @@
+package httpapi_test
+
+import (
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/httpapi"
+	"hadir/school/facts"
+)
+
+func withoutDemo(c *httpapi.Config) { c.Demo, c.Accounts = nil, nil }
+
+var stepPattern = regexp.MustCompile(`id="step-(\w+)" data-state="(\w+)"`)
+
+// steps returns the state of each step on a page of the administrator.
+func (w *world) steps(path string) map[string]string {
+	w.t.Helper()
+	states := make(map[string]string)
+	for _, m := range stepPattern.FindAllStringSubmatch(w.wantPage(w.get(adminID, path), http.StatusOK), -1) {
+		states[m[1]] = m[2]
+	}
+	return states
+}
+
+func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
+	w := newWorld(t, withoutDemo)
+	week := attendance.Version{Since: 20_000, Week: facts.UsualWeek()}
+	w.node.setUp(t, attendance.PutFact{Content: facts.NewSiteSchedule(week)})
+	w.node.setUp(t, attendance.PutFact{Content: facts.SiteAssignment(1)})
+	want := func(step, state string) {
+		t.Helper()
+		if got := w.steps("/")[step]; got != state {
+			t.Fatalf("step %s is %q, want %q", step, got, state)
+		}
+	}
+	api := func(method, path, body string) {
+		t.Helper()
+		if r := w.do(adminID, method, "/api/v1"+path, body); r.StatusCode >= http.StatusMultipleChoices {
+			t.Fatalf("%s: %s", path, r.body)
+		}
+	}
+	want("people", "done")
+	w.wantPage(w.get(adminID, "/check-in"), http.StatusOK, `class="checkin"`)
+	w.wantPage(w.get(teacherID, "/"), http.StatusOK, `class="checkin"`)
+	w.wantPage(w.get(adminID, "/admin"), http.StatusOK, "langkah selesai")
+
+	// The hours of a new cluster count once a person has saved them, also unchanged.
+	want("hours", "open")
+	day := `[{"start":"07:00","end":"14:15"}]`
+	api("PATCH", "/schedules/1", fmt.Sprintf(`{"since":%q,"week":[%s[],[]]}`, week.Since, strings.Repeat(day+",", 5)))
+	want("hours", "done")
+
+	want("calendar", "open")
+	api("POST", "/special-days", `{"name":"Libur","first":"2027-02-08","kind":"off"}`)
+	want("calendar", "done")
+
+	for _, pupil := range []int{aniID, budiID, citraID} {
+		want("cards", "open")
+		api("PUT", fmt.Sprintf("/users/%d/identifiers/card", pupil), fmt.Sprintf(`{"value":"056353748%d"}`, pupil))
+		w.wantPage(w.get(adminID, "/"), http.StatusOK, fmt.Sprintf("%d dari 3 siswa", pupil-aniID+1))
+	}
+	want("cards", "done")
+
+	api("POST", "/tokens", `{"name":"Belum dipasangkan","scope":"kiosk"}`)
+	want("kiosk", "open")
+	w.wantDone(w.postForm(adminID, "/admin/checklist", "aside=kiosk"), "/admin/checklist", "changed")
+	want("kiosk", "aside")
+	w.wantDone(w.postForm(adminID, "/admin/checklist", "resume=kiosk"), "/admin/checklist", "changed")
+	want("kiosk", "open")
+	api("POST", "/tokens", `{"name":"Pembaca"}`)
+	want("kiosk", "done")
+
+	for _, form := range []string{"aside=counting", "aside=nothing", ""} {
+		w.wantPage(w.postForm(adminID, "/admin/checklist", form), http.StatusBadRequest)
+	}
+	for step, state := range w.steps("/") {
+		if state == "open" && step != "counting" {
+			w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "changed")
+		}
+	}
+	params := attendance.DefaultParams()
+	for _, params.CountsFrom = range []attendance.Day{attendance.Undecided, 20_900} {
+		want("counting", "open")
+		w.node.setUp(t, attendance.SetParams{Params: params})
+	}
+	w.wantPage(w.get(adminID, "/"), http.StatusOK, `class="checkin"`)
+	w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, "Sekolah siap", "Mulai 23 Mar 2027")
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin"), http.StatusOK), "langkah selesai")
+}
+
+func TestSchoolInUseAndDemoKeepTheirFirstPage(t *testing.T) {
+	if steps := newWorld(t).steps("/"); len(steps) > 0 {
+		t.Errorf("the demo begins with %v", steps)
+	}
+
+	w := newWorld(t, withoutDemo)
+	for _, kind := range []string{"in", "out"} {
+		if len(w.steps("/")) == 0 {
+			t.Fatal("a few check-ins have ended the checklist")
+		}
+		for _, pupil := range []int{aniID, budiID, citraID} {
+			w.want(w.do(pupil, "POST", "/api/v1/checkins", `{"type":"`+kind+`"}`), http.StatusCreated, "")
+		}
+	}
+	w.wantPage(w.get(adminID, "/"), http.StatusOK, `class="checkin"`)
+	if got := w.steps("/admin/checklist")["counting"]; got != "done" {
+		t.Errorf("a school that counts all days is asked for the first: %s", got)
+	}
+}
+
+func TestDevicesShowTheirLastContactAfterARestart(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "devices.json")
+	keep := func(c *httpapi.Config) { c.DevicesFile = file }
+	w := newWorld(t, keep)
+	secret, _ := w.do(adminID, "POST", "/api/v1/tokens", `{"name":"Gerbang"}`).doc["token"].(string)
+	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Belum ada kontak yang tercatat")
+	w.do(0, "POST", "/api/v1/checkins", `{"type":"in","user_id":3}`, "Authorization", "Bearer "+secret)
+	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Terhubung, pukul", "Ada server yang tidak menjawab")
+	w.api.Close(t.Context())
+
+	w = newWorld(t, keep)
+	w.do(adminID, "POST", "/api/v1/tokens", `{"name":"Gerbang"}`)
+	w.clock.Advance(10 * time.Minute)
+	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Terakhir terhubung 23 Nov 2026")
+}

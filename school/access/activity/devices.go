@@ -1,0 +1,136 @@
+package activity
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"os"
+	"sync"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+)
+
+const (
+	questionDevices = "activity.devices"
+	// devicesTimeout bounds the delay of a page by a node that hangs.
+	devicesTimeout = 500 * time.Millisecond
+)
+
+// Heard has the time of the last request of each device, by the id of its token.
+type Heard map[uint64]attendance.Millis
+
+// Devices remembers when each device has last reached this node. A file keeps the times across a restart, to within a
+// minute. Its methods may be called concurrently.
+type Devices struct {
+	peers Peers
+	log   *slog.Logger
+	path  string
+	saver sync.WaitGroup
+
+	mu       sync.Mutex
+	heard    Heard
+	saved    Heard // as in the file, or about to be written
+	isDirty  bool  // saved has yet to be written
+	isSaving bool
+	isClosed bool
+}
+
+// OpenDevices reads the file at path, and answers the other nodes from now on. With an empty path the times are only
+// in memory. An unreadable file is logged and replaced. End it with Close.
+func OpenDevices(peers Peers, log *slog.Logger, path string) *Devices {
+	d := &Devices{peers: peers, log: log, path: path, heard: Heard{}, saved: Heard{}}
+	if path != "" {
+		var stored Heard
+		content, err := os.ReadFile(path)
+		if err == nil {
+			err = json.Unmarshal(content, &stored)
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			log.Warn("cannot read when devices were last heard", "file", path, "error", err)
+		}
+		maps.Copy(d.heard, stored)
+		maps.Copy(d.saved, stored)
+	}
+	peers.Answer(questionDevices, func(context.Context, []byte) ([]byte, error) { return json.Marshal(d.own()) })
+	return d
+}
+
+// Note records a request of a device. It does not wait for the disk.
+func (d *Devices) Note(token uint64, now attendance.Millis) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.heard[token] = now
+	if saved := d.saved[token]; d.path == "" || d.isClosed || saved-minute < now && now < saved+minute {
+		return
+	}
+	d.saved[token], d.isDirty = now, true
+	if !d.isSaving {
+		d.isSaving = true
+		d.saver.Go(d.save)
+	}
+}
+
+// save writes the file until it is up to date. It does not sync: a power cut loses only these times.
+func (d *Devices) save() {
+	for times := d.unsaved(); times != nil; times = d.unsaved() {
+		content, err := json.Marshal(times)
+		if err == nil {
+			err = os.WriteFile(d.path+".new", content, 0o600)
+		}
+		if err == nil {
+			err = os.Rename(d.path+".new", d.path)
+		}
+		if err != nil {
+			d.log.Warn("cannot write when devices were last heard", "error", err)
+		}
+	}
+}
+
+// unsaved returns the times that save must write, or nil to end it.
+func (d *Devices) unsaved() Heard {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if !d.isDirty {
+		d.isSaving = false
+		return nil
+	}
+	d.isDirty = false
+	return maps.Clone(d.heard)
+}
+
+func (d *Devices) own() Heard {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return maps.Clone(d.heard)
+}
+
+// Last returns the latest times of all nodes. complete reports whether each node has answered in time.
+func (d *Devices) Last(ctx context.Context) (last Heard, complete bool) {
+	ctx, cancel := context.WithTimeout(ctx, devicesTimeout)
+	defer cancel()
+	status := d.peers.Status()
+	others, err := cluster.Gather[Heard](ctx, status, d.peers.Ask, questionDevices, nil)
+	if err != nil {
+		d.log.Debug("cannot ask a node for devices", "error", err)
+	}
+	last = d.own()
+	for _, heard := range others {
+		for token, at := range heard {
+			last[token] = max(last[token], at)
+		}
+	}
+	return last, len(others) >= len(status.Nodes)-1
+}
+
+// Close waits for the file, which later requests leave as it is. It may be called again.
+func (d *Devices) Close() {
+	d.mu.Lock()
+	d.isClosed = true
+	d.mu.Unlock()
+	d.saver.Wait()
+}
