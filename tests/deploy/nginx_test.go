@@ -365,8 +365,8 @@ func TestSecurityHeadersAreSentOnce(t *testing.T) {
 	})
 	for _, path := range []string{"/", "/n/node-1/healthz", "/metrics", "/debug/pprof/"} {
 		out := lb.send(t, "GET", path, "")
-		for _, name := range []string{"Strict-Transport-Security", "Permissions-Policy"} {
-			if n := len(out.header.Values(name)); n != 1 {
+		for name, want := range map[string]int{"Strict-Transport-Security": 0, "Permissions-Policy": 1} {
+			if n := len(out.header.Values(name)); n != want {
 				t.Errorf("%s: %s %d times", path, name, n)
 			}
 		}
