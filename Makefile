@@ -9,10 +9,12 @@ MAKEFLAGS += --no-builtin-rules
 # go.mod, so that their dependencies cannot move ours.
 GOLANGCI_VERSION    := v2.15.0
 GOVULNCHECK_VERSION := v1.9.0
+PEBBLE_VERSION      := v2.10.3
 RUFF_VERSION        := 0.16.9
 TOOLS       := $(CURDIR)/.cache/bin
 GOLANGCI    := $(TOOLS)/golangci-lint@$(GOLANGCI_VERSION)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck@$(GOVULNCHECK_VERSION)/govulncheck
+PEBBLE      := $(TOOLS)/pebble@$(PEBBLE_VERSION)/pebble
 RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
 ESLINT      := tests/tools/eslint
 
@@ -218,6 +220,14 @@ $(GOLANGCI): .golangci.yml
 
 $(GOVULNCHECK):
 	GOBIN=$(@D) go install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)
+
+$(PEBBLE):
+	GOBIN=$(@D) go install github.com/letsencrypt/pebble/v2/cmd/pebble@$(PEBBLE_VERSION)
+
+# The long tests of ACME ask for the path of their authority.
+.PHONY: pebble
+pebble: $(PEBBLE)
+	@echo $(PEBBLE)
 
 .PHONY: tools
 tools: $(GOLANGCI) $(GOVULNCHECK) linters ## the pinned tools of make check

@@ -254,6 +254,9 @@ var probes = map[string]probe{
 	"POST /api/v1/roll-calls":     {body: `{"group_id":{group},"date":"2026-11-23","missing":[]}`, noOwn: true},
 	"GET /api/v1/roll-calls/{id}": {path: "/api/v1/roll-calls/{group}", noOwn: true},
 
+	"POST /admin/address":        button("", "method=http&domain=a.sch.id"),
+	"POST /admin/address/delete": button("", "delete=domain"),
+
 	"GET /api/v1/recap":     {shows: `"user_id":{user},`, noOwn: true},
 	"GET /recap":            {path: "/recap?all=true", shows: `href="/people/{user}/days`, noOwn: true},
 	"POST /api/v1/closings": {body: `{"month":"2026-10"}`, want: []int{http.StatusConflict}},
@@ -352,7 +355,8 @@ type matrix struct {
 
 func newMatrix(t *testing.T) *matrix {
 	t.Helper()
-	m := &matrix{world: newWorld(t, withJob), record: make(map[int]string), key: make(map[int]string), at: make(map[int]string)}
+	w := newWorld(t, withJob, withOwnHTTPS)
+	m := &matrix{world: w, record: make(map[int]string), key: make(map[int]string), at: make(map[int]string)}
 	// Sign tokens here: a sign-in hashes a password, and many cells need a new world.
 	var sessions []attendance.Body
 	for user := range emails {

@@ -31,6 +31,7 @@ import (
 	"hadir/school/admin"
 	"hadir/school/backups"
 	"hadir/school/checkin"
+	"hadir/school/domain"
 	"hadir/school/incomplete"
 	"hadir/school/machines"
 	"hadir/school/password"
@@ -77,6 +78,8 @@ type Config struct {
 	Incomplete func() incomplete.Reasons
 	// BackupKey encrypts backups.
 	BackupKey []byte
+	// Address has the domain and the certificates. Optional: the node serves plain HTTP.
+	Address domain.Service
 	// StreamLimits are optional.
 	StreamLimits stream.Limits
 	// Exported returns the kinds of the export targets that have an event. It must not
@@ -194,6 +197,7 @@ func New(c Config) (*API, error) {
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
 	})
 	a.pages, err = pages.New(pages.Config{
+		Address: c.Address,
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: acts,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node),

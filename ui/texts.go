@@ -82,6 +82,7 @@ var texts = merge(
 	setupTexts,
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
 	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts, serverTexts,
+	addressTexts,
 	menuTexts, checklistTexts, groupTexts,
 	backupTexts,
 )

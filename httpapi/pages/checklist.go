@@ -39,6 +39,7 @@ func (s *Site) steps() []step {
 		{key: "calendar", path: calendarPath, optional: true, progress: checklist.Calendar},
 		{key: "cards", path: cardsPath, optional: true, progress: checklist.Cards},
 		{key: "kiosk", path: tokensPath + "?scope=kiosk", optional: true, progress: checklist.Kiosk},
+		{key: "address", path: addressPath, optional: true, progress: s.domainProgress},
 		{key: "counting", path: paramsPath + "#" + countsField, progress: checklist.Counting},
 		{key: "backup", path: backupsPath, optional: true, progress: s.backupProgress},
 		{key: "sheet", path: sheetPath, optional: true, progress: s.sheetProgress},

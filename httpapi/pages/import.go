@@ -221,7 +221,9 @@ func (s *Site) slips(r *auth.Request) error {
 				byClass[row.Class] = append(byClass[row.Class], slip)
 			}
 		}
-		d := ui.Slips{Back: importsPath + job.ID, Address: r.HTTP.Host, Classes: slices.Collect(maps.Values(byClass))}
+		d := ui.Slips{
+			Back: importsPath + job.ID, Address: s.printedURL(r), Classes: slices.Collect(maps.Values(byClass)),
+		}
 		grade.Sort(d.Classes, func(class []ui.Slip) string { return class[0].Class })
 		return s.screen(r, http.StatusOK, "admin", d)
 	})

@@ -61,6 +61,7 @@ func adminMenu() []adminGroup {
 			{key: "cluster", path: "/cluster"},
 			addServerPage,
 			backupsPage,
+			addressPage,
 		}, diagnostics: []adminPage{
 			{key: "audit", path: auditPath},
 			{key: "journal", path: journalPath},

@@ -22,6 +22,7 @@ import (
 	"hadir/school/admin"
 	"hadir/school/backups"
 	"hadir/school/checkin"
+	"hadir/school/domain"
 	"hadir/school/machines"
 	"hadir/school/people"
 	"hadir/school/problem"
@@ -46,6 +47,7 @@ type Config struct {
 	Backups  *backups.Backups
 	Live     *live.Live
 	Journal  *journal.Journal
+	Address  domain.Service
 	Accounts []admin.Account // of a demo
 }
 

@@ -99,7 +99,7 @@ func (s *Site) createToken(r *auth.Request) error {
 	}
 	d := ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == "", ForScript: token.Owner != 0}
 	if token.Scope.NeedsPairing() {
-		d.PairAt = r.HTTP.Host + auth.PathOf(token.Scope)
+		d.PairAt = s.printedURL(r) + auth.PathOf(token.Scope)
 	}
 	return s.showTokens(r, http.StatusCreated, d, nil)
 }

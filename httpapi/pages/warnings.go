@@ -16,6 +16,7 @@ func (s *Site) warners() []warner {
 	return []warner{
 		s.warnOfServers,
 		s.warnOfBackups,
+		s.warnOfCertificate,
 		warnOfHeldData,
 	}
 }

@@ -4,7 +4,7 @@ package itemstest
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
+	"crypto/rand" //nolint:depguard // only tests import this package
 	"path/filepath"
 	"sync"
 	"testing"

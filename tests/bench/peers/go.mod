@@ -6,7 +6,7 @@ require (
 	github.com/gorilla/websocket v1.5.3
 	go.etcd.io/etcd/client/v3 v3.7.1
 	go.etcd.io/etcd/server/v3 v3.7.1
-	go.uber.org/zap v1.27.1
+	go.uber.org/zap v1.28.0
 	hadir v0.0.0
 )
 

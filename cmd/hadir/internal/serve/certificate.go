@@ -30,7 +30,7 @@ func (p *settings) loadCertificate() error {
 
 // reloadCertificate replaces the certificate for new connections. Open ones continue.
 func (n *running) reloadCertificate() {
-	if n.tls == nil {
+	if n.TLSCert == "" {
 		n.log.Info("ignored SIGHUP: this node has no certificate to reload")
 		return
 	}

@@ -19,6 +19,7 @@ import (
 	"hadir/cluster"
 	"hadir/cluster/transport"
 	"hadir/cmd/hadir/internal/choices"
+	"hadir/cmd/hadir/internal/https"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/cmd/hadir/internal/setup"
 	"hadir/export"
@@ -80,7 +81,8 @@ type Options struct {
 	// Chosen is what /setup or hadir join has stored; nil for a node that runs by flags alone. Run sets it.
 	Chosen *choices.Choices `kong:"-"`
 
-	keyComes bool // the setup has yet to create the cluster key
+	webPorts https.Ports // replace 80 and 443 in tests
+	keyComes bool        // the setup has yet to create the cluster key
 }
 
 // settings are the validated options and the content of their files.

@@ -20,6 +20,7 @@ import (
 
 	"hadir/cluster"
 	"hadir/cluster/faults"
+	"hadir/cmd/hadir/internal/https"
 	"hadir/cmd/hadir/internal/local"
 	"hadir/export"
 	"hadir/export/webhook"
@@ -134,6 +135,7 @@ type running struct {
 	cache      *cache.Cache // nil without Redis
 	exporter   *export.Exporter
 	api        *httpapi.API
+	certs      *https.Manager // nil unless the node was set up, and has no --tls-cert
 	server     *http.Server
 	machines   *http.Server // nil without --machine-addr
 	draining   atomic.Bool
@@ -142,6 +144,7 @@ type running struct {
 
 	stopQueue func() // nil before startQueue
 	stopJobs  func() // nil before runJobs
+	stopCerts func() // nil unless certs runs
 	stopLocal func() // nil unless startLocal has succeeded
 
 	// Same as queue and api, for goroutines that start before them.
@@ -183,7 +186,7 @@ func (n *running) start(ctx context.Context) error {
 	if err := n.startDebug(); err != nil {
 		return err
 	}
-	public := httpURL(n.HTTPAdvertise, n.listener.Addr().String(), n.host, n.tls != nil)
+	public := httpURL(n.HTTPAdvertise, n.listener.Addr().String(), n.host, n.speaksHTTPS())
 	measure := metrics.New(n.proc.Version)
 	n.node, err = cluster.Start(ctx, cluster.Config{
 		Name: n.NodeID, DataDir: n.DataDir, BoltLog: n.LogStore == "boltdb",
@@ -258,6 +261,9 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 	if config.Backups, err = n.newBackups(backupKeys, measure); err != nil {
 		return err
 	}
+	if config.Address, err = n.newAddress(); err != nil {
+		return err
+	}
 	if n.cache != nil {
 		config.Cache = n.cache
 	}
@@ -281,13 +287,12 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		return err
 	}
 	n.runJobs()
-	handler, err := n.welcome(n.unlessDraining(n.api))
+	handler, err := n.welcome(n.redirect(n.unlessDraining(n.api)))
 	if err != nil {
 		return err
 	}
 	n.server = httpapi.NewServer(handler, n.log)
-	n.server.TLSConfig = n.tls
-	go n.serve("HTTP server", n.server, n.listener)
+	n.servePages()
 	return nil
 }
 
@@ -409,7 +414,7 @@ func (n *running) shutdown() error {
 // stopBackground stops queue, jobs, webhooks, cache and the local port, and then closes the connection to Redis.
 func (n *running) stopBackground() {
 	var all sync.WaitGroup // each may wait for a Redis that hangs
-	for _, stop := range []func(){n.stopJobs, n.stopQueue, n.stopLocal} {
+	for _, stop := range []func(){n.stopJobs, n.stopQueue, n.stopCerts, n.stopLocal} {
 		if stop != nil {
 			all.Go(stop)
 		}

@@ -1,0 +1,166 @@
+// Package acme orders one certificate from an ACME authority, with certmagic. When to order, and which node does it,
+// is the matter of package https. Nothing of certmagic runs before the first order.
+//
+// The account and the open HTTP-01 challenge are in an item, so that any node can order, and any node can answer.
+//
+// A test cannot reach a real authority, DNS provider or resolver: every request passes [permit] first, which in a
+// test binary refuses all hosts but loopback.
+package acme
+
+import (
+	"cmp"
+	"context"
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"net"
+	"net/url"
+	"strings"
+
+	"github.com/caddyserver/certmagic"
+	rfc8555 "github.com/mholt/acmez/v3/acme"
+	"go.uber.org/zap"
+
+	"hadir/school/domain"
+	"hadir/school/items"
+)
+
+// Client talks to the authority and the DNS provider of the settings.
+type Client struct {
+	Settings domain.Settings
+	Items    *items.System
+	// HTTP is an address at which this node serves [Client.Answer].
+	HTTP *net.TCPAddr
+
+	api string // replaces the host of the provider's API in tests
+}
+
+// Error is a failed order. Its text has no secret.
+type Error struct {
+	Fault  domain.Fault
+	Detail string
+}
+
+// Error implements error.
+func (e *Error) Error() string { return e.Detail }
+
+// Order returns a new certificate with its chain and its key, in PEM. The caller must be the only one that orders.
+// The error is an *Error.
+func (c *Client) Order(ctx context.Context) ([]byte, error) {
+	both, err := c.order(ctx)
+	if err != nil {
+		return nil, c.explain(err)
+	}
+	return both, nil
+}
+
+func (c *Client) order(ctx context.Context) ([]byte, error) {
+	roots, err := c.Settings.Roots()
+	if err != nil {
+		return nil, err
+	}
+	template := certmagic.ACMEIssuer{
+		CA: cmp.Or(c.Settings.Directory, certmagic.LetsEncryptProductionCA), TrustedRoots: roots, Agreed: true,
+		HTTPProxy: proxyIfPermitted, Logger: zap.NewNop(), DisableTLSALPNChallenge: true,
+	}
+	if c.Settings.Method == domain.HTTP {
+		// certmagic finds this address in use, and leaves the answer to its owner.
+		template.ListenHost, template.AltHTTPPort = c.HTTP.IP.String(), c.HTTP.Port
+	} else {
+		template.DNS01Solver = &solver{Client: c, provider: c.provider()}
+	}
+
+	var config *certmagic.Config
+	cache := certmagic.NewCache(certmagic.CacheOptions{
+		GetConfigForCert: func(certmagic.Certificate) (*certmagic.Config, error) { return config, nil },
+		Logger:           zap.NewNop(),
+	})
+	defer cache.Stop()
+	config = certmagic.New(cache, certmagic.Config{Storage: storage{c.Items}, Logger: zap.NewNop()})
+
+	csr, key, err := newRequest(c.Settings.Domain)
+	if err != nil {
+		return nil, err
+	}
+	issued, err := certmagic.NewACMEIssuer(config, template).Issue(ctx, csr)
+	if err != nil {
+		return nil, err
+	}
+	both := append(append(issued.Certificate, '\n'), key...)
+	pair, err := tls.X509KeyPair(both, both)
+	if err != nil {
+		return nil, err
+	}
+	return both, pair.Leaf.VerifyHostname(c.Settings.Domain)
+}
+
+// newRequest returns the request for a certificate, and its new key in PEM.
+func newRequest(name string) (*x509.CertificateRequest, []byte, error) {
+	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	if err != nil {
+		return nil, nil, err
+	}
+	der, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{DNSNames: []string{name}}, key)
+	if err != nil {
+		return nil, nil, err
+	}
+	csr, err := x509.ParseCertificateRequest(der)
+	if err != nil {
+		return nil, nil, err
+	}
+	text, err := certmagic.PEMEncodePrivateKey(key)
+	return csr, text, err
+}
+
+// maxDetail bounds the text of an error, which may quote a whole response.
+const maxDetail = 600
+
+func (c *Client) explain(err error) *Error {
+	detail := err.Error()
+	if secret := c.Settings.Secret; secret != "" {
+		detail = strings.NewReplacer(secret, "[secret]", url.QueryEscape(secret), "[secret]").Replace(detail)
+	}
+	return &Error{Fault: c.faultOf(err), Detail: strings.ToValidUTF8(detail[:min(len(detail), maxDetail)], "")}
+}
+
+func (c *Client) faultOf(err error) domain.Fault {
+	if errors.Is(err, errRefused) {
+		return domain.WrongSecret
+	}
+	if errors.Is(err, errProvider) {
+		return domain.ProviderUnreachable
+	}
+	if problem, ok := errors.AsType[rfc8555.Problem](err); ok {
+		return faultOfProblem(problem.Type, c.Settings.Method)
+	}
+	if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+		return domain.AuthorityUntrusted
+	}
+	if _, ok := errors.AsType[*url.Error](err); ok {
+		return domain.AuthorityUnreachable
+	}
+	return domain.OtherFault
+}
+
+// faultOfProblem translates an error type of RFC 8555, section 6.7.
+func faultOfProblem(kind string, method domain.Method) domain.Fault {
+	fault, ok := map[string]domain.Fault{
+		rfc8555.ProblemTypeDNS:               domain.UnknownName,
+		rfc8555.ProblemTypeConnection:        domain.PortClosed,
+		rfc8555.ProblemTypeUnauthorized:      domain.PointsElsewhere,
+		rfc8555.ProblemTypeIncorrectResponse: domain.PointsElsewhere,
+		rfc8555.ProblemTypeTLS:               domain.PointsElsewhere,
+	}[kind]
+	switch {
+	case kind == rfc8555.ProblemTypeRateLimited:
+		return domain.RateLimited
+	case !ok:
+		return domain.OtherFault
+	case method != domain.HTTP:
+		return domain.RecordUnseen
+	}
+	return fault
+}

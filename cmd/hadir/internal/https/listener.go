@@ -1,0 +1,113 @@
+package https
+
+import (
+	"crypto/tls"
+	"io"
+	"net"
+	"sync"
+	"time"
+)
+
+const (
+	// firstByteTimeout bounds the silence of a new connection.
+	firstByteTimeout = 5 * time.Second
+	// handshakeRecord is the first byte of TLS. No HTTP method begins with it.
+	handshakeRecord = 0x16
+)
+
+// Listen returns a listener for both TLS and plain HTTP, for http.Server.Serve.
+func Listen(inner net.Listener, config *tls.Config) net.Listener {
+	l := &listener{Listener: inner, config: config.Clone(), accepted: make(chan accepted), closed: make(chan struct{})}
+	l.config.NextProtos = []string{"h2", "http/1.1"}
+	go l.run()
+	return l
+}
+
+type listener struct {
+	net.Listener
+	config   *tls.Config
+	accepted chan accepted
+	closed   chan struct{}
+	close    sync.Once
+}
+
+type accepted struct {
+	conn net.Conn
+	err  error
+}
+
+// run accepts connections. Each is told apart in its own goroutine, so that a silent one delays no other.
+func (l *listener) run() {
+	for {
+		conn, err := l.Listener.Accept()
+		if err == nil {
+			go l.tellApart(conn)
+		} else if !l.deliver(accepted{err: err}) { // the server decides whether to go on
+			return
+		}
+	}
+}
+
+func (l *listener) tellApart(raw net.Conn) {
+	conn, err := peek(raw)
+	if err == nil {
+		var next net.Conn = conn
+		if conn.first[0] == handshakeRecord {
+			next = tls.Server(conn, l.config)
+		}
+		if l.deliver(accepted{conn: next}) {
+			return
+		}
+	}
+	raw.Close() //nolint:errcheck // nothing was written
+}
+
+// deliver reports false if the listener is closed.
+func (l *listener) deliver(a accepted) bool {
+	select {
+	case l.accepted <- a:
+		return true
+	case <-l.closed:
+		return false
+	}
+}
+
+func (l *listener) Accept() (net.Conn, error) {
+	select {
+	case a := <-l.accepted:
+		return a.conn, a.err
+	case <-l.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+func (l *listener) Close() error {
+	l.close.Do(func() { close(l.closed) })
+	return l.Listener.Close()
+}
+
+// peeked is a connection whose first byte was read ahead.
+type peeked struct {
+	net.Conn
+	first []byte // empty once it is read again
+}
+
+func peek(conn net.Conn) (*peeked, error) {
+	p := &peeked{Conn: conn, first: make([]byte, 1)}
+	if err := conn.SetReadDeadline(time.Now().Add(firstByteTimeout)); err != nil {
+		return nil, err
+	}
+	if _, err := io.ReadFull(conn, p.first); err != nil {
+		return nil, err
+	}
+	return p, conn.SetReadDeadline(time.Time{})
+}
+
+func (p *peeked) Read(b []byte) (int, error) {
+	if len(p.first) == 0 {
+		return p.Conn.Read(b)
+	}
+	n := copy(b, p.first)
+	p.first = p.first[n:]
+	return n, nil
+}

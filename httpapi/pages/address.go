@@ -1,0 +1,150 @@
+package pages
+
+import (
+	"errors"
+	"net/netip"
+	"net/url"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/school/access"
+	"hadir/school/checklist"
+	"hadir/school/domain"
+	"hadir/school/items"
+	"hadir/store"
+	"hadir/ui"
+)
+
+const addressPath = "/admin/address"
+
+var addressPage = adminPage{key: "address", path: addressPath, routes: (*Site).addressRoutes}
+
+func (s *Site) addressRoutes() []auth.Route {
+	return []auth.Route{
+		get(addressPath, access.Admins, blank(s.showAddress)),
+		part(addressPath+"/state", access.Admins, partOf(s, "addressstate", s.latestAddress)),
+		post(addressPath, access.Admins, submit(addressPath, "changed", s.showAddress, s.setDomain)),
+		post(addressPath+"/delete", access.Admins, submit(addressPath, "changed", s.showAddress, s.removeDomain)),
+		get(certificatePath, access.Browsers, s.certificate),
+		file(certificatePath+"/hadir.crt", s.authorityFile),
+	}
+}
+
+func (s *Site) showAddress(r *auth.Request, status int, in ui.Inputs) error {
+	keepLang(r)
+	d := ui.Address{Inputs: in}
+	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error { return s.readAddress(r, tx, &d) }); err != nil {
+		return err
+	}
+	return s.screen(r, status, "admin", d)
+}
+
+func (s *Site) latestAddress(r *auth.Request) (d ui.Address, err error) {
+	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error { return s.readAddress(r, tx, &d) })
+	return d, err
+}
+
+func (s *Site) readAddress(r *auth.Request, tx *access.Scope, d *ui.Address) error {
+	served, zone := s.Address.Served(), site(tx.Params().Zone)
+	d.Managed, d.Secure = served.Managed, r.Secure()
+	d.URL, d.DomainURL = served.URL, served.DomainURL
+	if !served.Managed {
+		d.URL = s.printedURL(r)
+	}
+	for _, valid := range []domain.Validity{served.File, served.Ordered} {
+		if !valid.Until.IsZero() {
+			d.Until = zone.local(attendance.MillisOf(valid.Until))
+			d.Expired = valid.Until.Before(r.Began)
+		}
+	}
+	for _, p := range served.Ports {
+		d.Ports = append(d.Ports, ui.PortFault(p))
+	}
+	d.Astray = (*ui.Astray)(served.Astray)
+
+	settings, order, err := s.Address.Read(tx.ReadTx)
+	if d.Sealed = errors.Is(err, items.ErrSealed); err != nil && !d.Sealed {
+		return err
+	}
+	d.Domain = settings.Domain
+	d.Ordering = order.Running || settings.Domain != "" && settings.Domain != served.Domain && order.Fault == ""
+	if order.Fault != "" && !order.Running {
+		d.Failure = &ui.OrderFailure{
+			Key: string(order.Fault), Detail: order.Detail, Node: order.Node,
+			Next: zone.local(attendance.MillisOf(order.Next)),
+		}
+	}
+	if d.Values == nil {
+		d.Values = url.Values{
+			"domain": {settings.Domain}, "method": {string(settings.Method)}, "dns_server": {settings.Server},
+			"key_name": {settings.KeyName}, "algorithm": {settings.Algorithm},
+			"directory": {settings.Directory}, "root": {settings.Root},
+		}
+	}
+	return nil
+}
+
+func (s *Site) setDomain(r *auth.Request, in *form) error {
+	return s.Address.Set(r.Context(), r.Caller, in.key, domain.Settings{
+		Domain: in.text("domain"), Method: domain.Method(in.text("method")), Secret: in.text("secret"),
+		Server: in.text("dns_server"), KeyName: in.text("key_name"), Algorithm: in.text("algorithm"),
+		Directory: in.text("directory"), Root: in.text("root"),
+	})
+}
+
+func (s *Site) removeDomain(r *auth.Request, in *form) error {
+	return s.Address.Remove(r.Context(), r.Caller, in.keyFor("delete"))
+}
+
+// printedURL returns the address of the school for slips and instructions, with its scheme.
+func (s *Site) printedURL(r *auth.Request) string {
+	if served := s.Address.Served(); served.DomainURL != "" && served.Astray == nil {
+		return served.DomainURL
+	}
+	if r.Secure() || s.Address.Served().Managed {
+		return "https://" + s.reachableHost(r)
+	}
+	return "http://" + r.HTTP.Host
+}
+
+// reachableHost returns the host of a request. If only this machine knows that, it returns the node's own.
+func (s *Site) reachableHost(r *auth.Request) string {
+	name := (&url.URL{Host: r.HTTP.Host}).Hostname()
+	ip, _ := netip.ParseAddr(name)
+	if own := s.Address.Served().URL; own != "" && (name == "localhost" || ip.IsLoopback()) {
+		return strings.TrimPrefix(own, "https://")
+	}
+	return r.HTTP.Host
+}
+
+// warnOfCertificate warns of a certificate near its end, and of a domain that gets none.
+func (s *Site) warnOfCertificate(tx *store.ReadTx, now attendance.Millis) ([]ui.Warning, error) {
+	served := s.Address.Served()
+	for _, valid := range []domain.Validity{served.File, served.Ordered} {
+		if !valid.EndsSoon(now.Time()) {
+			continue
+		}
+		until := site(tx.Params().Zone).local(attendance.MillisOf(valid.Until))
+		w := ui.Warning{Key: "certificate_ends", Href: addressPath, Values: []any{until}}
+		if valid.Until.Before(now.Time()) {
+			w.Key, w.Grave = "certificate_ended", true
+		}
+		return []ui.Warning{w}, nil
+	}
+	if !served.Managed {
+		return nil, nil
+	}
+	settings, order, err := s.Address.Read(tx)
+	if errors.Is(err, items.ErrSealed) || err == nil && order.Fault != "" && settings.Domain != served.Domain {
+		return []ui.Warning{{Key: "no_certificate", Href: addressPath}}, nil
+	}
+	return nil, err
+}
+
+// domainProgress is the step of the checklist. It is done unless phones need the school's own authority.
+func (s *Site) domainProgress(*access.Scope) (checklist.Progress, error) {
+	served := s.Address.Served()
+	return checklist.Progress{Done: !served.Managed || served.Domain != ""}, nil
+}

@@ -1,0 +1,74 @@
+package pages
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+
+	qrcode "github.com/skip2/go-qrcode"
+
+	"hadir/cluster"
+	"hadir/httpapi/auth"
+	"hadir/school/problem"
+	"hadir/store"
+	"hadir/ui"
+)
+
+// certificatePath is also served over plain HTTP, because its readers do not trust the school's authority yet.
+const certificatePath = "/certificate"
+
+func (s *Site) certificate(r *auth.Request) error {
+	keepLang(r)
+	served, host := s.Address.Served(), s.reachableHost(r)
+	if served.Domain != "" && strings.HasPrefix(host, served.Domain) {
+		host = strings.TrimPrefix(served.URL, "https://")
+	}
+	d := ui.Certificate{
+		Fingerprint: strings.ReplaceAll(served.Fingerprint, ":", " "), DomainURL: served.DomainURL,
+		URL: "https://" + host, PageURL: "http://" + host + certificatePath,
+	}
+	var err error
+	if d.Code, err = drawQR(d.PageURL); err != nil {
+		return problem.NotFound("The name of the host is too long.")
+	}
+	if r.Secure() {
+		return s.screen(r, http.StatusOK, "", d)
+	}
+
+	// The usual frame polls a part, which plain HTTP does not serve.
+	f := ui.Frame{Lang: langOf(r), Here: certificatePath}
+	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+		f.School = tx.Params().School
+		return nil
+	}); err != nil {
+		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)
+	}
+	return s.send(r, http.StatusOK, ui.TemplateOf(d), f, d)
+}
+
+func (s *Site) authorityFile(r *auth.Request) error {
+	authority := s.Address.Served().Authority
+	if authority == nil {
+		return problem.NotFound("This node has no authority of its own.")
+	}
+	r.Header().Set("Content-Disposition", `attachment; filename="hadir.crt"`)
+	return r.Send(http.StatusOK, "application/x-x509-ca-cert", authority)
+}
+
+// drawQR returns the QR code of a text, with its quiet zone.
+func drawQR(text string) (ui.QR, error) {
+	code, err := qrcode.New(text, qrcode.Medium)
+	if err != nil {
+		return ui.QR{}, err
+	}
+	var path strings.Builder
+	rows := code.Bitmap()
+	for y, row := range rows {
+		for x, dark := range row {
+			if dark {
+				fmt.Fprintf(&path, "M%d %dh1v1h-1z", x, y)
+			}
+		}
+	}
+	return ui.QR{Size: len(rows), Path: path.String()}, nil
+}

@@ -1,0 +1,53 @@
+package ui
+
+import "time"
+
+// Address is the page of the school's domain and its certificate.
+type Address struct {
+	Inputs
+	Managed bool // the node gets its certificates itself
+	Secure  bool // the page has come over HTTPS
+	URL     string
+
+	Domain    string    // of the settings
+	DomainURL string    // "" until a certificate has come
+	Until     time.Time // end of that certificate, or of the one from a file
+	Expired   bool
+	Ordering  bool
+	Sealed    bool // the settings belong to another cluster key
+	Failure   *OrderFailure
+	Astray    *Astray
+	Ports     []PortFault
+}
+
+// OrderFailure is a failed order of a certificate. Its key selects the text orderfault.KEY.
+type OrderFailure struct {
+	Key, Detail, Node string
+	Next              time.Time
+}
+
+// Astray is a domain that leads to no server.
+type Astray struct {
+	Found []string
+	Want  string
+}
+
+// PortFault is a port that the node cannot open.
+type PortFault struct {
+	Port   int
+	Denied bool
+}
+
+// Certificate is the page that installs the school's own authority on a phone.
+type Certificate struct {
+	Fingerprint  string // "" if the node has no such authority
+	URL, PageURL string
+	DomainURL    string // needs no installation; "" without a domain
+	Code         QR     // of PageURL
+}
+
+// QR is a QR code: an SVG path on a square of Size modules.
+type QR struct {
+	Size int
+	Path string
+}
