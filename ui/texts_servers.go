@@ -68,6 +68,7 @@ var serverTexts = map[string][2]string{
 	"addserver.no_key":    {"Server ini berjalan tanpa kunci klaster, jadi tidak bisa menerima komputer lain. Buat kunci dengan hadir keygen, lalu jalankan setiap server dengan --cluster-key-file.", "This server runs without a cluster key, so it cannot accept another computer. Create a key with hadir keygen, and start every server with --cluster-key-file."},
 	"addserver.upgrading": {"Ada server yang masih memakai hadir versi lama. Perbarui dan nyalakan semua server, lalu coba lagi.", "A server still has an older version of hadir. Upgrade and start all servers, then try again."},
 
+	"event.server_added":   {"Server ditambahkan", "Server added"},
 	"did.tokens_cancelled": {"Token yang belum dipakai sudah dibatalkan.", "The unused tokens are cancelled."},
 	"did.server_removed":   {"Server sudah dikeluarkan.", "The server is removed."},
 

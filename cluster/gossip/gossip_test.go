@@ -285,6 +285,7 @@ func TestLogBridge(t *testing.T) {
 		{"[DEBUG] memberlist: well", slog.LevelDebug, "well"},
 		{"no tag", slog.LevelInfo, "no tag"},
 		{"[WARN] memberlist: ignoring alive message for 'x': y", slog.LevelDebug, "ignoring alive message for 'x': y"},
+		{`[ERR] memberlist: unacceptable label ""`, slog.LevelDebug, `unacceptable label ""`},
 		{"[X] y", slog.LevelInfo, "[X] y"},
 	} {
 		if level, out := parseLine(tc.in); level != tc.level || out != tc.out {

@@ -47,7 +47,9 @@ func parseLine(line string) (slog.Level, string) {
 		}
 	}
 	line = strings.TrimPrefix(line, "memberlist: ")
-	if strings.Contains(line, "unacceptable label") {
+	if strings.Contains(line, `unacceptable label ""`) { // no node: a new server checks the port in this way
+		level = slog.LevelDebug
+	} else if strings.Contains(line, "unacceptable label") {
 		return slog.LevelWarn, "refused a node with another cluster key: " + line
 	}
 	// These lines follow a rejection by hooks, which has logged the reason.

@@ -18,6 +18,7 @@ import (
 	"hadir/school/input"
 	"hadir/school/people"
 	"hadir/school/register"
+	"hadir/school/servers"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -105,6 +106,9 @@ func auditRow(e attendance.Event, names func(uint64) (string, error)) (row ui.Ev
 	}
 	if row.Person, err = names(row.User); err != nil {
 		return row, err
+	}
+	if note, ok := e.Detail.(attendance.AuditNote); ok && note.Action == servers.AddedAction {
+		row.Type, row.Person = "server_added", note.Subject
 	}
 	if e.Principal.Kind == attendance.UserPrincipal {
 		if row.Asked, err = names(e.Principal.ID); err != nil {
