@@ -137,6 +137,9 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	for name, d := range deskPages() {
 		keep(name, f, d)
 	}
+	for name, d := range setupPages() {
+		keep(name, ui.Frame{Lang: lang}, d)
+	}
 	for name, d := range recapPages() {
 		keep(name, f, d)
 	}

@@ -8,9 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
-	"net/netip"
 	"os"
 	"strings"
 	"time"
@@ -66,17 +64,11 @@ func (c *healthCmd) Run(proc *process) error {
 
 // address returns the URL of the node and the TLS configuration that authenticates it.
 func (c *healthCmd) address() (base string, config *tls.Config, err error) {
-	host, port, err := net.SplitHostPort(c.HTTPAddr)
+	addr, err := dialable(c.HTTPAddr)
 	if err != nil {
 		return "", nil, &serve.UsageError{Text: fmt.Sprintf("--http-addr %q is not an address: give it as host:port, or :port", c.HTTPAddr)}
 	}
-	if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
-		host = "127.0.0.1"
-		if ip.Is6() && !ip.Is4In6() {
-			host = "::1"
-		}
-	}
-	base = "http://" + net.JoinHostPort(host, port)
+	base = "http://" + addr
 	if c.TLSCert == "" {
 		return base, nil, nil
 	}

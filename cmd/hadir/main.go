@@ -79,6 +79,9 @@ func run(args []string, proc *process) int {
 		return exited // --help
 	}
 	if err == nil {
+		err = useLocalNode(parsed)
+	}
+	if err == nil {
 		err = explain(parsed.Run(proc), withoutArguments(parsed.Command()))
 	}
 	return report(proc, err)

@@ -216,6 +216,7 @@ func TestErrorsAreOneLineWithAnExitCode(t *testing.T) {
 		{"certificate bad", append([]string{"serve", "--tls-cert=" + bad, "--tls-key=" + bad}, local...), 1, []string{"--tls-cert"}},
 		{"proxies", append([]string{"serve", "--trusted-proxies=everybody"}, local...), 2, []string{"--trusted-proxies", "10.0.0.0/8"}},
 		{"advertise", append([]string{"serve", "--http-advertise=me"}, local...), 2, []string{"--http-advertise", "http://"}},
+		{"node id before the setup", append([]string{"serve", "--node-id=a b"}, local...), 2, []string{"--node-id"}},
 		{"no port", []string{"serve", "--peer-addr=127.0.0.1"}, 2, []string{"--peer-addr", "host:port"}},
 		{"HTTP port taken", append([]string{"serve", "--http-addr=" + taken.Addr().String()}, local...), 1, []string{"--http-addr", "choose another"}},
 		{"demo nodes", []string{"demo", "--nodes=10"}, 2, []string{"--nodes"}},

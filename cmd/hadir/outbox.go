@@ -13,6 +13,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/cluster/transport"
+	"hadir/cmd/hadir/internal/choices"
 	"hadir/cmd/hadir/internal/serve"
 	"hadir/queue/mirror"
 	"hadir/store"
@@ -37,6 +38,9 @@ var errNoMember = errors.New("this node was never a member of a cluster: there i
 
 // Run implements the command.
 func (c *outboxExportCmd) Run(proc *process) error {
+	if _, err := choices.Load(c.Dir); c.ClusterKeyFile == "" && !errors.Is(err, choices.ErrNone) {
+		c.ClusterKeyFile = choices.KeyPath(c.Dir) // also if the choices are damaged
+	}
 	keys := transport.DevelopmentKeys()
 	if c.ClusterKeyFile != "" {
 		text, err := serve.ReadSecret("--cluster-key-file", c.ClusterKeyFile)

@@ -714,6 +714,20 @@ var mutants = []mutant{
 		pkgs:  logTests,
 	},
 
+	// The setup.
+	{
+		name: "setup-any-cookie", breaks: "a browser without the link sets the node up",
+		edits: []edit{
+			{"cmd/hadir/internal/setup/routes.go", "!isSame(cookie.Value, s.link.Secret)", `cookie.Value == ""`},
+		},
+		pkgs: []string{"./cmd/hadir/internal/setup"},
+	},
+	{
+		name: "setup-founds-again", breaks: "a node that has lost its data founds an empty school",
+		edits: []edit{{"cmd/hadir/internal/serve/firststart.go", "n.Chosen.Founding = nil", ""}},
+		pkgs:  []string{"./cmd/hadir/internal/serve"},
+	},
+
 	// The promises of a release.
 	{
 		name: "field-renamed", breaks: "a record lacks a field that a release has",

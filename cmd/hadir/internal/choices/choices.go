@@ -19,6 +19,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 
 	"hadir/cluster/datadir"
 	"hadir/internal/fsync"
@@ -166,4 +167,7 @@ func readJSON(path string, v any) error {
 	return nil
 }
 
-func isMissing(err error) bool { return errors.Is(err, fs.ErrNotExist) }
+// isMissing reports whether a path does not exist, also because a part of it is a file.
+func isMissing(err error) bool {
+	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
+}

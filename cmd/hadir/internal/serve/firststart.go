@@ -77,6 +77,9 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 		return none, err
 	}
 	// A wrong flag is reported now, and not after the form is filled in.
+	if o.isGiven("node-id") && !cluster.ValidName(o.NodeID) {
+		return none, &UsageError{fmt.Sprintf("--node-id %q needs 1 … 32 of a-z A-Z 0-9 . _ -", o.NodeID)}
+	}
 	o.keyComes = true
 	if _, err := o.resolve(hostname); err != nil {
 		return none, err
@@ -143,7 +146,7 @@ func announce(link choices.Link, dir string, terminal io.Writer, log *slog.Logge
 // applyChoices sets the options that no flag has set to the choices of the data directory, if it has some.
 func (o *Options) applyChoices() error {
 	c, err := choices.Load(o.DataDir)
-	if errors.Is(err, choices.ErrNone) || errors.Is(err, syscall.ENOTDIR) { // the start reports the latter
+	if errors.Is(err, choices.ErrNone) {
 		return nil
 	} else if err != nil {
 		return err

@@ -121,10 +121,10 @@ func TestSetupFoundsASchoolOnce(t *testing.T) {
 	other.send(base+"/setup/new", form, "sudah disiapkan lebih dulu")
 	other.open(enter, `action="/sign-in"`)
 	teacher.open(enter, `action="/sign-out"`)
-	settings := teacher.open(strings.TrimSuffix(enter, "/setup/enter")+"/admin/params", "SMP Contoh")
-	if !strings.Contains(settings, "Asia/Jayapura") {
-		t.Errorf("settings: %s", settings)
-	}
+	node := strings.TrimSuffix(enter, "/setup/enter")
+	teacher.open(node+"/admin/params", `value="SMP Contoh"`)
+	teacher.open(node+"/admin/params", `value="Asia/Jayapura"`)
+	teacher.open(node+"/api/v1/settings", `"counts_from":"undecided"`)
 	first.log.await(t, "compared the flags")
 	first.stop()
 	if all := first.log.await(t, ""); strings.Contains(all, secret) || strings.Contains(all, link.Query().Get("key")) {

@@ -1,0 +1,93 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"hadir/cmd/hadir/internal/choices"
+	"hadir/cmd/hadir/internal/devcert"
+)
+
+// operating are the commands that mean the node on this machine unless a flag names another. The tools that put load
+// on a cluster are not among them.
+var operating = []string{"backup", "cluster", "export", "health", "outbox", "restore", "user"}
+
+// useLocalNode replaces the defaults of a command with the address and the authority of the node that was set up on
+// this machine, if there is one.
+func useLocalNode(parsed *kong.Context) error {
+	if name, _, _ := strings.Cut(parsed.Command(), " "); !slices.Contains(operating, name) {
+		return nil
+	}
+	given, dir := givenFlags(parsed), cmp.Or(os.Getenv("HADIR_DATA_DIR"), choices.DefaultDir)
+	open := make(map[string]*kong.Flag) // the flags that have their default
+	for _, flag := range parsed.Flags() {
+		if !slices.Contains(given, flag.Name) {
+			open[flag.Name] = flag
+		} else if flag.Name == "data-dir" {
+			dir = flag.Target.String()
+		}
+	}
+	set := func(name, value string) {
+		if flag := open[name]; flag != nil {
+			flag.Target.SetString(value)
+		}
+	}
+	dir = choices.Find(dir)
+	set("data-dir", dir)
+	if open["url"] == nil && open["http-addr"] == nil {
+		return nil
+	}
+
+	addr, err := localAddr(dir)
+	if addr == "" {
+		return err
+	}
+	set("http-addr", addr)
+	if addr, err = dialable(cmp.Or(os.Getenv("HADIR_HTTP_ADDR"), addr)); err != nil {
+		return fmt.Errorf("cannot read the address of the node in %s: %w", dir, err)
+	}
+	set("url", "http://"+addr)
+	authority := filepath.Join(dir, devcert.AuthorityCert)
+	if _, err := os.Stat(authority); err == nil {
+		set("url", "https://"+addr)
+		set("ca", authority)
+	}
+	return nil
+}
+
+// localAddr returns the address of the node or of the setup in a data directory. It is "" for a node that runs by
+// flags, and for a directory of another user.
+func localAddr(dir string) (string, error) {
+	link, err := choices.LoadLink(dir)
+	if errors.Is(err, choices.ErrNoLink) {
+		var c choices.Choices
+		c, err = choices.Load(dir)
+		link.Addr = c.HTTPAddr
+	}
+	if errors.Is(err, choices.ErrNone) || errors.Is(err, fs.ErrPermission) {
+		return "", nil
+	}
+	return link.Addr, err
+}
+
+// dialable returns the address at which this machine reaches a bound one.
+func dialable(bound string) (string, error) {
+	host, port, err := net.SplitHostPort(bound)
+	if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
+		host = "127.0.0.1"
+		if ip.Is6() && !ip.Is4In6() {
+			host = "::1"
+		}
+	}
+	return net.JoinHostPort(host, port), err
+}

@@ -1,0 +1,132 @@
+package system_test
+
+import (
+	"crypto/tls"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"hadir/client/api"
+	"hadir/tests/ports"
+	"hadir/tests/system/harness"
+)
+
+// TestFirstStartLeadsToASignIn goes from an empty directory to the administrator's pages. The process is killed
+// during the setup, and again as soon as a file shows that the founding has come to a certain point.
+func TestFirstStartLeadsToASignIn(t *testing.T) {
+	skipUnlessLong(t)
+	t.Parallel()
+	for _, killAt := range []string{"never", "cluster.key", "choices.json", "node.db", "raft.wal", "local.token"} {
+		t.Run(killAt, func(t *testing.T) { firstStart(t, killAt) })
+	}
+}
+
+func firstStart(t *testing.T, killAt string) {
+	const email, password = "sri@sekolah.example", "kopi tubruk pagi"
+	port, err := ports.Free(1)
+	must(t, err)
+	dir, base := t.TempDir(), "http://"+ports.Loopback(port)
+	data := filepath.Join(dir, "data")
+	start := func() *harness.Proc {
+		args := []string{"-C", dir, "-u", "JOURNAL_STREAM", "-u", "INVOCATION_ID", bin, "serve"}
+		p, err := harness.Start("serve", "env", args, []string{"HADIR_HTTP_ADDR=" + ports.Loopback(port)})
+		must(t, err)
+		t.Cleanup(p.Kill)
+		awaitMatch(t, p.Stderr, "waiting for the setup|node is up")
+		return p
+	}
+	jar, err := cookiejar.New(nil)
+	must(t, err)
+	// The teacher proceeds after the browser's warning.
+	transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
+	defer transport.CloseIdleConnections()
+	browser := &http.Client{Jar: jar, Transport: transport}
+	page := func(resp *http.Response, err error) string {
+		must(t, err)
+		defer resp.Body.Close()
+		body, err := io.ReadAll(resp.Body)
+		must(t, err)
+		return string(body)
+	}
+	form := url.Values{
+		"school": {"SMP Contoh"}, "zone": {"Asia/Makassar"}, "name": {"Bu Sri"}, "email": {email},
+		"password": {password}, "again": {password},
+	}
+
+	p := start()
+	link := awaitMatch(t, p.Stdout, `http://\S+`)
+	p.Kill()
+	p = start()
+	again, err := command(t, "setup-link", "--data-dir", data)
+	if err != nil || awaitMatch(t, p.Stdout, `http://\S+`) != link || !strings.Contains(again, link) {
+		t.Fatalf("the link %s has changed: %s %s %v", link, p.Stdout, again, err)
+	}
+	page(browser.Get(link)) //nolint:bodyclose // page closes it
+
+	if killAt != "never" {
+		sent := make(chan struct{})
+		go func() {
+			defer close(sent)
+			if resp, err := browser.PostForm(base+"/setup/new", form); err == nil {
+				resp.Body.Close() //nolint:errcheck // the kill decides whether there is a response
+			}
+		}()
+		for ctx := within(t, time.Minute); ; {
+			if _, err := os.Stat(filepath.Join(data, killAt)); err == nil {
+				break
+			}
+			must(t, ctx.Err())
+		}
+		p.Kill()
+		<-sent
+		transport.CloseIdleConnections()
+		p = start()
+	}
+
+	var home string
+	if strings.Contains(p.Stderr.String(), "waiting for the setup") {
+		last := page(browser.PostForm(base+"/setup/new", form)) //nolint:bodyclose // as above
+		enter := regexp.MustCompile(`href="([^"]+/setup/enter)"`).FindStringSubmatch(last)
+		if enter == nil {
+			t.Fatalf("the last page leads nowhere:\n%s", last)
+		}
+		home = page(browser.Get(enter[1])) //nolint:bodyclose // as above
+	} else {
+		signIn := url.Values{"login": {email}, "password": {password}}
+		home = page(browser.PostForm(base+"/sign-in", signIn)) //nolint:bodyclose // as above
+	}
+	if !strings.Contains(home, "SMP Contoh") || !strings.Contains(home, `action="/sign-out"`) {
+		t.Fatalf("not signed in:\n%s\n%s", home, p.Stderr)
+	}
+
+	// The commands need no address.
+	secret := filepath.Join(t.TempDir(), "password")
+	must(t, os.WriteFile(secret, []byte(password), 0o600))
+	args := []string{"-C", dir, bin, "cluster", "verify", "--email", email, "--password-file", secret}
+	verify, err := harness.Start("verify", "env", args, nil)
+	must(t, err)
+	t.Cleanup(verify.Kill)
+	if code, err := verify.Wait(within(t, time.Minute)); code != 0 {
+		t.Errorf("hadir cluster verify: %d, %v: %s", code, err, verify.Stderr)
+	}
+}
+
+// awaitMatch waits until the output of a process matches a pattern, and returns the match.
+func awaitMatch(t *testing.T, out *harness.Output, pattern string) (match string) {
+	t.Helper()
+	must(t, api.Await(within(t, time.Minute), func() error {
+		if match = regexp.MustCompile(pattern).FindString(out.String()); match == "" {
+			return fmt.Errorf("no %s in %q", pattern, out)
+		}
+		return nil
+	}))
+	return match
+}
