@@ -148,13 +148,19 @@ func TestInvalidFieldsAreMarked(t *testing.T) {
 		}
 	}
 
+	named := schoolForm()
+	named["password"], named["again"] = []string{"smpcontoh"}, []string{"smpcontoh"}
+	if _, wrong := readSchool(named); !slices.Equal(wrong, []string{"password"}) {
+		t.Errorf("the school's name as the password: marked are %q", wrong)
+	}
+
 	s, form := listening(t, loopbackConfig(t)), schoolForm()
-	form["password"], form["again"] = []string{"admin123"}, []string{"admin123"}
+	form["password"], form["again"] = []string{"password1"}, []string{"password1"}
 	form["zone"], form["other_zone"] = []string{"other"}, []string{"Asia/Dili"}
 	w := exchange(s, "/setup/new", form, "Cookie", linkCookie(s))
 	expect(t, w, http.StatusUnprocessableEntity, `id="wrong-password"`)
 	expect(t, w, http.StatusUnprocessableEntity, `value="Bu Sri"`)
-	if page := w.Body.String(); strings.Contains(page, "admin123") || strings.Contains(page, "wrong-zone") {
+	if page := w.Body.String(); strings.Contains(page, "password1") || strings.Contains(page, "wrong-zone") {
 		t.Errorf("the page repeats the password, or refuses the zone:\n%s", page)
 	}
 	expectNoChoices(t, s)
