@@ -209,8 +209,13 @@ var probes = map[string]probe{
 	"POST /cluster/demo":     {body: "node=n2&act=kill", media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /assets/{name}":     {path: "/assets/icon.0.svg"},
 
-	"GET /check-in":         {shows: `datetime="{at}"`},
-	"POST /admin/checklist": button("", "aside=cards"),
+	"GET /check-in":          {shows: `datetime="{at}"`},
+	"POST /admin/letterhead": button("", "place=Cibadak"),
+	"POST /admin/letterhead/logo": {
+		body: logoForm("GIF89a"), media: uploadMedia, want: []int{http.StatusBadRequest},
+	},
+	"POST /admin/letterhead/logo/delete": button("", "delete=logo"),
+	"POST /admin/checklist":              button("", "aside=cards"),
 
 	"GET /guide/{page}":               {path: "/guide/cards"},
 	"GET /guide/images/{lang}/{name}": {path: "/guide/images/id/kiosk.png"},

@@ -13,8 +13,9 @@ type Frame struct {
 	School string    // "" if it has no name yet
 	Now    time.Time // in the site's time zone; zero if that is unknown
 
-	Warnings []Warning // for an administrator
-	Snapshot bool      // the page has letters or records, does not refresh them, and may be loaded again
+	Letterhead Letterhead
+	Warnings   []Warning // for an administrator
+	Snapshot   bool      // the page has letters or records, does not refresh them, and may be loaded again
 }
 
 // NavItem is a link of the navigation. Its key selects the text and the icon.

@@ -83,7 +83,7 @@ var texts = merge(
 	pageTexts, adminTexts, inputTexts, deskTexts, recapTexts, gateTexts, retentionTexts,
 	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts, serverTexts,
 	addressTexts,
-	menuTexts, checklistTexts, groupTexts,
+	menuTexts, checklistTexts, groupTexts, letterheadTexts,
 	backupTexts,
 )
 

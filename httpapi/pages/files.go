@@ -59,15 +59,20 @@ func (s *Site) manifest(r *auth.Request) error {
 	return r.Send(http.StatusOK, "application/manifest+json", text)
 }
 
+const cacheForEver = "public, max-age=31536000, immutable"
+
 // asset returns a file of the pages. A name with the present hash may be cached for ever.
 func (s *Site) asset(r *auth.Request) error {
+	if tag, is := strings.CutPrefix(r.Var("name"), logoPrefix); is {
+		return s.logo(r, tag)
+	}
 	a, exact, exists := s.ui.Asset(r.Var("name"))
 	if !exists {
 		return problem.NotFound("The file does not exist.")
 	}
 	h := r.Header()
 	if exact {
-		h.Set("Cache-Control", "public, max-age=31536000, immutable")
+		h.Set("Cache-Control", cacheForEver)
 	}
 	content := a.Content
 	for _, encoded := range []struct {

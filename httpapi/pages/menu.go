@@ -49,6 +49,7 @@ func adminMenu() []adminGroup {
 			schedulePage,
 			calendarPage,
 			placesPage,
+			letterheadPage,
 			{key: "params", path: paramsPath},
 			checklistPage,
 		}},

@@ -149,12 +149,12 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		if f.Admin() && isStartPage(f.Here) {
 			f.Warnings = s.warnings(r, tx)
 		}
-		if r.Kind() != access.Teacher {
-			return nil
+		var errLetterhead, errNav error
+		f.Letterhead, errLetterhead = readLetterhead(tx)
+		if r.Kind() == access.Teacher {
+			f.Nav, errNav = navigationOf(tx, r.User, attendance.MillisOf(r.Began))
 		}
-		var err error
-		f.Nav, err = navigationOf(tx, r.User, attendance.MillisOf(r.Began))
-		return err
+		return errors.Join(errLetterhead, errNav)
 	})
 	if err != nil { // error pages and the page about the cluster must work without a readable state
 		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)

@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -173,6 +174,7 @@ func uiSheet(s recap.Sheet, lang ui.Lang) ui.Sheet {
 		out.Columns = append(out.Columns, ui.Column(c))
 	}
 	for _, signature := range t.Signatures {
+		signature.Name = strings.ReplaceAll(signature.Name, ", NIP ", ",\nNIP ") // where the page has room for a line
 		out.Signatures = append(out.Signatures, ui.Signature(signature))
 	}
 	cells := func(row []recap.Cell, href string) (cells []ui.Cell) {

@@ -10,6 +10,7 @@ import (
 	"hadir/attendance/grade"
 	"hadir/attendance/names"
 	"hadir/school/access"
+	"hadir/school/letterhead"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -104,7 +105,7 @@ func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
 		return nil, err
 	}
 	r.register.LettersOnly = true
-	if r.principal, err = principalsOn(s.ReadTx, r.Days.Until-1); err != nil {
+	if r.principal, err = signingPrincipals(s.ReadTx, r.Days.Until-1); err != nil {
 		return nil, err
 	}
 	for _, g := range groups {
@@ -226,6 +227,18 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 		s.Totals.Add(row.Days...)
 	}
 	return s, nil
+}
+
+// signingPrincipals returns the principal whom the letterhead names, or else those with that duty on a day.
+func signingPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User, error) {
+	l, err := letterhead.Get(tx)
+	if err != nil {
+		return nil, err
+	}
+	if l.Principal != "" {
+		return []attendance.User{{Name: l.Principal, NIP: l.NIP}}, nil
+	}
+	return principalsOn(tx, day)
 }
 
 // readSignatures reads who signs a sheet, and the revisions of a month.
