@@ -93,6 +93,7 @@ func startNginx(t *testing.T) *loadBalancer {
 		"listen 8080 ", "listen " + ports.Loopback(port) + " ", "listen 8443 ", "listen " + ports.Loopback(port+1) + " ",
 		"listen 8090 ", "listen " + ports.Loopback(port+2) + " ",
 		"/run/secrets/tls_cert", dir + "/server.crt", "/run/secrets/tls_key", dir + "/server.key",
+		"# absen.sekolah.example", "absen.sekolah.example",
 		"/tmp/", dir + "/", "/dev/stdout", lb.log, "/dev/stderr", lb.errors,
 	}
 	for i := range 3 {
@@ -351,6 +352,17 @@ func TestForwardedHeadersCannotBeForged(t *testing.T) {
 	}
 	if id := h.Get("X-Request-Id"); len(id) != 32 {
 		t.Errorf("request id %q", id)
+	}
+}
+
+func TestHSTSIsOnlyForAListedNameOnPort443(t *testing.T) {
+	lb := startNginx(t)
+	for host, want := range map[string]string{
+		"absen.sekolah.example": "max-age=86400", "absen.sekolah.example:8443": "", "absen.lan": "",
+	} {
+		if got := lb.send(t, "GET", "/", "", "Host", host).header.Get("Strict-Transport-Security"); got != want {
+			t.Errorf("%s: %q, want %q", host, got, want)
+		}
 	}
 }
 
