@@ -19,6 +19,9 @@ var sections = map[string]string{
 	"offline":     "phones#without-a-signal",
 	"History":     "letters",
 
+	"Address":     "phones#the-first-time",
+	"Certificate": "phones#the-first-time",
+
 	"Class":     "desks#my-class",
 	"RollCall":  "desks#the-roll-call",
 	"PersonDay": "desks#a-pupils-day",

@@ -12,5 +12,6 @@
 //     decides who else may read them.
 //   - Keys are ECDSA P-256, which every browser supports.
 //
-// Nothing is renewed, revoked or distributed.
+// [Write] serves hadir dev-cert, and renews nothing. A [School] is the authority of nodes that were set up: package
+// https shares it, and renews their certificates.
 package devcert
