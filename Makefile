@@ -90,7 +90,7 @@ test-ui: assets
 upgrade-test: assets ## the promises of the newest release, an upgrade from it node by node, and the way back (HADIR_UPGRADE_FROM: a version, or all)
 	HADIR_UPGRADE_FROM=$(or $(HADIR_UPGRADE_FROM),newest) HADIR_TEST_REQUIRE=history,redis,mysql \
 		go test -count=1 -v -trimpath -vet=off -timeout $(TIMEOUT) \
-		-run 'TestReleasesKeepTheirPromises|TestRollingUpgrade|TestNodesGoBack' ./tests/compat/promises ./tests/system
+		-run 'TestReleasesKeepTheirPromises|TestRollingUpgrade|TestNodesGoBack|TestSetupRestoresABackup' ./tests/compat/promises ./tests/system
 
 SIMULATE ?= 1m
 

@@ -209,7 +209,7 @@ func TestRecoverySheetNeedsThePasswordAndIsAudited(t *testing.T) {
 	}
 
 	r := w.englishForm(sheet, right)
-	w.wantPage(r, http.StatusOK, "Key 0100000000000000", "<li>"+group+"</li>", "If the cluster key is changed")
+	w.wantPage(r, http.StatusOK, "id 0100000000000000", "<li>"+group+"</li>", "If the cluster key is changed")
 	want := []string{"backup.sheet", attendance.ItemSetAction + " backups.sheet"}
 	if got := w.audited(); r.Header.Get("Cache-Control") != "no-store" || !slices.Equal(got, want) {
 		t.Errorf("headers %v, audited %q", r.Header, got)

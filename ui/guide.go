@@ -76,6 +76,8 @@ var sections = map[string]string{
 	"AdminMenu": "admin",
 	"Checklist": "first-week",
 
+	"SetupRestore": "admin#the-servers",
+
 	"Hub":    "",
 	"Notice": "",
 	"Guide":  "",

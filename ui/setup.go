@@ -1,5 +1,7 @@
 package ui
 
+import "time"
+
 // Setup is the first page of the setup.
 type Setup struct {
 	Ways []string // new, join or restore
@@ -42,6 +44,10 @@ type SetupDone struct {
 	Late    bool   // another browser has ended the setup
 	Joined  bool   // the node was added to a school
 	Warning bool   // the next page is the first over HTTPS
+
+	Restored time.Time // of the last change in the restored backup; zero without one
+	NewKey   bool      // that backup had another key, or none
+	Sheet    bool      // this browser has founded the school, and prints its recovery sheet next
 }
 
 var setupTexts = map[string][2]string{

@@ -84,7 +84,7 @@ var texts = merge(
 	scheduleTexts, calendarTexts, countingTexts, dutyTexts, placeTexts, serverTexts,
 	addressTexts,
 	menuTexts, checklistTexts, groupTexts, letterheadTexts,
-	backupTexts,
+	backupTexts, restoreTexts,
 )
 
 // merge combines parts of the catalogue, which have no key in common.

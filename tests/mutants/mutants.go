@@ -735,6 +735,21 @@ var mutants = []mutant{
 		pkgs:  promiseTests, slow: true,
 	},
 	{
+		name: "backup-unplugged", breaks: "the mount point of an unplugged disk silently takes the backups",
+		edits: []edit{{"jobs/backup/place.go", "os.Lstat(filepath.Join(p.Dir, p.Mark))", "os.Lstat(p.Dir)"}},
+		pkgs:  []string{"./jobs/backup"},
+	},
+	{
+		name: "backup-foreign-file", breaks: "an administrator downloads other files of a backup folder",
+		edits: []edit{{"jobs/backup/folder.go", "f.timeOf(name); !own {", "f.timeOf(name); !own && false {"}},
+		pkgs:  []string{"./jobs/backup"},
+	},
+	{
+		name: "sheet-without-password", breaks: "a stolen session reads the cluster key",
+		edits: []edit{{"httpapi/auth/password.go", "return a.confirm(r, r.User.ID, text)", "return nil"}},
+		pkgs:  []string{"./httpapi"}, run: "TestRecoverySheet",
+	},
+	{
 		name: "page-moved", breaks: "a bookmark leads nowhere",
 		edits: []edit{{"httpapi/pages/routes.go", `"/history"`, `"/month"`}},
 		pkgs:  promiseTests, slow: true,

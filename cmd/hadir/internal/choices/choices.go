@@ -55,6 +55,8 @@ type Founding struct {
 	AdminName  string `json:"admin_name"`
 	AdminEmail string `json:"admin_email"`
 	AdminHash  string `json:"admin_password_hash"`
+	// Restore means that the school comes from the backup at [BackupPath], and has no name or administrator before.
+	Restore bool `json:"restore,omitempty"`
 }
 
 // Load reads the choices of a data directory. The error is ErrNone if it has none.
@@ -72,6 +74,9 @@ func Save(dir string, c Choices) error { return datadir.WriteMarker(dir, choices
 
 // KeyPath returns the path of the cluster key in a data directory.
 func KeyPath(dir string) string { return filepath.Join(dir, keyFile) }
+
+// BackupPath returns the path of the backup that the setup has received for a restore.
+func BackupPath(dir string) string { return filepath.Join(dir, "restore.backup") }
 
 // Create ends the setup of a data directory: it stores the choices and the cluster key, and revokes the link.
 // The error is ErrSetUp unless the directory [NeedsSetup].

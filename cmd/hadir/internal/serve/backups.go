@@ -20,7 +20,7 @@ const backupStopTime = 300 * time.Millisecond
 
 // newBackups creates the keeper of this node's backups, and returns the actions on them.
 func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.Backups, error) {
-	b := &backups.Backups{Log: n.log}
+	b := &backups.Backups{Log: n.log, ByDefault: n.Chosen != nil}
 	if !n.keys.Insecure() {
 		for i, groups := range n.keys.Paper() {
 			key := backups.Key{ID: store.FingerprintOf(keys[i]), Groups: func() []string { return groups }}

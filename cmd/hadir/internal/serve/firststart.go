@@ -214,10 +214,10 @@ func (n *running) completeFounding(ctx context.Context) error {
 	if n.founding() == nil {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, foundingTime*time.Duration(max(1, n.RaftMultiplier)))
+	waiting, cancel := context.WithTimeout(ctx, foundingTime*time.Duration(max(1, n.RaftMultiplier)))
 	defer cancel()
 	for {
-		_, err := n.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		_, err := n.node.Read(waiting, cluster.Read{}, func(tx *store.ReadTx) error {
 			if !founded(tx) {
 				return errNotFounded
 			}
@@ -228,9 +228,12 @@ func (n *running) completeFounding(ctx context.Context) error {
 		}
 		select {
 		case <-time.After(foundingPoll):
-		case <-ctx.Done():
+		case <-waiting.Done():
 			return fmt.Errorf("cannot found the school: %w: mend what the log names, and start again", err)
 		}
+	}
+	if err := n.restoreFounding(ctx); err != nil {
+		return err
 	}
 	n.Chosen.Founding = nil
 	return choices.Save(n.DataDir, *n.Chosen)
@@ -243,5 +246,6 @@ func (n *running) welcome(node http.Handler) (http.Handler, error) {
 	}
 	return setup.Welcome{
 		Node: node, Secure: n.tls != nil, Joined: n.joinedByToken(), First: n.setup.First, Log: n.log,
+		Restored: n.restored,
 	}.Handler()
 }

@@ -52,7 +52,7 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	if g.sample != nil {
 		out = g.sample.Commands(params, attendance.MillisOf(g.now()))
 	}
-	if g.school != nil {
+	if g.school != nil && !g.school.Restore {
 		out = g.add(out, "admin", attendance.PutUser{
 			Name: g.school.AdminName, Email: g.school.AdminEmail, PasswordHash: g.school.AdminHash,
 			Role: attendance.Admin, Active: new(true),

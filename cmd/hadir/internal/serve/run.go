@@ -22,6 +22,7 @@ import (
 	"hadir/cluster/faults"
 	"hadir/cmd/hadir/internal/https"
 	"hadir/cmd/hadir/internal/local"
+	"hadir/cmd/hadir/internal/setup"
 	"hadir/export"
 	"hadir/export/webhook"
 	"hadir/httpapi"
@@ -119,6 +120,8 @@ type running struct {
 	log   *slog.Logger
 	clock faults.Clock
 
+	restored setup.Restored // zero unless this process has completed a restore of the setup
+
 	listener   net.Listener
 	debug      *http.Server
 	node       *cluster.Node
@@ -211,6 +214,7 @@ func (n *running) start(ctx context.Context) error {
 	if err := n.completeFounding(ctx); err != nil {
 		return err
 	}
+	n.removeUpload()
 	if err := n.startQueue(measure); err != nil {
 		return err
 	}

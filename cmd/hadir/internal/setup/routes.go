@@ -26,6 +26,7 @@ type way struct {
 var ways = []way{
 	{"new", maxForm, (*Server).newSchool},
 	{"join", maxForm, (*Server).joinSchool},
+	{"restore", maxBackup, (*Server).restoreSchool},
 }
 
 // ServeHTTP implements http.Handler.

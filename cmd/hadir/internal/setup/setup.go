@@ -40,7 +40,8 @@ type Server struct {
 	listener *net.TCPListener
 	lost     bool // a node has run in this directory, and its data is gone
 
-	joining sync.Mutex // one token at a time
+	joining   sync.Mutex // one token at a time
+	uploading sync.Mutex // one backup at a time
 
 	mu    sync.Mutex
 	ended chan struct{} // closed by finish

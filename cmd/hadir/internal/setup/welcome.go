@@ -88,6 +88,8 @@ type Welcome struct {
 	Joined bool         // the node was added to a school
 	First  *FirstSignIn // optional
 	Log    *slog.Logger
+
+	Restored Restored // optional
 }
 
 // Handler returns the handler for all paths.
@@ -109,6 +111,9 @@ func (h *welcome) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if r.URL.Path == enterPath && h.Secure == (r.TLS != nil) {
 		if in := h.First.redeem(r); in != nil {
+			if r.URL.Query().Has(sheetParam) {
+				w = toSheet{w}
+			}
 			h.Node.ServeHTTP(w, in)
 			return
 		}
@@ -127,7 +132,8 @@ func (h *welcome) route(r *web.Request) error {
 		}
 		return h.pages.Send(r, http.StatusOK, ui.SetupDone{
 			URL: base.String(), Late: path == latePath, Warning: h.Secure && r.HTTP.TLS == nil,
-			Joined: h.Joined,
+			Joined:   h.Joined,
+			Restored: h.Restored.At, NewKey: h.Restored.NewKey, Sheet: h.First.isHeldBy(r.HTTP),
 		})
 	case isRead(r), h.First.isHeldBy(r.HTTP):
 		return r.Redirect(donePath)
