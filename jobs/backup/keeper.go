@@ -74,6 +74,7 @@ type Result struct {
 
 	Good     time.Time `json:"good,omitzero"`      // when the last good backup began
 	History  string    `json:"history,omitempty"`  // of its state
+	Size     int64     `json:"size,omitzero"`      // bytes of its file
 	SameDisk bool      `json:"same_disk,omitzero"` // it is on the disk of the data directory
 	Alone    bool      `json:"alone,omitzero"`     // it was made without a leader, and may lack decisions
 
@@ -223,6 +224,10 @@ func (k *Keeper) attempt(ctx context.Context) {
 	if err == nil {
 		h, err = k.write(ctx, f, began)
 	}
+	var file File
+	if err == nil {
+		file, err = f.describe(f.nameAt(began))
+	}
 	if err != nil {
 		if ctx.Err() == nil {
 			k.cfg.Log.Error("cannot make a backup", "cause", FaultOf(err), "error", err)
@@ -231,13 +236,13 @@ func (k *Keeper) attempt(ctx context.Context) {
 		return
 	}
 
-	k.cfg.Log.Info("backup created", "file", filepath.Join(f.dir, f.nameAt(began)), "seq", h.Seq)
+	k.cfg.Log.Info("backup created", "file", filepath.Join(f.dir, file.Name), "seq", h.Seq)
 	if err := k.thin(f, began); err != nil {
 		k.cfg.Log.Warn("cannot delete old backups", "error", err)
 	}
 	good := Result{
 		Good: began, Tried: began, History: h.Cluster.History(h.Epoch), Alone: behind != nil,
-		SameDisk: sameDisk(f.dir, k.cfg.DataDir),
+		Size: file.Size, SameDisk: sameDisk(f.dir, k.cfg.DataDir),
 	}
 	k.note(func(r *Result) {
 		good.Since = r.Since
@@ -332,6 +337,9 @@ func (k *Keeper) choose(parent string) (err error) {
 	var chosen place
 	if parent != "" {
 		chosen, err = newPlace(parent, k.cfg.DataDir, k.cfg.Rand)
+		if err == nil {
+			err = k.checkRoom(chosen.Dir)
+		}
 	}
 	unused := chosen
 	defer func() { unused.abandon() }()
@@ -352,6 +360,17 @@ func (k *Keeper) choose(parent string) (err error) {
 	k.set(r)
 	unused = before
 	return nil
+}
+
+// checkRoom returns ErrFull unless a directory has room for a file like the last one, so that a full disk does not
+// replace a folder that works.
+func (k *Keeper) checkRoom(dir string) error {
+	const growth = 1 << 20
+	free, err := k.cfg.Free(dir)
+	if err == nil && free < uint64(k.Result().Size)+growth {
+		return ErrFull
+	}
+	return err
 }
 
 // note changes the result. It holds even if the disk does not take it.

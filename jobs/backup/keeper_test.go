@@ -218,6 +218,10 @@ func TestUnfitFolderIsRefusedAndChangesNothing(t *testing.T) {
 				t.Errorf("%s: %q, want %q", dir, got, want)
 			}
 		}
+		n.free.Store(4096)
+		if err := n.Choose(t.Context(), "n1", scratch.Dir(t)); !errors.Is(err, ErrFull) {
+			t.Errorf("a full disk: %v", err)
+		}
 		if got := namesIn(t, n.dir); len(got) != 1 || n.current() != (record{}) {
 			t.Errorf("data directory %q, record %+v", got, n.current())
 		}
