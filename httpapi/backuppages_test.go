@@ -30,6 +30,7 @@ type fakeKeeper struct {
 	reports []backup.Report
 	refuse  error
 	actions []string
+	late    bool // no result is published yet
 }
 
 func newBackups(k *fakeKeeper) *backups.Backups {
@@ -58,7 +59,9 @@ func (k *fakeKeeper) act(action string) error {
 func (k *fakeKeeper) Results() map[string]backup.Result {
 	all := make(map[string]backup.Result)
 	for _, r := range k.Reports(context.Background()) {
-		all[r.Node] = r.Result
+		if !k.late {
+			all[r.Node] = r.Result
+		}
 	}
 	return all
 }
@@ -146,6 +149,13 @@ func TestBackupsPageSaysWhatToDo(t *testing.T) {
 		k.set(fault, good)
 		w.wantPage(w.englishForm(backupsPage+"/folder", "node=n1&dir=/typed"), http.StatusConflict, advice, `"/typed"`)
 	}
+}
+
+func TestBackupsPageJudgesWhatItLists(t *testing.T) {
+	k := &fakeKeeper{late: true}
+	k.set(nil, backup.Report{Node: "n2", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
+	w := newWorld(t, func(c *httpapi.Config) { c.Backups = newBackups(k) })
+	w.englishPage(backupsPage, "only on the same disk as the data")
 }
 
 func TestAdministratorsAreWarnedAfterTwoDaysWithoutBackup(t *testing.T) {

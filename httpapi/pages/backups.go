@@ -53,7 +53,7 @@ func (s *Site) readBackups(r *auth.Request, in ui.Inputs) (ui.Backups, error) {
 	d := ui.Backups{Inputs: in, Keyless: len(s.Backups.Keys) == 0}
 	reports := s.Backups.Reports(r.Context())
 	err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
-		sum, err := s.Backups.Summary(tx.ReadTx, r.Began)
+		sum, err := s.Backups.Summary(tx.ReadTx, r.Began, reports...)
 		d.Nightly, d.Overdue, d.Sheet, d.OldSheet = sum.Nightly, sum.Overdue, sum.Sheet, sum.OldSheet
 		d.OneDisk = sum.Recent > 0 && !sum.Apart
 		for _, report := range reports {

@@ -77,11 +77,17 @@ type Summary struct {
 }
 
 // Summary returns the state of the backups at a time. It does not wait for other nodes.
-func (b *Backups) Summary(tx *store.ReadTx, now time.Time) (s Summary, err error) {
+// Reports that the caller has just received replace the published results, which arrive a moment later.
+func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Report) (s Summary, err error) {
 	if s.Nightly, err = b.Nightly(tx); err != nil {
 		return s, err
 	}
 	results := b.Keeper.Results()
+	for _, r := range fresh {
+		if r.Unlisted != backup.ErrNoAnswer {
+			results[r.Node] = r.Result
+		}
+	}
 	for _, node := range slices.Sorted(maps.Keys(results)) {
 		r := results[node]
 		if s.Nightly && r.Age(now) >= backup.MaxAge {
