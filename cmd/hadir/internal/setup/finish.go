@@ -44,6 +44,11 @@ func (s *Server) finish(r *web.Request, e ending) error {
 		if err := (keptOpen{s.listener}).Close(); err != nil {
 			s.Log.Warn("cannot stop accepting connections", "error", err)
 		}
+		// The next request must reach the node: this server would drop it while it shuts down.
+		if err := (keptOpen{s.listener}).Close(); err != nil {
+			s.Log.Warn("cannot stop accepting connections for the setup", "error", err)
+		}
+		r.Header().Set("Connection", "close")
 		close(s.ended)
 	}
 	s.first.offer(r)
