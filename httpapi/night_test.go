@@ -142,6 +142,7 @@ func TestFrontDeskReachesTheRunningNight(t *testing.T) {
 		s := newNightSchool(t)
 		s.must(adminID, "POST /users", `{"name":"Piket","role":"teacher"}`)
 		s.must(adminID, "POST /duties", fmt.Sprintf(`{"user_id":7,"kind":"front_desk","first":%q}`, duty))
+		s.must(adminID, "POST /notes", note(citraID, monday))
 		const deskID = 7
 		s.token[deskID] = signToken(bytes.Repeat([]byte{7}, 32), deskID, 0, 0, s.clock.Now().AddDate(0, 0, 1))
 		const both = monday + tuesday
@@ -149,7 +150,11 @@ func TestFrontDeskReachesTheRunningNight(t *testing.T) {
 			{"00:30", "GET /days?group_id=1&date=" + monday, "", both},
 			{"00:30", "GET /days?group_id=1&date=2026-11-22", "", ""},
 			{"00:30", "POST /notes", note(budiID, monday), both},
-			{"00:30", "GET /notes/1", "", both},
+			{"00:30", "GET /notes/2", "", both},
+			{"00:30", "GET /days?group_id=2&date=" + monday, "", ""},
+			{"00:30", "GET /days?user_id=5&date=" + monday, "", ""},
+			{"00:30", "GET /roll-calls?group_id=2&date=" + monday, "", ""},
+			{"00:30", "GET /notes/1", "", ""},
 			{"00:30", "POST /notes", note(citraID, monday), ""},
 			{"00:30", "POST /notes", note(citraID, tuesday), tuesday},
 			{"00:30", "POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"late","reason":"x"}`, both},

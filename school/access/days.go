@@ -50,6 +50,9 @@ func (s *Scope) readTerms() ([]term, error) {
 
 // DaysOf returns the days of a person that the caller may see; docs/school/desks.md has the rule.
 func (s *Scope) DaysOf(user uint64) (days attendance.Periods, err error) {
+	if s, err = s.forPeople(user); err != nil {
+		return nil, err
+	}
 	if s.Sees(user) {
 		days = attendance.Periods{attendance.Always()}
 	}
@@ -110,6 +113,15 @@ func (s *Scope) OwnGroupsDuring(p attendance.Period) ([]uint64, error) {
 
 // NeedGroupDuring is NeedGroup for a period. The days of each member also need DaysOf.
 func (s *Scope) NeedGroupDuring(group uint64, p attendance.Period) error {
+	if s.night != 0 {
+		members, err := s.MembersDuring(group, p)
+		if err != nil {
+			return err
+		}
+		if s, err = s.forPeople(members...); err != nil {
+			return err
+		}
+	}
 	own, err := s.OwnGroupsDuring(p)
 	if s.Everyone() || err != nil || slices.Contains(own, group) {
 		return err

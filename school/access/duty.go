@@ -145,10 +145,29 @@ func (s *Scope) IsRunning(day attendance.Day, users ...uint64) (bool, error) {
 	return false, nil
 }
 
-// ToView is ToChange for reading. The front desk sees today and the running nights, and the principal all days.
+// ToView is ToChange for reading. The principal sees all days. The front desk sees today, and the day of a running
+// night for the people of that night.
 func (s *Scope) ToView(days attendance.Period) *Scope {
 	atDesk := s.post.Has(attendance.FrontDeskDuty) && s.post.isPresent(days)
-	return s.ToChange(days).widenIf(atDesk || s.post.Has(attendance.PrincipalDuty))
+	isPrincipal := s.post.Has(attendance.PrincipalDuty)
+	wide := s.ToChange(days).widenIf(atDesk || isPrincipal)
+	if wide != s && !isPrincipal && days.Since != s.post.today {
+		wide.night = days.Since
+	}
+	return wide
+}
+
+// forPeople returns the scope for the days of some users: in that of a night, the caller's own unless one is in it.
+func (s *Scope) forPeople(users ...uint64) (*Scope, error) {
+	if s.night == 0 {
+		return s, nil
+	}
+	if running, err := s.IsRunning(s.night, users...); running || err != nil {
+		return s, err
+	}
+	own := *s
+	own.reach, own.night = Group, 0
+	return &own, nil
 }
 
 // Narrow returns today or the day of a running night, if the days have one. Otherwise it returns the days.

@@ -28,7 +28,8 @@ type Scope struct {
 	groups []uint64 // for which a teacher is responsible, or that a device names
 	terms  []term   // nil until readTerms
 
-	post Post
+	post  Post
+	night attendance.Day // of the running night for which ToView has widened the reach; 0 for none
 }
 
 // scope reads the caller's rights again: the state may be newer than when the request was
