@@ -35,18 +35,20 @@ func (f *Facts) assignmentUpTo(limit Target, day Day) (best Assignment) {
 // follows reports whether a fact about some groups applies to the person on a day.
 func (f *Facts) follows(day Day, week ClassWeek, groups ...uint64) bool {
 	for _, g := range groups {
-		if f.InAny(day, g) && (week != KeepClass || !f.isDepartment(g) || !f.hasClass(day)) {
+		if f.InAny(day, g) && (week != KeepClass || !f.isDepartment(day, g) || !f.hasClass(day)) {
 			return true
 		}
 	}
 	return false
 }
 
-func (f *Facts) isDepartment(group uint64) bool { return slices.Contains(f.Departments, group) }
+func (f *Facts) isDepartment(day Day, group uint64) bool {
+	return slices.Contains(f.Departments, group) != f.OtherKind[group].Overlaps(day.Only())
+}
 
 func (f *Facts) hasClass(day Day) bool {
 	for g, days := range f.Groups {
-		if days.Overlaps(day.Only()) && !f.isDepartment(g) {
+		if days.Overlaps(day.Only()) && !f.isDepartment(day, g) {
 			return true
 		}
 	}

@@ -15,8 +15,9 @@ type Facts struct {
 
 	LastDays []LastDay // on which the person left between two sessions
 
-	Departments []uint64 // the groups that are no classes
-	CountsFrom  Day      // see Params
+	Departments []uint64           // the groups that are no classes
+	OtherKind   map[uint64]Periods // days on which a department was a class, or a class a department
+	CountsFrom  Day                // see Params
 }
 
 // Sighting is the time of an arrival or a departure.

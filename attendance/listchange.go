@@ -11,7 +11,14 @@ type ListChange struct {
 	At     Millis
 	Named  bool     // the command named the day as the first one
 	Before []uint64 // the groups of the person until At, ascending; none for a deactivated one
+
+	// Stood has the notes and corrections of the person as they were at At, ascending by Seq. Later ones must not move
+	// the day to other groups.
+	Stood []Fact
 }
+
+// IsAboutLetters reports whether a fact is a note or a correction.
+func (f Fact) IsAboutLetters() bool { return f.Kind() == NoteFact || f.Kind() == CorrectionFact }
 
 // Settled is what counts for a person on a day with changes.
 type Settled struct {
@@ -37,6 +44,8 @@ func (f *Facts) beforeLeaving(day Day, sessions []Hours) []Hours {
 
 // Settle returns what counts on the day of some changes, which are ascending by time. f.Groups has the lists after the
 // last one, and the other facts must also cover the earlier groups. docs/school/letters.md has the rules.
+//
+// The direction of a card follows from the result, so a change needs a command level; see testdata/settled.golden.
 func (f *Facts) Settle(changes []ListChange) Settled {
 	day := changes[0].Day
 	settled := Settled{Groups: changes[0].Before}
@@ -47,10 +56,13 @@ func (f *Facts) Settle(changes []ListChange) Settled {
 			after = changes[i+1].Before
 		}
 		old, changed := f.withGroups(day, settled.Groups), f.withGroups(day, after)
-		had := old.marksAt(day, c.At)
+		had := old.marksAt(c)
 
-		if !keepsDay(old, changed, c) || (byChange && hasOnly(had, Absent, NotYet)) {
-			byChange = (byChange || !hasCode(had, Absent)) && hasCode(changed.marksAt(day, c.At), Absent)
+		if mistaken := byChange && hasOnly(had, Absent, NotYet); mistaken || !keepsDay(old, changed, c) {
+			byChange = (byChange || !hasCode(had, Absent)) && hasCode(changed.marksAt(c), Absent)
+			if !mistaken && hasBegun(had) && slices.Equal(old.Sessions(day), changed.Sessions(day)) {
+				after = Union(after, f.unreplaced(day, settled.Groups, after, changes[0].Before))
+			}
 			settled = Settled{Groups: after}
 			continue
 		}
@@ -63,25 +75,42 @@ func (f *Facts) Settle(changes []ListChange) Settled {
 	return settled
 }
 
+// unreplaced returns the old groups that have no successor among those after a change. Any class succeeds a class, and
+// a department that was not among the first groups of the day succeeds a department.
+func (f *Facts) unreplaced(day Day, old, after, first []uint64) []uint64 {
+	return slices.DeleteFunc(slices.Clone(old), func(left uint64) bool {
+		isClass := !f.isDepartment(day, left)
+		return slices.ContainsFunc(after, func(g uint64) bool {
+			if f.isDepartment(day, g) {
+				return !isClass && !slices.Contains(first, g)
+			}
+			return isClass
+		})
+	})
+}
+
 // keepsDay reports whether the day of a change stays with the old groups.
 func keepsDay(old, changed Facts, c ListChange) bool {
-	had := old.marksAt(c.Day, c.At)
+	had := old.marksAt(c)
 	var hours []Hours
 	if changed.IsMember(c.Day) {
 		hours = changed.Sessions(c.Day)
 	}
 	switch {
-	case !changed.IsMember(c.Day) && slices.ContainsFunc(had, func(m Mark) bool { return m.ArrivedAt != 0 }):
+	case !changed.IsMember(c.Day) && hasArrival(had):
 		return true
 	case hasOnly(had, NoSchool): // the person was not expected
 		over := len(hours) > 0 && c.At > changed.Zone.At(c.Day, hours[len(hours)-1].End)
-		return over && !c.Named && hasOnly(Judge(changed, c.Day, c.At).Marks, Absent)
+		if len(had) == 0 { // no other group has the day, so a later note may give it a letter
+			return over && !c.Named && hasOnly(Judge(changed, c.Day, c.At).Marks, Absent)
+		}
+		return over && !c.Named && hasOnly(changed.marksAt(c), Absent)
 	case slices.Equal(old.Sessions(c.Day), hours):
 		return false
 	case hasOnly(had, NotYet):
-		return hasCode(changed.marksAt(c.Day, c.At), Absent)
+		return hasCode(changed.marksAt(c), Absent)
 	case hasOnly(had, Absent, NotYet): // the person may still come at the new hours
-		return len(hours) == 0
+		return len(hours) == 0 || (old.hasClass(c.Day) && !changed.hasClass(c.Day))
 	}
 	return true
 }
@@ -111,12 +140,22 @@ func WithGroups(days map[uint64]Periods, day Day, groups []uint64) map[uint64]Pe
 	return changed
 }
 
-// marksAt returns the marks of a day from the check-ins up to a time.
-func (f *Facts) marksAt(day Day, at Millis) []Mark {
-	then := *f
+// marksAt returns the marks of the day of a change from the check-ins, notes and corrections up to its time.
+func (f *Facts) marksAt(change ListChange) []Mark {
+	then, at := *f, change.At
 	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x Sighting) bool { return x.At > at })
 	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c Claim) bool { return c.At > at })
-	return Judge(then, day, at).Marks
+	then.Entered = append(slices.DeleteFunc(slices.Clone(f.Entered), Fact.IsAboutLetters), change.Stood...)
+	return Judge(then, change.Day, at).Marks
+}
+
+// hasBegun reports whether a day has a letter or an arrival.
+func hasBegun(marks []Mark) bool {
+	return !hasOnly(marks, NotYet, NoSchool) || hasArrival(marks)
+}
+
+func hasArrival(marks []Mark) bool {
+	return slices.ContainsFunc(marks, func(m Mark) bool { return m.ArrivedAt != 0 })
 }
 
 func hasCode(marks []Mark, code Code) bool {

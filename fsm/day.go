@@ -22,7 +22,8 @@ func (a *applier) beginDay() error {
 		return a.rewritePeriods(func(d attendance.Day) attendance.Day { return d })
 	case today < last:
 		// The clock was set back, or the time zone changed. What has taken effect stays so, and is dated today.
-		if _, err := a.DropListChanges((today + 1).Onwards(), math.MaxInt); err != nil {
+		_, err := a.DropListChanges((today + 1).Onwards(), math.MaxInt)
+		if err := errors.Join(err, a.EndOtherKinds(today)); err != nil {
 			return err
 		}
 		return a.rewritePeriods(func(d attendance.Day) attendance.Day {

@@ -34,14 +34,18 @@
 //     idempotency key, and come before the command's own.
 //   - A command changes no day before the one that it names.
 //   - A clock that is set back gives no right back.
-//   - A change of a member or an account as of today also records the groups that the user had until then. Readers
-//     decide from that which groups count for the day, so no decision depends on the rules of letters.
-//   - A deleted group that has had members is archived: its memberships end with yesterday, and only a closing can
-//     name it anew. It goes with the last school year in which it had a member.
+//   - A change of a member or an account as of today also records the groups that the user had until then, and the
+//     notes and corrections that stood. Readers decide from that which groups count for the day.
+//   - A change of a group's kind records the old one for the days up to today.
+//   - A deleted group that has had members is archived: its members leave with yesterday and its teachers with today,
+//     and only a closing can name it anew. It goes with the last school year in which it had a member.
 //
 // # Facts and claims
 //
-// The state machine stores what letters depend on, and never computes one.
+// The state machine stores what letters depend on, and never stores one but a closing's. One decision depends on their
+// rules: the direction of a badge follows the holder's hours, and on the day of a change of the lists the letter until
+// then decides which hours these are. attendance/testdata/settled.golden pins that. A new rule that changes the file
+// needs a command level, or a replay would decide otherwise.
 //
 //   - A change of a fact names the version that it replaces, and is refused if there is a newer one.
 //   - Users cannot decide about themselves, whatever their role is.

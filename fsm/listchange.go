@@ -84,6 +84,18 @@ func (a *applier) recordChange(u attendance.User, named bool) (err error) {
 	return errors.Join(err, a.AddListChange(u.ID, c))
 }
 
+// recordKind keeps the kind of a group for the days that have begun, if it is about to change and has a history.
+func (a *applier) recordKind(g attendance.Group) error {
+	old, exists, err := found(a.Group(g.ID))
+	if !exists || old.Kind == g.Kind || a.level < attendance.ListsLevel {
+		return err
+	}
+	if keeps, err := a.HasHistory(g.ID, a.today()); !keeps || err != nil {
+		return errors.Join(err, a.ForgetKinds(g.ID))
+	}
+	return a.KeepKind(g.ID, a.today())
+}
+
 // removeGroup deletes a group. From ListsLevel it archives one that has a history.
 func (a *applier) removeGroup(g attendance.Group) error {
 	if a.level < attendance.ListsLevel {
@@ -93,7 +105,7 @@ func (a *applier) removeGroup(g attendance.Group) error {
 	case err != nil:
 		return err
 	case !archives:
-		return a.DeleteGroup(g.ID)
+		return errors.Join(a.ForgetKinds(g.ID), a.DeleteGroup(g.ID))
 	}
 	g.UpdatedAt = a.Meta().Clock
 	if err := a.recordMembers(a.PeopleOf(g.ID, store.Member), false); err != nil {

@@ -249,7 +249,7 @@ func (a *applier) decideGroup(typ attendance.EventType, change attendance.GroupC
 			m.Groups++
 		})
 	}
-	if err := a.saveGroup(change); err != nil {
+	if err := errors.Join(a.recordKind(change.Group), a.saveGroup(change)); err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decide(typ, change)

@@ -144,3 +144,24 @@ func TestTeacherWhoTakesOverGetsTheSchoolYearOfThePresentPupils(t *testing.T) {
 		t.Error("the teacher has lost the sheet of an archived class")
 	}
 }
+
+func TestDayThatStaysWithTheOldClassStaysWithItsTeacher(t *testing.T) {
+	t.Parallel()
+	for _, change := range []step{
+		enter("POST /groups/2/join", `{"users":[3],"since":"2026-11-24"}`),
+		enter("PATCH /groups/2", `{"add_members":[3]}`),
+		enter("DELETE /groups/1", ""),
+	} {
+		s := newSchool(t)
+		s.addTeacher(2, "2026-11-01")
+		groupHours(2, laterDay)(s)
+		came(tuesday, "06:55")(s)
+		change(s)
+		for _, day := range []string{tuesday, friday} {
+			s.setClock(day, "10:00")
+			const sick = `{"user_id":3,"date":"2026-11-24","code":"sick","reason":"x"}`
+			s.wantRevealed("GET /api/v1/days?user_id=3&date="+tuesday, "", tuesday, "true false")
+			s.wantRevealed("POST /api/v1/corrections", sick, "", "true false")
+		}
+	}
+}

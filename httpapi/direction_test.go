@@ -72,6 +72,19 @@ func TestKioskFollowsTheScheduleOfTheHolder(t *testing.T) {
 	s.want(s.send(aniID, "POST /checkins", `{}`), http.StatusBadRequest, "invalid_body")
 }
 
+func TestNoteAfterAMoveLeavesTheDirectionAlone(t *testing.T) {
+	s := newTwoShifts(t)
+	hoursOn(tuesday, `[{"start":"07:00","end":"12:00"}]`)(s)
+	groupHours(2, `[{"start":"13:15","end":"17:45"}]`)(s)
+	s.setClock(tuesday, "06:00")
+	s.must(adminID, "POST /groups/2/join", `{"users":[3],"since":"2026-11-24"}`)
+	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-24","code":"excused"}`)
+	s.setClock(tuesday, "13:10")
+	if got := s.sendCard(uuid.NewString(), aniID, ""); got != "in in" {
+		t.Errorf("the card at the start of the new hours: %s", got)
+	}
+}
+
 func TestOwnPageOffersTheDirectionOfTheSchedule(t *testing.T) {
 	s := newTwoShifts(t)
 	s.checkInAt("06:55", aniID, "in")

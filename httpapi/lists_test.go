@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"hadir/attendance"
 	"hadir/httpapi"
 )
 
@@ -115,6 +116,18 @@ func TestChangesOfListsLeaveTheDayItsLetters(t *testing.T) {
 			[]step{groupHours(2, afternoon), at(tuesday, "10:00"), move, came(tuesday, "12:55")}, moved, 2},
 		{"moved from the afternoon",
 			[]step{groupHours(1, afternoon), at(tuesday, "10:00"), move, came(tuesday, "12:55")}, moved, 1},
+		{"moved to the afternoon, came, and a note for two days", []step{
+			groupHours(2, afternoon), at(tuesday, "06:00"), move, came(tuesday, "12:55"),
+			enter("POST /notes", `{"user_id":3,"code":"sick","first":"2026-11-24","last":"2026-11-25"}`),
+		}, "absent, present, sick", 2},
+		{"sick and moved, and the note changed", []step{
+			groupHours(2, afternoon), at(tuesday, "06:00"), sick, move, enter("PATCH /notes/1", `{"code":"excused"}`),
+		}, "absent, excused, absent", 1},
+		{"moved, and a request approved", []step{
+			groupHours(2, afternoon), at(tuesday, "06:00"),
+			enter("POST /notes", `{"user_id":3,"code":"sick","first":"2026-11-24","state":"requested"}`),
+			move, enter("PATCH /notes/1", `{"state":"approved"}`),
+		}, "absent, sick, absent", 2},
 		{"deactivated between two sessions",
 			[]step{groupHours(1, splitDay), came(tuesday, "06:55"), at(tuesday, "10:00"), deactivate},
 			"absent/absent, present, ", 1},
@@ -156,6 +169,42 @@ func TestChangesOfListsLeaveTheDayItsLetters(t *testing.T) {
 				t.Errorf("Tuesday is on the sheets %d, want %d", got, c.group)
 			}
 		})
+	}
+}
+
+func TestChangeOfKindCountsFromTomorrow(t *testing.T) {
+	t.Parallel()
+	const thursday = "2026-11-26"
+	s := newSchool(t)
+	s.assignHours(fmt.Sprint(`"group_id":`, s.addDepartment("Tahfiz", "3")), "05:00", "06:00")
+	for _, step := range []step{
+		came(tuesday, "06:55"), enter("PATCH /groups/1", `{"kind":"department"}`),
+		came(wednesday, "06:55"), enter("PATCH /groups/1", `{"kind":"class"}`),
+		came(thursday, "06:55"), enter("PATCH /groups/3", `{"kind":"class"}`), enter("DELETE /groups/3", ""),
+	} {
+		step(s)
+	}
+	if got, want := s.letters("user_id=3&from="+tuesday+"&to="+thursday), "present, absent, present"; got != want {
+		t.Errorf("Tuesday to Thursday: %q, want %q", got, want)
+	}
+}
+
+func TestPageWarnsThatADeletionDuringAnUpgradeLosesTheHistory(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	atLevel(attendance.ListsLevel - 1)(s)
+	page := s.page(adminID, "/admin/groups/1")
+	wantParts(t, page, "deleted with its history")
+	wantAbsent(t, page, "it is archived", "has no history")
+}
+
+func TestEvacuationListKeepsADeactivatedPupilOfADeletedClass(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	came(tuesday, "06:55")(s)
+	for _, request := range []string{"DELETE /groups/1", "DELETE /users/3"} {
+		s.must(adminID, request, "")
+		wantParts(t, wordsOf(s.page(adminID, "/desk/inside")), "Ani")
 	}
 }
 

@@ -67,14 +67,19 @@ func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
 	return len(members) > 0, errors.Join(errFirst, err)
 }
 
-// ArchiveGroup is DeleteGroup, and keeps the group with its memberships before today.
+// ArchiveGroup is DeleteGroup, and keeps the group with its memberships before today. The members may still have a
+// letter for today, so the teachers keep that day, too.
 func (t *Tx) ArchiveGroup(g attendance.Group, today attendance.Day) error {
 	all, err := t.MembershipsIn(g.ID)
 	if err := errors.Join(err, t.DeleteGroup(g.ID)); err != nil {
 		return err
 	}
 	for _, m := range all {
-		m.Periods = m.Periods.Without(today.Onwards())
+		until := today
+		if m.Part == Responsible {
+			until++
+		}
+		m.Periods = m.Periods.Without(until.Onwards())
 		if err := t.PutMembership(m); err != nil {
 			return err
 		}
@@ -99,7 +104,7 @@ func (t *Tx) DropHistory(today attendance.Day, limit int) (int, error) {
 		case err != nil:
 			return 0, err
 		case !needed:
-			return 1, errors.Join(t.deletePeriods(g.ID), t.delete(bucketArchive, keySeq(g.ID)))
+			return 1, errors.Join(t.deletePeriods(g.ID), t.ForgetKinds(g.ID), t.delete(bucketArchive, keySeq(g.ID)))
 		}
 	}
 	return 0, nil

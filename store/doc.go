@@ -31,7 +31,9 @@
 //	phones       user → own phone and last other one, with their last days; bucket phone_users has the users by phone
 //	inactive     user → days of deactivation, as of the user's last change
 //	archive      group → a deleted group with a history; its past memberships stay in periods
-//	list_changes user, day, seq → time of a change, and the groups until then; former_members has them by group
+//	list_changes user, day, seq → time of a change, the groups until then, the notes and corrections that stood
+//	former_members group, day, user → (empty): the groups in list_changes
+//	other_kinds  group → days on which it had the other kind
 //	items        name → version, value, checksum
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //

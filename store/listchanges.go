@@ -15,11 +15,17 @@ func keyOnDay(a uint64, day attendance.Day, b uint64) []byte {
 	return binary.BigEndian.AppendUint64(appendDay(keySeq(a), day), b)
 }
 
-func changeFields(c *attendance.ListChange) []any { return []any{&c.At, &c.Named, &c.Before} }
+// listChange is a change as it is stored.
+type listChange struct {
+	attendance.ListChange
+	stood []uint64 // the events of the facts in Stood, which is empty
+}
 
-func decodeListChange(k, v []byte) (attendance.ListChange, error) {
-	c := attendance.ListChange{Day: dayOf(k[idLen:])}
-	if err := attendance.DecodeRow(v, changeFields(&c)...); err != nil {
+func (c *listChange) fields() []any { return []any{&c.At, &c.Named, &c.Before, &c.stood} }
+
+func decodeListChange(k, v []byte) (c listChange, err error) {
+	c.Day = dayOf(k[idLen:])
+	if err := attendance.DecodeRow(v, c.fields()...); err != nil {
 		return c, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketListChanges, err)
 	}
 	return c, nil
@@ -32,12 +38,43 @@ func (r *ReadTx) listChanges(user uint64, p attendance.Period) (days [][]attenda
 		if err != nil || c.Day >= p.Until {
 			return days, err
 		}
+		if c.Stood, err = r.factsOfEvents(user, c); err != nil {
+			return nil, err
+		}
 		if len(days) == 0 || days[len(days)-1][0].Day != c.Day {
 			days = append(days, nil)
 		}
-		days[len(days)-1] = append(days[len(days)-1], c)
+		days[len(days)-1] = append(days[len(days)-1], c.ListChange)
 	}
 	return days, nil
+}
+
+// factsOfEvents returns the facts that stood at a change. Those that were changed or deleted since are in their events,
+// unless these went with an earlier school year.
+func (r *ReadTx) factsOfEvents(user uint64, c listChange) ([]attendance.Fact, error) {
+	if len(c.stood) == 0 {
+		return nil, nil
+	}
+	present, err := r.FactsAbout(user, c.Day.Only().Widen(1))
+	if err != nil {
+		return nil, err
+	}
+	var all []attendance.Fact
+	for _, seq := range c.stood {
+		if i := slices.IndexFunc(present, func(f attendance.Fact) bool { return f.Seq == seq }); i >= 0 {
+			all = append(all, present[i])
+			continue
+		}
+		e, err := r.Event(seq)
+		if err != nil && !errors.Is(err, ErrNotFound) {
+			return nil, err
+		}
+		if f, ok := e.Detail.(attendance.Fact); ok {
+			f.Seq = seq
+			all = append(all, f)
+		}
+	}
+	return all, nil
 }
 
 // FormerMembers returns the users who were members of a group until a change on some day of a period, by id. The
@@ -69,13 +106,24 @@ func (r *ReadTx) ListedGroups(user uint64, day attendance.Day) (groups []uint64,
 	return groups, err
 }
 
-// AddListChange stores a change of a user after the earlier ones. It belongs to the next event.
+// AddListChange stores a change of a user after the earlier ones, with the notes and corrections that stand now. It
+// belongs to the next event.
 func (t *Tx) AddListChange(user uint64, c attendance.ListChange) error {
-	return t.putListChange(keyOnDay(user, c.Day, t.meta.Seq+1), c)
+	facts, err := t.FactsBySeq(user, c.Day.Only().Widen(1))
+	if err != nil {
+		return err
+	}
+	row := listChange{ListChange: c}
+	for _, f := range facts {
+		if f.IsAboutLetters() {
+			row.stood = append(row.stood, f.Seq)
+		}
+	}
+	return t.putListChange(keyOnDay(user, c.Day, t.meta.Seq+1), row)
 }
 
-func (t *Tx) putListChange(key []byte, c attendance.ListChange) error {
-	err := t.put(bucketListChanges, key, attendance.EncodeRow(changeFields(&c)...))
+func (t *Tx) putListChange(key []byte, c listChange) error {
+	err := t.put(bucketListChanges, key, attendance.EncodeRow(c.fields()...))
 	for _, group := range c.Before {
 		err = errors.Join(err, t.put(bucketFormerMembers, keyOnDay(group, c.Day, seqOf(key)), []byte{}))
 	}
@@ -165,7 +213,7 @@ func (g *Register) factsAround(
 	return f, err
 }
 
-// DaysIn returns the days of a user in each group: those of its list, and those that a change has left with it.
+// DaysIn returns the days of a user in each group. A day with changes is in the groups for which it counts.
 func (r *ReadTx) DaysIn(user uint64) (map[uint64]attendance.Periods, error) {
 	groups := make(map[uint64]attendance.Periods)
 	all, errAll := r.MembershipsOf(user)
@@ -179,20 +227,21 @@ func (r *ReadTx) DaysIn(user uint64) (map[uint64]attendance.Periods, error) {
 		}
 	}
 	for _, changes := range days {
-		day := changes[0].Day.Only()
-		unlisted := func(group uint64) bool { return !groups[group].Overlaps(day) }
-		leaves := func(c attendance.ListChange) bool { return slices.ContainsFunc(c.Before, unlisted) }
-		if !slices.ContainsFunc(changes, leaves) {
-			continue
-		}
+		day := changes[0].Day
 		u, errUser := r.User(user)
-		f, err := r.ScheduleOf(u, day)
+		f, err := r.ScheduleOf(u, day.Only())
 		if err := errors.Join(errUser, err); err != nil {
 			return nil, err
 		}
+		if !f.IsMember(day) { // a day without a letter stays with its list
+			continue
+		}
+		for group, listed := range groups {
+			groups[group] = listed.Without(day.Only())
+		}
 		for group := range f.Groups {
-			if f.InAny(day.Since, group) {
-				groups[group] = groups[group].With(day)
+			if f.InAny(day, group) {
+				groups[group] = groups[group].With(day.Only())
 			}
 		}
 	}

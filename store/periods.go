@@ -116,7 +116,7 @@ func (r *ReadTx) Teaches(user uint64) (bool, error) {
 	day, _ := r.Day()
 	all, err := r.MembershipsOf(user)
 	return slices.ContainsFunc(all, func(m Membership) bool {
-		return m.Part == Responsible && m.Periods.Overlaps(day.Onwards())
+		return m.Part == Responsible && m.Periods.Overlaps(day.Onwards()) && !r.IsArchived(m.Group)
 	}), err
 }
 

@@ -37,6 +37,9 @@ func (r *ReadTx) SiteFacts(p attendance.Period) (attendance.Facts, error) {
 	if err != nil {
 		return f, err
 	}
+	if f.OtherKind, err = r.otherKinds(); err != nil {
+		return f, err
+	}
 	f.Departments, err = r.departments()
 	return f, err
 }

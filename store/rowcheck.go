@@ -108,6 +108,7 @@ var rowChecks = []struct {
 		return err == nil && !slices.ContainsFunc(c.Before, unlisted)
 	}},
 	{bucketFormerMembers, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketUsers, k[idLen+dayLen:]) != nil }},
+	{bucketOtherKinds, decodes(decodePeriods)},
 	{bucketMembers, mirroredIn(bucketMemberships)},
 	{bucketMemberships, mirroredIn(bucketMembers)},
 	{bucketPeriods, mirroredIn(bucketUserPeriods)},

@@ -75,6 +75,7 @@ var (
 	bucketArchive       = []byte("archive")
 	bucketListChanges   = []byte("list_changes")
 	bucketFormerMembers = []byte("former_members")
+	bucketOtherKinds    = []byte("other_kinds")
 	bucketItems         = []byte("items")
 
 	firstBuckets = [][]byte{
@@ -89,7 +90,7 @@ var (
 	optionalBuckets = [][]byte{
 		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
-		bucketArchive, bucketListChanges, bucketFormerMembers, bucketItems,
+		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
 	}
 )
 

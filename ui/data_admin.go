@@ -234,7 +234,8 @@ type GroupPage struct {
 	Members, Teachers []Person
 	Who, As           string // values in the form that adds people
 	Matches           []Match
-	HasHistory        bool // a deletion archives the group
+	HasHistory        bool // the group has had members
+	Archives          bool // a deletion keeps the history; not until an upgrade is finished
 }
 
 // Match is an entered line that does not identify one person, with the people that it matches:

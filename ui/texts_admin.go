@@ -225,6 +225,12 @@ var adminTexts = map[string][2]string{
 	"group.more":           {"Masih ada yang lain; pakai nomor atau email.", "There are others; use the number or email."},
 	"group.delete.hint":    {"Belum ada riwayatnya, jadi dihapus seluruhnya. Orang-orangnya tetap ada.", "It has no history, so it is deleted for good. Its people stay."},
 	"group.archive.hint":   {"Sudah ada riwayatnya, jadi diarsipkan: hilang dari semua daftar, dan namanya bisa dipakai lagi. Kehadiran sampai hari ini tetap ada di Rekap dan rapor. Ini tidak bisa dibatalkan.", "It has a history, so it is archived: it leaves all lists, and its name is free again. Attendance up to today stays in the recap and on report cards. This cannot be undone."},
+	"group.loss.hint": {
+		"Pembaruan server belum selesai, jadi grup ini dihapus beserta riwayat kehadirannya. " +
+			"Tunggu sampai semua server diperbarui agar riwayatnya tetap ada.",
+		"The upgrade of the servers is not finished, so this group is deleted with its history of attendance. " +
+			"To keep the history, wait until all servers are upgraded.",
+	},
 	"group.archived":       {"diarsipkan", "archived"},
 	"group.date":           {"Daftar pada tanggal", "List on a date"},
 	"group.show":           {"Tampilkan", "Show"},

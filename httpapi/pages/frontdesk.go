@@ -277,7 +277,7 @@ func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
 		}
 		var rest register.Roll
 		unlisted := onNoRoll(tx.ReadTx, slices.Concat(classes, others))
-		if rest.Members, err = register.ReadMembers(tx, unlisted); err != nil {
+		if rest.Members, err = register.ReadEveryone(tx, unlisted); err != nil {
 			return err
 		}
 		listed := make(map[uint64]bool)

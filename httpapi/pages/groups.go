@@ -108,6 +108,7 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 			return 0, err
 		}
 		d.Group = uiGroup(group.Group)
+		d.Archives = tx.Meta().Level >= attendance.ListsLevel
 		if d.HasHistory, err = tx.HasHistory(id, tx.Today()); err != nil {
 			return 0, err
 		}

@@ -46,9 +46,11 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 			return nil, err
 		}
 		current, _ := m.Periods.Find(today.Only())
+		archived := tx.IsArchived(g.ID)
 		for _, p := range m.Periods {
 			all = append(all, Membership{
-				Group: g, Period: p, As: roleOf[m.Part], Current: !dated || p == current, Archived: tx.IsArchived(g.ID),
+				Group: g, Period: p, As: roleOf[m.Part], Archived: archived,
+				Current: !dated || (p == current && !archived),
 			})
 		}
 	}

@@ -112,6 +112,15 @@ func ReadRoll(s *access.Scope, group uint64) (Roll, error) {
 
 // ReadMembers returns the active ones among some users by name, or a problem unless the caller may see all.
 func ReadMembers(s *access.Scope, users []uint64) ([]Member, error) {
+	return readMembers(s, users, func(a Attendee) bool { return a.User.Active })
+}
+
+// ReadEveryone is ReadMembers with the deactivated ones, who may still be at school.
+func ReadEveryone(s *access.Scope, users []uint64) ([]Member, error) {
+	return readMembers(s, users, func(Attendee) bool { return true })
+}
+
+func readMembers(s *access.Scope, users []uint64, keep func(Attendee) bool) ([]Member, error) {
 	all := newAttendees(s, s.Now())
 	s = s.ToView(all.today.Only())
 	for _, id := range users {
@@ -119,7 +128,7 @@ func ReadMembers(s *access.Scope, users []uint64) ([]Member, error) {
 			return nil, err
 		}
 	}
-	return all.members(users, func(a Attendee) bool { return a.User.Active })
+	return all.members(users, keep)
 }
 
 // roll returns the roll of a group. A person is in the groups for which the day of the running session counts, also

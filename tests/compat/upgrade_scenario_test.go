@@ -73,7 +73,8 @@ func (w *writer) senders() {
 	send("first", attendance.DoneStatus, attendance.NoReason)
 }
 
-// lists covers the records of changes during a day, an earlier day that overrules one, and both kinds of deletion.
+// lists covers the records of changes during a day, an earlier day that overrules one, a change of kind, and both
+// kinds of deletion.
 func (w *writer) lists() {
 	pupil := w.mustDo(admin, "", put("Pindah", "pindah@sekolah.example", attendance.Student, true)).ID
 	create := attendance.PutGroup{Name: "X-9", Kind: attendance.Class}
@@ -86,6 +87,7 @@ func (w *writer) lists() {
 
 	w.mustDo(admin, "", attendance.Join{GroupID: next, Users: []uint64{pupil}, Period: (today - 1).Onwards()})
 	w.mustDo(admin, "", attendance.DeactivateUser{UserID: pupil})
+	w.mustDo(admin, "", attendance.PutGroup{GroupID: next, Kind: attendance.Department})
 	w.mustDo(admin, "", attendance.DeleteGroup{GroupID: w.mustDo(admin, "", create).ID})
 }
 

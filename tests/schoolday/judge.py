@@ -23,7 +23,8 @@ def groups_on(f, day):
 
 def followed(f, day, fact):
     """Return the groups through which a fact can reach the person: not departments, if it keeps a class's week."""
-    classes = groups_on(f, day) - set(f.departments)
+    other_kind = {m.Group for m in f.other_kinds if m.Since <= day < m.Until}
+    classes = groups_on(f, day) - (set(f.departments) ^ other_kind)
     return classes if classes and fact.ClassWeek == KEEP_CLASS else groups_on(f, day)
 
 

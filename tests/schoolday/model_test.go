@@ -27,6 +27,7 @@ type sample struct {
 	AsOf        int                     `json:"as_of"`
 	Memberships []membership            `json:"memberships"`
 	Departments []uint64                `json:"departments"`
+	OtherKinds  []membership            `json:"other_kinds"`
 	CountsFrom  attendance.Day          `json:"counts_from"`
 	Versions    []version               `json:"versions"`
 	Assignments []attendance.Assignment `json:"assignments"`
@@ -209,6 +210,7 @@ func (g *generator) sample() sample {
 	s := sample{Day: g.day, AsOf: g.instant()}
 	s.Memberships = some(1+g.IntN(3), func() membership { return membership{g.id(), g.period()} })
 	s.Departments = some(g.IntN(3), g.id)
+	s.OtherKinds = some(g.IntN(3), func() membership { return membership{g.id(), g.period()} })
 	s.CountsFrom = pick(g, 0, 0, 0, g.day-9, g.near())
 	s.Versions = some(2+g.IntN(3), func() version {
 		return version{g.id(), attendance.Version{Since: g.period().Since, Week: attendance.Week(some(7, g.sessions))}}
@@ -266,6 +268,10 @@ func (g *generator) judge(s sample) []mark {
 	f.Zone.Changes = []attendance.ZoneChange{{OffsetS: int32(60 * offset)}}
 	for _, m := range s.Memberships {
 		f.Groups[m.Group] = f.Groups[m.Group].With(m.Period)
+	}
+	f.OtherKind = make(map[uint64]attendance.Periods)
+	for _, m := range s.OtherKinds {
+		f.OtherKind[m.Group] = f.OtherKind[m.Group].With(m.Period)
 	}
 	var schedules [4]attendance.Schedule
 	for _, v := range s.Versions {

@@ -1,0 +1,54 @@
+package store
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"hadir/attendance"
+)
+
+// otherKinds returns the days on which groups had another kind than now; nil if none had.
+func (r *ReadTx) otherKinds() (all map[uint64]attendance.Periods, err error) {
+	for k, v := range r.rows(bucketOtherKinds, nil, 0) {
+		if all == nil {
+			all = make(map[uint64]attendance.Periods)
+		}
+		if all[seqOf(k)], err = decodePeriods(v); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// KeepKind makes the days up to today keep their kind, for a group whose kind changes.
+func (t *Tx) KeepKind(group uint64, today attendance.Day) error {
+	old, err := decodePeriods(t.value(bucketOtherKinds, keySeq(group)))
+	if err != nil {
+		return err
+	}
+	days := attendance.Periods{{Until: today + 1}}
+	for _, p := range old {
+		days = days.Without(p)
+	}
+	return t.putOtherKind(group, days)
+}
+
+// EndOtherKinds gives all groups their present kind after a day, for a clock that was set back.
+func (t *Tx) EndOtherKinds(today attendance.Day) error {
+	all, err := t.otherKinds()
+	for _, group := range slices.Sorted(maps.Keys(all)) {
+		err = errors.Join(err, t.putOtherKind(group, all[group].Without((today+1).Onwards())))
+	}
+	return err
+}
+
+// ForgetKinds deletes the earlier kinds of a group.
+func (t *Tx) ForgetKinds(group uint64) error { return t.delete(bucketOtherKinds, keySeq(group)) }
+
+func (t *Tx) putOtherKind(group uint64, days attendance.Periods) error {
+	if len(days) == 0 {
+		return t.ForgetKinds(group)
+	}
+	return t.put(bucketOtherKinds, keySeq(group), encodePeriods(days))
+}
