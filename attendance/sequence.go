@@ -28,9 +28,16 @@ type step struct {
 	corrected sessionSet // the session whose correction names the time; empty for a check-in
 }
 
-// compare orders steps by time, and an arrival before a departure.
+// compare orders steps by time, and then a corrected arrival, an arrival and a departure.
 func (x step) compare(y step) int {
-	return cmp.Or(cmp.Compare(x.order(), y.order()), cmp.Compare(x.Kind, y.Kind))
+	return cmp.Or(cmp.Compare(x.order(), y.order()), cmp.Compare(x.rank(), y.rank()))
+}
+
+func (x step) rank() int {
+	if x.Kind == In && x.corrected != 0 {
+		return 0
+	}
+	return int(x.Kind)
 }
 
 // order returns the time of a step. A corrected departure has no seconds, and follows the check-ins of its minute.

@@ -150,7 +150,7 @@ def stays(steps: list[SimpleNamespace], until: int) -> int:
 
 def attribute(near, steps):
     """Sort the steps, and give each the indexes of its sessions."""
-    steps.sort(key=lambda x: (x.t, x.kind, x.kind == OUT and x.fixes is not None))
+    steps.sort(key=lambda x: (x.t, x.kind, (x.kind == OUT) == (x.fixes is not None)))
     for k, x in enumerate(steps):
         came = {i for i in range(len(near)) if arrivals(near, steps[:k], i)}
         if x.kind == OUT:
