@@ -19,7 +19,6 @@ var sections = map[string]string{
 	"offline":     "phones#without-a-signal",
 	"History":     "letters",
 
-	"Address":     "phones#the-first-time",
 	"Certificate": "phones#the-first-time",
 
 	"Class":     "desks#my-class",
@@ -56,6 +55,18 @@ var sections = map[string]string{
 	"Machines":   "machines",
 	"Bundle":     "machines#old-check-ins",
 
+	"Setup":         "install#open-the-link",
+	"SetupLocked":   "install#install-the-program",
+	"SetupNew":      "install#open-the-link",
+	"SetupDone":     "install#open-the-link",
+	"SetupJoin":     "install#a-second-and-a-third-server",
+	"SetupRestore":  "install#a-new-pc-after-a-loss",
+	"Backups":       "install#backups",
+	"RecoverySheet": "install#the-recovery-sheet",
+	"Address":       "install#phones-and-https",
+	"AddServer":     "install#a-second-and-a-third-server",
+	"RemoveServer":  "install#when-one-of-three-breaks",
+
 	"Params":         "admin#settings",
 	"LetterheadPage": "admin#logo-and-letterhead",
 	"Tokens":         "admin#devices",
@@ -65,9 +76,6 @@ var sections = map[string]string{
 	"Journal":        "admin#what-has-happened",
 	"Online":         "admin#what-has-happened",
 	"Cluster":        "admin#the-servers",
-	"AddServer":      "admin#the-servers",
-	"RemoveServer":   "admin#the-servers",
-	"SetupJoin":      "admin#the-servers",
 	"Queue":          "admin#for-the-technician",
 	"Export":         "admin#for-the-technician",
 	"Docs":           "admin#for-the-technician",
@@ -75,8 +83,6 @@ var sections = map[string]string{
 
 	"AdminMenu": "admin",
 	"Checklist": "first-week",
-
-	"SetupRestore": "admin#the-servers",
 
 	"Hub":    "",
 	"Notice": "",

@@ -3,8 +3,10 @@ package pages
 import (
 	"errors"
 	"net/http"
+	"strings"
 
 	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
@@ -12,23 +14,43 @@ import (
 )
 
 func (s *Site) guideRoutes() []auth.Route {
+	page := screenOf(s, "", func(r *auth.Request) (ui.Guide, error) { return openGuide(r, r.Var("page")) })
+	picture := func(r *auth.Request) error { return sendPicture(r, r.Var("lang"), r.Var("name")) }
 	return []auth.Route{
-		get(guide.Path, access.Browsers, screenOf(s, "", readGuide)),
-		get(guide.Path+"/{page}", access.Browsers, screenOf(s, "", readGuide)),
-		file(guide.Path+"/images/{lang}/{name}", guidePicture),
+		get(guide.Path, access.Browsers, page),
+		get(guide.Path+"/{page}", access.Browsers, page),
+		file(guide.Path+"/images/{lang}/{name}", picture),
 	}
 }
 
-func readGuide(r *auth.Request) (ui.Guide, error) {
-	page, err := guide.Open(string(langOf(r)), r.Var("page"))
+// IsGuide reports whether a path belongs to the guide.
+func IsGuide(path string) bool { return strings.HasPrefix(path+"/", guide.Path+"/") }
+
+// SendGuide sends the page or the picture of the guide that a request names.
+func (p Plain) SendGuide(req *web.Request) error {
+	r := &auth.Request{Request: req}
+	name := strings.TrimPrefix(strings.TrimPrefix(req.HTTP.URL.Path, guide.Path), "/")
+	if picture, ok := strings.CutPrefix(name, "images/"); ok {
+		lang, name, _ := strings.Cut(picture, "/")
+		return sendPicture(r, lang, name)
+	}
+	page, err := openGuide(r, name)
+	if err != nil {
+		return err
+	}
+	return p.Send(req, http.StatusOK, page)
+}
+
+func openGuide(r *auth.Request, name string) (ui.Guide, error) {
+	page, err := guide.Open(string(langOf(r)), name)
 	if errors.Is(err, guide.ErrNotFound) {
 		err = problem.NotFound("The guide has no such page.")
 	}
 	return ui.Guide{Page: page}, err
 }
 
-func guidePicture(r *auth.Request) error {
-	picture, err := guide.Picture(r.Var("lang"), r.Var("name"))
+func sendPicture(r *auth.Request, lang, name string) error {
+	picture, err := guide.Picture(lang, name)
 	if errors.Is(err, guide.ErrNotFound) {
 		return problem.NotFound("The guide has no such picture.")
 	}

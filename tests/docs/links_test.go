@@ -15,7 +15,7 @@ import (
 
 func TestLinksOfTheManualResolve(t *testing.T) {
 	repository := os.DirFS(root)
-	pages := []string{"README.md", "CHANGELOG.md"}
+	pages := []string{"README.md", "README.id.md", "CHANGELOG.md"}
 	err := fs.WalkDir(repository, "docs", func(name string, _ fs.DirEntry, err error) error {
 		if path.Ext(name) == ".md" {
 			pages = append(pages, name)

@@ -29,6 +29,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/chromedp/chromedp"
+
 	"hadir/client/api"
 	"hadir/internal/clock"
 	"hadir/tests/browser/chromium"
@@ -62,6 +64,20 @@ func run(ctx context.Context, dir, bin string, langs []string, guide bool) (err 
 			return err
 		}
 	}
+	// A new school has a certificate of its own authority.
+	browser, err := chromium.Start(chromedp.IgnoreCertErrors)
+	if err != nil {
+		return err
+	}
+	defer browser.Close()
+	s := &camera{ctx: ctx, dir: dir, browser: browser}
+	if guide {
+		for _, lang := range langs {
+			if err := s.install(bin, lang); err != nil {
+				return fmt.Errorf("setup: %w", err)
+			}
+		}
+	}
 	demo, err := harness.StartDemo(ctx, harness.DemoOptions{Bin: bin, Nodes: 3, History: 30, Info: filepath.Join(tmp, "info.json")})
 	if demo != nil {
 		defer demo.Close()
@@ -69,12 +85,7 @@ func run(ctx context.Context, dir, bin string, langs []string, guide bool) (err 
 	if err != nil {
 		return err
 	}
-	browser, err := chromium.Start()
-	if err != nil {
-		return err
-	}
-	defer browser.Close()
-	s := &camera{ctx: ctx, dir: dir, demo: demo, browser: browser}
+	s.demo = demo
 	if s.admin, err = demo.SignIn(ctx, "admin"); err != nil {
 		return err
 	}

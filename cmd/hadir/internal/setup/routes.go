@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"hadir/httpapi/pages"
 	"hadir/httpapi/web"
 	"hadir/school/problem"
 	"hadir/ui"
@@ -52,6 +53,8 @@ func (s *Server) route(r *web.Request) error {
 		return nil
 	case strings.HasPrefix(path, "/assets/"):
 		return s.pages.SendAsset(r, strings.TrimPrefix(path, "/assets/"))
+	case pages.IsGuide(path):
+		return s.pages.SendGuide(r)
 	case path == "/manifest.webmanifest":
 		return s.pages.SendManifest(r)
 	case path == firstPath, strings.HasPrefix(path, firstPath+"/"):
