@@ -124,7 +124,7 @@ func (s *Server) Serve(ctx context.Context) (Result, error) {
 		err = errors.Join(err, server.Close())
 	}
 	if err == nil {
-		<-stopped
+		<-stopped //nolint:errcheck // http.ErrServerClosed
 		err = s.listener.SetDeadline(time.Time{})
 	}
 	if err != nil {
