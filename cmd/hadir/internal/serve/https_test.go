@@ -105,6 +105,7 @@ func TestNodesThatWereSetUpShareOneAuthority(t *testing.T) {
 	}
 
 	for addr, scheme := range map[string]string{nodes[0].addr: "https", nodes[0].MachineAddr: "http"} {
+		//nolint:bodyclose // the next statement closes it
 		resp := must(admin.client.Get("http://" + addr + "/"))
 		if err := resp.Body.Close(); err != nil || resp.Request.URL.String() != scheme+"://"+addr+"/" ||
 			resp.Header.Get("Strict-Transport-Security") != "" {
@@ -132,6 +133,7 @@ func TestCertificateOfPebbleIsIssuedRenewedAndServedByAllNodes(t *testing.T) {
 			first := awaitShared(t, nodes, pebble.Issuers, nil)
 			awaitShared(t, nodes, pebble.Issuers, first)
 			admin.open(page, fmt.Sprintf("https://%s:%d", s.Domain, nodes[0].webPorts.HTTPS))
+			//nolint:bodyclose // the next statement closes it
 			resp := must(admin.client.Get("http://" + ports.Loopback(nodes[1].webPorts.HTTP) + "/"))
 			if err := resp.Body.Close(); err != nil || resp.StatusCode != http.StatusOK || resp.TLS == nil {
 				t.Errorf("the plain port of the domain: %s, %v", resp.Status, err)
