@@ -10,11 +10,13 @@ MAKEFLAGS += --no-builtin-rules
 GOLANGCI_VERSION    := v2.15.0
 GOVULNCHECK_VERSION := v1.9.0
 PEBBLE_VERSION      := v2.10.3
+NFPM_VERSION        := v2.45.2
 RUFF_VERSION        := 0.16.9
 TOOLS       := $(CURDIR)/.cache/bin
 GOLANGCI    := $(TOOLS)/golangci-lint@$(GOLANGCI_VERSION)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck@$(GOVULNCHECK_VERSION)/govulncheck
 PEBBLE      := $(TOOLS)/pebble@$(PEBBLE_VERSION)/pebble
+NFPM        := $(TOOLS)/nfpm@$(NFPM_VERSION)/nfpm
 RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
 ESLINT      := tests/tools/eslint
 
@@ -74,6 +76,32 @@ endif
 build: assets ## bin/hadir
 	go build -trimpath -buildvcs=false -ldflags '-X main.commit=$(STAMP)' -o bin/hadir ./cmd/hadir
 
+# What is handed out or installed must have its scripts: a kiosk does nothing without them.
+.PHONY: scripts
+scripts: assets
+	@if [ -z "$(HAVE_NPM)" ]; then echo "the pages' scripts need Node 20 or newer, with npm: install it"; exit 1; fi
+	@for source in $(filter-out %.test.ts %.d.ts,$(wildcard ui/src/*.ts)); do \
+		script=ui/dist/$$(basename $$source .ts).js; \
+		if [ ! -s $$script ]; then echo "$$script is missing: delete ui/dist/app.css, and try again"; exit 1; fi; \
+	done
+
+DIST    ?= dist
+TARGETS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
+PREFIX  ?= /usr/local
+BINDIR  := $(patsubst ~/%,$(HOME)/%,$(PREFIX)/bin)
+
+.PHONY: dist
+dist: scripts $(if $(filter linux/%,$(TARGETS)),$(NFPM)) ## programs, .deb packages and checksums into dist/ (TARGETS=linux/amd64: only some; needs Node)
+	@deploy/dist.sh '$(DIST)' $(VERSION) '$(STAMP)' '$(NFPM)' $(TARGETS)
+
+$(NFPM):
+	GOBIN='$(@D)' go install github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION)
+
+.PHONY: install
+install: scripts build ## the program into /usr/local/bin (PREFIX=~/.local, DESTDIR; needs Node)
+	install -d '$(DESTDIR)$(BINDIR)'
+	install -m 755 bin/hadir '$(DESTDIR)$(BINDIR)/hadir'
+
 .PHONY: demo
 demo: build ## three nodes, a front and sample people on this machine (DEMO: arguments)
 	@bin/hadir demo $(DEMO)
@@ -105,6 +133,7 @@ test-full: ## everything that rotates in CI, whole: 200 000 property cases, ever
 	$(MAKE) fuzz mutants
 	GOOS=darwin GOARCH=arm64 CGO_ENABLED=0 go build ./...
 	GOOS=linux GOARCH=arm64 CGO_ENABLED=0 go build ./...
+	$(MAKE) dist
 
 .PHONY: check
 check: check-code check-darwin check-windows check-vulnerabilities ## everything but tests: check-code, other systems, known vulnerabilities
@@ -302,4 +331,4 @@ down: ## ends it; the data stays
 
 .PHONY: clean
 clean: ## what make built, pinned tools included
-	rm -rf bin .cache screenshots ui/node_modules ui/dist/* $(ESLINT)/node_modules
+	rm -rf bin dist .cache screenshots ui/node_modules ui/dist/* $(ESLINT)/node_modules

@@ -1,0 +1,27 @@
+# The Debian package. deploy/dist.sh copies this folder, adds the other files and runs nfpm there.
+name: hadir
+arch: ${ARCH}
+version: ${VERSION}
+section: education
+priority: optional
+maintainer: The hadir authors <hadir@example.org>
+license: MIT
+description: |-
+  school attendance by card, fingerprint machine or phone
+  hadir records who is at school. A check-in is never lost and never counted
+  twice. It runs on one PC, and on three it survives the failure of any one.
+depends: [passwd]
+recommends:
+  - ca-certificates
+  - systemd-timesyncd | time-daemon
+contents:
+  - {src: hadir, dst: /usr/bin/hadir, file_info: {mode: 0755}}
+  - {src: hadir.service, dst: /lib/systemd/system/hadir.service, file_info: {mode: 0644}}
+  - {src: usb.rules, dst: /lib/udev/rules.d/90-hadir.rules, file_info: {mode: 0644}}
+  - {src: copyright, dst: /usr/share/doc/hadir/copyright, file_info: {mode: 0644}}
+  - {src: changelog.gz, dst: /usr/share/doc/hadir/changelog.gz, file_info: {mode: 0644}}
+  - {src: lintian-overrides, dst: /usr/share/lintian/overrides/hadir, file_info: {mode: 0644}}
+scripts:
+  postinstall: postinst.sh
+  preremove: prerm.sh
+  postremove: postrm.sh

@@ -1,0 +1,71 @@
+#!/usr/bin/env bash
+# Builds what a release hands out, for make dist: deploy/dist.sh DIR VERSION COMMIT NFPM SYSTEM/PROCESSOR…
+set -euo pipefail
+mkdir -p "$1"
+out=$(cd "$1" && pwd) version=$2 commit=$3 nfpm=$4
+shift 4
+cd "$(dirname "$0")/.."
+
+if [ $# -eq 0 ]; then
+	echo "TARGETS is empty: name a system and a processor, such as linux/amd64" >&2
+	exit 2
+fi
+known=$(go tool dist list | grep -E '^(linux|darwin|windows)/(amd64|arm64)$')
+for target; do
+	if ! grep -qxF -- "$target" <<<"$known"; then
+		echo "unknown target $target: choose from ${known//$'\n'/ }" >&2
+		exit 2
+	fi
+done
+
+# DIR changes only when everything is built.
+stage=$(mktemp -d)
+trap 'rm -rf "$stage"' EXIT
+mkdir "$stage/out"
+SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
+export SOURCE_DATE_EPOCH CGO_ENABLED=0
+
+# licenses prints hadir's license, and those of the libraries in the programs for some targets.
+licenses() {
+	cat LICENSE
+	printf '\nThe program contains the Go runtime (BSD-3-Clause) and the following libraries.\n'
+	for target; do
+		GOOS=${target%/*} GOARCH=${target#*/} go list -deps \
+			-f '{{with .Module}}{{if not .Main}}{{.Path}}@{{.Version}} {{.Dir}}{{end}}{{end}}' ./cmd/hadir
+	done | sort -u | {
+		cat
+		(cd ui && npm ls --omit=dev --all --parseable) | sed -n 's|.*/node_modules/\(.*\)|\1 &|p'
+	} | while read -r name dir; do
+		printf '\n======== %s\n\n' "$name"
+		find "$dir" -maxdepth 1 -type f \( -iname 'licen[cs]e*' -o -iname 'copying*' -o -iname 'notice*' \) |
+			sort | while read -r file; do cat "$file"; done
+	done
+}
+
+# package writes the .deb of a program.
+package() { # program, processor
+	cp "$1" "$stage/hadir"
+	cp deploy/deb/* "$stage/"
+	sed 's|/usr/local/bin/hadir|/usr/bin/hadir|' deploy/systemd/hadir.service >"$stage/hadir.service"
+	gzip -9n <CHANGELOG.md >"$stage/changelog.gz"
+	cp "$stage/out/LICENSES.txt" "$stage/copyright"
+	(cd "$stage" && ARCH=$2 VERSION=$version "$nfpm" package -f nfpm.yaml -t "out/hadir_${version}_$2.deb" >/dev/null)
+}
+
+licenses "$@" >"$stage/out/LICENSES.txt"
+for target; do
+	system=${target%/*} processor=${target#*/}
+	program=$stage/out/hadir_${version}_${system}_$processor
+	[ "$system" != windows ] || program+=.exe
+	echo "building $target"
+	GOOS=$system GOARCH=$processor \
+		go build -trimpath -buildvcs=false -ldflags "-s -w -X main.commit=$commit" -o "$program" ./cmd/hadir
+	[ "$system" != linux ] || package "$program" "$processor"
+done
+
+sum=(sha256sum)
+command -v sha256sum >/dev/null || sum=(shasum -a 256)
+(cd "$stage/out" && "${sum[@]}" hadir_* LICENSES.txt >SHA256SUMS)
+rm -f "$out"/hadir_*
+mv "$stage"/out/* "$out/"
+cat "$out/SHA256SUMS"
