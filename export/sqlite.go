@@ -41,7 +41,8 @@ func (sqliteDialect) open(t Target, _ bool) (*sql.DB, error) {
 // sqliteDSN returns the driver's name of the file. Transactions take the write lock when they
 // begin, because one that needs it later fails instead of waiting.
 func sqliteDSN(t Target) string {
-	return (&url.URL{Scheme: "file", Path: t.path, RawQuery: url.Values{
+	path := "/" + strings.TrimPrefix(t.path, "/") // a path of Windows begins with its drive
+	return (&url.URL{Scheme: "file", Path: path, RawQuery: url.Values{
 		"_pragma": {"busy_timeout(5000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)", "secure_delete(1)"},
 		"_txlock": {"immediate"},
 	}.Encode()}).String()

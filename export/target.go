@@ -99,9 +99,13 @@ func parseSQLite(raw, node string) (Target, error) {
 	if err != nil || !strings.HasPrefix(path, "/") || strings.ContainsAny(path, "?#\x00") || strings.HasSuffix(path, "/") {
 		return Target{}, errPath
 	}
-	path = filepath.Clean(path)
+	path = filepath.ToSlash(filepath.Clean(path))
+	file := path
+	if filepath.VolumeName(path[1:]) != "" { // /C:/folder, on Windows
+		file = path[1:]
+	}
 	return Target{
-		Kind: report.SQLite, path: strings.ReplaceAll(path, nodePlaceholder, node),
+		Kind: report.SQLite, path: strings.ReplaceAll(file, nodePlaceholder, node),
 		Name: targetName("sqlite://" + strings.ReplaceAll((&url.URL{Path: path}).EscapedPath(), "%7Bnode%7D", nodePlaceholder)),
 	}, nil
 }

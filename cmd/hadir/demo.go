@@ -78,12 +78,17 @@ func (c *demoCmd) checkServeFlags(proc *process) error {
 			return &serve.UsageError{Text: fmt.Sprintf("--%s cannot be used after --: the demo sets it for each node", name)}
 		}
 	}
+	return parseServeFlags(c.Serve, proc)
+}
+
+// parseServeFlags returns the error that hadir serve would report for the syntax of some flags.
+func parseServeFlags(flags []string, proc *process) error {
 	helpShown := false
 	parser, err := newParser(&cli{}, proc, func(int) { helpShown = true })
 	if err != nil {
 		return err
 	}
-	_, err = parser.Parse(append([]string{"serve"}, c.Serve...))
+	_, err = parser.Parse(append([]string{"serve"}, flags...))
 	if helpShown {
 		return &serve.UsageError{Text: "--help must come before --: see hadir serve --help"}
 	}

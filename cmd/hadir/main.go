@@ -34,6 +34,9 @@ type cli struct {
 
 	Rollback rollbackCmd `cmd:"" help:"Prepare the data of a stopped node for an older version."`
 
+	Open    openCmd    `cmd:"" help:"Windows: run the node in this window and open the browser, as a double click does."`
+	Service serviceCmd `cmd:"" help:"Windows: run the node as a service."`
+
 	Chaos   chaosCmd   `cmd:"" help:"Test a cluster: inject faults under load and check that nothing is lost."`
 	Bench   benchCmd   `cmd:"" help:"Measure the speed of a running cluster."`
 	Health  healthCmd  `cmd:"" help:"Check the node on this machine, for the health check of a container."`
@@ -60,7 +63,7 @@ func main() {
 	if err != nil {
 		program = os.Args[0]
 	}
-	os.Exit(run(os.Args[1:], &process{
+	os.Exit(start(os.Args[1:], &process{
 		stdin: os.Stdin, stdout: os.Stdout, stderr: os.Stderr, environ: os.Environ(),
 		program: program, signals: signals, exit: os.Exit, readPassword: readPassword,
 	}))

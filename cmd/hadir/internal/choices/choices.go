@@ -23,6 +23,7 @@ import (
 
 	"hadir/cluster/datadir"
 	"hadir/internal/fsync"
+	"hadir/internal/private"
 )
 
 const choicesFile, keyFile, linkFile = "choices.json", "cluster.key", "setup.json"
@@ -155,7 +156,7 @@ func makeDir(dir string) error {
 	if _, err := os.Stat(dir); !isMissing(err) {
 		return err
 	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
+	if err := private.MkdirAll(dir); err != nil {
 		return err
 	}
 	return fsync.Dir(filepath.Dir(filepath.Clean(dir)))

@@ -16,6 +16,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"hadir/internal/private"
 )
 
 // File names.
@@ -55,7 +57,7 @@ type Result struct {
 // directory. It creates the authority if there is none, and replaces an existing server
 // certificate. Errors: ErrNotAllowed, and those of the file system.
 func Write(r Request) (Result, error) {
-	if err := os.MkdirAll(r.Dir, 0o700); err != nil {
+	if err := private.MkdirAll(r.Dir); err != nil {
 		return Result{}, err
 	}
 	ca, isNew, err := authority(r)

@@ -1,0 +1,25 @@
+package main
+
+// openCmd is what a double click runs.
+type openCmd struct{}
+
+// serviceCmd manages the service of Windows.
+type serviceCmd struct {
+	Install   serviceInstallCmd   `cmd:"" help:"Windows: install or upgrade the service, and open the firewall for it."`
+	Uninstall serviceUninstallCmd `cmd:"" help:"Windows: remove the service. The data stays."`
+	Log       serviceLogCmd       `cmd:"" help:"Windows: print the log of the service."`
+	Start     serviceRunCmd       `cmd:"" name:"run" hidden:"" help:"Windows runs this command as the service."`
+}
+
+type serviceInstallCmd struct {
+	Serve []string `arg:"" optional:"" name:"serve-flags" help:"Flags of hadir serve, after --. Default: as before."`
+}
+
+type serviceUninstallCmd struct{}
+
+type serviceLogCmd struct{}
+
+type serviceRunCmd struct {
+	Dir   string   `arg:"" help:"Data directory."`
+	Serve []string `arg:"" optional:"" name:"serve-flags" help:"Flags of hadir serve, after --."`
+}
