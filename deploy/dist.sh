@@ -47,7 +47,10 @@ package() { # program, processor
 	cp "$1" "$stage/hadir"
 	cp deploy/deb/* "$stage/"
 	sed 's|/usr/local/bin/hadir|/usr/bin/hadir|' deploy/systemd/hadir.service >"$stage/hadir.service"
-	gzip -9n <CHANGELOG.md >"$stage/changelog.gz"
+	gzip -9n <CHANGELOG.md >"$stage/CHANGELOG.md.gz"
+	printf 'hadir (%s) unstable; urgency=medium\n\n  * See CHANGELOG.md.gz.\n\n -- %s  %s\n' \
+		"$(tr - '~' <<<"$version")" "$(sed -n 's/^maintainer: //p' deploy/deb/nfpm.yaml)" \
+		"$(git log -1 --format=%cD 2>/dev/null || date -R)" | gzip -9n >"$stage/changelog.gz"
 	cp "$stage/out/LICENSES.txt" "$stage/copyright"
 	(cd "$stage" && ARCH=$2 VERSION=$version "$nfpm" package -f nfpm.yaml -t "out/hadir_${version}_$2.deb" >/dev/null)
 }

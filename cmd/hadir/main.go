@@ -34,7 +34,7 @@ type cli struct {
 
 	Rollback rollbackCmd `cmd:"" help:"Prepare the data of a stopped node for an older version."`
 
-	Open    openCmd    `cmd:"" help:"Windows: run the node in this window and open the browser, as a double click does."`
+	Open    openCmd    `cmd:"" help:"Windows: run the node in this window and open the browser, like a double click."`
 	Service serviceCmd `cmd:"" help:"Windows: run the node as a service."`
 
 	Chaos   chaosCmd   `cmd:"" help:"Test a cluster: inject faults under load and check that nothing is lost."`

@@ -20,6 +20,7 @@ contents:
   - {src: usb.rules, dst: /lib/udev/rules.d/90-hadir.rules, file_info: {mode: 0644}}
   - {src: copyright, dst: /usr/share/doc/hadir/copyright, file_info: {mode: 0644}}
   - {src: changelog.gz, dst: /usr/share/doc/hadir/changelog.gz, file_info: {mode: 0644}}
+  - {src: CHANGELOG.md.gz, dst: /usr/share/doc/hadir/CHANGELOG.md.gz, file_info: {mode: 0644}}
   - {src: lintian-overrides, dst: /usr/share/lintian/overrides/hadir, file_info: {mode: 0644}}
 scripts:
   postinstall: postinst.sh

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -39,7 +40,13 @@ type machine struct {
 
 func bootMachine(t *testing.T, dir string) machine {
 	t.Helper()
-	args := []string{"--net", "--pid", "--mount-proc", "--kill-child", "sh", "-euc", bootScript}
+	return boot(t, dir, bootScript, "--net")
+}
+
+// boot runs a script in new namespaces for processes, mounts and whatever the options of unshare add.
+func boot(t *testing.T, dir, script string, options ...string) machine {
+	t.Helper()
+	args := slices.Concat(options, []string{"--pid", "--mount-proc", "--kill-child", "sh", "-euc", script})
 	p, err := harness.Start("machine", "unshare", args, nil)
 	must(t, err)
 	t.Cleanup(p.Kill)

@@ -2,6 +2,8 @@
 // processes have the race detector if the tests have it.
 //
 //	HADIR_BIN=path            use this binary instead of building one
+//	HADIR_DIST=path           use these files of make dist instead of building them
+//	HADIR_IDLE=5m             report the memory of the package's node after this pause
 //	HADIR_TRIALS=20           how often the leader is killed (2)
 //	HADIR_TEST_REQUIRE=netns  fail tests without this requirement instead of skipping them
 package system_test
