@@ -40,10 +40,6 @@ func (s *Server) finish(r *web.Request, e ending) error {
 		return err
 	} else {
 		s.first = e.first
-		// The browser's next connection must wait for the node.
-		if err := (keptOpen{s.listener}).Close(); err != nil {
-			s.Log.Warn("cannot stop accepting connections", "error", err)
-		}
 		// The next request must reach the node: this server would drop it while it shuts down.
 		if err := (keptOpen{s.listener}).Close(); err != nil {
 			s.Log.Warn("cannot stop accepting connections for the setup", "error", err)
