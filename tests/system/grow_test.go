@@ -9,6 +9,8 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -47,14 +49,7 @@ func startPC(t *testing.T, namespace string) *pc {
 	}
 	p.proc = p.run("serve", "--raft-multiplier", "3")
 
-	link := regexp.MustCompile(`(http://[^/]+)/setup\?\S+`)
-	p.await(func() error {
-		if !link.MatchString(p.proc.Stdout.String()) {
-			return errors.New("no link is printed")
-		}
-		return nil
-	})
-	found := link.FindStringSubmatch(p.proc.Stdout.String())
+	found := p.awaitOutput(p.proc.Stdout, `(http://[^/]+)/setup\?\S+`)
 	p.base = found[1]
 	p.want(p.open(strings.TrimPrefix(found[0], p.base)), "Set up hadir")
 	return p
@@ -82,6 +77,18 @@ func (p *pc) run(args ...string) *harness.Proc {
 func (p *pc) await(f func() error) {
 	p.t.Helper()
 	must(p.t, api.Await(within(p.t, patience), f))
+}
+
+// awaitOutput returns the first match of a pattern, and its groups.
+func (p *pc) awaitOutput(out *harness.Output, pattern string) (found []string) {
+	p.t.Helper()
+	p.await(func() error {
+		if found = regexp.MustCompile(pattern).FindStringSubmatch(out.String()); found == nil {
+			return fmt.Errorf("no %s in the output", pattern)
+		}
+		return nil
+	})
+	return found
 }
 
 // send returns the page at the end of all redirects, and keeps its scheme.
@@ -148,10 +155,10 @@ func (p *pc) signIn() (admin api.Client) {
 		return errors.Join(resp.Body.Close(), admin.Ready(p.t.Context()))
 	})
 	p.await(func() (err error) {
-		admin, err = admin.SignIn(p.t.Context(), harness.AdminEmail, harness.AdminPassword)
+		admin, err = admin.SignIn(p.t.Context(), pcLogin, pcPassword)
 		return err
 	})
-	p.submit("/sign-in", "login", harness.AdminEmail, "password", harness.AdminPassword)
+	p.submit("/sign-in", "login", pcLogin, "password", pcPassword)
 	return admin
 }
 
@@ -160,6 +167,28 @@ func (p *pc) createToken() string {
 	page := p.submit("/admin/servers/add")
 	p.want(page, "HADIR1-")
 	return regexp.MustCompile(`HADIR1-[A-Z0-9-]+`).FindString(page)
+}
+
+// sheetKey returns the key of the recovery sheet.
+func (p *pc) sheetKey() (key string) {
+	p.t.Helper()
+	sheet := p.submit("/admin/backups/sheet", "current_password", pcPassword)
+	for _, group := range regexp.MustCompile(`<li>(\w{5})</li>`).FindAllStringSubmatch(sheet, -1) {
+		key += group[1] + " "
+	}
+	return key
+}
+
+// nightlyFile restarts the node as one that has missed a night, and returns the path of its backup.
+func (p *pc) nightlyFile() string {
+	p.t.Helper()
+	p.proc.Kill()
+	must(p.t, os.RemoveAll(filepath.Join(p.dir, "backups.json")))
+	p.proc = p.run("serve", "--raft-multiplier", "3")
+	p.awaitOutput(p.proc.Stderr, "backup created")
+	files, err := filepath.Glob(filepath.Join(p.dir, "backups", "*.backup"))
+	must(p.t, err)
+	return files[len(files)-1]
 }
 
 // watchVoters reads a node's members without a pause. stop returns each change, as voters/servers.
@@ -207,7 +236,7 @@ func checkSchool(t *testing.T, ops []*load.Op, clients ...api.Client) {
 func (p *pc) foundSchool() (admin api.Client, pupils []uint64) {
 	p.t.Helper()
 	p.want(p.submit("/setup/new", "school", "SMAN 1 Contoh", "zone", "Asia/Jakarta", "name", "Admin",
-		"email", harness.AdminEmail, "password", harness.AdminPassword, "again", harness.AdminPassword,
+		"email", pcLogin, "password", pcPassword, "again", pcPassword,
 	), "The server is running")
 	admin = p.signIn()
 	for i := range 300 {
@@ -279,4 +308,15 @@ func TestSchoolGrowsByTokensAndLosesItsFirstServer(t *testing.T) {
 	second.awaitPage("Any one server may fail.")
 	ops = append(ops, failing.Stop()...)
 	checkSchool(t, ops, atSecond, atThird, atFourth)
+
+	// All servers are lost after the night's backup of one that was added.
+	key, file := second.sheetKey(), second.nightlyFile()
+	for _, p := range []*pc{second, third, fourth} {
+		p.proc.Kill()
+	}
+	empty := newSparePC(t)
+	empty.openSetup()
+	empty.upload(key, file)
+	empty.await("node is up")
+	checkSchool(t, ops, empty.signIn())
 }
