@@ -128,7 +128,9 @@ func decodeToken(raw []byte) (t Token, ok bool) {
 }
 
 // Format prints the placeholder for every verb.
-func (Token) Format(f fmt.State, _ rune) { fmt.Fprint(f, redacted) }
+func (Token) Format(f fmt.State, _ rune) {
+	fmt.Fprint(f, redacted) //nolint:errcheck // fmt.State has no use for the error
+}
 
 // LogValue keeps the token out of structured logs.
 func (Token) LogValue() slog.Value { return slog.StringValue(redacted) }

@@ -30,7 +30,7 @@ func acceptOnce(t *testing.T, config *tls.Config) (net.Conn, <-chan error) {
 	if err := errors.Join(errDial, err); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { client.Close() })
+	t.Cleanup(func() { client.Close() }) //nolint:errcheck // test
 
 	result := make(chan error, 1)
 	go func() {
@@ -57,7 +57,9 @@ func TestGuestTrustsOnlyThePinnedCA(t *testing.T) {
 		if _, err := GuestHandshake(t.Context(), conn, pinOf(school.issuer)); !errors.Is(err, tt.want) {
 			t.Errorf("%s: %v, want %v", name, err, tt.want)
 		}
-		<-served
+		if err := <-served; (err == nil) != (tt.want == nil) {
+			t.Errorf("%s: the server has %v", name, err)
+		}
 	}
 }
 

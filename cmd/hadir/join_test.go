@@ -59,7 +59,7 @@ func startSchool(t *testing.T, addr string) (token, key string) {
 	if err := errors.Join(errKey, errParse, err); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { l.Close() })
+	t.Cleanup(func() { l.Close() }) //nolint:errcheck // test
 	if token, err = (join.Token{Pin: l.Pin(), Addrs: []string{addr}}).Reveal(); err != nil {
 		t.Fatal(err)
 	}
