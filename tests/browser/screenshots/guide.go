@@ -152,6 +152,7 @@ func (s *camera) kiosk(lang string, pupil uint64) error {
 	var waiting, result []byte
 	await := func(condition string) func() error { return func() error { return p.Await(ctx, condition) } }
 	const look = "document.querySelector('#result').dataset.look"
+	const showsArrival = "['in', 'late'].includes(" + look + ")"
 	if err := inOrder(
 		func() error { _, err := s.shoot(p, s.demo.Client.Base+"/kiosk", guideTablet); return err },
 		func() error { return errors.Join(p.Type("#code", token.Code), p.Click("button.main")) },
@@ -161,11 +162,12 @@ func (s *camera) kiosk(lang string, pupil uint64) error {
 		func() (err error) { waiting, err = p.Screenshot(); return err },
 		func() error { return p.ReadCard(card) },
 		await(look),
+		await(showsArrival+" || !"+look), // A slow kiosk first says that it has saved the card.
 		func() (err error) { result, err = p.Screenshot(); return err },
 	); err != nil {
 		return err
 	}
-	if arrived, err := chromium.Eval[bool](p, "['in', 'late'].includes("+look+")"); err != nil || !arrived {
+	if arrived, err := chromium.Eval[bool](p, showsArrival); err != nil || !arrived {
 		return cmp.Or(err, errMissed)
 	}
 	return s.savePicture(lang, "kiosk", waiting, result)
