@@ -98,10 +98,15 @@ func TestLeaderLeavesAVoterThatStandsToAnotherOnce(t *testing.T) {
 
 func impatient(_ int, c *Config) { c.patience = 3 * time.Second }
 
-// hangCommits makes the commits of a node's state hang until resume is called or the test ends.
+// hangCommits makes the commits of a node's state hang from its next event on, until resume is called or the test ends.
+// A new leader's own entries have no events, and may still be on their way.
 func (g *group) hangCommits(i int) (resume func()) {
 	resumed := make(chan struct{})
-	g.nodes[i].Subscribe(func(fsm.Commit) { <-resumed })
+	g.nodes[i].Subscribe(func(c fsm.Commit) {
+		if len(c.Events) > 0 {
+			<-resumed
+		}
+	})
 	resume = sync.OnceFunc(func() { close(resumed) })
 	g.t.Cleanup(resume)
 	return resume

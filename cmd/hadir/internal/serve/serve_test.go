@@ -32,6 +32,8 @@ import (
 
 func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m,
+		// raft forgets its futures when it shuts down.
+		goleak.IgnoreTopFunction("github.com/hashicorp/raft.(*deferError).Error"),
 		// certmagic's rate limiter never ends.
 		goleak.IgnoreAnyFunction("github.com/caddyserver/certmagic.(*RingBufferRateLimiter).loop"),
 		// memberlist's metrics sink lives as long as the process.
