@@ -245,7 +245,8 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	if got := s.letters("group_id=1"); got != "present not_in_class, present corrected, late 30" {
 		t.Errorf("letters: %s", got)
 	}
-	s.wantRows(adminID, "/desk", "late-5: Citra X-1 · Late by 30 min, 07:30 · gate T Slip", "skipping-3: Ani X-1 · Present 07:00 · gate · not in class 07:20 H")
+	s.wantRows(adminID, "/desk", "skipping-3: Ani X-1 · Present 07:00 · gate · not in class 07:20 H",
+		"late-5: Citra X-1 · Late by 30 min, 07:30 · gate T Slip")
 	wantAbsent(t, s.page(adminID, "/desk"), `href="/groups/1">X-1`)
 	wantParts(t, string(s.must(teacherID, "GET /days?user_id=3", "").body), `"not_in_class_at":"2026-11-23T00:20:00.000Z"`)
 
@@ -347,15 +348,15 @@ func TestEvacuationListHasEveryoneInside(t *testing.T) {
 		s.checkInAt("07:00", user, "in")
 	}
 	s.checkInAt("09:00", budiID, "out")
-	want("X-1 (1) Ani Without a group (1) Guru")
+	want("X-1 (1) Ani Without a class (1) Guru")
 	s.checkInAt("10:00", budiID, "in")
 	s.setClock(monday, "12:30") // between the sessions
-	want("X-1 (2) Ani Budi Without a group (1) Guru")
+	want("X-1 (2) Ani Budi Without a class (1) Guru")
 
 	s.queue.set(func(q *fakeQueue) { q.queues = true })
 	s.checkInAt("12:31", aniID, "out")
 	s.press(adminID, "/desk?q=citra", "in")
-	want("X-1 (1) Budi X-2 (1) Citra Without a group (1) Guru")
+	want("X-1 (1) Budi X-2 (1) Citra Without a class (1) Guru")
 	s.wantRows(adminID, "/desk?q=citra", "found-5: Citra X-2 · Not here yet · check-in received at 12:31, to be recorded – S I")
 	s.queue.set(func(q *fakeQueue) { clear(q.entries) })
 	s.setClock(tuesday, "05:00")

@@ -108,7 +108,8 @@ func TestOtherFilesAreRefused(t *testing.T) {
 	}
 	jpegClaiming := func(marker byte, side uint16) []byte {
 		file := photo(t, small, 1)
-		frame := file[bytes.Index(file, []byte{0xff, 0xc0}):]
+		before, _, _ := bytes.Cut(file, []byte{0xff, 0xc0})
+		frame := file[len(before):]
 		frame[1] = marker
 		binary.BigEndian.PutUint16(frame[5:], side)
 		binary.BigEndian.PutUint16(frame[7:], side)
