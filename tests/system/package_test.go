@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -89,7 +90,8 @@ func TestPackageLeadsFromItsLinkToTheFirstCard(t *testing.T) {
 	// The clicks that accept the certificate, or install its authority, belong to the browser and are not counted.
 	browser, err := chromium.Start(chromedp.IgnoreCertErrors)
 	must(t, err)
-	defer browser.Close()
+	closeBrowser := sync.OnceFunc(browser.Close)
+	defer closeBrowser()
 	clicks := 0
 	teacher, kiosk := newVisitor(t, browser, &clicks), newVisitor(t, browser, &clicks)
 	teacher.setUpSchool(link)
@@ -109,7 +111,7 @@ func TestPackageLeadsFromItsLinkToTheFirstCard(t *testing.T) {
 		t.Errorf("the installation takes more than two commands:\n%s", commands)
 	}
 	if idle, err := time.ParseDuration(os.Getenv("HADIR_IDLE")); err == nil {
-		browser.Close()
+		closeBrowser()
 		time.Sleep(idle)
 		t.Logf("after %s:\n%s", idle, m.run("grep -E 'VmRSS|Rss' /proc/$(cat /run/hadir.pid)/status"))
 	}
