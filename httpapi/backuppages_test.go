@@ -175,6 +175,22 @@ func TestAdministratorsAreWarnedAfterTwoDaysWithoutBackup(t *testing.T) {
 	wantAbsent(t, w.englishPage("/admin"), warning)
 }
 
+func TestSchoolInUseIsWarnedOfBackupsBesideItsData(t *testing.T) {
+	w, k := withKeeper(t)
+	const warning = "Choose a USB disk, or add a server."
+	k.set(nil, backup.Report{Node: "n1", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
+	wantAbsent(t, w.englishPage("/admin"), warning) // the checklist asks for it
+
+	for _, user := range []int{adminID, teacherID, aniID} {
+		for _, body := range []string{`{"type":"in"}`, `{"type":"out"}`} {
+			w.want(w.do(user, "POST", "/api/v1/checkins", body), http.StatusCreated, "")
+		}
+	}
+	w.englishPage("/admin", warning)
+	w.wantDone(w.englishForm("/admin/checklist", "aside=backup"), "/admin/checklist", "changed")
+	wantAbsent(t, w.englishPage("/admin"), warning)
+}
+
 func TestActionsOnBackupsAreAudited(t *testing.T) {
 	w, k := withKeeper(t)
 	w.wantDone(w.englishForm(backupsPage+"/now", ""), backupsPage, "backup_started")

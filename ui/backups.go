@@ -76,10 +76,12 @@ var backupTexts = map[string][2]string{
 	"hub.backups":   {"Cadangan data", "Backups"},
 	"about.backups": {"Salinan tiap malam, disk USB, dan lembar pemulihan.", "Nightly copies, a USB disk, and the recovery sheet."},
 
-	"warning.backup": {"Sudah dua hari atau lebih tanpa cadangan di server {0}.", "No backup for two days or more on server {0}."},
-	"remedy.backup":  {"Lihat sebabnya", "See why"},
-	"warning.sheet":  {"Kunci sudah diganti. Cetak lembar pemulihan baru, dan simpan yang lama untuk cadangan lama.", "The key was changed. Print a new recovery sheet, and keep the old one for the older backups."},
-	"remedy.sheet":   {"Buka lembar pemulihan", "Open the recovery sheet"},
+	"warning.backup":    {"Sudah dua hari atau lebih tanpa cadangan di server {0}.", "No backup for two days or more on server {0}."},
+	"remedy.backup":     {"Lihat sebabnya", "See why"},
+	"warning.same_disk": {"Cadangan hanya ada di disk yang sama dengan data. Pilih disk USB, atau tambah server.", "The backups are only on the same disk as the data. Choose a USB disk, or add a server."},
+	"remedy.same_disk":  {"Pilih folder", "Choose a folder"},
+	"warning.sheet":     {"Kunci sudah diganti. Cetak lembar pemulihan baru, dan simpan yang lama untuk cadangan lama.", "The key was changed. Print a new recovery sheet, and keep the old one for the older backups."},
+	"remedy.sheet":      {"Buka lembar pemulihan", "Open the recovery sheet"},
 
 	"step.backup": {"Cadangan data", "Backups"},
 	"todo.backup": {"Simpan cadangan tiap malam di disk USB atau di server kedua.", "Keep the nightly backup on a USB disk, or on a second server."},

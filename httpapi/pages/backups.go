@@ -165,6 +165,14 @@ func (w steadyWriter) Write(b []byte) (int, error) {
 // warnOfBackups is a warner.
 func (s *Site) warnOfBackups(tx *store.ReadTx, now attendance.Millis) (all []ui.Warning, err error) {
 	sum, err := s.Backups.Summary(tx, now.Time())
+	if err != nil {
+		return nil, err
+	}
+	aside, err := checklist.Aside(tx)
+	// A restored school has lost its folder with the old PC, and sees no checklist.
+	if sum.Recent > 0 && !sum.Apart && checklist.InUse(tx) && !slices.Contains(aside, "backup") {
+		all = append(all, ui.Warning{Key: "same_disk", Href: backupsPath})
+	}
 	if sum.Overdue != nil {
 		nodes := strings.Join(sum.Overdue, ", ")
 		all = append(all, ui.Warning{Key: "backup", Href: backupsPath, Values: []any{nodes}, Grave: true})

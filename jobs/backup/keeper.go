@@ -201,6 +201,10 @@ func (k *Keeper) isDue(ctx context.Context) (bool, error) {
 			}
 		})
 	}
+	if last.Good.After(now) { // the clock was ahead, so the age of that backup is unknown
+		k.note(func(r *Result) { r.Good = time.Time{} })
+		last.Good = time.Time{}
+	}
 	night := func(t time.Time) attendance.Day {
 		day, _ := zone.Day(attendance.MillisOf(t.Add(-Hour * time.Hour)))
 		return day

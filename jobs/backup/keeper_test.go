@@ -142,6 +142,18 @@ func TestBackupIsMadeEachNightAndAfterAMissedOne(t *testing.T) {
 	})
 }
 
+func TestBackupFromTheFutureHidesNoFailure(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		n.note(func(r *Result) { r.Good = time.Now().AddDate(1, 0, 0) })
+		n.free.Store(0)
+		time.Sleep(MaxAge + time.Hour)
+		if age := n.Result().Age(time.Now()); age < MaxAge {
+			t.Errorf("age after two days with a full disk: %v", age)
+		}
+	})
+}
+
 func TestNothingIsWrittenUntilBackupsAreOn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := startNode(t, "n1")
