@@ -131,6 +131,24 @@ func (c Choices) Advertise(bound string) (string, error) {
 	return net.JoinHostPort(chooseHost(c.Host, usual, virtual), port), nil
 }
 
+// RememberHost stores the present address of the machine, if it has one. After a power cut a PC often starts before
+// the router, and then announces that address.
+func (c *Choices) RememberHost(dir string) error {
+	usual, virtual, err := interfaceHosts()
+	if err != nil {
+		return err
+	}
+	return c.remember(dir, chooseHost(c.Host, usual, virtual))
+}
+
+func (c *Choices) remember(dir, host string) error {
+	if host == c.Host || host == loopback {
+		return nil
+	}
+	c.Host = host
+	return Save(dir, *c)
+}
+
 func chooseHost(stored string, usual, virtual []string) string {
 	if len(usual) > 0 && !slices.Contains(usual, stored) && !slices.Contains(virtual, stored) {
 		return usual[0]

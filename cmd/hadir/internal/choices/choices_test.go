@@ -122,6 +122,18 @@ func TestAdvertisedHostFollowsTheMachine(t *testing.T) {
 	}
 }
 
+func TestLastAddressOutlivesAStartWithoutNetwork(t *testing.T) {
+	dir, c := t.TempDir(), Choices{Node: "n1", HTTPAddr: ":8080", PeerAddr: ":7400", GossipAddr: ":7946"}
+	for _, host := range []string{"192.168.1.7", "192.168.1.8", loopback} {
+		if err := c.remember(dir, host); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if stored, err := Load(dir); err != nil || stored.Host != "192.168.1.8" {
+		t.Errorf("stored %+v, %v", stored, err)
+	}
+}
+
 func TestEveryHostNameGivesAValidNodeName(t *testing.T) {
 	for hostname, want := range map[string]string{
 		"PC-Lab.sekolah.example": "pc-lab-abcd",

@@ -155,6 +155,9 @@ func (o *Options) applyChoices() error {
 	if err := choices.RemoveLink(o.DataDir); err != nil {
 		return err
 	}
+	if err := c.RememberHost(o.DataDir); err != nil {
+		return err
+	}
 	o.Chosen = &c
 	o.NodeID = cmp.Or(o.ifGiven("node-id", o.NodeID), c.Node)
 	o.HTTPAddr = cmp.Or(o.ifGiven("http-addr", o.HTTPAddr), c.HTTPAddr)
