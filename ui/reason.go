@@ -16,7 +16,6 @@ var indonesianReasons = map[string]string{
 	"missing":       "tidak diisi",
 	"too_long":      "lebih dari {0} karakter",
 	"too_short":     "kurang dari {0} karakter",
-	"own_name":      "memakai nama orangnya atau nama sekolah",
 	"common":        "terlalu umum dan mudah ditebak",
 	"encoding":      "bukan UTF-8: simpan berkas sebagai XLSX atau CSV UTF-8",
 	"malformed":     "rusak",

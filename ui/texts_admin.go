@@ -556,7 +556,7 @@ var adminTexts = map[string][2]string{
 	"wrong.dapodik":            wrongIdentifier,
 	"wrong.card":               {"Tulis seperti 0563537489. Kartu milik orang lain tidak dapat dipakai.", "Write it like 0563537489. The card of another person cannot be used."},
 	"wrong.role":               {"Pilih siswa, guru, atau admin. Wali kelas dan kepala bagian tidak boleh menjadi siswa.", "Choose student, teacher or admin. A homeroom teacher or the head of a department cannot be a student."},
-	"wrong.password":           {"Pilih yang lain: 8 sampai 1.024 karakter, baru, tidak umum seperti admin123, dan bukan nama orangnya atau nama sekolah.", "Choose another one: 8 to 1,024 characters, new, not as common as admin123, and not the name of the person or of the school."},
+	"wrong.password":           {"Pilih yang lain: 8 sampai 1.024 karakter, baru, dan tidak umum seperti 12345678.", "Choose another one: 8 to 1,024 characters, new, and not as common as 12345678."},
 	"wrong.repeated_password":  {"Tulis kata sandi baru yang sama dua kali.", "Enter the same new password twice."},
 	"wrong.current_password":   {"Isi kata sandi Anda sekarang.", "Enter your current password."},
 	"wrong.kind":               {"Pilih kelas atau bagian.", "Choose class or department."},

@@ -76,7 +76,6 @@ const (
 	NotWord    Code = "not_word"
 	NotCard    Code = "not_card"
 	Common     Code = "common"
-	OwnName    Code = "own_name"
 	Taken      Code = "taken"
 	NoUser     Code = "no_user" // id
 	Student    Code = "student" // id
@@ -165,7 +164,6 @@ var texts = map[Code]string{
 	NotWord:    "has a space or a character outside ASCII",
 	NotCard:    "is not the number of a card, such as 0563537489",
 	Common:     "is among the most common passwords",
-	OwnName:    "is made of the name of the person or of the school",
 	Taken:      "belongs to another person",
 	NoUser:     "names user %v, who does not exist",
 	Student:    "names user %v, who is a student",

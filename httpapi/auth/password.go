@@ -38,10 +38,6 @@ func (a *Authenticator) SetPassword(r *Request, key string, change people.Passwo
 			return Session{}, err
 		}
 	}
-	user := attendance.User{ID: change.User}
-	if err := people.CheckPassword(r.Context(), r.Caller, user, change.Password); err != nil {
-		return Session{}, err
-	}
 	hash, err := a.Hash(r.Context(), change.Password)
 	if err != nil {
 		return Session{}, err

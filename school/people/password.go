@@ -2,7 +2,6 @@ package people
 
 import (
 	"context"
-	"errors"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -10,7 +9,6 @@ import (
 	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/password"
-	"hadir/store"
 )
 
 // PasswordChange sets a user's password.
@@ -37,20 +35,6 @@ func ReadPasswordChange(in *input.Body, c *access.Caller, user uint64) (Password
 		in.Wrong("password", invalid.NoChange)
 	}
 	return change, in.Done()
-}
-
-// CheckPassword returns an invalid.Field unless a text can be the new password of a user, who has id 0 if they are new.
-func CheckPassword(ctx context.Context, c *access.Caller, u attendance.User, text string) error {
-	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
-		// A user that this node lacks is for the cluster to judge.
-		if stored, err := s.User(u.ID); err == nil {
-			u = stored
-		} else if !errors.Is(err, store.ErrNotFound) {
-			return err
-		}
-		return password.Check(text, password.NamesOf(u, s.Params().School)...)
-	})
-	return err
 }
 
 // SetPassword stores the hash of a user's password, and so ends all their sessions. Check PasswordChange.Current first.

@@ -169,11 +169,6 @@ func choice[T any](in *input.Body, field string, parse func(string) (T, bool), n
 func (p *People) CreateUser(ctx context.Context, c *access.Caller, key string, b attendance.PutUser, password string) (
 	u attendance.User, replayed bool, err error,
 ) {
-	if password != "" {
-		if err := CheckPassword(ctx, c, b.Apply(attendance.User{}), password); err != nil {
-			return u, false, err
-		}
-	}
 	if b.PasswordHash, err = p.Hash(ctx, password); err != nil {
 		return u, false, err
 	}

@@ -78,6 +78,7 @@ type entry struct {
 	groups         []attendance.Group // names, with the kind to create them with: Class in the column class
 	hasClassColumn bool
 	wrong          error // has an invalid.Field, or is nil
+	weak           error // the password is a common one, which matters only if it is set
 }
 
 // parser collects the content of a file.
@@ -208,11 +209,11 @@ func parseEntry(cells map[string]string) entry {
 		errs = append(errs, invalid.New("sex", invalid.Choice, "L, P, M, F"))
 	}
 	if e.password != "" {
-		// A common password matters only if it is set, which the plan decides.
 		err := password.Check(e.password)
-		if why, _ := errors.AsType[invalid.Field](err); why.Code != invalid.Common {
-			errs = append(errs, err)
+		if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.Common {
+			e.weak, err = err, nil
 		}
+		errs = append(errs, err)
 	}
 	addGroups := func(field string, kind attendance.GroupKind) {
 		for name := range strings.SplitSeq(cells[field], "|") {

@@ -8,7 +8,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/school/password"
 	"hadir/store"
 )
 
@@ -116,13 +115,11 @@ func (p *planner) planRow(w *work, e entry) (err error) {
 	if w.oldHash == "" || p.ReplacePasswords {
 		w.password = e.password
 	}
+	if w.password != "" && e.weak != nil {
+		return e.weak
+	}
 	w.diff(e.user)
 	u := w.put.Apply(w.old)
-	if w.password != "" {
-		if err := password.Check(w.password, password.NamesOf(u, p.tx.Params().School)...); err != nil {
-			return err
-		}
-	}
 	w.Name, w.Login = u.Name, u.SignInName()
 	w.Role = u.Role.String()
 	p.roles[u.Role] = true

@@ -68,13 +68,6 @@ func TestForgottenPasswordIsSetOnTheMachineOfANode(t *testing.T) {
 		}
 	}
 
-	named := filepath.Join(dir, "named.password")
-	must(t, os.WriteFile(named, []byte("Head-Head-4711"), 0o600))
-	out, err := command(t, "user", "passwd", "--local", "--new-password-file", named, login, "--data-dir", node.Dir)
-	if err == nil || !strings.Contains(out, "name of the person") {
-		t.Errorf("a password that is made of the login: %v\n%s", err, out)
-	}
-
 	_, err = runSection(t, "Replace a forgotten password", "", dir, "", api.Client{})
 	must(t, err)
 	must(t, c.At(node).Get(within(t, 20*time.Second), "/api/v1/users/1?consistency=strong", new(any)))

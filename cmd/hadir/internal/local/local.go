@@ -28,10 +28,9 @@ import (
 )
 
 const (
-	fileName  = "local.token" // address and token, with a space between them
-	namesPath = "/names"
-	timeout   = 10 * time.Second
-	maxError  = 1 << 10 // bytes of a response
+	fileName = "local.token" // address and token, with a space between them
+	timeout  = 10 * time.Second
+	maxError = 1 << 10 // bytes of a response
 )
 
 // Node is a node of the cluster; *cluster.Node implements it and documents the methods.
@@ -68,30 +67,11 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "wrong token: check --data-dir", http.StatusUnauthorized)
 		return
 	}
-	if r.URL.Path == namesPath {
-		h.sendNames(w, r)
-		return
-	}
 	if err := h.setHash(r.Context(), r.PostFormValue("login"), r.PostFormValue("hash")); err != nil {
 		http.Error(w, err.Error(), http.StatusConflict)
 		return
 	}
 	w.WriteHeader(http.StatusNoContent)
-}
-
-// sendNames responds with the names that the password of a user must not be made of.
-func (h handler) sendNames(w http.ResponseWriter, r *http.Request) {
-	var names []string
-	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
-		user, err := tx.Holder(attendance.ParseLogin(r.PostFormValue("of")))
-		names = password.NamesOf(user, tx.Params().School)
-		return err
-	})
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusConflict)
-		return
-	}
-	fmt.Fprintln(w, strings.Join(names, " "))
 }
 
 func (h handler) setHash(ctx context.Context, login, hash string) error {
@@ -128,42 +108,26 @@ func SetPassword(ctx context.Context, dir, login, text string) error {
 	if err != nil {
 		return fmt.Errorf("cannot find a running node in --data-dir: %w", err)
 	}
-	addr, token, _ := strings.Cut(string(file), " ")
-
-	// Another status means an unknown user, which the next request reports, or a node of an earlier release.
-	status, names, err := post(ctx, "http://"+addr+namesPath, token, url.Values{"of": {login}})
-	if err == nil && status == http.StatusOK {
-		err = password.Check(text, names)
-	}
-	if err != nil {
-		return err
-	}
-
 	hash, err := password.Hash(rand.Reader, text)
 	if err != nil {
 		return err
 	}
-	status, reason, err := post(ctx, "http://"+addr, token, url.Values{"login": {login}, "hash": {hash}})
-	if err != nil || status == http.StatusNoContent {
-		return err
-	}
-	return fmt.Errorf("cannot set the password: %s", reason)
-}
-
-// post sends a form to the node, and returns its response.
-func post(ctx context.Context, address, token string, form url.Values) (status int, text string, err error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, strings.NewReader(form.Encode()))
+	addr, token, _ := strings.Cut(string(file), " ")
+	form := url.Values{"login": {login}, "hash": {hash}}
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+addr, strings.NewReader(form.Encode()))
 	if err != nil {
-		return 0, "", err
+		return err
 	}
 	req.Header.Set("Authorization", "Bearer "+token)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	resp, err := (&http.Client{Timeout: 2 * timeout}).Do(req)
 	if err != nil {
-		const remedy = "start it, and run this on its machine or in its container"
-		return 0, "", fmt.Errorf("cannot reach the node: %w: %s", err, remedy)
+		return fmt.Errorf("cannot reach the node: %w: start it, and run this on its machine or in its container", err)
 	}
 	defer resp.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(resp.Body, maxError))
-	return resp.StatusCode, strings.TrimSpace(string(body)), err
+	if resp.StatusCode == http.StatusNoContent {
+		return nil
+	}
+	reason, err := io.ReadAll(io.LimitReader(resp.Body, maxError))
+	return errors.Join(fmt.Errorf("cannot set the password: %s", strings.TrimSpace(string(reason))), err)
 }

@@ -15,7 +15,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/cluster/transport"
 	"hadir/cmd/hadir/internal/choices"
@@ -242,8 +241,7 @@ func (p *settings) readAdmin() error {
 	if err != nil {
 		return err
 	}
-	names := password.NamesOf(attendance.User{Email: p.AdminEmail}, "")
-	if err := password.Check(text, names...); err != nil && !p.member() {
+	if err := password.Check(text); err != nil && !p.member() {
 		return &UsageError{fmt.Sprintf("--admin-password-file: %s: choose another one", err)}
 	}
 	p.password = text

@@ -56,8 +56,7 @@ func readSchool(form url.Values) (f choices.Founding, wrong []string) {
 	check("zone", isZone(f.TimeZone))
 	check("name", isAdmin(f.AdminName, "admin@school.example"))
 	check("email", f.AdminEmail != "" && isAdmin("Administrator", f.AdminEmail))
-	names := password.NamesOf(attendance.User{Name: f.AdminName, Email: f.AdminEmail}, f.School)
-	check("password", password.Check(form.Get("password"), names...) == nil)
+	check("password", password.Check(form.Get("password")) == nil)
 	check("again", form.Get("again") == form.Get("password"))
 	return f, wrong
 }

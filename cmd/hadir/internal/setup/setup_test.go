@@ -148,12 +148,6 @@ func TestInvalidFieldsAreMarked(t *testing.T) {
 		}
 	}
 
-	named := schoolForm()
-	named["password"], named["again"] = []string{"smpcontoh"}, []string{"smpcontoh"}
-	if _, wrong := readSchool(named); !slices.Equal(wrong, []string{"password"}) {
-		t.Errorf("the school's name as the password: marked are %q", wrong)
-	}
-
 	s, form := listening(t, loopbackConfig(t)), schoolForm()
 	form["password"], form["again"] = []string{"password1"}, []string{"password1"}
 	form["zone"], form["other_zone"] = []string{"other"}, []string{"Asia/Dili"}
