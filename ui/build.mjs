@@ -16,7 +16,7 @@ const entries = (await readdir(new URL("src/", import.meta.url)))
 
 await build({
   absWorkingDir: new URL(".", import.meta.url).pathname,
-  entryPoints: [...entries, "css/app.css", "css/desk.css", "css/kiosk.css"],
+  entryPoints: [...entries, "css/app.css", "css/more.css", "css/desk.css", "css/kiosk.css"],
   outdir: "dist",
   entryNames: "[name]",
   bundle: true,

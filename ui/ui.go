@@ -87,7 +87,7 @@ func (p *Pages) loadAssets() error {
 	if _, built := p.assets["app.css"]; built {
 		return nil
 	}
-	for _, name := range []string{"app.css", "desk.css", "kiosk.css"} {
+	for _, name := range []string{"app.css", "more.css", "desk.css", "kiosk.css"} {
 		css, err := plainCSS(name)
 		if err != nil {
 			return err
@@ -234,6 +234,11 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			v.Title, v.Desk = title, true
 			return v
 		},
+		// lean is titled for a page that needs only the first style sheet.
+		"lean": func(v view, title string) view {
+			v.Title, v.Lean = title, true
+			return v
+		},
 		"titled": func(v view, title string) view {
 			v.Title = title
 			return v
@@ -303,6 +308,7 @@ type view struct {
 	Page  any
 	Title string // "" for a part of a page
 	Desk  bool
+	Lean  bool
 	Help  string // address of the page's section in the guide
 }
 
