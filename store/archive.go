@@ -88,8 +88,8 @@ func (t *Tx) ArchiveGroup(g attendance.Group, today attendance.Day) error {
 	return t.put(bucketArchive, keySeq(g.ID), g.Encode())
 }
 
-// DropHistory deletes at most limit rows about changes before the oldest kept day, or else one archived group without
-// a later member. It returns how many.
+// DropHistory deletes at most limit rows about changes before the oldest kept day, or else some archived groups
+// without a later member. It returns how many.
 func (t *Tx) DropHistory(today attendance.Day, limit int) (int, error) {
 	first, errFirst := t.firstDay()
 	archived, err := t.ArchivedGroups()
@@ -99,13 +99,17 @@ func (t *Tx) DropHistory(today attendance.Day, limit int) (int, error) {
 	if n, err := t.DropListChanges(attendance.Period{Until: first}, limit); err != nil || n > 0 {
 		return n, err
 	}
+	const groupsPerStep = 50
+	n := 0
 	for _, g := range archived {
-		switch needed, err := t.HasHistory(g.ID, today); {
-		case err != nil:
-			return 0, err
-		case !needed:
-			return 1, errors.Join(t.deletePeriods(g.ID), t.ForgetKinds(g.ID), t.delete(bucketArchive, keySeq(g.ID)))
+		needed, err := t.HasHistory(g.ID, today)
+		if err == nil && !needed {
+			n++
+			err = errors.Join(t.deletePeriods(g.ID), t.ForgetKinds(g.ID), t.delete(bucketArchive, keySeq(g.ID)))
+		}
+		if err != nil || n == groupsPerStep {
+			return n, err
 		}
 	}
-	return 0, nil
+	return n, nil
 }
