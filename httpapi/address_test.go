@@ -3,6 +3,7 @@ package httpapi_test
 import (
 	"bytes"
 	"net/http"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -132,8 +133,7 @@ func TestCertificateNearItsEndIsAWarning(t *testing.T) {
 		valid := domain.Validity{From: until.AddDate(0, 0, -90), Until: until}
 		for _, served := range []domain.Served{{File: valid}, {Managed: true, Ordered: valid}} {
 			serve(served)
-			_, got, _ := strings.Cut(s.page(adminID, "/admin"), `data-warning="`)
-			if got, _, _ = strings.Cut(got, `"`); got != want {
+			if got := regexp.MustCompile(`certificate_end\w+`).FindString(s.page(adminID, "/admin")); got != want {
 				t.Errorf("%d days left: warning %q, want %q", days, got, want)
 			}
 		}

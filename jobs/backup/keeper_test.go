@@ -24,7 +24,7 @@ import (
 
 var testKey = bytes.Repeat([]byte{1}, 32)
 
-// node is a Cluster with an empty state. Its virtual time begins on 1 January 2000, at 07:00 in the school.
+// node is a Cluster with an empty state. Its virtual time begins on 1 January 2056, at 07:00 in the school.
 type node struct {
 	*Keeper
 	t          *testing.T
@@ -38,6 +38,7 @@ type node struct {
 }
 
 func startNode(t *testing.T, name string) *node {
+	time.Sleep(time.Until(time.Date(2056, 1, 1, 0, 0, 0, 0, time.UTC))) // make test DATE=… also moves the virtual time
 	n := &node{t: t, name: name, dir: scratch.Dir(t)}
 	n.free.Store(1 << 40)
 	var err error

@@ -89,9 +89,12 @@ func TestQueuedCheckInIsShownUntilDecided(t *testing.T) {
 	const isQueued = "document.querySelector('.checkin').innerText.includes('1 check-in is waiting to be recorded')"
 	other.await(isQueued)
 	at := time.Now()
+	// A retry of the phone that reached another node before the queue is drained would be decided there.
+	must(t, p.SetOffline(true))
 	demo.restart(t)
-	p.awaitReceipt("accepted")
 	other.await("!" + isQueued)
+	must(t, p.SetOffline(false))
+	p.awaitReceipt("accepted")
 	r := onlyRecord(t, demo, user)
 	if r.Timestamp.After(at) || r.Node != "n3" {
 		t.Errorf("queued before %s at n3, decided as %+v", at, r)
