@@ -38,4 +38,8 @@ var exceptions = []exception{
 		"0.2.0", programs, `^result of import of a second class:`,
 		"the column groups took pupils out of their class",
 	},
+	{
+		"0.2.0", programs, `^letters of 1[12]: \.items\[\]\.sessions had 0 items, has 1$`,
+		"a pupil who was deactivated during the day lost its letter",
+	},
 }
