@@ -39,8 +39,8 @@ func TestEveryWordForAStudent(t *testing.T) {
 	}
 	// page returns the lines of the page around those of the buttons.
 	page := func(taps []string, below ...string) []string {
-		return slices.Concat([]string{"hadir", "SMAN 1 Contoh", "Guide", "Switch account"}, []string{who, "TIME", "DATE"},
-			taps, below)
+		above := []string{"hadir", "SMAN 1 Contoh", "Guide", "Switch account", who, "TIME", "DATE"}
+		return slices.Concat(above, taps, below)
 	}
 	const location = "Location found (± 18 m)"
 	const hours = "TIME–TIME · late from TIME · absent from TIME"
