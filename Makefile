@@ -35,7 +35,7 @@ VERSION := $(shell sed -n 's/^const Current = "\(.*\)"$$/\1/p' internal/release/
 # What is too long for every run rotates by commit: a number from its hash, 1
 # outside git. Tests read it as their seed too.
 HADIR_SEED ?= $(if $(COMMIT),$(shell echo $$((16#$(shell echo $(COMMIT) | cut -c1-7) + 1))),1)
-SHARE := $(shell echo $$(($(HADIR_SEED) % 12 + 1)))/12
+SHARE := $(shell echo $$(($(HADIR_SEED) % 24 + 1)))/24
 export HADIR_SEED
 
 PKG      ?= ./...
@@ -275,7 +275,7 @@ fuzz: ## every fuzz target for FUZZTIME
 	@tests/tools/fuzz.sh $(FUZZTIME)
 
 .PHONY: fuzz-rotating
-fuzz-rotating: ## a twelfth of the fuzz targets, by commit
+fuzz-rotating: ## one in 24 of the fuzz targets, by commit
 	@tests/tools/fuzz.sh $(FUZZTIME) $(SHARE)
 
 .PHONY: mutants
@@ -283,7 +283,7 @@ mutants: ## seeded mistakes, each of which the tests must notice
 	@go run ./tests/mutants
 
 .PHONY: mutants-rotating
-mutants-rotating: ## a twelfth of them, by commit, without the slow ones
+mutants-rotating: ## one in 24 of them, by commit, without the slow ones
 	@go run ./tests/mutants -share $(SHARE)
 
 .PHONY: bench

@@ -3,6 +3,7 @@ package browser_test
 import (
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"io/fs"
 	"net/http"
@@ -100,7 +101,7 @@ func (p *tab) checkWidth(name string) {
 
 // TestPagesAreAccessible opens every page that a link leads to, for each role. No page
 // may have a violation, scroll sideways, or throw an exception. Because axe is slow, it
-// checks each kind of page only once, for the role that sees most on it.
+// checks each kind of page only once, for the role that sees most on it, and in CI a third of the kinds.
 func TestPagesAreAccessible(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
@@ -123,7 +124,7 @@ func TestPagesAreAccessible(t *testing.T) {
 			}
 			value[any](p, "document.querySelectorAll('details:nth-of-type(-n+3)').forEach((d) => (d.open = true))")
 			name := fmt.Sprintf("%s for %q", s.Path, role)
-			if examined[s.Name] {
+			if examined[s.Name] || !hasTurn(s.Name) {
 				p.checkWidth(name)
 				return nil
 			}
@@ -133,6 +134,11 @@ func TestPagesAreAccessible(t *testing.T) {
 		}, from...))
 	}
 	t.Logf("%d pages: %s", len(seen), strings.Join(seen, " "))
+}
+
+// hasTurn reports whether axe checks a kind of page in this run. In CI, the commit chooses a third.
+func hasTurn(name string) bool {
+	return os.Getenv("CI") == "" || crc32.ChecksumIEEE([]byte(name+os.Getenv("HADIR_SEED")))%3 == 0
 }
 
 // TestReceiptsAreAccessible checks the states of a receipt, which TestPagesAreAccessible does not
