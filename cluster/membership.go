@@ -304,8 +304,12 @@ func (m *membership) noteApply(err error) {
 
 // transfer transfers leadership to another voter, transferTo to one server.
 func (m *membership) transfer(ctx context.Context) error {
-	// raft chooses by the log, and may choose a stalled or damaged voter again and again.
-	if _, stalled := m.fitVoter(func(p peerProbe) bool { return !p.fit() }); stalled {
+	// raft chooses by the log, and may choose a silent, stalled or damaged voter again and again.
+	voters, answering := countVoters(m.servers(), func(s server) bool { return m.answers(s.target.ID) })
+	if _, stalled := m.fitVoter(func(p peerProbe) bool { return !p.fit() }); stalled || answering < voters {
+		if s, ok := m.transferTarget(peerProbe.fit); ok {
+			return m.transferTo(ctx, s.target)
+		}
 		if s, ok := m.fitVoter(peerProbe.fit); ok {
 			return m.transferTo(ctx, s.target)
 		}

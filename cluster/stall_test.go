@@ -255,3 +255,27 @@ func TestUnfitLeaderSkipsAVoterThatIsBehind(t *testing.T) {
 		})
 	}
 }
+
+// raft would choose the first of the voters with the longest log, also one that has just fallen silent.
+func TestTransferGoesPastASilentVoter(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 3)
+	g.startAll()
+	leader := g.leader()
+	silent := 0
+	if leader == 0 {
+		silent = 1
+	}
+	g.await("all have the whole log", func() bool {
+		return g.nodes[silent].raft.LastIndex() == g.nodes[leader].raft.LastIndex()
+	})
+	g.stop(silent)
+	g.await("the leader misses one voter", func() bool {
+		nodes := g.nodes[leader].Status().Nodes
+		return !nodes[silent].Reachable && nodes[3-leader-silent].Reachable
+	})
+	g.await("a transfer", func() bool { return g.nodes[leader].TransferLeadership(g.ctx()) == nil })
+	if next := g.awaitLeaderOtherThan(leader); next == silent {
+		t.Errorf("n%d leads", next+1)
+	}
+}
