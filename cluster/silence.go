@@ -27,7 +27,8 @@ func (n *Node) watchSilence(ctx context.Context) {
 		}
 		place := n.placeAfter(leader)
 		due := timeout + time.Duration(place*n.cfg.RaftMultiplier)*turnPause
-		switch silence := n.clock.Now().Sub(n.raft.LastContact()); {
+		silence := time.Since(n.raft.LastContact()) //nolint:forbidigo // raft reads the system's clock
+		switch {
 		case place < 0:
 		case silence < due:
 			wait = min(due-silence, due)

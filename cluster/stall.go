@@ -66,7 +66,7 @@ type watchdog struct {
 	patience, abstainFor time.Duration
 
 	last         sample
-	resignedTerm uint64
+	resignedTerm uint64        // 0 once a later term has a leader
 	starved      time.Duration // for which a voter has stood still under this leader
 	leftVoter    bool          // this node has resigned for that voter
 
@@ -104,6 +104,9 @@ func (w *watchdog) judge(s sample) (v finding) {
 		v.stall = StallBehind
 	}
 
+	if s.leaderKnown && s.term != w.resignedTerm { // A split vote also raises the term.
+		w.resignedTerm = 0
+	}
 	// A majority that needs this node's vote also needs its log.
 	othersCould := s.otherIsFit && (logHangs == 0 || s.replaceable)
 	blocks := w.blocksOthers.note(s.leads && stands && othersCould) >= w.patience
@@ -111,7 +114,7 @@ func (w *watchdog) judge(s sample) (v finding) {
 		v.resign, w.resignedTerm = true, s.term
 	}
 	othersMayWin := w.leaderless.note(!s.leaderKnown) < w.abstainFor
-	v.abstain = othersMayWin && (hangs || s.givesWay || (w.resignedTerm != 0 && w.resignedTerm == s.term))
+	v.abstain = othersMayWin && (hangs || s.givesWay || w.resignedTerm != 0)
 	return v
 }
 

@@ -96,6 +96,24 @@ func TestLeaderLeavesAVoterThatStandsToAnotherOnce(t *testing.T) {
 	}
 }
 
+func TestResignedLeaderAbstainsAfterASplitVote(t *testing.T) {
+	t.Parallel()
+	const patience = 8 * watchEvery
+	w := watchdog{patience: patience, abstainFor: patience}
+	stuck := sample{term: 2, leads: true, leaderKnown: true, hasWork: true, otherIsFit: true, replaceable: true}
+	for !w.judge(stuck).resign {
+		continue
+	}
+	for term := uint64(2); term < 5; term++ {
+		if !w.judge(sample{term: term}).abstain {
+			t.Errorf("stands for election in term %d, which has no leader", term)
+		}
+	}
+	if w.judge(sample{term: 5, leaderKnown: true}).abstain || w.judge(sample{term: 5}).abstain {
+		t.Error("abstains after another node has led")
+	}
+}
+
 func impatient(_ int, c *Config) { c.patience = 3 * time.Second }
 
 // hangCommits makes the commits of a node's state hang from its next event on, until resume is called or the test ends.
