@@ -20,7 +20,7 @@ import (
 // time. StateHash reads everything, which takes seconds per million records.
 func (r *ReadTx) StateHash() (attendance.Hash, error) {
 	h := sha256.New()
-	for _, name := range bucketsOf(r.tx) {
+	for _, name := range bucketsOf(r.tx.Tx) {
 		writeRow(h, name, nil)
 		if bytes.Equal(name, bucketKeys) {
 			if err := r.writeKeys(h); err != nil {
@@ -110,7 +110,7 @@ func writeRow(h hash.Hash, k, v []byte) {
 // Sizes returns the statistics of each bucket. It walks all trees.
 func (r *ReadTx) Sizes() map[string]bbolt.BucketStats {
 	out := make(map[string]bbolt.BucketStats)
-	for _, name := range bucketsOf(r.tx) {
+	for _, name := range bucketsOf(r.tx.Tx) {
 		out[string(name)] = r.tx.Bucket(name).Stats()
 	}
 	return out

@@ -196,14 +196,14 @@ func (r *ReadTx) checkRows(check int, from []byte, limit int) (next []byte, err 
 
 // checkScalars checks that the file has what OpenState needs, and the scalars that this process has in memory.
 func (r *ReadTx) checkScalars() error {
-	stored, err := newReadTx(r.tx)
+	stored, err := newReadTx(r.tx.Tx)
 	if err != nil {
 		return err
 	}
 	if stored.meta != r.meta {
 		return errors.New("the meta row has changed")
 	}
-	for _, name := range bucketsOf(r.tx) {
+	for _, name := range bucketsOf(r.tx.Tx) {
 		if r.tx.Bucket(name) == nil {
 			return fmt.Errorf("bucket %s is missing", name)
 		}

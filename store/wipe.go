@@ -30,7 +30,7 @@ func (s *State) Wipe(ctx context.Context) error {
 	}
 	tx.Rollback()
 	return wipe(ctx, s.Stats, func(f func(*bbolt.Tx) error) error {
-		return s.Update(func(t *Tx) error { return f(t.tx) })
+		return s.Update(func(t *Tx) error { return f(t.tx.Tx) })
 	})
 }
 
