@@ -42,6 +42,16 @@ func (p Period) IsEmpty() bool { return p.Since >= p.Until }
 // one form. Methods leave the receiver unchanged.
 type Periods []Period
 
+// Within returns the days that are also in p.
+func (s Periods) Within(p Period) (common Periods) {
+	for _, q := range s {
+		if q = q.Within(p); !q.IsEmpty() {
+			common = append(common, q)
+		}
+	}
+	return common
+}
+
 // Find returns the first period that has a day in common with p.
 func (s Periods) Find(p Period) (found Period, ok bool) {
 	for _, q := range s {

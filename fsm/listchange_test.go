@@ -11,7 +11,7 @@ import (
 func (c *client) history() (archived bool, days attendance.Periods) {
 	c.t.Helper()
 	view(c.t, c.Machine, func(r *store.ReadTx) {
-		all, err := r.DaysIn(2)
+		all, err := r.DaysIn(2, attendance.Always())
 		if err != nil {
 			c.t.Fatal(err)
 		}

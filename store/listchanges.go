@@ -213,17 +213,18 @@ func (g *Register) factsAround(
 	return f, err
 }
 
-// DaysIn returns the days of a user in each group. A day with changes is in the groups for which it counts.
-func (r *ReadTx) DaysIn(user uint64) (map[uint64]attendance.Periods, error) {
+// DaysIn returns the days of a period that a user spent in each group. A day with changes is judged, to find the groups
+// for which it counts.
+func (r *ReadTx) DaysIn(user uint64, p attendance.Period) (map[uint64]attendance.Periods, error) {
 	groups := make(map[uint64]attendance.Periods)
 	all, errAll := r.MembershipsOf(user)
-	days, err := r.listChanges(user, attendance.Always())
+	days, err := r.listChanges(user, p)
 	if err := errors.Join(errAll, err); err != nil {
 		return nil, err
 	}
 	for _, m := range all {
 		if m.Part == Member {
-			groups[m.Group] = m.Periods
+			groups[m.Group] = m.Periods.Within(p)
 		}
 	}
 	for _, changes := range days {

@@ -49,7 +49,13 @@ func (s *Scope) readTerms() ([]term, error) {
 }
 
 // DaysOf returns the days of a person that the caller may see; docs/school/desks.md has the rule.
-func (s *Scope) DaysOf(user uint64) (days attendance.Periods, err error) {
+func (s *Scope) DaysOf(user uint64) (attendance.Periods, error) {
+	return s.daysOf(user, attendance.Always())
+}
+
+// daysOf is DaysOf from what happened in a period. Its result is valid only there, and may lack days that the caller
+// sees because of a later term.
+func (s *Scope) daysOf(user uint64, p attendance.Period) (days attendance.Periods, err error) {
 	if s, err = s.forPeople(user); err != nil {
 		return nil, err
 	}
@@ -60,7 +66,7 @@ func (s *Scope) DaysOf(user uint64) (days attendance.Periods, err error) {
 		return days, nil
 	}
 	terms, errTerms := s.readTerms()
-	stays, err := s.DaysIn(user)
+	stays, err := s.DaysIn(user, p)
 	if err := cmp.Or(errTerms, err); err != nil {
 		return nil, err
 	}
@@ -83,18 +89,24 @@ func (s *Scope) DaysOf(user uint64) (days attendance.Periods, err error) {
 
 // NeedSome returns a problem unless the caller may see a person on some day of a period.
 func (s *Scope) NeedSome(user uint64, p attendance.Period) error {
-	days, err := s.DaysOf(user)
-	if err != nil || days.Overlaps(p) {
-		return err
-	}
-	return cmp.Or(s.Need(user), error(errOtherDay))
+	return s.needDays(user, p, func(days attendance.Periods) bool { return days.Overlaps(p) })
 }
 
 // NeedAll returns a problem unless the caller may see a person on all days of a period.
 func (s *Scope) NeedAll(user uint64, p attendance.Period) error {
-	days, err := s.DaysOf(user)
-	if found, _ := days.Find(p); err != nil || found.Within(p) == p {
-		return err
+	return s.needDays(user, p, func(days attendance.Periods) bool {
+		found, _ := days.Find(p)
+		return found.Within(p) == p
+	})
+}
+
+// needDays returns a problem unless the caller may see enough days of a period. The period alone usually shows that,
+// without the person's changes of class in all years.
+func (s *Scope) needDays(user uint64, p attendance.Period, enough func(attendance.Periods) bool) error {
+	for _, read := range []attendance.Period{p, attendance.Always()} {
+		if days, err := s.daysOf(user, read); err != nil || enough(days) {
+			return err
+		}
 	}
 	return cmp.Or(s.Need(user), error(errOtherDay))
 }

@@ -101,9 +101,9 @@ func storeRevision(ctx context.Context, c *access.Caller, s Sheet, reason string
 
 // ClosedMonths returns the closed months in which a person has one of some days.
 func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.Period) (months []Selection, err error) {
-	groups, err := tx.DaysIn(user)
+	groups, err := tx.DaysIn(user, days)
 	for _, group := range slices.Sorted(maps.Keys(groups)) {
-		if !groups[group].Overlaps(days) {
+		if len(groups[group]) == 0 {
 			continue
 		}
 		all, err := tx.Closings(group, days)
@@ -111,7 +111,7 @@ func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.Period) (months
 			return nil, err
 		}
 		for _, x := range all {
-			if x.Revision == 1 && groups[group].Overlaps(days.Within(x.Days())) {
+			if x.Revision == 1 && groups[group].Overlaps(x.Days()) {
 				months = append(months, Selection{GroupID: group, Days: x.Days(), View: Days})
 			}
 		}

@@ -164,7 +164,7 @@ func (r reader) groups() (groups []attendance.Group, err error) {
 }
 
 func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
-	all, err := r.DaysIn(r.Viewer.ID)
+	all, err := r.DaysIn(r.Viewer.ID, attendance.Always())
 	for _, id := range slices.Sorted(maps.Keys(all)) {
 		g, err := r.AnyGroup(id)
 		if err != nil {
