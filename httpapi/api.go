@@ -32,6 +32,7 @@ import (
 	"hadir/school/backups"
 	"hadir/school/checkin"
 	"hadir/school/domain"
+	"hadir/school/facts"
 	"hadir/school/incomplete"
 	"hadir/school/items"
 	"hadir/school/machines"
@@ -216,7 +217,7 @@ func New(c Config) (*API, error) {
 		Servers: servers.NewTokens(node, c.Node),
 		Backups: c.Backups,
 		Devices: a.devices,
-		Rolls:   new(register.Rolls), Suspects: new(register.Suspects),
+		Rolls:   new(register.Rolls), Suspects: new(register.Suspects), Requests: new(facts.StaffRequests),
 	})
 	if err != nil {
 		a.Close(context.Background())

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 )
 
 // request sends a request for leave from the user's own page, and returns the words of the page that follows.
@@ -39,6 +40,12 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	s.press(principalID, "/dashboard", "refused")
 	wantParts(t, wordsOf(s.page(watiID, "/history")), "Official travel refused")
 	wantParts(t, wordsOf(s.page(sariID, "/history")), "Annual leave approved")
+
+	s.clock.Advance(10 * time.Minute)
+	s.wantRequests(principalID, "/dashboard")
+	s.must(principalID, "PATCH /notes/2", `{"state":"requested"}`)
+	s.wantRequests(principalID, "/dashboard", wati)
+	s.must(principalID, "PATCH /notes/2", `{"state":"refused"}`)
 
 	s.setClock("2026-12-02", "12:00")
 	s.wantRequests(adminID, "/dashboard", own)

@@ -15,7 +15,6 @@ import (
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/checkin"
-	"hadir/school/facts"
 	"hadir/school/password"
 	"hadir/school/problem"
 	"hadir/school/register"
@@ -40,7 +39,7 @@ func (s *Site) home(r *auth.Request) error {
 	}
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		if d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID); err == nil {
-			d.Requests, err = facts.CountRequests(tx)
+			d.Requests, err = s.Requests.CountOpen(tx)
 		}
 		return err
 	})

@@ -8,7 +8,6 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/checkin"
-	"hadir/school/facts"
 	"hadir/school/machines"
 	"hadir/store"
 	"hadir/ui"
@@ -101,7 +100,7 @@ func (s *Site) admin(r *auth.Request) error {
 	}
 	var d ui.AdminMenu
 	_, err := r.Read(how, func(tx *access.Scope) error {
-		counts, err := menuCounts(tx)
+		counts, err := s.menuCounts(tx)
 		if err != nil {
 			return err
 		}
@@ -122,7 +121,7 @@ func (s *Site) admin(r *auth.Request) error {
 }
 
 // menuCounts returns the numbers that some items of the menu show, by key.
-func menuCounts(tx *access.Scope) (map[string]ui.HubItem, error) {
+func (s *Site) menuCounts(tx *access.Scope) (map[string]ui.HubItem, error) {
 	m := tx.Meta()
 	open, next, err := checkin.Reviews(tx, 0, store.MaxPage, false)
 	all, errMachines := machines.All(tx.ReadTx)
@@ -130,7 +129,7 @@ func menuCounts(tx *access.Scope) (map[string]ui.HubItem, error) {
 	for _, machine := range all {
 		lines += machine.Waiting
 	}
-	requests, errRequests := facts.CountRequests(tx)
+	requests, errRequests := s.Requests.CountOpen(tx)
 	waiting := len(open)+requests > 0 || next != 0
 	return map[string]ui.HubItem{
 		"records":  {Count: m.Records, Counted: true},

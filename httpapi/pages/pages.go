@@ -23,6 +23,7 @@ import (
 	"hadir/school/backups"
 	"hadir/school/checkin"
 	"hadir/school/domain"
+	"hadir/school/facts"
 	"hadir/school/items"
 	"hadir/school/machines"
 	"hadir/school/notices"
@@ -47,6 +48,7 @@ type Config struct {
 	Devices  *activity.Devices
 	Rolls    *register.Rolls
 	Suspects *register.Suspects
+	Requests *facts.StaffRequests
 	CheckIns *checkin.Service
 	Operator *admin.Operator
 	Servers  *servers.Tokens

@@ -2,10 +2,8 @@ package pages
 
 import (
 	"cmp"
-	"errors"
 	"net/url"
 	"slices"
-	"time"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -13,24 +11,13 @@ import (
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/timesheet"
-	"hadir/store"
 	"hadir/ui"
 )
 
-// undoTime is how long a decided request keeps its row, with the button that takes the decision back.
-const undoTime = attendance.Millis(10 * time.Minute / time.Millisecond)
-
 // readStaffRequests returns the requests of the staff that the caller decides, the oldest first. back is the page.
-func readStaffRequests(tx *access.Scope, back string) (rows []ui.StaffRequest, err error) {
-	all, err := facts.StaffNotes(tx)
+func (s *Site) readStaffRequests(tx *access.Scope, back string) (rows []ui.StaffRequest, err error) {
+	all, err := s.Requests.List(tx)
 	for _, x := range all {
-		listed, err := isListed(tx, x)
-		if err != nil {
-			return nil, err
-		}
-		if !listed {
-			continue
-		}
 		row, err := uiStaffRequest(tx, x.Fact, back)
 		if err != nil {
 			return nil, err
@@ -41,18 +28,6 @@ func readStaffRequests(tx *access.Scope, back string) (rows []ui.StaffRequest, e
 		rows = append(rows, row)
 	}
 	return rows, err
-}
-
-// isListed reports whether a note is an open request, or one that has just been decided.
-func isListed(tx *access.Scope, x facts.StaffNote) (bool, error) {
-	if !attendance.IsRuling(x.Note) || x.Note.Last < tx.Today()-attendance.NoteDaysBack {
-		return x.Note.State == attendance.Requested, nil
-	}
-	change, err := tx.Event(x.Seq)
-	if errors.Is(err, store.ErrNotFound) { // the event is pruned
-		return false, nil
-	}
-	return change.Type == attendance.FactUpdated && tx.Now()-change.At < undoTime, err
 }
 
 func uiStaffRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.StaffRequest, err error) {

@@ -1,0 +1,121 @@
+package facts
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+const (
+	// undoTime is how long a decided request stays listed, so that its decision can be taken back.
+	undoTime attendance.Millis = 10 * 60_000
+	// maxBacklog is the number of new events above which StaffRequests reads all notes instead.
+	maxBacklog = 100_000
+)
+
+// StaffRequests lists the requests of teachers and administrators. It keeps an index of the notes that may be among
+// them, so a list does not read the notes of all years. The zero value is ready for use, and its methods may be called
+// concurrently.
+type StaffRequests struct {
+	mu      sync.Mutex
+	history string
+	seq     uint64            // newest event that was read
+	notes   map[uint64]uint64 // the last change of each note, by id
+}
+
+// StaffNote is a note about a teacher or an administrator.
+type StaffNote struct {
+	attendance.Fact
+	Note attendance.Note
+	User attendance.User
+}
+
+// List returns the open and the recently decided requests of the active staff, other than the caller, by id. It returns
+// none unless the caller is the principal or an administrator.
+func (x *StaffRequests) List(s *access.Scope) (all []StaffNote, err error) {
+	if !s.AsPrincipal().Everyone() {
+		return nil, nil
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if err := x.follow(s.ReadTx); err != nil {
+		return nil, err
+	}
+	kept := make(map[uint64]uint64) // a map does not shrink
+	for _, id := range slices.Sorted(maps.Keys(x.notes)) {
+		f, ok, err := readListed(s, id)
+		if err != nil {
+			return nil, err
+		}
+		if ok || x.notes[id] > s.Meta().Seq { // The index may have changes of a newer transaction.
+			kept[id] = x.notes[id]
+		}
+		if !ok {
+			continue
+		}
+		u, err := s.User(f.Subject())
+		if err != nil {
+			return nil, err
+		}
+		if u.Role != attendance.Student && u.Active && u.ID != s.Viewer.ID {
+			all = append(all, StaffNote{f, as[attendance.Note](f.Content), u})
+		}
+	}
+	x.notes = kept
+	return all, nil
+}
+
+// CountOpen returns how many of List wait for a decision.
+func (x *StaffRequests) CountOpen(s *access.Scope) (n int, err error) {
+	all, err := x.List(s)
+	for _, request := range all {
+		if request.Note.State == attendance.Requested {
+			n++
+		}
+	}
+	return n, err
+}
+
+// follow adds the notes that have changed. The caller holds x.mu.
+func (x *StaffRequests) follow(tx *store.ReadTx) error {
+	m := tx.Meta()
+	if x.history != m.History() || x.seq+1 < m.FirstSeq || m.Seq > x.seq+maxBacklog {
+		x.history, x.seq, x.notes = m.History(), m.Seq, make(map[uint64]uint64)
+		for row := range tx.FactRows(attendance.NoteFact, 0) {
+			x.notes[row.ID] = m.Seq
+		}
+	}
+	for ; x.seq < m.Seq; x.seq++ {
+		e, err := tx.Event(x.seq + 1)
+		if err != nil {
+			return err
+		}
+		if f, ok := e.Detail.(attendance.Fact); ok && f.Kind() == attendance.NoteFact {
+			x.notes[f.ID] = e.Seq
+		}
+	}
+	return nil
+}
+
+// readListed returns a note if it is an open request, or one that has just been decided. Otherwise only a change of the
+// note makes it one.
+func readListed(s *access.Scope, id uint64) (f attendance.Fact, ok bool, err error) {
+	f, err = s.Fact(attendance.NoteFact, id)
+	if errors.Is(err, store.ErrNotFound) {
+		return f, false, nil
+	}
+	n := as[attendance.Note](f.Content)
+	if err != nil || !attendance.IsRuling(n) || n.Last < s.Today()-attendance.NoteDaysBack {
+		return f, n.State == attendance.Requested, err
+	}
+	change, err := s.Event(f.Seq)
+	if errors.Is(err, store.ErrNotFound) { // the event is pruned
+		return f, false, nil
+	}
+	return f, change.Type == attendance.FactUpdated && s.Now()-change.At < undoTime, err
+}
