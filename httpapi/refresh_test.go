@@ -18,18 +18,25 @@ import (
 type rush struct {
 	*world
 	api     *httpapi.API
+	today   attendance.Day
 	waiting []uint64 // pupils who have yet to come
 }
 
-// newRush returns a school with more classes of 36. Four of five pupils have come, and one of 30 is sick.
-func newRush(t *testing.T, classes int) *rush {
+const (
+	firstOfRush = goneID + 1
+	rushClasses = 12
+	rushDays    = 28 // since the classes were made
+)
+
+// newRush returns a school with more classes of 36. Two of three pupils have come, and one of 30 is sick.
+func newRush(t *testing.T) *rush {
 	s := &rush{world: newSchool(t).world}
 	today, _ := attendance.DefaultParams().Zone.Day(attendance.MillisOf(s.clock.Now()))
-	const firstPupil = goneID + 1
+	today += rushDays
 	var bodies, morning []attendance.Body
 	var members []uint64
-	for i := range uint64(classes * 36) {
-		id := firstPupil + i
+	for i := range uint64(rushClasses * 36) {
+		id := firstOfRush + i
 		members = append(members, id)
 		bodies = append(bodies, attendance.PutUser{
 			Name: fmt.Sprint("Siswa ", id), Role: attendance.Student, Active: new(true),
@@ -46,15 +53,16 @@ func newRush(t *testing.T, classes int) *rush {
 				UserID: id, Dates: attendance.Dates{First: today, Last: today},
 				Code: attendance.Sick, State: attendance.Approved,
 			}})
-		case i%5 == 0:
+		case i%3 == 0:
 			s.waiting = append(s.waiting, id)
 		default:
 			morning = append(morning, attendance.CheckIn{UserID: id, Kind: attendance.In})
 		}
 	}
-	for entry := range slices.Chunk(append(bodies, morning...), attendance.MaxCommands) {
-		s.node.setUpAll(t, entry...)
-	}
+	s.do(append(bodies, attendance.PutGroup{GroupID: 3, AddTeachers: []uint64{teacherID}})...)
+	s.clock.Advance(rushDays * 24 * time.Hour)
+	s.today = today
+	s.do(morning...)
 	var err error
 	if s.api, err = httpapi.New(s.config); err != nil { // without the checks of the contract
 		t.Fatal(err)
@@ -63,39 +71,68 @@ func newRush(t *testing.T, classes int) *rush {
 	return s
 }
 
-// refresher returns a function that requests a part of a page.
-func (s *rush) refresher(path string) func() {
-	r := httptest.NewRequest(http.MethodGet, path, nil)
-	r.Header.Set("Authorization", "Bearer "+s.tokenOf(adminID))
-	r.Header.Set("Accept-Encoding", "gzip")
-	response := &unread{header: make(http.Header)}
-	return func() {
-		s.clock.Advance(100 * time.Millisecond) // below the limit of requests
-		clear(response.header)
-		if s.api.ServeHTTP(response, r); response.status != http.StatusOK {
-			s.t.Fatalf("%s: status %d", path, response.status)
-		}
+func (s *rush) do(bodies ...attendance.Body) {
+	for entry := range slices.Chunk(bodies, attendance.MaxCommands) {
+		s.node.setUpAll(s.t, entry...)
 	}
 }
 
-// Judging a class of 36 takes about 2,000 allocations, and rendering its rows 9,000.
+// view is a page or a part, as a user requests it.
+type view struct {
+	who   int
+	path  string
+	limit float64 // of allocations
+}
+
+// allocations returns those of a check-in and the request for a view after it.
+func (s *rush) allocations(v view) float64 {
+	r := httptest.NewRequest(http.MethodGet, v.path, nil)
+	r.Header.Set("Authorization", "Bearer "+s.tokenOf(v.who))
+	r.Header.Set("Accept-Encoding", "gzip")
+	response := &unread{header: make(http.Header)}
+	least := math.Inf(1)
+	for range 3 { // other goroutines allocate, too
+		least = min(least, testing.AllocsPerRun(1, func() {
+			pupil := s.waiting[len(s.waiting)-1]
+			s.waiting = s.waiting[:len(s.waiting)-1]
+			s.do(attendance.CheckIn{UserID: pupil, Kind: attendance.In})
+			s.clock.Advance(100 * time.Millisecond) // below the limit of requests
+			clear(response.header)
+			if s.api.ServeHTTP(response, r); response.status != http.StatusOK {
+				s.t.Fatalf("%v: status %d", v, response.status)
+			}
+		}))
+	}
+	return least
+}
+
+// Judging a class of 36 takes about 2,000 allocations, and rendering its rows 9,000. A note takes 10 to read.
 func TestRefreshAfterACheckInAllocatesLittle(t *testing.T) {
-	s := newRush(t, 12)
-	limits := map[string]float64{"/groups/3/board": 4_000, "/dashboard/board": 4_000, "/desk/board": 7_000}
-	for path, limit := range limits {
-		refresh := s.refresher(path)
-		refresh()
-		got := math.Inf(1)
-		for range 5 { // the least: other goroutines allocate, too
-			got = min(got, testing.AllocsPerRun(1, func() {
-				s.node.setUpAll(t, attendance.CheckIn{UserID: s.waiting[0], Kind: attendance.In})
-				s.waiting = s.waiting[1:]
-				refresh()
-			}))
+	s := newRush(t)
+	views := []view{
+		{adminID, "/groups/3/board", 4_000}, {teacherID, "/groups/3/board", 5_000},
+		{adminID, "/dashboard/board", 4_000}, {teacherID, "/dashboard/board", 5_000},
+		{adminID, "/desk/board", 5_000}, {adminID, "/desk/inside/list", 4_000}, {adminID, "/groups/list", 12_000},
+		{teacherID, "/doubts/list", 2_000}, {adminID, "/", 3_000},
+	}
+	var history []attendance.Body
+	for i := range uint64(rushClasses * 36 * 4) {
+		day := s.today - rushDays + attendance.Day(i%4)
+		history = append(history, attendance.PutFact{Content: attendance.Note{
+			UserID: firstOfRush + i/4, Dates: attendance.Dates{First: day, Last: day},
+			Code: attendance.Sick, State: attendance.Approved,
+		}})
+	}
+	without := make(map[view]float64)
+	for _, v := range views {
+		without[v] = s.allocations(v)
+	}
+	s.do(history...)
+	for _, v := range views {
+		with := s.allocations(v)
+		if with > min(v.limit, without[v]+1_000) {
+			t.Errorf("%+v: %.0f allocations, and %.0f without old notes", v, with, without[v])
 		}
-		if got > limit {
-			t.Errorf("%s: %.0f allocations, want at most %.0f", path, got, limit)
-		}
-		t.Logf("%s: %.0f allocations", path, got)
+		t.Logf("%+v: %.0f allocations, and %.0f without old notes", v, with, without[v])
 	}
 }

@@ -26,6 +26,7 @@ const (
 type Query struct {
 	From, To attendance.Day  // local days, inclusive
 	UserID   uint64          // 0 for all
+	Among    []uint64        // the only users, ascending, if UserID is 0; nil for all
 	Kind     attendance.Kind // 0 for both
 	Node     string          // "" for all
 	Before   Cursor          // cursor of the previous page; zero for the first
@@ -129,11 +130,14 @@ func (p *pager) ofAll() (Cursor, error) {
 		}
 	}
 	for k, v := before(c, bound); k != nil && dayOf(k) >= p.q.From; k, v = c.Prev() {
-		kind, node, err := decodeDayRow(v)
+		kind, user, node, err := decodeDayRow(v)
 		if err != nil {
 			return Cursor{}, err
 		}
 		matches := (p.q.Kind == 0 || kind == p.q.Kind) && (p.q.Node == "" || string(node) == p.q.Node)
+		if matches && p.q.Among != nil {
+			_, matches = slices.BinarySearch(p.q.Among, user)
+		}
 		more, err := p.visit(Cursor{Day: dayOf(k), At: millisOf(k[4:]), Seq: seqOf(k[12:])}, matches)
 		if err != nil || !more {
 			return p.last, err
@@ -224,14 +228,14 @@ func encodeDayRow(kind attendance.Kind, user uint64, node string) []byte {
 	return append(b, node...)
 }
 
-// decodeDayRow returns the type and the node. The node is memory of the database.
-func decodeDayRow(v []byte) (kind attendance.Kind, node []byte, err error) {
+// decodeDayRow returns the type, the user and the node. The node is memory of the database.
+func decodeDayRow(v []byte) (kind attendance.Kind, user uint64, node []byte, err error) {
 	if len(v) < 2 {
-		return 0, nil, fmt.Errorf("%w: day entry is too short", ErrCorrupt)
+		return 0, 0, nil, fmt.Errorf("%w: day entry is too short", ErrCorrupt)
 	}
-	_, n := binary.Uvarint(v[1:])
+	user, n := binary.Uvarint(v[1:])
 	if n <= 0 {
-		return 0, nil, fmt.Errorf("%w: day entry has no user", ErrCorrupt)
+		return 0, 0, nil, fmt.Errorf("%w: day entry has no user", ErrCorrupt)
 	}
-	return attendance.Kind(v[0]), v[1+n:], nil
+	return attendance.Kind(v[0]), user, v[1+n:], nil
 }

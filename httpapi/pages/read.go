@@ -20,7 +20,8 @@ func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*
 	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
 		day, _ := zone.Day(now)
-		*l = ui.Live{Now: site(zone).local(now), Next: zone.Start(day + 1).Time(), Epoch: s.Node.Status().History(), Seq: tx.Meta().Seq}
+		*l = ui.Live{Now: site(zone).local(now), Next: zone.Start(day + 1).Time()}
+		l.Epoch, l.Seq = tx.Meta().History(), tx.Meta().Seq
 		l.Counting = countingOn(tx.Params(), day)
 		return f(tx, day)
 	})

@@ -33,7 +33,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 			d.Outages, err = readOutages(tx, page, next)
 		}
 		if err == nil && after == 0 {
-			d.Staff, err = readStaffRequests(tx, reviewsPath)
+			d.Staff, err = s.readStaffRequests(tx, reviewsPath)
 		}
 		return next, err
 	})

@@ -82,6 +82,9 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 	if l.Name == "" && (s.Everyone() || (l.UserID != 0 && l.UserID == s.Viewer.ID)) {
 		return s.Attendances(l.Query)
 	}
+	if l.Among, err = peopleOf(s, taught); err != nil {
+		return nil, store.Cursor{}, err
+	}
 	limit, keeps := l.Limit, make(map[uint64]attendance.Periods)
 	l.Limit = store.MaxPage
 	for range input.MaxPages {
@@ -116,6 +119,22 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 		l.Before = after
 	}
 	return page, l.Before, nil
+}
+
+// peopleOf returns the caller and everyone who has ever been in some groups, or nil if the caller sees others, too.
+func peopleOf(s *access.Scope, groups []uint64) ([]uint64, error) {
+	people, ok := s.OwnPeople()
+	if !ok {
+		return nil, nil
+	}
+	for _, group := range groups {
+		members, err := s.MembersDuring(group, attendance.Always())
+		if err != nil {
+			return nil, err
+		}
+		people = attendance.Union(people, members)
+	}
+	return people, nil
 }
 
 // keeps returns the days on which the list contains records of a person.
