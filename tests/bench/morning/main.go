@@ -72,6 +72,13 @@ func run(ctx context.Context, dir string, o options) error {
 		}
 		sites = append(sites, at)
 	}
+	err = o.measure(ctx, sites)
+	fmt.Printf("%d pupils, %d days, %d class pages, %d nodes\n", o.pupils, o.days, o.pages, o.nodes)
+	return errors.Join(results.print(), err) // a failure leaves the figures before it
+}
+
+// measure runs all rounds at the sites in turns.
+func (o options) measure(ctx context.Context, sites []*site) error {
 	for _, measure := range []func(*site, context.Context) error{(*site).rush, (*site).refreshes, (*site).recaps} {
 		for range o.rounds {
 			for i, at := range sites {
@@ -81,8 +88,7 @@ func run(ctx context.Context, dir string, o options) error {
 			}
 		}
 	}
-	fmt.Printf("%d pupils, %d days, %d class pages, %d nodes\n", o.pupils, o.days, o.pages, o.nodes)
-	return results.print()
+	return nil
 }
 
 // table has the values of all rounds, by row and column.

@@ -74,17 +74,28 @@ func (s *site) recaps(ctx context.Context) error {
 		var created struct{ ID json.Number }
 		day := s.today - 1 - attendance.Day(i*31%semester)
 		body := map[string]any{"name": "Trip", "kind": "off", "first": day.String(), "groups": []int{1 + i%s.classes()}}
-		if err := s.Admin.Call(ctx, http.MethodPost, "/api/v1/special-days", api.NewKey(), body, &created); err != nil {
+		if err := s.write(ctx, http.MethodPost, "/api/v1/special-days", body, &created); err != nil {
 			return err
 		}
 		ids = append(ids, created.ID)
 	}
-	err := measure(", with special days")
-	for _, id := range ids {
-		path := "/api/v1/special-days/" + string(id)
-		err = errors.Join(err, s.Admin.Call(ctx, http.MethodDelete, path, api.NewKey(), nil, nil))
+	if err := measure(", with special days"); err != nil {
+		return err
 	}
-	return err
+	for _, id := range ids {
+		if err := s.write(ctx, http.MethodDelete, "/api/v1/special-days/"+string(id), nil, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// write sends a request of the administrator. It retries for a while, because a large school reaches the rate limit.
+func (s *site) write(ctx context.Context, method, path string, body, out any) error {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	key := api.NewKey()
+	return api.Await(ctx, func() error { return s.Admin.Call(ctx, method, path, key, body, out) })
 }
 
 func (s *site) recapJob(ctx context.Context, query string) error {

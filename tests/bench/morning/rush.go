@@ -17,8 +17,12 @@ import (
 func (s *site) rate() int { return max(s.options.pupils/300, 1) }
 
 // rush measures check-ins and one note a second: with no page open, with the class pages, and with the overview and the
-// front desk, too.
+// front desk, too. It begins with new processes: they lack the memory of the restore, and in their first minute they do
+// not scrub their state.
 func (s *site) rush(ctx context.Context) error {
+	if err := s.Reopen(ctx); err != nil {
+		return err
+	}
 	classPages := func() (all []*page) {
 		for i, teacher := range s.teachers {
 			all = append(all, &page{client: teacher, path: fmt.Sprintf("/groups/%d/board", i+1), group: uint64(i + 1)})

@@ -30,7 +30,7 @@ type site struct {
 	came int // of school.expected
 }
 
-// open starts the nodes with the school. It starts them again after the restore, whose memory is not that of a morning.
+// open starts the nodes with the school.
 func (s *site) open(ctx context.Context, backup string) error {
 	file, err := os.Open(backup)
 	if err != nil {
@@ -61,12 +61,7 @@ func (s *site) open(ctx context.Context, backup string) error {
 		}
 		s.teachers = append(s.teachers, teacher)
 	}
-	for _, n := range s.Nodes {
-		if _, _, err := n.Stop(ctx); err != nil {
-			return err
-		}
-	}
-	return s.Up(ctx)
+	return nil
 }
 
 // nextPupil returns a pupil who has not come, and whether that is the first time. Then they leave in the same order.

@@ -23,7 +23,10 @@ func startHadir(ctx context.Context, bin, dir string, people int) (*cluster, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
-	if err := running.Up(ctx); err != nil {
+	if err = running.Up(ctx); err == nil {
+		err = running.Reopen(ctx)
+	}
+	if err != nil {
 		defer running.Close()
 		return nil, fmt.Errorf("%w\n%s", err, running.Log())
 	}

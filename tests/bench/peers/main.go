@@ -112,7 +112,7 @@ func compare(ctx context.Context) error {
 		}
 		return err
 	})
-	flag.DurationVar(&c.duration, "duration", 2*time.Second, "length of each measurement")
+	flag.DurationVar(&c.duration, "duration", 5*time.Second, "length of each measurement")
 	flag.IntVar(&c.people, "people", 60_000, "people of hadir; each has two check-ins that are no duplicates")
 	flag.Parse()
 	if len(c.hadir) == 0 || c.rounds < 1 || flag.NArg() == 0 {

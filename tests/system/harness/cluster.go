@@ -86,7 +86,7 @@ func New(opts Options) (*Cluster, error) {
 		opts.Prefix = "n"
 	}
 	c := &Cluster{opts: opts, KeyFile: filepath.Join(opts.Dir, "cluster.key")}
-	people := filepath.Join(opts.Dir, "people.json")
+	people := filepath.Join(opts.Dir, peopleFile)
 	secret := filepath.Join(opts.Dir, "admin.password")
 	if err := errors.Join(
 		os.MkdirAll(opts.Dir, 0o700), NewKey(opts.Bin, c.KeyFile), writePeople(people, opts.Students),
@@ -152,7 +152,10 @@ func NewKey(bin, path string) error {
 	return os.WriteFile(path, []byte(p.Stdout.String()), 0o600)
 }
 
-const classSize = 500
+const (
+	peopleFile = "people.json"
+	classSize  = 500
+)
 
 // writePeople writes the file from which a new cluster reads its users. The administrator comes
 // from the flags of hadir serve, which are tested in this way.
@@ -200,6 +203,19 @@ func (c *Cluster) Up(ctx context.Context) error {
 		}
 	}
 	return c.Healthy(ctx)
+}
+
+// Reopen stops all nodes and starts them with an empty file of people, so that nothing of their set-up is in memory.
+func (c *Cluster) Reopen(ctx context.Context) error {
+	for _, n := range c.Nodes {
+		if _, _, err := n.Stop(ctx); err != nil {
+			return err
+		}
+	}
+	if err := os.WriteFile(filepath.Join(c.opts.Dir, peopleFile), []byte("{}"), 0o600); err != nil {
+		return err
+	}
+	return c.Up(ctx)
 }
 
 // Healthy waits until every running node can decide check-ins, all agree on the leader, and none
