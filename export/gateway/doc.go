@@ -10,7 +10,7 @@
 // # Invariants
 //
 //   - A value is escaped for its place, and is never searched for placeholders. So a name cannot change the request.
-//   - The status 200 alone is no success: the usual gateways report an empty quota in the body of such a response.
+//   - Success needs more than the status 200: the usual gateways report an empty quota in the body of such a response.
 //   - An error has neither the token nor the phone number, the text or the URL.
 //   - The rules of package outbound apply.
 //

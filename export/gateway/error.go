@@ -34,14 +34,6 @@ const (
 	Other         Fault = "other"
 )
 
-// Faults returns all faults.
-func Faults() []Fault {
-	return []Fault{
-		Misconfigured, Unreachable, NotPublic, Untrusted, NoAnswer, WrongURL, WrongToken, NoQuota, Disconnected,
-		RateLimited, WrongNumber, Other,
-	}
-}
-
 // Error is a failed attempt.
 type Error struct {
 	Class      error // ErrUnavailable, ErrRefused or ErrUnknown

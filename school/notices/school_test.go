@@ -376,7 +376,7 @@ func (s *school) correct(pupil uint64, code attendance.Code) attendance.Outcome 
 	return s.enter(attendance.Correction{UserID: pupil, Day: s.monday, Session: 1, Code: code, Reason: "seen"})
 }
 
-// setHours gives Monday special hours, or none.
+// setHours sets the special hours of Monday, or removes them.
 func (s *school) setHours(sessions ...attendance.Hours) attendance.Outcome {
 	s.t.Helper()
 	days := attendance.Dates{First: s.monday, Last: s.monday}

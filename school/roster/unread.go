@@ -17,7 +17,7 @@ var (
 		`(program|kompetensi|konsentrasi)(keahlian|studi))$`)
 )
 
-// isUnread reports whether a column has no field, and a title that matches. A Mapping that ignores it is no oversight.
+// isUnread reports whether a column has no field, and a title that matches. It is false if a Mapping ignores it.
 func (c column) isUnread(title *regexp.Regexp) bool {
 	return c.field == "" && title.MatchString(compact(c.title))
 }

@@ -24,7 +24,7 @@ func (s *School) Messages() messages.Settings {
 	}
 }
 
-// addGuardians gives each pupil a mother, and the third of each class a father, too. The last of each class has no
+// addGuardians adds a mother for each pupil, and a father for the third of each class. The last of each class has no
 // number.
 func (b *builder) addGuardians() {
 	for _, class := range b.Groups {
