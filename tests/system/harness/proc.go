@@ -214,7 +214,8 @@ func FindChild(pid int, word string) (*Child, error) {
 }
 
 // startTime returns when a process was started, in clock ticks since boot, or "" if it does not
-// run. A zombie does not run.
+// run. The state is that of the first thread, so a zombie runs while it has other threads: they
+// hold its ports and files.
 func startTime(pid int) string {
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -222,10 +223,14 @@ func startTime(pid int) string {
 	}
 	// The name in parentheses may contain spaces and parentheses.
 	f := strings.Fields(string(b[bytes.LastIndexByte(b, ')')+1:]))
-	if len(f) < 20 || f[0] == "Z" || f[0] == "X" {
+	if len(f) < 20 {
 		return ""
 	}
-	return f[19]
+	state, threads, started := f[0], f[17], f[19]
+	if state == "X" || state == "Z" && (threads == "0" || threads == "1") {
+		return ""
+	}
+	return started
 }
 
 // PID returns the process id.
