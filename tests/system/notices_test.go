@@ -39,9 +39,7 @@ type morning struct {
 	day     time.Time // its midnight
 }
 
-// pupilID begins after the third of the class, because the sample people give only that pupil two guardians.
-func pupilID(n int) int { return harness.FirstStudent + (n+3)%morningPupils }
-
+func pupilID(n int) int       { return harness.FirstStudent + n }
 func pupilPhone(n int) string { return fmt.Sprintf("62810%08d", pupilID(n)) }
 func pupilCard(n int) string  { return fmt.Sprintf("%010d", 563_530_000+n) }
 
@@ -65,6 +63,9 @@ func newMorning(t *testing.T) *morning {
 		"enabled": true, "url": e.URL, "body": e.Body, "private": true, "pause_seconds": 1, "language": "en",
 	})
 	m.call("POST /special-days", fmt.Sprintf(`{"name":"A","first":%q,"kind":"hours","sessions":%s}`, today, hours))
+	for n := range morningPupils {
+		m.call("POST /guardians", map[string]any{"user_id": pupilID(n), "name": "Ibu", "phone": "+" + pupilPhone(n)})
+	}
 	for n := absentUntil; n < kioskUntil; n++ {
 		m.call(fmt.Sprintf("PUT /users/%d/identifiers/card", pupilID(n)), map[string]string{"value": pupilCard(n)})
 	}
