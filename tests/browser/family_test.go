@@ -67,7 +67,7 @@ func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
 
 	try := func(phone *tab, digits, want string) {
 		t.Helper()
-		phone.open(link)
+		phone.open(link + "&lang=en")
 		must(t, phone.Type("#digits", digits))
 		phone.click("form button")
 		phone.awaitText("main", want)
