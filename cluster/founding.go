@@ -45,7 +45,7 @@ type plan struct {
 	hash    [32]byte           // of the founders; zero when there are none
 	agreed  bool               // all founders announce this set: the cluster may be founded
 	foreign string             // a member of a cluster that this node does not belong to
-	alone   bool               // configured to join others, and none is in sight
+	alone   bool               // configured to join others, and sees none but new replicas
 	twins   string             // a name that two founders have
 
 	admission *admission // to the cluster that this node has applied to
@@ -194,8 +194,12 @@ func (f *founder) agree(ctx context.Context) (plan, error) {
 }
 
 func (f *founder) plan(members []gossip.Member) plan {
+	// A new replica is no founder and has no cluster, so it tells nothing about the other nodes.
+	isAlone := !slices.ContainsFunc(members, func(m gossip.Member) bool {
+		return !m.Self && (!m.NonVoter || m.ClusterID != "")
+	})
 	switch {
-	case f.cfg.BootstrapExpect <= 1 && len(f.cfg.Join) > 0 && len(members) == 1 && !f.gossip.OnlyOwnSeeds():
+	case f.cfg.BootstrapExpect <= 1 && len(f.cfg.Join) > 0 && isAlone && !f.gossip.OnlyOwnSeeds():
 		// Configured to join others: a cluster of its own would be a second one.
 		return plan{alone: f.clock.Now().Sub(f.started) >= aloneAfter}
 	case f.cfg.NonVoter:
@@ -255,8 +259,8 @@ func (f *founder) explain(p plan, seen int) {
 	case p.agreed:
 		f.log.Info("all founders agree", "cluster", clusterIDOf(p.hash))
 	case p.alone:
-		f.log.Warn("waiting for the nodes to join, none of which answers: to found a cluster of one node, start with "+
-			"bootstrap-expect 1 and without join", "join", f.cfg.Join)
+		f.log.Warn("waiting for the nodes to join, of which no voter answers: to found a cluster of one node, start "+
+			"with bootstrap-expect 1 and without join", "join", f.cfg.Join)
 	case f.cfg.NonVoter, f.cfg.BootstrapExpect == 0:
 		f.log.Info("waiting for a cluster to join", "seen", seen)
 	default:
