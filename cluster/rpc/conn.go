@@ -119,14 +119,14 @@ func (h hearing) Read(p []byte) (int, error) {
 // ErrUnreachable, *RemoteError, and others after which the other end may have got the request.
 func (c *Conn) Call(ctx context.Context, method string, body []byte) ([]byte, error) {
 	f := frame{kind: request, method: method, body: body}
-	switch deadline, limited := ctx.Deadline(); {
+	deadline, limited := ctx.Deadline()
+	switch {
 	case len(method) > maxMethod || len(body) > MaxBody:
 		return nil, fmt.Errorf("%w: request %.40q has %d bytes, at most %d", ErrUnreachable, method, len(body), MaxBody)
 	case ctx.Err() != nil:
 		return nil, fmt.Errorf("%w: %w", ErrUnreachable, ctx.Err())
 	case limited:
-		left := time.Until(deadline) //nolint:forbidigo // contexts end by the system's clock
-		f.budget = min(max(time.Millisecond, left), math.MaxUint32*time.Millisecond)
+		f.budget = budget(deadline)
 	}
 	got := make(chan frame, 1)
 	id, err := c.request(f, got)
@@ -145,10 +145,25 @@ func (c *Conn) Call(ctx context.Context, method string, body []byte) ([]byte, er
 			return nil, context.Cause(c.life)
 		}
 	}
-	if f.kind == failure {
+	switch {
+	case f.kind == response:
+		return f.body, nil
+	case limited && timeLeft(deadline) <= 0:
+		// The handler's time ends with the caller's, and its error may come before ctx knows.
+		return nil, context.DeadlineExceeded
+	default:
 		return nil, &RemoteError{string(f.body)}
 	}
-	return f.body, nil
+}
+
+// budget is the time that a handler gets. It is rounded up, so that it does not end before the caller's.
+func budget(deadline time.Time) time.Duration {
+	left := min(max(timeLeft(deadline), 1), math.MaxUint32*time.Millisecond)
+	return (left + time.Millisecond - 1).Truncate(time.Millisecond)
+}
+
+func timeLeft(deadline time.Time) time.Duration {
+	return time.Until(deadline) //nolint:forbidigo // contexts end by the system's clock
 }
 
 // request queues a request under a new id. After an error it is not sent.

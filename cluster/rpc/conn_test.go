@@ -151,6 +151,29 @@ func TestHandlerEndsWithTheCaller(t *testing.T) {
 	})
 }
 
+// lateContext has a deadline whose timer has not fired yet.
+type lateContext struct {
+	context.Context
+	deadline time.Time
+}
+
+func (c lateContext) Deadline() (time.Time, bool) { return c.deadline, true }
+
+func TestEndOfTheTimeIsNoRefusal(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := connect(t, func(ctx context.Context, _ string, _ []byte) ([]byte, error) {
+			<-ctx.Done()
+			return nil, ctx.Err()
+		})
+		for _, left := range []time.Duration{0, time.Microsecond, time.Second, time.Second + 999*time.Microsecond} {
+			_, err := c.Call(lateContext{t.Context(), time.Now().Add(left)}, "wait", nil)
+			if !errors.Is(err, context.DeadlineExceeded) {
+				t.Errorf("with %s left: %v", left, err)
+			}
+		}
+	})
+}
+
 // cutConn ends after a number of bytes.
 type cutConn struct {
 	net.Conn
