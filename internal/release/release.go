@@ -27,10 +27,14 @@ var All = []Release{
 		Version: "0.2.0", Commit: "ea6dc2b12102efe8bb06efc6207ca44275da256c",
 		Schema: 3, Level: 13, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
 	},
+	{
+		Version: "0.3.0", Commit: "3217285e30dcba8dd1b9963f64187680b0eae9e1",
+		Schema: 3, Level: 14, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
+	},
 }
 
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
-const Current = "0.3.0-dev"
+const Current = "0.4.0-dev"
 
 // Newest returns the latest release.
 func Newest() Release { return All[len(All)-1] }

@@ -2,7 +2,7 @@
 // data from the time when the level was new: a log, the resulting state.db, and the outcomes. Later
 // versions must get the same bytes from the same log.
 //
-// The golden data of a release is never rewritten. A new level gets a new directory, which is written by
+// The golden data of a release is frozen: see release_test.go. A new level gets a new directory, which is written by
 //
 //	go test ./tests/compat -update
 //
@@ -12,13 +12,11 @@ package compat_test
 import (
 	"bytes"
 	"encoding/hex"
-	"errors"
 	"flag"
 	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -225,49 +223,6 @@ func readGolden(t *testing.T, level uint32) golden {
 	return g
 }
 
-// writeGolden writes the golden data of a level below root. It never replaces existing data.
-func writeGolden(t *testing.T, root string, level uint32) error {
-	t.Helper()
-	dir := filepath.Join(root, levelDir(level))
-	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
-		return errors.Join(err, fmt.Errorf("golden data of level %d exists and is never rewritten: other versions must read it. "+
-			"Only while no release proposes level %d: rm -r tests/compat/%s && go test ./tests/compat -update", level, level, levelDir(level)))
-	}
-	path := filepath.Join(t.TempDir(), "state.db")
-	m, events := newMachine(t, path)
-	log := scenario(t, m, level)
-	// The scenario has applied single entries. The expected outcomes are those of a replay.
-	second, _ := freshMachine(t)
-	expect := expectation(t, m, *events, replay(t, second, log, 1))
-	if err := m.State().Close(); err != nil {
-		return err
-	}
-	state, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	z, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedBestCompression), zstd.WithEncoderConcurrency(1))
-	if err != nil {
-		return err
-	}
-	var lines strings.Builder
-	for _, e := range log {
-		fmt.Fprintf(&lines, "%d %d %x\n", e.Index, e.Term, e.Data)
-	}
-	temp, err := os.MkdirTemp(root, "incoming-") // renamed when complete
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(temp) // after an error; otherwise it was renamed
-	return errors.Join(
-		os.WriteFile(filepath.Join(temp, "log.golden"), []byte(lines.String()), 0o644),
-		os.WriteFile(filepath.Join(temp, "expect.golden"), []byte(strings.Join(expect, "\n")+"\n"), 0o644),
-		os.WriteFile(filepath.Join(temp, "state.db.zst"), z.EncodeAll(state, nil), 0o644),
-		os.Chmod(temp, 0o755),
-		os.Rename(temp, dir),
-	)
-}
-
 // TestUpdate writes golden data for the flag -update, before the other tests read it.
 func TestUpdate(t *testing.T) {
 	if !*update {
@@ -275,21 +230,6 @@ func TestUpdate(t *testing.T) {
 	}
 	if err := writeGolden(t, ".", attendance.Level); err != nil {
 		t.Fatal(err)
-	}
-}
-
-func TestGoldenDataIsNeverRewritten(t *testing.T) {
-	root := t.TempDir()
-	dir := filepath.Join(root, levelDir(attendance.Level))
-	if err := os.Mkdir(dir, 0o700); err != nil {
-		t.Fatal(err)
-	}
-	err := writeGolden(t, root, attendance.Level)
-	if err == nil || !strings.Contains(err.Error(), "rm -r tests/compat/level") {
-		t.Errorf("write an existing level: %v", err)
-	}
-	if names, err := os.ReadDir(dir); err != nil || len(names) != 0 {
-		t.Errorf("files written: %v, %v", names, err)
 	}
 }
 

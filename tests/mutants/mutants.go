@@ -794,4 +794,14 @@ var mutants = []mutant{
 		edits: []edit{{"attendance/evidence.go", "CoordinateDays = 30", "CoordinateDays = 25"}},
 		pkgs:  promiseTests, slow: true,
 	},
+	{
+		name: "link-renamed", breaks: "a guardian's link that a release has printed opens nothing",
+		edits: []edit{{"httpapi/auth/family.go", `FamilyCode = "k"`, `FamilyCode = "code"`}},
+		pkgs:  promiseTests, slow: true,
+	},
+	{
+		name: "backup-disk-forgotten", breaks: "an upgrade moves the nightly backups back to the server's own disk",
+		edits: []edit{{"jobs/backup/keeper.go", `json:"place"`, `json:"folder"`}},
+		pkgs:  promiseTests, slow: true,
+	},
 }

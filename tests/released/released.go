@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
+	"syscall"
 	"testing"
 
 	"hadir/internal/release"
@@ -17,15 +19,11 @@ import (
 	"hadir/tests/timeshift"
 )
 
-// Chosen returns the releases that HADIR_UPGRADE_FROM names: newest, all or a version. Without it, the test is
-// skipped.
+// Chosen returns the releases that HADIR_UPGRADE_FROM names: newest, all or a version. The default is newest.
 func Chosen(t *testing.T) []release.Release {
 	t.Helper()
 	switch name := os.Getenv("HADIR_UPGRADE_FROM"); name {
-	case "":
-		t.Skip("builds a release: make upgrade-test runs it")
-		return nil
-	case "newest":
+	case "", "newest":
 		return []release.Release{release.Newest()}
 	case "all":
 		return release.All
@@ -43,13 +41,22 @@ func find(t *testing.T, version string) release.Release {
 	return release.All[i]
 }
 
-// Program builds the program of a release and returns its path. It skips the test if the release is not chosen,
-// or if the history lacks its commit.
+// Program returns the path of the program of a release. It skips the test if the release is not chosen, or if the
+// history lacks its commit.
+//
+// The program stays in .cache/releases, so that all tests and later runs share one build. The go command decides
+// whether it is up to date.
 func Program(t *testing.T, version string) string {
 	t.Helper()
 	r := find(t, version)
 	if !slices.Contains(Chosen(t), r) {
 		t.Skipf("make upgrade-test HADIR_UPGRADE_FROM=%s runs it", version)
+	}
+
+	program := filepath.Join(root(t), ".cache", "releases", r.Commit, "hadir")
+	defer lock(t, filepath.Dir(program))()
+	if _, ok := upToDate.Load(program); ok {
+		return program
 	}
 
 	tree, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
@@ -58,44 +65,55 @@ func Program(t *testing.T, version string) string {
 	if err != nil {
 		harness.SkipWithout(t, "history", err)
 	}
-	if err := run(t.Context(), tree, "tar", "-xf", archive); err != nil {
-		t.Fatal(err)
-	}
-	return build(t, tree, fmt.Sprintf("-X main.version=%s -X main.commit=%s", version, r.Commit))
+	must(t, run(t.Context(), tree, "tar", "-xf", archive))
+	build(t, tree, program, fmt.Sprintf("-X main.version=%s -X main.commit=%s", version, r.Commit))
+	upToDate.Store(program, true)
+	return program
+}
+
+// upToDate has the paths of the programs that this process has built or checked.
+var upToDate sync.Map
+
+// lock creates a directory, and locks it against other tests of this process and of others.
+func lock(t *testing.T, dir string) (unlock func()) {
+	t.Helper()
+	must(t, os.MkdirAll(dir, 0o755))
+	f, err := os.Open(dir)
+	must(t, err)
+	must(t, syscall.Flock(int(f.Fd()), syscall.LOCK_EX))
+	return func() { must(t, f.Close()) }
 }
 
 // Current builds the program of this source in the same way, and returns its path.
 func Current(t *testing.T) string {
 	t.Helper()
-	if err := harness.DependOnSources(); err != nil {
-		t.Fatal(err)
-	}
-	return build(t, root(t), "")
+	must(t, harness.DependOnSources())
+	program := filepath.Join(t.TempDir(), "hadir")
+	build(t, root(t), program, "")
+	return program
 }
 
-func build(t *testing.T, tree, linkerFlags string) string {
+func build(t *testing.T, tree, program, linkerFlags string) {
 	t.Helper()
-	dir := t.TempDir()
-	overlay, err := timeshift.Overlay(dir)
+	overlay, err := timeshift.Overlay(t.TempDir())
+	must(t, err)
+
+	// With -trimpath all copies of a source share the build cache.
+	must(t, run(t.Context(), tree, "go", "build", "-trimpath", "-buildvcs=false", "-overlay", overlay,
+		"-ldflags", "-w "+linkerFlags, "-o", program, "./cmd/hadir"))
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
-
-	// With -trimpath all copies of a source share the build cache.
-	program := filepath.Join(dir, "hadir")
-	if err := run(t.Context(), tree, "go", "build", "-trimpath", "-buildvcs=false", "-overlay", overlay,
-		"-ldflags", "-w "+linkerFlags, "-o", program, "./cmd/hadir"); err != nil {
-		t.Fatal(err)
-	}
-	return program
 }
 
 func root(t *testing.T) string {
 	t.Helper()
 	dir, err := harness.ModuleRoot()
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return dir
 }
 

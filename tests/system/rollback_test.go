@@ -9,6 +9,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/chaos/load"
+	"hadir/internal/release"
 	"hadir/tests/released"
 	"hadir/tests/system/harness"
 )
@@ -64,7 +65,7 @@ func (r *trial) start(program string, nodes ...*harness.Node) {
 }
 
 // finish checks that no check-in was lost or doubled, and that the exports have all of them. Then it upgrades all
-// nodes, after which there is no way back.
+// nodes to a program with a higher command level, after which there is no way back.
 func (r *trial) finish(version string) {
 	t := r.t
 	t.Helper()
@@ -72,8 +73,12 @@ func (r *trial) finish(version string) {
 	check(t, r.Cluster, ops)
 	r.verifyExports(r.old)
 
+	higher := bin
+	if supportedLevel(t, bin) == supportedLevel(t, r.old) {
+		higher, _ = buildNext(t)
+	}
 	r.stop(r.Nodes...)
-	r.program.install(t, bin)
+	r.program.install(t, higher)
 	must(t, r.Up(within(t, longTimeout)))
 	must(t, api.Await(within(t, longTimeout), func() error {
 		for _, n := range r.Nodes {
@@ -86,9 +91,9 @@ func (r *trial) finish(version string) {
 	check(t, r.Cluster, ops)
 	r.verifyExports(bin)
 	r.stop(r.Nodes[0])
-	if out, err := command(t, "rollback", r.Nodes[0].Dir, "--to", version); err == nil ||
-		!strings.Contains(out, "restore a backup from before the upgrade") {
-		t.Errorf("rollback after the level has risen: %v\n%s", err, out)
+	_, err := runIn(within(t, longTimeout), ".", higher, "rollback", r.Nodes[0].Dir, "--to", version)
+	if err == nil || !strings.Contains(err.Error(), "restore a backup from before the upgrade") {
+		t.Errorf("rollback after the level has risen: %v", err)
 	}
 }
 
@@ -118,17 +123,40 @@ func (r *trial) undoExportMigration(n *harness.Node) {
 
 func TestNodesGoBackOneByOneWithoutAMigration(t *testing.T) {
 	t.Parallel()
-	r := startTrial(t, "0.2.0")
-	for _, n := range r.Nodes[:2] {
+	for _, from := range released.Chosen(t) {
+		t.Run(from.Version, func(t *testing.T) {
+			if from.Version == "0.1.0" {
+				t.Skip("the state of this release is migrated")
+			}
+			goBackOneByOne(t, from)
+		})
+	}
+}
+
+// goBackOneByOne upgrades two of three nodes, and takes them back. The recipe of the manual names the newest release.
+// If this program has the command level of the release, the way back stays open after the third node, too.
+func goBackOneByOne(t *testing.T, to release.Release) {
+	r := startTrial(t, to.Version)
+	upgraded := r.Nodes[:2]
+	if supportedLevel(t, bin) == int(to.Level) {
+		upgraded = r.Nodes
+	}
+	for _, n := range upgraded {
 		r.stop(n)
 		r.start(bin, n)
 	}
-	for _, n := range r.Nodes[:2] {
+
+	for _, n := range upgraded {
 		r.stop(n)
-		runRecipe(t, r.Cluster, n, recipeGoBack, "")
+		if to == release.Newest() {
+			runRecipe(t, r.Cluster, n, recipeGoBack, "")
+		} else {
+			_, err := runIn(within(t, longTimeout), ".", bin, "rollback", n.Dir, "--to", to.Version)
+			must(t, err)
+		}
 		r.start(r.old, n)
 	}
-	r.finish("0.2.0")
+	r.finish(to.Version)
 }
 
 func TestNodesGoBackAfterAMigration(t *testing.T) {

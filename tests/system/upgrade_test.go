@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -46,9 +47,22 @@ func compile(t *testing.T, tree string, flags ...string) (path string) {
 // declaredLevel matches the declaration of the command level.
 var declaredLevel = regexp.MustCompile(`(?m)^const Level uint32 = (\d+)$`)
 
-// buildNext builds this source with the next command level, and returns the level.
+// nextProgram is this source with the next command level, which the tests share.
+var nextProgram struct {
+	sync.Mutex
+	path  string
+	level int
+}
+
+// buildNext builds this source with the next command level once, and returns the program and the level.
 func buildNext(t *testing.T) (path string, level int) {
 	t.Helper()
+	nextProgram.Lock()
+	defer nextProgram.Unlock()
+	if nextProgram.path != "" {
+		return nextProgram.path, nextProgram.level
+	}
+
 	source, err := filepath.Abs("../../attendance/command.go")
 	must(t, err)
 	text, err := os.ReadFile(source)
@@ -67,7 +81,11 @@ func buildNext(t *testing.T) (path string, level int) {
 	must(t, err)
 	list := filepath.Join(dir, "overlay.json")
 	must(t, os.WriteFile(list, overlay, 0o600))
-	return compile(t, "../..", "-overlay", list), level
+
+	path = filepath.Join(tmp, "hadir-next")
+	must(t, os.Rename(compile(t, "../..", "-overlay", list, "-ldflags=-w"), path))
+	nextProgram.path, nextProgram.level = path, level
+	return path, level
 }
 
 // supportedLevel returns the command level that a program supports.

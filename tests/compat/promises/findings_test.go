@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"sync"
 	"testing"
 )
 
@@ -13,14 +14,18 @@ const (
 	storage  = 2
 )
 
-// findings are the differences between a release and the current program.
+// findings are the differences between a release and the current program. Parts of a test may add them concurrently.
 type findings struct {
+	mu       sync.Mutex
 	lines    [storage + 1][]string // by promise
 	complete bool                  // every comparison has run
 }
 
 func (f *findings) add(promise int, format string, args ...any) {
-	if line := fmt.Sprintf(format, args...); !slices.Contains(f.lines[promise], line) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	line := fmt.Sprintf(format, args...)
+	if !slices.Contains(f.lines[promise], line) {
 		f.lines[promise] = append(f.lines[promise], line)
 	}
 }

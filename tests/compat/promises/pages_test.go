@@ -52,14 +52,29 @@ func attribute(n *html.Node, name string) (value string, ok bool) {
 	return n.Attr[i].Val, true
 }
 
-const settingsPath = "/admin/params"
+// The pages with settings. An older program has only the first.
+const (
+	settingsPath   = "/admin/params"
+	letterheadPath = "/admin/letterhead"
+	barcodesPath   = "/admin/barcodes"
+)
 
-// settingsForm returns what a browser would send for the form of the settings.
-func (s *site) settingsForm(cookie string) url.Values {
-	_, root := s.open(settingsPath, cookie)
+// submit sends a form, which must be accepted.
+func (s *site) submit(path, cookie string, form url.Values) response {
+	s.t.Helper()
+	r := s.call(newRequest("POST "+path, form, atPage(cookie)))
+	if r.status != http.StatusSeeOther {
+		s.t.Fatalf("%s refuses %v: %s", path, form, r)
+	}
+	return r
+}
+
+// settingsForm returns what a browser would send for the form of a page with settings.
+func (s *site) settingsForm(path, cookie string) url.Values {
+	_, root := s.open(path, cookie)
 	values := url.Values{}
 	for form := range root.Descendants() {
-		if action, _ := attribute(form, "action"); action != settingsPath {
+		if action, _ := attribute(form, "action"); action != path {
 			continue
 		}
 		for n := range form.Descendants() {
@@ -82,23 +97,23 @@ func (s *site) settingsForm(cookie string) url.Values {
 // saveSettings changes those of the settings that the program has.
 func (s *site) saveSettings(changes map[string]string) {
 	cookie := s.browser(harness.AdminEmail, harness.AdminPassword)
-	form := s.settingsForm(cookie)
+	form := s.settingsForm(settingsPath, cookie)
 	for name, value := range changes {
 		if form.Has(name) {
 			form.Set(name, value)
 		}
 	}
 	form.Set("step", "apply")
-	if r := s.call(newRequest("POST "+settingsPath, form, atPage(cookie))); r.status != http.StatusSeeOther {
-		s.t.Fatalf("the settings %v are not saved: %s", form, r)
-	}
+	s.submit(settingsPath, cookie, form)
 }
 
-// settings returns the settings, which only their page shows.
+// settings returns the settings, which only their pages show.
 func (s *site) settings() object {
-	all := object{}
-	for name, values := range s.settingsForm(s.browser(harness.AdminEmail, harness.AdminPassword)) {
-		all[name] = values[0]
+	all, cookie := object{}, s.browser(harness.AdminEmail, harness.AdminPassword)
+	for _, path := range []string{settingsPath, letterheadPath, barcodesPath} {
+		for name, values := range s.settingsForm(path, cookie) {
+			all[name] = values[0]
+		}
 	}
 	return without(all, "key", "seen")
 }
@@ -114,7 +129,7 @@ var unlinked = []string{"/wall", "/kiosk", "/gate", "/offline", "/api/docs", "/m
 
 var (
 	// printed matches the pages that schools print.
-	printed = regexp.MustCompile(`^/recap|/slip|^/desk/inside|^/groups/\d+$`)
+	printed = regexp.MustCompile(`^/recap|/slip|^/desk/inside|^/groups/\d+(/links)?$|^/admin/cards/\d+/print$`)
 	// dataWord matches the data on them: names, and fingerprints of closed months.
 	dataWord = regexp.MustCompile(schoolName + `|Student \d+|Ani 李|Class 1|\b[0-9a-f]{4}([ -]?[0-9a-f]{4}){2,}\b`)
 )

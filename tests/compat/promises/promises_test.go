@@ -5,7 +5,8 @@
 //
 // The released program and the current one each live through the same story of a school, and their responses are
 // compared. Then the current program restores the backup of the release, and starts on its data directories.
-// Differences fail the test unless they are in the list of exceptions. make upgrade-test runs it.
+// Beside that, a school that was set up in the browser is upgraded, and is restored from its nightly backup.
+// Differences fail the test unless they are in the list of exceptions. HADIR_UPGRADE_FROM chooses the releases.
 //
 // The story is the client that was written against the releases. It uses no type of the server, and it only grows:
 // a request that has to change is a broken promise. The test fails if the story lacks a route, a type of event or a
@@ -16,10 +17,14 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 
 	"hadir/attendance"
@@ -30,48 +35,111 @@ import (
 
 func TestReleasesKeepTheirPromises(t *testing.T) {
 	releases := released.Chosen(t)
+	services := startServices(t)
 	current := released.Current(t)
 	for _, r := range releases {
 		t.Run(r.Version, func(t *testing.T) {
-			g := guard{t: t, release: r, old: released.Program(t, r.Version), current: current}
-			defer func() { g.judge(t, r.Version) }() // also after a step that ends the test
-			g.run()
+			g := guard{findings: &findings{}, t: t, release: r, old: released.Program(t, r.Version), current: current}
+			defer g.judge(t, r.Version) // also after a step that ends the test
+			g.run(services)
 		})
 	}
 }
 
 // guard compares the current program with one release.
 type guard struct {
-	findings
+	*findings
 	t            *testing.T
 	release      release.Release
 	old, current string  // paths of the programs
 	school       *school // of the release
 }
 
-func (g *guard) run() {
-	t, services := g.t, startServices(g.t)
-	g.compareCommands(commandsOf(t, g.old), commandsOf(t, g.current))
+// since reports whether a release is that of a version or a later one.
+func since(r release.Release, version string) bool {
+	first := slices.IndexFunc(release.All, func(r release.Release) bool { return r.Version == version })
+	return slices.Contains(release.All[first:], r)
+}
 
-	g.school = newSchool(services.site(t, "released_school", g.old), g.old, nil)
+// run runs the independent parts at the same time, because each of them mostly waits. Then it compares the stories.
+func (g *guard) run(sv services) {
+	var old, again *school // nil unless the story has come to its end
+	described := make(chan *document, 1)
+	parts := map[string]func(*guard){
+		"commands": func(g *guard) { g.compareCommands(commandsOf(g.t, g.old), commandsOf(g.t, g.current)) },
+		"released": func(g *guard) {
+			g.liveWithRelease(sv, described)
+			old = g.school
+			restored := g.restore()
+			g.upgrade() // meanwhile the restored node waits for the nodes that have queued check-ins
+			if restored != nil {
+				g.compareRestored(restored)
+			}
+		},
+		"current": func(g *guard) { again = g.liveAgain(sv, described) },
+	}
+	if since(g.release, "0.3.0") {
+		parts["setup"] = func(g *guard) { g.followSetup(sv.zone) }
+	}
+
+	var running sync.WaitGroup
+	var finished atomic.Int32
+	for name, part := range parts {
+		running.Go(func() {
+			g.t.Run(name, func(t *testing.T) {
+				own := *g
+				own.t = t
+				part(&own)
+				finished.Add(1)
+			})
+			if name == "released" {
+				close(described) // the other story must not wait for one that has ended
+			}
+		})
+	}
+	running.Wait()
+	if old == nil || again == nil {
+		return
+	}
+
+	g.compareDocuments(old.api, again.own)
+	g.compareStories(old, again)
+	g.complete = int(finished.Load()) == len(parts)
+	g.t.Logf("compared %d routes, %d responses, %d reads, %d events, %d pages, %d metrics and %d SQL tables",
+		len(old.api.operations), len(old.responses), len(old.stored.reads), len(old.stored.events),
+		len(old.stored.pages), len(old.metrics), len(old.stored.tables[sqlite]))
+}
+
+// liveWithRelease lives through the story with the released program. It sends the OpenAPI document of that program as
+// soon as it is known.
+func (g *guard) liveWithRelease(sv services, described chan<- *document) {
+	site := sv.site(g.t, "released_"+digitsOf(g.release), g.old)
+	g.school = newSchool(site, g.old, g.release, func(own *document) *document {
+		described <- own
+		return own
+	})
 	g.school.live()
 	g.checkFormats()
 	if g.release == release.Newest() {
 		g.school.checkComplete()
 	}
-
-	again := newSchool(services.site(t, "current_school", g.current), g.current, g.school.api)
-	again.live()
-	g.compareDocuments(g.school.api, again.own)
-	g.compareStories(g.school, again)
-
-	g.restore()
-	g.upgrade()
-	g.complete = true
-	t.Logf("compared %d routes, %d responses, %d reads, %d events, %d pages, %d metrics and %d SQL tables",
-		len(g.school.api.operations), len(g.school.responses), len(g.school.stored.reads), len(g.school.stored.events),
-		len(g.school.stored.pages), len(g.school.metrics), len(g.school.stored.tables[sqlite]))
 }
+
+// liveAgain lives through the story with the current program, and with the requests that the release describes.
+func (g *guard) liveAgain(sv services, described <-chan *document) *school {
+	site := sv.site(g.t, "current_"+digitsOf(g.release), g.current)
+	again := newSchool(site, g.current, g.release, func(*document) *document {
+		api, ok := <-described
+		if !ok {
+			g.t.Skip("the story of the release has not begun")
+		}
+		return api
+	})
+	again.live()
+	return again
+}
+
+func digitsOf(r release.Release) string { return strings.ReplaceAll(r.Version, ".", "") }
 
 // checkFormats checks the line of the release in the list of releases.
 func (g *guard) checkFormats() {
@@ -97,25 +165,32 @@ func (g *guard) checkFormats() {
 	}
 }
 
-// restore restores the backup of the release into a new node. Only Redis has the queued check-ins then.
-func (g *guard) restore() {
+// restore restores the backup of the release into a new node, and returns that; nil if the backup is refused.
+func (g *guard) restore() *site {
 	s := g.school
 	node := s.replacement(g.current)
-	defer node.Close()
 	node.start(g.current, 0)
-	if out, err := node.command(g.current, "restore", s.stored.backup); err != nil {
+	out, err := node.command(g.current, "restore", s.stored.backup)
+	if err != nil {
 		g.add(storage, "restore: the backup is refused: %v: %s", err, out)
-		return
+		return nil
 	}
+	return node
+}
 
+// compareRestored compares a restored node with the release. Only Redis has given it the queued check-ins.
+func (g *guard) compareRestored(node *site) {
+	s := g.school
 	node.signIn()
 	g.compareQueued("restore", node)
 	if out, err := node.command(g.current, "outbox", "import", s.stored.outbox); err != nil {
 		g.add(storage, "restore: the exported outbox is refused: %v: %s", err, out)
 	}
 	awaitUpkeep(node)
-	g.compareReads("restore", node, everything)
+	g.compareReads("restore", node, afterRestore(s.stored.reads))
 	g.compareAccess("restore", node, s.device)
+	g.compareScript("restore", node, http.StatusUnauthorized)
+	g.compareFamilies("restore", node)
 }
 
 // upgrade starts the current program on the data directories of the release.
@@ -129,20 +204,23 @@ func (g *guard) upgrade() {
 
 	g.compareQueued("upgrade", s.site)
 	awaitUpkeep(s.site)
-	g.compareReads("upgrade", s.site, everything)
+	g.compareReads("upgrade", s.site, s.stored.reads)
 	g.comparePages()
 	g.compareStream()
 	g.compareScreens()
 	g.compareMachine()
 	g.compareTables("upgrade")
 	g.compareHooks(delivered)
-	g.compareAccess("upgrade", s.site, s.device, s.pupilSession, s.teacherSession)
+	g.compareAccess("upgrade", s.site, s.device, s.pupilSession, s.teacherSession, s.script)
+	g.compareScript("upgrade", s.site, http.StatusOK)
+	g.compareGuardiansPhone()
+	g.compareFamilies("upgrade", s.site)
 
 	// A deletion is announced a week before it begins.
 	s.stop()
 	s.start(g.current, 8*day)
 	awaitUpkeep(s.site)
-	g.compareReads("a week later", s.site, timeless)
+	g.compareReads("a week later", s.site, timeless(s.stored.reads))
 	g.compareTables("a week later")
 	g.runCommands()
 	s.stop()
@@ -171,9 +249,13 @@ func awaitUpkeep(s *site) {
 
 func everything(string) bool { return true }
 
-// timeless reports whether a read stays the same as days pass. Letters and open reviews depend on the time.
-func timeless(path string) bool {
-	return !strings.HasPrefix(path, "/days") && !strings.HasPrefix(path, "/reviews")
+// timeless returns the reads that stay the same as days pass. Letters and open reviews depend on the time.
+func timeless(reads object) object {
+	reads = maps.Clone(reads)
+	maps.DeleteFunc(reads, func(path string, _ any) bool {
+		return strings.HasPrefix(path, "/days") || strings.HasPrefix(path, "/reviews")
+	})
+	return reads
 }
 
 func must(t *testing.T, err error) {

@@ -47,10 +47,12 @@ func (r response) id() int { return int(number(r.body, "id")) }
 
 func (r response) String() string { return fmt.Sprintf("%d %.300s", r.status, r.raw) }
 
-// client follows no redirect, so that the story sees the cookies.
-var client = &http.Client{
-	Timeout:       patience,
-	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+// newClient returns a client that follows no redirect, so that the story sees the cookies. transport may be nil.
+func newClient(transport http.RoundTripper) *http.Client {
+	return &http.Client{
+		Transport: transport, Timeout: patience,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
 }
 
 // call repeats a request under one key until its response is final.
@@ -93,7 +95,7 @@ func (s *site) send(q request) (response, error) {
 		}
 	}
 
-	resp, err := client.Do(req)
+	resp, err := s.client.Do(req)
 	if err != nil {
 		return response{}, err
 	}

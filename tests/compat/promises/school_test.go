@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hadir/client/api"
+	"hadir/internal/release"
 	"hadir/tests/system/harness"
 )
 
@@ -17,8 +18,11 @@ type school struct {
 	*site
 	cast
 	program string
-	api     *document // of the release: the client sends only the requests that it describes
-	own     *document // of the program
+	release release.Release
+	// describe returns api, once own is known.
+	describe func(own *document) *document
+	api      *document // of the release: the client sends only the requests that it describes
+	own      *document // of the program
 
 	responses map[string]response // by label; equal requests must get equal responses
 	views     map[string][]any    // by label; their content depends on the moment
@@ -36,10 +40,10 @@ type sentCheckIn struct {
 	response response
 }
 
-// newSchool returns a school for a program. api is nil if that is the program of the release.
-func newSchool(site *site, program string, api *document) *school {
+// newSchool returns a school for a program, whose client was written against a release.
+func newSchool(site *site, program string, r release.Release, describe func(own *document) *document) *school {
 	return &school{
-		site: site, program: program, api: api,
+		site: site, program: program, release: r, describe: describe,
 		responses: map[string]response{}, views: map[string][]any{},
 		metrics: map[string][]any{}, used: map[string]bool{},
 	}

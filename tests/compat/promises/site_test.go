@@ -4,8 +4,10 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 	"time"
 
@@ -27,7 +29,7 @@ const (
 
 // services are the servers beside hadir.
 type services struct {
-	database *harness.MySQL
+	database func() (*harness.MySQL, error) // waits until the server has started
 	zone     *time.Location
 }
 
@@ -38,9 +40,16 @@ func startServices(t *testing.T) services {
 	dir, err := os.MkdirTemp("", "hadir-db-") // the path of a socket must be short
 	must(t, err)
 	t.Cleanup(func() { must(t, os.RemoveAll(dir)) })
-	database, err := harness.StartMySQL(within(t), dir)
-	must(t, err)
-	t.Cleanup(database.Close)
+	// The server starts beside the builds. The context of the test would end before the cleanup has waited for it.
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	t.Cleanup(cancel)
+	database := sync.OnceValues(func() (*harness.MySQL, error) { return harness.StartMySQL(ctx, dir) })
+	go database() //nolint:errcheck // each later call returns the error
+	t.Cleanup(func() {
+		started, err := database()
+		must(t, err)
+		started.Close()
+	})
 
 	// The site is where it is between 11:00 and 12:00 now, so that no run crosses midnight or the end of school.
 	hours := (11-time.Now().UTC().Hour()+35)%24 - 11
@@ -55,43 +64,45 @@ type site struct {
 	t       *testing.T
 	zone    *time.Location
 	shift   time.Duration // of the nodes' clock
-	args    []string      // of every node
-	outlets []string      // flags of the exports and the webhook
+	args    []string      // of every node, beside those for Redis
+	client  *http.Client
+	redis   *redistest.Server
+	connect func() // adds the exports and the webhook from the next start on
 	exports map[dialect]*sql.DB
 	hooks   *receiver
 }
 
 // site prepares a site of three nodes, and starts none.
 func (sv services) site(t *testing.T, name, program string) *site {
-	s := &site{t: t, zone: sv.zone, hooks: newReceiver(t)}
+	s := &site{t: t, zone: sv.zone, client: newClient(nil), redis: redistest.Start(t), hooks: newReceiver(t)}
 	s.args = []string{
 		"--time-zone", sv.zone.String(), "--raft-multiplier", "2", "--min-free-mib", "16",
 		"--snapshot-kib", "2", "--trailing-logs", "16",
-		"--redis-url", "redis://" + redistest.Start(t).Options().Addr,
 	}
-
-	mysqlURL, err := sv.database.Account(within(t), name, "secret")
-	must(t, err)
-	dir := t.TempDir()
-	s.exports = openExports(t, filepath.Join(dir, "n1.db"), sv.database.Port, name)
-	s.outlets = []string{
-		"--export-url", "sqlite://" + filepath.Join(dir, "{node}.db"), "--export-url", mysqlURL,
-		"--webhook-file", s.hooks.file,
-	}
+	s.connect = func() { sv.connect(s, name) }
 	s.prepare(program, 3)
 	return s
 }
 
-// connect adds the exports and the webhook from the next start on.
-func (s *site) connect() {
+// connect gives a site its database of a name, its SQLite files and its webhook.
+func (sv services) connect(s *site, name string) {
+	database, err := sv.database()
+	must(s.t, err)
+	mysqlURL, err := database.Account(within(s.t), name, "secret")
+	must(s.t, err)
+	dir := s.t.TempDir()
+	s.exports = openExports(s.t, filepath.Join(dir, "n1.db"), database.Port, name)
+
 	for _, n := range s.Nodes {
-		n.SetArgs(append(n.Args(), s.outlets...))
+		n.SetArgs(append(n.Args(), "--export-url", "sqlite://"+filepath.Join(dir, "{node}.db"),
+			"--export-url", mysqlURL, "--webhook-file", s.hooks.file))
 	}
 }
 
 func (s *site) prepare(program string, nodes int) {
+	args := append([]string{"--redis-url", "redis://" + s.redis.Options().Addr}, s.args...)
 	c, err := harness.New(harness.Options{
-		Bin: program, Dir: s.t.TempDir(), Nodes: nodes, Students: students, Args: s.args,
+		Bin: program, Dir: s.t.TempDir(), Nodes: nodes, Students: students, Args: args,
 		Machines: commandsOf(s.t, program, "serve")["hadir serve"].has("--machine-addr"),
 	})
 	must(s.t, err)
@@ -99,9 +110,10 @@ func (s *site) prepare(program string, nodes int) {
 	s.t.Cleanup(c.Close)
 }
 
-// replacement returns an empty site of one node with the same key and the same Redis.
+// replacement returns an empty site of one node with the same key and a copy of the same Redis.
 func (s *site) replacement(program string) *site {
-	r := &site{t: s.t, zone: s.zone, args: s.args}
+	s.redis.Must("SAVE")
+	r := &site{t: s.t, zone: s.zone, args: s.args, client: s.client, redis: redistest.Start(s.t, "--dir", s.redis.Dir)}
 	r.prepare(program, 1)
 	must(s.t, os.WriteFile(r.KeyFile, readFile(s.t, s.KeyFile), 0o600))
 	return r

@@ -3,6 +3,7 @@ package promises_test
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"path/filepath"
 	"regexp"
@@ -25,6 +26,7 @@ type stored struct {
 	queued   []queuedCheckIn
 	machine  *machinetest.Machine
 	bundles  []any
+	messages int    // at the gateway, and already judged
 	backup   string // path
 	outbox   string // path
 }
@@ -49,6 +51,7 @@ func (s *school) store() {
 		}
 		return nil
 	})
+	s.awaitComplete()
 	s.stored.reads = map[string]any{}
 	for _, path := range s.reads {
 		s.stored.reads[path] = s.read(nil, path)
@@ -66,17 +69,29 @@ func (s *school) store() {
 	s.stored.tables = s.tables()
 }
 
+// awaitComplete waits until no node reports that check-ins may be missing, as it does while a queue drains.
+func (s *site) awaitComplete() {
+	for _, n := range s.Nodes {
+		s.await("complete letters at "+n.ID, func() error {
+			reasons := list(s.read(n, fmt.Sprint("/days?user_id=", teacher)), "incomplete")
+			if len(reasons) > 0 {
+				return fmt.Errorf("incomplete: %v", reasons)
+			}
+			return nil
+		})
+	}
+}
+
 var digits = regexp.MustCompile(`\d+`)
 
 // compareReads compares the data on every node of a site with that of the release.
-func (g *guard) compareReads(when string, at *site, applies func(path string) bool) {
+func (g *guard) compareReads(when string, at *site, reads object) {
 	stored := g.school.stored
+	at.awaitComplete()
 	for _, n := range at.Nodes {
-		for path, was := range stored.reads {
-			if applies(path) {
-				where := when + ": GET " + digits.ReplaceAllString(path, "N")
-				g.addAll(storage, where, changed(was, at.read(n, path), "", everything))
-			}
+		for path, was := range reads {
+			where := when + ": GET " + digits.ReplaceAllString(path, "N")
+			g.addAll(storage, where, changed(was, at.read(n, path), "", everything))
 		}
 	}
 	g.addAll(storage, when+": settings", changed(stored.settings, at.settings(), "", everything))
@@ -136,4 +151,34 @@ func (g *guard) compareAccess(when string, at *site, tokens ...string) {
 			g.add(storage, "%s: the key of %q had the status %d, gets %s", when, sent.label, was.status, is)
 		}
 	}
+}
+
+// compareScript checks the status that the API token of the release gets.
+func (g *guard) compareScript(when string, at *site, want int) {
+	if g.school.script == "" {
+		return
+	}
+	r := at.call(newRequest("GET /users", nil, as(g.school.script)))
+	if r.status != want {
+		g.add(storage, "%s: an API token gets %s, want %d", when, r, want)
+	}
+}
+
+// afterRestore returns the reads as a restore must leave them: it revokes the API tokens.
+func afterRestore(reads object) object {
+	var tokens []any
+	for _, token := range list(reads["/tokens"], "items") {
+		if text(token, "scope") == "api" {
+			revoked := without(fields(token), "updated_at")
+			revoked["revoked"] = true
+			token = revoked
+		}
+		tokens = append(tokens, token)
+	}
+
+	page := maps.Clone(fields(reads["/tokens"]))
+	page["items"] = tokens
+	reads = maps.Clone(reads)
+	reads["/tokens"] = page
+	return reads
 }

@@ -43,16 +43,21 @@ func (s *school) facts() {
 	s.do("hours of a person", "POST /assignments",
 		object{"to": "person", "user_id": teacher, "schedule_id": schedule, "since": day(3)})
 
-	s.fact("/special-days",
+	special := s.fact("/special-days",
 		object{"name": "Libur", "first": day(10), "kind": "off"},
 		object{"last": day(11)},
 		object{"name": "Mistake", "first": day(13), "kind": "off"})
+	s.do("own hours on a special day", fmt.Sprintf("GET /special-days/%d/own-hours", special), nil)
 	s.do("special hours", "POST /special-days",
 		object{"name": "Ujian", "first": day(12), "kind": "hours", "groups": class, "sessions": week("07:45")[0]})
 	s.fact("/notes",
 		object{"user_id": pupil(1), "first": day(3), "last": day(5), "code": "sick", "text": "demam"},
 		object{"last": day(6)},
 		object{"user_id": pupil(2), "first": day(3), "code": "excused"})
+	s.fact("/note-batches",
+		object{"user_ids": []int{pupil(4), pupil(5)}, "first": day(4), "code": "on_duty", "text": "lomba"},
+		object{"last": day(5)},
+		object{"group_ids": class, "first": day(9), "code": "excused"})
 	s.do("request leave", "POST /notes", object{"first": s.date(2), "code": "excused"}, as(s.pupilSession))
 	s.fact("/corrections",
 		object{"user_id": pupil(2), "date": day(6), "in": "07:30", "reason": "card forgotten"},
@@ -99,4 +104,20 @@ func (s *school) closeMonth() {
 		s.do(fmt.Sprint("letters of ", id), "GET "+days, nil)
 		s.keep(days)
 	}
+}
+
+// counsel sets the limits of the school, and reads the reports of the counsellor and the principal.
+func (s *school) counsel() {
+	s.do("set the limits", "PUT /at-risk/limits",
+		object{"absent_days": 4, "missed_percent": 15, "streak_days": 2, "late_days": 6, "trend_points": 30})
+	s.keep("/at-risk/limits")
+
+	period := fmt.Sprintf("?from=%s&to=%s", s.lastMonth(1), s.lastMonth(28))
+	timesheets := fmt.Sprintf("/timesheets?user_id=%d&month=%.7s", teacher, s.lastMonth(1))
+	for _, path := range []string{"/at-risk" + period, "/weeks" + period, timesheets} {
+		s.do("read "+path, "GET "+path, nil)
+		s.keep(path)
+	}
+	s.do("pupils at risk as a file", "GET /at-risk"+period+"&format=csv", nil)
+	s.do("timesheet as a file", "GET "+timesheets+"&format=csv", nil)
 }

@@ -96,6 +96,19 @@ func (s *school) machine() {
 	s.stored.bundles = s.bundles()
 }
 
+// machineByStick adds a machine without a network, and uploads its file.
+func (s *school) machineByStick() {
+	if !s.api.has("POST /machines/{}/files") {
+		return
+	}
+	added := s.do("add a second machine", "POST /tokens", object{"name": "Hall", "scope": "machine", "serial": "HALL1"})
+	path := fmt.Sprint("/machines/", added.id())
+	s.do("bind a machine", "PUT "+path+"/address", object{"address": "127.0.0.1"})
+	s.do("read a machine again", "POST "+path+"/read-again", nil)
+	s.job("file of a machine", "POST "+path+"/files", fmt.Sprintf("%s\t%s 06:58:14\t1\t0\t1\t0\n", pin, s.date(-3)))
+	s.stored.bundles = s.bundles()
+}
+
 // bundles returns the machines without their last contact, which a node has only in memory.
 func (s *site) bundles() (machines []any) {
 	for _, m := range list(s.read(nil, "/machines"), "items") {

@@ -2,6 +2,7 @@ package promises_test
 
 import (
 	"fmt"
+	"net/url"
 	"strings"
 	"time"
 
@@ -15,8 +16,10 @@ type cast struct {
 	ani                          int // a pupil with a name beyond ASCII
 	pupilSession, teacherSession string
 	device, revokedDevice        string
+	script                       string            // an API token
 	screens                      map[string]string // cookies by path
 	browsers                     map[string]string // cookies by role
+	families
 }
 
 const (
@@ -57,14 +60,22 @@ func (s *school) live() {
 	stream := s.listen()
 	s.signInPeople()
 	s.facts()
+	s.addGuardians()
 	s.checkInPeople()
 	s.cards()
+	s.printCards()
 	s.machine()
+	s.machineByStick()
+	s.runScript()
+	s.releaseNotices()
 	s.decideReviews()
 	s.changePeople()
 	s.changeGroups()
 	s.importPeople()
 	s.closeMonth()
+	s.counsel()
+	s.openLink()
+	s.awaitNotice()
 	s.readAsEveryone()
 	s.operate()
 	s.readOwnWrites()
@@ -130,9 +141,7 @@ func deletionsIn(events []any, oldestYear int) (d deletions) {
 // found sets the school up.
 func (s *school) found() {
 	s.own = newDocument(s.call(newRequest("GET /openapi.json", nil)).body)
-	if s.api == nil {
-		s.api = s.own
-	}
+	s.api = s.describe(s.own)
 	s.used["GET /openapi.json"] = true
 
 	s.class = int(number(list(s.read(nil, "/groups"), "items")[0], "id"))
@@ -154,6 +163,15 @@ func (s *school) configure() {
 		return s.Admin.Get(within(s.t), prefix+"/session", nil)
 	})
 	s.saveSettings(map[string]string{"school_name": schoolName, "export_margin": "5000"})
+	if !since(s.release, "0.3.0") {
+		return
+	}
+
+	s.do("count from a day", "PATCH /settings", object{"counts_from": fmt.Sprint(s.now().Year()-7, "-07-01")})
+	s.keep("/settings")
+	admin := s.browser(harness.AdminEmail, harness.AdminPassword)
+	s.submit(letterheadPath, admin, url.Values{"place": {"Bogor"}, "principal": {"Bu Sri"}})
+	s.submit(barcodesPath, admin, url.Values{"admit": {"true"}})
 }
 
 func (s *school) session(label, email, password string) response {
@@ -310,6 +328,17 @@ func (s *school) importPeople() {
 	// This is the last new person, so that the ids of the others do not depend on the response.
 	s.try("common password", "POST /users",
 		object{"name": "S", "email": "s@school.example", "role": "student", "password": "password123"})
+}
+
+// runScript creates an API token, and uses it.
+func (s *school) runScript() {
+	if !since(s.release, "0.3.0") {
+		return
+	}
+	s.script = text(s.do("create an API token", "POST /tokens", object{"name": "sync", "scope": "api"}).body, "token")
+	s.do("a script reads", "GET /groups", nil, as(s.script))
+	s.checkIn("by a script", s.script, object{"type": "out", "user_id": pupil(1)})
+	s.try("a script creates an API token", "POST /tokens", object{"name": "more", "scope": "api"}, as(s.script))
 }
 
 // readAsEveryone reads with each role, also what the role may not read.

@@ -1,0 +1,136 @@
+package compat_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"hadir/attendance"
+	"hadir/internal/release"
+	"hadir/store"
+)
+
+// frozen has the checksum of the golden data of each released level. A release adds a line, and no line ever changes.
+var frozen = map[uint32]string{
+	1:  "a0e7b7c177807eebae012ab87017a221e3038df486f02334ae6cddb1d74a5f26",
+	2:  "d341a5acf514a650a249d161c89118f827a0e3f6bdac634784dd42cd7379f1b9",
+	3:  "38f1127d98c5a192dafd8e518df2e1ea00a4f9328a65a7024729a77c21dd1480",
+	4:  "8c2372a9aeebbc4f4e84c361279d4212211971bfe43107fd196cce5f5ac07060",
+	5:  "93b518da41b79ec26f87ce4b0266e6de91aec89e8daa4cbd507709e5124a46f7",
+	6:  "f9e4426856a9dd63c8273cdeb68574280fd670af709251c6ffdbfa896db64912",
+	7:  "69710e67e3e0bb296a35ab6df9e950c4f564144d59d929116949409696dc8d54",
+	8:  "9e45f46de44d0cb53ca9af67a354888c598d167e1318624374e5cc8d11d0a3f1",
+	9:  "1f1fef08ab4b18043e7043ef9b885c2c0d036c52329812dc3f4d82047f8732a6",
+	10: "079088d0652d8509e719e0be186b003bc2053276a0db84ea2ab908b15e53fb15",
+	11: "ffbe3bf4ec1823f66e8fda495d8a2b929cf07baafdd0a018b3a2648d40f33137",
+	12: "a351f7e9394c5ea3b659fe8da96908cdc7a08dc756c81173c736551a5f4cacbf",
+	13: "0e8da3effbd03d1899cc589456fd189484870b37cafb37e45cdb86fb07bd0488",
+	14: "69df1dad932e824ed3a281fa453517cdceaa3a31cb4ddc0f80955b5d56641e6b",
+}
+
+// checksum returns the SHA-256 of the names and contents of the files in a directory.
+func checksum(t *testing.T, dir string) string {
+	t.Helper()
+	files, err := os.ReadDir(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var all []byte
+	for _, f := range files {
+		content, err := os.ReadFile(filepath.Join(dir, f.Name()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		all = fmt.Appendf(all, "%s %d\n%s", f.Name(), len(content), content)
+	}
+	return fmt.Sprintf("%x", sha256.Sum256(all))
+}
+
+func TestGoldenDataOfReleasesIsFrozen(t *testing.T) {
+	for level := uint32(1); level <= release.Newest().Level; level++ {
+		switch sum := checksum(t, levelDir(level)); frozen[level] {
+		case sum:
+		case "":
+			t.Errorf("level %d is released: add its checksum %q to frozen", level, sum)
+		default:
+			t.Errorf("the golden data of the released level %d has changed: restore it from git", level)
+		}
+	}
+}
+
+func TestUnreleasedFormatsShareOneLevel(t *testing.T) {
+	newest := release.Newest()
+	if attendance.Level != newest.Level && attendance.Level != newest.Level+1 {
+		t.Errorf("attendance.Level is %d, want %d or, for anything new, %d",
+			attendance.Level, newest.Level, newest.Level+1)
+	}
+	if store.Schema != newest.Schema && attendance.Level == newest.Level {
+		t.Errorf("schema %d of state.db is new: raise attendance.Level to %d", store.Schema, newest.Level+1)
+	}
+}
+
+// releasedFeatures has the constants of package attendance that name a released level, without their suffix Level.
+var releasedFeatures = map[uint32][]string{
+	2: {"salt"}, 3: {"People"}, 4: {"Accounts"}, 5: {"Retention"}, 6: {"SchoolDay"}, 7: {"Desk"}, 8: {"Recap"},
+	9: {"Card"}, 10: {"Machine"}, 11: {"Place"}, 12: {"Phone"}, 13: {"Claim"},
+	14: {
+		"API", "Choice", "Counsellor", "Direction", "Guardian", "Hours", "Item", "Leave", "Lists", "LongCard", "Memory",
+		"Notice", "Printed", "Sender", "Sequence", "Zone",
+	},
+}
+
+// featureLevel matches the declaration of the command level of a feature.
+var featureLevel = regexp.MustCompile(`(?m)^const (\w+)Level(?: uint32)? = (\d+)\b`)
+
+// featureLevels reads the command level of each feature from the source.
+func featureLevels(t *testing.T) map[string]uint32 {
+	t.Helper()
+	files, err := filepath.Glob("../../attendance/*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	levels := map[string]uint32{}
+	for _, name := range slices.DeleteFunc(files, func(f string) bool { return strings.HasSuffix(f, "_test.go") }) {
+		source, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range featureLevel.FindAllStringSubmatch(string(source), -1) {
+			level, err := strconv.ParseUint(m[2], 10, 32)
+			if err != nil {
+				t.Fatal(err)
+			}
+			levels[m[1]] = uint32(level)
+		}
+	}
+	return levels
+}
+
+// A node of a release would misread a new feature that claims the level of that release.
+func TestNewFeaturesHaveTheNextLevel(t *testing.T) {
+	levels := featureLevels(t)
+	for want, features := range releasedFeatures {
+		for _, feature := range features {
+			if got := levels[feature]; got != want {
+				t.Errorf("%sLevel is %d, and was released as %d", feature, got, want)
+			}
+			delete(levels, feature)
+		}
+	}
+
+	next := release.Newest().Level + 1
+	for feature, level := range levels {
+		if level != next || attendance.Level != next {
+			t.Errorf("%sLevel is %d and attendance.Level is %d: a feature that no release has needs %d in both",
+				feature, level, attendance.Level, next)
+		}
+	}
+}
