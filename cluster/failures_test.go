@@ -99,6 +99,7 @@ func TestFoundingContinuesAfterPowerLoss(t *testing.T) {
 	t.Parallel()
 	for name, term := range map[string]bool{"before the term": false, "after the term": true} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			g := newGroup(t, 1, noSeeds)
 			path := func(name string) string { return filepath.Join(g.configs[0].DataDir, name) }
 			own, err := store.OpenNode(path("node.db"), g.configs[0].Rand)
@@ -290,6 +291,7 @@ func TestShutdownWithAHungPeer(t *testing.T) {
 	t.Parallel()
 	for _, role := range []Role{Leader, Follower} {
 		t.Run(string(role), func(t *testing.T) {
+			t.Parallel()
 			g := newGroup(t, 3)
 			g.startAll()
 			hung := (g.leader() + 1) % 3

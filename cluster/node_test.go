@@ -32,9 +32,8 @@ import (
 // does not wait for a probe in progress, which ends within a second.
 func TestMain(m *testing.M) {
 	flag.Parse()
-	// These tests mostly wait, so more of them run at a time than there are cores. With six, a slow
-	// machine cannot finish the handshakes of all nodes in time.
-	if err := flag.Set("test.parallel", "3"); err != nil {
+	// These tests mostly wait, so more of them run at a time than there are cores.
+	if err := flag.Set("test.parallel", "16"); err != nil {
 		panic(err)
 	}
 	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/hashicorp/raft.(*deferError).Error"),

@@ -214,6 +214,7 @@ func TestRestoreIsAtomicWhenTheLeaderStops(t *testing.T) {
 	backup, seq := newBackup(t)
 	for name, snapshot := range map[string]bool{"before raft has it": false, "before the state machine has it": true} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			g := newGroup(t, 3, newSessionKeys, fastPromotion)
 			g.startAll()
 			var leader int

@@ -571,6 +571,7 @@ func refused(route routeInfo, kind string, r reply) bool {
 // TestAuthorizationMatrix requests every route as every kind of caller, about the caller, a member of
 // the teacher's group and another person. It compares the responses with the route table.
 func TestAuthorizationMatrix(t *testing.T) {
+	t.Parallel()
 	shared := newMatrix(t)
 	routes := shared.routes()
 	if len(routes) < 55 {
@@ -612,6 +613,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 				t.Run(fmt.Sprintf("%s as %s, %s", key, column.name, s.to), func(t *testing.T) {
 					m := shared
 					if may && route.Method != http.MethodGet {
+						t.Parallel()
 						m = newMatrix(t) // allowed requests change the state
 					}
 					m.t = t
@@ -669,6 +671,7 @@ func (m *matrix) cell(route routeInfo, p probe, column caller, user int, may boo
 }
 
 func TestForgedTokenIsRejected(t *testing.T) {
+	t.Parallel()
 	m := newMatrix(t)
 	for _, route := range m.routes() {
 		if route.Public() || route.Page {
@@ -683,6 +686,7 @@ func TestForgedTokenIsRejected(t *testing.T) {
 }
 
 func TestMetricsNeedATokenOrADirectRequestFromAnAllowedAddress(t *testing.T) {
+	t.Parallel()
 	here := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	elsewhere := []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24")}
 	for name, tc := range map[string]struct {
@@ -714,6 +718,7 @@ func TestMetricsNeedATokenOrADirectRequestFromAnAllowedAddress(t *testing.T) {
 
 // A handler of a route about people must consult its scope before it sends or proposes anything.
 func TestHandlerWithoutScopeSendsNothing(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for _, path := range w.api.AddRoutesWithoutScope() {
 		for _, who := range []int{aniID, teacherID, adminID} {
@@ -731,6 +736,7 @@ func TestHandlerWithoutScopeSendsNothing(t *testing.T) {
 var variablePattern = regexp.MustCompile(`\{[^}]*\}`)
 
 func TestUnknownMethodsAndPaths(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for _, route := range w.routes() {
 		path := variablePattern.ReplaceAllString(strings.ReplaceAll(route.Path, "{act:kill|freeze|thaw|start|stop}", "kill"), "1")
@@ -753,6 +759,7 @@ func TestUnknownMethodsAndPaths(t *testing.T) {
 }
 
 func TestRequestID(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for given, kept := range map[string]bool{
 		"abc-DEF_1.2": true, "": false, "a b": false, strings.Repeat("x", 64): true, strings.Repeat("x", 65): false, "<script>": false,
@@ -769,6 +776,7 @@ func TestRequestID(t *testing.T) {
 }
 
 func TestCrossOriginRequestsAreRejected(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	cookie := "hadir_session=" + w.tokenOf(aniID)
 	before := w.node.proposals()

@@ -35,6 +35,7 @@ func (w *world) awaitSessions(t *testing.T, n int) (items []any) {
 }
 
 func TestListedSessionIsEndedAlone(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.set(func(n *fakeNode) { n.listSessions = true })
 	own := w.tokenOf(aniID)
@@ -58,6 +59,7 @@ func TestListedSessionIsEndedAlone(t *testing.T) {
 }
 
 func TestSignInAndOutWithoutAQuorumAreReplicatedLater(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.set(func(n *fakeNode) { n.listSessions, n.proposeErr = true, cluster.ErrNoLeader })
 	w.wantPage(w.get(aniID, "/api/v1/users/3/sessions"), http.StatusOK, `"current":true`)
@@ -71,6 +73,7 @@ func TestSignInAndOutWithoutAQuorumAreReplicatedLater(t *testing.T) {
 }
 
 func TestThiefOfASessionCannotBlockItsEnd(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	stolen := w.tokenOf(aniID)
@@ -86,6 +89,7 @@ func TestThiefOfASessionCannotBlockItsEnd(t *testing.T) {
 }
 
 func TestSignInsOfOneUserCannotFillTheLog(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	w.node.set(func(n *fakeNode) { n.listSessions = true })
@@ -101,6 +105,7 @@ func TestSignInsOfOneUserCannotFillTheLog(t *testing.T) {
 }
 
 func TestSessionsOfAdministratorsLastTwelveHours(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	tokens := []string{w.tokenOf(adminID), w.tokenOf(teacherID), w.tokenOf(aniID)}
@@ -117,6 +122,7 @@ func TestSessionsOfAdministratorsLastTwelveHours(t *testing.T) {
 }
 
 func TestEndingAllSessionsMakesAStolenSecretUseless(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	forged := signToken(bytes.Repeat([]byte{7}, 32), adminID, 99, 99, w.clock.Now().Add(time.Hour))
 	before := w.isValid(forged)
@@ -127,6 +133,7 @@ func TestEndingAllSessionsMakesAStolenSecretUseless(t *testing.T) {
 }
 
 func TestTemporaryPasswordIsChangedAtFirstSignIn(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const slip, own = "k7mq2xw9ab", "kopi susu dingin"
 	w.want(w.do(adminID, "POST", "/api/v1/users/2/password", `{"password":"`+slip+`"}`), http.StatusNoContent, "")

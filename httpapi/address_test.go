@@ -51,6 +51,7 @@ func (s school) domainSettings() (settings domain.Settings, version uint64) {
 }
 
 func TestDomainIsSetAndItsSecretNeverShown(t *testing.T) {
+	t.Parallel()
 	s, serve := newServingSchool(t)
 	const path, secret = "/admin/address", "token-of-a-test"
 	const update = "method=rfc2136&domain=a.sch.id&algorithm=hmac-sha256&secret=c2VjcmV0IQ=="
@@ -93,6 +94,7 @@ func TestDomainIsSetAndItsSecretNeverShown(t *testing.T) {
 }
 
 func TestAddressPageSaysWhatToDo(t *testing.T) {
+	t.Parallel()
 	s, serve := newServingSchool(t)
 	s.form(adminID, "/admin/address", "method=http&domain=a.sch.id", http.StatusSeeOther)
 	_, version := s.domainSettings()
@@ -127,6 +129,7 @@ func TestAddressPageSaysWhatToDo(t *testing.T) {
 }
 
 func TestCertificateNearItsEndIsAWarning(t *testing.T) {
+	t.Parallel()
 	s, serve := newServingSchool(t)
 	for days, want := range map[int]string{29: "", 20: "certificate_ends", -1: "certificate_ended"} {
 		until := s.clock.Now().Add(time.Duration(days) * 24 * time.Hour)
@@ -141,6 +144,7 @@ func TestCertificateNearItsEndIsAWarning(t *testing.T) {
 }
 
 func TestGuestGetsTheAuthority(t *testing.T) {
+	t.Parallel()
 	s, serve := newServingSchool(t)
 	page := s.page(0, "/certificate")
 	wantParts(t, page, "AB CD", "http://192.168.1.5:8080/certificate", "Android", "iPhone", `<path d="M4 4h1v1h-1z`)
@@ -157,6 +161,7 @@ func TestGuestGetsTheAuthority(t *testing.T) {
 }
 
 func TestPairingInstructionsHaveACompleteAddress(t *testing.T) {
+	t.Parallel()
 	s, serve := newServingSchool(t)
 	withDomain := managedNode
 	withDomain.DomainURL = "https://a.sch.id"

@@ -21,6 +21,7 @@ func newOpsWorld(t *testing.T) (*world, *fakeBacklog, *fakeExports) {
 
 // The page shows waiting and failed entries, and filters them.
 func TestQueuePage(t *testing.T) {
+	t.Parallel()
 	w, _, _ := newOpsWorld(t)
 	page := w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK, `data-topic="queue"`, "out of reach", "800 ms · 99% at most 4 s", ">Ani ",
 		`name="pick.n1/17"`, `name="pick.redis/rubbish"`, queuedKey, `<option value="foreign">foreign (1)</option>`, "Events refused by a database: 1", "no</strong>",
@@ -40,6 +41,7 @@ func TestQueuePage(t *testing.T) {
 
 // The link changes the language on the same page, and a cookie keeps it on others.
 func TestLanguageIsRemembered(t *testing.T) {
+	t.Parallel()
 	w, _, _ := newOpsWorld(t)
 	for _, path := range []string{"/", "/history", "/groups", "/groups/1", "/dashboard", "/cluster", "/records", "/reviews", "/online", "/admin", "/admin/people/3", "/admin/export", "/api/docs"} {
 		r := w.get(adminID, path+"?lang=en")
@@ -53,6 +55,7 @@ func TestLanguageIsRemembered(t *testing.T) {
 
 // Jobs are counted by kind and state, and failed ones can be retried.
 func TestQueuePageShowsJobs(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) {
 		c.Webhooks = fakeHooks{}
 		c.Backlog = &fakeBacklog{jobs: []jobs.Job{
@@ -73,6 +76,7 @@ func TestQueuePageShowsJobs(t *testing.T) {
 // An action applies to one entry, the selected ones, or all of a reason or place. Invalid forms have
 // no effect.
 func TestQueuePageActions(t *testing.T) {
+	t.Parallel()
 	w, d, _ := newOpsWorld(t)
 	for _, tc := range []struct {
 		form, result string
@@ -121,6 +125,7 @@ func TestQueuePageActions(t *testing.T) {
 }
 
 func TestParkedEventsCanBeRetried(t *testing.T) {
+	t.Parallel()
 	w, _, e := newOpsWorld(t)
 	form := "target=" + url.QueryEscape(copyName)
 	w.wantDone(w.postForm(adminID, "/admin/queue/parked", form+"&seq=7"), "/admin/queue", "retried")
@@ -141,6 +146,7 @@ func TestParkedEventsCanBeRetried(t *testing.T) {
 
 // The page shows the state of a target, the result of its verification, and the possible actions.
 func TestExportPage(t *testing.T) {
+	t.Parallel()
 	w, _, e := newOpsWorld(t)
 	w.wantPage(w.get(adminID, "/admin/export?lang=en"), http.StatusOK, copyName, "stopped", "A table or a column is missing", "no such column", "#40", "2 events · 2 s",
 		`href="/admin/queue"`, `data-topic="queue"`, `value="verify"`)

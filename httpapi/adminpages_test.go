@@ -89,6 +89,7 @@ var adminPages = []string{
 
 // The lists are for teachers, too. Each page is available in both languages.
 func TestAdminPagesAreForAdmins(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for _, path := range adminPages {
 		page := w.wantPage(w.get(adminID, path), http.StatusOK, `<html lang="id">`, `aria-current="page"`)
@@ -116,6 +117,7 @@ func TestAdminPagesAreForAdmins(t *testing.T) {
 }
 
 func TestRecordsPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for i, who := range []int{aniID, budiID, citraID} {
 		w.want(w.checkIn(who, fmt.Sprintf("01930000-0000-7000-8000-00000000010%d", i), `{"type":"in"}`), http.StatusCreated, "")
@@ -148,6 +150,7 @@ var olderLink = regexp.MustCompile(`href="([^"]+)">(?:Berikutnya|Next)<`)
 
 // The next page continues the list, keeps its filter and links back.
 func TestAdminPaging(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for i := range 60 {
 		w.clock.Advance(6 * time.Minute)
@@ -182,6 +185,7 @@ func TestAdminPaging(t *testing.T) {
 }
 
 func TestPeoplePages(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.wantPage(w.get(adminID, "/admin/people"), http.StatusOK, "Citra", "gone@sekolah.test", "nonaktif", `name="key"`)
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/people?q=ANI&role=student&active=true"), http.StatusOK, "ani@sekolah.test", `value="ANI"`), "budi@")
@@ -255,6 +259,7 @@ func TestPeoplePages(t *testing.T) {
 
 // Administrators need their current password to change their own, and stay signed in.
 func TestOwnPasswordPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	b := w.signedIn(adminID)
 	_, page := getPage(w, b, "/admin/people/1")
@@ -275,6 +280,7 @@ func TestOwnPasswordPage(t *testing.T) {
 }
 
 func TestGroupAdminPages(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.wantPage(w.get(adminID, "/admin/groups"), http.StatusOK, "X-1", "2 siswa · 1 wali kelas", "X-2")
 	w.wantPage(w.get(adminID, "/admin/groups/1"), http.StatusOK, "Wali kelas", "Tambahkan ke kelas", "Hapus kelas")
@@ -320,6 +326,7 @@ func TestGroupAdminPages(t *testing.T) {
 }
 
 func TestAuditPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(aniID, key2, checkInBody), http.StatusConflict, "")
@@ -344,6 +351,7 @@ func TestAuditPage(t *testing.T) {
 }
 
 func TestReviewPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	claim := fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, w.clock.Now().Add(-time.Hour).UTC().Format(time.RFC3339))
 	seqs := make(map[int]string)
@@ -374,6 +382,7 @@ func TestReviewPage(t *testing.T) {
 }
 
 func TestJournalPage(t *testing.T) {
+	t.Parallel()
 	w, journal, _ := withJournal(t)
 	w.want(w.signIn("nobody@x.test", "wrong password"), http.StatusUnauthorized, "")
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
@@ -391,6 +400,7 @@ func TestJournalPage(t *testing.T) {
 }
 
 func TestParamsPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	params := func() (p attendance.Params) {
 		if err := w.node.machine.State().View(func(tx *store.ReadTx) error {
@@ -456,6 +466,7 @@ func TestParamsPage(t *testing.T) {
 }
 
 func TestTokensPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Belum ada perangkat.", `name="pick.1"`)
 	w.wantPage(w.postForm(adminID, "/admin/tokens", "name=&pick.2=on"), http.StatusBadRequest, `id="wrong-name"`, `name="pick.2" value="on" checked`)
@@ -482,6 +493,7 @@ func TestTokensPage(t *testing.T) {
 
 // After a failure every page shows its form with the input, and whether the outcome is unknown.
 func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.setUp(t, attendance.PutToken{Name: "gate", Hash: make([]byte, 32)})
 	for path, form := range map[string]struct{ body, kept string }{
@@ -525,6 +537,7 @@ func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
 
 // Administrators see who is connected to any node, teachers only members of their groups.
 func TestOnlinePage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.watch.publishAs("people", "n2", nil)
 	w.wantPage(w.get(adminID, "/online"), http.StatusOK, "Tidak ada yang tersambung.")
@@ -540,6 +553,7 @@ func TestOnlinePage(t *testing.T) {
 }
 
 func TestPagesShowTheNameOfTheSchool(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	seen := seenField.FindStringSubmatch(string(w.get(adminID, "/admin/params").body))[1]
 	form := paramsForm + "&step=apply&seen=" + seen + "&school_name="

@@ -26,6 +26,7 @@ var (
 // TestAllViewsAgreeAtAnyInstant plays some days of two classes in any shifts. After each event, the API, the recap,
 // each pupil's month, the desks and the overview must have the same letters. The package export compares SQL.
 func TestAllViewsAgreeAtAnyInstant(t *testing.T) {
+	t.Parallel()
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()

@@ -13,8 +13,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gorilla/mux"
-
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
@@ -152,8 +150,8 @@ type API struct {
 	rest     *rest.API
 	pages    *pages.Site
 	origin   *http.CrossOriginProtection
-	router   *mux.Router
-	iclock   *mux.Router // of the listener for machines
+	router   router
+	iclock   router // of the listener for machines
 	// trace receives each request at its end. The tests compare it with the description of
 	// the API.
 	trace func(*auth.Request)

@@ -21,6 +21,7 @@ func (w *world) newAPIToken() string {
 }
 
 func TestAPITokenActsForItsOwnerUntilItIsRevoked(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	path := w.newAPIToken()
 	w.clock.Advance(400 * 24 * time.Hour)
@@ -51,6 +52,7 @@ func TestAPITokenActsForItsOwnerUntilItIsRevoked(t *testing.T) {
 }
 
 func TestAPITokenOpensNoPageAndIsNoCookie(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.newAPIToken()
 	w.wantPage(w.get(scriptID, "/admin"), http.StatusForbidden)
@@ -62,6 +64,7 @@ func TestAPITokenOpensNoPageAndIsNoCookie(t *testing.T) {
 }
 
 func TestAPITokenGetsNoOtherCredentialOfAnAdministrator(t *testing.T) {
+	t.Parallel()
 	w, _ := withArchive(t)
 	w.newAPIToken()
 	for _, request := range [][3]string{
@@ -80,6 +83,7 @@ func TestAPITokenGetsNoOtherCredentialOfAnAdministrator(t *testing.T) {
 }
 
 func TestPageCreatesAPITokensWithoutGroups(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	withGroup := w.postForm(adminID, "/admin/tokens", "name=a&scope=api&pick.1=on")
 	w.wantPage(withGroup, http.StatusBadRequest, "Hapus pilihan kelas")
@@ -87,6 +91,7 @@ func TestPageCreatesAPITokensWithoutGroups(t *testing.T) {
 }
 
 func TestJobOfAnAPITokenHasOnlyItsRights(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	path := w.newAPIToken()
 	start := func(rows string) reply {
@@ -104,6 +109,7 @@ func TestJobOfAnAPITokenHasOnlyItsRights(t *testing.T) {
 }
 
 func TestImportShowsAnAPITokenNoPasswordOfAnAdministrator(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	w.newAPIToken()
 	started := w.send("name,email,role\nDewi,d@x.test,admin\nEka,e@x.test,student\n", "generate_passwords=true")

@@ -67,6 +67,7 @@ func withArchive(t *testing.T) (*world, *fakeArchive) {
 }
 
 func TestBackupIsStreamed(t *testing.T) {
+	t.Parallel()
 	w, archive := withArchive(t)
 	r := w.get(adminID, "/api/v1/backup")
 	w.want(r, http.StatusOK, "")
@@ -97,6 +98,7 @@ func TestBackupIsStreamed(t *testing.T) {
 }
 
 func TestBackupOfADamagedNodeFails(t *testing.T) {
+	t.Parallel()
 	w, _ := withArchive(t)
 	w.tokenOf(adminID)
 	w.node.machine.State().MarkDamaged(errors.New("event 7 cannot be decoded"))
@@ -124,6 +126,7 @@ func secretsIn(t *testing.T, backup []byte) (found []string) {
 }
 
 func TestStolenBackupRevealsNoSecrets(t *testing.T) {
+	t.Parallel()
 	w, _ := withArchive(t)
 	for path, want := range map[string]int{"/api/v1/backup": 0, "/api/v1/backup?unencrypted=true": 2} {
 		r := w.get(adminID, path)
@@ -136,6 +139,7 @@ func TestStolenBackupRevealsNoSecrets(t *testing.T) {
 
 // Backups are most important while the cluster has no leader.
 func TestBackupWithoutALeader(t *testing.T) {
+	t.Parallel()
 	for _, refusal := range []error{cluster.ErrNoLeader, cluster.ErrUnknown} {
 		w, _ := withArchive(t)
 		w.tokenOf(adminID)
@@ -153,6 +157,7 @@ func TestBackupWithoutALeader(t *testing.T) {
 }
 
 func TestRestoreReadsTheWholeBody(t *testing.T) {
+	t.Parallel()
 	w, archive := withArchive(t)
 	large := strings.Repeat("backup ", 100_000) // above the limit of other bodies
 	octets := []string{"Content-Type", "application/octet-stream"}
@@ -181,6 +186,7 @@ func TestRestoreReadsTheWholeBody(t *testing.T) {
 }
 
 func TestBackupsAreForAdmins(t *testing.T) {
+	t.Parallel()
 	w, archive := withArchive(t)
 	for _, who := range []int{0, aniID, teacherID} {
 		for _, route := range [][2]string{{"GET", "backup"}, {"POST", "restore"}} {
@@ -196,6 +202,7 @@ func TestBackupsAreForAdmins(t *testing.T) {
 }
 
 func TestOneBackupOrRestoreAtATime(t *testing.T) {
+	t.Parallel()
 	w, archive := withArchive(t)
 	w.tokenOf(adminID)
 	archive.started, archive.release = make(chan struct{}), make(chan struct{})

@@ -113,6 +113,7 @@ func (w *world) englishForm(path, body string) reply {
 }
 
 func TestBackupsPageSaysWhatToDo(t *testing.T) {
+	t.Parallel()
 	w, k := withKeeper(t)
 	good := backup.Report{
 		Node: "n1", Dir: "/var/lib/hadir/backups", Default: true, Key: store.Fingerprint{1},
@@ -152,6 +153,7 @@ func TestBackupsPageSaysWhatToDo(t *testing.T) {
 }
 
 func TestBackupsPageJudgesWhatItLists(t *testing.T) {
+	t.Parallel()
 	k := &fakeKeeper{late: true}
 	k.set(nil, backup.Report{Node: "n2", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
 	w := newWorld(t, func(c *httpapi.Config) { c.Backups = newBackups(k) })
@@ -159,6 +161,7 @@ func TestBackupsPageJudgesWhatItLists(t *testing.T) {
 }
 
 func TestAdministratorsAreWarnedAfterTwoDaysWithoutBackup(t *testing.T) {
+	t.Parallel()
 	w, k := withKeeper(t)
 	w.config.Backups.ByDefault = true
 	const warning = "No backup for two days or more on server n2."
@@ -176,6 +179,7 @@ func TestAdministratorsAreWarnedAfterTwoDaysWithoutBackup(t *testing.T) {
 }
 
 func TestSchoolInUseIsWarnedOfBackupsBesideItsData(t *testing.T) {
+	t.Parallel()
 	w, k := withKeeper(t)
 	const warning = "Choose a USB disk, or add a server."
 	k.set(nil, backup.Report{Node: "n1", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
@@ -192,6 +196,7 @@ func TestSchoolInUseIsWarnedOfBackupsBesideItsData(t *testing.T) {
 }
 
 func TestActionsOnBackupsAreAudited(t *testing.T) {
+	t.Parallel()
 	w, k := withKeeper(t)
 	w.wantDone(w.englishForm(backupsPage+"/now", ""), backupsPage, "backup_started")
 	w.wantDone(w.englishForm(backupsPage+"/folder", "node=n2&dir=/mnt/usb"), backupsPage, "backup_folder")
@@ -219,6 +224,7 @@ func TestActionsOnBackupsAreAudited(t *testing.T) {
 }
 
 func TestRecoverySheetNeedsThePasswordAndIsAudited(t *testing.T) {
+	t.Parallel()
 	w, _ := withKeeper(t)
 	const sheet, group, right = backupsPage + "/sheet", "40R47", "current_password=" + testPassword
 	wantAbsent(t, w.englishPage(sheet, "enter your password once more"), group)

@@ -14,6 +14,7 @@ import (
 )
 
 func TestInvalidInputIsNotProposed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const checkInPath = "/api/v1/checkins"
 	long := strings.Repeat("x", 65<<10)
@@ -147,6 +148,7 @@ func TestInvalidInputIsNotProposed(t *testing.T) {
 
 // The request announces a body that never arrives.
 func TestRejectionDoesNotWaitForTheBody(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t) // bodies may take a minute
 	conn, err := net.Dial("tcp", strings.TrimPrefix(w.url, "http://"))
 	if err != nil {
@@ -171,6 +173,7 @@ func TestRejectionDoesNotWaitForTheBody(t *testing.T) {
 }
 
 func TestSlowBodyTimesOut(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) { c.BodyTimeout = 50 * time.Millisecond })
 	token := w.tokenOf(aniID)
 	before := w.node.proposals()
@@ -190,6 +193,7 @@ func TestSlowBodyTimesOut(t *testing.T) {
 }
 
 func TestHugeHeadersAreRejected(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	conn := dial(t, w.url)
 	if _, err := fmt.Fprintf(conn, "GET /healthz HTTP/1.1\r\nHost: x\r\nX-Big: %s\r\n\r\n", strings.Repeat("a", 64<<10)); err != nil {
@@ -207,6 +211,7 @@ func TestHugeHeadersAreRejected(t *testing.T) {
 
 // net/http rejects these requests itself, also with a 4xx status.
 func TestMalformedHTTPIsRejected(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for name, text := range map[string]string{
 		"no host": "GET /healthz HTTP/1.1\r\n\r\n", "bad header": "GET /healthz HTTP/1.1\r\nHost: x\r\nA b: c\r\n\r\n",

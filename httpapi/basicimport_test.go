@@ -39,6 +39,7 @@ func (w *world) importBasic(file, query string) (r roster.BasicReport, rows stri
 }
 
 func TestBasicImportMatchesByEmailAndOnlyAdds(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const file = "\ufeffsep=;\r\nNama Lengkap;E-mail;Peran;Kata Sandi;Kelas;\r\n" +
 		"Ani Lestari;ANI@sekolah.test;siswa;kata-sandi;x-2\r\n" +
@@ -74,6 +75,7 @@ func TestBasicImportMatchesByEmailAndOnlyAdds(t *testing.T) {
 }
 
 func TestImportReadsLinesThatEndWithACarriageReturn(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	const file = "name,email,role\rDewi,dewi@sekolah.test,student\rEka,eka@sekolah.test,student\r"
 	if _, rows := w.importBasic(file, "dry_run=true"); rows != "created, created" {
@@ -83,6 +85,7 @@ func TestImportReadsLinesThatEndWithACarriageReturn(t *testing.T) {
 }
 
 func TestBasicImportRefusesInvalidFiles(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const header = "name,email,role\n"
 	for _, c := range []struct {
@@ -111,6 +114,7 @@ func TestBasicImportRefusesInvalidFiles(t *testing.T) {
 }
 
 func TestBasicImportReportsWhereItStopped(t *testing.T) {
+	t.Parallel()
 	const file = "name,email,role,groups\nDewi,dewi@sekolah.test,student,X-1\nAni,ani@sekolah.test,student,X-1\n" +
 		"Budi,budi@sekolah.test,student,X-2\n"
 	for _, c := range []struct {
@@ -154,6 +158,7 @@ func TestBasicImportReportsWhereItStopped(t *testing.T) {
 }
 
 func TestBasicImportSkipsThePeopleThatItHasNoTimeFor(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.set(func(n *fakeNode) {
 		n.onPropose = func(cluster.Request) error {

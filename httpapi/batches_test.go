@@ -9,6 +9,7 @@ import (
 )
 
 func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	const create = `{"group_ids":[1],"user_ids":[3],"first":"2026-11-23","last":"2026-11-24","session":1,` +
 		`"code":"excused","reason":"","from":"07:00","until":"10:00","state":"approved","text":"lomba"}`
@@ -43,6 +44,7 @@ func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {
 }
 
 func TestBatchNeedsTheRightsForEachPerson(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /note-batches", `{"group_ids":[1,2],"first":"2026-11-24","code":"on_duty"}`)
 	const today = `"first":"2026-11-23","code":"on_duty"}`
@@ -70,6 +72,7 @@ func TestBatchNeedsTheRightsForEachPerson(t *testing.T) {
 }
 
 func TestTeacherMovesTheEndOfAnOldNoteOnlyWithinTheDaysOfTheirOwn(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-02","last":"2026-11-24","code":"sick"}`)
 	change := func(body, problem string) {

@@ -17,6 +17,7 @@ func (s school) previewCalendar(body string) reply {
 }
 
 func TestCalendarMessagesNameCausePlaceAndRemedy(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	for file, want := range map[string]string{
 		"Kapan,Nama\n2032-12-25,A":            "line 1 has no column for the date: “Kapan”, “Nama”. Give",
@@ -35,6 +36,7 @@ func TestCalendarMessagesNameCausePlaceAndRemedy(t *testing.T) {
 }
 
 func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	const ask = "does not show whether “5/1/2032” begins with the day or the month"
 	page := s.wantPage(s.previewCalendar(calendarUpload("Subject,Start Date\nA,5/1/2032")), http.StatusOK, ask)
@@ -51,6 +53,7 @@ func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
 }
 
 func TestEveryCodeOfCalendarsHasAText(t *testing.T) {
+	t.Parallel()
 	source, err := os.ReadFile("../school/facts/calendar/note.go")
 	codes := regexp.MustCompile(`Code = "(\w+)"`).FindAllSubmatch(source, -1)
 	if err != nil || len(codes) == 0 {

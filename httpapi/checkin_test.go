@@ -26,6 +26,7 @@ func (w *world) checkIn(user int, key, body string) reply {
 }
 
 func TestCheckInIsAcceptedOnce(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r := w.checkIn(aniID, strings.ToUpper(key1), checkInBody)
 	w.want(r, http.StatusCreated, "")
@@ -83,6 +84,7 @@ func TestCheckInIsAcceptedOnce(t *testing.T) {
 }
 
 func TestCheckInWithoutAKeyGetsOne(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r := w.do(aniID, "POST", "/api/v1/checkins", `{"type":"out","location_error":"denied","latitude":null}`)
 	w.want(r, http.StatusCreated, "")
@@ -101,6 +103,7 @@ func TestCheckInWithoutAKeyGetsOne(t *testing.T) {
 }
 
 func TestCheckInForOthers(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	body := func(user int) string { return fmt.Sprintf(`{"type":"in","user_id":%d}`, user) }
 	for _, c := range []struct {
@@ -129,6 +132,7 @@ func TestCheckInForOthers(t *testing.T) {
 }
 
 func TestCheckInReview(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
 	// Records before this floor may be pruned, so the check for duplicates is impossible.
@@ -149,6 +153,7 @@ func TestCheckInReview(t *testing.T) {
 }
 
 func TestCheckInNotDecided(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for _, c := range []struct {
 		err  error
@@ -176,6 +181,7 @@ func TestCheckInNotDecided(t *testing.T) {
 }
 
 func TestCheckInState(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(aniID, key2, checkInBody), http.StatusConflict, "")

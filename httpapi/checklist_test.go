@@ -29,6 +29,7 @@ func (w *world) steps(path string) map[string]string {
 }
 
 func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, withoutDemo)
 	week := attendance.Version{Since: 20_000, Week: facts.UsualWeek()}
 	w.node.setUp(t, attendance.PutFact{Content: facts.NewSiteSchedule(week)})
@@ -95,6 +96,7 @@ func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
 }
 
 func TestSchoolInUseAndDemoKeepTheirFirstPage(t *testing.T) {
+	t.Parallel()
 	if steps := newWorld(t).steps("/"); len(steps) > 0 {
 		t.Errorf("the demo begins with %v", steps)
 	}
@@ -115,6 +117,7 @@ func TestSchoolInUseAndDemoKeepTheirFirstPage(t *testing.T) {
 }
 
 func TestDevicesShowTheirLastContactAfterARestart(t *testing.T) {
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "devices.json")
 	keep := func(c *httpapi.Config) { c.DevicesFile = file }
 	w := newWorld(t, keep)

@@ -26,6 +26,7 @@ func (s school) wantOpen(seqs ...any) {
 }
 
 func TestClaimOutsideItsSchoolDayCannotBeAccepted(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "06:50")
 	for _, day := range []string{"2020-01-06", monday} {
@@ -38,6 +39,7 @@ func TestClaimOutsideItsSchoolDayCannotBeAccepted(t *testing.T) {
 }
 
 func TestFloodOfClaimsOpensOneReviewInEachSession(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "17:00")
 	hoursOn(tuesday, splitDay)(s)
@@ -52,6 +54,7 @@ func TestFloodOfClaimsOpensOneReviewInEachSession(t *testing.T) {
 }
 
 func TestPupilWhoTapsAgainIsLateIfTheFirstClaimIsRejected(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "07:40")
 	first := s.claim(aniID, "06:55", "")
@@ -62,6 +65,7 @@ func TestPupilWhoTapsAgainIsLateIfTheFirstClaimIsRejected(t *testing.T) {
 }
 
 func TestClaimOfANightShiftCountsAfterMidnight(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	hoursOn(monday, `[{"start":"22:00","end":"30:00"}]`)(s)
 	s.setClock(tuesday, "01:00")
@@ -70,6 +74,7 @@ func TestClaimOfANightShiftCountsAfterMidnight(t *testing.T) {
 }
 
 func TestLastClaimedDepartureCounts(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "15:00")
 	gate("in", monday, "06:55")(s)
@@ -79,6 +84,7 @@ func TestLastClaimedDepartureCounts(t *testing.T) {
 }
 
 func TestClaimAfterClosingLeavesTheGatesDeparture(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	hoursOn(monday, splitDay)(s) // so a check-out at the delivery would be for the afternoon
 	s.setClock(monday, "20:00")
@@ -90,6 +96,7 @@ func TestClaimAfterClosingLeavesTheGatesDeparture(t *testing.T) {
 }
 
 func TestClaimShowsThatItsPhoneWasOnlineAndOthersCheckedIn(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "06:55:30")
 	s.must(deviceID, "POST /checkins", `{"user_id":5,"type":"in"}`)
@@ -110,6 +117,7 @@ func TestClaimShowsThatItsPhoneWasOnlineAndOthersCheckedIn(t *testing.T) {
 }
 
 func TestOutageOmitsAPupilWhomTheGateHasSeenOrWhoClaimsHoursLater(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "07:30")
 	s.must(deviceID, "POST /checkins", `{"user_id":3,"type":"in"}`)
@@ -124,6 +132,7 @@ func TestOutageOmitsAPupilWhomTheGateHasSeenOrWhoClaimsHoursLater(t *testing.T) 
 }
 
 func TestOutageIsDecidedInOneAction(t *testing.T) {
+	t.Parallel()
 	for decision, want := range map[string]string{"accept": "present", "reject": "absent"} {
 		t.Run(decision, func(t *testing.T) {
 			s := newCampus(t)
@@ -151,6 +160,7 @@ func TestOutageIsDecidedInOneAction(t *testing.T) {
 }
 
 func TestManyReviewsAreDecidedByOneRequestThatMayBeRepeated(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "08:30")
 	ani, budi, own := s.claim(aniID, "06:55", ""), s.claim(budiID, "06:50", ""), s.claim(adminID, "06:57", "")
@@ -181,6 +191,7 @@ func TestManyReviewsAreDecidedByOneRequestThatMayBeRepeated(t *testing.T) {
 }
 
 func TestOutageIncludesTheClaimsOfLaterPages(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "08:30")
 	s.claim(aniID, "06:55", "")

@@ -25,10 +25,13 @@ import (
 // ledger compares all responses of the tests with the contract, and records which parts of it they
 // cover.
 type ledger struct {
+	doc map[string]any
+
+	compiling sync.Mutex
+	compiler  *jsonschema.Compiler
+	schemas   map[string]*jsonschema.Schema
+
 	mu       sync.Mutex
-	doc      map[string]any
-	compiler *jsonschema.Compiler
-	schemas  map[string]*jsonschema.Schema
 	statuses map[string]bool            // "GET /path 200"
 	fields   map[string]map[string]bool // of request bodies, by operation
 	queries  map[string][]string        // by operation
@@ -79,6 +82,8 @@ func pointer(keys ...string) string {
 // schema compiles the schema at a place of the document, once.
 func (l *ledger) schema(keys ...string) (*jsonschema.Schema, error) {
 	at := documentURL + "#" + pointer(keys...)
+	l.compiling.Lock()
+	defer l.compiling.Unlock()
 	if s := l.schemas[at]; s != nil {
 		return s, nil
 	}
@@ -102,13 +107,13 @@ func (l *ledger) check(r *http.Request, status int, header http.Header, body []b
 		return nil
 	}
 	code := fmt.Sprint(status)
-	l.mu.Lock()
-	defer l.mu.Unlock()
 	media, _, err := mime.ParseMediaType(header.Get("Content-Type"))
 	if err == nil && media == problemMedia {
 		return l.checkProblem(key, op, r.Method, body)
 	}
+	l.mu.Lock()
 	l.statuses[key+" "+code] = true
+	l.mu.Unlock()
 	response := object(lookup(op, "responses", code))
 	if response == nil {
 		return fmt.Errorf("%s: the status %s is not described: %s", key, code, body)
@@ -345,6 +350,7 @@ func accessOf(r routeInfo) map[string]any {
 // TestContractIsComplete compares the description with the route table, the problem
 // codes and itself.
 func TestContractIsComplete(t *testing.T) {
+	t.Parallel()
 	l := loadContract(t)
 	routes := make(map[string]bool)
 	for _, route := range newWorld(t).routes() {
@@ -418,6 +424,7 @@ func walk(v any, f func(map[string]any)) {
 
 // The document is valid OpenAPI 3.1, and its schemas, references and examples are valid.
 func TestContractIsOpenAPI(t *testing.T) {
+	t.Parallel()
 	l := loadContract(t)
 	text, err := os.ReadFile("testdata/openapi-3.1.json")
 	if err != nil {
@@ -479,6 +486,7 @@ func TestContractIsOpenAPI(t *testing.T) {
 
 // TestExamplesMatchTheirSchemas checks the written and the generated examples of all bodies.
 func TestExamplesMatchTheirSchemas(t *testing.T) {
+	t.Parallel()
 	l := loadContract(t)
 	d, err := openapi.Load()
 	if err != nil {
@@ -506,6 +514,7 @@ func TestExamplesMatchTheirSchemas(t *testing.T) {
 }
 
 func TestContractIsServed(t *testing.T) {
+	t.Parallel()
 	whole, err := openapi.JSON()
 	if err != nil {
 		t.Fatal(err)
@@ -518,6 +527,7 @@ func TestContractIsServed(t *testing.T) {
 
 // The page has the whole content of the document, in both languages and without scripts.
 func TestDocsPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := loadContract(t)
 	for lang, text := range map[string]string{"id": "Isi permintaan", "en": "Request body"} {

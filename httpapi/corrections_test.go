@@ -78,6 +78,7 @@ func shows(field, want string) step {
 }
 
 func TestScenariosOfCorrections(t *testing.T) {
+	t.Parallel()
 	in := func(clock string) step { return gate("in", monday, clock) }
 	is := func(want string) step { return expect(monday, want) }
 	repeat := func(clock string) step {
@@ -184,6 +185,7 @@ func TestScenariosOfCorrections(t *testing.T) {
 }
 
 func TestClosedMonthOffersNoDeletion(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	correct(`"code":"sick"`)(s)
 	wantParts(t, s.page(adminID, anisMonday), `name="delete"`)
@@ -195,6 +197,7 @@ func TestClosedMonthOffersNoDeletion(t *testing.T) {
 }
 
 func TestRecapCountsAStayAcrossTwoSessions(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	hoursOn(monday, splitDay)(s)
 	s.setClock(monday, "20:00")
@@ -205,6 +208,7 @@ func TestRecapCountsAStayAcrossTwoSessions(t *testing.T) {
 }
 
 func TestEvacuationListNamesThoseWhoMayHaveLeft(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("07:00", aniID, "in")
 	s.setClock(monday, "09:00")

@@ -11,6 +11,7 @@ import (
 
 // The other teacher is a member of a department and, by mistake, of Citra's class.
 func TestCounsellorSeesPupilsAndNoStaff(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("counsellor")
 	s.must(adminID, "POST /users", `{"name":"Pak Staf","email":"staf@example.org","role":"teacher"}`)
@@ -48,6 +49,7 @@ var counsellorReads = []string{
 // TestCounsellorInTheAuthorizationMatrix has the cells that the matrix refuses to a teacher. The counsellor may read
 // about a pupil what the principal may, and nothing else. No allowed request writes, so the cells share their worlds.
 func TestCounsellorInTheAuthorizationMatrix(t *testing.T) {
+	t.Parallel()
 	withDuty := func(post attendance.DutyKind) *matrix {
 		m, days := newMatrix(t), attendance.Dates{First: 20_779, Last: 20_781} // around monday
 		m.node.setUp(t, attendance.PutFact{Content: attendance.Duty{UserID: teacherID, Post: post, Dates: days}})

@@ -138,6 +138,7 @@ func correct(fields string) step {
 }
 
 func TestScenariosOfTheLetter(t *testing.T) {
+	t.Parallel()
 	in := func(clock string) step { return gate("in", monday, clock) }
 	is := func(want string) step { return expect(monday, want) }
 	asOf := func(clock, want string) step { return expect(monday+"&as_of="+local(monday, clock), want) }
@@ -197,6 +198,7 @@ func TestScenariosOfTheLetter(t *testing.T) {
 }
 
 func TestDaysHaveTimesAndTheNextChange(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	gate("in", monday, "06:55")(s)
 	gate("in", "2026-11-22", "09:00")(s)
@@ -214,6 +216,7 @@ func TestDaysHaveTimesAndTheNextChange(t *testing.T) {
 }
 
 func TestPupilWhoMovesHasDaysInBothClasses(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "PATCH /schedules/1", `{"since":"2026-11-01","week":[`+strings.Repeat(usualDay+",", 5)+`[],[]]}`)
 	s.must(adminID, "POST /groups/2/join", `{"users":[3],"since":"2026-11-16"}`)
@@ -230,6 +233,7 @@ func TestPupilWhoMovesHasDaysInBothClasses(t *testing.T) {
 }
 
 func TestPagesOfDaysAddUp(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	for who, query := range map[int]string{adminID: "", teacherID: "&group_id=1", aniID: ""} {
 		request := "GET /days?from=2026-10-30&to=2026-11-03" + query
@@ -250,6 +254,7 @@ func TestPagesOfDaysAddUp(t *testing.T) {
 }
 
 func TestDeactivatedDaysHaveNoLetter(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	for _, change := range [][3]string{
 		{tuesday, "DELETE /users/3"}, {"2026-11-25", "DELETE /users/3/sessions"}, {"2026-11-26", "PATCH /users/3", `{"active":true}`},
@@ -264,6 +269,7 @@ func TestDeactivatedDaysHaveNoLetter(t *testing.T) {
 }
 
 func TestBufferedCheckInsAreDecidedAtTheirOwnTime(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "13:30")
 	for _, c := range []struct {
@@ -288,6 +294,7 @@ func TestBufferedCheckInsAreDecidedAtTheirOwnTime(t *testing.T) {
 }
 
 func TestClaimNeedsAPersonOnlyIfItWouldChangeALetter(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		claimed, delivered       string
 		then                     step
@@ -331,6 +338,7 @@ func TestClaimNeedsAPersonOnlyIfItWouldChangeALetter(t *testing.T) {
 }
 
 func TestClaimWithoutALetterNeedsAnotherPerson(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	seq := s.must(adminID, "POST /checkins", `{"type":"in","offline":true,"client_time":"2026-11-23T06:57:00+07:00"}`).doc["seq"]
 	s.wantPage(s.get(adminID, "/reviews"), http.StatusOK, "Terima jam HP", "06.57.00")
@@ -338,6 +346,7 @@ func TestClaimWithoutALetterNeedsAnotherPerson(t *testing.T) {
 }
 
 func TestClaimOfLevel5ForAnEarlierDayCountsAtItsReceipt(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "06:50")
 	seq := s.checkInAtLevel5(aniID, key1, offline("in", monday, "06:55")).doc["seq"]
@@ -349,6 +358,7 @@ func TestClaimOfLevel5ForAnEarlierDayCountsAtItsReceipt(t *testing.T) {
 }
 
 func TestOwnListsOmitAClaimThatRepeatsARecord(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	gate("in", monday, "06:40")(s)
 	s.must(aniID, "POST /checkins", offline("in", monday, "06:44"))

@@ -92,6 +92,7 @@ func (s school) press(who int, page, value string) {
 
 // TestRightsOfEachDesk has the table of who may do what. Citra is in another class than the teacher's.
 func TestRightsOfEachDesk(t *testing.T) {
+	t.Parallel()
 	const friday = "2026-11-20"
 	note := func(user int, first, last string) string {
 		return fmt.Sprintf(`{"user_id":%d,"first":%q,"last":%q,"code":"sick"}`, user, first, last)
@@ -153,6 +154,7 @@ func TestRightsOfEachDesk(t *testing.T) {
 }
 
 func TestDutyEndsAtMidnightAlsoWithoutAQuorum(t *testing.T) {
+	t.Parallel()
 	for duty, part := range map[string]string{"front_desk": "/desk/board", "principal": "/dashboard/board?duty=true"} {
 		s := newSchool(t)
 		s.assignDuty(duty)
@@ -166,6 +168,7 @@ func TestDutyEndsAtMidnightAlsoWithoutAQuorum(t *testing.T) {
 }
 
 func TestWeeklyDutyAppliesOnItsWeekday(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, "/admin/duties", "user_id=2&kind=front_desk&weekday=2&first="+monday, http.StatusBadRequest)
 	s.form(adminID, "/admin/duties", "user_id=2&kind=front_desk&weekday=2&last=2026-12-01&first="+monday, http.StatusSeeOther)
@@ -180,6 +183,7 @@ func TestWeeklyDutyAppliesOnItsWeekday(t *testing.T) {
 }
 
 func TestDutyOfAFormerTeacherHasNoEffect(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("principal")
 	s.must(adminID, "PATCH /groups/1", `{"teachers":[]}`)
@@ -189,6 +193,7 @@ func TestDutyOfAFormerTeacherHasNoEffect(t *testing.T) {
 }
 
 func TestMyClassListsRequestsFirstAndUndoesEachTap(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /groups/1/join", `{"users":[5],"since":"2026-11-01"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-21","code":"present","reason":"x"}`)
@@ -214,6 +219,7 @@ func TestMyClassListsRequestsFirstAndUndoesEachTap(t *testing.T) {
 }
 
 func TestRequestThatWasWithdrawnMeanwhileIsNotApproved(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.form(aniID, "/history", "code=sick&first="+monday, http.StatusSeeOther)
 	path, body := s.buttonOf(s.page(teacherID, "/groups/1"), "approved")
@@ -223,6 +229,7 @@ func TestRequestThatWasWithdrawnMeanwhileIsNotApproved(t *testing.T) {
 }
 
 func TestButtonTakesEffectOnceAndReturnsOnlyToThisSite(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	body := "code=sick&first=" + monday + "&key=" + key1
 	for _, back := range []string{"//evil.test", "https://evil.test", `/\evil`} {
@@ -237,6 +244,7 @@ func TestButtonTakesEffectOnceAndReturnsOnlyToThisSite(t *testing.T) {
 }
 
 func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /groups/1/join", `{"users":[5],"since":"2026-11-01"}`)
 	s.checkInAt("07:00", aniID, "in")
@@ -266,6 +274,7 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 }
 
 func TestFrontDeskRecordsByHandAndPrintsASlip(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	s.must(adminID, "PUT /users/5/identifiers/nis", `{"value":"260005"}`)
@@ -287,6 +296,7 @@ func TestFrontDeskRecordsByHandAndPrintsASlip(t *testing.T) {
 }
 
 func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	s.must(adminID, "POST /groups/2/join", `{"users":[4],"since":"2026-11-01"}`)
@@ -299,6 +309,7 @@ func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
 }
 
 func TestFrontDeskFoldsWhatIsSettled(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "07:00")
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"sick"}`)
@@ -318,6 +329,7 @@ func TestFrontDeskFoldsWhatIsSettled(t *testing.T) {
 }
 
 func TestFrontDeskListsTeachersWhoAreNotThere(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	wantParts(t, s.page(adminID, "/desk"), "members of a department")
 	s.must(adminID, "POST /groups", `{"name":"Guru","kind":"department","members":[2]}`)
@@ -327,6 +339,7 @@ func TestFrontDeskListsTeachersWhoAreNotThere(t *testing.T) {
 }
 
 func TestFrontDeskChangesOnlyThePresentSession(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom(monday, splitDay)+`}`)
@@ -341,6 +354,7 @@ func TestFrontDeskChangesOnlyThePresentSession(t *testing.T) {
 }
 
 func TestEvacuationListHasEveryoneInside(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	want := func(list string) {
 		t.Helper()
@@ -369,6 +383,7 @@ func TestEvacuationListHasEveryoneInside(t *testing.T) {
 }
 
 func TestEvacuationListHasTheNightShift(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	hoursOn(monday, `[{"start":"18:00","end":"31:00"}]`)(s)
 	s.checkInAt("17:55", aniID, "in")
@@ -379,6 +394,7 @@ func TestEvacuationListHasTheNightShift(t *testing.T) {
 }
 
 func TestEvacuationListFollowsTheLatestSighting(t *testing.T) {
+	t.Parallel()
 	at := func(clock string) step { return func(s school) { s.setClock(monday, clock) } }
 	tap := func(clock, kind string) step { return func(s school) { s.checkInAt(clock, aniID, kind) } }
 	in, byHand := tap("07:00", "in"), correct(`"code":"present"`)
@@ -409,6 +425,7 @@ func TestEvacuationListFollowsTheLatestSighting(t *testing.T) {
 }
 
 func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	const today, earlier = "/people/3/days/" + monday, "/people/3/days/2026-11-19"
 	s.checkInAt("07:25", aniID, "in")
@@ -426,6 +443,7 @@ func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {
 }
 
 func TestFrontDeskSeesNothingOfOtherDays(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-17","code":"sick","text":"tifus"}`)
@@ -436,6 +454,7 @@ func TestFrontDeskSeesNothingOfOtherDays(t *testing.T) {
 }
 
 func TestPupilSeesTheOwnMonth(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	hoursOn("2026-11-03", splitDay)(s)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-03","session":1,"code":"sick"}`)
@@ -451,6 +470,7 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 }
 
 func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.form(aniID, "/history", "code=sick&first="+monday, http.StatusSeeOther)
 	seen := regexp.MustCompile(`name="seen" value="(\w+)"`).FindStringSubmatch(s.page(adminID, "/admin/params"))[1]
@@ -464,6 +484,7 @@ func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
 
 // The stream must wake the desks without revealing a fact, because a duty does not widen it.
 func TestStreamReportsOnlyTheIndexOfAForeignFact(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	desk := s.subscribe(teacherID, "topics=attendance,facts")

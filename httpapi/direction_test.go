@@ -42,6 +42,7 @@ func (s school) sendCard(key string, card int, more string) string {
 func readAt(clock string) string { return fmt.Sprintf(`,"client_time":%q`, local(monday, clock)) }
 
 func TestKioskFollowsTheScheduleOfTheHolder(t *testing.T) {
+	t.Parallel()
 	s := newTwoShifts(t)
 	for _, step := range []struct {
 		sent       string
@@ -73,6 +74,7 @@ func TestKioskFollowsTheScheduleOfTheHolder(t *testing.T) {
 }
 
 func TestNoteAfterAMoveLeavesTheDirectionAlone(t *testing.T) {
+	t.Parallel()
 	s := newTwoShifts(t)
 	hoursOn(tuesday, `[{"start":"07:00","end":"12:00"}]`)(s)
 	groupHours(2, `[{"start":"13:15","end":"17:45"}]`)(s)
@@ -86,6 +88,7 @@ func TestNoteAfterAMoveLeavesTheDirectionAlone(t *testing.T) {
 }
 
 func TestOwnPageOffersTheDirectionOfTheSchedule(t *testing.T) {
+	t.Parallel()
 	s := newTwoShifts(t)
 	s.checkInAt("06:55", aniID, "in")
 	for _, step := range []struct {
@@ -102,6 +105,7 @@ func TestOwnPageOffersTheDirectionOfTheSchedule(t *testing.T) {
 }
 
 func TestRetryOfACardGetsTheFirstDirection(t *testing.T) {
+	t.Parallel()
 	for _, level := range []uint32{attendance.DirectionLevel - 1, attendance.DirectionLevel} {
 		s := newTwoShifts(t)
 		s.setLevel(level)
@@ -124,6 +128,7 @@ func TestRetryOfACardGetsTheFirstDirection(t *testing.T) {
 }
 
 func TestQueuedCardFollowsTheScheduleAtItsDecision(t *testing.T) {
+	t.Parallel()
 	s := newTwoShifts(t)
 	s.setClock(monday, "12:30")
 	s.queue.set(func(q *fakeQueue) { q.queues = true })
@@ -154,6 +159,7 @@ func TestQueuedCardFollowsTheScheduleAtItsDecision(t *testing.T) {
 }
 
 func TestUnknownBadgeFollowsTheScheduleOfItsLaterHolder(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.pairKiosk()
 	w.addAfternoonClass()

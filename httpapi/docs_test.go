@@ -9,6 +9,7 @@ import (
 )
 
 func TestKeyOfTheDocumentedCheckInIsAccepted(t *testing.T) {
+	t.Parallel()
 	text, err := os.ReadFile("../docs/integrate/api.md")
 	if err != nil {
 		t.Fatal(err)

@@ -55,6 +55,7 @@ func linkedFiles(t *testing.T) (school, map[string][]byte) {
 }
 
 func TestPagesLinkFilesForSpreadsheets(t *testing.T) {
+	t.Parallel()
 	s, files := linkedFiles(t)
 	wantParts(t, string(files["recap.csv"]), "\ufeffNo;NIS;", `;"=""0000""";;Élodie Roux;`, `;"=""8-2""";`)
 	wantParts(t, string(files["records.csv"]), "\ufeffid;user_id;", `;"Budi;=1+1;x";`, `;"-6,175";"106,827";18;`)
@@ -124,6 +125,7 @@ func computed(cells []calcCell) (formulas []string) {
 }
 
 func TestDownloadsOpenRightInLibreOffice(t *testing.T) {
+	t.Parallel()
 	if _, err := exec.LookPath("soffice"); err != nil || os.Getenv("HADIR_LONG") != "1" {
 		t.Skip("runs with HADIR_LONG=1 and LibreOffice Calc")
 	}

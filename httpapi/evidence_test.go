@@ -27,6 +27,7 @@ func newCampus(t *testing.T) school {
 }
 
 func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		who                   int
 		body, json, csv, text string
@@ -56,12 +57,14 @@ func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 }
 
 func TestLocationIsUnknownWithoutAPlace(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	wantParts(t, string(s.must(aniID, "POST /checkins", `{"type":"in",`+inParis+`}`).body), `"evidence":{"place":"unknown"`)
 	wantParts(t, s.page(adminID, "/doubts"), "There is no area yet")
 }
 
 func TestDoubtsListTodaysCheckInsOutsideAndPupilsWhoAreNotInClass(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	s.must(citraID, "POST /checkins", `{"type":"in",`+inParis+`}`)
 	s.setClock(tuesday, "06:52")
@@ -86,6 +89,7 @@ func TestDoubtsListTodaysCheckInsOutsideAndPupilsWhoAreNotInClass(t *testing.T) 
 }
 
 func TestClaimFromBedIsFlaggedBeforeAndAfterItsReview(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	s.setClock(tuesday, "07:12")
 	s.must(aniID, "POST /checkins", `{"type":"in",`+atSchool+`}`)
@@ -96,6 +100,7 @@ func TestClaimFromBedIsFlaggedBeforeAndAfterItsReview(t *testing.T) {
 }
 
 func TestInvalidPlaceNamesItsField(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	for body, field := range map[string]string{
 		`"radius_m":100`: "",
@@ -115,6 +120,7 @@ func TestInvalidPlaceNamesItsField(t *testing.T) {
 }
 
 func TestPageCreatesACircleFromOnePointAndAPolygonFromSeveral(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	add := func(points string, status int) {
 		t.Helper()

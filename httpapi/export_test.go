@@ -6,8 +6,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/gorilla/mux"
-
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/pages"
@@ -57,11 +55,7 @@ func PlainPath(path string) string { return pathVariable.ReplaceAllString(path, 
 // RouteOf returns the operation of a request: its method and path in openapi.yaml, and that
 // path.
 func RouteOf(r *http.Request) (key, path string, found bool) {
-	var match mux.RouteMatch
-	if !fullRouter().Match(r, &match) || match.MatchErr != nil {
-		return "", "", false
-	}
-	m, _ := match.Handler.(methods)
+	m, _ := fullRouter().match(r)
 	row, known := m[r.Method]
 	if !known || row.Page {
 		return "", "", false
@@ -70,7 +64,7 @@ func RouteOf(r *http.Request) (key, path string, found bool) {
 	return row.Method + " " + path, path, true
 }
 
-var fullRouter = sync.OnceValue(func() *mux.Router { return newRouter(fullTable()) })
+var fullRouter = sync.OnceValue(func() router { return newRouter(fullTable()) })
 
 // Call is what a handler has read of a request, and what it did.
 type Call struct {

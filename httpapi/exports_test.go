@@ -76,6 +76,7 @@ func withExports(t *testing.T) (*world, *fakeExports) {
 }
 
 func TestExportStatus(t *testing.T) {
+	t.Parallel()
 	w, _ := withExports(t)
 	r := w.get(adminID, "/api/v1/export")
 	w.want(r, http.StatusOK, "")
@@ -99,6 +100,7 @@ func TestExportStatus(t *testing.T) {
 }
 
 func TestExportActions(t *testing.T) {
+	t.Parallel()
 	w, f := withExports(t)
 	before := w.node.proposals()
 	r := w.do(adminID, "POST", "/api/v1/export/reset", `{"target":"`+copyName+`","how":"empty"}`)
@@ -142,6 +144,7 @@ func TestExportActions(t *testing.T) {
 }
 
 func TestExportProblems(t *testing.T) {
+	t.Parallel()
 	w, f := withExports(t)
 	for _, tc := range []struct {
 		err    error
@@ -159,6 +162,7 @@ func TestExportProblems(t *testing.T) {
 }
 
 func TestOneVerificationAtATime(t *testing.T) {
+	t.Parallel()
 	w, f := withExports(t)
 	f.started, f.hold = make(chan struct{}), make(chan struct{})
 	token := w.tokenOf(adminID)
@@ -169,7 +173,7 @@ func TestOneVerificationAtATime(t *testing.T) {
 			r.Header.Set("Authorization", "Bearer "+token)
 			r.Header.Set("Content-Type", "application/json")
 			var response *http.Response
-			if response, err = http.DefaultClient.Do(r); err == nil {
+			if response, err = w.browser().Do(r); err == nil {
 				response.Body.Close() //nolint:errcheck // only the status matters
 				first <- response.StatusCode
 				return

@@ -12,6 +12,7 @@ import (
 )
 
 func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct{ path, create, change, want string }{
 		{"/schedules", `{"name":"A",` + weekFrom(monday, splitDay) + `}`, `{"name":"B"}`, `"name":"B","versions":[{"since":"2026-11-23"`},
 		{
@@ -80,6 +81,7 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 }
 
 func TestWhoMayEnterWhichFact(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	note := func(user int, first, more string) string {
 		return fmt.Sprintf(`{"user_id":%d,"first":%q,"code":"sick"%s}`, user, first, more)
@@ -131,6 +133,7 @@ func TestWhoMayEnterWhichFact(t *testing.T) {
 }
 
 func TestChangeOfAFactThatWasChangedMeanwhileIsRefused(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	seq, err := s.must(adminID, "GET /schedules/1", "").doc["seq"].(json.Number).Int64()
 	if err != nil {
@@ -150,6 +153,7 @@ func TestChangeOfAFactThatWasChangedMeanwhileIsRefused(t *testing.T) {
 }
 
 func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	week := func(sessions string) string { return `{` + weekFrom(monday, sessions) + `}` }
 	for _, c := range [][3]string{

@@ -111,6 +111,7 @@ func wantNone(t testing.TB, text string, parts ...string) {
 }
 
 func TestFirstOpeningShowsNothingAndCostsNothing(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	before := s.node.proposals()
 	for range 40 {
@@ -138,6 +139,7 @@ func TestFirstOpeningShowsNothingAndCostsNothing(t *testing.T) {
 }
 
 func TestWrongDigitsLockOnlyNewDevices(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	stranger, code := s.newParent(), anisLink.Code()
 	for _, want := range []string{"4 tries are left", "3 tries", "2 tries", "1 try is left", "This link is locked"} {
@@ -162,6 +164,7 @@ func TestWrongDigitsLockOnlyNewDevices(t *testing.T) {
 }
 
 func TestParallelTriesShareTheLimit(t *testing.T) {
+	t.Parallel()
 	s, _ := newFamily(t)
 	var all sync.WaitGroup
 	for i := range 40 {
@@ -178,6 +181,7 @@ func TestParallelTriesShareTheLimit(t *testing.T) {
 }
 
 func TestWithoutAQuorumOnlyKnownDevicesSeeTheChild(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
 	mother.open("/family?k="+anisLink.Code(), http.StatusOK, "Ani X-1")
@@ -191,6 +195,7 @@ func TestWithoutAQuorumOnlyKnownDevicesSeeTheChild(t *testing.T) {
 }
 
 func TestGuessedAndEndedLinksLookAlike(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	guess := "/family?k=" + strings.Repeat("z", 26) + "3"
 	guessed := mother.open(guess, http.StatusNotFound, "This link is not valid")
@@ -230,6 +235,7 @@ func TestGuessedAndEndedLinksLookAlike(t *testing.T) {
 }
 
 func TestDevicesEndWithTheirGuardiansNumber(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	s.addGuardian(aniID, "6285700001111")
 	seq := s.must(adminID, "GET /logs?before=9999&limit=1", "").doc["items"].([]any)[0].(map[string]any)["seq"]
@@ -247,6 +253,7 @@ func TestDevicesEndWithTheirGuardiansNumber(t *testing.T) {
 }
 
 func TestOnePhoneKeepsSeveralChildrenApart(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	s.want(s.send(adminID, "GET /users/5/guardian-link", ""), http.StatusNotFound, "not_found")
 	s.want(s.send(adminID, "POST /users/2/guardian-link", ""), http.StatusNotFound, "not_found")
@@ -259,6 +266,7 @@ func TestOnePhoneKeepsSeveralChildrenApart(t *testing.T) {
 }
 
 func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	s.form(adminID, "/admin/letterhead", "school_phone=call+us", http.StatusBadRequest)
 	s.form(adminID, "/admin/letterhead", "school_phone=(0266)+531-001", http.StatusSeeOther)
@@ -285,6 +293,7 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 }
 
 func TestGuardianIsNotToldAbsentWhileCheckInsMayBeMissing(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	mother.open(anisPage, http.StatusOK, "A Absent No arrival", "23 A 24", "A Absent 19 reached")
 	s.setIncomplete(incomplete.Queued)
@@ -294,6 +303,7 @@ func TestGuardianIsNotToldAbsentWhileCheckInsMayBeMissing(t *testing.T) {
 }
 
 func TestGuardianIsNotToldAbsentWhileTheMessageIsHeldBack(t *testing.T) {
+	t.Parallel()
 	for state, want := range map[attendance.NoticeState]string{
 		attendance.NoticeWaiting: "– Not known yet", attendance.NoticeDiscarded: "– Not known yet",
 		attendance.NoticeExpired: "– Not known yet", attendance.NoticeSent: "A Absent No arrival",
@@ -305,6 +315,7 @@ func TestGuardianIsNotToldAbsentWhileTheMessageIsHeldBack(t *testing.T) {
 }
 
 func TestTeacherOfAClubHasNoAccessToLinks(t *testing.T) {
+	t.Parallel()
 	s, _ := newFamily(t)
 	s.addTeacher(2, "2026-11-01")
 	club := s.must(adminID, "POST /groups", `{"name":"Pramuka","kind":"department","members":[3],"teachers":[7]}`)
@@ -319,6 +330,7 @@ func TestTeacherOfAClubHasNoAccessToLinks(t *testing.T) {
 }
 
 func TestGuardianSeesTheRunningNightAndBothSessions(t *testing.T) {
+	t.Parallel()
 	open := func(s school, words ...string) {
 		t.Helper()
 		s.addGuardian(aniID, anisPhone)
@@ -334,6 +346,7 @@ func TestGuardianSeesTheRunningNightAndBothSessions(t *testing.T) {
 }
 
 func TestLinkHasTheDomainOfTheSchool(t *testing.T) {
+	t.Parallel()
 	const origin = "https://absen.sekolah.example"
 	s, _ := newFamily(t, func(c *httpapi.Config) {
 		c.Address.Report = func() domain.Served { return domain.Served{DomainURL: origin} }
@@ -348,6 +361,7 @@ func TestLinkHasTheDomainOfTheSchool(t *testing.T) {
 }
 
 func TestGuardianRequestsLeave(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	request := "code=sick&text=Demam&first=" + monday
 	for _, key := range []string{key1, key1, key2} {
@@ -378,6 +392,7 @@ func TestGuardianRequestsLeave(t *testing.T) {
 }
 
 func TestRequestsOfGuardiansAreBounded(t *testing.T) {
+	t.Parallel()
 	s, mother := newFamily(t)
 	before := s.node.proposals()
 	for body, want := range map[string]string{
@@ -408,6 +423,7 @@ func TestRequestsOfGuardiansAreBounded(t *testing.T) {
 }
 
 func TestSlipsAreMadeOnceAndHaveNoNumber(t *testing.T) {
+	t.Parallel()
 	s, _ := newFamily(t)
 	const links = "/groups/1/links"
 	wantParts(t, s.page(teacherID, "/groups/1"), `href="`+links+`"`)
@@ -428,6 +444,7 @@ func TestSlipsAreMadeOnceAndHaveNoNumber(t *testing.T) {
 }
 
 func TestSecretOfALinkIsRecordedNowhere(t *testing.T) {
+	t.Parallel()
 	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
 	if err != nil {
 		t.Fatal(err)

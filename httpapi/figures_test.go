@@ -34,6 +34,7 @@ func newSchoolOfAllLetters(t *testing.T) school {
 }
 
 func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
+	t.Parallel()
 	s := newSchoolOfAllLetters(t)
 	const rest = " 1 Late 1 Sick 1 Excused 1 On school duty 2 Absent 0 Not here yet"
 	const apart = "Included above: 1 left"

@@ -57,6 +57,7 @@ func (s school) readCard(clock, kind, card string) string {
 }
 
 func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.assignDuty("front_desk")
@@ -80,6 +81,7 @@ func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
 }
 
 func TestCardLinkedOnALaterDayWaitsForAPerson(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "06:55")
 	r := s.must(deviceID, "POST /checkins", `{"type":"in","card":"51e69621","card_format":"hex_reversed"}`)
@@ -101,6 +103,7 @@ func TestCardLinkedOnALaterDayWaitsForAPerson(t *testing.T) {
 }
 
 func TestUnknownCardThatIsDeliveredAfterItsDayIsAReview(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.setClock(tuesday, "07:00")
@@ -109,6 +112,7 @@ func TestUnknownCardThatIsDeliveredAfterItsDayIsAReview(t *testing.T) {
 }
 
 func TestOnlyDevicesSendCards(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.giveCard(aniID, aniCard)
@@ -135,6 +139,7 @@ func TestOnlyDevicesSendCards(t *testing.T) {
 }
 
 func TestKioskShowsTheLetterOfEachCard(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.must(adminID, "PATCH /users/3", `{"name":"Ani Dewi Śari"}`)
@@ -160,6 +165,7 @@ func TestKioskShowsTheLetterOfEachCard(t *testing.T) {
 }
 
 func TestCardOfAKioskCountsAtItsOwnTime(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.giveCard(aniID, aniCard)
@@ -175,6 +181,7 @@ func TestCardOfAKioskCountsAtItsOwnTime(t *testing.T) {
 }
 
 func TestCardWaitsWithoutAQuorum(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.giveCard(aniID, aniCard)
@@ -189,6 +196,7 @@ func TestCardWaitsWithoutAQuorum(t *testing.T) {
 }
 
 func TestKioskOfAGroupFollowsItsScheduleAndKnowsItsCards(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk(2)
 	s.giveCard(aniID, aniCard)
@@ -202,6 +210,7 @@ func TestKioskOfAGroupFollowsItsScheduleAndKnowsItsCards(t *testing.T) {
 }
 
 func TestReaderLearnsItsFormatFromOneCard(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.giveCard(aniID, aniCard)
 	s.giveCard(budiID, "0x01020201")
@@ -224,6 +233,7 @@ func TestReaderLearnsItsFormatFromOneCard(t *testing.T) {
 }
 
 func TestEnrolmentTakesTheCardsOfAClassInOrder(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	turn := regexp.MustCompile(`<form class="card turn" method="post" action="([^"]*)"`)
 	lay := func(page, card string, status int) string {
@@ -246,6 +256,7 @@ func TestEnrolmentTakesTheCardsOfAClassInOrder(t *testing.T) {
 }
 
 func TestKioskTokenIsRefusedOnAnyOtherRoute(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	var open []string
 	for _, route := range w.routes() { // TestAuthorizationMatrix holds the server to this table

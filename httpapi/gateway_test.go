@@ -14,6 +14,7 @@ import (
 const gatewayForm = "url=http://127.0.0.1:1/&body=to%3D{phone}%26text%3D{text}&pause_seconds=5&language=id"
 
 func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
+	t.Parallel()
 	s, server := newSchool(t), gatewaytest.New(t)
 	const path, token = "/admin/gateway", "token-of-a-test"
 	settings := func(changes ...string) string {
@@ -61,6 +62,7 @@ func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
 }
 
 func TestGatewayIsSetAndTriedThroughTheAPI(t *testing.T) {
+	t.Parallel()
 	s, server := newSchool(t), gatewaytest.New(t)
 	s.want(s.send(adminID, "PUT /gateway", `{"preset":"other"}`), http.StatusBadRequest, "invalid_body")
 	s.want(s.send(adminID, "PUT /gateway", `{"preset":"fonnte"}`), http.StatusBadRequest, "invalid_body")

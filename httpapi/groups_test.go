@@ -44,6 +44,7 @@ func idList(from, to int) string {
 }
 
 func TestGroupList(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.do(adminID, "POST", "/api/v1/groups", `{"name":"Tata Usaha","kind":"department","members":[2,1]}`), http.StatusCreated, "")
 	for _, c := range []struct {
@@ -85,6 +86,7 @@ func (w *world) groupDoc(user int, id uint64) map[string]any {
 
 // A page of large groups ends early.
 func TestGroupListIsBounded(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.addStudents(t, 5000)
 	const groups = 6 // of 5 000 members: more than a page may have
@@ -112,6 +114,7 @@ func TestGroupListIsBounded(t *testing.T) {
 }
 
 func TestGroupChanges(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const body = `{"name":"X-3","kind":"class","members":[5,3,5],"teachers":[2]}`
 	r := w.doWithKey(adminID, "POST", "/api/v1/groups", key1, body)
@@ -173,6 +176,7 @@ func TestGroupChanges(t *testing.T) {
 
 // A group may be larger than one command. After an interruption the same key continues the request.
 func TestLargeGroupIsCompletedUnderItsKey(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.addStudents(t, 1100)
 	body := `{"name":"Semua","kind":"department","members":` + idList(101, 1100) + `,"teachers":[2]}`
@@ -232,6 +236,7 @@ func TestLargeGroupIsCompletedUnderItsKey(t *testing.T) {
 }
 
 func TestFullGroupAcceptsNoMembers(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.addStudents(t, attendance.MaxGroupMembers+1)
 	full := `{"name":"Semua","kind":"department","members":` + idList(1, attendance.MaxGroupMembers) + `}`

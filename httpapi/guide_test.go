@@ -11,6 +11,7 @@ import (
 var guideLink = regexp.MustCompile(`(?:href|src)="(/guide[^"#?]*)`)
 
 func TestGuideOpensWithoutSignIn(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for lang, heading := range map[string]string{"id": "Kartu dan kios", "en": "Cards and the kiosk"} {
 		b := w.browser()

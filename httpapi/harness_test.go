@@ -237,6 +237,7 @@ type world struct {
 	clock      *clocktest.Clock
 	api        *httpapi.API
 	url        string
+	transport  http.RoundTripper // its own, because each test server that closes also resets the default one
 	demo       *fakeDemo
 	watch      *fakeWatch
 	queue      *fakeQueue
@@ -426,7 +427,7 @@ func newWorld(t testing.TB, options ...func(*httpapi.Config)) *world {
 	server.Start()
 	t.Cleanup(server.Close)
 	t.Cleanup(func() { w.api.Close(context.Background()) })
-	w.url = server.URL
+	w.url, w.transport = server.URL, server.Client().Transport
 	return w
 }
 
@@ -501,7 +502,10 @@ func (w *world) do(user int, method, path, body string, header ...string) reply 
 			r.Header.Set(header[i], header[i+1])
 		}
 	}
-	client := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	client := &http.Client{
+		Transport:     w.transport,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
 	response, err := client.Do(r)
 	return read(w.t, response, err)
 }
@@ -558,5 +562,5 @@ func (w *world) browser() *http.Client {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return &http.Client{Jar: jar}
+	return &http.Client{Transport: w.transport, Jar: jar}
 }

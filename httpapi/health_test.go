@@ -16,6 +16,7 @@ import (
 )
 
 func TestHealth(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for _, prefix := range []string{"", "/api/v1"} {
 		if r := w.get(0, prefix+"/healthz"); r.StatusCode != http.StatusOK || string(r.body) != "ok\n" {
@@ -47,6 +48,7 @@ func TestHealth(t *testing.T) {
 }
 
 func TestRefusalMakesOnlyAnExcludedNodeUnready(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for excluded, status := range map[bool]int{false: http.StatusOK, true: http.StatusServiceUnavailable} {
 		refuse := func(s *cluster.Status) {
@@ -65,6 +67,7 @@ func TestRefusalMakesOnlyAnExcludedNodeUnready(t *testing.T) {
 }
 
 func TestMetrics(t *testing.T) {
+	t.Parallel()
 	m := metrics.New("1.2.3")
 	m.Committed(3, time.Millisecond)
 	m.Forwarded(time.Millisecond)
@@ -94,6 +97,7 @@ func TestMetrics(t *testing.T) {
 }
 
 func TestStallIsReported(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
 	b := w.browser()
 	postPage(w, b, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
@@ -132,6 +136,7 @@ func TestStallIsReported(t *testing.T) {
 }
 
 func TestDamageIsReported(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
 	b := w.browser()
 	postPage(w, b, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})

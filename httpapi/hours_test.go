@@ -42,6 +42,7 @@ func lenientHours(groups any) string {
 }
 
 func TestSpecialHoursNameWhoKeepsTheirOwn(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.addDepartment("Satpam", "2")
 	s.assignHours(`"group_id":1`, "13:00", "17:30")
@@ -67,6 +68,7 @@ func TestSpecialHoursNameWhoKeepsTheirOwn(t *testing.T) {
 }
 
 func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	club := s.addDepartment("Paduan", "2,3")
 	off := fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off","groups":[%v]}`, lastFriday, club)
@@ -97,6 +99,7 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 }
 
 func TestClubOfAnOlderLevelKeepsItsEffect(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	club := s.addDepartment("PKL", "3")
 	off := fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off","groups":[%v]}`, lastFriday, club)
@@ -113,6 +116,7 @@ func TestClubOfAnOlderLevelKeepsItsEffect(t *testing.T) {
 }
 
 func TestFrontDeskCannotChangeItsOwnLetter(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	staff := s.addDepartment("Guru", "2")
 	s.assignDuty("front_desk")
@@ -145,6 +149,7 @@ func TestFrontDeskCannotChangeItsOwnLetter(t *testing.T) {
 }
 
 func TestAdministratorKeepsOwnLettersOfDaysThatHaveBegun(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	staff := s.addDepartment("Guru", "1,2")
 	off := `{"name":"Rapat","first":%q,"last":%q,"kind":"off","groups":[%v]}`
@@ -163,6 +168,7 @@ func TestAdministratorKeepsOwnLettersOfDaysThatHaveBegun(t *testing.T) {
 }
 
 func TestCutOffMovesWithTheStartOfTodaysHours(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	const flood = "name=Banjir&session=1&date=" + monday + "&start=08:30&tolerance=10&end=14:15&absent_from="
 	wantParts(t, string(s.form(adminID, "/desk/hours", flood+"06:00", http.StatusBadRequest).body),
@@ -177,6 +183,7 @@ func TestCutOffMovesWithTheStartOfTodaysHours(t *testing.T) {
 }
 
 func TestHoursOfADayAreSetBeforeAttendanceCounts(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("08:05", aniID, "in")
 	s.must(adminID, "PATCH /settings", `{"counts_from":"undecided"}`)
@@ -187,6 +194,7 @@ func TestHoursOfADayAreSetBeforeAttendanceCounts(t *testing.T) {
 }
 
 func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("09:00", aniID, "in")
 	for _, path := range []string{"/admin/cards", "/admin/people/import"} {

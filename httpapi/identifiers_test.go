@@ -15,6 +15,7 @@ func (w *world) putIdentifier(user int, kind, value string) reply {
 }
 
 func TestUsersSignInWithAnyNameOrNumberButNoCard(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for i, kind := range attendance.IdentifierKinds()[1:] {
 		value := fmt.Sprint("100000000", i)
@@ -33,6 +34,7 @@ func TestUsersSignInWithAnyNameOrNumberButNoCard(t *testing.T) {
 }
 
 func TestUserNeedsNoEmailAddress(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const dewi = `{"name":"Dewi","role":"student","sex":"female","password":"kata-sandi",` +
 		`"identifiers":[{"kind":"card","value":"563537489"},{"kind":"nis","value":"007"}]}`
@@ -49,6 +51,7 @@ func TestUserNeedsNoEmailAddress(t *testing.T) {
 }
 
 func TestInvalidIdentifiersChangeNothing(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.putIdentifier(aniID, "shoe", "1"), http.StatusNotFound, "not_found")
 	w.want(w.putIdentifier(99, "nis", "1"), http.StatusNotFound, "not_found")
@@ -71,6 +74,7 @@ func TestInvalidIdentifiersChangeNothing(t *testing.T) {
 }
 
 func TestUsersAreFoundByIdentifierWithinTheScope(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.putIdentifier(aniID, "nis", "100"), http.StatusOK, "")
 	w.want(w.putIdentifier(citraID, "nis", "1001"), http.StatusOK, "")
@@ -94,6 +98,7 @@ func TestUsersAreFoundByIdentifierWithinTheScope(t *testing.T) {
 }
 
 func TestFormsSetAndRemoveIdentifiers(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	page := w.wantDone(w.postForm(adminID, "/admin/people", "name=Dewi&role=student&email=&nis=3&card=17"), "/admin/people/7", "created")
 	wantParts(t, page, `value="0000000017"`)

@@ -119,6 +119,7 @@ func pupils(n int) string {
 }
 
 func TestImportCreatesEachClassOnce(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	r := w.importFile(pupils(2000)+",1,XI-9\n", "")
 	if r.Created != 2000 || r.Errors != 1 || r.Items[2000].Line != 2002 || fmt.Sprint(r.NewGroups) != "[XI-1 XI-2 XI-3 XI-4]" {
@@ -142,6 +143,7 @@ func TestImportCreatesEachClassOnce(t *testing.T) {
 var mistyped string
 
 func TestImportRefusesEachMistypedRow(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	w.node.setUpAll(t, attendance.PutGroup{Name: "OSIS", Kind: attendance.Class}, attendance.PutGroup{Name: "osis", Kind: attendance.Class})
 	r := w.importFile(mistyped+"Ren\xe9;1\nSari;2;;;;;Osis\n", "")
@@ -170,6 +172,7 @@ func TestImportRefusesEachMistypedRow(t *testing.T) {
 }
 
 func TestImportMovesPeopleOnItsDay(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	w.node.setUp(t, attendance.PutGroup{Name: "Pramuka", Kind: attendance.Department, AddMembers: []uint64{aniID}})
 	// The format of an Indonesian spreadsheet.
@@ -190,6 +193,7 @@ func TestImportMovesPeopleOnItsDay(t *testing.T) {
 }
 
 func TestImportMatchesByDapodikThenNISNThenNIS(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	for _, step := range [][2]string{
 		{"Dewi,,,1\nEka,,0099001020,2", "created, created"},
@@ -208,6 +212,7 @@ func TestImportMatchesByDapodikThenNISNThenNIS(t *testing.T) {
 }
 
 func TestMistypedNumberTakesNoAccountOver(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	for _, user := range []int{adminID, teacherID, goneID} {
 		w.want(w.putIdentifier(user, "nip", fmt.Sprint(user)), http.StatusOK, "")
@@ -220,6 +225,7 @@ func TestMistypedNumberTakesNoAccountOver(t *testing.T) {
 }
 
 func TestCompleteListEndsClassesAndSparesTheNextYear(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	w.importFile("name,nip,role,class\nDewi,1,teacher,X-2", "on="+w.day(9))
 	const file = "name,email,class\nGuru,guru@sekolah.test,"
@@ -229,6 +235,7 @@ func TestCompleteListEndsClassesAndSparesTheNextYear(t *testing.T) {
 }
 
 func TestImportReportsAPlannedClassThatItReplaces(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	const ani = "name,email,class\nAni,ani@sekolah.test,"
 	w.wantOutcomes(w.importFile(ani+"XI-1", "on="+w.day(9)), "moved class")
@@ -237,6 +244,7 @@ func TestImportReportsAPlannedClassThatItReplaces(t *testing.T) {
 }
 
 func TestUnreadSheetKeepsTheMissingActive(t *testing.T) {
+	t.Parallel()
 	w, book := newImportWorld(t), excelize.NewFile()
 	var file strings.Builder
 	_, err := book.NewSheet("X-2")
@@ -253,6 +261,7 @@ func TestUnreadSheetKeepsTheMissingActive(t *testing.T) {
 }
 
 func TestImportDeactivatesTheMissingOfItsRoles(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	w.clock.Advance(24 * time.Hour)
 	const query, file = "deactivate_missing=true", "name,email\nAni,ani@sekolah.test\nCitra,citra@sekolah.test\n"
@@ -274,6 +283,7 @@ func TestImportDeactivatesTheMissingOfItsRoles(t *testing.T) {
 }
 
 func TestImportSetsAndGeneratesPasswords(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	const file = "name,email,nis,password\nAni,ani@sekolah.test,,kata-sandi\nBudi,budi@sekolah.test\nDewi,,1\nAdmin,admin@sekolah.test"
 	replaced := w.importFile(file+",,kata-sandi", "replace_passwords=true")
@@ -296,6 +306,7 @@ func TestImportSetsAndGeneratesPasswords(t *testing.T) {
 }
 
 func TestSecondImportKeepsThePasswordsThatPeopleHaveChosen(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	const file = "name,nis,password\nDewi,1,kata-sandi\n"
 	dewi := w.importFile(file, "").Items[0].ID
@@ -325,6 +336,7 @@ func TestSecondImportKeepsThePasswordsThatPeopleHaveChosen(t *testing.T) {
 }
 
 func TestOnlyTheColumnClassMoves(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	const header = "name,email,class,groups\n"
 	const ani, guru = header + "Ani,ani@sekolah.test,", header + "Guru,guru@sekolah.test,"
@@ -350,6 +362,7 @@ func TestOnlyTheColumnClassMoves(t *testing.T) {
 }
 
 func TestInvalidImportFiles(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	w.tokenOf(adminID)
 	long := "name,email,role\n" + strings.Repeat("A,a@b.test,student\n", 50_001)
@@ -388,6 +401,7 @@ func TestInvalidImportFiles(t *testing.T) {
 }
 
 func TestOnlyADryRunWorksWithoutAQuorum(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
 	r := w.send(pupils(1), "")
@@ -400,6 +414,7 @@ func TestOnlyADryRunWorksWithoutAQuorum(t *testing.T) {
 
 // The response to one command is lost, and then the quorum. This is tried at every command.
 func TestInterruptedImportContinuesWithTheSamePasswords(t *testing.T) {
+	t.Parallel()
 	const commands = 2 + 2*2 + 2 + 3 // users, new classes with a member, old classes left, deactivations
 	for lost := 1; lost <= commands; lost++ {
 		w := newImportWorld(t)
@@ -431,6 +446,7 @@ func TestInterruptedImportContinuesWithTheSamePasswords(t *testing.T) {
 
 // Errors that only the state machine detects are also reported for their row.
 func TestImportReportsRejectedRows(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	w.node.addStudents(t, attendance.MaxGroupMembers)
 	full := `{"name":"Penuh","kind":"department","members":` + idList(1, attendance.MaxGroupMembers) + `}`
@@ -460,6 +476,7 @@ func (w importWorld) upload(body string) reply {
 }
 
 func TestImportPageChecksAppliesAndPrints(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	checked := w.upload(upload(mistyped+"Sari;;;7;;guru;X-1\n", "passwords", "missing")).Header.Get("Location")
 	if r := w.get(adminID, checked); r.Header.Get("Refresh") == "" {
@@ -495,6 +512,7 @@ func TestImportPageChecksAppliesAndPrints(t *testing.T) {
 }
 
 func TestImportPageExplainsInvalidUploads(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	for _, c := range []struct {
 		body, text string

@@ -39,6 +39,7 @@ func (w importWorld) addPupil(name string, kind attendance.IdentifierKind, value
 }
 
 func TestChangedNumberMakesNoSecondPerson(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	for _, step := range [][2]string{
 		{"Dedi,00123\nEka,2627.010\nFani,261108\nGita,77", "created, created, created, created"},
@@ -63,6 +64,7 @@ func TestChangedNumberMakesNoSecondPerson(t *testing.T) {
 }
 
 func TestPeopleWithAnyStoredIdentifierAreMatched(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	for i, c := range []struct {
 		kind          attendance.IdentifierKind
@@ -103,6 +105,7 @@ func TestPeopleWithAnyStoredIdentifierAreMatched(t *testing.T) {
 }
 
 func TestInvalidOptionalCellIsAWarning(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	r := w.importFile("nama;nis;nisn;email;kartu;kelas;grup\n"+
 		"Dewi;1;123;tu@sekolah.test;;X-1\nEka;2;#N/A;tu@sekolah.test;;10-1\nFani;3.001;;guru@sekolah.test;xyz;X-1\n"+
@@ -126,6 +129,7 @@ func TestInvalidOptionalCellIsAWarning(t *testing.T) {
 }
 
 func TestListOfTeachersTouchesNoPupil(t *testing.T) {
+	t.Parallel()
 	const complete = "deactivate_missing=true"
 	w := newImportWorld(t)
 	r := w.importFile("Daftar Guru\nNo;Nama;NUPTK;NIP;Email;Tugas Tambahan\n"+
@@ -155,6 +159,7 @@ func TestListOfTeachersTouchesNoPupil(t *testing.T) {
 }
 
 func TestOnlyACompleteListDeactivatesLeavers(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	const file = "nama,email,status\nAni,ani@sekolah.test,Lulus\nAni,ani@sekolah.test,Aktif\n" +
 		"Budi,budi@sekolah.test,Tidak Aktif\nCitra,citra@sekolah.test,Cuti\nDewi,dewi@sekolah.test,Pindah"
@@ -168,6 +173,7 @@ func TestOnlyACompleteListDeactivatesLeavers(t *testing.T) {
 }
 
 func TestHeadingGivesPupilsTheirClass(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	const list = "\nnama,email\nAni,ani@sekolah.test"
 	w.wantOutcomes(w.importFile("Daftar Siswa Kelas X"+list, ""), "unchanged")
@@ -180,6 +186,7 @@ func TestHeadingGivesPupilsTheirClass(t *testing.T) {
 }
 
 func TestImportTakesAStatedMapping(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	const file = "Anak,Kode,Email,Kode\nDewi,7,x@sekolah.test,X-1\n"
 	columns := func(object string) string { return "columns=" + url.QueryEscape(object) }
@@ -218,6 +225,7 @@ func (w importWorld) preview(file string, fields ...string) string {
 }
 
 func TestPreviewChangesTheMeaningOfColumns(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	page := w.preview("Sekolah Contoh\nAnak,Kode,Sandi\nDewi,7,rahasia-sekali\n")
 	body := w.wantPage(w.get(adminID, page), http.StatusOK, "perlu kolom nama", "Dewi", `name="column-1"`)
@@ -239,6 +247,7 @@ func TestPreviewChangesTheMeaningOfColumns(t *testing.T) {
 }
 
 func TestDeactivatingAFifthNeedsASecondConfirmation(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t) // It has five active people.
 	const ani, budi = "nama,email\nAni,ani@sekolah.test\n", "Budi,budi@sekolah.test\n"
 	fifth := w.preview(ani+budi, "deactivate_missing", "on")
@@ -261,6 +270,7 @@ func TestDeactivatingAFifthNeedsASecondConfirmation(t *testing.T) {
 }
 
 func TestTemplateHasTextCellsAndKnownTitles(t *testing.T) {
+	t.Parallel()
 	w := newImportWorld(t)
 	for _, lang := range []string{"id", "en"} {
 		file := w.do(adminID, "GET", "/admin/people/import/template", "", "Accept-Language", lang).body

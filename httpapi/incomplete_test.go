@@ -32,6 +32,7 @@ func (s school) linesOf(file []byte) [][]string {
 }
 
 func TestPagesSayThatCheckInsMayBeMissing(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	display := s.browser()
@@ -65,6 +66,7 @@ func TestPagesSayThatCheckInsMayBeMissing(t *testing.T) {
 }
 
 func TestResponsesAndFilesSayThatCheckInsMayBeMissing(t *testing.T) {
+	t.Parallel()
 	w, jobs := newJobsWorld(t)
 	s := school{w}
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)
@@ -111,6 +113,7 @@ func TestResponsesAndFilesSayThatCheckInsMayBeMissing(t *testing.T) {
 }
 
 func TestPageAsksBeforeItClosesAnIncompleteMonth(t *testing.T) {
+	t.Parallel()
 	s := newNovember(t)
 	s.setIncomplete(incomplete.NodeAway)
 	asked := s.form(adminID, "/recap?"+november, "", http.StatusConflict)

@@ -119,6 +119,7 @@ func newJobsWorld(t *testing.T) (*world, *fakeJobs) {
 
 // The report equals the CSV file of the list, and is from one snapshot.
 func TestReportEqualsTheList(t *testing.T) {
+	t.Parallel()
 	w, f := newJobsWorld(t)
 	for i, user := range []int{aniID, budiID, citraID} {
 		w.want(w.checkIn(user, fmt.Sprintf("01930000-0000-7000-8000-00000000090%d", i), checkInBody), http.StatusCreated, "")
@@ -177,6 +178,7 @@ func TestReportEqualsTheList(t *testing.T) {
 }
 
 func TestJobProblems(t *testing.T) {
+	t.Parallel()
 	w, f := newJobsWorld(t)
 	for _, c := range []struct {
 		err    error
@@ -208,6 +210,7 @@ func TestJobProblems(t *testing.T) {
 
 // The owner gets the progress on any node.
 func TestJobProgress(t *testing.T) {
+	t.Parallel()
 	w, f := newJobsWorld(t)
 	c := w.subscribe(adminID, "topics=progress")
 	c.next("hello")

@@ -49,6 +49,7 @@ func withJournal(t testing.TB) (w *world, j *journal.Journal, own *store.Node) {
 
 // The journal has rejected requests, failed sign-ins and replays. Decisions are events instead.
 func TestJournalHasRejectedRequests(t *testing.T) {
+	t.Parallel()
 	w, journal, _ := withJournal(t)
 	w.tokenOf(aniID)
 	w.tokenOf(adminID)
@@ -132,6 +133,7 @@ func TestJournalHasRejectedRequests(t *testing.T) {
 
 // A node without a journal serves an empty one.
 func TestMissingJournalIsEmpty(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.signIn("x@y", "z"), http.StatusUnauthorized, "unauthenticated")
 	r := w.get(adminID, "/api/v1/journal")
@@ -142,6 +144,7 @@ func TestMissingJournalIsEmpty(t *testing.T) {
 
 // The limit keeps one user from filling the log. Other users are not affected.
 func TestCheckInsOfAUserAreLimited(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	token := w.tokenOf(aniID)
@@ -177,6 +180,7 @@ func TestCheckInsOfAUserAreLimited(t *testing.T) {
 // 1 500 people behind one address check in within 60 seconds. Each request is sent twice, as after a
 // lost response, and none is rejected.
 func TestSchoolBehindOneAddressIsNotLimited(t *testing.T) {
+	t.Parallel()
 	w, _, _ := withJournal(t)
 	w.clock.Freeze()
 	const crowd = 1_500
@@ -230,6 +234,7 @@ func TestSchoolBehindOneAddressIsNotLimited(t *testing.T) {
 }
 
 func TestBrokenJournalStopsNoRequest(t *testing.T) {
+	t.Parallel()
 	var log bytes.Buffer
 	own, err := store.OpenNode(filepath.Join(scratch.Dir(t), "node.db"), rand.Reader)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 )
 
 func TestRecapOfTheFrontDeskHasOnlyTheNumbersOfItsOwnPupils(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	for _, user := range []int{aniID, citraID} {
 		s.must(adminID, fmt.Sprintf("PUT /users/%d/identifiers/nis", user), fmt.Sprintf(`{"value":"7710%d"}`, user))
@@ -27,6 +28,7 @@ func TestRecapOfTheFrontDeskHasOnlyTheNumbersOfItsOwnPupils(t *testing.T) {
 }
 
 func TestDeviceGetsOnlyTheCoordinatesThatItHasSent(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	own, duplicate := uuid.NewString(), uuid.NewString()
 	s.do(aniID, "POST", "/api/v1/checkins", `{"type":"in",`+inBed+`}`, "Idempotency-Key", own)
@@ -42,6 +44,7 @@ func TestDeviceGetsOnlyTheCoordinatesThatItHasSent(t *testing.T) {
 }
 
 func TestArrivalWithoutEvidenceLongBeforeSchoolIsDoubtful(t *testing.T) {
+	t.Parallel()
 	const vague = `"latitude":-6.2109,"longitude":106.8451,"accuracy_m":3000`
 	s := newSchool(t)
 	s.must(adminID, "POST /places", campus)

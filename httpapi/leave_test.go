@@ -20,6 +20,7 @@ func (s school) wantWords(who int, path string, parts ...string) {
 }
 
 func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.form(aniID, "/history", "code=excused&from=10:00&until=07:00&first="+monday, http.StatusBadRequest)
 	s.form(aniID, "/history", "code=excused&from=07:00&until=10:00&first="+monday, http.StatusSeeOther)
@@ -44,6 +45,7 @@ func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 }
 
 func TestDeskSendsAPupilHomeOnce(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	s.checkInAt("06:55", citraID, "in")
@@ -67,6 +69,7 @@ func TestDeskSendsAPupilHomeOnce(t *testing.T) {
 }
 
 func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("06:55", aniID, "in")
 	s.setClock(monday, "09:00")
@@ -94,6 +97,7 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 }
 
 func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:30")
 	wantParts(t, s.page(teacherID, "/groups/1/notes"), `"pick.3" value="on" checked`, `"pick.4" value="on" checked`)
@@ -123,6 +127,7 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 }
 
 func TestPupilsDayExtendsAnOldNote(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-02","last":"2026-11-23","code":"sick"}`)
 	wantParts(t, s.page(teacherID, aniToday), `id="end-1-last" name="last" type="date" value="2026-11-23"`)

@@ -23,6 +23,7 @@ func (w *world) uploadLogo(file string) reply {
 }
 
 func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	var file bytes.Buffer
 	if err := png.Encode(&file, image.NewNRGBA(image.Rect(0, 0, 500, 250))); err != nil {
@@ -61,6 +62,7 @@ func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
 }
 
 func TestLetterheadAndPrincipalStandOnTheRecap(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("principal")
 	const sheet = "/recap?group_id=1&view=totals&from=" + monday + "&to=" + monday

@@ -14,6 +14,7 @@ import (
 
 // Users see their own records by day, in pages.
 func TestHistoryPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	_, page := getPage(w, w.signedIn(aniID), "/history")
 	wantParts(t, page, "Riwayat saya", "Absen pertama akan muncul di sini.")
@@ -40,6 +41,7 @@ func TestHistoryPage(t *testing.T) {
 
 // Teachers see who is present in their own groups only.
 func TestGroupPages(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(citraID, key2, checkInBody), http.StatusCreated, "")
@@ -72,6 +74,7 @@ func TestGroupPages(t *testing.T) {
 }
 
 func TestDashboardHasOneCellForEachPupil(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.setUp(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class, AddMembers: []uint64{aniID, budiID, citraID, goneID}})
 	w.node.setUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{teacherID}})
@@ -99,6 +102,7 @@ func TestDashboardHasOneCellForEachPupil(t *testing.T) {
 }
 
 func TestDashboardWithoutClasses(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.setUpAll(t, attendance.DeleteGroup{GroupID: 1}, attendance.DeleteGroup{GroupID: 2})
 	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "Buat kelas")
@@ -110,6 +114,7 @@ func TestDashboardWithoutClasses(t *testing.T) {
 }
 
 func TestFiguresListTheirPeople(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(citraID, key1, checkInBody), http.StatusCreated, "")
@@ -127,6 +132,7 @@ func TestFiguresListTheirPeople(t *testing.T) {
 
 // A phone caches this page, so it must be the same for all users.
 func TestOfflinePageHasNoPersonalData(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r, page := getPage(w, w.signedIn(aniID), "/offline")
 	wantParts(t, page, `data-user="0"`, "Tanpa internet")

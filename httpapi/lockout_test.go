@@ -34,6 +34,7 @@ func (w *world) guesses(n int, login string, header ...string) (checked int) {
 }
 
 func TestOnePhoneCannotLockTheSchoolOut(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	own, shared := w.knownBrowser(adminID), w.knownBrowser(aniID)
@@ -56,6 +57,7 @@ func TestOnePhoneCannotLockTheSchoolOut(t *testing.T) {
 }
 
 func TestMoreNamesOrCookiesGiveNoMoreGuesses(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	w.node.setUp(t, attendance.PutUser{UserID: aniID, Identifiers: []attendance.Identifier{{Kind: attendance.NIS, Value: "77"}}})
@@ -77,6 +79,7 @@ func TestMoreNamesOrCookiesGiveNoMoreGuesses(t *testing.T) {
 }
 
 func TestWholeSchoolSignsInFromOneAddress(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	hash, err := hashPassword()

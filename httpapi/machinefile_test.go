@@ -6,6 +6,7 @@ import (
 )
 
 func TestLineOfAFileCountsOnceByAnyWay(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(tuesday, "08:00")
 	w.touch(tuesday, "06:50", "14")
@@ -58,6 +59,7 @@ func (w wall) storeFile(file, choices string) string {
 }
 
 func TestLineOfAFileNeverWaitsWithoutItsShift(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(tuesday, "09:00")
 	w.touch("2026-11-02", "07:55", "13")
@@ -73,6 +75,7 @@ func TestLineOfAFileNeverWaitsWithoutItsShift(t *testing.T) {
 }
 
 func TestPaddedPINOfAFileWaitsForNobodyElse(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(tuesday, "09:00")
 	w.setPIN(budiID, "00000013")

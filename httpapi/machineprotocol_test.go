@@ -39,6 +39,7 @@ func (w wall) wantWords(parts ...string) {
 }
 
 func TestEachFirmwareIsAskedOnceForItsMemory(t *testing.T) {
+	t.Parallel()
 	for _, firmware := range []machinetest.Firmware{machinetest.Old, machinetest.Current, machinetest.AccessControl} {
 		w := newWall(t).add()
 		w.Firmware = firmware
@@ -87,6 +88,7 @@ func (w wall) request(method, target, body string) string {
 }
 
 func TestRequestForTheMemorySurvivesALostHandshake(t *testing.T) {
+	t.Parallel()
 	for _, confirms := range []bool{true, false} {
 		w := newWall(t).add()
 		w.setClock(monday, "08:00")
@@ -114,6 +116,7 @@ func TestRequestForTheMemorySurvivesALostHandshake(t *testing.T) {
 }
 
 func TestInterruptedUploadKeepsTheRealLines(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(tuesday, "06:00")
 	first, second := "14\t"+tuesday+" 06:55:00\t0\n", "13\t"+tuesday+" 06:55:01\t0\n"
@@ -127,6 +130,7 @@ func TestInterruptedUploadKeepsTheRealLines(t *testing.T) {
 }
 
 func TestMachineFromBelowTheLevelIsAskedOnlyOnDemand(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.touch("2026-11-02", "06:55", "13")
 	w.upload()
@@ -152,6 +156,7 @@ func TestMachineFromBelowTheLevelIsAskedOnlyOnDemand(t *testing.T) {
 }
 
 func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.Firmware = machinetest.AccessControl
 	w.setClock(tuesday, "06:56")
@@ -176,6 +181,7 @@ func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {
 }
 
 func TestLinesOfAFastClockAreShiftedAndCountOnce(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.touch("2026-11-02", "06:55", "13")
 	w.setClock(tuesday, "06:55")
@@ -214,6 +220,7 @@ func TestLinesOfAFastClockAreShiftedAndCountOnce(t *testing.T) {
 }
 
 func TestLineSentAheadDoesNotSwallowTheRealOne(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		between func(wall)
 		sentAt  string
@@ -255,6 +262,7 @@ func (w wall) status(from, serial string) string {
 }
 
 func TestGuessesAreLimitedAndAMachineIsBoundToItsAddress(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	const home, guesser = "192.168.9.20", "192.168.9.66"
 	want := func(from, serial, status string) {

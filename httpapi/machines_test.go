@@ -132,6 +132,7 @@ func (w wall) work() {
 }
 
 func TestFiftyEightLinesSent15TimesAre58Decisions(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "08:00")
 	w.restart()
@@ -153,6 +154,7 @@ func TestFiftyEightLinesSent15TimesAre58Decisions(t *testing.T) {
 }
 
 func TestThirtyThousandOldLinesAreOneBundle(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")
 	for i := range 30_000 {
@@ -173,6 +175,7 @@ func TestThirtyThousandOldLinesAreOneBundle(t *testing.T) {
 }
 
 func TestUploadContinuesAfterATimeout(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")
 	for i := range 100 {
@@ -205,6 +208,7 @@ func TestUploadContinuesAfterATimeout(t *testing.T) {
 }
 
 func TestAcceptedBundleCountsAtItsOwnTimes(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")
 	for _, l := range [][3]string{
@@ -242,6 +246,7 @@ func TestAcceptedBundleCountsAtItsOwnTimes(t *testing.T) {
 }
 
 func TestDecisionLeavesLinesThatArrivedAfterThePage(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.touch("2026-11-02", "06:55", "13")
 	w.upload()
@@ -258,6 +263,7 @@ func TestDecisionLeavesLinesThatArrivedAfterThePage(t *testing.T) {
 }
 
 func TestUnknownMachineIsListedAndGetsNoOK(t *testing.T) {
+	t.Parallel()
 	w := newWall(t)
 	w.setClock(monday, "07:20")
 	w.touch(monday, "06:55", "13")
@@ -286,6 +292,7 @@ func TestUnknownMachineIsListedAndGetsNoOK(t *testing.T) {
 }
 
 func TestSerialNumberOpensOnlyTheListenerForMachines(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	for _, bearer := range []string{serial, "machine " + serial, "hd1." + serial} {
 		w.want(w.do(0, "POST", "/api/v1/checkins", `{"type":"in","user_id":3}`, "Authorization", "Bearer "+bearer), http.StatusUnauthorized, "unauthenticated")
@@ -303,6 +310,7 @@ func TestSerialNumberOpensOnlyTheListenerForMachines(t *testing.T) {
 }
 
 func TestHandshakeSetsTheClockAndOtherTablesAreDiscarded(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.poll() // else the request for its memory stays open
 	w.setClock(monday, "07:30")
@@ -346,6 +354,7 @@ func TestHandshakeSetsTheClockAndOtherTablesAreDiscarded(t *testing.T) {
 }
 
 func TestScheduleOfTheHolderDecidesTheDirection(t *testing.T) {
+	t.Parallel()
 	for direction, want := range map[string]string{"schedule": "in out in out", "button": "in in out in"} {
 		w := newWall(t)
 		w.must(adminID, "POST /tokens", fmt.Sprintf(`{"name":"Lobi","scope":"machine","serial":%q,"direction":%q}`, serial, direction))
@@ -370,6 +379,7 @@ func TestScheduleOfTheHolderDecidesTheDirection(t *testing.T) {
 }
 
 func TestFrontDeskLinksAnUnknownPIN(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.assignDuty("front_desk")
 	w.setClock(monday, "06:55")
@@ -388,6 +398,7 @@ func TestFrontDeskLinksAnUnknownPIN(t *testing.T) {
 }
 
 func TestOKNeedsEveryLineOnADiskAndTheStampNeedsDecisions(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")
 	w.touch(monday, "06:55", "13")

@@ -11,6 +11,7 @@ import (
 )
 
 func TestRemoveAServer(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	remove := func(body string) reply { return w.do(adminID, "POST", "/api/v1/cluster/remove", body) }
 	before := w.node.proposals()
@@ -44,6 +45,7 @@ func TestRemoveAServer(t *testing.T) {
 }
 
 func TestFullDiskIsReported(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.set(func(n *fakeNode) {
 		n.proposeErr = fmt.Errorf("%w: 3 MiB", cluster.ErrDiskLow)

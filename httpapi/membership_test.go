@@ -29,6 +29,7 @@ func (w *world) wantMembers(ahead attendance.Day, lists ...string) {
 }
 
 func TestPromotionKeepsOldListsAndIsUndoneOnce(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	body := fmt.Sprintf(`{"from":1,"to":2,"on":%q,"except":[4]}`, w.day(1))
 	for range 2 {
@@ -50,6 +51,7 @@ func TestPromotionKeepsOldListsAndIsUndoneOnce(t *testing.T) {
 }
 
 func TestTeacherLosesRightsWhenTheDayBegins(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for group, body := range map[string]string{
 		"1": fmt.Sprintf(`{"users":[2],"as_teachers":true,"since":%q,"until":%q}`, w.day(0), w.day(2)),
@@ -70,6 +72,7 @@ func TestTeacherLosesRightsWhenTheDayBegins(t *testing.T) {
 }
 
 func TestInvalidDatedChangesAreNotProposed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for _, c := range []struct{ path, body, field string }{
 		{"promote", `{"from":1,"to":2}`, "on"},
@@ -91,6 +94,7 @@ func TestInvalidDatedChangesAreNotProposed(t *testing.T) {
 }
 
 func TestPromotionPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const path = "/admin/promotion"
 	w.node.setUpAll(t, attendance.PutGroup{GroupID: 2, Name: "XI-1"}, attendance.PutGroup{Name: "XII-1", Kind: attendance.Class})

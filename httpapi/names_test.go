@@ -46,6 +46,7 @@ func reversed(names []string) []string {
 }
 
 func TestEveryListHasOneOrderOfNames(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "07:05")
 	pupils := []string{"adi nugraha", "Ahmad Fauzi", "ANDI SAPUTRA", "Élodie Roux", "Mahmud", "Ma'ruf", "ZAKI AKBAR"}
@@ -72,6 +73,7 @@ func TestEveryListHasOneOrderOfNames(t *testing.T) {
 }
 
 func TestPagesByNameHaveEveryoneOnce(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	var bodies []attendance.Body
 	var want []string
@@ -98,6 +100,7 @@ func TestPagesByNameHaveEveryoneOnce(t *testing.T) {
 }
 
 func TestSearchFindsActivePeopleFirstAndAlways(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	s.setClock(monday, "07:05")

@@ -39,6 +39,7 @@ func (s school) wantNights(user int, want string) {
 }
 
 func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
+	t.Parallel()
 	s := newNightSchool(t)
 	const night = "Session of Monday, 23 November 2026, 22:00–06:00"
 	s.wantRows(teacherID, "/groups/1",
@@ -66,6 +67,7 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 }
 
 func TestCountersKeepThePeopleOfTheNight(t *testing.T) {
+	t.Parallel()
 	s := newNightSchool(t)
 	want := func(who int, people string) {
 		t.Helper()
@@ -83,6 +85,7 @@ func TestCountersKeepThePeopleOfTheNight(t *testing.T) {
 }
 
 func TestArrivalAfterMidnightIsLateForTheRunningNight(t *testing.T) {
+	t.Parallel()
 	s := newNightSchool(t)
 	r := s.do(budiID, "POST", "/check-in", "type=in&key="+key1, "Content-Type", formMedia, "Accept-Language", "en")
 	wantParts(t, wordsOf(string(r.body)), "150 min late")
@@ -96,6 +99,7 @@ func TestArrivalAfterMidnightIsLateForTheRunningNight(t *testing.T) {
 }
 
 func TestButtonsActOnTheRunningNight(t *testing.T) {
+	t.Parallel()
 	s := newNightSchool(t, func(s school) { s.press(teacherID, "/groups/1", "excused") })
 	s.press(teacherID, "/groups/1", "withdrawn") // what was entered before midnight
 	s.press(teacherID, "/groups/1", "sick")
@@ -103,6 +107,7 @@ func TestButtonsActOnTheRunningNight(t *testing.T) {
 }
 
 func TestRollCallActsOnTheSessionThatItShowed(t *testing.T) {
+	t.Parallel()
 	s := newNightSchool(t)
 	wantParts(t, s.page(teacherID, "/groups/1/roll-call"),
 		`name="date" value="`+monday, `name="pick.3" value="on" checked`)
@@ -121,6 +126,7 @@ func TestRollCallActsOnTheSessionThatItShowed(t *testing.T) {
 }
 
 func TestPupilStaysInTheClassOfTheRunningNight(t *testing.T) {
+	t.Parallel()
 	s := newNightSchool(t)
 	day, err := attendance.ParseDay(tuesday)
 	if err != nil {
@@ -135,6 +141,7 @@ func TestPupilStaysInTheClassOfTheRunningNight(t *testing.T) {
 }
 
 func TestFrontDeskReachesTheRunningNight(t *testing.T) {
+	t.Parallel()
 	note := func(user int, day string) string {
 		return fmt.Sprintf(`{"user_id":%d,"first":%q,"code":"sick"}`, user, day)
 	}
@@ -176,6 +183,7 @@ func TestFrontDeskReachesTheRunningNight(t *testing.T) {
 }
 
 func TestFrontDeskSetsTheHoursOfTheRunningNight(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom(monday, nightHours)+`}`)
@@ -189,6 +197,7 @@ func TestFrontDeskSetsTheHoursOfTheRunningNight(t *testing.T) {
 }
 
 func TestHoursEndOnTheNextMorning(t *testing.T) {
+	t.Parallel()
 	const stored = `"start":"22:00","tolerance":10,"absent_from":"24:30","end":"30:00"`
 	s := newSchool(t)
 	wantStored := func(path string) {

@@ -6,6 +6,7 @@ import (
 )
 
 func TestOnlyAnApprovalIsUndoneToARequest(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(aniID, "POST /notes", `{"first":"2026-11-23","code":"sick"}`)
 	const day, undo = "/people/3/days/" + monday, `name="state" value="requested"`
@@ -23,6 +24,7 @@ func TestOnlyAnApprovalIsUndoneToARequest(t *testing.T) {
 }
 
 func TestRowOfARequestNamesItsReason(t *testing.T) {
+	t.Parallel()
 	s := newStaff(t)
 	s.must(sariID, "POST /notes", `{"first":"2026-11-23","reason":"annual_leave"}`)
 	s.must(tonoID, "POST /notes", `{"first":"2026-11-23","reason":"official_travel"}`)

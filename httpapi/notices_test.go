@@ -44,6 +44,7 @@ func (s school) wantNotices(who int, query string, want ...string) {
 }
 
 func TestFrontDeskSendsAndDiscardsNotices(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:05")
 	s.addNotice(monday, aniID, attendance.NoticeWaiting, "")
@@ -92,6 +93,7 @@ func TestFrontDeskSendsAndDiscardsNotices(t *testing.T) {
 }
 
 func TestFrontDeskSeesAGatewayThatFails(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:05")
 	s.addNotice(monday, aniID, attendance.NoticeSending, "quota")
@@ -115,6 +117,7 @@ func (w *world) hasSign(sign string, device uint64) bool {
 }
 
 func TestOldLinesOfAMachineAreABacklogEvenIfKnown(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")
 	w.touch(monday, "07:00", "13")
@@ -132,6 +135,7 @@ func TestOldLinesOfAMachineAreABacklogEvenIfKnown(t *testing.T) {
 }
 
 func TestRetractionWhoseLetterIsAbsentAgainAsksForACall(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:30")
 	s.addNotice(monday, aniID, attendance.NoticeSent, "")

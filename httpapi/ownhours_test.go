@@ -37,6 +37,7 @@ func (s school) confirm(path, body, days string) (asked string) {
 }
 
 func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("07:20", aniID, "in")
 	split := sessionForm(1, "07:00", "12:00") + sessionForm(2, "13:00", "16:00") + "1.end.4=11:00&since=" + tuesday
@@ -65,6 +66,7 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 }
 
 func TestHoursChangePastLettersOnlyAfterAConfirmation(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("07:20", aniID, "in")
 	s.checkInAt("07:25", budiID, "in")
@@ -90,6 +92,7 @@ func TestHoursChangePastLettersOnlyAfterAConfirmation(t *testing.T) {
 }
 
 func TestEndOfHoursKeepsTheShorterOnesThatBeganWithThem(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, classHours, sessionForm(1, "09:00", "14:00")+"since="+tuesday, http.StatusSeeOther)
 	split := sessionForm(1, "07:00", "12:00") + sessionForm(2, "13:00", "16:00")
@@ -100,6 +103,7 @@ func TestEndOfHoursKeepsTheShorterOnesThatBeganWithThem(t *testing.T) {
 }
 
 func TestInvalidHoursAreMarkedAtTheirField(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	placement := fmt.Sprint("/admin/hours/own?group_id=", s.addDepartment("PKL", "3"))
 	morning, since := sessionForm(1, "07:00", "12:00"), "since="+tuesday

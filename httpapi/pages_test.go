@@ -39,6 +39,7 @@ func wantParts(t testing.TB, page string, parts ...string) {
 var hiddenKey = regexp.MustCompile(`name="key" value="([^"]+)"`)
 
 func TestStudentPages(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	b := w.browser()
 	r, page := getPage(w, b, "/")
@@ -122,6 +123,7 @@ func TestStudentPages(t *testing.T) {
 }
 
 func TestStaffPages(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for _, who := range []int{aniID, budiID, citraID} {
 		w.want(w.do(who, "POST", "/api/v1/checkins", `{"type":"in"}`), http.StatusCreated, "")
@@ -159,6 +161,7 @@ func TestStaffPages(t *testing.T) {
 }
 
 func TestDemoIsAbsentByDefault(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) { c.Demo, c.Accounts = nil, nil })
 	w.want(w.get(0, "/api/v1/demo/accounts"), http.StatusNotFound, "not_found")
 	w.want(w.do(adminID, "POST", "/api/v1/demo/n1/kill", ""), http.StatusNotFound, "not_found")
@@ -173,6 +176,7 @@ func TestDemoIsAbsentByDefault(t *testing.T) {
 }
 
 func TestLeavingComesFirstThreeHoursAfterTheArrival(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	b := w.signedIn(aniID)
 	first := func(want string) {
@@ -194,6 +198,7 @@ func TestLeavingComesFirstThreeHoursAfterTheArrival(t *testing.T) {
 }
 
 func TestUnknownPageKeepsTheNavigation(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.wantPage(w.do(aniID, "GET", "/nothing", "", "Accept", "text/html"), http.StatusNotFound, `href="/history"`)
 	wantAbsent(t, w.wantPage(w.do(0, "GET", "/nothing", "", "Accept", "text/html"), http.StatusNotFound), "<nav")

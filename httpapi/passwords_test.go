@@ -6,6 +6,7 @@ import (
 )
 
 func TestEasyPasswordsAreRefusedWhereverTheyAreSet(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.tokenOf(adminID)
 	w.tokenOf(aniID)

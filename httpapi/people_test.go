@@ -59,6 +59,7 @@ func (w *world) readPages(user int, path string, limit int) (got []string) {
 }
 
 func TestUserList(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for _, c := range []struct {
 		who    int
@@ -102,6 +103,7 @@ func TestUserList(t *testing.T) {
 // A request with a filter that matches few users reads a bounded number of them. The cursors still lead
 // to the end of the list. A search reads all, so its first page has everyone whom it finds.
 func TestUserListIsBounded(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const scanned = 25 * store.MaxPage
 	w.node.addStudents(t, scanned+10)
@@ -141,6 +143,7 @@ func (n *fakeNode) addStudents(t testing.TB, people int) {
 }
 
 func TestUser(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r := w.get(adminID, "/api/v1/users/2")
 	w.want(r, http.StatusOK, "")
@@ -166,6 +169,7 @@ func TestUser(t *testing.T) {
 }
 
 func TestUserCreate(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	const body = `{"name":"Dewi Sartika","email":"Dewi@Sekolah.test","role":"teacher","password":"kata-sandi ✔"}`
 	r := w.doWithKey(adminID, "POST", "/api/v1/users", key1, body)
@@ -212,6 +216,7 @@ func TestUserCreate(t *testing.T) {
 }
 
 func TestInvalidUsersAreNotProposed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.tokenOf(adminID)
 	before := w.node.proposals()
@@ -268,6 +273,7 @@ func TestInvalidUsersAreNotProposed(t *testing.T) {
 }
 
 func TestUserPatch(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	was := w.storedUser(aniID)
 	w.clock.Advance(time.Second)
@@ -313,6 +319,7 @@ func TestUserPatch(t *testing.T) {
 // Concurrent changes of different fields both apply: a new name does not reactivate a user who was
 // deactivated in between.
 func TestConcurrentChangesOfAUser(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.tokenOf(adminID)
 	for name, between := range map[string]struct {
@@ -369,6 +376,7 @@ func TestConcurrentChangesOfAUser(t *testing.T) {
 // TestOwnRightsEnd checks that administrators receive the result of a change that ends their
 // own rights.
 func TestOwnRightsEnd(t *testing.T) {
+	t.Parallel()
 	tests := []struct {
 		method, path, media, body string
 		want                      int
@@ -385,6 +393,7 @@ func TestOwnRightsEnd(t *testing.T) {
 }
 
 func TestUserDelete(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	token := w.tokenOf(aniID)
@@ -404,6 +413,7 @@ func TestUserDelete(t *testing.T) {
 }
 
 func TestOwnPassword(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	old := w.tokenOf(aniID)
 	const path = "/api/v1/users/3/password"
@@ -444,6 +454,7 @@ func TestOwnPassword(t *testing.T) {
 
 // A stolen session must not help to guess the password.
 func TestPasswordGuessesAreLimited(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.tokenOf(aniID)
 	w.clock.Freeze()
@@ -458,6 +469,7 @@ func TestPasswordGuessesAreLimited(t *testing.T) {
 }
 
 func TestEndSessions(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	ani, budi, admin := w.tokenOf(aniID), w.tokenOf(budiID), w.tokenOf(adminID)
 	alive := func(token string) bool {
@@ -487,6 +499,7 @@ var adminWrites = [][3]string{
 
 // The response has the cause, and that nothing was changed. Sign-in works without a quorum.
 func TestChangesWithoutAQuorum(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.tokenOf(adminID)
 	seq := func() (n uint64) {

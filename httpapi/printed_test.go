@@ -40,6 +40,7 @@ func (s school) unknownCardPage() string {
 }
 
 func TestPrintedCardChecksInUntilItIsReplaced(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.giveCard(aniID, aniCard)
@@ -66,6 +67,7 @@ func TestPrintedCardChecksInUntilItIsReplaced(t *testing.T) {
 }
 
 func TestCodeOfAPrintedCardIsInNoResponseAndEndsWithItsHolder(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.form(adminID, printPage, "", http.StatusSeeOther)
@@ -99,6 +101,7 @@ func TestCodeOfAPrintedCardIsInNoResponseAndEndsWithItsHolder(t *testing.T) {
 }
 
 func TestBarcodeCountsOnlyWithTheSettingAndNeverForTheWrongPerson(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	for path, value := range map[string]string{
@@ -129,6 +132,7 @@ func TestBarcodeCountsOnlyWithTheSettingAndNeverForTheWrongPerson(t *testing.T) 
 }
 
 func TestPrintedCardIsUnreadableDuringAnUpgrade(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.setLevel(attendance.PrintedLevel - 1)
@@ -138,6 +142,7 @@ func TestPrintedCardIsUnreadableDuringAnUpgrade(t *testing.T) {
 }
 
 func TestOnlyTheWorkerOfTheCameraMayCompileCode(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wantAbsent(t, w.get(0, "/kiosk/offline").Header.Get("Content-Security-Policy"), "unsafe")
 	r := w.get(0, "/kiosk/assets/icon.0.svg")

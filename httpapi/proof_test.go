@@ -67,6 +67,7 @@ func (s school) wantProof(who int, body string, header []string, gateCode bool, 
 }
 
 func TestGateCodeAndPhoneAreShownAsEvidence(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	_, scan := s.gateScreen()
 	s.wantProof(aniID, `{"type":"in",`+atSchool+`}`, newPhone(t)(scan()), true, "known")
@@ -79,6 +80,7 @@ func TestGateCodeAndPhoneAreShownAsEvidence(t *testing.T) {
 }
 
 func TestGateCodeCountsOnlyFreshFromAValidScreenAndForOneself(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	id, scan := s.gateScreen(1)
 	with := func(code string) []string { return []string{proof.GateCodeHeader, code} }
@@ -96,6 +98,7 @@ func TestGateCodeCountsOnlyFreshFromAValidScreenAndForOneself(t *testing.T) {
 }
 
 func TestKeyOfOneScreenSignsNoCodeOfAnother(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	s.gateScreen()
 	first := s.get(gateID, "/gate/state").doc["key"]
@@ -106,6 +109,7 @@ func TestKeyOfOneScreenSignsNoCodeOfAnother(t *testing.T) {
 }
 
 func TestClaimHasAGateCodeOnlyIfThatIsFreshAtBothTimes(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	_, scan := s.gateScreen()
 	photo := scan()
@@ -137,6 +141,7 @@ func (s school) tapOf(r reply) (tap attendance.Tap) {
 }
 
 func TestSignatureFitsOnlyItsOwnKeyAndCode(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	_, scan := s.gateScreen()
 	own := newPhone(t)
@@ -148,6 +153,7 @@ func TestSignatureFitsOnlyItsOwnKeyAndCode(t *testing.T) {
 }
 
 func TestCheckInByAFriendIsFlaggedAndCounts(t *testing.T) {
+	t.Parallel()
 	s := newCampus(t)
 	anis, citras := newPhone(t), newPhone(t)
 	s.wantProof(aniID, arrive, anis(""), false, "known")

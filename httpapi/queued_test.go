@@ -81,6 +81,7 @@ func (q *fakeQueue) Waiting(uint64, int) ([]store.OutboxEntry, error) {
 }
 
 func TestClusterViewShowsOutboxes(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	q := w.queue
 	q.set(func(q *fakeQueue) { q.queues = true })
@@ -98,6 +99,7 @@ func TestClusterViewShowsOutboxes(t *testing.T) {
 const queuedKey = "01930000-0000-7000-8000-0000000000aa"
 
 func TestQueuedCheckIn(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	q := w.queue
 	q.set(func(q *fakeQueue) { q.queues = true })
@@ -144,6 +146,7 @@ func TestQueuedCheckIn(t *testing.T) {
 }
 
 func TestQueuedNearARecord(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	q := w.queue
 	w.want(w.do(aniID, "POST", "/api/v1/checkins", `{"type":"in"}`), http.StatusCreated, "")
@@ -157,6 +160,7 @@ func TestQueuedNearARecord(t *testing.T) {
 }
 
 func TestQueueErrors(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	q := w.queue
 	for _, tc := range []struct {
@@ -185,6 +189,7 @@ func TestQueueErrors(t *testing.T) {
 }
 
 func TestReadyWhileCheckInsCanBeQueued(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	q := w.queue
 	w.node.set(func(n *fakeNode) {
@@ -213,6 +218,7 @@ func TestReadyWhileCheckInsCanBeQueued(t *testing.T) {
 }
 
 func TestQueuedPage(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	q := w.queue
 	q.set(func(q *fakeQueue) { q.queues = true })

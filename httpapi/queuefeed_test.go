@@ -23,6 +23,7 @@ func outboxEntry(user uint64, state store.OutboxState) store.OutboxEntry {
 
 // Only the user of a queued check-in gets its state.
 func TestPendingTopic(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	ani, citra, admin := w.subscribe(aniID, "topics=pending"), w.subscribe(citraID, "topics=pending"), w.subscribe(adminID, "topics=attendance,pending")
 	for _, s := range []*subscriber{ani, citra, admin} {
@@ -61,6 +62,7 @@ func TestPendingTopic(t *testing.T) {
 
 // The numbers are sent again when they have changed.
 func TestQueueTopic(t *testing.T) {
+	t.Parallel()
 	outboxes, exports := &fakeBacklog{waiting: 3}, &fakeExports{}
 	w := newWorld(t, func(c *httpapi.Config) { c.Backlog, c.Exports = outboxes, exports })
 	s := w.subscribe(adminID, "topics=queue")

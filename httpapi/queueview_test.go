@@ -104,6 +104,7 @@ func (w *world) audit() (notes []string) {
 }
 
 func TestQueueView(t *testing.T) {
+	t.Parallel()
 	w, _ := newBacklogWorld(t)
 	r := w.get(adminID, "/api/v1/queue")
 	w.want(r, http.StatusOK, "")
@@ -135,6 +136,7 @@ func TestQueueView(t *testing.T) {
 }
 
 func TestQueueActions(t *testing.T) {
+	t.Parallel()
 	w, d := newBacklogWorld(t)
 	for _, tc := range []struct {
 		path, body string
@@ -200,6 +202,7 @@ func (*fakeBacklog) Import(sealed []byte) (bool, error) {
 }
 
 func TestQueueImport(t *testing.T) {
+	t.Parallel()
 	w, _ := newBacklogWorld(t)
 	b64 := func(s string) string { return base64.StdEncoding.EncodeToString([]byte(s)) }
 	send := func(entries ...string) reply {

@@ -26,6 +26,7 @@ func ids(r reply, field string) []string {
 }
 
 func TestAttendances(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	people := []int{aniID, budiID, citraID, teacherID}
 	for range 3 {
@@ -94,6 +95,7 @@ func TestAttendances(t *testing.T) {
 }
 
 func TestAttendanceAndLogs(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r := w.checkIn(aniID, key1, checkInBody)
 	id := fmt.Sprint(r.at("attendance.id"))
@@ -137,6 +139,7 @@ func TestAttendanceAndLogs(t *testing.T) {
 }
 
 func TestOfflineCheckInBeforeLevel6HasARecord(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r := w.checkInAtLevel5(aniID, key1, `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
 	w.want(r, http.StatusCreated, "")
@@ -146,6 +149,7 @@ func TestOfflineCheckInBeforeLevel6HasARecord(t *testing.T) {
 }
 
 func TestUsers(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for who, want := range map[int]string{teacherID: "2 3 4", adminID: "1 2 3 4 5 6"} {
 		whole := w.get(who, "/api/v1/users")
@@ -177,6 +181,7 @@ func TestUsers(t *testing.T) {
 }
 
 func TestClusterView(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r := w.get(teacherID, "/api/v1/cluster")
 	w.want(r, http.StatusOK, "")
@@ -204,6 +209,7 @@ func TestClusterView(t *testing.T) {
 }
 
 func TestAdminActions(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.do(adminID, "POST", "/api/v1/cluster/transfer", ""), http.StatusOK, "")
 	if w.node.transferred != 1 || w.node.proposals() != 1 {

@@ -8,6 +8,7 @@ import (
 )
 
 func TestEnrolmentNeverGuessesTheBaseOfEightDigits(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, "/admin/cards/1?user_id=3", "card=97329565", http.StatusBadRequest)
 	for format, want := range map[string]string{"decimal": "0097329565", "hex": "2536674661", "typed": "0097329565"} {
@@ -19,6 +20,7 @@ func TestEnrolmentNeverGuessesTheBaseOfEightDigits(t *testing.T) {
 }
 
 func TestUntestedKioskFindsACardInEitherBase(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.giveCard(aniID, "97329565")
@@ -34,6 +36,7 @@ func TestUntestedKioskFindsACardInEitherBase(t *testing.T) {
 }
 
 func TestLongCardCountsFromItsLevelOn(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
 	s.setLevel(attendance.LongCardLevel - 1)

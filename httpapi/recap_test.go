@@ -120,6 +120,7 @@ func (s school) workbook(file []byte) *excelize.File {
 }
 
 func TestScreenXLSXAndCSVAreEqualCellByCell(t *testing.T) {
+	t.Parallel()
 	s := newNovember(t)
 	want := map[string]float64{
 		"present": 731, "late": 1, "sick": 9, "excused": 5, "on_duty": 1, "absent": 9, "school_days": 756, "percent": 3, "exact_percent": 3.04,
@@ -161,6 +162,7 @@ func TestScreenXLSXAndCSVAreEqualCellByCell(t *testing.T) {
 }
 
 func TestPupilWhoMovesIsOnBothSheets(t *testing.T) {
+	t.Parallel()
 	s := newNovember(t)
 	s.must(adminID, "POST /groups/2/join", `{"users":[7],"since":"2026-11-16"}`)
 	totals := func(query string) string {
@@ -179,6 +181,7 @@ func TestPupilWhoMovesIsOnBothSheets(t *testing.T) {
 }
 
 func TestRecapCountsHalfDaysAndNoFutureOnes(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	hoursOn("2026-11-20", splitDay)(s)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-20","last":"2026-11-25","session":1,"code":"sick"}`)
@@ -195,6 +198,7 @@ func TestRecapCountsHalfDaysAndNoFutureOnes(t *testing.T) {
 }
 
 func TestCorrectionAfterClosingMakesTheNextRevision(t *testing.T) {
+	t.Parallel()
 	s := newNovember(t)
 	for range 2 {
 		s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
@@ -235,6 +239,7 @@ func TestCorrectionAfterClosingMakesTheNextRevision(t *testing.T) {
 }
 
 func TestOtherChangesOfAClosedMonthAreADraftUntilItIsClosedAgain(t *testing.T) {
+	t.Parallel()
 	s := newNovember(t)
 	const path = "/recap?" + november
 	s.setClock("2026-11-30", "11:00")
@@ -253,6 +258,7 @@ func TestOtherChangesOfAClosedMonthAreADraftUntilItIsClosedAgain(t *testing.T) {
 }
 
 func TestRevisionOutlivesItsGroupButNotAnErasedName(t *testing.T) {
+	t.Parallel()
 	s := newNovember(t)
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3}`)
 	before := s.sheet(november)
@@ -267,6 +273,7 @@ func TestRevisionOutlivesItsGroupButNotAnErasedName(t *testing.T) {
 }
 
 func TestRevisionThatFailsIsStoredByTheRetry(t *testing.T) {
+	t.Parallel()
 	s := newNovember(t)
 	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
 	s.node.set(func(n *fakeNode) {
@@ -290,6 +297,7 @@ func TestRevisionThatFailsIsStoredByTheRetry(t *testing.T) {
 }
 
 func TestInvalidRecapsAreRefused(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	for _, query := range []string{
 		"month=2026-13", "month=0001-01", "month=2026-11&from=2026-11-01", "from=2026-11-02&to=2026-11-01", "from=2025-01-01&to=2026-11-01", "from=x",
@@ -307,6 +315,7 @@ func TestInvalidRecapsAreRefused(t *testing.T) {
 }
 
 func TestWorkbookHasASheetForEachGroup(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "PATCH /users/3", `{"name":"=1+1"}`)
 	long := strings.Repeat("é", 40)
@@ -325,6 +334,7 @@ func TestWorkbookHasASheetForEachGroup(t *testing.T) {
 }
 
 func TestRecapJobEqualsTheRecap(t *testing.T) {
+	t.Parallel()
 	w, jobs := newJobsWorld(t)
 	s := school{w}
 	run := func(query string) reply {

@@ -12,6 +12,7 @@ import (
 )
 
 func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
+	t.Parallel()
 	const size, classes = attendance.MaxLines, recap.MaxLetters/30/attendance.MaxLines + 2
 	s := newSchool(t)
 	for class := range uint64(classes) {
@@ -51,6 +52,7 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 }
 
 func TestPercentageSaysWhatItIsOf(t *testing.T) {
+	t.Parallel()
 	s := newNovember(t)
 	list := cellsOf(s.page(adminID, "/recap?month=2026-11"))
 	want := [][]string{
@@ -77,6 +79,7 @@ func TestPercentageSaysWhatItIsOf(t *testing.T) {
 }
 
 func TestTeacherWithoutAClassHasNoRecap(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	const tab = `<a href="/recap"`
 	wantParts(t, s.page(teacherID, "/"), tab)
@@ -93,6 +96,7 @@ func TestTeacherWithoutAClassHasNoRecap(t *testing.T) {
 }
 
 func TestPrincipalSeesAllRecordsOnThePage(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(citraID, "POST /checkins", `{"type":"in"}`)
 	s.assignDuty("front_desk")
@@ -109,6 +113,7 @@ func TestPrincipalSeesAllRecordsOnThePage(t *testing.T) {
 }
 
 func TestFormerTeacherListsTheRecordsOfTheirDays(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)

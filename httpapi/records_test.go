@@ -63,6 +63,7 @@ func column(rows [][]string, name string) []string {
 }
 
 func TestCSV(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.tokenOf(budiID)
 	w.node.setUp(t, attendance.PutUser{UserID: budiID, Name: `=HYPERLINK("http://x","Budi")`, Email: "-budi@sekolah.test", Role: attendance.Student, Active: new(true)})
@@ -155,6 +156,7 @@ func (w *world) addCheckIns(n int) {
 // Each page of a long file is read separately. The file has each row of the list once, even if records
 // are added in between.
 func TestCSVIsComplete(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	w.addCheckIns(2*store.MaxPage + 30)
@@ -189,6 +191,7 @@ func TestCSVIsComplete(t *testing.T) {
 
 // After an error the connection is aborted, so that the file does not look complete.
 func TestFailedCSVEndsTheConnection(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.addCheckIns(3 * store.MaxPage)
 	token := w.tokenOf(adminID)
@@ -205,7 +208,7 @@ func TestFailedCSVEndsTheConnection(t *testing.T) {
 		t.Fatal(err)
 	}
 	request.Header.Set("Authorization", "Bearer "+token)
-	response, err := http.DefaultClient.Do(request)
+	response, err := w.browser().Do(request)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -221,6 +224,7 @@ func TestFailedCSVEndsTheConnection(t *testing.T) {
 
 // The logs have every event by seq, without gaps.
 func TestLogs(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.checkIn(aniID, key1, checkInBody)
 	w.checkIn(aniID, key2, checkInBody)
@@ -309,6 +313,7 @@ func TestLogs(t *testing.T) {
 
 // A request with a filter that matches nothing reads a bounded number of events and returns a cursor.
 func TestLogsAreBounded(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	var noise []attendance.Body
 	for i := range 250 {
@@ -334,6 +339,7 @@ func TestLogsAreBounded(t *testing.T) {
 }
 
 func TestReviews(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	now := w.clock.Now()
@@ -442,6 +448,7 @@ func TestReviews(t *testing.T) {
 // Of two concurrent decisions of a review the later one gets the result of the first. A review cannot
 // be accepted after the records around it may have been pruned.
 func TestConcurrentReviews(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	now := w.clock.Now()
 	one := w.decideQueued(aniID, attendance.In, key1, now.Add(-8*24*time.Hour))
@@ -480,6 +487,7 @@ func TestConcurrentReviews(t *testing.T) {
 }
 
 func TestStatsToday(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	w.clock.Set(time.Date(2026, 12, 7, 0, 1, 0, 0, time.UTC)) // 07:01 in Jakarta
@@ -528,6 +536,7 @@ func TestStatsToday(t *testing.T) {
 
 // The first request counts a long day in several reads. The response is still from one moment.
 func TestStatsOfALongDay(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	w.clock.Set(time.Date(2026, 12, 6, 17, 0, 0, 0, time.UTC)) // midnight in Jakarta
@@ -583,6 +592,7 @@ func (c *slowClient) Write(b []byte) (int, error) {
 // A long download has a deadline for each page. A client that does not read a page in time is
 // disconnected.
 func TestCSVDeadlines(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	w.addCheckIns(2*store.MaxPage + 10)
@@ -618,6 +628,7 @@ func TestCSVDeadlines(t *testing.T) {
 
 // The client never completes the header of its request.
 func TestSlowHeaderTimesOut(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	server := httpapi.NewServer(w.api, slog.New(slog.DiscardHandler))
 	if server.ReadHeaderTimeout <= 0 || server.ReadHeaderTimeout > 10*time.Second || server.IdleTimeout <= 0 || server.MaxHeaderBytes > 64<<10 {

@@ -15,6 +15,7 @@ func (s school) request(who int, fields string) string {
 }
 
 func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
+	t.Parallel()
 	s := newStaff(t)
 	wantParts(t, s.request(sariID, "code=annual_leave&first=2026-12-01&last=2026-12-02&text=Umrah"),
 		"The principal will decide.", "Annual leave awaits the principal")
@@ -71,6 +72,7 @@ func (s school) wantRequests(who int, path string, want ...string) {
 }
 
 func TestPrincipalOnlyDecidesAndOnlyForOtherStaff(t *testing.T) {
+	t.Parallel()
 	s := newStaff(t)
 	s.must(adminID, "POST /duties", `{"user_id":10,"kind":"counsellor","first":"2026-11-01","last":"2026-12-31"}`)
 	for _, who := range []int{sariID, principalID, aniID, tonoID, watiID, sariID} {
@@ -108,6 +110,7 @@ func TestPrincipalOnlyDecidesAndOnlyForOtherStaff(t *testing.T) {
 }
 
 func TestAnswerNamesWhoDecidesInASchoolWithoutAPrincipal(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	const sick = "code=sick&first=" + monday
 	wantParts(t, s.request(teacherID, sick), "An admin will decide.")

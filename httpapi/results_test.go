@@ -66,6 +66,7 @@ func (w *world) uncached(who int, path string) []byte {
 
 // After every kind of change the response equals that of a node without a cache.
 func TestResultsAreNeverStale(t *testing.T) {
+	t.Parallel()
 	f := &fakeCache{by: make(map[[sha256.Size]byte][]byte)}
 	w := newWorld(t, func(c *httpapi.Config) { c.Cache = f })
 	w.clock.Freeze()
@@ -115,6 +116,7 @@ func TestResultsAreNeverStale(t *testing.T) {
 
 // A cached result is only used for callers with the same scope.
 func TestResultsAreCachedForEachScope(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	w.addCheckIns(2*store.MaxPage + 10) // each of Ani and Citra has more than one part

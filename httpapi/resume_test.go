@@ -6,6 +6,7 @@ import (
 )
 
 func TestStreamResumesFromAShortEpoch(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	seq := w.checkInSeq(aniID, 1)
 	const long = "0102030000000000-1"

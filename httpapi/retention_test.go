@@ -13,6 +13,7 @@ import (
 )
 
 func TestErasedUserIsInNoResponse(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	live := w.subscribe(adminID, "")
 	live.next("hello") // the stream has the events after it
@@ -51,6 +52,7 @@ func TestErasedUserIsInNoResponse(t *testing.T) {
 }
 
 func TestPageErasesOnlyAfterConfirmation(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.setUp(t, attendance.DeactivateUser{UserID: aniID})
 	page := fmt.Sprint("/admin/people/", aniID)
@@ -62,6 +64,7 @@ func TestPageErasesOnlyAfterConfirmation(t *testing.T) {
 }
 
 func TestSettingsShowTheNoticeUntilMoreYearsAreKept(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Advance(5 * 366 * 24 * time.Hour)
 	w.node.setUp(t, attendance.Prune{})
@@ -96,6 +99,7 @@ func (w *world) settingsForm() string {
 }
 
 func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
+	t.Parallel()
 	const settings, notice = "/admin/params", "Data lama masih disimpan"
 	w := newWorld(t)
 	wantNotice := func(want bool) {
@@ -140,6 +144,7 @@ func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
 }
 
 func TestDaysForCoordinatesAreASetting(t *testing.T) {
+	t.Parallel()
 	const settings = "/admin/params"
 	w := newWorld(t)
 	w.clock.Advance(20 * 24 * time.Hour)
@@ -155,6 +160,7 @@ func TestDaysForCoordinatesAreASetting(t *testing.T) {
 }
 
 func TestSettingsAreSavedDuringAnUpgrade(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.setLevel(attendance.ClaimLevel)
 	w.node.set(func(n *fakeNode) { n.level = attendance.ClaimLevel })
@@ -166,6 +172,7 @@ func TestSettingsAreSavedDuringAnUpgrade(t *testing.T) {
 }
 
 func TestErasedCoordinatesAreNotReplayed(t *testing.T) {
+	t.Parallel()
 	w, jobs := newJobsWorld(t)
 	const body, latitude = `{"type":"in","latitude":-6.2009123,"longitude":106.8}`, "-6.2009"
 	day := w.day(0)

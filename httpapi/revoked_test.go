@@ -252,6 +252,7 @@ func TestCheckInsNeedNoStrongRead(t *testing.T) {
 }
 
 func TestBundleEndsWithTheRightsThatAcceptedIt(t *testing.T) {
+	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")
 	w.touch("2026-11-02", "06:55", "13")

@@ -25,6 +25,7 @@ func newSchoolAtRisk(t *testing.T) school {
 }
 
 func TestPupilsAtRiskInTheAPI(t *testing.T) {
+	t.Parallel()
 	s := newSchoolAtRisk(t)
 	wantParts(t, string(s.must(teacherID, "GET /at-risk/limits", "").body),
 		`{"absent_days":3,"missed_percent":10,"streak_days":3,"late_days":10,"trend_points":25}`)
@@ -70,6 +71,7 @@ func TestPupilsAtRiskInTheAPI(t *testing.T) {
 }
 
 func TestPagesOfTheCounsellor(t *testing.T) {
+	t.Parallel()
 	s := newSchoolAtRisk(t)
 	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"counsellor","first":"2026-12-01"}`)
 	signedIn := s.form(0, "/sign-in", "password=rahasia&email="+emails[teacherID], http.StatusSeeOther)
@@ -100,6 +102,7 @@ func TestPagesOfTheCounsellor(t *testing.T) {
 }
 
 func TestSummons(t *testing.T) {
+	t.Parallel()
 	s := newSchoolAtRisk(t)
 	s.must(adminID, "PUT /users/2/identifiers/nip", `{"value":"198001012005011001"}`)
 	s.form(adminID, "/admin/letterhead", "place=Cibadak&principal=Bu+Kepala&principal_nip=1970", http.StatusSeeOther)

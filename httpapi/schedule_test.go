@@ -18,6 +18,7 @@ const weekForm = "since=2026-11-23&start=06:30&tolerance=15&absent_from=07:30&" 
 	"pick.0=on&end.0=14:15&pick.1=on&end.1=14:15&end.2=&pick.4=on&end.4=11:00"
 
 func TestFourAnswersGiveAnUpgradedSiteItsLetters(t *testing.T) {
+	t.Parallel()
 	s := school{newWorld(t)}
 	s.clock.Freeze()
 	s.must(aniID, "POST /checkins", checkInBody)
@@ -34,6 +35,7 @@ func TestFourAnswersGiveAnUpgradedSiteItsLetters(t *testing.T) {
 }
 
 func TestSchedulePageKeepsEarlierDaysAndInvalidInput(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	gate("in", "2026-11-20", "06:55")(s)
 	gate("in", monday, "06:55")(s)
@@ -54,6 +56,7 @@ func TestSchedulePageKeepsEarlierDaysAndInvalidInput(t *testing.T) {
 }
 
 func TestSpecialHoursKeepWeekendsAndHolidaysFree(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	gate("in", monday, "06:55")(s)
 	const hours = "name=Ramadan&first=2026-11-23&kind=hours&start=06:30&tolerance=5&absent_from=08:00&end=12:00&keep_days_off=on&pick.1=on"
@@ -74,6 +77,7 @@ func calendarUpload(file string) string {
 }
 
 func TestInterruptedCalendarImportAddsEachTickedDayOnce(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	preview := func(file string) reply {
 		return s.do(adminID, "POST", "/admin/calendar/preview", calendarUpload(file), "Content-Type", uploadMedia)
@@ -103,6 +107,7 @@ func TestInterruptedCalendarImportAddsEachTickedDayOnce(t *testing.T) {
 }
 
 func TestDashboardShowsTheLettersOfThePresentSession(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:00")
 	hoursOn(monday, splitDay)(s)

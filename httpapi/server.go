@@ -12,8 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gorilla/mux"
-
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/metrics"
@@ -44,32 +42,6 @@ func NewServer(handler http.Handler, log *slog.Logger) *http.Server {
 	}
 }
 
-// methods are the routes of one path by method.
-type methods map[string]*auth.Route
-
-// ServeHTTP implements http.Handler for the router, which is used for matching only.
-func (methods) ServeHTTP(http.ResponseWriter, *http.Request) {}
-
-// newRouter returns the router of a table. Each path has one entry, so that a wrong method
-// differs from a wrong path. GET also serves HEAD.
-func newRouter(table []auth.Route) *mux.Router {
-	router := mux.NewRouter()
-	paths := make(map[string]methods)
-	for _, r := range table {
-		m, known := paths[r.Path]
-		if !known {
-			m = make(methods)
-			paths[r.Path] = m
-			router.Handle(r.Path, m)
-		}
-		m[r.Method] = &r
-		if r.Method == http.MethodGet {
-			m[http.MethodHead] = &r
-		}
-	}
-	return router
-}
-
 var errNoRoute = problem.NotFound("There is nothing at this address.")
 
 // ServeHTTP implements http.Handler.
@@ -81,12 +53,12 @@ func (a *API) ServeMachine(w http.ResponseWriter, r *http.Request) {
 	a.serve(a.iclock, w, r)
 }
 
-func (a *API) serve(router *mux.Router, w http.ResponseWriter, r *http.Request) {
+func (a *API) serve(routes router, w http.ResponseWriter, r *http.Request) {
 	req := &auth.Request{}
 	applied := a.Node.Applied() // all reads of this request see at least this much
 	req.Request = a.web.NewRequest(w, r, func(status int) error { return beforeResponse(req, status, applied) })
 	defer a.finish(req)
-	if err := a.handle(router, req); err != nil {
+	if err := a.handle(routes, req); err != nil {
 		a.fail(req, err)
 	}
 }
@@ -114,13 +86,9 @@ func beforeResponse(r *auth.Request, status int, applied uint64) error {
 }
 
 // handle finds the route of a request, admits the caller and calls the handler.
-func (a *API) handle(router *mux.Router, r *auth.Request) error {
-	var match mux.RouteMatch
-	if !router.Match(r.HTTP, &match) || match.MatchErr != nil {
-		return errNoRoute
-	}
-	m, ok := match.Handler.(methods)
-	if !ok {
+func (a *API) handle(routes router, r *auth.Request) error {
+	m, vars := routes.match(r.HTTP)
+	if m == nil {
 		return errNoRoute
 	}
 	route, ok := m[r.HTTP.Method]
@@ -133,7 +101,7 @@ func (a *API) handle(router *mux.Router, r *auth.Request) error {
 	if maxBody == 0 {
 		maxBody = defaultMaxBody
 	}
-	r.Match(match.Vars, maxBody)
+	r.Match(vars, maxBody)
 	// Another site cannot make a browser send a bearer token, but a cookie.
 	if r.HTTP.Header.Get("Authorization") == "" && a.origin.Check(r.HTTP) != nil {
 		return problem.New(problem.CodeCrossOrigin, "")

@@ -90,6 +90,7 @@ func (s serverPages) redeem(r join.Request, wantName string, want error) {
 }
 
 func TestServerTokenWorksOnce(t *testing.T) {
+	t.Parallel()
 	s := newServerPages(t)
 	first := s.request("pc", "10.0.0.4:7400")
 	wrong, second := first, first
@@ -127,6 +128,7 @@ func TestServerTokenWorksOnce(t *testing.T) {
 }
 
 func TestServerTokenEnds(t *testing.T) {
+	t.Parallel()
 	s := newServerPages(t)
 	cancelled := s.request("pc", "10.0.0.4:7400")
 	page := s.open("/admin/servers/add")
@@ -150,6 +152,7 @@ func TestServerTokenEnds(t *testing.T) {
 }
 
 func TestNewServerGetsAFreeName(t *testing.T) {
+	t.Parallel()
 	s := newServerPages(t)
 	long := strings.Repeat("x", cluster.MaxName)
 	for i, tt := range []struct{ wanted, addr, name string }{
@@ -169,6 +172,7 @@ func TestNewServerGetsAFreeName(t *testing.T) {
 }
 
 func TestAddServerSaysWhyNot(t *testing.T) {
+	t.Parallel()
 	s := newServerPages(t)
 	wantParts(t, s.press("/admin/servers/add"), "works only on the same computer")
 	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrUpgrading })
@@ -212,6 +216,7 @@ func (s serverPages) setServers(letters string, ahead time.Duration) {
 }
 
 func TestServersPageSaysWhatAFailureWouldMean(t *testing.T) {
+	t.Parallel()
 	s := newServerPages(t)
 	for _, tt := range []struct {
 		servers string
@@ -248,6 +253,7 @@ func TestServersPageSaysWhatAFailureWouldMean(t *testing.T) {
 }
 
 func TestServerIsRemovedOnThePage(t *testing.T) {
+	t.Parallel()
 	s := newServerPages(t)
 	const path = "/admin/servers/n3-cc/remove"
 	wantParts(t, s.open("/cluster"), `href="`+path+`"`)

@@ -18,6 +18,7 @@ import (
 )
 
 func TestSession(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r := w.signIn("ANI@sekolah.test", testPassword)
 	w.want(r, http.StatusOK, "")
@@ -55,6 +56,7 @@ func TestSession(t *testing.T) {
 }
 
 func TestWrongCredentials(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	var responses []string
 	for _, c := range [][2]string{
@@ -77,6 +79,7 @@ func TestWrongCredentials(t *testing.T) {
 
 // All ways in which a token ends, and all forgeries.
 func TestInvalidTokensAreRejected(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	secret := bytes.Repeat([]byte{7}, 32)
 	token := w.tokenOf(aniID)
@@ -145,6 +148,7 @@ func TestInvalidTokensAreRejected(t *testing.T) {
 
 // Only failures count, so that a school behind one address can sign in.
 func TestSignInLimit(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
 	for range 10 {
@@ -163,6 +167,7 @@ func TestSignInLimit(t *testing.T) {
 }
 
 func TestSignInWithoutASecret(t *testing.T) {
+	t.Parallel()
 	clock := clocktest.Running()
 	w := newWorld(t, func(c *httpapi.Config) { c.Node = newNode(t, clock) })
 	w.want(w.signIn(emails[aniID], testPassword), http.StatusServiceUnavailable, "not_ready")
@@ -171,6 +176,7 @@ func TestSignInWithoutASecret(t *testing.T) {
 
 // The X-Forwarded headers count only if a trusted proxy has sent them.
 func TestProxies(t *testing.T) {
+	t.Parallel()
 	trusting := newWorld(t, func(c *httpapi.Config) { c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
 	wary := newWorld(t)
 	for _, w := range []*world{trusting, wary} {
@@ -191,6 +197,7 @@ func TestProxies(t *testing.T) {
 }
 
 func TestStorageErrors(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	token := w.tokenOf(aniID)
 	for err, code := range map[error]string{

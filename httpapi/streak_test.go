@@ -9,6 +9,7 @@ var streakPattern = regexp.MustCompile(`Ani absent (\d+) days? in a row`)
 
 // Ani is in class 1 from 1 November and never comes, so she has 18 school days before Monday.
 func TestDaysOfAbsenceInARowAreExact(t *testing.T) {
+	t.Parallel()
 	fix := func(day, fields string) step {
 		return enter("POST /corrections", `{"user_id":3,"reason":"x","date":"`+day+`",`+fields+`}`)
 	}

@@ -130,6 +130,7 @@ func (w *world) checkInSeq(user int, n int) float64 {
 }
 
 func TestStreamByRole(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	admin, teacher, ani, citra := w.subscribe(adminID, ""), w.subscribe(teacherID, ""), w.subscribe(aniID, ""), w.subscribe(citraID, "")
 	hello := admin.next("hello")
@@ -189,6 +190,7 @@ func TestStreamByRole(t *testing.T) {
 }
 
 func TestStreamTotals(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	ani := w.subscribe(aniID, "")
 	if f := ani.next("totals"); field(f, "data", "people", "arrived") != 0. {
@@ -204,6 +206,7 @@ func TestStreamTotals(t *testing.T) {
 }
 
 func TestStreamResume(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for i, user := range []int{aniID, budiID, citraID} {
 		w.checkInSeq(user, i)
@@ -248,6 +251,7 @@ func TestStreamResume(t *testing.T) {
 }
 
 func TestStreamRejectsConnections(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) { c.StreamLimits = stream.Limits{PerPerson: 2, PerNode: 3} })
 	cookie := []string{"Cookie", "hadir_session=" + w.tokenOf(aniID)}
 	host := strings.TrimPrefix(w.url, "http://")
@@ -342,6 +346,7 @@ func await(t *testing.T, what string, ok func() bool) {
 }
 
 func TestStreamBehindProxy(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) { c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
 	cookie := []string{"Cookie", "hadir_session=" + w.tokenOf(aniID), "Origin", "https://school.test"}
 	w.subscribe(0, "", append(cookie, "X-Forwarded-Host", "school.test")...).next("hello")
@@ -352,6 +357,7 @@ func TestStreamBehindProxy(t *testing.T) {
 }
 
 func TestStreamTickets(t *testing.T) {
+	t.Parallel()
 	var mu sync.Mutex
 	var log bytes.Buffer
 	w := newWorld(t, func(c *httpapi.Config) {
@@ -419,6 +425,7 @@ type writerFunc func([]byte) (int, error)
 func (f writerFunc) Write(b []byte) (int, error) { return f(b) }
 
 func TestStreamRightsEnd(t *testing.T) {
+	t.Parallel()
 	for name, tc := range map[string]struct {
 		user int
 		act  func(w *world)
@@ -451,6 +458,7 @@ func TestStreamRightsEnd(t *testing.T) {
 }
 
 func TestStreamGroupsChange(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	s := w.subscribe(teacherID, "")
 	at := s.next("hello")["seq"].(float64)
@@ -474,6 +482,7 @@ func TestStreamGroupsChange(t *testing.T) {
 }
 
 func TestClusterTopic(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	s := w.subscribe(teacherID, "topics=cluster")
 	w.subscribe(aniID, "").next("hello")
@@ -510,6 +519,7 @@ func TestClusterTopic(t *testing.T) {
 }
 
 func TestPresence(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.watch.publishAs("people", "n2", live.EncodePeople(map[uint64]int{citraID: 2, aniID: 1, 999: 1}))
 	w.watch.publishAs("people", "n3", []byte{0})
@@ -556,6 +566,7 @@ func TestPresence(t *testing.T) {
 
 // An error of Publish does not affect the stream.
 func TestStreamIgnoresPublishErrors(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.watch.mu.Lock()
 	w.watch.err = cluster.ErrPeerState
@@ -568,6 +579,7 @@ func TestStreamIgnoresPublishErrors(t *testing.T) {
 }
 
 func TestProgress(t *testing.T) {
+	t.Parallel()
 	exported := map[uint64][]string{}
 	var mu sync.Mutex
 	w := newWorld(t, func(c *httpapi.Config) {
@@ -618,6 +630,7 @@ func TestProgress(t *testing.T) {
 
 // Without an export a check-in is followed until every node has applied it.
 func TestProgressEnds(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.node.set(func(n *fakeNode) {
 		n.status = func(s *cluster.Status) {
@@ -641,6 +654,7 @@ func TestProgressEnds(t *testing.T) {
 }
 
 func TestStreamsEndWithTheNode(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	s := w.subscribe(aniID, "")
 	s.next("hello")
@@ -658,6 +672,7 @@ func TestStreamsEndWithTheNode(t *testing.T) {
 }
 
 func TestStreamMetrics(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	s := w.subscribe(adminID, "epoch=0102030000000000-1&after=1")
 	s.next("hello")

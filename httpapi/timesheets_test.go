@@ -95,6 +95,7 @@ func (s school) timesheets(who int, query string) []timesheet {
 }
 
 func TestTimesheetOfAMonth(t *testing.T) {
+	t.Parallel()
 	s := newStaffWeek(t)
 	t.Run("totals", func(t *testing.T) {
 		want := map[string]float64{
@@ -227,6 +228,7 @@ func TestTimesheetOfAMonth(t *testing.T) {
 }
 
 func TestWhoSeesWhichTimesheet(t *testing.T) {
+	t.Parallel()
 	s := newStaff(t)
 	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"front_desk","first":"2026-11-01","last":"2026-11-30"}`)
 	s.must(adminID, "POST /duties", `{"user_id":10,"kind":"counsellor","first":"2026-11-01","last":"2026-11-30"}`)

@@ -7,6 +7,7 @@ import (
 )
 
 func TestCheckInPageShowsTheLetter(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		name, at, before, receipt, after string
 	}{
@@ -27,6 +28,7 @@ func TestCheckInPageShowsTheLetter(t *testing.T) {
 }
 
 func TestReturnFromABreakIsNotLate(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("07:30", aniID, "in")
 	s.setClock(monday, "10:00")
@@ -36,6 +38,7 @@ func TestReturnFromABreakIsNotLate(t *testing.T) {
 }
 
 func TestLeavingComesFirstHalfAnHourBeforeTheEnd(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("06:55", aniID, "in")
 	s.setClock(monday, "13:44")
@@ -46,6 +49,7 @@ func TestLeavingComesFirstHalfAnHourBeforeTheEnd(t *testing.T) {
 }
 
 func TestWallFollowsTheHoursOfTheDay(t *testing.T) {
+	t.Parallel()
 	s := newSchool(t)
 	b := s.signedIn(aniID)
 	postPage(s.world, b, "/wall", url.Values{"code": {s.newDisplay("[1]")}})

@@ -27,6 +27,7 @@ func (w *world) newDevice(groups string) (id json.Number, bearer string) {
 }
 
 func TestTokens(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	r := w.doWithKey(adminID, "POST", "/api/v1/tokens", key1, `{"name":"Gerbang timur","groups":[2,1]}`)
 	w.want(r, http.StatusCreated, "")
@@ -67,6 +68,7 @@ func TestTokens(t *testing.T) {
 
 // A device may check in members of its groups. The principal is the device.
 func TestDeviceCheckIns(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	_, gate := w.newDevice(`[]`)
 	_, classroom := w.newDevice(`[1]`)
@@ -122,6 +124,7 @@ func TestDeviceCheckIns(t *testing.T) {
 }
 
 func TestDeviceRoutes(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	_, gate := w.newDevice(`[]`)
 	open := 0
@@ -180,6 +183,7 @@ func (w *world) checkInFrom(bearer string, body io.Reader) int {
 // TestDeviceLosesRightsAtOnce: a change applies to the next request of a device, and to one whose body
 // is still being received.
 func TestDeviceLosesRightsAtOnce(t *testing.T) {
+	t.Parallel()
 	_, otherHash, err := access.NewDeviceSecret(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
@@ -225,6 +229,7 @@ func TestDeviceLosesRightsAtOnce(t *testing.T) {
 // TestNoCheckInAfterRevocation: while users change and many requests are in progress, each request that
 // begins after a revocation is refused.
 func TestNoCheckInAfterRevocation(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	_, bearer := w.newDevice(`[]`)
 	var revoked atomic.Bool

@@ -28,6 +28,7 @@ func (w *world) newDisplay(groups string) string {
 }
 
 func TestWallShowsCountsWithoutPeople(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.checkIn(budiID, key1, checkInBody), http.StatusCreated, "")
 	w.node.setUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{teacherID}})
@@ -52,6 +53,7 @@ func TestWallShowsCountsWithoutPeople(t *testing.T) {
 }
 
 func TestPairingCodePairsOneDisplay(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	code := w.newDisplay("[]")
 	for _, token := range []string{code, "code." + code, "hd1." + code} {
@@ -73,6 +75,7 @@ func TestPairingCodePairsOneDisplay(t *testing.T) {
 }
 
 func TestExpiredAndRevokedCodesAreRefused(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.want(w.do(adminID, "POST", "/api/v1/tokens", `{"name":"Hall","scope":"all"}`), http.StatusBadRequest, "invalid_body")
 	revoked, expired := w.newDisplay("[]"), w.newDisplay("[]")
@@ -93,6 +96,7 @@ func TestExpiredAndRevokedCodesAreRefused(t *testing.T) {
 }
 
 func TestPairingAttemptsAreLimited(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct{ addresses, checked int }{{1, 10}, {40, 30}} {
 		w := newWorld(t, func(c *httpapi.Config) {
 			c.Clock = clocktest.New()
@@ -111,6 +115,7 @@ func TestPairingAttemptsAreLimited(t *testing.T) {
 
 // A display shows the pairing form after a 401, so only a node with all decisions may send one.
 func TestUnknownDisplayIsRefusedOnlyWithAQuorum(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	w.wantPage(w.do(0, "GET", "/wall/counts", "", "Cookie", "hadir_display=hd1.new"), http.StatusUnauthorized)
 	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })

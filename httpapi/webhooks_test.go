@@ -31,6 +31,7 @@ func (fakeHooks) Status(context.Context) ([]webhook.Status, error) {
 func withHooks(c *httpapi.Config) { c.Webhooks = fakeHooks{} }
 
 func TestWebhooks(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t, withHooks)
 	r := w.get(adminID, "/api/v1/webhooks")
 	w.want(r, http.StatusOK, "")

@@ -34,11 +34,15 @@ func newNode(t *testing.T, expect int) cluster.Config {
 	if err != nil {
 		t.Fatal(err)
 	}
+	multiplier := 4 // many nodes share a busy machine
+	if expect == 1 {
+		multiplier = 1 // each start waits for an election timeout, and no other node can be late
+	}
 	system := attendance.Principal{Kind: attendance.SystemPrincipal}
 	return cluster.Config{
 		Name: "n1", DataDir: scratch.Dir(t), PeerAddr: ports.Loopback(from), GossipAddr: ports.Loopback(from + 1), BootstrapExpect: expect,
 		Keys: transport.DevelopmentKeys(), Version: "test", Clock: clock.System{}, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler),
-		RaftMultiplier: 4, Halt: func(err error) { t.Errorf("halted: %v", err) },
+		RaftMultiplier: multiplier, Halt: func(err error) { t.Errorf("halted: %v", err) },
 		Genesis: func(uint32) (users []cluster.Dated, err error) {
 			for i := range 2 {
 				users = append(users, cluster.Dated{Command: attendance.Command{Principal: system, Key: fmt.Sprint("user-", i), Body: attendance.PutUser{

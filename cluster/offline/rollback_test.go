@@ -128,6 +128,7 @@ func TestRollbackRefusesAndChangesNothing(t *testing.T) {
 
 // The entry that raises the level is itself of the old level.
 func TestRollbackCountsAnEntryThatRaisesTheLevel(t *testing.T) {
+	t.Parallel()
 	entry, err := attendance.NewEntry(1, attendance.ClusterID{1}, 1, rand.Reader)
 	noError(t, err)
 	entry.Commands = []attendance.Command{{
@@ -144,6 +145,7 @@ func TestRollbackCountsAnEntryThatRaisesTheLevel(t *testing.T) {
 }
 
 func TestRollbackWaitsForCheckInsThatTheOlderProgramCannotRead(t *testing.T) {
+	t.Parallel()
 	path := filepath.Join(t.TempDir(), datadir.Node)
 	node, err := store.OpenNode(path, rand.Reader)
 	noError(t, err)

@@ -198,6 +198,7 @@ func TestInvalidMessagesEndTheConnection(t *testing.T) {
 			return nil
 		}
 	}
+	user := 0
 	for name, tc := range map[string]struct {
 		do   func(*websocket.Conn) error
 		want Code
@@ -221,17 +222,18 @@ func TestInvalidMessagesEndTheConnection(t *testing.T) {
 			return err
 		}, 1002},
 	} {
+		user++
+		conn := s.dial(t, fmt.Sprint("user=", user)) // the client keeps it open until the whole test ends
 		t.Run(name, func(t *testing.T) {
-			conn := s.dial(t, "user=1")
 			if err := tc.do(conn); err != nil {
 				t.Fatal(err)
 			}
 			if code := readCloseCode(t, conn); code != int(tc.want) {
 				t.Fatalf("closed with %d, want %d", code, tc.want)
 			}
-			s.awaitConnections(t, 0)
 		})
 	}
+	s.awaitConnections(t, 0)
 }
 
 func TestLargestMessagesAreAccepted(t *testing.T) {

@@ -103,6 +103,7 @@ func (b *setupBrowser) send(address string, form url.Values, text string) string
 }
 
 func TestSetupFoundsASchoolOnce(t *testing.T) {
+	t.Parallel()
 	const secret = "kopi tubruk pagi"
 	o := withoutFlags(t)
 	first := launch(t, o)

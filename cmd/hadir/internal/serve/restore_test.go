@@ -58,6 +58,7 @@ func (b *setupBrowser) backUp(node string) []byte {
 }
 
 func TestFileAndSheetBringTheSchoolBack(t *testing.T) {
+	t.Parallel()
 	const login, secret = "sri@sekolah.example", "kopi tubruk pagi"
 	b := newSetupBrowser(t)
 	old := launch(t, withoutFlags(t))
@@ -129,6 +130,7 @@ func TestFileAndSheetBringTheSchoolBack(t *testing.T) {
 }
 
 func TestFailedRestoreServesNoEmptySchool(t *testing.T) {
+	t.Parallel()
 	o := withoutFlags(t)
 	key, errKey := transport.GenerateKey(rand.Reader)
 	c := choices.Choices{Node: "n1", Founding: &choices.Founding{Restore: true, TimeZone: "UTC"}}

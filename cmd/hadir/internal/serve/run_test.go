@@ -57,6 +57,7 @@ func (l *log) await(t *testing.T, text string) (all string) {
 }
 
 func TestHangupWithoutACertificateIsIgnored(t *testing.T) {
+	t.Parallel()
 	out, signals := &log{}, make(chan os.Signal, 2)
 	url, stop := startWith(t, singleNode(t), out, signals)
 	signals <- syscall.SIGHUP
@@ -68,6 +69,7 @@ func TestHangupWithoutACertificateIsIgnored(t *testing.T) {
 }
 
 func TestChangedFirstStartFlagsAreLogged(t *testing.T) {
+	t.Parallel()
 	first := singleNode(t)
 	first.TimeZoneGiven = true
 	for _, tc := range []struct {
@@ -106,6 +108,7 @@ func TestChangedFirstStartFlagsAreLogged(t *testing.T) {
 }
 
 func TestPlainHTTPBeyondLoopbackIsLogged(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		bound string
 		tls   *tls.Config

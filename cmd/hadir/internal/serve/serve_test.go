@@ -48,12 +48,14 @@ func testGenesis() *genesis {
 }
 
 func TestGenesisNeedsAnAdministrator(t *testing.T) {
+	t.Parallel()
 	if _, err := testGenesis().commands(attendance.Level); !errors.Is(err, errNoAdmin) {
 		t.Fatalf("got %v", err)
 	}
 }
 
 func TestGenesisUsesTheSameKeysEachTime(t *testing.T) {
+	t.Parallel()
 	g := testGenesis()
 	g.email, g.password = "kepala@sekolah.example", "rahasia"
 	commands, err := g.commands(attendance.Level)
@@ -94,6 +96,7 @@ func TestGenesisUsesTheSameKeysEachTime(t *testing.T) {
 }
 
 func TestGenesisHasSchoolHoursIfTheLevelAllowsThem(t *testing.T) {
+	t.Parallel()
 	g := testGenesis()
 	g.email, g.password = "kepala@sekolah.example", "rahasia"
 	for _, level := range []uint32{1, attendance.SchoolDayLevel} {
@@ -109,6 +112,7 @@ func TestGenesisHasSchoolHoursIfTheLevelAllowsThem(t *testing.T) {
 }
 
 func TestGenesisCreatesTheSamplePeople(t *testing.T) {
+	t.Parallel()
 	g := testGenesis()
 	g.sample = &sample.School{
 		Users: []sample.Person{
@@ -131,6 +135,7 @@ func TestGenesisCreatesTheSamplePeople(t *testing.T) {
 }
 
 func TestGenesisAcceptsAllZonesOfIndonesia(t *testing.T) {
+	t.Parallel()
 	for _, name := range []string{"Asia/Jakarta", "Asia/Makassar", "Asia/Jayapura", "Europe/Berlin"} {
 		loc, err := time.LoadLocation(name)
 		if err != nil {
@@ -145,6 +150,7 @@ func TestGenesisAcceptsAllZonesOfIndonesia(t *testing.T) {
 }
 
 func TestExplainAddsWhatToDo(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		err  error
 		want string
@@ -170,6 +176,7 @@ func (s blockedWriter) Write(p []byte) (int, error) {
 }
 
 func TestHaltEndsTheProcessIfStandardErrorBlocks(t *testing.T) {
+	t.Parallel()
 	var out bytes.Buffer
 	code := -1
 	newHalt(&out, func(c int) { code = c })(errors.New("disk\nis gone"))
@@ -190,6 +197,7 @@ func TestHaltEndsTheProcessIfStandardErrorBlocks(t *testing.T) {
 }
 
 func TestAdvertisedAddresses(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		addr      string
 		loop, any bool
@@ -239,6 +247,9 @@ func (l *log) value(message, field string) string {
 	return ""
 }
 
+// plainClient keeps no connection, so none outlives its node.
+var plainClient = &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+
 // start runs a node until the test ends or stop is called.
 func start(t *testing.T, o Options) (url string, stop func() error) {
 	t.Helper()
@@ -261,12 +272,13 @@ func startWith(t *testing.T, o Options, out *log, signals chan os.Signal) (url s
 			signals <- syscall.SIGTERM
 			err = <-ended
 			close(signals)
-			http.DefaultClient.CloseIdleConnections()
 		})
 		return err
 	}
 	t.Cleanup(func() { stop() }) //nolint:errcheck // test
-	for end := time.Now().Add(60 * time.Second); time.Now().Before(end); {
+	poll := time.NewTicker(10 * time.Millisecond)
+	defer poll.Stop()
+	for end := time.Now().Add(60 * time.Second); time.Now().Before(end); <-poll.C {
 		select {
 		case err = <-ended:
 			once.Do(func() { close(signals) })
@@ -283,7 +295,7 @@ func startWith(t *testing.T, o Options, out *log, signals chan os.Signal) (url s
 
 func get(t *testing.T, url string) int {
 	t.Helper()
-	resp, err := http.Get(url)
+	resp, err := plainClient.Get(url)
 	if err != nil {
 		return 0
 	}
@@ -293,6 +305,7 @@ func get(t *testing.T, url string) int {
 }
 
 func TestANodeStartsStopsAndStartsAgain(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	secret := filepath.Join(dir, "password")
 	if err := os.WriteFile(secret, []byte("rahasia sekali\n"), 0o600); err != nil {
@@ -353,7 +366,7 @@ func TestANodeStartsStopsAndStartsAgain(t *testing.T) {
 func signIn(t *testing.T, url, password string, want int) {
 	t.Helper()
 	body := fmt.Sprintf(`{"email":"kepala@sekolah.example","password":%q}`, password)
-	resp, err := http.Post(url+"/api/v1/session", "application/json", strings.NewReader(body))
+	resp, err := plainClient.Post(url+"/api/v1/session", "application/json", strings.NewReader(body))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -364,6 +377,7 @@ func signIn(t *testing.T, url, password string, want int) {
 }
 
 func TestAMissingCertificateIsAnError(t *testing.T) {
+	t.Parallel()
 	o := Options{TLSCert: "testdata/none.pem", TLSKey: "testdata/none.pem", NodeID: "n", HTTPAddr: ":0", PeerAddr: "127.0.0.1:0",
 		GossipAddr: "127.0.0.1:0", TimeZone: "Asia/Jakarta"}
 	if _, err := o.resolve("box"); err == nil || !strings.Contains(err.Error(), "--tls-cert") {
@@ -373,6 +387,7 @@ func TestAMissingCertificateIsAnError(t *testing.T) {
 
 // A first start that failed early leaves files behind, but no administrator.
 func TestAFailedFirstStartStillNeedsThePassword(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	for _, name := range []string{"node.db", "state.db"} {
 		o := Options{
@@ -404,6 +419,7 @@ func TestAFailedFirstStartStillNeedsThePassword(t *testing.T) {
 }
 
 func TestValuesOutOfRangeAreWrongUsage(t *testing.T) {
+	t.Parallel()
 	good := Options{
 		NodeID: "n1", DataDir: t.TempDir(), HTTPAddr: "127.0.0.1:0", PeerAddr: "127.0.0.1:0", GossipAddr: "127.0.0.1:0", BootstrapExpect: 1,
 		TimeZone: "Asia/Jakarta", LogLevel: "error", LogFormat: "text",

@@ -2,7 +2,6 @@ package serve
 
 import (
 	"io"
-	"net/http"
 	"strings"
 	"syscall"
 	"testing"
@@ -16,7 +15,7 @@ func TestShutdownDoesNotWaitForAHangingRedis(t *testing.T) {
 	o.MetricsAllow = []string{"127.0.0.1"}
 	url, stop := start(t, o)
 	redistest.Await(t, "redis takes copies", func() bool {
-		resp, err := http.Get(url + "/metrics")
+		resp, err := plainClient.Get(url + "/metrics")
 		if err != nil {
 			return false
 		}

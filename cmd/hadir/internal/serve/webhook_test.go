@@ -28,7 +28,7 @@ func request(t *testing.T, method, url, token, body string) (status int, doc map
 	if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
-	resp, err := http.DefaultClient.Do(r)
+	resp, err := plainClient.Do(r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,6 +40,7 @@ func request(t *testing.T, method, url, token, body string) (status int, doc map
 }
 
 func TestANodeDeliversWebhooks(t *testing.T) {
+	t.Parallel()
 	const secret = "a secret of many characters"
 	got, ids := make(chan string, 16), make(chan string, 16)
 	var refusals atomic.Int32 // remaining
@@ -115,6 +116,7 @@ func TestANodeDeliversWebhooks(t *testing.T) {
 }
 
 func TestErrorsOfTheWebhookFileContainNoSecret(t *testing.T) {
+	t.Parallel()
 	path := filepath.Join(t.TempDir(), "hooks")
 	p := &settings{Options: Options{WebhookFile: path}}
 	if err := p.readWebhooks(); !errors.Is(err, os.ErrNotExist) {

@@ -1,0 +1,71 @@
+package httpapi
+
+import (
+	"net/http"
+	"strings"
+	"sync"
+
+	"github.com/gorilla/mux"
+
+	"hadir/httpapi/auth"
+)
+
+// router has one entry for each path of a route table, so that a wrong method differs from a wrong path.
+// The first entry that matches a request wins.
+type router []pathRoutes
+
+// pathRoutes are the routes of one path.
+type pathRoutes struct {
+	prefix  string            // the path up to its first variable
+	pattern func() *mux.Route // nil for a path without variables
+	methods methods
+}
+
+// methods are the routes of one path by method.
+type methods map[string]*auth.Route
+
+// newRouter returns the router of a table. GET also serves HEAD.
+func newRouter(table []auth.Route) router {
+	var routes router
+	paths := make(map[string]methods)
+	for _, r := range table {
+		m, known := paths[r.Path]
+		if !known {
+			m = make(methods)
+			paths[r.Path] = m
+			routes = append(routes, newPathRoutes(r.Path, m))
+		}
+		m[r.Method] = &r
+		if r.Method == http.MethodGet {
+			m[http.MethodHead] = &r
+		}
+	}
+	return routes
+}
+
+// newPathRoutes returns the entry of a path. Its regular expression is costly, so it is compiled at its first use.
+func newPathRoutes(path string, m methods) pathRoutes {
+	prefix, _, hasVariables := strings.Cut(path, "{")
+	p := pathRoutes{prefix: prefix, methods: m}
+	if hasVariables {
+		p.pattern = sync.OnceValue(func() *mux.Route { return mux.NewRouter().Path(path) })
+	}
+	return p
+}
+
+// match returns the routes for the path of a request, and the values of its variables. It returns nil for an
+// unknown path.
+func (routes router) match(r *http.Request) (methods, map[string]string) {
+	for _, p := range routes {
+		switch {
+		case p.pattern == nil && r.URL.Path == p.prefix:
+			return p.methods, nil
+		case p.pattern != nil && strings.HasPrefix(r.URL.Path, p.prefix):
+			var match mux.RouteMatch
+			if p.pattern().Match(r, &match) {
+				return p.methods, match.Vars
+			}
+		}
+	}
+	return nil, nil
+}
