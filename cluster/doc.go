@@ -115,8 +115,8 @@
 //
 //   - Only after ErrUnknown may a command have been decided. It is retried under the same key, or not
 //     at all.
-//   - A leader whose clock is off by more than the skew bound proposes nothing. While the replicated
-//     clock is ahead, only its repair is proposed.
+//   - A leader whose clock is off by more than the skew bound proposes nothing, and gives way only to a
+//     voter whose clock is right. While the replicated clock is ahead, only its repair is proposed.
 //   - An entry is stamped with the time since the leader's clock was last found right: setting the clock
 //     in between changes nothing.
 //   - Until a new cluster is set up, only the commands of its setup move the replicated clock (genesis.go).

@@ -80,7 +80,7 @@ func (l *leaderLoop) checkClock(ctx context.Context) {
 	}
 	verdict := uint32(clockRight)
 	switch {
-	case off > allowed || -off > allowed:
+	case abs(off) > allowed:
 		verdict = clockWrong
 	case behind > skew:
 		verdict = clockAhead
@@ -91,7 +91,7 @@ func (l *leaderLoop) checkClock(ctx context.Context) {
 	if verdict != l.verdict.Swap(verdict) {
 		switch verdict {
 		case clockWrong:
-			l.log.Error("clock of this leader is wrong, transferring leadership: set the clock",
+			l.log.Error("clock of this leader is wrong, so it decides nothing: set the clock",
 				"off_median_ms", int64(off), "behind_cluster_ms", int64(behind))
 		case clockAhead:
 			l.log.Error("replicated clock is ahead of all others: nothing is decided until that time has come or the leader sets it back",
@@ -111,12 +111,23 @@ func (l *leaderLoop) checkClock(ctx context.Context) {
 		}
 		l.log.Warn("set back the replicated clock, which was ahead of all others", "by_ms", int64(behind))
 	}
-	if verdict == clockWrong && len(ahead) > 0 {
-		if err := l.transfer(ctx); err != nil {
-			l.log.Warn("cannot transfer leadership", "error", err)
+	if verdict != clockWrong {
+		return
+	}
+	if s, ok := l.successorOfWrongClock(now, off, allowed); ok {
+		if err := l.transferTo(ctx, s.target); err != nil {
+			l.log.Warn("cannot transfer leadership", "to", s.name(), "error", err)
 		}
 	}
 }
+
+// successorOfWrongClock returns a voter that can lead instead of this node, whose clock is off by that much. The voter
+// must have no reason to give way itself, or the two would transfer leadership to each other for ever.
+func (m *membership) successorOfWrongClock(now time.Time, off, allowed attendance.Millis) (server, bool) {
+	return m.nextLeader(func(p peerProbe) bool { return p.canLead() && abs(p.ahead(now)+off) <= allowed })
+}
+
+func abs(d attendance.Millis) attendance.Millis { return max(d, -d) }
 
 // offMedian returns how far this clock is from the median of all, this one included. Of two in
 // the middle the earlier counts, because the replicated clock must not run ahead, unless it is

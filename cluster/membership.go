@@ -307,10 +307,7 @@ func (m *membership) transfer(ctx context.Context) error {
 	// raft chooses by the log, and may choose a silent, stalled or damaged voter again and again.
 	voters, answering := countVoters(m.servers(), func(s server) bool { return m.answers(s.target.ID) })
 	if _, stalled := m.fitVoter(func(p peerProbe) bool { return !p.fit() }); stalled || answering < voters {
-		if s, ok := m.transferTarget(peerProbe.fit); ok {
-			return m.transferTo(ctx, s.target)
-		}
-		if s, ok := m.fitVoter(peerProbe.fit); ok {
+		if s, ok := m.nextLeader(peerProbe.fit); ok {
 			return m.transferTo(ctx, s.target)
 		}
 	}

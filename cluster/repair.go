@@ -29,6 +29,9 @@ func (r *replica) damaged() bool { return r.state.Damage() != nil }
 // fit reports whether a peer could lead, or send a copy of its state.
 func (p peerProbe) fit() bool { return p.stall == "" && !p.damaged }
 
+// canLead reports whether the server's state and disk give it no reason to transfer leadership again.
+func (p peerProbe) canLead() bool { return p.fit() && !p.diskLow }
+
 // repairer repairs the state of a node. It runs in takeSnapshots, so no snapshot or purge shortens the log meanwhile.
 type repairer struct {
 	*Node
@@ -132,7 +135,7 @@ func (n *Node) successorOfDamaged() (server, bool) {
 	if !n.damaged() {
 		return server{}, false
 	}
-	return n.transferTarget(func(p peerProbe) bool { return p.fit() && !p.diskLow })
+	return n.transferTarget(peerProbe.canLead)
 }
 
 // openState opens state.db. A member of a group sets a file aside that is too damaged to open: raft then rebuilds the

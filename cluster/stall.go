@@ -168,7 +168,7 @@ func (n *Node) sample() sample {
 	_, s.givesWay = n.successorOfDamaged()
 	_, s.voterStands = n.fitVoter(func(p peerProbe) bool { return p.stall == StallBehind && !p.damaged && !p.diskLow })
 	_, s.voterLags = n.fitVoter(func(p peerProbe) bool { return p.behind })
-	_, s.successor = n.transferTarget(func(p peerProbe) bool { return p.stall == "" && !p.damaged && !p.diskLow })
+	_, s.successor = n.transferTarget(peerProbe.canLead)
 
 	role, term, leader := n.role()
 	s.term, s.leads, s.leaderKnown = term, role == Leader, leader != ""
@@ -196,6 +196,14 @@ func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
 // its target to catch up, and then fails after an election timeout.
 func (m *membership) transferTarget(fits func(peerProbe) bool) (server, bool) {
 	return m.fitVoter(func(p peerProbe) bool { return !p.behind && fits(p) })
+}
+
+// nextLeader returns a fit voter for a leader that must go: if possible one that is not behind.
+func (m *membership) nextLeader(fits func(peerProbe) bool) (server, bool) {
+	if s, ok := m.transferTarget(fits); ok {
+		return s, true
+	}
+	return m.fitVoter(fits)
 }
 
 func (n *Node) logStall(s Stall) {
