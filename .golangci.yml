@@ -61,7 +61,7 @@ linters:
         cluster:
           list-mode: lax
           files: ["${base-path}/cluster/**"]
-          allow: [hadir/internal, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch, hadir/tests/slots]
           deny:
             - {pkg: hadir, desc: "cluster sees fsm, store and attendance only"}
         carriers:
@@ -73,13 +73,13 @@ linters:
         raftlog:
           list-mode: lax
           files: ["${base-path}/cluster/raftlog/**"]
-          allow: [hadir/internal, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/tests/scratch, hadir/tests/slots]
           deny:
             - {pkg: hadir, desc: "raftlog stores bytes: it sees no network and no state"}
         redis:
           list-mode: lax
           files: ["${base-path}/redis/**"]
-          allow: [hadir/internal, hadir/redis, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/redis, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/needs, hadir/tests/ports, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "redis sees nothing beside or above itself"}
         jobs:
@@ -115,7 +115,7 @@ linters:
         school:
           list-mode: lax
           files: ["${base-path}/school/**"]
-          allow: [hadir/internal, hadir/school, hadir/queue, hadir/jobs, hadir/export/report, hadir/export/gateway, hadir/export/exporttest, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/school, hadir/queue, hadir/jobs, hadir/export/report, hadir/export/gateway, hadir/export/exporttest, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch, hadir/tests/slots]
           deny:
             - {pkg: hadir, desc: "school sees nothing beside or above itself"}
             - {pkg: net/http, desc: "school would be the same without HTTP"}
@@ -128,7 +128,7 @@ linters:
         httpapi:
           list-mode: lax
           files: ["${base-path}/httpapi/**"]
-          allow: [hadir/internal, hadir/httpapi, hadir/ui, hadir/school, hadir/queue, hadir/jobs, hadir/redis, hadir/export/report, hadir/export/gateway, hadir/export/webhook, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
+          allow: [hadir/internal, hadir/httpapi, hadir/ui, hadir/school, hadir/queue, hadir/jobs, hadir/redis, hadir/export/report, hadir/export/gateway, hadir/export/webhook, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/needs, hadir/tests/scratch, hadir/tests/slots]
           deny:
             - {pkg: hadir, desc: "httpapi sees no command and no database driver"}
         handlers:

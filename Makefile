@@ -33,25 +33,27 @@ COMMIT  := $(shell git rev-parse -q --verify HEAD 2>/dev/null)
 STAMP   := $(COMMIT)$(if $(shell git status --porcelain 2>/dev/null),-dirty)
 VERSION := $(shell sed -n 's/^const Current = "\(.*\)"$$/\1/p' internal/release/release.go)
 
-# What is too long for every run rotates by commit: a number from its hash, 1
-# outside git. Tests read it as their seed too.
+# Each commit gives the tests another seed: a number from its hash, or 1 outside git.
 HADIR_SEED ?= $(if $(COMMIT),$(shell echo $$((16#$(shell echo $(COMMIT) | cut -c1-7) + 1))),1)
-SHARE := $(shell echo $$(($(HADIR_SEED) % 24 + 1)))/24
 export HADIR_SEED
 
-PKG      ?= ./...
+# With these flags one build cache serves every target and every clone. The commit goes in by -ldflags.
+export GOFLAGS := $(sort -buildvcs=false -trimpath $(GOFLAGS))
+
+PKG      ?=
 RUN      ?= .
+SHARE    ?= 1/1
 FUZZTIME ?= 10s
 TIMEOUT  ?= 15m
 # SQLite is C translated to Go: the race detector finds nothing in it and makes it three times as slow.
 RACEFLAGS := -race '-gcflags=modernc.org/...=-dwarf=false -race=false'
-# With -trimpath the build cache serves every clone. make lint does what go vet does.
-TESTFLAGS = -timeout $(TIMEOUT) -run '$(RUN)' $(if $(SKIP),-skip '$(SKIP)') -trimpath -vet=off $(if $(RACE),$(RACEFLAGS))
+# make lint does what go vet does.
+TESTFLAGS = -timeout $(TIMEOUT) -run '$(RUN)' $(if $(SKIP),-skip '$(SKIP)') -vet=off $(if $(RACE),$(RACEFLAGS))
 
 .PHONY: help
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
-	@echo "  variables: PKG=./store/... RUN=TestName RACE=1 FUZZTIME=10s HADIR_SEED=1 HADIR_CASES=2000 HADIR_TEST_REQUIRE=redis,…"
+	@echo "  variables: PKG=./store/... RUN=TestName RACE=1 DATE=2031-03-01 SHARE=1/4 HADIR_SEED=1 HADIR_TEST_REQUIRE=redis,…"
 
 # The pages' scripts are built by Node and embedded; without Node the program is
 # built all the same and its pages work without them.
@@ -75,7 +77,7 @@ endif
 
 .PHONY: build
 build: assets ## bin/hadir
-	go build -trimpath -buildvcs=false -ldflags '-X main.commit=$(STAMP)' -o bin/hadir ./cmd/hadir
+	go build -ldflags '-X main.commit=$(STAMP)' -o bin/hadir ./cmd/hadir
 
 # What is handed out or installed must have its scripts: a kiosk does nothing without them.
 .PHONY: scripts
@@ -107,24 +109,80 @@ install: scripts build ## the program into /usr/local/bin (PREFIX=~/.local, DEST
 demo: build ## three nodes, a front and sample people on this machine (DEMO: arguments)
 	@bin/hadir demo $(DEMO)
 
+# Tests often wait, so more of them run at once than there are cores. With the race detector they need the cores.
+# The slowest packages start first.
+GOTEST  := go run ./tests/tools/gotest
+SLOWEST := ./cluster ./httpapi ./tests/system ./tests/browser ./tests/compat/promises
+
 .PHONY: test
-test: assets $(if $(SERVICES),,test-ui) ## tests (RACE=1: with the race detector; DATE=2031-03-01: as on that day; SERVICES=1: only what DATE leaves out)
-	@go run ./tests/tools/gotest $(if $(DATE),-date $(DATE)) $(if $(SERVICES),-services) -- $(TESTFLAGS) '$(PKG)'
+test: assets $(if $(PKG),,test-ui) ## the packages that start no server and no browser (PKG: these, of either kind)
+	@$(GOTEST) $(if $(PKG),,-only plain) $(if $(DATE),-date $(DATE)) -- \
+		$(if $(PKG),-parallel $(if $(RACE),2,4),-p 3 -parallel $(if $(RACE),2,8)) $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./...)'
+
+# The tests of upgrades need other programs. Compiling those beside a browser would starve it.
+.PHONY: programs
+programs: build
+	@go test -count=1 -vet=off -timeout $(TIMEOUT) ./tests/released
+
+.PHONY: test-system
+test-system: programs ## real processes, Redis, MariaDB, nginx and Chromium; the upgrade from the newest release
+	@$(if $(RACE),,HADIR_BIN='$(CURDIR)/bin/hadir') $(GOTEST) -only system -- \
+		-count=1 -p 2 -parallel $(if $(RACE),2,4) $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
+
+# The small packages whose goroutines carry a check-in or an event. The slots have the others.
+RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/... ./redis ./export/webhook \
+	./httpapi/live ./httpapi/stream ./school/notices ./cmd/hadir/internal/serve ./tests/simulation
+
+.PHONY: test-race
+test-race: ## the race detector on the small packages that own goroutines
+	@$(MAKE) --no-print-directory test RACE=1 PKG='$(RACED)'
+
+# The number of the commit picks the slot, so a failure repeats.
+SLOT ?= $(shell git rev-list --count HEAD 2>/dev/null || echo 0)
+
+.PHONY: slot
+slot: ## the slot of this commit, of about two minutes (SLOT: other names, or all)
+	@go run ./tests/tools/slot $(SLOT)
+
+.PHONY: slots
+slots: ## the list of slots
+	@go run ./tests/tools/slot -list all
+
+.PHONY: slot-packages
+slot-packages:
+	@go run ./tests/tools/slot -debian $(SLOT)
+
+.PHONY: test-full
+test-full: linters ## the three targets above, every slot, and Compose where a container engine runs
+	@$(MAKE) --no-print-directory --keep-going test test-system test-race slot test-compose SLOT=all
+
+.PHONY: test-compose
+test-compose: ## the image, and the whole system with Compose under faults (needs a container engine)
+	@if ! docker info >/dev/null 2>&1; then echo "left out: Compose, no container engine runs"; exit; fi; \
+	$(MAKE) --no-print-directory docker; \
+	HADIR_IMAGE=$(IMAGE) HADIR_TEST_REQUIRE=docker $(GOTEST) -- -count=1 -vet=off -timeout $(TIMEOUT) -run Compose ./tests/deploy
+
+# Each share has its own seed.
+CASES := 200000
+
+.PHONY: cases
+cases: ## the properties with 200 000 cases
+	@HADIR_CASES=$$(($(CASES) / $(notdir $(SHARE)))) HADIR_SEED=$$(($(HADIR_SEED) + $(CASES) * $(firstword $(subst /, ,$(SHARE))))) \
+		$(GOTEST) -- -vet=off -timeout 2h './export ./fsm ./queue ./attendance'
 
 .PHONY: test-ui
 test-ui: assets
 	@if [ -n "$(HAVE_NPM)" ]; then cd ui && npm run -s test; else echo "left out: the scripts' tests, Node is not installed"; fi
 
 .PHONY: upgrade-test
-upgrade-test: assets ## the promises of the newest release, an upgrade from it node by node, and the way back (HADIR_UPGRADE_FROM: a version, or all)
-	HADIR_UPGRADE_FROM=$(or $(HADIR_UPGRADE_FROM),newest) HADIR_TEST_REQUIRE=history,redis,mysql \
-		go test -count=1 -v -trimpath -vet=off -timeout $(TIMEOUT) \
-		-run 'TestReleasesKeepTheirPromises|TestRollingUpgrade|TestNodesGoBack|TestSetupRestoresABackup' ./tests/compat/promises ./tests/system
+upgrade-test: ## the promises of the newest release, an upgrade from it node by node, and the way back (HADIR_UPGRADE_FROM: a version, or all)
+	@HADIR_TEST_REQUIRE=history,redis,mysql,zbarimg $(MAKE) --no-print-directory test-system PKG='./tests/compat/promises ./tests/system' \
+		RUN='Releases|ARelease|RollingUpgrade|NodesGoBack|AnotherProtocol'
 
 .PHONY: mysql-test
 mysql-test: $(MYSQL_VERSIONS:%=$(TOOLS)/mysql@%/bin/mysqld) ## the export on real MySQL servers (needs micromamba)
 	for server in $^; do \
-		HADIR_MYSQLD=$$server HADIR_TEST_REQUIRE=mysql go test -count=1 -trimpath -vet=off -timeout $(TIMEOUT) ./tests/export; \
+		HADIR_MYSQLD=$$server HADIR_TEST_REQUIRE=mysql go test -count=1 -vet=off -timeout $(TIMEOUT) ./tests/export; \
 	done
 
 $(TOOLS)/mysql@%/bin/mysqld:
@@ -134,20 +192,10 @@ SIMULATE ?= 1m
 
 .PHONY: simulation
 simulation: ## the whole core under faults, in virtual time, seed after seed from HADIR_SEED (SIMULATE=1h: for longer than a minute)
-	HADIR_SIMULATE=$(SIMULATE) go test -count=1 -v -timeout 0 -trimpath -vet=off $(if $(RACE),$(RACEFLAGS)) ./tests/simulation | grep -Ev '^(=== |    --- PASS)'
-
-.PHONY: test-full
-test-full: ## everything that rotates in CI, whole: 200 000 property cases, every release, every fuzz target, every mutant, builds for other systems
-	$(MAKE) test HADIR_CASES=200000 HADIR_LONG=1 TIMEOUT=60m
-	$(MAKE) test RACE=1 PKG='./cmd/hadir ./export ./fsm ./httpapi ./store ./tests/compat'
-	$(MAKE) upgrade-test HADIR_UPGRADE_FROM=all
-	$(MAKE) mysql-test fuzz mutants
-	GOOS=darwin GOARCH=arm64 CGO_ENABLED=0 go build ./...
-	GOOS=linux GOARCH=arm64 CGO_ENABLED=0 go build ./...
-	$(MAKE) dist
+	HADIR_SIMULATE=$(SIMULATE) go test -count=1 -v -timeout 0 -vet=off $(if $(RACE),$(RACEFLAGS)) ./tests/simulation | grep -Ev '^(=== |    --- PASS)'
 
 .PHONY: check
-check: check-code check-darwin check-windows check-vulnerabilities ## everything but tests: check-code, other systems, known vulnerabilities
+check: check-code check-other-systems check-vulnerabilities ## everything but tests: check-code, other systems, known vulnerabilities
 
 .PHONY: check-code
 check-code: check-format check-ui check-modules check-generated check-mutants check-new lint check-deploy ## format, modules, generated code, stale mutants, new lines, lint, files of deploy/
@@ -195,14 +243,11 @@ check-generated:
 check-mutants:
 	@go run ./tests/mutants -list | { grep -Ev "^[a-z]" || true; }
 
-# The packages with files for one system. make test-full builds the others too.
-.PHONY: check-darwin
-check-darwin:
+# For macOS the packages with files for one system, and for Windows the types of the whole program, without the
+# minutes of a build. make dist builds the programs.
+.PHONY: check-other-systems
+check-other-systems:
 	GOOS=darwin GOARCH=arm64 CGO_ENABLED=0 go build $$(find . -name '*_other.go' -exec dirname {} \; | sort -u)
-
-# The types of the whole program, without the minutes of a build. make test-full builds and runs it.
-.PHONY: check-windows
-check-windows:
 	go run -exec 'env GOOS=windows GOARCH=amd64' ./tests/tools/crosscheck ./cmd/hadir
 
 .PHONY: lint
@@ -282,18 +327,10 @@ generate: ## generated code anew (needs protoc)
 
 .PHONY: fuzz
 fuzz: ## every fuzz target for FUZZTIME
-	@tests/tools/fuzz.sh $(FUZZTIME)
-
-.PHONY: fuzz-rotating
-fuzz-rotating: ## one in 24 of the fuzz targets, by commit
 	@tests/tools/fuzz.sh $(FUZZTIME) $(SHARE)
 
 .PHONY: mutants
 mutants: ## seeded mistakes, each of which the tests must notice
-	@go run ./tests/mutants
-
-.PHONY: mutants-rotating
-mutants-rotating: ## one in 24 of them, by commit, without the slow ones
 	@go run ./tests/mutants -share $(SHARE)
 
 .PHONY: bench
@@ -306,7 +343,13 @@ bench-morning: build ## a school's morning with open pages, on real processes (M
 
 .PHONY: bench-peers
 bench-peers: build ## hadir beside etcd and a bare WebSocket server, in turns (PEERS: other arguments)
-	cd tests/bench/peers && go run -trimpath . -hadir $(CURDIR)/bin/hadir $(or $(PEERS),checkins stream)
+	cd tests/bench/peers && go run . -hadir $(CURDIR)/bin/hadir $(or $(PEERS),checkins stream)
+
+# Also the packages that only tests and benchmarks use.
+.PHONY: build-other-systems
+build-other-systems:
+	GOOS=darwin GOARCH=arm64 CGO_ENABLED=0 go build ./...
+	GOOS=linux GOARCH=arm64 CGO_ENABLED=0 go build ./...
 
 # Not in check, because compiling etcd takes a minute.
 .PHONY: check-peers

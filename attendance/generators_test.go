@@ -10,15 +10,10 @@ import (
 	"pgregory.net/rapid"
 )
 
-// property checks f 300 times by default. HADIR_CASES (the number of cases of the properties in
-// package fsm) changes the number, and HADIR_SEED the seed.
+// property checks f 300 times, or HADIR_CASES / 20 times if that is more. HADIR_SEED sets the seed.
 func property(t *testing.T, f func(*rapid.T)) {
 	t.Helper()
-	checks := 300
-	if total := number(t, "HADIR_CASES"); total > 0 {
-		checks = max(1, total/20)
-	}
-	set(t, "rapid.checks", checks)
+	set(t, "rapid.checks", max(300, number(t, "HADIR_CASES")/20))
 	if seed := number(t, "HADIR_SEED"); seed > 0 {
 		set(t, "rapid.seed", seed)
 	}

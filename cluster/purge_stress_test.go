@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -13,6 +12,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster/faults"
 	"hadir/store"
+	"hadir/tests/slots"
 )
 
 // In each round a user is erased while one node has a fault. Then all nodes must catch up, and in the end they must
@@ -20,7 +20,7 @@ import (
 func TestPurgesUnderFaultsKeepEveryDecision(t *testing.T) {
 	t.Parallel()
 	rounds := 1
-	if os.Getenv("HADIR_LONG") == "1" {
+	if slots.Long(t) {
 		rounds = 30
 	}
 	g, all := newFaultyGroup(t, func(_ int, c *Config) { c.BoltLog, c.RaftMultiplier = false, 2 })

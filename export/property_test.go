@@ -18,7 +18,7 @@ import (
 	"hadir/tests/scratch"
 )
 
-// property checks f for 20 cases, or for HADIR_CASES / 50, at most 20 000, because each case opens
+// property checks f for 20 cases, or for HADIR_CASES / 50 if that is more, at most 20 000, because each case opens
 // databases. HADIR_SEED sets the seed.
 func property(t *testing.T, f func(*rapid.T)) {
 	t.Helper()
@@ -27,7 +27,7 @@ func property(t *testing.T, f func(*rapid.T)) {
 		cases = 6
 	}
 	if n := number(t, "HADIR_CASES"); n > 0 {
-		cases = min(max(1, n/50), 20_000)
+		cases = min(max(cases, n/50), 20_000)
 	}
 	checks := cases
 	if testing.Short() {

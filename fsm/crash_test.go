@@ -287,13 +287,8 @@ func TestCrashesDoNotChangeTheState(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// With few cases, the first hit of each failpoint is enough.
-	cases, _ := strconv.Atoi(os.Getenv("HADIR_CASES")) // 0 means all
-	few := cases > 0 && cases < 1000
-	points, kills := 0, 8
-	if few {
-		kills = 1
-	}
+	const kills = 8
+	points := 0
 	for line := range strings.Lines(string(counted)) {
 		name, n, _ := strings.Cut(strings.TrimSpace(line), "=")
 		hits, err := strconv.Atoi(n)
@@ -301,7 +296,7 @@ func TestCrashesDoNotChangeTheState(t *testing.T) {
 			t.Fatal(err)
 		}
 		// Test the first hits, and fewer of the later ones.
-		for nth := 1; nth <= hits && (nth == 1 || !few); nth += 1 + nth/2 {
+		for nth := 1; nth <= hits; nth += 1 + nth/2 {
 			points++
 			t.Run(fmt.Sprintf("%s:%d", name, nth), func(t *testing.T) {
 				t.Parallel()
@@ -318,7 +313,7 @@ func TestCrashesDoNotChangeTheState(t *testing.T) {
 			})
 		}
 	}
-	if points < 25 && !few {
+	if points < 25 {
 		t.Errorf("only %d failpoints: some are missing", points)
 	}
 	for i := range kills {

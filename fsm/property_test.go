@@ -162,7 +162,7 @@ var shares = map[string]int{
 
 const defaultCases = 300
 
-// property checks f for its share of HADIR_CASES, or defaultCases times. HADIR_SEED sets the seed,
+// property checks f defaultCases times, or for its share of HADIR_CASES if that is more. HADIR_SEED sets the seed,
 // so that CI checks other cases for each commit and a failure can be repeated.
 func property(t *testing.T, f func(*rapid.T)) {
 	t.Helper()
@@ -178,7 +178,7 @@ func property(t *testing.T, f func(*rapid.T)) {
 		if share == 0 {
 			t.Fatalf("%s has no share of the cases", t.Name())
 		}
-		cases = max(1, total*share/sum)
+		cases = max(cases, total*share/sum)
 	}
 	checks := cases
 	if testing.Short() {

@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"hadir/attendance"
+	"hadir/tests/needs"
+	"hadir/tests/slots"
 )
 
 // awkwardNames are texts that a spreadsheet is tempted to split, convert or compute.
@@ -126,9 +128,8 @@ func computed(cells []calcCell) (formulas []string) {
 
 func TestDownloadsOpenRightInLibreOffice(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("soffice"); err != nil || os.Getenv("HADIR_LONG") != "1" {
-		t.Skip("runs with HADIR_LONG=1 and LibreOffice Calc")
-	}
+	slots.SkipUnlessLong(t)
+	needs.Programs(t, "libreoffice", "soffice")
 	const comma, semicolon, all = "44", "59", "44/59/9"
 	profile := t.TempDir()
 	onlyQuoted := []byte(strings.Repeat("1,\"Budi;=1+1;x\"\n", 9))

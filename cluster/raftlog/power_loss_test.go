@@ -17,6 +17,7 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 
 	"hadir/tests/scratch"
+	"hadir/tests/slots"
 )
 
 // volatileDisk knows what is synced. At one write it makes an image of the disk after a power loss: each unsynced
@@ -240,7 +241,7 @@ func (v *volatileDisk) changeUntilLoss(s *LogStore, r *rand.Rand, term *uint64) 
 // last loss, which may also strike during a start.
 func TestPowerLossKeepsTheLog(t *testing.T) {
 	seeds := uint64(3)
-	if os.Getenv("HADIR_LONG") == "1" {
+	if slots.Long(t) {
 		seeds = 300
 	}
 	for seed := range seeds {

@@ -4,11 +4,8 @@ package redistest
 import (
 	"context"
 	"log/slog"
-	"os"
 	"os/exec"
-	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"syscall"
 	"testing"
@@ -18,6 +15,7 @@ import (
 
 	"hadir/internal/clock"
 	"hadir/redis"
+	"hadir/tests/needs"
 	"hadir/tests/ports"
 )
 
@@ -37,12 +35,7 @@ var Safe = []string{"--appendonly", "yes", "--appendfsync", "always", "--maxmemo
 // Start starts Redis, or skips the test if it is neither installed nor required.
 func Start(t *testing.T, args ...string) *Server {
 	t.Helper()
-	if _, err := exec.LookPath("redis-server"); err != nil {
-		if slices.Contains(strings.Split(os.Getenv("HADIR_TEST_REQUIRE"), ","), "redis") {
-			t.Fatalf("redis is required: %v", err)
-		}
-		t.Skipf("redis: %v", err)
-	}
+	needs.Programs(t, "redis", "redis-server")
 	port, err := ports.Free(1)
 	if err != nil {
 		t.Fatal(err)

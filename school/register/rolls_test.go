@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	mathrand "math/rand/v2"
-	"os"
 	"path/filepath"
 	"reflect"
 	"slices"
@@ -20,6 +19,7 @@ import (
 	"hadir/internal/clock/clocktest"
 	"hadir/school/access"
 	"hadir/store"
+	"hadir/tests/slots"
 )
 
 const (
@@ -237,7 +237,7 @@ func (s *school) compare(kept *Rolls, scope *access.Scope) []Roll {
 func TestKeptRollsEqualFreshOnes(t *testing.T) {
 	codes := make(map[attendance.Code]bool)
 	schools := uint64(3)
-	if os.Getenv("HADIR_LONG") != "" {
+	if slots.Long(t) {
 		schools = 100
 	}
 	for seed := range schools {

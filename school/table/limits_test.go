@@ -2,15 +2,14 @@ package table
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
+
+	"hadir/tests/slots"
 )
 
 func TestLargeFilesAreReadOrRefusedByName(t *testing.T) {
-	if os.Getenv("HADIR_LONG") != "1" {
-		t.Skip("runs with HADIR_LONG=1")
-	}
+	slots.SkipUnlessLong(t)
 	const end = "</sheetData></worksheet>"
 	start := "<worksheet><sheetData>" + inline(grid("Nama|NIS\nAyu|26101"))
 	rows := func(row string, times int) []byte {

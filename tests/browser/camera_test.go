@@ -20,6 +20,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/tests/browser/chromium"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
@@ -163,9 +164,7 @@ func cameraKiosk(t *testing.T, demo *demo, b *chromium.Browser, base string) *ta
 }
 
 func TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach(t *testing.T) {
-	if !harness.Long() {
-		t.Skip("left out: it takes two minutes, and needs HADIR_LONG=1")
-	}
+	slots.SkipUnlessLong(t)
 	const cards = 36
 	printer := requireBrowser(t)
 	demo := startDemo(t, harness.DemoOptions{})

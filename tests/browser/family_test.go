@@ -11,7 +11,8 @@ import (
 	"time"
 
 	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"hadir/tests/needs"
+	"hadir/tests/slots"
 )
 
 // scanPrint returns the texts of the QR codes on the printed page.
@@ -32,14 +33,8 @@ func (p *tab) scanPrint() []string {
 }
 
 func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
-	if !harness.Long() {
-		t.Skip("needs HADIR_LONG=1")
-	}
-	for _, program := range []string{"zbarimg", "pdftoppm"} {
-		if _, err := exec.LookPath(program); err != nil {
-			harness.SkipWithout(t, program, err)
-		}
-	}
+	slots.SkipUnlessLong(t)
+	needs.Programs(t, "zbarimg", "zbarimg", "pdftoppm")
 	demo, b := sharedDemo(t)
 	var pupil, class struct{ ID uint64 }
 	create := func(path string, body map[string]any, out any) {

@@ -3,13 +3,12 @@ package browser_test
 import (
 	"testing"
 
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
 func TestTripOfAClassTakesTwoTapsAndIsOneRow(t *testing.T) {
-	if !harness.Long() {
-		t.Skip("needs HADIR_LONG=1")
-	}
+	slots.SkipUnlessLong(t)
 	b := requireBrowser(t)
 	s := startDemo(t, harness.DemoOptions{})
 	defer s.Close()

@@ -21,6 +21,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/tests/browser/chromium"
+	"hadir/tests/needs"
 	"hadir/tests/system/harness"
 )
 
@@ -43,7 +44,6 @@ func run(m *testing.M) (code int, err error) {
 		return 1, err
 	}
 	defer os.RemoveAll(tmp)
-	bin = os.Getenv("HADIR_BIN")
 	defer demos.Close()
 	defer func() {
 		if browser != nil {
@@ -70,7 +70,7 @@ var requirements = sync.OnceValue(func() error {
 // buildOnce builds hadir, unless HADIR_BIN is set.
 var buildOnce = sync.OnceValue(func() error {
 	err := harness.DependOnSources()
-	if bin != "" || err != nil {
+	if err != nil {
 		return err
 	}
 	// Without the race detector, which would slow down the browser. The system tests have it.
@@ -105,7 +105,7 @@ type person struct {
 func requireBrowser(t *testing.T) *chromium.Browser {
 	t.Helper()
 	if err := requirements(); err != nil {
-		harness.SkipWithout(t, "chromium", err)
+		needs.Missing(t, "chromium", err)
 	}
 	must(t, buildOnce())
 	must(t, startBrowser())

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"hadir/tests/slots"
 )
 
 // oldBrowser removes features that the oldest supported browsers lack.
@@ -13,9 +13,7 @@ const oldBrowser = `delete AbortSignal.timeout; delete String.prototype.replaceA
 	delete Navigator.prototype.locks; delete Navigator.prototype.storage; delete Navigator.prototype.wakeLock;`
 
 func TestStubbornPhoneChecksIn(t *testing.T) {
-	if !harness.Long() {
-		t.Skip("needs HADIR_LONG=1")
-	}
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	const plainForm = "location.pathname === '/check-in' || !document.querySelector('#receipt')"
@@ -40,9 +38,7 @@ func TestStubbornPhoneChecksIn(t *testing.T) {
 }
 
 func TestStubbornKioskSendsCardsAndPromisesNothingFalse(t *testing.T) {
-	if !harness.Long() {
-		t.Skip("needs HADIR_LONG=1")
-	}
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	p := newKiosk(t, demo, b, demo.node(0))

@@ -3,7 +3,6 @@ package browser_test
 import (
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io"
 	"io/fs"
 	"net/http"
@@ -15,7 +14,8 @@ import (
 
 	"hadir/tests/browser/chromium"
 	"hadir/tests/browser/tour"
-	"hadir/tests/system/harness"
+	"hadir/tests/needs"
+	"hadir/tests/slots"
 )
 
 // readAxe returns the script of axe-core.
@@ -32,7 +32,7 @@ func requireAxe(t *testing.T) string {
 	t.Helper()
 	script, err := readAxe()
 	if err != nil {
-		harness.SkipWithout(t, "chromium", err)
+		needs.Missing(t, "chromium", err)
 	}
 	return script
 }
@@ -52,33 +52,71 @@ const removeSimilar = `document.querySelectorAll("article:nth-of-type(n+4)").for
 const runAxe = `axe.run({ resultTypes: ["violations"]%s }).then(({ violations }) => violations.map(({ id, impact, help, nodes }) => ({
 	id, impact: impact ?? "", help, where: nodes.slice(0, 3).map((n) => n.target.join(" ") + ": " + n.html.slice(0, 160) + " " + (n.any[0]?.message ?? "")) })))`
 
-// checkAccessibility checks the open page in light and dark colours, 320 px wide and with text at 200 %. It
-// fails the test on every violation, and on a page that scrolls sideways.
+// axeTimeout only ends a run that hangs. On a recap, axe computes the contrast of thousands of cells, and shares the
+// cores with other tests.
+const axeTimeout = 3 * time.Minute
+
+// look is a way to show a page to axe, on a small phone.
+type look struct {
+	dark  bool
+	text  int    // size in percent
+	rules string // options of axe; "" for all rules
+}
+
+const (
+	onlyContrast = `, runOnly: ["color-contrast"]`
+	butContrast  = `, rules: { "color-contrast": { enabled: false } }`
+)
+
+// The slots of the long tests check the other looks, too. Large text may have less contrast, so colours are checked at
+// the usual size.
+var (
+	usualLook  = look{text: 100}
+	otherLooks = []look{{dark: true, text: 100, rules: onlyContrast}, {text: 200, rules: butContrast}}
+)
+
+var smallPhone = chromium.Spec{Width: 320, Height: 640}
+
+// checkAccessibility checks the open page 320 px wide. It fails the test on every violation, and on a page that scrolls
+// sideways. It makes the test a long one, which also checks dark colours and text at 200 %.
 func (p *tab) checkAccessibility(script, name string) {
 	p.t.Helper()
+	must(p.t, p.SetDisplay(smallPhone))
 	p.checkWidth(name)
+	p.runAxe(script, name)
+	p.setDisplay(chromium.Phone, 100)
+}
+
+// runAxe checks a page on a small phone, and leaves that in the usual look.
+func (p *tab) runAxe(script, name string) {
+	p.t.Helper()
 	value[any](p, removeSimilar)
 	if !value[bool](p, "'axe' in window") {
 		value[bool](p, script+"; true")
 	}
-	defer p.setDisplay(chromium.Phone, 100)
-	// Large text may have less contrast, so colours are checked at the usual size.
-	const contrast, others = `, runOnly: ["color-contrast"]`, `, rules: { "color-contrast": { enabled: false } }`
-	for _, run := range []struct {
-		dark  bool
-		text  int
-		rules string
-	}{{true, 100, contrast}, {false, 100, contrast}, {false, 200, others}} {
-		display := smallPhone
-		display.Dark = run.dark
-		p.setDisplay(display, run.text)
-		for _, v := range value[[]violation](p, fmt.Sprintf(runAxe, run.rules)) {
-			p.t.Errorf("%s, dark %t: %s, %s: %s\n%s", name, run.dark, v.Impact, v.ID, v.Help, strings.Join(v.Where, "\n"))
+	run := func(l look) {
+		found, err := chromium.EvalWithin[[]violation](p.Page, axeTimeout, fmt.Sprintf(runAxe, l.rules))
+		if err != nil {
+			p.t.Fatalf("axe on %s: %v", name, err)
+		}
+		for _, v := range found {
+			p.t.Errorf("%s, dark %t, text %d %%: %s, %s: %s\n%s",
+				name, l.dark, l.text, v.Impact, v.ID, v.Help, strings.Join(v.Where, "\n"))
 		}
 	}
-}
+	run(usualLook)
+	if !slots.Long(p.t) {
+		return
+	}
 
-var smallPhone = chromium.Spec{Width: 320, Height: 640}
+	for _, l := range otherLooks {
+		display := smallPhone
+		display.Dark = l.dark
+		p.setDisplay(display, l.text)
+		run(l)
+	}
+	p.setDisplay(smallPhone, 100)
+}
 
 // setDisplay sets the display, and the size of the text in percent.
 func (p *tab) setDisplay(spec chromium.Spec, text int) {
@@ -87,58 +125,65 @@ func (p *tab) setDisplay(spec chromium.Spec, text int) {
 	value[string](p, fmt.Sprintf("document.documentElement.style.fontSize = '%d%%'", text))
 }
 
-// checkWidth fails the test if the page scrolls sideways on a small phone.
+// excessWidths returns by how many pixels a page scrolls sideways, with text at 200 % and at 100 %.
+const excessWidths = `["200%", "100%"].map((size) => {
+	const root = document.documentElement;
+	root.style.fontSize = size;
+	return root.scrollWidth - root.clientWidth;
+})`
+
+// checkWidth fails the test if a page on a small phone scrolls sideways.
 func (p *tab) checkWidth(name string) {
 	p.t.Helper()
-	defer p.setDisplay(chromium.Phone, 100)
-	for _, text := range []int{100, 200} {
-		p.setDisplay(smallPhone, text)
-		if excess := value[int](p, "document.documentElement.scrollWidth - document.documentElement.clientWidth"); excess > 0 {
-			p.t.Errorf("%s scrolls sideways by %d px with text at %d %%", name, excess, text)
-		}
+	if excess := value[[2]int](p, excessWidths); excess[0] > 0 || excess[1] > 0 {
+		p.t.Errorf("%s scrolls sideways by %d px with text at 200 %%, and by %d px at 100 %%",
+			name, excess[0], excess[1])
 	}
 }
 
-// TestPagesAreAccessible opens every page that a link leads to, for each role. No page
-// may have a violation, scroll sideways, or throw an exception. Because axe is slow, it
-// checks each kind of page only once, for the role that sees most on it, and in CI a third of the kinds.
 func TestPagesAreAccessible(t *testing.T) {
 	t.Parallel()
+	checkAllPages(t, "en")
+}
+
+func TestPagesAreAccessibleInIndonesian(t *testing.T) {
+	slots.SkipUnlessLong(t)
+	t.Parallel()
+	checkAllPages(t, "id")
+}
+
+// checkAllPages opens every page that a link leads to, for each role. No page may have a violation, scroll sideways, or
+// throw an exception. Because axe is slow, it checks each kind of page only once, for the role that sees most on it.
+func checkAllPages(t *testing.T, language string) {
 	demo, b := sharedDemo(t)
 	script := requireAxe(t)
 	demo.checkIn(t, demo.student(t), "in") // so that lists are not empty
 	var seen []string
 	examined := map[string]bool{}
 	for _, role := range []string{"", "admin", "teacher", "student"} {
-		p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
+		p := newTab(t, newDevice(t, b, smallPhone), demo.Client.Base)
 		from := []tour.Page{tour.Home()}
 		if role == "" {
 			from = append(from, tour.Public()...)
 		} else {
 			p.signIn(demo.account(t, role))
 		}
+		p.open("/?lang=" + language)
+
 		must(t, tour.Walk(p.Page, p.base, func(s tour.Page) error {
 			seen = append(seen, strings.TrimPrefix(role+":"+s.Name, ":"))
-			if value[bool](p, "!!document.querySelector('[x-cloak]')") {
-				p.await("!document.querySelector('[x-cloak]')") // its script has started
-			}
+			p.await("!document.querySelector('[x-cloak]')") // its script has started
 			value[any](p, "document.querySelectorAll('details:nth-of-type(-n+3)').forEach((d) => (d.open = true))")
 			name := fmt.Sprintf("%s for %q", s.Path, role)
-			if examined[s.Name] || !hasTurn(s.Name) {
-				p.checkWidth(name)
-				return nil
+			p.checkWidth(name)
+			if !examined[s.Name] {
+				examined[s.Name] = role != "" // without a session the first page is another one
+				p.runAxe(script, name)
 			}
-			examined[s.Name] = role != "" // without a session the first page is another one
-			p.checkAccessibility(script, name)
 			return nil
 		}, from...))
 	}
 	t.Logf("%d pages: %s", len(seen), strings.Join(seen, " "))
-}
-
-// hasTurn reports whether axe checks a kind of page in this run. In CI, the commit chooses a third.
-func hasTurn(name string) bool {
-	return os.Getenv("CI") == "" || crc32.ChecksumIEEE([]byte(name+os.Getenv("HADIR_SEED")))%3 == 0
 }
 
 // TestReceiptsAreAccessible checks the states of a receipt, which TestPagesAreAccessible does not

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"hadir/tests/needs"
 )
 
 // scan returns the text of the QR code on the screen, as a camera reads it.
@@ -26,9 +26,7 @@ func (p *tab) scan() string {
 
 func TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("zbarimg"); err != nil {
-		harness.SkipWithout(t, "zbarimg", err)
-	}
+	needs.Programs(t, "zbarimg", "zbarimg")
 	demo, b := sharedDemo(t)
 	screen := pair(t, demo, b, demo.node(0), "gate")
 	screen.await("navigator.serviceWorker.controller && document.querySelector('#name')?.innerText.includes('Gate')")

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"hadir/tests/browser/chromium"
+	"hadir/tests/needs"
 	"hadir/tests/system/harness"
 )
 
@@ -19,9 +20,7 @@ import (
 func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
-	if _, err := exec.LookPath("pdftotext"); err != nil {
-		harness.SkipWithout(t, "pdftotext", err)
-	}
+	needs.Programs(t, "pdftotext", "pdftotext")
 	s := startDemo(t, harness.DemoOptions{})
 	defer s.Close()
 	now := time.Now().UTC()

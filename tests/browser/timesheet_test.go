@@ -3,25 +3,22 @@ package browser_test
 import (
 	"fmt"
 	"net/http"
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"hadir/tests/browser/chromium"
+	"hadir/tests/needs"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
 func TestTimesheetAndSummaryOfFiftyPrintOnOnePage(t *testing.T) {
-	if !harness.Long() {
-		t.Skip("needs HADIR_LONG=1")
-	}
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	b := requireBrowser(t)
-	if _, err := exec.LookPath("pdftotext"); err != nil {
-		harness.SkipWithout(t, "pdftotext", err)
-	}
+	needs.Programs(t, "pdftotext", "pdftotext")
 	s := startDemo(t, harness.DemoOptions{})
 	defer s.Close()
 	month := fmt.Sprint(time.Now().Year()-1, "-08")

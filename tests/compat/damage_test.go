@@ -12,6 +12,7 @@ import (
 	"hadir/attendance"
 	"hadir/store"
 	"hadir/tests/scratch"
+	"hadir/tests/slots"
 )
 
 // A false alarm would refuse the backups of a school.
@@ -68,7 +69,7 @@ func examine(t *testing.T, dir string, file []byte) (hash attendance.Hash, err e
 // hash differs, which the nodes compare. With -v it prints the numbers of docs/develop/limits.md.
 func TestFlippedBitsAreFound(t *testing.T) {
 	flips := 150
-	if os.Getenv("HADIR_LONG") == "1" {
+	if slots.Long(t) {
 		flips = 20_000
 	}
 	g, dir := readGolden(t, 13), scratch.Dir(t)

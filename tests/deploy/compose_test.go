@@ -21,8 +21,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"hadir/client/api"
+	"hadir/tests/needs"
 	"hadir/tests/ports"
-	"hadir/tests/system/harness"
 )
 
 // composeProject is a running copy of docker-compose.yml with its own secrets, ports and networks.
@@ -69,8 +69,8 @@ func image() string {
 
 func newProject(t *testing.T) *composeProject {
 	t.Helper()
-	if !harness.Required("docker") {
-		t.Skip("needs a container engine and four minutes: run make docker, then set HADIR_TEST_REQUIRE=docker")
+	if !needs.Required("docker") {
+		t.Skip("make test-compose runs it, where a container engine runs")
 	}
 	compose, err := composeCommand()
 	require(t, "docker", err)

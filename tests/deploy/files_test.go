@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 
+	"hadir/tests/slots"
+
 	"go.yaml.in/yaml/v3"
 )
 
@@ -158,6 +160,7 @@ func dashboard(t *testing.T) map[string][]string {
 // TestRulesLoad checks the rules, their unit tests and every expression of the dashboard with
 // promtool.
 func TestRulesLoad(t *testing.T) {
+	slots.SkipUnlessLong(t)
 	require(t, "promtool", installed("promtool"))
 	promtool := func(args ...string) {
 		t.Helper()

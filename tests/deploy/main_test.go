@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"hadir/tests/needs"
 	"hadir/tests/system/harness"
 )
 
@@ -55,7 +56,7 @@ func program(t *testing.T) string {
 func require(t *testing.T, name string, err error) {
 	t.Helper()
 	if err != nil {
-		harness.SkipWithout(t, name, err)
+		needs.Missing(t, name, err)
 	}
 }
 

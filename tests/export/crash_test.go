@@ -13,6 +13,7 @@ import (
 
 	"hadir/export/exporttest"
 	"hadir/export/report"
+	"hadir/tests/needs"
 	"hadir/tests/ports"
 	"hadir/tests/scratch"
 	"hadir/tests/system/harness"
@@ -24,7 +25,7 @@ import (
 // event.
 func TestEveryEventIsExportedOnceDespiteCrashes(t *testing.T) {
 	if err := harness.HasMySQL(); err != nil {
-		harness.SkipWithout(t, "mysql", err)
+		needs.Missing(t, "mysql", err)
 	}
 	const events = 20_000
 	dir := scratch.Dir(t)

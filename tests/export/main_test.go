@@ -27,6 +27,7 @@ import (
 	"hadir/export/exporttest"
 	"hadir/export/report"
 	"hadir/internal/clock"
+	"hadir/tests/needs"
 	"hadir/tests/ports"
 	"hadir/tests/scratch"
 	"hadir/tests/system/harness"
@@ -113,7 +114,7 @@ func (s *sharedServer) close() {
 func sharedMySQL(t testing.TB) *harness.MySQL {
 	t.Helper()
 	if err := harness.HasMySQL(); err != nil {
-		harness.SkipWithout(t, "mysql", err)
+		needs.Missing(t, "mysql", err)
 	}
 	shared.mu.Lock()
 	defer shared.mu.Unlock()

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hadir/export/report"
+	"hadir/tests/needs"
 	"hadir/tests/system/harness"
 )
 
@@ -137,7 +138,7 @@ func TestStoppedTargetContinuesAfterRepair(t *testing.T) {
 // its own.
 func TestServerFailuresStopTheExportUntilRepaired(t *testing.T) {
 	if err := harness.HasMySQL(); err != nil {
-		harness.SkipWithout(t, "mysql", err)
+		needs.Missing(t, "mysql", err)
 	}
 	t.Parallel()
 	server, err := harness.StartMySQL(withTimeout(t, 60*time.Second), t.TempDir())

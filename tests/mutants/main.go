@@ -1,6 +1,5 @@
-// Command mutants checks that the tests detect mistakes. It makes one mistake of mutants.go at a
-// time, in an overlay that leaves the source unchanged, and the tests of the named packages must
-// fail.
+// Command mutants checks that the tests detect mistakes. It makes each mistake of mutants.go in an overlay that
+// leaves the source unchanged, and the tests of the named packages must fail.
 //
 // The run fails if a mutant survives, does not compile, or is stale: the text that it replaces must
 // occur exactly once.
@@ -22,8 +21,11 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 )
@@ -35,9 +37,20 @@ type mutant struct {
 	edits  []edit
 	pkgs   []string // packages whose tests must fail, the fastest first
 	run    string   // -run pattern; "" for every test
-	slow   bool     // takes minutes, and so belongs to no share
 
 	simulated bool // the simulation finds it, too
+}
+
+// weight is about how many tens of seconds the mutant takes: mostly to compile all that imports the edited file.
+func (m mutant) weight() int {
+	switch m.pkgs[0] {
+	case "./tests/compat/promises":
+		return 12
+	case "./httpapi", "./cluster", "./cmd/hadir/internal/serve":
+		return 4
+	default:
+		return 1
+	}
 }
 
 // edit replaces text that occurs exactly once in a file.
@@ -48,7 +61,7 @@ func main() {
 	check := flag.Bool("check", false, "only check that each mutant compiles")
 	only := flag.String("only", "", "comma-separated `names`")
 	share := flag.String("share", "1/1", "run only share `i/n`")
-	timeout := flag.Duration("timeout", 300*time.Second, "for the tests of one package")
+	timeout := flag.Duration("timeout", 300*time.Second, "for the tests of one package; named tests get a fifth")
 	simulation := flag.Bool("simulation", false, "try the simulation alone, on the mutants that it must find")
 	flag.Parse()
 
@@ -74,21 +87,24 @@ func choose(only, share string) ([]mutant, error) {
 		return nil, fmt.Errorf("share %q is not i/n", share)
 	}
 	names := strings.FieldsFunc(only, func(r rune) bool { return r == ',' })
+	var all, before int
+	for _, m := range mutants {
+		all += m.weight()
+	}
+
 	var out []mutant
 	seen := map[string]bool{}
-	for k, m := range mutants {
+	for _, m := range mutants {
+		// A share has neighbouring mutants, so that few packages are tested without one.
+		inShare := before*n/all == i-1
+		before += m.weight()
 		if seen[m.name] {
 			return nil, fmt.Errorf("two mutants have the name %s", m.name)
 		}
 		seen[m.name] = true
-		if len(names) > 0 && !slices.Contains(names, m.name) {
-			continue
+		if slices.Contains(names, m.name) || len(names) == 0 && inShare {
+			out = append(out, m)
 		}
-		// A share has neighbouring mutants, so that few packages are compiled.
-		if len(names) == 0 && (k*n/len(mutants) != i-1 || m.slow && n > 1) {
-			continue
-		}
-		out = append(out, m)
 	}
 	if len(names) > 0 && len(out) != len(names) {
 		return nil, fmt.Errorf("-only %s: unknown name", only)
@@ -121,36 +137,57 @@ func (r *runner) all(chosen []mutant) error {
 			return err
 		}
 	}
-	killed, bad := 0, 0
+
+	// A compiler that waits for one changed package uses one core, so several mutants run at once.
+	var failures atomic.Int64
+	var wg sync.WaitGroup
+	cores := make(chan struct{}, runtime.GOMAXPROCS(0))
 	for _, m := range chosen {
-		start := time.Now()
-		test, err := r.try(m)
-		took := time.Since(start).Seconds()
-		switch {
-		case r.ctx.Err() != nil:
-			return r.ctx.Err()
-		case err != nil:
-			bad++
-			fmt.Printf("STALE     %s: %v\n", m.name, err)
-		case r.compileOnly:
-			fmt.Printf("%-24s %s\n", m.name, m.breaks)
-		case test == "":
-			bad++
-			fmt.Printf("SURVIVED  %s (%.1fs): %s\n", m.name, took, m.breaks)
-		default:
-			killed++
-			fmt.Printf("killed    %s (%.1fs, by %s)\n", m.name, took, test)
-		}
+		cores <- struct{}{}
+		wg.Go(func() {
+			defer func() { <-cores }()
+			if !r.report(m) {
+				failures.Add(1)
+			}
+		})
 	}
+	wg.Wait()
+	if r.ctx.Err() != nil {
+		return r.ctx.Err()
+	}
+
+	bad := int(failures.Load())
 	if r.compileOnly {
 		fmt.Printf("%d mutants, %d stale\n", len(chosen), bad)
 	} else {
-		fmt.Printf("%d mutants, %d killed\n", len(chosen), killed)
+		fmt.Printf("%d mutants, %d killed\n", len(chosen), len(chosen)-bad)
 	}
 	if bad > 0 {
 		return fmt.Errorf("%d of %d survived or are stale", bad, len(chosen))
 	}
 	return nil
+}
+
+// report tries a mutant, prints the result, and reports whether that is good.
+func (r *runner) report(m mutant) bool {
+	start := time.Now()
+	test, err := r.try(m)
+	took := time.Since(start).Seconds()
+	switch {
+	case r.ctx.Err() != nil:
+		return false
+	case err != nil:
+		fmt.Printf("STALE     %s: %v\n", m.name, err)
+		return false
+	case r.compileOnly:
+		fmt.Printf("%-24s %s\n", m.name, m.breaks)
+	case test == "":
+		fmt.Printf("SURVIVED  %s (%.1fs): %s\n", m.name, took, m.breaks)
+		return false
+	default:
+		fmt.Printf("killed    %s (%.1fs, by %s)\n", m.name, took, test)
+	}
+	return true
 }
 
 // baseline checks that the tests pass without a mutant.
@@ -181,8 +218,12 @@ func (r *runner) try(m mutant) (test string, err error) {
 	if err != nil || r.noCompile {
 		return "", err
 	}
-	if out, ok := r.command(overlay, "build", m.packages()...); !ok {
-		return "", fmt.Errorf("it does not compile:\n%s", out)
+	// A test that builds a program would fail for a mutant that does not compile. Its own tests compile a package.
+	unbuilt := slices.DeleteFunc(m.packages(), func(pkg string) bool { return !r.compileOnly && pkg == m.pkgs[0] })
+	if len(unbuilt) > 0 {
+		if out, ok := r.command(overlay, "build", unbuilt...); !ok {
+			return "", fmt.Errorf("it does not compile:\n%s", out)
+		}
 	}
 	if r.compileOnly {
 		return "", nil
@@ -248,7 +289,14 @@ func (m mutant) packages() []string {
 }
 
 func (r *runner) test(overlay string, pkgs []string, run string) (out string, ok bool) {
-	args := []string{"-count=1", "-vet=off", "-failfast", "-timeout", r.timeout.String()}
+	timeout := r.timeout
+	if run != "" {
+		timeout /= 5 // many mutants make their test wait for ever
+	}
+	args := []string{"-vet=off", "-failfast", "-timeout", timeout.String()}
+	if overlay != "" {
+		args = append(args, "-count=1") // the test cache knows nothing of the programs that tests build
+	}
 	if run != "" {
 		args = append(args, "-run", run)
 	}
@@ -271,15 +319,11 @@ func (r *runner) command(overlay, verb string, args ...string) (out string, ok b
 	cmd := exec.CommandContext(r.ctx, "go", append([]string{verb}, args...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
-	cmd.Env = append(os.Environ(), "HADIR_UPGRADE_FROM=newest")
+	cmd.Env = os.Environ()
 	if overlay != "" { // GOFLAGS also applies to programs that the tests build
 		cmd.Env = append(cmd.Env, "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+overlay)
 	}
 	cmd.Env = append(cmd.Env, r.env...)
-	// A mutant is an obvious mistake, for which fewer random cases are enough.
-	if os.Getenv("HADIR_CASES") == "" {
-		cmd.Env = append(cmd.Env, "HADIR_CASES=2000")
-	}
 	b, err := cmd.CombinedOutput()
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {

@@ -628,7 +628,7 @@ var mutants = []mutant{
 	{
 		name: "stalled-leader-stays", breaks: "a leader whose state.db hangs stops the cluster",
 		edits: []edit{{"cluster/stall.go", "n.transport.Resign(s.term)", ""}},
-		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", simulated: true, slow: true,
+		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", simulated: true,
 	},
 	{
 		name: "starving-leader-stays", breaks: "a follower never gets a snapshot that the leader's link cannot carry",
@@ -636,29 +636,34 @@ var mutants = []mutant{
 		pkgs:  clusterTests, run: "TestLeaderLeavesAVoterThatStandsToAnotherOnce", simulated: true,
 	},
 	{
+		name: "wrong-clocks-take-turns", breaks: "two nodes with wrong clocks transfer leadership to each other",
+		edits: []edit{{"cluster/leaderclock.go", "abs(p.ahead(now)+off) <= allowed", "true"}},
+		pkgs:  clusterTests, run: "TestSuccessorOfAWrongClockHasNoReasonToGiveWay",
+	},
+	{
 		name: "hanging-node-stands", breaks: "leadership comes back to a node whose disk hangs",
 		edits: []edit{{"cluster/stall.go", "n.transport.Abstain(v.abstain)", ""}},
-		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", slow: true,
+		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay",
 	},
 	{
 		name: "successor-behind", breaks: "a leader that must go offers its place to a voter that is behind, for ever",
 		edits: []edit{{"cluster/stall.go", "!p.behind && fits(p)", "fits(p)"}},
-		pkgs:  clusterTests, run: "TestUnfitLeaderSkipsAVoterThatIsBehind", slow: true,
+		pkgs:  clusterTests, run: "TestUnfitLeaderSkipsAVoterThatIsBehind",
 	},
 	{
 		name: "damage-travels", breaks: "a flipped bit on one disk reaches snapshots and backups, and stays",
 		edits: []edit{{"store/check.go", "for !s.checked.done() {", "for false {"}},
-		pkgs:  clusterTests, run: "TestDamageOfOneDiskStaysOnIt", simulated: true, slow: true,
+		pkgs:  clusterTests, run: "TestDamageOfOneDiskStaysOnIt", simulated: true,
 	},
 	{
 		name: "damage-halts", breaks: "a node stops for good at an entry that needs a damaged row",
 		edits: []edit{{"cluster/node.go", "Repairable: true", "Repairable: false"}},
-		pkgs:  clusterTests, run: "TestStateMachineThatMeetsDamageIsRepaired", slow: true,
+		pkgs:  clusterTests, run: "TestStateMachineThatMeetsDamageIsRepaired",
 	},
 	{
 		name: "repair-skips-purge", breaks: "a repair brings erased data back into the files of a node",
 		edits: []edit{{"cluster/repair.go", "n.own.SetPurged(0)", "error(nil)"}},
-		pkgs:  clusterTests, run: "TestRepairBringsNoErasedDataBack", slow: true,
+		pkgs:  clusterTests, run: "TestRepairBringsNoErasedDataBack",
 	},
 
 	// Members.
@@ -741,7 +746,7 @@ var mutants = []mutant{
 	{
 		name: "token-used-twice", breaks: "a second server gets the cluster key for a used token",
 		edits: []edit{{"school/servers/tokens.go", `all[i].Claim != "" &&`, `all[i].Claim == "-" &&`}},
-		pkgs:  []string{"./httpapi"}, slow: true,
+		pkgs:  []string{"./httpapi"}, run: "TestServerTokenWorksOnce",
 	},
 	{
 		name: "pin-ignored", breaks: "a new server sends its token to a stranger",
@@ -767,7 +772,7 @@ var mutants = []mutant{
 	{
 		name: "field-renamed", breaks: "a record lacks a field that a release has",
 		edits: []edit{{"httpapi/rest/shapes.go", `json:"first_seen_at"`, `json:"first_seen"`}},
-		pkgs:  promiseTests, slow: true,
+		pkgs:  promiseTests,
 	},
 	{
 		name: "backup-unplugged", breaks: "the mount point of an unplugged disk silently takes the backups",
@@ -787,21 +792,21 @@ var mutants = []mutant{
 	{
 		name: "page-moved", breaks: "a bookmark leads nowhere",
 		edits: []edit{{"httpapi/pages/routes.go", `"/history"`, `"/month"`}},
-		pkgs:  promiseTests, slow: true,
+		pkgs:  promiseTests,
 	},
 	{
 		name: "upgrade-erases", breaks: "an upgrade erases coordinates that the release has kept",
 		edits: []edit{{"attendance/evidence.go", "CoordinateDays = 30", "CoordinateDays = 25"}},
-		pkgs:  promiseTests, slow: true,
+		pkgs:  promiseTests,
 	},
 	{
 		name: "link-renamed", breaks: "a guardian's link that a release has printed opens nothing",
 		edits: []edit{{"httpapi/auth/family.go", `FamilyCode = "k"`, `FamilyCode = "code"`}},
-		pkgs:  promiseTests, slow: true,
+		pkgs:  promiseTests,
 	},
 	{
 		name: "backup-disk-forgotten", breaks: "an upgrade moves the nightly backups back to the server's own disk",
 		edits: []edit{{"jobs/backup/keeper.go", `json:"place"`, `json:"folder"`}},
-		pkgs:  promiseTests, slow: true,
+		pkgs:  promiseTests,
 	},
 }

@@ -4,6 +4,7 @@ package released
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -14,7 +15,9 @@ import (
 	"syscall"
 	"testing"
 
+	"hadir/attendance"
 	"hadir/internal/release"
+	"hadir/tests/needs"
 	"hadir/tests/system/harness"
 	"hadir/tests/timeshift"
 )
@@ -43,9 +46,6 @@ func find(t *testing.T, version string) release.Release {
 
 // Program returns the path of the program of a release. It skips the test if the release is not chosen, or if the
 // history lacks its commit.
-//
-// The program stays in .cache/releases, so that all tests and later runs share one build. The go command decides
-// whether it is up to date.
 func Program(t *testing.T, version string) string {
 	t.Helper()
 	r := find(t, version)
@@ -53,21 +53,28 @@ func Program(t *testing.T, version string) string {
 		t.Skipf("make upgrade-test HADIR_UPGRADE_FROM=%s runs it", version)
 	}
 
-	program := filepath.Join(root(t), ".cache", "releases", r.Commit, "hadir")
-	defer lock(t, filepath.Dir(program))()
-	if _, ok := upToDate.Load(program); ok {
-		return program
-	}
+	return shared(t, r.Commit, func(program string) {
+		tree, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
+		// In CI the clone belongs to another user. git archive executes nothing from it.
+		err := run(t.Context(), root(t), "git", "-c", "safe.directory=*", "archive", "--output="+archive, r.Commit)
+		if err != nil {
+			needs.Missing(t, "history", err)
+		}
+		must(t, run(t.Context(), tree, "tar", "-xf", archive))
+		build(t, tree, program, shiftedTime(t), fmt.Sprintf("-X main.version=%s -X main.commit=%s", version, r.Commit))
+	})
+}
 
-	tree, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
-	// In CI the clone belongs to another user. git archive executes nothing from it.
-	err := run(t.Context(), root(t), "git", "-c", "safe.directory=*", "archive", "--output="+archive, r.Commit)
-	if err != nil {
-		harness.SkipWithout(t, "history", err)
+// shared returns the path of a program in .cache/releases, where all tests and later runs share it. Each process calls
+// update once, and the go command then decides whether the program is up to date.
+func shared(t *testing.T, name string, update func(program string)) string {
+	t.Helper()
+	program := filepath.Join(root(t), ".cache", "releases", name, "hadir")
+	defer lock(t, filepath.Dir(program))()
+	if _, ok := upToDate.Load(program); !ok {
+		update(program)
+		upToDate.Store(program, true)
 	}
-	must(t, run(t.Context(), tree, "tar", "-xf", archive))
-	build(t, tree, program, fmt.Sprintf("-X main.version=%s -X main.commit=%s", version, r.Commit))
-	upToDate.Store(program, true)
 	return program
 }
 
@@ -89,15 +96,49 @@ func Current(t *testing.T) string {
 	t.Helper()
 	must(t, harness.DependOnSources())
 	program := filepath.Join(t.TempDir(), "hadir")
-	build(t, root(t), program, "")
+	build(t, root(t), program, shiftedTime(t), "")
 	return program
 }
 
-func build(t *testing.T, tree, program, linkerFlags string) {
+// Next builds the program of this source with the next command level, and returns its path. Its clock cannot be
+// shifted.
+func Next(t *testing.T) string {
+	t.Helper()
+	must(t, harness.DependOnSources())
+	return shared(t, "next", func(program string) { build(t, root(t), program, nextLevel(t), "") })
+}
+
+// nextLevel returns the overlay that raises the command level.
+func nextLevel(t *testing.T) string {
+	t.Helper()
+	source := filepath.Join(root(t), "attendance", "command.go")
+	text, err := os.ReadFile(source)
+	must(t, err)
+	declaration := fmt.Sprintf("\nconst Level uint32 = %d", attendance.Level)
+	if !strings.Contains(string(text), declaration) {
+		t.Fatalf("%s lacks %q", source, declaration)
+	}
+
+	dir := t.TempDir()
+	changed := filepath.Join(dir, "command.go")
+	must(t, os.WriteFile(changed, []byte(strings.Replace(string(text), declaration, declaration+" + 1", 1)), 0o600))
+	replaced, err := json.Marshal(map[string]any{"Replace": map[string]string{source: changed}})
+	must(t, err)
+	overlay := filepath.Join(dir, "overlay.json")
+	must(t, os.WriteFile(overlay, replaced, 0o600))
+	return overlay
+}
+
+// shiftedTime returns the overlay that lets [timeshift.Env] shift the clock.
+func shiftedTime(t *testing.T) string {
 	t.Helper()
 	overlay, err := timeshift.Overlay(t.TempDir())
 	must(t, err)
+	return overlay
+}
 
+func build(t *testing.T, tree, program, overlay, linkerFlags string) {
+	t.Helper()
 	// With -trimpath all copies of a source share the build cache.
 	must(t, run(t.Context(), tree, "go", "build", "-trimpath", "-buildvcs=false", "-overlay", overlay,
 		"-ldflags", "-w "+linkerFlags, "-o", program, "./cmd/hadir"))

@@ -1,7 +1,7 @@
-// Package schoolday_test compares attendance.Judge with the reference model judge.py.
+// Package schoolday_test compares attendance.Judge with the reference model judge.py, on 5 000 days. Its slot has
+// 200 000.
 //
 //	HADIR_TEST_REQUIRE=python  fail without python3 instead of skipping the test
-//	HADIR_LONG=1               200 000 days instead of 5 000
 //	HADIR_SEED=n               other days
 package schoolday_test
 
@@ -18,7 +18,8 @@ import (
 	"testing"
 
 	"hadir/attendance"
-	"hadir/tests/system/harness"
+	"hadir/tests/needs"
+	"hadir/tests/slots"
 )
 
 // sample is the input of the model. Facts are in the order of their entry.
@@ -70,11 +71,9 @@ type mark struct {
 }
 
 func TestJudgeMatchesModel(t *testing.T) {
-	if _, err := exec.LookPath("python3"); err != nil {
-		harness.SkipWithout(t, "python", err)
-	}
+	needs.Programs(t, "python", "python3")
 	rounds := 1
-	if harness.Long() {
+	if slots.Long(t) {
 		rounds = 40
 	}
 	g := generator{Rand: rand.New(rand.NewChaCha8(sha256.Sum256([]byte(os.Getenv("HADIR_SEED")))))}

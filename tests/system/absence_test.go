@@ -19,14 +19,15 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/chaos/load"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
 // absenceOptions returns how many events a node misses, and flags with which the logs of the others
 // do not reach back that far. With the default flags a log keeps 10 240 entries, which may hold all
 // events of the test: an entry has many check-ins.
-func absenceOptions() (events uint64, flags []string) {
-	if harness.Long() {
+func absenceOptions(t *testing.T) (events uint64, flags []string) {
+	if slots.Long(t) {
 		return 200_000, []string{"--snapshot-kib", "8192", "--trailing-logs", "1024"}
 	}
 	return 2_000, []string{"--snapshot-kib", "64", "--trailing-logs", "8"}
@@ -41,7 +42,7 @@ var compacted = regexp.MustCompile(`compacting logs .* to=(\d+)`)
 // that it has only from the snapshot.
 func TestNodeReturnsBySnapshotAfterLongAbsence(t *testing.T) {
 	t.Parallel()
-	missed, flags := absenceOptions()
+	missed, flags := absenceOptions(t)
 	c := startCluster(t, harness.Options{Prefix: "a", Students: 300, Args: flags})
 	follower := c.Follow("an admin", c.Admin, true, 0)
 	t.Cleanup(follower.Stop)

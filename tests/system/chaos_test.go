@@ -16,23 +16,9 @@ import (
 	"hadir/client/api"
 	"hadir/client/chaos/report"
 	"hadir/tests/ports"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
-
-// chaosDuration returns how long hadir chaos injects faults: HADIR_CHAOS, which CI sets, or a minute in make
-// test-full. Otherwise it skips the test: the simulation checks the same promises in seconds.
-func chaosDuration(t *testing.T) time.Duration {
-	t.Helper()
-	if s := os.Getenv("HADIR_CHAOS"); s != "" {
-		d, err := time.ParseDuration(s)
-		must(t, err)
-		return d
-	}
-	if !harness.Long() {
-		t.Skip("takes a minute: HADIR_CHAOS=20s or make test-full runs it")
-	}
-	return time.Minute
-}
 
 // startChaos starts hadir chaos. It starts its own demo unless args name another one.
 func startChaos(t *testing.T, temp string, args ...string) *harness.Proc {
@@ -53,8 +39,10 @@ func startChaos(t *testing.T, temp string, args ...string) *harness.Proc {
 // TestChaos injects the faults of one seed into a demo under load, such as the loss of the leader,
 // of a majority and of all nodes. No check-in may be lost or doubled.
 func TestChaos(t *testing.T) {
+	slots.SkipUnlessLong(t)
 	t.Parallel()
-	temp, duration := t.TempDir(), chaosDuration(t)
+	const duration = time.Minute
+	temp := t.TempDir()
 	seed := os.Getenv("HADIR_SEED")
 	if seed == "" {
 		seed = "1"

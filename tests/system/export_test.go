@@ -13,6 +13,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/chaos/load"
+	"hadir/tests/needs"
 	"hadir/tests/ports"
 	"hadir/tests/system/harness"
 )
@@ -44,7 +45,7 @@ func listExports(t *testing.T, c api.Client) (list []exportStatus, err error) {
 func TestExportIsCompleteAfterFailures(t *testing.T) {
 	t.Parallel()
 	if err := harness.HasMySQL(); err != nil {
-		harness.SkipWithout(t, "mysql", err.Error())
+		needs.Missing(t, "mysql", err.Error())
 	}
 	const secret = "s3cret-word"
 	server, err := harness.StartMySQL(within(t, 60*time.Second), t.TempDir())

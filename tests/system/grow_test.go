@@ -12,6 +12,7 @@ import (
 	"hadir/client/api"
 	"hadir/client/chaos/judge"
 	"hadir/client/chaos/load"
+	"hadir/tests/slots"
 )
 
 // awaitPage waits until the page of the servers has a text, and returns it.
@@ -76,7 +77,11 @@ func checkSchool(t *testing.T, ops []*load.Op, clients ...api.Client) {
 
 // All computers have the same host name, and no flag names an address or a key.
 func TestSchoolGrowsByTokensAndLosesItsFirstServer(t *testing.T) {
-	skipUnlessLong(t)
+	slots.SkipUnlessLong(t)
+	t.Parallel()
+	if !isolate(t) {
+		return
+	}
 	net := newNetwork(t, 4)
 	start := func(i int) *pc { return inNamespace(t, net.names[i]).openSetup() }
 	first, second, third := start(0), start(1), start(2)

@@ -13,6 +13,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/school/roster"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
@@ -80,7 +81,7 @@ func wideList(t *testing.T, pupils int) []byte {
 }
 
 func TestLargeImportFitsTheDefaultContainer(t *testing.T) {
-	skipUnlessLong(t)
+	slots.SkipUnlessLong(t)
 	if harness.Race() {
 		t.Skip("the race detector multiplies the memory")
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"hadir/client/api"
+	"hadir/tests/needs"
 	"hadir/tests/system/harness"
 )
 
@@ -87,12 +88,8 @@ func (m machine) await(script string) {
 // in its network. Their directory is site/ of that computer.
 func bootSchool(t *testing.T) (computer machine, servers []machine) {
 	t.Helper()
-	if _, err := exec.LookPath("nginx"); err != nil {
-		harness.SkipWithout(t, "nginx", "nginx is not installed")
-	}
-	if err := call("unshare", "--net", "--pid", "--mount-proc", "--fork", "ip", "link"); err != nil {
-		harness.SkipWithout(t, "netns", err.Error())
-	}
+	needs.Programs(t, "nginx", "nginx")
+	requireNamespaces(t)
 	dir := t.TempDir()
 	must(t, os.CopyFS(filepath.Join(dir, "deploy"), os.DirFS("../../deploy")))
 	must(t, call("install", "-D", bin, filepath.Join(dir, "bin/hadir")))

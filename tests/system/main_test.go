@@ -11,7 +11,6 @@ package system_test
 import (
 	"cmp"
 	"context"
-	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -41,14 +40,6 @@ func TestMain(m *testing.M) {
 }
 
 func run(m *testing.M) (code int, err error) {
-	flag.Parse()
-	// These tests mostly wait, so more of them run at once than there are cores. With the race
-	// detector they need the processor.
-	if !harness.Race() {
-		if err := flag.Set("test.parallel", "4"); err != nil {
-			return 1, err
-		}
-	}
 	if tmp, err = os.MkdirTemp("", "hadir-system-"); err != nil {
 		return 1, err
 	}
@@ -58,12 +49,8 @@ func run(m *testing.M) (code int, err error) {
 			return 1, fmt.Errorf("HADIR_TRIALS is %q, want a positive number", s)
 		}
 	}
-	if bin = os.Getenv("HADIR_BIN"); bin == "" {
-		start := time.Now()
-		if bin, err = harness.Build(context.Background(), tmp, harness.Race()); err != nil {
-			return 1, err
-		}
-		fmt.Printf("system tests: build in %.1f s\n", time.Since(start).Seconds())
+	if bin, err = harness.Build(context.Background(), tmp, harness.Race()); err != nil {
+		return 1, err
 	}
 	defer clusters.Close()
 	return m.Run(), nil
@@ -106,14 +93,6 @@ func newCluster(t *testing.T, o harness.Options) *harness.Cluster {
 		}
 	})
 	return c
-}
-
-// skipUnlessLong skips a test that takes minutes, except in make test-full.
-func skipUnlessLong(t *testing.T) {
-	t.Helper()
-	if !harness.Long() {
-		t.Skip("takes minutes: make test-full runs it")
-	}
 }
 
 // checkRaces fails the test if the log contains a report of the race detector.

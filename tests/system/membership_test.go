@@ -11,6 +11,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/chaos/load"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
@@ -225,7 +226,7 @@ func TestEmptiedDiskHasNoVote(t *testing.T) {
 // together with a permanent read replica. Then it changes the cluster key.
 func TestClusterGrowsAndShrinksUnderLoad(t *testing.T) {
 	t.Parallel()
-	skipUnlessLong(t)
+	slots.SkipUnlessLong(t)
 	c := newMembershipCluster(t, harness.Options{Nodes: 6})
 	all := c.Nodes
 	first, replica := all[0], all[5]

@@ -2,7 +2,6 @@ package system_test
 
 import (
 	"fmt"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -29,53 +28,23 @@ func call(program string, args ...string) error {
 	return nil
 }
 
+// newNetwork builds a network in the namespace of isolate, which also ends it.
 func newNetwork(t *testing.T, nodes int) *network {
 	t.Helper()
-	for _, tool := range []string{"ip", "iptables"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			harness.SkipWithout(t, "netns", tool+" is not installed")
-		}
-	}
-	if os.Geteuid() != 0 {
-		harness.SkipWithout(t, "netns", "network namespaces need root")
-	}
-	id := os.Getpid()
-	bridge, subnet := fmt.Sprintf("hd%db", id), fmt.Sprintf("10.231.%d", id%250)
-	if err := ip("link", "add", bridge, "type", "bridge"); err != nil {
-		harness.SkipWithout(t, "netns", err.Error())
-	}
-	t.Cleanup(func() {
-		if err := ip("link", "del", bridge); err != nil {
-			t.Error(err)
-		}
-	})
+	const bridge, subnet = "lan", "10.231.0"
+	must(t, ip("link", "add", bridge, "up", "type", "bridge"))
 	must(t, ip("addr", "add", subnet+".254/24", "dev", bridge))
-	must(t, ip("link", "set", bridge, "up"))
-	// On hosts with containers, iptables also filters traffic within a bridge.
-	pass := []string{"FORWARD", "-i", bridge, "-o", bridge, "-j", "ACCEPT"}
-	must(t, call("iptables", append([]string{"-w", "-I"}, pass...)...))
-	t.Cleanup(func() {
-		if err := call("iptables", append([]string{"-w", "-D"}, pass...)...); err != nil {
-			t.Error(err)
-		}
-	})
+	must(t, call("mount", "--mkdir", "-t", "tmpfs", "none", "/run/netns"))
+
 	n := &network{}
 	for i := range nodes {
-		name, addr := fmt.Sprintf("hd%dn%d", id, i+1), fmt.Sprintf("%s.%d", subnet, i+1)
-		outer, inner := fmt.Sprintf("hd%do%d", id, i+1), fmt.Sprintf("hd%di%d", id, i+1)
-		if err := ip("netns", "add", name); err != nil {
-			harness.SkipWithout(t, "netns", err.Error())
-		}
-		t.Cleanup(func() {
-			if err := ip("netns", "del", name); err != nil {
-				t.Error(err)
-			}
-		})
+		name, addr := fmt.Sprint("node", i+1), fmt.Sprintf("%s.%d", subnet, i+1)
 		for _, args := range [][]string{
-			{"link", "add", outer, "type", "veth", "peer", "name", inner, "netns", name},
-			{"link", "set", outer, "master", bridge, "up"},
-			{"-n", name, "addr", "add", addr + "/24", "dev", inner},
-			{"-n", name, "link", "set", inner, "up"},
+			{"netns", "add", name},
+			{"link", "add", name, "type", "veth", "peer", "name", "eth0", "netns", name},
+			{"link", "set", name, "master", bridge, "up"},
+			{"-n", name, "addr", "add", addr + "/24", "dev", "eth0"},
+			{"-n", name, "link", "set", "eth0", "up"},
 			{"-n", name, "link", "set", "lo", "up"},
 		} {
 			must(t, ip(args...))
@@ -108,6 +77,9 @@ func (n *network) heal(t *testing.T, node int) {
 // one, while clients still reach it.
 func TestIsolatedLeaderIsReplaced(t *testing.T) {
 	t.Parallel()
+	if !isolate(t) {
+		return
+	}
 	net := newNetwork(t, 3)
 	c := newCluster(t, harness.Options{
 		Students: 150, Hosts: net.hosts, Wrap: func(node int) []string { return []string{"ip", "netns", "exec", net.names[node]} },

@@ -9,6 +9,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/tests/released"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
@@ -41,7 +42,7 @@ func (p *pc) records() string {
 }
 
 func TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes(t *testing.T) {
-	skipUnlessLong(t)
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	old := onLoopback(t, bin).openSetup()
 	old.foundSchool()
@@ -66,6 +67,7 @@ func TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes(t *testing.T) {
 }
 
 func TestSetupRestoresABackupOfARelease(t *testing.T) {
+	t.Parallel()
 	for _, r := range released.Chosen(t) {
 		t.Run(r.Version, func(t *testing.T) {
 			old, dir := onLoopback(t, released.Program(t, r.Version)), t.TempDir()

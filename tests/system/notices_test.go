@@ -17,6 +17,7 @@ import (
 	"hadir/cluster/faults"
 	"hadir/export/gateway"
 	"hadir/export/gateway/gatewaytest"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
@@ -181,7 +182,7 @@ func (m *morning) answer(a gatewaytest.Answer) {
 // TestMessagesOfAMorningWithAnOutage follows one morning through an outage, a gateway that fails, two killed leaders
 // and a retraction.
 func TestMessagesOfAMorningWithAnOutage(t *testing.T) {
-	skipUnlessLong(t)
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	m := newMorning(t)
 	m.outage()

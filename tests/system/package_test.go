@@ -2,24 +2,18 @@ package system_test
 
 import (
 	"crypto/tls"
-	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
-	"strconv"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"hadir/tests/needs"
+	"hadir/tests/slots"
 )
 
 // debianScript keeps all changes to the system in memory, and lets the package find a running systemd. apt knows no
@@ -48,12 +42,10 @@ var setupLink = regexp.MustCompile(`http://` + schoolAddress + `:\d+/setup\?key=
 // bootDebian returns a machine with a package in its current directory, or false outside of isolate.
 func bootDebian(t *testing.T) (machine, bool) {
 	t.Helper()
-	skipUnlessLong(t)
+	slots.SkipUnlessLong(t)
 	t.Parallel()
-	if _, err := exec.LookPath("apt"); err != nil {
-		harness.SkipWithout(t, "apt", "this is no Debian")
-	}
-	deb := isolate(t, "linux/"+runtime.GOARCH, "hadir_*_"+runtime.GOARCH+".deb")
+	needs.Programs(t, "apt", "apt")
+	deb := isolateWithDist(t, "linux/"+runtime.GOARCH, "hadir_*_"+runtime.GOARCH+".deb")
 	if deb == "" {
 		return machine{}, false
 	}
@@ -75,9 +67,7 @@ func installRecipe(t *testing.T) string {
 }
 
 func TestPackageLeadsFromItsLinkToTheFirstCard(t *testing.T) {
-	if _, err := chromium.Find(); err != nil {
-		harness.SkipWithout(t, "chromium", err.Error())
-	}
+	requireBrowser(t)
 	m, ok := bootDebian(t)
 	if !ok {
 		return
@@ -87,23 +77,7 @@ func TestPackageLeadsFromItsLinkToTheFirstCard(t *testing.T) {
 	wantText(t, m.run("hadir setup-link"), link, "/setup?key=")
 	wantText(t, m.run("ps -o user=,args= -p $(cat /run/hadir.pid)"), "hadir ", "/usr/bin/hadir serve")
 
-	// The clicks that accept the certificate, or install its authority, belong to the browser and are not counted.
-	browser, err := chromium.Start(chromedp.IgnoreCertErrors)
-	must(t, err)
-	closeBrowser := sync.OnceFunc(browser.Close)
-	defer closeBrowser()
-	clicks := 0
-	teacher, kiosk := newVisitor(t, browser, &clicks), newVisitor(t, browser, &clicks)
-	teacher.setUpSchool(link)
-	teacher.importPupils()
-	kiosk.open(teacher.addKiosk())
-	kiosk.fill("#code", teacher.text(".secret .token"))
-	kiosk.click("button.main")
-	kiosk.await("document.querySelector('#card')")
-	must(t, kiosk.ReadCard(strconv.Itoa(firstCard))) // tests the reader
-	kiosk.await("document.querySelector('#name')?.innerText.includes('Gerbang')")
-	must(t, kiosk.ReadCard(strconv.Itoa(firstCard+importedPupils-1)))
-	teacher.awaitOnlyRecord(fmt.Sprint("Siswa ", importedPupils-1))
+	clicks := reachFirstCard(t, link)
 
 	lines := strings.Count(commands, "\n")
 	t.Logf("from the package to the first card of %d pupils: commands: %d, clicks: %d", importedPupils, lines, clicks)
@@ -111,7 +85,6 @@ func TestPackageLeadsFromItsLinkToTheFirstCard(t *testing.T) {
 		t.Errorf("the installation takes more than two commands:\n%s", commands)
 	}
 	if idle, err := time.ParseDuration(os.Getenv("HADIR_IDLE")); err == nil {
-		closeBrowser()
 		time.Sleep(idle)
 		t.Logf("after %s:\n%s", idle, m.run("grep -E 'VmRSS|Rss' /proc/$(cat /run/hadir.pid)/status"))
 	}
@@ -187,120 +160,4 @@ func awaitAdmin(t *testing.T, addr string) (admin api.Client) {
 		return err
 	}))
 	return admin
-}
-
-// visitor is a person at a browser, whose clicks are counted. A field costs one click.
-type visitor struct {
-	*chromium.Page
-	t      *testing.T
-	clicks *int
-}
-
-func newVisitor(t *testing.T, b *chromium.Browser, clicks *int) visitor {
-	t.Helper()
-	device, err := b.Device(chromium.Desktop)
-	must(t, err)
-	page, err := device.Page()
-	must(t, err)
-	return visitor{page, t, clicks}
-}
-
-// check ends the test after an error, and shows the page.
-func (v visitor) check(err error) {
-	v.t.Helper()
-	if err != nil {
-		page, _ := chromium.Eval[string](v.Page, `location.href + "\n" + document.body.innerText`) // may fail, too
-		v.t.Fatalf("%v\n%s", err, page)
-	}
-}
-
-func (v visitor) open(address string) {
-	v.t.Helper()
-	*v.clicks++
-	_, err := v.Open(address)
-	v.check(err)
-}
-
-func (v visitor) await(expression string) {
-	v.t.Helper()
-	v.check(v.Await(within(v.t, 2*time.Minute), expression))
-}
-
-func (v visitor) click(selector string) {
-	v.t.Helper()
-	*v.clicks++
-	v.await(fmt.Sprintf("document.querySelector(%q)", selector))
-	v.check(v.Click(selector))
-}
-
-func (v visitor) fill(selector, text string) {
-	v.t.Helper()
-	*v.clicks++
-	v.await(fmt.Sprintf("document.querySelector(%q)", selector))
-	v.check(v.Type(selector, text))
-}
-
-func (v visitor) text(selector string) string {
-	v.t.Helper()
-	v.await(fmt.Sprintf("document.querySelector(%q)", selector))
-	text, err := v.Text(selector)
-	v.check(err)
-	return text
-}
-
-func (v visitor) setUpSchool(link string) {
-	v.open(link)
-	v.click(`a[href="/setup/new"]`)
-	v.fill("#school", "SMA Contoh")
-	v.fill("#name", "Ibu Guru")
-	v.fill("#email", firstAdmin)
-	v.fill("#password", firstPassword)
-	v.fill("#again", firstPassword)
-	v.click("button.main")
-	v.click(`a[href$="/setup/enter"]`)
-}
-
-// importPupils leads from the checklist back to it.
-func (v visitor) importPupils() {
-	file := "nama;nis;kelas;kartu\n"
-	for i := range importedPupils {
-		file += fmt.Sprintf("Siswa %d;%d;X-%d;%d\n", i, 260000+i, 1+i%30, firstCard+i)
-	}
-	v.click("#step-people a")
-	v.await("document.querySelector('#file')")
-	*v.clicks += 2 // the field, and the file in its dialog
-	_, err := chromium.Eval[bool](v.Page, fmt.Sprintf(`{
-		const chosen = new DataTransfer();
-		chosen.items.add(new File([%q], "siswa.csv"));
-		document.querySelector("#file").files = chosen.files; true
-	}`, file))
-	v.check(err)
-	v.click("button.main")
-	v.click(".report button.main")
-	v.await("document.querySelector('.report') && !document.querySelector('.report button.main')")
-	v.click(`header a[href="/"]`)
-}
-
-// addKiosk leads from the checklist to a pairing code, and returns the address that the page names for the tablet.
-func (v visitor) addKiosk() string {
-	v.click("#step-kiosk a")
-	v.fill("#name", "Gerbang")
-	v.click(`form[action="/admin/tokens"] button.main`)
-	return regexp.MustCompile(`https?://\S+/kiosk`).FindString(v.text(".secret"))
-}
-
-// awaitOnlyRecord waits until the school has one record, of the person with a name.
-func (v visitor) awaitOnlyRecord(name string) {
-	const names = `(async () => {
-		const get = async (path) => (await fetch("/api/v1/" + path)).json();
-		const people = await Promise.all((await get("attendances")).items.map((r) => get("users/" + r.user_id)));
-		return people.map((person) => person.name).join();
-	})()`
-	v.check(api.Await(within(v.t, time.Minute), func() error {
-		got, err := chromium.Eval[string](v.Page, names)
-		if err == nil && got != name {
-			err = fmt.Errorf("records of %q, want one of %s", got, name)
-		}
-		return err
-	}))
 }

@@ -83,7 +83,6 @@ func TestNodeWithAnotherKeyReportsItUntilTheCauseIsGone(t *testing.T) {
 
 func TestNodeAmongThoseOfAnotherProtocolReportsIt(t *testing.T) {
 	t.Parallel()
-	skipUnlessLong(t)
 	program := programLink{filepath.Join(t.TempDir(), "hadir")}
 	program.install(t, released.Program(t, "0.1.0"))
 	c := newCluster(t, harness.Options{Bin: program.path})

@@ -75,7 +75,7 @@ func (r *trial) finish(version string) {
 
 	higher := bin
 	if supportedLevel(t, bin) == supportedLevel(t, r.old) {
-		higher, _ = buildNext(t)
+		higher = released.Next(t)
 	}
 	r.stop(r.Nodes...)
 	r.program.install(t, higher)

@@ -14,13 +14,36 @@ import (
 	"time"
 
 	"hadir/tests/ports"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
+
+// The server has no flag and no variable. Its PC has an address in the school's network, so the pages use HTTPS.
+func TestEmptyDirectoryLeadsToTheFirstCard(t *testing.T) {
+	t.Parallel()
+	requireBrowser(t)
+	if !isolate(t) {
+		return
+	}
+	args := []string{"--ignore-environment", "--chdir", t.TempDir(), bin, "serve"}
+	server, err := harness.Start("serve", "env", args, nil)
+	must(t, err)
+	t.Cleanup(func() {
+		server.Kill()
+		checkRaces(t, server.Stderr.String())
+		if t.Failed() {
+			t.Log(server.Stderr)
+		}
+	})
+
+	link := awaitMatch(t, server.Stdout, setupLink.String())[0]
+	t.Logf("%d clicks", reachFirstCard(t, link))
+}
 
 // TestFirstStartLeadsToASignIn goes from an empty directory to the administrator's pages. The process is killed
 // during the setup, and again as soon as a file shows that the founding has come to a certain point.
 func TestFirstStartLeadsToASignIn(t *testing.T) {
-	skipUnlessLong(t)
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	for _, killAt := range []string{"never", "cluster.key", "choices.json", "node.db", "raft.wal", "local.token"} {
 		t.Run(killAt, func(t *testing.T) { firstStart(t, killAt) })

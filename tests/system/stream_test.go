@@ -13,12 +13,13 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/chaos/load"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
 // streamDuration returns how long clients of the stream change nodes while leaders are killed.
-func streamDuration() time.Duration {
-	if harness.Long() {
+func streamDuration(t *testing.T) time.Duration {
+	if slots.Long(t) {
 		return time.Minute
 	}
 	return 8 * time.Second
@@ -47,7 +48,7 @@ func TestStreamHasNoGapAcrossNodes(t *testing.T) {
 	running := c.Load(load.Config{Rate: streamRate})
 	t.Cleanup(func() { running.Stop() })
 	kills, checkIns := 0, 0
-	for end := time.Now().Add(streamDuration()); time.Now().Before(end); kills++ {
+	for end := time.Now().Add(streamDuration(t)); time.Now().Before(end); kills++ {
 		must(t, running.Progress(within(t, 30*time.Second), 2*streamRate))
 		// The student checks in, too, through any node. A duplicate is also an event.
 		resp := do(t, me.At(c.Nodes[checkIns%3].URL), "POST", "/api/v1/checkins", api.NewKey(), api.CheckIn{Type: kind})

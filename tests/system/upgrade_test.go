@@ -8,11 +8,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"hadir/client/api"
 	"hadir/client/chaos/load"
@@ -29,63 +26,6 @@ func runIn(ctx context.Context, dir, name string, args ...string) (string, error
 		return "", fmt.Errorf("%s %s: %w\n%s", name, strings.Join(args, " "), err, out)
 	}
 	return string(out), nil
-}
-
-// compile builds hadir from a source tree with the flags of a release, so that builds share the
-// build cache.
-func compile(t *testing.T, tree string, flags ...string) (path string) {
-	t.Helper()
-	path = filepath.Join(t.TempDir(), "hadir")
-	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-o", path}, flags...)
-	start := time.Now()
-	_, err := runIn(within(t, 5*time.Minute), tree, "go", append(args, "./cmd/hadir")...)
-	must(t, err)
-	t.Logf("%s built in %.1f s", strings.Join(append(flags, tree), " "), time.Since(start).Seconds())
-	return path
-}
-
-// declaredLevel matches the declaration of the command level.
-var declaredLevel = regexp.MustCompile(`(?m)^const Level uint32 = (\d+)$`)
-
-// nextProgram is this source with the next command level, which the tests share.
-var nextProgram struct {
-	sync.Mutex
-	path  string
-	level int
-}
-
-// buildNext builds this source with the next command level once, and returns the program and the level.
-func buildNext(t *testing.T) (path string, level int) {
-	t.Helper()
-	nextProgram.Lock()
-	defer nextProgram.Unlock()
-	if nextProgram.path != "" {
-		return nextProgram.path, nextProgram.level
-	}
-
-	source, err := filepath.Abs("../../attendance/command.go")
-	must(t, err)
-	text, err := os.ReadFile(source)
-	must(t, err)
-	m := declaredLevel.FindSubmatch(text)
-	if m == nil {
-		t.Fatalf("%s does not declare the command level as %s", source, declaredLevel)
-	}
-	level, err = strconv.Atoi(string(m[1]))
-	must(t, err)
-	level++
-	dir := t.TempDir()
-	changed := filepath.Join(dir, "command.go")
-	must(t, os.WriteFile(changed, declaredLevel.ReplaceAll(text, fmt.Appendf(nil, "const Level uint32 = %d", level)), 0o600))
-	overlay, err := json.Marshal(map[string]any{"Replace": map[string]string{source: changed}})
-	must(t, err)
-	list := filepath.Join(dir, "overlay.json")
-	must(t, os.WriteFile(list, overlay, 0o600))
-
-	path = filepath.Join(tmp, "hadir-next")
-	must(t, os.Rename(compile(t, "../..", "-overlay", list, "-ldflags=-w"), path))
-	nextProgram.path, nextProgram.level = path, level
-	return path, level
 }
 
 // supportedLevel returns the command level that a program supports.
@@ -133,9 +73,9 @@ func (i programLink) install(t *testing.T, program string) {
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
 	releases := released.Chosen(t)
-	next, level := buildNext(t)
-	if got, this := supportedLevel(t, next), supportedLevel(t, bin); got != level || this != level-1 {
-		t.Fatalf("programs of level %d and %d, want %d and %d", this, got, level-1, level)
+	next, level := released.Next(t), supportedLevel(t, bin)+1
+	if got := supportedLevel(t, next); got != level {
+		t.Fatalf("the next program has level %d, want %d", got, level)
 	}
 	for _, r := range releases {
 		t.Run(r.Version, func(t *testing.T) {

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"hadir/client/api"
+	"hadir/tests/needs"
+	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )
 
@@ -41,11 +43,9 @@ type windows struct {
 // bootWindows returns a new Windows, or false outside of isolate.
 func bootWindows(t *testing.T) (windows, bool) {
 	t.Helper()
-	skipUnlessLong(t)
-	if _, err := exec.LookPath("wine"); err != nil {
-		harness.SkipWithout(t, "wine", "wine is not installed")
-	}
-	program := isolate(t, "windows/amd64", "hadir_*_windows_amd64.exe")
+	slots.SkipUnlessLong(t)
+	needs.Programs(t, "wine", "wine")
+	program := isolateWithDist(t, "windows/amd64", "hadir_*_windows_amd64.exe")
 	if program == "" {
 		return windows{}, false
 	}

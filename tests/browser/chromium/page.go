@@ -186,7 +186,12 @@ func (p *Page) Open(address string) (status int, err error) {
 
 // Eval returns the value of a JavaScript expression. It waits for promises.
 func Eval[T any](p *Page, expression string) (T, error) {
-	ctx, cancel := context.WithTimeout(p.ctx, actionTimeout)
+	return EvalWithin[T](p, actionTimeout, expression)
+}
+
+// EvalWithin is Eval for a script of the test that computes for long.
+func EvalWithin[T any](p *Page, timeout time.Duration, expression string) (T, error) {
+	ctx, cancel := context.WithTimeout(p.ctx, timeout)
 	defer cancel()
 	return chromedp.Run(ctx, chromedp.Evaluate[T](expression, chromedp.EvalAwaitPromise))
 }

@@ -15,6 +15,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/redis/redistest"
+	"hadir/tests/needs"
 	"hadir/tests/system/harness"
 	"hadir/tests/timeshift"
 )
@@ -35,7 +36,7 @@ type services struct {
 
 func startServices(t *testing.T) services {
 	if err := harness.HasMySQL(); err != nil {
-		harness.SkipWithout(t, "mysql", err)
+		needs.Missing(t, "mysql", err)
 	}
 	dir, err := os.MkdirTemp("", "hadir-db-") // the path of a socket must be short
 	must(t, err)

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"hadir/export/gateway/gatewaytest"
-	"hadir/tests/system/harness"
+	"hadir/tests/needs"
 )
 
 // families is what the homes of the pupils get from a school. It is zero before 0.3.0.
@@ -175,7 +175,7 @@ var darkModule = regexp.MustCompile(`M(\d+) (\d+)h1v1h-1z`)
 func (s *site) scan(page response) string {
 	_, err := exec.LookPath("zbarimg")
 	if err != nil {
-		harness.SkipWithout(s.t, "zbarimg", err)
+		needs.Missing(s.t, "zbarimg", err)
 	}
 
 	const pixels, maxModules = 4, 64

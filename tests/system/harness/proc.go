@@ -337,9 +337,12 @@ func Race() bool {
 	return info != nil && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
 }
 
-// Build builds the hadir command into dir and returns its path. With -trimpath all copies of the
-// source share the build cache.
+// Build returns the program that HADIR_BIN names. Without one, it builds the hadir command into dir and returns its
+// path. With -trimpath all copies of the source share the build cache.
 func Build(ctx context.Context, dir string, race bool) (string, error) {
+	if bin := os.Getenv("HADIR_BIN"); bin != "" {
+		return bin, nil
+	}
 	root, err := ModuleRoot()
 	if err != nil {
 		return "", err

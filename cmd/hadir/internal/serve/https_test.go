@@ -21,6 +21,7 @@ import (
 	"hadir/cmd/hadir/internal/https"
 	"hadir/school/password"
 	"hadir/tests/ports"
+	"hadir/tests/slots"
 )
 
 // chosenNode is a node that starts from stored choices.
@@ -115,9 +116,7 @@ func TestNodesThatWereSetUpShareOneAuthority(t *testing.T) {
 }
 
 func TestCertificateOfPebbleIsIssuedRenewedAndServedByAllNodes(t *testing.T) {
-	if os.Getenv("HADIR_LONG") != "1" {
-		t.Skip("runs with HADIR_LONG=1")
-	}
+	slots.SkipUnlessLong(t)
 	for _, method := range []string{"http", "rfc2136"} {
 		t.Run(method, func(t *testing.T) {
 			nodes, admin := startChosen(t, 3)

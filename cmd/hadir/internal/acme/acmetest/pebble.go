@@ -17,6 +17,7 @@ import (
 	"hadir/client/api"
 	"hadir/cmd/hadir/internal/devcert"
 	"hadir/tests/ports"
+	"hadir/tests/slots"
 )
 
 // Pebble is a running authority.
@@ -26,13 +27,11 @@ type Pebble struct {
 	Issuers   *x509.CertPool // prove its certificates
 }
 
-// NewPebble starts an authority that resolves names with d, and checks HTTP-01 at a port. It skips the test unless
-// HADIR_LONG is 1.
+// NewPebble starts an authority that resolves names with d, and checks HTTP-01 at a port. It makes the test a
+// long one.
 func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebble {
 	t.Helper()
-	if os.Getenv("HADIR_LONG") != "1" {
-		t.Skip("runs with HADIR_LONG=1")
-	}
+	slots.SkipUnlessLong(t)
 	check := func(err error) {
 		t.Helper()
 		if err != nil {

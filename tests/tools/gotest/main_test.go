@@ -1,0 +1,51 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+)
+
+func TestFutureDatesIncludeLeapDaysAndEndsOfYears(t *testing.T) {
+	now := time.Date(2026, time.December, 28, 7, 0, 0, 0, time.UTC)
+	days := make(map[string]int)
+	for seed := range 60 {
+		day, err := parseDate("future", fmt.Sprint(seed), now)
+		if err != nil || !day.After(now) {
+			t.Fatalf("seed %d: %s, %v", seed, day, err)
+		}
+		days[day.Format("01-02")]++
+	}
+	if days["02-29"] != 20 || days["12-31"] != 20 || len(days) != 22 {
+		t.Errorf("got %v, want a third each of leap days, ends of years and different days", days)
+	}
+}
+
+func TestInvalidDateOrSeedIsRefused(t *testing.T) {
+	for date, seed := range map[string]string{"2031-02-30": "1", "tomorrow": "1", "future": "-1"} {
+		day, err := parseDate(date, seed, time.Time{})
+		if err == nil {
+			t.Errorf("%s with seed %s: got %s", date, seed, day)
+		}
+	}
+}
+
+func TestChooseKeepsTheOrderAndSeparatesTheKinds(t *testing.T) {
+	patterns := []string{"hadir/store", "hadir/redis", "hadir/fsm", "hadir/attendance", "-hadir/fsm"}
+	for only, want := range map[kind][]string{
+		"":     {"hadir/store", "hadir/redis", "hadir/attendance"},
+		plain:  {"hadir/store", "hadir/attendance"},
+		system: {"hadir/redis"},
+	} {
+		got, err := choose(patterns, only)
+		if err != nil || !slices.Equal(got, want) {
+			t.Errorf("kind %q: got %v, %v, want %v", only, got, err, want)
+		}
+	}
+
+	got, err := choose([]string{"hadir/store"}, system)
+	if err == nil {
+		t.Errorf("a choice of nothing gives %v and no error", got)
+	}
+}
