@@ -95,16 +95,25 @@ func (f *Facts) InAny(day Day, groups ...uint64) bool {
 
 // Reach returns the days whose records and claims can matter during a period. A stay may end on the next day, and the
 // days are more if a session is open at midnight.
+//
+// The day before counts if its departure is corrected. A correction to 14:00 replaces a check-out at 00:30, unless the
+// person had come back at 18:30.
 func (f *Facts) Reach(p Period) Period {
+	usual := withNextDay(p)
+	for session := range uint8(MaxSessions) {
+		if f.Standing(p.Since-1, session+1).out.Set {
+			usual.Since = p.Since - 1
+		}
+	}
 	if p.Len() > stretch && !f.HasNights() { // saves finding the sessions of each day
-		return withNextDay(p)
+		return usual
 	}
 	for day := p.Since - 1; day <= p.Until; day++ {
 		if slices.ContainsFunc(f.Sessions(day), Hours.openAtMidnight) {
 			return p.Widen(nightReach)
 		}
 	}
-	return withNextDay(p)
+	return usual
 }
 
 func withNextDay(p Period) Period { return Period{p.Since, p.Until + 1} }
@@ -148,9 +157,12 @@ func newJudge(f *Facts, day Day, asOf Millis, near []session) judge {
 			j.today, j.first = sessions, len(near)
 		}
 		for i, h := range sessions {
-			near = append(near, session{h, Minute(d-day) * DayMinutes, f.Standing(d, uint8(i+1))})
+			fix := f.Standing(d, uint8(i+1))
+			near = append(near, session{h, Minute(d-day) * DayMinutes, fix})
 			if h.openAtMidnight() {
 				j.reach = day.Only().Widen(nightReach)
+			} else if fix.out.Set {
+				j.reach.Since = min(j.reach.Since, d)
 			}
 		}
 	}

@@ -213,6 +213,24 @@ func TestCorrectionChangesOnlyWhatItNames(t *testing.T) {
 	})
 }
 
+func TestCheckOutAfterMidnightStaysVisibleOnADayOff(t *testing.T) {
+	const dayOff = storyDay + 1
+	for events, want := range map[string]Millis{
+		"in 07:00, out 24:30, fix 1 out=14:00":           0,
+		"in 07:00, in 18:30, out 24:30, fix 1 out=14:00": storyTime(t, "24:30"),
+	} {
+		f := story(t, oneSession, events)
+		f.Entered[0].Content = SpecialDay{Dates: Dates{storyDay, storyDay}, Groups: []uint64{1}, Sessions: oneSession}
+
+		if m := Judge(f, dayOff, 0).Marks[0]; m.Code != NoSchool || m.LeftAt != want {
+			t.Errorf("%s: %+v, want a day off with the departure %d", events, m, want)
+		}
+		if reach := f.Reach(dayOff.Only()); !reach.Has(storyDay) {
+			t.Errorf("%s: the reach %v lacks the corrected day", events, reach)
+		}
+	}
+}
+
 func TestWholeCorrectionsKeepTheirEffect(t *testing.T) {
 	checkStories(t, []storyCase{
 		{oneSession, "whole 1 in=06:55, whole 1 out=11:30", "absent –11:30"},

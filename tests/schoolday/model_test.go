@@ -10,11 +10,13 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/json"
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"reflect"
 	"slices"
+	"strconv"
 	"testing"
 
 	"hadir/attendance"
@@ -76,22 +78,29 @@ func TestJudgeMatchesModel(t *testing.T) {
 	if slots.Long(t) {
 		rounds = 40
 	}
-	g := generator{Rand: rand.New(rand.NewChaCha8(sha256.Sum256([]byte(os.Getenv("HADIR_SEED")))))}
+	for round := range rounds { // the model uses one core
+		t.Run(strconv.Itoa(round), func(t *testing.T) {
+			t.Parallel()
+			seed := sha256.Sum256(fmt.Append(nil, os.Getenv("HADIR_SEED"), "/", round))
+			compareWithModel(t, generator{Rand: rand.New(rand.NewChaCha8(seed))})
+		})
+	}
+}
+
+func compareWithModel(t *testing.T, g generator) {
 	seen := make(map[string]int)
-	for range rounds {
-		samples := some(5_000, g.sample)
-		for i, want := range runModel(t, samples) {
-			if got := g.judge(samples[i]); !reflect.DeepEqual(got, want) {
-				t.Fatalf("Judge: %+v\nmodel: %+v\nfacts: %+v", got, want, samples[i])
-			}
-			for _, m := range want {
-				for _, name := range append(m.Flags, m.Code.String()) {
-					seen[name]++
-				}
+	samples := some(5_000, g.sample)
+	for i, want := range runModel(t, samples) {
+		if got := g.judge(samples[i]); !reflect.DeepEqual(got, want) {
+			t.Fatalf("Judge: %+v\nmodel: %+v\nfacts: %+v", got, want, samples[i])
+		}
+		for _, m := range want {
+			for _, name := range append(m.Flags, m.Code.String()) {
+				seen[name]++
 			}
 		}
 	}
-	t.Logf("%d days: %v", rounds*5_000, seen)
+	t.Logf("%d days: %v", len(samples), seen)
 	if codes, flags := 8, 8; len(seen) != codes+flags {
 		t.Errorf("the samples lack a code or a flag: %v", seen)
 	}
