@@ -3,6 +3,7 @@ package export
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"hadir/attendance"
 	"hadir/cluster"
@@ -17,13 +18,20 @@ type head struct {
 	hash       string // of the requested event; "" when it is not kept
 	mark       uint64 // of the target
 	hasMark    bool
+	former     []attendance.ClusterID // the clusters from whose backups this one was restored
+}
+
+// descendsFrom reports whether a cluster is this one, or the same school before a restore.
+func (h head) descendsFrom(cluster string) bool {
+	return cluster == h.cluster ||
+		slices.ContainsFunc(h.former, func(id attendance.ClusterID) bool { return id.String() == cluster })
 }
 
 // readHead reads the head, the mark of a target, and the hash of the event at seq.
 func readHead(ctx context.Context, from Cluster, how cluster.Read, target string, seq uint64) (h head, err error) {
 	_, err = from.Read(ctx, how, func(tx *store.ReadTx) error {
 		m := tx.Meta()
-		h = head{history: historyOf(m), first: m.FirstSeq, seq: m.Seq}
+		h = head{history: historyOf(m), first: m.FirstSeq, seq: m.Seq, former: tx.Former()}
 		h.mark, h.hasMark = tx.Watermarks()[target]
 		if b, err := tx.EventBytes(seq); err == nil && !attendance.Unchained(b) {
 			h.hash = hashOf(b)

@@ -76,6 +76,7 @@
 // [Exporter.Reset] writes a decision into the target's watermark row, and the node that exports to the
 // target applies it (reset.go). Either the target keeps its rows and continues (its newest event belongs
 // to this history, or only pruned events are missing), or it is emptied and everything is exported again.
+// Rows that may be another school's are deleted only if the administrator asks for an empty target.
 //
 // # Trade-offs
 //

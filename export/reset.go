@@ -54,7 +54,8 @@ func decide(ctx context.Context, tx *sql.Tx, w watermark, known bool, h head, ho
 		case known && same:
 			next = watermark{history: h.history, seq: w.seq, lastHash: w.lastHash}
 			summary = fmt.Sprintf("kept: goes on after event %d", w.seq)
-		case h.first > 1:
+		case h.first > 1, !h.descendsFrom(w.cluster) && w.decision != decisionEmpty:
+			// No event would bring the rows back: they are pruned, or may be those of another school.
 			return "", report.ErrNeedsEmpty
 		}
 	}

@@ -547,6 +547,11 @@ func (r *testRunner) attachWithDecision(w watermark) error {
 }
 
 func TestResetKeepsOnlyRowsOfThisHistory(t *testing.T) {
+	anotherCluster := attendance.ClusterID{0xab}
+	giveToAnotherCluster := func(r *testRunner) {
+		r.exec(`UPDATE hadir_watermark SET cluster = ?, last_hash = 'cd'`, anotherCluster.String())
+	}
+	deleteWatermark := func(r *testRunner) { r.exec(`DELETE FROM hadir_watermark`) }
 	for _, tc := range []struct {
 		name string
 		prep func(r *testRunner)
@@ -557,10 +562,16 @@ func TestResetKeepsOnlyRowsOfThisHistory(t *testing.T) {
 		{"in order", func(*testRunner) {}, report.ResetAuto, report.ErrNothingToDo, true},
 		{"in order, emptied anyway", func(*testRunner) {}, report.ResetEmpty, nil, false},
 		{"another epoch, same history", func(r *testRunner) { must(r.t, r.school.Restore(2)) }, report.ResetAuto, nil, true},
-		{"another cluster", func(r *testRunner) { r.exec(`UPDATE hadir_watermark SET cluster = 'ab', last_hash = 'cd'`) }, report.ResetAuto, nil, false},
+		{"another school", giveToAnotherCluster, report.ResetAuto, report.ErrNeedsEmpty, true},
+		{"another school, emptied", giveToAnotherCluster, report.ResetEmpty, nil, false},
+		{"this school before a restore", func(r *testRunner) {
+			giveToAnotherCluster(r)
+			must(r.t, r.school.AddFormer(anotherCluster))
+		}, report.ResetAuto, nil, false},
 		{"ahead", func(r *testRunner) { r.exec(`UPDATE hadir_watermark SET seq = seq + 1000`) }, report.ResetAuto, nil, false},
 		{"another history", func(r *testRunner) { r.exec(`UPDATE hadir_watermark SET last_hash = 'ab'`) }, report.ResetAuto, nil, false},
-		{"rows without a watermark", func(r *testRunner) { r.exec(`DELETE FROM hadir_watermark`) }, report.ResetAuto, nil, false},
+		{"rows without a watermark", deleteWatermark, report.ResetAuto, report.ErrNeedsEmpty, true},
+		{"rows without a watermark, emptied", deleteWatermark, report.ResetEmpty, nil, false},
 		{"ahead, events pruned", func(r *testRunner) {
 			must(r.t, r.school.Prune(60))
 			r.exec(`UPDATE hadir_watermark SET seq = seq + 1000`)

@@ -42,8 +42,9 @@ var problemTexts = map[problem.Code]string{
 	problem.CodeInternal:       "the node had an internal error: read its log",
 	"no_node":                  "the load balancer got no response from a node: start the nodes, and check the result before you try again",
 
-	problem.CodeInOrder:    "the export needs no reset: add --empty to export everything again",
-	problem.CodeNeedsEmpty: "the database must be emptied, which loses the rows of pruned events: add --empty to do so",
+	problem.CodeInOrder: "the export needs no reset: add --empty to export everything again",
+	problem.CodeNeedsEmpty: "the database has rows of pruned events, or perhaps of another school: " +
+		"give each school its own database, or add --empty to delete them",
 	problem.CodeConfigured: "the target is in use: first remove it from --export-url of every node",
 }
 

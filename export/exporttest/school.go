@@ -343,3 +343,8 @@ func (s *School) Restore(epoch uint64) error {
 		return nil
 	})
 }
+
+// AddFormer notes that the school was restored from a backup of another cluster.
+func (s *School) AddFormer(id attendance.ClusterID) error {
+	return s.state.Update(func(tx *store.Tx) error { return tx.AddFormer(id) })
+}

@@ -89,8 +89,8 @@ type Reset string
 // The decisions.
 const (
 	// ResetAuto keeps the rows of the target where its newest event belongs to this
-	// history or only pruned events are missing. Otherwise it empties the target if the
-	// cluster still has all events, so that nothing is lost.
+	// history or only pruned events are missing. Otherwise it empties the target if the rows
+	// are this school's and the cluster still has all events, so that nothing is lost.
 	ResetAuto Reset = ""
 	// ResetEmpty empties the target and exports all events that are kept.
 	ResetEmpty Reset = "empty"
@@ -106,8 +106,9 @@ var (
 	// ErrNothingToDo means that the target works and needs no decision.
 	ErrNothingToDo = errors.New("the target works: nothing to decide")
 	// ErrNeedsEmpty means that the rows of the target cannot be kept, and that emptying it
-	// loses rows whose events were pruned.
-	ErrNeedsEmpty = errors.New("cannot keep the rows of the target: reset it with --empty, which also deletes rows whose events were pruned")
+	// loses rows of another school, or rows whose events were pruned.
+	ErrNeedsEmpty = errors.New("cannot keep the rows of the target: reset it with --empty, " +
+		"which also deletes rows of another school and rows whose events were pruned")
 	// ErrConfigured means that a configured target cannot be retired.
 	ErrConfigured = errors.New("the target is still configured: remove it from the command line of every node first")
 	// ErrTarget means that the target does not respond, or refuses; it is wrapped with the cause.

@@ -3831,7 +3831,8 @@ paths:
       description: >-
         For a target that is ahead, has another epoch, or lacks events that were pruned. By default the export
         continues if the newest exported event belongs to this cluster or events were pruned; otherwise the target is
-        emptied if the cluster still has all events. empty clears the target and exports all kept events again. retire
+        emptied if it belongs to this cluster, or to one whose backup this cluster was restored from, and the cluster
+        still has all events. empty clears the target and exports all kept events again. retire
         forgets a target that is configured on no node. The exporting node acts within seconds. A SQLite target is
         that of the node that receives the request.
       x-access: {admin: allowed}

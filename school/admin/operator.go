@@ -231,7 +231,8 @@ func exportProblem(err error) error {
 		{Err: report.ErrUnknownTarget, Code: problem.CodeNotFound, Detail: "This export target does not exist. GET /api/v1/export lists them."},
 		{Err: report.ErrNothingToDo, Code: problem.CodeInOrder, Detail: "The export to this target is not stopped."},
 		{Err: report.ErrNeedsEmpty, Code: problem.CodeNeedsEmpty, Detail: "The content of the target cannot be kept, and the oldest events " +
-			"were pruned, so emptying it loses their rows. Repeat the request with how: empty to do so."},
+			"were pruned or the rows may be another school's, so emptying it loses them. " +
+			"Give each school its own database, or repeat the request with how: empty."},
 		{Err: report.ErrConfigured, Code: problem.CodeConfigured, Detail: "Remove the target from the command line of every node first."},
 	})
 }
