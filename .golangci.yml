@@ -44,7 +44,7 @@ linters:
         fsm:
           list-mode: lax
           files: ["${base-path}/fsm/**"]
-          allow: [hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch]
+          allow: [hadir/fsm, hadir/store, hadir/attendance, hadir/internal/advice, hadir/tests/scratch]
           deny:
             - {pkg: hadir, desc: "fsm sees store and attendance only"}
         pure:

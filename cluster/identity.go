@@ -9,6 +9,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster/transport"
+	"hadir/internal/advice"
 	"hadir/store"
 )
 
@@ -37,8 +38,7 @@ func (i *identity) load(member bool) error {
 	}
 	i.epoch.Store(epoch)
 	if member && id.IsZero() {
-		return errors.New("this node has a log, but node.db does not contain its cluster: move the data directory away and " +
-			"start this node as a new one")
+		return errors.New("this node has a log, but node.db does not contain its cluster: " + advice.NewNode)
 	}
 	if member {
 		i.cluster.Store(&id)

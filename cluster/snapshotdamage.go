@@ -12,6 +12,7 @@ import (
 
 	"hadir/cluster/transport"
 	"hadir/fsm"
+	"hadir/internal/advice"
 	"hadir/store"
 )
 
@@ -19,7 +20,7 @@ import (
 // a leader then fails to bring a follower up to date, and a node fails to start.
 
 var errSnapshotLost = errors.New("the newest snapshot is damaged or missing, and state.db cannot replace it: " +
-	"put back state.db if it was moved, else move the data directory away and start this node as a new one")
+	"put back state.db if it was moved, else " + advice.NewNode)
 
 // Open implements raft.SnapshotStore. It notes a failure.
 func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"hadir/attendance"
+	"hadir/internal/advice"
 	"hadir/store"
 )
 
@@ -277,13 +278,13 @@ func decodeError(e Entry, err error) error {
 			"then start this node again", e.Index, e.Term, err)
 	}
 	return fmt.Errorf("cannot apply log entry %d of term %d: %w: the log of this node is damaged: %s",
-		e.Index, e.Term, err, asNewNode)
+		e.Index, e.Term, err, advice.NewNode)
 }
 
 func applyError(err error) error {
 	switch {
 	case errors.Is(err, ErrForeignLog):
-		return fmt.Errorf("%w: %s", err, asNewNode)
+		return fmt.Errorf("%w: %s", err, advice.NewNode)
 	case errors.Is(err, ErrDiverged):
 		return err
 	case errors.Is(err, attendance.ErrUnknownLevel):

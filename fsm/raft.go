@@ -12,6 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"hadir/internal/advice"
 	"hadir/store"
 )
 
@@ -259,8 +260,6 @@ var (
 	ErrStateBehind = errors.New("state.db is behind")
 )
 
-const asNewNode = "move the data directory away and start this node as a new one"
-
 // CheckStart checks, before raft starts, that state, log and snapshots belong together. logExisted
 // reports whether the file of the log existed before this start. restore reports whether raft has
 // to restore the newest snapshot first. It must do so only if the state is older: a restore would
@@ -284,12 +283,13 @@ func CheckStart(state *store.State, logExisted bool, logs raft.LogStore, snapsho
 	}
 	// Only raft.db has the votes. A node that has lost them must not vote again.
 	if (m.Applied > 0 || found) && !logExisted {
-		return false, fmt.Errorf("%w: this node has lost its votes and may not vote again: %s", ErrLogMissing, asNewNode)
+		return false, fmt.Errorf("%w: this node has lost its votes and may not vote again: %s",
+			ErrLogMissing, advice.NewNode)
 	}
 	// An entry is synced to the log before it is applied.
 	if max(last, covered) < m.Applied {
 		return false, fmt.Errorf("%w: it ends at entry %d and state.db at %d, so it is an old copy without the latest "+
-			"votes: %s", ErrLogMissing, last, m.Applied, asNewNode)
+			"votes: %s", ErrLogMissing, last, m.Applied, advice.NewNode)
 	}
 	// A snapshot is newer than the state if the process ended while it was installed, or if an old
 	// state.db was put back. A restore is right in both cases: the state depends only on the log,
@@ -302,7 +302,7 @@ func CheckStart(state *store.State, logExisted bool, logs raft.LogStore, snapsho
 	// Between the last command of the snapshot and raft's index for it are only barriers.
 	if have := max(m.Applied, covered); first > have+1 {
 		return false, fmt.Errorf("%w: it ends at entry %d and the log begins at %d, with no snapshot between: %s",
-			ErrStateBehind, have, first, asNewNode)
+			ErrStateBehind, have, first, advice.NewNode)
 	}
 	return restore, nil
 }

@@ -218,6 +218,9 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 			if strings.Contains(err.Error(), "\n") || !strings.Contains(err.Error(), path) {
 				t.Errorf("error is not one line with the path: %q", err)
 			}
+			if strings.Contains(err.Error(), "directory away") {
+				t.Errorf("%v: the only server of a school would lose its log", err)
+			}
 		})
 	}
 }

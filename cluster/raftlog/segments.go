@@ -20,6 +20,7 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
+	"hadir/internal/advice"
 	"hadir/internal/fsync"
 	"hadir/internal/logs"
 )
@@ -101,8 +102,8 @@ func isDamage(err error) bool {
 }
 
 func incomplete(dir, format string, args ...any) error {
-	return fmt.Errorf("%w: %s: put back %s and raft.db if they were moved, else move the data directory away and start this "+
-		"node as a new one", ErrLogIncomplete, fmt.Sprintf(format, args...), filepath.Base(dir))
+	return fmt.Errorf("%w: %s: put back %s and raft.db if they were moved, else %s",
+		ErrLogIncomplete, fmt.Sprintf(format, args...), filepath.Base(dir), advice.NewNode)
 }
 
 // FirstIndex implements raft.LogStore.

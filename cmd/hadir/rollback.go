@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -20,6 +21,10 @@ type rollbackCmd struct {
 
 // Run implements the command.
 func (c *rollbackCmd) Run(proc *process) error {
+	return errors.Join(c.run(proc), giveToOwner(c.Dir))
+}
+
+func (c *rollbackCmd) run(proc *process) error {
 	formats, err := formatsOf(c.To)
 	if err != nil {
 		return err

@@ -18,6 +18,7 @@ contents:
   - {src: hadir, dst: /usr/bin/hadir, file_info: {mode: 0755}}
   - {src: hadir.service, dst: /lib/systemd/system/hadir.service, file_info: {mode: 0644}}
   - {src: usb.rules, dst: /lib/udev/rules.d/90-hadir.rules, file_info: {mode: 0644}}
+  - {src: sleep.conf, dst: /usr/lib/systemd/sleep.conf.d/hadir.conf, file_info: {mode: 0644}}
   - {src: copyright, dst: /usr/share/doc/hadir/copyright, file_info: {mode: 0644}}
   - {src: changelog.gz, dst: /usr/share/doc/hadir/changelog.gz, file_info: {mode: 0644}}
   - {src: CHANGELOG.md.gz, dst: /usr/share/doc/hadir/CHANGELOG.md.gz, file_info: {mode: 0644}}

@@ -41,6 +41,12 @@ if [ ! -d /run/systemd/system ]; then
 	exit 0
 fi
 
+# The rule for the backup disk acts when that is plugged in, and a desktop may have mounted it for its own user.
+if [ -e /dev/disk/by-label/HADIR ] && ! mountpoint -q /media/hadir; then
+	echo "Cabut disk USB HADIR dengan aman, lalu colokkan lagi agar hadir dapat memakainya."
+	echo "Eject the USB disk HADIR and plug it in again, so that hadir can use it."
+fi
+
 systemctl daemon-reload || true
 if ! deb-systemd-invoke restart hadir.service || ! systemctl --quiet is-active hadir.service; then
 	echo "hadir terpasang, tetapi tidak berjalan. Mulai: sudo systemctl start hadir. Log: journalctl -u hadir"

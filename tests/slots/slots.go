@@ -27,7 +27,7 @@ var All = slices.Concat(
 			"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer",
 			"TestMessagesOfAMorningWithAnOutage"),
 		long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
-			"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone"),
+			"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd"),
 		long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
 			"TestWindowsOpensTheSetupAndContinuesAsAService").with("wine", "wine64"),
 		long("certificates", "./cmd/hadir/internal/acme ./cmd/hadir/internal/serve",

@@ -44,7 +44,7 @@ func bootDebian(t *testing.T) (machine, bool) {
 	t.Helper()
 	slots.SkipUnlessLong(t)
 	t.Parallel()
-	needs.Programs(t, "apt", "apt")
+	needs.Programs(t, "apt", "apt", "systemd-analyze")
 	deb := isolateWithDist(t, "linux/"+runtime.GOARCH, "hadir_*_"+runtime.GOARCH+".deb")
 	if deb == "" {
 		return machine{}, false
@@ -111,7 +111,10 @@ func TestPackageKeepsTheDataFromUpgradeToPurge(t *testing.T) {
 	const node = schoolAddress + ":8088"
 	awaitAdmin(t, node)
 
+	wantText(t, m.run("systemd-analyze cat-config systemd/sleep.conf"), "\nAllowSuspend=no\n")
+
 	before := m.run("cat /run/hadir.pid")
+	m.run("chown root /var/lib/hadir/state.db") // as after a copy under sudo
 	wantText(t, m.run(install), "hadir runs with the data in /var/lib/hadir")
 	if m.run("cat /run/hadir.pid") == before {
 		t.Error("the upgrade did not restart the service")
