@@ -152,6 +152,21 @@ func TestBackupsPageSaysWhatToDo(t *testing.T) {
 	}
 }
 
+func TestBackupsPageCallsNoDamagedFileGood(t *testing.T) {
+	t.Parallel()
+	w, k := withKeeper(t)
+	k.set(nil, backup.Report{
+		Node: "n1", Key: store.Fingerprint{1}, Result: backup.Result{Good: clocktest.Start},
+		Files: []backup.File{
+			{Name: backupName, At: clocktest.Start, Damaged: true},
+			{Name: "later", At: clocktest.Start.AddDate(11, 0, 0), Size: 1, Key: store.Fingerprint{1}, Future: true},
+		},
+	})
+	page := w.englishPage(backupsPage, "needs attention", "is empty or damaged", "dated in the future")
+	wantAbsent(t, page, "made and checked")
+	wantAbsent(t, page, "needs the sheet")
+}
+
 func TestBackupsPageJudgesWhatItLists(t *testing.T) {
 	t.Parallel()
 	k := &fakeKeeper{late: true}

@@ -1,8 +1,10 @@
 package store
 
 import (
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"io"
 	"os"
 
 	"go.etcd.io/bbolt"
@@ -31,6 +33,19 @@ func InspectState(path string, f func(*ReadTx) error) error {
 	})
 }
 
+// InspectSnapshot is InspectState with a snapshot of the file as it is, which f must not release. The file may have an
+// older schema, so the snapshot is written without a check: f must check the result with Receive.
+func InspectSnapshot(path string, f func(*ReadTx, *Snapshot) error) error {
+	return InspectState(path, func(r *ReadTx) error {
+		s := &Snapshot{
+			Header: headerOf(r), path: path,
+			tx: &transaction{Tx: r.tx.Tx, file: &file{}}, checked: progress{check: len(rowChecks)},
+		}
+		s.Header.Schema = r.Schema()
+		return f(r, s)
+	})
+}
+
 // Schema returns the schema of the file. Only InspectState shows an older one.
 func (r *ReadTx) Schema() uint64 {
 	return attendance.NewReader(r.tx.Bucket(bucketMeta).Get(rowSchema)).Uint()
@@ -44,6 +59,14 @@ func ReadFileHeader(path string) (Header, error) {
 	}
 	h, err := ReadHeader(f)
 	return h, errors.Join(err, f.Close())
+}
+
+// HasEnd reports whether a backup of some size ends with an empty chunk and a digest. So it finds a file that was cut
+// off, without reading it.
+func HasEnd(backup io.ReaderAt, size int64) bool {
+	var length [4]byte
+	_, err := backup.ReadAt(length[:], size-sha256.Size-int64(len(length)))
+	return err == nil && length == [4]byte{}
 }
 
 // NodeInfo is the content of a node.db, without its journal and outbox.

@@ -37,6 +37,8 @@ type BackupFile struct {
 	At     time.Time
 	Size   Bytes
 	OldKey string // the id of its key, unless the server still uses that
+
+	Damaged, Future bool
 }
 
 // BackupDisk is a disk that can be chosen.
@@ -113,6 +115,8 @@ var backupTexts = map[string][2]string{
 	"backups.older":    {"Cadangan sebelumnya ({0})", "Earlier backups ({0})"},
 	"backups.download": {"Unduh", "Download"},
 	"backups.oldkey":   {"perlu lembar dengan kunci {0}", "needs the sheet with key {0}"},
+	"backups.damaged":  {"rusak", "damaged"},
+	"backups.future":   {"bertanggal masa depan", "dated in the future"},
 	"backups.choose":   {"Pilih tempat untuk server {0}", "Choose the place for server {0}"},
 	"backups.disk":     {"Pakai disk {0}", "Use the disk {0}"},
 	"backups.free":     {"sisa {0}", "{0} free"},
@@ -132,6 +136,7 @@ var backupTexts = map[string][2]string{
 	"backupfault.folder":    {"Tempat itu tidak dapat dipakai. Ketik alamat lengkap folder yang sudah ada, di luar folder data hadir.", "That place cannot be used. Type the full path of an existing folder, outside of hadir's data folder."},
 	"backupfault.read_back": {"Cadangan rusak saat dibaca kembali, jadi tidak disimpan. Ganti disknya.", "The backup was damaged when it was read back, so it was not kept. Replace the disk."},
 	"backupfault.damaged":   {"Data di server ini rusak. Simpan cadangan sebelumnya, dan lihat halaman Server.", "The data on this server is damaged. Keep the earlier backups, and look at the page Servers."},
+	"backupfault.newest":    {"Cadangan terbaru di disk kosong atau rusak. Tekan Cadangkan sekarang. Jika terulang, ganti disknya.", "The newest backup on the disk is empty or damaged. Press Back up now. If it happens again, replace the disk."},
 	"backupfault.no_file":   {"Berkas itu sudah tidak ada. Pilih yang lain dari daftar.", "That file is gone. Choose another from the list."},
 	"backupfault.no_answer": {"Server atau disk cadangannya tidak menjawab. Periksa keduanya, lalu muat ulang halaman ini.", "The server or its backup disk does not answer. Check both, and reload this page."},
 	"backupfault.other":     {"Disk melaporkan kesalahan. Colokkan ulang dan coba lagi, atau pilih tempat lain.", "The disk reports an error. Plug it in again and retry, or choose another place."},
@@ -149,7 +154,7 @@ var backupTexts = map[string][2]string{
 	"recovery.step1":   {"Matikan semua server lama. Jika dua dari tiga server masih berjalan, jangan pulihkan: cukup tambah server baru.", "Switch all old servers off. If two of three servers still run, do not restore: add a new server instead."},
 	"recovery.step2":   {"Pasang hadir di PC baru, lalu buka tautan penyiapan yang ditampilkannya.", "Install hadir on the new PC, and open the setup link that it shows."},
 	"recovery.step3":   {"Pilih pemulihan dari cadangan. Ketik 14 kelompok kunci di atas, tanpa nomornya. Salah ketik akan diberitahukan.", "Choose to restore a backup. Type the 14 groups of the key above, without their numbers. A typing mistake is pointed out."},
-	"recovery.step4":   {"Pilih berkas .backup terbaru dari disk cadangan atau unduhan. Tanggalnya ada di nama berkas.", "Choose the newest .backup file from the backup disk or a download. Its name has the date."},
+	"recovery.step4":   {"Colokkan disk cadangan ke PC itu, muat ulang halaman, lalu pilih cadangan terbaru. Atau unggah berkas .backup.", "Plug the backup disk into that PC, reload the page, and choose the newest backup. Or upload a .backup file."},
 	"recovery.step5":   {"Masuk dengan kata sandi lama. Pilih lagi disk USB di Admin, Cadangan data. Lembar ini tetap berlaku.", "Sign in with the old password. Choose the USB disk again in Admin, Backups. This sheet stays valid."},
 	"recovery.where":   {"Tempat cadangan saat lembar ini dicetak", "Where the backups were when this was printed"},
 	"recovery.change":  {"Jika kunci klaster diganti, cetak lembar baru. Simpan lembar ini selama cadangan lama masih ada, yaitu 12 bulan.", "If the cluster key is changed, print a new sheet. Keep this one as long as the older backups: 12 months."},

@@ -6,6 +6,15 @@ type SetupRestore struct {
 	Refusal  string // selects the text restorestop.REFUSAL, whose value is Detail
 	Detail   any
 	Obstacle *SetupObstacle // optional
+
+	Found []FoundBackup // on the disks of this machine, the best first
+}
+
+// FoundBackup is a backup that the server can read without an upload.
+type FoundBackup struct {
+	BackupFile
+	Path   string
+	Chosen bool
 }
 
 var restoreTexts = map[string][2]string{
@@ -14,6 +23,10 @@ var restoreTexts = map[string][2]string{
 	"restore.key.about":  {"Ketik 14 kelompok tanpa nomornya; huruf kecil juga boleh. Tanpa lembar, tempelkan isi berkas cluster.key. Kosongkan untuk cadangan yang tidak terenkripsi.", "Type the 14 groups without their numbers; lower case is fine. Without a sheet, paste the content of the file cluster.key. Leave it empty for an unencrypted backup."},
 	"restore.file":       {"Berkas cadangan", "Backup file"},
 	"restore.file.about": {"Pilih berkas .backup terbaru. Tanggalnya ada di nama berkas.", "Choose the newest .backup file. Its name has the date."},
+	"restore.found":      {"Cadangan di disk komputer ini", "Backups on this computer's disks"},
+	"restore.more":       {"Cadangan lain ({0})", "Other backups ({0})"},
+	"restore.nodisk":     {"Punya disk USB bernama HADIR? Colokkan ke server, lalu muat ulang halaman ini.", "Do you have the USB disk named HADIR? Plug it into the server, and reload this page."},
+	"restore.other":      {"Atau unggah berkas lain", "Or upload another file"},
 	"restore.send":       {"Pulihkan sekolah", "Restore the school"},
 	"restore.wait":       {"Berkas besar perlu beberapa menit. Biarkan halaman ini terbuka.", "A large file takes a few minutes. Keep this page open."},
 	"restore.done":       {"Data sekolah sudah pulih, sampai {0} pukul {1}. Masuklah dengan kata sandi lama.", "The school is restored, up to {0} at {1}. Sign in with the old password."},

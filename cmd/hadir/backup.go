@@ -91,7 +91,10 @@ func writeBackup(ctx context.Context, proc *process, in io.Reader, file string, 
 	if err := errors.Join(err, part.Sync(), part.Close()); err != nil {
 		return h, sum, err
 	}
-	return h, sum, errors.Join(publish(part.Name(), file, force), fsync.Dir(dir))
+	if err := publish(part.Name(), file, force); err != nil {
+		return h, sum, err
+	}
+	return h, sum, errors.Join(fsync.Renamed(file), fsync.Dir(dir))
 }
 
 // publish renames a file. Without force it replaces nothing, not even a file that was created after

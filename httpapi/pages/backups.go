@@ -75,8 +75,14 @@ func uiBackupServer(r backup.Report, zone site) ui.BackupServer {
 	if r.Unlisted != "" { // the present fault matters more than that of the last attempt
 		server.Fault, server.Detail = string(r.Unlisted), ""
 	}
+	if server.Fault == "" && len(r.Files) > 0 && r.Files[0].Damaged {
+		server.Fault = "newest"
+	}
 	for _, f := range r.Files {
-		file := ui.BackupFile{Name: f.Name, At: zone.local(attendance.MillisOf(f.At)), Size: ui.Bytes(f.Size)}
+		file := ui.BackupFile{
+			Name: f.Name, At: zone.local(attendance.MillisOf(f.At)), Size: ui.Bytes(f.Size),
+			Damaged: f.Damaged, Future: f.Future,
+		}
 		if f.Key != r.Key {
 			file.OldKey = f.Key.String()
 		}

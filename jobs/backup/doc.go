@@ -6,7 +6,7 @@
 // # Invariants
 //
 //   - A file gets its name after it was synced, read back, and checked as a restore checks it. Before that it ends
-//     in .part.
+//     in .part. It is called good after it was synced under that name, too.
 //   - A node reads and deletes only regular files whose names have its own name and its cluster's id.
 //   - Old files are deleted only after a new one has its name, and the new one always stays.
 //   - A chosen folder has a random mark, and is created only when it is chosen. The empty mount point of an

@@ -31,6 +31,24 @@ type File struct {
 	At   time.Time
 	Size int64
 	Key  store.Fingerprint // zero if the header cannot be read
+
+	Damaged bool // it is empty, cut off, or no backup
+	Future  bool // the clock was wrong at its time, or is now
+}
+
+// clockSlack is how far a clock may have been set back before a file counts as one from the future.
+const clockSlack = time.Hour
+
+// byTrust orders the newest file first, and those from the future last: nobody knows their age.
+func byTrust(a, b File) int {
+	switch {
+	case a.Future == b.Future:
+		return b.At.Compare(a.At)
+	case a.Future:
+		return 1
+	default:
+		return -1
+	}
 }
 
 // folder has the backups of one owner, and perhaps other files.
@@ -73,7 +91,7 @@ func (f folder) write(at time.Time, fill func(io.Writer) error, check func(io.Re
 	if err := os.Rename(part.Name(), path); err != nil {
 		return err
 	}
-	return syncDir(f.dir)
+	return errors.Join(fsync.Renamed(path), syncDir(f.dir))
 }
 
 func fillAndCheck(part *os.File, fill func(io.Writer) error, check func(io.Reader) error) error {
@@ -135,11 +153,9 @@ func (f folder) describe(name string) (File, error) {
 	}
 	defer in.Close()
 	at, _ := f.timeOf(name)
-	file := File{Name: name, At: at, Size: size}
-	if h, err := store.ReadHeader(in); err == nil {
-		file.Key = h.Key
-	}
-	return file, nil
+	h, err := store.ReadHeader(in)
+	damaged := errors.Is(err, store.ErrBackup) || !store.HasEnd(in, size)
+	return File{Name: name, At: at, Size: size, Key: h.Key, Damaged: damaged}, nil
 }
 
 // open opens an own backup and returns its size. Any other name, and a link, is ErrNoFile.

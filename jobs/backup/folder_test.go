@@ -134,3 +134,14 @@ func TestFileGetsItsNameOnlyAfterTheCheck(t *testing.T) {
 		}
 	}
 }
+
+func TestDamagedFilesReplaceNoGoodOne(t *testing.T) {
+	var files []File
+	for minute := range 2 * Latest {
+		at := clocktest.Start.Add(-time.Duration(minute) * time.Minute)
+		files = append(files, File{Name: at.String(), At: at, Damaged: minute < Latest})
+	}
+	if old := surplus(files, clocktest.Start); len(old) > 0 {
+		t.Errorf("deleted: %v", old)
+	}
+}

@@ -33,8 +33,6 @@ const (
 	retryAfter   = 15 * time.Minute
 	catchUpLimit = 3 * time.Second
 
-	// headroom is for the growth of the node's log, beyond Config.MinFree.
-	headroom = 256 << 20
 	// recordName is the file in the data directory with the folder and the last results.
 	recordName = "backups.json"
 )
@@ -58,6 +56,8 @@ type Config struct {
 	Rand    io.Reader
 	Log     *slog.Logger
 	DataDir string
+	// Version is that of this program.
+	Version string
 	// Key encrypts the backups.
 	Key []byte
 	// MinFree is the free space in bytes below which the node refuses changes.
@@ -96,8 +96,24 @@ func (r Result) Age(now time.Time) time.Duration {
 
 // record is the content of recordName.
 type record struct {
-	Place  place  `json:"place"`
-	Result Result `json:"result"`
+	Place   place  `json:"place"`
+	Result  Result `json:"result"`
+	Version string `json:"version,omitempty"` // of the program that ran last
+}
+
+// readRecord returns the zero record if there is none, and with an error.
+func readRecord(dataDir string) (r record, err error) {
+	raw, err := os.ReadFile(filepath.Join(dataDir, recordName))
+	if errors.Is(err, fs.ErrNotExist) {
+		return record{}, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(raw, &r)
+	}
+	if err != nil {
+		return record{}, err
+	}
+	return r, nil
 }
 
 // Keeper makes the backups of one node, and reaches those of the others. Its methods may be called concurrently.
@@ -120,15 +136,12 @@ func New(c Config) (*Keeper, error) {
 		return nil, err
 	}
 	k := &Keeper{cfg: c, wake: make(chan struct{}, 1)}
-	raw, err := os.ReadFile(filepath.Join(c.DataDir, recordName))
-	if err == nil {
-		err = json.Unmarshal(raw, &k.record)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	k.record, err = readRecord(c.DataDir)
+	if err != nil {
 		// Check-ins matter more than this setting, so the node starts.
 		c.Log.Error("cannot read the backup folder's setting: choose the folder again on the page", "error", err)
-		k.record = record{}
 	}
+	k.record.Version = c.Version // stored with the next result
 	k.publish(k.record.Result)
 	c.Cluster.Answer(question, k.answer)
 	return k, nil
@@ -257,9 +270,7 @@ func (k *Keeper) attempt(ctx context.Context) {
 // folder returns the present folder of this node.
 func (k *Keeper) folder(ctx context.Context) (f folder, err error) {
 	_, err = k.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		offset := tx.Params().Zone.Offset(attendance.MillisOf(k.cfg.Clock.Now())).Duration()
-		f.zone = time.FixedZone("", int(offset/time.Second))
-		f.owner = k.cfg.Cluster.Name() + "-" + tx.Meta().Cluster.String()[:8]
+		f = folderOf(tx, k.cfg.Cluster.Name(), k.cfg.Clock.Now())
 		return nil
 	})
 	if err == nil {
@@ -276,46 +287,10 @@ func (k *Keeper) write(ctx context.Context, f folder, at time.Time) (store.Heade
 	}
 	defer snapshot.Release()
 
-	h := snapshot.Header
-	// The check unpacks one copy of the state, and the node may write a snapshot at any time.
-	needed := k.cfg.MinFree + headroom + 2*h.Size
-	room := func() error {
-		free, err := k.cfg.Free(k.cfg.DataDir)
-		if err == nil && free < needed {
-			err = fmt.Errorf("%w: %d MiB are free and %d MiB are needed", ErrDataFull, free>>20, needed>>20)
-		}
-		return err
-	}
-	fill := func(w io.Writer) error {
+	return snapshot.Header, k.cfg.write(ctx, f, at, snapshot.Header, func(w io.Writer) error {
 		defer snapshot.Release()
-		return snapshot.WriteEncrypted(ctx, guardedWriter{w, room}, k.cfg.Key)
-	}
-	check := func(r io.Reader) error {
-		got, err := Check(ctx, r, [][]byte{k.cfg.Key}, k.cfg.DataDir)
-		switch {
-		case FaultOf(err) == ErrFull:
-			return fmt.Errorf("%w: %w", ErrDataFull, err)
-		case errors.Is(err, store.ErrBackupKey), errors.Is(err, store.ErrFutureSchema):
-			return fmt.Errorf("%w: its header has changed", ErrReadBack)
-		case err == nil && got != h:
-			return fmt.Errorf("%w: it has another state", ErrReadBack)
-		}
-		return err
-	}
-	return h, f.write(at, fill, check)
-}
-
-// guardedWriter calls guard before each write, and fails with its error.
-type guardedWriter struct {
-	w     io.Writer
-	guard func() error
-}
-
-func (g guardedWriter) Write(p []byte) (int, error) {
-	if err := g.guard(); err != nil {
-		return 0, err
-	}
-	return g.w.Write(p)
+		return snapshot.WriteEncrypted(ctx, w, k.cfg.Key)
+	})
 }
 
 // thin deletes the surplus of a folder that has just received a backup. The default folder is not thinned while another

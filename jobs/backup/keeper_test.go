@@ -5,11 +5,13 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"io"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -293,5 +295,58 @@ func TestAnyNodeReachesTheBackupsOfTheOthers(t *testing.T) {
 		if _, _, err := a.Open(t.Context(), "n2", "../state.db"); !errors.Is(err, ErrNoFile) {
 			t.Errorf("another file: %v", err)
 		}
+	})
+}
+
+func TestReportMarksFilesThatCannotBeTrusted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		n.after(startDelay+24*time.Hour, "", "1 07:00", "2 02:00")
+		r := n.report(t.Context())
+		newest, oldest := filepath.Join(r.Dir, r.Files[0].Name), filepath.Join(r.Dir, r.Files[1].Name)
+		must(t, os.Link(oldest, strings.Replace(oldest, "hadir-2056", "hadir-2067", 1)))
+
+		for _, size := range []int64{r.Size / 2, 0} {
+			must(t, os.Truncate(newest, size))
+			var got []string
+			for _, f := range n.report(t.Context()).Files {
+				got = append(got, fmt.Sprint(f.At.Format("2006-01-02 "), f.Damaged, f.Future))
+			}
+			want := []string{"2056-01-02 true false", "2056-01-01 false false", "2067-01-01 false true"}
+			if !slices.Equal(got, want) {
+				t.Errorf("with %d bytes: %q, want the day, damaged and future as in %q", size, got, want)
+			}
+		}
+	})
+}
+
+func TestAnotherVersionBacksUpOnceBeforeItStarts(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		usb := scratch.Dir(t)
+		must(t, n.Choose(t.Context(), "n1", usb))
+		n.stop()
+		must(t, n.state.Close())
+		c := n.cfg
+		start := func(version string, onDisk, besideData int) {
+			t.Helper()
+			time.Sleep(time.Minute)
+			c.Version = version
+			must(t, BeforeUpgrade(t.Context(), c, "n1"))
+			for dir, want := range map[string]int{usb: onDisk, n.dir: besideData} {
+				files, err := filepath.Glob(filepath.Join(dir, "*", "*.backup"))
+				if err != nil || len(files) != want {
+					t.Errorf("version %q: %q, %v, want %d in %s", version, files, err, want, dir)
+				}
+			}
+		}
+
+		start(c.Version, 1, 0)
+		start("next", 1, 1)
+		start("next", 1, 1)
+
+		var err error
+		n.state, err = store.OpenState(filepath.Join(n.dir, "state.db"), store.Options{})
+		must(t, err)
 	})
 }

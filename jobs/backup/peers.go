@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -30,7 +31,7 @@ type Report struct {
 	Key      store.Fingerprint // of its next backup
 	Dir      string            // its folder
 	Default  bool              // that is the default one
-	Files    []File            // the newest first
+	Files    []File            // the newest first, and those from the future last
 	Unlisted Fault             // why Files is empty; after ErrNoAnswer only Node is known
 	Disks    []Disk
 }
@@ -244,6 +245,12 @@ func (k *Keeper) report(ctx context.Context) Report {
 		r.Files, err = f.list()
 	}
 	r.Unlisted = FaultOf(err)
+	now := k.cfg.Clock.Now()
+	for i, file := range r.Files {
+		r.Files[i].Future = file.At.After(now.Add(clockSlack))
+	}
+	slices.SortStableFunc(r.Files, byTrust)
+
 	for _, dir := range mountedDisks() {
 		free, _ := k.cfg.Free(dir) // a disk that cannot be entered is offered too: choosing it shows why
 		r.Disks = append(r.Disks, Disk{Dir: dir, Free: free})

@@ -15,9 +15,9 @@ const (
 )
 
 // surplus returns the files that a folder need not keep. files has the newest first. Those after now stay and are not
-// counted: either their time or the clock is wrong.
+// counted: either their time or the clock is wrong. Neither does a damaged file take the place of a good one.
 func surplus(files []File, now time.Time) []File {
-	past := slices.DeleteFunc(slices.Clone(files), func(f File) bool { return f.At.After(now) })
+	past := slices.DeleteFunc(slices.Clone(files), func(f File) bool { return f.At.After(now) || f.Damaged })
 	keep := make(map[string]bool)
 	for _, f := range past[:min(Latest, len(past))] {
 		keep[f.Name] = true

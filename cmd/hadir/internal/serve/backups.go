@@ -18,6 +18,24 @@ import (
 // leadership.
 const backupStopTime = 300 * time.Millisecond
 
+func (n *running) backupConfig(key []byte) backup.Config {
+	return backup.Config{
+		Clock: n.clock, Rand: rand.Reader, Log: n.log, DataDir: n.DataDir, Version: n.proc.Version, Key: key,
+		MinFree: uint64(n.MinFreeMiB) << 20, Free: datadir.Free,
+	}
+}
+
+// backUpBeforeUpgrade only logs a failure: a school needs its check-ins more than this file.
+func (n *running) backUpBeforeUpgrade(ctx context.Context) {
+	keys, err := n.keys.BackupKeys()
+	if err == nil {
+		err = backup.BeforeUpgrade(ctx, n.backupConfig(keys[0]), n.NodeID)
+	}
+	if err != nil {
+		n.log.Error("cannot make a backup before the upgrade: the way back is the last nightly one", "error", err)
+	}
+}
+
 // newBackups creates the keeper of this node's backups, and returns the actions on them.
 func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.Backups, error) {
 	b := &backups.Backups{Log: n.log, ByDefault: n.Chosen != nil}
@@ -28,15 +46,14 @@ func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.
 		}
 	}
 
+	config := n.backupConfig(keys[0])
+	config.Cluster = n.node
+	config.Nightly = func(tx *store.ReadTx) (bool, error) {
+		on, err := b.Nightly(tx)
+		return on && founded(tx), err
+	}
 	var err error
-	n.keeper, err = backup.New(backup.Config{
-		Cluster: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, DataDir: n.DataDir, Key: keys[0],
-		MinFree: uint64(n.MinFreeMiB) << 20, Free: datadir.Free,
-		Nightly: func(tx *store.ReadTx) (bool, error) {
-			on, err := b.Nightly(tx)
-			return on && founded(tx), err
-		},
-	})
+	n.keeper, err = backup.New(config)
 	if err != nil {
 		return nil, err
 	}

@@ -20,9 +20,15 @@ import (
 // restore sends the form of the way that restores a backup.
 func (b *setupBrowser) restore(base, key string, backup []byte, text string) string {
 	b.Helper()
+	return b.restoreEither(base, key, "", backup, text)
+}
+
+// restoreEither also chooses a backup that the server has found.
+func (b *setupBrowser) restoreEither(base, key, found string, backup []byte, text string) string {
+	b.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
-	errKey := form.WriteField("cluster_key", key)
+	errKey := errors.Join(form.WriteField("cluster_key", key), form.WriteField("found", found))
 	file, err := form.CreateFormFile("backup", "x.backup")
 	if err == nil {
 		_, err = file.Write(backup)
@@ -55,6 +61,59 @@ func (b *setupBrowser) backUp(node string) []byte {
 	}
 	form := url.Values{"node": field("node"), "file": field("file")}
 	return []byte(b.send(node+"/admin/backups/file", form, "HADIRBK2"))
+}
+
+// stoppedSchool returns the options of a school that was set up and has stopped, and its backup.
+func stoppedSchool(t *testing.T) (Options, []byte) {
+	t.Helper()
+	b, o := newSetupBrowser(t), withoutFlags(t)
+	school := launch(t, o)
+	link := school.link(t)
+	b.open(link.String(), "Pulihkan cadangan")
+	node := nodeURL(b.send("http://"+link.Host+"/setup/new", url.Values{
+		"school": {"SMP Contoh"}, "zone": {"Asia/Jayapura"}, "name": {"Bu Sri"}, "email": {"sri@sekolah.example"},
+		"password": {"kopi tubruk pagi"}, "again": {"kopi tubruk pagi"},
+	}, "/setup/enter?sheet"))
+	b.open(node+"/setup/enter?sheet", "")
+	file := b.backUp(node)
+	school.stop()
+	return o, file
+}
+
+func TestSetupOffersTheBackupsOfThisMachine(t *testing.T) {
+	t.Parallel()
+	old, file := stoppedSchool(t)
+	key, err := os.ReadFile(filepath.Join(old.DataDir, "cluster.key"))
+	o := withoutFlags(t)
+	in := func(name string) string { return filepath.Join(o.DataDir+".old", "backups", name) }
+	newest := in("hadir-2020-02-02-020000-pc-1-5f3a9c01.backup")
+	err = errors.Join(err,
+		os.MkdirAll(in(""), 0o700),
+		os.WriteFile(newest, file, 0o600),
+		os.WriteFile(in("hadir-2020-02-01-020000-pc-1-5f3a9c01.backup"), file, 0o600),
+		os.WriteFile(in("hadir-2020-02-03-020000-empty-5f3a9c01.backup"), nil, 0o600),
+		os.WriteFile(in("hadir-2237-06-02-020000-pc-1-5f3a9c01.backup"), file, 0o600),
+		os.WriteFile(in("other"), file, 0o600),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	b, link := newSetupBrowser(t), launch(t, o).link(t)
+	base := "http://" + link.Host
+	b.open(link.String(), "Pulihkan cadangan")
+	page := b.open(base+"/setup/restore", `value="`+newest+`" checked`)
+	order := regexp.MustCompile(`(?s)2020-02-02.*2020-02-01.*2237-06-02.*bertanggal masa depan`)
+	if !order.MatchString(page) || strings.Contains(page, "-empty-") {
+		t.Errorf("want the newest first, that of the future last and marked, and no empty one:\n%s", page)
+	}
+
+	b.restoreEither(base, string(key), in("other"), nil, "Berkas belum dipilih")
+	b.restoreEither(base, string(key), newest, []byte("an upload wins"), "bukan cadangan")
+	b.restoreEither(base, string(key), newest, nil, "Data sekolah sudah pulih")
+	if _, err := os.Stat(newest); err != nil {
+		t.Errorf("the backup has left its disk: %v", err)
+	}
 }
 
 func TestFileAndSheetBringTheSchoolBack(t *testing.T) {

@@ -194,6 +194,7 @@ func (n *running) start(ctx context.Context) error {
 	}
 	public := httpURL(n.HTTPAdvertise, n.listener.Addr().String(), n.host, n.speaksHTTPS())
 	measure := metrics.New(n.proc.Version)
+	n.backUpBeforeUpgrade(ctx)
 	n.node, err = cluster.Start(ctx, cluster.Config{
 		Name: n.NodeID, DataDir: n.DataDir, BoltLog: n.LogStore == "boltdb",
 		PeerAddr: n.PeerAddr, PeerAdvertise: n.PeerAdvertise,

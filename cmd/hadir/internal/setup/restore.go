@@ -9,6 +9,7 @@ import (
 	"mime/multipart"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -53,12 +54,12 @@ func (e keyError) Error() string { return "the backup needs the key " + e.id.Str
 
 // restoreSchool is the way that restores a backup. It checks the file completely, and leaves it for the node.
 func (s *Server) restoreSchool(r *web.Request) error {
-	var page ui.SetupRestore
+	page := s.restorePage(r)
 	if isRead(r) {
 		return s.pages.Send(r, http.StatusOK, page)
 	}
 	r.WriteWithin(0) // the check takes as long as the disk needs
-	err := s.receiveAndFinish(r, &page.Key)
+	err := s.receiveAndFinish(r, &page)
 	if err == nil {
 		return nil
 	}
@@ -73,6 +74,16 @@ func (s *Server) restoreSchool(r *web.Request) error {
 		page.Obstacle, status = s.obstacle(err)
 	}
 	return s.pages.Send(r, status, page)
+}
+
+// restorePage returns the empty form. It offers the backups on this machine's disks: the package mounts the USB disk
+// for the service alone, so a browser cannot pick a file from it.
+func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
+	for i, f := range backup.Find(s.Dir, r.Began) {
+		file := ui.BackupFile{At: f.At, Size: ui.Bytes(f.Size), Future: f.Future}
+		page.Found = append(page.Found, ui.FoundBackup{BackupFile: file, Path: f.Path(), Chosen: i == 0})
+	}
+	return page
 }
 
 // refusalOf returns the key and the value of the text for a fault of the form; "" for any other error.
@@ -99,8 +110,8 @@ func refusalOf(err error) (string, any) {
 	return "", nil
 }
 
-// receiveAndFinish reads the form, and ends the setup if its backup can be restored. It sets typed to the form's key.
-func (s *Server) receiveAndFinish(r *web.Request, typed *string) error {
+// receiveAndFinish reads the form, and ends the setup if its backup can be restored. It puts the answers into page.
+func (s *Server) receiveAndFinish(r *web.Request, page *ui.SetupRestore) error {
 	s.uploading.Lock()
 	defer s.uploading.Unlock()
 	if needed, err := choices.NeedsSetup(s.Dir); err != nil {
@@ -118,8 +129,8 @@ func (s *Server) receiveAndFinish(r *web.Request, typed *string) error {
 	defer os.Remove(file.Name()) //nolint:errcheck // already renamed on success
 
 	var key string
-	if err = s.receive(r, file, typed); err == nil {
-		key, err = s.checkBackup(r.HTTP.Context(), file, *typed)
+	if err = s.receive(r, file, page); err == nil {
+		key, err = s.checkBackup(r.HTTP.Context(), file, page.Key)
 	}
 	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
 		return err
@@ -136,10 +147,11 @@ func (s *Server) receiveAndFinish(r *web.Request, typed *string) error {
 	return s.finish(r, ending{choices: c, key: key})
 }
 
-// receive streams the backup of a form into a file, and reads the key.
-func (s *Server) receive(r *web.Request, file io.Writer, typed *string) error {
+// receive streams the backup of a form into a file, and reads the other answers. An upload wins over a found backup.
+func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) error {
 	form, err := r.HTTP.MultipartReader()
 	var size int64
+	var found string
 	for err == nil {
 		var part *multipart.Part
 		if part, err = form.NextPart(); err != nil {
@@ -147,9 +159,9 @@ func (s *Server) receive(r *web.Request, file io.Writer, typed *string) error {
 		}
 		switch in := (steadyReader{r, part}); part.FormName() {
 		case "cluster_key":
-			var text []byte
-			text, err = io.ReadAll(io.LimitReader(in, maxForm))
-			*typed = strings.ToValidUTF8(string(text), "?")
+			page.Key, err = readText(in)
+		case "found":
+			found, err = readText(in)
 		case "backup":
 			size, err = io.Copy(sparingWriter{s, file}, in)
 		}
@@ -160,13 +172,38 @@ func (s *Server) receive(r *web.Request, file io.Writer, typed *string) error {
 	switch {
 	case isDisk, isFull:
 		return err
-	case size == 0:
+	case size == 0 && found == "":
 		return errNoFile
 	case !errors.Is(err, io.EOF):
 		return fmt.Errorf("%w: %w", store.ErrBackup, err)
 	}
 	r.ReadWithin(0)
-	return nil
+	if size > 0 {
+		return nil
+	}
+
+	if !slices.ContainsFunc(page.Found, func(f ui.FoundBackup) bool { return f.Path == found }) {
+		return errNoFile // its disk was pulled out
+	}
+	for i, f := range page.Found {
+		page.Found[i].Chosen = f.Path == found
+	}
+	return copyFile(sparingWriter{s, file}, found)
+}
+
+func readText(r io.Reader) (string, error) {
+	text, err := io.ReadAll(io.LimitReader(r, maxForm))
+	return strings.ToValidUTF8(string(text), "?"), err
+}
+
+func copyFile(w io.Writer, path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	_, err = io.Copy(w, f)
+	return err
 }
 
 // steadyReader reads a part of a body, whose deadline starts again with each read.

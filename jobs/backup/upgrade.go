@@ -1,0 +1,45 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"path/filepath"
+
+	"hadir/cluster/datadir"
+	"hadir/store"
+)
+
+// BeforeUpgrade backs up the state of a stopped node as the last program has left it, so that that program can restore
+// it. It does so only if nightly backups are on and that program had another version. It uses the default folder: a
+// chosen one may hang, and check-ins wait for this. It needs neither c.Cluster nor c.Nightly.
+func BeforeUpgrade(ctx context.Context, c Config, node string) error {
+	r, _ := readRecord(c.DataDir) // New reports a record that cannot be read
+	if r.Version == c.Version || r.Result.Since.IsZero() {
+		return nil
+	}
+	dir, err := place{}.find(c.DataDir)
+	if err != nil {
+		return err
+	}
+
+	now, state := c.Clock.Now(), filepath.Join(c.DataDir, datadir.State)
+	err = store.InspectSnapshot(state, func(tx *store.ReadTx, snapshot *store.Snapshot) error {
+		f := folderOf(tx, node, now)
+		f.dir = dir
+		stream := func(w io.Writer) error { return snapshot.WriteEncrypted(ctx, w, c.Key) }
+		if err := c.write(ctx, f, now, snapshot.Header, stream); err != nil {
+			return err
+		}
+		c.Log.Info("backup created before the upgrade", "file", filepath.Join(dir, f.nameAt(now)))
+		return nil
+	})
+	if err != nil && !errors.Is(err, fs.ErrNotExist) { // a state that is rebuilt has no file yet
+		return err
+	}
+
+	// A start that fails again and again must not fill the disk.
+	r.Version = c.Version
+	return datadir.WriteMarker(c.DataDir, recordName, r)
+}

@@ -1,0 +1,61 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// headroom is for the growth of the node's log, beyond Config.MinFree.
+const headroom = 256 << 20
+
+// folderOf returns the names that a node gives to the backups of a state, without a directory.
+func folderOf(tx *store.ReadTx, node string, now time.Time) folder {
+	offset := tx.Params().Zone.Offset(attendance.MillisOf(now)).Duration()
+	return folder{owner: node + "-" + tx.Meta().Cluster.String()[:8], zone: time.FixedZone("", int(offset/time.Second))}
+}
+
+// write adds a backup to a folder. stream writes the encrypted state that h describes.
+func (c Config) write(ctx context.Context, f folder, at time.Time, h store.Header, stream func(io.Writer) error) error {
+	// The check unpacks one copy of the state, and the node may write a snapshot at any time.
+	needed := c.MinFree + headroom + 2*h.Size
+	room := func() error {
+		free, err := c.Free(c.DataDir)
+		if err == nil && free < needed {
+			err = fmt.Errorf("%w: %d MiB are free and %d MiB are needed", ErrDataFull, free>>20, needed>>20)
+		}
+		return err
+	}
+	fill := func(w io.Writer) error { return stream(guardedWriter{w, room}) }
+	check := func(r io.Reader) error {
+		got, err := Check(ctx, r, [][]byte{c.Key}, c.DataDir)
+		switch {
+		case FaultOf(err) == ErrFull:
+			return fmt.Errorf("%w: %w", ErrDataFull, err)
+		case errors.Is(err, store.ErrBackupKey), errors.Is(err, store.ErrFutureSchema):
+			return fmt.Errorf("%w: its header has changed", ErrReadBack)
+		case err == nil && got != h:
+			return fmt.Errorf("%w: it has another state", ErrReadBack)
+		}
+		return err
+	}
+	return f.write(at, fill, check)
+}
+
+// guardedWriter calls guard before each write, and fails with its error.
+type guardedWriter struct {
+	w     io.Writer
+	guard func() error
+}
+
+func (g guardedWriter) Write(p []byte) (int, error) {
+	if err := g.guard(); err != nil {
+		return 0, err
+	}
+	return g.w.Write(p)
+}
