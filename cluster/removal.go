@@ -122,8 +122,8 @@ func (n *Node) leave(leader transport.Target) (left bool) {
 	if outbox.Failed > 0 {
 		failed = fmt.Sprintf(", with %d failed check-ins (hadir outbox export)", outbox.Failed)
 	}
-	n.retire(fmt.Errorf("%w: the data of server %s stays in %s%s; to take part again, move that directory away and start this "+
-		"node as a new one", ErrRemoved, n.self, n.cfg.DataDir, failed))
+	n.retire(fmt.Errorf("%w: the data of server %s stays in %s%s; to take part again, run hadir set-aside "+
+		"or move that directory away, and start this node as a new one", ErrRemoved, n.self, n.cfg.DataDir, failed))
 	return true
 }
 

@@ -40,7 +40,7 @@ func (c *joinCmd) Run(proc *process) error {
 	case err != nil:
 		return err
 	case !needed:
-		return fmt.Errorf("%s already belongs to a node: stop hadir, move that directory away, and join again", dir)
+		return fmt.Errorf("%s already belongs to a node: stop hadir, run hadir set-aside, and join again", dir)
 	}
 
 	ctx, _ := proc.untilSignal()

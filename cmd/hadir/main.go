@@ -32,6 +32,7 @@ type cli struct {
 	Recover recoverCmd `cmd:"" help:"Continue with one node when the others are lost for good."`
 
 	SetupLink setupLinkCmd `cmd:"" help:"Show the link to the setup of the node on this machine again."`
+	SetAside  setAsideCmd  `cmd:"" help:"Empty the data directory of a removed node, and keep its data in a folder."`
 
 	Rollback rollbackCmd `cmd:"" help:"Prepare the data of a stopped node for an older version."`
 

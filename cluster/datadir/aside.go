@@ -1,0 +1,54 @@
+package datadir
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"hadir/internal/fsync"
+	"hadir/internal/private"
+)
+
+const (
+	asidePrefix = "set-aside-"
+	asidePart   = asidePrefix + "part" // until it has everything
+)
+
+// SetAside moves the content of a stopped node's directory into a new folder inside it, and returns the path of that.
+// A node then starts there as a new one. The directory itself stays: it may be a mount point, and its parent may belong
+// to another user. Earlier such folders stay, too. After an interruption, the next call completes the same folder.
+func SetAside(dir string, at time.Time) (string, error) {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return "", err
+	}
+	part := filepath.Join(dir, asidePart)
+	if err := private.MkdirAll(part); err != nil {
+		return "", err
+	}
+
+	move := func(name string) error { return os.Rename(filepath.Join(dir, name), filepath.Join(part, name)) }
+	for _, entry := range entries {
+		name := entry.Name()
+		if strings.HasPrefix(name, asidePrefix) || name == "lost+found" || name == RetiredMarker {
+			continue
+		}
+		if err := move(name); err != nil {
+			return "", err
+		}
+	}
+	// The marker is last, so that no node starts on a part of the files.
+	if err := move(RetiredMarker); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return "", err
+	}
+
+	path := filepath.Join(dir, asidePrefix+at.Format("2006-01-02-150405"))
+	if err := os.Rename(part, path); err != nil {
+		return "", fmt.Errorf("the data is in %s: %w", part, err)
+	}
+	return path, errors.Join(fsync.Dir(path), fsync.Dir(dir))
+}

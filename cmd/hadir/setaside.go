@@ -1,0 +1,64 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"time"
+
+	"hadir/cluster/datadir"
+	"hadir/cmd/hadir/internal/choices"
+	"hadir/cmd/hadir/internal/serve"
+	"hadir/store"
+)
+
+// setAsideCmd empties the data directory of a stopped node, and deletes nothing.
+type setAsideCmd struct {
+	DataDir string `help:"Data directory of the node. If ./data does not exist: /var/lib/hadir." default:"./data"`
+	Force   bool   `help:"Also if the node does not know that it was removed."`
+}
+
+// Run implements the command.
+func (c *setAsideCmd) Run(proc *process) error {
+	dir := choices.Find(c.DataDir)
+	if err := actAsOwner(dir); err != nil {
+		return err
+	}
+	if err := c.check(dir); err != nil {
+		return err
+	}
+	path, err := datadir.SetAside(dir, time.Now())
+	if err != nil {
+		return fmt.Errorf("cannot set the data aside: %w", err)
+	}
+
+	_, err = fmt.Fprintf(proc.stdout, "The data is now in %s, with its key and its backups. Nothing was deleted.\n"+
+		"Start hadir again, and open the link to its setup. With the package:\n\n"+
+		"    sudo systemctl restart hadir\n    sudo hadir setup-link\n", path)
+	return err
+}
+
+// check refuses a directory without a node, that of a running node, and without Force that of a member.
+func (c *setAsideCmd) check(dir string) error {
+	empty, err := choices.NeedsSetup(dir)
+	if errors.Is(err, fs.ErrPermission) {
+		return fmt.Errorf("only the owner of %s may change it: run sudo hadir set-aside", dir)
+	} else if err != nil {
+		return err
+	}
+	retired := errors.Is(datadir.CheckRetired(dir), datadir.ErrRetired)
+	if empty && !retired {
+		return fmt.Errorf("%s has no data of a node: start hadir, and run hadir setup-link", dir)
+	}
+
+	// Other errors do not matter: damaged files are a reason to set them aside.
+	if _, err := store.InspectNode(filepath.Join(dir, datadir.Node)); errors.Is(err, store.ErrLocked) {
+		return fmt.Errorf("a node runs on %s: stop it first, with the package by sudo systemctl stop hadir", dir)
+	}
+	if !retired && !c.Force {
+		return &serve.UsageError{Text: fmt.Sprintf("the node in %s does not know of a removal, and may have the "+
+			"school's only data or queued check-ins: add --force to set it aside anyway", dir)}
+	}
+	return nil
+}
