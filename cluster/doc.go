@@ -35,6 +35,14 @@
 // Of two processes on copies of one data directory, the one that started last is the server. The
 // others cut the connections of the older one and refuse it, which stops it.
 //
+// # New addresses
+//
+// Raft's configuration keeps the address at which a server was admitted. node.db has the one at which it was last seen
+// (addresses.go). A member calls both for each member that gossip does not list (search.go). The two that meet exchange
+// their addresses, and join their gossip. So servers find each other while a known address leads to any of them. When
+// none does, a person names a host ([Node.Find]). Only members meet, and only those of one cluster and epoch: a meeting
+// founds nothing and admits no server. A running node follows its machine to a new address with [Node.Move].
+//
 // # Joining and leaving
 //
 // A fresh node that sees a cluster applies for admission (admission.go) over the node RPC, which

@@ -25,6 +25,7 @@ const (
 	methodTerm        = "term"
 	methodAdmit       = "admit"
 	methodRemove      = "remove"
+	methodMeet        = "meet"
 	methodAsk         = "ask/" // and a question
 )
 
@@ -63,6 +64,8 @@ func (n *Node) serve(peer transport.Peer) rpc.Handler {
 			return indexResponse{code: codeOf(err), index: index}.encode(), nil
 		case methodCompare:
 			return n.serveCompare(ctx, body)
+		case methodMeet:
+			return n.serveMeet(peer, body)
 		case methodTerm:
 			return n.serveTerm()
 		case methodRemove:

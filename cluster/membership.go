@@ -21,6 +21,7 @@ type membership struct {
 	clock  clock.Clock
 	gossip Gossip
 	peers  peers
+	book   addressBook
 
 	raft      *raft.Raft // set once, before joined is closed
 	transport *transport.RaftTransport
@@ -39,6 +40,7 @@ type membership struct {
 func newMembership(c clock.Clock) *membership {
 	m := &membership{
 		clock: c, joined: make(chan struct{}), ended: make(chan struct{}), leaders: newSignal(), changing: make(chan struct{}, 1),
+		book: addressBook{changed: make(chan struct{}, 1), byID: make(map[string]string)},
 	}
 	m.changing <- struct{}{}
 	return m
@@ -154,8 +156,8 @@ func countVoters(servers []server, match func(s server) bool) (voters, matching 
 	return voters, matching
 }
 
-// target returns where a server can be reached: its address in gossip, which is the newer
-// one, or else the one in the configuration.
+// target returns where a server can be reached: its address in gossip, or else where it was
+// last seen, or else where it was admitted.
 func (m *membership) target(s raft.Server) transport.Target {
 	addr, err := m.ServerAddr(s.ID)
 	if err != nil {
@@ -166,7 +168,7 @@ func (m *membership) target(s raft.Server) transport.Target {
 
 var _ raft.ServerAddressProvider = (*membership)(nil)
 
-var errNoAddress = errors.New("gossip knows no address of the server")
+var errNoAddress = errors.New("the server has not been seen")
 
 // ServerAddr implements raft.ServerAddressProvider.
 func (m *membership) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
@@ -174,6 +176,9 @@ func (m *membership) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
 		if member.ID == string(id) && member.PeerAddr != "" {
 			return raft.ServerAddress(member.PeerAddr), nil
 		}
+	}
+	if addr, known := m.book.get(string(id)); known {
+		return raft.ServerAddress(addr), nil
 	}
 	return "", errNoAddress
 }

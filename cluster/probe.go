@@ -12,7 +12,7 @@ import (
 )
 
 // Each member probes the others. The answers are for people, for autopilot and for the clock
-// check; they route nothing and change no membership.
+// check; they change no membership.
 const (
 	probeEvery   = 500 * time.Millisecond
 	probeTimeout = time.Second
@@ -131,6 +131,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	}
 	now := n.clock.Now()
 	trip := now.Sub(start)
+	n.book.put(s.target)
 	n.peers.put(s.target.ID, peerProbe{
 		probe: p, at: now, asked: start.Add(trip / 2), doubt: attendance.Millis(trip.Milliseconds()/2 + 1), answer: true,
 		behind: max(p.lastIndex, p.commit) < committed, // after a snapshot the log may end before the commit index
@@ -161,7 +162,7 @@ func (n *Node) ownProbe() probe {
 	p := probe{
 		name: n.cfg.Name, applied: n.appliedIndex.Load(), seq: n.seq.Load(),
 		wall: attendance.MillisOf(n.clock.Now()), version: n.cfg.Version, level: attendance.Level,
-		startedAt: attendance.MillisOf(n.started), http: n.cfg.HTTPAdvertise,
+		startedAt: attendance.MillisOf(n.started), http: *n.httpURL.Load(),
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
 		stall: n.stall.get(), damaged: n.damaged(), paired: n.cfg.Paired,
 	}

@@ -226,6 +226,9 @@ var probes = map[string]probe{
 	"POST /admin/servers/add":            {media: formMedia},
 	"POST /admin/servers/cancel":         {media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /admin/servers/{server}/remove": {path: "/admin/servers/n3-cc/remove"},
+	"POST /admin/servers/find": {
+		body: "address=10.0.0.3", media: formMedia, want: []int{http.StatusSeeOther},
+	},
 	"POST /admin/servers/{server}/remove": {
 		path: "/admin/servers/n3-cc/remove", media: formMedia, want: []int{http.StatusSeeOther},
 	},

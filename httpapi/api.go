@@ -49,6 +49,7 @@ type Node interface {
 	admin.Members
 	machines.Peers
 	servers.Node
+	servers.Finder
 	Places() []attendance.Place
 }
 
@@ -212,7 +213,7 @@ func New(c Config) (*API, error) {
 		Address: c.Address, ItemKeys: c.ItemKeys, Notices: a.notices,
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: acts,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
-		Servers: servers.NewTokens(node, c.Node),
+		Servers: servers.NewTokens(node, c.Node), Finder: c.Node,
 		Backups: c.Backups,
 		Devices: a.devices,
 		Rolls:   new(register.Rolls), Suspects: new(register.Suspects), Requests: new(facts.StaffRequests),

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -41,6 +42,7 @@ var (
 	rowMember      = []byte("member")
 	rowEpoch       = []byte("epoch")
 	rowPurged      = []byte("purged")
+	rowAddresses   = []byte("addresses")
 )
 
 const incarnationBytes = 8
@@ -219,6 +221,25 @@ func (n *Node) SetSeen(server string, generation uint64) error {
 		}
 		return seen.Put([]byte(server), binary.AppendUvarint(nil, generation))
 	})
+}
+
+// Addresses returns where each other server was last seen, by server id. The map is never nil.
+func (n *Node) Addresses() (map[string]string, error) {
+	byID := make(map[string]string)
+	raw, err := n.get(rowAddresses)
+	if err != nil || raw == nil {
+		return byID, err
+	}
+	return byID, json.Unmarshal(raw, &byID)
+}
+
+// SetAddresses stores, synced, what Addresses returns.
+func (n *Node) SetAddresses(byID map[string]string) error {
+	raw, err := json.Marshal(byID)
+	if err != nil {
+		return err
+	}
+	return n.put(rowAddresses, raw)
 }
 
 // Close closes the file.

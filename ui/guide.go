@@ -90,6 +90,7 @@ var sections = map[string]string{
 	"RecoverySheet": "install#the-recovery-sheet",
 	"Address":       "install#phones-and-https",
 	"AddServer":     "install#a-second-and-a-third-server",
+	"FindServers":   "install#when-the-servers-get-new-addresses",
 	"RemoveServer":  "install#when-one-of-three-breaks",
 
 	"Params":         "admin#settings",

@@ -73,6 +73,24 @@ func (s Servers) Out() (names []string) {
 	return names
 }
 
+// Down returns the names of the servers that do not answer.
+func (s Servers) Down() (names []string) {
+	for _, row := range s.Rows {
+		if row.Down {
+			names = append(names, row.Name)
+		}
+	}
+	return names
+}
+
+// FindServers is the page that takes the new address of another server.
+type FindServers struct {
+	Servers Servers
+	Found   string // name of the server that was just found; empty for none
+	Typed   string // the address that led to none
+	Miss    string // selects the text findmiss.KEY; empty for none
+}
+
 // AddServer is the page that creates the token for a new server.
 type AddServer struct {
 	Inputs

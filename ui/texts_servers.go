@@ -1,6 +1,6 @@
 package ui
 
-// serverTexts are the texts of Servers, AddServer, RemoveServer and SetupJoin.
+// serverTexts are the texts of Servers, AddServer, FindServers, RemoveServer and SetupJoin.
 var serverTexts = map[string][2]string{
 	"hub.addserver":   {"Tambah server", "Add a server"},
 	"about.addserver": {"Dengan tiga server, satu boleh mati.", "With three servers, one may fail."},
@@ -28,7 +28,7 @@ var serverTexts = map[string][2]string{
 	"outlook.fragile":  {"Absen berjalan tanpa {0}.", "Check-ins work without {0}."},
 	"meaning.fragile":  {"Yang sudah tercatat tetap aman. Jika satu lagi mati, absen harus menunggu. Nyalakan {0}. Jika sudah rusak, tambahkan server baru dan keluarkan yang lama.", "What was recorded is safe. If one more fails, check-ins have to wait. Start {0}. If it is broken, add a new server and remove the old one."},
 	"outlook.stopped":  {"Terlalu sedikit server yang berjalan.", "Too few servers run."},
-	"meaning.stopped":  {"Absen disimpan di server ini dan dicatat nanti dengan jamnya sendiri. Nyalakan {0}. Jika tidak bisa menyala lagi, teknisi dapat melanjutkan dari server ini dengan perintah hadir recover.", "Check-ins are kept on this server, and recorded later with their own time. Start {0}. If that is impossible, a technician can continue from this server with the command hadir recover."},
+	"meaning.stopped":  {"Absen disimpan di server ini dan dicatat nanti dengan jamnya sendiri. Nyalakan {0}. Jika sudah menyala, mungkin alamatnya berubah: pakai tautan di bawah. Jika server lain benar-benar rusak, teknisi dapat melanjutkan dari server ini dengan perintah hadir recover.", "Check-ins are kept on this server, and recorded later with their own time. Start {0}. A server that already runs may have a new address: use the link below. If the others are broken for good, a technician can continue from this server with the command hadir recover."},
 	"outlook.safe":     {"{0} server mana pun boleh mati.", "Any {0} servers may fail."},
 	"outlook.safe.one": {"Satu server mana pun boleh mati.", "Any one server may fail."},
 	"meaning.safe":     {"Server lain mengambil alih dalam beberapa detik, dan tidak ada absen tercatat yang hilang.", "The others take over within seconds, and no recorded check-in is lost."},
@@ -50,6 +50,31 @@ var serverTexts = map[string][2]string{
 	"clockoff.days":      {"{0} hari", "{0} days"},
 	"servers.reach":      {"Jika satu alamat tidak menjawab, buka alamat lain di atas dan masuk lagi. Bagikan semua alamat kepada guru sekarang. Kios menyimpan kartu sampai servernya menyala lagi.", "If one address does not answer, open another one above and sign in again. Give all addresses to the teachers now. A kiosk keeps its cards until its server runs again."},
 	"servers.remove":     {"Keluarkan", "Remove"},
+
+	"servers.moved":       {"Menyala tetapi tampil mati, misalnya setelah router diganti?", "Running, but shown as down, such as after a new router?"},
+	"findservers.heading": {"Cari server di alamat baru", "Find servers at new addresses"},
+	"findservers.missing": {"Belum ditemukan: {0}.", "Not found yet: {0}."},
+	"findservers.kept":    {"Sementara itu absen disimpan, dan dicatat nanti dengan jamnya sendiri.", "Meanwhile check-ins are kept, and recorded later with their own time."},
+	"findservers.working": {"Sementara itu absen tetap berjalan.", "Check-ins work meanwhile."},
+	"findservers.all":     {"Semua server terhubung.", "All servers are connected."},
+	"findservers.next":    {"Jika alamatnya berubah: tetapkan alamat di bawah ini di router, bagikan kepada guru, lalu perbarui di kios dan mesin absensi.", "If their addresses have changed: reserve the ones below in the router, give them to the teachers, and update the kiosks and attendance machines."},
+	"findservers.up":      {"terhubung", "connected"},
+	"findservers.down":    {"tidak menjawab", "no answer"},
+	"findservers.start":   {"Nyalakan server yang belum ditemukan, di jaringan yang sama.", "Start the missing server, on the same network."},
+	"findservers.read":    {"Lihat alamat IP-nya di pengaturan jaringan komputer itu, atau di daftar perangkat pada router.", "Read its IP address in that computer's network settings, or in the router's list of devices."},
+	"findservers.enter":   {"Masukkan di sini, sekali untuk setiap server yang belum ditemukan. Di server lain tidak perlu diulang.", "Enter it here, once for each missing server. The other servers need no entry."},
+	"findservers.address": {"Alamat server lain", "Address of another server"},
+	"findservers.about":   {"Misalnya 192.168.8.102, atau alamatnya di peramban. Hanya server sekolah ini yang diterima.", "Such as 192.168.8.102, or its address in the browser. Only servers of this school are accepted."},
+	"findservers.send":    {"Hubungkan", "Connect"},
+	"findservers.found":   {"Server {0} ditemukan.", "Server {0} is found."},
+
+	"findmiss.mistyped":      {"Ini bukan alamat. Tulis empat angka dengan titik, misalnya 192.168.8.102.", "This is not an address. Write four numbers with dots, such as 192.168.8.102."},
+	"findmiss.silent":        {"Tidak ada server yang menjawab di alamat ini. Periksa angkanya. Pastikan hadir berjalan di sana, kedua komputer satu jaringan, dan firewall di sana mengizinkan hadir.", "No server answers at this address. Check the numbers. Check that hadir runs there, that both computers are on one network, and that its firewall allows hadir."},
+	"findmiss.own_address":   {"Ini alamat server ini sendiri. Masukkan alamat server lain.", "This is the address of this server. Enter that of another one."},
+	"findmiss.other_school":  {"hadir di alamat ini bukan salah satu server sekolah ini. Tidak ada yang diubah. Periksa alamatnya. Komputer baru bergabung lewat Tambah server.", "The hadir at this address is not one of this school's servers. Nothing was changed. Check the address. A new computer joins through Add a server."},
+	"findmiss.outdated":      {"Salah satu dari kedua server memakai data lama, misalnya setelah hadir recover. Tidak ada yang diubah. Minta teknisi menambahkannya lagi sebagai server baru.", "One of the two servers has outdated data, such as after hadir recover. Nothing was changed. Ask a technician to add it again as a new server."},
+	"findmiss.other_version": {"Server di alamat ini memakai hadir versi lain. Pasang versi terbaru di keduanya, lalu coba lagi.", "The server at this address has another version of hadir. Install the newest on both, then try again."},
+	"findmiss.not_member":    {"Server ini belum diterima oleh sekolah. Buka halaman ini di server lain.", "The school has not admitted this server yet. Open this page on another server."},
 
 	"addserver.install":   {"Pasang hadir di komputer baru, di jaringan yang sama, lalu buka tautan penyiapannya.", "Install hadir on the new computer, on the same network, and open its setup link."},
 	"addserver.token":     {"Buat token di sini. Token berlaku {0} menit, untuk satu server.", "Create a token here. It works for {0} minutes, for one server."},
@@ -75,7 +100,7 @@ var serverTexts = map[string][2]string{
 	"removeserver.heading": {"Keluarkan server {0}?", "Remove server {0}?"},
 	"removeserver.down":    {"Lakukan ini hanya jika komputernya rusak atau tidak dipakai lagi. Jika hanya mati, cukup nyalakan: mungkin ada absen yang masih menunggu di sana.", "Do this only if its computer is broken or no longer used. If it is only off, just start it: check-ins may still wait there."},
 	"removeserver.running": {"Server ini masih berjalan. Setelah dikeluarkan, ia berhenti dan alamatnya tidak bisa dipakai lagi.", "This server still runs. Once removed, it stops and its address no longer works."},
-	"removeserver.effect":  {"Semua yang sudah tercatat tetap ada di server lain. Untuk kembali, komputer itu perlu folder data kosong dan token baru.", "Everything that was recorded stays on the other servers. To come back, that computer needs an empty data folder and a new token."},
+	"removeserver.effect":  {"Semua yang sudah tercatat tetap ada di server lain. Untuk kembali, jalankan sudo hadir set-aside di komputer itu, lalu tambahkan dengan token baru.", "Everything that was recorded stays on the other servers. To come back, run sudo hadir set-aside on that computer, and add it with a new token."},
 	"removeserver.two":     {"Akan tersisa dua server, dan keduanya harus menyala. Tambahkan penggantinya segera.", "Two servers will remain, and both must run. Add its replacement soon."},
 	"removeserver.confirm": {"Ya, keluarkan", "Yes, remove it"},
 	"removeserver.keep":    {"Batal", "Keep it"},

@@ -20,11 +20,12 @@
 //     fresh nodes find each other. A fresh node between two clusters does not connect them: each node is checked
 //     separately, also in a merged state.
 //   - A member's name is its server id, so a node that returns under a new address is the same member. It is
-//     accepted once the old address is known to be dead (reclaimAfter).
+//     accepted once it has left the old address, or that is known to be dead (reclaimAfter).
 //   - memberlist calls the hooks under its own lock and in its packet loop. They take one short mutex, never block
 //     and never call memberlist.
 //   - memberlist forgets dead nodes and synchronises only with living ones, so two halves of a healed partition
-//     would stay separate. The seeds are therefore joined again periodically.
+//     would stay separate. The seeds are therefore joined again periodically. Members that no seed leads to are
+//     found by the owner, which calls Join.
 //
 // # Trade-offs
 //

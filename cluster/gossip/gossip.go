@@ -3,12 +3,9 @@ package gossip
 import (
 	"context"
 	"fmt"
-	"log"
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/hashicorp/memberlist"
 
 	"hadir/internal/logs"
 )
@@ -24,11 +21,9 @@ const (
 type Gossip struct {
 	cfg     Config
 	hooks   *hooks
-	members *members
 	limit   *logs.Limit
-	ml      *memberlist.Memberlist
-	self    string // own advertised gossip address, host:port
-	port    int    // part of self
+	changed chan struct{}
+	list    atomic.Pointer[list] // replaced by Move
 
 	ownSeeds atomic.Bool // see OnlyOwnSeeds
 
@@ -51,39 +46,17 @@ func Start(cfg Config) (*Gossip, error) {
 	if err != nil {
 		return nil, err
 	}
-	g := &Gossip{cfg: cfg, members: newMembers(cfg.Meta.ID), limit: logs.NewLimit(cfg.Clock.Now)}
+	g := &Gossip{cfg: cfg, changed: make(chan struct{}, 1), limit: logs.NewLimit(cfg.Clock.Now)}
 	g.hooks = &hooks{loopback: cfg.Keys.Insecure(), limit: g.limit, logger: cfg.Logger}
 	g.hooks.local.Store(&local{meta: cfg.Meta, encoded: encoded})
 	g.life, g.end = context.WithCancel(context.Background())
 
-	conf, err := g.configure()
-	if err != nil {
+	if err := g.startList(cfg.Advertise); err != nil {
 		g.end()
 		return nil, err
 	}
-	if g.ml, err = memberlist.Create(conf); err != nil {
-		g.end()
-		return nil, fmt.Errorf("gossip: start: %w", err)
-	}
-	self := g.ml.LocalNode()
-	g.self, g.port = self.Address(), int(self.Port)
 	g.wg.Go(g.rejoinLoop)
 	return g, nil
-}
-
-func (g *Gossip) configure() (*memberlist.Config, error) {
-	ctx, cancel := context.WithCancel(g.life)
-	defer cancel()
-	stop := g.cfg.Clock.AfterFunc(startLookup, cancel)
-	defer stop()
-	conf, err := g.cfg.memberlist(ctx)
-	if err != nil {
-		return nil, err
-	}
-	conf.Delegate, conf.Alive, conf.Merge, conf.Conflict = g.hooks, g.hooks, g.hooks, g.hooks
-	conf.Events = g.members
-	conf.Logger = log.New(&logBridge{logger: g.cfg.Logger, limit: g.limit}, "", 0)
-	return conf, nil
 }
 
 // OnlyOwnSeeds reports whether all seeds resolved to this node itself in the last lookup, so there
@@ -94,12 +67,12 @@ func (g *Gossip) OnlyOwnSeeds() bool { return g.ownSeeds.Load() }
 // Members returns a copy of the living members of this cluster and of the nodes without a cluster,
 // this node included, sorted by id.
 func (g *Gossip) Members() []Member {
-	return g.members.list(g.hooks.local.Load().meta.ClusterID)
+	return g.list.Load().members.list(g.hooks.local.Load().meta.ClusterID)
 }
 
 // Changes returns a channel that receives a value after Members may have changed. Several changes
 // can cause one value. There is one channel, so it supports one reader.
-func (g *Gossip) Changes() <-chan struct{} { return g.members.changed }
+func (g *Gossip) Changes() <-chan struct{} { return g.changed }
 
 // UpdateMeta replaces the description of this node; its ID must stay the same. It blocks for at
 // most half a second while the update starts to spread. Other nodes may receive it after UpdateMeta
@@ -118,8 +91,9 @@ func (g *Gossip) UpdateMeta(meta Meta) error {
 		return ErrClosed
 	}
 	g.hooks.local.Store(&local{meta: meta, encoded: encoded})
-	g.members.wake() // a new cluster id changes which members are listed
-	if err := g.ml.UpdateNode(updateWait); err != nil {
+	l := g.list.Load()
+	l.members.wake() // a new cluster id changes which members are listed
+	if err := l.UpdateNode(updateWait); err != nil {
 		// The only error is a timeout. Rejoin and push/pull distribute the description later.
 		g.cfg.Logger.Debug("cannot spread the node description yet", "error", err)
 	}
@@ -133,14 +107,11 @@ func (g *Gossip) Leave(timeout time.Duration) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.closed {
-		return ErrClosed // memberlist would panic
+		return ErrClosed
 	}
 	g.left = true
 	g.end()
-	if err := g.ml.Leave(timeout); err != nil {
-		return fmt.Errorf("gossip: leave: %w", err)
-	}
-	return nil
+	return g.list.Load().leave(timeout)
 }
 
 // Close stops this node without an announcement. It blocks until the ports are closed and a running
@@ -153,7 +124,7 @@ func (g *Gossip) Close() error {
 	}
 	g.closed = true
 	g.end()
-	err := g.ml.Shutdown()
+	err := g.list.Load().Shutdown()
 	g.wg.Wait()
 	if err != nil {
 		return fmt.Errorf("gossip: close: %w", err)

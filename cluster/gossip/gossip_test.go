@@ -20,8 +20,8 @@ import (
 func TestNodesFindEachOther(t *testing.T) {
 	keys := keysOf(t, testKeys(t, 1)...)
 	a := start(t, keys, "n1", nil)
-	b := start(t, keys, "n2", nil, a.self)
-	c := start(t, keys, "n3", nil, b.self)
+	b := start(t, keys, "n2", nil, a.addr())
+	c := start(t, keys, "n3", nil, b.addr())
 	allSee(t, "n1 n2 n3", a, b, c)
 	for _, m := range c.Members() {
 		if m.Self != (m.ID == "n3") || m.Addr == "" || m.Version != "test" {
@@ -61,7 +61,7 @@ func TestNodesFindEachOther(t *testing.T) {
 func TestWrongKeyIsRefused(t *testing.T) {
 	k := testKeys(t, 2)
 	a := start(t, keysOf(t, k[0]), "n1", nil)
-	b := start(t, keysOf(t, k[1]), "n2", nil, a.self)
+	b := start(t, keysOf(t, k[1]), "n2", nil, a.addr())
 	eventually(t, "both log the failure", func() bool {
 		return strings.Contains(strings.ToLower(a.out.String()), "decrypt") && strings.Contains(b.out.String(), "no other node found")
 	})
@@ -84,7 +84,7 @@ func TestNodesConnectDuringKeyRotation(t *testing.T) {
 		for j, pair := range [][2]transport.Keys{pair, {pair[1], pair[0]}} {
 			t.Run(fmt.Sprint("step ", i+1, " direction ", j+1), func(t *testing.T) {
 				a := start(t, pair[0], "n1", nil)
-				b := start(t, pair[1], "n2", nil, a.self)
+				b := start(t, pair[1], "n2", nil, a.addr())
 				allSee(t, "n1 n2", a, b)
 			})
 		}
@@ -95,9 +95,9 @@ func TestTwoClustersDoNotMix(t *testing.T) {
 	keys := keysOf(t, testKeys(t, 1)...)
 	in := func(cluster string) func(*Config) { return func(c *Config) { c.Meta.ClusterID = cluster } }
 	a1 := start(t, keys, "a1", in("A"))
-	a2 := start(t, keys, "a2", in("A"), a1.self)
-	b1 := start(t, keys, "b1", in("B"), a1.self)
-	b2 := start(t, keys, "b2", in("B"), b1.self, a2.self)
+	a2 := start(t, keys, "a2", in("A"), a1.addr())
+	b1 := start(t, keys, "b1", in("B"), a1.addr())
+	b2 := start(t, keys, "b2", in("B"), b1.addr(), a2.addr())
 	allSee(t, "a1 a2", a1, a2)
 	allSee(t, "b1 b2", b1, b2)
 	eventually(t, "refusals are logged", func() bool {
@@ -105,7 +105,7 @@ func TestTwoClustersDoNotMix(t *testing.T) {
 	})
 
 	// A fresh node and both clusters see each other, but the clusters stay separate.
-	fresh := start(t, keys, "fresh", nil, a1.self, b1.self)
+	fresh := start(t, keys, "fresh", nil, a1.addr(), b1.addr())
 	allSee(t, "a1 a2 b1 b2 fresh", fresh)
 	allSee(t, "a1 a2 fresh", a1, a2)
 	allSee(t, "b1 b2 fresh", b1, b2)
@@ -132,24 +132,47 @@ func TestNewAddressIsAccepted(t *testing.T) {
 		c.tune = func(m *memberlist.Config) { quick(m); m.GossipToTheDeadTime = time.Hour }
 	}
 	a := start(t, keys, "n1", keepDead)
-	b := start(t, keys, "n2", keepDead, a.self)
-	c := start(t, keys, "n3", nil, a.self)
+	b := start(t, keys, "n2", keepDead, a.addr())
+	c := start(t, keys, "n3", nil, a.addr())
 	allSee(t, "n1 n2 n3", a, b, c)
-	old := c.self
+	old := c.addr()
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
 	}
-	again := start(t, keys, "n3", func(c *Config) { c.Meta.Generation = 2 }, a.self)
-	if again.self == old {
+	again := start(t, keys, "n3", func(c *Config) { c.Meta.Generation = 2 }, a.addr())
+	if again.addr() == old {
 		t.Skip("the kernel has assigned the same port")
 	}
 	for _, n := range []*testNode{a, b} {
 		eventually(t, "new address", func() bool {
 			m := n.Members()
-			return len(m) == 3 && m[2].Addr == again.self && m[2].Generation == 2
+			return len(m) == 3 && m[2].Addr == again.addr() && m[2].Generation == 2
 		})
 	}
 	allSee(t, "n1 n2 n3", again)
+}
+
+func TestMovedNodeIsListedAtItsNewAddressAfterAJoin(t *testing.T) {
+	keys := keysOf(t, testKeys(t, 1)...)
+	a := start(t, keys, "n1", func(c *Config) { c.Meta.ClusterID = "A" })
+	b := start(t, keys, "n2", nil)
+	if err := a.Join(b.addr()); err != nil {
+		t.Fatal(err)
+	}
+	allSee(t, "n1 n2", a, b)
+
+	if err := a.Move("127.0.0.1:no-port", "", ""); err == nil {
+		t.Fatal("moved to a malformed address")
+	}
+	if err := a.Move("", "127.0.0.1:7401", "https://127.0.0.1:8081"); err != nil {
+		t.Fatal(err)
+	}
+	want := a.Members()[0]
+	want.Self = false
+	if want.ClusterID != "A" || want.PeerAddr != "127.0.0.1:7401" || want.HTTPURL != "https://127.0.0.1:8081" {
+		t.Errorf("description after the move: %+v", want)
+	}
+	eventually(t, "new address", func() bool { return a.Join(b.addr()) == nil && b.Members()[0] == want })
 }
 
 // TestRejoinHealsAPartition waits until both sides have forgotten each other, which memberlist
@@ -173,7 +196,7 @@ func TestRejoinHealsAPartition(t *testing.T) {
 	allSee(t, "n2", b)
 	for _, n := range []*testNode{a, b} {
 		// After GossipToTheDeadTime memberlist has removed the entry, too.
-		eventually(t, "forgotten", func() bool { return n.ml.NumMembers() == 1 })
+		eventually(t, "forgotten", func() bool { return n.list.Load().NumMembers() == 1 })
 	}
 	ta.set(false)
 	tb.set(false)
@@ -184,7 +207,7 @@ func TestRejoinHealsAPartition(t *testing.T) {
 func TestSeedsAreResolvedAgain(t *testing.T) {
 	keys := keysOf(t, testKeys(t, 1)...)
 	a := start(t, keys, "n1", nil)
-	_, port, err := splitHostPort(a.self, 0)
+	_, port, err := splitHostPort(a.addr(), 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -250,8 +273,8 @@ func TestStartRejectsInvalidConfig(t *testing.T) {
 func TestDevelopmentStaysOnLoopback(t *testing.T) {
 	dev := transport.DevelopmentKeys()
 	a := start(t, dev, "n1", nil)
-	notLoopback := strings.Replace(a.self, "127.0.0.1", "0.0.0.0", 1) // without the guard it reaches a
-	b := start(t, dev, "n2", nil, a.self, notLoopback)
+	notLoopback := strings.Replace(a.addr(), "127.0.0.1", "0.0.0.0", 1) // without the guard it reaches a
+	b := start(t, dev, "n2", nil, a.addr(), notLoopback)
 	allSee(t, "n1 n2", a, b)
 	eventually(t, "foreign seed is ignored", func() bool { return strings.Contains(b.out.String(), ErrKeyRequired.Error()) })
 	encoded, err := (Meta{ID: "n3"}).encode()

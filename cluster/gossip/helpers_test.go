@@ -124,6 +124,8 @@ func start(t *testing.T, keys transport.Keys, id string, change func(*Config), s
 	return &testNode{Gossip: g, out: out}
 }
 
+func (n *testNode) addr() string { return n.list.Load().self }
+
 func (n *testNode) ids() string {
 	var out []string
 	for _, m := range n.Members() {

@@ -31,8 +31,8 @@ type members struct {
 
 var _ memberlist.EventDelegate = (*members)(nil)
 
-func newMembers(self string) *members {
-	return &members{self: self, changed: make(chan struct{}, 1), byID: make(map[string]Member)}
+func newMembers(self string, changed chan struct{}) *members {
+	return &members{self: self, changed: changed, byID: make(map[string]Member)}
 }
 
 // NotifyJoin implements memberlist.EventDelegate.

@@ -51,13 +51,14 @@ func (g *Gossip) jitter(d time.Duration) time.Duration {
 // the next round.
 func (g *Gossip) rejoinRound(next int) int {
 	n := min(len(g.cfg.Seeds), seedsPerRound)
+	self := g.list.Load().self
 	joined, onlySelf := false, n == len(g.cfg.Seeds)
 	for i := range n {
 		if g.life.Err() != nil {
 			return next
 		}
 		addrs := g.resolveSeed(g.cfg.Seeds[(next+i)%len(g.cfg.Seeds)])
-		onlySelf = onlySelf && len(addrs) > 0 && !slices.ContainsFunc(addrs, func(a string) bool { return a != g.self })
+		onlySelf = onlySelf && len(addrs) > 0 && !slices.ContainsFunc(addrs, func(a string) bool { return a != self })
 		joined = g.joinSeed(addrs) || joined
 	}
 	g.ownSeeds.Store(onlySelf)
@@ -71,13 +72,13 @@ func (g *Gossip) rejoinRound(next int) int {
 // yet.
 func (g *Gossip) joinSeed(addrs []string) (joined bool) {
 	for _, addr := range addrs {
-		if addr == g.self {
+		if addr == g.list.Load().self {
 			continue
 		}
 		if g.life.Err() != nil {
 			return joined
 		}
-		if _, err := g.ml.Join([]string{addr}); err != nil {
+		if err := g.Join(addr); err != nil {
 			g.cfg.Logger.Debug("seed not reached", "addr", addr, "error", err)
 			g.reportRefusal(addr)
 			continue
@@ -111,7 +112,7 @@ const refusalDial = 500 * time.Millisecond
 // resolveSeed looks the seed up in every round: in containers a name can move to another address
 // while the node runs.
 func (g *Gossip) resolveSeed(seed string) []string {
-	host, port, _ := splitHostPort(seed, g.port) // check has parsed it before
+	host, port, _ := splitHostPort(seed, g.list.Load().port) // check has parsed it before
 	ctx, cancel := context.WithCancel(g.life)
 	defer cancel()
 	stop := g.cfg.Clock.AfterFunc(startLookup, cancel)

@@ -14,6 +14,7 @@ import (
 	"net/netip"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -100,7 +101,7 @@ func (c *Config) check() error {
 type Listener struct {
 	cfg       Config
 	ln        net.Listener
-	advertise string
+	advertise atomic.Pointer[string]
 	creds     *credentials
 	serverTLS *tls.Config
 	run       uint64
@@ -140,14 +141,14 @@ func Listen(cfg Config) (*Listener, error) {
 		l.end()
 		return nil, fmt.Errorf("transport: listen on %s: %w", cfg.Addr, err)
 	}
-	if l.advertise == "" {
+	if cfg.Advertise == "" {
 		if addr, err := netip.ParseAddrPort(ln.Addr().String()); err != nil || addr.Addr().IsUnspecified() {
 			l.end()
 			ln.Close() //nolint:errcheck // nothing was accepted on it
 			return nil, fmt.Errorf("transport: an address to advertise is required when listening on %s", cfg.Addr)
 		}
-		l.advertise = ln.Addr().String()
 	}
+	l.advertise.Store(new(cmp.Or(cfg.Advertise, ln.Addr().String())))
 	l.ln = ln
 	l.wg.Go(l.acceptLoop)
 	return l, nil
@@ -165,7 +166,6 @@ func newListener(cfg Config) (*Listener, error) {
 	}
 	l := &Listener{
 		cfg:       cfg,
-		advertise: cfg.Advertise,
 		creds:     creds,
 		serverTLS: creds.server(),
 		run:       binary.BigEndian.Uint64(run[:]),
@@ -192,7 +192,16 @@ func loopbackOnly(_, address string, _ syscall.RawConn) error {
 }
 
 // Addr returns the advertised address as host:port.
-func (l *Listener) Addr() net.Addr { return hostPort(l.advertise) }
+func (l *Listener) Addr() net.Addr { return hostPort(*l.advertise.Load()) }
+
+// Move advertises another address, as for Config.Advertise. It closes all connections, because those of the former
+// address would only time out.
+func (l *Listener) Move(advertise string) {
+	advertise = cmp.Or(advertise, l.ln.Addr().String())
+	if *l.advertise.Swap(&advertise) != advertise {
+		l.Drop(func(Peer) bool { return true })
+	}
+}
 
 type hostPort string
 

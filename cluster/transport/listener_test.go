@@ -448,11 +448,12 @@ func TestAcceptErrorsAreRetried(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l.advertise = ln.Addr().String()
+	l.advertise.Store(new(ln.Addr().String()))
 	l.ln = &flakyListener{Listener: ln, fails: 3}
 	l.wg.Go(l.acceptLoop)
 	drain(l.rpc)
-	if _, err := l.Dial(context.Background(), ProtocolRPC, Target{ID: "n1", Addr: l.advertise}, 5*time.Second); err != nil {
+	self := Target{ID: "n1", Addr: l.Addr().String()}
+	if _, err := l.Dial(context.Background(), ProtocolRPC, self, 5*time.Second); err != nil {
 		t.Errorf("after errors: %v", err)
 	}
 	if strings.Count(log.String(), "accept failed") != 1 {

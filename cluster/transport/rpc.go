@@ -37,7 +37,8 @@ func (l *Listener) runRPC(conn *Conn, r *rpc.Conn) {
 
 // Call sends a request to a node and waits for the response; see [rpc.Conn.Call]. All calls to a target share one
 // connection, which is opened on demand and closed with the Listener. rpc.ErrUnreachable also wraps the errors of
-// Dial. A target with the address or the id of another one replaces it.
+// Dial. A target with the id of another one replaces it. Two targets may have one address: a server can get that of
+// another one which is down.
 func (l *Listener) Call(ctx context.Context, target Target, method string, body []byte) ([]byte, error) {
 	c := l.client(target)
 	select {
@@ -49,6 +50,23 @@ func (l *Listener) Call(ctx context.Context, target Target, method string, body 
 		return nil, fmt.Errorf("%w: %w", rpc.ErrUnreachable, c.err)
 	}
 	return c.conn.Call(ctx, method, body)
+}
+
+// CallAt is Call to whichever node has an address, over a connection of its own. It returns that node if the handshake
+// has succeeded, even with an error.
+func (l *Listener) CallAt(ctx context.Context, addr, method string, body []byte) (Peer, []byte, error) {
+	conn, err := l.Dial(ctx, ProtocolRPC, Target{Addr: addr}, rpcDialTimeout)
+	if err != nil {
+		return Peer{}, nil, fmt.Errorf("%w: %w", rpc.ErrUnreachable, err)
+	}
+	r := rpc.New(conn, l.cfg.Clock, nil)
+	defer r.Close()
+	if !l.start(func() { l.runRPC(conn, r) }) { // Close has closed the connection
+		return Peer{}, nil, fmt.Errorf("%w: %w", rpc.ErrUnreachable, ErrClosed)
+	}
+
+	response, err := r.Call(ctx, method, body)
+	return conn.peer, response, err
 }
 
 // client is one connection to a target, or an attempt to open it. All calls that come meanwhile share the
@@ -73,6 +91,16 @@ func (c *client) usable(now time.Time) bool {
 	return !c.conn.Ended()
 }
 
+// ended reports whether the attempt has failed, or its connection has ended.
+func (c *client) ended() bool {
+	select {
+	case <-c.dialled:
+		return c.err != nil || c.conn.Ended()
+	default:
+		return false
+	}
+}
+
 // client returns the present client of a target.
 func (l *Listener) client(target Target) *client {
 	l.clientsMu.Lock()
@@ -81,7 +109,8 @@ func (l *Listener) client(target Target) *client {
 		return c
 	}
 	for other, old := range l.clients {
-		if other != target && (other.Addr == target.Addr || (target.ID != "" && other.ID == target.ID)) {
+		moved := target.ID != "" && other.ID == target.ID
+		if other != target && (moved || other.Addr == target.Addr && old.ended()) {
 			delete(l.clients, other)
 			l.start(old.close)
 		}

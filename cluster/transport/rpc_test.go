@@ -48,6 +48,23 @@ func TestRPCsShareOneConnection(t *testing.T) {
 	}
 }
 
+func TestCallsToAnAbsentServerSpareTheOneAtItsAddress(t *testing.T) {
+	keys := mustKeys(t, testKeys(t, 1)...)
+	server, client := startNode(t, keys, "n2"), startNode(t, keys, "n1")
+	serveRPC(server, whoami)
+	if _, err := get(client, server.target()); err != nil {
+		t.Fatal(err)
+	}
+	before := client.client(server.target())
+
+	if _, err := get(client, Target{ID: "n3", Addr: server.target().Addr}); !errors.Is(err, ErrWrongServer) {
+		t.Fatalf("call to the absent server: %v", err)
+	}
+	if client.client(server.target()) != before {
+		t.Error("the connection to the present server was replaced")
+	}
+}
+
 // TestRPCSurvivesLostConnections closes the connection repeatedly under load. Requests may fail
 // meanwhile, but afterwards at most one more may.
 func TestRPCSurvivesLostConnections(t *testing.T) {

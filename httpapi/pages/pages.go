@@ -52,6 +52,7 @@ type Config struct {
 	CheckIns *checkin.Service
 	Operator *admin.Operator
 	Servers  *servers.Tokens
+	Finder   servers.Finder
 	Backups  *backups.Backups
 	Live     *live.Live
 	Journal  *journal.Journal

@@ -45,6 +45,8 @@ func (r *rumour) UpdateMeta(meta gossip.Meta) error {
 	return nil
 }
 
+func (*rumour) Join(string) error         { return nil }
+func (*rumour) Move(_, _, _ string) error { return nil }
 func (*rumour) Changes() <-chan struct{}  { return nil } // its reader also polls
 func (*rumour) OnlyOwnSeeds() bool        { return false }
 func (*rumour) Leave(time.Duration) error { return nil }

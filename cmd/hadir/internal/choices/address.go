@@ -128,11 +128,11 @@ func (c Choices) Advertise(bound string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return net.JoinHostPort(chooseHost(c.Host, usual, virtual), port), nil
+	return net.JoinHostPort(chooseHost(c.Host, orVirtual(usual, virtual), virtual), port), nil
 }
 
 // RememberHost stores the present address of the machine, if it has one. After a power cut a PC often starts before
-// the router, and then announces that address.
+// the router, and then announces that address. The address of a VPN, which may be the only one then, is not stored.
 func (c *Choices) RememberHost(dir string) error {
 	usual, virtual, err := interfaceHosts()
 	if err != nil {
@@ -159,15 +159,23 @@ func chooseHost(stored string, usual, virtual []string) string {
 
 // Hosts returns the IPv4 addresses at which other computers may reach this machine, private ones first.
 func Hosts() ([]string, error) {
-	usual, _, err := interfaceHosts()
-	return usual, err
+	usual, virtual, err := interfaceHosts()
+	return orVirtual(usual, virtual), err
+}
+
+// orVirtual returns the usual addresses, or the virtual ones if no others exist.
+func orVirtual(usual, virtual []string) []string {
+	if len(usual) == 0 {
+		return virtual
+	}
+	return usual
 }
 
 // virtualName matches the interfaces of containers, virtual machines and VPNs.
 var virtualName = regexp.MustCompile(`(?i)^(docker|br-|virbr|vboxnet|virtualbox|vmnet|vmware|vethernet|lx[cd]br|cni|` +
 	`podman|u?tun|wg|tailscale|zt)`)
 
-// interfaceHosts returns the IPv4 addresses of the connected interfaces. Virtual ones are usual if no others exist.
+// interfaceHosts returns the IPv4 addresses of the connected interfaces.
 func interfaceHosts() (usual, virtual []string, err error) {
 	interfaces, err := net.Interfaces()
 	if err != nil {
@@ -195,10 +203,7 @@ func interfaceHosts() (usual, virtual []string, err error) {
 			}
 		}
 	}
-	if usual = append(usual, public...); len(usual) == 0 {
-		return virtual, nil, nil
-	}
-	return usual, virtual, nil
+	return append(usual, public...), virtual, nil
 }
 
 // isAnyHost reports whether the host of an address means all interfaces.

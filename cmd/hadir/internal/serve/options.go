@@ -88,7 +88,7 @@ type Options struct {
 type settings struct {
 	Options
 	setup    setup.Result // zero unless this process has served the setup
-	host     string       // name or address under which this machine announces itself
+	host     string       // name or address under which this machine announces itself at the start
 	password string       // of the first administrator
 	keys     transport.Keys
 	zone     *time.Location
@@ -121,8 +121,6 @@ func (o Options) resolve(hostname string) (*settings, error) {
 	if p.host, err = o.ownHost(hostname); err != nil {
 		return nil, err
 	}
-	p.PeerAdvertise = advertised(o.PeerAdvertise, o.PeerAddr, p.host)
-	p.GossipAdvertise = advertised(o.GossipAdvertise, o.GossipAddr, p.host)
 	if p.zone, err = time.LoadLocation(o.TimeZone); err != nil || o.TimeZone == "" || o.TimeZone == "Local" {
 		return nil, &UsageError{fmt.Sprintf("--time-zone %q is unknown: give a name such as Asia/Jakarta, Asia/Makassar or Asia/Jayapura", o.TimeZone)}
 	}

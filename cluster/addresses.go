@@ -1,0 +1,95 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"hadir/cluster/transport"
+)
+
+// Addresses are where a node is reached. They stand for the Advertise fields of Config.
+type Addresses struct{ Peer, Gossip, HTTP string }
+
+// Move announces new addresses of this machine. Gossip then lists no other member, so the search meets them all. The
+// ports stay bound as they are. After an error the call should be repeated.
+func (n *Node) Move(to Addresses) error {
+	n.listener.Move(to.Peer)
+	n.httpURL.Store(&to.HTTP)
+
+	if err := n.gossip.Move(to.Gossip, n.listener.Addr().String(), to.HTTP); err != nil {
+		return fmt.Errorf("gossip address %s: %w", to.Gossip, err)
+	}
+	return nil
+}
+
+// addressBook has the peer address at which each server was last seen. Raft's configuration has only the one at which
+// it was admitted.
+type addressBook struct {
+	changed chan struct{} // has a value while a change is not stored
+
+	mu   sync.Mutex
+	byID map[string]string
+}
+
+func (b *addressBook) get(id string) (addr string, known bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	addr, known = b.byID[id]
+	return addr, known
+}
+
+// put notes an address at which a server has answered, or that it has announced itself.
+func (b *addressBook) put(at transport.Target) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.byID[at.ID] != at.Addr {
+		b.byID[at.ID] = at.Addr
+		b.markChanged()
+	}
+}
+
+func (b *addressBook) markChanged() {
+	select {
+	case b.changed <- struct{}{}:
+	default:
+	}
+}
+
+// keep forgets all but the other servers of a configuration, and returns a copy of the rest.
+func (b *addressBook) keep(servers []server) map[string]string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	maps.DeleteFunc(b.byID, func(id, _ string) bool {
+		return !slices.ContainsFunc(servers, func(s server) bool { return !s.self && s.target.ID == id })
+	})
+	return maps.Clone(b.byID)
+}
+
+// storeAddresses writes the address book to node.db after each change. A failure does not stop the node: the
+// addresses matter only for its next start.
+func (n *Node) storeAddresses(ctx context.Context) {
+	const retryAfter = time.Minute
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-n.book.changed:
+		}
+
+		servers := n.servers()
+		if len(servers) == 0 { // raft has ended, or has no configuration yet
+			continue
+		}
+		if err := n.own.SetAddresses(n.book.keep(servers)); err != nil {
+			n.log.Warn("cannot store the addresses of the other servers", "error", err)
+			n.book.markChanged()
+			if n.pause(ctx, retryAfter, nil) != nil {
+				return
+			}
+		}
+	}
+}

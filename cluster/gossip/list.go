@@ -1,0 +1,97 @@
+package gossip
+
+import (
+	"context"
+	"fmt"
+	"log"
+	"time"
+
+	"github.com/hashicorp/memberlist"
+)
+
+// list is one run of memberlist. That cannot change its address, so a node that moves starts another one.
+type list struct {
+	*memberlist.Memberlist
+	members *members
+	self    string // own advertised gossip address, host:port
+	port    int    // part of self
+	stopped bool   // guarded by Gossip.mu
+}
+
+// startList opens the ports, and announces an address as for Config.Advertise.
+func (g *Gossip) startList(advertise string) error {
+	ctx, cancel := context.WithCancel(g.life)
+	defer cancel()
+	stop := g.cfg.Clock.AfterFunc(startLookup, cancel)
+	defer stop()
+	cfg := g.cfg
+	cfg.Advertise = advertise
+	conf, err := cfg.memberlist(ctx)
+	if err != nil {
+		return err
+	}
+
+	l := &list{members: newMembers(cfg.Meta.ID, g.changed)}
+	conf.Delegate, conf.Alive, conf.Merge, conf.Conflict = g.hooks, g.hooks, g.hooks, g.hooks
+	conf.Events = l.members
+	conf.Logger = log.New(&logBridge{logger: cfg.Logger, limit: g.limit}, "", 0)
+	l.Memberlist, err = memberlist.Create(conf)
+	if err != nil {
+		return fmt.Errorf("gossip: start: %w", err)
+	}
+
+	self := l.LocalNode()
+	l.self, l.port = self.Address(), int(self.Port)
+	g.list.Store(l)
+	return nil
+}
+
+func (l *list) leave(timeout time.Duration) error {
+	if l.stopped {
+		return ErrClosed // memberlist would panic
+	}
+	if err := l.Leave(timeout); err != nil {
+		return fmt.Errorf("gossip: leave: %w", err)
+	}
+	return nil
+}
+
+// Move announces this node at new addresses: advertise as for Config.Advertise, the others as in Meta. The node then
+// knows no other member until one is joined. After an error it has no gossip, and the call may be repeated.
+func (g *Gossip) Move(advertise, peerAddr, httpURL string) error {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.left || g.closed {
+		return ErrClosed
+	}
+	meta := g.hooks.local.Load().meta
+	meta.PeerAddr, meta.HTTPURL = peerAddr, httpURL
+	encoded, err := meta.encode()
+	if err != nil {
+		return err
+	}
+
+	old := g.list.Load()
+	// The others accept the new address at once if this reaches them, and else when the old one is dead.
+	if err := old.leave(updateWait); err != nil {
+		g.cfg.Logger.Debug("cannot announce that this node leaves its address", "error", err)
+	}
+	old.stopped = true
+	if err := old.Shutdown(); err != nil {
+		return fmt.Errorf("gossip: close: %w", err)
+	}
+
+	g.hooks.local.Store(&local{meta: meta, encoded: encoded})
+	return g.startList(advertise)
+}
+
+// Join exchanges the members with the node at a gossip address, ip:port. It blocks for at most twice streamTimeout.
+func (g *Gossip) Join(addr string) error {
+	if g.life.Err() != nil {
+		return ErrClosed
+	}
+	if _, err := g.list.Load().Join([]string{addr}); err != nil {
+		return fmt.Errorf("gossip: join: %w", err)
+	}
+	return nil
+}

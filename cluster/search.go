@@ -1,0 +1,158 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"slices"
+	"sync"
+	"time"
+
+	"hadir/cluster/gossip"
+	"hadir/cluster/rpc"
+	"hadir/cluster/transport"
+)
+
+const (
+	// searchEvery is below the time of an election, so a first leader seldom waits for a former address.
+	searchEvery = 400 * time.Millisecond
+	meetTimeout = 3 * time.Second
+)
+
+// ErrOwnAddress means that the node which answers at an address is this one.
+var ErrOwnAddress = errors.New("the address is that of this node")
+
+// search meets the members that gossip does not list. At first it meets all of them: they may still list this node at
+// a former address.
+func (n *Node) search(ctx context.Context) {
+	for all := true; ; all = false {
+		if _, err := n.meetAll(ctx, n.searchAddrs(all)); err != nil {
+			n.log.Debug("cannot meet a member", "error", err)
+		}
+		if n.pause(ctx, searchEvery, nil) != nil {
+			return
+		}
+	}
+}
+
+// searchAddrs returns where the missing members, or all others, were last seen and where they were admitted.
+func (n *Node) searchAddrs(all bool) (addrs []string) {
+	c, err := n.configuration()
+	if err != nil {
+		return nil // shutting down
+	}
+
+	listed := n.gossip.Members()
+	for _, s := range c.servers {
+		id := string(s.ID)
+		missing := !slices.ContainsFunc(listed, func(m gossip.Member) bool { return m.ID == id })
+		if id == n.self || !missing && !all {
+			continue
+		}
+		addrs = append(addrs, string(s.Address))
+		if last, known := n.book.get(id); known {
+			addrs = append(addrs, last)
+		}
+	}
+	return slices.DeleteFunc(addrs, func(addr string) bool { return addr == n.listener.Addr().String() })
+}
+
+// Find looks for another member on a host, at the peer ports that the members have, and returns its name. Each of the
+// two then knows the other's address, and all members that the other one has found. It needs no quorum.
+//
+// Errors: ErrNotMember, ErrOwnAddress, and those of transport.Listener.Dial. It may match several of them, one for each
+// port. A node that is no member of any cluster counts as transport.ErrWrongCluster.
+func (n *Node) Find(ctx context.Context, host string) (name string, err error) {
+	var addrs []string
+	for _, s := range n.servers() {
+		_, port, err := net.SplitHostPort(s.target.Addr)
+		if err != nil {
+			return "", fmt.Errorf("address of %s: %w", s.name(), err)
+		}
+		addrs = append(addrs, net.JoinHostPort(host, port))
+	}
+	if len(addrs) == 0 {
+		return "", ErrNotMember
+	}
+
+	met, err := n.meetAll(ctx, addrs)
+	if len(met) == 0 {
+		return "", err
+	}
+	found := server{target: met[0]}
+	n.log.Info("found a member at a given address", "peer", found.name(), "addr", found.target.Addr)
+	n.probe(ctx, found) // Status shows it at once
+	return found.name(), nil
+}
+
+// meetAll meets the servers at some addresses concurrently. It returns those that it has met, and the errors
+// of the other addresses.
+func (n *Node) meetAll(ctx context.Context, addrs []string) (met []transport.Target, failed error) {
+	var mu sync.Mutex
+	var wg sync.WaitGroup
+	for _, addr := range slices.Compact(slices.Sorted(slices.Values(addrs))) {
+		wg.Go(func() {
+			id, err := n.meet(ctx, addr)
+			mu.Lock()
+			defer mu.Unlock()
+			if err != nil {
+				failed = errors.Join(failed, err)
+				return
+			}
+			met = append(met, transport.Target{ID: id, Addr: addr})
+		})
+	}
+	wg.Wait()
+	return met, failed
+}
+
+// meet exchanges addresses with the member at a peer address, and joins its gossip. It accepts any member, because a
+// router may have given one the address of another. The handshake proves the key, the cluster and the server id.
+func (n *Node) meet(ctx context.Context, addr string) (id string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, meetTimeout)
+	defer cancel()
+	peer, raw, err := n.listener.CallAt(ctx, addr, methodMeet, encodeSections([]byte(n.listener.Addr().String())))
+	remote, refused := errors.AsType[*rpc.RemoteError](err)
+	switch {
+	case peer.ID == n.self:
+		return "", ErrOwnAddress
+	case refused && remote.Text == errForeign.Error():
+		return "", fmt.Errorf("%w: %s at %s belongs to none", transport.ErrWrongCluster, peer.ID, addr)
+	case refused && remote.Text == errMethod.Error():
+		return "", fmt.Errorf("%w: %s at %s is older", transport.ErrVersion, peer.ID, addr)
+	case err != nil:
+		return "", err
+	}
+	sections, err := decodeSections(raw, 1)
+	if err != nil {
+		return "", err
+	}
+
+	n.book.put(transport.Target{ID: peer.ID, Addr: addr})
+	// The two reach each other without gossip, and the search repeats this.
+	if err := n.gossip.Join(string(sections[0])); err != nil {
+		n.log.Debug("cannot join the gossip of a member", "peer", peer.ID, "error", err)
+	}
+	return peer.ID, nil
+}
+
+// serveMeet notes the peer address of a member, and responds with the gossip address of this node.
+func (n *Node) serveMeet(peer transport.Peer, body []byte) ([]byte, error) {
+	sections, err := decodeSections(body, 1)
+	if err != nil {
+		return nil, err
+	}
+	addr := string(sections[0])
+	if _, _, err := net.SplitHostPort(addr); err != nil {
+		return nil, fmt.Errorf("%w: %w", errWire, err)
+	}
+	n.book.put(transport.Target{ID: peer.ID, Addr: addr})
+
+	for _, m := range n.gossip.Members() {
+		if m.Self {
+			return encodeSections([]byte(m.Addr)), nil
+		}
+	}
+	return nil, errors.New("gossip is not running")
+}

@@ -1,0 +1,91 @@
+package servers
+
+import (
+	"context"
+	"errors"
+	"net/netip"
+	"net/url"
+	"regexp"
+	"strings"
+
+	"hadir/cluster"
+	"hadir/cluster/transport"
+)
+
+// Finder looks for members at new addresses; *cluster.Node implements it and documents the method.
+type Finder interface {
+	Find(ctx context.Context, host string) (name string, err error)
+}
+
+// ErrNoAddress means that a text is neither an IP address, a host name nor a URL.
+var ErrNoAddress = errors.New("not the address of a server")
+
+// Find looks for another member at an address as a person types or pastes it, and returns its name. It needs no quorum.
+// MissOf explains an error.
+func Find(ctx context.Context, node Finder, typed string) (name string, err error) {
+	host, err := hostOf(typed)
+	if err != nil {
+		return "", err
+	}
+	return node.Find(ctx, host)
+}
+
+// hostName matches a name whose last part begins with a letter, so that a mistyped IP address is none.
+var hostName = regexp.MustCompile(`^([\w-]{1,63}\.){0,8}[A-Za-z][\w-]{0,62}$`)
+
+// hostOf returns the host in a text. A port is that of the pages, and is ignored.
+func hostOf(typed string) (string, error) {
+	host := strings.TrimSpace(typed)
+	if _, err := netip.ParseAddr(host); err != nil {
+		if !strings.Contains(host, "://") {
+			host = "//" + host
+		}
+		u, err := url.Parse(host)
+		if err != nil {
+			return "", ErrNoAddress
+		}
+		host = strings.TrimSuffix(u.Hostname(), ".")
+	}
+
+	ip, err := netip.ParseAddr(host)
+	switch {
+	case err != nil && hostName.MatchString(host):
+		return host, nil
+	case ip.IsGlobalUnicast(), ip.IsLoopback():
+		return ip.Unmap().String(), nil
+	}
+	return "", ErrNoAddress
+}
+
+// Miss is why Find has found no member.
+type Miss string
+
+// The misses.
+const (
+	Mistyped     Miss = "mistyped"
+	NotMember    Miss = "not_member" // this server waits for its admission
+	OtherSchool  Miss = "other_school"
+	Outdated     Miss = "outdated" // one of the two was left behind by a recovery, or runs on an old copy
+	OtherVersion Miss = "other_version"
+	OwnAddress   Miss = "own_address"
+	Silent       Miss = "silent"
+)
+
+// MissOf returns the most telling reason in an error of Find.
+func MissOf(err error) Miss {
+	switch {
+	case errors.Is(err, ErrNoAddress):
+		return Mistyped
+	case errors.Is(err, cluster.ErrNotMember):
+		return NotMember
+	case errors.Is(err, transport.ErrWrongEpoch), errors.Is(err, transport.ErrStaleGeneration):
+		return Outdated
+	case errors.Is(err, transport.ErrVersion):
+		return OtherVersion
+	case errors.Is(err, cluster.ErrOwnAddress):
+		return OwnAddress
+	case errors.Is(err, transport.ErrWrongKey), errors.Is(err, transport.ErrWrongCluster):
+		return OtherSchool
+	}
+	return Silent
+}
