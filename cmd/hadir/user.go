@@ -14,6 +14,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/cmd/hadir/internal/local"
+	"hadir/cmd/hadir/internal/serve"
 	"hadir/cmd/hadir/internal/textfile"
 )
 
@@ -193,14 +194,6 @@ type userPasswdCmd struct {
 	DataDir string `help:"Data directory of that node." default:"./data"`
 }
 
-// Validate implements kong's hook.
-func (c *userPasswdCmd) Validate() error {
-	if c.Local && c.User == "" {
-		return errors.New("--local needs a login")
-	}
-	return c.access.Validate()
-}
-
 // Run implements the command.
 func (c *userPasswdCmd) Run(proc *process) error {
 	if c.Local {
@@ -242,6 +235,14 @@ func (c *userPasswdCmd) Run(proc *process) error {
 
 func (c *userPasswdCmd) runLocal(proc *process) error {
 	ctx, _ := proc.untilSignal()
+	if c.User == "" {
+		admins, err := local.Admins(ctx, c.DataDir)
+		if err != nil {
+			return &serve.UsageError{Text: "--local needs a login: " + err.Error()}
+		}
+		return &serve.UsageError{Text: "--local needs a login: the administrators are " + admins}
+	}
+
 	password, err := c.get(ctx, proc)
 	if err != nil {
 		return err

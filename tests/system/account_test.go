@@ -60,6 +60,7 @@ func TestForgottenPasswordIsSetOnTheMachineOfANode(t *testing.T) {
 	for want, args := range map[string][]string{
 		"wrong token":                {login, "--data-dir", dir},
 		"cannot find a running node": {login, "--data-dir", t.TempDir()},
+		"are " + harness.AdminEmail:  {"--data-dir", node.Dir},
 		"no active user":             {"other@school.example", "--data-dir", node.Dir},
 	} {
 		out, err := command(t, append([]string{"user", "passwd", "--local", "--new-password-file", file}, args...)...)

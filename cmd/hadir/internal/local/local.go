@@ -1,11 +1,12 @@
-// Package local lets the owner of a node's data directory set a password without signing in. That owner can read all
-// secrets of the cluster already.
+// Package local lets the owner of a node's data directory list the administrators and set a password, without signing
+// in. That owner can read all secrets of the cluster already.
 //
 // The node listens on a loopback port, and writes its address and a random token to a file of mode 0600. A Unix socket
 // would limit the length of the directory's path, and break programs that copy the directory.
 package local
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/subtle"
@@ -28,9 +29,9 @@ import (
 )
 
 const (
-	fileName = "local.token" // address and token, with a space between them
-	timeout  = 10 * time.Second
-	maxError = 1 << 10 // bytes of a response
+	fileName    = "local.token" // address and token, with a space between them
+	timeout     = 10 * time.Second
+	maxResponse = 64 << 10 // bytes
 )
 
 // Node is a node of the cluster; *cluster.Node implements it and documents the methods.
@@ -67,11 +68,39 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "wrong token: check --data-dir", http.StatusUnauthorized)
 		return
 	}
+	if r.Method == http.MethodGet {
+		h.sendAdmins(w, r)
+		return
+	}
 	if err := h.setHash(r.Context(), r.PostFormValue("login"), r.PostFormValue("hash")); err != nil {
 		http.Error(w, err.Error(), http.StatusConflict)
 		return
 	}
 	w.WriteHeader(http.StatusNoContent)
+}
+
+// sendAdmins sends the logins of the active administrators. This node's state will do, so it needs no leader.
+func (h handler) sendAdmins(w http.ResponseWriter, r *http.Request) {
+	var logins []string
+	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+		for after := uint64(0); ; {
+			page, err := tx.Users(after, store.MaxPage)
+			if err != nil || len(page) == 0 {
+				return err
+			}
+			for _, u := range page {
+				if u.Active && u.Role == attendance.Admin {
+					logins = append(logins, cmp.Or(u.Email, u.Login, u.NIP, u.NIS, u.NISN))
+				}
+			}
+			after = page[len(page)-1].ID
+		}
+	})
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	fmt.Fprintln(w, strings.Join(logins, ", "))
 }
 
 func (h handler) setHash(ctx context.Context, login, hash string) error {
@@ -86,7 +115,7 @@ func (h handler) setHash(ctx context.Context, login, hash string) error {
 		return err
 	}
 	if !user.Active {
-		return fmt.Errorf("no active user signs in as %s", login)
+		return fmt.Errorf("no active user signs in as %s: leave the login out to list the administrators", login)
 	}
 	result, err := h.node.Propose(ctx, cluster.Request{ReceivedAt: time.Now(), Command: attendance.Command{
 		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: h.node.Name(),
@@ -104,30 +133,50 @@ func SetPassword(ctx context.Context, dir, login, text string) error {
 	if err := password.Check(text); err != nil {
 		return err
 	}
-	file, err := os.ReadFile(filepath.Join(dir, fileName))
-	if err != nil {
-		return fmt.Errorf("cannot find a running node in --data-dir: %w", err)
-	}
 	hash, err := password.Hash(rand.Reader, text)
 	if err != nil {
 		return err
 	}
-	addr, token, _ := strings.Cut(string(file), " ")
-	form := url.Values{"login": {login}, "hash": {hash}}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+addr, strings.NewReader(form.Encode()))
+	_, err = call(ctx, dir, http.MethodPost, url.Values{"login": {login}, "hash": {hash}})
 	if err != nil {
-		return err
+		return fmt.Errorf("cannot set the password: %w", err)
+	}
+	return nil
+}
+
+// Admins returns the logins of the active administrators, separated by commas.
+func Admins(ctx context.Context, dir string) (string, error) {
+	logins, err := call(ctx, dir, http.MethodGet, nil)
+	if err != nil {
+		return "", fmt.Errorf("cannot list the administrators: %w", err)
+	}
+	return logins, nil
+}
+
+// call sends a request to the node that runs on a data directory, and returns the text of its response.
+func call(ctx context.Context, dir, method string, form url.Values) (string, error) {
+	file, err := os.ReadFile(filepath.Join(dir, fileName))
+	if err != nil {
+		return "", fmt.Errorf("cannot find a running node in --data-dir: %w", err)
+	}
+	addr, token, _ := strings.Cut(string(file), " ")
+	req, err := http.NewRequestWithContext(ctx, method, "http://"+addr, strings.NewReader(form.Encode()))
+	if err != nil {
+		return "", err
 	}
 	req.Header.Set("Authorization", "Bearer "+token)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+
 	resp, err := (&http.Client{Timeout: 2 * timeout}).Do(req)
 	if err != nil {
-		return fmt.Errorf("cannot reach the node: %w: start it, and run this on its machine or in its container", err)
+		return "", fmt.Errorf("cannot reach the node: %w: start it, and run this on its machine or in its container",
+			err)
 	}
 	defer resp.Body.Close()
-	if resp.StatusCode == http.StatusNoContent {
-		return nil
+	body, err := io.ReadAll(io.LimitReader(resp.Body, maxResponse))
+	text := strings.TrimSpace(string(body))
+	if resp.StatusCode != http.StatusOK && resp.StatusCode != http.StatusNoContent {
+		return "", errors.Join(errors.New(text), err)
 	}
-	reason, err := io.ReadAll(io.LimitReader(resp.Body, maxError))
-	return errors.Join(fmt.Errorf("cannot set the password: %s", strings.TrimSpace(string(reason))), err)
+	return text, err
 }
