@@ -41,8 +41,14 @@ if [ ! -d /run/systemd/system ]; then
 	exit 0
 fi
 
-# The rule for the backup disk acts when that is plugged in, and a desktop may have mounted it for its own user.
-if [ -e /dev/disk/by-label/HADIR ] && ! mountpoint -q /media/hadir; then
+# The rule for the backup disk acts when that is plugged in, so one that is in already needs another event. That cannot
+# help if a desktop has mounted it for its own user.
+disk=/dev/disk/by-label/HADIR
+mount_disk() {
+	! findmnt --source $disk >/dev/null && udevadm control --reload &&
+		udevadm trigger --action=change --subsystem-match=block --property-match=ID_FS_LABEL=HADIR
+}
+if [ -e $disk ] && ! mountpoint -q /media/hadir && ! mount_disk; then
 	echo "Cabut disk USB HADIR dengan aman, lalu colokkan lagi agar hadir dapat memakainya."
 	echo "Eject the USB disk HADIR and plug it in again, so that hadir can use it."
 fi
