@@ -237,6 +237,11 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 			m.Applied, m.Term = p.index-1, p.term
 			before = *m
 		})
+		if r.cfg.Mark != nil {
+			if err := r.cfg.Mark(tx); err != nil {
+				return err
+			}
+		}
 		return errors.Join(tx.AddFormer(p.header.Cluster), tx.PutConfiguration(raft.EncodeConfiguration(raft.Configuration{Servers: c.servers})))
 	})
 	if err != nil {

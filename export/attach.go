@@ -39,7 +39,7 @@ func readHead(ctx context.Context, from Cluster, how cluster.Read, target string
 		return nil
 	})
 	if err == nil && h.cluster == noCluster {
-		return h, fmt.Errorf("%w: it has not joined a cluster", errBehind)
+		return h, errNotJoined
 	}
 	return h, err
 }
@@ -66,8 +66,29 @@ func compareWatermark(w watermark, h head, top uint64) *stopError {
 	return nil
 }
 
+// refuseCopy returns a stopError on a restored copy: the school's own server may still write to the target.
+func (r *runner) refuseCopy(ctx context.Context) error {
+	if r.cfg.IsCopy == nil {
+		return nil
+	}
+	_, err := r.cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		if tx.Meta().Cluster.IsZero() { // it may be about to join a copy
+			return errNotJoined
+		}
+		isCopy, err := r.cfg.IsCopy(tx)
+		if isCopy {
+			return stopErrorf(report.Copy, "a restored copy exports nothing")
+		}
+		return err
+	})
+	return err
+}
+
 // attach opens the target, migrates its schema, and sets the position from its watermark.
 func (r *runner) attach(ctx context.Context, term uint64) (err error) {
+	if err := r.refuseCopy(ctx); err != nil {
+		return err
+	}
 	if err := r.open(); err != nil {
 		return err
 	}

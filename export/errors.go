@@ -21,6 +21,7 @@ var advice = map[report.Reason]string{
 	report.Gap:         "the events that come next were pruned; decide with hadir export reset",
 	report.Ahead:       "it holds another history than this cluster; decide with hadir export reset",
 	report.Parked:      "the database refuses one event after another; repair it, then retry the parked ones",
+	report.Copy:        "this is a restored copy; confirm it on the page /admin/restored",
 }
 
 // stopError reports why a target cannot be written to although it responds.
@@ -46,6 +47,9 @@ var (
 	// errBehind means that this node has not applied enough of the log to check the target.
 	errBehind = errors.New("this node has not caught up yet")
 )
+
+// errNotJoined means that this node has no state yet.
+var errNotJoined = fmt.Errorf("%w: it has not joined a cluster", errBehind)
 
 // errNotMigrated means that the exporter has not yet created all tables of a target.
 var errNotMigrated = fmt.Errorf("%w: its tables are not all created yet; the status of the export has the cause",

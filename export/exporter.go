@@ -28,12 +28,14 @@ type Cluster interface {
 	IsLeader() (term uint64, ok bool)
 }
 
-// Config configures an exporter. All fields except Targets are required.
+// Config configures an exporter. All fields except Targets and IsCopy are required.
 type Config struct {
 	Cluster Cluster
 	Clock   clock.Clock
 	Log     *slog.Logger
 	Targets []Target
+	// IsCopy reports whether a state is that of a restored copy, which writes to no target.
+	IsCopy func(*store.ReadTx) (bool, error)
 }
 
 // Exporter exports the events of this node to its targets. Its methods may be called concurrently.

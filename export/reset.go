@@ -13,6 +13,9 @@ import (
 
 // reset writes a decision into the target and returns a description of it.
 func (r *runner) reset(ctx context.Context, how report.Reset) (string, error) {
+	if err := r.refuseCopy(ctx); err != nil {
+		return "", err
+	}
 	summary := ""
 	err := r.withDB(false, func(db *sql.DB) error {
 		if err := migrate(ctx, r.dialect, r.target, db); err != nil {

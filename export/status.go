@@ -63,6 +63,9 @@ func (r *runner) updateParked(ctx context.Context) error {
 // requestRetry marks parked events for a retry, all of them if seqs is empty, and returns their
 // number.
 func (r *runner) requestRetry(ctx context.Context, seqs []uint64) (n int, err error) {
+	if err := r.refuseCopy(ctx); err != nil {
+		return 0, err
+	}
 	query := `UPDATE export_failures SET retry = 1`
 	var args []any
 	for _, seq := range seqs {

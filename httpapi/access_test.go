@@ -383,6 +383,7 @@ var probes = map[string]probe{
 	"POST /admin/places/delete":                        button("", "delete=1"),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
+	"POST /admin/restored":        button("", ""),
 	"POST /admin/backups/now":     button("", ""),
 	"POST /admin/backups/nightly": button("", "nightly=on"),
 	"POST /admin/backups/folder":  button("", "node=n1&dir=/mnt/usb"),

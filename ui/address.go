@@ -15,6 +15,7 @@ type Address struct {
 	Expired   bool
 	Ordering  bool
 	Sealed    bool // the settings belong to another cluster key
+	IsCopy    bool // a restored copy leaves the domain alone
 	Failure   *OrderFailure
 	Astray    *Astray
 	Ports     []PortFault

@@ -94,6 +94,7 @@ var backupTexts = map[string][2]string{
 	"did.backup_folder":  {"Tempat disimpan dan langsung dicoba. Hasilnya ada di bawah.", "The place is saved, and was tried at once. The result is below."},
 
 	"backups.on":       {"Tiap server membuat cadangan setiap malam pukul 02.00. Jika sedang mati, segera setelah dinyalakan.", "Each server makes a backup every night at 02:00. If it is off then, soon after it starts."},
+	"backups.copy":     {"Cadangan tiap malam dan pilihan disk USB tersedia setelah salinan ini menjadi server sekolah.", "Nightly backups and the choice of a USB disk begin when this copy becomes the school's server."},
 	"backups.off":      {"Cadangan tiap malam belum aktif.", "Nightly backups are off."},
 	"backups.start":    {"Aktifkan cadangan tiap malam", "Switch nightly backups on"},
 	"backups.stop":     {"Hentikan cadangan tiap malam", "Switch nightly backups off"},
@@ -120,7 +121,7 @@ var backupTexts = map[string][2]string{
 	"backups.choose":   {"Pilih tempat untuk server {0}", "Choose the place for server {0}"},
 	"backups.disk":     {"Pakai disk {0}", "Use the disk {0}"},
 	"backups.free":     {"sisa {0}", "{0} free"},
-	"backups.nodisk":   {"Tidak ada disk USB yang terpasang. Colokkan ke server, pasang (mount), lalu muat ulang halaman ini.", "No USB disk is mounted. Plug one into the server, mount it, and reload this page."},
+	"backups.nodisk":   {"Tidak ada disk USB yang terpasang. Beri nama HADIR pada disknya, colokkan (lagi) ke server, lalu muat ulang halaman ini.", "No USB disk is mounted. Name one HADIR, plug it into the server (again), and reload this page."},
 	"backups.default":  {"Pakai folder di samping data", "Use the folder beside the data"},
 	"backups.other":    {"Atau folder lain di server itu", "Or another folder on that server"},
 	"backups.use":      {"Pakai folder ini", "Use this folder"},
@@ -155,7 +156,7 @@ var backupTexts = map[string][2]string{
 	"recovery.step2":   {"Pasang hadir di PC baru, lalu buka tautan penyiapan yang ditampilkannya.", "Install hadir on the new PC, and open the setup link that it shows."},
 	"recovery.step3":   {"Pilih pemulihan dari cadangan. Ketik 14 kelompok kunci di atas, tanpa nomornya. Salah ketik akan diberitahukan.", "Choose to restore a backup. Type the 14 groups of the key above, without their numbers. A typing mistake is pointed out."},
 	"recovery.step4":   {"Colokkan disk cadangan ke PC itu, muat ulang halaman, lalu pilih cadangan terbaru. Atau unggah berkas .backup.", "Plug the backup disk into that PC, reload the page, and choose the newest backup. Or upload a .backup file."},
-	"recovery.step5":   {"Masuk dengan kata sandi lama. Pilih lagi disk USB di Admin, Cadangan data. Lembar ini tetap berlaku.", "Sign in with the old password. Choose the USB disk again in Admin, Backups. This sheet stays valid."},
+	"recovery.step5":   {"Masuk dengan kata sandi lama. Ikuti tautan di bagian atas halaman, lalu tekan Ini server sekolah sekarang. Kerjakan daftar di sana. Lembar ini tetap berlaku.", "Sign in with the old password. Follow the link at the top of the page, and press This is the school's server now. Work through the list there. This sheet stays valid."},
 	"recovery.where":   {"Tempat cadangan saat lembar ini dicetak", "Where the backups were when this was printed"},
 	"recovery.change":  {"Jika kunci klaster diganti, cetak lembar baru. Simpan lembar ini selama cadangan lama masih ada, yaitu 12 bulan.", "If the cluster key is changed, print a new sheet. Keep this one as long as the older backups: 12 months."},
 }

@@ -14,6 +14,7 @@ type Frame struct {
 	Now    time.Time // in the site's time zone; zero if that is unknown
 
 	Letterhead Letterhead
+	IsCopy     bool      // the school is a restored copy, which sends nothing
 	Warnings   []Warning // for an administrator
 	Snapshot   bool      // the page has letters or records, does not refresh them, and may be loaded again
 }
@@ -23,6 +24,9 @@ type NavItem struct{ Key, Href string }
 
 // Admin reports whether the page is for an administrator.
 func (f Frame) Admin() bool { return f.User != nil && f.User.Role == "admin" }
+
+// Staff reports whether the page is for a teacher or an administrator.
+func (f Frame) Staff() bool { return f.User != nil && f.User.Role != "student" }
 
 // User is the user who is signed in.
 type User struct {

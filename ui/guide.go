@@ -86,6 +86,7 @@ var sections = map[string]string{
 	"SetupDone":     "install#open-the-link",
 	"SetupJoin":     "install#a-second-and-a-third-server",
 	"SetupRestore":  "install#a-new-pc-after-a-loss",
+	"Restored":      "install#a-new-pc-after-a-loss",
 	"Backups":       "install#backups",
 	"RecoverySheet": "install#the-recovery-sheet",
 	"Address":       "install#phones-and-https",

@@ -18,7 +18,7 @@ type FoundBackup struct {
 }
 
 var restoreTexts = map[string][2]string{
-	"restore.about":      {"Matikan dulu semua server lama. Absen setelah cadangan dibuat tidak ikut pulih.", "Switch all old servers off first. Check-ins after the backup do not come back."},
+	"restore.about":      {"Absen setelah cadangan dibuat tidak ikut pulih. Cadangan boleh dicoba selagi server sekolah menyala: salinannya tidak mengirim apa pun sampai Anda menjadikannya server sekolah.", "Check-ins after the backup do not come back. You may try a backup while the school's server runs: the copy sends nothing until you make it the school's server."},
 	"restore.key":        {"Kunci dari lembar pemulihan", "Key from the recovery sheet"},
 	"restore.key.about":  {"Ketik 14 kelompok tanpa nomornya; huruf kecil juga boleh. Tanpa lembar, tempelkan isi berkas cluster.key. Kosongkan untuk cadangan yang tidak terenkripsi.", "Type the 14 groups without their numbers; lower case is fine. Without a sheet, paste the content of the file cluster.key. Leave it empty for an unencrypted backup."},
 	"restore.file":       {"Berkas cadangan", "Backup file"},
@@ -30,7 +30,8 @@ var restoreTexts = map[string][2]string{
 	"restore.send":       {"Pulihkan sekolah", "Restore the school"},
 	"restore.wait":       {"Berkas besar perlu beberapa menit. Biarkan halaman ini terbuka.", "A large file takes a few minutes. Keep this page open."},
 	"restore.done":       {"Data sekolah sudah pulih, sampai {0} pukul {1}. Masuklah dengan kata sandi lama.", "The school is restored, up to {0} at {1}. Sign in with the old password."},
-	"restore.next":       {"Lembar pemulihan Anda tetap berlaku. Jika memakai disk USB, pilih lagi di Admin, Cadangan data.", "Your recovery sheet stays valid. If you use a USB disk, choose it again in Admin, Backups."},
+	"restore.copy":       {"Pada awalnya ini hanya salinan, yang tidak mengirim apa pun. Setelah masuk, jadikan server sekolah lewat tautan di bagian atas halaman.", "At first it is a copy, which sends nothing. After you sign in, the link at the top of the page makes it the school's server."},
+	"restore.next":       {"Lembar pemulihan Anda tetap berlaku.", "Your recovery sheet stays valid."},
 	"restore.newkey":     {"Cetak lembar pemulihan baru di Admin, Cadangan data: cadangan berikutnya dikunci dengan kunci server ini.", "Print a new recovery sheet in Admin, Backups: the next backups are locked with this server's key."},
 	"restore.sheet":      {"Cetak lembar pemulihan", "Print the recovery sheet"},
 

@@ -1,15 +1,20 @@
 package ui_test
 
-import "hadir/ui"
+import (
+	"time"
+
+	"hadir/ui"
+)
 
 // setupPages returns the pages of the setup in every state.
 func setupPages() map[string]any {
 	wrong := ui.Form{Wrong: []string{"school", "zone", "name", "email", "password", "again"}}
 	all := map[string]any{
-		"setup":        ui.Setup{Ways: []string{"new", "join", "restore"}, Lost: true},
-		"setup locked": ui.SetupLocked{Wrong: true},
-		"setup wrong":  ui.SetupNew{Inputs: ui.Inputs{Form: wrong, Values: map[string][]string{"name": {"<Ani>"}}}},
-		"setup done":   ui.SetupDone{URL: "https://<Ani>", Late: true, Warning: true},
+		"setup":         ui.Setup{Ways: []string{"new", "join", "restore"}, Lost: true},
+		"setup locked":  ui.SetupLocked{Wrong: true},
+		"setup wrong":   ui.SetupNew{Inputs: ui.Inputs{Form: wrong, Values: map[string][]string{"name": {"<Ani>"}}}},
+		"setup done":    ui.SetupDone{URL: "https://<Ani>", Late: true, Warning: true},
+		"restored copy": ui.Restored{IsCopy: true, Until: time.Unix(1, 0)},
 	}
 	for _, kind := range []string{"port", "space", "other"} {
 		all["setup "+kind] = ui.SetupNew{Obstacle: &ui.SetupObstacle{Kind: kind, Detail: "<Ani>"}}

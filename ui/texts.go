@@ -89,7 +89,7 @@ var texts = merge(
 	noticeTexts,
 	leaveTexts,
 	menuTexts, checklistTexts, groupTexts, letterheadTexts,
-	backupTexts, restoreTexts,
+	backupTexts, restoreTexts, restoredTexts,
 	printedTexts,
 	guardianTexts,
 	familyTexts, linkTexts,

@@ -140,6 +140,7 @@ var adminTexts = map[string][2]string{
 	"copyreason.privileges":  {"Akun databasenya perlu semua hak pada database yang sudah ada.", "The database account needs all privileges on an existing database."},
 	"copyreason.read_only":   {"Database hanya dapat dibaca. Izinkan penulisan.", "The database is read-only. Make it writable."},
 	"copyreason.disk_full":   {"Disk database penuh. Kosongkan sebagian.", "The disk of the database is full. Free some space."},
+	"copyreason.copy":        {"Salinan dari cadangan tidak mengekspor apa pun.", "A copy from a backup exports nothing."},
 	"copyreason.packet":      {"max_allowed_packet terlalu kecil. Naikkan menjadi 16 MiB atau lebih.", "max_allowed_packet is too small. Raise it to 16 MiB or more."},
 	"copyreason.damaged":     {"Berkasnya rusak atau bukan database. Pindahkan, agar dibuat yang baru.", "The file is damaged or is not a database. Move it away, so that a new one is made."},
 	"copyreason.gap":         {"Kejadian berikutnya sudah tidak disimpan. Anda perlu memutuskan.", "The next events are no longer kept. You have to decide."},

@@ -68,7 +68,7 @@ type ParkedEvent struct {
 type Reason string
 
 // The reasons. Unreachable is an outage, which ends by itself. All others stop the target
-// until it is repaired or, for Gap and Ahead, until an administrator decides.
+// until it is repaired or, for Gap, Ahead and Copy, until an administrator decides.
 const (
 	Unreachable Reason = "unreachable" // no connection, or it broke
 	Schema      Reason = "schema"      // a newer hadir has written the schema
@@ -81,6 +81,7 @@ const (
 	Gap         Reason = "gap"         // the next events were pruned
 	Ahead       Reason = "ahead"       // the target holds another history than this cluster
 	Parked      Reason = "parked"      // too many events were refused
+	Copy        Reason = "copy"        // this cluster is a restored copy
 )
 
 // Reset is what an administrator decides about a target.

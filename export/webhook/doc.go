@@ -23,7 +23,7 @@
 //     for a person (GET /queue), and the next event follows. The audit trail records it.
 //   - The leader changes: events after the last mark are delivered again. Receivers detect that by X-Hadir-Id.
 //   - The history is restored: a hook continues from the mark in the backup. Jobs from before are dropped: their seq
-//     belongs to another event now.
+//     belongs to another event now. A restored copy delivers nothing until it is confirmed.
 //
 // # Invariants
 //

@@ -67,6 +67,10 @@ func (r *runner) step(ctx context.Context) time.Duration {
 		}
 	}
 	events, last, err := r.next(ctx)
+	if errors.Is(err, errCopy) {
+		r.failed(err)
+		return minPause // no endpoint needs a growing pause
+	}
 	if err != nil {
 		return r.failed(err)
 	}
@@ -132,6 +136,9 @@ func (r *runner) next(ctx context.Context) (events []attendance.Event, last uint
 		if !r.same(tx) {
 			return nil
 		}
+		if err := r.refuseCopy(tx); err != nil {
+			return err
+		}
 		var wrong error
 		tx.Events(r.pos, pageEvents, func(seq uint64, raw []byte) bool {
 			e, err := attendance.DecodeEvent(raw)
@@ -147,6 +154,20 @@ func (r *runner) next(ctx context.Context) (events []attendance.Event, last uint
 		return wrong
 	})
 	return events, last, err
+}
+
+var errCopy = errors.New("this is a restored copy: confirm it on the page /admin/restored")
+
+// refuseCopy returns errCopy for the state of a restored copy.
+func (r *runner) refuseCopy(tx *store.ReadTx) error {
+	if r.cfg.IsCopy == nil {
+		return nil
+	}
+	isCopy, err := r.cfg.IsCopy(tx)
+	if isCopy {
+		return errCopy
+	}
+	return err
 }
 
 // same reports whether the history is still that of pos: a restore replaces both the history and the mark.

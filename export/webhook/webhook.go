@@ -40,6 +40,8 @@ type Config struct {
 	// Defer creates a job for an event that an endpoint refuses. The job calls Redeliver. The epoch identifies the history of
 	// the event.
 	Defer func(ctx context.Context, hook, epoch string, seq uint64) error
+	// IsCopy reports whether a state is that of a restored copy. Its events wait. Optional.
+	IsCopy func(*store.ReadTx) (bool, error)
 	// Pace divides pauses, for tests. Optional: 1.
 	Pace int
 	// Timeout of a delivery. Optional: 10 s.
@@ -67,7 +69,7 @@ type State string
 const (
 	Standby    State = "standby" // this node does not lead
 	Delivering State = "delivering"
-	Pausing    State = "waiting" // the endpoint is unavailable
+	Pausing    State = "waiting" // the endpoint is unavailable, or this is a restored copy
 )
 
 // Status is the state of a hook as one node sees it.

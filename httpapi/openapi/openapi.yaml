@@ -1687,7 +1687,9 @@ paths:
       description: >-
         It lifts the hold of these notices only. The letter is judged again before each is sent.
         The front desk may do this for the current notices. A repeated request completes the first one.
+        A restored copy refuses it until it is confirmed.
       x-access: {admin: allowed}
+      x-problems: [not_now]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -4639,7 +4641,7 @@ components:
         at: {$ref: '#/components/schemas/Time', description: Time since when the target is down or stopped.}
         reason:
           type: string
-          enum: [unreachable, schema, drift, privileges, read_only, disk_full, packet, damaged, gap, ahead, parked]
+          enum: [unreachable, schema, drift, privileges, read_only, disk_full, packet, damaged, gap, ahead, parked, copy]
           description: Error, as a stable word.
         detail: {type: string, description: Message of the database., examples: [connection refused]}
     ExportList:

@@ -10,6 +10,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/backups"
 	"hadir/school/checklist"
 	"hadir/school/domain"
 	"hadir/school/items"
@@ -66,6 +67,9 @@ func (s *Site) readAddress(r *auth.Request, tx *access.Scope, d *ui.Address) err
 
 	settings, order, err := s.Address.Read(tx.ReadTx)
 	if d.Sealed = errors.Is(err, items.ErrSealed); err != nil && !d.Sealed {
+		return err
+	}
+	if d.IsCopy, err = backups.IsCopy(tx.ReadTx); err != nil {
 		return err
 	}
 	d.Domain = settings.Domain

@@ -159,12 +159,13 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		if f.Admin() && isStartPage(f.Here) {
 			f.Warnings = s.warnings(r, tx)
 		}
-		var errLetterhead, errNav error
+		var errCopy, errLetterhead, errNav error
+		f.IsCopy, errCopy = backups.IsCopy(tx)
 		f.Letterhead, errLetterhead = readLetterhead(tx)
 		if r.Kind() == access.Teacher {
 			f.Nav, errNav = navigationOf(tx, r.User, attendance.MillisOf(r.Began))
 		}
-		return errors.Join(errLetterhead, errNav)
+		return errors.Join(errCopy, errLetterhead, errNav)
 	})
 	if err != nil { // error pages and the page about the cluster must work without a readable state
 		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)

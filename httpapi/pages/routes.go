@@ -197,6 +197,7 @@ func (s *Site) Routes() []auth.Route {
 		file("/manifest.webmanifest", s.manifest),
 	}
 	table = append(table, s.menuRoutes()...)
+	table = append(table, s.restoredRoutes()...)
 	table = append(table, s.printedRoutes()...)
 	table = append(table, s.guardianRoutes()...)
 	table = append(table, s.familyRoutes()...)

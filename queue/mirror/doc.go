@@ -16,7 +16,7 @@
 //     over into its own outbox, and the task ends when it is decided there.
 //
 // After a restore the workers also process the copies of the cluster that the backup is from: its nodes
-// will not come back.
+// will not come back. A restored copy leaves them alone until it is confirmed.
 //
 // # Failures of Redis
 //

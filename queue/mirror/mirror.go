@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -44,6 +45,9 @@ type Config struct {
 	Origin string
 	// Keys authenticate copies; the first one signs.
 	Keys [][]byte
+	// IsCopy reports whether this is a restored copy. The cluster that its backup is from may still run, and so keeps
+	// its check-ins. Optional.
+	IsCopy func() bool
 	// CopyTimeout is how long a response waits for its copy. Optional: 100 ms.
 	CopyTimeout time.Duration
 	// Pace divides the intervals, for tests. Optional: 1.
@@ -102,6 +106,15 @@ func (m *Mirror) session() (attendance.ClusterID, uint64, error) {
 	}
 	session, err := m.cfg.Redis.Session()
 	return *id, session, err
+}
+
+// clusters returns the clusters whose copies this node processes, its own first.
+func (m *Mirror) clusters() []attendance.ClusterID {
+	all := m.cfg.Node.Status().Clusters()
+	if len(all) > 1 && m.cfg.IsCopy != nil && m.cfg.IsCopy() {
+		return all[:1]
+	}
+	return all
 }
 
 // Copy implements queue.Mirror.
@@ -199,11 +212,17 @@ func (m *Mirror) Tasks() (t Tasks, unusable []*asynq.TaskInfo, err error) {
 	if _, _, err := m.session(); err != nil {
 		return t, nil, err
 	}
-	for _, c := range m.cfg.Node.Status().Clusters() {
-		info, err := m.cfg.Redis.Inspector.GetQueueInfo(redis.QueueOf(c))
-		if errors.Is(err, asynq.ErrQueueNotFound) {
+	// GetQueueInfo has no sentinel for a queue that Redis lacks.
+	queues, err := m.cfg.Redis.Inspector.Queues()
+	if err != nil {
+		return t, nil, err
+	}
+	for _, c := range m.clusters() {
+		if !slices.Contains(queues, redis.QueueOf(c)) {
 			continue
-		} else if err != nil {
+		}
+		info, err := m.cfg.Redis.Inspector.GetQueueInfo(redis.QueueOf(c))
+		if err != nil {
 			return t, nil, err
 		}
 		t.Scheduled += info.Scheduled
@@ -226,7 +245,7 @@ func (m *Mirror) Act(task string, dismiss bool) (found bool, err error) {
 		return false, err
 	}
 	inspector := m.cfg.Redis.Inspector
-	for _, c := range m.cfg.Node.Status().Clusters() {
+	for _, c := range m.clusters() {
 		info, err := inspector.GetTaskInfo(redis.QueueOf(c), task)
 		switch {
 		case errors.Is(err, asynq.ErrTaskNotFound), errors.Is(err, asynq.ErrQueueNotFound), err == nil && info.State != asynq.TaskStateArchived:
@@ -257,7 +276,7 @@ func (m *Mirror) Run(ctx context.Context, source *queue.Queue) {
 	s := syncer{Mirror: m, cluster: id, source: source}
 	for ctx.Err() == nil {
 		// After a restore, Redis may also have check-ins of the cluster that the backup is from.
-		if clusters := m.cfg.Node.Status().Clusters(); len(clusters) != len(w.clusters) {
+		if clusters := m.clusters(); len(clusters) != len(w.clusters) {
 			stop()
 			w.clusters = clusters
 			stop = w.start()

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -29,6 +30,8 @@ import (
 
 // site is a cluster that decides each key once.
 type site struct {
+	isCopy atomic.Bool
+
 	mu      sync.Mutex
 	decided map[string]int // number of proposals by principal and key
 	seqs    map[string]uint64
@@ -84,6 +87,7 @@ func (s *site) start(t *testing.T, name string, r *redistest.Server, outbox ...f
 	n.mirror = New(Config{
 		Redis: r.Connect(n), Node: n, Clock: clock.System{}, Log: slog.New(slog.DiscardHandler), Origin: n.file.Incarnation(), Keys: keys, Pace: pace,
 		CopyTimeout: time.Minute, // a busy disk syncs late
+		IsCopy:      s.isCopy.Load,
 	})
 	n.queue = queue.New(queue.Config{
 		Node: n, Outbox: kept, Clock: clock.System{}, Log: slog.New(slog.DiscardHandler), Origin: n.file.Incarnation(), Peers: n, Mirror: n.mirror,
@@ -329,9 +333,18 @@ func TestRestoredClusterDecidesOldCopies(t *testing.T) {
 	site.cluster = attendance.ClusterID{8}
 	b := site.start(t, "b", r)
 	b.awaitRedis(true)
+	site.isCopy.Store(true)
 	site.mu.Lock()
-	site.former = []attendance.ClusterID{old.cluster}
+	site.former = []attendance.ClusterID{old.cluster, {9}} // this Redis has no queue of the second
 	site.mu.Unlock()
+	if tasks, _, err := b.mirror.Tasks(); err != nil || tasks != (Tasks{}) || len(b.mirror.clusters()) != 1 {
+		t.Fatalf("a copy reaches for the check-ins of the school: %+v, %v", tasks, err)
+	}
+
+	site.isCopy.Store(false)
+	if _, _, err := b.mirror.Tasks(); err != nil {
+		t.Errorf("tasks after a restore: %v", err)
+	}
 	redistest.Await(t, "the new cluster has decided", func() bool { return site.decisions(1, "k") == 1 })
 }
 

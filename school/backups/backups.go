@@ -1,5 +1,5 @@
-// Package backups performs the actions of administrators on the nightly backups, and hands out the recovery sheet.
-// Each action is written to the audit log first.
+// Package backups performs the actions of administrators on the nightly backups, hands out the recovery sheet, and
+// keeps a restored copy quiet ([Restore]). Each action is written to the audit log first.
 package backups
 
 import (
@@ -151,6 +151,12 @@ func (b *Backups) Choose(ctx context.Context, c *access.Caller, node, dir string
 	if attendance.CheckText("dir", dir, maxPath) != nil {
 		return backup.ErrFolder
 	}
+	// The folder may have the school's files, among which those of a copy would seem the newest.
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return RefuseCopy(s.ReadTx) })
+	if err != nil {
+		return err
+	}
+
 	choice := attendance.Audit{Action: "backup.folder", Subject: node, Note: dir}
 	if _, err := c.AuditChange(ctx, "", choice); err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"hadir/cluster"
 	"hadir/export/gateway"
 	"hadir/school/access"
+	"hadir/school/backups"
 	"hadir/school/items"
 	"hadir/school/problem"
 )
@@ -22,6 +23,9 @@ func Try(
 	var s Settings
 	var school string
 	if _, err := c.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
+		if err := backups.RefuseCopy(tx.ReadTx); err != nil {
+			return err
+		}
 		school = tx.Params().School
 		s, err = Read(tx.ReadTx, keys)
 		return err

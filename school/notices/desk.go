@@ -12,6 +12,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/school/access"
+	"hadir/school/backups"
 	"hadir/school/guardians"
 	"hadir/school/input"
 	"hadir/school/messages"
@@ -245,6 +246,11 @@ func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (chan
 func (d Decision) pending(ctx context.Context, c *access.Caller, seq uint64) (pending []store.Notice, err error) {
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		pending = nil
+		if !d.Discard {
+			if err := backups.RefuseCopy(s.ReadTx); err != nil {
+				return err
+			}
+		}
 		for _, id := range d.IDs {
 			n, err := s.Notice(id)
 			if err != nil {

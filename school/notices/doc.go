@@ -23,6 +23,8 @@
 //   - A claim that has passed the hold proves that all queues were empty. A node that leaves later holds no message
 //     that was due before it.
 //   - A retraction follows only a message that may have arrived, has no hold, and goes first after 15 seconds.
+//   - A restored copy neither creates nor sends notices. Its confirmation ends the releases of the backup, and holds
+//     the sessions that have opened.
 //   - Logs have the ids of notices, and neither phone numbers nor texts.
 //
 // # Trade-offs

@@ -14,7 +14,7 @@ type Reason string
 
 // The reasons.
 const (
-	Off          Reason = "off"           // messages are switched off, or their settings are unreadable
+	Off          Reason = "off"           // messages are switched off, the settings are unreadable, or this is a copy
 	NoLeader     Reason = "no_leader"     // or the leader cannot prove yet that it knows all queues
 	NodeAway     Reason = "node_away"     // with Name
 	Queued       Reason = "queued"        // check-ins wait in the queue of a node, or in Redis

@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/school/backups"
 	"hadir/school/incomplete"
+	"hadir/school/items"
 )
 
 // TestHoldEndsWithItsReason has pupil 1 of class 1 and pupil 11 of class 2 absent.
@@ -162,6 +164,51 @@ func TestRestoreHoldsTheSessionsThatHadOpened(t *testing.T) {
 		s.runUntil("08:01")
 		s.wantStates("1 absent " + want)
 	}
+}
+
+func (s *school) confirmCopy() {
+	put, err := items.Plain[bool](backups.ConfirmedItem).Put(true)
+	s.must(err)
+	s.do(put)
+}
+
+func TestCopySendsNothingAndItsConfirmationHoldsWhatMayBeOutdated(t *testing.T) {
+	for confirmedAt, want := range map[string]string{"08:20": "restored", "15:00": "expired"} {
+		s := newSchool(t)
+		s.morning(3)
+		s.runUntil("08:01")
+		s.wantTaken("p3 absent")
+
+		// The backup has a released message, and the reason for a retraction.
+		s.reasons = incomplete.Queued
+		s.correct(1, attendance.Absent)
+		s.runUntil("08:02")
+		s.decide(Decision{})
+		s.correct(3, attendance.Present)
+		s.must(s.state.Update(backups.MarkCopy))
+		s.reasons = 0
+		s.elect(1)
+		s.runUntil("08:10")
+		s.wantTaken()
+		s.wantStates("1 absent off", "3 absent sent")
+
+		s.jump(confirmedAt)
+		s.confirmCopy()
+		s.runFor(10 * time.Minute)
+		s.wantTaken("p3 is recorded as present")
+		s.wantStates("1 absent "+want, "3 absent sent", "3 retraction sent")
+	}
+}
+
+func TestCopyThatIsConfirmedBeforeSchoolSendsAsUsual(t *testing.T) {
+	s := newSchool(t)
+	s.must(s.state.Update(backups.MarkCopy))
+	s.jump("03:00")
+	s.runUntil("03:01")
+	s.confirmCopy()
+	s.morning(1)
+	s.runUntil("08:01")
+	s.wantTaken("p1 absent")
 }
 
 func TestReleaseCoversOnlyWhatWasHeldAndTheLetterIsJudgedAgain(t *testing.T) {

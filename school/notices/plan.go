@@ -34,13 +34,16 @@ type view struct {
 	now       attendance.Millis
 	today     attendance.Day
 	registers map[attendance.Day]*store.Register
+	confirmed uint64 // seq at which a restored copy became the school; 0 for none
 }
 
 // newView never judges before the replicated clock, so a leader with a slow clock takes no cut-off back.
 func newView(tx *store.ReadTx, settings messages.Settings, now attendance.Millis) *view {
 	now = max(now, tx.Meta().Clock)
 	today, _ := tx.Params().Zone.Day(now)
-	return &view{tx, settings, now, today, make(map[attendance.Day]*store.Register)}
+	return &view{
+		ReadTx: tx, settings: settings, now: now, today: today, registers: make(map[attendance.Day]*store.Register),
+	}
 }
 
 func (v *view) register(day attendance.Day) (*store.Register, error) {
@@ -164,6 +167,8 @@ type plan struct {
 	phones   []attendance.PhoneNumber
 	notices  []store.Notice
 	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
+
+	confirmed uint64 // as in view
 }
 
 func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
@@ -171,6 +176,7 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 	phones, errPhones := phonesOf(v.ReadTx, pupil)
 	notices, err := v.NoticesOf(pupil, day)
 	p := plan{letters: l, now: v.now, lateness: v.settings.Lateness, phones: phones, notices: notices}
+	p.confirmed = v.confirmed
 	return p, errors.Join(errLetters, errPhones, err)
 }
 
@@ -257,14 +263,16 @@ func (p plan) changes(touched attendance.Millis) (changed []store.Notice) {
 
 // revised returns a notice as it should be now. One without a state does not exist yet.
 func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
-	switch n.State {
-	case attendance.NoticeSent, attendance.NoticeDiscarded:
+	isLeased := n.State == attendance.NoticeSending && p.now < n.At+lease
+	if isLeased || n.State == attendance.NoticeSent || n.State == attendance.NoticeDiscarded {
 		return n
-	case attendance.NoticeSending:
-		if p.now >= n.At+lease {
-			return afterAttempt(n, &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer})
-		}
-		return n
+	}
+	// After a release in the backup, the old server may have sent the message, or seen the pupil arrive.
+	if n.State.IsOpen() && n.Seq < p.confirmed {
+		n.Released = false
+	}
+	if n.State == attendance.NoticeSending {
+		return afterAttempt(n, &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer})
 	}
 
 	isCalledFor := p.callsFor(n.NoticeKey)

@@ -18,6 +18,7 @@ import (
 	"hadir/internal/clock"
 	"hadir/school/access"
 	"hadir/school/access/activity"
+	"hadir/school/backups"
 	"hadir/school/items"
 	"hadir/school/messages"
 	"hadir/store"
@@ -63,6 +64,7 @@ type Sender struct {
 // shift is the memory of a leader, for one term and one version of the settings.
 type shift struct {
 	term, version uint64
+	restore       backups.Restore
 	settings      messages.Settings
 	watcher
 	bundles map[uint64]bundle
@@ -150,13 +152,20 @@ func (s *Sender) leads() (term uint64, leads bool) {
 }
 
 func (s *Sender) view(tx *store.ReadTx) *view {
-	return newView(tx, s.shift.settings, attendance.MillisOf(s.cfg.Clock.Now()))
+	v := newView(tx, s.shift.settings, attendance.MillisOf(s.cfg.Clock.Now()))
+	v.confirmed = s.shift.restore.Confirmed
+	return v
 }
 
-// beginShift starts afresh in a new term, and with new settings. Unreadable settings switch the messages off.
+// beginShift starts afresh in a new term, with new settings, and when a copy becomes the school. Messages are off in a
+// restored copy, and with unreadable settings.
 func (s *Sender) beginShift(tx *store.ReadTx, term uint64) error {
 	version := tx.ItemVersion(messages.Item(s.cfg.Keys).Name())
-	if s.shift != nil && s.shift.term == term && s.shift.version == version {
+	restore, err := backups.ReadRestore(tx)
+	if err != nil {
+		return err
+	}
+	if s.shift != nil && s.shift.term == term && s.shift.version == version && s.shift.restore == restore {
 		return nil
 	}
 	settings, err := messages.Read(tx, s.cfg.Keys)
@@ -165,7 +174,10 @@ func (s *Sender) beginShift(tx *store.ReadTx, term uint64) error {
 	} else if err != nil {
 		return err
 	}
-	s.shift = &shift{term: term, version: version, settings: settings, bundles: make(map[uint64]bundle)}
+	settings.Enabled = settings.Enabled && !restore.IsCopy
+	s.shift = &shift{
+		term: term, version: version, restore: restore, settings: settings, bundles: make(map[uint64]bundle),
+	}
 	return nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/school/backups"
 	"hadir/store"
 )
 
@@ -34,7 +35,7 @@ type watcher struct {
 
 	touched  map[uint64]attendance.Millis // last arrival, note or correction of each pupil
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
-	restored attendance.Millis            // time of the last restore or recovery, if it is recent
+	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
 	drained  attendance.Millis            // no node has a check-in from before it in its queue
 	tallies  map[sitting]tally            // valid as of seq
 
@@ -100,6 +101,9 @@ func (w *watcher) note(e attendance.Event) {
 		w.dirty[d.User.ID] = true
 	case attendance.AuditNote:
 		w.restored = max(w.restored, restoredAt(d))
+		if d.Action == attendance.ItemSetAction && d.Subject == backups.ConfirmedItem {
+			w.restored = max(w.restored, e.At) // the old server may have run until then
+		}
 		return
 	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion, attendance.ParamsChange,
 		attendance.ClockChange:

@@ -41,6 +41,13 @@ func (p *pc) records() string {
 	return fmt.Sprint(list.Items)
 }
 
+// confirmCopy checks that a restored PC is a copy, and makes it the school. The administrator is signed in.
+func (p *pc) confirmCopy() {
+	p.t.Helper()
+	p.want(p.open("/admin"), "This is a copy")
+	p.want(p.submit("/admin/restored"), "Go on with the list")
+}
+
 func TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes(t *testing.T) {
 	slots.SkipUnlessLong(t)
 	t.Parallel()
@@ -61,6 +68,7 @@ func TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes(t *testing.T) {
 		if got := pc.records(); got != want {
 			t.Fatalf("after a crash at %q: %s, want %s", crashAt, got, want)
 		}
+		pc.confirmCopy()
 		file = pc.nightlyFile()
 		pc.proc.Kill()
 	}
@@ -94,6 +102,7 @@ func TestSetupRestoresABackupOfARelease(t *testing.T) {
 			if got := pc.records(); got != want {
 				t.Errorf("records: %s, want %s", got, want)
 			}
+			pc.confirmCopy()
 			pc.nightlyFile()
 		})
 	}

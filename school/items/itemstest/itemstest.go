@@ -41,6 +41,12 @@ func New(t testing.TB) *items.System {
 	return &items.System{Node: n, Clock: clock.System{}, Rand: rand.Reader, Keys: keys}
 }
 
+// Update changes the state of a writer from New without a command, as a restore does.
+func Update(s *items.System, f func(*store.Tx) error) error {
+	n, _ := s.Node.(*node)
+	return n.state.Update(f)
+}
+
 type node struct {
 	state   *store.State
 	machine *fsm.Machine

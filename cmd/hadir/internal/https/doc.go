@@ -11,7 +11,7 @@
 // Its certificate is an item, too, and is served to clients that ask for that name. All other clients get the node's
 // own, so a domain that fails locks no administrator out. A node orders only after it has set [domain.OrderItem] by
 // compare and set. That lock ends by itself, in case the node dies. Failed orders are repeated with growing pauses,
-// which stay within the limits of public authorities.
+// which stay within the limits of public authorities. A restored copy orders nothing, and changes no DNS record.
 //
 // # Trade-offs
 //

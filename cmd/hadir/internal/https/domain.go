@@ -12,6 +12,7 @@ import (
 
 	"hadir/cmd/hadir/internal/acme"
 	"hadir/internal/clock"
+	"hadir/school/backups"
 	"hadir/school/domain"
 	"hadir/school/items"
 	"hadir/store"
@@ -43,6 +44,7 @@ type shared struct {
 	certificate                  ordered
 	order                        domain.Order
 	settingsVersion, lockVersion uint64
+	isCopy                       bool
 }
 
 func (m *Manager) certificateItem() items.Of[ordered] {
@@ -54,10 +56,11 @@ func (m *Manager) readDomain(
 	ctx context.Context, view func(context.Context, func(*store.ReadTx) error) error,
 ) (d shared, err error) {
 	err = view(ctx, func(tx *store.ReadTx) error {
-		var errs [3]error
+		var errs [4]error
 		d.settings, d.settingsVersion, errs[0] = domain.SettingsItem(m.Items.Keys).Get(tx)
 		d.certificate, _, errs[1] = m.certificateItem().Get(tx)
 		d.order, d.lockVersion, errs[2] = domain.OrderItem.Get(tx)
+		d.isCopy, errs[3] = backups.IsCopy(tx)
 		return errors.Join(slices.DeleteFunc(errs[:], func(e error) bool { return errors.Is(e, items.ErrSealed) })...)
 	})
 	return d, err
@@ -69,7 +72,7 @@ func (d shared) isDue(node string, now time.Time) bool {
 	// A time further ahead than any pause was written by a wrong clock.
 	waits := now.Before(last.Next) && last.Next.Sub(now) <= maxPause
 	switch {
-	case d.settings.Domain == "":
+	case d.settings.Domain == "", d.isCopy:
 		return false
 	case c.Domain == d.settings.Domain && c.Directory == d.settings.Directory && !c.NeedsRenewal(now):
 		return false
@@ -91,6 +94,10 @@ func (m *Manager) orderByACME(ctx context.Context, s domain.Settings) ([]byte, e
 		}
 	}
 	return m.client(s).Order(ctx)
+}
+
+func (m *Manager) pointDuckDNS(ctx context.Context, s domain.Settings, ip string) error {
+	return m.client(s).PointDuckDNS(ctx, ip)
 }
 
 // orderIfDue gets a certificate for the domain, unless it has a good one, or another node orders.
@@ -234,19 +241,21 @@ func (m *Manager) TLS() *tls.Config {
 // finding is the result of checkName.
 type finding struct {
 	settings uint64 // their version
+	isCopy   bool
 	at       time.Time
 	astray   *domain.Astray
 }
 
 // checkName finds out whether the domain leads to a running node. With DNS-01 an order succeeds wherever it leads.
-// The leader corrects a domain of DuckDNS.
+// The leader corrects a domain of DuckDNS, except in a restored copy.
 func (m *Manager) checkName(ctx context.Context) error {
 	d, err := m.readDomain(ctx, m.Items.ViewLocal)
 	last, now := m.astray.Load(), m.Items.Clock.Now()
-	if err != nil || last != nil && last.settings == d.settingsVersion && now.Sub(last.at) < nameInterval {
+	isSame := last != nil && last.settings == d.settingsVersion && last.isCopy == d.isCopy
+	if err != nil || isSame && now.Sub(last.at) < nameInterval {
 		return err
 	}
-	f := &finding{settings: d.settingsVersion, at: now}
+	f := &finding{settings: d.settingsVersion, isCopy: d.isCopy, at: now}
 	defer m.astray.Store(f)
 	if s := d.settings; s.Domain == "" || s.Method == domain.HTTP || s.IsReserved() {
 		return nil
@@ -268,8 +277,8 @@ func (m *Manager) checkName(ctx context.Context) error {
 		return nil
 	}
 	f.astray = &domain.Astray{Found: found, Want: own[0]}
-	if d.settings.Method == domain.DuckDNS && leads && net.ParseIP(own[0]) != nil {
-		return m.client(d.settings).PointDuckDNS(ctx, own[0])
+	if d.settings.Method == domain.DuckDNS && leads && !d.isCopy && net.ParseIP(own[0]) != nil {
+		return m.point(ctx, d.settings, own[0])
 	}
 	return nil
 }

@@ -18,9 +18,11 @@ import (
 	"testing"
 	"time"
 
+	"hadir/attendance"
 	"hadir/cmd/hadir/internal/acme"
 	"hadir/cmd/hadir/internal/devcert"
 	"hadir/internal/clock/clocktest"
+	"hadir/school/backups"
 	"hadir/school/domain"
 	"hadir/school/items"
 	"hadir/school/items/itemstest"
@@ -256,6 +258,34 @@ func TestTakenPortAndStrayNameAreReported(t *testing.T) {
 	s.clock.Advance(nameInterval)
 	if s.step(a); a.Served().Ports != nil || a.Served().Astray != nil {
 		t.Errorf("%v, %v", a.Served().Ports, a.Served().Astray)
+	}
+}
+
+func TestCopyLeavesTheDomainAloneUntilItIsConfirmed(t *testing.T) {
+	s := newSchool(t)
+	write := func(put attendance.PutItem, err error) {
+		s.check(err)
+		_, err = s.system.Write(t.Context(), put)
+		s.check(err)
+	}
+	write(domain.SettingsItem(s.system.Keys).Put(domain.Settings{Domain: name, Method: domain.DuckDNS}))
+	s.check(itemstest.Update(s.system, backups.MarkCopy))
+	s.found = []string{"10.0.0.2"}
+	a := s.node("10.0.0.1", t.TempDir())
+	a.Members = func() ([]string, bool) { return nil, true }
+	a.point = func(_ context.Context, _ domain.Settings, ip string) error {
+		s.found = []string{ip}
+		return nil
+	}
+
+	s.step(a)
+	if s.orders != 0 || s.found[0] != "10.0.0.2" {
+		t.Fatalf("the copy has made %d orders, and the name leads to %s", s.orders, s.found)
+	}
+	write(items.Plain[bool](backups.ConfirmedItem).Put(true))
+	s.step(a)
+	if s.orders != 1 || s.found[0] != "10.0.0.1" {
+		t.Errorf("the school has made %d orders, and the name leads to %s", s.orders, s.found)
 	}
 }
 

@@ -56,8 +56,9 @@ type Manager struct {
 	isReady func()
 	wake    [2]chan struct{} // of the loops of Run
 
-	// order is orderByACME, except in tests.
+	// These are orderByACME and pointDuckDNS, except in tests.
 	order func(context.Context, domain.Settings) ([]byte, error)
+	point func(ctx context.Context, s domain.Settings, ip string) error
 
 	// Only refresh uses these.
 	school       cached[*devcert.School]
@@ -84,7 +85,7 @@ func New(c Config) (*Manager, error) {
 	m := &Manager{Config: c, ready: make(chan struct{}), extra: make(map[int]net.Listener)}
 	m.isReady = sync.OnceFunc(func() { close(m.ready) })
 	m.wake = [2]chan struct{}{make(chan struct{}, 1), make(chan struct{}, 1)}
-	m.order = m.orderByACME
+	m.order, m.point = m.orderByACME, m.pointDuckDNS
 	own, err := m.firstCertificate()
 	m.current.Store(&state{Served: domain.Served{Managed: true}, own: own, port: c.Addr.Port})
 	return m, err

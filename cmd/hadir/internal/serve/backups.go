@@ -3,6 +3,7 @@ package serve
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -49,8 +50,10 @@ func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.
 	config := n.backupConfig(keys[0])
 	config.Cluster = n.node
 	config.Nightly = func(tx *store.ReadTx) (bool, error) {
+		// The files of a copy would have old data under new dates, and the next restore would take them for the newest.
+		isCopy, errCopy := backups.IsCopy(tx)
 		on, err := b.Nightly(tx)
-		return on && founded(tx), err
+		return on && !isCopy && founded(tx), errors.Join(errCopy, err)
 	}
 	var err error
 	n.keeper, err = backup.New(config)

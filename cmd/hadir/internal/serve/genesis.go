@@ -11,6 +11,7 @@ import (
 	"hadir/cmd/hadir/internal/choices"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/school/access"
+	"hadir/school/backups"
 	"hadir/school/facts"
 	"hadir/school/items"
 	"hadir/school/messages"
@@ -102,6 +103,14 @@ func (g *genesis) renew() ([]attendance.Command, error) {
 		out = append(out, attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: g.node, Body: body})
 	}
 	return out, nil
+}
+
+// mark makes the backup of the setup a copy, in the same step as its restore. A backup from the API is the school.
+func (g *genesis) mark(tx *store.Tx) error {
+	if g.school == nil || !g.school.Restore {
+		return nil
+	}
+	return backups.MarkCopy(tx)
 }
 
 func (g *genesis) add(to []cluster.Dated, key string, body attendance.Body) []cluster.Dated {

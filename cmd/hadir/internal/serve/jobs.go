@@ -7,12 +7,15 @@ import (
 
 	"hadir/export/webhook"
 	"hadir/jobs"
+	"hadir/school/backups"
 )
 
 // newJobs creates the jobs and webhooks of this node. runJobs runs them.
 func (n *running) newJobs(keys [][]byte) {
 	n.jobs = jobs.New(jobs.Config{Peers: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, Keys: keys, Redis: n.redis})
-	n.webhooks = webhook.New(webhook.Config{Cluster: n.node, Clock: n.clock, Log: n.log, Hooks: n.hooks, Defer: n.startDelivery})
+	n.webhooks = webhook.New(webhook.Config{
+		Cluster: n.node, Clock: n.clock, Log: n.log, Hooks: n.hooks, Defer: n.startDelivery, IsCopy: backups.IsCopy,
+	})
 }
 
 // runJobs runs jobs, webhooks, notices and the cache until stopJobs is called.

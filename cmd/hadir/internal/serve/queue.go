@@ -58,6 +58,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 		n.redis = redis.New(redis.Config{Options: n.settings.redis, Node: n.node, Clock: n.clock, Log: n.log})
 		n.mirror = mirror.New(mirror.Config{
 			Redis: n.redis, Node: n.node, Clock: n.clock, Log: n.log, Origin: own.Incarnation(), Keys: keys,
+			IsCopy: n.isCopy,
 		})
 		config.Mirror = n.mirror
 		n.cache = cache.New(cache.Config{Redis: n.redis, Clock: n.clock, Rand: rand.Reader, Log: n.log, Keys: keys})

@@ -11,6 +11,7 @@ import (
 
 	"hadir/cluster"
 	"hadir/cmd/hadir/internal/choices"
+	"hadir/school/backups"
 	"hadir/store"
 )
 
@@ -62,6 +63,15 @@ func (n *running) restoreFile(ctx context.Context, path string) error {
 		return err
 	}
 	return n.readAsLeader(ctx, read)
+}
+
+// isCopy implements mirror.Config.IsCopy. A state that cannot be read counts as a copy.
+func (n *running) isCopy() bool {
+	err := n.items.ViewLocal(context.Background(), backups.RefuseCopy)
+	if err != nil && !errors.Is(err, backups.ErrCopy) {
+		n.log.Debug("cannot read whether this is a restored copy", "error", err)
+	}
+	return err != nil
 }
 
 // readAsLeader reads everything that the only node of a cluster has decided, once it leads.
