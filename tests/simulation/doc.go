@@ -4,7 +4,8 @@
 //
 // A seed selects a plan (plan_test.go). While clients send check-ins, cards, lines, claims, facts and strong reads
 // (workload_test.go), its steps inject faults (faults_test.go), administer the cluster (operations_test.go) and force
-// rare states (stories_test.go). Every run passes a midnight that deletes a school year and a day of coordinates.
+// rare states (stories_test.go, addresses_test.go). Every run passes a midnight that deletes a school year and a day of
+// coordinates.
 //
 // # Checks
 //

@@ -34,12 +34,13 @@ type network struct {
 	listeners map[string]*listener // by host
 	conns     map[*conn]bool
 	rumours   map[*endpoint]*rumour
+	leases    leases
 }
 
 func newNetwork(random *rand.Rand) *network {
 	return &network{
 		rand: random, links: map[string]link{}, listeners: map[string]*listener{}, conns: map[*conn]bool{},
-		rumours: map[*endpoint]*rumour{},
+		rumours: map[*endpoint]*rumour{}, leases: leases{},
 	}
 }
 
@@ -120,13 +121,14 @@ func (e *endpoint) Listen(context.Context, string) (net.Listener, error) {
 
 func (e *endpoint) Dial(ctx context.Context, addr string) (net.Conn, error) {
 	const repeatSYN = time.Second
-	host, _, err := net.SplitHostPort(addr)
+	ip, _, err := net.SplitHostPort(addr)
 	if err != nil {
 		return nil, err
 	}
 	for {
 		e.mu.Lock()
-		connects, wait := e.connects(e.host, host), e.latency(e.host, host)+e.latency(host, e.host)
+		host, used := e.leases.hostAt(ip)
+		connects, wait := used && e.connects(e.host, host), e.latency(e.host, host)+e.latency(host, e.host)
 		e.mu.Unlock()
 		if !connects {
 			wait = repeatSYN

@@ -221,7 +221,7 @@ func (p *process) run() {
 
 func (p *process) config(log *slog.Logger) cluster.Config {
 	m, w := p.machine, p.machine.world
-	addr := address(m.name).String()
+	addr := m.address().String()
 	return cluster.Config{
 		Name: m.name, DataDir: p.dir, PeerAddr: addr, PeerAdvertise: addr, Keys: transport.DevelopmentKeys(),
 		Join: []string{"others"}, BootstrapExpect: w.plan.nodes, Snapshots: w.plan.snapshots,

@@ -38,6 +38,8 @@ var stories = []story{
 	{"a dismissed administrator writes through a node that is behind", writeAfterDismissal},
 	{"all clocks run ahead and are set back", clocksAhead},
 	{"all machines lose power", blackout},
+	{"two machines get new addresses, one while it runs", newLeases},
+	{"all machines get new addresses", newRouter},
 }
 
 func (s story) String() string { return s.name }
