@@ -235,6 +235,7 @@ func (in *Inspection) readLog(path string) (err error) {
 	if l.VotedTerm, l.VotedFor, err = raftlog.ReadVote(logs); err != nil {
 		return err
 	}
+	l.VotedFor = transport.SplitRoute(l.VotedFor).Addr
 	return in.readEntries(logs)
 }
 

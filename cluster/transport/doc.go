@@ -30,7 +30,7 @@
 //     node at an old address does not inherit them. An RPC method that a later raft version adds fails until
 //     it is routed here, because its address has no id. The joined form stays inside the process: EncodePeer
 //     and LocalAddr return plain host:port. A table from address to id would have a race when two ids share
-//     one address, as after a disk was wiped.
+//     one address, as after a disk was wiped. A vote is stored in the joined form, so those two cannot both get it.
 //   - Heartbeats run through raft's main loop, see [RaftTransport.SetHeartbeatHandler].
 //   - A former leader sends nothing once it knows a later term (resign.go).
 //   - Abandoned snapshot transfers hold raft's main loop for one stallTimeout, however many there are (inbound.go).

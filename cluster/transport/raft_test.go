@@ -455,3 +455,30 @@ func TestRaftCloseEndsSnapshotReader(t *testing.T) {
 		t.Error("no error")
 	}
 }
+
+// TestOneVoteForTwoServersOfOneAddress has two candidates that began at the same address, as when a router has given
+// that of a running server to another one.
+func TestOneVoteForTwoServersOfOneAddress(t *testing.T) {
+	keys := mustKeys(t, testKeys(t, 1)...)
+	addrs := reserve(t, 3)
+	var servers []raft.Server
+	for i, id := range []raft.ServerID{"voter.x", "first.x", "second.x"} {
+		servers = append(servers, raft.Server{ID: id, Address: raft.ServerAddress(addrs[i])})
+	}
+	startRaft(t, keys, "voter.x", servers, addrs[0])
+	trans := mustRaftTransport(t, startNode(t, keys, "sender.x"), addressBook{})
+
+	for _, id := range []raft.ServerID{"first.x", "second.x", "first.x"} {
+		header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(id)}
+		header.Addr = trans.EncodePeer(id, servers[1].Address)
+		req := raft.RequestVoteRequest{RPCHeader: header, Term: 9, LastLogIndex: 1, LastLogTerm: 1}
+		var resp raft.RequestVoteResponse
+		err := trans.RequestVote(servers[0].ID, servers[0].Address, &req, &resp)
+		if err != nil || resp.Granted != (id == "first.x") {
+			t.Errorf("%s: granted %t, error %v", id, resp.Granted, err)
+		}
+	}
+	if got := trans.DecodePeer([]byte(route("first.x", servers[1].Address))); got != servers[1].Address {
+		t.Errorf("raft would compare %q with the address of its leader", got)
+	}
+}

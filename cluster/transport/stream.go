@@ -48,8 +48,7 @@ func (s *streamLayer) Accept() (net.Conn, error) {
 
 // Dial connects to an address that route returned.
 func (s *streamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
-	addr, id, _ := strings.Cut(string(address), "/")
-	conn, err := s.l.Dial(s.life, ProtocolRaft, Target{ID: id, Addr: addr}, timeout)
+	conn, err := s.l.Dial(s.life, ProtocolRaft, SplitRoute(string(address)), timeout)
 	if err != nil {
 		return nil, &dialError{err}
 	}
@@ -72,6 +71,12 @@ func (s *streamLayer) Close() error {
 // route joins an address and the server id that is expected there.
 func route(id raft.ServerID, addr raft.ServerAddress) raft.ServerAddress {
 	return addr + "/" + raft.ServerAddress(id)
+}
+
+// SplitRoute returns the address and the server id in a joined form, such as a stored vote. A plain address has no id.
+func SplitRoute(joined string) Target {
+	addr, id, _ := strings.Cut(joined, "/")
+	return Target{ID: id, Addr: addr}
 }
 
 // dialError marks an error before a connection existed, as opposed to the failure of a pooled one.
