@@ -183,10 +183,14 @@ func (r *replica) appliedConfiguration() (c configuration, err error) {
 // admitServer makes a fresh node a non-voter, if necessary in place of the server that it was
 // with its old disk.
 func (n *Node) admitServer(ctx context.Context, c configuration, id string, a application) error {
+	addr, err := c.distinctAddress(id, a.addr)
+	if err != nil {
+		return err
+	}
 	if s, known := c.find(id); known && s.Suffrage == raft.Voter {
 		return &refusal{"this server is a voter that has lost its log and with it its votes: move its data directory away and " +
 			"start this node as a new one"}
-	} else if known && string(s.Address) == a.addr {
+	} else if known && s.Address == addr {
 		return nil // it asks again: the response was lost, or its power
 	}
 	if level := n.level(); a.level < level {
@@ -203,7 +207,7 @@ func (n *Node) admitServer(ctx context.Context, c configuration, id string, a ap
 		}
 		act, previous = "replaced", index
 	}
-	err := n.awaitChange(n.raft.AddNonvoter(raft.ServerID(id), raft.ServerAddress(a.addr), previous, changeTimeout))
+	err = n.awaitChange(n.raft.AddNonvoter(raft.ServerID(id), addr, previous, changeTimeout))
 	if err != nil {
 		return err
 	}

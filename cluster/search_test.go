@@ -167,3 +167,30 @@ func TestRunningNodeAnnouncesItsNewAddresses(t *testing.T) {
 		})
 	}
 }
+
+func TestNewServerIsAdmittedAtTheAddressOfAnAbsentOne(t *testing.T) {
+	t.Parallel()
+	needLoopbackNetwork(t)
+	g := newGroup(t, 3, oneFounder, func(_ int, c *Config) { c.Stabilization = waitLimit })
+	g.start(0)
+	g.start(1)
+	g.await("the second server has a log", g.nodes[1].settled.Load)
+	g.stop(1)
+
+	g.configs[2].PeerAddr = g.configs[1].PeerAddr
+	g.start(2)
+	g.await("the new server has a log", g.nodes[2].settled.Load)
+	if c := g.nodes[0].mustConfiguration(t); len(c.servers) != 3 {
+		t.Fatalf("members are %+v", c.servers)
+	}
+	for _, s := range g.nodes[0].mustConfiguration(t).servers {
+		if string(s.ID) == g.nodes[2].self &&
+			!g.nodes[0].reaches(g.ctx(), transport.Target{ID: string(s.ID), Addr: string(s.Address)}) {
+			t.Errorf("the new server does not answer at %s", s.Address)
+		}
+	}
+
+	g.setHost(1, "127.0.0.2")
+	g.start(1)
+	g.awaitReunion("back")
+}

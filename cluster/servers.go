@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"fmt"
+	"net"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
@@ -47,6 +49,24 @@ func (c configuration) predecessor(id string) (raft.Server, bool) {
 		}
 	}
 	return raft.Server{}, false
+}
+
+// distinctAddress returns the address under which a server can be added, in place of its predecessor if it has one.
+// raft refuses two servers with the same text as their address, but a router gives that of a server that is off, or has
+// moved, to another machine. Zeros before the port make the text differ, and every version dials it as the same port.
+func (c configuration) distinctAddress(id, addr string) (raft.ServerAddress, error) {
+	host, port, err := net.SplitHostPort(addr)
+	if err != nil {
+		return "", fmt.Errorf("check --peer-advertise: %w", err)
+	}
+	hasAddr := func(s raft.Server) bool {
+		return string(s.Address) == addr && transport.NodeName(string(s.ID)) != transport.NodeName(id)
+	}
+	for slices.ContainsFunc(c.servers, hasAddr) {
+		port = "0" + port
+		addr = net.JoinHostPort(host, port)
+	}
+	return raft.ServerAddress(addr), nil
 }
 
 func (c configuration) voters() int {
