@@ -113,6 +113,15 @@ func (n *Node) meet(ctx context.Context, addr string) (id string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, meetTimeout)
 	defer cancel()
 	peer, raw, err := n.listener.CallAt(ctx, addr, methodMeet, encodeSections([]byte(n.listener.Addr().String())))
+	refusal, hasPeer := errors.AsType[*transport.RefusedError](err)
+	if hasPeer && refusal.Remote {
+		peer = refusal.Peer
+	}
+	// This includes a server that is older or refuses this node. The probes must go there, and they act on a refusal.
+	if peer.ID != n.self && peer.ClusterID == n.clusterID().String() {
+		n.book.put(transport.Target{ID: peer.ID, Addr: addr})
+	}
+
 	remote, refused := errors.AsType[*rpc.RemoteError](err)
 	switch {
 	case peer.ID == n.self:
@@ -129,7 +138,6 @@ func (n *Node) meet(ctx context.Context, addr string) (id string, err error) {
 		return "", err
 	}
 
-	n.book.put(transport.Target{ID: peer.ID, Addr: addr})
 	// The two reach each other without gossip, and the search repeats this.
 	if err := n.gossip.Join(string(sections[0])); err != nil {
 		n.log.Debug("cannot join the gossip of a member", "peer", peer.ID, "error", err)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"hadir/cluster/offline"
 	"hadir/cluster/transport"
 )
 
@@ -193,4 +194,22 @@ func TestNewServerIsAdmittedAtTheAddressOfAnAbsentOne(t *testing.T) {
 	g.setHost(1, "127.0.0.2")
 	g.start(1)
 	g.awaitReunion("back")
+}
+
+func TestStoredAddressDoesNotHideARecovery(t *testing.T) {
+	t.Parallel()
+	needLoopbackNetwork(t)
+	g := newGroup(t, 2)
+	g.startAll()
+	g.restartAt("127.0.0.2", "127.0.0.1")
+	g.awaitReunion("moved")
+	g.stop(0)
+	g.stop(1)
+	if _, err := offline.Recover(g.ctx(), recoverConfig(t, g.configs[0].DataDir)); err != nil {
+		t.Fatal(err)
+	}
+
+	g.restartAt("127.0.0.1", "127.0.0.1")
+	old := g.nodes[1]
+	g.await("the old node knows of it", func() bool { return old.leftBehind.Load() && old.Status().Excluded })
 }
