@@ -101,6 +101,18 @@ func InspectNode(path string) (info NodeInfo, err error) {
 	return info, err
 }
 
+// InspectAddresses is [Node.Addresses] for the node.db at path, which it does not change.
+func InspectAddresses(path string) (map[string]string, error) {
+	byID := make(map[string]string)
+	return byID, inspect(path, func(tx *bbolt.Tx) error {
+		identity := tx.Bucket(bucketIdentity)
+		if identity == nil {
+			return corrupt(path, "not a hadir node file")
+		}
+		return readAddresses(identity, byID)
+	})
+}
+
 // inspect runs f in a read transaction of a file that is opened for reading only.
 func inspect(path string, f func(*bbolt.Tx) error) error {
 	return guard(path, func() error {

@@ -226,11 +226,15 @@ func (n *Node) SetSeen(server string, generation uint64) error {
 // Addresses returns where each other server was last seen, by server id. The map is never nil.
 func (n *Node) Addresses() (map[string]string, error) {
 	byID := make(map[string]string)
-	raw, err := n.get(rowAddresses)
-	if err != nil || raw == nil {
-		return byID, err
+	return byID, n.db.View(func(tx *bbolt.Tx) error { return readAddresses(tx.Bucket(bucketIdentity), byID) })
+}
+
+func readAddresses(identity *bbolt.Bucket, byID map[string]string) error {
+	raw := identity.Get(rowAddresses)
+	if raw == nil {
+		return nil
 	}
-	return byID, json.Unmarshal(raw, &byID)
+	return json.Unmarshal(raw, &byID)
 }
 
 // SetAddresses stores, synced, what Addresses returns.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -9,15 +10,19 @@ import (
 	"io"
 	"net"
 	"os/user"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"hadir/cluster/datadir"
 	"hadir/cluster/offline"
+	"hadir/cluster/transport"
 	"hadir/cmd/hadir/internal/serve"
 	"hadir/internal/clock"
 	"hadir/internal/logs"
+	"hadir/store"
 )
 
 // recoverCmd makes the last remaining node a cluster of its own.
@@ -93,33 +98,46 @@ func (c *recoverCmd) confirm(ctx context.Context, proc *process, in offline.Insp
 // dialTimeout bounds a connection attempt to another node.
 const dialTimeout = time.Second
 
-// otherServers returns one line for each other member. If one accepts a connection, the cluster may
-// be alive.
+// otherServers returns a line for each address of each other member: where it was admitted, and where it was last
+// seen. If one accepts a connection, the cluster may be alive.
 func otherServers(ctx context.Context, in offline.Inspection) []string {
-	lines := make([]string, len(in.Configuration.Servers))
-	var wg sync.WaitGroup
-	for i, s := range in.Configuration.Servers {
-		if string(s.ID) == in.Server {
+	seen, err := store.InspectAddresses(filepath.Join(in.Dir, datadir.Node))
+	var others []transport.Target
+	for _, s := range in.Configuration.Servers {
+		id, admitted := string(s.ID), string(s.Address)
+		if id == in.Server {
 			continue
 		}
-		lines[i] = fmt.Sprintf("%s at %s", s.ID, s.Address)
-		wg.Go(func() {
-			dialer := net.Dialer{Timeout: dialTimeout}
-			conn, err := dialer.DialContext(ctx, "tcp", string(s.Address))
-			if err != nil {
-				lines[i] += ": does not answer"
-				return
-			}
-			conn.Close() //nolint:errcheck // nothing was sent
-			lines[i] += ": A PROGRAM ANSWERS AT THIS ADDRESS. If it is this node, the cluster may be alive: run hadir cluster status first"
-		})
+		for _, addr := range slices.Compact([]string{cmp.Or(seen[id], admitted), admitted}) {
+			others = append(others, transport.Target{ID: id, Addr: addr})
+		}
 	}
-	wg.Wait()
-	lines = slices.DeleteFunc(lines, func(line string) bool { return line == "" }) // this node
-	if len(lines) == 0 {
+	if len(others) == 0 {
 		return []string{"none"}
 	}
-	return lines
+
+	lines := make([]string, len(others))
+	var wg sync.WaitGroup
+	for i, to := range others {
+		wg.Go(func() { lines[i] = fmt.Sprintf("%s at %s: %s", to.ID, to.Addr, knock(ctx, to.Addr)) })
+	}
+	wg.Wait()
+	if err != nil { // a recovery does not need them
+		lines = append(lines, fmt.Sprintf("Their newer addresses cannot be read: %v", err))
+	}
+	return append(lines, "After a new router they may run at other addresses: look at the machines themselves.")
+}
+
+// knock returns in words whether an address accepts a connection.
+func knock(ctx context.Context, addr string) string {
+	dialer := net.Dialer{Timeout: dialTimeout}
+	conn, err := dialer.DialContext(ctx, "tcp", addr)
+	if err != nil {
+		return "does not answer"
+	}
+	conn.Close() //nolint:errcheck // nothing was sent
+	return "A PROGRAM ANSWERS AT THIS ADDRESS. If it is this node, the cluster may be alive: " +
+		"run hadir cluster status first"
 }
 
 // username returns the user who runs this program, for the audit trail.
