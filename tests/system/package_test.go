@@ -127,6 +127,11 @@ func TestPackageKeepsTheDataFromUpgradeToPurge(t *testing.T) {
 	}
 	wantText(t, m.run(install), "hadir runs with the data in /var/lib/hadir")
 	awaitAdmin(t, node)
+
+	// The only server of a school cannot be removed, so it needs --force.
+	again := strings.Replace(recipe(t, "Use a machine again", ""), "set-aside", "set-aside --force", 1)
+	wantText(t, m.run("systemctl stop hadir\n"+again), ":8088/setup?key=")
+	m.run("test -s /var/lib/hadir/set-aside-*/state.db")
 }
 
 // foundSchool completes the setup at a link without a browser.
