@@ -246,6 +246,7 @@ func examples() []example {
 			Reason: "kartu", Text: "hilang",
 		}},
 		LocationsErased: EventRange{3, 40},
+		RecordWithdrawn: reviewed,
 	}
 	named := DefaultParams()
 	named.School = "SMAN 1"
@@ -332,6 +333,7 @@ func exampleBodies() []Body {
 			Note:  Note{Dates: Dates{20647, 20648}, Code: OnDuty, State: Approved, Until: Bound{true, 600}},
 			Users: []uint64{7}, Groups: []uint64{4},
 		},
+		PutShift{Shift{3, 40, Span{1_764_000_000_000, 1_764_000_300_000}, -25_200_000, ShiftRunning}},
 	}
 }
 
@@ -357,7 +359,7 @@ func TestStoredBytesAreStable(t *testing.T) {
 	}
 	fmt.Fprintf(&out, "chain\t%s\n", chain)
 	for _, ex := range examples() {
-		if e, ok := ex.value.(Event); ok && e.Salt != (Salt{}) {
+		if e, ok := ex.value.(Event); ok && e.Salt != (Salt{}) && e.Type <= LocationsErased {
 			chain = Chain(chain, e.Encode())
 		}
 	}

@@ -9,7 +9,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command. A released level never changes: everything new until the next release shares the one after it.
-const Level uint32 = 14
+const Level uint32 = 15
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -128,6 +128,9 @@ type Command struct {
 
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
+	if _, ok := c.Body.(PutShift); ok {
+		return ClockLevel
+	}
 	if c.APIToken != 0 {
 		return APILevel
 	}

@@ -66,6 +66,7 @@ const (
 	FactUpdated     EventType = 32 // [Fact]
 	FactDeleted     EventType = 33 // [Fact]
 	LocationsErased EventType = 34 // [EventRange] whose coordinates have expired
+	RecordWithdrawn EventType = 35 // [Tap] the record Winner had a wrong time: see [Shift]
 )
 
 // String returns the name used in the API and in streams.
@@ -80,6 +81,9 @@ func ParseEventType(s string) (EventType, bool) { return parseName(eventNames, s
 // MakesRecord reports whether the event is an attendance record.
 func (t EventType) MakesRecord() bool { return t == TapAccepted || t == ReviewAccepted }
 
+// IsDuplicate reports whether the event is a check-in that was too close to a record.
+func (t EventType) IsDuplicate() bool { return t == TapDuplicate || t == ReviewDuplicate }
+
 var eventNames = map[EventType]string{
 	TapAccepted: "attendance.accepted", TapDuplicate: "attendance.duplicate", TapReview: "attendance.review",
 	TapRejected: "attendance.rejected", ReviewAccepted: "review.accepted", ReviewDuplicate: "review.duplicate",
@@ -92,7 +96,7 @@ var eventNames = map[EventType]string{
 	MembershipSet: "group.membership_set", Promoted: "group.promoted", PromotionUndone: "group.promotion_undone",
 	SignedOut: "user.signed_out", UserErased: "user.erased",
 	FactCreated: "fact.created", FactUpdated: "fact.updated", FactDeleted: "fact.deleted",
-	LocationsErased: "locations.erased",
+	LocationsErased: "locations.erased", RecordWithdrawn: "attendance.withdrawn",
 }
 
 // Detail is the content of an event besides its header. The set of implementations is closed.
@@ -295,7 +299,7 @@ func (e Event) Outcome(winner Record) Outcome {
 var checkInStatus = map[EventType]Status{
 	TapAccepted: AcceptedStatus, TapDuplicate: DuplicateStatus, TapReview: ReviewStatus, TapRejected: RejectedStatus,
 	ReviewAccepted: AcceptedStatus, ReviewDuplicate: DuplicateStatus, ReviewRejected: DoneStatus,
-	ClaimAccepted: DoneStatus, ClaimRejected: DoneStatus,
+	ClaimAccepted: DoneStatus, ClaimRejected: DoneStatus, RecordWithdrawn: DoneStatus,
 }
 
 func (e *Event) canon(c codec) {
@@ -342,6 +346,7 @@ var emptyDetails = map[EventType]Detail{
 	AuditNoted: AuditNote{}, CommandRefused: Refusal{},
 	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{}, SignedOut: SessionEnd{},
 	FactCreated: Fact{}, FactUpdated: Fact{}, FactDeleted: Fact{}, LocationsErased: EventRange{},
+	RecordWithdrawn: Tap{},
 }
 
 func (t Tap) canon(c codec) Detail {

@@ -170,7 +170,8 @@ func anyTap(t *rapid.T) Tap {
 
 func anyDetail(t *rapid.T, typ EventType) Detail {
 	switch typ {
-	case TapAccepted, TapDuplicate, TapReview, TapRejected, ReviewAccepted, ReviewDuplicate, ReviewRejected, ClaimAccepted, ClaimRejected:
+	case TapAccepted, TapDuplicate, TapReview, TapRejected, ReviewAccepted, ReviewDuplicate, ReviewRejected,
+		ClaimAccepted, ClaimRejected, RecordWithdrawn:
 		return anyTap(t)
 	case UserCreated, UserUpdated, UserDeactivated:
 		return UserChange{User: anyUser(t)}
@@ -209,7 +210,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	return nil
 }
 
-const lastEventType = LocationsErased
+const lastEventType = RecordWithdrawn
 
 func anySalt(t *rapid.T) (s Salt) {
 	copy(s[:], rapid.SliceOfN(rapid.Byte(), len(s), len(s)).Draw(t, "salt"))
@@ -364,7 +365,7 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpPutBatch
+const lastOp = OpPutShift
 
 func validLines(t *rapid.T) (lines []MachineLine) {
 	for range rapid.IntRange(0, 3).Draw(t, "lines") {
@@ -444,6 +445,10 @@ func validBody(t *rapid.T, op Op) Body {
 			b.Shift = Millis(rapid.Int64Range(-1e12, 1e12).Draw(t, "shift"))
 		}
 		return b
+	case OpPutShift:
+		first, from := validID(t), Millis(rapid.Int64Range(1e12, 2e12).Draw(t, "from"))
+		by, state := rapid.Int64Range(-1e11, 1e11).Draw(t, "by"), rapid.IntRange(1, 3).Draw(t, "state")
+		return PutShift{Shift{first, first, Span{from, from + 1}, Millis(by), ShiftState(state)}}
 	case OpPutBatch:
 		note := Note{Dates: Dates{20_780, 20_781}, Code: OnDuty, State: Approved, Text: validName(t)}
 		return rapid.SampledFrom([]PutBatch{

@@ -36,13 +36,14 @@ const (
 	OpDecideLines      Op = 29
 	OpPutItem          Op = 30
 	OpPutBatch         Op = 31
+	OpPutShift         Op = 32
 )
 
 // Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
-// background, or as steps of a bundle.
+// background, or as steps of a bundle or a shift.
 func (op Op) Quiet() bool {
 	switch op {
-	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines:
+	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines, OpPutShift:
 		return true
 	}
 	return false
@@ -68,6 +69,7 @@ var opNames = map[Op]string{
 	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
 	OpUpload: "upload", OpDecideLines: "decide_lines", OpPutItem: "put_item", OpPutBatch: "put_batch",
+	OpPutShift: "put_shift",
 }
 
 // Op implements Body.

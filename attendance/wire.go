@@ -371,6 +371,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		return DecideLines{MachineID: m.MachineId, Accept: m.Accept, Lines: lines, Shift: Millis(m.ShiftMs)}, err
 	}),
 	OpPutBatch: decoder(decodeBatch),
+	OpPutShift: decoder(decodeShift),
 	OpPutItem: decoder(func(m *pb.PutItem) (Body, error) {
 		return PutItem{Name: m.Name, Value: m.Value, Compare: m.Compare, Version: m.Version}, nil
 	}),

@@ -241,6 +241,10 @@ func (cal calendar) firstChange(e attendance.Event) (user uint64, since attendan
 		return 0, 0
 	case attendance.ParamsChange, attendance.ClockChange:
 		return 0, 0
+	case attendance.AuditNote:
+		if d.Action == attendance.ShiftedAction { // Memberships may have moved.
+			return 0, 0
+		}
 	}
 	return 0, attendance.Forever
 }

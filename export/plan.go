@@ -24,6 +24,8 @@ type plan struct {
 	groups   map[uint64][]any             // nil row: deleted
 	members  map[member]bool              // false: removed
 	erased   []erasure
+
+	withdrawn map[uint64]bool // records
 }
 
 type member struct {
@@ -53,6 +55,7 @@ func newPlan() *plan {
 	return &plan{
 		recordAt: make(map[uint64]int), lowered: make(map[uint64]firstSeen), users: make(map[uint64][]any),
 		touched: make(map[uint64]attendance.Millis), groups: make(map[uint64][]any), members: make(map[member]bool),
+		withdrawn: make(map[uint64]bool),
 	}
 }
 
@@ -73,7 +76,9 @@ func (p *plan) apply(e attendance.Event) {
 			p.recordAt[e.Seq] = len(p.records)
 			p.records = append(p.records, recordRow(record, d))
 		}
-		if d.Winner != 0 && d.UpdatedAt == e.At { // the event has lowered the first_seen_at of another record
+		if e.Type == attendance.RecordWithdrawn {
+			p.withdrawn[d.Winner] = true
+		} else if d.Winner != 0 && d.UpdatedAt == e.At { // the event has lowered the first_seen_at of another record
 			p.lowerFirstSeen(d.Winner, newFirstSeen(d.At-d.Delta, d.FirstSeenAt, d.UpdatedAt))
 		}
 	case attendance.UserChange:
@@ -176,6 +181,11 @@ func (w *writer) write(ctx context.Context, tx *sql.Tx, p *plan) error {
 	}
 	if err := erase(ctx, tx, p.erased); err != nil {
 		return err
+	}
+	for _, record := range slices.Sorted(maps.Keys(p.withdrawn)) {
+		if _, err := tx.ExecContext(ctx, `DELETE FROM attendances WHERE id = ?`, int64(record)); err != nil {
+			return err
+		}
 	}
 	if len(p.lowered) == 0 {
 		return nil

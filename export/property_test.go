@@ -13,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"hadir/attendance"
 	"hadir/export/exporttest"
 	"hadir/export/report"
 	"hadir/tests/scratch"
@@ -88,6 +89,7 @@ func TestTargetIsExactAfterAnyFault(t *testing.T) {
 			"save":    func(*rapid.T) { m.saveTarget() },
 			"refuse":  func(rt *rapid.T) { m.refuseEvents(rapid.SampledFrom(eventKinds).Draw(rt, "type")) },
 			"accept":  func(*rapid.T) { m.acceptEvents() },
+			"shift":   func(rt *rapid.T) { m.shift(rapid.Uint64Range(0, 90).Draw(rt, "events")) },
 			"retry":   func(*rapid.T) { m.retryParked() },
 			"":        func(*rapid.T) { m.checkTarget(t) },
 		}
@@ -292,4 +294,16 @@ func (m *model) checkTarget(t *testing.T) {
 		t.Fatalf("the watermark fell from %d to %d", m.maxWatermark, w.seq)
 	}
 	m.maxWatermark = w.seq
+}
+
+// shift moves the check-ins among the newest events back by an hour.
+func (m *model) shift(events uint64) {
+	last := m.school.Seq()
+	out, err := m.school.Do(attendance.PutShift{Shift: attendance.Shift{
+		First: last - events, Last: last, By: -3_600_000, State: attendance.ShiftRunning,
+		Span: attendance.Span{From: m.school.Now() - 3_600_000, Until: m.school.Now() + 1},
+	}})
+	if err != nil || out[0].Status != attendance.DoneStatus {
+		m.t.Fatalf("shift: %+v, %v", out, err)
+	}
 }

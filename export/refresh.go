@@ -97,7 +97,10 @@ func (p *plan) readRecord(tx *store.ReadTx, e attendance.Event, checkIn attendan
 	r, err := tx.Record(id)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		return nil // none, or pruned
+		if tx.IsWithdrawn(id) {
+			p.withdrawn[id] = true
+		}
+		return nil // none, pruned or withdrawn
 	case err != nil:
 		return err
 	case id != e.Seq:

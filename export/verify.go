@@ -102,7 +102,7 @@ func (v *verification) run(ctx context.Context) error {
 	if err := gaps.Scan(&v.report.Missing); err != nil {
 		return err
 	}
-	// Later events lower the first_seen_at of earlier records, so a first pass collects them.
+	// Later events change or withdraw earlier records, so a first pass collects them.
 	err := v.eachPage(ctx, func(events []attendance.Event) error {
 		for _, e := range events {
 			if !v.parked[e.Seq] && !e.Type.MakesRecord() {
@@ -173,7 +173,7 @@ func (v *verification) compareDays(ctx context.Context) error {
 			var wantLog, wantRecord []any
 			if !v.parked[e.Seq] {
 				wantLog = logRow(e)
-				if record, ok := e.Record(); ok {
+				if record, ok := e.Record(); ok && !v.plan.withdrawn[e.Seq] {
 					checkIn, _ := e.Detail.(attendance.Tap)
 					wantRecord = recordRow(record, checkIn)
 					if s, ok := v.plan.lowered[e.Seq]; ok {

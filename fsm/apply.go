@@ -140,7 +140,8 @@ func (a *applier) apply() (attendance.Outcome, error) {
 		return a.refuseSender(refusal)
 	}
 	switch a.Body.(type) {
-	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion:
+	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion,
+		attendance.PutShift:
 		if err := a.beginDay(); err != nil {
 			return attendance.Outcome{}, err
 		}
@@ -206,6 +207,8 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.setParams(body)
 	case attendance.SetClock:
 		return a.setClock(body)
+	case attendance.PutShift:
+		return a.quiet(a.putShift(body))
 	case attendance.Audit:
 		return a.decide(attendance.AuditNoted, attendance.AuditNote(body))
 	case attendance.SetLevel:

@@ -26,6 +26,13 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 		tap.Reason = attendance.ClaimExpired
 		return a.decide(attendance.TapRejected, tap)
 	}
+	return a.decideFor(u, known, tap, b)
+}
+
+// decideFor decides a check-in that is in time. known reports whether its user u exists.
+func (a *applier) decideFor(
+	u attendance.User, known bool, tap attendance.Tap, b attendance.CheckIn,
+) (_ attendance.Outcome, err error) {
 	if tap.Reason != attendance.NoReason {
 		return a.decide(attendance.TapReview, tap)
 	}

@@ -20,7 +20,7 @@ func (a *applier) beginDay() error {
 		return nil
 	case !dated:
 		return a.rewritePeriods(func(d attendance.Day) attendance.Day { return d })
-	case today < last:
+	case today < last && a.level < attendance.ClockLevel:
 		// The clock was set back, or the time zone changed. What has taken effect stays so, and is dated today.
 		_, err := a.DropListChanges((today + 1).Onwards(), math.MaxInt)
 		if err := errors.Join(err, a.EndOtherKinds(today)); err != nil {
@@ -60,27 +60,38 @@ func (a *applier) rewritePeriods(move func(attendance.Day) attendance.Day) error
 		}
 		all = append(all, more...)
 	}
-	promotions, err := a.Promotions()
-	if err := errors.Join(err, a.SetDay(a.today())); err != nil {
+	if err := a.SetDay(a.today()); err != nil {
 		return err
 	}
 	for _, m := range all {
-		var moved attendance.Periods
-		for _, p := range m.Periods {
-			moved = moved.With(attendance.Period{Since: move(p.Since), Until: move(p.Until)})
-		}
-		m.Periods = moved
+		m.Periods = movePeriods(m.Periods, move)
 		if err := a.PutMembership(m); err != nil {
 			return err
 		}
 	}
+	return a.movePromotions(move, func(attendance.Promotion) bool { return true })
+}
+
+// movePeriods returns periods with the days that move returns.
+func movePeriods(all attendance.Periods, move func(attendance.Day) attendance.Day) (moved attendance.Periods) {
+	for _, p := range all {
+		moved = moved.With(attendance.Period{Since: move(p.Since), Until: move(p.Until)})
+	}
+	return moved
+}
+
+// movePromotions stores the chosen promotions with the days that move returns.
+func (a *applier) movePromotions(
+	move func(attendance.Day) attendance.Day, chosen func(attendance.Promotion) bool,
+) error {
+	promotions, err := a.Promotions()
 	for _, p := range promotions {
-		p.On = move(p.On)
-		if err := a.PutPromotion(p); err != nil {
-			return err
+		if chosen(p) {
+			p.On = move(p.On)
+			err = errors.Join(err, a.PutPromotion(p))
 		}
 	}
-	return nil
+	return err
 }
 
 // updateGroup puts today's memberships in a group into effect. It appends an event if that changes the group.

@@ -33,7 +33,8 @@
 //   - Every change of what is in effect is in an event about the group. Events that a date causes have no
 //     idempotency key, and come before the command's own.
 //   - A command changes no day before the one that it names.
-//   - A clock that is set back gives no right back.
+//   - The clock changes no membership: when it is set back, those of that day are in effect again. So a promotion that
+//     a wrong clock has put into effect returns to its day. Below attendance.ClockLevel it stayed, dated today.
 //   - A change of a member or an account as of today also records the groups that the user had until then, and the
 //     notes and corrections that stood. Readers decide from that which groups count for the day.
 //   - A change of a group's kind records the old one for the days up to today.
@@ -98,6 +99,19 @@
 //     revokes the token for good.
 //   - A command that is decided after the revocation is refused, unless it is a check-in.
 //   - A token can neither create another one, nor create or change an administrator.
+//
+// # Shifts
+//
+// A [attendance.Shift] corrects the times that a wrong clock has given. The leader proposes its steps, and the progress
+// is in the state.
+//
+//   - Events never change. A record is withdrawn by an event, and its check-in is decided again under the rule, at the
+//     right time and for the first sender. So are duplicates, and open reviews after their rejection.
+//   - A check-in is replaced at most once, so a shift may be repeated. Its replacement can be shifted again.
+//   - The new events have no idempotency key: a retry gets the first decision.
+//   - A record stays if its device has shown the right time, or if a correction discards it and its day is right.
+//   - A change of memberships as of the wrong day gets the right day. So does the deletion of a group, and a
+//     deactivation that was dated ahead. Planned changes and facts keep their days.
 //
 // # Retention and erasure
 //

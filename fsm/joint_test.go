@@ -11,8 +11,8 @@ import (
 	"hadir/store"
 )
 
-// Cards, machines, claims, erasure and the daily Prune are in one log over years, on two machines. The second commits
-// late, loses what it has not committed, and moves through backups. HADIR_CASES / 1 000 is the number of logs.
+// Cards, machines, claims, shifts, erasure and the daily Prune are in one log over years, on two machines. The second
+// commits late, loses what it has not committed, and moves through backups. HADIR_CASES / 1 000 is the number of logs.
 func TestAllCommandsTogether(t *testing.T) {
 	first := number(t, "HADIR_SEED")
 	for i := range max(1, number(t, "HADIR_CASES")/1_000) {
@@ -220,7 +220,7 @@ func (j *jointRun) compare() {
 				return err
 			}
 			a, ok := e.Record()
-			if !ok {
+			if !ok || tx.IsWithdrawn(seq) {
 				continue
 			}
 			for _, b := range records {
@@ -272,7 +272,7 @@ func (j *jointRun) checkIn() attendance.Command {
 func (j *jointRun) change() attendance.Command {
 	var body attendance.Body
 	lines := func() []attendance.MachineLine { return []attendance.MachineLine{j.line(), j.line(), j.line()} }
-	switch n := j.IntN(48); {
+	switch n := j.IntN(51); {
 	case n < 5:
 		return j.by(attendance.DevicePrincipal, 1, attendance.Upload{Lines: lines()})
 	case n < 10:
@@ -304,6 +304,13 @@ func (j *jointRun) change() attendance.Command {
 		body = attendance.SetParams{Params: j.params}
 	case n < 43:
 		return j.bySystem(attendance.ExportMark{Target: "x", Seq: j.meta().Seq, Retired: j.oneIn(2)})
+	case n < 46:
+		last := j.meta().Seq
+		body = attendance.PutShift{Shift: attendance.Shift{
+			First: last - min(last-1, j.Uint64N(300)), Last: last, State: attendance.ShiftState(1 + j.IntN(3)),
+			Span: attendance.Span{From: j.past(), Until: j.now + 1},
+			By:   anyOf(j, 100_000, jointHour, 3*attendance.DayMillis) * anyOf[attendance.Millis](j, 1, -1),
+		}}
 	default:
 		return j.bySystem(attendance.Prune{})
 	}

@@ -175,8 +175,9 @@ func TestPromotionToADeletedClassCanBeUndone(t *testing.T) {
 	c.want(c.today(), "[[1 2] [] [3 4 5 6]]")
 }
 
-func TestClockSetBackGivesNoMembershipBack(t *testing.T) {
+func TestClockSetBackGivesNoMembershipBackBelowClockLevel(t *testing.T) {
 	c := newClasses(t, attendance.Level)
+	c.level = attendance.ClockLevel - 1
 	right := c.now
 	c.now += 40 * attendance.DayMillis
 	c.done(attendance.PutGroup{GroupID: 1, RemoveMembers: []uint64{1}})

@@ -128,6 +128,7 @@ func (r *ReadTx) DataSubject(e attendance.Event) uint64 {
 	if tap, _ := e.Detail.(attendance.Tap); tap.ByBadge() && tap.UserID == 0 {
 		if by, resolved := r.ResolvedBy(e.Seq); resolved {
 			e, _ = r.Event(by) // EraseEvents fails when it reaches a damaged one
+			return r.DataSubject(e)
 		}
 	}
 	return e.DataSubject()

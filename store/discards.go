@@ -1,6 +1,8 @@
 package store
 
 import (
+	"cmp"
+	"errors"
 	"slices"
 
 	"hadir/attendance"
@@ -23,11 +25,33 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.Facts) (all []attendance.Sighti
 					return nil, err
 				}
 				tap, _ := e.Detail.(attendance.Tap)
-				if e.Type == attendance.TapDuplicate || e.Type == attendance.ReviewDuplicate {
+				if e.Type.IsDuplicate() && !r.WasShifted(e) {
 					all = append(all, attendance.Sighting{Seq: seq, Kind: tap.Kind, At: tap.At, Offline: tap.Offline})
 				}
 			}
 		}
 	}
 	return all, nil
+}
+
+// isDiscarded reports whether a correction discards a record, or a duplicate with its record.
+func (r *ReadTx) isDiscarded(e attendance.Event, tap attendance.Tap) (bool, error) {
+	id := cmp.Or(tap.Winner, e.Seq)
+	if r.IsWithdrawn(id) || id < r.meta.FirstSeq {
+		return false, nil
+	}
+	record, errRecord := r.Record(id)
+	facts, err := r.FactsBySeq(tap.UserID, tap.Day.Only().Widen(1))
+
+	var by attendance.Correction
+	for _, f := range facts {
+		c, _ := f.Content.(attendance.Correction)
+		switch {
+		case slices.Contains(c.Discards, attendance.Discard{Kind: record.Kind, At: record.FirstSeenAt}):
+			by = c
+		case c.Clears&attendance.DiscardsPart != 0 && c.Day == by.Day && c.Session == by.Session:
+			by = attendance.Correction{}
+		}
+	}
+	return len(by.Discards) > 0 && (id == e.Seq || e.Seq <= by.After), errors.Join(errRecord, err)
 }

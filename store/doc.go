@@ -15,7 +15,7 @@
 //	overlay      seq → first_seen_at, updated_at of records that changed
 //	trail        record, seq → (empty): later events about a record
 //	open         seq → day of a claim or an unknown badge, else empty: events that wait for a review
-//	resolved     seq → seq of the event that resolved the review
+//	resolved     seq → seq of the event that resolved the review, or that decided the check-in again
 //	stats        day, class, … → count
 //	emails       key of an identifier of any kind → user
 //	members      group, part, user → (empty): memberships in effect; bucket memberships has them by user
@@ -35,6 +35,8 @@
 //	former_members group, day, user → (empty): the groups in list_changes
 //	other_kinds  group → days on which it had the other kind
 //	items        name → version, value, checksum
+//	shifts       position → times of a wrong clock, which are offered for a shift or being shifted
+//	withdrawn    seq → 1: records that a shift has withdrawn; they have no rows in days and times
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //
 // The history is partitioned by day through the leading bytes of the keys. Compared with nested
@@ -58,7 +60,7 @@
 //   - Data, chain hash, applied index and applied term change in one transaction ([Tx.Commit]),
 //     which is synced before it returns.
 //   - meta.Seq is the seq of the last event; FirstSeq … Seq have no gap.
-//   - Every record at or above the floor has its row in times, in the file or in memory.
+//   - Every record at or above the floor has its row in times, in the file or in memory, unless it was withdrawn.
 //   - The age of a decision decides whether its key is valid. Deletion lags behind on purpose, by a
 //     bounded number of rows per entry, and changes no outcome.
 //   - An event stays as long as its key is valid.

@@ -27,9 +27,35 @@ func (r *ReadTx) nextExpiredLocation(after uint64, today attendance.Day) (e atte
 		return e, false, nil
 	}
 	e, err = r.Event(after + 1)
-	floor := r.params.Zone.StartFor(r.meta.Level, r.params.FirstLocatedDay(today))
-	// Elapsed never falls, so an event of a wrong clock cannot delay the later ones.
-	return e, err == nil && e.Elapsed()-r.meta.SetBack < floor, err
+	if err != nil {
+		return e, false, err
+	}
+	at, err := r.latestTimeOf(e)
+	return e, err == nil && at < r.params.Zone.StartFor(r.meta.Level, r.params.FirstLocatedDay(today)), err
+}
+
+// latestTimeOf returns the time of an event, or the time to which the clock was set back after it, if that is earlier.
+// So an event of a clock that was ahead neither delays the expiry of later ones, nor hastens that of earlier ones.
+func (r *ReadTx) latestTimeOf(e attendance.Event) (attendance.Millis, error) {
+	if r.meta.Level < attendance.ClockLevel || e.SetBack == r.meta.SetBack {
+		return e.Elapsed() - r.meta.SetBack, nil
+	}
+	at := e.At
+	for e.SetBack < r.meta.SetBack {
+		before := e.SetBack
+		seq, err := r.firstEvent(e.Seq, func(later attendance.Event) bool { return later.SetBack > before })
+		if err != nil {
+			return 0, err
+		}
+		if e, err = r.Event(seq); err != nil {
+			return 0, err
+		}
+		at = min(at, e.At)
+		if e.At-at > attendance.DayMillis { // The clock has moved on, so later corrections are about later times.
+			break
+		}
+	}
+	return at, nil
 }
 
 // EraseLocations examines at most limit events that have become too old on a day, and erases their coordinates. It

@@ -142,7 +142,7 @@ func (t *Tx) DropEvents(limit int) error {
 			return err
 		}
 		checkIn, _ := e.Detail.(attendance.Tap)
-		if e.Type.MakesRecord() && checkIn.At >= t.meta.Floor {
+		if e.Type.MakesRecord() && checkIn.At >= t.meta.Floor && !t.IsWithdrawn(e.Seq) {
 			return nil
 		}
 		if needed, err := t.needed(e); err != nil || needed {
@@ -183,10 +183,8 @@ func (t *Tx) dropEvent(e attendance.Event, checkIn attendance.Tap) error {
 		t.tx.Bucket(bucketEvents).Delete(k),
 		t.tx.Bucket(bucketOverlay).Delete(k),
 		t.tx.Bucket(bucketResolved).Delete(k),
-		t.deleteTime(e),
-	}
-	if e.Type.MakesRecord() {
-		errs = append(errs, t.tx.Bucket(bucketDays).Delete(keyDay(checkIn.Day, checkIn.At, e.Seq)))
+		t.unlistRecord(e, checkIn),
+		t.delete(bucketWithdrawn, k),
 	}
 	for _, about := range []uint64{checkIn.Winner, checkIn.ReviewOf} {
 		if about != 0 {

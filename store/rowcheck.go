@@ -33,7 +33,7 @@ func (r *ReadTx) checkEvents(from uint64) (next uint64, err error) {
 		if err != nil || e.Seq != seq {
 			return 0, fmt.Errorf("event %d cannot be decoded", seq)
 		}
-		if !r.hasRecordRows(e, days.Seek) {
+		if !r.hasRecordRows(e, days.Seek) && !r.IsWithdrawn(seq) {
 			return 0, fmt.Errorf("event %d does not match the indexes", seq)
 		}
 
@@ -160,6 +160,10 @@ var rowChecks = []struct {
 		_, err := r.Phones(seqOf(k))
 		return err == nil
 	}},
+	{bucketShifts, func(_ *ReadTx, _, v []byte) bool {
+		return attendance.DecodeRow(v, new(attendance.Shift).Fields()...) == nil
+	}},
+	{bucketWithdrawn, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketEvents, k) != nil }},
 	{bucketItems, func(r *ReadTx, k, _ []byte) bool {
 		_, err := r.Item(string(k))
 		return err == nil

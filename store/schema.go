@@ -78,6 +78,9 @@ var (
 	bucketOtherKinds    = []byte("other_kinds")
 	bucketItems         = []byte("items")
 
+	bucketShifts    = []byte("shifts")
+	bucketWithdrawn = []byte("withdrawn")
+
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
 		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketIdentifiers, bucketPasswords,
@@ -91,6 +94,7 @@ var (
 		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
 		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
+		bucketShifts, bucketWithdrawn,
 	}
 )
 

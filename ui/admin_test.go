@@ -17,7 +17,7 @@ var (
 		"user.sessions_ended", "group.created", "group.updated", "group.deleted", "params.set", "clock.set", "secret.rotated",
 		"token.created", "token.updated", "token.revoked", "audit.noted", "command.refused",
 		"group.membership_set", "group.promoted", "group.promotion_undone", "user.signed_out", "user.erased",
-		"fact.created", "fact.updated", "fact.deleted", "locations.erased",
+		"fact.created", "fact.updated", "fact.deleted", "locations.erased", "attendance.withdrawn",
 	}
 	fields = []string{
 		"name", "email", "role", "password", "current_password", "kind", "who", "teachers", "members", "as", "pick", "groups", "note",

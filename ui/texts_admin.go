@@ -338,6 +338,7 @@ var adminTexts = map[string][2]string{
 	"event.user.erased":            {"Data pribadi dihapus", "Personal data erased"},
 	"event.fact.created":           {"Jadwal, izin, koreksi, tugas, atau cek kelas dibuat", "Schedule, note, correction, duty or roll call created"},
 	"event.fact.updated":           {"Jadwal, izin, koreksi, tugas, atau cek kelas diubah", "Schedule, note, correction, duty or roll call changed"},
+	"event.attendance.withdrawn":   {"Presensi ditarik: jamnya salah", "Check-in withdrawn: its time was wrong"},
 	"event.locations.erased":       {"Koordinat lama dihapus", "Old coordinates erased"},
 	"event.fact.deleted":           {"Jadwal, izin, koreksi, tugas, atau area dihapus", "Schedule, note, correction, duty or area deleted"},
 	"event.user.password_set":      {"Kata sandi diatur", "Password set"},

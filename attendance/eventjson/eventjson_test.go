@@ -17,7 +17,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden file")
 
-const lastEventType = attendance.LocationsErased
+const lastEventType = attendance.RecordWithdrawn
 
 // examples returns events of every type. Each field has a different value, so that two swapped
 // fields are found.
@@ -52,7 +52,8 @@ func examples() (out []attendance.Event) {
 		attendance.TapAccepted: {tap, plain}, attendance.TapDuplicate: {duplicate}, attendance.TapReview: {tap, oldest}, attendance.TapRejected: {tap},
 		attendance.ReviewAccepted: {accepted}, attendance.ReviewDuplicate: {reviewed}, attendance.ReviewRejected: {accepted},
 		attendance.ClaimAccepted: {reviewed}, attendance.ClaimRejected: {reviewed},
-		attendance.UserCreated: {attendance.UserChange{User: user}}, attendance.UserUpdated: {
+		attendance.RecordWithdrawn: {reviewed},
+		attendance.UserCreated:     {attendance.UserChange{User: user}}, attendance.UserUpdated: {
 			attendance.UserChange{User: user},
 			attendance.UserChange{User: attendance.User{ID: 8, Role: attendance.Student, Sex: attendance.Male, NIS: "1", Card: "0000000002"}},
 		},

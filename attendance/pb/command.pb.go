@@ -61,7 +61,8 @@ const (
 	Op_OP_UPLOAD             Op = 28
 	Op_OP_DECIDE_LINES       Op = 29
 	Op_OP_PUT_ITEM           Op = 30
-	Op_OP_PUT_BATCH          Op = 31 // ONLY ADD AT THE END.
+	Op_OP_PUT_BATCH          Op = 31
+	Op_OP_PUT_SHIFT          Op = 32 // ONLY ADD AT THE END.
 )
 
 // Enum value maps for Op.
@@ -99,6 +100,7 @@ var (
 		29: "OP_DECIDE_LINES",
 		30: "OP_PUT_ITEM",
 		31: "OP_PUT_BATCH",
+		32: "OP_PUT_SHIFT",
 	}
 	Op_value = map[string]int32{
 		"OP_UNSPECIFIED":        0,
@@ -133,6 +135,7 @@ var (
 		"OP_DECIDE_LINES":       29,
 		"OP_PUT_ITEM":           30,
 		"OP_PUT_BATCH":          31,
+		"OP_PUT_SHIFT":          32,
 	}
 )
 
@@ -2529,6 +2532,90 @@ func (x *PutBatch) GetMembers() []uint64 {
 	return nil
 }
 
+type PutShift struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	FirstSeq      uint64                 `protobuf:"varint,1,opt,name=first_seq,json=firstSeq,proto3" json:"first_seq,omitempty"` // 0, like all other fields, for the next step alone
+	LastSeq       uint64                 `protobuf:"varint,2,opt,name=last_seq,json=lastSeq,proto3" json:"last_seq,omitempty"`
+	FromMs        int64                  `protobuf:"varint,3,opt,name=from_ms,json=fromMs,proto3" json:"from_ms,omitempty"`
+	UntilMs       int64                  `protobuf:"varint,4,opt,name=until_ms,json=untilMs,proto3" json:"until_ms,omitempty"`
+	ByMs          int64                  `protobuf:"varint,5,opt,name=by_ms,json=byMs,proto3" json:"by_ms,omitempty"`
+	State         uint32                 `protobuf:"varint,6,opt,name=state,proto3" json:"state,omitempty"` // 1 offered, 2 running, 3 declined
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutShift) Reset() {
+	*x = PutShift{}
+	mi := &file_attendance_pb_command_proto_msgTypes[33]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutShift) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutShift) ProtoMessage() {}
+
+func (x *PutShift) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[33]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutShift.ProtoReflect.Descriptor instead.
+func (*PutShift) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{33}
+}
+
+func (x *PutShift) GetFirstSeq() uint64 {
+	if x != nil {
+		return x.FirstSeq
+	}
+	return 0
+}
+
+func (x *PutShift) GetLastSeq() uint64 {
+	if x != nil {
+		return x.LastSeq
+	}
+	return 0
+}
+
+func (x *PutShift) GetFromMs() int64 {
+	if x != nil {
+		return x.FromMs
+	}
+	return 0
+}
+
+func (x *PutShift) GetUntilMs() int64 {
+	if x != nil {
+		return x.UntilMs
+	}
+	return 0
+}
+
+func (x *PutShift) GetByMs() int64 {
+	if x != nil {
+		return x.ByMs
+	}
+	return 0
+}
+
+func (x *PutShift) GetState() uint32 {
+	if x != nil {
+		return x.State
+	}
+	return 0
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -2737,7 +2824,14 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x06delete\x18\x02 \x01(\bR\x06delete\x12\x14\n" +
 	"\x05users\x18\x03 \x03(\x04R\x05users\x12\x16\n" +
 	"\x06groups\x18\x04 \x03(\x04R\x06groups\x12\x18\n" +
-	"\amembers\x18\x05 \x03(\x04R\amembers*\xda\x04\n" +
+	"\amembers\x18\x05 \x03(\x04R\amembers\"\xa1\x01\n" +
+	"\bPutShift\x12\x1b\n" +
+	"\tfirst_seq\x18\x01 \x01(\x04R\bfirstSeq\x12\x19\n" +
+	"\blast_seq\x18\x02 \x01(\x04R\alastSeq\x12\x17\n" +
+	"\afrom_ms\x18\x03 \x01(\x03R\x06fromMs\x12\x19\n" +
+	"\buntil_ms\x18\x04 \x01(\x03R\auntilMs\x12\x13\n" +
+	"\x05by_ms\x18\x05 \x01(\x03R\x04byMs\x12\x14\n" +
+	"\x05state\x18\x06 \x01(\rR\x05state*\xec\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -2773,7 +2867,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\tOP_UPLOAD\x10\x1c\x12\x13\n" +
 	"\x0fOP_DECIDE_LINES\x10\x1d\x12\x0f\n" +
 	"\vOP_PUT_ITEM\x10\x1e\x12\x10\n" +
-	"\fOP_PUT_BATCH\x10\x1fB\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\fOP_PUT_BATCH\x10\x1f\x12\x10\n" +
+	"\fOP_PUT_SHIFT\x10 B\x15Z\x13hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once
@@ -2788,7 +2883,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -2824,6 +2919,7 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*DecideLines)(nil),      // 31: hadir.v1.DecideLines
 	(*PutItem)(nil),          // 32: hadir.v1.PutItem
 	(*PutBatch)(nil),         // 33: hadir.v1.PutBatch
+	(*PutShift)(nil),         // 34: hadir.v1.PutShift
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -2848,7 +2944,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   33,
+			NumMessages:   34,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

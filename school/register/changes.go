@@ -52,7 +52,11 @@ func (c *changes) follow(tx *store.ReadTx) error {
 // add records what an event may have changed. An event of a type that is not listed changes everything.
 func (c *changes) add(tx *store.ReadTx, e attendance.Event) error {
 	switch d := e.Detail.(type) {
-	case attendance.AuditNote, attendance.Refusal, attendance.SecretChange, attendance.SessionEnd,
+	case attendance.AuditNote:
+		if d.Action == attendance.ShiftedAction {
+			c.all = e.Seq
+		}
+	case attendance.Refusal, attendance.SecretChange, attendance.SessionEnd,
 		attendance.SessionsChange, attendance.TokenChange:
 	case attendance.Tap:
 		c.users[d.UserID] = e.Seq

@@ -49,7 +49,7 @@ func (x *Suspects) Doubtful(s *access.Scope) (d Doubts, err error) {
 		if err != nil {
 			return d, err
 		}
-		if tap, _ := e.Detail.(attendance.Tap); tap.Day > today {
+		if tap, _ := e.Detail.(attendance.Tap); tap.Day > today || s.WasShifted(e) {
 			continue
 		}
 		row := RowOf(e)

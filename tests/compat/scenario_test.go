@@ -211,6 +211,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.MemoryLevel {
 		w.wrongClock()
 	}
+	if level >= attendance.ClockLevel {
+		w.shifts()
+	}
 	return w.log
 }
 

@@ -148,6 +148,7 @@ func (c *count) readEvents(tx source) (err error) {
 func (c *count) addEvent(tx source, e attendance.Event) error {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
+		c.outdated = c.outdated || e.Type == attendance.RecordWithdrawn
 		if record, ok := e.Record(); ok && c.firstDay() <= d.Day && d.Day <= c.day {
 			return c.addRecord(tx, record)
 		}

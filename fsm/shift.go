@@ -1,0 +1,272 @@
+package fsm
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"hadir/attendance"
+)
+
+// shiftPerStep is the number of events that one step of a shift examines. Check-ins wait behind it.
+const shiftPerStep = 250
+
+const shiftedNote = "its time was from a wrong clock"
+
+// putShift stores a shift, and does the next step of the first one that runs.
+func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
+	all, err := a.Shifts()
+	if err != nil {
+		return attendance.NoReason, err
+	}
+	if b.Last > a.Meta().Seq {
+		return attendance.UnknownSeq, nil
+	}
+
+	all = slices.DeleteFunc(all, b.Answers)
+	if b.State == attendance.ShiftOffered || b.State == attendance.ShiftRunning {
+		all = append(all, b.Shift)
+	}
+	if len(all) > attendance.MaxShifts {
+		oldest := indexOf(all, attendance.ShiftOffered)
+		if oldest < 0 {
+			return attendance.TooMany, nil
+		}
+		all = slices.Delete(all, oldest, oldest+1)
+	}
+	if err := a.noteShift(b.Shift); err != nil {
+		return attendance.NoReason, err
+	}
+
+	if i := indexOf(all, attendance.ShiftRunning); i >= 0 {
+		if err := a.withoutKey().stepShift(&all[i]); err != nil {
+			return attendance.NoReason, err
+		}
+		if all[i].First > all[i].Last {
+			all = slices.Delete(all, i, i+1)
+		}
+	}
+	return attendance.NoReason, a.PutShifts(all)
+}
+
+func indexOf(all []attendance.Shift, state attendance.ShiftState) int {
+	return slices.IndexFunc(all, func(s attendance.Shift) bool { return s.State == state })
+}
+
+var shiftActions = map[attendance.ShiftState]string{
+	attendance.ShiftOffered:  "clock.shift_offered",
+	attendance.ShiftRunning:  "clock.shift_started",
+	attendance.ShiftDeclined: "clock.shift_declined",
+}
+
+// noteShift adds a shift to the audit trail, unless it is the zero value.
+func (a *applier) noteShift(s attendance.Shift) error {
+	if s.State == 0 {
+		return nil
+	}
+	utc := func(t attendance.Millis) string { return t.Time().UTC().Format(time.RFC3339) }
+	_, err := a.appendEvent("", attendance.AuditNoted, attendance.AuditNote{
+		Action:  shiftActions[s.State],
+		Subject: fmt.Sprintf("events %d to %d", s.First, s.Last),
+		Note:    fmt.Sprintf("times from %s until %s, to begin at %s", utc(s.From), utc(s.Until), utc(s.From+s.By)),
+	})
+	return err
+}
+
+// stepShift carries out a shift for its next events, and advances s.First past them.
+func (a *applier) stepShift(s *attendance.Shift) error {
+	step := *s
+	step.Last = min(s.Last, s.First+shiftPerStep-1)
+	for e, err := range a.Shifted(step) {
+		if err != nil {
+			return err
+		}
+		switch d := e.Detail.(type) {
+		case attendance.Tap:
+			err = a.shiftCheckIn(*s, e, d)
+		case attendance.UserChange:
+			err = a.shiftInactiveDays(d.User.ID, a.dayShift(e, s.By))
+		default:
+			err = a.shiftMemberships(e, a.dayShift(e, s.By))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	s.First = step.Last + 1
+	if s.First <= s.Last {
+		return nil
+	}
+	return a.endShift(*s)
+}
+
+// endShift deletes what the wrong clock has stored about days that have not come, and notes the end of a shift.
+func (a *applier) endShift(s attendance.Shift) error {
+	ahead := attendance.Period{Since: max(a.today()+1, a.DayAt(s.From)), Until: a.DayAt(s.Until) + 1}
+	if !ahead.IsEmpty() {
+		_, err := a.DropListChanges(ahead, math.MaxInt)
+		if err := errors.Join(err, a.EndOtherKinds(a.today())); err != nil {
+			return err
+		}
+	}
+	note := attendance.AuditNote{Action: attendance.ShiftedAction, Subject: fmt.Sprintf("events up to %d", s.Last)}
+	_, err := a.appendEvent("", attendance.AuditNoted, note)
+	return err
+}
+
+// shiftCheckIn decides a check-in again, at its right time. It stays as it is if the rule cannot be checked there.
+func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap attendance.Tap) error {
+	moved := a.atRightTime(tap, s.By)
+	if !a.Params().NeighboursKept(moved.At, a.Meta().Floor) {
+		return nil
+	}
+
+	var err error
+	switch {
+	case e.Type.MakesRecord():
+		err = a.withdraw(s, e.Seq)
+	case e.Type == attendance.TapReview:
+		_, err = a.resolve(attendance.Resolve{Seq: e.Seq, Note: shiftedNote})
+	}
+	if err != nil {
+		return err
+	}
+	return a.decideAgain(s, e, moved)
+}
+
+// atRightTime returns a check-in with the times that a right clock would have given it, but at most the present one.
+//
+// A kiosk reads a card at 06:50 by its own right clock, and a server that shows 15:20 of the day before sends it to
+// review as clock_suspect. After the shift the server's time of receipt is 06:52, so the card counts at 06:50.
+func (a *applier) atRightTime(tap attendance.Tap, by attendance.Millis) attendance.Tap {
+	now := a.Meta().Clock
+	if tap.OwnTime && tap.Reason == attendance.TooOld {
+		tap.At, tap.Reason = tap.Claim, attendance.ClockSuspect // Its age, too, was judged by the wrong clock.
+	}
+	tap.At = min(tap.At+by, now)
+	tap.Claim = min(tap.Claim+by, now)
+	tap.ProposedAt = min(tap.ProposedAt+by, now)
+	isSuspect := tap.Reason == attendance.ClockSuspect
+	switch {
+	case !tap.OwnTime:
+	case !isSuspect:
+		tap.ClientTime = tap.At
+	case tap.ClaimTrusted && tap.ClientTime <= tap.At+a.Params().Window:
+		tap.At, tap.Reason = a.Params().OwnTime(tap.ClientTime, tap.At, now, a.floor())
+	}
+	return tap
+}
+
+// withdraw withdraws a record, unless that is done. Its duplicates outside the shift have a right time, and are decided
+// again: a real departure at 13:42 must not be lost to an arrival that a wrong clock has dated 13:40.
+func (a *applier) withdraw(s attendance.Shift, id uint64) error {
+	e, err := a.Event(id)
+	if err != nil || a.IsWithdrawn(id) {
+		return err
+	}
+	trail := a.Trail(id, 0, shiftPerStep)
+	tap, _ := e.Detail.(attendance.Tap)
+	tap = withoutPersonalData(tap)
+	tap.Winner, tap.ReviewOf = id, id
+	tap.FirstSeenAt, tap.UpdatedAt = tap.At, a.Meta().Clock
+	tap.ReceivedBy, tap.SentBy = e.ReceivedBy(), e.Evidence().By
+	withdrawal, err := a.appendEvent("", attendance.RecordWithdrawn, tap)
+	if err != nil {
+		return err
+	}
+	a.CountCheckIn(tap.Day, withdrawal.Type)
+	if err := errors.Join(a.Withdraw(e), a.AddTrail(id, withdrawal.Seq)); err != nil {
+		return err
+	}
+
+	for _, seq := range trail {
+		later, err := a.Event(seq)
+		if err != nil {
+			return err
+		}
+		duplicate, _ := later.Detail.(attendance.Tap)
+		if !later.Type.IsDuplicate() || a.WasShifted(later) || s.Covers(later) {
+			continue
+		}
+		if err := a.decideAgain(s, later, duplicate); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func withoutPersonalData(tap attendance.Tap) attendance.Tap {
+	tap.Location = tap.Location.Erase() // A copy would expire later than the check-in's.
+	tap.Badge.Value, tap.Note = "", ""
+	return tap
+}
+
+// decideAgain decides the check-in of an event once more, for its first sender, and marks that event as replaced.
+func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attendance.Tap) (err error) {
+	tap := withoutPersonalData(old)
+	if tap.UserID == 0 {
+		tap.Badge = old.Badge
+	}
+	tap.Winner, tap.Delta = 0, 0
+	tap.FirstSeenAt, tap.UpdatedAt = 0, 0
+	tap.ReviewOf, tap.ReceivedBy = 0, ""
+	tap.SentBy = attendance.Principal{}
+	day, minute := a.Params().Zone.Day(tap.At)
+	tap.Day, tap.Minute = day, uint16(minute)
+	if tap.BySchedule {
+		if tap.Kind, err = a.Direction(tap.UserID, tap.At); err != nil {
+			return err
+		}
+	}
+
+	sender := *a
+	sender.Principal, sender.Node = e.Evidence().By, e.ReceivedBy()
+	sender.via = e.Via
+	if err := a.withdrawNeighbours(s, tap); err != nil {
+		return err
+	}
+	var out attendance.Outcome
+	if e.Type == attendance.TapReview {
+		out, err = sender.reviewAgain(tap)
+	} else {
+		out, err = sender.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
+	}
+	if err != nil {
+		return err
+	}
+	return a.CloseReview(e.Seq, out.Seq)
+}
+
+// reviewAgain decides a check-in that has waited for a person. It waits again unless its time was the only reason.
+func (a *applier) reviewAgain(tap attendance.Tap) (attendance.Outcome, error) {
+	u, known, err := a.user(tap.UserID)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if tap.UserID == 0 {
+		tap.Reason = cmp.Or(tap.Reason, attendance.UnknownCard)
+	}
+	return a.decideFor(u, known, tap, attendance.CheckIn{Recorded: true})
+}
+
+// withdrawNeighbours withdraws the records near a check-in that the shift has yet to reach. With a shift of 20 minutes,
+// the check-in of 06:00 must not become a duplicate of that of 06:20, which moves on to 06:40.
+func (a *applier) withdrawNeighbours(s attendance.Shift, tap attendance.Tap) error {
+	prev, next := a.Neighbours(tap.UserID, tap.Kind, tap.At, a.Params().Window)
+	for _, n := range []*attendance.Accepted{prev, next} {
+		if n == nil || !a.Params().NeighboursKept(n.At+s.By, a.Meta().Floor) {
+			continue
+		}
+		e, err := a.Event(n.Seq)
+		if err == nil && s.Covers(e) {
+			err = a.withdraw(s, n.Seq)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,92 @@
+package fsm
+
+import (
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// dayShift is the day on which a wrong clock has dated a change, and the right one.
+type dayShift struct{ wrong, right attendance.Day }
+
+func (a *applier) dayShift(e attendance.Event, by attendance.Millis) (s dayShift) {
+	s.wrong, _ = a.Params().Zone.Day(e.At)
+	s.right, _ = a.Params().Zone.Day(min(e.At+by, a.Meta().Clock))
+	return s
+}
+
+func (s dayShift) move(d attendance.Day) attendance.Day {
+	if d == s.wrong {
+		return s.right
+	}
+	return d
+}
+
+// shiftInactiveDays gives the right day to a deactivation or an activation that was dated ahead.
+func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
+	u, errUser := a.User(user)
+	days, err := a.InactiveDays(u)
+	if err := errors.Join(errUser, err); err != nil {
+		return err
+	}
+	days = movePeriods(days, s.move)
+	updated, _ := a.Params().Zone.Day(u.UpdatedAt)
+	if !u.Active && updated == s.wrong {
+		days = days.With(s.right.Onwards())
+	}
+	return a.PutInactiveDays(user, days)
+}
+
+// shiftMemberships gives the right day to the changes that an event has made as of its own day.
+func (a *applier) shiftMemberships(e attendance.Event, s dayShift) error {
+	if s.wrong == s.right {
+		return nil
+	}
+	all, err := a.changedBy(e, s.wrong)
+	if err != nil {
+		return err
+	}
+
+	var groups []uint64
+	for _, m := range all {
+		ends := s
+		if e.Type == attendance.GroupDeleted && m.Part == store.Responsible { // They keep the day of the deletion.
+			ends = dayShift{s.wrong + 1, s.right + 1}
+		}
+		m.Periods = movePeriods(m.Periods, ends.move)
+		err = errors.Join(err, a.PutMembership(m))
+		groups = attendance.Union(groups, []uint64{m.Group})
+	}
+	promoted, _ := e.Detail.(attendance.Promotion)
+	same := func(p attendance.Promotion) bool { return p.From == promoted.From }
+	err = errors.Join(err, a.movePromotions(s.move, same))
+
+	for _, id := range slices.DeleteFunc(groups, a.IsArchived) {
+		err = errors.Join(err, a.updateGroup(id))
+	}
+	return err
+}
+
+// changedBy returns the memberships that an event has changed as of a day.
+func (a *applier) changedBy(e attendance.Event, day attendance.Day) (changed []store.Membership, err error) {
+	groups, users := e.DatedToday(day)
+	if e.Type == attendance.GroupDeleted {
+		return a.MembershipsIn(groups[0])
+	}
+	g, _, err := found(a.AnyGroup(groups[0]))
+	join, isJoin := e.Detail.(attendance.MembershipChange)
+	leavesClasses := isJoin && !join.AsTeachers && g.Kind == attendance.Class
+
+	for _, user := range users {
+		all, errAll := a.MembershipsOf(user)
+		all = slices.DeleteFunc(all, func(m store.Membership) bool { return !slices.Contains(groups, m.Group) })
+		changed, err = append(changed, all...), errors.Join(err, errAll)
+		if leavesClasses {
+			left, errLeft := a.otherClasses(user, g.ID)
+			changed, err = append(changed, left...), errors.Join(err, errLeft)
+		}
+	}
+	return changed, err
+}
