@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"hadir/attendance"
+	"hadir/cluster/siteclock"
 )
 
 // Errors of Propose, Read and Start. Only after ErrUnknown may the command have been decided.
@@ -29,6 +30,8 @@ var (
 	ErrNotLeader = errors.New("not the leader")
 	// ErrDiskLow: nothing was decided; this node's disk is nearly full.
 	ErrDiskLow = errors.New("disk of this node is nearly full")
+	// ErrTimeUnknown comes with ErrNoLeader: the leader waits for a person or a time source.
+	ErrTimeUnknown = errors.New("time is unknown: set the clock of the server")
 	// ErrUpgrading: nothing was decided; the command needs a higher command level than the cluster uses.
 	ErrUpgrading = errors.New("command needs this version of hadir on all nodes: upgrade and start them")
 	// ErrUnknownServer: no member has this id or name.
@@ -107,6 +110,9 @@ type Status struct {
 	Elections []Election // newest first, as this node saw them
 	Fresh     Freshness
 	Health    Health // by the leader's autopilot
+	Time      siteclock.Status
+	Shifting  bool   // check-ins may have the times of a wrong clock: a shift is offered or runs
+	MinFree   uint64 // see Config
 	Warnings  []Warning
 	Refusals  []Refusal // by name
 	// Excluded reports whether the leader refuses this node, or enough nodes to decide without it. A node that only
@@ -163,7 +169,7 @@ type NodeStatus struct {
 	Damaged     bool   // its state.db waits for a repair
 
 	Paired     bool          // see Config.Paired
-	ClockAhead time.Duration // of the answering node's clock, at least; 0 while it does not answer
+	ClockAhead time.Duration // of the answering node's machine, at least; 0 while it does not answer
 }
 
 // Election is a change of leader.

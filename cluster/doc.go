@@ -4,8 +4,8 @@
 // # A command
 //
 // [Node.Propose] runs on any node. The leader packs waiting commands into log entries (batch.go:
-// up to 256 commands or 128 KiB, two entries in flight, no timer), stamps each entry with its wall
-// clock and each check-in with its age, and returns what the state machine decided. A follower sends
+// up to 256 commands or 128 KiB, two entries in flight, no timer), stamps each entry with the time of
+// the site and each check-in with its age, and returns what the state machine decided. A follower sends
 // each command to the leader at once, over the node RPC (forward.go, package rpc), one hop, with what is left of
 // the deadline: commands wait and are packed only at the leader. The retry table in propose.go decides what is
 // retried after a failure.
@@ -109,7 +109,7 @@
 // # Monitoring
 //
 // The members probe each other every 500 ms (probe.go). The response has what Status, autopilot, the
-// clock check and the command level need, and small published states (peerstate.go). Changed reports
+// time and the command level need, and small published states (peerstate.go). Changed reports
 // when any of it has changed. A node whose disk is nearly full transfers leadership and refuses
 // commands (disk.go). A snapshot is taken when the log has grown by a share of the state (snapshots.go),
 // and after an erasure or the deletion of a school year (retention.go). One that cannot be read is written
@@ -123,10 +123,8 @@
 //
 //   - Only after ErrUnknown may a command have been decided. It is retried under the same key, or not
 //     at all.
-//   - A leader whose clock is off by more than the skew bound proposes nothing, and gives way only to a
-//     voter whose clock is right. While the replicated clock is ahead, only its repair is proposed.
-//   - An entry is stamped with the time since the leader's clock was last found right: setting the clock
-//     in between changes nothing.
+//   - An entry is stamped with the time of the site (package siteclock), so no clock causes an election. While that
+//     time is in doubt nothing is proposed, and after a step only its correction (leaderclock.go).
 //   - Until a new cluster is set up, only the commands of its setup move the replicated clock (genesis.go).
 //   - A leader stops nodes with another history only with the consent of a majority.
 //   - A server that was a member and has no log does not start.
@@ -151,8 +149,8 @@
 //
 // # Trade-offs
 //
-//   - A leader with a wrong clock transfers leadership although its process goes on. hashicorp/raft#696 may
-//     then block it later; a watchdog stops the process in that case. Stamping wrong times would be worse.
+//   - A leader with a full disk transfers leadership although its process goes on. hashicorp/raft#696 may then
+//     block it later; a watchdog stops the process in that case.
 //   - A removed server stops its process instead of serving reads: its state would get older for ever, and
 //     nobody would notice.
 //   - While a wiped voter is replaced, the group has one voter less than before. That is no more fragile than

@@ -319,48 +319,6 @@ func TestShutdownWithAHungPeer(t *testing.T) {
 	}
 }
 
-func TestSetClockRepairsTheReplicatedClock(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 1, noSeeds, func(_ int, c *Config) { c.Clock = skewedClock{by: 10 * time.Minute} })
-	g.startAll()
-	g.checkIn(0, 1, "k")
-	g.stop(0)
-	g.configs[0].Clock = clock.System{}
-	g.start(0)
-	n := g.nodes[0]
-	g.await("the leader detects the clock", func() bool { return n.isLeader() && n.leader.verdict.Load() == clockAhead })
-	// A single attempt, because the context of Propose may end during a retry.
-	if _, err := n.attempt(g.ctx(), checkIn(2, "early")); !errors.Is(err, ErrNoLeader) {
-		t.Errorf("a check-in while the replicated clock is ahead: %v", err)
-	}
-	r, err := n.Propose(g.ctx(), Request{ReceivedAt: time.Now(), Command: attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.UserPrincipal, ID: 1}, Key: "repair", Node: "n1",
-		Body: attendance.SetClock{Clock: attendance.MillisOf(time.Now())},
-	}})
-	if err != nil || r.Outcome.Status != attendance.DoneStatus {
-		t.Fatalf("set the clock back: %+v, %v", r.Outcome, err)
-	}
-	if r := g.checkIn(0, 2, "after"); r.Outcome.Status != attendance.AcceptedStatus {
-		t.Errorf("after the repair: %+v", r.Outcome)
-	}
-}
-
-// TestLeaderSetsTheReplicatedClockBack starts a leader whose clock a majority confirms: after a
-// while it repairs the replicated clock by itself.
-func TestLeaderSetsTheReplicatedClockBack(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 1, noSeeds, func(_ int, c *Config) { c.Clock, c.setBack = skewedClock{by: 10 * time.Minute}, time.Millisecond })
-	g.startAll()
-	g.checkIn(0, 1, "k")
-	g.stop(0)
-	g.configs[0].Clock = clock.System{}
-	g.start(0)
-	r := g.checkIn(0, 2, "after")
-	if off := time.Since(r.Outcome.DecidedAt.Time()); r.Outcome.Status != attendance.AcceptedStatus || off.Abs() > 2*time.Second {
-		t.Errorf("%+v, off by %s", r.Outcome, off)
-	}
-}
-
 // TestOneRefusedEntryDoesNotHalt records an entry that was refused during a failed leadership
 // transfer, without any proposal after it.
 func TestOneRefusedEntryDoesNotHalt(t *testing.T) {
@@ -685,19 +643,6 @@ func TestInvalidBatchIsSplit(t *testing.T) {
 			t.Errorf("command %d: %v", i, a.err)
 		}
 	}
-}
-
-func TestSetupContinuesAfterAWrongClock(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 1, noSeeds)
-	g.start(0)
-	n := g.nodes[0]
-	g.await("the node leads", func() bool { return n.leader.clockTerm.Load() > 0 })
-	n.leader.verdict.Store(clockWrong) // as before the clock check
-	g.await("set up", func() bool {
-		_, err := n.Read(g.ctx(), Read{}, func(tx *store.ReadTx) error { _, err := tx.Secret("session"); return err })
-		return err == nil
-	})
 }
 
 func TestNodeWithoutAClusterRefusesCommands(t *testing.T) {

@@ -19,12 +19,9 @@ type leaderLoop struct {
 	*Node
 	pilot atomic.Pointer[autopilot.Autopilot] // while this node leads
 
-	clockTerm  atomic.Uint64             // term in which the clock was compared: proposals may begin
-	verdict    atomic.Uint32             // clockRight …
-	checked    atomic.Pointer[time.Time] // when this clock was last found right
-	aheadSince time.Time                 // since when a majority finds the replicated clock ahead
-	genesis    []Dated                   // not applied yet
-	founded    atomic.Bool               // see isFounded
+	clockTerm atomic.Uint64 // term in which the clocks were compared: proposals may begin
+	genesis   []Dated       // not applied yet
+	founded   atomic.Bool   // see isFounded
 }
 
 const (
@@ -71,15 +68,13 @@ func (l *leaderLoop) run(ctx context.Context, notify <-chan bool) {
 func (l *leaderLoop) lead(ctx context.Context) {
 	term := l.raft.CurrentTerm()
 	l.refusedSince.Store(0) // of an earlier term
-	l.aheadSince = time.Time{}
 	l.genesis = nil
 	l.founded.Store(false)
-	// The clock first: one entry stamped by a wrong clock moves the replicated one, which does
-	// not go back by itself.
+	// The clocks come first, because every entry moves the replicated one.
 	if !l.askClocks(ctx) {
 		return
 	}
-	l.checkClock(ctx)
+	l.keepTime()
 	l.clockTerm.Store(term)
 	if !l.applyEarlierTerms(ctx, term) {
 		return
@@ -88,11 +83,12 @@ func (l *leaderLoop) lead(ctx context.Context) {
 	l.wg.Go(func() { l.prune(ctx) })
 	verified, at := l.seq.Load(), l.clock.Now()
 	for round := 0; ctx.Err() == nil; round++ {
-		l.checkClock(ctx)
+		l.keepTime()
 		l.checkTransfer()
 		l.leaveFullDisk(ctx)
 		l.leaveDamage(ctx)
 		l.raiseLevel(ctx)
+		l.correctClock(ctx)
 		if l.level() == attendance.Level || round >= maxLevelRounds {
 			l.found()
 		}

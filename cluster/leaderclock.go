@@ -2,19 +2,16 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"slices"
-	"time"
 
 	"hadir/attendance"
+	"hadir/cluster/siteclock"
 	"hadir/store"
 )
 
-// What a leader concludes about the clocks.
-const (
-	clockRight = iota
-	clockWrong // this leader's clock is wrong: it proposes nothing
-	clockAhead // the replicated clock is ahead: nothing is proposed but its repair
-)
+// maxShifted bounds the stretch for which a shift is offered. A clock that has served for longer was most likely right.
+const maxShifted = 7 * attendance.DayMillis
 
 // askClocks probes the voters until a majority, this node included, has reported its time. A
 // leader that cannot reach a majority has nothing to propose to.
@@ -49,103 +46,96 @@ func (l *leaderLoop) askClocks(ctx context.Context) bool {
 	return false
 }
 
-// checkClock compares this leader's wall clock with those of the voters that answer.
+// correctClock stores what the steps of the site's time mean: it sets the replicated clock back, and offers or starts a
+// shift of the times that were wrong.
+func (l *leaderLoop) correctClock(ctx context.Context) {
+	for l.site.Status().Paused && l.site.Status().Doubt == "" {
+		step, stepped := l.site.NextStep()
+		var bodies []attendance.Body
+		var behind attendance.Millis
+		err := l.viewAll(ctx, func(tx *store.ReadTx) (err error) {
+			now := attendance.MillisOf(l.clock.Now())
+			if tx.Meta().Clock-now > tx.Params().Skew {
+				behind = tx.Meta().Clock - now
+				bodies = append(bodies, attendance.SetClock{Clock: now})
+			}
+			if stepped && tx.Meta().Level >= attendance.ClockLevel {
+				bodies, err = appendShifts(bodies, tx, step)
+			}
+			return err
+		})
+		if err == nil && len(bodies) > 0 {
+			err = l.proposeTogether(bodies)
+		}
+		if err != nil {
+			l.log.Warn("cannot correct the replicated clock", "error", err)
+			if errors.Is(err, ErrInvalid) { // It would fail again, and block all other commands.
+				l.site.Stored(step)
+			}
+			return
+		}
+
+		if behind > 0 {
+			l.log.Warn("set back the replicated clock", "by_ms", int64(behind))
+		}
+		l.site.Stored(step)
+		l.keepTime()
+		if !stepped {
+			return
+		}
+	}
+}
+
+// viewAll runs f on a state that has all entries of this leader, also those that were in flight or not written yet.
+func (l *leaderLoop) viewAll(ctx context.Context, f func(*store.ReadTx) error) error {
+	if err := l.wait(l.raft.Barrier(barrierTimeout)); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
+	defer cancel()
+	_, err := l.Read(ctx, Read{MinIndex: l.decided.Load()}, f)
+	return err
+}
+
+func (l *leaderLoop) proposeTogether(bodies []attendance.Body) error {
+	commands := make([]Dated, len(bodies))
+	for i, b := range bodies {
+		commands[i].Command = l.system(b)
+	}
+	return l.proposeInOrder(0, commands...)
+}
+
+// appendShifts appends the commands for a step of the time.
 //
-// The leader's clock stamps every check-in, so a leader whose clock is off by more than the
-// skew bound transfers leadership. One that is behind the replicated clock would freeze that,
-// and turn honest check-ins into duplicates. If the other clocks agree with this one, the
-// replicated clock is wrong: no other leader would do better, so this one stays and sets the
-// replicated clock back after a while.
-func (l *leaderLoop) checkClock(ctx context.Context) {
-	var skew, replicated attendance.Millis
-	if err := l.state.View(func(tx *store.ReadTx) error {
-		skew, replicated = tx.Params().Skew, tx.Meta().Clock
-		return nil
-	}); err != nil {
-		return
+// An offer that leads to the beginning of the step's stretch is corrected with it. A clock is set from Monday 15:30 to
+// Tuesday 15:30, and then to 06:50: Monday's check-ins are now off by 15:20 instead of a day.
+func appendShifts(bodies []attendance.Body, tx *store.ReadTx, step attendance.Shift) ([]attendance.Body, error) {
+	isSmall := func(d attendance.Millis) bool { return max(d, -d) <= siteclock.Tolerance }
+	all, err := tx.Shifts()
+	if err != nil {
+		return nil, err
 	}
-	now := l.clock.Now()
-	var ahead, doubt []attendance.Millis
-	servers := l.servers()
-	for _, s := range servers {
-		if p := l.peers.get(s.target.ID); s.voter && !s.self && p.reachable(now) {
-			ahead, doubt = append(ahead, p.ahead(now)), append(doubt, p.doubt)
+	for _, offer := range slices.DeleteFunc(all, func(s attendance.Shift) bool {
+		return s.State != attendance.ShiftOffered || !isSmall(s.Until+s.By-step.From)
+	}) {
+		offer.By += step.By
+		if isSmall(offer.By) {
+			offer.State = attendance.ShiftDeclined
+		}
+		bodies = append(bodies, attendance.PutShift{Shift: offer})
+	}
+
+	step.Last = tx.Meta().Seq
+	if step.First == 0 {
+		if step.First, err = tx.FirstSince(step.From); err != nil {
+			return nil, err
 		}
 	}
-	behind := replicated - attendance.MillisOf(now)
-	off := offMedian(ahead, behind-skew)
-	allowed := skew
-	if len(doubt) > 0 {
-		allowed += slices.Max(doubt)
-	}
-	verdict := uint32(clockRight)
-	switch {
-	case abs(off) > allowed:
-		verdict = clockWrong
-	case behind > skew:
-		verdict = clockAhead
-	}
-	if verdict != clockWrong {
-		l.checked.Store(&now)
-	}
-	if verdict != l.verdict.Swap(verdict) {
-		switch verdict {
-		case clockWrong:
-			l.log.Error("clock of this leader is wrong, so it decides nothing: set the clock",
-				"off_median_ms", int64(off), "behind_cluster_ms", int64(behind))
-		case clockAhead:
-			l.log.Error("replicated clock is ahead of all others: nothing is decided until that time has come or the leader sets it back",
-				"behind_cluster_ms", int64(behind), "set_back_after", l.cfg.setBack)
+	for first, err := range tx.Shifted(step) {
+		if step.Until-first.At <= maxShifted {
+			bodies = append(bodies, attendance.PutShift{Shift: step})
 		}
+		return bodies, err // The first event decides.
 	}
-	voters, answering := countVoters(servers, func(s server) bool { return l.answers(s.target.ID) })
-	switch {
-	case verdict != clockAhead || answering <= voters/2:
-		l.aheadSince = time.Time{}
-	case l.aheadSince.IsZero():
-		l.aheadSince = now
-	case now.Sub(l.aheadSince) >= l.cfg.setBack:
-		if err := l.proposeSystem(ctx, attendance.SetClock{Clock: attendance.MillisOf(now)}); err != nil {
-			l.log.Warn("cannot set back the replicated clock", "error", err)
-			break
-		}
-		l.log.Warn("set back the replicated clock, which was ahead of all others", "by_ms", int64(behind))
-	}
-	if verdict != clockWrong {
-		return
-	}
-	if s, ok := l.successorOfWrongClock(now, off, allowed); ok {
-		if err := l.transferTo(ctx, s.target); err != nil {
-			l.log.Warn("cannot transfer leadership", "to", s.name(), "error", err)
-		}
-	}
-}
-
-// successorOfWrongClock returns a voter that can lead instead of this node, whose clock is off by that much. The voter
-// must have no reason to give way itself, or the two would transfer leadership to each other for ever.
-func (m *membership) successorOfWrongClock(now time.Time, off, allowed attendance.Millis) (server, bool) {
-	return m.nextLeader(func(p peerProbe) bool { return p.canLead() && abs(p.ahead(now)+off) <= allowed })
-}
-
-func abs(d attendance.Millis) attendance.Millis { return max(d, -d) }
-
-// offMedian returns how far this clock is from the median of all, this one included. Of two in
-// the middle the earlier counts, because the replicated clock must not run ahead, unless it is
-// earlier than earliest: then the replicated clock is evidence against it.
-func offMedian(ahead []attendance.Millis, earliest attendance.Millis) attendance.Millis {
-	all := append([]attendance.Millis{0}, ahead...)
-	slices.Sort(all)
-	if middle := all[(len(all)-1)/2]; middle >= earliest {
-		return -middle
-	}
-	return -all[len(all)/2]
-}
-
-// rightTime returns the time at a reading of this clock, counted from when the clock was last
-// found right. Setting the clock after that changes nothing.
-func (l *leaderLoop) rightTime(now time.Time) time.Time {
-	if checked := l.checked.Load(); checked != nil {
-		return checked.Add(now.Sub(*checked))
-	}
-	return now
+	return bodies, nil
 }

@@ -1,76 +1,282 @@
 package cluster
 
 import (
+	"errors"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"hadir/attendance"
 	"hadir/cluster/faults"
+	"hadir/cluster/siteclock"
+	"hadir/internal/clock"
+	"hadir/store"
 )
 
-// followers returns the other nodes of a leader, in the order in which it considers them as successors.
-func (g *group) followers(leader int) (all []int) {
-	for _, s := range g.nodes[leader].servers() {
-		if !s.self {
-			all = append(all, slices.IndexFunc(g.configs, func(c Config) bool { return c.Name == s.name() }))
+// wantRightTime fails unless a check-in through a node is accepted at the true time.
+func (g *group) wantRightTime(through int, user uint64, key string) {
+	g.t.Helper()
+	r := g.checkIn(through, user, key)
+	off := time.Since(r.Outcome.DecidedAt.Time())
+	if r.Outcome.Status != attendance.AcceptedStatus || off.Abs() > 30*time.Second {
+		g.t.Errorf("%s: %+v, off by %s", key, r.Outcome, off)
+	}
+}
+
+func TestLeaderWithAWrongClockStaysAndStampsTheMedian(t *testing.T) {
+	t.Parallel()
+	for _, by := range []int64{7 * 3600, -7 * 3600} {
+		g, all := newFaultyGroup(t)
+		g.awaitAllVoters()
+		leader := g.leader()
+		g.wantRightTime(leader, 1, "before")
+		other := (leader + 1) % 3
+
+		all[leader].Set(faults.State{ClockSeconds: by})
+		all[other].Set(faults.State{ClockSeconds: -by})
+		g.wantRightTime(leader, 2, "at once")
+		g.await("the leader knows the clocks", func() bool {
+			return slices.ContainsFunc(g.nodes[leader].Status().Nodes, func(n NodeStatus) bool {
+				return n.ClockAhead.Abs() > 13*time.Hour
+			})
+		})
+		g.nodes[leader].keepTime()
+		g.wantRightTime(other, 3, "later")
+		for i, n := range g.nodes {
+			if off := time.Now().Round(0).Sub(n.Clock().Now()); off.Abs() > 30*time.Second {
+				t.Errorf("the time of node %d is off by %s", i, off)
+			}
 		}
+	}
+}
+
+func TestReplicatedClockDecidesBetweenTwoNodes(t *testing.T) {
+	t.Parallel()
+	g, all := newFaultyGroup(t)
+	g.awaitAllVoters()
+	g.wantRightTime(g.leader(), 1, "before")
+	g.arrival(1)
+	for i := range g.nodes {
+		g.stop(i)
+	}
+	all[0].Set(faults.State{ClockSeconds: -3600})
+	g.start(0)
+	g.start(1)
+	g.wantRightTime(0, 2, "after")
+}
+
+// newAlone returns a single node with a check-in, and the faults of its clock.
+func newAlone(t *testing.T) (*group, *faults.Faults) {
+	f := faults.New()
+	g := newGroup(t, 1, noSeeds, func(_ int, c *Config) { c.Clock = faults.Clock{Faults: f} })
+	g.startAll()
+	g.await("the level is raised", func() bool { return g.nodes[0].level() == attendance.Level })
+	g.wantRightTime(0, 1, "before")
+	return g, f
+}
+
+func (g *group) restartWith(f *faults.Faults, ahead time.Duration) *Node {
+	g.stop(0)
+	f.Set(faults.State{ClockSeconds: int64(ahead / time.Second)})
+	g.start(0)
+	g.await("the node leads", func() bool { _, ok := g.nodes[0].IsLeader(); return ok })
+	return g.nodes[0]
+}
+
+func (g *group) shifts() (all []attendance.Shift) {
+	err := g.nodes[0].state.View(func(tx *store.ReadTx) (err error) {
+		all, err = tx.Shifts()
+		return err
+	})
+	if err != nil {
+		g.t.Fatal(err)
 	}
 	return all
 }
 
-func TestSuccessorOfAWrongClockHasNoReasonToGiveWay(t *testing.T) {
-	t.Parallel()
-	free, disks := diskSpace(3)
-	g, all := newFaultyGroup(t, disks)
-	g.awaitAllVoters()
-	at := g.leader()
-	leader, followers := g.nodes[at], g.followers(at)
-	first, second := followers[0], followers[1]
-	successor := func(off time.Duration) string {
-		const skew = 2000
-		s, _ := leader.successorOfWrongClock(leader.clock.Now(), attendance.Millis(off.Milliseconds()), skew)
-		return s.name()
-	}
-	probe := func(i int) peerProbe { return leader.peers.get(g.nodes[i].self) }
-
-	all[first].Set(faults.State{ClockSeconds: -3600})
-	g.await("the leader knows of the clock that is behind", func() bool {
-		return probe(first).ahead(leader.clock.Now()) < -3_000_000
-	})
-	g.await("the right clock is chosen", func() bool {
-		chosen := successor(0)
-		if chosen == g.configs[first].Name {
-			t.Fatal("the successor's clock is an hour behind")
+// arrival returns the time of the last record of a user on the first node, or 0.
+func (g *group) arrival(user uint64) (at attendance.Millis) {
+	if _, err := g.nodes[0].Read(g.ctx(), Read{Consistency: Strong}, func(tx *store.ReadTx) error {
+		page, _, err := tx.Attendances(store.Query{UserID: user, To: attendance.Forever, Limit: 1})
+		for _, r := range page {
+			at = r.At
 		}
-		return chosen == g.configs[second].Name
-	})
-	g.await("for a leader that is an hour ahead, the other clock is the right one", func() bool {
-		return successor(time.Hour) == g.configs[first].Name
-	})
+		return err
+	}); err != nil {
+		g.t.Fatal(err)
+	}
+	return at
+}
 
-	free[second].Store(10)
-	g.await("the leader knows of the full disk", func() bool { return probe(second).diskLow })
-	if chosen := successor(0); chosen != "" {
-		t.Errorf("the successor is %s, want none: one clock is wrong, and one disk is full", chosen)
+func TestNothingIsDecidedInAnotherYearUntilAPersonGivesTheTime(t *testing.T) {
+	t.Parallel()
+	for doubt, years := range map[siteclock.Doubt]time.Duration{siteclock.Behind: -17, siteclock.Ahead: 11} {
+		g, f := newAlone(t)
+		n := g.restartWith(f, years*365*24*time.Hour)
+		// A single attempt, because the context of Propose may end during a retry.
+		_, err := n.attempt(g.ctx(), checkIn(2, "early"))
+		if !errors.Is(err, ErrNoLeader) || !errors.Is(err, ErrTimeUnknown) || n.Status().Time.Doubt != doubt {
+			t.Errorf("%s: %v, %+v", doubt, err, n.Status().Time)
+		}
+		n.SetTime(g.ctx(), attendance.MillisOf(time.Now()))
+		g.wantRightTime(0, 2, "after")
 	}
 }
 
-func TestRightClockLeadsBetweenTwoWrongOnes(t *testing.T) {
+func TestCorrectedClockGivesTheCheckInsSinceTheStartTheirTime(t *testing.T) {
 	t.Parallel()
-	g, all := newFaultyGroup(t)
-	g.awaitAllVoters()
-	leader := g.leader()
-	g.checkIn(leader, 1, "before")
-	followers := g.followers(leader)
+	g, f := newAlone(t)
+	before := g.restartWith(f, 7*time.Hour).Clock().Now()
+	first := g.arrival(1)
+	g.checkIn(0, 2, "wrong")
+	f.Set(faults.State{})
 
-	all[followers[0]].Set(faults.State{ClockSeconds: -3600})
-	all[leader].Set(faults.State{ClockSeconds: 3600})
-
-	g.await("the node with the right clock leads", g.nodes[followers[1]].isLeader)
-	r := g.checkIn(leader, 2, "after")
-	off := time.Since(r.Outcome.DecidedAt.Time())
-	if r.Outcome.Status != attendance.AcceptedStatus || off.Abs() > time.Minute {
-		t.Errorf("%+v, off by %s", r.Outcome, off)
+	g.await("the record has its right time", func() bool {
+		at := g.arrival(2)
+		return at != 0 && time.Since(at.Time()).Abs() < time.Since(before)+time.Second
+	})
+	g.wantRightTime(0, 3, "after")
+	if g.arrival(1) != first || len(g.shifts()) != 0 {
+		t.Errorf("the record from before the start has moved, or shifts are left: %+v", g.shifts())
 	}
+}
+
+func TestClockThatIsSetAheadOnlyOffersAShift(t *testing.T) {
+	t.Parallel()
+	g, f := newAlone(t)
+	g.restartWith(f, 0)
+	g.wantRightTime(0, 2, "since the start")
+	first := g.arrival(2)
+	awaitOffer := func(seconds int64) {
+		t.Helper()
+		f.Set(faults.State{ClockSeconds: seconds})
+		g.await("the offer follows the clock", func() bool {
+			var by attendance.Millis
+			for _, s := range g.shifts() {
+				by += s.By
+			}
+			return (by.Duration() - time.Duration(seconds)*time.Second).Abs() < time.Second
+		})
+	}
+	awaitOffer(24 * 3600)
+	awaitOffer(15 * 3600)
+	awaitOffer(0)
+	if g.arrival(2) != first || len(g.shifts()) != 0 {
+		t.Errorf("the record has moved, or shifts are left: %+v", g.shifts())
+	}
+}
+
+func TestClockThatIsALittleBehindIsFollowedAtOnce(t *testing.T) {
+	t.Parallel()
+	g, f := newAlone(t)
+	g.restartWith(f, 5*time.Minute)
+	g.checkIn(0, 2, "ahead")
+	g.restartWith(f, 0)
+	g.wantRightTime(0, 3, "after")
+}
+
+func TestRestoreInAnotherYearPutsTheTimeInDoubt(t *testing.T) {
+	t.Parallel()
+	backup, _ := newBackup(t)
+	late := func(_ int, c *Config) { c.Clock = skewedClock{by: 11 * 365 * 24 * time.Hour} }
+	g := newGroup(t, 1, noSeeds, newSessionKeys, late)
+	g.startAll()
+	g.await("the cluster is founded", g.nodes[0].leader.isFounded)
+	done, err := g.restore(0, backup)
+	if err != nil {
+		t.Fatal(err)
+	}
+	doubt, stored := g.nodes[0].Status().Time.Doubt, metaOf(t, g.nodes[0]).Clock
+	if doubt != siteclock.Ahead || stored != done.Backup.Clock {
+		t.Errorf("doubt %q, and the stored time is %s", doubt, stored.Time())
+	}
+}
+
+func TestRestartDoesNotEndTheWeekAfterALongGap(t *testing.T) {
+	t.Parallel()
+	const day = 24 * time.Hour
+	g := newGroup(t, 1)
+	for _, c := range []struct {
+		later   time.Duration
+		settled bool
+	}{{0, true}, {90 * day, false}, {91 * day, false}, {98 * day, true}} {
+		g.configs[0].Clock = skewedClock{by: c.later}
+		g.start(0)
+		g.checkIn(0, 1, c.later.String())
+		if got := g.nodes[0].Status().Time.IsSettled(); got != c.settled {
+			t.Errorf("after %d days: settled %t", c.later/day, got)
+		}
+		g.stop(0)
+	}
+}
+
+func TestErasureIsPurgedInTheWeekAfterALongGap(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 1)
+	g.startAll()
+	g.do(0, attendance.DeactivateUser{UserID: 2})
+	g.stop(0)
+	g.configs[0].Clock = skewedClock{by: (attendance.CoordinateDays + 2) * 24 * time.Hour}
+	g.start(0)
+	g.do(0, attendance.EraseUser{UserID: 2})
+	g.awaitPurge(0)
+	if g.nodes[0].Status().Time.IsSettled() {
+		t.Error("the time is settled")
+	}
+}
+
+// sleeper is the clock of a machine that a test lets sleep.
+type sleeper struct {
+	clock.System
+	slept *atomic.Int64
+}
+
+func (s sleeper) Now() time.Time { return clock.Step(time.Now(), time.Duration(s.slept.Load())) }
+
+func (s sleeper) Boot() (string, time.Duration) {
+	return "boot", time.Since(processStart) + time.Duration(s.slept.Load())
+}
+
+var processStart = time.Now()
+
+func TestNodesThatSleepTogetherKeepTheirTime(t *testing.T) {
+	t.Parallel()
+	c := sleeper{slept: new(atomic.Int64)}
+	g := newGroup(t, 3, func(_ int, cfg *Config) { cfg.Clock = c })
+	g.startAll()
+	g.awaitAllVoters()
+	g.checkIn(g.leader(), 1, "before the sleep")
+
+	c.slept.Store(int64(2 * time.Hour))
+	for _, n := range g.nodes {
+		n.keepTime() // with the probes from before the sleep
+		s := n.Status().Time
+		if s.Paused || (s.Time-s.Machine).Duration().Abs() > time.Minute {
+			t.Errorf("%s: %+v", n.cfg.Name, s)
+		}
+	}
+}
+
+func TestNonVoterSharesTheDoubtOfItsLeader(t *testing.T) {
+	t.Parallel()
+	f := faults.New()
+	g := newGroup(t, 2, func(i int, c *Config) {
+		if i == 0 {
+			c.BootstrapExpect, c.Join = 1, nil
+			c.Clock = faults.Clock{Faults: f}
+		} else {
+			c.BootstrapExpect, c.NonVoter = 0, true
+		}
+	})
+	g.start(0)
+	g.start(1)
+	g.checkIn(1, 1, "before")
+
+	hasDoubt := func() bool { return g.nodes[1].Status().Time.Doubt == siteclock.Behind }
+	f.Set(faults.State{ClockSeconds: -17 * 365 * 86400})
+	g.await("the non-voter doubts the time", hasDoubt)
+	f.Set(faults.State{})
+	g.await("it knows the time again", func() bool { return !hasDoubt() })
+	g.checkIn(1, 2, "after")
 }

@@ -361,56 +361,6 @@ func newFaultyGroup(t *testing.T, change ...func(i int, c *Config)) (*group, []*
 	return g, all
 }
 
-// TestClockJumpDoesNotChangeRecordTimes sets the leader's clock to another day. No record may get
-// its time, and another node must lead and continue to decide.
-func TestClockJumpDoesNotChangeRecordTimes(t *testing.T) {
-	t.Parallel()
-	for _, by := range []time.Duration{7 * time.Hour, -7 * time.Hour} {
-		t.Run(by.String(), func(t *testing.T) {
-			t.Parallel()
-			g, all := newFaultyGroup(t)
-			leader := g.leader()
-			checkTime := func(key string, user uint64) {
-				t.Helper()
-				r := g.checkIn(leader, user, key)
-				if off := time.Since(r.Outcome.DecidedAt.Time()); r.Outcome.Status != attendance.AcceptedStatus || off.Abs() > 2*time.Second {
-					t.Errorf("%s: %+v, off by %s", key, r.Outcome, off)
-				}
-			}
-			checkTime("before", 1)
-			all[leader].Set(faults.State{ClockSeconds: int64(by / time.Second)})
-			checkTime("in the first second", 2)
-			g.await("another node leads", func() bool { return g.leader() != leader })
-			checkTime("under another leader", 3)
-			all[leader].Set(faults.State{})
-			checkTime("all clocks are correct", 4)
-		})
-	}
-}
-
-// TestReplicatedClockDecidesBetweenTwoNodes stops one node and sets the clock of another one back:
-// the replicated clock shows which of the two remaining clocks is wrong.
-func TestReplicatedClockDecidesBetweenTwoNodes(t *testing.T) {
-	t.Parallel()
-	g, all := newFaultyGroup(t)
-	leader := g.leader()
-	g.checkIn(leader, 1, "before")
-	late, down := (leader+1)%3, (leader+2)%3
-	all[late].Set(faults.State{ClockSeconds: -3600})
-	g.stop(down)
-	for i, at := range []int{leader, late} {
-		if r := g.checkIn(at, uint64(2+i), "k"); r.Outcome.Status != attendance.AcceptedStatus {
-			t.Errorf("at n%d: %+v", at+1, r.Outcome)
-		}
-	}
-	// The node with the late clock transfers leadership back.
-	if err := g.nodes[leader].transfer(g.ctx()); err != nil {
-		t.Fatal(err)
-	}
-	g.await("the node with the correct clock leads again", func() bool { return g.nodes[leader].isLeader() && g.nodes[leader].leader.checkPropose(0) == nil })
-	g.checkIn(late, 4, "after")
-}
-
 // TestSlowDisksOfFollowersKeepTheLeader makes each write of both followers take longer than the
 // leader's lease of one second. With the usual lease, a busy machine would depose the leader.
 func TestSlowDisksOfFollowersKeepTheLeader(t *testing.T) {

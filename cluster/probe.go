@@ -11,8 +11,8 @@ import (
 	"hadir/attendance"
 )
 
-// Each member probes the others. The answers are for people, for autopilot and for the clock
-// check; they change no membership.
+// Each member probes the others. The answers are for people, for autopilot and for the
+// time; they change no membership.
 const (
 	probeEvery   = 500 * time.Millisecond
 	probeTimeout = time.Second
@@ -62,18 +62,6 @@ func (p *peers) keep(member func(id string) bool) {
 	}
 }
 
-// ahead returns how far the peer's clock is ahead of this one, which may have been set since
-// the peer was asked.
-func (p peerProbe) ahead(now time.Time) attendance.Millis {
-	return p.wall + attendance.Millis(now.Sub(p.asked).Milliseconds()) - attendance.MillisOf(now)
-}
-
-// surelyAhead is ahead without the part that the round trip may explain.
-func (p peerProbe) surelyAhead(now time.Time) attendance.Millis {
-	ahead := p.ahead(now)
-	return ahead - max(-p.doubt, min(ahead, p.doubt))
-}
-
 // reachable reports whether the peer answered lately.
 func (p peerProbe) reachable(now time.Time) bool { return p.answer && now.Sub(p.at) <= reachableFor }
 
@@ -86,6 +74,7 @@ func (m *membership) promotable(id string) bool {
 
 func (n *Node) probeLoop(ctx context.Context) {
 	for {
+		n.keepTime()
 		servers := n.servers()
 		for _, s := range servers {
 			if !s.self {
@@ -123,6 +112,9 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 		p.paired = len(sections[sectionPaired]) > 0
 	}
 	if err == nil {
+		p.site, err = decodeSiteProbe(sections[sectionTime])
+	}
+	if err == nil {
 		err = n.peers.states.merge(s.target.ID, sections[sectionStates], start)
 	}
 	if err != nil {
@@ -146,7 +138,9 @@ func (n *Node) serveProbe(member bool, known []byte) []byte {
 		states = n.peers.states.delta(n.own.Generation(), string(known))
 	}
 	own := n.ownProbe()
-	return encodeSections(own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired))
+	return encodeSections(
+		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), n.encodeSiteProbe(),
+	)
 }
 
 // flagSection returns a section that is empty for false, as is one that an older version did not send.
@@ -161,7 +155,7 @@ func flagSection(set bool) []byte {
 func (n *Node) ownProbe() probe {
 	p := probe{
 		name: n.cfg.Name, applied: n.appliedIndex.Load(), seq: n.seq.Load(),
-		wall: attendance.MillisOf(n.clock.Now()), version: n.cfg.Version, level: attendance.Level,
+		wall: attendance.MillisOf(n.cfg.Clock.Now()), version: n.cfg.Version, level: attendance.Level,
 		startedAt: attendance.MillisOf(n.started), http: *n.httpURL.Load(),
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
 		stall: n.stall.get(), damaged: n.damaged(), paired: n.cfg.Paired,
@@ -186,7 +180,7 @@ type probe struct {
 	commit    uint64
 	applied   uint64
 	seq       uint64
-	wall      attendance.Millis // its wall clock
+	wall      attendance.Millis // the clock of its machine
 	version   string
 	level     uint32
 	startedAt attendance.Millis
@@ -202,6 +196,8 @@ type probe struct {
 	stall     Stall // in a section of its own
 	damaged   bool  // in a section of its own
 	paired    bool  // in a section of its own
+
+	site *siteProbe // in a section of its own; nil for a node of 0.3.0
 }
 
 func (p probe) encode() []byte {

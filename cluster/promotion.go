@@ -11,8 +11,8 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 )
 
-// MaxPairClockOff is how far the clock of a server may be from the leader's when it is promoted as one of a pair. Two
-// new voters with wrong clocks would outvote the right one.
+// MaxPairClockOff is how far the clock of a server may be from the site's time when it is promoted as one of a pair.
+// Two new voters with wrong clocks would outvote the right one.
 const MaxPairClockOff = time.Minute
 
 // candidate is a non-voter that has caught up and may have a vote.
@@ -51,7 +51,7 @@ func (l *leaderLoop) dueVoters(c configuration, state *autopilot.State) []candid
 		seen, p := state.Servers[s.ID], l.peers.get(string(s.ID))
 		stable := seen != nil && seen.Health.IsStable(now, l.cfg.Stabilization)
 		if s.Suffrage == raft.Nonvoter && stable && l.promotable(string(s.ID)) && (!p.paired || p.fit()) {
-			ready = append(ready, candidate{Server: s, paired: p.paired, clockOff: p.surelyAhead(now).Duration()})
+			ready = append(ready, candidate{Server: s, paired: p.paired, clockOff: p.clockAhead(now)})
 		}
 	}
 	return nextVoters(c.voters(), ready)

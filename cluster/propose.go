@@ -142,7 +142,7 @@ func (l *leaderLoop) appendEntry(epoch uint64, batch []*pending) (taken []*pendi
 	l.restores.gate.RLock()
 	defer l.restores.gate.RUnlock()
 	err = l.checkPropose(epoch)
-	if errors.Is(err, errClockAhead) {
+	if errors.Is(err, errCorrecting) {
 		var others []*pending
 		batch, others = repairs(batch)
 		failAll(others, err)
@@ -172,11 +172,10 @@ const enqueueTimeout = time.Second
 
 // stamp makes the entry, with one proposal time, a salt and the age of each check-in.
 func (l *leaderLoop) stamp(batch []*pending, now time.Time) (attendance.Entry, error) {
-	at := l.rightTime(now)
 	if last := batch[len(batch)-1]; last.dated {
-		at, now = last.received, last.received
+		now = last.received
 	}
-	e, err := attendance.NewEntry(l.level(), l.clusterID(), attendance.MillisOf(at), l.cfg.Rand)
+	e, err := attendance.NewEntry(l.level(), l.clusterID(), attendance.MillisOf(now), l.cfg.Rand)
 	e.Commands = make([]attendance.Command, len(batch))
 	for i, p := range batch {
 		e.Commands[i] = p.aged(now).AtLevel(e.Level)
@@ -198,24 +197,24 @@ func (l *leaderLoop) checkPropose(epoch uint64) error {
 		return fmt.Errorf("%w: a backup was restored meanwhile", ErrNoLeader)
 	case l.clockTerm.Load() != l.raft.CurrentTerm():
 		return fmt.Errorf("%w: the new leader has not compared its clock yet", ErrNoLeader)
-	case l.verdict.Load() == clockWrong:
-		return fmt.Errorf("%w: the leader's clock is wrong", ErrNoLeader)
-	case l.verdict.Load() == clockAhead:
-		return errClockAhead
+	}
+	switch site := l.site.Status(); {
+	case site.Doubt != "":
+		return fmt.Errorf("%w: %w", ErrNoLeader, ErrTimeUnknown)
+	case site.Paused:
+		return errCorrecting
 	}
 	return nil
 }
 
-// errClockAhead means that the replicated clock is ahead of the leader's, which seems right.
-// Only repairs may be proposed.
-var errClockAhead = fmt.Errorf("%w: replicated clock is ahead of all others, set it back or wait", ErrNoLeader)
+// errCorrecting means that the time has jumped, and the leader has yet to store that. Only repairs may be proposed.
+var errCorrecting = fmt.Errorf("%w: the leader is correcting the replicated clock", ErrNoLeader)
 
-// repairs picks the commands that may be proposed while the replicated clock is ahead: setting
-// it back, allowing more skew, and audit notes.
+// repairs picks the commands that correct the replicated clock, and the one that a correction may need first.
 func repairs(batch []*pending) (repairs, others []*pending) {
 	for _, p := range batch {
 		switch p.command.Body.(type) {
-		case attendance.SetClock, attendance.SetParams, attendance.Audit:
+		case attendance.SetClock, attendance.PutShift, attendance.SetLevel:
 			repairs = append(repairs, p)
 		default:
 			others = append(others, p)

@@ -315,6 +315,7 @@ func (r *restorer) encode(ctx context.Context, state *store.State, p *prepared) 
 func (r *restorer) install(ctx context.Context, p prepared) (others []raft.Server, err error) {
 	r.refuseCommands(true)
 	defer r.refuseCommands(false)
+	defer r.keepTime() // The backup may put the time in doubt.
 	// No other change of the members until raft has the state.
 	err = r.change(ctx, func(c configuration) error {
 		// What was proposed before is applied, or never will be.

@@ -4,53 +4,72 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
 	"hadir/attendance"
+	"hadir/cluster/siteclock"
 	"hadir/store"
 )
 
 // prunePause separates two steps of a deletion, so that check-ins get most of the time.
 const prunePause = 20 * time.Millisecond
 
-// prune proposes the daily Prune whenever it has work, until ctx ends.
+// prune proposes the steps of shifts and of the daily Prune whenever they have work, until ctx ends.
 func (l *leaderLoop) prune(ctx context.Context) {
 	reportHold := sync.OnceFunc(func() {
 		l.log.Warn("old coordinates and school years are kept until an administrator chooses for how long",
 			"page", "/admin/params")
 	})
 	for wait := leaderEvery; l.pause(ctx, wait, nil) == nil; {
-		due := false
+		var step attendance.Body
 		err := l.state.View(func(tx *store.ReadTx) (err error) {
 			if tx.IsHeld() {
 				reportHold()
 			}
-			due, err = tx.PruneDue(tx.DayAt(attendance.MillisOf(l.clock.Now())))
+			step, err = dueStep(tx, l.site.Status().View)
 			return err
 		})
-		if due && err == nil {
-			err = l.proposeSystem(ctx, attendance.Prune{})
+		if step != nil && err == nil {
+			err = l.proposeSystem(ctx, step)
 		}
 		wait = leaderEvery
 		if err != nil {
 			l.log.Debug("cannot prune yet", "error", err)
-		} else if due {
+		} else if step != nil {
 			wait = prunePause
 		}
 	}
+}
+
+// dueStep returns the next step of a shift or a deletion, or nil. Until the time is settled, only erasures go on.
+func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
+	shifts, err := tx.Shifts()
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(shifts, func(s attendance.Shift) bool { return s.State == attendance.ShiftRunning }) {
+		return attendance.PutShift{}, nil
+	}
+
+	due, err := tx.PruneDue(tx.DayAt(site.Time))
+	if due && (site.IsSettled() || len(tx.Retention().Erasing) > 0) {
+		return attendance.Prune{}, err
+	}
+	return nil, err
 }
 
 // purge removes the data of finished deletions from this node's files, unless it has done so: from the databases,
 // the snapshots and the log. It may be interrupted anywhere, and then begins again.
 func (n *Node) purge(ctx context.Context) error {
 	var index uint64
-	var unfinished bool // each step of the erasure of coordinates moves the index
+	var unfinished bool // Each step of the erasure of coordinates moves the index. They need a settled time.
 	if err := n.state.View(func(tx *store.ReadTx) (err error) {
 		index = tx.Retention().PurgeIndex
 		unfinished, err = tx.LocationsDue(tx.DayAt(tx.Meta().Clock))
 		return err
-	}); err != nil || unfinished {
+	}); err != nil || unfinished && n.site.Status().IsSettled() {
 		return err
 	}
 	if purged, err := n.own.Purged(); err != nil || purged == index {

@@ -127,6 +127,7 @@ func TestExpiredCoordinatesLeaveTheFilesOfTheNode(t *testing.T) {
 		t.Fatalf("want the latitude in state and log: %v", files)
 	}
 	g.configs[0].Clock = skewedClock{by: attendance.CoordinateDays * 24 * time.Hour}
+	g.configs[0].Synchronized = func() bool { return true } // By the clock alone nothing expires after such a gap.
 	g.start(0)
 	g.awaitPurge(0)
 	if files := g.filesWith(0, string(latitude.Data())); len(files) > 0 {
@@ -140,6 +141,7 @@ func TestLeaderDeletesOldSchoolYears(t *testing.T) {
 	g := newGroup(t, 1)
 	g.startAll()
 	last := g.checkIn(0, 1, key).Outcome.Seq
+	g.configs[0].Synchronized = func() bool { return true }
 	for _, later := range []time.Duration{5 * 365 * day, 7 * day, 7 * day} { // a school year may end in one of the weeks
 		g.stop(0)
 		before, _ := g.configs[0].Clock.(skewedClock)

@@ -14,6 +14,7 @@ func (n *Node) Status() Status {
 	s := Status{
 		Node: n.cfg.Name, Cluster: n.clusterID(), Former: *n.former.Load(), Epoch: n.historyEpoch.Load(),
 		Leader: transport.NodeName(own.leader), Term: own.term, Elections: n.elections.newestFirst(), Fresh: n.Freshness(),
+		Time: n.site.Status(), Shifting: n.shifting.Load(), MinFree: n.cfg.MinFree,
 	}
 	leader := own
 	if own.leader != "" && own.leader != n.self {
@@ -42,7 +43,7 @@ func (n *Node) Status() Status {
 				node.State, node.Stall = Down, ""
 				node.Damaged = false
 			} else {
-				node.ClockAhead = p.surelyAhead(now).Duration()
+				node.ClockAhead = p.clockAhead(n.cfg.Clock.Now())
 			}
 		}
 		node.Healthy = !s.Health.Known || !slices.Contains(leader.unhealthy, node.ID)

@@ -153,6 +153,7 @@ const (
 	sectionStall
 	sectionDamage
 	sectionPaired
+	sectionTime
 	probeSections
 )
 

@@ -383,6 +383,14 @@ var probes = map[string]probe{
 	"POST /admin/places/delete":                        button("", "delete=1"),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
+	"POST /admin/clock": button("", "now=2026-11-23T07:00"),
+	// No check-in has a time in the span, and no shift is on offer.
+	"POST /admin/clock/suggest": {
+		media: formMedia, body: "dated_from=2026-11-20T07:00&dated_until=2026-11-20T08:00", want: []int{400},
+	},
+	"POST /admin/clock/leave": {media: formMedia, body: "offer=1", want: []int{409}},
+	"POST /admin/clock/shift": {media: formMedia, body: "offer=1&really=2026-11-20T07:00", want: []int{409}},
+
 	"POST /admin/restored":        button("", ""),
 	"POST /admin/backups/now":     button("", ""),
 	"POST /admin/backups/nightly": button("", "nightly=on"),

@@ -29,8 +29,10 @@ import (
 	"hadir/school/admin"
 	"hadir/school/backups"
 	"hadir/school/checkin"
+	"hadir/school/clocks"
 	"hadir/school/domain"
 	"hadir/school/facts"
+	"hadir/school/health"
 	"hadir/school/incomplete"
 	"hadir/school/items"
 	"hadir/school/machines"
@@ -50,6 +52,7 @@ type Node interface {
 	machines.Peers
 	servers.Node
 	servers.Finder
+	clocks.Node
 	Places() []attendance.Place
 }
 
@@ -62,7 +65,7 @@ type Config struct {
 	Log  *slog.Logger
 	// Metrics are those of cluster.Config.Observe. Optional.
 	Metrics *metrics.Metrics
-	// MetricsAllow are the networks that read the metrics without a token. Optional.
+	// MetricsAllow are the networks that read the metrics and the verdict on health without a token. Optional.
 	MetricsAllow []netip.Prefix
 	// TrustedProxies are the networks whose X-Forwarded headers count. Optional.
 	TrustedProxies []netip.Prefix
@@ -216,7 +219,11 @@ func New(c Config) (*API, error) {
 		Servers: servers.NewTokens(node, c.Node), Finder: c.Node,
 		Backups: c.Backups,
 		Devices: a.devices,
-		Rolls:   new(register.Rolls), Suspects: new(register.Suspects), Requests: new(facts.StaffRequests),
+		Health: &health.Checker{
+			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,
+		},
+		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
+		Rolls: new(register.Rolls), Suspects: new(register.Suspects), Requests: new(facts.StaffRequests),
 	})
 	if err != nil {
 		a.Close(context.Background())

@@ -58,6 +58,7 @@ func (a *API) serve(routes router, w http.ResponseWriter, r *http.Request) {
 	applied := a.Node.Applied() // all reads of this request see at least this much
 	req.Request = a.web.NewRequest(w, r, func(status int) error { return beforeResponse(req, status, applied) })
 	defer a.finish(req)
+	req.Header().Set("Date", req.Began.UTC().Format(http.TimeFormat)) // Readers set their clocks by it.
 	if err := a.handle(routes, req); err != nil {
 		a.fail(req, err)
 	}

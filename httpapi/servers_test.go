@@ -248,8 +248,8 @@ func TestServersPageSaysWhatAFailureWouldMean(t *testing.T) {
 	s.setServers("vvv", 2*time.Second)
 	wantAbsent(t, s.open("/admin/servers/list?lang=en"), "Its clock")
 	wantAbsent(t, s.open("/admin?lang=en"), `data-warning="server_`)
-	s.setServers("vVv", time.Minute)
-	wantParts(t, s.open("/admin?lang=en"), "Server n2 is down or stuck.", "The clock of server n3 differs")
+	s.setServers("vVv", 2*time.Minute)
+	wantParts(t, s.open("/admin?lang=en"), "Server n2 is down or stuck.", "The clock of server n3 is off")
 }
 
 func TestServerIsRemovedOnThePage(t *testing.T) {

@@ -10,6 +10,7 @@
 //	this node has its decision, and would record   return the decision
 //	its key waits in the outbox                    record nothing; wait for its decision, within the budget
 //	another entry of its user waits                record behind it; wait for its decision, within the budget
+//	the time is in doubt                           record at once
 //	no proof of freshness for 2 s                  record at once: the answer costs one sync
 //	else                                           propose, within the budget of 2.5 s; then, by the result:
 //	  a decision                                   return it
@@ -28,6 +29,7 @@
 //     never reorders the check-ins of a person.
 //   - An entry is proposed with its age: by the boot clock while the machine runs, which counts sleep and survives a
 //     restart of the process; by the wall clock of its receipt, and marked as such, after a restart of the machine.
+//     If that clock was behind the stored time, the age is unknown, and a person decides.
 //   - An entry that can never be decided is marked as failed with the reason, recorded in the audit trail, and delays
 //     no other entry.
 //

@@ -64,6 +64,7 @@ func (q *Queue) Run(ctx context.Context) {
 
 func (d *drain) mayStart() bool {
 	fresh := d.leaving.Load() || !d.cfg.Node.Freshness().Stale
+	fresh = fresh && d.cfg.Time().Doubt == ""
 	return fresh && !d.cfg.Clock.Now().Before(d.pausing) && !errors.Is(d.cfg.Outbox.Usable(), store.ErrOutboxBroken)
 }
 

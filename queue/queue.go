@@ -13,6 +13,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
+	"hadir/cluster/siteclock"
 	"hadir/internal/clock"
 	"hadir/store"
 )
@@ -66,6 +67,8 @@ type Config struct {
 	Outbox Outbox
 	Clock  Clock
 	Log    *slog.Logger
+	// Time returns the state of Clock, if that can be in doubt. Optional.
+	Time func() siteclock.Status
 	// Origin is the incarnation of this node's disk.
 	Origin string
 	// Budget bounds the wait for a decision. Optional: 2.5 s.
@@ -105,6 +108,9 @@ func New(c Config) *Queue {
 	c.Budget = cmp.Or(c.Budget, defaultBudget)
 	if c.Changed == nil {
 		c.Changed = func(store.OutboxEntry) {}
+	}
+	if c.Time == nil {
+		c.Time = func() siteclock.Status { return siteclock.Status{} }
 	}
 	q := &Queue{
 		cfg: c, started: c.Clock.Now(), wake: make(chan struct{}, 1), waiters: make(map[uint64][]chan cluster.Result),
@@ -195,6 +201,9 @@ func (q *Queue) route(c attendance.Command, subject uint64) (route, error) {
 
 // degraded reports whether a proposal would probably fail.
 func (q *Queue) degraded() bool {
+	if q.cfg.Time().Doubt != "" {
+		return true
+	}
 	f := q.cfg.Node.Freshness()
 	if f.Age < 0 {
 		return q.cfg.Clock.Now().Sub(q.started) > freshAtStart

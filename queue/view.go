@@ -98,8 +98,8 @@ func (q *Queue) View() (View, error) {
 
 // age returns how long ago an entry was received, by the best clock that is left.
 func (q *Queue) age(r store.Receipt) time.Duration {
-	if id, since := q.cfg.Clock.Boot(); id == r.BootID && id != "" {
-		return max(0, since-r.Boot.Duration())
+	if age, known := q.bootAge(r); known {
+		return age
 	}
 	return max(0, q.cfg.Clock.Now().Sub(r.Wall.Time()))
 }

@@ -25,6 +25,11 @@ type NavItem struct{ Key, Href string }
 // Admin reports whether the page is for an administrator.
 func (f Frame) Admin() bool { return f.User != nil && f.User.Role == "admin" }
 
+// ComparesClock reports whether the page warns if the clock of the browser differs.
+func (f Frame) ComparesClock() bool {
+	return f.Admin() && !f.Now.IsZero() && !f.Pulse.TimeIsChecked && f.Here != "/admin/clock"
+}
+
 // Staff reports whether the page is for a teacher or an administrator.
 func (f Frame) Staff() bool { return f.User != nil && f.User.Role != "student" }
 
@@ -37,11 +42,11 @@ type User struct {
 
 // Pulse is the state of the cluster, which every page shows in one line.
 type Pulse struct {
-	Node   string // node that serves the page
-	Leader string // "" if there is none
-	Voters int
-	Answer int // number of voters that answer
-	Stale  bool
+	Node   string   // node that serves the page
+	Leader string   // "" if there is none
+	Worst  *Warning // of the verdict, for an administrator; nil if all is well
+	// TimeIsChecked reports whether a time source keeps the time right, or whether it is in doubt anyway.
+	TimeIsChecked bool
 	// Incomplete is why check-ins may be missing, as the end of the key of a text; "" if none is.
 	Incomplete string
 }
@@ -169,7 +174,8 @@ type Cluster struct {
 	Term      uint64
 	Quorum    int
 	CanLose   int
-	Decides   bool // a quorum answers
+	Decides   bool     // a quorum answers
+	Stop      *Warning // why check-ins are refused or queued; nil while they are decided
 	Nodes     []Node
 	Elections []Election
 	Transfer  bool // show the button that transfers leadership

@@ -94,6 +94,8 @@ var sections = map[string]string{
 	"FindServers":   "install#when-the-servers-get-new-addresses",
 	"RemoveServer":  "install#when-one-of-three-breaks",
 
+	"ClockPage": "trouble#the-clock-is-wrong",
+
 	"Params":         "admin#settings",
 	"LetterheadPage": "admin#logo-and-letterhead",
 	"Tokens":         "admin#devices",

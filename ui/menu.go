@@ -13,15 +13,7 @@ type MenuGroup struct {
 	Diagnostics []HubItem // folded
 }
 
-// Warning is something that administrators should attend to. Its key selects two texts: warning.KEY states the fact,
-// and remedy.KEY is the link.
-type Warning struct {
-	Key, Href string
-	Values    []any // of warning.KEY
-	Grave     bool  // red instead of amber
-}
-
-// menuTexts are the texts of AdminMenu and of warnings.
+// menuTexts are the texts of AdminMenu.
 var menuTexts = map[string][2]string{
 	"menu.today":       {"Hari ini", "Today"},
 	"menu.people":      {"Warga sekolah", "People"},
@@ -35,7 +27,4 @@ var menuTexts = map[string][2]string{
 
 	"hub.cluster":   {"Keadaan server", "State of the servers"},
 	"about.cluster": {"Server mana yang berjalan, dan berapa yang boleh mati.", "Which servers run, and how many may fail."},
-
-	"warning.unreadable": {"Sebagian peringatan tidak dapat dibaca. Log server menyebut sebabnya, pada permintaan {0}.", "Some warnings cannot be read. The server's log has the reason, under request {0}."},
-	"remedy.unreadable":  {"Lihat server", "See the servers"},
 }

@@ -147,8 +147,8 @@ var noticeTexts = map[string][2]string{
 	},
 	"hold.queued": {"Masih ada absen dalam antrean server.", "Check-ins still wait in a server's queue."},
 	"hold.set_aside": {
-		"Ada absen yang disisihkan. Minta admin memeriksa Antrean.",
-		"Some check-ins are set aside. Ask the administrator to look at the Queue.",
+		"Ada absen yang disisihkan, atau jamnya mungkin salah. Beri tahu admin.",
+		"Some check-ins are set aside, or may have a wrong time. Tell the administrator.",
 	},
 	"hold.gate_silent": {
 		"{0} tidak terhubung sejak {1}, dan mungkin masih menyimpan absen.",

@@ -18,6 +18,7 @@ type Server struct {
 	Replica  bool // it never gets a vote
 	Out      bool // down or stuck
 	Down     bool
+	Full     bool // its disk is
 	// ClockAhead is how far its clock is ahead of the answering node's; 0 if that does no harm.
 	ClockAhead  time.Duration
 	HeldByClock bool // it gets no vote until its clock is set
@@ -30,6 +31,8 @@ func (s Server) Role() string {
 		return "down"
 	case s.Out:
 		return "stuck"
+	case s.Full:
+		return "full"
 	case s.Voter:
 		return "voter"
 	case s.Replica:

@@ -22,6 +22,7 @@ type SetupObstacle struct {
 // SetupNew is the form for a new school.
 type SetupNew struct {
 	Inputs
+	Now      time.Time      // by the clock of the server, which a script compares with that of the browser
 	Obstacle *SetupObstacle // optional
 }
 

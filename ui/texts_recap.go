@@ -48,11 +48,13 @@ var recapTexts = map[string][2]string{
 	"close.unfinished": {"Bulan ini dapat ditutup setelah hari sekolah terakhirnya.", "This month can be closed after its last school day."},
 	"did.closed":       {"Bulan ditutup.", "The month is closed."},
 
-	"incomplete.no_leader": {"Data absen mungkin belum lengkap: belum ada server pencatat.", "Check-ins may be missing: no server is recording."},
-	"incomplete.behind":    {"Data absen mungkin belum lengkap: data ini belum terbaru.", "Check-ins may be missing: this data is not the latest."},
-	"incomplete.node_away": {"Data absen mungkin belum lengkap: ada server yang tidak menjawab.", "Check-ins may be missing: a server does not answer."},
-	"incomplete.queued":    {"Data absen mungkin belum lengkap: sebagian masih dalam antrean.", "Check-ins may be missing: some still wait in a queue."},
-	"incomplete.set_aside": {"Data absen mungkin belum lengkap: sebagian menunggu admin di antrean.", "Check-ins may be missing: some wait in the queue for an admin."},
+	"incomplete.disk_full":  {"Data absen mungkin belum lengkap: disk server penuh.", "Check-ins may be missing: a server's disk is full."},
+	"incomplete.wrong_time": {"Data absen mungkin belum lengkap: jam server salah, dan menunggu admin.", "Check-ins may be missing: a wrong clock waits for an admin."},
+	"incomplete.no_leader":  {"Data absen mungkin belum lengkap: belum ada server pencatat.", "Check-ins may be missing: no server is recording."},
+	"incomplete.behind":     {"Data absen mungkin belum lengkap: data ini belum terbaru.", "Check-ins may be missing: this data is not the latest."},
+	"incomplete.node_away":  {"Data absen mungkin belum lengkap: ada server yang tidak menjawab.", "Check-ins may be missing: a server does not answer."},
+	"incomplete.queued":     {"Data absen mungkin belum lengkap: sebagian masih dalam antrean.", "Check-ins may be missing: some still wait in a queue."},
+	"incomplete.set_aside":  {"Data absen mungkin belum lengkap: sebagian menunggu admin di antrean.", "Check-ins may be missing: some wait in the queue for an admin."},
 
 	"problem.too_many_days": {"Terlalu banyak untuk sekali tampil. Pilih rentang yang lebih pendek, atau satu kelas.", "This is too much at once. Choose fewer days, or one class."},
 	"problem.month_closed":  {"Bulan ini sudah ditutup. Admin dapat menambah koreksi, dengan alasan.", "This month is closed. An admin can add a correction, with a reason."},

@@ -11,7 +11,7 @@ var serverTexts = map[string][2]string{
 
 	"warning.server_out":   {"Server {0} mati atau macet.", "Server {0} is down or stuck."},
 	"remedy.server_out":    {"Lihat artinya", "See what that means"},
-	"warning.server_clock": {"Jam di server {0} berbeda dari server ini.", "The clock of server {0} differs from this one's."},
+	"warning.server_clock": {"Jam komputer server {0} salah. Betulkan di komputer itu.", "The clock of server {0} is off. Set it on that computer."},
 	"remedy.server_clock":  {"Lihat selisihnya", "See by how much"},
 
 	"view.few": {"Absen berjalan, tanpa server pengganti.", "Check-ins work, with no server to take over."},
@@ -38,6 +38,7 @@ var serverTexts = map[string][2]string{
 	"serverrole.replica": {"salinan baca", "read replica"},
 	"serverrole.down":    {"mati", "down"},
 	"serverrole.stuck":   {"macet", "stuck"},
+	"serverrole.full":    {"disk penuh", "disk is full"},
 	"servers.here":       {"server ini", "this server"},
 	"servers.spare":      {"Menyimpan salinan lengkap. Ikut mencatat setelah ada satu server baru lagi, atau setelah server yang mati dikeluarkan.", "It keeps a full copy. It begins to record when there is one more new server, or when a dead one is removed."},
 	"servers.ahead":      {"Jamnya {0} lebih cepat daripada server ini.", "Its clock is {0} ahead of this server's."},

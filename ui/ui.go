@@ -237,6 +237,8 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"leaves":     func() []Code { return []Code{Sick, Excused} },
 		"choose":     func(texts, chosen string, values ...string) options { return options{texts, chosen, values} },
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
+		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
+		"warning":    func(w Warning) string { return w.Text(lang) },
 		"wrap":       func(part any) view { return view{Page: part} },
 		// desk is titled for a page with the style sheet of the desks.
 		"desk": func(v view, title string) view {

@@ -53,9 +53,12 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 		t.Helper()
 		part(name, ui.TemplateOf(page), f, page)
 	}
-	f := ui.Frame{Lang: lang, User: &ui.User{Name: "<Ani>", Role: "student"}, Nav: []ui.NavItem{{Key: "home", Href: "/"}, {Key: "cluster", Href: "/cluster"}}, Active: "home", Pulse: ui.Pulse{Node: "n1", Leader: "n2", Voters: 3, Answer: 3}}
+	f := ui.Frame{
+		Lang: lang, User: &ui.User{Name: "<Ani>", Role: "student"}, Pulse: ui.Pulse{Node: "n1", Leader: "n2"},
+		Nav: []ui.NavItem{{Key: "home", Href: "/"}, {Key: "cluster", Href: "/cluster"}}, Active: "home",
+	}
 	signedOut := f
-	signedOut.User, signedOut.Pulse = nil, ui.Pulse{Node: "n1", Voters: 3, Answer: 1, Stale: true}
+	signedOut.User, signedOut.Pulse = nil, ui.Pulse{Node: "n1"}
 	for _, problem := range []string{"", "error.wrong", "error.limited", "error.busy", "error.not_ready"} {
 		d := ui.SignIn{Login: `"><script>`, Error: problem}
 		if problem == "" {
@@ -246,6 +249,9 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 		byPattern := strings.Contains(text, `"`+group+`.%`) || group == "error" || scripts[group]
 		if group == "show" { // the function figure selects them
 			byPattern = strings.Contains(text, "{{figure ")
+		}
+		if group == "warning" { // so does the function warning
+			byPattern = strings.Contains(text, "{{warning ")
 		}
 		if group == "sheet" { // package recap composes some from a prefix
 			prefix := key[:strings.LastIndex(key, ".")+1]

@@ -19,7 +19,6 @@ import (
 	"path/filepath"
 	"sync"
 	"time"
-	"unsafe"
 
 	"hadir/internal/clock"
 )
@@ -115,28 +114,14 @@ func (c Clock) Now() time.Time { return c.Faults.adjust(c.System.Now()) }
 // adjust returns what the node's clock shows at t.
 func (f *Faults) adjust(t time.Time) time.Time {
 	s, _ := f.current()
-	return Step(t, time.Duration(s.ClockSeconds)*time.Second)
+	return clock.Step(t, time.Duration(s.ClockSeconds)*time.Second)
 }
 
-// Step returns what a clock shows at t after it was set ahead by d. The monotonic reading stays.
-func Step(t time.Time, d time.Duration) time.Time {
-	shown := t.Add(d)
-	// Add changes the monotonic reading as well, which measures durations.
-	from, to := (*reading)(unsafe.Pointer(&t)), (*reading)(unsafe.Pointer(&shown))
-	if from.wall&to.wall&hasMonotonic != 0 {
-		to.monotonic = from.monotonic
-	}
-	return shown
+// Synchronized reports whether a time source keeps the clock right. None does while it has a fault.
+func (c Clock) Synchronized() bool {
+	s, _ := c.Faults.current()
+	return s.ClockSeconds == 0 && c.System.Synchronized()
 }
-
-// reading is the layout of time.Time with a monotonic reading.
-type reading struct {
-	wall      uint64
-	monotonic int64
-	_         *time.Location
-}
-
-const hasMonotonic = 1 << 63
 
 // DelayWrite waits for the delay of a write to the log.
 func (f *Faults) DelayWrite() {

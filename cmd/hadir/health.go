@@ -34,32 +34,48 @@ func (c *healthCmd) Run(proc *process) error {
 	if err != nil {
 		return err
 	}
-	path := choose(c.Ready, "/readyz", "/healthz")
 	ctx, cancel := context.WithTimeout(context.Background(), c.Wait)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, base+path, nil)
-	if err != nil {
-		return err
-	}
 	// Without a proxy: the node is on this machine.
 	transport := &http.Transport{TLSClientConfig: config}
 	defer transport.CloseIdleConnections()
-	resp, err := (&http.Client{Transport: transport}).Do(req)
+	client := &http.Client{Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error {
+		return http.ErrUseLastResponse
+	}}
+
+	path := choose(c.Ready, "/readyz", "/healthz")
+	status, body, err := fetchText(ctx, client, base+path)
 	if err != nil {
 		return fmt.Errorf("the node does not answer: %w", err)
+	}
+	// An older node, or one that waits for its setup, has no verdict. The exit code never depends on it.
+	found, text, err := fetchText(ctx, client, base+"/health")
+	if err == nil && found == http.StatusOK {
+		body = choose(c.Ready, body+strings.TrimPrefix(text, "ok\n"), text)
+	}
+	if _, err := io.WriteString(proc.stdout, body); err != nil {
+		return err
+	}
+	if status != http.StatusOK {
+		return fmt.Errorf("%s returned %d %s", path, status, http.StatusText(status))
+	}
+	return nil
+}
+
+// fetchText returns the status and the body of a response.
+func fetchText(ctx context.Context, client *http.Client, url string) (status int, text string, err error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return 0, "", err
+	}
+	req.Header.Set("Accept-Language", "en")
+	resp, err := client.Do(req)
+	if err != nil {
+		return 0, "", err
 	}
 	defer resp.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxResponse))
-	if err != nil {
-		return fmt.Errorf("the node does not answer: %w", err)
-	}
-	if _, err := proc.stdout.Write(body); err != nil {
-		return err
-	}
-	if resp.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s returned %s", path, resp.Status)
-	}
-	return nil
+	return resp.StatusCode, string(body), err
 }
 
 // address returns the URL of the node and the TLS configuration that authenticates it.

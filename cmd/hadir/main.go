@@ -41,7 +41,7 @@ type cli struct {
 
 	Chaos   chaosCmd   `cmd:"" help:"Test a cluster: inject faults under load and check that nothing is lost."`
 	Bench   benchCmd   `cmd:"" help:"Measure the speed of a running cluster."`
-	Health  healthCmd  `cmd:"" help:"Check the node on this machine, for the health check of a container."`
+	Health  healthCmd  `cmd:"" help:"Check the node on this machine, and print what needs attention."`
 	DevCert devCertCmd `cmd:"" help:"Create a certificate for phones on the local network."`
 	Version versionCmd `cmd:"" help:"Show version, commit and command level."`
 }

@@ -14,7 +14,6 @@ import (
 	"hadir/school/checklist"
 	"hadir/school/domain"
 	"hadir/school/items"
-	"hadir/store"
 	"hadir/ui"
 )
 
@@ -121,30 +120,6 @@ func reachableHost(r *auth.Request, served domain.Served) string {
 		return strings.TrimPrefix(own, "https://")
 	}
 	return r.HTTP.Host
-}
-
-// warnOfCertificate warns of a certificate near its end, and of a domain that gets none.
-func (s *Site) warnOfCertificate(tx *store.ReadTx, now attendance.Millis) ([]ui.Warning, error) {
-	served := s.Address.Served()
-	for _, valid := range []domain.Validity{served.File, served.Ordered} {
-		if !valid.EndsSoon(now.Time()) {
-			continue
-		}
-		until := site(tx.Params().Zone).local(attendance.MillisOf(valid.Until))
-		w := ui.Warning{Key: "certificate_ends", Href: addressPath, Values: []any{until}}
-		if valid.Until.Before(now.Time()) {
-			w.Key, w.Grave = "certificate_ended", true
-		}
-		return []ui.Warning{w}, nil
-	}
-	if !served.Managed {
-		return nil, nil
-	}
-	settings, order, err := s.Address.Read(tx)
-	if errors.Is(err, items.ErrSealed) || err == nil && order.Fault != "" && settings.Domain != served.Domain {
-		return []ui.Warning{{Key: "no_certificate", Href: addressPath}}, nil
-	}
-	return nil, err
 }
 
 // domainProgress is the step of the checklist. It is done unless phones need the school's own authority.

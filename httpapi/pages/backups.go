@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -16,7 +15,6 @@ import (
 	"hadir/jobs/backup"
 	"hadir/school/access"
 	"hadir/school/checklist"
-	"hadir/store"
 	"hadir/ui"
 )
 
@@ -167,35 +165,6 @@ func (w steadyWriter) Write(b []byte) (int, error) {
 	w.WriteWithin(web.ResponseTimeout)
 	return w.Writer().Write(b)
 }
-
-// warnOfBackups is a warner.
-func (s *Site) warnOfBackups(tx *store.ReadTx, now attendance.Millis) (all []ui.Warning, err error) {
-	sum, err := s.Backups.Summary(tx, now.Time())
-	if err != nil {
-		return nil, err
-	}
-	// A restored school has lost its folder with the old PC, and sees no checklist.
-	if sum.Recent > 0 && !sum.Apart && checklist.InUse(tx) {
-		aside, err := checklist.Aside(tx)
-		if err != nil {
-			return nil, err
-		}
-		if !slices.Contains(aside, backupStep) {
-			all = append(all, ui.Warning{Key: "same_disk", Href: backupsPath})
-		}
-	}
-	if sum.Overdue != nil {
-		nodes := strings.Join(sum.Overdue, ", ")
-		all = append(all, ui.Warning{Key: "backup", Href: backupsPath, Values: []any{nodes}, Grave: true})
-	}
-	if sum.OldSheet {
-		all = append(all, ui.Warning{Key: "sheet", Href: sheetPath})
-	}
-	return all, nil
-}
-
-// backupStep is the name of the checklist's line for backups.
-const backupStep = "backup"
 
 func (s *Site) backupProgress(tx *access.Scope) (checklist.Progress, error) {
 	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())

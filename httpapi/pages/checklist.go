@@ -12,6 +12,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/checklist"
+	"hadir/school/health"
 	"hadir/ui"
 )
 
@@ -41,7 +42,7 @@ func (s *Site) steps() []step {
 		{key: "kiosk", path: tokensPath + "?scope=kiosk", optional: true, progress: checklist.Kiosk},
 		{key: "address", path: addressPath, optional: true, progress: s.domainProgress},
 		{key: "counting", path: paramsPath + "#" + countsField, progress: checklist.Counting},
-		{key: backupStep, path: backupsPath, optional: true, progress: s.backupProgress},
+		{key: health.BackupStep, path: backupsPath, optional: true, progress: s.backupProgress},
 		{key: "sheet", path: sheetPath, optional: true, progress: s.sheetProgress},
 		{key: "servers", path: addServerPath, optional: true, progress: s.serversProgress},
 	}

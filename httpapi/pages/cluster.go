@@ -8,7 +8,9 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/health"
 	"hadir/school/problem"
+	"hadir/school/servers"
 	"hadir/ui"
 )
 
@@ -35,12 +37,15 @@ func (s *Site) readCluster(r *auth.Request) ui.Cluster {
 	if err != nil {
 		zone = site{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
 	}
-	status, pulse := s.Node.Status(), s.pulse()
+	status := s.Node.Status()
 	isAdmin := r.Kind() == access.Admin
 	d := ui.Cluster{
-		Now: zone.local(attendance.MillisOf(r.Began)), Decides: status.Quorum > 0 && pulse.Answer >= status.Quorum,
+		Now: zone.local(attendance.MillisOf(r.Began)), Decides: servers.OutlookOf(status) != servers.Stopped,
 		Node: status.Node, ID: status.History(), Leader: status.Leader, Term: status.Term, Quorum: status.Quorum, CanLose: status.CanLose,
 		Transfer: isAdmin, Demo: isAdmin && s.Operator.Demo != nil,
+	}
+	if v := s.Health.OfServers(); v.Level() == health.Stopping {
+		d.Stop = &s.warnings(r, v[:1])[0]
 	}
 	local := func(t time.Time) time.Time {
 		if t.IsZero() {

@@ -309,7 +309,9 @@ func classOf(tx *store.ReadTx, user uint64) (string, error) {
 }
 
 func (s *Site) pulsePart(r *auth.Request) error {
-	return s.part(r, "pulse", nil)
+	f := s.frame(r)
+	s.addVerdict(r, &f)
+	return s.send(r, http.StatusOK, "pulse", f, nil)
 }
 
 // byDay splits rows where their day changes.

@@ -68,6 +68,7 @@ func adminMenu() []adminGroup {
 			addServerPage,
 			backupsPage,
 			addressPage,
+			clockPage,
 		}, diagnostics: []adminPage{
 			{key: "audit", path: auditPath},
 			{key: "journal", path: journalPath},

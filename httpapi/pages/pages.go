@@ -10,10 +10,12 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
+	"net/netip"
 	"sync"
 
 	"hadir/attendance"
 	"hadir/cluster"
+	"hadir/cluster/siteclock"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/journal"
 	"hadir/httpapi/live"
@@ -22,8 +24,10 @@ import (
 	"hadir/school/admin"
 	"hadir/school/backups"
 	"hadir/school/checkin"
+	"hadir/school/clocks"
 	"hadir/school/domain"
 	"hadir/school/facts"
+	"hadir/school/health"
 	"hadir/school/items"
 	"hadir/school/machines"
 	"hadir/school/notices"
@@ -59,6 +63,10 @@ type Config struct {
 	Address  domain.Service
 	ItemKeys items.Keys
 	Accounts []admin.Account // of a demo
+
+	Health      *health.Checker
+	HealthAllow []netip.Prefix // networks that read the verdict without a session
+	Timekeeper  clocks.Node
 }
 
 // Site serves the pages. Its methods may be called concurrently.
@@ -119,18 +127,10 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 // pulse summarises the state of the cluster.
 func (s *Site) pulse() ui.Pulse {
 	status := s.Node.Status()
-	p := ui.Pulse{Node: s.Node.Name(), Leader: status.Leader, Stale: status.Fresh.Stale}
-	p.Incomplete = s.Incomplete().Gravest()
-	for _, n := range status.Nodes {
-		if !n.Voter {
-			continue
-		}
-		p.Voters++
-		if n.Reachable || n.Name == status.Node {
-			p.Answer++
-		}
+	return ui.Pulse{
+		Node: s.Node.Name(), Leader: status.Leader, Incomplete: s.Incomplete().Gravest(),
+		TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
 	}
-	return p
 }
 
 // send sends a template, filled with data.
@@ -153,12 +153,10 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 // screen sends a page; active is its item in the navigation.
 func (s *Site) screen(r *auth.Request, status int, active string, page any) error {
 	f := s.frame(r)
+	s.addVerdict(r, &f)
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School = tx.Params().School
 		f.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
-		if f.Admin() && isStartPage(f.Here) {
-			f.Warnings = s.warnings(r, tx)
-		}
 		var errCopy, errLetterhead, errNav error
 		f.IsCopy, errCopy = backups.IsCopy(tx)
 		f.Letterhead, errLetterhead = readLetterhead(tx)

@@ -28,7 +28,7 @@ func (s *Site) pairedRoutes(path string, kind access.Kind, page any, read stateR
 		get(path, browsers, show),
 		post(path, browsers, s.pair),
 		get(path+"/offline", browsers, offline),
-		{Method: http.MethodGet, Path: path + "/state", Access: access.Access{}.And(kind), Do: read.send},
+		{Method: http.MethodGet, Path: path + "/state", Access: access.Access{}.And(kind), Do: s.sendState(read)},
 	}
 }
 
@@ -42,18 +42,23 @@ type pairedJSON struct {
 // stateReader returns the state of a device, which includes common.
 type stateReader func(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error)
 
-// send responds with the state, and renews the pairing.
-func (read stateReader) send(r *auth.Request) error {
-	var state any
-	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
-		now := tx.Now()
-		state, err = read(r, tx, pairedJSON{r.Device.Name, now, tx.Params().Zone.Offset(now)})
-		return err
-	}); err != nil {
-		return err
+// sendState returns the handler that responds with a state, and renews the pairing.
+func (s *Site) sendState(read stateReader) handler {
+	return func(r *auth.Request) error {
+		if s.Node.Status().Time.Doubt != "" {
+			return problem.ErrTimeUnknown
+		}
+		var state any
+		if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
+			now := tx.Now()
+			state, err = read(r, tx, pairedJSON{r.Device.Name, now, tx.Params().Zone.Offset(now)})
+			return err
+		}); err != nil {
+			return err
+		}
+		r.KeepPaired()
+		return r.SendJSON(http.StatusOK, state)
 	}
-	r.KeepPaired()
-	return r.SendJSON(http.StatusOK, state)
 }
 
 // pairingForm shows the form for a code, which is sent to the path of the request. errorText is a key, or "".

@@ -76,6 +76,7 @@ func (s *Site) Routes() []auth.Route {
 		post(checkInPath, access.SignedIn.About(access.Self), s.checkIn).ForCheckIn(),
 		part("/today", access.SignedIn.About(access.Self), partOf(s, "today", s.latestToday)),
 		part("/pulse", access.Browsers, s.pulsePart),
+		{Method: http.MethodGet, Path: "/health", Access: access.Admins, Do: s.sendHealth, OpenTo: s.HealthAllow},
 		get(historyPath, access.SignedIn.About(access.Self), blank(s.showHistory)),
 		post(historyPath, access.SignedIn.About(access.Self), submit(historyPath, "requested", s.showHistory, requestLeave)),
 		get(morePath, access.Staff, s.more),

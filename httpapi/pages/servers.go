@@ -56,7 +56,7 @@ func (s *Site) readServers(r *auth.Request) ui.Servers {
 	for _, n := range status.Nodes {
 		row := ui.Server{
 			ID: n.ID, Name: n.Name, URL: n.HTTP, Here: n.Name == status.Node, Voter: n.Voter, Replica: n.Replica,
-			Out: servers.IsOut(n), Down: !n.Reachable,
+			Out: servers.IsOut(n), Down: !n.Reachable, Full: n.DiskLow,
 		}
 		if servers.ClockDiffers(n, skew.Duration()) {
 			row.ClockAhead = n.ClockAhead.Round(time.Second)
@@ -143,17 +143,4 @@ func (s *Site) removeServer(r *auth.Request, _ *form) error {
 
 func (s *Site) serversProgress(*access.Scope) (checklist.Progress, error) {
 	return servers.Progress(s.Node.Status()), nil
-}
-
-// warnOfServers names the servers that are out, or whose clocks differ.
-func (s *Site) warnOfServers(tx *store.ReadTx, _ attendance.Millis) (all []ui.Warning, err error) {
-	for _, n := range s.Node.Status().Nodes {
-		switch {
-		case servers.IsOut(n):
-			all = append(all, ui.Warning{Key: "server_out", Href: "/cluster", Values: []any{n.Name}})
-		case servers.ClockDiffers(n, tx.Params().Skew.Duration()):
-			all = append(all, ui.Warning{Key: "server_clock", Href: "/cluster", Values: []any{n.Name}})
-		}
-	}
-	return all, nil
 }

@@ -1,47 +1,91 @@
 package pages
 
 import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+
 	"hadir/attendance"
+	"hadir/cluster"
 	"hadir/httpapi/auth"
+	"hadir/school/health"
 	"hadir/store"
 	"hadir/ui"
 )
 
-// warner returns what an administrator should attend to at a time; nil if all is well. It must be cheap, and ask no
-// other node.
-type warner func(tx *store.ReadTx, now attendance.Millis) ([]ui.Warning, error)
+// remedies has the page for each finding that has another one than that of the servers.
+var remedies = map[string]string{
+	"time_behind": clockPath, "time_ahead": clockPath, "time_changes": clockPath, "shift": clockPath,
+	"disk_full": diskHelp, "disk_low": diskHelp,
+	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
+	"backup": backupsPath, "same_disk": backupsPath, "sheet": sheetPath, "copy": restoredPath,
+	"certificate_ends": addressPath, "certificate_ended": addressPath, "no_certificate": addressPath,
+	"gateway": deskPath + "/messages", "gate_silent": tokensPath, "held": paramsPath,
+}
 
-// warners returns the sources of warnings, the gravest first.
-func (s *Site) warners() []warner {
-	return []warner{
-		s.warnOfServers,
-		s.warnOfBackups,
-		s.warnOfCertificate,
-		warnOfHeldData,
+const diskHelp = "/guide/trouble#the-disk-is-full"
+
+// showsWarnings reports whether a page lists the whole verdict. Administrators begin their work at these.
+func showsWarnings(path string) bool {
+	return slices.Contains([]string{"/", "/dashboard", adminPath, checklistPath, "/cluster"}, path)
+}
+
+// addVerdict adds the verdict on health to the frame of an administrator.
+func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
+	if !f.Admin() {
+		return
+	}
+	all := s.verdict(r)
+	if len(all) > 0 {
+		f.Pulse.Worst = &all[0]
+	}
+	if showsWarnings(f.Here) { // A copy has a line on every page.
+		f.Warnings = slices.DeleteFunc(slices.Clone(all), func(w ui.Warning) bool { return w.Key == "copy" })
 	}
 }
 
-// isStartPage reports whether administrators begin their work at a path. Those pages show the warnings.
-func isStartPage(path string) bool {
-	return path == "/" || path == "/dashboard" || path == adminPath || path == checklistPath
+// verdict returns the verdict on health.
+func (s *Site) verdict(r *auth.Request) []ui.Warning {
+	v, err := s.Health.Verdict(r.Context())
+	if err != nil {
+		s.Log.Error("cannot read a part of the verdict on health", "request", r.ID, "error", err)
+	}
+	return s.warnings(r, v)
 }
 
-// warnings returns the warnings of all sources. A source that fails becomes a warning itself.
-func (s *Site) warnings(r *auth.Request, tx *store.ReadTx) (all []ui.Warning) {
-	for _, warn := range s.warners() {
-		found, err := warn(tx, attendance.MillisOf(r.Began))
-		if err != nil {
-			s.Log.Error("cannot read a warning for administrators", "request", r.ID, "error", err)
-			found = []ui.Warning{{Key: "unreadable", Href: "/cluster", Values: []any{r.ID}}}
+// warnings returns findings as pages show them. Without a readable state their dates are in UTC.
+func (s *Site) warnings(r *auth.Request, v health.Verdict) (all []ui.Warning) {
+	zone := site{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
+	if len(v) > 0 {
+		_, _ = s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error { // The verdict has that failure.
+			zone = site(tx.Params().Zone)
+			return nil
+		})
+	}
+
+	for _, f := range v {
+		w := ui.Warning{Key: f.Key, Href: cmp.Or(remedies[f.Key], "/cluster"), Grave: f.Level >= health.Grave}
+		for _, value := range f.Values {
+			if t, isTime := value.(attendance.Millis); isTime {
+				value = zone.local(t)
+			}
+			w.Values = append(w.Values, value)
 		}
-		all = append(all, found...)
+		all = append(all, w)
 	}
 	return all
 }
 
-func warnOfHeldData(tx *store.ReadTx, _ attendance.Millis) ([]ui.Warning, error) {
-	if !tx.IsHeld() {
-		return nil, nil
+// sendHealth responds with the verdict as text, for hadir health: ok unless it is grave, and a line for each finding.
+func (s *Site) sendHealth(r *auth.Request) error {
+	all := s.verdict(r)
+	var text strings.Builder
+	if len(all) == 0 || !all[0].Grave {
+		text.WriteString("ok\n")
 	}
-	return []ui.Warning{{Key: "held", Href: paramsPath}}, nil
+	for _, w := range all {
+		text.WriteString(w.Line(langOf(r)) + "\n")
+	}
+	return r.SendText(http.StatusOK, text.String())
 }

@@ -217,6 +217,9 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 			// A node with a stale state queues check-ins.
 			check{name: "state is fresh", ok: !s.Fresh.Stale})
 	}
+	if s.Time.Doubt != "" {
+		checks = append(checks, check{name: "time is known", optional: !decide && canQueue})
+	}
 	return append(checks, stalls...)
 }
 

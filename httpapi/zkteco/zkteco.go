@@ -56,6 +56,10 @@ func (h Handlers) Routes() []auth.Route {
 
 // serve responds to a known machine.
 func (h Handlers) serve(r *auth.Request) (err error) {
+	if h.Machines.Node.Status().Time.Doubt != "" {
+		r.Header()["Date"] = nil
+		return problem.ErrTimeUnknown
+	}
 	serial := r.HTTP.URL.Query().Get("SN")
 	if attendance.CheckSerial(serial) != nil {
 		return problem.InvalidQuery(invalid.New("SN", invalid.Malformed))

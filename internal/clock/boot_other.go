@@ -17,3 +17,6 @@ func (System) Boot() (id string, since time.Duration) {
 	id, at := processStart()
 	return id, time.Since(at)
 }
+
+// Synchronized reports false: only Linux reveals whether a time source keeps the clock right.
+func (System) Synchronized() bool { return false }

@@ -294,8 +294,11 @@ func (k *Keeper) write(ctx context.Context, f folder, at time.Time) (store.Heade
 }
 
 // thin deletes the surplus of a folder that has just received a backup. The default folder is not thinned while another
-// is chosen, so its files are deleted by age.
+// is chosen, so its files are deleted by age. Nothing is deleted by a time that may be wrong.
 func (k *Keeper) thin(f folder, now time.Time) error {
+	if !k.cfg.Cluster.Status().Time.IsSettled() {
+		return nil
+	}
 	err := f.remove(func(files []File) []File { return surplus(files, now) })
 	former := f
 	former.dir = filepath.Join(k.cfg.DataDir, defaultName)

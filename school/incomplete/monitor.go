@@ -94,6 +94,12 @@ func (m *Monitor) Reasons() Reasons {
 	if status.Fresh.Stale {
 		r |= Behind
 	}
+	if status.Time.Doubt != "" || status.Shifting {
+		r |= WrongTime
+	}
+	if slices.Contains(status.Warnings, cluster.DiskLow) {
+		r |= DiskFull
+	}
 	return r
 }
 

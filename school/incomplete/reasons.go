@@ -7,14 +7,16 @@ type Reasons uint8
 
 // The reasons, the gravest first.
 const (
-	NoLeader Reasons = 1 << iota // this node knows no leader
-	Behind                       // this node cannot prove that it has the latest decisions
-	NodeAway                     // the queue of a member is unknown
-	Queued                       // check-ins wait in the queue of a member, or in Redis
-	SetAside                     // check-ins that cannot be decided wait for an administrator
+	DiskFull  Reasons = 1 << iota // a member refuses check-ins, which wait in their devices or are not made
+	WrongTime                     // the time is in doubt, or check-ins have the times of a wrong clock
+	NoLeader                      // this node knows no leader
+	Behind                        // this node cannot prove that it has the latest decisions
+	NodeAway                      // the queue of a member is unknown
+	Queued                        // check-ins wait in the queue of a member, or in Redis
+	SetAside                      // check-ins that cannot be decided wait for an administrator
 )
 
-var names = [...]string{"no_leader", "behind", "node_away", "queued", "set_aside"}
+var names = [...]string{"disk_full", "wrong_time", "no_leader", "behind", "node_away", "queued", "set_aside"}
 
 // Names returns the names of the reasons in the API, the gravest first.
 func (r Reasons) Names() []string {

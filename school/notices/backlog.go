@@ -31,15 +31,16 @@ func failureOf(n store.Notice) backlog.Failed {
 	}
 }
 
-// stuck returns the open notices whose last attempt has failed.
+// Stuck returns the open notices whose last attempt has failed.
+func Stuck(tx *store.ReadTx, now attendance.Millis) ([]store.Notice, error) {
+	all, err := tx.Notices(window(tx.DayAt(now)))
+	isFine := func(n store.Notice) bool { return n.Fault == "" || !asOf(n, now).State.IsOpen() }
+	return slices.DeleteFunc(all, isFine), err
+}
+
 func (s *Sender) stuck(ctx context.Context) (stuck []store.Notice, err error) {
 	_, err = s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		now := attendance.MillisOf(s.cfg.Clock.Now())
-		today, _ := tx.Params().Zone.Day(now)
-		stuck, err = tx.Notices(window(today))
-		stuck = slices.DeleteFunc(stuck, func(n store.Notice) bool {
-			return n.Fault == "" || !asOf(n, now).State.IsOpen()
-		})
+		stuck, err = Stuck(tx, attendance.MillisOf(s.cfg.Clock.Now()))
 		return err
 	})
 	return stuck, err

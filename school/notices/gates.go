@@ -36,7 +36,7 @@ type signs struct {
 }
 
 func (s *Sender) ownSigns() signs {
-	own := s.cfg.Devices.Own()
+	own := s.cfg.Devices.Own(attendance.MillisOf(s.cfg.Clock.Now()))
 	return signs{attendance.MillisOf(s.cfg.Clock.Now()), own}
 }
 

@@ -17,8 +17,8 @@ const (
 	Off          Reason = "off"           // messages are switched off, the settings are unreadable, or this is a copy
 	NoLeader     Reason = "no_leader"     // or the leader cannot prove yet that it knows all queues
 	NodeAway     Reason = "node_away"     // with Name
-	Queued       Reason = "queued"        // check-ins wait in the queue of a node, or in Redis
-	SetAside     Reason = "set_aside"     // check-ins in a queue wait for an administrator
+	Queued       Reason = "queued"        // check-ins wait in the queue of a node, in Redis, or behind a full disk
+	SetAside     Reason = "set_aside"     // check-ins wait for an administrator: in a queue, or for their right time
 	GateSilent   Reason = "gate_silent"   // with Name and Since
 	GateDraining Reason = "gate_draining" // with Name
 	Bundle       Reason = "bundle"        // with Name: lines of a machine wait for an administrator
@@ -57,10 +57,10 @@ func (in inspection) clusterHolds(due attendance.Millis) (holds []Hold) {
 	if reasons&(incomplete.NoLeader|incomplete.Behind|incomplete.NodeAway) != 0 && len(away) == 0 {
 		holds = append(holds, Hold{Reason: NoLeader})
 	}
-	if reasons&incomplete.Queued != 0 {
+	if reasons&(incomplete.Queued|incomplete.DiskFull) != 0 {
 		holds = append(holds, Hold{Reason: Queued})
 	}
-	if reasons&incomplete.SetAside != 0 {
+	if reasons&(incomplete.SetAside|incomplete.WrongTime) != 0 {
 		holds = append(holds, Hold{Reason: SetAside})
 	}
 	return holds

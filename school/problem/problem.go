@@ -298,12 +298,17 @@ func Of(err error) *Problem {
 	return New(CodeInternal, "Look up the request id in the log of this node.").Because(err)
 }
 
+// ErrTimeUnknown keeps a device from taking a time that is in doubt. The device keeps its check-ins, and tries again.
+var ErrTimeUnknown = New(CodeNotReady, "The time of this server is unknown. An administrator has to set its clock.")
+
 // NotDone returns the problem of a change that was not made, or may not have been, with
 // the key under which to retry it.
 func NotDone(key string, err error) *Problem {
 	p := *Of(err)
 	p.Key = key
-	if p.Code == CodeNoLeader {
+	if errors.Is(err, cluster.ErrTimeUnknown) {
+		p.Detail = ErrTimeUnknown.Detail + " Nothing was changed."
+	} else if p.Code == CodeNoLeader {
 		p.Detail = "Too few nodes reach each other, or they are electing a leader. Nothing was changed. Signing in and reading still work. " +
 			"Send the same request again under the same idempotency key once there is a leader."
 	}

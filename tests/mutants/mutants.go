@@ -636,9 +636,31 @@ var mutants = []mutant{
 		pkgs:  clusterTests, run: "TestLeaderLeavesAVoterThatStandsToAnotherOnce", simulated: true,
 	},
 	{
-		name: "wrong-clocks-take-turns", breaks: "two nodes with wrong clocks transfer leadership to each other",
-		edits: []edit{{"cluster/leaderclock.go", "abs(p.ahead(now)+off) <= allowed", "true"}},
-		pkgs:  clusterTests, run: "TestSuccessorOfAWrongClockHasNoReasonToGiveWay",
+		name: "drifting-clocks-take-turns", breaks: "a leader gives way to a voter whose clock differs by five seconds",
+		edits: []edit{{"cluster/leader.go", "l.correctClock(ctx)", `l.correctClock(ctx)
+		differs := func(p peerProbe) bool { return p.clockAhead(l.cfg.Clock.Now()).Abs() > 5*time.Second }
+		if s, ok := l.nextLeader(differs); ok {
+			_ = l.transferTo(ctx, s.target)
+		}`}},
+		pkgs: []string{"./tests/simulation"}, run: "TestDriftCausesNoElection", simulated: true,
+	},
+	{
+		name: "flat-battery-rewrites-days", breaks: "any clock is believed, and memberships are dated by it",
+		edits: []edit{
+			{"cluster/siteclock/judge.go", "case stored == 0:", "case stored >= 0:"},
+			{"fsm/day.go", "today < last && a.level < attendance.ClockLevel", "today < last"},
+		},
+		pkgs: []string{"./cluster/siteclock"}, simulated: true,
+	},
+	{
+		name: "day-goes-back", breaks: "a clock that is set back rewrites the memberships of past days",
+		edits: []edit{{"fsm/day.go", "today < last && a.level < attendance.ClockLevel", "today < last"}},
+		pkgs:  fsmTests,
+	},
+	{
+		name: "expiry-by-the-clock-alone", breaks: "data expires after a long gap that only a machine vouches for",
+		edits: []edit{{"cluster/siteclock/judge.go", "v.Time >= v.Settles", "true"}},
+		pkgs:  []string{"./cluster/siteclock"},
 	},
 	{
 		name: "hanging-node-stands", breaks: "leadership comes back to a node whose disk hangs",

@@ -28,6 +28,9 @@ var (
 	errRevoked         = errors.New("revoked right was used")
 	errNotErased       = errors.New("not erased")
 	errBadBackup       = errors.New("bad backup")
+	errWrongTime       = errors.New("wrong time")
+	errDayChanged      = errors.New("stored days have changed")
+	errElections       = errors.New("too many elections")
 )
 
 // checkProgress demands that each of the machines gets a check-in decided and serves a strong read.
@@ -70,13 +73,13 @@ func (w *world) checkEnd() error {
 	if err := w.awaitEach(all, "all deletions are purged", w.isAtRest); err != nil {
 		return err
 	}
-	if err := errors.Join(w.checkStates(), w.checkErased()); err != nil {
+	if err := errors.Join(w.checkDays(), w.checkStates(), w.checkErased()); err != nil {
 		return err
 	}
 	return w.awaitEach(all[:1], "the events are read", func(p *process) bool {
 		ctx, cancel := context.WithTimeout(p.life, requestTimeout)
 		defer cancel()
-		_, err := p.node.Read(ctx, cluster.Read{Consistency: cluster.Strong}, w.history.loadEvents)
+		_, err := p.node.Read(ctx, strong, w.history.loadEvents)
 		return err == nil
 	})
 }
@@ -138,13 +141,14 @@ func (w *world) checkErased() (err error) {
 }
 
 func (h *history) loadEvents(tx *store.ReadTx) error {
-	h.events = nil
+	h.events, h.shifted = nil, map[uint64]bool{}
 	for seq := tx.Meta().FirstSeq; seq <= tx.Meta().Seq; seq++ {
 		e, err := tx.Event(seq)
 		if err != nil {
 			return err
 		}
 		h.events = append(h.events, e)
+		h.shifted[seq] = tx.WasShifted(e)
 	}
 	return nil
 }

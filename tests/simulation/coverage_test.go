@@ -23,7 +23,8 @@ const (
 	queueDrainedByOther       rareState = "queue drained by another node"
 	removedNodeDrains         rareState = "queue drained by a removed node"
 	leaderGaveWay             rareState = "leader without progress gave way"
-	leaderClockWrong          rareState = "leader found its clock wrong"
+	timeInDoubt               rareState = "time in doubt"
+	recordShifted             rareState = "record shifted"
 	replicatedClockAhead      rareState = "replicated clock ahead"
 	leadershipTransferred     rareState = "leadership transferred"
 	conflictTruncated         rareState = "conflicting entries dropped"
@@ -41,9 +42,9 @@ const (
 
 var rareStates = []rareState{
 	snapshotInstalled, responseLostAfterSnapshot, snapshotReplaced, purgeInterrupted, queueDrainedByOther,
-	removedNodeDrains, leaderGaveWay, leaderClockWrong, replicatedClockAhead, leadershipTransferred, conflictTruncated,
+	removedNodeDrains, leaderGaveWay, timeInDoubt, replicatedClockAhead, leadershipTransferred, conflictTruncated,
 	haltedForDisk, serverPromoted, serverReplaced, backupVerified, decidedUnanswered, decisionReplayed,
-	stateRepaired, senderRefused, queuedOverReboot, claimAccepted, coordinatesErased,
+	stateRepaired, senderRefused, queuedOverReboot, claimAccepted, coordinatesErased, recordShifted,
 }
 
 // logged has the rare states that only the log of a node shows.
@@ -51,7 +52,6 @@ var logged = map[rareState]string{
 	snapshotReplaced:  "snapshot is damaged, taking a new one",
 	stateRepaired:     "replaced the damaged state.db",
 	leaderGaveWay:     "leader makes no progress",
-	leaderClockWrong:  "clock of this leader is wrong",
 	conflictTruncated: "clearing log suffix",
 }
 
@@ -71,11 +71,11 @@ func faultNames() []string {
 
 // coverage counts what all runs have done.
 type coverage struct {
-	mu                     sync.Mutex
-	seeds, checkIns, reads int
-	simulated              time.Duration
-	faults                 map[string]int
-	states                 map[rareState]int
+	mu                    sync.Mutex
+	runs, checkIns, reads int
+	simulated             time.Duration
+	faults                map[string]int
+	states                map[rareState]int
 }
 
 func newCoverage() *coverage { return &coverage{faults: map[string]int{}, states: map[rareState]int{}} }
@@ -96,7 +96,7 @@ func (c *coverage) strike(fault string) {
 func (c *coverage) add(h *history, took time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.seeds++
+	c.runs++
 	c.simulated += took
 	c.reads += len(h.reads)
 	count := func(s rareState, reached bool) {
@@ -106,6 +106,7 @@ func (c *coverage) add(h *history, took time.Duration) {
 	}
 	for _, e := range h.events {
 		count(coordinatesErased, e.Type == attendance.LocationsErased)
+		count(recordShifted, e.Type == attendance.RecordWithdrawn)
 		r := h.requests[e.Key]
 		if r == nil {
 			continue
@@ -144,8 +145,8 @@ func (c *coverage) String() string {
 	for _, s := range rareStates {
 		fmt.Fprintf(&text, "\n%8d  state: %s", c.states[s], s)
 	}
-	fmt.Fprintf(&text, "\n%d seeds, %s simulated, %d check-ins and %d strong reads judged, "+
-		"%d of %d kinds of fault, %d of %d rare states", c.seeds, c.simulated.Round(time.Second), c.checkIns, c.reads,
+	fmt.Fprintf(&text, "\n%d runs, %s simulated, %d check-ins and %d strong reads judged, "+
+		"%d of %d kinds of fault, %d of %d rare states", c.runs, c.simulated.Round(time.Second), c.checkIns, c.reads,
 		len(c.faults), len(faultNames()), len(c.states), len(rareStates))
 	return text.String()
 }

@@ -1,8 +1,9 @@
-// Package simulation tests the whole core in one process: three or five nodes with the real raft, TLS, state machine,
-// files and outbox, at their default timeouts. The network is in memory, gossip is a stand-in, and time is virtual
-// (testing/synctest), so no bound depends on the speed of the machine. Only the scrub is more frequent than by default.
+// Package simulation tests the whole core in one process: one, three or five nodes with the real raft, TLS, state
+// machine, files and outbox, at their default timeouts. The network is in memory, gossip is a stand-in, and time is
+// virtual (testing/synctest), so no bound depends on the speed of the machine. Only the scrub is more frequent than by
+// default.
 //
-// A seed selects a plan (plan_test.go). While clients send check-ins, cards, lines, claims, facts and strong reads
+// A seed selects two plans (plan_test.go). While clients send check-ins, cards, lines, claims, facts and strong reads
 // (workload_test.go), its steps inject faults (faults_test.go), administer the cluster (operations_test.go) and force
 // rare states (stories_test.go, addresses_test.go). Every run passes a midnight that deletes a school year and a day of
 // coordinates.
@@ -10,7 +11,9 @@
 // # Checks
 //
 //   - While the faults of a minority stay, each other node gets a check-in decided and serves a strong read within
-//     30 s, unless the replicated clock is ahead. After the faults, all nodes do.
+//     30 s. After the faults, all nodes do. No node sees more than 20 leaders in ten seconds.
+//   - Whatever the clocks show (clocks_test.go), the letters of past days and the planned lists stay, and each
+//     check-in counts within minutes of its true time in the end.
 //   - What was acknowledged has exactly one event, and every response matches it. What failed for certain has none.
 //   - Records are a window apart, and each duplicate is within the window of one.
 //   - Decisions and strong reads are linearizable.

@@ -6,7 +6,7 @@ import (
 	"hadir/cluster/datadir"
 )
 
-// maxClockStep bounds how far a clock is set ahead. The replicated clock may follow, and then the run has to wait.
+// maxClockStep bounds how far a clock is set ahead.
 const maxClockStep = 20 * time.Second
 
 // fault is something that happens to a machine and stays until the machine is healed.
@@ -18,6 +18,10 @@ type fault struct {
 	needs *operation
 }
 
+func (f fault) needsOthers() bool { return f.name == cutFromOne }
+
+const cutFromOne = "cut off from one node"
+
 var allFaults = []fault{
 	linkFault("cut off", func(_ *world, l *link) { l.deaf, l.mute = true, true }),
 	linkFault("deaf", func(_ *world, l *link) { l.deaf = true }),
@@ -25,7 +29,7 @@ var allFaults = []fault{
 	linkFault("late in", func(w *world, l *link) { l.delayIn = lateness(w) }),
 	linkFault("late out", func(w *world, l *link) { l.delayOut = lateness(w) }),
 	linkFault("breaking connections", func(_ *world, l *link) { l.resets = 0.03 }),
-	machineFault("cut off from one node", func(w *world, m *machine) {
+	machineFault(cutFromOne, func(w *world, m *machine) {
 		other := oneOf(w.rand, w.all(m)).name
 		w.network.change(m.name, func(l *link) { l.cutFrom = other })
 	}),
@@ -39,6 +43,10 @@ var allFaults = []fault{
 	}),
 	machineFault("clock behind", func(w *world, m *machine) {
 		m.offset.Store(-int64(oneOf(w.rand, []time.Duration{time.Second, 5 * time.Second, time.Hour})))
+	}),
+	machineFault("clock stands still", func(w *world, m *machine) { m.stopped.Store(new(w.now())) }),
+	machineFault("start in another year", func(w *world, m *machine) {
+		restartWith([]*machine{m}, oneOf(w.rand, []time.Duration{in2010, in2037}))
 	}),
 
 	machineFault("slow disk", func(w *world, m *machine) {

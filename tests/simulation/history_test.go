@@ -19,7 +19,8 @@ type history struct {
 	requests map[string]*request // by key
 	reads    []read
 
-	events []attendance.Event // of the final state
+	events  []attendance.Event // of the final state
+	shifted map[uint64]bool    // those that a shift has replaced
 }
 
 // request is all attempts under one key.
@@ -30,6 +31,8 @@ type request struct {
 	decisions []attendance.Outcome // all that arrived
 	queued    bool                 // a node has promised a decision
 	uncertain bool                 // an attempt may have had an effect
+
+	sent, lastSent attendance.Millis // true times of the first and the last attempt
 }
 
 // read is a strong read.
@@ -45,15 +48,16 @@ func (h *history) tick() int64 { return h.ticks.Add(1) }
 
 func (h *history) newKey() string { return fmt.Sprint("key-", h.tick()) }
 
-func (h *history) begin(c attendance.Command) *request {
+func (h *history) begin(c attendance.Command, now attendance.Millis) *request {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.requests == nil {
 		h.requests = map[string]*request{}
 	}
 	if h.requests[c.Key] == nil {
-		h.requests[c.Key] = &request{command: c, call: h.tick()}
+		h.requests[c.Key] = &request{command: c, call: h.tick(), sent: now}
 	}
+	h.requests[c.Key].lastSent = now
 	return h.requests[c.Key]
 }
 

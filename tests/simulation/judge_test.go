@@ -26,7 +26,7 @@ func (h *history) check() error {
 			return err
 		}
 	}
-	return errors.Join(h.checkWindow(), h.checkRevocations(), h.checkLinearizable())
+	return errors.Join(h.checkWindow(), h.checkTimes(), h.checkRevocations(), h.checkLinearizable())
 }
 
 // check compares the responses to a request with the event under its key, which is zero if there is none.
@@ -64,6 +64,8 @@ func (h *history) checkWindow() error {
 		})
 		record, accepted := e.Record()
 		switch {
+		case e.Type == attendance.RecordWithdrawn:
+			records[of] = slices.DeleteFunc(records[of], func(r attendance.Record) bool { return r.ID == tap.Winner })
 		case accepted && near >= 0:
 			return fmt.Errorf("%w: records %d and %d are within the window", errDoubled, records[of][near].ID, e.Seq)
 		case accepted:
@@ -99,7 +101,7 @@ func TestWrongHistoriesAreFound(t *testing.T) {
 	}
 	first, second := arrival(1, "a", 1000), arrival(2, "b", 9000)
 	send := func(h *history, key string, r response) {
-		h.end(h.begin(attendance.Command{Key: key, Body: attendance.CheckIn{}}), r)
+		h.end(h.begin(attendance.Command{Key: key, Body: attendance.CheckIn{}}, 0), r)
 	}
 	answer := func(e attendance.Event) response { return response{outcome: e.Outcome(attendance.Record{})} }
 	noLeader := response{err: cluster.ErrNoLeader}

@@ -68,16 +68,19 @@ func (h *history) checkLinearizable() error {
 
 // lastArrival returns the record that a read of a pupil shows after an event.
 func (h *history) lastArrival(pupil, seq uint64) uint64 {
-	last := attendance.Record{At: readFrom}
+	records := []attendance.Record{{At: readFrom}}
 	for i := 0; i < len(h.events) && h.events[i].Seq <= seq; i++ {
-		if tap, _ := h.events[i].Detail.(attendance.Tap); tap.UserID != pupil || tap.Kind != attendance.In {
+		tap, _ := h.events[i].Detail.(attendance.Tap)
+		if tap.UserID != pupil || tap.Kind != attendance.In {
 			continue
 		}
-		if r, ok := h.events[i].Record(); ok && r.At > last.At {
-			last = r
+		if r, ok := h.events[i].Record(); ok && readFrom < r.At && r.At <= readUntil {
+			records = append(records, r)
+		} else if h.events[i].Type == attendance.RecordWithdrawn {
+			records = slices.DeleteFunc(records, func(r attendance.Record) bool { return r.ID == tap.Winner })
 		}
 	}
-	return last.ID
+	return slices.MaxFunc(records, func(a, b attendance.Record) int { return cmp.Compare(a.At, b.At) }).ID
 }
 
 // explain names an operation that began after one with a later event had ended.

@@ -16,10 +16,10 @@ import (
 
 	"hadir/cluster"
 	"hadir/cluster/datadir"
-	"hadir/cluster/faults"
 	"hadir/cluster/raftlog"
 	"hadir/cluster/transport"
 	"hadir/fsm"
+	"hadir/internal/clock"
 	"hadir/queue"
 	"hadir/store"
 )
@@ -32,9 +32,10 @@ type machine struct {
 	world   *world
 	name    string
 	disk    *disk
-	offset  atomic.Int64           // by which its clock is ahead
-	leaving atomic.Bool            // its server is being removed
-	trap    atomic.Pointer[func()] // is called once, in the middle of the next purge
+	offset  atomic.Int64              // by which its clock is ahead
+	stopped atomic.Pointer[time.Time] // what its clock shows while it stands still
+	leaving atomic.Bool               // its server is being removed
+	trap    atomic.Pointer[func()]    // is called once, in the middle of the next purge
 
 	mu      sync.Mutex
 	dir     string // "" for an empty disk
@@ -46,7 +47,10 @@ type machine struct {
 // Now returns the time with a monotonic reading, which time.Now lacks in a bubble.
 func (m *machine) Now() time.Time {
 	now := m.world.origin.Add(m.world.elapsed())
-	return faults.Step(now, m.world.now().Sub(now)+time.Duration(m.offset.Load()))
+	if shows := m.stopped.Load(); shows != nil {
+		return clock.Step(now, shows.Sub(now))
+	}
+	return clock.Step(now, m.world.now().Sub(now)+time.Duration(m.offset.Load()))
 }
 
 func (m *machine) AfterFunc(d time.Duration, f func()) func() bool { return time.AfterFunc(d, f).Stop }
@@ -138,6 +142,7 @@ func (m *machine) heal() {
 	m.world.network.change(m.name, func(l *link) { *l = link{} })
 	m.disk.heal()
 	m.offset.Store(0)
+	m.stopped.Store(nil)
 	m.trap.Store(nil)
 	m.start()
 }
@@ -190,6 +195,7 @@ type process struct {
 	queue   *queue.Queue
 
 	installs atomic.Int32 // snapshots since it has last applied an entry
+	elected  atomic.Int32 // new leaders lately
 }
 
 func (p *process) kill() {
@@ -222,9 +228,13 @@ func (p *process) run() {
 func (p *process) config(log *slog.Logger) cluster.Config {
 	m, w := p.machine, p.machine.world
 	addr := m.address().String()
+	var others []string
+	if w.plan.nodes > 1 {
+		others = []string{"others"}
+	}
 	return cluster.Config{
 		Name: m.name, DataDir: p.dir, PeerAddr: addr, PeerAdvertise: addr, Keys: transport.DevelopmentKeys(),
-		Join: []string{"others"}, BootstrapExpect: w.plan.nodes, Snapshots: w.plan.snapshots,
+		Join: others, BootstrapExpect: w.plan.nodes, Snapshots: w.plan.snapshots,
 		Scrub: cluster.ScrubPolicy{Every: progressWithin / 2}, Genesis: genesis, Founded: founded, OnRemoval: p.leave,
 		Clock: m, Rand: rand.Reader, Halt: p.halt, Log: log, Observe: observer{p},
 		Network: p.endpoint, StartGossip: p.endpoint.startGossip,
@@ -241,7 +251,8 @@ func (p *process) serve(node *cluster.Node, log *slog.Logger) error {
 	node.Subscribe(p.committed)
 	p.node = node
 	p.queue = queue.New(queue.Config{
-		Node: node, Peers: node, Outbox: outbox{own, p}, Clock: p.machine, Log: log, Origin: node.Own().Incarnation(),
+		Node: node, Peers: node, Outbox: outbox{own, p}, Clock: node.Clock(), Time: node.Clock().Status, Log: log,
+		Origin: node.Own().Incarnation(),
 	})
 	p.started.Store(true)
 
@@ -340,6 +351,17 @@ func (o observer) Snapshotted(time.Duration) {
 	}
 }
 
+// Elected ends a run in which a node sees more new leaders in ten seconds than any fault explains.
+func (o observer) Elected(time.Duration) {
+	const maxElections, within = 20, 10 * time.Second
+	o.machine.world.elections.Add(1)
+	o.elected.Add(1)
+	time.AfterFunc(within, func() { o.elected.Add(-1) })
+	if n := o.elected.Load(); n > maxElections {
+		o.machine.world.report(fmt.Errorf("%w: %s has seen %d leaders in %s", errElections, o.machine.name, n, within))
+	}
+}
+
 func (o observer) MemberChanged(act string) {
 	switch act {
 	case "promoted":
@@ -352,4 +374,3 @@ func (o observer) MemberChanged(act string) {
 func (observer) Committed(int, time.Duration)     {}
 func (observer) Forwarded(time.Duration)          {}
 func (observer) StoredLogs(string, time.Duration) {}
-func (observer) Elected(time.Duration)            {}

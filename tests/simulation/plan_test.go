@@ -60,6 +60,18 @@ func newPlan(seed uint64) plan {
 	return p
 }
 
+// newPlanAlone returns the plan of a seed for a single node.
+func newPlanAlone(seed uint64) plan {
+	r := rand.New(rand.NewPCG(seed, 2))
+	p := plan{seed: seed, nodes: 1, untilMidnight: wholeSeconds(r, 5, 45)}
+	for i := range uint64(storiesPerPlan) {
+		t := newTrouble(r, 1, true)
+		t.faults[0] = []fault{oneOf(r, slices.DeleteFunc(slices.Clone(allFaults), fault.needsOthers))}
+		p.steps = append(p.steps, inTurn(clockStories, seed*storiesPerPlan+i), t)
+	}
+	return p
+}
+
 func inTurn[T any](all []T, turn uint64) T { return all[turn%uint64(len(all))] }
 
 func wholeSeconds(r *rand.Rand, lo, hi int) time.Duration {

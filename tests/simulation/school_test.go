@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"hadir/attendance"
@@ -11,6 +12,12 @@ import (
 
 // midnight is that of the school, in Jakarta. Every run passes it.
 var midnight = time.Date(2026, 11, 23, 17, 0, 0, 0, time.UTC)
+
+// lastDay is the day that ends at that midnight.
+var (
+	lastDay, _   = attendance.DefaultParams().Zone.Day(attendance.MillisOf(midnight) - 1)
+	promotionDay = lastDay + 40
+)
 
 // The ids of the school's users and devices.
 const (
@@ -91,27 +98,45 @@ func genesis(uint32) (past []cluster.Dated, _ error) {
 		add(attendance.CheckIn{UserID: firstPupil + uint64(i%pupils), Kind: attendance.In, Location: schoolYard})
 		past[len(past)-1].Key = locatedKey(i)
 	}
-	add(attendance.PutGroup{Name: "7A", Kind: attendance.Class, AddMembers: []uint64{firstPupil, firstPupil + 1}})
+
+	// In the last week one pupil has left, one has come, and a promotion was planned.
+	first := lastDay - 7
+	week := attendance.Week(slices.Repeat([][]attendance.Hours{{attendance.NewHours(7*60, 14*60)}}, 7))
+	add(attendance.PutFact{Content: attendance.Schedule{
+		Name: "Daily", Versions: []attendance.Version{{Since: first, Week: week}},
+	}})
+	add(attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: first.Onwards()}})
+	add(attendance.PutGroup{Name: "7A", Kind: attendance.Class})
+	for i, days := range []attendance.Period{first.Onwards(), {Since: first, Until: first + 3}, (first + 3).Onwards()} {
+		add(attendance.Join{GroupID: 1, Users: []uint64{firstPupil + uint64(i)}, Period: days})
+	}
+	add(attendance.Promote{From: 1, On: promotionDay})
+	add(attendance.PutGroup{Name: "7B", Kind: attendance.Class})
 	return past, nil
 }
 
 func founded(tx *store.ReadTx) bool {
-	_, err := tx.Group(1)
+	_, err := tx.Group(2)
 	return err == nil
 }
 
 // school is what the people of the school know. Only the goroutine that follows the plan changes it.
 type school struct {
 	terminal          attendance.Token
+	days              string // see storedDays
 	erased, dismissed uint64 // how many leavers and deputies
 }
 
 // load reports whether the school exists in the state of a process.
 func (s *school) load(p *process) bool {
 	return p.view(func(tx *store.ReadTx) (err error) {
-		if _, err = tx.Group(1); err == nil {
-			s.terminal, err = tx.Token(terminal)
+		if !founded(tx) {
+			return store.ErrNotFound
 		}
+		if s.terminal, err = tx.Token(terminal); err != nil {
+			return err
+		}
+		s.days, err = storedDays(tx)
 		return err
 	}) == nil
 }

@@ -58,8 +58,13 @@ func TestSimulation(t *testing.T) {
 }
 
 func runSeed(t *testing.T, seed uint64, c *coverage) {
-	t.Run(fmt.Sprint(seed), func(t *testing.T) {
-		w := &world{plan: newPlan(seed), root: scratch.Dir(t), origin: time.Now(), coverage: c}
+	runPlan(t, fmt.Sprint(seed), newPlan(seed), c)
+	runPlan(t, fmt.Sprint(seed, " alone"), newPlanAlone(seed), c)
+}
+
+func runPlan(t *testing.T, name string, p plan, c *coverage) {
+	t.Run(name, func(t *testing.T) {
+		w := &world{plan: p, root: scratch.Dir(t), origin: time.Now(), coverage: c}
 		w.journal = &journal{coverage: c}
 		took, err := runInBubble(t, w)
 		if err == nil {

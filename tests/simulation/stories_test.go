@@ -24,7 +24,7 @@ type story struct {
 	play func(w *world, machines []*machine) error
 }
 
-var stories = []story{
+var stories = append([]story{
 	{"a follower returns by a snapshot and loses a response", lostResponseAfterSnapshot},
 	{"a follower needs a snapshot that the leader's link cannot carry", undeliverableSnapshot},
 	{"a follower needs a snapshot that has a flipped bit", damagedSnapshot},
@@ -36,11 +36,10 @@ var stories = []story{
 	{"a machine dies with a queue, and returns with an empty disk", lostMachine},
 	{"a server joins, and one with a queue is removed", joinAndRemoval},
 	{"a dismissed administrator writes through a node that is behind", writeAfterDismissal},
-	{"all clocks run ahead and are set back", clocksAhead},
 	{"all machines lose power", blackout},
 	{"two machines get new addresses, one while it runs", newLeases},
 	{"all machines get new addresses", newRouter},
-}
+}, clockStories...)
 
 func (s story) String() string { return s.name }
 
@@ -59,7 +58,10 @@ func (s story) run(w *world) error {
 	for _, m := range w.all() {
 		m.heal()
 	}
-	return w.checkProgress(w.all())
+	if err := w.checkProgress(w.all()); err != nil {
+		return err
+	}
+	return w.checkDays()
 }
 
 // leaveBehind stops a machine and makes the others drop the entries that it lacks.
@@ -341,17 +343,6 @@ func writeAfterDismissal(w *world, machines []*machine) error {
 	out, err := reinstate()
 	if out.Reason.IsRevocation() {
 		w.coverage.reach(senderRefused)
-	}
-	return err
-}
-
-func clocksAhead(w *world, machines []*machine) error {
-	for _, m := range machines {
-		m.offset.Store(int64(maxClockStep / 2))
-	}
-	err := w.await("the replicated clock is ahead", w.clockIsAhead)
-	if err == nil {
-		w.coverage.reach(replicatedClockAhead)
 	}
 	return err
 }

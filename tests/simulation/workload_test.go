@@ -37,6 +37,9 @@ func (w *world) startWorkload() (stop func()) {
 		for range kind.clients {
 			c := w.newClient()
 			loops = append(loops, func() {
+				if until := w.idleUntil.Load(); until != nil {
+					sleep(w.ctx, time.Until(*until))
+				}
 				kind.act(c)
 				time.Sleep(between(c.rand, 0, 2*kind.pause))
 			})
@@ -159,7 +162,8 @@ func (w *world) send(p *process, c attendance.Command) (attendance.Outcome, erro
 	ctx, cancel := context.WithTimeout(p.life, requestTimeout)
 	defer cancel()
 	c.Node = p.machine.name
-	req, attempt := cluster.Request{Command: c, ReceivedAt: p.machine.Now()}, w.history.begin(c)
+	req := cluster.Request{Command: c, ReceivedAt: p.node.Clock().Now()}
+	attempt := w.history.begin(c, attendance.MillisOf(w.now()))
 
 	// A node with a hanging disk may never respond.
 	response := make(chan response, 1)
@@ -207,7 +211,7 @@ func (w *world) readStrong(p *process, pupil uint64) bool {
 	ctx, cancel := context.WithTimeout(p.life, requestTimeout)
 	defer cancel()
 	r := read{node: p.machine.name, pupil: pupil, call: w.history.tick()}
-	_, err := p.node.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *store.ReadTx) error {
+	_, err := p.node.Read(ctx, strong, func(tx *store.ReadTx) error {
 		r.seq = tx.Meta().Seq
 		if last, _ := tx.Neighbours(pupil, attendance.In, readUntil, readUntil-readFrom); last != nil {
 			r.record = last.Seq
@@ -220,6 +224,8 @@ func (w *world) readStrong(p *process, pupil uint64) bool {
 	w.history.addRead(r)
 	return true
 }
+
+var strong = cluster.Read{Consistency: cluster.Strong}
 
 // Reads look at the records between these times, which include all of a run.
 var (

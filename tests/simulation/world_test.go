@@ -11,9 +11,6 @@ import (
 	"sync/atomic"
 	"testing/synctest"
 	"time"
-
-	"hadir/attendance"
-	"hadir/store"
 )
 
 const (
@@ -41,7 +38,9 @@ type world struct {
 
 	processes sync.WaitGroup
 	dirs      atomic.Int64
-	still     chan struct{} // has a value during whileStill
+	elections atomic.Int64              // new leaders that all nodes have seen
+	idleUntil atomic.Pointer[time.Time] // the workload pauses until then
+	still     chan struct{}             // has a value during whileStill
 
 	mu       sync.Mutex
 	machines []*machine
@@ -164,12 +163,9 @@ func leads(p *process) bool {
 	return ok
 }
 
-// await waits for a condition. The time in which the replicated clock is ahead does not count.
+// await waits for a condition.
 func (w *world) await(what string, holds func() bool) error {
-	for began, deadline := time.Now(), time.Now().Add(progressWithin); !holds(); {
-		if w.clockIsAhead() && time.Since(began) < maxClockStep {
-			deadline = time.Now().Add(progressWithin)
-		}
+	for deadline := time.Now().Add(progressWithin); !holds(); {
 		if !sleep(w.ctx, pollEvery) {
 			return context.Cause(w.ctx)
 		}
@@ -194,20 +190,6 @@ func (w *world) awaitEach(machines []*machine, what string, holds func(*process)
 		return fmt.Errorf("%w on %s", err, left[0].name)
 	}
 	return nil
-}
-
-// clockIsAhead reports whether a wrong clock has moved the replicated one further ahead than nodes tolerate.
-func (w *world) clockIsAhead() (ahead bool) {
-	limit := attendance.MillisOf(w.now()) + params().Skew
-	for _, m := range w.all() {
-		if p := m.running(); p != nil {
-			_ = p.view(func(tx *store.ReadTx) error { // fails if the process has just ended
-				ahead = ahead || tx.Meta().Clock > limit
-				return nil
-			})
-		}
-	}
-	return ahead
 }
 
 // sleep waits for d and reports whether ctx is still alive.

@@ -53,6 +53,7 @@ var All = slices.Concat(
 			"TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared",
 			"TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass",
 			"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked"),
+		long("verdict", "./tests/system", "TestVerdictAgreesWithACheckInUnderEveryFault"),
 		long("chaos", "./tests/system", "TestChaos").set("RACE=1"),
 
 		call("simulation", "simulation", "SIMULATE=90s"),

@@ -82,6 +82,29 @@ func (m *morning) setClock(hour, minute int) {
 	must(m.t, faults.Save(m.faults, faults.State{ClockSeconds: int64(time.Until(m.at(hour, minute)).Seconds()) + 1}))
 }
 
+// passTo moves the clocks ahead in steps that count as drift. After a jump, the nodes would hold the messages until an
+// administrator has confirmed the times of the morning.
+func (m *morning) passTo(hour, minute int) {
+	m.t.Helper()
+	const step = 8 * time.Minute
+	var next time.Time
+	m.await(func() error {
+		r, err := m.running().Do(m.t.Context(), "GET", "/healthz", "", nil)
+		if err != nil {
+			return err
+		}
+		now, err := http.ParseTime(r.Header.Get("Date"))
+		if err != nil || !now.Before(m.at(hour, minute)) {
+			return err
+		}
+		if !now.Before(next) {
+			next = now.Add(min(step, m.at(hour, minute).Sub(now))).In(m.day.Location()).Truncate(time.Minute)
+			m.setClock(next.Hour(), next.Minute())
+		}
+		return fmt.Errorf("it is %s", now)
+	})
+}
+
 // running returns the administrator's client at a node that runs.
 func (m *morning) running() api.Client {
 	for _, n := range m.Nodes {
@@ -189,7 +212,7 @@ func TestMessagesOfAMorningWithAnOutage(t *testing.T) {
 	m.failingGateway()
 	m.killedLeaders()
 
-	m.setClock(8, 20)
+	m.passTo(8, 20)
 	before, began := len(m.gateway.Taken()), time.Now()
 	found := `{"user_id":%d,"date":%q,"code":"present","reason":"was in the library"}`
 	m.call("POST /corrections", fmt.Sprintf(found, pupilID(3), m.day.Format(time.DateOnly)))
@@ -223,7 +246,7 @@ func (m *morning) outage() {
 	for n := queuedUntil; n < morningPupils; n++ {
 		arrive(n)
 	}
-	m.setClock(8, 0)
+	m.passTo(8, 0)
 	m.awaitNotices(url.Values{"state": {"held"}}, queuedUntil)
 	m.awaitPage("/desk/messages", "Server w3 does not answer", "Front gate has been silent")
 

@@ -71,10 +71,14 @@ Alpine.data("cluster", () => ({
         gap && current && !stopped
           ? tell(gap, s.leader, s.leads[s.leads.length - 1]?.at ?? 0)
           : [whole ? healthy : text(`view.${s.verdict}`, dead.join(", ")), ""];
+      // Only the server knows of a full disk or a wrong clock, and says so in the part that it renders.
+      const stop = document.querySelector("[data-poll] [data-stop]")?.textContent;
+      const isStopped = Boolean(stop) && (s.verdict === "healthy" || s.verdict === "fragile") && !(gap && current);
+      if (stop && isStopped) [this.headline, this.detail] = [stop, ""];
       const stalled = stopped ? undefined : s.stalled;
       if (stalled?.damaged) [this.headline, this.detail] = [text("view.damaged", stalled.id), text("view.damage")];
       else if (stalled) [this.headline, this.detail] = [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];
-      this.waiting = stopped || !s.leader || (stalled?.id === s.leader && Boolean(stalled.stall)) || (gap !== undefined && !gap.over);
+      this.waiting = stopped || isStopped || !s.leader || (stalled?.id === s.leader && Boolean(stalled.stall)) || (gap !== undefined && !gap.over);
       const exact = gap && gap.ms < 1000 ? 2 : 1;
       // The figure of an earlier failure must not stand beside the sentence about another one.
       this.figure = gap && (current || !dead.length) ? (gap.ms / 1000).toLocaleString(lang, { minimumFractionDigits: exact, maximumFractionDigits: exact }) : "";

@@ -1,4 +1,5 @@
 // What the check-in page does not need, because it has to load on a weak signal. It follows app.ts.
+import { compareClocks } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { keepCutOff } from "./lib/hours";
 import { sheet } from "./lib/sheet";
@@ -7,6 +8,9 @@ import { throttled } from "./lib/throttle";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
+
+const now = document.querySelector<HTMLElement>(".printed time, [data-differs][data-now]");
+if (now) compareClocks(now);
 
 const refreshSoon = throttled("hadir:refresh", 500);
 

@@ -94,6 +94,7 @@ func OpenDevices(peers Peers, log *slog.Logger, path string) *Devices {
 func (d *Devices) Note(token uint64, now attendance.Millis) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	d.followClock(token, now)
 	if now-d.heard[token] > maxGap {
 		d.resumed[token] = now
 	}
@@ -105,6 +106,20 @@ func (d *Devices) Note(token uint64, now attendance.Millis) {
 	if !d.isSaving {
 		d.isSaving = true
 		d.saver.Go(d.save)
+	}
+}
+
+// followClock handles signs from before the clock was set back. Their age is unknown, so the device counts as just
+// reconnected. The caller holds d.mu.
+func (d *Devices) followClock(token uint64, now attendance.Millis) {
+	if d.heard[token] <= now+MaxDelay {
+		return
+	}
+	d.heard[token], d.resumed[token] = now, now
+	for _, signs := range []Heard{d.backlog, d.fresh} {
+		if signs[token] > now {
+			signs[token] = now
+		}
 	}
 }
 
@@ -122,10 +137,13 @@ func (d *Devices) NoteFresh(token uint64, now attendance.Millis) {
 	d.fresh[token] = now
 }
 
-// Own returns the signs at this node.
-func (d *Devices) Own() Signs {
+// Own returns the signs at this node at a time.
+func (d *Devices) Own(now attendance.Millis) Signs {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	for token := range d.heard {
+		d.followClock(token, now)
+	}
 	return Signs{maps.Clone(d.heard), maps.Clone(d.resumed), maps.Clone(d.backlog), maps.Clone(d.fresh)}
 }
 

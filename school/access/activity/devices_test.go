@@ -30,3 +30,19 @@ func TestDevicesAreHeardByAnyNodeAndAcrossARestart(t *testing.T) {
 		t.Errorf("got %v, complete: %t; want %v, without node c", got, complete, want)
 	}
 }
+
+func TestSignsOfAClockThatWasAheadCountAsAReturn(t *testing.T) {
+	d := OpenDevices(node{"a", make(map[string]cluster.Answerer), false}, slog.New(slog.DiscardHandler), "")
+	for token := range uint64(2) {
+		d.Note(token, claimed+420*minute)
+		d.NoteBacklog(token, claimed+420*minute)
+	}
+	d.Note(0, claimed)
+	d.Note(0, claimed+minute)
+
+	got := d.Own(claimed + minute)
+	if got.Resumed[0] != claimed || got.Backlog[0] != claimed ||
+		got.Heard[1] != claimed+minute || got.Resumed[1] != got.Heard[1] {
+		t.Errorf("%+v", got)
+	}
+}

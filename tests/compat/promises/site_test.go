@@ -125,7 +125,7 @@ func (s *site) start(program string, shift time.Duration) {
 	s.t.Helper()
 	s.shift = shift
 	for _, n := range s.Nodes {
-		n.SetProgram(program, timeshift.Env(shift))
+		n.SetProgram(program, timeshift.Env(shift), "HADIR_TRUST_CLOCK=true") // The story skips years.
 	}
 	s.Admin.Token = ""
 	s.check(s.Up(within(s.t)))

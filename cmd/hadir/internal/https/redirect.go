@@ -23,7 +23,9 @@ type Redirect struct {
 
 // plainPaths are also served without TLS: what a phone needs to get the authority, and the probes. None takes or
 // returns a secret. One that ends with a slash is a prefix.
-var plainPaths = []string{"/certificate", "/certificate/", "/assets/", "/manifest.webmanifest", "/healthz", "/readyz"}
+var plainPaths = []string{
+	"/certificate", "/certificate/", "/assets/", "/manifest.webmanifest", "/health", "/healthz", "/readyz",
+}
 
 func isPlain(r *http.Request) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead

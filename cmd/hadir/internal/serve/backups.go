@@ -10,6 +10,7 @@ import (
 
 	"hadir/cluster/datadir"
 	"hadir/httpapi/metrics"
+	"hadir/internal/clock"
 	"hadir/jobs/backup"
 	"hadir/school/backups"
 	"hadir/store"
@@ -19,9 +20,9 @@ import (
 // leadership.
 const backupStopTime = 300 * time.Millisecond
 
-func (n *running) backupConfig(key []byte) backup.Config {
+func (n *running) backupConfig(c clock.Clock, key []byte) backup.Config {
 	return backup.Config{
-		Clock: n.clock, Rand: rand.Reader, Log: n.log, DataDir: n.DataDir, Version: n.proc.Version, Key: key,
+		Clock: c, Rand: rand.Reader, Log: n.log, DataDir: n.DataDir, Version: n.proc.Version, Key: key,
 		MinFree: uint64(n.MinFreeMiB) << 20, Free: datadir.Free,
 	}
 }
@@ -30,7 +31,7 @@ func (n *running) backupConfig(key []byte) backup.Config {
 func (n *running) backUpBeforeUpgrade(ctx context.Context) {
 	keys, err := n.keys.BackupKeys()
 	if err == nil {
-		err = backup.BeforeUpgrade(ctx, n.backupConfig(keys[0]), n.NodeID)
+		err = backup.BeforeUpgrade(ctx, n.backupConfig(n.machine, keys[0]), n.NodeID)
 	}
 	if err != nil {
 		n.log.Error("cannot make a backup before the upgrade: the way back is the last nightly one", "error", err)
@@ -47,7 +48,7 @@ func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.
 		}
 	}
 
-	config := n.backupConfig(keys[0])
+	config := n.backupConfig(n.clock, keys[0])
 	config.Cluster = n.node
 	config.Nightly = func(tx *store.ReadTx) (bool, error) {
 		// The files of a copy would have old data under new dates, and the next restore would take them for the newest.

@@ -49,7 +49,10 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	if err != nil {
 		return err
 	}
-	config := queue.Config{Node: n.node, Outbox: outbox, Clock: n.clock, Log: n.log, Origin: own.Incarnation(), Peers: n.node, Changed: n.queueChanged}
+	config := queue.Config{
+		Node: n.node, Outbox: outbox, Clock: n.clock, Time: n.clock.Status, Log: n.log, Origin: own.Incarnation(),
+		Peers: n.node, Changed: n.queueChanged,
+	}
 	keys, err := n.keys.MirrorKeys()
 	if err != nil {
 		return err

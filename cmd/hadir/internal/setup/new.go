@@ -17,7 +17,7 @@ import (
 
 // newSchool is the way that founds a school.
 func (s *Server) newSchool(r *web.Request) error {
-	var page ui.SetupNew
+	page := ui.SetupNew{Now: r.Began}
 	if isRead(r) {
 		return s.pages.Send(r, http.StatusOK, page)
 	}

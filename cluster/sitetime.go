@@ -1,0 +1,177 @@
+package cluster
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster/siteclock"
+	"hadir/store"
+)
+
+// timekeeper adjusts the clock of this node.
+type timekeeper struct {
+	site      *siteclock.Clock
+	shifting  atomic.Bool // the state had a shift at the last adjustment
+	adjusting sync.Mutex  // held from the read of the state to the adjustment, so that no older reading comes later
+
+	adjusted time.Time     // when that was last done
+	uptime   time.Duration // of the machine at that time
+	woke     time.Time     // when it was last found to have slept
+}
+
+// noteSleep finds out whether the machine has slept since the last adjustment. The monotonic clock stands still then,
+// so earlier probes seem recent.
+func (t *timekeeper) noteSleep(now time.Time) {
+	_, uptime := t.site.Boot()
+	if uptime-t.uptime-time.Second > now.Sub(t.adjusted) {
+		t.woke = now
+	}
+	t.adjusted, t.uptime = now, uptime
+}
+
+// Clock returns the time of the site. Everything on this node must use it instead of Config.Clock.
+func (n *Node) Clock() *siteclock.Clock { return n.site }
+
+// keepTime adjusts the clock: by the leader, or else by the clocks of the voters.
+func (n *Node) keepTime() {
+	n.adjusting.Lock()
+	defer n.adjusting.Unlock()
+	before := n.site.Status()
+	var e siteclock.Evidence
+	err := n.state.View(func(tx *store.ReadTx) error {
+		e.Stored, e.History = tx.Meta().Clock, tx.Meta().Epoch
+		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
+		shifts, err := tx.Shifts()
+		n.shifting.Store(len(shifts) > 0)
+		if err == nil && !before.Agreed {
+			e.Gap, err = tx.GapAt(e.Stored - siteclock.SettleFor)
+		}
+		return err
+	})
+	if err != nil && e.History == 0 {
+		return // The state is being replaced, and the time runs on. The scrub reports a damaged shift.
+	}
+
+	defer func() { n.logTime(before, n.site.Status(), e.Stored) }()
+	now, servers := n.clock.Now(), n.servers()
+	n.noteSleep(now)
+	isRecent := func(p peerProbe) bool { return p.reachable(now) && !p.asked.Before(n.woke) }
+
+	// A voter judges the same clocks as a leader in doubt, and may still know the time.
+	votes := slices.ContainsFunc(servers, func(s server) bool { return s.self && s.voter })
+	_, _, leader := n.role()
+	p := n.peers.get(leader)
+	if isRecent(p) && p.site != nil && (p.site.Doubt == "" && p.site.Agreed || p.site.Doubt != "" && !votes) {
+		view := p.site.View
+		view.Time = p.timeAt(view.Time, now)
+		n.site.Follow(view, e)
+		return
+	}
+
+	for _, s := range servers {
+		switch p := n.peers.get(s.target.ID); {
+		case !s.voter || s.self:
+		case isRecent(p):
+			e.Others = append(e.Others, p.reading(now))
+		default:
+			e.Missing++
+		}
+	}
+	voters, answering := countVoters(servers, func(s server) bool { return n.answers(s.target.ID) })
+	e.Quorum = min(answering, voters-e.Missing) > voters/2
+	n.site.Judge(e)
+}
+
+func (n *Node) logTime(before, after siteclock.Status, stored attendance.Millis) {
+	by := after.Time - before.Time
+	switch {
+	case after.Doubt != "" && before.Doubt == "":
+		n.log.Error("time is unknown, so check-ins are queued: set the clock, or give the time at /admin/clock",
+			"doubt", after.Doubt, "clock", after.Machine.Time(), "last_stored", stored.Time())
+	case after.Doubt == "" && before.Doubt != "":
+		n.log.Info("time is known again", "time", after.Time.Time())
+	case max(by, -by) > siteclock.Tolerance:
+		n.log.Warn("time has jumped", "time", after.Time.Time(), "by_ms", int64(by))
+	}
+}
+
+// siteProbe is what a probe says about the time.
+type siteProbe struct {
+	siteclock.View
+	own siteclock.Reading
+}
+
+func (p *siteProbe) fields() []any {
+	return []any{
+		&p.Time, (*string)(&p.Doubt), (*uint8)(&p.Trust), &p.Agreed, &p.Settles,
+		&p.Began, &p.Floor, &p.First, &p.Restarted, &p.Checked, &p.own.Time, (*uint8)(&p.own.Trust),
+	}
+}
+
+func (n *Node) encodeSiteProbe() []byte {
+	p := siteProbe{n.site.Status().View, n.site.Reading()}
+	return attendance.EncodeRow(p.fields()...)
+}
+
+// decodeSiteProbe returns nil for the section of a node of 0.3.0, which is empty.
+func decodeSiteProbe(section []byte) (p *siteProbe, err error) {
+	if len(section) > 0 {
+		p = new(siteProbe)
+		err = attendance.DecodeRow(section, p.fields()...)
+	}
+	return p, err
+}
+
+// timeAt returns what a clock that showed t in the probe shows now. As far as the round trip explains a difference from
+// now, there is none.
+func (p peerProbe) timeAt(t attendance.Millis, now time.Time) attendance.Millis {
+	t += attendance.Millis(now.Sub(p.asked).Milliseconds())
+	return min(max(attendance.MillisOf(now), t-p.doubt), t+p.doubt)
+}
+
+// reading returns the time by the peer's own clock.
+func (p peerProbe) reading(now time.Time) siteclock.Reading {
+	r := siteclock.Reading{Time: p.wall}
+	if p.site != nil {
+		r = p.site.own
+	}
+	r.Time = p.timeAt(r.Time, now)
+	return r
+}
+
+// clockAhead returns by how much the clock of the peer's machine is ahead of another one, at least.
+func (p peerProbe) clockAhead(now time.Time) time.Duration {
+	return (p.timeAt(p.wall, now) - attendance.MillisOf(now)).Duration()
+}
+
+const questionTime = "time.set"
+
+// SetTime takes the word of a person that it is t now. It needs no leader, and passes t on to the other members that
+// answer. Those that it misses follow this node.
+func (n *Node) SetTime(ctx context.Context, t attendance.Millis) {
+	n.site.Set(t)
+	n.keepTime()
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	body := fmt.Append(nil, int64(n.site.Reading().Time))
+	if _, err := Gather[struct{}](ctx, n.Status(), n.Ask, questionTime, body); err != nil {
+		n.log.Warn("cannot pass the time on to all nodes", "error", err)
+	}
+}
+
+func (n *Node) answerTime(_ context.Context, question []byte) ([]byte, error) {
+	var t attendance.Millis
+	if err := json.Unmarshal(question, (*int64)(&t)); err != nil || t <= 0 || t > attendance.MaxMillis {
+		return nil, errors.Join(errWire, err)
+	}
+	n.site.Set(t)
+	n.keepTime()
+	return []byte("{}"), nil
+}

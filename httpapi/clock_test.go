@@ -1,0 +1,184 @@
+package httpapi_test
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"regexp"
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/cluster/siteclock"
+	"hadir/school/incomplete"
+	"hadir/store"
+)
+
+func (n *fakeNode) SetTime(_ context.Context, t attendance.Millis) { n.clock.Set(t.Time()) }
+
+func (s serverPages) setStatus(change func(*cluster.Status)) {
+	s.node.set(func(n *fakeNode) {
+		n.status = func(s *cluster.Status) {
+			s.Nodes[2].Reachable, s.MinFree = true, 256<<20
+			s.Time.Time = attendance.MillisOf(n.clock.Now())
+			s.Time.Machine = s.Time.Time
+			change(s)
+		}
+	})
+}
+
+func (s serverPages) send(path string, pairs ...string) (reply, string) {
+	s.t.Helper()
+	form := url.Values{}
+	for i := 0; i < len(pairs); i += 2 {
+		form.Set(pairs[i], pairs[i+1])
+	}
+	return postPage(s.world, s.admin, path, form)
+}
+
+func TestDotStartPagesAndTextShowOneVerdict(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	for _, tt := range []struct {
+		change    func(*cluster.Status)
+		tone, key string
+		text      string
+	}{
+		{func(*cluster.Status) {}, "good", "", "ok\n"},
+		{
+			func(s *cluster.Status) { s.Nodes[1].DiskFree = 900 << 20 },
+			"warn", "disk_low", "ok\nwarning: Little disk space is left on server n2.",
+		},
+		{
+			func(s *cluster.Status) { s.Nodes[0].DiskLow = true },
+			"bad", "disk_full", "error: The disk is full on server n1.",
+		},
+		{
+			func(s *cluster.Status) { s.Time.Doubt = siteclock.Ahead },
+			"bad", "time_ahead", "error: The server's clock shows",
+		},
+		{
+			func(s *cluster.Status) { s.Time.Machine += 3_600_000 },
+			"warn", "server_clock", "ok\nwarning: The clock of server n1, n2, n3 is off.",
+		},
+		{
+			func(s *cluster.Status) { s.Time.Paused = true },
+			"bad", "time_changes", "error: The server's clock is being corrected",
+		},
+		{
+			func(s *cluster.Status) { s.Fresh.Stale = true },
+			"bad", "no_leader", "error: This server has no contact",
+		},
+		{
+			func(s *cluster.Status) { s.Nodes[1].Stall = cluster.StallDisk },
+			"bad", "stalled", "error: Server n2 is stuck",
+		},
+		{
+			func(s *cluster.Status) { s.Nodes[2].Stall = cluster.StallDisk },
+			"warn", "server_out", "ok\nwarning: Server n3 is down",
+		},
+		{
+			func(s *cluster.Status) { s.Nodes[1].Reachable, s.Nodes[2].Reachable = false, false },
+			"bad", "no_quorum", "error: No answer from n2, n3",
+		},
+	} {
+		s.setStatus(tt.change)
+		wantParts(t, s.open("/pulse"), `class="state `+tt.tone+`"`)
+		if text := s.open("/health"); len(text) < len(tt.text) || text[:len(tt.text)] != tt.text {
+			t.Errorf("/health has %q, want %q first", text, tt.text)
+		}
+		for _, path := range []string{"/admin", "/dashboard", "/cluster"} {
+			if page := s.open(path); tt.key == "" {
+				wantAbsent(t, page, "<p class=\"alert\" data-warning", "data-stop")
+			} else {
+				wantParts(t, page, `data-warning="`+tt.key+`"`)
+			}
+		}
+	}
+	s.want(s.get(teacherID, "/health"), http.StatusForbidden, "forbidden")
+}
+
+func TestFullDiskIsNamedOnThePagesOfTeachers(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.setStatus(func(s *cluster.Status) { s.Nodes[0].DiskLow = true })
+	s.node.set(func(n *fakeNode) { n.incomplete = incomplete.DiskFull })
+	page := string(s.do(teacherID, "GET", "/cluster?lang=en", "").body)
+	wantParts(t, page, "Check-ins are refused: a disk is full.",
+		"Check-ins may be missing: a server&#39;s disk is full.")
+	wantParts(t, s.open("/cluster"), `<span class="chip off">disk is full</span>`)
+}
+
+func TestAdministratorGivesTheTime(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.setStatus(func(s *cluster.Status) { s.Time.Doubt, s.Time.Machine = siteclock.Behind, 1_262_304_000_000 })
+	wantParts(t, s.open("/admin/clock"), "Its battery may be flat", "1 January 2010", `data-device-time="needed"`)
+
+	for _, wrong := range []string{"", "tomorrow", "2010-01-01T07:00"} {
+		if r, page := s.send("/admin/clock", "now", wrong); r.StatusCode != http.StatusBadRequest {
+			t.Errorf("%q: %d\n%s", wrong, r.StatusCode, page)
+		}
+	}
+	_, page := s.send("/admin/clock", "now", "2026-11-23T08:15")
+	wantParts(t, page, "The time is set.")
+	if got := s.clock.Now().UTC().Format(time.DateTime); got != "2026-11-23 01:15:00" {
+		t.Errorf("the typed time is %s in UTC", got)
+	}
+
+	// Without a quorum the time is set all the same.
+	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
+	device := s.clock.Now().Add(time.Minute + 1500*time.Millisecond).Truncate(time.Millisecond)
+	_, page = s.send("/admin/clock", "device", fmt.Sprint(device.UnixMilli()))
+	if wantParts(t, page, "The time is set."); !s.clock.Now().Equal(device) {
+		t.Errorf("the time is %s, want %s", s.clock.Now(), device)
+	}
+}
+
+var offerField = regexp.MustCompile(`name="offer" value="([^"]+)"`)
+
+func TestAdministratorMovesAWronglyDatedMorning(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	arrival := func() (at attendance.Millis) {
+		if _, err := s.node.Read(t.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+			page, _, err := tx.Attendances(store.Query{UserID: aniID, To: attendance.Forever, Limit: 9})
+			if len(page) != 1 {
+				t.Fatalf("records: %+v", page)
+			}
+			at = page[0].At
+			return err
+		}); err != nil {
+			t.Fatal(err)
+		}
+		return at
+	}
+	s.clock.Advance(2*time.Minute + 10*time.Second) // to 07:00:10
+	s.want(s.do(aniID, "POST", "/api/v1/checkins", checkInBody), http.StatusCreated, "")
+	wrong := arrival()
+	suggest := func() string {
+		_, page := s.send("/admin/clock/suggest", "dated_from", "2026-11-23T07:00", "dated_until", "2026-11-23T07:30")
+		wantParts(t, page, "1 check-in may have a wrong time", `value="2026-11-23T07:00"`)
+		wantParts(t, s.open("/admin"), `data-warning="shift"`)
+		return offerField.FindStringSubmatch(page)[1]
+	}
+
+	_, page := s.send("/admin/clock/suggest", "dated_from", "2026-11-20T07:00", "dated_until", "2026-11-20T07:30")
+	wantParts(t, page, "No check-in has a time in this span.")
+	_, page = s.send("/admin/clock/leave", "offer", suggest())
+	wantParts(t, page, "The check-ins keep their times.")
+	wantAbsent(t, page, `name="offer"`)
+
+	offer := suggest()
+	_, page = s.send("/admin/clock/shift", "offer", offer, "really", "2026-11-23T09:00")
+	wantParts(t, page, "The last check-in cannot be after now.")
+	_, page = s.send("/admin/clock/shift", "offer", offer, "really", "2026-11-23T06:40")
+	wantParts(t, page, "have been moved")
+	_, page = s.send("/admin/clock/shift", "offer", offer, "really", "2026-11-23T06:40")
+	wantParts(t, page, "Another person has already decided.")
+	if got := arrival(); got != wrong-20*60_000 {
+		t.Errorf("the record has moved by %s", (got - wrong).Duration())
+	}
+}

@@ -1,0 +1,29 @@
+package clock
+
+import (
+	"time"
+	"unsafe"
+)
+
+// Step returns what a clock shows at t after it was set ahead by d. The monotonic reading stays, so durations across
+// the step are right. Package time has no function for that: Add moves both readings.
+func Step(t time.Time, d time.Duration) time.Time {
+	if d == 0 {
+		return t
+	}
+	shown := t.Add(d)
+	from, to := (*reading)(unsafe.Pointer(&t)), (*reading)(unsafe.Pointer(&shown))
+	if from.wall&to.wall&hasMonotonic != 0 {
+		to.monotonic = from.monotonic
+	}
+	return shown
+}
+
+// reading is the layout of time.Time with a monotonic reading. TestStepKeepsDurations fails if Go changes it.
+type reading struct {
+	wall      uint64
+	monotonic int64
+	_         *time.Location
+}
+
+const hasMonotonic = 1 << 63

@@ -1,0 +1,82 @@
+package health
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"hadir/attendance"
+	"hadir/school/access/activity"
+	"hadir/store"
+)
+
+// A kiosk or a machine is missed while people arrive. With school from 07:00 that is from 06:30 to 08:00, if it was
+// heard in the last week, but not in the last five minutes.
+const (
+	beforeStart attendance.Minute = 30
+	afterStart  attendance.Minute = 60
+
+	silentAfter attendance.Millis = 5 * 60_000
+	inUseFor                      = 7 * attendance.DayMillis
+)
+
+// Devices knows when devices have called; *activity.Devices implements it.
+type Devices interface {
+	Last(ctx context.Context) (last activity.Heard, complete bool)
+}
+
+// heardCache keeps the answer of the other nodes for a while, because each page of an administrator needs it.
+type heardCache struct{ last atomic.Pointer[heardAt] }
+
+type heardAt struct {
+	heard activity.Heard
+	at    time.Time
+}
+
+// get returns nothing while a node does not answer: a gate may call that one.
+func (c *heardCache) get(ctx context.Context, devices Devices, now time.Time) activity.Heard {
+	const keepFor = 10 * time.Second
+	if last := c.last.Load(); last != nil && now.Sub(last.at).Abs() < keepFor {
+		return last.heard
+	}
+	heard, complete := devices.Last(ctx)
+	if !complete {
+		heard = nil
+	}
+	c.last.Store(&heardAt{heard, now})
+	return heard
+}
+
+func (v *Verdict) addGates(tx *store.ReadTx, heard activity.Heard, now attendance.Millis) error {
+	var silent []string
+	for id, at := range heard {
+		if age := now - at; age < silentAfter || age > inUseFor || id >= tx.Meta().NextToken {
+			continue
+		}
+		token, err := tx.Token(id)
+		if err != nil {
+			return err
+		}
+		if !token.Revoked && (token.Scope == attendance.KioskScope || token.Scope == attendance.MachineScope) {
+			silent = append(silent, token.Name)
+		}
+	}
+	if len(silent) == 0 {
+		return nil
+	}
+
+	today := tx.DayAt(now)
+	f, err := tx.SiteFacts(today.Only().Widen(1))
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(f.Sessions(today), func(h attendance.Hours) bool {
+		return f.Zone.At(today, h.Start-beforeStart) <= now && now < f.Zone.At(today, h.Start+afterStart)
+	}) {
+		slices.Sort(silent)
+		v.add("gate_silent", Warning, strings.Join(silent, ", "))
+	}
+	return nil
+}

@@ -1,0 +1,151 @@
+package system_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"hadir/client/api"
+	"hadir/client/chaos/plan"
+	"hadir/client/chaos/target"
+	"hadir/tests/slots"
+	"hadir/tests/system/harness"
+)
+
+// TestVerdictAgreesWithACheckInUnderEveryFault injects each fault of hadir chaos. A node that refuses or queues
+// check-ins must not call itself healthy, and must do so again when the fault has ended.
+func TestVerdictAgreesWithACheckInUnderEveryFault(t *testing.T) {
+	slots.SkipUnlessLong(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		nodes, victims int
+		stopping       []plan.Kind // so that the test cannot pass without a check-in that fails
+	}{
+		"the only node": {1, 1, []plan.Kind{plan.FullDisk, plan.Behind}},
+		"the leader":    {3, 1, []plan.Kind{plan.FullDisk, plan.Mute}},
+		"a majority":    {3, 2, []plan.Kind{plan.FullDisk, plan.Mute, plan.Kill, plan.Pause}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newSickDemo(t, c.nodes)
+			for _, kind := range s.target.NodeKinds {
+				victims := s.awaitWell()[:c.victims]
+				for _, id := range victims {
+					must(t, s.target.Begin(within(t, time.Minute), id, kind))
+				}
+				if undecided := s.compare(kind); !undecided && slices.Contains(c.stopping, kind) {
+					t.Errorf("%s: every check-in was decided", kind)
+				}
+				for _, id := range victims {
+					must(t, s.target.End(within(t, time.Minute), id))
+				}
+			}
+			s.awaitWell()
+		})
+	}
+}
+
+// sickDemo is a demo that takes the faults of hadir chaos.
+type sickDemo struct {
+	t      *testing.T
+	admin  api.Client
+	target *target.Target
+}
+
+func newSickDemo(t *testing.T, nodes int) sickDemo {
+	d := startDemo(t, harness.DemoOptions{Nodes: nodes})
+	admin, err := d.SignIn(within(t, 20*time.Second), "admin")
+	must(t, err)
+	text, err := os.ReadFile(d.InfoFile())
+	must(t, err)
+	var info struct {
+		Control struct{ URL, Token string }
+		Nodes   []struct{ ID, URL, Faults string }
+	}
+	must(t, json.Unmarshal(text, &info))
+
+	cfg := target.DemoConfig{Control: info.Control.URL, Token: info.Control.Token, Faults: map[string]string{}}
+	for _, n := range info.Nodes {
+		cfg.Nodes, cfg.Faults[n.ID] = append(cfg.Nodes, target.Node{ID: n.ID, URL: n.URL}), n.Faults
+	}
+	faulty, err := target.NewDemo(within(t, 20*time.Second), cfg)
+	must(t, err)
+	return sickDemo{t, admin, faulty}
+}
+
+// verdict returns what hadir health prints for a node, or nothing if that does not answer.
+func (s sickDemo) verdict(n target.Node) string {
+	args := []string{"health", "--wait=2s", "--http-addr", strings.TrimPrefix(n.URL, "http://")}
+	p, err := harness.Start("health", bin, args, nil)
+	must(s.t, err)
+	_, err = p.Wait(within(s.t, time.Minute))
+	must(s.t, err)
+	return p.Stdout.String()
+}
+
+// awaitWell waits until all nodes are healthy, and returns their ids, the leader first.
+func (s sickDemo) awaitWell() (ids []string) {
+	must(s.t, api.Await(within(s.t, time.Minute), func() error {
+		ids = nil
+		for _, n := range s.target.Nodes {
+			if got := s.verdict(n); got != "ok\n" {
+				return fmt.Errorf("%s: %q", n.ID, got)
+			}
+			v, err := s.admin.At(n.URL).Cluster(within(s.t, 5*time.Second))
+			if err != nil {
+				return err
+			}
+			if ids = append(ids, n.ID); v.LeaderID == n.ID {
+				slices.Reverse(ids)
+			}
+		}
+		return nil
+	}))
+	return ids
+}
+
+// compare sends check-ins to all nodes while a fault takes effect, and reports whether one was refused or queued. A
+// verdict may lag behind by one probe, so only three disagreements in a row count.
+func (s sickDemo) compare(kind plan.Kind) (undecided bool) {
+	const takesEffect = 3 * time.Second
+	pace := time.NewTicker(300 * time.Millisecond) // below the limit of requests
+	defer pace.Stop()
+	for began, last := time.Now(), false; !last; <-pace.C {
+		last = time.Since(began) > takesEffect
+		for _, n := range s.target.Nodes {
+			for disagreements := 1; s.isUndecided(n); disagreements++ {
+				undecided = true
+				verdict := s.verdict(n)
+				if !strings.HasPrefix(verdict, "ok\n") {
+					break
+				}
+				if disagreements == 3 {
+					s.t.Fatalf("%s: %s refuses or queues check-ins, and says %q", kind, n.ID, verdict)
+				}
+				time.Sleep(time.Second)
+			}
+		}
+	}
+	return undecided
+}
+
+// isUndecided reports whether a node answers a check-in without a decision.
+func (s sickDemo) isUndecided(n target.Node) bool {
+	ctx, cancel := context.WithTimeout(s.t.Context(), 3*time.Second)
+	defer cancel()
+	body := map[string]any{"type": "in", "user_id": 2}
+	r, err := s.admin.At(n.URL).Do(ctx, http.MethodPost, "/api/v1/checkins", api.NewKey(), body)
+	if err != nil {
+		return false
+	}
+	if r.Status/100 == 4 && r.Status != http.StatusConflict {
+		s.t.Fatalf("%s: a check-in has the status %d", n.ID, r.Status)
+	}
+	return r.Status == http.StatusAccepted || r.Status >= http.StatusInternalServerError
+}
