@@ -93,3 +93,17 @@ func TestFoundingAtALowLevelIsMarked(t *testing.T) {
 		t.Errorf("at level 1: %+v", got)
 	}
 }
+
+func TestFoundingGoesOnAfterARestart(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 1)
+	genesis := g.configs[0].Genesis
+	g.configs[0].Genesis = func(uint32) ([]Dated, error) { return nil, nil }
+	g.start(0)
+	g.await("the level is raised", func() bool { return g.nodes[0].level() == attendance.Level })
+	g.stop(0)
+
+	g.configs[0].Genesis = genesis
+	g.start(0)
+	g.checkIn(0, 1, "after the founding")
+}

@@ -247,6 +247,9 @@ func TestNodesThatSleepTogetherKeepTheirTime(t *testing.T) {
 	g.startAll()
 	g.awaitAllVoters()
 	g.checkIn(g.leader(), 1, "before the sleep")
+	g.await("all nodes know the time", func() bool {
+		return !slices.ContainsFunc(g.nodes, func(n *Node) bool { return !n.Status().Time.Agreed })
+	})
 
 	c.slept.Store(int64(2 * time.Hour))
 	for _, n := range g.nodes {

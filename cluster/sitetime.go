@@ -47,6 +47,9 @@ func (n *Node) keepTime() {
 	var e siteclock.Evidence
 	err := n.state.View(func(tx *store.ReadTx) error {
 		e.Stored, e.History = tx.Meta().Clock, tx.Meta().Epoch
+		if e.Stored == beforeGenesis || n.cfg.Genesis != nil && !n.cfg.Founded(tx) {
+			e.Stored = 0 // No clock has given the times of an unfinished founding.
+		}
 		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
 		shifts, err := tx.Shifts()
 		n.shifting.Store(len(shifts) > 0)
