@@ -16,7 +16,7 @@ import (
 	"hadir/store"
 )
 
-func (n *fakeNode) SetTime(_ context.Context, t attendance.Millis) { n.clock.Set(t.Time()) }
+func (n *fakeNode) SetTime(_ context.Context, t attendance.Millis) { n.givenTime.Store(int64(t)) }
 
 func (s serverPages) setStatus(change func(*cluster.Status)) {
 	s.node.set(func(n *fakeNode) {
@@ -124,16 +124,17 @@ func TestAdministratorGivesTheTime(t *testing.T) {
 	}
 	_, page := s.send("/admin/clock", "now", "2026-11-23T08:15")
 	wantParts(t, page, "The time is set.")
-	if got := s.clock.Now().UTC().Format(time.DateTime); got != "2026-11-23 01:15:00" {
-		t.Errorf("the typed time is %s in UTC", got)
+	if got := time.UnixMilli(s.node.givenTime.Load()); !got.Equal(time.Date(2026, 11, 23, 1, 15, 0, 0, time.UTC)) {
+		t.Errorf("the typed time is %s", got)
 	}
 
 	// Without a quorum the time is set all the same.
 	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
-	device := s.clock.Now().Add(time.Minute + 1500*time.Millisecond).Truncate(time.Millisecond)
-	_, page = s.send("/admin/clock", "device", fmt.Sprint(device.UnixMilli()))
-	if wantParts(t, page, "The time is set."); !s.clock.Now().Equal(device) {
-		t.Errorf("the time is %s, want %s", s.clock.Now(), device)
+	device := s.clock.Now().Add(time.Minute).UnixMilli()
+	_, page = s.send("/admin/clock", "device", fmt.Sprint(device))
+	wantParts(t, page, "The time is set.")
+	if got := s.node.givenTime.Load(); got != device {
+		t.Errorf("the time is %d, want %d", got, device)
 	}
 }
 

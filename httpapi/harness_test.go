@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -33,7 +34,8 @@ import (
 
 // fakeNode is a node without a cluster. It applies each proposal as one entry to a real state machine.
 type fakeNode struct {
-	answerers sync.Map // by question
+	answerers sync.Map     // by question
+	givenTime atomic.Int64 // by SetTime
 
 	machine *fsm.Machine
 	clock   *clocktest.Clock
