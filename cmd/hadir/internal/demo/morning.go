@@ -133,14 +133,13 @@ func (m *Morning) gap(g *Gap) *Gap {
 }
 
 // NodeEnded begins the measurement of a gap.
-func (m *Morning) NodeEnded(node string) {
-	now := time.Now()
+func (m *Morning) NodeEnded(node string, at time.Time) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.report.State != Running {
 		return
 	}
-	m.report.Gap = &Gap{Node: node, At: now}
+	m.report.Gap = &Gap{Node: node, At: at}
 	m.report.Lost, m.report.Doubled, m.report.Checked = nil, nil, nil
 	select {
 	case m.ended <- struct{}{}:

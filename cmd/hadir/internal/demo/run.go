@@ -256,7 +256,7 @@ func (s *supervisor) handleEvent(e proc.Event) {
 		return
 	}
 	if e.State == proc.Dead {
-		s.morning.NodeEnded(e.Name)
+		s.morning.NodeEnded(e.Name, e.Ended)
 		s.front.MarkDown(e.Name, errors.New("process has ended"))
 	}
 	switch {

@@ -1,6 +1,7 @@
 package proc
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"os/exec"
 	"sync"
 	"syscall"
+	"time"
 )
 
 // Set is a set of children. Its methods may be called concurrently.
@@ -25,6 +27,7 @@ type child struct {
 	cmd      *exec.Cmd
 	state    State
 	expected bool
+	killed   time.Time     // zero unless Kill has ended the process
 	exited   chan struct{} // closed when the process has been waited for
 }
 
@@ -87,7 +90,7 @@ func (s *Set) start(name string) (Info, error) {
 	}
 	c.cmd = cmd
 	c.state = Running
-	c.expected = false
+	c.expected, c.killed = false, time.Time{}
 	c.exited = make(chan struct{})
 	info := c.info()
 	go s.wait(c, cmd)
@@ -98,7 +101,7 @@ func (s *Set) wait(c *child, cmd *exec.Cmd) {
 	err := cmd.Wait()
 	s.mu.Lock()
 	c.state = Dead
-	e := Event{Info: c.info(), Err: err, Expected: c.expected}
+	e := Event{Info: c.info(), Err: err, Expected: c.expected, Ended: cmp.Or(c.killed, time.Now())}
 	exited := c.exited
 	s.mu.Unlock()
 	s.notify(e) // before Kill and Close return
@@ -115,7 +118,8 @@ func (c *child) info() Info {
 
 // Kill kills a child with SIGKILL, as a power failure would, and waits for its end.
 func (s *Set) Kill(name string) error {
-	exited, err := s.signal(name, syscall.SIGKILL, func(c *child) { c.expected = true })
+	now := time.Now()
+	exited, err := s.signal(name, syscall.SIGKILL, func(c *child) { c.expected, c.killed = true, now })
 	if err == nil {
 		<-exited
 	}

@@ -123,10 +123,12 @@ func TestAKilledChildCanBeStartedAgain(t *testing.T) {
 	if err := f.Start("n1"); !errors.Is(err, ErrRunning) {
 		t.Fatalf("second start: %v", err)
 	}
+	killed := time.Now()
 	if err := f.Kill("n1"); err != nil {
 		t.Fatal(err)
 	}
-	if e := f.event(t, "n1", Dead); !e.Expected || e.Err == nil || e.PID != before.PID {
+	e := f.event(t, "n1", Dead)
+	if !e.Expected || e.Err == nil || e.PID != before.PID || e.Ended.Before(killed) {
 		t.Fatalf("event %+v", e)
 	}
 	if alive(before.PID) {

@@ -3,6 +3,7 @@ package proc
 import (
 	"errors"
 	"io"
+	"time"
 )
 
 // Errors of a Set.
@@ -46,4 +47,6 @@ type Event struct {
 	Err error
 	// Expected reports whether the Set stopped or killed the child.
 	Expected bool
+	// Ended is when the child was killed, or else when its end was noticed. A busy system takes a second for that.
+	Ended time.Time
 }
