@@ -52,9 +52,9 @@ const removeSimilar = `document.querySelectorAll("article:nth-of-type(n+4)").for
 const runAxe = `axe.run({ resultTypes: ["violations"]%s }).then(({ violations }) => violations.map(({ id, impact, help, nodes }) => ({
 	id, impact: impact ?? "", help, where: nodes.slice(0, 3).map((n) => n.target.join(" ") + ": " + n.html.slice(0, 160) + " " + (n.any[0]?.message ?? "")) })))`
 
-// axeTimeout only ends a run that hangs. On a recap, axe computes the contrast of thousands of cells, and shares the
-// cores with other tests.
-const axeTimeout = 3 * time.Minute
+// wholePageTimeout only ends a script that hangs. axe computes the contrast of a recap's thousands of cells, and a
+// change of the text size lays out the whole API documentation anew. Both share the cores with other tests.
+const wholePageTimeout = 3 * time.Minute
 
 // look is a way to show a page to axe, on a small phone.
 type look struct {
@@ -95,7 +95,7 @@ func (p *tab) runAxe(script, name string) {
 		value[bool](p, script+"; true")
 	}
 	run := func(l look) {
-		found, err := chromium.EvalWithin[[]violation](p.Page, axeTimeout, fmt.Sprintf(runAxe, l.rules))
+		found, err := chromium.EvalWithin[[]violation](p.Page, wholePageTimeout, fmt.Sprintf(runAxe, l.rules))
 		if err != nil {
 			p.t.Fatalf("axe on %s: %v", name, err)
 		}
@@ -135,7 +135,11 @@ const excessWidths = `["200%", "100%"].map((size) => {
 // checkWidth fails the test if a page on a small phone scrolls sideways.
 func (p *tab) checkWidth(name string) {
 	p.t.Helper()
-	if excess := value[[2]int](p, excessWidths); excess[0] > 0 || excess[1] > 0 {
+	excess, err := chromium.EvalWithin[[2]int](p.Page, wholePageTimeout, excessWidths)
+	if err != nil {
+		p.t.Fatalf("width of %s: %v", name, err)
+	}
+	if excess[0] > 0 || excess[1] > 0 {
 		p.t.Errorf("%s scrolls sideways by %d px with text at 200 %%, and by %d px at 100 %%",
 			name, excess[0], excess[1])
 	}
