@@ -12,8 +12,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi"
-	"hadir/school/domain"
-	"hadir/school/items"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
 	"hadir/store"
 )
 

@@ -15,7 +15,7 @@ import (
 	"hadir/httpapi"
 	"hadir/internal/clock/clocktest"
 	"hadir/jobs/backup"
-	"hadir/school/backups"
+	"hadir/school/site/backups"
 	"hadir/store"
 )
 

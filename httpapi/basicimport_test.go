@@ -11,7 +11,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
-	"hadir/school/roster"
+	"hadir/school/imports/roster"
 )
 
 func (w *world) sendBasic(file, query string) reply {

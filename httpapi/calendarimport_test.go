@@ -54,7 +54,7 @@ func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
 
 func TestEveryCodeOfCalendarsHasAText(t *testing.T) {
 	t.Parallel()
-	source, err := os.ReadFile("../school/facts/calendar/note.go")
+	source, err := os.ReadFile("../school/imports/calendar/note.go")
 	codes := regexp.MustCompile(`Code = "(\w+)"`).FindAllSubmatch(source, -1)
 	if err != nil || len(codes) == 0 {
 		t.Fatal("found no codes: ", err)

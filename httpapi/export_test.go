@@ -12,7 +12,7 @@ import (
 	"hadir/httpapi/rest"
 	"hadir/httpapi/stream"
 	"hadir/school/access"
-	"hadir/school/admin"
+	"hadir/school/site/admin"
 )
 
 // AddRoutesWithoutScope adds routes about people whose handlers do not consult their scope, and

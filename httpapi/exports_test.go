@@ -12,7 +12,7 @@ import (
 
 	"hadir/export/report"
 	"hadir/httpapi"
-	"hadir/school/admin"
+	"hadir/school/site/admin"
 )
 
 const copyName = "mysql://db.example:3306/hadir"

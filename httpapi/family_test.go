@@ -18,8 +18,8 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi"
 	"hadir/school/access"
-	"hadir/school/domain"
 	"hadir/school/incomplete"
+	"hadir/school/site/domain"
 )
 
 const (

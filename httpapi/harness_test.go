@@ -25,9 +25,9 @@ import (
 	"hadir/httpapi"
 	"hadir/internal/clock/clocktest"
 	"hadir/school/access"
-	"hadir/school/admin"
+	"hadir/school/access/password"
 	"hadir/school/incomplete"
-	"hadir/school/password"
+	"hadir/school/site/admin"
 	"hadir/store"
 	"hadir/tests/scratch"
 )

@@ -21,7 +21,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/web"
 	"hadir/jobs"
-	"hadir/school/roster"
+	"hadir/school/imports/roster"
 	"hadir/store"
 )
 

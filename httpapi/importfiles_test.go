@@ -12,7 +12,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"hadir/attendance"
-	"hadir/school/roster"
+	"hadir/school/imports/roster"
 )
 
 // wantWarnings compares the warnings of a report, each with its line and its English text.

@@ -8,10 +8,10 @@ import (
 	"hadir/httpapi/pages"
 	"hadir/jobs"
 	"hadir/school/access"
+	"hadir/school/imports/roster"
 	"hadir/school/machines"
-	"hadir/school/recap"
 	"hadir/school/register"
-	"hadir/school/roster"
+	"hadir/school/reports/recap"
 )
 
 var errRightsEnded = fmt.Errorf(

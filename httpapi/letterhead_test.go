@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/school/letterhead"
+	"hadir/school/site/letterhead"
 )
 
 // logoForm returns the body of the form that uploads a logo.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"hadir/attendance"
-	"hadir/school/recap"
+	"hadir/school/reports/recap"
 )
 
 func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {

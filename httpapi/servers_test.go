@@ -16,7 +16,7 @@ import (
 	"hadir/cluster"
 	"hadir/cluster/join"
 	"hadir/httpapi"
-	"hadir/school/servers"
+	"hadir/school/site/servers"
 	"hadir/store"
 )
 

@@ -213,7 +213,7 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 	for _, name := range []string{
 		"recap/table.go", "recap/file.go", "timesheet/table.go", "timesheet/file.go", "risk/file.go",
 	} {
-		b, err := os.ReadFile("../school/" + name)
+		b, err := os.ReadFile("../school/reports/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}

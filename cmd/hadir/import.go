@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"hadir/client/api"
-	"hadir/school/roster"
+	"hadir/school/imports/roster"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/school/password"
+	"hadir/school/access/password"
 	"hadir/school/problem"
 )
 

@@ -13,8 +13,8 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/access/password"
 	"hadir/school/input"
-	"hadir/school/password"
 	"hadir/school/problem"
 	"hadir/store"
 )

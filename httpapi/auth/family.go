@@ -9,7 +9,7 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/family"
+	"hadir/school/parents/link"
 )
 
 // FamilyPath is the page that a guardian's link opens. The code is in its query, which proxies omit from their logs.
@@ -71,15 +71,15 @@ func (a *Authenticator) guardian(r *web.Request, route *Route, pupil uint64) (*a
 
 // FindLink returns the entrance of a link, and whether the browser has opened it before. A code that is not valid
 // counts against the address of the request.
-func (a *Authenticator) FindLink(r *Request, code string) (e family.Entrance, isOpen bool, err error) {
+func (a *Authenticator) FindLink(r *Request, code string) (e link.Entrance, isOpen bool, err error) {
 	a.Node.AwaitAcknowledged(r.Context())
-	e, err = family.Find(r.Context(), &a.Cluster, code, cluster.Read{})
+	e, err = link.Find(r.Context(), &a.Cluster, code, cluster.Read{})
 	if errors.Is(err, access.ErrNoLink) {
 		if wait := a.guesses.take(r.Began, networkOf(r.Address()), guessesPerAddress); wait > 0 {
 			return e, false, tooManyAttempts(wait)
 		}
 		if a.Node.CatchUp(r.Context()) == nil { // the link may be new
-			e, err = family.Find(r.Context(), &a.Cluster, code, cluster.Read{})
+			e, err = link.Find(r.Context(), &a.Cluster, code, cluster.Read{})
 		}
 	}
 	if err != nil {
@@ -95,13 +95,13 @@ func (a *Authenticator) FindLink(r *Request, code string) (e family.Entrance, is
 
 // OpenLink counts a try on the link that FindLink has returned, and stores the token in the browser if the digits are
 // right. It returns the index of the decision.
-func (a *Authenticator) OpenLink(r *Request, e family.Entrance, code, digits string) (index uint64, err error) {
+func (a *Authenticator) OpenLink(r *Request, e link.Entrance, code, digits string) (index uint64, err error) {
 	if e.Closed == nil {
 		if wait := a.tries.take(r.Began, e.Pupil, triesPerLink); wait > 0 {
 			return 0, tooManyAttempts(wait)
 		}
 	}
-	token, index, err := family.Open(r.Context(), &a.Cluster, code, digits)
+	token, index, err := link.Open(r.Context(), &a.Cluster, code, digits)
 	if err == nil {
 		setCookie(r.Request, familyCookie(e.Pupil), token, FamilyPath, maxCookieLife)
 	}

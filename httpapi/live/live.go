@@ -16,10 +16,10 @@ import (
 	"hadir/httpapi/stream"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/checkin"
 	"hadir/school/register"
 	"hadir/school/register/today"
+	"hadir/school/site/admin"
 	"hadir/store"
 )
 

@@ -10,10 +10,10 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/backups"
-	"hadir/school/checklist"
-	"hadir/school/domain"
-	"hadir/school/items"
+	"hadir/school/site/backups"
+	"hadir/school/site/checklist"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
 	"hadir/ui"
 )
 

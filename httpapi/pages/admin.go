@@ -18,7 +18,7 @@ import (
 	"hadir/school/input"
 	"hadir/school/people"
 	"hadir/school/register"
-	"hadir/school/servers"
+	"hadir/school/site/servers"
 	"hadir/store"
 	"hadir/ui"
 )

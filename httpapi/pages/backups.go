@@ -14,7 +14,7 @@ import (
 	"hadir/httpapi/web"
 	"hadir/jobs/backup"
 	"hadir/school/access"
-	"hadir/school/checklist"
+	"hadir/school/site/checklist"
 	"hadir/ui"
 )
 

@@ -11,7 +11,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
-	"hadir/school/facts/calendar"
+	"hadir/school/imports/calendar"
 	"hadir/ui"
 )
 

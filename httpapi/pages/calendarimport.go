@@ -15,7 +15,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
-	"hadir/school/facts/calendar"
+	"hadir/school/imports/calendar"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/ui"

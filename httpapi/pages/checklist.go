@@ -11,8 +11,8 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/checklist"
-	"hadir/school/health"
+	"hadir/school/site/checklist"
+	"hadir/school/site/health"
 	"hadir/ui"
 )
 

@@ -9,8 +9,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/clocks"
 	"hadir/school/problem"
+	"hadir/school/site/clocks"
 	"hadir/ui"
 )
 

@@ -8,9 +8,9 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/health"
 	"hadir/school/problem"
-	"hadir/school/servers"
+	"hadir/school/site/health"
+	"hadir/school/site/servers"
 	"hadir/ui"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/school/messages"
+	"hadir/school/parents/messages"
 	"hadir/school/register"
 	"hadir/ui"
 )

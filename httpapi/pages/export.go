@@ -10,8 +10,8 @@ import (
 	"hadir/export/report"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
-	"hadir/school/admin"
 	"hadir/school/problem"
+	"hadir/school/site/admin"
 	"hadir/ui"
 )
 

@@ -13,9 +13,9 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/family"
+	"hadir/school/parents/link"
 	"hadir/school/problem"
-	"hadir/school/risk"
+	"hadir/school/reports/risk"
 	"hadir/ui"
 )
 
@@ -46,10 +46,10 @@ func (s *Site) familyEntry(r *auth.Request) error {
 	return s.showEntrance(r, http.StatusOK, code, e, ui.Form{})
 }
 
-func (s *Site) showEntrance(r *auth.Request, status int, code string, e family.Entrance, f ui.Form) error {
+func (s *Site) showEntrance(r *auth.Request, status int, code string, e link.Entrance, f ui.Form) error {
 	return s.screen(r, status, "", ui.FamilyEntry{
 		Code: code, Form: f, TriesLeft: e.TriesLeft,
-		Locked: errors.Is(e.Closed, family.ErrLocked), NoPhone: errors.Is(e.Closed, family.ErrNoPhone),
+		Locked: errors.Is(e.Closed, link.ErrLocked), NoPhone: errors.Is(e.Closed, link.ErrNoPhone),
 	})
 }
 
@@ -71,10 +71,10 @@ func (s *Site) openLink(r *auth.Request) error {
 	if why == nil {
 		return r.Redirect(auth.ChildPath(e.Pupil))
 	}
-	if e, err = family.Find(r.Context(), &s.Cluster, code, cluster.Read{MinIndex: index}); err != nil {
+	if e, err = link.Find(r.Context(), &s.Cluster, code, cluster.Read{MinIndex: index}); err != nil {
 		return err
 	}
-	if errors.Is(why, family.ErrLocked) || errors.Is(why, family.ErrNoPhone) { // this node may not know it yet
+	if errors.Is(why, link.ErrLocked) || errors.Is(why, link.ErrNoPhone) { // this node may not know it yet
 		e.Closed = why
 	}
 	return retry(r, "", why, func(f ui.Form, status int) error { return s.showEntrance(r, status, code, e, f) })
@@ -107,7 +107,7 @@ func (s *Site) showChild(r *auth.Request, status int, in ui.Inputs) error {
 }
 
 func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
-	child, errChild := family.ReadChild(tx, d.Incomplete)
+	child, errChild := link.ReadChild(tx, d.Incomplete)
 	limits, err := risk.ReadLimits(tx.ReadTx)
 	if err := cmp.Or(errChild, err); err != nil {
 		return err
@@ -122,13 +122,13 @@ func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
 	if !child.Days.Has(day) {
 		day = today
 	}
-	link := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
-	d.Month = drawMonth(tx, child.Verdict, attendance.Periods{child.Days}, day, link, false)
+	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
+	d.Month = drawMonth(tx, child.Verdict, attendance.Periods{child.Days}, day, href, false)
 	d.Semester = uiDates(attendance.Dates{First: child.Semester.Since, Last: child.Semester.Until - 1})
 	d.Standings = standingsOf(child.Totals, limits)
 
-	first := family.FirstDays(today)
-	d.Earliest, d.Latest, d.MaxDays = first.First.String(), first.Last.String(), family.MaxLeaveDays
+	first := link.FirstDays(today)
+	d.Earliest, d.Latest, d.MaxDays = first.First.String(), first.Last.String(), link.MaxLeaveDays
 	if d.Values == nil {
 		d.Values = url.Values{"first": {child.Session.Day.String()}}
 	}
@@ -136,7 +136,7 @@ func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
 	if shown.Has(today) {
 		shown = min(shown.Since, first.First).Onwards()
 	}
-	requests, err := family.Requests(tx, shown)
+	requests, err := link.Requests(tx, shown)
 	for _, n := range requests {
 		d.Requests = append(d.Requests, ui.Note{
 			Dates: uiDates(n.Dates), ID: n.ID, Code: ui.Code(n.Code.String()), State: n.State.String(), Text: n.Text,
@@ -169,8 +169,8 @@ func requestChildsLeave(r *auth.Request, in *form) error {
 	if err := cmp.Or(errDates, errCode); err != nil {
 		return err
 	}
-	leave := family.Leave{Dates: dates, Code: code, Text: in.text("text")}
-	return family.RequestLeave(r.Context(), r.Caller, in.key, leave)
+	leave := link.Leave{Dates: dates, Code: code, Text: in.text("text")}
+	return link.RequestLeave(r.Context(), r.Caller, in.key, leave)
 }
 
 func withdrawRequest(r *auth.Request, in *form) error {
@@ -178,7 +178,7 @@ func withdrawRequest(r *auth.Request, in *form) error {
 	if err != nil {
 		return invalid.New("delete", invalid.NotID)
 	}
-	return family.Withdraw(r.Context(), r.Caller, id)
+	return link.Withdraw(r.Context(), r.Caller, id)
 }
 
 // sendFamilyProblem is SendProblem without a way into the rest of the site. Its page is the same for all links that are

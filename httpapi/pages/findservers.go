@@ -7,7 +7,7 @@ import (
 
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/school/servers"
+	"hadir/school/site/servers"
 	"hadir/ui"
 )
 

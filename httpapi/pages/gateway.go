@@ -13,8 +13,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/items"
-	"hadir/school/messages"
+	"hadir/school/parents/messages"
+	"hadir/school/site/items"
 	"hadir/ui"
 )
 

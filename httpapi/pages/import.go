@@ -21,8 +21,8 @@ import (
 	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/school/access"
+	"hadir/school/imports/roster"
 	"hadir/school/problem"
-	"hadir/school/roster"
 	"hadir/ui"
 )
 

@@ -12,8 +12,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/letterhead"
 	"hadir/school/problem"
+	"hadir/school/site/letterhead"
 	"hadir/store"
 	"hadir/ui"
 )

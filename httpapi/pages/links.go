@@ -13,9 +13,9 @@ import (
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/domain"
-	"hadir/school/family"
+	"hadir/school/parents/link"
 	"hadir/school/problem"
+	"hadir/school/site/domain"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -72,9 +72,9 @@ func (s *Site) showLinks(r *auth.Request, status int, in ui.Inputs) error {
 	if err := cmp.Or(errID, err); err != nil {
 		return err
 	}
-	var slips []family.Slip
+	var slips []link.Slip
 	fresh, err := r.Read(how, func(tx *access.Scope) (err error) {
-		if slips, err = family.ReadSlips(tx, id); err != nil {
+		if slips, err = link.ReadSlips(tx, id); err != nil {
 			return err
 		}
 		g, err := tx.Group(id)
@@ -87,7 +87,7 @@ func (s *Site) showLinks(r *auth.Request, status int, in ui.Inputs) error {
 	d.Stale = fresh.Stale
 
 	if d.Only != 0 {
-		slips = slices.DeleteFunc(slips, func(slip family.Slip) bool { return slip.Pupil.ID != d.Only })
+		slips = slices.DeleteFunc(slips, func(slip link.Slip) bool { return slip.Pupil.ID != d.Only })
 		if len(slips) == 0 {
 			return store.ErrNotFound
 		}
@@ -98,7 +98,7 @@ func (s *Site) showLinks(r *auth.Request, status int, in ui.Inputs) error {
 	return s.screen(r, status, "class", d)
 }
 
-func (s *Site) drawSlips(r *auth.Request, slips []family.Slip, d *ui.GuardianLinks) (err error) {
+func (s *Site) drawSlips(r *auth.Request, slips []link.Slip, d *ui.GuardianLinks) (err error) {
 	var issued []ui.LinkSlip
 	served := s.Address.Served()
 	for _, slip := range slips {
@@ -128,7 +128,7 @@ func (s *Site) issueLinks(r *auth.Request, _ *form) error {
 	if err != nil {
 		return err
 	}
-	return family.Issue(r.Context(), r.Caller, s.Rand, group)
+	return link.Issue(r.Context(), r.Caller, s.Rand, group)
 }
 
 func unlockLink(r *auth.Request, in *form) error {
@@ -136,7 +136,7 @@ func unlockLink(r *auth.Request, in *form) error {
 	if err != nil {
 		return err
 	}
-	return family.Unlock(r.Context(), r.Caller, in.keyFor(fmt.Sprint("unlock.", pupil)), pupil)
+	return link.Unlock(r.Context(), r.Caller, in.keyFor(fmt.Sprint("unlock.", pupil)), pupil)
 }
 
 // replaceLink replaces the link of the pupil in the query, and shows the new slip.
@@ -148,7 +148,7 @@ func (s *Site) replaceLink(r *auth.Request) error {
 	if err := cmp.Or(q.Done(), errGroup, err); err != nil {
 		return err
 	}
-	if err := family.Replace(r.Context(), r.Caller, s.Rand, in.key, pupil); err != nil {
+	if err := link.Replace(r.Context(), r.Caller, s.Rand, in.key, pupil); err != nil {
 		return retry(r, in.key, err, func(f ui.Form, status int) error {
 			return s.showLinks(r, status, ui.Inputs{Form: f})
 		})

@@ -9,10 +9,10 @@ import (
 
 	"hadir/httpapi/auth"
 	"hadir/jobs"
-	"hadir/school/admin"
 	"hadir/school/machines"
 	"hadir/school/machines/usb"
 	"hadir/school/problem"
+	"hadir/school/site/admin"
 	"hadir/ui"
 )
 

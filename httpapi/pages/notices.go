@@ -14,9 +14,9 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/items"
-	"hadir/school/messages"
-	"hadir/school/notices"
+	"hadir/school/parents/messages"
+	"hadir/school/parents/notices"
+	"hadir/school/site/items"
 	"hadir/ui"
 )
 

@@ -13,8 +13,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/problem"
+	"hadir/school/site/admin"
 	"hadir/ui"
 )
 

@@ -12,11 +12,11 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/checkin"
 	"hadir/school/checkin/area"
 	"hadir/school/facts"
 	"hadir/school/input"
+	"hadir/school/site/admin"
 	"hadir/ui"
 )
 

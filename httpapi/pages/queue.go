@@ -19,9 +19,9 @@ import (
 	"hadir/jobs"
 	"hadir/queue/backlog"
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/input"
 	"hadir/school/problem"
+	"hadir/school/site/admin"
 	"hadir/ui"
 )
 

@@ -14,7 +14,7 @@ import (
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/problem"
-	"hadir/school/recap"
+	"hadir/school/reports/recap"
 	"hadir/ui"
 )
 

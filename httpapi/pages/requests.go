@@ -10,7 +10,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
-	"hadir/school/timesheet"
+	"hadir/school/reports/timesheet"
 	"hadir/ui"
 )
 

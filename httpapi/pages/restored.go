@@ -3,7 +3,7 @@ package pages
 import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/backups"
+	"hadir/school/site/backups"
 	"hadir/ui"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/school/admin"
+	"hadir/school/site/admin"
 	"hadir/store"
 	"hadir/ui"
 )

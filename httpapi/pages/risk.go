@@ -15,12 +15,12 @@ import (
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/input"
-	"hadir/school/items"
-	"hadir/school/messages"
+	"hadir/school/parents/messages"
 	"hadir/school/people"
 	"hadir/school/problem"
-	"hadir/school/recap"
-	"hadir/school/risk"
+	"hadir/school/reports/recap"
+	"hadir/school/reports/risk"
+	"hadir/school/site/items"
 	"hadir/ui"
 )
 

@@ -6,7 +6,7 @@ import (
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/table"
+	"hadir/school/imports/table"
 	"hadir/ui"
 )
 

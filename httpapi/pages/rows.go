@@ -14,10 +14,10 @@ import (
 	"hadir/school/access"
 	"hadir/school/checkin"
 	"hadir/school/facts"
-	"hadir/school/items"
-	"hadir/school/messages"
+	"hadir/school/parents/messages"
 	"hadir/school/problem"
 	"hadir/school/register"
+	"hadir/school/site/items"
 	"hadir/store"
 	"hadir/ui"
 )

@@ -11,8 +11,8 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/checklist"
-	"hadir/school/servers"
+	"hadir/school/site/checklist"
+	"hadir/school/site/servers"
 	"hadir/store"
 	"hadir/ui"
 )

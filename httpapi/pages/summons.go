@@ -14,8 +14,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/input"
-	"hadir/school/recap"
-	"hadir/school/risk"
+	"hadir/school/reports/recap"
+	"hadir/school/reports/risk"
 	"hadir/ui"
 )
 

@@ -9,8 +9,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/recap"
-	"hadir/school/timesheet"
+	"hadir/school/reports/recap"
+	"hadir/school/reports/timesheet"
 	"hadir/ui"
 )
 

@@ -9,7 +9,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/school/health"
+	"hadir/school/site/health"
 	"hadir/store"
 	"hadir/ui"
 )

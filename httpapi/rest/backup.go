@@ -9,8 +9,8 @@ import (
 
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
-	"hadir/school/admin"
 	"hadir/school/problem"
+	"hadir/school/site/admin"
 	"hadir/store"
 )
 

@@ -8,9 +8,9 @@ import (
 	"sync"
 
 	"hadir/school/access"
-	"hadir/school/download"
 	"hadir/school/incomplete"
 	"hadir/school/register"
+	"hadir/school/reports/sheet"
 )
 
 // Cache shares results between nodes. A result never becomes stale: its key contains
@@ -99,7 +99,7 @@ func (r *results) add(key resultKey, body []byte) {
 
 // keyOf returns the key of a file in one state. A result must depend on nothing else, such
 // as the node, the clock or earlier requests.
-func keyOf(s *access.Scope, l register.List, form download.Form, missing incomplete.Reasons) resultKey {
+func keyOf(s *access.Scope, l register.List, form sheet.Form, missing incomplete.Reasons) resultKey {
 	m := s.Meta()
 	viewer := uint64(0) // all who see everyone see the same
 	if !s.Everyone() {

@@ -12,7 +12,7 @@ import (
 	"hadir/httpapi/openapi"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/admin"
+	"hadir/school/site/admin"
 	"hadir/store"
 )
 

@@ -14,9 +14,9 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/download"
 	"hadir/school/input"
 	"hadir/school/register"
+	"hadir/school/reports/sheet"
 	"hadir/store"
 )
 
@@ -51,14 +51,14 @@ func fileFormat(r *auth.Request, q *input.Query, formats ...string) string {
 }
 
 // fileForm returns the form of a file in a format. The parameter spreadsheet selects the CSV that the pages link.
-func fileForm(q *input.Query, format string) download.Form {
+func fileForm(q *input.Query, format string) sheet.Form {
 	switch spreadsheet := q.Flag("spreadsheet"); {
 	case format == "xlsx":
-		return download.XLSX
+		return sheet.XLSX
 	case spreadsheet:
-		return download.SpreadsheetCSV
+		return sheet.SpreadsheetCSV
 	}
-	return download.CSV
+	return sheet.CSV
 }
 
 // fileLanguage returns the tag of the language in which a request asks for a file.
@@ -84,7 +84,7 @@ func setFilename(r *auth.Request, name string) {
 // own transaction, so a slow client blocks nothing. A client that stops reading is
 // disconnected. So is one for which an error occurs on the way: an incomplete file must not
 // look complete.
-func (a *API) sendRecords(r *auth.Request, l register.List, form download.Form, how cluster.Read) error {
+func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how cluster.Read) error {
 	l.Limit = store.MaxPage
 	var whole cachedFile
 	var b bytes.Buffer

@@ -9,9 +9,9 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/items"
-	"hadir/school/messages"
+	"hadir/school/parents/messages"
 	"hadir/school/problem"
+	"hadir/school/site/items"
 )
 
 func (a *API) gatewayRoutes() []auth.Route {

@@ -11,12 +11,12 @@ import (
 	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/queue/backlog"
-	"hadir/school/admin"
+	"hadir/school/imports/roster"
 	"hadir/school/machines"
 	"hadir/school/problem"
-	"hadir/school/recap"
 	"hadir/school/register"
-	"hadir/school/roster"
+	"hadir/school/reports/recap"
+	"hadir/school/site/admin"
 )
 
 const jobsURL = web.Prefix + "/jobs/"

@@ -9,7 +9,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/family"
+	"hadir/school/parents/link"
 	"hadir/school/problem"
 )
 
@@ -35,9 +35,9 @@ type linkJSON struct {
 var errNoLinkYet = problem.NotFound("The pupil has no link yet. POST to this path creates it.")
 
 func (a *API) getLink(r *auth.Request) error {
-	var slip family.Slip
+	var slip link.Slip
 	fresh, err := readOne(r, r.FreshQuery(), func(s *access.Scope, pupil uint64) (err error) {
-		slip, err = family.ReadSlip(s, pupil)
+		slip, err = link.ReadSlip(s, pupil)
 		return err
 	})
 	if err != nil {
@@ -53,13 +53,13 @@ func (a *API) postLink(r *auth.Request) error {
 	if err := cmp.Or(errID, err); err != nil {
 		return err
 	}
-	if err := family.Replace(r.Context(), r.Caller, a.Rand, key, pupil); err != nil {
+	if err := link.Replace(r.Context(), r.Caller, a.Rand, key, pupil); err != nil {
 		return err
 	}
 
-	var slip family.Slip
+	var slip link.Slip
 	fresh, err := r.Read(cluster.Read{MinIndex: r.Trace().Index}, func(s *access.Scope) (err error) {
-		slip, err = family.ReadSlip(s, pupil)
+		slip, err = link.ReadSlip(s, pupil)
 		return err
 	})
 	if err != nil { // the link is replaced, and a request under the same key returns it
@@ -68,9 +68,9 @@ func (a *API) postLink(r *auth.Request) error {
 	return a.sendLink(r, slip, web.FreshnessOf(fresh))
 }
 
-func deleteLinkLock(r *auth.Request) error { return actByID(r, family.Unlock) }
+func deleteLinkLock(r *auth.Request) error { return actByID(r, link.Unlock) }
 
-func (a *API) sendLink(r *auth.Request, slip family.Slip, fresh web.Freshness) error {
+func (a *API) sendLink(r *auth.Request, slip link.Slip, fresh web.Freshness) error {
 	if !slip.IsIssued() {
 		return errNoLinkYet
 	}

@@ -8,7 +8,7 @@ import (
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/input"
-	"hadir/school/notices"
+	"hadir/school/parents/notices"
 )
 
 func (a *API) noticeRoutes() []auth.Route {

@@ -10,8 +10,8 @@ import (
 	"hadir/httpapi/live"
 	"hadir/httpapi/web"
 	"hadir/queue/backlog"
-	"hadir/school/admin"
 	"hadir/school/input"
+	"hadir/school/site/admin"
 )
 
 type queueJSON struct {

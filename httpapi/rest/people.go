@@ -11,8 +11,8 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/access/password"
 	"hadir/school/input"
-	"hadir/school/password"
 	"hadir/school/people"
 	"hadir/school/problem"
 )

@@ -9,10 +9,10 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/download"
 	"hadir/school/incomplete"
 	"hadir/school/input"
-	"hadir/school/recap"
+	"hadir/school/reports/recap"
+	"hadir/school/reports/sheet"
 )
 
 type recapJSON struct {
@@ -116,7 +116,7 @@ func readRecap(r *auth.Request, q *input.Query, s *access.Scope) (recap.Report, 
 		Selection: recap.ReadSelection(q, s.Today()), Format: recap.Format(fileFormat(r, q, "csv", "xlsx")),
 		Lang: fileLanguage(q),
 	}
-	report.Spreadsheet = fileForm(q, string(report.Format)) == download.SpreadsheetCSV
+	report.Spreadsheet = fileForm(q, string(report.Format)) == sheet.SpreadsheetCSV
 	return report, q.Done()
 }
 

@@ -16,17 +16,17 @@ import (
 	"hadir/httpapi/web"
 	"hadir/jobs"
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/checkin"
+	"hadir/school/imports/roster"
+	"hadir/school/imports/table"
 	"hadir/school/input"
-	"hadir/school/items"
 	"hadir/school/machines"
-	"hadir/school/notices"
+	"hadir/school/parents/notices"
 	"hadir/school/people"
-	"hadir/school/recap"
 	"hadir/school/register"
-	"hadir/school/roster"
-	"hadir/school/table"
+	"hadir/school/reports/recap"
+	"hadir/school/site/admin"
+	"hadir/school/site/items"
 )
 
 // Config is what the API needs.

@@ -11,7 +11,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/incomplete"
 	"hadir/school/input"
-	"hadir/school/risk"
+	"hadir/school/reports/risk"
 )
 
 func (a *API) riskRoutes() []auth.Route {

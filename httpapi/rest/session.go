@@ -8,7 +8,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/password"
+	"hadir/school/access/password"
 )
 
 type sessionJSON struct {

@@ -6,7 +6,7 @@ import (
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/admin"
+	"hadir/school/site/admin"
 )
 
 type settingsJSON struct {

@@ -8,7 +8,7 @@ import (
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/incomplete"
-	"hadir/school/timesheet"
+	"hadir/school/reports/timesheet"
 )
 
 type timesheetsJSON struct {

@@ -13,7 +13,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
-	"hadir/school/recap"
+	"hadir/school/reports/recap"
 	"hadir/store"
 )
 

@@ -7,7 +7,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/school/access"
 	"hadir/school/problem"
-	"hadir/school/recap"
+	"hadir/school/reports/recap"
 )
 
 var (

@@ -10,7 +10,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/access"
-	"hadir/school/recap"
+	"hadir/school/reports/recap"
 )
 
 // unsavedID stands for the id of a schedule that is yet to be created.

@@ -6,7 +6,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/school/recap"
+	"hadir/school/reports/recap"
 	"hadir/store"
 )
 

@@ -12,9 +12,9 @@ import (
 	"hadir/cluster"
 	"hadir/jobs"
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/input"
 	"hadir/school/problem"
+	"hadir/school/site/admin"
 	"hadir/store"
 )
 

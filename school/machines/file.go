@@ -13,8 +13,8 @@ import (
 	"hadir/cluster"
 	"hadir/jobs"
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/machines/usb"
+	"hadir/school/site/admin"
 	"hadir/store"
 )
 

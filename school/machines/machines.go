@@ -4,8 +4,8 @@ import (
 	"log/slog"
 
 	"hadir/school/access"
-	"hadir/school/admin"
 	"hadir/school/checkin"
+	"hadir/school/site/admin"
 )
 
 // Config is what Machines need.

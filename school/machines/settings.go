@@ -10,7 +10,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/school/access"
 	"hadir/school/input"
-	"hadir/school/items"
+	"hadir/school/site/items"
 	"hadir/store"
 )
 

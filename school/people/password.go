@@ -7,8 +7,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/school/access"
+	"hadir/school/access/password"
 	"hadir/school/input"
-	"hadir/school/password"
 )
 
 // PasswordChange sets a user's password.

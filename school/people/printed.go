@@ -6,7 +6,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/school/items"
+	"hadir/school/site/items"
 	"hadir/store"
 )
 

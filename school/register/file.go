@@ -12,15 +12,15 @@ import (
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/checkin"
-	"hadir/school/download"
 	"hadir/school/incomplete"
 	"hadir/school/input"
+	"hadir/school/reports/sheet"
 	"hadir/store"
 )
 
 const timestampWidth = len(input.TimeLayout)
 
-var fileColumns = []download.Column{
+var fileColumns = []sheet.Column{
 	{Title: "id", Width: 8}, {Title: "user_id"}, {Title: "name", Width: 30}, {Title: "email", Width: 28},
 	{Title: "type"}, {Title: "date", Width: 10}, {Title: "time", Width: 8},
 	{Title: "timestamp", Width: timestampWidth}, {Title: "first_seen_at", Width: timestampWidth},
@@ -32,24 +32,24 @@ var fileColumns = []download.Column{
 
 // File writes records with the names of their people.
 type File struct {
-	out     download.Writer
+	out     sheet.Writer
 	people  map[uint64]namedPerson // read so far
-	warning []download.Cell        // the last cell of each row, if check-ins may be missing
+	warning []sheet.Cell           // the last cell of each row, if check-ins may be missing
 }
 
 type namedPerson struct{ name, email string }
 
 // NewFile starts a file. While check-ins may be missing, a last column says so.
-func NewFile(to io.Writer, form download.Form, missing incomplete.Reasons) (*File, error) {
+func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) (*File, error) {
 	f := &File{people: make(map[uint64]namedPerson)}
 	columns := fileColumns
 	if missing != 0 {
 		warning := "check-ins may be missing: " + strings.Join(missing.Names(), " ")
-		columns = slices.Concat(columns, []download.Column{{Title: "warning", Width: len(warning)}})
-		f.warning = []download.Cell{word(warning)}
+		columns = slices.Concat(columns, []sheet.Column{{Title: "warning", Width: len(warning)}})
+		f.warning = []sheet.Cell{word(warning)}
 	}
 	var err error
-	f.out, err = download.NewWriter(to, form, columns)
+	f.out, err = sheet.NewWriter(to, form, columns)
 	return f, err
 }
 
@@ -82,9 +82,9 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 }
 
 // fileRow returns a record in the order of fileColumns. date and time are those of the site.
-func fileRow(r attendance.Record, p namedPerson, zone attendance.Zone) []download.Cell {
+func fileRow(r attendance.Record, p namedPerson, zone attendance.Zone) []sheet.Cell {
 	local := (r.At + zone.Offset(r.At)).Time()
-	var latitude, longitude, accuracy, locationError, claimed, trusted download.Cell
+	var latitude, longitude, accuracy, locationError, claimed, trusted sheet.Cell
 	if l := r.Location; l.Known {
 		latitude = number(input.DecimalText(int64(l.LatE7), checkin.DegreePlaces))
 		longitude = number(input.DecimalText(int64(l.LonE7), checkin.DegreePlaces))
@@ -95,17 +95,17 @@ func fileRow(r attendance.Record, p namedPerson, zone attendance.Zone) []downloa
 	if r.Offline {
 		claimed, trusted = timestamp(r.ClaimedAt), word(strconv.FormatBool(r.ClaimTrusted))
 	}
-	return []download.Cell{
+	return []sheet.Cell{
 		number(strconv.FormatUint(r.ID, 10)), number(strconv.FormatUint(r.UserID, 10)), {Text: p.name}, {Text: p.email},
-		word(r.Kind.String()), {Kind: download.Date, Text: local.Format(time.DateOnly)},
-		{Kind: download.Time, Text: local.Format(time.TimeOnly)}, timestamp(r.At), timestamp(r.FirstSeenAt),
+		word(r.Kind.String()), {Kind: sheet.Date, Text: local.Format(time.DateOnly)},
+		{Kind: sheet.Time, Text: local.Format(time.TimeOnly)}, timestamp(r.At), timestamp(r.FirstSeenAt),
 		latitude, longitude, accuracy, locationError, word(strconv.FormatBool(r.Offline)), claimed, trusted,
 		{Text: r.Node}, timestamp(r.CreatedAt), timestamp(r.UpdatedAt), word(r.Evidence.Place.String()),
 		word(fmt.Sprint(Sender(r))), word(strconv.FormatBool(r.Evidence.GateCode)), word(r.Evidence.Phone.String()),
 	}
 }
 
-func word(text string) download.Cell   { return download.Cell{Kind: download.Word, Text: text} }
-func number(text string) download.Cell { return download.Cell{Kind: download.Number, Text: text} }
+func word(text string) sheet.Cell   { return sheet.Cell{Kind: sheet.Word, Text: text} }
+func number(text string) sheet.Cell { return sheet.Cell{Kind: sheet.Number, Text: text} }
 
-func timestamp(m attendance.Millis) download.Cell { return word(m.Time().Format(input.TimeLayout)) }
+func timestamp(m attendance.Millis) sheet.Cell { return word(m.Time().Format(input.TimeLayout)) }

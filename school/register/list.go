@@ -9,8 +9,8 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/attendance/names"
 	"hadir/school/access"
-	"hadir/school/download"
 	"hadir/school/input"
+	"hadir/school/reports/sheet"
 	"hadir/store"
 )
 
@@ -52,7 +52,7 @@ func ReadList(q *input.Query) List {
 }
 
 // Filename returns a name for a file with the list.
-func (l List) Filename(form download.Form) string {
+func (l List) Filename(form sheet.Form) string {
 	name := "attendances"
 	if l.From != firstDay {
 		name += "-" + l.From.String()

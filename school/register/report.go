@@ -11,9 +11,9 @@ import (
 	"hadir/cluster"
 	"hadir/jobs"
 	"hadir/school/access"
-	"hadir/school/admin"
-	"hadir/school/download"
 	"hadir/school/input"
+	"hadir/school/reports/sheet"
+	"hadir/school/site/admin"
 )
 
 // JobKind is the kind of the jobs of this package.
@@ -44,7 +44,7 @@ func (r Report) list() List {
 }
 
 // Filename returns a name for the file.
-func (r Report) Filename() string { return r.list().Filename(download.CSV) }
+func (r Report) Filename() string { return r.list().Filename(sheet.CSV) }
 
 // ReadReport reads a report. Its file will reflect at least the decisions that this node knows now.
 func ReadReport(in *input.Body, n *access.Cluster) (Report, error) {
@@ -98,7 +98,7 @@ func RunReport(
 	var b bytes.Buffer
 	missing := owner.Incomplete()
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: r.MinIndex}, func(s *access.Scope) error {
-		file, err := NewFile(&b, download.CSV, missing)
+		file, err := NewFile(&b, sheet.CSV, missing)
 		if err != nil {
 			return err
 		}

@@ -701,12 +701,12 @@ var mutants = []mutant{
 	},
 	{
 		name: "import-unconfirmed", breaks: "the page deactivates much of a school without a second confirmation",
-		edits: []edit{{"school/roster/importer.go", "if result.DeactivatesMany() && !many {", "if false {"}},
+		edits: []edit{{"school/imports/roster/importer.go", "if result.DeactivatesMany() && !many {", "if false {"}},
 		pkgs:  []string{"./httpapi"}, run: "TestDeactivatingAFifthNeedsASecondConfirmation",
 	},
 	{
 		name: "import-resets-passwords", breaks: "a second import resets the passwords that people have chosen",
-		edits: []edit{{"school/roster/plan.go", `if w.oldHash == "" || p.ReplacePasswords {`, "if true {"}},
+		edits: []edit{{"school/imports/roster/plan.go", `if w.oldHash == "" || p.ReplacePasswords {`, "if true {"}},
 		pkgs:  []string{"./httpapi"}, run: "TestSecondImportKeepsThePasswordsThatPeopleHaveChosen",
 	},
 	{
@@ -767,7 +767,7 @@ var mutants = []mutant{
 	// Tokens for new servers.
 	{
 		name: "token-used-twice", breaks: "a second server gets the cluster key for a used token",
-		edits: []edit{{"school/servers/tokens.go", `all[i].Claim != "" &&`, `all[i].Claim == "-" &&`}},
+		edits: []edit{{"school/site/servers/tokens.go", `all[i].Claim != "" &&`, `all[i].Claim == "-" &&`}},
 		pkgs:  []string{"./httpapi"}, run: "TestServerTokenWorksOnce",
 	},
 	{

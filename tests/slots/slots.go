@@ -34,7 +34,7 @@ var All = slices.Concat(
 			"TestOrdersAtPebble", "TestCertificateOfPebbleIsIssuedRenewedAndServedByAllNodes"),
 		long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
 			"TestNodeReturnsBySnapshotAfterLongAbsence"),
-		long("files", "./tests/system ./school/table ./httpapi ./tests/deploy",
+		long("files", "./tests/system ./school/imports/table ./httpapi ./tests/deploy",
 			"TestLargeImportFitsTheDefaultContainer", "TestLargeFilesAreReadOrRefusedByName",
 			"TestDownloadsOpenRightInLibreOffice", "TestRulesLoad").with("libreoffice-calc", "prometheus"),
 		long("disks", "./cluster ./cluster/raftlog ./tests/compat",

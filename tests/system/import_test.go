@@ -12,7 +12,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"hadir/client/api"
-	"hadir/school/roster"
+	"hadir/school/imports/roster"
 	"hadir/tests/slots"
 	"hadir/tests/system/harness"
 )

@@ -14,9 +14,9 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/school/imports/table"
 	"hadir/school/input"
 	"hadir/school/problem"
-	"hadir/school/table"
 )
 
 // Log is the content of a file.

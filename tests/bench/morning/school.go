@@ -12,8 +12,8 @@ import (
 
 	"hadir/attendance"
 	"hadir/export/exporttest"
+	"hadir/school/access/password"
 	"hadir/school/facts"
-	"hadir/school/password"
 	"hadir/store"
 	"hadir/tests/system/harness"
 )

@@ -19,7 +19,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/chaos/load"
-	"hadir/school/password"
+	"hadir/school/access/password"
 	"hadir/tests/ports"
 )
 

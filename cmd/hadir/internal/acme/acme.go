@@ -24,8 +24,8 @@ import (
 	rfc8555 "github.com/mholt/acmez/v3/acme"
 	"go.uber.org/zap"
 
-	"hadir/school/domain"
-	"hadir/school/items"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
 )
 
 // Client talks to the authority and the DNS provider of the settings.

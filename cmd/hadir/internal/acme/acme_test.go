@@ -19,8 +19,8 @@ import (
 	rfc8555 "github.com/mholt/acmez/v3/acme"
 
 	"hadir/cmd/hadir/internal/acme/acmetest"
-	"hadir/school/domain"
-	"hadir/school/items/itemstest"
+	"hadir/school/site/domain"
+	"hadir/school/site/items/itemstest"
 	"hadir/tests/ports"
 )
 

@@ -18,7 +18,7 @@ import (
 	"golang.org/x/net/publicsuffix"
 
 	"hadir/internal/clock"
-	"hadir/school/domain"
+	"hadir/school/site/domain"
 )
 
 var (

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"hadir/cmd/hadir/internal/proc"
-	"hadir/school/admin"
+	"hadir/school/site/admin"
 )
 
 // A node finds its parent process through these environment variables. Every user of the machine can

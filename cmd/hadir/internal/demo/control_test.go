@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hadir/cmd/hadir/internal/proc"
-	"hadir/school/admin"
+	"hadir/school/site/admin"
 )
 
 // fakeProcesses records the actions.

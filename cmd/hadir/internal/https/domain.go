@@ -12,9 +12,9 @@ import (
 
 	"hadir/cmd/hadir/internal/acme"
 	"hadir/internal/clock"
-	"hadir/school/backups"
-	"hadir/school/domain"
-	"hadir/school/items"
+	"hadir/school/site/backups"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
 	"hadir/store"
 )
 

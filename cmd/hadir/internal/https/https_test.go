@@ -22,10 +22,10 @@ import (
 	"hadir/cmd/hadir/internal/acme"
 	"hadir/cmd/hadir/internal/devcert"
 	"hadir/internal/clock/clocktest"
-	"hadir/school/backups"
-	"hadir/school/domain"
-	"hadir/school/items"
-	"hadir/school/items/itemstest"
+	"hadir/school/site/backups"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
+	"hadir/school/site/items/itemstest"
 	"hadir/tests/ports"
 )
 

@@ -13,8 +13,8 @@ import (
 
 	"hadir/cmd/hadir/internal/devcert"
 	"hadir/internal/clock"
-	"hadir/school/domain"
-	"hadir/school/items"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
 )
 
 // Ports are those that a domain uses.

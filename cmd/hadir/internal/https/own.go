@@ -13,7 +13,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/cmd/hadir/internal/devcert"
-	"hadir/school/items"
+	"hadir/school/site/items"
 	"hadir/store"
 )
 

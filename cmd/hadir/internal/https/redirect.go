@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"hadir/cmd/hadir/internal/acme"
-	"hadir/school/domain"
+	"hadir/school/site/domain"
 )
 
 // Redirect serves requests over HTTPS with Next, and sends others there.

@@ -24,7 +24,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/school/access"
-	"hadir/school/password"
+	"hadir/school/access/password"
 	"hadir/store"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/export/gateway"
-	"hadir/school/messages"
+	"hadir/school/parents/messages"
 )
 
 // GatewayToken is the token of the demo's gateway.

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/facts"
-	"hadir/school/risk"
+	"hadir/school/reports/risk"
 )
 
 // perMille has the usual shares of the letters. All other pupils are present.

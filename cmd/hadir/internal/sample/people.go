@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"hadir/attendance"
-	"hadir/school/admin"
-	"hadir/school/password"
+	"hadir/school/access/password"
+	"hadir/school/site/admin"
 )
 
 // passwords has one password for each role. They are printed and shown on the sign-in page, because

@@ -12,8 +12,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/fsm"
-	"hadir/school/password"
-	"hadir/school/risk"
+	"hadir/school/access/password"
+	"hadir/school/reports/risk"
 	"hadir/store"
 )
 

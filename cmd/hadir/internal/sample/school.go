@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/school/admin"
+	"hadir/school/site/admin"
 )
 
 // School has the people for a new cluster.

@@ -12,7 +12,7 @@ import (
 	"hadir/httpapi/metrics"
 	"hadir/internal/clock"
 	"hadir/jobs/backup"
-	"hadir/school/backups"
+	"hadir/school/site/backups"
 	"hadir/store"
 )
 

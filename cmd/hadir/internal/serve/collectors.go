@@ -7,7 +7,7 @@ import (
 
 	"hadir/jobs"
 	"hadir/queue"
-	"hadir/school/notices"
+	"hadir/school/parents/notices"
 )
 
 // collector is a prometheus.Collector that sends its metrics without describing them before.

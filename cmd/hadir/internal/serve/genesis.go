@@ -11,11 +11,11 @@ import (
 	"hadir/cmd/hadir/internal/choices"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/school/access"
-	"hadir/school/backups"
+	"hadir/school/access/password"
 	"hadir/school/facts"
-	"hadir/school/items"
-	"hadir/school/messages"
-	"hadir/school/password"
+	"hadir/school/parents/messages"
+	"hadir/school/site/backups"
+	"hadir/school/site/items"
 	"hadir/store"
 )
 

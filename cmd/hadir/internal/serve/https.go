@@ -14,7 +14,7 @@ import (
 	"hadir/cmd/hadir/internal/acme"
 	"hadir/cmd/hadir/internal/choices"
 	"hadir/cmd/hadir/internal/https"
-	"hadir/school/domain"
+	"hadir/school/site/domain"
 )
 
 // speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.

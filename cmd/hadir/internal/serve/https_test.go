@@ -19,7 +19,7 @@ import (
 	"hadir/cmd/hadir/internal/acme/acmetest"
 	"hadir/cmd/hadir/internal/choices"
 	"hadir/cmd/hadir/internal/https"
-	"hadir/school/password"
+	"hadir/school/access/password"
 	"hadir/tests/ports"
 	"hadir/tests/slots"
 )

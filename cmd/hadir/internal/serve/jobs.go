@@ -7,7 +7,7 @@ import (
 
 	"hadir/export/webhook"
 	"hadir/jobs"
-	"hadir/school/backups"
+	"hadir/school/site/backups"
 )
 
 // newJobs creates the jobs and webhooks of this node. runJobs runs them.

@@ -23,7 +23,7 @@ import (
 	"hadir/cmd/hadir/internal/textfile"
 	"hadir/export"
 	"hadir/export/webhook"
-	"hadir/school/password"
+	"hadir/school/access/password"
 	"hadir/store"
 )
 

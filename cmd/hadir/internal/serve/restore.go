@@ -11,7 +11,7 @@ import (
 
 	"hadir/cluster"
 	"hadir/cmd/hadir/internal/choices"
-	"hadir/school/backups"
+	"hadir/school/site/backups"
 	"hadir/store"
 )
 

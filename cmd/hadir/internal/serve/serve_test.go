@@ -26,7 +26,7 @@ import (
 	"hadir/cluster/datadir"
 	"hadir/cmd/hadir/internal/sample"
 	"hadir/school/access"
-	"hadir/school/password"
+	"hadir/school/access/password"
 	"hadir/store"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/school/password"
+	"hadir/school/access/password"
 	"hadir/store"
 )
 

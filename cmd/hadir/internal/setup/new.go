@@ -11,7 +11,7 @@ import (
 	"hadir/cluster/transport"
 	"hadir/cmd/hadir/internal/choices"
 	"hadir/httpapi/web"
-	"hadir/school/password"
+	"hadir/school/access/password"
 	"hadir/ui"
 )
 

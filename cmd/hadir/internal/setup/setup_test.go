@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"hadir/cmd/hadir/internal/choices"
-	"hadir/school/password"
+	"hadir/school/access/password"
 )
 
 const (

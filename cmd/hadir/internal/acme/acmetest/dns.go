@@ -9,7 +9,7 @@ import (
 
 	"github.com/miekg/dns"
 
-	"hadir/school/domain"
+	"hadir/school/site/domain"
 )
 
 // Zone is the only zone of a DNS. Every name in it leads to loopback.

@@ -1,0 +1,154 @@
+// Package calendar reads days off from iCalendar files and from tables, as people save them.
+//
+// It guesses nothing silently. A file that has no single meaning is refused with a Note. An entry has a Flaw if it
+// cannot be a day off, and a Doubt if a person has to decide. The Notes of a Calendar state each assumption.
+package calendar
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"hadir/attendance"
+	"hadir/school/imports/table"
+	"hadir/school/input"
+)
+
+// Limits of a file.
+const (
+	MaxBytes   = 1 << 20
+	MaxEntries = 500
+
+	maxYear = 2199 // a later one is a typing mistake
+	maxText = 200  // bytes of a cell that are read as dates or as a remark
+)
+
+// Options have what a file may leave open.
+type Options struct {
+	Zone  attendance.Zone // of the school, for times in UTC
+	Order Order           // that a person has chosen, or ""
+}
+
+// Calendar is the content of a file.
+type Calendar struct {
+	Entries []Entry // by their first day
+	Others  []Entry // the lines and sheets that are no entries, each with its Flaw
+	Notes   []Note
+
+	// Assumed is the order of day and month if it matters and the file does not show it. Example is such a date.
+	Assumed Order
+	Example string
+	// MustChoose is set if the order is too uncertain to tick the entries that depend on it.
+	MustChoose bool
+}
+
+// Entry is an event, or a period in a row.
+type Entry struct {
+	Name             string
+	attendance.Dates // zero if they are invalid
+
+	Sheet string // "" if the file has only one
+	Line  int
+	Flaw  Note
+	Doubt Note
+}
+
+// Parse reads a file. Its error is a Note.
+func Parse(file []byte, o Options) (c Calendar, err error) {
+	if len(file) > MaxBytes {
+		return c, ErrTooLarge
+	}
+	text, errText := table.Decode(file)
+	if errText != nil || isFoldedUTF8(file) { // A damaged byte spoils only its own event.
+		text = strings.TrimPrefix(string(file), "\ufeff")
+	}
+	if startsCalendar.MatchString(text) {
+		c, err = parseICS(text, o.Zone)
+	} else {
+		c, err = parseTables(file, o.Order)
+	}
+	switch {
+	case err != nil:
+		return Calendar{}, err
+	case len(c.Entries) == 0:
+		return Calendar{}, note(NoEntries)
+	case len(c.Entries) > MaxEntries:
+		return Calendar{}, note(TooMany, MaxEntries)
+	}
+	slices.SortStableFunc(c.Entries, func(a, b Entry) int { return cmp.Compare(a.First, b.First) })
+	return c, nil
+}
+
+// ErrTooLarge means that a file has more than MaxBytes.
+var ErrTooLarge = note(TooLarge, MaxBytes>>20)
+
+// NewEntry returns an entry from a form, which has its days as Day.String writes them.
+func NewEntry(name, first, last string) Entry {
+	from, errFirst := attendance.ParseDay(first)
+	to, errLast := attendance.ParseDay(last)
+	if errFirst != nil || errLast != nil {
+		return Entry{Name: name, Flaw: note(BadDate, first+" "+last)}
+	}
+	return newEntry(name, attendance.Dates{First: from, Last: to})
+}
+
+func newEntry(name string, dates attendance.Dates) Entry {
+	e := Entry{Name: strings.Join(strings.Fields(name), " ")}
+	switch days := int(dates.Last-dates.First) + 1; {
+	case days < 1:
+		e.Flaw = note(Reversed, dates.First.String(), dates.Last.String())
+	case days > attendance.MaxDates:
+		e.Flaw = note(TooLong, days, attendance.MaxDates)
+	case dates.CheckDates() != nil || dates.First.Time().Year() > maxYear:
+		e.Flaw = note(OutOfRange, dates.First.String())
+	default:
+		e.Dates, e.Flaw = dates, nameFlaw(e.Name)
+	}
+	return e
+}
+
+func nameFlaw(name string) Note {
+	switch {
+	case name == "":
+		return note(NoName)
+	case len(name) > attendance.MaxName:
+		return note(LongName, attendance.MaxName)
+	case attendance.CheckName(name) != nil || strings.ContainsRune(name, utf8.RuneError):
+		return note(BadName)
+	}
+	return Note{}
+}
+
+var (
+	// observance matches how Google and schools describe a day on which school takes place.
+	observance = regexp.MustCompile(`(?i)^(observances?|perayaan|(hari )?peringatan|season)\b`)
+	notOff     = regexp.MustCompile(`(?i)\b((tidak|bukan)( hari)? (di)?libur(kan)?|tetap masuk|` +
+		`not a (public )?holiday)\b`)
+	activity = regexp.MustCompile(`(?i)\b(ujian|ulangan|penilaian|asesmen|sumatif|pts|pas|pat|uts|uas|anbk|mpls|` +
+		`raport?|masuk|hari pertama|awal semester|(hari|minggu|pekan) efektif|exams?|first day|school day)\b|` +
+		`^kegiatan$`)
+	dayOff = regexp.MustCompile(`(?i)\b((di)?libur(an|kan)?|cuti|jeda|holidays?|break|vacation|no school|days? off)\b`)
+)
+
+// schoolDayDoubt returns a doubt if the name of an entry or the first line of a remark says that it is a school day.
+func schoolDayDoubt(name string, remarks ...string) Note {
+	texts := []string{input.Shorten(name, maxText)}
+	for _, remark := range remarks {
+		first, _, _ := strings.Cut(remark, "\n")
+		texts = append(texts, input.Shorten(strings.TrimSpace(first), maxText))
+	}
+	if i := slices.IndexFunc(texts, notOff.MatchString); i >= 0 {
+		return note(SchoolDay, texts[i])
+	}
+	for _, remark := range texts[1:] {
+		if observance.MatchString(remark) && !dayOff.MatchString(remark) {
+			return note(Observance, remark)
+		}
+	}
+	if i := slices.IndexFunc(texts, activity.MatchString); i >= 0 && !slices.ContainsFunc(texts, dayOff.MatchString) {
+		return note(SchoolDay, texts[i])
+	}
+	return Note{}
+}

@@ -1,0 +1,158 @@
+package calendar
+
+import (
+	"slices"
+	"strings"
+
+	"hadir/school/imports/table"
+)
+
+// The fields of a table.
+const (
+	nameField      = "name"
+	firstField     = "first"
+	lastField      = "last"
+	weekdayField   = "weekday"
+	monthField     = "month"
+	yearField      = "year"
+	startTimeField = "start time"
+	endTimeField   = "end time"
+	allDayField    = "all day"
+	kindField      = "kind"
+	otherField     = "other" // its cells only raise doubts
+)
+
+// titles has the titles of each field. Of several columns for a field, the one whose title comes first here counts.
+var titles = table.Titles{
+	nameField: {
+		"name", "nama", "nama libur", "nama hari libur", "nama kegiatan", "nama acara", "nama hari besar", "subject",
+		"subjek", "summary", "title", "judul", "holiday name", "event name", "event title", "hari libur",
+		"hari libur nasional", "libur nasional", "hari besar", "hari raya", "cuti bersama", "libur", "holiday",
+		"holidays", "public holiday", "kegiatan", "uraian kegiatan", "jenis kegiatan", "acara", "agenda", "event",
+		"activity", "occasion", "peringatan", "perayaan", "uraian", "perihal", "keterangan", "keterangan libur", "ket",
+		"deskripsi", "description", "alasan", "reason",
+	},
+	firstField: {
+		"first", "first day", "tanggal mulai", "tanggal awal", "mulai tanggal", "dari tanggal", "tanggal dari",
+		"hari pertama", "start date", "date from", "from date", "begin date", "mulai", "dari", "awal", "start",
+		"starts", "from", "begin", "mulai libur", "awal libur", "tanggal", "date", "dates", "tanggal libur",
+		"holiday date", "hari tanggal", "hari dan tanggal", "tanggal hari", "tanggal bulan", "tanggal bulan tahun",
+		"tanggal kegiatan", "tanggal pelaksanaan", "waktu pelaksanaan", "pelaksanaan", "rentang tanggal", "periode",
+		"period", "waktu",
+	},
+	lastField: {
+		"last", "last day", "tanggal selesai", "tanggal akhir", "tanggal berakhir", "tanggal terakhir",
+		"sampai tanggal", "tanggal sampai", "s.d. tanggal", "hingga tanggal", "hari terakhir", "end date", "date to",
+		"to date", "sampai", "sampai dengan", "s.d.", "hingga", "selesai", "akhir", "berakhir", "akhir libur",
+		"selesai libur", "end", "ends", "to", "until", "till", "through", "finish",
+	},
+	weekdayField:   {"hari", "day of week"},
+	monthField:     {"bulan"},
+	yearField:      {"tahun"},
+	startTimeField: {"jam mulai", "waktu mulai"},
+	endTimeField:   {"jam selesai", "waktu selesai", "waktu berakhir"},
+	allDayField:    {"all day event", "sepanjang hari", "acara sepanjang hari", "sehari penuh"},
+	kindField:      {"jenis", "jenis libur", "kategori", "tipe", "type", "category", "categories", "status"},
+}
+
+// fields has the field of each title by its key, and ranks its position in titles.
+var fields, ranks = indexTitles()
+
+func indexTitles() (map[string]string, map[string]int) {
+	fields, ranks := make(map[string]string), make(map[string]int)
+	for field, list := range titles {
+		fields[table.Key(field)] = field
+		for i, title := range list {
+			fields[table.Key(title)], ranks[table.Key(title)] = field, i
+		}
+	}
+	return fields, ranks
+}
+
+// keyOf returns the key of a title without a hint, as in "Tgl. Mulai (dd/mm/yyyy)".
+func keyOf(title string) string {
+	title, _, _ = strings.Cut(title, "(")
+	return strings.Replace(table.Key(title), "tgl", "tanggal", 1)
+}
+
+var schema = table.Schema{
+	Field:    func(title string) string { return fields[keyOf(title)] },
+	IsHeader: func(c table.Columns) bool { return c.Has(nameField) && c.Has(firstField) },
+	Adjust: func(t *table.Table) {
+		for i, c := range t.Columns {
+			if c.Field == "" && !isRunningNumber(c) {
+				t.Columns[i].Field = otherField
+			}
+		}
+	},
+	MaxRows: 2 * MaxEntries, // some rows are no entries
+}
+
+func isRunningNumber(c table.Column) bool {
+	return slices.Contains([]string{"", "no", "nomor", "nourut", "nr", "id"}, table.Key(c.Title))
+}
+
+// layout has the columns of a table by their use.
+type layout struct {
+	columns map[string]table.Column // by field
+	remarks []table.Column          // which may say that a day is a school day
+	answers []table.Column          // which say whether a day is off
+	ignored []table.Column
+}
+
+func layoutOf(all table.Columns) layout {
+	l := layout{columns: make(map[string]table.Column)}
+	rank := func(a, b table.Column) int { return ranks[keyOf(a.Title)] - ranks[keyOf(b.Title)] }
+	for _, c := range slices.SortedStableFunc(slices.Values(all), rank) {
+		_, isTaken := l.columns[c.Field]
+		switch {
+		case c.Field == "" || len(c.Samples) == 0 && c.Field != nameField && c.Field != firstField:
+		case dayOff.MatchString(strings.ReplaceAll(c.Title, "_", " ")) && hasOnlyAnswers(c):
+			l.answers = append(l.answers, c)
+		case c.Field == kindField, c.Field == nameField && isTaken:
+			l.remarks = append(l.remarks, c)
+		case c.Field == otherField || isTaken:
+			l.ignored = append(l.ignored, c)
+		default:
+			l.columns[c.Field] = c
+		}
+	}
+	return l
+}
+
+// cell returns the cell of a field, which is empty if it has a placeholder or no column.
+func (l layout) cell(row table.Row, field string) table.Cell {
+	if c, ok := l.columns[field]; ok && !isNone(row.At(c).Text) {
+		return row.At(c)
+	}
+	return table.Cell{}
+}
+
+func isNone(text string) bool {
+	isError := strings.HasPrefix(text, "#") // #N/A, or a column that is too narrow
+	return !isError && slices.Contains([]string{"", "na", "tidakada", "none", "null"}, table.Key(text))
+}
+
+func isYes(text string) bool {
+	return slices.Contains([]string{"ya", "y", "yes", "true", "benar", "1"}, table.Key(text))
+}
+
+func isNo(text string) bool {
+	return slices.Contains([]string{"tidak", "bukan", "t", "n", "no", "false", "salah", "0"}, table.Key(text))
+}
+
+func hasOnlyAnswers(c table.Column) bool {
+	isOther := func(text string) bool { return !isYes(text) && !isNo(text) }
+	return len(c.Samples) > 0 && !slices.ContainsFunc(c.Samples, isOther)
+}
+
+// quoted returns the titles of columns for a message.
+func quoted(columns ...table.Column) string {
+	var all []string
+	for _, c := range columns {
+		if c.Title != "" {
+			all = append(all, "“"+c.Title+"”")
+		}
+	}
+	return strings.Join(all, ", ")
+}

@@ -1,0 +1,374 @@
+package calendar
+
+import (
+	"cmp"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/imports/table"
+)
+
+// row is a line of a table, with its dates as they are written.
+type row struct {
+	table.Row
+	layout
+	sheet string
+	years years // of the titles above its table
+
+	text     string // of its dates
+	spelling spelling
+	flaw     Note
+}
+
+func parseTables(file []byte, chosen Order) (c Calendar, err error) {
+	f, err := table.Read(file, schema)
+	if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.ManyRows {
+		return c, note(TooMany, MaxEntries)
+	}
+	if err != nil {
+		return c, tableNote(err)
+	}
+	if len(f.Tables) == 0 {
+		return c, headerFlaw(f.Nearest)
+	}
+	sheetName := func(name string) string {
+		if len(f.Sheets) > 1 {
+			return name
+		}
+		return ""
+	}
+
+	var rows []row
+	var y years
+	for i, t := range f.Tables {
+		if i == 0 || t.Sheet != f.Tables[i-1].Sheet {
+			y = yearsOf([]string{t.Sheet})
+		}
+		y = cmp.Or(yearsOf(t.Titles), y)
+		l := layoutOf(t.Columns)
+		c.describe(l)
+		for _, r := range t.Rows {
+			rows = append(rows, readRow(row{Row: r, layout: l, sheet: sheetName(t.Sheet), years: y}))
+		}
+	}
+	order, err := c.decideOrder(rows, chosen)
+	if err != nil {
+		return c, err
+	}
+	isSwapped := looksSwapped(rows)
+	for _, r := range rows {
+		for _, e := range c.entries(r, order) {
+			switch {
+			case c.MustChoose && r.dependsOnOrder():
+				e.Doubt = note(OrderUnknown)
+			case isSwapped && r.hasSwappableCell():
+				e.Doubt = note(MayBeSwapped)
+			}
+			e.Sheet, e.Line = r.sheet, r.Line
+			c.Entries = append(c.Entries, e)
+		}
+	}
+
+	for _, s := range f.Skipped {
+		why := tableNote(invalid.New("", s.Why))
+		c.Others = append(c.Others, Entry{Name: s.Text, Sheet: sheetName(s.Sheet), Line: s.Line, Flaw: why})
+	}
+	for _, s := range f.Sheets {
+		if s.Ignored != "" {
+			c.Others = append(c.Others, Entry{Name: s.Name, Sheet: s.Name, Flaw: tableNote(invalid.New("", s.Ignored))})
+		}
+	}
+	return c, nil
+}
+
+func tableNote(err error) Note { return Note{Code: OfTable, Cause: err} }
+
+// headerFlaw returns what the line lacks that is most like a header.
+func headerFlaw(nearest *table.Table) Note {
+	switch {
+	case nearest == nil:
+		return note(NoEntries)
+	case nearest.Columns.Has(firstField):
+		return note(NoNameColumn, nearest.Line, quoted(nearest.Columns...))
+	case nearest.Columns.Has(nameField):
+		return note(NoDateColumn, nearest.Line, quoted(nearest.Columns...))
+	}
+	return note(NoHeader, nearest.Line, quoted(nearest.Columns...))
+}
+
+// remark adds a note, unless the calendar has one with its code.
+func (c *Calendar) remark(code Code, args ...any) {
+	if !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.Code == code }) {
+		c.Notes = append(c.Notes, note(code, args...))
+	}
+}
+
+// describe adds the notes on the columns of a table, unless an earlier table has the same.
+func (c *Calendar) describe(l layout) {
+	add := func(code Code, args ...any) {
+		if !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.Code == code && slices.Equal(n.Args, args) }) {
+			c.Notes = append(c.Notes, note(code, args...))
+		}
+	}
+	of := l.columns
+	add(Columns, quoted(of[nameField]), quoted(of[firstField], of[monthField], of[yearField], of[lastField]))
+	if len(l.remarks)+len(l.answers) > 0 {
+		add(Remarks, quoted(slices.Concat(l.remarks, l.answers)...))
+	}
+	if len(l.ignored) > 0 {
+		add(Ignored, quoted(l.ignored...))
+	}
+}
+
+var yearsInTitle = regexp.MustCompile(`\b(20\d\d)(?: ?[-/–] ?(?:20)?(\d\d))?\b`)
+
+// yearsOf returns the year or the school year in the last title that has any, unless it has several.
+func yearsOf(titles []string) years {
+	for _, title := range slices.Backward(titles) {
+		matches := yearsInTitle.FindAllStringSubmatch(title, -1)
+		if matches == nil {
+			continue
+		}
+		switch first, last := atoi(matches[0][1]), 2000+atoi(matches[0][2]); {
+		case len(matches) > 1:
+		case matches[0][2] == "":
+			return years{first, first}
+		case last == first+1:
+			return years{first, last}
+		}
+		break
+	}
+	return years{}
+}
+
+// readRow sets the spelling of a row, or its flaw.
+func readRow(r row) row {
+	if r.Err != nil {
+		r.flaw = tableNote(r.Err)
+		return r
+	}
+	first, last := r.cell(r.Row, firstField).Text, r.cell(r.Row, lastField).Text
+	if first == "" {
+		r.flaw = note(NoDate)
+		return r
+	}
+	r.text = first
+	s, ok := parseSpelling(first)
+	if !ok {
+		r.flaw = note(BadDate, first)
+		return r
+	}
+
+	if last != "" {
+		end, ok := parseSpelling(last)
+		switch {
+		case !ok:
+			r.flaw = note(BadDate, last)
+		case len(s.dates) > 1 || len(end.dates) > 1:
+			r.flaw = note(TwoEnds, first, last)
+		default:
+			r.text += " – " + last
+			s = s.through(end)
+		}
+	}
+	if r.flaw.Code == "" {
+		r.spelling = r.withOtherColumns(s)
+	}
+	return r
+}
+
+// withOtherColumns adds the weekday, the month and the year that have columns of their own.
+func (r row) withOtherColumns(s spelling) spelling {
+	weekdays, _ := parseSpelling(r.cell(r.Row, weekdayField).Text)
+	s.weekdays = append(s.weekdays, weekdays.weekdays...)
+
+	month := r.cell(r.Row, monthField).Text
+	ofMonth := date{month: atoi(month)}
+	if named, ok := parseSpelling(month); ok && len(named.dates) == 1 && ofMonth.month == 0 {
+		ofMonth = named.dates[0]
+	}
+	if d := &s.dates[len(s.dates)-1]; !s.startsByMonth {
+		d.month = cmp.Or(d.month, ofMonth.month)
+	}
+	if !s.hasYear() {
+		s.dates[0].year = cmp.Or(atoi(r.cell(r.Row, yearField).Text), ofMonth.year)
+	}
+	return s
+}
+
+// decideOrder returns the order of day and month of the whole file.
+func (c *Calendar) decideOrder(rows []row, chosen Order) (Order, error) {
+	shown := make(map[Order]row)
+	for _, r := range slices.Backward(rows) {
+		for _, d := range r.spelling.dates {
+			shown[d.shownOrder()] = r
+		}
+	}
+	day, hasDay := shown[DayFirst]
+	month, hasMonth := shown[MonthFirst]
+	open := slices.IndexFunc(rows, row.dependsOnOrder)
+	switch {
+	case hasDay && hasMonth:
+		return "", note(MixedOrder, day.Line, day.text, month.Line, month.text)
+	case hasDay:
+		c.remark(ShownDay, day.text)
+		return DayFirst, nil
+	case hasMonth:
+		c.remark(ShownMonth, month.text)
+		return MonthFirst, nil
+	case open < 0:
+		return DayFirst, nil
+	}
+
+	fitsDay := !slices.ContainsFunc(rows, func(r row) bool { return !r.fitsWeekdays(DayFirst) })
+	fitsMonth := !slices.ContainsFunc(rows, func(r row) bool { return !r.fitsWeekdays(MonthFirst) })
+	switch {
+	case fitsDay && !fitsMonth:
+		c.remark(WeekdaysDay)
+		return DayFirst, nil
+	case fitsMonth && !fitsDay:
+		c.remark(WeekdaysMonth)
+		return MonthFirst, nil
+	}
+
+	usual := DayFirst
+	if keyOf(rows[open].columns[nameField].Title) == "subject" { // Google's layout, and Outlook's with any order
+		usual = MonthFirst
+	}
+	c.Assumed, c.Example = cmp.Or(chosen, usual), rows[open].text
+	c.MustChoose = chosen == "" && usual == MonthFirst
+	return c.Assumed, nil
+}
+
+func (r row) dependsOnOrder() bool {
+	return slices.ContainsFunc(r.spelling.dates, func(d date) bool {
+		return d.isNumeric && d.day != d.month && max(d.day, d.month) <= months
+	})
+}
+
+func (r row) fitsWeekdays(order Order) bool {
+	periods, flaw := r.spelling.periods(order, r.years)
+	return flaw != "" || r.spelling.fitsWeekdays(periods)
+}
+
+// looksSwapped reports whether a spreadsheet with the other order has converted the typed dates that it could. Then
+// 17/08/2032 has stayed a text, and 01/05/2032 has become 5 January.
+func looksSwapped(rows []row) bool {
+	hasText := false
+	for _, r := range rows {
+		for _, field := range []string{firstField, lastField} {
+			cell := r.cell(r.Row, field)
+			if t, ok := cell.Time(); ok && t.Day() > months {
+				return false
+			}
+			s, _ := parseSpelling(cell.Text)
+			hasText = hasText || len(s.dates) == 1 && s.dates[0].shownOrder() != ""
+		}
+	}
+	return hasText
+}
+
+func (r row) hasSwappableCell() bool {
+	return slices.ContainsFunc([]string{firstField, lastField}, func(field string) bool {
+		t, ok := r.cell(r.Row, field).Time()
+		return ok && t.Day() != int(t.Month())
+	})
+}
+
+// entries returns an entry for each period of a row, and notes what it has assumed.
+func (c *Calendar) entries(r row, order Order) (all []Entry) {
+	name := r.cell(r.Row, nameField).Text
+	periods, flaw := r.spelling.periods(order, r.years)
+	if flaw != "" {
+		r.flaw = note(flaw, r.text)
+	}
+	if r.flaw.Code != "" {
+		return []Entry{{Name: strings.Join(strings.Fields(name), " "), Flaw: r.flaw}}
+	}
+
+	switch first := periods[0].First; {
+	case r.spelling.isSerial:
+		c.remark(Serial, r.text, first.String())
+	case r.spelling.hasShortYear:
+		c.remark(ShortYear, r.text, first.Time().Year())
+	case !r.spelling.hasYear():
+		c.remark(YearOfTitle, r.text, first.Time().Year())
+	}
+	isWhole, doubt := c.applyTimes(r, &periods[len(periods)-1]), r.doubt(order, periods)
+	for _, p := range periods {
+		e := newEntry(name, p)
+		if !isWhole && e.Flaw.Code == "" {
+			e.Flaw = note(PartOfDay)
+		}
+		e.Doubt = doubt
+		all = append(all, e)
+	}
+	return all
+}
+
+var lastMinute = regexp.MustCompile(`(?i)^(23[:.]59|24[:.]00|11[:.]59.*pm)`)
+
+// applyTimes reports whether a row has whole days. Outlook ends them at midnight of the day after, which it removes.
+func (c *Calendar) applyTimes(r row, p *attendance.Dates) bool {
+	start, end := r.cell(r.Row, startTimeField).Text, r.cell(r.Row, endTimeField).Text
+	allDay := r.cell(r.Row, allDayField).Text
+	fromMidnight := start == "" || midnight.MatchString(start)
+	switch {
+	case p.Last > p.First && fromMidnight && midnight.MatchString(end):
+		p.Last--
+		c.remark(EndAtMidnight, quoted(r.columns[lastField]))
+		return true
+	case isYes(allDay):
+		if p.Last > p.First {
+			c.remark(EndIncluded, quoted(r.columns[lastField]))
+		}
+		return true
+	case start+end == "":
+		return !isNo(allDay) && !r.spelling.hasTime
+	}
+	return fromMidnight && lastMinute.MatchString(end)
+}
+
+var lengthTitle = regexp.MustCompile(`(?i)lama|durasi|j(um)?m?l(a?h)?\.? hari|duration|length|days`)
+
+// doubt returns why a person has to decide on a row.
+func (r row) doubt(order Order, periods []attendance.Dates) Note {
+	var remarks []string
+	for _, c := range r.remarks {
+		remarks = append(remarks, r.At(c).Text)
+	}
+	if doubt := schoolDayDoubt(r.cell(r.Row, nameField).Text, remarks...); doubt.Code != "" {
+		return doubt
+	}
+	for _, c := range r.answers {
+		if isNo(r.At(c).Text) {
+			return note(SchoolDay, c.Title+": "+r.At(c).Text)
+		}
+	}
+	if !r.spelling.fitsWeekdays(periods) {
+		return note(WrongWeekday, r.text)
+	}
+	if r.Hidden {
+		return note(Hidden)
+	}
+	if _, hasEnd := r.columns[lastField]; hasEnd || len(r.spelling.dates) > 1 {
+		return Note{}
+	}
+
+	// An unknown column may have the end of a single day.
+	for _, c := range slices.Concat(r.ignored, r.remarks) {
+		text := r.At(c).Text
+		s, ok := parseSpelling(text)
+		other, _ := s.periods(order, r.years)
+		days, _, _ := strings.Cut(text, " ")
+		isLater := ok && len(other) > 0 && other[len(other)-1].Last > periods[0].Last
+		if isLater || lengthTitle.MatchString(c.Title) && atoi(days) > 1 {
+			return note(MayBeLonger, c.Title, text)
+		}
+	}
+	return Note{}
+}

@@ -1,0 +1,284 @@
+package roster
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/attendance/names"
+	"hadir/school/imports/table"
+	"hadir/school/input"
+)
+
+// isDate reports whether a workbook stores a date or a time of day in a cell.
+func isDate(c table.Cell) bool { return c.Kind == table.Date || c.Kind == table.Clock }
+
+// clean returns a text with single spaces between its words, and without characters that have no width. It keeps the
+// joiners, which some scripts need.
+func clean(text string) string {
+	text = strings.Map(func(r rune) rune {
+		if strings.ContainsRune("\u00ad\u200b\u200e\u200f\u202a\u202c\u202d\u2060\ufeff", r) {
+			return -1
+		}
+		return r
+	}, text)
+	return strings.Join(strings.Fields(text), " ")
+}
+
+// unwrap returns the clean text of a cell without the formula ="…", in which exports protect leading zeros.
+func unwrap(text string) string {
+	text = clean(text)
+	if len(text) > 2 && strings.HasPrefix(text, `="`) && strings.HasSuffix(text, `"`) {
+		return clean(text[2 : len(text)-1])
+	}
+	return text
+}
+
+// unmark is unwrap for a cell that is no name. It also removes the apostrophe that marks a cell as text.
+func unmark(text string) string { return strings.TrimLeft(unwrap(text), "'‘’`´ ") }
+
+// compact returns the small letters and the digits of a text.
+func compact(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsNumber(r) {
+			return r
+		}
+		return -1
+	}, names.Key(text))
+}
+
+var (
+	noneWords = regexp.MustCompile(`^(0*|x{3,}|na|nan|nil|null|none|nihil|kosong|menyusul|(dalam|masih)?proses|` +
+		`(belum|blm|tidak|tdk)(ada|punya|memiliki|diisi|terbit|keluar|tahu|diketahui)?|tanparombel)$`)
+	formulaError = regexp.MustCompile(`^(#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|ERROR!|#+)|Err:\d+)$`)
+)
+
+// isNone reports whether a text stands for an empty cell, such as "-", "0" or "belum ada".
+func isNone(text string) bool {
+	return !formulaError.MatchString(text) && noneWords.MatchString(compact(text))
+}
+
+// checkFormula returns an error if a cell shows that its formula has failed.
+func checkFormula(field, text string) error {
+	if formulaError.MatchString(text) {
+		return invalid.New(field, invalid.CellError, shorten(text))
+	}
+	return nil
+}
+
+const months = `(jan|feb|peb|mar|apr|mei|may|jun|jul|agu|ags|agt|aug|sep|okt|oct|nov|nop|des|dec)`
+
+var (
+	// monthDate matches how a spreadsheet shows 7-1 or 7/26 after it has taken them for a date.
+	monthDate = regexp.MustCompile(`(?i)^(\d{1,2}[- ]` + months + `([- ]\d{2,4})?|` + months + `[- ]\d{1,2})$`)
+	// label matches the name of a number in front of it, as below a signature.
+	label = regexp.MustCompile(`(?i)^(?:nisn?|nipd?|nuptk)(?:[.: ]+|$|(\d{10}))`)
+	// decimals matches an integer with separators of thousands or decimal places. Dots alone may be part of a NIS.
+	decimals = regexp.MustCompile(`^(?:(\d+)[.,]00?|(\d{1,3}(?:,\d{3})+)(?:\.00?)?|(\d{1,3}(?:\.\d{3})+),00?)$`)
+	dotted   = regexp.MustCompile(`^[1-9]\d{0,2}(\.\d{3})+$`)
+	exponent = regexp.MustCompile(`^(\d)(?:[.,](\d+)[eE]\+?|[eE]\+)(\d{1,3})$`)
+	// rounded matches what a spreadsheet leaves of a long number: it keeps 15 digits.
+	rounded = regexp.MustCompile(`^\d{15}0{3,}$`)
+	// ownNumber is the shape of a number that a school chooses.
+	ownNumber = regexp.MustCompile(`^[\w./-]*\d[\w./-]*$`)
+)
+
+// Lengths of numbers, in digits.
+const (
+	nisnDigits     = 10
+	minNISNDigits  = 7 // without its leading zeros
+	nipDigits      = 18
+	nuptkDigits    = 16
+	maxExactDigits = 15 // that a spreadsheet keeps of a number
+)
+
+func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
+
+func onlyDigits(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsDigit(r) {
+			return r
+		}
+		return -1
+	}, text)
+}
+
+// readNumber returns the number in a cell without what a spreadsheet has added, or "" if the cell has none.
+func readNumber(field string, c table.Cell) (string, error) {
+	text := label.ReplaceAllString(unmark(c.Text), "$1")
+	switch {
+	case isDate(c) || monthDate.MatchString(text):
+		return "", invalid.New(field, invalid.BecameDate, shorten(text))
+	case c.IsRounded():
+		return "", invalid.New(field, invalid.Rounded)
+	}
+	if err := checkFormula(field, text); err != nil || isNone(text) {
+		return "", err
+	}
+
+	text = strings.ReplaceAll(text, " ", "")
+	if m := decimals.FindStringSubmatch(text); m != nil {
+		text = onlyDigits(m[1] + m[2] + m[3])
+	}
+	if m := exponent.FindStringSubmatch(text); m != nil {
+		power, _ := strconv.Atoi(m[3]) // It has at most three digits.
+		if power >= maxExactDigits || power > len(m[2]) || strings.Trim(m[2][power:], "0") != "" {
+			return "", invalid.New(field, invalid.Rounded)
+		}
+		text = m[1] + m[2][:power]
+	}
+	if rounded.MatchString(text) {
+		return "", invalid.New(field, invalid.Rounded)
+	}
+	return text, nil
+}
+
+// readIdentifier returns the value of the identifier in a cell, or "" if the cell has none.
+func readIdentifier(kind attendance.IdentifierKind, c table.Cell) (string, error) {
+	field := kind.String()
+	text, err := readText(kind, c)
+	if text == "" || err != nil {
+		return "", err
+	}
+	id, err := attendance.ParseIdentifier(kind, text)
+	if err != nil {
+		return "", err
+	}
+
+	switch digits := onlyDigits(text); {
+	case kind == attendance.NISN && (text != digits || len(text) < minNISNDigits || len(text) > nisnDigits):
+		return "", invalid.New(field, invalid.Digits, nisnDigits)
+	case kind == attendance.NISN:
+		return padded(text, nisnDigits), nil
+	case kind == attendance.NIP && len(digits) == nipDigits && strings.Trim(text, "0123456789.-") == "":
+		return digits, nil
+	case (kind == attendance.NIS || kind == attendance.NIP) && !ownNumber.MatchString(text):
+		return "", invalid.New(field, invalid.NotOwnNumber)
+	}
+	return id.Value, nil
+}
+
+// readText returns the text of an identifier, which may still have the wrong shape.
+func readText(kind attendance.IdentifierKind, c table.Cell) (string, error) {
+	text := unmark(c.Text)
+	isWord := kind == attendance.Email || kind == attendance.Dapodik ||
+		(kind == attendance.Login && strings.Trim(text, "0123456789.,E+") != "")
+	if !isWord {
+		return readNumber(kind.String(), c)
+	}
+	if err := checkFormula(kind.String(), text); err != nil || isNone(text) {
+		return "", err
+	}
+	return strings.TrimPrefix(text, "mailto:"), nil
+}
+
+// readNUPTK returns the national number of a teacher, or "" if the cell has none.
+func readNUPTK(c table.Cell) (string, error) {
+	text, err := readNumber(nuptkField, c)
+	if text == "" || err != nil {
+		return "", err
+	}
+	text = strings.NewReplacer(".", "", "-", "").Replace(text)
+	if !isDigits(text) || len(text) < nuptkDigits-2 || len(text) > nuptkDigits {
+		return "", invalid.New(nuptkField, invalid.Digits, nuptkDigits)
+	}
+	return padded(text, nuptkDigits), nil
+}
+
+func padded(digits string, length int) string {
+	return strings.Repeat("0", length-len(digits)) + digits
+}
+
+// separators match what stands between two numbers in one cell, the clearest first.
+var separators = []*regexp.Regexp{
+	regexp.MustCompile(`\s*[\r\n|;]\s*|\s+/\s*|/\s+|,\s+|\s+-\s+`), regexp.MustCompile(`/`), regexp.MustCompile(` `),
+}
+
+// splitNumbers returns the NIS and the NISN of a cell that may have both. nisnFirst is the order of the title.
+func splitNumbers(c table.Cell, nisnFirst bool) (nis, nisn table.Cell) {
+	text := strings.TrimSpace(c.Text)
+	for _, separator := range separators {
+		at := separator.FindAllStringIndex(text, -1)
+		if at == nil || formulaError.MatchString(text) || isNone(text) || isDate(c) {
+			continue
+		}
+		first, last := at[0], at[len(at)-1]
+		orders := [][2]table.Cell{
+			{{Text: text[:last[0]]}, {Text: text[last[1]:]}},
+			{{Text: text[first[1]:]}, {Text: text[:first[0]]}},
+		}
+		if nisnFirst {
+			slices.Reverse(orders)
+		}
+		if _, err := readIdentifier(attendance.NISN, orders[0][1]); err == nil {
+			return orders[0][0], orders[0][1]
+		}
+		if hasDigits(orders[1][1], nisnDigits) {
+			return orders[1][0], orders[1][1]
+		}
+	}
+	if hasDigits(c, nisnDigits) {
+		return table.Cell{}, c
+	}
+	return c, table.Cell{}
+}
+
+// splitStaffNumbers returns the NIP and the NUPTK of a cell that may have both. Their lengths tell them apart.
+func splitStaffNumbers(c table.Cell) (nip, nuptk table.Cell) {
+	if hasDigits(c, nuptkDigits) {
+		return table.Cell{}, c
+	}
+	for _, separator := range separators[:2] {
+		parts := separator.Split(strings.TrimSpace(c.Text), -1)
+		if len(parts) != 2 || formulaError.MatchString(c.Text) {
+			continue
+		}
+		nip, nuptk = table.Cell{Text: parts[0]}, table.Cell{Text: parts[1]}
+		if hasDigits(nip, nuptkDigits) || hasDigits(nuptk, nipDigits) {
+			return nuptk, nip
+		}
+		if hasDigits(nip, nipDigits) || hasDigits(nuptk, nuptkDigits) || isNone(nuptk.Text) {
+			return nip, nuptk
+		}
+	}
+	return c, table.Cell{}
+}
+
+// hasDigits reports whether a cell is a number of exactly n digits.
+func hasDigits(c table.Cell, n int) bool {
+	text, err := readNumber("", c)
+	return err == nil && len(text) == n && isDigits(text)
+}
+
+var roleWords = map[string]attendance.Role{
+	"student": attendance.Student, "pupil": attendance.Student,
+	"siswa": attendance.Student, "siswi": attendance.Student,
+	"murid": attendance.Student, "mahasiswa": attendance.Student, "pesertadidik": attendance.Student,
+	"santri": attendance.Student, "pelajar": attendance.Student,
+	"teacher": attendance.Teacher, "guru": attendance.Teacher, "dosen": attendance.Teacher,
+	"gurumapel": attendance.Teacher, "gurukelas": attendance.Teacher, "gurubk": attendance.Teacher,
+	"walikelas": attendance.Teacher,
+	"admin":     attendance.Admin, "administrator": attendance.Admin,
+}
+
+var sexWords = map[string]attendance.Sex{
+	"male": attendance.Male, "m": attendance.Male, "l": attendance.Male, "lk": attendance.Male, "laki": attendance.Male,
+	"lakilaki": attendance.Male, "laki2": attendance.Male, "pria": attendance.Male, "putra": attendance.Male,
+	"female": attendance.Female, "f": attendance.Female, "p": attendance.Female, "pr": attendance.Female,
+	"perempuan": attendance.Female, "wanita": attendance.Female, "putri": attendance.Female,
+}
+
+// Values of the column status, in compact form.
+var (
+	activeWords = regexp.MustCompile(`^((siswa|masih)?aktif(tanparombel)?|active|(siswa)?baru|pindahan|mutasimasuk)$`)
+	leftWords   = regexp.MustCompile(`^(siswa|guru)?((tidak|tdk|non)aktif|inactive|notactive|left|graduated|` +
+		`lulus|tamat|alumni|(mutasi|di)?keluar(kan)?|pindah(sekolah|keluar)?|berhenti|putussekolah|` +
+		`dropout|mengundurkandiri|wafat|meninggal(dunia)?|pensiun)$`)
+)
+
+// shorten limits text that a report quotes.
+func shorten(s string) string { return input.Shorten(s, 40) }

@@ -1,0 +1,114 @@
+package roster
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/grade"
+	"hadir/attendance/invalid"
+	"hadir/school/imports/table"
+)
+
+var (
+	// fullDate matches a date in digits, and the bare number that a spreadsheet stores for one.
+	fullDate = regexp.MustCompile(`^(\d{1,2}[-/.]\d{1,2}[-/.](19|20)\d\d|\d{1,2}/\d{1,2}/\d\d|` +
+		`20\d\d-\d\d-\d\d|4[3-9]\d{3})([ T]\d+[:.]\d\d.*)?$`)
+	// listSeparator matches what people put between classes, besides "|". A single name may have it, too.
+	listSeparator = regexp.MustCompile(`(?i)\s*(?:[,;&\r\n]|\bdan\b|\band\b)+\s*`)
+	slash         = regexp.MustCompile(`\s*/\s*`)
+	// section matches the part of a class that tells it from the others of its year.
+	section = regexp.MustCompile(`^(\pL|\d{1,2})$`)
+	// homeroom matches the duty of a homeroom teacher among others, and captures the class.
+	homeroom = regexp.MustCompile(`(?i)\b(?:wali\s*kelas|walas|wali\s*kls)\b[\s:.(]*([^,;|)\r\n]*)`)
+)
+
+func hasYear(name string) bool { return grade.Parse(name).Year > 0 }
+
+// isYear reports whether a name is only a year, such as "VII" or "Kelas 7".
+func isYear(name string) bool {
+	class := grade.Parse(name)
+	return class.Year > 0 && class == grade.Parse(strconv.Itoa(class.Year))
+}
+
+// readGroups returns the names of the groups in a cell that has "|" between them.
+func readGroups(field, text string) (all []string, err error) {
+	for name := range strings.SplitSeq(unmark(text), "|") {
+		if name = strings.TrimSpace(name); isNone(name) {
+			continue
+		}
+		if err := checkFormula(field, name); err != nil {
+			return nil, err
+		}
+		if err := attendance.CheckText(field, name, attendance.MaxName); err != nil {
+			return nil, err
+		}
+		all = append(all, name)
+	}
+	return all, nil
+}
+
+// readClasses returns the names of the classes in a cell. Other separators than "|" count only between names that
+// begin with a year.
+func readClasses(c table.Cell) ([]string, error) {
+	text := unmark(c.Text)
+	if isDate(c) || monthDate.MatchString(text) || fullDate.MatchString(text) {
+		return nil, invalid.New(classField, invalid.BecameDate, shorten(text))
+	}
+	if ditto.MatchString(text) {
+		return nil, invalid.New(classField, invalid.NoClassName)
+	}
+	if m := decimals.FindStringSubmatch(text); m != nil && m[1] != "" {
+		return readGroups(classField, m[1])
+	}
+	if strings.Contains(text, "|") {
+		return readGroups(classField, text)
+	}
+
+	parts := slices.DeleteFunc(listSeparator.Split(c.Text, -1), isNone)
+	if len(parts) == 1 {
+		parts = slash.Split(text, -1)
+	}
+	isClass := func(name string) bool { return hasYear(name) && !isYear(name) }
+	switch {
+	case len(parts) > 1 && all(parts, isClass):
+		text = strings.Join(parts, "|")
+	case strings.ContainsAny(text, ",;") && all(parts, hasYear) && strings.Contains(text, " "):
+		text = strings.Join(parts, "|")
+	case strings.ContainsAny(text, ",;"):
+		return nil, invalid.New(classField, invalid.GroupList, shorten(text))
+	}
+	return readGroups(classField, text)
+}
+
+func all(texts []string, f func(string) bool) bool {
+	return !slices.ContainsFunc(texts, func(text string) bool { return !f(text) })
+}
+
+// withYear returns the name of a class that a file gives in two parts, such as "Kelas 7" and "A".
+func withYear(year, name string) string {
+	number := grade.Parse(year).Year
+	if number == 0 || (grade.Parse(name).Year == number && !section.MatchString(name)) {
+		return name
+	}
+	year = year[strings.LastIndexByte(year, ' ')+1:]
+	if isDigits(name) {
+		return year + "-" + name
+	}
+	return year + " " + name
+}
+
+// splitYear returns the class in a cell of EMIS, such as "Kelas 7 - VII A". It is "" for a pupil who has only a year.
+func splitYear(text string) string {
+	year, name, _ := strings.Cut(text+" ", " - ")
+	name = strings.TrimSpace(name)
+	switch {
+	case isYear(year) && isNone(name):
+		return ""
+	case isYear(year):
+		return withYear(year, name)
+	}
+	return text
+}

@@ -1,0 +1,340 @@
+package roster
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/attendance/names"
+	"hadir/school/imports/table"
+	"hadir/school/input"
+)
+
+// The fields that a column can have, besides the kinds of identifier.
+const (
+	nameField      = "name"
+	roleField      = "role"
+	sexField       = "sex"
+	maleField      = "male" // a mark in one of two columns
+	femaleField    = "female"
+	passwordField  = "password"
+	classField     = "class"
+	yearField      = "year"       // completes a class such as "A"
+	yearClassField = "year_class" // both in one cell, as in EMIS
+	homeroomField  = "homeroom"   // the class of a teacher
+	dutyField      = "duty"       // may name such a class among other duties
+	groupsField    = "groups"
+	nuptkField     = "nuptk"
+	nisNISNField   = "nis_nisn" // two numbers in one cell
+	nisnNISField   = "nisn_nis"
+	nipNUPTKField  = "nip_nuptk"
+	statusField    = "status"
+	leftField      = "left" // why a person has left
+
+	// Ignore is the field of a column that is not read.
+	Ignore = "ignore"
+)
+
+// field is the meaning of a column. Its titles are in compact form, with spaces between them.
+type field struct {
+	name       string
+	titles     string // that leave no doubt
+	alsoTitles string // that count unless another column has one of those
+}
+
+// fields has all fields, in the order in which a person chooses among them.
+var fields = []field{
+	{nameField, "fullname nama namalengkap namasiswa namaguru namapesertadidik", "namamurid namasantri " +
+		"namaanak namapd namasiswai namasiswasiswi namalengkapsiswa namalengkappesertadidik namalengkapguru " +
+		"namamahasiswa namapeserta " +
+		"namaptk namagtk namapegawai namakaryawan namapendidik namadosen namagurupegawai namadangelar nmsiswa " +
+		"studentname pupilname teachername"},
+	{"nis", "nipd", "nomorinduk nomorinduksiswa nomorindukpesertadidik nomorinduksekolah nomorinduklokal induk " +
+		"nomornis nissiswa nislokal nism nim studentid studentnumber"},
+	{"nisn", "", "nomorinduksiswanasional nomorinduknasional nomornisn nisnsiswa nisnasional"},
+	{"nip", "", "nomorindukpegawai nomornip nipbaru nipguru niy nipy nipniy nipnipppk nipnippk nipppk"},
+	{nuptkField, "", "nomornuptk"},
+	{"email", "surel alamatemail", "emailaddress emailsiswa emailguru posel"},
+	{"login", "username namapengguna", ""},
+	{roleField, "peran", ""},
+	{classField, "kelas rombel namarombel rombelsaatini",
+		"kls namakelas rombonganbelajar kelasrombel rombelkelas kelassaatini kelassekarang classname"},
+	{homeroomField, "walikelas", "walas walikelasdari"},
+	{groupsField, "group grup kelompok", ""},
+	{sexField, "gender jeniskelamin jk lp", "kelamin jnskelamin jenkel jeniskelaminlp pl mf"},
+	{"card", "cardnumber kartu nomorkartu", "rfid nomorrfid uidkartu"},
+	{"machine_pin", "pinmesin pinmesinabsen", ""},
+	{passwordField, "katasandi sandi", ""},
+	{statusField, "statussiswa statuskeaktifan", "statuspesertadidik keaktifan statusaktif"},
+	{"dapodik", "pesertadidikid iddapodik dapodikid", ""},
+	{nisNISNField, "", "nipdnisn nomorinduknisn induknisn nisdannisn"},
+	{nisnNISField, "", "nisnnipd nisnnomorinduk nisninduk nisndannis"},
+	{nipNUPTKField, "", "nuptknip"},
+	{yearField, "tingkat", "tingkatkelas tingkatpendidikan grade"},
+	{yearClassField, "tingkatrombel", ""},
+	{dutyField, "tugastambahan", "jabatan"},
+	{maleField, "", "l lk lakilaki jkl jeniskelaminl jeniskelaminlk jeniskelaminlakilaki"},
+	{femaleField, "", "p pr perempuan jkp jeniskelaminp jeniskelaminpr jeniskelaminperempuan"},
+	{leftField, "keluarkarena", "alasankeluar jeniskeluar"},
+}
+
+// Fields returns the fields that a Mapping can give to a column, without Ignore.
+func Fields() (all []string) {
+	for _, f := range fields {
+		all = append(all, f.name)
+	}
+	return append(all, guardianFields...)
+}
+
+// certainty orders the columns that have the same field.
+type certainty int
+
+const (
+	possible certainty = iota + 1
+	likely
+	certain
+	stated
+)
+
+// meaning is the field of a title.
+type meaning struct {
+	field string
+	certainty
+}
+
+// meanings has the meaning of each known title, in compact form.
+var meanings = func() map[string]meaning {
+	all := make(map[string]meaning)
+	for _, f := range fields {
+		all[compact(f.name)] = meaning{f.name, certain}
+		for title := range strings.FieldsSeq(f.titles) {
+			all[title] = meaning{f.name, certain}
+		}
+		for title := range strings.FieldsSeq(f.alsoTitles) {
+			all[title] = meaning{f.name, likely}
+		}
+	}
+	// These words have other meanings in a list.
+	delete(all, leftField)
+	delete(all, yearField)
+	all[statusField] = meaning{statusField, likely}
+	return all
+}()
+
+var (
+	remark = regexp.MustCompile(`^(.+?)\s*[(\[](.*)[)\]][\s*:]*$`)
+	// others are the words of a title that is about a relative, or about the past.
+	others = strings.Fields("ayah ibu wali ortu tua orangtua suami istri lama asal sebelumnya panggilan arab father " +
+		"mother parent guardian old previous")
+)
+
+// maxTitle is the length of the longest text that may be a known title, in bytes.
+const maxTitle = 100
+
+// meaningOf returns the meaning of a title, whatever its case, spaces and punctuation are.
+func meaningOf(title string) meaning {
+	if len(title) > maxTitle {
+		return meaning{}
+	}
+	if m := meaningWithRemark(title); m.field != "" {
+		return m
+	}
+	key := compact(title)
+	if m, known := meanings[key]; known {
+		return m
+	}
+	for _, short := range []string{"nomer", "no"} {
+		if rest, found := strings.CutPrefix(key, short); found && meanings["nomor"+rest].field != "" {
+			return meaning{meanings["nomor"+rest].field, likely}
+		}
+	}
+	return meaning{}
+}
+
+// meaningWithRemark returns the meaning of a title that ends with a remark, such as "NIS (wajib)".
+func meaningWithRemark(title string) meaning {
+	if !strings.ContainsAny(title, ")]") {
+		return meaning{}
+	}
+	parts := remark.FindStringSubmatch(clean(title))
+	if parts == nil || slices.ContainsFunc(strings.Fields(names.Key(parts[2])), isOther) {
+		return meaning{}
+	}
+	outer, inner := meaningOf(parts[1]).field, meanings[compact(parts[2])].field
+	if identifies(inner) && (outer == "" || outer == "nis") { // as in "Nomor Induk (NISN)"
+		return meaning{inner, likely}
+	}
+	return meaning{outer, likely}
+}
+
+func isOther(word string) bool { return slices.Contains(others, word) }
+
+// isAboutOther reports whether a known title stands below that of a relative, as in "Data Ayah Nama".
+func isAboutOther(title string) bool {
+	words := strings.Fields(strings.ToLower(title))
+	at := slices.IndexFunc(words, isOther)
+	return at >= 0 && slices.ContainsFunc(words[at+1:], func(word string) bool { return meanings[word].field != "" })
+}
+
+// identifies reports whether a field tells people apart.
+func identifies(field string) bool {
+	kind, _ := attendance.ParseIdentifierKind(field)
+	return slices.Contains(matchKinds, kind) ||
+		slices.Contains([]string{nuptkField, nisNISNField, nisnNISField, nipNUPTKField}, field)
+}
+
+// Mapping states how to read a file. The zero value leaves everything to its titles.
+type Mapping struct {
+	// Columns has a field or Ignore by the title of a column, as Column has it. Other columns keep their meaning.
+	Columns map[string]string `json:",omitempty"`
+	// Role is that of new people whose line has none: student or teacher.
+	Role attendance.Role `json:",omitempty"`
+	// IgnoreHeadings takes nothing from the names of sheets, or from the lines above a header.
+	IgnoreHeadings bool `json:",omitempty"`
+	// PhoneOwner is one of PhoneOwners: whose number a column such as "HP" has. Without it, that column is not read.
+	PhoneOwner string `json:",omitempty"`
+}
+
+// ReadMapping reads the parameters columns, role, ignore_headings and phone_owner.
+func ReadMapping(q *input.Query) Mapping {
+	m := Mapping{IgnoreHeadings: q.Flag("ignore_headings"), PhoneOwner: q.Text("phone_owner")}
+	if q.Has("columns") && json.Unmarshal([]byte(q.Text("columns")), &m.Columns) != nil {
+		q.Wrong("columns", invalid.NotObject)
+	}
+	if role, known := attendance.ParseRole(q.Text("role")); known {
+		m.Role = role
+	} else if q.Text("role") != "" {
+		q.Wrong("role", invalid.Choice, "student, teacher")
+	}
+	return m
+}
+
+func (m Mapping) isZero() bool {
+	return len(m.Columns) == 0 && m.Role == 0 && !m.IgnoreHeadings && m.PhoneOwner == ""
+}
+
+// maxStated bounds the columns of a Mapping, which a job stores.
+const maxStated = 200
+
+// check returns an invalid.Field that is named after a parameter of the API, or nil.
+func (m Mapping) check() error {
+	if m.Role != 0 && m.Role != attendance.Student && m.Role != attendance.Teacher {
+		return invalid.New("role", invalid.Choice, "student, teacher")
+	}
+	if m.PhoneOwner != "" && !slices.Contains(PhoneOwners(), m.PhoneOwner) {
+		return invalid.New("phone_owner", invalid.Choice, strings.Join(PhoneOwners(), ", "))
+	}
+	if len(m.Columns) > maxStated {
+		return invalid.New("columns", invalid.TooMany, maxStated)
+	}
+	choices, seen := append(Fields(), Ignore), make(map[string]bool)
+	for _, title := range slices.Sorted(maps.Keys(m.Columns)) {
+		if !slices.Contains(choices, m.Columns[title]) {
+			return invalid.New("columns", invalid.Choice, strings.Join(choices, ", "))
+		}
+		if seen[titleKey(title)] {
+			return invalid.New("columns", invalid.Repeated)
+		}
+		seen[titleKey(title)] = true
+	}
+	return nil
+}
+
+// titleKey returns the form in which a Mapping and a file have the same title.
+func titleKey(title string) string { return strings.ToLower(shorten(clean(title))) }
+
+// column is a column of one table.
+type column struct {
+	title string // unique in its table
+	meaning
+}
+
+// nameColumns returns the columns of a header with unique titles. One that occurs again ends with its position, as in
+// "Nama #7".
+func nameColumns(found table.Columns) []column {
+	columns, seen := make([]column, len(found)), make(map[string]bool)
+	for i, c := range found {
+		title := shorten(clean(c.Title))
+		if seen[titleKey(title)] {
+			title = clean(fmt.Sprintf("%.24s #%d", title, c.Index+1))
+		}
+		seen[titleKey(title)] = true
+		columns[i].title = title
+	}
+	return columns
+}
+
+// layout has the position of each field that a table has.
+type layout map[string]int
+
+func (l layout) has(fields ...string) bool {
+	return slices.ContainsFunc(fields, func(field string) bool {
+		_, found := l[field]
+		return found
+	})
+}
+
+// helpers are the fields that only add to others. The first column with one of them counts.
+var helpers = append([]string{statusField, leftField, yearField, dutyField, maleField, femaleField}, guardianFields...)
+
+// newLayout gives each field to its most certain column. The layout is complete also with an error.
+func newLayout(columns []column) (layout, error) {
+	l, tied := make(layout), make(map[string]int)
+	for i, c := range columns {
+		at, seen := l[c.field]
+		switch {
+		case c.field == "" || c.field == Ignore:
+		case !seen || c.certainty > columns[at].certainty:
+			l[c.field] = i
+			delete(tied, c.field)
+		case c.certainty == columns[at].certainty && (c.certainty == stated || !slices.Contains(helpers, c.field)):
+			tied[c.field] = i
+		}
+	}
+	// In "Kelas" and "Rombel", the first is the year.
+	if second, isTied := tied[classField]; isTied && columns[second].certainty != stated && !l.has(yearField) {
+		for _, pair := range [][2]int{{l[classField], second}, {second, l[classField]}} {
+			year, class := compact(columns[pair[0]].title), compact(columns[pair[1]].title)
+			if year == "kelas" && strings.Contains(class, "rombel") {
+				l[yearField], l[classField] = pair[0], pair[1]
+				delete(tied, classField)
+			}
+		}
+	}
+	// A list of classes names their homeroom teachers.
+	if at, found := l[homeroomField]; found && !l.has(nameField) && l.has(classField) && !l.hasPupilNumbers() &&
+		columns[at].certainty != stated {
+		l[nameField] = at
+		delete(l, homeroomField)
+	}
+
+	var twice error
+	for _, field := range slices.Sorted(maps.Keys(tied)) {
+		twice = cmp.Or(twice, error(invalid.New("header", invalid.TwoColumns, field)))
+	}
+	return l, cmp.Or(l.check(), twice)
+}
+
+func (l layout) hasPupilNumbers() bool {
+	return l.has("nis", "nisn", "dapodik", nisNISNField, nisnNISField)
+}
+
+// check returns an error unless the layout has a name and an identifier.
+func (l layout) check() error {
+	hasID := slices.ContainsFunc(slices.Collect(maps.Keys(l)), identifies)
+	switch {
+	case !l.has(nameField) && !hasID:
+		return invalid.New("header", invalid.NoHeader)
+	case !l.has(nameField):
+		return invalid.New("header", invalid.NoNameColumn)
+	case !hasID:
+		return invalid.New("header", invalid.NoIDColumn)
+	}
+	return nil
+}

@@ -1,0 +1,324 @@
+package roster
+
+import (
+	"cmp"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/access/password"
+	"hadir/school/imports/table"
+)
+
+// entry is a parsed line of a file.
+type entry struct {
+	sheet string
+	line  int
+	user  attendance.User // fields of empty and of invalid cells are zero
+	// written has the identifiers that user has in another form or not at all. A person may be stored with them.
+	written  []attendance.Identifier
+	isNUPTK  bool // the login is one, which replaces no other
+	password string
+
+	listRole  attendance.Role // of the list as a whole; 0 if it says nothing
+	needsRole bool            // the list may be of staff
+
+	classes        []string
+	classCell      string // as it is written, since a class may exist with that name
+	wrongClass     error
+	isHeadingClass bool // the class is that of a title or a tab
+	hasClassColumn bool
+	lostClass      bool // its empty cell may have been merged with the one above
+	// classlessHeader is the line of the header if the table names no classes and no groups, or else 0.
+	classlessHeader int
+	groups          []string
+
+	guardians []attendance.Guardian // those with a number first
+
+	hasLeft  bool
+	warnings []warning
+	wrong    error // has an invalid.Field, or is nil
+	weak     error // the password is a common one, which matters only if it is set
+}
+
+// warning is a fault that does not refuse a line.
+type warning struct {
+	invalid.Field
+	leftOut string // the text of the cell, if it is not imported
+}
+
+// cells has the cells of a line by field, without the empty ones.
+type cells map[string]table.Cell
+
+// text returns the text of a cell that is no name, or "" if it stands for none.
+func (c cells) text(field string) string {
+	if text := unmark(c[field].Text); !isNone(text) {
+		return text
+	}
+	return ""
+}
+
+func (e *entry) warn(field string, code invalid.Code, args ...any) {
+	e.warnings = append(e.warnings, warning{Field: invalid.New(field, code, args...)})
+}
+
+// leaveOut records why the text of a cell is not imported. It does nothing without an error.
+func (e *entry) leaveOut(text string, err error) {
+	if why, found := errors.AsType[invalid.Field](err); found {
+		e.warnings = append(e.warnings, warning{why, shorten(clean(text))})
+	}
+}
+
+// set gives the user an identifier, or removes it if the value is "".
+func (e *entry) set(kind attendance.IdentifierKind, value string) {
+	if kind == attendance.Email {
+		e.user.Email = value
+		return
+	}
+	e.user = attendance.PutUser{Identifiers: []attendance.Identifier{{Kind: kind, Value: value}}}.Apply(e.user)
+}
+
+// drop leaves out an identifier that the line has.
+func (e *entry) drop(id attendance.Identifier, code invalid.Code) {
+	e.leaveOut(id.Value, invalid.New(id.Kind.String(), code))
+	e.written = append(e.written, id)
+	e.set(id.Kind, "")
+}
+
+// canSpare reports whether the line identifies its person without an identifier. A number of the school or of the
+// state is never spared: with a conflict in it, the line may be about somebody else.
+func (e *entry) canSpare(kind attendance.IdentifierKind) bool {
+	u := e.user
+	return kind.IsBadge() || (kind == attendance.Email && cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Dapodik) != "")
+}
+
+// lostIdentifier returns the fault of the first invalid cell that could have identified the person, or nil.
+func (e *entry) lostIdentifier() error {
+	for _, w := range e.warnings {
+		if w.leftOut != "" && identifies(w.Name) {
+			return w.Field
+		}
+	}
+	return nil
+}
+
+// lostNumber reports whether the line has an invalid number, which might have told two people apart.
+func (e *entry) lostNumber() bool {
+	return slices.ContainsFunc(e.warnings, func(w warning) bool {
+		return w.leftOut != "" && w.Name != "email" && identifies(w.Name)
+	})
+}
+
+// runningNumber matches the number of a line that was typed into the cell of the name.
+var runningNumber = regexp.MustCompile(`^\d{1,3}[.)] +`)
+
+// readEntry reads the cells of a line, except those of its class.
+func readEntry(c cells) entry {
+	var e entry
+	if name := unwrap(c[nameField].Text); compact(name) != "" || formulaError.MatchString(name) {
+		e.user.Name = runningNumber.ReplaceAllString(name, "")
+	}
+	e.readIdentifiers(c)
+	e.readSex(c)
+	e.readStatus(c)
+
+	var err error
+	e.groups, err = readGroups(groupsField, c[groupsField].Text)
+	e.leaveOut(c[groupsField].Text, err)
+	wrong := cmp.Or(e.readRole(c), e.readPassword(c))
+	if wrong != nil && !e.canSpare(attendance.Email) { // The fault of the only identifier comes first.
+		wrong = cmp.Or(e.lostIdentifier(), wrong)
+	}
+	e.wrong = cmp.Or(attendance.CheckName(e.user.Name), checkFormula(nameField, e.user.Name), wrong)
+	return e
+}
+
+func (e *entry) readIdentifiers(c cells) {
+	for _, kind := range attendance.IdentifierKinds() {
+		text := strings.TrimPrefix(strings.TrimSpace(c[kind.String()].Text), "'")
+		if id, err := attendance.ParseIdentifier(kind, text); err == nil {
+			e.written = append(e.written, id)
+		}
+	}
+	e.split(c)
+
+	for _, kind := range attendance.IdentifierKinds() {
+		if content, found := c[kind.String()]; found {
+			value, err := readIdentifier(kind, content)
+			e.set(kind, value)
+			e.leaveOut(content.Text, err)
+		}
+	}
+	e.written = slices.DeleteFunc(e.written, e.user.Has)
+	switch nis := e.user.NIS; {
+	case nis != "" && c["nis"].Kind == table.Number && strings.Count(nis, ".") == 1:
+		e.warn("nis", invalid.Fraction, nis)
+	case dotted.MatchString(nis):
+		e.warn("nis", invalid.Dots, nis)
+	}
+
+	if content, found := c[nuptkField]; found && e.user.Login == "" {
+		var err error
+		e.user.Login, err = readNUPTK(content)
+		e.isNUPTK = e.user.Login != ""
+		e.leaveOut(content.Text, err)
+	}
+}
+
+// split replaces the cells that have two numbers by one for each. A column of its own comes first.
+func (e *entry) split(c cells) {
+	put := func(field string, content table.Cell) {
+		if c[field].Text == "" {
+			c[field] = content
+		}
+	}
+	for _, field := range []string{nisNISNField, nisnNISField} {
+		if content, found := c[field]; found {
+			nis, nisn := splitNumbers(content, field == nisnNISField)
+			put("nis", nis)
+			put("nisn", nisn)
+		}
+	}
+	if content, found := c[nipNUPTKField]; found {
+		nip, nuptk := splitStaffNumbers(content)
+		put("nip", nip)
+		put(nuptkField, nuptk)
+	}
+
+	// Under the title of one number, only a whole NISN shows that a cell has two.
+	for field, other := range map[string]string{"nis": "nisn", "nisn": "nis"} {
+		if c[other].Text != "" || !strings.ContainsAny(c[field].Text, "/|;, \n") {
+			continue
+		}
+		nis, nisn := splitNumbers(c[field], field == "nisn")
+		if value, _ := readIdentifier(attendance.NIS, nis); value != "" && hasDigits(nisn, nisnDigits) {
+			c["nis"], c["nisn"] = nis, nisn
+			e.warn(field, invalid.TwoNumbers, value, onlyDigits(nisn.Text))
+		}
+	}
+}
+
+func (e *entry) readSex(c cells) {
+	text := c.text(sexField)
+	e.user.Sex = sexWords[compact(text)]
+	if text != "" && e.user.Sex == 0 {
+		e.leaveOut(text, invalid.New(sexField, invalid.Choice, "L, P, M, F"))
+	}
+
+	isMarked := func(field string) bool { return strings.Trim(clean(c[field].Text), "-–0") != "" }
+	switch male, female := isMarked(maleField), isMarked(femaleField); {
+	case text != "":
+	case male && female:
+		e.leaveOut("L P", invalid.New(sexField, invalid.Choice, "L, P, M, F"))
+	case male:
+		e.user.Sex = attendance.Male
+	case female:
+		e.user.Sex = attendance.Female
+	}
+}
+
+func (e *entry) readStatus(c cells) {
+	text := c.text(statusField)
+	e.hasLeft = c.text(leftField) != "" || leftWords.MatchString(compact(text))
+	if text != "" && !isStatus(text) {
+		e.leaveOut(text, invalid.New(statusField, invalid.NotStatus))
+	}
+}
+
+func isStatus(text string) bool {
+	return activeWords.MatchString(compact(text)) || leftWords.MatchString(compact(text))
+}
+
+func (e *entry) readRole(c cells) error {
+	text := c.text(roleField)
+	if e.user.Role = roleWords[compact(text)]; text != "" && e.user.Role == 0 {
+		return invalid.New(roleField, invalid.Role, shorten(text))
+	}
+	return nil
+}
+
+// readPassword takes a password as it is: any text may be one.
+func (e *entry) readPassword(c cells) error {
+	if e.password = strings.TrimSpace(c[passwordField].Text); e.password == "" || e.password == "-" {
+		e.password = ""
+		return nil
+	}
+	err := password.Check(e.password)
+	if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.Common {
+		e.weak = err
+		return nil
+	}
+	return err
+}
+
+// readClass reads the class of a line from the best column that its table has.
+func (e *entry) readClass(c cells, l layout) {
+	content := c[classField]
+	e.hasClassColumn = l.has(classField, homeroomField, yearClassField)
+	switch {
+	case l.has(homeroomField):
+		content = c[homeroomField]
+		switch text := compact(content.Text); {
+		case text == "bukan" || text == "no":
+			return
+		case text == "ya" || text == "yes" || text == "v" || strings.ContainsAny(content.Text, "✓✔√"):
+			content = table.Cell{Text: cmp.Or(c.text(classField), "wali kelas")}
+		}
+		if homeroom.MatchString(content.Text) {
+			e.readDuty(content.Text)
+			return
+		}
+	case l.has(classField):
+		if year := c.text(yearField); section.MatchString(c.text(classField)) {
+			content = table.Cell{Text: withYear(year, c.text(classField))}
+		}
+	case l.has(yearClassField):
+		content = c[yearClassField]
+		content.Text = splitYear(unmark(content.Text))
+	default:
+		e.readDuty(c[dutyField].Text)
+		return
+	}
+	e.classCell = strings.TrimSpace(content.Text)
+	e.classes, e.wrongClass = readClasses(content)
+}
+
+// readDuty reads the classes from duties such as "Pembina OSIS, Wali Kelas VII A".
+func (e *entry) readDuty(text string) {
+	for _, m := range homeroom.FindAllStringSubmatch(text, -1) {
+		classes, err := readClasses(table.Cell{Text: strings.Trim(m[1], " -")})
+		if err != nil || len(classes) == 0 || !all(classes, hasYear) {
+			e.leaveOut(m[0], invalid.New(classField, invalid.NoClassName))
+			e.hasClassColumn = false // The teacher keeps the classes.
+			continue
+		}
+		e.classes = append(e.classes, classes...)
+	}
+}
+
+// dropShared leaves out the addresses, cards and PINs that the lines of several people have.
+func dropShared(entries []entry) {
+	for _, kind := range []attendance.IdentifierKind{attendance.Email, attendance.Card, attendance.MachinePIN} {
+		first, shared := make(map[string]string), make(map[string]bool) // by folded value
+		for _, e := range entries {
+			value := attendance.Fold(e.user.Identifier(kind))
+			if value == "" || e.hasLeft {
+				continue
+			}
+			if name, seen := first[value]; !seen {
+				first[value] = e.user.Name
+			} else if !sameName(name, e.user.Name) {
+				shared[value] = true
+			}
+		}
+		for i := range entries {
+			e := &entries[i]
+			if value := e.user.Identifier(kind); shared[attendance.Fold(value)] && e.canSpare(kind) {
+				e.drop(attendance.Identifier{Kind: kind, Value: value}, invalid.Shared)
+			}
+		}
+	}
+}

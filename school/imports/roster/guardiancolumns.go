@@ -1,0 +1,283 @@
+package roster
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/attendance/phonenumber"
+	"hadir/school/imports/table"
+)
+
+// This file reads the guardians in a list of pupils. Their cells never decide whether a line is a person, and never
+// refuse it.
+
+// The fields of numbers whose titles name no owner. Mapping.PhoneOwner does.
+const (
+	phoneField     = "phone"
+	telephoneField = "telephone" // counts if the line has no phone
+)
+
+// PupilsOwn is the Mapping.PhoneOwner of numbers that are not to be used.
+const PupilsOwn = "pupil"
+
+// PhoneOwners returns the values of Mapping.PhoneOwner.
+func PhoneOwners() []string { return []string{"parent", "father", "mother", "guardian", PupilsOwn} }
+
+// relations has the order in which guardians take the two places of a pupil.
+var relations = []attendance.Relation{attendance.Father, attendance.Mother, attendance.Parent, attendance.OtherRelation}
+
+// nameFieldOf and phoneFieldOf have the fields about each relation.
+var (
+	nameFieldOf = [...]string{
+		attendance.Parent: "parent_name", attendance.Father: "father_name", attendance.Mother: "mother_name",
+		attendance.OtherRelation: "guardian_name",
+	}
+	phoneFieldOf = [...]string{
+		attendance.Parent: "parent_phone", attendance.Father: "father_phone", attendance.Mother: "mother_phone",
+		attendance.OtherRelation: "guardian_phone",
+	}
+)
+
+// guardianFields has all fields of this file, in the order in which a person chooses among them.
+var guardianFields = func() (all []string) {
+	for _, r := range relations {
+		all = append(all, nameFieldOf[r], phoneFieldOf[r])
+	}
+	return append(all, phoneField, telephoneField)
+}()
+
+func isGuardianField(field string) bool { return slices.Contains(guardianFields, field) }
+
+// titleWord matches a word at the start of a compact title. The name of its group is its meaning.
+var titleWord = regexp.MustCompile(`^(?:` + strings.Join([]string{
+	`(?P<father>ayah|bapak|fathers?)`, `(?P<mother>ibu|mothers?)`, `(?P<parent>orangtua|ortu|parents?)`,
+	`(?P<wali>wali)`, `(?P<guardian>guardians?)`, `(?P<pupil>siswa|murid|santri|pesertadidik|students?|pupils?)`,
+	`(?P<name>nama|name|nm)`, `(?P<number>nomor|nomer|number|no)`, `(?P<chat>whatsapp|wa)`,
+	`(?P<mobile>hp|handphone|ponsel|seluler|mobile|phone|kontak|contact)`,
+	`(?P<landline>telephone|telepon|telpon|telp|tlp)`, `data|lengkap|kandung|aktif|rumah|dan|atau|[12]`,
+}, "|") + `)`)
+
+// titleWords returns the meanings of the words of a title, or nil unless all words are known.
+func titleWords(title string) map[string]bool {
+	has := make(map[string]bool)
+	for rest := compact(title); rest != ""; {
+		m := titleWord.FindStringSubmatch(rest)
+		if m == nil {
+			return nil
+		}
+		has[titleWord.SubexpNames()[slices.Index(m[1:], m[0])+1]] = true
+		rest = rest[len(m[0]):]
+	}
+	return has
+}
+
+// guardianMeaning returns the meaning of a title such as "Data Ayah Nama", "No. WA Wali" or "HP". Lists combine these
+// words freely, so it reads them one by one.
+func guardianMeaning(title string) meaning {
+	if len(title) > maxTitle {
+		return meaning{}
+	}
+	has := titleWords(title)
+	if parts := remark.FindStringSubmatch(clean(title)); has == nil && parts != nil &&
+		!slices.ContainsFunc(strings.Fields(strings.ToLower(parts[2])), isOther) {
+		has = titleWords(parts[1])
+	}
+
+	relation, named := relationIn(has)
+	isPhone := has["chat"] || has["mobile"] || has["landline"] || (has["number"] && named)
+	sure := likely // Of several numbers of one guardian, the one for chats counts.
+	if has["chat"] {
+		sure = certain
+	} else if !has["mobile"] {
+		sure = possible
+	}
+	switch {
+	case isPhone && has["name"]:
+	case isPhone && named:
+		return meaning{phoneFieldOf[relation], sure}
+	case isPhone && !has["pupil"] && sure == possible:
+		return meaning{telephoneField, sure}
+	case isPhone && !has["pupil"]:
+		return meaning{phoneField, sure}
+	case named && (has["name"] || relation != attendance.OtherRelation || has["guardian"]): // "Wali" may be a teacher.
+		return meaning{nameFieldOf[relation], likely}
+	}
+	return meaning{}
+}
+
+// relationIn returns the relation that the words of a title name, and whether they name one.
+func relationIn(has map[string]bool) (attendance.Relation, bool) {
+	switch isOther := has["wali"] || has["guardian"]; {
+	case has["father"] && !has["mother"]:
+		return attendance.Father, true
+	case has["mother"] && !has["father"]:
+		return attendance.Mother, true
+	case isOther && !has["father"] && !has["parent"] && !has["pupil"]: // A wali murid is usually a parent.
+		return attendance.OtherRelation, true
+	default:
+		return attendance.Parent, isOther || has["father"] || has["parent"]
+	}
+}
+
+// askWhose notes the columns of a list that have numbers without an owner. It drops them unless the mapping names one.
+func (p *parser) askWhose(l *list) {
+	var isGuardians bool
+	l.phoneOwner, isGuardians = attendance.ParseRelation(p.PhoneOwner)
+	for _, field := range []string{phoneField, telephoneField} {
+		at, found := l.layout[field]
+		if !found {
+			continue
+		}
+		title, hasNumbers := l.columns[at].title, l.hasValue(field, func(text string) bool { return !isNone(text) })
+		if hasNumbers && !slices.Contains(p.phoneColumns, title) {
+			p.phoneColumns = append(p.phoneColumns, title)
+		}
+		if !isGuardians {
+			delete(l.layout, field)
+		}
+	}
+}
+
+// family has what a line says about each relation.
+type family [len(nameFieldOf)]attendance.Guardian
+
+// readGuardians reads the guardians of a line. owner is that of the numbers without one.
+func (e *entry) readGuardians(c cells, l layout, owner attendance.Relation) {
+	var f family
+	for _, r := range relations {
+		f[r] = attendance.Guardian{
+			Relation: r, Name: e.readGuardianName(nameFieldOf[r], c), Phone: e.readPhone(phoneFieldOf[r], c),
+		}
+	}
+	warned := len(e.warnings)
+	// An invalid number is not replaced by that of another column.
+	for _, field := range []string{phoneField, telephoneField} {
+		if f[owner].Phone == "" && len(e.warnings) == warned {
+			f[owner].Phone = e.readPhone(field, c)
+		}
+	}
+	f.combine(l)
+
+	// Those with a number come first.
+	for _, hasPhone := range []bool{true, false} {
+		for _, r := range relations {
+			if g := f[r]; (g.Phone != "") == hasPhone && (g.Name != "" || hasPhone) {
+				e.guardians = append(e.guardians, g)
+			}
+		}
+	}
+}
+
+// combine joins the columns that are about the same person.
+func (f *family) combine(l layout) {
+	father, mother := &f[attendance.Father], &f[attendance.Mother]
+	parent, other := &f[attendance.Parent], &f[attendance.OtherRelation]
+	move := func(from, to *attendance.Guardian) {
+		if from.Phone == "" || to.Phone == "" || from.Phone == to.Phone {
+			to.Phone = cmp.Or(to.Phone, from.Phone)
+			from.Name, from.Phone = "", ""
+		}
+	}
+
+	// A list may have "Nama Orang Tua" beside "No. WA Wali", or the other way round.
+	for _, pair := range [][2]*attendance.Guardian{{other, parent}, {parent, other}} {
+		from, to := pair[0], pair[1]
+		isPair := !l.has(nameFieldOf[from.Relation], phoneFieldOf[to.Relation], nameFieldOf[attendance.Father])
+		if isPair && to.Name != "" {
+			move(from, to)
+		}
+	}
+	// EMIS repeats the father as the wali.
+	for _, from := range []*attendance.Guardian{parent, other} {
+		for _, to := range []*attendance.Guardian{father, mother} {
+			if from.Name != "" && sameName(from.Name, to.Name) {
+				move(from, to)
+			}
+		}
+	}
+	// The number of either parent stands beside both names.
+	if parent.Name == "" && parent.Phone != "" && father.Phone == "" && mother.Phone == "" {
+		both := father.Name + mother.Name
+		if father.Name != "" && mother.Name != "" {
+			both = father.Name + bothParents + mother.Name
+		}
+		if len(both) <= attendance.MaxName {
+			parent.Name, father.Name, mother.Name = both, "", ""
+		}
+	}
+}
+
+// bothParents stands between the names of a father and a mother who share one guardian's place.
+const bothParents = " / "
+
+// deceased matches what a list has in place of the name of a parent who has died.
+var deceased = regexp.MustCompile(`^(alm|almh|almarhum|almarhumah|(sudah)?meninggal(dunia)?|wafat)$`)
+
+func (e *entry) readGuardianName(field string, c cells) string {
+	name := unwrap(c[field].Text)
+	if name == "" || isNone(name) || deceased.MatchString(compact(name)) {
+		return ""
+	}
+	err := cmp.Or(checkResult(field, c[field]), attendance.CheckText(field, name, attendance.MaxName))
+	if err != nil {
+		e.leaveOut(name, err)
+		return ""
+	}
+	return name
+}
+
+// readPhone returns the number in a cell. Of several it takes the first, with a warning.
+func (e *entry) readPhone(field string, c cells) attendance.PhoneNumber {
+	text := c[field].Text
+	if strings.HasPrefix(text, `="`) {
+		text = unwrap(text)
+	}
+	if text == "" || isNone(text) {
+		return ""
+	}
+	all, err := phonenumber.ParseAll(field, text)
+	if err = cmp.Or(checkResult(field, c[field]), err); err != nil || len(all) == 0 {
+		e.leaveOut(text, err)
+		return ""
+	}
+	for _, other := range all[1:] {
+		e.leaveOut(other.Display(), invalid.New(field, invalid.TwoPhones))
+	}
+	return all[0]
+}
+
+// checkResult returns an error if a cell has a formula without a result, or with an error.
+func checkResult(field string, c table.Cell) error {
+	if c.Kind == table.Formula {
+		return invalid.New(field, invalid.CellError, shorten(c.Text))
+	}
+	return checkFormula(field, c.Text)
+}
+
+// maxSiblings is the number of pupils who may share a number without a warning.
+const maxSiblings = 5
+
+// checkSharedPhones warns of each number that many lines have. Operators fill a required cell with their own.
+func checkSharedPhones(entries []entry) {
+	lines := make(map[attendance.PhoneNumber]int)
+	each := func(f func(*entry, attendance.PhoneNumber)) {
+		for i := range entries {
+			for at, g := range entries[i].guardians {
+				if g.Phone != "" && (at == 0 || g.Phone != entries[i].guardians[0].Phone) {
+					f(&entries[i], g.Phone)
+				}
+			}
+		}
+	}
+	each(func(_ *entry, number attendance.PhoneNumber) { lines[number]++ })
+	each(func(e *entry, number attendance.PhoneNumber) {
+		if n := lines[number]; n > maxSiblings {
+			e.warn(phoneField, invalid.SharedPhone, number.Display(), n)
+			delete(lines, number)
+		}
+	})
+}

@@ -1,0 +1,233 @@
+package roster
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/grade"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/jobs"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/site/admin"
+)
+
+// JobKind is the kind of the jobs of this package.
+const JobKind = "import"
+
+// Importer starts and runs imports for administrators. Its methods may be called concurrently.
+type Importer struct {
+	access.Cluster
+	Jobs admin.Jobs
+	// Hash returns the hash of a password.
+	Hash func(ctx context.Context, password string) (string, error)
+	Log  *slog.Logger
+}
+
+// Options are the choices about an import.
+type Options struct {
+	DryRun bool           `json:"dry_run"`
+	On     attendance.Day // first day in the new groups; 0 for today
+	// DeactivateMissing takes the file for the complete list of its roles. Users whom it lacks leave their groups and
+	// are deactivated, students whom it has are activated, and an empty class means none.
+	DeactivateMissing bool
+	GeneratePasswords bool // for users without one
+	// ReplacePasswords also sets the passwords of users who have one: those of the file, and generated ones except for
+	// administrators.
+	ReplacePasswords bool
+	// KeepFile keeps the file in the result, for Confirm and Recheck. A header that needs a Mapping is then reported in
+	// the result, too.
+	KeepFile bool
+	Mapping  Mapping `json:",omitzero"`
+
+	basic bool // see the package comment
+}
+
+// spec has the parameters of a job.
+type spec struct {
+	Options
+	Secret []byte            // of the generated passwords
+	Began  attendance.Millis // replicated clock before the first run
+	// Previewed is the number of deactivations that a person has seen and confirmed; nil without a preview.
+	Previewed *int `json:",omitempty"`
+}
+
+// Result is the result of a job.
+type Result struct {
+	Report
+
+	// The rest is set only with KeepFile.
+	File     []byte            `json:"file,omitempty"`
+	Mapping  Mapping           `json:"mapping,omitzero"`
+	Examples map[string]string `json:"examples,omitempty"` // the first value of a column, by title
+	Fault    *Note             `json:"fault,omitempty"`    // of a header; the report then has only columns
+}
+
+// ErrUnconfirmed means that an import deactivates more than a fifth of the school, and the caller has not confirmed
+// that.
+var ErrUnconfirmed = problem.InvalidField("confirm", invalid.Missing)
+
+// Start starts an import. Errors of the options and of the file as a whole are returned at once.
+func (m *Importer) Start(ctx context.Context, c *access.Caller, file []byte, o Options) (jobs.Job, error) {
+	if err := o.Mapping.check(); err != nil {
+		why, _ := errors.AsType[invalid.Field](err)
+		return jobs.Job{}, problem.InvalidQuery(why)
+	}
+	if _, err := parse(file, o); err != nil {
+		return jobs.Job{}, err
+	}
+	s := spec{Options: o, Secret: make([]byte, 32)}
+	if _, err := io.ReadFull(m.Rand, s.Secret); err != nil {
+		return jobs.Job{}, fmt.Errorf("cannot read random bytes: %w", err)
+	}
+	return m.start(ctx, c, file, s)
+}
+
+// kept returns the result and the parameters of a dry run with KeepFile.
+func (m *Importer) kept(ctx context.Context, c *access.Caller, dryRun jobs.Job) (result Result, s spec, err error) {
+	if result, err = m.Result(ctx, c, dryRun.ID); err != nil {
+		return result, s, err
+	}
+	if json.Unmarshal(dryRun.Spec, &s) != nil || !s.KeepFile {
+		return result, s, problem.NotFound("The job has no file.")
+	}
+	return result, s, nil
+}
+
+// Recheck starts a dry run with KeepFile again, with another mapping.
+func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Job, how Mapping) (jobs.Job, error) {
+	result, s, err := m.kept(ctx, c, dryRun)
+	if err != nil {
+		return jobs.Job{}, err
+	}
+	s.Mapping = how
+	return m.Start(ctx, c, result.File, s.Options)
+}
+
+// Confirm starts the import that a dry run with KeepFile has checked. A second call returns the same job, unless that
+// has failed. If the dry run deactivates more than a fifth of the school, it returns ErrUnconfirmed unless many is set.
+// The import deactivates that many only if the dry run did.
+func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Job, many bool) (jobs.Job, error) {
+	result, s, err := m.kept(ctx, c, dryRun)
+	if err != nil {
+		return jobs.Job{}, err
+	}
+	if result.Fault != nil {
+		return jobs.Job{}, problem.InvalidField("columns", invalid.Missing)
+	}
+	if result.DeactivatesMany() && !many {
+		return jobs.Job{}, ErrUnconfirmed
+	}
+	for _, job := range m.Recent(ctx) {
+		var other spec
+		if json.Unmarshal(job.Spec, &other) == nil && bytes.Equal(other.Secret, s.Secret) && job.State != jobs.Failed {
+			return job, nil
+		}
+	}
+	s.DryRun, s.KeepFile = false, false
+	s.Previewed = &result.Deactivated
+	return m.start(ctx, c, result.File, s)
+}
+
+func (m *Importer) start(ctx context.Context, c *access.Caller, file []byte, s spec) (jobs.Job, error) {
+	if _, err := c.Read(ctx, s.consistency(), func(tx *access.Scope) error {
+		s.Began = cmp.Or(s.Began, tx.Meta().Clock)
+		switch {
+		case tx.Meta().Level < attendance.PeopleLevel: // an older node could run the job
+			return cluster.ErrUpgrading
+		case tx.Meta().Level < attendance.APILevel && !s.Mapping.isZero(): // Such a node would ignore the mapping.
+			return cluster.ErrUpgrading
+		case s.DeactivateMissing && s.On > m.today(tx): // a deactivation has no date
+			return problem.InvalidQuery(invalid.New("deactivate_missing", invalid.Conflict, "a day in the future"))
+		case s.On < 0:
+			return problem.InvalidQuery(invalid.New("on", invalid.OutOfRange))
+		}
+		return nil
+	}); err != nil {
+		return jobs.Job{}, problem.NotDone("", err)
+	}
+	return admin.StartJob(ctx, m.Jobs, c, JobKind, s, file)
+}
+
+// consistency returns how to read the state. A dry run needs no quorum.
+func (o Options) consistency() cluster.Read {
+	if o.DryRun {
+		return cluster.Read{}
+	}
+	return access.Strong
+}
+
+func (m *Importer) today(tx *access.Scope) attendance.Day {
+	return tx.DayAt(attendance.MillisOf(m.Clock.Now()))
+}
+
+// Recent returns the imports that are kept and can be reached, newest first, without dry runs.
+func (m *Importer) Recent(ctx context.Context) []jobs.Job {
+	all, _ := m.Jobs.List(ctx)
+	return slices.DeleteFunc(all, func(job jobs.Job) bool {
+		var s spec
+		return job.Kind != JobKind || json.Unmarshal(job.Spec, &s) != nil || s.DryRun
+	})
+}
+
+// Result returns the result of an import that is done. An API token gets no passwords of administrators, because they
+// would outlast it.
+func (m *Importer) Result(ctx context.Context, c *access.Caller, id string) (r Result, err error) {
+	body, err := m.Jobs.Result(ctx, id)
+	if err != nil {
+		return r, admin.JobProblem(err)
+	}
+	if err := json.Unmarshal(body, &r); err != nil {
+		return Result{}, err
+	}
+	for i, row := range r.Items {
+		if !c.HasSession() && row.Role == attendance.Admin.String() {
+			r.Items[i].Password = ""
+		}
+	}
+	return r, nil
+}
+
+// Run runs the task of an import. progress is called concurrently, with numbers of rows. After an error, the next run
+// continues.
+func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progress func(done, of int)) (out jobs.Result, err error) {
+	r := m.newRun(c, progress)
+	if err := json.Unmarshal(t.Spec, &r.spec); err != nil {
+		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
+	}
+	file, err := parse(t.File, r.Options)
+	if err != nil {
+		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
+	}
+	if err := r.makePlan(ctx, file.entries); err != nil {
+		return out, err
+	}
+	file.entries = nil
+	result := Result{Report: Report{
+		DryRun: r.DryRun, On: r.On.String(), Rows: len(r.rows), Active: r.active, Items: []Row{},
+		Tables: file.tables, Columns: file.columns, IgnoredColumns: file.ignoredColumns(),
+		IgnoredSheets: file.ignoredSheets, SkippedRows: slices.Concat(file.skipped, r.leavers),
+		Warnings: slices.Concat(file.question(), r.warnings), PhoneColumns: file.phoneColumns,
+	}}
+	if err := r.apply(ctx, &result.Report); err != nil {
+		return out, fmt.Errorf("import stopped early: %w", err)
+	}
+	grade.Sort(result.NewGroups, func(name string) string { return name })
+	m.Log.Info("imported users", "by", c.User.ID, "dry_run", r.DryRun, "rows", result.Rows, "created", result.Created,
+		"updated", result.Updated, "moved", result.Moved, "deactivated", result.Deactivated, "errors", result.Errors)
+	if r.KeepFile {
+		result.File, result.Mapping = t.File, r.Mapping
+		result.Examples, result.Fault = file.examples, file.fault
+	}
+	out.Body, err = json.Marshal(result)
+	return out, err
+}

@@ -1,0 +1,300 @@
+package roster
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/imports/table"
+	"hadir/store"
+)
+
+// matchKinds are the identifiers by which a row is matched with a user, the most reliable first.
+var matchKinds = []attendance.IdentifierKind{
+	attendance.Dapodik, attendance.NISN, attendance.NIS, attendance.NIP, attendance.Login, attendance.Email,
+}
+
+// degrees matches the academic titles around a name, which one list has and another lacks.
+var degrees = regexp.MustCompile(`^((?i:prof|drs|dra|dr|ir|hj|h)\.\s*)+|` +
+	`,\s*(([SMA]|Ph|Dipl)\.\s?\pL|[SM]Pd|Lc\b|Gr\b).*$`)
+
+// nameKey returns the form in which two spellings of a person's name are equal.
+func nameKey(name string) string { return compact(degrees.ReplaceAllString(name, "")) }
+
+func sameName(a, b string) bool { return a == b || nameKey(a) == nameKey(b) }
+
+// sameNumber reports whether a spreadsheet can have turned two numbers into each other. It drops zeros in front and
+// after a decimal point, and separates thousands by dots.
+func sameNumber(a, b string) bool {
+	integer := func(s string) string {
+		if dotted.MatchString(s) {
+			return onlyDigits(s)
+		}
+		if isDigits(s) {
+			return strings.TrimLeft(s, "0")
+		}
+		return s
+	}
+	decimal := func(s string) string {
+		if whole, fraction, _ := strings.Cut(s, "."); isDigits(whole) && isDigits(fraction) {
+			return strings.Trim(s, "0")
+		}
+		return s
+	}
+	return strings.EqualFold(integer(a), integer(b)) || decimal(a) == decimal(b)
+}
+
+// stem returns a text that is equal for numbers that sameNumber accepts, and for few others.
+func stem(value string) string {
+	return strings.Trim(strings.ReplaceAll(attendance.Fold(value), ".", ""), "0")
+}
+
+// holding is an identifier of a stored user: as it is stored, or as a file with the same text is read.
+type holding struct {
+	attendance.Identifier
+	user *attendance.User
+}
+
+// directory has the stored users, also by numbers and names that are only alike.
+type directory struct {
+	users  []attendance.User
+	byStem map[string][]holding
+	byName map[string][]*attendance.User // the first active ones, by nameKey
+}
+
+// maxNamesakes bounds the comparisons for a row.
+const maxNamesakes = 16
+
+func readDirectory(tx *store.ReadTx) (directory, error) {
+	d := directory{byStem: make(map[string][]holding), byName: make(map[string][]*attendance.User)}
+	for id := uint64(1); id < tx.Meta().NextUser; id++ { // Users are never deleted.
+		u, err := tx.User(id)
+		if err != nil {
+			return d, err
+		}
+		d.users = append(d.users, u)
+	}
+	for i := range d.users {
+		u := &d.users[i]
+		for _, id := range readings(*u) {
+			d.byStem[stem(id.Value)] = append(d.byStem[stem(id.Value)], holding{id, u})
+		}
+		if key := nameKey(u.Name); u.Active && len(d.byName[key]) < maxNamesakes {
+			d.byName[key] = append(d.byName[key], u)
+		}
+	}
+	return d, nil
+}
+
+// readings returns the identifiers that match a user: the stored ones, and what those mean in a cell.
+func readings(u attendance.User) []attendance.Identifier {
+	stored, c := u.Identifiers(), make(cells)
+	for _, id := range stored {
+		if id.Kind != attendance.Email && !isDigits(id.Value) {
+			c[id.Kind.String()] = table.Cell{Text: id.Value}
+		}
+	}
+	var e entry
+	e.readIdentifiers(c)
+	return slices.DeleteFunc(append(stored, slices.DeleteFunc(e.user.Identifiers(), u.Has)...),
+		func(id attendance.Identifier) bool { return id.Kind.IsBadge() })
+}
+
+// alike returns the holdings whose value is the same number as that of an identifier, of any kind.
+func (d directory) alike(id attendance.Identifier) (found []holding) {
+	for _, h := range d.byStem[stem(id.Value)] {
+		if sameNumber(h.Value, id.Value) {
+			found = append(found, h)
+		}
+	}
+	return found
+}
+
+// byNameAnd returns the user who has a name, and a number like an identifier, or nil. Of two, it prefers the active
+// one, and then the one with exactly that identifier.
+func (d directory) byNameAnd(name string, id attendance.Identifier) (best *attendance.User) {
+	for _, h := range d.alike(id) {
+		isBetter := best == nil || (h.user.Active && !best.Active) || (h.user.Active == best.Active && h.user.Has(id))
+		if isBetter && h.Kind.SignsIn() == id.Kind.SignsIn() && sameName(h.user.Name, name) {
+			best = h.user
+		}
+	}
+	return best
+}
+
+// identifier returns the identifier of a kind, whose value is "" if the row has none.
+func (e *entry) identifier(kind attendance.IdentifierKind) attendance.Identifier {
+	return attendance.Identifier{Kind: kind, Value: e.user.Identifier(kind)}
+}
+
+// differsFrom reports whether a row and a user have different numbers of one kind.
+func (e *entry) differsFrom(u *attendance.User) bool {
+	return slices.ContainsFunc(matchKinds, func(kind attendance.IdentifierKind) bool {
+		a, b := e.user.Identifier(kind), u.Identifier(kind)
+		return kind != attendance.Email && a != "" && b != "" && !sameNumber(a, b)
+	})
+}
+
+// match returns the user whom a row is about, or the zero value. It leaves out an address that another user has.
+func (p *planner) match(e *entry) (attendance.User, error) {
+	for _, kind := range matchKinds {
+		id := e.identifier(kind)
+		if id.Value == "" {
+			continue
+		}
+		if u := p.stored.byNameAnd(e.user.Name, id); u != nil {
+			return *u, nil
+		}
+		u, err := p.tx.Holder(id)
+		switch {
+		case errors.Is(err, store.ErrNotFound) || (err == nil && !u.Has(id)):
+		case err != nil || p.basic || e.mayRename(u, kind):
+			return u, err
+		case e.canSpare(kind):
+			e.drop(id, invalid.Taken)
+		default:
+			return u, invalid.New(kind.String(), invalid.OtherName, u.Name)
+		}
+	}
+	for _, id := range e.written {
+		if u := p.stored.byNameAnd(e.user.Name, id); u != nil && !id.Kind.IsBadge() && !e.differsFrom(u) {
+			return *u, nil
+		}
+	}
+	return attendance.User{}, nil
+}
+
+// mayRename reports whether a row with another name is still about the user whom one identifier matches. A mistyped
+// number must not hand an account to another person.
+func (e *entry) mayRename(u attendance.User, by attendance.IdentifierKind) bool {
+	isNew := func(id attendance.Identifier) bool { return !sameNumber(u.Identifier(id.Kind), id.Value) }
+	ids := e.user.Identifiers()
+	switch {
+	case by == attendance.Dapodik: // never typed
+		return true
+	case !u.Active || u.Role == attendance.Admin || e.lostNumber():
+		return false
+	case u.Role == attendance.Teacher: // a pupil may have the address of a parent who teaches
+		isTeacher := by == attendance.NIP || e.user.Role == u.Role || e.listRole == u.Role
+		return isTeacher && e.password == "" && !slices.ContainsFunc(ids, isNew)
+	case e.isStaff():
+		return false
+	}
+	return !slices.ContainsFunc(ids, func(id attendance.Identifier) bool {
+		isNumber := id.Kind == attendance.NIS || id.Kind == attendance.NISN || id.Kind == attendance.Dapodik
+		return isNumber && u.Identifier(id.Kind) != "" && isNew(id)
+	})
+}
+
+// isStaff reports whether a row has no role, and may be about a member of the staff.
+func (e *entry) isStaff() bool {
+	return e.user.Role == 0 && (e.listRole == attendance.Teacher || e.needsRole)
+}
+
+// checkNew returns an error if a row that matches no user may still be about one.
+func (d directory) checkNew(e *entry) error {
+	ids := slices.DeleteFunc(e.user.Identifiers(), func(id attendance.Identifier) bool { return id.Kind.IsBadge() })
+	if len(ids) == 0 {
+		if err := e.lostIdentifier(); err != nil {
+			return err
+		}
+		return invalid.New("", invalid.NoIdentifier)
+	}
+	for _, id := range ids {
+		for _, h := range d.alike(id) {
+			hasOtherNISN := h.user.NISN != "" && e.user.NISN != "" && !sameNumber(h.user.NISN, e.user.NISN)
+			if h.Kind == id.Kind && !h.user.Has(id) && !hasOtherNISN {
+				return invalid.New(id.Kind.String(), invalid.Similar, h.user.Name, h.user.Identifier(id.Kind))
+			}
+		}
+	}
+
+	for _, u := range d.byName[nameKey(e.user.Name)] {
+		if e.differsFrom(u) || u.SignInName() == "" {
+			continue
+		}
+		if err := e.lostIdentifier(); err != nil {
+			return err
+		}
+		e.warn(nameField, invalid.Namesake, u.SignInName())
+		break
+	}
+	return nil
+}
+
+// keepStored gives a row the name and the identifiers of its user where the file has only another form of them. So
+// people still sign in with what they know. Leading zeros that the file has regained are a change.
+func (p *planner) keepStored(e *entry, u attendance.User) {
+	if clean(u.Name) == e.user.Name {
+		e.user.Name = u.Name
+	}
+	if e.isNUPTK && u.Login != "" {
+		e.user.Login = u.Login
+	}
+	for _, id := range e.written {
+		if u.Has(id) {
+			e.set(id.Kind, "")
+			e.warnings = slices.DeleteFunc(e.warnings, func(w warning) bool { return w.Name == id.Kind.String() })
+		}
+	}
+	for _, id := range e.user.Identifiers() {
+		stored := u.Identifier(id.Kind)
+		if stored == "" || u.Has(id) || !sameNumber(stored, id.Value) {
+			continue
+		}
+		if len(onlyDigits(id.Value)) <= len(onlyDigits(stored)) || p.isTaken(id, u.ID) {
+			e.set(id.Kind, stored)
+		}
+	}
+	e.warnings = slices.DeleteFunc(e.warnings, func(w warning) bool {
+		return (w.Code == invalid.Dots || w.Code == invalid.Fraction) && (e.user.NIS == "" || e.user.NIS == u.NIS)
+	})
+}
+
+// dropTaken leaves out the identifiers that another user has and a row can spare.
+func (p *planner) dropTaken(e *entry, user uint64) {
+	for _, id := range e.user.Identifiers() {
+		if e.canSpare(id.Kind) && p.isTaken(id, user) {
+			e.drop(id, invalid.Taken)
+		}
+	}
+}
+
+func (p *planner) isTaken(id attendance.Identifier, except uint64) bool {
+	var probe entry
+	probe.user.ID = except
+	probe.set(id.Kind, id.Value)
+	return p.tx.Taken(probe.user) != 0
+}
+
+// claim refuses a row if an earlier one has the same user or one of its identifiers.
+func (p *planner) claim(w *work, row attendance.User) error {
+	keys := func(id attendance.Identifier) []string {
+		if !isDigits(id.Value) {
+			return []string{id.Key()}
+		}
+		return []string{id.Key(), id.Kind.String() + "\n" + strings.TrimLeft(id.Value, "0") + "\n" + compact(row.Name)}
+	}
+	for _, id := range row.Identifiers() {
+		for _, key := range keys(id) {
+			if place, seen := p.keys[key]; seen {
+				return invalid.New(id.Kind.String(), invalid.Twice, place)
+			}
+		}
+	}
+	if place, seen := p.matched[w.old.ID]; seen && w.old.ID != 0 {
+		return invalid.New("name", invalid.Twice, place)
+	}
+
+	place := w.Place()
+	for _, id := range row.Identifiers() {
+		for _, key := range keys(id) {
+			p.keys[key] = place
+		}
+	}
+	p.matched[w.old.ID] = place
+	return nil
+}

@@ -1,0 +1,64 @@
+package roster
+
+import (
+	"regexp"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/imports/table"
+)
+
+// This file finds the lines that rely on the line above them. An empty cell may also mean "keep", so none is filled in.
+
+// ditto matches the words for "as above".
+var ditto = regexp.MustCompile(`(?i)^(s\.?d\.?a|idem|ditto)\.?$`)
+
+// wasMerged reports whether a column looks like merged cells that were saved as text: it has a value only where that
+// changes, and at least every third cell is empty.
+func (l *list) wasMerged(field string) bool {
+	at, found := l.layout[field]
+	if !found {
+		return false
+	}
+	last, empty := "", 0
+	for _, row := range l.Rows {
+		switch text := row.At(l.Columns[at]).Text; text {
+		case last:
+			return false
+		case "":
+			empty++
+		default:
+			last = text
+		}
+	}
+	return 3*empty >= len(l.Rows)
+}
+
+// checkMerged marks the entries of a list, one for each row, that merged cells have left incomplete or repeated.
+func (l *list) checkMerged(entries []entry) {
+	cell := func(row int, field string) table.Cell {
+		if at, found := l.layout[field]; found {
+			return l.Rows[row].At(l.Columns[at])
+		}
+		return table.Cell{}
+	}
+	classes := l.wasMerged(classField) || l.wasMerged(yearClassField)
+	years, roles := l.wasMerged(yearField), l.wasMerged(roleField)
+
+	var roleAbove attendance.Role
+	for i := range entries {
+		e := &entries[i]
+		if i > 0 && cell(i, nameField).Merged && e.wrong == nil {
+			e.wrong = invalid.New(nameField, invalid.Twice, Row{Sheet: e.sheet, Line: entries[i-1].line}.Place())
+		}
+		e.lostClass = classes && e.classCell == ""
+		if years && cell(i, yearField).Text == "" && section.MatchString(e.classCell) {
+			e.classes, e.wrongClass = nil, invalid.New(classField, invalid.NoClassName)
+		}
+		if e.user.Role != 0 {
+			roleAbove = e.user.Role
+		} else if roles && roleAbove > attendance.Student && l.role == 0 && e.user.NIS+e.user.NISN == "" {
+			e.warn(roleField, invalid.Missing)
+		}
+	}
+}

@@ -1,0 +1,108 @@
+package link
+
+import (
+	"cmp"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/register"
+	"hadir/school/reports/recap"
+	"hadir/store"
+)
+
+// Child is what a guardian sees of a pupil. It is valid as long as its scope.
+type Child struct {
+	Name     string
+	Class    string   // "" for a pupil without one
+	Teachers []string // names of those in charge of the class
+
+	Session attendance.DatedSession // the running one, which may be a night that began yesterday
+	Marks   []attendance.Mark       // of its day; none for a pupil without a group
+	// Unsure means that the day would have an absence, but check-ins may be missing, or its message is held back.
+	// Marks then has NotYet instead.
+	Unsure bool
+
+	Days     attendance.Period // from the start of the school year to the end of this month
+	Semester attendance.Period
+	Totals   attendance.Totals // of the semester so far
+
+	person register.Person
+}
+
+// ReadChild returns the child of the caller, who must be a guardian. incomplete means that check-ins may be missing
+// from the state.
+func ReadChild(s *access.Scope, incomplete bool) (c Child, err error) {
+	running, err := register.ReadAttendee(s, s.Viewer.ID, s.Now())
+	if err != nil {
+		return c, err
+	}
+	today := s.Today()
+	c = Child{
+		Name: s.Viewer.Name, Session: running.Session, Marks: running.Verdict(running.Session.Day).Marks,
+		Days:     attendance.Period{Since: today.FirstOfSchoolYear(), Until: today.Month().Until},
+		Semester: recap.Semester(today),
+	}
+	if len(c.Marks) == 1 {
+		c.Marks[0] = running.Mark()
+	}
+	notices, err := s.NoticesOf(s.Viewer.ID, c.Session.Day)
+	if err != nil {
+		return c, err
+	}
+	for i, m := range c.Marks {
+		isUnsure := incomplete || m.Flags&attendance.ClaimPending != 0 || isHeldBack(notices, uint8(i+1))
+		if m.Code == attendance.Absent && isUnsure {
+			c.Marks[i].Code, c.Unsure = attendance.NotYet, true
+		}
+	}
+
+	if c.person, err = register.ReadPerson(s, s.Viewer.ID, c.Days); err != nil {
+		return c, err
+	}
+	for day := c.Semester.Since; day <= today; day++ {
+		c.Totals.Add(c.Verdict(day).Letters())
+	}
+	return c, c.readClass(s)
+}
+
+// isHeldBack reports whether a message about the absence in a session waits, was discarded, or has expired untried.
+func isHeldBack(notices []store.Notice, session uint8) bool {
+	return slices.ContainsFunc(notices, func(n store.Notice) bool {
+		return n.Session == session && n.About == attendance.Absent && !n.Retracts &&
+			(n.State == attendance.NoticeWaiting || n.State == attendance.NoticeDiscarded ||
+				(n.State == attendance.NoticeExpired && n.Tries == 0))
+	})
+}
+
+// Verdict returns the letters of one of the child's Days.
+func (c Child) Verdict(day attendance.Day) attendance.Verdict {
+	if c.Unsure && day == c.Session.Day {
+		return attendance.Verdict{Marks: c.Marks}
+	}
+	return c.person.Verdict(day)
+}
+
+// readClass reads the present class of the child, and its teachers.
+func (c *Child) readClass(s *access.Scope) error {
+	for _, id := range s.GroupsOf(s.Viewer.ID, store.Member) {
+		g, err := s.Group(id)
+		if err != nil {
+			return err
+		}
+		if g.Kind != attendance.Class {
+			continue
+		}
+		c.Class = cmp.Or(c.Class, g.Name)
+		for _, teacher := range s.PeopleOf(id, store.Responsible) {
+			u, err := s.User(teacher)
+			if err != nil {
+				return err
+			}
+			if u.Active && !slices.Contains(c.Teachers, u.Name) {
+				c.Teachers = append(c.Teachers, u.Name)
+			}
+		}
+	}
+	return nil
+}

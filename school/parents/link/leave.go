@@ -1,0 +1,169 @@
+package link
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+// Limits of requests for leave.
+const (
+	MaxDaysAhead = 60 // from today to the first day
+	MaxLeaveDays = 30 // of one request
+
+	maxOpen   = 5  // requests that await a decision
+	maxRecent = 20 // requests in any state about recent and future days
+)
+
+// The problems of a request or a withdrawal.
+var (
+	ErrTooMany = problem.New(problem.Code(attendance.TooMany.String()),
+		fmt.Sprintf("A pupil has at most %d open and %d recent requests from guardians.", maxOpen, maxRecent))
+	ErrDecided = problem.New(problem.CodeNotNow, "A teacher has decided this request.")
+)
+
+// Leave is what a guardian asks for.
+type Leave struct {
+	attendance.Dates
+	Code attendance.Code // Sick or Excused
+	Text string
+}
+
+// FirstDays returns the days on which a leave may begin.
+func FirstDays(today attendance.Day) attendance.Dates {
+	return attendance.Dates{First: today - attendance.NoteDaysBack, Last: today + MaxDaysAhead}
+}
+
+func (l Leave) check(today attendance.Day) error {
+	switch allowed := FirstDays(today); {
+	case l.Code != attendance.Sick && l.Code != attendance.Excused:
+		return invalid.New("code", invalid.Choice, "sick, excused")
+	case !allowed.Days().Has(l.First):
+		return invalid.New("first", invalid.Range, allowed.First, allowed.Last)
+	case l.Last < l.First || l.Days().Len() > MaxLeaveDays:
+		return invalid.New("last", invalid.Range, l.First, l.First+MaxLeaveDays-1)
+	}
+	return attendance.CheckText("text", l.Text, attendance.MaxText)
+}
+
+// RequestLeave sends the request of a guardian to the child's teachers. A repetition has no effect, under the same key
+// or while the same request is open.
+func RequestLeave(ctx context.Context, c *access.Caller, key string, l Leave) error {
+	note := attendance.Note{
+		UserID: c.Child, Dates: l.Dates, Code: l.Code, Text: l.Text, State: attendance.Requested, ByGuardian: true,
+	}
+	put := attendance.PutFact{Content: note}
+	var isRepeated bool
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		// This node refuses a reused key itself, because each refusal of the state machine is an event.
+		first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: put})
+		if errors.Is(err, store.ErrKeyReused) {
+			first, known = attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused}, true
+		} else if err != nil {
+			return err
+		}
+		if isRepeated = known; known {
+			return access.Refusal(first)
+		}
+		if err := l.check(s.Today()); err != nil {
+			return err
+		}
+		isRepeated, err = checkRoom(s, note)
+		return err
+	}); err != nil || isRepeated {
+		return err
+	}
+	_, err := c.Change(ctx, key, put)
+	return err
+}
+
+// checkRoom reports whether a request is open already, or returns ErrTooMany.
+func checkRoom(s *access.Scope, note attendance.Note) (isOpen bool, err error) {
+	recent, err := requestsOf(s, FirstDays(s.Today()).First.Onwards())
+	if err != nil {
+		return false, err
+	}
+	open := 0
+	for _, r := range recent {
+		if r.Note == note {
+			return true, nil
+		}
+		if r.State == attendance.Requested {
+			open++
+		}
+	}
+	if open >= maxOpen || len(recent) >= maxRecent {
+		return false, ErrTooMany
+	}
+	return false, nil
+}
+
+// Withdraw withdraws an open request of the child's guardians. A repetition has no effect.
+func Withdraw(ctx context.Context, c *access.Caller, id uint64) error {
+	var f attendance.Fact
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		f, err = s.Fact(attendance.NoteFact, id)
+		return err
+	}); err != nil && !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+	note, _ := f.Content.(attendance.Note)
+	switch {
+	case note.UserID != c.Child || !note.ByGuardian:
+		return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.UnknownFact})
+	case note.State == attendance.Withdrawn:
+		return nil
+	case note.State != attendance.Requested:
+		return ErrDecided
+	}
+
+	// The key names the version, so that two taps at once are one command.
+	note.State = attendance.Withdrawn
+	_, err := c.Change(ctx, fmt.Sprint("withdraw-", f.Seq), attendance.PutFact{ID: id, Seq: f.Seq, Content: note})
+	return err
+}
+
+// Request is a note that a guardian has requested.
+type Request struct {
+	ID, Seq uint64
+	attendance.Note
+}
+
+// requestsOf returns the requests of the viewer's guardians that have a day of a period, the newest first.
+func requestsOf(s *access.Scope, days attendance.Period) (all []Request, err error) {
+	facts, err := s.FactsAbout(s.Viewer.ID, days)
+	for _, f := range facts {
+		if n, _ := f.Content.(attendance.Note); n.ByGuardian {
+			all = append(all, Request{f.ID, f.Seq, n})
+		}
+	}
+	slices.SortFunc(all, func(a, b Request) int { return cmp.Compare(b.ID, a.ID) })
+	return all, err
+}
+
+// Requests returns the requests of the caller's family that have a day of a period, the newest first. A teacher may
+// have rewritten the text of a note, so a request has its text only while a guardian made the last change.
+func Requests(s *access.Scope, days attendance.Period) ([]Request, error) {
+	all, err := requestsOf(s, days)
+	if err != nil {
+		return nil, err
+	}
+	for i, r := range all {
+		change, err := s.Event(r.Seq)
+		if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
+			return nil, err
+		}
+		if change.Principal.Kind != attendance.GuardianPrincipal || r.State != attendance.Requested {
+			all[i].Text = ""
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,129 @@
+package link
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/fsm"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+// askedDigits is how many of the last digits of a guardian's number open a link.
+const askedDigits = 4
+
+// The problems of a try.
+var (
+	ErrWrongDigits = problem.New(problem.CodeWrongPassword, "These are not the last digits of a guardian's number.")
+	ErrLocked      = problem.New(problem.CodeRateLimited, "The link is locked. A teacher can unlock it.")
+	ErrNoPhone     = problem.New(problem.CodeNotNow, "The school has no number of a guardian.")
+)
+
+// Entrance is what a valid link reveals before a device has opened it.
+type Entrance struct {
+	Pupil     uint64
+	TriesLeft int
+	Closed    error // ErrLocked or ErrNoPhone; nil if a device may try
+
+	link   attendance.Link
+	phones []attendance.PhoneNumber
+}
+
+// Find returns the entrance of the link with a code, or access.ErrNoLink. It changes nothing.
+func Find(ctx context.Context, n *access.Cluster, code string, how cluster.Read) (e Entrance, err error) {
+	ctx, cancel := context.WithTimeout(ctx, n.Budget)
+	defer cancel()
+	_, err = n.Node.Read(ctx, how, func(tx *store.ReadTx) (err error) {
+		today, _ := tx.Params().Zone.Day(attendance.MillisOf(n.Clock.Now()))
+		e, err = readEntrance(tx, code, today)
+		return err
+	})
+	return e, err
+}
+
+func readEntrance(tx *store.ReadTx, code string, today attendance.Day) (e Entrance, err error) {
+	pupil, secret, ok := attendance.ParseLinkCode(code)
+	if !ok {
+		return e, access.ErrNoLink
+	}
+	link, err := fsm.OpenLink(tx, pupil)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return e, err
+	}
+	if !link.HasSecret(secret) {
+		return e, access.ErrNoLink
+	}
+
+	e = Entrance{Pupil: pupil, TriesLeft: attendance.MaxWrongTries - int(link.Wrong), link: link}
+	e.phones, err = phonesOf(tx, pupil)
+	switch {
+	case link.IsLocked(today):
+		e.Closed = ErrLocked
+	case len(e.phones) == 0:
+		e.Closed = ErrNoPhone
+	}
+	return e, err
+}
+
+// Open counts a try with the last digits of a guardian's number, and returns the token for the device if they are
+// right. index is that of the decision, also with ErrWrongDigits. It needs a quorum.
+func Open(ctx context.Context, n *access.Cluster, code, digits string) (token string, index uint64, err error) {
+	e, err := Find(ctx, n, code, access.Strong)
+	if err := cmp.Or(err, e.Closed); err != nil {
+		return "", 0, err
+	}
+	digits = strings.NewReplacer(" ", "", "-", "").Replace(digits)
+	if len(digits) != askedDigits || strings.Trim(digits, "0123456789") != "" {
+		return "", 0, problem.InvalidField("digits", invalid.Digits, askedDigits)
+	}
+
+	try := attendance.Link{UserID: e.Pupil, Change: attendance.LinkMissed, Secret: e.link.Secret}
+	var session attendance.SessionID
+	for _, phone := range e.phones {
+		if strings.HasSuffix(string(phone), digits) {
+			try.Change, session = attendance.LinkOpened, e.link.Session(phone)
+			break
+		}
+	}
+	if index, err = count(ctx, n, try); err != nil {
+		return "", 0, err
+	}
+	if try.Change != attendance.LinkOpened {
+		return "", index, ErrWrongDigits
+	}
+
+	_, err = n.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		secret, err := access.SessionSecret(tx)
+		token = access.GuardianToken(secret, e.Pupil, session)
+		return err
+	})
+	return token, index, err
+}
+
+// count submits a try. Its errors are the same for right and for wrong digits. The key is never the client's, because
+// a repeated key would reveal the result of a try without counting it.
+func count(ctx context.Context, n *access.Cluster, try attendance.Link) (index uint64, err error) {
+	key, err := access.NewKey(n.Rand)
+	if err != nil {
+		return 0, err
+	}
+	result, err := n.Submit(ctx, attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.GuardianPrincipal, ID: try.UserID},
+		Key:       key, Node: n.Node.Name(), Body: attendance.PutFact{Content: try},
+	})
+	switch {
+	case err != nil:
+		return 0, access.Uncertain(err)
+	case result.Outcome.Reason == attendance.TooMany:
+		return 0, ErrLocked
+	case result.Outcome.Status != attendance.DoneStatus:
+		return 0, access.ErrNoLink
+	}
+	return result.Index, nil
+}

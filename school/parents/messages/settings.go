@@ -1,0 +1,101 @@
+// Package messages has what a school sends to guardians, and through which gateway. It does not decide when a message
+// is due.
+//
+// The settings are one sealed item, so the token of the gateway is readable neither in the log nor in a backup.
+package messages
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/export/gateway"
+	"hadir/school/access"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// Settings are the choices of a school about its messages.
+type Settings struct {
+	// Enabled is false while a school only tries its gateway.
+	Enabled bool             `json:"enabled"`
+	Gateway gateway.Endpoint `json:"gateway"`
+	// Pause is the least time between two messages. WhatsApp blocks accounts that send too fast.
+	Pause time.Duration `json:"pause"`
+	// Lateness means that a late arrival is reported, too.
+	Lateness bool     `json:"lateness"`
+	Language Language `json:"language"`
+	Texts    Texts    `json:"texts"`
+}
+
+// The default and the maximum of Settings.Pause. A retraction is due within a minute, also after a pause.
+const (
+	DefaultPause = 5 * time.Second
+	MaxPause     = 30 * time.Second
+)
+
+// Item returns the item of the settings. Their zero value sends nothing.
+func Item(keys items.Keys) items.Of[Settings] { return items.Secret[Settings]("gateway", keys) }
+
+// Read returns the settings, or the defaults. It may return items.ErrSealed, with the defaults.
+func Read(tx *store.ReadTx, keys items.Keys) (Settings, error) {
+	s, version, err := Item(keys).Get(tx)
+	if version == 0 || err != nil {
+		return Settings{Pause: DefaultPause, Language: Indonesian}, err
+	}
+	return s, nil
+}
+
+// IsSet reports whether the school has entered a gateway.
+func (s Settings) IsSet() bool { return s.Gateway.URL != "" }
+
+func (s Settings) check() error {
+	switch {
+	case s.Pause < 0 || s.Pause > MaxPause:
+		return invalid.New("pause_seconds", invalid.Range, 0, MaxPause.Seconds())
+	case phrases[s.Language] == nil:
+		return invalid.New("language", invalid.Choice, "id, en")
+	}
+	return cmp.Or(s.Gateway.Check(), s.Texts.check())
+}
+
+// Set stores the settings. An empty token keeps the stored one, unless it would go to another server.
+func Set(ctx context.Context, c *access.Caller, key string, keys items.Keys, next Settings) error {
+	if next.Gateway.Token == "" {
+		old, _, err := Item(keys).Read(ctx, items.For(c))
+		if err != nil && !errors.Is(err, items.ErrSealed) {
+			return err
+		}
+		if old.Gateway.Origin() == next.Gateway.Origin() {
+			next.Gateway.Token = old.Gateway.Token
+		}
+	}
+	next.Texts = next.Texts.withoutDefaults()
+	if err := next.check(); err != nil {
+		return err
+	}
+	put, err := Item(keys).Put(next)
+	if err != nil {
+		return err
+	}
+	_, err = c.Change(ctx, key, put)
+	return err
+}
+
+// Remove deletes the settings with the token.
+func Remove(ctx context.Context, c *access.Caller, key string, keys items.Keys) error {
+	_, err := c.Change(ctx, key, Item(keys).Delete())
+	return err
+}
+
+// lines returns a text with the line ends of a message, and without surrounding spaces.
+func lines(text string) string { return strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n")) }
+
+// checkLines is attendance.CheckText for a text of several lines.
+func checkLines(field, text string, maxBytes int) error {
+	return attendance.CheckText(field, strings.ReplaceAll(text, "\n", " "), maxBytes)
+}

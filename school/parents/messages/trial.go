@@ -1,0 +1,47 @@
+package messages
+
+import (
+	"context"
+	"errors"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/export/gateway"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/site/backups"
+	"hadir/school/site/items"
+)
+
+var errNoGateway = problem.New(problem.CodeNotNow, "No gateway is set.")
+
+// Try sends a trial message from this node, also while messages are switched off. failure is nil if the gateway has
+// taken it. A repeated request sends it again, under the same id.
+func Try(
+	ctx context.Context, c *access.Caller, key string, keys items.Keys, to attendance.PhoneNumber,
+) (failure *gateway.Error, err error) {
+	var s Settings
+	var school string
+	if _, err := c.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
+		if err := backups.RefuseCopy(tx.ReadTx); err != nil {
+			return err
+		}
+		school = tx.Params().School
+		s, err = Read(tx.ReadTx, keys)
+		return err
+	}); err != nil && !errors.Is(err, items.ErrSealed) {
+		return nil, err
+	}
+	if !s.IsSet() {
+		return nil, errNoGateway
+	}
+	trial := attendance.Audit{Action: "gateway.trial", Subject: s.Gateway.Origin()}
+	if _, err := c.AuditChange(ctx, key, trial); err != nil {
+		return nil, err
+	}
+	err = s.Gateway.Send(ctx, gateway.Message{ID: "trial-" + key, Phone: string(to), Text: s.Trial(school)})
+	if failure, ok := errors.AsType[*gateway.Error](err); ok {
+		return failure, nil
+	}
+	return nil, err
+}

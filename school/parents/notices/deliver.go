@@ -1,0 +1,196 @@
+package notices
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"time"
+
+	"hadir/attendance"
+	"hadir/export/gateway"
+	"hadir/internal/clock"
+	"hadir/school/parents/messages"
+	"hadir/store"
+)
+
+const (
+	// maxUnsure is the number of lost responses after which a message waits for a person. Each may have been a message
+	// on the phone.
+	maxUnsure  = 3
+	maxBackoff = 30 * time.Second
+	// stopTimeout is how long a running attempt may continue when the node stops.
+	stopTimeout = time.Second
+)
+
+// backoff returns the pause after so many failures: as for jobs 1 s, 2 s, 4 s and so on, but without a last try.
+func backoff(failures int) time.Duration {
+	return min(time.Second<<min(max(failures-1, 0), 10), maxBackoff)
+}
+
+// attempt is a claim, and what has become of it.
+type attempt struct {
+	claim  uint64 // seq
+	result store.Notice
+}
+
+// deliver claims a notice, makes one attempt unless its reason has ended, and records the result.
+func (s *Sender) deliver(running context.Context, n store.Notice) error {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(running))
+	defer cancel()
+	defer context.AfterFunc(running, func() {
+		_ = clock.Sleep(ctx, s.cfg.Clock, stopTimeout, nil) // the attempt may end first
+		cancel()
+	})()
+
+	claim := n
+	claim.State = attendance.NoticeSending
+	result, err := put(ctx, &s.cfg.Cluster, claim)
+	if err != nil || isRefused(result) {
+		s.shift.dirty[n.UserID] = true
+		return err
+	}
+	claim.Seq = result.Outcome.Seq
+	s.unrecorded = &attempt{claim.Seq, n}
+
+	message, err := s.compose(ctx, claim)
+	if err != nil {
+		return err
+	}
+	if term, leads := s.leads(); message.Text != "" && leads && term == s.shift.term {
+		failure := s.send(ctx, n, message)
+		s.unrecorded.result = afterAttempt(n, failure)
+	}
+	return s.record(ctx)
+}
+
+// compose judges the letter again. It returns the message of a claim, or none if that would be wrong now.
+func (s *Sender) compose(ctx context.Context, claim store.Notice) (m gateway.Message, err error) {
+	err = readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) error {
+		v := s.view(tx)
+		p, err := v.plan(claim.UserID, claim.Day)
+		if err != nil {
+			return err
+		}
+		mark := p.mark(claim.Session)
+		isCurrent := p.find(claim.NoticeKey).Seq == claim.Seq && mark.Code == claim.Code &&
+			tx.ItemVersion(messages.Item(s.cfg.Keys).Name()) == s.shift.version
+		if !isCurrent || !p.callsFor(claim.NoticeKey) || v.now >= p.expires(claim.NoticeKey) {
+			return nil
+		}
+
+		class, err := className(tx, claim.GroupID)
+		if err != nil {
+			return err
+		}
+		c := messages.Case{
+			Name: p.user.Name, Class: class, School: tx.Params().School, Day: claim.Day, Mark: mark,
+			Zone: p.facts.Zone, Now: v.now,
+		}
+		if len(p.hours) > 1 || claim.Session > 1 {
+			c.Session = claim.Session
+		}
+		m = gateway.Message{ID: messageID(claim.NoticeKey), Phone: string(claim.Phone)}
+		m.Text = text(v.settings, claim.NoticeKey, c)
+		return nil
+	})
+	return m, err
+}
+
+// className returns the name of a group; "" if it was deleted without a history.
+func className(tx *store.ReadTx, id uint64) (string, error) {
+	g, err := tx.AnyGroup(id)
+	if errors.Is(err, store.ErrNotFound) {
+		return "", nil
+	}
+	return g.Name, err
+}
+
+func text(settings messages.Settings, key attendance.NoticeKey, c messages.Case) string {
+	switch {
+	case key.Retracts:
+		return settings.Retraction(c)
+	case key.About == attendance.Late:
+		return settings.LateArrival(c)
+	}
+	return settings.Absence(c)
+}
+
+// messageID depends only on the key. The id of a notice would be used again after a restore, for another message.
+func messageID(k attendance.NoticeKey) string {
+	key := fmt.Appendf(nil, "%d %d %d %d %t %s", k.UserID, k.Day, k.Session, k.About, k.Retracts, k.Phone)
+	sum := sha256.Sum256(key)
+	return fmt.Sprintf("hadir-%x", sum[:12])
+}
+
+// send makes the attempt, and sets the time of the next one. It returns nil for a success.
+func (s *Sender) send(ctx context.Context, n store.Notice, m gateway.Message) *gateway.Error {
+	sh := s.shift
+	err := s.cfg.Send(ctx, sh.settings.Gateway, m)
+	failure, isClassified := errors.AsType[*gateway.Error](err)
+	if err != nil && !isClassified {
+		failure = &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.Other}
+	}
+
+	pause := sh.settings.Pause
+	if failure == nil || errors.Is(failure, gateway.ErrRefused) {
+		sh.failures = 0
+	} else {
+		sh.failures++
+		pause = max(pause, backoff(sh.failures), failure.RetryAfter)
+	}
+	sh.notBefore = s.cfg.Clock.Now().Add(pause)
+	if failure != nil && sh.failures <= 1 {
+		s.cfg.Log.Warn("cannot send a notice", "notice", n.ID, "error", failure.Class, "fault", failure.Fault,
+			"status", failure.Status)
+	}
+	return failure
+}
+
+// afterAttempt returns a notice with the result of an attempt; failure is nil for a success.
+func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
+	if failure == nil {
+		n.State, n.Fault = attendance.NoticeSent, ""
+		return n
+	}
+	n.State, n.Fault = attendance.NoticeWaiting, string(failure.Fault)
+	n.Tries++
+	isUnsure := errors.Is(failure, gateway.ErrUnknown)
+	if isUnsure {
+		n.Unsure++
+	}
+	if errors.Is(failure, gateway.ErrRefused) || (isUnsure && n.Unsure >= maxUnsure) {
+		n.State = attendance.NoticeFailed
+	}
+	return n
+}
+
+// record stores the result of the last attempt, also through another leader. A success counts even after the lease.
+func (s *Sender) record(ctx context.Context) error {
+	for s.unrecorded != nil {
+		last := s.unrecorded
+		var stored store.Notice
+		err := readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) (err error) {
+			stored, err = tx.Notice(last.result.ID)
+			return err
+		})
+		if err != nil && !errors.Is(err, store.ErrNotFound) { // the pupil may have been erased
+			return err
+		}
+
+		next := last.result
+		next.Seq = stored.Seq
+		isLateSuccess := next.State == attendance.NoticeSent && stored.State != attendance.NoticeSent
+		if stored.NoticeKey == next.NoticeKey && (stored.Seq == last.claim || isLateSuccess) {
+			result, err := put(ctx, &s.cfg.Cluster, next)
+			if err != nil {
+				return err
+			}
+			if result.Outcome.Reason == attendance.FactChanged {
+				continue
+			}
+		}
+		s.unrecorded = nil
+	}
+	return nil
+}

@@ -1,0 +1,270 @@
+package notices
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/guardians"
+	"hadir/school/input"
+	"hadir/school/parents/messages"
+	"hadir/school/problem"
+	"hadir/school/site/backups"
+	"hadir/store"
+)
+
+// State is the state of a notice for people: the name of an attendance.NoticeState, or Held.
+type State string
+
+// Held is the state of a waiting notice that has a hold.
+const Held State = "held"
+
+// States returns all states.
+func States() []State {
+	return []State{Held, "failed", "waiting", "sending", "sent", "withdrawn", "discarded", "expired"}
+}
+
+// Item is a notice with what people need to know about it.
+type Item struct {
+	store.Notice
+	Shown                  State
+	Holds                  []Hold
+	Pupil, Class, Guardian string // names; Guardian is empty if the number has been changed since
+}
+
+// asOf returns a notice that has expired as such, also if no sender has stored that.
+func asOf(n store.Notice, now attendance.Millis) store.Notice {
+	if n.State.IsOpen() && now >= n.Expires {
+		n.State = attendance.NoticeExpired
+	}
+	return n
+}
+
+// isCurrent reports whether a notice is the business of the present front desk.
+func isCurrent(s *access.Scope, n store.Notice) bool {
+	now := s.Now()
+	return n.Day == s.Today() || n.At >= s.Params().Zone.Start(s.Today()) ||
+		(now < n.Expires && (!n.Retracts || n.State.IsOpen()))
+}
+
+var errNotCurrent = problem.Forbidden("The front desk sees the messages of today only.")
+
+// Filter selects notices. Its zero value selects the current ones: those of today and of a running night, those that
+// have changed today, and the open ones.
+type Filter struct {
+	Days            attendance.Period
+	UserID, GroupID uint64
+	Type            string
+	State           State
+}
+
+// FilterParams returns the parameters that ReadFilter reads.
+func FilterParams() []string {
+	return []string{"date", "from", "to", "user_id", "group_id", "type", "state"}
+}
+
+// ReadFilter reads the filters of a list.
+func ReadFilter(q *input.Query) Filter {
+	f := Filter{UserID: q.ID("user_id"), GroupID: q.ID("group_id"), Type: q.Text("type"), State: State(q.Text("state"))}
+	if q.Has("date") || q.Has("from") || q.Has("to") {
+		f.Days = q.Dates(attendance.Dates{Last: attendance.Forever}).Days()
+	}
+	if !slices.Contains([]string{"", "absent", "late", "retraction"}, f.Type) {
+		q.Wrong("type", invalid.Choice, "absent, late, retraction")
+	}
+	if f.State != "" && !slices.Contains(States(), f.State) {
+		q.Wrong("state", invalid.Choice, "held, failed, waiting, sending, sent, withdrawn, discarded, expired")
+	}
+	return f
+}
+
+// List returns the notices that a filter selects by id, without names. The report is from [Sender.LeadersReport].
+func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
+	isDated, days := f.Days != attendance.Period{}, f.Days
+	if !isDated {
+		days = window(s.Today()).Widen(1)
+	}
+	seesAll := s.Everyone()
+	if isDated && !seesAll && days.Within(window(s.Today())).IsEmpty() {
+		return nil, errNotCurrent
+	}
+	stored, err := s.Notices(days)
+	holdsOf := report.holder()
+	for _, n := range stored {
+		item := Item{Notice: asOf(n, s.Now())}
+		item.Shown, item.Holds = State(item.State.String()), holdsOf(item.Notice)
+		if len(item.Holds) > 0 {
+			item.Shown = Held
+		}
+		if f.selects(item) && ((isDated && seesAll) || isCurrent(s, n)) {
+			items = append(items, item)
+		}
+	}
+	slices.SortFunc(items, func(a, b Item) int { return cmp.Compare(a.ID, b.ID) })
+	return items, err
+}
+
+func (f Filter) selects(item Item) bool {
+	return cmp.Or(f.UserID, item.UserID) == item.UserID && cmp.Or(f.GroupID, item.GroupID) == item.GroupID &&
+		cmp.Or(f.Type, item.Type()) == item.Type() && cmp.Or(f.State, item.Shown) == item.Shown
+}
+
+// AddNames sets the names in items.
+func AddNames(tx *store.ReadTx, items []Item) error {
+	for i := range items {
+		item := &items[i]
+		pupil, errPupil := tx.User(item.UserID)
+		class, errClass := className(tx, item.GroupID)
+		all, err := guardians.Of(tx, item.UserID)
+		if err := errors.Join(errPupil, errClass, err); err != nil {
+			return err
+		}
+		item.Pupil, item.Class = pupil.Name, class
+		if j := slices.IndexFunc(all, func(g attendance.Guardian) bool { return g.Phone == item.Phone }); j >= 0 {
+			item.Guardian = all[j].Name
+		}
+	}
+	return nil
+}
+
+// IsAbsentAgain reports whether a notice is the sent retraction of an absence, and the letter has returned to A.
+func IsAbsentAgain(s *access.Scope, n store.Notice) (bool, error) {
+	if !n.Retracts || n.About != attendance.Absent || n.State != attendance.NoticeSent {
+		return false, nil
+	}
+	l, err := newView(s.ReadTx, messages.Settings{}, s.Now()).letters(n.UserID, n.Day)
+	return l.mark(n.Session).Code == attendance.Absent, err
+}
+
+// GatewayFault returns the fault that keeps messages waiting; "" if the gateway has taken one since.
+func GatewayFault(items []Item) (fault string) {
+	var latest attendance.Millis
+	for _, item := range items {
+		isRetried := item.Fault != "" && item.State.IsOpen() && item.State != attendance.NoticeFailed
+		if (isRetried || item.State == attendance.NoticeSent) && item.At >= latest {
+			latest, fault = item.At, item.Fault
+		}
+	}
+	return fault
+}
+
+// HasPhone reports whether a message about a pupil can reach a guardian.
+func HasPhone(tx *store.ReadTx, pupil uint64) (bool, error) {
+	phones, err := phonesOf(tx, pupil)
+	return len(phones) > 0, err
+}
+
+// MaxIDs bounds the notices of one decision.
+const MaxIDs = 5_000
+
+// Decision is what a person does with notices.
+type Decision struct {
+	IDs     []uint64
+	Discard bool // false sends them despite their hold, or retries them after a failure
+}
+
+// ReadDecision reads the ids of a decision.
+func ReadDecision(in *input.Body, discard bool) (Decision, error) {
+	ids, _ := in.IDs("ids", MaxIDs)
+	in.Require("ids", len(ids) > 0 || in.IsWrong("ids"))
+	return Decision{ids, discard}, in.Done()
+}
+
+// apply returns a notice after the decision.
+func (d Decision) apply(n store.Notice) store.Notice {
+	switch {
+	case n.State != attendance.NoticeWaiting && n.State != attendance.NoticeFailed:
+	case d.Discard:
+		n.State = attendance.NoticeDiscarded
+	case n.State == attendance.NoticeFailed:
+		n.State, n.Fault = attendance.NoticeWaiting, "" // it may be held again
+	case canBeHeld(n.Notice):
+		n.Released = true
+	}
+	return n
+}
+
+// maxRounds bounds the attempts to change notices that the sender changes at the same time.
+const maxRounds = 3
+
+// Decide records a decision in the audit trail, and returns the number of notices that it has changed. The others were
+// sent or settled meanwhile. A repetition under the same key completes the first request, and changes nothing else.
+func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (changed int, err error) {
+	if _, err := d.pending(ctx, c, 0); err != nil {
+		return 0, err
+	}
+	note := attendance.Audit{Action: "notices.released", Subject: fmt.Sprint(len(d.IDs))}
+	if d.Discard {
+		note.Action = "notices.discarded"
+	}
+	note.Note = input.Shorten(fmt.Sprint(d.IDs), attendance.MaxNote/2)
+	recorded, err := c.AuditChange(ctx, key, note)
+	if err != nil {
+		return 0, err
+	}
+
+	var unchangedSince uint64
+	if recorded.Outcome.Replayed {
+		unchangedSince = recorded.Outcome.Seq
+	}
+	for range maxRounds {
+		pending, err := d.pending(ctx, c, unchangedSince)
+		if err != nil {
+			return changed, problem.NotDone(key, err)
+		}
+		var mu sync.Mutex
+		d.IDs = nil // of the next round
+		stored, err := putAll(pending, func(n store.Notice) (cluster.Result, error) {
+			result, err := c.Step(ctx, n.Put())
+			if result.Outcome.Reason != attendance.FactChanged {
+				return result, err
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			d.IDs = append(d.IDs, n.ID)
+			return result, nil
+		})
+		changed += stored
+		if err != nil {
+			return changed, problem.NotDone(key, err)
+		}
+		if len(d.IDs) == 0 {
+			break
+		}
+	}
+	return changed, nil
+}
+
+// pending returns the notices that the decision changes, as it leaves them. With a seq it skips those changed since.
+func (d Decision) pending(ctx context.Context, c *access.Caller, seq uint64) (pending []store.Notice, err error) {
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		pending = nil
+		if !d.Discard {
+			if err := backups.RefuseCopy(s.ReadTx); err != nil {
+				return err
+			}
+		}
+		for _, id := range d.IDs {
+			n, err := s.Notice(id)
+			if err != nil {
+				return err
+			}
+			if !s.Everyone() && !isCurrent(s, n) {
+				return errNotCurrent
+			}
+			n = asOf(n, s.Now())
+			if next := d.apply(n); next != n && (seq == 0 || n.Seq < seq) {
+				pending = append(pending, next)
+			}
+		}
+		return nil
+	})
+	return pending, err
+}

@@ -1,0 +1,305 @@
+package notices
+
+import (
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/school/incomplete"
+	"hadir/school/site/backups"
+	"hadir/school/site/items"
+)
+
+// TestHoldEndsWithItsReason has pupil 1 of class 1 and pupil 11 of class 2 absent.
+func TestHoldEndsWithItsReason(t *testing.T) {
+	queue := func(r incomplete.Reasons) func(*school) func() {
+		return func(s *school) func() {
+			s.reasons = r
+			return func() { s.reasons = 0 }
+		}
+	}
+	review := func(b attendance.CheckIn) func(*school) func() {
+		return func(s *school) func() {
+			b.UserID, b.Kind, b.Offline, b.ClientTime = 1, attendance.In, true, s.at("06:55")
+			claim := s.do(b)
+			return func() { s.do(attendance.Resolve{Seq: claim.Seq, Note: "was at home"}) }
+		}
+	}
+	for _, c := range []struct {
+		hold     string
+		oneClass bool
+		begin    func(*school) (end func())
+	}{
+		{"queued", false, queue(incomplete.Queued)},
+		{"set_aside", false, queue(incomplete.SetAside)},
+		{"no_leader", false, queue(incomplete.Behind)},
+		{"undecided", true, review(attendance.CheckIn{})},
+		{"node_away n2", false, func(s *school) func() {
+			s.nodes[1].isDown = true
+			return s.nodes[1].restart
+		}},
+		{"gate_silent Lab", true, func(s *school) func() {
+			gate := s.addGate("Lab", attendance.KioskScope, 1)
+			return func() { s.gates[gate] = 1 }
+		}},
+		{"gate_silent Lobby", false, func(s *school) func() {
+			gate := s.addGate("Lobby", attendance.MachineScope)
+			return func() { s.do(attendance.RevokeToken{TokenID: gate}) }
+		}},
+		{"bundle Lobby", false, func(s *school) func() {
+			gate := s.addGate("Lobby", attendance.MachineScope)
+			s.gates[gate] = 0
+			lines := []attendance.MachineLine{{PIN: "1", Wall: 946_710_000_000, Kind: attendance.In}} // of 2000
+			_, err := s.apply(attendance.Command{
+				Principal: attendance.Principal{Kind: attendance.DevicePrincipal, ID: gate}, Node: "n1",
+				Body: attendance.Upload{Lines: lines},
+			})
+			s.must(err)
+			return func() { s.do(attendance.DecideLines{MachineID: gate, Lines: lines}) }
+		}},
+		{"class_missing", true, func(s *school) func() {
+			for _, pupil := range []uint64{2, 3} { // they get no message themselves
+				s.enter(attendance.Note{
+					UserID: pupil, Dates: attendance.Dates{First: s.monday, Last: s.monday}, Code: attendance.Sick,
+					State: attendance.Requested, ByGuardian: true,
+				})
+			}
+			s.correct(2, attendance.Absent)
+			third := s.correct(3, attendance.Absent)
+			return func() { s.remove(attendance.CorrectionFact, third) }
+		}},
+	} {
+		t.Run(c.hold, func(t *testing.T) {
+			s := newSchool(t)
+			s.arrive(allBut(1, 11)...)
+			s.jump("07:58")
+			end := c.begin(s)
+			s.runUntil("08:03")
+			if c.oneClass {
+				s.wantStates("1 absent "+c.hold, "11 absent sent")
+				s.wantTaken("p11 absent")
+			} else {
+				s.wantStates("1 absent "+c.hold, "11 absent "+c.hold)
+			}
+
+			end()
+			s.runFor(20 * time.Second)
+			s.wantTaken()
+			s.runUntil("08:05")
+			s.wantStates("1 absent sent", "11 absent sent")
+		})
+	}
+}
+
+// The kiosk has the cards of two pupils, so no class lacks a fifth. Node 2 hears it, with a clock that is fast.
+func TestKioskThatDrainsAfterTheCutOffCausesNoWrongMessage(t *testing.T) {
+	s := newSchool(t)
+	n2 := s.nodes[1]
+	n2.ahead = 3 * time.Hour
+	s.jump("06:40")
+	kiosk := s.addGate("Gate", attendance.KioskScope)
+	s.morning(1, 2, 11)
+	s.runUntil("08:02")
+	s.wantStates("1 absent gate_silent Gate", "2 absent gate_silent Gate", "11 absent gate_silent Gate")
+
+	s.gates[kiosk] = 1
+	for _, pupil := range []uint64{1, 11} {
+		for range 4 {
+			n2.devices.Note(kiosk, attendance.MillisOf(n2.Now()))
+			n2.devices.NoteBacklog(kiosk, attendance.MillisOf(n2.Now()))
+			s.runFor(15 * time.Second)
+		}
+		s.deliver(s.at("06:55"), pupil)
+	}
+	s.wantTaken()
+	s.runUntil("08:06")
+	s.wantTaken("p2 absent")
+}
+
+func TestGateMustBeHeardAfterTheCutOff(t *testing.T) {
+	s := newSchool(t)
+	s.jump("07:50")
+	s.gates[s.addGate("Gate", attendance.KioskScope)] = 1
+	s.deliver(s.at("06:50"), allBut(1)...)
+	s.runFor(9*time.Minute + 50*time.Second)
+	clear(s.gates)
+	s.runUntil("08:01")
+	s.wantStates("1 absent waiting")
+	s.runUntil("08:03")
+	s.wantStates("1 absent gate_silent Gate")
+}
+
+func TestGateThatReturnsForOneRequestIsNotTrusted(t *testing.T) {
+	s := newSchool(t)
+	kiosk := s.addGate("Gate", attendance.KioskScope)
+	s.morning(1)
+	s.nodes[0].devices.Note(kiosk, s.now())
+	s.runUntil("08:01")
+	s.wantStates("1 absent gate_draining Gate")
+}
+
+func TestGateCountsForTwoSchoolDays(t *testing.T) {
+	const day = 24 * time.Hour
+	for before, want := range map[time.Duration]string{
+		3 * day: "gate_silent Gate", // since Friday
+		4 * day: "gate_silent Gate",
+		5 * day: "sent",
+	} {
+		s := newSchool(t)
+		s.clock.Advance(-before)
+		s.addGate("Gate", attendance.KioskScope)
+		s.morning(1)
+		s.runUntil("08:01")
+		s.wantStates("1 absent " + want)
+	}
+}
+
+func TestRestoreHoldsTheSessionsThatHadOpened(t *testing.T) {
+	for clock, want := range map[string]string{"03:00": "sent", "06:30": "restored"} {
+		s := newSchool(t)
+		s.clock.Advance(-3 * 24 * time.Hour) // the event has the time of the backup
+		at := s.at(clock).Time().UTC().Format(time.RFC3339)
+		s.do(attendance.Audit{Action: "cluster.restored", Note: "new epoch 2; at " + at + " by root"})
+		s.morning(1)
+		s.runUntil("08:01")
+		s.wantStates("1 absent " + want)
+	}
+}
+
+func (s *school) confirmCopy() {
+	put, err := items.Plain[bool](backups.ConfirmedItem).Put(true)
+	s.must(err)
+	s.do(put)
+}
+
+func TestCopySendsNothingAndItsConfirmationHoldsWhatMayBeOutdated(t *testing.T) {
+	for confirmedAt, want := range map[string]string{"08:20": "restored", "15:00": "expired"} {
+		s := newSchool(t)
+		s.morning(3)
+		s.runUntil("08:01")
+		s.wantTaken("p3 absent")
+
+		// The backup has a released message, and the reason for a retraction.
+		s.reasons = incomplete.Queued
+		s.correct(1, attendance.Absent)
+		s.runUntil("08:02")
+		s.decide(Decision{})
+		s.correct(3, attendance.Present)
+		s.must(s.state.Update(backups.MarkCopy))
+		s.reasons = 0
+		s.elect(1)
+		s.runUntil("08:10")
+		s.wantTaken()
+		s.wantStates("1 absent off", "3 absent sent")
+
+		s.jump(confirmedAt)
+		s.confirmCopy()
+		s.runFor(10 * time.Minute)
+		s.wantTaken("p3 is recorded as present")
+		s.wantStates("1 absent "+want, "3 absent sent", "3 retraction sent")
+	}
+}
+
+func TestCopyThatIsConfirmedBeforeSchoolSendsAsUsual(t *testing.T) {
+	s := newSchool(t)
+	s.must(s.state.Update(backups.MarkCopy))
+	s.jump("03:00")
+	s.runUntil("03:01")
+	s.confirmCopy()
+	s.morning(1)
+	s.runUntil("08:01")
+	s.wantTaken("p1 absent")
+}
+
+func TestReleaseCoversOnlyWhatWasHeldAndTheLetterIsJudgedAgain(t *testing.T) {
+	s := newSchool(t)
+	s.reasons = incomplete.Queued
+	s.morning(1, 2)
+	s.runUntil("08:01")
+	s.decide(Decision{})
+	s.arrive(1)
+	s.correct(11, attendance.Absent)
+	s.runUntil("08:03")
+	s.wantTaken("p2 absent")
+	s.wantStates("1 absent withdrawn", "2 absent sent", "11 absent queued")
+
+	s.decide(Decision{Discard: true})
+	s.reasons = 0
+	s.runUntil("08:05")
+	s.wantTaken()
+	s.wantStates("1 absent withdrawn", "2 absent sent", "11 absent discarded")
+}
+
+func TestMachineIsCaughtUpOnlyAfterItsNextUploadWasDue(t *testing.T) {
+	s := newSchool(t)
+	s.jump("07:57") // a short silence counts, too
+	machine := s.addGate("Lobby", attendance.MachineScope)
+	s.morning(1, 2)
+	s.gates[machine] = 1
+	for range 3 {
+		s.runFor(70 * time.Second)
+		s.nodes[1].devices.NoteBacklog(machine, s.now())
+	}
+	s.wantStates("1 absent gate_draining Lobby", "2 absent gate_draining Lobby")
+	s.deliver(s.at("06:55"), 1)
+	s.runUntil("08:06")
+	s.wantTaken("p2 absent")
+}
+
+func TestKioskThatIsSwitchedOffAfterTheCutOffHoldsNothing(t *testing.T) {
+	for hasBacklog, want := range map[bool]string{false: "sent", true: "gate_silent Gate"} {
+		s := newSchool(t)
+		kiosk := s.addGate("Gate", attendance.KioskScope)
+		s.gates[kiosk], s.reasons = 1, incomplete.Queued
+		s.morning(1)
+		s.runUntil("08:01")
+		if hasBacklog {
+			s.nodes[1].devices.NoteBacklog(kiosk, s.now())
+		}
+		clear(s.gates)
+		s.runUntil("08:04")
+		s.reasons = 0
+		s.runUntil("08:05")
+		s.wantStates("1 absent " + want)
+	}
+}
+
+func TestReaderIsSilentOnlyIfItHasMissedTheWholeSession(t *testing.T) {
+	for _, c := range []struct{ added, heard, want string }{
+		{"-72:00", "-72:00", "gate_silent Reader"}, // on Friday
+		{"-72:00", "06:30", "sent"},
+		{"-72:00", "07:58", "sent"},
+		{"-120:00", "-120:00", "sent"},
+		{"01:00", "01:00", "sent"},
+	} {
+		s := newSchool(t)
+		s.jump(c.added)
+		reader := s.addGate("Reader", attendance.CheckInScope)
+		s.jump(c.heard)
+		s.nodes[1].devices.Note(reader, s.now())
+		s.morning(1)
+		s.runFor(40 * time.Second)
+		s.wantStates("1 absent " + c.want)
+	}
+}
+
+func TestReaderHoldsWhileItDrains(t *testing.T) {
+	for endsWithFresh, sentBy := range map[bool]time.Duration{true: 40 * time.Second, false: 110 * time.Second} {
+		s := newSchool(t)
+		reader, devices := s.addGate("Reader", attendance.CheckInScope), s.nodes[1].devices
+		s.morning(1)
+		for range 2 {
+			devices.Note(reader, s.now())
+			devices.NoteBacklog(reader, s.now())
+			s.runFor(70 * time.Second)
+			s.wantStates("1 absent gate_draining Reader")
+		}
+		devices.NoteBacklog(reader, s.now())
+		s.runFor(tick)
+		if endsWithFresh {
+			devices.NoteFresh(reader, s.now())
+		}
+		s.runFor(sentBy)
+		s.wantTaken("p1 absent")
+	}
+}

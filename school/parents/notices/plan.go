@@ -1,0 +1,307 @@
+package notices
+
+import (
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/export/gateway"
+	"hadir/school/guardians"
+	"hadir/school/parents/messages"
+	"hadir/store"
+)
+
+const (
+	second attendance.Millis = 1_000
+	minute                   = 60 * second
+	hour                     = 60 * minute
+
+	// overdueAfter is the age from which on a new notice needs a person, as when messages are switched on at noon.
+	overdueAfter = hour
+	// lease is how long a claim without a result may still belong to a running attempt of an earlier leader.
+	lease = attendance.Millis(gateway.Timeout/1e6) + 10*second
+)
+
+// window returns the days whose notices can still change. A teacher may change the letters of as many.
+func window(today attendance.Day) attendance.Period {
+	return attendance.Period{Since: today - attendance.NoteDaysBack, Until: today + 1}
+}
+
+// view judges pupils in one state at one time. It is valid as long as its transaction.
+type view struct {
+	*store.ReadTx
+	settings  messages.Settings
+	now       attendance.Millis
+	today     attendance.Day
+	registers map[attendance.Day]*store.Register
+	confirmed uint64 // seq at which a restored copy became the school; 0 for none
+}
+
+// newView never judges before the replicated clock, so a leader with a slow clock takes no cut-off back.
+func newView(tx *store.ReadTx, settings messages.Settings, now attendance.Millis) *view {
+	now = max(now, tx.Meta().Clock)
+	today, _ := tx.Params().Zone.Day(now)
+	return &view{
+		ReadTx: tx, settings: settings, now: now, today: today, registers: make(map[attendance.Day]*store.Register),
+	}
+}
+
+func (v *view) register(day attendance.Day) (*store.Register, error) {
+	if v.registers[day] == nil {
+		g, err := v.Register(day.Only())
+		if err != nil {
+			return nil, err
+		}
+		g.LettersOnly = true
+		v.registers[day] = g
+	}
+	return v.registers[day], nil
+}
+
+// letters are the marks of one person on one day.
+type letters struct {
+	user  attendance.User
+	day   attendance.Day
+	facts attendance.Facts
+	hours []attendance.Hours
+	attendance.Verdict
+}
+
+func (v *view) letters(user uint64, day attendance.Day) (l letters, err error) {
+	g, err := v.register(day)
+	if err != nil {
+		return l, err
+	}
+	if l.user, l.facts, err = g.Read(user); err != nil {
+		return l, err
+	}
+	l.day, l.Verdict = day, attendance.Judge(l.facts, day, v.now)
+	if len(l.Marks) > 0 {
+		l.hours = l.facts.Sessions(day)
+	}
+	return l, nil
+}
+
+func (l letters) isPupil() bool { return l.user.Active && l.user.Role == attendance.Student }
+
+func (l letters) has(session uint8) bool { return int(session) <= len(l.hours) }
+
+// mark returns the mark of a session; zero for a person without letters on the day.
+func (l letters) mark(session uint8) attendance.Mark {
+	switch {
+	case l.has(session):
+		return l.Marks[session-1]
+	case len(l.Marks) > 0:
+		return attendance.Mark{Code: attendance.NoSchool}
+	}
+	return attendance.Mark{}
+}
+
+func (l letters) at(m attendance.Minute) attendance.Millis { return l.facts.Zone.At(l.day, m) }
+
+// class returns the class of the day, of several the oldest. A pupil who is only in a club or a placement gets that.
+func (l letters) class() (class uint64) {
+	var classes, others []uint64
+	for id := range l.facts.Groups {
+		switch {
+		case !l.facts.InAny(l.day, id):
+		case slices.Contains(l.facts.Departments, id):
+			others = append(others, id)
+		default:
+			classes = append(classes, id)
+		}
+	}
+	for _, groups := range [][]uint64{classes, others} {
+		if len(groups) > 0 {
+			return slices.Min(groups)
+		}
+	}
+	return 0
+}
+
+// due returns the time from which the letter of a message can be reported: the cut-off, or the late arrival.
+func (l letters) due(key attendance.NoticeKey) attendance.Millis {
+	h := l.hours[key.Session-1]
+	if key.About == attendance.Late {
+		return max(l.at(h.Start), l.mark(key.Session).ArrivedAt)
+	}
+	cutOff := l.at(h.AbsentFrom)
+	if then := attendance.Judge(l.facts, l.day, cutOff); then.Marks[key.Session-1].Code == attendance.NotYet {
+		return then.NextChange // leave for some hours has moved it
+	}
+	return cutOff
+}
+
+// hasRequest reports whether a request for leave that would explain a letter waits for a decision: one of a guardian,
+// or else one of another person. It must cover the cut-off, or for a lateness the start of the session.
+func (l letters) hasRequest(key attendance.NoticeKey, byGuardian bool) bool {
+	return slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
+		n, ok := f.Content.(attendance.Note)
+		if !ok || n.State != attendance.Requested || n.Code == attendance.Late || n.ByGuardian != byGuardian {
+			return false
+		}
+		at := l.at(l.hours[key.Session-1].Start)
+		if key.About == attendance.Absent {
+			at = l.due(key)
+		}
+		return l.facts.Spans(n, l.day, key.Session, at)
+	})
+}
+
+// phonesOf returns the distinct numbers of a pupil's guardians that can receive a message.
+func phonesOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, err error) {
+	all, err := guardians.Of(tx, pupil)
+	for _, g := range all {
+		if g.Phone.IsMobile() && !slices.Contains(phones, g.Phone) {
+			phones = append(phones, g.Phone)
+		}
+	}
+	return phones, err
+}
+
+// plan compares the letters of a pupil on one day with the notices about them.
+type plan struct {
+	letters
+	now      attendance.Millis
+	lateness bool
+	phones   []attendance.PhoneNumber
+	notices  []store.Notice
+	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
+
+	confirmed uint64 // as in view
+}
+
+func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
+	l, errLetters := v.letters(pupil, day)
+	phones, errPhones := phonesOf(v.ReadTx, pupil)
+	notices, err := v.NoticesOf(pupil, day)
+	p := plan{letters: l, now: v.now, lateness: v.settings.Lateness, phones: phones, notices: notices}
+	p.confirmed = v.confirmed
+	return p, errors.Join(errLetters, errPhones, err)
+}
+
+// find returns the notice with a key; zero for none.
+func (p plan) find(key attendance.NoticeKey) store.Notice {
+	if i := slices.IndexFunc(p.notices, func(n store.Notice) bool { return n.NoticeKey == key }); i >= 0 {
+		return p.notices[i]
+	}
+	return store.Notice{}
+}
+
+// callsFor reports whether the present letter calls for the message with a key.
+func (p plan) callsFor(key attendance.NoticeKey) bool {
+	code := p.mark(key.Session).Code
+	if key.Retracts {
+		original := p.find(key.Original()) // a running attempt ends first, so that the retraction arrives last
+		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
+	}
+	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
+		p.isPupil() && slices.Contains(p.phones, key.Phone) && !p.hasRequest(key, true) &&
+		!p.find(key.Retraction()).MayHaveArrived() && !p.isInRetraction(key)
+}
+
+// isInRetraction reports whether the retraction of the other type of message has the letter of this one, or will have.
+func (p plan) isInRetraction(key attendance.NoticeKey) bool {
+	other := key
+	other.About = attendance.Absent
+	if key.About == attendance.Absent {
+		other.About = attendance.Late
+	}
+	retraction := p.find(other.Retraction())
+	return p.find(other).MayHaveArrived() && (retraction.State != attendance.NoticeSent || retraction.Code == key.About)
+}
+
+// expires returns the time from which a message that the letter calls for is too old.
+func (p plan) expires(key attendance.NoticeKey) attendance.Millis {
+	if key.Retracts {
+		return p.facts.Zone.Start(p.day + attendance.NoteDaysBack + 1)
+	}
+	return max(p.at(p.hours[key.Session-1].End), p.due(key)+hour)
+}
+
+// nextDue returns the next time at which a letter may call for a message without an event; 0 for none.
+func (p plan) nextDue() (next attendance.Millis) {
+	for i, h := range p.hours {
+		for _, at := range []attendance.Millis{p.at(h.Start), p.at(h.AbsentFrom), p.NextChange, p.Marks[i].ArrivedAt} {
+			if at > p.now && (next == 0 || at < next) {
+				next = at
+			}
+		}
+	}
+	return next
+}
+
+// changes returns the notices that must be created or replaced. touched is when a person or a check-in last changed
+// the letters of the pupil.
+func (p plan) changes(touched attendance.Millis) (changed []store.Notice) {
+	all := slices.Clone(p.notices)
+	consider := func(key attendance.NoticeKey) {
+		if p.find(key).ID == 0 {
+			all = append(all, store.Notice{Notice: attendance.Notice{NoticeKey: key}})
+		}
+	}
+	for _, n := range p.notices {
+		consider(n.Retraction())
+	}
+	for i, m := range p.Marks {
+		for _, phone := range p.phones {
+			if m.Code == attendance.Absent || m.Code == attendance.Late {
+				consider(attendance.NoticeKey{
+					UserID: p.user.ID, Day: p.day, Session: uint8(i + 1), About: m.Code, Phone: phone,
+				})
+			}
+		}
+	}
+
+	for _, n := range all {
+		if next := p.revised(n, touched); next != n {
+			changed = append(changed, next)
+		}
+	}
+	return changed
+}
+
+// revised returns a notice as it should be now. One without a state does not exist yet.
+func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
+	isLeased := n.State == attendance.NoticeSending && p.now < n.At+lease
+	if isLeased || n.State == attendance.NoticeSent || n.State == attendance.NoticeDiscarded {
+		return n
+	}
+	// After a release in the backup, the old server may have sent the message, or seen the pupil arrive.
+	if n.State.IsOpen() && n.Seq < p.confirmed {
+		n.Released = false
+	}
+	if n.State == attendance.NoticeSending {
+		return afterAttempt(n, &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer})
+	}
+
+	isCalledFor := p.callsFor(n.NoticeKey)
+	switch {
+	case isCalledFor && p.now < p.expires(n.NoticeKey):
+		if !n.State.IsOpen() {
+			n = p.opened(n, touched)
+		}
+		n.Code, n.Expires = p.mark(n.Session).Code, p.expires(n.NoticeKey)
+		if !n.Retracts {
+			n.GroupID = p.class()
+		}
+	case !n.State.IsOpen():
+	case isCalledFor:
+		n.State = attendance.NoticeExpired
+	default:
+		n.State = attendance.NoticeWithdrawn
+	}
+	return n
+}
+
+// opened returns a notice that begins to wait. The release of an earlier wait does not carry over.
+func (p plan) opened(n store.Notice, touched attendance.Millis) store.Notice {
+	n.State, n.Released, n.Fault = attendance.NoticeWaiting, false, ""
+	if n.Retracts {
+		n.Due, n.GroupID = p.now, p.find(n.Original()).GroupID
+		return n
+	}
+	n.Due = min(max(p.due(n.NoticeKey), touched), p.now)
+	n.Overdue = p.now-n.Due > overdueAfter || p.joined > p.due(n.NoticeKey)
+	return n
+}

@@ -1,0 +1,321 @@
+package notices
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/export/gateway"
+	"hadir/internal/clock"
+	"hadir/school/access"
+	"hadir/school/access/activity"
+	"hadir/school/parents/messages"
+	"hadir/school/site/backups"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+const (
+	tick = 2 * time.Second
+	// grace is the wait after the creation of a notice, after the end of a hold and after an election. Check-ins that
+	// were on their way arrive in it, and a gate that is back shows its backlog.
+	grace = 30 * time.Second
+	// undoTime is the wait of a retraction, in which a wrong tap can be undone.
+	undoTime = 15 * time.Second
+)
+
+// Peers reaches the other nodes; *cluster.Node implements it.
+type Peers interface {
+	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
+	Answer(question string, f cluster.Answerer)
+}
+
+// Config is what a Sender needs. Fields without "optional" are required.
+type Config struct {
+	access.Cluster
+	Peers   Peers
+	Devices *activity.Devices
+	Keys    items.Keys
+	Log     *slog.Logger
+	// Send makes one attempt. Optional: gateway.Endpoint.Send.
+	Send func(context.Context, gateway.Endpoint, gateway.Message) error
+}
+
+// Sender sends the notices while its node leads. Its exported methods may be called concurrently.
+type Sender struct {
+	cfg    Config
+	report atomic.Pointer[Report] // nil unless this node leads
+
+	// Only Run uses these.
+	shift      *shift
+	unrecorded *attempt
+	lastError  string
+}
+
+// shift is the memory of a leader, for one term and one version of the settings.
+type shift struct {
+	term, version uint64
+	restore       backups.Restore
+	settings      messages.Settings
+	watcher
+	bundles map[uint64]bundle
+
+	lastHeld map[uint64]time.Time // of each open notice; without a hold, when this shift first saw it
+
+	failures  int       // attempts in a row that the gateway has failed
+	notBefore time.Time // of the next attempt
+}
+
+// New returns a sender that answers the other nodes, and sends nothing before Run is called.
+func New(c Config) *Sender {
+	if c.Send == nil {
+		c.Send = func(ctx context.Context, e gateway.Endpoint, m gateway.Message) error { return e.Send(ctx, m) }
+	}
+	s := &Sender{cfg: c}
+	c.Peers.Answer(questionGates, func(context.Context, []byte) ([]byte, error) { return json.Marshal(s.ownSigns()) })
+	c.Peers.Answer(questionReport, func(context.Context, []byte) ([]byte, error) { return json.Marshal(s.Report()) })
+	return s
+}
+
+// Run sends notices until ctx ends.
+func (s *Sender) Run(ctx context.Context) {
+	for {
+		wait, err := s.step(ctx)
+		if ctx.Err() != nil {
+			return
+		}
+		if err != nil && err.Error() != s.lastError {
+			s.cfg.Log.Warn("cannot process notices, retrying", "error", err)
+		}
+		s.lastError = ""
+		if err != nil {
+			s.lastError, wait = err.Error(), tick
+		}
+		if clock.Sleep(ctx, s.cfg.Clock, wait, nil) != nil {
+			return
+		}
+	}
+}
+
+// step does the next piece of work, and returns the time until there may be more.
+func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
+	if err := s.record(ctx); err != nil {
+		return 0, err
+	}
+	term, leads := s.leads()
+	if !leads {
+		s.shift = nil
+		s.report.Store(nil)
+		return tick, nil
+	}
+
+	var changed []store.Notice
+	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		err := s.beginShift(tx, term)
+		if err == nil && s.shift.settings.Enabled {
+			changed, err = s.shift.changes(s.view(tx))
+		}
+		return err
+	}); err != nil {
+		return 0, err
+	}
+	switch {
+	case !s.shift.settings.Enabled:
+		s.report.Store(&Report{IsOff: true})
+		return tick, nil
+	case len(changed) > 0:
+		return s.store(ctx, changed)
+	}
+
+	ready, err := s.inspect(ctx)
+	if err != nil || len(ready) == 0 {
+		return tick, err
+	}
+	if left := s.shift.notBefore.Sub(s.cfg.Clock.Now()); left > 0 {
+		return min(left, tick), nil
+	}
+	return 0, s.deliver(ctx, slices.MinFunc(ready, s.shift.order))
+}
+
+func (s *Sender) leads() (term uint64, leads bool) {
+	status := s.cfg.Node.Status()
+	return status.Term, status.Leader == s.cfg.Node.Name()
+}
+
+func (s *Sender) view(tx *store.ReadTx) *view {
+	v := newView(tx, s.shift.settings, attendance.MillisOf(s.cfg.Clock.Now()))
+	v.confirmed = s.shift.restore.Confirmed
+	return v
+}
+
+// beginShift starts afresh in a new term, with new settings, and when a copy becomes the school. Messages are off in a
+// restored copy, and with unreadable settings.
+func (s *Sender) beginShift(tx *store.ReadTx, term uint64) error {
+	version := tx.ItemVersion(messages.Item(s.cfg.Keys).Name())
+	restore, err := backups.ReadRestore(tx)
+	if err != nil {
+		return err
+	}
+	if s.shift != nil && s.shift.term == term && s.shift.version == version && s.shift.restore == restore {
+		return nil
+	}
+	settings, err := messages.Read(tx, s.cfg.Keys)
+	if errors.Is(err, items.ErrSealed) {
+		s.cfg.Log.Error("cannot read the settings of the gateway, no message is sent: enter them again", "error", err)
+	} else if err != nil {
+		return err
+	}
+	settings.Enabled = settings.Enabled && !restore.IsCopy
+	s.shift = &shift{
+		term: term, version: version, restore: restore, settings: settings, bundles: make(map[uint64]bundle),
+	}
+	return nil
+}
+
+// store proposes changed notices. A refusal means that the state has changed meanwhile, and the next step sees how.
+func (s *Sender) store(ctx context.Context, changed []store.Notice) (wait time.Duration, err error) {
+	stored, err := putAll(changed, func(n store.Notice) (cluster.Result, error) { return put(ctx, &s.cfg.Cluster, n) })
+	if stored == 0 {
+		return tick, err
+	}
+	return 0, err
+}
+
+// put proposes a notice in the name of this node.
+func put(ctx context.Context, c *access.Cluster, n store.Notice) (cluster.Result, error) {
+	key, err := access.NewKey(c.Rand)
+	if err != nil {
+		return cluster.Result{}, err
+	}
+	command := attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: key, Node: c.Node.Name(), Body: n.Put(),
+	}
+	if err := command.Check(); err != nil {
+		return cluster.Result{}, fmt.Errorf("notice %d about user %d is not valid: %w", n.ID, n.UserID, err)
+	}
+	return c.Submit(ctx, command)
+}
+
+func isRefused(r cluster.Result) bool { return r.Outcome.Status == attendance.RejectedStatus }
+
+// maxInFlight is the number of commands about notices that wait for a decision together.
+const maxInFlight = 32
+
+// putAll proposes notices until an error, and returns the number of those that were stored.
+func putAll(all []store.Notice, propose func(store.Notice) (cluster.Result, error)) (stored int, failed error) {
+	var mu sync.Mutex
+	for batch := range slices.Chunk(all, maxInFlight) {
+		var wg sync.WaitGroup
+		for _, n := range batch {
+			wg.Go(func() {
+				result, err := propose(n)
+				mu.Lock()
+				defer mu.Unlock()
+				failed = cmp.Or(failed, err)
+				if err == nil && !isRefused(result) {
+					stored++
+				}
+			})
+		}
+		wg.Wait()
+		if failed != nil {
+			break
+		}
+	}
+	return stored, failed
+}
+
+// inspect examines the holds, publishes them, and returns the notices that may be sent now.
+func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) {
+	sh := s.shift
+	holds := make(map[uint64][]Hold)
+	now := s.cfg.Clock.Now()
+	if slices.ContainsFunc(sh.open, func(n store.Notice) bool { return canBeHeld(n.Notice) }) {
+		if err := s.readHolds(ctx, holds); err != nil {
+			s.report.Store(nil)
+			return nil, err
+		}
+	}
+
+	lastHeld := make(map[uint64]time.Time)
+	for _, n := range sh.open {
+		lastHeld[n.ID] = sh.lastHeld[n.ID]
+		if len(holds[n.ID]) > 0 || lastHeld[n.ID].IsZero() {
+			lastHeld[n.ID] = now
+		}
+		calm := min(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID]))
+		isCalm := !canBeHeld(n.Notice) || calm >= grace
+		if n.Retracts { // an election does not restart its wait, and a slow clock does not extend it
+			isCalm = max(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID])) >= undoTime
+		}
+		// The distance is absolute, because the replicated clock may be ahead of this node's.
+		isRested := n.Fault == "" || now.Sub(n.At.Time()).Abs() >= backoff(int(n.Tries))
+		if n.State == attendance.NoticeWaiting && isCalm && isRested {
+			ready = append(ready, n)
+		}
+	}
+	sh.lastHeld = lastHeld
+	s.report.Store(newReport(sh.open, holds, sh.failures > 0))
+	return ready, nil
+}
+
+// readHolds adds the holds of the open notices. It asks for the reasons first: a queue or a gate that is empty after
+// the read may have had check-ins that the read has missed.
+func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
+	heard, away := s.gatherSigns(ctx)
+	reasons := s.cfg.Incomplete()
+	return readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) (err error) {
+		in := inspection{view: s.view(tx), watcher: &s.shift.watcher, reasons: reasons, away: away}
+		if err := s.shift.follow(in.view); err != nil {
+			return err
+		}
+		if in.gates, err = readGates(in.view, heard, s.shift.bundles); err != nil {
+			return err
+		}
+		for _, n := range s.shift.open {
+			if !canBeHeld(n.Notice) {
+				continue
+			}
+			if holds[n.ID], err = in.holds(n); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func readStrong(ctx context.Context, c *access.Cluster, f func(*store.ReadTx) error) error {
+	ctx, cancel := context.WithTimeout(ctx, c.Budget)
+	defer cancel()
+	_, err := c.Node.Read(ctx, access.Strong, f)
+	return err
+}
+
+// order puts retractions first. After a failure the least tried message comes next, because the cause may lie in one
+// message only.
+func (sh *shift) order(a, b store.Notice) int {
+	rank := func(n store.Notice) (tries uint32, kind int) {
+		if sh.failures > 0 {
+			tries = n.Tries
+		}
+		switch {
+		case n.Retracts:
+			return tries, 0
+		case n.About == attendance.Absent:
+			return tries, 1
+		}
+		return tries, 2
+	}
+	triesA, kindA := rank(a)
+	triesB, kindB := rank(b)
+	return cmp.Or(cmp.Compare(triesA, triesB), cmp.Compare(kindA, kindB), cmp.Compare(a.ID, b.ID))
+}

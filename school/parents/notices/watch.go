@@ -1,0 +1,242 @@
+package notices
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"time"
+
+	"hadir/attendance"
+	"hadir/school/site/backups"
+	"hadir/store"
+)
+
+const (
+	// lookBack is the age of the events that a new leader reads. It covers the longest session that is still running.
+	lookBack = 36 * hour
+	// surveyPause is the least time between two surveys of the whole school that events cause, as during an import.
+	surveyPause = 5 * second
+	// claimDelay bounds the time between the examination of a hold and the claim. It is less than the grace.
+	claimDelay = 15 * second
+)
+
+// watcher follows the events, and finds the notices that must change. The zero value starts from the beginning.
+type watcher struct {
+	history string
+	seq     uint64 // newest event that was read
+
+	dirty    map[uint64]bool // pupils whose plans may have changed
+	allDirty bool
+	surveyed attendance.Millis // time of the last survey of the whole school
+	next     attendance.Millis // time of the next one, for a cut-off or a new day
+
+	touched  map[uint64]attendance.Millis // last arrival, note or correction of each pupil
+	joined   map[uint64]attendance.Millis // when each pupil last entered a group
+	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
+	drained  attendance.Millis            // no node has a check-in from before it in its queue
+	tallies  map[sitting]tally            // valid as of seq
+
+	open []store.Notice
+}
+
+// follow reads the events up to those of a state.
+func (w *watcher) follow(v *view) error {
+	if m := v.Meta(); w.history != m.History() || w.seq+1 < m.FirstSeq {
+		if err := w.rewind(v); err != nil {
+			return err
+		}
+	}
+	for w.seq < v.Meta().Seq {
+		e, err := v.Event(w.seq + 1)
+		if err != nil {
+			return fmt.Errorf("cannot read event %d: %w", w.seq+1, err)
+		}
+		w.note(e)
+		w.seq++
+	}
+	return nil
+}
+
+// rewind starts again before the recent events. It includes the first older one: a restore has the time of its backup.
+func (w *watcher) rewind(v *view) error {
+	m := v.Meta()
+	seq := m.Seq
+	for isRecent := true; isRecent && seq >= m.FirstSeq; seq-- {
+		e, err := v.Event(seq)
+		if err != nil {
+			return fmt.Errorf("cannot read event %d: %w", seq, err)
+		}
+		isRecent = e.At > v.now-lookBack
+	}
+	*w = watcher{
+		history: m.History(), seq: seq, dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
+		touched: make(map[uint64]attendance.Millis), joined: make(map[uint64]attendance.Millis),
+	}
+	return nil
+}
+
+func (w *watcher) note(e attendance.Event) {
+	switch d := e.Detail.(type) {
+	case attendance.Tap:
+		w.dirty[d.UserID] = true
+		if d.Kind == attendance.In {
+			w.touched[d.UserID] = e.At
+		}
+	case attendance.Fact:
+		w.dirty[d.Subject()] = true
+		if n, ok := d.Content.(attendance.Notice); ok && w.provesDrained(n) {
+			w.drained = max(w.drained, e.At-claimDelay)
+		}
+		if !d.Kind().ChangesLetters() {
+			return
+		}
+		w.allDirty = w.allDirty || !d.IsAboutLetters()
+		if d.IsAboutLetters() {
+			w.touched[d.Subject()] = e.At
+		}
+	case attendance.UserChange:
+		w.dirty[d.User.ID] = true
+	case attendance.AuditNote:
+		w.restored = max(w.restored, restoredAt(d))
+		if d.Action == attendance.ItemSetAction && d.Subject == backups.ConfirmedItem {
+			w.restored = max(w.restored, e.At) // the old server may have run until then
+		}
+		return
+	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion, attendance.ParamsChange,
+		attendance.ClockChange:
+		w.allDirty = true
+		for _, id := range joiners(e) {
+			w.joined[id] = e.At
+		}
+	default:
+		return
+	}
+	clear(w.tallies)
+}
+
+// joiners returns the users whom an event adds to a group.
+func joiners(e attendance.Event) []uint64 {
+	switch d := e.Detail.(type) {
+	case attendance.GroupChange:
+		return d.AddedMembers
+	case attendance.MembershipChange:
+		if !d.IsEmpty() {
+			return d.Users
+		}
+	case attendance.Promotion:
+		return d.Users
+	}
+	return nil
+}
+
+// provesDrained reports whether a change of a notice is a claim for which every node has shown an empty queue. A claim
+// that an earlier proof covers may have been made while a node was away.
+func (w *watcher) provesDrained(n attendance.Notice) bool {
+	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained
+}
+
+var timeInNote = regexp.MustCompile(`; at (\S+) by `)
+
+// restoredAt returns the time of a restore or a recovery, which only the text of its event has; else 0.
+func restoredAt(note attendance.AuditNote) attendance.Millis {
+	found := timeInNote.FindStringSubmatch(note.Note)
+	if found == nil || (note.Action != "cluster.restored" && note.Action != "cluster.recovered") {
+		return 0
+	}
+	at, err := time.Parse(time.RFC3339, found[1])
+	if err != nil {
+		return 0
+	}
+	return attendance.MillisOf(at)
+}
+
+// changes returns the notices that must be created or replaced, and updates the list of the open ones.
+func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
+	if err := w.follow(v); err != nil {
+		return nil, err
+	}
+	for _, n := range w.open {
+		if n.State == attendance.NoticeSending || v.now >= n.Expires {
+			w.dirty[n.UserID] = true
+		}
+	}
+	isPausing := w.surveyed <= v.now && v.now < w.surveyed+surveyPause
+	if v.now >= w.next || (w.allDirty && !isPausing) {
+		w.beginSurvey(v)
+	}
+	delete(w.dirty, 0)
+	if len(w.dirty) == 0 {
+		return nil, nil
+	}
+
+	// The day before the window has the retractions that expire.
+	stored, errStored := v.Notices(window(v.today).Widen(1))
+	days, err := pupilDays(v, w.dirty, stored)
+	if err := errors.Join(errStored, err); err != nil {
+		return nil, err
+	}
+	for _, d := range days {
+		p, err := v.plan(d.pupil, d.day)
+		if err != nil {
+			return nil, fmt.Errorf("cannot judge user %d: %w", d.pupil, err)
+		}
+		p.joined = w.joined[d.pupil]
+		changed = append(changed, p.changes(w.touched[d.pupil])...)
+		w.next = min(w.next, cmp.Or(p.nextDue(), w.next))
+	}
+	clear(w.dirty)
+	for _, n := range changed {
+		w.dirty[n.UserID] = true // its command may fail
+	}
+	w.open = slices.DeleteFunc(stored, func(n store.Notice) bool { return !n.State.IsOpen() })
+	return changed, nil
+}
+
+func (w *watcher) beginSurvey(v *view) {
+	for id := uint64(1); id < v.Meta().NextUser; id++ {
+		w.dirty[id] = true
+	}
+	w.allDirty, w.surveyed = false, v.now
+	w.next = v.Params().Zone.Start(v.today + 1)
+	clear(w.tallies)
+	maps.DeleteFunc(w.touched, func(_ uint64, at attendance.Millis) bool { return v.now-at > overdueAfter })
+	maps.DeleteFunc(w.joined, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
+}
+
+type pupilDay struct {
+	day   attendance.Day
+	pupil uint64
+}
+
+// pupilDays returns the days of some pupils that have a notice or may need one, in order. Yesterday may have a night.
+func pupilDays(v *view, pupils map[uint64]bool, stored []store.Notice) (days []pupilDay, err error) {
+	for _, n := range stored {
+		if pupils[n.UserID] {
+			days = append(days, pupilDay{n.Day, n.UserID})
+		}
+	}
+	yesterday, err := v.register(v.today - 1)
+	if err != nil {
+		return nil, err
+	}
+	hasNights := yesterday.HasNights() || v.now < v.Params().Zone.Start(v.today)+hour
+	for pupil := range pupils {
+		phones, err := phonesOf(v.ReadTx, pupil)
+		if err != nil {
+			return nil, err
+		}
+		if len(phones) > 0 {
+			days = append(days, pupilDay{v.today, pupil})
+		}
+		if len(phones) > 0 && hasNights {
+			days = append(days, pupilDay{v.today - 1, pupil})
+		}
+	}
+	slices.SortFunc(days, func(a, b pupilDay) int {
+		return cmp.Or(cmp.Compare(a.day, b.day), cmp.Compare(a.pupil, b.pupil))
+	})
+	return slices.Compact(days), nil
+}

@@ -1,0 +1,61 @@
+package recap
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+
+	"hadir/cluster"
+	"hadir/jobs"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/site/admin"
+)
+
+// JobKind is the kind of the jobs of this package.
+const JobKind = "recap"
+
+// Report describes a file of sheets. Jobs store it as JSON.
+type Report struct {
+	Selection
+	Format      Format // "" for the sheets themselves
+	Lang        string
+	Spreadsheet bool // a CSV file is for a spreadsheet, not for a program
+	MinIndex    uint64
+}
+
+// Start starts the job that writes the file.
+func (r Report) Start(ctx context.Context, all admin.Jobs, c *access.Caller) (jobs.Job, error) {
+	return admin.StartJob(ctx, all, c, JobKind, r, nil)
+}
+
+// RunReport writes the file of a job from a single state. language returns the words for Report.Lang. progress
+// receives the number of people so far.
+func RunReport(
+	ctx context.Context, owner *access.Caller, t jobs.Task, language func(tag string) Language,
+	progress func(done, of int),
+) (out jobs.Result, err error) {
+	var r Report
+	if err := json.Unmarshal(t.Spec, &r); err != nil {
+		return out, fmt.Errorf("%w: cannot decode spec: %w", jobs.ErrPermanent, err)
+	}
+	var sheets []Sheet
+	missing := owner.Incomplete()
+	_, err = owner.Read(ctx, cluster.Read{MinIndex: r.MinIndex}, func(s *access.Scope) (err error) {
+		done := 0
+		out.Seq = s.Meta().Seq
+		sheets, err = ReadEach(s, r.Selection, func() error {
+			progress(done, 0)
+			done++
+			return ctx.Err()
+		})
+		return err
+	})
+	switch {
+	case err == nil:
+		out.Body, err = r.File(sheets, missing, language(r.Lang))
+	case problem.Of(err).Code == problem.CodeNotFound:
+		err = fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
+	}
+	return out, err
+}

@@ -1,0 +1,327 @@
+package recap
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/grade"
+	"hadir/attendance/names"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/site/letterhead"
+	"hadir/store"
+)
+
+// Sheet is the recap of one group.
+type Sheet struct {
+	Selection // with the group, and with the revision that has exactly these letters, or 0
+	Name      string
+	Rows      []Row // by name
+	Totals    attendance.Totals
+
+	School    string
+	IsOutline bool // it has only the selection and the name; see ReadList
+	IsPartial bool // it lacks days that the calling teacher may not see
+	IsExtract bool // it is partial or has a pupil's own row, and lacks the following
+
+	Revisions           []attendance.Closing // of the month, ascending; only in the view Days
+	Teachers, Principal []attendance.User    // on the last day
+
+	today attendance.Day
+}
+
+// Row is a person with the letters of each day. They are zero outside the group.
+type Row struct {
+	attendance.User
+	First  attendance.Day // of those that the caller may see
+	Days   []attendance.Letters
+	Totals attendance.Totals
+}
+
+// Closing returns the revision of the sheet; ok is false for a draft.
+func (s Sheet) Closing() (x attendance.Closing, ok bool) {
+	if s.Revision == 0 {
+		return x, false
+	}
+	return s.Revisions[s.Revision-1], true
+}
+
+// HasChanged reports whether the month is closed, and the letters differ from its last revision.
+func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 0 }
+
+// next returns the sheet as the next revision.
+func (s Sheet) next() attendance.Closing {
+	x := attendance.Closing{GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name}
+	for _, row := range s.Rows {
+		x.Lines = append(x.Lines, attendance.Line{UserID: row.ID, Days: row.Days})
+	}
+	slices.SortFunc(x.Lines, func(a, b attendance.Line) int { return cmp.Compare(a.UserID, b.UserID) })
+	return x
+}
+
+// differsBeyond reports whether the letters of anyone but one user differ from the last revision.
+func (s Sheet) differsBeyond(users []uint64) bool {
+	return !slices.EqualFunc(s.Revisions[len(s.Revisions)-1].Lines, s.next().Lines, func(a, b attendance.Line) bool {
+		return a.UserID == b.UserID && (slices.Contains(users, a.UserID) || slices.Equal(a.Days, b.Days))
+	})
+}
+
+// MaxLetters bounds people times days of a request: a semester of 1 600 pupils. A job may read more.
+const MaxLetters = 300_000
+
+var (
+	errTooLarge = problem.New(problem.CodeManyDays, "Select one group or fewer days, or start a job with POST /reports/recap.")
+	errNoSheet  = problem.NotFound("The month of this group has no such revision.")
+)
+
+// Read returns the sheets that the caller may see, in the order of a school. Pupils get only their own rows. Unless a
+// group is selected, empty sheets are omitted.
+func Read(ctx context.Context, s *access.Scope, sel Selection) ([]Sheet, error) {
+	letters := 0
+	return ReadEach(s, sel, func() error {
+		letters += sel.Days.Len()
+		if letters > MaxLetters {
+			return errTooLarge
+		}
+		return ctx.Err()
+	})
+}
+
+// ReadEach is Read without a limit. It calls before for each person that it judges; an error ends it.
+func ReadEach(s *access.Scope, sel Selection, before func() error) ([]Sheet, error) {
+	return reader{Selection: sel, before: before}.read(s)
+}
+
+func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
+	r.Scope = s.ToView(r.Days)
+	groups, err := r.groups()
+	if err != nil {
+		return nil, err
+	}
+	if r.register, err = s.Register(r.Days); err != nil {
+		return nil, err
+	}
+	r.register.LettersOnly = true
+	if r.principal, err = SigningPrincipals(s.ReadTx, r.Days.Until-1); err != nil {
+		return nil, err
+	}
+	for _, g := range groups {
+		sheet, listed, err := r.item(g)
+		if err != nil {
+			return nil, err
+		}
+		if listed {
+			sheets = append(sheets, sheet)
+		}
+	}
+	return sheets, nil
+}
+
+// item returns the sheet or the outline of a group, and whether it belongs in the result.
+func (r reader) item(g attendance.Group) (s Sheet, listed bool, err error) {
+	if r.skips != nil && r.skips(g) {
+		return r.outline(g)
+	}
+	s, err = r.sheet(g)
+	return s, r.GroupID != 0 || len(s.Rows)+len(s.Revisions) > 0, err
+}
+
+// reader reads the sheets of a selection.
+type reader struct {
+	*access.Scope
+	Selection
+	before    func() error
+	skips     func(attendance.Group) bool // selects outlines; optional
+	register  *store.Register
+	principal []attendance.User
+}
+
+func (r reader) isPupil() bool { return r.Reach() == access.Own }
+
+// groups returns the selected groups. The zero Kind marks a deleted group that has revisions.
+func (r reader) groups() (groups []attendance.Group, err error) {
+	switch {
+	case r.isPupil():
+		groups, err = r.groupsOfPupil()
+	case r.Everyone() && r.View == Days:
+		groups, err = r.allGroups()
+	case r.Everyone():
+		groups, err = r.GroupsDuring(r.Days)
+	default:
+		groups, err = r.taughtGroups()
+	}
+	if r.GroupID != 0 {
+		groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return g.ID != r.GroupID })
+		if len(groups) == 0 {
+			return nil, cmp.Or(err, r.NeedGroup(r.GroupID), store.ErrNotFound)
+		}
+	}
+	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+	return groups, err
+}
+
+func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
+	all, err := r.DaysIn(r.Viewer.ID, attendance.Always())
+	for _, id := range slices.Sorted(maps.Keys(all)) {
+		g, err := r.AnyGroup(id)
+		if err != nil {
+			return nil, err
+		}
+		groups = append(groups, g)
+	}
+	return groups, err
+}
+
+func (r reader) allGroups() ([]attendance.Group, error) {
+	groups, err := r.GroupsDuring(r.Days)
+	for row := range r.FactRows(attendance.ClosingFact, 0) {
+		listed := func(g attendance.Group) bool { return g.ID == row.Group }
+		if row.Until != r.Days.Until || slices.ContainsFunc(groups, listed) {
+			continue
+		}
+		f, err := r.Fact(attendance.ClosingFact, row.ID)
+		if err != nil {
+			return nil, err
+		}
+		x, _ := f.Content.(attendance.Closing)
+		groups = append(groups, attendance.Group{ID: x.GroupID, Name: x.Name})
+	}
+	return groups, err
+}
+
+func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
+	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, IsExtract: r.isPupil(), today: r.Today()}
+	s.GroupID = g.ID
+	if !s.IsExtract {
+		if err := r.readSignatures(&s); err != nil {
+			return s, err
+		}
+	}
+	if g.Kind == 0 {
+		s.Revision = cmp.Or(s.Revision, uint32(len(s.Revisions)))
+	}
+	if int(s.Revision) > len(s.Revisions) {
+		return s, errNoSheet
+	}
+	if x, stored := s.Closing(); stored {
+		s.Name = x.Name
+		s.Rows, err = r.storedRows(x)
+	} else {
+		s.Rows, err = r.judgedRows(g.ID)
+	}
+	if err != nil {
+		return s, err
+	}
+	if s.HasChanged() && !s.differsBeyond(nil) {
+		s.Revision = uint32(len(s.Revisions))
+	}
+	if err := r.limit(&s); err != nil {
+		return s, err
+	}
+	if err := r.hideNumbers(s.Rows); err != nil {
+		return s, err
+	}
+	names.Sort(s.Rows, func(row Row) string { return row.Name })
+	for i, row := range s.Rows {
+		s.Rows[i].Totals.Add(row.Days...)
+		s.Totals.Add(row.Days...)
+	}
+	return s, nil
+}
+
+// SigningPrincipals returns the principal whom the letterhead names, or else those with that duty on a day.
+func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User, error) {
+	l, err := letterhead.Get(tx)
+	if err != nil {
+		return nil, err
+	}
+	if l.Principal != "" {
+		return []attendance.User{{Name: l.Principal, NIP: l.NIP}}, nil
+	}
+	return access.Holders(tx, attendance.PrincipalDuty, day)
+}
+
+// readSignatures reads who signs a sheet, and the revisions of a month.
+func (r reader) readSignatures(s *Sheet) (err error) {
+	s.Principal = r.principal
+	if s.Teachers, err = r.teachers(s.GroupID); err != nil || r.View != Days {
+		return err
+	}
+	all, err := r.Closings(s.GroupID, r.Days)
+	if len(all) > 0 && all[0].Revision == 1 { // else the retention is deleting them
+		s.Revisions = all
+	}
+	return err
+}
+
+func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
+	for _, l := range x.Lines {
+		u, err := r.User(l.UserID)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, Row{User: u, Days: l.Days})
+	}
+	return rows, nil
+}
+
+// judgedRows returns the people who have a letter in a group, by id.
+func (r reader) judgedRows(group uint64) (rows []Row, err error) {
+	members, err := r.MembersDuring(group, r.Days)
+	if r.isPupil() {
+		members = slices.DeleteFunc(members, func(id uint64) bool { return id != r.Viewer.ID })
+	}
+	now, today := r.Now(), r.Today()
+	r.register.Prefetch(members)
+	for _, id := range members {
+		u, facts, err := r.register.Read(id)
+		if err := cmp.Or(err, r.before()); err != nil {
+			return nil, err
+		}
+		if !facts.Groups[group].Overlaps(r.Days) { // deactivated all the time
+			continue
+		}
+		row := Row{User: u, Days: make([]attendance.Letters, r.Days.Len())}
+		attendance.JudgeDays(facts, r.Days.Since, now, row.Days)
+		for i, letters := range row.Days {
+			day := r.Days.Since + attendance.Day(i)
+			// A report card has the days in earlier groups, too. Those after leaving are not for this group's teachers.
+			if facts.InAny(day, group) || (r.View == ReportCard && facts.Groups[group].Overlaps(day.Onwards())) {
+				row.Days[i] = counted(letters, day > today)
+			} else {
+				row.Days[i] = attendance.Letters{}
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows, err
+}
+
+// LettersOf returns the letters of a day. Leave that is yet to come does not count.
+func LettersOf(v attendance.Verdict, future bool) attendance.Letters {
+	return counted(v.Letters(), future)
+}
+
+func counted(l attendance.Letters, future bool) attendance.Letters {
+	for i, code := range l.Codes() {
+		if future && code != attendance.NoSchool {
+			l[i] = attendance.NotYet
+		}
+	}
+	return l
+}
+
+func (r reader) teachers(group uint64) (all []attendance.User, err error) {
+	people, err := r.PeopleDuring(group, min(r.Days.Until-1, r.Today()).Only())
+	for _, id := range people[store.Responsible] {
+		u, err := r.User(id)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, u)
+	}
+	return all, err
+}

@@ -1,0 +1,307 @@
+package risk
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/school/incomplete"
+	"hadir/school/problem"
+	"hadir/school/reports/recap"
+	"hadir/store"
+)
+
+// story is a school after five weeks. X-2 has two sessions. Attendance counts from the third day on, the second
+// Monday is a holiday, and November is closed. It is a Monday, after the first cut-off and before the second session.
+type story struct {
+	*school
+	id             map[string]uint64
+	x1, x2, office uint64
+}
+
+const today = first + 35
+
+// storyDays has the sessions of each pupil that differ from H, by the number of the day. Dewi moves to X-2 on day 16,
+// Eko is deactivated on day 17, and Fajar leaves his class on day 22.
+var storyDays = map[string]map[attendance.Day]string{
+	"Ani":   {0: "A", 1: "A", 3: "A", 4: "A", 8: "A", 9: "A"},
+	"Budi":  {2: "T", 3: "T", 10: "S", 35: "A"},
+	"Citra": {2: "AH", 3: "HA", 4: "TS", 29: "AA", 30: "AA", 31: "AA", 32: "AA", 35: "A?"},
+	"Dewi":  {14: "A", 15: "A", 16: "AA", 17: "AH"},
+	"Eko":   {10: "A", 11: "A", 14: "A"},
+	"Fajar": {2: "A", 3: "A", 4: "A", 8: "A"},
+	"Gita":  {},
+}
+
+func newStory(t *testing.T) story {
+	t.Helper()
+	s := story{school: newSchool(t, facts.UsualWeek()), id: make(map[string]uint64)}
+	for _, name := range []string{"Ani", "Budi", "Citra", "Dewi", "Eko", "Fajar", "Gita"} {
+		s.id[name] = s.addUser(name, attendance.Student)
+	}
+	for _, name := range []string{"Wali 1", "Wali 2", "BK", "Kepala", "Piket"} {
+		s.id[name] = s.addUser(name, attendance.Teacher)
+	}
+	s.x1 = s.addClass("X-1", s.id["Ani"], s.id["Budi"], s.id["Dewi"], s.id["Eko"], s.id["Fajar"])
+	s.x2 = s.addClass("X-2", s.id["Citra"], s.id["Gita"])
+	s.office = s.x2 + 1
+	params := attendance.DefaultParams()
+	params.CountsFrom = first + 2
+	s.do(attendance.PutGroup{Name: "Guru", Kind: attendance.Department, AddMembers: []uint64{s.id["Piket"]}},
+		attendance.PutGroup{GroupID: s.x1, AddTeachers: []uint64{s.id["Wali 1"]}},
+		attendance.PutGroup{GroupID: s.x2, AddTeachers: []uint64{s.id["Wali 2"]}},
+		attendance.SetParams{Params: params},
+		attendance.Join{GroupID: s.x2, Users: []uint64{s.id["Dewi"]}, Period: (first + 16).Onwards()})
+	two := []attendance.Hours{attendance.NewHours(7*60, 11*60), attendance.NewHours(13*60, 15*60)}
+	year := attendance.Dates{First: first, Last: first + 300}
+	s.put(facts.NewSiteSchedule(attendance.Version{Since: first, Week: attendance.Week{two, two, two, two, two}}),
+		attendance.Assignment{ScheduleID: 2, GroupID: s.x2, Period: first.Onwards()},
+		attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: first + 7, Last: first + 7}},
+		attendance.Duty{UserID: s.id["BK"], Post: attendance.CounsellorDuty, Dates: year},
+		attendance.Duty{UserID: s.id["Kepala"], Post: attendance.PrincipalDuty, Dates: year},
+		attendance.Duty{UserID: s.id["Piket"], Post: attendance.FrontDeskDuty, Dates: year})
+	for day := first; day <= today; day++ {
+		s.pass(day)
+	}
+	s.at(today, 9*60)
+	return s
+}
+
+// pass enters the check-ins and the changes of a day.
+func (s story) pass(day attendance.Day) {
+	s.at(day, 6*60)
+	s.do(attendance.BeginDay{})
+	switch day - first {
+	case 10:
+		november := recap.Selection{Days: first.Month(), View: recap.Days}
+		if _, err := recap.Close(s.t.Context(), s.caller(s.admin), november, ""); err != nil {
+			s.t.Fatal(err)
+		}
+	case 17:
+		s.do(attendance.PutUser{UserID: s.id["Eko"], Active: new(false)})
+	case 22:
+		s.do(attendance.PutGroup{GroupID: s.x1, RemoveMembers: []uint64{s.id["Fajar"]}})
+	}
+	s.at(day, 6*60+50)
+	for name, days := range storyDays {
+		if day.Weekday() > 4 || name == "Eko" && day >= first+17 {
+			continue
+		}
+		id, letters := s.id[name], days[day-first]
+		if letters == "" {
+			s.do(attendance.CheckIn{UserID: id, Kind: attendance.In})
+		}
+		if letters == "" && day != today && (name == "Citra" || name == "Gita" || name == "Dewi" && day >= first+16) {
+			letters = "_H"
+		}
+		for i, letter := range letters {
+			if !strings.ContainsRune("A?_", letter) {
+				s.put(attendance.Correction{
+					UserID: id, Day: day, Session: uint8(i + 1), Code: codes[letter], Reason: "x",
+				})
+			}
+		}
+	}
+}
+
+const storyPeriod = "from=2026-11-01&to=2027-01-31"
+
+func (s story) sheets(view recap.View, days attendance.Period) (sheets []recap.Sheet) {
+	s.t.Helper()
+	if _, err := s.caller(s.admin).Read(s.t.Context(), cluster.Read{}, func(tx *access.Scope) (err error) {
+		sheets, err = recap.Read(s.t.Context(), tx, recap.Selection{Days: days, View: view})
+		return err
+	}); err != nil {
+		s.t.Fatal(err)
+	}
+	return sheets
+}
+
+// decided returns the totals without the letters that no figure counts.
+func decided(t attendance.Totals) attendance.Totals {
+	t[attendance.NotYet], t[attendance.NoSchool] = 0, 0
+	return t
+}
+
+func namesOf(l *List) string {
+	var all []string
+	for _, p := range l.Pupils {
+		all = append(all, p.Name)
+	}
+	return strings.Join(all, " ")
+}
+
+func TestFiguresOfFiveWeeks(t *testing.T) {
+	s := newStory(t)
+	for name, test := range map[string]func(story, *testing.T){
+		"pupils at risk are listed with their reasons, the worst first": story.testReasons,
+		"the figures equal those of the recap":                          story.testRecap,
+		"each caller sees their own classes":                            story.testRights,
+		"a summons has the dates that the caller may see":               story.testSummons,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s.t = t
+			test(s, t)
+		})
+	}
+}
+
+func (s story) testReasons(t *testing.T) {
+	l := s.list(s.admin, storyPeriod+"&all=true")
+	var got []string
+	for _, p := range l.Pupils {
+		got = append(got, fmt.Sprintf("%s %s: A %v of %v, streak %d %d, left %t, %v", p.Name, p.Class.Name,
+			p.Totals[attendance.Absent].Days(), p.Totals.SchoolDays().Days(), p.Streak, p.Running, p.Left, p.Reasons))
+	}
+	want := []string{
+		"Citra X-2: A 5.5 of 22.5, streak 4 4, left false, [absent streak missed trend]",
+		"Fajar X-1: A 4 of 13, streak 4 0, left true, [absent streak missed]",
+		"Eko X-1: A 3 of 10, streak 3 0, left true, [absent streak missed]",
+		"Ani X-1: A 4 of 23, streak 4 0, left false, [absent streak missed]",
+		"Dewi X-2: A 3.5 of 22.5, streak 3 0, left false, [absent streak missed]",
+		"Budi X-1: A 1 of 23, streak 1 1, left false, []",
+		"Gita X-2: A 0 of 22.5, streak 0 0, left false, []",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+	if l.AtRisk != 3 || l.Enrolled != 5 {
+		t.Errorf("%d of %d are at risk", l.AtRisk, l.Enrolled)
+	}
+
+	for query, want := range map[string]string{
+		storyPeriod:                         "Citra Ani Dewi",
+		storyPeriod + "&sort=name":          "Ani Citra Dewi",
+		storyPeriod + "&sort=class":         "Ani Citra Dewi",
+		storyPeriod + "&sort=late&all=true": "Budi Citra Fajar Eko Ani Dewi Gita",
+		storyPeriod + "&group_id=1":         "Ani",
+		"from=2026-11-23&to=2026-12-02":     "Ani Fajar", // he was in his class then
+		"from=2027-01-01":                   "",
+	} {
+		if got := namesOf(s.list(s.admin, query)); got != want {
+			t.Errorf("%s lists %q, want %q", query, got, want)
+		}
+	}
+}
+
+func (s story) testRecap(t *testing.T) {
+	for _, days := range []attendance.Period{
+		recap.Semester(today), first.Month(), today.Only(), {Since: first + 15, Until: first + 18},
+	} {
+		query := fmt.Sprintf("from=%s&to=%s", days.Since, days.Until-1)
+		cards := make(map[[2]uint64]attendance.Totals) // by group and user
+		for _, sheet := range s.sheets(recap.ReportCard, days) {
+			for _, row := range sheet.Rows {
+				cards[[2]uint64{sheet.GroupID, row.ID}] = decided(row.Totals)
+			}
+		}
+		l := s.list(s.admin, query+"&all=true")
+		for _, p := range l.Pupils {
+			if want := cards[[2]uint64{p.Class.ID, p.ID}]; decided(p.Totals) != want || Sum(p.Weeks...) != want {
+				t.Errorf("%s: %s has %v and the weeks %v, want %v", query, p.Name, p.Totals, p.Weeks, want)
+			}
+		}
+
+		w, err := ReadWeeks(t.Context(), s.caller(s.admin), cluster.Read{}, s.query(query))
+		if err != nil || len(w.ByClass) != 2 || len(l.Pupils) < 5 {
+			t.Fatalf("%s: %d pupils, classes %v: %v", query, len(l.Pupils), w.ByClass, err)
+		}
+		for i, total := range w.Total {
+			week := attendance.Period{Since: w.Monday(i), Until: w.Monday(i + 1)}.Within(days)
+			want := make(map[uint64]attendance.Totals)
+			for _, sheet := range s.sheets(recap.Totals, week) {
+				want[sheet.GroupID] = decided(sheet.Totals)
+			}
+			x1, x2 := w.ByClass[0].Weeks[i], w.ByClass[1].Weeks[i]
+			if Sum(x1) != want[s.x1] || Sum(x2) != want[s.x2] || Sum(total) != Sum(x1, x2) {
+				t.Errorf("%s: the week of %s has %v, %v and %v, want %v", query, week.Since, x1, x2, total, want)
+			}
+		}
+	}
+}
+
+func (s story) testRights(t *testing.T) {
+	for name, want := range map[string]string{
+		"BK": "Citra Ani Dewi", "Kepala": "Citra Ani Dewi", "Wali 1": "Ani", "Wali 2": "Citra Dewi", "Piket": "",
+	} {
+		if got := namesOf(s.list(s.id[name], storyPeriod)); got != want {
+			t.Errorf("%s sees %q, want %q", name, got, want)
+		}
+	}
+	if got := namesOf(s.list(s.id["Piket"], fmt.Sprintf("from=%s&to=%[1]s&all=true", today))); got != "" {
+		t.Errorf("the front desk sees %q today", got)
+	}
+	if dewi := s.list(s.id["Wali 2"], storyPeriod).Pupils[1]; dewi.Streak != 3 {
+		t.Errorf("the new teacher sees the streak %d", dewi.Streak)
+	}
+
+	_, err := Read(t.Context(), s.caller(s.id["Wali 1"]), cluster.Read{}, s.query(fmt.Sprint("group_id=", s.x2)))
+	if !problem.IsCode(err, problem.CodeForbidden) {
+		t.Errorf("another class: %v", err)
+	}
+	_, err = Read(t.Context(), s.caller(s.admin), cluster.Read{}, s.query(fmt.Sprint("group_id=", s.office)))
+	if !errors.Is(err, store.ErrNotFound) {
+		t.Errorf("a department: %v", err)
+	}
+}
+
+func (s story) testSummons(t *testing.T) {
+	read := func(caller, pupil string) (out Summons, err error) {
+		_, err = s.caller(s.id[caller]).Read(t.Context(), cluster.Read{}, func(tx *access.Scope) (err error) {
+			out, err = ReadSummons(tx, s.id[pupil], s.query(storyPeriod))
+			return err
+		})
+		return out, err
+	}
+	for _, c := range []struct{ caller, pupil, want string }{
+		{"BK", "Dewi", "X-2 absent [{2026-12-07 2} {2026-12-08 2} {2026-12-09 2} {2026-12-10 1}] 0 Wali 2, BK, Kepala"},
+		{"Wali 2", "Dewi", "X-2 absent [{2026-12-09 2} {2026-12-10 1}] 4 Wali 2, BK, Kepala"},
+		{"Kepala", "Gita", "X-2 late [] 0 Wali 2, BK, Kepala"},
+	} {
+		out, err := read(c.caller, c.pupil)
+		got := fmt.Sprintf("%s %s %v %d %s, %s, %s",
+			out.Class, out.Code, out.Dates, out.Hidden, out.Teacher.Name, out.Counsellor.Name, out.Principal.Name)
+		if err != nil || got != c.want || out.Meeting != today+1 {
+			t.Errorf("%s for %s: %s on %s, %v; want %s", c.caller, c.pupil, got, out.Meeting, err, c.want)
+		}
+	}
+	for _, c := range [][2]string{{"Wali 1", "Dewi"}, {"Wali 1", "Citra"}, {"Piket", "Ani"}, {"BK", "Piket"}} {
+		if _, err := read(c[0], c[1]); !problem.IsCode(err, problem.CodeForbidden) {
+			t.Errorf("%s for %s: %v", c[0], c[1], err)
+		}
+	}
+	if _, err := read("Kepala", "Piket"); !problem.IsCode(err, problem.CodeNotFound) {
+		t.Errorf("for a teacher: %v", err)
+	}
+}
+
+func TestLargeSchoolIsJudgedInSeveralTransactions(t *testing.T) {
+	const days = attendance.MaxDates
+	const pupils = 2*(lettersPerRead/days) + 1
+	s := newSchool(t, facts.UsualWeek())
+	var members []uint64
+	for i := range pupils {
+		members = append(members, s.addUser(fmt.Sprint("Siswa ", i), attendance.Student))
+	}
+	s.addClass("X-1", members...)
+	s.at(first+1, 9*60)
+	caller := s.caller(s.admin)
+
+	// A node goes away after the first of the reads.
+	s.reads = 0
+	s.missing = func() incomplete.Reasons { return incomplete.NodeAway * incomplete.Reasons(min(s.reads, 1)) }
+	query := s.query(fmt.Sprintf("from=%s&to=%s", first+2-days, first+1))
+	l, err := Read(t.Context(), caller, cluster.Read{}, query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s.reads != 4 || l.Enrolled != pupils || len(l.Pupils) != pupils || l.Incomplete != incomplete.NodeAway {
+		t.Errorf("%d reads found %d of %d pupils, incomplete: %v", s.reads, len(l.Pupils), l.Enrolled, l.Incomplete)
+	}
+}

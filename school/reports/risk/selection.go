@@ -1,0 +1,120 @@
+package risk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/grade"
+	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/reports/recap"
+	"hadir/store"
+)
+
+// Selection selects classes and days.
+type Selection struct {
+	GroupID uint64 // 0 for all classes that the caller may see
+	Days    attendance.Period
+}
+
+// Params returns the parameters of a Selection, and some more.
+func Params(more ...string) []string { return append(more, "group_id", "from", "to") }
+
+// readSelection reads the parameters. Without dates, the days are the present semester.
+func readSelection(q *input.Query, today attendance.Day) Selection {
+	return Selection{GroupID: q.ID("group_id"), Days: recap.ReadDates(q, today)}
+}
+
+// viewOf returns the scope for reading any day. The duty of the front desk adds nothing to it.
+func viewOf(s *access.Scope) *access.Scope { return s.ToView(attendance.Always()) }
+
+// visibleClasses returns the classes of a period that the caller may see, in the order of a school.
+func visibleClasses(view *access.Scope, days attendance.Period) ([]attendance.Group, error) {
+	groups, errGroups := view.GroupsDuring(days)
+	own, err := view.OwnGroupsDuring(days)
+	everyone := view.Everyone()
+	groups = slices.DeleteFunc(groups, func(g attendance.Group) bool {
+		return g.Kind != attendance.Class || !(everyone || slices.Contains(own, g.ID))
+	})
+	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+	return groups, cmp.Or(errGroups, err)
+}
+
+// among returns the selected ones of the visible classes, or a problem if the selected class is none of them.
+func (sel Selection) among(view *access.Scope, visible []attendance.Group) ([]attendance.Group, error) {
+	if sel.GroupID == 0 {
+		return visible, nil
+	}
+	i := slices.IndexFunc(visible, func(g attendance.Group) bool { return g.ID == sel.GroupID })
+	if i < 0 {
+		return nil, cmp.Or(view.NeedGroupDuring(sel.GroupID, sel.Days), store.ErrNotFound)
+	}
+	return visible[i : i+1], nil
+}
+
+// Order is an order of pupils. Those by a figure have the highest first.
+type Order string
+
+// The orders.
+const (
+	ByRisk   Order = "risk"
+	ByAbsent Order = "absent"
+	ByMissed Order = "missed"
+	ByStreak Order = "streak"
+	ByLate   Order = "late"
+	ByTrend  Order = "trend"
+	ByName   Order = "name"
+	ByClass  Order = "class"
+)
+
+// Orders returns the names of all orders, the default first.
+func Orders() []string {
+	return []string{
+		string(ByRisk), string(ByAbsent), string(ByMissed), string(ByStreak), string(ByLate), string(ByTrend),
+		string(ByName), string(ByClass),
+	}
+}
+
+func readOrder(q *input.Query) Order {
+	name := cmp.Or(q.Text("sort"), string(ByRisk))
+	if !slices.Contains(Orders(), name) {
+		q.Wrong("sort", invalid.Choice, strings.Join(Orders(), ", "))
+		return ByRisk
+	}
+	return Order(name)
+}
+
+// figure returns the figure of a pupil that the order compares, the highest first.
+func (o Order) figure(p *Pupil) int {
+	switch o {
+	case ByAbsent:
+		return int(p.Totals[attendance.Absent])
+	case ByMissed:
+		return p.Totals.Rate(1_000_000)
+	case ByStreak:
+		return p.Streak
+	case ByLate:
+		return int(p.Totals[attendance.Late])
+	case ByTrend:
+		return p.Trend.Points()
+	case ByClass:
+		return -p.classRank
+	default:
+		return 0
+	}
+}
+
+// compare orders pupils with equal figures by risk, and then by name.
+func (o Order) compare(a, b *Pupil) int {
+	byName := cmp.Or(strings.Compare(a.nameKey, b.nameKey), cmp.Compare(a.ID, b.ID))
+	if o == ByName {
+		return byName
+	}
+	return cmp.Or(
+		o.figure(b)-o.figure(a), b.severity-a.severity,
+		ByAbsent.figure(b)-ByAbsent.figure(a), ByMissed.figure(b)-ByMissed.figure(a), byName,
+	)
+}

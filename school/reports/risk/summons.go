@@ -1,0 +1,171 @@
+package risk
+
+import (
+	"cmp"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/guardians"
+	"hadir/school/input"
+	"hadir/school/problem"
+	"hadir/school/reports/recap"
+	"hadir/store"
+)
+
+var errNoPupil = problem.NotFound("A summons is for the guardians of a pupil.")
+
+// Summons is what a letter says that calls the guardians of a pupil to school.
+type Summons struct {
+	Pupil     attendance.User
+	Class     string // "" for a pupil who was in no class
+	Guardians []string
+
+	Days   attendance.Period // that were selected
+	Judged attendance.Period // those up to today
+	Totals attendance.Totals
+
+	// Dates are the days with Code, which is A or, for a pupil without one, the most frequent of S, I and T.
+	Code  attendance.Code
+	Dates []Date
+	// Hidden is how many more days have it that the calling teacher may not see.
+	Hidden attendance.Halves
+
+	Meeting attendance.Day // is proposed: the next school day
+
+	// The signers. One is zero if the school has none, or several of whom none is the caller.
+	Teacher, Counsellor, Principal attendance.User
+}
+
+// Date is a day, or half of one.
+type Date struct {
+	Day    attendance.Day
+	Weight attendance.Halves
+}
+
+// ReadSummons returns the summons for a pupil, or a problem unless the caller may see the last of the pupil's days.
+// It reads the parameters from and to. If q has an invalid parameter, the days are the present semester.
+func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, err error) {
+	view, today := viewOf(s), s.Today()
+	if out.Days = recap.ReadDates(q, today); q.Done() != nil {
+		out.Days = recap.Semester(today)
+	}
+	out.Judged = out.Days.Within(attendance.Period{Until: today + 1})
+	if out.Judged.IsEmpty() {
+		out.Judged = today.Only()
+	}
+	if err := view.NeedSome(pupil, attendance.Always()); err != nil {
+		return out, err
+	}
+
+	v := Survey{Judged: out.Judged, now: s.Now()}
+	var m member
+	if err := v.judge(view, []uint64{pupil}, func(judged *member) { m = *judged }); err != nil {
+		return out, err
+	}
+	if m.Role != attendance.Student || m.Erased {
+		return out, errNoPupil
+	}
+	last, classes := m.lastClasses(out.Judged)
+	last = cmp.Or(last, out.Judged.Until-1)
+	if err := view.NeedSome(pupil, last.Only()); err != nil {
+		return out, err
+	}
+	out.Pupil = m.User
+	out.count(m.letters[:last-out.Judged.Since+1], m.visible)
+	if out.Meeting, err = nextSchoolDay(s.ReadTx, m.User, today); err != nil {
+		return out, err
+	}
+	return out, cmp.Or(out.readClass(view, classes, last), out.readGuardians(view), out.readSigners(view))
+}
+
+// count sums up the letters from the first judged day on, and finds the dates.
+func (out *Summons) count(letters []attendance.Letters, visible attendance.Periods) {
+	out.Totals.Add(letters...)
+	out.Code = attendance.Absent
+	if out.Totals[attendance.Absent] == 0 {
+		out.Code = slices.MaxFunc([]attendance.Code{attendance.Late, attendance.Sick, attendance.Excused},
+			func(a, b attendance.Code) int { return cmp.Compare(out.Totals[a], out.Totals[b]) })
+	}
+	for i, l := range letters {
+		var t attendance.Totals
+		t.Add(l)
+		switch day := out.Judged.Since + attendance.Day(i); {
+		case t[out.Code] == 0:
+		case visible.Overlaps(day.Only()):
+			out.Dates = append(out.Dates, Date{day, t[out.Code]})
+		default:
+			out.Hidden += t[out.Code]
+		}
+	}
+}
+
+// readClass reads the first of the pupil's classes on a day, and its teacher.
+func (out *Summons) readClass(view *access.Scope, classes []uint64, day attendance.Day) error {
+	if len(classes) == 0 {
+		return nil
+	}
+	class, errClass := view.AnyGroup(classes[0])
+	people, err := view.PeopleDuring(classes[0], day.Only())
+	if err := cmp.Or(errClass, err); err != nil {
+		return err
+	}
+	var teachers []attendance.User
+	for _, id := range people[store.Responsible] {
+		u, err := view.User(id)
+		if err != nil {
+			return err
+		}
+		teachers = append(teachers, u)
+	}
+	out.Class, out.Teacher = class.Name, signer(teachers, view.Viewer.ID)
+	return nil
+}
+
+// readGuardians reads the names of the guardians, if the caller may see them.
+func (out *Summons) readGuardians(view *access.Scope) error {
+	if sees, err := view.SeesGuardians(out.Pupil.ID); !sees {
+		return err
+	}
+	all, err := guardians.Of(view.ReadTx, out.Pupil.ID)
+	for _, g := range all {
+		if g.Name != "" {
+			out.Guardians = append(out.Guardians, g.Name)
+		}
+	}
+	return err
+}
+
+func (out *Summons) readSigners(view *access.Scope) error {
+	counsellors, errCounsellors := access.Holders(view.ReadTx, attendance.CounsellorDuty, view.Today())
+	principals, err := recap.SigningPrincipals(view.ReadTx, view.Today())
+	out.Counsellor, out.Principal = signer(counsellors, view.Viewer.ID), signer(principals, view.Viewer.ID)
+	return cmp.Or(errCounsellors, err)
+}
+
+// signer returns the caller if they are among some users, or else the only one who has not left. The principal of the
+// letterhead has no id.
+func signer(users []attendance.User, caller uint64) attendance.User {
+	users = slices.DeleteFunc(users, func(u attendance.User) bool { return u.ID != 0 && !u.Active })
+	for _, u := range users {
+		if u.ID == caller || len(users) == 1 {
+			return u
+		}
+	}
+	return attendance.User{}
+}
+
+// nextSchoolDay returns the first day after today on which a user has school; tomorrow if a month has none.
+func nextSchoolDay(tx *store.ReadTx, u attendance.User, today attendance.Day) (attendance.Day, error) {
+	days := attendance.Period{Since: today + 1, Until: today + 32}
+	f, err := tx.ScheduleOf(u, days)
+	if err != nil {
+		return 0, err
+	}
+	for day := days.Since; day < days.Until; day++ {
+		if len(f.Timetable(day)) > 0 {
+			return day, nil
+		}
+	}
+	return days.Since, nil
+}

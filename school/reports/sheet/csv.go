@@ -1,0 +1,90 @@
+package sheet
+
+import (
+	"io"
+	"regexp"
+	"strings"
+)
+
+const (
+	byteOrderMark = "\ufeff" // Excel reads a file without it as Windows-1252
+	separators    = ",;\t\r\n"
+	formulaStarts = "=+-@"
+	maxLiteral    = 255 // characters of a string in a formula
+)
+
+type csvWriter struct {
+	to          io.Writer
+	spreadsheet bool
+	separator   byte
+	line        []byte
+}
+
+func newCSV(to io.Writer, f Form, columns []Column) (*csvWriter, error) {
+	w := &csvWriter{to: to, separator: ','}
+	if f == SpreadsheetCSV {
+		w = &csvWriter{to: to, spreadsheet: true, separator: ';', line: []byte(byteOrderMark)}
+	}
+	return w, w.Write(header(columns))
+}
+
+// Write quotes a field with any usual separator, which encoding/csv does not: LibreOffice splits at all of them.
+func (w *csvWriter) Write(row []Cell) error {
+	for i, c := range row {
+		if i > 0 {
+			w.line = append(w.line, w.separator)
+		}
+		field := w.field(c)
+		if strings.ContainsAny(field, separators+`"`) || strings.HasPrefix(field, " ") {
+			field = quote(field)
+		}
+		w.line = append(w.line, field...)
+	}
+	_, err := w.to.Write(append(w.line, "\r\n"...))
+	w.line = w.line[:0]
+	return err
+}
+
+func (*csvWriter) Close() error { return nil }
+
+func (w *csvWriter) field(c Cell) string {
+	switch {
+	case c.Kind == Number && w.spreadsheet:
+		return strings.Replace(c.Text, ".", ",", 1)
+	case c.Kind != Text:
+		return c.Text
+	}
+	text := disarm(c.Text, w.separator)
+	if w.spreadsheet && len(text) <= maxLiteral && resemblesValue.MatchString(text) {
+		return "=" + quote(text)
+	}
+	return text
+}
+
+func quote(s string) string { return `"` + strings.ReplaceAll(s, `"`, `""`) + `"` }
+
+// resemblesValue matches the texts that a spreadsheet may convert, such as 0042, 7-1, (5), Rp5, Mei 1 and BENAR.
+var resemblesValue = regexp.MustCompile(`(?i)^([ (.,$€]*|rp[ .]*|` +
+	`(jan|feb|mar|apr|ma?[ey]i?|jun|jul|a[gu]|sep|o[ck]t|nov|de[cs])[a-z]*[ ./-]*)\d|^(true|false|benar|salah)$`)
+
+// disarm puts an apostrophe wherever a spreadsheet could start a formula. That includes the place after a separator
+// other than the file's own: a spreadsheet that splits there ignores quotation marks in the middle of its field.
+func disarm(text string, own byte) string {
+	if !strings.ContainsAny(text, formulaStarts+"\t\r") {
+		return text
+	}
+	var b strings.Builder
+	if strings.IndexByte(formulaStarts+"\t\r", text[0]) >= 0 {
+		b.WriteByte('\'')
+	}
+	for i, c := range []byte(text) {
+		b.WriteByte(c)
+		if c == own || strings.IndexByte(separators, c) < 0 {
+			continue
+		}
+		if rest := strings.TrimLeft(text[i+1:], ` "`); strings.IndexAny(rest, formulaStarts) == 0 {
+			b.WriteByte('\'')
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,159 @@
+package timesheet
+
+import (
+	"cmp"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/reports/recap"
+)
+
+// Kind is what a session counts as: its letter, with two of them divided by the reason of the note.
+type Kind uint8
+
+// The kinds, in the order of a sheet.
+const (
+	Uncounted Kind = iota // a day off, or one whose letter is open
+	Present
+	Late
+	Sick
+	Excused        // izin
+	AnnualLeave    // cuti; its letter is I
+	OfficialTravel // dinas luar; its letter is D
+	OnDuty
+	Absent
+)
+
+var kindNames = [...]string{
+	"", "present", "late", "sick", "excused", "annual_leave", "official_travel", "on_duty", "absent",
+}
+
+// String returns the name used in the API; "" for Uncounted.
+func (k Kind) String() string { return kindNames[k] }
+
+// KindOf returns the kind of a letter, and of the reason of the note that has caused it.
+func KindOf(code attendance.Code, reason attendance.NoteReason) Kind {
+	name := code.String()
+	if reason.Code() == code && !reason.IsDeparture() {
+		name = reason.String()
+	}
+	return Kind(max(0, slices.Index(kindNames[:], name)))
+}
+
+// Session is one session of a day, or a whole day without one.
+type Session struct {
+	attendance.Mark // its code is 0 on a day in no group
+	Kind            Kind
+	Stays           []attendance.Span
+	Worked          attendance.Minute
+
+	Running, NoCheckOut bool
+	// Leave has the approved notes that explain no letter, such as those for some hours.
+	Leave []attendance.Note
+}
+
+// Day is one date of a sheet. It has no sessions if it belongs to another sheet, or the caller may not see it.
+type Day struct {
+	Date     attendance.Day
+	Sessions []Session
+}
+
+// Letters returns the letters as the recap has them.
+func (d Day) Letters() (l attendance.Letters) {
+	for i, s := range d.Sessions {
+		l[i] = s.Code
+	}
+	return l
+}
+
+// Totals returns the totals of this day alone.
+func (d Day) Totals() (t Totals) {
+	for _, s := range d.Sessions {
+		t.Days[s.Kind] += attendance.WholeDay / attendance.Halves(len(d.Sessions))
+		t.Late += s.Late
+		t.Early += s.LeftEarly
+		t.Worked += s.Worked
+		if s.Code == attendance.NoSchool {
+			t.WorkedOnDaysOff += s.Worked
+		}
+		if s.NoCheckOut {
+			t.NoCheckOuts++
+		}
+	}
+	return t
+}
+
+// Totals are the sums of some days.
+type Totals struct {
+	Days                [Absent + 1]attendance.Halves // by Kind
+	Late, Early, Worked attendance.Minute
+	WorkedOnDaysOff     attendance.Minute // a part of Worked
+	NoCheckOuts         int
+}
+
+// WorkDays returns the days whose letter is decided.
+func (t Totals) WorkDays() (sum attendance.Halves) {
+	for _, days := range t.Days[Present:] {
+		sum += days
+	}
+	return sum
+}
+
+func (t *Totals) add(other Totals) {
+	for kind, days := range other.Days {
+		t.Days[kind] += days
+	}
+	t.Late += other.Late
+	t.Early += other.Early
+	t.Worked += other.Worked
+	t.WorkedOnDaysOff += other.WorkedOnDaysOff
+	t.NoCheckOuts += other.NoCheckOuts
+}
+
+// dayOf returns a day of a person as it stands at a time.
+func dayOf(f attendance.Facts, date attendance.Day, now attendance.Millis) Day {
+	today, _ := f.Zone.Day(now)
+	verdict := attendance.Judge(f, date, now)
+	letters := recap.LettersOf(verdict, date > today)
+	d := Day{Date: date}
+	for i, work := range attendance.Worked(f, date, now) {
+		var s Session
+		if i < len(verdict.Marks) && date <= today {
+			s.Mark = verdict.Marks[i]
+		}
+		s.Code = letters[i]
+		if s.Code != 0 && s.Code != attendance.NoSchool {
+			s.explain(f.NotesOn(date, uint8(i+1)))
+		}
+		if date <= today {
+			s.addWork(work)
+		}
+		d.Sessions = append(d.Sessions, s)
+	}
+	return d
+}
+
+// explain sets the kind and the leave from the result of attendance.Facts.NotesOn.
+func (s *Session) explain(notes []attendance.Note) {
+	s.Kind = KindOf(s.Code, 0)
+	if i := slices.IndexFunc(notes, func(n attendance.Note) bool { return n.Code == s.Code }); i >= 0 {
+		s.Kind = KindOf(s.Code, notes[i].Reason)
+	}
+	for _, n := range notes {
+		if n.HasHours() || n.Code != s.Code {
+			s.Leave = append(s.Leave, n)
+		}
+	}
+}
+
+// addWork sets the times.
+func (s *Session) addWork(w attendance.Work) {
+	s.Stays, s.Worked = w.Stays, w.Minutes()
+	s.ArrivedAt = cmp.Or(s.ArrivedAt, w.In)
+	if s.Code == 0 || s.Code == attendance.NoSchool { // the mark may have the end of the night before
+		s.ArrivedAt, s.LeftAt = w.In, w.Out
+	}
+	isAway := Sick <= s.Kind && s.Kind <= OnDuty
+	s.Running = w.Running && !isAway
+	s.NoCheckOut = s.Flags&attendance.NoCheckOut != 0 || w.NoCheckOut
+}

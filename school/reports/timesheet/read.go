@@ -1,0 +1,260 @@
+package timesheet
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/grade"
+	"hadir/attendance/names"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/reports/recap"
+	"hadir/store"
+)
+
+// Report has the sheets of a selection.
+type Report struct {
+	Selection
+	Name   string  // of the selected department
+	Sheets []Sheet // by name
+	Totals Totals
+	Status // of the selected department
+
+	School           string
+	Zone             attendance.Zone
+	Heads, Principal []attendance.User // who sign
+}
+
+// Sheet is the month of one person.
+type Sheet struct {
+	attendance.User
+	Groups []string // names of those on whose sheets the days are
+	Days   []Day
+	Totals Totals
+	Status
+}
+
+// Status describes how far a sheet can be relied on.
+type Status struct {
+	Revision    uint32 // the last one of a closed month; 0 for an open one
+	Fingerprint string // of that revision; "" if the letters have changed since
+	IsPartial   bool   // the sheet lacks days that the caller may not see
+}
+
+// HasChanged reports whether the month is closed, and the letters differ from its last revision.
+func (s Status) HasChanged() bool { return s.Revision != 0 && s.Fingerprint == "" }
+
+var (
+	errTooLarge     = problem.New(problem.CodeManyDays, "Select one department.")
+	errNoDepartment = problem.NotFound("The group is a class. Its month is in the recap.")
+)
+
+// Read returns the selected sheets, or a problem unless the caller may see them.
+func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
+	r := reader{Scope: s.AsPrincipal(), Selection: sel}
+	report := Report{Selection: sel, School: s.Params().School, Zone: s.Params().Zone}
+	people, err := r.people()
+	if err != nil {
+		return report, err
+	}
+	if len(people)*sel.Month.Len() > recap.MaxLetters {
+		return report, errTooLarge
+	}
+	if r.register, err = s.Register(sel.Month.Widen(1)); err != nil { // a stay on a day off can begin the day before
+		return report, err
+	}
+
+	for _, id := range people {
+		sheet, err := r.sheet(id)
+		if err := cmp.Or(err, ctx.Err()); err != nil {
+			return report, err
+		}
+		if r.lists(sheet) {
+			report.Sheets = append(report.Sheets, sheet)
+			report.Totals.add(sheet.Totals)
+			report.IsPartial = report.IsPartial || sheet.IsPartial
+		}
+	}
+	names.Sort(report.Sheets, func(s Sheet) string { return s.Name })
+	if report.Principal, err = recap.SigningPrincipals(s.ReadTx, sel.Month.Until-1); err != nil || sel.GroupID == 0 {
+		return report, err
+	}
+	err = r.describeDepartment(ctx, &report)
+	return report, err
+}
+
+// reader reads the sheets of a selection.
+type reader struct {
+	*access.Scope
+	Selection
+	register *store.Register
+}
+
+// people returns the ids of those who may have a sheet.
+func (r reader) people() ([]uint64, error) {
+	switch {
+	case r.UserID != 0:
+		return []uint64{r.UserID}, r.NeedSome(r.UserID, r.Month)
+	case r.GroupID == 0:
+		return r.staff()
+	}
+	if err := r.NeedGroupDuring(r.GroupID, r.Month); err != nil {
+		return nil, err
+	}
+	if g, err := r.AnyGroup(r.GroupID); err != nil || g.Kind == attendance.Class {
+		return nil, cmp.Or(err, error(errNoDepartment))
+	}
+	return r.MembersDuring(r.GroupID, r.Month)
+}
+
+// staff returns the teachers and administrators whom the caller may see.
+func (r reader) staff() (ids []uint64, err error) {
+	if !r.Everyone() {
+		visible, err := r.DaysDuring(r.Month)
+		if err != nil {
+			return nil, err
+		}
+		return staffAmong(r.ReadTx, attendance.Union(slices.Sorted(maps.Keys(visible)), []uint64{r.Viewer.ID}))
+	}
+	for id := uint64(1); id < r.Meta().NextUser; id++ {
+		ids = append(ids, id)
+	}
+	return staffAmong(r.ReadTx, ids)
+}
+
+func staffAmong(tx *store.ReadTx, users []uint64) (staff []uint64, err error) {
+	for _, id := range users {
+		u, err := tx.User(id)
+		if err != nil {
+			return nil, err
+		}
+		if u.Role != attendance.Student {
+			staff = append(staff, id)
+		}
+	}
+	return staff, nil
+}
+
+// lists reports whether a sheet belongs in the report. A person in no group needs a check-in, or must be the caller.
+func (r reader) lists(s Sheet) bool {
+	came := func(d Day) bool {
+		return slices.ContainsFunc(d.Sessions, func(s Session) bool { return s.Code != 0 || s.ArrivedAt != 0 })
+	}
+	isOwn := r.GroupID == 0 && s.ID == r.Viewer.ID && !r.Everyone()
+	return r.UserID != 0 || isOwn || slices.ContainsFunc(s.Days, came)
+}
+
+func (r reader) sheet(user uint64) (s Sheet, err error) {
+	u, facts, errFacts := r.register.Read(user)
+	visible, err := r.DaysOf(user)
+	if err := cmp.Or(errFacts, err); err != nil {
+		return s, err
+	}
+	s.User = u
+	now := r.Now()
+	for date := r.Month.Since; date < r.Month.Until; date++ {
+		day := Day{Date: date}
+		switch {
+		case r.GroupID != 0 && !facts.InAny(date, r.GroupID):
+		case visible.Overlaps(date.Only()):
+			day = dayOf(facts, date, now)
+		case facts.IsMember(date) && len(facts.Sessions(date)) > 0:
+			s.IsPartial = true
+		}
+		s.Days = append(s.Days, day)
+		s.Totals.add(day.Totals())
+	}
+	err = r.describeGroups(&s, facts)
+	return s, err
+}
+
+// describeGroups sets the groups of a sheet, and its status among their closed months.
+func (r reader) describeGroups(s *Sheet, f attendance.Facts) error {
+	var all []Status
+	for _, id := range slices.Sorted(maps.Keys(f.Groups)) {
+		isShown := func(d Day) bool { return len(d.Sessions) > 0 && f.InAny(d.Date, id) }
+		if (r.GroupID != 0 && id != r.GroupID) || !slices.ContainsFunc(s.Days, isShown) {
+			continue
+		}
+		g, errGroup := r.AnyGroup(id)
+		revisions, err := r.Closings(id, r.Month)
+		if err := cmp.Or(errGroup, err); err != nil {
+			return err
+		}
+		s.Groups = append(s.Groups, g.Name)
+		all = append(all, statusAmong(revisions, s, f))
+	}
+	if len(all) == 0 || s.IsPartial {
+		return nil
+	}
+	// A change outweighs an open month, and that a closed one.
+	i := slices.IndexFunc(all, Status.HasChanged)
+	if i < 0 {
+		i = max(0, slices.Index(all, Status{}))
+	}
+	s.Status = all[i]
+	return nil
+}
+
+// statusAmong compares the letters of a sheet with the last revision of a group's month.
+func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.Facts) Status {
+	if len(revisions) == 0 || revisions[0].Revision != 1 { // else the retention is deleting them
+		return Status{}
+	}
+	last := revisions[len(revisions)-1]
+	letters := make([]attendance.Letters, len(s.Days))
+	for i, d := range s.Days {
+		if f.InAny(d.Date, last.GroupID) {
+			letters[i] = d.Letters()
+		}
+	}
+	isStored := func(l attendance.Line) bool { return l.UserID == s.ID && slices.Equal(l.Days, letters) }
+	if !slices.ContainsFunc(last.Lines, isStored) {
+		return Status{Revision: last.Revision}
+	}
+	return Status{Revision: last.Revision, Fingerprint: last.Fingerprint()}
+}
+
+// describeDepartment takes the name, the heads and the status from the recap of the department.
+func (r reader) describeDepartment(ctx context.Context, report *Report) error {
+	sel := recap.Selection{GroupID: r.GroupID, Days: r.Month, View: recap.Days}
+	sheets, err := recap.ReadEach(r.Scope, sel, ctx.Err)
+	if err != nil {
+		return err
+	}
+	s := sheets[0]
+	report.Name, report.Heads, report.Revision = s.Name, s.Teachers, uint32(len(s.Revisions))
+	report.IsPartial = report.IsPartial || s.IsPartial
+	if x, ok := s.Closing(); ok {
+		report.Fingerprint = x.Fingerprint()
+	}
+	return nil
+}
+
+// Departments returns those with staff that the caller may see in a month, in the order of a school.
+func Departments(s *access.Scope, month attendance.Period) (all []attendance.Group, err error) {
+	s = s.AsPrincipal()
+	groups, errGroups := s.GroupsDuring(month)
+	own, err := s.OwnGroupsDuring(month)
+	if err := cmp.Or(errGroups, err); err != nil {
+		return nil, err
+	}
+	for _, g := range groups {
+		if g.Kind == attendance.Class || (!s.Everyone() && !slices.Contains(own, g.ID)) {
+			continue
+		}
+		members, errMembers := s.MembersDuring(g.ID, month)
+		staff, err := staffAmong(s.ReadTx, members)
+		if err := cmp.Or(errMembers, err); err != nil {
+			return nil, err
+		}
+		if len(staff) > 0 {
+			all = append(all, g)
+		}
+	}
+	grade.Sort(all, func(g attendance.Group) string { return g.Name })
+	return all, nil
+}

@@ -1,0 +1,210 @@
+// Package backups performs the actions of administrators on the nightly backups, hands out the recovery sheet, and
+// keeps a restored copy quiet ([Restore]). Each action is written to the audit log first.
+package backups
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"maps"
+	"slices"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/jobs/backup"
+	"hadir/school/access"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// Keeper reaches the backups of all nodes; *backup.Keeper implements it and documents the methods.
+type Keeper interface {
+	Results() map[string]backup.Result
+	Reports(ctx context.Context) []backup.Report
+	BackUp(ctx context.Context)
+	Choose(ctx context.Context, node, dir string) error
+	Open(ctx context.Context, node, name string) (io.Reader, int64, error)
+}
+
+// Key is a cluster key as the recovery sheet has it.
+type Key struct {
+	ID store.Fingerprint // in the header of the backups that it opens
+	// Groups returns the secret itself. It is a function, so that it is never printed by accident.
+	Groups func() []string
+}
+
+var (
+	// nightly is absent until an administrator chooses.
+	nightly = items.Plain[bool]("backups.nightly")
+	// sheet has the ids of the keys on the last recovery sheet.
+	sheet = items.Plain[[]store.Fingerprint]("backups.sheet")
+)
+
+// How long a request waits for the nodes. A backup that takes longer continues.
+const (
+	reportTimeout = 2 * time.Second
+	backupTimeout = 5 * time.Second
+)
+
+// Backups performs the actions. Its methods may be called concurrently.
+type Backups struct {
+	Keeper Keeper
+	Log    *slog.Logger
+	// Keys are this node's keys, the one in use first. Nodes accept each other's keys, so these open the new backups of
+	// every node. A cluster without a key has none.
+	Keys []Key
+	// ByDefault means that nightly backups are on until an administrator switches them off.
+	ByDefault bool
+}
+
+// Nightly reports whether this node makes nightly backups.
+func (b *Backups) Nightly(tx *store.ReadTx) (bool, error) {
+	on, version, err := nightly.Get(tx)
+	return on || version == 0 && b.ByDefault, err
+}
+
+// Summary is the state of the backups of the nodes that answer.
+type Summary struct {
+	Nightly bool
+	Overdue []string // nodes without a backup for backup.MaxAge
+	Recent  int      // nodes with a younger one
+	// Apart reports whether a recent backup would outlast the disk of any one node.
+	Apart bool
+	// Sheet reports whether the recovery sheet was shown with the key in use, and OldSheet whether only without it.
+	Sheet, OldSheet bool
+}
+
+// Summary returns the state of the backups at a time. It does not wait for other nodes.
+// Reports that the caller has just received replace the published results, which arrive a moment later.
+func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Report) (s Summary, err error) {
+	if s.Nightly, err = b.Nightly(tx); err != nil {
+		return s, err
+	}
+	results := b.Keeper.Results()
+	for _, r := range fresh {
+		if r.Unlisted != backup.ErrNoAnswer {
+			results[r.Node] = r.Result
+		}
+	}
+	for _, node := range slices.Sorted(maps.Keys(results)) {
+		r := results[node]
+		if s.Nightly && r.Age(now) >= backup.MaxAge {
+			s.Overdue = append(s.Overdue, node)
+		}
+		if now.Sub(r.Good) < backup.MaxAge {
+			s.Recent++
+			s.Apart = s.Apart || !r.SameDisk || s.Recent > 1
+		}
+	}
+
+	shown, _, err := sheet.Get(tx)
+	if len(b.Keys) > 0 && shown != nil {
+		s.Sheet = slices.Contains(shown, b.Keys[0].ID)
+		s.OldSheet = !s.Sheet
+	}
+	return s, err
+}
+
+// Reports returns the folder, the files and the last result of each node.
+func (b *Backups) Reports(ctx context.Context) []backup.Report {
+	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
+	defer cancel()
+	return b.Keeper.Reports(ctx)
+}
+
+// SetNightly switches the nightly backups of all nodes on or off. Switching them on also starts one.
+func (b *Backups) SetNightly(ctx context.Context, c *access.Caller, key string, on bool) error {
+	put, err := nightly.Put(on)
+	if err != nil {
+		return err
+	}
+	if _, err := c.Change(ctx, key, put); err != nil || !on {
+		return err
+	}
+	b.backUp(ctx)
+	return nil
+}
+
+// BackUp starts a backup on each node, and waits a few seconds for them.
+func (b *Backups) BackUp(ctx context.Context, c *access.Caller) error {
+	if err := b.record(ctx, c, attendance.Audit{Action: "backup.started"}); err != nil {
+		return err
+	}
+	b.backUp(ctx)
+	return nil
+}
+
+func (b *Backups) backUp(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, backupTimeout)
+	defer cancel()
+	b.Keeper.BackUp(ctx)
+}
+
+// maxPath bounds the length of a directory.
+const maxPath = 200
+
+// Choose makes a node keep its backups in a directory, or beside its data for "", and tries that with a backup.
+// A refusal is a backup.Fault.
+func (b *Backups) Choose(ctx context.Context, c *access.Caller, node, dir string) error {
+	if attendance.CheckText("dir", dir, maxPath) != nil {
+		return backup.ErrFolder
+	}
+	// The folder may have the school's files, among which those of a copy would seem the newest.
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return RefuseCopy(s.ReadTx) })
+	if err != nil {
+		return err
+	}
+
+	choice := attendance.Audit{Action: "backup.folder", Subject: node, Note: dir}
+	if _, err := c.AuditChange(ctx, "", choice); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, backupTimeout)
+	defer cancel()
+	return b.Keeper.Choose(ctx, node, dir)
+}
+
+// Open returns a stored backup of a node and its size. A refusal is a backup.Fault.
+func (b *Backups) Open(ctx context.Context, c *access.Caller, node, name string) (io.Reader, int64, error) {
+	file, size, err := b.Keeper.Open(ctx, node, name)
+	if err == nil {
+		err = b.record(ctx, c, attendance.Audit{Action: "backup.taken", Subject: node, Note: name})
+	}
+	if err != nil {
+		return nil, 0, err
+	}
+	return file, size, nil
+}
+
+// record writes an action to the audit log, or without a leader to the node's log: then a backup is needed most.
+func (b *Backups) record(ctx context.Context, c *access.Caller, a attendance.Audit) error {
+	_, err := c.AuditChange(ctx, "", a)
+	if errors.Is(err, cluster.ErrNoLeader) || errors.Is(err, cluster.ErrUnknown) || errors.Is(err, cluster.ErrDiskLow) {
+		b.Log.Warn("action on backups is not in the audit log", "action", a.Action, "error", err,
+			"request", c.RequestID(), "by", c.User.ID)
+		return nil
+	}
+	return err
+}
+
+// Sheet returns the keys for the recovery sheet. The caller has just confirmed their password.
+func (b *Backups) Sheet(ctx context.Context, c *access.Caller) ([]Key, error) {
+	if _, err := c.AuditChange(ctx, "", attendance.Audit{Action: "backup.sheet"}); err != nil {
+		return nil, err
+	}
+	var ids []store.Fingerprint
+	for _, k := range b.Keys {
+		ids = append(ids, k.ID)
+	}
+	put, err := sheet.Put(ids)
+	if err == nil {
+		_, err = c.Step(ctx, put)
+	}
+	// A cluster that is being upgraded has no items yet, and needs its sheet all the same.
+	if err != nil && !errors.Is(err, cluster.ErrUpgrading) {
+		return nil, err
+	}
+	return b.Keys, nil
+}

@@ -1,0 +1,97 @@
+package backups
+
+import (
+	"context"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// ConfirmedItem is the name of the item that an administrator sets to make a copy the school.
+const ConfirmedItem = "restore.confirmed"
+
+var (
+	copied    = items.Plain[copyMark]("restore.copy")
+	confirmed = items.Plain[bool](ConfirmedItem)
+)
+
+// copyMark names its cluster, because it travels in backups: a restore by the API must yield no copy.
+type copyMark struct {
+	Cluster string            `json:"cluster"`
+	Until   attendance.Millis `json:"until"`
+}
+
+// Restore describes how the setup has restored this cluster. It is zero for any other cluster.
+//
+// Such a cluster is a copy until an administrator confirms it, because the school's own server may still run. A copy
+// acts on nothing that it shares with that server: DNS, the certificate authority, guardians, webhooks, SQL exports,
+// the queue in Redis and the backup disk. Each of these checks [IsCopy] in the state from which it acts.
+type Restore struct {
+	IsCopy    bool
+	Until     attendance.Millis // time of the backup's last change
+	Confirmed uint64            // seq of the confirmation; 0 before it
+}
+
+// MarkCopy makes a restored state a copy, before any node uses it. It writes the items itself, because the command
+// level of an old backup has no command for them.
+func MarkCopy(tx *store.Tx) error {
+	m := tx.Meta()
+	put, err := copied.Put(copyMark{Cluster: m.Cluster.String(), Until: m.Clock})
+	if err != nil {
+		return err
+	}
+	if err := tx.PutItem(attendance.Item{Name: put.Name, Value: put.Value, Version: m.Seq}); err != nil {
+		return err
+	}
+	return tx.PutItem(attendance.Item{Name: ConfirmedItem}) // deletes that of an earlier restore
+}
+
+// ReadRestore returns how the setup has restored the cluster of a state.
+func ReadRestore(tx *store.ReadTx) (Restore, error) {
+	mark, _, err := copied.Get(tx)
+	if err != nil || mark.Cluster != tx.Meta().Cluster.String() {
+		return Restore{}, err
+	}
+	seq := tx.ItemVersion(ConfirmedItem)
+	return Restore{IsCopy: seq == 0, Until: mark.Until, Confirmed: seq}, nil
+}
+
+// IsCopy reports whether a state is that of a restored copy, which must stay quiet.
+func IsCopy(tx *store.ReadTx) (bool, error) {
+	r, err := ReadRestore(tx)
+	return r.IsCopy, err
+}
+
+// ErrCopy means that a restored copy refuses an action.
+var ErrCopy = problem.New(problem.CodeNotNow, "This is a restored copy. Confirm it on the page /admin/restored first.")
+
+// RefuseCopy returns ErrCopy for the state of a restored copy.
+func RefuseCopy(tx *store.ReadTx) error {
+	isCopy, err := IsCopy(tx)
+	if isCopy {
+		return ErrCopy
+	}
+	return err
+}
+
+// Confirm makes a copy the school. It changes nothing in any other cluster, so a repeated request holds no message.
+func Confirm(ctx context.Context, c *access.Caller, key string) error {
+	var isCopy bool
+	err := items.For(c).View(ctx, func(tx *store.ReadTx) (err error) {
+		isCopy, err = IsCopy(tx)
+		return err
+	})
+	if err != nil || !isCopy {
+		return err
+	}
+
+	put, err := confirmed.Put(true)
+	if err != nil {
+		return err
+	}
+	_, err = c.Change(ctx, key, put)
+	return err
+}

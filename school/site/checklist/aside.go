@@ -1,0 +1,29 @@
+package checklist
+
+import (
+	"context"
+	"slices"
+
+	"hadir/school/access"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+var aside = items.Plain[[]string]("checklist")
+
+// Aside returns the names of the steps that the school has put aside.
+func Aside(tx *store.ReadTx) ([]string, error) {
+	steps, _, err := aside.Get(tx)
+	return steps, err
+}
+
+// SetAside puts a step aside, or takes it up again. The caller must be an administrator.
+func SetAside(ctx context.Context, c *access.Caller, step string, isAside bool) error {
+	return aside.Update(ctx, items.For(c), func(steps *[]string) error {
+		*steps = slices.DeleteFunc(*steps, func(s string) bool { return s == step })
+		if isAside {
+			*steps = append(*steps, step)
+		}
+		return nil
+	})
+}

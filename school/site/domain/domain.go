@@ -1,0 +1,171 @@
+// Package domain has the school's domain, and the state of its certificates. The nodes share both as items.
+// Administrators change the settings here; cmd/hadir/internal/https acts on them.
+package domain
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// SettingsItem returns the item of the settings.
+func SettingsItem(keys items.Keys) items.Of[Settings] {
+	return items.Secret[Settings]("https/settings", keys)
+}
+
+// OrderItem has the last order of a certificate. It is also the lock that lets one node order at a time.
+var OrderItem = items.Plain[Order]("https/order")
+
+// Order is an attempt to get a certificate for the domain.
+type Order struct {
+	Settings uint64    `json:"settings"` // their version
+	Node     string    `json:"node"`
+	At       time.Time `json:"at"`
+	Running  bool      `json:"running,omitempty"`
+	// Next is the earliest time of another attempt. While the order runs, it is the end of the lock.
+	Next     time.Time `json:"next"`
+	Failures int       `json:"failures,omitempty"` // in a row
+	Fault    Fault     `json:"fault,omitempty"`    // of the last finished attempt
+	Detail   string    `json:"detail,omitempty"`   // its error, without secrets
+}
+
+// Fault is a kind of failed order. Each has its own remedy.
+type Fault string
+
+// The faults.
+const (
+	AuthorityUnreachable Fault = "authority"
+	AuthorityUntrusted   Fault = "untrusted"
+	ProviderUnreachable  Fault = "provider"
+	WrongSecret          Fault = "secret"
+	UnknownName          Fault = "name"
+	PointsElsewhere      Fault = "elsewhere"
+	PortClosed           Fault = "port"
+	RecordUnseen         Fault = "record"
+	RateLimited          Fault = "limit"
+	OtherFault           Fault = "other"
+)
+
+// Validity is the period of a certificate; zero for none.
+type Validity struct{ From, Until time.Time }
+
+// Life returns the length of the period.
+func (v Validity) Life() time.Duration { return v.Until.Sub(v.From) }
+
+// NeedsRenewal reports whether less than a third of the period is left.
+func (v Validity) NeedsRenewal(now time.Time) bool { return v.Until.Sub(now) < v.Life()/3 }
+
+// maxNotice is how long before the end of a certificate administrators are warned.
+const maxNotice = 30 * 24 * time.Hour
+
+// EndsSoon reports whether administrators should be warned. A renewal that works comes earlier.
+func (v Validity) EndsSoon(now time.Time) bool {
+	return !v.Until.IsZero() && v.Until.Sub(now) < min(v.Life()/4, maxNotice)
+}
+
+// Served is what one node serves now. The zero value is a node with plain HTTP.
+type Served struct {
+	File Validity // of --tls-cert
+
+	// Managed means that the node makes and orders its certificates itself. Only then are the other fields set.
+	Managed     bool
+	URL         string // under the school's own authority
+	Authority   []byte // its certificate in PEM; nil until this node has it
+	Fingerprint string // of Authority
+
+	Domain    string // of the ordered certificate; "" without one
+	DomainURL string
+	Ordered   Validity
+	Ports     []PortFault // of the ports 80 and 443, which a domain needs
+	Astray    *Astray     // nil unless the domain leads to no server
+}
+
+// PortFault is a port that a node cannot open.
+type PortFault struct {
+	Port   int
+	Denied bool // else another program has it
+}
+
+// Astray describes a domain that leads to no running server of the school.
+type Astray struct {
+	Found []string // its addresses; empty if the name is unknown
+	Want  string   // the address of this node
+}
+
+// Service is the address of a node. The zero value is a node with plain HTTP.
+type Service struct {
+	Keys items.Keys
+	// Report returns what the node serves, without blocking.
+	Report func() Served
+	// Changed makes the node read the settings now. A managed node needs it.
+	Changed func()
+}
+
+// Served returns what this node serves now.
+func (s Service) Served() Served {
+	if s.Report == nil {
+		return Served{}
+	}
+	return s.Report()
+}
+
+// Read returns the settings without their secret, and the last order under them.
+func (s Service) Read(tx *store.ReadTx) (Settings, Order, error) {
+	settings, version, err := SettingsItem(s.Keys).Get(tx)
+	if err != nil {
+		return Settings{}, Order{}, err
+	}
+	settings.Secret = ""
+	order, _, err := OrderItem.Get(tx)
+	if order.Settings != version {
+		order = Order{}
+	}
+	return settings, order, err
+}
+
+var errNotManaged = problem.NotFound("The flags of this node decide its certificate.")
+
+// Set stores the settings, which also starts another attempt after a failed order. An empty secret keeps the stored
+// one, unless it would go to another provider.
+func (s Service) Set(ctx context.Context, c *access.Caller, key string, next Settings) error {
+	if !s.Served().Managed {
+		return errNotManaged
+	}
+	item := SettingsItem(s.Keys)
+	next = next.normalized()
+	if next.Secret == "" && next.Method != HTTP {
+		old, _, err := item.Read(ctx, items.For(c))
+		if err != nil && !errors.Is(err, items.ErrSealed) {
+			return err
+		}
+		if old.Method == next.Method && old.Server == next.Server {
+			next.Secret = old.Secret
+		}
+	}
+	if err := next.check(); err != nil {
+		return err
+	}
+
+	put, err := item.Put(next)
+	if err != nil {
+		return err
+	}
+	defer s.Changed()
+	_, err = c.Change(ctx, key, put)
+	return err
+}
+
+// Remove deletes the settings. The nodes then serve only certificates of the school's own authority.
+func (s Service) Remove(ctx context.Context, c *access.Caller, key string) error {
+	if !s.Served().Managed {
+		return errNotManaged
+	}
+	defer s.Changed()
+	_, err := c.Change(ctx, key, SettingsItem(s.Keys).Delete())
+	return err
+}

@@ -1,0 +1,95 @@
+// Package health computes the one verdict on whether the school's system is in order. The dot of every page, the start
+// pages, the page of the servers and hadir health all show it.
+//
+// # Invariants
+//
+//   - The verdict has a finding whenever this node would refuse or queue a check-in, as far as its probes have shown:
+//     that takes up to two seconds.
+//   - It needs no leader, and no readable state. What cannot be read is a finding itself.
+package health
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/site/backups"
+	"hadir/school/site/domain"
+	"hadir/store"
+)
+
+// Level is how grave a finding is.
+type Level uint8
+
+// The levels.
+const (
+	Good     Level = iota
+	Warning        // it needs attention before it does harm
+	Grave          // it does harm now
+	Stopping       // check-ins are refused or queued
+)
+
+// Finding is a fact that an administrator should attend to.
+type Finding struct {
+	Key    string
+	Level  Level
+	Values []any // names, counts and times for its text
+}
+
+// Verdict has the findings, the worst first. It is empty if all is well.
+type Verdict []Finding
+
+// Level returns that of the worst finding.
+func (v Verdict) Level() Level {
+	if len(v) == 0 {
+		return Good
+	}
+	return v[0].Level
+}
+
+func (v *Verdict) add(key string, level Level, values ...any) {
+	*v = append(*v, Finding{key, level, values})
+}
+
+func (v Verdict) sorted() Verdict {
+	slices.SortStableFunc(v, func(a, b Finding) int { return cmp.Compare(b.Level, a.Level) })
+	return v
+}
+
+// Queue is what a Checker needs of this node's queue.
+type Queue interface{ Usable() error }
+
+// Checker computes the verdict. Its methods may be called concurrently.
+type Checker struct {
+	access.Cluster
+	Queue   Queue
+	Backups *backups.Backups
+	Address domain.Service
+	Devices Devices
+
+	heard heardCache
+}
+
+// Verdict returns the present verdict. It is also valid with an error, and then has the finding "unreadable".
+func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
+	now := c.Clock.Now()
+	v, heard := c.OfServers(), c.heard.get(ctx, c.Devices, now)
+	_, err := c.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		if tx.IsHeld() {
+			v.add("held", Warning)
+		}
+		at := attendance.MillisOf(now)
+		return errors.Join(
+			v.addShifts(tx), v.addBackups(tx, c.Backups, now), v.addCertificate(tx, c.Address, now),
+			v.addGateway(tx, at), v.addGates(tx, heard, at),
+		)
+	})
+	if err != nil {
+		v.add("unreadable", Grave)
+	}
+	return v.sorted(), err
+}

@@ -1,0 +1,80 @@
+package health
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"hadir/cluster"
+	"hadir/school/incomplete"
+	"hadir/school/site/servers"
+)
+
+// diskMargin is the multiple of the minimum below which free disk space is a warning: 1 GiB by default.
+const diskMargin = 4
+
+// OfServers returns the part of the verdict that needs no state. It has all findings that stop check-ins.
+func (c *Checker) OfServers() Verdict {
+	v, reasons := ofStatus(c.Node.Status()), c.Incomplete()
+	if c.Queue.Usable() != nil {
+		v.add("queue_broken", Grave)
+	}
+	if reasons&incomplete.SetAside != 0 {
+		v.add("set_aside", Warning)
+	}
+	if reasons&incomplete.Queued != 0 && v.Level() < Stopping {
+		v.add("queued", Warning)
+	}
+	return v.sorted()
+}
+
+// ofStatus returns the findings in a status, a cause before what follows from it.
+func ofStatus(s cluster.Status) (v Verdict) {
+	about := func(key string, level Level, matches func(cluster.NodeStatus) bool) {
+		var names []string
+		for _, n := range s.Nodes {
+			if matches(n) {
+				names = append(names, n.Name)
+			}
+		}
+		if len(names) > 0 {
+			v.add(key, level, strings.Join(names, ", "))
+		}
+	}
+
+	about("disk_full", Stopping, func(n cluster.NodeStatus) bool { return n.Reachable && n.DiskLow })
+	if s.Time.Doubt != "" {
+		v.add("time_"+string(s.Time.Doubt), Stopping, s.Time.Machine)
+	}
+	if s.Time.Doubt == "" && s.Time.Paused {
+		v.add("time_changes", Stopping)
+	}
+	isStuck := func(n cluster.NodeStatus) bool { return n.Stall != "" && (n.Name == s.Node || n.Name == s.Leader) }
+	switch {
+	case len(s.Nodes) > 0 && servers.OutlookOf(s) == servers.Stopped:
+		about("no_quorum", Stopping, func(n cluster.NodeStatus) bool { return n.Voter && servers.IsOut(n) })
+	case slices.ContainsFunc(s.Nodes, isStuck):
+		about("stalled", Stopping, isStuck)
+	case s.Leader == "" || s.Fresh.Stale:
+		v.add("no_leader", Stopping)
+		fallthrough
+	default:
+		about("server_out", Warning, servers.IsOut)
+	}
+
+	about("damaged", Grave, func(n cluster.NodeStatus) bool { return n.Damaged })
+	about("disk_low", Warning, func(n cluster.NodeStatus) bool {
+		return n.Reachable && !n.DiskLow && n.DiskFree != 0 && n.DiskFree < diskMargin*s.MinFree
+	})
+	if s.Time.Doubt == "" {
+		// The time of the site is right, but the next start may take that of these clocks.
+		own := (s.Time.Machine - s.Time.Time).Duration()
+		about("server_clock", Warning, func(n cluster.NodeStatus) bool {
+			return n.Reachable && (own+n.ClockAhead).Abs() > maxClockOff
+		})
+	}
+	return v.sorted()
+}
+
+// maxClockOff is the difference of a machine's clock that is worth a warning.
+const maxClockOff = time.Minute

@@ -1,0 +1,84 @@
+package health
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/school/parents/notices"
+	"hadir/school/site/backups"
+	"hadir/school/site/checklist"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// BackupStep is the name of the checklist's line for backups. A school that has put it aside gets no advice on them.
+const BackupStep = "backup"
+
+func (v *Verdict) addShifts(tx *store.ReadTx) error {
+	all, err := tx.Shifts()
+	if slices.ContainsFunc(all, func(s attendance.Shift) bool { return s.State == attendance.ShiftOffered }) {
+		v.add("shift", Grave)
+	}
+	return err
+}
+
+func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time) error {
+	isCopy, errCopy := backups.IsCopy(tx)
+	sum, errSum := b.Summary(tx, now)
+	aside, err := checklist.Aside(tx)
+	if err := errors.Join(errCopy, errSum, err); err != nil {
+		return err
+	}
+
+	if isCopy {
+		v.add("copy", Grave)
+	}
+	if sum.Overdue != nil {
+		v.add("backup", Grave, strings.Join(sum.Overdue, ", "))
+	}
+	// A restored school has lost its folder with the old PC, and sees no checklist.
+	if sum.Recent > 0 && !sum.Apart && checklist.InUse(tx) && !slices.Contains(aside, BackupStep) {
+		v.add("same_disk", Warning)
+	}
+	if sum.OldSheet {
+		v.add("sheet", Warning)
+	}
+	return nil
+}
+
+func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now time.Time) error {
+	served := address.Served()
+	for _, valid := range []domain.Validity{served.File, served.Ordered} {
+		switch {
+		case !valid.EndsSoon(now):
+			continue
+		case valid.Until.Before(now):
+			v.add("certificate_ended", Grave, attendance.MillisOf(valid.Until))
+		default:
+			v.add("certificate_ends", Warning, attendance.MillisOf(valid.Until))
+		}
+		return nil
+	}
+	if !served.Managed {
+		return nil
+	}
+
+	settings, order, err := address.Read(tx)
+	if errors.Is(err, items.ErrSealed) || err == nil && order.Fault != "" && settings.Domain != served.Domain {
+		v.add("no_certificate", Warning)
+		return nil
+	}
+	return err
+}
+
+func (v *Verdict) addGateway(tx *store.ReadTx, now attendance.Millis) error {
+	stuck, err := notices.Stuck(tx, now)
+	if len(stuck) > 0 {
+		v.add("gateway", Warning, len(stuck))
+	}
+	return err
+}

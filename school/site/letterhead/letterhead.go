@@ -1,0 +1,101 @@
+// Package letterhead keeps the school's logo and the lines that stand on its prints.
+//
+// An uploaded picture is never stored or served: it is decoded within bounds, scaled down and encoded anew. That also
+// removes what a phone records about the place and the person.
+package letterhead
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// Letterhead is what stands around the name of the school. Each field may be empty.
+type Letterhead struct {
+	Above   []string `json:"above,omitempty"`   // lines above the name, such as the province or the foundation
+	Address []string `json:"address,omitempty"` // lines below it
+	Place   string   `json:"place,omitempty"`   // stands before the date of a signature
+	Phone   string   `json:"phone,omitempty"`   // of the school, for the page of guardians
+	// Principal and NIP stand under the principal's signature, instead of those of the teacher with that duty.
+	Principal string `json:"principal,omitempty"`
+	NIP       string `json:"nip,omitempty"`
+}
+
+// Limits of a letterhead, so that a recap still fits its page.
+const (
+	maxLines     = 2
+	maxLineBytes = 100
+	maxNIPBytes  = 30
+)
+
+// phonePattern matches a number as a school writes it, such as (0266) 531-001.
+var phonePattern = regexp.MustCompile(`^\(?\+?([0-9][ ().-]{0,2}){4,14}[0-9]$`)
+
+// Dial returns Phone as a phone dials it.
+func (l Letterhead) Dial() string {
+	return strings.NewReplacer(" ", "", "(", "", ")", "", ".", "", "-", "").Replace(l.Phone)
+}
+
+var stored = items.Plain[Letterhead]("letterhead")
+
+// Get returns the letterhead, which is zero until one is set.
+func Get(tx *store.ReadTx) (Letterhead, error) {
+	l, _, err := stored.Get(tx)
+	return l, err
+}
+
+// Set replaces the letterhead, or returns an invalid.Field. The caller must be an administrator.
+func Set(ctx context.Context, c *access.Caller, key string, l Letterhead) error {
+	if err := l.check(); err != nil {
+		return err
+	}
+	put, err := stored.Put(l)
+	if err == nil {
+		_, err = c.Change(ctx, key, put)
+	}
+	return err
+}
+
+func (l Letterhead) check() error {
+	if l.NIP != "" && l.Principal == "" {
+		return invalid.New("principal", invalid.Missing)
+	}
+	if l.Phone != "" && !phonePattern.MatchString(l.Phone) {
+		return invalid.New("school_phone", invalid.Malformed)
+	}
+	return errors.Join(
+		checkLines("above", l.Above), checkLines("address", l.Address),
+		attendance.CheckText("place", l.Place, maxLineBytes),
+		attendance.CheckText("principal", l.Principal, maxLineBytes),
+		attendance.CheckText("principal_nip", l.NIP, maxNIPBytes),
+	)
+}
+
+func checkLines(field string, lines []string) error {
+	if len(lines) > maxLines {
+		return invalid.New(field, invalid.TooLong, maxLines*maxLineBytes)
+	}
+	for _, line := range lines {
+		if err := attendance.CheckText(field, line, maxLineBytes); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Lines returns the lines of a typed text, without empty ones and with single spaces.
+func Lines(text string) (lines []string) {
+	for line := range strings.Lines(text) {
+		if words := strings.Fields(line); len(words) > 0 {
+			lines = append(lines, strings.Join(words, " "))
+		}
+	}
+	return lines
+}

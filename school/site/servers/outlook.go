@@ -1,0 +1,94 @@
+package servers
+
+import (
+	"time"
+
+	"hadir/cluster"
+	"hadir/school/site/checklist"
+)
+
+// Outlook is what the failure of a server would mean now.
+type Outlook string
+
+// The outlooks.
+const (
+	Stopped Outlook = "stopped" // too few voters work: check-ins are queued
+	Alone   Outlook = "alone"   // one voter, and no other server answers
+	Copied  Outlook = "copied"  // one voter, and a copy that cannot take over
+	Growing Outlook = "growing" // one voter, and a pair that waits for its votes
+	Two     Outlook = "two"     // two voters, of which neither may fail
+	Fragile Outlook = "fragile" // voters are down, and the next failure stops decisions
+	Safe    Outlook = "safe"    // Status.CanLose voters may fail
+)
+
+// OutlookOf judges a status.
+func OutlookOf(s cluster.Status) Outlook {
+	var voters, working, copies, waiting int
+	for _, n := range s.Nodes {
+		switch {
+		case n.Voter:
+			voters++
+			if !IsOut(n) {
+				working++
+			}
+		case !IsOut(n):
+			copies++
+			if !n.Replica {
+				waiting++
+			}
+		}
+	}
+
+	switch {
+	case working == 0 || working < s.Quorum:
+		return Stopped
+	case voters == 1 && waiting >= 2:
+		return Growing
+	case voters == 1 && copies > 0:
+		return Copied
+	case voters == 1:
+		return Alone
+	case voters == 2:
+		return Two
+	case working == s.Quorum:
+		return Fragile
+	}
+	return Safe
+}
+
+// LeavesTwo reports whether the removal of a server would leave two voters, and no other that could get a vote.
+func LeavesTwo(s cluster.Status, id string) bool {
+	remaining := 0
+	for _, n := range s.Nodes {
+		switch {
+		case n.ID == id:
+		case n.Voter:
+			remaining++
+		case !n.Replica && !IsOut(n):
+			return false
+		}
+	}
+	return remaining == 2
+}
+
+// IsOut reports whether a server is down or stuck.
+func IsOut(n cluster.NodeStatus) bool { return !n.Reachable || n.Stall != "" }
+
+// ClockDiffers reports whether the clock of a server is further from that of the answering node than the site allows.
+func ClockDiffers(n cluster.NodeStatus, skew time.Duration) bool {
+	return n.ClockAhead.Abs() > max(skew, time.Second)
+}
+
+// Progress is done when the cluster has three voters. Its figure is the number of servers.
+func Progress(s cluster.Status) checklist.Progress {
+	voters := 0
+	for _, n := range s.Nodes {
+		if n.Voter {
+			voters++
+		}
+	}
+	if len(s.Nodes) < 2 {
+		return checklist.Progress{}
+	}
+	return checklist.Progress{Done: voters >= 3, Figures: []any{len(s.Nodes)}}
+}

@@ -1,0 +1,212 @@
+// Package servers lets administrators grow a cluster by tokens, and reports what a failure would mean.
+//
+// Package join has the exchange with a new server. The tokens are one item of the replicated state, which is changed
+// by compare and set, so a token is used once whichever nodes are asked. The item has only hashes.
+package servers
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/cluster/join"
+	"hadir/school/access"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// TokenLife is how long a token works.
+const TokenLife = 30 * time.Minute
+
+// maxTokens is how many tokens are stored. Old ones stay, so that their refusal has the right reason.
+const maxTokens = 32
+
+// AddedAction is the action of the audit event about a new server. Its principal has created the token.
+const AddedAction = "cluster.add"
+
+// token is what the cluster stores of a join.Token.
+type token struct {
+	Hash    string            `json:"hash"`
+	Creator uint64            `json:"creator"`
+	Expires attendance.Millis `json:"expires"`
+	// These are set by its use.
+	Claim string `json:"claim,omitempty"` // hash
+	Name  string `json:"name,omitempty"`
+	Addr  string `json:"addr,omitempty"`
+}
+
+func (t token) isOpen(now attendance.Millis) bool { return t.Claim == "" && now < t.Expires }
+
+var stored = items.Plain[[]token]("server-tokens")
+
+// Node is the part of a node that new servers talk to; *cluster.Node implements it and documents the methods.
+type Node interface {
+	NewToken() (join.Token, error)
+	AcceptTokens(join.Ledger)
+}
+
+// Tokens creates tokens and records their use. Its methods may be called concurrently.
+type Tokens struct {
+	cluster access.Cluster
+	node    Node
+	system  *items.System
+}
+
+// NewTokens makes a node accept the tokens of its cluster.
+func NewTokens(c access.Cluster, node Node) *Tokens {
+	t := &Tokens{cluster: c, node: node, system: &items.System{Node: c.Node, Clock: c.Clock, Rand: c.Rand}}
+	node.AcceptTokens(t)
+	return t
+}
+
+func (t *Tokens) now() attendance.Millis { return attendance.MillisOf(t.cluster.Clock.Now()) }
+
+// hash includes the history of the cluster: a backup has the item, and its tokens must not open a restored school.
+func (t *Tokens) hash(secret []byte) string {
+	mac := hmac.New(sha256.New, secret)
+	mac.Write([]byte(t.cluster.Node.Status().History()))
+	return hex.EncodeToString(mac.Sum(nil))
+}
+
+// Create returns a new token and the end of its life. Errors: cluster.ErrNoKey, and those of a change.
+func (t *Tokens) Create(ctx context.Context, c *access.Caller) (join.Token, attendance.Millis, error) {
+	made, err := t.node.NewToken()
+	if err != nil {
+		return join.Token{}, 0, err
+	}
+	expires := t.now() + attendance.Millis(TokenLife.Milliseconds())
+	next := token{Hash: t.hash(made.Secret[:]), Creator: c.User.ID, Expires: expires}
+	err = stored.Update(ctx, items.For(c), func(all *[]token) error {
+		*all = append((*all)[max(0, len(*all)+1-maxTokens):], next)
+		return nil
+	})
+	if err != nil {
+		return join.Token{}, 0, err
+	}
+	return made, expires, nil
+}
+
+// Cancel deletes the tokens that could still be used.
+func (t *Tokens) Cancel(ctx context.Context, c *access.Caller) error {
+	return stored.Update(ctx, items.For(c), func(all *[]token) error {
+		*all = slices.DeleteFunc(*all, func(k token) bool { return k.isOpen(t.now()) })
+		return nil
+	})
+}
+
+// Open returns how many tokens could still be used.
+func Open(tx *store.ReadTx, now attendance.Millis) (int, error) {
+	all, _, err := stored.Get(tx)
+	return len(slices.DeleteFunc(all, func(k token) bool { return !k.isOpen(now) })), err
+}
+
+// find returns the token of a request, if the request may use it.
+func (t *Tokens) find(all []token, r join.Request) (*token, error) {
+	hash := t.hash(r.Secret[:])
+	i := slices.IndexFunc(all, func(k token) bool { return hmac.Equal([]byte(k.Hash), []byte(hash)) })
+	switch {
+	case i < 0:
+		return nil, join.ErrUnknown
+	case all[i].Claim != "" && all[i].Claim != t.hash([]byte(r.Claim)):
+		return nil, join.ErrUsed
+	case t.now() >= all[i].Expires:
+		return nil, join.ErrExpired
+	}
+	return &all[i], nil
+}
+
+// Check implements join.Ledger. A token ends with the rights of its creator.
+func (t *Tokens) Check(ctx context.Context, r join.Request) error {
+	return t.system.View(ctx, func(tx *store.ReadTx) error {
+		all, _, err := stored.Get(tx)
+		if err != nil {
+			return err
+		}
+		found, err := t.find(all, r)
+		if err != nil {
+			return err
+		}
+		creator, err := tx.User(found.Creator)
+		if err == nil && (!creator.Active || creator.Role != attendance.Admin) {
+			return join.ErrUnknown
+		}
+		return err
+	})
+}
+
+// Use implements join.Ledger.
+func (t *Tokens) Use(ctx context.Context, r join.Request) (name string, err error) {
+	var used token
+	err = stored.Update(ctx, t.system, func(all *[]token) error {
+		found, err := t.find(*all, r)
+		if err != nil {
+			return err
+		}
+		if found.Claim == "" {
+			found.Claim = t.hash([]byte(r.Claim))
+			found.Name = chooseName(r, t.cluster.Node.Status().Nodes, promised(*all, r))
+			found.Addr = r.PeerAddr
+		}
+		used = *found
+		return nil
+	})
+	if err != nil {
+		return "", err
+	}
+	return used.Name, t.audit(ctx, used)
+}
+
+// promised returns the names of other new servers, which may not be members yet.
+func promised(all []token, r join.Request) (names []string) {
+	for _, k := range all {
+		if k.Name != "" && k.Addr != r.PeerAddr {
+			names = append(names, k.Name)
+		}
+	}
+	return names
+}
+
+// audit records who has added a server, once for each token.
+func (t *Tokens) audit(ctx context.Context, used token) error {
+	result, err := t.cluster.Submit(ctx, attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.UserPrincipal, ID: used.Creator},
+		Key:       "add-server-" + used.Hash[:32], Node: t.cluster.Node.Name(),
+		Body: attendance.Audit{Action: AddedAction, Subject: used.Name, Note: used.Addr},
+	})
+	if err == nil {
+		err = access.Refusal(result.Outcome)
+	}
+	if err != nil {
+		return fmt.Errorf("cannot record the new server: %w", err)
+	}
+	return nil
+}
+
+// chooseName returns a valid name for a new server. It is a free one, unless the server has the address of a member
+// that is down: the same machine is back with an empty disk, and the name makes it replace its former self.
+func chooseName(r join.Request, members []cluster.NodeStatus, taken []string) string {
+	for _, m := range members {
+		if m.Address == r.PeerAddr && !m.Reachable {
+			return m.Name
+		}
+		taken = append(taken, m.Name)
+	}
+
+	wanted := r.Name
+	if !cluster.ValidName(wanted) {
+		wanted = "server"
+	}
+	name := wanted
+	for i := 2; slices.ContainsFunc(taken, func(s string) bool { return strings.EqualFold(s, name) }); i++ {
+		suffix := fmt.Sprintf("-%d", i)
+		name = wanted[:min(len(wanted), cluster.MaxName-len(suffix))] + suffix
+	}
+	return name
+}
