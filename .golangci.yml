@@ -24,7 +24,7 @@ linters:
 
   settings:
     # Imports point one way:
-    #   cmd → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
+    #   cmd → demo, node → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
     #   httpapi/pages → ui     school → export/report, export/gateway     export → cluster     cmd → client
     # A rule denies all of ours and allows what lies below; the longer prefix wins.
     depguard:
@@ -131,6 +131,18 @@ linters:
           allow: [hadir/internal, hadir/httpapi, hadir/ui, hadir/school, hadir/queue, hadir/jobs, hadir/redis, hadir/export/report, hadir/export/gateway, hadir/export/webhook, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/needs, hadir/tests/scratch, hadir/tests/slots]
           deny:
             - {pkg: hadir, desc: "httpapi sees no command and no database driver"}
+        node:
+          list-mode: lax
+          files: ["${base-path}/node/**"]
+          allow: [hadir/demo/sample]
+          deny:
+            - {pkg: hadir/cmd, desc: "node reads no flags"}
+            - {pkg: hadir/demo, desc: "node knows of the demo only its sample people"}
+        demo:
+          list-mode: lax
+          files: ["${base-path}/demo/**"]
+          deny:
+            - {pkg: hadir/cmd, desc: "demo reads no flags"}
         handlers:
           list-mode: lax
           files: ["${base-path}/httpapi/*/**"]
@@ -228,7 +240,7 @@ linters:
       - source: ^\s*defer .*[.][cC]lose\(\)$
         linters: [errcheck]
       # Programs that print: a closed pipe ends them anyway.
-      - path: ^(cmd|client|internal|tests)/
+      - path: ^(cmd|node|demo|client|internal|tests)/
         text: (fmt\.Fprint(f|ln)?|os\.RemoveAll).? is not checked
         linters: [errcheck]
       # One line for each type, documented at the interfaces Body and Content.

@@ -131,7 +131,7 @@ test-system: programs ## real processes, Redis, MariaDB, nginx and Chromium; the
 
 # The small packages whose goroutines carry a check-in or an event. The slots have the others.
 RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/... ./redis ./export/webhook \
-	./httpapi/live ./httpapi/stream ./school/parents/notices ./cmd/hadir/internal/serve ./tests/simulation
+	./httpapi/live ./httpapi/stream ./school/parents/notices ./node/serve ./tests/simulation
 
 .PHONY: test-race
 test-race: ## the race detector on the small packages that own goroutines

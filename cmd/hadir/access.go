@@ -9,9 +9,9 @@ import (
 	"net/http"
 
 	"hadir/client/api"
-	"hadir/cmd/hadir/internal/sample"
-	"hadir/cmd/hadir/internal/serve"
-	"hadir/cmd/hadir/internal/textfile"
+	"hadir/demo/sample"
+	"hadir/node/serve"
+	"hadir/node/textfile"
 	"hadir/school/problem"
 )
 

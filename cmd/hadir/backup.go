@@ -11,10 +11,10 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster/transport"
-	"hadir/cmd/hadir/internal/progress"
-	"hadir/cmd/hadir/internal/serve"
 	"hadir/internal/fsync"
 	"hadir/internal/logs"
+	"hadir/internal/progress"
+	"hadir/node/serve"
 	"hadir/store"
 )
 

@@ -14,8 +14,8 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/bench"
-	"hadir/cmd/hadir/internal/demo"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/demo"
+	"hadir/node/serve"
 )
 
 // benchCmd measures a cluster.

@@ -14,9 +14,9 @@ import (
 	"hadir/client/chaos"
 	"hadir/client/chaos/plan"
 	chaostarget "hadir/client/chaos/target"
-	"hadir/cmd/hadir/internal/demo"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/demo"
 	"hadir/internal/logs"
+	"hadir/node/serve"
 )
 
 // chaosCmd injects faults into a cluster under load and checks that it loses nothing.

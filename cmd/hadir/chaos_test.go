@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/serve"
 )
 
 func TestChaosRejectsWrongUsageBeforeItStarts(t *testing.T) {

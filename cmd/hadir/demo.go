@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/cmd/hadir/internal/demo"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/demo"
 	"hadir/internal/logs"
+	"hadir/node/serve"
 )
 
 // demoCmd runs a cluster of real processes on this machine.

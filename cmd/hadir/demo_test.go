@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"hadir/client/api"
-	"hadir/cmd/hadir/internal/demo"
+	"hadir/demo"
 	"hadir/tests/ports"
 )
 

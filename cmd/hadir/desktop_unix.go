@@ -2,7 +2,7 @@
 
 package main
 
-import "hadir/cmd/hadir/internal/serve"
+import "hadir/node/serve"
 
 var errOnlyWindows = &serve.UsageError{Text: "this command is for Windows: use hadir serve, or the package"}
 

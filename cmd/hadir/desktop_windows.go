@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"hadir/cmd/hadir/internal/choices"
-	"hadir/cmd/hadir/internal/desktop"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/choices"
+	"hadir/node/desktop"
+	"hadir/node/serve"
 )
 
 const (

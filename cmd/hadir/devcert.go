@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/cmd/hadir/internal/devcert"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/certs/authority"
+	"hadir/node/serve"
 )
 
 // devCertCmd creates certificates for a local network.
@@ -30,22 +30,24 @@ func (c *devCertCmd) Validate() error {
 
 // Run implements the command.
 func (c *devCertCmd) Run(proc *process) error {
-	hosts, err := devcert.ParseHosts(c.Hosts)
+	hosts, err := authority.ParseHosts(c.Hosts)
 	if err != nil {
 		return &serve.UsageError{Text: err.Error()}
 	}
-	created, err := devcert.Write(devcert.Request{
+	created, err := authority.Write(authority.Request{
 		Dir: c.Dir, Hosts: hosts, Valid: time.Duration(c.Days) * 24 * time.Hour, Now: time.Now(),
 	})
 	if err != nil {
 		return err
 	}
-	authority := choose(created.NewAuthority,
+	signer := choose(created.NewAuthority,
 		"a new authority, which each phone must be told to trust once",
 		"the existing authority, which phones may already trust")
-	_, err = fmt.Fprintf(proc.stdout, instructions, created.Until.Format(time.DateOnly), strings.Join(hosts.Strings(), ", "), authority,
-		filepath.Join(c.Dir, devcert.ServerCert), filepath.Join(c.Dir, devcert.ServerKey),
-		filepath.Join(c.Dir, devcert.AuthorityCert), filepath.Join(c.Dir, devcert.AuthorityKey), created.Fingerprint)
+	_, err = fmt.Fprintf(proc.stdout, instructions,
+		created.Until.Format(time.DateOnly), strings.Join(hosts.Strings(), ", "), signer,
+		filepath.Join(c.Dir, authority.ServerCert), filepath.Join(c.Dir, authority.ServerKey),
+		filepath.Join(c.Dir, authority.AuthorityCert), filepath.Join(c.Dir, authority.AuthorityKey),
+		created.Fingerprint)
 	return err
 }
 

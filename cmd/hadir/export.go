@@ -10,7 +10,7 @@ import (
 	"text/tabwriter"
 
 	"hadir/client/api"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/serve"
 )
 
 // exportCmd manages the exports to SQL databases.

@@ -9,7 +9,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/client/bench"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/serve"
 )
 
 // benchFanoutCmd measures the event stream: it sends check-ins to the leader, and connects clients

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/cmd/hadir/internal/serve"
-	"hadir/cmd/hadir/internal/textfile"
+	"hadir/node/serve"
+	"hadir/node/textfile"
 )
 
 // healthCmd checks the node on this machine. It is made for containers, which have no shell and no

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/serve"
 )
 
 // fakeNode responds to health checks like a node.

@@ -14,8 +14,8 @@ import (
 	"hadir/attendance"
 	"hadir/cluster/datadir"
 	"hadir/cluster/offline"
-	"hadir/cmd/hadir/internal/progress"
 	"hadir/internal/logs"
+	"hadir/internal/progress"
 )
 
 // inspectCmd shows the data of a stopped node.

@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"hadir/cluster/join"
-	"hadir/cmd/hadir/internal/choices"
-	"hadir/cmd/hadir/internal/setup"
+	"hadir/node/choices"
+	"hadir/node/setup"
 )
 
 // joinCmd adds this machine to a school.

@@ -15,8 +15,8 @@ import (
 
 	"hadir/cluster/join"
 	"hadir/cluster/transport"
-	"hadir/cmd/hadir/internal/choices"
 	"hadir/internal/clock"
+	"hadir/node/choices"
 	"hadir/tests/ports"
 	"hadir/ui"
 )

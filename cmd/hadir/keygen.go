@@ -8,7 +8,7 @@ import (
 	"os"
 
 	"hadir/cluster/transport"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/serve"
 )
 
 // keygenCmd creates a cluster key.

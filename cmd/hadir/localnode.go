@@ -14,8 +14,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"hadir/cmd/hadir/internal/choices"
-	"hadir/cmd/hadir/internal/devcert"
+	"hadir/node/certs/authority"
+	"hadir/node/choices"
 )
 
 // operating are the commands that mean the node on this machine unless a flag names another. The tools that put load
@@ -57,7 +57,7 @@ func useLocalNode(parsed *kong.Context) error {
 		return fmt.Errorf("cannot read the address of the node in %s: %w", dir, err)
 	}
 	set("url", "http://"+addr)
-	authority := filepath.Join(dir, devcert.AuthorityCert)
+	authority := filepath.Join(dir, authority.AuthorityCert)
 	if _, err := os.Stat(authority); err == nil {
 		set("url", "https://"+addr)
 		set("ca", authority)

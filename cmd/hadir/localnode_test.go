@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/cmd/hadir/internal/choices"
+	"hadir/node/choices"
 )
 
 func TestCommandsFindTheNodeThatWasSetUp(t *testing.T) {

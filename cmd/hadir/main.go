@@ -12,7 +12,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/serve"
 )
 
 // cli is the command line.

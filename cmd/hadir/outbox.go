@@ -13,9 +13,9 @@ import (
 
 	"hadir/client/api"
 	"hadir/cluster/transport"
-	"hadir/cmd/hadir/internal/choices"
-	"hadir/cmd/hadir/internal/serve"
-	"hadir/cmd/hadir/internal/textfile"
+	"hadir/node/choices"
+	"hadir/node/serve"
+	"hadir/node/textfile"
 	"hadir/queue/mirror"
 	"hadir/store"
 )

@@ -19,9 +19,9 @@ import (
 	"hadir/cluster/datadir"
 	"hadir/cluster/offline"
 	"hadir/cluster/transport"
-	"hadir/cmd/hadir/internal/serve"
 	"hadir/internal/clock"
 	"hadir/internal/logs"
+	"hadir/node/serve"
 	"hadir/store"
 )
 

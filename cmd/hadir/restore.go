@@ -11,7 +11,7 @@ import (
 
 	"hadir/client/api"
 	"hadir/cluster/transport"
-	"hadir/cmd/hadir/internal/textfile"
+	"hadir/node/textfile"
 	"hadir/store"
 )
 

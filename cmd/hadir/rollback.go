@@ -7,10 +7,10 @@ import (
 
 	"hadir/cluster/datadir"
 	"hadir/cluster/offline"
-	"hadir/cmd/hadir/internal/serve"
 	"hadir/internal/clock"
 	"hadir/internal/logs"
 	"hadir/internal/release"
+	"hadir/node/serve"
 )
 
 // rollbackCmd prepares the data of a stopped node for an older release.

@@ -9,8 +9,8 @@ import (
 	"github.com/alecthomas/kong"
 	"golang.org/x/term"
 
-	"hadir/cmd/hadir/internal/demo"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/demo"
+	"hadir/node/serve"
 )
 
 // serveCmd runs one node.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"hadir/cluster/datadir"
-	"hadir/cmd/hadir/internal/choices"
-	"hadir/cmd/hadir/internal/serve"
+	"hadir/node/choices"
+	"hadir/node/serve"
 	"hadir/store"
 )
 

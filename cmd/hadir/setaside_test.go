@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"hadir/cluster/datadir"
-	"hadir/cmd/hadir/internal/choices"
+	"hadir/node/choices"
 	"hadir/store"
 )
 

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io/fs"
 
-	"hadir/cmd/hadir/internal/choices"
-	"hadir/cmd/hadir/internal/setup"
+	"hadir/node/choices"
+	"hadir/node/setup"
 )
 
 // setupLinkCmd prints the link to the setup again.

@@ -13,9 +13,9 @@ import (
 	"golang.org/x/term"
 
 	"hadir/client/api"
-	"hadir/cmd/hadir/internal/local"
-	"hadir/cmd/hadir/internal/serve"
-	"hadir/cmd/hadir/internal/textfile"
+	"hadir/node/local"
+	"hadir/node/serve"
+	"hadir/node/textfile"
 )
 
 // userCmd manages people through any node of a cluster.

@@ -46,7 +46,7 @@ func (m mutant) weight() int {
 	switch m.pkgs[0] {
 	case "./tests/compat/promises":
 		return 12
-	case "./httpapi", "./cluster", "./cmd/hadir/internal/serve":
+	case "./httpapi", "./cluster", "./node/serve":
 		return 4
 	default:
 		return 1

@@ -780,14 +780,14 @@ var mutants = []mutant{
 	{
 		name: "setup-any-cookie", breaks: "a browser without the link sets the node up",
 		edits: []edit{
-			{"cmd/hadir/internal/setup/routes.go", "!isSame(cookie.Value, s.link.Secret)", `cookie.Value == ""`},
+			{"node/setup/routes.go", "!isSame(cookie.Value, s.link.Secret)", `cookie.Value == ""`},
 		},
-		pkgs: []string{"./cmd/hadir/internal/setup"},
+		pkgs: []string{"./node/setup"},
 	},
 	{
 		name: "setup-founds-again", breaks: "a node that has lost its data founds an empty school",
-		edits: []edit{{"cmd/hadir/internal/serve/firststart.go", "n.Chosen.Founding = nil", ""}},
-		pkgs:  []string{"./cmd/hadir/internal/serve"},
+		edits: []edit{{"node/serve/firststart.go", "n.Chosen.Founding = nil", ""}},
+		pkgs:  []string{"./node/serve"},
 	},
 
 	// The promises of a release.

@@ -1,5 +1,5 @@
 // Package domain has the school's domain, and the state of its certificates. The nodes share both as items.
-// Administrators change the settings here; cmd/hadir/internal/https acts on them.
+// Administrators change the settings here; node/certs/https acts on them.
 package domain
 
 import (

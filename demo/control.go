@@ -1,0 +1,200 @@
+package demo
+
+import (
+	"context"
+	"crypto/subtle"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"hadir/demo/proc"
+	"hadir/school/site/admin"
+)
+
+// A node finds its parent process through these environment variables. Every user of the machine can
+// read command lines, so the token must not be in one.
+const (
+	ControlURLEnv   = "HADIR_DEMO_CONTROL_URL"
+	ControlTokenEnv = "HADIR_DEMO_CONTROL_TOKEN"
+)
+
+// FaultsEnv names the file with the faults that a node injects into itself.
+const FaultsEnv = "HADIR_DEMO_FAULTS"
+
+// The actions of a control.
+const (
+	Kill   = "kill"
+	Freeze = "freeze"
+	Thaw   = "thaw"
+	Start  = "start"
+	Stop   = "stop" // shuts a node down, or ends the morning
+)
+
+// School stands for the morning in requests to the control, in the place of a node.
+const School = "school"
+
+// ErrBadRequest means that a control does not know a request.
+var ErrBadRequest = errors.New("the demo's parent process does not know this request")
+
+// actDelay is the time between the response and the action. The request may have come through the
+// node that it kills.
+const actDelay = 150 * time.Millisecond
+
+// processes are what a control acts on; *proc.Set implements it.
+type processes interface {
+	Kill(name string) error
+	Stop(name string) error
+	Freeze(name string) error
+	Thaw(name string) error
+	Start(name string) error
+	List() []proc.Info
+}
+
+// sender sends check-ins; *Morning implements it.
+type sender interface {
+	Start() error
+	Stop()
+}
+
+// control receives the nodes' requests in the parent process.
+type control struct {
+	set     processes
+	morning sender
+	token   string
+	log     *slog.Logger
+	delay   time.Duration
+	crashes func() []string // returns the nodes that ended by themselves, with the reason
+
+	life context.Context
+	end  context.CancelFunc
+	mu   sync.Mutex // no action is scheduled after life has ended
+	wg   sync.WaitGroup
+}
+
+func newControl(set processes, morning sender, crashes func() []string, token string, log *slog.Logger) *control {
+	c := &control{set: set, morning: morning, crashes: crashes, token: token, log: log, delay: actDelay}
+	c.life, c.end = context.WithCancel(context.Background())
+	return c
+}
+
+// close drops the waiting actions and returns when no action is running.
+func (c *control) close() {
+	c.mu.Lock()
+	c.end()
+	c.mu.Unlock()
+	c.wg.Wait()
+}
+
+// ServeHTTP handles POST /{node}/{action}, GET / for the states of the nodes, and GET /fell for
+// those that ended by themselves.
+func (c *control) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	got, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
+	if subtle.ConstantTimeCompare([]byte(got), []byte(c.token)) != 1 {
+		http.Error(w, "forbidden", http.StatusForbidden)
+		return
+	}
+	node, action, _ := strings.Cut(strings.Trim(r.URL.Path, "/"), "/")
+	switch {
+	case r.Method == http.MethodPost:
+		c.post(w, node, action)
+	case r.Method != http.MethodGet:
+		http.Error(w, "method", http.StatusMethodNotAllowed)
+	case node == "":
+		states := map[string]proc.State{}
+		for _, p := range c.set.List() {
+			states[p.Name] = p.State
+		}
+		writeJSON(w, states)
+	case node == "fell":
+		writeJSON(w, c.crashes())
+	default:
+		http.NotFound(w, r)
+	}
+}
+
+func (c *control) post(w http.ResponseWriter, node, action string) {
+	switch err := c.do(node, action); {
+	case errors.Is(err, admin.ErrUnknownNode):
+		http.Error(w, err.Error(), http.StatusNotFound)
+	case errors.Is(err, admin.ErrNotNow):
+		http.Error(w, err.Error(), http.StatusConflict)
+	case err != nil:
+		http.Error(w, err.Error(), http.StatusBadRequest)
+	default:
+		w.WriteHeader(http.StatusAccepted)
+	}
+}
+
+// do checks whether an action is possible now, and schedules it.
+func (c *control) do(node, action string) error {
+	if node == School {
+		return c.controlMorning(action)
+	}
+	var state proc.State
+	for _, p := range c.set.List() {
+		if p.Name == node {
+			state = p.State
+		}
+	}
+	if state == "" {
+		return admin.ErrUnknownNode
+	}
+	a, known := map[string]struct {
+		act  func(name string) error
+		from []proc.State
+	}{
+		Kill:   {c.set.Kill, []proc.State{proc.Running, proc.Frozen}},
+		Stop:   {c.set.Stop, []proc.State{proc.Running}},
+		Freeze: {c.set.Freeze, []proc.State{proc.Running}},
+		Thaw:   {c.set.Thaw, []proc.State{proc.Frozen}},
+		Start:  {c.set.Start, []proc.State{proc.Dead}},
+	}[action]
+	if !known {
+		return ErrBadRequest
+	}
+	if !slices.Contains(a.from, state) {
+		return admin.ErrNotNow
+	}
+	return c.schedule(node, action, a.act)
+}
+
+// controlMorning starts or stops the morning.
+func (c *control) controlMorning(action string) error {
+	switch action {
+	case Start:
+		if err := c.morning.Start(); err != nil {
+			return fmt.Errorf("%w: %w", admin.ErrNotNow, err)
+		}
+		return nil
+	case Stop:
+		c.morning.Stop()
+		return nil
+	}
+	return ErrBadRequest
+}
+
+func (c *control) schedule(node, action string, act func(name string) error) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.life.Err() != nil {
+		return admin.ErrNotNow
+	}
+	c.wg.Go(func() {
+		select {
+		case <-time.After(c.delay):
+		case <-c.life.Done():
+			return
+		}
+		if err := act(node); err != nil {
+			c.log.Warn("demo action failed", "node", node, "action", action, "error", err)
+			return
+		}
+		c.log.Debug("demo action done", "node", node, "action", action)
+	})
+	return nil
+}

@@ -1,0 +1,102 @@
+package demo
+
+import (
+	"crypto/rand"
+	"log/slog"
+	"net/http"
+	"slices"
+	"sync"
+
+	"hadir/attendance"
+	"hadir/demo/sample"
+	"hadir/httpapi/pages"
+	"hadir/httpapi/web"
+	"hadir/internal/clock"
+	"hadir/ui"
+)
+
+const (
+	gatewayPath = "/demo/gateway"
+	maxMessages = 500      // that the gateway keeps
+	maxRequest  = 64 << 10 // bytes
+)
+
+// gatewayModes are the ways in which the gateway can respond, and gatewayStatus has the status of each.
+var (
+	gatewayModes  = []string{"working", "down", "limited"}
+	gatewayStatus = map[string]int{
+		"working": http.StatusOK, "down": http.StatusServiceUnavailable, "limited": http.StatusTooManyRequests,
+	}
+)
+
+// gateway stands in for a WhatsApp gateway. It sends nothing, and shows the messages on a page.
+type gateway struct {
+	web   web.Config
+	pages pages.Plain
+
+	mu       sync.Mutex
+	mode     string
+	taken    int
+	messages []ui.DemoMessage // the newest first
+}
+
+// newGateway returns the handler of gatewayPath and the paths below it.
+func newGateway(log *slog.Logger) (http.Handler, error) {
+	plain, err := pages.NewPlain()
+	g := &gateway{
+		web:   web.Config{Node: "demo", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: headerLimit},
+		pages: plain, mode: gatewayModes[0],
+	}
+	routes := http.NewServeMux()
+	routes.HandleFunc("POST "+gatewayPath, g.take)
+	routes.HandleFunc("POST "+gatewayPath+"/mode", g.setMode)
+	routes.HandleFunc("GET "+gatewayPath, func(w http.ResponseWriter, r *http.Request) { g.show(w, r, g.page()) })
+	routes.HandleFunc("GET "+gatewayPath+"/messages", func(w http.ResponseWriter, r *http.Request) {
+		g.show(w, r, ui.DemoMessages(g.page()))
+	})
+	return http.NewCrossOriginProtection().Handler(http.MaxBytesHandler(routes, maxRequest)), err
+}
+
+func (g *gateway) take(w http.ResponseWriter, r *http.Request) {
+	phone, text := attendance.PhoneNumber(r.FormValue("target")), r.FormValue("message")
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	switch status := gatewayStatus[g.mode]; {
+	case r.Header.Get("Authorization") != sample.GatewayToken:
+		w.WriteHeader(http.StatusUnauthorized)
+	case phone == "" || text == "":
+		w.WriteHeader(http.StatusBadRequest)
+	case status != http.StatusOK:
+		w.WriteHeader(status)
+	default:
+		g.taken++
+		m := ui.DemoMessage{Number: g.taken, Phone: phone.Display(), Text: text}
+		g.messages = slices.Insert(g.messages[:min(len(g.messages), maxMessages-1)], 0, m)
+		writeJSON(w, map[string]bool{"status": true})
+	}
+}
+
+func (g *gateway) setMode(w http.ResponseWriter, r *http.Request) {
+	mode := r.FormValue("mode")
+	if !slices.Contains(gatewayModes, mode) {
+		writeProblem(w, http.StatusBadRequest, "invalid_body", "The mode is not known.")
+		return
+	}
+	g.mu.Lock()
+	g.mode = mode
+	g.mu.Unlock()
+	http.Redirect(w, r, gatewayPath, http.StatusSeeOther)
+}
+
+func (g *gateway) page() ui.DemoGateway {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return ui.DemoGateway{Mode: g.mode, Modes: gatewayModes, Messages: slices.Clone(g.messages)}
+}
+
+func (g *gateway) show(w http.ResponseWriter, req *http.Request, page any) {
+	r := g.web.NewRequest(w, req, func(int) error { return nil })
+	if err := g.pages.Send(r, http.StatusOK, page); err != nil {
+		g.web.Log.Error("cannot render the page of the gateway", "error", err)
+	}
+}

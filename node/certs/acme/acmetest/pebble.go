@@ -1,0 +1,101 @@
+package acmetest
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"hadir/client/api"
+	"hadir/node/certs/authority"
+	"hadir/tests/ports"
+	"hadir/tests/slots"
+)
+
+// Pebble is a running authority.
+type Pebble struct {
+	Directory string
+	Root      string         // PEM that proves Directory
+	Issuers   *x509.CertPool // prove its certificates
+}
+
+// NewPebble starts an authority that resolves names with d, and checks HTTP-01 at a port. It makes the test a
+// long one.
+func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebble {
+	t.Helper()
+	slots.SkipUnlessLong(t)
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	dir := t.TempDir()
+	hosts := authority.LocalHosts(nil)
+	_, err := authority.Write(authority.Request{Dir: dir, Hosts: hosts, Valid: time.Hour, Now: time.Now()})
+	check(err)
+	root, err := os.ReadFile(filepath.Join(dir, authority.AuthorityCert))
+	check(err)
+	port, err := ports.Free(2)
+	check(err)
+	config, err := json.Marshal(map[string]any{"pebble": map[string]any{
+		"listenAddress": ports.Loopback(port), "managementListenAddress": ports.Loopback(port + 1),
+		"certificate": authority.ServerCert, "privateKey": authority.ServerKey, "httpPort": httpPort,
+		"keyAlgorithm": "ecdsa", "retryAfter": map[string]int{"authz": 1, "order": 1},
+		"profiles": map[string]any{"default": map[string]any{"validityPeriod": validity.Seconds()}},
+	}})
+	check(err)
+	check(os.WriteFile(filepath.Join(dir, "pebble.json"), config, 0o600))
+
+	program, err := build()
+	check(err)
+	cmd := exec.CommandContext(t.Context(), program, "-config", "pebble.json", "-dnsserver", d.Addr)
+	cmd.Dir, cmd.Stderr = dir, t.Output()
+	cmd.Env = []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"}
+	check(cmd.Start())
+	t.Cleanup(func() { cmd.Wait() }) //nolint:errcheck // the end of the context has killed it
+
+	p := Pebble{Directory: "https://" + ports.Loopback(port) + "/dir", Root: string(root), Issuers: x509.NewCertPool()}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	check(api.Await(ctx, func() error {
+		issuer, err := p.get("https://" + ports.Loopback(port+1) + "/roots/0")
+		p.Issuers.AppendCertsFromPEM(issuer)
+		if err == nil {
+			_, err = p.get(p.Directory)
+		}
+		return err
+	}))
+	return p
+}
+
+// build returns the path of the program, whose version the Makefile pins.
+func build() (string, error) {
+	module, err := exec.Command("go", "env", "GOMOD").Output()
+	if err != nil {
+		return "", err
+	}
+	root := filepath.Dir(string(module))
+	path, err := exec.Command("make", "-s", "--no-print-directory", "-C", root, "pebble").Output()
+	return strings.TrimSpace(string(path)), err
+}
+
+func (p Pebble) get(url string) ([]byte, error) {
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM([]byte(p.Root))
+	transport := &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true}
+	resp, err := (&http.Client{Transport: transport}).Get(url)
+	if err != nil {
+		return nil, err
+	}
+	defer resp.Body.Close()
+	return io.ReadAll(resp.Body)
+}

@@ -1,0 +1,284 @@
+package https
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"os"
+	"slices"
+	"strconv"
+	"time"
+
+	"hadir/internal/clock"
+	"hadir/node/certs/acme"
+	"hadir/school/site/backups"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+const (
+	// orderTimeout bounds an order. Its lock lasts longer, because the clocks of the nodes may differ.
+	orderTimeout = 5 * time.Minute
+	lockTime     = 2 * orderTimeout
+	// The pause after a failed order doubles from minPause on. Let's Encrypt allows five failures in an hour.
+	minPause = 5 * time.Minute
+	maxPause = 6 * time.Hour
+	// nameInterval is the pause between checks of where the domain leads, and nameTimeout bounds one.
+	nameInterval = 2 * time.Minute
+	nameTimeout  = 5 * time.Second
+)
+
+// ordered is a certificate for the domain.
+type ordered struct {
+	domain.Validity
+	Domain    string
+	Directory string
+	PEM       []byte // chain and key
+}
+
+// shared is what the items say about the domain.
+type shared struct {
+	settings                     domain.Settings
+	certificate                  ordered
+	order                        domain.Order
+	settingsVersion, lockVersion uint64
+	isCopy                       bool
+}
+
+func (m *Manager) certificateItem() items.Of[ordered] {
+	return items.Secret[ordered]("https/certificate", m.Items.Keys)
+}
+
+// readDomain reads the items through view. Secrets of another cluster key count as missing.
+func (m *Manager) readDomain(
+	ctx context.Context, view func(context.Context, func(*store.ReadTx) error) error,
+) (d shared, err error) {
+	err = view(ctx, func(tx *store.ReadTx) error {
+		var errs [4]error
+		d.settings, d.settingsVersion, errs[0] = domain.SettingsItem(m.Items.Keys).Get(tx)
+		d.certificate, _, errs[1] = m.certificateItem().Get(tx)
+		d.order, d.lockVersion, errs[2] = domain.OrderItem.Get(tx)
+		d.isCopy, errs[3] = backups.IsCopy(tx)
+		return errors.Join(slices.DeleteFunc(errs[:], func(e error) bool { return errors.Is(e, items.ErrSealed) })...)
+	})
+	return d, err
+}
+
+// isDue reports whether a node should order now.
+func (d shared) isDue(node string, now time.Time) bool {
+	c, last := d.certificate, d.order
+	// A time further ahead than any pause was written by a wrong clock.
+	waits := now.Before(last.Next) && last.Next.Sub(now) <= maxPause
+	switch {
+	case d.settings.Domain == "", d.isCopy:
+		return false
+	case c.Domain == d.settings.Domain && c.Directory == d.settings.Directory && !c.NeedsRenewal(now):
+		return false
+	case last.Running: // a node that finds its own lock was restarted
+		return last.Node == node || !waits
+	}
+	return last.Settings != d.settingsVersion || !waits
+}
+
+func (m *Manager) client(s domain.Settings) *acme.Client {
+	return &acme.Client{Settings: s, Items: m.Items, HTTP: m.Addr}
+}
+
+func (m *Manager) orderByACME(ctx context.Context, s domain.Settings) ([]byte, error) {
+	// The authority may ask any node, and a node opens port 80 only at its next look at new settings.
+	if s.Method == domain.HTTP {
+		if err := clock.Sleep(ctx, m.Items.Clock, 3*interval, nil); err != nil {
+			return nil, err
+		}
+	}
+	return m.client(s).Order(ctx)
+}
+
+func (m *Manager) pointDuckDNS(ctx context.Context, s domain.Settings, ip string) error {
+	return m.client(s).PointDuckDNS(ctx, ip)
+}
+
+// orderIfDue gets a certificate for the domain, unless it has a good one, or another node orders.
+func (m *Manager) orderIfDue(ctx context.Context) error {
+	node, now := m.Items.Node.Name(), m.Items.Clock.Now
+	d, err := m.readDomain(ctx, m.Items.ViewLocal)
+	if err != nil || !d.isDue(node, now()) {
+		return err
+	}
+	if d, err = m.readDomain(ctx, m.Items.View); err != nil || !d.isDue(node, now()) {
+		return err
+	}
+	order := d.order
+	if order.Settings != d.settingsVersion {
+		order = domain.Order{Settings: d.settingsVersion}
+	}
+	order.Node, order.Running = node, true
+	order.At, order.Next = now(), now().Add(lockTime)
+	lock, err := m.putOrder(ctx, order, d.lockVersion)
+	if errors.Is(err, items.ErrChanged) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+
+	valid, err := m.obtain(ctx, d.settings)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if err == nil {
+		m.Log.Info("got a certificate for the domain", "domain", d.settings.Domain, "valid_until", valid.Until)
+	} else {
+		m.Log.Warn("cannot get a certificate for the domain: see the page /admin/address", "error", err)
+	}
+	_, err = m.putOrder(ctx, finished(order, valid, err, now()), lock)
+	return err
+}
+
+// finished returns an order with its result, and the time of the next one.
+func finished(o domain.Order, valid domain.Validity, err error, now time.Time) domain.Order {
+	if err == nil {
+		// With a wrong clock, the new certificate may seem old at once.
+		return domain.Order{Settings: o.Settings, Node: o.Node, At: now, Next: now.Add(min(valid.Life()/10, maxPause))}
+	}
+	o.Fault, o.Detail = domain.OtherFault, err.Error()
+	if known, ok := errors.AsType[*acme.Error](err); ok {
+		o.Fault = known.Fault
+	}
+	const maxDoublings = 10
+	o.At, o.Next = now, now.Add(min(minPause<<min(o.Failures, maxDoublings), maxPause))
+	o.Running = false
+	o.Failures++
+	return o
+}
+
+func (m *Manager) putOrder(ctx context.Context, o domain.Order, version uint64) (uint64, error) {
+	put, err := domain.OrderItem.Put(o)
+	if err != nil {
+		return 0, err
+	}
+	return m.Items.Write(ctx, put.IfVersion(version))
+}
+
+// obtain orders a certificate and shares it with the other nodes.
+func (m *Manager) obtain(ctx context.Context, s domain.Settings) (valid domain.Validity, err error) {
+	bounded, cancel := context.WithTimeout(ctx, orderTimeout)
+	defer cancel()
+	both, err := m.order(bounded, s)
+	if err != nil {
+		return valid, err
+	}
+	pair, err := parsePair(both)
+	if err != nil {
+		return valid, err
+	}
+	valid = validityOf(pair)
+	put, err := m.certificateItem().Put(ordered{Validity: valid, Domain: s.Domain, Directory: s.Directory, PEM: both})
+	if err != nil {
+		return valid, err
+	}
+	defer m.Changed()
+	_, err = m.Items.Write(ctx, put)
+	return valid, err
+}
+
+func parsePair(both []byte) (*tls.Certificate, error) {
+	pair, err := tls.X509KeyPair(both, both)
+	return &pair, err
+}
+
+// refreshDomain serves the shared certificate. That of an earlier domain stays until the new one has come.
+func (m *Manager) refreshDomain(ctx context.Context, s *state) error {
+	d, err := m.readDomain(ctx, m.Items.ViewLocal)
+	if err != nil {
+		return err
+	}
+	s.Ports, s.port = m.setPorts(d.settings.Domain != ""), m.Addr.Port
+	if m.extra[m.Ports.HTTPS] != nil {
+		s.port = m.Ports.HTTPS
+	}
+	if d.settings.Domain == "" || d.certificate.PEM == nil {
+		s.ordered, s.Ordered = nil, domain.Validity{}
+		s.Domain, s.DomainURL = "", ""
+		return nil
+	}
+
+	pair, err := m.certificate.parse(d.certificate.PEM, parsePair)
+	if err != nil {
+		return err
+	}
+	s.ordered, s.Ordered = pair, d.certificate.Validity
+	s.Domain, s.DomainURL = d.certificate.Domain, "https://"+withPort(d.certificate.Domain, s.port)
+	return nil
+}
+
+// setPorts opens or closes the ports of a domain, and returns those that it cannot open.
+func (m *Manager) setPorts(open bool) (faults []domain.PortFault) {
+	for _, port := range []int{m.Ports.HTTP, m.Ports.HTTPS} {
+		switch l := m.extra[port]; {
+		case l != nil && !open:
+			l.Close() //nolint:errcheck // the server closes it at a shutdown, too
+			delete(m.extra, port)
+		case l == nil && open && port != m.Addr.Port:
+			l, err := net.Listen("tcp", net.JoinHostPort(m.Addr.IP.String(), strconv.Itoa(port)))
+			if err != nil {
+				faults = append(faults, domain.PortFault{Port: port, Denied: errors.Is(err, os.ErrPermission)})
+				continue
+			}
+			m.extra[port] = Listen(l, m.TLS())
+			go m.Serve(m.extra[port])
+		}
+	}
+	return faults
+}
+
+// TLS returns the configuration of the node's listeners.
+func (m *Manager) TLS() *tls.Config {
+	return &tls.Config{GetCertificate: m.GetCertificate, MinVersion: tls.VersionTLS12}
+}
+
+// finding is the result of checkName.
+type finding struct {
+	settings uint64 // their version
+	isCopy   bool
+	at       time.Time
+	astray   *domain.Astray
+}
+
+// checkName finds out whether the domain leads to a running node. With DNS-01 an order succeeds wherever it leads.
+// The leader corrects a domain of DuckDNS, except in a restored copy.
+func (m *Manager) checkName(ctx context.Context) error {
+	d, err := m.readDomain(ctx, m.Items.ViewLocal)
+	last, now := m.astray.Load(), m.Items.Clock.Now()
+	isSame := last != nil && last.settings == d.settingsVersion && last.isCopy == d.isCopy
+	if err != nil || isSame && now.Sub(last.at) < nameInterval {
+		return err
+	}
+	f := &finding{settings: d.settingsVersion, isCopy: d.isCopy, at: now}
+	defer m.astray.Store(f)
+	if s := d.settings; s.Domain == "" || s.Method == domain.HTTP || s.IsReserved() {
+		return nil
+	}
+
+	own, err := m.Hosts()
+	if err != nil {
+		return err
+	}
+	bounded, cancel := context.WithTimeout(ctx, nameTimeout)
+	defer cancel()
+	found, err := m.Lookup(bounded, d.settings.Domain)
+	if failed, ok := errors.AsType[*net.DNSError](err); err != nil && (!ok || !failed.IsNotFound) {
+		return err
+	}
+	members, leads := m.Members()
+	isFound := func(host string) bool { return slices.Contains(found, host) }
+	if slices.ContainsFunc(slices.Concat(own, members), isFound) {
+		return nil
+	}
+	f.astray = &domain.Astray{Found: found, Want: own[0]}
+	if d.settings.Method == domain.DuckDNS && leads && !d.isCopy && net.ParseIP(own[0]) != nil {
+		return m.point(ctx, d.settings, own[0])
+	}
+	return nil
+}

@@ -1,0 +1,171 @@
+package https
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"log/slog"
+	"net"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"hadir/internal/clock"
+	"hadir/node/certs/authority"
+	"hadir/school/site/domain"
+	"hadir/school/site/items"
+)
+
+// Ports are those that a domain uses.
+type Ports struct{ HTTP, HTTPS int }
+
+// Standard are the ports that browsers and authorities assume.
+var Standard = Ports{HTTP: 80, HTTPS: 443}
+
+// Config is what a Manager needs. All fields are required.
+type Config struct {
+	Items *items.System
+	Log   *slog.Logger
+	Dir   string       // the data directory
+	Addr  *net.TCPAddr // of the pages
+	Ports Ports
+	// Hosts returns the present names and addresses of this machine. People are told the first.
+	Hosts func() ([]string, error)
+	// Members returns the hosts of the running nodes, and whether this one leads.
+	Members func() (hosts []string, leads bool)
+	// Lookup is acme.Lookup.
+	Lookup func(ctx context.Context, name string) ([]string, error)
+	// Serve serves the pages on a further listener, until that is closed.
+	Serve func(net.Listener)
+}
+
+const (
+	// interval is the pause between looks at the items and at the addresses of the machine.
+	interval = 2 * time.Second
+	// startWait bounds how long a handshake waits for the first certificate of a new node.
+	startWait = 3 * time.Second
+)
+
+// Manager keeps the certificates of a node. Its methods may be called concurrently.
+type Manager struct {
+	Config
+	current atomic.Pointer[state]
+	astray  atomic.Pointer[finding]
+	ready   chan struct{} // closed when the node has a certificate of the school's authority
+	isReady func()
+	wake    [2]chan struct{} // of the loops of Run
+
+	// These are orderByACME and pointDuckDNS, except in tests.
+	order func(context.Context, domain.Settings) ([]byte, error)
+	point func(ctx context.Context, s domain.Settings, ip string) error
+
+	// Only refresh uses these.
+	school       cached[*authority.School]
+	certificate  cached[*tls.Certificate]
+	extra        map[int]net.Listener // by port
+	hasSavedNode bool
+}
+
+// state is what the node serves. It never changes once it is published.
+type state struct {
+	domain.Served
+	own, ordered *tls.Certificate
+	port         int // for HTTPS: 443 if the node has that
+}
+
+// cached is the parsed value of an item.
+type cached[T any] struct {
+	raw   string
+	value T
+}
+
+// New returns a manager with a first certificate: the stored one, or else one that no phone trusts.
+func New(c Config) (*Manager, error) {
+	m := &Manager{Config: c, ready: make(chan struct{}), extra: make(map[int]net.Listener)}
+	m.isReady = sync.OnceFunc(func() { close(m.ready) })
+	m.wake = [2]chan struct{}{make(chan struct{}, 1), make(chan struct{}, 1)}
+	m.order, m.point = m.orderByACME, m.pointDuckDNS
+	own, err := m.firstCertificate()
+	m.current.Store(&state{Served: domain.Served{Managed: true}, own: own, port: c.Addr.Port})
+	return m, err
+}
+
+// GetCertificate implements tls.Config.GetCertificate.
+func (m *Manager) GetCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+	select {
+	case <-m.ready:
+	default:
+		if err := clock.Sleep(hello.Context(), m.Items.Clock, startWait, m.ready); err != nil {
+			return nil, err
+		}
+	}
+	s := m.current.Load()
+	if s.ordered != nil && strings.EqualFold(hello.ServerName, s.Domain) {
+		return s.ordered, nil
+	}
+	return s.own, nil
+}
+
+// Served implements domain.Service.Report.
+func (m *Manager) Served() domain.Served {
+	served := m.current.Load().Served
+	if f := m.astray.Load(); f != nil {
+		served.Astray = f.astray
+	}
+	return served
+}
+
+// Changed implements domain.Service.Changed.
+func (m *Manager) Changed() {
+	for _, wake := range m.wake {
+		select {
+		case wake <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// Run keeps the certificates until ctx ends. An order takes minutes, so it has a loop of its own.
+func (m *Manager) Run(ctx context.Context) {
+	var wg sync.WaitGroup
+	wg.Go(func() { m.repeat(ctx, m.wake[0], "cannot update the certificate of this node", m.refresh) })
+	wg.Go(func() { m.repeat(ctx, m.wake[1], "cannot update the shared certificates", m.maintain) })
+	wg.Wait()
+	m.setPorts(false)
+}
+
+// repeat runs a step until ctx ends. It logs an error only if the step before had another one.
+func (m *Manager) repeat(ctx context.Context, wake <-chan struct{}, failure string, step func(context.Context) error) {
+	for last := ""; ; {
+		if err := step(ctx); err == nil {
+			last = ""
+		} else if err.Error() != last && ctx.Err() == nil {
+			last = err.Error()
+			m.Log.Warn(failure, "error", err)
+		}
+		if clock.Sleep(ctx, m.Items.Clock, interval, wake) != nil {
+			return
+		}
+	}
+}
+
+// maintain does what needs the cluster or the internet.
+func (m *Manager) maintain(ctx context.Context) error {
+	return errors.Join(m.createAuthority(ctx), m.checkName(ctx), m.orderIfDue(ctx))
+}
+
+// refresh makes the node serve what its state has. It needs no leader. A part that fails stays as it was.
+func (m *Manager) refresh(ctx context.Context) error {
+	next := *m.current.Load()
+	err := errors.Join(m.refreshOwn(ctx, &next), m.refreshDomain(ctx, &next))
+	m.current.Store(&next)
+	if next.Authority != nil {
+		m.isReady()
+	}
+	return err
+}
+
+func validityOf(c *tls.Certificate) domain.Validity {
+	return domain.Validity{From: c.Leaf.NotBefore, Until: c.Leaf.NotAfter}
+}

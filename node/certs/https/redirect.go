@@ -1,0 +1,90 @@
+package https
+
+import (
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/node/certs/acme"
+	"hadir/school/site/domain"
+)
+
+// Redirect serves requests over HTTPS with Next, and sends others there.
+type Redirect struct {
+	Next    http.Handler
+	Port    int            // of the pages, which speaks both protocols
+	Proxies []netip.Prefix // whose X-Forwarded-Proto counts
+	Manager *Manager       // nil with --tls-cert
+}
+
+// plainPaths are also served without TLS: what a phone needs to get the authority, and the probes. None takes or
+// returns a secret. One that ends with a slash is a prefix.
+var plainPaths = []string{
+	"/certificate", "/certificate/", "/assets/", "/manifest.webmanifest", "/health", "/healthz", "/readyz",
+}
+
+func isPlain(r *http.Request) bool {
+	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
+	return reads && slices.ContainsFunc(plainPaths, func(p string) bool {
+		return r.URL.Path == p || strings.HasSuffix(p, "/") && strings.HasPrefix(r.URL.Path, p)
+	})
+}
+
+// ServeHTTP implements http.Handler.
+func (h Redirect) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	switch {
+	case h.Manager != nil && strings.HasPrefix(r.URL.Path, acme.ChallengePath):
+		h.Manager.answer(w, r)
+	case r.TLS != nil || isPlain(r) || h.isProxied(r):
+		h.Next.ServeHTTP(w, r)
+	case r.Host == "":
+		http.Error(w, "this server speaks HTTPS", http.StatusBadRequest)
+	default:
+		to := url.URL{Scheme: "https", Host: h.secureHost(r), Path: r.URL.Path, RawPath: r.URL.RawPath}
+		to.RawQuery = r.URL.RawQuery
+		http.Redirect(w, r, to.String(), http.StatusTemporaryRedirect)
+	}
+}
+
+// isProxied reports whether a trusted proxy has received the request over HTTPS.
+func (h Redirect) isProxied(r *http.Request) bool {
+	peer, err := netip.ParseAddrPort(r.RemoteAddr)
+	return err == nil && r.Header.Get("X-Forwarded-Proto") == "https" &&
+		slices.ContainsFunc(h.Proxies, func(p netip.Prefix) bool { return p.Contains(peer.Addr().Unmap()) })
+}
+
+// secureHost returns the host of a request with a port that speaks HTTPS. A port that the client has named does.
+func (h Redirect) secureHost(r *http.Request) string {
+	if _, _, err := net.SplitHostPort(r.Host); err == nil {
+		return r.Host
+	}
+	port := h.Port
+	if h.Manager != nil {
+		port = h.Manager.current.Load().port
+	}
+	return withPort(r.Host, port)
+}
+
+func withPort(host string, port int) string {
+	if port == Standard.HTTPS {
+		return host
+	}
+	return host + ":" + strconv.Itoa(port)
+}
+
+// answer responds to the authority's request for an HTTP-01 challenge.
+func (m *Manager) answer(w http.ResponseWriter, r *http.Request) {
+	settings, _, err := domain.SettingsItem(m.Items.Keys).Read(r.Context(), m.Items)
+	switch {
+	case err != nil:
+		http.Error(w, "cannot read the settings of the domain", http.StatusServiceUnavailable)
+	case settings.Method != domain.HTTP:
+		http.NotFound(w, r)
+	default:
+		m.client(settings).Answer(w, r)
+	}
+}

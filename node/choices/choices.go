@@ -1,0 +1,180 @@
+// Package choices stores what /setup or hadir join chose for this machine, so that hadir serve needs no flags.
+//
+// # Files
+//
+// They are in the data directory, have mode 0600, and are written completely or not at all.
+//
+//	setup.json    the [Link], while the machine waits for its setup
+//	cluster.key   the cluster key, in the format of --cluster-key-file
+//	choices.json  the [Choices]
+//
+// [Create] writes choices.json after the key: a crash before that leaves a machine that still waits for its setup.
+package choices
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+
+	"hadir/cluster/datadir"
+	"hadir/internal/fsync"
+	"hadir/internal/private"
+	"hadir/node/textfile"
+)
+
+const choicesFile, keyFile, linkFile = "choices.json", "cluster.key", "setup.json"
+
+var (
+	// ErrNone means that the data directory has no choices: its node runs by flags, or is not set up yet.
+	ErrNone = errors.New("this data directory has no stored choices")
+	// ErrSetUp means that the data directory already belongs to a node.
+	ErrSetUp = errors.New("this data directory is already set up")
+)
+
+// Choices are the settings of one machine. Each stands for the flag of hadir serve with the same meaning.
+type Choices struct {
+	Node       string `json:"node"`
+	HTTPAddr   string `json:"http_addr"`
+	PeerAddr   string `json:"peer_addr"`
+	GossipAddr string `json:"gossip_addr"`
+	// Host is the IP address at which this machine was reached during the setup. Optional: see [Choices.Advertise].
+	Host string   `json:"host,omitempty"`
+	Join []string `json:"join,omitempty"`
+	// Founding is the request to found a cluster. The node removes it once the cluster exists, so that it founds no
+	// second one after a loss of its data.
+	Founding *Founding `json:"founding,omitempty"`
+}
+
+// Founding describes a new school.
+type Founding struct {
+	School     string `json:"school"`
+	TimeZone   string `json:"time_zone"`
+	AdminName  string `json:"admin_name"`
+	AdminEmail string `json:"admin_email"`
+	AdminHash  string `json:"admin_password_hash"`
+	// Restore means that the school comes from the backup at [BackupPath], and has no name or administrator before.
+	Restore bool `json:"restore,omitempty"`
+}
+
+// Load reads the choices of a data directory. The error is ErrNone if it has none.
+func Load(dir string) (Choices, error) {
+	var c Choices
+	err := readJSON(filepath.Join(dir, choicesFile), &c)
+	if isMissing(err) {
+		return c, ErrNone
+	}
+	return c, err
+}
+
+// Save replaces the choices of a data directory.
+func Save(dir string, c Choices) error { return datadir.WriteMarker(dir, choicesFile, c) }
+
+// KeyPath returns the path of the cluster key in a data directory.
+func KeyPath(dir string) string { return filepath.Join(dir, keyFile) }
+
+// BackupPath returns the path of the backup that the setup has received for a restore.
+func BackupPath(dir string) string { return filepath.Join(dir, "restore.backup") }
+
+// Create ends the setup of a data directory: it stores the choices and the cluster key, and revokes the link.
+// The error is ErrSetUp unless the directory [NeedsSetup].
+func Create(dir string, c Choices, key string) error {
+	if needed, err := NeedsSetup(dir); err != nil {
+		return err
+	} else if !needed {
+		return ErrSetUp
+	}
+	if err := makeDir(dir); err != nil {
+		return err
+	}
+	if err := writeKey(dir, strings.TrimSpace(key)+"\n"); err != nil {
+		return err
+	}
+	if err := Save(dir, c); err != nil {
+		return err
+	}
+	return RemoveLink(dir)
+}
+
+// NeedsSetup reports whether a data directory has neither the data of a node nor choices that lead to a cluster.
+// That includes a node which has founded its school and then lost its data.
+func NeedsSetup(dir string) (bool, error) {
+	for _, name := range []string{datadir.Node, datadir.State, datadir.Log, datadir.Segments, datadir.Snapshots} {
+		if _, err := os.Lstat(filepath.Join(dir, name)); !isMissing(err) {
+			return false, err
+		}
+	}
+	c, err := Load(dir)
+	if errors.Is(err, ErrNone) {
+		return true, nil
+	}
+	return err == nil && c.Founding == nil && len(c.Join) == 0, err
+}
+
+// writeKey stores the cluster key. An earlier key gets another name, because backups may need it.
+func writeKey(dir, key string) error {
+	path := KeyPath(dir)
+	earlier, err := os.ReadFile(path)
+	if err != nil && !isMissing(err) {
+		return err
+	}
+	if string(earlier) == key {
+		return nil
+	}
+	if err == nil {
+		if _, err := writeNew(dir, keyFile+".old-*", string(earlier)); err != nil {
+			return err
+		}
+	}
+	next, err := writeNew(dir, keyFile+".new-*", key)
+	if err != nil {
+		return err
+	}
+	if err := os.Rename(next, path); err != nil {
+		return err
+	}
+	return fsync.Dir(dir)
+}
+
+// writeNew writes a durable file whose name is the pattern with a random number, and returns its path.
+func writeNew(dir, pattern, content string) (string, error) {
+	f, err := os.CreateTemp(dir, pattern)
+	if err != nil {
+		return "", err
+	}
+	_, err = f.WriteString(content)
+	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
+		return "", errors.Join(err, os.Remove(f.Name()))
+	}
+	return f.Name(), fsync.Dir(dir)
+}
+
+func makeDir(dir string) error {
+	if _, err := os.Stat(dir); !isMissing(err) {
+		return err
+	}
+	if err := private.MkdirAll(dir); err != nil {
+		return err
+	}
+	return fsync.Dir(filepath.Dir(filepath.Clean(dir)))
+}
+
+func readJSON(path string, v any) error {
+	text, err := textfile.Read(path)
+	if err != nil {
+		return err
+	}
+	if err := json.Unmarshal([]byte(text), v); err != nil {
+		return fmt.Errorf("cannot read %s: %w: correct the file, or put back a copy", path, err)
+	}
+	return nil
+}
+
+// isMissing reports whether a path does not exist, also because a part of it is a file.
+func isMissing(err error) bool {
+	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
+}

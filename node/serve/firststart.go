@@ -1,0 +1,254 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"net/http"
+	"os"
+	"slices"
+	"syscall"
+	"time"
+
+	"hadir/cluster"
+	"hadir/internal/logs"
+	"hadir/node/choices"
+	"hadir/node/setup"
+	"hadir/store"
+)
+
+const (
+	// foundingTime bounds the founding of a school on a machine of normal speed.
+	foundingTime = 30 * time.Second
+	foundingPoll = 20 * time.Millisecond
+)
+
+// errStopped means that a signal has stopped the setup.
+var errStopped = errors.New("stopped")
+
+// isGiven reports whether a flag was set on the command line or by its variable.
+func (o *Options) isGiven(flag string) bool { return slices.Contains(o.Given, flag) }
+
+// ifGiven returns the value of a flag, or "" if that is its default.
+func (o *Options) ifGiven(flag, value string) string {
+	if o.isGiven(flag) {
+		return value
+	}
+	return ""
+}
+
+// namesCluster reports whether a flag is about founding or joining a cluster. The setup would contradict it.
+func (o *Options) namesCluster() bool {
+	return o.BootstrapExpect != 0 || o.isGiven("bootstrap-expect") || len(o.Join) > 0 || o.NonVoter ||
+		o.ClusterKey != "" || o.ClusterKeyFile != "" || o.AdminEmail != "" || o.AdminPasswordFile != "" || o.Demo
+}
+
+// prepare runs the setup if the node needs one, and returns its settings. The error is errStopped after a signal.
+func (o Options) prepare(ctx context.Context, proc Process, hostname string) (*settings, error) {
+	done, err := o.awaitSetup(ctx, proc, hostname)
+	if err != nil {
+		return nil, err
+	}
+	var p *settings
+	if err = o.applyChoices(); err == nil {
+		p, err = o.resolve(hostname)
+	}
+	if done.Listener != nil && (err != nil || done.Addr != o.HTTPAddr && !o.isGiven("http-addr")) {
+		err = errors.Join(err, done.Listener.Close())
+		done.Listener = nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	p.setup = done
+	return p, nil
+}
+
+// awaitSetup serves the setup until it ends. The result is zero if the node needs none.
+func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) (none setup.Result, err error) {
+	if o.namesCluster() {
+		return none, nil
+	}
+	if needed, err := choices.NeedsSetup(o.DataDir); !needed {
+		return none, err
+	}
+	// A wrong flag is reported now, and not after the form is filled in.
+	if o.isGiven("node-id") && !cluster.ValidName(o.NodeID) {
+		return none, &UsageError{fmt.Sprintf("--node-id %q needs 1 … 32 of a-z A-Z 0-9 . _ -", o.NodeID)}
+	}
+	o.keyComes = true
+	if _, err := o.resolve(hostname); err != nil {
+		return none, err
+	}
+	log, err := logs.New(proc.Stderr, o.LogFormat, o.LogLevel)
+	if err != nil {
+		return none, &UsageError{err.Error()}
+	}
+	server, err := setup.Listen(setup.Config{
+		Dir: o.DataDir, MinFree: uint64(o.MinFreeMiB) << 20, Log: log,
+		Given: choices.Choices{
+			Node: o.ifGiven("node-id", o.NodeID), HTTPAddr: o.ifGiven("http-addr", o.HTTPAddr),
+			PeerAddr: o.ifGiven("peer-addr", o.PeerAddr), GossipAddr: o.ifGiven("gossip-addr", o.GossipAddr),
+		},
+	})
+	if err != nil {
+		return none, err
+	}
+	announce(server.Link(), o.DataDir, proc.Terminal, log)
+
+	ctx, cancel := context.WithCancel(ctx)
+	signalled := make(chan bool)
+	go func() {
+		stop := awaitStop(ctx, proc.Signals)
+		cancel()
+		signalled <- stop
+	}()
+	done, err := server.Serve(ctx)
+	cancel()
+	if !<-signalled {
+		return done, err
+	}
+	if err == nil {
+		return none, cmp.Or(done.Listener.Close(), errStopped)
+	}
+	return none, errStopped
+}
+
+// awaitStop reports whether a signal to stop arrives before ctx ends.
+func awaitStop(ctx context.Context, signals <-chan os.Signal) bool {
+	for {
+		select {
+		case <-ctx.Done():
+			return false
+		case s := <-signals:
+			if s != syscall.SIGHUP {
+				return true
+			}
+		}
+	}
+}
+
+// announce prints the link to the setup. The log never gets the secret.
+func announce(link choices.Link, dir string, terminal io.Writer, log *slog.Logger) {
+	log.Info("waiting for the setup: hadir setup-link prints its link", "addr", link.Addr, "data", dir)
+	if terminal == nil {
+		return
+	}
+	if err := setup.PrintLink(terminal, link); err != nil {
+		log.Warn("cannot print the link to the setup", "error", err)
+	}
+}
+
+// applyChoices sets the options that no flag has set to the choices of the data directory, if it has some.
+func (o *Options) applyChoices() error {
+	c, err := choices.Load(o.DataDir)
+	if errors.Is(err, choices.ErrNone) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	// A crash may have left the link.
+	if err := choices.RemoveLink(o.DataDir); err != nil {
+		return err
+	}
+	if err := c.RememberHost(o.DataDir); err != nil {
+		return err
+	}
+	o.Chosen = &c
+	o.NodeID = cmp.Or(o.ifGiven("node-id", o.NodeID), c.Node)
+	o.HTTPAddr = cmp.Or(o.ifGiven("http-addr", o.HTTPAddr), c.HTTPAddr)
+	o.PeerAddr = cmp.Or(o.ifGiven("peer-addr", o.PeerAddr), c.PeerAddr)
+	o.GossipAddr = cmp.Or(o.ifGiven("gossip-addr", o.GossipAddr), c.GossipAddr)
+	if o.ClusterKey == "" {
+		o.ClusterKeyFile = cmp.Or(o.ClusterKeyFile, choices.KeyPath(o.DataDir))
+	}
+	if len(o.Join) == 0 {
+		o.Join = c.Join
+	}
+	if c.Founding != nil {
+		o.TimeZone, o.TimeZoneGiven = c.Founding.TimeZone, false
+		if !o.isGiven("bootstrap-expect") {
+			o.BootstrapExpect = 1
+		}
+	}
+	return nil
+}
+
+// ownHost returns the host under which this machine announces itself. Other computers of a school cannot resolve its
+// name, so a node that was set up uses its present address.
+func (o *Options) ownHost(hostname string) (string, error) {
+	if o.Chosen == nil {
+		return hostname, nil
+	}
+	addr, err := o.Chosen.Advertise(":0")
+	if err != nil {
+		return "", err
+	}
+	host, _, err := net.SplitHostPort(addr)
+	return host, err
+}
+
+// founding returns the school that the setup has asked for, or nil.
+func (o *Options) founding() *choices.Founding {
+	if o.Chosen == nil {
+		return nil
+	}
+	return o.Chosen.Founding
+}
+
+// joinedByToken reports whether the setup or hadir join has added this node to a school.
+func (o *Options) joinedByToken() bool { return o.Chosen != nil && len(o.Chosen.Join) > 0 }
+
+// listen opens the port of the pages, or takes it over from the setup.
+func (p *settings) listen() (net.Listener, error) {
+	if p.setup.Listener != nil {
+		return p.setup.Listener, nil
+	}
+	return net.Listen("tcp", p.HTTPAddr)
+}
+
+// completeFounding waits until the school of the setup exists, and removes the request to found it. This precedes the
+// first request, so a node that has stored anything of value never founds again.
+func (n *running) completeFounding(ctx context.Context) error {
+	if n.founding() == nil {
+		return nil
+	}
+	waiting, cancel := context.WithTimeout(ctx, foundingTime*time.Duration(max(1, n.RaftMultiplier)))
+	defer cancel()
+	for {
+		_, err := n.node.Read(waiting, cluster.Read{}, func(tx *store.ReadTx) error {
+			if !founded(tx) {
+				return errNotFounded
+			}
+			return nil
+		})
+		if err == nil {
+			break
+		}
+		select {
+		case <-time.After(foundingPoll):
+		case <-waiting.Done():
+			return fmt.Errorf("cannot found the school: %w: mend what the log names, and start again", err)
+		}
+	}
+	if err := n.restoreFounding(ctx); err != nil {
+		return err
+	}
+	n.Chosen.Founding = nil
+	return choices.Save(n.DataDir, *n.Chosen)
+}
+
+// welcome adds the last page of the setup to the handler of a node that was set up.
+func (n *running) welcome(node http.Handler) (http.Handler, error) {
+	if n.Chosen == nil {
+		return node, nil
+	}
+	return setup.Welcome{
+		Node: node, Secure: n.tls != nil, Joined: n.joinedByToken(), First: n.setup.First, Log: n.log,
+		Restored: n.restored,
+	}.Handler()
+}

@@ -1,0 +1,142 @@
+package serve
+
+import (
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/demo/sample"
+	"hadir/node/choices"
+	"hadir/school/access"
+	"hadir/school/access/password"
+	"hadir/school/facts"
+	"hadir/school/parents/messages"
+	"hadir/school/site/backups"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// errNoAdmin means that nobody could sign in to the new cluster.
+var errNoAdmin = errors.New("a new cluster needs its first administrator: start again with --admin-email and --admin-password-file")
+
+// genesis creates the first commands of a new cluster.
+type genesis struct {
+	node     string
+	now      func() time.Time
+	zone     *time.Location
+	email    string
+	password string
+	itemKeys items.Keys
+	sample   *sample.School    // optional
+	school   *choices.Founding // from the setup; optional
+}
+
+// commands returns the commands that the first leader proposes, in order. Each has a fixed key. If
+// a second leader proposes them again, with other random bytes or another time, they are refused as
+// key_reused and change nothing.
+//
+// The session secret is last: nobody can sign in before everything else exists, and founded checks
+// for it.
+func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
+	if g.email == "" && g.sample == nil && g.school == nil {
+		return nil, errNoAdmin
+	}
+	params := attendance.DefaultParams()
+	var err error
+	if params.Zone, err = attendance.SiteZone(g.zone, g.now()); err != nil {
+		return nil, err
+	}
+	if g.school != nil {
+		params.School, params.CountsFrom = g.school.School, attendance.Undecided
+	}
+	out := g.add(nil, "time-zone", attendance.SetParams{Params: params})
+	if g.sample != nil {
+		out = g.sample.Commands(params, attendance.MillisOf(g.now()))
+	}
+	if g.sample != nil && g.sample.GatewayURL != "" {
+		put, err := messages.Item(g.itemKeys).Put(g.sample.Messages())
+		if err != nil {
+			return nil, err
+		}
+		out = g.add(out, "gateway", put)
+	}
+	if g.school != nil && !g.school.Restore {
+		out = g.add(out, "admin", attendance.PutUser{
+			Name: g.school.AdminName, Email: g.school.AdminEmail, PasswordHash: g.school.AdminHash,
+			Role: attendance.Admin, Active: new(true),
+		})
+	} else if g.email != "" {
+		hash, err := password.Hash(rand.Reader, g.password)
+		if err != nil {
+			return nil, fmt.Errorf("cannot hash the password of the first administrator: %w", err)
+		}
+		out = g.add(out, "admin", attendance.PutUser{
+			Name: "Administrator", Email: g.email, Role: attendance.Admin, Active: new(true), PasswordHash: hash,
+		})
+	}
+	// A founder that is down keeps the level low. A real school then starts without hours instead of waiting.
+	if level >= attendance.SchoolDayLevel && g.sample == nil {
+		today, _ := params.Zone.Day(attendance.MillisOf(g.now()))
+		week := attendance.Version{Since: today, Week: facts.UsualWeek()}
+		out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(week)})
+		out = g.add(out, "assignment", attendance.PutFact{Content: facts.SiteAssignment(1)})
+	}
+	secret, err := access.NewSecret(rand.Reader)
+	if err != nil {
+		return nil, err
+	}
+	return g.add(out, "session-secret", secret), nil
+}
+
+// renew returns the commands that end all sessions of a restored backup, because each copy of the
+// backup contains the key that signed them.
+func (g *genesis) renew() ([]attendance.Command, error) {
+	secret, err := access.NewSecret(rand.Reader)
+	if err != nil {
+		return nil, err
+	}
+	var out []attendance.Command
+	for _, body := range []attendance.Body{secret, attendance.BumpSessionEpoch{}} {
+		out = append(out, attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: g.node, Body: body})
+	}
+	return out, nil
+}
+
+// mark makes the backup of the setup a copy, in the same step as its restore. A backup from the API is the school.
+func (g *genesis) mark(tx *store.Tx) error {
+	if g.school == nil || !g.school.Restore {
+		return nil
+	}
+	return backups.MarkCopy(tx)
+}
+
+func (g *genesis) add(to []cluster.Dated, key string, body attendance.Body) []cluster.Dated {
+	return append(to, cluster.Dated{Command: attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.SystemPrincipal},
+		Key:       "genesis-" + key, Node: g.node, Body: body,
+	}})
+}
+
+// check reports invalid options at the start. Otherwise only the first leader would.
+func (g *genesis) check() error {
+	if _, err := attendance.SiteZone(g.zone, g.now()); err != nil {
+		return &UsageError{fmt.Sprintf("--time-zone: %s", err)}
+	}
+	if g.email == "" {
+		return nil
+	}
+	admin := attendance.PutUser{Name: "Administrator", Email: g.email, Role: attendance.Admin, Active: new(true)}
+	if err := g.add(nil, "admin", admin)[0].Check(); err != nil {
+		return &UsageError{fmt.Sprintf("--admin-email %q: %s", g.email, err)}
+	}
+	return nil
+}
+
+// founded reports whether all commands of genesis have been applied.
+func founded(tx *store.ReadTx) bool {
+	_, err := tx.Secret(access.SecretName)
+	return err == nil
+}

@@ -1,0 +1,123 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"slices"
+	"strings"
+
+	"hadir/node/certs/acme"
+	"hadir/node/certs/https"
+	"hadir/node/choices"
+	"hadir/school/site/domain"
+)
+
+// speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.
+func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.Chosen != nil }
+
+// newAddress returns what the pages know about the certificates. It creates the manager of a node that needs one.
+func (n *running) newAddress() (s domain.Service, err error) {
+	s.Keys = n.items.Keys
+	if n.TLSCert != "" {
+		s.Report = func() domain.Served {
+			leaf := n.cert.Load().Leaf
+			return domain.Served{File: domain.Validity{From: leaf.NotBefore, Until: leaf.NotAfter}}
+		}
+	} else if n.Chosen != nil {
+		n.certs, err = https.New(https.Config{
+			Items: n.items, Log: n.log, Dir: n.DataDir, Addr: n.boundAddr(), Ports: cmp.Or(n.webPorts, https.Standard),
+			Hosts: n.ownHosts, Members: n.memberHosts, Lookup: acme.Lookup, Serve: n.serveAlso,
+		})
+		if err != nil {
+			return s, fmt.Errorf("cannot create a certificate: %w", err)
+		}
+		s.Report, s.Changed = n.certs.Served, n.certs.Changed
+		n.tls = n.certs.TLS()
+	}
+	return s, nil
+}
+
+func (n *running) boundAddr() *net.TCPAddr {
+	addr, _ := n.listener.Addr().(*net.TCPAddr)
+	return addr
+}
+
+// redirect sends plain HTTP to HTTPS, on a node that was set up.
+func (n *running) redirect(next http.Handler) http.Handler {
+	if n.Chosen == nil {
+		return next
+	}
+	return https.Redirect{Next: next, Port: n.boundAddr().Port, Proxies: n.proxies, Manager: n.certs}
+}
+
+// servePages serves the port of the pages, and keeps the certificates until stopCerts is called.
+func (n *running) servePages() {
+	l := n.listener
+	if n.Chosen == nil {
+		n.server.TLSConfig = n.tls
+	} else {
+		l = https.Listen(l, n.tls)
+	}
+	go n.serve("HTTP server", n.server, l)
+	if n.certs == nil {
+		return
+	}
+
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		n.certs.Run(ctx)
+	}()
+	n.stopCerts = func() {
+		cancel()
+		<-done
+	}
+}
+
+// serveAlso serves the pages on a port of the domain.
+func (n *running) serveAlso(l net.Listener) {
+	n.log.Info("serving a port of the domain", "addr", l.Addr().String())
+	n.log.Debug("closed a port of the domain", "addr", l.Addr().String(), "reason", n.server.Serve(l))
+}
+
+// ownHosts implements https.Config.Hosts.
+func (n *running) ownHosts() ([]string, error) {
+	addr, err := n.Chosen.Advertise(n.HTTPAddr)
+	if err != nil {
+		return nil, err
+	}
+	hostname, err := os.Hostname()
+	if err != nil {
+		return nil, err
+	}
+	others, err := choices.Hosts()
+	name, _, _ := strings.Cut(hostname, ".")
+	all := []string{hostOf(n.HTTPAdvertise), hostOf("//" + addr), name + ".local", n.Chosen.Host}
+	return slices.DeleteFunc(append(all, others...), func(host string) bool { return host == "" }), err
+}
+
+// memberHosts implements https.Config.Members.
+func (n *running) memberHosts() (hosts []string, leads bool) {
+	status := n.node.Status()
+	for _, member := range status.Nodes {
+		if member.Reachable {
+			hosts = append(hosts, hostOf(member.HTTP))
+		}
+	}
+	return hosts, status.Leader == status.Node
+}
+
+// hostOf returns the host of a URL without its port, or "".
+func hostOf(s string) string {
+	u, err := url.Parse(s)
+	if err != nil {
+		return ""
+	}
+	return u.Hostname()
+}

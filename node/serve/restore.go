@@ -1,0 +1,93 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"time"
+
+	"hadir/cluster"
+	"hadir/node/choices"
+	"hadir/school/site/backups"
+	"hadir/store"
+)
+
+// restoreFounding restores the backup of the setup into the cluster that was founded for it, unless an earlier start
+// has. That cluster has no administrator and has served no request, so a failure never shows as an empty school.
+func (n *running) restoreFounding(ctx context.Context) error {
+	if !n.founding().Restore {
+		return nil
+	}
+	if err := n.restoreFile(ctx, choices.BackupPath(n.DataDir)); err != nil {
+		return fmt.Errorf("cannot restore the backup of the setup: %w: mend that and start again, "+
+			"or move %s away to begin anew", err, n.DataDir)
+	}
+	return nil
+}
+
+func (n *running) restoreFile(ctx context.Context, path string) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	h, err := store.ReadHeader(file)
+	if err != nil {
+		return err
+	}
+	if _, err := file.Seek(0, io.SeekStart); err != nil {
+		return err
+	}
+
+	keys, err := n.keys.BackupKeys()
+	if err != nil {
+		return err
+	}
+	n.restored.NewKey = h.Key != store.FingerprintOf(keys[0])
+
+	var epoch uint64
+	read := func(tx *store.ReadTx) error {
+		epoch = tx.Meta().Epoch
+		offset := tx.Params().Zone.Offset(h.Clock).Duration()
+		n.restored.At = h.Clock.Time().In(time.FixedZone("", int(offset/time.Second)))
+		return nil
+	}
+	if err := n.readAsLeader(ctx, read); err != nil || epoch > 1 {
+		return err
+	}
+	n.log.Info("restoring the backup of the setup", "seq", h.Seq)
+	if _, err := n.node.Restore(ctx, file, "the setup"); err != nil {
+		return err
+	}
+	return n.readAsLeader(ctx, read)
+}
+
+// isCopy implements mirror.Config.IsCopy. A state that cannot be read counts as a copy.
+func (n *running) isCopy() bool {
+	err := n.items.ViewLocal(context.Background(), backups.RefuseCopy)
+	if err != nil && !errors.Is(err, backups.ErrCopy) {
+		n.log.Debug("cannot read whether this is a restored copy", "error", err)
+	}
+	return err != nil
+}
+
+// readAsLeader reads everything that the only node of a cluster has decided, once it leads.
+func (n *running) readAsLeader(ctx context.Context, read func(*store.ReadTx) error) error {
+	ctx, cancel := context.WithTimeout(ctx, foundingTime*time.Duration(max(1, n.RaftMultiplier)))
+	defer cancel()
+	_, err := n.node.Read(ctx, cluster.Read{Consistency: cluster.Strong}, read)
+	return err
+}
+
+// removeUpload removes the backup that the setup has left, if there is one. It has people who may be erased later.
+func (n *running) removeUpload() {
+	if n.Chosen == nil {
+		return
+	}
+	if err := os.Remove(choices.BackupPath(n.DataDir)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		n.log.Warn("cannot remove the backup of the setup: delete it", "error", err)
+	}
+}

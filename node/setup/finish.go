@@ -1,0 +1,77 @@
+package setup
+
+import (
+	"errors"
+	"net/http"
+	"net/url"
+
+	"hadir/cluster/datadir"
+	"hadir/httpapi/web"
+	"hadir/node/choices"
+	"hadir/ui"
+)
+
+// ending is the result of a way.
+type ending struct {
+	choices choices.Choices
+	key     string       // cluster key
+	first   *FirstSignIn // optional
+}
+
+// finish stores an ending, ends the setup, and sends the browser to the last page. After an error it has sent nothing,
+// and the way shows its form again with [Server.obstacle].
+func (s *Server) finish(r *web.Request, e ending) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	free, err := datadir.Free(s.Dir)
+	if err != nil {
+		return err
+	}
+	if free < s.MinFree {
+		return datadir.ErrNoSpace
+	}
+	err = choices.Create(s.Dir, e.choices, e.key)
+	if errors.Is(err, choices.ErrSetUp) {
+		if !s.first.isSame(e.first) {
+			return r.Redirect(latePath)
+		}
+		// The button was pressed twice, and the browser has dropped the first response.
+	} else if err != nil {
+		return err
+	} else {
+		s.first = e.first
+		// The next request must reach the node: this server would drop it while it shuts down.
+		if err := s.own.Close(); err != nil {
+			s.Log.Warn("cannot stop accepting connections for the setup", "error", err)
+		}
+		r.Header().Set("Connection", "close")
+		close(s.ended)
+	}
+	s.first.offer(r)
+	return r.Redirect(donePath)
+}
+
+// obstacle returns what a page says about an error of [Server.propose] or [Server.finish], and its status.
+func (s *Server) obstacle(err error) (*ui.SetupObstacle, int) {
+	s.Log.Error("cannot finish the setup", "error", err)
+	if port, ok := errors.AsType[*choices.PortError](err); ok {
+		return &ui.SetupObstacle{Kind: "port", Detail: port.Addr}, http.StatusConflict
+	}
+	if errors.Is(err, datadir.ErrNoSpace) {
+		return &ui.SetupObstacle{Kind: "space", Detail: s.MinFree >> 20}, http.StatusInsufficientStorage
+	}
+	return &ui.SetupObstacle{Kind: "other", Detail: err.Error()}, http.StatusInternalServerError
+}
+
+// readForm reads the fields of a form without files.
+func readForm(r *web.Request) (url.Values, error) {
+	body, err := r.ReadBody("application/x-www-form-urlencoded")
+	if err != nil {
+		return nil, err
+	}
+	form, err := url.ParseQuery(string(body))
+	if err != nil {
+		return nil, web.BodyProblem(err)
+	}
+	return form, nil
+}

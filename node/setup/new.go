@@ -1,0 +1,100 @@
+package setup
+
+import (
+	"crypto/rand"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster/transport"
+	"hadir/httpapi/web"
+	"hadir/node/choices"
+	"hadir/school/access/password"
+	"hadir/ui"
+)
+
+// newSchool is the way that founds a school.
+func (s *Server) newSchool(r *web.Request) error {
+	page := ui.SetupNew{Now: r.Began}
+	if isRead(r) {
+		return s.pages.Send(r, http.StatusOK, page)
+	}
+	form, err := readForm(r)
+	if err != nil {
+		return err
+	}
+	school, wrong := readSchool(form)
+	page.Values, page.Form.Wrong = form, wrong
+	if len(wrong) > 0 {
+		return s.pages.Send(r, http.StatusUnprocessableEntity, page)
+	}
+	if err := s.found(r, school, form.Get("password")); err != nil {
+		var status int
+		page.Obstacle, status = s.obstacle(err)
+		return s.pages.Send(r, status, page)
+	}
+	return nil
+}
+
+// readSchool returns the school of a form without the hash of the password, and the names of the invalid fields.
+func readSchool(form url.Values) (f choices.Founding, wrong []string) {
+	text := func(name string) string { return strings.TrimSpace(form.Get(name)) }
+	check := func(name string, valid bool) {
+		if !valid {
+			wrong = append(wrong, name)
+		}
+	}
+	f = choices.Founding{
+		School: text("school"), TimeZone: text("zone"), AdminName: text("name"), AdminEmail: text("email"),
+	}
+	if f.TimeZone == ui.OtherZone {
+		f.TimeZone = text("other_zone")
+	}
+	check("school", f.School != "" && attendance.CheckText("school", f.School, attendance.MaxName) == nil)
+	check("zone", isZone(f.TimeZone))
+	check("name", isAdmin(f.AdminName, "admin@school.example"))
+	check("email", f.AdminEmail != "" && isAdmin("Administrator", f.AdminEmail))
+	check("password", password.Check(form.Get("password")) == nil)
+	check("again", form.Get("again") == form.Get("password"))
+	return f, wrong
+}
+
+func isZone(name string) bool {
+	zone, err := time.LoadLocation(name)
+	if err != nil || name == "" || name == "Local" {
+		return false
+	}
+	params := attendance.DefaultParams()
+	params.Zone, err = attendance.SiteZone(zone, time.Now())
+	return err == nil && params.Validate() == nil
+}
+
+// isAdmin reports whether a new cluster would accept an administrator.
+func isAdmin(name, email string) bool {
+	command := attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.SystemPrincipal},
+		Key:       "setup",
+		Node:      "setup",
+		Body:      attendance.PutUser{Name: name, Email: email, Role: attendance.Admin, Active: new(true)},
+	}
+	return command.Check() == nil
+}
+
+// found ends the setup with the request to found a school.
+func (s *Server) found(r *web.Request, school choices.Founding, secret string) error {
+	c, err := s.propose(r.HTTP)
+	if err != nil {
+		return err
+	}
+	if school.AdminHash, err = password.Hash(rand.Reader, secret); err != nil {
+		return err
+	}
+	key, err := transport.GenerateKey(rand.Reader)
+	if err != nil {
+		return err
+	}
+	c.Founding = &school
+	return s.finish(r, ending{choices: c, key: key, first: newFirstSignIn(school.AdminEmail, secret)})
+}

@@ -1,0 +1,27 @@
+package setup
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"hadir/node/choices"
+)
+
+const invitation = `
+Buka tautan ini di peramban untuk menyiapkan hadir. Jangan bagikan kepada orang lain.
+Open this link in a browser to set up hadir. Keep it to yourself.
+
+    %s
+
+`
+
+// PrintLink writes a link for a person, whose language is not known yet.
+func PrintLink(w io.Writer, link choices.Link) error {
+	urls, err := link.URLs()
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(w, invitation, strings.Join(urls, "\n    "))
+	return err
+}

@@ -1,0 +1,286 @@
+package setup
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"mime/multipart"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"hadir/attendance"
+	"hadir/cluster/datadir"
+	"hadir/cluster/transport"
+	"hadir/httpapi/web"
+	"hadir/jobs/backup"
+	"hadir/node/choices"
+	"hadir/store"
+	"hadir/ui"
+)
+
+const (
+	// maxBackup bounds an upload in bytes. The free space of the disk is the real limit.
+	maxBackup = 1 << 40
+	// uploadPatience is how long an upload may make no progress.
+	uploadPatience = 30 * time.Second
+	// restoreCopies is how many files of the state's size the node needs room for while it restores.
+	restoreCopies = 3
+)
+
+// Restored describes the backup that a node has restored, for the last page.
+type Restored struct {
+	At     time.Time // of its last change, in the school's zone
+	NewKey bool      // the node's backups have another key
+}
+
+var errNoFile = errors.New("the form has no backup")
+
+// spaceError means that the disk needs so many more bytes.
+type spaceError struct{ missing uint64 }
+
+func (e spaceError) Error() string {
+	return fmt.Sprintf("%s: %d bytes more", datadir.ErrNoSpace, e.missing)
+}
+
+// keyError means that a backup needs the key with this id.
+type keyError struct{ id store.Fingerprint }
+
+func (e keyError) Error() string { return "the backup needs the key " + e.id.String() }
+
+// restoreSchool is the way that restores a backup. It checks the file completely, and leaves it for the node.
+func (s *Server) restoreSchool(r *web.Request) error {
+	page := s.restorePage(r)
+	if isRead(r) {
+		return s.pages.Send(r, http.StatusOK, page)
+	}
+	r.WriteWithin(0) // the check takes as long as the disk needs
+	err := s.receiveAndFinish(r, &page)
+	if err == nil {
+		return nil
+	}
+
+	// A browser shows the response only after it has sent everything.
+	if _, err := io.Copy(io.Discard, steadyReader{r, r.HTTP.Body}); err != nil {
+		s.Log.Warn("upload of a backup was interrupted", "error", err)
+	}
+	r.WriteWithin(web.ResponseTimeout)
+	status := http.StatusUnprocessableEntity
+	if page.Refusal, page.Detail = refusalOf(err); page.Refusal == "" {
+		page.Obstacle, status = s.obstacle(err)
+	}
+	return s.pages.Send(r, status, page)
+}
+
+// restorePage returns the empty form. It offers the backups on this machine's disks: the package mounts the USB disk
+// for the service alone, so a browser cannot pick a file from it.
+func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
+	for i, f := range backup.Find(s.Dir, r.Began) {
+		file := ui.BackupFile{At: f.At, Size: ui.Bytes(f.Size), Future: f.Future}
+		page.Found = append(page.Found, ui.FoundBackup{BackupFile: file, Path: f.Path(), Chosen: i == 0})
+	}
+	return page
+}
+
+// refusalOf returns the key and the value of the text for a fault of the form; "" for any other error.
+func refusalOf(err error) (string, any) {
+	if e, ok := errors.AsType[*transport.TypingError](err); ok && e.Group > 0 {
+		return "group", e.Group
+	}
+	if e, ok := errors.AsType[keyError](err); ok {
+		return "key", e.id
+	}
+	if e, ok := errors.AsType[spaceError](err); ok {
+		return "space", e.missing>>20 + 1
+	}
+	switch {
+	case errors.Is(err, transport.ErrBadKey):
+		return "typing", nil
+	case errors.Is(err, errNoFile):
+		return "nofile", nil
+	case errors.Is(err, store.ErrFutureSchema):
+		return "newer", nil
+	case errors.Is(err, store.ErrBackup) && backup.FaultOf(err) != backup.ErrFull:
+		return "damaged", nil
+	}
+	return "", nil
+}
+
+// receiveAndFinish reads the form, and ends the setup if its backup can be restored. It puts the answers into page.
+func (s *Server) receiveAndFinish(r *web.Request, page *ui.SetupRestore) error {
+	s.uploading.Lock()
+	defer s.uploading.Unlock()
+	if needed, err := choices.NeedsSetup(s.Dir); err != nil {
+		return err
+	} else if !needed {
+		return r.Redirect(latePath)
+	}
+	if err := store.CleanIncoming(s.Dir); err != nil {
+		return err
+	}
+	file, err := os.CreateTemp(s.Dir, "upload-*.incoming")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(file.Name()) //nolint:errcheck // already renamed on success
+
+	var key string
+	if err = s.receive(r, file, page); err == nil {
+		key, err = s.checkBackup(r.HTTP.Context(), file, page.Key)
+	}
+	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
+		return err
+	}
+	c, err := s.propose(r.HTTP)
+	if err != nil {
+		return err
+	}
+	// Storing the choices syncs the directory. The backup brings the school's time zone.
+	if err := os.Rename(file.Name(), choices.BackupPath(s.Dir)); err != nil {
+		return err
+	}
+	c.Founding = &choices.Founding{Restore: true, TimeZone: "UTC"}
+	return s.finish(r, ending{choices: c, key: key})
+}
+
+// receive streams the backup of a form into a file, and reads the other answers. An upload wins over a found backup.
+func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) error {
+	form, err := r.HTTP.MultipartReader()
+	var size int64
+	var found string
+	for err == nil {
+		var part *multipart.Part
+		if part, err = form.NextPart(); err != nil {
+			break
+		}
+		switch in := (steadyReader{r, part}); part.FormName() {
+		case "cluster_key":
+			page.Key, err = readText(in)
+		case "found":
+			found, err = readText(in)
+		case "backup":
+			size, err = io.Copy(sparingWriter{s, file}, in)
+		}
+	}
+
+	_, isDisk := errors.AsType[*os.PathError](err)
+	_, isFull := errors.AsType[spaceError](err)
+	switch {
+	case isDisk, isFull:
+		return err
+	case size == 0 && found == "":
+		return errNoFile
+	case !errors.Is(err, io.EOF):
+		return fmt.Errorf("%w: %w", store.ErrBackup, err)
+	}
+	r.ReadWithin(0)
+	if size > 0 {
+		return nil
+	}
+
+	if !slices.ContainsFunc(page.Found, func(f ui.FoundBackup) bool { return f.Path == found }) {
+		return errNoFile // its disk was pulled out
+	}
+	for i, f := range page.Found {
+		page.Found[i].Chosen = f.Path == found
+	}
+	return copyFile(sparingWriter{s, file}, found)
+}
+
+func readText(r io.Reader) (string, error) {
+	text, err := io.ReadAll(io.LimitReader(r, maxForm))
+	return strings.ToValidUTF8(string(text), "?"), err
+}
+
+func copyFile(w io.Writer, path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	_, err = io.Copy(w, f)
+	return err
+}
+
+// steadyReader reads a part of a body, whose deadline starts again with each read.
+type steadyReader struct {
+	request *web.Request
+	part    io.Reader
+}
+
+func (r steadyReader) Read(p []byte) (int, error) {
+	r.request.ReadWithin(uploadPatience)
+	return r.part.Read(p)
+}
+
+// sparingWriter writes to the disk of the data directory as long as that has the room that a node needs.
+type sparingWriter struct {
+	server *Server
+	file   io.Writer
+}
+
+func (w sparingWriter) Write(p []byte) (int, error) {
+	if err := w.server.needSpace(0); err != nil {
+		return 0, err
+	}
+	return w.file.Write(p)
+}
+
+// needSpace returns a spaceError unless the disk has room for so many bytes and a running node.
+func (s *Server) needSpace(bytes uint64) error {
+	const forFounding = 256 << 20 // the first files of the node, and what a restore leaves spare
+	free, err := datadir.Free(s.Dir)
+	if needed := bytes + s.MinFree + forFounding; err == nil && free < needed {
+		return spaceError{needed - free}
+	}
+	return err
+}
+
+// checkBackup checks a backup as its restore will, and returns the cluster key for the restored school.
+func (s *Server) checkBackup(ctx context.Context, file io.ReaderAt, typed string) (string, error) {
+	whole := func() io.Reader { return io.NewSectionReader(file, 0, maxBackup) }
+	// The digest comes first, so that a damaged header is not taken for another key or version.
+	h, _, err := store.Verify(ctx, whole())
+	if err != nil {
+		return "", err
+	}
+	if h.Level > attendance.Level {
+		return "", store.ErrFutureSchema
+	}
+
+	key, err := clusterKey(typed)
+	if err != nil {
+		return "", err
+	}
+	keys, err := transport.ParseKeys(key)
+	if err != nil {
+		return "", err
+	}
+	backupKeys, err := keys.BackupKeys()
+	if err != nil {
+		return "", err
+	}
+	if err := s.needSpace(restoreCopies * min(h.Size, maxBackup)); err != nil {
+		return "", err
+	}
+	if _, err = backup.Check(ctx, whole(), backupKeys, s.Dir); errors.Is(err, store.ErrBackupKey) {
+		err = keyError{h.Key}
+	}
+	return key, err
+}
+
+// clusterKey returns the content of the key file for what was typed: the groups of a recovery sheet, or the content of
+// a key file. An empty text means a new key, for a backup that needs none.
+func clusterKey(typed string) (string, error) {
+	if strings.TrimSpace(typed) == "" {
+		return transport.GenerateKey(rand.Reader)
+	}
+	if _, err := transport.ParseKeys(typed); err == nil {
+		return typed, nil
+	}
+	return transport.ParsePaper(typed)
+}

@@ -1,0 +1,170 @@
+package setup
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"sync"
+	"time"
+
+	"hadir/httpapi"
+	"hadir/node/choices"
+)
+
+const (
+	// watchEvery is how often the setup checks whether hadir join has ended it.
+	watchEvery = 500 * time.Millisecond
+	// drainTime bounds the requests that are in progress when the setup ends.
+	drainTime = 2 * time.Second
+)
+
+// Config is what a setup needs.
+type Config struct {
+	Dir string // data directory
+	// Given has the name and the addresses that flags have set. The setup chooses the others.
+	Given choices.Choices
+	// MinFree is how many bytes the node needs on the disk to accept changes.
+	MinFree uint64
+	Log     *slog.Logger
+}
+
+// Server is a setup that waits for its answers.
+type Server struct {
+	Config
+	*site
+	link     choices.Link
+	listener *net.TCPListener
+	own      keptOpen // listener, for this server
+	lost     bool     // a node has run in this directory, and its data is gone
+
+	joining   sync.Mutex // one token at a time
+	uploading sync.Mutex // one backup at a time
+
+	mu    sync.Mutex
+	ended chan struct{} // closed by finish
+	first *FirstSignIn  // set by finish
+}
+
+// Result is what a completed setup hands to the node.
+type Result struct {
+	// Listener is the open port of the setup, at Addr. The caller closes it.
+	Listener net.Listener
+	Addr     string
+	First    *FirstSignIn // nil if the setup has created no account
+}
+
+// Listen opens the port of a setup and stores its link. The link of an earlier start stays valid.
+func Listen(c Config) (*Server, error) {
+	site, err := newSite(c.Log)
+	if err != nil {
+		return nil, err
+	}
+	s := &Server{Config: c, site: site, ended: make(chan struct{})}
+	earlier, err := choices.Load(c.Dir)
+	if err != nil && !errors.Is(err, choices.ErrNone) {
+		return nil, err
+	}
+	s.lost = err == nil
+	if s.link, err = choices.LoadLink(c.Dir); errors.Is(err, choices.ErrNoLink) {
+		s.link = choices.Link{Addr: earlier.HTTPAddr, Secret: rand.Text()}
+	} else if err != nil {
+		return nil, err
+	}
+	if err := s.bind(); err != nil {
+		return nil, err
+	}
+	if err := choices.SaveLink(c.Dir, s.link); err != nil {
+		return nil, errors.Join(err, s.listener.Close())
+	}
+	return s, nil
+}
+
+// bind opens the port that was given, or that of the earlier link, or a free one.
+func (s *Server) bind() (err error) {
+	addr := s.Given.HTTPAddr
+	if addr == "" {
+		addr = s.link.Addr
+	}
+	if addr == "" {
+		if addr, err = choices.FreeHTTPAddr(); err != nil {
+			return fmt.Errorf("--http-addr: %w", err)
+		}
+	}
+	local, err := net.ResolveTCPAddr("tcp", addr)
+	if err == nil {
+		s.listener, err = net.ListenTCP("tcp", local)
+	}
+	if err != nil {
+		return fmt.Errorf("--http-addr %s: %w", addr, err)
+	}
+	s.own.TCPListener = s.listener
+	s.link.Addr = addr
+	if local.Port == 0 {
+		s.link.Addr = s.listener.Addr().String()
+	}
+	return nil
+}
+
+// Link returns the link to the setup.
+func (s *Server) Link() choices.Link { return s.link }
+
+// Serve serves the setup until it has stored its choices, or hadir join has. After an error, which is that of ctx if
+// ctx ends first, the port is closed.
+func (s *Server) Serve(ctx context.Context) (Result, error) {
+	server := httpapi.NewServer(s, s.Log)
+	stopped := make(chan error, 1)
+	go func() { stopped <- server.Serve(&s.own) }()
+	err := s.await(ctx, stopped)
+
+	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTime)
+	defer cancel()
+	if server.Shutdown(drain) != nil {
+		err = errors.Join(err, server.Close())
+	}
+	if err == nil {
+		<-stopped //nolint:errcheck // http.ErrServerClosed
+		err = s.listener.SetDeadline(time.Time{})
+	}
+	if err != nil {
+		return Result{}, errors.Join(err, s.listener.Close())
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return Result{Listener: s.listener, Addr: s.link.Addr, First: s.first}, nil
+}
+
+// await waits for the end of the setup.
+func (s *Server) await(ctx context.Context, stopped <-chan error) error {
+	watch := time.NewTicker(watchEvery)
+	defer watch.Stop()
+	for {
+		select {
+		case <-s.ended:
+			return nil
+		case <-ctx.Done():
+			return ctx.Err()
+		case err := <-stopped:
+			return fmt.Errorf("HTTP server of the setup failed: %w", err)
+		case <-watch.C:
+			if needed, err := choices.NeedsSetup(s.Dir); !needed {
+				return err
+			}
+		}
+	}
+}
+
+// propose returns the name and the addresses for the node of a request.
+func (s *Server) propose(r *http.Request) (choices.Choices, error) {
+	given := s.Given
+	given.HTTPAddr = s.link.Addr
+	// An address at which a browser has reached this machine is the best guess for the other servers.
+	local, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
+	if ok && local.IP.IsGlobalUnicast() && local.IP.To4() != nil {
+		given.Host = local.IP.String()
+	}
+	return choices.Propose(s.Dir, given)
+}
