@@ -37,7 +37,6 @@ import (
 	"hadir/school/register"
 	"hadir/school/site/admin"
 	"hadir/school/site/backups"
-	"hadir/school/site/clocks"
 	"hadir/school/site/domain"
 	"hadir/school/site/health"
 	"hadir/school/site/items"
@@ -52,7 +51,7 @@ type Node interface {
 	machines.Peers
 	servers.Node
 	servers.Finder
-	clocks.Node
+	admin.Timekeeper
 	Places() []attendance.Place
 }
 

@@ -11,6 +11,16 @@ func (r *ReadTx) Guardians(pupil uint64) ([]attendance.Fact, error) {
 	return r.FactsAbout(guardianBit|pupil, attendance.Always())
 }
 
+// GuardiansOf returns the contents of the facts that [ReadTx.Guardians] returns, in the order of their entry.
+func (r *ReadTx) GuardiansOf(pupil uint64) (all []attendance.Guardian, err error) {
+	facts, err := r.Guardians(pupil)
+	for _, f := range facts {
+		g, _ := f.Content.(attendance.Guardian)
+		all = append(all, g)
+	}
+	return all, err
+}
+
 // CountGuardians returns the number of guardians of a pupil.
 func (r *ReadTx) CountGuardians(pupil uint64) int { return r.CountFacts(guardianBit|pupil, 0) }
 

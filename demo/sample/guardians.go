@@ -7,16 +7,16 @@ import (
 
 	"hadir/attendance"
 	"hadir/export/gateway"
-	"hadir/school/parents/messages"
+	"hadir/school/parents/notices"
 )
 
 // GatewayToken is the token of the demo's gateway.
 const GatewayToken = "hadir-demo-gateway"
 
 // Messages returns the settings for the demo's gateway.
-func (s *School) Messages() messages.Settings {
-	return messages.Settings{
-		Enabled: true, Pause: time.Second, Language: messages.Indonesian,
+func (s *School) Messages() notices.Settings {
+	return notices.Settings{
+		Enabled: true, Pause: time.Second, Language: notices.Indonesian,
 		Gateway: gateway.Endpoint{
 			URL: s.GatewayURL, Headers: "Authorization: {token}", Body: "target={phone}&message={text}",
 			Token: GatewayToken, Private: true,

@@ -10,7 +10,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/problem"
-	"hadir/school/site/clocks"
+	"hadir/school/site/admin"
 	"hadir/ui"
 )
 
@@ -40,7 +40,7 @@ func (s *Site) showClock(r *auth.Request, status int, in ui.Inputs) error {
 			d.Machine = zone.local(state.Machine)
 		}
 
-		offers, running, err := clocks.Offers(tx.ReadTx)
+		offers, running, err := admin.ShiftOffers(tx.ReadTx)
 		d.Running = running
 		for _, o := range offers {
 			d.Offers = append(d.Offers, ui.ShiftOffer{
@@ -65,7 +65,7 @@ func (s *Site) setClock(r *auth.Request, in *form) error {
 			return err
 		}
 	}
-	unrecorded, err := clocks.Set(r.Context(), r.Caller, s.Timekeeper, in.key, t)
+	unrecorded, err := admin.SetTime(r.Context(), r.Caller, s.Timekeeper, in.key, t)
 	if unrecorded != nil {
 		s.Log.Warn("cannot record that the time was set", "request", r.ID, "user", r.User.ID, "error", unrecorded)
 	}
@@ -77,11 +77,11 @@ func acceptShift(r *auth.Request, in *form) error {
 	if err != nil {
 		return err
 	}
-	return clocks.Answer(r.Context(), r.Caller, in.key, in.text("offer"), first)
+	return admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), first)
 }
 
 func declineShift(r *auth.Request, in *form) error {
-	return clocks.Answer(r.Context(), r.Caller, in.key, in.text("offer"), 0)
+	return admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), 0)
 }
 
 func suggestShift(r *auth.Request, in *form) error {
@@ -90,7 +90,7 @@ func suggestShift(r *auth.Request, in *form) error {
 	if err := cmp.Or(errFrom, err); err != nil {
 		return err
 	}
-	return clocks.Suggest(r.Context(), r.Caller, in.key, attendance.Span{From: from, Until: until + 60_000})
+	return admin.SuggestShift(r.Context(), r.Caller, in.key, attendance.Span{From: from, Until: until + 60_000})
 }
 
 // readMoment reads a field of the type datetime-local, in the time zone of the site.

@@ -5,7 +5,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/school/parents/messages"
+	"hadir/school/parents/notices"
 	"hadir/school/register"
 	"hadir/ui"
 )
@@ -29,7 +29,7 @@ func (b rows) question(m register.Member, class string) string {
 	if !b.awaits(m) {
 		return ""
 	}
-	c := messages.Case{
+	c := notices.Case{
 		Name: m.Name, Class: class, School: b.tx.Params().School, Day: m.Session.Day, Mark: m.Mark,
 		Zone: b.tx.Params().Zone, Now: b.tx.Now(),
 	}

@@ -13,7 +13,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/parents/messages"
+	"hadir/school/parents/notices"
 	"hadir/school/site/items"
 	"hadir/ui"
 )
@@ -42,9 +42,9 @@ func (s *Site) showGatewayPage(r *auth.Request, status int, d ui.Gateway) error 
 	if err != nil {
 		return err
 	}
-	var settings messages.Settings
+	var settings notices.Settings
 	fresh, err := r.Read(how, func(tx *access.Scope) (err error) {
-		settings, err = messages.Read(tx.ReadTx, s.ItemKeys)
+		settings, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		return err
 	})
 	if d.Sealed = errors.Is(err, items.ErrSealed); err != nil && !d.Sealed {
@@ -55,7 +55,7 @@ func (s *Site) showGatewayPage(r *auth.Request, status int, d ui.Gateway) error 
 	if s.Operator.Demo != nil && strings.HasSuffix(settings.Gateway.URL, "/demo/gateway") {
 		d.DemoURL = settings.Gateway.URL
 	}
-	d.Placeholders = messages.Placeholders()
+	d.Placeholders = notices.Placeholders()
 	for _, p := range gateway.Presets() {
 		d.Presets = append(d.Presets, p.Key)
 	}
@@ -69,7 +69,7 @@ func (s *Site) showGatewayPage(r *auth.Request, status int, d ui.Gateway) error 
 	return s.screen(r, status, "admin", d)
 }
 
-func gatewayValues(s messages.Settings) url.Values {
+func gatewayValues(s notices.Settings) url.Values {
 	e, texts := s.Gateway, s.Templates()
 	return url.Values{
 		"url": {e.URL}, "headers": {e.Headers}, "body": {e.Body}, "private": {strconv.FormatBool(e.Private)},
@@ -84,21 +84,21 @@ func (s *Site) setGateway(r *auth.Request, in *form) error {
 	if err != nil {
 		return invalid.New("pause_seconds", invalid.NotNumber)
 	}
-	return messages.Set(r.Context(), r.Caller, in.key, s.ItemKeys, messages.Settings{
+	return notices.SetSettings(r.Context(), r.Caller, in.key, s.ItemKeys, notices.Settings{
 		Gateway: gateway.Endpoint{
 			URL: in.text("url"), Headers: in.text("headers"), Body: in.text("body"), Token: in.text("token"),
 			Private: in.text("private") == "true",
 		},
 		Enabled: in.text("enabled") == "true", Lateness: in.text("lateness") == "true",
-		Pause: time.Duration(seconds) * time.Second, Language: messages.Language(in.text("language")),
-		Texts: messages.Texts{
+		Pause: time.Duration(seconds) * time.Second, Language: notices.Language(in.text("language")),
+		Texts: notices.Texts{
 			Absent: in.text("absent_text"), Late: in.text("late_text"), Retraction: in.text("retraction_text"),
 		},
 	})
 }
 
 func (s *Site) removeGateway(r *auth.Request, in *form) error {
-	return messages.Remove(r.Context(), r.Caller, in.keyFor("delete"), s.ItemKeys)
+	return notices.RemoveSettings(r.Context(), r.Caller, in.keyFor("delete"), s.ItemKeys)
 }
 
 func (s *Site) tryGateway(r *auth.Request) error {
@@ -108,10 +108,10 @@ func (s *Site) tryGateway(r *auth.Request) error {
 	}
 	d := ui.Gateway{Phone: in.text("phone")}
 	var failure *gateway.Error
-	to, err := messages.ReadRecipient(in.Body)
+	to, err := notices.ReadRecipient(in.Body)
 	if err == nil {
 		r.WriteWithin(gateway.Timeout + web.ResponseTimeout)
-		failure, err = messages.Try(r.Context(), r.Caller, in.keyFor("trial"), s.ItemKeys, to)
+		failure, err = notices.TryGateway(r.Context(), r.Caller, in.keyFor("trial"), s.ItemKeys, to)
 	}
 	switch {
 	case err != nil:

@@ -14,7 +14,6 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/parents/messages"
 	"hadir/school/parents/notices"
 	"hadir/school/site/items"
 	"hadir/ui"
@@ -58,7 +57,7 @@ func (s *Site) readNoticeLine(r *auth.Request) (line ui.NoticeLine, err error) {
 	var all []notices.Item
 	read := func(report *notices.Report) error {
 		_, err := r.Read(cluster.Read{MinIndex: r.Trace().Index}, func(tx *access.Scope) (err error) {
-			line.HasGateway = tx.ItemVersion(messages.Item(s.ItemKeys).Name()) != 0
+			line.HasGateway = tx.ItemVersion(notices.SettingsItem(s.ItemKeys).Name()) != 0
 			all, err = notices.List(tx, notices.Filter{}, report)
 			return err
 		})
@@ -96,7 +95,7 @@ func (s *Site) showNotices(r *auth.Request, status int, in ui.Inputs) error {
 	var d ui.Notices
 	report := s.Notices.LeadersReport(r.Context())
 	if err := readInputs(r, &in, func(tx *access.Scope) error {
-		settings, err := messages.Read(tx.ReadTx, s.ItemKeys)
+		settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		if err != nil && !errors.Is(err, items.ErrSealed) {
 			return err
 		}

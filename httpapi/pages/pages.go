@@ -31,7 +31,6 @@ import (
 	"hadir/school/register"
 	"hadir/school/site/admin"
 	"hadir/school/site/backups"
-	"hadir/school/site/clocks"
 	"hadir/school/site/domain"
 	"hadir/school/site/health"
 	"hadir/school/site/items"
@@ -66,7 +65,7 @@ type Config struct {
 
 	Health      *health.Checker
 	HealthAllow []netip.Prefix // networks that read the verdict without a session
-	Timekeeper  clocks.Node
+	Timekeeper  admin.Timekeeper
 }
 
 // Site serves the pages. Its methods may be called concurrently.

@@ -15,7 +15,7 @@ import (
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/input"
-	"hadir/school/parents/messages"
+	"hadir/school/parents/notices"
 	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/school/reports/recap"
@@ -150,14 +150,14 @@ func (s *Site) atRisk(r *auth.Request) error {
 
 // addContacts adds the button that contacts the guardians to each pupil who has not left.
 func (s *Site) addContacts(tx *access.Scope, pupils []ui.RiskPupil) error {
-	settings, err := messages.Read(tx.ReadTx, s.ItemKeys)
+	settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 	if err != nil && !errors.Is(err, items.ErrSealed) { // the texts then have the default language
 		return err
 	}
 	for i, p := range pupils {
 		sees, err := tx.SeesGuardians(p.ID)
 		if sees && !p.Left {
-			about := messages.Case{Name: p.Name, Class: p.Class, School: tx.Params().School, Zone: tx.Params().Zone}
+			about := notices.Case{Name: p.Name, Class: p.Class, School: tx.Params().School, Zone: tx.Params().Zone}
 			pupils[i].Contact, err = readContact(tx, p.ID, p.Name, settings.Invitation(about))
 		}
 		if err != nil {

@@ -14,7 +14,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/checkin"
 	"hadir/school/facts"
-	"hadir/school/parents/messages"
+	"hadir/school/parents/notices"
 	"hadir/school/problem"
 	"hadir/school/register"
 	"hadir/school/site/items"
@@ -30,8 +30,8 @@ type rows struct {
 	back   string                         // see ui.Subject
 	queued map[uint64]attendance.Sighting // by user
 
-	messages messages.Settings // for the language of a chat
-	tooMany  bool              // see maxContacts
+	messages notices.Settings // for the language of a chat
+	tooMany  bool             // see maxContacts
 }
 
 func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows, error) {
@@ -39,7 +39,7 @@ func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows,
 	if err != nil {
 		return rows{}, err
 	}
-	settings, err := messages.Read(tx.ReadTx, s.ItemKeys)
+	settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 	if err != nil && !errors.Is(err, items.ErrSealed) { // The defaults have a language, too.
 		return rows{}, err
 	}

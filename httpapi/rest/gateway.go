@@ -9,7 +9,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/parents/messages"
+	"hadir/school/parents/notices"
 	"hadir/school/problem"
 	"hadir/school/site/items"
 )
@@ -23,19 +23,19 @@ func (a *API) gatewayRoutes() []auth.Route {
 	}
 }
 
-// gatewayJSON has the fields of messages.ReadSettings, without the token.
+// gatewayJSON has the fields of notices.ReadSettings, without the token.
 type gatewayJSON struct {
-	Enabled    bool              `json:"enabled"`
-	URL        string            `json:"url"`
-	Headers    string            `json:"headers"`
-	Body       string            `json:"body"`
-	Private    bool              `json:"private"`
-	Pause      int64             `json:"pause_seconds"`
-	Lateness   bool              `json:"lateness"`
-	Language   messages.Language `json:"language"`
-	Absent     string            `json:"absent_text"`
-	Late       string            `json:"late_text"`
-	Retraction string            `json:"retraction_text"`
+	Enabled    bool             `json:"enabled"`
+	URL        string           `json:"url"`
+	Headers    string           `json:"headers"`
+	Body       string           `json:"body"`
+	Private    bool             `json:"private"`
+	Pause      int64            `json:"pause_seconds"`
+	Lateness   bool             `json:"lateness"`
+	Language   notices.Language `json:"language"`
+	Absent     string           `json:"absent_text"`
+	Late       string           `json:"late_text"`
+	Retraction string           `json:"retraction_text"`
 }
 
 func (a *API) getGateway(r *auth.Request) error {
@@ -44,9 +44,9 @@ func (a *API) getGateway(r *auth.Request) error {
 	if err := q.Done(); err != nil {
 		return err
 	}
-	var s messages.Settings
+	var s notices.Settings
 	_, err := r.Read(how, func(tx *access.Scope) (err error) {
-		s, err = messages.Read(tx.ReadTx, a.ItemKeys)
+		s, err = notices.StoredSettings(tx.ReadTx, a.ItemKeys)
 		return err
 	})
 	switch {
@@ -66,18 +66,18 @@ func (a *API) getGateway(r *auth.Request) error {
 }
 
 func (a *API) putGateway(r *auth.Request) error {
-	s, key, err := readBody(r, messages.ReadSettings)
+	s, key, err := readBody(r, notices.ReadSettings)
 	if err != nil {
 		return err
 	}
-	if err := messages.Set(r.Context(), r.Caller, key, a.ItemKeys, s); err != nil {
+	if err := notices.SetSettings(r.Context(), r.Caller, key, a.ItemKeys, s); err != nil {
 		return err
 	}
 	return r.SendNothing()
 }
 
 func (a *API) deleteGateway(r *auth.Request) error {
-	return act(r, func(key string) error { return messages.Remove(r.Context(), r.Caller, key, a.ItemKeys) })
+	return act(r, func(key string) error { return notices.RemoveSettings(r.Context(), r.Caller, key, a.ItemKeys) })
 }
 
 type trialJSON struct {
@@ -87,12 +87,12 @@ type trialJSON struct {
 }
 
 func (a *API) postGatewayTrial(r *auth.Request) error {
-	to, key, err := readBody(r, messages.ReadRecipient)
+	to, key, err := readBody(r, notices.ReadRecipient)
 	if err != nil {
 		return err
 	}
 	r.WriteWithin(gateway.Timeout + web.ResponseTimeout)
-	failure, err := messages.Try(r.Context(), r.Caller, key, a.ItemKeys, to)
+	failure, err := notices.TryGateway(r.Context(), r.Caller, key, a.ItemKeys, to)
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/access/password"
 	"hadir/school/facts"
-	"hadir/school/parents/messages"
+	"hadir/school/parents/notices"
 	"hadir/school/site/backups"
 	"hadir/school/site/items"
 	"hadir/store"
@@ -57,7 +57,7 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 		out = g.sample.Commands(params, attendance.MillisOf(g.now()))
 	}
 	if g.sample != nil && g.sample.GatewayURL != "" {
-		put, err := messages.Item(g.itemKeys).Put(g.sample.Messages())
+		put, err := notices.SettingsItem(g.itemKeys).Put(g.sample.Messages())
 		if err != nil {
 			return nil, err
 		}

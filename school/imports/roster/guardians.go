@@ -10,7 +10,6 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/access"
-	"hadir/school/guardians"
 	"hadir/school/problem"
 )
 
@@ -169,7 +168,7 @@ func (r *run) putGuardian(ctx context.Context, c guardianChange) error {
 
 	var stored []attendance.Guardian
 	_, err = r.caller.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		stored, err = guardians.Of(s.ReadTx, c.UserID)
+		stored, err = s.GuardiansOf(c.UserID)
 		return err
 	})
 	if err == nil && !slices.Contains(stored, c.Guardian) { // It was deleted or changed since.

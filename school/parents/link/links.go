@@ -9,7 +9,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/school/guardians"
 	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/store"
@@ -77,7 +76,7 @@ func slipOf(s *access.Scope, pupil attendance.User) (Slip, error) {
 
 // phonesOf returns the numbers of a pupil's guardians.
 func phonesOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, err error) {
-	all, err := guardians.Of(tx, pupil)
+	all, err := tx.GuardiansOf(pupil)
 	for _, g := range all {
 		if g.Phone != "" {
 			phones = append(phones, g.Phone)

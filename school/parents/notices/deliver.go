@@ -10,7 +10,6 @@ import (
 	"hadir/attendance"
 	"hadir/export/gateway"
 	"hadir/internal/clock"
-	"hadir/school/parents/messages"
 	"hadir/store"
 )
 
@@ -74,7 +73,7 @@ func (s *Sender) compose(ctx context.Context, claim store.Notice) (m gateway.Mes
 		}
 		mark := p.mark(claim.Session)
 		isCurrent := p.find(claim.NoticeKey).Seq == claim.Seq && mark.Code == claim.Code &&
-			tx.ItemVersion(messages.Item(s.cfg.Keys).Name()) == s.shift.version
+			tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) == s.shift.version
 		if !isCurrent || !p.callsFor(claim.NoticeKey) || v.now >= p.expires(claim.NoticeKey) {
 			return nil
 		}
@@ -83,7 +82,7 @@ func (s *Sender) compose(ctx context.Context, claim store.Notice) (m gateway.Mes
 		if err != nil {
 			return err
 		}
-		c := messages.Case{
+		c := Case{
 			Name: p.user.Name, Class: class, School: tx.Params().School, Day: claim.Day, Mark: mark,
 			Zone: p.facts.Zone, Now: v.now,
 		}
@@ -106,7 +105,7 @@ func className(tx *store.ReadTx, id uint64) (string, error) {
 	return g.Name, err
 }
 
-func text(settings messages.Settings, key attendance.NoticeKey, c messages.Case) string {
+func text(settings Settings, key attendance.NoticeKey, c Case) string {
 	switch {
 	case key.Retracts:
 		return settings.Retraction(c)

@@ -12,7 +12,6 @@ import (
 	"hadir/export/gateway"
 	"hadir/queue/backlog"
 	"hadir/school/incomplete"
-	"hadir/school/parents/messages"
 	"hadir/store"
 )
 
@@ -120,7 +119,7 @@ func TestMessageThatMayHaveArrivedIsRetracted(t *testing.T) {
 
 func TestRetractionPassesAPacedQueue(t *testing.T) {
 	s := newSchool(t)
-	s.configure(func(m *messages.Settings) { m.Pause = messages.MaxPause })
+	s.configure(func(m *Settings) { m.Pause = MaxPause })
 	s.morning(1, 2, 3, 4, 5, 6, 7, 8)
 	s.runFor(tick)
 	s.decide(Decision{})
@@ -131,9 +130,9 @@ func TestRetractionPassesAPacedQueue(t *testing.T) {
 
 	s.taken = nil
 	s.correct(first, attendance.Present)
-	s.runFor(messages.MaxPause)
+	s.runFor(MaxPause)
 	s.wantTaken(fmt.Sprintf("p%d is recorded as present", first))
-	s.wantGaps(messages.MaxPause)
+	s.wantGaps(MaxPause)
 }
 
 func TestLetterAndLeadershipAreCheckedAfterTheClaim(t *testing.T) {
@@ -195,7 +194,7 @@ func TestNewLeaderRepeatsOnlyTheMessageWhoseResultIsLost(t *testing.T) {
 func TestNoMessageContradictsTheLetter(t *testing.T) {
 	for seed := range uint64(8) {
 		s, random := newSchool(t), rand.New(rand.NewPCG(seed, 0))
-		s.configure(func(m *messages.Settings) {
+		s.configure(func(m *Settings) {
 			m.Lateness, m.Pause = true, 3*time.Second
 			m.Texts.Absent, m.Texts.Late, m.Texts.Retraction = "A {name}", "T {name}", "R {name} {status}"
 		})
@@ -292,7 +291,7 @@ func (s *school) checkRetractions() {
 // Pupil 13 becomes absent after the kill, and before the new leader sends the rest. Those claims prove nothing.
 func TestLeaderThatStaysDownStopsOnlyLaterMessages(t *testing.T) {
 	s := newSchool(t)
-	s.configure(func(m *messages.Settings) { m.Pause = messages.MaxPause })
+	s.configure(func(m *Settings) { m.Pause = MaxPause })
 	s.morning(1, 2, 11)
 	s.runFor(40 * time.Second)
 	s.wantTaken(fmt.Sprintf("p%d absent", s.notices()[slices.IndexFunc(s.notices(), isSent)].UserID))

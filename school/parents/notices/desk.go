@@ -12,9 +12,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/school/access"
-	"hadir/school/guardians"
 	"hadir/school/input"
-	"hadir/school/parents/messages"
 	"hadir/school/problem"
 	"hadir/school/site/backups"
 	"hadir/store"
@@ -122,7 +120,7 @@ func AddNames(tx *store.ReadTx, items []Item) error {
 		item := &items[i]
 		pupil, errPupil := tx.User(item.UserID)
 		class, errClass := className(tx, item.GroupID)
-		all, err := guardians.Of(tx, item.UserID)
+		all, err := tx.GuardiansOf(item.UserID)
 		if err := errors.Join(errPupil, errClass, err); err != nil {
 			return err
 		}
@@ -139,7 +137,7 @@ func IsAbsentAgain(s *access.Scope, n store.Notice) (bool, error) {
 	if !n.Retracts || n.About != attendance.Absent || n.State != attendance.NoticeSent {
 		return false, nil
 	}
-	l, err := newView(s.ReadTx, messages.Settings{}, s.Now()).letters(n.UserID, n.Day)
+	l, err := newView(s.ReadTx, Settings{}, s.Now()).letters(n.UserID, n.Day)
 	return l.mark(n.Session).Code == attendance.Absent, err
 }
 

@@ -4,6 +4,9 @@
 // (plan.go), examines the hold (hold.go), and passes one message at a time to the gateway (deliver.go). The front desk
 // reads the notices, and releases or discards them (desk.go).
 //
+// The gateway and the texts of messages are one sealed item (settings.go), so the token of the gateway is readable
+// neither in the log nor in a backup.
+//
 // # States
 //
 //	waiting ⇄ sending → sent

@@ -6,8 +6,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/export/gateway"
-	"hadir/school/guardians"
-	"hadir/school/parents/messages"
 	"hadir/store"
 )
 
@@ -30,7 +28,7 @@ func window(today attendance.Day) attendance.Period {
 // view judges pupils in one state at one time. It is valid as long as its transaction.
 type view struct {
 	*store.ReadTx
-	settings  messages.Settings
+	settings  Settings
 	now       attendance.Millis
 	today     attendance.Day
 	registers map[attendance.Day]*store.Register
@@ -38,7 +36,7 @@ type view struct {
 }
 
 // newView never judges before the replicated clock, so a leader with a slow clock takes no cut-off back.
-func newView(tx *store.ReadTx, settings messages.Settings, now attendance.Millis) *view {
+func newView(tx *store.ReadTx, settings Settings, now attendance.Millis) *view {
 	now = max(now, tx.Meta().Clock)
 	today, _ := tx.Params().Zone.Day(now)
 	return &view{
@@ -150,7 +148,7 @@ func (l letters) hasRequest(key attendance.NoticeKey, byGuardian bool) bool {
 
 // phonesOf returns the distinct numbers of a pupil's guardians that can receive a message.
 func phonesOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, err error) {
-	all, err := guardians.Of(tx, pupil)
+	all, err := tx.GuardiansOf(pupil)
 	for _, g := range all {
 		if g.Phone.IsMobile() && !slices.Contains(phones, g.Phone) {
 			phones = append(phones, g.Phone)

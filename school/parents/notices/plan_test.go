@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"hadir/attendance"
-	"hadir/school/parents/messages"
 	"hadir/store"
 )
 
@@ -48,7 +47,7 @@ func TestChangedLetterIsRetractedOnceWithTheTrueLetter(t *testing.T) {
 		},
 	} {
 		s := newSchool(t)
-		s.configure(func(m *messages.Settings) { m.Lateness = true })
+		s.configure(func(m *Settings) { m.Lateness = true })
 		s.morning(1)
 		s.runUntil("08:01")
 		s.wantTaken("p1 absent")
@@ -156,7 +155,7 @@ func TestLeaveForSomeHoursMovesTheCutOffAndHoldsNoClass(t *testing.T) {
 func TestLatenessIsAnOptionWithItsOwnRetraction(t *testing.T) {
 	for _, lateness := range []bool{false, true} {
 		s := newSchool(t)
-		s.configure(func(m *messages.Settings) { m.Lateness = lateness })
+		s.configure(func(m *Settings) { m.Lateness = lateness })
 		s.arrive(allBut(1)...)
 		s.jump("07:20")
 		s.arrive(1)
@@ -172,7 +171,7 @@ func TestLatenessIsAnOptionWithItsOwnRetraction(t *testing.T) {
 
 func TestEachSessionHasItsOwnMessageAlsoAtNight(t *testing.T) {
 	s := newSchool(t, attendance.NewHours(7*60, 12*60), attendance.NewHours(23*60+30, 29*60))
-	s.configure(func(m *messages.Settings) { m.Texts.Absent = "{name} {date}" })
+	s.configure(func(m *Settings) { m.Texts.Absent = "{name} {date}" })
 	s.morning(1)
 	s.runUntil("08:01")
 	s.wantTaken("p1 Monday, 23 November 2026 (session 1)")
@@ -195,13 +194,13 @@ func TestEachSessionHasItsOwnMessageAlsoAtNight(t *testing.T) {
 
 func TestOldAbsencesCauseNoFlood(t *testing.T) {
 	s := newSchool(t)
-	s.configure(func(m *messages.Settings) { m.Enabled = false })
+	s.configure(func(m *Settings) { m.Enabled = false })
 	s.morning(1)
 	s.jump("12:00")
 	s.runUntil("12:01")
 	s.wantStates()
 
-	s.configure(func(*messages.Settings) {})
+	s.configure(func(*Settings) {})
 	s.runUntil("12:02")
 	s.wantStates("1 absent overdue")
 	s.jump("14:00")

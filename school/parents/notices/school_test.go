@@ -23,7 +23,6 @@ import (
 	"hadir/school/access"
 	"hadir/school/access/activity"
 	"hadir/school/incomplete"
-	"hadir/school/parents/messages"
 	"hadir/school/site/items"
 	"hadir/store"
 )
@@ -218,7 +217,7 @@ func newSchool(t *testing.T, sessions ...attendance.Hours) *school {
 			Name: "week", Versions: []attendance.Version{{Since: s.monday - 14, Week: week}},
 		}},
 		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: (s.monday - 14).Onwards()}})...)
-	s.configure(func(*messages.Settings) {})
+	s.configure(func(*Settings) {})
 
 	for i := range s.nodes {
 		n := &node{school: s, name: fmt.Sprint("n", i+1), answerers: make(map[string]cluster.Answerer)}
@@ -242,13 +241,13 @@ func (n *node) restart() {
 }
 
 // configure stores settings whose texts are short: type, name and letter.
-func (s *school) configure(change func(*messages.Settings)) {
-	settings := messages.Settings{
-		Enabled: true, Language: messages.English,
-		Texts: messages.Texts{Absent: "{name} absent", Late: "{name} late", Retraction: "{name} {status}"},
+func (s *school) configure(change func(*Settings)) {
+	settings := Settings{
+		Enabled: true, Language: English,
+		Texts: Texts{Absent: "{name} absent", Late: "{name} late", Retraction: "{name} {status}"},
 	}
 	change(&settings)
-	put, err := messages.Item(keys).Put(settings)
+	put, err := SettingsItem(keys).Put(settings)
 	s.must(err)
 	s.do(put)
 }

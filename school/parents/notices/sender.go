@@ -18,7 +18,6 @@ import (
 	"hadir/internal/clock"
 	"hadir/school/access"
 	"hadir/school/access/activity"
-	"hadir/school/parents/messages"
 	"hadir/school/site/backups"
 	"hadir/school/site/items"
 	"hadir/store"
@@ -65,7 +64,7 @@ type Sender struct {
 type shift struct {
 	term, version uint64
 	restore       backups.Restore
-	settings      messages.Settings
+	settings      Settings
 	watcher
 	bundles map[uint64]bundle
 
@@ -160,7 +159,7 @@ func (s *Sender) view(tx *store.ReadTx) *view {
 // beginShift starts afresh in a new term, with new settings, and when a copy becomes the school. Messages are off in a
 // restored copy, and with unreadable settings.
 func (s *Sender) beginShift(tx *store.ReadTx, term uint64) error {
-	version := tx.ItemVersion(messages.Item(s.cfg.Keys).Name())
+	version := tx.ItemVersion(SettingsItem(s.cfg.Keys).Name())
 	restore, err := backups.ReadRestore(tx)
 	if err != nil {
 		return err
@@ -168,7 +167,7 @@ func (s *Sender) beginShift(tx *store.ReadTx, term uint64) error {
 	if s.shift != nil && s.shift.term == term && s.shift.version == version && s.shift.restore == restore {
 		return nil
 	}
-	settings, err := messages.Read(tx, s.cfg.Keys)
+	settings, err := StoredSettings(tx, s.cfg.Keys)
 	if errors.Is(err, items.ErrSealed) {
 		s.cfg.Log.Error("cannot read the settings of the gateway, no message is sent: enter them again", "error", err)
 	} else if err != nil {

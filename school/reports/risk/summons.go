@@ -6,7 +6,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/school/guardians"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/school/reports/recap"
@@ -127,7 +126,7 @@ func (out *Summons) readGuardians(view *access.Scope) error {
 	if sees, err := view.SeesGuardians(out.Pupil.ID); !sees {
 		return err
 	}
-	all, err := guardians.Of(view.ReadTx, out.Pupil.ID)
+	all, err := view.GuardiansOf(out.Pupil.ID)
 	for _, g := range all {
 		if g.Name != "" {
 			out.Guardians = append(out.Guardians, g.Name)

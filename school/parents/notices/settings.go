@@ -1,8 +1,4 @@
-// Package messages has what a school sends to guardians, and through which gateway. It does not decide when a message
-// is due.
-//
-// The settings are one sealed item, so the token of the gateway is readable neither in the log nor in a backup.
-package messages
+package notices
 
 import (
 	"cmp"
@@ -38,12 +34,12 @@ const (
 	MaxPause     = 30 * time.Second
 )
 
-// Item returns the item of the settings. Their zero value sends nothing.
-func Item(keys items.Keys) items.Of[Settings] { return items.Secret[Settings]("gateway", keys) }
+// SettingsItem returns the item of the settings. Their zero value sends nothing.
+func SettingsItem(keys items.Keys) items.Of[Settings] { return items.Secret[Settings]("gateway", keys) }
 
-// Read returns the settings, or the defaults. It may return items.ErrSealed, with the defaults.
-func Read(tx *store.ReadTx, keys items.Keys) (Settings, error) {
-	s, version, err := Item(keys).Get(tx)
+// StoredSettings returns the settings, or the defaults. It may return items.ErrSealed, with the defaults.
+func StoredSettings(tx *store.ReadTx, keys items.Keys) (Settings, error) {
+	s, version, err := SettingsItem(keys).Get(tx)
 	if version == 0 || err != nil {
 		return Settings{Pause: DefaultPause, Language: Indonesian}, err
 	}
@@ -63,10 +59,10 @@ func (s Settings) check() error {
 	return cmp.Or(s.Gateway.Check(), s.Texts.check())
 }
 
-// Set stores the settings. An empty token keeps the stored one, unless it would go to another server.
-func Set(ctx context.Context, c *access.Caller, key string, keys items.Keys, next Settings) error {
+// SetSettings stores the settings. An empty token keeps the stored one, unless it would go to another server.
+func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.Keys, next Settings) error {
 	if next.Gateway.Token == "" {
-		old, _, err := Item(keys).Read(ctx, items.For(c))
+		old, _, err := SettingsItem(keys).Read(ctx, items.For(c))
 		if err != nil && !errors.Is(err, items.ErrSealed) {
 			return err
 		}
@@ -78,7 +74,7 @@ func Set(ctx context.Context, c *access.Caller, key string, keys items.Keys, nex
 	if err := next.check(); err != nil {
 		return err
 	}
-	put, err := Item(keys).Put(next)
+	put, err := SettingsItem(keys).Put(next)
 	if err != nil {
 		return err
 	}
@@ -86,9 +82,9 @@ func Set(ctx context.Context, c *access.Caller, key string, keys items.Keys, nex
 	return err
 }
 
-// Remove deletes the settings with the token.
-func Remove(ctx context.Context, c *access.Caller, key string, keys items.Keys) error {
-	_, err := c.Change(ctx, key, Item(keys).Delete())
+// RemoveSettings deletes the settings with the token.
+func RemoveSettings(ctx context.Context, c *access.Caller, key string, keys items.Keys) error {
+	_, err := c.Change(ctx, key, SettingsItem(keys).Delete())
 	return err
 }
 

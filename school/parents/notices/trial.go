@@ -1,4 +1,4 @@
-package messages
+package notices
 
 import (
 	"context"
@@ -15,9 +15,9 @@ import (
 
 var errNoGateway = problem.New(problem.CodeNotNow, "No gateway is set.")
 
-// Try sends a trial message from this node, also while messages are switched off. failure is nil if the gateway has
-// taken it. A repeated request sends it again, under the same id.
-func Try(
+// TryGateway sends a trial message from this node, also while messages are switched off. failure is nil if the gateway
+// has taken it. A repeated request sends it again, under the same id.
+func TryGateway(
 	ctx context.Context, c *access.Caller, key string, keys items.Keys, to attendance.PhoneNumber,
 ) (failure *gateway.Error, err error) {
 	var s Settings
@@ -27,7 +27,7 @@ func Try(
 			return err
 		}
 		school = tx.Params().School
-		s, err = Read(tx.ReadTx, keys)
+		s, err = StoredSettings(tx.ReadTx, keys)
 		return err
 	}); err != nil && !errors.Is(err, items.ErrSealed) {
 		return nil, err

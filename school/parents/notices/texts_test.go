@@ -1,4 +1,4 @@
-package messages
+package notices
 
 import (
 	"errors"

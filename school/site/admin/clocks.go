@@ -1,6 +1,4 @@
-// Package clocks lets an administrator correct a wrong clock: give the site its time, and move the check-ins that have
-// got a wrong one. Package siteclock has the rules for the time, and package fsm those for a shift.
-package clocks
+package admin
 
 import (
 	"cmp"
@@ -16,8 +14,8 @@ import (
 	"hadir/store"
 )
 
-// Node takes the time; *cluster.Node implements it.
-type Node interface {
+// Timekeeper takes the time; *cluster.Node implements it.
+type Timekeeper interface {
 	SetTime(ctx context.Context, t attendance.Millis)
 }
 
@@ -27,9 +25,11 @@ var (
 	latest   = attendance.MillisOf(time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC))
 )
 
-// Set makes t the time of the site, also without a quorum. Then it adds that to the audit trail: unrecorded is the
+// SetTime makes t the time of the site, also without a quorum. Then it adds that to the audit trail: unrecorded is the
 // error of this step.
-func Set(ctx context.Context, c *access.Caller, n Node, key string, t attendance.Millis) (unrecorded, err error) {
+func SetTime(
+	ctx context.Context, c *access.Caller, n Timekeeper, key string, t attendance.Millis,
+) (unrecorded, err error) {
 	if t < earliest || t >= latest {
 		return nil, problem.InvalidField("now", invalid.Malformed)
 	}
@@ -39,18 +39,18 @@ func Set(ctx context.Context, c *access.Caller, n Node, key string, t attendance
 	return unrecorded, nil
 }
 
-// Offer is a shift that waits for a person, with what it would move.
-type Offer struct {
+// ShiftOffer is a shift that waits for a person, with what it would move.
+type ShiftOffer struct {
 	attendance.Shift
 	CheckIns, Changes int               // Changes are those of class lists
 	Earliest, Latest  attendance.Millis // of their wrong times; the span of the shift if there are none
 }
 
 // ID names the offer.
-func (o Offer) ID() string { return fmt.Sprint(o.Last, "-", int64(o.From)) }
+func (o ShiftOffer) ID() string { return fmt.Sprint(o.Last, "-", int64(o.From)) }
 
-// Offers returns the shifts that wait for a person, and reports whether another one is running.
-func Offers(tx *store.ReadTx) (offers []Offer, running bool, err error) {
+// ShiftOffers returns the shifts that wait for a person, and reports whether another one is running.
+func ShiftOffers(tx *store.ReadTx) (offers []ShiftOffer, running bool, err error) {
 	all, err := tx.Shifts()
 	for _, s := range all {
 		if s.State == attendance.ShiftRunning {
@@ -66,8 +66,8 @@ func Offers(tx *store.ReadTx) (offers []Offer, running bool, err error) {
 	return offers, running, err
 }
 
-func readOffer(tx *store.ReadTx, s attendance.Shift) (Offer, error) {
-	o := Offer{Shift: s, Earliest: s.Until}
+func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
+	o := ShiftOffer{Shift: s, Earliest: s.Until}
 	for e, err := range tx.Shifted(s) {
 		if err != nil {
 			return o, err
@@ -90,12 +90,12 @@ func readOffer(tx *store.ReadTx, s attendance.Shift) (Offer, error) {
 // ErrAnswered means that another request has answered an offer.
 var ErrAnswered = problem.New(problem.CodeResolved, "Another request has answered this offer.")
 
-// Answer declines an offer if first is 0. Otherwise it carries it out, so that its earliest time falls into the minute
-// that begins at first.
-func Answer(ctx context.Context, c *access.Caller, key, id string, first attendance.Millis) error {
+// AnswerShift declines an offer if first is 0. Otherwise it carries it out, so that its earliest time falls into the
+// minute that begins at first.
+func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first attendance.Millis) error {
 	var s attendance.Shift
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
-		offers, _, err := Offers(tx.ReadTx)
+		offers, _, err := ShiftOffers(tx.ReadTx)
 		for _, o := range offers {
 			if o.ID() == id {
 				s, err = o.answered(first, tx.Now())
@@ -113,7 +113,7 @@ func Answer(ctx context.Context, c *access.Caller, key, id string, first attenda
 
 const minute attendance.Millis = 60_000
 
-func (o Offer) answered(first, now attendance.Millis) (attendance.Shift, error) {
+func (o ShiftOffer) answered(first, now attendance.Millis) (attendance.Shift, error) {
 	s := o.Shift
 	if first == 0 {
 		s.State = attendance.ShiftDeclined
@@ -131,9 +131,9 @@ func (o Offer) answered(first, now attendance.Millis) (attendance.Shift, error) 
 // maxAge is how long ago the check-ins of Suggest may have been decided.
 const maxAge = 31 * attendance.DayMillis
 
-// Suggest offers to move the check-ins in a span of time, which Answer then does. The span was decided in the last
-// month.
-func Suggest(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
+// SuggestShift offers to move the check-ins in a span of time, which AnswerShift then does. The span was decided in the
+// last month.
+func SuggestShift(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
 	s := attendance.Shift{Span: span, State: attendance.ShiftOffered}
 	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) (err error) {
 		s.Last = tx.Meta().Seq
