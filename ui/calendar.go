@@ -84,30 +84,3 @@ func (r Remark) Arg(i int) string {
 	}
 	return r.Args[i]
 }
-
-// calendarTexts are the texts of Calendar and CalendarPreview.
-var calendarTexts = map[string][2]string{
-	"hub.calendar":   {"Kalender sekolah", "School calendar"},
-	"about.calendar": {"Hari libur dan jam khusus.", "Days off and special hours."},
-
-	"calendar.add":      {"Tambah libur atau jam khusus", "Add days off or special hours"},
-	"calendar.hours":    {"Jam khusus", "Special hours"},
-	"calendar.keep":     {"Akhir pekan dan hari libur tetap libur", "Weekends and holidays stay free"},
-	"calendar.groups":   {"Hanya untuk kelas tertentu", "Only for some classes"},
-	"calendar.only":     {"hanya {0}", "only {0}"},
-	"calendar.own":      {"Tetap memakai jam sendiri: {0}.", "These keep their own hours: {0}."},
-	"calendar.own.hint": {"Jam masuk mereka berselisih lebih dari tiga jam. Agar ikut, buat jam khusus hanya untuk mereka.", "They start over three hours apart from the school. To include them, add special hours only for them."},
-	"calendar.replace":  {"Untuk bagian atau ekskul: menggantikan jadwal kelas siswanya, misalnya PKL", "For a department or club: it replaces the class week of its pupils, as a work placement does"},
-	"calendar.replaces": {"menggantikan jadwal kelas", "replaces the class week"},
-	"calendar.keeps":    {"jadwal kelas tetap", "the class week stays"},
-	"calendar.author":   {"Tidak berlaku bagi {0} sampai {1}: tidak ada yang mengubah kehadirannya sendiri.", "Not for {0} through {1}: nobody changes their own letter."},
-	"calendar.import":   {"Impor hari libur", "Import days off"},
-	"calendar.sample":   {"tanggal,sampai,nama\n2027-08-17,,Hari Kemerdekaan\n2027-12-20,2027-12-31,Libur semester", "first,last,name\n2027-08-17,,Independence Day\n2027-12-20,2027-12-31,Term break"},
-	"calendar.coming":   {"Mulai hari ini", "From today on"},
-	"calendar.past":     {"Sudah lewat ({0})", "Past ({0})"},
-	"calendar.empty":    {"Belum ada. Tambahkan hari libur agar siswa tidak tercatat alpa.", "Nothing yet. Add the days off, or pupils count as absent on them."},
-	"calendar.pick":     {"Centang hari yang libur untuk seluruh sekolah. Hari yang sudah lewat perlu Anda centang sendiri.", "Tick the days that are off for the whole school. Past days are left for you to tick."},
-	"calendar.apply":    {"Masukkan ke kalender", "Add to the calendar"},
-	"calendar.nothing":  {"Tidak ada hari libur baru di berkas ini.", "This file has no new days off."},
-	"calendar.skipped":  {"Dilewati ({0})", "Skipped ({0})"},
-}

@@ -1,13 +1,11 @@
 // Package ui renders the web pages and embeds their style sheet, scripts and icon.
 //
-// Package httpapi/pages decides what a page shows: it fills the structs of this package. A page of facts has its
-// structs and its texts in one file, such as duties.go. Package ui reads no data, and knows neither requests nor
-// permissions.
+// Package httpapi/pages decides what a page shows: it fills the structs of this package. A page has its structs in
+// one file, such as duties.go. Package ui reads no data, and knows neither requests nor permissions.
 //
 // # Invariants
 //
-//   - Every text of a page is in the catalogue (texts.go), in Indonesian and in English. A test
-//     fails for a key that is missing or unused.
+//   - Every text of a page is in texts/id.txt and texts/en.txt. A test fails for a key that is missing or unused.
 //   - Every page works without JavaScript. Scripts fetch parts of the same pages and apply the differences.
 //   - Templates have no inline styles or scripts, so the content security policy needs no exception.
 //

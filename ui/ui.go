@@ -42,6 +42,10 @@ type Asset struct {
 
 // New parses the templates and loads the assets. It fails only for a faulty build.
 func New() (*Pages, error) {
+	if errCatalogues != nil {
+		return nil, fmt.Errorf("ui: texts: %w", errCatalogues)
+	}
+
 	p := &Pages{
 		templates: make(map[Lang]func() (*template.Template, error)),
 		assets:    make(map[string]Asset), links: make(map[string]string),
@@ -139,7 +143,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 	if lang == Indonesian {
 		clockSeparator, thousandsSeparator = ".", "."
 	}
-	known := func(key string) bool { _, ok := texts[key]; return ok }
+	known := func(key string) bool { _, ok := lang.catalogue()[key]; return ok }
 	text := func(key string, args ...any) (string, error) {
 		if !known(key) {
 			return "", fmt.Errorf("no text %q", key)
@@ -187,20 +191,19 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		// texts returns the texts whose keys have one of the prefixes, for a script.
 		"texts": func(prefixes ...string) (string, error) {
 			out := make(map[string]string)
-			for key, text := range texts {
+			for key, text := range lang.catalogue() {
 				if slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(key, p) }) {
-					out[key] = text[lang.column()]
+					out[key] = text
 				}
 			}
 			return toJSON(out)
 		},
 		// translated returns "" if the English text is to be shown.
 		"translated": func(r Reason) string {
-			text, known := indonesianReasons[r.Code]
-			if lang == English || !known {
+			if !known(mistakePrefix + r.Code) {
 				return ""
 			}
-			return fill(text, r.Args)
+			return lang.Text(mistakePrefix+r.Code, r.Args...)
 		},
 		"lang":   func() string { return string(lang) },
 		"number": number,

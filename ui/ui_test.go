@@ -193,8 +193,8 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		if d.IsDir() {
-			if path == "node_modules" {
+		if !d.Type().IsRegular() {
+			if d.IsDir() && path == "node_modules" {
 				return fs.SkipDir
 			}
 			return nil
@@ -202,7 +202,7 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 		b, err := fs.ReadFile(os.DirFS("."), path)
 		if strings.HasSuffix(path, ".html") {
 			templates.Write(b)
-		} else if !strings.HasSuffix(path, "_test.go") && strings.Contains(string(b), "Texts = map[string][2]string{") {
+		} else if path == "texts/en.txt" {
 			catalogue.Write(b)
 		}
 		return err
@@ -219,7 +219,7 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 		}
 		sheets += string(b)
 	}
-	keys := regexp.MustCompile(`(?m)^\t"([a-z_.0-9x]+)":`).FindAllStringSubmatch(catalogue.String(), -1)
+	keys := regexp.MustCompile(`(?m)^([a-z_.0-9]+) = `).FindAllStringSubmatch(catalogue.String(), -1)
 	scripts := make(map[string]bool) // prefixes of the keys that scripts use
 	for _, m := range regexp.MustCompile(`\{\{texts ([^}]*)\}\}`).FindAllStringSubmatch(text, -1) {
 		for _, prefix := range regexp.MustCompile(`"([a-z]+)\."`).FindAllStringSubmatch(m[1], -1) {
@@ -227,22 +227,12 @@ func TestCatalogueIsCompleteAndUsed(t *testing.T) {
 		}
 	}
 	checkScripts(t, scripts, keys)
-	seen := make(map[string]bool)
-	for _, m := range keys {
-		if seen[m[1]] {
-			t.Errorf("%s is in the catalogue twice", m[1])
-		}
-		seen[m[1]] = true
-		if ui.English.Text(m[1]) == "" {
-			t.Errorf("%s is not in the catalogue: add its map to texts in texts.go", m[1])
-		}
-	}
 	if len(keys) < 50 {
 		t.Fatalf("only %d keys were found", len(keys))
 	}
 	for _, m := range keys {
 		key := strings.TrimSuffix(m[1], ".one") // used by count
-		if key != m[1] && !strings.Contains(catalogue.String(), `"`+key+`":`) {
+		if key != m[1] && !strings.Contains(catalogue.String(), "\n"+key+" = ") {
 			t.Errorf("%s has no plural", m[1])
 		}
 		group, _, _ := strings.Cut(key, ".")
