@@ -2,6 +2,26 @@ package ui
 
 import "slices"
 
+// Code is the state of a person on a day. It selects a letter, a word and the shape of a cell.
+type Code string
+
+// The codes.
+const (
+	Present  Code = "present"
+	Late     Code = "late"
+	Sick     Code = "sick"
+	Excused  Code = "excused"
+	OnDuty   Code = "on_duty"
+	Absent   Code = "absent"
+	NotYet   Code = "not_yet"
+	NoSchool Code = "no_school"
+)
+
+var letters = map[Code]string{Present: "H", Late: "T", Sick: "S", Excused: "I", OnDuty: "D", Absent: "A", NotYet: "–"}
+
+// Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.
+func (c Code) Letter() string { return letters[c] }
+
 // Count has the figures of a class or a school. Each person is in exactly one of the parts, by their code.
 type Count struct {
 	People int

@@ -1,5 +1,71 @@
 package ui
 
+import "time"
+
+// Import is the form that imports people from a file.
+type Import struct {
+	Form          Form
+	On, Passwords string // values in the form
+	Deactivate    bool
+	FileError     Reason // why the file cannot be read
+	Recent        []RecentImport
+	Counting      Counting
+}
+
+// RecentImport is a link to the report of an import.
+type RecentImport struct {
+	Href string
+	At   time.Time
+}
+
+// ImportJob is the progress of an import, its failure, or its report.
+type ImportJob struct {
+	Form     Form
+	Href     string
+	Done, Of int     // rows; Of is 0 while it is not known
+	Failure  string  // in English
+	Report   *Report // nil until the import is done
+}
+
+// Report is the result of an import.
+type Report struct {
+	DryRun, CanApply                         bool
+	On                                       time.Time // first day in the new classes
+	Totals                                   []Tally   // by status
+	KeptActive, Slips                        int
+	NewGroups, IgnoredColumns, IgnoredSheets []string
+	Refused, Changes                         [][]ImportRow // by kind of refusal, and by status
+
+	Warnings, Skipped [][]ImportRow    // by kind
+	Many              *ManyDeactivated // nil unless that needs a confirmation
+	Reading           *ImportReading   // nil unless the file can be checked again
+	Whose             *WhosePhone      // nil without such columns
+	Guardians         int              // created or changed
+}
+
+// ImportRow is the result for one person.
+type ImportRow struct {
+	Person                 // with the fields that are known
+	Place           string // in the file; "" for a person whom it lacks
+	Status          string
+	OldName         string
+	Class, OldClass string
+	Changed         []string // fields
+	Field           string   // invalid column; "" for none
+	Reason          Reason
+	LeftOut         string // the text of a cell that is not imported
+}
+
+// Slips is the page of generated passwords. Each class is printed on a sheet of its own.
+type Slips struct {
+	Back    string // URL of the report
+	Address string // at which people sign in
+	Classes [][]Slip
+}
+
+// Slip is one person's login and password, for printing.
+type Slip struct{ Name, Class, Login, Password string }
+
 // ManyDeactivated is the share of the school that an import deactivates.
 type ManyDeactivated struct{ Count, Of int }
 

@@ -12,3 +12,18 @@ type MenuGroup struct {
 	Items       []HubItem
 	Diagnostics []HubItem // folded
 }
+
+// Hub is a page of links to the pages that the navigation lacks.
+type Hub struct {
+	Key   string // of its item in the navigation
+	Items []HubItem
+}
+
+// HubItem is one link of the hub. Its key selects the texts.
+type HubItem struct {
+	Key, Href string
+	Count     uint64
+	Counted   bool // show Count
+	Urgent    bool // an admin should look at it
+	More      bool // the search for Count stopped at its limit
+}

@@ -6,26 +6,6 @@ import (
 	"time"
 )
 
-// Code is the state of a person on a day. It selects a letter, a word and the shape of a cell.
-type Code string
-
-// The codes.
-const (
-	Present  Code = "present"
-	Late     Code = "late"
-	Sick     Code = "sick"
-	Excused  Code = "excused"
-	OnDuty   Code = "on_duty"
-	Absent   Code = "absent"
-	NotYet   Code = "not_yet"
-	NoSchool Code = "no_school"
-)
-
-var letters = map[Code]string{Present: "H", Late: "T", Sick: "S", Excused: "I", OnDuty: "D", Absent: "A", NotYet: "–"}
-
-// Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.
-func (c Code) Letter() string { return letters[c] }
-
 // Night is a running session that belongs to another day than today.
 type Night struct {
 	Day        time.Time
@@ -57,28 +37,6 @@ type Dashboard struct {
 	OnDuty    bool    // the user sees the whole school because of a duty
 	Scheduled bool    // the site has a schedule
 	Hours     []Hours // of the site; empty on a day off
-}
-
-// Wall is the wall display. It has counts, and nothing about a single person.
-type Wall struct {
-	Live
-	Count
-	School  string
-	Classes []Card
-	Banner  Banner
-}
-
-// Banner is a line about the hours of the site.
-type Banner struct {
-	Kind   string // starts, started, share, ends or off; "" for none
-	At     time.Time
-	Number int // minutes until the start, or percent
-}
-
-// Pairing is the form for the pairing code of a display or a kiosk.
-type Pairing struct {
-	Path  string
-	Error string // key of the error text; "" for none
 }
 
 // Chart has the arrivals of each minute.

@@ -1,0 +1,65 @@
+package ui
+
+import "time"
+
+// ReaderTest is the form from which a browser learns the format of its reader.
+type ReaderTest struct {
+	Inputs
+	Path, Back string
+}
+
+// Cards lists the groups whose cards can be enrolled.
+type Cards struct {
+	Format string // of this browser's reader
+	Groups []CardGroup
+
+	Counting Counting
+}
+
+// CardGroup is a group with the number of its members and of their cards.
+type CardGroup struct {
+	ID            uint64
+	Name          string
+	People, Cards int
+}
+
+// Badge is a card or a PIN.
+type Badge struct {
+	Kind   string
+	Digits string // the last of a card, or a PIN; "" for none
+}
+
+// CardHolder is a person who has a badge or needs one.
+type CardHolder struct {
+	ID          uint64
+	Name, Class string
+	Badge
+}
+
+// Enrolment takes the cards of a group one by one.
+type Enrolment struct {
+	Inputs
+	CardGroup
+	Format  string // of this browser's reader
+	Members []CardHolder
+	Turn    CardHolder // whose card is next; zero at the end of the list
+	Saved   string     // name of the member whose card was just saved
+}
+
+// UnknownCard is the check-in of a badge without a holder.
+type UnknownCard struct {
+	Seq uint64
+	Badge
+	Device string
+	At     time.Time
+	ByHand string // the day to correct, if the badge cannot be linked
+}
+
+// CardOwner is the search for the owner of an unknown badge.
+type CardOwner struct {
+	Inputs
+	UnknownCard
+	Query string
+	Found []CardHolder
+	More  bool
+}

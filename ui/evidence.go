@@ -1,0 +1,47 @@
+package ui
+
+import "slices"
+
+// Evidence is what shows that a person was present at a check-in.
+type Evidence struct {
+	Labels []Label // empty if By is the only evidence
+	By     string  // name of another user who made the check-in; "" for none
+}
+
+// Label is one piece of evidence: gate, code, inside, outside, uncertain, new, shared or none.
+type Label string
+
+// IsDoubtful reports whether the label is a flag.
+func (l Label) IsDoubtful() bool { return l == "outside" || l == "new" || l == "shared" }
+
+// IsDoubtful reports whether the check-in has a flag.
+func (e Evidence) IsDoubtful() bool { return slices.ContainsFunc(e.Labels, Label.IsDoubtful) }
+
+// IsZero reports whether there is no check-in.
+func (e Evidence) IsZero() bool { return e.By == "" && len(e.Labels) == 0 }
+
+// IsEmpty reports whether there is nothing to show to the person.
+func (e Evidence) IsEmpty() bool { return e.IsZero() || slices.Contains(e.Labels, "none") }
+
+// Doubts is the page of what looks like cheating today.
+type Doubts struct {
+	Live
+	Admin, HasPlaces bool
+	Lists            []DoubtList
+}
+
+// DoubtList has the people with one kind of doubt: shared, new, early, outside or skipping.
+type DoubtList struct {
+	Kind   string
+	People []Doubt
+}
+
+// Doubt is a person in Doubts, with flagged check-ins or with a mark.
+type Doubt struct {
+	User        uint64
+	Name, Class string
+	Date        string // of the session, as in the API
+	Rows        []Row  // oldest first
+	With        string // name of another user of the phone; "" if the viewer may not see one
+	Mark        *Member
+}

@@ -1,0 +1,36 @@
+package ui
+
+import "slices"
+
+// Form is the part that all forms have in common.
+type Form struct {
+	Key     string   // idempotency key: the form takes effect once, however often it is sent
+	Act     string   // form of the page that was sent, such as edit or password; "" for none
+	Done    string   // code of the action that just succeeded; "" for none
+	Problem string   // error code of the last attempt; "" for none
+	Wrong   []string // names of the invalid fields
+}
+
+// IfWrong returns the name of the field if it is invalid, and "" otherwise.
+func (f Form) IfWrong(field string) string {
+	if slices.Contains(f.Wrong, field) {
+		return field
+	}
+	return ""
+}
+
+// IfEditWrong is IfWrong for the form that creates or edits what the page is about. It omits the
+// errors of other forms on the page.
+func (f Form) IfEditWrong(field string) string {
+	if f.Act != "" && f.Act != "edit" {
+		return ""
+	}
+	return f.IfWrong(field)
+}
+
+// Choice is a checkbox.
+type Choice struct {
+	ID     uint64
+	Name   string
+	Picked bool
+}

@@ -1,0 +1,66 @@
+package ui
+
+import "time"
+
+// Frame has the parts around the content that all pages have.
+type Frame struct {
+	Lang   Lang
+	User   *User // nil if not signed in
+	Nav    []NavItem
+	Active string // key of the navigation item that the page belongs to
+	Here   string // URL for the language links; "" for that of the first page
+	Pulse  Pulse
+	School string    // "" if it has no name yet
+	Now    time.Time // in the site's time zone; zero if that is unknown
+
+	Letterhead Letterhead
+	IsCopy     bool      // the school is a restored copy, which sends nothing
+	Warnings   []Warning // for an administrator
+	Snapshot   bool      // the page has letters or records, does not refresh them, and may be loaded again
+}
+
+// NavItem is a link of the navigation. Its key selects the text and the icon.
+type NavItem struct{ Key, Href string }
+
+// Admin reports whether the page is for an administrator.
+func (f Frame) Admin() bool { return f.User != nil && f.User.Role == "admin" }
+
+// ComparesClock reports whether the page warns if the clock of the browser differs.
+func (f Frame) ComparesClock() bool {
+	return f.Admin() && !f.Now.IsZero() && !f.Pulse.TimeIsChecked && f.Here != "/admin/clock"
+}
+
+// Staff reports whether the page is for a teacher or an administrator.
+func (f Frame) Staff() bool { return f.User != nil && f.User.Role != "student" }
+
+// User is the user who is signed in.
+type User struct {
+	ID   uint64
+	Name string
+	Role string // student, teacher or admin
+}
+
+// Pulse is the state of the cluster, which every page shows in one line.
+type Pulse struct {
+	Node   string   // node that serves the page
+	Leader string   // "" if there is none
+	Worst  *Warning // of the verdict, for an administrator; nil if all is well
+	// TimeIsChecked reports whether a time source keeps the time right, or whether it is in doubt anyway.
+	TimeIsChecked bool
+	// Incomplete is why check-ins may be missing, as the end of the key of a text; "" if none is.
+	Incomplete string
+}
+
+// Live describes the data of a page that a stream updates.
+type Live struct {
+	Now   time.Time // in the site's time zone
+	Next  time.Time // when the data may change without an event
+	Epoch string    // epoch of Seq
+	Seq   uint64    // last event that the data includes
+	Stale bool
+	AsOf  time.Time // the data includes everything up to then; zero if that is unknown
+
+	Nights []Night // that the data is about
+
+	Counting Counting
+}

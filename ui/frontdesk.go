@@ -1,0 +1,53 @@
+package ui
+
+// FrontDesk is the desk of the teacher on duty.
+type FrontDesk struct {
+	Inputs // of today's hours
+	Board  DeskBoard
+}
+
+// DeskBoard is the live part of FrontDesk.
+type DeskBoard struct {
+	Live
+	Count
+	Query     string
+	Found     []Pupil
+	MoreFound bool
+	Sections  []DeskSection
+	Settled   int           // on the list of leave, with neither leave nor an open request
+	ByHours   int           // on that list, and at school or expected for a part of the session
+	Cards     []UnknownCard // the latest first
+	AllCards  int           // may be more than Cards
+	Uncalled  []Choice      // classes without a roll call
+	Hours     []Hours       // of the site; empty on a day off
+	Day       HoursOfDay    // zero in the live part
+	Messages  NoticeLine
+	NoStaff   bool // no teacher is a member of a group, so none has a letter
+}
+
+// DeskSection is a list of the front desk. Its key selects the texts.
+type DeskSection struct {
+	Key    string
+	Count  int     // may be more than Shown
+	Rows   []Pupil // need action, or have just been settled
+	Folded []Pupil
+
+	Batches []BatchRow // stand for their people, whom Count omits
+}
+
+// Shown returns the number of rows, also of folded ones.
+func (s DeskSection) Shown() int { return len(s.Rows) + len(s.Folded) }
+
+// Inside is the evacuation list.
+type Inside struct {
+	Live
+	People int
+	Rooms  []Room
+	Unsure []Pupil // who may have left without a check-out; People omits them
+}
+
+// Room has the members of a group who are at school.
+type Room struct {
+	Name   string // "" for people without a group
+	People []Member
+}

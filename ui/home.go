@@ -1,0 +1,67 @@
+package ui
+
+import "time"
+
+// SignIn is the sign-in page.
+type SignIn struct {
+	Login    string
+	Error    string // key of the error text; "" for none
+	Accounts []Account
+}
+
+// Account is an account that the sign-in page of a demo offers.
+type Account struct{ Name, Email, Password, Role, Duty string }
+
+// Home is the check-in page.
+type Home struct {
+	Classes []string // of the user
+	Taps    []Tap    // in and out, the one that is probably needed first
+	Today   Today
+
+	Requests int // of the staff, which wait for the user's decision
+}
+
+// Tap is a button that checks in or out.
+type Tap struct {
+	Kind string // in or out
+	Key  string // idempotency key
+}
+
+// Today has the user's own letter and records of today.
+type Today struct {
+	Live
+	Next string // in or out: what the user probably does next
+	Rows []Row  // newest first
+
+	Mark     *Member   // of the present session; nil without a group or a schedule
+	Hours    []Hours   // that session; empty on a day off
+	LateFrom time.Time // zero after the arrival, and after the session
+}
+
+// Row is one attendance record, or an open claim.
+type Row struct {
+	Name    string
+	Kind    string    // in or out
+	At      time.Time // in the site's time zone, as all times here
+	Seen    time.Time // time when the person was first seen; zero if it is not earlier than At
+	Node    string
+	ID      uint64
+	User    uint64
+	Offline bool // the phone had no connection
+
+	Evidence Evidence
+}
+
+// Result is the receipt of a check-in without a script.
+type Result struct {
+	Look   string // accepted, late, duplicate, review, rejected, recorded, unrecorded or unknown
+	Kind   string // in or out
+	Reason string // code of the state machine; "" for none
+	At     time.Time
+	Key    string
+	Seq    uint64 // number of the decision; 0 for none
+	Mark   Member // zero unless this check-in is the arrival
+}
+
+// Again reports whether the user should send the same check-in again.
+func (r Result) Again() bool { return r.Look == "unrecorded" || r.Look == "unknown" }

@@ -1,0 +1,58 @@
+package ui
+
+import (
+	"strconv"
+	"time"
+)
+
+// History has the month, the notes and the records of the user.
+type History struct {
+	Inputs            // of a request for leave
+	Month      *Month // nil for a person without a group
+	Notes      []Note
+	MayRequest bool
+	Earliest   string // first day that a request may have
+
+	Staff *OwnLeave // in place of Notes; nil for a pupil
+
+	Days  []Day  // newest first
+	Older string // cursor of the next page; "" if there is none
+	First bool   // this is the first page
+}
+
+// Day has the records of one day, at least one.
+type Day struct{ Rows []Row }
+
+// Month has the letters of one person.
+type Month struct {
+	First          time.Time
+	Previous, Next string         // URLs
+	Weeks          [][7]*MonthDay // from Monday on; nil outside the month
+	Totals         []Total
+	Late           int // minutes
+}
+
+// MonthDay is a cell of a Month.
+type MonthDay struct {
+	Date    time.Time
+	Marks   []Member // empty without a group, or for a day that is yet to come
+	Href    string   // "" for no link
+	Current bool
+}
+
+// Total is the number of days with a letter.
+type Total struct {
+	Code   Code
+	Halves int
+}
+
+// Days returns the number, such as 2 or 1½.
+func (t Total) Days() string {
+	switch {
+	case t.Halves%2 == 0:
+		return strconv.Itoa(t.Halves / 2)
+	case t.Halves == 1:
+		return "½"
+	}
+	return strconv.Itoa(t.Halves/2) + "½"
+}

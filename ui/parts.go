@@ -1,0 +1,46 @@
+package ui
+
+import "time"
+
+// List is the part that most lists have in common.
+type List struct {
+	Newest string // URL of the first page; "" on it
+	Older  string // URL of the next page; "" if there is none
+	Stale  bool
+}
+
+// Link is a link to another page.
+type Link struct{ Name, Href string }
+
+// Tabs links the lists for teachers and admins.
+type Tabs struct {
+	Admin   bool // the user is an admin and has the hub
+	Items   []NavItem
+	Current string // key of the current item
+}
+
+// Tally is a name with a count.
+type Tally struct {
+	Name  string
+	Count int
+}
+
+// Span is a duration, rounded to one unit.
+type Span struct {
+	N    int64
+	Unit string
+}
+
+func spanOf(d time.Duration) Span {
+	switch {
+	case d < time.Second:
+		return Span{d.Milliseconds(), "ms"}
+	case d < 2*time.Minute:
+		return Span{int64(d.Round(time.Second) / time.Second), "s"}
+	case d < 2*time.Hour:
+		return Span{int64(d.Round(time.Minute) / time.Minute), "min"}
+	case d < 48*time.Hour:
+		return Span{int64(d.Round(time.Hour) / time.Hour), "h"}
+	}
+	return Span{int64(d / (24 * time.Hour)), "d"}
+}

@@ -1,0 +1,80 @@
+package ui
+
+import (
+	"fmt"
+	"time"
+)
+
+// LateSlip is the paper that admits a late pupil to the class.
+type LateSlip struct {
+	Inputs
+	Subject
+	Member // zero but for the name if the person was not late
+	Class  string
+	Day    time.Time
+	Reason string
+	May    bool // the user may enter the reason
+}
+
+// PersonDay is one day of a person, with its notes and corrections.
+type PersonDay struct {
+	Inputs
+	Subject
+	Name, Class string
+	Day         time.Time
+	Marks       []Member // one for each session, named by its number
+	Notes       []Note
+	Corrections []Correction // latest first
+	Fixes       []FixForm    // one for each session; none if the user may not correct
+	Month       *Month       // nil if the user may see only this day
+
+	SendHome, Permit *LeaveForm // nil if the user may not enter them
+
+	MayExcuse, MayCheckIn, IsLate bool
+	SeesGuardians                 bool
+}
+
+// Correction is a change of the times or the letter of a session.
+type Correction struct {
+	ID       uint64
+	Session  uint8
+	In, Out  Override
+	Code     Code // "" leaves the letter to the times
+	Discards []Discard
+	Clears   []string // the parts that it takes back
+	Reason   string
+
+	MayDelete bool
+}
+
+// FixForm is the form that corrects one session.
+type FixForm struct {
+	Inputs
+	Session  uint8
+	Open     bool      // it was sent and refused
+	CheckIns []Discard // in order
+}
+
+// FixField is a field of a FixForm, with an id that the form of another session lacks.
+type FixField struct {
+	Input
+	ID string
+}
+
+// Field returns a field with an HTML input type.
+func (f FixForm) Field(name, inputType string) FixField {
+	return FixField{f.Input(name, inputType), fmt.Sprint(name, "-", f.Session)}
+}
+
+// Discard is a check-in that a correction may discard.
+type Discard struct {
+	Name, Kind string
+	At         time.Time // zero for all check-ins of the kind
+	Picked     bool
+}
+
+// Override is a corrected time. The zero value keeps the recorded one.
+type Override struct {
+	Discards bool
+	At       *time.Time
+}

@@ -1,0 +1,39 @@
+package ui
+
+// Records has attendance records of many people, newest day first.
+type Records struct {
+	List
+	Tabs   Tabs
+	Form   Form // without a key, because a search changes nothing
+	Filter RecordFilter
+	Person string // name of the only person; "" for all people
+	Days   []Day
+	XLSX   string // URL of the whole list
+	CSV    string
+	Sparse bool // the page is not full, because the search stopped at its limit
+}
+
+// RecordFilter is the filter of the records, as entered.
+type RecordFilter struct {
+	Date, From, To, Name, Kind, Node string
+	User                             uint64 // 0 for all people
+	Nodes                            []string
+}
+
+// Online is the list of people who are connected.
+type Online struct {
+	People      int // also those beyond Rows
+	Tabs        Tabs
+	Connections int
+	Rows        []OnlinePerson
+	More        bool // there are more people than these
+	Stale       bool
+}
+
+// OnlinePerson is a person with at least one open stream.
+type OnlinePerson struct {
+	ID    uint64
+	Name  string
+	Nodes []string
+	Times int // number of connections
+}

@@ -1,0 +1,45 @@
+package ui
+
+import "time"
+
+// Reviews has the check-ins that wait for the decision of an admin, oldest first.
+type Reviews struct {
+	List
+	Tabs    Tabs
+	Form    Form
+	Decide  bool   // the user may decide
+	At      uint64 // review whose form was sent; 0 for none, or that of an outage
+	Note    string // note in that form
+	Rows    []Review
+	Outages []Outage
+	Staff   []StaffRequest // that the user decides
+}
+
+// Outage is the claims of several phones for about the same time.
+type Outage struct {
+	First, Last time.Time // claimed times
+	Delivered   time.Time // of the last one to arrive
+	Others      int       // check-ins that reached a server then
+	Seqs        []uint64
+	Names       []string
+}
+
+// Review is a check-in, or the earlier time that a phone claims for one, that waits for a decision.
+type Review struct {
+	Badge    Badge // without a holder; else zero
+	Seq      uint64
+	For      string // tap or claim
+	Name     string
+	Kind     string
+	Node     string
+	Reason   string // code of the state machine; "" for none
+	Received time.Time
+	Claimed  time.Time // time that the phone claims; zero for none
+	Trusted  bool      // the claimed time is plausible
+	Record   time.Time // time of the record that the claim would change or precede; zero for none
+	Phone    bool      // it is the claim of a phone, and has Online and Others
+	Online   time.Time // when the phone reached a server since the claimed time; zero for none
+	Others   int       // check-ins that reached a server at the claimed time
+	Evidence Evidence
+	Key      string
+}

@@ -1,0 +1,56 @@
+package ui
+
+import "time"
+
+// Subject identifies the person and the session that the buttons of a row act on.
+type Subject struct {
+	User    uint64
+	Date    string // as in the API
+	Session uint8
+	Back    string // path of the page to which a browser without scripts returns
+}
+
+// Pupil is a row of a desk, with the actions that the user may take.
+type Pupil struct {
+	Member
+	Subject
+	Class      string    // set only in lists of several classes
+	Request    *Note     // waits for a decision
+	Excuse     *Note     // was approved today, and can be undone
+	Reason     string    // of a late arrival
+	AbsentDays int       // in a row, before today
+	Queued     time.Time // of a check-in that waits for its decision; zero for none
+
+	Leave []Note // approved, for some hours of the session
+
+	MayExcuse, MayCheckIn, MayPrintSlip bool
+	MaySendHome                         bool
+	MayReturn                           bool // a permit expects the person back
+}
+
+// Note is a request for leave, a leave, or the reason for a late arrival.
+type Note struct {
+	Dates
+	ID, Seq uint64
+	Code    Code
+	State   string
+	Text    string
+	Session uint8     // 0 for all
+	Changed time.Time // zero unless the last change was today
+	Acts    []NoteAct
+	Back    string // see Subject
+
+	From, Until *time.Time // nil for an open side
+	Reason      string     // as in the API
+	Batch       uint64
+	ByGuardian  bool
+
+	End                    *NoteEnd // nil unless the user may move it
+	MayPrint, MayOpenBatch bool
+}
+
+// HasHours reports whether the note is for some hours.
+func (n Note) HasHours() bool { return n.From != nil || n.Until != nil }
+
+// NoteAct is a button that sets the state of a note. Its key selects the text.
+type NoteAct struct{ Key, State string }

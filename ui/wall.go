@@ -1,0 +1,25 @@
+package ui
+
+import "time"
+
+// Wall is the wall display. It has counts, and nothing about a single person.
+type Wall struct {
+	Live
+	Count
+	School  string
+	Classes []Card
+	Banner  Banner
+}
+
+// Banner is a line about the hours of the site.
+type Banner struct {
+	Kind   string // starts, started, share, ends or off; "" for none
+	At     time.Time
+	Number int // minutes until the start, or percent
+}
+
+// Pairing is the form for the pairing code of a display or a kiosk.
+type Pairing struct {
+	Path  string
+	Error string // key of the error text; "" for none
+}
