@@ -109,7 +109,7 @@ func deskPages() map[string]any {
 		"empty day": ui.PersonDay{Name: bad},
 		"month":     ui.History{Inputs: inputs, Month: month, Notes: notes, MayRequest: true},
 		"duties":    ui.Duties{Inputs: inputs, Teachers: choices, Coming: duties, Past: duties},
-		"no duty":   ui.Notice{Status: 403, Code: "forbidden", NoDuty: true},
+		"no duty":   ui.ErrorPage{Status: 403, Code: "forbidden", NoDuty: true},
 	}
 }
 

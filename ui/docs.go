@@ -3,11 +3,11 @@ package ui
 // Docs is the documentation of the HTTP API. Its texts come from the OpenAPI document: plain text,
 // always in English.
 type Docs struct {
-	Version string
-	Link    string   // URL of the OpenAPI document
-	Intro   []string // paragraphs
-	Areas   []DocArea
-	Shapes  []DocShape
+	Version  string
+	Document string   // URL of the OpenAPI document
+	Intro    []string // paragraphs
+	Areas    []DocArea
+	Shapes   []DocShape
 }
 
 // DocArea is a group of operations.
@@ -50,9 +50,9 @@ type DocField struct {
 
 // DocType describes a type and, if it is a shape, links to its section.
 type DocType struct {
-	Text string // such as "array of", "integer 1 … 200" or "in | out"
-	Link string // id of the section of the shape; "" for other types
-	Name string // name of the shape
+	Text    string // such as "array of", "integer 1 … 200" or "in | out"
+	ShapeID string // id of the section of the shape; "" for other types
+	Name    string // name of the shape
 }
 
 // DocBody is the body of a request or a response.

@@ -1,7 +1,7 @@
 package ui
 
-// Notice is an error page.
-type Notice struct {
+// ErrorPage reports that a request has failed.
+type ErrorPage struct {
 	Status  int
 	Code    string // error code
 	Request string // request id

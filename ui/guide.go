@@ -118,9 +118,9 @@ var sections = map[string]string{
 	"AdminMenu": "admin",
 	"Checklist": "first-week",
 
-	"Hub":    "",
-	"Notice": "",
-	"Guide":  "",
+	"Hub":       "",
+	"ErrorPage": "",
+	"Guide":     "",
 }
 
 // helpFor returns the address of the section that explains a page, or "" if the template has none.

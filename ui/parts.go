@@ -9,7 +9,7 @@ type List struct {
 	Stale  bool
 }
 
-// Link is a link to another page.
+// Link is a hyperlink to another page. The secret address of a guardian is in GuardianLinks.
 type Link struct{ Name, Href string }
 
 // Tabs links the lists for teachers and admins.

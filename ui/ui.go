@@ -28,7 +28,7 @@ type Pages struct {
 	// A language takes 2.5 MB, and most schools use one, so it is parsed at its first use.
 	templates map[Lang]func() (*template.Template, error)
 	assets    map[string]Asset  // by plain name, such as app.css
-	links     map[string]string // URLs of the assets, by plain name
+	urls      map[string]string // of the assets, by plain name
 }
 
 // Asset is a file that pages refer to.
@@ -48,7 +48,7 @@ func New() (*Pages, error) {
 
 	p := &Pages{
 		templates: make(map[Lang]func() (*template.Template, error)),
-		assets:    make(map[string]Asset), links: make(map[string]string),
+		assets:    make(map[string]Asset), urls: make(map[string]string),
 	}
 	if err := p.loadAssets(); err != nil {
 		return nil, fmt.Errorf("ui: assets: %w", err)
@@ -113,7 +113,7 @@ func (p *Pages) add(name string, a Asset) {
 	ext := path.Ext(name)
 	a.hash = fmt.Sprintf("%x", sha256.Sum256(a.Content))[:10]
 	p.assets[name] = a
-	p.links[name] = "/assets/" + strings.TrimSuffix(name, ext) + "." + a.hash + ext
+	p.urls[name] = "/assets/" + strings.TrimSuffix(name, ext) + "." + a.hash + ext
 }
 
 // plainCSS returns a style sheet with its imports replaced by the imported files.
@@ -222,7 +222,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"ms": func(d time.Duration) string {
 			return strings.Replace(strconv.FormatFloat(float64(d.Microseconds())/1000, 'f', 1, 64), ".", lang.decimalPoint(), 1)
 		},
-		"asset": p.Link,
+		"asset": p.AssetURL,
 		"icon": func(key string) (string, error) {
 			if d, ok := icons[key]; ok {
 				return d, nil
@@ -360,8 +360,8 @@ func (p *Pages) Render(name string, f Frame, data any) ([]byte, error) {
 // ServiceWorker returns the script of the service worker, or nil if the scripts were not built.
 func (p *Pages) ServiceWorker() []byte { return p.assets["sw.js"].Content }
 
-// Link returns the URL of an asset by its plain name, or "" if it was not built.
-func (p *Pages) Link(name string) string { return p.links[name] }
+// AssetURL returns the URL of an asset by its plain name, or "" if it was not built.
+func (p *Pages) AssetURL(name string) string { return p.urls[name] }
 
 // Asset returns the asset with a hashed name, if it exists. exact reports whether the hash is that
 // of the content, so that browsers may cache it.

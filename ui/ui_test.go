@@ -116,8 +116,11 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	part("no quorum", "nodes", f, c)
 	op := ui.DocOperation{
 		ID: "getThings", Method: "GET", Path: "/things/{id}", Summary: "<Things>", Detail: []string{"They are."},
-		Params:    []ui.DocField{{Name: "id", Where: "path", Description: "The id.", Type: ui.DocType{Text: "integer"}}, {Name: "q", Where: "query", Optional: true}, {Name: "Key", Where: "header"}},
-		Body:      &ui.DocBody{Media: "application/json", Type: ui.DocType{Text: "array of", Name: "Thing", Link: "shape-thing"}, Example: `{"a":"<b>"}`},
+		Params: []ui.DocField{{Name: "id", Where: "path", Description: "The id.", Type: ui.DocType{Text: "integer"}}, {Name: "q", Where: "query", Optional: true}, {Name: "Key", Where: "header"}},
+		Body: &ui.DocBody{
+			Media: "application/json", Example: `{"a":"<b>"}`,
+			Type: ui.DocType{Text: "array of", Name: "Thing", ShapeID: "shape-thing"},
+		},
 		Responses: []ui.DocResponse{{Status: "200", Description: "Here.", Headers: []string{"Location", "Set-Cookie"}, Bodies: []ui.DocBody{{Media: "text/plain", Fields: []ui.DocField{{Name: "a"}}}}}},
 		Problems:  []ui.DocProblem{{Status: "404", Codes: []string{"not_found", "gone"}}},
 	}
@@ -129,8 +132,9 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	open := op
 	open.Public = true
 	docs := ui.Docs{
-		Version: "1.0", Link: "/openapi.json", Intro: []string{"One.", "Two."}, Shapes: []ui.DocShape{{ID: "shape-thing", Name: "Thing", Fields: op.Params}},
-		Areas: []ui.DocArea{{ID: "area-things", Name: "Things", Description: "All of them.", Operations: []ui.DocOperation{op, open}}},
+		Version: "1.0", Document: "/openapi.json", Intro: []string{"One.", "Two."},
+		Shapes: []ui.DocShape{{ID: "shape-thing", Name: "Thing", Fields: op.Params}},
+		Areas:  []ui.DocArea{{ID: "area-things", Name: "Things", Description: "All of them.", Operations: []ui.DocOperation{op, open}}},
 	}
 	keep("components", signedOut, ui.NewComponents())
 	keep("docs", signedOut, docs)
@@ -148,7 +152,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	}
 	part("online list", "onlinelist", f, ui.Online{})
 	for _, status := range []int{400, 403, 404, 429, 503} {
-		keep("notice", signedOut, ui.Notice{Status: status, Code: "x", Request: "r"})
+		keep("error", signedOut, ui.ErrorPage{Status: status, Code: "x", Request: "r"})
 	}
 	return out
 }
@@ -306,7 +310,7 @@ func TestAssetsAreServedByHashedName(t *testing.T) {
 	page := pages(t, ui.English)["home"]
 	links := regexp.MustCompile(`/assets/([^"]+)`).FindAllStringSubmatch(page, -1)
 	want := 2 // style sheet and icon; the scripts only if they were built
-	built := p.Link("app.js") != ""
+	built := p.AssetURL("app.js") != ""
 	if built {
 		want = 4
 	}

@@ -33,7 +33,7 @@ var apiDocs = sync.OnceValues(func() (ui.Docs, error) {
 		return ui.Docs{}, err
 	}
 	page := ui.Docs{
-		Version: d.Info.Version, Link: web.Prefix + "/openapi.json",
+		Version: d.Info.Version, Document: web.Prefix + "/openapi.json",
 		Intro: paragraphs(d.Info.Description),
 	}
 	for _, tag := range d.Tags {
@@ -165,10 +165,10 @@ func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
 	target := d.Resolve(s)
 	switch {
 	case s.Ref != "" && len(target.Properties) > 0:
-		return ui.DocType{Link: anchor("shape", s.Name()), Name: s.Name()}
+		return ui.DocType{ShapeID: anchor("shape", s.Name()), Name: s.Name()}
 	case len(target.OneOf) == 2 && slices.Equal(target.OneOf[1].Type, openapi.Types{"null"}):
 		t := docType(d, target.OneOf[0])
-		if t.Link == "" {
+		if t.ShapeID == "" {
 			return ui.DocType{Text: t.Text + " or null"}
 		}
 		t.Text = strings.TrimSpace(t.Text + " null or")

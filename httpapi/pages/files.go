@@ -51,7 +51,7 @@ func (s *Site) manifest(r *auth.Request) error {
 	}{
 		Name: "hadir", Short: "hadir", Language: string(langOf(r)), Start: "/", Scope: "/", Display: "standalone",
 		Background: "#fbfaf7", Theme: "#16243b",
-		Icons: []iconJSON{{Source: s.ui.Link("icon.svg"), Sizes: "any", Type: "image/svg+xml"}},
+		Icons: []iconJSON{{Source: s.ui.AssetURL("icon.svg"), Sizes: "any", Type: "image/svg+xml"}},
 	})
 	if err != nil {
 		return err

@@ -201,11 +201,12 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	if path := r.HTTP.URL.Path; path == auth.DisplayPath || path == auth.KioskPath || path == auth.GatePath { // unattended
 		r.Header().Set("Refresh", "10")
 	}
-	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID, NoDuty: errors.Is(p, access.ErrNoDuty)}
+	page := ui.ErrorPage{Status: p.Status(), Code: string(p.Code), Request: r.ID}
+	page.NoDuty = errors.Is(p, access.ErrNoDuty)
 	if errors.Is(p, errDuplicate) {
-		notice.Code = attendance.DuplicateStatus.String()
+		page.Code = attendance.DuplicateStatus.String()
 	}
-	if err := s.screen(r, p.Status(), "", notice); err != nil {
+	if err := s.screen(r, p.Status(), "", page); err != nil {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")
 	}

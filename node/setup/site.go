@@ -42,8 +42,8 @@ func (s *site) serve(w http.ResponseWriter, req *http.Request, handler func(*web
 	if r.Status() != 0 {
 		return
 	}
-	notice := ui.Notice{Status: p.Status(), Code: string(p.Code), Request: r.ID}
-	if err := s.pages.Send(r, p.Status(), notice); err != nil {
+	page := ui.ErrorPage{Status: p.Status(), Code: string(p.Code), Request: r.ID}
+	if err := s.pages.Send(r, p.Status(), page); err != nil {
 		s.web.Log.Error("cannot render problem", "request", r.ID, "error", err)
 	}
 }
