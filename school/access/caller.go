@@ -21,16 +21,41 @@ import (
 	"hadir/store"
 )
 
-// Node is a node of the cluster; *cluster.Node implements it and documents the methods.
+// Node is this node of the cluster. *cluster.Node implements it. Its methods may be called concurrently, and the
+// errors that they name are those of package cluster.
 type Node interface {
+	// Name returns the name of this node.
 	Name() string
+
+	// Applied returns the highest raft index that this node has applied to its state.
 	Applied() uint64
+
+	// Acknowledged returns the highest raft index that Propose has returned on this node.
 	Acknowledged() uint64
-	AwaitAcknowledged(ctx context.Context) uint64
+
+	// AwaitAcknowledged waits until Applied has reached Acknowledged, for at most 250 ms. It returns the index that it
+	// waited for, also after a timeout. A state before that index is stale.
+	AwaitAcknowledged(ctx context.Context) (index uint64)
+
+	// CatchUp waits until the state has every decision that any node returned before the call, for at most 250 ms.
+	// It returns ErrNoLeader if no leader responds, and ErrBehind if the state is still older after that time.
 	CatchUp(ctx context.Context) error
+
+	// Status returns what this node knows of the cluster. It needs no leader, and waits for no other node.
 	Status() cluster.Status
+
+	// Propose submits a command to the leader, and waits for the decision or the end of ctx. A refusal is a result.
+	// After ErrUnknown the command may have been decided, or may be decided later. After any other error, such as
+	// ErrNoLeader, ErrOverloaded or ErrInvalid, the command is never decided.
 	Propose(ctx context.Context, req cluster.Request) (cluster.Result, error)
+
+	// Read runs f on a consistent state that is as fresh as how demands, and returns the freshness of that state.
+	// It returns ErrBehind if the state is not fresh enough before ctx ends, and ErrNoLeader if a strong read finds
+	// no leader. f has not run after either. An error of f is returned unchanged.
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
+
+	// Principals returns the version of the users, tokens, secrets and ended sessions, without a transaction. The
+	// pointer stays the same until one of them changes. It is nil after the state is closed.
 	Principals() *store.Principals
 }
 
