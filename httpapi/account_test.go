@@ -98,7 +98,7 @@ func TestSignInsOfOneUserCannotFillTheLog(t *testing.T) {
 		w.want(w.signIn(emails[budiID], testPassword), http.StatusOK, "")
 	}
 	w.tokenOf(aniID)
-	w.awaitSessions(t, 1) // the backlog keeps its order
+	w.awaitSessions(t, 1) // the session queue keeps its order
 	if n := w.node.proposals(); n != 1+20+1 {
 		t.Errorf("%d proposals", n)
 	}

@@ -46,8 +46,8 @@ type Authenticator struct {
 	callers  access.Callers
 	noUser   string // hash that is checked for an unknown user, to take as long
 
-	backlog     *access.Backlog
-	backlogUses *rateLimiter[backlogUse]
+	sessionQueue *access.SessionQueue
+	queueUses    *rateLimiter[queueUse]
 }
 
 // New starts an Authenticator. End it with Close.
@@ -62,12 +62,12 @@ func New(c Config) (*Authenticator, error) {
 		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser,
 		rescues: newRateLimiter[attendance.SessionID](),
 		guesses: newRateLimiter[netip.Prefix](), tries: newRateLimiter[uint64](),
-		backlog: access.StartBacklog(c.Cluster, c.Log), backlogUses: newRateLimiter[backlogUse](),
+		sessionQueue: access.StartSessionQueue(c.Cluster, c.Log), queueUses: newRateLimiter[queueUse](),
 	}, nil
 }
 
 // Close stops replicating sign-ins and sign-outs in the background. It may be called again.
-func (a *Authenticator) Close() { a.backlog.Close() }
+func (a *Authenticator) Close() { a.sessionQueue.Close() }
 
 // MaxLogin bounds the length of a login at sign-in. It is higher than that of an
 // identifier, because a longer one is simply wrong.

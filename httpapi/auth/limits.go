@@ -91,18 +91,18 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *access.Caller
 	return rateLimited(wait, "This account sends too many requests. Nothing was done. Wait before the next one.")
 }
 
-// backlogRate keeps one user from filling the backlog, or the log. Sign-ins and sign-outs count separately.
-var backlogRate = limit{burst: 20, every: time.Minute}
+// queueRate keeps one user from filling the session queue, or the log. Sign-ins and sign-outs count separately.
+var queueRate = limit{burst: 20, every: time.Minute}
 
-// backlogUse is the commands of one kind that a user adds to the backlog.
-type backlogUse struct {
+// queueUse is the commands of one kind that a user adds to the session queue.
+type queueUse struct {
 	user uint64
 	op   attendance.Op
 }
 
-// admitToBacklog counts a command of a user, and reports whether it may enter the backlog.
-func (a *Authenticator) admitToBacklog(user uint64, op attendance.Op) bool {
-	if a.backlogUses.take(a.Clock.Now(), backlogUse{user, op}, backlogRate) > 0 {
+// admitToQueue counts a command of a user, and reports whether it may enter the session queue.
+func (a *Authenticator) admitToQueue(user uint64, op attendance.Op) bool {
+	if a.queueUses.take(a.Clock.Now(), queueUse{user, op}, queueRate) > 0 {
 		a.Log.Info("cannot replicate a sign-in or sign-out: too many of one user", "command", op, "user", user)
 		return false
 	}

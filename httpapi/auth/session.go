@@ -107,10 +107,10 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (Session, erro
 	s := Session{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires, MustChangePassword: acc.temporary}
 	setCookie(r, cookieName, s.Token, "/", access.SessionLife(acc.user))
 	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
-	if a.admitToBacklog(c.User, attendance.OpListSession) {
+	if a.admitToQueue(c.User, attendance.OpListSession) {
 		listed := c.Session()
 		listed.Device = deviceName(r.HTTP.UserAgent())
-		a.backlog.ListSession(listed)
+		a.sessionQueue.ListSession(listed)
 	}
 	return s, nil
 }

@@ -46,8 +46,8 @@ func (a *Authenticator) SignOutBrowser(r *Request) {
 	if r.Caller == nil {
 		return
 	}
-	if err := r.SignOutOnce(r.Context()); err != nil && a.admitToBacklog(r.User.ID, attendance.OpEndSession) {
-		a.backlog.EndSession(r.Claims().Session())
+	if err := r.SignOutOnce(r.Context()); err != nil && a.admitToQueue(r.User.ID, attendance.OpEndSession) {
+		a.sessionQueue.EndSession(r.Claims().Session())
 	}
 }
 

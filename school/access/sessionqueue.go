@@ -11,14 +11,14 @@ import (
 )
 
 const (
-	// maxBacklog is the maximum number of queued commands. It covers 1 500 sign-ins during a loss of quorum.
-	maxBacklog = 2_000
+	// maxQueued is the maximum number of queued commands. It covers 1 500 sign-ins during a loss of quorum.
+	maxQueued  = 2_000
 	retryPause = time.Second
 )
 
-// Backlog replicates sign-ins and sign-outs in the background, because neither may wait for a quorum. It keeps them
-// in memory only. Its methods may be called concurrently.
-type Backlog struct {
+// SessionQueue replicates sign-ins and sign-outs in the background, because neither may wait for a quorum. It keeps
+// them in memory only. Its methods may be called concurrently.
+type SessionQueue struct {
 	cluster           Cluster
 	log               *slog.Logger
 	signIns, signOuts chan attendance.Command
@@ -26,51 +26,51 @@ type Backlog struct {
 	running           sync.WaitGroup
 }
 
-// StartBacklog starts a Backlog. End it with Close.
-func StartBacklog(n Cluster, log *slog.Logger) *Backlog {
+// StartSessionQueue starts a SessionQueue. End it with Close.
+func StartSessionQueue(n Cluster, log *slog.Logger) *SessionQueue {
 	ctx, stop := context.WithCancel(context.Background())
-	b := &Backlog{
+	q := &SessionQueue{
 		cluster: n, log: log, stop: stop,
-		signIns: make(chan attendance.Command, maxBacklog), signOuts: make(chan attendance.Command, maxBacklog),
+		signIns: make(chan attendance.Command, maxQueued), signOuts: make(chan attendance.Command, maxQueued),
 	}
-	b.running.Go(func() { b.drain(ctx, b.signIns) })
-	b.running.Go(func() { b.drain(ctx, b.signOuts) })
-	return b
+	q.running.Go(func() { q.drain(ctx, q.signIns) })
+	q.running.Go(func() { q.drain(ctx, q.signOuts) })
+	return q
 }
 
 // Close drops the commands that wait. It may be called again.
-func (b *Backlog) Close() {
-	b.stop()
-	b.running.Wait()
+func (q *SessionQueue) Close() {
+	q.stop()
+	q.running.Wait()
 }
 
 // ListSession adds a new session to the list of its user, later. It does not block.
-func (b *Backlog) ListSession(s attendance.Session) {
-	b.add(b.signIns, s.UserID, attendance.ListSession(s))
+func (q *SessionQueue) ListSession(s attendance.Session) {
+	q.add(q.signIns, s.UserID, attendance.ListSession(s))
 }
 
 // EndSession ends a session, later. It does not block.
-func (b *Backlog) EndSession(s attendance.Session) {
-	b.add(b.signOuts, s.UserID, attendance.EndSession(s))
+func (q *SessionQueue) EndSession(s attendance.Session) {
+	q.add(q.signOuts, s.UserID, attendance.EndSession(s))
 }
 
-// add queues a command of a user, or drops it if the queue is full. The command must be safe to repeat.
-func (b *Backlog) add(queue chan<- attendance.Command, user uint64, body attendance.Body) {
+// add queues a command of a user, or drops it if too many wait. The command must be safe to repeat.
+func (q *SessionQueue) add(commands chan<- attendance.Command, user uint64, body attendance.Body) {
 	by := attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
 	select {
-	case queue <- attendance.Command{Principal: by, Node: b.cluster.Node.Name(), Body: body}:
+	case commands <- attendance.Command{Principal: by, Node: q.cluster.Node.Name(), Body: body}:
 	default:
-		b.log.Warn("cannot replicate a sign-in or sign-out: too many wait for a quorum",
+		q.log.Warn("cannot replicate a sign-in or sign-out: too many wait for a quorum",
 			"command", body.Op(), "user", user)
 	}
 }
 
-// drain proposes the commands of a queue in order, until ctx ends.
-func (b *Backlog) drain(ctx context.Context, queue <-chan attendance.Command) {
+// drain proposes commands in order, until ctx ends.
+func (q *SessionQueue) drain(ctx context.Context, commands <-chan attendance.Command) {
 	for {
 		select {
-		case c := <-queue:
-			b.retry(ctx, c)
+		case c := <-commands:
+			q.retry(ctx, c)
 		case <-ctx.Done():
 			return
 		}
@@ -78,13 +78,13 @@ func (b *Backlog) drain(ctx context.Context, queue <-chan attendance.Command) {
 }
 
 // retry proposes a command until it is decided or ctx ends.
-func (b *Backlog) retry(ctx context.Context, c attendance.Command) {
+func (q *SessionQueue) retry(ctx context.Context, c attendance.Command) {
 	for ctx.Err() == nil {
-		_, err := b.cluster.Submit(ctx, c)
+		_, err := q.cluster.Submit(ctx, c)
 		if err == nil {
 			return
 		}
-		b.log.Debug("cannot replicate a sign-in or sign-out yet", "command", c.Body.Op(), "error", err)
-		_ = clock.Sleep(ctx, b.cluster.Clock, retryPause, nil) // the loop checks ctx
+		q.log.Debug("cannot replicate a sign-in or sign-out yet", "command", c.Body.Op(), "error", err)
+		_ = clock.Sleep(ctx, q.cluster.Clock, retryPause, nil) // the loop checks ctx
 	}
 }
