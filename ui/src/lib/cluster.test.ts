@@ -10,6 +10,7 @@ const view = (self: string, leader: string | null, term: number, seq: Record<str
   elections: [{ leader: leader ?? "", at: `1970-01-01T00:00:0${term}Z` }, { leader: "n0", at: "1970-01-01T00:00:01Z" }],
 });
 const up = (v: View): Poll => ({ view: v, answered: 5000, asked: 5000 });
+const reaching = (v: View, ...ids: string[]): View => ({ ...v, nodes: v.nodes.map((node) => ({ ...node, reachable: ids.includes(node.id) })) });
 const down = (v: View | undefined): Poll => ({ view: v, answered: v ? 4000 : 0, asked: 5000 });
 
 test("a cluster in which all nodes answer and agree is healthy", () => {
@@ -71,9 +72,16 @@ test("a leader of an earlier term is ignored", () => {
 });
 
 test("a minority of nodes is stopped, and no node at all is unreachable", () => {
-  const one = summarize(new Map([["n1", down(view("n1", "n1", 7))], ["n2", down(undefined)], ["n3", up(view("n3", null, 7, {}, 0))]]));
+  const one = summarize(new Map([["n1", down(view("n1", "n1", 7))], ["n2", down(undefined)], ["n3", up(reaching(view("n3", null, 7, {}, 0)))]]));
   expect([one.verdict, one.lanes.filter((lane) => lane.up).length]).toEqual(["stopped", 1]);
   expect(summarize(new Map([["n1", down(view("n1", "n1", 7))]])).verdict).toBe("unreachable");
+});
+
+test("a node that only the page cannot reach stops nothing", () => {
+  const seen = (leader: string | null) =>
+    summarize(new Map([["n1", down(view("n1", "n1", 7))], ["n2", down(view("n2", "n1", 7))], ["n3", up(reaching(view("n3", leader, 8, {}, 0), "n2"))]]));
+  expect([seen("n2").verdict, seen("n2").leader, seen(null).verdict]).toEqual(["fragile", "n2", "electing"]);
+  expect(seen("n2").lanes.map((lane) => lane.up)).toEqual([false, true, true]);
 });
 
 test("without a front the views come from one node", () => {

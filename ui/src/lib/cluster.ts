@@ -58,8 +58,13 @@ export function summarize(all: Map<string, Poll>) {
   const members = new Map<string, NodeView>();
   for (const view of views) for (const node of view.nodes) if (!members.has(node.id) || node.id === view.node_id) members.set(node.id, node);
   const voters = [...members.values()].filter((node) => node.voter);
-  const up = voters.filter((node) => alive.has(node.id)).length;
   const quorum = Math.floor(voters.length / 2) + 1;
+  const countUp = (): number => voters.filter((node) => alive.has(node.id)).length;
+  // The page's own connection may be slow. So check-ins have stopped only if the nodes miss each other, too.
+  if (countUp() < quorum) {
+    for (const [id, view] of [...alive.values()].flatMap(viewsFromOne)) if (view && !alive.has(id)) alive.set(id, view);
+  }
+  const up = countUp();
   const term = Math.max(0, ...[...alive.values()].map((view) => view.term));
   const leading = [...alive.values()].find((view) => view.term === term && view.leader_id && alive.has(view.leader_id));
   // A node that was restarted does not know the earlier terms.
