@@ -12,6 +12,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"hadir/node/certs/acme"
 	"hadir/node/serve"
 )
 
@@ -54,6 +55,7 @@ type process struct {
 	program        string // path of this binary
 	signals        <-chan os.Signal
 	exit           func(code int)
+	guard          acme.Guard
 	// readPassword reads a password from the terminal.
 	readPassword func(ctx context.Context, prompt string) (string, error)
 }
@@ -67,7 +69,7 @@ func main() {
 	}
 	os.Exit(start(os.Args[1:], &process{
 		stdin: os.Stdin, stdout: os.Stdout, stderr: os.Stderr, environ: os.Environ(),
-		program: program, signals: signals, exit: os.Exit, readPassword: readPassword,
+		program: program, signals: signals, exit: os.Exit, guard: acme.AnyHost, readPassword: readPassword,
 	}))
 }
 

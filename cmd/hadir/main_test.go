@@ -20,6 +20,7 @@ import (
 	"hadir/attendance"
 	"hadir/client/api"
 	"hadir/internal/release"
+	"hadir/node/certs/acme/acmetest"
 )
 
 func TestMain(m *testing.M) {
@@ -41,6 +42,7 @@ func try(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	signals := make(chan os.Signal)
 	close(signals)
 	code = run(args, &process{
+		guard:  acmetest.OnlyLoopback,
 		stdout: &out, stderr: &errs,
 		program: os.Args[0], signals: signals, exit: func(int) { panic("exit") },
 	})

@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"testing"
 
+	"hadir/node/certs/acme/acmetest"
 	"hadir/node/choices"
 )
 
@@ -37,6 +38,7 @@ func launch(t *testing.T, o Options) *launched {
 	l, signals, ended := &launched{}, make(chan os.Signal, 2), make(chan error, 1)
 	go func() {
 		ended <- Run(context.Background(), o, Process{
+			Guard:   acmetest.OnlyLoopback,
 			Version: "test", Stderr: &l.log, Terminal: &l.terminal, Signals: signals, Exit: func(int) { panic("exit") },
 		})
 	}()

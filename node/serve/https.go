@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/node/certs/acme"
 	"hadir/node/certs/https"
 	"hadir/node/choices"
 	"hadir/school/site/domain"
@@ -31,7 +30,8 @@ func (n *running) newAddress() (s domain.Service, err error) {
 	} else if n.Chosen != nil {
 		n.certs, err = https.New(https.Config{
 			Items: n.items, Log: n.log, Dir: n.DataDir, Addr: n.boundAddr(), Ports: cmp.Or(n.webPorts, https.Standard),
-			Hosts: n.ownHosts, Members: n.memberHosts, Lookup: acme.Lookup, Serve: n.serveAlso,
+			Hosts: n.ownHosts, Members: n.memberHosts, Serve: n.serveAlso,
+			Guard: n.proc.Guard, Lookup: n.proc.Guard.Lookup,
 		})
 		if err != nil {
 			return s, fmt.Errorf("cannot create a certificate: %w", err)

@@ -30,6 +30,7 @@ import (
 	"hadir/internal/logs"
 	"hadir/jobs"
 	"hadir/jobs/backup"
+	"hadir/node/certs/acme"
 	"hadir/node/certs/https"
 	"hadir/node/local"
 	"hadir/node/setup"
@@ -56,6 +57,8 @@ type Process struct {
 	Signals <-chan os.Signal
 	// Exit ends the process.
 	Exit func(code int)
+	// Guard limits the hosts that the node contacts for its certificate.
+	Guard acme.Guard
 	// Demo controls the processes of a demo; nil without a demo.
 	Demo admin.Demo
 	// Faults is the file with the faults.State of a demo node; "" without faults.

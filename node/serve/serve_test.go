@@ -25,6 +25,7 @@ import (
 	"hadir/cluster"
 	"hadir/cluster/datadir"
 	"hadir/demo/sample"
+	"hadir/node/certs/acme/acmetest"
 	"hadir/school/access"
 	"hadir/school/access/password"
 	"hadir/store"
@@ -262,6 +263,7 @@ func startWith(t *testing.T, o Options, out *log, signals chan os.Signal) (url s
 	ended := make(chan error, 1)
 	go func() {
 		ended <- Run(context.Background(), o, Process{
+			Guard:   acmetest.OnlyLoopback,
 			Version: "test", Stderr: out, Signals: signals, Exit: func(c int) { panic(fmt.Sprint("exit ", c)) },
 		})
 	}()

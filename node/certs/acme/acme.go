@@ -3,8 +3,7 @@
 //
 // The account and the open HTTP-01 challenge are in an item, so that any node can order, and any node can answer.
 //
-// A test cannot reach a real authority, DNS provider or resolver: every request passes [permit] first, which in a
-// test binary refuses all hosts but loopback.
+// Every request passes a [Guard] first, so a test cannot reach a real authority, DNS provider or resolver.
 package acme
 
 import (
@@ -32,6 +31,7 @@ import (
 type Client struct {
 	Settings domain.Settings
 	Items    *items.System
+	Guard    Guard
 	// HTTP is an address at which this node serves [Client.Answer].
 	HTTP *net.TCPAddr
 
@@ -64,7 +64,7 @@ func (c *Client) order(ctx context.Context) ([]byte, error) {
 	}
 	template := certmagic.ACMEIssuer{
 		CA: cmp.Or(c.Settings.Directory, certmagic.LetsEncryptProductionCA), TrustedRoots: roots, Agreed: true,
-		HTTPProxy: proxyIfPermitted, Logger: zap.NewNop(), DisableTLSALPNChallenge: true,
+		HTTPProxy: c.Guard.proxy, Logger: zap.NewNop(), DisableTLSALPNChallenge: true,
 	}
 	if c.Settings.Method == domain.HTTP {
 		// certmagic finds this address in use, and leaves the answer to its owner.

@@ -26,6 +26,8 @@ import (
 
 const token = "right+token/of-a-test"
 
+var guard Guard = acmetest.OnlyLoopback
+
 var challenge = rfc8555.Challenge{Identifier: rfc8555.Identifier{Value: acmetest.Name}, KeyAuthorization: "a.b"}
 
 func wantFault(t *testing.T, err error, want domain.Fault) {
@@ -48,10 +50,11 @@ func closedPort(t *testing.T) string {
 func TestOnlyLoopbackIsPermitted(t *testing.T) {
 	for host, want := range map[string]error{
 		"127.0.0.1": nil, "::1": nil, "localhost": nil,
-		"authority.invalid": ErrConfined, "192.0.2.1": ErrConfined, "127.0.0.1.invalid": ErrConfined, "": ErrConfined,
+		"authority.invalid": acmetest.ErrConfined, "192.0.2.1": acmetest.ErrConfined,
+		"127.0.0.1.invalid": acmetest.ErrConfined, "": acmetest.ErrConfined,
 	} {
 		r := httptest.NewRequest(http.MethodGet, "https://"+net.JoinHostPort(host, "443"), nil)
-		if _, err := proxyIfPermitted(r); !errors.Is(err, want) {
+		if _, err := guard.proxy(r); !errors.Is(err, want) {
 			t.Errorf("%q: %v, want %v", host, err, want)
 		}
 	}
@@ -66,7 +69,7 @@ func TestAuthorityThatCannotBeUsedIsExplained(t *testing.T) {
 		"https://" + closedPort(t): domain.AuthorityUnreachable, untrusted.URL: domain.AuthorityUntrusted,
 	} {
 		settings := domain.Settings{Domain: acmetest.Name, Method: domain.RFC2136, Directory: directory}
-		_, err := (&Client{Settings: settings, Items: itemstest.New(t)}).Order(t.Context())
+		_, err := (&Client{Guard: guard, Settings: settings, Items: itemstest.New(t)}).Order(t.Context())
 		wantFault(t, err, want)
 	}
 }
@@ -134,7 +137,8 @@ func TestProvidersSetAndRemoveTheRecord(t *testing.T) {
 			server := httptest.NewServer(provider)
 			defer server.Close()
 			solve := func(name, secret, addr string) error {
-				c := &Client{Settings: domain.Settings{Domain: name, Method: tt.method, Secret: secret}, api: addr}
+				settings := domain.Settings{Domain: name, Method: tt.method, Secret: secret}
+				c := &Client{Guard: guard, Settings: settings, api: addr}
 				s, own := solver{c, c.provider()}, challenge
 				own.Identifier.Value = name
 				if err := cmp.Or(s.Present(t.Context(), own), s.CleanUp(t.Context(), own)); err != nil {
@@ -158,7 +162,7 @@ func TestDuckDNSIsPointedAtAnAddress(t *testing.T) {
 	server := httptest.NewServer(provider)
 	defer server.Close()
 	settings := domain.Settings{Domain: "absen.sman1.duckdns.org", Secret: token}
-	c := &Client{Settings: settings, api: server.Listener.Addr().String()}
+	c := &Client{Guard: guard, Settings: settings, api: server.Listener.Addr().String()}
 	err := c.PointDuckDNS(t.Context(), "192.168.1.5")
 	if err != nil || fmt.Sprint(provider.changes) != "[192.168.1.5]" {
 		t.Errorf("%q, %v", provider.changes, err)
@@ -166,7 +170,7 @@ func TestDuckDNSIsPointedAtAnAddress(t *testing.T) {
 }
 
 func TestErrorsHaveNoSecret(t *testing.T) {
-	c := &Client{Settings: domain.Settings{Secret: token}}
+	c := &Client{Guard: guard, Settings: domain.Settings{Secret: token}}
 	got := c.explain(errors.New("a " + token + " b right%2Btoken%2Fof-a-test")).Error()
 	if got != "a [secret] b [secret]" {
 		t.Error(got)
@@ -175,7 +179,7 @@ func TestErrorsHaveNoSecret(t *testing.T) {
 
 func TestSignedUpdateSetsAndRemovesTheRecord(t *testing.T) {
 	server := acmetest.NewDNS(t)
-	c := &Client{Settings: server.Settings(), Items: itemstest.New(t)}
+	c := &Client{Guard: guard, Settings: server.Settings(), Items: itemstest.New(t)}
 	s, name := solver{c, c.provider()}, challenge.DNS01TXTRecordName()
 	if err := s.Present(t.Context(), challenge); err != nil ||
 		!slices.Equal(server.Texts(name), []string{challenge.DNS01KeyAuthorization()}) {
@@ -221,7 +225,8 @@ func TestOrdersAtPebble(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			tt.settings.Directory, tt.settings.Root = tt.pebble.Directory, tt.pebble.Root
-			both, err := (&Client{Settings: tt.settings, Items: system, HTTP: addrOf(orders)}).Order(t.Context())
+			c := &Client{Guard: guard, Settings: tt.settings, Items: system, HTTP: addrOf(orders)}
+			both, err := c.Order(t.Context())
 			if tt.want != "" {
 				wantFault(t, err, tt.want)
 			} else if _, errPair := tls.X509KeyPair(both, both); err != nil || errPair != nil {

@@ -74,7 +74,7 @@ func (c *Client) Do(r *http.Request) (*http.Response, error) {
 	if c.api != "" {
 		r.URL.Scheme, r.URL.Host = "http", c.api
 	}
-	resp, err := (&http.Transport{Proxy: proxyIfPermitted, DisableKeepAlives: true}).RoundTrip(r)
+	resp, err := (&http.Transport{Proxy: c.Guard.proxy, DisableKeepAlives: true}).RoundTrip(r)
 	if err != nil {
 		return nil, err
 	}
@@ -190,9 +190,13 @@ func (c *Client) setByUpdate(ctx context.Context, name, text string, add bool) e
 
 func (c *Client) exchange(ctx context.Context, m *dns.Msg) (*dns.Msg, error) {
 	host, _, err := net.SplitHostPort(c.Settings.Server)
-	if err := errors.Join(err, permit(host)); err != nil {
+	if err != nil {
 		return nil, err
 	}
+	if err := c.Guard(host); err != nil {
+		return nil, err
+	}
+
 	secrets := map[string]string{dns.Fqdn(c.Settings.KeyName): c.Settings.Secret}
 	client := dns.Client{Net: "tcp", Timeout: providerTimeout, TsigSecret: secrets}
 	answer, _, err := client.ExchangeContext(ctx, m, c.Settings.Server)

@@ -2,44 +2,36 @@ package acme
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
-	"testing"
 )
 
-// ErrConfined means that a test has tried to reach another machine.
-var ErrConfined = errors.New("a test may reach only loopback")
+// A Guard returns an error for a host that must not be contacted. It sees every host before a name is resolved or a
+// byte is sent. The program uses [AnyHost], and tests use one that allows only loopback.
+type Guard func(host string) error
 
-// permit returns ErrConfined in a test binary for every host but loopback. It resolves no name.
-func permit(host string) error {
-	if testing.Testing() && !isLoopback(host) {
-		return fmt.Errorf("%w, not %s", ErrConfined, host)
-	}
-	return nil
-}
+// AnyHost is the Guard that allows every host.
+func AnyHost(string) error { return nil }
 
-func isLoopback(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.IsLoopback()
-}
-
-// proxyIfPermitted is the Proxy of every http.Transport here: it sees each request, also after a redirect, before a
-// name is resolved.
-func proxyIfPermitted(r *http.Request) (*url.URL, error) {
-	if err := permit(r.URL.Hostname()); err != nil {
+// proxy is the Proxy of every http.Transport here, because that sees each request, also after a redirect.
+func (g Guard) proxy(r *http.Request) (*url.URL, error) {
+	if err := g(r.URL.Hostname()); err != nil {
 		return nil, err
 	}
 	return http.ProxyFromEnvironment(r)
 }
 
 // Lookup returns the addresses of a domain, as the resolver of this machine knows them.
-func Lookup(ctx context.Context, domain string) ([]string, error) {
-	if err := permit(domain); err != nil {
+func (g Guard) Lookup(ctx context.Context, domain string) ([]string, error) {
+	if err := g(domain); err != nil {
 		return nil, err
 	}
 	return net.DefaultResolver.LookupHost(ctx, domain+".")
+}
+
+func isLoopback(host string) bool {
+	ip, err := netip.ParseAddr(host)
+	return host == "localhost" || err == nil && ip.IsLoopback()
 }

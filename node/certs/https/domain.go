@@ -83,7 +83,7 @@ func (d shared) isDue(node string, now time.Time) bool {
 }
 
 func (m *Manager) client(s domain.Settings) *acme.Client {
-	return &acme.Client{Settings: s, Items: m.Items, HTTP: m.Addr}
+	return &acme.Client{Settings: s, Items: m.Items, Guard: m.Guard, HTTP: m.Addr}
 }
 
 func (m *Manager) orderByACME(ctx context.Context, s domain.Settings) ([]byte, error) {

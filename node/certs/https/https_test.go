@@ -21,6 +21,7 @@ import (
 	"hadir/attendance"
 	"hadir/internal/clock/clocktest"
 	"hadir/node/certs/acme"
+	"hadir/node/certs/acme/acmetest"
 	"hadir/node/certs/authority"
 	"hadir/school/site/backups"
 	"hadir/school/site/domain"
@@ -74,6 +75,7 @@ func (s *school) node(host, dir string) *Manager {
 		Members: func() ([]string, bool) { return []string{"10.0.0.9"}, false },
 		Lookup:  func(context.Context, string) ([]string, error) { return s.found, nil },
 		Serve:   func(net.Listener) {},
+		Guard:   acmetest.OnlyLoopback,
 	})
 	s.check(err)
 	m.order = s.order

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"hadir/internal/clock"
+	"hadir/node/certs/acme"
 	"hadir/node/certs/authority"
 	"hadir/school/site/domain"
 	"hadir/school/site/items"
@@ -34,7 +35,9 @@ type Config struct {
 	Hosts func() ([]string, error)
 	// Members returns the hosts of the running nodes, and whether this one leads.
 	Members func() (hosts []string, leads bool)
-	// Lookup is acme.Lookup.
+	// Guard limits the hosts of authorities and DNS providers.
+	Guard acme.Guard
+	// Lookup is [acme.Guard.Lookup].
 	Lookup func(ctx context.Context, name string) ([]string, error)
 	// Serve serves the pages on a further listener, until that is closed.
 	Serve func(net.Listener)
