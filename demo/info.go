@@ -2,9 +2,9 @@ package demo
 
 import (
 	"encoding/json"
-	"errors"
 	"os"
-	"path/filepath"
+
+	"hadir/internal/fsync"
 )
 
 // Info describes a running demo, for scripts.
@@ -55,14 +55,5 @@ func writeFile(path string, v any) error {
 	if err != nil {
 		return err
 	}
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*") // mode 0600
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name()) //nolint:errcheck // already renamed on success
-	_, err = f.Write(append(b, '\n'))
-	if err := errors.Join(err, f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
+	return fsync.WriteFile(path, append(b, '\n'))
 }

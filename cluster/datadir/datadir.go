@@ -103,14 +103,5 @@ func WriteMarker(dir, name string, content any) error {
 	if err != nil {
 		return err
 	}
-	path := filepath.Join(dir, name)
-	f, err := os.OpenFile(path+".new", os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(append(raw, '\n'))
-	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return errors.Join(os.Rename(path+".new", path), fsync.Dir(dir))
+	return fsync.WriteFile(filepath.Join(dir, name), append(raw, '\n'))
 }

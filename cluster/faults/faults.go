@@ -16,11 +16,11 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"sync"
 	"time"
 
 	"hadir/internal/clock"
+	"hadir/internal/fsync"
 )
 
 // State is the set of active faults. The zero State has none.
@@ -68,11 +68,7 @@ func Save(file string, s State) error {
 	if err != nil {
 		return err
 	}
-	next := filepath.Join(filepath.Dir(file), "."+filepath.Base(file))
-	if err := os.WriteFile(next, text, 0o600); err != nil {
-		return err
-	}
-	return os.Rename(next, file)
+	return fsync.WriteFile(file, text)
 }
 
 // pollEvery is the interval at which Follow reads its file.

@@ -12,6 +12,7 @@
 package choices
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -126,31 +127,11 @@ func writeKey(dir, key string) error {
 		return nil
 	}
 	if err == nil {
-		if _, err := writeNew(dir, keyFile+".old-*", string(earlier)); err != nil {
+		if err := fsync.WriteFile(path+".old-"+rand.Text(), earlier); err != nil {
 			return err
 		}
 	}
-	next, err := writeNew(dir, keyFile+".new-*", key)
-	if err != nil {
-		return err
-	}
-	if err := os.Rename(next, path); err != nil {
-		return err
-	}
-	return fsync.Dir(dir)
-}
-
-// writeNew writes a durable file whose name is the pattern with a random number, and returns its path.
-func writeNew(dir, pattern, content string) (string, error) {
-	f, err := os.CreateTemp(dir, pattern)
-	if err != nil {
-		return "", err
-	}
-	_, err = f.WriteString(content)
-	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return "", errors.Join(err, os.Remove(f.Name()))
-	}
-	return f.Name(), fsync.Dir(dir)
+	return fsync.WriteFile(path, []byte(key))
 }
 
 func makeDir(dir string) error {

@@ -17,6 +17,7 @@ import (
 	"strings"
 	"time"
 
+	"hadir/internal/fsync"
 	"hadir/internal/private"
 )
 
@@ -174,15 +175,7 @@ func writePair(keyFile string, key *ecdsa.PrivateKey, certFile string, der []byt
 
 // writePEM replaces a file in one step, with mode 0600.
 func writePEM(path, kind string, der []byte) error {
-	f, err := os.CreateTemp(filepath.Dir(path), ".new-*") // mode 0600
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name()) //nolint:errcheck // already renamed on success
-	if err := errors.Join(pem.Encode(f, &pem.Block{Type: kind, Bytes: der}), f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
+	return fsync.WriteFile(path, pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}))
 }
 
 func fingerprint(der []byte) string {

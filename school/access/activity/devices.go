@@ -13,6 +13,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/cluster"
+	"hadir/internal/fsync"
 )
 
 const (
@@ -147,15 +148,12 @@ func (d *Devices) Own(now attendance.Millis) Signs {
 	return Signs{maps.Clone(d.heard), maps.Clone(d.resumed), maps.Clone(d.backlog), maps.Clone(d.fresh)}
 }
 
-// save writes the file until it is up to date. It does not sync: a power cut loses only these times.
+// save writes the file until it is up to date.
 func (d *Devices) save() {
 	for times := d.unsaved(); times != nil; times = d.unsaved() {
 		content, err := json.Marshal(times)
 		if err == nil {
-			err = os.WriteFile(d.path+".new", content, 0o600)
-		}
-		if err == nil {
-			err = os.Rename(d.path+".new", d.path)
+			err = fsync.WriteFile(d.path, content)
 		}
 		if err != nil {
 			d.log.Warn("cannot write when devices were last heard", "error", err)
