@@ -120,14 +120,14 @@ func awaitPages(dir string, ended <-chan struct{}, timeout <-chan time.Time) (st
 // findPages returns the URL of the setup or of the school in a data directory, if its port is open.
 func findPages(dir string) (string, error) {
 	var c choices.Choices
-	link, err := choices.LoadLink(dir)
-	if errors.Is(err, choices.ErrNoLink) {
+	pass, err := choices.LoadPass(dir)
+	if errors.Is(err, choices.ErrNoPass) {
 		c, err = choices.Load(dir)
 	}
 	if err != nil {
 		return "", err
 	}
-	addr, err := c.Advertise(cmp.Or(link.Addr, c.HTTPAddr))
+	addr, err := c.Advertise(cmp.Or(pass.Addr, c.HTTPAddr))
 	if err != nil {
 		return "", err
 	}
@@ -136,10 +136,10 @@ func findPages(dir string) (string, error) {
 		return "", err
 	}
 	defer conn.Close()
-	if link.Secret == "" {
+	if pass.Secret == "" {
 		return "http://" + addr + "/", nil // the node redirects to HTTPS
 	}
-	urls, err := link.URLs()
+	urls, err := pass.URLs()
 	if err != nil {
 		return "", err
 	}

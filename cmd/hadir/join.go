@@ -66,16 +66,16 @@ func (c *joinCmd) join(ctx context.Context, dir string, token join.Token) (choic
 	if err != nil {
 		return proposed, err
 	}
-	link, err := choices.LoadLink(dir)
-	if errors.Is(err, choices.ErrNoLink) { // a later attempt needs the same one
-		link = choices.Link{Addr: proposed.HTTPAddr, Secret: rand.Text()}
-		err = choices.SaveLink(dir, link)
+	pass, err := choices.LoadPass(dir)
+	if errors.Is(err, choices.ErrNoPass) { // a later attempt needs the same one
+		pass = choices.Pass{Addr: proposed.HTTPAddr, Secret: rand.Text()}
+		err = choices.SavePass(dir, pass)
 	}
 	if err != nil {
 		return proposed, err
 	}
 
-	chosen, key, err := setup.Redeem(ctx, token, link, proposed)
+	chosen, key, err := setup.Redeem(ctx, token, pass, proposed)
 	if err != nil {
 		return chosen, err
 	}

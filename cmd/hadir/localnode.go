@@ -68,16 +68,16 @@ func useLocalNode(parsed *kong.Context) error {
 // localAddr returns the address of the node or of the setup in a data directory. It is "" for a node that runs by
 // flags, and for a directory of another user.
 func localAddr(dir string) (string, error) {
-	link, err := choices.LoadLink(dir)
-	if errors.Is(err, choices.ErrNoLink) {
+	pass, err := choices.LoadPass(dir)
+	if errors.Is(err, choices.ErrNoPass) {
 		var c choices.Choices
 		c, err = choices.Load(dir)
-		link.Addr = c.HTTPAddr
+		pass.Addr = c.HTTPAddr
 	}
 	if errors.Is(err, choices.ErrNone) || errors.Is(err, fs.ErrPermission) {
 		return "", nil
 	}
-	return link.Addr, err
+	return pass.Addr, err
 }
 
 // dialable returns the address at which this machine reaches a bound one.

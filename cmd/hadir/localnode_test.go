@@ -38,7 +38,7 @@ func TestCommandsFindTheNodeThatWasSetUp(t *testing.T) {
 	}
 	check("a node that runs by flags", resolve("backup", "-").Backup.URL, "http://127.0.0.1:8080")
 
-	if err := choices.SaveLink(dir, choices.Link{Addr: ":8082", Secret: "S"}); err != nil {
+	if err := choices.SavePass(dir, choices.Pass{Addr: ":8082", Secret: "S"}); err != nil {
 		t.Fatal(err)
 	}
 	check("during the setup", resolve("health").Health.HTTPAddr, ":8082")
@@ -67,7 +67,7 @@ func TestSetupLinkSaysWhyItHasNone(t *testing.T) {
 		}
 	}
 	check(1, "start hadir serve first")
-	if err := choices.SaveLink(dir, choices.Link{Addr: "127.0.0.1:8082", Secret: "S"}); err != nil {
+	if err := choices.SavePass(dir, choices.Pass{Addr: "127.0.0.1:8082", Secret: "S"}); err != nil {
 		t.Fatal(err)
 	}
 	check(0, "http://127.0.0.1:8082/setup?key=S\n")
@@ -81,7 +81,7 @@ func TestLinkStaysOutOfTheLogOfAService(t *testing.T) {
 	t.Setenv("JOURNAL_STREAM", "8:1")
 	dir := t.TempDir()
 	code, out, errs := try(t, "serve", "--data-dir", dir, "--http-addr=127.0.0.1:0")
-	link, err := choices.LoadLink(dir)
+	link, err := choices.LoadPass(dir)
 	if code != 0 || err != nil || strings.Contains(out+errs, link.Secret) || !strings.Contains(errs, "setup-link") {
 		t.Errorf("exit code %d, %v, output %q", code, err, out+errs)
 	}

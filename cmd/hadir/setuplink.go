@@ -27,11 +27,11 @@ func (c *setupLinkCmd) Run(proc *process) error {
 		return fmt.Errorf("the node in %s is already set up: sign in on its pages, "+
 			"or set a forgotten password with hadir user passwd --local", dir)
 	}
-	link, err := choices.LoadLink(dir)
-	if errors.Is(err, choices.ErrNoLink) {
+	pass, err := choices.LoadPass(dir)
+	if errors.Is(err, choices.ErrNoPass) {
 		return fmt.Errorf("%w in %s: start hadir serve first, or give its --data-dir", err, dir)
 	} else if err != nil {
 		return err
 	}
-	return setup.PrintLink(proc.stdout, link)
+	return setup.PrintLink(proc.stdout, pass)
 }

@@ -36,14 +36,14 @@ func Propose(dir string, given Choices) (Choices, error) {
 		c.Node = nodeName(hostname, rand.Text())
 	}
 	if c.HTTPAddr == "" {
-		link, err := LoadLink(dir)
-		if errors.Is(err, ErrNoLink) {
-			link.Addr, err = FreeHTTPAddr()
+		pass, err := LoadPass(dir)
+		if errors.Is(err, ErrNoPass) {
+			pass.Addr, err = FreeHTTPAddr()
 		}
 		if err != nil {
 			return c, err
 		}
-		c.HTTPAddr = link.Addr
+		c.HTTPAddr = pass.Addr
 	}
 	host, portText, err := net.SplitHostPort(c.HTTPAddr)
 	if err != nil {

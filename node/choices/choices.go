@@ -4,7 +4,7 @@
 //
 // They are in the data directory, have mode 0600, and are written completely or not at all.
 //
-//	setup.json    the [Link], while the machine waits for its setup
+//	setup.json    the [Pass], while the machine waits for its setup
 //	cluster.key   the cluster key, in the format of --cluster-key-file
 //	choices.json  the [Choices]
 //
@@ -28,7 +28,7 @@ import (
 	"hadir/node/textfile"
 )
 
-const choicesFile, keyFile, linkFile = "choices.json", "cluster.key", "setup.json"
+const choicesFile, keyFile, passFile = "choices.json", "cluster.key", "setup.json"
 
 var (
 	// ErrNone means that the data directory has no choices: its node runs by flags, or is not set up yet.
@@ -81,7 +81,7 @@ func KeyPath(dir string) string { return filepath.Join(dir, keyFile) }
 // BackupPath returns the path of the backup that the setup has received for a restore.
 func BackupPath(dir string) string { return filepath.Join(dir, "restore.backup") }
 
-// Create ends the setup of a data directory: it stores the choices and the cluster key, and revokes the link.
+// Create ends the setup of a data directory: it stores the choices and the cluster key, and revokes the pass.
 // The error is ErrSetUp unless the directory [NeedsSetup].
 func Create(dir string, c Choices, key string) error {
 	if needed, err := NeedsSetup(dir); err != nil {
@@ -98,7 +98,7 @@ func Create(dir string, c Choices, key string) error {
 	if err := Save(dir, c); err != nil {
 		return err
 	}
-	return RemoveLink(dir)
+	return RemovePass(dir)
 }
 
 // NeedsSetup reports whether a data directory has neither the data of a node nor choices that lead to a cluster.

@@ -55,7 +55,7 @@ func TestDamagedChoicesStartNoSetup(t *testing.T) {
 
 func TestCreateEndsTheSetupOnceAndKeepsAnEarlierKey(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	must(t, SaveLink(dir, Link{Addr: ":8080", Secret: "S"}))
+	must(t, SavePass(dir, Pass{Addr: ":8080", Secret: "S"}))
 	must(t, os.WriteFile(KeyPath(dir), []byte("earlier\n"), 0o600))
 	want := Choices{Node: "n", HTTPAddr: ":8080", Founding: &Founding{School: "SMP Contoh"}}
 	must(t, Create(dir, want, "first"))
@@ -65,7 +65,7 @@ func TestCreateEndsTheSetupOnceAndKeepsAnEarlierKey(t *testing.T) {
 	if got, err := Load(dir); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, %v", got, err)
 	}
-	if _, err := LoadLink(dir); !errors.Is(err, ErrNoLink) {
+	if _, err := LoadPass(dir); !errors.Is(err, ErrNoPass) {
 		t.Errorf("the link is still valid: %v", err)
 	}
 	files, err := os.ReadDir(dir)

@@ -98,7 +98,7 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 	if err != nil {
 		return none, err
 	}
-	announce(server.Link(), o.DataDir, proc.Terminal, log)
+	announce(server.Pass(), o.DataDir, proc.Terminal, log)
 
 	ctx, cancel := context.WithCancel(ctx)
 	signalled := make(chan bool)
@@ -133,12 +133,12 @@ func awaitStop(ctx context.Context, signals <-chan os.Signal) bool {
 }
 
 // announce prints the link to the setup. The log never gets the secret.
-func announce(link choices.Link, dir string, terminal io.Writer, log *slog.Logger) {
-	log.Info("waiting for the setup: hadir setup-link prints its link", "addr", link.Addr, "data", dir)
+func announce(pass choices.Pass, dir string, terminal io.Writer, log *slog.Logger) {
+	log.Info("waiting for the setup: hadir setup-link prints its link", "addr", pass.Addr, "data", dir)
 	if terminal == nil {
 		return
 	}
-	if err := setup.PrintLink(terminal, link); err != nil {
+	if err := setup.PrintLink(terminal, pass); err != nil {
 		log.Warn("cannot print the link to the setup", "error", err)
 	}
 }
@@ -152,7 +152,7 @@ func (o *Options) applyChoices() error {
 		return err
 	}
 	// A crash may have left the link.
-	if err := choices.RemoveLink(o.DataDir); err != nil {
+	if err := choices.RemovePass(o.DataDir); err != nil {
 		return err
 	}
 	if err := c.RememberHost(o.DataDir); err != nil {

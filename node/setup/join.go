@@ -58,7 +58,7 @@ func (s *Server) enter(r *web.Request, text string) error {
 	if err != nil {
 		return err
 	}
-	c, key, err := Redeem(r.HTTP.Context(), token, s.link, c)
+	c, key, err := Redeem(r.HTTP.Context(), token, s.pass, c)
 	if err != nil {
 		return err
 	}
@@ -68,10 +68,10 @@ func (s *Server) enter(r *web.Request, text string) error {
 // Redeem exchanges a token for the cluster key, and completes the proposed choices. It stores nothing. With the same
 // link it may be repeated until the token expires. Errors are of the type *join.Error.
 func Redeem(
-	ctx context.Context, token join.Token, link choices.Link, c choices.Choices,
+	ctx context.Context, token join.Token, pass choices.Pass, c choices.Choices,
 ) (complete choices.Choices, key string, err error) {
 	// The link is random, survives a crash, and ends with the setup.
-	claim := sha256.Sum256([]byte(link.Secret))
+	claim := sha256.Sum256([]byte(pass.Secret))
 	welcome, err := join.Redeem(ctx, token, join.Guest{
 		Name: c.Node, Claim: hex.EncodeToString(claim[:]), PeerAddr: c.PeerAddr, GossipAddr: c.GossipAddr,
 	})

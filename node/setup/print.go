@@ -17,8 +17,8 @@ Open this link in a browser to set up hadir. Keep it to yourself.
 `
 
 // PrintLink writes a link for a person, whose language is not known yet.
-func PrintLink(w io.Writer, link choices.Link) error {
-	urls, err := link.URLs()
+func PrintLink(w io.Writer, pass choices.Pass) error {
+	urls, err := pass.URLs()
 	if err != nil {
 		return err
 	}

@@ -67,14 +67,14 @@ func (s *Server) route(r *web.Request) error {
 func (s *Server) guard(r *web.Request) error {
 	if query := r.HTTP.URL.Query(); query.Has("key") && isRead(r) {
 		// A link that was typed may be in lower case.
-		if !isSame(strings.ToUpper(query.Get("key")), s.link.Secret) {
+		if !isSame(strings.ToUpper(query.Get("key")), s.pass.Secret) {
 			return s.pages.Send(r, http.StatusForbidden, ui.SetupLocked{Wrong: true})
 		}
-		r.SetCookie(http.Cookie{Name: cookieName(s.link.Secret), Value: s.link.Secret, Path: firstPath})
+		r.SetCookie(http.Cookie{Name: cookieName(s.pass.Secret), Value: s.pass.Secret, Path: firstPath})
 		return r.Redirect(firstPath)
 	}
-	cookie, err := r.HTTP.Cookie(cookieName(s.link.Secret))
-	if err != nil || !isSame(cookie.Value, s.link.Secret) {
+	cookie, err := r.HTTP.Cookie(cookieName(s.pass.Secret))
+	if err != nil || !isSame(cookie.Value, s.pass.Secret) {
 		return s.pages.Send(r, http.StatusForbidden, ui.SetupLocked{})
 	}
 	if new(http.CrossOriginProtection).Check(r.HTTP) != nil {

@@ -36,7 +36,7 @@ type Config struct {
 type Server struct {
 	Config
 	*site
-	link     choices.Link
+	pass     choices.Pass
 	listener *net.TCPListener
 	own      keptOpen // listener, for this server
 	lost     bool     // a node has run in this directory, and its data is gone
@@ -69,15 +69,15 @@ func Listen(c Config) (*Server, error) {
 		return nil, err
 	}
 	s.lost = err == nil
-	if s.link, err = choices.LoadLink(c.Dir); errors.Is(err, choices.ErrNoLink) {
-		s.link = choices.Link{Addr: earlier.HTTPAddr, Secret: rand.Text()}
+	if s.pass, err = choices.LoadPass(c.Dir); errors.Is(err, choices.ErrNoPass) {
+		s.pass = choices.Pass{Addr: earlier.HTTPAddr, Secret: rand.Text()}
 	} else if err != nil {
 		return nil, err
 	}
 	if err := s.bind(); err != nil {
 		return nil, err
 	}
-	if err := choices.SaveLink(c.Dir, s.link); err != nil {
+	if err := choices.SavePass(c.Dir, s.pass); err != nil {
 		return nil, errors.Join(err, s.listener.Close())
 	}
 	return s, nil
@@ -87,7 +87,7 @@ func Listen(c Config) (*Server, error) {
 func (s *Server) bind() (err error) {
 	addr := s.Given.HTTPAddr
 	if addr == "" {
-		addr = s.link.Addr
+		addr = s.pass.Addr
 	}
 	if addr == "" {
 		if addr, err = choices.FreeHTTPAddr(); err != nil {
@@ -102,15 +102,15 @@ func (s *Server) bind() (err error) {
 		return fmt.Errorf("--http-addr %s: %w", addr, err)
 	}
 	s.own.TCPListener = s.listener
-	s.link.Addr = addr
+	s.pass.Addr = addr
 	if local.Port == 0 {
-		s.link.Addr = s.listener.Addr().String()
+		s.pass.Addr = s.listener.Addr().String()
 	}
 	return nil
 }
 
-// Link returns the link to the setup.
-func (s *Server) Link() choices.Link { return s.link }
+// Pass returns the pass to the setup.
+func (s *Server) Pass() choices.Pass { return s.pass }
 
 // Serve serves the setup until it has stored its choices, or hadir join has. After an error, which is that of ctx if
 // ctx ends first, the port is closed.
@@ -134,7 +134,7 @@ func (s *Server) Serve(ctx context.Context) (Result, error) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return Result{Listener: s.listener, Addr: s.link.Addr, First: s.first}, nil
+	return Result{Listener: s.listener, Addr: s.pass.Addr, First: s.first}, nil
 }
 
 // await waits for the end of the setup.
@@ -160,7 +160,7 @@ func (s *Server) await(ctx context.Context, stopped <-chan error) error {
 // propose returns the name and the addresses for the node of a request.
 func (s *Server) propose(r *http.Request) (choices.Choices, error) {
 	given := s.Given
-	given.HTTPAddr = s.link.Addr
+	given.HTTPAddr = s.pass.Addr
 	// An address at which a browser has reached this machine is the best guess for the other servers.
 	local, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
 	if ok && local.IP.IsGlobalUnicast() && local.IP.To4() != nil {

@@ -69,7 +69,7 @@ func cookieOf(w *httptest.ResponseRecorder) string {
 	return cookie
 }
 
-func linkCookie(s *Server) string { return cookieOf(exchange(s, "/setup?key="+s.link.Secret, nil)) }
+func linkCookie(s *Server) string { return cookieOf(exchange(s, "/setup?key="+s.pass.Secret, nil)) }
 
 // expect checks the status of a response, and that its page or its location contains a text.
 func expect(t *testing.T, w *httptest.ResponseRecorder, status int, text string) {
@@ -88,7 +88,7 @@ func expectNoChoices(t *testing.T, s *Server) {
 
 func TestOnlyTheHolderOfTheLinkIsAdmitted(t *testing.T) {
 	s := listening(t, loopbackConfig(t))
-	opened := exchange(s, "/setup?key="+strings.ToLower(s.link.Secret), nil)
+	opened := exchange(s, "/setup?key="+strings.ToLower(s.pass.Secret), nil)
 	set := opened.Header().Get("Set-Cookie")
 	if opened.Header().Get("Location") != "/setup" || !strings.HasSuffix(set, "Path=/setup; HttpOnly; SameSite=Lax") {
 		t.Fatalf("the secret has not moved into a cookie: %v", opened.Header())
@@ -102,7 +102,7 @@ func TestOnlyTheHolderOfTheLinkIsAdmitted(t *testing.T) {
 
 	expect(t, exchange(s, "/setup", nil), http.StatusForbidden, "hadir setup-link")
 	expect(t, exchange(s, "/setup?key=", nil), http.StatusForbidden, "does not match")
-	expect(t, exchange(s, "/setup?key="+s.link.Secret[1:], nil), http.StatusForbidden, "does not match")
+	expect(t, exchange(s, "/setup?key="+s.pass.Secret[1:], nil), http.StatusForbidden, "does not match")
 	for _, w := range ways {
 		path := "/setup/" + w.name
 		expect(t, exchange(s, path, nil), http.StatusForbidden, "not set up yet")
@@ -127,11 +127,11 @@ func TestLinkOutlivesARestart(t *testing.T) {
 	c := loopbackConfig(t)
 	first := listening(t, c)
 	c.Given.HTTPAddr = ""
-	if _, err := Listen(c); err == nil || !strings.Contains(err.Error(), "--http-addr "+first.link.Addr) {
+	if _, err := Listen(c); err == nil || !strings.Contains(err.Error(), "--http-addr "+first.pass.Addr) {
 		t.Errorf("a second process on the directory: %v", err)
 	}
 	c.Given.HTTPAddr = anyPort
-	if again := listening(t, c); again.link.Secret != first.link.Secret {
+	if again := listening(t, c); again.pass.Secret != first.pass.Secret {
 		t.Error("the secret has changed")
 	}
 }

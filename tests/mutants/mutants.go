@@ -780,7 +780,7 @@ var mutants = []mutant{
 	{
 		name: "setup-any-cookie", breaks: "a browser without the link sets the node up",
 		edits: []edit{
-			{"node/setup/routes.go", "!isSame(cookie.Value, s.link.Secret)", `cookie.Value == ""`},
+			{"node/setup/routes.go", "!isSame(cookie.Value, s.pass.Secret)", `cookie.Value == ""`},
 		},
 		pkgs: []string{"./node/setup"},
 	},

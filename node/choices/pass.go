@@ -11,36 +11,36 @@ import (
 	"hadir/internal/fsync"
 )
 
-// ErrNoLink means that no setup is waiting in a data directory.
-var ErrNoLink = errors.New("no setup is waiting")
+// ErrNoPass means that no setup is waiting in a data directory.
+var ErrNoPass = errors.New("no setup is waiting")
 
-// Link lets its holder set this machine up.
-type Link struct {
+// Pass is the secret that lets its holder set this machine up. People get it as part of a link.
+type Pass struct {
 	Addr   string `json:"addr"` // at which the setup listens
 	Secret string `json:"secret"`
 }
 
-// LoadLink reads the link of a data directory. The error is ErrNoLink if it has none.
-func LoadLink(dir string) (Link, error) {
-	var l Link
-	err := readJSON(filepath.Join(dir, linkFile), &l)
-	if isMissing(err) || err == nil && l.Secret == "" {
-		return Link{}, ErrNoLink
+// LoadPass reads the pass of a data directory. The error is ErrNoPass if it has none.
+func LoadPass(dir string) (Pass, error) {
+	var p Pass
+	err := readJSON(filepath.Join(dir, passFile), &p)
+	if isMissing(err) || err == nil && p.Secret == "" {
+		return Pass{}, ErrNoPass
 	}
-	return l, err
+	return p, err
 }
 
-// SaveLink stores the link of a data directory, which is created if needed.
-func SaveLink(dir string, l Link) error {
+// SavePass stores the pass of a data directory, which is created if needed.
+func SavePass(dir string, p Pass) error {
 	if err := makeDir(dir); err != nil {
 		return err
 	}
-	return datadir.WriteMarker(dir, linkFile, l)
+	return datadir.WriteMarker(dir, passFile, p)
 }
 
-// RemoveLink revokes the link of a data directory, if it has one.
-func RemoveLink(dir string) error {
-	path := filepath.Join(dir, linkFile)
+// RemovePass revokes the pass of a data directory, if it has one.
+func RemovePass(dir string) error {
+	path := filepath.Join(dir, passFile)
 	if _, err := os.Lstat(path); isMissing(err) {
 		return nil
 	}
@@ -51,8 +51,8 @@ func RemoveLink(dir string) error {
 }
 
 // URLs returns the link for each present address of this machine, the most useful one first.
-func (l Link) URLs() ([]string, error) {
-	host, port, err := net.SplitHostPort(l.Addr)
+func (p Pass) URLs() ([]string, error) {
+	host, port, err := net.SplitHostPort(p.Addr)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func (l Link) URLs() ([]string, error) {
 	}
 	var urls []string
 	for _, host := range hosts {
-		query := url.Values{"key": {l.Secret}}
+		query := url.Values{"key": {p.Secret}}
 		u := url.URL{Scheme: "http", Host: net.JoinHostPort(host, port), Path: "/setup", RawQuery: query.Encode()}
 		urls = append(urls, u.String())
 	}
