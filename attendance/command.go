@@ -126,6 +126,11 @@ type Command struct {
 	Body      Body
 }
 
+// SystemCommand returns a command that a node sends on its own behalf, for no user or device.
+func SystemCommand(node, key string, body Body) Command {
+	return Command{Principal: Principal{Kind: SystemPrincipal}, Key: key, Node: node, Body: body}
+}
+
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
 	if _, ok := c.Body.(PutShift); ok {

@@ -77,9 +77,7 @@ func markFounding(commands []Dated, level uint32) []Dated {
 	if level >= attendance.RetentionLevel || len(commands) == 0 {
 		return commands
 	}
-	mark := Dated{At: commands[0].At, Command: attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: "genesis-founded",
-		Body: attendance.Audit{Action: attendance.FoundedAction},
-	}}
+	founded := attendance.Audit{Action: attendance.FoundedAction}
+	mark := Dated{At: commands[0].At, Command: attendance.SystemCommand("", "genesis-founded", founded)}
 	return append([]Dated{mark}, commands...)
 }

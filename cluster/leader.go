@@ -142,7 +142,7 @@ func (l *leaderLoop) checkTransfer() {
 
 // system returns a command of the cluster itself.
 func (n *Node) system(body attendance.Body) attendance.Command {
-	return attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: n.cfg.Name, Body: body}
+	return attendance.SystemCommand(n.cfg.Name, "", body)
 }
 
 // proposeInOrder proposes commands that build on each other, as long as the state is of an

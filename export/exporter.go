@@ -183,9 +183,7 @@ func (c *Config) propose(ctx context.Context, key string, body attendance.Body) 
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
 	result, err := c.Cluster.Propose(ctx, cluster.Request{
-		Command: attendance.Command{
-			Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: key, Node: c.Cluster.Name(), Body: body,
-		},
+		Command:    attendance.SystemCommand(c.Cluster.Name(), key, body),
 		ReceivedAt: c.Clock.Now(),
 	})
 	return result.Outcome, err

@@ -156,13 +156,11 @@ func (q *Queue) settle(ctx context.Context, e store.OutboxEntry) bool {
 // fail marks an entry that can never be decided as failed. It first records that in the audit trail, under a key, so
 // that it is there exactly once.
 func (q *Queue) fail(ctx context.Context, e store.OutboxEntry, reason string) bool {
-	note := attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: q.cfg.Node.Name(),
-		Key: fmt.Sprintf("poison-%s-%d", q.cfg.Origin, e.N),
-		Body: attendance.Audit{
-			Action: "queue.poison", Subject: fmt.Sprintf("%s outbox %d", q.cfg.Node.Name(), e.N), Note: plain(reason, attendance.MaxNote),
-		},
-	}
+	note := attendance.SystemCommand(q.cfg.Node.Name(), fmt.Sprintf("poison-%s-%d", q.cfg.Origin, e.N), attendance.Audit{
+		Action:  "queue.poison",
+		Subject: fmt.Sprintf("%s outbox %d", q.cfg.Node.Name(), e.N),
+		Note:    plain(reason, attendance.MaxNote),
+	})
 	if _, err := q.cfg.Node.Propose(ctx, cluster.Request{Command: note, ReceivedAt: q.cfg.Clock.Now()}); err != nil {
 		q.cfg.Log.Warn("queued check-in cannot be decided, and the audit trail cannot be written yet",
 			"entry", e.N, "reason", reason, "error", err)

@@ -124,7 +124,11 @@ func (r *runner) begin(ctx context.Context, term uint64) error {
 	if err != nil {
 		return err
 	}
-	r.leads, r.term, r.pos, r.marked, r.refused, r.pause, r.markedAt = true, term, at, at, 0, 0, r.cfg.Clock.Now()
+
+	r.leads, r.term = true, term
+	r.pos = at
+	r.marked, r.markedAt = at, r.cfg.Clock.Now()
+	r.refused, r.pause = 0, 0
 	r.show(func(s *Status) { *s = Status{State: Delivering, Seq: at} })
 	return nil
 }
@@ -255,9 +259,7 @@ func (r *runner) propose(ctx context.Context, key string, body attendance.Body) 
 	ctx, cancel := context.WithTimeout(ctx, budget)
 	defer cancel()
 	result, err := r.cfg.Cluster.Propose(ctx, cluster.Request{
-		Command: attendance.Command{
-			Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: key, Node: r.cfg.Cluster.Name(), Body: body,
-		},
+		Command:    attendance.SystemCommand(r.cfg.Cluster.Name(), key, body),
 		ReceivedAt: r.cfg.Clock.Now(),
 	})
 	switch out := result.Outcome; {

@@ -117,10 +117,8 @@ func (h handler) setHash(ctx context.Context, login, hash string) error {
 	if !user.Active {
 		return fmt.Errorf("no active user signs in as %s: leave the login out to list the administrators", login)
 	}
-	result, err := h.node.Propose(ctx, cluster.Request{ReceivedAt: time.Now(), Command: attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: h.node.Name(),
-		Body: attendance.SetPassword{UserID: user.ID, PasswordHash: hash},
-	}})
+	command := attendance.SystemCommand(h.node.Name(), "", attendance.SetPassword{UserID: user.ID, PasswordHash: hash})
+	result, err := h.node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: time.Now()})
 	if err != nil {
 		return err
 	}

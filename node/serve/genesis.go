@@ -100,7 +100,7 @@ func (g *genesis) renew() ([]attendance.Command, error) {
 	}
 	var out []attendance.Command
 	for _, body := range []attendance.Body{secret, attendance.BumpSessionEpoch{}} {
-		out = append(out, attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: g.node, Body: body})
+		out = append(out, attendance.SystemCommand(g.node, "", body))
 	}
 	return out, nil
 }
@@ -114,10 +114,7 @@ func (g *genesis) mark(tx *store.Tx) error {
 }
 
 func (g *genesis) add(to []cluster.Dated, key string, body attendance.Body) []cluster.Dated {
-	return append(to, cluster.Dated{Command: attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal},
-		Key:       "genesis-" + key, Node: g.node, Body: body,
-	}})
+	return append(to, cluster.Dated{Command: attendance.SystemCommand(g.node, "genesis-"+key, body)})
 }
 
 // check reports invalid options at the start. Otherwise only the first leader would.

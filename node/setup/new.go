@@ -73,13 +73,8 @@ func isZone(name string) bool {
 
 // isAdmin reports whether a new cluster would accept an administrator.
 func isAdmin(name, email string) bool {
-	command := attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal},
-		Key:       "setup",
-		Node:      "setup",
-		Body:      attendance.PutUser{Name: name, Email: email, Role: attendance.Admin, Active: new(true)},
-	}
-	return command.Check() == nil
+	user := attendance.PutUser{Name: name, Email: email, Role: attendance.Admin, Active: new(true)}
+	return attendance.SystemCommand("setup", "setup", user).Check() == nil
 }
 
 // found ends the setup with the request to found a school.

@@ -126,13 +126,11 @@ func (w *worker) nameOf(incarnation string) string {
 // archive archives a copy that cannot be used, after recording it in the audit trail.
 func (w *worker) archive(ctx context.Context, reason error) error {
 	name, _ := asynq.GetTaskID(ctx)
-	note := attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: w.cfg.Node.Name(),
-		Key: "poison-" + truncate(name, 40),
-		Body: attendance.Audit{
-			Action: "queue.poison", Subject: "redis task " + truncate(name, 64), Note: truncate(fmt.Sprint(reason), attendance.MaxNote),
-		},
-	}
+	note := attendance.SystemCommand(w.cfg.Node.Name(), "poison-"+truncate(name, 40), attendance.Audit{
+		Action:  "queue.poison",
+		Subject: "redis task " + truncate(name, 64),
+		Note:    truncate(fmt.Sprint(reason), attendance.MaxNote),
+	})
 	if err := note.Check(); err != nil { // the name comes from another program
 		note.Key, note.Body = "poison-unnamed", attendance.Audit{Action: "queue.poison", Subject: "redis task", Note: "its name is not valid"}
 	}

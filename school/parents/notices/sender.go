@@ -195,9 +195,7 @@ func put(ctx context.Context, c *access.Cluster, n store.Notice) (cluster.Result
 	if err != nil {
 		return cluster.Result{}, err
 	}
-	command := attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: key, Node: c.Node.Name(), Body: n.Put(),
-	}
+	command := attendance.SystemCommand(c.Node.Name(), key, n.Put())
 	if err := command.Check(); err != nil {
 		return cluster.Result{}, fmt.Errorf("notice %d about user %d is not valid: %w", n.ID, n.UserID, err)
 	}

@@ -82,9 +82,7 @@ func (s *System) Write(ctx context.Context, put attendance.PutItem) (uint64, err
 	if err != nil {
 		return 0, err
 	}
-	command := attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: key, Node: s.Node.Name(), Body: put,
-	}
+	command := attendance.SystemCommand(s.Node.Name(), key, put)
 
 	ctx, cancel := context.WithTimeout(ctx, budget)
 	defer cancel()
