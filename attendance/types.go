@@ -18,6 +18,9 @@ func (m Millis) Time() time.Time { return time.UnixMilli(int64(m)).UTC() }
 // Duration returns the duration.
 func (m Millis) Duration() time.Duration { return time.Duration(m) * time.Millisecond }
 
+// Abs returns the size of a difference.
+func (m Millis) Abs() Millis { return max(m, -m) }
+
 // MillisOf returns t, rounded down to a millisecond.
 func MillisOf(t time.Time) Millis { return Millis(t.UnixMilli()) }
 

@@ -110,7 +110,7 @@ func (l *leaderLoop) proposeTogether(bodies []attendance.Body) error {
 // An offer that leads to the beginning of the step's stretch is corrected with it. A clock is set from Monday 15:30 to
 // Tuesday 15:30, and then to 06:50: Monday's check-ins are now off by 15:20 instead of a day.
 func appendShifts(bodies []attendance.Body, tx *store.ReadTx, step attendance.Shift) ([]attendance.Body, error) {
-	isSmall := func(d attendance.Millis) bool { return max(d, -d) <= siteclock.Tolerance }
+	isSmall := func(d attendance.Millis) bool { return d.Abs() <= siteclock.Tolerance }
 	all, err := tx.Shifts()
 	if err != nil {
 		return nil, err

@@ -12,7 +12,7 @@ import (
 	"hadir/cluster/transport"
 )
 
-// setHost gives a stopped node another address of the loopback network, with the same ports. It has no seeds there.
+// setHost moves a stopped node to another address of the loopback network, with the same ports. It has no seeds there.
 func (g *group) setHost(i int, host string) {
 	g.t.Helper()
 	c := &g.configs[i]
@@ -133,7 +133,7 @@ func TestFindBelievesOnlyMembers(t *testing.T) {
 		}
 		if s.founders > 1 {
 			if _, err := other.nodes[0].Find(g.ctx(), "127.0.0.1"); !errors.Is(err, ErrNotMember) {
-				t.Errorf("a node that is no member: %v", err)
+				t.Errorf("a node outside the cluster: %v", err)
 			}
 		}
 	}

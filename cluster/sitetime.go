@@ -43,45 +43,71 @@ func (n *Node) Clock() *siteclock.Clock { return n.site }
 func (n *Node) keepTime() {
 	n.adjusting.Lock()
 	defer n.adjusting.Unlock()
+
 	before := n.site.Status()
-	var e siteclock.Evidence
-	err := n.state.View(func(tx *store.ReadTx) error {
-		e.Stored, e.History = tx.Meta().Clock, tx.Meta().Epoch
-		if e.Stored == beforeGenesis || n.cfg.Genesis != nil && !n.cfg.Founded(tx) {
-			e.Stored = 0 // No clock has given the times of an unfinished founding.
-		}
-		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
-		shifts, err := tx.Shifts()
-		n.shifting.Store(len(shifts) > 0)
-		if err == nil && !before.Agreed {
-			e.Gap, err = tx.GapAt(e.Stored - siteclock.SettleFor)
-		}
-		return err
-	})
+	e, err := n.storedEvidence(before.Agreed)
 	if err != nil && e.History == 0 {
 		return // The state is being replaced, and the time runs on. The scrub reports a damaged shift.
 	}
 
-	defer func() { n.logTime(before, n.site.Status(), e.Stored) }()
 	now, servers := n.clock.Now(), n.servers()
 	n.noteSleep(now)
-	isRecent := func(p peerProbe) bool { return p.reachable(now) && !p.asked.Before(n.woke) }
+	if view, ok := n.leadersTime(servers, now); ok {
+		n.site.Follow(view, e)
+	} else {
+		n.addVoters(&e, servers, now)
+		n.site.Judge(e)
+	}
+	n.logTime(before, n.site.Status(), e.Stored)
+}
 
-	// A voter judges the same clocks as a leader in doubt, and may still know the time.
-	votes := slices.ContainsFunc(servers, func(s server) bool { return s.self && s.voter })
+// storedEvidence reads what the state knows about the time. It omits the last gap if the voters have agreed.
+func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
+	err = n.state.View(func(tx *store.ReadTx) error {
+		e.Stored, e.History = tx.Meta().Clock, tx.Meta().Epoch
+		if e.Stored == beforeGenesis || n.cfg.Genesis != nil && !n.cfg.Founded(tx) {
+			e.Stored = 0 // The times of an unfinished founding come from no clock.
+		}
+		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
+
+		shifts, err := tx.Shifts()
+		n.shifting.Store(len(shifts) > 0)
+		if err == nil && !agreed {
+			e.Gap, err = tx.GapAt(e.Stored - siteclock.SettleFor)
+		}
+		return err
+	})
+	return e, err
+}
+
+// isRecent reports whether a peer has answered lately, and since this machine last slept.
+func (n *Node) isRecent(p peerProbe, now time.Time) bool {
+	return p.reachable(now) && !p.asked.Before(n.woke)
+}
+
+// leadersTime returns the time of the leader, and reports whether this node follows it. A voter does not follow a
+// leader in doubt: the voter judges the same clocks, and may still know the time.
+func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, bool) {
 	_, _, leader := n.role()
 	p := n.peers.get(leader)
-	if isRecent(p) && p.site != nil && (p.site.Doubt == "" && p.site.Agreed || p.site.Doubt != "" && !votes) {
-		view := p.site.View
-		view.Time = p.timeAt(view.Time, now)
-		n.site.Follow(view, e)
-		return
+	if !n.isRecent(p, now) || p.site == nil {
+		return siteclock.View{}, false
 	}
 
+	view := p.site.View
+	view.Time = p.timeAt(view.Time, now)
+	if view.Doubt != "" {
+		return view, !slices.ContainsFunc(servers, func(s server) bool { return s.self && s.voter })
+	}
+	return view, view.Agreed
+}
+
+// addVoters adds the clocks of the other voters to the evidence.
+func (n *Node) addVoters(e *siteclock.Evidence, servers []server, now time.Time) {
 	for _, s := range servers {
 		switch p := n.peers.get(s.target.ID); {
 		case !s.voter || s.self:
-		case isRecent(p):
+		case n.isRecent(p, now):
 			e.Others = append(e.Others, p.reading(now))
 		default:
 			e.Missing++
@@ -89,7 +115,6 @@ func (n *Node) keepTime() {
 	}
 	voters, answering := countVoters(servers, func(s server) bool { return n.answers(s.target.ID) })
 	e.Quorum = min(answering, voters-e.Missing) > voters/2
-	n.site.Judge(e)
 }
 
 func (n *Node) logTime(before, after siteclock.Status, stored attendance.Millis) {
@@ -100,7 +125,7 @@ func (n *Node) logTime(before, after siteclock.Status, stored attendance.Millis)
 			"doubt", after.Doubt, "clock", after.Machine.Time(), "last_stored", stored.Time())
 	case after.Doubt == "" && before.Doubt != "":
 		n.log.Info("time is known again", "time", after.Time.Time())
-	case max(by, -by) > siteclock.Tolerance:
+	case by.Abs() > siteclock.Tolerance:
 		n.log.Warn("time has jumped", "time", after.Time.Time(), "by_ms", int64(by))
 	}
 }

@@ -24,7 +24,7 @@ func (s dayShift) move(d attendance.Day) attendance.Day {
 	return d
 }
 
-// shiftInactiveDays gives the right day to a deactivation or an activation that was dated ahead.
+// shiftInactiveDays corrects the day of a deactivation or an activation that was dated ahead.
 func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
 	u, errUser := a.User(user)
 	days, err := a.InactiveDays(u)
@@ -39,7 +39,7 @@ func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
 	return a.PutInactiveDays(user, days)
 }
 
-// shiftMemberships gives the right day to the changes that an event has made as of its own day.
+// shiftMemberships corrects the day of the changes that an event has made as of its own day.
 func (a *applier) shiftMemberships(e attendance.Event, s dayShift) error {
 	if s.wrong == s.right {
 		return nil

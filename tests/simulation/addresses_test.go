@@ -39,7 +39,7 @@ func (m *machine) address() address {
 	return address(n.leases.of(m.name))
 }
 
-// lease gives the machine an address, which ends its connections.
+// lease sets the address of the machine, which ends its connections.
 func (m *machine) lease(addr string) {
 	n := m.world.network
 	n.mu.Lock()

@@ -55,7 +55,7 @@ func (w *world) idle(d time.Duration) {
 }
 
 // startInAnotherYear demands that one right clock is enough, and that without one nothing is decided before a person
-// or a correction gives the time.
+// or a correction sets the time.
 func startInAnotherYear(w *world, machines []*machine, offset time.Duration) error {
 	wrong := machines[:oneOf(w.rand, []int{len(machines)/2 + 1, len(machines)})]
 	restartWith(wrong, offset)
@@ -77,7 +77,7 @@ func startInAnotherYear(w *world, machines []*machine, offset time.Duration) err
 	return w.checkProgress(machines)
 }
 
-// tellTime gives a node the true time, as an administrator's browser does.
+// tellTime sets the true time at a node, as an administrator's browser does.
 func (w *world) tellTime(m *machine) error {
 	return w.awaitEach([]*machine{m}, "a person has set the time", func(p *process) bool {
 		p.node.SetTime(p.life, attendance.MillisOf(w.now()))

@@ -111,24 +111,25 @@ func (s sickDemo) awaitWell() (ids []string) {
 }
 
 // compare sends check-ins to all nodes while a fault takes effect, and reports whether one was refused or queued. A
-// verdict may lag behind by one probe, so only three disagreements in a row count.
+// verdict may lag behind by one probe, so a disagreement counts only if it lasts.
 func (s sickDemo) compare(kind plan.Kind) (undecided bool) {
-	const takesEffect = 3 * time.Second
+	const takesEffect, lag = 3 * time.Second, 2 * time.Second
 	pace := time.NewTicker(300 * time.Millisecond) // below the limit of requests
 	defer pace.Stop()
 	for began, last := time.Now(), false; !last; <-pace.C {
 		last = time.Since(began) > takesEffect
 		for _, n := range s.target.Nodes {
-			for disagreements := 1; s.isUndecided(n); disagreements++ {
+			deadline := time.Now().Add(lag)
+			for late := false; s.isUndecided(n); <-pace.C {
 				undecided = true
 				verdict := s.verdict(n)
 				if !strings.HasPrefix(verdict, "ok\n") {
 					break
 				}
-				if disagreements == 3 {
+				if late {
 					s.t.Fatalf("%s: %s refuses or queues check-ins, and says %q", kind, n.ID, verdict)
 				}
-				time.Sleep(time.Second)
+				late = time.Now().After(deadline)
 			}
 		}
 	}
