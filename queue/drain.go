@@ -156,7 +156,8 @@ func (q *Queue) settle(ctx context.Context, e store.OutboxEntry) bool {
 // fail marks an entry that can never be decided as failed. It first records that in the audit trail, under a key, so
 // that it is there exactly once.
 func (q *Queue) fail(ctx context.Context, e store.OutboxEntry, reason string) bool {
-	note := attendance.SystemCommand(q.cfg.Node.Name(), fmt.Sprintf("poison-%s-%d", q.cfg.Origin, e.N), attendance.Audit{
+	key := fmt.Sprintf("poison-%s-%d", q.cfg.Origin, e.N)
+	note := attendance.SystemCommand(q.cfg.Node.Name(), key, attendance.Audit{
 		Action:  "queue.poison",
 		Subject: fmt.Sprintf("%s outbox %d", q.cfg.Node.Name(), e.N),
 		Note:    plain(reason, attendance.MaxNote),

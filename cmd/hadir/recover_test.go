@@ -22,7 +22,8 @@ func TestRecoverTriesTheAddressesAtWhichServersWereLastSeen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	left, dead, moved := ports.Loopback(first), ports.Loopback(first+1), ports.Loopback(first+2)
+	left, dead := ports.Loopback(first), ports.Loopback(first+1)
+	moved := ports.Loopback(first + 2)
 	l, err := net.Listen("tcp", moved)
 	if err != nil {
 		t.Fatal(err)

@@ -128,7 +128,8 @@ func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
 	d.Standings = standingsOf(child.Totals, limits)
 
 	first := link.FirstDays(today)
-	d.Earliest, d.Latest, d.MaxDays = first.First.String(), first.Last.String(), link.MaxLeaveDays
+	d.Earliest, d.Latest = first.First.String(), first.Last.String()
+	d.MaxDays = link.MaxLeaveDays
 	if d.Values == nil {
 		d.Values = url.Values{"first": {child.Session.Day.String()}}
 	}

@@ -28,7 +28,11 @@ import (
 	"hadir/node/textfile"
 )
 
-const choicesFile, keyFile, passFile = "choices.json", "cluster.key", "setup.json"
+const (
+	choicesFile = "choices.json"
+	keyFile     = "cluster.key"
+	passFile    = "setup.json"
+)
 
 var (
 	// ErrNone means that the data directory has no choices: its node runs by flags, or is not set up yet.

@@ -101,7 +101,8 @@ func (s sickDemo) awaitWell() (ids []string) {
 			if err != nil {
 				return err
 			}
-			if ids = append(ids, n.ID); v.LeaderID == n.ID {
+			ids = append(ids, n.ID)
+			if v.LeaderID == n.ID {
 				slices.Reverse(ids)
 			}
 		}
@@ -119,17 +120,19 @@ func (s sickDemo) compare(kind plan.Kind) (undecided bool) {
 	for began, last := time.Now(), false; !last; <-pace.C {
 		last = time.Since(began) > takesEffect
 		for _, n := range s.target.Nodes {
-			deadline := time.Now().Add(lag)
-			for late := false; s.isUndecided(n); <-pace.C {
+			for first := (time.Time{}); s.isUndecided(n); <-pace.C {
 				undecided = true
+				asked := time.Now()
 				verdict := s.verdict(n)
 				if !strings.HasPrefix(verdict, "ok\n") {
 					break
 				}
-				if late {
+				if first.IsZero() {
+					first = asked
+				}
+				if asked.Sub(first) > lag {
 					s.t.Fatalf("%s: %s refuses or queues check-ins, and says %q", kind, n.ID, verdict)
 				}
-				late = time.Now().After(deadline)
 			}
 		}
 	}
