@@ -22,7 +22,7 @@ RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
 ESLINT      := tests/tools/eslint
 
 # make check-new ignores the lines that this commit has, in whatever file.
-LINT_BASELINE := f35afcc
+LINT_BASELINE := 3217285e
 
 # Exact, whatever the resolver prefers: raft-boltdb v2.3.1 and raft-wal v0.4.2 do not build with
 # raft v1.8.0, and the bbolt that raft-boltdb asks for is too old.
@@ -255,7 +255,7 @@ lint: $(GOLANGCI) ## golangci-lint, go vet in it
 	$(GOLANGCI) run ./...
 
 .PHONY: check-new
-check-new: linters ## new and changed lines: their width, eslint, shellcheck, ruff
+check-new: linters ## new and changed lines: their width and form, eslint, shellcheck, ruff
 	@go run ./tests/tools/lintnew $(LINT_BASELINE)
 
 # Without micromamba, an installed ruff serves. check-new names the linters that are missing.

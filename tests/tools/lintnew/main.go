@@ -1,5 +1,5 @@
-// Command lintnew checks new and changed lines: their width in Go and in templates, and the findings of eslint,
-// shellcheck and ruff.
+// Command lintnew checks new and changed lines: their width in Go and in templates, the form of Go's assignments, and
+// the findings of eslint, shellcheck and ruff.
 //
 //	lintnew COMMIT
 //
@@ -44,6 +44,7 @@ type finding struct {
 
 var checks = []check{
 	{name: "width", reads: hasWidthLimit, run: checkWidth},
+	{name: "form", reads: isGo, run: checkForm},
 	{name: "eslint", program: eslintDir + "/node_modules/.bin/eslint", reads: isTypeScript, run: eslint},
 	{name: "shellcheck", program: "shellcheck", reads: isShell, run: shellcheck},
 	{name: "ruff", program: "ruff", reads: isPython, run: ruff},

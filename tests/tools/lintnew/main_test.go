@@ -125,6 +125,24 @@ func TestFindingsCountOnNewLinesOnly(t *testing.T) {
 	}
 }
 
+func TestPackedStatementsAreRefused(t *testing.T) {
+	const head = "package p\n\nfunc f() {\n"
+	const old = "\tx, y, z = 1, 2, 3\n"
+	enterClone(t, tree{"a.go": head + old + "}\n"})
+	tree{"a.go": head + old + `	a, b, c := 1, 2, 3
+	var d, e, f = 1, 2, 3
+	if j.seq = seq; seq > 0 {}
+	if n++; n > 0 {}
+	if a {} else if v, ok = m[k]; ok {}
+	a, b = b, a
+	a, b, err := g()
+	if v, ok := m[k]; ok {}
+	if d.Rows, err = read(); err != nil {}
+}
+`}.write(t)
+	wantFindings(t, "form", "a.go:5", "a.go:6", "a.go:7", "a.go:8", "a.go:9")
+}
+
 func TestSyntaxErrorCountsOnAnOldLine(t *testing.T) {
 	for check, files := range map[string]tree{
 		"eslint":     {"a.ts": "}"},
