@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Import is the form that imports people from a file.
 type Import struct {
@@ -102,14 +105,5 @@ type ImportColumn struct {
 
 // ImportTemplate returns the name of the empty list of people, and the titles of its columns.
 func ImportTemplate(lang Lang) (name string, titles []string) {
-	if lang == English {
-		return "people.xlsx", []string{
-			"Name", "NIS", "NISN", "Class", "Sex (M/F)", "Role (student/teacher)", "NIP", "Email", "Card number",
-			"Parent's name", "Parent's phone",
-		}
-	}
-	return "siswa-dan-guru.xlsx", []string{
-		"Nama", "NIS", "NISN", "Kelas", "Jenis Kelamin (L/P)", "Peran (siswa/guru)", "NIP", "Email", "Nomor Kartu",
-		"Nama Orang Tua", "No. HP Orang Tua",
-	}
+	return lang.Text("emptylist.file"), strings.Split(lang.Text("emptylist.titles"), "|")
 }

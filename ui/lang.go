@@ -52,21 +52,28 @@ func (l Lang) Text(key string, values ...any) string { return fill(l.catalogue()
 func (Lang) Letter(code string) string { return Code(code).Letter() }
 
 // Month returns a month with its year.
-func (l Lang) Month(t time.Time) string { return monthName(t, l) + " " + strconv.Itoa(t.Year()) }
+func (l Lang) Month(t time.Time) string { return l.monthName(t) + " " + strconv.Itoa(t.Year()) }
 
 // Date returns a date for lists, such as 23 Nov 2026.
 func (l Lang) Date(t time.Time) string {
-	return fmt.Sprintf("%d %s %d", t.Day(), monthName(t, l)[:3], t.Year())
+	return fmt.Sprintf("%d %s %d", t.Day(), l.shortMonth(t), t.Year())
 }
+
+// longDate returns a date with its weekday, such as Monday, 23 November 2026.
+func (l Lang) longDate(t time.Time) string {
+	fromMonday := (int(t.Weekday()) + 6) % 7
+	return fmt.Sprintf("%s, %d %s", l.Text("weekday."+strconv.Itoa(fromMonday)), t.Day(), l.Month(t))
+}
+
+func (l Lang) monthName(t time.Time) string {
+	return l.Text("monthname." + strconv.Itoa(int(t.Month())))
+}
+
+func (l Lang) shortMonth(t time.Time) string { return fmt.Sprintf("%.3s", l.monthName(t)) }
 
 // Decimal returns a number with as many decimals as it needs.
 func (l Lang) Decimal(n float64) string {
 	return strings.Replace(strconv.FormatFloat(n, 'f', -1, 64), ".", l.decimalPoint(), 1)
 }
 
-func (l Lang) decimalPoint() string {
-	if l == English {
-		return "."
-	}
-	return ","
-}
+func (l Lang) decimalPoint() string { return l.Text("separator.decimal") }

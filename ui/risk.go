@@ -108,7 +108,7 @@ type AxisMonth struct {
 }
 
 // Name returns the first letters of the month in a language.
-func (m AxisMonth) Name(lang string) string { return monthName(m.Monday, Lang(lang))[:3] }
+func (m AxisMonth) Name(lang string) string { return Lang(lang).shortMonth(m.Monday) }
 
 // Months returns the labels of the chart. A month with only the first or the last bar has no room for one.
 func (c WeekChart) Months() (all []AxisMonth) {

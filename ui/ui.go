@@ -139,10 +139,7 @@ func plainCSS(sheet string) ([]byte, error) {
 
 // funcs returns the functions of the templates for one language.
 func (p *Pages) funcs(lang Lang) template.FuncMap {
-	clockSeparator, thousandsSeparator := ":", ","
-	if lang == Indonesian {
-		clockSeparator, thousandsSeparator = ".", "."
-	}
+	clockSeparator, thousandsSeparator := lang.Text("separator.clock"), lang.Text("separator.thousands")
 	known := func(key string) bool { _, ok := lang.catalogue()[key]; return ok }
 	text := func(key string, args ...any) (string, error) {
 		if !known(key) {
@@ -211,7 +208,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"json":   toJSON,
 		"clock":  clock,
 		"zone":   zoneName,
-		"date":   func(t time.Time) string { return longDate(t, lang) },
+		"date":   lang.longDate,
 		"day":    lang.Date,
 		"month":  lang.Month,
 		"moment": func(t time.Time) string { return lang.Date(t) + " " + clock(t) },
@@ -298,27 +295,6 @@ func zoneName(t time.Time) string {
 		return name
 	}
 	return fmt.Sprintf("UTC%+03d:%02d", offset/3600, max(offset, -offset)/60%60)
-}
-
-var (
-	daysID   = [...]string{"Minggu", "Senin", "Selasa", "Rabu", "Kamis", "Jumat", "Sabtu"}
-	monthsID = [...]string{
-		"Januari", "Februari", "Maret", "April", "Mei", "Juni", "Juli", "Agustus", "September", "Oktober", "November", "Desember",
-	}
-)
-
-func longDate(t time.Time, lang Lang) string {
-	if lang == Indonesian {
-		return fmt.Sprintf("%s, %d %s %d", daysID[t.Weekday()], t.Day(), monthsID[t.Month()-1], t.Year())
-	}
-	return t.Format("Monday, 2 January 2006")
-}
-
-func monthName(t time.Time, lang Lang) string {
-	if lang == Indonesian {
-		return monthsID[t.Month()-1]
-	}
-	return t.Month().String()
 }
 
 // options are those of a select. The key of a value's text is Texts, a dot and the value.

@@ -4,11 +4,9 @@ import (
 	"bytes"
 	"compress/gzip"
 	"io"
-	"io/fs"
-	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -189,115 +187,23 @@ func TestPagesRenderInBothLanguages(t *testing.T) {
 	}
 }
 
-// TestCatalogueIsCompleteAndUsed checks that templates and scripts use every key of the catalogue, and
-// that templates have no text of their own. A missing key fails when the page is rendered.
-func TestCatalogueIsCompleteAndUsed(t *testing.T) {
-	var templates, catalogue strings.Builder
-	if err := fs.WalkDir(os.DirFS("."), ".", func(path string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		if !d.Type().IsRegular() {
-			if d.IsDir() && path == "node_modules" {
-				return fs.SkipDir
-			}
-			return nil
-		}
-		b, err := fs.ReadFile(os.DirFS("."), path)
-		if strings.HasSuffix(path, ".html") {
-			templates.Write(b)
-		} else if path == "texts/en.txt" {
-			catalogue.Write(b)
-		}
-		return err
-	}); err != nil {
-		t.Fatal(err)
+func TestTemplatesHaveNoTextOfTheirOwn(t *testing.T) {
+	markup := regexp.MustCompile(`\{\{[^}]*\}\}|<[^>]*>`)
+	allowed := regexp.MustCompile(`^([^\pL]*|Bahasa|Indonesia|English)$`)
+	files, err := filepath.Glob("templates/*.html")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("found %d templates: %v", len(files), err)
 	}
-	text, sheets := templates.String(), ""
-	for _, name := range []string{
-		"recap/table.go", "recap/file.go", "timesheet/table.go", "timesheet/file.go", "risk/file.go",
-	} {
-		b, err := os.ReadFile("../school/reports/" + name)
+
+	for _, name := range files {
+		source, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		sheets += string(b)
-	}
-	keys := regexp.MustCompile(`(?m)^([a-z_.0-9]+) = `).FindAllStringSubmatch(catalogue.String(), -1)
-	scripts := make(map[string]bool) // prefixes of the keys that scripts use
-	for _, m := range regexp.MustCompile(`\{\{texts ([^}]*)\}\}`).FindAllStringSubmatch(text, -1) {
-		for _, prefix := range regexp.MustCompile(`"([a-z]+)\."`).FindAllStringSubmatch(m[1], -1) {
-			scripts[prefix[1]] = true
-		}
-	}
-	checkScripts(t, scripts, keys)
-	if len(keys) < 50 {
-		t.Fatalf("only %d keys were found", len(keys))
-	}
-	for _, m := range keys {
-		key := strings.TrimSuffix(m[1], ".one") // used by count
-		if key != m[1] && !strings.Contains(catalogue.String(), "\n"+key+" = ") {
-			t.Errorf("%s has no plural", m[1])
-		}
-		group, _, _ := strings.Cut(key, ".")
-		byPattern := strings.Contains(text, `"`+group+`.%`) || group == "error" || scripts[group]
-		if group == "show" { // the function figure selects them
-			byPattern = strings.Contains(text, "{{figure ")
-		}
-		if group == "warning" { // so does the function warning
-			byPattern = strings.Contains(text, "{{warning ")
-		}
-		if group == "sheet" { // package recap composes some from a prefix
-			prefix := key[:strings.LastIndex(key, ".")+1]
-			byPattern = strings.Contains(sheets, `"`+key+`"`) || strings.Contains(sheets, `"`+prefix+`"`)
-		}
-		if group == "riskfigure" { // the file of package risk has them
-			byPattern = strings.Contains(sheets, `"`+key+`"`)
-		}
-		if !byPattern && !strings.Contains(text, `"`+key+`"`) {
-			t.Errorf("%s is not used", key)
-		}
-	}
-	bare := regexp.MustCompile(`\{\{[^}]*\}\}|<[^>]*>`).ReplaceAllString(text, "")
-	for word := range strings.FieldsSeq(bare) {
-		switch {
-		case regexp.MustCompile(`^[^\pL]*$`).MatchString(word), word == "Bahasa", word == "Indonesia", word == "English":
-		default:
-			t.Errorf("a template has the text %q, which is not in the catalogue", word)
-		}
-	}
-}
-
-// checkScripts checks that the catalogue has the keys that scripts use, and that scripts use every
-// key with one of their prefixes. A script may compose a key from a prefix and a variable.
-func checkScripts(t *testing.T, prefixes map[string]bool, keys [][]string) {
-	t.Helper()
-	var source strings.Builder
-	if err := fs.WalkDir(os.DirFS("."), "src", func(path string, _ fs.DirEntry, err error) error {
-		if err == nil && strings.HasSuffix(path, ".ts") && !strings.HasSuffix(path, ".test.ts") {
-			b, err := fs.ReadFile(os.DirFS("."), path)
-			source.Write(b)
-			return err
-		}
-		return err
-	}); err != nil {
-		t.Fatal(err)
-	}
-	known := make(map[string]bool)
-	for _, m := range keys {
-		known[m[1]] = true
-	}
-	used := make(map[string]bool)
-	for _, m := range regexp.MustCompile("[\"`]((?:"+strings.Join(slices.Sorted(maps.Keys(prefixes)), "|")+")\\.[a-z_.]*)(\\$\\{[a-z.]+\\}[a-z.]*)?[\"`]").FindAllStringSubmatch(source.String(), -1) {
-		used[m[1]] = true
-		if m[2] == "" && !known[m[1]] {
-			t.Errorf("a script uses %s, which is not in the catalogue", m[1])
-		}
-	}
-	for key := range known {
-		prefix, _, _ := strings.Cut(key, ".")
-		if prefixes[prefix] && !used[strings.TrimSuffix(key, ".one")] && !used[prefix+"."] {
-			t.Errorf("no script uses %s", key)
+		for word := range strings.FieldsSeq(markup.ReplaceAllString(string(source), "")) {
+			if !allowed.MatchString(word) {
+				t.Errorf("%s has the text %q, which belongs in ui/texts", name, word)
+			}
 		}
 	}
 }

@@ -1,0 +1,263 @@
+package texts
+
+import (
+	"maps"
+	"strings"
+
+	"hadir/school/imports/roster"
+)
+
+const (
+	rules     = "attendance"
+	pages     = "httpapi/pages"
+	templates = "ui/templates"
+)
+
+// composed returns the values of each pattern from which the program composes keys. Each required value needs a text.
+// An optional one may have one: the template asks with known, and otherwise shows the value or a general text.
+func composed(s *source) (required, optional map[string]values) {
+	required = make(map[string]values)
+	for _, part := range []map[string]values{
+		ofForms(s), ofTheDay(s), ofDevices(s), ofReports(s), ofAdmins(s), ofServers(s),
+	} {
+		maps.Copy(required, part)
+	}
+
+	problems := s.from("school/problem", "Code").and(s.from(rules, "reasonNames"))
+	events := s.from(rules, "eventNames")
+	deciders := s.from("school/facts", "Decider")
+	return required, map[string]values{
+		"did.*":       s.from(pages, "").and(events, deciders.after("requested_")),
+		"errorpage.*": numbers(400, 599),
+		"mistake.*":   s.from("attendance/invalid", "Code"),
+		"problem.*":   problems,
+		"reason.*":    s.from(rules, "reasonNames"),
+		"why.*":       problems.and(s.among("httpapi", "sign_in_failed replayed")),
+	}
+}
+
+func ofForms(s *source) map[string]values {
+	limits := s.among("school/reports/risk", "absent_days missed_percent streak_days late_days trend_points")
+	sizes := s.from(rules, "Validate")
+	hours := s.among(templates, "start end tolerance absent_from")
+	corrected := s.among(templates, "in out reason")
+	identifiers := s.among("ui", "nis nisn nip email login card machine_pin dapodik")
+	// These fields show their error with a text of their own.
+	const ownError = "calendar group_ids user_ids"
+	wrong := s.from(templates, "IfWrong()", "IfEditWrong()", "Input()").but(ownError)
+	const problems = "changed_meanwhile import_away import_gone nothing_picked unclear who_is_meant"
+	return map[string]values{
+		"problem.*": s.among(pages, problems).and(s.among(rules, "duplicate")),
+
+		"input.*": s.from(templates, "input").and(limits, corrected),
+		"wrong.*": wrong.and(limits, sizes, corrected, identifiers,
+			s.among(templates, "trial"), s.among("ui", "really")),
+
+		"hourerror.*":  hours.and(s.among(templates, "days")),
+		"hourfield.*":  hours,
+		"leavefield.*": s.among(templates, "first last end from until leaves left back text errand"),
+		"leavewrong.*": s.among(templates, "first last from until text"),
+		"letterhead.*": s.among(templates, "above address"),
+		"logo.*":       s.from(pages, "logoErrors"),
+
+		"explain.*": sizes,
+		"param.*":   sizes,
+		"unit.*":    s.from(pages, "units").and(s.among(pages, "yes no unlimited"), s.among(rules, "always undecided")),
+	}
+}
+
+func ofTheDay(s *source) map[string]values {
+	codes, kinds := s.from(rules, "codeNames"), s.from(rules, "kindNames")
+	reasons := s.from(rules, "noteReasonNames")
+	return map[string]values{
+		"monthname.*": numbers(1, 12),
+		"weekday.*":   numbers(0, 6),
+		"every.*":     numbers(0, 7),
+		"session.*":   numbers(0, 2),
+
+		"code.*":       codes,
+		"flag.*":       s.from(rules, "flagNames"),
+		"kind.*":       kinds,
+		"show.*":       s.from(pages, "filters").but(strings.Join(codes, " ")),
+		"tallied.*":    codes.and(s.among("ui", "left visitors requests")),
+		"banner.*":     s.from(pages, "bannerOf").but("off"),
+		"desklist.*":   s.from(pages, "readSections").but("leave"),
+		"incomplete.*": s.from("school/incomplete", "names"),
+
+		"checkin_at.*": kinds,
+		"checkins.*":   kinds,
+		"clears.*":     s.from(rules, "partNames"),
+
+		"batch.*":       s.among(pages, "approve withdraw"),
+		"decider.*":     s.from("school/facts", "Decider"),
+		"leavereason.*": reasons,
+		"note.*":        s.from(pages, "uiNote"),
+		"notestate.*":   s.from(rules, "noteStateNames"),
+		"request.*":     reasons.and(s.among(rules, "sick excused on_duty late")),
+		"staffleave.*":  s.from("school/reports/timesheet", "kindNames").but("present absent"),
+
+		"gatewayfault.*": s.from("export/gateway", "Fault"),
+		"gatewaymode.*":  s.from("demo", "gatewayModes"),
+		"hold.*":         s.from("school/parents/notices", "Reason").but("settling"),
+		"noticestate.*":  s.from(rules, "noticeStateNames"),
+		"noticetype.*":   s.among("school/parents/notices", "absent late retraction"),
+		"preset.*":       s.from("export/gateway", "Preset.0"),
+		"presethow.*":    s.from("export/gateway", "Preset.0").and(s.among(templates, "other")),
+		"relation.*":     s.from(rules, "relationNames"),
+	}
+}
+
+func ofDevices(s *source) map[string]values {
+	kinds, looks := s.from(rules, "kindNames"), s.from("ui", "looks")
+	kioskLooks := s.among(pages, "again stored unknown desk").and(s.among("ui/src", "late unreadable"))
+	evidence := s.from(rules, "placementNames", "phoneNames").but("known unknown")
+	byHand := s.among(rules, "printed_card barcode ambiguous")
+	badges := s.among(rules, "card machine_pin")
+	return map[string]values{
+		"tap.*":              kinds,
+		"checkin.*":          looks.but("accepted").and(s.among("ui/src", "claim_exists claim_expired")),
+		"checkin.*.text":     looks,
+		"checkin.accepted.*": kinds,
+		// The page of the API has the places of parameters in the same group.
+		"place.*": s.from("ui/src/lib", "why").and(values{"path", "query", "header"}),
+
+		"kiosk.*":           kioskLooks.and(kinds),
+		"kiosk.*.text":      kioskLooks,
+		"kiosk.again.*":     kinds,
+		"kiosk.camera.*":    s.among("ui/src/lib", "ask insecure denied failed"),
+		"kiosk.choose.*":    kinds.and(values{"none"}),
+		"kiosk.direction.*": kinds.and(values{"any"}),
+
+		"badge.*":       badges.and(byHand),
+		"badge.*.none":  badges,
+		"badge.*.whose": badges.and(byHand),
+		"badge.*.why":   byHand,
+		"direction.*":   s.from("school/people", "bySchedule", "byButton"),
+		"reader.*":      s.from(rules, "CardFormat"),
+
+		"doubts.*":   s.among(pages, "outside shared new early skipping"),
+		"evidence.*": s.from(pages, "uiEvidence").and(evidence),
+	}
+}
+
+func ofReports(s *source) map[string]values {
+	const recap, timesheet = "school/reports/recap", "school/reports/timesheet"
+	const staffColumns = "date month groups letter in out late early worked worked_off worked_minutes no_check_out " +
+		"work_days remarks"
+	inDays := s.among("school/reports/risk", "absent late streak running")
+	orders := s.from("school/reports/risk", "Order")
+	return map[string]values{
+		"sheet.column.*":       s.among(recap, "sex meaning revision fingerprint"),
+		"sheet.sex.*":          s.from(rules, "sexNames"),
+		"sheet.title.*":        s.from(recap, "View"),
+		"sheet.staff.column.*": s.among(timesheet, staffColumns),
+		"sheet.staff.kind.*":   s.from(timesheet, "kindNames"),
+		"sheet.staff.short.*":  s.from(timesheet, "kindNames"),
+		// The page of the failover has its verdicts in the same group.
+		"view.*": s.from(recap, "View").and(s.from("ui/src/lib", "Verdict")),
+
+		"riskorder.*":    orders,
+		"riskreason.*":   inDays.and(inDays.joined(values{"one"}), orders.but("risk name class")),
+		"signer.*":       s.among(pages, "teacher counsellor principal"),
+		"summonsdates.*": s.among(rules, "absent sick excused late"),
+		"summonsround.*": s.from("ui", "SummonsRounds"),
+	}
+}
+
+func ofAdmins(s *source) map[string]values {
+	const lists = "school/imports/roster"
+	roles, groups := s.from(rules, "roleNames"), s.from(rules, "groupNames")
+	menu := s.from(pages, "adminPage.key", "HubItem.Key")
+	steps := s.from(pages, "step.key").and(s.from("school/site/health", "BackupStep"))
+	// A mistake in one of these refuses the whole file, and the page shows it without the name of its field.
+	const ofRequest = "header columns phone_owner on deactivate_missing"
+	fields := s.from(lists, "New()", "change()", "guardiansField").but(ofRequest)
+	reviews := s.from("school/checkin", "tapReview", "claimReview")
+	return map[string]values{
+		"nav.*":   s.from(pages, "NavItem.Key").but("records reviews online weeks pupils"),
+		"menu.*":  s.from(pages, "adminGroup.key"),
+		"hub.*":   menu.and(s.among(pages, "weeks pupils")),
+		"about.*": menu,
+		"step.*":  steps,
+		"todo.*":  steps,
+		"sofar.*": steps.but("hours address backup sheet"),
+
+		"demo.*":      roles.and(s.from(rules, "dutyNames")),
+		"duty.*":      s.from(rules, "dutyNames"),
+		"role.*":      roles,
+		"scope.*":     s.from(rules, "scopeNames"),
+		"groupkind.*": groups,
+		"owner.*":     groups.and(s.among(rules, "person")),
+		"of.*.*":      groups.joined(s.among(templates, "member teacher members teachers counts add delete")),
+		"of.*.counts": groups,
+
+		"field.*":        fields.and(roster.Fields(), s.among(templates, "row")),
+		"flaw.*":         s.from("school/imports/calendar", "Code").but("table").and(s.among(pages, "known upload")),
+		"import.*":       s.from(lists, "Status").but("unknown"),
+		"import.table.*": roles.but("admin"),
+		"phoneowner.*":   s.from(rules, "relationNames").and(s.among(lists, "pupil")),
+
+		"event.*":          s.from(rules, "eventNames").and(s.among(pages, "notice server_added")),
+		"reviews.*":        reviews,
+		"reviews.*.accept": reviews,
+		"reviews.*.reject": reviews,
+
+		"reach.*":   s.among("school/access", "own group all"),
+		"visitor.*": roles.and(s.among("school/access", "device")),
+	}
+}
+
+func ofServers(s *source) map[string]values {
+	doubts := s.from("cluster/siteclock", "Doubt")
+	findings := s.from("school/site/health", "add()", "about()").and(doubts.after("time_"))
+	systems := s.among(templates, "android iphone windows")
+	jobs := s.from("school/machines", "FileJobKind")
+	for _, folder := range []string{
+		"export/webhook", "school/imports/roster", "school/machines", "school/register", "school/reports/recap",
+	} {
+		jobs = jobs.and(s.from(folder, "JobKind"))
+	}
+	copies := s.from("export/report", "State")
+	return map[string]values{
+		"warning.*": findings,
+		"remedy.*":  findings,
+
+		"act.*":        s.among("ui", "kill freeze thaw start"),
+		"stall.*":      s.from("cluster", "Stall"),
+		"state.*":      s.from("cluster", "Role"),
+		"view.stall.*": s.from("cluster", "Stall"),
+
+		"addserver.*":  s.among(pages, "no_key upgrading"),
+		"clock.*":      doubts,
+		"clockoff.*":   s.from("ui", "ClockOff"),
+		"findmiss.*":   s.from("school/site/servers", "Miss"),
+		"joinstop.*":   s.from("cluster/join", "Error.Code"),
+		"meaning.*":    s.from("school/site/servers", "Outlook"),
+		"outlook.*":    s.from("school/site/servers", "Outlook"),
+		"serverrole.*": s.from("ui", "Role"),
+
+		"copy.*":       copies,
+		"copy.*.text":  copies,
+		"copyreason.*": s.from("export/report", "Reason"),
+		"hook.*":       s.from("export/webhook", "State"),
+		"job.*":        jobs,
+		"jobstate.*":   s.from("jobs", "State").and(s.among("redis", "scheduled")),
+		"lasts.*":      s.from("ui", "spanOf"),
+
+		"domainhow.*":  s.from("school/site/domain", "Method"),
+		"domainway.*":  s.from("school/site/domain", "Method"),
+		"orderfault.*": s.from("school/site/domain", "Fault"),
+		"install.*":    systems,
+		"install.*.1":  systems,
+		"install.*.2":  systems,
+		"install.*.3":  systems,
+
+		"backupfault.*":    s.from("jobs/backup", "Fault").and(s.among(pages, "newest")),
+		"redo.*":           s.from("ui", "RestoredTask.0"),
+		"restorestop.*":    s.from("node/setup", "refusalOf"),
+		"setupstop.*":      s.from("node/setup", "SetupObstacle.Kind"),
+		"setupway.*":       s.from("node/setup", "ways"),
+		"setupway.*.about": s.from("node/setup", "ways"),
+		"setupzone.*":      s.from("ui", "Zones"),
+	}
+}
