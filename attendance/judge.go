@@ -30,8 +30,8 @@ type Sighting struct {
 	Offline bool
 }
 
-// Judge returns the letters of a person on a day; docs/school/letters.md has the rules. All facts count, also those
-// after asOf, which only decides whether a deadline has passed.
+// Judge returns the letters of a person on a day; docs/school/letters.md and docs/integrate/rules.md have the rules.
+// All facts count, also those after asOf, which only decides whether a deadline has passed.
 func Judge(f Facts, day Day, asOf Millis) Verdict {
 	if !f.IsMember(day) {
 		return Verdict{}

@@ -43,7 +43,7 @@ func (f *Facts) beforeLeaving(day Day, sessions []Hours) []Hours {
 }
 
 // Settle returns what counts on the day of some changes, which are ascending by time. f.Groups has the lists after the
-// last one, and the other facts must also cover the earlier groups. docs/school/letters.md has the rules.
+// last one, and the other facts must also cover the earlier groups. docs/integrate/rules.md has the rules.
 //
 // The direction of a card follows from the result, so a change needs a command level; see testdata/settled.golden.
 func (f *Facts) Settle(changes []ListChange) Settled {

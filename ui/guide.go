@@ -21,14 +21,14 @@ var sections = map[string]string{
 
 	"Certificate": "phones#the-first-time",
 
-	"Class":     "desks#my-class",
-	"RollCall":  "desks#the-roll-call",
+	"Class":     "homeroom",
+	"RollCall":  "homeroom#the-roll-call",
 	"PersonDay": "desks#a-pupils-day",
-	"FrontDesk": "desks#the-front-desk",
-	"Inside":    "desks#the-front-desk",
-	"LateSlip":  "desks#the-front-desk",
-	"Dashboard": "desks#the-overview",
-	"Groups":    "desks#the-overview",
+	"FrontDesk": "front-desk",
+	"Inside":    "front-desk#the-evacuation-list",
+	"LateSlip":  "front-desk#at-the-gate",
+	"Dashboard": "principal#the-overview",
+	"Groups":    "principal#the-overview",
 	"Recap":     "recap",
 	"Reviews":   "phones#decide-a-phones-time",
 	"Doubts":    "evidence#doubtful-check-ins",
@@ -44,7 +44,7 @@ var sections = map[string]string{
 
 	"NewBatch":   "desks#one-note-for-many",
 	"Batch":      "desks#one-note-for-many",
-	"PermitSlip": "desks#leaving-during-the-day",
+	"PermitSlip": "front-desk#leaving-during-the-day",
 
 	"People":     "people",
 	"PersonPage": "people#roles-and-numbers",
@@ -75,10 +75,10 @@ var sections = map[string]string{
 	"PrintedCards": "cards#print-cards",
 	"Barcodes":     "cards#cards-with-a-barcode",
 
-	"Gateway":     "parents#the-gateway",
-	"DemoGateway": "parents#the-gateway",
+	"Gateway":     "messages#the-gateway",
+	"DemoGateway": "messages#the-gateway",
 
-	"Notices": "parents#the-hold",
+	"Notices": "messages#the-hold",
 
 	"Setup":         "install#open-the-link",
 	"SetupLocked":   "install#install-the-program",

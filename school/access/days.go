@@ -48,7 +48,7 @@ func (s *Scope) readTerms() ([]term, error) {
 	return s.terms, nil
 }
 
-// DaysOf returns the days of a person that the caller may see; docs/school/desks.md has the rule.
+// DaysOf returns the days of a person that the caller may see; docs/integrate/rights.md has the rule.
 func (s *Scope) DaysOf(user uint64) (attendance.Periods, error) {
 	return s.daysOf(user, attendance.Always())
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Reference model of the rules in docs/school/letters.md.
+"""Reference model of the rules in docs/school/letters.md and docs/integrate/rules.md.
 
 It reads one person's facts from each line of standard input, and writes the marks of the day as one line.
 model_test.go has the formats. Times of sessions are minutes of their day; instants are local minutes since 1970.

@@ -144,3 +144,53 @@ func TestPicturesAreShownAndSmall(t *testing.T) {
 		t.Errorf("the pictures have %d bytes, want at most %d", total, maxPictureBytes)
 	}
 }
+
+// released has the addresses of version 0.3.0: its pages, and the sections to which its screens linked. People have
+// bookmarked them, and during an upgrade a node of that version still links to them.
+const released = `
+	admin#devices admin#for-the-technician admin#logo-and-letterhead admin#settings admin#the-servers
+	admin#what-has-happened cards#cards-with-a-barcode cards#enrol-cards cards#print-cards cards#unknown-cards
+	counsellor#attendance-by-week counsellor#find-a-pupil counsellor#pupils-at-risk counsellor#the-limits
+	counsellor#the-summons desks#a-pupils-day desks#leaving-during-the-day desks#my-class desks#one-note-for-many
+	desks#the-front-desk desks#the-overview desks#the-roll-call evidence#doubtful-check-ins evidence#the-schools-area
+	first-week hours#days-off-and-special-hours hours#duties hours#import-days-off hours#other-schedules
+	hours#school-hours install#a-new-pc-after-a-loss install#a-second-and-a-third-server install#backups
+	install#install-the-program install#open-the-link install#phones-and-https install#the-recovery-sheet
+	install#when-one-of-three-breaks letters machines#old-check-ins machines#without-a-network parents#guardians
+	parents#the-gateway parents#the-guardians-link parents#the-hold people#classes-and-departments people#import
+	people#password-slips people#passwords people#roles-and-numbers phones#decide-a-phones-time phones#the-first-time
+	phones#without-a-signal recap school-year#a-new-school-year staff#the-timesheet`
+
+// moved has the present address of each released section that has left its page.
+var moved = map[string]string{
+	"desks#my-class":               "homeroom",
+	"desks#the-roll-call":          "homeroom#the-roll-call",
+	"desks#the-front-desk":         "front-desk",
+	"desks#leaving-during-the-day": "front-desk#leaving-during-the-day",
+	"desks#the-overview":           "principal#the-overview",
+	"parents#the-hold":             "messages#the-hold",
+	"parents#the-gateway":          "messages#the-gateway",
+}
+
+// A browser shows the top of a page that lacks the anchor, so the opening must link to a section that has moved.
+func TestReleasedAddressesLeadToTheirSection(t *testing.T) {
+	for lang := range folders {
+		for _, old := range strings.Fields(released) {
+			name, anchor, _ := strings.Cut(old, "#")
+			page, err := Open(lang, name)
+			if err != nil {
+				t.Errorf("%s in %s: %v", old, lang, err)
+				continue
+			}
+
+			body := string(page.Body)
+			opening, _, _ := strings.Cut(body, "<h2")
+			switch now, hasMoved := moved[old]; {
+			case hasMoved && !strings.Contains(opening, `href="`+path.Join(Path, now)+`"`):
+				t.Errorf("the opening of %s in %s has no link to %s", name, lang, now)
+			case !hasMoved && anchor != "" && !strings.Contains(body, ` id="`+anchor+`"`):
+				t.Errorf("%s is gone in %s: add it to moved, and link to it", old, lang)
+			}
+		}
+	}
+}
