@@ -30,7 +30,7 @@
 //
 // # Limits
 //
-//   - A crash returns each file to its last commit. Torn sectors are tested in package transport.
+//   - A crash returns each file to its last commit. Torn sectors are tested in package raftlog.
 //   - Bits flip only in snapshots and in the events of state.db. Packages store and cluster test other places.
 //   - The HTTP API and Redis are absent. Votes are written without passing the simulated disk.
 //   - Virtual time stands still while a goroutine waits for a mutex. A lock that is held while its holder waits for the
