@@ -14,18 +14,18 @@ import (
 const (
 	// undoTime is how long a decided request stays listed, so that its decision can be taken back.
 	undoTime attendance.Millis = 10 * 60_000
-	// maxBacklog is the number of new events above which StaffRequests reads all notes instead.
-	maxBacklog = 100_000
+	// maxLag is the number of new events above which StaffRequests reads all notes instead.
+	maxLag = 100_000
 )
 
 // StaffRequests lists the requests of teachers and administrators. It keeps an index of the notes that may be among
 // them, so a list does not read the notes of all years. The zero value is ready for use, and its methods may be called
 // concurrently.
 type StaffRequests struct {
-	mu      sync.Mutex
-	history string
-	seq     uint64            // newest event that was read
-	notes   map[uint64]uint64 // the last change of each note, by id
+	mu       sync.Mutex
+	events   store.EventFollower
+	notes    map[uint64]uint64 // the last change of each note, by id
+	listedAt attendance.Millis // time of the last List
 }
 
 // StaffNote is a note about a teacher or an administrator.
@@ -36,14 +36,15 @@ type StaffNote struct {
 }
 
 // List returns the open and the recently decided requests of the active staff, other than the caller, by id. It returns
-// none unless the caller is the principal or an administrator.
+// none unless the caller is the principal or an administrator. It may omit a request that a newer state than that of s
+// no longer lists.
 func (x *StaffRequests) List(s *access.Scope) (all []StaffNote, err error) {
 	if !s.AsPrincipal().Everyone() {
 		return nil, nil
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if err := x.follow(s.ReadTx); err != nil {
+	if err := x.follow(s); err != nil {
 		return nil, err
 	}
 	kept := make(map[uint64]uint64) // a map does not shrink
@@ -81,23 +82,29 @@ func (x *StaffRequests) CountOpen(s *access.Scope) (n int, err error) {
 	return n, err
 }
 
-// follow adds the notes that have changed. The caller holds x.mu.
-func (x *StaffRequests) follow(tx *store.ReadTx) error {
-	m := tx.Meta()
-	if x.history != m.History() || x.seq+1 < m.FirstSeq || m.Seq > x.seq+maxBacklog {
-		x.history, x.seq, x.notes = m.History(), m.Seq, make(map[uint64]uint64)
-		for row := range tx.FactRows(attendance.NoteFact, 0) {
-			x.notes[row.ID] = m.Seq
-		}
+// follow brings the index up to the state and the time of a scope. The caller holds x.mu.
+func (x *StaffRequests) follow(s *access.Scope) error {
+	now := s.Now()
+	if now < x.listedAt { // The clock was set back, so a decision that List has dropped may be recent again.
+		x.events.Reset()
 	}
-	for ; x.seq < m.Seq; x.seq++ {
-		e, err := tx.Event(x.seq + 1)
-		if err != nil {
-			return err
-		}
-		if f, ok := e.Detail.(attendance.Fact); ok && f.Kind() == attendance.NoteFact {
-			x.notes[f.ID] = e.Seq
-		}
+	x.listedAt = now
+	return x.events.Follow(s.ReadTx, store.Indexer{Rebuild: x.rebuild, Apply: x.apply, MaxLag: maxLag})
+}
+
+// rebuild adds all notes. List then drops those that are no requests.
+func (x *StaffRequests) rebuild(tx *store.ReadTx) (uint64, error) {
+	seq := tx.Meta().Seq
+	x.notes = make(map[uint64]uint64)
+	for row := range tx.FactRows(attendance.NoteFact, 0) {
+		x.notes[row.ID] = seq
+	}
+	return seq, nil
+}
+
+func (x *StaffRequests) apply(_ *store.ReadTx, e attendance.Event) error {
+	if f, ok := e.Detail.(attendance.Fact); ok && f.Kind() == attendance.NoteFact {
+		x.notes[f.ID] = e.Seq
 	}
 	return nil
 }

@@ -5,13 +5,11 @@ import (
 	"hadir/store"
 )
 
-// maxBacklog is the number of new events above which all rolls count as changed, and the events are not read.
-const maxBacklog = 5_000
+// maxLag is the number of new events above which all rolls count as changed, and the events are not read.
+const maxLag = 5_000
 
 // era has the parts of the state that rolls depend on and that change without an event.
 type era struct {
-	cluster  attendance.ClusterID
-	epoch    uint64
 	firstSeq uint64
 	floor    attendance.Millis
 	inEffect attendance.Day // of the lists of groups
@@ -21,42 +19,19 @@ type era struct {
 func eraOf(tx *store.ReadTx, today attendance.Day) era {
 	m := tx.Meta()
 	inEffect, _ := tx.Day()
-	return era{m.Cluster, m.Epoch, m.FirstSeq, m.Floor, inEffect, today}
+	return era{m.FirstSeq, m.Floor, inEffect, today}
 }
 
-// changes has the newest event that may have changed all rolls, and that for each user, up to the event seq.
+// changes has the newest event that may have changed all rolls, and that for each user.
 type changes struct {
-	seq   uint64
 	all   uint64
 	users map[uint64]uint64
-}
-
-// follow reads the events that tx has after c.seq.
-func (c *changes) follow(tx *store.ReadTx) error {
-	newest := tx.Meta().Seq
-	if newest > c.seq+maxBacklog {
-		c.seq, c.all = newest, newest
-	}
-	for ; c.seq < newest; c.seq++ {
-		e, err := tx.Event(c.seq + 1)
-		if err == nil {
-			err = c.add(tx, e)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // add records what an event may have changed. An event of a type that is not listed changes everything.
 func (c *changes) add(tx *store.ReadTx, e attendance.Event) error {
 	switch d := e.Detail.(type) {
-	case attendance.AuditNote:
-		if d.Action == attendance.ShiftedAction {
-			c.all = e.Seq
-		}
-	case attendance.Refusal, attendance.SecretChange, attendance.SessionEnd,
+	case attendance.AuditNote, attendance.Refusal, attendance.SecretChange, attendance.SessionEnd,
 		attendance.SessionsChange, attendance.TokenChange:
 	case attendance.Tap:
 		c.users[d.UserID] = e.Seq

@@ -18,6 +18,7 @@ import (
 type Rolls struct {
 	// mu is held while one group is judged. So many callers at once judge it once, and none waits for a whole school.
 	mu      sync.Mutex
+	events  store.EventFollower
 	era     era
 	changes changes
 	kept    map[uint64]judged     // by group
@@ -96,7 +97,9 @@ func (r *Rolls) members(all attendees, era era, group uint64) ([]Member, error) 
 	common := min(old.seq, seq)
 	isOutdated := func(m *Member) bool { return r.changes.users[m.ID] > common || !m.steady.Has(all.at) }
 
-	j, ok, err := old, false, error(nil)
+	var j judged
+	var ok bool
+	var err error
 	if isKept && r.changes.all <= common {
 		j, ok, err = all.update(group, old, isOutdated)
 	}
@@ -106,7 +109,9 @@ func (r *Rolls) members(all attendees, era era, group uint64) ([]Member, error) 
 	if err != nil {
 		return nil, err
 	}
-	if j.seq = seq; seq >= old.seq {
+
+	if seq >= old.seq {
+		j.seq = seq
 		r.kept[group] = j
 	}
 	return slices.Clip(j.members), nil
@@ -114,13 +119,20 @@ func (r *Rolls) members(all attendees, era era, group uint64) ([]Member, error) 
 
 // follow brings the changes up to a transaction. The caller holds r.mu.
 func (r *Rolls) follow(tx *store.ReadTx, era era) error {
-	if r.kept != nil && r.era == era {
-		return r.changes.follow(tx)
+	if r.era != era {
+		r.era = era
+		r.events.Reset()
 	}
-	seq := tx.Meta().Seq
-	r.era, r.kept, r.streaks = era, make(map[uint64]judged), make(map[uint64]keptStreak)
-	r.changes = changes{seq: seq, all: seq, users: make(map[uint64]uint64)}
-	return nil
+	return r.events.Follow(tx, store.Indexer{Rebuild: r.forget, Apply: r.changes.add, MaxLag: maxLag})
+}
+
+// forget discards all results. The readers judge each group again when they need it.
+func (r *Rolls) forget(tx *store.ReadTx) (seq uint64, _ error) {
+	seq = tx.Meta().Seq
+	r.changes = changes{all: seq, users: make(map[uint64]uint64)}
+	r.kept = make(map[uint64]judged)
+	r.streaks = make(map[uint64]keptStreak)
+	return seq, nil
 }
 
 // update returns j with its outdated members judged again. ok is false if the roll may have other people or another

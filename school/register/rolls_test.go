@@ -37,6 +37,7 @@ type school struct {
 	clock   *clocktest.Clock
 	zone    attendance.Zone
 	index   uint64
+	log     []fsm.Entry
 	admin   *access.Caller
 }
 
@@ -59,12 +60,7 @@ func (s *school) must(err error) {
 func newSchool(t *testing.T, seed uint64) *school {
 	s := &school{Rand: mathrand.New(mathrand.NewPCG(seed, 0)), t: t, clock: clocktest.New()}
 	setBack := s.clock.Now().Truncate(time.Hour).Add(time.Duration(40+s.IntN(90)) * time.Hour)
-	var err error
-	path := filepath.Join(t.TempDir(), "state.db")
-	s.state, err = store.OpenState(path, store.Options{NoSync: true, MmapSize: 1 << 26})
-	s.must(err)
-	t.Cleanup(func() { s.must(s.state.Close()) })
-	s.machine = fsm.New(s.state, fsm.Options{Halt: func(error) {}})
+	s.openState()
 
 	params := attendance.DefaultParams()
 	params.Zone = attendance.Zone{Name: "Site", Changes: []attendance.ZoneChange{
@@ -97,11 +93,24 @@ func newSchool(t *testing.T, seed uint64) *school {
 	return s
 }
 
+// openState gives the school an empty state.
+func (s *school) openState() {
+	path := filepath.Join(s.t.TempDir(), "state.db")
+	state, err := store.OpenState(path, store.Options{NoSync: true, MmapSize: 1 << 26})
+	s.must(err)
+	s.t.Cleanup(func() { s.must(state.Close()) })
+	s.state = state
+	s.machine = fsm.New(state, fsm.Options{Halt: func(error) {}})
+}
+
 // do applies a command, and reports whether it has taken effect.
 func (s *school) do(body attendance.Body) bool {
 	command := attendance.Command{
 		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: fmt.Sprint("key-", s.index), Node: "n1",
 		Body: body,
+	}
+	if body.Op().Quiet() {
+		command.Key = ""
 	}
 	if command.Check() != nil {
 		return false
@@ -112,7 +121,9 @@ func (s *school) do(body attendance.Body) bool {
 	})
 	s.must(err)
 	s.index++
-	out, err := s.machine.Apply([]fsm.Entry{{Index: s.index, Term: 1, Data: data}})
+	entry := fsm.Entry{Index: s.index, Term: 1, Data: data}
+	s.log = append(s.log, entry)
+	out, err := s.machine.Apply([]fsm.Entry{entry})
 	s.must(err)
 	return out[0][0].Status != attendance.RejectedStatus
 }

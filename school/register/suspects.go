@@ -13,11 +13,10 @@ import (
 // Suspects is an index of today's check-ins that may be doubtful. With it, a teacher's list reads only the events of
 // that teacher's people. The zero value is ready for use, and its methods may be called concurrently.
 type Suspects struct {
-	mu      sync.Mutex
-	history string
-	start   attendance.Millis // of the present
-	seq     uint64            // newest event that was read
-	byUser  map[uint64][]uint64
+	mu     sync.Mutex
+	events store.EventFollower
+	start  attendance.Millis // of the present
+	byUser map[uint64][]uint64
 }
 
 // visible returns the events in the index whose users the caller may see, the newest first.
@@ -45,27 +44,46 @@ func (x *Suspects) visible(s *access.Scope, start attendance.Millis) ([]uint64, 
 	return all, nil
 }
 
-// follow adds the events of tx that are new. The caller holds x.mu.
+// follow brings the index up to a transaction. The caller holds x.mu.
 func (x *Suspects) follow(tx *store.ReadTx, start attendance.Millis) error {
-	m := tx.Meta()
-	if x.history != m.History() || x.start != start {
-		x.history, x.start, x.seq, x.byUser = m.History(), start, 0, make(map[uint64][]uint64)
+	if x.start != start {
+		x.start = start
+		x.events.Reset()
 	}
-	for seq := m.Seq; seq > x.seq && seq >= m.FirstSeq; seq-- {
+	return x.events.Follow(tx, store.Indexer{Rebuild: x.rebuild, Apply: x.apply})
+}
+
+// rebuild reads the events backwards, up to the first one from before the present.
+func (x *Suspects) rebuild(tx *store.ReadTx) (uint64, error) {
+	m := tx.Meta()
+	x.byUser = make(map[uint64][]uint64)
+	for seq := m.Seq; seq >= m.FirstSeq; seq-- {
 		e, err := tx.Event(seq)
 		if err != nil {
-			x.history = "" // a part of the events is added
-			return err
+			return 0, err
 		}
-		if e.At < start {
+		if e.At < x.start {
 			break
 		}
-		tap, _ := e.Detail.(attendance.Tap)
-		mayCount := tap.UserID != 0 && tap.ReviewOf == 0 && e.Type != attendance.TapRejected
-		if row := RowOf(e); mayCount && tap.At >= start && (row.Evidence.IsDoubtful() || isUnproven(row)) {
-			x.byUser[tap.UserID] = append(x.byUser[tap.UserID], seq)
-		}
+		x.add(e)
 	}
-	x.seq = max(x.seq, m.Seq)
+	return m.Seq, nil
+}
+
+func (x *Suspects) apply(_ *store.ReadTx, e attendance.Event) error {
+	if e.At < x.start { // The clock was set back, so the earlier events only seemed to be of the present.
+		clear(x.byUser)
+		return nil
+	}
+	x.add(e)
 	return nil
+}
+
+// add lists an event if it is a check-in of the present that may be doubtful.
+func (x *Suspects) add(e attendance.Event) {
+	tap, _ := e.Detail.(attendance.Tap)
+	mayCount := tap.UserID != 0 && tap.ReviewOf == 0 && e.Type != attendance.TapRejected
+	if row := RowOf(e); mayCount && tap.At >= x.start && (row.Evidence.IsDoubtful() || isUnproven(row)) {
+		x.byUser[tap.UserID] = append(x.byUser[tap.UserID], e.Seq)
+	}
 }

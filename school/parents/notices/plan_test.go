@@ -295,3 +295,53 @@ func TestTapThatIsUndoneAtOnceCausesNoRetraction(t *testing.T) {
 	s.runFor(20 * time.Second)
 	s.wantTaken("p1 is recorded as sick")
 }
+
+// On Monday at 06:00 the clock shows Tuesday, and pupil 1 is reactivated. The shift moves that to Monday, without an
+// event about the pupil.
+func TestAbsenceThatAShiftUncoversIsReported(t *testing.T) {
+	s := newSchool(t)
+	s.jump("-72:00")
+	s.do(attendance.DeactivateUser{UserID: 1})
+	s.jump("30:00")
+	seq := s.do(attendance.PutUser{UserID: 1, Active: new(true)}).Seq
+	s.jump("06:00")
+	s.do(attendance.SetClock{Clock: s.now()})
+	s.morning(1)
+	s.runUntil("08:10")
+	s.wantStates()
+
+	wrong := attendance.Span{From: s.at("30:00"), Until: s.at("30:01")}
+	shift := attendance.Shift{First: seq, Last: seq, Span: wrong, By: -24 * hour, State: attendance.ShiftRunning}
+	s.do(attendance.PutShift{Shift: shift})
+	s.runUntil("08:11")
+	s.wantTaken("p1 absent")
+}
+
+func TestSenderJudgesEveryPupilAgainAfterARestoreAndAfterPruning(t *testing.T) {
+	for name, change := range map[string]func(*store.Tx) error{
+		"restore": func(tx *store.Tx) error {
+			tx.SetMeta(func(m *store.Meta) { m.Epoch++ })
+			return nil
+		},
+		"pruning": func(tx *store.Tx) error {
+			tx.SetMeta(func(m *store.Meta) { m.FirstSeq = m.Seq + 1 })
+			return nil
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSchool(t)
+			excuse := s.note(1, attendance.Excused, attendance.Approved)
+			s.morning(1)
+			s.runUntil("08:10")
+			w := &s.nodes[0].sender.shift.watcher
+
+			s.remove(attendance.NoteFact, excuse)
+			s.must(s.state.Update(change))
+			s.runFor(tick)
+			if w.surveyed != s.at("08:10") {
+				t.Errorf("the last survey was at %v", w.surveyed.Time())
+			}
+			s.wantStates("1 absent waiting")
+		})
+	}
+}

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -25,8 +24,7 @@ const (
 
 // watcher follows the events, and finds the notices that must change. The zero value starts from the beginning.
 type watcher struct {
-	history string
-	seq     uint64 // newest event that was read
+	events store.EventFollower
 
 	dirty    map[uint64]bool // pupils whose plans may have changed
 	allDirty bool
@@ -37,45 +35,40 @@ type watcher struct {
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
 	drained  attendance.Millis            // no node has a check-in from before it in its queue
-	tallies  map[sitting]tally            // valid as of seq
+	tallies  map[sitting]tally            // valid as of the last event that was read
 
 	open []store.Notice
 }
 
 // follow reads the events up to those of a state.
 func (w *watcher) follow(v *view) error {
-	if m := v.Meta(); w.history != m.History() || w.seq+1 < m.FirstSeq {
-		if err := w.rewind(v); err != nil {
-			return err
-		}
-	}
-	for w.seq < v.Meta().Seq {
-		e, err := v.Event(w.seq + 1)
-		if err != nil {
-			return fmt.Errorf("cannot read event %d: %w", w.seq+1, err)
-		}
-		w.note(e)
-		w.seq++
-	}
-	return nil
+	return w.events.Follow(v.ReadTx, store.Indexer{
+		Rebuild: func(*store.ReadTx) (uint64, error) { return w.rewind(v) },
+		Apply: func(_ *store.ReadTx, e attendance.Event) error {
+			w.note(e)
+			return nil
+		},
+	})
 }
 
-// rewind starts again before the recent events. It includes the first older one: a restore has the time of its backup.
-func (w *watcher) rewind(v *view) error {
+// rewind forgets everything, and returns the seq after which the watcher must read the events again. It includes the
+// newest event from before lookBack, because the event of a restore has the time of its backup.
+func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	m := v.Meta()
-	seq := m.Seq
+	seq = m.Seq
 	for isRecent := true; isRecent && seq >= m.FirstSeq; seq-- {
 		e, err := v.Event(seq)
 		if err != nil {
-			return fmt.Errorf("cannot read event %d: %w", seq, err)
+			return 0, fmt.Errorf("cannot read event %d: %w", seq, err)
 		}
 		isRecent = e.At > v.now-lookBack
 	}
+
 	*w = watcher{
-		history: m.History(), seq: seq, dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
+		dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
 		touched: make(map[uint64]attendance.Millis), joined: make(map[uint64]attendance.Millis),
 	}
-	return nil
+	return seq, nil
 }
 
 func (w *watcher) note(e attendance.Event) {
@@ -173,11 +166,15 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	}
 
 	// The day before the window has the retractions that expire.
-	stored, errStored := v.Notices(window(v.today).Widen(1))
-	days, err := pupilDays(v, w.dirty, stored)
-	if err := errors.Join(errStored, err); err != nil {
+	stored, err := v.Notices(window(v.today).Widen(1))
+	if err != nil {
 		return nil, err
 	}
+	days, err := pupilDays(v, w.dirty, stored)
+	if err != nil {
+		return nil, err
+	}
+
 	for _, d := range days {
 		p, err := v.plan(d.pupil, d.day)
 		if err != nil {

@@ -2,7 +2,6 @@ package today
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -31,25 +30,22 @@ type Totals struct {
 // Counter counts the people of the current day. The zero value is ready for use. Methods may be
 // called concurrently.
 type Counter struct {
-	mu sync.Mutex
+	mu     sync.Mutex
+	events store.EventFollower
 	count
 }
 
 // count is the part of a counter that is reset when it starts again.
 type count struct {
-	started bool
-	epoch   uint64
 	day     attendance.Day
-	seq     uint64       // newest event that is counted
-	loading bool         // not all of the day's records up to seq are read
-	before  store.Cursor // cursor of that, newest first
+	loading bool         // some of the records that the day had at the start are still unread
+	before  store.Cursor // of those records, newest first
 	people  map[uint64]*person
 	all     Count
 	groups  map[uint64]Count
 
-	nights   store.Nights // that are running
-	atNight  bool         // a session is open at midnight, so a record may count for another day than its own
-	outdated bool         // an event has changed whose records count
+	atNight bool            // a session is open at midnight, so a record may count for another day than its own
+	steady  attendance.Span // in which the users of the records that were read keep their running sessions
 }
 
 // hoursFacts are the kinds of fact that the sessions of a person depend on.
@@ -73,49 +69,55 @@ type person struct {
 func (c *Counter) Step(tx *store.ReadTx, now attendance.Millis) (totals Totals, done bool, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	m := tx.Meta()
+
 	day, _ := tx.Params().Zone.Day(now)
-	register, errRegister := tx.Register(day.Only())
-	nights, err := tx.Nights(now)
-	if err := cmp.Or(errRegister, err); err != nil {
+	register, err := tx.Register(day.Only())
+	if err != nil {
 		return Totals{}, false, err
 	}
-	isOver := c.day != day || c.outdated || c.atNight != register.HasNights() || !slices.Equal(c.nights, nights)
-	if !c.started || isOver || c.epoch != m.Epoch || m.FirstSeq > c.seq+1 {
-		c.count = count{
-			started: true, epoch: m.Epoch, day: day, seq: m.Seq, loading: true,
-			nights: nights, atNight: register.HasNights(),
-			people: make(map[uint64]*person), groups: make(map[uint64]Count),
+	if c.day != day || c.atNight != register.HasNights() || !c.steady.Has(now) {
+		c.count = count{day: day, atNight: register.HasNights()}
+		c.events.Reset()
+	}
+
+	in := source{tx, register, now}
+	apply := func(_ *store.ReadTx, e attendance.Event) error { return c.addEvent(in, e) }
+	if err := c.events.Follow(tx, store.Indexer{Rebuild: c.restart, Apply: apply, MaxStep: maxEvents}); err != nil {
+		return Totals{}, false, err
+	}
+
+	seq := c.events.Seq()
+	if c.loading && tx.Meta().Seq >= seq { // An older state may lack records that must be counted.
+		if err := c.readRecords(in, seq); err != nil {
+			c.events.Reset() // The page may be partly counted.
+			return Totals{}, false, err
 		}
 	}
-	in := source{tx, register, now}
-	switch {
-	case c.loading && m.Seq < c.seq:
-		return Totals{}, false, nil // an older snapshot lacks records that must be counted
-	case c.loading:
-		err = c.readRecords(in)
-	case m.Seq > c.seq:
-		err = c.readEvents(in)
-	}
-	if err != nil {
-		c.started = false // the step may be partly counted
-		return Totals{}, false, err
-	}
-	if c.loading || c.outdated || c.seq < m.Seq {
+	if c.loading || seq < tx.Meta().Seq {
 		return Totals{}, false, nil
 	}
-	return Totals{Day: c.day, Seq: c.seq, People: c.all, Groups: maps.Clone(c.groups)}, true, nil
+	return Totals{Day: c.day, Seq: seq, People: c.all, Groups: maps.Clone(c.groups)}, true, nil
 }
 
-// readRecords counts one page of the records that the day had when the counter started.
-func (c *count) readRecords(tx source) error {
+// restart discards the counts. The next steps read the records of the day again.
+func (c *count) restart(tx *store.ReadTx) (uint64, error) {
+	*c = count{
+		day: c.day, atNight: c.atNight, steady: attendance.Span{Until: attendance.MaxMillis}, loading: true,
+		people: make(map[uint64]*person), groups: make(map[uint64]Count),
+	}
+	return tx.Meta().Seq, nil
+}
+
+// readRecords counts the next page of the day's records, up to the event seq. A record that has also come as an event
+// counts once.
+func (c *count) readRecords(tx source, seq uint64) error {
 	q := store.Query{From: c.firstDay(), To: c.day, Before: c.before, Limit: store.MaxPage}
 	page, next, err := tx.Attendances(q)
 	if err != nil {
 		return err
 	}
 	for _, r := range page {
-		if r.ID > c.seq { // newer ones are read as events
+		if r.ID > seq { // newer ones are read as events
 			continue
 		}
 		if err := c.addRecord(tx, r); err != nil {
@@ -126,36 +128,18 @@ func (c *count) readRecords(tx source) error {
 	return nil
 }
 
-// readEvents counts the next events.
-func (c *count) readEvents(tx source) (err error) {
-	tx.Events(c.seq, maxEvents, func(seq uint64, event []byte) bool {
-		if seq != c.seq+1 {
-			err = fmt.Errorf("%w: event %d follows %d", store.ErrCorrupt, seq, c.seq)
-			return false
-		}
-		var e attendance.Event
-		if e, err = attendance.DecodeEvent(event); err != nil {
-			err = fmt.Errorf("%w: event %d: %w", store.ErrCorrupt, seq, err)
-			return false
-		}
-		err = c.addEvent(tx, e)
-		c.seq = seq
-		return err == nil
-	})
-	return err
-}
-
+// addEvent counts an event. It returns store.ErrRebuild for an event that changes which records count.
 func (c *count) addEvent(tx source, e attendance.Event) error {
+	if e.Type == attendance.RecordWithdrawn || c.atNight && mayChangeSessions(e) {
+		return store.ErrRebuild
+	}
+
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
-		c.outdated = c.outdated || e.Type == attendance.RecordWithdrawn
 		if record, ok := e.Record(); ok && c.firstDay() <= d.Day && d.Day <= c.day {
 			return c.addRecord(tx, record)
 		}
-	case attendance.Fact:
-		c.outdated = c.outdated || (c.atNight && slices.Contains(hoursFacts, d.Kind()))
 	case attendance.GroupChange:
-		c.outdated = c.outdated || c.atNight
 		changed := slices.Concat(d.AddedMembers, d.RemovedMembers)
 		if e.Type == attendance.GroupDeleted {
 			// The event does not name the members: check everyone.
@@ -168,6 +152,18 @@ func (c *count) addEvent(tx source, e attendance.Event) error {
 		}
 	}
 	return nil
+}
+
+// mayChangeSessions reports whether an event may give a person other sessions.
+func mayChangeSessions(e attendance.Event) bool {
+	switch d := e.Detail.(type) {
+	case attendance.Fact:
+		return slices.Contains(hoursFacts, d.Kind())
+	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion, attendance.UserChange,
+		attendance.ParamsChange:
+		return true
+	}
+	return false
 }
 
 // firstDay returns the first day whose records may count.
@@ -185,8 +181,15 @@ func (c *count) firstDay() attendance.Day {
 func (c *count) addRecord(tx source, r attendance.Record) error {
 	if c.atNight {
 		f, err := tx.register.Schedule(r.UserID)
-		if err != nil || f.Running(r.At).Day != f.Running(tx.now).Day {
+		if err != nil {
 			return err
+		}
+
+		// Notes and corrections move no session, and would shorten the span to a minute.
+		f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutLetters)
+		c.steady = c.steady.Within(f.Steady(c.day, tx.now))
+		if f.Running(r.At).Day != f.Running(tx.now).Day {
+			return nil
 		}
 	}
 	if c.people[r.UserID] == nil {
@@ -240,7 +243,7 @@ func OfUser(tx *store.ReadTx, day attendance.Day, user uint64, now attendance.Mi
 	if err != nil {
 		return stats, Count{}, err
 	}
-	c := count{people: map[uint64]*person{user: {}}, atNight: register.HasNights()}
+	c := count{day: day, people: map[uint64]*person{user: {}}, atNight: register.HasNights()}
 	q := store.Query{From: day, To: day, UserID: user, Limit: store.MaxPage}
 	if c.atNight {
 		q.From--

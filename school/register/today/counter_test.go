@@ -221,8 +221,8 @@ func TestStepsAreBounded(t *testing.T) {
 		// A check-out that is newer than the records that are being read.
 		s.do(attendance.CheckIn{UserID: uint64(steps) + 1, Kind: attendance.Out})
 	}
-	if steps < 3 || steps > 6 {
-		t.Errorf("%d steps for three pages", steps)
+	if steps+1 != 3 {
+		t.Errorf("%d steps for three pages", steps+1)
 	}
 	s.check("after the first count")
 	s.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})

@@ -7,10 +7,11 @@
 //
 // The counter has no goroutine. Each step uses the caller's transaction, so the totals are of the
 // same moment as what else the caller reads. The counter starts again when the local day changes,
-// when a backup was restored (another epoch), or when events were pruned before it has read them.
+// when a record is withdrawn, and whenever its [store.EventFollower] demands it, as after a restore.
 //
-// A person in a night counts with the records of that night, and not with those of the next. So the counter also
-// starts again when a night opens or closes, and when hours or groups change in a school with nights.
+// A person in a night counts with the records of that night, and not with those of the next. So in a school with
+// nights, the counter also starts again when the running session of a person with a record may change: at each
+// boundary of that person's hours, and after a change of hours, groups, users or parameters.
 //
 // Groups are the present ones: who changes class at noon counts in the new class for the whole day.
 package today
