@@ -96,7 +96,8 @@ func TestLastSurvivorIsRecovered(t *testing.T) {
 	}
 	if err := n.state.View(func(tx *store.ReadTx) error {
 		e, err := tx.Event(done.Seq)
-		if note, ok := e.Detail.(attendance.AuditNote); !ok || note.Action != "cluster.recovered" {
+		note, _ := e.Detail.(attendance.AuditNote)
+		if at, _ := note.RestoredAt(0); note.Action != "cluster.recovered" || at == 0 {
 			t.Errorf("the event of the recovery: %+v, %v", e, err)
 		}
 		return nil

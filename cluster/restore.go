@@ -253,10 +253,11 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 			return err
 		}
 	}
+	details := fmt.Sprintf("from a backup of cluster %s, epoch %d, up to event %d; new epoch %d",
+		p.header.Cluster, p.header.Epoch, p.header.Seq, p.epoch)
 	commands = append(commands, r.system(attendance.Audit{
-		Action: "cluster.restored", Subject: r.clusterID().String(),
-		Note: fmt.Sprintf("from a backup of cluster %s, epoch %d, up to event %d; new epoch %d; at %s by %s", p.header.Cluster,
-			p.header.Epoch, p.header.Seq, p.epoch, r.clock.Now().UTC().Format(time.RFC3339), by),
+		Action: attendance.RestoredAction, Subject: r.clusterID().String(),
+		Note: attendance.RestoreNote(details, r.clock.Now(), by),
 	}))
 	for i := range commands {
 		commands[i].Node = r.cfg.Name

@@ -153,7 +153,8 @@ func TestBackupIsRestoredIntoAnotherCluster(t *testing.T) {
 			t.Errorf("sessions of the backup: %+v, %v", secret, err)
 		}
 		event, err := tx.Event(done.Seq)
-		if note, ok := event.Detail.(attendance.AuditNote); !ok || note.Action != "cluster.restored" {
+		note, _ := event.Detail.(attendance.AuditNote)
+		if at, _ := note.RestoredAt(0); note.Action != "cluster.restored" || at == 0 {
 			t.Errorf("the event of the restore: %+v, %v", event, err)
 		}
 		return nil

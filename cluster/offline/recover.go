@@ -12,7 +12,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -321,12 +320,14 @@ func (s *survivor) report(before store.Meta, index, term uint64) error {
 	if err != nil {
 		return err
 	}
+
+	details := fmt.Sprintf("epoch %d → %d, after event %d; left behind: %s",
+		before.Epoch, s.done.Epoch, before.Seq, strings.Join(s.done.Lost, ", "))
 	entry.Commands = []attendance.Command{{
 		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: transport.NodeName(s.done.Server),
 		Body: attendance.Audit{
-			Action: "cluster.recovered", Subject: transport.NodeName(s.done.Server),
-			Note: truncate(fmt.Sprintf("epoch %d → %d, after event %d; left behind: %s; at %s by %s", before.Epoch, s.done.Epoch, before.Seq,
-				strings.Join(s.done.Lost, ", "), s.cfg.Clock.Now().UTC().Format(time.RFC3339), s.cfg.By), attendance.MaxNote),
+			Action: attendance.RecoveredAction, Subject: transport.NodeName(s.done.Server),
+			Note: attendance.RestoreNote(details, s.cfg.Clock.Now(), s.cfg.By),
 		},
 	}}
 	data, err := attendance.EncodeEntry(entry)
@@ -334,14 +335,6 @@ func (s *survivor) report(before store.Meta, index, term uint64) error {
 		return err
 	}
 	return s.apply(&raft.Log{Index: index, Term: term, Type: raft.LogCommand, Data: data})
-}
-
-// truncate shortens a text to so many bytes.
-func truncate(text string, limit int) string {
-	if len(text) <= limit {
-		return text
-	}
-	return strings.ToValidUTF8(text[:limit], "")
 }
 
 // replaceLog writes the state as a snapshot with the new configuration and empties the log.

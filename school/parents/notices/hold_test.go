@@ -158,12 +158,21 @@ func TestRestoreHoldsTheSessionsThatHadOpened(t *testing.T) {
 	for clock, want := range map[string]string{"03:00": "sent", "06:30": "restored"} {
 		s := newSchool(t)
 		s.clock.Advance(-3 * 24 * time.Hour) // the event has the time of the backup
-		at := s.at(clock).Time().UTC().Format(time.RFC3339)
-		s.do(attendance.Audit{Action: "cluster.restored", Note: "new epoch 2; at " + at + " by root"})
+		note := attendance.RestoreNote("new epoch 2", s.at(clock).Time(), "root")
+		s.do(attendance.Audit{Action: attendance.RestoredAction, Note: note})
 		s.morning(1)
 		s.runUntil("08:01")
 		s.wantStates("1 absent " + want)
 	}
+}
+
+func TestRestoreWithAnUnreadableNoteHoldsTheRunningSession(t *testing.T) {
+	s := newSchool(t)
+	s.clock.Advance(-3 * 24 * time.Hour)
+	s.do(attendance.Audit{Action: attendance.RestoredAction, Note: "in other words"})
+	s.morning(1)
+	s.runUntil("08:01")
+	s.wantStates("1 absent restored")
 }
 
 func (s *school) confirmCopy() {

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
-	"time"
 
 	"hadir/attendance"
 	"hadir/school/site/backups"
@@ -45,7 +43,7 @@ func (w *watcher) follow(v *view) error {
 	return w.events.Follow(v.ReadTx, store.Indexer{
 		Rebuild: func(*store.ReadTx) (uint64, error) { return w.rewind(v) },
 		Apply: func(_ *store.ReadTx, e attendance.Event) error {
-			w.note(e)
+			w.note(e, v.now)
 			return nil
 		},
 	})
@@ -71,7 +69,7 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	return seq, nil
 }
 
-func (w *watcher) note(e attendance.Event) {
+func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		w.dirty[d.UserID] = true
@@ -93,7 +91,9 @@ func (w *watcher) note(e attendance.Event) {
 	case attendance.UserChange:
 		w.dirty[d.User.ID] = true
 	case attendance.AuditNote:
-		w.restored = max(w.restored, restoredAt(d))
+		if at, isRestore := d.RestoredAt(now); isRestore {
+			w.restored = max(w.restored, at)
+		}
 		if d.Action == attendance.ItemSetAction && d.Subject == backups.ConfirmedItem {
 			w.restored = max(w.restored, e.At) // the old server may have run until then
 		}
@@ -129,21 +129,6 @@ func joiners(e attendance.Event) []uint64 {
 // that an earlier proof covers may have been made while a node was away.
 func (w *watcher) provesDrained(n attendance.Notice) bool {
 	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained
-}
-
-var timeInNote = regexp.MustCompile(`; at (\S+) by `)
-
-// restoredAt returns the time of a restore or a recovery, which only the text of its event has; else 0.
-func restoredAt(note attendance.AuditNote) attendance.Millis {
-	found := timeInNote.FindStringSubmatch(note.Note)
-	if found == nil || (note.Action != "cluster.restored" && note.Action != "cluster.recovered") {
-		return 0
-	}
-	at, err := time.Parse(time.RFC3339, found[1])
-	if err != nil {
-		return 0
-	}
-	return attendance.MillisOf(at)
 }
 
 // changes returns the notices that must be created or replaced, and updates the list of the open ones.
