@@ -2,6 +2,9 @@ package attendance
 
 import "strings"
 
+// People type a time as a clock shows it, from 00:00 to 23:59. A Minute counts on through the following night, where
+// 06:00 is 30:00. The functions of this file decide which of the two days a typed time means.
+
 // ParseTypedMinute is ParseMinute for a time that a person has typed. It also accepts 7:30 and 07.30.
 func ParseTypedMinute(s string) (Minute, bool) {
 	s = strings.Replace(strings.TrimSpace(s), ".", ":", 1)
@@ -14,9 +17,12 @@ func ParseTypedMinute(s string) (Minute, bool) {
 // OnClock returns the time that a clock shows, such as 06:00 for 30:00.
 func (m Minute) OnClock() Minute { return m % DayMinutes }
 
-// EndAfter returns the end of a session that was given as on a clock. An end before the start is on the next day if
-// the session then lasts 12 hours at most, or from 15:00 or later until noon at most. Any other end stays as it is, so
-// that Hours.Check refuses 07:00–02:15, which means 14:15.
+// EndAfter returns the end of a session from a typed time. An end before the start moves to the next day in two cases:
+//
+//   - The session then lasts at most 12 hours. 14:00–02:00 ends at 26:00.
+//   - The session starts at 15:00 or later, and ends by noon. 16:00–07:00 ends at 31:00.
+//
+// Any other end stays as typed, so that Hours.Check refuses 07:00–02:15, a slip for 14:15.
 func EndAfter(start, end Minute) Minute {
 	const noon, evening = 12 * 60, 15 * 60
 	next := end + DayMinutes
@@ -26,7 +32,8 @@ func EndAfter(start, end Minute) Minute {
 	return end
 }
 
-// During returns a time that was given as on a clock. It is on the next day if the session has it only then.
+// During returns the minute of the session that a typed time means. A time before the start moves to the next day if it
+// then falls within the session. In a session from 22:00 to 06:00, 00:30 becomes 24:30, and 21:00 stays 21:00.
 func (h Hours) During(m Minute) Minute {
 	if 0 <= m && m < h.Start && m+DayMinutes <= h.End {
 		return m + DayMinutes
@@ -34,8 +41,10 @@ func (h Hours) During(m Minute) Minute {
 	return m
 }
 
-// ArrivalAt returns an arrival that was given as on a clock, on the day on which it is nearest to the session. One from
-// before the midnight that begins the day is that midnight, since a corrected time is never negative.
+// ArrivalAt returns the arrival that a typed time means, on the day that puts the arrival nearest to the session. In a
+// session from 22:00 to 06:00, 00:20 becomes 24:20, and 19:00 stays 19:00.
+//
+// A corrected time is never negative. So in a session from 00:00 to 08:00, 23:55 of the evening before becomes 00:00.
 func (h Hours) ArrivalAt(m Minute) Minute {
 	opens, next := h.Start+h.Opens, m+DayMinutes
 	switch {
@@ -47,13 +56,17 @@ func (h Hours) ArrivalAt(m Minute) Minute {
 	return m
 }
 
-// DepartureAt returns a departure that was given as on a clock. It is on the next day if the session has it only then,
-// or nearer to its end.
+// DepartureAt returns the departure that a typed time means. The time moves to the next day in two cases:
+//
+//   - The time is before the session opens, and on the next day less than 12 hours after the end. In a session from
+//     07:00 to 14:15, 00:30 becomes 24:30.
+//   - On the next day the time is nearer to the end, and the session has not closed. In a session of 24 hours from
+//     07:00, 06:55 becomes 30:55.
 func (h Hours) DepartureAt(m Minute) Minute {
 	next := m + DayMinutes
-	onlyThen := m < h.Start+h.Opens && next < h.End+maxOvertime
+	beforeOpening := m < h.Start+h.Opens && next < h.End+maxOvertime
 	nearer := next <= h.End+h.Closes && next-h.End < h.End-m
-	if m < DayMinutes && (onlyThen || nearer) {
+	if m < DayMinutes && (beforeOpening || nearer) {
 		return next
 	}
 	return m

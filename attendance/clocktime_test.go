@@ -27,3 +27,15 @@ func TestEndBeforeTheStartIsTheNextMorning(t *testing.T) {
 		}
 	}
 }
+
+func TestTimeDuringANightIsOnTheNextDay(t *testing.T) {
+	for typed, want := range map[string]string{
+		"00:30": "24:30", "06:00": "30:00", "06:01": "06:01", "21:00": "21:00", "23:00": "23:00",
+	} {
+		m, _ := ParseMinute(typed)
+		got := nightShift[0].During(m).String()
+		if got != want {
+			t.Errorf("%s is %s, want %s", typed, got, want)
+		}
+	}
+}

@@ -1,18 +1,23 @@
 package attendance
 
-// Presence is where a person is, whatever the letter is.
+// Presence is where a person is. It may differ from the letter: a pupil who is present may have gone home.
 type Presence struct {
 	AtSchool    bool
-	MayHaveLeft bool   // the person came and has not checked out, but has leave or a corrected letter of those away
-	OnLeave     bool   // the person came, and leave for some hours is running
+	MayHaveLeft bool   // the person came and has not checked out, but leave or a corrected letter says "away"
+	OnLeave     bool   // the person came, and is now within the hours of a leave
 	Since       Millis // the last arrival or departure; 0 for none
 	NextChange  Millis // when leave next begins or ends; 0 for never
 }
 
-// Presence returns where the person is now. day is the present one, or that of the running session.
+// Presence returns where the person is now. day is today, or the day of the running session.
 //
-// An evacuation relies on it, so it errs towards the school: an undecided claim counts, and so does an arrival that
-// earns no letter.
+// The last arrival or departure decides, and then corrected letters and leave. An arrival at 06:55 without a departure
+// holds until midnight. An arrival for a night from 22:00 to 06:00 holds until that session closes at 10:00. A
+// corrected time counts once it has come: with a departure that is corrected to 11:00, the person is still at school at
+// 10:59.
+//
+// An evacuation relies on the result, so a doubt means "at school": an undecided claim counts, and so does an arrival
+// at 19:00 that earns no letter.
 func (f *Facts) Presence(day Day, now Millis) Presence {
 	var near [maxNear]session
 	j := newJudge(f, day, now, near[:0])
@@ -20,7 +25,7 @@ func (f *Facts) Presence(day Day, now Millis) Presence {
 	for i := range j.near {
 		s := &j.near[i]
 		for _, t := range []*correctedTime{&s.fix.in, &s.fix.out} {
-			if t.isTime() && now < f.Zone.At(day, s.midnight+t.At) { // announced, and yet to come
+			if t.isTime() && now < f.Zone.At(day, s.midnight+t.At) { // The corrected time is still to come.
 				*t = correctedTime{}
 			}
 		}
@@ -34,11 +39,14 @@ func (f *Facts) Presence(day Day, now Millis) Presence {
 	}
 	today, _ := f.Zone.Day(now)
 	midnight := Minute(today-day) * DayMinutes
+
+	// A session matters now if it belongs to the calendar day, or has not closed yet.
 	lasts := func(i int) bool { return i >= 0 && (j.near[i].midnight == midnight || at <= j.near[i].closes()) }
 	p := Presence{AtSchool: last.Kind == In && (last.minute >= midnight || lasts(last.of.last())), Since: last.At}
 
 	for i := range j.near {
 		s := &j.near[i]
+		// A step outdates a corrected letter if it was recorded later, follows the session, or is for a later session.
 		isNewer := last.At != 0 && (last.Seq > s.fix.codeAfter || last.minute > s.ends() || last.of.last() > i)
 		if s.fix.Code != 0 && !isNewer && lasts(i) && (s.opens() <= at || last.of.has(i)) {
 			p = j.presenceByLetter(p, i, last, j.arrivedFor(steps))
@@ -52,7 +60,14 @@ func (f *Facts) Presence(day Day, now Millis) Presence {
 	return p
 }
 
-// presenceByLetter returns the presence after the correction of a letter, which is newer than the last step.
+// presenceByLetter returns the presence after a corrected letter of session i, which is newer than the last step.
+//
+//   - Present or late: the person is at school, even without a check-in, until a departure such as one at 11:00.
+//   - Absent: the person is away, even after an arrival for that session at 06:50.
+//   - Any other letter: a pupil who came at 06:55 and is then marked sick may have left.
+//
+// An arrival for another session holds until session i starts. A pupil who came at 07:55 and is marked absent for an
+// afternoon from 13:00 is at school at 12:00, and may have left at 13:30.
 func (j *judge) presenceByLetter(p Presence, i int, last step, came sessionSet) Presence {
 	s := &j.near[i]
 	switch code := s.fix.Code; {
@@ -67,8 +82,9 @@ func (j *judge) presenceByLetter(p Presence, i int, last step, came sessionSet) 
 	return p
 }
 
-// CheckIns returns the check-ins and claims that count for a session, in order. Those that a correction discards or
-// replaces are missing.
+// CheckIns returns the check-ins and claims that count for a session, in order. number counts from 1. The result leaves
+// out the check-ins that a correction discards or replaces: of arrivals at 07:50 and 10:00, only 10:00 remains once the
+// arrival is corrected to 08:30.
 func (f *Facts) CheckIns(day Day, number uint8) (all []Sighting) {
 	j := newJudge(f, day, 0, nil)
 	if number == 0 || int(number) > len(j.today) {

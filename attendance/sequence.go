@@ -6,21 +6,28 @@ import (
 	"slices"
 )
 
-// A stay lasts from an arrival to the next departure. This file puts the check-ins of a person in order, and finds the
-// sessions of each stay.
+// This file puts the check-ins of a person in order, and finds the sessions for which each one counts. A stay lasts
+// from an arrival to the next departure.
+//
+// Unless an example names other hours, its day has a morning from 08:00 to 12:00 and an afternoon from 13:00 to 17:00.
+// A session opens 90 minutes before its start, tolerates 10 minutes of lateness, and closes 4 hours after its end.
+// TestStepsCountForTheirSessions runs the examples.
 
-// sessionSet has indexes in judge.near.
+// sessionSet is a set of sessions. Bit i stands for judge.near[i].
 type sessionSet uint8
 
-// only returns the set of one index; the empty one for −1.
+// The build fails here unless a sessionSet holds three days of MaxSessions, and one more bit for the shift in only().
+const _ = sessionSet(1 << maxNear)
+
+// only returns the set with session i alone, or the empty set if i is −1.
 func only(i int) sessionSet { return sessionSet(1 << (i + 1) >> 1) }
 
 func (s sessionSet) has(i int) bool { return s&only(i) != 0 }
 
-// last returns the highest index, or −1.
+// last returns the index of the latest session in the set, or −1 if the set is empty.
 func (s sessionSet) last() int { return bits.Len8(uint8(s)) - 1 }
 
-// step is an arrival or a departure in a sequence.
+// step is an arrival or a departure. Its time comes from a check-in or from a correction.
 type step struct {
 	Sighting
 	minute    Minute     // see judge.minute
@@ -28,7 +35,8 @@ type step struct {
 	corrected sessionSet // the session whose correction names the time; empty for a check-in
 }
 
-// compare orders steps by time, and then a corrected arrival, an arrival and a departure.
+// compare orders steps by time. At the same time, a corrected arrival comes first, then an arrival that was checked in,
+// and then a departure.
 func (x step) compare(y step) int {
 	return cmp.Or(cmp.Compare(x.order(), y.order()), cmp.Compare(x.rank(), y.rank()))
 }
@@ -40,7 +48,8 @@ func (x step) rank() int {
 	return int(x.Kind)
 }
 
-// order returns the time of a step. A corrected departure has no seconds, and follows the check-ins of its minute.
+// order returns the time by which a step is sorted. A corrected departure has no seconds, and counts as the end of its
+// minute: a departure that is corrected to 11:00 follows an arrival at 11:00:30.
 func (x step) order() Millis {
 	if x.Kind == Out && x.corrected != 0 {
 		return x.At + 59_999
@@ -51,8 +60,8 @@ func (x step) order() Millis {
 // usualSteps is the length of a sequence that needs no allocation.
 const usualSteps = 8
 
-// sequence returns the check-ins that count and the corrected times, in order and with their sessions. It uses the
-// memory of steps.
+// sequence returns the steps of a person in order, each with its sessions. The steps are the corrected times, and the
+// check-ins that no correction discards or replaces. The result uses the memory of steps, which must be empty.
 func (j *judge) sequence(seen []Sighting, steps []step) []step {
 	for _, x := range seen {
 		if next := (step{Sighting: x, minute: j.minute(x.At)}); !j.isDiscarded(next) && !j.isReplacedArrival(next) {
@@ -64,18 +73,21 @@ func (j *judge) sequence(seen []Sighting, steps []step) []step {
 			steps = append(steps, j.correctedStep(i, In, in))
 		}
 	}
-	j.attribute(steps)
+	j.assignSessions(steps)
 
 	for i := range j.near {
 		if out := j.near[i].fix.out; out.Set {
 			steps = j.correctDeparture(steps, i, out)
-			j.attribute(steps)
+			j.assignSessions(steps)
 		}
 	}
 	j.discardBorrowed(steps)
 	return steps
 }
 
+// isDiscarded reports whether a correction of the check-in's own session discards the check-in, which then counts for
+// no session. If the morning's correction discards the arrival of a stay from 07:55 to 17:05, the afternoon loses that
+// arrival, too.
 func (j *judge) isDiscarded(x step) bool {
 	for i := range j.near {
 		if slices.Contains(j.near[i].fix.Discards, Discard{x.Kind, x.At}) && !j.isBorrowed(x, i) {
@@ -85,8 +97,9 @@ func (j *judge) isDiscarded(x step) bool {
 	return false
 }
 
-// isBorrowed reports whether a step is the arrival for the session before i, or a departure from the one after it. A
-// stay that spans both lends it to session i.
+// isBorrowed reports whether a step belongs to another session, so that session i can have the step only through a stay
+// that spans both. In a stay from 07:55 to 17:05, the afternoon borrows the arrival from the morning, and the morning
+// borrows the departure from the afternoon.
 func (j *judge) isBorrowed(x step, i int) bool {
 	switch {
 	case x.corrected != 0:
@@ -97,7 +110,8 @@ func (j *judge) isBorrowed(x step, i int) bool {
 	return i+1 < len(j.near) && j.near[i+1].starts()+j.near[i+1].Tolerance < x.minute
 }
 
-// discardBorrowed takes from each session the borrowed steps that it discards. They still count for their own.
+// discardBorrowed takes a borrowed step from the session whose correction discards the step. If the afternoon's
+// correction discards the arrival of a stay from 07:55 to 17:05, that arrival still counts for the morning.
 func (j *judge) discardBorrowed(steps []step) {
 	for i := range j.near {
 		for _, d := range j.near[i].fix.Discards {
@@ -110,7 +124,9 @@ func (j *judge) discardBorrowed(steps []step) {
 	}
 }
 
-// isReplacedArrival reports whether the corrected arrival of a session takes the place of a check-in.
+// isReplacedArrival reports whether the corrected arrival of a session replaces a check-in for that session. An arrival
+// that is corrected to 08:30 replaces a check-in at 07:50, and keeps a check-in at 10:00 as a return. A whole
+// correction to "no arrival" replaces the arrivals that were recorded before the correction.
 func (j *judge) isReplacedArrival(x step) bool {
 	for i := range j.near {
 		if in := j.near[i].fix.in; in.Set && x.Kind == In && j.sessionOfArrival(x.minute) == i {
@@ -120,12 +136,16 @@ func (j *judge) isReplacedArrival(x step) bool {
 	return false
 }
 
+// correctedStep returns the step for a corrected time of session i.
 func (j *judge) correctedStep(i int, kind Kind, t correctedTime) step {
 	at := j.Zone.At(j.day, j.near[i].midnight+t.At)
 	return step{Sighting: Sighting{Seq: t.after, At: at, Kind: kind}, minute: j.minute(at), corrected: only(i)}
 }
 
-// correctDeparture replaces the check-outs of a session that have no arrival between them and the corrected time.
+// correctDeparture puts the corrected departure of session i among the steps. The corrected departure replaces the
+// session's check-outs that no arrival separates from the corrected time. After stays from 07:55 to 09:00 and from
+// 10:00 to 11:30, a correction to 11:00 replaces 11:30 and keeps 09:00. A whole correction to "no departure" removes
+// the session's check-outs that were recorded before the correction.
 func (j *judge) correctDeparture(steps []step, i int, out correctedTime) []step {
 	isCheckOut := func(x step) bool { return x.Kind == Out && x.corrected == 0 && x.of.last() == i }
 	if !out.isTime() {
@@ -144,8 +164,8 @@ func (j *judge) correctDeparture(steps []step, i int, out correctedTime) []step 
 	return append(slices.Delete(steps, first+kept, end), fixed)
 }
 
-// attribute sorts the steps, and sets their sessions.
-func (j *judge) attribute(steps []step) {
+// assignSessions sorts the steps, and sets the sessions for which each step counts.
+func (j *judge) assignSessions(steps []step) {
 	slices.SortStableFunc(steps, step.compare)
 	for k := range steps {
 		x, before := &steps[k], steps[:k]
@@ -172,13 +192,16 @@ func (j *judge) arrivedFor(steps []step) (came sessionSet) {
 	return came
 }
 
-// arrives reports whether a step is an arrival for a session. A check-in after the end is only a return to school.
+// arrives reports whether a step is an arrival for session i. A check-in after the end of the session is only a return
+// to school: a person who first checks in at 17:30 has missed the afternoon. A corrected arrival counts at any time.
 func (j *judge) arrives(x step, i int) bool {
 	return x.Kind == In && x.of.has(i) && (x.minute <= j.near[i].ends() || x.corrected.has(i))
 }
 
-// sessionsOfArrival returns the session of a check-in. A person who returns near the end of one session may also have
-// come for the next.
+// sessionsOfArrival returns the sessions for which an arrival counts: usually just that of sessionOfArrival. A return
+// during one session also counts for that session, even if the next session is open. So an arrival at 11:40 counts for
+// the afternoon, and for both sessions if the person had already come at 07:55. An arrival at 17:30 fits no session,
+// and goes to the session that started last.
 func (j *judge) sessionsOfArrival(at Minute, before []step) sessionSet {
 	i := j.sessionOfArrival(at)
 	switch {
@@ -190,7 +213,10 @@ func (j *judge) sessionsOfArrival(at Minute, before []step) sessionSet {
 	return only(i)
 }
 
-// sessionsOfDeparture returns the sessions of a departure, and settles those of the stay that it ends.
+// sessionsOfDeparture returns the sessions for which a departure counts: those of the stay that the departure ends.
+// After an arrival at 07:55, a departure at 12:05 counts for the morning. A second departure at 17:05 ends no stay, so
+// sessionOfDeparture gives it to the afternoon. A corrected departure always counts for the session that its correction
+// names.
 func (j *judge) sessionsOfDeparture(x step, before []step) sessionSet {
 	of := j.endStay(x, before)
 	switch {
@@ -205,7 +231,9 @@ func (j *judge) sessionsOfDeparture(x step, before []step) sessionSet {
 	return only(j.lastStarted(x.minute))
 }
 
-// endStay returns the sessions of the stay that a departure ends; the empty set if there is no such stay.
+// endStay returns the sessions of the stay that a departure ends, and updates the stay's arrival to match. An arrival
+// at 07:55 counts for the morning, until a departure at 17:05 adds the afternoon. The result is empty if the previous
+// step is no arrival, or if the departure is later than lastDeparture.
 func (j *judge) endStay(out step, before []step) sessionSet {
 	if len(before) == 0 {
 		return 0
@@ -220,20 +248,22 @@ func (j *judge) endStay(out step, before []step) sessionSet {
 	case out.minute > j.lastDeparture(i):
 		return 0
 	case out.minute < j.near[i].starts() && i > 0:
-		j.endBefore(i, out, before)
+		j.moveStayToPrevious(i, out, before)
 	}
 	return in.of
 }
 
-// endBefore gives a stay that ends before session i starts to the session before, if it began during that one. A
-// corrected departure does so only for a person who would otherwise not have come to the session that it names.
-func (j *judge) endBefore(i int, out step, before []step) {
+// moveStayToPrevious gives a stay to session i−1 if the stay began during that session. The caller has checked that the
+// stay ends before session i starts. An arrival at 11:40 counts for the afternoon, until a departure at 12:05 shows
+// that the person came late for the morning. A corrected departure moves the stay only if its correction names the
+// morning, and the morning has no other arrival.
+func (j *judge) moveStayToPrevious(i int, out step, before []step) {
 	first := len(before)
 	for first > 0 && before[first-1].Kind == In && before[first-1].of.has(i) && before[first-1].corrected == 0 {
 		first--
 	}
-	stay, running := before[first:], &j.near[i-1]
-	if len(stay) == 0 || stay[0].minute < running.starts() || stay[0].minute > running.ends() {
+	stay, previous := before[first:], &j.near[i-1]
+	if len(stay) == 0 || stay[0].minute < previous.starts() || stay[0].minute > previous.ends() {
 		return
 	}
 	if out.corrected == 0 || (out.corrected.has(i-1) && !j.arrivedFor(before).has(i-1)) {
@@ -243,8 +273,11 @@ func (j *judge) endBefore(i int, out step, before []step) {
 	}
 }
 
-// lastsIntoNext reports whether a stay for one session spans the next one, too. A departure within the tolerance of the
-// next is only a slow way home. A check-out that was forgotten yesterday proves nothing about today.
+// lastsIntoNext reports whether a stay for session i spans the next session, too. A stay from 07:55 to 13:11 spans the
+// afternoon. A stay until 13:10 ends within the afternoon's tolerance, and is only a slow way home.
+//
+// A session of the next day must start before session i closes. So an arrival on Monday at 13:00 and a departure on
+// Tuesday at 12:00 are a forgotten check-out, and prove nothing about Tuesday.
 func (j *judge) lastsIntoNext(i int, in, out Minute) bool {
 	if i+1 == len(j.near) {
 		return false
@@ -257,11 +290,14 @@ func (j *judge) lastsIntoNext(i int, in, out Minute) bool {
 // maxOvertime is how long after the end of its session a stay may always last.
 const maxOvertime = maxMargin
 
-// LastDeparture returns the last minute in which a stay can end, for a session that ends at a time. The evening lasts
-// until 03:00.
+// LastDeparture returns the last minute in which a stay can end, given the end of its session. That minute is 12 hours
+// after the end, or 02:59 in the following night if that is later. A session that ends at 11:00 takes departures until
+// 02:59, and a session that ends at 17:00 until 05:00.
 func LastDeparture(end Minute) Minute { return max(end+maxOvertime, DayMinutes+3*60-1) }
 
-// lastDeparture returns the last minute in which a stay for a session can end.
+// lastDeparture is LastDeparture for session i, cut short when a session of a later day opens. With school from 07:00
+// to 20:00, departures count until 05:29 instead of 08:00, because the next day opens at 05:30. The result is never
+// before session i closes.
 func (j *judge) lastDeparture(i int) Minute {
 	s := &j.near[i]
 	last := s.midnight + LastDeparture(s.End)
@@ -273,7 +309,8 @@ func (j *judge) lastDeparture(i int) Minute {
 	return max(last, s.closes())
 }
 
-// lastStarted returns the index of the latest session that has started and still takes departures, else −1.
+// lastStarted returns the index of the latest session that has started and whose lastDeparture has not passed, or −1.
+// From 13:00 until 05:00 in the following night, that is the afternoon.
 func (j *judge) lastStarted(at Minute) int {
 	for i := len(j.near) - 1; i >= 0; i-- {
 		if j.near[i].starts() <= at && at <= j.lastDeparture(i) {
@@ -283,8 +320,9 @@ func (j *judge) lastStarted(at Minute) int {
 	return -1
 }
 
-// sessionOfArrival returns the index of the open session that starts nearest, else of the next one on the same day,
-// else −1.
+// sessionOfArrival returns the index of the session that an arrival is for. Among the sessions that have opened and not
+// ended, the one with the nearest start wins: 11:29 is for the morning, and 11:30 for the afternoon, which opens then.
+// An arrival at 05:00 finds no such session, and is for the next session of its day. For 17:30 the result is −1.
 func (j *judge) sessionOfArrival(at Minute) int {
 	distance := func(i int) Minute { return max(at-j.near[i].starts(), j.near[i].starts()-at) }
 	best, next := -1, -1
@@ -302,8 +340,9 @@ func (j *judge) sessionOfArrival(at Minute) int {
 	return next
 }
 
-// sessionOfDeparture returns the index of the latest open session to which the person had come, else of the latest open
-// one, else −1.
+// sessionOfDeparture returns the index of the session for a departure that ends no stay, or −1 if no session is open.
+// It prefers a session to which the person came, and then the later session. At 14:00 both sessions are open: the
+// departure is from the morning if the person came only for the morning, and otherwise from the afternoon.
 func (j *judge) sessionOfDeparture(at Minute, came sessionSet) int {
 	var open sessionSet
 	for i := range j.near {
