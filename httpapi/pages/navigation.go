@@ -26,17 +26,17 @@ var riskItem = ui.NavItem{Key: "risk", Href: atRiskPath}
 
 // desksOf returns the links to the desks that a teacher has at a time, the most specific first.
 func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
-	post, err := access.PostOf(tx, u, now)
-	if post.Has(attendance.FrontDeskDuty) {
+	duties, err := access.DutiesAt(tx, u, now)
+	if duties.Has(attendance.FrontDeskDuty) {
 		desks = append(desks, ui.NavItem{Key: "desk", Href: deskPath})
 	}
-	if post.Has(attendance.CounsellorDuty) && !post.Has(attendance.PrincipalDuty) {
+	if duties.Has(attendance.CounsellorDuty) && !duties.Has(attendance.PrincipalDuty) {
 		desks = append(desks, riskItem)
 	}
-	if post.Has(attendance.PrincipalDuty) || post.Has(attendance.CounsellorDuty) {
+	if duties.Has(attendance.PrincipalDuty) || duties.Has(attendance.CounsellorDuty) {
 		desks = append(desks, ui.NavItem{Key: "dashboard", Href: "/dashboard"})
 	}
-	if post.Has(attendance.PrincipalDuty) {
+	if duties.Has(attendance.PrincipalDuty) {
 		desks = append(desks, riskItem)
 	}
 	if groups := tx.GroupsOf(u.ID, store.Responsible); len(groups) > 0 && u.Role == attendance.Teacher {

@@ -44,7 +44,7 @@ func (s *Site) showTimesheets(r *auth.Request) error {
 		if err := cmp.Or(q.Done(), err); err != nil {
 			return err
 		}
-		if len(departments) > 0 || tx.AsPrincipal().Everyone() {
+		if len(departments) > 0 || tx.ToOverseeStaff().Everyone() {
 			d.Tabs = timesheetTabs(sel, tx.Viewer.ID, departments)
 		} else if sel.GroupID == 0 {
 			sel.UserID, sel.View = cmp.Or(sel.UserID, tx.Viewer.ID), timesheet.DaysView

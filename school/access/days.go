@@ -12,75 +12,93 @@ import (
 
 var errOtherDay = problem.Forbidden("Teachers see and act for the days that a person spent in their own groups only.")
 
-// term is a time in which a teacher was or is in charge of a group.
-type term struct {
+// taughtPeriod is a period in which a teacher was or is in charge of a group.
+type taughtPeriod struct {
 	group uint64
 	attendance.Period
 }
 
-// reach returns the days of a term, and those before it in its school year.
-func (t term) reach() attendance.Period {
+// withEarlierDays returns the period, extended back to the 1 July on which its school year began.
+func (t taughtPeriod) withEarlierDays() attendance.Period {
 	return attendance.Period{Since: t.Since.FirstOfSchoolYear(), Until: t.Until}
 }
 
-// readTerms returns the past and present terms of the viewer. A present one has no end, and a planned one no rights.
-func (s *Scope) readTerms() ([]term, error) {
-	if s.terms != nil || s.reach != Group {
-		return s.terms, nil
+// readTaught returns the past and present periods of a teacher. A present period has no end, even if its end is
+// planned. A period that begins in the future grants nothing yet, and is left out.
+func (s *Scope) readTaught() ([]taughtPeriod, error) {
+	if s.taught != nil || s.reach() != Group {
+		return s.taught, nil
 	}
 	all, err := s.MembershipsOf(s.Viewer.ID)
 	if err != nil {
 		return nil, err
 	}
+
 	today, dated := s.Day()
-	s.terms = []term{}
+	s.taught = []taughtPeriod{}
 	for _, m := range all {
 		for _, p := range m.Periods {
 			switch {
 			case m.Part != store.Responsible:
 			case p.Has(today) || !dated:
-				s.terms = append(s.terms, term{m.Group, p.Since.Onwards()})
+				s.taught = append(s.taught, taughtPeriod{m.Group, p.Since.Onwards()})
 			case p.Since < today:
-				s.terms = append(s.terms, term{m.Group, p})
+				s.taught = append(s.taught, taughtPeriod{m.Group, p})
 			}
 		}
 	}
-	return s.terms, nil
+	return s.taught, nil
 }
 
-// DaysOf returns the days of a person that the caller may see; docs/integrate/rights.md has the rule.
+// DaysOf returns the days of a person that the caller may see. For a teacher, a day belongs to the group in which the
+// person spent that day:
+//
+//   - A pupil moves from 7A to 7B on Wednesday. The teacher of 7A keeps the days up to Tuesday, and the teacher of 7B
+//     gets the days from Wednesday on.
+//   - A teacher takes over 7A on Wednesday. The former teacher keeps the days up to Tuesday. The new teacher gets all
+//     days in 7A since 1 July, but only of the pupils who are still in 7A on Wednesday.
+//   - The days on which a person was in no group belong to the person's present teachers.
 func (s *Scope) DaysOf(user uint64) (attendance.Periods, error) {
 	return s.daysOf(user, attendance.Always())
 }
 
-// daysOf is DaysOf from what happened in a period. Its result is valid only there, and may lack days that the caller
-// sees because of a later term.
+// daysOf is DaysOf that reads only the person's groups during p. The result is valid only within p. It may lack the
+// earlier days that a teacher gets by taking over a class after p.
 func (s *Scope) daysOf(user uint64, p attendance.Period) (days attendance.Periods, err error) {
+	s.MarkChecked()
 	if s, err = s.forPeople(user); err != nil {
 		return nil, err
 	}
-	if s.Sees(user) {
-		days = attendance.Periods{attendance.Always()}
+	if s.sees(s.grant.always, user) {
+		return attendance.Periods{attendance.Always()}, nil
 	}
-	if s.reach != Group || s.caller.Device != nil || user == s.Viewer.ID || s.counsels(user) {
-		return days, nil
+	if s.grant.inGroup == 0 {
+		return nil, nil
 	}
-	terms, errTerms := s.readTerms()
-	stays, err := s.DaysIn(user, p)
-	if err := cmp.Or(errTerms, err); err != nil {
+
+	taught, err := s.readTaught()
+	if err != nil {
+		return nil, err
+	}
+	memberships, err := s.DaysIn(user, p)
+	if err != nil {
 		return nil, err
 	}
 
-	// Days in no group are those of the present teachers.
-	for _, periods := range stays {
-		for _, stay := range periods {
-			days = days.Without(stay)
+	// A present teacher gets the days in no group.
+	if s.sees(s.grant.inGroup, user) {
+		days = attendance.Periods{attendance.Always()}
+	}
+	for _, periods := range memberships {
+		for _, asMember := range periods {
+			days = days.Without(asMember)
 		}
 	}
-	for _, t := range terms {
-		for _, stay := range stays[t.group] {
-			if !stay.Within(t.Period).IsEmpty() {
-				days = days.With(stay.Within(t.reach()))
+
+	for _, t := range taught {
+		for _, asMember := range memberships[t.group] {
+			if !asMember.Within(t.Period).IsEmpty() {
+				days = days.With(asMember.Within(t.withEarlierDays()))
 			}
 		}
 	}
@@ -100,8 +118,8 @@ func (s *Scope) NeedAll(user uint64, p attendance.Period) error {
 	})
 }
 
-// needDays returns a problem unless the caller may see enough days of a period. The period alone usually shows that,
-// without the person's changes of class in all years.
+// needDays returns a problem unless the days that the caller may see are enough. It first reads only the groups during
+// p, which is cheap and usually enough. Before it refuses, it reads the person's groups of all years.
 func (s *Scope) needDays(user uint64, p attendance.Period, enough func(attendance.Periods) bool) error {
 	for _, read := range []attendance.Period{p, attendance.Always()} {
 		if days, err := s.daysOf(user, read); err != nil || enough(days) {
@@ -111,23 +129,40 @@ func (s *Scope) needDays(user uint64, p attendance.Period, enough func(attendanc
 	return cmp.Or(s.Need(user), error(errOtherDay))
 }
 
-// OwnGroupsDuring is OwnGroups with the groups of which the caller was in charge in a period. In the view of the
-// counsellor, it also has the classes of that period.
+// OwnGroupsDuring is OwnGroups with the former groups of which the caller may see days in a period. A scope with all
+// pupils also has all classes of the period.
 func (s *Scope) OwnGroupsDuring(p attendance.Period) ([]uint64, error) {
-	terms, errTerms := s.readTerms()
-	classes, err := s.counselledClasses(p)
-	var past []uint64
-	for _, t := range terms {
-		if !t.reach().Within(p).IsEmpty() {
-			past = append(past, t.group)
+	taught, err := s.readTaught()
+	if err != nil {
+		return nil, err
+	}
+	var ids []uint64
+	for _, t := range taught {
+		if !t.withEarlierDays().Within(p).IsEmpty() {
+			ids = append(ids, t.group)
 		}
 	}
-	return attendance.Union(attendance.Union(s.groups, past), classes), cmp.Or(errTerms, err)
+
+	if s.reaches(pupils) {
+		groups, err := s.GroupsDuring(p)
+		if err != nil {
+			return nil, err
+		}
+		for _, g := range groups {
+			if g.Kind == attendance.Class {
+				ids = append(ids, g.ID)
+			}
+		}
+	}
+	return attendance.Union(s.groups, ids), nil
 }
 
 // NeedGroupDuring is NeedGroup for a period. The days of each member also need DaysOf.
+//
+// One member in a running night opens the group. On Tuesday at 00:30, the front desk gets Monday of a class in which a
+// pupil has school from Monday 22:00 to 06:00, and is refused Monday of the other classes.
 func (s *Scope) NeedGroupDuring(group uint64, p attendance.Period) error {
-	if s.night != 0 {
+	if s.grant.needsNight() {
 		members, err := s.MembersDuring(group, p)
 		if err != nil {
 			return err
@@ -136,6 +171,7 @@ func (s *Scope) NeedGroupDuring(group uint64, p attendance.Period) error {
 			return err
 		}
 	}
+
 	own, err := s.OwnGroupsDuring(p)
 	if s.Everyone() || err != nil || slices.Contains(own, group) {
 		return err
@@ -143,12 +179,32 @@ func (s *Scope) NeedGroupDuring(group uint64, p attendance.Period) error {
 	return errOtherGroup
 }
 
-// DaysDuring returns DaysOf for the members of a teacher's groups in a period. It is nil for other callers.
-func (s *Scope) DaysDuring(p attendance.Period) (map[uint64]attendance.Periods, error) {
-	groups, err := s.OwnGroupsDuring(p)
-	if err != nil || s.reach != Group {
+// forPeople returns the scope for the days of some users. It differs from s only if ToView has granted a night.
+//
+// On Tuesday at 00:30, the front desk's scope for Monday has everyone. It keeps everyone for a pupil who has school
+// from Monday 22:00 to 06:00. For a pupil of a day class, it shrinks to the caller's other rights.
+func (s *Scope) forPeople(users ...uint64) (*Scope, error) {
+	if !s.grant.needsNight() {
+		return s, nil
+	}
+	g, err := s.resolveNight(s.grant, users...)
+	if err != nil {
 		return nil, err
 	}
+
+	resolved := *s
+	resolved.grant = g
+	return &resolved, nil
+}
+
+// DaysDuring returns DaysOf for the people who are in OwnGroupsDuring now or in a period, if the caller may see a day
+// of theirs in the period. It returns nil unless the Reach is Group.
+func (s *Scope) DaysDuring(p attendance.Period) (map[uint64]attendance.Periods, error) {
+	groups, err := s.OwnGroupsDuring(p)
+	if err != nil || s.reach() != Group {
+		return nil, err
+	}
+
 	all := make(map[uint64]attendance.Periods)
 	for _, g := range groups {
 		members, err := s.MembersDuring(g, p)

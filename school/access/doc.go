@@ -3,6 +3,12 @@
 // A [Caller] is the only way from a use case to the cluster. It reads through a [Scope], which has its rights in that
 // state, and it names itself in each command that it proposes.
 //
+// # Rights
+//
+// One table, in rights.go, has the rights of each standing: whom a caller reaches, on which days, and for which action.
+// A use case names its action and its days, as in [Scope.ToView], and gets a scope with the sum of the rights that fit.
+// A new standing needs a constant, a row, and a line in Caller.standings that says to whom it applies.
+//
 // # Invariants
 //
 //   - A handler of a route about people that does not consult its scope can neither send

@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
@@ -16,8 +15,8 @@ var ErrNoDuty = errors.New("teacher has no duty today")
 var errNoDuty = problem.Forbidden("This needs a duty for today. A duty ends with its day or its night.").
 	Because(ErrNoDuty)
 
-// Duties returns the duties of a user on a day. Only those of teachers count.
-func Duties(tx *store.ReadTx, u attendance.User, day attendance.Day) (kinds []attendance.DutyKind, err error) {
+// dutiesOn returns the duties that are entered for a user on a day. Only the duties of teachers count.
+func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) (kinds []attendance.DutyKind, err error) {
 	if u.Role != attendance.Teacher {
 		return nil, nil
 	}
@@ -38,121 +37,93 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 			ids = attendance.Union(ids, []uint64{row.Subject})
 		}
 	}
+
 	for _, id := range ids {
-		u, errUser := tx.User(id)
-		duties, err := Duties(tx, u, day)
-		if err := cmp.Or(errUser, err); err != nil {
+		u, err := tx.User(id)
+		if err != nil {
 			return nil, err
 		}
-		if slices.Contains(duties, kind) {
+		kinds, err := dutiesOn(tx, u, day)
+		if err != nil {
+			return nil, err
+		}
+		if slices.Contains(kinds, kind) {
 			all = append(all, u)
 		}
 	}
 	return all, nil
 }
 
-// Post is what the duties of a user mean at one time. A duty holds on its day, and from the opening to the end of each
-// session of that day.
-type Post struct {
-	Duties []attendance.DutyKind
+// Duties are the duties that a teacher has at one time.
+type Duties struct {
+	kinds    []attendance.DutyKind
+	deskDays []attendance.Day // for which the duties as the front desk are entered
 
-	today    attendance.Day
-	nights   store.Nights     // are read only for a user with a duty
-	deskDays []attendance.Day // of the duties as the front desk
+	today  attendance.Day
+	nights store.Nights // empty unless the teacher has a duty yesterday, today or tomorrow
 }
 
-// PostOf returns the post of a user at a time.
-func PostOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (p Post, err error) {
+// DutiesAt returns the duties of a user at a time. A duty holds on its calendar day. It also holds from the opening to
+// the end of each night of that day: a session that is open across midnight, for anyone at the school.
+//
+// If a class has school from Monday 22:00 to 06:00, Monday's duty ends on Tuesday at 06:00. If a session starts on
+// Tuesday at 00:30 and opens 90 minutes earlier, Tuesday's duty begins on Monday at 23:00.
+func DutiesAt(tx *store.ReadTx, u attendance.User, now attendance.Millis) (Duties, error) {
 	zone := tx.Params().Zone
-	p.today, _ = zone.Day(now)
-	read := false
-	for day := p.today - 1; day <= p.today+1; day++ {
-		duties, err := Duties(tx, u, day)
-		if err == nil && len(duties) > 0 && !read {
-			p.nights, err = tx.Nights(now)
-			read = true
-		}
+	today, _ := zone.Day(now)
+	d := Duties{today: today}
+
+	hasReadNights := false
+	for day := today - 1; day <= today+1; day++ {
+		kinds, err := dutiesOn(tx, u, day)
 		if err != nil {
-			return p, err
+			return d, err
 		}
+		if len(kinds) > 0 && !hasReadNights {
+			if d.nights, err = tx.Nights(now); err != nil {
+				return d, err
+			}
+			hasReadNights = true
+		}
+
 		lasts := func(s attendance.DatedSession) bool { return s.Day == day && now < zone.At(day, s.End) }
-		if day != p.today && !slices.ContainsFunc(p.nights, lasts) {
+		if day != today && !slices.ContainsFunc(d.nights, lasts) {
 			continue
 		}
-		p.Duties = append(p.Duties, duties...)
-		if slices.Contains(duties, attendance.FrontDeskDuty) {
-			p.deskDays = append(p.deskDays, day)
+		d.kinds = append(d.kinds, kinds...)
+		if slices.Contains(kinds, attendance.FrontDeskDuty) {
+			d.deskDays = append(d.deskDays, day)
 		}
 	}
-	return p, nil
+	return d, nil
 }
 
-// Has reports whether the user has a duty of a kind.
-func (p Post) Has(kind attendance.DutyKind) bool { return slices.Contains(p.Duties, kind) }
+// Has reports whether the teacher has a duty of a kind.
+func (d Duties) Has(kind attendance.DutyKind) bool { return slices.Contains(d.kinds, kind) }
 
-// atDesk reports whether the user is the front desk of a day.
-func (p Post) atDesk(day attendance.Day) bool { return slices.Contains(p.deskDays, day) }
+// atDesk reports whether the teacher is the front desk of a day, and that duty holds now.
+func (d Duties) atDesk(day attendance.Day) bool { return slices.Contains(d.deskDays, day) }
 
-// isPresent reports whether the days are today alone, or the day of a running night.
-func (p Post) isPresent(days attendance.Period) bool {
-	return days == days.Since.Only() && (days.Since == p.today || p.nights.Has(days.Since))
+// isPresent reports whether the days are a single day: today, or the day of a running night. A night keeps running
+// while it takes departures. Monday's night from 22:00 to 06:00 makes Monday present until Tuesday 10:00.
+func (d Duties) isPresent(days attendance.Period) bool {
+	return days == days.Since.Only() && (days.Since == d.today || d.nights.Has(days.Since))
 }
 
-// readDuties reads the duties of the viewer, and admits the front desk to its routes.
-func (s *Scope) readDuties() (err error) {
-	if s.post, err = PostOf(s.ReadTx, s.Viewer, s.Now()); err != nil || !s.caller.needsDuty() {
-		return err
-	}
-	if !s.post.Has(attendance.FrontDeskDuty) {
-		return errNoDuty
-	}
-	s.reach = Group
-	s.caller.scoped = true
-	return nil
-}
-
-// needsDuty reports whether only a duty can admit the caller to the route.
+// needsDuty reports whether only the duty as the front desk can admit the caller to the route.
 func (c *Caller) needsDuty() bool { return c.access.FrontDesk && c.Kind() == Teacher }
 
-// NeedDuty returns a problem unless the caller has some duty today.
+// NeedDuty returns a problem unless the caller has some duty now.
 func (s *Scope) NeedDuty() error {
-	if len(s.post.Duties) == 0 {
+	if len(s.duties.kinds) == 0 {
 		return errNoDuty
 	}
 	return nil
 }
 
-// ToChange returns the scope for a change that affects only these days. The front desk reaches everyone today.
-func (s *Scope) ToChange(days attendance.Period) *Scope {
-	return s.widenIf(days == s.post.today.Only() && s.post.atDesk(s.post.today))
-}
-
-// ToChangeFor is ToChange for a change about some users; the user 0 is the site. The front desk also reaches a night
-// that is the running session of one of them.
-func (s *Scope) ToChangeFor(days attendance.Period, users ...uint64) (*Scope, error) {
-	p, day := s.post, days.Since
-	if day == p.today || !p.isPresent(days) || (!p.atDesk(day) && !p.atDesk(p.today)) {
-		return s.ToChange(days), nil
-	}
-	running, err := s.IsRunning(day, users...)
-	return s.ToChange(days).widenIf(running), err
-}
-
-// NeedNow is Need for an action that affects only the running session of a user.
-func (s *Scope) NeedNow(user uint64) error {
-	refused := s.ToChange(s.post.today.Only()).Need(user)
-	for _, day := range s.post.deskDays {
-		if refused == nil {
-			break
-		}
-		if running, err := s.IsRunning(day, user); running || err != nil {
-			return err
-		}
-	}
-	return refused
-}
-
-// IsRunning reports whether the running session of one of some users is of a day. The user 0 is the site.
+// IsRunning reports whether the running session of one of the users belongs to a day. The user 0 is the site.
+//
+// On Tuesday at 00:30, Monday is running for a pupil who has school from 22:00 to 06:00, and Tuesday for a day pupil.
 func (s *Scope) IsRunning(day attendance.Day, users ...uint64) (bool, error) {
 	for _, user := range users {
 		session, err := s.Running(user, s.Now())
@@ -167,60 +138,17 @@ func (s *Scope) IsRunning(day attendance.Day, users ...uint64) (bool, error) {
 	return false, nil
 }
 
-// ToView is ToChange for reading. The principal sees all days. The front desk sees today, and the day of a running
-// night for the people of that night. The counsellor sees all days of pupils.
-func (s *Scope) ToView(days attendance.Period) *Scope {
-	s = s.withPupils()
-	atDesk := s.post.Has(attendance.FrontDeskDuty) && s.post.isPresent(days)
-	isPrincipal := s.post.Has(attendance.PrincipalDuty)
-	wide := s.ToChange(days).widenIf(atDesk || isPrincipal)
-	if wide != s && !isPrincipal && days.Since != s.post.today {
-		wide.night = days.Since
-	}
-	return wide
-}
-
-// AsPrincipal returns the scope with everyone, if the caller is the principal. Unlike ToView, it ignores other duties.
-func (s *Scope) AsPrincipal() *Scope { return s.widenIf(s.post.Has(attendance.PrincipalDuty)) }
-
-// WithoutDesk returns the scope that ToView has widened, without what only the front desk adds to it.
-func (s *Scope) WithoutDesk() *Scope {
-	if !s.post.Has(attendance.FrontDeskDuty) || s.post.Has(attendance.PrincipalDuty) {
-		return s
-	}
-	own := *s
-	own.reach, own.night = Group, 0
-	return &own
-}
-
-// forPeople returns the scope for the days of some users: in that of a night, the caller's own unless one is in it.
-func (s *Scope) forPeople(users ...uint64) (*Scope, error) {
-	if s.night == 0 {
-		return s, nil
-	}
-	if running, err := s.IsRunning(s.night, users...); running || err != nil {
-		return s, err
-	}
-	own := *s
-	own.reach, own.night = Group, 0
-	return &own, nil
-}
-
-// Narrow returns today or the day of a running night, if the days have one. Otherwise it returns the days.
+// Narrow returns the one day of a period on which the front desk can see it: today, or else the day of a running night.
+// A period with neither is returned whole.
+//
+// On Tuesday at 00:30, a note from Monday to Friday narrows to Tuesday. A note from Friday to Monday narrows to Monday,
+// if Monday's night is running.
 func (s *Scope) Narrow(days attendance.Period) attendance.Period {
-	for _, day := range []attendance.Day{s.post.today, s.post.today - 1, s.post.today + 1} {
-		if days.Has(day) && s.post.isPresent(day.Only()) {
+	today := s.duties.today
+	for _, day := range []attendance.Day{today, today - 1, today + 1} {
+		if days.Has(day) && s.duties.isPresent(day.Only()) {
 			return day.Only()
 		}
 	}
 	return days
-}
-
-func (s *Scope) widenIf(onDuty bool) *Scope {
-	if !onDuty || s.reach != Group {
-		return s
-	}
-	wide := *s
-	wide.reach = All
-	return &wide
 }

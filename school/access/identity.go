@@ -138,9 +138,15 @@ func holderOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, 
 // reaches reports whether the caller may act on everyone and a user exists, without reading the state. It is
 // false if a principal has changed since the caller was identified: then only the state has the answer.
 func (c *Caller) reaches(user uint64) bool {
-	if c.access.Reach[c.Kind()] != All || (c.Device != nil && len(c.Device.Groups) > 0) {
+	var groups []uint64
+	if c.Device != nil {
+		groups = c.Device.Groups
+	}
+	var noDuties Duties
+	if !c.standings(groups, noDuties).grant(ordinary, attendance.Always(), noDuties).always.hasAny(everyone) {
 		return false
 	}
+
 	now := c.cluster.Node.Principals()
 	return now != nil && now == c.principals && user < now.NextUser
 }

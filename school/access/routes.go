@@ -68,7 +68,7 @@ func (s Subject) String() string { return subjectNames[s] }
 type Access struct {
 	Reach   [Kinds]Reach
 	Subject Subject
-	// FrontDesk admits teachers with that duty. Their scope checks it.
+	// FrontDesk admits teachers with that duty, with the reach Group. Their scope checks the duty.
 	FrontDesk bool
 }
 

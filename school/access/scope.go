@@ -17,68 +17,85 @@ var (
 	errOtherGroup   = problem.Forbidden("Teachers see their own groups only.")
 )
 
-// Scope is a consistent state with the rights that the caller has in it. It is valid
-// inside the function that receives it.
+// Scope is a consistent state with the rights that the caller has in it. It is valid inside the function that
+// receives it.
+//
+// A new scope has the rights that hold for all that a route offers. [Scope.ToView] and the other methods that are named
+// after an action return a scope that also has the rights for that action.
 type Scope struct {
 	*store.ReadTx
 	Viewer attendance.User // the caller; zero for a device, and the child for a guardian
 
-	caller *Caller
-	reach  Reach
-	groups []uint64 // for which a teacher is responsible, or that a device names
-	terms  []term   // nil until readTerms
+	caller    *Caller
+	standings standings
+	duties    Duties
+	groups    []uint64       // for which a teacher is responsible, or that a device names
+	taught    []taughtPeriod // nil until readTaught
 
-	post  Post
-	night attendance.Day // of the running night for which ToView has widened the reach; 0 for none
-
-	allPupils bool // ToView has added all pupils and classes to the reach
+	grant grant // whom the scope reaches
 }
 
 // scope reads the caller's rights again: the state may be newer than when the request was
 // admitted.
 func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
-	s := &Scope{ReadTx: tx, caller: c, reach: c.access.Reach[c.Kind()]}
-	if c.Device != nil {
-		return s, s.readDevice()
-	}
-	if c.Child != 0 {
-		return s, s.readChild()
-	}
-	if err := c.checkAPIToken(tx); err != nil {
-		return nil, err
-	}
-	u, err := tx.User(c.User.ID)
+	s := &Scope{ReadTx: tx, caller: c}
+	var err error
 	switch {
-	case errors.Is(err, store.ErrNotFound):
-		return nil, ErrNoSession
-	case err != nil:
-		return nil, err
-	case !u.Active:
-		return nil, ErrNoSession
-	case u.Role != c.User.Role:
-		return nil, errRole // it changed during the request
+	case c.Device != nil:
+		err = s.readDevice()
+	case c.Child != 0:
+		err = s.readChild()
+	default:
+		err = s.readUser()
 	}
-	s.Viewer = u
-	if err := s.readDuties(); err != nil {
+	if err != nil {
 		return nil, err
 	}
-	if s.reach == Group {
-		s.groups = tx.GroupsOf(u.ID, store.Responsible)
+
+	s.standings = c.standings(s.groups, s.duties)
+	s.grant = s.granted(ordinary, attendance.Always())
+	if s.standings[homeroomTeacher] {
+		s.groups = tx.GroupsOf(s.Viewer.ID, store.Responsible)
+	}
+
+	if c.needsDuty() {
+		if !s.standings[frontDesk] {
+			return nil, errNoDuty
+		}
+		s.MarkChecked()
 	}
 	return s, nil
 }
 
-// readDevice reads the groups of a device. A device without groups acts for everyone. A
-// deleted group has no members.
+// readUser reads the caller and the caller's duties.
+func (s *Scope) readUser() error {
+	if err := s.caller.checkAPIToken(s.ReadTx); err != nil {
+		return err
+	}
+	u, err := s.User(s.caller.User.ID)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return ErrNoSession
+	case err != nil:
+		return err
+	case !u.Active:
+		return ErrNoSession
+	case u.Role != s.caller.User.Role:
+		return errRole // it changed during the request
+	}
+
+	s.Viewer = u
+	s.duties, err = DutiesAt(s.ReadTx, u, s.Now())
+	return err
+}
+
+// readDevice reads the groups of a device. A deleted group stays among them, and has no members.
 func (s *Scope) readDevice() error {
 	token, err := s.Token(s.caller.Device.ID)
 	if err := checkDevice(token, err); err != nil {
 		return err
 	}
 	s.groups = token.Groups
-	if len(token.Groups) > 0 {
-		s.reach = min(s.reach, Group)
-	}
 	return nil
 }
 
@@ -97,7 +114,31 @@ func (s *Scope) Everyone() bool { return s.Reach() == All }
 // Reach returns whose data the caller may see.
 func (s *Scope) Reach() Reach {
 	s.MarkChecked()
-	return s.reach
+	return s.reach()
+}
+
+// reach is Reach for the scope's own use, which does not count as a check.
+func (s *Scope) reach() Reach {
+	switch {
+	case s.reaches(everyone):
+		return All
+	case s.reaches(ownGroups | deviceGroups):
+		return Group
+	case s.reaches(oneself):
+		return Own
+	}
+	return None
+}
+
+// reaches reports whether the scope has one of some circles.
+func (s *Scope) reaches(circles whom) bool { return s.grant.all().hasAny(circles) }
+
+// AllPupils reports whether the caller sees all pupils and classes, with or without the staff.
+func (s *Scope) AllPupils() bool { return s.Everyone() || s.reaches(pupils) }
+
+// SeesOnlyPupilsOf reports whether the caller sees a group only as one of all classes, and so without its staff.
+func (s *Scope) SeesOnlyPupilsOf(group uint64) bool {
+	return s.reaches(pupils) && !s.Everyone() && !slices.Contains(s.groups, group)
 }
 
 // MarkChecked records that the use case has checked the caller's rights, as [Caller.Cleared] demands. The methods that
@@ -109,7 +150,7 @@ func (s *Scope) OwnGroups() []uint64 { return s.groups }
 
 // OwnPeople returns the caller and the members of their groups, ascending. ok is false if the caller sees others, too.
 func (s *Scope) OwnPeople() (ids []uint64, ok bool) {
-	if s.Everyone() || s.allPupils || s.caller.Device != nil {
+	if s.Everyone() || s.reaches(pupils|deviceGroups) {
 		return nil, false
 	}
 	ids = []uint64{s.Viewer.ID}
@@ -124,7 +165,7 @@ func (s *Scope) VisibleGroups() (all []attendance.Group, err error) {
 	if s.Everyone() {
 		return s.AllGroups()
 	}
-	if s.allPupils {
+	if s.reaches(pupils) {
 		all, err = s.AllGroups()
 		return slices.DeleteFunc(all, func(g attendance.Group) bool { return s.NeedGroup(g.ID) != nil }), err
 	}
@@ -143,11 +184,14 @@ func (s *Scope) VisibleGroups() (all []attendance.Group, err error) {
 
 // Sees reports whether the caller may see a person.
 func (s *Scope) Sees(user uint64) bool {
-	if s.caller.Device != nil { // the device of a class also checks in its teachers
-		return s.Everyone() || s.TakesPart(user, s.groups)
-	}
-	return s.Everyone() || user == s.Viewer.ID || s.counsels(user) ||
-		slices.ContainsFunc(s.groups, func(g uint64) bool { return s.Belongs(g, store.Member, user) })
+	s.MarkChecked()
+	return s.sees(s.grant.all(), user)
+}
+
+// sees is includes for a result without an error. A user who cannot be read is not visible.
+func (s *Scope) sees(w whom, user uint64) bool {
+	included, err := s.includes(w, user)
+	return included && err == nil
 }
 
 // Need returns a problem unless the caller may see a person.
@@ -157,7 +201,7 @@ func (s *Scope) Need(user uint64) error {
 		return nil
 	case s.caller.Device != nil:
 		return errDeviceScope
-	case s.reach == Group:
+	case s.reach() == Group:
 		return errTeacherScope
 	}
 	return errOwnScope
@@ -165,8 +209,10 @@ func (s *Scope) Need(user uint64) error {
 
 // NeedGroup returns a problem unless the caller may see a group.
 func (s *Scope) NeedGroup(group uint64) error {
-	if s.Everyone() || slices.Contains(s.groups, group) || s.counselsClass(group) {
-		return nil
+	s.MarkChecked()
+	sees, err := s.includesGroup(s.grant.all(), group)
+	if sees || err != nil {
+		return err
 	}
 	return errOtherGroup
 }
@@ -174,8 +220,8 @@ func (s *Scope) NeedGroup(group uint64) error {
 // Visible returns up to limit ids of people whom the caller may see, ascending, after an
 // id. It is for callers who do not see everyone.
 func (s *Scope) Visible(after uint64, limit int) []uint64 {
-	s.caller.scoped = true
-	if s.allPupils {
+	s.MarkChecked()
+	if s.reaches(pupils) {
 		return s.scanVisible(after, limit)
 	}
 	var ids []uint64
@@ -188,4 +234,14 @@ func (s *Scope) Visible(after uint64, limit int) []uint64 {
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
 	return ids[:min(len(ids), limit)]
+}
+
+// scanVisible is Visible for a caller who sees most users.
+func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
+	for id := after + 1; id > after && id < s.Meta().NextUser && len(ids) < limit; id++ {
+		if s.Sees(id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }

@@ -61,7 +61,7 @@ func isPrincipalsDecision(s *access.Scope, old, changed attendance.Content) (boo
 	isRecent := before.First >= s.Today()-attendance.NoteDaysBack
 	after.State = before.State
 	switch {
-	case s.Everyone() || !s.AsPrincipal().Everyone():
+	case s.Everyone() || !s.ToOverseeStaff().Everyone():
 		return false, nil
 	case before.UserID == 0 || before.UserID == s.Viewer.ID || before != after:
 		return false, nil

@@ -39,7 +39,7 @@ type StaffNote struct {
 // none unless the caller is the principal or an administrator. It may omit a request that a newer state than that of s
 // no longer lists.
 func (x *StaffRequests) List(s *access.Scope) (all []StaffNote, err error) {
-	if !s.AsPrincipal().Everyone() {
+	if !s.ToOverseeStaff().Everyone() {
 		return nil, nil
 	}
 	x.mu.Lock()

@@ -369,7 +369,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "new-teacher-has-old-days", breaks: "a teacher reads and changes the days of a pupil in an earlier class",
-		edits: []edit{{"school/access/days.go", "days = days.Without(stay)", "_ = stay"}},
+		edits: []edit{{"school/access/days.go", "days = days.Without(asMember)", "_ = asMember"}},
 		pkgs:  []string{"./httpapi"}, run: "TestRightsToADayFollowTheClassOfThatDay",
 	},
 	{
@@ -473,12 +473,12 @@ var mutants = []mutant{
 	},
 	{
 		name: "duty-reaches-other-days", breaks: "the front desk changes days other than today",
-		edits: []edit{{"school/access/duty.go", "days == s.post.today.Only()", "days.Has(s.post.today)"}},
+		edits: []edit{{"school/access/duty.go", "days == days.Since.Only() && ", ""}},
 		pkgs:  []string{"./httpapi"}, run: "TestRightsOfEachDesk",
 	},
 	{
 		name: "club-sees-guardians", breaks: "the teacher of a department sees the numbers of guardians",
-		edits: []edit{{"school/access/guardians.go", "g.Kind == attendance.Class", "g.Kind != 0"}},
+		edits: []edit{{"school/access/rights.go", "{ownClasses, anyDay,", "{ownGroups, anyDay,"}},
 		pkgs:  []string{"./httpapi"}, run: "TestOnlyTeachersInChargeSeeGuardians",
 	},
 	{
@@ -488,8 +488,11 @@ var mutants = []mutant{
 	},
 	{
 		name: "night-opens-all-of-yesterday", breaks: "during a night, the front desk changes yesterday of day classes",
-		edits: []edit{{"school/access/duty.go", "widenIf(running)", "widenIf(running || err == nil)"}},
-		pkgs:  []string{"./httpapi"}, run: "TestFrontDeskReachesTheRunningNight",
+		edits: []edit{{
+			"school/access/actions.go", "return s.with(g), err",
+			"g.always |= s.granted(change, days).atNight\nreturn s.with(g), err",
+		}},
+		pkgs: []string{"./httpapi"}, run: "TestFrontDeskReachesTheRunningNight",
 	},
 	{
 		name: "revision-twice", breaks: "two requests store the same revision of a month",

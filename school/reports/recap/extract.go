@@ -22,7 +22,7 @@ func (r reader) taughtGroups() (groups []attendance.Group, err error) {
 
 // hideNumbers removes the NIS and the NISN of those whom the caller sees only as the front desk. Both sign in.
 func (r reader) hideNumbers(rows []Row) error {
-	own := r.WithoutDesk()
+	own := r.ToSeeNumbers(r.Days)
 	for i, row := range rows {
 		days, err := own.DaysOf(row.ID)
 		if err != nil {

@@ -54,7 +54,7 @@ var (
 
 // Read returns the selected sheets, or a problem unless the caller may see them.
 func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
-	r := reader{Scope: s.AsPrincipal(), Selection: sel}
+	r := reader{Scope: s.ToOverseeStaff(), Selection: sel}
 	report := Report{Selection: sel, School: s.Params().School, Zone: s.Params().Zone}
 	people, err := r.people()
 	if err != nil {
@@ -236,7 +236,7 @@ func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 
 // Departments returns those with staff that the caller may see in a month, in the order of a school.
 func Departments(s *access.Scope, month attendance.Period) (all []attendance.Group, err error) {
-	s = s.AsPrincipal()
+	s = s.ToOverseeStaff()
 	groups, errGroups := s.GroupsDuring(month)
 	own, err := s.OwnGroupsDuring(month)
 	if err := cmp.Or(errGroups, err); err != nil {

@@ -1,0 +1,166 @@
+package access
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// ToView returns the scope for reading the letters, notes and corrections of some days. The handler must read no other
+// days with it.
+//
+// On Monday at 09:00, the front desk gets everyone for Monday alone, and only its own groups for the whole week.
+func (s *Scope) ToView(days attendance.Period) *Scope { return s.with(s.granted(view, days)) }
+
+// ToSeeNumbers returns the scope for showing NIS and NISN, with which pupils sign in. It drops what ToView has added to
+// s, so the front desk keeps only its own groups.
+func (s *Scope) ToSeeNumbers(days attendance.Period) *Scope {
+	numbers := *s
+	numbers.grant = s.granted(seeNumbers, days)
+	return &numbers
+}
+
+// ToOverseeStaff returns the scope for the timesheets and the requests of the staff.
+func (s *Scope) ToOverseeStaff() *Scope { return s.with(s.granted(overseeStaff, attendance.Always())) }
+
+// ToChange returns the scope for a change that affects only these days. It leaves nights to ToChangeFor.
+func (s *Scope) ToChange(days attendance.Period) *Scope {
+	return s.with(grant{always: s.granted(change, days).always})
+}
+
+// ToChangeFor is ToChange for a change about some users; the user 0 is the site. It also grants the day of a night that
+// is the running session of one of the users.
+//
+// On Tuesday at 00:30, the front desk corrects Monday for a pupil who has school from Monday 22:00 to 06:00. The same
+// correction for a pupil of a day class is refused.
+func (s *Scope) ToChangeFor(days attendance.Period, users ...uint64) (*Scope, error) {
+	g, err := s.resolveNight(s.granted(change, days), users...)
+	return s.with(g), err
+}
+
+// NeedNow is Need for a check-in or another action that affects only the running session of a user.
+func (s *Scope) NeedNow(user uint64) error {
+	may, err := s.mayNow(checkIn, user)
+	if may || err != nil {
+		s.MarkChecked()
+		return err
+	}
+	return s.Need(user)
+}
+
+// granted returns whom the caller reaches for an action on some days.
+func (s *Scope) granted(what action, days attendance.Period) grant {
+	return s.standings.grant(what, days, s.duties)
+}
+
+// with returns the scope that also reaches the people of a grant. A scope with everyone stays as it is.
+func (s *Scope) with(g grant) *Scope {
+	sum := grant{
+		always:  s.grant.always | g.always,
+		inGroup: s.grant.inGroup | g.inGroup,
+		atNight: s.grant.atNight | g.atNight,
+		night:   cmp.Or(s.grant.night, g.night),
+	}
+	if sum == s.grant || s.reaches(everyone) {
+		return s
+	}
+
+	wide := *s
+	wide.grant = sum
+	return &wide
+}
+
+// mayNow reports whether a right allows an action for a user today, or in the user's running night.
+func (s *Scope) mayNow(what action, user uint64) (bool, error) {
+	today := s.duties.today
+	may, err := s.includes(s.granted(what, today.Only()).all(), user)
+	if may || err != nil {
+		return may, err
+	}
+
+	for _, night := range []attendance.Day{today - 1, today + 1} {
+		may, err = s.includes(s.granted(what, night.Only()).atNight, user)
+		if may {
+			may, err = s.IsRunning(night, user)
+		}
+		if may || err != nil {
+			return may, err
+		}
+	}
+	return false, nil
+}
+
+// resolveNight returns a grant without its condition about a night. The people of atNight stay in the grant if that
+// night is the running session of one of the users.
+func (s *Scope) resolveNight(g grant, users ...uint64) (grant, error) {
+	resolved := grant{always: g.always, inGroup: g.inGroup}
+	if !g.needsNight() {
+		return resolved, nil
+	}
+
+	running, err := s.IsRunning(g.night, users...)
+	if running {
+		resolved.always |= g.atNight
+	}
+	return resolved, err
+}
+
+// includes reports whether a user is in one of some circles. An unknown user is only in everyone.
+func (s *Scope) includes(w whom, user uint64) (bool, error) {
+	isMember := func(group uint64) bool { return s.Belongs(group, store.Member, user) }
+	switch {
+	case w.hasAny(everyone),
+		w.hasAny(oneself) && user == s.Viewer.ID,
+		w.hasAny(ownGroups) && slices.ContainsFunc(s.groups, isMember),
+		w.hasAny(deviceGroups) && s.TakesPart(user, s.groups):
+		return true, nil
+	}
+
+	if w.hasAny(ownClasses) {
+		for _, group := range s.groups {
+			if !isMember(group) {
+				continue
+			}
+			isClass, err := s.isClass(group)
+			if isClass || err != nil {
+				return isClass, err
+			}
+		}
+	}
+
+	if !w.hasAny(pupils | activePeople) {
+		return false, nil
+	}
+	u, err := s.User(user)
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	return w.hasAny(pupils) && u.Role == attendance.Student || w.hasAny(activePeople) && u.Active, nil
+}
+
+// includesGroup is includes for a group.
+func (s *Scope) includesGroup(w whom, group uint64) (bool, error) {
+	isOwn := slices.Contains(s.groups, group)
+	switch {
+	case w.hasAny(everyone), w.hasAny(ownGroups|deviceGroups) && isOwn:
+		return true, nil
+	case w.hasAny(pupils), w.hasAny(ownClasses) && isOwn:
+		return s.isClass(group)
+	}
+	return false, nil
+}
+
+// isClass reports whether a group is a class, or was one when it was deleted.
+func (s *Scope) isClass(group uint64) (bool, error) {
+	g, err := s.AnyGroup(group)
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	return err == nil && g.Kind == attendance.Class, err
+}

@@ -1,0 +1,169 @@
+package access
+
+import "hadir/attendance"
+
+// rights has one row for each standing: whom a caller reaches, on which days, and what the caller may do. A caller has
+// all rights of each standing that applies, and a [Scope] computes its results from this table alone.
+//
+// Two other checks come on top. The [Access] of a route admits the caller at all, and so tells a kiosk from a wall
+// display. Package facts has the rules of each kind of fact: a teacher's note begins at most seven days back, pupils
+// only request notes, and approving or correcting needs another person.
+var rights = [...][]right{
+	administrator: {{everyone, anyDay, ordinary | seeGuardians | changeGuardians}},
+	self:          {{oneself, anyDay, ordinary}},
+	homeroomTeacher: {
+		{ownGroups, daysInGroup, ordinary},
+		{ownClasses, anyDay, seeGuardians | changeGuardians},
+	},
+	frontDesk: {
+		{everyone, presentDay, view},
+		{everyone, deskDay, change | checkIn},
+		{activePeople, deskDay, seeGuardians},
+	},
+	principal:   {{everyone, anyDay, view | seeNumbers | seeGuardians | overseeStaff}},
+	counsellor:  {{pupils, anyDay, view | seeNumbers | seeGuardians}},
+	guardian:    {{oneself, anyDay, ordinary}}, // A guardian has the scope of the child.
+	siteDevice:  {{everyone, anyDay, ordinary}},
+	groupDevice: {{deviceGroups, anyDay, ordinary}},
+}
+
+// right lets a caller do something for some people on some days.
+type right struct {
+	whom whom
+	days span
+	what action
+}
+
+// standing is a reason for which a caller has rights.
+type standing uint8
+
+const (
+	administrator   standing = iota
+	self                     // any user
+	homeroomTeacher          // also the head of a department
+	frontDesk
+	principal
+	counsellor
+	guardian
+	siteDevice  // its token names no group
+	groupDevice // its token names groups
+)
+
+// standings tells for each standing whether it applies to a caller.
+type standings [len(rights)]bool
+
+// standings returns the standings of the caller on the route. groups are those that the token of a device names.
+//
+// A route can leave a standing out. On the route that changes a password, the principal is only a user.
+func (c *Caller) standings(groups []uint64, duties Duties) standings {
+	kind := c.Kind()
+	reach := c.access.Reach[kind]
+	isTeacher := kind == Teacher && (reach >= Group || c.access.FrontDesk)
+	isDevice := c.Device != nil && reach == All
+
+	return standings{
+		administrator:   kind == Admin && reach == All,
+		self:            c.User.ID != 0,
+		homeroomTeacher: isTeacher,
+		frontDesk:       isTeacher && duties.Has(attendance.FrontDeskDuty),
+		principal:       isTeacher && duties.Has(attendance.PrincipalDuty),
+		counsellor:      isTeacher && duties.Has(attendance.CounsellorDuty),
+		guardian:        kind == Guardian,
+		siteDevice:      isDevice && len(groups) == 0,
+		groupDevice:     isDevice && len(groups) > 0,
+	}
+}
+
+// whom is a set of circles of people. [Scope.includes] finds the people of each, and [Scope.includesGroup] the groups.
+type whom uint8
+
+const (
+	everyone     whom = 1 << iota // all users and groups
+	activePeople                  // all users who are not deactivated
+	pupils                        // all pupils and classes, without the staff in a class
+	ownGroups                     // the groups of which the caller is in charge, and their members
+	ownClasses                    // ownGroups without the departments
+	deviceGroups                  // the groups that a device's token names, with their members and teachers
+	oneself                       // Scope.Viewer
+)
+
+// hasAny reports whether the set has one of some circles.
+func (w whom) hasAny(circles whom) bool { return w&circles != 0 }
+
+// span is the days on which a right holds.
+type span uint8
+
+const (
+	anyDay span = iota
+
+	// daysInGroup are the days that a person spent in the caller's group. [Scope.DaysOf] has the rule.
+	daysInGroup
+
+	// presentDay is today, and the day of a running night for the people in that night. On Tuesday at 00:30, it is
+	// Tuesday for everyone, and also Monday for a class that has school from Monday 22:00 to 06:00.
+	presentDay
+
+	// deskDay is presentDay for today's front desk. The front desk of another day keeps only the night of that day.
+	// On Tuesday at 00:30, Monday's front desk changes Monday for the night class, and Tuesday for no one.
+	deskDay
+)
+
+// action is a set of things that a caller does. The comment of each names the method that asks for it.
+type action uint16
+
+const (
+	seeLetters      action = 1 << iota // names and letters: ToView
+	seeDetails                         // times, notes, corrections and roll calls: ToView
+	seeNumbers                         // NIS and NISN in a recap: ToSeeNumbers
+	change                             // notes, corrections, roll calls and hours: ToChange, ToChangeFor
+	checkIn                            // in the running session: NeedNow
+	overseeStaff                       // see timesheets, and decide the requests of the staff: ToOverseeStaff
+	seeGuardians                       // SeesGuardians
+	changeGuardians                    // and their links: ChangesGuardians, NeedLinks
+	useRoute                           // all else that a route offers, such as users, files of records and the stream
+
+	view = seeLetters | seeDetails
+
+	// ordinary is all that a route offers, except guardians. A new scope has the rights that allow all of it.
+	ordinary = view | seeNumbers | change | checkIn | overseeStaff | useRoute
+)
+
+// grant is whom the rights of a caller reach, for one action on some days.
+type grant struct {
+	always  whom           // on each of the days
+	inGroup whom           // only on their daysInGroup
+	atNight whom           // only if their running session belongs to night
+	night   attendance.Day // 0 if atNight is empty
+}
+
+// all returns whom the grant reaches under any condition.
+func (g grant) all() whom { return g.always | g.inGroup | g.atNight }
+
+// needsNight reports whether the grant reaches some people only during their night.
+func (g grant) needsNight() bool { return g.atNight&^g.always != 0 }
+
+// grant returns the sum of the rights that allow all of an action on all of some days.
+func (held standings) grant(what action, days attendance.Period, duties Duties) (g grant) {
+	for who, applies := range held {
+		if !applies {
+			continue
+		}
+		for _, r := range rights[who] {
+			switch {
+			case r.what&what != what:
+			case r.days == anyDay:
+				g.always |= r.whom
+			case r.days == daysInGroup:
+				g.inGroup |= r.whom
+			case !duties.isPresent(days):
+			case r.days == deskDay && !duties.atDesk(duties.today) && !duties.atDesk(days.Since):
+			case days.Since == duties.today:
+				g.always |= r.whom
+			default:
+				g.atNight |= r.whom
+				g.night = days.Since
+			}
+		}
+	}
+	return g
+}
