@@ -15,8 +15,19 @@ import (
 
 func TestLinksOfTheManualResolve(t *testing.T) {
 	repository := os.DirFS(root)
-	pages := []string{"README.md", "README.id.md", "CHANGELOG.md"}
-	err := fs.WalkDir(repository, "docs", func(name string, _ fs.DirEntry, err error) error {
+	for _, page := range append(manualPages(t), "README.md", "README.id.md", "CHANGELOG.md") {
+		for _, link := range links(read(t, page)) {
+			if err := resolve(repository, page, link); err != nil {
+				t.Errorf("%s: link to %s: %v", page, link, err)
+			}
+		}
+	}
+}
+
+// manualPages returns the Markdown files below docs.
+func manualPages(t *testing.T) (pages []string) {
+	t.Helper()
+	err := fs.WalkDir(os.DirFS(root), "docs", func(name string, _ fs.DirEntry, err error) error {
 		if path.Ext(name) == ".md" {
 			pages = append(pages, name)
 		}
@@ -25,14 +36,7 @@ func TestLinksOfTheManualResolve(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-
-	for _, page := range pages {
-		for _, link := range links(read(t, page)) {
-			if err := resolve(repository, page, link); err != nil {
-				t.Errorf("%s: link to %s: %v", page, link, err)
-			}
-		}
-	}
+	return pages
 }
 
 func TestOnlyBrokenLinksAreReported(t *testing.T) {

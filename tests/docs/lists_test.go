@@ -22,7 +22,7 @@ import (
 var update = flag.Bool("update", false, "rewrite the lists of the manual")
 
 const (
-	jobsPage         = "docs/integrate/api.md"
+	jobsPage         = "docs/integrate/jobs.md"
 	dependenciesPage = "docs/develop/dependencies.md"
 	// unwritten stands in the cells of a new row that a person has to write.
 	unwritten = "?"
