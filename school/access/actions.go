@@ -77,7 +77,7 @@ func (s *Scope) with(g grant) *Scope {
 func (s *Scope) mayNow(what action, user uint64) (bool, error) {
 	today := s.duties.today
 	may, err := s.includes(s.granted(what, today.Only()).all(), user)
-	if may || err != nil {
+	if may || err != nil || len(s.duties.nights) == 0 {
 		return may, err
 	}
 
