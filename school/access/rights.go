@@ -4,6 +4,7 @@ import "hadir/attendance"
 
 // rights has one row for each standing: whom a caller reaches, on which days, and what the caller may do. A caller has
 // all rights of each standing that applies, and a [Scope] computes its results from this table alone.
+// docs/integrate/rights.md has the same rights for users, and a test compares the two.
 //
 // Two other checks come on top. The [Access] of a route admits the caller at all, and so tells a kiosk from a wall
 // display. Package facts has the rules of each kind of fact: a teacher's note begins at most seven days back, pupils
