@@ -12,6 +12,9 @@ type Inputs struct {
 	Stale  bool
 }
 
+// OwnInputs returns the inputs of the page that embeds them, for its handler to fill.
+func (in *Inputs) OwnInputs() *Inputs { return in }
+
 // Input is one field. Its name selects the texts.
 type Input struct {
 	Name, Type, Value string

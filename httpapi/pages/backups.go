@@ -11,7 +11,6 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
 	"hadir/jobs/backup"
 	"hadir/school/access"
 	"hadir/school/site/checklist"
@@ -155,15 +154,6 @@ func (s *Site) downloadBackup(r *auth.Request, in *form, node string) error {
 		panic(http.ErrAbortHandler)
 	}
 	return nil
-}
-
-// steadyWriter writes a response whose deadline starts again with each write.
-type steadyWriter struct{ *web.Request }
-
-// Write implements io.Writer.
-func (w steadyWriter) Write(b []byte) (int, error) {
-	w.WriteWithin(web.ResponseTimeout)
-	return w.Writer().Write(b)
 }
 
 func (s *Site) backupProgress(tx *access.Scope) (checklist.Progress, error) {

@@ -91,7 +91,7 @@ func (s *Site) showChild(r *auth.Request, status int, in ui.Inputs) error {
 	var d ui.FamilyChild
 	read := func(incomplete bool) error {
 		d = ui.FamilyChild{Inputs: in, Path: auth.ChildPath(r.Child), Incomplete: incomplete}
-		return s.readToday(r, how, &d.Live, func(tx *access.Scope, _ attendance.Day) error {
+		return readToday(r, how, &d.Live, func(tx *access.Scope, _ attendance.Day) error {
 			return readChild(tx, day, &d)
 		})
 	}

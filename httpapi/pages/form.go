@@ -78,11 +78,13 @@ func parseForm(r *auth.Request) (*form, error) {
 // text returns a field without surrounding spaces, which only a password may have.
 func (f *form) text(name string) string {
 	text := f.values.Get(name)
-	if strings.HasSuffix(name, "password") {
+	if isPassword(name) {
 		return text
 	}
 	return strings.TrimSpace(text)
 }
+
+func isPassword(field string) bool { return strings.HasSuffix(field, "password") }
 
 // picked returns the names of the checked boxes, in order.
 func (f *form) picked() (names []string) {

@@ -207,7 +207,7 @@ const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
 
 // today returns the caller's letter and records of the running session.
 func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
-	err = s.readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
+	err = readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		now := attendance.MillisOf(r.Began)
 		me, err := register.ReadAttendee(tx, tx.Viewer.ID, now)
 		if err != nil {

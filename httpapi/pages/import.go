@@ -37,7 +37,7 @@ func (s *Site) showImport(r *auth.Request, status int, d ui.Import) error {
 		return err
 	}
 	var live ui.Live
-	err := s.readToday(r, cluster.Read{}, &live, func(_ *access.Scope, today attendance.Day) error {
+	err := readToday(r, cluster.Read{}, &live, func(_ *access.Scope, today attendance.Day) error {
 		d.On = cmp.Or(d.On, today.String())
 		return nil
 	})

@@ -1,9 +1,3 @@
-// Package pages serves the web pages. It is the only importer of package ui.
-//
-// A form is sent by POST. If it succeeds, the browser is redirected to a page that reports it.
-// If it fails, the same page returns with what was typed, the reason, and the same idempotency
-// key if the outcome is unknown. Everything works without scripts; scripts replace parts of a
-// page when something changes.
 package pages
 
 import (

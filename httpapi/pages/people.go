@@ -128,7 +128,7 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 	}
 	d.Self = id == r.User.ID
 	var live ui.Live
-	err = s.readToday(r, how, &live, func(tx *access.Scope, today attendance.Day) error {
+	err = readToday(r, how, &live, func(tx *access.Scope, today attendance.Day) error {
 		u, err := tx.User(id)
 		if err != nil {
 			return err

@@ -62,7 +62,7 @@ func (s *Site) showPromotion(r *auth.Request, status int, d ui.Promotion) error 
 		return err
 	}
 	var live ui.Live
-	err = s.readToday(r, how, &live, func(tx *access.Scope, today attendance.Day) (err error) {
+	err = readToday(r, how, &live, func(tx *access.Scope, today attendance.Day) (err error) {
 		if d.Classes, err = allClasses(tx.ReadTx); err != nil {
 			return err
 		}

@@ -15,8 +15,55 @@ import (
 	"hadir/ui"
 )
 
+// latest returns a read that reflects this request and the form before it, whichever node processed that. It fails if
+// the query is invalid, so the page reads its own parameters first.
+func (r *request) latest() (cluster.Read, error) {
+	how := cluster.Read{MinIndex: max(r.Trace().Index, r.query.Number("min_index", 0, input.MaxID, 0))}
+	return how, r.query.Done()
+}
+
+// readState runs f on the latest state, and notes on the page if that may be stale.
+func (r *request) readState(f func(*access.Scope) error) error {
+	how, err := r.latest()
+	if err != nil {
+		return err
+	}
+	fresh, err := r.Read(how, f)
+	if r.inputs != nil {
+		r.inputs.Stale = fresh.Stale
+	}
+	return err
+}
+
+// readLive is readState for data that a script keeps fresh. l describes the data, and f gets the present day.
+func (r *request) readLive(l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
+	how, err := r.latest()
+	if err != nil {
+		return err
+	}
+	return readToday(r.Request, how, l, f)
+}
+
+// readList is readState for a page of a list whose cursor is an id. read returns the id after which the next page
+// starts, or 0. l links the other pages, with the pairs of parameters in filter.
+func (r *request) readList(
+	l *ui.List, path string, filter []string, read func(tx *access.Scope, after uint64) (uint64, error),
+) error {
+	after := r.query.ID("cursor")
+	if after != 0 {
+		l.Newest = address(path, filter...)
+	}
+	return r.readState(func(tx *access.Scope) error {
+		last, err := read(tx, after)
+		if last != 0 {
+			l.Older = address(path, append(filter, "cursor", web.Cursor(last))...)
+		}
+		return err
+	})
+}
+
 // readToday runs f with the present day of the site, and describes in l the data that f has read.
-func (s *Site) readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
+func readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
 	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
 		day, _ := zone.Day(now)
@@ -36,7 +83,7 @@ func (s *Site) readLive(r *auth.Request, q *input.Query, l *ui.Live, f func(*acc
 	if err := q.Done(); err != nil {
 		return err
 	}
-	return s.readToday(r, how, l, f)
+	return readToday(r, how, l, f)
 }
 
 // query reads the parameters of a page. did and min_index come from a form that succeeded.

@@ -41,7 +41,7 @@ func (s *Site) wallPart(r *auth.Request) error {
 
 func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error) {
 	r.KeepPaired()
-	err = s.readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
+	err = readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, err := s.readClasses(tx)
 		if err != nil {
 			return err

@@ -1,0 +1,266 @@
+package pages
+
+import (
+	"io"
+	"maps"
+	"mime"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
+	"hadir/school/input"
+	"hadir/school/problem"
+	"hadir/ui"
+)
+
+// page makes the handlers of one page. T is its data: a struct of package ui, with a template of the same name.
+type page[T any] struct {
+	site   *Site
+	nav    string
+	read   func(r *request, d *T) error
+	params []string
+}
+
+// newPage returns a page. nav is its item in the navigation, or "". read fills its data, and may be nil. params are the
+// parameters that its query may have.
+func newPage[T any](s *Site, nav string, read func(r *request, d *T) error, params ...string) page[T] {
+	return page[T]{site: s, nav: nav, read: read, params: params}
+}
+
+// noData is the data of a form without a page of its own.
+type noData struct{}
+
+// noPage takes the forms that stand on several pages, such as the buttons of a row. Their errors get the error page.
+func (s *Site) noPage() page[noData] { return newPage[noData](s, "", nil) }
+
+// request is a request for a page, or with one of its forms.
+type request struct {
+	*auth.Request
+	site   *Site
+	query  *input.Query
+	inputs *ui.Inputs // within the data of the page; nil if that has none
+	status int        // with which the page will be sent
+	nav    string
+}
+
+// action does what a form asks for, and returns what follows. If it fails, the page is shown again, with what the
+// action has put into d, and next is ignored.
+type action[T any] func(r *request, in *form, d *T) (next, error)
+
+// next ends an action. It sends a response, or else the page is shown.
+type next func(r *request) error
+
+// show is the handler of the whole page.
+func (p page[T]) show(r *auth.Request) error {
+	var d T
+	return p.send(p.begin(r, &d), &d)
+}
+
+// part returns the handler that sends one template of the page, which a script puts in its place.
+func (p page[T]) part(template string) handler {
+	return func(req *auth.Request) error {
+		var d T
+		r := p.begin(req, &d)
+		if err := p.fill(r, &d); err != nil {
+			return err
+		}
+		return p.site.send(req, r.status, template, p.site.frame(req), d)
+	}
+}
+
+// form returns the handler of one of the page's forms.
+func (p page[T]) form(act action[T]) handler {
+	return func(r *auth.Request) error {
+		in, err := parseForm(r)
+		if err != nil {
+			return err
+		}
+		return p.take(r, in, act)
+	}
+}
+
+// upload is form for a form with files. The action reads them with readUpload, so that the page can explain a file that
+// is too large. Each upload has a new key.
+func (p page[T]) upload(act action[T]) handler {
+	return func(r *auth.Request) error {
+		key, err := r.NewKey()
+		if err != nil {
+			return err
+		}
+		return p.take(r, &form{key: key}, act)
+	}
+}
+
+// download returns the handler of a link to a file, which has the parameters of the page.
+func (p page[T]) download(open func(r *request) (attachment, error)) handler {
+	return func(req *auth.Request) error {
+		r := p.begin(req, new(T))
+		if err := r.query.Done(); err != nil {
+			return err
+		}
+		file, err := open(r)
+		if err != nil {
+			return err
+		}
+		return file.send(r)
+	}
+}
+
+// begin returns the request for the data d. The parameters did and min_index come from a form that has succeeded.
+func (p page[T]) begin(req *auth.Request, d *T) *request {
+	keepLang(req)
+	r := &request{Request: req, site: p.site, status: http.StatusOK, nav: p.nav}
+	r.query = req.Query(append([]string{"lang", "did", "min_index"}, p.params...)...)
+	if data, ok := any(d).(interface{ OwnInputs() *ui.Inputs }); ok {
+		r.inputs = data.OwnInputs()
+	}
+	return r
+}
+
+// take runs an action, and then what follows it.
+func (p page[T]) take(req *auth.Request, in *form, act action[T]) error {
+	var d T
+	r := p.begin(req, &d)
+	if r.inputs != nil && !in.values.Has("delete") { // After a deletion the main form keeps its defaults.
+		r.inputs.Values = maps.Clone(in.values)
+		maps.DeleteFunc(r.inputs.Values, func(name string, _ []string) bool { return isPassword(name) })
+	}
+
+	then, err := act(r, in, &d)
+	if err != nil {
+		then = refused(in.key, err)
+	}
+	if err := then(r); err != nil || r.Status() != 0 {
+		return err
+	}
+	return p.send(r, &d)
+}
+
+// fill completes the data of the page.
+func (p page[T]) fill(r *request, d *T) (err error) {
+	if r.inputs != nil {
+		r.inputs.Form.Done = r.query.Text("did")
+	}
+	if r.inputs != nil && r.inputs.Form.Key == "" {
+		r.inputs.Form.Key, err = r.NewKey()
+	}
+	if err != nil || p.read == nil {
+		return err
+	}
+	return p.read(r, d)
+}
+
+// send sends the whole page, unless its reader has responded itself, as with a redirect.
+func (p page[T]) send(r *request, d *T) error {
+	if err := p.fill(r, d); err != nil || r.Status() != 0 {
+		return err
+	}
+	return p.site.screen(r.Request, r.status, r.nav, *d)
+}
+
+// refuse puts a problem and its invalid fields on the page, which gets the status of the problem. It returns the errors
+// that are for the error page: those that other input cannot mend, and all errors of a page without ui.Inputs.
+func (r *request) refuse(why error) error {
+	p := problem.Of(why)
+	switch p.Code {
+	case problem.CodeUnauthenticated, problem.CodeForbidden, problem.CodeCrossOrigin, problem.CodeNotFound,
+		problem.CodeMethod, problem.CodeInternal:
+		return why
+	}
+	if r.inputs == nil {
+		return why
+	}
+
+	r.Fail(p, why)
+	r.status = p.Status()
+	r.inputs.Form.Problem = string(p.Code)
+	for _, field := range p.Fields {
+		r.inputs.Form.Wrong = append(r.inputs.Form.Wrong, field.Name)
+	}
+	return nil
+}
+
+// refused follows an action that has failed. If the server has failed, the outcome may be unknown, so the form keeps
+// its key. Otherwise it gets a new one, because the old one may be bound to the refusal.
+func refused(key string, why error) next {
+	return func(r *request) error {
+		if err := r.refuse(why); err != nil {
+			return err
+		}
+		if r.status >= http.StatusInternalServerError {
+			r.inputs.Form.Key = key
+		}
+		return nil
+	}
+}
+
+// done redirects to a page that shows the text did.WHAT, and that reflects the change on any node. path may have the
+// variables {id} and {date} of the route. params are further pairs of its query.
+func done(path, what string, params ...string) next {
+	return func(r *request) error {
+		to := strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date")).Replace(path)
+		index := strconv.FormatUint(r.Trace().Index, 10)
+		return r.Redirect(address(to, append([]string{"did", what, "min_index", index}, params...)...))
+	}
+}
+
+// goTo redirects to a URL as it is.
+func goTo(url string) next {
+	return func(r *request) error { return r.Redirect(url) }
+}
+
+// stay shows the page with what the action has put into its data, such as a question, or a secret that is shown once.
+func stay(status int) next {
+	return func(r *request) error {
+		r.status = status
+		return nil
+	}
+}
+
+// with shows this page in place of the one whose form was sent.
+func (p page[T]) with(status int, d T) next {
+	return func(from *request) error {
+		r := p.begin(from.Request, &d)
+		r.status = status
+		return p.send(r, &d)
+	}
+}
+
+// errorPage shows an error without the form, because the form is not its cause.
+func errorPage(err error) next {
+	return func(*request) error { return err }
+}
+
+// attachment is a file that the browser saves.
+type attachment struct {
+	name, mediaType string
+	size            int64
+	content         io.Reader
+}
+
+// send is the next of an action that responds with the file. If the content fails, it breaks the connection, so that
+// the browser keeps no part of the file.
+func (a attachment) send(r *request) error {
+	h := r.Header()
+	h.Set("Content-Type", a.mediaType)
+	h.Set("Content-Length", strconv.FormatInt(a.size, 10))
+	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": a.name}))
+	r.Writer().WriteHeader(http.StatusOK)
+
+	if _, err := io.Copy(steadyWriter{r.Request.Request}, a.content); err != nil {
+		r.site.Log.Warn("cannot send a download", "request", r.ID, "error", err)
+		panic(http.ErrAbortHandler)
+	}
+	return nil
+}
+
+// steadyWriter writes a response whose deadline starts again with each write.
+type steadyWriter struct{ *web.Request }
+
+// Write implements io.Writer.
+func (w steadyWriter) Write(b []byte) (int, error) {
+	w.WriteWithin(web.ResponseTimeout)
+	return w.Writer().Write(b)
+}
