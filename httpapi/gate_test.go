@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -264,7 +265,8 @@ func TestKioskTokenIsRefusedOnAnyOtherRoute(t *testing.T) {
 			open = append(open, route.Method+" "+route.Path)
 		}
 	}
-	if got := fmt.Sprint(open); got != "[GET /kiosk/reader POST /kiosk/reader POST /kiosk/cards GET /kiosk/state]" {
+	slices.Sort(open)
+	if got := fmt.Sprint(open); got != "[GET /kiosk/reader GET /kiosk/state POST /kiosk/cards POST /kiosk/reader]" {
 		t.Errorf("a kiosk may use %s", got)
 	}
 }

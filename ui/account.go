@@ -4,11 +4,10 @@ import "time"
 
 // AccountPage has the password form and the sessions of the user.
 type AccountPage struct {
-	Form      Form
+	Inputs
 	Person    Person
 	Temporary bool // the password must be changed
 	Sessions  []Session
-	Stale     bool
 }
 
 // Session is a browser or a program that is signed in.

@@ -4,8 +4,8 @@ import "time"
 
 // Audit is the list of events, newest first.
 type Audit struct {
+	Inputs
 	List
-	Form               Form
 	Person, Type, Node string // filter, as entered
 	Types, Nodes       []string
 	People             []Link // people that match Person, if there are several

@@ -4,9 +4,9 @@ import "time"
 
 // Class is the desk of a group's teacher.
 type Class struct {
+	Inputs
 	Live
 	Count
-	Form          Form
 	ID            uint64
 	Name          string
 	Others        []Link // the teacher's other groups

@@ -4,7 +4,7 @@ import "time"
 
 // Export has the state of the SQL copies.
 type Export struct {
-	Form    Form
+	Inputs
 	Leader  Link // leader, which knows more than a standby; may be empty
 	Targets []Target
 	Report  *Comparison // result of the last action, if it was a comparison

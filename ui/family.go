@@ -4,8 +4,8 @@ import "time"
 
 // FamilyEntry is the page on which a new device opens a guardian's link. It has nothing about the child.
 type FamilyEntry struct {
+	Inputs
 	Code      string // of the link
-	Form      Form
 	TriesLeft int
 
 	Locked, NoPhone bool

@@ -2,8 +2,8 @@ package ui
 
 // GroupList is the list of all groups, for admins.
 type GroupList struct {
+	Inputs
 	List
-	Form        Form       // form for a new group
 	Edit        AdminGroup // values in that form
 	Open        bool       // the form is open
 	Query, Only string     // filter
@@ -21,8 +21,8 @@ type AdminGroup struct {
 
 // GroupPage shows one group, with the forms that change it.
 type GroupPage struct {
-	List              // of the members
-	Form              Form
+	Inputs
+	List                         // of the members
 	Group             AdminGroup // current values
 	Edit              AdminGroup // values in the edit form
 	Date              string     // day whose people are shown, without forms; "" for the present ones

@@ -7,7 +7,7 @@ import (
 
 // Import is the form that imports people from a file.
 type Import struct {
-	Form          Form
+	Inputs
 	On, Passwords string // values in the form
 	Deactivate    bool
 	FileError     Reason // why the file cannot be read
@@ -23,7 +23,7 @@ type RecentImport struct {
 
 // ImportJob is the progress of an import, its failure, or its report.
 type ImportJob struct {
-	Form     Form
+	Inputs
 	Href     string
 	Done, Of int     // rows; Of is 0 while it is not known
 	Failure  string  // in English

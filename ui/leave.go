@@ -75,7 +75,7 @@ type BatchPerson struct {
 
 // PermitSlip is the paper with which a person leaves school.
 type PermitSlip struct {
-	Form        Form
+	Inputs
 	Note        Note
 	Name, Class string
 	Day         time.Time

@@ -11,7 +11,7 @@ import (
 
 // HoursList shows who follows which hours.
 type HoursList struct {
-	Stale bool
+	Inputs
 	Site  []Weekdays
 	Usual []Link       // groups that follow the site today
 	Own   []HoursOwner // groups, and then people

@@ -7,7 +7,7 @@ import (
 
 // Params is the page of the parameters.
 type Params struct {
-	Form    Form
+	Inputs
 	Seen    string   // fingerprint of the parameters that the form was made from
 	Sizes   []Amount // in display order
 	School  string
@@ -18,7 +18,6 @@ type Params struct {
 	Changes []Change // changes to confirm; nil for none
 	Same    bool     // the form would change nothing
 	Now     time.Time
-	Stale   bool
 
 	NoRequests bool
 	CountsFrom string

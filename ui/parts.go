@@ -6,7 +6,6 @@ import "time"
 type List struct {
 	Newest string // URL of the first page; "" on it
 	Older  string // URL of the next page; "" if there is none
-	Stale  bool
 }
 
 // Link is a hyperlink to another page. The secret address of a guardian is in GuardianLinks.

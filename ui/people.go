@@ -4,8 +4,8 @@ import "time"
 
 // People is the list of people, ordered by id.
 type People struct {
+	Inputs
 	List
-	Form                Form              // form for a new person
 	Edit                map[string]string // values in that form
 	Open                bool              // the form is open
 	Query, Role, Active string            // filter
@@ -25,7 +25,7 @@ type Person struct {
 
 // PersonPage shows one person, with the forms that change the account.
 type PersonPage struct {
-	Form             Form
+	Inputs
 	Person           Person            // current values
 	Edit             map[string]string // values in the edit form
 	Was              map[string]string // values that the edit form showed first
@@ -37,7 +37,6 @@ type PersonPage struct {
 	Classes          []AdminGroup
 	Class, On        string // values in the form that moves a pupil
 	Month            string // URL of the person's present month
-	Stale            bool
 }
 
 // Membership is a period of a person in a group.

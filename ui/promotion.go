@@ -4,13 +4,12 @@ import "time"
 
 // Promotion is the page that promotes classes for a new school year.
 type Promotion struct {
-	Form    Form
+	Inputs
 	Classes []AdminGroup
 	Targets map[uint64]string // id of the next class by class; "0" for graduates
 	On, Who string            // values in the form: the day, and the pupils who stay
 	Matches []Match
 	Recent  []Promoted
-	Stale   bool
 }
 
 // Promoted is a promotion that can be undone.

@@ -4,7 +4,7 @@ import "time"
 
 // Queue has the check-ins that wait for a decision, the jobs, and the failures of both.
 type Queue struct {
-	Form    Form     // form of the actions
+	Inputs
 	Missing []string // nodes that the last action could not reach
 	Nodes   []QueueNode
 	Redis   *QueueRedis // nil if Redis is not configured

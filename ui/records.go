@@ -2,9 +2,9 @@ package ui
 
 // Records has attendance records of many people, newest day first.
 type Records struct {
+	Inputs
 	List
 	Tabs   Tabs
-	Form   Form // without a key, because a search changes nothing
 	Filter RecordFilter
 	Person string // name of the only person; "" for all people
 	Days   []Day
@@ -22,12 +22,12 @@ type RecordFilter struct {
 
 // Online is the list of people who are connected.
 type Online struct {
+	Inputs
 	People      int // also those beyond Rows
 	Tabs        Tabs
 	Connections int
 	Rows        []OnlinePerson
 	More        bool // there are more people than these
-	Stale       bool
 }
 
 // OnlinePerson is a person with at least one open stream.

@@ -4,9 +4,9 @@ import "time"
 
 // Reviews has the check-ins that wait for the decision of an admin, oldest first.
 type Reviews struct {
+	Inputs
 	List
 	Tabs    Tabs
-	Form    Form
 	Decide  bool   // the user may decide
 	At      uint64 // review whose form was sent; 0 for none, or that of an outage
 	Note    string // note in that form

@@ -4,9 +4,9 @@ import "time"
 
 // Tokens is the list of devices with their access tokens.
 type Tokens struct {
+	Inputs
 	List
-	Partial bool // a node that may have heard a device does not answer
-	Form    Form
+	Partial bool     // a node that may have heard a device does not answer
 	Name    string   // name in the form for a new device
 	Scope   string   // scope in that form
 	Groups  []Choice // groups in that form

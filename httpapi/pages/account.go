@@ -10,6 +10,17 @@ import (
 	"hadir/ui"
 )
 
+// accountRoutes returns forms without a key: they are safe to repeat, and a second attempt may have another password.
+func (s *Site) accountRoutes() []auth.Route {
+	p, self := newPage(s, "account", readAccount), access.SignedIn.About(access.Self)
+	return []auth.Route{
+		get(accountPath, self, p.show),
+		post(accountPath+"/password", self, p.form(s.changePassword)).ForRescue(),
+		post(accountPath+"/sessions", self, p.form(endOwnSession)),
+		post("/sign-out/everywhere", self, p.form(signOutEverywhere)).ForRescue(),
+	}
+}
+
 // needsOwnPassword reports whether a route shows a whole page to a user, other than the account.
 func needsOwnPassword(route auth.Route) bool {
 	forUsers := !route.Access.Public() || route.Path == "/"
@@ -31,17 +42,9 @@ func (s *Site) withOwnPassword(next handler) handler {
 	}
 }
 
-func (s *Site) account(r *auth.Request) error { return s.showAccount(r, http.StatusOK, ui.Form{}) }
-
-func (s *Site) showAccount(r *auth.Request, status int, form ui.Form) error {
-	q := query(r)
-	how := latest(r, q)
-	d := ui.AccountPage{Form: form, Person: uiPerson(r.User)}
-	d.Form.Done = q.Text("did")
-	if err := q.Done(); err != nil {
-		return err
-	}
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
+func readAccount(r *request, d *ui.AccountPage) error {
+	d.Person = uiPerson(r.User)
+	return r.readState(func(tx *access.Scope) error {
 		d.Temporary = tx.HasTemporaryPassword(r.User.ID)
 		zone := site(tx.Params().Zone)
 		sessions, err := r.Sessions(tx, r.User.ID)
@@ -52,47 +55,25 @@ func (s *Site) showAccount(r *auth.Request, status int, form ui.Form) error {
 		}
 		return err
 	})
+}
+
+func (s *Site) changePassword(r *request, in *form, _ *ui.AccountPage) (next, error) {
+	in.Drop("repeated_password")
+	if in.text("repeated_password") != in.text("password") {
+		in.Wrong("repeated_password", invalid.Conflict, "password")
+	}
+	change, err := people.ReadPasswordChange(in.Body, r.Caller, r.User.ID)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d.Stale = fresh.Stale
-	return s.screen(r, status, "account", d)
+	_, err = s.Auth.SetPassword(r.Request, in.key, change)
+	return done(accountPath, "password_changed"), err
 }
 
-// accountForm reads a form of the account page and processes it. If that fails, it shows the page again. The forms
-// get a new key each time: they are safe to repeat, and a second attempt may have another password.
-func (s *Site) accountForm(r *auth.Request, done string, process func(*form) error) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	if err := process(in); err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error { return s.showAccount(r, status, form) })
-	}
-	return did(r, accountPath, done)
+func endOwnSession(r *request, in *form, _ *ui.AccountPage) (next, error) {
+	return done(accountPath, "session_ended"), r.EndSession(in.key, r.User.ID, in.text("session"))
 }
 
-func (s *Site) changePassword(r *auth.Request) error {
-	return s.accountForm(r, "password_changed", func(in *form) error {
-		in.Drop("repeated_password")
-		if in.text("repeated_password") != in.text("password") {
-			in.Wrong("repeated_password", invalid.Conflict, "password")
-		}
-		change, err := people.ReadPasswordChange(in.Body, r.Caller, r.User.ID)
-		if err != nil {
-			return err
-		}
-		_, err = s.Auth.SetPassword(r, in.key, change)
-		return err
-	})
-}
-
-func (s *Site) endOwnSession(r *auth.Request) error {
-	return s.accountForm(r, "session_ended", func(in *form) error {
-		return r.EndSession(in.key, r.User.ID, in.text("session"))
-	})
-}
-
-func (s *Site) signOutEverywhere(r *auth.Request) error {
-	return s.accountForm(r, "sessions_ended", func(in *form) error { return r.SignOutEverywhere(in.key) })
+func signOutEverywhere(r *request, in *form, _ *ui.AccountPage) (next, error) {
+	return done(accountPath, "sessions_ended"), r.SignOutEverywhere(in.key)
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"hadir/attendance"
-	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/site/backups"
@@ -19,34 +18,21 @@ import (
 
 const addressPath = "/admin/address"
 
-var addressPage = adminPage{key: "address", path: addressPath, routes: (*Site).addressRoutes}
-
 func (s *Site) addressRoutes() []auth.Route {
+	p := newPage(s, "admin", s.readAddress)
 	return []auth.Route{
-		get(addressPath, access.Admins, blank(s.showAddress)),
-		part(addressPath+"/state", access.Admins, partOf(s, "addressstate", s.latestAddress)),
-		post(addressPath, access.Admins, submit(addressPath, "changed", s.showAddress, s.setDomain)),
-		post(addressPath+"/delete", access.Admins, submit(addressPath, "changed", s.showAddress, s.removeDomain)),
-		get(certificatePath, access.Browsers, s.certificate),
-		file(certificatePath+"/hadir.crt", s.authorityFile),
+		get(addressPath, access.Admins, p.show),
+		part(addressPath+"/state", access.Admins, p.part("addressstate")),
+		post(addressPath, access.Admins, p.form(s.setDomain)),
+		post(addressPath+"/delete", access.Admins, p.form(s.removeDomain)),
 	}
 }
 
-func (s *Site) showAddress(r *auth.Request, status int, in ui.Inputs) error {
-	keepLang(r)
-	d := ui.Address{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error { return s.readAddress(r, tx, &d) }); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+func (s *Site) readAddress(r *request, d *ui.Address) error {
+	return r.readState(func(tx *access.Scope) error { return s.readDomain(r.Request, tx, d) })
 }
 
-func (s *Site) latestAddress(r *auth.Request) (d ui.Address, err error) {
-	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error { return s.readAddress(r, tx, &d) })
-	return d, err
-}
-
-func (s *Site) readAddress(r *auth.Request, tx *access.Scope, d *ui.Address) error {
+func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) error {
 	served, zone := s.Address.Served(), site(tx.Params().Zone)
 	d.Managed, d.Secure = served.Managed, r.Secure()
 	d.URL, d.DomainURL = served.URL, served.DomainURL
@@ -89,16 +75,16 @@ func (s *Site) readAddress(r *auth.Request, tx *access.Scope, d *ui.Address) err
 	return nil
 }
 
-func (s *Site) setDomain(r *auth.Request, in *form) error {
-	return s.Address.Set(r.Context(), r.Caller, in.key, domain.Settings{
+func (s *Site) setDomain(r *request, in *form, _ *ui.Address) (next, error) {
+	return done(addressPath, "changed"), s.Address.Set(r.Context(), r.Caller, in.key, domain.Settings{
 		Domain: in.text("domain"), Method: domain.Method(in.text("method")), Secret: in.text("secret"),
 		Server: in.text("dns_server"), KeyName: in.text("key_name"), Algorithm: in.text("algorithm"),
 		Directory: in.text("directory"), Root: in.text("root"),
 	})
 }
 
-func (s *Site) removeDomain(r *auth.Request, in *form) error {
-	return s.Address.Remove(r.Context(), r.Caller, in.keyFor("delete"))
+func (s *Site) removeDomain(r *request, in *form, _ *ui.Address) (next, error) {
+	return done(addressPath, "changed"), s.Address.Remove(r.Context(), r.Caller, in.keyFor("delete"))
 }
 
 // printedURL returns the address of the school for slips and instructions, with its scheme.

@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"strconv"
 	"strings"
 
@@ -30,20 +29,25 @@ var tones = map[attendance.EventType]string{
 	attendance.TapRejected: "bad", attendance.ReviewRejected: "bad", attendance.ClaimRejected: "bad", attendance.CommandRefused: "bad",
 }
 
-// audit lists all events, newest first.
-func (s *Site) audit(r *auth.Request) error {
-	q := query(r, "who", "event_type", "node_id", "before", "at")
-	events, how, who := register.ReadEvents(q), latest(r, q), strings.TrimSpace(q.Text("who"))
-	d := ui.Audit{
-		At: q.Number("at", 1, input.MaxID-1, 0), Person: who, Type: q.Text("event_type"), Node: q.Text("node_id"), Types: eventTypes(),
-		Nodes: s.nodeNames(q.Text("node_id")),
+func (s *Site) auditRoutes() []auth.Route {
+	audit := newPage(s, "admin", s.readAudit, "who", "event_type", "node_id", "before", "at")
+	return []auth.Route{
+		get(auditPath, access.Admins, audit.show),
+		get(journalPath, access.Admins, newPage(s, "admin", s.readJournal, "cursor").show),
 	}
-	if err := q.Done(); err != nil {
-		return retry(r, "", err, func(form ui.Form, status int) error {
-			d.Form = form
-			return s.screen(r, status, "admin", d)
-		})
+}
+
+// readAudit lists all events, newest first.
+func (s *Site) readAudit(r *request, d *ui.Audit) error {
+	q := r.query
+	events, who := register.ReadEvents(q), strings.TrimSpace(q.Text("who"))
+	d.At, d.Person = q.Number("at", 1, input.MaxID-1, 0), who
+	d.Type, d.Types = q.Text("event_type"), eventTypes()
+	d.Node, d.Nodes = q.Text("node_id"), s.nodeNames(q.Text("node_id"))
+	if _, err := r.latest(); err != nil {
+		return r.refuse(err)
 	}
+
 	filter := []string{"who", who, "event_type", d.Type, "node_id", d.Node}
 	if d.At != 0 {
 		events.Before = d.At + 1
@@ -53,7 +57,7 @@ func (s *Site) audit(r *auth.Request) error {
 	} else {
 		events.Before = input.MaxID
 	}
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		m := tx.Meta()
 		d.Seq, d.Chain = m.Seq, hex.EncodeToString(m.Chain[:])
 		if who != "" {
@@ -63,7 +67,7 @@ func (s *Site) audit(r *auth.Request) error {
 			}
 			found := matches[0].Users
 			if len(found) != 1 {
-				d.Form = ui.Form{Problem: "who_is_meant"}
+				d.Form.Problem = "who_is_meant"
 				for _, u := range found {
 					d.People = append(d.People, ui.Link{
 						Name: u.Name + " · " + people.Mention(u),
@@ -92,11 +96,6 @@ func (s *Site) audit(r *auth.Request) error {
 		}
 		return nil
 	})
-	if err != nil {
-		return err
-	}
-	d.Stale = fresh.Stale
-	return s.screen(r, http.StatusOK, "admin", d)
 }
 
 func auditRow(e attendance.Event, names func(uint64) (string, error)) (row ui.Event, err error) {
@@ -148,19 +147,22 @@ func (s *Site) otherNodes(path string) (links []ui.Link) {
 	return links
 }
 
-// journal lists the requests that this node refused. Each node has its own journal.
-func (s *Site) journal(r *auth.Request) error {
-	q := query(r, "cursor")
-	below, how := q.ID("cursor"), latest(r, q)
-	if err := q.Done(); err != nil {
-		return err
-	}
-	rows, next, err := s.Journal.Page(below, input.DefaultLimit)
+// readJournal lists the requests that this node refused. Each node has its own journal.
+func (s *Site) readJournal(r *request, d *ui.Journal) error {
+	below := r.query.ID("cursor")
+	rows, last, err := s.Journal.Page(below, input.DefaultLimit)
 	if err != nil {
 		return err
 	}
-	d := ui.Journal{Node: s.Node.Name(), Others: s.otherNodes(journalPath)}
-	_, err = r.Read(how, func(tx *access.Scope) error {
+	d.Node, d.Others = s.Node.Name(), s.otherNodes(journalPath)
+	if last != 0 {
+		d.Older = address(journalPath, "cursor", web.Cursor(last))
+	}
+	if below != 0 {
+		d.Newest = journalPath
+	}
+
+	return r.readState(func(tx *access.Scope) error {
 		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 		for _, entry := range rows {
 			row := ui.JournalRow{
@@ -180,14 +182,4 @@ func (s *Site) journal(r *auth.Request) error {
 		}
 		return nil
 	})
-	if err != nil {
-		return err
-	}
-	if next != 0 {
-		d.Older = address(journalPath, "cursor", web.Cursor(next))
-	}
-	if below != 0 {
-		d.Newest = journalPath
-	}
-	return s.screen(r, http.StatusOK, "admin", d)
 }

@@ -2,11 +2,8 @@ package pages
 
 import (
 	"errors"
-	"io"
-	"mime"
 	"net/http"
 	"slices"
-	"strconv"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -22,34 +19,24 @@ const (
 	sheetPath   = backupsPath + "/sheet"
 )
 
-var backupsPage = adminPage{key: "backups", path: backupsPath, routes: (*Site).backupsRoutes}
-
 func (s *Site) backupsRoutes() []auth.Route {
-	servers := func(r *auth.Request) (ui.Backups, error) { return s.readBackups(r, ui.Inputs{}) }
+	p, sheet := newPage(s, "admin", s.readBackups), newPage(s, "admin", s.readSheet)
 	return []auth.Route{
-		get(backupsPath, access.Admins, blank(s.showBackups)),
-		part(backupsPath+"/servers", access.Admins, partOf(s, "backupservers", servers)),
-		post(backupsPath+"/now", access.Admins, submit(backupsPath, "backup_started", s.showBackups, s.backUp)),
-		post(backupsPath+"/nightly", access.Admins, submit(backupsPath, "changed", s.showBackups, s.setNightly)),
-		post(backupsPath+"/folder", access.Admins, s.backupForm(s.chooseFolder)),
-		post(backupsPath+"/file", access.Admins, s.backupForm(s.downloadBackup)),
-		get(sheetPath, access.Admins, blank(s.showSheet)),
-		post(sheetPath, access.Admins, s.revealSheet),
+		get(backupsPath, access.Admins, p.show),
+		part(backupsPath+"/servers", access.Admins, p.part("backupservers")),
+		post(backupsPath+"/now", access.Admins, p.form(s.backUp)),
+		post(backupsPath+"/nightly", access.Admins, p.form(s.setNightly)),
+		post(backupsPath+"/folder", access.Admins, p.form(s.chooseFolder)),
+		post(backupsPath+"/file", access.Admins, p.form(s.downloadBackup)),
+		get(sheetPath, access.Admins, sheet.show),
+		post(sheetPath, access.Admins, sheet.form(s.revealSheet)),
 	}
 }
 
-func (s *Site) showBackups(r *auth.Request, status int, in ui.Inputs) error {
-	d, err := s.readBackups(r, in)
-	if err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
-}
-
-func (s *Site) readBackups(r *auth.Request, in ui.Inputs) (ui.Backups, error) {
-	d := ui.Backups{Inputs: in, Keyless: len(s.Backups.Keys) == 0}
+func (s *Site) readBackups(r *request, d *ui.Backups) error {
+	d.Keyless = len(s.Backups.Keys) == 0
 	reports := s.Backups.Reports(r.Context())
-	err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		sum, err := s.Backups.Summary(tx.ReadTx, r.Began, reports...)
 		d.Nightly, d.Overdue, d.Sheet, d.OldSheet = sum.Nightly, sum.Overdue, sum.Sheet, sum.OldSheet
 		d.OneDisk = sum.Recent > 0 && !sum.Apart
@@ -58,7 +45,6 @@ func (s *Site) readBackups(r *auth.Request, in ui.Inputs) (ui.Backups, error) {
 		}
 		return err
 	})
-	return d, err
 }
 
 func uiBackupServer(r backup.Report, zone site) ui.BackupServer {
@@ -91,69 +77,52 @@ func uiBackupServer(r backup.Report, zone site) ui.BackupServer {
 	return server
 }
 
-func (s *Site) backUp(r *auth.Request, _ *form) error { return s.Backups.BackUp(r.Context(), r.Caller) }
+func (s *Site) backUp(r *request, _ *form, _ *ui.Backups) (next, error) {
+	return done(backupsPath, "backup_started"), s.Backups.BackUp(r.Context(), r.Caller)
+}
 
-func (s *Site) setNightly(r *auth.Request, in *form) error {
+func (s *Site) setNightly(r *request, in *form, _ *ui.Backups) (next, error) {
 	choice := in.text("nightly")
 	if choice != "on" && choice != "off" {
-		return invalid.New("nightly", invalid.Malformed)
+		return nil, invalid.New("nightly", invalid.Malformed)
 	}
-	return s.Backups.SetNightly(r.Context(), r.Caller, in.keyFor(choice), choice == "on")
+	return done(backupsPath, "changed"), s.Backups.SetNightly(r.Context(), r.Caller, in.keyFor(choice), choice == "on")
 }
 
-// backupForm returns the handler of a form about the folder of one node. act sends the response unless it fails.
-func (s *Site) backupForm(act func(r *auth.Request, in *form, node string) error) handler {
-	return func(r *auth.Request) error {
-		in, err := parseForm(r)
-		if err != nil {
-			return err
-		}
-		err = backup.ErrNoAnswer
-		if node := in.text("node"); slices.Contains(s.nodeNames(""), node) {
-			err = act(r, in, node)
-		}
-		if fault, ok := errors.AsType[backup.Fault](err); ok {
-			d, err := s.readBackups(r, ui.Inputs{Values: in.values})
-			if err != nil {
-				return err
-			}
-			d.Refused = string(fault)
-			return s.screen(r, http.StatusConflict, "admin", d)
-		} else if err == nil {
-			return nil
-		}
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			return s.showBackups(r, status, ui.Inputs{Form: f, Values: in.values})
-		})
+// explainFault ends an action that has failed on the folder of a node. The page has a text for each backup.Fault.
+func explainFault(err error, d *ui.Backups) (next, error) {
+	fault, ok := errors.AsType[backup.Fault](err)
+	if !ok {
+		return nil, err
 	}
+	d.Refused = string(fault)
+	return stay(http.StatusConflict), nil
 }
 
-func (s *Site) chooseFolder(r *auth.Request, in *form, node string) error {
-	if in.text("dir") == "" && !in.values.Has("default") {
-		return backup.ErrFolder
+func (s *Site) chooseFolder(r *request, in *form, d *ui.Backups) (next, error) {
+	node, dir := in.text("node"), in.text("dir")
+	switch {
+	case !slices.Contains(s.nodeNames(""), node):
+		return explainFault(backup.ErrNoAnswer, d)
+	case dir == "" && !in.values.Has("default"):
+		return explainFault(backup.ErrFolder, d)
 	}
-	if err := s.Backups.Choose(r.Context(), r.Caller, node, in.text("dir")); err != nil {
-		return err
+	if err := s.Backups.Choose(r.Context(), r.Caller, node, dir); err != nil {
+		return explainFault(err, d)
 	}
-	return did(r, backupsPath, "backup_folder")
+	return done(backupsPath, "backup_folder"), nil
 }
 
-func (s *Site) downloadBackup(r *auth.Request, in *form, node string) error {
-	name := in.text("file")
-	file, size, err := s.Backups.Open(r.Context(), r.Caller, node, name)
+func (s *Site) downloadBackup(r *request, in *form, d *ui.Backups) (next, error) {
+	node, name := in.text("node"), in.text("file")
+	if !slices.Contains(s.nodeNames(""), node) {
+		return explainFault(backup.ErrNoAnswer, d)
+	}
+	content, size, err := s.Backups.Open(r.Context(), r.Caller, node, name)
 	if err != nil {
-		return err
+		return explainFault(err, d)
 	}
-	h := r.Header()
-	h.Set("Content-Type", "application/octet-stream")
-	h.Set("Content-Length", strconv.FormatInt(size, 10))
-	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
-	r.Writer().WriteHeader(http.StatusOK)
-	if _, err := io.Copy(steadyWriter{r.Request}, file); err != nil {
-		s.Log.Warn("download of a backup failed", "request", r.ID, "error", err)
-		panic(http.ErrAbortHandler)
-	}
-	return nil
+	return attachment{name, "application/octet-stream", size, content}.send, nil
 }
 
 func (s *Site) backupProgress(tx *access.Scope) (checklist.Progress, error) {
@@ -166,43 +135,28 @@ func (s *Site) sheetProgress(tx *access.Scope) (checklist.Progress, error) {
 	return checklist.Progress{Done: sum.Sheet || len(s.Backups.Keys) == 0}, err
 }
 
-// showSheet asks for the password.
-func (s *Site) showSheet(r *auth.Request, status int, in ui.Inputs) error {
-	keepLang(r)
-	d := ui.RecoverySheet{Inputs: in, Keyless: len(s.Backups.Keys) == 0}
-	if err := readInputs(r, &d.Inputs, func(*access.Scope) error { return nil }); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+// readSheet asks for the password. The keys come only from revealSheet.
+func (s *Site) readSheet(r *request, d *ui.RecoverySheet) error {
+	d.Keyless = len(s.Backups.Keys) == 0
+	return r.readState(func(*access.Scope) error { return nil })
 }
 
-func (s *Site) revealSheet(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	d, err := s.readSheet(r, in.text("current_password"))
-	if err != nil {
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			return s.showSheet(r, status, ui.Inputs{Form: f})
-		})
-	}
-	return s.screen(r, http.StatusOK, "admin", d)
-}
-
-func (s *Site) readSheet(r *auth.Request, password string) (d ui.RecoverySheet, err error) {
-	if err := s.Auth.ConfirmPassword(r, password); err != nil {
-		return d, err
+func (s *Site) revealSheet(r *request, in *form, d *ui.RecoverySheet) (next, error) {
+	if err := s.Auth.ConfirmPassword(r.Request, in.text("current_password")); err != nil {
+		return nil, err
 	}
 	keys, err := s.Backups.Sheet(r.Context(), r.Caller)
 	if err != nil {
-		return d, err
+		return nil, err
 	}
-	d.Keyless = len(keys) == 0
+	var backups ui.Backups
+	if err := s.readBackups(r, &backups); err != nil {
+		return nil, err
+	}
+
+	d.Servers = backups.Servers
 	for _, k := range keys {
 		d.Keys = append(d.Keys, ui.SheetKey{ID: k.ID.String(), Groups: k.Groups()})
 	}
-	backups, err := s.readBackups(r, ui.Inputs{})
-	d.Servers = backups.Servers
-	return d, err
+	return stay(http.StatusOK), nil
 }

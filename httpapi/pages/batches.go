@@ -32,27 +32,26 @@ func batchAt(id uint64) string { return fmt.Sprint(batchesPath, "/", id) }
 
 // batchRoutes returns the routes of one note for many people.
 func (s *Site) batchRoutes() []auth.Route {
-	class, person := access.Staff.About(access.OneGroup), access.Staff.About(access.Person)
+	ofClass, ofAll := newPage(s, "class", s.readClassBatch, "pick"), newPage(s, "desk", readNewBatch)
+	p, person := newPage(s, "", readBatch), access.Staff.About(access.Person)
 	return []auth.Route{
-		get(classBatchPath, class, blank(s.showClassBatch)),
-		post(classBatchPath, person, submitTo(s.showClassBatch, addBatch)),
-		get(batchesPath, access.Staff.About(access.People), blank(s.showNewBatch)),
-		post(batchesPath, person, submitTo(s.showNewBatch, addBatch)),
-		get(batchPath, person, blank(s.showBatch)),
-		post(batchPath, person, submit(batchPath, "fact_saved", s.showBatch, changeBatch)),
+		get(classBatchPath, access.Staff.About(access.OneGroup), ofClass.show),
+		post(classBatchPath, person, ofClass.form(addBatch)),
+		get(batchesPath, access.Staff.About(access.People), ofAll.show),
+		post(batchesPath, person, ofAll.form(addBatch)),
+		get(batchPath, person, p.show),
+		post(batchPath, person, p.form(changeBatch)),
 	}
 }
 
-// showClassBatch shows the form for the members of one group. All are ticked, unless the parameter pick is set.
-func (s *Site) showClassBatch(r *auth.Request, status int, in ui.Inputs) error {
-	q := query(r, "pick")
-	d, ticksAll := ui.NewBatch{Inputs: in}, in.Values == nil && q.Text("pick") == ""
-	id, errID := r.PathID()
-	how, err := prepareForm(r, q, &d.Form)
-	if err := cmp.Or(errID, err); err != nil {
+// readClassBatch reads the form for the members of one group. All are ticked, unless the parameter pick is set.
+func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
+	id, err := r.PathID()
+	if err != nil {
 		return err
 	}
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
+	ticksAll := d.Values == nil && r.query.Text("pick") == ""
+	return r.readState(func(tx *access.Scope) error {
 		roll, err := s.Rolls.Of(tx, id)
 		if err != nil {
 			return err
@@ -66,7 +65,7 @@ func (s *Site) showClassBatch(r *auth.Request, status int, in ui.Inputs) error {
 			if !mayExcuse(tx, m.ID, day) {
 				continue
 			}
-			seat := boxOf(in, fmt.Sprint(m.ID), m.Name)
+			seat := boxOf(d.Inputs, fmt.Sprint(m.ID), m.Name)
 			seat.Picked = seat.Picked || ticksAll
 			if m.Excused() { // the new note would replace that letter
 				seat.Code = codeOf(m)
@@ -81,11 +80,6 @@ func (s *Site) showClassBatch(r *auth.Request, status int, in ui.Inputs) error {
 		}
 		return nil
 	})
-	if err != nil {
-		return err
-	}
-	d.Stale = fresh.Stale
-	return s.screen(r, status, "class", d)
 }
 
 // mayExcuseRoll reports whether the caller may enter a note of a day for a member of a group.
@@ -101,10 +95,10 @@ func boxOf(in ui.Inputs, field, name string) ui.BatchBox {
 // groupBox begins the name of the box for a whole group.
 const groupBox = "g"
 
-// showNewBatch shows the form for all groups for which the caller may enter a note today.
-func (s *Site) showNewBatch(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.NewBatch{Inputs: in, Path: batchesPath}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+// readNewBatch reads the form for all groups for which the caller may enter a note today.
+func readNewBatch(r *request, d *ui.NewBatch) error {
+	d.Path = batchesPath
+	return r.readState(func(tx *access.Scope) error {
 		mine := tx.ToChange(tx.Today().Only())
 		groups, err := mine.VisibleGroups()
 		if err != nil {
@@ -116,9 +110,9 @@ func (s *Site) showNewBatch(r *auth.Request, status int, in ui.Inputs) error {
 			if err != nil {
 				return err
 			}
-			group := ui.BatchGroup{BatchBox: boxOf(in, fmt.Sprint(groupBox, g.ID), g.Name)}
+			group := ui.BatchGroup{BatchBox: boxOf(d.Inputs, fmt.Sprint(groupBox, g.ID), g.Name)}
 			for _, u := range members {
-				box := boxOf(in, fmt.Sprintf("%d.%d", u.ID, g.ID), u.Name) // a person may be in two groups
+				box := boxOf(d.Inputs, fmt.Sprintf("%d.%d", u.ID, g.ID), u.Name) // a person may be in two groups
 				group.Members, group.Open = append(group.Members, box), group.Open || box.Picked
 			}
 			if len(members) > 0 {
@@ -130,10 +124,7 @@ func (s *Site) showNewBatch(r *auth.Request, status int, in ui.Inputs) error {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}
 		return nil
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "desk", d)
+	})
 }
 
 // sharedNote reads the fields that all notes of a batch have.
@@ -144,8 +135,8 @@ func (f *form) sharedNote(n *attendance.Note) error {
 	return cmp.Or(errDates, errCode, f.hours(n))
 }
 
-// addBatch creates the batch of a form, and returns its page.
-func addBatch(r *auth.Request, in *form) (string, error) {
+// addBatch creates the batch of a form, and leads to its page.
+func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
 	batch, err := facts.ChangeBatch(r.Context(), r.Caller, in.key, 0, func(b *attendance.PutBatch) error {
 		for _, box := range in.picked() {
 			number, isGroup := strings.CutPrefix(box, groupBox)
@@ -162,20 +153,20 @@ func addBatch(r *auth.Request, in *form) (string, error) {
 		}
 		return in.sharedNote(&b.Note)
 	})
-	return batchAt(batch.ID), err
+	return done(batchAt(batch.ID), "fact_saved"), err
 }
 
 // changeBatch sets the state of the batch in the path, or the other fields.
-func changeBatch(r *auth.Request, in *form) error {
+func changeBatch(r *request, in *form, _ *ui.Batch) (next, error) {
 	id, errID := r.PathID()
 	seq, errSeq := in.number("seq", 63)
 	if err := cmp.Or(errID, errSeq); err != nil {
-		return err
+		return nil, err
 	}
 	name := in.text("state")
 	state, isState := attendance.ParseNoteState(name)
 	if name != "" && !isState {
-		return invalid.New("state", invalid.Unknown)
+		return nil, invalid.New("state", invalid.Unknown)
 	}
 	_, err := facts.ChangeBatch(r.Context(), r.Caller, in.keyFor(name), id, func(b *attendance.PutBatch) error {
 		b.Seq = seq
@@ -185,16 +176,15 @@ func changeBatch(r *auth.Request, in *form) error {
 		b.Note.State = state
 		return nil
 	})
-	return err
+	return done(batchPath, "fact_saved"), err
 }
 
-func (s *Site) showBatch(r *auth.Request, status int, in ui.Inputs) error {
+func readBatch(r *request, d *ui.Batch) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	d := ui.Batch{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		b, err := facts.FindBatch(tx, id)
 		if errors.Is(err, store.ErrNotFound) && d.Form.Done != "" { // the last person was taken out
 			tx.MarkChecked()
@@ -203,11 +193,8 @@ func (s *Site) showBatch(r *auth.Request, status int, in ui.Inputs) error {
 		if err != nil {
 			return err
 		}
-		return errors.Join(readBatchForms(tx, b, &d), readBatchPeople(tx, b, &d))
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "", d)
+		return errors.Join(readBatchForms(tx, b, d), readBatchPeople(tx, b, d))
+	})
 }
 
 // readBatchForms reads the note of a batch, and what the caller may do with it as a whole.

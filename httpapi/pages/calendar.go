@@ -17,29 +17,20 @@ import (
 
 const calendarPath = "/admin/calendar"
 
-var calendarPage = adminPage{key: "calendar", path: calendarPath, routes: (*Site).calendarRoutes}
-
 func (s *Site) calendarRoutes() []auth.Route {
-	remove := deleteFact(attendance.SpecialDayFact)
-	apply := submit(calendarPath, "days_imported", s.showPicked, importCalendar)
+	p, picked := newPage(s, "admin", readCalendarPage), newPage(s, "admin", readPicked)
+	remove := p.deleteFact(attendance.SpecialDayFact, done(calendarPath, "fact_deleted"))
 	return []auth.Route{
-		get(calendarPath, access.Admins, blank(s.showCalendar)),
-		post(calendarPath, access.Admins, submit(calendarPath, "fact_saved", s.showCalendar, addSpecialDay)),
-		post(calendarPath+"/delete", access.Admins, submit(calendarPath, "fact_deleted", s.showCalendar, remove)),
-		upload(calendarPath+"/preview", maxCalendarUpload, s.previewCalendar),
-		upload(calendarPath+"/import", calendar.MaxBytes, apply),
+		get(calendarPath, access.Admins, p.show),
+		post(calendarPath, access.Admins, p.form(addSpecialDay)),
+		post(calendarPath+"/delete", access.Admins, remove),
+		upload(calendarPath+"/preview", maxCalendarUpload, p.upload(s.previewCalendar)),
+		upload(calendarPath+"/import", calendar.MaxBytes, picked.form(importCalendar)),
 	}
 }
 
-func (s *Site) showCalendar(r *auth.Request, status int, in ui.Inputs) error {
-	return s.sendCalendar(r, status, ui.Calendar{Inputs: in})
-}
-
-func (s *Site) sendCalendar(r *auth.Request, status int, d ui.Calendar) error {
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error { return readCalendar(tx, &d) }); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+func readCalendarPage(r *request, d *ui.Calendar) error {
+	return r.readState(func(tx *access.Scope) error { return readCalendar(tx, d) })
 }
 
 func readCalendar(tx *access.Scope, d *ui.Calendar) error {
@@ -121,11 +112,12 @@ func uiDates(d attendance.Dates) ui.Dates {
 	return ui.Dates{First: d.First.Time(), Last: d.Last.Time()}
 }
 
-func addSpecialDay(r *auth.Request, in *form) (err error) {
+func addSpecialDay(r *request, in *form, _ *ui.Calendar) (next, error) {
 	day := attendance.SpecialDay{Name: in.text("name"), Groups: in.pickedIDs()}
 	if len(day.Groups) > 0 && in.values.Has("replaces_class") {
 		day.ClassWeek = attendance.ReplaceClass
 	}
+	var err error
 	day.Dates, err = in.dates()
 	if err == nil && in.text("kind") == "hours" {
 		var h attendance.Hours
@@ -135,5 +127,5 @@ func addSpecialDay(r *auth.Request, in *form) (err error) {
 	if err == nil {
 		_, err = facts.Replace(r.Context(), r.Caller, in.key, 0, day)
 	}
-	return err
+	return done(calendarPath, "fact_saved"), err
 }

@@ -11,8 +11,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/imports/calendar"
@@ -26,34 +24,32 @@ const maxCalendarUpload = 2 * calendar.MaxBytes
 
 // previewCalendar shows the entries of a file. The page has them in its form, so any node can apply them. If the order
 // of day and month is open, the page has a copy of the file, too, and sends it again with the choice.
-func (s *Site) previewCalendar(r *auth.Request) error {
+func (s *Site) previewCalendar(r *request, _ *form, d *ui.Calendar) (next, error) {
 	file, order, err := readCalendarUpload(r)
 	if err != nil {
-		return s.refuseCalendar(r, err)
+		return nil, refuseCalendar(err, d)
 	}
-	options := calendar.Options{Order: order}
-	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
-		options.Zone = tx.Params().Zone
-		return nil
-	}); err != nil {
-		return err
-	}
-	c, err := calendar.Parse(file, options)
+	zone, err := readZone(r.Request)
 	if err != nil {
-		return s.refuseCalendar(r, err)
+		return errorPage(err), nil
+	}
+	c, err := calendar.Parse(file, calendar.Options{Order: order, Zone: attendance.Zone(zone)})
+	if err != nil {
+		return nil, refuseCalendar(err, d)
 	}
 
-	var d ui.CalendarPreview
+	var preview ui.CalendarPreview
 	if c.Assumed != "" {
-		d.Order = &ui.DateOrder{
+		preview.Order = &ui.DateOrder{
 			Assumed: string(c.Assumed), Example: c.Example, IsOpen: c.MustChoose,
 			Copy: base64.StdEncoding.EncodeToString(file),
 		}
 	}
-	return s.showPreview(r, http.StatusOK, d, c)
+	read := func(r *request, d *ui.CalendarPreview) error { return readPreview(r, d, c) }
+	return newPage(s, "admin", read).with(http.StatusOK, preview), nil
 }
 
-func readCalendarUpload(r *auth.Request) (file []byte, order calendar.Order, err error) {
+func readCalendarUpload(r *request) (file []byte, order calendar.Order, err error) {
 	fields, err := readUpload(r, "calendar", "copy", "order")
 	if problem.IsCode(err, problem.CodeTooLarge) {
 		return nil, "", calendar.ErrTooLarge
@@ -72,16 +68,13 @@ func readCalendarUpload(r *auth.Request) (file []byte, order calendar.Order, err
 	return fields["calendar"], order, nil
 }
 
-// refuseCalendar shows the calendar with the reason why a file cannot be read.
-func (s *Site) refuseCalendar(r *auth.Request, why error) error {
-	remark := ui.Remark{Code: "upload"}
+// refuseCalendar puts on the page why a file cannot be read, and returns the problem of its field.
+func refuseCalendar(why error, d *ui.Calendar) error {
+	d.FileError = ui.Remark{Code: "upload"}
 	if n, ok := errors.AsType[calendar.Note](why); ok {
-		remark = uiRemark(n)
+		d.FileError = uiRemark(n)
 	}
-	refusal := problem.InvalidField("calendar", invalid.Malformed).Because(why)
-	return retry(r, "", refusal, func(f ui.Form, status int) error {
-		return s.sendCalendar(r, status, ui.Calendar{Inputs: ui.Inputs{Form: f}, FileError: remark})
-	})
+	return problem.InvalidField("calendar", invalid.Malformed).Because(why)
 }
 
 func uiRemark(n calendar.Note) ui.Remark {
@@ -95,13 +88,13 @@ func uiRemark(n calendar.Note) ui.Remark {
 	return remark
 }
 
-func (s *Site) showPreview(r *auth.Request, status int, d ui.CalendarPreview, c calendar.Calendar) error {
+func readPreview(r *request, d *ui.CalendarPreview, c calendar.Calendar) error {
 	for _, n := range c.Notes {
 		d.Notes = append(d.Notes, uiRemark(n))
 	}
 	others := c.Others[:min(len(c.Others), calendar.MaxEntries)]
 	d.Unlisted = len(c.Others) - len(others)
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		off, err := facts.DaysOff(tx)
 		for _, e := range slices.Concat(c.Entries, others) {
 			row := ui.Holiday{
@@ -122,16 +115,12 @@ func (s *Site) showPreview(r *auth.Request, status int, d ui.CalendarPreview, c 
 			}
 		}
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	})
 }
 
-// showPicked shows the preview again, with the entries that were sent.
-func (s *Site) showPicked(r *auth.Request, status int, in ui.Inputs) error {
-	picked := calendar.Calendar{Entries: pickedEntries(in.Values)}
-	return s.showPreview(r, status, ui.CalendarPreview{Inputs: in}, picked)
+// readPicked reads the preview again, with the entries that were sent.
+func readPicked(r *request, d *ui.CalendarPreview) error {
+	return readPreview(r, d, calendar.Calendar{Entries: pickedEntries(d.Values)})
 }
 
 func pickedEntries(v url.Values) (entries []calendar.Entry) {
@@ -144,13 +133,13 @@ func pickedEntries(v url.Values) (entries []calendar.Entry) {
 	return entries
 }
 
-func importCalendar(r *auth.Request, in *form) error {
+func importCalendar(r *request, in *form, _ *ui.CalendarPreview) (next, error) {
 	var days []attendance.SpecialDay
 	for _, e := range pickedEntries(in.values) {
 		if e.Flaw.Code != "" {
-			return invalid.New("", invalid.BadItem)
+			return nil, invalid.New("", invalid.BadItem)
 		}
 		days = append(days, attendance.SpecialDay{Name: e.Name, Dates: e.Dates})
 	}
-	return facts.AddDaysOff(r.Context(), r.Caller, in.key, days)
+	return done(calendarPath, "days_imported"), facts.AddDaysOff(r.Context(), r.Caller, in.key, days)
 }

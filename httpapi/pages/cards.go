@@ -20,6 +20,23 @@ import (
 // readerCookie has the format of the reader that is plugged into a browser.
 const readerCookie = "hadir_reader"
 
+func (s *Site) cardRoutes() []auth.Route {
+	test := newPage(s, "admin", readReaderTest)
+	enrolment := newPage(s, "admin", readEnrolment, "user_id", "after")
+	owner := newPage(s, "desk", readCardOwner, "q")
+	return []auth.Route{
+		get(cardsPath, access.Admins, newPage(s, "admin", readCards).show),
+		get(cardsPath+readerPath, access.Admins, test.show), // before {id}, which would match
+		post(cardsPath+readerPath, access.Admins, test.form(testReader)),
+		get(auth.KioskPath+readerPath, access.Kiosks, test.show),
+		post(auth.KioskPath+readerPath, access.Kiosks, test.form(testReader)),
+		get(cardsPath+"/{id}", access.Admins, enrolment.show),
+		post(cardsPath+"/{id}", access.Admins, enrolment.form(enrol)),
+		get(deskPath+"/cards/{id}", access.FrontDesk, owner.show),
+		post(deskPath+"/cards/{id}", access.FrontDesk, owner.form(linkCard)),
+	}
+}
+
 // readerFormat returns the format of the browser's reader.
 func readerFormat(r *auth.Request) attendance.CardFormat {
 	cookie, err := r.HTTP.Cookie(readerCookie)
@@ -39,35 +56,30 @@ func keepReader(r *auth.Request) attendance.CardFormat {
 }
 
 // afterReaderTest returns the page that needs the reader.
-func afterReaderTest(r *auth.Request) string { return strings.TrimSuffix(r.Route.Path, readerPath) }
+func afterReaderTest(r *request) string { return strings.TrimSuffix(r.Route.Path, readerPath) }
 
-func (s *Site) showReaderTest(r *auth.Request, status int, in ui.Inputs) error {
-	keepLang(r)
-	return s.screen(r, status, "admin", ui.ReaderTest{Inputs: in, Path: r.Route.Path, Back: afterReaderTest(r)})
+func readReaderTest(r *request, d *ui.ReaderTest) error {
+	d.Path, d.Back = r.Route.Path, afterReaderTest(r)
+	return nil
 }
 
 // testReader learns the format of a reader from one card, and stores it in the browser.
-func (s *Site) testReader(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
+func testReader(r *request, in *form, _ *ui.ReaderTest) (next, error) {
 	var format attendance.CardFormat
-	present := readerFormat(r)
 	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
-		format, err = people.LearnFormat(tx, present, in.text("card"))
+		format, err = people.LearnFormat(tx, readerFormat(r.Request), in.text("card"))
 		return err
 	}); err != nil {
-		return retry(r, in.key, err, func(f ui.Form, status int) error { return s.showReaderTest(r, status, ui.Inputs{Form: f}) })
+		return nil, err
 	}
-	keepChoice(r, readerCookie, string(format))
-	return r.Redirect(afterReaderTest(r))
+	keepChoice(r.Request, readerCookie, string(format))
+	return goTo(afterReaderTest(r)), nil
 }
 
-// readCards returns how many members of each group have a card.
-func readCards(r *auth.Request) (d ui.Cards, err error) {
-	d.Format = string(keepReader(r))
-	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error {
+// readCards reads how many members of each group have a card.
+func readCards(r *request, d *ui.Cards) error {
+	d.Format = string(keepReader(r.Request))
+	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		d.Counting = countingOn(tx.Params(), tx.Today())
 		groups, err := tx.AllGroups()
 		grade.Sort(groups, func(g attendance.Group) string { return g.Name })
@@ -80,7 +92,7 @@ func readCards(r *auth.Request) (d ui.Cards, err error) {
 		}
 		return err
 	})
-	return d, err
+	return err
 }
 
 func cardGroup(g attendance.Group, members []attendance.User) ui.CardGroup {
@@ -105,17 +117,15 @@ func holderOf(u attendance.User, kind attendance.IdentifierKind) ui.CardHolder {
 	return ui.CardHolder{ID: u.ID, Name: u.Name, Badge: uiBadge(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})}
 }
 
-// showEnrolment asks for the card of one member: the one in user_id, or the next without a card after the one in after.
-func (s *Site) showEnrolment(r *auth.Request, status int, in ui.Inputs) error {
-	d, q := ui.Enrolment{Inputs: in}, query(r, "user_id", "after")
-	picked, after := q.ID("user_id"), q.ID("after")
-	d.Format = string(readerFormat(r))
-	id, errID := r.PathID()
-	how, err := prepareForm(r, q, &d.Form)
-	if err := cmp.Or(errID, err); err != nil {
+// readEnrolment asks for the card of one member: the one in user_id, or the next without a card after the one in after.
+func readEnrolment(r *request, d *ui.Enrolment) error {
+	id, err := r.PathID()
+	if err != nil {
 		return err
 	}
-	if _, err := r.Read(how, func(tx *access.Scope) error {
+	picked, after := r.query.ID("user_id"), r.query.ID("after")
+	d.Format = string(readerFormat(r.Request))
+	if err := r.readState(func(tx *access.Scope) error {
 		g, errGroup := tx.Group(id)
 		members, err := people.ActiveMembers(tx.ReadTx, id)
 		d.CardGroup = cardGroup(g, members)
@@ -136,7 +146,7 @@ func (s *Site) showEnrolment(r *auth.Request, status int, in ui.Inputs) error {
 			break
 		}
 	}
-	return s.screen(r, status, "admin", d)
+	return nil
 }
 
 // eightDigits matches a number that is a card in either base.
@@ -160,22 +170,24 @@ func enrolledCard(r *auth.Request, text, named string) (attendance.Identifier, e
 }
 
 // enrol sets the card of the user in the query, and continues with the next member.
-func (s *Site) enrol(r *auth.Request) error {
-	q := query(r, "user_id")
-	user := q.ID("user_id")
-	group, errGroup := r.PathID()
-	in, err := parseForm(r)
-	if err := cmp.Or(q.Done(), errGroup, err); err != nil {
-		return err
-	}
-	card, err := enrolledCard(r, in.text("card"), in.text("format"))
-	if err == nil {
-		err = people.SetBadge(r.Context(), r.Caller, in.key, user, card)
-	}
+func enrol(r *request, in *form, _ *ui.Enrolment) (next, error) {
+	user, err := queriedMember(r)
 	if err != nil {
-		return retry(r, in.key, err, func(f ui.Form, status int) error { return s.showEnrolment(r, status, ui.Inputs{Form: f}) })
+		return errorPage(err), nil
 	}
-	return did(r, fmt.Sprint(cardsPath, "/", group), "enrolled", "after", fmt.Sprint(user))
+	card, err := enrolledCard(r.Request, in.text("card"), in.text("format"))
+	if err != nil {
+		return nil, err
+	}
+	err = people.SetBadge(r.Context(), r.Caller, in.key, user, card)
+	return done(cardsPath+"/{id}", "enrolled", "after", fmt.Sprint(user)), err
+}
+
+// queriedMember returns the user in the query of a form whose path names a group.
+func queriedMember(r *request) (uint64, error) {
+	user := r.query.ID("user_id")
+	_, err := r.PathID()
+	return user, cmp.Or(r.query.Done(), err)
 }
 
 // readUnknownCards lists the badges of today and of a running night that have no holder, each with its first check-in.
@@ -224,16 +236,14 @@ func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge at
 	return row, tap.Badge, err
 }
 
-// showUnknownCard finds the owner of a card.
-func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error {
-	q := query(r, "q")
-	d := ui.CardOwner{Inputs: in, Query: strings.TrimSpace(q.Text("q"))}
-	seq, errSeq := r.PathID()
-	_, err := prepareForm(r, q, &d.Form)
-	if err := cmp.Or(errSeq, err); err != nil {
+// readCardOwner finds the owner of an unknown card.
+func readCardOwner(r *request, d *ui.CardOwner) error {
+	d.Query = strings.TrimSpace(r.query.Text("q"))
+	seq, err := r.PathID()
+	if err := cmp.Or(err, r.query.Done()); err != nil {
 		return err
 	}
-	if err := r.Find(r.Context(), func(tx *access.Scope) (err error) {
+	return r.Find(r.Context(), func(tx *access.Scope) (err error) {
 		var badge attendance.Identifier
 		if d.UnknownCard, badge, err = readUnknownCard(tx, seq); err != nil {
 			return err
@@ -261,18 +271,15 @@ func (s *Site) showUnknownCard(r *auth.Request, status int, in ui.Inputs) error 
 			d.Found = append(d.Found, holder)
 		}
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "desk", d)
+	})
 }
 
 // linkCard assigns the badge of the check-in in the path to a user.
-func linkCard(r *auth.Request, in *form) error {
+func linkCard(r *request, in *form, _ *ui.CardOwner) (next, error) {
 	seq, errSeq := r.PathID()
 	user, err := in.number("user_id", 63)
 	if err := cmp.Or(errSeq, err); err != nil {
-		return err
+		return nil, err
 	}
-	return people.LinkBadge(r.Context(), r.Caller, in.key, seq, user)
+	return done(deskPath, "card_linked"), people.LinkBadge(r.Context(), r.Caller, in.key, seq, user)
 }

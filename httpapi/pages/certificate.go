@@ -9,6 +9,7 @@ import (
 
 	"hadir/cluster"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
@@ -17,14 +18,20 @@ import (
 // certificatePath is also served over plain HTTP, because its readers do not trust the school's authority yet.
 const certificatePath = "/certificate"
 
-func (s *Site) certificate(r *auth.Request) error {
-	keepLang(r)
+func (s *Site) certificateRoutes() []auth.Route {
+	return []auth.Route{
+		get(certificatePath, access.Browsers, newPage(s, "", s.readCertificate).show),
+		file(certificatePath+"/hadir.crt", s.authorityFile),
+	}
+}
+
+func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 	served := s.Address.Served()
-	host := reachableHost(r, served)
+	host := reachableHost(r.Request, served)
 	if served.Domain != "" && strings.HasPrefix(host, served.Domain) {
 		host = strings.TrimPrefix(served.URL, "https://")
 	}
-	d := ui.Certificate{
+	*d = ui.Certificate{
 		Fingerprint: strings.ReplaceAll(served.Fingerprint, ":", " "), DomainURL: served.DomainURL,
 		URL: "https://" + host, PageURL: "http://" + host + certificatePath,
 	}
@@ -33,18 +40,18 @@ func (s *Site) certificate(r *auth.Request) error {
 		return problem.NotFound("The name of the host is too long.")
 	}
 	if r.Secure() {
-		return s.screen(r, http.StatusOK, "", d)
+		return nil
 	}
 
 	// The usual frame polls a part, which plain HTTP does not serve.
-	f := ui.Frame{Lang: langOf(r), Here: certificatePath}
+	f := ui.Frame{Lang: langOf(r.Request), Here: certificatePath}
 	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School = tx.Params().School
 		return nil
 	}); err != nil {
 		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)
 	}
-	return s.send(r, http.StatusOK, ui.TemplateOf(d), f, d)
+	return s.send(r.Request, http.StatusOK, ui.TemplateOf(*d), f, *d)
 }
 
 func (s *Site) authorityFile(r *auth.Request) error {

@@ -3,7 +3,6 @@ package pages
 import (
 	"cmp"
 	"fmt"
-	"net/http"
 	"slices"
 
 	"hadir/attendance"
@@ -17,8 +16,6 @@ import (
 )
 
 const checklistPath = "/admin/checklist"
-
-var checklistPage = adminPage{key: "checklist", path: checklistPath, routes: (*Site).checklistRoutes}
 
 // step is a line of the checklist.
 type step struct {
@@ -49,11 +46,14 @@ func (s *Site) steps() []step {
 }
 
 func (s *Site) checklistRoutes() []auth.Route {
+	p := s.checklistPage()
 	return []auth.Route{
-		get(checklistPath, access.Admins, blank(s.showChecklist)),
-		post(checklistPath, access.Admins, submit(checklistPath, "changed", s.showChecklist, s.setAside)),
+		get(checklistPath, access.Admins, p.show),
+		post(checklistPath, access.Admins, p.form(s.setAside)),
 	}
 }
+
+func (s *Site) checklistPage() page[ui.Checklist] { return newPage(s, "admin", s.readChecklist) }
 
 // firstPage shows the checklist to an administrator until it is done, and otherwise the check-in page.
 func (s *Site) firstPage(r *auth.Request) error {
@@ -75,28 +75,23 @@ func (s *Site) firstPage(r *auth.Request) error {
 	if steps.Next() == "" {
 		return s.home(r)
 	}
-	return s.showChecklist(r, http.StatusOK, ui.Inputs{})
+	return s.checklistPage().show(r)
 }
 
 // setAside puts the step in the field aside aside, or takes up the one in the field resume.
-func (s *Site) setAside(r *auth.Request, in *form) error {
+func (s *Site) setAside(r *request, in *form, _ *ui.Checklist) (next, error) {
 	key := cmp.Or(in.text("aside"), in.text("resume"))
 	if !slices.ContainsFunc(s.steps(), func(st step) bool { return st.key == key && st.optional }) {
-		return invalid.New("aside", invalid.Unknown)
+		return nil, invalid.New("aside", invalid.Unknown)
 	}
-	return checklist.SetAside(r.Context(), r.Caller, key, in.text("aside") != "")
+	return done(checklistPath, "changed"), checklist.SetAside(r.Context(), r.Caller, key, in.text("aside") != "")
 }
 
-func (s *Site) showChecklist(r *auth.Request, status int, in ui.Inputs) error {
-	keepLang(r)
-	d := ui.Checklist{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) (err error) {
+func (s *Site) readChecklist(r *request, d *ui.Checklist) error {
+	return r.readState(func(tx *access.Scope) (err error) {
 		d.Steps, err = s.readSteps(tx)
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	})
 }
 
 func (s *Site) readSteps(tx *access.Scope) (all ui.Steps, err error) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 
 	"hadir/attendance"
@@ -19,25 +18,24 @@ import (
 
 func classPath(group uint64) string { return fmt.Sprint("/groups/", group) }
 
-func (s *Site) class(r *auth.Request) error {
-	d, err := s.readClass(r)
-	if err != nil {
-		return err
+func (s *Site) classRoutes() []auth.Route {
+	p, call := newPage(s, "dashboard", s.readClass, "show"), newPage(s, "class", s.readRollCall)
+	class := access.Staff.About(access.OneGroup)
+	return []auth.Route{
+		get("/groups/{id}", class, p.show),
+		part("/groups/{id}/board", class, p.part("classboard")),
+		get("/groups/{id}/roll-call", class, call.show),
+		post("/groups/{id}/roll-call", class, call.form(takeRollCall)),
 	}
-	if d.Own {
-		return s.screen(r, http.StatusOK, "class", d)
-	}
-	return s.screen(r, http.StatusOK, "dashboard", d)
 }
 
-// readClass returns who is missing in a group today, and what the caller can do about it.
-func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
+// readClass reads who is missing in a group today, and what the caller can do about it.
+func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 	if d.ID, err = r.PathID(); err != nil {
-		return d, err
+		return err
 	}
-	q := query(r, "show")
-	d.Show, d.Form.Done = readFilter(q), q.Text("did")
-	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
+	d.Show = readFilter(r.query)
+	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		roll, err := s.Rolls.Of(tx, d.ID)
 		if err != nil {
 			return err
@@ -48,9 +46,12 @@ func (s *Site) readClass(r *auth.Request) (d ui.Class, err error) {
 		d.Nights = nightsOf(tx, roll)
 		d.MayExcuse = mayExcuseRoll(tx, roll, cmp.Or(roll.Session().Day, day))
 		refreshAt(&d.Live, roll)
-		return errors.Join(s.readPupils(tx, day, roll, &d), readSession(tx, roll, &d), readOwnGroups(tx, &d))
+		return errors.Join(s.readPupils(tx, day, roll, d), readSession(tx, roll, d), readOwnGroups(tx, d))
 	})
-	return d, err
+	if d.Own {
+		r.nav = "class"
+	}
+	return err
 }
 
 // readPupils lists those first for whom the teacher has something to do, or those whom the filter selects.
@@ -137,13 +138,12 @@ func readOwnGroups(tx *access.Scope, d *ui.Class) error {
 	return err
 }
 
-// showRollCall shows the form with a tick for each member who is at school, or with those that were sent.
-func (s *Site) showRollCall(r *auth.Request, status int, in ui.Inputs) (err error) {
-	d := ui.RollCall{Inputs: in}
+// readRollCall reads the form with a tick for each member who is at school, or with those that were sent.
+func (s *Site) readRollCall(r *request, d *ui.RollCall) (err error) {
 	if d.ID, err = r.PathID(); err != nil {
 		return err
 	}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		roll, err := s.Rolls.Of(tx, d.ID)
 		if err != nil {
 			return err
@@ -157,28 +157,26 @@ func (s *Site) showRollCall(r *auth.Request, status int, in ui.Inputs) (err erro
 		d.Name, d.Date, d.Session = roll.Group.Name, day.String(), session.Number
 		d.Nights = nightsOf(tx, roll)
 		// Ticks that were sent for another session say nothing about this one.
-		wasSent := in.Values.Get("date") == d.Date && in.Values.Get("session") == fmt.Sprint(d.Session)
+		wasSent := d.Values.Get("date") == d.Date && d.Values.Get("session") == fmt.Sprint(d.Session)
 		for _, m := range roll.Called() {
 			ticked := m.Arrived() && m.Inside(attendance.Sighting{}) && !m.IsOnLeave() && !m.Skipping()
 			if wasSent {
-				ticked = in.Values.Has(fmt.Sprint("pick.", m.ID))
+				ticked = d.Values.Has(fmt.Sprint("pick.", m.ID))
 			}
 			d.Seats = append(d.Seats, ui.Seat{Choice: ui.Choice{ID: m.ID, Name: m.Name, Picked: ticked}, Code: codeOf(m)})
 		}
 		return nil
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "class", d)
+	})
 }
 
-func takeRollCall(r *auth.Request, in *form) error {
+func takeRollCall(r *request, in *form, _ *ui.RollCall) (next, error) {
 	group, errGroup := r.PathID()
 	day, errDay := readDay(in.values, "date")
 	session, errSession := in.session()
 	if err := cmp.Or(errGroup, errDay, errSession); err != nil {
-		return err
+		return nil, err
 	}
 	ticks := register.Ticks{GroupID: group, Day: day, Session: session, Users: in.pickedIDs()}
-	return register.TakeRollCall(r.Context(), r.Caller, in.key, ticks, cmp.Or(in.text("reason"), "roll call"))
+	err := register.TakeRollCall(r.Context(), r.Caller, in.key, ticks, cmp.Or(in.text("reason"), "roll call"))
+	return done("/groups/{id}", "called"), err
 }

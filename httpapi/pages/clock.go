@@ -16,24 +16,22 @@ import (
 
 const clockPath = "/admin/clock"
 
-var clockPage = adminPage{key: "clock", path: clockPath, routes: (*Site).clockRoutes}
-
 func (s *Site) clockRoutes() []auth.Route {
+	p := newPage(s, "admin", s.readClock)
 	return []auth.Route{
-		get(clockPath, access.Admins, blank(s.showClock)),
-		post(clockPath, access.Admins, submit(clockPath, "clock_set", s.showClock, s.setClock)),
-		post(clockPath+"/shift", access.Admins, submit(clockPath, "shifted", s.showClock, acceptShift)),
-		post(clockPath+"/leave", access.Admins, submit(clockPath, "shift_declined", s.showClock, declineShift)),
-		post(clockPath+"/suggest", access.Admins, submit(clockPath, "shift_suggested", s.showClock, suggestShift)),
+		get(clockPath, access.Admins, p.show),
+		post(clockPath, access.Admins, p.form(s.setClock)),
+		post(clockPath+"/shift", access.Admins, p.form(acceptShift)),
+		post(clockPath+"/leave", access.Admins, p.form(declineShift)),
+		post(clockPath+"/suggest", access.Admins, p.form(suggestShift)),
 	}
 }
 
-// showClock shows the time of the site, and the check-ins that may have a wrong one.
-func (s *Site) showClock(r *auth.Request, status int, in ui.Inputs) error {
-	keepLang(r)
+// readClock reads the time of the site, and the check-ins that may have a wrong one.
+func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 	state := s.Node.Status().Time
-	d := ui.ClockPage{Inputs: in, Doubt: string(state.Doubt)}
-	err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+	d.Doubt = string(state.Doubt)
+	return r.readState(func(tx *access.Scope) error {
 		zone := site(tx.Params().Zone)
 		d.Now, d.Stored = zone.local(state.Time), zone.local(tx.Meta().Clock)
 		if (state.Machine - state.Time).Duration().Abs() > time.Minute {
@@ -50,52 +48,49 @@ func (s *Site) showClock(r *auth.Request, status int, in ui.Inputs) error {
 		}
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
 }
 
 // setClock takes the time of the browser, which a script sends, or a typed one.
-func (s *Site) setClock(r *auth.Request, in *form) error {
+func (s *Site) setClock(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	device, err := strconv.ParseInt(in.text("device"), 10, 64)
 	t := attendance.Millis(device)
 	if err != nil {
 		if t, err = readMoment(r, in, "now"); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	unrecorded, err := admin.SetTime(r.Context(), r.Caller, s.Timekeeper, in.key, t)
 	if unrecorded != nil {
 		s.Log.Warn("cannot record that the time was set", "request", r.ID, "user", r.User.ID, "error", unrecorded)
 	}
-	return err
+	return done(clockPath, "clock_set"), err
 }
 
-func acceptShift(r *auth.Request, in *form) error {
+func acceptShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	first, err := readMoment(r, in, "really")
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), first)
+	return done(clockPath, "shifted"), admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), first)
 }
 
-func declineShift(r *auth.Request, in *form) error {
-	return admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), 0)
+func declineShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
+	return done(clockPath, "shift_declined"), admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), 0)
 }
 
-func suggestShift(r *auth.Request, in *form) error {
+func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	from, errFrom := readMoment(r, in, "dated_from")
 	until, err := readMoment(r, in, "dated_until")
 	if err := cmp.Or(errFrom, err); err != nil {
-		return err
+		return nil, err
 	}
-	return admin.SuggestShift(r.Context(), r.Caller, in.key, attendance.Span{From: from, Until: until + 60_000})
+	dated := attendance.Span{From: from, Until: until + 60_000}
+	return done(clockPath, "shift_suggested"), admin.SuggestShift(r.Context(), r.Caller, in.key, dated)
 }
 
 // readMoment reads a field of the type datetime-local, in the time zone of the site.
-func readMoment(r *auth.Request, in *form, field string) (attendance.Millis, error) {
-	zone, err := readZone(r)
+func readMoment(r *request, in *form, field string) (attendance.Millis, error) {
+	zone, err := readZone(r.Request)
 	if err != nil {
 		return 0, err
 	}

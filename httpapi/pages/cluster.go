@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"net/http"
 	"time"
 
 	"hadir/attendance"
@@ -14,17 +13,18 @@ import (
 	"hadir/ui"
 )
 
-func (s *Site) cluster(r *auth.Request) error {
-	keepLang(r)
-	d := s.readCluster(r)
-	if d.Transfer && !d.Demo {
-		d.Servers = new(s.readServers(r))
+func (s *Site) clusterRoutes() []auth.Route {
+	p := newPage(s, "cluster", s.readCluster)
+	table := []auth.Route{
+		get("/cluster", access.Staff, p.show),
+		part("/cluster/nodes", access.Staff, p.part("nodes")),
+		part("/n/{node}/api/v1/cluster", access.Staff, withoutFront),
+		post("/cluster/transfer", access.Admins, s.transfer),
 	}
-	return s.screen(r, http.StatusOK, "cluster", d)
-}
-
-func (s *Site) clusterPart(r *auth.Request) error {
-	return s.part(r, "nodes", s.readCluster(r))
+	if s.Operator.Demo != nil {
+		table = append(table, post("/cluster/demo", access.Admins, s.noPage().form(s.actOnDemo)))
+	}
+	return table
 }
 
 // withoutFront answers a request that a front would have sent to the node in its path. A 404 would be an error in the
@@ -32,20 +32,20 @@ func (s *Site) clusterPart(r *auth.Request) error {
 func withoutFront(r *auth.Request) error { return r.SendNothing() }
 
 // readCluster needs no leader. Without a readable state its times are in UTC.
-func (s *Site) readCluster(r *auth.Request) ui.Cluster {
-	zone, err := readZone(r)
+func (s *Site) readCluster(r *request, d *ui.Cluster) error {
+	zone, err := readZone(r.Request)
 	if err != nil {
 		zone = site{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
 	}
 	status := s.Node.Status()
 	isAdmin := r.Kind() == access.Admin
-	d := ui.Cluster{
+	*d = ui.Cluster{
 		Now: zone.local(attendance.MillisOf(r.Began)), Decides: servers.OutlookOf(status) != servers.Stopped,
 		Node: status.Node, ID: status.History(), Leader: status.Leader, Term: status.Term, Quorum: status.Quorum, CanLose: status.CanLose,
 		Transfer: isAdmin, Demo: isAdmin && s.Operator.Demo != nil,
 	}
 	if v := s.Health.OfServers(); v.Level() == health.Stopping {
-		d.Stop = &s.warnings(r, v[:1])[0]
+		d.Stop = &s.warnings(r.Request, v[:1])[0]
 	}
 	local := func(t time.Time) time.Time {
 		if t.IsZero() {
@@ -67,7 +67,10 @@ func (s *Site) readCluster(r *auth.Request) ui.Cluster {
 	for _, e := range status.Elections[:min(len(status.Elections), elections)] {
 		d.Elections = append(d.Elections, ui.Election{Term: e.Term, Leader: e.Leader, At: local(e.At), Leaderless: e.Leaderless})
 	}
-	return d
+	if d.Transfer && !d.Demo && !r.Route.Part {
+		d.Servers = new(s.servers(r))
+	}
+	return nil
 }
 
 func (s *Site) transfer(r *auth.Request) error {
@@ -77,19 +80,11 @@ func (s *Site) transfer(r *auth.Request) error {
 	return r.Redirect("/cluster")
 }
 
-func (s *Site) actOnDemo(r *auth.Request) error {
-	form, err := readForm(r)
-	if err != nil {
-		return err
-	}
-	node, act := form.Get("node"), form.Get("act")
+func (s *Site) actOnDemo(r *request, in *form, _ *noData) (next, error) {
+	node, act := in.text("node"), in.text("act")
 	switch act {
 	case "kill", "freeze", "thaw", "start", "stop":
-	default:
-		return problem.InvalidField("act", invalid.Choice, "kill, freeze, thaw, start, stop")
+		return goTo("/cluster"), s.Operator.ActOnDemo(r.Context(), r.Caller, node, act)
 	}
-	if err := s.Operator.ActOnDemo(r.Context(), r.Caller, node, act); err != nil {
-		return err
-	}
-	return r.Redirect("/cluster")
+	return nil, problem.InvalidField("act", invalid.Choice, "kill, freeze, thaw, start, stop")
 }

@@ -10,7 +10,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/ui"
@@ -124,7 +123,7 @@ func parseDiscard(box string) (attendance.Discard, error) {
 }
 
 // correct enters a correction with the fields that differ from what the form has shown.
-func correct(r *auth.Request, in *form) error {
+func correct(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	var c attendance.Correction
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
@@ -136,10 +135,10 @@ func correct(r *auth.Request, in *form) error {
 		}
 		return err
 	}); err != nil {
-		return err
+		return nil, err
 	}
 	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("correct"), 0, c)
-	return err
+	return done(dayPath, "fact_saved"), err
 }
 
 func (p personDay) readCorrection(in *form) (attendance.Correction, error) {

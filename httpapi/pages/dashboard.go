@@ -12,12 +12,22 @@ import (
 	"hadir/ui"
 )
 
-// readDashboard returns the day so far. The chart covers the whole site, and the rest what the
-// caller may see.
-func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
-	q := query(r, "duty")
-	needsDuty := q.Flag("duty") // an open page reports the end of the duty
-	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
+func (s *Site) dashboardRoutes() []auth.Route {
+	p, lists := newPage(s, "dashboard", s.readDashboard, "duty"), access.Staff.About(access.People)
+	groups, members := newPage(s, "dashboard", s.readGroups, "show"), newPage(s, "", s.readGroup)
+	return []auth.Route{
+		get("/dashboard", lists, p.show),
+		part("/dashboard/board", lists, p.part("board")),
+		get("/groups", lists, groups.show),
+		part("/groups/list", lists, groups.part("grouplist")),
+		part("/groups/{id}/members", access.Staff.About(access.OneGroup), members.part("members")),
+	}
+}
+
+// readDashboard reads the day so far. The chart covers the whole site, and the rest what the caller may see.
+func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
+	needsDuty := r.query.Flag("duty") // An open page reports the end of the duty.
+	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		noDuty := tx.NeedDuty()
 		if needsDuty && noDuty != nil {
 			return noDuty
@@ -44,7 +54,6 @@ func (s *Site) readDashboard(r *auth.Request) (d ui.Dashboard, err error) {
 		d.Rows, err = latestRows(tx.ToView(day.Only()), since, day)
 		return err
 	})
-	return d, err
 }
 
 // readClasses returns the rolls of the classes that the caller may see, and those of the other
@@ -92,7 +101,7 @@ func nightsOf(tx *access.Scope, rolls ...register.Roll) (nights []ui.Night) {
 	return nights
 }
 
-func cardsOf(r *auth.Request, rolls []register.Roll) (cards []ui.Card) {
+func cardsOf(r *request, rolls []register.Roll) (cards []ui.Card) {
 	for _, roll := range rolls {
 		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll), Packed: r.Route.Part}
 		card.Cells = make([]ui.Code, len(roll.Members))
@@ -139,11 +148,10 @@ func latestRows(tx *access.Scope, since attendance.Millis, day attendance.Day) (
 	return uiRows(tx.ReadTx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < since }))
 }
 
-// readGroups returns the people that a figure of the dashboard counts, by class.
-func (s *Site) readGroups(r *auth.Request) (d ui.Groups, err error) {
-	q := query(r, "show")
-	d.Show = cmp.Or(readFilter(q), "all")
-	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
+// readGroups reads the people that a figure of the dashboard counts, by class.
+func (s *Site) readGroups(r *request, d *ui.Groups) error {
+	d.Show = cmp.Or(readFilter(r.query), "all")
+	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, _, errRolls := s.readClasses(tx)
 		b, err := s.newRows(tx, day, "")
 		if err := cmp.Or(errRolls, err); err != nil {
@@ -159,16 +167,15 @@ func (s *Site) readGroups(r *auth.Request) (d ui.Groups, err error) {
 		d.Rolls, err = b.rolls(shown...)
 		return err
 	})
-	return d, err
 }
 
-// readGroup returns which members of a group have arrived today.
-func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
+// readGroup reads which members of a group have arrived today.
+func (s *Site) readGroup(r *request, d *ui.Group) error {
 	id, err := r.PathID()
 	if err != nil {
-		return d, err
+		return err
 	}
-	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) error {
+	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		roll, errRoll := s.Rolls.Of(tx, id)
 		b, err := s.newRows(tx, day, "")
 		if err := cmp.Or(errRoll, err); err != nil {
@@ -182,7 +189,6 @@ func (s *Site) readGroup(r *auth.Request) (d ui.Group, err error) {
 		d.Roll = lists[0]
 		return nil
 	})
-	return d, err
 }
 
 // rollOrder has those first for whom a teacher has something to do.

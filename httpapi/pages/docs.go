@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -13,17 +12,23 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/openapi"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
 
-func (s *Site) docs(r *auth.Request) error {
-	d, err := apiDocs()
-	if err != nil {
-		return err
+func (s *Site) docsRoutes() []auth.Route {
+	components := newPage(s, "", readComponents)
+	return []auth.Route{
+		get("/api/docs", access.Browsers, newPage(s, "docs", readDocs).show),
+		get("/api/docs/components", access.Browsers, components.show),
+		part("/api/docs/components/sheet", access.Browsers, components.part("samplesheet")),
 	}
-	keepLang(r)
-	return s.screen(r, http.StatusOK, "docs", d)
+}
+
+func readDocs(_ *request, d *ui.Docs) (err error) {
+	*d, err = apiDocs()
+	return err
 }
 
 // apiDocs is the description of the API as its page shows it.
@@ -208,4 +213,7 @@ func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
 	return ui.DocType{Text: text}
 }
 
-func components(*auth.Request) (ui.Components, error) { return ui.NewComponents(), nil }
+func readComponents(_ *request, d *ui.Components) error {
+	*d = ui.NewComponents()
+	return nil
+}

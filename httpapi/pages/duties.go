@@ -18,28 +18,22 @@ import (
 
 const dutiesPath = "/admin/duties"
 
-var dutiesPage = adminPage{key: "duties", path: dutiesPath, routes: (*Site).dutiesRoutes}
-
 func (s *Site) dutiesRoutes() []auth.Route {
-	remove := deleteFact(attendance.DutyFact)
+	p := newPage(s, "admin", readDutiesPage)
 	return []auth.Route{
-		get(dutiesPath, access.Admins, blank(s.showDuties)),
-		post(dutiesPath, access.Admins, submit(dutiesPath, "created", s.showDuties, addDuty)),
-		post(dutiesPath+"/delete", access.Admins, submit(dutiesPath, "changed", s.showDuties, remove)),
+		get(dutiesPath, access.Admins, p.show),
+		post(dutiesPath, access.Admins, p.form(addDuty)),
+		post(dutiesPath+"/delete", access.Admins, p.deleteFact(attendance.DutyFact, done(dutiesPath, "changed"))),
 	}
 }
 
-func (s *Site) showDuties(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.Duties{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+func readDutiesPage(r *request, d *ui.Duties) error {
+	return r.readState(func(tx *access.Scope) error {
 		if d.Values == nil {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}
-		return errors.Join(readTeachers(tx, &d), readDuties(tx, &d))
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+		return errors.Join(readTeachers(tx, d), readDuties(tx, d))
+	})
 }
 
 // maxTeachers bounds the teachers that the form offers.
@@ -80,21 +74,21 @@ func readDuties(tx *access.Scope, d *ui.Duties) error {
 	return nil
 }
 
-func addDuty(r *auth.Request, in *form) error {
+func addDuty(r *request, in *form, _ *ui.Duties) (next, error) {
 	user, errUser := in.number("user_id", 63)
 	weekday, errWeekday := in.number("weekday", 8)
 	dates, errDates := in.dates()
 	if err := cmp.Or(errUser, errWeekday, errDates); err != nil {
-		return err
+		return nil, err
 	}
 	kind, ok := attendance.ParseDutyKind(in.text("kind"))
 	if !ok {
-		return invalid.New("kind", invalid.Unknown)
+		return nil, invalid.New("kind", invalid.Unknown)
 	}
 	duty := attendance.Duty{UserID: user, Post: kind, Dates: dates, Weekday: uint8(weekday)}
 	if weekday != 0 && dates.First == dates.Last { // a weekly duty needs its end
-		return invalid.New("last", invalid.Missing)
+		return nil, invalid.New("last", invalid.Missing)
 	}
 	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, duty)
-	return err
+	return done(dutiesPath, "created"), err
 }

@@ -67,10 +67,18 @@ func uiRows(tx *store.ReadTx, page []attendance.Record) (rows []ui.Row, err erro
 	return rows, nil
 }
 
-// readDoubts returns what looks like cheating today, among the people whom the caller may see.
-func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
+func (s *Site) doubtRoutes() []auth.Route {
+	p, lists := newPage(s, "records", s.readDoubts), access.Staff.About(access.People)
+	return []auth.Route{
+		get(doubtsPath, lists, p.show),
+		part(doubtsPath+"/list", lists, p.part("doubtlists")),
+	}
+}
+
+// readDoubts reads what looks like cheating today, among the people whom the caller may see.
+func (s *Site) readDoubts(r *request, d *ui.Doubts) error {
 	d.Admin = r.Kind() == access.Admin
-	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
+	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
 		d.HasPlaces = len(tx.Places()) > 0
 		if d.Lists, err = s.readFlagged(tx, day); err != nil {
 			return err
@@ -79,7 +87,6 @@ func (s *Site) readDoubts(r *auth.Request) (d ui.Doubts, err error) {
 		d.Lists = append(d.Lists, ui.DoubtList{Kind: "skipping", People: skipping})
 		return err
 	})
-	return d, err
 }
 
 // maxDoubtRows bounds the check-ins of one person. The earliest are shown.

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"context"
-	"errors"
 	"net/http"
 
 	"hadir/attendance"
@@ -10,34 +9,24 @@ import (
 	"hadir/export/report"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/school/site/admin"
 	"hadir/ui"
 )
 
-// export shows the export targets as this node sees them.
-func (s *Site) export(r *auth.Request) error { return s.showExport(r, http.StatusOK, ui.Export{}) }
-
-func (s *Site) showExport(r *auth.Request, status int, d ui.Export) error {
-	q := query(r)
-	d.Form.Done = q.Text("did")
-	if err := errors.Join(q.Done(), s.readExport(r, &d)); err != nil {
-		return err
+func (s *Site) exportRoutes() []auth.Route {
+	p := newPage(s, "admin", s.readExport)
+	return []auth.Route{
+		get(exportPath, access.Admins, p.show),
+		part(exportPath+"/list", access.Admins, p.part("targets")),
+		post(exportPath+"/act", access.Admins, p.form(s.actOnExport)),
 	}
-	return s.screen(r, status, "admin", d)
 }
 
-func (s *Site) exportPart(r *auth.Request) error {
-	var d ui.Export
-	if err := s.readExport(r, &d); err != nil {
-		return err
-	}
-	return s.part(r, "targets", d)
-}
-
-// readExport reads the state of the targets.
-func (s *Site) readExport(r *auth.Request, d *ui.Export) error {
-	if err := withKey(r, &d.Form); err != nil {
+// readExport reads the export targets as this node sees them.
+func (s *Site) readExport(r *request, d *ui.Export) error {
+	if err := r.query.Done(); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)
@@ -52,7 +41,7 @@ func (s *Site) readExport(r *auth.Request, d *ui.Export) error {
 			d.Leader = link
 		}
 	}
-	zone, err := readZone(r)
+	zone, err := readZone(r.Request)
 	if err != nil {
 		return err
 	}
@@ -79,33 +68,28 @@ var exportActs = map[string]struct {
 }
 
 // actOnExport compares a target with the events, or decides about it.
-func (s *Site) actOnExport(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
+func (s *Site) actOnExport(r *request, in *form, d *ui.Export) (next, error) {
 	act, _ := in.Text("act", 16)
 	decision, decides := exportActs[act]
 	if act != "verify" && !decides {
-		return problem.InvalidField("act", invalid.Choice, "verify, keep, empty, retire")
+		return errorPage(problem.InvalidField("act", invalid.Choice, "verify, keep, empty, retire")), nil
 	}
 	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
-	if err == nil && !decides {
-		var found report.Verification
-		r.WriteWithin(admin.VerifyTimeout + web.ResponseTimeout)
-		if found, err = s.Operator.VerifyExport(r.Context(), r.Caller, target); err == nil {
-			return s.showExport(r, http.StatusOK, ui.Export{Report: uiComparison(found)})
-		}
-	}
-	if err == nil {
-		_, err = s.Operator.ResetExport(r.Context(), r.Caller, in.key, target, decision.how)
-	}
 	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showExport(r, status, ui.Export{Form: form})
-		})
+		return nil, err
 	}
-	return did(r, exportPath, decision.done)
+	if decides {
+		_, err := s.Operator.ResetExport(r.Context(), r.Caller, in.key, target, decision.how)
+		return done(exportPath, decision.done), err
+	}
+
+	r.WriteWithin(admin.VerifyTimeout + web.ResponseTimeout)
+	found, err := s.Operator.VerifyExport(r.Context(), r.Caller, target)
+	if err != nil {
+		return nil, err
+	}
+	d.Report = uiComparison(found)
+	return stay(http.StatusOK), nil
 }
 
 // maxDifferences bounds the rows that the page shows.

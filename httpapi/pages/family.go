@@ -22,88 +22,73 @@ import (
 const childPath = auth.FamilyPath + "/{id}"
 
 func (s *Site) familyRoutes() []auth.Route {
-	holders := access.Anyone.And(access.Guardian)
+	holders, child := access.Anyone.And(access.Guardian), newPage(s, "", readChildPage, "date")
 	return []auth.Route{
-		get(auth.FamilyPath, holders, s.familyEntry),
-		post(auth.FamilyPath, holders, s.openLink),
-		get(childPath, access.Guardians, blank(s.showChild)),
-		post(childPath, access.Guardians, submit(childPath, "requested", s.showChild, requestChildsLeave)),
-		post(childPath+"/withdraw", access.Guardians, submit(childPath, "withdrawn", s.showChild, withdrawRequest)),
+		get(auth.FamilyPath, holders, newPage(s, "", s.readEntrance, auth.FamilyCode).show),
+		post(auth.FamilyPath, holders, newPage[ui.FamilyEntry](s, "", nil).form(s.openLink)),
+		get(childPath, access.Guardians, child.show),
+		post(childPath, access.Guardians, child.form(requestChildsLeave)),
+		post(childPath+"/withdraw", access.Guardians, child.form(withdrawRequest)),
 	}
 }
 
-// familyEntry asks a new device for the digits. It ignores other parameters, because chat programs add their own.
-func (s *Site) familyEntry(r *auth.Request) error {
-	keepLang(r)
-	code := r.HTTP.URL.Query().Get(auth.FamilyCode)
-	e, isOpen, err := s.Auth.FindLink(r, code)
+// readEntrance asks a new device for the digits. It ignores other parameters, because chat programs add their own.
+func (s *Site) readEntrance(r *request, d *ui.FamilyEntry) error {
+	code := r.query.Text(auth.FamilyCode)
+	e, isOpen, err := s.Auth.FindLink(r.Request, code)
 	switch {
 	case err != nil:
 		return err
 	case isOpen:
 		return r.Redirect(auth.ChildPath(e.Pupil))
 	}
-	return s.showEntrance(r, http.StatusOK, code, e, ui.Form{})
+	describeEntrance(code, e, d)
+	return nil
 }
 
-func (s *Site) showEntrance(r *auth.Request, status int, code string, e link.Entrance, f ui.Form) error {
-	return s.screen(r, status, "", ui.FamilyEntry{
-		Code: code, Form: f, TriesLeft: e.TriesLeft,
-		Locked: errors.Is(e.Closed, link.ErrLocked), NoPhone: errors.Is(e.Closed, link.ErrNoPhone),
-	})
+func describeEntrance(code string, e link.Entrance, d *ui.FamilyEntry) {
+	d.Code, d.TriesLeft = code, e.TriesLeft
+	d.Locked, d.NoPhone = errors.Is(e.Closed, link.ErrLocked), errors.Is(e.Closed, link.ErrNoPhone)
 }
 
-func (s *Site) openLink(r *auth.Request) error {
-	values, err := readForm(r)
-	if err != nil {
-		return err
-	}
-	code := values.Get(auth.FamilyCode)
-	e, isOpen, err := s.Auth.FindLink(r, code)
+func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
+	code := in.values.Get(auth.FamilyCode)
+	e, isOpen, err := s.Auth.FindLink(r.Request, code)
 	switch {
 	case err != nil:
-		return err
+		return errorPage(err), nil
 	case isOpen:
-		return r.Redirect(auth.ChildPath(e.Pupil))
+		return goTo(auth.ChildPath(e.Pupil)), nil
 	}
 
-	index, why := s.Auth.OpenLink(r, e, code, values.Get("digits"))
+	index, why := s.Auth.OpenLink(r.Request, e, code, in.values.Get("digits"))
 	if why == nil {
-		return r.Redirect(auth.ChildPath(e.Pupil))
+		return goTo(auth.ChildPath(e.Pupil)), nil
 	}
 	if e, err = link.Find(r.Context(), &s.Cluster, code, cluster.Read{MinIndex: index}); err != nil {
-		return err
+		return errorPage(err), nil
 	}
 	if errors.Is(why, link.ErrLocked) || errors.Is(why, link.ErrNoPhone) { // this node may not know it yet
 		e.Closed = why
 	}
-	return retry(r, "", why, func(f ui.Form, status int) error { return s.showEntrance(r, status, code, e, f) })
+	describeEntrance(code, e, d)
+	return nil, why
 }
 
-// showChild shows the page of a guardian. A date outside the school year selects the present month.
-func (s *Site) showChild(r *auth.Request, status int, in ui.Inputs) error {
-	q := query(r, "date")
-	day, _ := q.Day("date")
-	how, err := prepareForm(r, q, &in.Form)
-	if err != nil {
-		return err
-	}
-	var d ui.FamilyChild
+// readChildPage reads the page of a guardian. A date outside the school year selects the present month.
+func readChildPage(r *request, d *ui.FamilyChild) error {
+	day, _ := r.query.Day("date")
+	in := d.Inputs
 	read := func(incomplete bool) error {
-		d = ui.FamilyChild{Inputs: in, Path: auth.ChildPath(r.Child), Incomplete: incomplete}
-		return readToday(r, how, &d.Live, func(tx *access.Scope, _ attendance.Day) error {
-			return readChild(tx, day, &d)
-		})
+		*d = ui.FamilyChild{Inputs: in, Path: auth.ChildPath(r.Child), Incomplete: incomplete}
+		return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) error { return readChild(tx, day, d) })
 	}
 
-	err = read(r.Incomplete() != 0)
+	err := read(r.Incomplete() != 0)
 	if err == nil && d.Live.Stale && !d.Incomplete { // only the read itself reports that it is stale
-		err = read(true)
+		return read(true)
 	}
-	if err != nil {
-		return err
-	}
-	return s.screen(r, status, "", d)
+	return err
 }
 
 func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
@@ -164,22 +149,22 @@ func standingsOf(t attendance.Totals, l risk.Limits) []ui.Standing {
 	}
 }
 
-func requestChildsLeave(r *auth.Request, in *form) error {
+func requestChildsLeave(r *request, in *form, _ *ui.FamilyChild) (next, error) {
 	dates, errDates := in.dates()
 	code, errCode := in.code()
 	if err := cmp.Or(errDates, errCode); err != nil {
-		return err
+		return nil, err
 	}
 	leave := link.Leave{Dates: dates, Code: code, Text: in.text("text")}
-	return link.RequestLeave(r.Context(), r.Caller, in.key, leave)
+	return done(childPath, "requested"), link.RequestLeave(r.Context(), r.Caller, in.key, leave)
 }
 
-func withdrawRequest(r *auth.Request, in *form) error {
+func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {
 	id, err := strconv.ParseUint(in.text("delete"), 10, 63)
 	if err != nil {
-		return invalid.New("delete", invalid.NotID)
+		return nil, invalid.New("delete", invalid.NotID)
 	}
-	return link.Withdraw(r.Context(), r.Caller, id)
+	return done(childPath, "withdrawn"), link.Withdraw(r.Context(), r.Caller, id)
 }
 
 // sendFamilyProblem is SendProblem without a way into the rest of the site. Its page is the same for all links that are

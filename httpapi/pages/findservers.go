@@ -2,11 +2,10 @@ package pages
 
 import (
 	"net/http"
-	"net/url"
 	"slices"
 
-	"hadir/cluster"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/site/servers"
 	"hadir/ui"
 )
@@ -14,32 +13,30 @@ import (
 // findServersPath is the page for servers that have got new addresses. It needs no quorum.
 const findServersPath = serversPath + "/find"
 
-func (s *Site) showFindServers(r *auth.Request) error {
-	keepLang(r)
-	d := ui.FindServers{Servers: s.readServers(r)}
-	found := r.HTTP.URL.Query().Get("found")
-	if slices.ContainsFunc(s.Node.Status().Nodes, func(n cluster.NodeStatus) bool { return n.Name == found }) {
+func (s *Site) findServersRoutes() []auth.Route {
+	p := newPage(s, "cluster", s.readFindServers, "found")
+	return []auth.Route{
+		get(findServersPath, access.Admins, p.show),
+		post(findServersPath, access.Admins, p.form(s.findServer)),
+		part(serversPath+"/missing", access.Admins, newPage(s, "", s.readServers).part("missingservers")),
+	}
+}
+
+func (s *Site) readFindServers(r *request, d *ui.FindServers) error {
+	d.Servers = s.servers(r)
+	if found := r.query.Text("found"); slices.Contains(s.nodeNames(""), found) {
 		d.Found = found
 	}
-	return s.screen(r, http.StatusOK, "cluster", d)
+	return nil
 }
 
-func (s *Site) missingServersPart(r *auth.Request) error {
-	return s.part(r, "missingservers", s.readServers(r))
-}
-
-func (s *Site) findServer(r *auth.Request) error {
-	form, err := readForm(r)
-	if err != nil {
-		return err
-	}
-	typed := form.Get("address")
+func (s *Site) findServer(r *request, in *form, d *ui.FindServers) (next, error) {
+	typed := in.values.Get("address")
 	name, err := servers.Find(r.Context(), s.Finder, typed)
-	if err == nil {
-		return r.Redirect(findServersPath + "?found=" + url.QueryEscape(name))
+	if err != nil {
+		s.Log.Warn("cannot find a server at a given address", "request", r.ID, "error", err)
+		d.Typed, d.Miss = typed, string(servers.MissOf(err))
+		return stay(http.StatusUnprocessableEntity), nil
 	}
-
-	s.Log.Warn("cannot find a server at a given address", "request", r.ID, "error", err)
-	d := ui.FindServers{Servers: s.readServers(r), Typed: typed, Miss: string(servers.MissOf(err))}
-	return s.screen(r, http.StatusUnprocessableEntity, "cluster", d)
+	return goTo(address(findServersPath, "found", name)), nil
 }

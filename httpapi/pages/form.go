@@ -2,6 +2,7 @@ package pages
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/facts"
 	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/ui"
@@ -191,4 +193,15 @@ func readDay(v url.Values, field string) (attendance.Day, error) {
 		return 0, invalid.New(field, invalid.NotDay)
 	}
 	return day, attendance.CheckDay(field, day)
+}
+
+// deleteFact returns the handler of a form that deletes the fact of a kind whose id is in the field delete.
+func (p page[T]) deleteFact(kind attendance.FactKind, then next) handler {
+	return p.form(func(r *request, in *form, _ *T) (next, error) {
+		id, err := in.number("delete", 63)
+		if err != nil || id == 0 {
+			return nil, invalid.New("delete", invalid.NotID)
+		}
+		return then, facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), facts.Ref{Kind: kind, ID: id}, 0)
+	})
 }

@@ -18,35 +18,36 @@ import (
 	"hadir/ui"
 )
 
-func (s *Site) showFrontDesk(r *auth.Request, status int, in ui.Inputs) (err error) {
-	d := ui.FrontDesk{Inputs: in}
-	var hours url.Values
-	if d.Board, hours, err = s.readDesk(r); err != nil {
-		return err
+func (s *Site) deskRoutes() []auth.Route {
+	p, inside := newPage(s, "desk", s.readFrontDesk, "q"), newPage(s, "desk", s.readInside)
+	remove := p.deleteFact(attendance.SpecialDayFact, done(deskPath, "fact_deleted"))
+	return []auth.Route{
+		get(deskPath, access.FrontDesk, p.show),
+		part(deskPath+"/board", access.FrontDesk, newPage(s, "", s.readDeskBoard, "q").part("deskboard")),
+		post(deskPath+"/hours", access.FrontDesk, p.form(setTodaysHours)),
+		post(deskPath+"/hours/delete", access.FrontDesk, remove),
+		get(deskPath+"/inside", access.FrontDesk, inside.show),
+		part(deskPath+"/inside/list", access.FrontDesk, inside.part("rooms")),
 	}
+}
+
+func (s *Site) readFrontDesk(r *request, d *ui.FrontDesk) error {
+	hours, err := s.readDesk(r, &d.Board)
 	if d.Values == nil {
 		d.Values = hours
 	}
-	d.Form.Done = r.HTTP.URL.Query().Get("did")
-	if err := withKey(r, &d.Form); err != nil {
-		return err
-	}
-	return s.screen(r, status, "desk", d)
+	return err
 }
 
-func (s *Site) deskPart(r *auth.Request) error {
-	d, _, err := s.readDesk(r)
-	if err != nil {
-		return err
-	}
-	return s.part(r, "deskboard", d)
+func (s *Site) readDeskBoard(r *request, d *ui.DeskBoard) error {
+	_, err := s.readDesk(r, d)
+	return err
 }
 
-// readDesk returns the lists of the front desk, and the fields of the form for today's hours; nil on a day off.
-func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err error) {
-	q := query(r, "q")
-	d.Query = strings.TrimSpace(q.Text("q"))
-	err = s.readLive(r, q, &d.Live, func(tx *access.Scope, day attendance.Day) error {
+// readDesk reads the lists of the front desk. It returns the fields of the form for today's hours; nil on a day off.
+func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err error) {
+	d.Query = strings.TrimSpace(r.query.Text("q"))
+	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, errRolls := s.readClasses(tx)
 		b, errRows := s.newRows(tx, day, deskPath)
 		site, err := tx.SiteFacts(day.Only().Widen(1))
@@ -55,19 +56,19 @@ func (s *Site) readDesk(r *auth.Request) (d ui.DeskBoard, hours url.Values, err 
 		}
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
 		refreshAt(&d.Live, classes...)
-		hours = readTodaysHours(tx, site, &d)
+		hours = readTodaysHours(tx, site, d)
 		if !r.Route.Part {
 			if d.Day, err = readHoursOfDay(tx, site); err != nil {
 				return err
 			}
 		}
 		return errors.Join(
-			b.readSections(classes, others, &d), b.readUncalled(classes, &d), b.search(&d), b.readUnknownCards(&d))
+			b.readSections(classes, others, d), b.readUncalled(classes, d), b.search(d), b.readUnknownCards(d))
 	})
 	if err == nil {
-		d.Messages, err = s.readNoticeLine(r)
+		d.Messages, err = s.readNoticeLine(r.Request)
 	}
-	return d, hours, err
+	return hours, err
 }
 
 // isOnLeaveList reports whether a member has leave or has requested it. A request stays after its decision, so that no
@@ -276,21 +277,21 @@ func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) u
 }
 
 // setTodaysHours replaces one session of the site. Its other session and its margins stay.
-func setTodaysHours(r *auth.Request, in *form) error {
+func setTodaysHours(r *request, in *form, _ *ui.FrontDesk) (next, error) {
 	day, errDay := readDay(in.values, "date")
 	session, errSession := in.session()
 	h, errHours := parseHours(in.values, "end")
 	if err := cmp.Or(errDay, errSession, errHours); err != nil {
-		return err
+		return nil, err
 	}
-	return facts.SetHours(r.Context(), r.Caller, in.key, facts.HoursChange{
+	return done(deskPath, "fact_saved"), facts.SetHours(r.Context(), r.Caller, in.key, facts.HoursChange{
 		Name: in.text("name"), Day: day, Session: session, Hours: h,
 	})
 }
 
-// readInside returns the evacuation list. It includes the check-ins that wait on this node.
-func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
-	err = s.readLive(r, query(r), &d.Live, func(tx *access.Scope, day attendance.Day) error {
+// readInside reads the evacuation list. It includes the check-ins that wait on this node.
+func (s *Site) readInside(r *request, d *ui.Inside) error {
+	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, errRolls := s.readClasses(tx)
 		b, err := s.newRows(tx, day, "")
 		if err := errors.Join(errRolls, err); err != nil {
@@ -323,7 +324,6 @@ func (s *Site) readInside(r *auth.Request) (d ui.Inside, err error) {
 		d.People = len(listed) - len(d.Unsure)
 		return nil
 	})
-	return d, err
 }
 
 // onNoRoll returns the users whom the rolls lack: those without a group, or whose group of the day is archived.

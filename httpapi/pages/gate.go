@@ -4,7 +4,12 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/checkin"
+	"hadir/ui"
 )
+
+func (s *Site) gateRoutes() []auth.Route {
+	return pairedRoutes[ui.Gate](s, auth.GatePath, access.Gate, gateState)
+}
 
 // gateStateJSON is what a gate screen needs to show codes without a connection.
 type gateStateJSON struct {

@@ -20,37 +20,27 @@ import (
 
 const gatewayPath = "/admin/gateway"
 
-var gatewayPage = adminPage{key: "gateway", path: gatewayPath, routes: (*Site).gatewayRoutes}
-
 func (s *Site) gatewayRoutes() []auth.Route {
+	p := newPage(s, "admin", s.readGateway, "preset")
 	return []auth.Route{
-		get(gatewayPath, access.Admins, blank(s.showGateway)),
-		post(gatewayPath, access.Admins, submit(gatewayPath, "changed", s.showGateway, s.setGateway)),
-		post(gatewayPath+"/delete", access.Admins, submit(gatewayPath, "changed", s.showGateway, s.removeGateway)),
-		post(gatewayPath+"/trial", access.Admins, s.tryGateway),
+		get(gatewayPath, access.Admins, p.show),
+		post(gatewayPath, access.Admins, p.form(s.setGateway)),
+		post(gatewayPath+"/delete", access.Admins, p.form(s.removeGateway)),
+		post(gatewayPath+"/trial", access.Admins, p.form(s.tryGateway)),
 	}
 }
 
-func (s *Site) showGateway(r *auth.Request, status int, in ui.Inputs) error {
-	return s.showGatewayPage(r, status, ui.Gateway{Inputs: in})
-}
-
-func (s *Site) showGatewayPage(r *auth.Request, status int, d ui.Gateway) error {
-	q := query(r, "preset")
-	d.Preset = q.Text("preset")
-	how, err := prepareForm(r, q, &d.Form)
-	if err != nil {
-		return err
-	}
+func (s *Site) readGateway(r *request, d *ui.Gateway) error {
+	d.Preset = r.query.Text("preset")
 	var settings notices.Settings
-	fresh, err := r.Read(how, func(tx *access.Scope) (err error) {
+	err := r.readState(func(tx *access.Scope) (err error) {
 		settings, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		return err
 	})
 	if d.Sealed = errors.Is(err, items.ErrSealed); err != nil && !d.Sealed {
 		return err
 	}
-	d.Stale, d.Enabled, d.Origin = fresh.Stale, settings.Enabled, settings.Gateway.Origin()
+	d.Enabled, d.Origin = settings.Enabled, settings.Gateway.Origin()
 	d.HasToken = settings.Gateway.Token != ""
 	if s.Operator.Demo != nil && strings.HasSuffix(settings.Gateway.URL, "/demo/gateway") {
 		d.DemoURL = settings.Gateway.URL
@@ -66,7 +56,7 @@ func (s *Site) showGatewayPage(r *auth.Request, status int, d ui.Gateway) error 
 	if d.Values == nil {
 		d.Values = gatewayValues(settings)
 	}
-	return s.screen(r, status, "admin", d)
+	return nil
 }
 
 func gatewayValues(s notices.Settings) url.Values {
@@ -79,12 +69,12 @@ func gatewayValues(s notices.Settings) url.Values {
 	}
 }
 
-func (s *Site) setGateway(r *auth.Request, in *form) error {
+func (s *Site) setGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
 	seconds, err := strconv.ParseUint(in.text("pause_seconds"), 10, 16)
 	if err != nil {
-		return invalid.New("pause_seconds", invalid.NotNumber)
+		return nil, invalid.New("pause_seconds", invalid.NotNumber)
 	}
-	return notices.SetSettings(r.Context(), r.Caller, in.key, s.ItemKeys, notices.Settings{
+	return done(gatewayPath, "changed"), notices.SetSettings(r.Context(), r.Caller, in.key, s.ItemKeys, notices.Settings{
 		Gateway: gateway.Endpoint{
 			URL: in.text("url"), Headers: in.text("headers"), Body: in.text("body"), Token: in.text("token"),
 			Private: in.text("private") == "true",
@@ -97,31 +87,23 @@ func (s *Site) setGateway(r *auth.Request, in *form) error {
 	})
 }
 
-func (s *Site) removeGateway(r *auth.Request, in *form) error {
-	return notices.RemoveSettings(r.Context(), r.Caller, in.keyFor("delete"), s.ItemKeys)
+func (s *Site) removeGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
+	return done(gatewayPath, "changed"), notices.RemoveSettings(r.Context(), r.Caller, in.keyFor("delete"), s.ItemKeys)
 }
 
-func (s *Site) tryGateway(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	d := ui.Gateway{Phone: in.text("phone")}
-	var failure *gateway.Error
+func (s *Site) tryGateway(r *request, in *form, d *ui.Gateway) (next, error) {
+	d.Phone = in.text("phone")
+	d.Values = nil // The main form keeps the stored settings.
 	to, err := notices.ReadRecipient(in.Body)
-	if err == nil {
-		r.WriteWithin(gateway.Timeout + web.ResponseTimeout)
-		failure, err = notices.TryGateway(r.Context(), r.Caller, in.keyFor("trial"), s.ItemKeys, to)
+	if err != nil {
+		return nil, err
 	}
-	switch {
-	case err != nil:
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			d.Form = f
-			return s.showGatewayPage(r, status, d)
-		})
-	case failure != nil:
+
+	r.WriteWithin(gateway.Timeout + web.ResponseTimeout)
+	failure, err := notices.TryGateway(r.Context(), r.Caller, in.keyFor("trial"), s.ItemKeys, to)
+	if err == nil && failure != nil {
 		d.Fault, d.Detail = string(failure.Fault), failure.Error()
-		return s.showGatewayPage(r, http.StatusOK, d)
+		return stay(http.StatusOK), nil
 	}
-	return did(r, gatewayPath, "trial_sent")
+	return done(gatewayPath, "trial_sent"), err
 }

@@ -1,8 +1,7 @@
 package pages
 
 import (
-	"context"
-	"errors"
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -19,21 +18,29 @@ import (
 	"hadir/ui"
 )
 
-func (s *Site) groups(r *auth.Request) error {
-	return s.showGroups(r, http.StatusOK, ui.GroupList{Edit: ui.AdminGroup{Kind: attendance.Class.String()}})
+func (s *Site) groupRoutes() []auth.Route {
+	list := newPage(s, "admin", readGroupList, "q", "kind", "cursor")
+	p := newPage(s, "admin", readGroupPage, "cursor", "date")
+	return []auth.Route{
+		get(groupsPath, access.Admins, list.show),
+		post(groupsPath, access.Admins, list.form(createGroup)),
+		get(groupsPath+"/{id}", access.Admins, p.show),
+		post(groupsPath+"/{id}", access.Admins, p.form(editGroup)),
+		post(groupsPath+"/{id}/join", access.Admins, p.form(joinGroup)),
+		post(groupsPath+"/{id}/leave", access.Admins, p.form(leaveGroup)),
+		post(groupsPath+"/{id}/delete", access.Admins, p.form(deleteGroup)),
+	}
 }
 
-// showGroups shows the list of groups with the form for a new one.
-func (s *Site) showGroups(r *auth.Request, status int, d ui.GroupList) error {
-	q := query(r, "q", "kind", "cursor")
-	filter := people.ReadGroupFilter(q)
-	d.Query, d.Only, d.Form.Done = q.Text("q"), q.Text("kind"), q.Text("did")
-	if err := withKey(r, &d.Form); err != nil {
-		return err
+// readGroupList reads the list of groups, which has the form for a new one.
+func readGroupList(r *request, d *ui.GroupList) error {
+	filter := people.ReadGroupFilter(r.query)
+	d.Query, d.Only = r.query.Text("q"), r.query.Text("kind")
+	if d.Values == nil {
+		d.Edit.Kind = attendance.Class.String()
 	}
 	same := []string{"q", d.Query, "kind", d.Only}
-	var err error
-	d.List, err = readList(r, q, groupsPath, same, func(tx *access.Scope, after uint64) (uint64, error) {
+	return r.readList(&d.List, groupsPath, same, func(tx *access.Scope, after uint64) (uint64, error) {
 		if filter.IsZero() {
 			d.Total = tx.Meta().Groups
 		}
@@ -43,10 +50,6 @@ func (s *Site) showGroups(r *auth.Request, status int, d ui.GroupList) error {
 		}
 		return next, err
 	})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
 }
 
 func uiGroup(g attendance.Group) ui.AdminGroup {
@@ -61,42 +64,29 @@ func (f *form) group() ui.AdminGroup {
 func groupPath(id uint64) string { return fmt.Sprintf("%s/%d", groupsPath, id) }
 
 // createGroup creates a group without people.
-func (s *Site) createGroup(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	var g people.Group
+func createGroup(r *request, in *form, d *ui.GroupList) (next, error) {
+	d.Open, d.Edit = true, in.group()
 	change, err := people.ReadNewGroup(in.Body)
-	if err == nil {
-		g, err = people.CreateGroup(r.Context(), r.Caller, in.key, change)
-	}
 	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showGroups(r, status, ui.GroupList{Form: form, Open: true, Edit: in.group()})
-		})
+		return nil, err
 	}
-	return did(r, groupPath(g.ID), "created")
+	g, err := people.CreateGroup(r.Context(), r.Caller, in.key, change)
+	return done(groupPath(g.ID), "created"), err
 }
 
-func (s *Site) group(r *auth.Request) error {
-	return s.showGroup(r, http.StatusOK, ui.GroupPage{As: people.MemberRole})
-}
-
-// showGroup shows a group with several forms, one of which may have been sent.
-func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
+// readGroupPage reads a group with several forms, one of which may have been sent.
+func readGroupPage(r *request, d *ui.GroupPage) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	q := query(r, "cursor", "date")
-	day, hasDay := q.Day("date")
-	d.Date = q.Text("date")
-	d.Form.Done = q.Text("did")
-	if err := withKey(r, &d.Form); err != nil {
-		return err
+	day, hasDay := r.query.Day("date")
+	d.Date, d.As = r.query.Text("date"), d.Values.Get("as")
+	if d.Values == nil {
+		d.As = people.MemberRole
 	}
-	d.List, err = readList(r, q, groupPath(id), []string{"date", d.Date}, func(tx *access.Scope, after uint64) (next uint64, err error) {
+	same := []string{"date", d.Date}
+	return r.readList(&d.List, groupPath(id), same, func(tx *access.Scope, after uint64) (next uint64, err error) {
 		g, err := tx.Group(id)
 		if err != nil {
 			return 0, err
@@ -108,6 +98,9 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 			return 0, err
 		}
 		d.Group = uiGroup(group.Group)
+		if d.Form.Act != "edit" {
+			d.Edit = d.Group
+		}
 		d.Archives = tx.Meta().Level >= attendance.ListsLevel
 		if d.HasHistory, err = tx.HasHistory(id, tx.Today()); err != nil {
 			return 0, err
@@ -118,13 +111,6 @@ func (s *Site) showGroup(r *auth.Request, status int, d ui.GroupPage) error {
 		d.Teachers, _, err = personRows(tx.ReadTx, group.TeacherIDs, 0)
 		return next, err
 	})
-	if err != nil {
-		return err
-	}
-	if d.Form.Act != "edit" {
-		d.Edit = d.Group
-	}
-	return s.screen(r, status, "admin", d)
 }
 
 // personRows returns a page of some users by name, and the id after which the next one starts, or 0.
@@ -136,104 +122,81 @@ func personRows(tx *store.ReadTx, ids []uint64, after uint64) (rows []ui.Person,
 	return rows, next, err
 }
 
-// groupForm reads a form of a group's page and processes it. If that fails, it shows the page
-// again.
-func (s *Site) groupForm(r *auth.Request, act string, process func(in *form, id uint64) error) error {
-	id, err := r.PathID()
-	if err != nil {
-		return err
-	}
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	if err := process(in, id); err != nil {
-		if question, is := errors.AsType[*unclearPeople](err); is {
-			return s.showGroup(r, http.StatusUnprocessableEntity, question.page)
-		}
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			form.Act = act
-			return s.showGroup(r, status, ui.GroupPage{Form: form, Edit: in.group(), Who: in.text("who"), As: in.text("as")})
-		})
-	}
-	if act == "delete" {
-		return did(r, groupsPath, "deleted")
-	}
-	return did(r, groupPath(id), "changed")
-}
-
 // editGroup changes the name and the kind.
-func (s *Site) editGroup(r *auth.Request) error {
-	return s.groupForm(r, "edit", func(in *form, id uint64) error {
-		change, err := people.ReadNewGroup(in.Body)
-		if err != nil {
-			return err
-		}
-		_, err = people.ChangeGroup(r.Context(), r.Caller, in.keyFor("edit"), id, change)
-		return err
-	})
+func editGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
+	d.Form.Act, d.Edit = "edit", in.group()
+	id, errID := r.PathID()
+	change, err := people.ReadNewGroup(in.Body)
+	if err := cmp.Or(errID, err); err != nil {
+		return nil, err
+	}
+	_, err = people.ChangeGroup(r.Context(), r.Caller, in.keyFor("edit"), id, change)
+	return done(groupPath(id), "changed"), err
 }
 
 // deleteGroup deletes a group; its people stay.
-func (s *Site) deleteGroup(r *auth.Request) error {
-	return s.groupForm(r, "delete", func(in *form, id uint64) error {
-		return people.DeleteGroup(r.Context(), r.Caller, in.keyFor("delete"), id)
-	})
+func deleteGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
+	d.Form.Act = "delete"
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	return done(groupsPath, "deleted"), people.DeleteGroup(r.Context(), r.Caller, in.keyFor("delete"), id)
 }
 
 // leaveGroup removes the checked people from a group.
-func (s *Site) leaveGroup(r *auth.Request) error {
-	return s.groupForm(r, "remove", func(in *form, id uint64) error {
-		ids := in.pickedIDs()
-		if len(ids) == 0 {
-			return problem.InvalidField("pick", invalid.Missing)
-		}
-		return in.changePeople(r.Context(), r.Caller, in.keyFor("remove"), id, people.Edit{Remove: ids})
-	})
+func leaveGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
+	d.Form.Act = "remove"
+	ids := in.pickedIDs()
+	if len(ids) == 0 {
+		return nil, problem.InvalidField("pick", invalid.Missing)
+	}
+	return changePeople(r, in, in.keyFor("remove"), people.Edit{Remove: ids})
 }
 
-// changePeople changes the members or the teachers of a group.
-func (f *form) changePeople(ctx context.Context, c *access.Caller, key string, id uint64, e people.Edit) error {
+// changePeople changes the members or the teachers of the group in the path.
+func changePeople(r *request, in *form, key string, e people.Edit) (next, error) {
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
 	var change people.GroupChange
-	switch f.text("as") {
+	switch in.text("as") {
 	case people.MemberRole:
 		change.Members = e
 	case people.TeacherRole:
 		change.Teachers = e
 	default:
-		return problem.InvalidField("as", invalid.Choice, "member, teacher")
+		return nil, problem.InvalidField("as", invalid.Choice, "member, teacher")
 	}
-	_, err := people.ChangeGroup(ctx, c, key, id, change)
-	return err
+	_, err = people.ChangeGroup(r.Context(), r.Caller, key, id, change)
+	return done(groupPath(id), "changed"), err
 }
 
 // maxLines bounds the people that one form may name.
 const maxLines = 200
 
-// unclearPeople asks whom a form means. Nothing was changed.
-type unclearPeople struct{ page ui.GroupPage }
-
-// Error implements error.
-func (*unclearPeople) Error() string { return "form names people who are unknown or not unique" }
-
 // joinGroup adds people to a group. If a line matches no person or several, nothing is changed and the form asks.
-func (s *Site) joinGroup(r *auth.Request) error {
-	return s.groupForm(r, "add", func(in *form, id uint64) error {
-		found, err := in.findPeople(r)
-		if err != nil {
-			return err
-		}
-		if len(found.unclear) > 0 {
-			r.Problem = problem.CodeUnknownUser
-			return &unclearPeople{ui.GroupPage{
-				Form: ui.Form{Act: "add", Problem: "unclear"}, Who: strings.Join(found.text, "\n"), As: in.text("as"), Matches: found.unclear,
-			}}
-		}
-		if len(found.ids) == 0 {
-			return problem.InvalidField("who", invalid.Missing)
-		}
-		return in.changePeople(r.Context(), r.Caller, in.keyFor("add"), id, people.Edit{Add: found.ids})
-	})
+func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
+	d.Form.Act, d.Who = "add", in.text("who")
+	found, err := in.findPeople(r)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(found.unclear) > 0:
+		d.Who, d.Matches = strings.Join(found.text, "\n"), found.unclear
+		return askWhoIsMeant, nil
+	case len(found.ids) == 0:
+		return nil, problem.InvalidField("who", invalid.Missing)
+	}
+	return changePeople(r, in, in.keyFor("add"), people.Edit{Add: found.ids})
+}
+
+// askWhoIsMeant follows a form with lines that match no person or several.
+func askWhoIsMeant(r *request) error {
+	r.Problem, r.status = problem.CodeUnknownUser, http.StatusUnprocessableEntity
+	r.inputs.Form.Problem = "unclear"
+	return nil
 }
 
 // matches are the people whom a form names.
@@ -244,7 +207,7 @@ type matches struct {
 }
 
 // findPeople returns the people whom a form names: those that are checked, and one for each line of the field who.
-func (f *form) findPeople(r *auth.Request) (found matches, err error) {
+func (f *form) findPeople(r *request) (found matches, err error) {
 	f.Drop("who")
 	picked, lines := f.pickedIDs(), linesOf(f.text("who"))
 	if len(picked)+len(lines) > maxLines {

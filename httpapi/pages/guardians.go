@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
 	"hadir/attendance"
@@ -22,12 +21,13 @@ import (
 const guardiansPath = "/people/{id}/guardians"
 
 func (s *Site) guardianRoutes() []auth.Route {
-	pupil, remove := access.Staff.About(access.Person), deleteFact(attendance.GuardianFact)
+	p, pupil := newPage(s, "", s.readGuardiansPage), access.Staff.About(access.Person)
+	remove := p.deleteFact(attendance.GuardianFact, done(guardiansPath, "guardian_deleted"))
 	return []auth.Route{
-		get("/groups/{id}/guardians", access.Staff.About(access.OneGroup), s.classGuardians),
-		get(guardiansPath, pupil, blank(s.showGuardians)),
-		post(guardiansPath, pupil, submit(guardiansPath, "guardian_saved", s.showGuardians, saveGuardian)),
-		post(guardiansPath+"/delete", pupil, submit(guardiansPath, "guardian_deleted", s.showGuardians, remove)),
+		get("/groups/{id}/guardians", access.Staff.About(access.OneGroup), newPage(s, "", readClassGuardians).show),
+		get(guardiansPath, pupil, p.show),
+		post(guardiansPath, pupil, p.form(saveGuardian)),
+		post(guardiansPath+"/delete", pupil, remove),
 	}
 }
 
@@ -47,15 +47,11 @@ func uiGuardians(tx *access.Scope, pupil uint64) (all []ui.Guardian, err error) 
 	return all, err
 }
 
-func (s *Site) showGuardians(r *auth.Request, status int, in ui.Inputs) (err error) {
-	d := ui.GuardiansPage{Inputs: in}
+func (s *Site) readGuardiansPage(r *request, d *ui.GuardiansPage) (err error) {
 	if d.User, err = r.PathID(); err != nil {
 		return err
 	}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error { return s.readGuardians(tx, &d) }); err != nil {
-		return err
-	}
-	return s.screen(r, status, "", d)
+	return r.readState(func(tx *access.Scope) error { return s.readGuardians(tx, d) })
 }
 
 func (s *Site) readGuardians(tx *access.Scope, d *ui.GuardiansPage) (err error) {
@@ -103,35 +99,31 @@ func (s *Site) addQuestion(tx *access.Scope, d *ui.GuardiansPage) error {
 }
 
 // saveGuardian creates a guardian of the pupil in the path, or replaces the one in the field id.
-func saveGuardian(r *auth.Request, in *form) error {
+func saveGuardian(r *request, in *form, _ *ui.GuardiansPage) (next, error) {
 	pupil, errPupil := r.PathID()
 	id, errID := in.number("id", 63)
 	phone, errPhone := phonenumber.Parse("phone", in.text("phone"))
 	if err := cmp.Or(errPupil, errID, errPhone); err != nil {
-		return err
+		return nil, err
 	}
 	relation, ok := attendance.ParseRelation(in.text("relation"))
 	if !ok {
-		return invalid.New("relation", invalid.Unknown)
+		return nil, invalid.New("relation", invalid.Unknown)
 	}
 	g := attendance.Guardian{UserID: pupil, Relation: relation, Name: in.text("name"), Phone: phone}
 	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("guardian"), id, g)
-	return err
+	return done(guardiansPath, "guardian_saved"), err
 }
 
-// classGuardians shows the pupils of a class with their guardians, so that a teacher sees which numbers are missing.
-func (s *Site) classGuardians(r *auth.Request) (err error) {
-	var d ui.ClassGuardians
+// readClassGuardians reads the pupils of a class with their guardians, so that a teacher sees the missing numbers.
+func readClassGuardians(r *request, d *ui.ClassGuardians) (err error) {
 	if d.ID, err = r.PathID(); err != nil {
 		return err
 	}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error { return readClassGuardians(tx, &d) }); err != nil {
-		return err
-	}
-	return s.screen(r, http.StatusOK, "", d)
+	return r.readState(func(tx *access.Scope) error { return listGuardians(tx, d) })
 }
 
-func readClassGuardians(tx *access.Scope, d *ui.ClassGuardians) error {
+func listGuardians(tx *access.Scope, d *ui.ClassGuardians) error {
 	if err := tx.ToView(tx.Today().Only()).NeedGroup(d.ID); err != nil {
 		return err
 	}

@@ -14,13 +14,18 @@ import (
 )
 
 func (s *Site) guideRoutes() []auth.Route {
-	page := screenOf(s, "", func(r *auth.Request) (ui.Guide, error) { return openGuide(r, r.Var("page")) })
+	p := newPage(s, "", readGuide)
 	picture := func(r *auth.Request) error { return sendPicture(r, r.Var("lang"), r.Var("name")) }
 	return []auth.Route{
-		get(guide.Path, access.Browsers, page),
-		get(guide.Path+"/{page}", access.Browsers, page),
+		get(guide.Path, access.Browsers, p.show),
+		get(guide.Path+"/{page}", access.Browsers, p.show),
 		file(guide.Path+"/images/{lang}/{name}", picture),
 	}
+}
+
+func readGuide(r *request, d *ui.Guide) (err error) {
+	*d, err = openGuide(r.Request, r.Var("page"))
+	return err
 }
 
 // IsGuide reports whether a path belongs to the guide.

@@ -12,7 +12,6 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/access/password"
 	"hadir/school/checkin"
@@ -22,16 +21,32 @@ import (
 	"hadir/ui"
 )
 
-func (s *Site) home(r *auth.Request) error {
-	keepLang(r)
-	if r.Caller == nil {
-		return s.signInForm(r, http.StatusOK, "", "")
+func (s *Site) homeRoutes() []auth.Route {
+	self, result := access.SignedIn.About(access.Self), newPage[ui.Result](s, "home", nil)
+	return []auth.Route{
+		get("/", access.Browsers.About(access.Self), s.firstPage),
+		post("/sign-in", access.Browsers, s.signInPage().form(s.signIn)),
+		post("/sign-out", access.Browsers, s.signOut).ForRescue(),
+		get(checkInPath, self, s.home),
+		post(checkInPath, self, result.form(s.checkIn)).ForCheckIn(),
+		part("/today", self, newPage(s, "", readLatestToday).part("today")),
+		part("/pulse", access.Browsers, s.pulsePart),
 	}
-	today, err := s.today(r, cluster.Read{})
-	if err != nil {
+}
+
+// home shows the check-in page, or to a guest the sign-in page.
+func (s *Site) home(r *auth.Request) error {
+	if r.Caller == nil {
+		return s.signInPage().show(r)
+	}
+	return newPage(s, "home", s.readHome).show(r)
+}
+
+func (s *Site) readHome(r *request, d *ui.Home) (err error) {
+	if d.Today, err = ownToday(r, cluster.Read{}); err != nil {
 		return err
 	}
-	d := ui.Home{Taps: tapsFor(today.Next), Today: today}
+	d.Taps = tapsFor(d.Today.Next)
 	for i := range d.Taps {
 		if d.Taps[i].Key, err = r.NewKey(); err != nil {
 			return err
@@ -43,10 +58,7 @@ func (s *Site) home(r *auth.Request) error {
 		}
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, http.StatusOK, "home", d)
+	return err
 }
 
 // tapsFor returns the buttons of the check-in page, the one for next first.
@@ -58,12 +70,13 @@ func tapsFor(next string) []ui.Tap {
 	return taps
 }
 
-func (s *Site) signInForm(r *auth.Request, status int, login, trouble string) error {
-	d := ui.SignIn{Login: login, Error: trouble}
+func (s *Site) signInPage() page[ui.SignIn] { return newPage(s, "home", s.readSignIn) }
+
+func (s *Site) readSignIn(_ *request, d *ui.SignIn) error {
 	for _, a := range s.Accounts {
 		d.Accounts = append(d.Accounts, ui.Account(a))
 	}
-	return s.screen(r, status, "home", d)
+	return nil
 }
 
 // signInErrors are the texts of the problems that the sign-in form shows.
@@ -72,40 +85,37 @@ var signInErrors = map[problem.Code]string{
 	problem.CodeNotReady: "error.not_ready",
 }
 
-func (s *Site) signIn(r *auth.Request) error {
-	form, err := readForm(r)
-	if err != nil {
-		return err
-	}
-	login := strings.TrimSpace(cmp.Or(form.Get("login"), form.Get("email"))) // forms of older nodes have email
-	secret := form.Get("password")
+func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
+	login := cmp.Or(in.text("login"), in.text("email")) // Forms of older nodes have email.
+	secret := in.text("password")
 	if len(login) > auth.MaxLogin || len(secret) > password.MaxLen {
-		return s.signInForm(r, http.StatusUnauthorized, "", "error.wrong")
+		d.Error = "error.wrong"
+		return stay(http.StatusUnauthorized), nil
 	}
-	session, err := s.Auth.SignIn(r.Request, login, secret)
+	session, err := s.Auth.SignIn(r.Request.Request, login, secret)
 	if err != nil {
 		p := problem.Of(err)
 		text, known := signInErrors[p.Code]
 		if !known {
-			return err
+			return nil, err
 		}
 		r.Fail(p, err)
-		return s.signInForm(r, p.Status(), login, text)
+		d.Login, d.Error = login, text
+		return stay(p.Status()), nil
 	}
+
 	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
-		return r.Redirect("/cluster")
+		return goTo("/cluster"), nil
 	}
 	var desks []ui.NavItem
-	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+	_, err = s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		desks, err = desksOf(tx, session.User, attendance.MillisOf(r.Began))
 		return err
-	}); err != nil {
-		return err
-	}
+	})
 	if len(desks) > 0 {
-		return r.Redirect(desks[0].Href)
+		return goTo(desks[0].Href), err
 	}
-	return r.Redirect("/")
+	return goTo("/"), err
 }
 
 func (s *Site) signOut(r *auth.Request) error {
@@ -114,59 +124,54 @@ func (s *Site) signOut(r *auth.Request) error {
 }
 
 // checkIn takes a check-in without a script: it has neither location nor client time.
-func (s *Site) checkIn(r *auth.Request) error {
-	form, err := readForm(r)
-	received := s.Clock.Now()
-	if err != nil {
-		return err
-	}
-	kind, ok := attendance.ParseKind(form.Get("type"))
+func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
+	kind, ok := attendance.ParseKind(in.text("type"))
 	if !ok {
-		return problem.InvalidField("type", invalid.Choice, "in, out")
+		return nil, problem.InvalidField("type", invalid.Choice, "in, out")
 	}
-	key, ok := web.ParseKey(form.Get("key"))
-	if !ok {
-		return problem.New(problem.CodeInvalidKey, "")
+	if !in.values.Has("key") {
+		return nil, problem.New(problem.CodeInvalidKey, "")
 	}
-	req := checkin.Request{Body: attendance.CheckIn{Kind: kind}, Key: key, Received: received}
+	d.Kind, d.Key = kind.String(), in.key
+
+	req := checkin.Request{Body: attendance.CheckIn{Kind: kind}, Key: in.key, Received: s.Clock.Now()}
 	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, req)
-	d := ui.Result{Kind: kind.String(), Key: key}
 	if err != nil {
 		p := problem.Of(err)
 		if p.Status() != http.StatusServiceUnavailable {
-			return err
+			return nil, err
 		}
 		d.Look = "unrecorded"
 		if p.Code == problem.CodeUnknownOutcome {
 			d.Look = "unknown"
 		}
 		r.Fail(p, err)
-		return s.screen(r, p.Status(), "home", d)
+		return stay(p.Status()), nil
 	}
-	zone, err := readZone(r)
+
+	zone, err := readZone(r.Request)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if answer.Queued != nil {
 		d.Look, d.At = "recorded", zone.local(answer.Queued.Receipt.Wall)
-		return s.screen(r, http.StatusAccepted, "home", d)
+		return stay(http.StatusAccepted), nil
 	}
 	out := answer.Result.Outcome
-	d.Look, d.Reason, d.At, d.Seq = out.Status.String(), out.Reason.String(), zone.local(out.At), out.Seq
+	d.Look, d.Reason = out.Status.String(), out.Reason.String()
+	d.At, d.Seq = zone.local(out.At), out.Seq
 	if out.Status == attendance.DuplicateStatus && out.Record != nil {
 		d.At = zone.local(out.Record.At)
 	}
 	if out.Status == attendance.AcceptedStatus && kind == attendance.In {
-		if err := s.judgeArrival(r, answer.Result.Index, &d); err != nil {
-			return err
-		}
+		err = judgeArrival(r, answer.Result.Index, d)
 	}
-	return s.screen(r, http.StatusOK, "home", d) // also for a duplicate: browsers treat other statuses as errors
+	return stay(http.StatusOK), err // A duplicate gets 200, too: browsers treat other statuses as errors.
 }
 
 // judgeArrival adds the letter to the result of an accepted check-in, if that is the arrival of the present session.
-func (s *Site) judgeArrival(r *auth.Request, index uint64, d *ui.Result) error {
-	today, err := s.today(r, cluster.Read{MinIndex: index})
+func judgeArrival(r *request, index uint64, d *ui.Result) error {
+	today, err := ownToday(r, cluster.Read{MinIndex: index})
 	if errors.Is(err, cluster.ErrBehind) {
 		d.Look = "recorded" // it may be late
 		return nil
@@ -192,22 +197,22 @@ func readZone(r *auth.Request) (z site, err error) {
 // maxRows bounds the records of a page without a next one.
 const maxRows = 50
 
-// latestToday is today for a page that has just checked somebody in.
-func (s *Site) latestToday(r *auth.Request) (d ui.Today, err error) {
-	q := query(r)
-	how := latest(r, q)
-	if err := q.Done(); err != nil {
-		return d, err
+// readLatestToday reads the part of a page that has just checked its user in.
+func readLatestToday(r *request, d *ui.Today) error {
+	how, err := r.latest()
+	if err != nil {
+		return err
 	}
-	return s.today(r, how)
+	*d, err = ownToday(r, how)
+	return err
 }
 
 // leavesAfter is the time from an arrival until the page offers the departure first, on a day without a session.
 const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
 
-// today returns the caller's letter and records of the running session.
-func (s *Site) today(r *auth.Request, how cluster.Read) (d ui.Today, err error) {
-	err = readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
+// ownToday returns the caller's letter and records of the running session.
+func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
+	err = readToday(r.Request, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		now := attendance.MillisOf(r.Began)
 		me, err := register.ReadAttendee(tx, tx.Viewer.ID, now)
 		if err != nil {

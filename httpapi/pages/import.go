@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -16,7 +17,6 @@ import (
 	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/attendance/names"
-	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/jobs"
@@ -29,59 +29,66 @@ import (
 // maxUpload leaves room for the other fields of the form. The reader of the file has the exact limit.
 const maxUpload = roster.MaxBytes + 64<<10
 
-func (s *Site) importForm(r *auth.Request) error { return s.showImport(r, http.StatusOK, ui.Import{}) }
-
-// showImport shows the form, and links to the imports whose reports are still kept.
-func (s *Site) showImport(r *auth.Request, status int, d ui.Import) error {
-	if err := query(r).Done(); err != nil {
-		return err
+func (s *Site) importRoutes() []auth.Route {
+	p, job := s.importPage(), newPage(s, "admin", s.readImportJob)
+	return []auth.Route{
+		get(importPath, access.Admins, p.show),
+		get(importPath+"/template", access.Admins, p.download(importTemplate)),
+		upload(importPath, maxUpload, p.upload(s.startImport)),
+		get(importsPath+"{job}", access.Admins, job.show),
+		post(importsPath+"{job}", access.Admins, job.form(s.confirmImport)),
+		get(importsPath+"{job}/slips", access.Admins, newPage(s, "admin", s.readSlips).show),
 	}
+}
+
+func (s *Site) importPage() page[ui.Import] { return newPage(s, "admin", s.readImport) }
+
+// readImport reads the form, and the links to the imports whose reports are still kept.
+func (s *Site) readImport(r *request, d *ui.Import) error {
 	var live ui.Live
-	err := readToday(r, cluster.Read{}, &live, func(_ *access.Scope, today attendance.Day) error {
+	if err := r.readLive(&live, func(_ *access.Scope, today attendance.Day) error {
 		d.On = cmp.Or(d.On, today.String())
 		return nil
-	})
-	if err != nil {
+	}); err != nil {
 		return err
 	}
 	d.Counting = live.Counting
 	for _, job := range s.Importer.Recent(r.Context()) {
 		d.Recent = append(d.Recent, ui.RecentImport{Href: importsPath + job.ID, At: job.CreatedAt.In(live.Now.Location())})
 	}
-	return s.screen(r, status, "admin", d)
+	return nil
 }
 
-// postImport starts the dry run of a file. The job keeps the file, so that exactly what was checked is applied.
-func (s *Site) postImport(r *auth.Request) error {
+// startImport starts the dry run of a file. The job keeps the file, so that exactly what was checked is applied.
+func (s *Site) startImport(r *request, _ *form, d *ui.Import) (next, error) {
 	fields, err := readUpload(r, "file", "on", "passwords", "deactivate_missing")
-	d := ui.Import{On: string(fields["on"]), Passwords: string(fields["passwords"]), Deactivate: len(fields["deactivate_missing"]) > 0}
-	on, notDay := attendance.ParseDay(d.On)
-	if err == nil && notDay != nil {
-		err = invalid.New("on", invalid.NotDay)
+	if err != nil {
+		return nil, err
 	}
-	var job jobs.Job
-	if err == nil {
-		job, err = s.Importer.Start(r.Context(), r.Caller, fields["file"], roster.Options{
-			DryRun: true, KeepFile: true, On: on, DeactivateMissing: d.Deactivate,
-			GeneratePasswords: d.Passwords != "", ReplacePasswords: d.Passwords == "all",
-		})
+	d.On, d.Passwords = string(fields["on"]), string(fields["passwords"])
+	d.Deactivate = len(fields["deactivate_missing"]) > 0
+	on, err := attendance.ParseDay(d.On)
+	if err != nil {
+		return nil, invalid.New("on", invalid.NotDay)
 	}
-	if err == nil {
-		return r.Redirect(importsPath + job.ID)
-	}
-	return retry(r, "", err, func(form ui.Form, status int) error {
-		d.Form = form
-		for _, f := range problem.Of(err).Fields {
-			if f.Name == "header" || f.Name == "file" {
-				d.FileError = ui.Reason{Code: string(f.Code), Args: f.Args, Text: f.Error()}
-			}
-		}
-		return s.showImport(r, status, d)
+
+	job, err := s.Importer.Start(r.Context(), r.Caller, fields["file"], roster.Options{
+		DryRun: true, KeepFile: true, On: on, DeactivateMissing: d.Deactivate,
+		GeneratePasswords: d.Passwords != "", ReplacePasswords: d.Passwords == "all",
 	})
+	if err == nil {
+		return goTo(importsPath + job.ID), nil
+	}
+	for _, f := range problem.Of(err).Fields {
+		if f.Name == "header" || f.Name == "file" {
+			d.FileError = ui.Reason{Code: string(f.Code), Args: f.Args, Text: f.Error()}
+		}
+	}
+	return nil, err
 }
 
 // readUpload reads a form with files. It may have the known fields, each once.
-func readUpload(r *auth.Request, known ...string) (map[string][]byte, error) {
+func readUpload(r *request, known ...string) (map[string][]byte, error) {
 	media, params, err := mime.ParseMediaType(r.HTTP.Header.Get("Content-Type"))
 	if err != nil || media != "multipart/form-data" || params["boundary"] == "" {
 		return nil, problem.New(problem.CodeUnsupportedType, "Send multipart/form-data.")
@@ -113,30 +120,33 @@ func readUpload(r *auth.Request, known ...string) (map[string][]byte, error) {
 	return nil, problem.InvalidField("", invalid.Unknown)
 }
 
-// withImport calls show with the import that the path names. Without one it shows the form, and why.
-func (s *Site) withImport(r *auth.Request, show func(jobs.Job) error) error {
-	if err := query(r).Done(); err != nil {
-		return err
+// findImport returns the import that the path names. Without one, it returns what to show instead.
+func (s *Site) findImport(r *request) (job jobs.Job, instead next) {
+	if err := r.query.Done(); err != nil {
+		return job, errorPage(err)
 	}
-	switch job, err := s.Importer.Jobs.Find(r.Context(), r.Var("job")); {
+	var d ui.Import
+	job, err := s.Importer.Jobs.Find(r.Context(), r.Var("job"))
+	switch {
 	case errors.Is(err, jobs.ErrAway):
-		return s.showImport(r, http.StatusServiceUnavailable, ui.Import{Form: ui.Form{Problem: "import_away"}})
+		d.Form.Problem = "import_away"
+		return job, s.importPage().with(http.StatusServiceUnavailable, d)
 	case errors.Is(err, jobs.ErrUnknown), err == nil && job.Kind != roster.JobKind:
-		return s.showImport(r, http.StatusNotFound, ui.Import{Form: ui.Form{Problem: "import_gone"}})
+		d.Form.Problem = "import_gone"
+		return job, s.importPage().with(http.StatusNotFound, d)
 	case err != nil:
-		return err
-	default:
-		return show(job)
+		return job, errorPage(err)
 	}
+	return job, nil
 }
 
-func (s *Site) importJob(r *auth.Request) error {
-	return s.withImport(r, func(job jobs.Job) error { return s.showImportJob(r, http.StatusOK, job, ui.Form{}) })
-}
-
-// showImportJob shows the progress of an import, and then its report.
-func (s *Site) showImportJob(r *auth.Request, status int, job jobs.Job, form ui.Form) error {
-	d := ui.ImportJob{Form: form, Href: importsPath + job.ID}
+// readImportJob reads the progress of an import, and then its report.
+func (s *Site) readImportJob(r *request, d *ui.ImportJob) error {
+	job, instead := s.findImport(r)
+	if instead != nil {
+		return instead(r)
+	}
+	d.Href = importsPath + job.ID
 	switch job.State {
 	case jobs.Done:
 		result, err := s.Importer.Result(r.Context(), r.Caller, job.ID)
@@ -152,33 +162,28 @@ func (s *Site) showImportJob(r *auth.Request, status int, job jobs.Job, form ui.
 		d.Done, d.Of = s.Live.JobProgress(job.ID)
 		r.Header().Set("Refresh", "1")
 	}
-	return s.screen(r, status, "admin", d)
+	return nil
 }
 
 // confirmImport applies a dry run. If the form has changed how to read the file, it checks the file again instead, so
 // that nothing is applied unseen.
-func (s *Site) confirmImport(r *auth.Request) error {
-	return s.withImport(r, func(dryRun jobs.Job) error {
-		values, err := readForm(r)
-		if err != nil {
-			return err
-		}
-		checked, err := s.Importer.Result(r.Context(), r.Caller, dryRun.ID)
-		if err != nil {
-			return err
-		}
+func (s *Site) confirmImport(r *request, in *form, _ *ui.ImportJob) (next, error) {
+	dryRun, instead := s.findImport(r)
+	if instead != nil {
+		return instead, nil
+	}
+	checked, err := s.Importer.Result(r.Context(), r.Caller, dryRun.ID)
+	if err != nil {
+		return errorPage(err), nil
+	}
 
-		var job jobs.Job
-		if mapping, changed := readMapping(values, checked); changed || values.Has("check") {
-			job, err = s.Importer.Recheck(r.Context(), r.Caller, dryRun, mapping)
-		} else {
-			job, err = s.Importer.Confirm(r.Context(), r.Caller, dryRun, values.Get("confirm") != "")
-		}
-		if err != nil {
-			return retry(r, "", err, func(form ui.Form, status int) error { return s.showImportJob(r, status, dryRun, form) })
-		}
-		return r.Redirect(importsPath + job.ID)
-	})
+	var job jobs.Job
+	if mapping, changed := readMapping(in.values, checked); changed || in.values.Has("check") {
+		job, err = s.Importer.Recheck(r.Context(), r.Caller, dryRun, mapping)
+	} else {
+		job, err = s.Importer.Confirm(r.Context(), r.Caller, dryRun, in.values.Get("confirm") != "")
+	}
+	return goTo(importsPath + job.ID), err
 }
 
 // readMapping returns the mapping of a dry run with the changes that its form has made, and whether there are any.
@@ -205,18 +210,11 @@ func readMapping(values url.Values, checked roster.Result) (m roster.Mapping, ch
 
 func columnInput(i int) string { return fmt.Sprint("column-", i) }
 
-// importTemplate sends an empty list in the language of the page.
-func (s *Site) importTemplate(r *auth.Request) error {
-	if err := query(r).Done(); err != nil {
-		return err
-	}
-	name, titles := ui.ImportTemplate(langOf(r))
+// importTemplate returns an empty list in the language of the page.
+func importTemplate(r *request) (attachment, error) {
+	name, titles := ui.ImportTemplate(langOf(r.Request))
 	file, err := roster.Template(titles)
-	if err != nil {
-		return err
-	}
-	r.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
-	return r.Send(http.StatusOK, web.MediaXLSX, file)
+	return attachment{name, web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, err
 }
 
 func uiReport(r roster.Result) (*ui.Report, error) {
@@ -320,28 +318,29 @@ func uiImportRow(row roster.Row) ui.ImportRow {
 	return out
 }
 
-// slips shows the generated passwords of an import, to be printed and cut apart.
-func (s *Site) slips(r *auth.Request) error {
-	return s.withImport(r, func(job jobs.Job) error {
-		result, err := s.Importer.Result(r.Context(), r.Caller, job.ID)
-		if err != nil {
-			return err
+// readSlips reads the generated passwords of an import, to be printed and cut apart.
+func (s *Site) readSlips(r *request, d *ui.Slips) error {
+	job, instead := s.findImport(r)
+	if instead != nil {
+		return instead(r)
+	}
+	result, err := s.Importer.Result(r.Context(), r.Caller, job.ID)
+	if err != nil {
+		return err
+	}
+	names.Sort(result.Items, func(row roster.Row) string { return row.Name })
+	byClass := make(map[string][]ui.Slip)
+	for _, row := range result.Items {
+		if row.Role != attendance.Student.String() {
+			row.Class = "" // the password of a teacher must not reach the class
 		}
-		names.Sort(result.Items, func(row roster.Row) string { return row.Name })
-		byClass := make(map[string][]ui.Slip)
-		for _, row := range result.Items {
-			if row.Role != attendance.Student.String() {
-				row.Class = "" // the password of a teacher must not reach the class
-			}
-			if row.Password != "" {
-				slip := ui.Slip{Name: row.Name, Class: row.Class, Login: row.Login, Password: row.Password}
-				byClass[row.Class] = append(byClass[row.Class], slip)
-			}
+		if row.Password != "" {
+			slip := ui.Slip{Name: row.Name, Class: row.Class, Login: row.Login, Password: row.Password}
+			byClass[row.Class] = append(byClass[row.Class], slip)
 		}
-		d := ui.Slips{
-			Back: importsPath + job.ID, Address: s.printedURL(r), Classes: slices.Collect(maps.Values(byClass)),
-		}
-		grade.Sort(d.Classes, func(class []ui.Slip) string { return class[0].Class })
-		return s.screen(r, http.StatusOK, "admin", d)
-	})
+	}
+	d.Back, d.Address = importsPath+job.ID, s.printedURL(r.Request)
+	d.Classes = slices.Collect(maps.Values(byClass))
+	grade.Sort(d.Classes, func(class []ui.Slip) string { return class[0].Class })
+	return nil
 }

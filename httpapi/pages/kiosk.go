@@ -12,7 +12,15 @@ import (
 	"hadir/school/checkin"
 	"hadir/school/people"
 	"hadir/school/register"
+	"hadir/ui"
 )
+
+func (s *Site) kioskRoutes() []auth.Route {
+	cards := auth.Route{
+		Method: http.MethodPost, Path: auth.KioskPath + "/cards", Access: access.Kiosks, Do: s.checkInCard,
+	}
+	return append(pairedRoutes[ui.Kiosk](s, auth.KioskPath, access.Kiosk, s.kioskState), cards.ForCheckIn())
+}
 
 // kioskStateJSON is what a kiosk needs to work without a connection.
 type kioskStateJSON struct {

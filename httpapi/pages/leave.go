@@ -3,48 +3,16 @@ package pages
 import (
 	"cmp"
 	"fmt"
-	"net/http"
 	"net/url"
 	"time"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/register"
 	"hadir/ui"
 )
-
-// leaveRoutes returns the routes of departures, and of the form that moves the end of a note.
-func (s *Site) leaveRoutes() []auth.Route {
-	pupil := access.Staff.About(access.Person)
-	return []auth.Route{
-		post("/people/{id}/sent-home", pupil, button(sendHomeButton)),
-		post(dayPath+"/departures", pupil, submitTo(s.showPersonDay, depart)),
-		post(dayPath+"/notes/end", pupil, submit(dayPath, "fact_saved", s.showPersonDay, moveEnd)),
-		get("/notes/{id}/slip", pupil, s.showPermit),
-	}
-}
-
-// submitTo is submit for a form that stores a fact, and whose action returns the page to show next.
-func submitTo(
-	show func(*auth.Request, int, ui.Inputs) error, act func(*auth.Request, *form) (path string, err error),
-) handler {
-	return func(r *auth.Request) error {
-		in, err := parseForm(r)
-		if err != nil {
-			return err
-		}
-		path, err := act(r, in)
-		if err == nil {
-			return did(r, path, "fact_saved")
-		}
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			return show(r, status, ui.Inputs{Form: f, Values: in.values})
-		})
-	}
-}
 
 // hours reads the fields from and until that the form has into a note.
 func (f *form) hours(n *attendance.Note) error {
@@ -92,42 +60,43 @@ func departure(user uint64, day attendance.Day, reason attendance.NoteReason) at
 }
 
 // sendHomeButton sends the person in the path home ill, now.
-func sendHomeButton(r *auth.Request, in *form) (string, error) {
+func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
+	back, errBack := in.back()
 	user, errUser := r.PathID()
 	day, errDay := readDay(in.values, "first")
-	if err := cmp.Or(errUser, errDay); err != nil {
-		return "", err
+	if err := cmp.Or(errBack, errUser, errDay); err != nil {
+		return nil, err
 	}
 	_, err := facts.Depart(r.Context(), r.Caller, in.key, departure(user, day, attendance.SentHome))
-	return "fact_saved", err
+	return pressed(back, "fact_saved"), err
 }
 
 // depart enters the note of one of the two forms for a departure. A permit leads to its slip.
-func depart(r *auth.Request, in *form) (next string, err error) {
+func depart(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	user, day, err := pathDay(r)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	reason, _ := attendance.ParseNoteReason(in.text("form"))
 	if !reason.IsDeparture() {
-		return "", invalid.New("form", invalid.Unknown)
+		return nil, invalid.New("form", invalid.Unknown)
 	}
 	note := departure(user, day, reason)
 	code, errCode := in.code()
 	if err := cmp.Or(errCode, in.hours(&note)); err != nil {
-		return "", err
+		return nil, err
 	}
 	note.Code, note.Text = cmp.Or(code, note.Code), in.text("text")
 
 	f, err := facts.Depart(r.Context(), r.Caller, in.keyFor(reason.String()), note)
 	if reason == attendance.Permit {
-		return fmt.Sprintf("/notes/%d/slip", f.ID), err
+		return done(fmt.Sprintf("/notes/%d/slip", f.ID), "fact_saved"), err
 	}
-	return dayOf(user, day), err
+	return done(dayOf(user, day), "fact_saved"), err
 }
 
 // moveEnd sets the last day or the time until which a note applies.
-func moveEnd(r *auth.Request, in *form) error {
+func moveEnd(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	id, errID := in.number("id", 63)
 	seq, errSeq := in.number("seq", 63)
 	var last attendance.Day
@@ -136,9 +105,10 @@ func moveEnd(r *auth.Request, in *form) error {
 		last, errLast = readDay(in.values, "last")
 	}
 	if err := cmp.Or(errID, errSeq, errLast); err != nil || id == 0 {
-		return cmp.Or(err, error(invalid.New("id", invalid.NotID)))
+		return nil, cmp.Or(err, error(invalid.New("id", invalid.NotID)))
 	}
-	return facts.ChangeNote(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), id, seq, func(n *attendance.Note) error {
+	key := in.keyFor(fmt.Sprint(id))
+	return done(dayPath, "fact_saved"), facts.ChangeNote(r.Context(), r.Caller, key, id, seq, func(n *attendance.Note) error {
 		n.Last = cmp.Or(last, n.Last)
 		return in.hours(n)
 	})
@@ -205,14 +175,12 @@ func movableEnd(tx *access.Scope, n attendance.Note) url.Values {
 	return values
 }
 
-func (s *Site) showPermit(r *auth.Request) error {
+func readPermit(r *request, d *ui.PermitSlip) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	var in ui.Inputs
-	var d ui.PermitSlip
-	if err := readInputs(r, &in, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		f, err := facts.Find(tx, facts.Ref{Kind: attendance.NoteFact, ID: id})
 		if err != nil {
 			return err
@@ -226,9 +194,5 @@ func (s *Site) showPermit(r *auth.Request) error {
 		d.Name, d.Day, d.Back = person.User.Name, n.First.Time(), dayOf(n.UserID, n.First)
 		d.Class, err = classOn(tx, person.Facts, n.First)
 		return err
-	}); err != nil {
-		return err
-	}
-	d.Form = in.Form
-	return s.screen(r, http.StatusOK, "desk", d)
+	})
 }

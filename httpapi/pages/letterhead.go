@@ -26,15 +26,13 @@ const (
 	logoTimeout = 2 * time.Minute
 )
 
-var letterheadPage = adminPage{key: "letterhead", path: letterheadPath, routes: (*Site).letterheadRoutes}
-
 func (s *Site) letterheadRoutes() []auth.Route {
-	remove := submit(letterheadPath, "changed", s.showLetterhead, deleteLogo)
+	p := newPage(s, "admin", readLetterheadPage)
 	return []auth.Route{
-		get(letterheadPath, access.Admins, blank(s.showLetterhead)),
-		post(letterheadPath, access.Admins, submit(letterheadPath, "changed", s.showLetterhead, setLetterhead)),
-		upload(letterheadPath+"/logo", letterhead.MaxUpload, s.setLogo),
-		post(letterheadPath+"/logo/delete", access.Admins, remove),
+		get(letterheadPath, access.Admins, p.show),
+		post(letterheadPath, access.Admins, p.form(setLetterhead)),
+		upload(letterheadPath+"/logo", letterhead.MaxUpload, p.upload(setLogo)),
+		post(letterheadPath+"/logo/delete", access.Admins, p.form(deleteLogo)),
 	}
 }
 
@@ -48,12 +46,8 @@ func readLetterhead(tx *store.ReadTx) (ui.Letterhead, error) {
 	return d, err
 }
 
-func (s *Site) showLetterhead(r *auth.Request, status int, in ui.Inputs) error {
-	return s.showLetterheadPage(r, status, ui.LetterheadPage{Inputs: in})
-}
-
-func (s *Site) showLetterheadPage(r *auth.Request, status int, d ui.LetterheadPage) error {
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+func readLetterheadPage(r *request, d *ui.LetterheadPage) error {
+	return r.readState(func(tx *access.Scope) error {
 		l, err := letterhead.Get(tx.ReadTx)
 		if d.Values == nil {
 			d.Values = url.Values{
@@ -62,22 +56,19 @@ func (s *Site) showLetterheadPage(r *auth.Request, status int, d ui.LetterheadPa
 			}
 		}
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	})
 }
 
-func setLetterhead(r *auth.Request, in *form) error {
-	return letterhead.Set(r.Context(), r.Caller, in.key, letterhead.Letterhead{
+func setLetterhead(r *request, in *form, _ *ui.LetterheadPage) (next, error) {
+	return done(letterheadPath, "changed"), letterhead.Set(r.Context(), r.Caller, in.key, letterhead.Letterhead{
 		Above: letterhead.Lines(in.text("above")), Address: letterhead.Lines(in.text("address")),
 		Place: in.text("place"), Principal: in.text("principal"), NIP: in.text("principal_nip"),
 		Phone: in.text("school_phone"),
 	})
 }
 
-func deleteLogo(r *auth.Request, in *form) error {
-	return letterhead.DeleteLogo(r.Context(), r.Caller, in.keyFor("logo"))
+func deleteLogo(r *request, in *form, _ *ui.LetterheadPage) (next, error) {
+	return done(letterheadPath, "changed"), letterhead.DeleteLogo(r.Context(), r.Caller, in.keyFor("logo"))
 }
 
 // logoErrors has the end of the key of the text for each reason to refuse a file.
@@ -86,35 +77,24 @@ var logoErrors = map[error]string{
 	letterhead.ErrFormat: "format", letterhead.ErrDamaged: "damaged", letterhead.ErrPixels: "large",
 }
 
-// setLogo stores an upload under a new key each time: to store it twice does no harm.
-func (s *Site) setLogo(r *auth.Request) error {
-	key, err := r.NewKey()
-	if err != nil {
-		return err
-	}
+func setLogo(r *request, in *form, d *ui.LetterheadPage) (next, error) {
 	r.ReadWithin(logoTimeout)
 	fields, err := readUpload(r, "logo")
 	r.WriteWithin(web.ResponseTimeout)
 	if err == nil {
-		err = letterhead.SetLogo(r.Context(), r.Caller, key, fields["logo"])
-	}
-	if err == nil {
-		return did(r, letterheadPath, "changed")
+		err = letterhead.SetLogo(r.Context(), r.Caller, in.key, fields["logo"])
 	}
 
-	var d ui.LetterheadPage
 	if problem.IsCode(err, problem.CodeTooLarge) {
 		d.LogoError = "large"
 	}
 	for reason, text := range logoErrors {
 		if errors.Is(err, reason) {
-			d.LogoError, err = text, invalid.New("logo", invalid.Malformed)
+			d.LogoError = text
+			return nil, invalid.New("logo", invalid.Malformed)
 		}
 	}
-	return retry(r, key, err, func(f ui.Form, status int) error {
-		d.Form = f
-		return s.showLetterheadPage(r, status, d)
-	})
+	return done(letterheadPath, "changed"), err
 }
 
 // logo sends the logo to anyone, because the sign-in page has it. The present tag may be cached for ever.

@@ -26,12 +26,12 @@ const linksPath = "/groups/{id}/links"
 const linksPerSheet = 8
 
 func (s *Site) linkRoutes() []auth.Route {
-	class := access.Staff.About(access.OneGroup)
+	p, class := newPage(s, "class", s.readLinks, "user_id"), access.Staff.About(access.OneGroup)
 	return []auth.Route{
-		get(linksPath, class, blank(s.showLinks)),
-		post(linksPath, class, submit(linksPath, "links_issued", s.showLinks, s.issueLinks)),
-		post(linksPath+"/unlock", class, submit(linksPath, "link_unlocked", s.showLinks, unlockLink)),
-		post(linksPath+"/replace", class, s.replaceLink),
+		get(linksPath, class, p.show),
+		post(linksPath, class, p.form(s.issueLinks)),
+		post(linksPath+"/unlock", class, p.form(unlockLink)),
+		post(linksPath+"/replace", class, p.form(s.replaceLink)),
 	}
 }
 
@@ -62,18 +62,16 @@ func isLocal(origin string) bool {
 	return !strings.Contains(name, ".") || strings.HasSuffix(name, ".local")
 }
 
-// showLinks shows the slips of a group, or only that of the pupil in user_id.
-func (s *Site) showLinks(r *auth.Request, status int, in ui.Inputs) error {
-	q := query(r, "user_id")
-	origin := originOf(r, s.Address.Served())
-	d := ui.GuardianLinks{Inputs: in, Only: q.ID("user_id"), Origin: origin, IsLocal: isLocal(origin)}
-	id, errID := r.PathID()
-	how, err := prepareForm(r, q, &d.Form)
-	if err := cmp.Or(errID, err); err != nil {
+// readLinks reads the slips of a group, or only that of the pupil in user_id.
+func (s *Site) readLinks(r *request, d *ui.GuardianLinks) error {
+	id, err := r.PathID()
+	if err != nil {
 		return err
 	}
+	d.Only, d.Origin = r.query.ID("user_id"), originOf(r.Request, s.Address.Served())
+	d.IsLocal = isLocal(d.Origin)
 	var slips []link.Slip
-	fresh, err := r.Read(how, func(tx *access.Scope) (err error) {
+	err = r.readState(func(tx *access.Scope) (err error) {
 		if slips, err = link.ReadSlips(tx, id); err != nil {
 			return err
 		}
@@ -84,7 +82,6 @@ func (s *Site) showLinks(r *auth.Request, status int, in ui.Inputs) error {
 	if err != nil {
 		return err
 	}
-	d.Stale = fresh.Stale
 
 	if d.Only != 0 {
 		slips = slices.DeleteFunc(slips, func(slip link.Slip) bool { return slip.Pupil.ID != d.Only })
@@ -92,10 +89,7 @@ func (s *Site) showLinks(r *auth.Request, status int, in ui.Inputs) error {
 			return store.ErrNotFound
 		}
 	}
-	if err := s.drawSlips(r, slips, &d); err != nil {
-		return err
-	}
-	return s.screen(r, status, "class", d)
+	return s.drawSlips(r.Request, slips, d)
 }
 
 func (s *Site) drawSlips(r *auth.Request, slips []link.Slip, d *ui.GuardianLinks) (err error) {
@@ -123,35 +117,29 @@ func (s *Site) drawSlips(r *auth.Request, slips []link.Slip, d *ui.GuardianLinks
 	return nil
 }
 
-func (s *Site) issueLinks(r *auth.Request, _ *form) error {
+func (s *Site) issueLinks(r *request, _ *form, _ *ui.GuardianLinks) (next, error) {
 	group, err := r.PathID()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return link.Issue(r.Context(), r.Caller, s.Rand, group)
+	return done(linksPath, "links_issued"), link.Issue(r.Context(), r.Caller, s.Rand, group)
 }
 
-func unlockLink(r *auth.Request, in *form) error {
+func unlockLink(r *request, in *form, _ *ui.GuardianLinks) (next, error) {
 	pupil, err := in.number("user_id", 63)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return link.Unlock(r.Context(), r.Caller, in.keyFor(fmt.Sprint("unlock.", pupil)), pupil)
+	key := in.keyFor(fmt.Sprint("unlock.", pupil))
+	return done(linksPath, "link_unlocked"), link.Unlock(r.Context(), r.Caller, key, pupil)
 }
 
 // replaceLink replaces the link of the pupil in the query, and shows the new slip.
-func (s *Site) replaceLink(r *auth.Request) error {
-	q := query(r, "user_id")
-	pupil := q.ID("user_id")
-	group, errGroup := r.PathID()
-	in, err := parseForm(r)
-	if err := cmp.Or(q.Done(), errGroup, err); err != nil {
-		return err
+func (s *Site) replaceLink(r *request, in *form, _ *ui.GuardianLinks) (next, error) {
+	pupil, err := queriedMember(r)
+	if err != nil {
+		return errorPage(err), nil
 	}
-	if err := link.Replace(r.Context(), r.Caller, s.Rand, in.key, pupil); err != nil {
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			return s.showLinks(r, status, ui.Inputs{Form: f})
-		})
-	}
-	return did(r, classPath(group)+"/links", "link_replaced", "user_id", fmt.Sprint(pupil))
+	err = link.Replace(r.Context(), r.Caller, s.Rand, in.key, pupil)
+	return done(linksPath, "link_replaced", "user_id", fmt.Sprint(pupil)), err
 }

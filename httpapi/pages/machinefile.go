@@ -7,7 +7,6 @@ import (
 	"net/url"
 	"strconv"
 
-	"hadir/httpapi/auth"
 	"hadir/jobs"
 	"hadir/school/machines"
 	"hadir/school/machines/usb"
@@ -18,38 +17,32 @@ import (
 
 const machineFilesPath = "/admin/machine-files/"
 
-// postMachineFile starts the preview of a file from a USB stick.
-func (s *Site) postMachineFile(r *auth.Request) error {
+// uploadMachineFile starts the preview of a file from a USB stick.
+func (s *Site) uploadMachineFile(r *request, _ *form, d *ui.Bundle) (next, error) {
+	job, err := s.previewMachineFile(r)
+	if err == nil {
+		return goTo(machineFilesPath + job.ID), nil
+	}
+	for _, f := range problem.Of(err).Fields {
+		d.FileError = ui.Reason{Code: string(f.Code), Args: f.Args, Text: f.Text()}
+	}
+	return nil, err
+}
+
+func (s *Site) previewMachineFile(r *request) (jobs.Job, error) {
 	id, errID := r.PathID()
 	fields, err := readUpload(r, "file")
-	var log usb.Log
-	if err = cmp.Or(errID, err); err == nil {
-		log, err = usb.Read(fields["file"])
+	if err := cmp.Or(errID, err); err != nil {
+		return jobs.Job{}, err
 	}
-	if err == nil {
-		err = s.startMachineFile(r, log, machines.FileOptions{MachineID: id, DryRun: true})
-	}
-	if err == nil {
-		return nil
-	}
-	return retry(r, "", err, func(form ui.Form, status int) error {
-		d := ui.Bundle{Inputs: ui.Inputs{Form: form}}
-		for _, f := range problem.Of(err).Fields {
-			d.Form.Problem, d.FileError = "", ui.Reason{Code: string(f.Code), Args: f.Args, Text: f.Text()}
-		}
-		return s.showMachine(r, status, d)
-	})
-}
-
-func (s *Site) startMachineFile(r *auth.Request, log usb.Log, o machines.FileOptions) error {
-	job, err := s.Machines.StartFile(r.Context(), r.Caller, log, o)
+	log, err := usb.Read(fields["file"])
 	if err != nil {
-		return err
+		return jobs.Job{}, err
 	}
-	return r.Redirect(machineFilesPath + job.ID)
+	return s.Machines.StartFile(r.Context(), r.Caller, log, machines.FileOptions{MachineID: id, DryRun: true})
 }
 
-func (s *Site) findMachineFile(r *auth.Request) (jobs.Job, error) {
+func (s *Site) findMachineFile(r *request) (jobs.Job, error) {
 	job, err := s.Machines.Jobs.Find(r.Context(), r.Var("job"))
 	if err == nil && job.Kind != machines.FileJobKind {
 		err = jobs.ErrUnknown
@@ -57,26 +50,26 @@ func (s *Site) findMachineFile(r *auth.Request) (jobs.Job, error) {
 	return job, admin.JobProblem(err)
 }
 
-// showMachineFile shows the progress of a file, and then its report.
-func (s *Site) showMachineFile(r *auth.Request, status int, in ui.Inputs) error {
+// readMachineFile reads the progress of a file, and then its report.
+func (s *Site) readMachineFile(r *request, d *ui.MachineFile) error {
 	job, err := s.findMachineFile(r)
-	if err := cmp.Or(query(r).Done(), err); err != nil {
+	if err := cmp.Or(r.query.Done(), err); err != nil {
 		return err
 	}
-	d := ui.MachineFile{Inputs: in, Href: machineFilesPath + job.ID, Machine: machinesPath}
+	d.Href, d.Machine = machineFilesPath+job.ID, machinesPath
 	switch job.State {
 	case jobs.Done:
 		result, err := s.Machines.FileResult(r.Context(), job.ID)
 		if err != nil {
 			return err
 		}
-		showFileResult(&d, result)
+		showFileResult(d, result)
 	case jobs.Failed:
 		d.Failure = job.Reason
 	default:
 		r.Header().Set("Refresh", "1")
 	}
-	return s.screen(r, status, "admin", d)
+	return nil
 }
 
 func showFileResult(d *ui.MachineFile, result machines.FileResult) {
@@ -101,31 +94,26 @@ func showFileResult(d *ui.MachineFile, result machines.FileResult) {
 }
 
 // confirmMachineFile applies a preview as it was shown, or starts another with the choices in the form.
-func (s *Site) confirmMachineFile(r *auth.Request) error {
-	job, errJob := s.findMachineFile(r)
-	in, err := parseForm(r)
-	if err := cmp.Or(errJob, err); err != nil {
-		return err
+func (s *Site) confirmMachineFile(r *request, in *form, _ *ui.MachineFile) (next, error) {
+	preview, err := s.findMachineFile(r)
+	if err != nil {
+		return errorPage(err), nil
 	}
-	result, errResult := s.Machines.FileResult(r.Context(), job.ID)
+	result, errResult := s.Machines.FileResult(r.Context(), preview.ID)
 	body, err := typed(in)
 	if err := errors.Join(errResult, err); err != nil {
-		return err
+		return errorPage(err), nil
 	}
 
 	o := result.Options
-	if o.DryRun = !in.values.Has("apply"); o.DryRun {
+	o.DryRun = !in.values.Has("apply")
+	if o.DryRun {
 		o.Since, _ = body.Day("since")
 		o.Shift, _ = body.Int("shift_minutes", -machines.MaxShift, machines.MaxShift)
-		err = body.Done()
+		if err := body.Done(); err != nil {
+			return nil, err
+		}
 	}
-	if err == nil {
-		err = s.startMachineFile(r, result.Log, o)
-	}
-	if err == nil {
-		return nil
-	}
-	return retry(r, "", err, func(form ui.Form, status int) error {
-		return s.showMachineFile(r, status, ui.Inputs{Form: form, Values: in.values})
-	})
+	job, err := s.Machines.StartFile(r.Context(), r.Caller, result.Log, o)
+	return goTo(machineFilesPath + job.ID), err
 }

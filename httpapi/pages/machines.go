@@ -13,25 +13,36 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/access/activity"
+	"hadir/school/imports/table"
 	"hadir/school/input"
 	"hadir/school/machines"
 	"hadir/school/people"
 	"hadir/ui"
 )
 
-func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.Machines{Inputs: in}
-	q := query(r, "serial")
-	if q.Has("serial") {
-		d.Values = url.Values{"serial": {q.Text("serial")}}
+func (s *Site) machineRoutes() []auth.Route {
+	list, p := newPage(s, "admin", s.readMachines, "serial"), newPage(s, "admin", s.readMachine)
+	file := newPage(s, "admin", s.readMachineFile)
+	return []auth.Route{
+		get(machinesPath, access.Admins, list.show),
+		post(machinesPath, access.Admins, list.form(s.addMachine)),
+		get(machinePath, access.Admins, p.show),
+		post(machinePath, access.Admins, p.form(s.decideBundle)),
+		post(machinePath+"/address", access.Admins, p.form(bindMachine)),
+		post(machinePath+"/read-again", access.Admins, p.form(readAgain)),
+		upload(machinePath+"/files", table.MaxBytes, p.upload(s.uploadMachineFile)),
+		get(machineFilesPath+"{job}", access.Admins, file.show),
+		post(machineFilesPath+"{job}", access.Admins, file.form(s.confirmMachineFile)),
 	}
-	how, err := prepareForm(r, q, &d.Form)
-	if err != nil {
-		return err
+}
+
+func (s *Site) readMachines(r *request, d *ui.Machines) error {
+	if r.query.Has("serial") {
+		d.Values = url.Values{"serial": {r.query.Text("serial")}}
 	}
 	heard := s.hearMachines(r)
 	d.Partial = !heard.isComplete
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		known, unknown, err := machines.List(tx.ReadTx, heard.contacts)
 		if err != nil {
 			return err
@@ -45,11 +56,6 @@ func (s *Site) showMachines(r *auth.Request, status int, in ui.Inputs) error {
 		d.SharedPINs, err = readSharedPINs(tx)
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	d.Stale = fresh.Stale
-	return s.screen(r, status, "admin", d)
 }
 
 func (z site) contact(c machines.Contact) ui.Contact {
@@ -63,7 +69,7 @@ type heardMachines struct {
 	isComplete bool
 }
 
-func (s *Site) hearMachines(r *auth.Request) (h heardMachines) {
+func (s *Site) hearMachines(r *request) (h heardMachines) {
 	h.contacts = s.Machines.Contacts(r.Context())
 	h.times, h.isComplete = s.Devices.Last(r.Context())
 	return h
@@ -108,13 +114,13 @@ func readSharedPINs(tx *access.Scope) (sets [][]ui.PINHolder, err error) {
 	return sets, nil
 }
 
-func (s *Site) addMachine(r *auth.Request, in *form) error {
+func (s *Site) addMachine(r *request, in *form, _ *ui.Machines) (next, error) {
 	b, err := people.ReadMachineToken(in.Body)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	_, _, err = s.People.CreateToken(r.Context(), r.Caller, in.key, b)
-	return err
+	return done(machinesPath, "machine_added"), err
 }
 
 // Bounds of the lists on the page of a machine.
@@ -123,30 +129,26 @@ const (
 	maxEpisodes = 5
 )
 
-func (s *Site) showBundle(r *auth.Request, status int, in ui.Inputs) error {
-	return s.showMachine(r, status, ui.Bundle{Inputs: in})
-}
-
-// showMachine shows the state and the settings of a machine, and sums up its lines that wait for a person.
-func (s *Site) showMachine(r *auth.Request, status int, d ui.Bundle) error {
+// readMachine reads the state and the settings of a machine, and sums up its lines that wait for a person.
+func (s *Site) readMachine(r *request, d *ui.Bundle) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
+	if d.FileError.Code != "" { // That text is more exact.
+		d.Form.Problem = ""
+	}
 	d.Busy = s.Machines.Busy(r.Context(), id)
 	heard := s.hearMachines(r)
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		m, err := machines.Find(tx.ReadTx, id)
 		if err != nil {
 			return err
 		}
 		d.Machine = heard.machine(tx, m)
 		d.SharedPINs, err = readSharedPINs(tx)
-		return cmp.Or(err, readBundle(tx, &d))
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+		return cmp.Or(err, readBundle(tx, d))
+	})
 }
 
 func readBundle(tx *access.Scope, d *ui.Bundle) error {
@@ -234,34 +236,34 @@ func typed(in *form) (*input.Body, error) {
 	return input.NewBody(fields)
 }
 
-func (s *Site) decideBundle(r *auth.Request, in *form) error {
+func (s *Site) decideBundle(r *request, in *form, _ *ui.Bundle) (next, error) {
 	id, errID := r.PathID()
 	body, err := typed(in)
 	if err := cmp.Or(errID, err); err != nil {
-		return err
+		return nil, err
 	}
 	d, err := machines.ReadDecision(body)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	d.MachineID = id
 	_, err = s.Machines.Decide(r.Context(), r.Caller, in.keyFor(in.text("decision")), d)
-	return err
+	return done(machinesPath, "bundle_decided"), err
 }
 
-func bindMachine(r *auth.Request, in *form) error {
+func bindMachine(r *request, in *form, _ *ui.Bundle) (next, error) {
 	id, errID := r.PathID()
 	network, err := machines.ReadAddress(in.Body)
 	if err := cmp.Or(errID, err); err != nil {
-		return err
+		return nil, err
 	}
-	return machines.Bind(r.Context(), r.Caller, in.keyFor("address"), id, network)
+	return done(machinePath, "machine_bound"), machines.Bind(r.Context(), r.Caller, in.keyFor("address"), id, network)
 }
 
-func readAgain(r *auth.Request, in *form) error {
+func readAgain(r *request, in *form, _ *ui.Bundle) (next, error) {
 	id, err := r.PathID()
 	if err := cmp.Or(err, in.Done()); err != nil {
-		return err
+		return nil, err
 	}
-	return machines.ReadAgain(r.Context(), r.Caller, in.keyFor("read"), id)
+	return done(machinePath, "machine_read"), machines.ReadAgain(r.Context(), r.Caller, in.keyFor("read"), id)
 }

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
 	"hadir/httpapi/auth"
@@ -43,20 +42,20 @@ func adminMenu() []adminGroup {
 			{key: "people", path: peoplePath},
 			{key: "groups", path: groupsPath},
 			{key: "import", path: importPath},
-			dutiesPage,
+			{key: "duties", path: dutiesPath},
 			{key: "promotion", path: promotionPath},
 			{key: "account", path: accountPath},
 		}},
 		{key: "school", pages: []adminPage{
-			schedulePage,
-			hoursPage,
-			calendarPage,
-			placesPage,
-			letterheadPage,
+			{key: "schedule", path: schedulePath},
+			{key: "hours", path: hoursPath},
+			{key: "calendar", path: calendarPath},
+			{key: "places", path: placesPath},
+			{key: "letterhead", path: letterheadPath},
 			limitsPage,
-			gatewayPage,
+			{key: "gateway", path: gatewayPath},
 			{key: "params", path: paramsPath},
-			checklistPage,
+			{key: "checklist", path: checklistPath},
 		}},
 		{key: "devices", pages: []adminPage{
 			{key: "tokens", path: tokensPath},
@@ -65,10 +64,10 @@ func adminMenu() []adminGroup {
 		}},
 		{key: "server", pages: []adminPage{
 			{key: "cluster", path: "/cluster"},
-			addServerPage,
-			backupsPage,
-			addressPage,
-			clockPage,
+			{key: "addserver", path: addServerPath},
+			{key: "backups", path: backupsPath},
+			{key: "address", path: addressPath},
+			{key: "clock", path: clockPath},
 		}, diagnostics: []adminPage{
 			{key: "audit", path: auditPath},
 			{key: "journal", path: journalPath},
@@ -91,16 +90,16 @@ func (s *Site) menuRoutes() (table []auth.Route) {
 	return table
 }
 
-// admin links all pages for administrators.
-func (s *Site) admin(r *auth.Request) error {
-	keepLang(r)
-	q := query(r)
-	how := latest(r, q)
-	if err := q.Done(); err != nil {
-		return err
+func (s *Site) hubRoutes() []auth.Route {
+	return []auth.Route{
+		get(adminPath, access.Admins, newPage(s, "admin", s.readMenu).show),
+		get(morePath, access.Staff, newPage(s, "more", readMore).show),
 	}
-	var d ui.AdminMenu
-	_, err := r.Read(how, func(tx *access.Scope) error {
+}
+
+// readMenu links all pages for administrators.
+func (s *Site) readMenu(r *request, d *ui.AdminMenu) error {
+	return r.readState(func(tx *access.Scope) error {
 		counts, err := s.menuCounts(tx)
 		if err != nil {
 			return err
@@ -115,10 +114,6 @@ func (s *Site) admin(r *auth.Request) error {
 		}
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, http.StatusOK, "admin", d)
 }
 
 // menuCounts returns the numbers that some items of the menu show, by key.

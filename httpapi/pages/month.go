@@ -75,9 +75,17 @@ func drawMonth(
 	return month
 }
 
-// showHistory shows the caller's own month, notes and records. The later pages of the records have only those.
-func (s *Site) showHistory(r *auth.Request, status int, in ui.Inputs) error {
-	q := query(r, "cursor", "date")
+func (s *Site) historyRoutes() []auth.Route {
+	p, self := newPage(s, "history", readHistory, "cursor", "date"), access.SignedIn.About(access.Self)
+	return []auth.Route{
+		get(historyPath, self, p.show),
+		post(historyPath, self, p.form(requestLeave)),
+	}
+}
+
+// readHistory reads the caller's own month, notes and records. The later pages of the records have only those.
+func readHistory(r *request, d *ui.History) error {
+	q := r.query
 	day, hasDay := q.Day("date")
 	if hasDay && attendance.CheckDay("date", day) != nil {
 		q.Wrong("date", invalid.OutOfRange)
@@ -86,29 +94,20 @@ func (s *Site) showHistory(r *auth.Request, status int, in ui.Inputs) error {
 	if err != nil {
 		q.Wrong("cursor", invalid.Cursor)
 	}
-	d := ui.History{Inputs: in, First: before.IsZero()}
-	how, err := prepareForm(r, q, &d.Form)
-	if err != nil {
-		return err
-	}
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
+	d.First = before.IsZero()
+	return r.readState(func(tx *access.Scope) error {
 		if d.First {
-			if err := readOwnMonth(tx, cmp.Or(day, tx.Today()), &d); err != nil {
+			if err := readOwnMonth(tx, cmp.Or(day, tx.Today()), d); err != nil {
 				return err
 			}
 		}
 		if d.First && tx.Viewer.Role != attendance.Student {
-			if err := readOwnLeave(tx, cmp.Or(day, tx.Today()), &d); err != nil {
+			if err := readOwnLeave(tx, cmp.Or(day, tx.Today()), d); err != nil {
 				return err
 			}
 		}
-		return readOwnRecords(tx, before, &d)
+		return readOwnRecords(tx, before, d)
 	})
-	if err != nil {
-		return err
-	}
-	d.Stale = fresh.Stale
-	return s.screen(r, status, "history", d)
 }
 
 // readOwnMonth reads the month of a day. The notes include those that are yet to come. A person who was never in a
@@ -158,9 +157,9 @@ func readOwnRecords(tx *access.Scope, before store.Cursor, d *ui.History) error 
 	return err
 }
 
-func requestLeave(r *auth.Request, in *form) error {
+func requestLeave(r *request, in *form, _ *ui.History) (next, error) {
 	if r.Kind() != access.Student {
-		return requestStaffLeave(r, in)
+		return done(historyPath, "requested"), requestStaffLeave(r, in)
 	}
-	return in.addNote(r, r.User.ID, attendance.Requested)
+	return done(historyPath, "requested"), in.addNote(r, r.User.ID, attendance.Requested)
 }

@@ -2,11 +2,9 @@ package pages
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
 	"hadir/attendance"
-	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/store"
 	"hadir/ui"
@@ -65,13 +63,13 @@ func activeItem(nav []ui.NavItem, key string) string {
 	return nav[len(nav)-1].Key
 }
 
-// more links the pages of a teacher that the navigation lacks.
-func (s *Site) more(r *auth.Request) error {
-	keepLang(r)
-	return s.screen(r, http.StatusOK, "more", ui.Hub{Key: "more", Items: []ui.HubItem{
+// readMore links the pages of a teacher that the navigation lacks.
+func readMore(_ *request, d *ui.Hub) error {
+	*d = ui.Hub{Key: "more", Items: []ui.HubItem{
 		{Key: "history", Href: historyPath}, {Key: "timesheets", Href: timesheetsPath},
 		{Key: "dashboard", Href: "/dashboard"}, {Key: "records", Href: recordsPath},
 		{Key: "reviews", Href: reviewsPath}, {Key: "doubts", Href: doubtsPath}, {Key: "online", Href: onlinePath},
 		{Key: "risk", Href: atRiskPath}, {Key: "account", Href: accountPath},
-	}})
+	}}
+	return nil
 }

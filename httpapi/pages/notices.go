@@ -22,33 +22,31 @@ import (
 const noticesPath = deskPath + "/messages"
 
 func (s *Site) noticeRoutes() []auth.Route {
-	decide := func(done string, discard bool) handler {
-		return submit(noticesPath, done, s.showNotices, decideNotices(discard))
-	}
+	p := newPage(s, "desk", s.readNotices)
 	return []auth.Route{
-		get(noticesPath, access.FrontDesk, blank(s.showNotices)),
-		post(noticesPath+"/send", access.FrontDesk, decide("notices_released", false)),
-		post(noticesPath+"/discard", access.FrontDesk, decide("notices_discarded", true)),
+		get(noticesPath, access.FrontDesk, p.show),
+		post(noticesPath+"/send", access.FrontDesk, p.form(decideNotices(false, "notices_released"))),
+		post(noticesPath+"/discard", access.FrontDesk, p.form(decideNotices(true, "notices_discarded"))),
 	}
 }
 
 // decideNotices returns the action of a form that has the ids of the notices which its page has shown.
-func decideNotices(discard bool) func(*auth.Request, *form) error {
-	return func(r *auth.Request, in *form) error {
+func decideNotices(discard bool, what string) action[ui.Notices] {
+	return func(r *request, in *form, _ *ui.Notices) (next, error) {
 		d := notices.Decision{Discard: discard}
 		for text := range strings.FieldsSeq(in.text("ids")) {
 			id, err := strconv.ParseUint(text, 10, 63)
 			if err != nil {
-				return invalid.New("ids", invalid.BadItem)
+				return nil, invalid.New("ids", invalid.BadItem)
 			}
 			d.IDs = attendance.Union(d.IDs, []uint64{id})
 		}
 		if len(d.IDs) == 0 || len(d.IDs) > notices.MaxIDs {
-			return invalid.New("ids", invalid.List, notices.MaxIDs)
+			return nil, invalid.New("ids", invalid.List, notices.MaxIDs)
 		}
 		key := in.keyFor(fmt.Sprintf("%d.%d", d.IDs[0], len(d.IDs)))
 		_, err := notices.Decide(r.Context(), r.Caller, key, d)
-		return err
+		return done(noticesPath, what), err
 	}
 }
 
@@ -91,10 +89,9 @@ func countNotices(all []notices.Item) (c ui.NoticeCounts) {
 	return c
 }
 
-func (s *Site) showNotices(r *auth.Request, status int, in ui.Inputs) error {
-	var d ui.Notices
+func (s *Site) readNotices(r *request, d *ui.Notices) error {
 	report := s.Notices.LeadersReport(r.Context())
-	if err := readInputs(r, &in, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		if err != nil && !errors.Is(err, items.ErrSealed) {
 			return err
@@ -106,19 +103,13 @@ func (s *Site) showNotices(r *auth.Request, status int, in ui.Inputs) error {
 		if err := notices.AddNames(tx.ReadTx, all); err != nil {
 			return err
 		}
-		d = ui.Notices{
-			NoticeCounts: countNotices(all), Now: site(tx.Params().Zone).local(tx.Now()),
-			Enabled: settings.Enabled, MaySet: tx.Everyone(),
-		}
-		if err := listNotices(tx, all, &d); err != nil {
+		d.NoticeCounts, d.Now = countNotices(all), site(tx.Params().Zone).local(tx.Now())
+		d.Enabled, d.MaySet = settings.Enabled, tx.Everyone()
+		if err := listNotices(tx, all, d); err != nil {
 			return err
 		}
-		return s.readUnreachable(tx, &d)
-	}); err != nil {
-		return err
-	}
-	d.Inputs = in
-	return s.screen(r, status, "desk", d)
+		return s.readUnreachable(tx, d)
+	})
 }
 
 // listNotices sorts the notices into the parts of the page.

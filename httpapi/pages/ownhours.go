@@ -26,15 +26,12 @@ const (
 	ownHoursPath = hoursPath + "/own"
 )
 
-var hoursPage = adminPage{key: "hours", path: hoursPath, routes: (*Site).hoursRoutes}
-
 func (s *Site) hoursRoutes() []auth.Route {
+	own := newPage(s, "admin", readOwnHours, "group_id", "user_id")
 	return []auth.Route{
-		get(hoursPath, access.Admins, screenOf(s, "admin", readHoursList)),
-		get(ownHoursPath, access.Admins, func(r *auth.Request) error {
-			return s.showOwnHours(r, http.StatusOK, ui.OwnHours{})
-		}),
-		post(ownHoursPath, access.Admins, s.changeOwnHours),
+		get(hoursPath, access.Admins, newPage(s, "admin", readHoursList, "q").show),
+		get(ownHoursPath, access.Admins, own.show),
+		post(ownHoursPath, access.Admins, own.form(changeOwnHours)),
 	}
 }
 
@@ -59,15 +56,11 @@ func readOwner(q *input.Query) facts.Owner {
 // maxFoundOwners bounds the people that a search on the list of hours shows.
 const maxFoundOwners = 20
 
-// readHoursList returns who follows which hours from today on.
-func readHoursList(r *auth.Request) (d ui.HoursList, err error) {
-	q := query(r, "q")
-	filter, how := people.ReadUserFilter(q), latest(r, q)
-	d.Query, filter.Active = q.Text("q"), new(true)
-	if err := q.Done(); err != nil {
-		return d, err
-	}
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
+// readHoursList reads who follows which hours from today on.
+func readHoursList(r *request, d *ui.HoursList) error {
+	filter := people.ReadUserFilter(r.query)
+	d.Query, filter.Active = r.query.Text("q"), new(true)
+	return r.readState(func(tx *access.Scope) error {
 		entries, errEntries := facts.ReadEntries(tx)
 		_, site, errSite := facts.SiteSchedule(tx, tx.Today())
 		if err := cmp.Or(errEntries, errSite); err != nil {
@@ -76,14 +69,12 @@ func readHoursList(r *auth.Request) (d ui.HoursList, err error) {
 		if v := site.On(tx.Today()); v != nil {
 			d.Site = spansOf(v.Week)
 		}
-		err := cmp.Or(listGroupHours(tx, entries, &d), listPeopleHours(tx, entries, &d))
+		err := cmp.Or(listGroupHours(tx, entries, d), listPeopleHours(tx, entries, d))
 		if err != nil || d.Query == "" {
 			return err
 		}
-		return findOwners(tx, filter, &d)
+		return findOwners(tx, filter, d)
 	})
-	d.Stale = fresh.Stale
-	return d, err
 }
 
 func listGroupHours(tx *access.Scope, entries facts.Entries, d *ui.HoursList) error {
@@ -166,15 +157,10 @@ func uiEntries(entries facts.Entries, today attendance.Day) (rows []ui.HoursEntr
 	return rows
 }
 
-// showOwnHours shows the hours of a group or a person. The forms that were not sent have their defaults.
-func (s *Site) showOwnHours(r *auth.Request, status int, d ui.OwnHours) error {
-	q := query(r, "group_id", "user_id")
-	owner := readOwner(q)
-	how, err := prepareForm(r, q, &d.Form)
-	if err != nil {
-		return err
-	}
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
+// readOwnHours reads the hours of a group or a person. The forms that were not sent have their defaults.
+func readOwnHours(r *request, d *ui.OwnHours) error {
+	owner := readOwner(r.query)
+	return r.readState(func(tx *access.Scope) error {
 		all, errEntries := facts.ReadEntries(tx)
 		described, err := owner.Describe(tx)
 		if err := cmp.Or(errEntries, err); err != nil {
@@ -185,13 +171,8 @@ func (s *Site) showOwnHours(r *auth.Request, status int, d ui.OwnHours) error {
 		d.Entries, d.MayEnd = uiEntries(entries, tx.Today()), len(entries.From(tx.Today())) > 0
 		d.MayReplace = d.Kind == attendance.Department.String() && tx.Meta().Level >= attendance.HoursLevel
 		d.NoGroup = owner.UserID != 0 && len(tx.GroupsOf(owner.UserID, store.Member)) == 0
-		return fillOwnHours(tx, entries, &d)
+		return fillOwnHours(tx, entries, d)
 	})
-	if err != nil {
-		return err
-	}
-	d.Stale = fresh.Stale
-	return s.screen(r, status, "admin", d)
 }
 
 // fillOwnHours sets the fields to tomorrow's hours of the owner, or else to the usual day of the site.
@@ -220,7 +201,7 @@ func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error
 	switch sent := d.Values; {
 	case sent.Has("usual_from"):
 		values.Set("usual_from", sent.Get("usual_from"))
-	case sent != nil && !sent.Has("delete"):
+	case sent != nil:
 		sent.Set("usual_from", tomorrow.String())
 		values = sent
 	}
@@ -229,33 +210,23 @@ func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error
 }
 
 // changeOwnHours takes one of the three forms of the page. If days up to today would change, it asks first.
-func (s *Site) changeOwnHours(r *auth.Request) error {
-	q := query(r, "group_id", "user_id")
-	owner := readOwner(q)
-	in, err := parseForm(r)
-	if err := cmp.Or(err, q.Done()); err != nil {
-		return err
+func changeOwnHours(r *request, in *form, d *ui.OwnHours) (next, error) {
+	owner := readOwner(r.query)
+	if err := r.query.Done(); err != nil {
+		return errorPage(err), nil
 	}
-	d := ui.OwnHours{Inputs: ui.Inputs{Values: in.values}}
-	var impact facts.Impact
-	switch err := applyOwnHours(r, in, owner); {
-	case err == nil:
-		return did(r, ownHoursPath, "hours_saved", ownerParams(owner)...)
-	case errors.As(err, &impact):
+	err := applyOwnHours(r, in, owner)
+	if impact, ok := errors.AsType[facts.Impact](err); ok {
 		d.Impact = &ui.Impact{
 			Days: impact.Days, People: impact.People, Dates: uiDates(impact.Dates), Closed: impact.Closed,
 		}
 		d.Impact.Repeat(in.values)
-		return s.showOwnHours(r, http.StatusConflict, d)
-	default:
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			d.Form = f
-			return s.showOwnHours(r, status, d)
-		})
+		return stay(http.StatusConflict), nil
 	}
+	return done(ownHoursPath, "hours_saved", ownerParams(owner)...), err
 }
 
-func applyOwnHours(r *auth.Request, in *form, owner facts.Owner) error {
+func applyOwnHours(r *request, in *form, owner facts.Owner) error {
 	confirmed, errConfirmed := in.number("confirmed", 31)
 	entry, errEntry := in.number("delete", 63)
 	if err := cmp.Or(errConfirmed, errEntry); err != nil {

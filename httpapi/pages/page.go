@@ -110,7 +110,6 @@ func (p page[T]) download(open func(r *request) (attachment, error)) handler {
 
 // begin returns the request for the data d. The parameters did and min_index come from a form that has succeeded.
 func (p page[T]) begin(req *auth.Request, d *T) *request {
-	keepLang(req)
 	r := &request{Request: req, site: p.site, status: http.StatusOK, nav: p.nav}
 	r.query = req.Query(append([]string{"lang", "did", "min_index"}, p.params...)...)
 	if data, ok := any(d).(interface{ OwnInputs() *ui.Inputs }); ok {
@@ -140,6 +139,7 @@ func (p page[T]) take(req *auth.Request, in *form, act action[T]) error {
 
 // fill completes the data of the page.
 func (p page[T]) fill(r *request, d *T) (err error) {
+	keepLang(r.Request)
 	if r.inputs != nil {
 		r.inputs.Form.Done = r.query.Text("did")
 	}

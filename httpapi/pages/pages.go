@@ -169,11 +169,6 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	return s.send(r, status, ui.TemplateOf(page), f, page)
 }
 
-// part sends a part of a page.
-func (s *Site) part(r *auth.Request, template string, data any) error {
-	return s.send(r, http.StatusOK, template, s.frame(r), data)
-}
-
 // SendProblem shows a problem to a person. Without a session the browser goes to the sign-in
 // page; a script that reads a part of a page sees the status.
 func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
@@ -203,28 +198,5 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	if err := s.screen(r, p.Status(), "", page); err != nil {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")
-	}
-}
-
-// screenOf returns the handler of a page; active is its item in the navigation.
-func screenOf[T any](s *Site, active string, read func(*auth.Request) (T, error)) handler {
-	return func(r *auth.Request) error {
-		keepLang(r)
-		d, err := read(r)
-		if err != nil {
-			return err
-		}
-		return s.screen(r, http.StatusOK, active, d)
-	}
-}
-
-// partOf returns the handler of a part of a page.
-func partOf[T any](s *Site, template string, read func(*auth.Request) (T, error)) handler {
-	return func(r *auth.Request) error {
-		d, err := read(r)
-		if err != nil {
-			return err
-		}
-		return s.part(r, template, d)
 	}
 }

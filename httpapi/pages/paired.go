@@ -12,23 +12,26 @@ import (
 	"hadir/ui"
 )
 
-// pairedRoutes returns the routes of a kind of device that works without a connection. Its page is the same for all
-// devices, and its script reads the state. Other browsers get the pairing form.
-func (s *Site) pairedRoutes(path string, kind access.Kind, page any, read stateReader) []auth.Route {
-	offline := screenOf(s, "", func(*auth.Request) (any, error) { return page, nil })
-	show := func(r *auth.Request) error {
-		if r.Kind() == kind {
-			return offline(r)
-		}
-		keepLang(r)
-		return s.pairingForm(r, http.StatusOK, "")
-	}
-	browsers := access.Browsers.And(kind)
+// pairedRoutes returns the routes of a kind of device that works without a connection. Its page T is the same for all
+// devices, and its script reads the state.
+func pairedRoutes[T any](s *Site, path string, kind access.Kind, read stateReader) []auth.Route {
+	p, browsers := newPage[T](s, "", nil), access.Browsers.And(kind)
 	return []auth.Route{
-		get(path, browsers, show),
-		post(path, browsers, s.pair),
-		get(path+"/offline", browsers, offline),
+		get(path, browsers, s.ifPaired(kind, p.show)),
+		post(path, browsers, s.pairingPage().form(s.pair)),
+		get(path+"/offline", browsers, p.show),
 		{Method: http.MethodGet, Path: path + "/state", Access: access.Access{}.And(kind), Do: s.sendState(read)},
+	}
+}
+
+// ifPaired returns a handler that shows a page to one kind of device, and the pairing form to all others. Users get the
+// form, too, so that no session is left open in a corridor.
+func (s *Site) ifPaired(kind access.Kind, show handler) handler {
+	return func(r *auth.Request) error {
+		if r.Kind() == kind {
+			return show(r)
+		}
+		return s.pairingPage().show(r)
 	}
 }
 
@@ -61,27 +64,27 @@ func (s *Site) sendState(read stateReader) handler {
 	}
 }
 
-// pairingForm shows the form for a code, which is sent to the path of the request. errorText is a key, or "".
-func (s *Site) pairingForm(r *auth.Request, status int, errorText string) error {
-	return s.screen(r, status, "", ui.Pairing{Path: r.Route.Path, Error: errorText})
+// pairingPage has the form for a code, which is sent to the path of the request.
+func (s *Site) pairingPage() page[ui.Pairing] {
+	return newPage(s, "", func(r *request, d *ui.Pairing) error {
+		d.Path = r.Route.Path
+		return nil
+	})
 }
 
 // pairingErrors are the texts of the problems that the pairing form shows.
 var pairingErrors = map[problem.Code]string{problem.CodeUnauthenticated: "error.code", problem.CodeRateLimited: "error.limited"}
 
-func (s *Site) pair(r *auth.Request) error {
-	form, err := readForm(r)
-	if err != nil {
-		return err
-	}
-	scope, err := s.Auth.Pair(r.Request, form.Get("code"))
+func (s *Site) pair(r *request, in *form, d *ui.Pairing) (next, error) {
+	scope, err := s.Auth.Pair(r.Request.Request, in.values.Get("code"))
 	if err != nil {
 		p := problem.Of(err)
 		r.Fail(p, err)
-		return s.pairingForm(r, p.Status(), cmp.Or(pairingErrors[p.Code], "error.not_ready"))
+		d.Error = cmp.Or(pairingErrors[p.Code], "error.not_ready")
+		return stay(p.Status()), nil
 	}
 	if scope == attendance.KioskScope {
-		return r.Redirect(auth.KioskPath + readerPath)
+		return goTo(auth.KioskPath + readerPath), nil
 	}
-	return r.Redirect(auth.PathOf(scope))
+	return goTo(auth.PathOf(scope)), nil
 }

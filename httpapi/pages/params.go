@@ -2,7 +2,6 @@ package pages
 
 import (
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -73,21 +72,22 @@ var commonZones = []string{
 	"Asia/Manila", "Asia/Tokyo", "Australia/Perth", "Europe/Berlin", "UTC",
 }
 
-func (s *Site) params(r *auth.Request) error { return s.showParams(r, http.StatusOK, ui.Params{}) }
-
-// showParams shows the form. One that was not sent has the present values.
-func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
-	q := query(r)
-	how := latest(r, q)
-	d.Form.Done, d.Zones = q.Text("did"), commonZones
-	if err := errors.Join(q.Done(), withKey(r, &d.Form)); err != nil {
-		return err
+func (s *Site) paramsRoutes() []auth.Route {
+	p := newPage(s, "admin", readParams)
+	return []auth.Route{
+		get(paramsPath, access.Admins, p.show),
+		post(paramsPath, access.Admins, p.form(s.setParams)),
 	}
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
+}
+
+// readParams reads the form. One that was not sent has the present values.
+func readParams(r *request, d *ui.Params) error {
+	d.Zones = commonZones
+	return r.readState(func(tx *access.Scope) error {
 		p := tx.Params()
 		d.Now = site(p.Zone).local(attendance.MillisOf(r.Began))
 		today := tx.DayAt(attendance.MillisOf(r.Began))
-		if err := describeRetention(tx.ReadTx, today, &d); err != nil {
+		if err := describeRetention(tx.ReadTx, today, d); err != nil {
 			return err
 		}
 		d.Undecided = p.CountsFrom == attendance.Undecided
@@ -104,11 +104,6 @@ func (s *Site) showParams(r *auth.Request, status int, d ui.Params) error {
 		}
 		return nil
 	})
-	if err != nil {
-		return err
-	}
-	d.Stale = fresh.Stale
-	return s.screen(r, status, "admin", d)
 }
 
 func amount(name, value, unit string) ui.Amount {
@@ -129,50 +124,45 @@ func fingerprint(p attendance.Params) string {
 }
 
 // setParams shows what a form would change and, when that page is confirmed, changes it.
-func (s *Site) setParams(r *auth.Request) error {
-	in, err := parseForm(r)
+func (s *Site) setParams(r *request, in *form, d *ui.Params) (next, error) {
+	before, held, err := admin.ParamsToChange(r.Context(), r.Caller, in.key)
+	keepTyped(in, before, d)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d := ui.Params{
-		Form: ui.Form{Key: in.key}, Seen: in.text("seen"),
-		School: in.text(schoolField), Margin: in.text(marginField), Zone: in.text(zoneField), Years: in.text(yearsField),
-		NoRequests: in.text(requestsField) != "", Days: in.text(daysField), CountsFrom: in.text(countsField),
+	after, err := in.params(before, held, s.Clock.Now())
+	if err != nil {
+		return nil, err
+	}
+
+	d.Changes = paramChanges(before, after, held)
+	d.Loss = lossOf(before, after, held, attendance.MillisOf(r.Began))
+	status := http.StatusOK
+	switch {
+	case len(d.Changes) == 0:
+		d.Same = true
+	case d.Seen != fingerprint(before):
+		r.Problem, status = problem.CodeNotNow, http.StatusConflict
+		d.Seen, d.Form.Problem = fingerprint(before), "changed_meanwhile"
+	case in.text("step") == "apply":
+		return done(paramsPath, "params_set"), admin.SetParams(r.Context(), r.Caller, in.key, after)
+	}
+	d.Form.Key = in.key // Nothing was proposed under it.
+	return stay(status), nil
+}
+
+// keepTyped copies the fields of the form into the page.
+func keepTyped(in *form, before attendance.Params, d *ui.Params) {
+	d.Seen, d.School = in.text("seen"), in.text(schoolField)
+	d.Margin, d.Zone = in.text(marginField), in.text(zoneField)
+	d.Years, d.Days = in.text(yearsField), in.text(daysField)
+	d.NoRequests, d.CountsFrom = in.text(requestsField) != "", in.text(countsField)
+	if !in.values.Has(countsField) { // The form of an older program lacks it.
+		d.CountsFrom = countsText(before)
 	}
 	for _, span := range spans {
 		d.Sizes = append(d.Sizes, amount(span.name, in.text(span.name), in.text(span.name+"_unit")))
 	}
-	var after attendance.Params
-	before, held, err := admin.ParamsToChange(r.Context(), r.Caller, in.key)
-	if !in.values.Has(countsField) { // the form of an older program
-		d.CountsFrom = countsText(before)
-	}
-	if err == nil {
-		after, err = in.params(before, held, s.Clock.Now())
-	}
-	if err == nil {
-		d.Changes = paramChanges(before, after, held)
-		d.Loss = lossOf(before, after, held, attendance.MillisOf(r.Began))
-		switch {
-		case len(d.Changes) == 0:
-			d.Same = true
-			return s.showParams(r, http.StatusOK, d)
-		case d.Seen != fingerprint(before):
-			r.Problem = problem.CodeNotNow
-			d.Seen, d.Form.Problem = fingerprint(before), "changed_meanwhile"
-			return s.showParams(r, http.StatusConflict, d)
-		case in.text("step") != "apply":
-			return s.showParams(r, http.StatusOK, d)
-		}
-		err = admin.SetParams(r.Context(), r.Caller, in.key, after)
-	}
-	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			d.Form = form
-			return s.showParams(r, status, d)
-		})
-	}
-	return did(r, paramsPath, "params_set")
 }
 
 // params returns the parameters in a form. The offsets of the time zone change only with its

@@ -3,7 +3,7 @@ package pages
 import (
 	"cmp"
 	"fmt"
-	"net/http"
+	"strconv"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -16,21 +16,32 @@ import (
 	"hadir/ui"
 )
 
-func (s *Site) users(r *auth.Request) error {
-	return s.showUsers(r, http.StatusOK, ui.People{Edit: personFields(attendance.User{Role: attendance.Student})})
+func (s *Site) peopleRoutes() []auth.Route {
+	list := newPage(s, "admin", readPeople, "q", "role", "active", "cursor")
+	p, person := newPage(s, "admin", readPersonPage), access.Admins.About(access.Person)
+	return []auth.Route{
+		get(peoplePath, access.Admins, list.show),
+		post(peoplePath, access.Admins, list.form(s.createUser)),
+		get(peoplePath+"/{id}", access.Admins, p.show),
+		post(peoplePath+"/{id}", access.Admins, p.form(editUser)),
+		post(peoplePath+"/{id}/password", person, p.form(s.setPassword)),
+		post(peoplePath+"/{id}/sessions", person, p.form(endSessions)),
+		post(peoplePath+"/{id}/active", person, p.form(activateUser)),
+		post(peoplePath+"/{id}/erase", person, p.form(eraseUser)),
+		post(peoplePath+"/{id}/class", access.Admins, p.form(moveUser)),
+	}
 }
 
-// showUsers shows the list of users with the form for a new one.
-func (s *Site) showUsers(r *auth.Request, status int, d ui.People) error {
-	q := query(r, "q", "role", "active", "cursor")
-	filter := people.ReadUserFilter(q)
-	d.Query, d.Role, d.Active, d.Form.Done = q.Text("q"), q.Text("role"), q.Text("active"), q.Text("did")
-	if err := withKey(r, &d.Form); err != nil {
-		return err
+// readPeople reads the list of users, which has the form for a new one.
+func readPeople(r *request, d *ui.People) error {
+	filter := people.ReadUserFilter(r.query)
+	d.Query = r.query.Text("q")
+	d.Role, d.Active = r.query.Text("role"), r.query.Text("active")
+	if d.Edit == nil {
+		d.Edit = personFields(attendance.User{Role: attendance.Student})
 	}
 	same := []string{"q", d.Query, "role", d.Role, "active", d.Active}
-	var err error
-	d.List, err = readList(r, q, peoplePath, same, func(tx *access.Scope, after uint64) (uint64, error) {
+	return r.readList(&d.List, peoplePath, same, func(tx *access.Scope, after uint64) (uint64, error) {
 		if filter.IsZero() {
 			d.Total = tx.Meta().Users
 		}
@@ -40,35 +51,20 @@ func (s *Site) showUsers(r *auth.Request, status int, d ui.People) error {
 		}
 		return next, err
 	})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
 }
 
-func (s *Site) createUser(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
+func (s *Site) createUser(r *request, in *form, d *ui.People) (next, error) {
+	d.Open, d.Edit = true, in.person("")
 	b := in.readUser(0)
 	password, _ := password.ReadNew(in.Body)
-	err = in.Done()
-	var u attendance.User
-	var replayed bool
-	if err == nil {
-		u, replayed, err = s.People.CreateUser(r.Context(), r.Caller, in.key, b, password)
+	if err := in.Done(); err != nil {
+		return nil, err
 	}
-	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showUsers(r, status, ui.People{Form: form, Open: true, Edit: in.person("")})
-		})
+	u, replayed, err := s.People.CreateUser(r.Context(), r.Caller, in.key, b, password)
+	if replayed && password != "" { // The user has the password of the earlier request.
+		return done(userPath(u.ID), "created_before"), err
 	}
-	done := "created"
-	if replayed && password != "" {
-		done = "created_before" // with the password of the earlier request
-	}
-	return did(r, userPath(u.ID), done)
+	return done(userPath(u.ID), "created"), err
 }
 
 // personFields returns the values of the form about a person, by name.
@@ -114,21 +110,14 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 
 func userPath(id uint64) string { return fmt.Sprintf("%s/%d", peoplePath, id) }
 
-func (s *Site) user(r *auth.Request) error { return s.showUser(r, http.StatusOK, ui.PersonPage{}) }
-
-// showUser shows a user with several forms, one of which may have been sent.
-func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
+// readPersonPage reads a user with several forms, one of which may have been sent.
+func readPersonPage(r *request, d *ui.PersonPage) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	how, err := prepareForm(r, query(r), &d.Form)
-	if err != nil {
-		return err
-	}
 	d.Self = id == r.User.ID
-	var live ui.Live
-	err = readToday(r, how, &live, func(tx *access.Scope, today attendance.Day) error {
+	return r.readState(func(tx *access.Scope) error {
 		u, err := tx.User(id)
 		if err != nil {
 			return err
@@ -142,7 +131,7 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 		}
 		zone := site(tx.Params().Zone)
 		d.Created, d.Updated = zone.local(u.CreatedAt), zone.local(u.UpdatedAt)
-		d.On, d.Month = cmp.Or(d.On, today.String()), dayOf(id, today)
+		d.On, d.Month = cmp.Or(d.On, tx.Today().String()), dayOf(id, tx.Today())
 		if d.Classes, err = allClasses(tx.ReadTx); err != nil {
 			return err
 		}
@@ -160,90 +149,97 @@ func (s *Site) showUser(r *auth.Request, status int, d ui.PersonPage) error {
 		}
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	d.Stale = live.Stale
-	return s.screen(r, status, "admin", d)
 }
 
-// userForm reads a form of a user's page and processes it. If that fails, it shows the page
-// again.
-func (s *Site) userForm(r *auth.Request, act, done string, process func(in *form, id uint64) error) error {
+func editUser(r *request, in *form, d *ui.PersonPage) (next, error) {
+	d.Form.Act = "edit"
+	d.Edit, d.Was = in.person(""), in.person("was.")
 	id, err := r.PathID()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	in, err := parseForm(r)
-	if err != nil {
-		return err
+	b := in.readUser(id)
+	if err := in.Done(); err != nil {
+		return nil, err
 	}
-	if err := process(in, id); err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			form.Act = act
-			return s.showUser(r, status, ui.PersonPage{
-				Form: form, Edit: in.person(""), Was: in.person("was."), Class: in.text("class"), On: in.text("on"),
-			})
-		})
+	if !b.IsEmpty() {
+		_, err = people.ChangeUser(r.Context(), r.Caller, in.keyFor("edit"), b)
 	}
-	return did(r, userPath(id), done)
-}
-
-func (s *Site) editUser(r *auth.Request) error {
-	return s.userForm(r, "edit", "changed", func(in *form, id uint64) error {
-		b := in.readUser(id)
-		if err := in.Done(); err != nil || b.IsEmpty() {
-			return err
-		}
-		_, err := people.ChangeUser(r.Context(), r.Caller, in.keyFor("edit"), b)
-		return err
-	})
+	return done(userPath(id), "changed"), err
 }
 
 // activateUser activates or deactivates a user.
-func (s *Site) activateUser(r *auth.Request) error {
-	return s.userForm(r, "active", "changed", func(in *form, id uint64) error {
-		switch in.text("active") {
-		case "true":
-			return people.ActivateUser(r.Context(), r.Caller, in.keyFor("activate"), id)
-		case "false":
-			return people.DeactivateUser(r.Context(), r.Caller, in.keyFor("deactivate"), id)
-		}
-		return problem.InvalidField("active", invalid.NotBoolean)
-	})
+func activateUser(r *request, in *form, d *ui.PersonPage) (next, error) {
+	d.Form.Act = "active"
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	switch in.text("active") {
+	case "true":
+		return done(userPath(id), "changed"), people.ActivateUser(r.Context(), r.Caller, in.keyFor("activate"), id)
+	case "false":
+		return done(userPath(id), "changed"), people.DeactivateUser(r.Context(), r.Caller, in.keyFor("deactivate"), id)
+	}
+	return nil, problem.InvalidField("active", invalid.NotBoolean)
 }
 
-func (s *Site) eraseUser(r *auth.Request) error {
-	return s.userForm(r, "erase", "erased", func(in *form, id uint64) error {
-		if in.text("confirmed") == "" {
-			return problem.InvalidField("confirmed", invalid.Missing)
-		}
-		return people.EraseUser(r.Context(), r.Caller, in.keyFor("erase"), id)
-	})
+func eraseUser(r *request, in *form, d *ui.PersonPage) (next, error) {
+	d.Form.Act = "erase"
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	if in.text("confirmed") == "" {
+		return nil, problem.InvalidField("confirmed", invalid.Missing)
+	}
+	return done(userPath(id), "erased"), people.EraseUser(r.Context(), r.Caller, in.keyFor("erase"), id)
 }
 
-func (s *Site) endSessions(r *auth.Request) error {
-	return s.userForm(r, "sessions", "sessions_ended", func(in *form, id uint64) error {
-		return people.EndSessions(r.Context(), r.Caller, in.keyFor("sessions"), id)
-	})
+func endSessions(r *request, in *form, d *ui.PersonPage) (next, error) {
+	d.Form.Act = "sessions"
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	return done(userPath(id), "sessions_ended"), people.EndSessions(r.Context(), r.Caller, in.keyFor("sessions"), id)
 }
 
-// setPassword sets a password under a new key each time, because a second attempt may have
-// another password.
-func (s *Site) setPassword(r *auth.Request) error {
-	return s.userForm(r, "password", "password_set", func(in *form, id uint64) error {
-		change, err := people.ReadPasswordChange(in.Body, r.Caller, id)
-		if err != nil {
-			return err
-		}
-		if err := r.Need(r.Context(), id); err != nil {
-			return err
-		}
-		key, err := r.NewKey()
-		if err != nil {
-			return err
-		}
-		_, err = s.Auth.SetPassword(r, key, change)
-		return err
-	})
+// setPassword sets a password under a new key each time, because a second attempt may have another password.
+func (s *Site) setPassword(r *request, in *form, d *ui.PersonPage) (next, error) {
+	d.Form.Act = "password"
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	change, err := people.ReadPasswordChange(in.Body, r.Caller, id)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.Need(r.Context(), id); err != nil {
+		return nil, err
+	}
+
+	key, err := r.NewKey()
+	if err != nil {
+		return nil, err
+	}
+	_, err = s.Auth.SetPassword(r.Request, key, change)
+	return done(userPath(id), "password_set"), err
+}
+
+// moveUser moves a pupil to a class from a day on.
+func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
+	d.Form.Act = "class"
+	d.Class, d.On = in.text("class"), in.text("on")
+	class, err := strconv.ParseUint(in.RequiredText("class", 20), 10, 63)
+	if err != nil {
+		in.Check(invalid.New("class", invalid.NotID))
+	}
+	on := people.RequiredDay(in.Body, "on")
+	id, err := r.PathID()
+	if err := cmp.Or(err, in.Done()); err != nil {
+		return nil, err
+	}
+	return done(userPath(id), "changed"), people.MoveToClass(r.Context(), r.Caller, in.keyFor("class"), id, class, on)
 }

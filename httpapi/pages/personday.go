@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
@@ -20,6 +19,23 @@ import (
 
 // dayPath is the route of a person's day.
 const dayPath = "/people/{id}/days/{date}"
+
+func (s *Site) personDayRoutes() []auth.Route {
+	p, slip := newPage(s, "", readDayPage), newPage(s, "desk", readLateSlip)
+	pupil := access.Staff.About(access.Person)
+	remove := p.deleteFact(attendance.CorrectionFact, done(dayPath, "fact_deleted"))
+	return []auth.Route{
+		get(dayPath, pupil, p.show),
+		post(dayPath+"/notes", pupil, p.form(excuse)),
+		post(dayPath+"/notes/end", pupil, p.form(moveEnd)),
+		post(dayPath+"/departures", pupil, p.form(depart)),
+		post(dayPath+"/corrections", pupil, p.form(correct)),
+		post(dayPath+"/corrections/delete", pupil, remove),
+		get(dayPath+"/slip", pupil, slip.show),
+		post(dayPath+"/slip", pupil, slip.form(setLateReason)),
+		get("/notes/{id}/slip", pupil, newPage(s, "desk", readPermit).show),
+	}
+}
 
 func dayOf(user uint64, day attendance.Day) string {
 	return fmt.Sprintf("/people/%d/days/%s", user, day)
@@ -34,7 +50,7 @@ type personDay struct {
 	facts attendance.Facts
 }
 
-func pathDay(r *auth.Request) (user uint64, day attendance.Day, err error) {
+func pathDay(r *request) (user uint64, day attendance.Day, err error) {
 	if day, err = attendance.ParseDay(r.Var("date")); err != nil || attendance.CheckDay("date", day) != nil {
 		return 0, 0, problem.NotFound("A day is named like 2026-11-23.")
 	}
@@ -43,7 +59,7 @@ func pathDay(r *auth.Request) (user uint64, day attendance.Day, err error) {
 }
 
 // readPersonDay returns the day in the path, or a problem unless the caller may see it.
-func readPersonDay(r *auth.Request, tx *access.Scope) (p personDay, err error) {
+func readPersonDay(r *request, tx *access.Scope) (p personDay, err error) {
 	user, day, err := pathDay(r)
 	if err := cmp.Or(err, tx.ToView(day.Only()).NeedSome(user, day.Only())); err != nil {
 		return p, err
@@ -85,9 +101,8 @@ func (p personDay) lateSession() (session uint8) {
 	return session
 }
 
-func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.PersonDay{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+func readDayPage(r *request, d *ui.PersonDay) error {
+	return r.readState(func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
 		if err != nil {
 			return err
@@ -126,22 +141,8 @@ func (s *Site) showPersonDay(r *auth.Request, status int, in ui.Inputs) error {
 		if d.Notes, err = uiNotes(tx, user, days, d.Back); err != nil {
 			return err
 		}
-		return forms.add(tx, p, &d)
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "", d)
-}
-
-// deleteFact returns the action that deletes the fact of a kind whose id is in the field delete.
-func deleteFact(kind attendance.FactKind) func(*auth.Request, *form) error {
-	return func(r *auth.Request, in *form) error {
-		id, err := in.number("delete", 63)
-		if err != nil || id == 0 {
-			return invalid.New("delete", invalid.NotID)
-		}
-		return facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), facts.Ref{Kind: kind, ID: id}, 0)
-	}
+		return forms.add(tx, p, d)
+	})
 }
 
 // lateNote returns a note about the late arrival, with the latest reason that was entered.
@@ -159,9 +160,8 @@ func (p personDay) lateNote() attendance.Note {
 	return note
 }
 
-func (s *Site) showSlip(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.LateSlip{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+func readLateSlip(r *request, d *ui.LateSlip) error {
+	return r.readState(func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
 		if err != nil {
 			return err
@@ -177,23 +177,20 @@ func (s *Site) showSlip(r *auth.Request, status int, in ui.Inputs) error {
 			d.Values = url.Values{"text": {d.Reason}}
 		}
 		return nil
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "desk", d)
+	})
 }
 
 // setLateReason stores the reason for a late arrival. A later one takes the place of an earlier one.
-func setLateReason(r *auth.Request, in *form) error {
+func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 	var note attendance.Note
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
 		note = p.lateNote()
 		return err
 	}); err != nil {
-		return err
+		return nil, err
 	}
 	note.Text = in.text("text")
 	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, note)
-	return err
+	return done(dayPath+"/slip", "changed"), err
 }

@@ -22,23 +22,20 @@ import (
 
 const placesPath = "/admin/places"
 
-var placesPage = adminPage{key: "places", path: placesPath, routes: (*Site).placesRoutes}
-
 func (s *Site) placesRoutes() []auth.Route {
-	remove := deleteFact(attendance.PlaceFact)
+	p := newPage(s, "admin", readPlaces)
 	return []auth.Route{
-		get(placesPath, access.Admins, blank(s.showPlaces)),
-		post(placesPath, access.Admins, submit(placesPath, "created", s.showPlaces, addPlace)),
-		post(placesPath+"/delete", access.Admins, submit(placesPath, "changed", s.showPlaces, remove)),
+		get(placesPath, access.Admins, p.show),
+		post(placesPath, access.Admins, p.form(addPlace)),
+		post(placesPath+"/delete", access.Admins, p.deleteFact(attendance.PlaceFact, done(placesPath, "changed"))),
 	}
 }
 
-func (s *Site) showPlaces(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.Places{Inputs: in}
+func readPlaces(r *request, d *ui.Places) error {
 	if d.Values == nil {
 		d.Values = url.Values{"radius_m": {"100"}}
 	}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		held, err := admin.AwaitsChoice(tx.ReadTx)
 		if err != nil {
 			return err
@@ -49,10 +46,7 @@ func (s *Site) showPlaces(r *auth.Request, status int, in ui.Inputs) error {
 			d.Places = append(d.Places, uiPlace(f))
 		}
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	})
 }
 
 func uiPlace(f attendance.Fact) ui.Place {
@@ -77,18 +71,18 @@ func uiPlace(f attendance.Fact) ui.Place {
 }
 
 // addPlace creates a circle from one point, and a polygon from several.
-func addPlace(r *auth.Request, in *form) error {
+func addPlace(r *request, in *form, _ *ui.Places) (next, error) {
 	points, errPoints := readPoints(in.text("corners"))
 	radius, errRadius := in.number("radius_m", 32)
 	if len(points) != 1 {
 		radius, errRadius = 0, nil
 	}
 	if err := cmp.Or(errPoints, errRadius); err != nil {
-		return err
+		return nil, err
 	}
 	place := attendance.Place{Name: in.text("name"), Points: points, RadiusM: uint32(radius)}
 	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, place)
-	return err
+	return done(placesPath, "created"), err
 }
 
 // pointLine matches a latitude and a longitude as maps copy them, with decimal points or commas.

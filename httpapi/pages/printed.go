@@ -25,27 +25,26 @@ const (
 const cardsPerSheet = 10
 
 func (s *Site) printedRoutes() []auth.Route {
+	p, barcodes := newPage(s, "admin", readPrintedCards, "user_id"), newPage(s, "admin", readBarcodes)
 	return []auth.Route{
-		get(printPath, access.Admins, blank(s.showPrintedCards)),
-		post(printPath, access.Admins, submit(printPath, "cards_issued", s.showPrintedCards, s.issueCards)),
-		post(printPath+"/replace", access.Admins, s.replacePrintedCard),
-		get(barcodesPath, access.Admins, blank(s.showBarcodes)),
-		post(barcodesPath, access.Admins, submit(barcodesPath, "changed", s.showBarcodes, setBarcodes)),
+		get(printPath, access.Admins, p.show),
+		post(printPath, access.Admins, p.form(s.issueCards)),
+		post(printPath+"/replace", access.Admins, p.form(s.replacePrintedCard)),
+		get(barcodesPath, access.Admins, barcodes.show),
+		post(barcodesPath, access.Admins, barcodes.form(setBarcodes)),
 		file(auth.KioskPath+"/assets/{name}", s.kioskWorker),
 	}
 }
 
-// showPrintedCards shows the cards of a group, or only that of the member in user_id.
-func (s *Site) showPrintedCards(r *auth.Request, status int, in ui.Inputs) error {
-	q := query(r, "user_id")
-	d := ui.PrintedCards{Inputs: in, Only: q.ID("user_id")}
-	id, errID := r.PathID()
-	how, err := prepareForm(r, q, &d.Form)
-	if err := cmp.Or(errID, err); err != nil {
+// readPrintedCards reads the cards of a group, or only that of the member in user_id.
+func readPrintedCards(r *request, d *ui.PrintedCards) error {
+	id, err := r.PathID()
+	if err != nil {
 		return err
 	}
+	d.Only = r.query.ID("user_id")
 	var members []attendance.User
-	fresh, err := r.Read(how, func(tx *access.Scope) (err error) {
+	err = r.readState(func(tx *access.Scope) (err error) {
 		g, errGroup := tx.Group(id)
 		d.ID, d.Name = g.ID, g.Name
 		members, err = people.ActiveMembers(tx.ReadTx, id)
@@ -54,7 +53,6 @@ func (s *Site) showPrintedCards(r *auth.Request, status int, in ui.Inputs) error
 	if err != nil {
 		return err
 	}
-	d.Stale = fresh.Stale
 
 	if d.Only != 0 {
 		members = slices.DeleteFunc(members, func(u attendance.User) bool { return u.ID != d.Only })
@@ -67,7 +65,7 @@ func (s *Site) showPrintedCards(r *auth.Request, status int, in ui.Inputs) error
 		return err
 	}
 	d.Sheets, d.Missing = slices.Collect(slices.Chunk(cards, cardsPerSheet)), len(members)-len(cards)
-	return s.screen(r, status, "admin", d)
+	return nil
 }
 
 // drawCards returns the printed cards of the users who have one.
@@ -91,44 +89,33 @@ func drawCards(users []attendance.User) (cards []ui.PrintedCard, err error) {
 	return cards, nil
 }
 
-func (s *Site) issueCards(r *auth.Request, _ *form) error {
+func (s *Site) issueCards(r *request, _ *form, _ *ui.PrintedCards) (next, error) {
 	group, err := r.PathID()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return people.IssueCards(r.Context(), r.Caller, s.Auth.Rand, group)
+	return done(printPath, "cards_issued"), people.IssueCards(r.Context(), r.Caller, s.Auth.Rand, group)
 }
 
 // replacePrintedCard replaces the card of the user in the query, and shows the new one.
-func (s *Site) replacePrintedCard(r *auth.Request) error {
-	q := query(r, "user_id")
-	user := q.ID("user_id")
-	group, errGroup := r.PathID()
-	in, err := parseForm(r)
-	if err := cmp.Or(q.Done(), errGroup, err); err != nil {
-		return err
+func (s *Site) replacePrintedCard(r *request, in *form, _ *ui.PrintedCards) (next, error) {
+	user, err := queriedMember(r)
+	if err != nil {
+		return errorPage(err), nil
 	}
-	if err := people.ReplaceCard(r.Context(), r.Caller, s.Auth.Rand, in.key, user); err != nil {
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			return s.showPrintedCards(r, status, ui.Inputs{Form: f})
-		})
-	}
-	return did(r, fmt.Sprint(cardsPath, "/", group, "/print"), "card_replaced", "user_id", fmt.Sprint(user))
+	err = people.ReplaceCard(r.Context(), r.Caller, s.Auth.Rand, in.key, user)
+	return done(printPath, "card_replaced", "user_id", fmt.Sprint(user)), err
 }
 
-func (s *Site) showBarcodes(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.Barcodes{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) (err error) {
+func readBarcodes(r *request, d *ui.Barcodes) error {
+	return r.readState(func(tx *access.Scope) (err error) {
 		d.Admitted, err = people.AdmitsBarcodes(tx.ReadTx)
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	})
 }
 
-func setBarcodes(r *auth.Request, in *form) error {
-	return people.SetBarcodes(r.Context(), r.Caller, in.key, in.text("admit") == "true")
+func setBarcodes(r *request, in *form, _ *ui.Barcodes) (next, error) {
+	return done(barcodesPath, "changed"), people.SetBarcodes(r.Context(), r.Caller, in.key, in.text("admit") == "true")
 }
 
 // workerPolicy lets a worker compile WebAssembly. Safari 15 does not know the narrower 'wasm-unsafe-eval'. The policy

@@ -3,21 +3,27 @@ package pages
 import (
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/grade"
-	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/people"
-	"hadir/school/problem"
 	"hadir/store"
 	"hadir/ui"
 )
+
+func (s *Site) promotionRoutes() []auth.Route {
+	p := newPage(s, "admin", readPromotion)
+	return []auth.Route{
+		get(promotionPath, access.Admins, p.show),
+		post(promotionPath, access.Admins, p.form(promote)),
+		post(promotionPath+"/undo", access.Admins, p.form(undoPromotion)),
+	}
+}
 
 // allClasses returns all classes in the order of a school.
 func allClasses(tx *store.ReadTx) (classes []ui.AdminGroup, err error) {
@@ -52,17 +58,11 @@ func suggestTargets(classes []ui.AdminGroup) map[uint64]string {
 // undo it, and suggests no second one.
 const recentDays = 180
 
-func (s *Site) promotion(r *auth.Request) error {
-	return s.showPromotion(r, http.StatusOK, ui.Promotion{})
-}
-
-func (s *Site) showPromotion(r *auth.Request, status int, d ui.Promotion) error {
-	how, err := prepareForm(r, query(r), &d.Form)
-	if err != nil {
-		return err
+func readPromotion(r *request, d *ui.Promotion) error {
+	if slices.Contains(d.Form.Wrong, "") {
+		d.Form.Problem = "nothing_picked"
 	}
-	var live ui.Live
-	err = readToday(r, how, &live, func(tx *access.Scope, today attendance.Day) (err error) {
+	return r.readState(func(tx *access.Scope) (err error) {
 		if d.Classes, err = allClasses(tx.ReadTx); err != nil {
 			return err
 		}
@@ -73,7 +73,7 @@ func (s *Site) showPromotion(r *auth.Request, status int, d ui.Promotion) error 
 		suggested := suggestTargets(d.Classes)
 		all, err := tx.Promotions()
 		for _, p := range all {
-			if p.On > today-recentDays {
+			if p.On > tx.Today()-recentDays {
 				delete(suggested, p.From)
 				d.Recent = append(d.Recent, ui.Promoted{
 					ID: p.From, From: names[p.From], To: names[p.To], On: p.On.Time(), Pupils: len(p.Users),
@@ -86,21 +86,13 @@ func (s *Site) showPromotion(r *auth.Request, status int, d ui.Promotion) error 
 		}
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	d.Stale = live.Stale
-	return s.screen(r, status, "admin", d)
 }
 
 // promote promotes all classes for which the form has a target. If an exception matches no pupil or several, nothing is
 // changed and the form asks.
-func (s *Site) promote(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	d := ui.Promotion{On: in.text("on"), Who: in.text("who"), Targets: make(map[uint64]string)}
+func promote(r *request, in *form, d *ui.Promotion) (next, error) {
+	d.On, d.Who = in.text("on"), in.text("who")
+	d.Targets = make(map[uint64]string)
 	staying, findErr := in.findPeople(r)
 	on := people.RequiredDay(in.Body, "on")
 	all := people.Promotions{Targets: make(map[uint64]uint64), On: on, Except: staying.ids}
@@ -117,51 +109,16 @@ func (s *Site) promote(r *auth.Request) error {
 		d.Who, d.Matches = strings.Join(staying.text, "\n"), staying.unclear
 	}
 	if len(d.Matches) > 0 {
-		r.Problem = problem.CodeUnknownUser
-		d.Form.Problem = "unclear"
-		return s.showPromotion(r, http.StatusUnprocessableEntity, d)
+		return askWhoIsMeant, nil
 	}
-	if err = errors.Join(findErr, in.Done()); err == nil {
-		err = people.PromoteClasses(r.Context(), r.Caller, in.key, all)
+	if err := errors.Join(findErr, in.Done()); err != nil {
+		return nil, err
 	}
-	return s.endPromotion(r, in, d, "promoted", err)
+	return done(promotionPath, "promoted"), people.PromoteClasses(r.Context(), r.Caller, in.key, all)
 }
 
 // undoPromotion undoes the checked promotions.
-func (s *Site) undoPromotion(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	err = people.UndoPromotions(r.Context(), r.Caller, in.keyFor("undo"), in.pickedIDs())
-	return s.endPromotion(r, in, ui.Promotion{}, "promotion_undone", err)
-}
-
-// endPromotion reports that a form of the page is done, or shows the page again.
-func (s *Site) endPromotion(r *auth.Request, in *form, d ui.Promotion, done string, err error) error {
-	if err == nil {
-		return did(r, promotionPath, done)
-	}
-	return retry(r, in.key, err, func(form ui.Form, status int) error {
-		d.Form = form
-		if slices.Contains(form.Wrong, "") {
-			d.Form.Problem = "nothing_picked"
-		}
-		return s.showPromotion(r, status, d)
-	})
-}
-
-// moveUser moves a pupil to a class from a day on.
-func (s *Site) moveUser(r *auth.Request) error {
-	return s.userForm(r, "class", "changed", func(in *form, id uint64) error {
-		class, err := strconv.ParseUint(in.RequiredText("class", 20), 10, 63)
-		if err != nil {
-			in.Check(invalid.New("class", invalid.NotID))
-		}
-		on := people.RequiredDay(in.Body, "on")
-		if err := in.Done(); err != nil {
-			return err
-		}
-		return people.MoveToClass(r.Context(), r.Caller, in.keyFor("class"), id, class, on)
-	})
+func undoPromotion(r *request, in *form, _ *ui.Promotion) (next, error) {
+	err := people.UndoPromotions(r.Context(), r.Caller, in.keyFor("undo"), in.pickedIDs())
+	return done(promotionPath, "promotion_undone"), err
 }

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"math"
 	"net/http"
@@ -25,42 +24,29 @@ import (
 	"hadir/ui"
 )
 
-// queue shows what waits and what failed on all nodes.
-func (s *Site) queue(r *auth.Request) error { return s.showQueue(r, http.StatusOK, ui.Queue{}) }
+func (s *Site) queueRoutes() []auth.Route {
+	p := newPage(s, "admin", s.readQueue, "reason", "where", "missing")
+	return []auth.Route{
+		get(queuePath, access.Admins, p.show),
+		part(queuePath+"/numbers", access.Admins, p.part("queuenumbers")),
+		part(queuePath+"/failed", access.Admins, p.part("queuefailed")),
+		post(queuePath+"/act", access.Admins, p.form(s.actOnQueue)),
+		post(queuePath+"/parked", access.Admins, p.form(s.retryParked)),
+	}
+}
 
-// showQueue shows the page with a form, which may have been sent.
-func (s *Site) showQueue(r *auth.Request, status int, d ui.Queue) error {
-	q := query(r, "reason", "where", "missing")
-	d.Form.Done = q.Text("did")
-	if missing := q.Text("missing"); missing != "" {
+// readQueue reads what waits and what failed on all nodes.
+func (s *Site) readQueue(r *request, d *ui.Queue) error {
+	if err := r.query.Done(); err != nil {
+		return err
+	}
+	if missing := r.query.Text("missing"); missing != "" {
 		d.Missing = strings.Split(missing, ",")
 	}
 	if d.Form.Problem == "" {
-		d.Reason, d.Where = q.Text("reason"), q.Text("where")
+		d.Reason, d.Where = r.query.Text("reason"), r.query.Text("where")
 	}
-	if err := errors.Join(q.Done(), s.readQueue(r, &d)); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
-}
 
-// queuePart sends a part of the page.
-func (s *Site) queuePart(r *auth.Request, template string) error {
-	q := r.Query("reason", "where")
-	d := ui.Queue{Reason: q.Text("reason"), Where: q.Text("where")}
-	if err := errors.Join(q.Done(), s.readQueue(r, &d)); err != nil {
-		return err
-	}
-	return s.part(r, template, d)
-}
-
-func (s *Site) queueNumbersPart(r *auth.Request) error { return s.queuePart(r, "queuenumbers") }
-func (s *Site) queueFailedPart(r *auth.Request) error  { return s.queuePart(r, "queuefailed") }
-
-func (s *Site) readQueue(r *auth.Request, d *ui.Queue) error {
-	if err := withKey(r, &d.Form); err != nil {
-		return err
-	}
 	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)
 	defer cancel()
 	view, err := s.Operator.Backlog.View(ctx)
@@ -134,7 +120,7 @@ func setQueueNodes(d *ui.Queue, view backlog.View) {
 
 // setFailures sets the webhooks, the failures that pass the filter, and the values to filter
 // by.
-func setFailures(r *auth.Request, d *ui.Queue, failed []backlog.Failed, hooks []webhook.Status) error {
+func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webhook.Status) error {
 	reasons, places := make(map[string]int), make(map[string]int)
 	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
@@ -180,49 +166,36 @@ var queueActs = map[string]string{"retry": "retried", "dismiss": "dismissed"}
 
 // actOnQueue retries or dismisses failures: one with its own button, those that are checked, or
 // all that pass the filter.
-func (s *Site) actOnQueue(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	picked, act, one := in.picked(), in.text("act"), in.text("one")
-	if one != "" {
+func (s *Site) actOnQueue(r *request, in *form, d *ui.Queue) (next, error) {
+	picked, act := in.picked(), in.text("act")
+	if one := in.text("one"); one != "" {
 		picked, act = []string{one}, "retry"
 	}
 	act, all := strings.CutSuffix(act, "_all")
-	done, known := queueActs[act]
+	what, known := queueActs[act]
 	if !known {
-		return problem.InvalidField("act", invalid.Choice, "retry, dismiss")
+		return errorPage(problem.InvalidField("act", invalid.Choice, "retry, dismiss")), nil
 	}
-	shown := ui.Queue{Reason: in.text("reason"), Where: in.text("where"), Note: in.text("note")}
+
+	d.Reason, d.Where = in.text("reason"), in.text("where")
+	d.Note = in.text("note")
 	switch {
 	case !all && len(picked) == 0:
-		shown.Form.Problem = "nothing_picked"
-		return s.showQueue(r, http.StatusBadRequest, shown)
-	case act == "dismiss" && shown.Note == "":
-		shown.Form.Problem, shown.Form.Wrong = string(problem.CodeInvalidBody), []string{"why"}
-		return s.showQueue(r, http.StatusBadRequest, shown)
+		d.Form.Problem = "nothing_picked"
+		return stay(http.StatusBadRequest), nil
+	case act == "dismiss" && d.Note == "":
+		return nil, invalid.New("why", invalid.Missing)
 	}
-	var missing []string
-	action, err := readQueueAction(shown, act == "dismiss", all, picked)
-	noteWrong := err != nil // the page has no other field to type into
-	if err == nil {
-		_, missing, err = s.Operator.ActOnQueue(r.Context(), r.Caller, in.key, action)
+	action, err := readQueueAction(d, act == "dismiss", all, picked)
+	if err != nil { // The note is the only field to type into.
+		return nil, problem.InvalidField("why", invalid.Malformed).Because(err)
 	}
-	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			shown.Form = form
-			if noteWrong {
-				shown.Form.Wrong = []string{"why"}
-			}
-			return s.showQueue(r, status, shown)
-		})
-	}
-	return r.Redirect(address(queuePath, "did", done, "missing", strings.Join(missing, ",")))
+	_, missing, err := s.Operator.ActOnQueue(r.Context(), r.Caller, in.key, action)
+	return goTo(address(queuePath, "did", what, "missing", strings.Join(missing, ","))), err
 }
 
 // readQueueAction returns the action of a form, as the JSON API would read it.
-func readQueueAction(d ui.Queue, dismiss, all bool, picked []string) (a admin.QueueAction, err error) {
+func readQueueAction(d *ui.Queue, dismiss, all bool, picked []string) (a admin.QueueAction, err error) {
 	fields := make(map[string]any)
 	switch {
 	case !all:
@@ -246,29 +219,21 @@ func readQueueAction(d ui.Queue, dismiss, all bool, picked []string) (a admin.Qu
 }
 
 // retryParked retries events that an export target refused: one, or all.
-func (s *Site) retryParked(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
+func (s *Site) retryParked(r *request, in *form, _ *ui.Queue) (next, error) {
 	var seqs []uint64
 	if in.text("all") == "" {
 		seq, err := strconv.ParseUint(in.text("seq"), 10, 63)
 		if err != nil || seq == 0 {
-			return problem.InvalidField("seq", invalid.NotID)
+			return errorPage(problem.InvalidField("seq", invalid.NotID)), nil
 		}
 		seqs = []uint64{seq}
 	}
 	in.Drop("all")
 	in.Drop("seq")
 	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
-	if err == nil {
-		_, err = s.Operator.RetryExport(r.Context(), r.Caller, target, seqs)
-	}
 	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showQueue(r, status, ui.Queue{Form: form})
-		})
+		return nil, err
 	}
-	return r.Redirect(address(queuePath, "did", "retried"))
+	_, err = s.Operator.RetryExport(r.Context(), r.Caller, target, seqs)
+	return goTo(address(queuePath, "did", "retried")), err
 }

@@ -77,15 +77,6 @@ func readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Sco
 	return err
 }
 
-// readLive is readToday for a page whose handler has read its own parameters from q.
-func (s *Site) readLive(r *auth.Request, q *input.Query, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
-	how := latest(r, q)
-	if err := q.Done(); err != nil {
-		return err
-	}
-	return readToday(r, how, l, f)
-}
-
 // query reads the parameters of a page. did and min_index come from a form that succeeded.
 func query(r *auth.Request, known ...string) *input.Query {
 	keepLang(r)
@@ -96,29 +87,6 @@ func query(r *auth.Request, known ...string) *input.Query {
 // processed that.
 func latest(r *auth.Request, q *input.Query) cluster.Read {
 	return cluster.Read{MinIndex: max(r.Trace().Index, q.Number("min_index", 0, input.MaxID, 0))}
-}
-
-// readList reads a page of a list whose cursor is an id. read returns the id after which the next
-// page starts, or 0.
-func readList(
-	r *auth.Request, q *input.Query, path string, filter []string, read func(tx *access.Scope, after uint64) (uint64, error),
-) (l ui.List, err error) {
-	after, how := q.ID("cursor"), latest(r, q)
-	if err := q.Done(); err != nil {
-		return l, err
-	}
-	fresh, err := r.Read(how, func(tx *access.Scope) error {
-		next, err := read(tx, after)
-		if next != 0 {
-			l.Older = address(path, append(filter, "cursor", web.Cursor(next))...)
-		}
-		return err
-	})
-	if after != 0 {
-		l.Newest = address(path, filter...)
-	}
-	l.Stale = fresh.Stale
-	return l, err
 }
 
 // address returns a path with pairs of parameters. Empty ones are omitted.

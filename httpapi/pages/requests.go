@@ -7,7 +7,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/reports/timesheet"
@@ -88,7 +87,7 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 }
 
 // requestStaffLeave creates the request of a teacher or an administrator. The field code may also name a reason.
-func requestStaffLeave(r *auth.Request, in *form) error {
+func requestStaffLeave(r *request, in *form) error {
 	dates, err := in.dates()
 	if err != nil {
 		return err

@@ -10,17 +10,16 @@ import (
 const restoredPath = "/admin/restored"
 
 func (s *Site) restoredRoutes() []auth.Route {
+	p := newPage(s, "admin", readRestored)
 	return []auth.Route{
-		get(restoredPath, access.Admins, blank(s.showRestored)),
-		post(restoredPath, access.Admins, submit(restoredPath, "copy_confirmed", s.showRestored, confirmCopy)),
+		get(restoredPath, access.Admins, p.show),
+		post(restoredPath, access.Admins, p.form(confirmCopy)),
 	}
 }
 
-// showRestored lists what a restore leaves to do, and asks a copy whether it is the school.
-func (s *Site) showRestored(r *auth.Request, status int, in ui.Inputs) error {
-	keepLang(r)
-	d := ui.Restored{Inputs: in}
-	err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+// readRestored lists what a restore leaves to do, and asks a copy whether it is the school.
+func readRestored(r *request, d *ui.Restored) error {
+	return r.readState(func(tx *access.Scope) error {
 		restore, err := backups.ReadRestore(tx.ReadTx)
 		d.IsCopy = restore.IsCopy
 		if restore.Until != 0 {
@@ -28,12 +27,8 @@ func (s *Site) showRestored(r *auth.Request, status int, in ui.Inputs) error {
 		}
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
 }
 
-func confirmCopy(r *auth.Request, in *form) error {
-	return backups.Confirm(r.Context(), r.Caller, in.key)
+func confirmCopy(r *request, in *form, _ *ui.Restored) (next, error) {
+	return done(restoredPath, "copy_confirmed"), backups.Confirm(r.Context(), r.Caller, in.key)
 }

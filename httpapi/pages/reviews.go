@@ -1,12 +1,11 @@
 package pages
 
 import (
-	"net/http"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/attendance/names"
 	"hadir/httpapi/auth"
@@ -16,15 +15,19 @@ import (
 	"hadir/ui"
 )
 
-// reviews lists what must be decided, oldest first. Administrators decide.
-func (s *Site) reviews(r *auth.Request) error { return s.showReviews(r, http.StatusOK, ui.Reviews{}) }
+func (s *Site) reviewRoutes() []auth.Route {
+	p := newPage(s, "records", s.readReviews, "cursor")
+	return []auth.Route{
+		get(reviewsPath, access.Staff.About(access.People), p.show),
+		post(reviewsPath, access.Admins, p.form(decideOutage)),
+		post(reviewsPath+"/{seq}", access.Admins, p.form(decideReview)),
+	}
+}
 
-// showReviews shows the list, in which one form may have been sent.
-func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
-	q := query(r, "cursor")
-	d.Tabs, d.Form.Done, d.Decide = tabs(r, "reviews"), q.Text("did"), r.Kind() == access.Admin
-	var err error
-	d.List, err = readList(r, q, reviewsPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
+// readReviews lists what must be decided, oldest first. Administrators decide, and one form may have been sent.
+func (s *Site) readReviews(r *request, d *ui.Reviews) error {
+	d.Tabs, d.Decide = tabs(r, "reviews"), r.Kind() == access.Admin
+	err := r.readList(&d.List, reviewsPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
 		page, next, err := checkin.Reviews(tx, after, input.DefaultLimit, false)
 		if err == nil {
 			d.Rows, err = uiReviews(tx, page)
@@ -47,7 +50,7 @@ func (s *Site) showReviews(r *auth.Request, status int, d ui.Reviews) error {
 			return err
 		}
 	}
-	return s.screen(r, status, "records", d)
+	return nil
 }
 
 func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err error) {
@@ -115,50 +118,34 @@ func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []u
 	return all, err
 }
 
-func (s *Site) decideReview(r *auth.Request) error {
-	seq, err := r.PathNumber("seq")
-	if err != nil {
-		return err
-	}
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	var o attendance.Outcome
+func decideReview(r *request, in *form, d *ui.Reviews) (next, error) {
+	seq, errSeq := r.PathNumber("seq")
+	d.At, d.Note = seq, in.text("note")
 	body, err := checkin.ReadDecision(in.Body)
-	if err == nil {
-		body.Seq = seq
-		o, err = checkin.Resolve(r.Context(), r.Caller, in.key, body)
+	if err := cmp.Or(errSeq, err); err != nil {
+		return nil, err
 	}
+	body.Seq = seq
+	outcome, err := checkin.Resolve(r.Context(), r.Caller, in.key, body)
 	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showReviews(r, status, ui.Reviews{Form: form, At: seq, Note: in.text("note")})
-		})
+		return nil, err
 	}
-	return did(r, reviewsPath, checkin.Became(body, o).String())
+	return done(reviewsPath, checkin.Became(body, outcome).String()), nil
 }
 
 // decideOutage decides the claims that the page has shown. Those that have arrived since then stay open.
-func (s *Site) decideOutage(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
+func decideOutage(r *request, in *form, d *ui.Reviews) (next, error) {
+	d.Note = in.text("note")
 	seqs := readSeqs(in)
-	var missed []uint64
 	body, err := checkin.ReadDecision(in.Body)
-	if err == nil {
-		missed, err = checkin.ResolveAll(r.Context(), r.Caller, in.key, seqs, body)
+	if err != nil {
+		return nil, err
 	}
-	switch {
-	case err != nil:
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showReviews(r, status, ui.Reviews{Form: form, Note: in.text("note")})
-		})
-	case len(missed) > 0:
-		return did(r, reviewsPath, "outage_partly")
+	missed, err := checkin.ResolveAll(r.Context(), r.Caller, in.key, seqs, body)
+	if len(missed) > 0 {
+		return done(reviewsPath, "outage_partly"), err
 	}
-	return did(r, reviewsPath, "outage_decided")
+	return done(reviewsPath, "outage_decided"), err
 }
 
 // readSeqs returns the numbers in the field seqs, ascending.

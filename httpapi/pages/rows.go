@@ -194,26 +194,32 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.Period, back string)
 // localPath matches the paths to which a button may return. No other site has such an address.
 var localPath = regexp.MustCompile(`^(/[a-z0-9-]+)+$`)
 
-// button returns the handler of a button in a row. A script omits the field "back", and gets a response without a body.
-func button(act func(*auth.Request, *form) (done string, err error)) handler {
-	return func(r *auth.Request) error {
-		in, err := parseForm(r)
-		if err != nil {
-			return err
-		}
-		back := in.text("back")
-		if back != "" && !localPath.MatchString(back) {
-			return problem.InvalidField("back", invalid.Malformed)
-		}
-		done, err := act(r, in)
-		switch {
-		case err != nil:
-			return err
-		case back == "":
-			return r.SendNothing()
-		}
-		return did(r, back, done)
+// buttonRoutes returns the routes of the buttons in a row, which stand on several pages.
+func (s *Site) buttonRoutes() []auth.Route {
+	p, pupil := s.noPage(), access.Staff.About(access.Person)
+	return []auth.Route{
+		post("/notes/{id}", access.SignedIn.About(access.Person), p.form(setNoteState)),
+		post("/people/{id}/notes", pupil, p.form(excuseButton)),
+		post("/people/{id}/sent-home", pupil, p.form(sendHomeButton)),
+		post("/people/{id}/check-in", pupil, p.form(s.checkInByHand)).ForCheckIn(),
 	}
+}
+
+// back returns the page on which a button stands. A script omits it.
+func (f *form) back() (string, error) {
+	path := f.text("back")
+	if path != "" && !localPath.MatchString(path) {
+		return "", problem.InvalidField("back", invalid.Malformed)
+	}
+	return path, nil
+}
+
+// pressed is done for a button. A script gets a response without a body.
+func pressed(back, what string) next {
+	if back == "" {
+		return func(r *request) error { return r.SendNothing() }
+	}
+	return done(back, what)
 }
 
 // number reads a field with an integer; 0 if it is empty.
@@ -251,7 +257,7 @@ func (f *form) code() (attendance.Code, error) {
 }
 
 // addNote creates the note of a form.
-func (f *form) addNote(r *auth.Request, user uint64, state attendance.NoteState) error {
+func (f *form) addNote(r *request, user uint64, state attendance.NoteState) error {
 	dates, errDates := f.dates()
 	session, errSession := f.session()
 	code, errCode := f.code()
@@ -267,52 +273,61 @@ func (f *form) addNote(r *auth.Request, user uint64, state attendance.NoteState)
 }
 
 // excuse enters an approved note about the person in the path.
-func excuse(r *auth.Request, in *form) error {
+func excuse(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	user, err := r.PathID()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return in.addNote(r, user, attendance.Approved)
+	return done(dayPath, "fact_saved"), in.addNote(r, user, attendance.Approved)
 }
 
-func excuseButton(r *auth.Request, in *form) (string, error) { return "fact_saved", excuse(r, in) }
+func excuseButton(r *request, in *form, _ *noData) (next, error) {
+	back, errBack := in.back()
+	user, err := r.PathID()
+	if err := cmp.Or(errBack, err); err != nil {
+		return nil, err
+	}
+	return pressed(back, "fact_saved"), in.addNote(r, user, attendance.Approved)
+}
 
-func setNoteState(r *auth.Request, in *form) (string, error) {
+func setNoteState(r *request, in *form, _ *noData) (next, error) {
+	back, errBack := in.back()
 	id, errID := r.PathID()
 	seq, errSeq := in.number("seq", 63)
-	if err := cmp.Or(errID, errSeq); err != nil {
-		return "", err
+	if err := cmp.Or(errBack, errID, errSeq); err != nil {
+		return nil, err
 	}
 	state, ok := attendance.ParseNoteState(in.text("state"))
 	if !ok {
-		return "", invalid.New("state", invalid.Unknown)
+		return nil, invalid.New("state", invalid.Unknown)
 	}
-	return "changed", facts.SetState(r.Context(), r.Caller, in.key, id, seq, state)
+	return pressed(back, "changed"), facts.SetState(r.Context(), r.Caller, in.key, id, seq, state)
 }
 
 var errDuplicate = errors.New("check-in is a duplicate")
 
 // checkInByHand checks the person in the path in or out now. Like any check-in, it needs no quorum.
-func (s *Site) checkInByHand(r *auth.Request, in *form) (string, error) {
+func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {
+	back, errBack := in.back()
 	user, err := r.PathID()
-	if err != nil {
-		return "", err
+	if err := cmp.Or(errBack, err); err != nil {
+		return nil, err
 	}
 	kind, ok := attendance.ParseKind(in.text("type"))
 	if !ok {
-		return "", problem.InvalidField("type", invalid.Choice, "in, out")
+		return nil, problem.InvalidField("type", invalid.Choice, "in, out")
 	}
 	req := checkin.Request{Body: attendance.CheckIn{UserID: user, Kind: kind}, Key: in.key, Received: r.Began}
 	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, req)
 	switch out := answer.Result.Outcome; {
 	case err != nil:
-		return "", err
+		return nil, err
 	case answer.Queued != nil || out.Status == attendance.ReviewStatus:
-		return "received", nil
+		return pressed(back, "received"), nil
 	case out.Status == attendance.DuplicateStatus:
-		return "", problem.New(problem.CodeNotNow, "").Because(errDuplicate)
+		return nil, problem.New(problem.CodeNotNow, "").Because(errDuplicate)
 	case out.Status == attendance.RejectedStatus:
-		return "", problem.New(problem.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))
+		return nil, problem.New(problem.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))
 	}
-	return "checked_in", nil
+	return pressed(back, "checked_in"), nil
 }

@@ -19,20 +19,17 @@ import (
 
 const schedulePath = "/admin/schedule"
 
-var schedulePage = adminPage{key: "schedule", path: schedulePath, routes: (*Site).scheduleRoutes}
-
 func (s *Site) scheduleRoutes() []auth.Route {
-	remove := submit(schedulePath, "fact_deleted", s.showSchedule, deleteVersion)
+	p := newPage(s, "admin", readSchedule)
 	return []auth.Route{
-		get(schedulePath, access.Admins, blank(s.showSchedule)),
-		post(schedulePath, access.Admins, submit(schedulePath, "fact_saved", s.showSchedule, setWeek)),
-		post(schedulePath+"/{id}/delete", access.Admins, remove),
+		get(schedulePath, access.Admins, p.show),
+		post(schedulePath, access.Admins, p.form(setWeek)),
+		post(schedulePath+"/{id}/delete", access.Admins, p.form(deleteVersion)),
 	}
 }
 
-func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.Schedule{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+func readSchedule(r *request, d *ui.Schedule) error {
+	return r.readState(func(tx *access.Scope) error {
 		id, schedule, err := facts.SiteSchedule(tx, tx.Today())
 		d.ID = id
 		week, current := facts.UsualWeek(), schedule.On(tx.Today())
@@ -51,28 +48,27 @@ func (s *Site) showSchedule(r *auth.Request, status int, in ui.Inputs) error {
 			d.Values.Set("since", tx.Today().String())
 		}
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	})
 }
 
-func setWeek(r *auth.Request, in *form) error {
+func setWeek(r *request, in *form, _ *ui.Schedule) (next, error) {
 	week, wrong := readWeek(in.values)
 	since, notDay := readDay(in.values, "since")
 	if err := cmp.Or(wrong, notDay); err != nil {
-		return err
+		return nil, err
 	}
-	return facts.SetSiteWeek(r.Context(), r.Caller, in.key, attendance.Version{Since: since, Week: week})
+	version := attendance.Version{Since: since, Week: week}
+	return done(schedulePath, "fact_saved"), facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
 }
 
-func deleteVersion(r *auth.Request, in *form) error {
+func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {
 	id, err := r.PathID()
 	since, notDay := readDay(in.values, "delete")
 	if err := cmp.Or(err, notDay); err != nil {
-		return err
+		return nil, err
 	}
-	return facts.Delete(r.Context(), r.Caller, in.keyFor(since.String()), facts.Ref{Kind: attendance.ScheduleFact, ID: id}, since)
+	ref := facts.Ref{Kind: attendance.ScheduleFact, ID: id}
+	return done(schedulePath, "fact_deleted"), facts.Delete(r.Context(), r.Caller, in.keyFor(since.String()), ref, since)
 }
 
 // hoursValues returns the fields of a form for a session.

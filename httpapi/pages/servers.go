@@ -23,26 +23,20 @@ const (
 	removeServerPath = serversPath + "/{server}/remove"
 )
 
-var addServerPage = adminPage{key: "addserver", path: addServerPath, routes: (*Site).serverRoutes}
-
 func (s *Site) serverRoutes() []auth.Route {
+	add, remove := newPage(s, "admin", s.readAddServer), newPage(s, "admin", s.readRemoveServer)
 	return []auth.Route{
-		part(serversPath+"/list", access.Admins, s.serversPart),
-		get(addServerPath, access.Admins, blank(s.showAddServer)),
-		post(addServerPath, access.Admins, s.createServerToken),
-		post(serversPath+"/cancel", access.Admins, submit(addServerPath, "tokens_cancelled", s.showAddServer,
-			func(r *auth.Request, _ *form) error { return s.Servers.Cancel(r.Context(), r.Caller) })),
-		get(findServersPath, access.Admins, s.showFindServers),
-		post(findServersPath, access.Admins, s.findServer),
-		part(serversPath+"/missing", access.Admins, s.missingServersPart),
-		get(removeServerPath, access.Admins, blank(s.showRemoveServer)),
-		post(removeServerPath, access.Admins,
-			submit(addServerPath, "server_removed", s.showRemoveServer, s.removeServer)),
+		part(serversPath+"/list", access.Admins, newPage(s, "", s.readServers).part("servers")),
+		get(addServerPath, access.Admins, add.show),
+		post(addServerPath, access.Admins, add.form(s.createServerToken)),
+		post(serversPath+"/cancel", access.Admins, add.form(s.cancelServerTokens)),
+		get(removeServerPath, access.Admins, remove.show),
+		post(removeServerPath, access.Admins, remove.form(s.removeServer)),
 	}
 }
 
-// readServers needs no leader. Without a readable state it allows the usual difference between clocks.
-func (s *Site) readServers(r *auth.Request) ui.Servers {
+// servers needs no leader. Without a readable state it allows the usual difference between clocks.
+func (s *Site) servers(r *request) ui.Servers {
 	skew := attendance.DefaultParams().Skew
 	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		skew = tx.Params().Skew
@@ -67,50 +61,44 @@ func (s *Site) readServers(r *auth.Request) ui.Servers {
 	return d
 }
 
-func (s *Site) serversPart(r *auth.Request) error { return s.part(r, "servers", s.readServers(r)) }
-
-func (s *Site) showAddServer(r *auth.Request, status int, in ui.Inputs) error {
-	return s.sendAddServer(r, status, ui.AddServer{Inputs: in})
+func (s *Site) readServers(r *request, d *ui.Servers) error {
+	*d = s.servers(r)
+	return nil
 }
 
-func (s *Site) sendAddServer(r *auth.Request, status int, d ui.AddServer) error {
-	d.Servers, d.Minutes = s.readServers(r), int(servers.TokenLife.Minutes())
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) (err error) {
+func (s *Site) readAddServer(r *request, d *ui.AddServer) error {
+	d.Servers, d.Minutes = s.servers(r), int(servers.TokenLife.Minutes())
+	return r.readState(func(tx *access.Scope) (err error) {
 		d.Open, err = servers.Open(tx.ReadTx, attendance.MillisOf(r.Began))
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	})
 }
 
 // createServerToken shows a new token, once.
-func (s *Site) createServerToken(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
+func (s *Site) createServerToken(r *request, _ *form, d *ui.AddServer) (next, error) {
 	token, expires, err := s.Servers.Create(r.Context(), r.Caller)
 	switch {
 	case errors.Is(err, cluster.ErrNoKey):
-		return s.sendAddServer(r, http.StatusConflict, ui.AddServer{Obstacle: "no_key"})
+		d.Obstacle = "no_key"
+		return stay(http.StatusConflict), nil
 	case errors.Is(err, cluster.ErrUpgrading):
-		return s.sendAddServer(r, http.StatusConflict, ui.AddServer{Obstacle: "upgrading"})
+		d.Obstacle = "upgrading"
+		return stay(http.StatusConflict), nil
 	case err != nil:
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			return s.showAddServer(r, status, ui.Inputs{Form: f})
-		})
+		return nil, err
 	}
 
-	zone, err := readZone(r)
+	zone, err := readZone(r.Request)
 	if err != nil {
-		return err
+		return errorPage(err), nil
 	}
-	d := ui.AddServer{Expires: zone.local(expires), Local: !slices.ContainsFunc(token.Addrs, isRemote)}
-	if d.Token, err = token.Reveal(); err != nil {
-		return err
-	}
-	return s.sendAddServer(r, http.StatusCreated, d)
+	d.Expires, d.Local = zone.local(expires), !slices.ContainsFunc(token.Addrs, isRemote)
+	d.Token, err = token.Reveal()
+	return stay(http.StatusCreated), err
+}
+
+func (s *Site) cancelServerTokens(r *request, _ *form, _ *ui.AddServer) (next, error) {
+	return done(addServerPath, "tokens_cancelled"), s.Servers.Cancel(r.Context(), r.Caller)
 }
 
 // isRemote reports whether another machine may be able to reach a host:port.
@@ -119,26 +107,22 @@ func isRemote(addr string) bool {
 	return err == nil && host != "localhost" && !net.ParseIP(host).IsLoopback()
 }
 
-func (s *Site) showRemoveServer(r *auth.Request, status int, in ui.Inputs) error {
-	keepLang(r)
-	all := s.readServers(r).Rows
+func (s *Site) readRemoveServer(r *request, d *ui.RemoveServer) error {
+	all := s.servers(r).Rows
 	i := slices.IndexFunc(all, func(row ui.Server) bool { return row.ID == r.Var("server") })
 	if i < 0 { // it has been removed, or replaced
 		return r.Redirect(addServerPath)
 	}
-	d := ui.RemoveServer{Inputs: in, Server: all[i], LeavesTwo: servers.LeavesTwo(s.Node.Status(), all[i].ID)}
-	if err := withKey(r, &d.Form); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	d.Server, d.LeavesTwo = all[i], servers.LeavesTwo(s.Node.Status(), all[i].ID)
+	return nil
 }
 
-func (s *Site) removeServer(r *auth.Request, _ *form) error {
+func (s *Site) removeServer(r *request, _ *form, _ *ui.RemoveServer) (next, error) {
 	_, err := s.Operator.Remove(r.Context(), r.Caller, r.Var("server"))
 	if errors.Is(err, cluster.ErrUnknownServer) { // the form was sent twice
-		return nil
+		err = nil
 	}
-	return err
+	return done(addServerPath, "server_removed"), err
 }
 
 func (s *Site) serversProgress(*access.Scope) (checklist.Progress, error) {

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 
 	"hadir/attendance"
 	"hadir/attendance/grade"
@@ -16,7 +15,14 @@ import (
 	"hadir/ui"
 )
 
-func (s *Site) tokens(r *auth.Request) error { return s.showTokens(r, http.StatusOK, ui.Tokens{}, nil) }
+func (s *Site) tokenRoutes() []auth.Route {
+	p := newPage(s, "admin", s.readTokens, "cursor", "scope")
+	return []auth.Route{
+		get(tokensPath, access.Admins, p.show),
+		post(tokensPath, access.Admins, p.form(s.createToken)),
+		post(tokensPath+"/{id}/revoke", access.Admins, p.form(revokeToken)),
+	}
+}
 
 // maxChoices bounds the groups that the form offers.
 const maxChoices = 1_000
@@ -24,21 +30,14 @@ const maxChoices = 1_000
 // connectedFor is for how long after its last request a device counts as connected. A kiosk asks every 20 s.
 const connectedFor attendance.Millis = 2 * 60_000
 
-// showTokens shows the list of devices with the form for a new one, in which groups may have
-// been picked.
-func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uint64) error {
-	q := query(r, "cursor", "scope")
-	if q.Has("scope") {
-		d.Scope, d.Open = q.Text("scope"), true
-	}
-	d.Form.Done = q.Text("did")
-	if err := withKey(r, &d.Form); err != nil {
-		return err
+// readTokens reads the list of devices, which has the form for a new one.
+func (s *Site) readTokens(r *request, d *ui.Tokens) error {
+	if r.query.Has("scope") {
+		d.Scope, d.Open = r.query.Text("scope"), true
 	}
 	heard, complete := s.Devices.Last(r.Context())
 	d.Partial = !complete
-	var err error
-	d.List, err = readList(r, q, tokensPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
+	return r.readList(&d.List, tokensPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
 		tokens, next, err := people.Tokens(tx.ReadTx, after, input.DefaultLimit)
 		if err != nil {
 			return 0, err
@@ -69,54 +68,38 @@ func (s *Site) showTokens(r *auth.Request, status int, d ui.Tokens, picked []uin
 		}
 		groups, _, err := people.GroupsByName(tx, people.GroupFilter{}, 0, maxChoices)
 		for _, g := range groups {
-			d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: slices.Contains(picked, g.ID)})
+			picked := d.Values.Has(fmt.Sprint("pick.", g.ID))
+			d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: picked})
 		}
 		return next, err
 	})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
 }
 
 // createToken creates a device token and shows its secret or pairing code, once.
-func (s *Site) createToken(r *auth.Request) error {
-	in, err := parseForm(r)
+func (s *Site) createToken(r *request, in *form, d *ui.Tokens) (next, error) {
+	d.Open = true
+	d.Name, d.Scope = in.text("name"), in.text("scope")
+	b, err := people.ReadPickedToken(in.Body, in.pickedIDs())
 	if err != nil {
-		return err
+		return nil, err
 	}
-	picked := in.pickedIDs()
-	var token attendance.Token
-	var secret string
-	b, err := people.ReadPickedToken(in.Body, picked)
-	if err == nil {
-		token, secret, err = s.People.CreateToken(r.Context(), r.Caller, in.key, b)
-	}
+	token, secret, err := s.People.CreateToken(r.Context(), r.Caller, in.key, b)
 	if err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showTokens(r, status, ui.Tokens{Form: form, Open: true, Name: in.text("name"), Scope: in.text("scope")}, picked)
-		})
+		return nil, err
 	}
-	d := ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == "", ForScript: token.Owner != 0}
+
+	*d = ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == "", ForScript: token.Owner != 0}
 	if token.Scope.NeedsPairing() {
-		d.PairAt = s.printedURL(r) + auth.PathOf(token.Scope)
+		d.PairAt = s.printedURL(r.Request) + auth.PathOf(token.Scope)
 	}
-	return s.showTokens(r, http.StatusCreated, d, nil)
+	return stay(http.StatusCreated), nil
 }
 
-func (s *Site) revokeToken(r *auth.Request) error {
+func revokeToken(r *request, in *form, _ *ui.Tokens) (next, error) {
 	id, err := r.PathID()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	if err := people.RevokeToken(r.Context(), r.Caller, in.keyFor(fmt.Sprintf("revoke.%d", id)), id); err != nil {
-		return retry(r, in.key, err, func(form ui.Form, status int) error {
-			return s.showTokens(r, status, ui.Tokens{Form: form}, nil)
-		})
-	}
-	return did(r, tokensPath, "revoked")
+	key := in.keyFor(fmt.Sprintf("revoke.%d", id))
+	return done(tokensPath, "revoked"), people.RevokeToken(r.Context(), r.Caller, key, id)
 }

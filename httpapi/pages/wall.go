@@ -2,7 +2,6 @@ package pages
 
 import (
 	"math"
-	"net/http"
 	"slices"
 	"time"
 
@@ -14,34 +13,25 @@ import (
 	"hadir/ui"
 )
 
-// wall shows the counts to a paired display, and the pairing form to all others. Users get the form,
-// too, so that no session is left open in a corridor.
-func (s *Site) wall(r *auth.Request) error {
-	keepLang(r)
-	if r.Kind() != access.Display {
-		return s.pairingForm(r, http.StatusOK, "")
+func (s *Site) wallRoutes() []auth.Route {
+	p, browsers := newPage(s, "", s.readWall), access.Browsers.And(access.Display)
+	return []auth.Route{
+		get(auth.DisplayPath, browsers.About(access.Self), s.ifPaired(access.Display, p.show)),
+		post(auth.DisplayPath, browsers, s.pairingPage().form(s.pair)),
+		part(auth.DisplayPath+"/counts", access.Displays.About(access.People), p.part("counts")),
 	}
-	d, err := s.readWall(r, cluster.Read{})
-	if err != nil {
-		return err
-	}
-	return s.screen(r, http.StatusOK, "", d)
 }
 
 // maxWallStale keeps a node that is cut off from replacing newer counts with its own.
 const maxWallStale = 2 * time.Second
 
-func (s *Site) wallPart(r *auth.Request) error {
-	d, err := s.readWall(r, cluster.Read{MaxStale: maxWallStale})
-	if err != nil {
-		return err
+func (s *Site) readWall(r *request, d *ui.Wall) error {
+	var how cluster.Read
+	if r.Route.Part {
+		how.MaxStale = maxWallStale
 	}
-	return s.part(r, "counts", d)
-}
-
-func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error) {
 	r.KeepPaired()
-	err = readToday(r, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
+	return readToday(r.Request, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, err := s.readClasses(tx)
 		if err != nil {
 			return err
@@ -68,7 +58,6 @@ func (s *Site) readWall(r *auth.Request, how cluster.Read) (d ui.Wall, err error
 		}
 		return err
 	})
-	return d, err
 }
 
 // From how many minutes before them the wall shows the start and the end of a session.

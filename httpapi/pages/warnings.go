@@ -9,6 +9,7 @@ import (
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/site/health"
 	"hadir/store"
 	"hadir/ui"
@@ -75,6 +76,12 @@ func (s *Site) warnings(r *auth.Request, v health.Verdict) (all []ui.Warning) {
 		all = append(all, w)
 	}
 	return all
+}
+
+func (s *Site) healthRoutes() []auth.Route {
+	return []auth.Route{
+		{Method: http.MethodGet, Path: "/health", Access: access.Admins, Do: s.sendHealth, OpenTo: s.HealthAllow},
+	}
 }
 
 // sendHealth responds with the verdict as text, for hadir health: ok unless it is grave, and a line for each finding.
