@@ -11,6 +11,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/export/gateway"
 	"hadir/school/access"
+	"hadir/school/input"
 	"hadir/school/site/items"
 	"hadir/store"
 )
@@ -57,6 +58,39 @@ func (s Settings) check() error {
 		return invalid.New("language", invalid.Choice, "id, en")
 	}
 	return cmp.Or(s.Gateway.Check(), s.Texts.check())
+}
+
+// maxField bounds a field before its own check, in bytes.
+const maxField = 8 << 10
+
+// ReadSettings reads the settings from a request. A preset fills the parts of the endpoint that the request lacks.
+func ReadSettings(in *input.Body) (Settings, error) {
+	text := func(field string) string {
+		s, _ := in.Text(field, maxField)
+		return lines(s)
+	}
+	var e gateway.Endpoint
+	if key := text("preset"); key != "" {
+		var ok bool
+		if e, ok = gateway.PresetOf(key); !ok {
+			in.Wrong("preset", invalid.Unknown)
+		}
+	}
+	e.URL = cmp.Or(text("url"), e.URL)
+	e.Headers = cmp.Or(text("headers"), e.Headers)
+	e.Body = cmp.Or(text("body"), e.Body)
+	e.Token = text("token")
+	e.Private = *cmp.Or(in.Bool("private"), &e.Private)
+
+	s := Settings{
+		Enabled: in.Flag("enabled"), Gateway: e, Pause: DefaultPause, Lateness: in.Flag("lateness"),
+		Language: cmp.Or(Language(text("language")), Indonesian),
+		Texts:    Texts{text("absent_text"), text("late_text"), text("retraction_text")},
+	}
+	if seconds, ok := in.Int("pause_seconds", 0, int(MaxPause/time.Second)); ok {
+		s.Pause = time.Duration(seconds) * time.Second
+	}
+	return s, in.Done()
 }
 
 // SetSettings stores the settings. An empty token keeps the stored one, unless it would go to another server.

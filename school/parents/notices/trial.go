@@ -5,15 +5,26 @@ import (
 	"errors"
 
 	"hadir/attendance"
+	"hadir/attendance/phonenumber"
 	"hadir/cluster"
 	"hadir/export/gateway"
 	"hadir/school/access"
+	"hadir/school/input"
 	"hadir/school/problem"
 	"hadir/school/site/backups"
 	"hadir/school/site/items"
 )
 
 var errNoGateway = problem.New(problem.CodeNotNow, "No gateway is set.")
+
+// ReadRecipient reads the number for a trial message from a request.
+func ReadRecipient(in *input.Body) (attendance.PhoneNumber, error) {
+	text, _ := in.Text("phone", maxField)
+	number, err := phonenumber.Parse("phone", text)
+	in.Check(err)
+	in.Require("phone", number != "")
+	return number, in.Done()
+}
 
 // TryGateway sends a trial message from this node, also while messages are switched off. failure is nil if the gateway
 // has taken it. A repeated request sends it again, under the same id.
