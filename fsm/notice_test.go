@@ -25,7 +25,7 @@ func TestNoticeIsDecidedOnce(t *testing.T) {
 	n.ID, n.Seq, n.State = id, seq, attendance.NoticeSending
 	c.done(n.Put())
 	seq = c.meta().Seq
-	c.refused(n.Put(), attendance.FactChanged) // a second claim
+	c.refused(n.Put(), attendance.FactChanged) // a second reservation
 
 	n.Seq, n.State = seq, attendance.NoticeSent
 	c.done(n.Put())

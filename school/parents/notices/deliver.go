@@ -27,13 +27,13 @@ func backoff(failures int) time.Duration {
 	return min(time.Second<<min(max(failures-1, 0), 10), maxBackoff)
 }
 
-// attempt is a claim, and what has become of it.
+// attempt is a reservation, and what has become of it.
 type attempt struct {
-	claim  uint64 // seq
-	result store.Notice
+	reservation uint64 // seq
+	result      store.Notice
 }
 
-// deliver claims a notice, makes one attempt unless its reason has ended, and records the result.
+// deliver reserves a notice, makes one attempt unless its reason has ended, and records the result.
 func (s *Sender) deliver(running context.Context, n store.Notice) error {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(running))
 	defer cancel()
@@ -42,55 +42,55 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 		cancel()
 	})()
 
-	claim := n
-	claim.State = attendance.NoticeSending
-	result, err := put(ctx, &s.cfg.Cluster, claim)
+	reserved := n
+	reserved.State = attendance.NoticeSending
+	result, err := put(ctx, &s.cfg.Cluster, reserved)
 	if err != nil || isRefused(result) {
-		s.shift.dirty[n.UserID] = true
+		s.tenure.dirty[n.UserID] = true
 		return err
 	}
-	claim.Seq = result.Outcome.Seq
-	s.unrecorded = &attempt{claim.Seq, n}
+	reserved.Seq = result.Outcome.Seq
+	s.unrecorded = &attempt{reserved.Seq, n}
 
-	message, err := s.compose(ctx, claim)
+	message, err := s.compose(ctx, reserved)
 	if err != nil {
 		return err
 	}
-	if term, leads := s.leads(); message.Text != "" && leads && term == s.shift.term {
+	if term, leads := s.leads(); message.Text != "" && leads && term == s.tenure.term {
 		failure := s.send(ctx, n, message)
 		s.unrecorded.result = afterAttempt(n, failure)
 	}
 	return s.record(ctx)
 }
 
-// compose judges the letter again. It returns the message of a claim, or none if that would be wrong now.
-func (s *Sender) compose(ctx context.Context, claim store.Notice) (m gateway.Message, err error) {
+// compose judges the letter again. It returns the message of a reserved notice, or none if that would be wrong now.
+func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.Message, err error) {
 	err = readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) error {
 		v := s.view(tx)
-		p, err := v.plan(claim.UserID, claim.Day)
+		p, err := v.plan(reserved.UserID, reserved.Day)
 		if err != nil {
 			return err
 		}
-		mark := p.mark(claim.Session)
-		isCurrent := p.find(claim.NoticeKey).Seq == claim.Seq && mark.Code == claim.Code &&
-			tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) == s.shift.version
-		if !isCurrent || !p.callsFor(claim.NoticeKey) || v.now >= p.expires(claim.NoticeKey) {
+		mark := p.mark(reserved.Session)
+		isCurrent := p.find(reserved.NoticeKey).Seq == reserved.Seq && mark.Code == reserved.Code &&
+			tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) == s.tenure.version
+		if !isCurrent || !p.callsFor(reserved.NoticeKey) || v.now >= p.expires(reserved.NoticeKey) {
 			return nil
 		}
 
-		class, err := className(tx, claim.GroupID)
+		class, err := className(tx, reserved.GroupID)
 		if err != nil {
 			return err
 		}
 		c := Case{
-			Name: p.user.Name, Class: class, School: tx.Params().School, Day: claim.Day, Mark: mark,
+			Name: p.user.Name, Class: class, School: tx.Params().School, Day: reserved.Day, Mark: mark,
 			Zone: p.facts.Zone, Now: v.now,
 		}
-		if len(p.hours) > 1 || claim.Session > 1 {
-			c.Session = claim.Session
+		if len(p.hours) > 1 || reserved.Session > 1 {
+			c.Session = reserved.Session
 		}
-		m = gateway.Message{ID: messageID(claim.NoticeKey), Phone: string(claim.Phone)}
-		m.Text = text(v.settings, claim.NoticeKey, c)
+		m = gateway.Message{ID: messageID(reserved.NoticeKey), Phone: string(reserved.Phone)}
+		m.Text = text(v.settings, reserved.NoticeKey, c)
 		return nil
 	})
 	return m, err
@@ -124,22 +124,22 @@ func messageID(k attendance.NoticeKey) string {
 
 // send makes the attempt, and sets the time of the next one. It returns nil for a success.
 func (s *Sender) send(ctx context.Context, n store.Notice, m gateway.Message) *gateway.Error {
-	sh := s.shift
-	err := s.cfg.Send(ctx, sh.settings.Gateway, m)
+	t := s.tenure
+	err := s.cfg.Send(ctx, t.settings.Gateway, m)
 	failure, isClassified := errors.AsType[*gateway.Error](err)
 	if err != nil && !isClassified {
 		failure = &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.Other}
 	}
 
-	pause := sh.settings.Pause
+	pause := t.settings.Pause
 	if failure == nil || errors.Is(failure, gateway.ErrRefused) {
-		sh.failures = 0
+		t.failures = 0
 	} else {
-		sh.failures++
-		pause = max(pause, backoff(sh.failures), failure.RetryAfter)
+		t.failures++
+		pause = max(pause, backoff(t.failures), failure.RetryAfter)
 	}
-	sh.notBefore = s.cfg.Clock.Now().Add(pause)
-	if failure != nil && sh.failures <= 1 {
+	t.notBefore = s.cfg.Clock.Now().Add(pause)
+	if failure != nil && t.failures <= 1 {
 		s.cfg.Log.Warn("cannot send a notice", "notice", n.ID, "error", failure.Class, "fault", failure.Fault,
 			"status", failure.Status)
 	}
@@ -180,7 +180,7 @@ func (s *Sender) record(ctx context.Context) error {
 		next := last.result
 		next.Seq = stored.Seq
 		isLateSuccess := next.State == attendance.NoticeSent && stored.State != attendance.NoticeSent
-		if stored.NoticeKey == next.NoticeKey && (stored.Seq == last.claim || isLateSuccess) {
+		if stored.NoticeKey == next.NoticeKey && (stored.Seq == last.reservation || isLateSuccess) {
 			result, err := put(ctx, &s.cfg.Cluster, next)
 			if err != nil {
 				return err

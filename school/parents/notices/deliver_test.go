@@ -34,7 +34,7 @@ func only(pupil uint64, err error) func(gateway.Message) error {
 	}
 }
 
-func isClaim(b attendance.Body) bool {
+func isReservation(b attendance.Body) bool {
 	put, _ := b.(attendance.PutFact)
 	n, _ := put.Content.(attendance.Notice)
 	return n.State == attendance.NoticeSending
@@ -135,14 +135,14 @@ func TestRetractionPassesAPacedQueue(t *testing.T) {
 	s.wantGaps(MaxPause)
 }
 
-func TestLetterAndLeadershipAreCheckedAfterTheClaim(t *testing.T) {
+func TestLetterAndLeadershipAreCheckedAfterTheReservation(t *testing.T) {
 	for want, happens := range map[string]func(*school){
 		"1 absent withdrawn": func(s *school) { s.arrive(1) },
 		"1 absent waiting":   func(s *school) { s.elect(1) },
 	} {
 		s := newSchool(t)
 		s.onCommit = func(b attendance.Body) {
-			if isClaim(b) {
+			if isReservation(b) {
 				s.onCommit = nil
 				happens(s)
 			}
@@ -189,8 +189,8 @@ func TestNewLeaderRepeatsOnlyTheMessageWhoseResultIsLost(t *testing.T) {
 	}
 }
 
-// TestNoMessageContradictsTheLetter changes letters, leaders and the gateway at random, also between a claim and its
-// attempt. At the end each guardian who was told of a letter that has changed has its retraction.
+// TestNoMessageContradictsTheLetter changes letters, leaders and the gateway at random, also between a reservation and
+// its attempt. At the end each guardian who was told of a letter that has changed has its retraction.
 func TestNoMessageContradictsTheLetter(t *testing.T) {
 	for seed := range uint64(8) {
 		s, random := newSchool(t), rand.New(rand.NewPCG(seed, 0))
@@ -204,7 +204,7 @@ func TestNoMessageContradictsTheLetter(t *testing.T) {
 			return failures[random.IntN(len(failures))]
 		}
 		s.onCommit = func(b attendance.Body) {
-			if isClaim(b) && random.IntN(3) == 0 {
+			if isReservation(b) && random.IntN(3) == 0 {
 				s.changeLetter(random, b.(attendance.PutFact).Subject())
 			}
 		}
@@ -288,7 +288,8 @@ func (s *school) checkRetractions() {
 	}
 }
 
-// Pupil 13 becomes absent after the kill, and before the new leader sends the rest. Those claims prove nothing.
+// Pupil 13 becomes absent after the kill, and before the new leader sends the rest. Those reservations prove
+// nothing.
 func TestLeaderThatStaysDownStopsOnlyLaterMessages(t *testing.T) {
 	s := newSchool(t)
 	s.configure(func(m *Settings) { m.Pause = MaxPause })

@@ -19,11 +19,11 @@
 // # Invariants
 //
 //   - The state machine stores one notice for each pupil, day, session, type and phone, and changes it only from the
-//     version that the proposer has read. So two leaders cannot both claim a message.
-//   - A message is claimed in the log before each attempt. Between claim and attempt, a strong read judges the letter
+//     version that the proposer has read. So two leaders cannot both reserve a message.
+//   - A message is reserved in the log before each attempt. Between the two, a strong read judges the letter
 //     again, and the node checks that it still leads.
-//   - A claim without a result counts as perhaps sent. The message is repeated under the same id, or retracted.
-//   - A claim that has passed the hold proves that all queues were empty. A node that leaves later holds no message
+//   - A reservation without a result counts as perhaps sent. The message is repeated under the same id, or retracted.
+//   - A reservation that has passed the hold proves that all queues were empty. A node that leaves later holds no message
 //     that was due before it.
 //   - A retraction follows only a message that may have arrived, has no hold, and goes first after 15 seconds.
 //   - A restored copy neither creates nor sends notices. Its confirmation ends the releases of the backup, and holds

@@ -16,7 +16,7 @@ const (
 
 	// overdueAfter is the age from which on a new notice needs a person, as when messages are switched on at noon.
 	overdueAfter = hour
-	// lease is how long a claim without a result may still belong to a running attempt of an earlier leader.
+	// lease is how long a reservation without a result may still belong to a running attempt of an earlier leader.
 	lease = attendance.Millis(gateway.Timeout/1e6) + 10*second
 )
 
@@ -195,11 +195,11 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 	}
 	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
 		p.isPupil() && slices.Contains(p.phones, key.Phone) && !p.hasRequest(key, true) &&
-		!p.find(key.Retraction()).MayHaveArrived() && !p.isInRetraction(key)
+		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
 }
 
-// isInRetraction reports whether the retraction of the other type of message has the letter of this one, or will have.
-func (p plan) isInRetraction(key attendance.NoticeKey) bool {
+// isCoveredByRetraction reports whether the retraction of the other type of message has the letter of this one, or will have.
+func (p plan) isCoveredByRetraction(key attendance.NoticeKey) bool {
 	other := key
 	other.About = attendance.Absent
 	if key.About == attendance.Absent {

@@ -241,7 +241,7 @@ func TestIdleSenderJudgesNoPupil(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1)
 	s.runUntil("08:01")
-	w := &s.nodes[0].sender.shift.watcher
+	w := &s.nodes[0].sender.tenure.watcher
 	surveyed, index := w.surveyed, s.index
 	s.runUntil("08:10")
 	if w.surveyed != surveyed || len(w.dirty) > 0 || s.index != index {
@@ -333,7 +333,7 @@ func TestSenderJudgesEveryPupilAgainAfterARestoreAndAfterPruning(t *testing.T) {
 			excuse := s.note(1, attendance.Excused, attendance.Approved)
 			s.morning(1)
 			s.runUntil("08:10")
-			w := &s.nodes[0].sender.shift.watcher
+			w := &s.nodes[0].sender.tenure.watcher
 
 			s.remove(attendance.NoteFact, excuse)
 			s.must(s.state.Update(change))

@@ -53,20 +53,20 @@ type Sender struct {
 	report atomic.Pointer[Report] // nil unless this node leads
 
 	// Only Run uses these.
-	shift      *shift
+	tenure     *tenure
 	unrecorded *attempt
 	lastError  string
 }
 
-// shift is the memory of a leader, for one term and one version of the settings.
-type shift struct {
+// tenure is the memory of a leader, for one term and one version of the settings.
+type tenure struct {
 	term, version uint64
 	restore       backups.Restore
 	settings      Settings
 	watcher
 	bundles map[uint64]bundle
 
-	lastHeld map[uint64]time.Time // of each open notice; without a hold, when this shift first saw it
+	lastHeld map[uint64]time.Time // of each open notice; without a hold, when this tenure first saw it
 
 	failures  int       // attempts in a row that the gateway has failed
 	notBefore time.Time // of the next attempt
@@ -110,23 +110,23 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 	}
 	term, leads := s.leads()
 	if !leads {
-		s.shift = nil
+		s.tenure = nil
 		s.report.Store(nil)
 		return tick, nil
 	}
 
 	var changed []store.Notice
 	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		err := s.beginShift(tx, term)
-		if err == nil && s.shift.settings.Enabled {
-			changed, err = s.shift.changes(s.view(tx))
+		err := s.beginTenure(tx, term)
+		if err == nil && s.tenure.settings.Enabled {
+			changed, err = s.tenure.changes(s.view(tx))
 		}
 		return err
 	}); err != nil {
 		return 0, err
 	}
 	switch {
-	case !s.shift.settings.Enabled:
+	case !s.tenure.settings.Enabled:
 		s.report.Store(&Report{IsOff: true})
 		return tick, nil
 	case len(changed) > 0:
@@ -137,10 +137,10 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 	if err != nil || len(ready) == 0 {
 		return tick, err
 	}
-	if left := s.shift.notBefore.Sub(s.cfg.Clock.Now()); left > 0 {
+	if left := s.tenure.notBefore.Sub(s.cfg.Clock.Now()); left > 0 {
 		return min(left, tick), nil
 	}
-	return 0, s.deliver(ctx, slices.MinFunc(ready, s.shift.order))
+	return 0, s.deliver(ctx, slices.MinFunc(ready, s.tenure.order))
 }
 
 func (s *Sender) leads() (term uint64, leads bool) {
@@ -149,20 +149,20 @@ func (s *Sender) leads() (term uint64, leads bool) {
 }
 
 func (s *Sender) view(tx *store.ReadTx) *view {
-	v := newView(tx, s.shift.settings, attendance.MillisOf(s.cfg.Clock.Now()))
-	v.confirmed = s.shift.restore.Confirmed
+	v := newView(tx, s.tenure.settings, attendance.MillisOf(s.cfg.Clock.Now()))
+	v.confirmed = s.tenure.restore.Confirmed
 	return v
 }
 
-// beginShift starts afresh in a new term, with new settings, and when a copy becomes the school. Messages are off in a
+// beginTenure starts afresh in a new term, with new settings, and when a copy becomes the school. Messages are off in a
 // restored copy, and with unreadable settings.
-func (s *Sender) beginShift(tx *store.ReadTx, term uint64) error {
+func (s *Sender) beginTenure(tx *store.ReadTx, term uint64) error {
 	version := tx.ItemVersion(SettingsItem(s.cfg.Keys).Name())
 	restore, err := backups.ReadRestore(tx)
 	if err != nil {
 		return err
 	}
-	if s.shift != nil && s.shift.term == term && s.shift.version == version && s.shift.restore == restore {
+	if s.tenure != nil && s.tenure.term == term && s.tenure.version == version && s.tenure.restore == restore {
 		return nil
 	}
 	settings, err := StoredSettings(tx, s.cfg.Keys)
@@ -172,7 +172,7 @@ func (s *Sender) beginShift(tx *store.ReadTx, term uint64) error {
 		return err
 	}
 	settings.Enabled = settings.Enabled && !restore.IsCopy
-	s.shift = &shift{
+	s.tenure = &tenure{
 		term: term, version: version, restore: restore, settings: settings, bundles: make(map[uint64]bundle),
 	}
 	return nil
@@ -189,10 +189,10 @@ func (s *Sender) store(ctx context.Context, changed []store.Notice) (wait time.D
 
 // inspect examines the holds, publishes them, and returns the notices that may be sent now.
 func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) {
-	sh := s.shift
+	t := s.tenure
 	holds := make(map[uint64][]Hold)
 	now := s.cfg.Clock.Now()
-	if slices.ContainsFunc(sh.open, func(n store.Notice) bool { return canBeHeld(n.Notice) }) {
+	if slices.ContainsFunc(t.open, func(n store.Notice) bool { return canBeHeld(n.Notice) }) {
 		if err := s.readHolds(ctx, holds); err != nil {
 			s.report.Store(nil)
 			return nil, err
@@ -200,8 +200,8 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 	}
 
 	lastHeld := make(map[uint64]time.Time)
-	for _, n := range sh.open {
-		lastHeld[n.ID] = sh.lastHeld[n.ID]
+	for _, n := range t.open {
+		lastHeld[n.ID] = t.lastHeld[n.ID]
 		if len(holds[n.ID]) > 0 || lastHeld[n.ID].IsZero() {
 			lastHeld[n.ID] = now
 		}
@@ -216,8 +216,8 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 			ready = append(ready, n)
 		}
 	}
-	sh.lastHeld = lastHeld
-	s.report.Store(newReport(sh.open, holds, sh.failures > 0))
+	t.lastHeld = lastHeld
+	s.report.Store(newReport(t.open, holds, t.failures > 0))
 	return ready, nil
 }
 
@@ -227,14 +227,14 @@ func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
 	heard, away := s.gatherSigns(ctx)
 	reasons := s.cfg.Incomplete()
 	return readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) (err error) {
-		in := inspection{view: s.view(tx), watcher: &s.shift.watcher, reasons: reasons, away: away}
-		if err := s.shift.follow(in.view); err != nil {
+		in := inspection{view: s.view(tx), watcher: &s.tenure.watcher, reasons: reasons, away: away}
+		if err := s.tenure.follow(in.view); err != nil {
 			return err
 		}
-		if in.gates, err = readGates(in.view, heard, s.shift.bundles); err != nil {
+		if in.gates, err = readGates(in.view, heard, s.tenure.bundles); err != nil {
 			return err
 		}
-		for _, n := range s.shift.open {
+		for _, n := range s.tenure.open {
 			if !canBeHeld(n.Notice) {
 				continue
 			}
@@ -255,9 +255,9 @@ func readStrong(ctx context.Context, c *access.Cluster, f func(*store.ReadTx) er
 
 // order puts retractions first. After a failure the least tried message comes next, because the cause may lie in one
 // message only.
-func (sh *shift) order(a, b store.Notice) int {
+func (t *tenure) order(a, b store.Notice) int {
 	rank := func(n store.Notice) (tries uint32, kind int) {
-		if sh.failures > 0 {
+		if t.failures > 0 {
 			tries = n.Tries
 		}
 		switch {

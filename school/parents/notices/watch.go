@@ -16,8 +16,8 @@ const (
 	lookBack = 36 * hour
 	// surveyPause is the least time between two surveys of the whole school that events cause, as during an import.
 	surveyPause = 5 * second
-	// claimDelay bounds the time between the examination of a hold and the claim. It is less than the grace.
-	claimDelay = 15 * second
+	// reserveDelay bounds the time between the examination of a hold and the reservation. It is less than the grace.
+	reserveDelay = 15 * second
 )
 
 // watcher follows the events, and finds the notices that must change. The zero value starts from the beginning.
@@ -79,7 +79,7 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 	case attendance.Fact:
 		w.dirty[d.Subject()] = true
 		if n, ok := d.Content.(attendance.Notice); ok && w.provesDrained(n) {
-			w.drained = max(w.drained, e.At-claimDelay)
+			w.drained = max(w.drained, e.At-reserveDelay)
 		}
 		if !d.Kind().ChangesLetters() {
 			return
@@ -125,8 +125,8 @@ func joiners(e attendance.Event) []uint64 {
 	return nil
 }
 
-// provesDrained reports whether a change of a notice is a claim for which every node has shown an empty queue. A claim
-// that an earlier proof covers may have been made while a node was away.
+// provesDrained reports whether a change of a notice is a reservation for which every node has shown an empty queue.
+// A reservation that an earlier proof covers may have been made while a node was away.
 func (w *watcher) provesDrained(n attendance.Notice) bool {
 	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained
 }
