@@ -10,11 +10,25 @@ import (
 	"hadir/store"
 )
 
-// maxRequest bounds the number of a request. It is also the id of a command, which machines may read as 32 bits.
+// A machine keeps its lines in its memory, and normally sends only those after its stamp. A request for the memory
+// makes the machine send all lines again, because hadir may lack some. After a restore at 09:00, it goes like this:
+//
+//	09:00:10  the machine polls, and gets the command                        MemoryWanted
+//	09:00:11  it confirms the command                                        MemoryCommanded
+//	09:00:12  it makes a handshake, and gets the stamp 0                     MemoryRewound
+//	09:00:20  it polls, and gets the command again: the stamp may be lost    MemoryRepeated
+//	09:00:21  it confirms again, or uploads old lines that hadir knows       MemoryTaken
+//
+// A machine that makes its handshake first and confirms afterwards goes from MemoryRewound straight to MemoryTaken. In
+// the mode for access control the command itself fetches the lines, so the request ends at MemoryCommanded.
+
+// maxRequest bounds the number of a request. The number is also the id of a command, and must fit in 32 bits.
 const maxRequest = 999_999_999
 
-// requestFor returns the present request for the memory of a machine. Its number changes with each restore, each
-// recovery and each ReadAgain, so no command has to visit all machines.
+// requestFor returns the present request for the memory of a machine.
+//
+// The number of the request is computed from the epoch and from the last ReadAgain. So a restore or a recovery begins a
+// new request for every machine, without a command for each. The stored stage counts only if it has that number.
 func requestFor(tx *store.ReadTx, id uint64, state store.Machine) attendance.Memory {
 	epoch, reread := tx.Meta().Epoch, tx.ItemVersion(rereadOf(id).Name())
 	request := attendance.Memory{
@@ -25,7 +39,8 @@ func requestFor(tx *store.ReadTx, id uint64, state store.Machine) attendance.Mem
 	case state.Memory.Request == request.Request:
 		request.Stage = state.Memory.Stage
 	case state.Memory.Request == 0 && state.Stamp != "" && epoch <= 1 && reread == 0:
-		request.Stage = attendance.MemoryTaken // the machine was in use below attendance.MemoryLevel
+		// The machine has uploaded before there were requests, and nothing has been lost or asked for since.
+		request.Stage = attendance.MemoryTaken
 	}
 	return request
 }
@@ -52,9 +67,13 @@ func (m Machine) Reading() Reading {
 }
 
 // Rewind serves the handshake of a machine in the mode for attendance. It returns the stamp after which the machine
-// must send its memory, or "" for all of it.
+// must send its lines, or "" for all lines.
+//
+// The first handshake of a request gets "", and so does each one at MemoryRepeated. At the other stages, the machine
+// continues after the stamp of its last upload.
 func (m *Machines) Rewind(ctx context.Context, c *access.Caller) (stamp string, err error) {
-	if err := c.CatchUp(ctx); err != nil { // an old stamp would end a request that another node has begun
+	// A node that is behind could return an old stamp, and so end a request that another node has begun.
+	if err := c.CatchUp(ctx); err != nil {
 		m.Log.Debug("cannot catch up before the handshake of a machine", "error", err)
 	}
 	machine, _, err := findCaller(ctx, c)
@@ -79,20 +98,23 @@ func (m *Machines) UseAccessControl(ctx context.Context, c *access.Caller) error
 	return err
 }
 
-// Command returns the request for which a machine must get a command now, or the zero value.
+// Command serves the poll of a machine. It returns the request for which the machine must get a command now, or the
+// zero value.
 func (m *Machines) Command(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
 	request, err := pending(ctx, c)
 	if request.Stage == attendance.MemoryRewound {
 		request.Stage = attendance.MemoryRepeated
-		if !m.advance(ctx, c, request) { // the handshake could get a stamp, and the confirmation would end the request
+		// The command waits until this stage is stored. Otherwise the next handshake could get a stamp, and the
+		// confirmation would end the request although the machine has not sent its memory.
+		if !m.advance(ctx, c, request) {
 			return attendance.Memory{}, nil
 		}
 	}
 	return request, err
 }
 
-// pending returns the request that waits for the result of a command, or the zero value. Below
-// attendance.MemoryLevel there is none, because its confirmation could not be stored.
+// pending returns the request of the calling machine if that request waits for the result of a command, or else the
+// zero value. Below attendance.MemoryLevel no request waits, because the result could not be stored.
 func pending(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
 	machine, level, err := findCaller(ctx, c)
 	stage := machine.Request.Stage
@@ -103,7 +125,8 @@ func pending(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
 	return machine.Request, nil
 }
 
-// Confirm records the result of the command with an id.
+// Confirm records the result of the command with an id, and ignores the id of any other request. After a handshake,
+// each result ends the request, also a failure: the machine has had the stamp 0.
 func (m *Machines) Confirm(ctx context.Context, c *access.Caller, id uint64, succeeded bool) error {
 	request, err := pending(ctx, c)
 	if err != nil || id == 0 || request.Request != id {
@@ -121,8 +144,11 @@ func (m *Machines) Confirm(ctx context.Context, c *access.Caller, id uint64, suc
 	return nil
 }
 
-// takenBy returns the end of a repeated request if an upload begins with an old, known line, and else the zero value.
-// Some machines never confirm a command.
+// takenBy returns the request at MemoryTaken if an upload proves that the machine is sending its memory again, or else
+// the zero value. Some machines never confirm a command, so this is the only end of their request.
+//
+// The proof is a first line that hadir knows, with a time more than maxDelay from now. At 09:00, a known line of 06:50
+// is a proof. A known line of 08:58 is none, because the machine may only be repeating a failed upload.
 func takenBy(s *access.Scope, machine Machine, lines []attendance.MachineLine) (attendance.Memory, error) {
 	if machine.Request.Stage != attendance.MemoryRepeated || len(lines) == 0 {
 		return attendance.Memory{}, nil
@@ -134,8 +160,8 @@ func takenBy(s *access.Scope, machine Machine, lines []attendance.MachineLine) (
 	return attendance.Memory{Request: machine.Request.Request, Stage: attendance.MemoryTaken}, err
 }
 
-// advance stores the state of a request, and reports whether it could. After a failure the machine is asked again, and
-// only repeats known lines.
+// advance stores the stage of a request, and reports whether that has succeeded. A failure is harmless: the machine is
+// asked again, and then repeats lines that hadir knows.
 func (m *Machines) advance(ctx context.Context, c *access.Caller, request attendance.Memory) bool {
 	_, err := c.Step(ctx, attendance.Upload{Memory: request})
 	if err != nil {

@@ -14,15 +14,15 @@ import (
 )
 
 const (
-	// maxUnsure is the number of lost responses after which a message waits for a person. Each may have been a message
-	// on the phone.
+	// maxUnsure is the number of lost responses after which a notice waits for a person. Each of those attempts may
+	// have put the message on the phone.
 	maxUnsure  = 3
 	maxBackoff = 30 * time.Second
 	// stopTimeout is how long a running attempt may continue when the node stops.
 	stopTimeout = time.Second
 )
 
-// backoff returns the pause after so many failures: as for jobs 1 s, 2 s, 4 s and so on, but without a last try.
+// backoff returns the pause after so many failures: 1 s, 2 s, 4 s and so on, up to maxBackoff.
 func backoff(failures int) time.Duration {
 	return min(time.Second<<min(max(failures-1, 0), 10), maxBackoff)
 }
@@ -63,7 +63,8 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 	return s.record(ctx)
 }
 
-// compose judges the letter again. It returns the message of a reserved notice, or none if that would be wrong now.
+// compose judges the letter again. It returns the message of a reserved notice, or the zero value if that message would
+// be wrong now.
 func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.Message, err error) {
 	err = readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) error {
 		v := s.view(tx)
@@ -115,7 +116,8 @@ func text(settings Settings, key attendance.NoticeKey, c Case) string {
 	return settings.Absence(c)
 }
 
-// messageID depends only on the key. The id of a notice would be used again after a restore, for another message.
+// messageID returns the id of a message for the gateway, which depends only on the key. The id of the notice would not
+// do: after a restore, another notice may get the same id.
 func messageID(k attendance.NoticeKey) string {
 	key := fmt.Appendf(nil, "%d %d %d %d %t %s", k.UserID, k.Day, k.Session, k.About, k.Retracts, k.Phone)
 	sum := sha256.Sum256(key)
@@ -164,7 +166,11 @@ func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
 	return n
 }
 
-// record stores the result of the last attempt, also through another leader. A success counts even after the lease.
+// record stores the result of the last attempt, also if this node no longer leads.
+//
+// A failure is stored only while the notice still has this node's reservation. A success is stored in any case. If the
+// gateway took a message at 08:00:31 and the next leader has ended the lease at 08:01:00, the notice still becomes
+// sent.
 func (s *Sender) record(ctx context.Context) error {
 	for s.unrecorded != nil {
 		last := s.unrecorded

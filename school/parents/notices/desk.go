@@ -37,7 +37,8 @@ type Item struct {
 	Pupil, Class, Guardian string // names; Guardian is empty if the number has been changed since
 }
 
-// asOf returns a notice that has expired as such, also if no sender has stored that.
+// asOf returns a notice as it is at a time. An open notice that expires at 14:00 is expired from then on, also if no
+// sender has stored that.
 func asOf(n store.Notice, now attendance.Millis) store.Notice {
 	if n.State.IsOpen() && now >= n.Expires {
 		n.State = attendance.NoticeExpired
@@ -45,7 +46,11 @@ func asOf(n store.Notice, now attendance.Millis) store.Notice {
 	return n
 }
 
-// isCurrent reports whether a notice is the business of the present front desk.
+// isCurrent reports whether the front desk of today may see a notice and decide about it.
+//
+// That holds for the notices about today, those that have changed today, and those that have not expired. At 01:00 on
+// Tuesday it holds for an absence in Monday's night from 22:00 to 06:00. An older retraction is current only while it
+// is open.
 func isCurrent(s *access.Scope, n store.Notice) bool {
 	now := s.Now()
 	return n.Day == s.Today() || n.At >= s.Params().Zone.Start(s.Today()) ||
@@ -132,7 +137,8 @@ func AddNames(tx *store.ReadTx, items []Item) error {
 	return nil
 }
 
-// IsAbsentAgain reports whether a notice is the sent retraction of an absence, and the letter has returned to A.
+// IsAbsentAgain reports whether a notice is the sent retraction of an absence, and the letter has returned to A. The
+// guardian then gets no further message, and the desk must call.
 func IsAbsentAgain(s *access.Scope, n store.Notice) (bool, error) {
 	if !n.Retracts || n.About != attendance.Absent || n.State != attendance.NoticeSent {
 		return false, nil
@@ -141,7 +147,7 @@ func IsAbsentAgain(s *access.Scope, n store.Notice) (bool, error) {
 	return l.mark(n.Session).Code == attendance.Absent, err
 }
 
-// GatewayFault returns the fault that keeps messages waiting; "" if the gateway has taken one since.
+// GatewayFault returns the fault that keeps messages waiting; "" if the gateway has taken a message since that fault.
 func GatewayFault(items []Item) (fault string) {
 	var latest attendance.Millis
 	for _, item := range items {
@@ -240,7 +246,8 @@ func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (chan
 	return changed, nil
 }
 
-// pending returns the notices that the decision changes, as it leaves them. With a seq it skips those changed since.
+// pending returns the notices that the decision changes, with the change applied. Unless seq is 0, it skips the notices
+// that have changed since that event.
 func (d Decision) pending(ctx context.Context, c *access.Caller, seq uint64) (pending []store.Notice, err error) {
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		pending = nil

@@ -1,11 +1,28 @@
-// Package notices decides which messages guardians get, and sends them through the school's gateway.
+// Package notices has the messages to guardians: their texts and settings, the decision which ones are due, and their
+// way through the school's gateway.
 //
-// A notice is a fact in the log. The [Sender] runs on the leader: it compares letters with the stored notices
-// (plan.go), examines the hold (hold.go), and passes one message at a time to the gateway (deliver.go). The front desk
-// reads the notices, and releases or discards them (desk.go).
+// A notice is a fact in the log. It stands for one message to one phone about the letter of one pupil in one session.
+// A retraction is a notice that corrects an earlier message. A hold is a reason to delay a message, mostly because a
+// check-in may still be on its way. A reservation is a leader's right to make one attempt: the state "sending".
 //
-// The gateway and the texts of messages are one sealed item (settings.go), so the token of the gateway is readable
-// neither in the log nor in a backup.
+// The examples in this package have a session that opens at 05:30, starts at 07:00, has its cut-off at 08:00 and ends
+// at 14:00. A pupil who is missing at the cut-off is absent.
+//
+// # Parts
+//
+// The [Sender] runs on the leader, and repeats these steps (sender.go):
+//
+//	watch.go            follow the events, and find the pupils whose letters may have changed
+//	plan.go             compare their letters with their notices; put.go proposes the changes
+//	hold.go, gates.go   examine the holds; report.go publishes them to all nodes
+//	deliver.go          reserve one notice, pass its message to the gateway, and record the result
+//
+// The other files serve people, on any node:
+//
+//	desk.go             the front desk lists notices, and releases or discards them
+//	backlog.go          failed notices appear in the administrator's list of what waits
+//	settings.go         the gateway and the school's own texts; trial.go tries the gateway
+//	texts.go            the text of a message, also of one that a teacher sends by hand
 //
 // # States
 //
@@ -13,31 +30,34 @@
 //	   ↑         ↓
 //	   └───── failed         a person releases it
 //
-// A notice that waits or has failed becomes withdrawn when its reason ends, expired when its session ends, and
-// discarded by a person. "Held" is no stored state: it is the leader's latest judgement of a waiting notice.
+// A notice that waits or has failed becomes withdrawn when its reason ends, expired when it is too old, and discarded
+// by a person. "Held" is no stored state: it is the leader's latest judgement of a waiting notice.
 //
 // # Invariants
 //
 //   - The state machine stores one notice for each pupil, day, session, type and phone, and changes it only from the
-//     version that the proposer has read. So two leaders cannot both reserve a message.
-//   - A message is reserved in the log before each attempt. Between the two, a strong read judges the letter
-//     again, and the node checks that it still leads.
+//     version that the proposer has read. So two leaders cannot both reserve a notice.
+//   - A notice is reserved in the log before each attempt. Between reservation and attempt, a strong read judges the
+//     letter again, and the node checks that it still leads.
 //   - A reservation without a result counts as perhaps sent. The message is repeated under the same id, or retracted.
-//   - A reservation that has passed the hold proves that all queues were empty. A node that leaves later holds no message
-//     that was due before it.
-//   - A retraction follows only a message that may have arrived, has no hold, and goes first after 15 seconds.
-//   - A restored copy neither creates nor sends notices. Its confirmation ends the releases of the backup, and holds
-//     the sessions that have opened.
+//   - A reservation that has passed the hold proves that all queues were empty. If the first message of 08:00 is
+//     reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
+//   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
+//   - A restored copy neither creates nor sends notices. Its confirmation ends the releases that the backup has, and
+//     holds the messages of the sessions that have opened by then.
+//   - The settings are one sealed item, so the token of the gateway is readable neither in the log nor in a backup.
 //   - Logs have the ids of notices, and neither phone numbers nor texts.
 //
 // # Trade-offs
 //
 //   - The gateway cannot take part in a decision. If its response is lost, a guardian may get a message twice.
-//   - Each message is retracted at most once, and is not repeated if the letter then returns. The desk must call.
-//   - A reader that uses the API has no heartbeat. If it fails after its first request of a session, it holds nothing
-//     until it delivers its backlog.
-//   - A guardian's open request for leave prevents a notice. Any other request only holds it, so the desk sees it.
+//   - Each message is retracted at most once. If a pupil is reported at 08:00, corrected to present at 08:20 and to
+//     absent again at 09:00, the guardian gets no third message. The desk must call.
+//   - A reader that uses the API has no heartbeat. If it sends a check-in at 06:30 and fails at 06:35, it holds nothing
+//     until it begins to deliver its backlog.
+//   - A guardian's open request for leave prevents a notice. Any other request only holds the notice, so the desk sees
+//     it.
 //   - A card without a holder holds nothing, because any card in a wallet would stop all messages of the day.
-//   - The sender follows the events, and judges only the pupils whom they concern. It judges the whole school at
-//     each cut-off, and after a change of hours, classes or settings.
+//   - The sender judges only the pupils whom the new events concern. It judges the whole school at each cut-off, and
+//     after a change of hours, classes or settings.
 package notices

@@ -16,11 +16,11 @@ import (
 const (
 	// silentAfter is several times the interval at which kiosks (20 s) and machines (10 s) call.
 	silentAfter = 2 * minute
-	// caughtUpAfter is how long after the last sign of a backlog a request shows that the backlog has ended.
+	// caughtUpAfter is how long a kiosk must show no backlog before its next request proves that it has none.
 	caughtUpAfter = 10 * second
-	// uploadPause replaces it for machines, which upload once a minute, and for readers.
+	// uploadPause is the same time for machines, which upload once a minute, and for readers.
 	uploadPause = 75 * second
-	// A gate is in use if it was heard on one of so many school days before a session, or later.
+	// gateDays is the number of school days before a session on which a request shows that a gate is in use.
 	gateDays = 2
 	// maxHoliday bounds the search for those days.
 	maxHoliday = 60
@@ -65,7 +65,7 @@ func (s *Sender) gatherSigns(ctx context.Context) (all signs, away []string) {
 			away = append(away, name)
 			return
 		}
-		// The other node has read its clock later than this one, so no time becomes too recent.
+		// The other node has read its clock later than this node, so the converted times err towards the past.
 		all.Merge(other.Signs, all.Now-other.Now)
 	})
 	slices.Sort(away)
@@ -89,7 +89,7 @@ type bundle struct {
 	readAt  attendance.Millis
 }
 
-// readGates returns the gates by id. bundles keeps what it has read, because a bundle may have years of lines.
+// readGates returns the gates by id. bundles is a cache of what it has read, because a bundle may have years of lines.
 func readGates(v *view, all signs, bundles map[uint64]bundle) (gates []gate, err error) {
 	known := maps.Clone(bundles)
 	clear(bundles)
@@ -111,6 +111,8 @@ func readGates(v *view, all signs, bundles map[uint64]bundle) (gates []gate, err
 	return gates, nil
 }
 
+// readBundle returns the known bundle if that is less than a minute old and the machine is unchanged. Otherwise it
+// reads the bundle again.
 func readBundle(v *view, machine uint64, known bundle) (b bundle, err error) {
 	if b.machine, err = v.Machine(machine); err != nil || (b.machine == known.machine && v.now < known.readAt+minute) {
 		return known, err
@@ -132,15 +134,19 @@ func (g gate) serves(tx *store.ReadTx, class uint64, pupils []uint64) bool {
 }
 
 // holds returns the reasons to doubt that the gate has delivered every check-in up to a due time.
+//
+// For the cut-off at 08:00, a kiosk must be heard at 08:00 or later, without a backlog. It may then be switched off. If
+// it was last heard at 07:59:50, the hold is settling until 08:01:50, and GateSilent afterwards.
 func (g gate) holds(t tally, due, now attendance.Millis) (holds []Hold) {
-	if g.bundled >= t.opens { // the times in its lines may be those of a wrong clock
+	// A line that was bundled since the session opened may be an arrival with the time of a wrong clock.
+	if g.bundled >= t.opens {
 		holds = append(holds, Hold{Reason: Bundle, Name: g.Name})
 	}
 	switch {
-	case g.heard < t.gatesSince:
+	case g.heard < t.gatesSince: // The gate is out of use.
 	case g.Scope == attendance.CheckInScope:
 		holds = append(holds, g.readerHolds(t, now)...)
-	case g.isCaughtUp() && g.heard >= due: // it may have been switched off since
+	case g.isCaughtUp() && g.heard >= due:
 	case now-g.heard > silentAfter:
 		holds = append(holds, Hold{Reason: GateSilent, Name: g.Name, Since: g.heard})
 	case !g.isCaughtUp():
@@ -152,6 +158,9 @@ func (g gate) holds(t tally, due, now attendance.Millis) (holds []Hold) {
 }
 
 // isCaughtUp reports whether a kiosk or a machine had delivered everything when it was last heard.
+//
+// If a gate shows a backlog or ends a silence at 08:02:00, a kiosk is caught up with its first request from 08:02:10
+// on, and a machine with its first from 08:03:15 on.
 func (g gate) isCaughtUp() bool {
 	pause := caughtUpAfter
 	if g.Scope == attendance.MachineScope {
@@ -160,8 +169,11 @@ func (g gate) isCaughtUp() bool {
 	return g.heard >= max(g.backlog, g.resumed)+pause
 }
 
-// readerHolds returns the holds of a reader that is in use. It calls only when it has a check-in, so a pause means
-// nothing.
+// readerHolds returns the holds of a reader that is in use. A reader calls only when it has a check-in, so a pause
+// proves nothing.
+//
+// The reader is silent only if it has not called since the session opened at 05:30, and was added before that day.
+// After a late check-in at 08:00:00 it is draining until 08:01:15, or until it delivers a check-in without delay.
 func (g gate) readerHolds(t tally, now attendance.Millis) []Hold {
 	switch {
 	case g.heard < t.opens && g.CreatedAt < t.dayBegins:
@@ -172,8 +184,11 @@ func (g gate) readerHolds(t tally, now attendance.Millis) []Hold {
 	return nil
 }
 
-// gatesSince returns the start of the school day that lies gateDays of them before a sitting. So a gate that was
-// switched off before a holiday counts after it.
+// gatesSince returns the time from which a request shows that a gate is in use for a sitting: the start of the school
+// day that lies gateDays school days earlier.
+//
+// For a Monday after a free weekend, that is Thursday at 00:00. So a gate that was switched off before a holiday still
+// counts after the holiday.
 func gatesSince(v *view, s sitting) (attendance.Millis, error) {
 	days := attendance.Period{Since: s.day - maxHoliday, Until: s.day}
 	f, err := v.SiteFacts(days)

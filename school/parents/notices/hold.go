@@ -40,12 +40,15 @@ type Hold struct {
 	Count, Of int
 }
 
-// canBeHeld reports whether the hold applies to a notice.
+// canBeHeld reports whether holds apply to a notice: it waits, is no retraction, and has not been released by a person.
 func canBeHeld(n attendance.Notice) bool {
 	return n.State == attendance.NoticeWaiting && !n.Retracts && !n.Released
 }
 
-// clusterHolds returns the holds for the reasons why check-ins up to a due time may be missing.
+// clusterHolds returns the reasons why the cluster may lack check-ins that were made up to a due time.
+//
+// A node that is away holds only the notices that no reservation has covered. If all queues were empty at 08:00:15 and
+// a node fails at 08:01, a notice of 08:00 passes, and a notice of 08:02 is held.
 func (in inspection) clusterHolds(due attendance.Millis) (holds []Hold) {
 	reasons, away := in.reasons, in.away
 	if due < in.watcher.drained {
@@ -77,10 +80,10 @@ type sitting struct {
 type tally struct {
 	pupils             []uint64 // ascending
 	missing, undecided int
-	requests           map[uint64]string // the names of the pupils whose own request may explain their letter
+	requests           map[uint64]string // the names of the pupils with an open request that is not a guardian's
 	dayBegins          attendance.Millis
 	opens              attendance.Millis // the earliest opening of the session
-	gatesSince         attendance.Millis // a gate that was last heard before it is out of use
+	gatesSince         attendance.Millis // gates that were last heard before this time are out of use
 }
 
 func readTally(v *view, s sitting) (t tally, err error) {
@@ -104,7 +107,8 @@ func readTally(v *view, s sitting) (t tally, err error) {
 		if m.Code == attendance.Absent || (m.Code == attendance.NotYet && m.Leave == 0) {
 			t.missing++
 		}
-		// Before the cut-off the letter is not A yet, and the tally outlasts that.
+		// A tally of 07:59 may still be in use at 08:00, when the letter has become A. So every pupil who is not late
+		// is examined as for an absence.
 		key := attendance.NoticeKey{Session: s.session, About: attendance.Absent}
 		if m.Code == attendance.Late {
 			key.About = attendance.Late
@@ -112,6 +116,7 @@ func readTally(v *view, s sitting) (t tally, err error) {
 		if l.hasRequest(key, false) {
 			t.requests[id] = l.user.Name
 		}
+		// An undecided arrival counts from midnight, or from an earlier opening, to the end of the session at 14:00.
 		inSession := func(at attendance.Millis) bool { return l.at(min(0, h.Start+h.Opens)) <= at && at <= l.at(h.End) }
 		if m.Code != attendance.Present && (m.Flags&attendance.ClaimPending != 0 ||
 			slices.ContainsFunc(reviews[id], inSession)) {
@@ -122,7 +127,8 @@ func readTally(v *view, s sitting) (t tally, err error) {
 	return t, err
 }
 
-// openReviews returns the times of the arrivals that wait for a person, by user. Claims are left to the letters.
+// openReviews returns the times of the arrivals that wait for a person, by user. It omits the claims of phones, because
+// the marks have a flag for those.
 func openReviews(v *view, day attendance.Day) (map[uint64][]attendance.Millis, error) {
 	times := make(map[uint64][]attendance.Millis)
 	for seq := range v.OpenSince(0, day+2) { // omits claims and unknown cards
@@ -170,9 +176,11 @@ func (in inspection) holds(n store.Notice) ([]Hold, error) {
 	if name, ok := t.requests[n.UserID]; ok {
 		holds = append(holds, Hold{Reason: Requested, Name: name})
 	}
+	// More than a fifth of the class is missing, such as 7 pupils of 30.
 	if t.missing*5 > len(t.pupils) {
 		holds = append(holds, Hold{Reason: ClassMissing, Count: t.missing, Of: len(t.pupils)})
 	}
+	// A restore at 06:30 may have lost check-ins of the session that opened at 05:30. A restore at 03:00 has not.
 	if at := in.watcher.restored; at >= t.opens {
 		holds = append(holds, Hold{Reason: Restored, Since: at})
 	}

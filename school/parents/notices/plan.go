@@ -14,13 +14,16 @@ const (
 	minute                   = 60 * second
 	hour                     = 60 * minute
 
-	// overdueAfter is the age from which on a new notice needs a person, as when messages are switched on at noon.
+	// overdueAfter is the delay after which a new notice waits for a person. If messages are switched on at 12:00, the
+	// absences of 08:00 are overdue.
 	overdueAfter = hour
-	// lease is how long a reservation without a result may still belong to a running attempt of an earlier leader.
+	// lease is how long an attempt may still run after its reservation. If a leader reserves a notice at 08:00:30 and
+	// dies, the next leader leaves the notice alone until 08:01:00.
 	lease = attendance.Millis(gateway.Timeout/1e6) + 10*second
 )
 
-// window returns the days whose notices can still change. A teacher may change the letters of as many.
+// window returns the days whose notices can still change: today and the seven days before it. A teacher may change the
+// letters of the same days.
 func window(today attendance.Day) attendance.Period {
 	return attendance.Period{Since: today - attendance.NoteDaysBack, Until: today + 1}
 }
@@ -35,7 +38,8 @@ type view struct {
 	confirmed uint64 // seq at which a restored copy became the school; 0 for none
 }
 
-// newView never judges before the replicated clock, so a leader with a slow clock takes no cut-off back.
+// newView returns a view at the later of now and the replicated clock, so a leader with a slow clock takes no cut-off
+// back. If the log has reached 08:00:05 and this node's clock shows 07:59:50, the view judges at 08:00:05.
 func newView(tx *store.ReadTx, settings Settings, now attendance.Millis) *view {
 	now = max(now, tx.Meta().Clock)
 	today, _ := tx.Params().Zone.Day(now)
@@ -97,7 +101,8 @@ func (l letters) mark(session uint8) attendance.Mark {
 
 func (l letters) at(m attendance.Minute) attendance.Millis { return l.facts.Zone.At(l.day, m) }
 
-// class returns the class of the day, of several the oldest. A pupil who is only in a club or a placement gets that.
+// class returns the pupil's class on the day, and the oldest one if there are several. For a pupil without a class it
+// returns a club or a placement.
 func (l letters) class() (class uint64) {
 	var classes, others []uint64
 	for id := range l.facts.Groups {
@@ -117,7 +122,10 @@ func (l letters) class() (class uint64) {
 	return 0
 }
 
-// due returns the time from which the letter of a message can be reported: the cut-off, or the late arrival.
+// due returns the time from which the letter of a message can be reported.
+//
+// An absence is due at the cut-off, 08:00. Approved leave from 07:00 to 10:00 moves that to 11:00. A lateness is due at
+// the arrival, such as 07:20, and never before the start of the session.
 func (l letters) due(key attendance.NoticeKey) attendance.Millis {
 	h := l.hours[key.Session-1]
 	if key.About == attendance.Late {
@@ -125,13 +133,16 @@ func (l letters) due(key attendance.NoticeKey) attendance.Millis {
 	}
 	cutOff := l.at(h.AbsentFrom)
 	if then := attendance.Judge(l.facts, l.day, cutOff); then.Marks[key.Session-1].Code == attendance.NotYet {
-		return then.NextChange // leave for some hours has moved it
+		return then.NextChange // Leave for some hours has moved the cut-off.
 	}
 	return cutOff
 }
 
-// hasRequest reports whether a request for leave that would explain a letter waits for a decision: one of a guardian,
-// or else one of another person. It must cover the cut-off, or for a lateness the start of the session.
+// hasRequest reports whether an undecided request for leave would explain a letter. byGuardian selects either the
+// requests of guardians or those of all other people.
+//
+// The request must cover the time at which an absence is due, or for a lateness the start of the session. So a request
+// for 07:00 to 09:00 explains the absence of 08:00, and a request for 13:00 to 14:00 does not.
 func (l letters) hasRequest(key attendance.NoticeKey, byGuardian bool) bool {
 	return slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
 		n, ok := f.Content.(attendance.Note)
@@ -187,10 +198,15 @@ func (p plan) find(key attendance.NoticeKey) store.Notice {
 }
 
 // callsFor reports whether the present letter calls for the message with a key.
+//
+// An absence or a lateness needs a message once it is due, unless a guardian has asked for leave or a retraction stands
+// in its way. A message needs a retraction if it may have arrived and the letter has changed: an absence is reported at
+// 08:00:30, and the pupil arrives at 08:20.
 func (p plan) callsFor(key attendance.NoticeKey) bool {
 	code := p.mark(key.Session).Code
 	if key.Retracts {
-		original := p.find(key.Original()) // a running attempt ends first, so that the retraction arrives last
+		// A running attempt ends first, so that the retraction arrives last.
+		original := p.find(key.Original())
 		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
 	}
 	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
@@ -198,7 +214,11 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
 }
 
-// isCoveredByRetraction reports whether the retraction of the other type of message has the letter of this one, or will have.
+// isCoveredByRetraction reports whether a message is needless, because the retraction of another message names the same
+// letter, or will name it.
+//
+// An absence is reported at 08:00:30, and the pupil arrives at 08:20. The retraction says "late", so the lateness gets
+// no message of its own. If the retraction was sent earlier and said "sick", the lateness does get one.
 func (p plan) isCoveredByRetraction(key attendance.NoticeKey) bool {
 	other := key
 	other.About = attendance.Absent
@@ -210,6 +230,9 @@ func (p plan) isCoveredByRetraction(key attendance.NoticeKey) bool {
 }
 
 // expires returns the time from which a message that the letter calls for is too old.
+//
+// A message expires at the end of its session, but has at least an hour: the absence of 08:00 expires at 14:00, and the
+// late arrival of 13:20 at 14:20. A retraction about a Monday expires at the end of the next Monday.
 func (p plan) expires(key attendance.NoticeKey) attendance.Millis {
 	if key.Retracts {
 		return p.facts.Zone.Start(p.day + attendance.NoteDaysBack + 1)
@@ -217,7 +240,8 @@ func (p plan) expires(key attendance.NoticeKey) attendance.Millis {
 	return max(p.at(p.hours[key.Session-1].End), p.due(key)+hour)
 }
 
-// nextDue returns the next time at which a letter may call for a message without an event; 0 for none.
+// nextDue returns the next time at which a letter may call for a message without an event; 0 for none. At 07:30 that is
+// 08:00 for a pupil who is still missing.
 func (p plan) nextDue() (next attendance.Millis) {
 	for i, h := range p.hours {
 		for _, at := range []attendance.Millis{p.at(h.Start), p.at(h.AbsentFrom), p.NextChange, p.Marks[i].ArrivedAt} {
@@ -259,17 +283,18 @@ func (p plan) changes(touched attendance.Millis) (changed []store.Notice) {
 	return changed
 }
 
-// revised returns a notice as it should be now. One without a state does not exist yet.
+// revised returns a notice as it should be now. A notice without a state has not been stored yet.
 func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 	isLeased := n.State == attendance.NoticeSending && p.now < n.At+lease
 	if isLeased || n.State == attendance.NoticeSent || n.State == attendance.NoticeDiscarded {
 		return n
 	}
-	// After a release in the backup, the old server may have sent the message, or seen the pupil arrive.
+	// A release that the backup has does not count in the restored school. After that release, the old server may have
+	// sent the message, or seen the pupil arrive.
 	if n.State.IsOpen() && n.Seq < p.confirmed {
 		n.Released = false
 	}
-	if n.State == attendance.NoticeSending {
+	if n.State == attendance.NoticeSending { // The lease has ended without a result.
 		return afterAttempt(n, &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer})
 	}
 
@@ -293,6 +318,9 @@ func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 }
 
 // opened returns a notice that begins to wait. The release of an earlier wait does not carry over.
+//
+// A notice is due when its letter arose. If a teacher deletes an excuse at 11:00, the absence is due at 11:00, and is
+// sent as usual. If a pupil joins a class at 08:20, after its cut-off, the absence is overdue and waits for a person.
 func (p plan) opened(n store.Notice, touched attendance.Millis) store.Notice {
 	n.State, n.Released, n.Fault = attendance.NoticeWaiting, false, ""
 	if n.Retracts {

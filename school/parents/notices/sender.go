@@ -23,10 +23,12 @@ import (
 
 const (
 	tick = 2 * time.Second
-	// grace is the wait after the creation of a notice, after the end of a hold and after an election. Check-ins that
-	// were on their way arrive in it, and a gate that is back shows its backlog.
+	// grace is the wait after the creation of a notice, after the end of a hold and after an election. During it,
+	// check-ins that were on their way arrive, and a gate that is back shows its backlog. An absence of 08:00 is sent
+	// from 08:00:30 on. If it is held until 08:03, it is sent from 08:03:30 on.
 	grace = 30 * time.Second
-	// undoTime is the wait of a retraction, in which a wrong tap can be undone.
+	// undoTime is the wait of a retraction. A teacher who corrects the wrong pupil at 08:20:00 can undo that until
+	// 08:20:15, and the guardian gets no retraction.
 	undoTime = 15 * time.Second
 )
 
@@ -66,7 +68,9 @@ type tenure struct {
 	watcher
 	bundles map[uint64]bundle
 
-	lastHeld map[uint64]time.Time // of each open notice; without a hold, when this tenure first saw it
+	// lastHeld has the last time at which each open notice had a hold, or else the time at which this tenure first saw
+	// the notice.
+	lastHeld map[uint64]time.Time
 
 	failures  int       // attempts in a row that the gateway has failed
 	notBefore time.Time // of the next attempt
@@ -178,7 +182,7 @@ func (s *Sender) beginTenure(tx *store.ReadTx, term uint64) error {
 	return nil
 }
 
-// store proposes changed notices. A refusal means that the state has changed meanwhile, and the next step sees how.
+// store proposes changed notices. A refusal means that the state has changed meanwhile, so the next step plans again.
 func (s *Sender) store(ctx context.Context, changed []store.Notice) (wait time.Duration, err error) {
 	stored, err := putAll(changed, func(n store.Notice) (cluster.Result, error) { return put(ctx, &s.cfg.Cluster, n) })
 	if stored == 0 {
@@ -207,10 +211,13 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 		}
 		calm := min(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID]))
 		isCalm := !canBeHeld(n.Notice) || calm >= grace
-		if n.Retracts { // an election does not restart its wait, and a slow clock does not extend it
+		// A retraction waits from its due time, so an election does not restart the wait. If this node's clock is
+		// behind that time, the wait counts from when the node first saw the retraction.
+		if n.Retracts {
 			isCalm = max(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID])) >= undoTime
 		}
-		// The distance is absolute, because the replicated clock may be ahead of this node's.
+		// A failed notice rests for its backoff. The distance is absolute, because n.At is by the replicated clock,
+		// which may be ahead of this node's.
 		isRested := n.Fault == "" || now.Sub(n.At.Time()).Abs() >= backoff(int(n.Tries))
 		if n.State == attendance.NoticeWaiting && isCalm && isRested {
 			ready = append(ready, n)
@@ -221,8 +228,10 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 	return ready, nil
 }
 
-// readHolds adds the holds of the open notices. It asks for the reasons first: a queue or a gate that is empty after
-// the read may have had check-ins that the read has missed.
+// readHolds adds the holds of the open notices.
+//
+// It examines the queues and the gates before it reads the state. In the other order, a queue could deliver a check-in
+// just after the read, and then look empty: the pupil would be absent in the state, and nothing would hold the message.
 func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
 	heard, away := s.gatherSigns(ctx)
 	reasons := s.cfg.Incomplete()
@@ -253,8 +262,8 @@ func readStrong(ctx context.Context, c *access.Cluster, f func(*store.ReadTx) er
 	return err
 }
 
-// order puts retractions first. After a failure the least tried message comes next, because the cause may lie in one
-// message only.
+// order compares notices for sending: retractions go first, then absences, then late arrivals. While the gateway fails,
+// the notice with the fewest tries goes before all those, because the cause may lie in one message only.
 func (t *tenure) order(a, b store.Notice) int {
 	rank := func(n store.Notice) (tries uint32, kind int) {
 		if t.failures > 0 {

@@ -29,7 +29,8 @@ type Settings struct {
 	Texts    Texts    `json:"texts"`
 }
 
-// The default and the maximum of Settings.Pause. A retraction is due within a minute, also after a pause.
+// The default and the maximum of Settings.Pause. A retraction must be sent within a minute, also after a pause: with
+// the maximum, a message at 08:20:14 delays the retraction of 08:20:00 until 08:20:44.
 const (
 	DefaultPause = 5 * time.Second
 	MaxPause     = 30 * time.Second
@@ -71,10 +72,11 @@ func ReadSettings(in *input.Body) (Settings, error) {
 	}
 	var e gateway.Endpoint
 	if key := text("preset"); key != "" {
-		var ok bool
-		if e, ok = gateway.PresetOf(key); !ok {
+		preset, ok := gateway.PresetOf(key)
+		if !ok {
 			in.Wrong("preset", invalid.Unknown)
 		}
+		e = preset
 	}
 	e.URL = cmp.Or(text("url"), e.URL)
 	e.Headers = cmp.Or(text("headers"), e.Headers)

@@ -12,11 +12,15 @@ import (
 )
 
 const (
-	// lookBack is the age of the events that a new leader reads. It covers the longest session that is still running.
+	// lookBack is the age of the events that a new leader reads. It covers every session that is still running: a
+	// session opens at most 12 hours before its start, and lasts at most 24.
 	lookBack = 36 * hour
-	// surveyPause is the least time between two surveys of the whole school that events cause, as during an import.
+	// surveyPause is the least time between two surveys that events cause. A survey judges the whole school, and an
+	// import would otherwise cause one at each step.
 	surveyPause = 5 * second
-	// reserveDelay bounds the time between the examination of a hold and the reservation. It is less than the grace.
+	// reserveDelay bounds the time between the examination of a hold and the reservation. So a reservation at 08:00:30
+	// proves that the queues were empty at 08:00:15. The delay is less than the grace, so the proof covers the due time
+	// of that notice.
 	reserveDelay = 15 * second
 )
 
@@ -49,8 +53,10 @@ func (w *watcher) follow(v *view) error {
 	})
 }
 
-// rewind forgets everything, and returns the seq after which the watcher must read the events again. It includes the
-// newest event from before lookBack, because the event of a restore has the time of its backup.
+// rewind forgets everything, and returns the seq after which the watcher must read the events again.
+//
+// Those are the events of lookBack, and one more. The event of a restore has the time of its backup: after a restore on
+// Monday at 06:30 from Friday's backup, the newest event from before lookBack is that of the restore.
 func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	m := v.Meta()
 	seq = m.Seq
@@ -69,6 +75,7 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	return seq, nil
 }
 
+// note records what an event may have changed. The tallies stay valid only if it can have changed no letter.
 func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
@@ -95,7 +102,8 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 			w.restored = max(w.restored, at)
 		}
 		if d.Action == attendance.ItemSetAction && d.Subject == backups.ConfirmedItem {
-			w.restored = max(w.restored, e.At) // the old server may have run until then
+			// The old server may have run until the copy was confirmed.
+			w.restored = max(w.restored, e.At)
 		}
 		return
 	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion, attendance.ParamsChange,
@@ -125,8 +133,10 @@ func joiners(e attendance.Event) []uint64 {
 	return nil
 }
 
-// provesDrained reports whether a change of a notice is a reservation for which every node has shown an empty queue.
-// A reservation that an earlier proof covers may have been made while a node was away.
+// provesDrained reports whether a change of a notice is a reservation before which every node has shown an empty queue.
+//
+// Retractions and released notices skip the hold, and prove nothing. Neither does a notice that an earlier proof
+// covers. If the queues were empty at 08:00:15, another notice of 08:00 may be reserved at 08:03 while a node is away.
 func (w *watcher) provesDrained(n attendance.Notice) bool {
 	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained
 }
@@ -150,7 +160,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 		return nil, nil
 	}
 
-	// The day before the window has the retractions that expire.
+	// The day before the window is read, too, because its retractions must be stored as expired.
 	stored, err := v.Notices(window(v.today).Widen(1))
 	if err != nil {
 		return nil, err
@@ -171,12 +181,13 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	}
 	clear(w.dirty)
 	for _, n := range changed {
-		w.dirty[n.UserID] = true // its command may fail
+		w.dirty[n.UserID] = true // The command may fail, so the next step judges the pupil again.
 	}
 	w.open = slices.DeleteFunc(stored, func(n store.Notice) bool { return !n.State.IsOpen() })
 	return changed, nil
 }
 
+// beginSurvey marks all users to be judged, and forgets the times that are too old to matter.
 func (w *watcher) beginSurvey(v *view) {
 	for id := uint64(1); id < v.Meta().NextUser; id++ {
 		w.dirty[id] = true
@@ -193,7 +204,10 @@ type pupilDay struct {
 	pupil uint64
 }
 
-// pupilDays returns the days of some pupils that have a notice or may need one, in order. Yesterday may have a night.
+// pupilDays returns the days of some pupils that have a notice or may need one, in order.
+//
+// Besides today, yesterday may need a new notice: in a school with nights, and in any school until 01:00, because a
+// message that was due at 23:50 expires at 00:50.
 func pupilDays(v *view, pupils map[uint64]bool, stored []store.Notice) (days []pupilDay, err error) {
 	for _, n := range stored {
 		if pupils[n.UserID] {
