@@ -760,6 +760,18 @@ var mutants = []mutant{
 		pkgs:  []string{"./httpapi"}, run: "TestDaysOfAbsenceInARowAreExact",
 	},
 
+	// Indexes in memory.
+	{
+		name: "index-survives-restore", breaks: "pages show what the state had before a restore",
+		edits: []edit{{"store/follow.go", "f.epoch != m.Epoch", "f.epoch == 0"}},
+		pkgs:  []string{"./school/register"}, run: "TestIndexesEqualFreshOnes",
+	},
+	{
+		name: "index-survives-shift", breaks: "an absence that a shift uncovers gets no message",
+		edits: []edit{{"store/follow.go", "note.Action == attendance.ShiftedAction", `note.Action == "none"`}},
+		pkgs:  []string{"./school/parents/notices"}, run: "TestAbsenceThatAShiftUncoversIsReported",
+	},
+
 	// The holder's schedule decides the direction.
 	{
 		name: "linked-card-keeps-guess", breaks: "an afternoon pupil with a new card has left instead of arrived",
