@@ -25,7 +25,7 @@ linters:
   settings:
     # Imports point one way:
     #   cmd → demo, node → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
-    #   httpapi/pages → ui     school → export/report, export/gateway     export → cluster     cmd → client
+    #   httpapi/pages → ui → export/report     school → export/report, export/gateway     export → cluster     cmd → client
     # A rule denies all of ours and allows what lies below; the longer prefix wins.
     depguard:
       rules:
@@ -122,9 +122,9 @@ linters:
         ui:
           list-mode: lax
           files: ["${base-path}/ui/**"]
-          allow: [hadir/ui, hadir/docs]
+          allow: [hadir/ui, hadir/docs, hadir/export/report]
           deny:
-            - {pkg: hadir, desc: "ui renders what it is given: it reads no data"}
+            - {pkg: hadir, desc: "ui renders what it is given: it imports only plain data"}
         httpapi:
           list-mode: lax
           files: ["${base-path}/httpapi/**"]

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"hadir/export/report"
 	"hadir/ui"
 )
 
@@ -51,7 +52,7 @@ func adminPages() map[string]any {
 	for _, key := range []string{"records", "reviews", "online", "people", "groups", "import", "audit", "journal", "params", "tokens", "queue", "export"} {
 		hub.Items = append(hub.Items, ui.HubItem{Key: key, Href: "/x", Count: 3, Counted: key != "online", Urgent: key == "reviews"})
 	}
-	report := &ui.Report{
+	imported := &ui.Report{
 		DryRun: true, CanApply: true, On: at, KeptActive: 1, Slips: 1, Totals: []ui.Tally{{Name: "error", Count: 2}},
 		NewGroups: []string{bad}, IgnoredColumns: []string{bad}, IgnoredSheets: []string{bad},
 		Changes: [][]ui.ImportRow{
@@ -107,22 +108,33 @@ func adminPages() map[string]any {
 			{ID: "n1/17", Where: "n1", Reason: bad, Key: "k", Kind: "in", User: 3, Person: bad, Received: at, Failed: at},
 			{ID: "redis/x", Where: "redis", Reason: "foreign", Failed: at}, {ID: "n1/18", Where: "n1", User: 9, Kind: "report", Failed: at},
 		},
-		Parked: []ui.Parked{{Target: "mysql://db/" + bad, Count: 2, Events: []ui.ParkedEvent{{Seq: 7, Type: "user.updated", Reason: bad, Attempts: 2}, {Seq: 8, Type: "of_tomorrow", Again: true}}}},
+		Parked: []report.Status{{Target: "mysql://db/" + bad, Parked: 2, ParkedEvents: []report.ParkedEvent{
+			{Seq: 7, Type: "user.updated", Reason: bad, Attempts: 2}, {Seq: 8, Type: "of_tomorrow", Retry: true},
+		}}},
 	}
-	export := ui.Export{Inputs: ui.Inputs{Form: done("export_kept")}, Leader: ui.Link{Name: "n2", Href: "http://n2/admin/export"}, Report: &ui.Comparison{
-		Target: bad, Different: 1, Watermark: 1234, Parked: 1, Missing: 2, Days: []ui.Tally{{Name: "2026-11-23", Count: 1}}, Rows: []ui.Difference{{Table: "users", Key: "3", Column: "name", Want: bad, Got: "Anu"}},
-	}}
-	for _, state := range []string{"running", "standby", "down", "stopped", "unknown"} {
-		export.Targets = append(export.Targets, ui.Target{Name: bad, State: state, Watermark: 10482, LagEvents: 1, Lag: 61 * time.Minute, Parked: 1, Exported: 9})
+	export := ui.Export{Inputs: ui.Inputs{Form: done("export_kept")}}
+	export.Leader = ui.Link{Name: "n2", Href: "http://n2/admin/export"}
+	export.Report = &report.Verification{
+		Target: bad, Different: 1, Watermark: 1234, Parked: 1, Missing: 2,
+		Days:        []report.Day{{Date: "2026-11-22", Want: "a", Got: "a"}, {Date: "2026-11-23", Want: "a", Got: "b"}},
+		Differences: []report.Difference{{Table: "users", Key: "3", Column: "name", Want: bad, Got: "Anu"}},
+	}
+	for _, state := range []report.State{"running", "standby", "down", "stopped", "unknown"} {
+		export.Targets = append(export.Targets, ui.Target{Status: report.Status{
+			Target: bad, State: state, Watermark: 10482, LagEvents: 1, Lag: 61 * time.Minute, Parked: 1, Exported: 9,
+		}})
 	}
 	for _, reason := range []string{"unreachable", "schema", "drift", "privileges", "read_only", "disk_full", "packet", "damaged", "gap", "ahead", "parked", "of_tomorrow"} {
-		export.Targets = append(export.Targets, ui.Target{Name: "sqlite:///x", State: "stopped", Reason: reason, Detail: bad, Since: at, Outage: 61 * time.Minute})
+		failure := &report.Failure{Reason: report.Reason(reason), Detail: bad}
+		stopped := report.Status{Target: "sqlite:///x", State: report.Stopped, LastError: failure}
+		export.Targets = append(export.Targets, ui.Target{Status: stopped, Since: at, Outage: 61 * time.Minute})
 	}
+	unavailable := ui.Inputs{Form: ui.Form{Problem: "target_unavailable"}}
 	return map[string]any{
 		"queue":       queue,
 		"no queue":    ui.Queue{Inputs: ui.Inputs{Form: ui.Form{Key: "k"}}, Totals: ui.QueueTotals{}},
 		"export":      export,
-		"no export":   ui.Export{Inputs: ui.Inputs{Form: ui.Form{Problem: "target_unavailable"}}, Report: &ui.Comparison{Equal: true}},
+		"no export":   ui.Export{Report: &report.Verification{}, Inputs: unavailable},
 		"hub":         hub,
 		"records":     ui.Records{Inputs: ui.Inputs{Stale: true}, Tabs: tabs, Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", Nodes: []string{"n1"}, User: 3}, Person: bad, Days: []ui.Day{{Rows: rows}}, List: list, CSV: "/c?q=%3C", Sparse: true},
 		"no records":  ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
@@ -150,7 +162,7 @@ func adminPages() map[string]any {
 		"bad import":     ui.Import{Inputs: ui.Inputs{Form: ui.Form{Problem: "too_large"}}, FileError: ui.Reason{Text: bad}, Recent: []ui.RecentImport{{Href: "/x", At: at}}},
 		"running import": ui.ImportJob{Done: 1, Of: 2},
 		"failed import":  ui.ImportJob{Failure: bad},
-		"report":         ui.ImportJob{Href: "/x", Report: report},
+		"report":         ui.ImportJob{Href: "/x", Report: imported},
 		"empty report":   ui.ImportJob{Report: &ui.Report{DryRun: true}},
 		"applied":        ui.ImportJob{Report: &ui.Report{Slips: 1}},
 		"slips":          ui.Slips{Back: "/x", Address: bad, Classes: [][]ui.Slip{{{Name: bad, Class: bad, Login: bad}}, {{Name: "Guru"}}}},

@@ -1,6 +1,10 @@
 package ui
 
-import "time"
+import (
+	"time"
+
+	"hadir/export/report"
+)
 
 // Queue has the check-ins that wait for a decision, the jobs, and the failures of both.
 type Queue struct {
@@ -15,9 +19,9 @@ type Queue struct {
 	Reason, Where   string // filter; "" for all
 	Reasons, Places []Tally
 	Rows            []SetAside
-	Note            string // as entered
-	Parked          []Parked
-	Address         string // URL of the list of failures, with its filter
+	Note            string          // as entered
+	Parked          []report.Status // the targets of the export that refused events
+	Address         string          // URL of the list of failures, with its filter
 }
 
 // QueueTotals has the numbers of one outbox, or of those of all nodes that answer.
@@ -67,19 +71,4 @@ type SetAside struct {
 	User                   uint64 // 0 if unknown
 	Person                 string
 	Received, Failed       time.Time
-}
-
-// Parked has the events that a target of the export refused.
-type Parked struct {
-	Target string
-	Count  uint64
-	Events []ParkedEvent // only the oldest
-}
-
-// ParkedEvent is an event that a target refused.
-type ParkedEvent struct {
-	Seq          uint64
-	Type, Reason string
-	Attempts     uint64
-	Again        bool // a retry is scheduled
 }

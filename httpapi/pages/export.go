@@ -46,12 +46,9 @@ func (s *Site) readExport(r *request, d *ui.Export) error {
 		return err
 	}
 	for _, t := range list {
-		target := ui.Target{
-			Name: t.Target, State: string(t.State), Watermark: t.Watermark, LagEvents: t.LagEvents, Lag: t.Lag,
-			Parked: t.Parked, Exported: t.Exported,
-		}
+		target := ui.Target{Status: t}
 		if f := t.LastError; f != nil {
-			target.Reason, target.Detail, target.Since = string(f.Reason), f.Detail, zone.local(attendance.MillisOf(f.At))
+			target.Since = zone.local(attendance.MillisOf(f.At))
 			target.Outage = max(0, r.Began.Sub(f.At))
 		}
 		d.Targets = append(d.Targets, target)
@@ -88,25 +85,6 @@ func (s *Site) actOnExport(r *request, in *form, d *ui.Export) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	d.Report = uiComparison(found)
+	d.Report = &found
 	return stay(http.StatusOK), nil
-}
-
-// maxDifferences bounds the rows that the page shows.
-const maxDifferences = 100
-
-func uiComparison(r report.Verification) *ui.Comparison {
-	out := &ui.Comparison{
-		Target: r.Target, Equal: r.Equal(), Watermark: r.Watermark, Parked: r.Parked,
-		Missing: r.Missing, Unchecked: r.Unchecked, Different: r.Different,
-	}
-	for _, d := range r.Days {
-		if !d.Equal() {
-			out.Days = append(out.Days, ui.Tally{Name: d.Date, Count: d.Rows})
-		}
-	}
-	for _, d := range r.Differences[:min(len(r.Differences), maxDifferences)] {
-		out.Rows = append(out.Rows, ui.Difference(d))
-	}
-	return out
 }

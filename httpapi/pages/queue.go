@@ -69,15 +69,10 @@ func (s *Site) readQueue(r *request, d *ui.Queue) error {
 		return err
 	}
 	for _, t := range targets {
-		if t.Parked == 0 {
-			continue
+		if t.Parked > 0 {
+			d.Totals.Failed += t.Parked
+			d.Parked = append(d.Parked, t)
 		}
-		d.Totals.Failed += t.Parked
-		p := ui.Parked{Target: t.Target, Count: t.Parked}
-		for _, e := range t.ParkedEvents {
-			p.Events = append(p.Events, ui.ParkedEvent{Seq: e.Seq, Type: e.Type, Reason: e.Reason, Attempts: e.Attempts, Again: e.Retry})
-		}
-		d.Parked = append(d.Parked, p)
 	}
 	hooks, err := s.Live.Webhooks.Status(ctx)
 	if err != nil {
