@@ -18,16 +18,13 @@ const (
 func composed(s *source) (required, optional map[string]values) {
 	required = make(map[string]values)
 	for _, part := range []map[string]values{
-		ofForms(s), ofTheDay(s), ofDevices(s), ofReports(s), ofAdmins(s), ofServers(s),
+		ofForms(s), ofOutcomes(s), ofTheDay(s), ofDevices(s), ofReports(s), ofAdmins(s), ofServers(s),
 	} {
 		maps.Copy(required, part)
 	}
 
 	problems := s.from("school/problem", "Code").and(s.from(rules, "reasonNames"))
-	events := s.from(rules, "eventNames")
-	deciders := s.from("school/facts", "Decider")
 	return required, map[string]values{
-		"did.*":       s.from(pages, "").and(events, deciders.after("requested_")),
 		"errorpage.*": numbers(400, 599),
 		"mistake.*":   s.from("attendance/invalid", "Code"),
 		"problem.*":   problems,
@@ -45,10 +42,7 @@ func ofForms(s *source) map[string]values {
 	// These fields show their error with a text of their own.
 	const ownError = "calendar group_ids user_ids"
 	wrong := s.from(templates, "IfWrong()", "IfEditWrong()", "Input()").but(ownError)
-	const problems = "changed_meanwhile import_away import_gone nothing_picked unclear who_is_meant"
 	return map[string]values{
-		"problem.*": s.among(pages, problems).and(s.among(rules, "duplicate")),
-
 		"input.*": s.from(templates, "input").and(limits, corrected),
 		"wrong.*": wrong.and(limits, sizes, corrected, identifiers,
 			s.among(templates, "trial"), s.among("ui", "really")),
@@ -63,6 +57,21 @@ func ofForms(s *source) map[string]values {
 		"explain.*": sizes,
 		"param.*":   sizes,
 		"unit.*":    s.from(pages, "units").and(s.among(pages, "yes no unlimited"), s.among(rules, "always undecided")),
+	}
+}
+
+func ofOutcomes(s *source) map[string]values {
+	// These are no direct argument of the function done.
+	const indirect = "checked_in received closed retried dismissed export_empty export_kept export_retired " +
+		"notices_discarded notices_released"
+	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
+	const problems = "changed_meanwhile import_away import_gone nothing_picked unclear who_is_meant"
+	requests := s.from("school/facts", "Decider").after("requested_")
+	// The page of an enrolment has a confirmation of its own.
+	direct := s.from(pages, "done()").but("enrolled")
+	return map[string]values{
+		"did.*":     direct.and(s.among(pages, indirect), s.among(rules, reviews), requests),
+		"problem.*": s.among(pages, problems).and(s.among(rules, "duplicate")),
 	}
 }
 

@@ -24,14 +24,14 @@ type source struct {
 // literal is a string in the source.
 type literal struct {
 	text, file string
-	call       string // function of which it is the first argument; "" for none
+	call       string // function of which it is the first word or argument; "" for none
 }
 
 // place is a declaration in a folder. The name is one of these:
 //
 //	Fault       the constants of a type, or the strings in a constant, a variable or a function
 //	Step.Key    the values of a field in composite literals; Step.0 for the first of those without names
-//	add()       the first strings in the calls of a function
+//	add()       the first word in each call of a function
 //	""          all strings of the folder
 type place struct{ folder, name string }
 
@@ -157,7 +157,7 @@ func (s *source) readGo(name, content string) {
 				s.add(literal{text, name, calls[n]})
 			}
 		case *ast.CallExpr:
-			if i := slices.IndexFunc(n.Args, isString); i >= 0 {
+			if i := slices.IndexFunc(n.Args, isWord); i >= 0 {
 				calls[n.Args[i]] = nameOf(n.Fun)
 			}
 		case *ast.FuncDecl:
@@ -214,6 +214,10 @@ func (s *source) stringsIn(root ast.Node) (all []string) {
 func isString(e ast.Expr) bool {
 	lit, ok := e.(*ast.BasicLit)
 	return ok && lit.Kind == token.STRING
+}
+
+func isWord(e ast.Expr) bool {
+	return isString(e) && word.MatchString(strings.Trim(e.(*ast.BasicLit).Value, `"`))
 }
 
 // nameOf returns the last name of an expression such as ui.Step, or "".

@@ -211,5 +211,6 @@ func (u usage) need(l literal, key string) {
 
 // fill returns the key with a value in place of all that is variable in its pattern.
 func fill(pattern, value string) string {
-	return pattern[:strings.Index(pattern, "*")] + value + pattern[strings.LastIndex(pattern, "*")+1:]
+	before, _, _ := strings.Cut(pattern, "*")
+	return before + value + pattern[strings.LastIndex(pattern, "*")+1:]
 }
