@@ -25,7 +25,8 @@ linters:
   settings:
     # Imports point one way:
     #   cmd → demo, node → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
-    #   httpapi/pages → ui → export/report     school → export/report, export/gateway     export → cluster     cmd → client
+    #   httpapi/pages → ui → export/report, school/reports/sheet
+    #   school → export/report, export/gateway     export → cluster     cmd → client
     # A rule denies all of ours and allows what lies below; the longer prefix wins.
     depguard:
       rules:
@@ -122,7 +123,7 @@ linters:
         ui:
           list-mode: lax
           files: ["${base-path}/ui/**"]
-          allow: [hadir/ui, hadir/docs, hadir/export/report]
+          allow: [hadir/ui, hadir/docs, hadir/export/report, hadir/school/reports/sheet]
           deny:
             - {pkg: hadir, desc: "ui renders what it is given: it imports only plain data"}
         httpapi:

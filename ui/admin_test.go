@@ -130,13 +130,18 @@ func adminPages() map[string]any {
 		export.Targets = append(export.Targets, ui.Target{Status: stopped, Since: at, Outage: 61 * time.Minute})
 	}
 	unavailable := ui.Inputs{Form: ui.Form{Problem: "target_unavailable"}}
+	records := ui.Records{
+		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{CSV: "/c?q=%3C"}, Tabs: tabs, List: list,
+		Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", Nodes: []string{"n1"}, User: 3},
+		Person: bad, Days: []ui.Day{{Rows: rows}}, Sparse: true,
+	}
 	return map[string]any{
 		"queue":       queue,
 		"no queue":    ui.Queue{Inputs: ui.Inputs{Form: ui.Form{Key: "k"}}, Totals: ui.QueueTotals{}},
 		"export":      export,
 		"no export":   ui.Export{Report: &report.Verification{}, Inputs: unavailable},
 		"hub":         hub,
-		"records":     ui.Records{Inputs: ui.Inputs{Stale: true}, Tabs: tabs, Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", Nodes: []string{"n1"}, User: 3}, Person: bad, Days: []ui.Day{{Rows: rows}}, List: list, CSV: "/c?q=%3C", Sparse: true},
+		"records":     records,
 		"no records":  ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
 		"bad records": ui.Records{Inputs: ui.Inputs{Form: ui.Form{Problem: "invalid_query", Wrong: fields}}, Tabs: tabs},
 		"people":      ui.People{Inputs: ui.Inputs{Form: done("created"), Stale: true}, Query: bad, Rows: people, Total: 2, List: list},

@@ -3,6 +3,7 @@ package ui_test
 import (
 	"net/url"
 
+	"hadir/school/reports/sheet"
 	"hadir/ui"
 )
 
@@ -116,21 +117,24 @@ func deskPages() map[string]any {
 // recapPages returns the recap in all states.
 func recapPages() map[string]any {
 	const bad = `<Ani>"'`
-	row := []ui.Cell{{Text: bad, Class: "name", Href: "/"}, {Text: "A", Class: "absent", Changed: true}}
-	sheet := ui.Sheet{
-		Name: bad, School: bad, Status: bad, Columns: []ui.Column{{Kind: "name"}, {Kind: "day"}}, Rows: [][]ui.Cell{row}, Foot: row,
-		Notes: []string{bad}, Signatures: []ui.Signature{{Name: bad}}, HasChanges: true,
+	row := []sheet.Cell{{Text: bad, Class: "name", Href: "/"}, {Text: "A", Class: "absent", Changed: true}}
+	table := sheet.Table{
+		Name: bad, School: bad, Status: bad, Len: len(row),
+		Columns: []sheet.Column{{Class: "name", Cell: func(i int) sheet.Cell { return row[i] }, Foot: row[0]}},
+		Notes:   []string{bad}, Signatures: []sheet.Signature{{Name: bad}},
 	}
+	sheets := []sheet.Table{table}
 	return map[string]any{
 		"recap": ui.Recap{
-			AsOf: at, View: "days", Views: []ui.Link{{Name: "days"}, {Name: "totals"}, {Name: "report_card"}}, Index: "/", Sheets: []ui.Sheet{sheet},
+			AsOf: at, View: "days", Views: []ui.Link{{Name: "days"}, {Name: "totals"}, {Name: "report_card"}},
+			Index: "/", Sheets: sheets,
 			Present: "/", Revisions: []ui.Revision{{Number: 2}, {Number: 1, Reason: bad}}, Close: ui.Close{Action: "/", NeedsReason: true},
 		},
 		"list of recaps": ui.Recap{
 			View: "days", List: []ui.SheetSummary{{Link: ui.Link{Name: bad}}, {Revisions: 1}, {Revisions: 1, Changed: true}},
 			Close: ui.Close{Unfinished: true, MaxPeople: 100},
 		},
-		"recap of unknown age": ui.Recap{View: "totals", Sheets: []ui.Sheet{sheet}},
+		"recap of unknown age": ui.Recap{View: "totals", Sheets: sheets},
 		"empty recap":          ui.Recap{View: "totals", GroupID: 1},
 	}
 }

@@ -43,3 +43,6 @@ func spanOf(d time.Duration) Span {
 	}
 	return Span{int64(d / (24 * time.Hour)), "d"}
 }
+
+// Downloads has the URLs of the files of a list or a report; "" for none.
+type Downloads struct{ XLSX, CSV string }

@@ -1,10 +1,15 @@
 package ui
 
-import "time"
+import (
+	"time"
+
+	"hadir/school/reports/sheet"
+)
 
 // Recap shows sheets or, in their place, a list of them.
 type Recap struct {
 	Inputs
+	Downloads
 	Now, AsOf time.Time
 	View      string // days, totals or report_card
 	Views     []Link // named by view
@@ -13,13 +18,13 @@ type Recap struct {
 	Warning   string // that check-ins may be missing from the letters, or ""
 
 	// URLs; "" for none.
-	Previous, Next, Index, All, XLSX, CSV string
+	Previous, Next, Index, All string
 
 	NoClass  bool // the user sees no group on these days
 	TooLarge bool // for files, and for all sheets on one page
 
 	List      []SheetSummary
-	Sheets    []Sheet
+	Sheets    []sheet.Table
 	Present   string // URL of the present letters, while a revision is selected
 	Revisions []Revision
 	Close     Close
@@ -35,32 +40,6 @@ type SheetSummary struct {
 	Revisions       int
 	Changed         bool // since the last revision
 }
-
-// Sheet is the table of one group.
-type Sheet struct {
-	Title, Name, Period, School, Status string
-
-	Columns    []Column
-	Rows       [][]Cell
-	Foot       []Cell
-	Notes      []string
-	Signatures []Signature
-	HasChanges bool
-}
-
-// Column is the head of a column of a Sheet.
-type Column struct{ Kind, Label string }
-
-// Cell is a cell of a Sheet.
-type Cell struct {
-	Text    string
-	Class   string // the kind of its column, or the code of a day
-	Href    string // "" for no link
-	Changed bool
-}
-
-// Signature is a place to sign.
-type Signature struct{ Role, Name string }
 
 // Revision is a stored state of a month.
 type Revision struct {

@@ -4,12 +4,12 @@ package ui
 type Records struct {
 	Inputs
 	List
+	Downloads // of the whole list
+
 	Tabs   Tabs
 	Filter RecordFilter
 	Person string // name of the only person; "" for all people
 	Days   []Day
-	XLSX   string // URL of the whole list
-	CSV    string
 	Sparse bool // the page is not full, because the search stopped at its limit
 }
 

@@ -16,6 +16,7 @@ type Survey struct {
 // AtRisk lists the pupils who have reached a limit.
 type AtRisk struct {
 	Survey
+	Downloads
 	Order           string
 	Orders          []string
 	All             bool // the list also has the other pupils
@@ -24,7 +25,7 @@ type AtRisk struct {
 	Pupils          []RiskPupil
 
 	// URLs; "" for none.
-	XLSX, CSV, Start, Next string
+	Start, Next string
 }
 
 // RiskPupil is a row of AtRisk or FindPupil. Its link leads to the pupil's month.

@@ -1,17 +1,22 @@
 package ui
 
-import "time"
+import (
+	"time"
+
+	"hadir/school/reports/sheet"
+)
 
 // Timesheets shows the summary of the staff or of a department, or the sheets of people.
 type Timesheets struct {
 	Inputs
+	Downloads
 	Now, AsOf, Month time.Time
 	Warning          string // that check-ins may be missing, or ""
 	Tabs             []TimesheetTab
 	Sheets           []Timesheet
 
 	// URLs; "" for none. All shows the sheet of each person, and Letters the recap of the department.
-	Previous, Next, All, Letters, XLSX, CSV string
+	Previous, Next, All, Letters string
 }
 
 // TimesheetTab selects whose timesheets are shown.
@@ -22,7 +27,6 @@ type TimesheetTab struct {
 
 // Timesheet is a summary, or the month of one person.
 type Timesheet struct {
-	Sheet
-	About   string // the NIP and the departments of a person
-	NoGroup bool   // the person has no letters in this month
+	sheet.Table
+	NoGroup bool // the person has no letters in this month
 }

@@ -6,7 +6,6 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -15,13 +14,14 @@ import (
 	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/school/reports/recap"
+	"hadir/school/reports/sheet"
 	"hadir/ui"
 )
 
 const recapPath = "/recap"
 
 // Language returns the words of files in the language with a tag.
-func Language(tag string) recap.Language {
+func Language(tag string) sheet.Language {
 	lang, _ := ui.ParseLang(tag)
 	return lang
 }
@@ -96,19 +96,15 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 	d.Stale, d.Now = fresh.Stale, zone.local(attendance.MillisOf(r.Began))
 	d.AsOf = fresh.AsOf.In(d.Now.Location())
 	lang := langOf(r)
-	file := func(params ...string) string {
-		params = append(params, "lang", string(lang), "min_index", web.Cursor(fresh.Index))
-		return address(web.Prefix+recapPath, paramsOf(sel, params...)...)
-	}
-	d.XLSX, d.CSV = file("format", string(recap.XLSX)), file("format", string(recap.CSV), "spreadsheet", "true")
+	d.Downloads = reportDownloads(recapPath, lang, fresh, paramsOf(sel))
 	d.All = recapOf(sel, "all", "true")
 	d.TooLarge = list.IsTooLarge
 	single := len(list.Sheets) == 1 && !list.IsTooLarge
-	for _, sheet := range list.Sheets {
+	for _, group := range list.Sheets {
 		if all || single {
-			d.Sheets = append(d.Sheets, uiSheet(sheet, lang))
+			d.Sheets = append(d.Sheets, recapTable(group, lang))
 		} else {
-			d.List = append(d.List, uiSummary(sheet, lang))
+			d.List = append(d.List, uiSummary(group, lang))
 		}
 	}
 	if single {
@@ -176,45 +172,15 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	return row
 }
 
-// uiSheet returns the table of a sheet. A name links to the person's month.
-func uiSheet(s recap.Sheet, lang ui.Lang) ui.Sheet {
+// recapTable returns the table of a sheet. A name links to the person's month.
+func recapTable(s recap.Sheet, lang ui.Lang) sheet.Table {
 	table := s.Table
 	if s.IsOfStaff() {
 		table = s.StaffTable
 	}
 	t := table(lang)
-	out := ui.Sheet{Title: t.Title, Name: t.Name, Period: t.Period, School: t.School, Status: t.Status, Notes: t.Notes}
-	for _, c := range t.Columns {
-		out.Columns = append(out.Columns, ui.Column(c))
-	}
-	out.Signatures = uiSignatures(t.Signatures)
-	cells := func(row []recap.Cell, href string) (cells []ui.Cell) {
-		for i, c := range row {
-			cell := ui.Cell{Text: c.Text, Class: cmp.Or(c.Code.String(), t.Columns[i].Kind), Changed: c.Changed}
-			if c.IsSplit {
-				cell.Class += " two"
-			}
-			if cell.Class == "name" {
-				cell.Href = href
-			}
-			out.HasChanges = out.HasChanges || c.Changed
-			cells = append(cells, cell)
-		}
-		return cells
-	}
-	for i, row := range t.Rows {
-		out.Rows = append(out.Rows, cells(row, dayOf(s.Rows[i].ID, s.Rows[i].First)))
-	}
-	out.Foot = cells(t.Foot, "")
-	return out
-}
-
-func uiSignatures(all []recap.Signature) (out []ui.Signature) {
-	for _, signature := range all {
-		signature.Name = strings.ReplaceAll(signature.Name, ", NIP ", ",\nNIP ") // where the page has room for a line
-		out = append(out, ui.Signature(signature))
-	}
-	return out
+	t.Link("name", func(row int) string { return dayOf(s.Rows[row].ID, s.Rows[row].First) })
+	return t
 }
 
 func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {

@@ -8,7 +8,6 @@ import (
 	"hadir/attendance/names"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/register"
 	"hadir/store"
@@ -49,8 +48,7 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		// The page has no coordinates or addresses, so the principal sees everyone on it. The file has both.
 		view := tx.ToView(attendance.Day(0).Onwards())
 		if view.AllPupils() == tx.AllPupils() {
-			d.XLSX = address(web.Prefix+"/attendances", append(filter, "format", "xlsx")...)
-			d.CSV = address(web.Prefix+"/attendances", append(filter, "format", "csv", "spreadsheet", "true")...)
+			d.Downloads = downloads("/attendances", filter...)
 		}
 		page, next, err := l.Page(view)
 		if err != nil {

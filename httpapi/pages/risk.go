@@ -114,21 +114,17 @@ func (s *Site) atRisk(r *auth.Request) error {
 		d.Limits = append(d.Limits, ui.Tally{Name: f.Name, Count: *f.Value})
 	}
 
-	link := func(path string, more ...string) string {
+	params := func(more ...string) []string {
 		more = append(more, "group_id", web.Cursor(l.GroupID), "sort", q.Text("sort"), "all", q.Text("all"))
-		return address(path, datesOf(l.Days, more...)...)
+		return datesOf(l.Days, more...)
 	}
-	file := func(more ...string) string {
-		more = append(more, "lang", string(lang), "min_index", web.Cursor(l.Fresh.Index))
-		return link(web.Prefix+atRiskPath, more...)
-	}
-	d.XLSX, d.CSV = file("format", "xlsx"), file("format", "csv", "spreadsheet", "true")
+	d.Downloads = reportDownloads(atRiskPath, lang, l.Fresh, params())
 	page, next := l.Page(offset, riskRows)
 	if next != 0 {
-		d.Next = link(atRiskPath, "cursor", web.Cursor(next))
+		d.Next = address(atRiskPath, params("cursor", web.Cursor(next))...)
 	}
 	if offset != 0 {
-		d.Start = link(atRiskPath)
+		d.Start = address(atRiskPath, params()...)
 	}
 	firstWeek := math.MaxInt // of all charts
 	for _, p := range page {

@@ -57,11 +57,7 @@ func (s *Site) showTimesheets(r *auth.Request) error {
 	}
 	d.Stale, d.Now = fresh.Stale, site(report.Zone).local(attendance.MillisOf(r.Began))
 	d.AsOf, d.Month = fresh.AsOf.In(d.Now.Location()), report.Month.Since.Time()
-	file := func(params ...string) string {
-		params = append(params, "lang", string(lang), "min_index", web.Cursor(fresh.Index))
-		return address(web.Prefix+timesheetsPath, timesheetParams(report.Selection, params...)...)
-	}
-	d.XLSX, d.CSV = file("format", "xlsx"), file("format", "csv", "spreadsheet", "true")
+	d.Downloads = reportDownloads(timesheetsPath, lang, fresh, timesheetParams(report.Selection))
 	linkTimesheets(report.Selection, &d)
 	fillTimesheets(report, lang, &d)
 	return s.screen(r, http.StatusOK, "recap", d)
@@ -97,48 +93,23 @@ func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 // fillTimesheets sets the tables. A name links to the person's sheet, and a date to the person's day.
 func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
-		d.Sheets = []ui.Timesheet{uiTimesheet(report.Summary(lang), "name", func(row int) string {
+		t := report.Summary(lang)
+		t.Link("name", func(row int) string {
 			return timesheetsOf(timesheet.Selection{UserID: report.Sheets[row].ID, Month: report.Month})
-		})}
+		})
+		d.Sheets = []ui.Timesheet{{Table: t}}
 		return
 	}
 	for _, s := range report.Sheets {
-		sheet := uiTimesheet(report.Table(s, lang), "date", func(row int) string {
+		t := report.Table(s, lang)
+		t.Link("date", func(row int) string {
 			if len(s.Days[row].Sessions) == 0 {
 				return ""
 			}
 			return dayOf(s.ID, s.Days[row].Date)
 		})
-		sheet.NoGroup = len(s.Groups) == 0
-		d.Sheets = append(d.Sheets, sheet)
+		d.Sheets = append(d.Sheets, ui.Timesheet{Table: t, NoGroup: len(s.Groups) == 0})
 	}
-}
-
-// uiTimesheet returns a table in which the cells of one kind of column are links.
-func uiTimesheet(t timesheet.Table, linked string, href func(row int) string) ui.Timesheet {
-	out := ui.Timesheet{About: t.About}
-	out.Sheet = ui.Sheet{
-		Title: t.Title, Name: t.Name, Period: t.Period, Status: t.Status, Notes: t.Notes,
-		Signatures: uiSignatures(t.Signatures),
-	}
-	for _, c := range t.Columns {
-		out.Columns = append(out.Columns, ui.Column(c))
-	}
-	cells := func(row []timesheet.Cell, href string) (cells []ui.Cell) {
-		for i, c := range row {
-			cell := ui.Cell{Text: c.Text, Class: cmp.Or(c.Code.String(), t.Columns[i].Kind)}
-			if cell.Class == linked {
-				cell.Href = href
-			}
-			cells = append(cells, cell)
-		}
-		return cells
-	}
-	for i, row := range t.Rows {
-		out.Rows = append(out.Rows, cells(row, href(i)))
-	}
-	out.Foot = cells(t.Foot, "")
-	return out
 }
 
 // timesheetInstead returns the URL of the timesheet that stands for a recap, or "". That is so for the month of one

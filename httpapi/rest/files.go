@@ -3,6 +3,7 @@ package rest
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"mime"
 	"net/http"
 	"slices"
@@ -20,45 +21,42 @@ import (
 	"hadir/store"
 )
 
-const typeCSV = web.MediaCSV + "; charset=utf-8; header=present"
+// fileFormats are the values of the parameter format that ask for a file.
+var fileFormats = []string{"csv", "xlsx"}
 
 // fileTypes has the content type of each format of files.
-var fileTypes = map[string]string{"csv": typeCSV, "xlsx": web.MediaXLSX}
+var fileTypes = map[string]string{"csv": web.MediaCSV + "; charset=utf-8; header=present", "xlsx": web.MediaXLSX}
 
-// fileFormat returns the one of some formats that a request asks for, or "" for JSON. It is in the header Accept, or in
-// the parameter format, which a link can set.
-func fileFormat(r *auth.Request, q *input.Query, formats ...string) string {
+// fileForm returns the form of the file that a request asks for. isFile is false if it asks for JSON. The parameter
+// spreadsheet selects the CSV that the pages link.
+func fileForm(r *auth.Request, q *input.Query) (form sheet.Form, isFile bool) {
+	format := fileFormat(r, q)
+	return sheet.FormOf(format, q.Flag("spreadsheet")), format != ""
+}
+
+// fileFormat returns the format that a request asks for, or "" for JSON. It is in the header Accept, or in the
+// parameter format, which a link can set.
+func fileFormat(r *auth.Request, q *input.Query) string {
 	switch format := q.Text("format"); {
-	case slices.Contains(formats, format):
+	case slices.Contains(fileFormats, format):
 		return format
 	case format == "json":
 		return ""
 	case format != "":
-		q.Wrong("format", invalid.Choice, "json, "+strings.Join(formats, ", "))
+		q.Wrong("format", invalid.Choice, "json, "+strings.Join(fileFormats, ", "))
 	}
 	for accepted := range strings.SplitSeq(strings.Join(r.HTTP.Header.Values("Accept"), ","), ",") {
 		media, params, err := mime.ParseMediaType(accepted)
 		if weight, errWeight := strconv.ParseFloat(params["q"], 64); err != nil || (errWeight == nil && weight <= 0) {
 			continue
 		}
-		for _, format := range formats {
+		for _, format := range fileFormats {
 			if offered, _, _ := strings.Cut(fileTypes[format], ";"); offered == media {
 				return format
 			}
 		}
 	}
 	return ""
-}
-
-// fileForm returns the form of a file in a format. The parameter spreadsheet selects the CSV that the pages link.
-func fileForm(q *input.Query, format string) sheet.Form {
-	switch spreadsheet := q.Flag("spreadsheet"); {
-	case format == "xlsx":
-		return sheet.XLSX
-	case spreadsheet:
-		return sheet.SpreadsheetCSV
-	}
-	return sheet.CSV
 }
 
 // fileLanguage returns the tag of the language in which a request asks for a file.
@@ -80,6 +78,17 @@ func setFilename(r *auth.Request, name string) {
 	r.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
 }
 
+// sendTables sends the tables of a report as a file.
+func sendTables(r *auth.Request, name string, form sheet.Form, fresh cluster.Freshness, tables ...sheet.Table) error {
+	file, err := sheet.Encode(form, tables...)
+	if err != nil {
+		return fmt.Errorf("cannot write %s: %w", name, err)
+	}
+	setFreshness(r, fresh)
+	setFilename(r, name)
+	return r.Send(http.StatusOK, fileTypes[form.Extension()], file)
+}
+
 // sendRecords streams all records of a list. It holds one page in memory and reads each in its
 // own transaction, so a slow client blocks nothing. A client that stops reading is
 // disconnected. So is one for which an error occurs on the way: an incomplete file must not
@@ -89,10 +98,7 @@ func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how
 	var whole cachedFile
 	var b bytes.Buffer
 	missing := r.Incomplete()
-	out, err := register.NewFile(&b, form, missing)
-	if err != nil {
-		return err
-	}
+	out := register.NewFile(&b, form, missing)
 	for first := true; ; first = false {
 		var next store.Cursor
 		var key resultKey // under which the whole file may be cached

@@ -16,6 +16,7 @@ import (
 	"hadir/school/problem"
 	"hadir/school/register"
 	"hadir/school/reports/recap"
+	"hadir/school/reports/sheet"
 	"hadir/school/site/admin"
 )
 
@@ -198,22 +199,23 @@ func (a *API) sendJobFile(r *auth.Request, job jobs.Job, body []byte) error {
 
 	r.Header().Set("X-Hadir-Seq", strconv.FormatUint(file.Seq, 10))
 	setFilename(r, spec.name)
-	return r.Send(http.StatusOK, spec.media, file.Body)
+	return r.Send(http.StatusOK, fileTypes[spec.form.Extension()], file.Body)
 }
 
 // jobFile describes the file that a job writes.
 type jobFile struct {
-	name, media string
-	started     uint64 // raft index
+	name    string
+	form    sheet.Form
+	started uint64 // raft index
 }
 
 func fileOf(job jobs.Job) (jobFile, error) {
 	if job.Kind == recap.JobKind {
 		var report recap.Report
 		err := json.Unmarshal(job.Spec, &report)
-		return jobFile{report.Filename(report.Format), fileTypes[string(report.Format)], report.MinIndex}, err
+		return jobFile{report.Filename(report.Form()), report.Form(), report.MinIndex}, err
 	}
 	var report register.Report
 	err := json.Unmarshal(job.Spec, &report)
-	return jobFile{report.Filename(), typeCSV, report.MinIndex}, err
+	return jobFile{report.Filename(), sheet.CSV, report.MinIndex}, err
 }

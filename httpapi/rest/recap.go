@@ -112,11 +112,10 @@ func jsonLetters(days []attendance.Letters) [][]string {
 
 // readRecap reads which sheets a request asks for, and in which form. It needs the scope for the present day.
 func readRecap(r *auth.Request, q *input.Query, s *access.Scope) (recap.Report, error) {
-	report := recap.Report{
-		Selection: recap.ReadSelection(q, s.Today()), Format: recap.Format(fileFormat(r, q, "csv", "xlsx")),
-		Lang: fileLanguage(q),
+	report := recap.Report{Selection: recap.ReadSelection(q, s.Today()), Lang: fileLanguage(q)}
+	if form, isFile := fileForm(r, q); isFile {
+		report.Format, report.Spreadsheet = form.Extension(), form == sheet.SpreadsheetCSV
 	}
-	report.Spreadsheet = fileForm(q, string(report.Format)) == sheet.SpreadsheetCSV
 	return report, q.Done()
 }
 
@@ -135,13 +134,8 @@ func (a *API) getRecap(r *auth.Request) error {
 		return err
 	}
 	if spec.Format != "" {
-		file, err := spec.File(sheets, missing, a.Language(spec.Lang))
-		if err != nil {
-			return err
-		}
-		setFreshness(r, fresh)
-		setFilename(r, spec.Filename(spec.Format))
-		return r.Send(http.StatusOK, fileTypes[string(spec.Format)], file)
+		tables := spec.Tables(sheets, missing, a.Language(spec.Lang))
+		return sendTables(r, spec.Filename(spec.Form()), spec.Form(), fresh, tables...)
 	}
 	out := recapJSON{make([]sheetJSON, len(sheets)), web.FreshnessOf(fresh), missing}
 	for i, s := range sheets {
@@ -182,7 +176,8 @@ func (a *API) postRecapReport(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	spec.Format, spec.MinIndex = cmp.Or(spec.Format, recap.XLSX), max(fresh.Index, a.Node.Acknowledged())
+	spec.Format = cmp.Or(spec.Format, sheet.XLSX.Extension())
+	spec.MinIndex = max(fresh.Index, a.Node.Acknowledged())
 	job, err := spec.Start(r.Context(), a.Jobs, r.Caller)
 	if err != nil {
 		return err

@@ -23,18 +23,17 @@ import (
 func (a *API) getAttendances(r *auth.Request) error {
 	q := r.FreshQuery(append(register.ListParams, "format", "spreadsheet")...)
 	l, how := register.ReadList(q), q.Fresh()
-	format := fileFormat(r, q, "csv", "xlsx")
-	form := fileForm(q, format)
+	form, isFile := fileForm(r, q)
 	for _, name := range []string{"limit", "cursor"} {
-		if format != "" && q.Text(name) != "" {
-			q.Wrong(name, invalid.Conflict, "format="+format)
+		if isFile && q.Text(name) != "" {
+			q.Wrong(name, invalid.Conflict, "format="+form.Extension())
 		}
 	}
 	if err := q.Done(); err != nil {
 		return err
 	}
 	r.Header().Set("Vary", "Accept")
-	if format != "" {
+	if isFile {
 		return a.sendRecords(r, l, form, how)
 	}
 	return sendList(r, q, func(s *access.Scope, page *web.List[attendanceJSON]) (string, error) {

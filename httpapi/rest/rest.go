@@ -24,7 +24,7 @@ import (
 	"hadir/school/parents/notices"
 	"hadir/school/people"
 	"hadir/school/register"
-	"hadir/school/reports/recap"
+	"hadir/school/reports/sheet"
 	"hadir/school/site/admin"
 	"hadir/school/site/items"
 )
@@ -46,7 +46,7 @@ type Config struct {
 	Metrics  *metrics.Metrics
 	Jobs     admin.Jobs
 	Runner   jobs.Runner                      // writes the file of a job again
-	Language func(name string) recap.Language // of files
+	Language func(name string) sheet.Language // of files
 	Cache    Cache                            // nil if nodes share no results
 	Accounts []admin.Account                  // of a demo
 

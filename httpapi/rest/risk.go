@@ -1,8 +1,6 @@
 package rest
 
 import (
-	"bytes"
-	"cmp"
 	"net/http"
 
 	"hadir/attendance/invalid"
@@ -92,13 +90,10 @@ const maxRiskPupils = 2_000
 
 func (a *API) getAtRisk(r *auth.Request) error {
 	q := r.FreshQuery(risk.ListParams("format", "lang", "spreadsheet", "limit", "cursor")...)
-	format, lang := fileFormat(r, q, "csv", "xlsx"), cmp.Or(q.Text("lang"), "id")
-	form := fileForm(q, format)
-	if lang != "id" && lang != "en" {
-		q.Wrong("lang", invalid.Choice, "id, en")
-	}
+	form, isFile := fileForm(r, q)
+	lang := fileLanguage(q)
 	for _, name := range []string{"limit", "cursor"} {
-		if format != "" && q.Text(name) != "" {
+		if isFile && q.Text(name) != "" {
 			q.Wrong(name, invalid.Conflict, "a file")
 		}
 	}
@@ -108,14 +103,8 @@ func (a *API) getAtRisk(r *auth.Request) error {
 		return err
 	}
 
-	if format != "" {
-		var file bytes.Buffer
-		if err := l.WriteFile(&file, form, a.Language(lang)); err != nil {
-			return err
-		}
-		setFreshness(r, l.Fresh)
-		setFilename(r, l.Filename(form))
-		return r.Send(http.StatusOK, fileTypes[format], file.Bytes())
+	if isFile {
+		return sendTables(r, l.Filename(form), form, l.Fresh, l.Table(a.Language(lang)))
 	}
 	page, next := l.Page(offset, limit)
 	items := make([]riskPupilJSON, len(page))

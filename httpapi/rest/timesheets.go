@@ -108,8 +108,8 @@ func jsonTimesheet(s timesheet.Sheet, view timesheet.View) timesheetJSON {
 
 func (a *API) getTimesheets(r *auth.Request) error {
 	q := r.FreshQuery(timesheet.Params("format", "lang", "spreadsheet")...)
-	format, lang := fileFormat(r, q, "csv", "xlsx"), fileLanguage(q)
-	form, missing := fileForm(q, format), r.Incomplete()
+	form, isFile := fileForm(r, q)
+	lang, missing := fileLanguage(q), r.Incomplete()
 	var report timesheet.Report
 	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
 		sel := timesheet.ReadSelection(q, s.Today())
@@ -121,14 +121,8 @@ func (a *API) getTimesheets(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	if format != "" {
-		file, err := report.File(form, missing, a.Language(lang))
-		if err != nil {
-			return err
-		}
-		setFreshness(r, fresh)
-		setFilename(r, report.Filename(form))
-		return r.Send(http.StatusOK, fileTypes[format], file)
+	if isFile {
+		return sendTables(r, report.Filename(form), form, fresh, report.FileTable(form, missing, a.Language(lang)))
 	}
 	out := timesheetsJSON{
 		report.MonthName(), make([]timesheetJSON, len(report.Sheets)), jsonWorkTotals(report.Totals),

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,39 +17,25 @@ import (
 	"hadir/store"
 )
 
-const timestampWidth = len(input.TimeLayout)
-
-var fileColumns = []sheet.Column{
-	{Title: "id", Width: 8}, {Title: "user_id"}, {Title: "name", Width: 30}, {Title: "email", Width: 28},
-	{Title: "type"}, {Title: "date", Width: 10}, {Title: "time", Width: 8},
-	{Title: "timestamp", Width: timestampWidth}, {Title: "first_seen_at", Width: timestampWidth},
-	{Title: "latitude", Width: 11}, {Title: "longitude", Width: 11}, {Title: "accuracy_m"}, {Title: "location_error"},
-	{Title: "offline"}, {Title: "claimed_at", Width: timestampWidth}, {Title: "claim_trusted"}, {Title: "node_id"},
-	{Title: "created_at", Width: timestampWidth}, {Title: "updated_at", Width: timestampWidth},
-	{Title: "place", Width: 10}, {Title: "by", Width: 8}, {Title: "gate_code"}, {Title: "device"},
-}
-
 // File writes records with the names of their people.
 type File struct {
 	out     sheet.Writer
 	people  map[uint64]namedPerson // read so far
-	warning []sheet.Cell           // the last cell of each row, if check-ins may be missing
+	missing incomplete.Reasons
 }
 
 type namedPerson struct{ name, email string }
 
-// NewFile starts a file. While check-ins may be missing, a last column says so.
-func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) (*File, error) {
-	f := &File{people: make(map[uint64]namedPerson)}
-	columns := fileColumns
-	if missing != 0 {
-		warning := "check-ins may be missing: " + strings.Join(missing.Names(), " ")
-		columns = slices.Concat(columns, []sheet.Column{{Title: "warning", Width: len(warning)}})
-		f.warning = []sheet.Cell{word(warning)}
-	}
-	var err error
-	f.out, err = sheet.NewWriter(to, form, columns)
-	return f, err
+// fileRow is a record with what a file adds to it.
+type fileRow struct {
+	*attendance.Record
+	namedPerson
+	local time.Time // at the site
+}
+
+// NewFile returns an empty file. While check-ins may be missing, a last column says so.
+func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) *File {
+	return &File{out: sheet.NewWriter(to, form), people: make(map[uint64]namedPerson), missing: missing}
 }
 
 // WritePage writes a page of a list, and returns the number of its records and where the
@@ -60,8 +45,10 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 	if err != nil {
 		return next, 0, err
 	}
+
 	zone := s.Params().Zone
-	for _, r := range page {
+	all := make([]fileRow, len(page))
+	for i, r := range page {
 		p, known := f.people[r.UserID]
 		if !known {
 			u, err := s.User(r.UserID)
@@ -71,9 +58,11 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 			p = namedPerson{u.Name, u.Email}
 			f.people[r.UserID] = p
 		}
-		if err := f.out.Write(append(fileRow(r, p, zone), f.warning...)); err != nil {
-			return next, 0, err
-		}
+		all[i] = fileRow{&page[i], p, (r.At + zone.Offset(r.At)).Time()}
+	}
+
+	if err := f.out.Write(f.table(all)); err != nil {
+		return next, 0, err
 	}
 	if next.IsZero() {
 		err = f.out.Close()
@@ -81,31 +70,67 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 	return next, len(page), err
 }
 
-// fileRow returns a record in the order of fileColumns. date and time are those of the site.
-func fileRow(r attendance.Record, p namedPerson, zone attendance.Zone) []sheet.Cell {
-	local := (r.At + zone.Offset(r.At)).Time()
-	var latitude, longitude, accuracy, locationError, claimed, trusted sheet.Cell
-	if l := r.Location; l.Known {
-		latitude = number(input.DecimalText(int64(l.LatE7), checkin.DegreePlaces))
-		longitude = number(input.DecimalText(int64(l.LonE7), checkin.DegreePlaces))
-		accuracy = number(input.DecimalText(int64(l.AccuracyCM), checkin.AccuracyPlaces))
-	} else {
-		locationError = word(l.Error.String())
+// table returns a part of the file. Programs read it, so a new column comes last.
+func (f *File) table(rows []fileRow) sheet.Table {
+	t := sheet.Table{Len: len(rows)}
+	add := func(title string, width int, cell func(fileRow) sheet.Cell) {
+		t.Columns = append(t.Columns, sheet.Column{
+			Title: title, Width: float64(width), Cell: func(i int) sheet.Cell { return cell(rows[i]) },
+		})
 	}
-	if r.Offline {
-		claimed, trusted = timestamp(r.ClaimedAt), word(strconv.FormatBool(r.ClaimTrusted))
+	addIf := func(applies func(fileRow) bool, title string, width int, cell func(fileRow) sheet.Cell) {
+		add(title, width, func(r fileRow) sheet.Cell {
+			if !applies(r) {
+				return sheet.Cell{}
+			}
+			return cell(r)
+		})
 	}
-	return []sheet.Cell{
-		number(strconv.FormatUint(r.ID, 10)), number(strconv.FormatUint(r.UserID, 10)), {Text: p.name}, {Text: p.email},
-		word(r.Kind.String()), {Kind: sheet.Date, Text: local.Format(time.DateOnly)},
-		{Kind: sheet.Time, Text: local.Format(time.TimeOnly)}, timestamp(r.At), timestamp(r.FirstSeenAt),
-		latitude, longitude, accuracy, locationError, word(strconv.FormatBool(r.Offline)), claimed, trusted,
-		{Text: r.Node}, timestamp(r.CreatedAt), timestamp(r.UpdatedAt), word(r.Evidence.Place.String()),
-		word(fmt.Sprint(Sender(r))), word(strconv.FormatBool(r.Evidence.GateCode)), word(r.Evidence.Phone.String()),
+	located := func(r fileRow) bool { return r.Location.Known }
+	unlocated := func(r fileRow) bool { return !r.Location.Known }
+	offline := func(r fileRow) bool { return r.Offline }
+	const stamp = len(input.TimeLayout)
+
+	add("id", 8, func(r fileRow) sheet.Cell { return sheet.Number(float64(r.ID)) })
+	add("user_id", 0, func(r fileRow) sheet.Cell { return sheet.Number(float64(r.UserID)) })
+	add("name", 30, func(r fileRow) sheet.Cell { return sheet.Text(r.name) })
+	add("email", 28, func(r fileRow) sheet.Cell { return sheet.Text(r.email) })
+	add("type", 0, func(r fileRow) sheet.Cell { return word(r.Kind) })
+	add("date", 10, func(r fileRow) sheet.Cell { return sheet.Date(r.local) })
+	add("time", 8, func(r fileRow) sheet.Cell { return sheet.Time(r.local.Clock()) })
+	add("timestamp", stamp, func(r fileRow) sheet.Cell { return timestamp(r.At) })
+	add("first_seen_at", stamp, func(r fileRow) sheet.Cell { return timestamp(r.FirstSeenAt) })
+	addIf(located, "latitude", 11, func(r fileRow) sheet.Cell { return degrees(r.Location.LatE7) })
+	addIf(located, "longitude", 11, func(r fileRow) sheet.Cell { return degrees(r.Location.LonE7) })
+	addIf(located, "accuracy_m", 0, func(r fileRow) sheet.Cell { return metres(r.Location.AccuracyCM) })
+	addIf(unlocated, "location_error", 0, func(r fileRow) sheet.Cell { return word(r.Location.Error) })
+	add("offline", 0, func(r fileRow) sheet.Cell { return flag(r.Offline) })
+	addIf(offline, "claimed_at", stamp, func(r fileRow) sheet.Cell { return timestamp(r.ClaimedAt) })
+	addIf(offline, "claim_trusted", 0, func(r fileRow) sheet.Cell { return flag(r.ClaimTrusted) })
+	add("node_id", 0, func(r fileRow) sheet.Cell { return sheet.Text(r.Node) })
+	add("created_at", stamp, func(r fileRow) sheet.Cell { return timestamp(r.CreatedAt) })
+	add("updated_at", stamp, func(r fileRow) sheet.Cell { return timestamp(r.UpdatedAt) })
+	add("place", 10, func(r fileRow) sheet.Cell { return word(r.Evidence.Place) })
+	add("by", 8, func(r fileRow) sheet.Cell { return sheet.Word(fmt.Sprint(Sender(*r.Record))) })
+	add("gate_code", 0, func(r fileRow) sheet.Cell { return flag(r.Evidence.GateCode) })
+	add("device", 0, func(r fileRow) sheet.Cell { return word(r.Evidence.Phone) })
+	if f.missing != 0 {
+		warning := "check-ins may be missing: " + strings.Join(f.missing.Names(), " ")
+		add("warning", len(warning), func(fileRow) sheet.Cell { return sheet.Word(warning) })
 	}
+	return t
 }
 
-func word(text string) sheet.Cell   { return sheet.Cell{Kind: sheet.Word, Text: text} }
-func number(text string) sheet.Cell { return sheet.Cell{Kind: sheet.Number, Text: text} }
+func word(v fmt.Stringer) sheet.Cell { return sheet.Word(v.String()) }
 
-func timestamp(m attendance.Millis) sheet.Cell { return word(m.Time().Format(input.TimeLayout)) }
+func flag(b bool) sheet.Cell { return sheet.Word(strconv.FormatBool(b)) }
+
+func timestamp(m attendance.Millis) sheet.Cell { return sheet.Word(m.Time().Format(input.TimeLayout)) }
+
+func degrees(e7 int32) sheet.Cell {
+	return sheet.Number(input.Decimal(int64(e7), checkin.DegreePlaces))
+}
+
+func metres(cm uint32) sheet.Cell {
+	return sheet.Number(input.Decimal(int64(cm), checkin.AccuracyPlaces))
+}

@@ -98,10 +98,7 @@ func RunReport(
 	var b bytes.Buffer
 	missing := owner.Incomplete()
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: r.MinIndex}, func(s *access.Scope) error {
-		file, err := NewFile(&b, sheet.CSV, missing)
-		if err != nil {
-			return err
-		}
+		file := NewFile(&b, sheet.CSV, missing)
 		l := r.list()
 		for rows := 0; ; {
 			if err := ctx.Err(); err != nil {

@@ -9,6 +9,7 @@ import (
 	"hadir/jobs"
 	"hadir/school/access"
 	"hadir/school/problem"
+	"hadir/school/reports/sheet"
 	"hadir/school/site/admin"
 )
 
@@ -18,11 +19,14 @@ const JobKind = "recap"
 // Report describes a file of sheets. Jobs store it as JSON.
 type Report struct {
 	Selection
-	Format      Format // "" for the sheets themselves
+	Format      string // csv, xlsx, or "" for the sheets themselves
 	Lang        string
 	Spreadsheet bool // a CSV file is for a spreadsheet, not for a program
 	MinIndex    uint64
 }
+
+// Form returns the form of the file.
+func (r Report) Form() sheet.Form { return sheet.FormOf(r.Format, r.Spreadsheet) }
 
 // Start starts the job that writes the file.
 func (r Report) Start(ctx context.Context, all admin.Jobs, c *access.Caller) (jobs.Job, error) {
@@ -32,7 +36,7 @@ func (r Report) Start(ctx context.Context, all admin.Jobs, c *access.Caller) (jo
 // RunReport writes the file of a job from a single state. language returns the words for Report.Lang. progress
 // receives the number of people so far.
 func RunReport(
-	ctx context.Context, owner *access.Caller, t jobs.Task, language func(tag string) Language,
+	ctx context.Context, owner *access.Caller, t jobs.Task, language func(tag string) sheet.Language,
 	progress func(done, of int),
 ) (out jobs.Result, err error) {
 	var r Report
@@ -53,7 +57,7 @@ func RunReport(
 	})
 	switch {
 	case err == nil:
-		out.Body, err = r.File(sheets, missing, language(r.Lang))
+		out.Body, err = sheet.Encode(r.Form(), r.Tables(sheets, missing, language(r.Lang))...)
 	case problem.Of(err).Code == problem.CodeNotFound:
 		err = fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}

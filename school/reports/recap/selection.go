@@ -8,6 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/input"
+	"hadir/school/reports/sheet"
 )
 
 // View is the form of a sheet.
@@ -88,8 +89,8 @@ func Semester(day attendance.Day) attendance.Period {
 	return attendance.Period{Since: attendance.DateOf(first), Until: attendance.DateOf(first.AddDate(0, 6, 0))}
 }
 
-// Filename returns the name of the file in a format.
-func (sel Selection) Filename(f Format) string {
+// Filename returns the name of the file in a form.
+func (sel Selection) Filename(form sheet.Form) string {
 	name := fmt.Sprintf("recap-%s-%s-%s", sel.View, sel.Days.Since, sel.Days.Until-1)
 	if sel.View == Days {
 		name = "recap-" + sel.Days.Since.Time().Format(attendance.MonthLayout)
@@ -100,5 +101,5 @@ func (sel Selection) Filename(f Format) string {
 	if sel.Revision != 0 {
 		name += fmt.Sprint("-revision-", sel.Revision)
 	}
-	return name + "." + string(f)
+	return name + "." + form.Extension()
 }

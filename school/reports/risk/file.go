@@ -2,8 +2,6 @@ package risk
 
 import (
 	"fmt"
-	"io"
-	"strconv"
 	"strings"
 
 	"hadir/attendance"
@@ -18,7 +16,7 @@ type Phrase struct {
 }
 
 // Phrases returns the reasons of a pupil in words. Each key follows "riskreason.".
-func (p *Pupil) Phrases(l recap.Language) (all []Phrase) {
+func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 	days := func(key string, n attendance.Halves) Phrase {
 		if n == attendance.WholeDay {
 			key += ".one"
@@ -55,80 +53,52 @@ func (l *List) Filename(form sheet.Form) string {
 	return name + "." + form.Extension()
 }
 
-// column is a column of the file.
-type column struct {
-	sheet.Column
-	cell func(*Pupil) sheet.Cell
-}
+// Table returns the table of the file, with one row for each pupil. While check-ins may be missing, each row ends with
+// the warning. Programs read the file, so a new column comes last.
+func (l *List) Table(lang sheet.Language) sheet.Table {
+	t := sheet.Table{Len: len(l.Pupils)}
+	add := func(title string, width int, cell func(*Pupil) sheet.Cell) {
+		t.Columns = append(t.Columns, sheet.Column{
+			Title: title, Width: float64(width), Cell: func(i int) sheet.Cell { return cell(l.Pupils[i]) },
+		})
+	}
+	text := func(key string, width int, value func(*Pupil) string) {
+		add(lang.Text(key), width, func(p *Pupil) sheet.Cell { return sheet.Text(value(p)) })
+	}
+	const figureMargin = 4
+	number := func(title string, value func(*Pupil) float64) {
+		add(title, len(title)+figureMargin, func(p *Pupil) sheet.Cell { return sheet.Number(value(p)) })
+	}
 
-// WriteFile writes one row for each pupil. While check-ins may be missing, each row ends with the warning.
-func (l *List) WriteFile(to io.Writer, form sheet.Form, lang recap.Language) error {
-	columns := columnsIn(lang)
-	if warning := recap.Warning(l.Incomplete, lang); warning != "" {
-		columns = append(columns, text(lang.Text("sheet.column.warning"), 60, func(*Pupil) string { return warning }))
-	}
-	heads := make([]sheet.Column, len(columns))
-	for i, c := range columns {
-		heads[i] = c.Column
-	}
-	w, err := sheet.NewWriter(to, form, heads)
-	if err != nil {
-		return err
-	}
-	row := make([]sheet.Cell, len(columns))
-	for _, p := range l.Pupils {
-		for i, c := range columns {
-			row[i] = c.cell(p)
-		}
-		if err := w.Write(row); err != nil {
-			return err
-		}
-	}
-	return w.Close()
-}
-
-func text(title string, width int, value func(*Pupil) string) column {
-	return column{sheet.Column{Title: title, Width: width}, func(p *Pupil) sheet.Cell {
-		return sheet.Cell{Text: value(p)}
-	}}
-}
-
-func number(title string, value func(*Pupil) float64) column {
-	return column{sheet.Column{Title: title, Width: len(title) + 4}, func(p *Pupil) sheet.Cell {
-		return sheet.Cell{Kind: sheet.Number, Text: strconv.FormatFloat(value(p), 'f', -1, 64)}
-	}}
-}
-
-// columnsIn returns the columns in a language. Programs read the file, so a new one comes last.
-func columnsIn(l recap.Language) []column {
-	all := []column{
-		text(l.Text("sheet.column.nis"), 12, func(p *Pupil) string { return p.NIS }),
-		text(l.Text("sheet.column.nisn"), 13, func(p *Pupil) string { return p.NISN }),
-		text(l.Text("sheet.column.name"), 32, func(p *Pupil) string { return p.Name }),
-		text(l.Text("sheet.column.group"), 12, func(p *Pupil) string { return p.Class.Name }),
-	}
+	text("sheet.column.nis", 12, func(p *Pupil) string { return p.NIS })
+	text("sheet.column.nisn", 13, func(p *Pupil) string { return p.NISN })
+	text("sheet.column.name", 32, func(p *Pupil) string { return p.Name })
+	text("sheet.column.group", 12, func(p *Pupil) string { return p.Class.Name })
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
-		all = append(all, number(l.Letter(code.String()), func(p *Pupil) float64 { return p.Totals[code].Days() }))
+		number(lang.Letter(code.String()), func(p *Pupil) float64 { return p.Totals[code].Days() })
 	}
-	trend := number(l.Text("riskfigure.points"), func(p *Pupil) float64 { return float64(p.Trend.Points()) })
-	points := trend.cell
-	trend.cell = func(p *Pupil) sheet.Cell {
-		if !p.Trend.Known {
-			return sheet.Cell{}
-		}
-		return points(p)
+	number(lang.Text("riskfigure.days"), func(p *Pupil) float64 { return p.Totals.SchoolDays().Days() })
+	number(lang.Text("riskfigure.percent"), func(p *Pupil) float64 { return float64(p.Totals.Rate(100)) })
+	number(lang.Text("riskfigure.streak"), func(p *Pupil) float64 { return float64(p.Streak) })
+	points := lang.Text("riskfigure.points")
+	add(points, len(points)+figureMargin, (*Pupil).trendCell)
+	text("riskfigure.reasons", 80, func(p *Pupil) string { return p.words(lang) })
+	if warning := recap.Warning(l.Incomplete, lang); warning != "" {
+		text("sheet.column.warning", 60, func(*Pupil) string { return warning })
 	}
-	return append(all,
-		number(l.Text("riskfigure.days"), func(p *Pupil) float64 { return p.Totals.SchoolDays().Days() }),
-		number(l.Text("riskfigure.percent"), func(p *Pupil) float64 { return float64(p.Totals.Rate(100)) }),
-		number(l.Text("riskfigure.streak"), func(p *Pupil) float64 { return float64(p.Streak) }),
-		trend,
-		text(l.Text("riskfigure.reasons"), 80, func(p *Pupil) string { return p.words(l) }),
-	)
+	return t
+}
+
+// trendCell returns the points of the trend, or an empty cell if it is unknown.
+func (p *Pupil) trendCell() sheet.Cell {
+	if !p.Trend.Known {
+		return sheet.Cell{}
+	}
+	return sheet.Number(float64(p.Trend.Points()))
 }
 
 // words returns the reasons as one text. It begins with the remark that the pupil has left.
-func (p *Pupil) words(l recap.Language) string {
+func (p *Pupil) words(l sheet.Language) string {
 	var all []string
 	if p.Left {
 		all = append(all, l.Text("risk.left"))

@@ -17,19 +17,34 @@ type csvWriter struct {
 	to          io.Writer
 	spreadsheet bool
 	separator   byte
+	hasHead     bool
 	line        []byte
 }
 
-func newCSV(to io.Writer, f Form, columns []Column) (*csvWriter, error) {
-	w := &csvWriter{to: to, separator: ','}
+func newCSV(to io.Writer, f Form) *csvWriter {
 	if f == SpreadsheetCSV {
-		w = &csvWriter{to: to, spreadsheet: true, separator: ';', line: []byte(byteOrderMark)}
+		return &csvWriter{to: to, spreadsheet: true, separator: ';', line: []byte(byteOrderMark)}
 	}
-	return w, w.Write(header(columns))
+	return &csvWriter{to: to, separator: ','}
 }
 
-// Write quotes a field with any usual separator, which encoding/csv does not: LibreOffice splits at all of them.
-func (w *csvWriter) Write(row []Cell) error {
+func (w *csvWriter) Write(t Table) error {
+	if !w.hasHead {
+		w.hasHead = true
+		if err := w.writeRow(t.head()); err != nil {
+			return err
+		}
+	}
+	for row := range t.Rows() {
+		if err := w.writeRow(row); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// writeRow quotes a field with any usual separator, which encoding/csv does not: LibreOffice splits at all of them.
+func (w *csvWriter) writeRow(row []Cell) error {
 	for i, c := range row {
 		if i > 0 {
 			w.line = append(w.line, w.separator)
@@ -49,9 +64,11 @@ func (*csvWriter) Close() error { return nil }
 
 func (w *csvWriter) field(c Cell) string {
 	switch {
-	case c.Kind == Number && w.spreadsheet:
-		return strings.Replace(c.Text, ".", ",", 1)
-	case c.Kind != Text:
+	case c.kind == numberKind && w.spreadsheet:
+		return strings.Replace(c.value, ".", ",", 1)
+	case !c.isText():
+		return c.value
+	case c.kind == wordKind:
 		return c.Text
 	}
 	text := disarm(c.Text, w.separator)

@@ -1,15 +1,14 @@
-// Package sheet writes tables as files for programs and for spreadsheets.
-//
-// A cell states its kind, so that a spreadsheet guesses nothing: a user's text never becomes a formula, a number or a
-// date. The writers hold one row in memory.
 package sheet
 
-import "io"
+import (
+	"bytes"
+	"io"
+)
 
-// Form is the layout of a file.
+// Form is the type of a file.
 type Form uint8
 
-// The forms.
+// The forms. Their numbers are in the keys of cached files, which nodes of different releases share.
 const (
 	// CSV is for programs: commas, decimal points, and no byte order mark.
 	CSV Form = iota
@@ -20,6 +19,17 @@ const (
 	XLSX
 )
 
+// FormOf returns the form with an extension. spreadsheet selects between the two forms of CSV.
+func FormOf(extension string, spreadsheet bool) Form {
+	switch {
+	case extension == XLSX.Extension():
+		return XLSX
+	case spreadsheet:
+		return SpreadsheetCSV
+	}
+	return CSV
+}
+
 // Extension returns the end of a file name, without the dot.
 func (f Form) Extension() string {
 	if f == XLSX {
@@ -28,50 +38,34 @@ func (f Form) Extension() string {
 	return "csv"
 }
 
-// Kind is what the text of a cell means.
-type Kind uint8
-
-// The kinds. Only a Text may come from a user.
-const (
-	Text     Kind = iota
-	Word          // a fixed word or a timestamp
-	Number        // with a decimal point
-	Date          // in the layout time.DateOnly
-	Time          // in the layout time.TimeOnly
-	Duration      // likewise, with any number of hours
-)
-
-// Cell is a value in a row. An empty text is an empty cell.
-type Cell struct {
-	Kind Kind
-	Text string
-}
-
-// Column is the head of a column.
-type Column struct {
-	Title string
-	Width int // in characters, for XLSX
-}
-
-// Writer writes the rows of a table.
+// Writer writes one or more tables as a file. After an error the file is incomplete.
 type Writer interface {
-	Write(row []Cell) error
+	// Write adds a table. Its rows continue those of the table before, so it must have the same columns. A workbook
+	// also gets its totals, heading, notes and signatures, and starts a worksheet for each table with the layout Paper.
+	Write(t Table) error
 	// Close ends the file. It leaves the underlying writer open.
 	Close() error
 }
 
-// NewWriter starts a file with the titles of its columns.
-func NewWriter(to io.Writer, f Form, columns []Column) (Writer, error) {
+// NewWriter returns a Writer of a form.
+func NewWriter(to io.Writer, f Form) Writer {
 	if f == XLSX {
-		return newWorkbook(to, columns, maxSheetRows)
+		return newWorkbook(to, maxSheetRows)
 	}
-	return newCSV(to, f, columns)
+	return newCSV(to, f)
 }
 
-func header(columns []Column) []Cell {
-	row := make([]Cell, len(columns))
-	for i, c := range columns {
-		row[i] = Cell{Word, c.Title}
+// Encode returns one or more tables as a file.
+func Encode(f Form, tables ...Table) ([]byte, error) {
+	var b bytes.Buffer
+	w := NewWriter(&b, f)
+	for _, t := range tables {
+		if err := w.Write(t); err != nil {
+			return nil, err
+		}
 	}
-	return row
+	if err := w.Close(); err != nil {
+		return nil, err
+	}
+	return b.Bytes(), nil
 }

@@ -10,7 +10,6 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
 )
 
 // maxSheetRows is Excel's limit. Further rows continue on the next sheet.
@@ -23,46 +22,93 @@ const (
 	partType  = "application/vnd.openxmlformats-officedocument.spreadsheetml."
 )
 
-// The styles of cells, in the order of cellXfs in styles.
+// The settings of a worksheet: those of Paper, and those of the other layouts.
 const (
-	numberStyle = iota
-	textStyle
-	dateStyle
-	timeStyle
-	titleStyle
-	durationStyle
+	fitToPage   = `<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr>`
+	landscapeA4 = `<pageSetup paperSize="9" orientation="landscape" fitToHeight="0"/>`
+	frozenHead  = `<sheetViews><sheetView workbookViewId="0">` +
+		`<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>`
 )
 
-const styles = `<styleSheet xmlns="` + sheetML + `">` +
-	`<numFmts count="2"><numFmt numFmtId="164" formatCode="yyyy\-mm\-dd"/>` +
-	`<numFmt numFmtId="165" formatCode="[h]:mm"/></numFmts>` +
-	`<fonts count="2"><font><sz val="11"/><name val="Calibri"/></font>` +
-	`<font><b/><sz val="11"/><name val="Calibri"/></font></fonts>` +
-	`<fills count="2"><fill><patternFill patternType="none"/></fill>` +
-	`<fill><patternFill patternType="gray125"/></fill></fills>` +
-	`<borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs>` +
-	`<cellXfs count="6"><xf/><xf numFmtId="49" applyNumberFormat="1"/><xf numFmtId="164" applyNumberFormat="1"/>` +
-	`<xf numFmtId="21" applyNumberFormat="1"/><xf fontId="1" applyFont="1"/>` +
-	`<xf numFmtId="165" applyNumberFormat="1"/></cellXfs></styleSheet>`
+// rowHeight is Excel's default. Without it, LibreOffice sets the rows so close that the rules touch the letters.
+const rowHeight = `<sheetFormatPr defaultRowHeight="15"/>`
 
 // escapeLike matches the start of a text such as _x0041_, which means A unless its first character is escaped.
 var escapeLike = regexp.MustCompile(`_x[[:xdigit:]]{4}`)
 
-// workbook sends its rows as they come. Excelize would keep them, in memory or in a temporary file, until the end.
+// workbook writes XLSX. It sends its rows as they come.
 type workbook struct {
 	archive *zip.Writer
-	columns []Column
 	maxRows int
+	names   []string // of the worksheets so far
+	styles  styles
 
-	sheet  io.Writer
-	sheets int
-	rows   int // of sheet
+	sheet  io.Writer // the open worksheet, or nil
+	layout Layout    // of sheet
+	rows   int       // of sheet
 	row    bytes.Buffer
 }
 
-func newWorkbook(to io.Writer, columns []Column, maxRows int) (*workbook, error) {
-	w := &workbook{archive: zip.NewWriter(to), columns: columns, maxRows: maxRows}
-	return w, w.startSheet()
+func newWorkbook(to io.Writer, maxRows int) *workbook {
+	return &workbook{archive: zip.NewWriter(to), maxRows: maxRows, styles: styles{{}}}
+}
+
+func (w *workbook) Write(t Table) error {
+	if w.sheet == nil || t.Layout == Paper {
+		if err := w.startSheet(t); err != nil {
+			return err
+		}
+	}
+	styleOf := t.styleOf
+	for row := range t.Rows() {
+		if err := w.writeLines(t, line{row, styleOf}); err != nil {
+			return err
+		}
+	}
+	return w.writeLines(t, t.linesBelow()...)
+}
+
+// startSheet ends the open worksheet, and starts one with the heading and the titles of a table.
+func (w *workbook) startSheet(t Table) error {
+	if err := w.endSheet(); err != nil {
+		return err
+	}
+	w.names = append(w.names, t.worksheetName(w.names))
+	w.layout, w.rows = t.Layout, 0
+
+	settings, columnStyle := frozenHead, style{}
+	switch t.Layout {
+	case Paper:
+		settings = fitToPage
+	case Blank:
+		columnStyle.format = textFormat
+	}
+	var start strings.Builder
+	fmt.Fprintf(&start, `<worksheet xmlns="%s">%s%s<cols>`, sheetML, settings, rowHeight)
+	for i, c := range t.Columns {
+		fmt.Fprintf(&start, `<col min="%d" max="%[1]d" width="%g" customWidth="1" style="%d"/>`,
+			i+1, t.width(c), w.styles.id(columnStyle))
+	}
+	start.WriteString(`</cols><sheetData>`)
+
+	var err error
+	w.sheet, err = w.startPart(fmt.Sprintf("xl/worksheets/sheet%d.xml", len(w.names)), start.String())
+	if err != nil {
+		return err
+	}
+	return w.writeLines(t, t.linesAbove()...)
+}
+
+func (w *workbook) endSheet() error {
+	if w.sheet == nil {
+		return nil
+	}
+	end := `</sheetData></worksheet>`
+	if w.layout == Paper {
+		end = `</sheetData>` + landscapeA4 + `</worksheet>`
+	}
+	_, err := io.WriteString(w.sheet, end)
+	return err
 }
 
 func (w *workbook) startPart(name, content string) (io.Writer, error) {
@@ -73,85 +119,51 @@ func (w *workbook) startPart(name, content string) (io.Writer, error) {
 	return part, err
 }
 
-func (w *workbook) startSheet() (err error) {
-	var head strings.Builder
-	head.WriteString(`<worksheet xmlns="` + sheetML + `"><sheetViews><sheetView workbookViewId="0">` +
-		`<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews><cols>`)
-	for i, c := range w.columns {
-		fmt.Fprintf(&head, `<col min="%d" max="%[1]d" width="%d" customWidth="1"/>`, i+1, max(c.Width, len(c.Title))+2)
-	}
-	head.WriteString(`</cols><sheetData>`)
+// writeLines writes lines of a table. If the worksheet is full, they continue on the next one.
+func (w *workbook) writeLines(t Table, lines ...line) error {
+	for _, l := range lines {
+		if w.rows == w.maxRows {
+			if err := w.startSheet(t); err != nil {
+				return err
+			}
+		}
+		w.rows++
 
-	w.sheets++
-	w.rows = 0
-	if w.sheet, err = w.startPart(fmt.Sprintf("xl/worksheets/sheet%d.xml", w.sheets), head.String()); err != nil {
-		return err
-	}
-	return w.Write(header(w.columns))
-}
-
-func (w *workbook) endSheet() error {
-	_, err := io.WriteString(w.sheet, `</sheetData></worksheet>`)
-	return err
-}
-
-func (w *workbook) Write(row []Cell) error {
-	if w.rows == w.maxRows {
-		if err := errors.Join(w.endSheet(), w.startSheet()); err != nil {
+		w.row.Reset()
+		fmt.Fprintf(&w.row, `<row r="%d">`, w.rows)
+		for i, c := range l.cells {
+			w.addCell(i, c, l.style(i, c))
+		}
+		w.row.WriteString(`</row>`)
+		if _, err := w.sheet.Write(w.row.Bytes()); err != nil {
 			return err
 		}
 	}
-	w.rows++
-	w.row.Reset()
-	fmt.Fprintf(&w.row, `<row r="%d">`, w.rows)
-	for i, c := range row {
-		if err := w.writeCell(i, c); err != nil {
-			return fmt.Errorf("cannot write column %s: %w", w.columns[i].Title, err)
-		}
-	}
-	w.row.WriteString(`</row>`)
-	_, err := w.sheet.Write(w.row.Bytes())
-	return err
+	return nil
 }
 
-func (w *workbook) writeCell(column int, c Cell) error {
-	if c.Text == "" {
-		return nil
+// addCell adds a cell to the row. An empty cell is left out, unless it has rules to show.
+func (w *workbook) addCell(column int, c Cell, s style) {
+	if c.isEmpty() && !s.ruled {
+		return
 	}
-	fmt.Fprintf(&w.row, `<c r="%s%d" `, columnName(column), w.rows)
-	if c.Kind != Text && c.Kind != Word {
-		style, value, err := numberOf(c)
-		fmt.Fprintf(&w.row, `s="%d"><v>%s</v></c>`, style, strconv.FormatFloat(value, 'f', -1, 64))
-		return err
-	}
-	style := textStyle
-	if w.rows == 1 {
-		style = titleStyle
-	}
-	fmt.Fprintf(&w.row, `s="%d" t="inlineStr"><is><t xml:space="preserve">`, style)
-	err := xml.EscapeText(&w.row, []byte(escapeLike.ReplaceAllString(c.Text, "_x005F${0}")))
-	w.row.WriteString(`</t></is></c>`)
-	return err
-}
-
-// numberOf returns a value as a workbook stores it: a date, a time or a duration counts days.
-func numberOf(c Cell) (style int, value float64, err error) {
-	const day, unixEpoch = 24 * 60 * 60, 25569
-	switch c.Kind {
-	case Date:
-		t, err := time.Parse(time.DateOnly, c.Text)
-		return dateStyle, float64(t.Unix()/day + unixEpoch), err
-	case Time:
-		t, err := time.Parse(time.TimeOnly, c.Text)
-		return timeStyle, float64((t.Hour()*60+t.Minute())*60+t.Second()) / day, err
-	case Duration:
-		var hours, minutes, seconds int
-		_, err := fmt.Sscanf(c.Text, "%d:%d:%d", &hours, &minutes, &seconds)
-		return durationStyle, float64((hours*60+minutes)*60+seconds) / day, err
+	fmt.Fprintf(&w.row, `<c r="%s%d" s="%d"`, columnName(column), w.rows, w.styles.id(s))
+	switch {
+	case c.isEmpty():
+		w.row.WriteString(`/>`)
+	case c.isText():
+		text := escapeXML(escapeLike.ReplaceAllString(c.Text, "_x005F${0}"))
+		fmt.Fprintf(&w.row, ` t="inlineStr"><is><t xml:space="preserve">%s</t></is></c>`, text)
 	default:
-		value, err = strconv.ParseFloat(c.Text, 64)
-		return numberStyle, value, err
+		fmt.Fprintf(&w.row, `><v>%s</v></c>`, strconv.FormatFloat(c.number, 'f', -1, 64))
 	}
+}
+
+// escapeXML returns a text as the content of an element or an attribute.
+func escapeXML(text string) string {
+	var b strings.Builder
+	_ = xml.EscapeText(&b, []byte(text)) // A Builder never fails.
+	return b.String()
 }
 
 // columnName returns A for 0, and AA for 26.
@@ -166,18 +178,22 @@ func columnName(i int) string {
 
 // Close writes the parts that list the sheets.
 func (w *workbook) Close() error {
+	if w.sheet == nil {
+		return errors.New("cannot write a workbook without a table")
+	}
 	var types, links, sheets strings.Builder
-	for n := 1; n <= w.sheets; n++ {
+	for i, name := range w.names {
+		n := i + 1
 		fmt.Fprintf(&types, `<Override PartName="/xl/worksheets/sheet%d.xml" ContentType="%s"/>`,
 			n, partType+"worksheet+xml")
 		links.WriteString(link(n, "worksheet", fmt.Sprintf("worksheets/sheet%d.xml", n)))
-		fmt.Fprintf(&sheets, `<sheet name="Sheet%d" sheetId="%[1]d" r:id="rId%[1]d"/>`, n)
+		fmt.Fprintf(&sheets, `<sheet name="%s" sheetId="%d" r:id="rId%[2]d"/>`, escapeXML(name), n)
 	}
-	links.WriteString(link(w.sheets+1, "styles", "styles.xml"))
+	links.WriteString(link(len(w.names)+1, "styles", "styles.xml"))
 	const startLinks, endLinks = `<Relationships xmlns="` + schemas + `package/2006/relationships">`, `</Relationships>`
 	err := w.endSheet()
 	for _, part := range []struct{ name, content string }{
-		{"xl/styles.xml", styles},
+		{"xl/styles.xml", w.styles.part()},
 		{"xl/workbook.xml", `<workbook xmlns="` + sheetML + `" xmlns:r="` + relations + `">` +
 			`<bookViews><workbookView/></bookViews><sheets>` + sheets.String() + `</sheets></workbook>`},
 		{"xl/_rels/workbook.xml.rels", startLinks + links.String() + endLinks},

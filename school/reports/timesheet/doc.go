@@ -1,7 +1,7 @@
 // Package timesheet reports the working time of the staff in a month.
 //
 // [Read] returns a [Report] with a [Sheet] for each selected person. A sheet has a [Day] for each date, and [Totals].
-// [Report.Summary], [Report.Table] and [Report.File] lay them out for screen, print and download.
+// [Report.Summary], [Report.Table] and [Report.FileTable] lay them out for screen, print and download.
 //
 // # Invariants
 //

@@ -3,7 +3,6 @@ package timesheet
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"hadir/attendance"
@@ -11,65 +10,63 @@ import (
 	"hadir/school/reports/sheet"
 )
 
-// Table is a sheet or a summary as people read it.
-type Table struct {
-	Title, Name, Period, Status string
-
-	About      string // the NIP and the groups of a person
-	Columns    []recap.Column
-	Rows       [][]Cell
-	Foot       []Cell
-	Notes      []string
-	Signatures []recap.Signature
-}
-
-// Cell is a value, with its text for people.
-type Cell struct {
-	Text  string
-	Value sheet.Cell
-	Code  attendance.Code // of a letter; the first of two that is not Present
-}
-
-// column is a column whose rows are of type T.
-type column[T any] struct {
-	kind, label string
-	cell        func(T) Cell
-}
-
-func headsOf[T any](columns []column[T]) (heads []recap.Column) {
-	for _, c := range columns {
-		heads = append(heads, recap.Column{Kind: c.kind, Label: c.label})
-	}
-	return heads
-}
-
-func rowOf[T any](columns []column[T], row T) (cells []Cell) {
-	for _, c := range columns {
-		cells = append(cells, c.cell(row))
-	}
-	return cells
-}
-
-// layout lays out a report in a language.
+// layout lays out the rows of a table in a language.
 type layout struct {
-	recap.Language
-	zone attendance.Zone
+	sheet.Language
+	zone   attendance.Zone
+	rows   []row
+	totals Totals // of all rows
+}
+
+// row is the month of a person, or one of its days.
+type row struct {
+	person *Sheet
+	day    Day // zero for a month
+	totals Totals
+}
+
+// layoutOf returns a layout with a row for each person or, in the view of days, for each of their days.
+func (r Report) layoutOf(sheets []Sheet, totals Totals, view View, lang sheet.Language) layout {
+	l := layout{Language: lang, zone: r.Zone, totals: totals}
+	for i, s := range sheets {
+		if view == TotalsView {
+			l.rows = append(l.rows, row{person: &sheets[i], totals: s.Totals})
+			continue
+		}
+		for _, d := range s.Days {
+			l.rows = append(l.rows, row{&sheets[i], d, d.Totals()})
+		}
+	}
+	return l
+}
+
+// widths has the widths of the columns by class, in characters. Others are as wide as their title.
+var widths = map[string]float64{"name": 32, "nip": 20, "date": 10, "time": 8, "days": 4, "summed": 8, "remarks": 40}
+
+func (l layout) column(class, title string, cell func(row) sheet.Cell) sheet.Column {
+	return sheet.Column{
+		Class: class, Title: title, Width: widths[class], Cell: func(i int) sheet.Cell { return cell(l.rows[i]) },
+	}
+}
+
+// text returns a column of texts.
+func (l layout) text(class, title string, text func(row) string) sheet.Column {
+	return l.column(class, title, func(r row) sheet.Cell { return sheet.Text(text(r)) })
+}
+
+// sum returns a column with a total.
+func (l layout) sum(class, title string, cell func(Totals) sheet.Cell) sheet.Column {
+	c := l.column(class, title, func(r row) sheet.Cell { return cell(r.totals) })
+	c.Foot = cell(l.totals)
+	return c
 }
 
 func (l layout) label(name string) string { return l.Text("sheet.staff.column." + name) }
 func (l layout) kind(k Kind) string       { return l.Text("sheet.staff.kind." + k.String()) }
 
-func text(s string) Cell { return Cell{Text: s, Value: sheet.Cell{Text: s}} }
+func (l layout) number(n float64) sheet.Cell { return sheet.Decimal(l.Language, n) }
 
-func (l layout) number(n float64) Cell {
-	value := sheet.Cell{Kind: sheet.Number, Text: strconv.FormatFloat(n, 'f', -1, 64)}
-	return Cell{Text: l.Decimal(n), Value: value}
-}
-
-func duration(m attendance.Minute) Cell {
-	hours := fmt.Sprintf("%d:%02d", m/60, m%60)
-	return Cell{Text: hours, Value: sheet.Cell{Kind: sheet.Duration, Text: hours + ":00"}}
-}
+func duration(m attendance.Minute) sheet.Cell { return sheet.Duration(int(m)) }
 
 // clock returns a time of day as people of the language write it.
 func (l layout) clock(m attendance.Minute) string {
@@ -78,55 +75,69 @@ func (l layout) clock(m attendance.Minute) string {
 }
 
 // time returns a time on a date. Its text names the difference if it is on an adjacent one.
-func (l layout) time(date attendance.Day, at attendance.Millis) Cell {
+func (l layout) time(date attendance.Day, at attendance.Millis) sheet.Cell {
 	if at == 0 {
-		return Cell{}
+		return sheet.Cell{}
 	}
-	day, n := l.zone.Day(at)
-	minute := attendance.Minute(n)
-	c := Cell{Text: l.clock(minute), Value: sheet.Cell{Kind: sheet.Time, Text: minute.String() + ":00"}}
+	day, minute := l.zone.Day(at)
+	c := sheet.Time(minute/60, minute%60, 0)
+	c.Text = l.clock(attendance.Minute(minute))
 	if day != date {
 		c.Text += fmt.Sprintf(" %+d", day-date)
 	}
 	return c
 }
 
-// figures returns the columns that sum up minutes and check-outs.
-func (l layout) figures() []column[Totals] {
-	return []column[Totals]{
-		{"summed", l.label("worked"), func(t Totals) Cell { return duration(t.Worked) }},
-		{"summed", l.label("late"), func(t Totals) Cell { return l.number(float64(t.Late)) }},
-		{"summed", l.label("early"), func(t Totals) Cell { return l.number(float64(t.Early)) }},
-		{"summed", l.label("no_check_out"), func(t Totals) Cell { return l.number(float64(t.NoCheckOuts)) }},
+// person returns the columns of the name and the NIP.
+func (l layout) person() []sheet.Column {
+	name := l.text("name", l.Text("sheet.column.name"), func(r row) string { return r.person.Name })
+	name.Foot = sheet.Text(l.Text("sheet.sum"))
+	return []sheet.Column{name, l.text("nip", l.label("nip"), func(r row) string { return r.person.NIP })}
+}
+
+// minutes returns the columns that sum up minutes.
+func (l layout) minutes() []sheet.Column {
+	return []sheet.Column{
+		l.sum("summed", l.label("worked"), func(t Totals) sheet.Cell { return duration(t.Worked) }),
+		l.sum("summed", l.label("late"), func(t Totals) sheet.Cell { return l.number(float64(t.Late)) }),
+		l.sum("summed", l.label("early"), func(t Totals) sheet.Cell { return l.number(float64(t.Early)) }),
 	}
 }
 
-// counts returns the columns that count days.
-func (l layout) counts() []column[Totals] {
-	workDays := func(t Totals) Cell { return l.number(t.WorkDays().Days()) }
-	all := []column[Totals]{{"days", l.label("work_days"), workDays}}
+// sums returns the columns that count days, minutes and missing check-outs.
+func (l layout) sums() []sheet.Column {
+	workDays := func(t Totals) sheet.Cell { return l.number(t.WorkDays().Days()) }
+	all := []sheet.Column{l.sum("days", l.label("work_days"), workDays)}
 	for k := Present; k <= Absent; k++ {
-		label := l.Text("sheet.staff.short." + k.String())
-		all = append(all, column[Totals]{"days", label, func(t Totals) Cell { return l.number(t.Days[k].Days()) }})
+		title := l.Text("sheet.staff.short." + k.String())
+		all = append(all, l.sum("days", title, func(t Totals) sheet.Cell { return l.number(t.Days[k].Days()) }))
 	}
-	return all
+	all = append(all, l.minutes()...)
+	noCheckOuts := func(t Totals) sheet.Cell { return l.number(float64(t.NoCheckOuts)) }
+	return append(all, l.sum("summed", l.label("no_check_out"), noCheckOuts))
 }
 
-// times returns the columns of a day's letters, arrivals and departures, for a number of sessions.
-func (l layout) times(sessions int) []column[Day] {
-	all := []column[Day]{{"letters", l.label("letter"), l.letters}}
+// times returns the columns of a day's letters, and of the arrival and the departure in each session.
+func (l layout) times() []sheet.Column {
+	sessions := 1
+	for _, r := range l.rows {
+		sessions = max(sessions, len(r.day.Sessions))
+	}
+
+	letters := func(r row) sheet.Cell { return recap.DayCell(l.Language, r.day.Letters()) }
+	all := []sheet.Column{l.column("letters", l.label("letter"), letters)}
 	for i := range sessions {
 		add := func(name string, at func(Session) attendance.Millis) {
-			label := l.label(name)
+			title := l.label(name)
 			if sessions > 1 {
-				label += fmt.Sprint(" ", i+1)
+				title += fmt.Sprint(" ", i+1)
 			}
-			all = append(all, column[Day]{"time", label, func(d Day) Cell {
-				if i >= len(d.Sessions) {
-					return Cell{}
+			all = append(all, l.column("time", title, func(r row) sheet.Cell {
+				if i >= len(r.day.Sessions) {
+					return sheet.Cell{}
 				}
-				return l.time(d.Date, at(d.Sessions[i]))
-			}})
+				return l.time(r.day.Date, at(r.day.Sessions[i]))
+			}))
 		}
 		add("in", func(s Session) attendance.Millis { return s.ArrivedAt })
 		add("out", func(s Session) attendance.Millis { return s.LeftAt })
@@ -134,22 +145,19 @@ func (l layout) times(sessions int) []column[Day] {
 	return all
 }
 
-func (l layout) letters(d Day) Cell {
-	c := recap.DayCell(l.Language, d.Letters())
-	return Cell{Text: c.Text, Value: sheet.Cell{Text: c.Text}, Code: c.Code}
-}
-
-// remarks returns what explains the letters and the hours of a day.
-func (l layout) remarks(d Day) Cell {
-	var all []string
-	for _, s := range d.Sessions {
-		for _, remark := range l.remarksOn(d.Date, s) {
-			if !slices.Contains(all, remark) {
-				all = append(all, remark)
+// remarks returns the column that explains the letters and the hours of a day.
+func (l layout) remarks() sheet.Column {
+	return l.text("remarks", l.label("remarks"), func(r row) string {
+		var all []string
+		for _, s := range r.day.Sessions {
+			for _, remark := range l.remarksOn(r.day.Date, s) {
+				if !slices.Contains(all, remark) {
+					all = append(all, remark)
+				}
 			}
 		}
-	}
-	return text(strings.Join(all, " · "))
+		return strings.Join(all, " · ")
+	})
 }
 
 func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
@@ -200,51 +208,31 @@ func (l layout) status(s Status) string {
 	return l.Text("sheet.draft")
 }
 
-func (l layout) signature(role string, users ...attendance.User) recap.Signature {
-	return recap.Signature{Role: l.Text(role), Name: recap.Signers(users)}
-}
-
-// sessionsOf returns the highest number of sessions that a day of the sheets has.
-func sessionsOf(sheets ...Sheet) int {
-	n := 1
-	for _, s := range sheets {
-		for _, d := range s.Days {
-			n = max(n, len(d.Sessions))
-		}
-	}
-	return n
+func (l layout) signature(role string, users ...attendance.User) sheet.Signature {
+	return recap.Signature(l.Text(role), users...)
 }
 
 // Table returns the month of one person.
-func (r Report) Table(s Sheet, lang recap.Language) Table {
-	l := layout{lang, r.Zone}
-	t := Table{
-		Title: l.Text("sheet.staff.title"), Name: s.Name, Period: l.Month(r.Month.Since.Time()),
-		Status: l.status(s.Status), About: strings.Join(s.Groups, ", "),
-		Notes: []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")},
+func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
+	l := r.layoutOf([]Sheet{s}, s.Totals, DaysView, lang)
+	t := sheet.Table{
+		Title: l.Text("sheet.staff.title"), Name: s.Name, Period: l.Month(r.Month.Since.Time()), School: r.School,
+		Status: l.status(s.Status), About: strings.Join(s.Groups, ", "), Len: len(l.rows),
+		Notes: []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")}, Signatures: r.signaturesOf(s, l),
 	}
 	if s.NIP != "" {
 		t.About = strings.TrimSuffix(l.label("nip")+" "+s.NIP+" · "+t.About, " · ")
 	}
-	t.Signatures = r.signaturesOf(s, l)
 
-	date := column[Day]{"date", l.label("date"), func(d Day) Cell { return text(l.date(d.Date)) }}
-	times, figures := append([]column[Day]{date}, l.times(sessionsOf(s))...), l.figures()
-	figures = figures[:len(figures)-1] // the remarks name a missing check-out
-	remarks := recap.Column{Kind: "remarks", Label: l.label("remarks")}
-	t.Columns = slices.Concat(headsOf(times), headsOf(figures), []recap.Column{remarks})
-	for _, d := range s.Days {
-		sums := rowOf(figures, d.Totals())
-		for i, zero := range rowOf(figures, Totals{}) {
-			if sums[i] == zero {
-				sums[i] = Cell{}
-			}
-		}
-		t.Rows = append(t.Rows, slices.Concat(rowOf(times, d), sums, []Cell{l.remarks(d)}))
+	date := l.text("date", l.label("date"), func(r row) string { return l.date(r.day.Date) })
+	date.Foot = sheet.Text(l.Text("sheet.sum"))
+	t.Columns = append([]sheet.Column{date}, l.times()...)
+	for _, c := range l.minutes() {
+		t.Columns = append(t.Columns, c.WithoutZeros())
 	}
-	missing := text(fmt.Sprint(l.label("no_check_out"), ": ", s.Totals.NoCheckOuts))
-	t.Foot = slices.Concat(make([]Cell, len(times)), rowOf(figures, s.Totals), []Cell{missing})
-	t.Foot[0] = text(l.Text("sheet.sum"))
+	remarks := l.remarks() // They name a missing check-out, so it needs no column.
+	remarks.Foot = sheet.Text(fmt.Sprint(l.label("no_check_out"), ": ", s.Totals.NoCheckOuts))
+	t.Columns = append(t.Columns, remarks)
 	return t
 }
 
@@ -266,7 +254,7 @@ func (l layout) daysOf(t Totals) string {
 }
 
 // signaturesOf returns the places to sign on the sheet of a person. The principal signs the own one once.
-func (r Report) signaturesOf(s Sheet, l layout) []recap.Signature {
+func (r Report) signaturesOf(s Sheet, l layout) []sheet.Signature {
 	if s.IsPartial {
 		return nil
 	}
@@ -274,37 +262,27 @@ func (r Report) signaturesOf(s Sheet, l layout) []recap.Signature {
 		return u.ID == s.ID || (u.ID == 0 && u.Name == s.Name)
 	})
 	if len(others) == 0 && len(r.Principal) > 0 {
-		return []recap.Signature{l.signature("sheet.principal", r.Principal...)}
+		return []sheet.Signature{l.signature("sheet.principal", r.Principal...)}
 	}
-	return []recap.Signature{l.signature("sheet.principal", others...), l.signature("sheet.staff.person", s.User)}
+	return []sheet.Signature{l.signature("sheet.principal", others...), l.signature("sheet.staff.person", s.User)}
 }
 
 // Summary returns the totals of each person.
-func (r Report) Summary(lang recap.Language) Table {
-	l := layout{lang, r.Zone}
-	t := Table{
-		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: l.Month(r.Month.Since.Time()),
+func (r Report) Summary(lang sheet.Language) sheet.Table {
+	l := r.layoutOf(r.Sheets, r.Totals, TotalsView, lang)
+	t := sheet.Table{
+		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: l.Month(r.Month.Since.Time()), School: r.School,
+		Columns: slices.Concat([]sheet.Column{sheet.RowNumbers(lang)}, l.person(), l.sums()), Len: len(l.rows),
 		Notes: []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")},
 	}
 	if r.GroupID != 0 || r.IsPartial {
 		t.Status = l.status(r.Status)
 	}
 	if !r.IsPartial {
-		t.Signatures = []recap.Signature{l.signature("sheet.principal", r.Principal...)}
+		t.Signatures = []sheet.Signature{l.signature("sheet.principal", r.Principal...)}
 	}
 	if !r.IsPartial && len(r.Heads) > 0 {
 		t.Signatures = append(t.Signatures, l.signature("sheet.staff.head", r.Heads...))
 	}
-
-	sums := append(l.counts(), l.figures()...)
-	t.Columns = append([]recap.Column{
-		{Kind: "no", Label: l.Text("sheet.column.no")}, {Kind: "name", Label: l.Text("sheet.column.name")},
-		{Kind: "nip", Label: l.label("nip")},
-	}, headsOf(sums)...)
-	for i, s := range r.Sheets {
-		person := []Cell{l.number(float64(i + 1)), text(s.Name), text(s.NIP)}
-		t.Rows = append(t.Rows, append(person, rowOf(sums, s.Totals)...))
-	}
-	t.Foot = append([]Cell{{}, text(l.Text("sheet.sum")), {}}, rowOf(sums, r.Totals)...)
 	return t
 }

@@ -1,0 +1,20 @@
+package pages
+
+import (
+	"slices"
+
+	"hadir/cluster"
+	"hadir/httpapi/web"
+	"hadir/ui"
+)
+
+// downloads links the files of a path of the API. params are the pairs of parameters of a selection.
+func downloads(path string, params ...string) ui.Downloads {
+	file := func(more ...string) string { return address(web.Prefix+path, slices.Concat(params, more)...) }
+	return ui.Downloads{XLSX: file("format", "xlsx"), CSV: file("format", "csv", "spreadsheet", "true")}
+}
+
+// reportDownloads is downloads for a report. Its files have the language of the page, and a state that is no older.
+func reportDownloads(path string, lang ui.Lang, fresh cluster.Freshness, params []string) ui.Downloads {
+	return downloads(path, append(params, "lang", string(lang), "min_index", web.Cursor(fresh.Index))...)
+}

@@ -1,0 +1,83 @@
+package sheet
+
+import (
+	"fmt"
+	"strconv"
+	"time"
+)
+
+// kind is what a cell holds.
+type kind uint8
+
+const (
+	textKind kind = iota
+	wordKind
+	numberKind
+	dateKind
+	timeKind
+	durationKind
+)
+
+// Cell is a value in a table. The zero value is an empty text.
+type Cell struct {
+	// Text is what a page shows. A file has the value of a number, a date, a time or a duration instead, so their
+	// Text may be changed freely.
+	Text string
+
+	Class   string // of its style on a page, such as the code of a letter; "" for the class of its column
+	Href    string // where it leads on a page; "" for no link
+	Changed bool   // a page marks it as different from the revision before
+	Hatched bool   // the layout Paper hatches it in a workbook
+
+	kind   kind
+	value  string  // as a program reads it from a CSV file
+	number float64 // as a workbook stores it: dates, times and durations count days
+}
+
+// Text returns a cell with any text, also one from a user.
+func Text(s string) Cell { return Cell{Text: s} }
+
+// Word returns a cell with a text of the program, such as a timestamp. A CSV file has it unprotected.
+func Word(s string) Cell { return Cell{Text: s, kind: wordKind} }
+
+// Number returns a number that is written with a decimal point.
+func Number(n float64) Cell { return valueCell(numberKind, strconv.FormatFloat(n, 'f', -1, 64), n) }
+
+// Decimal returns a number that a page shows in a language.
+func Decimal(l Language, n float64) Cell {
+	c := Number(n)
+	c.Text = l.Decimal(n)
+	return c
+}
+
+const (
+	daySeconds = 24 * 60 * 60
+	unixEpoch  = 25569 // 1 January 1970 in a workbook
+)
+
+// Date returns the date that t has in its location.
+func Date(t time.Time) Cell {
+	midnight := time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)
+	return valueCell(dateKind, t.Format(time.DateOnly), float64(midnight.Unix()/daySeconds+unixEpoch))
+}
+
+// Time returns a time of day.
+func Time(hour, minute, second int) Cell {
+	value := fmt.Sprintf("%02d:%02d:%02d", hour, minute, second)
+	return valueCell(timeKind, value, float64((hour*60+minute)*60+second)/daySeconds)
+}
+
+// Duration returns a span of time. A page shows 490 minutes as 8:10, and a CSV file has 8:10:00.
+func Duration(minutes int) Cell {
+	hours := fmt.Sprintf("%d:%02d", minutes/60, minutes%60)
+	c := valueCell(durationKind, hours+":00", float64(minutes*60)/daySeconds)
+	c.Text = hours
+	return c
+}
+
+func valueCell(k kind, value string, number float64) Cell {
+	return Cell{Text: value, kind: k, value: value, number: number}
+}
+
+func (c Cell) isText() bool  { return c.kind == textKind || c.kind == wordKind }
+func (c Cell) isEmpty() bool { return c.isText() && c.Text == "" }

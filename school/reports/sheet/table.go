@@ -1,0 +1,147 @@
+package sheet
+
+import (
+	"cmp"
+	"iter"
+	"strings"
+	"time"
+)
+
+// Language has the words of a table. Package ui has the implementations.
+type Language interface {
+	// Text returns the text with a key, filled with values; "" for an unknown key.
+	Text(key string, values ...any) string
+	// Letter returns the letter of a code in the API.
+	Letter(code string) string
+	Month(time.Time) string
+	Date(time.Time) string
+	Decimal(float64) string
+}
+
+// Table is a report as people read it. Only Columns is required.
+type Table struct {
+	Title, Name, Period, School string // the heading, such as Attendance, X-3 and November 2026
+
+	About   string // a line below the heading of a page, such as the NIP of a person
+	Status  string // revision and fingerprint, or that it is a draft
+	Warning string // that check-ins may be missing
+
+	Columns []Column
+	Len     int // the number of rows
+
+	Notes      []string // lines below the table, such as the legend
+	Signatures []Signature
+
+	Layout Layout // of its workbook
+	ID     uint64 // tells its worksheet from another one with the same Name
+}
+
+// Column is a column with its cells.
+type Column struct {
+	Class string // of its style on a page, such as name or day
+	Title string
+	Cell  func(row int) Cell
+	Foot  Cell // the total
+
+	Width   float64 // in a workbook, in characters; 0 for that of the title
+	Centred bool    // in a workbook with the layout Paper
+}
+
+// RowNumbers returns the column that numbers the rows.
+func RowNumbers(l Language) Column {
+	return Column{
+		Class: "no", Title: l.Text("sheet.column.no"), Width: 4, Centred: true,
+		Cell: func(row int) Cell { return Number(float64(row + 1)) },
+	}
+}
+
+// Same returns the cells of a column that has one text in all rows.
+func Same(text string) func(row int) Cell {
+	return func(int) Cell { return Text(text) }
+}
+
+// WithoutZeros returns the column with empty cells in place of its zeros. The total stays.
+func (c Column) WithoutZeros() Column {
+	cellOf := c.Cell
+	c.Cell = func(row int) Cell {
+		cell := cellOf(row)
+		if !cell.isText() && cell.number == 0 {
+			return Cell{}
+		}
+		return cell
+	}
+	return c
+}
+
+// Signature is a place to sign.
+type Signature struct {
+	Role, Name string
+}
+
+// NameOnLines returns the name with each NIP on a line of its own.
+func (s Signature) NameOnLines() string { return strings.ReplaceAll(s.Name, ", NIP ", ",\nNIP ") }
+
+// Rows returns the rows. It reuses the slice, so a row is valid until the next one.
+func (t Table) Rows() iter.Seq[[]Cell] {
+	return func(yield func([]Cell) bool) {
+		row := make([]Cell, len(t.Columns))
+		for n := range t.Len {
+			for i, c := range t.Columns {
+				row[i] = c.classify(c.Cell(n))
+			}
+			if !yield(row) {
+				return
+			}
+		}
+	}
+}
+
+// Foot returns the row of totals.
+func (t Table) Foot() []Cell {
+	row := make([]Cell, len(t.Columns))
+	for i, c := range t.Columns {
+		row[i] = c.classify(c.Foot)
+	}
+	return row
+}
+
+// head returns the row of titles.
+func (t Table) head() []Cell {
+	row := make([]Cell, len(t.Columns))
+	for i, c := range t.Columns {
+		row[i] = Word(c.Title)
+	}
+	return row
+}
+
+// classify returns the cell with the class of the column, unless it has its own.
+func (c Column) classify(cell Cell) Cell {
+	cell.Class = cmp.Or(cell.Class, c.Class)
+	return cell
+}
+
+// HasChanges reports whether a cell is marked as changed.
+func (t Table) HasChanges() bool {
+	for row := range t.Rows() {
+		for _, c := range row {
+			if c.Changed {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// Link makes links of the cells in the columns of a class. href returns "" for a row without a link.
+func (t *Table) Link(class string, href func(row int) string) {
+	for i, column := range t.Columns {
+		if column.Class != class {
+			continue
+		}
+		t.Columns[i].Cell = func(row int) Cell {
+			c := column.Cell(row)
+			c.Href = href(row)
+			return c
+		}
+	}
+}
