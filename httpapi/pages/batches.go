@@ -127,32 +127,31 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 	})
 }
 
-// sharedNote reads the fields that all notes of a batch have.
-func (f *form) sharedNote(n *attendance.Note) error {
-	dates, errDates := f.dates()
-	code, errCode := f.code()
-	n.Dates, n.Code, n.Text = dates, code, f.text("text")
-	return cmp.Or(errDates, errCode, f.hours(n))
+// sharedNote returns the fields that all notes of a batch have.
+func (f *form) sharedNote() facts.Form {
+	return f.fact("first", "last", "code", "from", "until", "text")
 }
 
 // addBatch creates the batch of a form, and leads to its page.
 func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
-	batch, err := facts.ChangeBatch(r.Context(), r.Caller, in.key, 0, func(b *attendance.PutBatch) error {
-		for _, box := range in.picked() {
-			number, isGroup := strings.CutPrefix(box, groupBox)
-			number, _, _ = strings.Cut(number, ".")
-			id, err := strconv.ParseUint(number, 10, 63)
-			switch {
-			case err != nil || id == 0:
-				return invalid.New("user_ids", invalid.BadItem)
-			case isGroup:
-				b.Groups = attendance.Union(b.Groups, []uint64{id})
-			default:
-				b.Users = attendance.Union(b.Users, []uint64{id})
-			}
+	var users, groups []uint64
+	for _, box := range in.picked() {
+		number, isGroup := strings.CutPrefix(box, groupBox)
+		number, _, _ = strings.Cut(number, ".")
+		id, err := strconv.ParseUint(number, 10, 63)
+		switch {
+		case err != nil || id == 0:
+			return nil, invalid.New("user_ids", invalid.BadItem)
+		case isGroup:
+			groups = attendance.Union(groups, []uint64{id})
+		default:
+			users = attendance.Union(users, []uint64{id})
 		}
-		return in.sharedNote(&b.Note)
-	})
+	}
+
+	fields := in.sharedNote()
+	fields["user_ids"], fields["group_ids"] = users, groups
+	batch, err := facts.PutBatchForm(r.Context(), r.Caller, in.key, 0, 0, fields)
 	return done(batchAt(batch.ID), "fact_saved"), err
 }
 
@@ -163,19 +162,11 @@ func changeBatch(r *request, in *form, _ *ui.Batch) (next, error) {
 	if err := cmp.Or(errID, errSeq); err != nil {
 		return nil, err
 	}
-	name := in.text("state")
-	state, isState := attendance.ParseNoteState(name)
-	if name != "" && !isState {
-		return nil, invalid.New("state", invalid.Unknown)
+	fields, state := in.sharedNote(), in.text("state")
+	if state != "" {
+		fields = in.fact("state")
 	}
-	_, err := facts.ChangeBatch(r.Context(), r.Caller, in.keyFor(name), id, func(b *attendance.PutBatch) error {
-		b.Seq = seq
-		if !isState {
-			return in.sharedNote(&b.Note)
-		}
-		b.Note.State = state
-		return nil
-	})
+	_, err := facts.PutBatchForm(r.Context(), r.Caller, in.keyFor(state), id, seq, fields)
 	return done(batchPath, "fact_saved"), err
 }
 

@@ -113,19 +113,14 @@ func uiDates(d attendance.Dates) ui.Dates {
 }
 
 func addSpecialDay(r *request, in *form, _ *ui.Calendar) (next, error) {
-	day := attendance.SpecialDay{Name: in.text("name"), Groups: in.pickedIDs()}
-	if len(day.Groups) > 0 && in.values.Has("replaces_class") {
-		day.ClassWeek = attendance.ReplaceClass
+	day, groups := in.fact("name", "first", "last"), in.pickedIDs()
+	day["kind"], day["groups"] = "off", groups
+	if len(groups) > 0 && in.values.Has("replaces_class") {
+		day["replaces_class"] = true
 	}
-	var err error
-	day.Dates, err = in.dates()
-	if err == nil && in.text("kind") == "hours" {
-		var h attendance.Hours
-		h, err = readHours(in.values, "end")
-		day.Sessions, day.KeepDaysOff = []attendance.Hours{h}, in.values.Has("keep_days_off")
+	if in.text("kind") == "hours" {
+		day["kind"], day["keep_days_off"] = "hours", in.values.Has("keep_days_off")
+		day["sessions"] = []facts.Form{hoursForm(in.values, "end")}
 	}
-	if err == nil {
-		_, err = facts.Replace(r.Context(), r.Caller, in.key, 0, day)
-	}
-	return done(calendarPath, "fact_saved"), err
+	return done(calendarPath, "fact_saved"), createFact(r, in.key, attendance.SpecialDayFact, day)
 }

@@ -130,9 +130,7 @@ func correct(r *request, in *form, _ *ui.PersonDay) (next, error) {
 		if err != nil {
 			return err
 		}
-		if c, err = p.readCorrection(in); err == nil && tx.Meta().Level < attendance.SequenceLevel {
-			c = p.facts.Standing(c.Day, c.Session).Whole(c)
-		}
+		c, err = p.readCorrection(tx, in)
 		return err
 	}); err != nil {
 		return nil, err
@@ -141,74 +139,60 @@ func correct(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	return done(dayPath, "fact_saved"), err
 }
 
-func (p personDay) readCorrection(in *form) (attendance.Correction, error) {
-	session, errSession := in.session()
-	c := attendance.Correction{UserID: p.user.ID, Day: p.day, Session: cmp.Or(session, 1), Reason: in.text("reason")}
-	var hours attendance.Hours
-	if sessions := p.facts.Sessions(p.day); int(c.Session) <= len(sessions) {
-		hours = sessions[c.Session-1]
-	}
-	var errIn, errOut, errCode error
-	if in.differs("in", attendance.InPart, &c.Clears) {
-		c.In, errIn = in.override("in", hours.ArrivalAt)
-	}
-	if in.differs("out", attendance.OutPart, &c.Clears) {
-		c.Out, errOut = in.override("out", hours.DepartureAt)
-	}
-	if in.differs("code", attendance.CodePart, &c.Clears) {
-		c.Code, errCode = in.code()
-	}
-	if err := cmp.Or(errSession, errIn, errOut, errCode, in.readDiscards(&c)); err != nil {
-		return c, err
-	}
-	return c, facts.CheckOrder(p.facts, c)
+// correctedParts are the fields that show a part of the standing correction.
+var correctedParts = map[string]attendance.Parts{
+	"in": attendance.InPart, "out": attendance.OutPart, "code": attendance.CodePart,
 }
 
-// differs reports whether a field has a new value. It adds the part of a field that was emptied to clears.
-func (f *form) differs(field string, part attendance.Parts, clears *attendance.Parts) bool {
-	value, was := f.text(field), f.text("was_"+field)
-	if value == "" && was != "" {
-		*clears |= part
+// readCorrection names the fields with a new value, and clears the parts whose fields were emptied.
+func (p personDay) readCorrection(tx *access.Scope, in *form) (attendance.Correction, error) {
+	var clears attendance.Parts
+	fields := in.fact("session", "reason")
+	fields["user_id"], fields["date"] = p.user.ID, p.day.String()
+	for name, part := range correctedParts {
+		switch value := in.text(name); value {
+		case in.text("was_" + name):
+		case "":
+			clears |= part
+		default:
+			fields[name] = value
+		}
 	}
-	return value != "" && value != was
+
+	discards, err := in.discards(&clears)
+	if err != nil {
+		return attendance.Correction{}, err
+	}
+	if clears != 0 {
+		fields["clear"] = clears.Names()
+	}
+	return fields.Correction(tx, p.facts, discards)
 }
 
-// override reads a time as on a clock, which place puts on its day.
-func (f *form) override(field string, place func(attendance.Minute) attendance.Minute) (attendance.Override, error) {
-	if m, ok := attendance.ParseTypedMinute(f.text(field)); ok {
-		return attendance.Override{Set: true, At: place(m)}, nil
-	}
-	o, ok := attendance.ParseOverride(f.text(field))
-	if !ok {
-		return o, invalid.New(field, invalid.NotMinute)
-	}
-	return o, nil
-}
-
-// readDiscards reads the boxes. To take one discard back, a correction takes all back and names the others again.
-func (f *form) readDiscards(c *attendance.Correction) error {
+// discards reads the boxes. To take one discard back, a correction takes all back and names the others again.
+func (f *form) discards(clears *attendance.Parts) (all []attendance.Discard, err error) {
 	picked, was := f.picked(), strings.Fields(f.text("was_picked"))
 	for _, box := range was {
 		switch d, err := parseDiscard(box); {
 		case err != nil:
-			return err
+			return nil, err
 		case slices.Contains(picked, box):
 		case d.At != 0:
-			c.Clears |= attendance.DiscardsPart
+			*clears |= attendance.DiscardsPart
 		case d.Kind == attendance.In:
-			c.Clears |= attendance.InPart
+			*clears |= attendance.InPart
 		default:
-			c.Clears |= attendance.OutPart
+			*clears |= attendance.OutPart
 		}
 	}
 	for _, box := range picked {
 		d, err := parseDiscard(box)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if d.At != 0 && (c.Clears&attendance.DiscardsPart != 0 || !slices.Contains(was, box)) {
-			c.Discards = append(c.Discards, d)
+		if d.At != 0 && (*clears&attendance.DiscardsPart != 0 || !slices.Contains(was, box)) {
+			all = append(all, d)
 		}
 	}
-	return nil
+	return all, nil
 }

@@ -8,10 +8,8 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/facts"
 	"hadir/school/people"
 	"hadir/ui"
 )
@@ -75,20 +73,6 @@ func readDuties(tx *access.Scope, d *ui.Duties) error {
 }
 
 func addDuty(r *request, in *form, _ *ui.Duties) (next, error) {
-	user, errUser := in.number("user_id", 63)
-	weekday, errWeekday := in.number("weekday", 8)
-	dates, errDates := in.dates()
-	if err := cmp.Or(errUser, errWeekday, errDates); err != nil {
-		return nil, err
-	}
-	kind, ok := attendance.ParseDutyKind(in.text("kind"))
-	if !ok {
-		return nil, invalid.New("kind", invalid.Unknown)
-	}
-	duty := attendance.Duty{UserID: user, Post: kind, Dates: dates, Weekday: uint8(weekday)}
-	if weekday != 0 && dates.First == dates.Last { // a weekly duty needs its end
-		return nil, invalid.New("last", invalid.Missing)
-	}
-	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, duty)
-	return done(dutiesPath, "created"), err
+	duty := in.fact("user_id", "kind", "weekday", "first", "last")
+	return done(dutiesPath, "created"), createFact(r, in.key, attendance.DutyFact, duty)
 }

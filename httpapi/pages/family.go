@@ -150,12 +150,11 @@ func standingsOf(t attendance.Totals, l risk.Limits) []ui.Standing {
 }
 
 func requestChildsLeave(r *request, in *form, _ *ui.FamilyChild) (next, error) {
-	dates, errDates := in.dates()
-	code, errCode := in.code()
-	if err := cmp.Or(errDates, errCode); err != nil {
+	n, err := in.fact("first", "last", "code", "text").Note()
+	if err != nil {
 		return nil, err
 	}
-	leave := link.Leave{Dates: dates, Code: code, Text: in.text("text")}
+	leave := link.Leave{Dates: n.Dates, Code: n.Code, Text: n.Text}
 	return done(childPath, "requested"), link.RequestLeave(r.Context(), r.Caller, in.key, leave)
 }
 

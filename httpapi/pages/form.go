@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -111,6 +112,21 @@ func (f *form) pickedIDs() (ids []uint64) {
 	return ids
 }
 
+// number reads a field with an integer; 0 if it is empty.
+func (f *form) number(field string, bits int) (uint64, error) {
+	n, err := strconv.ParseUint(cmp.Or(f.text(field), "0"), 10, bits)
+	if err != nil {
+		return 0, invalid.New(field, invalid.NotNumber)
+	}
+	return n, nil
+}
+
+// session reads the number of a session; 0 if it is empty.
+func (f *form) session() (uint8, error) {
+	n, err := f.number("session", 8)
+	return uint8(n), err
+}
+
 // keyFor returns the key of one of several forms on a page.
 func (f *form) keyFor(act string) string { return f.key + "." + act }
 
@@ -193,6 +209,23 @@ func readDay(v url.Values, field string) (attendance.Day, error) {
 		return 0, invalid.New(field, invalid.NotDay)
 	}
 	return day, attendance.CheckDay(field, day)
+}
+
+// fact returns those of some fields that were sent, for the reader of a fact.
+func (f *form) fact(fields ...string) facts.Form {
+	sent := make(facts.Form)
+	for _, name := range fields {
+		if f.values.Has(name) {
+			sent[name] = f.text(name)
+		}
+	}
+	return sent
+}
+
+// createFact stores a new fact of a kind.
+func createFact(r *request, key string, kind attendance.FactKind, fields facts.Form) error {
+	_, err := facts.PutForm(r.Context(), r.Caller, key, facts.Ref{Kind: kind}, fields)
+	return err
 }
 
 // deleteFact returns the handler of a form that deletes the fact of a kind whose id is in the field delete.

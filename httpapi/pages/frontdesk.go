@@ -280,7 +280,7 @@ func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) u
 func setTodaysHours(r *request, in *form, _ *ui.FrontDesk) (next, error) {
 	day, errDay := readDay(in.values, "date")
 	session, errSession := in.session()
-	h, errHours := parseHours(in.values, "end")
+	h, errHours := hoursForm(in.values, "end").Hours()
 	if err := cmp.Or(errDay, errSession, errHours); err != nil {
 		return nil, err
 	}

@@ -5,9 +5,7 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/attendance/names"
-	"hadir/attendance/phonenumber"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
@@ -102,16 +100,13 @@ func (s *Site) addQuestion(tx *access.Scope, d *ui.GuardiansPage) error {
 func saveGuardian(r *request, in *form, _ *ui.GuardiansPage) (next, error) {
 	pupil, errPupil := r.PathID()
 	id, errID := in.number("id", 63)
-	phone, errPhone := phonenumber.Parse("phone", in.text("phone"))
-	if err := cmp.Or(errPupil, errID, errPhone); err != nil {
+	if err := cmp.Or(errPupil, errID); err != nil {
 		return nil, err
 	}
-	relation, ok := attendance.ParseRelation(in.text("relation"))
-	if !ok {
-		return nil, invalid.New("relation", invalid.Unknown)
-	}
-	g := attendance.Guardian{UserID: pupil, Relation: relation, Name: in.text("name"), Phone: phone}
-	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("guardian"), id, g)
+	guardian := in.fact("relation", "name", "phone")
+	guardian["user_id"] = pupil
+	ref := facts.Ref{Kind: attendance.GuardianFact, ID: id}
+	_, err := facts.PutForm(r.Context(), r.Caller, in.keyFor("guardian"), ref, guardian)
 	return done(guardiansPath, "guardian_saved"), err
 }
 

@@ -14,29 +14,6 @@ import (
 	"hadir/ui"
 )
 
-// hours reads the fields from and until that the form has into a note.
-func (f *form) hours(n *attendance.Note) error {
-	err := cmp.Or(f.bound("from", &n.From), f.bound("until", &n.Until))
-	n.PlaceUntil()
-	return err
-}
-
-// bound reads a time as on a clock. A time of the next morning stays if the field still shows it.
-func (f *form) bound(field string, b *attendance.Bound) error {
-	text := f.text(field)
-	at, ok := attendance.ParseTypedMinute(text)
-	switch {
-	case !f.values.Has(field) || text == onClock(*b):
-	case text == "":
-		*b = attendance.Bound{}
-	case !ok:
-		return invalid.New(field, invalid.NotMinute)
-	default:
-		*b = attendance.Bound{Set: true, At: at}
-	}
-	return nil
-}
-
 // onClock returns a bound as the value of a field.
 func onClock(b attendance.Bound) string {
 	b.At = b.At.OnClock()
@@ -51,23 +28,27 @@ func uiBound(b attendance.Bound) *time.Time {
 	return new(wallTime(b.At))
 }
 
-// departure returns an approved note with the usual letter of a reason, and without a time.
-func departure(user uint64, day attendance.Day, reason attendance.NoteReason) attendance.Note {
-	return attendance.Note{
-		UserID: user, Dates: attendance.Dates{First: day, Last: day}, Code: reason.Code(), State: attendance.Approved,
-		Reason: reason,
+// enterDeparture stores the approved note of a person who leaves school. fields have its day, and may have more.
+func enterDeparture(
+	r *request, key string, user uint64, reason attendance.NoteReason, fields facts.Form,
+) (attendance.Fact, error) {
+	fields["user_id"], fields["reason"] = user, reason.String()
+	fields["state"] = attendance.Approved.String()
+	note, err := fields.Note()
+	if err != nil {
+		return attendance.Fact{}, err
 	}
+	return facts.Depart(r.Context(), r.Caller, key, note)
 }
 
 // sendHomeButton sends the person in the path home ill, now.
 func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
 	back, errBack := in.back()
-	user, errUser := r.PathID()
-	day, errDay := readDay(in.values, "first")
-	if err := cmp.Or(errBack, errUser, errDay); err != nil {
+	user, err := r.PathID()
+	if err := cmp.Or(errBack, err); err != nil {
 		return nil, err
 	}
-	_, err := facts.Depart(r.Context(), r.Caller, in.key, departure(user, day, attendance.SentHome))
+	_, err = enterDeparture(r, in.key, user, attendance.SentHome, in.fact("first"))
 	return pressed(back, "fact_saved"), err
 }
 
@@ -81,14 +62,13 @@ func depart(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	if !reason.IsDeparture() {
 		return nil, invalid.New("form", invalid.Unknown)
 	}
-	note := departure(user, day, reason)
-	code, errCode := in.code()
-	if err := cmp.Or(errCode, in.hours(&note)); err != nil {
-		return nil, err
+	fields := in.fact("from", "until", "text")
+	fields["first"] = day.String()
+	if code := in.text("code"); code != "" { // Otherwise the note has the usual letter of its reason.
+		fields["code"] = code
 	}
-	note.Code, note.Text = cmp.Or(code, note.Code), in.text("text")
 
-	f, err := facts.Depart(r.Context(), r.Caller, in.keyFor(reason.String()), note)
+	f, err := enterDeparture(r, in.keyFor(reason.String()), user, reason, fields)
 	if reason == attendance.Permit {
 		return done(fmt.Sprintf("/notes/%d/slip", f.ID), "fact_saved"), err
 	}
@@ -99,19 +79,14 @@ func depart(r *request, in *form, _ *ui.PersonDay) (next, error) {
 func moveEnd(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	id, errID := in.number("id", 63)
 	seq, errSeq := in.number("seq", 63)
-	var last attendance.Day
-	var errLast error
-	if in.values.Has("last") {
-		last, errLast = readDay(in.values, "last")
+	if err := cmp.Or(errID, errSeq); err != nil {
+		return nil, err
 	}
-	if err := cmp.Or(errID, errSeq, errLast); err != nil || id == 0 {
-		return nil, cmp.Or(err, error(invalid.New("id", invalid.NotID)))
+	if id == 0 {
+		return nil, invalid.New("id", invalid.NotID)
 	}
-	key := in.keyFor(fmt.Sprint(id))
-	return done(dayPath, "fact_saved"), facts.ChangeNote(r.Context(), r.Caller, key, id, seq, func(n *attendance.Note) error {
-		n.Last = cmp.Or(last, n.Last)
-		return in.hours(n)
-	})
+	end := in.fact("last", "from", "until")
+	return done(dayPath, "fact_saved"), facts.ChangeNote(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), id, seq, end)
 }
 
 // leaveForms hands what a browser has sent to the one form of a person's day that it names in the field form.

@@ -161,5 +161,5 @@ func requestLeave(r *request, in *form, _ *ui.History) (next, error) {
 	if r.Kind() != access.Student {
 		return done(historyPath, "requested"), requestStaffLeave(r, in)
 	}
-	return done(historyPath, "requested"), in.addNote(r, r.User.ID, attendance.Requested)
+	return done(historyPath, "requested"), addNote(r, in, r.User.ID, attendance.Requested)
 }

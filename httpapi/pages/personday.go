@@ -190,7 +190,9 @@ func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 	}); err != nil {
 		return nil, err
 	}
-	note.Text = in.text("text")
-	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, note)
-	return done(dayPath+"/slip", "changed"), err
+	reason := facts.Form{
+		"user_id": note.UserID, "first": note.First.String(), "session": note.Session,
+		"code": note.Code.String(), "state": note.State.String(), "text": in.text("text"),
+	}
+	return done(dayPath+"/slip", "changed"), createFact(r, in.key, attendance.NoteFact, reason)
 }

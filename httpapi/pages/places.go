@@ -1,8 +1,9 @@
 package pages
 
 import (
-	"cmp"
+	"encoding/json"
 	"fmt"
+	"maps"
 	"math"
 	"net/url"
 	"regexp"
@@ -72,27 +73,28 @@ func uiPlace(f attendance.Fact) ui.Place {
 
 // addPlace creates a circle from one point, and a polygon from several.
 func addPlace(r *request, in *form, _ *ui.Places) (next, error) {
-	points, errPoints := readPoints(in.text("corners"))
-	radius, errRadius := in.number("radius_m", 32)
-	if len(points) != 1 {
-		radius, errRadius = 0, nil
-	}
-	if err := cmp.Or(errPoints, errRadius); err != nil {
+	points, err := readPoints(in.text("corners"))
+	if err != nil {
 		return nil, err
 	}
-	place := attendance.Place{Name: in.text("name"), Points: points, RadiusM: uint32(radius)}
-	_, err := facts.Replace(r.Context(), r.Caller, in.key, 0, place)
-	return done(placesPath, "created"), err
+	place := in.fact("name")
+	if len(points) == 1 {
+		place["radius_m"] = in.text("radius_m")
+		maps.Copy(place, points[0])
+	} else {
+		place["corners"] = points
+	}
+	return done(placesPath, "created"), createFact(r, in.key, attendance.PlaceFact, place)
 }
 
 // pointLine matches a latitude and a longitude as maps copy them, with decimal points or commas.
 var pointLine = regexp.MustCompile(`^(-?\d+[.,]\d+)[,;\s]+(-?\d+[.,]\d+)$`)
 
 // readPoints reads one point from each line that has text.
-func readPoints(text string) (points []attendance.Point, err error) {
-	degrees := func(s string, limit int64) (int32, bool) {
+func readPoints(text string) (points []facts.Form, err error) {
+	degrees := func(s string, limit int64) (json.Number, bool) {
 		n, ok := input.FixedPoint(strings.Replace(s, ",", ".", 1), checkin.DegreePlaces, -limit, limit)
-		return int32(n), ok
+		return json.Number(input.DecimalText(n, checkin.DegreePlaces)), ok
 	}
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
@@ -108,7 +110,7 @@ func readPoints(text string) (points []attendance.Point, err error) {
 		if !latOK || !lonOK {
 			return nil, invalid.New("corners", invalid.OutOfRange)
 		}
-		points = append(points, attendance.Point{LatE7: lat, LonE7: lon})
+		points = append(points, facts.Form{"latitude": lat, "longitude": lon})
 	}
 	return points, nil
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/reports/timesheet"
@@ -88,18 +87,12 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 
 // requestStaffLeave creates the request of a teacher or an administrator. The field code may also name a reason.
 func requestStaffLeave(r *request, in *form) error {
-	dates, err := in.dates()
-	if err != nil {
-		return err
+	note := in.fact("first", "last", "text")
+	note["state"] = attendance.Requested.String()
+	if reason, _ := attendance.ParseNoteReason(in.text("code")); reason != 0 {
+		note["reason"] = reason.String()
+	} else {
+		note["code"] = in.text("code")
 	}
-	n := attendance.Note{UserID: r.User.ID, Dates: dates, State: attendance.Requested, Text: in.text("text")}
-	if n.Code, _ = attendance.ParseCode(in.text("code")); n.Code == 0 {
-		n.Reason, _ = attendance.ParseNoteReason(in.text("code"))
-		n.Code = n.Reason.Code()
-	}
-	if n.Code == 0 {
-		return invalid.New("code", invalid.Unknown)
-	}
-	_, err = facts.Replace(r.Context(), r.Caller, in.keyFor("note"), 0, n)
-	return err
+	return createFact(r, in.keyFor("note"), attendance.NoteFact, note)
 }

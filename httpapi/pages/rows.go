@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -222,54 +221,11 @@ func pressed(back, what string) next {
 	return done(back, what)
 }
 
-// number reads a field with an integer; 0 if it is empty.
-func (f *form) number(field string, bits int) (uint64, error) {
-	n, err := strconv.ParseUint(cmp.Or(f.text(field), "0"), 10, bits)
-	if err != nil {
-		return 0, invalid.New(field, invalid.NotNumber)
-	}
-	return n, nil
-}
-
-// session reads the number of a session; 0 if it is empty.
-func (f *form) session() (uint8, error) {
-	n, err := f.number("session", 8)
-	return uint8(n), err
-}
-
-// dates reads the fields first and last. Without a last day they are one day.
-func (f *form) dates() (d attendance.Dates, err error) {
-	d.First, err = readDay(f.values, "first")
-	d.Last = d.First
-	if err == nil && f.text("last") != "" {
-		d.Last, err = readDay(f.values, "last")
-	}
-	return d, err
-}
-
-// code reads a letter; 0 if it is empty.
-func (f *form) code() (attendance.Code, error) {
-	code, ok := attendance.ParseCode(f.text("code"))
-	if !ok {
-		return 0, invalid.New("code", invalid.Unknown)
-	}
-	return code, nil
-}
-
 // addNote creates the note of a form.
-func (f *form) addNote(r *request, user uint64, state attendance.NoteState) error {
-	dates, errDates := f.dates()
-	session, errSession := f.session()
-	code, errCode := f.code()
-	if err := cmp.Or(errDates, errSession, errCode); err != nil {
-		return err
-	}
-	note := attendance.Note{UserID: user, Dates: dates, Session: session, Code: code, State: state, Text: f.text("text")}
-	if err := f.hours(&note); err != nil {
-		return err
-	}
-	_, err := facts.Replace(r.Context(), r.Caller, f.keyFor("note"), 0, note)
-	return err
+func addNote(r *request, in *form, user uint64, state attendance.NoteState) error {
+	note := in.fact("first", "last", "session", "code", "from", "until", "text")
+	note["user_id"], note["state"] = user, state.String()
+	return createFact(r, in.keyFor("note"), attendance.NoteFact, note)
 }
 
 // excuse enters an approved note about the person in the path.
@@ -278,7 +234,7 @@ func excuse(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(dayPath, "fact_saved"), in.addNote(r, user, attendance.Approved)
+	return done(dayPath, "fact_saved"), addNote(r, in, user, attendance.Approved)
 }
 
 func excuseButton(r *request, in *form, _ *noData) (next, error) {
@@ -287,7 +243,7 @@ func excuseButton(r *request, in *form, _ *noData) (next, error) {
 	if err := cmp.Or(errBack, err); err != nil {
 		return nil, err
 	}
-	return pressed(back, "fact_saved"), in.addNote(r, user, attendance.Approved)
+	return pressed(back, "fact_saved"), addNote(r, in, user, attendance.Approved)
 }
 
 func setNoteState(r *request, in *form, _ *noData) (next, error) {
@@ -297,11 +253,8 @@ func setNoteState(r *request, in *form, _ *noData) (next, error) {
 	if err := cmp.Or(errBack, errID, errSeq); err != nil {
 		return nil, err
 	}
-	state, ok := attendance.ParseNoteState(in.text("state"))
-	if !ok {
-		return nil, invalid.New("state", invalid.Unknown)
-	}
-	return pressed(back, "changed"), facts.SetState(r.Context(), r.Caller, in.key, id, seq, state)
+	state := facts.Form{"state": in.text("state")}
+	return pressed(back, "changed"), facts.ChangeNote(r.Context(), r.Caller, in.key, id, seq, state)
 }
 
 var errDuplicate = errors.New("check-in is a duplicate")

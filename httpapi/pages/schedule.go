@@ -79,28 +79,12 @@ func hoursValues(h attendance.Hours) url.Values {
 	}
 }
 
-// readHours is the inverse of hoursValues, with the end in a given field.
-func readHours(v url.Values, endField string) (attendance.Hours, error) {
-	h, err := parseHours(v, endField)
-	return h, cmp.Or(err, h.Check())
-}
-
-// parseHours is readHours without the check of the result.
-func parseHours(v url.Values, endField string) (attendance.Hours, error) {
-	minute := func(field string) attendance.Minute {
-		if m, ok := attendance.ParseTypedMinute(v.Get(field)); ok {
-			return m
-		}
-		return attendance.NoTime // which Check refuses
+// hoursForm returns the fields of hoursValues for their reader, with the end in a given field.
+func hoursForm(v url.Values, endField string) facts.Form {
+	return facts.Form{
+		"start": v.Get("start"), "tolerance": v.Get("tolerance"), "absent_from": v.Get("absent_from"),
+		"end": v.Get(endField),
 	}
-	start := minute("start")
-	h := attendance.NewHours(start, attendance.EndAfter(start, minute(endField)))
-	tolerance, err := strconv.ParseUint(v.Get("tolerance"), 10, 16)
-	if err != nil {
-		return h, invalid.New("tolerance", invalid.NotNumber)
-	}
-	h.Tolerance, h.AbsentFrom = attendance.Minute(tolerance), h.During(minute("absent_from"))
-	return h, nil
 }
 
 // firstHours returns the first session of a week, or else the usual one.
@@ -128,8 +112,11 @@ func readWeek(v url.Values) (week attendance.Week, err error) {
 		if !v.Has(fmt.Sprint("pick.", i)) {
 			continue
 		}
-		h, err := readHours(v, fmt.Sprint("end.", i))
+		h, err := hoursForm(v, fmt.Sprint("end.", i)).Hours()
 		if err != nil {
+			return week, err
+		}
+		if err := h.Check(); err != nil {
 			return week, err
 		}
 		week[i] = []attendance.Hours{h}

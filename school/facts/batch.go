@@ -62,30 +62,44 @@ func FindBatch(s *access.Scope, id uint64) (Batch, error) {
 
 // PutBatch creates a batch (id 0) from a body, or changes the fields that the body has in all its notes.
 func PutBatch(ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body) (Batch, error) {
-	return ChangeBatch(ctx, c, key, id, func(b *attendance.PutBatch) error {
-		r := reader{Body: in, isNew: id == 0}
-		if r.isNew {
-			b.Users, _ = r.IDs("user_ids", attendance.MaxBatch)
-			b.Groups, _ = r.IDs("group_ids", attendance.MaxBatchGroups)
+	return changeBatch(ctx, c, key, id, func(b *attendance.PutBatch) error { return readBatch(in, b) })
+}
+
+// PutBatchForm is PutBatch for a form. A change is refused unless the batch still has the seq that the caller saw.
+func PutBatchForm(ctx context.Context, c *access.Caller, key string, id, seq uint64, f Form) (Batch, error) {
+	return changeBatch(ctx, c, key, id, func(b *attendance.PutBatch) error {
+		in, err := f.withoutTimesOf(b.Note).body()
+		if err != nil {
+			return err
 		}
-		r.leave(&b.Note)
-		choice(r, "state", &b.Note.State, []attendance.NoteState{attendance.Approved, attendance.Withdrawn})
-		return in.Done()
+		b.Seq = seq
+		return readBatch(in, b)
 	})
+}
+
+func readBatch(in *input.Body, b *attendance.PutBatch) error {
+	r := reader{Body: in, isNew: b.ID == 0}
+	if r.isNew {
+		b.Users, _ = r.IDs("user_ids", attendance.MaxBatch)
+		b.Groups, _ = r.IDs("group_ids", attendance.MaxBatchGroups)
+	}
+	r.leave(&b.Note)
+	choice(r, "state", &b.Note.State, []attendance.NoteState{attendance.Approved, attendance.Withdrawn})
+	return in.Done()
 }
 
 // DeleteBatch deletes all notes of a batch.
 func DeleteBatch(ctx context.Context, c *access.Caller, key string, id uint64) error {
-	_, err := ChangeBatch(ctx, c, key, id, func(b *attendance.PutBatch) error {
+	_, err := changeBatch(ctx, c, key, id, func(b *attendance.PutBatch) error {
 		b.Note, b.Delete = attendance.Note{}, true
 		return nil
 	})
 	return err
 }
 
-// ChangeBatch creates a batch (id 0) or changes one, with a command that edit completes. The caller needs the rights
+// changeBatch creates a batch (id 0) or changes one, with a command that edit completes. The caller needs the rights
 // for each person. One decision stores all notes or none.
-func ChangeBatch(
+func changeBatch(
 	ctx context.Context, c *access.Caller, key string, id uint64, edit func(*attendance.PutBatch) error,
 ) (Batch, error) {
 	var b attendance.PutBatch

@@ -24,24 +24,38 @@ type Ref struct {
 func (k Kind) Put(
 	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body,
 ) (attendance.Fact, error) {
-	old, err := base(ctx, c, key, Ref{k.Of, id})
+	return putEdited(ctx, c, key, Ref{k.Of, id}, func(old attendance.Content) (attendance.Content, error) {
+		return k.readBody(in, old, c.User.ID)
+	})
+}
+
+// readBody returns old, which is nil for a new fact, with the fields of a body.
+func (k Kind) readBody(in *input.Body, old attendance.Content, caller uint64) (attendance.Content, error) {
+	content := k.read(reader{Body: in, isNew: old == nil, caller: caller}, old)
+	return content, in.Done()
+}
+
+// putEdited stores what edit makes of a fact. edit gets nil for a new one.
+func putEdited(
+	ctx context.Context, c *access.Caller, key string, ref Ref,
+	edit func(old attendance.Content) (attendance.Content, error),
+) (attendance.Fact, error) {
+	old, err := base(ctx, c, key, ref)
 	if err != nil {
 		return attendance.Fact{}, err
 	}
-	content := k.read(reader{Body: in, isNew: old.Content == nil, caller: c.User.ID}, old.Content)
-	if err := in.Done(); err != nil {
+	content, err := edit(old.Content)
+	if err != nil {
 		return attendance.Fact{}, err
 	}
-	return decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: old.Seq, Content: content})
+	return decide(ctx, c, key, old, attendance.PutFact{ID: ref.ID, Seq: old.Seq, Content: content})
 }
 
 // Replace is Put with the whole content.
 func Replace(ctx context.Context, c *access.Caller, key string, id uint64, content attendance.Content) (attendance.Fact, error) {
-	old, err := base(ctx, c, key, Ref{content.Kind(), id})
-	if err != nil {
-		return attendance.Fact{}, err
-	}
-	return decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: old.Seq, Content: content})
+	return putEdited(ctx, c, key, Ref{content.Kind(), id}, func(attendance.Content) (attendance.Content, error) {
+		return content, nil
+	})
 }
 
 // Delete deletes a fact or, unless since is 0, one version of a schedule.

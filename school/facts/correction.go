@@ -140,8 +140,44 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 	return s.NeedAll(c.Subject(), c.Days())
 }
 
-// CheckOrder refuses a time that would put the corrected departure before the arrival, where it has no effect.
-func CheckOrder(f attendance.Facts, c attendance.Correction) error {
+// Correction returns the new correction of a form. person has the facts of its day, and discards are the check-ins
+// that it discards, which the API cannot name.
+//
+// The times are as on a clock, and the hours of the session place them: after a night from 22:00 to 06:00, a departure
+// at 06:10 is 30:10. Unlike the API, a form refuses a departure before the arrival. Until all nodes know partial
+// corrections, the result repeats the standing one.
+func (f Form) Correction(
+	s *access.Scope, person attendance.Facts, discards []attendance.Discard,
+) (attendance.Correction, error) {
+	content, err := f.content(corrections, nil, s.Viewer.ID)
+	if err != nil {
+		return attendance.Correction{}, err
+	}
+	c := as[attendance.Correction](content)
+	c.Session, c.Discards = cmp.Or(c.Session, 1), discards
+
+	var hours attendance.Hours
+	if sessions := person.Sessions(c.Day); int(c.Session) <= len(sessions) {
+		hours = sessions[c.Session-1]
+	}
+	if c.In.Set && c.In.At != attendance.NoTime {
+		c.In.At = hours.ArrivalAt(c.In.At)
+	}
+	if c.Out.Set && c.Out.At != attendance.NoTime {
+		c.Out.At = hours.DepartureAt(c.Out.At)
+	}
+	if err := checkOrder(person, c); err != nil {
+		return attendance.Correction{}, err
+	}
+
+	if s.Meta().Level < attendance.SequenceLevel {
+		c = person.Standing(c.Day, c.Session).Whole(c)
+	}
+	return c, nil
+}
+
+// checkOrder refuses a time that would put the corrected departure before the arrival, where it has no effect.
+func checkOrder(f attendance.Facts, c attendance.Correction) error {
 	if c.Session == 0 || (!c.In.Set && !c.Out.Set) {
 		return nil
 	}

@@ -2,6 +2,7 @@ package facts
 
 import (
 	"hadir/attendance"
+	"hadir/attendance/invalid"
 )
 
 var duties = Kind{
@@ -10,6 +11,7 @@ var duties = Kind{
 	Rights:     adminsOnly,
 	filters:    []string{"date", "from", "to", "user_id"},
 	read:       readDuty,
+	checkForm:  checkDutyForm,
 }
 
 var dutyKinds = []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty, attendance.CounsellorDuty}
@@ -24,4 +26,12 @@ func readDuty(r reader, old attendance.Content) attendance.Content {
 		d.Weekday = uint8(n)
 	}
 	return d
+}
+
+// checkDutyForm demands the end of a weekly duty. "Every Monday from 23 November" would otherwise last one day.
+func checkDutyForm(c attendance.Content) error {
+	if d := as[attendance.Duty](c); d.Weekday != 0 && d.First == d.Last {
+		return invalid.New("last", invalid.Missing)
+	}
+	return nil
 }

@@ -111,24 +111,15 @@ func movedEnd(s *access.Scope, old, changed attendance.Content) (days attendance
 	return days, before.MovesOnlyEnd(after) && s.Meta().Level >= attendance.LeaveLevel
 }
 
-// SetState changes the state of a note, as ChangeNote does.
-func SetState(ctx context.Context, c *access.Caller, key string, id, seq uint64, state attendance.NoteState) error {
-	return ChangeNote(ctx, c, key, id, seq, func(n *attendance.Note) error {
-		n.State = state
-		return nil
-	})
-}
-
-// ChangeNote stores what edit makes of a note. It is refused unless the note still has the seq that the caller saw.
-func ChangeNote(
-	ctx context.Context, c *access.Caller, key string, id, seq uint64, edit func(*attendance.Note) error,
-) error {
+// ChangeNote changes the fields of a note that a form has. It is refused unless the note still has the seq that the
+// caller saw.
+func ChangeNote(ctx context.Context, c *access.Caller, key string, id, seq uint64, f Form) error {
 	old, err := base(ctx, c, key, Ref{attendance.NoteFact, id})
 	if err != nil {
 		return err
 	}
-	note := as[attendance.Note](old.Content)
-	if err := edit(&note); err != nil {
+	note, err := f.content(notes, old.Content, c.User.ID)
+	if err != nil {
 		return err
 	}
 	// A higher seq could name a later version than the one whose rights are checked.

@@ -50,21 +50,26 @@ func readSchedule(r reader, old attendance.Content) attendance.Content {
 
 func (r reader) sessions(field string, raw json.RawMessage) (sessions []attendance.Hours) {
 	r.Objects(field, raw, attendance.MaxSessions, func(in *input.Body) error {
-		r := reader{Body: in}
-		var start, end attendance.Minute
-		r.Require("start", r.minute("start", &start))
-		r.Require("end", r.minute("end", &end))
-		h := attendance.NewHours(start, attendance.EndAfter(start, end))
-		r.minute("absent_from", &h.AbsentFrom)
-		h.AbsentFrom = h.During(h.AbsentFrom)
-		r.minutes("tolerance", &h.Tolerance)
-		r.minutes("early_tolerance", &h.EarlyTolerance)
-		r.minutes("opens", &h.Opens)
-		r.minutes("closes", &h.Closes)
+		h := reader{Body: in}.hours()
 		sessions = append(sessions, h)
-		return cmp.Or(r.Done(), h.Check())
+		return cmp.Or(in.Done(), h.Check())
 	})
 	return sessions
+}
+
+// hours reads one session.
+func (r reader) hours() attendance.Hours {
+	var start, end attendance.Minute
+	r.Require("start", r.minute("start", &start))
+	r.Require("end", r.minute("end", &end))
+	h := attendance.NewHours(start, attendance.EndAfter(start, end))
+	r.minute("absent_from", &h.AbsentFrom)
+	h.AbsentFrom = h.During(h.AbsentFrom)
+	r.minutes("tolerance", &h.Tolerance)
+	r.minutes("early_tolerance", &h.EarlyTolerance)
+	r.minutes("opens", &h.Opens)
+	r.minutes("closes", &h.Closes)
+	return h
 }
 
 func (r reader) minutes(field string, to *attendance.Minute) {

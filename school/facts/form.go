@@ -1,0 +1,152 @@
+package facts
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/problem"
+)
+
+// Form has the fields of a page's form about a fact, under the names that they have in the API. The reader of the kind
+// reads both. A value is a text as it was typed, any value of JSON, or a list of forms.
+//
+// A form differs from a body of the API only as follows:
+//
+//   - A number is a text. An empty session or weekday is absent.
+//   - A time may be typed as 7:30 or 07.30.
+//   - With a first day and no last one, the fact lasts one day, also after a change.
+//   - A day out of range, such as 0026-11-23, is an invalid field before the rights for that day are checked.
+//   - A time of a note stays if its field still shows it: 02:00 in the form leaves 26:00 as it is.
+//   - The fields of a session have no prefix in a problem: "end", not "sessions[0].end".
+//   - A kind may refuse more, in its checkForm.
+//   - A correction has the rules of [Form.Correction].
+type Form map[string]any
+
+// The fields that a form spells differently from the API.
+var (
+	numberFields = []string{"user_id", "session", "weekday", "radius_m", "tolerance"}
+	timeFields   = []string{"from", "until", "in", "out", "start", "end", "absent_from"}
+	dayFields    = []string{"first", "last", "date"}
+)
+
+// PutForm is [Kind.Put] for a form.
+func PutForm(ctx context.Context, c *access.Caller, key string, ref Ref, f Form) (attendance.Fact, error) {
+	k, err := kindOf(ref.Kind)
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	return putEdited(ctx, c, key, ref, func(old attendance.Content) (attendance.Content, error) {
+		return f.content(k, old, c.User.ID)
+	})
+}
+
+// Note returns the new note of a form, for a use case that adds to it.
+func (f Form) Note() (attendance.Note, error) {
+	n, err := f.content(notes, nil, 0)
+	return as[attendance.Note](n), err
+}
+
+// Hours returns the session of a form. The caller checks it, with [attendance.Hours.Check].
+func (f Form) Hours() (attendance.Hours, error) {
+	in, err := f.body()
+	if err != nil {
+		return attendance.Hours{}, err
+	}
+	h := reader{Body: in}.hours()
+	return h, in.Done()
+}
+
+// content returns old, which is nil for a new fact, with the fields of the form.
+func (f Form) content(k Kind, old attendance.Content, caller uint64) (attendance.Content, error) {
+	in, err := f.withoutTimesOf(as[attendance.Note](old)).body()
+	if err != nil {
+		return nil, err
+	}
+	content, err := k.readBody(in, old, caller)
+	if err != nil {
+		p := problem.Of(err)
+		for i, field := range p.Fields {
+			p.Fields[i].Name = strings.TrimPrefix(field.Name, "sessions[0].")
+		}
+		return nil, p
+	}
+	if k.checkForm != nil {
+		err = k.checkForm(content)
+	}
+	return content, err
+}
+
+// body returns the form as a body of the API.
+func (f Form) body() (*input.Body, error) {
+	fields := f.spelled()
+	if first, err := f.day("first"); err == nil && f.text("last") == "" {
+		fields["last"] = first.String()
+	}
+	in, err := input.NewBody(fields)
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range dayFields {
+		_, err := f.day(name)
+		in.Check(err)
+	}
+	return in, nil
+}
+
+// spelled returns the fields as the API spells them. A text that is not understood stays, for the reader to refuse.
+func (f Form) spelled() Form {
+	fields := maps.Clone(f)
+	for name, value := range f {
+		if list, isList := value.([]Form); isList {
+			items := make([]Form, len(list))
+			for i, item := range list {
+				items[i] = item.spelled()
+			}
+			fields[name] = items
+		}
+
+		text, isText := value.(string)
+		number, errNumber := strconv.ParseUint(text, 10, 63)
+		minute, isMinute := attendance.ParseTypedMinute(text)
+		switch {
+		case isText && text == "" && (name == "session" || name == "weekday" || name == "last" && f["first"] != nil):
+			delete(fields, name)
+		case errNumber == nil && slices.Contains(numberFields, name):
+			fields[name] = number
+		case isMinute && slices.Contains(timeFields, name):
+			fields[name] = minute.String()
+		}
+	}
+	return fields
+}
+
+// withoutTimesOf returns the form without the times that are still those of a note.
+func (f Form) withoutTimesOf(n attendance.Note) Form {
+	changed := maps.Clone(f)
+	for name, b := range map[string]attendance.Bound{"from": n.From, "until": n.Until} {
+		if b.Set && f.text(name) == b.At.OnClock().String() {
+			delete(changed, name)
+		}
+	}
+	return changed
+}
+
+func (f Form) text(name string) string {
+	text, _ := f[name].(string)
+	return text
+}
+
+// day returns the day in a field. Its error is an invalid.Field only for a day out of range.
+func (f Form) day(name string) (attendance.Day, error) {
+	day, err := attendance.ParseDay(f.text(name))
+	if err != nil {
+		return 0, err
+	}
+	return day, attendance.CheckDay(name, day)
+}
