@@ -2,6 +2,7 @@ package pages
 
 import (
 	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -114,13 +115,35 @@ func amount(name, value, unit string) ui.Amount {
 	return a
 }
 
-// fingerprint identifies the parameters that a form was made from, so that it does not undo
-// a concurrent change.
+// fingerprint identifies the parameters that a form was made from, so that it does not undo a concurrent change.
+//
+// During an upgrade, a form goes from one program to another, so the hashed text never changes. A new parameter is
+// appended only if it is set: until then, an older program has the same fingerprint.
 func fingerprint(p attendance.Params) string {
-	// During an upgrade, a form may come from a program that lacks these fields.
-	text := strings.Replace(fmt.Sprintf("%+v", p), " CountsFrom:1970-01-01}", "}", 1)
-	text = strings.Replace(text, " CoordinateDays:0}", "}", 1)
-	return fmt.Sprintf("%x", sha256.Sum256([]byte(text)))[:16]
+	var offsets []string
+	for _, c := range p.Zone.Changes {
+		offsets = append(offsets, fmt.Sprintf("{From:%d OffsetS:%d}", c.From, c.OffsetS))
+	}
+	fields := []string{
+		fmt.Sprintf("Window:%d", p.Window),
+		fmt.Sprintf("Skew:%d", p.Skew),
+		fmt.Sprintf("Deferral:%d", p.Deferral),
+		fmt.Sprintf("KeyRetention:%d", p.KeyRetention),
+		fmt.Sprintf("ExportMargin:%d", p.ExportMargin),
+		fmt.Sprintf("Zone:{Name:%s Changes:[%s]}", p.Zone.Name, strings.Join(offsets, " ")),
+		fmt.Sprintf("School:%s", p.School),
+		fmt.Sprintf("KeepYears:%d", p.KeepYears),
+		fmt.Sprintf("NoRequests:%t", p.NoRequests),
+	}
+	if p.CoordinateDays != 0 || p.CountsFrom != 0 {
+		fields = append(fields, fmt.Sprintf("CoordinateDays:%d", p.CoordinateDays))
+	}
+	if p.CountsFrom != 0 {
+		fields = append(fields, fmt.Sprintf("CountsFrom:%s", p.CountsFrom))
+	}
+
+	sum := sha256.Sum256([]byte("{" + strings.Join(fields, " ") + "}"))
+	return hex.EncodeToString(sum[:8])
 }
 
 // setParams shows what a form would change and, when that page is confirmed, changes it.
