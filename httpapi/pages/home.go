@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -207,9 +206,6 @@ func readLatestToday(r *request, d *ui.Today) error {
 	return err
 }
 
-// leavesAfter is the time from an arrival until the page offers the departure first, on a day without a session.
-const leavesAfter = attendance.Millis(3 * time.Hour / time.Millisecond)
-
 // ownToday returns the caller's letter and records of the running session.
 func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 	err = readToday(r.Request, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
@@ -222,17 +218,8 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 		if err != nil {
 			return err
 		}
-		hours := readOwnMark(me, now, &d)
-		next := me.Facts.Direction(now)
-		if len(page) > 0 && page[0].Kind == attendance.In {
-			switch since := now - page[0].At; {
-			case since < tx.Params().Window: // the receipt of a very late arrival stays for a while
-				next = attendance.In
-			case hours == nil && since >= leavesAfter:
-				next = attendance.Out
-			}
-		}
-		d.Next = next.String()
+		readOwnMark(me, now, &d)
+		d.Next = me.NextKind(page, now, tx.Params().Window).String()
 		d.Rows, err = uiRows(tx.ReadTx, page)
 		return err
 	})
@@ -254,23 +241,22 @@ func readPresentRecords(tx *access.Scope, me register.Attendee, today attendance
 	return withClaims(tx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < from }), from, until)
 }
 
-// readOwnMark reads the caller's letter of the running session, and returns its hours, or nil if there is none.
-func readOwnMark(me register.Attendee, now attendance.Millis, d *ui.Today) *attendance.Hours {
+// readOwnMark reads the caller's letter and hours of the running session.
+func readOwnMark(me register.Attendee, now attendance.Millis, d *ui.Today) {
 	f, s := me.Facts, me.Session
 	if !f.IsMember(s.Day) || !f.Counts(s.Day) || (f.Version(s.Day) == nil && s.Number == 0) {
-		return nil
+		return
 	}
 	mark := me.Mark()
 	d.Mark = new(site(f.Zone).member("", mark))
 	if s.Number == 0 {
-		return nil
+		return
 	}
 	d.Hours = uiHours([]attendance.Hours{s.Hours})
 	if mark.ArrivedAt == 0 && now < f.Zone.At(s.Day, s.End) {
 		leave := f.Leave(s)
 		d.LateFrom = f.Zone.At(s.Day, leave.LateFrom()).Time()
 	}
-	return &s.Hours
 }
 
 // withClaims returns records and the caller's open claims from a time up to before another, newest first.

@@ -132,9 +132,11 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 		zone := site(tx.Params().Zone)
 		d.Created, d.Updated = zone.local(u.CreatedAt), zone.local(u.UpdatedAt)
 		d.On, d.Month = cmp.Or(d.On, tx.Today().String()), dayOf(id, tx.Today())
-		if d.Classes, err = allClasses(tx.ReadTx); err != nil {
+		classes, err := people.Classes(tx)
+		if err != nil {
 			return err
 		}
+		d.Classes = uiGroups(classes)
 		if d.Guardians, err = uiGuardians(tx, id); err != nil {
 			return err
 		}

@@ -145,21 +145,6 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 	})
 }
 
-// lateNote returns a note about the late arrival, with the latest reason that was entered.
-func (p personDay) lateNote() attendance.Note {
-	note := attendance.Note{
-		UserID: p.user.ID, Dates: attendance.Dates{First: p.day, Last: p.day}, Session: p.lateSession(), Code: attendance.Late,
-		State: attendance.Approved,
-	}
-	for _, f := range slices.Backward(p.facts.Entered) {
-		if n, _ := f.Content.(attendance.Note); n.Code == note.Code && n.State == note.State && n.Covers(p.day, note.Session) {
-			note.Text = n.Text
-			break
-		}
-	}
-	return note
-}
-
 func readLateSlip(r *request, d *ui.LateSlip) error {
 	return r.readState(func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
@@ -169,7 +154,7 @@ func readLateSlip(r *request, d *ui.LateSlip) error {
 		d.Subject, d.Class, d.Day = p.subject(), p.class, p.day.Time()
 		d.Name = p.user.Name
 		if session := p.lateSession(); session != 0 {
-			note := p.lateNote()
+			note := facts.LateNote(p.facts, p.user.ID, p.day, session)
 			d.Member = site(tx.Params().Zone).member(p.user.Name, p.marks[session-1])
 			d.Reason, d.May = note.Text, facts.MayChange(tx, nil, note)
 		}
@@ -185,7 +170,7 @@ func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 	var note attendance.Note
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
-		note = p.lateNote()
+		note = facts.LateNote(p.facts, p.user.ID, p.day, p.lateSession())
 		return err
 	}); err != nil {
 		return nil, err

@@ -12,7 +12,6 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/people"
-	"hadir/store"
 	"hadir/ui"
 )
 
@@ -25,66 +24,41 @@ func (s *Site) promotionRoutes() []auth.Route {
 	}
 }
 
-// allClasses returns all classes in the order of a school.
-func allClasses(tx *store.ReadTx) (classes []ui.AdminGroup, err error) {
-	groups, err := tx.AllGroups()
+func uiGroups(groups []attendance.Group) (all []ui.AdminGroup) {
 	for _, g := range groups {
-		if g.Kind == attendance.Class {
-			classes = append(classes, uiGroup(g))
-		}
+		all = append(all, uiGroup(g))
 	}
-	grade.Sort(classes, func(g ui.AdminGroup) string { return g.Name })
-	return classes, err
+	return all
 }
-
-// suggestTargets returns the class of the next year for each class whose name reveals it, and 0 for the last year.
-func suggestTargets(classes []ui.AdminGroup) map[uint64]string {
-	ids, years := make(map[grade.Class]uint64), make(map[int]bool)
-	for _, g := range classes {
-		class := grade.Parse(g.Name)
-		ids[class] = g.ID
-		years[class.Year] = true
-	}
-	targets := make(map[uint64]string)
-	for class, id := range ids {
-		if next, exists := ids[class.Next()]; exists || (class.MayGraduate() && !years[class.Year+1]) {
-			targets[id] = fmt.Sprint(next)
-		}
-	}
-	return targets
-}
-
-// recentDays is how long a promotion belongs to the present change of the school year. For that time the page offers to
-// undo it, and suggests no second one.
-const recentDays = 180
 
 func readPromotion(r *request, d *ui.Promotion) error {
 	if slices.Contains(d.Form.Wrong, "") {
 		d.Form.Problem = "nothing_picked"
 	}
-	return r.readState(func(tx *access.Scope) (err error) {
-		if d.Classes, err = allClasses(tx.ReadTx); err != nil {
+	return r.readState(func(tx *access.Scope) error {
+		change, err := people.ReadYearChange(tx)
+		if err != nil {
 			return err
 		}
+		d.Classes = uiGroups(change.Classes)
 		names := make(map[uint64]string)
-		for _, g := range d.Classes {
+		for _, g := range change.Classes {
 			names[g.ID] = g.Name
 		}
-		suggested := suggestTargets(d.Classes)
-		all, err := tx.Promotions()
-		for _, p := range all {
-			if p.On > tx.Today()-recentDays {
-				delete(suggested, p.From)
-				d.Recent = append(d.Recent, ui.Promoted{
-					ID: p.From, From: names[p.From], To: names[p.To], On: p.On.Time(), Pupils: len(p.Users),
-				})
-			}
+		for _, p := range change.Recent {
+			d.Recent = append(d.Recent, ui.Promoted{
+				ID: p.From, From: names[p.From], To: names[p.To], On: p.On.Time(), Pupils: len(p.Users),
+			})
 		}
 		grade.Sort(d.Recent, func(p ui.Promoted) string { return p.From })
+
 		if d.Targets == nil {
-			d.Targets = suggested
+			d.Targets = make(map[uint64]string)
+			for from, to := range change.Suggested {
+				d.Targets[from] = fmt.Sprint(to)
+			}
 		}
-		return err
+		return nil
 	})
 }
 

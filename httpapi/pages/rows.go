@@ -125,39 +125,11 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	if isRecent {
 		note.Changed = site(tx.Params().Zone).local(change.At)
 	}
-	offer := func(key string, state attendance.NoteState) {
-		changed := n
-		changed.State = state
-		if facts.MayChange(tx, n, changed) {
-			note.Acts = append(note.Acts, ui.NoteAct{Key: key, State: state.String()})
-		}
-	}
-	switch {
-	case n.State == attendance.Requested && n.UserID == tx.Viewer.ID:
-		offer("withdraw", attendance.Withdrawn)
-	case n.State == attendance.Requested:
-		offer("approve", attendance.Approved)
-		offer("refuse", attendance.Refused)
-	case n.State == attendance.Refused:
-		offer("approve", attendance.Approved)
-	case n.State == attendance.Approved && mayHaveBeenEdited(tx, n, change):
-		offer("withdraw", attendance.Withdrawn)
-	case n.State == attendance.Approved && change.Type == attendance.FactUpdated && mayHaveBeenRequested(n):
-		offer("undo", attendance.Requested)
-	case n.State == attendance.Approved:
-		offer("undo", attendance.Withdrawn)
+	for _, act := range facts.NoteActs(tx, n, change) {
+		note.Acts = append(note.Acts, ui.NoteAct{Key: act.Name, State: act.State.String()})
 	}
 	return note, nil
 }
-
-// mayHaveBeenEdited reports whether the last change of an approved note may be other than its entry or its approval.
-// Below LeaveLevel a note has no rank that tells them apart.
-func mayHaveBeenEdited(tx *access.Scope, n attendance.Note, change attendance.Event) bool {
-	return n.Rank != 0 || (change.Type == attendance.FactUpdated && tx.Meta().Level < attendance.LeaveLevel)
-}
-
-// mayHaveBeenRequested reports whether a note is of a kind that its subject can enter.
-func mayHaveBeenRequested(n attendance.Note) bool { return n.Batch == 0 && !n.Reason.IsDeparture() }
 
 // isOfPresent reports whether a time is of today, or of the day on which the running night of a user began.
 func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, error) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -109,6 +110,62 @@ func movedEnd(s *access.Scope, old, changed attendance.Content) (days attendance
 	days = after
 	days.First, days.Last = min(before.Last, after.Last)+1, max(before.Last, after.Last)
 	return days, before.MovesOnlyEnd(after) && s.Meta().Level >= attendance.LeaveLevel
+}
+
+// NoteAct is a change of a note's state, as a button offers it.
+type NoteAct struct {
+	Name  string // approve, refuse, withdraw or undo
+	State attendance.NoteState
+}
+
+// NoteActs returns the changes of a note's state that the caller may make. change is the event of its last change, or
+// zero if that was pruned. To undo an approval makes the note a request again; to undo its entry withdraws it.
+func NoteActs(s *access.Scope, n attendance.Note, change attendance.Event) []NoteAct {
+	var acts []NoteAct
+	switch {
+	case n.State == attendance.Requested && n.UserID == s.Viewer.ID:
+		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
+	case n.State == attendance.Requested:
+		acts = []NoteAct{{"approve", attendance.Approved}, {"refuse", attendance.Refused}}
+	case n.State == attendance.Refused:
+		acts = []NoteAct{{"approve", attendance.Approved}}
+	case n.State == attendance.Approved && mayHaveBeenEdited(s, n, change):
+		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
+	case n.State == attendance.Approved && change.Type == attendance.FactUpdated && mayHaveBeenRequested(n):
+		acts = []NoteAct{{"undo", attendance.Requested}}
+	case n.State == attendance.Approved:
+		acts = []NoteAct{{"undo", attendance.Withdrawn}}
+	}
+	return slices.DeleteFunc(acts, func(act NoteAct) bool {
+		changed := n
+		changed.State = act.State
+		return !MayChange(s, n, changed)
+	})
+}
+
+// mayHaveBeenEdited reports whether the last change of an approved note may be other than its entry or its approval.
+// Below LeaveLevel a note has no rank that tells them apart.
+func mayHaveBeenEdited(s *access.Scope, n attendance.Note, change attendance.Event) bool {
+	return n.Rank != 0 || (change.Type == attendance.FactUpdated && s.Meta().Level < attendance.LeaveLevel)
+}
+
+// mayHaveBeenRequested reports whether a note is of a kind that its subject can enter.
+func mayHaveBeenRequested(n attendance.Note) bool { return n.Batch == 0 && !n.Reason.IsDeparture() }
+
+// LateNote returns a note about a user's late arrival in a session, with the latest reason among the user's facts.
+func LateNote(f attendance.Facts, user uint64, day attendance.Day, session uint8) attendance.Note {
+	note := attendance.Note{
+		UserID: user, Dates: attendance.Dates{First: day, Last: day}, Session: session,
+		Code: attendance.Late, State: attendance.Approved,
+	}
+	for _, fact := range slices.Backward(f.Entered) {
+		n := as[attendance.Note](fact.Content)
+		if n.Code == note.Code && n.State == note.State && n.Covers(day, session) {
+			note.Text = n.Text
+			break
+		}
+	}
+	return note
 }
 
 // ChangeNote changes the fields of a note that a form has. It is refused unless the note still has the seq that the

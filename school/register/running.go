@@ -98,3 +98,25 @@ func (all attendees) named(user uint64, day attendance.Day, number uint8) (a Att
 	}
 	return a, err
 }
+
+// leavesAfter is the time from an arrival until a departure is likely, on a day without a session.
+const leavesAfter attendance.Millis = 3 * 3_600_000
+
+// NextKind returns what the person probably does next. records are those of today, newest first.
+//
+// The hours of the session decide, with two exceptions. Within the window after an arrival it is still the arrival: at
+// 13:02 after one at 13:00. Without a session it is the departure from three hours on: at 11:00 after one at 08:00.
+func (a Attendee) NextKind(records []attendance.Record, now, window attendance.Millis) attendance.Kind {
+	if len(records) == 0 || records[0].Kind != attendance.In {
+		return a.Facts.Direction(now)
+	}
+	day := a.Session.Day
+	hasSession := a.Session.Number != 0 && a.Facts.IsMember(day) && a.Facts.Counts(day)
+	switch since := now - records[0].At; {
+	case since < window:
+		return attendance.In
+	case !hasSession && since >= leavesAfter:
+		return attendance.Out
+	}
+	return a.Facts.Direction(now)
+}
