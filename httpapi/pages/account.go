@@ -10,6 +10,8 @@ import (
 	"hadir/ui"
 )
 
+const accountPath = "/account"
+
 // accountRoutes returns forms without a key: they are safe to repeat, and a second attempt may have another password.
 func (s *Site) accountRoutes() []auth.Route {
 	p, self := newPage(s, "account", readAccount), access.SignedIn.About(access.Self)

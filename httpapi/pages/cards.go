@@ -17,8 +17,10 @@ import (
 	"hadir/ui"
 )
 
-// readerCookie has the format of the reader that is plugged into a browser.
-const readerCookie = "hadir_reader"
+const (
+	cardsPath  = "/admin/cards"
+	readerPath = "/reader" // below cardsPath and auth.KioskPath
+)
 
 func (s *Site) cardRoutes() []auth.Route {
 	test := newPage(s, "admin", readReaderTest)
@@ -36,6 +38,9 @@ func (s *Site) cardRoutes() []auth.Route {
 		post(deskPath+"/cards/{id}", access.FrontDesk, owner.form(linkCard)),
 	}
 }
+
+// readerCookie has the format of the reader that is plugged into a browser.
+const readerCookie = "hadir_reader"
 
 // readerFormat returns the format of the browser's reader.
 func readerFormat(r *auth.Request) attendance.CardFormat {

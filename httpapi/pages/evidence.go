@@ -11,6 +11,16 @@ import (
 	"hadir/ui"
 )
 
+const doubtsPath = "/doubts"
+
+func (s *Site) doubtRoutes() []auth.Route {
+	p, lists := newPage(s, "records", s.readDoubts), access.Staff.About(access.People)
+	return []auth.Route{
+		get(doubtsPath, lists, p.show),
+		part(doubtsPath+"/list", lists, p.part("doubtlists")),
+	}
+}
+
 // uiEvidence returns the evidence of a user's check-in. names is from namesOf.
 func uiEvidence(names func(uint64) (string, error), user uint64, e attendance.Evidence) (out ui.Evidence, err error) {
 	if e.GateCode {
@@ -65,14 +75,6 @@ func uiRows(tx *store.ReadTx, page []attendance.Record) (rows []ui.Row, err erro
 		rows = append(rows, row)
 	}
 	return rows, nil
-}
-
-func (s *Site) doubtRoutes() []auth.Route {
-	p, lists := newPage(s, "records", s.readDoubts), access.Staff.About(access.People)
-	return []auth.Route{
-		get(doubtsPath, lists, p.show),
-		part(doubtsPath+"/list", lists, p.part("doubtlists")),
-	}
 }
 
 // readDoubts reads what looks like cheating today, among the people whom the caller may see.

@@ -15,6 +15,8 @@ import (
 	"hadir/ui"
 )
 
+const exportPath = "/admin/export"
+
 func (s *Site) exportRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readExport)
 	return []auth.Route{

@@ -127,6 +127,14 @@ func (f *form) session() (uint8, error) {
 	return uint8(n), err
 }
 
+func readDay(v url.Values, field string) (attendance.Day, error) {
+	day, err := attendance.ParseDay(v.Get(field))
+	if err != nil {
+		return 0, invalid.New(field, invalid.NotDay)
+	}
+	return day, attendance.CheckDay(field, day)
+}
+
 // keyFor returns the key of one of several forms on a page.
 func (f *form) keyFor(act string) string { return f.key + "." + act }
 
@@ -201,14 +209,6 @@ func submit(path, done string, show func(*auth.Request, int, ui.Inputs) error, a
 			return show(r, status, ui.Inputs{Form: f, Values: in.values})
 		})
 	}
-}
-
-func readDay(v url.Values, field string) (attendance.Day, error) {
-	day, err := attendance.ParseDay(v.Get(field))
-	if err != nil {
-		return 0, invalid.New(field, invalid.NotDay)
-	}
-	return day, attendance.CheckDay(field, day)
 }
 
 // fact returns those of some fields that were sent, for the reader of a fact.

@@ -20,6 +20,8 @@ import (
 	"hadir/ui"
 )
 
+const checkInPath = "/check-in"
+
 func (s *Site) homeRoutes() []auth.Route {
 	self, result := access.SignedIn.About(access.Self), newPage[ui.Result](s, "home", nil)
 	return []auth.Route{

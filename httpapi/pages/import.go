@@ -26,8 +26,10 @@ import (
 	"hadir/ui"
 )
 
-// maxUpload leaves room for the other fields of the form. The reader of the file has the exact limit.
-const maxUpload = roster.MaxBytes + 64<<10
+const (
+	importPath  = "/admin/people/import"
+	importsPath = "/admin/imports/"
+)
 
 func (s *Site) importRoutes() []auth.Route {
 	p, job := s.importPage(), newPage(s, "admin", s.readImportJob)
@@ -40,6 +42,9 @@ func (s *Site) importRoutes() []auth.Route {
 		get(importsPath+"{job}/slips", access.Admins, newPage(s, "admin", s.readSlips).show),
 	}
 }
+
+// maxUpload leaves room for the other fields of the form. The reader of the file has the exact limit.
+const maxUpload = roster.MaxBytes + 64<<10
 
 func (s *Site) importPage() page[ui.Import] { return newPage(s, "admin", s.readImport) }
 

@@ -20,6 +20,11 @@ import (
 	"hadir/ui"
 )
 
+const (
+	machinesPath = "/admin/machines"
+	machinePath  = machinesPath + "/{id}"
+)
+
 func (s *Site) machineRoutes() []auth.Route {
 	list, p := newPage(s, "admin", s.readMachines, "serial"), newPage(s, "admin", s.readMachine)
 	file := newPage(s, "admin", s.readMachineFile)

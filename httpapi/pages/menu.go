@@ -12,6 +12,18 @@ import (
 	"hadir/ui"
 )
 
+const (
+	adminPath = "/admin"
+	morePath  = "/more"
+)
+
+func (s *Site) hubRoutes() []auth.Route {
+	return []auth.Route{
+		get(adminPath, access.Admins, newPage(s, "admin", s.readMenu).show),
+		get(morePath, access.Staff, newPage(s, "more", readMore).show),
+	}
+}
+
 // adminPage is a page in the menu of administrators.
 type adminPage struct {
 	key    string // of its texts hub.KEY and about.KEY
@@ -88,13 +100,6 @@ func (s *Site) menuRoutes() (table []auth.Route) {
 		}
 	}
 	return table
-}
-
-func (s *Site) hubRoutes() []auth.Route {
-	return []auth.Route{
-		get(adminPath, access.Admins, newPage(s, "admin", s.readMenu).show),
-		get(morePath, access.Staff, newPage(s, "more", readMore).show),
-	}
 }
 
 // readMenu links all pages for administrators.

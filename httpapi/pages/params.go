@@ -18,6 +18,16 @@ import (
 	"hadir/ui"
 )
 
+const paramsPath = "/admin/params"
+
+func (s *Site) paramsRoutes() []auth.Route {
+	p := newPage(s, "admin", readParams)
+	return []auth.Route{
+		get(paramsPath, access.Admins, p.show),
+		post(paramsPath, access.Admins, p.form(s.setParams)),
+	}
+}
+
 // unit is a unit of durations.
 type unit struct {
 	name string
@@ -71,14 +81,6 @@ const (
 var commonZones = []string{
 	"Asia/Jakarta", "Asia/Pontianak", "Asia/Makassar", "Asia/Jayapura", "Asia/Singapore", "Asia/Kuala_Lumpur", "Asia/Dili",
 	"Asia/Manila", "Asia/Tokyo", "Australia/Perth", "Europe/Berlin", "UTC",
-}
-
-func (s *Site) paramsRoutes() []auth.Route {
-	p := newPage(s, "admin", readParams)
-	return []auth.Route{
-		get(paramsPath, access.Admins, p.show),
-		post(paramsPath, access.Admins, p.form(s.setParams)),
-	}
 }
 
 // readParams reads the form. One that was not sent has the present values.

@@ -16,6 +16,8 @@ import (
 	"hadir/ui"
 )
 
+const peoplePath = "/admin/people"
+
 func (s *Site) peopleRoutes() []auth.Route {
 	list := newPage(s, "admin", readPeople, "q", "role", "active", "cursor")
 	p, person := newPage(s, "admin", readPersonPage), access.Admins.About(access.Person)

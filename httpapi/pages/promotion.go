@@ -15,6 +15,8 @@ import (
 	"hadir/ui"
 )
 
+const promotionPath = "/admin/promotion"
+
 func (s *Site) promotionRoutes() []auth.Route {
 	p := newPage(s, "admin", readPromotion)
 	return []auth.Route{

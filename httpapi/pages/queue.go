@@ -24,6 +24,8 @@ import (
 	"hadir/ui"
 )
 
+const queuePath = "/admin/queue"
+
 func (s *Site) queueRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readQueue, "reason", "where", "missing")
 	return []auth.Route{

@@ -14,6 +14,11 @@ import (
 	"hadir/ui"
 )
 
+const (
+	recordsPath = "/records"
+	onlinePath  = "/online"
+)
+
 func (s *Site) recordRoutes() []auth.Route {
 	p := newPage(s, "records", s.readRecords, "date", "from", "to", "user_id", "type", "node_id", "q", "cursor")
 	online, lists := newPage(s, "records", s.readOnline), access.Staff.About(access.People)

@@ -15,6 +15,8 @@ import (
 	"hadir/ui"
 )
 
+const reviewsPath = "/reviews"
+
 func (s *Site) reviewRoutes() []auth.Route {
 	p := newPage(s, "records", s.readReviews, "cursor")
 	return []auth.Route{

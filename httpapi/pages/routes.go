@@ -8,35 +8,6 @@ import (
 	"hadir/school/access"
 )
 
-// Paths that pages link to.
-const (
-	accountPath   = "/account"
-	checkInPath   = "/check-in"
-	historyPath   = "/history"
-	deskPath      = "/desk"
-	morePath      = "/more"
-	adminPath     = "/admin"
-	peoplePath    = "/admin/people"
-	importPath    = "/admin/people/import"
-	importsPath   = "/admin/imports/"
-	groupsPath    = "/admin/groups"
-	promotionPath = "/admin/promotion"
-	cardsPath     = "/admin/cards"
-	readerPath    = "/reader" // below cardsPath and auth.KioskPath
-	machinesPath  = "/admin/machines"
-	machinePath   = machinesPath + "/{id}"
-	auditPath     = "/admin/audit"
-	journalPath   = "/admin/journal"
-	paramsPath    = "/admin/params"
-	tokensPath    = "/admin/tokens"
-	queuePath     = "/admin/queue"
-	exportPath    = "/admin/export"
-	recordsPath   = "/records"
-	reviewsPath   = "/reviews"
-	doubtsPath    = "/doubts"
-	onlinePath    = "/online"
-)
-
 type handler = func(*auth.Request) error
 
 func get(path string, access access.Access, do handler) auth.Route {

@@ -15,6 +15,8 @@ import (
 	"hadir/ui"
 )
 
+const tokensPath = "/admin/tokens"
+
 func (s *Site) tokenRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readTokens, "cursor", "scope")
 	return []auth.Route{

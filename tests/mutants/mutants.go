@@ -828,7 +828,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "page-moved", breaks: "a bookmark leads nowhere",
-		edits: []edit{{"httpapi/pages/routes.go", `"/history"`, `"/month"`}},
+		edits: []edit{{"httpapi/pages/history.go", `"/history"`, `"/month"`}},
 		pkgs:  promiseTests,
 	},
 	{

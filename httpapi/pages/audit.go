@@ -22,12 +22,10 @@ import (
 	"hadir/ui"
 )
 
-// tones mark events at a glance. All others are plain.
-var tones = map[attendance.EventType]string{
-	attendance.TapAccepted: "good", attendance.ReviewAccepted: "good", attendance.ClaimAccepted: "good",
-	attendance.TapDuplicate: "same", attendance.ReviewDuplicate: "same", attendance.TapReview: "warn",
-	attendance.TapRejected: "bad", attendance.ReviewRejected: "bad", attendance.ClaimRejected: "bad", attendance.CommandRefused: "bad",
-}
+const (
+	auditPath   = "/admin/audit"
+	journalPath = "/admin/journal"
+)
 
 func (s *Site) auditRoutes() []auth.Route {
 	audit := newPage(s, "admin", s.readAudit, "who", "event_type", "node_id", "before", "at")
@@ -35,6 +33,13 @@ func (s *Site) auditRoutes() []auth.Route {
 		get(auditPath, access.Admins, audit.show),
 		get(journalPath, access.Admins, newPage(s, "admin", s.readJournal, "cursor").show),
 	}
+}
+
+// tones mark events at a glance. All others are plain.
+var tones = map[attendance.EventType]string{
+	attendance.TapAccepted: "good", attendance.ReviewAccepted: "good", attendance.ClaimAccepted: "good",
+	attendance.TapDuplicate: "same", attendance.ReviewDuplicate: "same", attendance.TapReview: "warn",
+	attendance.TapRejected: "bad", attendance.ReviewRejected: "bad", attendance.ClaimRejected: "bad", attendance.CommandRefused: "bad",
 }
 
 // readAudit lists all events, newest first.

@@ -15,6 +15,16 @@ import (
 	"hadir/ui"
 )
 
+const historyPath = "/history"
+
+func (s *Site) historyRoutes() []auth.Route {
+	p, self := newPage(s, "history", readHistory, "cursor", "date"), access.SignedIn.About(access.Self)
+	return []auth.Route{
+		get(historyPath, self, p.show),
+		post(historyPath, self, p.form(requestLeave)),
+	}
+}
+
 // readMonth returns the letters of a person in the month of a day. link returns the page of a day; without linkDays
 // only the adjacent months are links. It has only the days that the caller may see, and is nil without one.
 func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
@@ -73,14 +83,6 @@ func drawMonth(
 		month.Totals = append(month.Totals, ui.Total{Code: ui.Code(code.String()), Halves: int(totals[code])})
 	}
 	return month
-}
-
-func (s *Site) historyRoutes() []auth.Route {
-	p, self := newPage(s, "history", readHistory, "cursor", "date"), access.SignedIn.About(access.Self)
-	return []auth.Route{
-		get(historyPath, self, p.show),
-		post(historyPath, self, p.form(requestLeave)),
-	}
 }
 
 // readHistory reads the caller's own month, notes and records. The later pages of the records have only those.
