@@ -129,7 +129,9 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 
 // sharedNote returns the fields that all notes of a batch have.
 func (f *form) sharedNote() facts.Form {
-	return f.fact("first", "last", "code", "from", "until", "text")
+	note := f.fact("first", "last", "from", "until")
+	note["code"], note["text"] = f.text("code"), f.text("text")
+	return note
 }
 
 // addBatch creates the batch of a form, and leads to its page.

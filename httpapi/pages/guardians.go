@@ -103,8 +103,9 @@ func saveGuardian(r *request, in *form, _ *ui.GuardiansPage) (next, error) {
 	if err := cmp.Or(errPupil, errID); err != nil {
 		return nil, err
 	}
-	guardian := in.fact("relation", "name", "phone")
-	guardian["user_id"] = pupil
+	guardian := facts.Form{
+		"user_id": pupil, "relation": in.text("relation"), "name": in.text("name"), "phone": in.text("phone"),
+	}
 	ref := facts.Ref{Kind: attendance.GuardianFact, ID: id}
 	_, err := facts.PutForm(r.Context(), r.Caller, in.keyFor("guardian"), ref, guardian)
 	return done(guardiansPath, "guardian_saved"), err
