@@ -49,8 +49,8 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 	d.At, d.Person = q.Number("at", 1, input.MaxID-1, 0), who
 	d.Type, d.Types = q.Text("event_type"), eventTypes()
 	d.Node, d.Nodes = q.Text("node_id"), s.nodeNames(q.Text("node_id"))
-	if _, err := r.latest(); err != nil {
-		return r.refuse(err)
+	if err := q.Done(); err != nil {
+		return r.refuseQuery(err)
 	}
 
 	filter := []string{"who", who, "event_type", d.Type, "node_id", d.Node}

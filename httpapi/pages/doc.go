@@ -43,5 +43,5 @@
 // key, or keeps its key if the outcome is unknown. A missing right or a missing object gets the error page.
 //
 // A form with files uses page.upload, a link to a file page.download, and a part that a script polls page.part. A page
-// whose form is its query passes an invalid query to request.refuse.
+// whose form is its query passes its errors through request.refuseQuery.
 package pages

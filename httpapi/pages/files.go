@@ -10,9 +10,19 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"hadir/httpapi/auth"
+	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/ui"
 )
+
+func (s *Site) fileRoutes() []auth.Route {
+	return []auth.Route{
+		get("/offline", access.Browsers, s.offline),
+		file("/assets/{name}", s.asset),
+		file("/sw.js", s.worker),
+		file("/manifest.webmanifest", s.manifest),
+	}
+}
 
 // offline is the check-in page that a phone keeps for times without a connection. It is the same
 // for all users, without personal data.

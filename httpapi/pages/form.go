@@ -2,9 +2,7 @@ package pages
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -13,20 +11,12 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
-	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/input"
 	"hadir/school/problem"
-	"hadir/ui"
 )
-
-// did redirects after a form succeeded, to a page that reports it. params are further pairs of its query.
-func did(r *auth.Request, where, what string, params ...string) error {
-	return r.Redirect(address(where, append(params, "did", what, "min_index", strconv.FormatUint(r.Trace().Index, 10))...))
-}
 
 // readForm reads the fields of a form.
 func readForm(r *auth.Request) (url.Values, error) {
@@ -137,79 +127,6 @@ func readDay(v url.Values, field string) (attendance.Day, error) {
 
 // keyFor returns the key of one of several forms on a page.
 func (f *form) keyFor(act string) string { return f.key + "." + act }
-
-// withKey creates the idempotency key of a new form.
-func withKey(r *auth.Request, f *ui.Form) (err error) {
-	if f.Key == "" {
-		f.Key, err = r.NewKey()
-	}
-	return err
-}
-
-// prepareForm sets the key of a page's form and the action that has just succeeded. It returns how to read the page.
-// The handler has read its own parameters from q.
-func prepareForm(r *auth.Request, q *input.Query, f *ui.Form) (cluster.Read, error) {
-	how := latest(r, q)
-	f.Done = q.Text("did")
-	return how, errors.Join(q.Done(), withKey(r, f))
-}
-
-// retry shows a form that failed again, with the reason and the invalid fields. It keeps the
-// key if the outcome is unknown. Errors that another attempt cannot help are returned.
-func retry(r *auth.Request, key string, why error, show func(f ui.Form, status int) error) (err error) {
-	p := problem.Of(why)
-	switch p.Code {
-	case problem.CodeUnauthenticated, problem.CodeForbidden, problem.CodeCrossOrigin, problem.CodeNotFound, problem.CodeMethod, problem.CodeInternal:
-		return why
-	}
-	r.Fail(p, why)
-	if p.Status() < http.StatusInternalServerError {
-		if key, err = r.NewKey(); err != nil {
-			return err
-		}
-	}
-	f := ui.Form{Key: key, Problem: string(p.Code)}
-	for _, field := range p.Fields {
-		f.Wrong = append(f.Wrong, field.Name)
-	}
-	return show(f, p.Status())
-}
-
-// readInputs prepares the form of a page, and reads the rest of the page with read.
-func readInputs(r *auth.Request, in *ui.Inputs, read func(*access.Scope) error) error {
-	how, err := prepareForm(r, query(r), &in.Form)
-	if err != nil {
-		return err
-	}
-	fresh, err := r.Read(how, read)
-	in.Stale = fresh.Stale
-	return err
-}
-
-// blank returns the handler of a page whose form has not been sent.
-func blank(show func(*auth.Request, int, ui.Inputs) error) handler {
-	return func(r *auth.Request) error { return show(r, http.StatusOK, ui.Inputs{}) }
-}
-
-// submit returns the handler of a form. It reports done on the page at path, or shows the form again. path may have the
-// variables of the route.
-func submit(path, done string, show func(*auth.Request, int, ui.Inputs) error, act func(*auth.Request, *form) error) handler {
-	return func(r *auth.Request) error {
-		in, err := parseForm(r)
-		if err != nil {
-			return err
-		}
-		if err = act(r, in); err == nil {
-			return did(r, strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date")).Replace(path), done)
-		}
-		return retry(r, in.key, err, func(f ui.Form, status int) error {
-			if in.values.Has("delete") { // the page's main form keeps its defaults
-				in.values = nil
-			}
-			return show(r, status, ui.Inputs{Form: f, Values: in.values})
-		})
-	}
-}
 
 // fact returns those of some fields that were sent, for the reader of a fact.
 func (f *form) fact(fields ...string) facts.Form {

@@ -199,12 +199,11 @@ func readZone(r *auth.Request) (z site, err error) {
 const maxRows = 50
 
 // readLatestToday reads the part of a page that has just checked its user in.
-func readLatestToday(r *request, d *ui.Today) error {
-	how, err := r.latest()
-	if err != nil {
+func readLatestToday(r *request, d *ui.Today) (err error) {
+	if err := r.query.Done(); err != nil {
 		return err
 	}
-	*d, err = ownToday(r, how)
+	*d, err = ownToday(r, r.latest())
 	return err
 }
 

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"slices"
 
 	"hadir/httpapi/auth"
 	"hadir/school/access"
@@ -26,9 +25,8 @@ func (s *Site) hubRoutes() []auth.Route {
 
 // adminPage is a page in the menu of administrators.
 type adminPage struct {
-	key    string // of its texts hub.KEY and about.KEY
-	path   string
-	routes func(*Site) []auth.Route // nil if Site.Routes lists them
+	key  string // of its texts hub.KEY and about.KEY
+	path string
 }
 
 // adminGroup is a part of that menu.
@@ -47,8 +45,8 @@ func adminMenu() []adminGroup {
 			{key: "doubts", path: doubtsPath},
 			{key: "records", path: recordsPath},
 			{key: "recap", path: recapPath},
-			atRiskPage,
-			timesheetsPage,
+			{key: "risk", path: atRiskPath},
+			{key: "timesheets", path: timesheetsPath},
 		}},
 		{key: "people", pages: []adminPage{
 			{key: "people", path: peoplePath},
@@ -64,7 +62,7 @@ func adminMenu() []adminGroup {
 			{key: "calendar", path: calendarPath},
 			{key: "places", path: placesPath},
 			{key: "letterhead", path: letterheadPath},
-			limitsPage,
+			{key: "limits", path: limitsPath},
 			{key: "gateway", path: gatewayPath},
 			{key: "params", path: paramsPath},
 			{key: "checklist", path: checklistPath},
@@ -88,18 +86,6 @@ func adminMenu() []adminGroup {
 			{key: "online", path: onlinePath},
 		}},
 	}
-}
-
-// menuRoutes returns the routes that the pages in the menu declare themselves.
-func (s *Site) menuRoutes() (table []auth.Route) {
-	for _, g := range adminMenu() {
-		for _, p := range slices.Concat(g.pages, g.diagnostics) {
-			if p.routes != nil {
-				table = append(table, p.routes(s)...)
-			}
-		}
-	}
-	return table
 }
 
 // readMenu links all pages for administrators.

@@ -38,11 +38,12 @@ func (s *Site) noPage() page[noData] { return newPage[noData](s, "", nil) }
 // request is a request for a page, or with one of its forms.
 type request struct {
 	*auth.Request
-	site   *Site
-	query  *input.Query
-	inputs *ui.Inputs // within the data of the page; nil if that has none
-	status int        // with which the page will be sent
-	nav    string
+	site     *Site
+	query    *input.Query
+	minIndex uint64     // of the form that has led here
+	inputs   *ui.Inputs // within the data of the page; nil if that has none
+	status   int        // with which the page will be sent
+	nav      string
 }
 
 // action does what a form asks for, and returns what follows. If it fails, the page is shown again, with what the
@@ -112,6 +113,7 @@ func (p page[T]) download(open func(r *request) (attachment, error)) handler {
 func (p page[T]) begin(req *auth.Request, d *T) *request {
 	r := &request{Request: req, site: p.site, status: http.StatusOK, nav: p.nav}
 	r.query = req.Query(append([]string{"lang", "did", "min_index"}, p.params...)...)
+	r.minIndex = r.query.Number("min_index", 0, input.MaxID, 0)
 	if data, ok := any(d).(interface{ OwnInputs() *ui.Inputs }); ok {
 		r.inputs = data.OwnInputs()
 	}
@@ -180,6 +182,14 @@ func (r *request) refuse(why error) error {
 		r.inputs.Form.Wrong = append(r.inputs.Form.Wrong, field.Name)
 	}
 	return nil
+}
+
+// refuseQuery is for a page whose form is its query. It refuses an invalid query, and returns any other error.
+func (r *request) refuseQuery(err error) error {
+	if problem.IsCode(err, problem.CodeInvalidQuery) {
+		return r.refuse(err)
+	}
+	return err
 }
 
 // refused follows an action that has failed. If the server has failed, the outcome may be unknown, so the form keeps

@@ -10,25 +10,22 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
-	"hadir/school/input"
 	"hadir/store"
 	"hadir/ui"
 )
 
-// latest returns a read that reflects this request and the form before it, whichever node processed that. It fails if
-// the query is invalid, so the page reads its own parameters first.
-func (r *request) latest() (cluster.Read, error) {
-	how := cluster.Read{MinIndex: max(r.Trace().Index, r.query.Number("min_index", 0, input.MaxID, 0))}
-	return how, r.query.Done()
+// latest returns a read that reflects this request and the form before it, whichever node processed that.
+func (r *request) latest() cluster.Read {
+	return cluster.Read{MinIndex: max(r.Trace().Index, r.minIndex)}
 }
 
-// readState runs f on the latest state, and notes on the page if that may be stale.
+// readState runs f on the latest state, and notes on the page if that may be stale. It fails if the query is
+// invalid, so the page reads its own parameters first.
 func (r *request) readState(f func(*access.Scope) error) error {
-	how, err := r.latest()
-	if err != nil {
+	if err := r.query.Done(); err != nil {
 		return err
 	}
-	fresh, err := r.Read(how, f)
+	fresh, err := r.Read(r.latest(), f)
 	if r.inputs != nil {
 		r.inputs.Stale = fresh.Stale
 	}
@@ -37,11 +34,10 @@ func (r *request) readState(f func(*access.Scope) error) error {
 
 // readLive is readState for data that a script keeps fresh. l describes the data, and f gets the present day.
 func (r *request) readLive(l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
-	how, err := r.latest()
-	if err != nil {
+	if err := r.query.Done(); err != nil {
 		return err
 	}
-	return readToday(r.Request, how, l, f)
+	return readToday(r.Request, r.latest(), l, f)
 }
 
 // readList is readState for a page of a list whose cursor is an id. read returns the id after which the next page
@@ -75,18 +71,6 @@ func readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Sco
 	l.Stale = fresh.Stale
 	l.AsOf = fresh.AsOf.In(l.Now.Location())
 	return err
-}
-
-// query reads the parameters of a page. did and min_index come from a form that succeeded.
-func query(r *auth.Request, known ...string) *input.Query {
-	keepLang(r)
-	return r.Query(append(known, "lang", "did", "min_index")...)
-}
-
-// latest returns a read that reflects this request and the form before it, whichever node
-// processed that.
-func latest(r *auth.Request, q *input.Query) cluster.Read {
-	return cluster.Read{MinIndex: max(r.Trace().Index, q.Number("min_index", 0, input.MaxID, 0))}
 }
 
 // address returns a path with pairs of parameters. Empty ones are omitted.

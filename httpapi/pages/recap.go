@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strconv"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -19,6 +18,14 @@ import (
 )
 
 const recapPath = "/recap"
+
+func (s *Site) recapRoutes() []auth.Route {
+	p := newPage(s, "recap", readRecap, recap.Params("all", "start", "letters")...)
+	return []auth.Route{
+		get(recapPath, access.Staff.About(access.People), p.show),
+		post(recapPath, access.Admins, p.form(closeMonth)),
+	}
+}
 
 // Language returns the words of files in the language with a tag.
 func Language(tag string) sheet.Language {
@@ -39,20 +46,19 @@ func recapOf(sel recap.Selection, more ...string) string {
 	return address(recapPath, paramsOf(sel, more...)...)
 }
 
-// showRecap shows a single sheet, or a list of several. The parameter all shows all sheets, for printing.
+// readRecap reads a single sheet, or a list of several. The parameter all shows all sheets, for printing.
 // start is the group from which a long list has figures. The month of a department with staff is its timesheet,
 // unless the parameter letters is set.
-func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
-	q := query(r, recap.Params("all", "start", "letters")...)
-	d, all := ui.Recap{Inputs: in}, q.Flag("all")
-	d.Form.Done = q.Text("did")
+func readRecap(r *request, d *ui.Recap) error {
+	q, lang := r.query, langOf(r.Request)
+	all := q.Flag("all")
 	start, letters := q.ID("start"), q.Flag("letters")
 	var instead string
 	var sel recap.Selection
 	var list recap.List
 	var zone site
-	d.Warning = recap.Warning(r.Incomplete(), langOf(r))
-	fresh, err := r.Read(latest(r, q), func(tx *access.Scope) (err error) {
+	d.Warning = recap.Warning(r.Incomplete(), lang)
+	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
 		view := tx.ToView(sel.Days)
 		own, err := view.OwnGroupsDuring(sel.Days)
@@ -63,7 +69,7 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 			d.Index = indexOf(sel, all)
 		}
 		d.NoClass = len(own) == 0 && !view.Everyone()
-		linkPeriods(sel, tx.Today(), &d)
+		linkPeriods(sel, tx.Today(), d)
 		switch err = q.Done(); {
 		case err != nil:
 		case sel.GroupID == 0 && !all:
@@ -71,7 +77,7 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 		default:
 			list.Sheets, err = recap.Read(r.Context(), tx, sel)
 		}
-		if err == nil && !all && !letters && status == http.StatusOK {
+		if err == nil && !all && !letters && r.status == http.StatusOK {
 			instead, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
 		}
 		return err
@@ -82,10 +88,7 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 		}
 	}
 	if problem.IsCode(err, problem.CodeInvalidQuery) || problem.IsCode(err, problem.CodeManyDays) {
-		return retry(r, "", err, func(f ui.Form, status int) error {
-			d.Form = f
-			return s.screen(r, status, "recap", d)
-		})
+		return r.refuse(err)
 	}
 	if err != nil {
 		return err
@@ -95,7 +98,6 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 	}
 	d.Stale, d.Now = fresh.Stale, zone.local(attendance.MillisOf(r.Began))
 	d.AsOf = fresh.AsOf.In(d.Now.Location())
-	lang := langOf(r)
 	d.Downloads = reportDownloads(recapPath, lang, fresh, paramsOf(sel))
 	d.All = recapOf(sel, "all", "true")
 	d.TooLarge = list.IsTooLarge
@@ -108,13 +110,13 @@ func (s *Site) showRecap(r *auth.Request, status int, in ui.Inputs) error {
 		}
 	}
 	if single {
-		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, &d)
+		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, d)
 	}
 	if r.Kind() == access.Admin && sel.View == recap.Days {
 		d.Close = uiClose(sel, list.Sheets)
-		d.Close.Asks = status == http.StatusConflict
+		d.Close.Asks = r.status == http.StatusConflict
 	}
-	return s.screen(r, status, "recap", d)
+	return nil
 }
 
 // indexOf returns the URL of the list of all groups, or "" on that page.
@@ -203,26 +205,18 @@ func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {
 }
 
 // closeMonth closes the month in the query. While check-ins may be missing, it asks first.
-func (s *Site) closeMonth(r *auth.Request) error {
-	in, err := parseForm(r)
-	if err != nil {
-		return err
-	}
-	q := query(r, "group_id", "month")
+func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
+	q := r.Query("group_id", "month", "lang", "did", "min_index") // The page has more, which select no month.
 	sel := recap.ReadSelection(q, 0)
 	if q.Text("month") == "" {
 		q.Wrong("month", invalid.Missing)
 	}
 	if err := q.Done(); err != nil {
-		return err
+		return errorPage(err), nil
 	}
 	if r.Incomplete() != 0 && in.text("anyway") == "" {
-		return s.showRecap(r, http.StatusConflict, ui.Inputs{Values: in.values})
+		return stay(http.StatusConflict), nil
 	}
-	if _, err = recap.Close(r.Context(), r.Caller, sel, in.text("reason")); err == nil {
-		return r.Redirect(recapOf(sel, "did", "closed", "min_index", strconv.FormatUint(r.Trace().Index, 10)))
-	}
-	return retry(r, in.key, err, func(f ui.Form, status int) error {
-		return s.showRecap(r, status, ui.Inputs{Form: f, Values: in.values})
-	})
+	_, err := recap.Close(r.Context(), r.Caller, sel, in.text("reason"))
+	return done(recapPath, "closed", paramsOf(sel)...), err
 }

@@ -38,8 +38,8 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		Date: q.Text("date"), From: q.Text("from"), To: q.Text("to"), Name: q.Text("q"), Kind: q.Text("type"),
 		Node: q.Text("node_id"), User: l.UserID, Nodes: s.nodeNames(q.Text("node_id")),
 	}
-	if _, err := r.latest(); err != nil {
-		return r.refuse(err)
+	if err := q.Done(); err != nil {
+		return r.refuseQuery(err)
 	}
 
 	filter := []string{

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"math"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -17,7 +16,6 @@ import (
 	"hadir/school/input"
 	"hadir/school/parents/notices"
 	"hadir/school/people"
-	"hadir/school/problem"
 	"hadir/school/reports/recap"
 	"hadir/school/reports/risk"
 	"hadir/school/site/items"
@@ -31,30 +29,19 @@ const (
 	limitsPath = "/admin/limits"
 )
 
-var (
-	atRiskPage = adminPage{key: "risk", path: atRiskPath, routes: (*Site).riskRoutes}
-	limitsPage = adminPage{key: "limits", path: limitsPath, routes: (*Site).limitsRoutes}
-)
-
 func (s *Site) riskRoutes() []auth.Route {
-	lists := access.Staff.About(access.People)
+	lists, limits := access.Staff.About(access.People), newPage(s, "admin", readLimits)
 	return []auth.Route{
-		get(atRiskPath, lists, s.atRisk),
-		get(weeksPath, lists, s.weeks),
-		get(pupilsPath, lists, s.findPupil),
-		get(summonsPath, access.Staff.About(access.Person), s.summons),
-	}
-}
-
-func (s *Site) limitsRoutes() []auth.Route {
-	return []auth.Route{
-		get(limitsPath, access.Admins, blank(s.showLimits)),
-		post(limitsPath, access.Admins, submit(limitsPath, "changed", s.showLimits, setLimits)),
+		get(atRiskPath, lists, newPage(s, "risk", s.readAtRisk, risk.ListParams("cursor")...).show),
+		get(weeksPath, lists, newPage(s, "risk", readWeeks, risk.Params()...).show),
+		get(pupilsPath, lists, newPage(s, "risk", readFoundPupils, "q").show),
+		get(limitsPath, access.Admins, limits.show),
+		post(limitsPath, access.Admins, limits.form(setLimits)),
 	}
 }
 
 // riskTabs links the pages about pupils. params are the pairs of parameters of a selection.
-func riskTabs(r *auth.Request, current string, params ...string) ui.Tabs {
+func riskTabs(r *request, current string, params ...string) ui.Tabs {
 	return ui.Tabs{Current: current, Admin: r.Kind() == access.Admin, Items: []ui.NavItem{
 		{Key: "risk", Href: address(atRiskPath, params...)}, {Key: "weeks", Href: address(weeksPath, params...)},
 		{Key: "pupils", Href: pupilsPath},
@@ -67,16 +54,16 @@ func datesOf(days attendance.Period, more ...string) []string {
 }
 
 // uiSurvey returns the head of a page. Its form keeps what was typed.
-func uiSurvey(r *auth.Request, q *input.Query, tab string, v *risk.Survey) ui.Survey {
+func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 	d := ui.Survey{
 		Tabs:    riskTabs(r, tab, datesOf(v.Days, "group_id", web.Cursor(v.GroupID))...),
 		Dates:   ui.Dates{First: v.Days.Since.Time(), Last: (v.Days.Until - 1).Time()},
-		Warning: recap.Warning(v.Incomplete, langOf(r)), Counting: countingOn(v.Params, v.Today),
+		Warning: recap.Warning(v.Incomplete, langOf(r.Request)), Counting: countingOn(v.Params, v.Today),
 	}
 	d.Stale = v.Fresh.Stale
 	d.Values = url.Values{
-		"from": {cmp.Or(q.Text("from"), v.Days.Since.String())},
-		"to":   {cmp.Or(q.Text("to"), (v.Days.Until - 1).String())},
+		"from": {cmp.Or(r.query.Text("from"), v.Days.Since.String())},
+		"to":   {cmp.Or(r.query.Text("to"), (v.Days.Until - 1).String())},
 	}
 	for _, g := range v.Classes {
 		d.Classes = append(d.Classes, ui.Choice{ID: g.ID, Name: g.Name, Picked: g.ID == v.GroupID})
@@ -87,27 +74,15 @@ func uiSurvey(r *auth.Request, q *input.Query, tab string, v *risk.Survey) ui.Su
 	return d
 }
 
-// showQueried shows a page whose form is its query. If err says that the query is invalid, the page marks the fields.
-func (s *Site) showQueried(r *auth.Request, err error, page func(ui.Form) any) error {
-	show := func(f ui.Form, status int) error { return s.screen(r, status, "risk", page(f)) }
-	switch {
-	case err == nil:
-		return show(ui.Form{}, http.StatusOK)
-	case problem.IsCode(err, problem.CodeInvalidQuery):
-		return retry(r, "", err, show)
-	}
-	return err
-}
-
 // riskRows is the number of pupils on a page.
 const riskRows = 100
 
-func (s *Site) atRisk(r *auth.Request) error {
-	q, lang := query(r, risk.ListParams("cursor")...), langOf(r)
+func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
+	q, lang := r.query, langOf(r.Request)
 	offset := q.ID("cursor")
-	l, err := risk.Read(r.Context(), r.Caller, latest(r, q), q)
-	d := ui.AtRisk{
-		Survey: uiSurvey(r, q, "risk", &l.Survey), Order: string(l.Order), Orders: risk.Orders(), All: l.All,
+	l, err := risk.Read(r.Context(), r.Caller, r.latest(), q)
+	*d = ui.AtRisk{
+		Survey: uiSurvey(r, "risk", &l.Survey), Order: string(l.Order), Orders: risk.Orders(), All: l.All,
 		Count: l.AtRisk, Enrolled: l.Enrolled,
 	}
 	for _, f := range l.Limits.Fields() {
@@ -136,12 +111,9 @@ func (s *Site) atRisk(r *auth.Request) error {
 		d.Pupils = append(d.Pupils, row)
 	}
 	if err == nil {
-		_, err = r.Read(latest(r, q), func(tx *access.Scope) error { return s.addContacts(tx, d.Pupils) })
+		_, err = r.Read(r.latest(), func(tx *access.Scope) error { return s.addContacts(tx, d.Pupils) })
 	}
-	return s.showQueried(r, err, func(f ui.Form) any {
-		d.Form = f
-		return d
-	})
+	return r.refuseQuery(err)
 }
 
 // addContacts adds the button that contacts the guardians to each pupil who has not left.
@@ -216,10 +188,10 @@ func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.We
 	return all
 }
 
-func (s *Site) weeks(r *auth.Request) error {
-	q, lang := query(r, risk.Params()...), langOf(r)
-	w, err := risk.ReadWeeks(r.Context(), r.Caller, latest(r, q), q)
-	d := ui.Weeks{Survey: uiSurvey(r, q, "weeks", &w.Survey), Attended: attended(risk.Sum(w.Total...), lang)}
+func readWeeks(r *request, d *ui.Weeks) error {
+	q, lang := r.query, langOf(r.Request)
+	w, err := risk.ReadWeeks(r.Context(), r.Caller, r.latest(), q)
+	*d = ui.Weeks{Survey: uiSurvey(r, "weeks", &w.Survey), Attended: attended(risk.Sum(w.Total...), lang)}
 	firstWeek := firstWithSchool(w.Total)
 	d.Chart = ui.NewWeekChart(uiWeeks(&w.Survey, w.Total, firstWeek, lang))
 
@@ -240,21 +212,13 @@ func (s *Site) weeks(r *auth.Request) error {
 		d.ByClass[i].Chart.Max = scale
 	}
 	d.Partial = slices.ContainsFunc(w.ByClass, func(c risk.ClassWeeks) bool { return c.IsPartial })
-	return s.showQueried(r, err, func(f ui.Form) any {
-		d.Form = f
-		return d
-	})
+	return r.refuseQuery(err)
 }
 
-// findPupil lists the pupils whom a name or a number fits, each with a link to the present month.
-func (s *Site) findPupil(r *auth.Request) error {
-	q := query(r, "q")
-	d := ui.FindPupil{Tabs: riskTabs(r, "pupils"), Query: q.Text("q")}
-	how := latest(r, q)
-	if err := q.Done(); err != nil {
-		return err
-	}
-	if _, err := r.Read(how, func(tx *access.Scope) error {
+// readFoundPupils lists the pupils whom a name or a number fits, each with a link to the present month.
+func readFoundPupils(r *request, d *ui.FindPupil) error {
+	d.Tabs, d.Query = riskTabs(r, "pupils"), r.query.Text("q")
+	return r.readState(func(tx *access.Scope) error {
 		tx.MarkChecked() // A page without a search shows no person.
 		if d.Query == "" {
 			return nil
@@ -271,15 +235,11 @@ func (s *Site) findPupil(r *auth.Request) error {
 			d.Pupils = append(d.Pupils, ui.RiskPupil{Link: link, ID: u.ID, Class: class, Summons: summonsOf(u.ID)})
 		}
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, http.StatusOK, "risk", d)
+	})
 }
 
-func (s *Site) showLimits(r *auth.Request, status int, in ui.Inputs) error {
-	d := ui.Limits{Inputs: in}
-	if err := readInputs(r, &d.Inputs, func(tx *access.Scope) error {
+func readLimits(r *request, d *ui.Limits) error {
+	return r.readState(func(tx *access.Scope) error {
 		l, err := risk.ReadLimits(tx.ReadTx)
 		stored := make(url.Values)
 		for _, f := range l.Fields() {
@@ -290,19 +250,16 @@ func (s *Site) showLimits(r *auth.Request, status int, in ui.Inputs) error {
 			d.Values = stored
 		}
 		return err
-	}); err != nil {
-		return err
-	}
-	return s.screen(r, status, "admin", d)
+	})
 }
 
-func setLimits(r *auth.Request, in *form) error {
+func setLimits(r *request, in *form, _ *ui.Limits) (next, error) {
 	var l risk.Limits
 	for _, f := range l.Fields() {
 		var err error
 		if *f.Value, err = strconv.Atoi(in.text(f.Name)); err != nil {
-			return invalid.New(f.Name, invalid.NotNumber)
+			return nil, invalid.New(f.Name, invalid.NotNumber)
 		}
 	}
-	return risk.SetLimits(r.Context(), r.Caller, in.key, l)
+	return done(limitsPath, "changed"), risk.SetLimits(r.Context(), r.Caller, in.key, l)
 }

@@ -51,15 +51,12 @@ func (s *Site) Routes() []auth.Route {
 		s.recordRoutes(),
 		s.reviewRoutes(),
 		s.doubtRoutes(),
-		s.menuRoutes(),
-		[]auth.Route{
-			get(recapPath, access.Staff.About(access.People), blank(s.showRecap)),
-			post(recapPath, access.Admins, s.closeMonth),
-			get("/offline", access.Browsers, s.offline),
-			file("/assets/{name}", s.asset),
-			file("/sw.js", s.worker),
-			file("/manifest.webmanifest", s.manifest),
-		},
+
+		// These are the reports.
+		s.recapRoutes(),
+		s.timesheetRoutes(),
+		s.riskRoutes(),
+		s.summonsRoutes(),
 
 		// These are for guardians, or about them.
 		s.familyRoutes(),
@@ -108,6 +105,7 @@ func (s *Site) Routes() []auth.Route {
 		// These are the same for all callers.
 		s.guideRoutes(),
 		s.docsRoutes(),
+		s.fileRoutes(),
 	)
 	for i, route := range table {
 		if needsOwnPassword(route) {

@@ -26,30 +26,33 @@ func summonsOf(pupil uint64) string { return fmt.Sprintf("/people/%d/summons", p
 // maxSummonsText is the number of characters of a typed text. Longer ones would push the letter beyond its page.
 const maxSummonsText = 60
 
-// summons shows the letter with a form that changes it. The form is the query, so nothing is stored.
-func (s *Site) summons(r *auth.Request) error {
+func (s *Site) summonsRoutes() []auth.Route {
+	params := []string{"from", "to", "letter_number", "round", "meeting_day", "meeting_time", "meeting_place"}
+	p := newPage(s, "risk", readSummons, params...)
+	return []auth.Route{get(summonsPath, access.Staff.About(access.Person), p.show)}
+}
+
+// readSummons reads the letter with a form that changes it. The form is the query, so nothing is stored.
+func readSummons(r *request, d *ui.Summons) error {
 	pupil, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	q := query(r, "from", "to", "letter_number", "round", "meeting_day", "meeting_time", "meeting_place")
-	lang := langOf(r)
-	d := ui.Summons{Pupil: pupil, Rounds: ui.SummonsRounds, Warning: recap.Warning(r.Incomplete(), lang)}
-	fresh, err := r.Read(latest(r, q), func(tx *access.Scope) error {
+	q, lang := r.query, langOf(r.Request)
+	d.Pupil, d.Rounds = pupil, ui.SummonsRounds
+	d.Warning = recap.Warning(r.Incomplete(), lang)
+	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		letter, err := risk.ReadSummons(tx, pupil, q)
 		if err != nil {
 			return err
 		}
-		fillSummons(&d, letter, lang)
+		fillSummons(d, letter, lang)
 		d.Today = tx.Today().Time()
-		readMeeting(q, letter, tx.Today(), &d)
+		readMeeting(q, letter, tx.Today(), d)
 		return q.Done()
 	})
 	d.Stale = fresh.Stale
-	return s.showQueried(r, err, func(f ui.Form) any {
-		d.Form = f
-		return d
-	})
+	return r.refuseQuery(err)
 }
 
 // readMeeting reads what the writer of a summons has typed. The form keeps it, also if it is invalid.

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
 	"hadir/attendance"
@@ -16,10 +15,9 @@ import (
 
 const timesheetsPath = "/timesheets"
 
-var timesheetsPage = adminPage{key: "timesheets", path: timesheetsPath, routes: (*Site).timesheetRoutes}
-
 func (s *Site) timesheetRoutes() []auth.Route {
-	return []auth.Route{get(timesheetsPath, access.Staff.About(access.Person), s.showTimesheets)}
+	p := newPage(s, "recap", readTimesheets, timesheet.Params()...)
+	return []auth.Route{get(timesheetsPath, access.Staff.About(access.Person), p.show)}
 }
 
 // timesheetParams returns the pairs of parameters that make a selection, and some more.
@@ -32,13 +30,12 @@ func timesheetsOf(sel timesheet.Selection, more ...string) string {
 	return address(timesheetsPath, timesheetParams(sel, more...)...)
 }
 
-// showTimesheets shows a summary, or the sheets of the selected people. Callers who see no department get their own.
-func (s *Site) showTimesheets(r *auth.Request) error {
-	q, lang := query(r, timesheet.Params()...), langOf(r)
-	d := ui.Timesheets{Warning: recap.Warning(r.Incomplete(), lang)}
-	d.Form.Done = q.Text("did")
+// readTimesheets reads a summary, or the sheets of the selected people. Callers who see no department get their own.
+func readTimesheets(r *request, d *ui.Timesheets) error {
+	q, lang := r.query, langOf(r.Request)
+	d.Warning = recap.Warning(r.Incomplete(), lang)
 	var report timesheet.Report
-	fresh, err := r.Read(latest(r, q), func(tx *access.Scope) error {
+	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		sel := timesheet.ReadSelection(q, tx.Today())
 		departments, err := timesheet.Departments(tx, sel.Month)
 		if err := cmp.Or(q.Done(), err); err != nil {
@@ -58,9 +55,9 @@ func (s *Site) showTimesheets(r *auth.Request) error {
 	d.Stale, d.Now = fresh.Stale, site(report.Zone).local(attendance.MillisOf(r.Began))
 	d.AsOf, d.Month = fresh.AsOf.In(d.Now.Location()), report.Month.Since.Time()
 	d.Downloads = reportDownloads(timesheetsPath, lang, fresh, timesheetParams(report.Selection))
-	linkTimesheets(report.Selection, &d)
-	fillTimesheets(report, lang, &d)
-	return s.screen(r, http.StatusOK, "recap", d)
+	linkTimesheets(report.Selection, d)
+	fillTimesheets(report, lang, d)
+	return nil
 }
 
 func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.Group) []ui.TimesheetTab {
