@@ -24,8 +24,9 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 	t.Parallel()
 	const (
 		day       = "/people/3/days/2026-11-23"
-		nightNote = `{"user_id":3,"first":"2026-11-23","last":"2026-11-24","code":"excused","from":"25:00","until":"26:00"}`
-		guardian  = `{"user_id":3,"relation":"father","name":"Agus","phone":"081234567890"}`
+		nightNote = `{"user_id":3,"first":"2026-11-23","last":"2026-11-24","code":"excused",` +
+			`"from":"25:00","until":"26:00"}`
+		guardian = `{"user_id":3,"relation":"father","name":"Agus","phone":"081234567890"}`
 	)
 	for name, c := range map[string]struct {
 		who        int
@@ -65,8 +66,8 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 		},
 		"other hours of a group": {
 			who: adminID, collection: "/special-days", page: "/admin/calendar",
-			form: "name=Ujian&first=2026-12-01&last=2026-12-04&kind=hours&pick.2=on&replaces_class=on&keep_days_off=on" +
-				"&start=7.30&tolerance=5&absent_from=08:00&end=11:00",
+			form: "name=Ujian&first=2026-12-01&last=2026-12-04&kind=hours&pick.2=on&replaces_class=on" +
+				"&keep_days_off=on&start=7.30&tolerance=5&absent_from=08:00&end=11:00",
 			request: "POST /special-days",
 			body: `{"name":"Ujian","first":"2026-12-01","last":"2026-12-04","kind":"hours","groups":[2],` +
 				`"replaces_class":true,"keep_days_off":true,` +
@@ -76,8 +77,8 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 			who: adminID, collection: "/schedules", page: "/admin/schedule",
 			form:    "since=2026-12-07&start=22:00&tolerance=10&absent_from=00:30&pick.0=on&end.0=6.00",
 			request: "PATCH /schedules/1",
-			body: `{"since":"2026-12-07","week":[[{"start":"22:00","tolerance":10,"absent_from":"00:30","end":"06:00"}],` +
-				`[],[],[],[],[],[]]}`,
+			body: `{"since":"2026-12-07","week":[[{"start":"22:00","tolerance":10,"absent_from":"00:30",` +
+				`"end":"06:00"}],[],[],[],[],[],[]]}`,
 		},
 		"a new guardian": {
 			who: teacherID, collection: "/guardians",
@@ -91,9 +92,11 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 		},
 		"a note with hours": {
 			who: teacherID, collection: "/notes",
-			page: day + "/notes", form: "first=2026-11-23&last=&session=&code=excused&from=9.00&until=10:00&text=dokter",
+			page:    day + "/notes",
+			form:    "first=2026-11-23&last=&session=&code=excused&from=9.00&until=10:00&text=dokter",
 			request: "POST /notes",
-			body:    `{"user_id":3,"first":"2026-11-23","code":"excused","from":"09:00","until":"10:00","text":"dokter"}`,
+			body: `{"user_id":3,"first":"2026-11-23","code":"excused",` +
+				`"from":"09:00","until":"10:00","text":"dokter"}`,
 		},
 		"a request of a pupil": {
 			who: aniID, collection: "/notes",
@@ -109,7 +112,8 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 			who: teacherID, collection: "/notes",
 			page: day + "/departures", form: "form=permit&code=&from=09:00&until=10:00&text=lomba",
 			request: "POST /notes",
-			body:    `{"user_id":3,"first":"2026-11-23","reason":"permit","from":"09:00","until":"10:00","text":"lomba"}`,
+			body: `{"user_id":3,"first":"2026-11-23","reason":"permit",` +
+				`"from":"09:00","until":"10:00","text":"lomba"}`,
 		},
 		"a later end that leaves the time of the next morning": {
 			who: teacherID, collection: "/notes", existing: nightNote,
@@ -118,8 +122,10 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 		},
 		"a note for many": {
 			who: teacherID, collection: "/notes",
-			page: "/groups/1/notes", form: "pick.3=on&pick.4=on&first=2026-11-24&last=&code=on_duty&from=&until=&text=lomba",
-			request: "POST /note-batches", body: `{"user_ids":[3,4],"first":"2026-11-24","code":"on_duty","text":"lomba"}`,
+			page:    "/groups/1/notes",
+			form:    "pick.3=on&pick.4=on&first=2026-11-24&last=&code=on_duty&from=&until=&text=lomba",
+			request: "POST /note-batches",
+			body:    `{"user_ids":[3,4],"first":"2026-11-24","code":"on_duty","text":"lomba"}`,
 		},
 		"a correction": {
 			who: teacherID, collection: "/corrections",
@@ -174,7 +180,8 @@ func TestFormMarksTheFieldThatWasTyped(t *testing.T) {
 func TestBatchWithAnEmptiedLastDayLastsOneDay(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	s.must(teacherID, "POST /note-batches", `{"user_ids":[3],"first":"2026-11-24","last":"2026-11-26","code":"on_duty"}`)
+	const trip = `{"user_ids":[3],"first":"2026-11-24","last":"2026-11-26","code":"on_duty"}`
+	s.must(teacherID, "POST /note-batches", trip)
 	s.form(teacherID, "/note-batches/1", "seq=999&first=2026-11-25&last=&code=on_duty", http.StatusSeeOther)
 	wantParts(t, s.lastFact("/notes"), `"first":"2026-11-25"`, `"last":"2026-11-25"`)
 }

@@ -67,18 +67,27 @@ func adminPages() map[string]any {
 	for _, name := range []string{"window", "skew", "deferral", "key_retention"} {
 		sizes = append(sizes, ui.Amount{Name: name, Value: "5", Unit: "minute", Units: []string{"day", "hour", "minute", "second", "ms"}})
 	}
-	params := ui.Params{Inputs: ui.Inputs{Form: form}, Seen: "s", Sizes: sizes, Margin: "10000", Zone: "Asia/Jakarta", Zones: []string{"Asia/Makassar"}, Now: at}
+	params := ui.Params{
+		Inputs: ui.Inputs{Form: form}, Seen: "s", Sizes: sizes, Margin: "10000", Zone: "Asia/Jakarta",
+		Zones: []string{"Asia/Makassar"}, Now: at,
+	}
 	changed := params
 	for _, name := range []string{"window", "skew", "deferral", "key_retention", "export_margin", "time_zone"} {
 		changed.Changes = append(changed.Changes, ui.Change{Name: name, Before: ui.Quantity{Value: "5", Unit: "minute"}, After: ui.Quantity{Value: bad}})
 	}
 	refused := params
 	refused.Form, refused.Same, refused.Stale = wrongIn("", "params_set"), true, true
-	audit := ui.Audit{Inputs: ui.Inputs{Stale: true}, Types: eventTypes, Nodes: []string{"n1"}, Node: "n1", Type: "clock.set", Seq: 9, Chain: "3f4a", At: 7, List: list, Sparse: true}
+	audit := ui.Audit{
+		Inputs: ui.Inputs{Stale: true}, Types: eventTypes, Nodes: []string{"n1"}, Node: "n1", Type: "clock.set", Seq: 9,
+		Chain: "3f4a", At: 7, List: list, Sparse: true,
+	}
 	for _, t := range eventTypes {
 		audit.Rows = append(audit.Rows, ui.Event{Seq: 7, Type: t, Tone: "good", At: at, Node: "n1", Person: bad, User: 3, Principal: "user:1", Asked: "Admin", Raw: `{"name":"<Ani>"}`})
 	}
-	reviews := ui.Reviews{Inputs: ui.Inputs{Form: ui.Form{Key: "k", Problem: "too_old", Wrong: []string{"note"}}, Stale: true}, Tabs: tabs, Decide: true, At: 7, Note: bad, List: list}
+	reviews := ui.Reviews{
+		Inputs: ui.Inputs{Form: ui.Form{Key: "k", Problem: "too_old", Wrong: []string{"note"}}, Stale: true},
+		Tabs:   tabs, Decide: true, At: 7, Note: bad, List: list,
+	}
 	reviews.Outages = []ui.Outage{{First: at, Last: at, Others: 2, Seqs: []uint64{8, 9}, Names: []string{bad, "Budi"}}}
 	for _, reason := range []string{"", "too_old", "clock_suspect", "of_tomorrow"} {
 		reviews.Rows = append(reviews.Rows,
@@ -93,7 +102,8 @@ func adminPages() map[string]any {
 		})
 	}
 	queue := ui.Queue{
-		Inputs: ui.Inputs{Form: ui.Form{Key: "k", Done: "retried", Problem: "nothing_picked", Wrong: []string{"why"}}}, Missing: []string{"n2"}, Reason: bad, Where: "n1", Note: bad,
+		Inputs:  ui.Inputs{Form: ui.Form{Key: "k", Done: "retried", Problem: "nothing_picked", Wrong: []string{"why"}}},
+		Missing: []string{"n2"}, Reason: bad, Where: "n1", Note: bad,
 		Address: "/admin/queue/failed?reason=%3C",
 		Nodes: []ui.QueueNode{
 			{Name: "n1", QueueTotals: ui.QueueTotals{Waiting: 1234, Failed: 1, PerMinute: 90, Oldest: 90 * time.Second, EmptyIn: 3 * time.Hour}, Waited: 9, Median: 800 * time.Millisecond, P99: 4 * time.Second, Mirror: true, RedisUp: true, RedisSafe: true},
@@ -136,35 +146,54 @@ func adminPages() map[string]any {
 		Person: bad, Days: []ui.Day{{Rows: rows}}, Sparse: true,
 	}
 	return map[string]any{
-		"queue":       queue,
-		"no queue":    ui.Queue{Inputs: ui.Inputs{Form: ui.Form{Key: "k"}}, Totals: ui.QueueTotals{}},
-		"export":      export,
-		"no export":   ui.Export{Report: &report.Verification{}, Inputs: unavailable},
-		"hub":         hub,
-		"records":     records,
-		"no records":  ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
-		"bad records": ui.Records{Inputs: ui.Inputs{Form: ui.Form{Problem: "invalid_query", Wrong: fields}}, Tabs: tabs},
-		"people":      ui.People{Inputs: ui.Inputs{Form: done("created"), Stale: true}, Query: bad, Rows: people, Total: 2, List: list},
-		"no people":   ui.People{Inputs: ui.Inputs{Form: wrong}, Open: true, Edit: edit, Role: "admin", Active: "false"},
+		"queue":      queue,
+		"no queue":   ui.Queue{Inputs: ui.Inputs{Form: ui.Form{Key: "k"}}, Totals: ui.QueueTotals{}},
+		"export":     export,
+		"no export":  ui.Export{Report: &report.Verification{}, Inputs: unavailable},
+		"hub":        hub,
+		"records":    records,
+		"no records": ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
+		"bad records": ui.Records{
+			Inputs: ui.Inputs{Form: ui.Form{Problem: "invalid_query", Wrong: fields}}, Tabs: tabs,
+		},
+		"people": ui.People{
+			Inputs: ui.Inputs{Form: done("created"), Stale: true}, Query: bad, Rows: people, Total: 2, List: list,
+		},
+		"no people": ui.People{
+			Inputs: ui.Inputs{Form: wrong}, Open: true, Edit: edit, Role: "admin", Active: "false",
+		},
 		"person": ui.PersonPage{
-			Inputs: ui.Inputs{Form: form}, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at, Groups: []ui.Membership{
+			Inputs: ui.Inputs{Form: form}, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at,
+			Groups: []ui.Membership{
 				{ID: 1, Name: bad, Kind: "class", As: "member"}, {ID: 2, Kind: "department", As: "teacher"},
 			},
 		},
-		"bad person":    ui.PersonPage{Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Person: gone, Edit: edit, Self: true, Created: at, Updated: at.Add(time.Hour)},
-		"erased person": ui.PersonPage{Inputs: ui.Inputs{Form: done("erased")}, Person: ui.Person{ID: 7, Name: "#7", Role: "student", Erased: true}},
-		"due deletion":  ui.Params{FirstKept: at, DeleteOn: at},
-		"held data":     ui.Params{Held: true, Oldest: at},
-		"held upgrade":  ui.Params{Held: true, Upgrading: true, Oldest: at},
+		"bad person": ui.PersonPage{
+			Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Person: gone, Edit: edit, Self: true,
+			Created: at, Updated: at.Add(time.Hour),
+		},
+		"erased person": ui.PersonPage{
+			Inputs: ui.Inputs{Form: done("erased")},
+			Person: ui.Person{ID: 7, Name: "#7", Role: "student", Erased: true},
+		},
+		"due deletion": ui.Params{FirstKept: at, DeleteOn: at},
+		"held data":    ui.Params{Held: true, Oldest: at},
+		"held upgrade": ui.Params{Held: true, Upgrading: true, Oldest: at},
 		"loss": ui.Params{
 			Changes: []ui.Change{{Name: "coordinate_days"}}, Loss: ui.Loss{Coordinates: at, Records: at},
 		},
-		"account":        ui.AccountPage{Inputs: ui.Inputs{Form: wrong}, Person: ani, Sessions: []ui.Session{{ID: "a", Device: bad, Since: at, Current: true}, {ID: "b", Since: at}}},
+		"account": ui.AccountPage{
+			Inputs: ui.Inputs{Form: wrong}, Person: ani,
+			Sessions: []ui.Session{{ID: "a", Device: bad, Since: at, Current: true}, {ID: "b", Since: at}},
+		},
 		"first password": ui.AccountPage{Person: ani, Temporary: true},
 		"own password":   ui.AccountPage{Inputs: ui.Inputs{Form: done("password_changed")}, Person: ani},
 		"bad password":   ui.PersonPage{Inputs: ui.Inputs{Form: wrongIn("password", "")}, Person: ani, Self: true},
 		"import":         ui.Import{},
-		"bad import":     ui.Import{Inputs: ui.Inputs{Form: ui.Form{Problem: "too_large"}}, FileError: ui.Reason{Text: bad}, Recent: []ui.RecentImport{{Href: "/x", At: at}}},
+		"bad import": ui.Import{
+			Inputs: ui.Inputs{Form: ui.Form{Problem: "too_large"}}, FileError: ui.Reason{Text: bad},
+			Recent: []ui.RecentImport{{Href: "/x", At: at}},
+		},
 		"running import": ui.ImportJob{Done: 1, Of: 2},
 		"failed import":  ui.ImportJob{Failure: bad},
 		"report":         ui.ImportJob{Href: "/x", Report: imported},
@@ -172,21 +201,38 @@ func adminPages() map[string]any {
 		"applied":        ui.ImportJob{Report: &ui.Report{Slips: 1}},
 		"slips":          ui.Slips{Back: "/x", Address: bad, Classes: [][]ui.Slip{{{Name: bad, Class: bad, Login: bad}}, {{Name: "Guru"}}}},
 		"promotion": ui.Promotion{
-			Inputs: ui.Inputs{Form: wrong}, Classes: []ui.AdminGroup{{ID: 1, Name: bad}, {ID: 2}}, Targets: map[uint64]string{1: "2", 2: "0"}, Who: bad,
+			Inputs: ui.Inputs{Form: wrong}, Classes: []ui.AdminGroup{{ID: 1, Name: bad}, {ID: 2}},
+			Targets: map[uint64]string{1: "2", 2: "0"}, Who: bad,
 			Recent: []ui.Promoted{{ID: 1, From: bad, On: at, Pupils: 1}},
 		},
-		"no promotion":    ui.Promotion{},
-		"admin groups":    ui.GroupList{Inputs: ui.Inputs{Form: done("deleted")}, Query: bad, Only: "class", Rows: []ui.AdminGroup{{ID: 1, Name: bad, Kind: "class", Members: 3}, {ID: 2, Kind: "department"}}, Total: 2, List: ui.List{Older: "/o"}},
-		"no admin groups": ui.GroupList{Inputs: ui.Inputs{Form: wrong}, Open: true, Edit: ui.AdminGroup{Name: bad, Kind: "department"}},
-		"admin group":     ui.GroupPage{Inputs: ui.Inputs{Form: form}, Group: ui.AdminGroup{ID: 1, Name: bad, Kind: "class"}, Members: people, Teachers: people, List: ui.List{Older: "/o"}, As: "member"},
-		"bad admin group": ui.GroupPage{Inputs: ui.Inputs{Form: wrongIn("edit", "")}, Group: ui.AdminGroup{ID: 1, Name: "X", Kind: "class"}, Edit: ui.AdminGroup{Name: bad}, Who: bad, As: "teacher", Matches: []ui.Match{{Line: bad, People: people, More: true}, {Line: "x"}}},
-		"audit":           audit,
-		"no audit":        ui.Audit{Inputs: ui.Inputs{Form: ui.Form{Problem: "who_is_meant"}}, People: []ui.Link{{Name: bad, Href: "/admin/audit?who=3"}}, Types: eventTypes},
-		"reviews":         reviews,
-		"no reviews":      ui.Reviews{Inputs: ui.Inputs{Form: other}, Tabs: tabs},
-		"journal":         journal,
-		"schedule":        ui.Schedule{Inputs: ui.Inputs{Form: wrong}, ID: 1, Simplifies: true, Versions: make([]ui.Version, 2)},
-		"calendar":        ui.Calendar{Inputs: ui.Inputs{Form: wrong}, Past: []ui.SpecialDay{{Name: bad, Groups: []string{bad}, Hours: make([]ui.Hours, 2)}}},
+		"no promotion": ui.Promotion{},
+		"admin groups": ui.GroupList{
+			Inputs: ui.Inputs{Form: done("deleted")}, Query: bad, Only: "class",
+			Rows: []ui.AdminGroup{{ID: 1, Name: bad, Kind: "class", Members: 3}, {ID: 2, Kind: "department"}}, Total: 2,
+			List: ui.List{Older: "/o"},
+		},
+		"no admin groups": ui.GroupList{
+			Inputs: ui.Inputs{Form: wrong}, Open: true, Edit: ui.AdminGroup{Name: bad, Kind: "department"},
+		},
+		"admin group": ui.GroupPage{
+			Inputs: ui.Inputs{Form: form}, Group: ui.AdminGroup{ID: 1, Name: bad, Kind: "class"}, Members: people,
+			Teachers: people, List: ui.List{Older: "/o"}, As: "member",
+		},
+		"bad admin group": ui.GroupPage{
+			Inputs: ui.Inputs{Form: wrongIn("edit", "")}, Group: ui.AdminGroup{ID: 1, Name: "X", Kind: "class"},
+			Edit: ui.AdminGroup{Name: bad}, Who: bad, As: "teacher",
+			Matches: []ui.Match{{Line: bad, People: people, More: true}, {Line: "x"}},
+		},
+		"audit": audit,
+		"no audit": ui.Audit{
+			Inputs: ui.Inputs{Form: ui.Form{Problem: "who_is_meant"}},
+			People: []ui.Link{{Name: bad, Href: "/admin/audit?who=3"}}, Types: eventTypes,
+		},
+		"reviews":    reviews,
+		"no reviews": ui.Reviews{Inputs: ui.Inputs{Form: other}, Tabs: tabs},
+		"journal":    journal,
+		"schedule":   ui.Schedule{Inputs: ui.Inputs{Form: wrong}, ID: 1, Simplifies: true, Versions: make([]ui.Version, 2)},
+		"calendar":   ui.Calendar{Inputs: ui.Inputs{Form: wrong}, Past: []ui.SpecialDay{{Name: bad, Groups: []string{bad}, Hours: make([]ui.Hours, 2)}}},
 		"holidays": ui.CalendarPreview{
 			Notes: []ui.Remark{{Code: "ignored", Args: []string{bad}}}, Unlisted: 2,
 			Order:   &ui.DateOrder{Assumed: "day", Example: bad, IsOpen: true, Copy: bad},
@@ -197,9 +243,27 @@ func adminPages() map[string]any {
 		"params":         params,
 		"changed params": changed,
 		"refused params": refused,
-		"tokens":         ui.Tokens{Inputs: ui.Inputs{Form: form}, Secret: "hd1.x", Made: bad, Groups: []ui.Choice{{ID: 1, Name: bad, Picked: true}}, Rows: []ui.Token{{ID: 1, Scope: "checkin", Name: bad, Groups: []string{bad, "X"}, Created: at}, {ID: 2, Scope: "checkin", Everybody: true, Revoked: true, Created: at}, {ID: 3, Scope: "display", Unpaired: true, Created: at}}, List: ui.List{Older: "/o"}},
-		"no tokens":      ui.Tokens{Inputs: ui.Inputs{Form: wrong}, Open: true, Name: bad, Lost: true, Made: "gate", Groups: []ui.Choice{{ID: 1, Name: "X"}}},
-		"online":         ui.Online{Inputs: ui.Inputs{Stale: true}, Tabs: tabs, Connections: 3, Rows: []ui.OnlinePerson{{ID: 3, Name: bad, Nodes: []string{"n1", "n2"}, Times: 3}, {Name: "Budi", Times: 1}}, More: true},
+		"tokens": ui.Tokens{
+			Inputs: ui.Inputs{Form: form}, Secret: "hd1.x", Made: bad,
+			Groups: []ui.Choice{{ID: 1, Name: bad, Picked: true}},
+			Rows: []ui.Token{
+				{ID: 1, Scope: "checkin", Name: bad, Groups: []string{bad, "X"}, Created: at},
+				{ID: 2, Scope: "checkin", Everybody: true, Revoked: true, Created: at},
+				{ID: 3, Scope: "display", Unpaired: true, Created: at},
+			},
+			List: ui.List{Older: "/o"},
+		},
+		"no tokens": ui.Tokens{
+			Inputs: ui.Inputs{Form: wrong}, Open: true, Name: bad, Lost: true, Made: "gate",
+			Groups: []ui.Choice{{ID: 1, Name: "X"}},
+		},
+		"online": ui.Online{
+			Inputs: ui.Inputs{Stale: true}, Tabs: tabs, Connections: 3,
+			Rows: []ui.OnlinePerson{
+				{ID: 3, Name: bad, Nodes: []string{"n1", "n2"}, Times: 3}, {Name: "Budi", Times: 1},
+			},
+			More: true,
+		},
 	}
 }
 

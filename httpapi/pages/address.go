@@ -51,7 +51,8 @@ func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) erro
 	d.Astray = (*ui.Astray)(served.Astray)
 
 	settings, order, err := s.Address.Read(tx.ReadTx)
-	if d.Sealed = errors.Is(err, items.ErrSealed); err != nil && !d.Sealed {
+	d.Sealed = errors.Is(err, items.ErrSealed)
+	if err != nil && !d.Sealed {
 		return err
 	}
 	if d.IsCopy, err = backups.IsCopy(tx.ReadTx); err != nil {

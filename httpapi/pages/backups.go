@@ -38,7 +38,8 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 	reports := s.Backups.Reports(r.Context())
 	return r.readState(func(tx *access.Scope) error {
 		sum, err := s.Backups.Summary(tx.ReadTx, r.Began, reports...)
-		d.Nightly, d.Overdue, d.Sheet, d.OldSheet = sum.Nightly, sum.Overdue, sum.Sheet, sum.OldSheet
+		d.Nightly, d.Overdue = sum.Nightly, sum.Overdue
+		d.Sheet, d.OldSheet = sum.Sheet, sum.OldSheet
 		d.OneDisk = sum.Recent > 0 && !sum.Apart
 		for _, report := range reports {
 			d.Servers = append(d.Servers, uiBackupServer(report, site(tx.Params().Zone)))

@@ -202,7 +202,8 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 		}
 	}
 
-	act, toggled, longer := "withdraw", n, n
+	act := "withdraw"
+	toggled, longer := n, n
 	toggled.State = attendance.Withdrawn
 	if n.State == attendance.Withdrawn {
 		act, toggled.State = "approve", attendance.Approved

@@ -154,7 +154,8 @@ func (s *Site) readRollCall(r *request, d *ui.RollCall) (err error) {
 		if err := cmp.Or(err, mine.NeedGroup(d.ID)); err != nil {
 			return err
 		}
-		d.Name, d.Date, d.Session = roll.Group.Name, day.String(), session.Number
+		d.Name = roll.Group.Name
+		d.Date, d.Session = day.String(), session.Number
 		d.Nights = nightsOf(tx, roll)
 		// Ticks that were sent for another session say nothing about this one.
 		wasSent := d.Values.Get("date") == d.Date && d.Values.Get("session") == fmt.Sprint(d.Session)

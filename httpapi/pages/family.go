@@ -98,7 +98,8 @@ func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
 		return err
 	}
 	zone, today := site(tx.Params().Zone), tx.Today()
-	d.Name, d.Class, d.Teachers = child.Name, child.Class, child.Teachers
+	d.Name = child.Name
+	d.Class, d.Teachers = child.Class, child.Teachers
 	d.Day, d.Unsure = child.Session.Day.Time(), child.Unsure
 	for _, m := range child.Marks {
 		d.Marks = append(d.Marks, zone.member("", m))

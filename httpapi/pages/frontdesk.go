@@ -115,7 +115,8 @@ func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) err
 		}
 		d.NoStaff = d.NoStaff && m.Role == attendance.Student
 		addIf(isMissingTeacher(*m), &teachers)
-		if seen++; seen > d.People {
+		seen++
+		if seen > d.People {
 			addIf(needsTheDesk(*m), &rest)
 			continue
 		}

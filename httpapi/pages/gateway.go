@@ -37,7 +37,8 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 		settings, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		return err
 	})
-	if d.Sealed = errors.Is(err, items.ErrSealed); err != nil && !d.Sealed {
+	d.Sealed = errors.Is(err, items.ErrSealed)
+	if err != nil && !d.Sealed {
 		return err
 	}
 	d.Enabled, d.Origin = settings.Enabled, settings.Gateway.Origin()
@@ -74,7 +75,7 @@ func (s *Site) setGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
 	if err != nil {
 		return nil, invalid.New("pause_seconds", invalid.NotNumber)
 	}
-	return done(gatewayPath, "changed"), notices.SetSettings(r.Context(), r.Caller, in.key, s.ItemKeys, notices.Settings{
+	err = notices.SetSettings(r.Context(), r.Caller, in.key, s.ItemKeys, notices.Settings{
 		Gateway: gateway.Endpoint{
 			URL: in.text("url"), Headers: in.text("headers"), Body: in.text("body"), Token: in.text("token"),
 			Private: in.text("private") == "true",
@@ -85,6 +86,7 @@ func (s *Site) setGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
 			Absent: in.text("absent_text"), Late: in.text("late_text"), Retraction: in.text("retraction_text"),
 		},
 	})
+	return done(gatewayPath, "changed"), err
 }
 
 func (s *Site) removeGateway(r *request, in *form, _ *ui.Gateway) (next, error) {

@@ -166,7 +166,8 @@ func readPermit(r *request, d *ui.PermitSlip) error {
 			return err
 		}
 		d.Note, d.Valid = plainNote(f), n.Reason.IsDeparture() && n.State == attendance.Approved
-		d.Name, d.Day, d.Back = person.User.Name, n.First.Time(), dayOf(n.UserID, n.First)
+		d.Name = person.User.Name
+		d.Day, d.Back = n.First.Time(), dayOf(n.UserID, n.First)
 		d.Class, err = classOn(tx, person.Facts, n.First)
 		return err
 	})

@@ -181,7 +181,8 @@ func readBundle(tx *access.Scope, d *ui.Bundle) error {
 		}
 		return true
 	})
-	d.ReceivedUntil, d.WrongTime, d.Unreadable = latest.Time().Format(time.RFC3339Nano), len(wrong), len(unreadable)
+	d.ReceivedUntil = latest.Time().Format(time.RFC3339Nano)
+	d.WrongTime, d.Unreadable = len(wrong), len(unreadable)
 	mostFirst := slices.SortedFunc(maps.Keys(pins), func(a, b string) int { return cmp.Or(pins[b]-pins[a], cmp.Compare(a, b)) })
 	for _, pin := range mostFirst[:min(len(pins), maxListed)] {
 		d.PINs = append(d.PINs, ui.UnknownPIN{PIN: pin, Lines: pins[pin]})

@@ -167,7 +167,8 @@ func readOwnHours(r *request, d *ui.OwnHours) error {
 			return err
 		}
 		entries := all.Of(owner)
-		d.Name, d.Kind, d.Href = described.Name, described.Kind, ownHoursOf(owner)
+		d.Name = described.Name
+		d.Kind, d.Href = described.Kind, ownHoursOf(owner)
 		d.Entries, d.MayEnd = uiEntries(entries, tx.Today()), len(entries.From(tx.Today())) > 0
 		d.MayReplace = d.Kind == attendance.Department.String() && tx.Meta().Level >= attendance.HoursLevel
 		d.NoGroup = owner.UserID != 0 && len(tx.GroupsOf(owner.UserID, store.Member)) == 0

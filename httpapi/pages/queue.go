@@ -221,7 +221,7 @@ func (s *Site) retryParked(r *request, in *form, _ *ui.Queue) (next, error) {
 	if in.text("all") == "" {
 		seq, err := strconv.ParseUint(in.text("seq"), 10, 63)
 		if err != nil || seq == 0 {
-			return errorPage(problem.InvalidField("seq", invalid.NotID)), nil
+			return errorPage(problem.InvalidField("seq", invalid.NotID).Because(err)), nil
 		}
 		seqs = []uint64{seq}
 	}

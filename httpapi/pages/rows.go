@@ -48,7 +48,8 @@ func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows,
 
 // pupil returns the row of a member. entered are the facts in which to look for notes, ascending by seq.
 func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, err error) {
-	zone, day, number := site(b.tx.Params().Zone), m.Session.Day, m.Session.Number
+	zone := site(b.tx.Params().Zone)
+	day, number := m.Session.Day, m.Session.Number
 	p = ui.Pupil{
 		Member: zone.member(m.Name, m.Mark), Queued: zone.local(b.queued[m.ID].At),
 		Subject: ui.Subject{User: m.ID, Date: day.String(), Back: b.back},

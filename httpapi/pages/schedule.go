@@ -68,7 +68,8 @@ func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {
 		return nil, err
 	}
 	ref := facts.Ref{Kind: attendance.ScheduleFact, ID: id}
-	return done(schedulePath, "fact_deleted"), facts.Delete(r.Context(), r.Caller, in.keyFor(since.String()), ref, since)
+	err = facts.Delete(r.Context(), r.Caller, in.keyFor(since.String()), ref, since)
+	return done(schedulePath, "fact_deleted"), err
 }
 
 // hoursValues returns the fields of a form for a session.

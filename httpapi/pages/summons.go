@@ -85,7 +85,8 @@ func readMeeting(q *input.Query, letter risk.Summons, today attendance.Day, d *u
 
 func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 	u := letter.Pupil
-	d.Name, d.NIS, d.NISN = u.Name, u.NIS, u.NISN
+	d.Name = u.Name
+	d.NIS, d.NISN = u.NIS, u.NISN
 	d.Class, d.Guardians = letter.Class, letter.Guardians
 	d.Month = dayOf(u.ID, letter.Judged.Until-1)
 	d.Dates = ui.Dates{First: letter.Judged.Since.Time(), Last: (letter.Judged.Until - 1).Time()}

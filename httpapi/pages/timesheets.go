@@ -75,7 +75,8 @@ func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.G
 
 // linkTimesheets links the adjacent months, the other view, and the letters of a department.
 func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
-	previous, next, other := sel, sel, sel
+	previous := sel
+	next, other := sel, sel
 	previous.Month, next.Month = (sel.Month.Since - 1).Month(), sel.Month.Until.Month()
 	d.Previous, d.Next = timesheetsOf(previous), timesheetsOf(next)
 	if sel.View == timesheet.TotalsView {

@@ -60,10 +60,12 @@ func (f sessionFields) usual() (attendance.Hours, error) {
 		return h, err
 	}
 	tolerance, err := strconv.ParseUint(f.get("tolerance"), 10, 16)
-	if h.Tolerance = attendance.Minute(tolerance); err != nil || h.Check() != nil {
+	h.Tolerance = attendance.Minute(tolerance)
+	if err != nil || h.Check() != nil {
 		return h, f.wrong("tolerance")
 	}
-	if h.AbsentFrom = h.During(f.minute("absent_from", h.AbsentFrom)); h.Check() != nil {
+	h.AbsentFrom = h.During(f.minute("absent_from", h.AbsentFrom))
+	if h.Check() != nil {
 		return h, f.wrong("absent_from")
 	}
 	return h, nil
