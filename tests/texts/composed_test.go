@@ -62,7 +62,7 @@ func ofForms(s *source) map[string]values {
 
 func ofOutcomes(s *source) map[string]values {
 	// These are no direct argument of the function done.
-	const indirect = "checked_in received closed retried dismissed export_empty export_kept export_retired " +
+	const indirect = "checked_in received retried dismissed export_empty export_kept export_retired " +
 		"notices_discarded notices_released"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone nothing_picked unclear who_is_meant"
@@ -100,7 +100,7 @@ func ofTheDay(s *source) map[string]values {
 		"batch.*":       s.among(pages, "approve withdraw"),
 		"decider.*":     s.from("school/facts", "Decider"),
 		"leavereason.*": reasons,
-		"note.*":        s.from(pages, "uiNote"),
+		"note.*":        s.from("school/facts", "NoteActs"),
 		"notestate.*":   s.from(rules, "noteStateNames"),
 		"request.*":     reasons.and(s.among(rules, "sick excused on_duty late")),
 		"staffleave.*":  s.from("school/reports/timesheet", "kindNames").but("present absent"),
