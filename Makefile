@@ -124,10 +124,11 @@ test: assets $(if $(PKG),,test-ui) ## the packages that start no server and no b
 programs: build
 	@go test -count=1 -vet=off -timeout $(TIMEOUT) ./tests/released
 
+# Each of these tests is several processes with real timeouts. More than four of them starve each other on two cores.
 .PHONY: test-system
 test-system: programs ## real processes, Redis, MariaDB, nginx and Chromium; the upgrade from the newest release
 	@$(if $(RACE),,HADIR_BIN='$(CURDIR)/bin/hadir') $(GOTEST) -only system -- \
-		-count=1 -p 2 -parallel $(if $(RACE),2,4) $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
+		-count=1 -p 2 -parallel 2 $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
 
 # The small packages whose goroutines carry a check-in or an event. The slots have the others.
 RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/... ./redis ./export/webhook \
