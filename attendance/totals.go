@@ -3,10 +3,10 @@ package attendance
 // Letters are the codes of the sessions of one day, followed by zeros.
 type Letters [MaxSessions]Code
 
-// Letters returns the codes of the marks.
+// Letters returns the letters of the marks.
 func (v Verdict) Letters() (l Letters) {
 	for i, m := range v.Marks {
-		l[i] = m.Code
+		l[i] = m.Letter()
 	}
 	return l
 }
@@ -30,7 +30,7 @@ const WholeDay Halves = 2
 func (h Halves) Days() float64 { return float64(h) / float64(WholeDay) }
 
 // Totals are the days with each code.
-type Totals [NoSchool + 1]Halves
+type Totals [Unknown + 1]Halves
 
 // Add counts some days.
 func (t *Totals) Add(days ...Letters) {
@@ -45,7 +45,7 @@ func (t *Totals) Add(days ...Letters) {
 // Absences returns the days that are sick, excused or absent. A day on duty counts as attended.
 func (t Totals) Absences() Halves { return t[Sick] + t[Excused] + t[Absent] }
 
-// SchoolDays returns the days whose letter is decided.
+// SchoolDays returns the days whose letter is decided and known.
 func (t Totals) SchoolDays() Halves { return t[Present] + t[Late] + t[OnDuty] + t.Absences() }
 
 // Rate returns the absences in a number of school days, such as 100. As on paper forms, one half and more is rounded

@@ -13,7 +13,18 @@ const (
 	Absent   Code = 6
 	NotYet   Code = 7
 	NoSchool Code = 8
+
+	// Unknown stands in Letters for an absence with the flag NotTaken. No Mark has it as its code.
+	Unknown Code = 9
 )
+
+// Judged returns the code that Judge has for a letter: Absent for Unknown. The API and SQL show that one.
+func (c Code) Judged() Code {
+	if c == Unknown {
+		return Absent
+	}
+	return c
+}
 
 // String returns the name used in the API; "" for the zero value.
 func (c Code) String() string { return nameOf(codeNames, c) }
@@ -23,7 +34,7 @@ func ParseCode(s string) (Code, bool) { return parseName(codeNames, s) }
 
 var codeNames = map[Code]string{
 	0: "", Present: "present", Late: "late", Sick: "sick", Excused: "excused", OnDuty: "on_duty", Absent: "absent",
-	NotYet: "not_yet", NoSchool: "no_school",
+	NotYet: "not_yet", NoSchool: "no_school", Unknown: "not_taken",
 }
 
 // Flags is a set of remarks beside a letter.
@@ -40,11 +51,12 @@ const (
 	NotInClass   // the person was at school, and missing at the roll call
 	OnLeave      // the person has leave for some hours of the session
 	WasSentHome  // in place of OnLeave, if that decides the letter
+	NotTaken     // the absence is unknown; see Turnout. It depends on the class, so Judge never sets it
 )
 
 var flagNames = [...]string{
 	"left_early", "no_check_out", "came_although_excused", "offline", "corrected", "claim_pending", "not_in_class",
-	"on_leave", "sent_home",
+	"on_leave", "sent_home", "not_taken",
 }
 
 // Names returns the names used in the API, never nil.
@@ -67,6 +79,14 @@ type Mark struct {
 	Leave             Minute // of the session, by notes with hours
 	ArrivedAt, LeftAt Millis // 0 for none
 	NotInClassAt      Millis // time of the roll call; 0 without the flag NotInClass
+}
+
+// Letter returns the code that is shown and counted: Unknown for an absence in a session that is not taken.
+func (m Mark) Letter() Code {
+	if m.Code == Absent && m.Flags&NotTaken != 0 {
+		return Unknown
+	}
+	return m.Code
 }
 
 // Verdict is the result for one person and day.

@@ -15,9 +15,12 @@ const (
 	Absent   Code = "absent"
 	NotYet   Code = "not_yet"
 	NoSchool Code = "no_school"
+	Unknown  Code = "not_taken" // would be Absent, but the session of the class is not taken
 )
 
-var letters = map[Code]string{Present: "H", Late: "T", Sick: "S", Excused: "I", OnDuty: "D", Absent: "A", NotYet: "–"}
+var letters = map[Code]string{
+	Present: "H", Late: "T", Sick: "S", Excused: "I", OnDuty: "D", Absent: "A", Unknown: "?", NotYet: "–",
+}
 
 // Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.
 func (c Code) Letter() string { return letters[c] }

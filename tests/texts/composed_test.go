@@ -85,7 +85,7 @@ func ofTheDay(s *source) map[string]values {
 		"session.*":   numbers(0, 2),
 
 		"code.*":       codes,
-		"flag.*":       s.from(rules, "flagNames"),
+		"flag.*":       s.from(rules, "flagNames").but("not_taken"),
 		"kind.*":       kinds,
 		"show.*":       s.from(pages, "filters").but(strings.Join(codes, " ")),
 		"tallied.*":    codes.and(s.among("ui", "left visitors requests")),

@@ -1,0 +1,288 @@
+package store
+
+import (
+	"slices"
+
+	"hadir/attendance"
+)
+
+// Turnouts finds the sessions of classes that are not taken; see [attendance.Turnout]. It is valid as long as its
+// transaction, and reads a class and a session at most once, when an absence needs it.
+//
+// It checks no rights. About the classmates of a pupil, it returns only what follows for that pupil.
+type Turnouts struct {
+	tx     *ReadTx
+	period attendance.Period
+	asOf   attendance.Millis
+
+	registers map[attendance.Period]*Register
+	classes   map[classDuring]class
+	sessions  map[classSession]attendance.Turnout // see turnout
+	judged    map[uint64]*Judged                  // the last result of Letters
+}
+
+// Judged is a user with the letters of each day of a period.
+type Judged struct {
+	User    attendance.User
+	Facts   attendance.Facts
+	Letters []attendance.Letters
+}
+
+// Untaken is a session of a class that is not taken.
+type Untaken struct {
+	Day     attendance.Day
+	Session uint8 // counted from 1
+	attendance.Turnout
+}
+
+// class has the members and the roll calls of a group during some days.
+type class struct {
+	members []uint64
+	called  map[classSession]bool
+}
+
+type classDuring struct {
+	id   uint64
+	days attendance.Period
+}
+
+type classSession struct {
+	class  uint64
+	day    attendance.Day
+	number uint8
+}
+
+// Turnouts returns the turnouts of a period, with the letters as of a time.
+func (r *ReadTx) Turnouts(p attendance.Period, asOf attendance.Millis) *Turnouts {
+	return &Turnouts{
+		tx: r, period: p, asOf: asOf, registers: make(map[attendance.Period]*Register),
+		classes: make(map[classDuring]class), sessions: make(map[classSession]attendance.Turnout),
+	}
+}
+
+// Judge is [attendance.Judge] with the flag NotTaken. The day may be outside the period.
+func (t *Turnouts) Judge(u attendance.User, f attendance.Facts, day attendance.Day) (attendance.Verdict, error) {
+	v := attendance.Judge(f, day, t.asOf)
+	for i, m := range v.Marks {
+		if m.Code != attendance.Absent {
+			continue
+		}
+
+		unknown, err := t.isUnknown(u, &f, day, uint8(i+1))
+		if err != nil {
+			return v, err
+		}
+		if unknown {
+			v.Marks[i].Flags |= attendance.NotTaken
+		}
+	}
+	return v, nil
+}
+
+// Letters returns some users, whose ids must ascend, with the letters that Judge returns for the period. The facts are
+// those of [Register.LettersOnly]. If the users are whole classes, nobody is judged twice.
+func (t *Turnouts) Letters(users []uint64) ([]Judged, error) {
+	all, err := t.judgeAll(users)
+	if err != nil {
+		return nil, err
+	}
+
+	for i := range all {
+		if err := t.markUnknown(&all[i]); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// NotTaken returns the sessions of a class in the period that are not taken, ascending. A department has none.
+func (t *Turnouts) NotTaken(group uint64) (all []Untaken, err error) {
+	c, err := t.class(group, t.period)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := t.judgeAll(c.members); err != nil {
+		return nil, err
+	}
+
+	for day := t.period.Since; day < t.period.Until; day++ {
+		for number := uint8(1); number <= attendance.MaxSessions; number++ {
+			turnout, err := t.turnout(classSession{group, day, number})
+			if err != nil {
+				return nil, err
+			}
+			if turnout.IsNotTaken() {
+				all = append(all, Untaken{day, number, turnout})
+			}
+		}
+	}
+	return all, nil
+}
+
+// judgeAll judges the period for some users, and keeps the result for the turnouts of their classes.
+func (t *Turnouts) judgeAll(users []uint64) ([]Judged, error) {
+	register, err := t.register(t.period)
+	if err != nil {
+		return nil, err
+	}
+	register.Prefetch(users)
+
+	all := make([]Judged, len(users))
+	t.judged = make(map[uint64]*Judged, len(users))
+	for i, id := range users {
+		j := &all[i]
+		if j.User, j.Facts, err = register.Read(id); err != nil {
+			return nil, err
+		}
+		j.Letters = make([]attendance.Letters, t.period.Len())
+		attendance.JudgeDays(j.Facts, t.period.Since, t.asOf, j.Letters)
+
+		kept := *j
+		kept.Letters = slices.Clone(j.Letters) // The caller may change its own.
+		t.judged[id] = &kept
+	}
+	return all, nil
+}
+
+// markUnknown replaces the absences of a user that are unknown.
+func (t *Turnouts) markUnknown(j *Judged) error {
+	for i, letters := range j.Letters {
+		for session, code := range letters {
+			if code != attendance.Absent {
+				continue
+			}
+
+			unknown, err := t.isUnknown(j.User, &j.Facts, t.period.Since+attendance.Day(i), uint8(session+1))
+			if err != nil {
+				return err
+			}
+			if unknown {
+				j.Letters[i][session] = attendance.Unknown
+			}
+		}
+	}
+	return nil
+}
+
+// isUnknown reports whether the absence of a user in a session is unknown.
+func (t *Turnouts) isUnknown(u attendance.User, f *attendance.Facts, day attendance.Day, number uint8) (bool, error) {
+	if u.Role != attendance.Student || f.Turnout(day, number, attendance.Mark{Code: attendance.Absent}).Unknown == 0 {
+		return false, nil
+	}
+
+	var turnouts []attendance.Turnout
+	for _, id := range f.Classes(day) {
+		turnout, err := t.turnout(classSession{id, day, number})
+		if err != nil {
+			return false, err
+		}
+		turnouts = append(turnouts, turnout)
+	}
+	return attendance.IsUnknown(turnouts), nil
+}
+
+// turnout returns the turnout of a session. It stops counting once the session is taken whatever the other members did,
+// so the numbers are complete only for a session that is not.
+func (t *Turnouts) turnout(s classSession) (attendance.Turnout, error) {
+	if sum, ok := t.sessions[s]; ok {
+		return sum, nil
+	}
+
+	days := t.period
+	if !days.Has(s.day) {
+		days = s.day.Only()
+	}
+	c, err := t.class(s.class, days)
+	if err != nil {
+		return attendance.Turnout{}, err
+	}
+
+	sum := attendance.Turnout{Called: c.called[s]}
+	for i, id := range c.members {
+		worst := sum
+		worst.Missing += len(c.members) - i
+		if worst.IsTaken() {
+			break
+		}
+
+		one, err := t.turnoutOf(id, s)
+		if err != nil {
+			return sum, err
+		}
+		sum.Add(one)
+	}
+	t.sessions[s] = sum
+	return sum, nil
+}
+
+// turnoutOf returns what a user adds to the turnout of a session.
+func (t *Turnouts) turnoutOf(user uint64, s classSession) (none attendance.Turnout, err error) {
+	j := t.judged[user]
+	if j == nil || !t.period.Has(s.day) {
+		if j, err = t.readDay(user, s.day); err != nil {
+			return none, err
+		}
+	}
+	if j.User.Role != attendance.Student || !j.Facts.InClass(s.day, s.class) {
+		return none, nil
+	}
+
+	if j.Letters != nil {
+		code := j.Letters[s.day-t.period.Since][s.number-1]
+		if code < attendance.Sick || code > attendance.OnDuty { // These three do not show whether the pupil had come.
+			return j.Facts.Turnout(s.day, s.number, attendance.Mark{Code: code}), nil
+		}
+	}
+	marks := attendance.Judge(j.Facts, s.day, t.asOf).Marks
+	if int(s.number) > len(marks) {
+		return none, nil
+	}
+	return j.Facts.Turnout(s.day, s.number, marks[s.number-1]), nil
+}
+
+// readDay returns a user with the facts of one day, and without letters.
+func (t *Turnouts) readDay(user uint64, day attendance.Day) (*Judged, error) {
+	register, err := t.register(day.Only())
+	if err != nil {
+		return nil, err
+	}
+
+	u, f, err := register.Read(user)
+	return &Judged{User: u, Facts: f}, err
+}
+
+func (t *Turnouts) register(days attendance.Period) (*Register, error) {
+	if g := t.registers[days]; g != nil {
+		return g, nil
+	}
+
+	g, err := t.tx.Register(days)
+	if err != nil {
+		return nil, err
+	}
+	g.LettersOnly = true
+	t.registers[days] = g
+	return g, nil
+}
+
+func (t *Turnouts) class(id uint64, days attendance.Period) (c class, err error) {
+	if c, ok := t.classes[classDuring{id, days}]; ok {
+		return c, nil
+	}
+
+	if c.members, err = t.tx.MembersDuring(id, days); err != nil {
+		return c, err
+	}
+	calls, err := t.tx.RollCalls(id, days)
+	if err != nil {
+		return c, err
+	}
+
+	c.called = make(map[classSession]bool, len(calls))
+	for _, f := range calls {
+		call, _ := f.Content.(attendance.RollCall)
+		c.called[classSession{id, call.Day, call.Session}] = true
+	}
+	t.classes[classDuring{id, days}] = c
+	return c, nil
+}
