@@ -4,6 +4,13 @@ package ui
 type Checklist struct {
 	Inputs
 	Steps Steps
+	Gate  GateChoice
+}
+
+// GateChoice is the form with which a school says whether it has a gate.
+type GateChoice struct {
+	Page    string // path of the page that has the form
+	HasGate bool
 }
 
 // Step is a line of the checklist. Its key selects the texts.

@@ -18,6 +18,7 @@ type Params struct {
 	Changes []Change // changes to confirm; nil for none
 	Same    bool     // the form would change nothing
 	Now     time.Time
+	Gate    GateChoice
 
 	NoRequests bool
 	CountsFrom string

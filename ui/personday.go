@@ -32,6 +32,7 @@ type PersonDay struct {
 
 	MayExcuse, MayCheckIn, IsLate bool
 	SeesGuardians                 bool
+	NoCheckOut                    bool // the person is a pupil of a school without a gate
 }
 
 // Correction is a change of the times or the letter of a session.

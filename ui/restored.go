@@ -1,11 +1,15 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Restored is the page after a restore.
 type Restored struct {
 	Inputs
 	IsCopy bool
+	NoGate bool
 	Until  time.Time // of the backup's last change; zero unless the setup has restored it
 }
 
@@ -13,8 +17,8 @@ type Restored struct {
 type RestoredTask struct{ Key, Page, Href string }
 
 // Tasks returns what must be repeated or checked, the most urgent first.
-func (Restored) Tasks() []RestoredTask {
-	return []RestoredTask{
+func (r Restored) Tasks() []RestoredTask {
+	all := []RestoredTask{
 		{"old", "cluster", "/cluster"},
 		{"disk", "backups", "/admin/backups"},
 		{"rights", "people", "/admin/people"},
@@ -25,4 +29,5 @@ func (Restored) Tasks() []RestoredTask {
 		{"cards", "cards", "/admin/cards"},
 		{"programs", "export", "/admin/export"},
 	}
+	return slices.DeleteFunc(all, func(t RestoredTask) bool { return r.NoGate && t.Key == "cards" })
 }

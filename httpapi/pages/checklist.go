@@ -25,6 +25,8 @@ type step struct {
 	path string
 	// optional allows a school to put the step aside.
 	optional bool
+	// forGate hides the step from a school without a gate.
+	forGate bool
 	// progress must be cheap, and ask no other node.
 	progress func(*access.Scope) (checklist.Progress, error)
 }
@@ -35,8 +37,8 @@ func (s *Site) steps() []step {
 		{key: "hours", path: schedulePath, progress: checklist.Hours},
 		{key: "people", path: importPath, progress: checklist.People},
 		{key: "calendar", path: calendarPath, optional: true, progress: checklist.Calendar},
-		{key: "cards", path: cardsPath, optional: true, progress: checklist.Cards},
-		{key: "kiosk", path: tokensPath + "?scope=kiosk", optional: true, progress: checklist.Kiosk},
+		{key: "cards", path: cardsPath, optional: true, forGate: true, progress: checklist.Cards},
+		{key: "kiosk", path: tokensPath + "?scope=kiosk", optional: true, forGate: true, progress: checklist.Kiosk},
 		{key: "address", path: addressPath, optional: true, progress: s.domainProgress},
 		{key: "counting", path: paramsPath + "#" + countsField, progress: checklist.Counting},
 		{key: health.BackupStep, path: backupsPath, optional: true, progress: s.backupProgress},
@@ -50,6 +52,7 @@ func (s *Site) checklistRoutes() []auth.Route {
 	return []auth.Route{
 		get(checklistPath, access.Admins, p.show),
 		post(checklistPath, access.Admins, p.form(s.setAside)),
+		post(checklistPath+"/gate", access.Admins, p.form(setGate[ui.Checklist](checklistPath))),
 	}
 }
 
@@ -87,8 +90,20 @@ func (s *Site) setAside(r *request, in *form, _ *ui.Checklist) (next, error) {
 	return done(checklistPath, "changed"), checklist.SetAside(r.Context(), r.Caller, key, in.text("aside") != "")
 }
 
+// setGate returns the action that stores whether the school has a gate, for the page with a path.
+func setGate[T any](path string) action[T] {
+	return func(r *request, in *form, _ *T) (next, error) {
+		answer := in.text("gate")
+		if answer != "yes" && answer != "no" {
+			return nil, invalid.New("gate", invalid.Choice, "yes, no")
+		}
+		return done(path, "changed"), checklist.SetGate(r.Context(), r.Caller, answer == "yes")
+	}
+}
+
 func (s *Site) readChecklist(r *request, d *ui.Checklist) error {
 	return r.readState(func(tx *access.Scope) (err error) {
+		d.Gate = ui.GateChoice{Page: checklistPath, HasGate: checklist.HasGate(tx.ReadTx)}
 		d.Steps, err = s.readSteps(tx)
 		return err
 	})
@@ -100,6 +115,9 @@ func (s *Site) readSteps(tx *access.Scope) (all ui.Steps, err error) {
 		return nil, err
 	}
 	for _, st := range s.steps() {
+		if st.forGate && !checklist.HasGate(tx.ReadTx) {
+			continue
+		}
 		p, err := st.progress(tx)
 		if err != nil {
 			return nil, fmt.Errorf("step %s of the checklist: %w", st.key, err)

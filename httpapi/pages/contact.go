@@ -85,7 +85,7 @@ func (b rows) rolls(all ...register.Roll) (lists []ui.Roll, err error) {
 	for _, roll := range all {
 		list := ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name}
 		for _, m := range roll.Members {
-			row := site(b.tx.Params().Zone).member(m.Name, m.Mark)
+			row := uiMember(b.tx, m.Name, m.Mark)
 			row.Code = codeOf(m)
 			if row.Contact, err = b.contact(m, roll.Group.Name); err != nil {
 				return nil, err

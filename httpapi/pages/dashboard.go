@@ -8,6 +8,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/register"
+	"hadir/school/site/checklist"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -198,7 +199,13 @@ func byUrgency(a, b ui.Member) int {
 	return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
 }
 
-func (z site) member(name string, m attendance.Mark) ui.Member {
+// uiMember returns a mark as the pages show it. A school without a gate misses no check-out.
+func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
+	if m.Flags&attendance.NoCheckOut != 0 && !checklist.HasGate(tx.ReadTx) {
+		m.Flags &^= attendance.NoCheckOut
+	}
+
+	z := site(tx.Params().Zone)
 	return ui.Member{
 		Name: name, Code: ui.Code(m.Code.String()), Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt),
 		Flags: m.Flags.Names(), NotInClass: z.local(m.NotInClassAt),

@@ -159,7 +159,7 @@ func (s *Site) readSkipping(tx *access.Scope) (people []ui.Doubt, err error) {
 		if !m.Skipping() {
 			continue
 		}
-		member := site(tx.Params().Zone).member(m.Name, m.Mark)
+		member := uiMember(tx, m.Name, m.Mark)
 		if member.Evidence, err = evidenceAt(tx.ReadTx, m.Arrival); err != nil {
 			return nil, err
 		}

@@ -97,12 +97,12 @@ func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
 	if err := cmp.Or(errChild, err); err != nil {
 		return err
 	}
-	zone, today := site(tx.Params().Zone), tx.Today()
+	today := tx.Today()
 	d.Name = child.Name
 	d.Class, d.Teachers = child.Class, child.Teachers
 	d.Day, d.Unsure = child.Session.Day.Time(), child.Unsure
 	for _, m := range child.Marks {
-		d.Marks = append(d.Marks, zone.member("", m))
+		d.Marks = append(d.Marks, uiMember(tx, "", m))
 	}
 
 	if !child.Days.Has(day) {

@@ -14,6 +14,7 @@ import (
 	"hadir/school/facts"
 	"hadir/school/people"
 	"hadir/school/register"
+	"hadir/school/site/checklist"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -58,6 +59,7 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 		}
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
 		refreshAt(&d.Live, classes...)
+		d.NoGate = !checklist.HasGate(tx.ReadTx)
 		hours = readTodaysHours(tx, site, d)
 		if !r.Route.Part {
 			if d.Day, err = readHoursOfDay(tx, site); err != nil {
@@ -313,7 +315,7 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 					continue
 				}
 				listed[m.ID] = true
-				person := site(tx.Params().Zone).member(m.Name, m.Mark)
+				person := uiMember(tx, m.Name, m.Mark)
 				if m.MayHaveLeft(b.queued[m.ID]) {
 					d.Unsure = append(d.Unsure, ui.Pupil{Member: person, Class: room.Name})
 				} else {

@@ -45,7 +45,7 @@ func drawMonth(
 	tx *access.Scope, verdict func(attendance.Day) attendance.Verdict, visible attendance.Periods,
 	current attendance.Day, link func(attendance.Day) string, linkDays bool,
 ) *ui.Month {
-	days, zone := current.Month(), site(tx.Params().Zone)
+	days := current.Month()
 	month := &ui.Month{First: days.Since.Time()}
 	if earlier := visible.Without(days.Since.Onwards()); len(earlier) > 0 {
 		month.Previous = link(earlier[len(earlier)-1].Until - 1)
@@ -69,7 +69,7 @@ func drawMonth(
 		v := verdict(day)
 		for _, m := range v.Marks {
 			if m.Code != attendance.NotYet || day <= tx.Today() {
-				cell.Marks = append(cell.Marks, zone.member("", m))
+				cell.Marks = append(cell.Marks, uiMember(tx, "", m))
 			}
 		}
 		if day <= tx.Today() {

@@ -16,6 +16,7 @@ import (
 	"hadir/school/checkin"
 	"hadir/school/problem"
 	"hadir/school/register"
+	"hadir/school/site/checklist"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -48,6 +49,9 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 		return err
 	}
 	d.Taps = tapsFor(d.Today.Next)
+	if d.Today.NoCheckOut {
+		d.Taps = d.Taps[:1]
+	}
 	for i := range d.Taps {
 		if d.Taps[i].Key, err = r.NewKey(); err != nil {
 			return err
@@ -60,6 +64,11 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 		return err
 	})
 	return err
+}
+
+// checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.
+func checksOut(tx *access.Scope, u attendance.User) bool {
+	return u.Role != attendance.Student || checklist.HasGate(tx.ReadTx)
 }
 
 // tapsFor returns the buttons of the check-in page, the one for next first.
@@ -219,8 +228,11 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 		if err != nil {
 			return err
 		}
-		readOwnMark(me, now, &d)
+		readOwnMark(tx, me, now, &d)
 		d.Next = me.NextKind(page, now, tx.Params().Window).String()
+		if !checksOut(tx, me.User) {
+			d.Next, d.NoCheckOut = attendance.In.String(), true
+		}
 		d.Rows, err = uiRows(tx.ReadTx, page)
 		return err
 	})
@@ -243,13 +255,13 @@ func readPresentRecords(tx *access.Scope, me register.Attendee, today attendance
 }
 
 // readOwnMark reads the caller's letter and hours of the running session.
-func readOwnMark(me register.Attendee, now attendance.Millis, d *ui.Today) {
+func readOwnMark(tx *access.Scope, me register.Attendee, now attendance.Millis, d *ui.Today) {
 	f, s := me.Facts, me.Session
 	if !f.IsMember(s.Day) || !f.Counts(s.Day) || (f.Version(s.Day) == nil && s.Number == 0) {
 		return
 	}
 	mark := me.Mark()
-	d.Mark = new(site(f.Zone).member("", mark))
+	d.Mark = new(uiMember(tx, "", mark))
 	if s.Number == 0 {
 		return
 	}

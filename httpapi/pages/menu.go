@@ -2,11 +2,13 @@ package pages
 
 import (
 	"cmp"
+	"slices"
 
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/checkin"
 	"hadir/school/machines"
+	"hadir/school/site/checklist"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -96,6 +98,9 @@ func (s *Site) readMenu(r *request, d *ui.AdminMenu) error {
 			return err
 		}
 		for _, g := range adminMenu() {
+			if !checklist.HasGate(tx.ReadTx) {
+				g.pages = slices.DeleteFunc(g.pages, func(p adminPage) bool { return p.path == cardsPath })
+			}
 			d.Groups = append(d.Groups, ui.MenuGroup{
 				Key: g.key, Items: menuItems(g.pages, counts), Diagnostics: menuItems(g.diagnostics, counts),
 			})

@@ -15,6 +15,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/school/site/admin"
+	"hadir/school/site/checklist"
 	"hadir/ui"
 )
 
@@ -25,6 +26,7 @@ func (s *Site) paramsRoutes() []auth.Route {
 	return []auth.Route{
 		get(paramsPath, access.Admins, p.show),
 		post(paramsPath, access.Admins, p.form(s.setParams)),
+		post(paramsPath+"/gate", access.Admins, p.form(setGate[ui.Params](paramsPath))),
 	}
 }
 
@@ -93,6 +95,7 @@ func readParams(r *request, d *ui.Params) error {
 		if err := describeRetention(tx.ReadTx, today, d); err != nil {
 			return err
 		}
+		d.Gate = ui.GateChoice{Page: paramsPath, HasGate: checklist.HasGate(tx.ReadTx)}
 		d.Undecided = p.CountsFrom == attendance.Undecided
 		if d.Sizes == nil {
 			for _, span := range spans {

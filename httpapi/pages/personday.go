@@ -107,10 +107,11 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 		if err != nil {
 			return err
 		}
-		user, zone := p.user.ID, site(tx.Params().Zone)
+		user := p.user.ID
+		d.NoCheckOut = !checksOut(tx, p.user)
 		d.Subject, d.Name, d.Class, d.Day = p.subject(), p.user.Name, p.class, p.day.Time()
 		for i, m := range p.marks {
-			mark := zone.member(fmt.Sprint(i+1), m)
+			mark := uiMember(tx, fmt.Sprint(i+1), m)
 			if mark.Evidence, err = evidenceAt(tx.ReadTx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {
 				return err
 			}
@@ -155,7 +156,7 @@ func readLateSlip(r *request, d *ui.LateSlip) error {
 		d.Name = p.user.Name
 		if session := p.lateSession(); session != 0 {
 			note := facts.LateNote(p.facts, p.user.ID, p.day, session)
-			d.Member = site(tx.Params().Zone).member(p.user.Name, p.marks[session-1])
+			d.Member = uiMember(tx, p.user.Name, p.marks[session-1])
 			d.Reason, d.May = note.Text, facts.MayChange(tx, nil, note)
 		}
 		if d.Values == nil {

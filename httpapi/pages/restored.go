@@ -4,6 +4,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/site/backups"
+	"hadir/school/site/checklist"
 	"hadir/ui"
 )
 
@@ -21,7 +22,7 @@ func (s *Site) restoredRoutes() []auth.Route {
 func readRestored(r *request, d *ui.Restored) error {
 	return r.readState(func(tx *access.Scope) error {
 		restore, err := backups.ReadRestore(tx.ReadTx)
-		d.IsCopy = restore.IsCopy
+		d.IsCopy, d.NoGate = restore.IsCopy, !checklist.HasGate(tx.ReadTx)
 		if restore.Until != 0 {
 			d.Until = site(tx.Params().Zone).local(restore.Until)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access/activity"
+	"hadir/school/site/checklist"
 	"hadir/store"
 )
 
@@ -93,6 +94,10 @@ type bundle struct {
 func readGates(v *view, all signs, bundles map[uint64]bundle) (gates []gate, err error) {
 	known := maps.Clone(bundles)
 	clear(bundles)
+	if !checklist.HasGate(v.ReadTx) { // No pupil's check-in waits in a device.
+		return nil, nil
+	}
+
 	for id := uint64(1); id < v.Meta().NextToken; id++ { // tokens are never deleted
 		g := gate{heard: all.Heard[id], resumed: all.Resumed[id], backlog: all.Backlog[id], fresh: all.Fresh[id]}
 		if g.Token, err = v.Token(id); err != nil {

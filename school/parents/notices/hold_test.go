@@ -312,3 +312,18 @@ func TestReaderHoldsWhileItDrains(t *testing.T) {
 		s.wantTaken("p1 absent")
 	}
 }
+
+func TestKioskHoldsNothingInASchoolWithoutAGate(t *testing.T) {
+	s := newSchool(t)
+	s.jump("06:40")
+	s.addGate("Gate", attendance.KioskScope)
+	s.morning(1)
+	s.runUntil("08:03")
+	s.wantStates("1 absent gate_silent Gate")
+
+	put, err := items.Plain[bool]("no-gate").Put(true)
+	s.must(err)
+	s.do(put)
+	s.runUntil("08:05")
+	s.wantTaken("p1 absent")
+}

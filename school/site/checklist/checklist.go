@@ -1,5 +1,5 @@
 // Package checklist computes from the state how far a school has come with its setup. Nothing is ticked by hand,
-// but a school can put aside a step that it does not want.
+// but a school can put aside a step that it does not want, and say that it has no gate.
 package checklist
 
 import (
@@ -125,12 +125,22 @@ func counted(n int) Progress {
 // weeks of arrivals and departures.
 const settledRecords = 60
 
+// settledDays is the same time for a school without a gate, which has no records.
+const settledDays = 42
+
 // InUse reports whether the school is past its setup, whatever the steps say. A school without a first day that counts
-// never went through them: it is in use when it has a record for each user.
+// never went through them: it is in use when it has a record for each user, or without a gate after a roll call.
 func InUse(tx *store.ReadTx) bool {
-	m := tx.Meta()
-	if tx.Params().CountsFrom == 0 {
-		return m.Users > 1 && m.Records >= m.Users
+	m, from := tx.Meta(), tx.Params().CountsFrom
+	if from == 0 {
+		return (m.Users > 1 && m.Records >= m.Users) || (!HasGate(tx) && hasRollCall(tx))
 	}
-	return m.Records >= settledRecords*m.Users
+	return m.Records >= settledRecords*m.Users || (!HasGate(tx) && tx.DayAt(m.Clock)-from >= settledDays)
+}
+
+func hasRollCall(tx *store.ReadTx) bool {
+	for range tx.FactRows(attendance.RollCallFact, 0) {
+		return true
+	}
+	return false
 }

@@ -9,6 +9,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access/activity"
+	"hadir/school/site/checklist"
 	"hadir/store"
 )
 
@@ -59,7 +60,9 @@ func (v *Verdict) addGates(tx *store.ReadTx, heard activity.Heard, now attendanc
 		if err != nil {
 			return err
 		}
-		if !token.Revoked && (token.Scope == attendance.KioskScope || token.Scope == attendance.MachineScope) {
+		// A school without a gate may still have a machine for its staff.
+		isKiosk := token.Scope == attendance.KioskScope && checklist.HasGate(tx)
+		if !token.Revoked && (isKiosk || token.Scope == attendance.MachineScope) {
 			silent = append(silent, token.Name)
 		}
 	}

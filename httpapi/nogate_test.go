@@ -1,0 +1,69 @@
+package httpapi_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"hadir/attendance"
+)
+
+func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	s.checkInAt("06:50", aniID, "in")
+	s.setClock(monday, "19:00")
+	day := "/people/3/days/" + monday
+	asks := []struct {
+		who        int
+		path, text string
+	}{
+		{adminID, "/admin/checklist", `id="step-cards"`},
+		{adminID, "/admin/checklist", `id="step-kiosk"`},
+		{adminID, "/admin", `href="/admin/cards"`},
+		{adminID, "/admin/restored", `href="/admin/cards"`},
+		{adminID, "/desk", "No card?"},
+		{teacherID, "/groups/1", "no check-out"},
+		{teacherID, "/groups?show=all", "no check-out"},
+		{teacherID, day, "no check-out"},
+		{teacherID, day, `name="type" value="out"`},
+		{aniID, "/", "no check-out"},
+		{aniID, "/", `name="type" value="out"`},
+	}
+	wantAsked := func(want bool) {
+		t.Helper()
+		for _, a := range asks {
+			if got := strings.Contains(s.page(a.who, a.path), a.text); got != want {
+				t.Errorf("%s has %q: %t, want %t", a.path, a.text, got, want)
+			}
+		}
+	}
+	wantAsked(true)
+
+	s.wantDone(s.postForm(adminID, "/admin/checklist/gate", "gate=no"), "/admin/checklist", "changed")
+	wantAsked(false)
+	s.wantPage(s.get(teacherID, "/"), http.StatusOK, `name="type" value="out"`) // The staff keep their timesheets.
+	if r := s.must(adminID, "GET /days?user_id=3", ""); !strings.Contains(string(r.body), "no_check_out") {
+		t.Errorf("the API has lost its flag: %s", r.body)
+	}
+
+	s.wantPage(s.postForm(adminID, "/admin/params/gate", "gate=perhaps"), http.StatusBadRequest)
+	s.wantDone(s.postForm(adminID, "/admin/params/gate", "gate=yes"), "/admin/params", "changed")
+	wantAsked(true)
+}
+
+func TestSchoolWithoutAGateLeavesItsSetupAfterSixWeeks(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	s.wantDone(s.postForm(adminID, "/admin/checklist/gate", "gate=no"), "/admin/checklist", "changed")
+	params := attendance.DefaultParams()
+	today, _ := params.Zone.Day(attendance.MillisOf(s.clock.Now()))
+
+	for days, isFirstPage := range map[attendance.Day]bool{41: true, 42: false} {
+		params.CountsFrom = today - days
+		s.node.setUp(t, attendance.SetParams{Params: params})
+		if got := len(s.steps("/")) > 0; got != isFirstPage {
+			t.Errorf("after %d days the checklist is the first page: %t", days, got)
+		}
+	}
+}
