@@ -227,7 +227,8 @@ func TestLongListOfMissingPupilsLinksToTheirGuardians(t *testing.T) {
 		pupils = append(pupils, attendance.PutUser{Name: "Siswa", Role: attendance.Student, Active: new(true)})
 		join.Users = append(join.Users, id)
 	}
-	s.node.setUpAll(t, append(pupils, join)...)
+	call := attendance.RollCall{GroupID: 2, Day: join.Since, Session: 1, Missing: join.Users}
+	s.node.setUpAll(t, append(pupils, join, attendance.PutFact{Content: call})...)
 	s.setClock(monday, "09:00")
 	page := s.page(adminID, "/groups/list?show=absent")
 	wantParts(t, page, `href="/people/3/guardians"`)

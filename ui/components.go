@@ -19,7 +19,7 @@ type Components struct {
 // NewComponents returns the page with its sample data.
 func NewComponents() Components {
 	at := time.Date(2026, time.November, 23, 6, 55, 0, 0, time.UTC)
-	codes := []Code{Present, Late, Sick, Excused, OnDuty, Absent, NotYet, NoSchool}
+	codes := []Code{Present, Late, Sick, Excused, OnDuty, Absent, Unknown, NotYet, NoSchool}
 	c := Components{
 		Icons: slices.Sorted(maps.Keys(icons)),
 		Cards: []Card{

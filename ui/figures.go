@@ -29,7 +29,7 @@ func (c Code) Letter() string { return letters[c] }
 type Count struct {
 	People int
 
-	Present, Late, Sick, Excused, OnDuty, Absent, NotYet, NoSchool int // the parts
+	Present, Late, Sick, Excused, OnDuty, Absent, Unknown, NotYet, NoSchool int // the parts
 
 	// These people are in one of the parts, too.
 	Left     int
@@ -38,10 +38,12 @@ type Count struct {
 }
 
 // partOrder is the order of the parts on all pages.
-var partOrder = []Code{Present, Late, Sick, Excused, OnDuty, Absent, NotYet, NoSchool}
+var partOrder = []Code{Present, Late, Sick, Excused, OnDuty, Absent, Unknown, NotYet, NoSchool}
 
 func (c *Count) part(code Code) *int {
-	parts := [...]*int{&c.Present, &c.Late, &c.Sick, &c.Excused, &c.OnDuty, &c.Absent, &c.NotYet, &c.NoSchool}
+	parts := [...]*int{
+		&c.Present, &c.Late, &c.Sick, &c.Excused, &c.OnDuty, &c.Absent, &c.Unknown, &c.NotYet, &c.NoSchool,
+	}
 	return parts[slices.Index(partOrder, code)]
 }
 
@@ -51,10 +53,10 @@ func (c *Count) Add(code Code) {
 	*c.part(code)++
 }
 
-// Parts returns the figures that add up to People, named by their codes. The two rare ones are omitted if they are 0.
+// Parts returns the figures that add up to People, named by their codes. The rare ones are omitted if they are 0.
 func (c Count) Parts() (parts []Tally) {
 	for _, code := range partOrder {
-		if n := *c.part(code); n > 0 || (code != OnDuty && code != NoSchool) {
+		if n := *c.part(code); n > 0 || (code != OnDuty && code != Unknown && code != NoSchool) {
 			parts = append(parts, Tally{string(code), n})
 		}
 	}
@@ -84,7 +86,7 @@ func (c Count) Only(codes ...Code) (parts []Tally) {
 func (c Count) Arrived() int { return c.Present + c.Late + c.Visitors }
 
 // Missing returns how many are expected, and have neither come nor leave.
-func (c Count) Missing() int { return c.Absent + c.NotYet }
+func (c Count) Missing() int { return c.Absent + c.Unknown + c.NotYet }
 
 // OnLeave returns how many are away for a reason.
 func (c Count) OnLeave() int { return c.Sick + c.Excused + c.OnDuty }

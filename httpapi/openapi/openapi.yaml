@@ -5309,7 +5309,7 @@ components:
         left_early_minutes: {type: integer, description: 'Counted to the end, without leave; 0 within the tolerance.'}
         flags:
           type: array
-          items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class, on_leave, sent_home]}
+          items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class, on_leave, sent_home, not_taken]}
           description: 'Remarks beside the letter.'
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
         left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}

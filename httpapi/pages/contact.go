@@ -14,9 +14,11 @@ import (
 // is missing.
 const maxContacts = 200
 
-// awaits reports whether a member is a missing pupil of whom the school has no word.
+// awaits reports whether a member is a missing pupil of whom the school has no word. A pupil whose class is not taken
+// may well be in the room.
 func (b rows) awaits(m register.Member) bool {
-	return m.Role == attendance.Student && m.Missing() && !hasRequest(m) && b.queued[m.ID].At == 0
+	isMissing := m.Missing() && m.Letter() != attendance.Unknown
+	return m.Role == attendance.Student && isMissing && !hasRequest(m) && b.queued[m.ID].At == 0
 }
 
 // isOverdue reports whether the school awaits a member whose session has begun.

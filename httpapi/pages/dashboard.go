@@ -193,7 +193,9 @@ func (s *Site) readGroup(r *request, d *ui.Group) error {
 }
 
 // rollOrder has those first for whom a teacher has something to do.
-var rollOrder = []ui.Code{ui.Absent, ui.NotYet, ui.Late, ui.Sick, ui.Excused, ui.OnDuty, ui.Present, ui.NoSchool}
+var rollOrder = []ui.Code{
+	ui.Absent, ui.Unknown, ui.NotYet, ui.Late, ui.Sick, ui.Excused, ui.OnDuty, ui.Present, ui.NoSchool,
+}
 
 func byUrgency(a, b ui.Member) int {
 	return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
@@ -207,7 +209,7 @@ func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
 
 	z := site(tx.Params().Zone)
 	return ui.Member{
-		Name: name, Code: ui.Code(m.Code.String()), Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt),
-		Flags: m.Flags.Names(), NotInClass: z.local(m.NotInClassAt),
+		Name: name, Code: ui.Code(m.Letter().String()), Late: int(m.Late), In: z.local(m.ArrivedAt),
+		Out: z.local(m.LeftAt), Flags: (m.Flags &^ attendance.NotTaken).Names(), NotInClass: z.local(m.NotInClassAt),
 	}
 }

@@ -51,10 +51,10 @@ func countOf(rolls ...register.Roll) (c ui.Count) {
 var codes = [...]ui.Code{
 	0: ui.NoSchool, attendance.Present: ui.Present, attendance.Late: ui.Late, attendance.Sick: ui.Sick,
 	attendance.Excused: ui.Excused, attendance.OnDuty: ui.OnDuty, attendance.Absent: ui.Absent,
-	attendance.NotYet: ui.NotYet, attendance.NoSchool: ui.NoSchool,
+	attendance.NotYet: ui.NotYet, attendance.NoSchool: ui.NoSchool, attendance.Unknown: ui.Unknown,
 }
 
-func codeOf(m register.Member) ui.Code { return codes[m.Code] }
+func codeOf(m register.Member) ui.Code { return codes[m.Letter()] }
 
 func hasRequest(m register.Member) bool { return m.HasLeave(attendance.Requested) }
 
@@ -72,6 +72,7 @@ var filters = map[string]func(register.Member) bool{
 	"excused":   hasCode(ui.Excused),
 	"on_duty":   hasCode(ui.OnDuty),
 	"absent":    hasCode(ui.Absent),
+	"not_taken": hasCode(ui.Unknown),
 	"not_yet":   hasCode(ui.NotYet),
 	"no_school": hasCode(ui.NoSchool),
 	"left":      register.Member.Left,

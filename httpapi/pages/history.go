@@ -82,6 +82,9 @@ func drawMonth(
 	for code := attendance.Present; code <= attendance.Absent; code++ {
 		month.Totals = append(month.Totals, ui.Total{Code: ui.Code(code.String()), Halves: int(totals[code])})
 	}
+	if n := totals[attendance.Unknown]; n > 0 {
+		month.Totals = append(month.Totals, ui.Total{Code: ui.Unknown, Halves: int(n)})
+	}
 	return month
 }
 

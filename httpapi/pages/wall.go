@@ -96,8 +96,8 @@ func bannerOf(zone attendance.Zone, s attendance.DatedSession, now attendance.Mi
 		return ui.Banner{Kind: "starts", At: wallTime(s.Start), Number: int(minutes)}
 	case now >= zone.At(s.Day, s.End-announceEnd):
 		return ui.Banner{Kind: "ends", At: wallTime(s.End)}
-	case now < zone.At(s.Day, s.AbsentFrom):
+	case now < zone.At(s.Day, s.AbsentFrom), c.Unknown > 0 && c.Arrived() == 0:
 		return ui.Banner{Kind: "started", At: wallTime(s.Start)}
 	}
-	return ui.Banner{Kind: "share", Number: 100 * c.Arrived() / max(1, c.People)}
+	return ui.Banner{Kind: "share", Number: 100 * c.Arrived() / max(1, c.People-c.Unknown)}
 }

@@ -26,10 +26,19 @@ func eraOf(tx *store.ReadTx, today attendance.Day) era {
 type changes struct {
 	all   uint64
 	users map[uint64]uint64
+
+	// earlier is the newest event that may have changed an earlier day of anyone. Without nights, an arrival of today
+	// changes none.
+	earlier uint64
+	today   attendance.Day
 }
 
 // add records what an event may have changed. An event of a type that is not listed changes everything.
 func (c *changes) add(tx *store.ReadTx, e attendance.Event) error {
+	if tap, ok := e.Detail.(attendance.Tap); !ok || tap.Kind != attendance.In || tap.Day != c.today || tap.Offline {
+		c.earlier = e.Seq
+	}
+
 	switch d := e.Detail.(type) {
 	case attendance.AuditNote, attendance.Refusal, attendance.SecretChange, attendance.SessionEnd,
 		attendance.SessionsChange, attendance.TokenChange:

@@ -60,13 +60,13 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	nights := newAttendees(s, s.Now())
+	nights, turnouts := newAttendees(s, s.Now()), s.Turnouts(d.Days(), d.AsOf)
 	for i, id := range people {
 		if i == maxDays {
 			return page, id * attendance.MaxDates, nil
 		}
 		visible, errVisible := s.DaysOf(id)
-		_, facts, err := register.Read(id)
+		u, facts, err := register.Read(id)
 		if err := cmp.Or(errVisible, err); err != nil {
 			return nil, 0, err
 		}
@@ -89,7 +89,11 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 			case len(page) == d.Limit:
 				return page, position, nil
 			default:
-				page = append(page, JudgedDay{id, day, attendance.Judge(facts, day, d.AsOf)})
+				v, err := turnouts.Judge(u, facts, day)
+				if err != nil {
+					return nil, 0, err
+				}
+				page = append(page, JudgedDay{id, day, v})
 			}
 		}
 	}

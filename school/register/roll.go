@@ -71,6 +71,10 @@ type Member struct {
 
 	presence attendance.Presence
 	steady   attendance.Span // in which only an event changes the member
+
+	// Only a pupil has these. They are of the day of the session.
+	classes  []uint64
+	turnouts [attendance.MaxSessions]attendance.Turnout // what the pupil adds to each session
 }
 
 // Arrived reports whether the person is present or late, or has come on a day without school.
@@ -137,11 +141,13 @@ func (all attendees) judge(group uint64) (j judged, err error) {
 	if err != nil {
 		return j, err
 	}
-	users := all.s.FormerMembers(group, all.today.Only())
+	days := all.today.Only()
 	if register.HasNights() {
-		if users, err = all.s.MembersDuring(group, all.today.Only().Widen(1)); err != nil {
-			return j, err
-		}
+		days = days.Widen(1)
+	}
+	users, err := all.s.MembersDuring(group, days)
+	if err != nil {
+		return j, err
 	}
 	users = attendance.Union(users, all.s.PeopleOf(group, store.Member))
 	j.members = make([]Member, 0, len(users))
@@ -173,6 +179,7 @@ func (all attendees) isOnRoll(a Attendee, group uint64) bool {
 // members returns the users that keep selects, by name.
 func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member, error) {
 	members := make([]Member, 0, len(users))
+	turnouts := all.s.Turnouts(all.today.Only(), all.now)
 	for _, id := range users {
 		a, err := all.running(id)
 		if err != nil {
@@ -180,6 +187,9 @@ func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member
 		}
 		if !keep(a) {
 			continue
+		}
+		if err := a.findUnknown(turnouts); err != nil {
+			return nil, err
 		}
 		members = append(members, all.member(a))
 	}
@@ -195,6 +205,12 @@ func (all attendees) member(a Attendee) Member {
 		m.Session = attendance.DatedSession{Day: day}
 	}
 	m.steady = a.steady
+	if m.Role == attendance.Student {
+		m.classes = a.Facts.Classes(day)
+		for i, mark := range v.Marks {
+			m.turnouts[i] = a.Facts.Turnout(day, uint8(i+1), mark)
+		}
+	}
 	m.Arrival = a.Facts.ArrivalAt(m.ArrivedAt)
 	for _, f := range a.Facts.Entered {
 		if n, ok := f.Content.(attendance.Note); ok && n.Covers(day, m.Session.Number) {

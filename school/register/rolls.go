@@ -43,9 +43,9 @@ func (r *Rolls) All(s *access.Scope) ([]Roll, error) {
 		return nil, err
 	}
 	groups = r.sorted(groups)
-	rolls, era := make([]Roll, len(groups)), eraOf(s.ReadTx, all.today)
+	rolls, unknowns := make([]Roll, len(groups)), r.unknowns(all)
 	for i, g := range groups {
-		members, err := r.members(all, era, g.ID)
+		members, err := unknowns.members(g.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -65,7 +65,7 @@ func (r *Rolls) Of(s *access.Scope, group uint64) (Roll, error) {
 	if err != nil {
 		return Roll{}, err
 	}
-	members, err := r.members(all, eraOf(s.ReadTx, all.today), group)
+	members, err := r.unknowns(all).members(group)
 	return Roll{g, members}.shownTo(view), err
 }
 
@@ -84,11 +84,12 @@ func (r *Rolls) sorted(groups []attendance.Group) []attendance.Group {
 	return inOrder
 }
 
-func (r *Rolls) members(all attendees, era era, group uint64) ([]Member, error) {
+// judged returns the people of a group, each judged alone. It checks no rights.
+func (r *Rolls) judged(all attendees, era era, group uint64) (judged, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if err := r.follow(all.s.ReadTx, era); err != nil {
-		return nil, err
+		return judged{}, err
 	}
 
 	// The transaction of this caller may be older than that of the last one.
@@ -107,14 +108,14 @@ func (r *Rolls) members(all attendees, era era, group uint64) ([]Member, error) 
 		j, err = all.judge(group)
 	}
 	if err != nil {
-		return nil, err
+		return j, err
 	}
 
 	if seq >= old.seq {
 		j.seq = seq
 		r.kept[group] = j
 	}
-	return slices.Clip(j.members), nil
+	return j, nil
 }
 
 // follow brings the changes up to a transaction. The caller holds r.mu.
@@ -129,7 +130,7 @@ func (r *Rolls) follow(tx *store.ReadTx, era era) error {
 // forget discards all results. The readers judge each group again when they need it.
 func (r *Rolls) forget(tx *store.ReadTx) (seq uint64, _ error) {
 	seq = tx.Meta().Seq
-	r.changes = changes{all: seq, users: make(map[uint64]uint64)}
+	r.changes = changes{today: r.era.today, all: seq, earlier: seq, users: make(map[uint64]uint64)}
 	r.kept = make(map[uint64]judged)
 	r.streaks = make(map[uint64]keptStreak)
 	return seq, nil

@@ -18,7 +18,13 @@ type Attendee struct {
 func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee, error) {
 	all := newAttendees(s, at)
 	all.now = s.Now()
-	return all.running(user)
+	a, err := all.running(user)
+	if err != nil {
+		return a, err
+	}
+
+	err = a.findUnknown(s.Turnouts(a.Session.Day.Only(), all.now))
+	return a, err
 }
 
 // Mark returns the mark of the session; zero without a group.
@@ -70,7 +76,7 @@ func (all attendees) on(user uint64, day attendance.Day) (Person, error) {
 		return Person{}, err
 	}
 	u, facts, err := g.Read(user)
-	return Person{u, facts, all.now}, err
+	return Person{User: u, Facts: facts, now: all.now}, err
 }
 
 // running returns a user in the running session.

@@ -1,6 +1,7 @@
 package register
 
 import (
+	"maps"
 	"slices"
 
 	"hadir/attendance"
@@ -13,21 +14,27 @@ const firstLook = 7
 
 // streak counts a person's days of absence, from a day backwards.
 type streak struct {
-	user  uint64
 	floor attendance.Day // the person has no letter before it
 	days  int
 	ended bool
+
+	needsClass bool // an earlier day has an absence, and the classmates decide whether it is known
 }
 
 // AbsentDays returns on how many school days in a row each missing member was absent before the day of their running
-// session. Days without school or without a class are skipped, however many. Any session with another letter ends the
-// row, also one on that day itself. The result lacks the people whose earlier days the caller may not see.
+// session. Days without school, without a class or not taken are skipped, however many. Any session with another letter
+// ends the row, also one on that day itself. The result lacks the people whose earlier days the caller may not see.
 func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if err := r.follow(s.ReadTx, eraOf(s.ReadTx, s.Today())); err != nil {
 		return nil, err
 	}
+	register, err := s.Register(s.Today().Only())
+	if err != nil {
+		return nil, err
+	}
+
 	all, seq := make(map[uint64]int), s.Meta().Seq
 	unknown := make(map[attendance.Day][]Member)
 	for _, m := range roll.Members {
@@ -35,19 +42,24 @@ func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 			continue
 		}
 		old, isKept := r.streaks[m.ID]
-		if isKept && old.steady == m.steady && max(r.changes.all, r.changes.users[m.ID]) <= min(old.seq, seq) {
+		changed := max(r.changes.all, r.changes.users[m.ID])
+		if old.needsClass {
+			changed, isKept = max(changed, r.changes.earlier), !register.HasNights()
+		}
+		if isKept && old.steady == m.steady && changed <= min(old.seq, seq) {
 			all[m.ID] = old.days
 		} else {
 			unknown[m.Session.Day] = append(unknown[m.Session.Day], m)
 		}
 	}
 	for day, members := range unknown {
-		counts, err := absentDaysBefore(s, members, day)
+		streaks, err := absentDaysBefore(s, members, day)
 		if err != nil {
 			return nil, err
 		}
 		for _, m := range members {
-			all[m.ID], r.streaks[m.ID] = counts[m.ID], keptStreak{seq, m.steady, counts[m.ID]}
+			k := streaks[m.ID]
+			all[m.ID], r.streaks[m.ID] = k.days, keptStreak{seq, m.steady, *k}
 		}
 	}
 	return all, nil
@@ -57,7 +69,7 @@ func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 type keptStreak struct {
 	seq    uint64
 	steady attendance.Span
-	days   int
+	streak
 }
 
 // firstDays returns the days that AbsentDays reads first.
@@ -65,46 +77,47 @@ func firstDays(day attendance.Day) attendance.Period {
 	return attendance.Period{Since: day + 1 - firstLook, Until: day + 1}
 }
 
-func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (map[uint64]int, error) {
-	days := firstDays(day)
-	var open []*streak
+func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (map[uint64]*streak, error) {
+	streaks := make(map[uint64]*streak)
 	for _, m := range members {
 		floor, err := firstDayInAGroup(s.ReadTx, m.ID, day)
 		if err != nil {
 			return nil, err
 		}
-		open = append(open, &streak{user: m.ID, floor: floor})
+		streaks[m.ID] = &streak{floor: floor}
 	}
 
 	// Each round reads twice as many days, so the cost follows the length of a streak.
-	counts := make(map[uint64]int)
+	days, open := firstDays(day), slices.Sorted(maps.Keys(streaks))
 	for len(open) > 0 {
-		register, err := s.Register(days)
+		all, err := s.Turnouts(days, s.Now()).Letters(open)
 		if err != nil {
 			return nil, err
 		}
-		register.LettersOnly = true
-		for _, k := range open {
-			_, facts, err := register.Read(k.user)
-			if err != nil {
-				return nil, err
-			}
-			k.extend(facts, days, day, s.Now())
-			counts[k.user] = k.days
+		for _, j := range all {
+			streaks[j.User.ID].extend(j.Letters, days, day)
 		}
-		open = slices.DeleteFunc(open, func(k *streak) bool { return k.ended || k.floor >= days.Since })
+		open = slices.DeleteFunc(open, func(id uint64) bool {
+			k := streaks[id]
+			return k.ended || k.floor >= days.Since
+		})
 		days = attendance.Period{Since: days.Since - attendance.Day(2*days.Len()), Until: days.Since}
 	}
-	return counts, nil
+	return streaks, nil
 }
 
-// extend continues the count through earlier days. Today can end it, and does not count.
-func (k *streak) extend(f attendance.Facts, days attendance.Period, today attendance.Day, now attendance.Millis) {
+// extend continues the count through the letters of earlier days. Today can end it, and does not count.
+func (k *streak) extend(letters []attendance.Letters, days attendance.Period, today attendance.Day) {
 	for day := days.Until - 1; day >= max(days.Since, k.floor) && !k.ended; day-- {
 		var t attendance.Totals
-		t.Add(attendance.Judge(f, day, now).Letters())
+		t.Add(letters[day-days.Since])
 		k.ended = t.SchoolDays() > t[attendance.Absent]
-		if day < today && t[attendance.Absent] == attendance.WholeDay {
+		if day == today {
+			continue
+		}
+
+		k.needsClass = k.needsClass || t[attendance.Absent]+t[attendance.Unknown] > 0
+		if t[attendance.Absent] == attendance.WholeDay {
 			k.days++
 		}
 	}

@@ -1,0 +1,141 @@
+package register
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// gather moves all pupils into the first class, which can then be not taken, and makes the last group a club of some.
+func (s *school) gather() {
+	everyone := []uint64{2, 3, 4, 5, 6, 7, 8, 9}
+	for _, body := range []attendance.Body{
+		attendance.PutGroup{GroupID: classes, Kind: attendance.Department},
+		attendance.Join{GroupID: 1, Users: everyone, Period: (s.today() - 2).Onwards()},
+	} {
+		if !s.do(body) {
+			s.t.Fatalf("refused: %+v", body)
+		}
+	}
+}
+
+// plainTurnout counts a session in the plainest way: it judges every user.
+func (s *school) plainTurnout(scope *access.Scope, at classSession) (sum attendance.Turnout) {
+	register, err := scope.Register(at.day.Only())
+	s.must(err)
+	for id := uint64(2); id < 2+pupils; id++ {
+		_, f, err := register.Read(id)
+		s.must(err)
+		marks := attendance.Judge(f, at.day, scope.Now()).Marks
+		if slices.Contains(f.Classes(at.day), at.class) && int(at.number) <= len(marks) {
+			sum.Add(f.Turnout(at.day, at.number, marks[at.number-1]))
+		}
+	}
+
+	_, err = scope.RollCall(at.class, at.day, at.number)
+	sum.Called = err == nil
+	return sum
+}
+
+// plainVerdict is Judge with the flag from plainTurnout.
+func (s *school) plainVerdict(scope *access.Scope, f attendance.Facts, day attendance.Day) attendance.Verdict {
+	v := attendance.Judge(f, day, scope.Now())
+	for i, m := range v.Marks {
+		if f.Turnout(day, uint8(i+1), m).Unknown == 0 {
+			continue
+		}
+
+		var turnouts []attendance.Turnout
+		for _, class := range f.Classes(day) {
+			turnouts = append(turnouts, s.plainTurnout(scope, classSession{class, day, uint8(i + 1)}))
+		}
+		if attendance.IsUnknown(turnouts) {
+			v.Marks[i].Flags |= attendance.NotTaken
+		}
+	}
+	return v
+}
+
+// compareDays fails unless each reader has the plain verdicts of some days. It adds them to totals.
+func (s *school) compareDays(scope *access.Scope, days attendance.Period, totals *attendance.Totals) {
+	together, err := scope.Turnouts(days, scope.Now()).Letters([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
+	s.must(err)
+	shared := scope.Turnouts(s.today().Only(), scope.Now())
+	for _, j := range together {
+		alone, err := ReadPerson(scope, j.User.ID, days)
+		s.must(err)
+		for i, letters := range j.Letters {
+			day := days.Since + attendance.Day(i)
+			want := s.plainVerdict(scope, alone.Facts, day)
+			got, err := shared.Judge(alone.User, alone.Facts, day)
+			s.must(err)
+			own := alone.Verdict(day)
+			if letters != want.Letters() || !reflect.DeepEqual(got, want) || !reflect.DeepEqual(own, want) {
+				s.t.Fatalf("user %d on %s: %v, %+v and %+v, want %+v", j.User.ID, day, letters, got, own, want)
+			}
+			totals.Add(letters)
+		}
+	}
+}
+
+// compareLists fails unless each group lists the sessions whose plain turnout is not taken.
+func (s *school) compareLists(scope *access.Scope, days attendance.Period) {
+	turnouts := scope.Turnouts(days, scope.Now())
+	for class := uint64(1); class <= classes; class++ {
+		var want []store.Untaken
+		for i := range days.Len() * attendance.MaxSessions {
+			at := classSession{class, days.Since + attendance.Day(i/2), uint8(i%2 + 1)}
+			if turnout := s.plainTurnout(scope, at); turnout.IsNotTaken() {
+				want = append(want, store.Untaken{Day: at.day, Session: at.number, Turnout: turnout})
+			}
+		}
+
+		got, err := turnouts.NotTaken(class)
+		if s.must(err); !slices.Equal(got, want) {
+			s.t.Fatalf("class %d: not taken %+v, want %+v", class, got, want)
+		}
+	}
+}
+
+// compareMembers fails unless the kept rolls and the single members have the marks of ReadAttendee.
+func (s *school) compareMembers(kept *Rolls, scope *access.Scope) {
+	for _, roll := range s.compare(kept, scope) {
+		for _, m := range roll.Members {
+			a, err := ReadAttendee(scope, m.ID, scope.Now())
+			s.must(err)
+			alone, err := ReadEveryone(scope, []uint64{m.ID})
+			s.must(err)
+			want := a.markIn(s.plainVerdict(scope, a.Facts, a.Session.Day))
+			if m.Mark != want || a.Mark() != want || alone[0].Mark != want {
+				s.t.Fatalf("user %d: %+v, %+v and %+v, want %+v", m.ID, m.Mark, a.Mark(), alone[0].Mark, want)
+			}
+		}
+	}
+}
+
+func TestAllReadersAgreeOnUnknownAbsences(t *testing.T) {
+	var totals attendance.Totals
+	for seed := range uint64(4) {
+		s, kept := newSchool(t, seed), new(Rolls)
+		s.gather()
+		for range 150 {
+			s.clock.Advance(time.Duration(s.IntN(pick(s, 60, 3600, 7200))) * time.Second)
+			s.do(s.event())
+			s.do(attendance.CheckIn{UserID: s.pupil(), Kind: attendance.In})
+			s.view(func(scope *access.Scope) {
+				days := attendance.Period{Since: s.today() - 2, Until: s.today() + 1}
+				s.compareDays(scope, days, &totals)
+				s.compareLists(scope, days)
+				s.compareMembers(kept, scope)
+			})
+		}
+	}
+	if totals[attendance.Unknown] == 0 || totals[attendance.Absent] == 0 {
+		t.Errorf("the schools had only the letters %v", totals)
+	}
+}
