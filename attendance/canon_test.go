@@ -334,6 +334,7 @@ func exampleBodies() []Body {
 			Users: []uint64{7}, Groups: []uint64{4},
 		},
 		PutShift{Shift{3, 40, Span{1_764_000_000_000, 1_764_000_300_000}, -25_200_000, ShiftRunning}},
+		PutRoll{Request: [32]byte{1, 2}, Call: RollCall{GroupID: 4, Day: 20647, Session: 1}, Reason: "roll call"},
 	}
 }
 
@@ -390,6 +391,9 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 		"put_user PasswordHash": true, "set_password PasswordHash": true, "rotate_secret Value": true, "put_token Hash": true,
 		"check_in Place": true, "check_in GateCode": true, "check_in Phone": true, "check_in Session": true, "check_in OnlineAt": true,
 		"put_fact Seq": true, "delete_fact Seq": true, "put_batch Seq": true, "put_batch Members": true,
+	}
+	for _, field := range []string{"Seq", "Call", "Letters", "Withdrawn", "Reason"} { // They follow from the request.
+		added["put_roll "+field] = true
 	}
 	for _, field := range []string{"Epoch", "Global", "Issued", "Expires", "Device"} { // the id determines them
 		added["list_session "+field], added["end_session "+field] = true, true

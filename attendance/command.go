@@ -71,8 +71,8 @@ const SequenceLevel = 14
 const DirectionLevel = 14
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
-// heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem may exceed MaxCommandBytes, and only one
-// that is alone in its entry may make that exceed MaxEntryBytes.
+// heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem or a PutRoll may exceed MaxCommandBytes,
+// and only a PutItem that is alone in its entry may make that exceed MaxEntryBytes.
 const (
 	MaxCommands     = 256
 	MaxEntryBytes   = 128 << 10
@@ -133,8 +133,11 @@ func SystemCommand(node, key string, body Body) Command {
 
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
-	if _, ok := c.Body.(PutShift); ok {
+	switch c.Body.(type) {
+	case PutShift:
 		return ClockLevel
+	case PutRoll:
+		return RollLevel
 	}
 	if c.APIToken != 0 {
 		return APILevel

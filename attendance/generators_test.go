@@ -365,7 +365,7 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpPutShift
+const lastOp = OpPutRoll
 
 func validLines(t *rapid.T) (lines []MachineLine) {
 	for range rapid.IntRange(0, 3).Draw(t, "lines") {
@@ -449,6 +449,11 @@ func validBody(t *rapid.T, op Op) Body {
 		first, from := validID(t), Millis(rapid.Int64Range(1e12, 2e12).Draw(t, "from"))
 		by, state := rapid.Int64Range(-1e11, 1e11).Draw(t, "by"), rapid.IntRange(1, 3).Draw(t, "state")
 		return PutShift{Shift{first, first, Span{from, from + 1}, Millis(by), ShiftState(state)}}
+	case OpPutRoll:
+		call := RollCall{GroupID: validID(t), Day: validDay(t), Session: 1, Missing: validIDs(t)}
+		call.Afterwards = anyBool(t)
+		letters := []RollLetter{{validID(t), Late, anyBool(t), Sick}}
+		return PutRoll{[32]byte{1}, anyUint(t), call, letters, validIDs(t), "roll call"}
 	case OpPutBatch:
 		note := Note{Dates: Dates{20_780, 20_781}, Code: OnDuty, State: Approved, Text: validName(t)}
 		return rapid.SampledFrom([]PutBatch{

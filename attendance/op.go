@@ -37,6 +37,7 @@ const (
 	OpPutItem          Op = 30
 	OpPutBatch         Op = 31
 	OpPutShift         Op = 32
+	OpPutRoll          Op = 33
 )
 
 // Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
@@ -51,8 +52,11 @@ func (op Op) Quiet() bool {
 
 // maxBytes returns the limit for an encoded command.
 func (op Op) maxBytes() int {
-	if op == OpPutItem {
+	switch op {
+	case OpPutItem:
 		return maxItemCommand
+	case OpPutRoll:
+		return maxRollCommand
 	}
 	return MaxCommandBytes
 }
@@ -69,7 +73,7 @@ var opNames = map[Op]string{
 	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
 	OpUpload: "upload", OpDecideLines: "decide_lines", OpPutItem: "put_item", OpPutBatch: "put_batch",
-	OpPutShift: "put_shift",
+	OpPutShift: "put_shift", OpPutRoll: "put_roll",
 }
 
 // Op implements Body.

@@ -17,6 +17,10 @@ type RollCall struct {
 	Session uint8    // counted from 1
 	At      Millis   // time of the decision; 0 in a command
 	Missing []uint64 // ascending
+
+	// Afterwards marks a roll call that was entered after its session had ended, as from paper. At then says nothing
+	// about the room, so it gives no remark.
+	Afterwards bool
 }
 
 var rollCallDescriptor = descriptor{
@@ -38,6 +42,16 @@ func (r RollCall) NamedGroups() []uint64 { return []uint64{r.GroupID} }
 // Group implements GroupContent.
 func (r RollCall) Group() uint64 { return r.GroupID }
 
+// Note returns the note that makes a member sick or excused at the roll call. Like that of a button on the class's
+// page, it lasts for the whole day, unless it begins with the second session.
+func (r RollCall) Note(user uint64, code Code) Note {
+	n := Note{UserID: user, Dates: Dates{r.Day, r.Day}, Code: code, State: Approved}
+	if r.Session > 1 {
+		n.Session = r.Session
+	}
+	return n
+}
+
 func (r RollCall) check() error {
 	switch {
 	case r.GroupID == 0:
@@ -52,5 +66,12 @@ func (r RollCall) check() error {
 
 func (r RollCall) canon(c codec) Content {
 	c.fields(&r.GroupID, (*int32)(&r.Day), &r.Session, &r.At, &r.Missing)
+	return r
+}
+
+func (r RollCall) hasAppended() bool { return r.Afterwards }
+
+func (r RollCall) canonAppended(c codec) Content {
+	c.fields(&r.Afterwards)
 	return r
 }

@@ -372,6 +372,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 	}),
 	OpPutBatch: decoder(decodeBatch),
 	OpPutShift: decoder(decodeShift),
+	OpPutRoll:  decoder(decodeRoll),
 	OpPutItem: decoder(func(m *pb.PutItem) (Body, error) {
 		return PutItem{Name: m.Name, Value: m.Value, Compare: m.Compare, Version: m.Version}, nil
 	}),

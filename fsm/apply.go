@@ -193,6 +193,8 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.putFact(body)
 	case attendance.PutBatch:
 		return a.putBatch(body)
+	case attendance.PutRoll:
+		return a.putRoll(body)
 	case attendance.DeleteFact:
 		return a.deleteFact(body)
 	case attendance.PutToken:

@@ -41,23 +41,6 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 	return a.saveFact(typ, f)
 }
 
-// putRollCall stores a roll call in place of the earlier one of its session.
-func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, error) {
-	if _, ok, err := found(a.Group(call.GroupID)); !ok {
-		return a.refuseOrFail(attendance.UnknownGroup, 0, err)
-	}
-	old, replaces, err := found(a.RollCall(call.GroupID, call.Day, call.Session))
-	if err != nil {
-		return attendance.Outcome{}, err
-	}
-	typ := attendance.FactCreated
-	if replaces {
-		typ = attendance.FactUpdated
-	}
-	call.At = a.Meta().Clock
-	return a.saveFact(typ, attendance.Fact{ID: old.ID, Content: call})
-}
-
 // putClosing stores the next revision of a group's month.
 func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
 	if _, ok, err := found(a.AnyGroup(x.GroupID)); !ok {

@@ -363,9 +363,13 @@ var probes = map[string]probe{
 	"POST /api/v1/closings": {body: `{"month":"2026-10"}`, want: []int{http.StatusConflict}},
 	"POST /recap":           {path: "/recap?month=2026-10", media: formMedia, body: "reason=x", want: []int{http.StatusConflict}},
 
-	"GET /groups/{id}/board":                           {path: "/groups/{group}/board", noOwn: true},
-	"GET /groups/{id}/roll-call":                       {path: "/groups/{group}/roll-call", noOwn: true},
-	"POST /groups/{id}/roll-call":                      button("/groups/{group}/roll-call", "session=1&date="+monday),
+	"GET /groups/{id}/board":      {path: "/groups/{group}/board", noOwn: true},
+	"GET /groups/{id}/roll-call":  {path: "/groups/{group}/roll-call", noOwn: true},
+	"GET /groups/{id}/class-list": {path: "/groups/{group}/class-list", noOwn: true},
+	"POST /groups/{id}/roll-call": { // The matrix has no school day, which only a caller with the right is told.
+		path: "/groups/{group}/roll-call", body: "session=1&date=" + monday, media: formMedia, noOwn: true,
+		want: []int{http.StatusBadRequest},
+	},
 	"POST /notes/{id}":                                 {path: "/notes/{user}", body: "state=withdrawn&seq=999", media: formMedia},
 	"POST /people/{id}/notes":                          button("/people/{user}/notes", "code=sick&first="+monday),
 	"POST /people/{id}/check-in":                       {path: "/people/{user}/check-in", body: "type=out", media: formMedia},

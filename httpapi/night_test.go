@@ -115,9 +115,9 @@ func TestRollCallActsOnTheSessionThatItShowed(t *testing.T) {
 	s.wantNights(aniID, "present not_in_class, not_yet")
 	s.wantNights(budiID, "present corrected, not_yet")
 
-	// Citra's Monday is over, and her tick is not offered for Tuesday.
-	r := s.form(adminID, "/groups/2/roll-call", "pick.5=on&session=1&date="+monday, http.StatusBadRequest)
-	wantParts(t, string(r.body), `name="pick.5" value="on">`)
+	// Citra's Monday is over, and her tick for it leaves Tuesday alone.
+	s.form(adminID, "/groups/2/roll-call", "pick.5=on&session=1&date="+monday, http.StatusSeeOther)
+	wantParts(t, s.page(adminID, "/groups/2/roll-call"), `name="pick.5" value="on">`)
 
 	s.must(adminID, "PATCH /schedules/1", `{"since":"2026-11-24","week":[[],`+splitDay+`,[],[],[],[],[]]}`)
 	s.setClock(tuesday, "12:01")

@@ -179,7 +179,8 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	return f, err
 }
 
-// missed returns the roll calls of a user's groups at which the user was missing, in any order.
+// missed returns the roll calls of a user's groups at which the user was missing, in any order. It leaves out those
+// that were entered afterwards.
 func (g *Register) missed(user uint64, groups map[uint64]attendance.Periods) (all []attendance.RollCall, err error) {
 	for group, days := range groups {
 		if _, known := g.rollCalls[group]; !known {
@@ -189,7 +190,8 @@ func (g *Register) missed(user uint64, groups map[uint64]attendance.Periods) (al
 		}
 		for _, f := range g.rollCalls[group] {
 			call, _ := f.Content.(attendance.RollCall)
-			if _, missing := slices.BinarySearch(call.Missing, user); missing && days.Overlaps(call.Days()) {
+			_, missing := slices.BinarySearch(call.Missing, user)
+			if missing && !call.Afterwards && days.Overlaps(call.Days()) {
 				all = append(all, call)
 			}
 		}

@@ -29,19 +29,8 @@ type Class struct {
 	HasLinks bool // the user may print the links of guardians
 }
 
-// RollCall is the form on which a teacher ticks who is in the room.
-type RollCall struct {
-	Inputs
-	ID      uint64
-	Name    string
-	Date    string
-	Session uint8   // 0 on a day without sessions
-	Nights  []Night // has the session unless it is of today
-	Seats   []Seat
-}
-
-// Seat is a member at a roll call.
-type Seat struct {
-	Choice
-	Code Code
+// OffersAllPresent reports whether the page offers the roll call with all members ticked. It does while the roll is not
+// taken and most members have no arrival, as in a school without a gate.
+func (c Class) OffersAllPresent() bool {
+	return c.MayCall && c.Called.IsZero() && c.Missing() > c.Arrived()
 }

@@ -75,8 +75,14 @@ func deskPages() map[string]any {
 
 		"filtered class": ui.Class{Count: count, Name: bad, Show: "leave"},
 		"empty class":    ui.Class{Name: bad},
-		"roll call":      ui.RollCall{Inputs: inputs, Name: bad, Session: 1, Seats: []ui.Seat{{Choice: choices[0], Code: ui.Sick}}},
-		"no roll call":   ui.RollCall{},
+		"roll call": ui.RollCall{
+			Inputs: inputs, Name: bad, Session: 1, Kept: []string{bad}, Sessions: []ui.SessionLink{{Number: 1}},
+			Seats: []ui.Seat{
+				{Member: ui.Member{Name: bad, Code: ui.Sick}, HasEvidence: true, Whys: []string{"sick", "away"}},
+			},
+		},
+		"class lists":  ui.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
+		"no roll call": ui.RollCall{},
 		"front desk": ui.FrontDesk{Inputs: inputs, Board: ui.DeskBoard{
 			Count: count, Query: bad, Found: pupils, MoreFound: true, Sections: sections, Uncalled: choices, NoStaff: true,
 		}},

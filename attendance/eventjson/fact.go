@@ -160,6 +160,9 @@ func (w *writer) rollCall(r attendance.RollCall) {
 	w.uint("session", uint64(r.Session))
 	w.time("at", r.At)
 	w.ids("missing", r.Missing)
+	if r.Afterwards {
+		w.bool("afterwards", true)
+	}
 }
 
 func (w *writer) closing(x attendance.Closing) {

@@ -62,7 +62,8 @@ const (
 	Op_OP_DECIDE_LINES       Op = 29
 	Op_OP_PUT_ITEM           Op = 30
 	Op_OP_PUT_BATCH          Op = 31
-	Op_OP_PUT_SHIFT          Op = 32 // ONLY ADD AT THE END.
+	Op_OP_PUT_SHIFT          Op = 32
+	Op_OP_PUT_ROLL           Op = 33 // ONLY ADD AT THE END.
 )
 
 // Enum value maps for Op.
@@ -101,6 +102,7 @@ var (
 		30: "OP_PUT_ITEM",
 		31: "OP_PUT_BATCH",
 		32: "OP_PUT_SHIFT",
+		33: "OP_PUT_ROLL",
 	}
 	Op_value = map[string]int32{
 		"OP_UNSPECIFIED":        0,
@@ -136,6 +138,7 @@ var (
 		"OP_PUT_ITEM":           30,
 		"OP_PUT_BATCH":          31,
 		"OP_PUT_SHIFT":          32,
+		"OP_PUT_ROLL":           33,
 	}
 )
 
@@ -2616,6 +2619,50 @@ func (x *PutShift) GetState() uint32 {
 	return 0
 }
 
+type PutRoll struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Roll          []byte                 `protobuf:"bytes,1,opt,name=roll,proto3" json:"roll,omitempty"` // the fields of attendance.PutRoll, in the encoding of canon.go
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutRoll) Reset() {
+	*x = PutRoll{}
+	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutRoll) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutRoll) ProtoMessage() {}
+
+func (x *PutRoll) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutRoll.ProtoReflect.Descriptor instead.
+func (*PutRoll) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{34}
+}
+
+func (x *PutRoll) GetRoll() []byte {
+	if x != nil {
+		return x.Roll
+	}
+	return nil
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -2831,7 +2878,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\afrom_ms\x18\x03 \x01(\x03R\x06fromMs\x12\x19\n" +
 	"\buntil_ms\x18\x04 \x01(\x03R\auntilMs\x12\x13\n" +
 	"\x05by_ms\x18\x05 \x01(\x03R\x04byMs\x12\x14\n" +
-	"\x05state\x18\x06 \x01(\rR\x05state*\xec\x04\n" +
+	"\x05state\x18\x06 \x01(\rR\x05state\"\x1d\n" +
+	"\aPutRoll\x12\x12\n" +
+	"\x04roll\x18\x01 \x01(\fR\x04roll*\xfd\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -2868,7 +2917,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x0fOP_DECIDE_LINES\x10\x1d\x12\x0f\n" +
 	"\vOP_PUT_ITEM\x10\x1e\x12\x10\n" +
 	"\fOP_PUT_BATCH\x10\x1f\x12\x10\n" +
-	"\fOP_PUT_SHIFT\x10 B\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\fOP_PUT_SHIFT\x10 \x12\x0f\n" +
+	"\vOP_PUT_ROLL\x10!B\x15Z\x13hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once
@@ -2883,7 +2933,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -2920,6 +2970,7 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*PutItem)(nil),          // 32: hadir.v1.PutItem
 	(*PutBatch)(nil),         // 33: hadir.v1.PutBatch
 	(*PutShift)(nil),         // 34: hadir.v1.PutShift
+	(*PutRoll)(nil),          // 35: hadir.v1.PutRoll
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -2944,7 +2995,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   34,
+			NumMessages:   35,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

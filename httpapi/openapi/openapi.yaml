@@ -2518,8 +2518,10 @@ paths:
       summary: Take a roll call
       description: >-
         It replaces the earlier one of its session. Members who are at school and missing get the flag not_in_class.
+        With marks or all_present it also gives letters, today or on an earlier day, and changes only the members
+        that it names. Its notes and corrections are stored with it, all of them or none.
       x-access: {teacher: group, admin: all}
-      x-problems: [unknown_group]
+      x-problems: [unknown_group, month_closed, fact_changed, too_many, partly_done]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -2529,12 +2531,36 @@ paths:
             schema:
               type: object
               additionalProperties: false
-              required: [group_id, date, missing]
+              required: [group_id, date]
               properties:
                 group_id: {type: integer, description: 'Group.'}
-                date: {$ref: '#/components/schemas/Date', description: 'Day; only today is accepted.'}
+                date: {$ref: '#/components/schemas/Date', description: 'Day. An earlier one needs marks or all_present.'}
                 session: {type: integer, description: '1, which is the default, or 2.'}
-                missing: {type: array, items: {type: integer}, description: 'Members who are not in the room; at most 1000.'}
+                missing:
+                  type: array
+                  items: {type: integer}
+                  description: >-
+                    Members who are not in the room, and keep their letter; at most 1000. Required without marks and
+                    all_present.
+                all_present:
+                  type: boolean
+                  description: >-
+                    Makes the members present who are not named, except those who have leave or have requested it, have
+                    gone home, or have a corrected letter.
+                marks:
+                  type: array
+                  description: 'The letters of some members; at most 1000.'
+                  items:
+                    type: object
+                    additionalProperties: false
+                    required: [user_id, code]
+                    properties:
+                      user_id: {type: integer, description: 'A member on that day, other than the caller.'}
+                      code:
+                        type: string
+                        enum: [present, late, sick, excused, absent]
+                        description: 'The letter. A member who has checked in late stays late with present.'
+                reason: {type: string, description: 'Reason of the corrections, with marks or all_present; "roll call" by default.'}
             example: {group_id: 1, date: '2026-11-23', missing: [7]}
       responses:
         '201':
@@ -5054,10 +5080,11 @@ components:
         id: {type: integer, examples: [1], description: 'Id.'}
         seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
         group_id: {type: integer, description: 'Group.'}
-        date: {$ref: '#/components/schemas/Date', description: 'Day; only today is accepted.'}
+        date: {$ref: '#/components/schemas/Date', description: 'Day.'}
         session: {type: integer, description: '1, which is the default, or 2.'}
         missing: {type: array, items: {type: integer}, description: 'Members who are not in the room; at most 1000.'}
         at: {type: string, format: date-time, description: 'Time at which it was taken.'}
+        afterwards: {type: boolean, description: 'Present and true if it was first entered after its session. It then gives no not_in_class.'}
     Closing:
       type: object
       additionalProperties: false

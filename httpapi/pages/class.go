@@ -19,13 +19,11 @@ import (
 func classPath(group uint64) string { return fmt.Sprint("/groups/", group) }
 
 func (s *Site) classRoutes() []auth.Route {
-	p, call := newPage(s, "dashboard", s.readClass, "show"), newPage(s, "class", s.readRollCall)
+	p := newPage(s, "dashboard", s.readClass, "show")
 	class := access.Staff.About(access.OneGroup)
 	return []auth.Route{
 		get("/groups/{id}", class, p.show),
 		part("/groups/{id}/board", class, p.part("classboard")),
-		get("/groups/{id}/roll-call", class, call.show),
-		post("/groups/{id}/roll-call", class, call.form(takeRollCall)),
 	}
 }
 
@@ -136,48 +134,4 @@ func readOwnGroups(tx *access.Scope, d *ui.Class) error {
 		}
 	}
 	return err
-}
-
-// readRollCall reads the form with a tick for each member who is at school, or with those that were sent.
-func (s *Site) readRollCall(r *request, d *ui.RollCall) (err error) {
-	if d.ID, err = r.PathID(); err != nil {
-		return err
-	}
-	return r.readState(func(tx *access.Scope) error {
-		roll, err := s.Rolls.Of(tx, d.ID)
-		if err != nil {
-			return err
-		}
-		session := roll.Session()
-		day := cmp.Or(session.Day, tx.Today())
-		mine, err := tx.ToChangeFor(day.Only(), tx.PeopleOf(d.ID, store.Member)...)
-		if err := cmp.Or(err, mine.NeedGroup(d.ID)); err != nil {
-			return err
-		}
-		d.Name = roll.Group.Name
-		d.Date, d.Session = day.String(), session.Number
-		d.Nights = nightsOf(tx, roll)
-		// Ticks that were sent for another session say nothing about this one.
-		wasSent := d.Values.Get("date") == d.Date && d.Values.Get("session") == fmt.Sprint(d.Session)
-		for _, m := range roll.Called() {
-			ticked := m.Arrived() && m.Inside(attendance.Sighting{}) && !m.IsOnLeave() && !m.Skipping()
-			if wasSent {
-				ticked = d.Values.Has(fmt.Sprint("pick.", m.ID))
-			}
-			d.Seats = append(d.Seats, ui.Seat{Choice: ui.Choice{ID: m.ID, Name: m.Name, Picked: ticked}, Code: codeOf(m)})
-		}
-		return nil
-	})
-}
-
-func takeRollCall(r *request, in *form, _ *ui.RollCall) (next, error) {
-	group, errGroup := r.PathID()
-	day, errDay := readDay(in.values, "date")
-	session, errSession := in.session()
-	if err := cmp.Or(errGroup, errDay, errSession); err != nil {
-		return nil, err
-	}
-	ticks := register.Ticks{GroupID: group, Day: day, Session: session, Users: in.pickedIDs()}
-	err := register.TakeRollCall(r.Context(), r.Caller, in.key, ticks, cmp.Or(in.text("reason"), "roll call"))
-	return done("/groups/{id}", "called"), err
 }

@@ -44,6 +44,8 @@ func (s *Site) Routes() []auth.Route {
 		// The staff runs the day on these.
 		s.dashboardRoutes(),
 		s.classRoutes(),
+		s.rollCallRoutes(),
+		s.classListRoutes(),
 		s.deskRoutes(),
 		s.buttonRoutes(),
 		s.personDayRoutes(),

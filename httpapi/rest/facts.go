@@ -14,6 +14,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/problem"
+	"hadir/school/register"
 )
 
 // collection serves the facts of one kind.
@@ -92,6 +93,13 @@ func (c collection) put(r *auth.Request, id uint64) (attendance.Fact, error) {
 	key, err := r.IdempotencyKey()
 	if err != nil {
 		return attendance.Fact{}, err
+	}
+	if c.kind.Of == attendance.RollCallFact && register.HasAnswers(in) {
+		answers, err := register.ReadAnswers(in)
+		if err != nil {
+			return attendance.Fact{}, err
+		}
+		return register.TakeRollCall(r.Context(), r.Caller, key, answers)
 	}
 	return c.kind.Put(r.Context(), r.Caller, key, id, in)
 }

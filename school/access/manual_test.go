@@ -33,7 +33,8 @@ var manualRows = map[string]struct {
 	"enter, approve and refuse":   {what: change},
 	"shorten or extend":           {what: change},
 	"correct":                     {what: change},
-	"take the roll call":          {what: change | checkIn},
+	"take the roll call":          {what: change},
+	"check in by hand":            {what: checkIn},
 	"change schedules":            {what: change},
 	"read and change assignments": {what: ordinary},
 }

@@ -2,8 +2,6 @@ package facts
 
 import (
 	"cmp"
-	"context"
-	"fmt"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
@@ -38,7 +36,7 @@ func readRollCall(r reader, _ attendance.Content) attendance.Content {
 }
 
 // checkRollCall limits administrators to today and a running night, too: the time of a roll call is that of its
-// decision.
+// decision. An earlier day needs letters, and [PutRoll].
 func checkRollCall(s *access.Scope, c attendance.Content) error {
 	call := as[attendance.RollCall](c)
 	if err := s.NeedGroup(call.GroupID); err != nil {
@@ -56,21 +54,6 @@ func checkRollCall(s *access.Scope, c attendance.Content) error {
 	}
 	if len(attendance.Minus(call.Missing, members)) > 0 {
 		return problem.InvalidField("missing", invalid.BadItem)
-	}
-	return nil
-}
-
-// TakeRollCall stores a roll call, and makes the users present who are in the room without an arrival. reason is that
-// of their corrections. After an error, the same call continues.
-func TakeRollCall(ctx context.Context, c *access.Caller, key string, call attendance.RollCall, found []uint64, reason string) error {
-	if _, err := Replace(ctx, c, key, 0, call); err != nil {
-		return err
-	}
-	for _, user := range found {
-		fix := attendance.Correction{UserID: user, Day: call.Day, Session: call.Session, Code: attendance.Present, Reason: reason}
-		if _, err := Replace(ctx, c, fmt.Sprintf("%s.%d", key, user), 0, fix); err != nil {
-			return problem.New(problem.CodePartlyDone, "The roll call is stored. Send it again to correct the rest.").Because(err)
-		}
 	}
 	return nil
 }

@@ -1,70 +1,250 @@
 package register
 
 import (
-	"context"
+	"cmp"
+	"errors"
+	"fmt"
 	"slices"
 
 	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/attendance/names"
 	"hadir/school/access"
 	"hadir/school/facts"
+	"hadir/school/problem"
+	"hadir/store"
 )
 
-// Ticks are the members of a group whom a teacher has found in the room.
-type Ticks struct {
-	GroupID uint64
-	Day     attendance.Day
-	Session uint8
-	Users   []uint64
+// Answer is what a roll call says about a member. The values are those of forms and of the API.
+type Answer string
+
+// The answers. Those with a letter have the name of its code.
+const (
+	Unknown Answer = ""        // there is no evidence, and no roll call has missed the member
+	Present Answer = "present" // in the room; a member who has checked in late stays late
+	Late    Answer = "late"    // by a teacher's word
+	Sick    Answer = "sick"
+	Excused Answer = "excused"
+	OnDuty  Answer = "on_duty" // only a note or a correction gives it
+	Absent  Answer = "absent"
+	Away    Answer = "away" // not in the room; the letter stays
+)
+
+// isThere reports whether the answer finds a member in the room.
+func (a Answer) isThere() bool { return a == Present || a == Late }
+
+// RollCall is the state of a group in one session, as the form of its roll call shows it.
+type RollCall struct {
+	Group    attendance.Group
+	Session  attendance.DatedSession // without hours on a day without school
+	Sessions int                     // of its day
+	Seats    []Seat                  // by name
+	IsTaken  bool
+	IsOver   bool     // the session has ended for all members
+	Obstacle Obstacle // why the caller cannot save it; "" for none
+
+	missing []uint64 // of the stored roll call
 }
 
-// Called returns the members whom a roll call covers: all but those who are in another session than the group.
-func (r Roll) Called() []Member {
-	s := r.Session()
-	return slices.DeleteFunc(slices.Clone(r.Members), func(m Member) bool {
-		return m.Session.Number != 0 && !m.Session.Is(s.Day, s.Number)
-	})
+// Seat is a member at a roll call.
+type Seat struct {
+	Member
+	Answer Answer
+
+	// IsAtGate reports that the session is under way, and the member has an arrival. A teacher who misses such a member
+	// answers Away, and the front desk looks for them.
+	IsAtGate bool
+
+	onLeave bool // for some hours, which are running
+	person  Person
 }
 
-// TakeRollCall stores who is not ticked. A member who is ticked and has not arrived becomes present, by a correction
-// with a reason. It acts on the session that the ticks name, also if the next one is running by now. After an error,
-// the same call continues.
-func TakeRollCall(ctx context.Context, c *access.Caller, key string, t Ticks, reason string) error {
-	var members []Member
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		members, err = readCalled(s, t)
-		return err
-	}); err != nil {
-		return err
+// IsTickedByAll reports whether "all are present" ticks the seat. It leaves out a member who has leave or has requested
+// it, has gone home, or has a corrected letter.
+func (s Seat) IsTickedByAll() bool {
+	switch {
+	case s.onLeave || s.HasLeave(attendance.Requested):
+		return false
+	case s.Answer == Away:
+		return !s.Left()
 	}
-
-	call := attendance.RollCall{GroupID: t.GroupID, Day: t.Day, Session: t.Session}
-	var found []uint64
-	for _, m := range members {
-		switch {
-		case !slices.Contains(t.Users, m.ID):
-			call.Missing = append(call.Missing, m.ID)
-		case m.Session.Number == 0 || m.ID == c.User.ID:
-		case m.Missing(), m.Excused() && !m.HasCorrectedLetter:
-			found = append(found, m.ID)
-		}
-	}
-	slices.Sort(call.Missing)
-	return facts.TakeRollCall(ctx, c, key, call, found, reason)
+	return s.Missing() && !s.HasCorrectedLetter
 }
 
-// readCalled returns the members of a roll call with their marks in the session that it names.
-func readCalled(s *access.Scope, t Ticks) ([]Member, error) {
-	roll, err := new(Rolls).Of(s, t.GroupID) // its members are changed below
-	if err != nil || roll.Session().Is(t.Day, t.Session) {
-		return roll.Called(), err
-	}
+// Obstacle is a reason for which a roll call cannot be saved.
+type Obstacle string
+
+// The obstacles.
+const (
+	NotBegun    Obstacle = "not_begun"
+	NoSchool    Obstacle = "no_school"
+	TooOld      Obstacle = "too_old"
+	MonthClosed Obstacle = "month_closed"
+	Upgrading   Obstacle = "upgrading"
+)
+
+var obstacleProblems = map[Obstacle]error{
+	NotBegun: problem.InvalidField("date", invalid.Choice, "a session that has begun"),
+	NoSchool: problem.InvalidField("date", invalid.Choice, "a day on which the group has that session"),
+	TooOld: problem.Forbidden(fmt.Sprintf(
+		"Teachers take the roll of today and the %d days before. Ask an administrator.", attendance.NoteDaysBack)),
+	MonthClosed: facts.ErrClosedRoll,
+	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
+}
+
+// ReadRollCall returns a group in a session, or a problem unless the caller may act for it on that day. The day 0 is
+// that of the group's running session. The number 0 is the running session on its day, and the first on any other.
+//
+// It has the members of that day who have the session, and whom the caller may correct. So it leaves out the caller.
+func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint8) (RollCall, error) {
 	all := newAttendees(s, s.Now())
-	for i, m := range roll.Members {
-		a, err := all.named(m.ID, t.Day, t.Session)
-		if err != nil {
-			return nil, err
-		}
-		roll.Members[i] = all.member(a)
+	day, number, err := all.sessionOf(group, day, number)
+	if err != nil {
+		return RollCall{}, err
 	}
-	return roll.Members, nil
+	users, err := s.MembersDuring(group, day.Only())
+	if err != nil {
+		return RollCall{}, err
+	}
+	users = attendance.Union(users, s.PeopleOf(group, store.Member))
+	users = attendance.Union(users, s.FormerMembers(group, day.Only()))
+	mine, err := s.ToChangeFor(day.Only(), users...)
+	if err != nil {
+		return RollCall{}, err
+	}
+	if err := mine.NeedGroupDuring(group, day.Only()); err != nil {
+		return RollCall{}, err
+	}
+
+	r := RollCall{Session: attendance.DatedSession{Day: day, Number: number}}
+	if r.Group, err = s.Group(group); err != nil {
+		return r, err
+	}
+	stored, err := s.RollCall(group, day, number)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return r, err
+	}
+	call, isTaken := stored.Content.(attendance.RollCall)
+	r.missing, r.IsTaken = call.Missing, isTaken
+
+	if err := r.readSeats(all, mine, attendance.Minus(users, []uint64{s.Viewer.ID})); err != nil {
+		return r, err
+	}
+	r.Obstacle, err = r.obstacle(s, users)
+	return r, err
+}
+
+// sessionOf completes a day and the number of a session, as ReadRollCall describes.
+func (all attendees) sessionOf(group uint64, day attendance.Day, number uint8) (attendance.Day, uint8, error) {
+	if day != 0 && number != 0 {
+		return day, number, nil
+	}
+	j, err := all.judge(group)
+	running := Roll{Members: j.members}.Session()
+	day = cmp.Or(day, running.Day, all.today)
+	if day == running.Day {
+		number = cmp.Or(number, running.Number)
+	}
+	return day, max(number, 1), err
+}
+
+// readSeats reads the seats of some users. On a day without school all members have one, so that a form that is
+// refused keeps its rows.
+func (r *RollCall) readSeats(all attendees, mine *access.Scope, users []uint64) error {
+	day := r.Session.Day
+	var due, free []Attendee
+	for _, id := range users {
+		a, err := all.named(id, day, r.Session.Number)
+		if err != nil {
+			return err
+		}
+		err = mine.NeedAll(id, day.Only())
+		switch {
+		case problem.IsCode(err, problem.CodeForbidden) || a.User.Erased || !a.Facts.InAny(day, r.Group.ID):
+		case err != nil:
+			return err
+		case a.Session.Number == 0:
+			free = append(free, a)
+		default:
+			due = append(due, a)
+		}
+		r.Sessions = max(r.Sessions, len(a.Facts.Sessions(day)))
+	}
+
+	r.IsOver = !slices.ContainsFunc(due, func(a Attendee) bool { return !a.isOver() })
+	if !r.IsOver && day < all.today { // At 00:30, the roll call of a night leaves out a member who has school by day.
+		due = slices.DeleteFunc(due, Attendee.isOver)
+	}
+	if len(due) == 0 {
+		due = free
+	} else {
+		r.Session = due[0].Session
+	}
+
+	for _, a := range due {
+		r.Seats = append(r.Seats, r.seat(all.member(a), a))
+	}
+	names.Sort(r.Seats, func(s Seat) string { return s.Name })
+	return nil
+}
+
+// isOver reports whether the session has ended. One that lasts until 14:15 is over at 14:16.
+func (a Attendee) isOver() bool { return a.now >= a.Facts.Zone.At(a.Session.Day, a.Session.End+1) }
+
+func (r *RollCall) seat(m Member, a Attendee) Seat {
+	s := Seat{Member: m, person: a.Person}
+	if !r.IsOver {
+		today, minute := a.Facts.Zone.Day(a.now)
+		at := attendance.Minute(today-a.Session.Day)*attendance.DayMinutes + attendance.Minute(minute)
+		at = max(at, a.Session.Start)
+		leave := a.Facts.Leave(a.Session)
+		s.IsAtGate = m.Arrived() && m.ArrivedAt != 0
+		s.onLeave = m.IsOnLeave() || (m.Missing() && leave.Between(at, at+1) > 0)
+	}
+
+	switch {
+	case m.Excused():
+		s.Answer = Answer(m.Code.String())
+	case m.Missing() && (m.HasCorrectedLetter || slices.Contains(r.missing, m.ID)):
+		s.Answer = Absent
+	case !m.Arrived():
+		s.Answer = Unknown
+	case !r.IsOver && (m.Skipping() || m.Left() || s.onLeave):
+		s.Answer = Away
+	case m.IsLate() && m.HasCorrectedLetter:
+		s.Answer = Late
+	default:
+		s.Answer = Present
+	}
+	return s
+}
+
+// obstacle returns why the caller cannot save the roll call of some users, or "".
+//
+// On Tuesday at 08:00, a teacher saves the days from the Tuesday before, and an administrator any earlier day. Nobody
+// saves Wednesday, or an afternoon that opens at 11:30.
+func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
+	day := r.Session.Day
+	isRunning, errRunning := s.IsRunning(day, users...)
+	closings, err := s.Closings(r.Group.ID, day.Only())
+	if err := cmp.Or(errRunning, err); err != nil {
+		return "", err
+	}
+
+	opens := s.Params().Zone.At(day, r.Session.Start+r.Session.Opens)
+	switch {
+	case day > s.Today() && !isRunning:
+		return NotBegun, nil
+	case len(r.Seats) == 0 || r.Seats[0].Session.Number == 0:
+		return NoSchool, nil
+	case r.Session.Number > 1 && s.Now() < opens:
+		return NotBegun, nil
+	case len(closings) > 0:
+		return MonthClosed, nil
+	case day < s.Today()-attendance.NoteDaysBack && !s.Everyone():
+		return TooOld, nil
+	case day != s.Today() && !isRunning && s.Meta().Level < attendance.RollLevel:
+		return Upgrading, nil
+	}
+	return "", nil
 }

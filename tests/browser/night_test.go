@@ -81,7 +81,7 @@ func TestDesksShowTheRunningNightAfterMidnight(t *testing.T) {
 	p.awaitText("#headline", "1 absent")
 	p.open("/groups/1/roll-call")
 	p.click(fmt.Sprintf("[name='pick.%d']", found.ID))
-	p.click(".seats button")
+	p.click(".roll button.main")
 	p.awaitText("#arrivals", "33 present")
 
 	for pupil, want := range map[uint64]string{sick.ID: "sick", found.ID: "present"} {

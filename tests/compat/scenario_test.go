@@ -214,6 +214,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.ClockLevel {
 		w.shifts()
 	}
+	if level >= attendance.RollLevel {
+		w.rolls()
+	}
 	return w.log
 }
 

@@ -463,7 +463,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "roll-calls-add-up", breaks: "a roll call leaves the earlier one of its session in effect",
-		edits: []edit{{"fsm/fact.go", "Fact{ID: old.ID, Content: call}", "Fact{Seq: old.Seq, Content: call}"}},
+		edits: []edit{{"fsm/roll.go", "Fact{ID: old.ID, Content: call}", "Fact{Seq: old.Seq, Content: call}"}},
 		pkgs:  fsmTests, run: "TestRollCallReplacesTheEarlierOneOfItsSession",
 	},
 	{

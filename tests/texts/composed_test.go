@@ -40,7 +40,7 @@ func ofForms(s *source) map[string]values {
 	corrected := s.among(templates, "in out reason")
 	identifiers := s.among("ui", "nis nisn nip email login card machine_pin dapodik")
 	// These fields show their error with a text of their own.
-	const ownError = "calendar group_ids user_ids"
+	const ownError = "calendar group_ids user_ids marks"
 	wrong := s.from(templates, "IfWrong()", "IfEditWrong()", "Input()").but(ownError)
 	return map[string]values{
 		"input.*": s.from(templates, "input").and(limits, corrected),
@@ -97,13 +97,14 @@ func ofTheDay(s *source) map[string]values {
 		"checkins.*":   kinds,
 		"clears.*":     s.from(rules, "partNames"),
 
-		"batch.*":       s.among(pages, "approve withdraw"),
-		"decider.*":     s.from("school/facts", "Decider"),
-		"leavereason.*": reasons,
-		"note.*":        s.from("school/facts", "NoteActs"),
-		"notestate.*":   s.from(rules, "noteStateNames"),
-		"request.*":     reasons.and(s.among(rules, "sick excused on_duty late")),
-		"staffleave.*":  s.from("school/reports/timesheet", "kindNames").but("present absent"),
+		"batch.*":         s.among(pages, "approve withdraw"),
+		"decider.*":       s.from("school/facts", "Decider"),
+		"leavereason.*":   reasons,
+		"note.*":          s.from("school/facts", "NoteActs"),
+		"call.obstacle.*": s.from("school/register", "Obstacle").but("too_old"),
+		"notestate.*":     s.from(rules, "noteStateNames"),
+		"request.*":       reasons.and(s.among(rules, "sick excused on_duty late")),
+		"staffleave.*":    s.from("school/reports/timesheet", "kindNames").but("present absent"),
 
 		"gatewayfault.*": s.from("export/gateway", "Fault"),
 		"gatewaymode.*":  s.from("demo", "gatewayModes"),

@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"sync"
 
@@ -10,13 +11,17 @@ import (
 	"hadir/store"
 )
 
-const maxEvents = 1_000 // that one step reads
+// One step reads at most these numbers of events, and the corrections of these many users.
+const (
+	maxEvents = 1_000
+	maxUsers  = 1_000
+)
 
 // Count is a number of people, each counted once.
 type Count struct {
-	Arrived int `json:"arrived"` // with an accepted check-in
+	Arrived int `json:"arrived"` // with an accepted check-in, or present by a roll call or another correction
 	Left    int `json:"left"`    // with an accepted check-out
-	Present int `json:"present"` // whose last record is a check-in
+	Present int `json:"present"` // who have arrived, and whose last record is no check-out
 }
 
 // Totals are the counts of a day.
@@ -40,6 +45,7 @@ type count struct {
 	day     attendance.Day
 	loading bool         // some of the records that the day had at the start are still unread
 	before  store.Cursor // of those records, newest first
+	checked uint64       // the corrections of the users up to this id are read
 	people  map[uint64]*person
 	all     Count
 	groups  map[uint64]Count
@@ -58,9 +64,10 @@ type source struct {
 	now      attendance.Millis
 }
 
-// person is a user with a record today.
+// person is a user with a record or a correction today.
 type person struct {
 	in, out attendance.Millis // time of the last record; 0 for none
+	called  bool              // a correction has made the person present
 	groups  []uint64
 }
 
@@ -93,7 +100,12 @@ func (c *Counter) Step(tx *store.ReadTx, now attendance.Millis) (totals Totals, 
 			return Totals{}, false, err
 		}
 	}
-	if c.loading || seq < tx.Meta().Seq {
+	isChecked, err := c.readCorrections(in, seq)
+	if err != nil {
+		c.events.Reset()
+		return Totals{}, false, err
+	}
+	if c.loading || !isChecked || seq < tx.Meta().Seq {
 		return Totals{}, false, nil
 	}
 	return Totals{Day: c.day, Seq: seq, People: c.all, Groups: maps.Clone(c.groups)}, true, nil
@@ -128,6 +140,76 @@ func (c *count) readRecords(tx source, seq uint64) error {
 	return nil
 }
 
+// readCorrections counts the corrections of the next users, and reports whether all are read. Those that are newer than
+// the event seq come as events, too, and count once.
+func (c *count) readCorrections(tx source, seq uint64) (done bool, _ error) {
+	if c.checked == math.MaxUint64 || tx.Meta().Seq < seq { // An older state may lack some.
+		return c.checked == math.MaxUint64, nil
+	}
+	for range maxUsers {
+		if c.checked+1 >= tx.Meta().NextUser {
+			c.checked = math.MaxUint64
+			return true, nil
+		}
+		c.checked++
+		if err := c.addCorrections(tx, c.checked); err != nil {
+			return false, err
+		}
+	}
+	return false, nil
+}
+
+// addCorrections counts whether the corrections of a user say that the user has come on the running day.
+func (c *count) addCorrections(tx source, user uint64) error {
+	days := c.day.Only()
+	if c.atNight {
+		days = days.Widen(1)
+	}
+	entered, err := tx.FactsBySeq(user, days)
+	if err != nil || (len(entered) == 0 && c.people[user] == nil) {
+		return err
+	}
+
+	day := c.day
+	if c.atNight {
+		f, err := c.scheduleOf(tx, user)
+		if err != nil {
+			return err
+		}
+		day = f.Running(tx.now).Day
+	}
+	called := isCalled(attendance.Facts{Entered: entered}, day)
+	if called || c.people[user] != nil {
+		c.change(tx, user, func(p *person) { p.called = called })
+	}
+	return nil
+}
+
+// isCalled reports whether the corrections of a day give a person the letter H or T, or an arrival.
+func isCalled(f attendance.Facts, day attendance.Day) bool {
+	for session := range uint8(attendance.MaxSessions) {
+		s := f.Standing(day, session+1)
+		hasArrival := s.Code == 0 && s.In().Set && s.In().At != attendance.NoTime
+		if s.Code == attendance.Present || s.Code == attendance.Late || hasArrival {
+			return true
+		}
+	}
+	return false
+}
+
+// scheduleOf returns the facts that decide the running session of a user. The count then holds only while that session
+// stays the same.
+func (c *count) scheduleOf(tx source, user uint64) (attendance.Facts, error) {
+	f, err := tx.register.Schedule(user)
+	if err != nil {
+		return f, err
+	}
+	// Notes and corrections move no session, and would shorten the span to a minute.
+	f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutLetters)
+	c.steady = c.steady.Within(f.Steady(c.day, tx.now))
+	return f, nil
+}
+
 // addEvent counts an event. It returns store.ErrRebuild for an event that changes which records count.
 func (c *count) addEvent(tx source, e attendance.Event) error {
 	if e.Type == attendance.RecordWithdrawn || c.atNight && mayChangeSessions(e) {
@@ -139,6 +221,10 @@ func (c *count) addEvent(tx source, e attendance.Event) error {
 		if record, ok := e.Record(); ok && c.firstDay() <= d.Day && d.Day <= c.day {
 			return c.addRecord(tx, record)
 		}
+	case attendance.Fact:
+		if d.Kind() == attendance.CorrectionFact {
+			return c.addCorrections(tx, d.Subject())
+		}
 	case attendance.GroupChange:
 		changed := slices.Concat(d.AddedMembers, d.RemovedMembers)
 		if e.Type == attendance.GroupDeleted {
@@ -147,7 +233,7 @@ func (c *count) addEvent(tx source, e attendance.Event) error {
 		}
 		for _, id := range changed {
 			if c.people[id] != nil {
-				c.change(id, func(p *person) { p.groups = tx.GroupsOf(id, store.Member) })
+				c.change(tx, id, func(p *person) { p.groups = tx.GroupsOf(id, store.Member) })
 			}
 		}
 	}
@@ -180,22 +266,16 @@ func (c *count) firstDay() attendance.Day {
 // them comes later and makes the counter read them again.
 func (c *count) addRecord(tx source, r attendance.Record) error {
 	if c.atNight {
-		f, err := tx.register.Schedule(r.UserID)
+		f, err := c.scheduleOf(tx, r.UserID)
 		if err != nil {
 			return err
 		}
 
-		// Notes and corrections move no session, and would shorten the span to a minute.
-		f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutLetters)
-		c.steady = c.steady.Within(f.Steady(c.day, tx.now))
 		if f.Running(r.At).Day != f.Running(tx.now).Day {
 			return nil
 		}
 	}
-	if c.people[r.UserID] == nil {
-		c.people[r.UserID] = &person{groups: tx.GroupsOf(r.UserID, store.Member)}
-	}
-	c.change(r.UserID, func(p *person) {
+	c.change(tx, r.UserID, func(p *person) {
 		if r.Kind == attendance.In {
 			p.in = max(p.in, r.At)
 		} else {
@@ -205,8 +285,11 @@ func (c *count) addRecord(tx source, r attendance.Record) error {
 	return nil
 }
 
-// change changes a person and updates the counts.
-func (c *count) change(id uint64, f func(*person)) {
+// change changes a person, who may be new, and updates the counts.
+func (c *count) change(tx source, id uint64, f func(*person)) {
+	if c.people[id] == nil {
+		c.people[id] = &person{groups: tx.GroupsOf(id, store.Member)}
+	}
 	p := c.people[id]
 	c.addToCounts(p, -1)
 	f(p)
@@ -216,13 +299,13 @@ func (c *count) change(id uint64, f func(*person)) {
 // addToCounts adds a person n times.
 func (c *count) addToCounts(p *person, n int) {
 	with := func(to Count) Count {
-		if p.in != 0 {
+		if p.in != 0 || p.called {
 			to.Arrived += n
 		}
 		if p.out != 0 {
 			to.Left += n
 		}
-		if p.in > p.out {
+		if p.in > p.out || (p.called && p.out == 0) {
 			to.Present += n
 		}
 		return to
@@ -244,6 +327,10 @@ func OfUser(tx *store.ReadTx, day attendance.Day, user uint64, now attendance.Mi
 		return stats, Count{}, err
 	}
 	c := count{day: day, people: map[uint64]*person{user: {}}, atNight: register.HasNights()}
+	if err := c.addCorrections(source{tx, register, now}, user); err != nil {
+		return stats, Count{}, err
+	}
+
 	q := store.Query{From: day, To: day, UserID: user, Limit: store.MaxPage}
 	if c.atNight {
 		q.From--

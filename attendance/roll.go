@@ -1,0 +1,105 @@
+package attendance
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"slices"
+
+	"hadir/attendance/invalid"
+	"hadir/attendance/pb"
+)
+
+// RollLevel is the lowest command level with PutRoll, and with roll calls that are entered afterwards.
+const RollLevel = 15
+
+// maxRollCommand holds the three lists of a PutRoll with MaxMissing of the longest ids each.
+const maxRollCommand = 40 << 10
+
+// PutRoll stores a roll call with the corrections and notes that give the members their letters, in one decision. Each
+// fact has its own event. That of the roll call is the last, and is the decision.
+//
+// The receiving node derives the command from a teacher's request and from the state as of Seq, so the state machine
+// judges no letter. It refuses the command if the roll call, or a fact about one of the people on that day, is newer.
+// That refusal leaves the idempotency key unused, and the node derives the command again.
+type PutRoll struct {
+	Request [sha256.Size]byte // hash of the teacher's request
+	Seq     uint64
+
+	Call      RollCall
+	Letters   []RollLetter // ascending by user
+	Withdrawn []uint64     // ids of notes, ascending
+	Reason    string       // of the corrections
+}
+
+// RollLetter is what a roll enters about one member.
+type RollLetter struct {
+	UserID    uint64
+	Corrected Code // the letter of a correction; 0 for none
+	Clears    bool // a correction takes the corrected letter back
+	Note      Code // Sick or Excused, the letter of an approved note; 0 for none
+}
+
+// Op implements Body.
+func (PutRoll) Op() Op { return OpPutRoll }
+
+// Facts returns the correction and the note of a member, if it has them, in the order of their entry. after is the
+// newest event.
+func (b PutRoll) Facts(l RollLetter, after uint64) (all []Content) {
+	day := b.Call.Day
+	if l.Corrected != 0 || l.Clears {
+		fix := Correction{UserID: l.UserID, Day: day, Session: b.Call.Session, Code: l.Corrected, Reason: b.Reason}
+		fix.After = after
+		if l.Clears {
+			fix.Clears = CodePart
+		}
+		all = append(all, fix)
+	}
+	if l.Note != 0 {
+		all = append(all, b.Call.Note(l.UserID, l.Note))
+	}
+	return all
+}
+
+// People returns the users who are missing or get a fact, ascending.
+func (b PutRoll) People() []uint64 { return Union(b.Call.Missing, b.lettered()) }
+
+func (b PutRoll) lettered() (users []uint64) {
+	for _, l := range b.Letters {
+		users = append(users, l.UserID)
+	}
+	return users
+}
+
+func (b PutRoll) check() error {
+	switch {
+	case len(b.Letters) > MaxMissing || len(b.Withdrawn) > MaxMissing:
+		return invalid.New("marks", invalid.TooMany, MaxMissing)
+	case b.Reason == "":
+		return invalid.New("reason", invalid.Missing)
+	case slices.ContainsFunc(b.Letters, RollLetter.isInvalid):
+		return errors.New("a letter of the roll is not valid")
+	}
+	return cmp.Or(b.Call.check(), CheckText("reason", b.Reason, MaxText), checkIDs(b.lettered()), checkIDs(b.Withdrawn))
+}
+
+func (l RollLetter) isInvalid() bool {
+	return l.Corrected > Absent || !slices.Contains([]Code{0, Sick, Excused}, l.Note)
+}
+
+// The key protects only the request, because a retry finds another state.
+func (b PutRoll) canon(c codec) { c.fields(b.Request[:]) }
+
+// fields writes or reads all fields.
+func (b *PutRoll) fields(c codec) {
+	c.fields(b.Request[:], &b.Seq, &b.Withdrawn, &b.Reason)
+	b.Call, _ = b.Call.canon(c).(RollCall)
+	b.Call, _ = b.Call.canonAppended(c).(RollCall)
+	items(c, &b.Letters, MaxMissing, func(l *RollLetter, c codec) {
+		c.fields(&l.UserID, (*uint8)(&l.Corrected), &l.Clears, (*uint8)(&l.Note))
+	})
+}
+
+func (b PutRoll) wire() message { return &pb.PutRoll{Roll: encode(b.fields)} }
+
+func decodeRoll(m *pb.PutRoll) (Body, error) { return decode(m.Roll, (*PutRoll).fields) }

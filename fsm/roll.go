@@ -1,0 +1,103 @@
+package fsm
+
+import (
+	"slices"
+
+	"hadir/attendance"
+)
+
+// putRollCall stores a roll call in place of the earlier one of its session.
+func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, error) {
+	if _, ok, err := found(a.Group(call.GroupID)); !ok {
+		return a.refuseOrFail(attendance.UnknownGroup, 0, err)
+	}
+	old, replaces, err := found(a.RollCall(call.GroupID, call.Day, call.Session))
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	typ := attendance.FactCreated
+	if replaces {
+		typ = attendance.FactUpdated
+	}
+
+	call.At = a.Meta().Clock
+	if before, ok := old.Content.(attendance.RollCall); ok && call.Afterwards && !before.Afterwards {
+		// A pupil who was not in class on Monday at 07:20 keeps that remark when Monday is mended on Tuesday.
+		call.At, call.Afterwards = before.At, false
+	}
+	return a.saveFact(typ, attendance.Fact{ID: old.ID, Content: call})
+}
+
+// putRoll checks all facts of a roll before it stores the first.
+func (a *applier) putRoll(b attendance.PutRoll) (attendance.Outcome, error) {
+	facts, reason, err := a.factsOf(b)
+	switch {
+	case err != nil:
+		return attendance.Outcome{}, err
+	case reason == attendance.FactChanged: // The node sends a new command under the same key.
+		return a.withoutKey().refuse(reason, 0)
+	case reason != attendance.NoReason:
+		return a.refuse(reason, 0)
+	}
+
+	for _, f := range facts {
+		typ := attendance.FactCreated
+		if f.ID != 0 {
+			typ = attendance.FactUpdated
+		}
+		if _, err := a.withoutKey().saveFact(typ, f); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
+	return a.putRollCall(b.Call)
+}
+
+// factsOf returns the notes and corrections that a roll stores, or the reason to refuse it.
+func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ attendance.Reason, _ error) {
+	if _, ok, err := found(a.Group(b.Call.GroupID)); !ok {
+		return nil, attendance.UnknownGroup, err
+	}
+	if outdated, err := a.isOutdated(b); outdated || err != nil {
+		return nil, attendance.FactChanged, err
+	}
+
+	for _, id := range b.Withdrawn {
+		old, ok, err := found(a.Fact(attendance.NoteFact, id))
+		switch {
+		case !ok || old.Seq > b.Seq:
+			return nil, attendance.FactChanged, err
+		case a.sentBy(old.Subject()):
+			return nil, attendance.OwnCase, nil
+		}
+		note, _ := old.Content.(attendance.Note)
+		note.State = attendance.Withdrawn
+		facts = append(facts, attendance.Fact{ID: id, Content: a.storedNote(old, note)})
+	}
+	for _, l := range b.Letters {
+		for _, content := range b.Facts(l, a.Meta().Seq) {
+			facts = append(facts, attendance.Fact{Content: content})
+		}
+	}
+
+	for _, f := range facts {
+		if reason, err := a.checkFact(f); err != nil || reason != attendance.NoReason {
+			return nil, reason, err
+		}
+	}
+	return facts, attendance.NoReason, nil
+}
+
+// isOutdated reports whether the roll call, or a fact about one of its people on its day, is newer than a roll.
+func (a *applier) isOutdated(b attendance.PutRoll) (bool, error) {
+	call, _, err := found(a.RollCall(b.Call.GroupID, b.Call.Day, b.Call.Session))
+	if err != nil || call.Seq > b.Seq {
+		return true, err
+	}
+	for _, user := range b.People() {
+		entered, err := a.FactsAbout(user, b.Call.Days())
+		if err != nil || slices.ContainsFunc(entered, func(f attendance.Fact) bool { return f.Seq > b.Seq }) {
+			return true, err
+		}
+	}
+	return false, nil
+}

@@ -1,0 +1,222 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/register"
+	"hadir/ui"
+)
+
+const (
+	rollCallRoute = "/groups/{id}/roll-call"
+	maxRollForm   = 256 << 10 // bytes; holds four fields for each of attendance.MaxMissing members
+	maxOverruled  = 50        // members whom a URL names
+)
+
+// rollCallPath returns the URL of the roll call of a group in a session.
+func rollCallPath(group uint64, day attendance.Day, session uint8) string {
+	return address(classPath(group)+"/roll-call", "date", day.String(), "session", fmt.Sprint(session))
+}
+
+func (s *Site) rollCallRoutes() []auth.Route {
+	p := newPage(s, "class", readRollCall, "date", "session", "all", "kept")
+	class := access.Staff.About(access.OneGroup)
+	return []auth.Route{
+		get(rollCallRoute, class, p.show),
+		post(rollCallRoute, class, p.form(takeRollCall)).WithBody(maxRollForm),
+	}
+}
+
+// readRollCall reads the form of a session. A form that was sent keeps what the teacher has changed, and its other rows
+// show what is stored now.
+func readRollCall(r *request, d *ui.RollCall) (err error) {
+	if d.ID, err = r.PathID(); err != nil {
+		return err
+	}
+	day, _ := r.query.Day("date")
+	session := uint8(r.query.Number("session", 1, attendance.MaxSessions, 0))
+	ticksAll := r.query.Flag("all") || d.Values.Has("all")
+	kept := strings.Split(r.query.Text("kept"), ".")
+
+	sent, err := sentAnswers(d.Values)
+	if err == nil { // Otherwise the action has reported the error, or no form was sent.
+		day, session = sent.Day, sent.Session
+	}
+	return r.readState(func(tx *access.Scope) error {
+		call, err := register.ReadRollCall(tx, d.ID, day, session)
+		if err != nil {
+			return err
+		}
+		describeRollCall(tx, call, d)
+		if call.Obstacle != "" && len(sent.Changes) == 0 {
+			return nil
+		}
+
+		ticked := 0
+		for _, seat := range call.Seats {
+			row := uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll)
+			d.Seats = append(d.Seats, row)
+			ticked += oneIf(row.IsTicked)
+			if slices.Contains(kept, fmt.Sprint(seat.ID)) {
+				d.Kept = append(d.Kept, seat.Name)
+			}
+		}
+		d.IsStarted = call.IsTaken || ticksAll || 2*ticked >= len(d.Seats)
+		return nil
+	})
+}
+
+// describeRollCall sets all but the rows.
+func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) {
+	session := call.Session
+	d.Name, d.Obstacle = call.Group.Name, string(call.Obstacle)
+	d.Day, d.Date = session.Day.Time(), session.Day.String()
+	d.Today, d.DaysBack = tx.Today().String(), attendance.NoteDaysBack
+	d.Session, d.IsTaken = session.Number, call.IsTaken
+	if !call.IsOver && session.Day < tx.Today() {
+		d.Nights = []ui.Night{{Day: d.Day, Start: wallTime(session.Start), End: wallTime(session.End)}}
+	}
+	for number := uint8(1); call.Sessions > 1 && int(number) <= call.Sessions; number++ {
+		d.Sessions = append(d.Sessions, ui.SessionLink{Number: number, Href: rollCallPath(d.ID, session.Day, number)})
+	}
+}
+
+// uiSeat returns the row of a member. c is what the teacher has changed; zero for nothing.
+func uiSeat(tx *access.Scope, seat register.Seat, c register.Change, ticksAll bool) ui.Seat {
+	if !c.Shown {
+		c.Was = seat.Answer
+	}
+	answer := cmp.Or(c.Answer, seat.Answer)
+	isOpen := answer == register.Unknown || answer == register.Absent || answer == register.Away
+	if ticksAll && isOpen && seat.IsTickedByAll() {
+		c = register.Change{Was: seat.Answer, ByAll: true}
+		answer = register.Present
+	}
+
+	missed := register.Absent
+	if seat.IsAtGate || answer == register.Away {
+		missed = register.Away
+	}
+	row := ui.Seat{
+		ID: seat.ID, Member: uiMember(tx, seat.Name, seat.Mark), Was: string(c.Was), ByAll: c.ByAll,
+		IsTicked: answer == register.Present, Why: string(answer), HasRequest: hasRequest(seat.Member),
+		Whys: []string{string(register.Sick), string(register.Excused), string(missed), string(register.Late)},
+	}
+	if c.Was == register.OnDuty {
+		row.Whys = append(row.Whys, string(register.OnDuty))
+	}
+	if !slices.Contains(row.Whys, row.Why) {
+		row.Why = string(missed)
+	}
+	row.HasEvidence = seat.ArrivedAt != 0 || seat.Leave != 0 || seat.Skipping()
+	return row
+}
+
+// sentAnswers reads the fields of a form. Each row has the fields was, pick, why and all, followed by the member's id.
+// A form from version 0.3.0 has only the ticks, and says that all others are away.
+func sentAnswers(v url.Values) (register.Answers, error) {
+	day, err := readDay(v, "date")
+	if err != nil {
+		return register.Answers{}, err
+	}
+	session, err := strconv.ParseUint(v.Get("session"), 10, 8)
+	if err != nil || session < 1 || session > attendance.MaxSessions {
+		return register.Answers{}, invalid.New("session", invalid.Range, 1, attendance.MaxSessions)
+	}
+
+	t := register.Answers{Day: day, Session: uint8(session), Reason: v.Get("reason"), Rest: register.Away}
+	t.Changes = make(map[uint64]register.Change)
+	for name := range v {
+		field, id, isOfRow := strings.Cut(name, ".")
+		if !isOfRow {
+			continue
+		}
+		if field == "was" {
+			t.Rest = register.Unknown
+		}
+		user, errID := strconv.ParseUint(id, 10, 63)
+		change, ok := sentChange(v, id)
+		switch {
+		case errID != nil || !ok:
+			return register.Answers{}, invalid.New("marks", invalid.BadItem)
+		case change.Answer != register.Unknown:
+			t.Changes[user] = change
+		}
+	}
+	return t, nil
+}
+
+// sentChange reads one row. The change is zero if the teacher has left the row as it was shown.
+func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
+	c := register.Change{Shown: v.Has("was." + id), Was: register.Answer(v.Get("was." + id))}
+	name, wasTickedByAll := cmp.Or(v.Get("why."+id), string(register.Away)), v.Has("all."+id)
+	if v.Has("pick." + id) {
+		name, c.ByAll = string(register.Present), wasTickedByAll
+	}
+	// A row without evidence has "absent" chosen.
+	if c.Shown && !wasTickedByAll && name == string(cmp.Or(c.Was, register.Absent)) {
+		return register.Change{}, true
+	}
+
+	c.Answer, ok = register.ParseAnswer(name)
+	return c, ok
+}
+
+// takeRollCall saves the form. The button "all are present" saves nothing, and gets the form back with the ticks.
+func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
+	group, errGroup := r.PathID()
+	t, err := sentAnswers(in.values)
+	if err := cmp.Or(errGroup, err); err != nil {
+		return nil, err
+	}
+	if in.values.Has("all") {
+		return stay(http.StatusOK), nil
+	}
+
+	t.GroupID = group
+	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
+	if problem.IsCode(err, problem.CodeForbidden) {
+		// A day that is too old keeps its input. The reader refuses a caller who has no right to the group.
+		d.Form.Problem = string(problem.CodeForbidden)
+		return stay(http.StatusForbidden), nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return afterRollCall(r, t)
+}
+
+// afterRollCall leads to the class, which lists the days that still wait. If other changes have overruled some answers,
+// it leads back to the form, which names those members.
+func afterRollCall(r *request, t register.Answers) (then next, _ error) {
+	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
+		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
+		var kept []string
+		for _, user := range t.Overruled(call) {
+			kept = append(kept, fmt.Sprint(user))
+		}
+
+		switch {
+		case len(kept) > 0:
+			ids := strings.Join(kept[:min(len(kept), maxOverruled)], ".")
+			then = done(rollCallRoute, "called", "date", t.Day.String(), "session", fmt.Sprint(t.Session), "kept", ids)
+		case call.IsOver && t.Day < tx.Today():
+			then = done("/groups/{id}", "called_earlier")
+		default:
+			then = done("/groups/{id}", "called")
+		}
+		return err
+	})
+	return then, err
+}

@@ -1,0 +1,133 @@
+package facts
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/problem"
+)
+
+// maxRollAttempts bounds how often a roll is derived. Of the teachers who save one class at once, one succeeds in each
+// round.
+const maxRollAttempts = 8
+
+// PutRoll stores a roll call with its corrections and notes, all of them or none, and returns the roll call. request
+// is the hash of what the caller has asked for. derive returns the command for a state, and checks the caller's right
+// to take that roll. It is called again if another change comes first.
+//
+// Below attendance.RollLevel the facts are stored one by one. After an error, the same call then continues.
+func PutRoll(
+	ctx context.Context, c *access.Caller, key string, request [sha256.Size]byte,
+	derive func(*access.Scope) (attendance.PutRoll, error),
+) (call attendance.Fact, err error) {
+	for range maxRollAttempts {
+		call, err = attemptRoll(ctx, c, key, request, derive)
+		if !problem.IsCode(err, problem.Code(attendance.FactChanged.String())) {
+			break
+		}
+	}
+	return call, err
+}
+
+func attemptRoll(
+	ctx context.Context, c *access.Caller, key string, request [sha256.Size]byte,
+	derive func(*access.Scope) (attendance.PutRoll, error),
+) (attendance.Fact, error) {
+	var roll attendance.PutRoll
+	var steps []attendance.Fact
+	var result cluster.Result
+	var isAtomic bool
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		s.MarkChecked() // Callers may see their own earlier decision.
+		isAtomic = s.Meta().Level >= attendance.RollLevel
+		if isAtomic {
+			result.Outcome, err = answered(s, c, key, attendance.PutRoll{Request: request})
+			if err != nil || result.Outcome.Replayed {
+				return err
+			}
+		}
+
+		if roll, err = derive(s); err != nil {
+			return err
+		}
+		roll.Request, roll.Seq = request, s.Meta().Seq
+		steps, err = checkRoll(s, roll)
+		return err
+	})
+
+	switch {
+	case err != nil:
+		return attendance.Fact{}, problem.NotDone(key, err)
+	case !isAtomic:
+		return putInSteps(ctx, c, key, roll.Call, steps)
+	case !result.Outcome.Replayed:
+		if result, err = c.Change(ctx, key, roll); err != nil {
+			return attendance.Fact{}, err
+		}
+	}
+	return access.DetailOf[attendance.Fact](ctx, c, key, result)
+}
+
+// checkRoll returns the notes and corrections that a roll stores, or a problem unless the caller may store each.
+func checkRoll(s *access.Scope, roll attendance.PutRoll) (all []attendance.Fact, err error) {
+	for _, id := range roll.Withdrawn {
+		f, err := s.Fact(attendance.NoteFact, id)
+		if err != nil {
+			return nil, err
+		}
+		note := as[attendance.Note](f.Content)
+		note.State = attendance.Withdrawn
+		if err := checkRollFact(s, f.Content, note); err != nil {
+			return nil, err
+		}
+		all = append(all, attendance.Fact{ID: id, Content: note})
+	}
+
+	for _, letter := range roll.Letters {
+		for _, content := range roll.Facts(letter, 0) {
+			if err := checkRollFact(s, nil, content); err != nil {
+				return nil, err
+			}
+			all = append(all, attendance.Fact{Content: content})
+		}
+	}
+	return all, nil
+}
+
+// checkRollFact is checkChange that keeps administrators out of closed months, too. A roll has no reason for each
+// member, which the revision of a month needs.
+func checkRollFact(s *access.Scope, old, changed attendance.Content) error {
+	_, closed, err := closedMonths(s, old, changed)
+	if err != nil || len(closed) > 0 {
+		return cmp.Or(err, error(ErrClosedRoll))
+	}
+	return checkChange(s, old, changed)
+}
+
+// ErrClosedRoll refuses a roll in a closed month.
+var ErrClosedRoll = problem.New(problem.CodeMonthClosed, "An administrator can correct each member, with a reason.")
+
+// putInSteps stores a roll in a cluster below attendance.RollLevel.
+func putInSteps(
+	ctx context.Context, c *access.Caller, key string, call attendance.RollCall, steps []attendance.Fact,
+) (attendance.Fact, error) {
+	call.Afterwards = false
+	stored, err := Replace(ctx, c, key, 0, call)
+	if err != nil {
+		return stored, err
+	}
+
+	for _, f := range steps {
+		stepKey := fmt.Sprintf("%s.%d.%d.%d", key, f.Subject(), f.Kind(), f.ID)
+		if _, err := Replace(ctx, c, stepKey, f.ID, f.Content); err != nil {
+			const detail = "The roll call is stored. Send it again to store the rest."
+			return stored, problem.New(problem.CodePartlyDone, detail).Because(err)
+		}
+	}
+	return stored, nil
+}

@@ -1,0 +1,27 @@
+package compat_test
+
+import "hadir/attendance"
+
+// rolls covers the roll of an earlier day, one that is outdated, and the mending of a mistake under the same key.
+func (w *writer) rolls() {
+	var pupils []uint64
+	for _, name := range []string{"Fajar", "Gita"} {
+		pupil := attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)}
+		pupils = append(pupils, w.mustDo(admin, "", pupil).ID)
+	}
+	class := w.mustDo(admin, "", attendance.PutGroup{Name: "Kertas", Kind: attendance.Class, AddMembers: pupils}).ID
+
+	call := attendance.RollCall{GroupID: class, Day: attendance.UTCDay(w.now) - 1, Session: 1, Afterwards: true}
+	call.Missing = pupils[1:]
+	roll := attendance.PutRoll{Request: [32]byte{1}, Seq: w.meta().Seq, Call: call, Reason: "Cek kelas"}
+	roll.Letters = []attendance.RollLetter{
+		{UserID: pupils[0], Corrected: attendance.Present}, {UserID: pupils[1], Note: attendance.Sick},
+	}
+	w.mustDo(admin, "roll", roll)
+
+	roll.Request[0]++
+	roll.Letters = []attendance.RollLetter{{UserID: pupils[0], Clears: true}}
+	w.mustReject(admin, "mended", roll, attendance.FactChanged)
+	roll.Seq = w.meta().Seq
+	w.mustDo(admin, "mended", roll)
+}

@@ -1,0 +1,66 @@
+package ui
+
+import (
+	"time"
+
+	"hadir/school/reports/sheet"
+)
+
+// RollCall is the form on which a teacher ticks who is in the room, or was on an earlier day.
+type RollCall struct {
+	Inputs
+	ID          uint64
+	Name        string
+	Day         time.Time
+	Date, Today string
+	Session     uint8
+	Sessions    []SessionLink // none on a day with one session
+	Nights      []Night       // has the session if it is a running night
+	IsTaken     bool
+
+	Obstacle string // why the form cannot be saved; "" for none
+	DaysBack int    // how many days before today a teacher may save
+
+	Seats     []Seat
+	IsStarted bool     // all rows without a tick show their reasons
+	Kept      []string // the members for whom the last save has kept another person's change
+}
+
+// SessionLink leads to a session of the same day.
+type SessionLink struct {
+	Number uint8
+	Href   string
+}
+
+// Seat is a member at a roll call. The answers are those of package register.
+type Seat struct {
+	Member
+	ID       uint64
+	Was      string // the stored answer when the form was read
+	IsTicked bool
+	ByAll    bool     // "all are present" has set the tick
+	Whys     []string // the answers for a member without a tick
+	Why      string   // the one that is chosen
+
+	HasEvidence bool // the mark says more than the answer, such as the time of a check-in
+	HasRequest  bool // for leave, which waits for a decision
+}
+
+// IsOpen reports whether the row shows its reasons whenever it has no tick, also before the form is started.
+func (s Seat) IsOpen() bool { return s.Was != "" || s.Why != string(Absent) }
+
+// Reasons returns Whys as codes. The answer "away" has no letter.
+func (s Seat) Reasons() (codes []Code) {
+	for _, why := range s.Whys {
+		codes = append(codes, Code(why))
+	}
+	return codes
+}
+
+// ClassLists are blank lists for a roll call on paper.
+type ClassLists struct {
+	Inputs
+	ID          uint64 // of the group; 0 for all classes
+	Lists       []sheet.Table
+	MayPrintAll bool
+}
