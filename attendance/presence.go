@@ -84,13 +84,20 @@ func (j *judge) presenceByLetter(p Presence, i int, last step, came sessionSet) 
 
 // CheckIns returns the check-ins and claims that count for a session, in order. number counts from 1. The result leaves
 // out the check-ins that a correction discards or replaces: of arrivals at 07:50 and 10:00, only 10:00 remains once the
-// arrival is corrected to 08:30.
+// arrival is corrected to 08:30. A day without school has one session here.
 func (f *Facts) CheckIns(day Day, number uint8) (all []Sighting) {
 	j := newJudge(f, day, 0, nil)
+	steps := j.sequence(j.withClaims(), nil)
+	if len(j.today) == 0 {
+		lines := linesOfDayOff(steps)
+		j = j.asSession(lines)
+		steps = j.sequence(lines, nil)
+	}
 	if number == 0 || int(number) > len(j.today) {
 		return nil
 	}
-	for _, x := range j.sequence(j.withClaims(), nil) {
+
+	for _, x := range steps {
 		if x.corrected == 0 && x.of.has(j.first+int(number)-1) {
 			all = append(all, x.Sighting)
 		}

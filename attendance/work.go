@@ -14,6 +14,14 @@ type Work struct {
 
 	// Of an arrival without a departure, one of these is set. It adds no time.
 	Running, NoCheckOut bool
+
+	// Mark is the mark that the session would have if the inferred directions were stored. Its code means nothing
+	// on a day off.
+	Mark Mark
+
+	// These check-ins need a look. The inferred ones count with the other direction, which is their Kind here. The
+	// uncounted ones lie outside all stays, and have their stored Kind.
+	Inferred, Uncounted []Sighting
 }
 
 // Minutes returns the length of the stays. It is real time, also when the clocks change.
@@ -27,24 +35,30 @@ func (w Work) Minutes() (sum Minute) {
 const minuteMillis Millis = 60_000
 
 // Worked returns the work of a person for each session of a day, or one for a day without school. It counts the same
-// check-ins and corrections as Judge, and the stays that have ended by asOf.
+// check-ins and corrections as Judge, and the stays that have ended by asOf. f must cover the two days before, too.
 func Worked(f Facts, day Day, asOf Millis) []Work {
-	j := newJudge(&f, day, asOf, nil)
-	seen, _ := j.admitClaims(nil)
-	steps := j.sequence(seen, nil)
-	if len(j.today) == 0 {
-		return []Work{j.workOnDayOff(steps)}
-	}
+	r := readDay(&f, day, asOf)
+
 	var all []Work
+	var stays []Span
 	var counted Millis // the end of the last stay
-	for i := range j.first + len(j.today) {
-		w := j.workFor(i, steps, counted)
+	for i := range r.first + len(r.today) {
+		w := r.workFor(i, r.steps, counted)
 		if n := len(w.Stays); n > 0 {
 			counted = w.Stays[n-1].Until
 		}
-		all = append(all, w)
+		all, stays = append(all, w), append(stays, w.Stays...)
 	}
-	return all[j.first:]
+
+	all = all[r.first:]
+	if !f.Counts(day) {
+		return []Work{{In: all[0].In, Out: all[0].Out}}
+	}
+	for i := range all {
+		all[i].Mark = r.mark(r.first+i, r.steps)
+	}
+	r.addDoubts(all, stays)
+	return all
 }
 
 // NotesOn returns the approved leave for a session: the note that counts for all of it, without hours, and then those
@@ -167,26 +181,4 @@ func (j *judge) endFor(i int, out step) Millis {
 		return min(out.At, j.Zone.At(j.day, j.near[i+1].starts()))
 	}
 	return out.At
-}
-
-// workOnDayOff returns the stays that begin on a day without school, and belong to no session of an adjacent day.
-func (j *judge) workOnDayOff(steps []step) Work {
-	if !j.Counts(j.day) {
-		return Work{}
-	}
-	var watch stopwatch
-	var last Minute // in which the stay can end
-	for _, x := range steps {
-		switch isOwn := x.of == 0 && 0 <= x.minute && x.minute < DayMinutes; {
-		case x.Kind == In && isOwn:
-			watch.arrive(x.At, x.At)
-			last = LastDeparture(x.minute)
-		case watch.In == 0:
-		case x.Kind == In || x.minute > last:
-			return watch.result(true)
-		case x.corrected == 0:
-			watch.leave(x.At, x.At)
-		}
-	}
-	return watch.result(j.minute(j.asOf) > last)
 }

@@ -20,6 +20,9 @@ func toldWork(f Facts, day Day, asOf Millis) string {
 		if w.Running {
 			text += " running"
 		}
+		for _, x := range w.Inferred {
+			text += " " + x.Kind.String() + "?"
+		}
 		all = append(all, text)
 	}
 	return strings.Join(all, " / ")
@@ -65,6 +68,42 @@ func TestHoursWorkedAreTheStaysThatACheckOutEnds(t *testing.T) {
 		{nil, "in 08:00, out 38:00", "00:00 missing"},
 		{nil, "in 08:00, in 32:00, out 34:00", "00:00 missing"},
 		{nil, "out 06:00", "00:00"},
+		{nil, "in 08:00, fix 1 out=11:00", "03:00"},
+		{nil, "out 14:00, fix 1 in=09:00", "05:00"},
+		{nil, "in 08:00, out 09:00, out 12:00, fix 1 ^12:00", "01:00"},
+	} {
+		if got := toldWork(story(t, c.sessions, c.events), storyDay, MaxMillis); got != c.want {
+			t.Errorf("%s: got %s, want %s", c.events, got, c.want)
+		}
+	}
+}
+
+func TestCheckInsAtBothEndsOfAStayCountWhateverTheirDirection(t *testing.T) {
+	for _, c := range []storyCase{
+		{oneSession, "in 06:55, in 13:40", "06:45 out?"},
+		{oneSession, "in 06:55, in 07:05, in 12:00", "05:05 out?"},
+		{oneSession, "in 06:55, in 14:20", "07:25 out?"},
+		{oneSession, "in 06:55, in 08:00", "01:05 out?"},
+		{oneSession, "in 06:55, in 07:59", "00:00 missing"},
+		{oneSession, "in 05:40, in 06:55", "00:00 missing"},
+		{oneSession, "in 07:00, out 09:00, in 10:00, in 13:00", "05:00 out?"},
+		{oneSession, "out 14:00, out 17:00", "03:00 in?"},
+		{oneSession, "out 14:00, out 14:20", "00:00"},
+		{oneSession, "in 06:55, in 13:40, fix 1 out=13:40", "06:45"},
+		{oneSession, "in 06:55, in 12:00, fix 1 out=14:15", "07:20"},
+		{oneSession, "in 06:55, in 12:00, fix 1 !12:00", "00:00 missing"},
+		{oneSession, "in 13:40, fix 1 in=07:00", "06:40 out?"},
+		{nightShift, "in 21:55, in 29:00", "07:05 out?"},
+		{nightShift, "in 21:55, in 30:05, in 45:55", "08:10 out?"},
+		{twoSessions, "in 08:00, in 11:00, in 13:00, in 16:00", "03:00 out? / 03:00 out?"},
+		{twoSessions, "in 08:00, in 12:05, in 13:00, in 17:05", "04:05 out? / 04:05 out?"},
+		{twoSessions, "in 08:00, in 16:00", "05:00 / 03:00 out?"},
+		{twoSessions, "in 08:00, in 13:20", "00:00 missing / 00:00 missing"},
+		{nil, "in 08:00, in 11:00", "03:00 out?"},
+		{nil, "in 08:00, in 08:10", "00:00 missing"},
+		{nil, "out 14:00, out 17:00", "03:00 in?"},
+		{nil, "out 20:00, out 25:00", "05:00 in?"},
+		{nil, "in 08:00, in 11:00, fix 1 out=11:00", "03:00"},
 	} {
 		if got := toldWork(story(t, c.sessions, c.events), storyDay, MaxMillis); got != c.want {
 			t.Errorf("%s: got %s, want %s", c.events, got, c.want)
@@ -75,6 +114,8 @@ func TestHoursWorkedAreTheStaysThatACheckOutEnds(t *testing.T) {
 func TestStayThatIsRunningCountsNothingYet(t *testing.T) {
 	for _, c := range []struct{ events, now, want string }{
 		{"in 07:00, out 09:00, in 10:00", "11:00", "02:00 running"},
+		{"in 07:00, in 12:00", "14:14", "00:00 running"},
+		{"in 07:00, in 12:00", "14:15", "05:00 out?"},
 		{"in 07:00", "18:15", "00:00 running"},
 		{"in 07:00", "18:16", "00:00 missing"},
 		{"in 07:00, fix 1 out=14:00", "13:59", "00:00 running"},
@@ -122,10 +163,9 @@ func TestNoMinuteIsWorkedTwice(t *testing.T) {
 		}
 		var stays []Span
 		for day := storyDay - 1; day <= storyDay+2; day++ {
-			marks := Judge(f, day, MaxMillis).Marks
-			for i, w := range Worked(f, day, MaxMillis) {
+			for _, w := range Worked(f, day, MaxMillis) {
 				stays = append(stays, w.Stays...)
-				if m := marks[i]; (m.Code == Present || m.Code == Late) && w.NoCheckOut != (m.Flags&NoCheckOut != 0) {
+				if m := w.Mark; (m.Code == Present || m.Code == Late) && w.NoCheckOut != (m.Flags&NoCheckOut != 0) {
 					t.Fatalf("work %+v disagrees with mark %+v", w, m)
 				}
 			}

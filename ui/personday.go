@@ -51,9 +51,10 @@ type Correction struct {
 // FixForm is the form that corrects one session.
 type FixForm struct {
 	Inputs
-	Session  uint8
-	Open     bool      // it was sent and refused
-	CheckIns []Discard // in order
+	Session   uint8
+	Open      bool      // it was sent and refused
+	TimesOnly bool      // the day has no letter
+	CheckIns  []Discard // in order
 }
 
 // FixField is a field of a FixForm, with an id that the form of another session lacks.

@@ -10,10 +10,15 @@ import (
 type Timesheets struct {
 	Inputs
 	Downloads
-	Now, AsOf, Month time.Time
-	Warning          string // that check-ins may be missing, or ""
-	Tabs             []TimesheetTab
-	Sheets           []Timesheet
+	Now, AsOf time.Time
+	Period    string // "" if the selection was refused
+	Warning   string // that check-ins may be missing, or ""
+	Tabs      []TimesheetTab
+	Sheets    []Timesheet
+
+	// The form for other dates keeps these.
+	UserID, GroupID uint64
+	View            string
 
 	// URLs; "" for none. All shows the sheet of each person, and Letters the recap of the department.
 	Previous, Next, All, Letters string
@@ -25,8 +30,8 @@ type TimesheetTab struct {
 	Own, Current bool
 }
 
-// Timesheet is a summary, or the month of one person.
+// Timesheet is a summary, or the sheet of one person.
 type Timesheet struct {
 	sheet.Table
-	NoGroup bool // the person has no letters in this month
+	NoGroup bool // the person has no letters on these days
 }

@@ -820,7 +820,7 @@ paths:
     get:
       operationId: getTimesheets
       tags: [Days]
-      summary: Get the timesheets of a month
+      summary: Get the timesheets of a month, or of any dates
       description: >-
         Arrivals, departures, hours worked and leave of one person, of a department, or of all teachers and
         administrators whom the caller may see. The letters are those of the recap. A teacher sees the own sheet, and
@@ -832,6 +832,8 @@ paths:
         - {name: user_id, in: query, description: Only this person., schema: {type: integer, minimum: 1}}
         - {name: group_id, in: query, description: 'Only the days in this department, instead of user_id.', schema: {type: integer, minimum: 1}}
         - {name: month, in: query, description: 'Month, such as 2026-11; the present one by default.', schema: {type: string}}
+        - {name: from, in: query, description: 'First day, with to and instead of month.', schema: {type: string, format: date}}
+        - {name: to, in: query, description: 'Last day. A sheet has at most 366 days.', schema: {type: string, format: date}}
         - name: view
           in: query
           description: days has each day, and is the default with user_id. totals has the sums of each person.
@@ -857,9 +859,11 @@ paths:
               schema:
                 type: object
                 additionalProperties: false
-                required: [month, items, totals, index, as_of, stale, incomplete]
+                required: [month, from, to, items, totals, index, as_of, stale, incomplete]
                 properties:
-                  month: {type: string, examples: ['2026-11'], description: 'Month of the sheets.'}
+                  month: {type: string, examples: ['2026-11'], description: 'Month of the sheets; empty unless they have one whole month.'}
+                  from: {$ref: '#/components/schemas/Date', description: 'First day.'}
+                  to: {$ref: '#/components/schemas/Date', description: 'Last day.'}
                   items: {type: array, items: {$ref: '#/components/schemas/Timesheet'}, description: 'Sheets.'}
                   totals: {$ref: '#/components/schemas/WorkTotals', description: 'Sums of all sheets.'}
                   index: {$ref: '#/components/schemas/Index'}
@@ -5140,7 +5144,7 @@ components:
         fingerprint: {type: string, description: 'Fingerprint of that revision.'}
         changed: {type: boolean, description: 'Present if the month is closed, and the letters have changed since.'}
         partial: {type: boolean, description: 'Present if the sheet lacks days that the calling teacher may not see.'}
-        days: {type: array, items: {$ref: '#/components/schemas/WorkDay'}, description: 'In the view days: each day of the month.'}
+        days: {type: array, items: {$ref: '#/components/schemas/WorkDay'}, description: 'In the view days: each day.'}
         totals: {$ref: '#/components/schemas/WorkTotals', description: 'Sums of the person.'}
     WorkDay:
       type: object
@@ -5156,7 +5160,9 @@ components:
     WorkSession:
       type: object
       additionalProperties: false
-      required: [code, kind, arrived_at, left_at, late_minutes, left_early_minutes, worked_minutes, no_check_out, running, corrected]
+      required:
+        [code, kind, arrived_at, left_at, late_minutes, left_early_minutes, worked_minutes, no_check_out, running, corrected, stays,
+         doubtful]
       properties:
         code:
           type: string
@@ -5169,17 +5175,40 @@ components:
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
         left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}
         late_minutes: {type: integer, description: 'As in GET /days.'}
-        left_early_minutes: {type: integer, description: 'As in GET /days.'}
+        left_early_minutes: {type: integer, description: 'As in GET /days, but also from a doubtful check-in that is taken as the departure.'}
         worked_minutes: {type: integer, description: 'From each check-in to its check-out. A stay across two sessions is divided at the start of the second.'}
         no_check_out: {type: boolean, description: 'The last arrival has no departure, and adds no time.'}
         running: {type: boolean, description: 'The same, while the check-out can still come.'}
         corrected: {type: boolean, description: 'The session has a correction.'}
+        stays:
+          type: array
+          description: Times that count, in order.
+          items:
+            type: object
+            additionalProperties: false
+            required: [from, until]
+            properties:
+              from: {type: string, format: date-time, description: 'Start, without seconds.'}
+              until: {type: string, format: date-time, description: 'End, without seconds.'}
+        doubtful:
+          type: array
+          description: Check-ins that a person should look at. A correction of in or out settles them.
+          items:
+            type: object
+            additionalProperties: false
+            required: [at, taken_as]
+            properties:
+              at: {type: string, format: date-time, description: 'Time of the check-in.'}
+              taken_as:
+                type: string
+                enum: ['', in, out]
+                description: 'What it counts as, against its stored type; empty if it lies outside all stays.'
     WorkTotals:
       type: object
       additionalProperties: false
       required:
         [work_days, present, late, sick, excused, annual_leave, official_travel, on_duty, absent, late_minutes, left_early_minutes,
-         worked_minutes, days_off_minutes, no_check_outs]
+         worked_minutes, days_off_minutes, no_check_outs, doubtful]
       properties:
         work_days: {type: number, description: 'Sum of the next eight. Each of two sessions is half a day.'}
         present: {type: number, description: 'Days on time.'}
@@ -5195,6 +5224,7 @@ components:
         worked_minutes: {type: integer, description: 'Minutes worked.'}
         days_off_minutes: {type: integer, description: 'The part of them on days off.'}
         no_check_outs: {type: integer, description: 'Sessions without a check-out.'}
+        doubtful: {type: integer, description: 'Sessions with a doubtful check-in, except those that are running.'}
     DayTotals:
       type: object
       additionalProperties: false

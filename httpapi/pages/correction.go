@@ -51,14 +51,17 @@ func uiOverride(c attendance.Correction, o attendance.Override) ui.Override {
 	return ui.Override{At: new(wallTime(o.At))}
 }
 
-// fixForms returns a form for each session that the caller may correct. sent is what a refused form had.
+// fixForms returns a form for each session that the caller may correct. sent is what a refused form had. The times
+// of the staff count on a timesheet, so they can be corrected on a day without a letter, too.
 func (p personDay) fixForms(tx *access.Scope, sent ui.Inputs) (all []ui.FixForm) {
-	if len(p.marks) == 0 || p.marks[0].Code == attendance.NoSchool ||
+	hasLetter := len(p.marks) > 0 && p.marks[0].Code != attendance.NoSchool
+	if (!hasLetter && p.user.Role == attendance.Student) ||
 		!facts.MayChange(tx, nil, attendance.Correction{UserID: p.user.ID, Day: p.day, Reason: anyReason}) {
 		return nil
 	}
-	for i := range p.marks {
+	for i := range max(1, len(p.facts.Sessions(p.day))) {
 		form := p.fixForm(uint8(i + 1))
+		form.TimesOnly = !hasLetter
 		if sent.Values.Has("reason") && cmp.Or(sent.Values.Get("session"), "1") == fmt.Sprint(form.Session) {
 			form.Inputs, form.Open = sent, true
 			for k, box := range form.CheckIns {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"strings"
+	"time"
 
 	"hadir/attendance"
 	"hadir/cluster"
@@ -138,12 +139,22 @@ func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON,
 	switch {
 	case arrives && mark.ArrivedAt == record.FirstSeenAt && mark.Code == attendance.Late:
 		result.Look, result.Late = "late", mark.Late
+	case arrives && mark.ArrivedAt != 0 && mayEndStay(p.User, mark, out):
+		result.Look = "stored"
 	case arrives && mark.ArrivedAt != 0 && mark.ArrivedAt < record.FirstSeenAt:
 		result.Look, result.At = "again", mark.ArrivedAt
 	case out.Status == attendance.DuplicateStatus:
 		result.Look = "again"
 	}
 	return result, nil
+}
+
+// mayEndStay reports whether a timesheet may take a further arrival for the departure. A teacher who came at 06:55 then
+// reads "Saved 13:40", because "Already recorded 06:55" would say that this card does not count.
+func mayEndStay(u attendance.User, m attendance.Mark, out attendance.Outcome) bool {
+	since := out.Record.FirstSeenAt.Time().Sub(m.ArrivedAt.Time())
+	return u.Role != attendance.Student && out.Status != attendance.DuplicateStatus &&
+		since >= time.Duration(attendance.MinStay)*time.Minute
 }
 
 // shortName returns the first word of a name and the initial of the last, as in "Aditya P.". A whole queue reads it.

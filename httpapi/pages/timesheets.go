@@ -2,12 +2,14 @@ package pages
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
+	"hadir/school/problem"
 	"hadir/school/reports/recap"
 	"hadir/school/reports/timesheet"
 	"hadir/ui"
@@ -22,8 +24,11 @@ func (s *Site) timesheetRoutes() []auth.Route {
 
 // timesheetParams returns the pairs of parameters that make a selection, and some more.
 func timesheetParams(sel timesheet.Selection, more ...string) []string {
-	return append(more, "user_id", web.Cursor(sel.UserID), "group_id", web.Cursor(sel.GroupID),
-		"month", sel.MonthName(), "view", string(sel.View))
+	more = append(more, "user_id", web.Cursor(sel.UserID), "group_id", web.Cursor(sel.GroupID), "view", string(sel.View))
+	if sel.IsMonth() {
+		return append(more, "month", sel.MonthName())
+	}
+	return append(more, "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
 }
 
 func timesheetsOf(sel timesheet.Selection, more ...string) string {
@@ -37,8 +42,18 @@ func readTimesheets(r *request, d *ui.Timesheets) error {
 	var report timesheet.Report
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		sel := timesheet.ReadSelection(q, tx.Today())
-		departments, err := timesheet.Departments(tx, sel.Month)
-		if err := cmp.Or(q.Done(), err); err != nil {
+		d.Values = url.Values{
+			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())},
+			"to":   {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
+		}
+		d.UserID, d.GroupID = sel.UserID, sel.GroupID
+		d.View = q.Text("view")
+		if err := q.Done(); err != nil {
+			return err
+		}
+
+		departments, err := timesheet.Departments(tx, sel.Days)
+		if err != nil {
 			return err
 		}
 		if len(departments) > 0 || tx.ToOverseeStaff().Everyone() {
@@ -49,11 +64,15 @@ func readTimesheets(r *request, d *ui.Timesheets) error {
 		report, err = timesheet.Read(r.Context(), tx, sel)
 		return err
 	})
+	if problem.IsCode(err, problem.CodeInvalidQuery) || problem.IsCode(err, problem.CodeManyDays) {
+		return r.refuse(err)
+	}
 	if err != nil {
 		return err
 	}
+
 	d.Stale, d.Now = fresh.Stale, site(report.Zone).local(attendance.MillisOf(r.Began))
-	d.AsOf, d.Month = fresh.AsOf.In(d.Now.Location()), report.Month.Since.Time()
+	d.AsOf, d.Period = fresh.AsOf.In(d.Now.Location()), report.Period(lang)
 	d.Downloads = reportDownloads(timesheetsPath, lang, fresh, timesheetParams(report.Selection))
 	linkTimesheets(report.Selection, d)
 	fillTimesheets(report, lang, d)
@@ -62,7 +81,7 @@ func readTimesheets(r *request, d *ui.Timesheets) error {
 
 func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.Group) []ui.TimesheetTab {
 	tab := func(name string, user, group uint64) ui.TimesheetTab {
-		to := timesheet.Selection{UserID: user, GroupID: group, Month: sel.Month}
+		to := timesheet.Selection{UserID: user, GroupID: group, Days: sel.Days}
 		link := ui.Link{Name: name, Href: timesheetsOf(to)}
 		return ui.TimesheetTab{Link: link, Own: user != 0, Current: sel.UserID == user && sel.GroupID == group}
 	}
@@ -73,18 +92,17 @@ func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.G
 	return append(tabs, tab("", viewer, 0))
 }
 
-// linkTimesheets links the adjacent months, the other view, and the letters of a department.
+// linkTimesheets links the adjacent periods, the other view, and the letters of a department.
 func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
-	previous := sel
-	next, other := sel, sel
-	previous.Month, next.Month = (sel.Month.Since - 1).Month(), sel.Month.Until.Month()
+	previous, next := sel.Adjacent()
 	d.Previous, d.Next = timesheetsOf(previous), timesheetsOf(next)
 	if sel.View == timesheet.TotalsView {
+		other := sel
 		other.View = timesheet.DaysView
 		d.All = timesheetsOf(other)
 	}
-	if sel.GroupID != 0 {
-		d.Letters = recapOf(recap.Selection{GroupID: sel.GroupID, Days: sel.Month, View: recap.Days}, "letters", "true")
+	if sel.GroupID != 0 && sel.IsMonth() {
+		d.Letters = recapOf(recap.Selection{GroupID: sel.GroupID, Days: sel.Days, View: recap.Days}, "letters", "true")
 	}
 }
 
@@ -93,7 +111,7 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
 		t := report.Summary(lang)
 		t.Link("name", func(row int) string {
-			return timesheetsOf(timesheet.Selection{UserID: report.Sheets[row].ID, Month: report.Month})
+			return timesheetsOf(timesheet.Selection{UserID: report.Sheets[row].ID, Days: report.Days})
 		})
 		d.Sheets = []ui.Timesheet{{Table: t}}
 		return
@@ -121,5 +139,5 @@ func timesheetInstead(tx *access.Scope, sel recap.Selection, l recap.List, param
 	if !slices.ContainsFunc(departments, func(g attendance.Group) bool { return g.ID == id }) {
 		return "", err
 	}
-	return timesheetsOf(timesheet.Selection{GroupID: id, Month: sel.Days}, params...), err
+	return timesheetsOf(timesheet.Selection{GroupID: id, Days: sel.Days}, params...), err
 }

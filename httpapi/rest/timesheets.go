@@ -13,6 +13,8 @@ import (
 
 type timesheetsJSON struct {
 	Month  string          `json:"month"`
+	From   string          `json:"from"`
+	To     string          `json:"to"`
 	Items  []timesheetJSON `json:"items"`
 	Totals workTotalsJSON  `json:"totals"`
 	web.Freshness
@@ -48,6 +50,18 @@ type workJSON struct {
 	NoCheckOut bool              `json:"no_check_out"`
 	Running    bool              `json:"running"`
 	Corrected  bool              `json:"corrected"`
+	Stays      []stayJSON        `json:"stays"`
+	Doubtful   []doubtfulJSON    `json:"doubtful"`
+}
+
+type stayJSON struct {
+	From  web.Time `json:"from"`
+	Until web.Time `json:"until"`
+}
+
+type doubtfulJSON struct {
+	At      web.Time `json:"at"`
+	TakenAs string   `json:"taken_as"`
 }
 
 type workTotalsJSON struct {
@@ -65,6 +79,7 @@ type workTotalsJSON struct {
 	Worked          attendance.Minute `json:"worked_minutes"`
 	WorkedOnDaysOff attendance.Minute `json:"days_off_minutes"`
 	NoCheckOuts     int               `json:"no_check_outs"`
+	Doubtful        int               `json:"doubtful"`
 }
 
 func jsonWorkTotals(t timesheet.Totals) workTotalsJSON {
@@ -74,18 +89,32 @@ func jsonWorkTotals(t timesheet.Totals) workTotalsJSON {
 		Sick: days(timesheet.Sick), Excused: days(timesheet.Excused), AnnualLeave: days(timesheet.AnnualLeave),
 		OfficialTravel: days(timesheet.OfficialTravel), OnDuty: days(timesheet.OnDuty), Absent: days(timesheet.Absent),
 		LateMinutes: t.Late, EarlyMinutes: t.Early, Worked: t.Worked, WorkedOnDaysOff: t.WorkedOnDaysOff,
-		NoCheckOuts: t.NoCheckOuts,
+		NoCheckOuts: t.NoCheckOuts, Doubtful: t.Doubtful,
 	}
 }
 
 func jsonWorkDay(d timesheet.Day) workDayJSON {
 	out := workDayJSON{d.Date.String(), d.Totals().Worked, make([]workJSON, len(d.Sessions))}
 	for i, s := range d.Sessions {
-		out.Sessions[i] = workJSON{
-			Code: s.Code.String(), Kind: s.Kind.String(), ArrivedAt: web.Time(s.ArrivedAt), LeftAt: web.Time(s.LeftAt),
-			Late: s.Late, LeftEarly: s.LeftEarly, Worked: s.Worked, NoCheckOut: s.NoCheckOut, Running: s.Running,
-			Corrected: s.Flags&attendance.Corrected != 0,
-		}
+		out.Sessions[i] = jsonWork(s)
+	}
+	return out
+}
+
+func jsonWork(s timesheet.Session) workJSON {
+	out := workJSON{
+		Code: s.Code.String(), Kind: s.Kind.String(), ArrivedAt: web.Time(s.ArrivedAt), LeftAt: web.Time(s.LeftAt),
+		Late: s.Late, LeftEarly: s.LeftEarly, Worked: s.Worked, NoCheckOut: s.NoCheckOut, Running: s.Running,
+		Corrected: s.Flags&attendance.Corrected != 0, Stays: []stayJSON{}, Doubtful: []doubtfulJSON{},
+	}
+	for _, stay := range s.Stays {
+		out.Stays = append(out.Stays, stayJSON{web.Time(stay.From), web.Time(stay.Until)})
+	}
+	for _, x := range s.Inferred {
+		out.Doubtful = append(out.Doubtful, doubtfulJSON{web.Time(x.At), x.Kind.String()})
+	}
+	for _, x := range s.Uncounted {
+		out.Doubtful = append(out.Doubtful, doubtfulJSON{At: web.Time(x.At)})
 	}
 	return out
 }
@@ -125,8 +154,9 @@ func (a *API) getTimesheets(r *auth.Request) error {
 		return sendTables(r, report.Filename(form), form, fresh, report.FileTable(form, missing, a.Language(lang)))
 	}
 	out := timesheetsJSON{
-		report.MonthName(), make([]timesheetJSON, len(report.Sheets)), jsonWorkTotals(report.Totals),
-		web.FreshnessOf(fresh), missing,
+		Month: report.MonthName(), From: report.Days.Since.String(), To: (report.Days.Until - 1).String(),
+		Items: make([]timesheetJSON, len(report.Sheets)), Totals: jsonWorkTotals(report.Totals),
+		Freshness: web.FreshnessOf(fresh), Incomplete: missing,
 	}
 	for i, s := range report.Sheets {
 		out.Items[i] = jsonTimesheet(s, report.View)

@@ -153,16 +153,17 @@ func ofDevices(s *source) map[string]values {
 func ofReports(s *source) map[string]values {
 	const recap, timesheet = "school/reports/recap", "school/reports/timesheet"
 	const staffColumns = "date month groups letter in out late early worked worked_off worked_minutes no_check_out " +
-		"work_days remarks"
+		"work_days remarks doubtful from to"
 	inDays := s.among("school/reports/risk", "absent late streak running")
 	orders := s.from("school/reports/risk", "Order")
 	return map[string]values{
-		"sheet.column.*":       s.among(recap, "sex meaning revision fingerprint"),
-		"sheet.sex.*":          s.from(rules, "sexNames"),
-		"sheet.title.*":        s.from(recap, "View"),
-		"sheet.staff.column.*": s.among(timesheet, staffColumns),
-		"sheet.staff.kind.*":   s.from(timesheet, "kindNames"),
-		"sheet.staff.short.*":  s.from(timesheet, "kindNames"),
+		"sheet.column.*":         s.among(recap, "sex meaning revision fingerprint"),
+		"sheet.sex.*":            s.from(rules, "sexNames"),
+		"sheet.title.*":          s.from(recap, "View"),
+		"sheet.staff.column.*":   s.among(timesheet, staffColumns),
+		"sheet.staff.inferred.*": s.among(timesheet, "in out"),
+		"sheet.staff.kind.*":     s.from(timesheet, "kindNames"),
+		"sheet.staff.short.*":    s.from(timesheet, "kindNames"),
 		// The page of the failover has its verdicts in the same group.
 		"view.*": s.from(recap, "View").and(s.from("ui/src/lib", "Verdict")),
 

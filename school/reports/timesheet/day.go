@@ -48,9 +48,15 @@ type Session struct {
 	Worked          attendance.Minute
 
 	Running, NoCheckOut bool
+	// Inferred and Uncounted are the doubtful check-ins; see attendance.Work. The latter leave out the arrival and the
+	// departure, which a sheet shows anyway.
+	Inferred, Uncounted []attendance.Sighting
 	// Leave has the approved notes that explain no letter, such as those for some hours.
 	Leave []attendance.Note
 }
+
+// IsDoubtful reports whether the session has a check-in that a person should look at.
+func (s Session) IsDoubtful() bool { return len(s.Inferred)+len(s.Uncounted) > 0 }
 
 // Day is one date of a sheet. It has no sessions if it belongs to another sheet, or the caller may not see it.
 type Day struct {
@@ -79,6 +85,9 @@ func (d Day) Totals() (t Totals) {
 		if s.NoCheckOut {
 			t.NoCheckOuts++
 		}
+		if s.IsDoubtful() && !s.Running {
+			t.Doubtful++
+		}
 	}
 	return t
 }
@@ -89,6 +98,7 @@ type Totals struct {
 	Late, Early, Worked attendance.Minute
 	WorkedOnDaysOff     attendance.Minute // a part of Worked
 	NoCheckOuts         int
+	Doubtful            int // sessions that are over, and have a doubtful check-in
 }
 
 // WorkDays returns the days whose letter is decided.
@@ -108,6 +118,7 @@ func (t *Totals) add(other Totals) {
 	t.Worked += other.Worked
 	t.WorkedOnDaysOff += other.WorkedOnDaysOff
 	t.NoCheckOuts += other.NoCheckOuts
+	t.Doubtful += other.Doubtful
 }
 
 // dayOf returns a day of a person as it stands at a time.
@@ -146,14 +157,23 @@ func (s *Session) explain(notes []attendance.Note) {
 	}
 }
 
-// addWork sets the times.
+// addWork sets the times. The letter and the minutes late stay those of the recap.
 func (s *Session) addWork(w attendance.Work) {
 	s.Stays, s.Worked = w.Stays, w.Minutes()
-	s.ArrivedAt = cmp.Or(s.ArrivedAt, w.In)
 	if s.Code == 0 || s.Code == attendance.NoSchool { // the mark may have the end of the night before
 		s.ArrivedAt, s.LeftAt = w.In, w.Out
+		s.Flags |= w.Mark.Flags & attendance.Corrected
+	} else {
+		s.ArrivedAt, s.LeftAt = cmp.Or(w.Mark.ArrivedAt, w.In, s.ArrivedAt), w.Mark.LeftAt
 	}
+	if s.Code == attendance.Present || s.Code == attendance.Late {
+		s.LeftEarly = w.Mark.LeftEarly
+	}
+
 	isAway := Sick <= s.Kind && s.Kind <= OnDuty
 	s.Running = w.Running && !isAway
-	s.NoCheckOut = s.Flags&attendance.NoCheckOut != 0 || w.NoCheckOut
+	s.NoCheckOut = w.NoCheckOut || (s.Flags&attendance.NoCheckOut != 0 && s.LeftAt == 0)
+
+	isShown := func(x attendance.Sighting) bool { return x.At == s.ArrivedAt || x.At == s.LeftAt }
+	s.Inferred, s.Uncounted = w.Inferred, slices.DeleteFunc(w.Uncounted, isShown)
 }

@@ -1,4 +1,4 @@
-// Package timesheet reports the working time of the staff in a month.
+// Package timesheet reports the working time of the staff in a month, or between any dates.
 //
 // [Read] returns a [Report] with a [Sheet] for each selected person. A sheet has a [Day] for each date, and [Totals].
 // [Report.Summary], [Report.Table] and [Report.FileTable] lay them out for screen, print and download.
@@ -7,11 +7,14 @@
 //
 //   - The letters are those of the recap: both come from [attendance.Judge], and a day after today has none.
 //   - Time is counted only between an arrival and a departure; see [attendance.Worked].
+//   - Each check-in that no correction discards is on a sheet, or lies within a stay.
 //   - A sheet names a revision only if its letters equal the stored ones.
 //   - Only the principal's duty widens a teacher's rights. A sheet that lacks days for that reason has no signatures.
 //
 // # Trade-offs
 //
+//   - A sheet may infer the direction of a check-in, and marks it then. Its times and its minutes early can thus
+//     differ from those of the person's day.
 //   - A closed month stores letters and no times. So a revision vouches for the letters of a sheet alone.
 //   - A sheet shows the kind of leave, and never the text of a note.
 package timesheet

@@ -28,7 +28,7 @@ type Report struct {
 	Heads, Principal []attendance.User // who sign
 }
 
-// Sheet is the month of one person.
+// Sheet has the days of one person.
 type Sheet struct {
 	attendance.User
 	Groups []string // names of those on whose sheets the days are
@@ -37,7 +37,7 @@ type Sheet struct {
 	Status
 }
 
-// Status describes how far a sheet can be relied on.
+// Status describes how far a sheet can be relied on. Only the sheet of a whole month has a revision.
 type Status struct {
 	Revision    uint32 // the last one of a closed month; 0 for an open one
 	Fingerprint string // of that revision; "" if the letters have changed since
@@ -48,7 +48,7 @@ type Status struct {
 func (s Status) HasChanged() bool { return s.Revision != 0 && s.Fingerprint == "" }
 
 var (
-	errTooLarge     = problem.New(problem.CodeManyDays, "Select one department.")
+	errTooLarge     = problem.New(problem.CodeManyDays, "Select one department, or fewer days.")
 	errNoDepartment = problem.NotFound("The group is a class. Its month is in the recap.")
 )
 
@@ -60,10 +60,10 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 	if err != nil {
 		return report, err
 	}
-	if len(people)*sel.Month.Len() > recap.MaxLetters {
+	if len(people)*sel.Days.Len() > recap.MaxLetters {
 		return report, errTooLarge
 	}
-	if r.register, err = s.Register(sel.Month.Widen(1)); err != nil { // a stay on a day off can begin the day before
+	if r.register, err = s.Register(sel.Days.Widen(2)); err != nil { // See attendance.Worked.
 		return report, err
 	}
 
@@ -79,7 +79,7 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 		}
 	}
 	names.Sort(report.Sheets, func(s Sheet) string { return s.Name })
-	if report.Principal, err = recap.SigningPrincipals(s.ReadTx, sel.Month.Until-1); err != nil || sel.GroupID == 0 {
+	if report.Principal, err = recap.SigningPrincipals(s.ReadTx, sel.Days.Until-1); err != nil || sel.GroupID == 0 {
 		return report, err
 	}
 	err = r.describeDepartment(ctx, &report)
@@ -97,23 +97,23 @@ type reader struct {
 func (r reader) people() ([]uint64, error) {
 	switch {
 	case r.UserID != 0:
-		return []uint64{r.UserID}, r.NeedSome(r.UserID, r.Month)
+		return []uint64{r.UserID}, r.NeedSome(r.UserID, r.Days)
 	case r.GroupID == 0:
 		return r.staff()
 	}
-	if err := r.NeedGroupDuring(r.GroupID, r.Month); err != nil {
+	if err := r.NeedGroupDuring(r.GroupID, r.Days); err != nil {
 		return nil, err
 	}
 	if g, err := r.AnyGroup(r.GroupID); err != nil || g.Kind == attendance.Class {
 		return nil, cmp.Or(err, error(errNoDepartment))
 	}
-	return r.MembersDuring(r.GroupID, r.Month)
+	return r.MembersDuring(r.GroupID, r.Days)
 }
 
 // staff returns the teachers and administrators whom the caller may see.
 func (r reader) staff() (ids []uint64, err error) {
 	if !r.Everyone() {
-		visible, err := r.DaysDuring(r.Month)
+		visible, err := r.DaysDuring(r.Days)
 		if err != nil {
 			return nil, err
 		}
@@ -141,7 +141,9 @@ func staffAmong(tx *store.ReadTx, users []uint64) (staff []uint64, err error) {
 // lists reports whether a sheet belongs in the report. A person in no group needs a check-in, or must be the caller.
 func (r reader) lists(s Sheet) bool {
 	came := func(d Day) bool {
-		return slices.ContainsFunc(d.Sessions, func(s Session) bool { return s.Code != 0 || s.ArrivedAt != 0 })
+		return slices.ContainsFunc(d.Sessions, func(s Session) bool {
+			return s.Code != 0 || s.ArrivedAt != 0 || s.IsDoubtful()
+		})
 	}
 	isOwn := r.GroupID == 0 && s.ID == r.Viewer.ID && !r.Everyone()
 	return r.UserID != 0 || isOwn || slices.ContainsFunc(s.Days, came)
@@ -155,7 +157,7 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 	}
 	s.User = u
 	now := r.Now()
-	for date := r.Month.Since; date < r.Month.Until; date++ {
+	for date := r.Days.Since; date < r.Days.Until; date++ {
 		day := Day{Date: date}
 		switch {
 		case r.GroupID != 0 && !facts.InAny(date, r.GroupID):
@@ -180,14 +182,14 @@ func (r reader) describeGroups(s *Sheet, f attendance.Facts) error {
 			continue
 		}
 		g, errGroup := r.AnyGroup(id)
-		revisions, err := r.Closings(id, r.Month)
+		revisions, err := r.Closings(id, r.Days)
 		if err := cmp.Or(errGroup, err); err != nil {
 			return err
 		}
 		s.Groups = append(s.Groups, g.Name)
 		all = append(all, statusAmong(revisions, s, f))
 	}
-	if len(all) == 0 || s.IsPartial {
+	if len(all) == 0 || s.IsPartial || !r.IsMonth() {
 		return nil
 	}
 	// A change outweighs an open month, and that a closed one.
@@ -220,7 +222,10 @@ func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.Facts) S
 
 // describeDepartment takes the name, the heads and the status from the recap of the department.
 func (r reader) describeDepartment(ctx context.Context, report *Report) error {
-	sel := recap.Selection{GroupID: r.GroupID, Days: r.Month, View: recap.Days}
+	sel := recap.Selection{GroupID: r.GroupID, Days: r.Days, View: recap.Days}
+	if !r.IsMonth() {
+		sel.View = recap.Totals
+	}
 	sheets, err := recap.ReadEach(r.Scope, sel, ctx.Err)
 	if err != nil {
 		return err
@@ -234,11 +239,11 @@ func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 	return nil
 }
 
-// Departments returns those with staff that the caller may see in a month, in the order of a school.
-func Departments(s *access.Scope, month attendance.Period) (all []attendance.Group, err error) {
+// Departments returns those with staff that the caller may see on some days, in the order of a school.
+func Departments(s *access.Scope, days attendance.Period) (all []attendance.Group, err error) {
 	s = s.ToOverseeStaff()
-	groups, errGroups := s.GroupsDuring(month)
-	own, err := s.OwnGroupsDuring(month)
+	groups, errGroups := s.GroupsDuring(days)
+	own, err := s.OwnGroupsDuring(days)
 	if err := cmp.Or(errGroups, err); err != nil {
 		return nil, err
 	}
@@ -246,7 +251,7 @@ func Departments(s *access.Scope, month attendance.Period) (all []attendance.Gro
 		if g.Kind == attendance.Class || (!s.Everyone() && !slices.Contains(own, g.ID)) {
 			continue
 		}
-		members, errMembers := s.MembersDuring(g.ID, month)
+		members, errMembers := s.MembersDuring(g.ID, days)
 		staff, err := staffAmong(s.ReadTx, members)
 		if err := cmp.Or(errMembers, err); err != nil {
 			return nil, err

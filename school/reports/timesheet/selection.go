@@ -7,6 +7,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/input"
+	"hadir/school/reports/recap"
 	"hadir/school/reports/sheet"
 )
 
@@ -22,25 +23,22 @@ const (
 // Selection selects sheets. Without a user and a group, it selects all of the staff that the caller may see.
 type Selection struct {
 	UserID, GroupID uint64
-	Month           attendance.Period
+	Days            attendance.Period
 	View            View
 }
 
 // Params returns the parameters that ReadSelection reads, and some more.
-func Params(more ...string) []string { return append(more, "user_id", "group_id", "month", "view") }
+func Params(more ...string) []string {
+	return append(more, "user_id", "group_id", "month", "from", "to", "view")
+}
 
-// ReadSelection reads the parameters. The month is the present one by default, and one person has the view of days.
+// ReadSelection reads the parameters. The days are the present month by default, and one person has the view of days.
 func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	sel := Selection{
-		UserID: q.ID("user_id"), GroupID: q.ID("group_id"), Month: today.Month(), View: View(q.Text("view")),
+		UserID: q.ID("user_id"), GroupID: q.ID("group_id"), Days: readDays(q, today), View: View(q.Text("view")),
 	}
 	if sel.UserID != 0 && sel.GroupID != 0 {
 		q.Wrong("group_id", invalid.Conflict, "user_id")
-	}
-	if month, ok := attendance.ParseMonth(q.Text("month")); ok {
-		sel.Month = month
-	} else if q.Text("month") != "" {
-		q.Wrong("month", invalid.NotMonth)
 	}
 	if sel.UserID != 0 {
 		sel.View = cmp.Or(sel.View, DaysView)
@@ -51,12 +49,69 @@ func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	return sel
 }
 
-// MonthName returns the month as the API has it.
-func (sel Selection) MonthName() string { return sel.Month.Since.Time().Format(attendance.MonthLayout) }
+// readDays reads month, or from and to.
+func readDays(q *input.Query, today attendance.Day) attendance.Period {
+	hasMonth, hasDates := q.Text("month") != "", q.Text("from")+q.Text("to") != ""
+	month, isMonth := attendance.ParseMonth(q.Text("month"))
+	switch {
+	case hasMonth && hasDates:
+		q.Wrong("month", invalid.Conflict, "from or to")
+	case isMonth:
+		return month
+	case hasMonth:
+		q.Wrong("month", invalid.NotMonth)
+	case hasDates && q.Text("from") == "":
+		q.Wrong("from", invalid.Missing)
+	case hasDates && q.Text("to") == "":
+		q.Wrong("to", invalid.Missing)
+	case hasDates:
+		return recap.ReadDates(q, today)
+	}
+	return today.Month()
+}
+
+// IsMonth reports whether the days are one whole month.
+func (sel Selection) IsMonth() bool { return sel.Days == sel.Days.Since.Month() }
+
+// MonthName returns the month as the API has it, or "" for other days.
+func (sel Selection) MonthName() string {
+	if !sel.IsMonth() {
+		return ""
+	}
+	return sel.Days.Since.Time().Format(attendance.MonthLayout)
+}
+
+// Adjacent returns the selections of the periods before and after. Whole months move by months, so 26 October to
+// 25 November is followed by 26 November to 25 December. Other periods move by their length.
+func (sel Selection) Adjacent() (previous, next Selection) {
+	previous, next = sel, sel
+	since, until := sel.Days.Since.Time(), sel.Days.Until.Time()
+	previous.Days = attendance.Period{Since: 2*sel.Days.Since - sel.Days.Until, Until: sel.Days.Since}
+	next.Days = attendance.Period{Since: sel.Days.Until, Until: 2*sel.Days.Until - sel.Days.Since}
+
+	const shortestMonth = 28
+	if since.Day() == until.Day() && since.Day() <= shortestMonth {
+		months := 12*(until.Year()-since.Year()) + int(until.Month()-since.Month())
+		previous.Days.Since = attendance.DateOf(since.AddDate(0, -months, 0))
+		next.Days.Until = attendance.DateOf(until.AddDate(0, months, 0))
+	}
+	return previous, next
+}
+
+// Period returns the days as a heading.
+func (sel Selection) Period(l sheet.Language) string {
+	if sel.IsMonth() {
+		return l.Month(sel.Days.Since.Time())
+	}
+	return l.Date(sel.Days.Since.Time()) + " – " + l.Date((sel.Days.Until - 1).Time())
+}
 
 // Filename returns the name of the file in a form.
 func (sel Selection) Filename(form sheet.Form) string {
 	name := fmt.Sprintf("timesheet-%s-%s", sel.View, sel.MonthName())
+	if !sel.IsMonth() {
+		name = fmt.Sprintf("timesheet-%s-%s-%s", sel.View, sel.Days.Since, sel.Days.Until-1)
+	}
 	switch {
 	case sel.UserID != 0:
 		name += fmt.Sprint("-user-", sel.UserID)

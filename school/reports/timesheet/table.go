@@ -13,21 +13,22 @@ import (
 // layout lays out the rows of a table in a language.
 type layout struct {
 	sheet.Language
-	zone   attendance.Zone
-	rows   []row
-	totals Totals // of all rows
+	zone    attendance.Zone
+	isMonth bool
+	rows    []row
+	totals  Totals // of all rows
 }
 
-// row is the month of a person, or one of its days.
+// row is the sheet of a person, or one of its days.
 type row struct {
 	person *Sheet
-	day    Day // zero for a month
+	day    Day // zero for a sheet
 	totals Totals
 }
 
 // layoutOf returns a layout with a row for each person or, in the view of days, for each of their days.
 func (r Report) layoutOf(sheets []Sheet, totals Totals, view View, lang sheet.Language) layout {
-	l := layout{Language: lang, zone: r.Zone, totals: totals}
+	l := layout{Language: lang, zone: r.Zone, isMonth: r.IsMonth(), totals: totals}
 	for i, s := range sheets {
 		if view == TotalsView {
 			l.rows = append(l.rows, row{person: &sheets[i], totals: s.Totals})
@@ -171,15 +172,37 @@ func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 	for _, n := range s.Leave {
 		all = append(all, l.leave(n))
 	}
-	for i := 1; i < len(s.Stays); i++ {
-		left, back := l.time(date, s.Stays[i-1].Until), l.time(date, s.Stays[i].From)
-		all = append(all, l.Text("sheet.staff.out", left.Text, back.Text))
-	}
+	all = append(all, l.remarksOnTimes(date, s)...)
 	add(s.NoCheckOut, l.Text("flag.no_check_out"))
 	add(s.ArrivedAt == 0 && s.LeftAt != 0, l.Text("sheet.staff.no_check_in"))
 	add(s.Running, l.Text("sheet.staff.running"))
 	add(s.Flags&attendance.Corrected != 0, l.Text("flag.corrected"))
 	add(s.Flags&attendance.ClaimPending != 0, l.Text("flag.claim_pending"))
+	return all
+}
+
+// remarksOnTimes names the check-ins that the arrival and the departure leave unexplained.
+func (l layout) remarksOnTimes(date attendance.Day, s Session) (all []string) {
+	text := func(at attendance.Millis) string { return l.time(date, at).Text }
+	for i, stay := range s.Stays {
+		if i+1 < len(s.Stays) {
+			all = append(all, l.Text("sheet.staff.out", text(stay.Until), text(s.Stays[i+1].From)))
+		} else if s.LeftAt == 0 {
+			all = append(all, l.Text("sheet.staff.counted", text(stay.Until)))
+		}
+	}
+
+	for _, x := range s.Inferred {
+		all = append(all, l.Text("sheet.staff.inferred."+x.Kind.String(), text(x.At)))
+	}
+
+	var times []string
+	for _, x := range s.Uncounted {
+		times = append(times, text(x.At))
+	}
+	if len(times) > 0 {
+		all = append(all, l.Text("sheet.staff.uncounted", strings.Join(times, ", ")))
+	}
 	return all
 }
 
@@ -204,6 +227,8 @@ func (l layout) status(s Status) string {
 		return l.Text("sheet.changed", s.Revision)
 	case s.Revision != 0:
 		return l.Text("sheet.revision", s.Revision, s.Fingerprint)
+	case !l.isMonth: // Such a sheet is never closed, so it is no draft either.
+		return ""
 	}
 	return l.Text("sheet.draft")
 }
@@ -212,11 +237,11 @@ func (l layout) signature(role string, users ...attendance.User) sheet.Signature
 	return recap.Signature(l.Text(role), users...)
 }
 
-// Table returns the month of one person.
+// Table returns the sheet of one person.
 func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	l := r.layoutOf([]Sheet{s}, s.Totals, DaysView, lang)
 	t := sheet.Table{
-		Title: l.Text("sheet.staff.title"), Name: s.Name, Period: l.Month(r.Month.Since.Time()), School: r.School,
+		Title: l.Text("sheet.staff.title"), Name: s.Name, Period: r.Period(lang), School: r.School,
 		Status: l.status(s.Status), About: strings.Join(s.Groups, ", "), Len: len(l.rows),
 		Notes: []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")}, Signatures: r.signaturesOf(s, l),
 	}
@@ -233,12 +258,19 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	remarks := l.remarks() // They name a missing check-out, so it needs no column.
 	remarks.Foot = sheet.Text(fmt.Sprint(l.label("no_check_out"), ": ", s.Totals.NoCheckOuts))
 	t.Columns = append(t.Columns, remarks)
+	if s.Totals.Doubtful > 0 {
+		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful"))
+	}
 	return t
 }
 
-// date returns a short date such as Mon 23.
+// date returns a short date such as Mon 23. Unless the sheet has one month, that is Mon 23/11.
 func (l layout) date(d attendance.Day) string {
-	return fmt.Sprintf("%.3s %d", l.Text(fmt.Sprint("weekday.", d.Weekday())), d.Time().Day())
+	text := fmt.Sprintf("%.3s %d", l.Text(fmt.Sprint("weekday.", d.Weekday())), d.Time().Day())
+	if l.isMonth {
+		return text
+	}
+	return fmt.Sprintf("%s/%d", text, int(d.Time().Month()))
 }
 
 // daysOf returns the days of each kind as a line.
@@ -267,13 +299,34 @@ func (r Report) signaturesOf(s Sheet, l layout) []sheet.Signature {
 	return []sheet.Signature{l.signature("sheet.principal", others...), l.signature("sheet.staff.person", s.User)}
 }
 
+// maxDoubtfulNames keeps the note below a summary to about two lines.
+const maxDoubtfulNames = 6
+
+// doubtfulNames returns the first people with doubtful check-ins, each with the number of such sessions.
+func (r Report) doubtfulNames() string {
+	var names []string
+	for _, s := range r.Sheets {
+		if s.Totals.Doubtful > 0 {
+			names = append(names, fmt.Sprintf("%s (%d)", s.Name, s.Totals.Doubtful))
+		}
+	}
+
+	if more := len(names) - maxDoubtfulNames; more > 0 {
+		names = append(names[:maxDoubtfulNames], fmt.Sprint("+", more))
+	}
+	return strings.Join(names, " · ")
+}
+
 // Summary returns the totals of each person.
 func (r Report) Summary(lang sheet.Language) sheet.Table {
 	l := r.layoutOf(r.Sheets, r.Totals, TotalsView, lang)
 	t := sheet.Table{
-		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: l.Month(r.Month.Since.Time()), School: r.School,
+		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: r.Period(lang), School: r.School,
 		Columns: slices.Concat([]sheet.Column{sheet.RowNumbers(lang)}, l.person(), l.sums()), Len: len(l.rows),
 		Notes: []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")},
+	}
+	if r.Totals.Doubtful > 0 {
+		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful_of", r.doubtfulNames()))
 	}
 	if r.GroupID != 0 || r.IsPartial {
 		t.Status = l.status(r.Status)

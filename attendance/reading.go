@@ -1,0 +1,99 @@
+package attendance
+
+import "slices"
+
+// reading has the check-ins around a day, as the hours worked count them.
+type reading struct {
+	judge
+	stored []Sighting // with their stored directions
+	steps  []step
+	taken  []Sighting // by the day before, whose sheet shows them
+	left   []Sighting // of the day, and part of no session: claims that wait, and a departure at 04:00, for example
+}
+
+// readDay returns the reading of a day. That of a day without school has one session.
+func readDay(f *Facts, day Day, asOf Millis) reading {
+	before := readSteps(f, day-1, asOf)
+	r := readSteps(f, day, asOf)
+	r.taken = before.lines()
+
+	own := slices.DeleteFunc(r.lines(), r.isTaken)
+	for _, x := range r.steps {
+		isLeft := x.corrected == 0 && x.of.last() < r.first && 0 <= x.minute && x.minute < DayMinutes
+		if isLeft && !r.isTaken(x.Sighting) && !slices.Contains(own, x.Sighting) {
+			r.left = append(r.left, x.Sighting)
+		}
+	}
+
+	if len(r.today) == 0 {
+		r.judge = r.asSession(own)
+		r.steps = r.sequence(own, nil)
+		r.rereadDepartures(r.steps)
+	}
+	r.rereadArrivals()
+	return r
+}
+
+// readSteps returns the steps around a day, with the departures that are inferred.
+func readSteps(f *Facts, day Day, asOf Millis) reading {
+	r := reading{judge: newJudge(f, day, asOf, nil)}
+	r.reach.Since = min(r.reach.Since, day-1)
+
+	var waiting []Claim
+	r.stored, waiting = r.admitClaims(nil)
+	for _, c := range waiting {
+		r.left = with(r.left, c, c.At)
+	}
+
+	r.steps = r.sequence(r.stored, nil)
+	r.rereadDepartures(r.steps)
+	return r
+}
+
+// lines returns the check-ins that count for the day.
+func (r *reading) lines() (all []Sighting) {
+	if len(r.today) == 0 {
+		return linesOfDayOff(r.steps)
+	}
+	for _, x := range r.steps {
+		if x.corrected == 0 && r.sessionOf(x) >= 0 {
+			all = append(all, x.Sighting)
+		}
+	}
+	return all
+}
+
+// sessionOf returns the index of the day's last session for which a step counts, or −1.
+func (r *reading) sessionOf(x step) int {
+	for i := range slices.Backward(r.today) {
+		if x.of.has(r.first + i) {
+			return i
+		}
+	}
+	return -1
+}
+
+// isTaken reports whether a check-in counts for the day before, in either direction.
+func (r *reading) isTaken(x Sighting) bool {
+	return slices.ContainsFunc(r.taken, func(y Sighting) bool { return x.Seq == y.Seq && x.At == y.At })
+}
+
+// addDoubts lists the check-ins that are inferred or uncounted, each for one session of the day.
+func (r *reading) addDoubts(all []Work, stays []Span) {
+	for _, x := range r.left {
+		i := max(0, min(r.lastStarted(r.minute(x.At))-r.first, len(all)-1))
+		all[i].Uncounted = append(all[i].Uncounted, x)
+	}
+
+	for _, x := range r.steps {
+		i := r.sessionOf(x)
+		covers := func(s Span) bool { return s.From <= x.At && x.At < s.Until+minuteMillis }
+		switch {
+		case i < 0 || x.corrected != 0:
+		case !slices.Contains(r.stored, x.Sighting):
+			all[i].Inferred = append(all[i].Inferred, x.Sighting)
+		case !r.isTaken(x.Sighting) && !slices.ContainsFunc(stays, covers):
+			all[i].Uncounted = append(all[i].Uncounted, x.Sighting)
+		}
+	}
+}

@@ -1,0 +1,134 @@
+package attendance
+
+import "slices"
+
+// The direction of a check-in is often a guess: a gate takes it from the schedule, and people miss the button. Letters
+// use the stored direction. Hours worked also use the check-ins around it, as this file describes. Nothing that is
+// stored changes, so a later check-in or a correction replaces the guess.
+//
+// The examples have a session from 07:00 to 14:15, unless they name other hours.
+
+// MinStay is how far apart two check-ins of one direction must be to count as the two ends of a stay.
+const MinStay Minute = 60
+
+// rereadDepartures turns each arrival that ends a stay into a departure. That is the last step of a session which has
+// ended, at least MinStay after both the arrival and the start.
+//
+// After an arrival at 06:55, one at 13:40 is the departure, from 14:15 on. One at 07:30 is only a second try.
+func (j *judge) rereadDepartures(steps []step) {
+	var came step // the arrival for the open stay; zero for none
+	var changed bool
+	for k, x := range steps {
+		switch {
+		case x.Kind == Out:
+			came = step{}
+		case j.endsStay(came, steps, k):
+			steps[k].Kind = Out
+			came, changed = step{}, true
+		case !x.of.has(came.of.last()):
+			came = x
+		}
+	}
+
+	if changed {
+		j.assignSessions(steps)
+		j.discardBorrowed(steps)
+	}
+}
+
+// endsStay reports whether step k, an arrival, is the end of the stay that began with came.
+func (j *judge) endsStay(came step, steps []step, k int) bool {
+	x := steps[k]
+	if came.of == 0 || x.corrected != 0 {
+		return false
+	}
+	i := j.sessionEndedBy(came.of.last(), steps[k-1], x)
+	if i < 0 {
+		return false
+	}
+
+	if k+1 < len(steps) {
+		next := steps[k+1]
+		if next.of.has(i) || (next.Kind == Out && next.of&x.of != 0) {
+			return false
+		}
+	}
+
+	s := &j.near[i]
+	return !s.fix.out.Set && j.minute(j.asOf) >= s.ends() && x.minute >= max(came.minute, s.starts())+MinStay
+}
+
+// sessionEndedBy returns the last session of a stay for session i if x ends it, or −1 if x cannot. before is the step
+// before x. Take sessions from 08:00 to 12:00 and from 13:00 to 17:00, and an arrival at 07:55. A step at 12:05 would
+// end the morning, which is still open, and whose end is nearer than the next start. A step at 16:00 would end both.
+func (j *judge) sessionEndedBy(i int, before, x step) int {
+	s := &j.near[i]
+	switch {
+	case x.of.last() == i:
+		return i
+	case !x.of.has(i + 1):
+		return -1
+	case s.opens() <= before.minute && x.minute <= s.closes() && x.minute-s.ends() < j.near[i+1].starts()-x.minute:
+		return i
+	case s.midnight == j.near[i+1].midnight && j.lastsIntoNext(i, before.minute, x.minute):
+		return i + 1
+	}
+	return -1
+}
+
+// rereadArrivals turns the first step of a session into its arrival, if the session has only departures, and they span
+// MinStay. A gate takes cards at 14:00 and at 17:00 for two departures, and they are a stay of three hours.
+func (r *reading) rereadArrivals() {
+	for i := range r.near {
+		first := slices.IndexFunc(r.steps, func(x step) bool { return x.of.has(i) && !r.isTaken(x.Sighting) })
+		hasArrival := slices.ContainsFunc(r.steps, func(x step) bool { return x.of.has(i) && x.Kind == In })
+		if first < 0 || hasArrival || r.near[i].fix.in.Set || r.steps[first].corrected != 0 {
+			continue
+		}
+
+		last := first
+		for last+1 < len(r.steps) && r.steps[last+1].of.has(i) {
+			last++
+		}
+		if r.steps[last].minute >= r.steps[first].minute+MinStay {
+			r.steps[first].Kind = In
+		}
+	}
+}
+
+// linesOfDayOff returns the check-ins of a day without school: those that belong to no session, and the departures
+// that follow them until LastDeparture. After an arrival at 22:00, that includes a departure at 06:00, even if the
+// session of the next day has opened.
+func linesOfDayOff(steps []step) (lines []Sighting) {
+	last, inside := LastDeparture(0), false
+	for _, x := range steps {
+		switch {
+		case x.minute < 0:
+		case x.Kind == In && x.minute >= DayMinutes:
+			return lines
+		case x.Kind == In && x.of != 0:
+			inside = false
+		case x.Kind == In:
+			last, inside = LastDeparture(x.minute), true
+			lines = append(lines, x.Sighting)
+		case x.corrected == 0 && x.minute <= last && (inside || x.of == 0):
+			lines = append(lines, x.Sighting)
+		}
+	}
+	return lines
+}
+
+// asSession returns a judge with a single session that holds the check-ins of a day without school, so that the rules
+// and the corrections of a session apply to them. The session lasts from midnight to the last arrival.
+func (j *judge) asSession(lines []Sighting) judge {
+	s := session{fix: j.Standing(j.day, 1)}
+	s.End = max(0, s.fix.in.At)
+	for _, x := range lines {
+		if x.Kind == In {
+			s.End = max(s.End, j.minute(x.At))
+		}
+	}
+	s.Closes = LastDeparture(s.End) - s.End
+
+	return judge{Facts: j.Facts, day: j.day, asOf: j.asOf, today: []Hours{s.Hours}, near: []session{s}}
+}
