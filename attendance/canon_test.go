@@ -237,7 +237,7 @@ func examples() []example {
 		MembershipSet:  MembershipChange{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
 		Promoted:       promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
 		UserErased:  UserChange{User{ID: 7, Role: Student}.Erase(20)},
-		FactCreated: Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}}}}},
+		FactCreated: Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}, Breaks{}}}}},
 		FactUpdated: Fact{1, 2, Note{
 			UserID: 7, Dates: Dates{20647, 20648}, Session: 1, Code: Sick, State: Approved, Text: "demam",
 		}},

@@ -321,7 +321,7 @@ func validContents(t *rapid.T) []Content {
 	const february Day = 31
 	sessions := []Hours{NewHours(start, 700), NewHours(1200, 1860)}
 	return []Content{
-		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}}}},
+		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}, Breaks{}}}},
 		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), Period: day.Only()},
 		Assignment{ScheduleID: validID(t), UserID: anyUint(t), Period: day.Onwards()},
 		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t), 0, Exception{}},
@@ -354,6 +354,7 @@ func validContents(t *rapid.T) []Content {
 		Guardian{validID(t), Mother, validName(t), "6281234567890"},
 		Link{UserID: validID(t), Change: LinkReplaced, Secret: linkAlphabet[:linkSecretLen]},
 		Note{UserID: validID(t), Dates: Dates{day, day}, Code: Sick, State: Requested, ByGuardian: true},
+		Schedule{validName(t), []Version{{day, Week{2: sessions}, Breaks{2: {1500, 1530}}}}},
 	}
 }
 

@@ -38,7 +38,7 @@ func (p *plan) enter(c Content) *plan {
 }
 
 func (p *plan) assign(a Assignment, week Week) *plan {
-	p.enter(Schedule{Versions: []Version{{1, week}}})
+	p.enter(Schedule{Versions: []Version{{Since: 1, Week: week}}})
 	a.ScheduleID, a.Until = uint64(len(p.Entered)), Forever
 	return p.enter(a)
 }

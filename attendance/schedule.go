@@ -99,8 +99,9 @@ func (d Day) Weekday() int { return (int(d)%7 + 10) % 7 } // day 0 is a Thursday
 
 // Version is the week of a schedule from a day on, until the next version.
 type Version struct {
-	Since Day
-	Week  Week
+	Since  Day
+	Week   Week
+	Breaks Breaks
 }
 
 func (v *Version) canon(c codec) {
@@ -162,6 +163,7 @@ func (s Schedule) check() error {
 		for _, sessions := range v.Week {
 			err = cmp.Or(err, checkSessions("week", sessions))
 		}
+		err = cmp.Or(err, v.checkBreaks())
 	}
 	return err
 }
@@ -169,5 +171,26 @@ func (s Schedule) check() error {
 func (s Schedule) canon(c codec) Content {
 	c.fields(&s.Name)
 	items(c, &s.Versions, MaxVersions, (*Version).canon)
+	return s
+}
+
+func (s Schedule) level() uint32 {
+	if s.hasAppended() {
+		return BreakLevel
+	}
+	return SchoolDayLevel
+}
+
+func (s Schedule) hasAppended() bool {
+	return slices.ContainsFunc(s.Versions, func(v Version) bool { return v.Breaks != Breaks{} })
+}
+
+func (s Schedule) canonAppended(c codec) Content {
+	for i := range s.Versions {
+		for day := range s.Versions[i].Breaks {
+			b := &s.Versions[i].Breaks[day]
+			c.fields((*int32)(&b.Start), (*int32)(&b.End))
+		}
+	}
 	return s
 }

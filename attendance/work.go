@@ -9,6 +9,7 @@ import (
 // has the rules.
 type Work struct {
 	Stays []Span // from an arrival to a departure, in whole minutes; no two of a person overlap
+	Break Minute // the part of the stays that is deducted
 
 	In, Out Millis // the first arrival, and the last departure unless the person has returned; 0 for none
 
@@ -24,12 +25,12 @@ type Work struct {
 	Inferred, Uncounted []Sighting
 }
 
-// Minutes returns the length of the stays. It is real time, also when the clocks change.
+// Minutes returns the length of the stays without the break. It is real time, also when the clocks change.
 func (w Work) Minutes() (sum Minute) {
 	for _, s := range w.Stays {
 		sum += Minute((s.Until - s.From) / minuteMillis)
 	}
-	return sum
+	return sum - w.Break
 }
 
 const minuteMillis Millis = 60_000
@@ -58,6 +59,10 @@ func Worked(f Facts, day Day, asOf Millis) []Work {
 		all[i].Mark = r.mark(r.first+i, r.steps)
 	}
 	r.addDoubts(all, stays)
+
+	if b := f.Break(day); b != (Break{}) {
+		deductBreak(all, Span{f.Zone.At(day, b.Start), f.Zone.At(day, b.End)})
+	}
 	return all
 }
 

@@ -149,7 +149,7 @@ func TestFormsOfHoursHaveABreak(t *testing.T) {
 		"&break_start.3=12:00&break_end.3=13:00",
 	} {
 		r := s.form(adminID, "/admin/schedule", site+wrong, http.StatusBadRequest)
-		wantParts(t, string(r.body), "A break ends after it starts")
+		wantParts(t, string(r.body), "Istirahat selesai setelah mulai")
 	}
 
 	s.form(adminID, "/admin/schedule", site+pause, http.StatusSeeOther)

@@ -101,7 +101,7 @@ func TestTimesheetOfAMonth(t *testing.T) {
 		want := map[string]float64{
 			"work_days": 7, "present": 1, "late": 1, "sick": 1, "excused": 1, "annual_leave": 1, "official_travel": 1,
 			"on_duty": 0, "absent": 1, "late_minutes": 20, "left_early_minutes": 15, "worked_minutes": 490,
-			"days_off_minutes": 150, "no_check_outs": 1, "doubtful": 0,
+			"days_off_minutes": 150, "no_check_outs": 1, "doubtful": 0, "break_minutes": 0,
 		}
 		if diff := cmp.Diff(want, s.timesheets(sariID, sarisMonth)[0].Totals); diff != "" {
 			t.Error(diff)

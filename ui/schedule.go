@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"strings"
 	"time"
 )
 
@@ -37,4 +38,38 @@ type Version struct {
 type Weekdays struct {
 	First, Last int
 	Hours       []Hours
+	Break       *Break // nil for none
+}
+
+// Break is the time that is deducted from the hours worked. Its date has no meaning.
+type Break struct{ Start, End time.Time }
+
+// BreakForm has the fields of the breaks of a week.
+type BreakForm struct{ inputs Inputs }
+
+// Breaks returns the fields of the breaks.
+func (p Schedule) Breaks() BreakForm { return BreakForm{p.Inputs} }
+
+// Breaks returns the fields of the breaks.
+func (p OwnHours) Breaks() BreakForm { return BreakForm{p.Inputs} }
+
+// Field returns the field with a name such as break_start or break_start.4.
+func (f BreakForm) Field(name string) SessionField {
+	text, _, _ := strings.Cut(name, ".")
+	return SessionField{f.inputs.Input(name, "time"), text}
+}
+
+// IsSet reports whether a field has a value.
+func (f BreakForm) IsSet() bool { return f.has("break_start") || f.has("break_end") }
+
+// HasOtherDays reports whether a weekday has a break of its own.
+func (f BreakForm) HasOtherDays() bool { return f.has("break_start.") || f.has("break_end.") }
+
+func (f BreakForm) has(prefix string) bool {
+	for name := range f.inputs.Values {
+		if strings.HasPrefix(name, prefix) && f.inputs.Values.Get(name) != "" {
+			return true
+		}
+	}
+	return false
 }

@@ -56,6 +56,24 @@ func (w *writer) schedule(s attendance.Schedule) {
 		w.string("since", v.Since.String())
 		w.name("week")
 		list(w, v.Week[:], w.sessions)
+		if v.Breaks != (attendance.Breaks{}) { // The JSON of older events stays the same.
+			w.name("breaks")
+			list(w, v.Breaks[:], w.breaks)
+		}
+	})
+}
+
+// breaks writes the break of a day as a list, like its sessions.
+func (w *writer) breaks(b attendance.Break) {
+	var all []attendance.Break
+	if b != (attendance.Break{}) {
+		all = append(all, b)
+	}
+	list(w, all, func(b attendance.Break) {
+		w.open()
+		w.string("start", b.Start.String())
+		w.string("end", b.End.String())
+		w.close()
 	})
 }
 

@@ -1122,6 +1122,9 @@ paths:
                 name: {type: string, description: 'Name.'}
                 since: {$ref: '#/components/schemas/Date', description: 'First day of the version.'}
                 week: {$ref: '#/components/schemas/Week'}
+                breaks:
+                  $ref: '#/components/schemas/Breaks'
+                  description: Needs since and week. If absent, the breaks that applied on that day stay, as far as the new hours contain them.
             example:
               name: Regular
               since: '2026-07-13'
@@ -5162,7 +5165,7 @@ components:
       additionalProperties: false
       required:
         [code, kind, arrived_at, left_at, late_minutes, left_early_minutes, worked_minutes, no_check_out, running, corrected, stays,
-         doubtful]
+         doubtful, break_minutes]
       properties:
         code:
           type: string
@@ -5176,7 +5179,8 @@ components:
         left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}
         late_minutes: {type: integer, description: 'As in GET /days.'}
         left_early_minutes: {type: integer, description: 'As in GET /days, but also from a doubtful check-in that is taken as the departure.'}
-        worked_minutes: {type: integer, description: 'From each check-in to its check-out. A stay across two sessions is divided at the start of the second.'}
+        worked_minutes: {type: integer, description: 'The stays less the break. A stay across two sessions is divided at the start of the second.'}
+        break_minutes: {type: integer, description: 'The part of the stays that is deducted as a break.'}
         no_check_out: {type: boolean, description: 'The last arrival has no departure, and adds no time.'}
         running: {type: boolean, description: 'The same, while the check-out can still come.'}
         corrected: {type: boolean, description: 'The session has a correction.'}
@@ -5208,7 +5212,7 @@ components:
       additionalProperties: false
       required:
         [work_days, present, late, sick, excused, annual_leave, official_travel, on_duty, absent, late_minutes, left_early_minutes,
-         worked_minutes, days_off_minutes, no_check_outs, doubtful]
+         worked_minutes, days_off_minutes, no_check_outs, doubtful, break_minutes]
       properties:
         work_days: {type: number, description: 'Sum of the next eight. Each of two sessions is half a day.'}
         present: {type: number, description: 'Days on time.'}
@@ -5223,6 +5227,7 @@ components:
         left_early_minutes: {type: integer, description: 'Minutes left early.'}
         worked_minutes: {type: integer, description: 'Minutes worked.'}
         days_off_minutes: {type: integer, description: 'The part of them on days off.'}
+        break_minutes: {type: integer, description: 'Minutes that were deducted as breaks.'}
         no_check_outs: {type: integer, description: 'Sessions without a check-out.'}
         doubtful: {type: integer, description: 'Sessions with a doubtful check-in, except those that are running.'}
     DayTotals:
@@ -5297,6 +5302,20 @@ components:
       properties:
         since: {$ref: '#/components/schemas/Date', description: 'First day of the version.'}
         week: {$ref: '#/components/schemas/Week'}
+        breaks: {$ref: '#/components/schemas/Breaks', description: 'Absent if no day has a break.'}
+    Breaks:
+      type: array
+      description: 'Breaks of seven days, Monday first. A timesheet deducts them, and no letter depends on them.'
+      items:
+        type: array
+        description: 'At most one, between the first start and the last end of the day.'
+        items:
+          type: object
+          additionalProperties: false
+          required: [start, end]
+          properties:
+            start: {type: string, examples: ['12:00'], description: 'Time of day; 25:00 is 01:00 in the following night.'}
+            end: {type: string, examples: ['13:00'], description: 'Time of day.'}
     Date: {type: string, format: date, examples: ['2026-11-23'], description: 'Local day.'}
     Week:
       type: array

@@ -67,7 +67,7 @@ func readHoursList(r *request, d *ui.HoursList) error {
 			return err
 		}
 		if v := site.On(tx.Today()); v != nil {
-			d.Site = spansOf(v.Week)
+			d.Site = spansOf(*v)
 		}
 		err := cmp.Or(listGroupHours(tx, entries, d), listPeopleHours(tx, entries, d))
 		if err != nil || d.Query == "" {
@@ -149,7 +149,7 @@ func uiEntries(entries facts.Entries, today attendance.Day) (rows []ui.HoursEntr
 		for _, v := range slices.Backward(e.Versions()) {
 			isCurrent := unmarked && v.Since <= today
 			unmarked = unmarked && !isCurrent
-			version := ui.Version{Since: v.Since.Time(), Current: isCurrent, Spans: spansOf(v.Week)}
+			version := ui.Version{Since: v.Since.Time(), Current: isCurrent, Spans: spansOf(v)}
 			row.Versions = append(row.Versions, version)
 		}
 		rows = append(rows, row)
@@ -180,20 +180,24 @@ func readOwnHours(r *request, d *ui.OwnHours) error {
 func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error {
 	tomorrow := tx.Today() + 1
 	week := facts.UsualWeek()
+	var breaks attendance.Breaks
 	_, site, err := facts.SiteSchedule(tx, tomorrow)
 	if v := site.On(tomorrow); v != nil && len(slices.Concat(v.Week[:]...)) > 0 {
 		for i, sessions := range v.Week {
 			week[i] = slices.Repeat([]attendance.Hours{firstHours(v.Week)}, min(len(sessions), 1))
 		}
+		breaks = v.Breaks.Within(week)
 	}
 	own, hasOwn := entries.On(tomorrow)
 	if hasOwn {
-		week = own.Schedule.On(tomorrow).Week
+		v := own.Schedule.On(tomorrow)
+		week, breaks = v.Week, v.Breaks
 	}
 
 	values := ownWeekValues(week)
 	same, wrong := readOwnWeek(values)
 	d.Simplifies = hasOwn && (wrong != nil || !reflect.DeepEqual(same, week))
+	setBreaks(values, attendance.Version{Week: week, Breaks: breaks})
 	values.Set("since", tomorrow.String())
 	values.Set("usual_from", tomorrow.String())
 	if own.ClassWeek == attendance.ReplaceClass {
@@ -249,7 +253,13 @@ func applyOwnHours(r *request, in *form, owner facts.Owner) error {
 	if err := cmp.Or(errWeek, errDays); err != nil {
 		return err
 	}
-	return change.Set(r.Context(), r.Caller, days, week, owner.GroupID != 0 && in.text("replaces_class") != "")
+	breaks, err := readBreaks(in.values, week)
+	if err != nil {
+		return err
+	}
+
+	version := attendance.Version{Week: week, Breaks: breaks}
+	return change.Set(r.Context(), r.Caller, days, version, owner.GroupID != 0 && in.text("replaces_class") != "")
 }
 
 // readHoursDays reads the fields since and through. Without a last day the period has no end.

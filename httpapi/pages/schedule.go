@@ -34,7 +34,7 @@ func readSchedule(r *request, d *ui.Schedule) error {
 		d.ID = id
 		week, current := facts.UsualWeek(), schedule.On(tx.Today())
 		for _, v := range slices.Backward(schedule.Versions) {
-			row := ui.Version{Since: v.Since.Time(), Spans: spansOf(v.Week)}
+			row := ui.Version{Since: v.Since.Time(), Spans: spansOf(v)}
 			if current != nil && current.Since == v.Since {
 				week, row.Current = v.Week, true
 			}
@@ -46,6 +46,7 @@ func readSchedule(r *request, d *ui.Schedule) error {
 		if d.Values == nil {
 			d.Values = values
 			d.Values.Set("since", tx.Today().String())
+			setBreaks(d.Values, *cmp.Or(current, new(attendance.Version)))
 		}
 		return err
 	})
@@ -57,7 +58,12 @@ func setWeek(r *request, in *form, _ *ui.Schedule) (next, error) {
 	if err := cmp.Or(wrong, notDay); err != nil {
 		return nil, err
 	}
-	version := attendance.Version{Since: since, Week: week}
+	breaks, err := readBreaks(in.values, week)
+	if err != nil {
+		return nil, err
+	}
+
+	version := attendance.Version{Since: since, Week: week, Breaks: breaks}
 	return done(schedulePath, "fact_saved"), facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
 }
 
@@ -128,18 +134,25 @@ func readWeek(v url.Values) (week attendance.Week, err error) {
 	return week, nil
 }
 
-// spansOf joins adjacent weekdays with the same sessions, and omits those without.
-func spansOf(week attendance.Week) (spans []ui.Weekdays) {
-	for i, sessions := range week {
+// spansOf joins adjacent weekdays with the same sessions and break, and omits those without sessions.
+func spansOf(v attendance.Version) (spans []ui.Weekdays) {
+	for i, sessions := range v.Week {
 		switch {
 		case len(sessions) == 0:
-		case i > 0 && slices.Equal(sessions, week[i-1]):
+		case i > 0 && slices.Equal(sessions, v.Week[i-1]) && v.Breaks[i] == v.Breaks[i-1]:
 			spans[len(spans)-1].Last = i
 		default:
-			spans = append(spans, ui.Weekdays{First: i, Last: i, Hours: uiHours(sessions)})
+			spans = append(spans, ui.Weekdays{First: i, Last: i, Hours: uiHours(sessions), Break: uiBreak(v.Breaks[i])})
 		}
 	}
 	return spans
+}
+
+func uiBreak(b attendance.Break) *ui.Break {
+	if b == (attendance.Break{}) {
+		return nil
+	}
+	return &ui.Break{Start: wallTime(b.Start), End: wallTime(b.End)}
 }
 
 // wallTime returns a minute of the day as a time whose date has no meaning.

@@ -47,6 +47,7 @@ type workJSON struct {
 	Late       attendance.Minute `json:"late_minutes"`
 	LeftEarly  attendance.Minute `json:"left_early_minutes"`
 	Worked     attendance.Minute `json:"worked_minutes"`
+	Break      attendance.Minute `json:"break_minutes"`
 	NoCheckOut bool              `json:"no_check_out"`
 	Running    bool              `json:"running"`
 	Corrected  bool              `json:"corrected"`
@@ -78,6 +79,7 @@ type workTotalsJSON struct {
 	EarlyMinutes    attendance.Minute `json:"left_early_minutes"`
 	Worked          attendance.Minute `json:"worked_minutes"`
 	WorkedOnDaysOff attendance.Minute `json:"days_off_minutes"`
+	Break           attendance.Minute `json:"break_minutes"`
 	NoCheckOuts     int               `json:"no_check_outs"`
 	Doubtful        int               `json:"doubtful"`
 }
@@ -89,7 +91,7 @@ func jsonWorkTotals(t timesheet.Totals) workTotalsJSON {
 		Sick: days(timesheet.Sick), Excused: days(timesheet.Excused), AnnualLeave: days(timesheet.AnnualLeave),
 		OfficialTravel: days(timesheet.OfficialTravel), OnDuty: days(timesheet.OnDuty), Absent: days(timesheet.Absent),
 		LateMinutes: t.Late, EarlyMinutes: t.Early, Worked: t.Worked, WorkedOnDaysOff: t.WorkedOnDaysOff,
-		NoCheckOuts: t.NoCheckOuts, Doubtful: t.Doubtful,
+		NoCheckOuts: t.NoCheckOuts, Doubtful: t.Doubtful, Break: t.Break,
 	}
 }
 
@@ -105,7 +107,7 @@ func jsonWork(s timesheet.Session) workJSON {
 	out := workJSON{
 		Code: s.Code.String(), Kind: s.Kind.String(), ArrivedAt: web.Time(s.ArrivedAt), LeftAt: web.Time(s.LeftAt),
 		Late: s.Late, LeftEarly: s.LeftEarly, Worked: s.Worked, NoCheckOut: s.NoCheckOut, Running: s.Running,
-		Corrected: s.Flags&attendance.Corrected != 0, Stays: []stayJSON{}, Doubtful: []doubtfulJSON{},
+		Corrected: s.Flags&attendance.Corrected != 0, Break: s.Break, Stays: []stayJSON{}, Doubtful: []doubtfulJSON{},
 	}
 	for _, stay := range s.Stays {
 		out.Stays = append(out.Stays, stayJSON{web.Time(stay.From), web.Time(stay.Until)})

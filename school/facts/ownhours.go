@@ -35,7 +35,7 @@ func (e Entry) facts() []attendance.Fact {
 // Versions returns the versions of the schedule within the entry. The first begins with the entry at the earliest.
 func (e Entry) Versions() (all []attendance.Version) {
 	if v := e.Schedule.On(e.Since); v != nil {
-		all = append(all, attendance.Version{Since: e.Since, Week: v.Week})
+		all = append(all, attendance.Version{Since: e.Since, Week: v.Week, Breaks: v.Breaks})
 	}
 	for _, v := range e.Schedule.Versions {
 		if v.Since > e.Since && v.Since < e.Until {
@@ -119,10 +119,10 @@ type OwnerChange struct {
 
 // Set adds hours for some days. They replace the entries with the same first day that last no longer.
 func (h OwnerChange) Set(
-	ctx context.Context, c *access.Caller, days attendance.Period, week attendance.Week, replacesClass bool,
+	ctx context.Context, c *access.Caller, days attendance.Period, version attendance.Version, replacesClass bool,
 ) error {
-	version := attendance.Version{Since: days.Since, Week: week}
-	schedule := attendance.Schedule{Name: nameOfWeek(week), Versions: []attendance.Version{version}}
+	version.Since = days.Since
+	schedule := attendance.Schedule{Name: nameOfWeek(version.Week), Versions: []attendance.Version{version}}
 	a := attendance.Assignment{GroupID: h.GroupID, UserID: h.UserID, Period: days}
 	if replacesClass {
 		a.ClassWeek = attendance.ReplaceClass

@@ -24,28 +24,62 @@ var schedules = Kind{
 	read: readSchedule,
 }
 
+// readSchedule reads a new name, a new version, or both. A version without the field breaks keeps those that applied on
+// its first day, as far as its hours contain them. So a program that knows no breaks loses none.
 func readSchedule(r reader, old attendance.Content) attendance.Content {
-	s := as[attendance.Schedule](old)
+	before := as[attendance.Schedule](old)
+	s := attendance.Schedule{Name: before.Name}
 	r.text("name", &s.Name)
-	s.Versions = nil
 	since, hasSince := r.Day("since")
-	raw, hasWeek := r.Raw("week")
-	if !r.isNew && !hasSince && !hasWeek {
+	week, hasWeek := r.Raw("week")
+	breaks, hasBreaks := r.Raw("breaks")
+	if !r.isNew && !hasSince && !hasWeek && !hasBreaks {
 		return s
 	}
 	r.Require("since", hasSince)
 	r.Require("week", hasWeek)
+
 	v := attendance.Version{Since: since}
-	var days []json.RawMessage
-	if json.Unmarshal(raw, &days) != nil || len(days) != len(v.Week) {
-		r.Check(invalid.New("week", invalid.NotWeek))
-		return s
-	}
-	for i, day := range days {
+	for i, day := range r.weekdays("week", week) {
 		v.Week[i] = r.sessions(fmt.Sprintf("week[%d]", i), day)
+	}
+	if hasBreaks {
+		for i, day := range r.weekdays("breaks", breaks) {
+			v.Breaks[i] = r.breakAmong(v.Week[i], fmt.Sprintf("breaks[%d]", i), day)
+		}
+	} else if usual := before.On(since); usual != nil {
+		v.Breaks = usual.Breaks.Within(v.Week)
 	}
 	s.Versions = []attendance.Version{v}
 	return s
+}
+
+// weekdays returns the seven items of a list, or nil if it is invalid.
+func (r reader) weekdays(field string, raw json.RawMessage) (days []json.RawMessage) {
+	if json.Unmarshal(raw, &days) != nil || len(days) != len(attendance.Week{}) {
+		r.Check(invalid.New(field, invalid.NotWeek))
+		return nil
+	}
+	return days
+}
+
+// breakAmong reads the list with the break of a day, which its sessions must contain.
+func (r reader) breakAmong(sessions []attendance.Hours, field string, raw json.RawMessage) (b attendance.Break) {
+	r.Objects(field, raw, 1, func(in *input.Body) error {
+		item := reader{Body: in}
+		item.Require("start", item.minute("start", &b.Start))
+		item.Require("end", item.minute("end", &b.End))
+		if err := in.Done(); err != nil {
+			return err
+		}
+
+		b = attendance.BreakAmong(sessions, b.Start, b.End).Within(sessions)
+		if b == (attendance.Break{}) {
+			return invalid.New("end", invalid.OutOfRange)
+		}
+		return nil
+	})
+	return b
 }
 
 func (r reader) sessions(field string, raw json.RawMessage) (sessions []attendance.Hours) {

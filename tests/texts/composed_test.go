@@ -36,7 +36,7 @@ func composed(s *source) (required, optional map[string]values) {
 func ofForms(s *source) map[string]values {
 	limits := s.among("school/reports/risk", "absent_days missed_percent streak_days late_days trend_points")
 	sizes := s.from(rules, "Validate")
-	hours := s.among(templates, "start end tolerance absent_from")
+	hours := s.among(templates, "start end tolerance absent_from break_start break_end")
 	corrected := s.among(templates, "in out reason")
 	identifiers := s.among("ui", "nis nisn nip email login card machine_pin dapodik")
 	// These fields show their error with a text of their own.
@@ -153,7 +153,7 @@ func ofDevices(s *source) map[string]values {
 func ofReports(s *source) map[string]values {
 	const recap, timesheet = "school/reports/recap", "school/reports/timesheet"
 	const staffColumns = "date month groups letter in out late early worked worked_off worked_minutes no_check_out " +
-		"work_days remarks doubtful from to"
+		"work_days remarks doubtful from to break"
 	inDays := s.among("school/reports/risk", "absent late streak running")
 	orders := s.from("school/reports/risk", "Order")
 	return map[string]values{

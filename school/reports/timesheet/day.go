@@ -45,7 +45,7 @@ type Session struct {
 	attendance.Mark // its code is 0 on a day in no group
 	Kind            Kind
 	Stays           []attendance.Span
-	Worked          attendance.Minute
+	Worked, Break   attendance.Minute // Worked is without Break
 
 	Running, NoCheckOut bool
 	// Inferred and Uncounted are the doubtful check-ins; see attendance.Work. The latter leave out the arrival and the
@@ -79,6 +79,7 @@ func (d Day) Totals() (t Totals) {
 		t.Late += s.Late
 		t.Early += s.LeftEarly
 		t.Worked += s.Worked
+		t.Break += s.Break
 		if s.Code == attendance.NoSchool {
 			t.WorkedOnDaysOff += s.Worked
 		}
@@ -97,6 +98,7 @@ type Totals struct {
 	Days                [Absent + 1]attendance.Halves // by Kind
 	Late, Early, Worked attendance.Minute
 	WorkedOnDaysOff     attendance.Minute // a part of Worked
+	Break               attendance.Minute // deducted from Worked
 	NoCheckOuts         int
 	Doubtful            int // sessions that are over, and have a doubtful check-in
 }
@@ -116,6 +118,7 @@ func (t *Totals) add(other Totals) {
 	t.Late += other.Late
 	t.Early += other.Early
 	t.Worked += other.Worked
+	t.Break += other.Break
 	t.WorkedOnDaysOff += other.WorkedOnDaysOff
 	t.NoCheckOuts += other.NoCheckOuts
 	t.Doubtful += other.Doubtful
@@ -160,6 +163,7 @@ func (s *Session) explain(notes []attendance.Note) {
 // addWork sets the times. The letter and the minutes late stay those of the recap.
 func (s *Session) addWork(w attendance.Work) {
 	s.Stays, s.Worked = w.Stays, w.Minutes()
+	s.Break = w.Break
 	if s.Code == 0 || s.Code == attendance.NoSchool { // the mark may have the end of the night before
 		s.ArrivedAt, s.LeftAt = w.In, w.Out
 		s.Flags |= w.Mark.Flags & attendance.Corrected

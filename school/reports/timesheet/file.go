@@ -33,6 +33,7 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 		sheet.Column{Title: l.label("month"), Cell: sheet.Same(r.MonthName())},
 		l.text("name", l.label("groups"), func(r row) string { return strings.Join(r.person.Groups, ", ") }),
 		l.text("remarks", l.Text("recap.state"), func(r row) string { return l.status(r.person.Status) }),
+		l.sum("summed", l.label("break"), func(t Totals) sheet.Cell { return l.number(float64(t.Break)) }),
 		l.sum("summed", l.label("doubtful"), func(t Totals) sheet.Cell { return l.number(float64(t.Doubtful)) }),
 		l.column("date", l.label("from"), func(row) sheet.Cell { return sheet.Date(r.Days.Since.Time()) }),
 		l.column("date", l.label("to"), func(row) sheet.Cell { return sheet.Date((r.Days.Until - 1).Time()) }),

@@ -173,6 +173,7 @@ func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 		all = append(all, l.leave(n))
 	}
 	all = append(all, l.remarksOnTimes(date, s)...)
+	add(s.Break > 0, l.Text("sheet.staff.break", duration(s.Break).Text))
 	add(s.NoCheckOut, l.Text("flag.no_check_out"))
 	add(s.ArrivedAt == 0 && s.LeftAt != 0, l.Text("sheet.staff.no_check_in"))
 	add(s.Running, l.Text("sheet.staff.running"))

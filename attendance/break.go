@@ -1,0 +1,91 @@
+package attendance
+
+import "hadir/attendance/invalid"
+
+// BreakLevel is the lowest command level with Version.Breaks.
+const BreakLevel = 15
+
+// Break is a time of a day that is deducted from the hours worked. No letter depends on it. The zero value is none.
+type Break struct{ Start, End Minute }
+
+// Breaks has the break of each weekday, Monday first.
+type Breaks [7]Break
+
+// BreakAmong returns the break that two typed times mean on a day with some sessions. In a night from 22:00 to 06:00,
+// 01:00 to 01:30 is 25:00 to 25:30.
+func BreakAmong(sessions []Hours, start, end Minute) Break {
+	day := wholeDay(sessions)
+	return Break{day.During(start), day.During(end)}
+}
+
+// wholeDay returns the hours from the first start to the last end; zero without sessions.
+func wholeDay(sessions []Hours) Hours {
+	if len(sessions) == 0 {
+		return Hours{}
+	}
+	return Hours{Start: sessions[0].Start, End: sessions[len(sessions)-1].End}
+}
+
+// Within returns the break if it lies within a day with some sessions, or else none. A break from 12:00 to 13:00 is
+// none on a Friday that ends at 11:00 or at 12:30.
+func (b Break) Within(sessions []Hours) Break {
+	if day := wholeDay(sessions); day.Start <= b.Start && b.Start < b.End && b.End <= day.End {
+		return b
+	}
+	return Break{}
+}
+
+// Within returns the breaks that lie within their days of a week.
+func (all Breaks) Within(week Week) Breaks {
+	for i, b := range all {
+		all[i] = b.Within(week[i])
+	}
+	return all
+}
+
+func (v *Version) checkBreaks() error {
+	if v.Breaks != v.Breaks.Within(v.Week) {
+		return invalid.New("breaks", invalid.OutOfRange)
+	}
+	return nil
+}
+
+// Break returns the break of the person on a day. Special hours keep that of the weekday if it lies within them.
+func (f *Facts) Break(day Day) Break {
+	v := f.Version(day)
+	if v == nil {
+		return Break{}
+	}
+	return v.Breaks[day.Weekday()].Within(f.Sessions(day))
+}
+
+// deductBreak sets the minutes of a break that the sessions of a day lose.
+//
+// A time away that touches the break counts as a part of it, so that no break is deducted twice. With a break from
+// 12:00 to 13:00, a person who is out from 12:30 to 13:15 loses only another 15 minutes. An errand at 09:00 is no
+// break, and a person who goes home at 12:20 loses 20 minutes.
+func deductBreak(all []Work, pause Span) {
+	var due, left Millis
+	for _, w := range all {
+		for _, stay := range w.Stays {
+			due += stay.overlap(pause)
+			if away := (Span{left, stay.From}); left != 0 && away.From <= pause.Until && pause.From <= away.Until {
+				due -= away.Until - away.From - away.overlap(pause)
+			}
+			left = stay.Until
+		}
+	}
+
+	for i, w := range all {
+		for _, stay := range w.Stays {
+			part := max(0, min(due, stay.overlap(pause)))
+			all[i].Break += Minute(part / minuteMillis)
+			due -= part
+		}
+	}
+}
+
+// overlap returns the length of the time that two spans share.
+func (s Span) overlap(other Span) Millis {
+	return max(0, min(s.Until, other.Until)-max(s.From, other.From))
+}
