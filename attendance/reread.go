@@ -49,7 +49,8 @@ func (j *judge) endsStay(came step, steps []step, k int) bool {
 
 	if k+1 < len(steps) {
 		next := steps[k+1]
-		if next.of.has(i) || (next.Kind == Out && next.of&x.of != 0) {
+		goesOn := next.Kind == In && j.sessionEndedBy(i, x, next) == i
+		if goesOn || next.of.has(i) || (next.Kind == Out && next.of&x.of != 0) {
 			return false
 		}
 	}

@@ -24,7 +24,8 @@ func (s *Site) timesheetRoutes() []auth.Route {
 
 // timesheetParams returns the pairs of parameters that make a selection, and some more.
 func timesheetParams(sel timesheet.Selection, more ...string) []string {
-	more = append(more, "user_id", web.Cursor(sel.UserID), "group_id", web.Cursor(sel.GroupID), "view", string(sel.View))
+	more = append(more, "user_id", web.Cursor(sel.UserID), "group_id", web.Cursor(sel.GroupID))
+	more = append(more, "view", string(sel.View))
 	if sel.IsMonth() {
 		return append(more, "month", sel.MonthName())
 	}

@@ -103,7 +103,8 @@ func TestAdjacentPeriods(t *testing.T) {
 			until, _ := attendance.ParseDay(days[i+1])
 			return attendance.Period{Since: since, Until: until}
 		}
-		if previous, next := (Selection{Days: period(1)}).Adjacent(); previous.Days != period(0) || next.Days != period(2) {
+		previous, next := Selection{Days: period(1)}.Adjacent()
+		if previous.Days != period(0) || next.Days != period(2) {
 			t.Errorf("%v: got %v and %v", days, previous.Days, next.Days)
 		}
 	}
