@@ -30,16 +30,17 @@ func TestCalendarMessagesNameCausePlaceAndRemedy(t *testing.T) {
 	}
 
 	const file = "first,last,name,type,kelas\n2032-01-01,2033-01-01,A,,X\n" +
-		"2032-04-21,,Kartini,Perayaan,\n2032-05-01,,Buruh,,"
+		"2032-04-21,,Kartini,Perayaan,\n2032-05-01,,Buruh,,\n2032-05-03,,Rapat,,"
 	s.wantPage(s.previewCalendar(calendarUpload(file)), http.StatusOK, "Ignored columns: “kelas”", `Buruh" checked`,
-		"Line 2 · It lasts 367 days, longer than the limit of 366", `Kartini">`, "Line 3 · Only an observance")
+		"Line 2 · It lasts 367 days, longer than the limit of 366", `Kartini">`, "Line 3 · Only an observance",
+		`Rapat">`, "Line 5 · Nothing says that the whole school is closed")
 }
 
 func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	const ask = "does not show whether “5/1/2032” begins with the day or the month"
-	page := s.wantPage(s.previewCalendar(calendarUpload("Subject,Start Date\nA,5/1/2032")), http.StatusOK, ask)
+	page := s.wantPage(s.previewCalendar(calendarUpload("Subject,Start Date\nNyepi,5/1/2032")), http.StatusOK, ask)
 	wantAbsent(t, page, " checked")
 
 	file := html.UnescapeString(regexp.MustCompile(`name="copy" value="([^"]+)"`).FindStringSubmatch(page)[1])
@@ -47,8 +48,8 @@ func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
 		const part = "--grenze\r\nContent-Disposition: form-data; name=%s\r\n\r\n%s\r\n"
 		return s.previewCalendar(fmt.Sprintf(part+part+"--grenze--\r\n", "copy", file, "order", order))
 	}
-	s.wantPage(choose("month"), http.StatusOK, `2032-05-01 A" checked`, "Read the day first")
-	s.wantPage(choose("day"), http.StatusOK, `2032-01-05 A" checked`, "Read the month first")
+	s.wantPage(choose("month"), http.StatusOK, `2032-05-01 Nyepi" checked`, "Read the day first")
+	s.wantPage(choose("day"), http.StatusOK, `2032-01-05 Nyepi" checked`, "Read the month first")
 	s.wantPage(choose("year"), http.StatusBadRequest, "send it again")
 }
 

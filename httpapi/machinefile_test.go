@@ -50,12 +50,18 @@ func TestLineOfAFileCountsOnceByAnyWay(t *testing.T) {
 func (w wall) storeFile(file, choices string) string {
 	w.t.Helper()
 	page := w.do(adminID, "POST", bundlePath+"/files", onlyFile(file), "Content-Type", uploadMedia)
+	return w.storeFrom(page.Header.Get("Location"), choices)
+}
+
+// storeFrom is storeFile for a file whose first preview has an address.
+func (w wall) storeFrom(page, choices string) string {
+	w.t.Helper()
 	for _, form := range []string{choices, "apply=on"} {
 		w.work()
-		page = w.form(adminID, page.Header.Get("Location"), form, http.StatusSeeOther)
+		page = w.form(adminID, page, form, http.StatusSeeOther).Header.Get("Location")
 	}
 	w.work()
-	return wordsOf(w.page(adminID, page.Header.Get("Location")))
+	return wordsOf(w.page(adminID, page))
 }
 
 func TestLineOfAFileNeverWaitsWithoutItsShift(t *testing.T) {
@@ -83,6 +89,28 @@ func TestPaddedPINOfAFileWaitsForNobodyElse(t *testing.T) {
 	w.wantChange(func() {
 		wantParts(t, w.storeFile(w.AGL(), "shift_minutes=0"), "Not stored: 1", "fits several people")
 	}, counts{events: 1})
+}
+
+func TestOrderOfDayAndMonthOfAFileCanBeStated(t *testing.T) {
+	t.Parallel()
+	w := newWall(t).add()
+	w.setClock(tuesday, "09:00")
+	const file, path = "13\t03-11-2026 06:55:00\n", "/api/v1/machines/2/files?dry_run=true&since=2026-01-01"
+	send := func(query string) reply { return w.do(adminID, "POST", path+query, file, "Content-Type", "text/csv") }
+	w.wantPage(send(""), http.StatusBadRequest, "state their order")
+	w.want(send("&order=year"), http.StatusBadRequest, "invalid_query")
+	job := send("&order=day")
+	w.work()
+	w.wantPage(w.get(adminID, job.Header.Get("Location")+"/result"), http.StatusOK, `"first":"2026-11-03 06:55:00"`)
+
+	post := func(order string) reply {
+		form := "--grenze\r\nContent-Disposition: form-data; name=order\r\n\r\n" + order + "\r\n" + onlyFile(file)
+		return w.do(adminID, "POST", bundlePath+"/files", form, "Content-Type", uploadMedia)
+	}
+	w.wantPage(post(""), http.StatusBadRequest, "pilih urutannya", `name="order"`)
+	preview := post("day").Header.Get("Location")
+	wantParts(t, w.storeFrom(preview, "shift_minutes=0&since=2026-11-01"), "2026-11-03 06:55:00")
+	w.wantAni("2026-11-03", "present")
 }
 
 // onlyFile returns a form of the type uploadMedia with a file.

@@ -70,7 +70,8 @@ func TestSpecialHoursKeepWeekendsAndHolidaysFree(t *testing.T) {
 	s.wantAni(tuesday, "not_yet")
 }
 
-const holidays = "tanggal,nama\n2026-11-20,Lalu\n2026-11-24,Hari Guru\n27/11/2026,Pilkada\nbesok,Salah\n"
+const holidays = "tanggal,nama\n" +
+	"2026-11-20,Libur Lalu\n2026-11-24,Libur Guru\n27/11/2026,Libur Pilkada\nbesok,Salah\n"
 
 func calendarUpload(file string) string {
 	return "--grenze\r\nContent-Disposition: form-data; name=calendar\r\n\r\n" + file + "\r\n--grenze--\r\n"
@@ -99,7 +100,7 @@ func TestInterruptedCalendarImportAddsEachTickedDayOnce(t *testing.T) {
 	s.wantPage(s.postForm(adminID, "/admin/calendar/import", form.Encode()), http.StatusServiceUnavailable, "Baru sebagian", `Pilkada" checked`)
 	s.node.set(func(n *fakeNode) { n.proposeErr = nil })
 	s.wantDone(s.postForm(adminID, "/admin/calendar/import", form.Encode()), "/admin/calendar", "days_imported")
-	if got := ids(s.must(aniID, "GET /special-days", ""), "name"); fmt.Sprint(got) != "[Hari Guru Pilkada]" {
+	if got := ids(s.must(aniID, "GET /special-days", ""), "name"); fmt.Sprint(got) != "[Libur Guru Libur Pilkada]" {
 		t.Errorf("calendar: %v", got)
 	}
 	s.wantAni(tuesday, "no_school")

@@ -180,7 +180,8 @@ const (
 	Rounded      Code = "rounded"
 	ManyClasses  Code = "many_classes"
 	SecondClass  Code = "second_class"
-	OtherName    Code = "other_name" // name
+	OtherName    Code = "other_name"    // stored name, name in the line
+	OtherParents Code = "other_parents" // name
 	OwnAccount   Code = "own_account"
 	Role         Code = "role"  // word
 	Twice        Code = "twice" // line
@@ -204,6 +205,9 @@ const (
 	TwoNumbers     Code = "two_numbers"   // NIS, NISN
 	Dots           Code = "dots"          // value
 	Fraction       Code = "fraction"      // value
+	StrayWord      Code = "stray_word"    // text, value
+	Hash           Code = "hash"
+	Renamed        Code = "renamed" // stored name
 	Shared         Code = "shared"
 	Similar        Code = "similar"       // name, value
 	Namesake       Code = "namesake"      // sign-in name
@@ -227,6 +231,7 @@ const (
 	NoLinePIN  Code = "no_line_pin"
 	NoSeconds  Code = "no_seconds"
 	DayOrMonth Code = "day_or_month" // line, date
+	OtherOrder Code = "other_order"  // line, date
 )
 
 var texts = map[Code]string{
@@ -234,7 +239,8 @@ var texts = map[Code]string{
 	NoLineTime: "has no readable date and time",
 	NoLinePIN:  "has no readable PIN",
 	NoSeconds:  "has a time without seconds, as spreadsheets save it, and could count twice: use the machine's file",
-	DayOrMonth: "does not show what is day and month in line %v (%v): use the machine's own file, or write 2026-08-17",
+	DayOrMonth: "does not show what is day and month in line %v (%v): state their order, and send it again",
+	OtherOrder: "has day and month in another order than stated in line %v (%v): check the order",
 
 	NotPupil:   "is not a pupil, and only pupils have guardians",
 	NotPhone:   "is not a phone number: write it as 0812-3456-7890, or with + and the country code",
@@ -359,7 +365,8 @@ var texts = map[Code]string{
 	Rounded:      "was rounded by a spreadsheet: format the column as text and enter it again",
 	ManyClasses:  "names several classes, and a student has one",
 	SecondClass:  "adds a second class, which works only as of today: to move the person, use the column class",
-	OtherName:    "belongs to %q: correct it, or rename that person first",
+	OtherName:    "belongs to %q, and the line is about %q: correct it, or rename that person first",
+	OtherParents: "belongs to a %q with other parents: correct it, or change that pupil's guardians first",
 	OwnAccount:   "of your own account cannot be changed by a file",
 	Role:         "is %q, which is neither student, teacher nor admin",
 	Twice:        "is in line %v already",
@@ -371,6 +378,9 @@ var texts = map[Code]string{
 	NoIDColumn:     "needs one of the columns nis, nisn, nip, nuptk, login and email: add one, or state which it is",
 	NoTitle:        "has no column %q: state only titles that the file has",
 	NotOwnNumber:   "is not a number: it needs a digit, and may have letters, dots, slashes and hyphens",
+	StrayWord:      "is %q, and was read as %v: if a word is no part of the number, delete it",
+	Hash:           "is a hash from another program, and is not stored: generate a password, or write one",
+	Renamed:        "replaces %q, whose days, card and guardians stay: check that both are one person",
 	Digits:         "is not a number of %v digits: correct it, or leave the cell empty",
 	MayHaveLeft:    "says %q, and was imported: if the person has left, delete the line",
 	OnlyYear:       "is only the year %q: if that has several classes, write each whole, such as X TKJ 1",

@@ -25,6 +25,7 @@ type machineImportCmd struct {
 	DryRun       bool   `help:"Only show what would count."`
 	Since        string `help:"First day that counts. Earlier lines wait. Default: seven days ago." placeholder:"DAY"`
 	ShiftMinutes int    `help:"Minutes to add for a wrong clock: --shift-minutes=-60 if it was an hour fast."`
+	Order        string `help:"What comes first in a date such as 03-11-2026: day or month." placeholder:"day|month"`
 }
 
 // Run implements the command.
@@ -64,6 +65,9 @@ func (c *machineImportCmd) Run(proc *process) error {
 	options := url.Values{"dry_run": {strconv.FormatBool(c.DryRun)}, "shift_minutes": {strconv.Itoa(c.ShiftMinutes)}}
 	if c.Since != "" {
 		options.Set("since", c.Since)
+	}
+	if c.Order != "" {
+		options.Set("order", c.Order)
 	}
 	path := fmt.Sprintf("/api/v1/machines/%d/files?%s", id, options.Encode())
 	var job api.Job

@@ -22,7 +22,7 @@ func TestMachineImportSendsTheFileAndNamesWhatIsNotStored(t *testing.T) {
 	o.responses = []func(http.ResponseWriter){list, job, job, report, list}
 	file := write(t, "1_attlog.dat", content)
 
-	code, out, errs := try(t, "machine", "import", "B", file, "--shift-minutes=-60", "--url="+o.URL)
+	code, out, errs := try(t, "machine", "import", "B", file, "--shift-minutes=-60", "--order=day", "--url="+o.URL)
 	for _, want := range []string{
 		"line 7 has no PIN", "1 accepted", "2 lines are not stored, because they would wait without the shift",
 		"3 lines are not stored, because their PIN fits several people", "1 lines are unreadable",
@@ -32,7 +32,8 @@ func TestMachineImportSendsTheFileAndNamesWhatIsNotStored(t *testing.T) {
 		}
 	}
 	if !slices.ContainsFunc(o.requests, func(r request) bool {
-		return r.target == "POST /api/v1/machines/5/files?dry_run=false&shift_minutes=-60" && r.file == content
+		return r.target == "POST /api/v1/machines/5/files?dry_run=false&order=day&shift_minutes=-60" &&
+			r.file == content
 	}) {
 		t.Errorf("requests: %v", o.requests)
 	}

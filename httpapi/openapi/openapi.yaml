@@ -2671,6 +2671,7 @@ paths:
       description: >-
         Moves the members of a class to another one from a day on, which may be in the past. Lists of earlier days stay
         as they are. Members who enter the old class on that day stay, so classes can be promoted in any order.
+        So do members who move up on another day within 180 days, unless again is true.
       x-access: {admin: allowed}
       x-problems: [group_full, no_members, unknown_group]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -2688,6 +2689,7 @@ paths:
                 graduate: {type: boolean, description: 'True instead of to, for a class that leaves the school.'}
                 'on': {type: string, description: First day in the new class.}
                 except: {type: array, items: {type: integer}, description: Ids of up to 350 users who stay.}
+                again: {type: boolean, description: Also move those who already move up on another day.}
             example: {from: 4, to: 14, 'on': '2027-07-12', except: [7]}
       responses:
         '200':
@@ -3022,6 +3024,10 @@ paths:
         - {name: dry_run, in: query, description: Only report what would count., schema: {type: boolean}}
         - {name: since, in: query, description: First day that counts; seven days ago by default., schema: {type: string}}
         - {name: shift_minutes, in: query, description: Minutes to add for a wrong clock., schema: {type: integer}}
+        - name: order
+          in: query
+          description: What comes first in a date such as 03-11-2026. It is needed if no day of the file is above 12.
+          schema: {type: string, enum: [day, month]}
       requestBody:
         required: true
         content:
@@ -5834,6 +5840,11 @@ components:
         to: {type: integer, description: Id of the new class; absent for graduates., examples: [14]}
         'on': {type: string, description: First day in the new class., examples: ['2027-07-12']}
         users: {type: array, items: {type: integer}, description: Ids of the promoted users., examples: [[7]]}
+        stayed:
+          type: array
+          items: {type: integer}
+          description: Ids of the users who were left out because they move up on another day. Only in the response.
+          examples: [[8]]
     Sex: {type: string, enum: [male, female], description: 'Sex, for class lists; absent if it is not known.'}
     Membership:
       type: object

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"strconv"
 
+	"hadir/attendance/invalid"
 	"hadir/jobs"
 	"hadir/school/machines"
 	"hadir/school/machines/usb"
@@ -31,11 +32,16 @@ func (s *Site) uploadMachineFile(r *request, _ *form, d *ui.Bundle) (next, error
 
 func (s *Site) previewMachineFile(r *request) (jobs.Job, error) {
 	id, errID := r.PathID()
-	fields, err := readUpload(r, "file")
+	fields, err := readUpload(r, "file", "order")
 	if err := cmp.Or(errID, err); err != nil {
 		return jobs.Job{}, err
 	}
-	log, err := usb.Read(fields["file"])
+	order, known := usb.ParseOrder(string(fields["order"]))
+	if !known {
+		return jobs.Job{}, problem.InvalidField("order", invalid.Malformed)
+	}
+
+	log, err := usb.Read(fields["file"], order)
 	if err != nil {
 		return jobs.Job{}, err
 	}

@@ -68,10 +68,12 @@ func readPromotion(r *request, d *ui.Promotion) error {
 // changed and the form asks.
 func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 	d.On, d.Who = in.text("on"), in.text("who")
+	d.Again = in.values.Has("again")
+	in.Drop("again")
 	d.Targets = make(map[uint64]string)
 	staying, findErr := in.findPeople(r)
 	on := people.RequiredDay(in.Body, "on")
-	all := people.Promotions{Targets: make(map[uint64]uint64), On: on, Except: staying.ids}
+	all := people.Promotions{Targets: make(map[uint64]uint64), On: on, Except: staying.ids, Again: d.Again}
 	for name := range in.values {
 		from, errFrom := strconv.ParseUint(strings.TrimPrefix(name, "to."), 10, 63)
 		to, errTo := strconv.ParseUint(in.text(name), 10, 63)
@@ -90,7 +92,13 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 	if err := errors.Join(findErr, in.Done()); err != nil {
 		return nil, err
 	}
-	return done(promotionPath, "promoted"), people.PromoteClasses(r.Context(), r.Caller, in.key, all)
+
+	stayed, err := people.PromoteClasses(r.Context(), r.Caller, in.key, all)
+	if len(stayed) == 0 {
+		return done(promotionPath, "promoted"), err
+	}
+	d.SomeStayed = true
+	return done(promotionPath, "promoted_others"), err
 }
 
 // undoPromotion undoes the checked promotions.

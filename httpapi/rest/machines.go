@@ -104,7 +104,7 @@ func putMachineAddress(r *auth.Request) error {
 func postReadAgain(r *auth.Request) error { return actByID(r, machines.ReadAgain) }
 
 func (a *API) postMachineFile(r *auth.Request) (err error) {
-	q := r.Query("dry_run", "since", "shift_minutes")
+	q := r.Query("dry_run", "since", "shift_minutes", "order")
 	o := machines.FileOptions{DryRun: q.Flag("dry_run")}
 	o.Since, _ = q.Day("since")
 	if q.Has("shift_minutes") {
@@ -112,6 +112,10 @@ func (a *API) postMachineFile(r *auth.Request) (err error) {
 		if err != nil || o.Shift < -machines.MaxShift || o.Shift > machines.MaxShift {
 			q.Wrong("shift_minutes", invalid.Range, -machines.MaxShift, machines.MaxShift)
 		}
+	}
+	order, known := usb.ParseOrder(q.Text("order"))
+	if !known {
+		q.Wrong("order", invalid.Choice, "day, month")
 	}
 	o.MachineID, err = r.PathID()
 	if err := cmp.Or(err, q.Done()); err != nil {
@@ -121,7 +125,7 @@ func (a *API) postMachineFile(r *auth.Request) (err error) {
 	if err != nil {
 		return err
 	}
-	log, err := usb.Read(file)
+	log, err := usb.Read(file, order)
 	if err != nil {
 		return err
 	}

@@ -38,10 +38,11 @@ func (a *API) postJoin(r *auth.Request) error {
 }
 
 type promotionJSON struct {
-	From  uint64   `json:"from"`
-	To    uint64   `json:"to,omitempty"`
-	On    string   `json:"on"`
-	Users []uint64 `json:"users"`
+	From   uint64   `json:"from"`
+	To     uint64   `json:"to,omitempty"`
+	On     string   `json:"on"`
+	Users  []uint64 `json:"users"`
+	Stayed []uint64 `json:"stayed,omitempty"`
 }
 
 func (a *API) postPromote(r *auth.Request) error {
@@ -53,7 +54,7 @@ func (a *API) postPromote(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return r.SendJSON(http.StatusOK, promotionJSON{p.From, p.To, p.On.String(), p.Users})
+	return r.SendJSON(http.StatusOK, promotionJSON{p.From, p.To, p.On.String(), p.Users, p.Stayed})
 }
 
 func (a *API) deletePromotion(r *auth.Request) error { return actByID(r, people.UndoPromotion) }

@@ -457,7 +457,7 @@ var refusals = map[attendance.Reason]struct {
 		detail: fmt.Sprintf("A group has at most %d members and %d teachers.", attendance.MaxGroupMembers, attendance.MaxGroupTeachers),
 	},
 	attendance.IdentifierTaken: {detail: "Another user has it, perhaps a deactivated one. Remove it there first."},
-	attendance.NoMembers:       {detail: "Members who enter the class on that day stay. Check the day and the exceptions."},
+	attendance.NoMembers:       {detail: "Those who enter on that day or just moved up stay. Check on and except."},
 	attendance.NoPromotion:     {detail: "Only the last promotion of a class can be undone, and only once."},
 	attendance.ActiveUser:      {detail: "Deactivate the user first."},
 	attendance.ErasedUser:      {detail: "Create a new user instead."},

@@ -3,15 +3,11 @@ package people
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"maps"
 	"slices"
 
 	"hadir/attendance"
-	"hadir/attendance/invalid"
 	"hadir/school/access"
 	"hadir/school/input"
-	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -103,83 +99,4 @@ func Join(ctx context.Context, c *access.Caller, key string, b attendance.Join) 
 // MoveToClass makes a user a member of a class from a day on.
 func MoveToClass(ctx context.Context, c *access.Caller, key string, user, class uint64, on attendance.Day) error {
 	return Join(ctx, c, key, attendance.Join{GroupID: class, Users: []uint64{user}, Period: on.Onwards()})
-}
-
-// ReadPromote reads the promotion of one class.
-func ReadPromote(in *input.Body) (attendance.Promote, error) {
-	b := attendance.Promote{From: in.ID("from"), To: in.ID("to"), On: RequiredDay(in, "on")}
-	b.Except, _ = in.IDs("except", MaxCommandIDs)
-	in.Require("from", b.From != 0)
-	if in.Flag("graduate") != (b.To == 0) {
-		in.Check(invalid.New("to", invalid.OneOf, "to, graduate"))
-	}
-	return b, in.Done()
-}
-
-// Promote promotes a class and returns the result.
-func Promote(ctx context.Context, c *access.Caller, key string, b attendance.Promote) (attendance.Promotion, error) {
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		return checkPeople(s.ReadTx, "except", b.Except, false)
-	}); err != nil {
-		return attendance.Promotion{}, problem.NotDone(key, err)
-	}
-	result, err := c.Change(ctx, key, b)
-	if err != nil {
-		return attendance.Promotion{}, err
-	}
-	return access.DetailOf[attendance.Promotion](ctx, c, key, result)
-}
-
-// UndoPromotion undoes the last promotion of a class.
-func UndoPromotion(ctx context.Context, c *access.Caller, key string, from uint64) error {
-	_, err := c.Change(ctx, key, attendance.UndoPromotion{From: from})
-	return err
-}
-
-// Promotions promotes several classes on one day.
-type Promotions struct {
-	Targets map[uint64]uint64 // the next class of each class; 0 if it graduates
-	On      attendance.Day
-	Except  []uint64 // pupils who stay, ascending
-}
-
-// PromoteClasses promotes several classes. A class without members is an error only if all are.
-func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promotions) error {
-	byClass := make(map[uint64]attendance.Body)
-	for from, to := range p.Targets {
-		byClass[from] = attendance.Promote{From: from, To: to, On: p.On, Except: p.Except}
-	}
-	return changeClasses(ctx, c, key, byClass)
-}
-
-// UndoPromotions undoes the last promotion of several classes. A class without one is an error only if all are.
-func UndoPromotions(ctx context.Context, c *access.Caller, key string, classes []uint64) error {
-	byClass := make(map[uint64]attendance.Body)
-	for _, from := range classes {
-		byClass[from] = attendance.UndoPromotion{From: from}
-	}
-	return changeClasses(ctx, c, key, byClass)
-}
-
-// changeClasses decides one promotion or undo for each class, under keys derived from the request's. A class for
-// which there is nothing to do is an error only if that holds for all.
-func changeClasses(ctx context.Context, c *access.Caller, key string, byClass map[uint64]attendance.Body) error {
-	var nothing error = problem.InvalidField("", invalid.NoChange)
-	changed := false
-	for _, class := range slices.Sorted(maps.Keys(byClass)) {
-		switch _, err := c.Change(ctx, fmt.Sprint(key, ".", class), byClass[class]); {
-		case err == nil:
-			changed = true
-		case problem.IsCode(err, problem.CodeNoMembers), problem.IsCode(err, problem.CodeNoPromotion):
-			nothing = err
-		case changed:
-			return partly(key, err)
-		default:
-			return err
-		}
-	}
-	if !changed {
-		return nothing
-	}
-	return nil
 }

@@ -1,13 +1,25 @@
 package people
 
 import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
 	"hadir/attendance"
 	"hadir/attendance/grade"
+	"hadir/attendance/invalid"
 	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/problem"
+	"hadir/store"
 )
 
 // recentDays is how long a promotion belongs to the present change of the school year.
 const recentDays = 180
+
+// nearDays is how far a pupil's own move may be from a promotion, and still be a part of it.
+const nearDays = 60
 
 // YearChange is the state of the present change of the school year.
 type YearChange struct {
@@ -67,4 +79,185 @@ func suggestTargets(classes []attendance.Group) map[uint64]uint64 {
 		}
 	}
 	return targets
+}
+
+// Promotions promotes classes on one day. A pupil moves up once in a change of the school year: one who moves up on
+// another day of it stays, unless Again is set. So X-1 may go to XI-1 on 12 July, and XI-1 to XII-1 on 13 July.
+type Promotions struct {
+	Targets map[uint64]uint64 // the next class of each class; 0 if it graduates
+	On      attendance.Day
+	Except  []uint64 // pupils who stay, ascending
+	Again   bool
+}
+
+// ReadPromote reads the promotion of one class.
+func ReadPromote(in *input.Body) (Promotions, error) {
+	from, to := in.ID("from"), in.ID("to")
+	p := Promotions{Targets: map[uint64]uint64{from: to}, On: RequiredDay(in, "on"), Again: in.Flag("again")}
+	p.Except, _ = in.IDs("except", MaxCommandIDs)
+	in.Require("from", from != 0)
+	if in.Flag("graduate") != (to == 0) {
+		in.Check(invalid.New("to", invalid.OneOf, "to, graduate"))
+	}
+	return p, in.Done()
+}
+
+// Promoted is the result of the promotion of one class.
+type Promoted struct {
+	attendance.Promotion
+	Stayed []uint64 // pupils who move up on another day, ascending
+}
+
+// Promote promotes the only class of p, and returns the result.
+func Promote(ctx context.Context, c *access.Caller, key string, p Promotions) (Promoted, error) {
+	commands, stayed, err := p.plan(ctx, c)
+	if err != nil {
+		return Promoted{}, problem.NotDone(key, err)
+	}
+	result, err := c.Change(ctx, key, commands[0])
+	if err != nil {
+		return Promoted{}, err
+	}
+	promotion, err := access.DetailOf[attendance.Promotion](ctx, c, key, result)
+	return Promoted{Promotion: promotion, Stayed: stayed}, err
+}
+
+// PromoteClasses promotes several classes, and returns the pupils who stay because they move up on another day. A class
+// without members is an error only if all are.
+func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promotions) (stayed []uint64, err error) {
+	commands, stayed, err := p.plan(ctx, c)
+	if err != nil {
+		return nil, problem.NotDone(key, err)
+	}
+	byClass := make(map[uint64]attendance.Body)
+	for _, b := range commands {
+		byClass[b.From] = b
+	}
+	return stayed, changeClasses(ctx, c, key, byClass)
+}
+
+// plan returns the command for each class, and the pupils whom it adds to their exceptions. The result is the same
+// after some of the commands, so a request can be repeated under its key.
+func (p Promotions) plan(ctx context.Context, c *access.Caller) ([]attendance.Promote, []uint64, error) {
+	var commands []attendance.Promote
+	var stayed []uint64
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		if err := checkPeople(s.ReadTx, "except", p.Except, false); err != nil {
+			return err
+		}
+		for from, to := range p.Targets {
+			b := attendance.Promote{From: from, To: to, On: p.On, Except: p.Except}
+			if !p.Again {
+				pupils, err := movedUp(s.ReadTx, b)
+				if err != nil {
+					return err
+				}
+				b.Except, stayed = attendance.Union(b.Except, pupils), attendance.Union(stayed, pupils)
+			}
+			commands = append(commands, b)
+		}
+		return nil
+	})
+	return commands, stayed, err
+}
+
+// movedUp returns the pupils whom a promotion would move up a second time.
+func movedUp(tx *store.ReadTx, b attendance.Promote) (pupils []uint64, err error) {
+	earlier, err := tx.Promotions()
+	if err != nil {
+		return nil, err
+	}
+	people, err := tx.PeopleDuring(b.From, b.On.Only())
+	if err != nil {
+		return nil, err
+	}
+
+	for _, id := range attendance.Minus(people[store.Member], b.Except) {
+		all, err := Memberships(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(movesOf(all), func(m move) bool { return m.isOtherPromotion(b, earlier) }) {
+			pupils = append(pupils, id)
+		}
+	}
+	return pupils, nil
+}
+
+// move is the end of a pupil's stay in a class.
+type move struct {
+	from, to attendance.Group // to is zero if no class follows
+	on       attendance.Day
+}
+
+// movesOf returns the moves among the memberships of a pupil.
+func movesOf(all []Membership) (moves []move) {
+	isStay := func(m Membership) bool { return m.Kind == attendance.Class && m.As == MemberRole }
+	for _, stay := range all {
+		if !isStay(stay) || stay.Until == attendance.Forever {
+			continue
+		}
+		m := move{from: stay.Group, on: stay.Until}
+		i := slices.IndexFunc(all, func(next Membership) bool { return isStay(next) && next.Since == m.on })
+		if i >= 0 {
+			m.to = all[i].Group
+		}
+		moves = append(moves, m)
+	}
+	return moves
+}
+
+// isOtherPromotion reports whether a move takes a pupil up in the same change of the school year as b, on another day.
+// An import leaves no promotion, so the years of the classes count, too. The state machine handles the same day.
+func (m move) isOtherPromotion(b attendance.Promote, earlier []attendance.Promotion) bool {
+	isWithin := func(day, days attendance.Day) bool { return m.on.Only().Widen(days).Has(day) }
+	if m.on == b.On || m.from.ID == b.From && m.to.ID == b.To || !isWithin(b.On, recentDays) {
+		return false
+	}
+
+	year := grade.Parse(m.from.Name).Year
+	if year > 0 && grade.Parse(m.to.Name).Year > year && isWithin(b.On, nearDays) {
+		return true
+	}
+	return slices.ContainsFunc(earlier, func(p attendance.Promotion) bool {
+		return p.From == m.from.ID && p.To == m.to.ID && isWithin(p.On, nearDays)
+	})
+}
+
+// UndoPromotion undoes the last promotion of a class.
+func UndoPromotion(ctx context.Context, c *access.Caller, key string, from uint64) error {
+	_, err := c.Change(ctx, key, attendance.UndoPromotion{From: from})
+	return err
+}
+
+// UndoPromotions undoes the last promotion of several classes. A class without one is an error only if all are.
+func UndoPromotions(ctx context.Context, c *access.Caller, key string, classes []uint64) error {
+	byClass := make(map[uint64]attendance.Body)
+	for _, from := range classes {
+		byClass[from] = attendance.UndoPromotion{From: from}
+	}
+	return changeClasses(ctx, c, key, byClass)
+}
+
+// changeClasses decides one promotion or undo for each class, under keys derived from the request's. A class for
+// which there is nothing to do is an error only if that holds for all.
+func changeClasses(ctx context.Context, c *access.Caller, key string, byClass map[uint64]attendance.Body) error {
+	var nothing error = problem.InvalidField("", invalid.NoChange)
+	changed := false
+	for _, class := range slices.Sorted(maps.Keys(byClass)) {
+		switch _, err := c.Change(ctx, fmt.Sprint(key, ".", class), byClass[class]); {
+		case err == nil:
+			changed = true
+		case problem.IsCode(err, problem.CodeNoMembers), problem.IsCode(err, problem.CodeNoPromotion):
+			nothing = err
+		case changed:
+			return partly(key, err)
+		default:
+			return err
+		}
+	}
+	if !changed {
+		return nothing
+	}
+	return nil
 }

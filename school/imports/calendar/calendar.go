@@ -6,14 +6,12 @@ package calendar
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"hadir/attendance"
 	"hadir/school/imports/table"
-	"hadir/school/input"
 )
 
 // Limits of a file.
@@ -117,38 +115,6 @@ func nameFlaw(name string) Note {
 		return note(LongName, attendance.MaxName)
 	case attendance.CheckName(name) != nil || strings.ContainsRune(name, utf8.RuneError):
 		return note(BadName)
-	}
-	return Note{}
-}
-
-var (
-	// observance matches how Google and schools describe a day on which school takes place.
-	observance = regexp.MustCompile(`(?i)^(observances?|perayaan|(hari )?peringatan|season)\b`)
-	notOff     = regexp.MustCompile(`(?i)\b((tidak|bukan)( hari)? (di)?libur(kan)?|tetap masuk|` +
-		`not a (public )?holiday)\b`)
-	activity = regexp.MustCompile(`(?i)\b(ujian|ulangan|penilaian|asesmen|sumatif|pts|pas|pat|uts|uas|anbk|mpls|` +
-		`raport?|masuk|hari pertama|awal semester|(hari|minggu|pekan) efektif|exams?|first day|school day)\b|` +
-		`^kegiatan$`)
-	dayOff = regexp.MustCompile(`(?i)\b((di)?libur(an|kan)?|cuti|jeda|holidays?|break|vacation|no school|days? off)\b`)
-)
-
-// schoolDayDoubt returns a doubt if the name of an entry or the first line of a remark says that it is a school day.
-func schoolDayDoubt(name string, remarks ...string) Note {
-	texts := []string{input.Shorten(name, maxText)}
-	for _, remark := range remarks {
-		first, _, _ := strings.Cut(remark, "\n")
-		texts = append(texts, input.Shorten(strings.TrimSpace(first), maxText))
-	}
-	if i := slices.IndexFunc(texts, notOff.MatchString); i >= 0 {
-		return note(SchoolDay, texts[i])
-	}
-	for _, remark := range texts[1:] {
-		if observance.MatchString(remark) && !dayOff.MatchString(remark) {
-			return note(Observance, remark)
-		}
-	}
-	if i := slices.IndexFunc(texts, activity.MatchString); i >= 0 && !slices.ContainsFunc(texts, dayOff.MatchString) {
-		return note(SchoolDay, texts[i])
 	}
 	return Note{}
 }

@@ -68,18 +68,18 @@ var events = []example{
 	{ics(natal, "DURATION:PT48H"), "Natal 2032-12-25..2032-12-26"},
 	{ics(natal, "BEGIN:VALARM", "SUMMARY:Bel", "DURATION:PT5M", "END:VALARM"), "Natal 2032-12-25"},
 	{ics(`summary;ALTREP="a:b":Natal\, cu`, ` ti\nbersama`, "DTSTART:20321225"), "Natal, cuti bersama 2032-12-25"},
-	{ics("SUMMARY:Mi\xe2\x80", " \x99raj", "DTSTART:20321101"), "Mi’raj 2032-11-01"},
-	{ics("SUMMARY:Mi\x92raj", "DTSTART:20321101"), "Mi’raj 2032-11-01"},
+	{ics("SUMMARY:Isra Mi\xe2\x80", " \x99raj", "DTSTART:20321101"), "Isra Mi’raj 2032-11-01"},
+	{ics("SUMMARY:Isra Mi\x92raj", "DTSTART:20321101"), "Isra Mi’raj 2032-11-01"},
 	{"\ufeff\n" + strings.ReplaceAll(ics(natal), "\r\n", "\r"), "Natal 2032-12-25"},
-	{ics(natal) + ics("SUMMARY:B", "DTSTART:20320501"), "B 2032-05-01; Natal 2032-12-25"},
+	{ics(natal) + ics("SUMMARY:Libur B", "DTSTART:20320501"), "Libur B 2032-05-01; Natal 2032-12-25"},
 	{strings.Replace(ics(natal), "END:VCAL", "X-WR-CALNAME:Libur\r\nEND:VCAL", 1), "Natal 2032-12-25"},
 
-	{ics("SUMMARY:A", "DTSTART:20321224T000000", "DTEND:20321227T000000"), "A 2032-12-24..2032-12-26"},
-	{ics("SUMMARY:A", "DTSTART:20321224T000000", "DTEND:20321226T235959"), "A 2032-12-24..2032-12-26"},
-	{ics("SUMMARY:A", "DTSTART:20321223T170000Z", "DTEND:20321224T170000Z"), "A 2032-12-24"},
-	{ics("SUMMARY:A", "DTSTART;TZID=Asia/Jakarta:20320301T000000"), "line 3 part"},
-	{ics("SUMMARY:A", "DTSTART:20321224T000000", "DTEND:20321224T120000"), "line 3 part"},
-	{ics("SUMMARY:A", "DTSTART:20321225T020000Z"), "line 3 part"},
+	{ics("SUMMARY:Libur A", "DTSTART:20321224T000000", "DTEND:20321227T000000"), "Libur A 2032-12-24..2032-12-26"},
+	{ics("SUMMARY:Libur A", "DTSTART:20321224T000000", "DTEND:20321226T235959"), "Libur A 2032-12-24..2032-12-26"},
+	{ics("SUMMARY:Libur A", "DTSTART:20321223T170000Z", "DTEND:20321224T170000Z"), "Libur A 2032-12-24"},
+	{ics("SUMMARY:Libur A", "DTSTART;TZID=Asia/Jakarta:20320301T000000"), "line 3 part"},
+	{ics("SUMMARY:Libur A", "DTSTART:20321224T000000", "DTEND:20321224T120000"), "line 3 part"},
+	{ics("SUMMARY:Libur A", "DTSTART:20321225T020000Z"), "line 3 part"},
 
 	{ics(natal, `DESCRIPTION:Perayaan\nUntuk menyembunyikan, buka Hari libur`), "Natal 2032-12-25 observance?"},
 	{ics(natal, "CATEGORIES:Observance"), "Natal 2032-12-25 observance?"},
@@ -91,7 +91,7 @@ var events = []example{
 	{ics(natal, "RRULE:FREQ=YEARLY"), "line 3 repeats"},
 	{ics(natal, "STATUS:CANCELLED"), "line 3 cancelled"},
 	{ics(natal, "DTEND 20321231"), "line 3 broken_line[6]"},
-	{ics("SUMMARY:A"), "line 3 no_date"},
+	{ics("SUMMARY:Libur A"), "line 3 no_date"},
 	{ics("SUMMARY:A\x07", "DTSTART:20321225"), "line 3 bad_name"},
 	{ics("SUMMARY:A\x00", "DTSTART:20321225"), "line 3 bad_name"},
 	{ics(natal)[:70], "refused: no_end[3]"},
@@ -116,11 +116,11 @@ var tables = []example{
 	{"Tanggal,Bulan,Nama\n20-31,Desember 2032,Libur", term},
 	{"<table><tr><th>Date<th>End Date<th>Name<tr><td>Dec 20, 2032<td>Dec 31, 2032<td>Libur</table>", term},
 	{"tanggal,keterangan,nama\n2032-05-01,libur nasional,Buruh", "Buruh 2032-05-01"},
-	{"tanggal,sampai,nama\n2032-05-01,-,A\n2032-05-02,–,B", "A 2032-05-01; B 2032-05-02"},
-	{"LIBUR TAHUN 2032\nTanggal;Hari;Nama\n17 Agustus;Selasa;A", "A 2032-08-17"},
+	{"tanggal,sampai,nama\n2032-05-01,-,Libur A\n2032-05-02,–,Libur B", "Libur A 2032-05-01; Libur B 2032-05-02"},
+	{"LIBUR TAHUN 2032\nTanggal;Hari;Nama\n17 Agustus;Selasa;Libur A", "Libur A 2032-08-17"},
 	{
-		"KALDIK 2032/2033\nTanggal;Nama\n25 Des - 2 Jan;A\n20 Jun - 9 Jul;B\n5 Jul;C",
-		"line 5 no_year[5 Jul]; A 2032-12-25..2033-01-02; B 2033-06-20..2033-07-09",
+		"KALDIK 2032/2033\nTanggal;Nama\n25 Des - 2 Jan;Libur A\n20 Jun - 9 Jul;Libur B\n5 Jul;Libur C",
+		"line 5 no_year[5 Jul]; Libur A 2032-12-25..2033-01-02; Libur B 2033-06-20..2033-07-09",
 	},
 
 	{"Subject,Start Date,End Date,All Day Event\nLibur,12/20/2032,12/31/2032,True", term},
@@ -137,24 +137,30 @@ var tables = []example{
 	{"tanggal,libur,keterangan\n2032-05-01,ya,A\n2032-05-02,tidak,B", "A 2032-05-01; B 2032-05-02 school_day?"},
 	{
 		"tanggal,nama\n2032-05-01,Ujian\n2032-05-02,Libur ujian\n2032-05-03,Kartini (tidak libur)",
-		"Ujian 2032-05-01 school_day?; Libur ujian 2032-05-02; Kartini (tidak libur) 2032-05-03 school_day?",
+		"Ujian 2032-05-01 no_sign?; Libur ujian 2032-05-02; Kartini (tidak libur) 2032-05-03 school_day?",
 	},
-	{"tanggal;nama\nSenin, 17 Agustus 2032;A", "A 2032-08-17 wrong_weekday?"},
-	{"tanggal,batas,nama\n2032-12-20,2032-12-31,A\n2032-05-01,,B", "B 2032-05-01; A 2032-12-20 may_be_longer?"},
-	{"tanggal,jumlah hari,nama\n2032-12-20,12,A\n2032-05-01,1,B", "B 2032-05-01; A 2032-12-20 may_be_longer?"},
+	{"tanggal;nama\nSenin, 17 Agustus 2032;Libur A", "Libur A 2032-08-17 wrong_weekday?"},
+	{
+		"tanggal,batas,nama\n2032-12-20,2032-12-31,Libur A\n2032-05-01,,Libur B",
+		"Libur B 2032-05-01; Libur A 2032-12-20 may_be_longer?",
+	},
+	{
+		"tanggal,jumlah hari,nama\n2032-12-20,12,Libur A\n2032-05-01,1,Libur B",
+		"Libur B 2032-05-01; Libur A 2032-12-20 may_be_longer?",
+	},
 
-	{"tanggal,sampai,nama\n2032-01-01,2033-01-01,A", "line 2 too_long[367 366]"},
-	{"tanggal,sampai,nama\n2032-01-01,besok,A", "line 2 bad_date[besok]"},
-	{"tanggal,sampai,nama\n1-2 Mei 2032,3 Mei 2032,A", "line 2 two_ends[1-2 Mei 2032 3 Mei 2032]"},
-	{"no,tanggal,nama\n1,2032-05-01,\n2,,B", "line 3 no_date; line 2 no_name"},
+	{"tanggal,sampai,nama\n2032-01-01,2033-01-01,Libur A", "line 2 too_long[367 366]"},
+	{"tanggal,sampai,nama\n2032-01-01,besok,Libur A", "line 2 bad_date[besok]"},
+	{"tanggal,sampai,nama\n1-2 Mei 2032,3 Mei 2032,Libur A", "line 2 two_ends[1-2 Mei 2032 3 Mei 2032]"},
+	{"no,tanggal,nama\n1,2032-05-01,\n2,,Libur B", "line 3 no_date; line 2 no_name"},
 	{"tanggal,nama\n2032-05-01," + strings.Repeat("a", 201), "line 2 long_name[200]"},
-	{"tanggal,nama\n2032-05-01,A\n2032-05-02,Natal, cuti", "line 3 table; A 2032-05-01"},
+	{"tanggal,nama\n2032-05-01,Libur A\n2032-05-02,Natal, cuti", "line 3 table; Libur A 2032-05-01"},
 	{"", "refused: no_entries"},
 	{"date,name\n", "refused: no_entries"},
-	{"2032-12-25,Natal\n2033-01-01,B", "refused: no_header[1 “2032-12-25”, “Natal”]"},
+	{"2032-12-25,Natal\n2033-01-01,Libur B", "refused: no_header[1 “2032-12-25”, “Natal”]"},
 	{"Tanggal,Apa\n2032-12-25,Natal", "refused: no_name_column[1 “Tanggal”, “Apa”]"},
 	{"Kapan,Nama\n2032-12-25,Natal", "refused: no_date_column[1 “Kapan”, “Nama”]"},
-	{"date,name\n17/8/2032,A\n8/18/2032,B", "refused: mixed_order[2 17/8/2032 3 8/18/2032]"},
+	{"date,name\n17/8/2032,Libur A\n8/18/2032,Libur B", "refused: mixed_order[2 17/8/2032 3 8/18/2032]"},
 	{"%PDF-1.7\n\x00", "refused: table"},
 }
 
@@ -179,14 +185,17 @@ func TestOrderOfDayAndMonthIsThatOfTheWholeFile(t *testing.T) {
 		chosen, assumed Order
 		want            string
 	}{
-		{"date,name\n5/1/2032,A\n8/17/2032,B", DayFirst, "", "A 2032-05-01; B 2032-08-17"},
-		{"date,name\n5/1/2032,A\n17/8/2032,B", "", "", "A 2032-01-05; B 2032-08-17"},
-		{"date,hari,name\n5/1/2032,Sabtu,A", "", "", "A 2032-05-01"},
-		{"date,name\n5/5/2032,A", "", "", "A 2032-05-05"},
-		{"date,name\n5/1/2032,A", "", DayFirst, "A 2032-01-05"},
-		{"date,name\n5/1/2032,A", MonthFirst, MonthFirst, "A 2032-05-01"},
-		{"Start Date,Subject\n5/1/2032,A\n6/6/2032,B", "", MonthFirst, "A 2032-05-01 order_unknown?; B 2032-06-06"},
-		{"Start Date,Subject\n5/1/2032,A", DayFirst, DayFirst, "A 2032-01-05"},
+		{"date,name\n5/1/2032,Libur A\n8/17/2032,Libur B", DayFirst, "", "Libur A 2032-05-01; Libur B 2032-08-17"},
+		{"date,name\n5/1/2032,Libur A\n17/8/2032,Libur B", "", "", "Libur A 2032-01-05; Libur B 2032-08-17"},
+		{"date,hari,name\n5/1/2032,Sabtu,Libur A", "", "", "Libur A 2032-05-01"},
+		{"date,name\n5/5/2032,Libur A", "", "", "Libur A 2032-05-05"},
+		{"date,name\n5/1/2032,Libur A", "", DayFirst, "Libur A 2032-01-05"},
+		{"date,name\n5/1/2032,Libur A", MonthFirst, MonthFirst, "Libur A 2032-05-01"},
+		{
+			"Start Date,Subject\n5/1/2032,Libur A\n6/6/2032,Libur B", "",
+			MonthFirst, "Libur A 2032-05-01 order_unknown?; Libur B 2032-06-06",
+		},
+		{"Start Date,Subject\n5/1/2032,Libur A", DayFirst, DayFirst, "Libur A 2032-01-05"},
 	} {
 		if calendar, got := read(c.file, Options{Order: c.chosen}); got != c.want || calendar.Assumed != c.assumed {
 			t.Errorf("%q: %s, assumed %q", c.file, got, calendar.Assumed)
@@ -198,11 +207,11 @@ func TestNotesStateEachAssumption(t *testing.T) {
 	for file, want := range map[string]string{
 		"No,Tanggal,Kelas,Nama,Ket\n1,17/08/32,X,A,b": "columns[“Nama” “Tanggal”] remarks[“Ket”] ignored[“Kelas”] " +
 			"shown_day[17/08/32] short_year[17/08/32 2032]",
-		"Libur 2032\ndate,name\n8/17,A":                     "shown_month[8/17] year_of_title[8/17 2032]",
-		"date,name\n48443,A":                                "serial[48443 2032-08-17]",
-		"date,hari,name\n1/5/2032,Sabtu,A":                  "weekdays_day",
-		outlook + "A,2032-12-20,0:00,2032-12-21,00:00,True": "end_midnight[“End Date”]",
-		outlook + "A,2032-12-20,,2032-12-21,,True":          "end_included[“End Date”]",
+		"Libur 2032\ndate,name\n8/17,Libur A":                     "shown_month[8/17] year_of_title[8/17 2032]",
+		"date,name\n48443,Libur A":                                "serial[48443 2032-08-17]",
+		"date,hari,name\n1/5/2032,Sabtu,Libur A":                  "weekdays_day",
+		outlook + "Libur A,2032-12-20,0:00,2032-12-21,00:00,True": "end_midnight[“End Date”]",
+		outlook + "Libur A,2032-12-20,,2032-12-21,,True":          "end_included[“End Date”]",
 	} {
 		c, _ := read(file, jakarta)
 		var notes []string
@@ -218,14 +227,18 @@ func TestNotesStateEachAssumption(t *testing.T) {
 func TestWorkbookHasDatesOfItsOwn(t *testing.T) {
 	day := func(month time.Month, day int) time.Time { return time.Date(2032, month, day, 0, 0, 0, 0, time.UTC) }
 	for want, dates := range map[string][]any{
-		"A 2032-05-01; B 2032-08-17; C 2032-12-25 hidden?":                 {day(5, 1), day(8, 17), "25/12/2032"},
-		"A 2032-01-05 may_be_swapped?; B 2032-08-17; C 2032-12-12 hidden?": {day(1, 5), "17/08/2032", day(12, 12)},
+		"Libur A 2032-05-01; Libur B 2032-08-17; Libur C 2032-12-25 hidden?": {
+			day(5, 1), day(8, 17), "25/12/2032",
+		},
+		"Libur A 2032-01-05 may_be_swapped?; Libur B 2032-08-17; Libur C 2032-12-12 hidden?": {
+			day(1, 5), "17/08/2032", day(12, 12),
+		},
 	} {
 		book := excelize.NewFile()
 		_, err := book.NewSheet("Catatan")
 		err = errors.Join(err, book.SetCellValue("Catatan", "A1", "lain"), book.SetRowVisible("Sheet1", 4, false),
 			book.SetSheetCol("Sheet1", "A1", new(append([]any{"Tanggal"}, dates...))),
-			book.SetSheetCol("Sheet1", "B1", &[]string{"Nama", "A", "B", "C", "Mengetahui,"}))
+			book.SetSheetCol("Sheet1", "B1", &[]string{"Nama", "Libur A", "Libur B", "Libur C", "Mengetahui,"}))
 		file, errWrite := book.WriteToBuffer()
 		if err := cmp.Or(err, errWrite, book.Close()); err != nil {
 			t.Fatal(err)

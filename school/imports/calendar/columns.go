@@ -1,6 +1,7 @@
 package calendar
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -69,10 +70,34 @@ func indexTitles() (map[string]string, map[string]int) {
 	return fields, ranks
 }
 
-// keyOf returns the key of a title without a hint, as in "Tgl. Mulai (dd/mm/yyyy)".
+var (
+	// titleJoint matches what stands between two titles of one column.
+	titleJoint = regexp.MustCompile(`(?i)[/&,]| (dan|atau|and|or) `)
+	// asksIfOff matches the plain title of a column that says whether a day is off.
+	asksIfOff = regexp.MustCompile(`\b((di)?libur(kan)?|holiday|day off|no school)\b`)
+)
+
+// keyOf returns the key of a title without a hint, as in "Tgl. Mulai (dd/mm/yyyy)". Several titles of one field, as in
+// "Keterangan/Kegiatan", have the key of the one that ranks first.
 func keyOf(title string) string {
 	title, _, _ = strings.Cut(title, "(")
-	return strings.Replace(table.Key(title), "tgl", "tanggal", 1)
+	key := func(title string) string { return strings.Replace(table.Key(title), "tgl", "tanggal", 1) }
+	whole := key(title)
+	if fields[whole] != "" {
+		return whole
+	}
+
+	parts := titleJoint.Split(title, -1)
+	best := key(parts[0])
+	for _, part := range parts[1:] {
+		if fields[key(part)] != fields[best] {
+			return whole
+		}
+		if ranks[key(part)] < ranks[best] {
+			best = key(part)
+		}
+	}
+	return best
 }
 
 var schema = table.Schema{
@@ -95,8 +120,8 @@ func isRunningNumber(c table.Column) bool {
 // layout has the columns of a table by their use.
 type layout struct {
 	columns map[string]table.Column // by field
-	remarks []table.Column          // which may say that a day is a school day
-	answers []table.Column          // which say whether a day is off
+	remarks []table.Column          // which may say whether a day is off
+	answers []table.Column          // which say that with yes or no
 	ignored []table.Column
 }
 
@@ -107,7 +132,7 @@ func layoutOf(all table.Columns) layout {
 		_, isTaken := l.columns[c.Field]
 		switch {
 		case c.Field == "" || len(c.Samples) == 0 && c.Field != nameField && c.Field != firstField:
-		case dayOff.MatchString(strings.ReplaceAll(c.Title, "_", " ")) && hasOnlyAnswers(c):
+		case asksIfOff.MatchString(plain(c.Title)) && hasOnlyAnswers(c):
 			l.answers = append(l.answers, c)
 		case c.Field == kindField, c.Field == nameField && isTaken:
 			l.remarks = append(l.remarks, c)

@@ -40,7 +40,7 @@ func TestSpellingsOfDates(t *testing.T) {
 		"line 2 out_of_range": {"17/08/203", "17/08/3032"},
 	} {
 		for _, spelling := range spellings {
-			_, got := read("tanggal;nama\n"+spelling+";A", jakarta)
+			_, got := read("tanggal;libur\n"+spelling+";A", jakarta)
 			if got, _, _ = strings.Cut(got, "["); got != want {
 				t.Errorf("%q: %s, want %s", spelling, got, want)
 			}
@@ -69,7 +69,7 @@ func TestPeriodsReadTheSameInEverySpelling(t *testing.T) {
 	for seed := range uint64(400) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		layout := layouts[r.IntN(len(layouts))]
-		file, want := "tanggal;sampai;nama\n", []string{}
+		file, want := "tanggal;sampai;libur\n", []string{}
 		last := time.Date(2020+r.IntN(60), 1, 1, 0, 0, 0, 0, time.UTC)
 		for range 1 + r.IntN(4) {
 			first := last.AddDate(0, 0, 1+r.IntN(400))

@@ -106,7 +106,7 @@ func (e *event) entry(zone attendance.Zone) Entry {
 	dates, flaw := e.dates(zone)
 	entry := newEntry(e.values["SUMMARY"], dates)
 	entry.Line = e.line
-	entry.Doubt = schoolDayDoubt(entry.Name, e.values["DESCRIPTION"], e.values["CATEGORIES"])
+	entry.Doubt = closureDoubt(entry.Name, []string{e.values["DESCRIPTION"], e.values["CATEGORIES"]}, false)
 	switch {
 	case e.broken != 0:
 		entry.Flaw = note(BrokenLine, e.broken)

@@ -54,6 +54,7 @@ const (
 
 // Why an entry is left for a person to tick.
 const (
+	NoSign       Code = "no_sign"
 	Observance   Code = "observance"    // text
 	SchoolDay    Code = "school_day"    // text
 	WrongWeekday Code = "wrong_weekday" // text

@@ -16,8 +16,9 @@ import (
 type row struct {
 	table.Row
 	layout
-	sheet string
-	years years // of the titles above its table
+	sheet    string
+	years    years // of the titles above its table
+	isListed bool  // its table has only days off
 
 	text     string // of its dates
 	spelling spelling
@@ -51,8 +52,11 @@ func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 		y = cmp.Or(yearsOf(t.Titles), y)
 		l := layoutOf(t.Columns)
 		c.describe(l)
+		isListed := listsDaysOff(append([]string{l.columns[nameField].Title, l.columns[firstField].Title}, t.Titles...))
+		next := row{layout: l, sheet: sheetName(t.Sheet), years: y, isListed: isListed}
 		for _, r := range t.Rows {
-			rows = append(rows, readRow(row{Row: r, layout: l, sheet: sheetName(t.Sheet), years: y}))
+			next.Row = r
+			rows = append(rows, readRow(next))
 		}
 	}
 	order, err := c.decideOrder(rows, chosen)
@@ -341,13 +345,15 @@ func (r row) doubt(order Order, periods []attendance.Dates) Note {
 	for _, c := range r.remarks {
 		remarks = append(remarks, r.At(c).Text)
 	}
-	if doubt := schoolDayDoubt(r.cell(r.Row, nameField).Text, remarks...); doubt.Code != "" {
-		return doubt
-	}
+	isListed := r.isListed
 	for _, c := range r.answers {
 		if isNo(r.At(c).Text) {
 			return note(SchoolDay, c.Title+": "+r.At(c).Text)
 		}
+		isListed = isListed || isYes(r.At(c).Text)
+	}
+	if doubt := closureDoubt(r.cell(r.Row, nameField).Text, remarks, isListed); doubt.Code != "" {
+		return doubt
 	}
 	if !r.spelling.fitsWeekdays(periods) {
 		return note(WrongWeekday, r.text)

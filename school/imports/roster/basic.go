@@ -207,6 +207,9 @@ func readBasicRow(row table.Row) entry {
 		errs = append(errs, invalid.New(roleField, invalid.Missing))
 	}
 	errs = append(errs, e.readPassword(c))
+	for _, w := range e.warnings {
+		errs = append(errs, w.Field)
+	}
 	for name := range strings.SplitSeq(c[groupsField].Text, "|") {
 		if name = strings.TrimSpace(name); name != "" {
 			e.groups = append(e.groups, name)

@@ -76,7 +76,7 @@ var (
 	// monthDate matches how a spreadsheet shows 7-1 or 7/26 after it has taken them for a date.
 	monthDate = regexp.MustCompile(`(?i)^(\d{1,2}[- ]` + months + `([- ]\d{2,4})?|` + months + `[- ]\d{1,2})$`)
 	// label matches the name of a number in front of it, as below a signature.
-	label = regexp.MustCompile(`(?i)^(?:nisn?|nipd?|nuptk)(?:[.: ]+|$|(\d{10}))`)
+	label = regexp.MustCompile(`(?i)^(?:nisn?|nipd?|ni ?ppp?k|nuptk)(?:[.: ]+|$|(\d{10}))`)
 	// decimals matches an integer with separators of thousands or decimal places. Dots alone may be part of a NIS.
 	decimals = regexp.MustCompile(`^(?:(\d+)[.,]00?|(\d{1,3}(?:,\d{3})+)(?:\.00?)?|(\d{1,3}(?:\.\d{3})+),00?)$`)
 	dotted   = regexp.MustCompile(`^[1-9]\d{0,2}(\.\d{3})+$`)
@@ -85,6 +85,9 @@ var (
 	rounded = regexp.MustCompile(`^\d{15}0{3,}$`)
 	// ownNumber is the shape of a number that a school chooses.
 	ownNumber = regexp.MustCompile(`^[\w./-]*\d[\w./-]*$`)
+	// stateNIP matches a NIP of the state, whose digits may be grouped, and any words around it.
+	stateNIP   = regexp.MustCompile(`^\D*(\d[.-]*){18}\D*$`)
+	twoLetters = regexp.MustCompile(`\pL{2}`)
 )
 
 // Lengths of numbers, in digits.
@@ -144,6 +147,9 @@ func readIdentifier(kind attendance.IdentifierKind, c table.Cell) (string, error
 	if text == "" || err != nil {
 		return "", err
 	}
+	if kind == attendance.NIP && stateNIP.MatchString(text) {
+		text = onlyDigits(text)
+	}
 	id, err := attendance.ParseIdentifier(kind, text)
 	if err != nil {
 		return "", err
@@ -154,12 +160,19 @@ func readIdentifier(kind attendance.IdentifierKind, c table.Cell) (string, error
 		return "", invalid.New(field, invalid.Digits, nisnDigits)
 	case kind == attendance.NISN:
 		return padded(text, nisnDigits), nil
-	case kind == attendance.NIP && len(digits) == nipDigits && strings.Trim(text, "0123456789.-") == "":
-		return digits, nil
 	case (kind == attendance.NIS || kind == attendance.NIP) && !ownNumber.MatchString(text):
 		return "", invalid.New(field, invalid.NotOwnNumber)
 	}
 	return id.Value, nil
+}
+
+// hasStrayWord reports whether a cell has a word beside its number, which was dropped from the value or joined with it.
+func hasStrayWord(kind attendance.IdentifierKind, c table.Cell, value string) bool {
+	if kind != attendance.NIS && kind != attendance.NIP && kind != attendance.MachinePIN {
+		return false
+	}
+	text := label.ReplaceAllString(unmark(c.Text), "$1")
+	return twoLetters.MatchString(text) && !strings.EqualFold(text, value)
 }
 
 // readText returns the text of an identifier, which may still have the wrong shape.

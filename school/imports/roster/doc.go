@@ -23,6 +23,7 @@
 //   - Users are deactivated only if every sheet was read and every row accepted: the others may be about them.
 //   - A number that a spreadsheet has changed never makes a second user (match.go). With the same name it finds the
 //     user, and with another it refuses the row.
+//   - A row renames a user only if enough else shows that both are one person (identity.go).
 //   - A user whose stored identifier has an invalid shape is still matched by it, and keeps it.
 //   - A number is taken only if its title or the Mapping says whose it is. An import removes no number, and replaces
 //     a guardian by another person only if the file has the name of the first.

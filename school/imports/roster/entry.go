@@ -150,6 +150,9 @@ func (e *entry) readIdentifiers(c cells) {
 			value, err := readIdentifier(kind, content)
 			e.set(kind, value)
 			e.leaveOut(content.Text, err)
+			if value != "" && hasStrayWord(kind, content, value) {
+				e.warn(kind.String(), invalid.StrayWord, shorten(clean(content.Text)), value)
+			}
 		}
 	}
 	e.written = slices.DeleteFunc(e.written, e.user.Has)
@@ -240,12 +243,18 @@ func (e *entry) readRole(c cells) error {
 	return nil
 }
 
-// readPassword takes a password as it is: any text may be one.
+// readPassword takes a password as it is. It leaves out a hash, and never quotes it.
 func (e *entry) readPassword(c cells) error {
 	if e.password = strings.TrimSpace(c[passwordField].Text); e.password == "" || e.password == "-" {
 		e.password = ""
 		return nil
 	}
+	if passwordHash.MatchString(e.password) {
+		e.password = ""
+		e.warn(passwordField, invalid.Hash)
+		return nil
+	}
+
 	err := password.Check(e.password)
 	if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.Common {
 		e.weak = err

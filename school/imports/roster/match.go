@@ -2,7 +2,6 @@ package roster
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -16,15 +15,6 @@ import (
 var matchKinds = []attendance.IdentifierKind{
 	attendance.Dapodik, attendance.NISN, attendance.NIS, attendance.NIP, attendance.Login, attendance.Email,
 }
-
-// degrees matches the academic titles around a name, which one list has and another lacks.
-var degrees = regexp.MustCompile(`^((?i:prof|drs|dra|dr|ir|hj|h)\.\s*)+|` +
-	`,\s*(([SMA]|Ph|Dipl)\.\s?\pL|[SM]Pd|Lc\b|Gr\b).*$`)
-
-// nameKey returns the form in which two spellings of a person's name are equal.
-func nameKey(name string) string { return compact(degrees.ReplaceAllString(name, "")) }
-
-func sameName(a, b string) bool { return a == b || nameKey(a) == nameKey(b) }
 
 // sameNumber reports whether a spreadsheet can have turned two numbers into each other. It drops zeros in front and
 // after a decimal point, and separates thousands by dots.
@@ -146,17 +136,19 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 			continue
 		}
 		if u := p.stored.byNameAnd(e.user.Name, id); u != nil {
-			return *u, nil
+			return *u, p.checkPerson(e, *u, kind)
 		}
 		u, err := p.tx.Holder(id)
 		switch {
 		case errors.Is(err, store.ErrNotFound) || (err == nil && !u.Has(id)):
-		case err != nil || p.basic || e.mayRename(u, kind):
+		case err != nil:
 			return u, err
+		case p.basic || e.mayRename(u, kind):
+			return u, p.checkPerson(e, u, kind)
 		case e.canSpare(kind):
 			e.drop(id, invalid.Taken)
 		default:
-			return u, invalid.New(kind.String(), invalid.OtherName, u.Name)
+			return u, invalid.New(kind.String(), invalid.OtherName, u.Name, e.user.Name)
 		}
 	}
 	for _, id := range e.written {
@@ -167,8 +159,8 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 	return attendance.User{}, nil
 }
 
-// mayRename reports whether a row with another name is still about the user whom one identifier matches. A mistyped
-// number must not hand an account to another person.
+// mayRename reports whether the numbers and the role of a row allow another name for the user whom one identifier
+// matches. checkPerson compares the rest.
 func (e *entry) mayRename(u attendance.User, by attendance.IdentifierKind) bool {
 	isNew := func(id attendance.Identifier) bool { return !sameNumber(u.Identifier(id.Kind), id.Value) }
 	ids := e.user.Identifiers()

@@ -47,7 +47,7 @@ func parse(content []byte, o Options) (*parser, error) {
 		p.stated[titleKey(title)] = field
 	}
 	file, err := table.Read(content, table.Schema{
-		Field: p.field, IsHeader: p.isHeader, Adjust: p.adjust, MaxRows: maxRows,
+		Field: p.field, IsHeader: p.isHeader, Adjust: p.adjust, FitsRelative: p.fitsRelative, MaxRows: maxRows,
 	})
 	if err != nil {
 		return nil, err
@@ -86,6 +86,12 @@ func (p *parser) field(title string) string {
 func (p *parser) isHeader(found table.Columns) bool {
 	l, _ := newLayout(p.resolve(found)) // A field in two columns is reported later.
 	return l.check() == nil
+}
+
+// fitsRelative reports whether the columns lack the numbers that only a pupil or an employee has.
+func (p *parser) fitsRelative(found table.Columns) bool {
+	l, _ := newLayout(p.resolve(found)) // A field in two columns is reported later.
+	return !l.hasPupilNumbers() && !l.has("nip", nuptkField, nipNUPTKField)
 }
 
 // adjust has the cells of all columns kept that may have a field.

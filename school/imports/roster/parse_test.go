@@ -83,6 +83,17 @@ func TestFilesOfSchoolsAreUnderstood(t *testing.T) {
 			[][]any{emis, {1, "Ani", "0081234567", "'99", "Kelas 7 - VII A", "Aktif", "Perempuan", "Budi"}},
 			[][]any{emis, {1, "Eka", "0081234568", "'98", "Kelas 8", "Tidak Aktif", "Laki - laki"}},
 		), "Ani nisn=0081234567 P VII A; Eka nisn=0081234568 L left"},
+		"second row of titles": {[]byte("DATA GURU\nNO,NAMA,NIP BARU,NUPTK,L/P,LAHIR,,STATUS\n" +
+			",,,PEG ID,,TEMPAT,TANGGAL,PEG\n1,Budi,19800101 200501 1 001,-,L,Kota,1-1-1980,PNS"),
+			"Budi teacher nip=198001012005011001 L"},
+		"classes side by side": {[]byte("VII A,,VII B,\nNama,NIS,Nama,NIS\nAni,101,Eka,102"),
+			"Ani nis=101 VII A; Eka nis=102 VII B"},
+		"parents beside pupils": {[]byte("Siswa,,Orang Tua,\nNama,Email,Nama,Email\nAni,a@b.test,Budi,b@b.test"),
+			"Ani email=a@b.test"},
+		"words beside numbers": {[]byte("nama,nip\nAni,PNS 19800101 200501 1 001\nEka,198001012005011002(baru)\n" +
+			"Ika,GTT 012\nOki,GTT013\nUli,NI PPPK. 198001012005011003"),
+			"Ani nip=198001012005011001 ?stray_word; Eka nip=198001012005011002 ?stray_word; " +
+				"Ika nip=GTT012 ?stray_word; Oki nip=GTT013; Uli nip=198001012005011003"},
 		"year and section": {[]byte("Nama,NIS/NISN,JK,Kelas,Rombel\nAni,260123/0081234567,Pr,VII,A"), ani},
 		"marks for the sex": {[]byte("Kelas : VII A\nNo;Nomor Induk;;Nama;Jenis Kelamin;\n;NIS;NISN;;L;P\n" +
 			"1;260123;0081234567;Ani;;√"), ani},

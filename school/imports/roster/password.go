@@ -4,11 +4,29 @@ import (
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
+	"regexp"
+	"strings"
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/school/access/password"
 )
+
+// passwordHash matches what other programs store in place of a password. Its owner could not sign in with it, and each
+// reader of the file could.
+var passwordHash = regexp.MustCompile(`^'?(` + strings.Join([]string{
+	// This is the form of crypt, bcrypt, argon2 and phpass.
+	`\$[\w-]{1,16}(,\w+=\d+)?\$\S{20,}`,
+	// Django and Werkzeug begin with the name of the algorithm.
+	`(?i:pbkdf2|argon2|bcrypt|scrypt|crypt|md5|sha|unsalted)[\w:-]*[$:]\S{16,}`,
+	// LDAP and Spring put it in braces.
+	`\{[\w-]{3,16}\}\S{13,}`,
+	// A digest of MD5 or SHA is hexadecimal, perhaps with its salt, or in base64.
+	`(\*|0x|\\x)?(?i:[\da-f]{32}|[\da-f]{40}|[\da-f]{56}|[\da-f]{64}|[\da-f]{96}|[\da-f]{128})(:\S+)?`,
+	`[\w+/]{22}==|[\w+/]{27}=|[\w+/]{43}=|[\w+/]{86}==`,
+	// ASP.NET begins with its version.
+	`AQAAAA[\w+/]{70,}=*`,
+}, "|") + `)$`)
 
 // alphabet has no characters that look alike on paper.
 const alphabet = "abcdefghjkmnpqrstuvwxyz23456789"

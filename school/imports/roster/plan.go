@@ -61,6 +61,7 @@ type planner struct {
 	today   attendance.Day
 	keys    map[string]string          // place in the file, by key of an identifier
 	matched map[uint64]string          // place in the file, by user
+	lines   map[string]int             // number of lines, by nameKey
 	checked map[*attendance.Group]bool // by checkNewGroup
 	roles   map[attendance.Role]bool   // that the file has; 0 for people who are students only by default
 
@@ -73,7 +74,7 @@ type planner struct {
 func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, entries []entry) (_ *plan, err error) {
 	p := &planner{
 		Options: o, tx: tx, caller: caller, today: today,
-		keys: make(map[string]string), matched: make(map[uint64]string),
+		keys: make(map[string]string), matched: make(map[uint64]string), lines: make(map[string]int),
 		checked: make(map[*attendance.Group]bool), roles: make(map[attendance.Role]bool),
 	}
 	if !o.basic {
@@ -83,6 +84,11 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	}
 	if err := p.readGroups(entries); err != nil {
 		return nil, err
+	}
+	for i := range entries {
+		if !entries[i].hasLeft {
+			p.lines[nameKey(entries[i].user.Name)]++
+		}
 	}
 	for i := range entries {
 		if e := &entries[i]; !e.hasLeft {

@@ -22,12 +22,12 @@ func (h header) equal(other header) bool {
 
 // findHeader returns the header that begins with the first of the lines.
 func (r *reader) findHeader(lines []Line) header {
-	lines = lines[:min(len(lines), maxHeaderRows)]
-	if slices.ContainsFunc(lines[0].Cells, isColon) || !slices.ContainsFunc(lines, r.hasTitle) {
+	limit := min(len(lines), maxHeaderRows)
+	if slices.ContainsFunc(lines[0].Cells, isColon) || !slices.ContainsFunc(lines[:limit], r.hasTitle) {
 		return header{}
 	}
 	rows := 1
-	for rows < len(lines) && r.continuesHeader(lines[:rows], lines[rows]) {
+	for rows < limit && r.continuesHeader(lines[:rows], lines[rows], lines[rows+1:]) {
 		rows++
 	}
 	for ; rows > 0; rows-- {
@@ -43,7 +43,7 @@ func isColon(c Cell) bool { return strings.HasPrefix(c.Text, ":") }
 
 // continuesHeader reports whether a line has the lower titles for the lines above it. Merged cells show that. A file
 // without them has empty cells in their place.
-func (r *reader) continuesHeader(above []Line, l Line) bool {
+func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 	switch {
 	case l.Number != above[len(above)-1].next() || isNumbering(l) || count(above[0].Cells, hasText) < 2:
 		return false
@@ -55,7 +55,12 @@ func (r *reader) continuesHeader(above []Line, l Line) bool {
 		return false
 	}
 
-	upper := r.parseHeader(above).columns
+	h := r.parseHeader(above)
+	upper := h.columns
+	if r.hasOnlyTitles(h, l, below) && r.IsHeader(upper) {
+		return true
+	}
+
 	standsAlone := false // a known title has nothing below it
 	hasLower := false    // a title has a known title or a hint below it
 	for i, c := range upper {
@@ -64,7 +69,7 @@ func (r *reader) continuesHeader(above []Line, l Line) bool {
 		switch {
 		case lower == "":
 			standsAlone = standsAlone || c.Field != ""
-		case r.ask(lower) != "" || isHint(lower) || r.ask(c.Title+" "+shorten(lower, maxTitle)) != "":
+		case r.explains(lower, c):
 			hasLower = true
 		case c.Field != "" && !spans: // It is a value.
 			return false
@@ -80,6 +85,32 @@ func (r *reader) continuesHeader(above []Line, l Line) bool {
 	}
 	// The line is a header by itself, so the upper one may be a title or another header.
 	return standsAlone || hasRepeatedField(own) && !r.IsHeader(upper)
+}
+
+// hasOnlyTitles reports whether a line between a header and its rows has unknown titles, such as "PEG ID" below
+// "NUPTK". It has no key and no digit, nothing in the first column, and no name where the rows have theirs.
+func (r *reader) hasOnlyTitles(h header, l Line, below []Line) bool {
+	isValue := func(c Cell) bool { return shapeOf(c.Text) != 0 || strings.ContainsFunc(c.Text, isDigit) }
+	if len(h.columns) == 0 || isOwn(l.Cell(h.columns[0].Index)) || !slices.ContainsFunc(l.Cells, hasLetter) ||
+		slices.ContainsFunc(l.Cells, isValue) || newBody(h).isHeading(l) {
+		return false
+	}
+
+	for _, row := range below {
+		for _, c := range h.columns {
+			name := row.Cell(c.Index)
+			if c.Field != "" && hasLetter(name) && !strings.ContainsFunc(name.Text, isDigit) {
+				lower := l.Cell(c.Index)
+				return !isOwn(lower) || r.explains(lower.Text, c)
+			}
+		}
+	}
+	return false
+}
+
+// explains reports whether a text below the title of a column is a known title, completes one, or is a hint.
+func (r *reader) explains(lower string, c Column) bool {
+	return r.ask(lower) != "" || isHint(lower) || r.ask(c.Title+" "+shorten(lower, maxTitle)) != ""
 }
 
 // isHint reports whether a text explains the title above it, as "(wajib)" does.

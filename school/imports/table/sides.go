@@ -9,42 +9,64 @@ import (
 // maxSides bounds the tables that stand side by side.
 const maxSides = 60
 
-// starts returns the first column of each of the tables that share a header, or nil if it has only one. They have the
-// same fields. A running number or an empty column sets them apart, unlike the columns of a pupil and of a parent.
+// starts returns the first column of each of the tables that share a header, or nil if it has only one. Each begins
+// with the same title: the first one of the header, or else the first known one, if only one table has running numbers.
 func (r *reader) starts(columns Columns) []int {
-	if len(columns) == 0 {
+	known := slices.IndexFunc(columns, func(c Column) bool { return c.Field != "" })
+	if known < 0 {
 		return nil
 	}
-	fields := func(part Columns) (all []string) {
-		for _, c := range part {
-			if c.Field != "" {
-				all = append(all, c.Field)
-			}
-		}
-		return all
+	if starts := r.startsAt(columns, 0); starts != nil {
+		return starts
 	}
+	return r.startsAt(columns, known)
+}
 
+// startsAt is starts for the tables that begin with the title of one column.
+func (r *reader) startsAt(columns Columns, first int) []int {
 	var parts []Columns
-	key, from := Key(columns[0].Title), 0
-	for i := 1; i <= len(columns); i++ {
-		if i == len(columns) ||
-			Key(columns[i].Title) == key && (columns[i].Field == "" || columns[i].Index > columns[i-1].Index+1) {
+	key, from := Key(columns[first].Title), 0
+	for i := first + 1; i <= len(columns); i++ {
+		if i == len(columns) || Key(columns[i].Title) == key {
 			parts = append(parts, columns[from:i])
 			from = i
 		}
 	}
-	if len(parts) < 2 || len(parts) > maxSides {
+	if len(parts) < 2 || len(parts) > maxSides || !r.IsHeader(parts[0]) {
 		return nil
 	}
-	var starts []int
-	for _, part := range parts {
-		if !slices.Equal(fields(part), fields(parts[0])) || !r.IsHeader(part) {
+
+	starts := []int{0}
+	for i, part := range parts[1:] {
+		if !r.isOwnTable(part, parts[i]) {
 			return nil
 		}
 		starts = append(starts, part[0].Index)
 	}
-	starts[0] = 0
 	return starts
+}
+
+// isOwnTable reports whether some columns are a table beside those on their left. A running number or an empty column
+// sets them apart. Without one, a field that only they have may be meant for both.
+func (r *reader) isOwnTable(part, left Columns) bool {
+	isApart := part[0].Field == "" || part[0].Index > left[len(left)-1].Index+1
+	switch {
+	case !r.IsHeader(part):
+		return false
+	case r.FitsRelative != nil && r.FitsRelative(part):
+		return isApart && slices.Equal(part.fields(), left.fields())
+	}
+	return isApart || len(part.fields()) <= len(left.fields())
+}
+
+// fields returns the fields of the columns that have one.
+func (c Columns) fields() (all []string) {
+	for _, column := range c {
+		if column.Field != "" {
+			all = append(all, column.Field)
+		}
+	}
+	return all
 }
 
 // arrangeSides starts a finder for each of several tables below a header, and ends them at a header that reaches

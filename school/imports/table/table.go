@@ -20,6 +20,9 @@ type Schema struct {
 	IsHeader func(Columns) bool
 	// Adjust may change the Field of a table's columns before its rows are read. It may be nil.
 	Adjust func(*Table)
+	// FitsRelative reports whether these columns, if a header repeats them, may be about a person's relative.
+	// They are then a table of their own only if something sets them apart. It may be nil.
+	FitsRelative func(Columns) bool
 	// MaxRows limits the rows of all tables together. 0 means the limit of the package.
 	MaxRows int
 }

@@ -36,20 +36,35 @@ type Fault struct {
 
 const maxFaults, maxQuoted = 100, 80
 
+// Order is the order of day and month in a date that ends in the year. The zero value leaves it to the file.
+type Order string
+
+// The orders.
+const (
+	DayFirst   Order = "day"
+	MonthFirst Order = "month"
+)
+
+// ParseOrder returns the order with a name, and reports whether there is one. The empty name is the zero value.
+func ParseOrder(name string) (Order, bool) {
+	order := Order(name)
+	return order, order == "" || order == DayFirst || order == MonthFirst
+}
+
 // layout has the columns of a file, from 0; -1 for none. clock is set if the time of day has a column of its own.
 type layout struct{ pin, time, clock, status int }
 
 var titles = table.Titles{
-	"pin":    {"EnNo", "Enroll No", "User ID", "AC-No"},
-	"time":   {"DateTime", "Tanggal Waktu", "Waktu"},
+	"pin":    {"EnNo", "Enroll No", "User ID", "AC-No", "No. ID"},
+	"time":   {"DateTime", "Tanggal Waktu", "Tgl/Waktu", "Waktu", "Jam"},
 	"date":   {"Tanggal"},
 	"status": {"In/Out", "State"},
 }
 
-// headerOf returns the layout that a line announces, if it is a header.
-func headerOf(l table.Line) (layout, bool) {
+// layoutOf returns the layout that some cells announce, and reports whether they are a header.
+func layoutOf(cells []table.Cell) (layout, bool) {
 	at := map[string]int{"pin": -1, "time": -1, "date": -1, "status": -1}
-	for i, c := range l.Cells {
+	for i, c := range cells {
 		if field := titles.Field(c.Text); field != "" && at[field] < 0 {
 			at[field] = i
 		}
@@ -59,6 +74,50 @@ func headerOf(l table.Line) (layout, bool) {
 		found.time, found.clock = at["date"], at["time"]
 	}
 	return found, found.pin >= 0 && found.time >= 0
+}
+
+// header has the two meanings of a header with empty cells. They are columns without a title, or tabs that only line
+// the titles up on a screen.
+type header struct {
+	spaced, packed layout // with and without the empty cells
+	titles         int
+}
+
+// headerOf returns the header in a line, and reports whether it is one.
+func headerOf(l table.Line) (header, bool) {
+	spaced, isHeader := layoutOf(l.Cells)
+	if !isHeader {
+		return header{}, false
+	}
+	filled := pack(l).Cells
+	packed, _ := layoutOf(filled) // It has the same titles.
+	return header{spaced: spaced, packed: packed, titles: len(filled)}, true
+}
+
+// pack returns a line without its empty cells.
+func pack(l table.Line) table.Line {
+	l.Cells = slices.DeleteFunc(slices.Clone(l.Cells), func(c table.Cell) bool { return c.Text == "" })
+	return l
+}
+
+// read reads a line below the header. A line with one value for each title has them in their order. Any other has
+// empty values, and its length shows whether it has the empty columns of the header, too.
+func (h header) read(l table.Line) row {
+	if filled := pack(l); len(filled.Cells) == h.titles {
+		if r := h.packed.read(filled); r.time != nil {
+			return r
+		}
+	}
+
+	first, second := h.spaced, h.packed
+	if len(l.Cells) <= h.titles {
+		first, second = second, first
+	}
+	r := first.read(l)
+	if r.time == nil {
+		return second.read(l)
+	}
+	return r
 }
 
 var (
@@ -107,20 +166,20 @@ func (at layout) read(l table.Line) row {
 }
 
 // Read returns the lines of a file. Its error is a problem with one invalid.Field named "file".
-func Read(content []byte) (log Log, err error) {
+func Read(content []byte, stated Order) (log Log, err error) {
 	var rows []row
-	at := attlog
+	read := attlog.read
 	if _, err := table.Scan(content, func(l table.Line) error {
-		if header, is := headerOf(l); is {
-			at = header
-		} else if r := at.read(l); len(rows) > 0 || r.time != nil || anyClock.MatchString(r.text) {
+		if h, is := headerOf(l); is {
+			read = h.read
+		} else if r := read(l); len(rows) > 0 || r.time != nil || anyClock.MatchString(r.text) {
 			rows = append(rows, r) // The titles above the first row have no time.
 		}
 		return nil
 	}); err != nil {
 		return log, err
 	}
-	dayFirst, err := isDayFirst(rows)
+	dayFirst, err := isDayFirst(rows, stated)
 	if err != nil {
 		return log, err
 	}
@@ -148,8 +207,9 @@ func Read(content []byte) (log Log, err error) {
 	return log, problem.InvalidField("file", invalid.NoLines)
 }
 
-// isDayFirst reports whether the dates that end in the year begin with the day. A number above 12 must show it.
-func isDayFirst(rows []row) (bool, error) {
+// isDayFirst reports whether the dates that end in the year begin with the day. A number above 12 must show it, unless
+// the order is stated. A date that contradicts the stated order is an error, because the others would be misread.
+func isDayFirst(rows []row, stated Order) (bool, error) {
 	var dayFirst, monthFirst bool
 	var doubtful row
 	for _, r := range rows {
@@ -157,12 +217,19 @@ func isDayFirst(rows []row) (bool, error) {
 			continue
 		}
 		a, b := number(r.time[1]), number(r.time[2])
+		if stated == MonthFirst && a > 12 && b <= 12 || stated == DayFirst && b > 12 && a <= 12 {
+			return false, problem.InvalidField("file", invalid.OtherOrder, r.number, r.time[0])
+		}
 		dayFirst, monthFirst = dayFirst || a > 12, monthFirst || b > 12
 		if a != b && doubtful.time == nil {
 			doubtful = r
 		}
 	}
-	if dayFirst == monthFirst && doubtful.time != nil {
+
+	switch {
+	case stated != "":
+		return stated == DayFirst, nil
+	case dayFirst == monthFirst && doubtful.time != nil:
 		return false, problem.InvalidField("file", invalid.DayOrMonth, doubtful.number, doubtful.time[0])
 	}
 	return dayFirst, nil

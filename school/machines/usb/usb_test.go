@@ -9,6 +9,26 @@ import (
 	"hadir/school/problem"
 )
 
+// outcome returns the lines and the faults of a file, after the code of its error.
+func outcome(file string, order Order) string {
+	var got []string
+	log, err := Read([]byte(file), order)
+	if err != nil {
+		got = append(got, string(problem.Of(err).Fields[0].Code))
+	}
+	for _, l := range log.Lines {
+		text := l.PIN + " " + l.Wall.Time().UTC().Format(time.DateTime)
+		if l.Kind != 0 {
+			text += " " + l.Kind.String()
+		}
+		got = append(got, text)
+	}
+	for _, f := range log.Faults {
+		got = append(got, fmt.Sprint(f.Line, " ", f.Code))
+	}
+	return strings.Join(got, "; ")
+}
+
 func TestRead(t *testing.T) {
 	const header = "No\tTMNo\tEnNo\tName\tGMNo\tMode\tDateTime\r\n"
 	for file, want := range map[string]string{
@@ -25,23 +45,46 @@ func TestRead(t *testing.T) {
 		"name,nis\nAni,1\n":                           "no_lines",
 		header:                                        "no_lines",
 	} {
-		var got []string
-		log, err := Read([]byte(file))
-		if err != nil {
-			got = append(got, string(problem.Of(err).Fields[0].Code))
-		}
-		for _, l := range log.Lines {
-			text := l.PIN + " " + l.Wall.Time().UTC().Format(time.DateTime)
-			if l.Kind != 0 {
-				text += " " + l.Kind.String()
-			}
-			got = append(got, text)
-		}
-		for _, f := range log.Faults {
-			got = append(got, fmt.Sprint(f.Line, " ", f.Code))
-		}
-		if strings.Join(got, "; ") != want {
+		if got := outcome(file, ""); got != want {
 			t.Errorf("%q: %q, want %q", file, got, want)
+		}
+	}
+}
+
+func TestHeaderMayBePaddedOrHaveEmptyColumns(t *testing.T) {
+	const padded, at = "No\tMchn\tEnNo\t\tName\t\tMode\tIn/Out\tDateTime\t\r\n", "2026/11/23  06:58:14"
+	for name, file := range map[string]string{
+		"padded header":     padded + "01\t1\t5\tani   \t1\t1\t" + at,
+		"empty name":        padded + "01\t1\t5\t      \t1\t1\t" + at,
+		"padded lines":      padded + "01\t1\t5\t\tani\t\t1\t1\t" + at,
+		"other padding":     padded + "01\t1\t5\tani\t\t1\t1\t" + at,
+		"padded, no name":   padded + "01\t1\t5\t\t\t\t1\t1\t" + at,
+		"time first":        "DateTime\t\tEnNo\tMode\tIn/Out\n" + at + "\t5\t2\t1",
+		"untitled column":   "EnNo,,State,DateTime\n5,ani,1," + at,
+		"margin":            ",EnNo,State,DateTime,Name\n,5,1," + at + ",",
+		"date beside clock": "No. ID;Tanggal;Jam;State\n5;23/11/2026;06:58:14;Pulang",
+	} {
+		if got, want := outcome(file, ""), "5 2026-11-23 06:58:14 out"; got != want {
+			t.Errorf("%s: %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestStatedOrderCountsUnlessTheFileContradictsIt(t *testing.T) {
+	for _, c := range []struct {
+		date  string
+		order Order
+		want  string
+	}{
+		{"03-11-2026", DayFirst, "7 2026-11-03 06:55:00"},
+		{"03-11-2026", MonthFirst, "7 2026-03-11 06:55:00"},
+		{"23-11-2026", DayFirst, "7 2026-11-23 06:55:00"},
+		{"2026-11-03", DayFirst, "7 2026-11-03 06:55:00"},
+		{"23-11-2026", MonthFirst, "other_order"},
+		{"11-23-2026", DayFirst, "other_order"},
+	} {
+		if got := outcome("7\t"+c.date+" 06:55:00", c.order); got != c.want {
+			t.Errorf("%s with the %s first: %q, want %q", c.date, c.order, got, c.want)
 		}
 	}
 }

@@ -1,0 +1,129 @@
+package calendar
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"hadir/school/input"
+)
+
+// This file finds the signs that the school is closed. An entry without one is left for a person to tick, because a
+// wrong day off hides every absence of that day.
+
+// anyOf returns the pattern that matches one of the alternatives.
+func anyOf(alternatives ...string) *regexp.Regexp {
+	return regexp.MustCompile(strings.Join(alternatives, "|"))
+}
+
+// These match a clause, in the form that plain returns.
+var (
+	// closed needs the day off as the subject of the clause, as in "libur semester", not "masuk setelah libur".
+	closed = anyOf(
+		`^((hari|perkiraan|prakiraan|awal|mulai|masa|sekolah|madrasah|siswa|santri|kbm) )*`+
+			`((di)?libur(an|kan)?|cuti bersama|tanggal merah)\b`,
+		`^((sekolah|madrasah) (di)?tutup|tidak ada (kbm|sekolah)|kbm ditiadakan)\b`,
+		`^(no (school|classes)|school (is )?closed|days? off|(joint|collective) leave)\b`,
+		`^(\w+ ){0,4}(holidays?|break|vacation)( \d+)*$`,
+		`^((national|public|joint|school) )holidays? (for|in|of)\b`,
+	)
+	// notClosed takes back any sign that the school is closed.
+	notClosed = anyOf(
+		`\b(tidak|tdk|bukan|tanpa|non|belum)( (ada|hari|jadi|termasuk))* (di)?libur`,
+		`\b(not|no|non|after|before|from)( \w+){0,3} (holidays?|break|vacation|day off)\b`,
+		`\btetap (masuk|sekolah|belajar|kbm)\b`,
+		`\b(libur|cuti)\b.* (ditiadakan|ditunda|dicabut|usai|selesai|berakhir)$`,
+		`\b(batal|dibatalkan|cancell?ed)\b`,
+		`^(masuk( sekolah)?|(hari )?efektif|kbm|school day)$`,
+	)
+	// someClasses matches a day off that is for a part of the school.
+	someClasses = regexp.MustCompile(`\b(kelas|kls|grades?) (\d\d?|[ivx]+)\b`)
+	// observance matches the categories that Google and schools have for a day on which school takes place.
+	observance = regexp.MustCompile(`^(observances?|perayaan|(hari )?peringatan|season)( nasional)?$`)
+
+	// listOfDaysOff matches the title of a list or of a column, and mixedList one that announces other days, too.
+	listOfDaysOff = regexp.MustCompile(`^((daftar|jadwal|kalender|data|nama|tanggal|tgl|hari|list|of|school|public|` +
+		`national) )*(libur(an)?|cuti bersama|holidays?)\b`)
+	mixedList = regexp.MustCompile(`\b(kegiatan|agenda|peringatan|besar|penting|efektif|pendidikan|akademik|ujian|` +
+		`events?|activities|observances?|academic)\b`)
+)
+
+// publicHoliday matches the core of the name of a public holiday of Indonesia, and holidayFiller the words around it.
+var (
+	publicHoliday = regexp.MustCompile(`\b(` + strings.Join([]string{
+		`tahun baru|new years?|imlek|nyepi|day of silence`,
+		`isra ?(dan |and )?mi ?[kq]?raj|maulid|maulud|mawlid|1 muharr?am|^muharram$`,
+		`(prophets?|muhammads|buddhas) (birthday|ascension)|birth(day)? of (the )?prophet`,
+		`ie?dh?ul ?(fitri|adha)|eid( [au]l)? ?(fitr|adha)|lebaran|hari raya (haji|[kq]urban)`,
+		`(wafat(nya)?|kenaikan|kebangkitan|kelahiran) (isa|yesus|tuhan)|jumat agung|paskah|natal`,
+		`good friday|easter|ascension|christmas`,
+		`waisak|vesak|wesak|buruh|labou?r day|workers day|may day`,
+		`(lahir(nya)?|kelahiran) pancasila|pancasila day`,
+		`kemerdekaan|proklamasi|independence|(hut|ulang tahun) (ke \d+ )?(ri|republik)`,
+	}, "|") + `)\b`)
+	holidayFiller = regexp.MustCompile(`^(\d+(h|m|be|st|nd|th)?|h|m|be|ke|dan|hari|raya|suci|besar|tahun|hut|ulang|` +
+		`nasional|internasional|sedunia|masehi|islam|hijri\w*|saka|caka|kongzili?|cina|tri|syawal|pertama|kedua|` +
+		`nabi|muhammad|saw|s|a|w|yesus|kristus|isa|al|masih|almasih|ri|r|i|republik|indonesian?|` +
+		`cuti|bersama|libur|perkiraan|tentatif|belum|pasti|` +
+		`day|of|the|and|second|sunday|international|chinese|lunar|islamic|hindu|balis?|balinese|prophets?|jesus|` +
+		`christ|buddhas|anniversary|tentative|estimated|observed)$`)
+)
+
+var (
+	clauseEnd   = regexp.MustCompile(`[,;:()\[\]/|]| [-–—] `)
+	apostrophes = strings.NewReplacer("'", "", "’", "", "‘", "", "`", "", "ʼ", "")
+)
+
+// plain returns the words of a text in lower case, without punctuation.
+func plain(text string) string {
+	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	return strings.Join(strings.FieldsFunc(strings.ToLower(apostrophes.Replace(text)), isSeparator), " ")
+}
+
+// says returns a function that reports whether a clause of a text matches a pattern.
+func says(pattern *regexp.Regexp) func(text string) bool {
+	matches := func(clause string) bool { return pattern.MatchString(plain(clause)) }
+	return func(text string) bool { return slices.ContainsFunc(clauseEnd.Split(text, -1), matches) }
+}
+
+// isPublicHoliday reports whether a name is that of a public holiday, and nothing else. "Lomba Hari Kemerdekaan" and
+// "Malam Natal" are other days.
+func isPublicHoliday(name string) bool {
+	name = plain(name)
+	rest := strings.Fields(publicHoliday.ReplaceAllString(name, " "))
+	isOther := func(word string) bool { return !holidayFiller.MatchString(word) }
+	return publicHoliday.MatchString(name) && !slices.ContainsFunc(rest, isOther)
+}
+
+// listsDaysOff reports whether the titles of a table and of its columns announce days off, and no other days.
+func listsDaysOff(titles []string) bool {
+	return slices.ContainsFunc(titles, says(listOfDaysOff)) && !slices.ContainsFunc(titles, says(mixedList))
+}
+
+// closureDoubt returns a doubt unless an entry has a sign that the whole school is closed: in its name, or in the first
+// line of a remark. isListed means that its file calls it a day off in another place.
+func closureDoubt(name string, remarks []string, isListed bool) Note {
+	texts := []string{input.Shorten(name, maxText)}
+	for _, remark := range remarks {
+		first, _, _ := strings.Cut(remark, "\n")
+		texts = append(texts, input.Shorten(strings.TrimSpace(first), maxText))
+	}
+
+	if i := slices.IndexFunc(texts, says(notClosed)); i >= 0 {
+		return note(SchoolDay, texts[i])
+	}
+	if slices.ContainsFunc(texts, says(someClasses)) {
+		return note(NoSign)
+	}
+	if slices.ContainsFunc(texts, says(closed)) {
+		return Note{}
+	}
+	if i := slices.IndexFunc(texts[1:], says(observance)); i >= 0 {
+		return note(Observance, texts[1+i])
+	}
+	if isListed || isPublicHoliday(texts[0]) {
+		return Note{}
+	}
+	return note(NoSign)
+}
