@@ -195,7 +195,7 @@ func (c Command) Level() uint32 {
 	case PutItem:
 		return ItemLevel
 	case PutBatch:
-		return LeaveLevel
+		return max(LeaveLevel, b.Note.level())
 	case PutFact:
 		return b.level()
 	case DeleteFact:

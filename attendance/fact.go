@@ -64,6 +64,14 @@ type appended interface {
 	canonAppended(c codec) Content
 }
 
+// layout3 is content with fields that follow those of layout 2, from level 15 on. Its level says so.
+type layout3 interface {
+	// hasLayout3 reports whether one of them is set.
+	hasLayout3() bool
+	// canonLayout3 is canon for them.
+	canonLayout3(c codec) Content
+}
+
 // completed is content to which the receiving node adds something.
 type completed interface {
 	// chosen returns the content without it, so that a retry has the same hash.
@@ -73,6 +81,11 @@ type completed interface {
 func hasAppended(c Content) bool {
 	a, ok := c.(appended)
 	return ok && a.hasAppended()
+}
+
+func hasLayout3(c Content) bool {
+	l, ok := c.(layout3)
+	return ok && l.hasLayout3()
 }
 
 // FactKind is the type of a fact. The values are append-only.
@@ -194,7 +207,7 @@ func (f Fact) canon(c codec) Detail {
 	if c.r == nil {
 		kind = f.Kind()
 	}
-	version := c.layout(hasAppended(f.Content))
+	version := c.layout(hasAppended(f.Content), hasLayout3(f.Content))
 	c.fields(&f.ID, &f.Seq, (*uint8)(&kind))
 	if c.r != nil {
 		f.Content = kind.Empty()
@@ -204,11 +217,18 @@ func (f Fact) canon(c codec) Detail {
 		return f
 	}
 	f.Content = f.Content.canon(c)
-	if version == 2 {
-		if a, ok := f.Content.(appended); ok {
-			f.Content = a.canonAppended(c)
-		}
+	if a, ok := f.Content.(appended); ok && version >= 2 {
+		f.Content = a.canonAppended(c)
+	}
+	if l, ok := f.Content.(layout3); ok && version == 3 {
+		f.Content = l.canonLayout3(c)
+	}
+
+	switch version {
+	case 2:
 		c.requireExtension(hasAppended(f.Content))
+	case 3:
+		c.requireExtension(hasLayout3(f.Content))
 	}
 	return f
 }

@@ -355,6 +355,11 @@ func validContents(t *rapid.T) []Content {
 		Link{UserID: validID(t), Change: LinkReplaced, Secret: linkAlphabet[:linkSecretLen]},
 		Note{UserID: validID(t), Dates: Dates{day, day}, Code: Sick, State: Requested, ByGuardian: true},
 		Schedule{validName(t), []Version{{day, Week{2: sessions}, Breaks{2: {1500, 1530}}}}},
+		Note{UserID: validID(t), Dates: Dates{day, day}, Code: OnDuty, State: Approved, Yields: true},
+		Note{
+			UserID: validID(t), Dates: Dates{day, day + 1}, Code: Excused, State: Approved,
+			From: Bound{true, start + 1}, Until: Bound{true, start}, Continuous: true,
+		},
 	}
 }
 

@@ -55,6 +55,35 @@ func (f *Facts) hasClass(day Day) bool {
 	return false
 }
 
+// DaysAsClass returns those of some days on which a group is a class.
+func (f *Facts) DaysAsClass(group uint64, days Periods) (asClass Periods) {
+	if slices.Contains(f.Departments, group) {
+		for _, p := range f.OtherKind[group] {
+			asClass = append(asClass, days.Within(p)...)
+		}
+		return asClass
+	}
+	for _, p := range f.OtherKind[group] {
+		days = days.Without(p)
+	}
+	return days
+}
+
+// DaysWithoutClass returns the days of a period on which the person is in a department, and in no class.
+func (f *Facts) DaysWithoutClass(p Period) (days Periods) {
+	for group, member := range f.Groups {
+		if slices.Contains(f.Departments, group) || f.OtherKind[group] != nil {
+			days = merge(append(days, member.Within(p)...))
+		}
+	}
+	for group, member := range f.Groups {
+		for _, inClass := range f.DaysAsClass(group, member) {
+			days = days.Without(inClass)
+		}
+	}
+	return days
+}
+
 // Schedule returns the schedule with an id; zero for none.
 func (f *Facts) Schedule(id uint64) Schedule {
 	for _, fact := range f.Entered {

@@ -13,13 +13,15 @@ type Facts struct {
 	Claims  []Claim    // ascending by time
 	Missed  []RollCall // at which the person was missing
 
-	LastDays []LastDay // on which the person left between two sessions
+	LastDays  []LastDay // on which the person left between two sessions
+	Classless Periods   // on which the person is a pupil in clubs alone, and has no letters
 
 	Departments []uint64           // the groups that are no classes
 	OtherKind   map[uint64]Periods // days on which a department was a class, or a class a department
 	CountsFrom  Day                // see Params
 
-	known *timetable // is set only within JudgeDays
+	known   *timetable // is set only within JudgeDays
+	settles bool       // is set only within Settle
 }
 
 // Sighting is the time of an arrival or a departure.
@@ -50,7 +52,7 @@ func Judge(f Facts, day Day, asOf Millis) Verdict {
 		}
 	}
 	if i := slices.IndexFunc(v.Marks, func(m Mark) bool { return m.Code == NotYet }); i >= 0 {
-		leave := j.leave(i, v.Marks[i].Leave != 0)
+		leave := j.leave(i)
 		v.NextChange = f.Zone.At(day, leave.AbsentFrom())
 	}
 	return v
@@ -78,8 +80,11 @@ func (f *Facts) ArrivalAt(t Millis) (seq uint64) {
 	return 0
 }
 
-// IsMember reports whether the person is a member of some group on a day.
+// IsMember reports whether the person is a member of a group that gives letters on a day.
 func (f *Facts) IsMember(day Day) bool {
+	if f.Classless.Overlaps(day.Only()) {
+		return false
+	}
 	for _, days := range f.Groups {
 		if days.Overlaps(day.Only()) {
 			return true

@@ -11,12 +11,6 @@ type interval struct{ from, until Minute }
 // openEnd is further from a day than any of its times.
 const openEnd = 100 * DayMinutes
 
-// isWholeOn reports whether the note has no hours on one of its days. A person who was sent home is away for all of
-// the following days.
-func (n *Note) isWholeOn(day Day) bool {
-	return !(n.From.Set || n.Until.Set) || (n.Reason == SentHome && day != n.First)
-}
-
 // hoursAmong returns the hours of the note on a day with some sessions, which include one that it covers. Times as on
 // a clock are on the next morning if those sessions have them only then.
 func (n *Note) hoursAmong(sessions []Hours) interval {
@@ -46,57 +40,141 @@ func (f *Facts) Spans(n Note, day Day, session uint8, at Millis) bool {
 	if !n.Covers(day, session) || session == 0 || int(session) > len(sessions) {
 		return false
 	}
+	n = n.On(day)
 	hours := n.hoursAmong(sessions)
-	return n.isWholeOn(day) || (f.Zone.At(day, hours.from) <= at && at <= f.Zone.At(day, hours.until))
+	return !n.HasHours() || (f.Zone.At(day, hours.from) <= at && at <= f.Zone.At(day, hours.until))
 }
 
-// Leave is the part of a session for which a person has approved leave by the hour. The clocks of lateness, absence
-// and an early departure stand still during it.
+// Leave is the approved leave of a person in one session. The clocks of lateness, absence and an early departure stand
+// still during its hours.
+//
+// Leave fills a session if it excuses a person who stays away, as a note without hours always does. It then excuses
+// every minute of a person who comes, too: with leave until 13:15 of a session that ends at 14:15, an arrival at 14:00
+// is not late.
 type Leave struct {
-	session Hours
-	parts   []interval // within the session, ascending and apart
-	begins  Minute     // of the earliest note, also before the session
-	code    Code       // of the note that was changed last
-	home    sentHome
+	Excuse Note // whose letter a person gets who stays away; zero unless the leave fills the session
+
+	session    Hours
+	parts      []interval // of the notes with hours: within the session, ascending and apart
+	begins     Minute     // of the earliest of those notes, also before the session
+	wholeRank  uint64     // of the earliest note without hours
+	hasWhole   bool       // there is such a note
+	excusesAll bool       // no minute of the session is owed
+	home       sentHome
 }
 
 // sentHome is the note that sent a person home before the end of a session; zero for none.
 type sentHome struct {
-	code Code
-	at   Minute
-	rank uint64
+	code   Code
+	at     Minute
+	rank   uint64
+	yields bool
 }
 
-// Leave returns the leave of the person in a session. Notes for whole sessions are not part of it.
+// excusal is an approved note as it applies to one session, with its Rank set.
+type excusal struct {
+	Note
+	hours interval
+}
+
+// excusals returns the notes with leave in a session. Where two have the same minute, it belongs to the first.
+func (f *Facts) excusals(day Day, number uint8) (all []excusal) {
+	for i := len(f.Entered) - 1; i >= 0; i-- {
+		n, ok := f.Entered[i].Content.(Note)
+		if !ok || !n.excuses() || !n.Covers(day, number) {
+			continue
+		}
+		x := excusal{n.On(day), interval{-openEnd, openEnd}}
+		x.Rank = n.rank(f.Entered[i].Seq)
+		if x.HasHours() {
+			sessions := f.Sessions(day)
+			if number == 0 || int(number) > len(sessions) {
+				continue
+			}
+			x.hours = x.hoursAmong(sessions)
+			if s := sessions[number-1]; x.hours.from >= s.End || x.hours.until <= s.Start {
+				continue
+			}
+		}
+		all = append(all, x)
+	}
+	slices.SortStableFunc(all, byPrecedence)
+	return all
+}
+
+// byPrecedence orders notes without hours before those with hours, each the latest first. The notes that yield follow,
+// the earliest first.
+func byPrecedence(a, b excusal) int {
+	switch {
+	case a.Yields && b.Yields:
+		return cmp.Compare(a.Rank, b.Rank)
+	case a.Yields == b.Yields && a.HasHours() == b.HasHours():
+		return cmp.Compare(b.Rank, a.Rank)
+	case a.Yields || (!b.Yields && a.HasHours()):
+		return 1
+	}
+	return -1
+}
+
+// Leave returns the leave of the person in a session.
 func (f *Facts) Leave(s DatedSession) Leave {
 	l := Leave{session: s.Hours, begins: openEnd}
-	sessions := f.Sessions(s.Day)
-	if s.Number == 0 || int(s.Number) > len(sessions) {
+	all := f.excusals(s.Day, s.Number)
+	if len(all) == 0 {
 		return l
 	}
 
-	var latest uint64
-	for _, fact := range f.Entered {
-		n, ok := fact.Content.(Note)
-		if !ok || !n.excuses() || !n.Covers(s.Day, s.Number) || n.isWholeOn(s.Day) {
-			continue
-		}
-		hours := n.hoursAmong(sessions)
-		part := interval{max(hours.from, s.Start), min(hours.until, s.End)}
-		if part.from >= part.until {
-			continue
-		}
-		l.parts, l.begins = append(l.parts, part), min(l.begins, hours.from)
-		rank := n.rank(fact.Seq)
-		if rank >= latest {
-			l.code, latest = n.Code, rank
-		}
-		if n.Reason == SentHome && rank >= l.home.rank {
-			l.home = sentHome{n.Code, hours.from, rank}
-		}
+	for _, x := range slices.Backward(all) {
+		l.add(x)
 	}
 	l.parts = merged(l.parts)
+
+	switch {
+	case !l.fillsSession():
+	case f.settles:
+		l.Excuse = all[0].Note
+	default:
+		l.Excuse, l.excusesAll = longest(all, s.Hours), true
+	}
+	if l.home.yields && l.Excuse.Code != 0 && l.Excuse.Rank != l.home.rank {
+		l.home = sentHome{}
+	}
 	return l
+}
+
+// add adds a note. It leaves the parts unsorted.
+func (l *Leave) add(x excusal) {
+	if !x.HasHours() {
+		if !l.hasWhole || x.Rank < l.wholeRank {
+			l.hasWhole, l.wholeRank = true, x.Rank
+		}
+		return
+	}
+
+	l.parts = append(l.parts, interval{max(x.hours.from, l.session.Start), min(x.hours.until, l.session.End)})
+	l.begins = min(l.begins, x.hours.from)
+	if x.Reason == SentHome {
+		l.home = sentHome{x.Code, x.hours.from, x.Rank, x.Yields}
+	}
+}
+
+// longest returns the first note of the letter and reason that have most minutes of a session. Sick until 13:30, and
+// annual leave from then until 14:15, is sick.
+func longest(all []excusal, session Hours) Note {
+	if len(all) == 1 {
+		return all[0].Note
+	}
+
+	minutes := make([]Minute, len(all))
+	for at := session.Start; at < session.End; at++ {
+		owner := slices.IndexFunc(all, func(x excusal) bool { return x.hours.from <= at && at < x.hours.until })
+		if owner < 0 {
+			continue
+		}
+		isAlike := func(x excusal) bool { return x.Code == all[owner].Code && x.Reason == all[owner].Reason }
+		minutes[slices.IndexFunc(all, isAlike)]++
+	}
+	return all[slices.Index(minutes, slices.Max(minutes))].Note
 }
 
 // merged returns the union of intervals, in their memory.
@@ -113,7 +191,7 @@ func merged(all []interval) []interval {
 	return union
 }
 
-// Between returns the minutes of leave from one time up to before another.
+// Between returns the minutes of leave by the hour from one time up to before another.
 func (l *Leave) Between(from, until Minute) (sum Minute) {
 	for _, part := range l.parts {
 		sum += max(0, min(part.until, until)-max(part.from, from))
@@ -124,7 +202,7 @@ func (l *Leave) Between(from, until Minute) (sum Minute) {
 // covers reports whether a minute is one of leave. One outside the session counts as the nearest one of it.
 func (l *Leave) covers(at Minute) bool {
 	at = min(max(at, l.session.Start), l.session.End-1)
-	return l.Between(at, at+1) > 0
+	return l.excusesAll || l.Between(at, at+1) > 0
 }
 
 // postponed returns a time of the session, later by the leave up to it.
@@ -137,21 +215,24 @@ func (l *Leave) postponed(at Minute) Minute {
 	return at
 }
 
-// LateFrom returns the first minute in which an arrival is late.
+// LateFrom returns the first minute in which an arrival is late, unless the leave fills the session.
 func (l *Leave) LateFrom() Minute { return l.postponed(l.session.LateFrom()-1) + 1 }
 
 // AbsentFrom returns when a person who has not come becomes absent, unless the leave fills the session.
 func (l *Leave) AbsentFrom() Minute { return min(l.postponed(l.session.AbsentFrom), l.session.End) }
 
-// fillsSession reports whether the leave excuses a person who never comes: it has most of the session, and the rest
-// is too short to become absent in.
+// fillsSession reports whether the leave excuses a person who never comes: a note has no hours, or the hours have
+// most of the session, and the rest is too short to become absent in.
 func (l *Leave) fillsSession() bool {
 	h := &l.session
-	return 2*l.Between(h.Start, h.End) > h.End-h.Start && l.postponed(h.AbsentFrom) >= h.End
+	return l.hasWhole || (2*l.Between(h.Start, h.End) > h.End-h.Start && l.postponed(h.AbsentFrom) >= h.End)
 }
 
-// reachesEnd reports whether the leave lasts until a departure is on time.
-func (l *Leave) reachesEnd() bool {
+// reachesEnd reports whether the leave excuses the end of the session, so that no check-out is owed.
+func (l *Leave) reachesEnd() bool { return l.excusesAll || l.hoursReachEnd() }
+
+// hoursReachEnd reports whether the leave by the hour lasts until a departure is on time.
+func (l *Leave) hoursReachEnd() bool {
 	n := len(l.parts)
 	return n > 0 && l.session.End-l.parts[n-1].until <= l.session.EarlyTolerance
 }
@@ -159,7 +240,7 @@ func (l *Leave) reachesEnd() bool {
 // departure returns when the leave for the rest of the session begins. ok is false without such leave.
 func (l *Leave) departure() (at Minute, ok bool) {
 	switch {
-	case !l.reachesEnd():
+	case !l.hoursReachEnd():
 		return 0, false
 	case len(l.parts) == 1:
 		return l.begins, true
@@ -193,7 +274,8 @@ func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 	now, seen := j.minute(j.asOf)-s.midnight, last.minute-s.midnight
 	for _, fact := range j.Entered {
 		n, ok := fact.Content.(Note)
-		if !ok || !n.From.Set || !n.excuses() || !n.Covers(day, number) || n.isWholeOn(day) {
+		n = n.On(day)
+		if !ok || !n.From.Set || !n.excuses() || !n.Covers(day, number) {
 			continue
 		}
 		if !p.AtSchool && !p.MayHaveLeft {

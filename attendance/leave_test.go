@@ -16,6 +16,8 @@ func storyLeave(t *testing.T, session uint8, words []string) Note {
 	for _, word := range words[1:] {
 		if reason, ok := ParseNoteReason(word); ok {
 			n.Reason, n.Code = reason, reason.Code()
+		} else if word == "yields" {
+			n.Yields = true
 		} else {
 			n.Code, _ = ParseCode(word)
 		}
@@ -95,6 +97,92 @@ func TestLeaveForHoursStopsTheClocks(t *testing.T) {
 	}
 }
 
+func TestLeaveThatFillsASessionExcusesEveryMinute(t *testing.T) {
+	const trip, travel = "leave 0 - on_duty", "leave 0 - official_travel"
+	for _, c := range []storyCase{
+		{oneSession, trip + ", in 10:45", "present came_although_excused"},
+		{oneSession, trip + ", in 06:50, out 08:00", "present"},
+		{oneSession, trip + ", in 06:50, missed 1 09:00", "present came_although_excused"},
+		{oneSession, "in 07:30, " + trip, "present"},
+		{oneSession, "note 0, in 13:00", "present came_although_excused"},
+		{oneSession, "leave 0 -, fix 1 in=13:00", "present came_although_excused corrected"},
+		{oneSession, "leave 0 -, in 13:00, fix 1 late", "late corrected"},
+		{oneSession, "leave 0 -13:15, in 14:00, out 14:05", "present on_leave"},
+		{oneSession, "leave 0 08:00-, in 07:30", "present on_leave"},
+
+		{oneSession, travel + ", in 13:00, out 14:30", "on_duty came_although_excused"},
+		{oneSession, travel + ", in 06:50, out 08:00", "on_duty"},
+		{oneSession, "leave 0 08:00- official_travel, in 06:50", "on_duty on_leave"},
+		{oneSession, "leave 0 -10:00 official_travel, in 10:00, out 14:15", "present on_leave"},
+		{oneSession, travel + ", in 06:50, fix 1 present", "present corrected"},
+
+		{twoSessions, trip + ", in 14:00", "on_duty / present came_although_excused"},
+		{twoSessions, "note 1, in 14:00, out 17:00", "sick / late +60"},
+		{nightShift, trip + ", in 27:00", "present came_although_excused"},
+	} {
+		if got := toldAt(story(t, c.sessions, c.events), MaxMillis); got != c.want {
+			t.Errorf("%s:\n got %s\nwant %s", c.events, got, c.want)
+		}
+	}
+}
+
+func TestLetterIsThatOfTheNotesWithMostMinutes(t *testing.T) {
+	const trip = "leave 0 - on_duty yields"
+	for events, want := range map[string]Code{
+		"leave 0 -13:30 sick, leave 0 13:30- annual_leave":              Sick,
+		"leave 0 -09:00 sick, leave 0 09:00-11:30 sick, leave 0 11:30-": Sick,
+		"leave 0 07:00-14:15, leave 0 09:00- sick":                      Sick,
+		"note 0, leave 0 08:00-15:00":                                   Sick,
+		"note 0, leave 0 - on_duty":                                     OnDuty,
+		"note 0, " + trip:                                               Sick,
+		trip + ", note 0":                                               Sick,
+		"leave 0 -13:30 sick, " + trip:                                  Sick,
+		"leave 0 -08:00 sick, " + trip:                                  OnDuty,
+		"leave 0 - sick yields, " + trip:                                Sick,
+		"note 0, leave 0 10:00- sent_home excused yields":               Sick,
+	} {
+		if got := Judge(story(t, oneSession, events), storyDay, MaxMillis).Marks[0].Code; got != want {
+			t.Errorf("%s: %s, want %s", events, got, want)
+		}
+	}
+}
+
+func TestContinuousLeaveHasItsTimesOnTheFirstAndTheLastDay(t *testing.T) {
+	for _, c := range []struct {
+		hours      string
+		continuous bool
+		want       string
+	}{
+		{"11:00-", false, "present absent absent"},
+		{"11:00-", true, "present excused excused"},
+		{"-09:00", false, "present absent absent"},
+		{"-09:00", true, "present excused absent"},
+		{"11:00-14:00", true, "present excused excused"},
+	} {
+		f, n := story(t, oneSession, "in 06:50"), storyLeave(t, 0, []string{c.hours})
+		n.Last, n.Continuous = storyDay+2, c.continuous
+		f.enter(n)
+
+		var got []string
+		for day := n.First; day <= n.Last; day++ {
+			got = append(got, Judge(f, day, MaxMillis).Marks[0].Code.String())
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%s, continuous %t: %v, want %s", c.hours, c.continuous, got, c.want)
+		}
+	}
+}
+
+func TestSpansAndYieldingNotesNeedTheirLevel(t *testing.T) {
+	for _, n := range []Note{{Continuous: true}, {Yields: true}} {
+		for _, b := range []Body{PutFact{Content: n}, PutBatch{Note: n}} {
+			if got := (Command{Body: b}).Level(); got != SpanLevel {
+				t.Errorf("%+v has level %d", b, got)
+			}
+		}
+	}
+}
+
 func TestPersonWhoIsSentHomeHasTheLetterOfTheNote(t *testing.T) {
 	const home = "leave 0 09:00- sent_home"
 	for _, c := range []storyCase{
@@ -166,7 +254,7 @@ func TestPresenceFollowsLeave(t *testing.T) {
 }
 
 func TestLateFromIsTheFirstMinuteOfALateArrival(t *testing.T) {
-	for _, leave := range []string{"leave 0 07:00-10:00", "leave 0 07:10-09:00", "leave 0 07:11-09:00", "note 0"} {
+	for _, leave := range []string{"leave 0 07:00-10:00", "leave 0 07:10-09:00", "leave 0 07:11-09:00"} {
 		f := story(t, oneSession, leave)
 		l := f.Leave(DatedSession{storyDay, 1, oneSession[0]})
 		for at, want := range map[Minute]Code{l.LateFrom() - 1: Present, l.LateFrom(): Late} {

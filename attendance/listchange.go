@@ -46,6 +46,8 @@ func (f *Facts) beforeLeaving(day Day, sessions []Hours) []Hours {
 // last one, and the other facts must also cover the earlier groups. docs/integrate/rules.md has the rules.
 //
 // The direction of a card follows from the result, so a change needs a command level; see testdata/settled.golden.
+// For that reason Settle judges by the rules of level 14: leave excuses only the hours that it names, and the note that
+// was changed last gives the letter. Both decide which claims count. f has no Classless days.
 func (f *Facts) Settle(changes []ListChange) Settled {
 	day := changes[0].Day
 	settled := Settled{Groups: changes[0].Before}
@@ -121,10 +123,10 @@ func (f *Facts) groupsOn(day Day) []uint64 {
 	return slices.DeleteFunc(all, func(g uint64) bool { return !f.InAny(day, g) })
 }
 
-// withGroups returns a copy in which the person is in exactly these groups on a day.
+// withGroups returns a copy for Settle, in which the person is in exactly these groups on a day.
 func (f *Facts) withGroups(day Day, groups []uint64) Facts {
 	other := *f
-	other.Groups = WithGroups(f.Groups, day, groups)
+	other.Groups, other.settles = WithGroups(f.Groups, day, groups), true
 	return other
 }
 

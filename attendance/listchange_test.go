@@ -67,6 +67,22 @@ func TestGroupThatIsLeftKeepsTheDayOfAClubsMember(t *testing.T) {
 	}
 }
 
+// A phone claims 07:55 at 09:00, under a note for the morning. Up to level 14 that was H in place of T, so the claim
+// awaited a person, and the afternoon had not begun for a pupil who left all groups at 13:45.
+func TestSettleKeepsTheRulesOfLevel14(t *testing.T) {
+	f, at := story(t, twoSessions, "note 1, out 13:30"), storyTime(t, "13:45")
+	f.Claims = []Claim{{Seq: 9, Kind: In, At: storyTime(t, "07:55"), Delivered: storyTime(t, "09:00")}}
+	if got := Judge(f, storyDay, at).Letters(); got != (Letters{Present, Present}) {
+		t.Errorf("letters %v: the claim gains nothing, and counts", got)
+	}
+
+	f.Groups = nil
+	got := f.Settle([]ListChange{{Day: storyDay, At: at, Before: []uint64{oldClass}, Stood: f.Entered[1:]}})
+	if got.Sessions != 1 {
+		t.Errorf("%+v: a replay would turn a card at 14:30 otherwise", got)
+	}
+}
+
 // The state machine turns a card by the hours of the groups that count. Each line of the file has them for a move in
 // every second hour from 00:30 on: 1 for the old class, and 2 for the new one.
 func TestSettledGroupsKeepTheirGoldenData(t *testing.T) {

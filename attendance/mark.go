@@ -90,28 +90,29 @@ func (j *judge) mark(i int, steps []step) Mark {
 	h, fix := &j.near[i].Hours, &j.near[i].fix
 	s := j.stay(i, steps)
 	m := s.mark(fix.Code)
-	excuse, excusedSeq, hasHours := j.excuse(uint8(i - j.first + 1))
-	leave := j.leave(i-j.first, hasHours)
-	if m.Leave = leave.Between(h.Start, h.End); m.Leave != 0 {
+	leave := j.leave(i - j.first)
+	m.Leave = leave.Between(h.Start, h.End)
+	if m.Leave != 0 {
 		m.Flags |= OnLeave
 	}
 	var late Minute
-	if m.ArrivedAt != 0 {
+	if m.ArrivedAt != 0 && !leave.excusesAll {
 		arrived := j.minute(m.ArrivedAt)
 		late = arrived - h.Start - leave.Between(h.Start, arrived)
 	}
+
+	// Official travel is a day of work, and stays one for a teacher who is back at 13:00.
+	travels := leave.excusesAll && leave.Excuse.Reason == OfficialTravel
 	switch {
-	case hasHours && j.isSentHome(&leave, fix, m.ArrivedAt):
+	case j.isSentHome(&leave, fix, m.ArrivedAt):
 		m.Code, m.Flags = leave.home.code, m.Flags&^OnLeave|WasSentHome
 	case fix.Code != 0:
 	case late > h.Tolerance:
 		m.Code = Late
-	case m.ArrivedAt != 0:
+	case m.ArrivedAt != 0 && !travels:
 		m.Code = Present
-	case excuse != 0:
-		m.Code = excuse
-	case leave.fillsSession():
-		m.Code = leave.code
+	case leave.Excuse.Code != 0:
+		m.Code = leave.Excuse.Code
 	case j.asOf < j.Zone.At(j.day, leave.AbsentFrom()):
 		m.Code = NotYet
 	default:
@@ -123,32 +124,39 @@ func (j *judge) mark(i int, steps []step) Mark {
 	if fix.exists {
 		m.Flags |= Corrected
 	}
+
+	// A note that follows the arrival, or a person who goes home early, explains the rest of the session.
+	early := j.minutesEarly(&leave, s)
+	cameAnyway := fix.Code == 0 && m.ArrivedAt != 0 && m.Flags&WasSentHome == 0
+	if cameAnyway && leave.hasWhole && leave.wholeRank <= s.firstSeq && early == 0 {
+		m.Flags |= CameAlthoughExcused
+	}
 	if m.Code != Present && m.Code != Late {
 		return m
 	}
 
-	j.flagEarly(&m, &leave, s)
+	if early != 0 && !leave.excusesAll {
+		m.LeftEarly, m.Flags = early, m.Flags|LeftEarly
+	}
 	j.flagRollCall(&m, i, &leave, steps)
 	if fix.Code == 0 && m.LeftAt == 0 && !leave.reachesEnd() && j.minute(j.asOf) > h.End+h.Closes {
 		m.Flags |= NoCheckOut
 	}
-	// A note that follows the arrival, or a person who goes home early, explains the rest of the session.
-	if fix.Code == 0 && excuse != 0 && excusedSeq <= s.firstSeq && m.LeftEarly == 0 {
-		m.Flags |= CameAlthoughExcused
-	}
 	return m
 }
 
-// flagEarly flags a person who had come, and was gone before the end.
-func (j *judge) flagEarly(m *Mark, leave *Leave, s stay) {
+// minutesEarly returns how long before the end a person was gone who had come, without leave by the hour. It returns 0
+// within the tolerance.
+func (j *judge) minutesEarly(leave *Leave, s stay) Minute {
 	if s.gone.At == 0 {
-		return
+		return 0
 	}
 	h, at := &leave.session, j.minute(s.gone.At)
-	if early := h.End - at - leave.Between(at, h.End); early > h.EarlyTolerance && (s.in.At != 0 || at >= h.Start) {
-		m.LeftEarly = early
-		m.Flags |= LeftEarly
+	early := h.End - at - leave.Between(at, h.End)
+	if early <= h.EarlyTolerance || (s.in.At == 0 && at < h.Start) {
+		return 0
 	}
+	return early
 }
 
 // flagRollCall flags a person who was at school without leave, and missing at a roll call.
@@ -171,34 +179,5 @@ func (j *judge) flagRollCall(m *Mark, i int, leave *Leave, steps []step) {
 	}
 }
 
-// excuse returns the code of the latest approved note for a whole session, or 0, and the rank of the earliest. It also
-// reports whether the session has an approved note with hours.
-func (j *judge) excuse(number uint8) (code Code, first uint64, hasHours bool) {
-	var latest uint64
-	for _, fact := range j.Entered {
-		n, ok := fact.Content.(Note)
-		if !ok || !n.excuses() || !n.Covers(j.day, number) {
-			continue
-		}
-		if !n.isWholeOn(j.day) {
-			hasHours = true
-			continue
-		}
-		rank := n.rank(fact.Seq)
-		if code == 0 || rank < first {
-			first = rank
-		}
-		if rank >= latest {
-			code, latest = n.Code, rank
-		}
-	}
-	return code, first, hasHours
-}
-
-// leave returns the leave in a session of the day, by its index. Most sessions have no note with hours.
-func (j *judge) leave(i int, hasHours bool) Leave {
-	if !hasHours {
-		return Leave{session: j.today[i]}
-	}
-	return j.Leave(DatedSession{j.day, uint8(i + 1), j.today[i]})
-}
+// leave returns the leave in a session of the day, by its index.
+func (j *judge) leave(i int) Leave { return j.Leave(DatedSession{j.day, uint8(i + 1), j.today[i]}) }

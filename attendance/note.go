@@ -10,6 +10,9 @@ import (
 // LeaveLevel is the lowest command level with the hours, reasons, batches and ranks of notes.
 const LeaveLevel = 14
 
+// SpanLevel is the lowest command level with Note.Continuous and Note.Yields.
+const SpanLevel = 15
+
 // MaxText bounds the texts of notes and corrections, in bytes.
 const MaxText = 300
 
@@ -114,16 +117,42 @@ type Note struct {
 	Text    string
 
 	// These are zero below LeaveLevel.
-	From, Until Bound // limit the leave to some hours of each day
+	From, Until Bound // limit the leave to some hours; see [Note.On]
 	Reason      NoteReason
 	Batch       uint64 // id of the first of the notes that were entered as one; 0 for a note of its own
 	Rank        uint64 // orders the note among others in place of its seq; see [Note.RankAfter]
 	ByGuardian  bool   // a guardian has requested it
+
+	// These are false below SpanLevel.
+	Continuous bool // From is on the first day and Until on the last; otherwise both apply on each day
+	Yields     bool // the note gives its letter only to minutes that no other note has, as on a trip of a whole class
 }
+
+// IsOneSpan reports whether the hours of the note apply once over all its days. A person who was sent home is away for
+// all of the following days.
+func (n Note) IsOneSpan() bool { return n.Continuous || n.Reason == SentHome }
+
+// During returns the part of the note that is within some days. Of a span from Monday 11:00 until Wednesday 09:00,
+// Monday has leave from 11:00, Tuesday has no hours, and Wednesday has leave until 09:00.
+func (n Note) During(days Period) Note {
+	days = days.Within(n.Days())
+	if n.IsOneSpan() && days.Since != n.First {
+		n.From = Bound{}
+	}
+	if n.IsOneSpan() && days.Until != n.Last+1 {
+		n.Until = Bound{}
+	}
+	n.First, n.Last = days.Since, days.Until-1
+	n.Continuous = n.Continuous && n.HasHours() && n.First < n.Last
+	return n
+}
+
+// On returns the part of the note on a day. It covers no day unless the note has that one.
+func (n Note) On(day Day) Note { return n.During(day.Only()) }
 
 // PlaceUntil moves an end that was given as on a clock to the next day, if [EndAfter] does so for a session.
 func (n *Note) PlaceUntil() {
-	if n.From.Set && n.Until.Set {
+	if n.From.Set && n.Until.Set && !n.Continuous {
 		n.Until.At = EndAfter(n.From.At, n.Until.At)
 	}
 }
@@ -137,11 +166,20 @@ func (n Note) Entered() Note {
 	return n
 }
 
-// MovesOnlyEnd reports whether a change shortens or extends the note, and leaves its other days as they are.
+// MovesOnlyEnd reports whether a change shortens or extends the note, and changes nothing else but the text.
 func (n Note) MovesOnlyEnd(changed Note) bool {
 	moves := n.Last != changed.Last
-	n.Last, n.Text = changed.Last, changed.Text
-	return moves && n.Entered() == changed.Entered()
+	n.Text = changed.Text
+	return moves && n.withLastOf(changed).Entered() == changed.Entered()
+}
+
+// withLastOf returns the note with the last day of another. A note of one day is never continuous, so that follows.
+func (n Note) withLastOf(other Note) Note {
+	if n.First == n.Last || other.First == other.Last {
+		n.Continuous = other.Continuous
+	}
+	n.Last = other.Last
+	return n
 }
 
 // RankAfter returns the Rank of the note after a change, given its seq and that of the change. Of several notes the one
@@ -151,8 +189,8 @@ func (n Note) RankAfter(changed Note, seq, next uint64) uint64 {
 	if changed.State != Approved || n.State == Requested || n.State == Refused {
 		return 0
 	}
-	n.Last, n.Until, n.Text = changed.Last, changed.Until, changed.Text
-	if n.Entered() == changed.Entered() {
+	n.Until, n.Text = changed.Until, changed.Text
+	if n.withLastOf(changed).Entered() == changed.Entered() {
 		return n.rank(seq)
 	}
 	return next
@@ -184,7 +222,10 @@ func (n Note) isRuling() bool    { return n.State == Approved || n.State == Refu
 func (n Note) setsLetters() bool { return n.excuses() }
 
 func (n Note) level() uint32 {
-	if n.Code == Late {
+	switch {
+	case n.hasLayout3():
+		return SpanLevel
+	case n.Code == Late:
 		return DeskLevel
 	}
 	return SchoolDayLevel
@@ -227,7 +268,9 @@ func (n Note) checkHours() error {
 	switch {
 	case n.Code == Late && n.HasHours():
 		return invalid.New("code", invalid.Conflict, "from, until")
-	case n.From.Set && n.Until.Set && n.From.At >= n.Until.At:
+	case n.Continuous && (n.First == n.Last || !n.HasHours()):
+		return invalid.New("continuous", invalid.OutOfRange)
+	case n.From.Set && n.Until.Set && n.From.At >= n.Until.At && !n.Continuous:
 		return invalid.New("from", invalid.After, "until")
 	}
 	return cmp.Or(n.From.check("from"), n.Until.check("until"))
@@ -246,6 +289,13 @@ func (n Note) hasAppended() bool {
 func (n Note) canonAppended(c codec) Content {
 	c.fields(&n.From.Set, (*int32)(&n.From.At), &n.Until.Set, (*int32)(&n.Until.At), (*uint8)(&n.Reason))
 	c.fields(&n.Batch, &n.Rank, &n.ByGuardian)
+	return n
+}
+
+func (n Note) hasLayout3() bool { return n.Continuous || n.Yields }
+
+func (n Note) canonLayout3(c codec) Content {
+	c.fields(&n.Continuous, &n.Yields)
 	return n
 }
 

@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"testing"
@@ -94,6 +95,100 @@ func TestFactsAboutOthersOrOtherDaysChangeNothing(t *testing.T) {
 
 		if after := Judge(f, storyDay, now); !reflect.DeepEqual(before, after) {
 			t.Fatalf("before %+v\n after %+v", before, after)
+		}
+	})
+}
+
+// anyLeave returns an approved note around storyDay, with or without hours.
+func anyLeave(t *rapid.T) Note {
+	n := Note{Dates: Dates{storyDay, storyDay}, State: Approved, Yields: rapid.Bool().Draw(t, "yields")}
+	n.Session = rapid.Uint8Max(1).Draw(t, "session")
+	n.Reason = rapid.SampledFrom([]NoteReason{0, 0, AnnualLeave, OfficialTravel}).Draw(t, "reason")
+	n.Code = cmp.Or(n.Reason.Code(), rapid.SampledFrom([]Code{Sick, Excused, OnDuty}).Draw(t, "code"))
+
+	from := anyMinuteOfTheDay(t)
+	if rapid.Bool().Draw(t, "from") {
+		n.From = Bound{true, from}
+	}
+	if rapid.Bool().Draw(t, "until") {
+		n.Until = Bound{true, max(from+1, anyMinuteOfTheDay(t))}
+	}
+	if n.HasHours() && rapid.Bool().Draw(t, "continuous") {
+		n.First -= Day(rapid.IntRange(0, 1).Draw(t, "days before"))
+		n.Last, n.Continuous = n.First+1, true
+	}
+	return n
+}
+
+func anyMinuteOfTheDay(t *rapid.T) Minute {
+	return Minute(5 * rapid.IntRange(5*12, 18*12).Draw(t, "minute"))
+}
+
+// anyDayAtSchool returns a pupil with one or two sessions by day, and any check-ins and leave.
+func anyDayAtSchool(t *rapid.T) Facts {
+	f := Facts{Zone: DefaultParams().Zone, Groups: map[uint64]Periods{ownClass: {Always()}}}
+	f.assignDaily(rapid.SampledFrom([][]Hours{oneSession, twoSessions}).Draw(t, "hours"), Assignment{Period: Always()})
+	for range rapid.IntRange(0, 4).Draw(t, "check-ins") {
+		kind := rapid.SampledFrom([]Kind{In, Out}).Draw(t, "kind")
+		f.Records = append(f.Records, Sighting{Kind: kind, At: f.Zone.At(storyDay, anyMinuteOfTheDay(t))})
+	}
+	for range rapid.IntRange(0, 3).Draw(t, "notes") {
+		f.enter(anyLeave(t))
+	}
+	return f
+}
+
+// worth orders the letters from the worst to the best. Lateness is worse than leave, because it has a limit and a
+// message. A day on duty counts as attended.
+var worth = map[Code]int{Absent: 0, Late: 1, Sick: 2, Excused: 2, OnDuty: 3, Present: 3}
+
+// The evidence is a check-in. A check-out is evidence of being away, and may rightly add minutes early. It also divides
+// the day between two sessions, which is the one exception: after in 06:55 and out 16:05, a check-in at 13:30 shows
+// that the pupil came late to the afternoon.
+func TestEvidenceOfBeingAtSchoolNeverMakesALetterWorse(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		f := anyDayAtSchool(t)
+		before := Judge(f, storyDay, MaxMillis).Marks
+		if slices.ContainsFunc(f.Records, func(x Sighting) bool { return x.Kind == Out }) {
+			before = before[:1]
+		}
+
+		f.Records = append(f.Records, Sighting{Kind: In, At: f.Zone.At(storyDay, anyMinuteOfTheDay(t))})
+		after := Judge(f, storyDay, MaxMillis).Marks
+		for i, was := range before {
+			if is := after[i]; worth[is.Code] < worth[was.Code] || (was.Code != Absent && is.Late > was.Late) {
+				t.Fatalf("session %d was %+v, and is %+v", i+1, was, is)
+			}
+		}
+	})
+}
+
+func TestComingIsNeverWorseThanStayingAwayWithLeave(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		f := anyDayAtSchool(t)
+		came := Judge(f, storyDay, MaxMillis).Marks
+		f.Records = nil
+		for i, away := range Judge(f, storyDay, MaxMillis).Marks {
+			m := came[i]
+			isWorse := worth[m.Code] < worth[away.Code] || m.Late+m.LeftEarly != 0 || m.Flags&NoCheckOut != 0
+			if away.Code != Absent && isWorse {
+				t.Fatalf("session %d is %+v, and %+v without check-ins", i+1, m, away)
+			}
+		}
+	})
+}
+
+func TestApprovingLeaveAddsNoMinutesAndNoAbsence(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		f := anyDayAtSchool(t)
+		before := Judge(f, storyDay, MaxMillis).Marks
+		f.enter(anyLeave(t))
+		for i, is := range Judge(f, storyDay, MaxMillis).Marks {
+			was := before[i]
+			isWorse := worth[is.Code] < min(worth[was.Code], worth[Sick])
+			if isWorse || is.Late > was.Late || is.LeftEarly > was.LeftEarly {
+				t.Fatalf("session %d was %+v, and is %+v", i+1, was, is)
+			}
 		}
 	})
 }

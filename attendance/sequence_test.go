@@ -248,7 +248,7 @@ func TestPupilWhoIsSentHomeDidNotComeAlthoughExcused(t *testing.T) {
 		{oneSession, "note 1, in 06:55", "present 06:55– came_although_excused"},
 		{oneSession, "in 06:55, note 1", "present 06:55–"},
 		{oneSession, "in 07:25, note 1, fix 1 in=06:55", "present 06:55–"},
-		{oneSession, "note 1, in 06:55, out 09:00", "present 06:55–09:00 -315"},
+		{oneSession, "note 1, in 06:55, out 09:00", "present 06:55–09:00"},
 	})
 }
 

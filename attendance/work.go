@@ -2,7 +2,6 @@ package attendance
 
 import (
 	"cmp"
-	"slices"
 )
 
 // Work is the time that a person has spent at school for one session, or on a day without one. docs/school/staff.md
@@ -66,36 +65,22 @@ func Worked(f Facts, day Day, asOf Millis) []Work {
 	return all
 }
 
-// NotesOn returns the approved leave for a session: the note that counts for all of it, without hours, and then those
-// for some of its hours, the latest first.
-func (f *Facts) NotesOn(day Day, session uint8) []Note {
-	var whole, hourly []Note
-	var latest uint64
-	for _, fact := range f.Entered {
-		n, ok := fact.Content.(Note)
-		if !ok || !n.excuses() || !n.Covers(day, session) {
-			continue
-		}
-		n.Rank = n.rank(fact.Seq)
-		switch isWhole := n.isWholeOn(day); {
-		case isWhole && n.Rank >= latest:
-			n.From, n.Until = Bound{}, Bound{}
-			whole, latest = []Note{n}, n.Rank
-		case !isWhole && n.overlaps(f.Sessions(day), session):
-			hourly = append(hourly, n)
+// NotesOn returns the approved leave for a session, with the hours of that day. The note that gives the letter comes
+// first. Of several notes without hours, the result has only the one that counts.
+func (f *Facts) NotesOn(day Day, session uint8) (all []Note) {
+	var excuse Note
+	if sessions := f.Sessions(day); session > 0 && int(session) <= len(sessions) {
+		excuse = f.Leave(DatedSession{day, session, sessions[session-1]}).Excuse
+	}
+	if excuse.Code != 0 {
+		all = append(all, excuse)
+	}
+	for _, x := range f.excusals(day, session) {
+		if x.HasHours() && x.Note != excuse {
+			all = append(all, x.Note)
 		}
 	}
-	slices.SortFunc(hourly, func(a, b Note) int { return cmp.Compare(b.Rank, a.Rank) })
-	return append(whole, hourly...)
-}
-
-// overlaps reports whether some hours of the note fall into one of the sessions of a day, which it covers.
-func (n *Note) overlaps(sessions []Hours, number uint8) bool {
-	if number == 0 || int(number) > len(sessions) {
-		return false
-	}
-	hours, session := n.hoursAmong(sessions), sessions[number-1]
-	return hours.from < session.End && hours.until > session.Start
+	return all
 }
 
 // stopwatch adds up the stays of one Work.
@@ -168,12 +153,18 @@ func (j *judge) workFor(i int, steps []step, counted Millis) Work {
 	if watch.inside && i >= j.first {
 		j.endByLeave(&watch, i-j.first)
 	}
-	return watch.result(j.minute(j.asOf) > session.closes())
+
+	w := watch.result(j.minute(j.asOf) > session.closes())
+	if w.NoCheckOut && i >= j.first {
+		leave := j.leave(i - j.first)
+		w.NoCheckOut = !leave.reachesEnd()
+	}
+	return w
 }
 
 // endByLeave ends a stay without a check-out if leave for the rest of a session of the day has begun during it.
 func (j *judge) endByLeave(watch *stopwatch, i int) {
-	leave := j.leave(i, true)
+	leave := j.leave(i)
 	if from, ok := leave.departure(); ok && j.minute(watch.came) <= from && from <= j.minute(j.asOf) {
 		at := j.Zone.At(j.day, from)
 		watch.leave(at, at)

@@ -222,7 +222,7 @@ func New(c Config) (*API, error) {
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
-		Rolls: new(register.Rolls), Suspects: new(register.Suspects), Requests: new(facts.StaffRequests),
+		Rolls: new(register.Rolls), Suspects: new(register.Suspects), Requests: new(facts.Requests),
 	})
 	if err != nil {
 		a.Close(context.Background())

@@ -12,9 +12,11 @@ func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	const create = `{"group_ids":[1],"user_ids":[3],"first":"2026-11-23","last":"2026-11-24","session":1,` +
-		`"code":"excused","reason":"","from":"07:00","until":"10:00","state":"approved","text":"lomba"}`
+		`"code":"excused","reason":"","from":"07:00","until":"10:00","state":"approved","text":"lomba",` +
+		`"continuous":false,"yields":true}`
 	const change = `{"first":"2026-11-23","last":"2026-11-23","session":0,"code":"on_duty",` +
-		`"reason":"official_travel","from":"","until":"","state":"approved","text":"museum"}`
+		`"reason":"official_travel","from":"","until":"","state":"approved","text":"museum",` +
+		`"continuous":false,"yields":true}`
 	created := s.must(teacherID, "POST /note-batches", create, "Idempotency-Key", key1)
 	wantParts(t, string(created.body), `{"id":1,"notes":[{"id":1,`, `"user_id":4`, `"until":"10:00","batch_id":1}]}`)
 	wantParts(t, string(s.must(teacherID, "GET /days?user_id=4", "").body), `"on_leave"`, `"leave_minutes":180`)

@@ -49,7 +49,8 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	s.must(principalID, "PATCH /notes/2", `{"state":"refused"}`)
 
 	s.setClock("2026-12-02", "12:00")
-	s.wantRequests(adminID, "/dashboard", own)
+	const tooOld = "request-4: Ani · X-1 · Sick leave Monday, 23 November 2026 Approve Refuse"
+	s.wantRequests(adminID, "/dashboard", own, tooOld)
 	s.press(adminID, "/reviews", "approved")
 	s.wantLetters(principalID, monday, "sick")
 	if got := s.timesheets(sariID, "")[0].Totals["annual_leave"]; got != 2 {

@@ -21,6 +21,7 @@ type Register struct {
 	rollCalls map[uint64][]attendance.Fact // of the groups that were read so far
 
 	prefetched prefetched
+	classDays  attendance.Periods // see daysWithClasses; nil until it is read
 
 	// The last argument and result of factsFor. The next person usually is in the same class.
 	lastGroups map[uint64]attendance.Periods
@@ -120,6 +121,9 @@ func (g *Register) entered(u attendance.User) (f attendance.Facts, err error) {
 		return f, err
 	}
 	if err := g.settle(u, &f); err != nil {
+		return f, err
+	}
+	if f.Classless, err = g.classless(u, &f); err != nil {
 		return f, err
 	}
 	err = g.addEntered(u, &f)

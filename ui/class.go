@@ -10,6 +10,7 @@ type Class struct {
 	ID            uint64
 	Name          string
 	Others        []Link // the teacher's other groups
+	ToDecide      int    // all requests that await the user, if they are more than the group has for today
 	Own           bool   // the user is responsible for the group
 	Hours         *Hours // of the present session; nil without one
 	Show          string // filter of Open; "" for none

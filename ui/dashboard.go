@@ -32,7 +32,7 @@ type Dashboard struct {
 	Chart   *Chart // nil before the first arrival
 	Rows    []Row  // newest first
 
-	Staff []StaffRequest // that the user decides
+	ToDecide []LeaveRequest
 
 	OnDuty    bool    // the user sees the whole school because of a duty
 	Scheduled bool    // the site has a schedule

@@ -18,7 +18,7 @@ type Home struct {
 	Taps    []Tap    // in and out, the one that is probably needed first
 	Today   Today
 
-	Requests int // of the staff, which wait for the user's decision
+	Requests int // for leave, which wait for the user's decision
 }
 
 // Tap is a button that checks in or out.

@@ -23,7 +23,7 @@ type LeaveField struct {
 // Leave returns the only form about leave on a page.
 func (in Inputs) Leave() LeaveForm { return LeaveForm{Inputs: in, ID: "leave"} }
 
-// NoteEnd is the form that shortens or extends a note. It has the field last, until or both.
+// NoteEnd is the form that shortens or extends a note. It has the field last or until, or both and continuous.
 type NoteEnd struct {
 	LeaveForm
 	Action string
@@ -42,6 +42,7 @@ type NewBatch struct {
 	Class     Choice // zero on the page of all groups
 	Groups    []BatchGroup
 	OnlyToday bool // the user acts as the front desk
+	MayYield  bool // the cluster has the command level for it
 	HasOthers bool // the user has more groups than Class
 }
 
@@ -71,6 +72,7 @@ type Batch struct {
 type BatchPerson struct {
 	Name, Class, Href string
 	Note              Note
+	Others            []Note // the other leave of the person on those days
 }
 
 // PermitSlip is the paper with which a person leaves school.

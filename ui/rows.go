@@ -44,6 +44,7 @@ type Note struct {
 	Reason      string     // as in the API
 	Batch       uint64
 	ByGuardian  bool
+	IsOneSpan   bool // From is on the first day and Until on the last; otherwise both apply on each day
 
 	End                    *NoteEnd // nil unless the user may move it
 	MayPrint, MayOpenBatch bool
@@ -51,6 +52,9 @@ type Note struct {
 
 // HasHours reports whether the note is for some hours.
 func (n Note) HasHours() bool { return n.From != nil || n.Until != nil }
+
+// SpansDays reports whether the note is one span with a time, over several days.
+func (n Note) SpansDays() bool { return n.IsOneSpan && n.HasHours() && n.Last.After(n.First) }
 
 // NoteAct is a button that sets the state of a note. Its key selects the text.
 type NoteAct struct{ Key, State string }

@@ -130,6 +130,8 @@ func (w *writer) note(n attendance.Note) {
 	w.string("state", n.State.String())
 	w.string("text", n.Text)
 	w.flag("by_guardian", n.ByGuardian)
+	w.flag("continuous", n.Continuous)
+	w.flag("yields", n.Yields)
 	if n.From.Set {
 		w.string("from", n.From.String())
 	}

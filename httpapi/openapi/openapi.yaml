@@ -1806,6 +1806,8 @@ paths:
                 from: {type: string, description: 'Time of day at which the leave begins, such as 09:00; "" for the start.'}
                 until: {type: string, description: 'Time of day at which the leave ends; "" for the end.'}
                 reason: {$ref: '#/components/schemas/NoteReason'}
+                continuous: {$ref: '#/components/schemas/NoteContinuous'}
+                yields: {$ref: '#/components/schemas/NoteYields'}
             example: {user_id: 7, first: '2026-11-23', code: sick, text: demam}
       responses:
         '201':
@@ -1905,6 +1907,8 @@ paths:
                 from: {type: string, description: 'Time of day at which the leave begins; "" for the start.'}
                 until: {type: string, description: 'Time of day at which the leave ends; "" for the end.'}
                 reason: {$ref: '#/components/schemas/NoteReason'}
+                continuous: {$ref: '#/components/schemas/NoteContinuous'}
+                yields: {$ref: '#/components/schemas/NoteYields'}
             example: {group_ids: [1], first: '2026-11-23', code: on_duty, text: kunjungan museum}
       responses:
         '201':
@@ -1960,6 +1964,8 @@ paths:
                 from: {type: string, description: 'Time of day at which the leave begins; "" for the start.'}
                 until: {type: string, description: 'Time of day at which the leave ends; "" for the end.'}
                 reason: {$ref: '#/components/schemas/NoteReason'}
+                continuous: {$ref: '#/components/schemas/NoteContinuous'}
+                yields: {$ref: '#/components/schemas/NoteYields'}
             example: {state: withdrawn}
       responses:
         '200':
@@ -4880,6 +4886,8 @@ components:
         from: {type: string, examples: ['09:00'], description: 'Time of day at which the leave begins; absent for the start.'}
         until: {type: string, examples: ['10:00'], description: 'Time of day at which the leave ends; absent for the end.'}
         reason: {$ref: '#/components/schemas/NoteReason'}
+        continuous: {$ref: '#/components/schemas/NoteContinuous'}
+        yields: {$ref: '#/components/schemas/NoteYields'}
         batch_id: {type: integer, description: 'Batch that has the note; absent for a note of its own.'}
         by_guardian: {type: boolean, description: 'A guardian has requested it through the link; otherwise absent.'}
     NoteBatch:
@@ -5328,6 +5336,16 @@ components:
       items: {$ref: '#/components/schemas/Sessions'}
       description: 'Sessions of seven days, Monday first.'
     Sessions: {type: array, items: {$ref: '#/components/schemas/Hours'}, description: 'At most two, in order.'}
+    NoteContinuous:
+      type: boolean
+      description: >-
+        True if from is on the first day and until on the last. By default both apply on each day. It is kept only for a
+        note with a time and several days, and absent in a response unless it is true. It needs command level 15.
+    NoteYields:
+      type: boolean
+      description: >-
+        True if the person's other approved notes keep their days and hours, also earlier ones. That is the default of a
+        new batch from command level 15 on; send false to replace them. It is absent in a response unless it is true.
     NoteReason:
       type: string
       enum: ['', annual_leave, official_travel, sent_home, permit]

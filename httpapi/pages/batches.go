@@ -44,7 +44,8 @@ func (s *Site) batchRoutes() []auth.Route {
 	}
 }
 
-// readClassBatch reads the form for the members of one group. All are ticked, unless the parameter pick is set.
+// readClassBatch reads the form for the members of one group. All are ticked, unless the parameter pick is set. While
+// the note cannot yield, those who have leave are not.
 func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 	id, err := r.PathID()
 	if err != nil {
@@ -58,7 +59,7 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 		}
 		day := cmp.Or(roll.Session().Day, tx.Today())
 		d.Path, d.Class = classPath(id)+"/notes", ui.Choice{ID: id, Name: roll.Group.Name}
-		d.OnlyToday = !mayExcuseRoll(tx, roll, day+1)
+		d.OnlyToday, d.MayYield = !mayExcuseRoll(tx, roll, day+1), tx.Meta().Level >= attendance.SpanLevel
 		d.HasOthers = tx.ToChange(tx.Today().Only()).Everyone() || len(tx.OwnGroups()) > 1
 		var group ui.BatchGroup
 		for _, m := range roll.Members {
@@ -66,8 +67,8 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 				continue
 			}
 			seat := boxOf(d.Inputs, fmt.Sprint(m.ID), m.Name)
-			seat.Picked = seat.Picked || ticksAll
-			if m.Excused() { // the new note would replace that letter
+			seat.Picked = seat.Picked || (ticksAll && (d.MayYield || !m.Excused()))
+			if m.Excused() { // The form asks whether the new note replaces that letter.
 				seat.Code = codeOf(m)
 			}
 			group.Members = append(group.Members, seat)
@@ -119,7 +120,7 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 				d.Groups = append(d.Groups, group)
 			}
 		}
-		d.OnlyToday = mine.Everyone() && !tx.Everyone()
+		d.OnlyToday, d.MayYield = mine.Everyone() && !tx.Everyone(), tx.Meta().Level >= attendance.SpanLevel
 		if d.Values == nil {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}
@@ -129,7 +130,7 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 
 // sharedNote returns the fields that all notes of a batch have.
 func (f *form) sharedNote() facts.Form {
-	note := f.fact("first", "last", "from", "until")
+	note := f.note("yields")
 	note["code"], note["text"] = f.text("code"), f.text("text")
 	return note
 }
@@ -199,6 +200,7 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 		d.Values = url.Values{
 			"code": {n.Code.String()}, "first": {n.First.String()}, "last": {n.Last.String()},
 			"from": {onClock(n.From)}, "until": {onClock(n.Until)}, "text": {n.Text},
+			"continuous": {continuousValue(n)}, "yields": {strconv.FormatBool(n.Yields)},
 		}
 	}
 
@@ -228,11 +230,27 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 			return err
 		}
 		href := dayOf(u.ID, tx.Narrow(f.Days()).Since)
-		d.People = append(d.People, ui.BatchPerson{Name: u.Name, Class: class, Href: href, Note: note})
+		others, err := otherLeave(tx, f)
+		if err != nil {
+			return err
+		}
+		d.People = append(d.People, ui.BatchPerson{Name: u.Name, Class: class, Href: href, Note: note, Others: others})
 	}
 	names.Sort(d.People, func(p ui.BatchPerson) string { return p.Name })
 	slices.SortStableFunc(d.People, func(a, b ui.BatchPerson) int { return cmp.Compare(a.Class, b.Class) })
 	return nil
+}
+
+// otherLeave returns the approved notes of a person that share a day with one of their notes.
+func otherLeave(tx *access.Scope, note attendance.Fact) (others []ui.Note, err error) {
+	all, err := tx.FactsAbout(note.Subject(), note.Days())
+	for _, f := range all {
+		isOther := f.Kind() == attendance.NoteFact && f.ID != note.ID
+		if isOther && attendance.SetsLetters(f.Content) && facts.Sees(tx, f) {
+			others = append(others, plainNote(f))
+		}
+	}
+	return others, err
 }
 
 // withBatches counts one person in the rows of their approved batches that last until a day or longer.

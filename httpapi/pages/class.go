@@ -41,6 +41,14 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		d.Name, d.Count = roll.Group.Name, countOf(roll)
 		d.IsClass = roll.Group.Kind == attendance.Class
 		d.HasLinks = tx.NeedLinks(d.ID) == nil
+		toDecide, err := s.Requests.CountOpen(tx)
+		if err != nil {
+			return err
+		}
+		if toDecide > d.Requests && slices.Contains(tx.OwnGroups(), d.ID) {
+			d.ToDecide = toDecide
+		}
+
 		d.Nights = nightsOf(tx, roll)
 		d.MayExcuse = mayExcuseRoll(tx, roll, cmp.Or(roll.Session().Day, day))
 		refreshAt(&d.Live, roll)

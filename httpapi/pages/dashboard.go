@@ -48,7 +48,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
-		if d.Staff, err = s.readStaffRequests(tx, "/dashboard"); err != nil {
+		if d.ToDecide, err = s.readRequests(tx, "/dashboard"); err != nil {
 			return err
 		}
 		d.Chart = ui.NewChart(arrivalsSince(tx, since, day))

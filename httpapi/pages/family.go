@@ -125,9 +125,7 @@ func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
 	}
 	requests, err := link.Requests(tx, shown)
 	for _, n := range requests {
-		d.Requests = append(d.Requests, ui.Note{
-			Dates: uiDates(n.Dates), ID: n.ID, Code: ui.Code(n.Code.String()), State: n.State.String(), Text: n.Text,
-		})
+		d.Requests = append(d.Requests, plainNote(attendance.Fact{ID: n.ID, Content: n.Note}))
 		d.Waiting = d.Waiting || (n.State == attendance.Requested && n.Days().Has(child.Session.Day))
 	}
 	return err
@@ -151,11 +149,13 @@ func standingsOf(t attendance.Totals, l risk.Limits) []ui.Standing {
 }
 
 func requestChildsLeave(r *request, in *form, _ *ui.FamilyChild) (next, error) {
-	n, err := in.fact("first", "last", "code", "text").Note()
+	n, err := in.note("code").Note()
 	if err != nil {
 		return nil, err
 	}
-	leave := link.Leave{Dates: n.Dates, Code: n.Code, Text: n.Text}
+	leave := link.Leave{
+		Dates: n.Dates, Code: n.Code, Text: n.Text, From: n.From, Until: n.Until, Continuous: n.Continuous,
+	}
 	return done(childPath, "requested"), link.RequestLeave(r.Context(), r.Caller, in.key, leave)
 }
 

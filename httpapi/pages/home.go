@@ -266,8 +266,8 @@ func readOwnMark(tx *access.Scope, me register.Attendee, now attendance.Millis, 
 		return
 	}
 	d.Hours = uiHours([]attendance.Hours{s.Hours})
-	if mark.ArrivedAt == 0 && now < f.Zone.At(s.Day, s.End) {
-		leave := f.Leave(s)
+	leave := f.Leave(s)
+	if mark.ArrivedAt == 0 && now < f.Zone.At(s.Day, s.End) && leave.Excuse.Code == 0 {
 		d.LateFrom = f.Zone.At(s.Day, leave.LateFrom()).Time()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"strconv"
 	"time"
 
 	"hadir/attendance"
@@ -26,6 +27,17 @@ func uiBound(b attendance.Bound) *time.Time {
 		return nil
 	}
 	return new(wallTime(b.At))
+}
+
+// note returns the days, hours and text of a form about leave, and further fields.
+func (f *form) note(more ...string) facts.Form {
+	return f.fact(append(more, "first", "last", "from", "until", "continuous", "text")...)
+}
+
+// continuousValue returns the value of the field continuous for a note. It is "false" only if the note has hours on
+// each of several days, so that a note of one day grows into one span.
+func continuousValue(n attendance.Note) string {
+	return strconv.FormatBool(n.Continuous || n.First == n.Last || !n.HasHours())
 }
 
 // enterDeparture stores the approved note of a person who leaves school. fields have its day, and may have more.
@@ -85,7 +97,7 @@ func moveEnd(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	if id == 0 {
 		return nil, invalid.New("id", invalid.NotID)
 	}
-	end := in.fact("last", "from", "until")
+	end := in.fact("last", "from", "until", "continuous")
 	return done(dayPath, "fact_saved"), facts.ChangeNote(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), id, seq, end)
 }
 
@@ -130,7 +142,7 @@ func (all leaveForms) add(tx *access.Scope, p personDay, d *ui.PersonDay) error 
 	return nil
 }
 
-// movableEnd returns the fields last and until of an approved note, each if the caller may change it.
+// movableEnd returns the fields last, until and continuous of an approved note, each if the caller may change it.
 func movableEnd(tx *access.Scope, n attendance.Note) url.Values {
 	values := make(url.Values)
 	if !attendance.SetsLetters(n) {
@@ -146,6 +158,9 @@ func movableEnd(tx *access.Scope, n attendance.Note) url.Values {
 	}
 	if n.HasHours() && n.Reason != attendance.SentHome && facts.MayChange(tx, n, n) {
 		values.Set("until", onClock(n.Until))
+		if values.Has("last") {
+			values.Set("continuous", continuousValue(n))
+		}
 	}
 	return values
 }

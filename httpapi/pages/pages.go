@@ -45,7 +45,7 @@ type Config struct {
 	Devices  *activity.Devices
 	Rolls    *register.Rolls
 	Suspects *register.Suspects
-	Requests *facts.StaffRequests
+	Requests *facts.Requests
 	CheckIns *checkin.Service
 	Operator *admin.Operator
 	Servers  *servers.Tokens

@@ -12,15 +12,21 @@ import (
 	"hadir/ui"
 )
 
-// readStaffRequests returns the requests of the staff that the caller decides, the oldest first. back is the page.
-func (s *Site) readStaffRequests(tx *access.Scope, back string) (rows []ui.StaffRequest, err error) {
+// readRequests returns the requests that the caller decides, the oldest first. back is the page.
+func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveRequest, err error) {
 	all, err := s.Requests.List(tx)
 	for _, x := range all {
-		row, err := uiStaffRequest(tx, x.Fact, back)
+		row, err := uiRequest(tx, x.Fact, back)
 		if err != nil {
 			return nil, err
 		}
 		row.Name, row.Href = x.User.Name, dayOf(x.User.ID, x.Note.First)
+		if x.User.Role == attendance.Student {
+			row.Class, err = classOf(tx.ReadTx, x.User.ID)
+			if err != nil {
+				return nil, err
+			}
+		}
 		mayApprove := slices.ContainsFunc(row.Acts, func(a ui.NoteAct) bool { return a.Key == "approve" })
 		row.IsClosed = x.Note.State == attendance.Requested && !mayApprove
 		rows = append(rows, row)
@@ -28,15 +34,9 @@ func (s *Site) readStaffRequests(tx *access.Scope, back string) (rows []ui.Staff
 	return rows, err
 }
 
-func uiStaffRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.StaffRequest, err error) {
+func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRequest, err error) {
 	n, _ := f.Content.(attendance.Note)
 	row.Kind = timesheet.KindOf(n.Code, n.Reason).String()
-	if n.From.Set {
-		row.From = wallTime(n.From.At + attendance.DayMinutes) // so that midnight is not the zero time
-	}
-	if n.Until.Set {
-		row.Until = wallTime(n.Until.At + attendance.DayMinutes)
-	}
 	row.Note, err = uiNote(tx, f, back)
 	return row, err
 }
@@ -68,7 +68,7 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 		if !ok || (n.Days().Within(days).IsEmpty() && !(isOpen && isPresent)) {
 			continue
 		}
-		row, err := uiStaffRequest(tx, f, historyPath)
+		row, err := uiRequest(tx, f, historyPath)
 		if err == nil && isOpen {
 			var decider facts.Decider
 			decider, err = facts.DeciderOf(tx, n)
@@ -87,7 +87,7 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 
 // requestStaffLeave creates the request of a teacher or an administrator. The field code may also name a reason.
 func requestStaffLeave(r *request, in *form) error {
-	note := in.fact("first", "last", "text")
+	note := in.note()
 	note["state"] = attendance.Requested.String()
 	if reason, _ := attendance.ParseNoteReason(in.text("code")); reason != 0 {
 		note["reason"] = reason.String()

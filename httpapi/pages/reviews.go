@@ -38,7 +38,7 @@ func (s *Site) readReviews(r *request, d *ui.Reviews) error {
 			d.Outages, err = readOutages(tx, page, next)
 		}
 		if err == nil && after == 0 {
-			d.Staff, err = s.readStaffRequests(tx, reviewsPath)
+			d.ToDecide, err = s.readRequests(tx, reviewsPath)
 		}
 		return next, err
 	})

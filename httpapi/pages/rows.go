@@ -77,10 +77,13 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		case !covers || n.State != attendance.Approved:
 		case n.Code == attendance.Late:
 			p.Reason = n.Text
-		case m.Excused() && !note.Changed.IsZero():
+		case m.Excused() && !note.Changed.IsZero() && (!n.Yields || n.Code == m.Code):
 			p.Excuse = &note
 		}
-		if m.Leave != 0 && n.HasHours() && n.State == attendance.Approved && n.Covers(day, number) {
+		today := n.On(day)
+		if m.Leave != 0 && today.HasHours() && n.State == attendance.Approved && n.Covers(day, number) {
+			note := note
+			note.From, note.Until = uiBound(today.From), uiBound(today.Until)
 			p.Leave = append(p.Leave, note)
 		}
 	}
@@ -107,7 +110,7 @@ func plainNote(f attendance.Fact) ui.Note {
 	return ui.Note{
 		Dates: uiDates(n.Dates), ID: f.ID, Seq: f.Seq, Code: ui.Code(n.Code.String()), State: n.State.String(),
 		Text: n.Text, Session: n.Session, From: uiBound(n.From), Until: uiBound(n.Until), Reason: n.Reason.String(),
-		Batch: n.Batch, ByGuardian: n.ByGuardian,
+		Batch: n.Batch, ByGuardian: n.ByGuardian, IsOneSpan: n.IsOneSpan(),
 	}
 }
 
@@ -197,7 +200,7 @@ func pressed(back, what string) next {
 
 // addNote creates the note of a form.
 func addNote(r *request, in *form, user uint64, state attendance.NoteState) error {
-	note := in.fact("first", "last", "session", "code", "from", "until", "text")
+	note := in.note("session", "code")
 	note["user_id"], note["state"] = user, state.String()
 	return createFact(r, in.keyFor("note"), attendance.NoteFact, note)
 }

@@ -68,7 +68,7 @@ func PutBatch(ctx context.Context, c *access.Caller, key string, id uint64, in *
 // PutBatchForm is PutBatch for a form. A change is refused unless the batch still has the seq that the caller saw.
 func PutBatchForm(ctx context.Context, c *access.Caller, key string, id, seq uint64, f Form) (Batch, error) {
 	return changeBatch(ctx, c, key, id, func(b *attendance.PutBatch) error {
-		in, err := f.withoutTimesOf(b.Note).body()
+		in, err := f.forNote(b.Note).body()
 		if err != nil {
 			return err
 		}
@@ -150,7 +150,8 @@ func changeBatch(
 	return decided, nil
 }
 
-// batchBase is base for a batch, with all its notes. A new one has only the default state.
+// batchBase is base for a batch, with all its notes. A new one has only the defaults: it is approved, and yields
+// once the cluster has that level.
 func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (Batch, error) {
 	row, known, err := s.Key(p, key)
 	if err != nil {
@@ -165,7 +166,8 @@ func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (
 
 	switch {
 	case id == 0:
-		return Batch{Note: attendance.Note{State: attendance.Approved}, Notes: b.Notes}, nil
+		yields := s.Meta().Level >= attendance.SpanLevel
+		return Batch{Note: attendance.Note{State: attendance.Approved, Yields: yields}, Notes: b.Notes}, nil
 	case b.ID == id:
 		return b, nil
 	}

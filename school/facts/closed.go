@@ -60,7 +60,6 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 
 // effect returns the part of a note that matters for some days.
 func effect(n attendance.Note, days attendance.Period) attendance.Note {
-	days = days.Within(n.Days())
-	n.First, n.Last, n.Text = days.Since, days.Until-1, ""
-	return n.Entered()
+	n.Text = ""
+	return n.During(days).Entered()
 }

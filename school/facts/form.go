@@ -18,11 +18,12 @@ import (
 //
 // A form differs from a body of the API only as follows:
 //
-//   - A number is a text. An empty session or weekday is absent.
+//   - A number is a text. An empty session or weekday is absent. A flag of a note is "true" or "false".
 //   - A time may be typed as 7:30 or 07.30.
 //   - With a first day and no last one, the fact lasts one day, also after a change.
 //   - A day out of range, such as 0026-11-23, is an invalid field before the rights for that day are checked.
 //   - A time of a note stays if its field still shows it: 02:00 in the form leaves 26:00 as it is.
+//   - Hours over several days are continuous, unless the form says otherwise or the note has such hours already.
 //   - The fields of a session have no prefix in a problem: "end", not "sessions[0].end".
 //   - A kind may refuse more, in its checkForm.
 //   - A correction has the rules of [Form.Correction].
@@ -33,6 +34,7 @@ var (
 	numberFields = []string{"user_id", "session", "weekday", "radius_m", "tolerance"}
 	timeFields   = []string{"from", "until", "in", "out", "start", "end", "absent_from"}
 	dayFields    = []string{"first", "last", "date"}
+	flagFields   = []string{"continuous", "yields"}
 )
 
 // PutForm is [Kind.Put] for a form.
@@ -64,7 +66,10 @@ func (f Form) Hours() (attendance.Hours, error) {
 
 // content returns old, which is nil for a new fact, with the fields of the form.
 func (f Form) content(k Kind, old attendance.Content, caller uint64) (attendance.Content, error) {
-	in, err := f.withoutTimesOf(as[attendance.Note](old)).body()
+	if k.Of == attendance.NoteFact {
+		f = f.forNote(as[attendance.Note](old))
+	}
+	in, err := f.body()
 	if err != nil {
 		return nil, err
 	}
@@ -121,14 +126,20 @@ func (f Form) spelled() Form {
 			fields[name] = number
 		case isMinute && slices.Contains(timeFields, name):
 			fields[name] = minute.String()
+		case (text == "true" || text == "false") && slices.Contains(flagFields, name):
+			fields[name] = text == "true"
 		}
 	}
 	return fields
 }
 
-// withoutTimesOf returns the form without the times that are still those of a note.
-func (f Form) withoutTimesOf(n attendance.Note) Form {
+// forNote returns the form as a change of a note, which is zero for a new one. It lacks the times that are still those
+// of the note, and has the default of continuous.
+func (f Form) forNote(n attendance.Note) Form {
 	changed := maps.Clone(f)
+	if f["continuous"] == nil && (n.First == n.Last || !n.HasHours()) {
+		changed["continuous"] = true
+	}
 	for name, b := range map[string]attendance.Bound{"from": n.From, "until": n.Until} {
 		if b.Set && f.text(name) == b.At.OnClock().String() {
 			delete(changed, name)

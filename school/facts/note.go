@@ -68,13 +68,17 @@ func (r reader) leave(n *attendance.Note) {
 	}
 	r.requireIfNew("code", choice(r, "code", &n.Code, noteCodes) || n.Code != 0)
 	r.hoursOfLeave(n)
+	r.boolean("yields", &n.Yields)
 	r.text("text", &n.Text)
 }
 
-// hoursOfLeave reads from and until. In a night, until may be given as on a clock.
+// hoursOfLeave reads from, until and continuous. In a night, until may be given as on a clock. A note is continuous
+// only if that changes its meaning, so that the others need no new command level.
 func (r reader) hoursOfLeave(n *attendance.Note) {
 	parse(r, &n.From, attendance.ParseBound, invalid.New("from", invalid.NotMinute))
 	parse(r, &n.Until, attendance.ParseBound, invalid.New("until", invalid.NotMinute))
+	r.boolean("continuous", &n.Continuous)
+	n.Continuous = n.Continuous && n.HasHours() && n.First < n.Last && n.Reason != attendance.SentHome
 	n.PlaceUntil()
 }
 
@@ -109,6 +113,9 @@ func movedEnd(s *access.Scope, old, changed attendance.Content) (days attendance
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	days = after
 	days.First, days.Last = min(before.Last, after.Last)+1, max(before.Last, after.Last)
+	if after.Until.Set && (before.Continuous || after.Continuous) { // The time of the end moves to another day.
+		days.First--
+	}
 	return days, before.MovesOnlyEnd(after) && s.Meta().Level >= attendance.LeaveLevel
 }
 

@@ -44,6 +44,12 @@ func (r reader) text(field string, to *string) {
 	}
 }
 
+func (r reader) boolean(field string, to *bool) {
+	if value := r.Bool(field); value != nil {
+		*to = *value
+	}
+}
+
 func (r reader) day(field string, to *attendance.Day) bool {
 	day, ok := r.Day(field)
 	if ok {

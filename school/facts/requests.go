@@ -52,6 +52,74 @@ func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
 	return ByNone, nil
 }
 
+// isListedFor reports whether the list of the caller has a request. Each one is on the list of a person who may decide
+// it, if there is such a person:
+//
+//   - The principal and administrators have those of the staff.
+//   - A teacher has those of the members of their groups that they may approve.
+//   - Administrators have those of pupils that no homeroom teacher is sure to have.
+func isListedFor(s *access.Scope, r Request) (bool, error) {
+	switch {
+	case !r.User.Active || r.User.ID == s.Viewer.ID:
+		return false, nil
+	case r.User.Role != attendance.Student && s.ToOverseeStaff().Everyone():
+		return true, nil
+	case s.Everyone():
+		hasTeacher, err := hasHomeroomTeacher(s, r.Note)
+		return !hasTeacher, err
+	}
+
+	open, approved := r.Note, r.Note
+	open.State, approved.State = attendance.Requested, attendance.Approved
+	return s.Sees(r.User.ID) && MayChange(s, open, approved), nil
+}
+
+// hasHomeroomTeacher reports whether a teacher of the pupil's present class may decide a request. That needs recent
+// days in no closed month, all of which the pupil spends in that class.
+func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) {
+	days := request.Days()
+	closed, err := recap.ClosedMonths(s.ReadTx, request.UserID, days)
+	if err != nil || len(closed) > 0 || request.First < s.Today()-attendance.NoteDaysBack {
+		return false, err
+	}
+	daysIn, err := s.DaysIn(request.UserID, days)
+	if err != nil {
+		return false, err
+	}
+
+	for _, id := range s.GroupsOf(request.UserID, store.Member) {
+		group, err := s.Group(id)
+		if err != nil {
+			return false, err
+		}
+		if group.Kind != attendance.Class || !slices.Contains(daysIn[id], days) {
+			continue
+		}
+		isTaught, err := hasTeacherSince(s, id, request.First)
+		if isTaught || err != nil {
+			return isTaught, err
+		}
+	}
+	return false, nil
+}
+
+// hasTeacherSince reports whether an active teacher of a group has the rights for its days from one on. A teacher who
+// took over on 1 July lacks those for June; see [access.Scope.DaysOf].
+func hasTeacherSince(s *access.Scope, group uint64, first attendance.Day) (bool, error) {
+	for _, id := range s.PeopleOf(group, store.Responsible) {
+		u, errUser := s.User(id)
+		m, err := s.Membership(group, store.Responsible, id)
+		if err := cmp.Or(errUser, err); err != nil {
+			return false, err
+		}
+		taught, isPresent := m.Periods.Find(s.Today().Only())
+		if u.Active && u.Role == attendance.Teacher && isPresent && taught.Since.FirstOfSchoolYear() <= first {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
 // isPrincipalsDecision reports whether the caller, as the principal, changes only the state of a note about another
 // member of the staff. An open request can be decided at any age, and a decision taken back as long as a note can be
 // entered.

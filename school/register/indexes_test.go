@@ -22,7 +22,7 @@ type indexes struct {
 	rolls    Rolls
 	suspects Suspects
 	counter  today.Counter
-	requests facts.StaffRequests
+	requests facts.Requests
 
 	founded int            // the number of entries in the oldest backup
 	seen    map[string]int // how often each case has occurred
@@ -63,7 +63,7 @@ func (x *indexes) request() attendance.Body {
 	}
 	put := attendance.PutFact{Content: note}
 	x.view(func(s *access.Scope) {
-		listed, err := new(facts.StaffRequests).List(s)
+		listed, err := new(facts.Requests).List(s)
 		x.must(err)
 		if len(listed) > x.IntN(3) {
 			old := pick(x.school, listed...)
@@ -169,7 +169,7 @@ func (x *indexes) check(s *access.Scope) {
 
 	got, err := x.requests.List(s)
 	x.must(err)
-	want, err := new(facts.StaffRequests).List(s)
+	want, err := new(facts.Requests).List(s)
 	x.must(err)
 	x.equal("requests", got, want)
 	x.seen["request"] += len(want)

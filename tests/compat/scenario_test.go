@@ -214,6 +214,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.ClockLevel {
 		w.shifts()
 		w.breaks()
+		w.spans()
 	}
 	if level >= attendance.RollLevel {
 		w.rolls()

@@ -15,7 +15,7 @@ APPROVED = 2
 IN, OUT = 1, 2  # also the parts of a correction
 CODE_PART, DISCARDS_PART = 4, 8
 KEEP_CLASS, REPLACE_CLASS = 1, 2
-SENT_HOME = 3
+OFFICIAL_TRAVEL, SENT_HOME = 2, 3
 
 
 def groups_on(f, day):
@@ -216,18 +216,42 @@ def rank(note):
     return note.Rank or note.Seq
 
 
+def bounds(f, note):
+    """Return the start and the end that a note has on the day, each None for an open side."""
+    once = note.Continuous or note.Reason == SENT_HOME
+    return [bound.At if bound.Set and (not once or day == f.day) else None
+            for bound, day in ((note.From, note.First), (note.Until, note.Last))]
+
+
 def has_hours(f, note):
-    return (note.From.Set or note.Until.Set) and (note.Reason != SENT_HOME or note.First == f.day)
+    return bounds(f, note) != [None, None]
 
 
 def hours_of(f, near, note):
-    """Return the instants of a note with hours. Times that only the next morning of its sessions has are then."""
+    """Return the instants of a note. Times that only the next morning of its sessions has are then."""
     own = [s for s in near if s.day == f.day and note.Session in (0, s.n)]
-    times = [f.day * DAY + bound.At for bound in (note.From, note.Until) if bound.Set]
-    too_early = times[0] < own[0].opens and (not note.Until.Set or times[-1] <= own[0].start)
+    start, end = bounds(f, note)
+    times = [f.day * DAY + at for at in (start, end) if at is not None]
+    too_early = times and times[0] < own[0].opens and (end is None or times[-1] <= own[0].start)
     if too_early and times[0] + DAY <= own[-1].end:
         times = [t + DAY for t in times]
-    return range(times[0] if note.From.Set else 0, times[-1] if note.Until.Set else sys.maxsize)
+    return range(0 if start is None else times[0], sys.maxsize if end is None else times[-1])
+
+
+def notes_in(f, near, s):
+    """Return the approved notes of a session with their instants. A minute belongs to the first that has it."""
+    def precedence(note):
+        return (2, rank(note)) if note.Yields else (int(has_hours(f, note)), -rank(note))
+
+    notes = [(x, hours_of(f, near, x)) for x in sorted(reversed(f.notes), key=precedence)
+             if x.State == APPROVED and x.Code != LATE and x.First <= f.day <= x.Last and x.Session in (0, s.n)]
+    return [(x, hours) for x, hours in notes if hours.start < s.end and s.start < hours.stop]
+
+
+def longest(s, notes):
+    """Return the first note of the letter and reason that have most minutes."""
+    owners = [next(((x.Code, x.Reason) for x, hours in notes if t in hours), None) for t in range(s.start, s.end)]
+    return max((x for x, _ in notes), key=lambda x: owners.count((x.Code, x.Reason)))
 
 
 def mark(f, near, i, steps):
@@ -238,28 +262,27 @@ def mark(f, near, i, steps):
     went, gone = departure(own), departure(list(itertools.takewhile(lambda x: x.kind == OUT, rest)))
     if OUT in fixed and OUT in fix.final:
         went = gone = fixed[OUT]
-    notes = [x for x in sorted(f.notes, key=rank)
-             if x.State == APPROVED and x.Code != LATE and x.First <= f.day <= x.Last and x.Session in (0, s.n)]
-    hourly = [(x, hours_of(f, near, x)) for x in notes if has_hours(f, x)]
-    hourly = [(x, hours) for x, hours in hourly if hours.start < s.end and s.start < hours.stop]
-    notes = [x for x in notes if not has_hours(f, x)]
+    notes = notes_in(f, near, s)
+    hourly = [(x, hours) for x, hours in notes if has_hours(f, x)]
+    whole = [x for x, _ in notes if not has_hours(f, x)]
     leave = {t for _, hours in hourly for t in range(max(hours.start, s.start), min(hours.stop, s.end))}
     owed = [t for t in range(s.start, s.end) if t not in leave] if leave else range(s.start, s.end)
     due = [*owed[s.hours.AbsentFrom - s.hours.Start:][:1], s.end][0]
-    late = came - s.start - sum(t < came for t in leave)
-    home, sent = [(None, 0), *((x, hours.start) for x, hours in hourly if x.Reason == SENT_HOME)][-1]
+    excuse = longest(s, notes) if whole or (due == s.end and len(leave) > len(owed)) else None
+    late = 0 if excuse else came - s.start - sum(t < came for t in leave)
+    home, sent = next(((x, hours.start) for x, hours in hourly if x.Reason == SENT_HOME), (None, 0))
+    if home and home.Yields and excuse and rank(excuse) != rank(home):
+        home = None
     m = dict(came=came, went=went, early=0, called=0, leave=len(leave), flags={"on_leave"} if leave else set())
     if (home and (sent >= s.start or 0 < came <= sent)
             and (not fix.code or (fix.code in (PRESENT, LATE) and rank(home) > fix.coded))):
         m["code"], m["flags"] = home.Code, {"sent_home"}
     elif fix.code:
         m["code"] = fix.code
-    elif came:
+    elif came and not (excuse and excuse.Reason == OFFICIAL_TRAVEL):
         m["code"] = LATE if late > s.hours.Tolerance else PRESENT
-    elif notes:
-        m["code"] = notes[-1].Code
-    elif due == s.end and len(leave) > len(owed):
-        m["code"] = hourly[-1][0].Code
+    elif excuse:
+        m["code"] = excuse.Code
     elif f.as_of < due:
         m["code"], m["due"] = NOT_YET, due
     else:
@@ -268,16 +291,18 @@ def mark(f, near, i, steps):
         m["late"] = max(0, late)
     if fix.exists:
         m["flags"].add("corrected")
-    if m["code"] not in (PRESENT, LATE):
-        return m
     early = s.end - gone - sum(t >= gone for t in leave)
-    if gone and early > s.hours.EarlyTolerance and (came or gone >= s.start):
+    left_early = gone and early > s.hours.EarlyTolerance and (came or gone >= s.start)
+    if (came and not fix.code and not left_early and "sent_home" not in m["flags"]
+            and any(all(rank(note) <= x.seq for x in ins) for note in whole)):
+        m["flags"].add("came_although_excused")
+    if m["code"] not in (PRESENT, LATE) or excuse:
+        return m
+    if left_early:
         m["early"] = early
         m["flags"].add("left_early")
     if not fix.code and not went and f.as_of > s.closes and all(t + 1 + s.hours.EarlyTolerance < s.end for t in leave):
         m["flags"].add("no_check_out")
-    if not fix.code and not m["early"] and any(all(rank(note) <= x.seq for x in ins) for note in notes):
-        m["flags"].add("came_although_excused")
     for day, n, at in f.missed:
         away = departure([x for x in own if x.t <= at]) or min(max(at, s.start), s.end - 1) in leave
         if (day, n) == (s.day, s.n) and (came or m["code"] == PRESENT) and came <= at and not away:

@@ -226,6 +226,10 @@ func (g *generator) note() note {
 	case 3, 4:
 		n.From, n.Until = from, until
 	}
+	if n.Code == attendance.OnDuty && n.Reason == 0 {
+		n.Reason = pick(g, 0, attendance.OfficialTravel)
+	}
+	n.Continuous, n.Yields = n.HasHours() && n.First < n.Last && g.IntN(2) == 0, g.IntN(4) == 0
 	return note{n, g.seq()}
 }
 

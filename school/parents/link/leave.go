@@ -35,6 +35,9 @@ type Leave struct {
 	attendance.Dates
 	Code attendance.Code // Sick or Excused
 	Text string
+
+	From, Until attendance.Bound // as in attendance.Note
+	Continuous  bool
 }
 
 // FirstDays returns the days on which a leave may begin.
@@ -59,6 +62,7 @@ func (l Leave) check(today attendance.Day) error {
 func RequestLeave(ctx context.Context, c *access.Caller, key string, l Leave) error {
 	note := attendance.Note{
 		UserID: c.Child, Dates: l.Dates, Code: l.Code, Text: l.Text, State: attendance.Requested, ByGuardian: true,
+		From: l.From, Until: l.Until, Continuous: l.Continuous,
 	}
 	put := attendance.PutFact{Content: note}
 	var isRepeated bool

@@ -14,32 +14,30 @@ import (
 const (
 	// undoTime is how long a decided request stays listed, so that its decision can be taken back.
 	undoTime attendance.Millis = 10 * 60_000
-	// maxLag is the number of new events above which StaffRequests reads all notes instead.
+	// maxLag is the number of new events above which Requests reads all notes instead.
 	maxLag = 100_000
 )
 
-// StaffRequests lists the requests of teachers and administrators. It keeps an index of the notes that may be among
-// them, so a list does not read the notes of all years. The zero value is ready for use, and its methods may be called
-// concurrently.
-type StaffRequests struct {
+// Requests lists requests for leave. It keeps an index of the notes that may be among them, so a list does not read the
+// notes of all years. The zero value is ready for use, and its methods may be called concurrently.
+type Requests struct {
 	mu       sync.Mutex
 	events   store.EventFollower
 	notes    map[uint64]uint64 // the last change of each note, by id
 	listedAt attendance.Millis // time of the last List
 }
 
-// StaffNote is a note about a teacher or an administrator.
-type StaffNote struct {
+// Request is a note that awaits a decision, or has just been decided.
+type Request struct {
 	attendance.Fact
 	Note attendance.Note
 	User attendance.User
 }
 
-// List returns the open and the recently decided requests of the active staff, other than the caller, by id. It returns
-// none unless the caller is the principal or an administrator. It may omit a request that a newer state than that of s
-// no longer lists.
-func (x *StaffRequests) List(s *access.Scope) (all []StaffNote, err error) {
-	if !s.ToOverseeStaff().Everyone() {
+// List returns the open and the recently decided requests of active people that are for the caller, by id. It
+// may omit a request that a newer state than that of s no longer lists.
+func (x *Requests) List(s *access.Scope) (all []Request, err error) {
+	if !s.ToOverseeStaff().Everyone() && len(s.OwnGroups()) == 0 {
 		return nil, nil
 	}
 	x.mu.Lock()
@@ -63,8 +61,13 @@ func (x *StaffRequests) List(s *access.Scope) (all []StaffNote, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if u.Role != attendance.Student && u.Active && u.ID != s.Viewer.ID {
-			all = append(all, StaffNote{f, as[attendance.Note](f.Content), u})
+		r := Request{f, as[attendance.Note](f.Content), u}
+		isListed, err := isListedFor(s, r)
+		if err != nil {
+			return nil, err
+		}
+		if isListed {
+			all = append(all, r)
 		}
 	}
 	x.notes = kept
@@ -72,7 +75,7 @@ func (x *StaffRequests) List(s *access.Scope) (all []StaffNote, err error) {
 }
 
 // CountOpen returns how many of List wait for a decision.
-func (x *StaffRequests) CountOpen(s *access.Scope) (n int, err error) {
+func (x *Requests) CountOpen(s *access.Scope) (n int, err error) {
 	all, err := x.List(s)
 	for _, request := range all {
 		if request.Note.State == attendance.Requested {
@@ -83,7 +86,7 @@ func (x *StaffRequests) CountOpen(s *access.Scope) (n int, err error) {
 }
 
 // follow brings the index up to the state and the time of a scope. The caller holds x.mu.
-func (x *StaffRequests) follow(s *access.Scope) error {
+func (x *Requests) follow(s *access.Scope) error {
 	now := s.Now()
 	if now < x.listedAt { // The clock was set back, so a decision that List has dropped may be recent again.
 		x.events.Reset()
@@ -93,7 +96,7 @@ func (x *StaffRequests) follow(s *access.Scope) error {
 }
 
 // rebuild adds all notes. List then drops those that are no requests.
-func (x *StaffRequests) rebuild(tx *store.ReadTx) (uint64, error) {
+func (x *Requests) rebuild(tx *store.ReadTx) (uint64, error) {
 	seq := tx.Meta().Seq
 	x.notes = make(map[uint64]uint64)
 	for row := range tx.FactRows(attendance.NoteFact, 0) {
@@ -102,7 +105,7 @@ func (x *StaffRequests) rebuild(tx *store.ReadTx) (uint64, error) {
 	return seq, nil
 }
 
-func (x *StaffRequests) apply(_ *store.ReadTx, e attendance.Event) error {
+func (x *Requests) apply(_ *store.ReadTx, e attendance.Event) error {
 	if f, ok := e.Detail.(attendance.Fact); ok && f.Kind() == attendance.NoteFact {
 		x.notes[f.ID] = e.Seq
 	}

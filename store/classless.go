@@ -1,0 +1,87 @@
+package store
+
+import (
+	"slices"
+
+	"hadir/attendance"
+)
+
+// classless returns the days around the period on which a pupil is in departments alone, and they count as clubs. They
+// do after the pupil has left a class, and before the pupil's first class while other people are in one. So a graduate
+// gets no letters from the scouts, and the pupils of a school that has only departments keep theirs.
+func (g *Register) classless(u attendance.User, f *attendance.Facts) (days attendance.Periods, err error) {
+	if u.Role != attendance.Student {
+		return nil, nil
+	}
+	inClubs := f.DaysWithoutClass(g.period.Widen(1))
+	if len(inClubs) == 0 {
+		return nil, nil
+	}
+
+	joined, left, err := g.firstClass(u.ID)
+	if err != nil {
+		return nil, err
+	}
+	before := inClubs.Without(joined.Onwards())
+	if len(before) > 0 {
+		withClasses, err := g.daysWithClasses()
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range withClasses {
+			days = append(days, before.Within(p)...)
+		}
+	}
+	return append(days, inClubs.Within(left.Onwards())...), nil
+}
+
+// firstClass returns the days on which a user first joined a class, and first left one. Each is Forever for never.
+func (g *Register) firstClass(user uint64) (joined, left attendance.Day, err error) {
+	joined, left = attendance.Forever, attendance.Forever
+	all, err := g.tx.MembershipsOf(user)
+	for _, m := range all {
+		if m.Part != Member {
+			continue
+		}
+		for _, p := range g.site.DaysAsClass(m.Group, m.Periods) {
+			joined = min(joined, p.Since)
+			if !m.Periods.Overlaps(p.Until.Only()) { // Otherwise the class has become a department.
+				left = min(left, p.Until)
+			}
+		}
+	}
+	return joined, left, err
+}
+
+// daysWithClasses returns the days around the period on which some class has a member.
+func (g *Register) daysWithClasses() (attendance.Periods, error) {
+	if g.classDays != nil {
+		return g.classDays, nil
+	}
+	around := g.period.Widen(1)
+	groups, err := g.tx.GroupsDuring(around)
+	if err != nil {
+		return nil, err
+	}
+
+	var days attendance.Periods
+	for _, group := range groups {
+		if len(g.site.DaysAsClass(group.ID, attendance.Periods{around})) == 0 || slices.Contains(days, around) {
+			continue
+		}
+		all, err := g.tx.MembershipsIn(group.ID)
+		if err != nil {
+			return nil, err
+		}
+		for _, m := range all {
+			if m.Part != Member {
+				continue
+			}
+			for _, p := range g.site.DaysAsClass(group.ID, m.Periods.Within(around)) {
+				days = days.With(p)
+			}
+		}
+	}
+	g.classDays = append(attendance.Periods{}, days...)
+	return days, nil
+}

@@ -1,0 +1,21 @@
+package compat_test
+
+import "hadir/attendance"
+
+// spans covers a note of one day that grows into one span and keeps its rank, and a batch that yields.
+func (w *writer) spans() {
+	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Fajar", Role: attendance.Student, Active: new(true)}).ID
+	today := attendance.UTCDay(w.now)
+	note := attendance.Note{
+		UserID: pupil, Dates: attendance.Dates{First: today, Last: today}, Code: attendance.Sick,
+		State: attendance.Approved, From: attendance.Bound{Set: true, At: 11 * 60},
+	}
+	created := w.mustDo(admin, "", attendance.PutFact{Content: note})
+
+	note.Last, note.Continuous = today+2, true
+	note.Until = attendance.Bound{Set: true, At: 9 * 60}
+	w.mustDo(admin, "span", attendance.PutFact{ID: created.ID, Seq: created.Seq, Content: note})
+
+	trip := attendance.Note{Dates: note.Dates, Code: attendance.OnDuty, State: attendance.Approved, Yields: true}
+	w.mustDo(admin, "yields", attendance.PutBatch{Note: trip, Users: []uint64{pupil}})
+}
