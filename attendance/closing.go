@@ -30,6 +30,9 @@ func ParseMonth(s string) (Period, bool) {
 // MaxLines bounds the people of a closing, so that it fits in a command.
 const MaxLines = 100
 
+// NotTakenLevel is the lowest command level with the letter Unknown in a closing.
+const NotTakenLevel = 15
+
 // Closing is one revision of a group's month: its letters as they were signed. It never changes, and no letter depends
 // on it. It has no names of people, so an erasure need not touch it.
 type Closing struct {
@@ -60,6 +63,15 @@ func (x Closing) NamedGroups() []uint64 { return []uint64{x.GroupID} }
 
 // Group implements GroupContent.
 func (x Closing) Group() uint64 { return x.GroupID }
+
+func (x Closing) level() uint32 {
+	for _, l := range x.Lines {
+		if slices.ContainsFunc(l.Days, func(day Letters) bool { return day != day.Judged() }) {
+			return NotTakenLevel
+		}
+	}
+	return RecapLevel
+}
 
 // Line has the letters of one person for consecutive days.
 type Line struct {
@@ -93,7 +105,7 @@ func (x Closing) check() error {
 	return cmp.Or(CheckDay("month", x.Month), CheckName(x.Name), CheckText("reason", x.Reason, MaxName))
 }
 
-func (l Letters) isInvalid() bool { return max(l[0], l[1]) > NoSchool || (l[0] == 0 && l[1] != 0) }
+func (l Letters) isInvalid() bool { return max(l[0], l[1]) > Unknown || (l[0] == 0 && l[1] != 0) }
 
 func (x Closing) canon(c codec) Content {
 	c.fields(&x.Revision, &x.At, &x.Name, &x.Reason)

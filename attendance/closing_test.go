@@ -52,3 +52,12 @@ func TestFingerprintCoversOnlyTheLetters(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAClosingWithAnUnknownLetterNeedsItsLevel(t *testing.T) {
+	for day, want := range map[Letters]uint32{{Absent, NoSchool}: RecapLevel, {Present, Unknown}: NotTakenLevel} {
+		x := Closing{Lines: []Line{{UserID: 1, Days: []Letters{{Late}, day}}}}
+		if got := (Command{Body: PutFact{Content: x}}).Level(); got != want {
+			t.Errorf("%v needs level %d, want %d", day, got, want)
+		}
+	}
+}

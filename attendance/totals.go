@@ -11,6 +11,14 @@ func (v Verdict) Letters() (l Letters) {
 	return l
 }
 
+// Judged returns the letters with Absent in place of Unknown.
+func (l Letters) Judged() Letters {
+	for i, code := range l {
+		l[i] = code.Judged()
+	}
+	return l
+}
+
 // Codes returns the letters without the zeros.
 func (l Letters) Codes() []Code {
 	n := 0

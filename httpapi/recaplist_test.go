@@ -27,7 +27,8 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 			join.Users = append(join.Users, firstPupil+class*size+i)
 		}
 		group := attendance.PutGroup{Name: fmt.Sprint("XI-", class+1), Kind: attendance.Class}
-		s.node.setUpAll(t, append(bodies, group, join)...)
+		call := attendance.RollCall{GroupID: join.GroupID, Day: join.Since, Session: 1, Missing: join.Users}
+		s.node.setUpAll(t, append(bodies, group, join, attendance.PutFact{Content: call})...)
 	}
 	s.setClock("2026-12-01", "07:00")
 

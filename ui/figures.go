@@ -55,8 +55,12 @@ func (c *Count) Add(code Code) {
 
 // Parts returns the figures that add up to People, named by their codes. The rare ones are omitted if they are 0.
 func (c Count) Parts() (parts []Tally) {
+	rare := []Code{OnDuty, Unknown, NoSchool}
+	if c.Unknown > 0 { // It takes that place, so that the figures keep to one line of a phone.
+		rare = append(rare, NotYet)
+	}
 	for _, code := range partOrder {
-		if n := *c.part(code); n > 0 || (code != OnDuty && code != Unknown && code != NoSchool) {
+		if n := *c.part(code); n > 0 || !slices.Contains(rare, code) {
 			parts = append(parts, Tally{string(code), n})
 		}
 	}

@@ -36,6 +36,7 @@ type SheetSummary struct {
 	ID              uint64
 	People, Percent int
 	Absences, Days  string // of all people
+	NotTaken        string // the days that the figures leave out; "" for none
 	Figures         string // URL of a list with the figures of this row, if it has none
 	Revisions       int
 	Changed         bool // since the last revision
@@ -55,6 +56,22 @@ type Close struct {
 	Unfinished    bool
 	NeedsReason   bool
 	MayNeedReason bool // some sheets were not compared with their revisions
-	Asks          bool // the form was sent while check-ins may be missing, and nothing was closed
+	Asks          bool // the form was sent without the confirmation that it needs, and nothing was closed
 	MaxPeople     int  // 0 unless a group has more
+
+	NotTaken     []OpenRolls
+	StoresAbsent bool // the cluster is being upgraded, and would store each "?" as A
+}
+
+// OpenRolls has the sessions of a group that are not taken.
+type OpenRolls struct {
+	Name     string
+	Sessions []OpenRoll
+}
+
+// OpenRoll is a session that is not taken.
+type OpenRoll struct {
+	Day     time.Time
+	Session uint8  // 0 unless it must be named
+	Href    string // of its roll call; "" for none
 }

@@ -10,6 +10,7 @@ type Survey struct {
 	Classes  []Choice
 	Class    string // name of the selected class, or of the only one; "" for all
 	Warning  string // that check-ins may be missing from the figures, or ""
+	NotTaken string // the sentence with the days that the figures leave out, or ""
 	Counting Counting
 }
 
@@ -62,6 +63,8 @@ type Week struct {
 	Monday   time.Time
 	Attended string // in percent; "" for a week without school
 	Totals   []Miss
+	// HasUnknown is set if some letters are unknown. If all are, Attended is "".
+	HasUnknown bool
 
 	Absent, Leave, Late int // shares of WholeWeek
 }

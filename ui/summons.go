@@ -22,6 +22,8 @@ type Summons struct {
 	Months []SummonsMonth
 	Hidden string // number of further days in an earlier class; "" for none
 
+	NotTaken string // the days that the totals leave out; "" for none
+
 	Today, Meeting, MeetingTime time.Time
 
 	Signers   []Signer

@@ -5122,7 +5122,7 @@ components:
     Sheet:
       type: object
       additionalProperties: false
-      required: [group_id, name, from, to, revision, revisions, rows, totals]
+      required: [group_id, name, from, to, revision, revisions, rows, totals, not_taken]
       properties:
         group_id: {type: integer, description: 'Group.'}
         name: {type: string, description: 'Name of the group.'}
@@ -5134,6 +5134,17 @@ components:
         revisions: {type: array, items: {$ref: '#/components/schemas/Closing'}, description: 'All revisions of the month.'}
         rows: {type: array, items: {$ref: '#/components/schemas/SheetRow'}, description: 'People, by name.'}
         totals: {$ref: '#/components/schemas/DayTotals', description: 'Sums of all rows.'}
+        not_taken:
+          type: array
+          items: {$ref: '#/components/schemas/NotTakenSession'}
+          description: 'Sessions in which the absence of some row is unknown, ascending.'
+    NotTakenSession:
+      type: object
+      additionalProperties: false
+      required: [date, session]
+      properties:
+        date: {$ref: '#/components/schemas/Date', description: 'Day on which it starts.'}
+        session: {type: integer, examples: [1], description: 'Counted from 1.'}
     SheetRow:
       type: object
       additionalProperties: false
@@ -5149,6 +5160,10 @@ components:
           items: {type: array, items: {enum: [present, late, sick, excused, on_duty, absent, not_yet, no_school]}}
           description: 'In the view days: the letters of each day; none outside the group.'
         totals: {$ref: '#/components/schemas/DayTotals', description: 'Sums of the person.'}
+        not_taken:
+          type: array
+          items: {$ref: '#/components/schemas/NotTakenSession'}
+          description: 'Sessions in which the absence of the person is unknown; omitted for none.'
     Timesheet:
       type: object
       additionalProperties: false
@@ -5247,16 +5262,17 @@ components:
     DayTotals:
       type: object
       additionalProperties: false
-      required: [present, late, sick, excused, on_duty, absent, school_days, percent, exact_percent]
+      required: [present, late, sick, excused, on_duty, absent, not_taken, school_days, percent, exact_percent]
       properties:
         present: {type: number, description: 'Days on time. Each of two sessions is half a day.'}
         late: {type: number, description: 'Days late.'}
         sick: {type: number, description: 'Days sick.'}
         excused: {type: number, description: 'Days excused.'}
         on_duty: {type: number, description: 'Days on school duty.'}
-        absent: {type: number, description: 'Days absent.'}
-        school_days: {type: number, description: 'Sum of all six.'}
-        percent: {type: integer, examples: [3], description: 'Sick, excused and absent among the school days; one half is rounded up.'}
+        absent: {type: number, description: 'Days absent, with those that are not taken.'}
+        not_taken: {type: number, description: 'The part of absent that is unknown, because the session of the class is not taken. Pages show it as "?".'}
+        school_days: {type: number, description: 'Sum of present, late, sick, excused, on_duty and absent.'}
+        percent: {type: integer, examples: [3], description: 'Sick, excused and absent among the school days, both without not_taken; one half is rounded up.'}
         exact_percent: {type: number, examples: [3.04], description: 'The same with two decimals.'}
     RiskLimits:
       type: object
@@ -5410,7 +5426,7 @@ components:
         flags:
           type: array
           items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class, on_leave, sent_home, not_taken]}
-          description: 'Remarks beside the letter.'
+          description: 'Remarks beside the letter. With not_taken, an absence is unknown: fewer than half of the class have come, and nobody has taken the roll.'
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
         left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}
         not_in_class_at: {type: string, format: date-time, description: 'Time of the roll call, with the flag not_in_class.'}

@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -165,6 +166,7 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 		Link: ui.Link{Name: s.Name, Href: recapOf(sel)}, ID: s.GroupID, People: len(s.Rows),
 		Absences: lang.Decimal(s.Totals.Absences().Days()), Days: lang.Decimal(s.Totals.SchoolDays().Days()),
 		Percent: s.Totals.Rate(100), Revisions: len(s.Revisions), Changed: s.HasChanged(),
+		NotTaken: s.NotTaken.Dates(lang),
 	}
 	if s.IsOutline {
 		id := web.Cursor(s.GroupID)
@@ -197,6 +199,9 @@ func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {
 			c.Action = recapOf(sel)
 			c.Unfinished, c.NeedsReason = c.Unfinished || s.IsUnfinished(), c.NeedsReason || s.HasChanged()
 		}
+		if s.NeedsClosing() && len(s.NotTaken) > 0 {
+			c.NotTaken, c.StoresAbsent = append(c.NotTaken, uiOpenRolls(s)), !s.CanStoreUnknown()
+		}
 	}
 	if c.Unfinished {
 		c.Action = ""
@@ -204,7 +209,25 @@ func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {
 	return c
 }
 
-// closeMonth closes the month in the query. While check-ins may be missing, it asks first.
+// uiOpenRolls returns the sessions of a sheet that are not taken. Those of a department are of its members' classes,
+// and get no link.
+func uiOpenRolls(s recap.Sheet) ui.OpenRolls {
+	rolls := ui.OpenRolls{Name: s.Name}
+	hasSecond := slices.ContainsFunc(s.NotTaken, func(x recap.Session) bool { return x.Number > 1 })
+	for _, x := range s.NotTaken {
+		roll := ui.OpenRoll{Day: x.Day.Time()}
+		if hasSecond {
+			roll.Session = x.Number
+		}
+		if s.IsClass {
+			roll.Href = rollCallPath(s.GroupID, x.Day, x.Number)
+		}
+		rolls.Sessions = append(rolls.Sessions, roll)
+	}
+	return rolls
+}
+
+// closeMonth closes the month in the query. It asks first while check-ins may be missing, or a session is not taken.
 func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	q := r.Query("group_id", "month", "lang", "did", "min_index") // The page has more, which select no month.
 	sel := recap.ReadSelection(q, 0)
@@ -214,9 +237,17 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	if err := q.Done(); err != nil {
 		return errorPage(err), nil
 	}
-	if r.Incomplete() != 0 && in.text("anyway") == "" {
+
+	closeSheets := recap.CloseIfTaken
+	switch {
+	case in.text("anyway") != "":
+		closeSheets = recap.Close
+	case r.Incomplete() != 0:
 		return stay(http.StatusConflict), nil
 	}
-	_, err := recap.Close(r.Context(), r.Caller, sel, in.text("reason"))
+	_, err := closeSheets(r.Context(), r.Caller, sel, in.text("reason"))
+	if errors.Is(err, recap.ErrNotTaken) {
+		return stay(http.StatusConflict), nil
+	}
 	return done(recapPath, "closed", paramsOf(sel)...), err
 }

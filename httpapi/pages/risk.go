@@ -59,6 +59,7 @@ func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 		Tabs:    riskTabs(r, tab, datesOf(v.Days, "group_id", web.Cursor(v.GroupID))...),
 		Dates:   ui.Dates{First: v.Days.Since.Time(), Last: (v.Days.Until - 1).Time()},
 		Warning: recap.Warning(v.Incomplete, langOf(r.Request)), Counting: countingOn(v.Params, v.Today),
+		NotTaken: v.NotTaken.Note(langOf(r.Request)),
 	}
 	d.Stale = v.Fresh.Stale
 	d.Values = url.Values{
@@ -140,6 +141,9 @@ func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
 		Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, ID: p.ID, Class: p.Class.Name, Left: p.Left,
 		Totals: uiMisses(p.Totals, lang),
 	}
+	if p.Totals[attendance.Unknown] > 0 {
+		row.Totals = append(row.Totals, uiMiss(p.Totals, attendance.Unknown, lang))
+	}
 	if !p.Left {
 		row.Summons = address(summonsOf(p.ID), datesOf(l.Days)...)
 	}
@@ -152,9 +156,13 @@ func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
 // uiMisses returns the days with S, I, A and T.
 func uiMisses(t attendance.Totals, lang ui.Lang) (all []ui.Miss) {
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
-		all = append(all, ui.Miss{Code: ui.Code(code.String()), Days: lang.Decimal(t[code].Days()), None: t[code] == 0})
+		all = append(all, uiMiss(t, code, lang))
 	}
 	return all
+}
+
+func uiMiss(t attendance.Totals, code attendance.Code, lang ui.Lang) ui.Miss {
+	return ui.Miss{Code: ui.Code(code.String()), Days: lang.Decimal(t[code].Days()), None: t[code] == 0}
 }
 
 // attended returns the share of the school days that were not missed, in percent with one decimal.
@@ -183,6 +191,10 @@ func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.We
 			Monday: v.Monday(first + i).Time(), Attended: attended(t, lang), Totals: uiMisses(t, lang),
 			Absent: share(t[attendance.Absent]), Late: share(t[attendance.Late]),
 			Leave: share(t[attendance.Sick] + t[attendance.Excused]),
+		}
+		if len(v.NotTaken) > 0 {
+			all[i].Totals = append(all[i].Totals, uiMiss(t, attendance.Unknown, lang))
+			all[i].HasUnknown = t[attendance.Unknown] > 0
 		}
 	}
 	return all

@@ -91,6 +91,7 @@ func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 	d.Month = dayOf(u.ID, letter.Judged.Until-1)
 	d.Dates = ui.Dates{First: letter.Judged.Since.Time(), Last: (letter.Judged.Until - 1).Time()}
 	d.Totals, d.Code = uiMisses(letter.Totals, lang), ui.Code(letter.Code.String())
+	d.NotTaken = letter.NotTaken.Dates(lang)
 	d.Months = monthsOf(letter.Dates)
 	if letter.Hidden != 0 {
 		d.Hidden = lang.Decimal(letter.Hidden.Days())

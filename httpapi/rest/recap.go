@@ -22,16 +22,30 @@ type recapJSON struct {
 }
 
 type sheetJSON struct {
-	GroupID     uint64        `json:"group_id"`
-	Name        string        `json:"name"`
-	From        string        `json:"from"`
-	To          string        `json:"to"`
-	Revision    uint32        `json:"revision"`
-	Fingerprint string        `json:"fingerprint,omitempty"`
-	Partial     bool          `json:"partial,omitempty"`
-	Revisions   []closingJSON `json:"revisions"`
-	Rows        []rowJSON     `json:"rows"`
-	Totals      totalsJSON    `json:"totals"`
+	GroupID     uint64         `json:"group_id"`
+	Name        string         `json:"name"`
+	From        string         `json:"from"`
+	To          string         `json:"to"`
+	Revision    uint32         `json:"revision"`
+	Fingerprint string         `json:"fingerprint,omitempty"`
+	Partial     bool           `json:"partial,omitempty"`
+	Revisions   []closingJSON  `json:"revisions"`
+	Rows        []rowJSON      `json:"rows"`
+	Totals      totalsJSON     `json:"totals"`
+	NotTaken    []notTakenJSON `json:"not_taken"`
+}
+
+type notTakenJSON struct {
+	Date    string `json:"date"`
+	Session uint8  `json:"session"`
+}
+
+func jsonNotTaken(all recap.NotTaken) []notTakenJSON {
+	out := make([]notTakenJSON, len(all))
+	for i, s := range all {
+		out[i] = notTakenJSON{s.Day.String(), s.Number}
+	}
+	return out
 }
 
 type closingJSON struct {
@@ -44,13 +58,14 @@ type closingJSON struct {
 }
 
 type rowJSON struct {
-	UserID uint64     `json:"user_id"`
-	NIS    string     `json:"nis"`
-	NISN   string     `json:"nisn"`
-	Name   string     `json:"name"`
-	Sex    string     `json:"sex"`
-	Days   [][]string `json:"days,omitempty"`
-	Totals totalsJSON `json:"totals"`
+	UserID   uint64         `json:"user_id"`
+	NIS      string         `json:"nis"`
+	NISN     string         `json:"nisn"`
+	Name     string         `json:"name"`
+	Sex      string         `json:"sex"`
+	Days     [][]string     `json:"days,omitempty"`
+	Totals   totalsJSON     `json:"totals"`
+	NotTaken []notTakenJSON `json:"not_taken,omitempty"`
 }
 
 type totalsJSON struct {
@@ -60,16 +75,20 @@ type totalsJSON struct {
 	Excused      float64 `json:"excused"`
 	OnDuty       float64 `json:"on_duty"`
 	Absent       float64 `json:"absent"`
+	NotTaken     float64 `json:"not_taken"`
 	SchoolDays   float64 `json:"school_days"`
 	Percent      int     `json:"percent"`
 	ExactPercent float64 `json:"exact_percent"`
 }
 
+// jsonTotals counts an unknown letter as absent and as a school day, as the codes do. The percentages leave it out.
 func jsonTotals(t attendance.Totals) totalsJSON {
+	unknown := t[attendance.Unknown]
 	return totalsJSON{
 		Present: t[attendance.Present].Days(), Late: t[attendance.Late].Days(), Sick: t[attendance.Sick].Days(),
-		Excused: t[attendance.Excused].Days(), OnDuty: t[attendance.OnDuty].Days(), Absent: t[attendance.Absent].Days(),
-		SchoolDays: t.SchoolDays().Days(), Percent: t.Rate(100), ExactPercent: recap.ExactPercent(t),
+		Excused: t[attendance.Excused].Days(), OnDuty: t[attendance.OnDuty].Days(),
+		Absent: (t[attendance.Absent] + unknown).Days(), NotTaken: unknown.Days(),
+		SchoolDays: (t.SchoolDays() + unknown).Days(), Percent: t.Rate(100), ExactPercent: recap.ExactPercent(t),
 	}
 }
 
@@ -85,13 +104,16 @@ func jsonSheet(s recap.Sheet) sheetJSON {
 	out := sheetJSON{
 		GroupID: s.GroupID, Name: s.Name, From: s.Days.Since.String(), To: (s.Days.Until - 1).String(), Revision: s.Revision,
 		Revisions: jsonClosings(s.Revisions), Rows: make([]rowJSON, len(s.Rows)), Totals: jsonTotals(s.Totals),
-		Partial: s.IsPartial,
+		Partial: s.IsPartial, NotTaken: jsonNotTaken(s.NotTaken),
 	}
 	if x, ok := s.Closing(); ok {
 		out.Fingerprint = x.Fingerprint()
 	}
 	for i, row := range s.Rows {
-		out.Rows[i] = rowJSON{row.ID, row.NIS, row.NISN, row.Name, row.Sex.String(), nil, jsonTotals(row.Totals)}
+		out.Rows[i] = rowJSON{
+			row.ID, row.NIS, row.NISN, row.Name, row.Sex.String(), nil, jsonTotals(row.Totals),
+			jsonNotTaken(row.NotTaken),
+		}
 		if s.View == recap.Days {
 			out.Rows[i].Days = jsonLetters(row.Days)
 		}
@@ -104,7 +126,7 @@ func jsonLetters(days []attendance.Letters) [][]string {
 	for i, day := range days {
 		out[i] = []string{}
 		for _, code := range day.Codes() {
-			out[i] = append(out[i], code.String())
+			out[i] = append(out[i], code.Judged().String())
 		}
 	}
 	return out

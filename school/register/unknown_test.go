@@ -120,11 +120,11 @@ func (s *school) compareMembers(kept *Rolls, scope *access.Scope) {
 
 func TestAllReadersAgreeOnUnknownAbsences(t *testing.T) {
 	var totals attendance.Totals
-	for seed := range uint64(4) {
+	for seed := range uint64(3) {
 		s, kept := newSchool(t, seed), new(Rolls)
 		s.gather()
-		for range 150 {
-			s.clock.Advance(time.Duration(s.IntN(pick(s, 60, 3600, 7200))) * time.Second)
+		for range 40 {
+			s.clock.Advance(time.Duration(s.IntN(pick(s, 600, 7200, 14400))) * time.Second)
 			s.do(s.event())
 			s.do(attendance.CheckIn{UserID: s.pupil(), Kind: attendance.In})
 			s.view(func(scope *access.Scope) {

@@ -157,7 +157,7 @@ func ofReports(s *source) map[string]values {
 	inDays := s.among("school/reports/risk", "absent late streak running")
 	orders := s.from("school/reports/risk", "Order")
 	return map[string]values{
-		"sheet.column.*":         s.among(recap, "sex meaning revision fingerprint"),
+		"sheet.column.*":         s.among(recap, "sex meaning revision fingerprint not_taken not_taken_on"),
 		"sheet.sex.*":            s.from(rules, "sexNames"),
 		"sheet.title.*":          s.from(recap, "View"),
 		"sheet.staff.column.*":   s.among(timesheet, staffColumns),

@@ -2,6 +2,7 @@ package recap
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -19,6 +20,9 @@ var (
 	errManyLines  = problem.New(problem.CodeNotNow, fmt.Sprintf("A group with more than %d people cannot be closed.", attendance.MaxLines))
 )
 
+// ErrNotTaken is the refusal of CloseIfTaken.
+var ErrNotTaken = errors.New("the month has sessions that are not taken")
+
 // IsTooLong reports whether the sheet has more rows than a revision can store.
 func (s Sheet) IsTooLong() bool { return len(s.Rows) > attendance.MaxLines }
 
@@ -32,12 +36,25 @@ func (s Sheet) IsUnfinished() bool {
 
 // NeedsClosing reports whether the letters are new, and can be stored once the month is finished.
 func (s Sheet) NeedsClosing() bool {
-	return s.Revision == 0 && !s.IsTooLong() && (s.HasChanged() || s.Totals.SchoolDays() > 0 || s.IsUnfinished())
+	hasLetters := s.Totals.SchoolDays() > 0 || len(s.NotTaken) > 0
+	return s.Revision == 0 && !s.IsTooLong() && (s.HasChanged() || hasLetters || s.IsUnfinished())
 }
 
 // Close stores a revision for each selected group whose letters are new, and returns the last revisions of all. Every
 // revision after the first needs a reason. After an error, the same call continues.
-func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) (last []attendance.Closing, err error) {
+func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) ([]attendance.Closing, error) {
+	return closeMonth(ctx, c, sel, reason, false)
+}
+
+// CloseIfTaken is Close for a caller who asks first. It returns ErrNotTaken, and stores nothing, if a new revision
+// would have an unknown letter.
+func CloseIfTaken(ctx context.Context, c *access.Caller, sel Selection, reason string) ([]attendance.Closing, error) {
+	return closeMonth(ctx, c, sel, reason, true)
+}
+
+func closeMonth(
+	ctx context.Context, c *access.Caller, sel Selection, reason string, onlyIfTaken bool,
+) (last []attendance.Closing, err error) {
 	if err := attendance.CheckText("reason", reason, attendance.MaxName); err != nil {
 		return nil, err
 	}
@@ -54,6 +71,8 @@ func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) 
 			return nil, errUnfinished
 		case s.HasChanged() && reason == "":
 			return nil, problem.InvalidField("reason", invalid.Missing)
+		case onlyIfTaken && len(s.NotTaken) > 0:
+			return nil, ErrNotTaken
 		}
 	}
 	stored := false

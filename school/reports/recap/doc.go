@@ -10,6 +10,7 @@
 //     neither revisions nor signatures.
 //   - A sheet is computed from the facts, also for a closed month. It carries a revision only if its letters equal the
 //     stored ones, so a printed revision and fingerprint always belong to stored letters.
+//   - A letter that the last revision has as A stays A on the sheet of that month, also if its session is not taken.
 //   - Revisions never change. Closing a month whose letters are unchanged stores nothing, so it may be repeated.
 //
 // # Trade-offs

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"hadir/attendance"
 	"hadir/school/incomplete"
 	"hadir/school/reports/sheet"
 )
@@ -14,12 +15,13 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 		r.Revision = 0
 		sheets = []Sheet{{Selection: r.Selection}}
 	}
+	hasUnknown := slices.ContainsFunc(sheets, func(s Sheet) bool { return len(s.NotTaken) > 0 })
 	tables := make([]sheet.Table, len(sheets))
 	for i, s := range sheets {
 		t := s.Table(l)
 		t.Warning = Warning(missing, l)
 		if r.Form() != sheet.XLSX {
-			t.Columns = s.csvColumns(t, l)
+			t.Columns = s.csvColumns(t, hasUnknown, l)
 		}
 		tables[i] = t
 	}
@@ -27,9 +29,9 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 }
 
 // csvColumns returns the columns of the table, and further ones for what a page has around it. Programs read the file,
-// so a column keeps its name and its place, and a new one comes last.
-func (s Sheet) csvColumns(t sheet.Table, l sheet.Language) []sheet.Column {
-	all := t.Columns
+// so a column keeps its name and its place, and a new one comes last. hasUnknown is about all sheets of the file.
+func (s Sheet) csvColumns(t sheet.Table, hasUnknown bool, l sheet.Language) []sheet.Column {
+	all := slices.DeleteFunc(t.Columns, func(c sheet.Column) bool { return c.Class == unknownClass })
 	add := func(key string, cell func(row int) sheet.Cell) {
 		all = append(all, sheet.Column{Title: l.Text("sheet.column." + key), Cell: cell})
 	}
@@ -49,6 +51,12 @@ func (s Sheet) csvColumns(t sheet.Table, l sheet.Language) []sheet.Column {
 			absent, of := s.Rows[row].Totals.Absences(), s.Rows[row].Totals.SchoolDays()
 			return sheet.Text(l.Text("sheet.meaning", l.Decimal(absent.Days()), l.Decimal(of.Days())))
 		})
+	}
+	if hasUnknown {
+		add("not_taken", func(row int) sheet.Cell {
+			return sheet.Decimal(l, s.Rows[row].Totals[attendance.Unknown].Days())
+		})
+		add("not_taken_on", func(row int) sheet.Cell { return sheet.Text(s.Rows[row].NotTaken.Dates(l)) })
 	}
 	if t.Warning != "" {
 		add("warning", sheet.Same(t.Warning))

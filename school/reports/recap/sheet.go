@@ -21,8 +21,10 @@ type Sheet struct {
 	Name      string
 	Rows      []Row // by name
 	Totals    attendance.Totals
+	NotTaken  NotTaken
 
 	School    string
+	IsClass   bool
 	IsOutline bool // it has only the selection and the name; see ReadList
 	IsPartial bool // it lacks days that the calling teacher may not see
 	IsExtract bool // it is partial or has a pupil's own row, and lacks the following
@@ -31,14 +33,16 @@ type Sheet struct {
 	Teachers, Principal []attendance.User    // on the last day
 
 	today attendance.Day
+	level uint32 // of the cluster
 }
 
 // Row is a person with the letters of each day. They are zero outside the group.
 type Row struct {
 	attendance.User
-	First  attendance.Day // of those that the caller may see
-	Days   []attendance.Letters
-	Totals attendance.Totals
+	First    attendance.Day // of those that the caller may see
+	Days     []attendance.Letters
+	Totals   attendance.Totals
+	NotTaken NotTaken
 }
 
 // Closing returns the revision of the sheet; ok is false for a draft.
@@ -52,11 +56,21 @@ func (s Sheet) Closing() (x attendance.Closing, ok bool) {
 // HasChanged reports whether the month is closed, and the letters differ from its last revision.
 func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 0 }
 
+// CanStoreUnknown reports whether a revision can have unknown letters. During an upgrade it gets A in their place.
+func (s Sheet) CanStoreUnknown() bool { return s.level >= attendance.NotTakenLevel }
+
 // next returns the sheet as the next revision.
 func (s Sheet) next() attendance.Closing {
 	x := attendance.Closing{GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name}
 	for _, row := range s.Rows {
-		x.Lines = append(x.Lines, attendance.Line{UserID: row.ID, Days: row.Days})
+		line := attendance.Line{UserID: row.ID, Days: row.Days}
+		if !s.CanStoreUnknown() {
+			line.Days = slices.Clone(row.Days)
+			for i, letters := range row.Days {
+				line.Days[i] = letters.Judged()
+			}
+		}
+		x.Lines = append(x.Lines, line)
 	}
 	slices.SortFunc(x.Lines, func(a, b attendance.Line) int { return cmp.Compare(a.UserID, b.UserID) })
 	return x
@@ -101,10 +115,7 @@ func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.register, err = s.Register(r.Days); err != nil {
-		return nil, err
-	}
-	r.register.LettersOnly = true
+	r.turnouts = s.Turnouts(r.Days, s.Now())
 	if r.principal, err = SigningPrincipals(s.ReadTx, r.Days.Until-1); err != nil {
 		return nil, err
 	}
@@ -135,7 +146,7 @@ type reader struct {
 	Selection
 	before    func() error
 	skips     func(attendance.Group) bool // selects outlines; optional
-	register  *store.Register
+	turnouts  *store.Turnouts
 	principal []attendance.User
 }
 
@@ -194,7 +205,8 @@ func (r reader) allGroups() ([]attendance.Group, error) {
 
 func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, IsExtract: r.isPupil(), today: r.Today()}
-	s.GroupID = g.ID
+	s.GroupID, s.IsClass = g.ID, g.Kind == attendance.Class
+	s.level = r.Meta().Level
 	if !s.IsExtract {
 		if err := r.readSignatures(&s); err != nil {
 			return s, err
@@ -215,8 +227,11 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	if err != nil {
 		return s, err
 	}
-	if s.HasChanged() && !s.differsBeyond(nil) {
-		s.Revision = uint32(len(s.Revisions))
+	if s.HasChanged() {
+		keepSigned(s.Rows, s.Revisions[len(s.Revisions)-1])
+		if !s.differsBeyond(nil) {
+			s.Revision = uint32(len(s.Revisions))
+		}
 	}
 	if err := r.limit(&s); err != nil {
 		return s, err
@@ -228,6 +243,10 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	for i, row := range s.Rows {
 		s.Rows[i].Totals.Add(row.Days...)
 		s.Totals.Add(row.Days...)
+		if s.Rows[i].Totals[attendance.Unknown] > 0 {
+			s.Rows[i].NotTaken.Add(r.Days.Since, row.Days...)
+			s.NotTaken.Add(r.Days.Since, row.Days...)
+		}
 	}
 	return s, nil
 }
@@ -271,21 +290,26 @@ func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
 // judgedRows returns the people who have a letter in a group, by id.
 func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 	members, err := r.MembersDuring(group, r.Days)
+	if err != nil {
+		return nil, err
+	}
 	if r.isPupil() {
 		members = slices.DeleteFunc(members, func(id uint64) bool { return id != r.Viewer.ID })
 	}
-	now, today := r.Now(), r.Today()
-	r.register.Prefetch(members)
-	for _, id := range members {
-		u, facts, err := r.register.Read(id)
-		if err := cmp.Or(err, r.before()); err != nil {
+	for range members {
+		if err := r.before(); err != nil {
 			return nil, err
 		}
+	}
+
+	all, err := r.turnouts.Letters(members)
+	today := r.Today()
+	for _, judged := range all {
+		facts := &judged.Facts
 		if !facts.Groups[group].Overlaps(r.Days) { // deactivated all the time
 			continue
 		}
-		row := Row{User: u, Days: make([]attendance.Letters, r.Days.Len())}
-		attendance.JudgeDays(facts, r.Days.Since, now, row.Days)
+		row := Row{User: judged.User, Days: judged.Letters}
 		for i, letters := range row.Days {
 			day := r.Days.Since + attendance.Day(i)
 			// A report card has the days in earlier groups, too. Those after leaving are not for this group's teachers.

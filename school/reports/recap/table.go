@@ -43,6 +43,9 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 		exact := l.Decimal(ExactPercent(s.Totals))
 		t.Notes = []string{l.Text("sheet.percent", absences, all, exact, s.Totals.Rate(100)), l.Text("sheet.legend")}
 	}
+	if len(s.NotTaken) > 0 {
+		t.Notes = append(t.Notes, s.NotTaken.Note(l))
+	}
 	return t
 }
 
@@ -96,6 +99,9 @@ func Signature(role string, users ...attendance.User) sheet.Signature {
 	return sheet.Signature{Role: role, Name: strings.Join(all, " / ")}
 }
 
+// unknownClass is that of the column with the days that are not taken.
+const unknownClass = "total unknown"
+
 // columns returns the columns of the view.
 func (s Sheet) columns(l sheet.Language) []sheet.Column {
 	text := func(class string, width float64, value func(Row) string) sheet.Column {
@@ -124,13 +130,19 @@ func (s Sheet) columns(l sheet.Language) []sheet.Column {
 	sex := text("sex", 4.5, func(r Row) string { return l.Text("sheet.sex." + r.Sex.String()) })
 	sex.Centred = true
 
+	var unknown []sheet.Column // A month shows these days in its cells.
+	if len(s.NotTaken) > 0 && s.View != Days {
+		days := func(t attendance.Totals) float64 { return t[attendance.Unknown].Days() }
+		unknown = append(unknown, sum(unknownClass, l.Letter(attendance.Unknown.String()), 8, days))
+	}
+
 	absences := []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent}
 	if s.View == ReportCard {
 		all := []sheet.Column{sheet.RowNumbers(l), nisn, name}
 		for _, code := range absences {
 			all = append(all, total(code, l.Text("code."+code.String())))
 		}
-		return all
+		return append(all, unknown...)
 	}
 
 	all := []sheet.Column{sheet.RowNumbers(l), nis, nisn, name, sex}
@@ -141,7 +153,8 @@ func (s Sheet) columns(l sheet.Language) []sheet.Column {
 		all = append(all, total(code, l.Letter(code.String())))
 	}
 	percent := func(t attendance.Totals) float64 { return float64(t.Rate(100)) }
-	return append(all, sum("percent", l.Text("sheet.column.percent"), 13, percent))
+	all = append(all, sum("percent", l.Text("sheet.column.percent"), 13, percent))
+	return append(all, unknown...)
 }
 
 func (s Sheet) dayColumns(l sheet.Language) (all []sheet.Column) {

@@ -5,10 +5,14 @@ import (
 	"testing"
 
 	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
 	"hadir/school/facts"
+	"hadir/school/reports/recap"
 )
 
 // BenchmarkSemester lists the pupils at risk among 1 512 in 42 classes, after 110 school days with two check-ins each.
+// It also reads their recap.
 func BenchmarkSemester(b *testing.B) {
 	const classes, classSize, days = 42, 36, 22 * 7
 	s := newSchool(b, facts.UsualWeek())
@@ -27,12 +31,26 @@ func BenchmarkSemester(b *testing.B) {
 	}
 
 	admin, query := s.admin, fmt.Sprintf("from=%s&to=%s", first, first+days-1)
-	b.ReportAllocs()
-	for b.Loop() {
-		if l := s.list(admin, query); l.Enrolled != len(pupils) || l.AtRisk == 0 {
-			b.Fatalf("%d of %d pupils are at risk", l.AtRisk, l.Enrolled)
+	b.Run("risk", func(b *testing.B) {
+		b.ReportAllocs()
+		for b.Loop() {
+			if l := s.list(admin, query); l.Enrolled != len(pupils) || l.AtRisk == 0 {
+				b.Fatalf("%d of %d pupils are at risk", l.AtRisk, l.Enrolled)
+			}
 		}
-	}
+	})
+	b.Run("recap", func(b *testing.B) {
+		b.ReportAllocs()
+		sel := recap.Selection{Days: attendance.Period{Since: first, Until: first + days}, View: recap.Totals}
+		for b.Loop() {
+			if _, err := s.caller(admin).Read(b.Context(), cluster.Read{}, func(scope *access.Scope) error {
+				_, err := recap.Read(b.Context(), scope, sel)
+				return err
+			}); err != nil {
+				b.Fatal(err)
+			}
+		}
+	})
 }
 
 // attend passes a day on which one pupil of 30 is sick. One of 10 is absent once in 25 days.

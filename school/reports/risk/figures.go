@@ -30,7 +30,7 @@ type Trend struct {
 func (t Trend) Points() int { return t.Recent - t.Earlier }
 
 // figuresOf returns the figures of consecutive days. A streak has the rule of register.AbsentDays: it skips days
-// without a decided letter, and ends at any session with a letter other than A.
+// without a decided and known letter, and ends at any session with a letter other than A.
 func figuresOf(days []attendance.Letters) (f Figures) {
 	for _, letters := range days {
 		var t attendance.Totals
@@ -95,7 +95,7 @@ func (l Limits) reasons(f Figures) (all []Reason, severity int) {
 
 // Week sums up the letters of a pupil or a class from a Monday to a Sunday. It is smaller than attendance.Totals,
 // because a list holds a year of them for each pupil.
-type Week struct{ present, late, sick, excused, onDuty, absent int32 }
+type Week struct{ present, late, sick, excused, onDuty, absent, unknown int32 }
 
 func (w *Week) add(letters attendance.Letters) {
 	var t attendance.Totals
@@ -106,6 +106,7 @@ func (w *Week) add(letters attendance.Letters) {
 	w.excused += int32(t[attendance.Excused])
 	w.onDuty += int32(t[attendance.OnDuty])
 	w.absent += int32(t[attendance.Absent])
+	w.unknown += int32(t[attendance.Unknown])
 }
 
 // Sum returns the totals of some weeks.
@@ -117,6 +118,7 @@ func Sum(weeks ...Week) (t attendance.Totals) {
 		t[attendance.Excused] += attendance.Halves(w.excused)
 		t[attendance.OnDuty] += attendance.Halves(w.onDuty)
 		t[attendance.Absent] += attendance.Halves(w.absent)
+		t[attendance.Unknown] += attendance.Halves(w.unknown)
 	}
 	return t
 }

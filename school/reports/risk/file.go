@@ -83,6 +83,11 @@ func (l *List) Table(lang sheet.Language) sheet.Table {
 	points := lang.Text("riskfigure.points")
 	add(points, len(points)+figureMargin, (*Pupil).trendCell)
 	text("riskfigure.reasons", 80, func(p *Pupil) string { return p.words(lang) })
+	if len(l.NotTaken) > 0 {
+		days := func(p *Pupil) float64 { return p.Totals[attendance.Unknown].Days() }
+		number(lang.Text("sheet.column.not_taken"), days)
+		text("sheet.column.not_taken_on", 40, func(p *Pupil) string { return p.NotTaken.Dates(lang) })
+	}
 	if warning := recap.Warning(l.Incomplete, lang); warning != "" {
 		text("sheet.column.warning", 60, func(*Pupil) string { return warning })
 	}

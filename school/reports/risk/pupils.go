@@ -10,6 +10,7 @@ import (
 	"hadir/cluster"
 	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/reports/recap"
 )
 
 // List has the pupils at risk.
@@ -35,8 +36,9 @@ type Pupil struct {
 	LastDay         attendance.Day   // the last judged day in a class
 	Left            bool             // the pupil is deactivated, or in no class at the end of the judged days
 	Figures
-	Weeks   []Week
-	Reasons []Reason // none for a pupil below the limits
+	Weeks    []Week
+	Reasons  []Reason // none for a pupil below the limits
+	NotTaken recap.NotTaken
 
 	severity, classRank int
 	nameKey             string
@@ -84,6 +86,10 @@ func (l *List) add(m *member) {
 	letters := m.letters[:last-l.Judged.Since+1]
 	p.Figures = figuresOf(letters)
 	p.Reasons, p.severity = l.Limits.reasons(p.Figures)
+	if p.Totals[attendance.Unknown] > 0 {
+		m.addNotTaken(&p.NotTaken, l.Judged.Since, last)
+		m.addNotTaken(&l.NotTaken, l.Judged.Since, last)
+	}
 	isAtRisk := !p.Left && len(p.Reasons) > 0
 	if !p.Left {
 		l.Enrolled++

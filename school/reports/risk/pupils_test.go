@@ -289,8 +289,13 @@ func TestLargeSchoolIsJudgedInSeveralTransactions(t *testing.T) {
 	for i := range pupils {
 		members = append(members, s.addUser(fmt.Sprint("Siswa ", i), attendance.Student))
 	}
-	s.addClass("X-1", members...)
 	s.at(first+1, 9*60)
+	for class := range slices.Chunk(members, 49) { // Two classes fit in one read.
+		id := s.addClass(fmt.Sprint("X-", class[0]), class...)
+		s.do(attendance.Join{GroupID: id, Users: class, Period: first.Onwards()})
+		s.put(attendance.RollCall{GroupID: id, Day: first, Session: 1, Missing: class},
+			attendance.RollCall{GroupID: id, Day: first + 1, Session: 1, Missing: class})
+	}
 	caller := s.caller(s.admin)
 
 	// A node goes away after the first of the reads.

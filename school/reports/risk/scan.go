@@ -10,9 +10,11 @@ import (
 	"hadir/school/access"
 	"hadir/school/incomplete"
 	"hadir/school/input"
+	"hadir/school/reports/recap"
 )
 
-// lettersPerRead bounds people times days of one read transaction: a semester of about 200 pupils.
+// lettersPerRead bounds people times days of one read transaction: a semester of about 200 pupils. A larger class is
+// still read at once, because an absence depends on the classmates.
 const lettersPerRead = 36_000
 
 // Survey is what a list of pupils and the weeks of classes have in common.
@@ -27,10 +29,12 @@ type Survey struct {
 	// Fresh describes the first state that was read. It is stale if any was.
 	Fresh      cluster.Freshness
 	Incomplete incomplete.Reasons
+	// NotTaken has the sessions that are left out of the figures, as far as the caller may see them.
+	NotTaken recap.NotTaken
 
 	now      attendance.Millis
 	selected []attendance.Group
-	members  []uint64 // of the selected classes on any day, ascending
+	batches  [][]uint64 // of whole classes, each ascending; they have each member of the selected ones once
 }
 
 // Monday returns the first day of a week, by its index. The first week has the first of the selected days.
@@ -64,25 +68,44 @@ func (v *Survey) begin(s *access.Scope, q *input.Query) (err error) {
 		return err
 	}
 
-	var members []uint64
+	seen := make(map[uint64]bool)
 	for _, g := range v.selected {
 		ids, err := s.MembersDuring(g.ID, v.Judged)
 		if err != nil {
 			return err
 		}
-		members = append(members, ids...)
+		ids = slices.DeleteFunc(ids, func(id uint64) bool { return seen[id] })
+		for _, id := range ids {
+			seen[id] = true
+		}
+		v.addToBatch(ids)
 	}
-	slices.Sort(members)
-	v.members = slices.Compact(members)
 	return nil
+}
+
+// addToBatch adds the members of a class to the last batch, or to a new one if they do not fit.
+func (v *Survey) addToBatch(ids []uint64) {
+	last := len(v.batches) - 1
+	if last < 0 || (len(v.batches[last])+len(ids))*v.Judged.Len() > lettersPerRead {
+		v.batches = append(v.batches, ids)
+		return
+	}
+	v.batches[last] = attendance.Union(v.batches[last], ids)
 }
 
 // member is a person with the letters of the judged days.
 type member struct {
 	attendance.User
 	facts   attendance.Facts
-	visible attendance.Periods   // the days that the caller may see
-	letters []attendance.Letters // valid until the next member is read
+	visible attendance.Periods // the days that the caller may see
+	letters []attendance.Letters
+}
+
+// addNotTaken adds the unknown letters that the caller may see, from the first judged day up to the last one.
+func (m *member) addNotTaken(to *recap.NotTaken, first, last attendance.Day) {
+	for _, p := range m.visible.Within(attendance.Period{Since: first, Until: last + 1}) {
+		to.Add(p.Since, m.letters[p.Since-first:p.Until-first]...)
+	}
 }
 
 // run reads the selection, calls prepare on the same state, and then visit for each member.
@@ -98,7 +121,7 @@ func (v *Survey) run(
 		return err
 	}
 
-	for ids := range slices.Chunk(v.members, lettersPerRead/max(1, v.Judged.Len())) {
+	for _, ids := range v.batches {
 		fresh, err := c.Read(ctx, cluster.Read{MinIndex: v.Fresh.Index}, func(s *access.Scope) error {
 			return v.judge(viewOf(s), ids, visit)
 		})
@@ -113,22 +136,17 @@ func (v *Survey) run(
 
 // judge calls visit for each of some users.
 func (v *Survey) judge(view *access.Scope, ids []uint64, visit func(*member)) error {
-	register, err := view.Register(v.Judged)
+	all, err := view.Turnouts(v.Judged, v.now).Letters(ids)
 	if err != nil {
 		return err
 	}
-	register.LettersOnly = true
-	register.Prefetch(ids)
-	m := member{letters: make([]attendance.Letters, v.Judged.Len())}
-	for _, id := range ids {
-		if m.visible, err = view.DaysOf(id); err != nil {
+
+	for _, judged := range all {
+		visible, err := view.DaysOf(judged.User.ID)
+		if err != nil {
 			return err
 		}
-		if m.User, m.facts, err = register.Read(id); err != nil {
-			return err
-		}
-		attendance.JudgeDays(m.facts, v.Judged.Since, v.now, m.letters)
-		visit(&m)
+		visit(&member{judged.User, judged.Facts, visible, judged.Letters})
 	}
 	return nil
 }

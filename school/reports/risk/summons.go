@@ -23,6 +23,8 @@ type Summons struct {
 	Days   attendance.Period // that were selected
 	Judged attendance.Period // those up to today
 	Totals attendance.Totals
+	// NotTaken has the sessions that are left out, as far as the caller may see them.
+	NotTaken recap.NotTaken
 
 	// Dates are the days with Code, which is A or, for a pupil without one, the most frequent of S, I and T.
 	Code  attendance.Code
@@ -72,6 +74,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	}
 	out.Pupil = m.User
 	out.count(m.letters[:last-out.Judged.Since+1], m.visible)
+	m.addNotTaken(&out.NotTaken, out.Judged.Since, last)
 	if out.Meeting, err = nextSchoolDay(s.ReadTx, m.User, today); err != nil {
 		return out, err
 	}

@@ -66,6 +66,7 @@ func (w *Weeks) add(m *member) {
 		}
 		if counted {
 			w.Total[w.weekOf(day)].add(letters)
+			w.NotTaken.Add(day, letters)
 		}
 	}
 }

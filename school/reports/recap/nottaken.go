@@ -1,0 +1,93 @@
+package recap
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/school/reports/sheet"
+)
+
+// Session is one session of a day.
+type Session struct {
+	Day    attendance.Day
+	Number uint8 // counted from 1
+}
+
+func (s Session) compare(other Session) int {
+	return cmp.Or(cmp.Compare(s.Day, other.Day), cmp.Compare(s.Number, other.Number))
+}
+
+// NotTaken lists the sessions in which somebody's letter is unknown, ascending. It is made from the letters of a
+// report, so it names no day that its reader may not see.
+type NotTaken []Session
+
+// Add adds the unknown letters of consecutive days.
+func (n *NotTaken) Add(since attendance.Day, days ...attendance.Letters) {
+	for i, letters := range days {
+		for index, code := range letters {
+			if code != attendance.Unknown {
+				continue
+			}
+
+			s := Session{since + attendance.Day(i), uint8(index + 1)}
+			if at, found := slices.BinarySearchFunc(*n, s, Session.compare); !found {
+				*n = slices.Insert(*n, at, s)
+			}
+		}
+	}
+}
+
+// Dates returns the days in words, such as "2, 9–13 November 2026; 1 December 2026"; "" for none.
+func (n NotTaken) Dates(l sheet.Language) string {
+	var months, runs []string
+	for i := 0; i < len(n); {
+		first, last := n[i].Day, n[i].Day
+		month := first.Month()
+		for ; i < len(n) && n[i].Day <= last+1 && month.Has(n[i].Day); i++ {
+			last = n[i].Day
+		}
+
+		run := strconv.Itoa(first.Time().Day())
+		if last != first {
+			run += "–" + strconv.Itoa(last.Time().Day())
+		}
+		runs = append(runs, run)
+		if i == len(n) || !month.Has(n[i].Day) {
+			months = append(months, strings.Join(runs, ", ")+" "+l.Month(first.Time()))
+			runs = nil
+		}
+	}
+	return strings.Join(months, "; ")
+}
+
+// Note returns the sentence that names the days beside some figures; "" for none.
+func (n NotTaken) Note(l sheet.Language) string {
+	if len(n) == 0 {
+		return ""
+	}
+	return l.Text("sheet.not_taken", n.Dates(l))
+}
+
+// keepSigned turns an unknown letter into A where a revision has an A. So a month that was closed before there were
+// unknown letters keeps its sheet, and its next revision differs only in what was changed.
+func keepSigned(rows []Row, signed attendance.Closing) {
+	for _, row := range rows {
+		at, found := slices.BinarySearchFunc(signed.Lines, row.ID, func(l attendance.Line, id uint64) int {
+			return cmp.Compare(l.UserID, id)
+		})
+		if !found {
+			continue
+		}
+
+		for day, letters := range signed.Lines[at].Days {
+			for i, code := range letters {
+				if code == attendance.Absent && row.Days[day][i] == attendance.Unknown {
+					row.Days[day][i] = attendance.Absent
+				}
+			}
+		}
+	}
+}
