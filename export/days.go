@@ -45,8 +45,9 @@ type dayKey struct {
 
 // letter is the rest of a row.
 type letter struct {
-	code string
-	late attendance.Minute
+	code     string
+	late     attendance.Minute
+	notTaken bool
 }
 
 // dayRange has the rows that a part of attendance_days should have.
@@ -87,7 +88,7 @@ func (r *runner) exportDays(ctx context.Context, term uint64) (err error) {
 			if err := advance(ctx, tx, *r.pos, *r.pos, term, &chunk{}); err != nil {
 				return err
 			}
-			return r.writeDays(ctx, tx, step)
+			return r.writeDays(ctx, tx, &step)
 		})
 	}
 	r.days = &step.next // after an error, attach discards it
@@ -160,6 +161,7 @@ func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (users []uint64, er
 	events, err := readEvents(tx, c.seq, maxDayEvents)
 	for _, e := range events {
 		user, since := cal.firstChange(e)
+		c.through = max(0, min(c.through, changedTurnout(e)-1))
 		switch {
 		case since > c.through:
 		case user == 0:
@@ -254,13 +256,50 @@ func changeOfFact(typ attendance.EventType, f attendance.Fact) (user uint64, sin
 	if !f.Kind().ChangesLetters() {
 		return 0, attendance.Forever
 	}
-	if f.Kind().IsPersonal() {
+	if f.IsAboutLetters() {
 		user = f.Subject() // the API keeps it in an update
 	}
 	if typ == attendance.FactUpdated {
 		return user, 0
 	}
 	return user, f.Days().Since - 1
+}
+
+// changedTurnout returns the day on which an event may change the flags of a class without changing any letter, or
+// Forever. A roll call does so, and a correction that gives a sick pupil an arrival.
+func changedTurnout(e attendance.Event) attendance.Day {
+	f, _ := e.Detail.(attendance.Fact)
+	switch c := f.Content.(type) {
+	case attendance.RollCall:
+		return c.Day
+	case attendance.Correction:
+		if e.Type == attendance.FactUpdated { // It may have left any day.
+			return 0
+		}
+		return c.Day
+	}
+	return attendance.Forever
+}
+
+// restartAfterNewRole makes the sweep start again if an event changes the role of a user, because only pupils count for
+// the flags. The event lacks the former role, so this runs before the table of users gets the new one.
+func restartAfterNewRole(ctx context.Context, tx *sql.Tx, events []attendance.Event) error {
+	const restart = `UPDATE hadir_days SET through = ? WHERE EXISTS (SELECT 1 FROM users WHERE id = ? AND role <> ?)`
+	for _, e := range events {
+		if !isUserUpdate(e) {
+			continue
+		}
+		d, _ := e.Detail.(attendance.UserChange)
+		_, err := tx.ExecContext(ctx, restart, sqlDate(firstDay), int64(d.User.ID), d.User.Role.String())
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func isUserUpdate(e attendance.Event) bool {
+	return e.Type == attendance.UserUpdated || e.Type == attendance.UserDeactivated
 }
 
 // judgeDays returns the rows of a user, or of all users for 0.
@@ -274,19 +313,25 @@ func judgeDays(tx *store.ReadTx, user uint64, days attendance.Period) (map[dayKe
 		return nil, err
 	}
 	register.LettersOnly = true
+	turnouts := tx.Turnouts(days, m.Clock)
 	first, last := user, user
 	if user == 0 {
 		first, last = 1, m.NextUser-1
 	}
 	for id := first; id <= last; id++ {
-		_, facts, err := register.Read(id)
+		u, facts, err := register.Read(id)
 		if err != nil {
 			return nil, err
 		}
 		for day := days.Since; day < days.Until; day++ {
-			for i, mark := range attendance.Judge(facts, day, m.Clock).Marks {
+			verdict, err := turnouts.Judge(u, facts, day)
+			if err != nil {
+				return nil, err
+			}
+			for i, mark := range verdict.Marks {
 				if mark.Code != attendance.NoSchool {
-					rows[dayKey{day, id, i + 1}] = letter{mark.Code.String(), mark.Late}
+					notTaken := mark.Flags&attendance.NotTaken != 0
+					rows[dayKey{day, id, i + 1}] = letter{mark.Code.String(), mark.Late, notTaken}
 				}
 			}
 		}
@@ -294,10 +339,16 @@ func judgeDays(tx *store.ReadTx, user uint64, days attendance.Period) (map[dayKe
 	return rows, nil
 }
 
-func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step daysStep) error {
+// writeDays writes the rows and the cursor of a step. Where the row of one user has changed, the flags of the
+// classmates may change, too, so it lowers the cursor to before that day.
+func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step *daysStep) error {
 	for _, part := range append(step.ranges, dayRange{days: step.unfinished}) {
-		if err := w.writeRange(ctx, tx, part, step.asOf); err != nil {
+		changed, err := w.writeRange(ctx, tx, part, step.asOf)
+		if err != nil {
 			return err
+		}
+		if part.user != 0 {
+			step.next.through = max(0, min(step.next.through, changed-1))
 		}
 	}
 	c := step.next
@@ -306,26 +357,31 @@ func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step daysStep) error
 }
 
 // writeRange writes only the rows that differ, so as_of_seq shows when a letter last changed. It consumes part.rows.
-func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf uint64) error {
+// For the range of one user, it returns the first day whose rows have changed, or Forever.
+func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf uint64) (attendance.Day, error) {
 	where, args := ` WHERE date BETWEEN ? AND ?`, []any{sqlDate(part.days.Since), sqlDate(part.days.Until - 1)}
 	if part.user != 0 {
 		where, args = where+` AND user_id = ?`, append(args, int64(part.user))
 	}
-	if len(part.rows) == 0 {
+	first := attendance.Forever
+	if len(part.rows) == 0 && part.user == 0 {
 		_, err := tx.ExecContext(ctx, `DELETE FROM attendance_days`+where, args...)
-		return err
+		return first, err
 	}
 	type stored struct {
 		dayKey
 		letter
 	}
-	columns := func(s *stored) []any { return []any{(*dayColumn)(&s.day), &s.user, &s.session, &s.code, &s.late} }
+	const query = `SELECT date, user_id, session, code, late_minutes, not_taken FROM attendance_days`
+	columns := func(s *stored) []any {
+		return []any{(*dayColumn)(&s.day), &s.user, &s.session, &s.code, &s.late, &s.notTaken}
+	}
 	changed := part.rows
 	var gone []dayKey
-	for s, err := range queryRows(ctx, tx, columns, `SELECT date, user_id, session, code, late_minutes FROM attendance_days`+where, args...) {
+	for s, err := range queryRows(ctx, tx, columns, query+where, args...) {
 		switch want, ok := changed[s.dayKey]; {
 		case err != nil:
-			return err
+			return first, err
 		case !ok:
 			gone = append(gone, s.dayKey)
 		case want == s.letter:
@@ -335,12 +391,16 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 	for _, k := range gone {
 		const del = `DELETE FROM attendance_days WHERE date = ? AND user_id = ? AND session = ?`
 		if _, err := tx.ExecContext(ctx, del, sqlDate(k.day), int64(k.user), int64(k.session)); err != nil {
-			return err
+			return first, err
 		}
+		first = min(first, k.day)
 	}
 	var rows [][]any
 	for k, l := range changed {
-		rows = append(rows, []any{int64(k.user), sqlDate(k.day), int64(k.session), l.code, int64(l.late), int64(asOf)})
+		rows = append(rows, []any{
+			int64(k.user), sqlDate(k.day), int64(k.session), l.code, int64(l.late), int64(asOf), sqlBool(l.notTaken),
+		})
+		first = min(first, k.day)
 	}
-	return w.upsertRows(ctx, tx, daysTable, rows)
+	return first, w.upsertRows(ctx, tx, daysTable, rows)
 }

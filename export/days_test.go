@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -26,10 +27,16 @@ func everyDay(since attendance.Day, sessions ...attendance.Hours) attendance.Sch
 }
 
 // newClass returns a runner for three pupils who have school on each day.
-func newClass(t *testing.T) *testRunner {
+func newClass(t *testing.T) *testRunner { return newClassOf(t, 1, 2, 3) }
+
+// newFullClass is newClass with just enough pupils for a session that is not taken.
+func newFullClass(t *testing.T) *testRunner { return newClassOf(t, 1, 2, 3, 4, 5) }
+
+func newClassOf(t *testing.T, pupils ...uint64) *testRunner {
 	r := newTestRunner(t, newSchool(t, 0))
 	pupil := attendance.PutUser{Name: "Siswa", Role: attendance.Student, Active: new(true)}
-	r.do(pupil, pupil, pupil, attendance.PutGroup{Name: "X", Kind: attendance.Class, AddMembers: []uint64{1, 2, 3}},
+	r.do(slices.Repeat([]attendance.Body{pupil}, len(pupils))...)
+	r.do(attendance.PutGroup{Name: "X", Kind: attendance.Class, AddMembers: pupils},
 		attendance.PutGroup{Name: "Y", Kind: attendance.Class}, attendance.PutFact{Content: everyDay(monday, attendance.NewHours(7*60, 14*60))},
 		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: monday.Onwards()}})
 	return r
@@ -135,7 +142,7 @@ func TestRowsOfOtherRulesAreJudgedAgain(t *testing.T) {
 func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 	now := r.school.Now()
 	today, _ := attendance.DefaultParams().Zone.Day(now)
-	user, group := rapid.Uint64Range(1, 3).Draw(t, "user"), rapid.Uint64Range(1, 2).Draw(t, "group")
+	user, group := rapid.Uint64Range(1, 5).Draw(t, "user"), rapid.Uint64Range(1, 2).Draw(t, "group")
 	day := attendance.Day(rapid.Int32Range(int32(monday-2), int32(today+1)).Draw(t, "day"))
 	age := attendance.Millis(rapid.Int64Range(0, 60).Draw(t, "hours")) * 3_600_000
 	sessions := rapid.SampledFrom([][]attendance.Hours{
@@ -173,6 +180,8 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 		attendance.Promote{From: group, On: day}, attendance.UndoPromotion{From: group}, attendance.DeleteGroup{GroupID: group},
 		attendance.PutGroup{GroupID: group, RemoveMembers: []uint64{user}}, attendance.PutUser{UserID: user, Active: new(group == 1)},
 		attendance.SetParams{Params: params}, attendance.SetClock{Clock: now - age},
+		attendance.PutFact{Content: attendance.RollCall{GroupID: 1, Day: day, Session: 1}},
+		attendance.PutUser{UserID: user, Role: []attendance.Role{attendance.Student, attendance.Teacher}[group-1]},
 	}).Draw(t, "command")
 }
 
@@ -180,7 +189,7 @@ func TestLettersInSQLEqualThoseOfTheState(t *testing.T) {
 	for seed := range 25 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			r := newClass(t)
+			r := newFullClass(t)
 			changes := rapid.Custom(func(t *rapid.T) attendance.Body { return anyChange(t, r) })
 			for i := range 25 {
 				r.school.Advance(time.Duration((seed+i*i)%14) * time.Hour)
@@ -189,7 +198,8 @@ func TestLettersInSQLEqualThoseOfTheState(t *testing.T) {
 				if i%5 == 4 {
 					r.close() // another leader continues with the stored cursor
 				}
-				if diff := cmp.Diff(r.judged(), r.letters("date, user_id, session, code, late_minutes")); diff != "" {
+				got := r.letters("date, user_id, session, code, late_minutes, not_taken")
+				if diff := cmp.Diff(r.judged(), got); diff != "" {
 					t.Fatalf("after change %d, %T %+[2]v:\n%s", i, change, diff)
 				}
 			}
@@ -205,12 +215,15 @@ func (r *testRunner) judged() (rows []string) {
 		for day := monday - 9; day <= cal.lastFinished(tx.Meta().Clock); day++ {
 			register, err := tx.Register(day.Only())
 			must(r.t, err)
-			for user := uint64(1); user <= 3; user++ {
-				_, facts, err := register.Read(user)
+			for user := uint64(1); user < tx.Meta().NextUser; user++ {
+				u, facts, err := register.Read(user)
 				must(r.t, err)
-				for i, m := range attendance.Judge(facts, day, attendance.MaxMillis).Marks {
+				verdict, err := tx.Turnouts(day.Only(), attendance.MaxMillis).Judge(u, facts, day)
+				must(r.t, err)
+				for i, m := range verdict.Marks {
 					if m.Code != attendance.NoSchool {
-						rows = append(rows, fmt.Sprintf("%s %d %d %s %d", day, user, i+1, m.Code, m.Late))
+						flag := sqlBool(m.Letter() == attendance.Unknown)
+						rows = append(rows, fmt.Sprintf("%s %d %d %s %d %d", day, user, i+1, m.Code, m.Late, flag))
 					}
 				}
 			}
@@ -234,5 +247,61 @@ func TestDeletedSchoolYearLeavesNoLetters(t *testing.T) {
 	r.do(slices.Repeat([]attendance.Body{attendance.Prune{}}, 5)...)
 	if first := r.letters("date")[0]; first != "2027-07-01" {
 		t.Errorf("first day %s after the deletion", first)
+	}
+}
+
+func TestOneEventChangesTheFlagsOfAWholeClass(t *testing.T) {
+	put := func(c attendance.Content) attendance.Body { return attendance.PutFact{Content: c} }
+	dates := attendance.Dates{First: monday, Last: monday}
+	for name, c := range map[string]struct {
+		change attendance.Body
+		flags  string
+	}{
+		"no change": {attendance.Audit{Action: "noise"}, "00111"},
+		"roll call": {put(attendance.RollCall{GroupID: 1, Day: monday, Session: 1}), "00000"},
+		"too few are due": {
+			put(attendance.Note{UserID: 5, Dates: dates, Code: attendance.Sick, State: attendance.Approved}), "00000",
+		},
+		"half have come": {
+			put(attendance.Correction{UserID: 3, Day: monday, Session: 1, Code: attendance.Present, Reason: "x"}),
+			"00000",
+		},
+		"a pupil is a teacher": {attendance.PutUser{UserID: 1, Role: attendance.Teacher}, "00000"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newFullClass(t)
+			flags := func() string { return strings.Join(r.letters("not_taken")[:5], "") }
+			r.do(attendance.CheckIn{UserID: 1, Kind: attendance.In}, attendance.CheckIn{UserID: 2, Kind: attendance.In})
+			r.school.Advance(5 * 24 * time.Hour)
+			r.do(attendance.BeginDay{})
+			if got := flags(); got != "00111" {
+				t.Fatalf("Monday's flags are %s at first", got)
+			}
+
+			r.do(c.change)
+			if got := flags(); got != c.flags {
+				t.Errorf("Monday's flags are %s, want %s", got, c.flags)
+			}
+		})
+	}
+}
+
+func TestFlagIsAddedToTheTableOfAnOlderReleaseWithoutANewVersion(t *testing.T) {
+	r := newFullClass(t)
+	r.school.Advance(24 * time.Hour)
+	r.do(attendance.BeginDay{})
+	want := r.letters("user_id, not_taken")
+
+	r.close()
+	r.exec(`ALTER TABLE attendance_days DROP COLUMN not_taken`)
+	if got := r.letters("user_id, not_taken"); !slices.Equal(got, want) || got[0] != "1 1" {
+		t.Errorf("rows %q, want %q", got, want)
+	}
+
+	// 0.3.0 knows the versions up to 10, and writes these columns.
+	r.exec(`INSERT INTO attendance_days (user_id, date, session, code, late_minutes, as_of_seq) ` +
+		`VALUES (1, '2026-11-22', 1, 'absent', 0, 1)`)
+	if newestSchema != 10 {
+		t.Errorf("0.3.0 stops at version %d", newestSchema)
 	}
 }

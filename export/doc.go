@@ -34,7 +34,7 @@
 // (days.go): the days up to through reflect all events up to seq. After each batch that is not full, one step
 //
 //  1. examines new events. A note or a correction has all days of its person judged again; any other change of the past
-//     lowers through.
+//     lowers through. So does a row of that person that has changed, because the flag not_taken depends on classmates.
 //  2. judges some days after through, up to the last finished one, and writes the rows that differ.
 //
 // Rows and cursor change in one fenced transaction. A step may be repeated, and a missing cursor starts at the first day.

@@ -30,7 +30,9 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 	case err != nil:
 		return err
 	case have == newestSchema:
-		return nil
+		if has, err := hasNotTaken(ctx, d, db); has || err != nil {
+			return err
+		}
 	case have > newestSchema:
 		return schemaError(have)
 	}
@@ -44,7 +46,35 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 		return err
 	}
 	defer release()
-	return runMigrations(ctx, d, t.Kind, longDB)
+	if err := runMigrations(ctx, d, t.Kind, longDB); err != nil {
+		return err
+	}
+	return addNotTaken(ctx, d, longDB)
+}
+
+// addNotTaken adds the column attendance_days.not_taken unless it exists. This step has no version, because 0.3.0 stops
+// at a version that it does not know. That release names the columns that it reads and writes, so it exports into a
+// table with one more. Its rows get the default, until a newer leader judges all days again: see rules.
+func addNotTaken(ctx context.Context, d dialect, db *sql.DB) error {
+	if has, err := hasNotTaken(ctx, d, db); has || err != nil {
+		return err
+	}
+
+	// Without the cursor all days are judged again, also if a person has dropped the column.
+	if _, err := db.ExecContext(ctx, `DELETE FROM hadir_days`); err != nil {
+		return err
+	}
+	_, err := db.ExecContext(ctx, `ALTER TABLE attendance_days ADD COLUMN not_taken TINYINT NOT NULL DEFAULT 0`)
+	return err
+}
+
+func hasNotTaken(ctx context.Context, d dialect, db *sql.DB) (bool, error) {
+	var n int
+	err := db.QueryRowContext(ctx, `SELECT COUNT(not_taken) FROM attendance_days WHERE 1 = 0`).Scan(&n)
+	if c, reason := d.classify(err); c == stopsTarget && reason == report.Drift {
+		return false, nil
+	}
+	return err == nil, err
 }
 
 func schemaError(have int) error {

@@ -23,8 +23,8 @@ func TestQueriesOfTheDocsReturnTheExpectedRows(t *testing.T) {
 	must(t, err)
 	want := map[string]string{
 		"Today's list": "Ani 410 840|Budi 425 NULL|Citra 419 NULL|Dewi NULL NULL",
-		"Monthly recap per group": "X IPA 1 Ani 2 0 0 0|X IPA 1 Budi 1 1 0 0|X IPA 1 Citra 1 0 1 0|X IPA 1 Dewi 0 1 0 1|" +
-			"X IPA 2 Ani 2 0 0 0",
+		"Monthly recap per group": "X IPA 1 Ani 2 0 0 0 0|X IPA 1 Budi 1 1 0 0 0|X IPA 1 Citra 1 0 1 0 0|" +
+			"X IPA 1 Dewi 0 1 0 1 0|X IPA 2 Ani 2 0 0 0 0",
 		"Who was late":           "Budi 1 5",
 		"Conflicts":              "11 Citra in n1 10 n1 2026-11-23 00:02:00.000",
 		"How fresh is this copy": "20 2026-11-25 00:00:00.000 2026-11-24 0",
