@@ -317,6 +317,29 @@ func TestRefusedRollSaysWhyAndKeepsItsInput(t *testing.T) {
 	s.wantWords(adminID, rollOfClass+"?date=2026-11-30", "This month is closed")
 }
 
+func TestRollTurnsNoUnknownLetterIntoAbsentBehindItsForm(t *testing.T) {
+	t.Parallel()
+	const today attendance.Day = 20_780
+	s := newRollSchool(t)
+	for _, name := range []string{"Dewi", "Eka"} {
+		s.node.setUp(t, attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)})
+	}
+	lastWeek := attendance.Period{Since: today - 7, Until: today - 1}
+	s.node.setUpAll(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class},
+		attendance.Join{GroupID: 3, Users: []uint64{aniID, budiID, citraID, 7}, Period: lastWeek.Since.Onwards()},
+		attendance.Join{GroupID: 3, Users: []uint64{8}, Period: lastWeek},
+		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, Period: today.Onwards()})
+
+	const roll = `{"group_id":3,"date":"2026-11-20","all_present":true}`
+	s.wantWords(teacherID, "/groups/3/roll-call?date="+lastFriday, "before you took it over", "!All present", "!Eka")
+	s.want(s.send(teacherID, "POST /roll-calls", roll), http.StatusForbidden, "forbidden")
+	wantParts(t, s.letters("user_id=8&date="+lastFriday), "absent not_taken")
+
+	s.must(adminID, "POST /corrections", `{"user_id":8,"date":"2026-11-20","code":"present","reason":"paper"}`)
+	s.must(teacherID, "POST /roll-calls", roll)
+	wantAbsent(t, s.letters("group_id=3&date="+lastFriday), "absent")
+}
+
 func TestRollWorksForTodayDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
