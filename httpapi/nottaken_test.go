@@ -303,6 +303,19 @@ func TestClosingAsksFirstAndKeepsUnknownLetters(t *testing.T) {
 	}
 }
 
+func TestRecapLinksOnlyToRollsThatOpen(t *testing.T) {
+	t.Parallel()
+	const path, link = "/recap?" + november, "/groups/3/roll-call"
+	s := newWeekWithout(t, withoutPowerOnTuesday)
+	wantParts(t, s.page(adminID, path), link)
+	wantAbsent(t, s.page(teacherID, path), link)
+
+	s.must(adminID, "DELETE /groups/3", "")
+	page := s.page(adminID, path)
+	wantParts(t, page, `id="not-taken"`)
+	wantAbsent(t, page, link)
+}
+
 func TestMonthWithOnlyUnknownLettersCanBeClosed(t *testing.T) {
 	t.Parallel()
 	s := newWeekWithout(t, func(int, int) bool { return true })

@@ -210,7 +210,7 @@ func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {
 }
 
 // uiOpenRolls returns the sessions of a sheet that are not taken. Those of a department are of its members' classes,
-// and get no link.
+// and get no link. Nor do those of a deleted class.
 func uiOpenRolls(s recap.Sheet) ui.OpenRolls {
 	rolls := ui.OpenRolls{Name: s.Name}
 	hasSecond := slices.ContainsFunc(s.NotTaken, func(x recap.Session) bool { return x.Number > 1 })
@@ -219,7 +219,7 @@ func uiOpenRolls(s recap.Sheet) ui.OpenRolls {
 		if hasSecond {
 			roll.Session = x.Number
 		}
-		if s.IsClass {
+		if s.HasRoll {
 			roll.Href = rollCallPath(s.GroupID, x.Day, x.Number)
 		}
 		rolls.Sessions = append(rolls.Sessions, roll)

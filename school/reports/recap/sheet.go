@@ -24,7 +24,7 @@ type Sheet struct {
 	NotTaken  NotTaken
 
 	School    string
-	IsClass   bool
+	HasRoll   bool // the group is a class, and is not deleted
 	IsOutline bool // it has only the selection and the name; see ReadList
 	IsPartial bool // it lacks days that the calling teacher may not see
 	IsExtract bool // it is partial or has a pupil's own row, and lacks the following
@@ -205,7 +205,7 @@ func (r reader) allGroups() ([]attendance.Group, error) {
 
 func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, IsExtract: r.isPupil(), today: r.Today()}
-	s.GroupID, s.IsClass = g.ID, g.Kind == attendance.Class
+	s.GroupID, s.HasRoll = g.ID, g.Kind == attendance.Class && !r.IsArchived(g.ID)
 	s.level = r.Meta().Level
 	if !s.IsExtract {
 		if err := r.readSignatures(&s); err != nil {
