@@ -345,3 +345,14 @@ func TestMonthThatWasClosedWithoutUnknownLettersKeepsItsSheet(t *testing.T) {
 		t.Errorf("the totals of the week have %v unknown days", got)
 	}
 }
+
+func TestEvacuationListNamesThePupilsOfAClassThatIsNotTaken(t *testing.T) {
+	t.Parallel()
+	s := newWeekWithout(t, withoutPowerOnTuesday)
+	s.setClock("2026-11-24", "09:00")
+	s.node.setUpAll(t, correctedTo(attendance.Present, 0, 1), correctedTo(attendance.Absent, 1, 1))
+
+	page := s.page(adminID, "/desk/inside")
+	wantParts(t, wordsOf(page), "1 person is at school", "Siswa 0", "Not known (6)", "Siswa 2", "Siswa 7")
+	wantAbsent(t, page, "Siswa 1")
+}

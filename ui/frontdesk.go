@@ -42,9 +42,10 @@ func (s DeskSection) Shown() int { return len(s.Rows) + len(s.Folded) }
 // Inside is the evacuation list.
 type Inside struct {
 	Live
-	People int
-	Rooms  []Room
-	Unsure []Pupil // who may have left without a check-out; People omits them
+	People  int
+	Rooms   []Room
+	Unsure  []Pupil // who may have left without a check-out; People omits them
+	Unknown []Pupil // whose class is not taken; People omits them
 }
 
 // Room has the members of a group who are at school.

@@ -311,14 +311,19 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 		for _, roll := range slices.Concat(classes, others, []register.Roll{rest}) {
 			room := ui.Room{Name: roll.Group.Name}
 			for _, m := range roll.Members {
-				if listed[m.ID] || !m.Inside(b.queued[m.ID]) {
+				isInside := m.Inside(b.queued[m.ID])
+				if listed[m.ID] || !isInside && m.Mark.Letter() != attendance.Unknown {
 					continue
 				}
+
 				listed[m.ID] = true
 				person := uiMember(tx, m.Name, m.Mark)
-				if m.MayHaveLeft(b.queued[m.ID]) {
+				switch {
+				case !isInside:
+					d.Unknown = append(d.Unknown, ui.Pupil{Member: person, Class: room.Name})
+				case m.MayHaveLeft(b.queued[m.ID]):
 					d.Unsure = append(d.Unsure, ui.Pupil{Member: person, Class: room.Name})
-				} else {
+				default:
 					room.People = append(room.People, person)
 				}
 			}
@@ -326,7 +331,7 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 				d.Rooms = append(d.Rooms, room)
 			}
 		}
-		d.People = len(listed) - len(d.Unsure)
+		d.People = len(listed) - len(d.Unsure) - len(d.Unknown)
 		return nil
 	})
 }
