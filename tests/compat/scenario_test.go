@@ -219,6 +219,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.RollLevel {
 		w.rolls()
 	}
+	if level >= attendance.NotTakenLevel {
+		w.unknownLetters()
+	}
 	return w.log
 }
 
@@ -697,6 +700,17 @@ func (w *writer) closings() {
 	w.mustDo(admin, "closing", attendance.PutFact{Content: x})
 	w.mustReject(admin, "", attendance.PutFact{Content: x}, attendance.FactChanged)
 	x.Revision, x.Reason, x.Lines = 2, "pindah", nil
+	w.mustDo(admin, "", attendance.PutFact{Content: x})
+}
+
+// unknownLetters covers a revision with a session that is not taken.
+func (w *writer) unknownLetters() {
+	today, _ := berlin.Day(w.now)
+	month := today.Month().Until.Month()
+	days := make([]attendance.Letters, month.Len())
+	days[0] = attendance.Letters{attendance.Absent, attendance.Unknown}
+	lines := []attendance.Line{{UserID: 3, Days: days}}
+	x := attendance.Closing{GroupID: 1, Month: month.Since, Revision: 1, Name: "X-1", Lines: lines}
 	w.mustDo(admin, "", attendance.PutFact{Content: x})
 }
 
