@@ -35,6 +35,7 @@ import (
 	"hadir/school/parents/notices"
 	"hadir/school/people"
 	"hadir/school/register"
+	"hadir/school/register/untaken"
 	"hadir/school/site/admin"
 	"hadir/school/site/backups"
 	"hadir/school/site/domain"
@@ -223,6 +224,7 @@ func New(c Config) (*API, error) {
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: new(register.Rolls), Suspects: new(register.Suspects), Requests: new(facts.Requests),
+		Untaken: new(untaken.Index),
 	})
 	if err != nil {
 		a.Close(context.Background())

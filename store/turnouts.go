@@ -119,6 +119,11 @@ func (t *Turnouts) NotTaken(group uint64) (all []Untaken, err error) {
 	return all, nil
 }
 
+// Of returns the turnout of a session of a class. Its numbers are complete only if the session is not taken.
+func (t *Turnouts) Of(group uint64, day attendance.Day, session uint8) (attendance.Turnout, error) {
+	return t.turnout(classSession{group, day, session})
+}
+
 // judgeAll judges the period for some users, and keeps the result for the turnouts of their classes.
 func (t *Turnouts) judgeAll(users []uint64) ([]Judged, error) {
 	register, err := t.register(t.period)

@@ -4,6 +4,7 @@ package ui
 type Checklist struct {
 	Inputs
 	Steps Steps
+	Asks  Asks
 	Gate  GateChoice
 }
 

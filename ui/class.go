@@ -27,7 +27,8 @@ type Class struct {
 	MayExcuse     bool
 	IsClass       bool // false for a department
 
-	HasLinks bool // the user may print the links of guardians
+	Untaken  []Untaken // the latest first
+	HasLinks bool      // the user may print the links of guardians
 }
 
 // OffersAllPresent reports whether the page offers the roll call with all members ticked. It does while the roll is not

@@ -34,6 +34,8 @@ type Dashboard struct {
 
 	ToDecide []LeaveRequest
 
+	Untaken []Untaken // classes in their running session
+
 	OnDuty    bool    // the user sees the whole school because of a duty
 	Scheduled bool    // the site has a schedule
 	Hours     []Hours // of the site; empty on a day off

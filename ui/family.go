@@ -31,6 +31,7 @@ type FamilyChild struct {
 	Month     *Month
 	Semester  Dates
 	Standings []Standing
+	Unknown   Total // the days of the semester that are not taken, which no standing counts
 
 	Requests         []Note
 	Earliest, Latest string // first day of a new request

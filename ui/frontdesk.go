@@ -19,6 +19,7 @@ type DeskBoard struct {
 	Cards     []UnknownCard // the latest first
 	AllCards  int           // may be more than Cards
 	Uncalled  []Choice      // classes without a roll call
+	Untaken   []Untaken     // classes in their running session
 	Hours     []Hours       // of the site; empty on a day off
 	Day       HoursOfDay    // zero in the live part
 	Messages  NoticeLine

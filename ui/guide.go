@@ -19,6 +19,8 @@ var sections = map[string]string{
 	"offline":     "phones#without-a-signal",
 	"History":     "letters",
 
+	"UntakenDays": "trouble#a-day-without-power",
+
 	"Certificate": "phones#the-first-time",
 
 	"Class":      "homeroom",

@@ -17,6 +17,7 @@ type Home struct {
 	Classes []string // of the user
 	Taps    []Tap    // in and out, the one that is probably needed first
 	Today   Today
+	Asks    Asks
 
 	Requests int // for leave, which wait for the user's decision
 }

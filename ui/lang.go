@@ -61,8 +61,12 @@ func (l Lang) Date(t time.Time) string {
 
 // longDate returns a date with its weekday, such as Monday, 23 November 2026.
 func (l Lang) longDate(t time.Time) string {
+	return fmt.Sprintf("%s, %d %s", l.weekday(t), t.Day(), l.Month(t))
+}
+
+func (l Lang) weekday(t time.Time) string {
 	fromMonday := (int(t.Weekday()) + 6) % 7
-	return fmt.Sprintf("%s, %d %s", l.Text("weekday."+strconv.Itoa(fromMonday)), t.Day(), l.Month(t))
+	return l.Text("weekday." + strconv.Itoa(fromMonday))
 }
 
 func (l Lang) monthName(t time.Time) string {

@@ -47,6 +47,8 @@ type HeldNotices struct {
 	Count   int
 	IDs     string // separated by spaces
 	Reasons []NoticeHold
+	// Roll leads to the roll, if all messages wait for one. Sending them would then change nothing.
+	Roll string
 }
 
 // NoticeHold is a reason for the hold. It selects the text hold.REASON.
@@ -54,6 +56,7 @@ type NoticeHold struct {
 	Reason, Name string
 	Since        time.Time
 	Count, Of    int
+	NotTaken     bool
 }
 
 // NoticeRow is one message.

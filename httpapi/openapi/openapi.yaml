@@ -5017,6 +5017,7 @@ components:
               since: {$ref: '#/components/schemas/Time', description: 'Last contact of the gate; time of the restore.'}
               count: {type: integer, examples: [9], description: 'Pupils who are missing, or await a decision.'}
               of: {type: integer, examples: [36], description: 'Pupils of the class.'}
+              not_taken: {type: boolean, description: 'With `class_missing`: the session is not taken. A roll call ends this hold, and no release does.'}
     NoticeChange:
       type: object
       description: A notice in an event, which has neither the number nor the text.

@@ -104,6 +104,9 @@ func setGate[T any](path string) action[T] {
 func (s *Site) readChecklist(r *request, d *ui.Checklist) error {
 	return r.readState(func(tx *access.Scope) (err error) {
 		d.Gate = ui.GateChoice{Page: checklistPath, HasGate: checklist.HasGate(tx.ReadTx)}
+		if d.Asks, err = s.readAsks(r, tx); err != nil {
+			return err
+		}
 		d.Steps, err = s.readSteps(tx)
 		return err
 	})

@@ -52,6 +52,9 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		d.Nights = nightsOf(tx, roll)
 		d.MayExcuse = mayExcuseRoll(tx, roll, cmp.Or(roll.Session().Day, day))
 		refreshAt(&d.Live, roll)
+		if d.Untaken, err = s.readClassUntaken(tx, roll.Group); err != nil {
+			return err
+		}
 		return errors.Join(s.readPupils(tx, day, roll, d), readSession(tx, roll, d), readOwnGroups(tx, d))
 	})
 	if d.Own {

@@ -38,6 +38,9 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		if err != nil {
 			return err
 		}
+		if d.Untaken, err = untakenNow(tx, classes); err != nil {
+			return err
+		}
 		refreshAt(&d.Live, classes...)
 		site, errSite := tx.SiteFacts(day.Only().Widen(1))
 		since, err := tx.PresentSince(tx.Now())

@@ -112,6 +112,7 @@ func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
 	d.Month = drawMonth(tx, child.Verdict, attendance.Periods{child.Days}, day, href, false)
 	d.Semester = uiDates(attendance.Dates{First: child.Semester.Since, Last: child.Semester.Until - 1})
 	d.Standings = standingsOf(child.Totals, limits)
+	d.Unknown = ui.Total{Code: ui.Unknown, Halves: int(child.Totals[attendance.Unknown])}
 
 	first := link.FirstDays(today)
 	d.Earliest, d.Latest = first.First.String(), first.Last.String()

@@ -58,6 +58,9 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 			return err
 		}
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
+		if d.Untaken, err = untakenNow(tx, classes); err != nil {
+			return err
+		}
 		refreshAt(&d.Live, classes...)
 		d.NoGate = !checklist.HasGate(tx.ReadTx)
 		hours = readTodaysHours(tx, site, d)

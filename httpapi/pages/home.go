@@ -58,9 +58,13 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 		}
 	}
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
-		if d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID); err == nil {
-			d.Requests, err = s.Requests.CountOpen(tx)
+		if d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID); err != nil {
+			return err
 		}
+		if d.Requests, err = s.Requests.CountOpen(tx); err != nil {
+			return err
+		}
+		d.Asks, err = s.readAsks(r, tx)
 		return err
 	})
 	return err

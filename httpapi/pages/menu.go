@@ -43,6 +43,7 @@ func adminMenu() []adminGroup {
 	return []adminGroup{
 		{key: "today", pages: []adminPage{
 			{key: "desk", path: deskPath},
+			{key: "untaken", path: untakenPath},
 			{key: "reviews", path: reviewsPath},
 			{key: "doubts", path: doubtsPath},
 			{key: "records", path: recordsPath},

@@ -157,11 +157,17 @@ func heldClasses(zone site, held []notices.Item) (classes []ui.HeldNotices, whol
 			shared = slices.DeleteFunc(shared, func(h notices.Hold) bool { return !slices.Contains(n.Holds, h) })
 		}
 		whole = &ui.HeldNotices{Count: len(held), IDs: idsOf(held), Reasons: zone.holds(shared)}
+		if !slices.ContainsFunc(held, isReleasable) {
+			whole.Roll = deskPath
+		}
 	}
 
 	for id, ofClass := range byClass {
 		class := ui.HeldNotices{Count: len(ofClass), IDs: idsOf(ofClass)}
 		class.Group, class.Class = id, ofClass[0].Class
+		if first := ofClass[0]; !slices.ContainsFunc(ofClass, isReleasable) {
+			class.Roll = rollCallPath(id, first.Day, first.Session)
+		}
 		var own []notices.Hold
 		for i, n := range ofClass {
 			for _, h := range n.Holds {
@@ -180,6 +186,10 @@ func heldClasses(zone site, held []notices.Item) (classes []ui.HeldNotices, whol
 	return classes, whole
 }
 
+func isReleasable(n notices.Item) bool {
+	return !slices.ContainsFunc(n.Holds, func(h notices.Hold) bool { return h.NotTaken })
+}
+
 func idsOf(all []notices.Item) string {
 	ids := make([]string, len(all))
 	for i, n := range all {
@@ -192,6 +202,7 @@ func (z site) holds(all []notices.Hold) (shown []ui.NoticeHold) {
 	for _, h := range all {
 		shown = append(shown, ui.NoticeHold{
 			Reason: string(h.Reason), Name: h.Name, Since: z.local(h.Since), Count: h.Count, Of: h.Of,
+			NotTaken: h.NotTaken,
 		})
 	}
 	return shown
@@ -214,7 +225,7 @@ func (s *Site) readUnreachable(tx *access.Scope, d *ui.Notices) error {
 				continue
 			}
 			class.Pupils = append(class.Pupils, m.Name)
-			if m.Code == attendance.Absent {
+			if m.Letter() == attendance.Absent {
 				d.Untold = append(d.Untold, ui.NoticeRow{
 					User: m.ID, Name: m.Name, Class: roll.Group.Name, Date: m.Session.Day.String(),
 				})

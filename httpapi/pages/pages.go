@@ -23,6 +23,7 @@ import (
 	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/school/register"
+	"hadir/school/register/untaken"
 	"hadir/school/site/admin"
 	"hadir/school/site/backups"
 	"hadir/school/site/domain"
@@ -44,6 +45,7 @@ type Config struct {
 	Notices  *notices.Sender
 	Devices  *activity.Devices
 	Rolls    *register.Rolls
+	Untaken  *untaken.Index
 	Suspects *register.Suspects
 	Requests *facts.Requests
 	CheckIns *checkin.Service

@@ -47,6 +47,7 @@ func (s *Site) Routes() []auth.Route {
 		s.rollCallRoutes(),
 		s.classListRoutes(),
 		s.deskRoutes(),
+		s.untakenRoutes(),
 		s.buttonRoutes(),
 		s.personDayRoutes(),
 		s.batchRoutes(),

@@ -49,6 +49,8 @@ type holdJSON struct {
 	Since  web.Time       `json:"since,omitzero"`
 	Count  int            `json:"count,omitempty"`
 	Of     int            `json:"of,omitempty"`
+
+	NotTaken bool `json:"not_taken,omitempty"`
 }
 
 func jsonNotice(n notices.Item) noticeJSON {
@@ -60,7 +62,7 @@ func jsonNotice(n notices.Item) noticeJSON {
 		DueAt: web.Time(n.Due), ExpiresAt: web.Time(n.Expires), UpdatedAt: web.Time(n.At),
 	}
 	for _, h := range n.Holds {
-		out.Holds = append(out.Holds, holdJSON{h.Reason, h.Name, web.Time(h.Since), h.Count, h.Of})
+		out.Holds = append(out.Holds, holdJSON{h.Reason, h.Name, web.Time(h.Since), h.Count, h.Of, h.NotTaken})
 	}
 	return out
 }

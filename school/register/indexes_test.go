@@ -10,6 +10,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/facts"
 	"hadir/school/register/today"
+	"hadir/school/register/untaken"
 	"hadir/store"
 	"hadir/tests/slots"
 )
@@ -22,6 +23,7 @@ type indexes struct {
 	rolls    Rolls
 	suspects Suspects
 	counter  today.Counter
+	untaken  untaken.Index
 	requests facts.Requests
 
 	founded int            // the number of entries in the oldest backup
@@ -151,10 +153,11 @@ func (x *indexes) readOlderState() {
 
 		x.compare(&x.rolls, older)
 		x.checkSuspects(older)
-		// These two may return the newer result. The next check shows that the older state has not damaged them.
+		// These three may return the newer result. The next check shows that the older state has not damaged them.
 		_, err := x.requests.List(older)
 		x.must(err)
 		x.totals(&x.counter, older)
+		x.recent(&x.untaken, older)
 	})
 }
 
@@ -162,6 +165,7 @@ func (x *indexes) readOlderState() {
 func (x *indexes) check(s *access.Scope) {
 	x.compare(&x.rolls, s)
 	x.checkSuspects(s)
+	x.checkUntaken(s)
 
 	totals := x.totals(new(today.Counter), s)
 	x.equal("totals", x.totals(&x.counter, s), totals)
@@ -182,6 +186,23 @@ func (x *indexes) checkSuspects(s *access.Scope) {
 	x.must(err)
 	x.equal("doubts", got, want)
 	x.seen["doubt"] += len(want.Flagged)
+}
+
+func (x *indexes) checkUntaken(s *access.Scope) {
+	want := x.recent(new(untaken.Index), s)
+	x.equal("sessions not taken", x.recent(&x.untaken, s), want)
+	x.seen["session not taken"] += len(want)
+}
+
+func (x *indexes) recent(index *untaken.Index, s *access.Scope) (all []untaken.Session) {
+	groups, err := s.AllGroups()
+	x.must(err)
+	for _, g := range groups {
+		sessions, err := index.Recent(s, g)
+		x.must(err)
+		all = append(all, sessions...)
+	}
+	return all
 }
 
 func (x *indexes) totals(c *today.Counter, s *access.Scope) today.Totals {
@@ -210,6 +231,8 @@ func TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			x := newIndexes(t, seed)
 			x.seen = seen
+			x.mustDo(attendance.PutGroup{GroupID: 1, AddMembers: []uint64{2, 3, 4, 5, 6, 7}}) // It can be not taken.
+			x.founded = len(x.log)
 			for range 30 {
 				x.live(8)
 				pick(x.school, x.restore, x.prune, x.shift, x.shift, x.readOlderState)()
@@ -217,7 +240,7 @@ func TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts(t *testing.T) {
 			}
 		})
 	}
-	for _, name := range []string{"pruning", "shifted event", "arrival", "request", "doubt"} {
+	for _, name := range []string{"pruning", "shifted event", "arrival", "request", "doubt", "session not taken"} {
 		if seen[name] == 0 {
 			t.Errorf("the schools had no %s", name)
 		}

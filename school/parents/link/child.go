@@ -52,7 +52,7 @@ func ReadChild(s *access.Scope, incomplete bool) (c Child, err error) {
 	}
 	for i, m := range c.Marks {
 		isUnsure := incomplete || m.Flags&attendance.ClaimPending != 0 || isHeldBack(notices, uint8(i+1))
-		if m.Code == attendance.Absent && isUnsure {
+		if m.Letter() == attendance.Absent && isUnsure {
 			c.Marks[i].Code, c.Unsure = attendance.NotYet, true
 		}
 	}

@@ -199,7 +199,8 @@ func (d Decision) apply(n store.Notice) store.Notice {
 const maxRounds = 3
 
 // Decide records a decision in the audit trail, and returns the number of notices that it has changed. The others were
-// sent or settled meanwhile. A repetition under the same key completes the first request, and changes nothing else.
+// sent or settled meanwhile, or wait for the roll of a session that is not taken. A repetition under the same key
+// completes the first request, and changes nothing else.
 func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (changed int, err error) {
 	if _, err := d.pending(ctx, c, 0); err != nil {
 		return 0, err
@@ -256,6 +257,7 @@ func (d Decision) pending(ctx context.Context, c *access.Caller, seq uint64) (pe
 				return err
 			}
 		}
+		v := newView(s.ReadTx, Settings{}, s.Now())
 		for _, id := range d.IDs {
 			n, err := s.Notice(id)
 			if err != nil {
@@ -265,11 +267,27 @@ func (d Decision) pending(ctx context.Context, c *access.Caller, seq uint64) (pe
 				return errNotCurrent
 			}
 			n = asOf(n, s.Now())
-			if next := d.apply(n); next != n && (seq == 0 || n.Seq < seq) {
+			next := d.apply(n)
+			if next.Released && !n.Released {
+				if next.Released, err = v.mayRelease(n); err != nil {
+					return err
+				}
+			}
+			if next != n && (seq == 0 || n.Seq < seq) {
 				pending = append(pending, next)
 			}
 		}
 		return nil
 	})
 	return pending, err
+}
+
+// mayRelease reports whether a person may send a notice despite its hold. An unknown absence needs the roll instead.
+func (v *view) mayRelease(n store.Notice) (bool, error) {
+	l, err := v.letters(n.UserID, n.Day)
+	if err != nil {
+		return false, err
+	}
+	isUnknown, err := v.isUnknown(l, n.Session)
+	return !isUnknown, err
 }

@@ -42,6 +42,7 @@
 //   - A reservation without a result counts as perhaps sent. The message is repeated under the same id, or retracted.
 //   - A reservation that has passed the hold proves that all queues were empty. If the first message of 08:00 is
 //     reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
+//   - An absence in a session that is not taken is held, and no person can release it. A roll call ends that hold.
 //   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
 //   - A restored copy neither creates nor sends notices. Its confirmation ends the releases that the backup has, and
 //     holds the messages of the sessions that have opened by then.

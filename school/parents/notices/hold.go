@@ -38,6 +38,8 @@ type Hold struct {
 	Name      string // of a node, a gate or a pupil
 	Since     attendance.Millis
 	Count, Of int
+	// NotTaken marks a ClassMissing whose session is not taken. Only the roll or more arrivals end it, and no release.
+	NotTaken bool
 }
 
 // canBeHeld reports whether holds apply to a notice: it waits, is no retraction, and has not been released by a person.
@@ -79,7 +81,9 @@ type sitting struct {
 // tally is what the hold needs of a sitting. It changes only with events.
 type tally struct {
 	pupils             []uint64 // ascending
+	unknown            []uint64 // the pupils whose absence is unknown, because the session is not taken
 	missing, undecided int
+	called             attendance.Millis // time of the roll call, if that was after the start; else 0
 	requests           map[uint64]string // the names of the pupils with an open request that is not a guardian's
 	dayBegins          attendance.Millis
 	opens              attendance.Millis // the earliest opening of the session
@@ -92,6 +96,12 @@ func readTally(v *view, s sitting) (t tally, err error) {
 	if err := errors.Join(errMembers, err); err != nil {
 		return t, err
 	}
+	call, err := v.RollCall(s.class, s.day, s.session)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return t, err
+	}
+	roll, _ := call.Content.(attendance.RollCall)
+
 	t.dayBegins, t.opens = v.Params().Zone.Start(s.day), v.now
 	t.requests = make(map[uint64]string)
 	for _, id := range slices.Sorted(slices.Values(members)) {
@@ -104,6 +114,16 @@ func readTally(v *view, s sitting) (t tally, err error) {
 		}
 		m, h := l.mark(s.session), l.hours[s.session-1]
 		t.pupils, t.opens = append(t.pupils, id), min(t.opens, l.at(h.Start+h.Opens))
+		isUnknown, err := v.isUnknown(l, s.session)
+		if err != nil {
+			return t, err
+		}
+		if isUnknown {
+			t.unknown = append(t.unknown, id)
+		}
+		if roll.At >= l.at(h.Start) {
+			t.called = roll.At
+		}
 		if m.Code == attendance.Absent || (m.Code == attendance.NotYet && m.Leave == 0) {
 			t.missing++
 		}
@@ -166,7 +186,8 @@ func (in inspection) holds(n store.Notice) ([]Hold, error) {
 
 	holds := in.clusterHolds(n.Due)
 	for _, g := range in.gates {
-		if g.serves(in.ReadTx, n.GroupID, t.pupils) {
+		// A teacher who misses the pupil at 08:20 knows more about 08:00 than a gate. One who did at 07:05 does not.
+		if t.called < n.Due && g.serves(in.ReadTx, n.GroupID, t.pupils) {
 			holds = append(holds, g.holds(t, n.Due, in.now)...)
 		}
 	}
@@ -176,9 +197,10 @@ func (in inspection) holds(n store.Notice) ([]Hold, error) {
 	if name, ok := t.requests[n.UserID]; ok {
 		holds = append(holds, Hold{Reason: Requested, Name: name})
 	}
-	// More than a fifth of the class is missing, such as 7 pupils of 30.
-	if t.missing*5 > len(t.pupils) {
-		holds = append(holds, Hold{Reason: ClassMissing, Count: t.missing, Of: len(t.pupils)})
+	notTaken := n.About == attendance.Absent && slices.Contains(t.unknown, n.UserID)
+	// More than a fifth of the class is missing, such as 7 pupils of 30, and no teacher has looked into the room.
+	if notTaken || (t.called == 0 && t.missing*5 > len(t.pupils)) {
+		holds = append(holds, Hold{Reason: ClassMissing, Count: t.missing, Of: len(t.pupils), NotTaken: notTaken})
 	}
 	// A restore at 06:30 may have lost check-ins of the session that opened at 05:30. A restore at 03:00 has not.
 	if at := in.watcher.restored; at >= t.opens {

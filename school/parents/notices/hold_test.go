@@ -327,3 +327,49 @@ func TestKioskHoldsNothingInASchoolWithoutAGate(t *testing.T) {
 	s.runUntil("08:05")
 	s.wantTaken("p1 absent")
 }
+
+// The kiosk is dead since 06:40. The teacher of class 1 takes the roll at 09:30, and misses three of ten pupils.
+func TestSessionThatIsNotTakenSendsNothingUntilItsRoll(t *testing.T) {
+	s := newSchool(t)
+	s.jump("06:40")
+	s.addGate("Gate", attendance.KioskScope)
+	s.jump("07:59")
+	s.runUntil("08:03")
+	var ids []uint64
+	for _, n := range s.notices() {
+		ids = append(ids, n.ID)
+	}
+	s.decide(Decision{IDs: ids})
+	s.runUntil("08:05")
+	s.wantTaken()
+	held := s.nodes[0].sender.Report().Held
+	if len(held) != 1 || len(held[0].IDs) != len(ids) || !held[0].Holds[1].NotTaken {
+		t.Fatalf("holds %+v", held)
+	}
+
+	s.jump("09:30")
+	for pupil := uint64(4); pupil <= 10; pupil++ {
+		s.correct(pupil, attendance.Present)
+	}
+	s.runFor(time.Minute)
+	s.wantTaken()
+	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1, 2, 3}})
+	s.runFor(2 * time.Minute)
+	for _, n := range s.notices() {
+		if isSent := n.State == attendance.NoticeSent; isSent != (n.UserID <= 3) {
+			t.Errorf("the message about pupil %d is %s", n.UserID, n.State)
+		}
+	}
+}
+
+func TestRollBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
+	s := newSchool(t)
+	s.jump("06:40")
+	s.addGate("Gate", attendance.KioskScope)
+	s.arrive(allBut(1)...)
+	s.jump("07:05")
+	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
+	s.jump("07:59")
+	s.runUntil("08:03")
+	s.wantStates("1 absent gate_silent Gate")
+}

@@ -35,6 +35,7 @@ type view struct {
 	now       attendance.Millis
 	today     attendance.Day
 	registers map[attendance.Day]*store.Register
+	turnouts  *store.Turnouts
 	confirmed uint64 // seq at which a restored copy became the school; 0 for none
 }
 
@@ -45,6 +46,7 @@ func newView(tx *store.ReadTx, settings Settings, now attendance.Millis) *view {
 	today, _ := tx.Params().Zone.Day(now)
 	return &view{
 		ReadTx: tx, settings: settings, now: now, today: today, registers: make(map[attendance.Day]*store.Register),
+		turnouts: tx.Turnouts(today.Only(), now),
 	}
 }
 
@@ -82,6 +84,17 @@ func (v *view) letters(user uint64, day attendance.Day) (l letters, err error) {
 		l.hours = l.facts.Sessions(day)
 	}
 	return l, nil
+}
+
+// isUnknown reports whether a pupil is absent from a session that is not taken.
+func (v *view) isUnknown(l letters, session uint8) (_ bool, err error) {
+	if l.mark(session).Code != attendance.Absent {
+		return false, nil
+	}
+	if l.Verdict, err = v.turnouts.Judge(l.user, l.facts, l.day); err != nil {
+		return false, err
+	}
+	return l.mark(session).Letter() == attendance.Unknown, nil
 }
 
 func (l letters) isPupil() bool { return l.user.Active && l.user.Role == attendance.Student }
@@ -186,7 +199,15 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 	notices, err := v.NoticesOf(pupil, day)
 	p := plan{letters: l, now: v.now, lateness: v.settings.Lateness, phones: phones, notices: notices}
 	p.confirmed = v.confirmed
-	return p, errors.Join(errLetters, errPhones, err)
+	if err := errors.Join(errLetters, errPhones, err); err != nil {
+		return p, err
+	}
+
+	// Only a released notice needs the flag NotTaken here, which costs a look at the classmates.
+	if slices.ContainsFunc(notices, func(n store.Notice) bool { return n.Released && n.State.IsOpen() }) {
+		p.Verdict, err = v.turnouts.Judge(l.user, l.facts, day)
+	}
+	return p, err
 }
 
 // find returns the notice with a key; zero for none.
@@ -290,8 +311,8 @@ func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 		return n
 	}
 	// A release that the backup has does not count in the restored school. After that release, the old server may have
-	// sent the message, or seen the pupil arrive.
-	if n.State.IsOpen() && n.Seq < p.confirmed {
+	// sent the message, or seen the pupil arrive. Nor does a release count while the session is not taken.
+	if n.State.IsOpen() && (n.Seq < p.confirmed || p.mark(n.Session).Letter() == attendance.Unknown) {
 		n.Released = false
 	}
 	if n.State == attendance.NoticeSending { // The lease has ended without a result.

@@ -75,7 +75,8 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	return seq, nil
 }
 
-// note records what an event may have changed. The tallies stay valid only if it can have changed no letter.
+// note records what an event may have changed. The tallies stay valid only if it can have changed neither a letter
+// nor a roll call.
 func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
@@ -87,6 +88,9 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 		w.dirty[d.Subject()] = true
 		if n, ok := d.Content.(attendance.Notice); ok && w.provesDrained(n) {
 			w.drained = max(w.drained, e.At-reserveDelay)
+		}
+		if d.Kind() == attendance.RollCallFact {
+			break // It changes no letter, but ends holds.
 		}
 		if !d.Kind().ChangesLetters() {
 			return

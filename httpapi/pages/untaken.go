@@ -1,0 +1,189 @@
+package pages
+
+import (
+	"cmp"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/httpapi/auth"
+	"hadir/school/access"
+	"hadir/school/register"
+	"hadir/school/register/untaken"
+	"hadir/store"
+	"hadir/ui"
+)
+
+const untakenPath = "/admin/not-taken"
+
+func (s *Site) untakenRoutes() []auth.Route {
+	p := newPage(s, "admin", s.readUntakenDays, "before")
+	return []auth.Route{
+		get(untakenPath, access.Admins, p.show),
+		post(untakenPath, access.Admins, p.form(s.answerQuestion)),
+	}
+}
+
+// maxUntakenDays bounds the days of a page, because each may have all classes.
+const maxUntakenDays = 20
+
+// readUntakenDays reads the questions, and the days before the parameter before.
+func (s *Site) readUntakenDays(r *request, d *ui.UntakenDays) error {
+	before, isLater := r.query.Day("before")
+	return r.readState(func(tx *access.Scope) error {
+		school, err := s.Untaken.School(tx)
+		if err != nil {
+			return err
+		}
+
+		days := school.Days
+		if isLater {
+			days = slices.DeleteFunc(days, func(day []untaken.Session) bool { return day[0].Day >= before })
+			d.Newest, school.Questions = untakenPath, nil
+		}
+		if len(days) > maxUntakenDays {
+			days = days[:maxUntakenDays]
+			d.Older = address(untakenPath, "before", days[len(days)-1][0].Day.String())
+		}
+		for _, day := range days {
+			d.Days = append(d.Days, uiUntaken(tx, day))
+		}
+		d.Questions, err = uiQuestions(r, school.Questions)
+		return err
+	})
+}
+
+// answerQuestion takes the answer whether there was school on some days.
+func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, error) {
+	first, errFirst := readDay(in.values, "first")
+	last, errLast := readDay(in.values, "last")
+	if err := cmp.Or(errFirst, errLast); err != nil {
+		return nil, err
+	}
+	if last < first {
+		return nil, invalid.New("last", invalid.OutOfRange)
+	}
+
+	dates := attendance.Dates{First: first, Last: last}
+	switch in.text("school") {
+	case "yes":
+		return done(untakenPath, "school_confirmed"), untaken.ConfirmSchool(r.Context(), r.Caller, dates)
+	case "no":
+		err := s.Untaken.EnterDayOff(r.Context(), r.Caller, in.key, in.text("name"), dates)
+		return done(untakenPath, "day_off_entered"), err
+	}
+	return nil, invalid.New("school", invalid.Choice, "yes, no")
+}
+
+// readAsks returns what the first page asks its user.
+func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) {
+	if tx.Viewer.Role == attendance.Student {
+		return asks, nil
+	}
+	if asks.Own, err = s.readOwnUntaken(tx); err != nil || tx.Viewer.Role != attendance.Admin {
+		return asks, err
+	}
+
+	school, err := s.Untaken.School(tx)
+	if err != nil {
+		return asks, err
+	}
+	latest, err := uiQuestions(r, school.Questions[:min(1, len(school.Questions))])
+	if len(latest) > 0 {
+		asks.Question = &latest[0]
+	}
+	asks.HasMore = len(school.Questions) > 1 || len(school.Days) > 0
+	return asks, err
+}
+
+// readOwnUntaken returns the sessions that the caller can still enter as a homeroom teacher, the latest first.
+func (s *Site) readOwnUntaken(tx *access.Scope) ([]ui.Untaken, error) {
+	var all []untaken.Session
+	for _, id := range tx.GroupsOf(tx.Viewer.ID, store.Responsible) {
+		group, err := tx.Group(id)
+		if err != nil {
+			return nil, err
+		}
+		sessions, err := s.Untaken.Recent(tx, group)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, sessions...)
+	}
+
+	slices.SortStableFunc(all, func(a, b untaken.Session) int { return cmp.Compare(b.Day, a.Day) })
+	return uiUntaken(tx, all), nil
+}
+
+// readClassUntaken returns the recent sessions of a class that the caller may enter, and those of today in any case.
+func (s *Site) readClassUntaken(tx *access.Scope, class attendance.Group) (shown []ui.Untaken, err error) {
+	sessions, err := s.Untaken.Recent(tx, class)
+	for i, row := range uiUntaken(tx, sessions) {
+		may, err := mayTake(tx, sessions[i])
+		if err != nil {
+			return nil, err
+		}
+		if !may {
+			row.Href = ""
+		}
+		if row.Href != "" || row.IsToday {
+			shown = append(shown, row)
+		}
+	}
+	return shown, err
+}
+
+// untakenNow returns the classes whose running session is not taken. Each leads to its roll, or for a caller who may
+// not take that to its page. It judges nobody, because the rolls have the flag.
+func untakenNow(tx *access.Scope, classes []register.Roll) ([]ui.Untaken, error) {
+	var sessions []untaken.Session
+	for _, roll := range classes {
+		i := slices.IndexFunc(roll.Members, func(m register.Member) bool { return m.Flags&attendance.NotTaken != 0 })
+		if i >= 0 {
+			running := roll.Members[i].Session
+			sessions = append(sessions, untaken.Session{Class: roll.Group, Day: running.Day, Number: running.Number})
+		}
+	}
+
+	rows := uiUntaken(tx, sessions)
+	for i, session := range sessions {
+		may, err := mayTake(tx, session)
+		if err != nil {
+			return nil, err
+		}
+		if !may {
+			rows[i].Href = classPath(session.Class.ID)
+		}
+	}
+	return rows, nil
+}
+
+// mayTake reports whether the caller may enter the roll of a recent session.
+func mayTake(tx *access.Scope, s untaken.Session) (bool, error) {
+	mine, err := tx.ToChangeFor(s.Day.Only(), tx.PeopleOf(s.Class.ID, store.Member)...)
+	if err != nil {
+		return false, err
+	}
+	return mine.NeedGroup(s.Class.ID) == nil, nil
+}
+
+func uiUntaken(tx *access.Scope, sessions []untaken.Session) (rows []ui.Untaken) {
+	for _, s := range sessions {
+		rows = append(rows, ui.Untaken{
+			Class: s.Class.Name, Day: s.Day.Time(), IsToday: s.Day == tx.Today(), Session: s.Number,
+			Href: rollCallPath(s.Class.ID, s.Day, s.Number),
+		})
+	}
+	return rows
+}
+
+func uiQuestions(r *request, runs []attendance.Dates) (questions []ui.SchoolQuestion, err error) {
+	for _, dates := range runs {
+		key, err := r.NewKey()
+		if err != nil {
+			return nil, err
+		}
+		questions = append(questions, ui.SchoolQuestion{Dates: uiDates(dates), Key: key})
+	}
+	return questions, nil
+}

@@ -1,0 +1,67 @@
+package untaken
+
+import (
+	"context"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/facts"
+	"hadir/school/problem"
+	"hadir/school/site/items"
+)
+
+// schoolDays has the days for which an administrator has said that there was school. No letter depends on it.
+var schoolDays = items.Plain[attendance.Periods]("school-days")
+
+// ErrNotAsked refuses an answer about days that are in no question, or no longer.
+var ErrNotAsked = problem.New(problem.CodeNotNow, "A class was taken on one of these days, or they have an answer.")
+
+// ConfirmSchool stores that there was school on some days of a question. Their classes are then asked for one by one.
+// The caller must be an administrator.
+func ConfirmSchool(ctx context.Context, c *access.Caller, dates attendance.Dates) error {
+	var listed attendance.Period
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		listed = listedDays(s.Today())
+		return nil
+	}); err != nil {
+		return err
+	}
+	if days := dates.Days(); days.IsEmpty() || days.Within(listed) != days {
+		return ErrNotAsked
+	}
+
+	return schoolDays.Update(ctx, items.For(c), func(days *attendance.Periods) error {
+		*days = days.With(dates.Days()).Without(attendance.Period{Until: listed.Since})
+		return nil
+	})
+}
+
+// EnterDayOff enters some days of a question into the calendar, as days off for the whole school. The caller must be an
+// administrator.
+//
+// A page with the question may be hours old. If it was opened at 08:05 and a teacher took the roll at 08:20, the answer
+// of 09:00 is refused with ErrNotAsked.
+func (x *Index) EnterDayOff(ctx context.Context, c *access.Caller, key, name string, dates attendance.Dates) error {
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		_, isRetry, err := s.Key(c.Principal(), key)
+		if err != nil || isRetry {
+			return err
+		}
+		school, err := x.School(s)
+		if err != nil {
+			return err
+		}
+
+		has := func(q attendance.Dates) bool { return q.First <= dates.First && dates.Last <= q.Last }
+		if !slices.ContainsFunc(school.Questions, has) {
+			return ErrNotAsked
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+
+	_, err := facts.Replace(ctx, c, key, 0, attendance.SpecialDay{Name: name, Dates: dates})
+	return err
+}

@@ -1,0 +1,196 @@
+package untaken
+
+import (
+	"maps"
+	"sync"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// maxLag is the number of new events above which the index forgets everything, and does not read them.
+const maxLag = 20_000
+
+const minute attendance.Millis = 60_000
+
+// Index keeps for each class and day whether its sessions were taken. It judges a day again only after an event that
+// may concern it. The zero value is ready for use, and its methods may be called concurrently.
+type Index struct {
+	// mu is held while one class is judged.
+	mu       sync.Mutex
+	events   store.EventFollower
+	firstSeq uint64 // The retention deletes the letters of old days without an event.
+	classes  map[uint64]map[attendance.Day]classDay
+}
+
+// classDay is the state of one class on one day.
+type classDay struct {
+	notTaken  [attendance.MaxSessions]bool
+	hadSchool bool // a session has a roll call, or at least half of its pupils
+	allTaken  bool // so further arrivals change nothing
+
+	minute attendance.Millis // in which it was judged; 0 if its sessions were over by then
+}
+
+// minuteOf returns the minute for which the letters of a day hold. Time changes only those of today and of the night
+// before: Monday's letters hold for one minute until Tuesday at 23:59, and from then on for ever.
+func minuteOf(tx *store.ReadTx, day attendance.Day, now attendance.Millis) attendance.Millis {
+	if today, _ := tx.Params().Zone.Day(now); day < today-1 {
+		return 0
+	}
+	return now / minute
+}
+
+// read returns the state of a class on each day of a period.
+func (x *Index) read(
+	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis,
+) ([]classDay, error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if err := x.follow(tx); err != nil {
+		return nil, err
+	}
+
+	if x.classes[class] == nil {
+		x.classes[class] = make(map[attendance.Day]classDay)
+	}
+	kept := x.classes[class]
+	if tx.Meta().Seq < x.events.Seq() { // An older state must not leave its results for a newer one.
+		kept = maps.Clone(kept)
+	}
+
+	var outdated attendance.Periods
+	for day := days.Since; day < days.Until; day++ {
+		if old, ok := kept[day]; !ok || old.minute != minuteOf(tx, day, now) {
+			outdated = outdated.With(day.Only())
+		}
+	}
+	for _, p := range outdated {
+		if err := judge(tx, class, p, now, kept); err != nil {
+			return nil, err
+		}
+	}
+
+	all := make([]classDay, days.Len())
+	for i := range all {
+		all[i] = kept[days.Since+attendance.Day(i)]
+	}
+	return all, nil
+}
+
+// judge puts the state of a class on some days into a map.
+func judge(
+	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis, into map[attendance.Day]classDay,
+) error {
+	turnouts := tx.Turnouts(days, now)
+	if _, err := turnouts.NotTaken(class); err != nil { // This judges all days at once, which costs less.
+		return err
+	}
+
+	for day := days.Since; day < days.Until; day++ {
+		d := classDay{allTaken: true, minute: minuteOf(tx, day, now)}
+		for i := range d.notTaken {
+			t, err := turnouts.Of(class, day, uint8(i+1))
+			if err != nil {
+				return err
+			}
+			d.notTaken[i], d.allTaken = t.IsNotTaken(), d.allTaken && t.IsTaken()
+			d.hadSchool = d.hadSchool || t.Called || (t.Come > 0 && t.IsTaken())
+		}
+		into[day] = d
+	}
+	return nil
+}
+
+// follow forgets what the events up to a state may have changed. The caller holds x.mu.
+func (x *Index) follow(tx *store.ReadTx) error {
+	if first := tx.Meta().FirstSeq; first != x.firstSeq {
+		x.firstSeq = first
+		x.events.Reset()
+	}
+	return x.events.Follow(tx, store.Indexer{Rebuild: x.rebuild, Apply: x.apply, MaxLag: maxLag})
+}
+
+func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
+	x.classes = make(map[uint64]map[attendance.Day]classDay)
+	return tx.Meta().Seq, nil
+}
+
+// apply forgets what an event may have changed. An event of a type that is not listed changes everything.
+func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
+	switch d := e.Detail.(type) {
+	case attendance.AuditNote, attendance.Refusal, attendance.SecretChange, attendance.SessionEnd,
+		attendance.SessionsChange, attendance.TokenChange:
+	case attendance.Tap:
+		return x.applyTap(tx, e.Type, d)
+	case attendance.UserChange:
+		return x.forgetUser(tx, d.User.ID, attendance.Always())
+	case attendance.Fact:
+		return x.applyFact(tx, e.Type, d)
+	default:
+		clear(x.classes)
+	}
+	return nil
+}
+
+// applyTap is apply for a check-in, which may count for the sessions of the days around it.
+//
+// The morning's arrivals cost less. In a school without nights, an arrival that is accepted at once changes no earlier
+// day. It also leaves its own day as it is, once that is taken.
+func (x *Index) applyTap(tx *store.ReadTx, typ attendance.EventType, tap attendance.Tap) error {
+	day, _ := tx.Params().Zone.Day(tap.At)
+	site, err := tx.SiteFacts(day.Only().Widen(1))
+	if err != nil {
+		return err
+	}
+	isArrival := typ == attendance.TapAccepted && tap.Kind == attendance.In
+	if !isArrival || tap.ProposedAt-tap.At >= minute || site.HasNights() {
+		return x.forgetUser(tx, tap.UserID, day.Only().Widen(2))
+	}
+
+	all, err := tx.MembershipsOf(tap.UserID)
+	for _, m := range all {
+		if d := x.classes[m.Group][day]; !d.hadSchool || !d.allTaken {
+			delete(x.classes[m.Group], day)
+		}
+		delete(x.classes[m.Group], day+1) // Its session may open before midnight.
+	}
+	return err
+}
+
+// applyFact is apply for a fact. An update has only the new days, and the old ones may be any.
+func (x *Index) applyFact(tx *store.ReadTx, typ attendance.EventType, f attendance.Fact) error {
+	if call, ok := f.Content.(attendance.RollCall); ok {
+		x.forget(call.GroupID, call.Days())
+		return nil
+	}
+	if !f.Kind().ChangesLetters() {
+		return nil
+	}
+
+	days := attendance.Always()
+	if typ != attendance.FactUpdated {
+		days = (f.Days().Since - 1).Onwards()
+	}
+	if f.Kind().IsPersonal() {
+		return x.forgetUser(tx, f.Subject(), days)
+	}
+	for class := range x.classes {
+		x.forget(class, days)
+	}
+	return nil
+}
+
+func (x *Index) forgetUser(tx *store.ReadTx, user uint64, days attendance.Period) error {
+	all, err := tx.MembershipsOf(user)
+	for _, m := range all {
+		if m.Part == store.Member {
+			x.forget(m.Group, days)
+		}
+	}
+	return err
+}
+
+func (x *Index) forget(class uint64, days attendance.Period) {
+	maps.DeleteFunc(x.classes[class], func(day attendance.Day, _ classDay) bool { return days.Has(day) })
+}

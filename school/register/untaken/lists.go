@@ -1,0 +1,152 @@
+package untaken
+
+import (
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/grade"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// Session is a session of a class that is not taken.
+type Session struct {
+	Class  attendance.Group
+	Day    attendance.Day
+	Number uint8 // counted from 1
+}
+
+// Recent returns the sessions of a class that its teacher can still enter, the latest first: those of today and of the
+// seven days before, unless their month is closed. It checks no rights.
+func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, error) {
+	days := attendance.Period{Since: s.Today() - attendance.NoteDaysBack, Until: s.Today() + 1}
+	if class.Kind != attendance.Class {
+		return nil, nil
+	}
+	open, err := openDays(s.ReadTx, class.ID, days)
+	if err != nil {
+		return nil, err
+	}
+	states, err := x.read(s.ReadTx, class.ID, days, s.Now())
+	if err != nil {
+		return nil, err
+	}
+
+	var all []Session
+	for i, state := range slices.Backward(states) {
+		if day := days.Since + attendance.Day(i); open.Overlaps(day.Only()) {
+			all = state.appendSessions(all, class, day)
+		}
+	}
+	return all, nil
+}
+
+func (d classDay) appendSessions(all []Session, class attendance.Group, day attendance.Day) []Session {
+	for i, isNotTaken := range d.notTaken {
+		if isNotTaken {
+			all = append(all, Session{class, day, uint8(i + 1)})
+		}
+	}
+	return all
+}
+
+// openDays returns the days of a period whose month is not closed for a class.
+func openDays(tx *store.ReadTx, class uint64, days attendance.Period) (attendance.Periods, error) {
+	open := attendance.Periods{days}
+	closings, err := tx.Closings(class, days)
+	for _, c := range closings {
+		open = open.Without(c.Days())
+	}
+	return open, err
+}
+
+// School is what an administrator is asked. Both lists begin with the latest days.
+type School struct {
+	// Questions are the runs of school days on which no class was taken, and which may be a holiday.
+	Questions []attendance.Dates
+	// Days has the sessions of each other day, in the order of a school.
+	Days [][]Session
+}
+
+// graceDays is how long a school year stays on the administrator's list after its end: through July and August.
+const graceDays = 62
+
+// listedDays returns the days of the administrator's list.
+func listedDays(today attendance.Day) attendance.Period {
+	return attendance.Period{Since: (today - graceDays).FirstOfSchoolYear(), Until: today + 1}
+}
+
+// schoolDay is the state of all classes on one day.
+type schoolDay struct {
+	sessions  []Session
+	hadSchool bool
+}
+
+// School returns the sessions of all classes whose month is open. The caller must be an administrator.
+func (x *Index) School(s *access.Scope) (school School, err error) {
+	days := listedDays(s.Today())
+	states, err := x.readSchool(s, days)
+	if err != nil {
+		return school, err
+	}
+	confirmed, _, err := schoolDays.Get(s.ReadTx)
+	if err != nil {
+		return school, err
+	}
+
+	// A day without sessions, such as a Sunday, does not end a run.
+	var run *attendance.Dates
+	for i, state := range slices.Backward(states) {
+		day := days.Since + attendance.Day(i)
+		switch isOpen := len(state.sessions) > 0; {
+		case state.hadSchool || (isOpen && confirmed.Overlaps(day.Only())):
+			run = nil
+			if isOpen {
+				school.Days = append(school.Days, state.sessions)
+			}
+		case !isOpen:
+		case run != nil && run.Last-day < attendance.MaxDates:
+			run.First = day
+		default:
+			school.Questions = append(school.Questions, attendance.Dates{First: day, Last: day})
+			run = &school.Questions[len(school.Questions)-1]
+		}
+	}
+	return school, nil
+}
+
+// readSchool returns the state of each day of a period. It judges no month that a class has closed. Those days count
+// as school days, so no answer puts a holiday into a signed sheet.
+func (x *Index) readSchool(s *access.Scope, days attendance.Period) ([]schoolDay, error) {
+	classes, err := s.GroupsDuring(days)
+	if err != nil {
+		return nil, err
+	}
+	classes = slices.DeleteFunc(classes, func(g attendance.Group) bool { return g.Kind != attendance.Class })
+	grade.Sort(classes, func(g attendance.Group) string { return g.Name })
+
+	all := make([]schoolDay, days.Len())
+	for _, class := range classes {
+		open, err := openDays(s.ReadTx, class.ID, days)
+		if err != nil {
+			return nil, err
+		}
+		for i := range all {
+			all[i].hadSchool = all[i].hadSchool || !open.Overlaps((days.Since + attendance.Day(i)).Only())
+		}
+
+		for _, p := range open {
+			states, err := x.read(s.ReadTx, class.ID, p, s.Now())
+			if err != nil {
+				return nil, err
+			}
+			for i, state := range states {
+				day := p.Since + attendance.Day(i)
+				sum := &all[day-days.Since]
+				sum.hadSchool = sum.hadSchool || state.hadSchool
+				sum.sessions = state.appendSessions(sum.sessions, class, day)
+			}
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,34 @@
+package ui
+
+import "time"
+
+// Untaken is a session of a class that is not taken.
+type Untaken struct {
+	Class   string
+	Day     time.Time
+	IsToday bool
+	Session uint8  // counted from 1
+	Href    string // of its roll; "" if the user may not enter it
+}
+
+// SchoolQuestion asks whether there was school on some days on which no class was taken.
+type SchoolQuestion struct {
+	Dates
+	Key string // idempotency key of the answer
+}
+
+// Asks is what the first page asks about sessions that are not taken.
+type Asks struct {
+	Own []Untaken // of a teacher's classes
+
+	Question *SchoolQuestion // the latest one, for an administrator
+	HasMore  bool            // the administrator's list has further questions, or days with classes that are not taken
+}
+
+// UntakenDays is the administrator's list of the sessions that are not taken.
+type UntakenDays struct {
+	Inputs
+	List
+	Questions []SchoolQuestion
+	Days      [][]Untaken // the latest first
+}
