@@ -70,7 +70,10 @@ func TestFiveFactsInAll120OrdersHaveOneResult(t *testing.T) {
 		schedule := facts[slices.IndexFunc(facts, func(f attendance.Fact) bool { return f.Kind() == attendance.ScheduleFact })]
 		left := []attendance.Body{
 			attendance.CheckIn{UserID: 2, Kind: attendance.In, WallClock: true, ReceivedAt: zone.At(day, 7*60+25)},
-			sickOn(2, day, attendance.Approved),
+			attendance.PutFact{Content: attendance.Note{
+				UserID: 2, Dates: attendance.Dates{First: day, Last: day}, Code: attendance.Sick,
+				State: attendance.Approved, Until: attendance.Bound{Set: true, At: 7*60 + 10},
+			}},
 			attendance.PutFact{ID: schedule.ID, Seq: schedule.Seq, Content: everyDay(day, 7*60+30)},
 			attendance.PutFact{Content: attendance.Correction{
 				UserID: 2, Day: day, Session: 1, Out: attendance.Override{Set: true, At: 11 * 60}, Reason: "x",
@@ -86,8 +89,9 @@ func TestFiveFactsInAll120OrdersHaveOneResult(t *testing.T) {
 		}
 		c.do(bodies...)
 		want := attendance.Mark{
-			Code: attendance.Late, Late: 20, LeftEarly: 60, ArrivedAt: zone.At(day, 7*60+25), LeftAt: zone.At(day, 11*60),
-			Flags: attendance.LeftEarly | attendance.Corrected,
+			Code: attendance.Late, Late: 15, Leave: 5, LeftEarly: 60,
+			ArrivedAt: zone.At(day, 7*60+25), LeftAt: zone.At(day, 11*60),
+			Flags: attendance.LeftEarly | attendance.Corrected | attendance.OnLeave,
 		}
 		if got := c.marks(day); !slices.Equal(got, []attendance.Mark{want}) {
 			t.Fatalf("order %d: %+v", order, got)

@@ -244,6 +244,9 @@ var probes = map[string]probe{
 	},
 	"POST /admin/letterhead/logo/delete": button("", "delete=logo"),
 	"POST /admin/checklist":              button("", "aside=cards"),
+	"POST /admin/not-taken":              button("", "school=yes&first=2026-11-20&last=2026-11-20"),
+	"POST /admin/checklist/gate":         button("", "gate=no"),
+	"POST /admin/params/gate":            button("", "gate=no"),
 
 	"GET /admin/cards/{id}/print":          {path: printPage},
 	"POST /admin/cards/{id}/print":         button(printPage, ""),

@@ -120,7 +120,7 @@ func TestMessageThatMayHaveArrivedIsRetracted(t *testing.T) {
 func TestRetractionPassesAPacedQueue(t *testing.T) {
 	s := newSchool(t)
 	s.configure(func(m *Settings) { m.Pause = MaxPause })
-	s.morning(1, 2, 3, 4, 5, 6, 7, 8)
+	s.morning(1, 2, 3, 4, 5)
 	s.runFor(tick)
 	s.decide(Decision{})
 	s.runFor(35 * time.Second) // the next turn is after the wait of a retraction
