@@ -42,6 +42,7 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 	p := newTab(t, newDevice(t, b, chromium.Desktop), s.node(0))
 	p.signIn(s.account(t, "admin"))
 	p.open("/recap?lang=en&month=" + month)
+	p.click(`[name=anyway]`) // No roll was taken in that month.
 	p.click(`form[action^="/recap?"] button`)
 	p.awaitText(".summary", "Revision 1")
 	p.open("/recap?all=true&month=" + month)

@@ -33,7 +33,7 @@ func TestRollOfAClassTakesSixTapsAndOfAnEarlierDayToo(t *testing.T) {
 		taps := 0
 		tap := func(selector string) {
 			taps++
-			p.click(selector)
+			p.clickWhenLoaded(selector)
 		}
 
 		tap(day.first)
@@ -56,6 +56,13 @@ func TestRollOfAClassTakesSixTapsAndOfAnEarlierDayToo(t *testing.T) {
 			t.Errorf("%s: %d taps gave %s present, sick and excused, want 30 1 1 with at most 6", day.date, taps, got)
 		}
 	}
+}
+
+// clickWhenLoaded clicks once the page has its styles. Before that the rows move, and a click could tick one of them.
+func (p *tab) clickWhenLoaded(selector string) {
+	p.t.Helper()
+	p.await(fmt.Sprintf(`document.readyState === "complete" && document.querySelector(%q)`, selector))
+	p.click(selector)
 }
 
 // classWithoutGate returns the id of a class of 32 that has school on each day since a date, from 00:15 to 06:00.

@@ -53,7 +53,8 @@ var All = slices.Concat(
 			"TestAreaIsDrawnByWalkingAndFlagsACheckInWithoutAQuorum",
 			"TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared",
 			"TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass",
-			"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked"),
+			"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked",
+			"TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet"),
 		long("verdict", "./tests/system", "TestVerdictAgreesWithACheckInUnderEveryFault"),
 		long("chaos", "./tests/system", "TestChaos").set("RACE=1"),
 
