@@ -275,7 +275,8 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 	for pupil := range weekSize / 2 {
 		s.must(deviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, firstPupil+pupil))
 	}
-	if class := wordsOf(s.page(teacherID, "/groups/3")); strings.Contains(class, "ot taken") {
+	class = wordsOf(s.page(teacherID, "/groups/3"))
+	if strings.Count(class, "ot taken") != 1 || !strings.Contains(class, "Thursday was not taken") {
 		t.Errorf("half have come: %s", class)
 	}
 }
@@ -355,4 +356,18 @@ func TestEvacuationListNamesThePupilsOfAClassThatIsNotTaken(t *testing.T) {
 	page := s.page(adminID, "/desk/inside")
 	wantParts(t, wordsOf(page), "1 person is at school", "Siswa 0", "Not known (6)", "Siswa 2", "Siswa 7")
 	wantAbsent(t, page, "Siswa 1")
+}
+
+func TestUntouchedRollAsksBeforeItMakesAClassAbsent(t *testing.T) {
+	t.Parallel()
+	const tuesday, path = "date=2026-11-24", "/groups/3/roll-call"
+	s := newWeekWithout(t, withoutPowerOnTuesday)
+	form := s.openRoll(adminID, path+"?"+tuesday)
+
+	asked := string(s.form(adminID, path, form.values.Encode(), http.StatusOK).body)
+	wantParts(t, asked, "belum ada yang Anda centang")
+	s.wantShown(tuesday, "????????")
+
+	s.form(adminID, path, s.rollIn(adminID, asked).values.Encode(), http.StatusSeeOther)
+	s.wantShown(tuesday, "AAAAAAAA")
 }

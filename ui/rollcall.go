@@ -23,6 +23,7 @@ type RollCall struct {
 
 	Seats     []Seat
 	IsStarted bool     // all rows without a tick show their reasons
+	Asks      bool     // an untouched form was sent, and the next save makes most members absent
 	Kept      []string // the members for whom the last save has kept another person's change
 }
 

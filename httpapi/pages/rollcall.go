@@ -174,6 +174,7 @@ func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
 }
 
 // takeRollCall saves the form. The button "all are present" saves nothing, and gets the form back with the ticks.
+// An untouched form is a slip more often than an empty room, so the first save of one only asks.
 func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	group, errGroup := r.PathID()
 	t, err := sentAnswers(in.values)
@@ -185,6 +186,13 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	}
 
 	t.GroupID = group
+	if len(t.Changes) == 0 && !in.values.Has("anyway") {
+		d.Asks, err = isMostlyUnknown(r, t)
+		if d.Asks || err != nil {
+			return stay(http.StatusOK), err
+		}
+	}
+
 	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
 	if problem.IsCode(err, problem.CodeForbidden) {
 		// A day that is too old keeps its input. The reader refuses a caller who has no right to the group.
@@ -195,6 +203,16 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 		return nil, err
 	}
 	return afterRollCall(r, t)
+}
+
+// isMostlyUnknown reports whether a form without any answer would make most of a class absent.
+func isMostlyUnknown(r *request, t register.Answers) (is bool, _ error) {
+	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
+		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
+		is = call.Obstacle == "" && call.IsMostlyUnknown()
+		return err
+	})
+	return is, err
 }
 
 // afterRollCall leads to the class, which lists the days that still wait. If other changes have overruled some answers,

@@ -47,6 +47,19 @@ type RollCall struct {
 	barred  []Attendee // the members whom the caller may not correct
 }
 
+// IsMostlyUnknown reports whether most members have neither evidence nor an answer, in a group that can be not taken.
+func (r RollCall) IsMostlyUnknown() bool {
+	var t attendance.Turnout
+	for _, s := range r.Seats {
+		if s.Answer == Unknown {
+			t.Add(attendance.Turnout{Missing: 1, Unknown: 1})
+		} else if s.Answer.isThere() {
+			t.Come++
+		}
+	}
+	return !r.IsTaken && t.IsNotTaken()
+}
+
 // Seat is a member at a roll call.
 type Seat struct {
 	Member
