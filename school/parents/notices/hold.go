@@ -83,11 +83,19 @@ type tally struct {
 	pupils             []uint64 // ascending
 	unknown            []uint64 // the pupils whose absence is unknown, because the session is not taken
 	missing, undecided int
-	called             attendance.Millis // time of the roll call, if that was after the start; else 0
-	requests           map[uint64]string // the names of the pupils with an open request that is not a guardian's
+	roll               attendance.RollCall // if it was taken after the start; else zero
+	requests           map[uint64]string   // the names of the pupils with an open request that is not a guardian's
 	dayBegins          attendance.Millis
 	opens              attendance.Millis // the earliest opening of the session
 	gatesSince         attendance.Millis // gates that were last heard before this time are out of use
+}
+
+// missedAt returns the time of the roll call if it names a pupil as missing, and else 0.
+func (t tally) missedAt(pupil uint64) attendance.Millis {
+	if !slices.Contains(t.roll.Missing, pupil) {
+		return 0
+	}
+	return t.roll.At
 }
 
 func readTally(v *view, s sitting) (t tally, err error) {
@@ -122,7 +130,7 @@ func readTally(v *view, s sitting) (t tally, err error) {
 			t.unknown = append(t.unknown, id)
 		}
 		if roll.At >= l.at(h.Start) {
-			t.called = roll.At
+			t.roll = roll
 		}
 		if m.Code == attendance.Absent || (m.Code == attendance.NotYet && m.Leave == 0) {
 			t.missing++
@@ -184,10 +192,10 @@ func (in inspection) holds(n store.Notice) ([]Hold, error) {
 		in.watcher.tallies[s] = t
 	}
 
-	holds := in.clusterHolds(n.Due)
+	holds, missedAt := in.clusterHolds(n.Due), t.missedAt(n.UserID)
 	for _, g := range in.gates {
 		// A teacher who misses the pupil at 08:20 knows more about 08:00 than a gate. One who did at 07:05 does not.
-		if t.called < n.Due && g.serves(in.ReadTx, n.GroupID, t.pupils) {
+		if missedAt < n.Due && g.serves(in.ReadTx, n.GroupID, t.pupils) {
 			holds = append(holds, g.holds(t, n.Due, in.now)...)
 		}
 	}
@@ -198,8 +206,8 @@ func (in inspection) holds(n store.Notice) ([]Hold, error) {
 		holds = append(holds, Hold{Reason: Requested, Name: name})
 	}
 	notTaken := n.About == attendance.Absent && slices.Contains(t.unknown, n.UserID)
-	// More than a fifth of the class is missing, such as 7 pupils of 30, and no teacher has looked into the room.
-	if notTaken || (t.called == 0 && t.missing*5 > len(t.pupils)) {
+	// More than a fifth of the class is missing, such as 7 pupils of 30, and no teacher has missed this pupil.
+	if notTaken || (missedAt == 0 && t.missing*5 > len(t.pupils)) {
 		holds = append(holds, Hold{Reason: ClassMissing, Count: t.missing, Of: len(t.pupils), NotTaken: notTaken})
 	}
 	// A restore at 06:30 may have lost check-ins of the session that opened at 05:30. A restore at 03:00 has not.

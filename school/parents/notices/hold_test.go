@@ -373,3 +373,12 @@ func TestRollBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 	s.runUntil("08:03")
 	s.wantStates("1 absent gate_silent Gate")
 }
+
+// A program's roll call can leave a pupil absent although it has found the pupil in the room.
+func TestRollEndsTheHoldOnlyOfThoseItMisses(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1, 2, 3)
+	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
+	s.runUntil("08:05")
+	s.wantTaken("p1 absent")
+}
