@@ -46,4 +46,20 @@ var exceptions = []exception{
 		"0.2.0", programs, `^letters of 1[12]: \.items\[\]\.sessions had 0 items, has 1$`,
 		"a pupil who was deactivated during the day lost its letter",
 	},
+	{"0.2.0", programs, newFlagInResponse, unknownWasAbsent},
+	{"0.2.0", storage, newFlagInStoredDay, unknownWasAbsent},
+	{"0.3.0", programs, newFlagInResponse, unknownWasAbsent},
+	{"0.3.0", storage, newFlagInStoredDay, unknownWasAbsent},
+	{"0.3.0", programs, `^(pupils at risk as a file|read /at-risk\?\S+): \S* had \d+ items`, unknownWasAbsent},
+	{
+		"0.3.0", storage, `GET /at-risk\?\S+ \.(at_risk was|items had \d+ items)|GET /weeks\?\S+ \S+percent was`,
+		unknownWasAbsent,
+	},
 }
+
+// The class of the story has sessions that are not taken.
+const (
+	unknownWasAbsent   = "a session that no teacher had taken counted against its pupils"
+	newFlagInResponse  = `^letters of \d+: \.items\[\]\.sessions\[\]\.flags had 0 items, has 1$`
+	newFlagInStoredDay = `GET /days\?\S+ \.items\[\]\.sessions\[\]\.flags had 0 items, has 1$`
+)
