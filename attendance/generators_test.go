@@ -357,7 +357,7 @@ func validContents(t *rapid.T) []Content {
 		Schedule{validName(t), []Version{{day, Week{2: sessions}, Breaks{2: {1500, 1530}}}}},
 		Note{UserID: validID(t), Dates: Dates{day, day}, Code: OnDuty, State: Approved, Yields: true},
 		Note{
-			UserID: validID(t), Dates: Dates{day, day + 1}, Code: Excused, State: Approved,
+			UserID: validID(t), Dates: Dates{february, february + 1}, Code: Excused, State: Approved,
 			From: Bound{true, start + 1}, Until: Bound{true, start}, Continuous: true,
 		},
 	}

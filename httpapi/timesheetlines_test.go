@@ -164,3 +164,14 @@ func TestFormsOfHoursHaveABreak(t *testing.T) {
 	wantParts(t, s.page(adminID, "/admin/hours/own?user_id=7"), "break 01:00–01:30",
 		`name="break_start" type="time" value="01:00"`)
 }
+
+func TestNewScheduleCanHaveABreak(t *testing.T) {
+	t.Parallel()
+	s := newStaff(t)
+	const (
+		week   = `"week":[[{"start":"07:00","end":"15:00"}],[],[],[],[],[],[]]`
+		breaks = `"breaks":[[{"start":"12:00","end":"12:30"}],[],[],[],[],[],[]]`
+	)
+	created := s.must(adminID, "POST /schedules", `{"name":"Kantor","since":"`+monday+`",`+week+`,`+breaks+`}`)
+	wantParts(t, string(created.body), breaks)
+}

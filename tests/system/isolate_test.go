@@ -30,8 +30,7 @@ func isolate(t *testing.T, env ...string) bool {
 	t.Helper()
 	const inner = "HADIR_TEST_ISOLATED"
 	if os.Getenv(inner) != "" {
-		must(t, call("sh", "-ec", "ip link set lo up; ip link add eth0 up type veth peer name switch;"+
-			"ip link set switch up; ip addr add "+schoolAddress+"/24 dev eth0"))
+		must(t, call("sh", "-ec", schoolNetwork))
 		return true
 	}
 	requireNamespaces(t)
@@ -48,3 +47,15 @@ func isolate(t *testing.T, env ...string) bool {
 	}
 	return false
 }
+
+// schoolNetwork is the script that creates the network of an isolated test. Chromium aborts a request when the network
+// changes. So the links get no IPv6 addresses, which would appear a second later, and the script waits
+// until they are up.
+const schoolNetwork = `ip link set lo up
+ip link add eth0 type veth peer name switch
+ip link set eth0 addrgenmode none
+ip link set switch addrgenmode none
+ip addr add ` + schoolAddress + `/24 dev eth0
+ip link set eth0 up
+ip link set switch up
+until [ "$(ip -oneline link | grep -c "state UP")" = 2 ]; do sleep 0.05; done`
