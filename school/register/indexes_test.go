@@ -222,6 +222,7 @@ func (x *indexes) equal(what string, got, want any) {
 }
 
 func TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts(t *testing.T) {
+	t.Parallel()
 	schools := uint64(3)
 	if slots.Long(t) {
 		schools = 30

@@ -246,6 +246,7 @@ func (s *school) compare(kept *Rolls, scope *access.Scope) []Roll {
 }
 
 func TestKeptRollsEqualFreshOnes(t *testing.T) {
+	t.Parallel()
 	codes := make(map[attendance.Code]bool)
 	schools := uint64(3)
 	if slots.Long(t) {
