@@ -224,6 +224,10 @@ func (p plan) find(key attendance.NoticeKey) store.Notice {
 // in its way. A message needs a retraction if it may have arrived and the letter has changed: an absence is reported at
 // 08:00:30, and the pupil arrives at 08:20.
 func (p plan) callsFor(key attendance.NoticeKey) bool {
+	if !slices.Contains(p.phones, key.Phone) { // A number that was removed may be a stranger's.
+		return false
+	}
+
 	code := p.mark(key.Session).Code
 	if key.Retracts {
 		// A running attempt ends first, so that the retraction arrives last.
@@ -231,7 +235,7 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
 	}
 	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
-		p.isPupil() && slices.Contains(p.phones, key.Phone) && !p.hasRequest(key, true) &&
+		p.isPupil() && !p.hasRequest(key, true) &&
 		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
 }
 
@@ -343,7 +347,11 @@ func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 // A notice is due when its letter arose. If a teacher deletes an excuse at 11:00, the absence is due at 11:00, and is
 // sent as usual. If a pupil joins a class at 08:20, after its cut-off, the absence is overdue and waits for a person.
 func (p plan) opened(n store.Notice, touched attendance.Millis) store.Notice {
-	n.State, n.Released, n.Fault = attendance.NoticeWaiting, false, ""
+	n.State, n.Released = attendance.NoticeFailed, false
+	if n.Unsure < maxUnsure { // A reason that ends and returns brings no further tries.
+		n.State, n.Fault = attendance.NoticeWaiting, ""
+	}
+
 	if n.Retracts {
 		n.Due, n.GroupID = p.now, p.find(n.Original()).GroupID
 		return n

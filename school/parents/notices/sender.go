@@ -225,7 +225,7 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 	}
 	t.lastHeld = lastHeld
 	s.report.Store(newReport(t.open, holds, t.failures > 0))
-	return ready, nil
+	return s.withoutNight(ctx, ready)
 }
 
 // readHolds adds the holds of the open notices.

@@ -1,0 +1,55 @@
+package notices
+
+import (
+	"context"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/store"
+)
+
+// The night, by the school's clock.
+const (
+	nightFrom  attendance.Minute = 21 * 60
+	nightUntil attendance.Minute = 6 * 60
+)
+
+// waitsForMorning reports whether it is night, and the session of a notice is not running.
+//
+// If a teacher enters a sick note at 23:30, its retraction waits until 06:00. In a session from 22:00 to 06:00, the
+// absence of 23:00 is reported at once. A session runs from its opening to its end.
+func (v *view) waitsForMorning(n store.Notice) (bool, error) {
+	zone := v.Params().Zone
+	if zone.At(v.today, nightUntil) <= v.now && v.now < zone.At(v.today, nightFrom) {
+		return false, nil
+	}
+
+	l, err := v.letters(n.UserID, n.Day)
+	if err != nil || n.Session == 0 || !l.has(n.Session) {
+		return true, err
+	}
+	h := l.hours[n.Session-1]
+	return v.now < l.at(h.Start+h.Opens) || v.now >= l.at(h.End), nil
+}
+
+// withoutNight returns the notices that need not wait for the morning.
+func (s *Sender) withoutNight(ctx context.Context, all []store.Notice) (ready []store.Notice, err error) {
+	if len(all) == 0 {
+		return nil, nil
+	}
+
+	_, err = s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		v := s.view(tx)
+		for _, n := range all {
+			waits, err := v.waitsForMorning(n)
+			if err != nil {
+				return err
+			}
+			if !waits {
+				ready = append(ready, n)
+			}
+		}
+		return nil
+	})
+	return ready, err
+}
