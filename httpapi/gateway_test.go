@@ -34,7 +34,7 @@ func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
 
 	s.form(adminID, path, settings("token", token), http.StatusSeeOther)
 	for field, value := range map[string]string{
-		"url": "gateway", "headers": "Bearer", "body": "{text}", "pause_seconds": "31", "language": "jv",
+		"url": "gateway", "headers": "Bearer", "body": "{text}", "pause_seconds": "61", "language": "jv",
 		"absent_text": "{nama}", "late_text": "late", "retraction_text": "{name}",
 	} {
 		page := string(s.form(adminID, path, settings("token", token, field, value), http.StatusBadRequest).body)

@@ -63,7 +63,8 @@ func TestFrontDeskSendsAndDiscardsNotices(t *testing.T) {
 		"class-0: All classes · 2 messages The servers cannot confirm yet that every check-in is in. "+
 			"Send all Discard all",
 		"class-1: X-1 · 1 message Ani Send Discard", "class-2: X-2 · 1 message Citra Send Discard",
-		"notice-2: Budi X-1 · Absence The gateway refuses this number. Check it. Retry Discard",
+		"notice-2: Budi X-1 · Absence The gateway cannot send to this number. " +
+			"Check the number, and whether it has WhatsApp. Retry Discard",
 		"untold-3: Ani X-1 · absent, and the parents get no message",
 		"untold-4: Budi X-1 · absent, and the parents get no message",
 		"untold-5: Citra X-2 · absent, and the parents get no message")

@@ -5,12 +5,13 @@
 //
 //	ErrUnavailable  not sent; the next message would probably fail, too
 //	ErrRefused      not sent; only this message is concerned, and a retry needs a person
-//	ErrUnknown      perhaps sent: the response was lost
+//	ErrUnknown      perhaps sent: the response was lost, or is an error that can follow a delivery
 //
 // # Invariants
 //
 //   - A value is escaped for its place, and is never searched for placeholders. So a name cannot change the request.
 //   - Success needs more than the status 200: the usual gateways report an empty quota in the body of such a response.
+//   - A message counts as not sent only if the response says so. An error of the server alone does not.
 //   - An error has neither the token nor the phone number, the text or the URL.
 //   - The rules of package outbound apply.
 //

@@ -31,7 +31,9 @@ const (
 	Disconnected  Fault = "disconnected" // from the school's WhatsApp account
 	RateLimited   Fault = "limit"
 	WrongNumber   Fault = "number"
-	Other         Fault = "other"
+	Restricted    Fault = "restricted" // WhatsApp bars the school's account from new chats
+	Unclear       Fault = "unclear"    // an error that may have followed the delivery
+	Other         Fault = "other"      // a refusal for an unknown reason
 )
 
 // Error is a failed attempt.

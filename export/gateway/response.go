@@ -47,16 +47,45 @@ func (v verdict) reason() string {
 	return cmp.Or(text(v.Reason), text(v.Message), text(v.Exception.Message), text(v.Error))
 }
 
-// reasons maps the words of a gateway to faults. The first match decides.
-var reasons = []struct {
+// knownReasons are the words with which gateways say what has become of a message. They prove more than a status.
+var knownReasons = []reason{
+	// WhatsApp answers 463 while it bars an account from new chats, and 475 when the account has begun too many.
+	{words(`error 4(63|75)\b|reach.?out.?time.?lock|account (is |was |has been )?(banned|restricted)`), Restricted},
+	{words(`no LID (found|for)|invalid (chat.?id|wid)|(not|tidak) (on|ada di) whatsapp`), WrongNumber},
+	{words(`(number|phone|nomor|recipient).{0,30}(not (registered|found|exist)|tidak terdaftar)`), WrongNumber},
+	// The engine whatsapp-web.js can fail in these ways after it has sent the message.
+	{words(`evaluation failed|cannot read propert|timed? ?out`), Unclear},
+	{words(`token invalid|invalid token`), WrongToken},
+	{words(`(insufficient|not enough) quota|quota (is )?not enough|kuota habis`), NoQuota},
+	{words(`(device|session) (is )?(disconnected|not connected|expired)|disconnected device`), Disconnected},
+}
+
+// hints suggest the cause of a refusal. They prove nothing about an error of the server, whose text may name any part
+// of its program.
+var hints = []reason{
+	{words(`token|api.?key|secret|authori`), WrongToken},
+	{words(`quota|kuota|credit|saldo|balance|expired`), NoQuota},
+	{words(`too many|rate.?limit`), RateLimited},
+	{words(`connect|session|device|offline`), Disconnected},
+	{words(`target|phone|number|nomor|chat.?id|recipient|\d{9}`), WrongNumber},
+}
+
+// reason maps the words of a gateway to a fault.
+type reason struct {
 	words *regexp.Regexp
 	fault Fault
-}{
-	{regexp.MustCompile(`(?i)token|api.?key|secret|authori`), WrongToken},
-	{regexp.MustCompile(`(?i)quota|kuota|credit|saldo|balance|expired`), NoQuota},
-	{regexp.MustCompile(`(?i)too many|rate.?limit`), RateLimited},
-	{regexp.MustCompile(`(?i)connect|session|device|offline`), Disconnected},
-	{regexp.MustCompile(`(?i)target|phone|number|nomor|chat.?id|recipient`), WrongNumber},
+}
+
+func words(pattern string) *regexp.Regexp { return regexp.MustCompile("(?i)" + pattern) }
+
+// faultIn returns the fault of the first reason that matches a text; "" for none.
+func faultIn(text string, reasons []reason) Fault {
+	for _, r := range reasons {
+		if r.words.MatchString(text) {
+			return r.fault
+		}
+	}
+	return ""
 }
 
 // responseError returns the error that a response reports, or nil.
@@ -66,43 +95,57 @@ func responseError(resp *http.Response, body []byte) *Error {
 	_ = json.Unmarshal(body, &v) // a response need not be JSON: its status then decides
 
 	status := resp.StatusCode
-	failure := &Error{Class: ErrUnavailable, Fault: Other, Status: status, Detail: v.reason()}
-	if seconds, err := strconv.ParseUint(resp.Header.Get("Retry-After"), 10, 31); err == nil {
-		failure.RetryAfter = min(time.Duration(seconds)*time.Second, maxRetryAfter)
-	}
 	switch {
 	case status/100 == 2 && webPage.Match(body):
-		// Usually the page of a hotspot, or the gateway's site instead of its API. A retry is left to a person,
-		// because the page may also be the response of a script that has sent the message.
-		failure.Class, failure.Fault, failure.Detail = ErrRefused, WrongURL, "the response is a web page"
+		// Usually this is the page of a hotspot, or the gateway's site instead of its API. But it may also be the
+		// response of a script that has sent the message.
+		return &Error{Class: ErrUnknown, Fault: WrongURL, Status: status, Detail: "the response is a web page"}
 	case status/100 == 2 && !v.failed():
 		return nil
-	case status == http.StatusGatewayTimeout:
-		failure.Class, failure.Fault = ErrUnknown, NoAnswer
-	case status == http.StatusTooManyRequests:
-		failure.Fault = RateLimited
-	case status == http.StatusUnauthorized, status == http.StatusForbidden:
-		failure.Fault = WrongToken
-	case status == http.StatusPaymentRequired:
-		failure.Fault = NoQuota
-	case status/100 == 3, status == http.StatusNotFound, status == http.StatusMethodNotAllowed:
-		failure.Fault = WrongURL
-	case status == http.StatusRequestTimeout, status == http.StatusTooEarly, status > http.StatusInternalServerError:
-		failure.Fault = Unreachable
-	default:
-		failure.Fault = faultOf(failure.Detail)
-		if failure.Fault == WrongNumber || failure.Fault == Other && status != http.StatusInternalServerError {
-			failure.Class = ErrRefused
-		}
+	}
+
+	failure := &Error{Status: status, Detail: v.reason()}
+	failure.Fault, failure.Class = classify(status, failure.Detail)
+	if seconds, err := strconv.ParseUint(resp.Header.Get("Retry-After"), 10, 31); err == nil {
+		failure.RetryAfter = min(time.Duration(seconds)*time.Second, maxRetryAfter)
 	}
 	return failure
 }
 
-func faultOf(reason string) Fault {
-	for _, r := range reasons {
-		if r.words.MatchString(reason) {
-			return r.fault
-		}
+// classify returns the fault and the class of a response that is no success.
+func classify(status int, text string) (_ Fault, class error) {
+	switch status {
+	case http.StatusBadGateway, http.StatusGatewayTimeout: // A proxy may have passed the request on.
+		return NoAnswer, ErrUnknown
+	case http.StatusFound, http.StatusSeeOther: // A script may redirect after its work.
+		return WrongURL, ErrUnknown
+	case http.StatusRequestTimeout, http.StatusTooEarly, http.StatusServiceUnavailable:
+		return Unreachable, ErrUnavailable
 	}
-	return Other
+
+	fault := cmp.Or(faultIn(text, knownReasons), faultOfStatus(status), faultIn(text, hints), Other)
+	switch fault {
+	case Unclear:
+		return fault, ErrUnknown
+	case WrongNumber, Restricted, Other: // A restricted account can still write in the chats that it has.
+		return fault, ErrRefused
+	}
+	return fault, ErrUnavailable
+}
+
+// faultOfStatus returns the fault that a status names by itself; "" for none.
+func faultOfStatus(status int) Fault {
+	switch {
+	case status == http.StatusTooManyRequests:
+		return RateLimited
+	case status == http.StatusUnauthorized, status == http.StatusForbidden:
+		return WrongToken
+	case status == http.StatusPaymentRequired:
+		return NoQuota
+	case status/100 == 3, status == http.StatusNotFound, status == http.StatusMethodNotAllowed:
+		return WrongURL
+	case status >= http.StatusInternalServerError:
+		return Unclear
+	}
+	return ""
 }

@@ -89,6 +89,11 @@ func TestValuesStayTextInTheURL(t *testing.T) {
 	}
 }
 
+// waha returns the body with which WAHA reports an exception.
+func waha(message string) string {
+	return `{"statusCode":500,"exception":{"message":"` + message + `","name":"Error"}}`
+}
+
 func TestResponsesAreClassified(t *testing.T) {
 	down, refused, unknown := gateway.ErrUnavailable, gateway.ErrRefused, gateway.ErrUnknown
 	for _, tc := range []struct {
@@ -111,17 +116,36 @@ func TestResponsesAreClassified(t *testing.T) {
 		{200, `{"success":false}`, refused, gateway.Other},
 		{200, `{"status":"error","message":"Nomor tidak terdaftar"}`, refused, gateway.WrongNumber},
 		{200, `{"error":"bad input"}`, refused, gateway.Other},
-		{200, "\n<!DOCTYPE html><title>Hotspot</title>", refused, gateway.WrongURL},
-		{302, ``, down, gateway.WrongURL},
+		{200, "\n<!DOCTYPE html><title>Hotspot</title>", unknown, gateway.WrongURL},
+		{301, ``, down, gateway.WrongURL},
+		{302, ``, unknown, gateway.WrongURL},
 		{400, `{"message":["a","b"]}`, refused, gateway.Other},
 		{401, ``, down, gateway.WrongToken},
 		{404, ``, down, gateway.WrongURL},
 		{422, `{"error":"Session status is not as expected","status":"STOPPED"}`, down, gateway.Disconnected},
 		{429, ``, down, gateway.RateLimited},
-		{500, ``, down, gateway.Other},
+		{500, ``, unknown, gateway.Unclear},
 		{500, `{"status":false,"message":"token invalid or device expired"}`, down, gateway.WrongToken},
-		{500, `{"exception":{"message":"invalid chatId"}}`, refused, gateway.WrongNumber},
-		{502, `<html>`, down, gateway.Unreachable},
+		{500, `{"status":false,"message":"device disconnected"}`, down, gateway.Disconnected},
+		{500, waha("invalid chatId"), refused, gateway.WrongNumber},
+		{400, `{"message":"cannot send to 6281234567890"}`, refused, gateway.WrongNumber},
+		{404, `{"message":"Number not found"}`, refused, gateway.WrongNumber},
+		{200, `{"status":false,"reason":"request timed out"}`, unknown, gateway.Unclear},
+		// The words of a server's error prove nothing.
+		{500, waha("Protocol error: Session closed"), unknown, gateway.Unclear},
+		{500, waha("Unexpected token in the phone's answer"), unknown, gateway.Unclear},
+		// github.com/devlikeapro/waha, issues 1714, 2094 and 2214, and github.com/rmyndharis/OpenWA, issue 580
+		{500, waha("2 UNKNOWN: no LID found for 62812@s.whatsapp.net from server"), refused, gateway.WrongNumber},
+		{500, waha("Evaluation failed: Error: No LID for user"), refused, gateway.WrongNumber},
+		// WAHA's issues 1904, 1992 and 2050, and its manual on message capping
+		{500, waha("2 UNKNOWN: server returned error 463"), refused, gateway.Restricted},
+		{500, waha("2 UNKNOWN: server returned error 475"), refused, gateway.Restricted},
+		// github.com/chrishubert/whatsapp-api, issues 352 and 355: the message was delivered.
+		{500, waha("Cannot read properties of undefined (reading 'serialize')"), unknown, gateway.Unclear},
+		{500, `{"success":false,"error":"Evaluation failed: TypeError"}`, unknown, gateway.Unclear},
+		{502, `<html>`, unknown, gateway.NoAnswer},
+		{503, `{"message":"queue timeout"}`, down, gateway.Unreachable},
+		{524, ``, unknown, gateway.Unclear},
 		{504, ``, unknown, gateway.NoAnswer},
 	} {
 		e := served(t, gateway.Presets()[0].Endpoint, func(w http.ResponseWriter, _ *http.Request) {

@@ -1586,7 +1586,7 @@ paths:
                 headers: {type: string, description: One in each line.}
                 body: {type: string, description: JSON or a form.}
                 private: {type: boolean, description: Allows an address that is not public.}
-                pause_seconds: {type: integer, minimum: 0, maximum: 30, description: Defaults to 5.}
+                pause_seconds: {type: integer, minimum: 0, maximum: 60, description: Defaults to 5.}
                 lateness: {type: boolean, description: Defaults to false.}
                 language: {enum: [id, en], description: Defaults to id.}
                 absent_text: {type: string, description: 'Needs {name}.'}
@@ -4834,7 +4834,7 @@ components:
           description: JSON or a form, with the placeholders of url.
           examples: ['to={phone}&message={text}']
         private: {type: boolean, description: Allows an address that is not public., examples: [false]}
-        pause_seconds: {type: integer, description: Least time between two messages., examples: [5]}
+        pause_seconds: {type: integer, description: Least time between two messages. It varies by up to a half., examples: [5]}
         lateness: {type: boolean, description: Late arrivals are reported., examples: [false]}
         language: {enum: [id, en], description: 'Of dates, states and default texts.', examples: [id]}
         absent_text:

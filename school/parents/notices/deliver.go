@@ -14,18 +14,12 @@ import (
 )
 
 const (
-	// maxUnsure is the number of lost responses after which a notice waits for a person. Each of those attempts may
-	// have put the message on the phone.
-	maxUnsure  = 3
-	maxBackoff = 30 * time.Second
+	// maxUnsure is the number of lost or unclear responses after which a notice waits for a person. Each of those
+	// attempts may have put the message on the phone.
+	maxUnsure = 3
 	// stopTimeout is how long a running attempt may continue when the node stops.
 	stopTimeout = time.Second
 )
-
-// backoff returns the pause after so many failures: 1 s, 2 s, 4 s and so on, up to maxBackoff.
-func backoff(failures int) time.Duration {
-	return min(time.Second<<min(max(failures-1, 0), 10), maxBackoff)
-}
 
 // attempt is a reservation, and what has become of it.
 type attempt struct {
@@ -130,17 +124,13 @@ func (s *Sender) send(ctx context.Context, n store.Notice, m gateway.Message) *g
 	err := s.cfg.Send(ctx, t.settings.Gateway, m)
 	failure, isClassified := errors.AsType[*gateway.Error](err)
 	if err != nil && !isClassified {
-		failure = &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.Other}
+		failure = &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.Unclear}
 	}
 
-	pause := t.settings.Pause
-	if failure == nil || errors.Is(failure, gateway.ErrRefused) {
-		t.failures = 0
-	} else {
-		t.failures++
-		pause = max(pause, backoff(t.failures), failure.RetryAfter)
-	}
-	t.notBefore = s.cfg.Clock.Now().Add(pause)
+	now := s.cfg.Clock.Now()
+	t.pace.note(n, failure, now)
+	t.pace.pause(s.varied(t.settings.Pause), failure, now)
+	failure = t.pace.blame(n, failure, now)
 	if failure != nil && t.failures <= 1 {
 		s.cfg.Log.Warn("cannot send a notice", "notice", n.ID, "error", failure.Class, "fault", failure.Fault,
 			"status", failure.Status)

@@ -130,9 +130,9 @@ func TestRetractionPassesAPacedQueue(t *testing.T) {
 
 	s.taken = nil
 	s.correct(first, attendance.Present)
-	s.runFor(MaxPause)
+	s.runFor(maxRetractionPause)
 	s.wantTaken(fmt.Sprintf("p%d is recorded as present", first))
-	s.wantGaps(MaxPause)
+	s.wantGaps(maxRetractionPause)
 }
 
 func TestLetterAndLeadershipAreCheckedAfterTheReservation(t *testing.T) {

@@ -15,6 +15,7 @@
 //	watch.go            follow the events, and find the pupils whose letters may have changed
 //	plan.go             compare their letters with their notices; put.go proposes the changes
 //	hold.go, gates.go   examine the holds; report.go publishes them to all nodes
+//	night.go, pace.go   find the time of the next attempt
 //	deliver.go          reserve one notice, pass its message to the gateway, and record the result
 //
 // The other files serve people, on any node:
@@ -39,7 +40,9 @@
 //     version that the proposer has read. So two leaders cannot both reserve a notice.
 //   - A notice is reserved in the log before each attempt. Between reservation and attempt, a strong read judges the
 //     letter again, and the node checks that it still leads.
-//   - A reservation without a result counts as perhaps sent. The message is repeated under the same id, or retracted.
+//   - A reservation without a result, or with an unclear one, counts as perhaps sent. The message is repeated under the
+//     same id, or retracted. After three such attempts, only a person starts another.
+//   - A message goes only to a number that a guardian has now, and at night only while its session is running.
 //   - A reservation that has passed the hold proves that all queues were empty. If the first message of 08:00 is
 //     reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
 //   - An absence in a session that is not taken is held, and no person can release it. A roll call ends that hold.

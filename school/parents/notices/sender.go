@@ -72,8 +72,7 @@ type tenure struct {
 	// the notice.
 	lastHeld map[uint64]time.Time
 
-	failures  int       // attempts in a row that the gateway has failed
-	notBefore time.Time // of the next attempt
+	pace
 }
 
 // New returns a sender that answers the other nodes, and sends nothing before Run is called.
@@ -141,10 +140,12 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 	if err != nil || len(ready) == 0 {
 		return tick, err
 	}
-	if left := s.tenure.notBefore.Sub(s.cfg.Clock.Now()); left > 0 {
+
+	next := slices.MinFunc(ready, s.tenure.order)
+	if left := s.tenure.turnOf(next).Sub(s.cfg.Clock.Now()); left > 0 {
 		return min(left, tick), nil
 	}
-	return 0, s.deliver(ctx, slices.MinFunc(ready, s.tenure.order))
+	return 0, s.deliver(ctx, next)
 }
 
 func (s *Sender) leads() (term uint64, leads bool) {
@@ -216,10 +217,7 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 		if n.Retracts {
 			isCalm = max(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID])) >= undoTime
 		}
-		// A failed notice rests for its backoff. The distance is absolute, because n.At is by the replicated clock,
-		// which may be ahead of this node's.
-		isRested := n.Fault == "" || now.Sub(n.At.Time()).Abs() >= backoff(int(n.Tries))
-		if n.State == attendance.NoticeWaiting && isCalm && isRested {
+		if n.State == attendance.NoticeWaiting && isCalm && t.isRested(n, now) {
 			ready = append(ready, n)
 		}
 	}

@@ -21,7 +21,8 @@ type Settings struct {
 	// Enabled is false while a school only tries its gateway.
 	Enabled bool             `json:"enabled"`
 	Gateway gateway.Endpoint `json:"gateway"`
-	// Pause is the least time between two messages. WhatsApp blocks accounts that send too fast.
+	// Pause is the least time between two messages. WhatsApp blocks accounts that send too fast or too evenly, so each
+	// pause is up to half longer.
 	Pause time.Duration `json:"pause"`
 	// Lateness means that a late arrival is reported, too.
 	Lateness bool     `json:"lateness"`
@@ -29,11 +30,10 @@ type Settings struct {
 	Texts    Texts    `json:"texts"`
 }
 
-// The default and the maximum of Settings.Pause. A retraction must be sent within a minute, also after a pause: with
-// the maximum, a message at 08:20:14 delays the retraction of 08:20:00 until 08:20:44.
+// The default and the maximum of Settings.Pause.
 const (
 	DefaultPause = 5 * time.Second
-	MaxPause     = 30 * time.Second
+	MaxPause     = time.Minute
 )
 
 // SettingsItem returns the item of the settings. Their zero value sends nothing.

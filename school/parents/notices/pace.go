@@ -1,0 +1,131 @@
+package notices
+
+import (
+	"crypto/rand"
+	"errors"
+	"math/big"
+	"time"
+
+	"hadir/attendance"
+	"hadir/export/gateway"
+	"hadir/store"
+)
+
+const (
+	maxBackoff = 30 * time.Second
+	// maxRetractionPause bounds the pause before a retraction, which must be sent within a minute. A message at
+	// 08:20:14 delays the retraction of 08:20:00 until 08:20:44 at most.
+	maxRetractionPause = 30 * time.Second
+	// worksFor is how long a message that the gateway has taken shows that the gateway works.
+	worksFor = 10 * time.Minute
+	// unsureRest is the rest of a notice after an unclear response, while the gateway works for other numbers.
+	unsureRest = 10 * time.Second
+)
+
+// backoff returns the pause after so many failures: 1 s, 2 s, 4 s and so on, up to maxBackoff.
+func backoff(failures int) time.Duration {
+	return min(time.Second<<min(max(failures-1, 0), 10), maxBackoff)
+}
+
+// MeanPause returns the average time between two messages.
+func (s Settings) MeanPause() time.Duration { return s.Pause + s.Pause/4 }
+
+// varied returns a pause that is up to half longer.
+func (s *Sender) varied(pause time.Duration) time.Duration {
+	more, err := rand.Int(s.cfg.Rand, big.NewInt(int64(pause/2)+1))
+	if err != nil {
+		s.cfg.Log.Warn("cannot read random bytes, pausing for the least time", "error", err)
+		return pause
+	}
+	return pause + time.Duration(more.Int64())
+}
+
+// pace is what a leader has learnt from its attempts: whether the gateway works, and when the next one may begin.
+type pace struct {
+	failures int                    // attempts in a row that have failed because of the gateway
+	unclear  attendance.PhoneNumber // of the last attempt, if its response was lost or unclear
+	takenAt  time.Time              // of the last success
+
+	notBefore, retractionNotBefore time.Time
+}
+
+// note judges the gateway by an attempt; failure is nil for a success.
+//
+// One unclear response may be the fault of its number. It counts against the gateway if it is the first for its
+// message, and the attempt before it was unclear for another number.
+func (p *pace) note(n store.Notice, failure *gateway.Error, now time.Time) {
+	before := p.unclear
+	p.unclear = ""
+
+	switch {
+	case failure == nil:
+		p.failures, p.takenAt = 0, now
+	case errors.Is(failure, gateway.ErrRefused):
+		p.failures = 0
+	case errors.Is(failure, gateway.ErrUnknown):
+		p.unclear = n.Phone
+		if p.failures > 0 || (n.Unsure == 0 && before != "" && before != n.Phone) {
+			p.failures++
+		}
+	default:
+		p.failures++
+	}
+}
+
+// works reports whether the gateway has lately taken a message, and has not failed since.
+func (p *pace) works(now time.Time) bool { return p.failures == 0 && now.Sub(p.takenAt) < worksFor }
+
+// blame returns the failure of an attempt, with the fault of the number if that is the last of three unclear errors
+// and the gateway works. The message may still have arrived.
+func (p *pace) blame(n store.Notice, failure *gateway.Error, now time.Time) *gateway.Error {
+	if failure == nil || failure.Fault != gateway.Unclear || n.Unsure+1 < maxUnsure || !p.works(now) {
+		return failure
+	}
+	blamed := *failure
+	blamed.Fault = gateway.WrongNumber
+	return &blamed
+}
+
+// pause sets the time of the next attempt: after the school's pause, or later if the gateway needs that.
+func (p *pace) pause(chosen time.Duration, failure *gateway.Error, now time.Time) {
+	var needed time.Duration
+	switch {
+	case failure == nil:
+	case failure.Fault == gateway.Restricted: // Further attempts can prolong the restriction.
+		needed = max(maxBackoff, failure.RetryAfter)
+	case p.failures > 0:
+		needed = max(backoff(p.failures), failure.RetryAfter)
+	default:
+		needed = failure.RetryAfter
+	}
+
+	p.notBefore = now.Add(max(needed, chosen))
+	p.retractionNotBefore = now.Add(max(needed, min(chosen, maxRetractionPause)))
+}
+
+// turnOf returns the earliest time of an attempt for a notice.
+func (p *pace) turnOf(n store.Notice) time.Time {
+	if n.Retracts {
+		return p.retractionNotBefore
+	}
+	return p.notBefore
+}
+
+// isRested reports whether a notice has waited long enough after its last failure.
+//
+// The three attempts with an unclear response should outlast a restart of the gateway, so they are made at 08:00:30,
+// 08:01:00 and 08:02:00. If the gateway works, they are ten seconds apart, and a person learns of the number sooner.
+func (p *pace) isRested(n store.Notice, now time.Time) bool {
+	rest := backoff(int(n.Tries))
+	switch {
+	case n.Fault == "":
+		return true
+	case n.Unsure > 0 && p.works(now):
+		rest = unsureRest
+	case n.Unsure > 0:
+		rest = time.Duration(min(n.Unsure, maxUnsure)) * maxBackoff
+	}
+
+	// The distance is absolute, because n.At is by the replicated clock, which may be ahead of this node's.
+	return now.Sub(n.At.Time()).Abs() >= rest
+}
