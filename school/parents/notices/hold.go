@@ -100,7 +100,7 @@ func (t tally) missedAt(pupil uint64) attendance.Millis {
 
 func readTally(v *view, s sitting) (t tally, err error) {
 	members, errMembers := v.MembersDuring(s.class, s.day.Only())
-	reviews, err := openReviews(v, s.day)
+	reviews, err := v.openReviews()
 	if err := errors.Join(errMembers, err); err != nil {
 		return t, err
 	}
@@ -145,7 +145,9 @@ func readTally(v *view, s sitting) (t tally, err error) {
 			t.requests[id] = l.user.Name
 		}
 		// An undecided arrival counts from midnight, or from an earlier opening, to the end of the session at 14:00.
-		inSession := func(at attendance.Millis) bool { return l.at(min(0, h.Start+h.Opens)) <= at && at <= l.at(h.End) }
+		inSession := func(tap attendance.Tap) bool {
+			return tap.Kind == attendance.In && l.at(min(0, h.Start+h.Opens)) <= tap.At && tap.At <= l.at(h.End)
+		}
 		if m.Code != attendance.Present && (m.Flags&attendance.ClaimPending != 0 ||
 			slices.ContainsFunc(reviews[id], inSession)) {
 			t.undecided++
@@ -153,22 +155,6 @@ func readTally(v *view, s sitting) (t tally, err error) {
 	}
 	t.gatesSince, err = gatesSince(v, s)
 	return t, err
-}
-
-// openReviews returns the times of the arrivals that wait for a person, by user. It omits the claims of phones, because
-// the marks have a flag for those.
-func openReviews(v *view, day attendance.Day) (map[uint64][]attendance.Millis, error) {
-	times := make(map[uint64][]attendance.Millis)
-	for seq := range v.OpenSince(0, day+2) { // omits claims and unknown cards
-		e, err := v.Event(seq)
-		if err != nil {
-			return nil, err
-		}
-		if tap, _ := e.Detail.(attendance.Tap); tap.Kind == attendance.In {
-			times[tap.UserID] = append(times[tap.UserID], tap.At)
-		}
-	}
-	return times, nil
 }
 
 // inspection examines the holds in one state.
@@ -199,7 +185,7 @@ func (in inspection) holds(n store.Notice) ([]Hold, error) {
 			holds = append(holds, g.holds(t, n.Due, in.now)...)
 		}
 	}
-	if t.undecided > 0 {
+	if t.undecided > 0 && n.About == attendance.Late {
 		holds = append(holds, Hold{Reason: Undecided, Count: t.undecided})
 	}
 	if name, ok := t.requests[n.UserID]; ok {

@@ -18,13 +18,6 @@ func TestHoldEndsWithItsReason(t *testing.T) {
 			return func() { s.reasons = 0 }
 		}
 	}
-	review := func(b attendance.CheckIn) func(*school) func() {
-		return func(s *school) func() {
-			b.UserID, b.Kind, b.Offline, b.ClientTime = 1, attendance.In, true, s.at("06:55")
-			claim := s.do(b)
-			return func() { s.do(attendance.Resolve{Seq: claim.Seq, Note: "was at home"}) }
-		}
-	}
 	for _, c := range []struct {
 		hold     string
 		oneClass bool
@@ -33,7 +26,6 @@ func TestHoldEndsWithItsReason(t *testing.T) {
 		{"queued", false, queue(incomplete.Queued)},
 		{"set_aside", false, queue(incomplete.SetAside)},
 		{"no_leader", false, queue(incomplete.Behind)},
-		{"undecided", true, review(attendance.CheckIn{})},
 		{"node_away n2", false, func(s *school) func() {
 			s.nodes[1].isDown = true
 			return s.nodes[1].restart

@@ -36,7 +36,8 @@ type view struct {
 	today     attendance.Day
 	registers map[attendance.Day]*store.Register
 	turnouts  *store.Turnouts
-	confirmed uint64 // seq at which a restored copy became the school; 0 for none
+	reviews   map[uint64][]attendance.Tap // see openReviews; nil until they are read
+	confirmed uint64                      // seq at which a restored copy became the school; 0 for none
 }
 
 // newView returns a view at the later of now and the replicated clock, so a leader with a slow clock takes no cut-off
@@ -100,6 +101,12 @@ func (v *view) isUnknown(l letters, session uint8) (_ bool, err error) {
 func (l letters) isPupil() bool { return l.user.Active && l.user.Role == attendance.Student }
 
 func (l letters) has(session uint8) bool { return int(session) <= len(l.hours) }
+
+// isMissing reports whether a pupil is absent from a session, or will be at the cut-off.
+func (l letters) isMissing(session uint8) bool {
+	code := l.mark(session).Code
+	return code == attendance.Absent || code == attendance.NotYet
+}
 
 // mark returns the mark of a session; zero for a person without letters on the day.
 func (l letters) mark(session uint8) attendance.Mark {
@@ -188,7 +195,8 @@ type plan struct {
 	lateness bool
 	phones   []attendance.PhoneNumber
 	notices  []store.Notice
-	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
+	signs    [attendance.MaxSessions]Sign // of the sessions in which the pupil is absent
+	joined   attendance.Millis            // when the pupil last entered a group, if that is recent and known
 
 	confirmed uint64 // as in view
 }
@@ -201,6 +209,15 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 	p.confirmed = v.confirmed
 	if err := errors.Join(errLetters, errPhones, err); err != nil {
 		return p, err
+	}
+
+	for i, m := range l.Marks {
+		if m.Code != attendance.Absent {
+			continue
+		}
+		if p.signs[i], err = v.sign(l, uint8(i+1)); err != nil {
+			return p, err
+		}
 	}
 
 	// Only a released notice needs the flag NotTaken here, which costs a look at the classmates.
@@ -220,9 +237,9 @@ func (p plan) find(key attendance.NoticeKey) store.Notice {
 
 // callsFor reports whether the present letter calls for the message with a key.
 //
-// An absence or a lateness needs a message once it is due, unless a guardian has asked for leave or a retraction stands
-// in its way. A message needs a retraction if it may have arrived and the letter has changed: an absence is reported at
-// 08:00:30, and the pupil arrives at 08:20.
+// An absence or a lateness needs a message once it is due, unless a sign shows the pupil at school, a guardian has
+// asked for leave, or a retraction stands in its way. A message needs a retraction if it may have arrived and the letter
+// has changed: an absence is reported at 08:00:30, and the pupil arrives at 08:20.
 func (p plan) callsFor(key attendance.NoticeKey) bool {
 	if !slices.Contains(p.phones, key.Phone) { // A number that was removed may be a stranger's.
 		return false
@@ -235,7 +252,7 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
 	}
 	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
-		p.isPupil() && !p.hasRequest(key, true) &&
+		p.isPupil() && p.signs[key.Session-1] == Sign{} && !p.hasRequest(key, true) &&
 		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
 }
 

@@ -33,7 +33,7 @@ type watcher struct {
 	surveyed attendance.Millis // time of the last survey of the whole school
 	next     attendance.Millis // time of the next one, for a cut-off or a new day
 
-	touched  map[uint64]attendance.Millis // last arrival, note or correction of each pupil
+	touched  map[uint64]attendance.Millis // last arrival, review, note, correction or roll of each pupil
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
 	drained  attendance.Millis            // no node has a check-in from before it in its queue
@@ -46,9 +46,9 @@ type watcher struct {
 func (w *watcher) follow(v *view) error {
 	return w.events.Follow(v.ReadTx, store.Indexer{
 		Rebuild: func(*store.ReadTx) (uint64, error) { return w.rewind(v) },
-		Apply: func(_ *store.ReadTx, e attendance.Event) error {
+		Apply: func(tx *store.ReadTx, e attendance.Event) error {
 			w.note(e, v.now)
-			return nil
+			return w.noteRoll(tx, e)
 		},
 	})
 }
@@ -81,7 +81,7 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		w.dirty[d.UserID] = true
-		if d.Kind == attendance.In {
+		if d.Kind == attendance.In || d.ReviewOf != 0 {
 			w.touched[d.UserID] = e.At
 		}
 	case attendance.Fact:
@@ -120,6 +120,24 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 		return
 	}
 	clear(w.tallies)
+}
+
+// noteRoll records the members of a group whose roll call has changed. It gives them a sign, or overrules one.
+func (w *watcher) noteRoll(tx *store.ReadTx, e attendance.Event) error {
+	f, _ := e.Detail.(attendance.Fact)
+	roll, isRoll := f.Content.(attendance.RollCall)
+	if !isRoll {
+		return nil
+	}
+
+	for _, id := range roll.Missing {
+		w.touched[id] = e.At
+	}
+	members, err := tx.MembersDuring(roll.GroupID, roll.Days())
+	for _, id := range members {
+		w.dirty[id] = true
+	}
+	return err
 }
 
 // joiners returns the users whom an event adds to a group.
