@@ -133,19 +133,23 @@ func SystemCommand(node, key string, body Body) Command {
 
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
-	switch c.Body.(type) {
+	level := levelOf(c.Body)
+	if c.APIToken != 0 {
+		level = max(level, APILevel)
+	}
+	if c.Sender != (Sender{}) {
+		level = max(level, SenderLevel)
+	}
+	return level
+}
+
+// levelOf returns the lowest command level that has a body.
+func levelOf(body Body) uint32 {
+	switch b := body.(type) {
 	case PutShift:
 		return ClockLevel
 	case PutRoll:
 		return RollLevel
-	}
-	if c.APIToken != 0 {
-		return APILevel
-	}
-	if c.Sender != (Sender{}) {
-		return SenderLevel
-	}
-	switch b := c.Body.(type) {
 	case CheckIn:
 		if b.Badge.IsLongCard() {
 			return LongCardLevel

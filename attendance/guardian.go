@@ -40,6 +40,7 @@ type Guardian struct {
 	Relation Relation
 	Name     string
 	Phone    PhoneNumber
+	Choice   Choice
 }
 
 // A guardian is not personal in the sense of [FactKind.IsPersonal]: the pupil does not see its events.
@@ -72,6 +73,20 @@ func (g Guardian) check() error {
 		return invalid.New("phone", invalid.NotPhone)
 	}
 	return cmp.Or(checkRange("relation", g.Relation, Parent, OtherRelation), CheckText("name", g.Name, MaxName))
+}
+
+func (g Guardian) level() uint32 {
+	if g.hasLayout3() {
+		return BulletinLevel
+	}
+	return GuardianLevel
+}
+
+func (g Guardian) hasLayout3() bool { return g.Choice != Choice{} }
+
+func (g Guardian) canonLayout3(c codec) Content {
+	c.fields(&g.Choice.Arrivals, (*int32)(&g.Choice.Day), &g.Choice.Starts)
+	return g
 }
 
 func (g Guardian) canon(c codec) Content {

@@ -184,20 +184,23 @@ func (l Link) canon(c codec) Content {
 	return l
 }
 
-// checkGuardian returns an error unless a guardian's command is about their own child, and is a try, a request for
-// leave or its withdrawal. Only a try needs no session.
+// checkGuardian returns an error unless a guardian's command is about their own child, and is a try, a choice, a
+// request for leave or its withdrawal. Only a try needs no session.
 func (c Command) checkGuardian() error {
 	put, _ := c.Body.(PutFact)
 	link, _ := put.Content.(Link)
 	note, _ := put.Content.(Note)
+	guardian, _ := put.Content.(Guardian)
+	isChoice := guardian.UserID == c.Principal.ID && guardian.hasLayout3() && put.ID != 0
+	isLeave := note.UserID == c.Principal.ID && note.ByGuardian && (note.Code == Sick || note.Code == Excused)
 	switch {
 	case link.Change.isTry() && link.UserID == c.Principal.ID && c.Sender == Sender{}:
 		return nil
-	case note.UserID != c.Principal.ID || !note.ByGuardian || (note.Code != Sick && note.Code != Excused):
+	case !isChoice && !isLeave:
 		return errors.New("a guardian can only request leave for the own child")
 	case c.Sender == Sender{} || c.Sender != Sender{Session: c.Sender.Session, Secret: c.Sender.Secret}:
 		return errors.New("a guardian's request needs a session, without a role or epochs")
-	case note.State == Requested && put.ID == 0, note.State == Withdrawn && put.ID != 0:
+	case isChoice, note.State == Requested && put.ID == 0, note.State == Withdrawn && put.ID != 0:
 		return nil
 	}
 	return errors.New("a guardian can only send a request, or withdraw it")

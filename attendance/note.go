@@ -126,6 +126,7 @@ type Note struct {
 	// These are false below SpanLevel.
 	Continuous bool // From is on the first day and Until on the last; otherwise both apply on each day
 	Yields     bool // the note gives its letter only to minutes that no other note has, as on a trip of a whole class
+	Announced  bool // a guardian's request is to be confirmed to the guardians' numbers
 }
 
 // IsOneSpan reports whether the hours of the note apply once over all its days. A person who was sent home is away for
@@ -292,10 +293,10 @@ func (n Note) canonAppended(c codec) Content {
 	return n
 }
 
-func (n Note) hasLayout3() bool { return n.Continuous || n.Yields }
+func (n Note) hasLayout3() bool { return n.Continuous || n.Yields || n.Announced }
 
 func (n Note) canonLayout3(c codec) Content {
-	c.fields(&n.Continuous, &n.Yields)
+	c.fields(&n.Continuous, &n.Yields, &n.Announced)
 	return n
 }
 

@@ -44,6 +44,10 @@ type NoticeKey struct {
 	About    Code  // Absent or Late
 	Retracts bool  // the notice that has the same key otherwise
 	Phone    PhoneNumber
+
+	// A bulletin has these instead of About and Retracts.
+	Topic  Topic
+	Number uint64 // the id of the request, or the count of the day's arrivals and departures that the phone was told
 }
 
 // Retraction returns the key of the notice that retracts this one.
@@ -58,15 +62,19 @@ func (k NoticeKey) Original() NoticeKey {
 	return k
 }
 
-// Type returns the name used in the API: absent, late or retraction.
+// Type returns the name used in the API: absent, late, retraction, or the topic of a bulletin.
 func (k NoticeKey) Type() string {
-	if k.Retracts {
+	switch {
+	case k.IsBulletin():
+		return k.Topic.String()
+	case k.Retracts:
 		return "retraction"
 	}
 	return k.About.String()
 }
 
-// Notice is a message to one phone about the letter of a pupil in one session. Only nodes create it.
+// Notice is a message to one phone about the letter of a pupil in one session, or a bulletin; see [Topic]. Only nodes
+// create it.
 type Notice struct {
 	NoticeKey
 	GroupID uint64 // the class of the pupil on that day
@@ -118,17 +126,39 @@ func (n Notice) check() error {
 	switch {
 	case n.UserID == 0 || n.UserID > math.MaxUint32 || !n.Phone.isNormal():
 		return errors.New("a notice needs a pupil and a phone number")
-	case n.About != Absent && n.About != Late, n.Retracts == (n.Code == n.About):
-		return errors.New("a notice reports an absence or a lateness, and its retraction another letter")
 	case n.At != 0:
 		return errors.New("the state machine sets the time of a notice")
 	}
 	return cmp.Or(
-		CheckDay("date", n.Day), checkRange("session", n.Session, 1, MaxSessions),
+		CheckDay("date", n.Day), n.checkContent(),
 		checkRange("code", n.Code, 0, NoSchool), checkRange("state", n.State, NoticeWaiting, NoticeExpired),
 		checkRange("due", n.Due, 0, MaxMillis), checkRange("expires", n.Expires, 0, MaxMillis),
 		CheckText("fault", n.Fault, maxFault),
 	)
+}
+
+func (n Notice) checkContent() error {
+	switch {
+	case n.IsBulletin() || n.Number != 0:
+		return n.checkBulletin()
+	case n.About != Absent && n.About != Late, n.Retracts == (n.Code == n.About):
+		return errors.New("a notice reports an absence or a lateness, and its retraction another letter")
+	}
+	return checkRange("session", n.Session, 1, MaxSessions)
+}
+
+func (n Notice) level() uint32 {
+	if n.hasLayout3() {
+		return BulletinLevel
+	}
+	return NoticeLevel
+}
+
+func (n Notice) hasLayout3() bool { return n.IsBulletin() }
+
+func (n Notice) canonLayout3(c codec) Content {
+	c.fields((*uint8)(&n.Topic), &n.Number)
+	return n
 }
 
 func (n Notice) canon(c codec) Content {

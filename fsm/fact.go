@@ -35,6 +35,9 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 	if n, ok := b.Content.(attendance.Note); ok {
 		f.Content = a.storedNote(old, n)
 	}
+	if g, ok := b.Content.(attendance.Guardian); ok {
+		f.Content = a.storedGuardian(old, g)
+	}
 	if reason, err := a.checkFact(f); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, b.ID, err)
 	}

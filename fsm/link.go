@@ -30,11 +30,10 @@ func (a *applier) putLink(command attendance.Link) (attendance.Outcome, error) {
 }
 
 // admitGuardian returns the reason to refuse a command of a guardian. Command.Check has limited it to a try, which has
-// the secret in the place of a session, a request for leave, or a withdrawal.
+// the secret in the place of a session, a choice, a request for leave, or a withdrawal.
 func (a *applier) admitGuardian() (attendance.Reason, error) {
 	put, _ := a.Body.(attendance.PutFact)
-	note, isNote := put.Content.(attendance.Note)
-	if !isNote {
+	if put.Kind() == attendance.LinkFact {
 		return attendance.NoReason, nil
 	}
 	reason, err := CheckGuardian(a.ReadTx, a.Principal.ID, a.Sender)
@@ -42,12 +41,50 @@ func (a *applier) admitGuardian() (attendance.Reason, error) {
 		return reason, err
 	}
 
-	old, _, err := found(a.Fact(attendance.NoteFact, put.ID))
+	old, _, err := found(a.Fact(put.Kind(), put.ID))
+	if err != nil {
+		return attendance.NoReason, err
+	}
+	if g, ok := put.Content.(attendance.Guardian); ok {
+		return a.admitChoice(old, g)
+	}
+
+	note, _ := put.Content.(attendance.Note)
 	note.State = attendance.Requested
 	if old.Content != attendance.Content(note) { // a withdrawal changes only the state of an open request
-		return attendance.FactChanged, err
+		return attendance.FactChanged, nil
 	}
-	return attendance.NoReason, err
+	return attendance.NoReason, nil
+}
+
+// admitChoice returns the reason to refuse a guardian's change of a guardian. It may change only the choice, and only
+// for the number with which the device has opened the link.
+func (a *applier) admitChoice(old attendance.Fact, g attendance.Guardian) (attendance.Reason, error) {
+	link, err := OpenLink(a.ReadTx, g.UserID)
+	if err != nil {
+		return attendance.NoReason, err
+	}
+
+	stored, _ := old.Content.(attendance.Guardian)
+	stored.Choice = g.Choice
+	if stored != g || link.Session(g.Phone) != a.Sender.Session {
+		return attendance.FactChanged, nil
+	}
+	return attendance.NoReason, nil
+}
+
+// storedGuardian returns a guardian as it is stored. A change by the school keeps the guardian's choice, and ends it
+// with the number.
+func (a *applier) storedGuardian(old attendance.Fact, g attendance.Guardian) attendance.Guardian {
+	if a.Principal.Kind == attendance.GuardianPrincipal {
+		return g
+	}
+
+	g.Choice = attendance.Choice{}
+	if before, _ := old.Content.(attendance.Guardian); before.Phone == g.Phone {
+		g.Choice = before.Choice
+	}
+	return g
 }
 
 // CheckGuardian is CheckSender for a device of a pupil's guardian. The session ends with the link, with the guardian's

@@ -12,7 +12,7 @@ func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.
 	if _, reason, err := a.changeableUser(n.UserID); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, f.ID, err)
 	}
-	all, err := a.NoticesOf(n.UserID, n.Day)
+	all, err := a.noticesBeside(n)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -33,7 +33,23 @@ func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.
 	if f.ID == 0 {
 		typ = attendance.FactCreated
 	}
+
+	// A night's arrival on Monday is still needed on Tuesday. Wednesday's first bulletin deletes it.
+	if n.IsBulletin() {
+		if err := a.DropPassages(n.UserID, n.Day-1); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
+
 	n.At = a.Meta().Clock
 	f.Content = n
 	return a.saveFact(typ, f)
+}
+
+// noticesBeside returns the stored notices that may have the key of a notice.
+func (a *applier) noticesBeside(n attendance.Notice) ([]store.Notice, error) {
+	if n.IsBulletin() {
+		return a.Bulletins(n.UserID)
+	}
+	return a.NoticesOf(n.UserID, n.Day)
 }

@@ -20,6 +20,7 @@ const (
 	guardianBit = 1 << 60
 	noticeBit   = 1 << 58 // see noticesUnder
 	linkBit     = 1 << 59
+	bulletinBit = 1 << 57 // beside the pupil, so that reads of the notices about letters skip the bulletins
 )
 
 // factBits has the kinds that are not filed under their subject. Each attendance.GroupContent needs a bit.
@@ -35,6 +36,9 @@ var factBits = map[attendance.FactKind]uint64{
 // filedUnder returns what the key of a fact has in the place of the subject.
 func filedUnder(c attendance.Content) (uint64, error) {
 	if n, ok := c.(attendance.Notice); ok {
+		if n.IsBulletin() {
+			return bulletinBit | n.UserID, nil
+		}
 		return noticesUnder(n.Day, n.UserID), nil
 	}
 	bit := factBits[c.Kind()]

@@ -39,15 +39,35 @@ func (r *ReadTx) Notice(id uint64) (Notice, error) {
 	return noticeOf(f), err
 }
 
-// Notices returns the notices of a period by day, pupil and id.
+// Notices returns the notices of a period by day, pupil and id. It omits the bulletins.
 func (r *ReadTx) Notices(p attendance.Period) ([]Notice, error) {
 	return r.notices(noticesUnder(max(p.Since, 0), 0), noticesUnder(p.Until, 0))
 }
 
-// NoticesOf returns the notices about a pupil on a day, by id.
+// NoticesOf returns the notices about a pupil on a day, by id. It omits the bulletins.
 func (r *ReadTx) NoticesOf(pupil uint64, day attendance.Day) ([]Notice, error) {
 	from := noticesUnder(day, pupil)
 	return r.notices(from, from+1)
+}
+
+// Bulletins returns the bulletins about a pupil, by day and id.
+func (r *ReadTx) Bulletins(pupil uint64) (all []Notice, err error) {
+	facts, err := r.FactsAbout(bulletinBit|pupil, attendance.Always())
+	for _, f := range facts {
+		all = append(all, noticeOf(f))
+	}
+	return all, err
+}
+
+// DropPassages deletes the bulletins about a pupil's arrivals and departures before a day.
+func (t *Tx) DropPassages(pupil uint64, before attendance.Day) error {
+	all, err := t.Bulletins(pupil)
+	for _, n := range all {
+		if n.Topic != attendance.RequestTopic && n.Day < before {
+			err = errors.Join(err, t.DeleteFact(attendance.Fact{ID: n.ID, Content: n.Notice}))
+		}
+	}
+	return err
 }
 
 func (r *ReadTx) notices(from, until uint64) (all []Notice, err error) {

@@ -100,7 +100,7 @@ func (w *writer) detail(e attendance.Event) {
 	case attendance.Promotion:
 		w.promotion(d)
 	case attendance.Fact:
-		w.string("kind", d.Kind().String())
+		w.string("kind", kindOf(d))
 		w.name("fact")
 		w.b = AppendFact(w.b, d)
 	case attendance.ParamsChange:

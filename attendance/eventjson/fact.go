@@ -38,8 +38,13 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 	case attendance.Guardian:
 		// Events reach other systems, so they have neither the name nor the number.
 		w.string("relation", c.Relation.String())
+		w.flag("arrivals", c.Choice.Arrivals)
 	case attendance.Notice:
-		w.notice(c)
+		if c.IsBulletin() {
+			w.bulletin(c)
+		} else {
+			w.notice(c)
+		}
 	case attendance.Link: // without the secret
 		w.string("change", c.Change.String())
 		w.uint("wrong_tries", uint64(c.Wrong))
@@ -48,6 +53,15 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 	}
 	w.close()
 	return w.b
+}
+
+// kindOf returns the kind of a fact in its events. A bulletin has a kind of its own, because programs take each notice
+// for a message about a letter.
+func kindOf(f attendance.Fact) string {
+	if n, _ := f.Content.(attendance.Notice); n.IsBulletin() {
+		return "bulletin"
+	}
+	return f.Kind().String()
 }
 
 func (w *writer) schedule(s attendance.Schedule) {
@@ -225,6 +239,19 @@ func (w *writer) notice(n attendance.Notice) {
 	w.time("due_at", n.Due)
 	w.time("expires_at", n.Expires)
 	w.time("updated_at", n.At)
+}
+
+// bulletin omits the phone number.
+func (w *writer) bulletin(n attendance.Notice) {
+	w.string("date", n.Day.String())
+	w.string("topic", n.Topic.String())
+	if n.Topic == attendance.RequestTopic {
+		w.uint("note_id", n.Number)
+	}
+	w.string("state", n.State.String())
+	if n.Fault != "" {
+		w.string("fault", n.Fault)
+	}
 }
 
 func (w *writer) dates(d attendance.Dates) {

@@ -4959,6 +4959,7 @@ components:
         relation: {$ref: '#/components/schemas/Relation'}
         name: {type: string, examples: [Sri Wahyuni], description: 'Name; empty for none.'}
         phone: {type: string, examples: ['+6280000001234'], description: 'Number in the form of E.164; empty for none.'}
+        arrivals: {type: boolean, description: 'The guardian has chosen a message at each arrival and departure; otherwise absent.'}
     GuardianChange:
       type: object
       description: A guardian in an event, which has neither the name nor the number.
@@ -4969,6 +4970,7 @@ components:
         seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
         user_id: {type: integer, description: 'Pupil.'}
         relation: {$ref: '#/components/schemas/Relation'}
+        arrivals: {type: boolean, description: 'The guardian has chosen a message at each arrival and departure; otherwise absent.'}
     Notice:
       type: object
       description: A message to one phone of a pupil's guardians.
@@ -5046,6 +5048,20 @@ components:
           enum: [failed, waiting, sending, sent, withdrawn, discarded, expired]
           examples: [sent]
           description: 'A held notice is waiting.'
+    BulletinChange:
+      type: object
+      description: A message that reports no letter, in an event. GET /notices does not list it.
+      additionalProperties: false
+      required: [id, seq, user_id, date, topic, state]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id. No notice has the same.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        user_id: {type: integer, examples: [3], description: 'Pupil.'}
+        date: {$ref: '#/components/schemas/Date', description: 'Day of the session, or of the first attempt.'}
+        topic: {enum: [request, arrival, departure], examples: [arrival], description: 'What it reports.'}
+        note_id: {type: integer, examples: [7], description: 'The request that it confirms.'}
+        state: {enum: [sending, sent, waiting, failed], examples: [sent], description: 'State of its last attempt.'}
+        fault: {type: string, examples: [quota], description: 'Why the last attempt has failed.'}
     NoticesDecided:
       type: object
       additionalProperties: false
@@ -5439,7 +5455,8 @@ components:
       properties:
         kind:
           type: string
-          enum: [schedule, assignment, special_day, note, correction, duty, roll_call, closing, place, guardian, notice, guardian_link]
+          enum: [schedule, assignment, special_day, note, correction, duty, roll_call, closing, place, guardian, notice, guardian_link,
+                 bulletin]
           description: 'Type of fact.'
         fact:
           description: The fact after the change, or before its deletion.
@@ -5455,6 +5472,7 @@ components:
             - {$ref: '#/components/schemas/Closing'}
             - {$ref: '#/components/schemas/GuardianChange'}
             - {$ref: '#/components/schemas/NoticeChange'}
+            - {$ref: '#/components/schemas/BulletinChange'}
             - {$ref: '#/components/schemas/GuardianLinkChange'}
     GuardianLink:
       type: object

@@ -24,3 +24,24 @@ func (w *writer) notices() {
 	w.mustDo(admin, "", attendance.DeactivateUser{UserID: pupil})
 	w.mustDo(admin, "", attendance.EraseUser{UserID: pupil})
 }
+
+// bulletins covers an announced request, the deletion of old arrivals, and a choice that the school cannot make.
+func (w *writer) bulletins() {
+	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Kabar", Role: attendance.Student, Active: new(true)}).ID
+	today, _ := berlin.Day(w.now)
+	guardian := attendance.Guardian{UserID: pupil, Phone: "6280000001234", Choice: attendance.Choice{Arrivals: true}}
+	w.mustDo(admin, "", attendance.PutFact{Content: guardian})
+	request := w.mustDo(admin, "", attendance.PutFact{Content: attendance.Note{
+		UserID: pupil, Dates: attendance.Dates{First: today, Last: today}, Code: attendance.Sick,
+		State: attendance.Requested, ByGuardian: true, Announced: true,
+	}})
+
+	bulletin := func(topic attendance.Topic, day attendance.Day, number uint64) attendance.PutFact {
+		key := attendance.NoticeKey{UserID: pupil, Day: day, Phone: guardian.Phone, Topic: topic, Number: number}
+		return attendance.PutFact{Content: attendance.Notice{NoticeKey: key, State: attendance.NoticeSending}}
+	}
+	w.mustDo(admin, "", bulletin(attendance.RequestTopic, today-2, request.ID))
+	w.mustDo(admin, "", bulletin(attendance.ArrivalTopic, today-2, 1))
+	w.mustDo(admin, "", bulletin(attendance.DepartureTopic, today, 1))
+	w.mustReject(admin, "", bulletin(attendance.DepartureTopic, today, 1), attendance.FactChanged)
+}

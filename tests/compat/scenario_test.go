@@ -222,6 +222,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.NotTakenLevel {
 		w.unknownLetters()
 	}
+	if level >= attendance.BulletinLevel {
+		w.bulletins()
+	}
 	return w.log
 }
 
