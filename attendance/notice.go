@@ -9,6 +9,9 @@ import (
 // NoticeLevel is the lowest command level with notices.
 const NoticeLevel = 14
 
+// ByHandLevel is the lowest command level with NoticeTold, and with notices without a number.
+const ByHandLevel = 15
+
 // NoticeState is the state of a notice. The values are append-only.
 type NoticeState uint8
 
@@ -21,6 +24,7 @@ const (
 	NoticeWithdrawn NoticeState = 5 // its reason has ended; it waits again if that returns
 	NoticeDiscarded NoticeState = 6 // by a person
 	NoticeExpired   NoticeState = 7
+	NoticeTold      NoticeState = 8 // a person has told the guardians instead
 )
 
 // String returns the name used in the API.
@@ -28,13 +32,16 @@ func (s NoticeState) String() string { return nameOf(noticeStateNames, s) }
 
 var noticeStateNames = map[NoticeState]string{
 	NoticeWaiting: "waiting", NoticeSending: "sending", NoticeSent: "sent", NoticeFailed: "failed",
-	NoticeWithdrawn: "withdrawn", NoticeDiscarded: "discarded", NoticeExpired: "expired",
+	NoticeWithdrawn: "withdrawn", NoticeDiscarded: "discarded", NoticeExpired: "expired", NoticeTold: "told",
 }
 
 // IsOpen reports whether the message is still to be sent.
 func (s NoticeState) IsOpen() bool {
 	return s == NoticeWaiting || s == NoticeSending || s == NoticeFailed
 }
+
+// IsDecided reports whether a person has decided that the message is not sent.
+func (s NoticeState) IsDecided() bool { return s == NoticeDiscarded || s == NoticeTold }
 
 // NoticeKey identifies a notice. The state machine stores at most one for each key.
 type NoticeKey struct {
@@ -75,6 +82,8 @@ func (k NoticeKey) Type() string {
 
 // Notice is a message to one phone about the letter of a pupil in one session, or a bulletin; see [Topic]. Only nodes
 // create it.
+//
+// A notice without a number is no message. It records that a person has dealt with an absence.
 type Notice struct {
 	NoticeKey
 	GroupID uint64 // the class of the pupil on that day
@@ -123,15 +132,16 @@ func (n Notice) erase() Content {
 const maxFault = 32 // bytes
 
 func (n Notice) check() error {
+	isByHand := n.Phone == "" && n.State.IsDecided() && n.Type() == Absent.String()
 	switch {
-	case n.UserID == 0 || n.UserID > math.MaxUint32 || !n.Phone.isNormal():
+	case n.UserID == 0 || n.UserID > math.MaxUint32 || !(n.Phone.isNormal() || isByHand):
 		return errors.New("a notice needs a pupil and a phone number")
 	case n.At != 0:
 		return errors.New("the state machine sets the time of a notice")
 	}
 	return cmp.Or(
 		CheckDay("date", n.Day), n.checkContent(),
-		checkRange("code", n.Code, 0, NoSchool), checkRange("state", n.State, NoticeWaiting, NoticeExpired),
+		checkRange("code", n.Code, 0, NoSchool), checkRange("state", n.State, NoticeWaiting, NoticeTold),
 		checkRange("due", n.Due, 0, MaxMillis), checkRange("expires", n.Expires, 0, MaxMillis),
 		CheckText("fault", n.Fault, maxFault),
 	)
@@ -148,8 +158,11 @@ func (n Notice) checkContent() error {
 }
 
 func (n Notice) level() uint32 {
-	if n.hasLayout3() {
+	switch {
+	case n.hasLayout3():
 		return BulletinLevel
+	case n.State == NoticeTold || n.Phone == "":
+		return ByHandLevel
 	}
 	return NoticeLevel
 }

@@ -1661,7 +1661,7 @@ paths:
         - name: state
           in: query
           description: Only those in this state.
-          schema: {enum: [held, failed, waiting, sending, sent, withdrawn, discarded, expired]}
+          schema: {enum: [held, failed, waiting, sending, sent, withdrawn, discarded, expired, told]}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/MinIndex'}
@@ -4998,7 +4998,7 @@ components:
         class: {type: string, examples: [X-1], description: 'Name of the class.'}
         guardian: {type: string, examples: [Ibu Sri], description: 'Name of the guardian who has the number now.'}
         state:
-          enum: [held, failed, waiting, sending, sent, withdrawn, discarded, expired]
+          enum: [held, failed, waiting, sending, sent, withdrawn, discarded, expired, told]
           examples: [held]
           description: 'Sent means that the gateway has taken it; withdrawn, that its reason ended before.'
         holds:
@@ -5045,7 +5045,7 @@ components:
         updated_at: {$ref: '#/components/schemas/Time', description: 'Last change; for a sent one, when it was sent.'}
         seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
         state:
-          enum: [failed, waiting, sending, sent, withdrawn, discarded, expired]
+          enum: [failed, waiting, sending, sent, withdrawn, discarded, expired, told]
           examples: [sent]
           description: 'A held notice is waiting.'
     BulletinChange:

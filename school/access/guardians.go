@@ -11,6 +11,7 @@ var (
 	errGuardiansHidden = problem.Forbidden(
 		"Guardians are shown to the teachers of the pupil's class, the front desk, the counsellor and the principal.")
 	errGuardiansFixed = problem.Forbidden("Only administrators and the teachers of the pupil's class change guardians.")
+	errNotToTell      = problem.Forbidden("Messages are for the teachers of the pupil's class, and for the front desk.")
 )
 
 // ChangesGuardians reports whether the caller may enter the guardians of a pupil, and issue the pupil's link.
@@ -50,3 +51,38 @@ func (s *Scope) NeedLinks(group uint64) error {
 	}
 	return nil
 }
+
+// TellsParents reports whether the caller sees and decides the messages about a pupil. The right follows the pupil's
+// present class and today's front desk, also for an earlier day: on Tuesday at 07:00, Tuesday's front desk deals with a
+// message that has expired on Monday.
+func (s *Scope) TellsParents(pupil uint64) (bool, error) {
+	s.MarkChecked()
+	return s.mayNow(tellParents, pupil)
+}
+
+// NeedToTellParentsOf returns a problem unless [Scope.TellsParents].
+func (s *Scope) NeedToTellParentsOf(pupil uint64) error {
+	if may, err := s.TellsParents(pupil); !may {
+		return cmp.Or(err, error(errNotToTell))
+	}
+	return nil
+}
+
+// NeedToTellParents returns a problem unless the caller is an administrator, the front desk, or in charge of a class.
+func (s *Scope) NeedToTellParents() error {
+	s.MarkChecked()
+	if s.IsFrontDesk() {
+		return nil
+	}
+
+	for _, group := range s.groups {
+		may, err := s.includesGroup(s.granted(tellParents, attendance.Always()).all(), group)
+		if may || err != nil {
+			return err
+		}
+	}
+	return errNoDuty
+}
+
+// IsFrontDesk reports whether the caller is an administrator, or has the duty as the front desk now.
+func (s *Scope) IsFrontDesk() bool { return s.standings[administrator] || s.standings[frontDesk] }

@@ -35,6 +35,7 @@ var manualRows = map[string]struct {
 	"correct":                     {what: change},
 	"take the roll call":          {what: change},
 	"check in by hand":            {what: checkIn},
+	"send or discard":             {what: tellParents},
 	"change schedules":            {what: change},
 	"read and change assignments": {what: ordinary},
 }
@@ -61,7 +62,11 @@ func TestManualHasTheTableOfRights(t *testing.T) {
 				asked = overseeStaff
 			}
 			promised := daysInCell(cell)
-			granted := daysInCode(column.who, column.whom, asked)
+			circle := column.whom
+			if what == tellParents && circle == ownGroups {
+				circle = ownClasses
+			}
+			granted := daysInCode(column.who, circle, asked)
 			if needsAllDays && granted == onlyToday {
 				granted = noDay
 			}

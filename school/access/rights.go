@@ -10,15 +10,15 @@ import "hadir/attendance"
 // display. Package facts has the rules of each kind of fact: a teacher's note begins at most seven days back, pupils
 // only request notes, and approving or correcting needs another person.
 var rights = [...][]right{
-	administrator: {{everyone, anyDay, ordinary | seeGuardians | changeGuardians}},
+	administrator: {{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents}},
 	self:          {{oneself, anyDay, ordinary}},
 	homeroomTeacher: {
 		{ownGroups, daysInGroup, ordinary},
-		{ownClasses, anyDay, seeGuardians | changeGuardians},
+		{ownClasses, anyDay, seeGuardians | changeGuardians | tellParents},
 	},
 	frontDesk: {
 		{everyone, presentDay, view},
-		{everyone, deskDay, change | checkIn},
+		{everyone, deskDay, change | checkIn | tellParents},
 		{activePeople, deskDay, seeGuardians},
 	},
 	principal:   {{everyone, anyDay, view | seeNumbers | seeGuardians | overseeStaff}},
@@ -121,11 +121,13 @@ const (
 	overseeStaff                       // see timesheets, and decide the requests of the staff: ToOverseeStaff
 	seeGuardians                       // SeesGuardians
 	changeGuardians                    // and their links: ChangesGuardians, NeedLinks
+	tellParents                        // see and decide the messages to guardians: TellsParents
 	useRoute                           // all else that a route offers, such as users, files of records and the stream
 
 	view = seeLetters | seeDetails
 
-	// ordinary is all that a route offers, except guardians. A new scope has the rights that allow all of it.
+	// ordinary is all that a route offers, except guardians and messages.
+	// A new scope has the rights that allow all of it.
 	ordinary = view | seeNumbers | change | checkIn | overseeStaff | useRoute
 )
 

@@ -26,7 +26,7 @@ const Held State = "held"
 
 // States returns all states.
 func States() []State {
-	return []State{Held, "failed", "waiting", "sending", "sent", "withdrawn", "discarded", "expired"}
+	return []State{Held, "failed", "waiting", "sending", "sent", "withdrawn", "discarded", "expired", "told"}
 }
 
 // Item is a notice with what people need to know about it.
@@ -46,7 +46,7 @@ func asOf(n store.Notice, now attendance.Millis) store.Notice {
 	return n
 }
 
-// isCurrent reports whether the front desk of today may see a notice and decide about it.
+// isCurrent reports whether a teacher may see a notice and decide about it.
 //
 // That holds for the notices about today, those that have changed today, and those that have not expired. At 01:00 on
 // Tuesday it holds for an absence in Monday's night from 22:00 to 06:00. An older retraction is current only while it
@@ -57,7 +57,7 @@ func isCurrent(s *access.Scope, n store.Notice) bool {
 		(now < n.Expires && (!n.Retracts || n.State.IsOpen()))
 }
 
-var errNotCurrent = problem.Forbidden("The front desk sees the messages of today only.")
+var errNotCurrent = problem.Forbidden("Teachers see the messages of today only.")
 
 // Filter selects notices. Its zero value selects the current ones: those of today and of a running night, those that
 // have changed today, and the open ones.
@@ -83,13 +83,17 @@ func ReadFilter(q *input.Query) Filter {
 		q.Wrong("type", invalid.Choice, "absent, late, retraction")
 	}
 	if f.State != "" && !slices.Contains(States(), f.State) {
-		q.Wrong("state", invalid.Choice, "held, failed, waiting, sending, sent, withdrawn, discarded, expired")
+		q.Wrong("state", invalid.Choice, "held, failed, waiting, sending, sent, withdrawn, discarded, expired, told")
 	}
 	return f
 }
 
 // List returns the notices that a filter selects by id, without names. The report is from [Sender.LeadersReport].
 func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
+	if err := s.NeedToTellParents(); err != nil {
+		return nil, err
+	}
+
 	isDated, days := f.Days != attendance.Period{}, f.Days
 	if !isDated {
 		days = window(s.Today()).Widen(1)
@@ -106,7 +110,15 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 		if len(item.Holds) > 0 {
 			item.Shown = Held
 		}
-		if f.selects(item) && ((isDated && seesAll) || isCurrent(s, n)) {
+		if !f.selects(item) || !((isDated && seesAll) || isCurrent(s, n)) {
+			continue
+		}
+
+		tells, err := s.TellsParents(n.UserID)
+		if err != nil {
+			return nil, err
+		}
+		if tells {
 			items = append(items, item)
 		}
 	}
@@ -184,6 +196,8 @@ func ReadDecision(in *input.Body, discard bool) (Decision, error) {
 // apply returns a notice after the decision.
 func (d Decision) apply(n store.Notice) store.Notice {
 	switch {
+	case n.State == attendance.NoticeExpired && d.Discard:
+		n.State = attendance.NoticeDiscarded
 	case n.State != attendance.NoticeWaiting && n.State != attendance.NoticeFailed:
 	case d.Discard:
 		n.State = attendance.NoticeDiscarded
@@ -202,84 +216,124 @@ const maxRounds = 3
 // sent or settled meanwhile, or wait for the roll of a session that is not taken. A repetition under the same key
 // completes the first request, and changes nothing else.
 func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (changed int, err error) {
-	if _, err := d.pending(ctx, c, 0); err != nil {
-		return 0, err
-	}
-	note := attendance.Audit{Action: "notices.released", Subject: fmt.Sprint(len(d.IDs))}
+	note := attendance.Audit{Action: auditActions[Send], Subject: fmt.Sprint(len(d.IDs))}
 	if d.Discard {
-		note.Action = "notices.discarded"
+		note.Action = auditActions[Discard]
 	}
 	note.Note = input.Shorten(fmt.Sprint(d.IDs), attendance.MaxNote/2)
+	return decide(ctx, c, key, note, d.pending)
+}
+
+// decide records a note, and stores the notices that changes returns. changes checks the rights.
+func decide(
+	ctx context.Context, c *access.Caller, key string, note attendance.Audit,
+	changes func(*access.Scope) ([]store.Notice, error),
+) (changed int, err error) {
+	var pending []store.Notice
+	read := func() error {
+		_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+			pending, err = changes(s)
+			return err
+		})
+		return err
+	}
+	if err := read(); err != nil {
+		return 0, err
+	}
 	recorded, err := c.AuditChange(ctx, key, note)
 	if err != nil {
 		return 0, err
 	}
 
-	var unchangedSince uint64
-	if recorded.Outcome.Replayed {
-		unchangedSince = recorded.Outcome.Seq
-	}
-	for range maxRounds {
-		pending, err := d.pending(ctx, c, unchangedSince)
-		if err != nil {
+	var refused []uint64 // in the last round
+	for round := range maxRounds {
+		if err := read(); err != nil {
 			return changed, problem.NotDone(key, err)
 		}
-		var mu sync.Mutex
-		d.IDs = nil // of the next round
-		stored, err := putAll(pending, func(n store.Notice) (cluster.Result, error) {
-			result, err := c.Step(ctx, n.Put())
-			if result.Outcome.Reason != attendance.FactChanged {
-				return result, err
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			d.IDs = append(d.IDs, n.ID)
-			return result, nil
+		pending = slices.DeleteFunc(pending, func(n store.Notice) bool {
+			isDone := recorded.Outcome.Replayed && n.Seq >= recorded.Outcome.Seq
+			return isDone || (round > 0 && !slices.Contains(refused, n.ID))
 		})
+
+		var stored int
+		stored, refused, err = putAs(ctx, c, pending)
 		changed += stored
 		if err != nil {
 			return changed, problem.NotDone(key, err)
 		}
-		if len(d.IDs) == 0 {
+		if len(refused) == 0 {
 			break
 		}
 	}
 	return changed, nil
 }
 
-// pending returns the notices that the decision changes, with the change applied. Unless seq is 0, it skips the notices
-// that have changed since that event.
-func (d Decision) pending(ctx context.Context, c *access.Caller, seq uint64) (pending []store.Notice, err error) {
-	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		pending = nil
-		if !d.Discard {
-			if err := backups.RefuseCopy(s.ReadTx); err != nil {
-				return err
-			}
+// putAs proposes notices in the name of a caller. It returns the ids of those that have changed since they were read.
+func putAs(ctx context.Context, c *access.Caller, all []store.Notice) (stored int, refused []uint64, err error) {
+	var mu sync.Mutex
+	stored, err = putAll(all, func(n store.Notice) (cluster.Result, error) {
+		result, err := c.Step(ctx, n.Put())
+		if result.Outcome.Reason != attendance.FactChanged {
+			return result, err
 		}
-		v := newView(s.ReadTx, Settings{}, s.Now())
-		for _, id := range d.IDs {
-			n, err := s.Notice(id)
-			if err != nil {
-				return err
-			}
-			if !s.Everyone() && !isCurrent(s, n) {
-				return errNotCurrent
-			}
-			n = asOf(n, s.Now())
-			next := d.apply(n)
-			if next.Released && !n.Released {
-				if next.Released, err = v.mayRelease(n); err != nil {
-					return err
-				}
-			}
-			if next != n && (seq == 0 || n.Seq < seq) {
-				pending = append(pending, next)
-			}
-		}
-		return nil
+
+		mu.Lock()
+		defer mu.Unlock()
+		refused = append(refused, n.ID)
+		return result, nil
 	})
-	return pending, err
+	return stored, refused, err
+}
+
+// pending returns the notices that the decision changes, or a problem unless the caller may decide about all.
+func (d Decision) pending(s *access.Scope) ([]store.Notice, error) {
+	if err := s.NeedToTellParents(); err != nil {
+		return nil, err
+	}
+	if !d.Discard {
+		if err := backups.RefuseCopy(s.ReadTx); err != nil {
+			return nil, err
+		}
+	}
+	isKept, err := keeper(s)
+	if err != nil {
+		return nil, err
+	}
+
+	var all []store.Notice
+	for _, id := range d.IDs {
+		n, err := s.Notice(id)
+		if err != nil {
+			return nil, err
+		}
+		if err := s.NeedToTellParentsOf(n.UserID); err != nil {
+			return nil, err
+		}
+
+		switch {
+		case isKept(n):
+			all = append(all, asOf(n, s.Now()))
+		case !s.Everyone():
+			return nil, errNotKept
+		}
+	}
+	return d.changes(newView(s.ReadTx, Settings{}, s.Now()), all)
+}
+
+// changes returns those of some notices that the decision changes, with the change applied.
+func (d Decision) changes(v *view, all []store.Notice) (changed []store.Notice, err error) {
+	for _, n := range all {
+		next := d.apply(n)
+		if next.Released && !n.Released {
+			if next.Released, err = v.mayRelease(n); err != nil {
+				return nil, err
+			}
+		}
+		if next != n {
+			changed = append(changed, next)
+		}
+	}
+	return changed, nil
 }
 
 // mayRelease reports whether a person may send a notice despite its hold. An unknown absence needs the roll instead.

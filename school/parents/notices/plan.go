@@ -252,7 +252,7 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
 	}
 	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
-		p.isPupil() && p.signs[key.Session-1] == Sign{} && !p.hasRequest(key, true) &&
+		p.isPupil() && p.signs[key.Session-1] == Sign{} && !p.hasRequest(key, true) && !p.isSettledByHand(key) &&
 		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
 }
 
@@ -328,7 +328,7 @@ func (p plan) changes(touched attendance.Millis) (changed []store.Notice) {
 // revised returns a notice as it should be now. A notice without a state has not been stored yet.
 func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 	isLeased := n.State == attendance.NoticeSending && p.now < n.At+lease
-	if isLeased || n.State == attendance.NoticeSent || n.State == attendance.NoticeDiscarded {
+	if isLeased || n.State == attendance.NoticeSent || n.State.IsDecided() {
 		return n
 	}
 	// A release that the backup has does not count in the restored school. After that release, the old server may have

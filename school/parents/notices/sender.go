@@ -54,6 +54,8 @@ type Sender struct {
 	cfg    Config
 	report atomic.Pointer[Report] // nil unless this node leads
 
+	suspects suspects
+
 	// Only Run uses these.
 	tenure     *tenure
 	unrecorded *attempt
@@ -185,6 +187,10 @@ func (s *Sender) beginTenure(tx *store.ReadTx, term uint64) error {
 
 // store proposes changed notices. A refusal means that the state has changed meanwhile, so the next step plans again.
 func (s *Sender) store(ctx context.Context, changed []store.Notice) (wait time.Duration, err error) {
+	if err := s.beginKeeping(ctx); err != nil {
+		return 0, err
+	}
+
 	stored, err := putAll(changed, func(n store.Notice) (cluster.Result, error) { return put(ctx, &s.cfg.Cluster, n) })
 	if stored == 0 {
 		return tick, err

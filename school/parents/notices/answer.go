@@ -1,0 +1,140 @@
+package notices
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/problem"
+	"hadir/school/site/backups"
+	"hadir/store"
+)
+
+// Act is what a person does about a matter. The values are those of the API.
+type Act string
+
+// The acts.
+const (
+	Send    Act = "send"    // despite the hold, or again after a failure
+	Discard Act = "discard" // the parents get no message
+	Told    Act = "told"    // the person has told the parents, so they get no message
+)
+
+// auditActions has the name of each act in the audit trail.
+var auditActions = map[Act]string{Send: "notices.released", Discard: "notices.discarded", Told: "notices.told"}
+
+// Answer is a person's decision about all unsent messages of one matter.
+type Answer struct {
+	Matter
+	Act Act
+}
+
+// ReadAnswer reads an answer.
+func ReadAnswer(in *input.Body) (Answer, error) {
+	a := Answer{Matter: Matter{UserID: in.ID("user_id"), Session: 1}, Act: Act(in.RequiredText("act", maxField))}
+	in.Require("user_id", a.UserID != 0 || in.IsWrong("user_id"))
+	if a.Act != "" && auditActions[a.Act] == "" {
+		in.Wrong("act", invalid.Choice, "send, discard, told")
+	}
+
+	day, hasDay := in.Day("date")
+	in.Require("date", hasDay || in.IsWrong("date"))
+	a.Day = day
+	if session, ok := in.Int("session", 1, attendance.MaxSessions); ok {
+		a.Session = uint8(session)
+	}
+	return a, in.Done()
+}
+
+// Answer records an answer like [Decide], and returns the number of notices that it has changed. It changes nothing if
+// the matter is settled, as when the pupil has come meanwhile.
+func (s *Sender) Answer(ctx context.Context, c *access.Caller, key string, a Answer) (changed int, err error) {
+	note := attendance.Audit{
+		Action: auditActions[a.Act], Subject: "1",
+		Note: fmt.Sprintf("user %d, %s, session %d", a.UserID, a.Day, a.Session),
+	}
+	return decide(ctx, c, key, note, func(tx *access.Scope) ([]store.Notice, error) {
+		v, err := readersView(tx, s.cfg.Keys)
+		if err != nil {
+			return nil, err
+		}
+		return a.changes(tx, v)
+	})
+}
+
+var errNotKept = problem.Forbidden("Only today's messages and the open ones can be decided.")
+
+// changes returns the notices that the answer changes, with the change applied.
+func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err error) {
+	if err := s.NeedToTellParentsOf(a.UserID); err != nil {
+		return nil, err
+	}
+	if a.Act == Send {
+		if err := backups.RefuseCopy(s.ReadTx); err != nil {
+			return nil, err
+		}
+	}
+
+	p, err := v.plan(a.UserID, a.Day)
+	if err != nil {
+		return nil, err
+	}
+	isRunning, err := s.IsRunning(a.Day, a.UserID)
+	if err != nil {
+		return nil, err
+	}
+	isKept, err := keeper(s)
+	if err != nil {
+		return nil, err
+	}
+	if a.Day != s.Today() && !isRunning && !slices.ContainsFunc(p.notices, isKept) {
+		return nil, errNotKept
+	}
+
+	t := p.telling(a.Session, v.settings.Enabled)
+	if a.Act == Send {
+		return Decision{}.changes(v, t.Unsent)
+	}
+	changed = a.settle(p, t)
+	needsUpgrade := func(n store.Notice) bool { return attendance.Command{Body: n.Put()}.Level() > s.Meta().Level }
+	if slices.ContainsFunc(changed, needsUpgrade) {
+		return nil, cluster.ErrUpgrading
+	}
+	return changed, nil
+}
+
+// isSettledByHand reports whether a person has dealt with an absence for all numbers, also for later ones.
+func (p plan) isSettledByHand(key attendance.NoticeKey) bool {
+	key.Phone = ""
+	return p.find(key).ID != 0
+}
+
+// settle returns the notices that record a decision against a message. If the matter has no unsent message, as for a
+// pupil without a number, a notice without a number records it.
+func (a Answer) settle(p plan, t Telling) (changed []store.Notice) {
+	state := attendance.NoticeDiscarded
+	if a.Act == Told {
+		state = attendance.NoticeTold
+	}
+
+	for _, n := range t.Unsent {
+		if n.State != attendance.NoticeSending {
+			n.State = state
+			changed = append(changed, n)
+		}
+	}
+	if len(t.Unsent) == 0 && t.Status.IsOpen() {
+		n := p.find(a.byHand())
+		n.Notice = attendance.Notice{
+			NoticeKey: a.byHand(), GroupID: t.GroupID, Code: attendance.Absent, State: state,
+			Due: p.now, Expires: p.now,
+		}
+		changed = append(changed, n)
+	}
+	return changed
+}

@@ -1,0 +1,263 @@
+package notices
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/register"
+	"hadir/school/site/backups"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// keptDays is how long an open item stays after its day. That outlasts the holidays between two semesters.
+const keptDays = 30
+
+// keptSince has the newest event before a sender of this release or a later one first changed a notice. Up to 0.3.0,
+// no person could settle an expired message, so a notice that has not changed since is no open item after its day.
+var keptSince = items.Plain[uint64]("open_notices")
+
+// beginKeeping stores keptSince, unless it exists.
+func (s *Sender) beginKeeping(ctx context.Context) error {
+	var seq, version uint64
+	err := readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) error {
+		seq, version = tx.Meta().Seq, tx.ItemVersion(keptSince.Name())
+		return nil
+	})
+	if err != nil || version != 0 {
+		return err
+	}
+
+	item, errItem := keptSince.Put(seq)
+	key, err := access.NewKey(s.cfg.Rand)
+	if err := errors.Join(errItem, err); err != nil {
+		return err
+	}
+	_, err = s.cfg.Submit(ctx, attendance.SystemCommand(s.cfg.Node.Name(), key, item.IfVersion(0)))
+	return err // A refusal means that another leader came first.
+}
+
+// keeper returns a function that reports whether a notice is recent enough to make an open item.
+func keeper(s *access.Scope) (func(store.Notice) bool, error) {
+	since, version, err := keptSince.Get(s.ReadTx)
+	oldest := s.Today() - keptDays
+	return func(n store.Notice) bool {
+		return isCurrent(s, n) || (version != 0 && n.Seq > since && n.Day >= oldest)
+	}, err
+}
+
+// mayBeOpen reports whether a notice makes an open item under some letter.
+func mayBeOpen(n attendance.Notice) bool {
+	return !n.IsBulletin() && (n.Retracts || slices.Contains(urgency, n.State))
+}
+
+// Tellings returns whether the parents of the absent pupils of some rolls were told, and all open items of the caller.
+// The caller then completes them with [Tellings.ApplyHolds].
+func (s *Sender) Tellings(tx *access.Scope, rolls []register.Roll) (Tellings, error) {
+	return s.readTellings(tx, rolls, func(uint64) bool { return true })
+}
+
+// TellingsOf is Tellings for the members of one group.
+func (s *Sender) TellingsOf(tx *access.Scope, roll register.Roll) (Tellings, error) {
+	return s.readTellings(tx, []register.Roll{roll}, func(pupil uint64) bool {
+		return tx.Belongs(roll.Group.ID, store.Member, pupil)
+	})
+}
+
+func (s *Sender) readTellings(tx *access.Scope, rolls []register.Roll, wants func(uint64) bool) (Tellings, error) {
+	v, errView := readersView(tx, s.cfg.Keys)
+	isKept, errKept := keeper(tx)
+	days, err := s.suspects.awake(v)
+	if err := errors.Join(errView, errKept, err); err != nil {
+		return nil, err
+	}
+
+	isMissing := missingIn(rolls)
+	days = slices.AppendSeq(days, maps.Keys(isMissing))
+	slices.SortFunc(days, func(a, b pupilDay) int {
+		return cmp.Or(cmp.Compare(b.day, a.day), cmp.Compare(a.pupil, b.pupil))
+	})
+
+	var all Tellings
+	for _, d := range slices.Compact(days) {
+		if !wants(d.pupil) {
+			continue
+		}
+
+		tells, errTells := tx.TellsParents(d.pupil)
+		sees, err := tx.SeesGuardians(d.pupil)
+		if err := errors.Join(errTells, err); err != nil {
+			return nil, err
+		}
+		if !tells && !(sees && isMissing[d]) {
+			continue
+		}
+
+		found, err := s.suspects.judge(v, d, isMissing[d], isKept)
+		if err != nil {
+			return nil, err
+		}
+		for _, t := range found {
+			t.IsReadOnly = !tells
+			all = append(all, t)
+		}
+	}
+	return all, nil
+}
+
+// readersView returns a view for people. Messages are off in a restored copy, and with unreadable settings.
+func readersView(tx *access.Scope, keys items.Keys) (*view, error) {
+	settings, errSettings := StoredSettings(tx.ReadTx, keys)
+	if errors.Is(errSettings, items.ErrSealed) {
+		errSettings = nil
+	}
+
+	restore, err := backups.ReadRestore(tx.ReadTx)
+	settings.Enabled = settings.Enabled && !restore.IsCopy
+	return newView(tx.ReadTx, settings, tx.Now()), errors.Join(errSettings, err)
+}
+
+// missingIn returns the pupils who are known to be absent from their running session.
+func missingIn(rolls []register.Roll) map[pupilDay]bool {
+	missing := make(map[pupilDay]bool)
+	for _, roll := range rolls {
+		for i := range roll.Members {
+			if m := &roll.Members[i]; m.Role == attendance.Student && m.Letter() == attendance.Absent {
+				missing[pupilDay{m.Session.Day, m.ID}] = true
+			}
+		}
+	}
+	return missing
+}
+
+// suspects is the index of the days of pupils that may have an open item. It spares the live pages the notices of a
+// month, and the letters of those that are settled. The zero value is ready for use.
+type suspects struct {
+	mu     sync.Mutex
+	events store.EventFollower
+	// rests has the time until which a day needs no judgement, unless an event concerns it; 0 if it needs one now.
+	rests map[pupilDay]attendance.Millis
+}
+
+// awake returns the days that need a judgement.
+func (x *suspects) awake(v *view) (days []pupilDay, err error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+
+	err = x.events.Follow(v.ReadTx, store.Indexer{
+		Rebuild: func(tx *store.ReadTx) (uint64, error) { return tx.Meta().Seq, x.rebuild(v) },
+		Apply:   x.apply,
+		MaxLag:  maxLag,
+	})
+	for d, until := range x.rests {
+		switch {
+		case d.day < v.today-keptDays:
+			delete(x.rests, d)
+		case v.now >= until:
+			days = append(days, d)
+		}
+	}
+	return days, err
+}
+
+// maxLag is about the number of events of one day in a large school.
+const maxLag = 10_000
+
+func (x *suspects) rebuild(v *view) error {
+	all, err := v.Notices((v.today - keptDays).Onwards())
+	x.rests = make(map[pupilDay]attendance.Millis)
+	for _, n := range all {
+		if mayBeOpen(n.Notice) {
+			x.rests[pupilDay{n.Day, n.UserID}] = 0
+		}
+	}
+	return err
+}
+
+// apply wakes the days whose letters, numbers or notices an event may have changed.
+func (x *suspects) apply(tx *store.ReadTx, e attendance.Event) error {
+	switch detail := e.Detail.(type) {
+	case attendance.Tap: // It may also show that the pupil's class is taken.
+		day := tx.DayAt(detail.At)
+		x.wake(func(d pupilDay) bool { return d.pupil == detail.UserID || d.day == day })
+	case attendance.Fact:
+		if n, ok := detail.Content.(attendance.Notice); ok {
+			if mayBeOpen(n) {
+				x.rests[pupilDay{n.Day, n.UserID}] = 0
+			}
+			return nil
+		}
+
+		// A fact that has changed no longer names its former days. A roll call never changes.
+		pupil, days := detail.Subject(), attendance.Always()
+		if detail.Kind() == attendance.RollCallFact {
+			days = detail.Days()
+		}
+		x.wake(func(d pupilDay) bool { return cmp.Or(pupil, d.pupil) == d.pupil && days.Has(d.day) })
+	case attendance.AuditNote:
+		if detail.Action == attendance.ItemSetAction {
+			x.wake(func(pupilDay) bool { return true })
+		}
+	case attendance.UserChange, attendance.GroupChange, attendance.MembershipChange, attendance.Promotion,
+		attendance.ParamsChange, attendance.ClockChange:
+		x.wake(func(pupilDay) bool { return true })
+	}
+	return nil
+}
+
+func (x *suspects) wake(concerns func(pupilDay) bool) {
+	for d := range x.rests {
+		if concerns(d) {
+			x.rests[d] = 0
+		}
+	}
+}
+
+// judge returns the tellings of a day: all of them for a pupil who is missing now, and else those that rest on a kept
+// notice and are not settled. If there are none of the latter, the day rests.
+func (x *suspects) judge(v *view, d pupilDay, isMissing bool, isKept func(store.Notice) bool) (Tellings, error) {
+	p, err := v.plan(d.pupil, d.day)
+	if errors.Is(err, store.ErrNotFound) { // The pupil was erased.
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	all, err := v.tellings(p)
+	if err != nil {
+		return nil, err
+	}
+
+	unsettled := slices.DeleteFunc(slices.Clone(all), func(t Telling) bool {
+		isCause := func(n store.Notice) bool { return n.Session == t.Session && mayBeOpen(n.Notice) && isKept(n) }
+		isLeft := t.Status == StatusRetracted || (len(t.Unsent) > 0 && t.Status != StatusNotTaken)
+		return !isLeft || !slices.ContainsFunc(p.notices, isCause)
+	})
+	if len(unsettled) == 0 {
+		x.rest(v, d, p)
+	}
+	if isMissing {
+		return all, nil
+	}
+	return unsettled, nil
+}
+
+// rest lets a day rest until its letters change with the time. It forgets a day whose notices are all settled.
+func (x *suspects) rest(v *view, d pupilDay, p plan) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+
+	switch {
+	case x.events.Seq() != v.Meta().Seq: // A later event may have woken the day.
+	case slices.ContainsFunc(p.notices, func(n store.Notice) bool { return mayBeOpen(n.Notice) }):
+		x.rests[d] = cmp.Or(p.nextDue(), attendance.MaxMillis)
+	default:
+		delete(x.rests, d)
+	}
+}

@@ -1,0 +1,253 @@
+package notices
+
+import (
+	"cmp"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// Status is whether the parents of a pupil were told. The values are those of the API.
+type Status string
+
+// The statuses that need no person.
+const (
+	StatusSent      Status = "sent"      // handed to the gateway
+	StatusByHand    Status = "told"      // a person has told the parents
+	StatusDiscarded Status = "discarded" // by a person
+	StatusAsked     Status = "asked"     // a guardian has asked for leave, so the parents know
+	StatusWaiting   Status = "waiting"   // for its turn
+	StatusNotTaken  Status = "not_taken" // the absence is unknown; package untaken asks for the roll
+)
+
+// The statuses of an open item.
+const (
+	StatusHeld      Status = "held"
+	StatusStuck     Status = "stuck" // the gateway fails, and the sender keeps trying
+	StatusFailed    Status = "failed"
+	StatusExpired   Status = "expired"   // the session has ended without a message
+	StatusRetracted Status = "retracted" // the last message names another letter, and the pupil is absent again
+	StatusNoNumber  Status = "no_number"
+	StatusSign      Status = "sign" // a [Sign] stops the message, and the letter is still A
+)
+
+// IsOpen reports whether the status needs a person.
+func (s Status) IsOpen() bool {
+	switch s {
+	case StatusHeld, StatusStuck, StatusFailed, StatusExpired, StatusRetracted, StatusNoNumber, StatusSign:
+		return true
+	default:
+		return false
+	}
+}
+
+// Matter is one session of one pupil.
+type Matter struct {
+	UserID  uint64
+	Day     attendance.Day
+	Session uint8 // counted from 1
+}
+
+// byHand returns the key of the notice that records a person's decision about the whole matter.
+func (m Matter) byHand() attendance.NoticeKey {
+	return attendance.NoticeKey{UserID: m.UserID, Day: m.Day, Session: m.Session, About: attendance.Absent}
+}
+
+// Telling is what the parents know about a matter, and what they have yet to hear.
+type Telling struct {
+	Matter
+	Status       Status
+	Pupil, Class string // names
+	GroupID      uint64
+	IsReadOnly   bool // the caller sees it, as the principal does, and others deal with it
+
+	// ToldAt is when the gateway took a message about the absence, or a person told the parents; 0 for neither. It may
+	// be set in an open item: the father's message left at 08:05, and the mother's number is wrong.
+	ToldAt attendance.Millis
+	// Unsent are the messages that the letter calls for, and that have not left. The most urgent one is first.
+	Unsent []store.Notice
+	Holds  []Hold // set by [Tellings.ApplyHolds]
+	Sign   Sign   // with StatusSign
+}
+
+// Message returns the most urgent one of the unsent messages. Without one, it returns a notice about the absence that
+// has no state.
+func (t Telling) Message() attendance.Notice {
+	if len(t.Unsent) == 0 {
+		return attendance.Notice{NoticeKey: t.byHand(), Code: attendance.Absent}
+	}
+	return t.Unsent[0].Notice
+}
+
+// MaySend reports whether a person can make a message leave.
+func (t Telling) MaySend() bool {
+	isOff := slices.ContainsFunc(t.Holds, func(h Hold) bool { return h.Reason == Off })
+	return t.Status == StatusFailed || (t.Status == StatusHeld && !isOff)
+}
+
+// Tellings are ordered by day, the latest first, and then by pupil and session.
+type Tellings []Telling
+
+// Open returns the caller's open items.
+func (all Tellings) Open() Tellings {
+	return slices.DeleteFunc(slices.Clone(all), func(t Telling) bool { return !t.Status.IsOpen() || t.IsReadOnly })
+}
+
+// NeedHolds reports whether a message waits. Only the leader knows whether it is held.
+func (all Tellings) NeedHolds() bool { return slices.ContainsFunc(all, Telling.waits) }
+
+func (t Telling) waits() bool {
+	return len(t.Unsent) > 0 && (t.Status == StatusWaiting || t.Status == StatusStuck)
+}
+
+// ApplyHolds completes the tellings whose messages wait. The report is from [Sender.LeadersReport].
+func (all Tellings) ApplyHolds(report *Report) {
+	holdsOf := report.holder()
+	for i := range all {
+		t := &all[i]
+		if !t.waits() {
+			continue
+		}
+
+		for _, n := range t.Unsent {
+			isListed := func(h Hold) bool { return slices.Contains(t.Holds, h) }
+			t.Holds = append(t.Holds, slices.DeleteFunc(slices.Clone(holdsOf(n)), isListed)...)
+		}
+		switch {
+		case len(t.Holds) > 0:
+			t.Status = StatusHeld
+		case report != nil && report.IsFailing:
+			t.Status = StatusStuck
+		}
+	}
+}
+
+// tellings returns the matters of a pupil's day about which there is something to say. It checks no rights.
+func (v *view) tellings(p plan) (all Tellings, err error) {
+	for session := uint8(1); session <= attendance.MaxSessions && p.isPupil(); session++ {
+		t := p.telling(session, v.settings.Enabled)
+		if t.Status == "" {
+			continue
+		}
+
+		isUnknown, err := v.isUnknown(p.letters, session)
+		if err != nil {
+			return nil, err
+		}
+		if isUnknown && t.ToldAt == 0 {
+			t.Status = StatusNotTaken
+		}
+		if t.Class, err = className(v.ReadTx, t.GroupID); err != nil {
+			return nil, err
+		}
+		all = append(all, t)
+	}
+	return all, nil
+}
+
+// telling returns what the parents know about a session. Its status is empty if there is nothing to tell.
+//
+// An absence is held at 08:00, and expires at 14:00. It stays open on the next days, until the teacher enters a sick
+// note, corrects the number, discards the message, or says that she has told the parents.
+func (p plan) telling(session uint8, isEnabled bool) Telling {
+	t := Telling{Matter: Matter{p.user.ID, p.day, session}, Pupil: p.user.Name, GroupID: p.class()}
+	t.Unsent = p.unsent(session)
+
+	var heard Status
+	if p.mark(session).Code == attendance.Absent {
+		heard, t.ToldAt = p.heard(session)
+	}
+
+	key := t.byHand()
+	switch first := t.Message(); {
+	case first.State == attendance.NoticeFailed:
+		t.Status = StatusFailed
+	case first.State == attendance.NoticeExpired:
+		t.Status = StatusExpired
+	case first.Fault != "":
+		t.Status = StatusStuck
+	case first.State.IsOpen():
+		t.Status = StatusWaiting
+	case heard != "":
+		t.Status = heard
+	case p.mark(session).Code != attendance.Absent || !isEnabled:
+	case p.hasRequest(key, true):
+		t.Status = StatusAsked
+	case p.signs[session-1] != Sign{}:
+		t.Status, t.Sign = StatusSign, p.signs[session-1]
+	case len(p.phones) == 0:
+		t.Status = StatusNoNumber
+	case p.now >= p.expires(key): // No sender ran in time.
+		t.Status = StatusExpired
+	default: // The sender creates the message at its next step.
+		t.Status = StatusWaiting
+	}
+	return t
+}
+
+// urgency has the states of the messages that have not left, the most urgent one first.
+var urgency = []attendance.NoticeState{
+	attendance.NoticeFailed, attendance.NoticeExpired, attendance.NoticeWaiting, attendance.NoticeSending,
+}
+
+// unsent returns the messages about a session that have not left, and that the letter still calls for.
+func (p plan) unsent(session uint8) (all []store.Notice) {
+	for _, n := range p.notices {
+		n = asOf(n, p.now)
+		if n.Session == session && slices.Contains(urgency, n.State) && p.callsFor(n.NoticeKey) {
+			all = append(all, n)
+		}
+	}
+
+	slices.SortStableFunc(all, func(a, b store.Notice) int {
+		return cmp.Compare(slices.Index(urgency, a.State), slices.Index(urgency, b.State))
+	})
+	return all
+}
+
+// heard returns what the present guardians of an absent pupil have heard last, and when they heard of the absence. The
+// status is empty if they have heard nothing, and no person has decided.
+//
+// The absence is sent at 08:00:30. The teacher taps S by mistake at 08:10, and undoes that at 08:11. The retraction has
+// left by then, so the status is StatusRetracted until a person decides.
+func (p plan) heard(session uint8) (Status, attendance.Millis) {
+	var decided, right, wrong store.Notice
+	keepLater := func(kept *store.Notice, n store.Notice) {
+		if n.Seq > kept.Seq {
+			*kept = n
+		}
+	}
+
+	for _, n := range p.notices {
+		isPresent := n.Phone == "" || slices.Contains(p.phones, n.Phone)
+		if n.Session != session || !isPresent {
+			continue
+		}
+
+		switch {
+		case n.Code != attendance.Absent:
+			if n.Retracts && (n.MayHaveArrived() || n.State == attendance.NoticeTold) {
+				keepLater(&wrong, n)
+			}
+		case n.State == attendance.NoticeSent:
+			keepLater(&right, n)
+		case n.State.IsDecided():
+			keepLater(&decided, n)
+		}
+	}
+
+	// The retraction of a lateness does not undo a later message about the absence.
+	isUndone := wrong.ID != 0 && (wrong.About == attendance.Absent || wrong.Seq > right.Seq)
+	switch {
+	case isUndone && wrong.Seq > decided.Seq:
+		return StatusRetracted, 0
+	case right.ID != 0 && !isUndone:
+		return StatusSent, right.At
+	case decided.State == attendance.NoticeTold:
+		return StatusByHand, decided.At
+	case decided.ID != 0:
+		return StatusDiscarded, 0
+	}
+	return "", 0
+}

@@ -1,0 +1,241 @@
+package notices
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"hadir/attendance"
+	"hadir/export/gateway"
+	"hadir/store"
+)
+
+// withView runs f with the view of a reader.
+func (s *school) withView(f func(*view) error) {
+	s.t.Helper()
+	s.must(s.state.View(func(tx *store.ReadTx) error {
+		settings, err := StoredSettings(tx, keys)
+		if err != nil {
+			return err
+		}
+		return f(newView(tx, settings, s.now()))
+	}))
+}
+
+// wantTellings checks the tellings of all pupils about Monday.
+func (s *school) wantTellings(want ...string) {
+	s.t.Helper()
+	var all Tellings
+	s.withView(func(v *view) error {
+		for _, pupil := range allBut() {
+			p, err := v.plan(pupil, s.monday)
+			s.must(err)
+			found, err := v.tellings(p)
+			s.must(err)
+			all = append(all, found...)
+		}
+		return nil
+	})
+	all.ApplyHolds(s.nodes[s.leader].sender.Report())
+
+	var got []string
+	for _, t := range all {
+		got = append(got, strings.TrimSpace(fmt.Sprint(t.UserID, " ", t.Status, " ", t.Message().Fault)))
+	}
+	if !slices.Equal(got, want) {
+		s.t.Errorf("tellings are %q, want %q", got, want)
+	}
+}
+
+// wantOpen checks the pupils who have an open item without a look at any roll. The index must equal a new one.
+func (s *school) wantOpen(want ...uint64) {
+	s.t.Helper()
+	for _, x := range []*suspects{&s.nodes[0].sender.suspects, new(suspects)} {
+		var got []uint64
+		s.withView(func(v *view) error {
+			days, err := x.awake(v)
+			for _, d := range days {
+				found, err := x.judge(v, d, false, func(store.Notice) bool { return true })
+				s.must(err)
+				if d.day == s.monday && len(found.Open()) > 0 {
+					got = append(got, d.pupil)
+				}
+			}
+			return err
+		})
+
+		slices.Sort(got)
+		if !slices.Equal(got, want) {
+			s.t.Errorf("the pupils with an open item are %v, want %v", got, want)
+		}
+	}
+}
+
+// settle applies a person's answer about Monday.
+func (s *school) settle(pupil uint64, act Act) {
+	s.t.Helper()
+	var changed []store.Notice
+	s.withView(func(v *view) error {
+		p, err := v.plan(pupil, s.monday)
+		changed = Answer{Matter{pupil, s.monday, 1}, act}.settle(p, p.telling(1, true))
+		return err
+	})
+	for _, n := range changed {
+		s.do(n.Put())
+	}
+}
+
+// changeNumber changes the number of a pupil's first guardian.
+func (s *school) changeNumber(pupil uint64, phone attendance.PhoneNumber) {
+	s.t.Helper()
+	var all []attendance.Fact
+	s.withView(func(v *view) (err error) {
+		all, err = v.Guardians(pupil)
+		return err
+	})
+
+	guardian := attendance.Guardian{UserID: pupil, Name: "Ibu", Phone: phone}
+	s.do(attendance.PutFact{ID: all[0].ID, Seq: all[0].Seq, Content: guardian})
+}
+
+func refuseNumber(gateway.Message) error {
+	return &gateway.Error{Class: gateway.ErrRefused, Fault: gateway.WrongNumber}
+}
+
+func TestUnsentMessageStaysOpenUntilAPersonDealsWithIt(t *testing.T) {
+	for name, deal := range map[string]func(*school){
+		"told":       func(s *school) { s.settle(1, Told) },
+		"discarded":  func(s *school) { s.settle(1, Discard) },
+		"sick note":  func(s *school) { s.note(1, attendance.Sick, attendance.Approved) },
+		"corrected":  func(s *school) { s.correct(1, attendance.Present) },
+		"new number": func(s *school) { s.changeNumber(1, phoneOf(99)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSchool(t)
+			s.answer = refuseNumber
+			s.morning(1, 11)
+			s.runUntil("08:02")
+			s.wantTellings("1 failed number", "11 failed number")
+			s.wantOpen(1, 11)
+
+			s.arrive(11)
+			s.wantOpen(1)
+
+			s.jump("30:00") // on Tuesday
+			s.wantTellings("1 expired number")
+			s.runUntil("30:01")
+			s.wantOpen(1)
+
+			deal(s)
+			s.wantOpen()
+		})
+	}
+}
+
+func TestWrongRetractionIsOpenUntilAPersonHasTold(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1)
+	s.runUntil("08:01")
+	s.wantTellings("1 sent")
+
+	slip := s.correct(1, attendance.Sick)
+	s.runUntil("08:02")
+	s.wantOpen()
+
+	s.remove(attendance.CorrectionFact, slip)
+	s.runUntil("08:03")
+	s.wantTellings("1 retracted")
+	s.wantOpen(1)
+
+	s.settle(1, Told)
+	s.runUntil("08:05")
+	s.wantTellings("1 told")
+	s.wantOpen()
+	s.wantTaken("p1 absent", "p1 is recorded as sick")
+}
+
+func TestFailedRetractionIsOpen(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1)
+	s.runUntil("08:01")
+	s.answer = refuseNumber
+	s.arrive(1)
+	s.runUntil("08:02")
+	s.wantOpen(1)
+
+	s.settle(1, Told)
+	s.runUntil("08:03")
+	s.wantOpen()
+}
+
+func TestOneWrongNumberOfTwoIsOpen(t *testing.T) {
+	s := newSchool(t)
+	s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
+	s.answer = func(m gateway.Message) error {
+		if m.Phone == string(phoneOf(99)) {
+			return refuseNumber(m)
+		}
+		return nil
+	}
+	s.morning(1)
+	s.runUntil("08:02")
+	s.wantTellings("1 failed number")
+
+	s.settle(1, Discard)
+	s.wantTellings("1 sent")
+}
+
+func TestParentsWhoWereToldInPersonGetNoMessage(t *testing.T) {
+	s := newSchool(t)
+	s.changeNumber(1, "")
+	s.nodes[1].isDown = true
+	s.morning(1, 11)
+	s.runUntil("08:02")
+	s.wantTellings("1 no_number", "11 held")
+
+	s.settle(1, Told)
+	s.settle(11, Told)
+	s.changeNumber(1, phoneOf(1))
+	s.nodes[1].isDown = false
+	s.runUntil("08:05")
+	s.wantTellings("1 told", "11 told")
+	s.wantTaken()
+}
+
+func TestUnknownAbsenceIsNoOpenItemBeforeTheRoll(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1, 2, 3, 4, 5, 6, 7, 8, 9, 10)
+	s.runUntil("08:01")
+	s.jump("15:00")
+	s.runUntil("15:01")
+	s.wantOpen()
+
+	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{2}})
+	s.wantOpen(1, 2, 3, 4, 5, 6, 7, 8, 9, 10)
+	for _, pupil := range []uint64{1, 3, 4, 5, 6, 7, 8, 9, 10} {
+		s.correct(pupil, attendance.Present)
+	}
+	s.wantOpen(2)
+}
+
+func TestSignAtAGateIsShownInPlaceOfAMessage(t *testing.T) {
+	s := newSchool(t)
+	s.jump("06:45")
+	s.do(attendance.CheckIn{UserID: 1, Kind: attendance.Out, Recorded: true})
+	s.morning(1)
+	s.runUntil("08:02")
+	s.wantTellings("1 sign")
+}
+
+func TestOnlyNoticesByHandNeedANewLevel(t *testing.T) {
+	n := attendance.Notice{NoticeKey: attendance.NoticeKey{Phone: phoneOf(1)}, State: attendance.NoticeDiscarded}
+	told, numberless := n, n
+	told.State, numberless.Phone = attendance.NoticeTold, ""
+
+	for n, want := range map[attendance.Notice]uint32{n: 14, told: 15, numberless: 15} {
+		if got := (attendance.Command{Body: attendance.PutFact{Content: n}}).Level(); got != want {
+			t.Errorf("%+v has level %d, want %d", n, got, want)
+		}
+	}
+}
