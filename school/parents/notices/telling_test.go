@@ -212,10 +212,6 @@ func TestUnknownAbsenceIsNoOpenItemBeforeTheRoll(t *testing.T) {
 	s.wantOpen()
 
 	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{2}})
-	s.wantOpen(1, 2, 3, 4, 5, 6, 7, 8, 9, 10)
-	for _, pupil := range []uint64{1, 3, 4, 5, 6, 7, 8, 9, 10} {
-		s.correct(pupil, attendance.Present)
-	}
 	s.wantOpen(2)
 }
 
