@@ -17,6 +17,10 @@ import (
 // their leading zeros, and a discarded line that came ahead of its time can still be checked in.
 const MemoryLevel = 14
 
+// FileUploadedAction is the action of the audit event that precedes the lines of a file. Its subject is the name of the
+// machine.
+const FileUploadedAction = "machine.file_uploaded"
+
 // Limits of attendance machines.
 const (
 	MaxMachineLines = 100     // of a command

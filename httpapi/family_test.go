@@ -305,13 +305,38 @@ func TestGuardianIsNotToldAbsentWhileCheckInsMayBeMissing(t *testing.T) {
 func TestGuardianIsNotToldAbsentWhileTheMessageIsHeldBack(t *testing.T) {
 	t.Parallel()
 	for state, want := range map[attendance.NoticeState]string{
-		attendance.NoticeWaiting: "– Not known yet", attendance.NoticeDiscarded: "– Not known yet",
+		attendance.NoticeWaiting: "– Not known yet", attendance.NoticeDiscarded: "A Absent No arrival",
 		attendance.NoticeExpired: "– Not known yet", attendance.NoticeSent: "A Absent No arrival",
 	} {
 		s, mother := newFamily(t)
 		s.addNotice(monday, aniID, state, "")
 		mother.open(anisPage, http.StatusOK, want)
 	}
+}
+
+func TestFaultOfTheGatewayHidesNoAbsence(t *testing.T) {
+	t.Parallel()
+	for _, state := range []attendance.NoticeState{attendance.NoticeWaiting, attendance.NoticeExpired} {
+		s, mother := newFamily(t)
+		s.addNotice(monday, aniID, state, "quota")
+		mother.open(anisPage, http.StatusOK, "A Absent No arrival")
+	}
+}
+
+func TestGuardianSeesWhatTheGateAndTheTeacherSay(t *testing.T) {
+	t.Parallel()
+	s, mother := newFamily(t)
+	s.must(adminID, "POST /checkins", `{"user_id":3,"type":"out"}`)
+	mother.open(anisPage, http.StatusOK, "– Not known yet")
+
+	s.setClock(monday, "09:10")
+	s.must(adminID, "POST /checkins", `{"user_id":3,"type":"in"}`)
+	s.setClock(monday, "09:20")
+	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","missing":[3]}`)
+	mother.open(anisPage, http.StatusOK, "Arrived at 09:10", "Not in class at the roll call of 09:20")
+
+	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"absent","reason":"a friend"}`)
+	wantAbsent(t, mother.open(anisPage, http.StatusOK, "A Absent", "has recorded an absence"), "No arrival")
 }
 
 func TestTeacherOfAClubHasNoAccessToLinks(t *testing.T) {

@@ -5016,9 +5016,9 @@ components:
                 examples: [gate_silent]
                 description: 'Reason.'
               name: {type: string, examples: [Gerbang depan], description: 'Of the node, gate or pupil.'}
-              since: {$ref: '#/components/schemas/Time', description: 'Last contact of the gate; time of the restore.'}
-              count: {type: integer, examples: [9], description: 'Pupils who are missing, or await a decision.'}
-              of: {type: integer, examples: [36], description: 'Pupils of the class.'}
+              since: {$ref: '#/components/schemas/Time', description: 'Last contact or file of the gate; time of the restore.'}
+              count: {type: integer, examples: [9], description: 'Pupils who are missing or late, or await a decision.'}
+              of: {type: integer, examples: [36], description: 'Pupils of the class who are due.'}
               not_taken: {type: boolean, description: 'With `class_missing`: the session is not taken. A roll call ends this hold, and no release does.'}
     NoticeChange:
       type: object

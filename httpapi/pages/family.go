@@ -14,6 +14,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/parents/link"
+	"hadir/school/parents/notices"
 	"hadir/school/problem"
 	"hadir/school/reports/risk"
 	"hadir/ui"
@@ -22,7 +23,7 @@ import (
 const childPath = auth.FamilyPath + "/{id}"
 
 func (s *Site) familyRoutes() []auth.Route {
-	holders, child := access.Anyone.And(access.Guardian), newPage(s, "", readChildPage, "date")
+	holders, child := access.Anyone.And(access.Guardian), newPage(s, "", s.readChildPage, "date")
 	return []auth.Route{
 		get(auth.FamilyPath, holders, newPage(s, "", s.readEntrance, auth.FamilyCode).show),
 		post(auth.FamilyPath, holders, newPage[ui.FamilyEntry](s, "", nil).form(s.openLink)),
@@ -76,12 +77,14 @@ func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
 }
 
 // readChildPage reads the page of a guardian. A date outside the school year selects the present month.
-func readChildPage(r *request, d *ui.FamilyChild) error {
+func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 	day, _ := r.query.Day("date")
-	in := d.Inputs
+	in, report := d.Inputs, s.Notices.LeadersReport(r.Context())
 	read := func(incomplete bool) error {
 		*d = ui.FamilyChild{Inputs: in, Path: auth.ChildPath(r.Child), Incomplete: incomplete}
-		return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) error { return readChild(tx, day, d) })
+		return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) error {
+			return readChild(tx, day, report, d)
+		})
 	}
 
 	err := read(r.Incomplete() != 0)
@@ -91,8 +94,8 @@ func readChildPage(r *request, d *ui.FamilyChild) error {
 	return err
 }
 
-func readChild(tx *access.Scope, day attendance.Day, d *ui.FamilyChild) error {
-	child, errChild := link.ReadChild(tx, d.Incomplete)
+func readChild(tx *access.Scope, day attendance.Day, report *notices.Report, d *ui.FamilyChild) error {
+	child, errChild := link.ReadChild(tx, d.Incomplete, report)
 	limits, err := risk.ReadLimits(tx.ReadTx)
 	if err := cmp.Or(errChild, err); err != nil {
 		return err

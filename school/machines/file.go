@@ -123,7 +123,7 @@ func (m *Machines) beginFile(ctx context.Context, c *access.Caller, o FileOption
 	})
 	if err == nil && !o.DryRun {
 		note := describe(o.Since, attendance.Millis(o.Shift)*minute)
-		_, err = c.Step(ctx, attendance.Audit{Action: "machine.file_uploaded", Subject: machine.Name, Note: note})
+		_, err = c.Step(ctx, attendance.Audit{Action: attendance.FileUploadedAction, Subject: machine.Name, Note: note})
 	}
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/access"
+	"hadir/school/parents/notices"
 	"hadir/school/register"
 	"hadir/school/reports/recap"
 	"hadir/store"
@@ -19,8 +20,8 @@ type Child struct {
 
 	Session attendance.DatedSession // the running one, which may be a night that began yesterday
 	Marks   []attendance.Mark       // of its day; none for a pupil without a group
-	// Unsure means that the day would have an absence, but check-ins may be missing, or its message is held back.
-	// Marks then has NotYet instead.
+	// Unsure means that the day would have an absence, but a check-in may disprove it. Marks then has NotYet
+	// instead.
 	Unsure bool
 
 	Days     attendance.Period // from the start of the school year to the end of this month
@@ -31,8 +32,8 @@ type Child struct {
 }
 
 // ReadChild returns the child of the caller, who must be a guardian. incomplete means that check-ins may be missing
-// from the state.
-func ReadChild(s *access.Scope, incomplete bool) (c Child, err error) {
+// from the state. The report is from [notices.Sender.LeadersReport].
+func ReadChild(s *access.Scope, incomplete bool, report *notices.Report) (c Child, err error) {
 	running, err := register.ReadAttendee(s, s.Viewer.ID, s.Now())
 	if err != nil {
 		return c, err
@@ -46,13 +47,15 @@ func ReadChild(s *access.Scope, incomplete bool) (c Child, err error) {
 	if len(c.Marks) == 1 {
 		c.Marks[0] = running.Mark()
 	}
-	notices, err := s.NoticesOf(s.Viewer.ID, c.Session.Day)
-	if err != nil {
-		return c, err
-	}
 	for i, m := range c.Marks {
-		isUnsure := incomplete || m.Flags&attendance.ClaimPending != 0 || isHeldBack(notices, uint8(i+1))
-		if m.Letter() == attendance.Absent && isUnsure {
+		if m.Letter() != attendance.Absent {
+			continue
+		}
+		isInDoubt, err := notices.IsInDoubt(s, s.Viewer.ID, c.Session.Day, uint8(i+1), report)
+		if err != nil {
+			return c, err
+		}
+		if incomplete || isInDoubt {
 			c.Marks[i].Code, c.Unsure = attendance.NotYet, true
 		}
 	}
@@ -64,15 +67,6 @@ func ReadChild(s *access.Scope, incomplete bool) (c Child, err error) {
 		c.Totals.Add(c.Verdict(day).Letters())
 	}
 	return c, c.readClass(s)
-}
-
-// isHeldBack reports whether a message about the absence in a session waits, was discarded, or has expired untried.
-func isHeldBack(notices []store.Notice, session uint8) bool {
-	return slices.ContainsFunc(notices, func(n store.Notice) bool {
-		return n.Session == session && n.About == attendance.Absent && !n.Retracts &&
-			(n.State == attendance.NoticeWaiting || n.State == attendance.NoticeDiscarded ||
-				(n.State == attendance.NoticeExpired && n.Tries == 0))
-	})
 }
 
 // Verdict returns the letters of one of the child's Days.

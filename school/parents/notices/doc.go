@@ -14,7 +14,8 @@
 //
 //	watch.go            follow the events, and find the pupils whose letters may have changed
 //	plan.go             compare their letters with their notices; put.go proposes the changes
-//	hold.go, gates.go   examine the holds; report.go publishes them to all nodes
+//	sign.go             find the signs that a missing pupil is at school, which stop a message
+//	hold.go             examine the holds, from tally.go, gates.go and usage.go; report.go publishes them to all nodes
 //	night.go, pace.go   find the time of the next attempt
 //	deliver.go          reserve one notice, pass its message to the gateway, and record the result
 //
@@ -47,6 +48,7 @@
 //   - A message goes only to a number that a guardian has now, and at night only while its session is running.
 //   - A reservation that has passed the hold proves that all queues were empty. If the first message of 08:00 is
 //     reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
+//   - A pupil with a sign gets no message about an absence, even after a release. A teacher's later word ends the sign.
 //   - An absence in a session that is not taken is held, and no person can release it. A roll call ends that hold.
 //   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
 //   - A restored copy neither creates nor sends notices. Its confirmation ends the releases that the backup has, and

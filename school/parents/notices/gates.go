@@ -21,8 +21,10 @@ const (
 	caughtUpAfter = 10 * second
 	// uploadPause is the same time for machines, which upload once a minute, and for readers.
 	uploadPause = 75 * second
-	// gateDays is the number of school days before a session on which a request shows that a gate is in use.
-	gateDays = 2
+	// heardDays is the number of school days before a session on which a request shows that a gate is in use.
+	heardDays = 2
+	// usedDays is that number for a check-in of the class. It covers a machine whose file is read in once a week.
+	usedDays = 6
 	// maxHoliday bounds the search for those days.
 	maxHoliday = 60
 
@@ -77,16 +79,17 @@ func (s *Sender) gatherSigns(ctx context.Context) (all signs, away []string) {
 type gate struct {
 	attendance.Token
 	heard, resumed, backlog, fresh attendance.Millis // see activity.Signs
+	traffic
 
-	bundled attendance.Millis // when the newest line of its bundle was received; 0 for none
+	bundled map[uint64]attendance.Millis // see bundle
 }
 
 var gateScopes = []attendance.TokenScope{attendance.KioskScope, attendance.MachineScope, attendance.CheckInScope}
 
-// bundle is the newest receipt in a bundle, with the state of the machine for which it was read.
+// bundle is the recent receipts in a bundle, with the state of the machine for which they were read.
 type bundle struct {
 	machine store.Machine
-	newest  attendance.Millis
+	newest  map[uint64]attendance.Millis // by user; 0 stands for the unreadable lines, which may be anyone's
 	readAt  attendance.Millis
 }
 
@@ -122,44 +125,79 @@ func readBundle(v *view, machine uint64, known bundle) (b bundle, err error) {
 	if b.machine, err = v.Machine(machine); err != nil || (b.machine == known.machine && v.now < known.readAt+minute) {
 		return known, err
 	}
-	b.readAt = v.now
+
+	byPIN := make(map[string]attendance.Millis)
+	b.readAt, b.newest = v.now, make(map[uint64]attendance.Millis)
 	for line, err := range v.Bundle(machine, "") {
+		switch _, isUnreadable := line.Unreadable(); {
+		case err != nil:
+			return b, err
+		case isUnreadable:
+			b.newest[0] = max(b.newest[0], line.Received)
+		case line.Received > v.now-lookBack:
+			byPIN[line.PIN] = max(byPIN[line.PIN], line.Received)
+		}
+	}
+
+	for pin, received := range byPIN {
+		holder, err := v.HolderID(attendance.MachineLine{PIN: pin}.Badge())
 		if err != nil {
 			return b, err
 		}
-		b.newest = max(b.newest, line.Received)
+		if holder != 0 {
+			b.newest[holder] = max(b.newest[holder], received)
+		}
 	}
 	return b, nil
 }
 
-// serves reports whether the gate may check in a pupil of a class.
-func (g gate) serves(tx *store.ReadTx, class uint64, pupils []uint64) bool {
-	return len(g.Groups) == 0 || slices.Contains(g.Groups, class) ||
-		slices.ContainsFunc(pupils, func(id uint64) bool { return tx.TakesPart(id, g.Groups) })
+// with returns the gate with its traffic. A node takes the requests that it has heard with it when it is removed. The
+// last check-in of 06:52, or else the pairing of a kiosk, then stands for the last request.
+func (g gate) with(t traffic) gate {
+	last := t.received
+	if g.heard == 0 && g.Scope == attendance.KioskScope && g.PairBy == 0 {
+		last = max(last, g.UpdatedAt)
+	}
+	if last > g.heard+silentAfter {
+		g.heard, g.resumed = last, last
+	}
+	g.traffic = t
+	return g
 }
 
-// holds returns the reasons to doubt that the gate has delivered every check-in up to a due time.
+// admits reports whether a pupil can check in at the gate.
+func (g gate) admits(tx *store.ReadTx, pupil attendance.User) bool {
+	return (len(g.Groups) == 0 || tx.TakesPart(pupil.ID, g.Groups)) &&
+		(g.Scope != attendance.MachineScope || pupil.MachinePIN != "")
+}
+
+// isUsedBy reports whether a class uses the gate. hasHabits means that the class has used any gate on an earlier day.
+//
+// A recent check-in of the class proves it. Without one, a gate that is in use counts unless the earlier days show that
+// the class goes through other gates, and other people through this one.
+func (g gate) isUsedBy(t tally, hasHabits bool) bool {
+	isForOthers := hasHabits && len(g.Groups) == 0 && len(g.users) > 0 && g.first < t.dayBegins
+	isRecent := func(at attendance.Millis) bool { return at >= t.usedSince }
+	return t.hasCheckIn(g.users, isRecent) || (g.heard >= t.heardSince && !isForOthers)
+}
+
+// doubts returns the reasons to doubt that the gate has delivered every check-in up to a due time.
 //
 // For the cut-off at 08:00, a kiosk must be heard at 08:00 or later, without a backlog. It may then be switched off. If
-// it was last heard at 07:59:50, the hold is settling until 08:01:50, and GateSilent afterwards.
-func (g gate) holds(t tally, due, now attendance.Millis) (holds []Hold) {
-	// A line that was bundled since the session opened may be an arrival with the time of a wrong clock.
-	if g.bundled >= t.opens {
-		holds = append(holds, Hold{Reason: Bundle, Name: g.Name})
-	}
+// it was last heard at 07:59:50, the hold is settling until 08:01:50, and GateSilent afterwards. A machine may also
+// report by a file that is read in at 08:00 or later, and reaches into the session.
+func (g gate) doubts(t tally, due, now attendance.Millis) []Hold {
 	switch {
-	case g.heard < t.gatesSince: // The gate is out of use.
 	case g.Scope == attendance.CheckInScope:
-		holds = append(holds, g.readerHolds(t, now)...)
-	case g.isCaughtUp() && g.heard >= due:
+		return g.readerDoubts(t, now)
+	case g.isCaughtUp() && g.heard >= due, due <= g.filed && g.filed <= now && g.newest >= t.opens:
+		return nil
 	case now-g.heard > silentAfter:
-		holds = append(holds, Hold{Reason: GateSilent, Name: g.Name, Since: g.heard})
+		return []Hold{{Reason: GateSilent, Name: g.Name, Since: max(g.heard, g.filed)}}
 	case !g.isCaughtUp():
-		holds = append(holds, Hold{Reason: GateDraining, Name: g.Name})
-	default:
-		holds = append(holds, Hold{Reason: settling})
+		return []Hold{{Reason: GateDraining, Name: g.Name}}
 	}
-	return holds
+	return []Hold{{Reason: settling}}
 }
 
 // isCaughtUp reports whether a kiosk or a machine had delivered everything when it was last heard.
@@ -174,12 +212,12 @@ func (g gate) isCaughtUp() bool {
 	return g.heard >= max(g.backlog, g.resumed)+pause
 }
 
-// readerHolds returns the holds of a reader that is in use. A reader calls only when it has a check-in, so a pause
+// readerDoubts returns the holds of a reader that is in use. A reader calls only when it has a check-in, so a pause
 // proves nothing.
 //
 // The reader is silent only if it has not called since the session opened at 05:30, and was added before that day.
 // After a late check-in at 08:00:00 it is draining until 08:01:15, or until it delivers a check-in without delay.
-func (g gate) readerHolds(t tally, now attendance.Millis) []Hold {
+func (g gate) readerDoubts(t tally, now attendance.Millis) []Hold {
 	switch {
 	case g.heard < t.opens && g.CreatedAt < t.dayBegins:
 		return []Hold{{Reason: GateSilent, Name: g.Name, Since: g.heard}}
@@ -187,26 +225,4 @@ func (g gate) readerHolds(t tally, now attendance.Millis) []Hold {
 		return []Hold{{Reason: GateDraining, Name: g.Name}}
 	}
 	return nil
-}
-
-// gatesSince returns the time from which a request shows that a gate is in use for a sitting: the start of the school
-// day that lies gateDays school days earlier.
-//
-// For a Monday after a free weekend, that is Thursday at 00:00. So a gate that was switched off before a holiday still
-// counts after the holiday.
-func gatesSince(v *view, s sitting) (attendance.Millis, error) {
-	days := attendance.Period{Since: s.day - maxHoliday, Until: s.day}
-	f, err := v.SiteFacts(days)
-	if err != nil {
-		return 0, err
-	}
-	f.Groups = map[uint64]attendance.Periods{s.class: {days}}
-	since, found := s.day-gateDays, 0
-	for day := s.day - 1; day >= days.Since && found < gateDays; day-- {
-		if len(f.Timetable(day)) > 0 {
-			since = min(since, day)
-			found++
-		}
-	}
-	return f.Zone.Start(since), nil
 }

@@ -38,7 +38,7 @@ func TestHoldEndsWithItsReason(t *testing.T) {
 			gate := s.addGate("Lobby", attendance.MachineScope)
 			return func() { s.do(attendance.RevokeToken{TokenID: gate}) }
 		}},
-		{"bundle Lobby", false, func(s *school) func() {
+		{"bundle Lobby", true, func(s *school) func() {
 			gate := s.addGate("Lobby", attendance.MachineScope)
 			s.gates[gate] = 0
 			lines := []attendance.MachineLine{{PIN: "1", Wall: 946_710_000_000, Kind: attendance.In}} // of 2000
@@ -367,7 +367,7 @@ func TestRollBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 }
 
 // A program's roll call can leave a pupil absent although it has found the pupil in the room.
-func TestRollEndsTheHoldOnlyOfThoseItMisses(t *testing.T) {
+func TestRollSendsOnlyTheMessagesOfThoseItMisses(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1, 2, 3)
 	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})

@@ -238,8 +238,8 @@ func (p plan) find(key attendance.NoticeKey) store.Notice {
 // callsFor reports whether the present letter calls for the message with a key.
 //
 // An absence or a lateness needs a message once it is due, unless a sign shows the pupil at school, a guardian has
-// asked for leave, or a retraction stands in its way. A message needs a retraction if it may have arrived and the letter
-// has changed: an absence is reported at 08:00:30, and the pupil arrives at 08:20.
+// asked for leave, or a retraction stands in its way. A message needs a retraction if it may have arrived and the
+// letter has changed: an absence is reported at 08:00:30, and the pupil arrives at 08:20.
 func (p plan) callsFor(key attendance.NoticeKey) bool {
 	if !slices.Contains(p.phones, key.Phone) { // A number that was removed may be a stranger's.
 		return false

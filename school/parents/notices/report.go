@@ -16,6 +16,7 @@ type Report struct {
 	IsOff     bool
 	IsFailing bool // messages wait, and the last attempt has failed because of the gateway
 	Held      []Batch
+	Settling  []uint64 // the notices that wait for the next request of a gate
 	// Counts has the open notices by their state for people.
 	Counts map[State]int
 }
@@ -30,6 +31,9 @@ func newReport(open []store.Notice, holds map[uint64][]Hold, isFailing bool) *Re
 	r := &Report{Counts: make(map[State]int)}
 	for _, n := range open {
 		shown := slices.DeleteFunc(slices.Clone(holds[n.ID]), func(h Hold) bool { return h.Reason == settling })
+		if len(shown) < len(holds[n.ID]) {
+			r.Settling = append(r.Settling, n.ID)
+		}
 		if len(shown) == 0 {
 			r.Counts[State(n.State.String())]++
 			continue

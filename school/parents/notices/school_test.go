@@ -202,7 +202,8 @@ func newSchool(t *testing.T, sessions ...attendance.Hours) *school {
 		setUp = append(setUp,
 			attendance.PutUser{
 				Name: fmt.Sprint("p", id), Email: fmt.Sprint(id, "@sekolah.test"), Role: attendance.Student,
-				Active: new(true),
+				Active:      new(true),
+				Identifiers: []attendance.Identifier{{Kind: attendance.MachinePIN, Value: fmt.Sprint(id)}},
 			},
 			attendance.PutFact{Content: attendance.Guardian{UserID: id, Phone: phoneOf(id)}})
 	}

@@ -129,7 +129,9 @@ func (v *view) clues(l letters, last uint8) ([]clue, error) {
 			all = append(all, c)
 		}
 	}
-	slices.SortFunc(all, func(a, b clue) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.finding, b.finding)) })
+	slices.SortFunc(all, func(a, b clue) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.finding, b.finding))
+	})
 	return all, nil
 }
 

@@ -107,7 +107,7 @@ func TestStayOfTheMorningStopsTheMessageOfTheAfternoon(t *testing.T) {
 				s.observe(what)
 			}
 			s.jump("13:20")
-			s.arrive(allBut(1)...)
+			s.deliver(s.at("12:55"), allBut(1)...)
 			s.jump("14:00")
 			s.runUntil("14:01")
 

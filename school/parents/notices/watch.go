@@ -35,22 +35,27 @@ type watcher struct {
 
 	touched  map[uint64]attendance.Millis // last arrival, review, note, correction or roll of each pupil
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
+	missed   map[uint64]attendance.Millis // when a roll call last missed each pupil
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
+	notedAt  attendance.Millis            // time of the event about it
 	drained  attendance.Millis            // no node has a check-in from before it in its queue
 	tallies  map[sitting]tally            // valid as of the last event that was read
 
-	open []store.Notice
+	usage usage
+	open  []store.Notice
 }
 
 // follow reads the events up to those of a state.
 func (w *watcher) follow(v *view) error {
-	return w.events.Follow(v.ReadTx, store.Indexer{
+	err := w.events.Follow(v.ReadTx, store.Indexer{
 		Rebuild: func(*store.ReadTx) (uint64, error) { return w.rewind(v) },
 		Apply: func(tx *store.ReadTx, e attendance.Event) error {
 			w.note(e, v.now)
 			return w.noteRoll(tx, e)
 		},
 	})
+	w.restored = min(w.restored, v.now)
+	return err
 }
 
 // rewind forgets everything, and returns the seq after which the watcher must read the events again.
@@ -71,6 +76,7 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	*w = watcher{
 		dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
 		touched: make(map[uint64]attendance.Millis), joined: make(map[uint64]attendance.Millis),
+		missed: make(map[uint64]attendance.Millis),
 	}
 	return seq, nil
 }
@@ -78,6 +84,11 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 // note records what an event may have changed. The tallies stay valid only if it can have changed neither a letter
 // nor a roll call.
 func (w *watcher) note(e attendance.Event, now attendance.Millis) {
+	// A clock that is far ahead may have dated a restore. If the next event is of 03:05, the restore was no later.
+	if w.restored > now && e.At != w.notedAt && e.At <= now {
+		w.restored = e.At
+	}
+
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		w.dirty[d.UserID] = true
@@ -103,11 +114,11 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 		w.dirty[d.User.ID] = true
 	case attendance.AuditNote:
 		if at, isRestore := d.RestoredAt(now); isRestore {
-			w.restored = max(w.restored, at)
+			w.restored, w.notedAt = max(w.restored, at), e.At
 		}
 		if d.Action == attendance.ItemSetAction && d.Subject == backups.ConfirmedItem {
 			// The old server may have run until the copy was confirmed.
-			w.restored = max(w.restored, e.At)
+			w.restored, w.notedAt = max(w.restored, e.At), e.At
 		}
 		return
 	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion, attendance.ParamsChange,
@@ -131,7 +142,7 @@ func (w *watcher) noteRoll(tx *store.ReadTx, e attendance.Event) error {
 	}
 
 	for _, id := range roll.Missing {
-		w.touched[id] = e.At
+		w.touched[id], w.missed[id] = e.At, e.At
 	}
 	members, err := tx.MembersDuring(roll.GroupID, roll.Days())
 	for _, id := range members {
@@ -157,10 +168,12 @@ func joiners(e attendance.Event) []uint64 {
 
 // provesDrained reports whether a change of a notice is a reservation before which every node has shown an empty queue.
 //
-// Retractions and released notices skip the hold, and prove nothing. Neither does a notice that an earlier proof
-// covers. If the queues were empty at 08:00:15, another notice of 08:00 may be reserved at 08:03 while a node is away.
+// Retractions, released notices and those that a roll call has confirmed skip the hold, and prove nothing. Neither does
+// a notice that an earlier proof covers. If the queues were empty at 08:00:15, another notice of 08:00 may be reserved
+// at 08:03 while a node is away.
 func (w *watcher) provesDrained(n attendance.Notice) bool {
-	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained
+	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained &&
+		n.Due > w.missed[n.UserID]
 }
 
 // changes returns the notices that must be created or replaced, and updates the list of the open ones.
@@ -219,6 +232,7 @@ func (w *watcher) beginSurvey(v *view) {
 	clear(w.tallies)
 	maps.DeleteFunc(w.touched, func(_ uint64, at attendance.Millis) bool { return v.now-at > overdueAfter })
 	maps.DeleteFunc(w.joined, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
+	maps.DeleteFunc(w.missed, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
 }
 
 type pupilDay struct {

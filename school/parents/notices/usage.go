@@ -1,0 +1,130 @@
+package notices
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// usage follows the events, and finds who checks in at which gate. Unlike the requests of a gate, the events outlast
+// the node that has received them, and they include the files of machines. The zero value starts from the beginning.
+type usage struct {
+	events store.EventFollower
+
+	gates   map[uint64]traffic
+	first   map[uint64]attendance.Millis      // time of each user's first check-in at any gate
+	reading map[attendance.Principal][]uint64 // the machines whose file an administrator is reading in
+}
+
+// traffic is what the events show of one gate.
+type traffic struct {
+	users         map[uint64]attendance.Millis // time of each user's last check-in
+	first, newest attendance.Millis            // times of check-ins
+	received      attendance.Millis            // when the last check-in came over the network
+	filed         attendance.Millis            // when the last file was read in
+}
+
+// follow reads the events up to those of a state.
+func (u *usage) follow(v *view) error {
+	return u.events.Follow(v.ReadTx, store.Indexer{
+		Rebuild: func(*store.ReadTx) (uint64, error) { return u.rewind(v) },
+		Apply:   u.note,
+	})
+}
+
+// rewind forgets everything, and returns the seq after which the events cover today and usedDays days with check-ins.
+func (u *usage) rewind(v *view) (seq uint64, err error) {
+	m, days := v.Meta(), make(map[attendance.Day]bool)
+	for seq = m.Seq; seq >= m.FirstSeq; seq-- {
+		e, err := v.Event(seq)
+		if err != nil {
+			return 0, fmt.Errorf("cannot read event %d: %w", seq, err)
+		}
+		day, _ := v.Params().Zone.Day(e.At)
+		if _, isTap := e.Detail.(attendance.Tap); isTap && day < v.today {
+			days[day] = true
+		}
+		if len(days) > usedDays || day < v.today-maxHoliday {
+			break
+		}
+	}
+
+	*u = usage{
+		gates: make(map[uint64]traffic), first: make(map[uint64]attendance.Millis),
+		reading: make(map[attendance.Principal][]uint64),
+	}
+	return seq, nil
+}
+
+// note records an event.
+//
+// A line of a file does not name its machine. It follows the audit event of that file, and has the same sender.
+func (u *usage) note(tx *store.ReadTx, e attendance.Event) (err error) {
+	switch d := e.Detail.(type) {
+	case attendance.AuditNote:
+		if strings.HasPrefix(d.Action, "machine.") {
+			delete(u.reading, e.Principal)
+		}
+		if d.Action == attendance.FileUploadedAction {
+			return u.noteFile(tx, e, d.Subject)
+		}
+	case attendance.Tap:
+		switch {
+		case d.ReviewOf != 0:
+		case e.Principal.Kind == attendance.DevicePrincipal:
+			u.noteCheckIn(e.Principal.ID, d, d.Claim)
+		case d.Badge.Kind == attendance.MachinePIN:
+			for _, machine := range u.reading[e.Principal] {
+				u.noteCheckIn(machine, d, 0)
+			}
+		}
+	}
+	return nil
+}
+
+// noteFile records the beginning of a file. If its machine has been renamed since, the file may be that of any.
+func (u *usage) noteFile(tx *store.ReadTx, e attendance.Event, name string) error {
+	var all, named []uint64
+	for id := uint64(1); id < tx.Meta().NextToken; id++ {
+		t, err := tx.Token(id)
+		if err != nil {
+			return err
+		}
+		if t.Scope != attendance.MachineScope {
+			continue
+		}
+		all = append(all, id)
+		if t.Name == name {
+			named = append(named, id)
+		}
+	}
+
+	if len(named) == 0 {
+		u.reading[e.Principal] = all
+		return nil
+	}
+	u.reading[e.Principal] = named
+	for _, id := range named {
+		t := u.gates[id]
+		t.filed = e.At
+		u.gates[id] = t
+	}
+	return nil
+}
+
+// noteCheckIn records a check-in at a gate. received is 0 for a line of a file.
+func (u *usage) noteCheckIn(gate uint64, tap attendance.Tap, received attendance.Millis) {
+	t := u.gates[gate]
+	if t.users == nil {
+		t.users, t.first = make(map[uint64]attendance.Millis), tap.At
+	}
+	t.users[tap.UserID] = max(t.users[tap.UserID], tap.At)
+	t.first, t.newest = min(t.first, tap.At), max(t.newest, tap.At)
+	t.received = cmp.Or(received, t.received)
+
+	u.gates[gate] = t
+	u.first[tap.UserID] = min(cmp.Or(u.first[tap.UserID], tap.At), tap.At)
+}
