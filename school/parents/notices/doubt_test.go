@@ -72,15 +72,17 @@ func TestMachineWithoutANetworkHoldsItsUsersUntilTodaysFile(t *testing.T) {
 }
 
 func TestKioskStaysSilentWhenItsNodeIsReplaced(t *testing.T) {
-	for _, added := range []string{"-240:00", "06:10"} {
+	for added, used := range map[string]string{"-240:00": "06:30", "06:10": "07:59"} {
 		s := newSchool(t)
 		s.jump(added)
 		kiosk := s.addGate("Side", attendance.KioskScope)
-		s.jump("06:30")
+		s.jump("06:20")
+		s.arrive(allBut(1, 2)...)
+		s.jump(used)
 		s.pass(kiosk, 2)
 		s.forgetGates()
-		s.morning(1)
-		s.runUntil("08:01")
+		s.jump("08:00")
+		s.runFor(40 * time.Second)
 		s.wantStates("1 absent gate_silent Side")
 	}
 }

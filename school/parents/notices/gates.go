@@ -80,6 +80,7 @@ type gate struct {
 	attendance.Token
 	heard, resumed, backlog, fresh attendance.Millis // see activity.Signs
 	traffic
+	isForgotten bool // no node remembers its last request
 
 	bundled map[uint64]attendance.Millis // see bundle
 }
@@ -160,6 +161,7 @@ func (g gate) with(t traffic) gate {
 	}
 	if last > g.heard+silentAfter {
 		g.heard, g.resumed = last, last
+		g.isForgotten = true
 	}
 	g.traffic = t
 	return g
@@ -192,7 +194,7 @@ func (g gate) doubts(t tally, due, now attendance.Millis) []Hold {
 		return g.readerDoubts(t, now)
 	case g.isCaughtUp() && g.heard >= due, due <= g.filed && g.filed <= now && g.newest >= t.opens:
 		return nil
-	case now-g.heard > silentAfter:
+	case g.isForgotten, now-g.heard > silentAfter:
 		return []Hold{{Reason: GateSilent, Name: g.Name, Since: max(g.heard, g.filed)}}
 	case !g.isCaughtUp():
 		return []Hold{{Reason: GateDraining, Name: g.Name}}

@@ -217,7 +217,7 @@ func (v *view) rolls(l letters, session uint8) (all []clue, err error) {
 
 		roll, isTaken := f.Content.(attendance.RollCall)
 		switch isMissed := slices.Contains(roll.Missing, l.user.ID); {
-		case !isTaken || !l.facts.InAny(l.day, group):
+		case !isTaken || !l.facts.InAny(l.day, group) || roll.At < l.user.CreatedAt:
 		case isMissed && roll.At >= l.at(h.Start):
 			all = append(all, clue{Sign{At: roll.At}, isNotThere})
 		case !isMissed && roll.At >= l.at(h.Start+h.Opens):
