@@ -286,6 +286,9 @@ var probes = map[string]probe{
 	"POST /family/{id}": {
 		path: "/family/{user}", body: "code=sick&first=" + monday, media: formMedia, want: []int{http.StatusSeeOther},
 	},
+	"POST /family/{id}/arrivals": {
+		path: "/family/{user}/arrivals", body: "arrivals=stop", media: formMedia, want: []int{http.StatusSeeOther},
+	},
 	"POST /family/{id}/withdraw": {
 		path: "/family/{user}/withdraw", body: "delete=none", media: formMedia, want: []int{http.StatusBadRequest},
 	},

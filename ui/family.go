@@ -36,6 +36,8 @@ type FamilyChild struct {
 	Requests         []Note
 	Earliest, Latest string // first day of a new request
 	MaxDays          int    // of a request
+
+	OffersArrivals, GetsArrivals bool // a message at each arrival and departure
 }
 
 // Standing is a total of the semester beside the school's limit. Without a code, it is the share of missed days.

@@ -13,8 +13,14 @@ type Gateway struct {
 	Preset       string   // the key that has filled the form, or ""
 	Placeholders []string // of the texts
 
+	// The arrivals of one morning: for the numbers that have chosen them, and if all did.
+	Chosen, All Messages
+
 	// After a trial that has failed:
 	Phone  string
 	Fault  string // selects the text gatewayfault.FAULT
 	Detail string
 }
+
+// Messages is a number of messages, and about how long they take.
+type Messages struct{ Count, Minutes int }

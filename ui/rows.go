@@ -44,6 +44,7 @@ type Note struct {
 	Reason      string     // as in the API
 	Batch       uint64
 	ByGuardian  bool
+	Unconfirmed bool // the message that confirms a guardian's request has failed
 	IsOneSpan   bool // From is on the first day and Until on the last; otherwise both apply on each day
 
 	End                    *NoteEnd // nil unless the user may move it

@@ -1588,6 +1588,7 @@ paths:
                 private: {type: boolean, description: Allows an address that is not public.}
                 pause_seconds: {type: integer, minimum: 0, maximum: 60, description: Defaults to 5.}
                 lateness: {type: boolean, description: Defaults to false.}
+                arrivals: {type: boolean, description: Defaults to false.}
                 language: {enum: [id, en], description: Defaults to id.}
                 absent_text: {type: string, description: 'Needs {name}.'}
                 late_text: {type: string, description: 'Needs {name}.'}
@@ -4836,10 +4837,11 @@ components:
         private: {type: boolean, description: Allows an address that is not public., examples: [false]}
         pause_seconds: {type: integer, description: Least time between two messages. It varies by up to a half., examples: [5]}
         lateness: {type: boolean, description: Late arrivals are reported., examples: [false]}
+        arrivals: {type: boolean, description: Guardians may choose a message at each arrival and departure., examples: [false]}
         language: {enum: [id, en], description: 'Of dates, states and default texts.', examples: [id]}
         absent_text:
           type: string
-          description: 'It may have {name}, {class}, {school}, {date}, {time} and {status}.'
+          description: 'It may have {name}, {class}, {school}, {date}, {time}, {status} and {absences}, the days with an A in the semester.'
           examples: ['{name} belum hadir.']
         late_text: {type: string, description: As absent_text., examples: ['{name} terlambat.']}
         retraction_text: {type: string, description: As absent_text., examples: ['Ralat: {name} {status}.']}

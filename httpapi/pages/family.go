@@ -30,6 +30,7 @@ func (s *Site) familyRoutes() []auth.Route {
 		get(childPath, access.Guardians, child.show),
 		post(childPath, access.Guardians, child.form(requestChildsLeave)),
 		post(childPath+"/withdraw", access.Guardians, child.form(withdrawRequest)),
+		post(childPath+"/arrivals", access.Guardians, child.form(s.chooseArrivals)),
 	}
 }
 
@@ -83,6 +84,11 @@ func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 	read := func(incomplete bool) error {
 		*d = ui.FamilyChild{Inputs: in, Path: auth.ChildPath(r.Child), Incomplete: incomplete}
 		return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) error {
+			offer, err := notices.ReadOffer(tx, r.Caller, s.ItemKeys)
+			if err != nil {
+				return err
+			}
+			d.OffersArrivals, d.GetsArrivals = offer.IsOpen, offer.IsChosen
 			return readChild(tx, day, report, d)
 		})
 	}
@@ -169,6 +175,16 @@ func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {
 		return nil, invalid.New("delete", invalid.NotID)
 	}
 	return done(childPath, "withdrawn"), link.Withdraw(r.Context(), r.Caller, id)
+}
+
+func (s *Site) chooseArrivals(r *request, in *form, _ *ui.FamilyChild) (next, error) {
+	switch in.text("arrivals") {
+	case "start":
+		return done(childPath, "arrivals_start"), notices.Choose(r.Context(), r.Caller, s.ItemKeys, true)
+	case "stop":
+		return done(childPath, "arrivals_stop"), notices.Choose(r.Context(), r.Caller, s.ItemKeys, false)
+	}
+	return nil, invalid.New("arrivals", invalid.Choice, "start, stop")
 }
 
 // sendFamilyProblem is SendProblem without a way into the rest of the site. Its page is the same for all links that are

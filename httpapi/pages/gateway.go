@@ -33,7 +33,11 @@ func (s *Site) gatewayRoutes() []auth.Route {
 func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 	d.Preset = r.query.Text("preset")
 	var settings notices.Settings
+	var load notices.Load
 	err := r.readState(func(tx *access.Scope) (err error) {
+		if load, err = notices.ReadLoad(tx.ReadTx); err != nil {
+			return err
+		}
 		settings, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		return err
 	})
@@ -47,6 +51,8 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 		d.DemoURL = settings.Gateway.URL
 	}
 	d.Placeholders = notices.Placeholders()
+	d.Chosen = ui.Messages{Count: load.Chosen, Minutes: settings.MinutesFor(load.Chosen)}
+	d.All = ui.Messages{Count: load.All, Minutes: settings.MinutesFor(load.All)}
 	for _, p := range gateway.Presets() {
 		d.Presets = append(d.Presets, p.Key)
 	}
@@ -66,6 +72,7 @@ func gatewayValues(s notices.Settings) url.Values {
 		"url": {e.URL}, "headers": {e.Headers}, "body": {e.Body}, "private": {strconv.FormatBool(e.Private)},
 		"enabled": {strconv.FormatBool(s.Enabled)}, "lateness": {strconv.FormatBool(s.Lateness)},
 		"pause_seconds": {strconv.Itoa(int(s.Pause / time.Second))}, "language": {string(s.Language)},
+		"arrivals":    {strconv.FormatBool(s.Arrivals)},
 		"absent_text": {texts.Absent}, "late_text": {texts.Late}, "retraction_text": {texts.Retraction},
 	}
 }
@@ -81,7 +88,8 @@ func (s *Site) setGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
 			Private: in.text("private") == "true",
 		},
 		Enabled: in.text("enabled") == "true", Lateness: in.text("lateness") == "true",
-		Pause: time.Duration(seconds) * time.Second, Language: notices.Language(in.text("language")),
+		Arrivals: in.text("arrivals") == "true",
+		Pause:    time.Duration(seconds) * time.Second, Language: notices.Language(in.text("language")),
 		Texts: notices.Texts{
 			Absent: in.text("absent_text"), Late: in.text("late_text"), Retraction: in.text("retraction_text"),
 		},

@@ -130,6 +130,11 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	if isRecent {
 		note.Changed = site(tx.Params().Zone).local(change.At)
 	}
+	if n.Announced && (n.State == attendance.Requested || n.State == attendance.Approved) {
+		if note.Unconfirmed, err = notices.HasFailedConfirmation(tx.ReadTx, n.UserID, f.ID); err != nil {
+			return note, err
+		}
+	}
 	for _, act := range facts.NoteActs(tx, n, change) {
 		note.Acts = append(note.Acts, ui.NoteAct{Key: act.Name, State: act.State.String()})
 	}

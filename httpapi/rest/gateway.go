@@ -32,6 +32,7 @@ type gatewayJSON struct {
 	Private    bool             `json:"private"`
 	Pause      int64            `json:"pause_seconds"`
 	Lateness   bool             `json:"lateness"`
+	Arrivals   bool             `json:"arrivals"`
 	Language   notices.Language `json:"language"`
 	Absent     string           `json:"absent_text"`
 	Late       string           `json:"late_text"`
@@ -60,7 +61,7 @@ func (a *API) getGateway(r *auth.Request) error {
 	e, texts := s.Gateway, s.Templates()
 	return r.SendJSON(http.StatusOK, gatewayJSON{
 		Enabled: s.Enabled, URL: e.URL, Headers: e.Headers, Body: e.Body, Private: e.Private,
-		Pause: int64(s.Pause / time.Second), Lateness: s.Lateness, Language: s.Language,
+		Pause: int64(s.Pause / time.Second), Lateness: s.Lateness, Arrivals: s.Arrivals, Language: s.Language,
 		Absent: texts.Absent, Late: texts.Late, Retraction: texts.Retraction,
 	})
 }

@@ -57,16 +57,19 @@ func (l Leave) check(today attendance.Day) error {
 	return attendance.CheckText("text", l.Text, attendance.MaxText)
 }
 
-// RequestLeave sends the request of a guardian to the child's teachers. A repetition has no effect, under the same key
-// or while the same request is open.
+// RequestLeave sends the request of a guardian to the child's teachers; package notices confirms it to the guardians'
+// numbers. A repetition has no effect, under the same key or while the same request is open.
 func RequestLeave(ctx context.Context, c *access.Caller, key string, l Leave) error {
 	note := attendance.Note{
 		UserID: c.Child, Dates: l.Dates, Code: l.Code, Text: l.Text, State: attendance.Requested, ByGuardian: true,
 		From: l.From, Until: l.Until, Continuous: l.Continuous,
 	}
-	put := attendance.PutFact{Content: note}
+	var put attendance.PutFact
 	var isRepeated bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		note.Announced = s.Meta().Level >= attendance.BulletinLevel
+		put.Content = note
+
 		// This node refuses a reused key itself, because each refusal of the state machine is an event.
 		first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: put})
 		if errors.Is(err, store.ErrKeyReused) {
@@ -97,6 +100,7 @@ func checkRoom(s *access.Scope, note attendance.Note) (isOpen bool, err error) {
 	}
 	open := 0
 	for _, r := range recent {
+		note.Announced = r.Announced // The open request may be from before an upgrade.
 		if r.Note == note {
 			return true, nil
 		}

@@ -43,7 +43,8 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 		s.tenure.dirty[n.UserID] = true
 		return err
 	}
-	reserved.Seq = result.Outcome.Seq
+	n.ID = result.Outcome.ID // The reservation of a bulletin may have created it.
+	reserved.ID, reserved.Seq = n.ID, result.Outcome.Seq
 	s.unrecorded = &attempt{reserved.Seq, n}
 
 	message, err := s.compose(ctx, reserved)
@@ -57,18 +58,24 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 	return s.record(ctx)
 }
 
-// compose judges the letter again. It returns the message of a reserved notice, or the zero value if that message would
+// compose judges the letter again. It returns the message of a reserved notice, without a text if that message would
 // be wrong now.
 func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.Message, err error) {
 	err = readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) error {
 		v := s.view(tx)
 		p, err := v.plan(reserved.UserID, reserved.Day)
-		if err != nil {
+		if err != nil || tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) != s.tenure.version {
 			return err
 		}
+
+		m = gateway.Message{ID: messageID(reserved.NoticeKey), Phone: string(reserved.Phone)}
+		if reserved.IsBulletin() {
+			m.Text, err = v.bulletinText(p, reserved)
+			return err
+		}
+
 		mark := p.mark(reserved.Session)
-		isCurrent := p.find(reserved.NoticeKey).Seq == reserved.Seq && mark.Code == reserved.Code &&
-			tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) == s.tenure.version
+		isCurrent := p.find(reserved.NoticeKey).Seq == reserved.Seq && mark.Code == reserved.Code
 		if !isCurrent || !p.callsFor(reserved.NoticeKey) || v.now >= p.expires(reserved.NoticeKey) {
 			return nil
 		}
@@ -84,7 +91,9 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 		if len(p.hours) > 1 || reserved.Session > 1 {
 			c.Session = reserved.Session
 		}
-		m = gateway.Message{ID: messageID(reserved.NoticeKey), Phone: string(reserved.Phone)}
+		if c.Absences, err = v.absences(reserved.UserID, reserved.Day); err != nil {
+			return err
+		}
 		m.Text = text(v.settings, reserved.NoticeKey, c)
 		return nil
 	})
@@ -114,6 +123,9 @@ func text(settings Settings, key attendance.NoticeKey, c Case) string {
 // do: after a restore, another notice may get the same id.
 func messageID(k attendance.NoticeKey) string {
 	key := fmt.Appendf(nil, "%d %d %d %d %t %s", k.UserID, k.Day, k.Session, k.About, k.Retracts, k.Phone)
+	if k.IsBulletin() {
+		key = fmt.Appendf(key, " %d %d", k.Topic, k.Number)
+	}
 	sum := sha256.Sum256(key)
 	return fmt.Sprintf("hadir-%x", sum[:12])
 }
@@ -129,7 +141,7 @@ func (s *Sender) send(ctx context.Context, n store.Notice, m gateway.Message) *g
 
 	now := s.cfg.Clock.Now()
 	t.pace.note(n, failure, now)
-	t.pace.pause(s.varied(t.settings.Pause), failure, now)
+	t.pace.pause(n, s.varied(t.settings.Pause), failure, now)
 	failure = t.pace.blame(n, failure, now)
 	if failure != nil && t.failures <= 1 {
 		s.cfg.Log.Warn("cannot send a notice", "notice", n.ID, "error", failure.Class, "fault", failure.Fault,
@@ -150,7 +162,7 @@ func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
 	if isUnsure {
 		n.Unsure++
 	}
-	if errors.Is(failure, gateway.ErrRefused) || (isUnsure && n.Unsure >= maxUnsure) {
+	if errors.Is(failure, gateway.ErrRefused) || (isUnsure && (n.Unsure >= maxUnsure || isPassage(n))) {
 		n.State = attendance.NoticeFailed
 	}
 	return n

@@ -5,6 +5,9 @@
 // A retraction is a notice that corrects an earlier message. A hold is a reason to delay a message, mostly because a
 // check-in may still be on its way. A reservation is a leader's right to make one attempt: the state "sending".
 //
+// A bulletin is a notice that reports no letter: the confirmation of a request from the guardians' link, or a passage,
+// which is an arrival or a departure. It is stored apart, so it has no hold, no retraction and no open item.
+//
 // The examples in this package have a session that opens at 05:30, starts at 07:00, has its cut-off at 08:00 and ends
 // at 14:00. A pupil who is missing at the cut-off is absent.
 //
@@ -16,6 +19,7 @@
 //	plan.go             compare their letters with their notices; put.go proposes the changes
 //	sign.go             find the signs that a missing pupil is at school, which stop a message
 //	hold.go             examine the holds, from tally.go, gates.go and usage.go; report.go publishes them to all nodes
+//	bulletins.go        find the bulletins that are due: those of confirm.go and of passage.go
 //	night.go, pace.go   find the time of the next attempt
 //	deliver.go          reserve one notice, pass its message to the gateway, and record the result
 //
@@ -26,6 +30,7 @@
 //	desk.go, answer.go  teachers list notices, and decide about some of them or about one pupil
 //	backlog.go          failed notices appear in the administrator's list of what waits
 //	settings.go         the gateway and the school's own texts; trial.go tries the gateway
+//	choice.go           a guardian starts or stops the passages
 //	texts.go            the text of a message, also of one that a teacher sends by hand
 //
 // # States
@@ -51,6 +56,8 @@
 //   - A pupil with a sign gets no message about an absence, even after a release. A teacher's later word ends the sign.
 //   - An absence in a session that is not taken is held, and no person can release it. A roll call ends that hold.
 //   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
+//   - A request from the link prevents a notice only for a phone that was sent its confirmation.
+//   - A passage waits while another notice is ready, and its pause binds only passages.
 //   - A restored copy neither creates nor sends notices. Its confirmation ends the releases that the backup has, and
 //     holds the messages of the sessions that have opened by then.
 //   - The settings are one sealed item, so the token of the gateway is readable neither in the log nor in a backup.
@@ -65,6 +72,8 @@
 //     until it begins to deliver its backlog.
 //   - A guardian's open request for leave prevents a notice. Any other request only holds the notice, so the desk sees
 //     it.
+//   - A passage is lost rather than repeated: after an unclear response, and if its leader dies after the reservation.
+//   - One attempt runs at a time. A retraction that arises during the attempt of a passage waits for its end.
 //   - A card without a holder holds nothing, because any card in a wallet would stop all messages of the day.
 //   - The sender judges only the pupils whom the new events concern. It judges the whole school at each cut-off, and
 //     after a change of hours, classes or settings.

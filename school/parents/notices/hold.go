@@ -186,7 +186,7 @@ func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8,
 		case n.Session != session || n.About != attendance.Absent || n.Retracts || n.Released || n.Fault != "":
 			return false
 		case n.State == attendance.NoticeExpired:
-			return missedAt == 0 && !n.Overdue && !p.hasRequest(n.NoticeKey, false)
+			return missedAt == 0 && !n.Overdue && !p.hasRequest(n.NoticeKey)
 		}
 		return slices.ContainsFunc(holdsOf(n), isDoubt) || (report != nil && slices.Contains(report.Settling, n.ID))
 	}), nil

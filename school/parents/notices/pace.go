@@ -46,7 +46,7 @@ type pace struct {
 	unclear  attendance.PhoneNumber // of the last attempt, if its response was lost or unclear
 	takenAt  time.Time              // of the last success
 
-	notBefore, retractionNotBefore time.Time
+	notBefore, retractionNotBefore, passageNotBefore time.Time
 }
 
 // note judges the gateway by an attempt; failure is nil for a success.
@@ -86,8 +86,9 @@ func (p *pace) blame(n store.Notice, failure *gateway.Error, now time.Time) *gat
 	return &blamed
 }
 
-// pause sets the time of the next attempt: after the school's pause, or later if the gateway needs that.
-func (p *pace) pause(chosen time.Duration, failure *gateway.Error, now time.Time) {
+// pause sets the time of the next attempt: after the school's pause, or later if the gateway needs that. The pause
+// after an arrival or a departure binds only the next of those.
+func (p *pace) pause(n store.Notice, chosen time.Duration, failure *gateway.Error, now time.Time) {
 	var needed time.Duration
 	switch {
 	case failure == nil:
@@ -99,14 +100,21 @@ func (p *pace) pause(chosen time.Duration, failure *gateway.Error, now time.Time
 		needed = failure.RetryAfter
 	}
 
+	p.passageNotBefore = now.Add(max(needed, chosen))
+	if isPassage(n) {
+		chosen = 0
+	}
 	p.notBefore = now.Add(max(needed, chosen))
 	p.retractionNotBefore = now.Add(max(needed, min(chosen, maxRetractionPause)))
 }
 
 // turnOf returns the earliest time of an attempt for a notice.
 func (p *pace) turnOf(n store.Notice) time.Time {
-	if n.Retracts {
+	switch {
+	case n.Retracts:
 		return p.retractionNotBefore
+	case isPassage(n):
+		return p.passageNotBefore
 	}
 	return p.notBefore
 }

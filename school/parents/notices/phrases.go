@@ -14,6 +14,11 @@ type phrasebook struct {
 
 	trial, clock, arrival, session string   // formats
 	weekdays, months               []string // from Monday and January
+	point                          string   // between the whole and the half of a day
+
+	passages                         map[attendance.Topic]string
+	confirmation                     string // a format with the kind of leave and its days
+	sickLeave, otherLeave, someHours string
 }
 
 var phrases = map[Language]*phrasebook{
@@ -41,6 +46,16 @@ var phrases = map[Language]*phrasebook{
 		weekdays: strings.Fields("Senin Selasa Rabu Kamis Jumat Sabtu Minggu"),
 		months: strings.Fields(
 			"Januari Februari Maret April Mei Juni Juli Agustus September Oktober November Desember"),
+		point: ",",
+
+		passages: map[attendance.Topic]string{
+			attendance.ArrivalTopic: "{name} ({class}) tercatat tiba di sekolah pada {date} pukul {time}.\n{school}",
+			attendance.DepartureTopic: "{name} ({class}) tercatat meninggalkan sekolah pada {date} pukul {time}.\n" +
+				"{school}",
+		},
+		confirmation: "Yth. Bapak/Ibu, kami menerima permohonan %s untuk {name} ({class}) pada %s " +
+			"melalui tautan orang tua. Jika bukan dari Bapak/Ibu, mohon hubungi wali kelas. Terima kasih.\n{school}",
+		sickLeave: "izin sakit", otherLeave: "izin", someHours: " (beberapa jam)",
 	},
 	English: {
 		Texts: Texts{
@@ -65,5 +80,14 @@ var phrases = map[Language]*phrasebook{
 		weekdays: strings.Fields("Monday Tuesday Wednesday Thursday Friday Saturday Sunday"),
 		months: strings.Fields(
 			"January February March April May June July August September October November December"),
+		point: ".",
+
+		passages: map[attendance.Topic]string{
+			attendance.ArrivalTopic:   "{name} ({class}) checked in at school on {date} at {time}.\n{school}",
+			attendance.DepartureTopic: "{name} ({class}) checked out of school on {date} at {time}.\n{school}",
+		},
+		confirmation: "Dear parent, a request for %s for {name} ({class}) on %s has come through the guardians' " +
+			"link. If it is not from you, please contact the homeroom teacher. Thank you.\n{school}",
+		sickLeave: "sick leave", otherLeave: "leave", someHours: " (some hours)",
 	},
 }

@@ -158,24 +158,30 @@ func (l letters) due(key attendance.NoticeKey) attendance.Millis {
 	return cutOff
 }
 
-// hasRequest reports whether an undecided request for leave would explain a letter. byGuardian selects either the
+// requests returns the undecided requests for leave that would explain a letter. byGuardian selects either the
 // requests of guardians or those of all other people.
 //
 // The request must cover the time at which an absence is due, or for a lateness the start of the session. So a request
 // for 07:00 to 09:00 explains the absence of 08:00, and a request for 13:00 to 14:00 does not.
-func (l letters) hasRequest(key attendance.NoticeKey, byGuardian bool) bool {
-	return slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
+func (l letters) requests(key attendance.NoticeKey, byGuardian bool) (all []attendance.Fact) {
+	for _, f := range l.facts.Entered {
 		n, ok := f.Content.(attendance.Note)
 		if !ok || n.State != attendance.Requested || n.Code == attendance.Late || n.ByGuardian != byGuardian {
-			return false
+			continue
 		}
 		at := l.at(l.hours[key.Session-1].Start)
 		if key.About == attendance.Absent {
 			at = l.due(key)
 		}
-		return l.facts.Spans(n, l.day, key.Session, at)
-	})
+		if l.facts.Spans(n, l.day, key.Session, at) {
+			all = append(all, f)
+		}
+	}
+	return all
 }
+
+// hasRequest reports whether a person other than a guardian has made one of the requests.
+func (l letters) hasRequest(key attendance.NoticeKey) bool { return len(l.requests(key, false)) > 0 }
 
 // phonesOf returns the distinct numbers of a pupil's guardians that can receive a message.
 func phonesOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, err error) {
@@ -198,7 +204,8 @@ type plan struct {
 	signs    [attendance.MaxSessions]Sign // of the sessions in which the pupil is absent
 	joined   attendance.Millis            // when the pupil last entered a group, if that is recent and known
 
-	confirmed uint64 // as in view
+	bulletins []store.Notice // of all days
+	confirmed uint64         // as in view
 }
 
 func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
@@ -208,6 +215,10 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 	p := plan{letters: l, now: v.now, lateness: v.settings.Lateness, phones: phones, notices: notices}
 	p.confirmed = v.confirmed
 	if err := errors.Join(errLetters, errPhones, err); err != nil {
+		return p, err
+	}
+
+	if p.bulletins, err = v.Bulletins(pupil); err != nil {
 		return p, err
 	}
 
@@ -252,7 +263,7 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
 	}
 	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
-		p.isPupil() && p.signs[key.Session-1] == Sign{} && !p.hasRequest(key, true) && !p.isSettledByHand(key) &&
+		p.isPupil() && p.signs[key.Session-1] == Sign{} && !p.isAskedFor(key) && !p.isSettledByHand(key) &&
 		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
 }
 

@@ -139,6 +139,9 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 	}
 
 	ready, err := s.inspect(ctx)
+	if err == nil {
+		ready, err = s.withBulletins(ctx, ready)
+	}
 	if err != nil || len(ready) == 0 {
 		return tick, err
 	}
@@ -266,8 +269,9 @@ func readStrong(ctx context.Context, c *access.Cluster, f func(*store.ReadTx) er
 	return err
 }
 
-// order compares notices for sending: retractions go first, then absences, then late arrivals. While the gateway fails,
-// the notice with the fewest tries goes before all those, because the cause may lie in one message only.
+// order compares notices for sending: retractions go first, then confirmations, because they make absences needless,
+// then absences, then late arrivals. While the gateway fails, the notice with the fewest tries goes before all those,
+// because the cause may lie in one message only.
 func (t *tenure) order(a, b store.Notice) int {
 	rank := func(n store.Notice) (tries uint32, kind int) {
 		if t.failures > 0 {
@@ -276,10 +280,12 @@ func (t *tenure) order(a, b store.Notice) int {
 		switch {
 		case n.Retracts:
 			return tries, 0
-		case n.About == attendance.Absent:
+		case n.Topic == attendance.RequestTopic:
 			return tries, 1
+		case n.About == attendance.Absent:
+			return tries, 2
 		}
-		return tries, 2
+		return tries, 3
 	}
 	triesA, kindA := rank(a)
 	triesB, kindB := rank(b)

@@ -9,6 +9,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/invalid"
+	"hadir/cluster"
 	"hadir/export/gateway"
 	"hadir/school/access"
 	"hadir/school/input"
@@ -25,7 +26,9 @@ type Settings struct {
 	// pause is up to half longer.
 	Pause time.Duration `json:"pause"`
 	// Lateness means that a late arrival is reported, too.
-	Lateness bool     `json:"lateness"`
+	Lateness bool `json:"lateness"`
+	// Arrivals means that guardians may choose a message at each arrival and departure.
+	Arrivals bool     `json:"arrivals,omitempty"`
 	Language Language `json:"language"`
 	Texts    Texts    `json:"texts"`
 }
@@ -86,8 +89,8 @@ func ReadSettings(in *input.Body) (Settings, error) {
 
 	s := Settings{
 		Enabled: in.Flag("enabled"), Gateway: e, Pause: DefaultPause, Lateness: in.Flag("lateness"),
-		Language: cmp.Or(Language(text("language")), Indonesian),
-		Texts:    Texts{text("absent_text"), text("late_text"), text("retraction_text")},
+		Arrivals: in.Flag("arrivals"), Language: cmp.Or(Language(text("language")), Indonesian),
+		Texts: Texts{text("absent_text"), text("late_text"), text("retraction_text")},
 	}
 	if seconds, ok := in.Int("pause_seconds", 0, int(MaxPause/time.Second)); ok {
 		s.Pause = time.Duration(seconds) * time.Second
@@ -110,11 +113,29 @@ func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.K
 	if err := next.check(); err != nil {
 		return err
 	}
+	if err := next.checkLevel(ctx, c); err != nil {
+		return err
+	}
 	put, err := SettingsItem(keys).Put(next)
 	if err != nil {
 		return err
 	}
 	_, err = c.Change(ctx, key, put)
+	return err
+}
+
+// checkLevel returns cluster.ErrUpgrading if a leader of an older release would misread the settings.
+func (s Settings) checkLevel(ctx context.Context, c *access.Caller) error {
+	if !s.Arrivals && !s.Texts.namesAbsences() {
+		return nil
+	}
+
+	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
+		if tx.Meta().Level < attendance.BulletinLevel {
+			return cluster.ErrUpgrading
+		}
+		return nil
+	})
 	return err
 }
 

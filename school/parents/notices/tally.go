@@ -97,7 +97,7 @@ func readSeat(v *view, l letters, session uint8) (seat, error) {
 	if m.Code == attendance.Late {
 		key.About = attendance.Late
 	}
-	s.isRequested = l.hasRequest(key, false)
+	s.isRequested = l.hasRequest(key)
 	return s, nil
 }
 

@@ -172,7 +172,7 @@ func (p plan) telling(session uint8, isEnabled bool) Telling {
 	case heard != "":
 		t.Status = heard
 	case p.mark(session).Code != attendance.Absent || !isEnabled:
-	case p.hasRequest(key, true):
+	case p.isAskedFor(key):
 		t.Status = StatusAsked
 	case p.signs[session-1] != Sign{}:
 		t.Status, t.Sign = StatusSign, p.signs[session-1]

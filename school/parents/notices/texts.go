@@ -29,7 +29,7 @@ type Texts struct {
 
 // Placeholders returns the placeholders of a text.
 func Placeholders() []string {
-	return []string{"{name}", "{class}", "{school}", "{date}", "{time}", "{status}"}
+	return []string{"{name}", "{class}", "{school}", "{date}", "{time}", "{status}", absencesPlaceholder}
 }
 
 const maxText = 1000 // bytes
@@ -93,6 +93,8 @@ type Case struct {
 	Mark attendance.Mark
 	Zone attendance.Zone
 	Now  attendance.Millis
+
+	Absences attendance.Halves // the days with an A in the semester
 }
 
 // Absence returns the text that reports an absence.
@@ -103,6 +105,30 @@ func (s Settings) LateArrival(c Case) string { return s.compose(s.Templates().La
 
 // Retraction returns the text that replaces an earlier message with the present letter.
 func (s Settings) Retraction(c Case) string { return s.compose(s.Templates().Retraction, c) }
+
+// passage returns the text that reports an arrival or a departure at c.Now.
+func (s Settings) passage(topic attendance.Topic, c Case) string {
+	return s.compose(s.phrases().passages[topic], c)
+}
+
+// confirmation returns the text that confirms a request from the link. It omits the request's own text, which the
+// holder of the link could use to write in the school's name.
+func (s Settings) confirmation(request attendance.Note, c Case) string {
+	p := s.phrases()
+	days := p.date(request.First)
+	if request.Last != request.First {
+		days += " – " + p.date(request.Last)
+	}
+	if request.HasHours() && !request.Continuous {
+		days += p.someHours
+	}
+
+	leave := p.otherLeave
+	if request.Code == attendance.Sick {
+		leave = p.sickLeave
+	}
+	return s.compose(fmt.Sprintf(p.confirmation, leave, days), c)
+}
 
 // Trial returns the text of a trial message.
 func (s Settings) Trial(school string) string {
@@ -121,13 +147,17 @@ func (s Settings) compose(template string, c Case) string {
 	if c.Mark.ArrivedAt != 0 && (c.Mark.Code == attendance.Present || c.Mark.Code == attendance.Late) {
 		status += fmt.Sprintf(p.arrival, clock)
 	}
-	day := c.Day.Time()
-	date := fmt.Sprintf("%s, %d %s %d", p.weekdays[c.Day.Weekday()], day.Day(), p.months[day.Month()-1], day.Year())
+	date := p.date(c.Day)
 	if c.Session != 0 {
 		date += fmt.Sprintf(p.session, c.Session)
 	}
 	return strings.NewReplacer(
 		"{name}", plain(c.Name), "{class}", plain(c.Class), "{school}", plain(cmp.Or(c.School, p.school)),
-		"{date}", date, "{time}", clock, "{status}", status,
+		"{date}", date, "{time}", clock, "{status}", status, absencesPlaceholder, p.days(c.Absences),
 	).Replace(template)
+}
+
+func (p *phrasebook) date(d attendance.Day) string {
+	t := d.Time()
+	return fmt.Sprintf("%s, %d %s %d", p.weekdays[d.Weekday()], t.Day(), p.months[t.Month()-1], t.Year())
 }

@@ -41,8 +41,9 @@ type watcher struct {
 	drained  attendance.Millis            // no node has a check-in from before it in its queue
 	tallies  map[sitting]tally            // valid as of the last event that was read
 
-	usage usage
-	open  []store.Notice
+	usage     usage
+	open      []store.Notice
+	bulletins map[pupilDay][]store.Notice // that are due; see dueBulletins
 }
 
 // follow reads the events up to those of a state.
@@ -76,7 +77,7 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	*w = watcher{
 		dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
 		touched: make(map[uint64]attendance.Millis), joined: make(map[uint64]attendance.Millis),
-		missed: make(map[uint64]attendance.Millis),
+		missed: make(map[uint64]attendance.Millis), bulletins: make(map[pupilDay][]store.Notice),
 	}
 	return seq, nil
 }
@@ -168,12 +169,12 @@ func joiners(e attendance.Event) []uint64 {
 
 // provesDrained reports whether a change of a notice is a reservation before which every node has shown an empty queue.
 //
-// Retractions, released notices and those that a roll call has confirmed skip the hold, and prove nothing. Neither does
-// a notice that an earlier proof covers. If the queues were empty at 08:00:15, another notice of 08:00 may be reserved
-// at 08:03 while a node is away.
+// Retractions, bulletins, released notices and those that a roll call has confirmed skip the hold, and prove nothing.
+// Neither does a notice that an earlier proof covers. If the queues were empty at 08:00:15, another notice of 08:00 may
+// be reserved at 08:03 while a node is away.
 func (w *watcher) provesDrained(n attendance.Notice) bool {
 	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained &&
-		n.Due > w.missed[n.UserID]
+		n.Due > w.missed[n.UserID] && !n.IsBulletin()
 }
 
 // changes returns the notices that must be created or replaced, and updates the list of the open ones.
@@ -205,10 +206,14 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 		return nil, err
 	}
 
+	maps.DeleteFunc(w.bulletins, func(d pupilDay, _ []store.Notice) bool { return w.dirty[d.pupil] })
 	for _, d := range days {
 		p, err := v.plan(d.pupil, d.day)
 		if err != nil {
 			return nil, fmt.Errorf("cannot judge user %d: %w", d.pupil, err)
+		}
+		if w.bulletins[d], err = v.dueBulletins(p); err != nil {
+			return nil, err
 		}
 		p.joined = w.joined[d.pupil]
 		changed = append(changed, p.changes(w.touched[d.pupil])...)

@@ -1,0 +1,41 @@
+package notices
+
+import (
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/school/reports/recap"
+)
+
+// absencesPlaceholder stands for Case.Absences.
+const absencesPlaceholder = "{absences}"
+
+// namesAbsences reports whether one of the texts has the count of absences.
+func (t Texts) namesAbsences() bool {
+	return strings.Contains(t.Absent+t.Late+t.Retraction, absencesPlaceholder)
+}
+
+// absences returns the days with an A in the semester of a day, up to today, if a text needs them. A session that is
+// not taken does not count.
+func (v *view) absences(pupil uint64, day attendance.Day) (attendance.Halves, error) {
+	if !v.settings.Texts.namesAbsences() {
+		return 0, nil
+	}
+
+	days := recap.Semester(day)
+	days.Until = min(days.Until, v.today+1)
+	judged, err := v.Turnouts(days, v.now).Letters([]uint64{pupil})
+	if err != nil {
+		return 0, err
+	}
+
+	var totals attendance.Totals
+	totals.Add(judged[0].Letters...)
+	return totals[attendance.Absent], nil
+}
+
+// days writes a count of days, such as 2 or 2,5.
+func (p *phrasebook) days(h attendance.Halves) string {
+	return strings.Replace(strconv.FormatFloat(float64(h)/float64(attendance.WholeDay), 'f', -1, 64), ".", p.point, 1)
+}

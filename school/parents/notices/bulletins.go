@@ -1,0 +1,116 @@
+package notices
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/export/gateway"
+	"hadir/store"
+)
+
+// dueBulletins returns the bulletins that a plan calls for. They wait in the leader's memory, and the reservation is
+// their first event. So a bulletin that is dropped costs nothing, and the next leader finds the same ones.
+func (v *view) dueBulletins(p plan) ([]store.Notice, error) {
+	if !p.isPupil() {
+		return nil, nil
+	}
+
+	all, err := v.passages(p)
+	if err != nil || p.day != v.today { // A pupil may have a plan for several days.
+		return all, err
+	}
+	confirmations, err := v.confirmations(p)
+	return append(all, confirmations...), err
+}
+
+// bulletinsTo returns the stored bulletins to a phone.
+func (p plan) bulletinsTo(phone attendance.PhoneNumber) []store.Notice {
+	return slices.DeleteFunc(slices.Clone(p.bulletins), func(n store.Notice) bool { return n.Phone != phone })
+}
+
+// newBulletin returns a bulletin that has not been stored yet.
+func (p plan) newBulletin(key attendance.NoticeKey) store.Notice {
+	key.UserID, key.Day = p.user.ID, p.day
+	return store.Notice{Notice: attendance.Notice{NoticeKey: key, GroupID: p.class(), State: attendance.NoticeWaiting}}
+}
+
+// withBulletins adds the bulletins that may be sent now to the other notices that are ready. An arrival or a departure
+// gets its turn only if there is nothing else to send, and nothing urgent is near.
+func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]store.Notice, error) {
+	t := s.tenure
+	now := attendance.MillisOf(s.cfg.Clock.Now())
+
+	var due []store.Notice
+	for _, all := range t.bulletins {
+		for _, n := range all {
+			if t.isDue(n, now) && t.isRested(n, now.Time()) {
+				due = append(due, n)
+			}
+		}
+	}
+	due, err := s.withoutNight(ctx, due)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(due, func(a, b store.Notice) int {
+		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.UserID, b.UserID), cmp.Compare(a.Number, b.Number),
+			cmp.Compare(a.Phone, b.Phone))
+	})
+
+	ready = append(ready, slices.DeleteFunc(slices.Clone(due), isPassage)...)
+	if len(ready) > 0 || t.expectsUrgent(now) {
+		return ready, nil
+	}
+	return due[:min(len(due), 1)], nil
+}
+
+// isDue reports whether the time of a bulletin has come, and has not passed. After a restore at 07:10, the old server
+// may have reported the arrival of 07:00.
+func (w *watcher) isDue(n store.Notice, now attendance.Millis) bool {
+	if isPassage(n) {
+		return n.Due+passageWait <= now && now < n.Expires && n.Due > w.restored
+	}
+	return n.Due <= now
+}
+
+// expectsUrgent reports whether an attempt that begins now may be in the way of an absence or a retraction: from
+// 07:59:40, because the gateway may take until the cut-off, to 08:00:30, when the first absence is ready.
+func (w *watcher) expectsUrgent(now attendance.Millis) bool {
+	isNear := func(n store.Notice) bool {
+		isUrgent := n.Retracts || n.About == attendance.Absent
+		return isUrgent && n.State == attendance.NoticeWaiting && now.Time().Sub(n.Due.Time()) < grace+tick
+	}
+	return w.next.Time().Sub(now.Time()) < gateway.Timeout || slices.ContainsFunc(w.open, isNear)
+}
+
+// bulletinText judges a reserved bulletin again. It returns its text, or "" if that would be wrong now.
+func (v *view) bulletinText(p plan, reserved store.Notice) (string, error) {
+	i := slices.IndexFunc(p.bulletins, func(n store.Notice) bool { return n.Seq == reserved.Seq })
+	if i < 0 {
+		return "", nil
+	}
+	p.bulletins[i].State = attendance.NoticeWaiting
+
+	judge := v.confirmations
+	if isPassage(reserved) {
+		judge = v.passages
+	}
+	due, err := judge(p)
+	isSame := func(n store.Notice) bool { return n.ID == reserved.ID && n.Due == reserved.Due }
+	if err != nil || !p.isPupil() || !slices.ContainsFunc(due, isSame) {
+		return "", err
+	}
+
+	c := Case{Name: p.user.Name, School: v.Params().School, Day: p.day, Zone: p.facts.Zone, Now: reserved.Due}
+	if c.Class, err = className(v.ReadTx, reserved.GroupID); err != nil {
+		return "", err
+	}
+	if isPassage(reserved) {
+		return v.settings.passage(reserved.Topic, c), nil
+	}
+	f, err := v.Fact(attendance.NoteFact, reserved.Number)
+	request, _ := f.Content.(attendance.Note)
+	return v.settings.confirmation(request, c), err
+}

@@ -1,0 +1,112 @@
+package notices
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/school/site/items"
+	"hadir/store"
+)
+
+// errCannotStart is the problem of a guardian whom the school does not offer the passages, or who has started them too
+// often today.
+var errCannotStart = problem.New(problem.CodeNotNow, "Messages about arrivals and departures cannot be started now.")
+
+// Offer is what a guardian sees of the messages about arrivals and departures.
+type Offer struct {
+	IsOpen   bool // the school sends them, and the guardian's number can receive them
+	IsChosen bool
+
+	guardians []attendance.Fact // with that number; both parents may have the same
+}
+
+// ReadOffer returns the offer for the number with which the caller, a guardian, has opened the link.
+func ReadOffer(s *access.Scope, c *access.Caller, keys items.Keys) (o Offer, err error) {
+	settings, errSettings := StoredSettings(s.ReadTx, keys)
+	if errors.Is(errSettings, items.ErrSealed) { // No message is sent.
+		errSettings = nil
+	}
+	link, _, errLink := s.Link(c.Child)
+	guardians, err := s.Guardians(c.Child)
+	if err := errors.Join(errSettings, errLink, err); err != nil {
+		return o, err
+	}
+
+	for _, f := range guardians {
+		if g, _ := f.Content.(attendance.Guardian); link.Session(g.Phone) == c.Sender().Session {
+			o.IsOpen = settings.Enabled && settings.Arrivals && g.Phone.IsMobile()
+			o.IsChosen = o.IsChosen || g.Choice.Arrivals
+			o.guardians = append(o.guardians, f)
+		}
+	}
+	return o, nil
+}
+
+// Choose starts or stops the messages about arrivals and departures for the caller, a guardian. A repetition has no
+// effect.
+func Choose(ctx context.Context, c *access.Caller, keys items.Keys, arrivals bool) error {
+	var o Offer
+	var today attendance.Day
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		today = s.Today()
+		o, err = ReadOffer(s, c, keys)
+		return err
+	}); err != nil {
+		return err
+	}
+
+	for _, f := range o.guardians {
+		g, _ := f.Content.(attendance.Guardian)
+		next, ok := g.Choice.With(arrivals, today)
+		switch {
+		case next == g.Choice:
+			continue
+		case arrivals && (!ok || !o.IsOpen):
+			return errCannotStart
+		}
+
+		// The key names the version, so that two taps at once are one command.
+		g.Choice = next
+		put := attendance.PutFact{ID: f.ID, Seq: f.Seq, Content: g}
+		if _, err := c.Change(ctx, fmt.Sprint("choose-", f.Seq), put); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Load is how many messages a morning has if each number is told of one arrival.
+type Load struct {
+	Chosen int // the numbers whose guardians have chosen that
+	All    int // the mobile numbers of all active pupils; one that two pupils share counts twice
+}
+
+// ReadLoad counts the numbers.
+func ReadLoad(tx *store.ReadTx) (l Load, err error) {
+	counted := make(map[uint64]bool)
+	for row := range tx.FactRows(attendance.GuardianFact, 0) {
+		pupil, errPupil := tx.User(row.Subject)
+		phones, errPhones := phonesOf(tx, row.Subject)
+		followers, err := followersOf(tx, row.Subject)
+		if err := errors.Join(errPupil, errPhones, err); err != nil {
+			return l, err
+		}
+
+		if pupil.Active && !counted[pupil.ID] {
+			l.All += len(phones)
+			l.Chosen += len(followers)
+		}
+		counted[pupil.ID] = true
+	}
+	return l, nil
+}
+
+// MinutesFor returns about how long some messages take, rounded up. It allows the gateway a second for each.
+func (s Settings) MinutesFor(messages int) int {
+	return int((time.Duration(messages)*(s.MeanPause()+time.Second) + time.Minute - 1) / time.Minute)
+}

@@ -1,0 +1,113 @@
+package notices
+
+import (
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/export/gateway"
+	"hadir/store"
+)
+
+const (
+	// maxConfirmations bounds the requests that are confirmed to one phone on one day. A further one waits for the next
+	// morning, and prevents no message until then.
+	maxConfirmations = 3
+	// confirmApproved is how long after its approval a request is still confirmed. A request of Monday 22:00 that is
+	// approved at 22:30 is confirmed on Tuesday at 06:00.
+	confirmApproved = 48 * hour
+)
+
+// confirmations returns the bulletins that confirm a pupil's requests from the link.
+func (v *view) confirmations(p plan) (all []store.Notice, err error) {
+	requests, err := v.announced(p.user.ID)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, id := range requests {
+		for _, phone := range p.phones {
+			if n := p.confirmation(id, phone); n.State == attendance.NoticeWaiting {
+				all = append(all, n)
+			}
+		}
+	}
+	return all, nil
+}
+
+// announced returns the ids of the requests from a pupil's link that are open, or were approved lately.
+func (v *view) announced(pupil uint64) (ids []uint64, err error) {
+	facts, err := v.FactsAbout(pupil, (window(v.today).Since - 1).Onwards())
+	if err != nil {
+		return nil, err
+	}
+
+	for _, f := range facts {
+		n, _ := f.Content.(attendance.Note)
+		if !n.Announced {
+			continue
+		}
+
+		change, err := v.Event(f.Seq)
+		if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
+			return nil, err
+		}
+		if n.State == attendance.Requested || (n.State == attendance.Approved && v.now < change.At+confirmApproved) {
+			ids = append(ids, f.ID)
+		}
+	}
+	return ids, nil
+}
+
+// confirmation returns the confirmation of a request to a phone as it is now; zero if the phone has had enough today.
+func (p plan) confirmation(request uint64, phone attendance.PhoneNumber) store.Notice {
+	today := 0
+	for _, n := range p.bulletinsTo(phone) {
+		switch {
+		case confirms(n, request) && n.State == attendance.NoticeSending: // Its leader has until the lease ends.
+			n.Due = n.At + lease
+			return afterAttempt(n, &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer})
+		case confirms(n, request):
+			return n
+		case n.Topic == attendance.RequestTopic && n.Day == p.day:
+			today++
+		}
+	}
+
+	if today >= maxConfirmations {
+		return store.Notice{}
+	}
+	return p.newBulletin(attendance.NoticeKey{Phone: phone, Topic: attendance.RequestTopic, Number: request})
+}
+
+func confirms(n store.Notice, request uint64) bool {
+	return n.Topic == attendance.RequestTopic && n.Number == request
+}
+
+// isAskedFor reports whether a guardian's open request explains a letter to the phone of a key, or to any phone if the
+// key has none.
+//
+// The pupil may hold the link, so a request counts only for a phone that was sent its confirmation. If the pupil asks
+// for leave at 07:30 and the confirmation to the father fails, he gets the absence of 08:00. A request from before
+// attendance.BulletinLevel has no confirmation, and counts without one.
+func (p plan) isAskedFor(key attendance.NoticeKey) bool {
+	return slices.ContainsFunc(p.requests(key, true), func(f attendance.Fact) bool {
+		request, _ := f.Content.(attendance.Note)
+		return !request.Announced || slices.ContainsFunc(p.bulletins, func(n store.Notice) bool {
+			return confirms(n, f.ID) && n.State == attendance.NoticeSent && (key.Phone == "" || key.Phone == n.Phone)
+		})
+	})
+}
+
+// HasFailedConfirmation reports whether the confirmation of a pupil's request has failed, and no phone was sent one.
+// The teacher who decides the request must then call the guardians.
+func HasFailedConfirmation(tx *store.ReadTx, pupil, request uint64) (hasFailed bool, err error) {
+	all, err := tx.Bulletins(pupil)
+	for _, n := range all {
+		if confirms(n, request) && n.State == attendance.NoticeSent {
+			return false, err
+		}
+		hasFailed = hasFailed || (confirms(n, request) && n.Fault != "")
+	}
+	return hasFailed, err
+}

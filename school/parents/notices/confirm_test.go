@@ -1,0 +1,140 @@
+package notices
+
+import (
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/export/gateway"
+	"hadir/store"
+)
+
+// requestFromLink sends a request of pupil 1 for Monday. The function that it returns changes its state.
+func (s *school) requestFromLink() (id uint64, change func(attendance.NoteState)) {
+	s.t.Helper()
+	n := attendance.Note{
+		UserID: 1, Dates: attendance.Dates{First: s.monday, Last: s.monday}, Code: attendance.Sick,
+		Text: "visit x.test", State: attendance.Requested, ByGuardian: true, Announced: true,
+	}
+	entered := s.enter(n)
+	return entered.ID, func(state attendance.NoteState) {
+		n.State = state
+		entered = s.do(attendance.PutFact{ID: entered.ID, Seq: entered.Seq, Content: n})
+	}
+}
+
+// confirmation returns the text that confirms a request of requestFromLink.
+func (s *school) confirmation() string {
+	return "Dear parent, a request for sick leave for p1 (X-1) on " + phrases[English].date(s.monday) +
+		" has come through the guardians' link. If it is not from you, please contact the homeroom teacher. " +
+		"Thank you.\nThe school"
+}
+
+func (s *school) wantFailedConfirmation(request uint64, want bool) {
+	s.t.Helper()
+	s.must(s.state.View(func(tx *store.ReadTx) error {
+		got, err := HasFailedConfirmation(tx, 1, request)
+		if got != want {
+			s.t.Errorf("the confirmation has failed: %t, want %t", got, want)
+		}
+		return err
+	}))
+}
+
+func TestRequestIsConfirmedToEachNumberOnce(t *testing.T) {
+	s := newSchool(t)
+	s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
+	request, change := s.requestFromLink()
+	s.runUntil("06:01")
+	if got := s.wantTaken(s.confirmation(), s.confirmation()); len(got) == 2 && got[0].Phone == got[1].Phone {
+		t.Errorf("both went to %s", got[0].Phone)
+	}
+
+	s.elect(1)
+	s.morning(1)
+	s.runUntil("08:02")
+	change(attendance.Approved)
+	s.runUntil("08:04")
+	s.wantTaken()
+	s.wantStates()
+	s.wantFailedConfirmation(request, false)
+}
+
+func TestRequestAtNightIsConfirmedInTheMorning(t *testing.T) {
+	s := newSchool(t)
+	s.morning()
+	s.jump("22:00")
+	_, change := s.requestFromLink()
+	s.runUntil("22:02")
+	change(attendance.Approved)
+	s.jump("29:58")
+	s.runFor(119 * time.Second)
+	s.wantTaken()
+
+	s.runUntil("30:01")
+	s.wantTaken(s.confirmation())
+}
+
+func TestConfirmationGoesBeforeAnAbsenceThatWaits(t *testing.T) {
+	s := newSchool(t)
+	s.configure(func(c *Settings) { c.Pause = time.Minute })
+	s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
+	s.morning(1, 2)
+	s.requestFromLink()
+	s.runUntil("08:10")
+	s.wantTaken(s.confirmation(), s.confirmation(), "p2 absent")
+}
+
+func TestRepeatedRequestsAreBoundedAndSilenceNothing(t *testing.T) {
+	s := newSchool(t)
+	for range 10 {
+		_, change := s.requestFromLink()
+		s.runFor(10 * time.Second)
+		change(attendance.Withdrawn)
+	}
+	_, change := s.requestFromLink()
+	s.morning(1)
+	s.runUntil("08:01")
+	s.wantTaken(s.confirmation(), s.confirmation(), s.confirmation(), "p1 absent")
+
+	change(attendance.Approved)
+	s.runUntil("08:02")
+	s.jump("30:00")
+	s.runUntil("30:01")
+	s.wantTaken("p1 is recorded as sick", s.confirmation())
+}
+
+func TestNumberWithoutTheConfirmationGetsTheAbsence(t *testing.T) {
+	for class, copies := range map[error]int{gateway.ErrRefused: 0, gateway.ErrUnknown: maxUnsure} {
+		s := newSchool(t)
+		s.answer = func(gateway.Message) error { return &gateway.Error{Class: class, Fault: gateway.Other} }
+		request, _ := s.requestFromLink()
+		s.runUntil("06:10")
+		if len(s.taken) != copies {
+			t.Errorf("%v: %d copies, want %d", class, len(s.taken), copies)
+		}
+		s.wantFailedConfirmation(request, true)
+
+		s.answer, s.taken = nil, nil
+		s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
+		s.morning(1)
+		s.runUntil("08:02")
+		if got := s.wantTaken(s.confirmation(), "p1 absent"); len(got) == 2 && got[1].Phone != string(phoneOf(1)) {
+			t.Errorf("the absence went to %s", got[1].Phone)
+		}
+		s.wantFailedConfirmation(request, false)
+	}
+}
+
+func TestNextLeaderConfirmsAfterTheLease(t *testing.T) {
+	s := newSchool(t)
+	s.requestFromLink()
+	s.onCommit = func(attendance.Body) {
+		s.onCommit, s.nodes[0].isDown = nil, true
+		s.elect(1)
+	}
+	s.runFor(29 * time.Second)
+	s.wantTaken()
+	s.runUntil("06:02")
+	s.wantTaken(s.confirmation())
+}

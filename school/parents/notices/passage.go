@@ -1,0 +1,143 @@
+package notices
+
+import (
+	"slices"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// A passage is an arrival or a departure. Its bulletin goes only to the guardians who have chosen it.
+const (
+	// passageWait lets a pupil mend a wrong button: "out" at 10:00:00 and "in" at 10:00:20 cause no message.
+	passageWait = 30 * second
+	// passageLife is the age at which a passage is dropped: that of 06:50 at 07:20.
+	passageLife = 30 * minute
+	// minStay is the time at school without which a check-out is taken for a wrong button. It counts from the arrival,
+	// and not before the start. After an arrival at 06:50, a check-out is a departure from 07:10 on.
+	minStay = 10 * minute
+	// maxPassages bounds the passages that one phone is told of one day.
+	maxPassages = 6
+)
+
+func isPassage(n store.Notice) bool {
+	return n.Topic == attendance.ArrivalTopic || n.Topic == attendance.DepartureTopic
+}
+
+// passages returns the bulletins about the latest passage of a pupil. An earlier one that was not sent is dropped, so
+// the last message on a phone is never outdated when it leaves.
+func (v *view) passages(p plan) (all []store.Notice, err error) {
+	if !v.settings.Arrivals {
+		return nil, nil
+	}
+
+	phones, err := followersOf(v.ReadTx, p.user.ID)
+	for _, phone := range phones {
+		if n := p.passage(phone); n.State == attendance.NoticeWaiting {
+			all = append(all, n)
+		}
+	}
+	return all, err
+}
+
+// followersOf returns the distinct numbers of a pupil's guardians that have chosen the passages.
+func followersOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, err error) {
+	all, err := tx.GuardiansOf(pupil)
+	for _, g := range all {
+		if g.Choice.Arrivals && g.Phone.IsMobile() && !slices.Contains(phones, g.Phone) {
+			phones = append(phones, g.Phone)
+		}
+	}
+	return phones, err
+}
+
+// passage returns the next bulletin about a passage for a phone; zero for none. A reservation counts as told whatever
+// has become of it, unless the gateway has clearly not taken the message. So no passage is told twice.
+func (p plan) passage(phone attendance.PhoneNumber) store.Notice {
+	var last store.Notice
+	for _, n := range p.bulletinsTo(phone) {
+		if isPassage(n) && n.Day == p.day && n.State != attendance.NoticeWaiting && n.Number > last.Number {
+			last = n
+		}
+	}
+
+	key := attendance.NoticeKey{Session: p.lastAttended(), Phone: phone, Number: last.Number + 1}
+	if key.Session == 0 || key.Number > maxPassages {
+		return store.Notice{}
+	}
+	topic, at := p.news(key, last)
+	if topic == 0 || p.now >= at+passageLife {
+		return store.Notice{}
+	}
+
+	key.Topic = topic
+	n := p.newBulletin(key)
+	if i := slices.IndexFunc(p.bulletins, func(x store.Notice) bool { return x.NoticeKey == n.NoticeKey }); i >= 0 {
+		n = p.bulletins[i] // The gateway was unavailable.
+	}
+	n.Due, n.Expires = at, at+passageLife
+	return n
+}
+
+// lastAttended returns the last session for which the pupil has arrived; 0 for none. A teacher's A overrules a card.
+func (l letters) lastAttended() (session uint8) {
+	for i := range l.hours {
+		if m := l.Marks[i]; m.ArrivedAt != 0 && m.Code != attendance.Absent {
+			session = uint8(i + 1)
+		}
+	}
+	return session
+}
+
+// news returns the passage in the session of a key that its phone has yet to hear, given the last one that it was told.
+// The topic is 0 for none.
+//
+// A pupil comes at 06:50, leaves at 09:00, returns at 10:30, and leaves at 14:00: each of them is news. A second
+// check-out at 14:20 is none. Neither is "in" at 14:05 instead of "out", or at 12:05 between two sessions.
+func (p plan) news(key attendance.NoticeKey, last store.Notice) (attendance.Topic, attendance.Millis) {
+	m, h := p.mark(key.Session), p.hours[key.Session-1]
+	came := m.ArrivedAt
+	for _, r := range p.facts.Records {
+		if r.Kind == attendance.In && r.At <= p.at(h.End) && (m.LeftAt == 0 || r.At < m.LeftAt) {
+			came = max(came, r.At)
+		}
+	}
+
+	hasLeft := m.LeftAt >= max(came, p.at(h.Start))+minStay
+	isToldGone := last.Topic == attendance.DepartureTopic
+	switch {
+	case hasLeft && isToldGone && last.Due > came:
+	case hasLeft:
+		return attendance.DepartureTopic, m.LeftAt
+	case last.Session != key.Session && last.Due < m.ArrivedAt:
+		if !p.hasStayed(key.Session) && !p.isToldOtherwise(key) {
+			return attendance.ArrivalTopic, m.ArrivedAt
+		}
+	case isToldGone && last.Due < came && m.LeftAt == 0:
+		return attendance.ArrivalTopic, came
+	}
+	return 0, 0
+}
+
+// hasStayed reports whether the pupil has come for the session before another one, and has not left in between.
+func (l letters) hasStayed(session uint8) bool {
+	if session == 1 {
+		return false
+	}
+	before := l.mark(session - 1)
+	return before.ArrivedAt != 0 && (before.LeftAt == 0 || before.LeftAt > l.mark(session).ArrivedAt)
+}
+
+// isToldOtherwise reports whether another message names the arrival for the session of a key, or will name it: that
+// about a lateness, or the retraction of the absence of 08:00 after an arrival at 08:20.
+func (p plan) isToldOtherwise(key attendance.NoticeKey) bool {
+	late := attendance.NoticeKey{
+		UserID: p.user.ID, Day: p.day, Session: key.Session, About: attendance.Late, Phone: key.Phone,
+	}
+	absent := late
+	absent.About = attendance.Absent
+
+	retraction := p.find(absent.Retraction())
+	isNamed := retraction.State != attendance.NoticeSent || retraction.At >= p.mark(key.Session).ArrivedAt
+	return p.callsFor(late) || p.find(late).MayHaveArrived() || (p.find(absent).MayHaveArrived() && isNamed)
+}
