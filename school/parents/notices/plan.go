@@ -263,8 +263,18 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
 	}
 	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
-		p.isPupil() && p.signs[key.Session-1] == Sign{} && !p.isAskedFor(key) && !p.isSettledByHand(key) &&
+		p.isPupil() && !p.isStopped(key) && !p.isAskedFor(key) && !p.isSettledByHand(key) &&
 		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
+}
+
+// isStopped reports whether a sign stops a message.
+//
+// A program's roll call ticks everyone whom it does not list, and gives no letter. If messages are switched on after
+// such a tick of 11:00, the absence of 08:00 is overdue as without the tick, and a person decides.
+func (p plan) isStopped(key attendance.NoticeKey) bool {
+	sign, n := p.signs[key.Session-1], p.find(key)
+	isOverdue := n.Overdue || (n.ID == 0 && sign.At > p.due(key)+overdueAfter)
+	return sign != Sign{} && (sign.Kind != Tick || !isOverdue)
 }
 
 // isCoveredByRetraction reports whether a message is needless, because the retraction of another message names the same
@@ -385,6 +395,6 @@ func (p plan) opened(n store.Notice, touched attendance.Millis) store.Notice {
 		return n
 	}
 	n.Due = min(max(p.due(n.NoticeKey), touched), p.now)
-	n.Overdue = p.now-n.Due > overdueAfter || p.joined > p.due(n.NoticeKey)
+	n.Overdue = p.now-n.Due > overdueAfter || p.joined > p.due(n.NoticeKey) || p.signs[n.Session-1].Kind == Tick
 	return n
 }

@@ -152,3 +152,15 @@ func TestSignStopsAMessageThatAPersonHasReleased(t *testing.T) {
 	s.runUntil("08:02")
 	s.wantTaken("p2 absent")
 }
+
+func TestOverdueMessageWaitsForAPersonDespiteATick(t *testing.T) {
+	s := newSchool(t)
+	s.arrive(allBut(1)...)
+	s.observe("11:00 ticked")
+	s.runUntil("11:01")
+	s.wantStates("1 absent overdue")
+
+	s.decide(Decision{})
+	s.runUntil("11:02")
+	s.wantTaken("p1 absent")
+}
