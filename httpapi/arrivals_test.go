@@ -53,9 +53,22 @@ func TestTeacherSeesThatAConfirmationHasFailed(t *testing.T) {
 	key := attendance.NoticeKey{UserID: aniID, Day: 20_000, Phone: anisPhone, Topic: attendance.RequestTopic, Number: 1}
 	failed := attendance.Notice{NoticeKey: key, State: attendance.NoticeFailed, Fault: "number"}
 	s.node.setUp(t, attendance.PutFact{Content: failed})
-	wantParts(t, s.page(adminID, page), "the confirmation by message has failed")
+	wantParts(t, s.page(adminID, page), "confirmation failed")
 
+	s.want(s.send(adminID, "POST /notices/send", `{"ids":[1]}`), http.StatusNotFound, "")
 	events := string(s.must(adminID, "GET /logs?limit=200", "").body)
 	wantParts(t, events, `"kind":"bulletin"`, `"topic":"request","note_id":1,"state":"failed"`)
 	wantNone(t, events, `"kind":"notice"`, anisPhone)
+}
+
+func TestOlderClusterTakesRequestsAsBeforeAndRefusesArrivals(t *testing.T) {
+	t.Parallel()
+	s, mother := newFamily(t)
+	atLevel(attendance.BulletinLevel - 1)(s)
+
+	mother.post(anisPage, "code=sick&first="+monday, http.StatusOK, "The request is sent.")
+	for _, field := range []string{"&arrivals=true", "&absent_text={name}+{absences}"} {
+		s.form(adminID, "/admin/gateway", gatewayForm+field, http.StatusServiceUnavailable)
+	}
+	s.form(adminID, "/admin/gateway", gatewayForm, http.StatusSeeOther)
 }

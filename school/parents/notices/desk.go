@@ -311,6 +311,8 @@ func (d Decision) pending(s *access.Scope) ([]store.Notice, error) {
 		}
 
 		switch {
+		case n.IsBulletin(): // A person could repeat an arrival, or discard a confirmation.
+			return nil, fmt.Errorf("notice %d: %w", id, store.ErrNotFound)
 		case isKept(n):
 			all = append(all, asOf(n, s.Now()))
 		case !s.Everyone():
