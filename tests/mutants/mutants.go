@@ -33,7 +33,7 @@ var (
 )
 
 // mutants are grouped by kind.
-var mutants = []mutant{
+var mutants = append([]mutant{
 	// The rule.
 	{
 		name: "single-last-seen", breaks: "in and out are not separated, and only the previous check-in is compared",
@@ -846,4 +846,4 @@ var mutants = []mutant{
 		edits: []edit{{"jobs/backup/keeper.go", `json:"place"`, `json:"folder"`}},
 		pkgs:  promiseTests,
 	},
-}
+}, messageMutants...)

@@ -26,6 +26,7 @@ var All = slices.Concat(
 		long("first-start", "./tests/system", "TestFirstStartLeadsToASignIn",
 			"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer"),
 		long("messages", "./tests/system", "TestMessagesOfAMorningWithAnOutage"),
+		long("mornings", "./school/parents/notices", "TestMornings"),
 		long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
 			"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd"),
 		long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",

@@ -184,8 +184,8 @@ func (x *suspects) rebuild(v *view) error {
 func (x *suspects) apply(tx *store.ReadTx, e attendance.Event) error {
 	switch detail := e.Detail.(type) {
 	case attendance.Tap: // It may also show that the pupil's class is taken.
-		day := tx.DayAt(detail.At)
-		x.wake(func(d pupilDay) bool { return d.pupil == detail.UserID || d.day == day })
+		day, _ := tx.Params().Zone.Day(detail.At) // A night belongs to the day before.
+		x.wake(func(d pupilDay) bool { return d.pupil == detail.UserID || d.day == day || d.day == day-1 })
 	case attendance.Fact:
 		if n, ok := detail.Content.(attendance.Notice); ok {
 			if mayBeOpen(n) {

@@ -363,7 +363,7 @@ func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 
 	isCalledFor := p.callsFor(n.NoticeKey)
 	switch {
-	case isCalledFor && p.now < p.expires(n.NoticeKey):
+	case isCalledFor && (p.now < p.expires(n.NoticeKey) || p.aroseTooLate(n.NoticeKey, touched)):
 		if !n.State.IsOpen() {
 			n = p.opened(n, touched)
 		}
@@ -378,6 +378,17 @@ func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 		n.State = attendance.NoticeWithdrawn
 	}
 	return n
+}
+
+// aroseTooLate reports whether an absence has first called for a message after that message would have expired. Its
+// notice is stored and expires at once, so that the matter stays on the pages.
+//
+// A pupil seems to stay for the session from 13:00 to 16:00. At 19:00 a gate delivers the check-out of 12:05.
+func (p plan) aroseTooLate(key attendance.NoticeKey, touched attendance.Millis) bool {
+	isKnown := slices.ContainsFunc(p.notices, func(n store.Notice) bool {
+		return n.Session == key.Session && n.About == attendance.Absent && n.State != attendance.NoticeWithdrawn
+	})
+	return key.About == attendance.Absent && !key.Retracts && !isKnown && touched >= p.expires(key)
 }
 
 // opened returns a notice that begins to wait. The release of an earlier wait does not carry over.

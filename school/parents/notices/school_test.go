@@ -144,12 +144,14 @@ func (s *school) must(err error) {
 // do decides commands, and returns the outcome of the last one.
 func (s *school) do(bodies ...attendance.Body) attendance.Outcome {
 	s.t.Helper()
+	return s.doAs(attendance.Principal{Kind: attendance.SystemPrincipal}, bodies...)
+}
+
+func (s *school) doAs(by attendance.Principal, bodies ...attendance.Body) attendance.Outcome {
+	s.t.Helper()
 	commands := make([]attendance.Command, len(bodies))
 	for i, b := range bodies {
-		commands[i] = attendance.Command{
-			Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: "n1", Body: b,
-			Key: fmt.Sprint(s.index, ".", i),
-		}
+		commands[i] = attendance.Command{Principal: by, Node: "n1", Body: b, Key: fmt.Sprint(s.index, ".", i)}
 		if b.Op().Quiet() {
 			commands[i].Key = ""
 		}

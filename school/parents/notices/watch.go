@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"hadir/attendance"
+	"hadir/school/access/activity"
 	"hadir/school/site/backups"
 	"hadir/store"
 )
@@ -93,7 +94,7 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		w.dirty[d.UserID] = true
-		if d.Kind == attendance.In || d.ReviewOf != 0 {
+		if d.Kind == attendance.In || d.ReviewOf != 0 || e.At-d.At > activity.MaxDelay {
 			w.touched[d.UserID] = e.At
 		}
 	case attendance.Fact:

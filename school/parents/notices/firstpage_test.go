@@ -1,0 +1,94 @@
+package notices
+
+import (
+	"context"
+	"crypto/rand"
+	"testing"
+
+	"hadir/attendance"
+	"hadir/cluster"
+	"hadir/school/access"
+	"hadir/school/register"
+)
+
+func (n *node) Applied() uint64                          { return n.index }
+func (n *node) AwaitAcknowledged(context.Context) uint64 { return 0 }
+
+// addAdministrator adds a person who sees the items of all classes, and returns the id.
+func (s *school) addAdministrator() uint64 {
+	secret, err := access.NewSecret(rand.Reader)
+	s.must(err)
+	admin := attendance.PutUser{Name: "admin", Email: "admin@sekolah.test", Role: attendance.Admin, Active: new(true)}
+	return s.do(secret, admin).ID
+}
+
+// openItems returns the matters of Monday about which a first page asks a person, as the pages read them. A session
+// that is not taken counts, too: the pages ask for its roll.
+func (w *world) openItems() map[Matter]bool {
+	ctx, sender := w.t.Context(), w.nodes[w.leader].sender
+	admin, err := sender.cfg.Owner(ctx, w.admin, 0, attendance.Sender{})
+	w.must(err)
+
+	var tellings Tellings
+	_, err = admin.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		rolls, err := new(register.Rolls).All(s)
+		if err != nil {
+			return err
+		}
+		tellings, err = sender.Tellings(s, rolls)
+		return err
+	})
+	w.must(err)
+	tellings.ApplyHolds(sender.LeadersReport(ctx))
+
+	open := make(map[Matter]bool)
+	for _, t := range tellings.Open() {
+		open[t.Matter] = true
+	}
+	w.withView(func(v *view) error {
+		for _, c := range w.children {
+			l, err := v.letters(c.id, w.monday)
+			w.must(err)
+			for session := range w.sessions {
+				m := w.matter(c, session)
+				isUnknown, err := v.isUnknown(l, m.Session)
+				w.must(err)
+				open[m] = open[m] || isUnknown
+			}
+		}
+		return nil
+	})
+	return open
+}
+
+func (w *world) matter(c *child, session int) Matter {
+	return Matter{c.id, w.monday, uint8(session + 1)}
+}
+
+func TestCheckOutThatComesAfterTheSessionLeavesAnOpenItem(t *testing.T) {
+	s := newSchool(t, attendance.NewHours(7*60, 12*60), attendance.NewHours(13*60, 16*60))
+	s.morning()
+	s.jump("12:50")
+	s.arrive(allBut(1)...)
+	s.jump("19:00")
+	s.runUntil("19:01")
+	s.wantStates()
+
+	s.do(attendance.CheckIn{UserID: 1, Kind: attendance.Out, Age: s.now() - s.at("12:05"), Recorded: true})
+	s.runUntil("19:02")
+	s.wantTaken()
+	s.jump("30:30")
+	s.wantOpen(1)
+}
+
+func TestCheckInsThatComeOnTheNextDayUncoverAnOpenItem(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1, 2, 3, 4, 5, 6)
+	s.runUntil("08:01")
+	s.jump("30:30")
+	s.runUntil("30:31")
+	s.wantOpen() // The session is not taken.
+
+	s.deliver(s.at("06:55"), 2, 3, 4, 5, 6)
+	s.wantOpen(1)
+}

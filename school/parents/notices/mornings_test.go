@@ -1,0 +1,136 @@
+package notices
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+
+	"hadir/attendance"
+	"hadir/tests/slots"
+)
+
+// TestMornings lives through whole school days, each from a seed, and compares what the parents hear with where their
+// children are. Every fifth day is ordinary. The others have dead gates, wrong buttons, forgotten cards, leave, rolls,
+// failing gateways and killed leaders. A failure prints the story of its day.
+func TestMornings(t *testing.T) {
+	t.Parallel()
+	first, err := strconv.ParseUint(cmp.Or(os.Getenv("HADIR_SEED"), "0"), 10, 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	count := uint64(25)
+	if slots.Long(t) {
+		count = 1000
+	}
+
+	answers := readAnswers(t)
+	for seed := first; seed < first+count; seed++ {
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t, seed, answers)
+			w.live()
+			if t.Failed() {
+				t.Log("\n" + strings.Join(w.story, "\n"))
+			}
+		})
+	}
+}
+
+// live runs the day. It looks at the pages towards the end of each session, in the evening, when the unsent messages
+// have expired, and on the next morning.
+func (w *world) live() {
+	w.jump("06:00")
+	for session, h := range w.sessions {
+		w.liveUntil(w.minuteOf(h.AbsentFrom) + 2*minute)
+		if w.isOrdinary {
+			w.checkOrdinary(session)
+		}
+		w.liveUntil(w.minuteOf(h.End) - 35*minute)
+		w.checkOutcomes(session)
+	}
+
+	w.liveUntil(w.minuteOf(w.sessions[len(w.sessions)-1].End) + 30*minute)
+	for _, clock := range []string{"19:00", "30:30"} {
+		w.jump(clock)
+		w.liveUntil(w.now() + 2*idleStep)
+		for session := range w.sessions {
+			w.checkOutcomes(session)
+		}
+	}
+
+	for d, copies := range w.post.copies {
+		if copies > 3 {
+			w.t.Errorf("too many copies: %d of %+v", copies, d)
+		}
+	}
+}
+
+func (w *world) fail(what string, c *child, session int) {
+	w.t.Helper()
+	w.t.Errorf("%s: p%d in session %d, at %s", what, c.id, session+1, w.clockOf(w.now()))
+}
+
+// checkAbsence runs when hadir hands the message about an absence to the gateway.
+func (w *world) checkAbsence(c *child, session int) {
+	switch {
+	case c.hasSign(session):
+		w.fail("absent despite a sign", c, session)
+	case c.passedAt[session] < w.dueAt(c, session) && c.missedAt[session] == never:
+		w.fail("absent while a gate has the line", c, session)
+	case c.excused || w.now() < w.dueAt(c, session):
+		w.fail("absent although not due", c, session)
+	}
+}
+
+// dueAt returns the cut-off of a child. Leave until 10:00 moves that of the morning to 11:00.
+func (w *world) dueAt(c *child, session int) attendance.Millis {
+	if c.dueLater && session == 0 {
+		return w.at("11:00")
+	}
+	return w.minuteOf(w.sessions[session].AbsentFrom)
+}
+
+// isMissing reports whether a child has stayed away from a whole session, without an excuse.
+func (w *world) isMissing(c *child, session int) bool {
+	return !c.excused && !c.isAtSchool(w.minuteOf(w.sessions[session].End)-second)
+}
+
+// checkOrdinary wants one message for each missing child, and no other. So holding everything is no way out.
+func (w *world) checkOrdinary(session int) {
+	for _, c := range w.children {
+		want := 0
+		if w.isMissing(c, session) {
+			want = 1
+		}
+		if got := w.post.copies[delivery{child: c.id, session: session}]; got != want {
+			w.t.Errorf("an ordinary day: p%d has %d messages in session %d, want %d", c.id, got, session+1, want)
+		}
+	}
+}
+
+// checkOutcomes checks that the parents know the truth about a session, or that a page asks a person.
+func (w *world) checkOutcomes(session int) {
+	open := w.openItems()
+	for _, c := range w.children {
+		// A child who still seems to stay at midnight has no notice. The pages show that sign only on its day.
+		hasSlippedAway := session == 1 && c.hasArrival[0] && !c.hasArrival[1] && c.leftAt > w.at("24:00")
+		isOpen := open[w.matter(c, session)] || (hasSlippedAway && w.now() > w.at("24:00"))
+		isTold := w.post.copies[delivery{c.id, session, false}] > 0
+		isRetracted := w.post.copies[delivery{c.id, session, true}] > 0
+		isConfirmed := c.missedAt[session] != never && c.missedAt[session] >= w.dueAt(c, session)
+
+		switch isMissing := w.isMissing(c, session); {
+		case isMissing && isRetracted:
+			w.fail("retracted although missing", c, session)
+		case isMissing && !isTold && !isOpen:
+			w.fail("missing in silence", c, session)
+		case isMissing && !isTold && isConfirmed && w.post.isReliable(c):
+			w.fail("held after the roll", c, session)
+		case c.hasArrival[session] && isTold && !isRetracted && (!isOpen || w.post.isReliable(c)):
+			w.fail("not retracted", c, session)
+		}
+	}
+}

@@ -1,0 +1,486 @@
+package notices
+
+import (
+	"cmp"
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"testing"
+
+	"hadir/attendance"
+	"hadir/school/access/activity"
+	"hadir/school/incomplete"
+	"hadir/store"
+)
+
+// never is the time of what does not happen.
+const never = attendance.MaxMillis
+
+// world is one school day as it really goes. It asks hadir nothing about a child: it moves the children, and notes what
+// the gates and the teachers have passed on.
+type world struct {
+	*school
+	random     *rand.Rand
+	isOrdinary bool // nothing fails, and one pupil of each class is missing
+	sessions   []attendance.Hours
+	admin      uint64
+	children   []*child
+	doors      []*door
+	agenda     []happening
+	busyUntil  attendance.Millis // the senders run at each beat until then
+	story      []string
+
+	post *post
+}
+
+// happening is something that the day has in store.
+type happening struct {
+	at attendance.Millis
+	do func()
+}
+
+// child is the truth about a pupil. Its arrays are by session, counted from 0.
+type child struct {
+	id, class uint64
+	door      *door
+	stays     []attendance.Span // at school
+	excused   bool              // for the whole day, or the guardian has asked for that
+	dueLater  bool              // leave until 10:00
+
+	// passedAt is when the child first left a line at a gate for the session, and seenAt when hadir first had a line or
+	// a tick. missedAt is when a roll missed the child. Each is never until then.
+	passedAt, seenAt, missedAt [2]attendance.Millis
+	// leftAt is when hadir learnt that the child had checked out at noon.
+	leftAt attendance.Millis
+	// hasArrival reports whether hadir has got an arrival or a tick, so that the letter is not A.
+	hasArrival [2]bool
+}
+
+func (c *child) isAtSchool(at attendance.Millis) bool {
+	return slices.ContainsFunc(c.stays, func(s attendance.Span) bool { return s.From <= at && at < s.Until })
+}
+
+// hasSign reports whether hadir has a line or a tick for a session, or a stay from the morning that has not ended.
+func (c *child) hasSign(session int) bool {
+	isStaying := session == 1 && c.hasArrival[0] && c.leftAt == never
+	return c.seenAt[session] != never || isStaying
+}
+
+// door is a gate. It keeps its lines while it is cut off.
+type door struct {
+	id      uint64
+	node    int
+	isUSB   bool
+	cutOff  attendance.Span
+	waiting []line
+}
+
+// line is one use of a gate.
+type line struct {
+	child   *child
+	at      attendance.Millis
+	button  attendance.Kind
+	session int
+	leaves  bool // the child is going home at noon
+}
+
+func newWorld(t *testing.T, seed uint64, answers answers) *world {
+	w := &world{random: rand.New(rand.NewPCG(seed, 62)), isOrdinary: seed%5 == 0}
+	w.sessions = []attendance.Hours{attendance.NewHours(7*60, 12*60)}
+	if w.chance(35) {
+		w.sessions = append(w.sessions, attendance.NewHours(13*60, 16*60))
+	}
+	w.school = newSchool(t, w.sessions...)
+	w.clock.Set(w.at("-67:00").Time()) // Friday at 05:00
+	w.configure(func(m *Settings) {
+		m.Pause = DefaultPause
+		m.Texts = Texts{Absent: "absent {name}", Late: "late {name}", Retraction: "retraction {name} {status}"}
+	})
+
+	w.admin = w.addAdministrator()
+	w.addDoors()
+	w.addChildren()
+	w.liveFriday()
+
+	w.post = newPost(w, answers)
+	for _, c := range w.children {
+		w.planDay(c)
+	}
+	if !w.isOrdinary {
+		w.planFaults()
+		w.planTeachers()
+	}
+	return w
+}
+
+func (w *world) chance(percent int) bool { return w.random.IntN(100) < percent }
+
+// between returns a random time of Monday.
+func (w *world) between(from, until string) attendance.Millis {
+	return w.at(from) + w.upTo(w.at(until)-w.at(from))
+}
+
+// upTo returns a random duration in whole seconds.
+func (w *world) upTo(limit attendance.Millis) attendance.Millis {
+	return attendance.Millis(w.random.Int64N(int64(limit/second))) * second
+}
+
+// outageLength returns some minutes, some hours, or most of the day.
+func (w *world) outageLength() attendance.Millis {
+	return w.upTo([]attendance.Millis{5 * minute, 2 * hour, 12 * hour}[w.random.IntN(3)])
+}
+
+func (w *world) minuteOf(m attendance.Minute) attendance.Millis { return w.zone.At(w.monday, m) }
+
+func (w *world) plan(at attendance.Millis, do func()) { w.agenda = append(w.agenda, happening{at, do}) }
+
+// tell adds a line to the story, which a failed test prints.
+func (w *world) tell(format string, args ...any) {
+	w.story = append(w.story, w.clockOf(w.now())+" "+fmt.Sprintf(format, args...))
+}
+
+func (w *world) clockOf(at attendance.Millis) string {
+	return (at - w.zone.Start(w.monday)).Time().UTC().Format("15:04:05")
+}
+
+// addDoors adds a kiosk, and a machine that may have no network.
+func (w *world) addDoors() {
+	kiosk := attendance.PutToken{Name: "Kiosk", Hash: make([]byte, 32), Scope: attendance.KioskScope}
+	hash := attendance.MachineHash("SN1")
+	machine := attendance.PutToken{
+		Name: "Machine", Hash: hash[:], Scope: attendance.MachineScope, Serial: "SN1", OwnDirection: true,
+	}
+	w.doors = []*door{
+		{id: w.do(kiosk).ID, node: w.random.IntN(2)},
+		{id: w.do(machine).ID, node: w.random.IntN(2), isUSB: !w.isOrdinary && w.chance(15)},
+	}
+}
+
+// addChildren gives each pupil a number for the gates, and a gate. Few pupils or many of a class use the machine.
+func (w *world) addChildren() {
+	share := [2]int{w.random.IntN(3) * 15, w.random.IntN(5) * 20}
+	var numbers []attendance.Body
+	for _, id := range allBut() {
+		c := &child{id: id, class: (id-1)/classSize + 1, door: w.doors[0], leftAt: never}
+		c.passedAt = [2]attendance.Millis{never, never}
+		c.seenAt, c.missedAt = c.passedAt, c.passedAt
+		if w.chance(share[c.class-1]) {
+			c.door = w.doors[1]
+		}
+		w.children = append(w.children, c)
+		numbers = append(numbers, attendance.PutUser{UserID: id, Identifiers: []attendance.Identifier{c.badge()}})
+	}
+	w.do(numbers...)
+}
+
+func (c *child) badge() attendance.Identifier {
+	return attendance.Identifier{Kind: attendance.MachinePIN, Value: strconv.FormatUint(c.id, 10)}
+}
+
+// liveFriday lets all children use their gates on the school day before.
+func (w *world) liveFriday() {
+	w.jump("-65:00")
+	for _, d := range w.doors {
+		var lines []line
+		for _, c := range w.children {
+			if c.door == d {
+				lines = append(lines, line{child: c, at: w.now() - 10*second, button: attendance.In})
+			}
+		}
+		w.upload(d, lines)
+	}
+}
+
+// luck returns a number below 100 that decides about a child. On an ordinary day it is 99, unless the child's place in
+// its class has another.
+func (w *world) luck(c *child, ordinary map[uint64]int) int {
+	if !w.isOrdinary {
+		return w.random.IntN(100)
+	}
+	if luck, has := ordinary[c.id%classSize]; has {
+		return luck
+	}
+	return 99
+}
+
+// planDay decides what a child does.
+func (w *world) planDay(c *child) {
+	luck := w.luck(c, map[uint64]int{1: 0, 2: 10}) // The first pupil of a class is missing, and the second is sick.
+	arrival, button := w.between("06:30", "07:05"), attendance.In
+	switch {
+	case luck < 10:
+		return
+	case luck < 16:
+		w.giveLeave(c, attendance.Note{Code: attendance.Sick, State: attendance.Approved})
+		return
+	case luck < 18:
+		w.giveLeave(c, attendance.Note{Code: attendance.Sick, State: attendance.Requested, ByGuardian: true})
+		return
+	case luck < 22:
+		until := attendance.Bound{Set: true, At: 10 * 60}
+		w.giveLeave(c, attendance.Note{Code: attendance.Excused, State: attendance.Approved, Until: until})
+		if w.chance(30) {
+			return
+		}
+		arrival = w.between("09:30", "10:30")
+	case luck < 26:
+		arrival = w.between("07:15", "08:00")
+	case luck < 31: // These come while their messages leave.
+		arrival = w.between("07:59", "08:04")
+	case luck < 34:
+		arrival = w.between("08:04", "09:00")
+	case luck < 38:
+		button = attendance.Out
+	case luck < 41: // The card is at home.
+		c.stays = append(c.stays, attendance.Span{From: arrival, Until: never})
+		return
+	}
+
+	w.pass(line{child: c, at: arrival, button: button})
+	c.stays = append(c.stays, attendance.Span{From: arrival, Until: never})
+	if len(w.sessions) > 1 {
+		w.planNoon(c)
+	}
+}
+
+// planNoon decides whether a child stays for the second session, goes home for lunch, or goes home for good.
+func (w *world) planNoon(c *child) {
+	luck := w.luck(c, map[uint64]int{3: 0, 4: 0}) // Two pupils of a class stay.
+	if luck < 25 {
+		return
+	}
+
+	c.stays[0].Until = w.between("12:00", "12:10")
+	if luck < 28 { // The child slips away, and hadir cannot know.
+		return
+	}
+	w.pass(line{child: c, at: c.stays[0].Until, button: attendance.Out, leaves: true})
+	if luck < 35 {
+		return
+	}
+
+	back := line{child: c, at: w.between("12:40", "13:05"), button: attendance.In, session: 1}
+	if luck < 40 {
+		back.button = attendance.Out
+	}
+	w.pass(back)
+	c.stays = append(c.stays, attendance.Span{From: back.at, Until: never})
+}
+
+func (w *world) giveLeave(c *child, n attendance.Note) {
+	n.UserID, n.Dates = c.id, attendance.Dates{First: w.monday, Last: w.monday}
+	c.excused, c.dueLater = !n.Until.Set, n.Until.Set
+	w.plan(w.between("06:00", "07:30"), func() {
+		w.tell("p%d has a note: %s, %s, for some hours %t", c.id, n.Code, n.State, c.dueLater)
+		w.enter(n)
+	})
+}
+
+func (w *world) pass(l line) {
+	w.plan(l.at, func() {
+		w.tell("p%d presses %s at gate %d", l.child.id, l.button, l.child.door.id)
+		l.child.door.waiting = append(l.child.door.waiting, l)
+		if !l.leaves {
+			l.child.passedAt[l.session] = min(l.child.passedAt[l.session], l.at)
+		}
+	})
+}
+
+// planFaults cuts gates off, and kills leaders.
+func (w *world) planFaults() {
+	for _, d := range w.doors {
+		switch {
+		case d.isUSB && w.chance(70):
+			w.plan(w.between("08:05", "11:00"), func() { w.empty(d, len(d.waiting)) })
+		case !d.isUSB && w.chance(30):
+			d.cutOff.From = w.between("06:00", "08:02")
+			d.cutOff.Until = d.cutOff.From + w.outageLength()
+			w.tell("gate %d will be cut off from %s to %s", d.id, w.clockOf(d.cutOff.From), w.clockOf(d.cutOff.Until))
+		}
+	}
+	if w.chance(20) {
+		w.plan(w.between("07:55", "08:05"), w.killLeader)
+	}
+}
+
+// killLeader stops the leader for some minutes. It may return as a new server, which has heard no gate.
+func (w *world) killLeader() {
+	dead := w.nodes[w.leader]
+	if w.nodes[1-w.leader].isDown {
+		return
+	}
+	w.tell("%s is killed", dead.name)
+	dead.isDown, w.reasons = true, incomplete.NodeAway
+	w.elect(1 - w.leader)
+
+	isNew := w.chance(30)
+	w.plan(w.now()+w.upTo(10*minute), func() {
+		w.tell("%s is back, as a new server %t", dead.name, isNew)
+		if isNew {
+			dead.devices = activity.OpenDevices(dead, slog.New(slog.DiscardHandler), "")
+		}
+		dead.restart()
+		w.reasons = 0
+	})
+}
+
+// planTeachers lets some teachers take the roll, before the cut-off or after it.
+func (w *world) planTeachers() {
+	for class := uint64(1); class <= 2; class++ {
+		for session, h := range w.sessions {
+			if w.chance(45) {
+				w.plan(w.minuteOf(h.Start)+10*minute+w.upTo(2*hour), func() { w.takeRoll(class, session) })
+			}
+		}
+	}
+}
+
+// takeRoll ticks the children of a class who are in the room, and misses the others.
+func (w *world) takeRoll(class uint64, session int) {
+	roll := attendance.PutRoll{Reason: "roll call"}
+	w.must(w.state.View(func(tx *store.ReadTx) error {
+		roll.Seq = tx.Meta().Seq
+		return nil
+	}))
+
+	roll.Call = attendance.RollCall{GroupID: class, Day: w.monday, Session: uint8(session + 1)}
+	for _, c := range w.children {
+		switch {
+		case c.class != class:
+		case !c.isAtSchool(w.now()):
+			roll.Call.Missing = append(roll.Call.Missing, c.id)
+			c.missedAt[session] = w.now()
+			if session == 1 { // The teacher knows better than a stay without a check-out.
+				c.leftAt = min(c.leftAt, w.now())
+			}
+		case !c.hasArrival[session]:
+			roll.Letters = append(roll.Letters, attendance.RollLetter{UserID: c.id, Corrected: attendance.Present})
+			c.seenAt[session], c.hasArrival[session] = min(c.seenAt[session], w.now()), true
+		}
+	}
+	w.tell("the roll of class %d in session %d misses %v", class, session+1, roll.Call.Missing)
+	w.do(roll)
+}
+
+// call lets a gate that can reach its server report, and send a few of its lines.
+func (w *world) call(d *door) {
+	isCutOff := d.cutOff.From <= w.now() && w.now() < d.cutOff.Until
+	if d.isUSB || isCutOff || w.nodes[d.node].isDown {
+		return
+	}
+	w.nodes[d.node].devices.Note(d.id, w.now())
+	w.empty(d, min(len(d.waiting), 4))
+}
+
+// empty passes the oldest lines of a gate to hadir.
+func (w *world) empty(d *door, count int) {
+	lines := d.waiting[:count]
+	d.waiting = d.waiting[count:]
+	w.upload(d, lines)
+
+	for _, l := range lines {
+		c := l.child
+		if w.now()-l.at > activity.MaxDelay {
+			w.tell("hadir gets the line of p%d from %s", c.id, w.clockOf(l.at))
+		}
+		if l.leaves {
+			c.leftAt = w.now()
+			continue
+		}
+		c.seenAt[l.session] = min(c.seenAt[l.session], w.now())
+		c.hasArrival[l.session] = c.hasArrival[l.session] || l.button == attendance.In
+	}
+}
+
+// upload proposes lines as the server of a gate does, or as the import of a file.
+func (w *world) upload(d *door, lines []line) {
+	if len(lines) == 0 {
+		return
+	}
+	w.busyUntil = max(w.busyUntil, w.now()+minute)
+	if d.isUSB {
+		w.importFile(d, lines)
+		return
+	}
+
+	devices := w.nodes[d.node].devices
+	devices.Note(d.id, w.now())
+	var all []attendance.Body
+	for _, l := range lines {
+		all = append(all, attendance.CheckIn{
+			Badge: l.child.badge(), Kind: l.button, ClientTime: l.at, ClaimTrusted: true,
+		})
+		if w.now()-l.at > activity.MaxDelay {
+			devices.NoteBacklog(d.id, w.now())
+		} else {
+			devices.NoteFresh(d.id, w.now())
+		}
+	}
+	w.doAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: d.id}, all...)
+}
+
+func (w *world) importFile(d *door, lines []line) {
+	var file []attendance.MachineLine
+	for _, l := range lines {
+		wall := l.at + attendance.Millis(w.zone.Offset(l.at).Duration().Milliseconds())
+		file = append(file, attendance.MachineLine{PIN: l.child.badge().Value, Wall: wall, Kind: l.button})
+	}
+	w.do(attendance.Audit{Action: "machine.file_uploaded", Subject: "Machine"})
+	w.doAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: d.id}, attendance.Upload{Lines: file})
+	w.do(attendance.DecideLines{MachineID: d.id, Accept: true, Lines: file})
+}
+
+const (
+	beat = 10 * second
+	// idleStep is the time between two steps of the senders while nothing happens. Real senders step every two
+	// seconds, which would make a thousand days too slow.
+	idleStep = 5 * minute
+)
+
+// liveUntil lets the day go on.
+func (w *world) liveUntil(end attendance.Millis) {
+	for w.now() < end {
+		w.clock.Set((w.now() + beat).Time())
+		slices.SortStableFunc(w.agenda, func(a, b happening) int { return cmp.Compare(a.at, b.at) })
+		for len(w.agenda) > 0 && w.agenda[0].at <= w.now() {
+			next := w.agenda[0]
+			w.agenda = w.agenda[1:]
+			next.do()
+			w.busyUntil = max(w.busyUntil, w.now()+minute)
+		}
+
+		for _, d := range w.doors {
+			w.call(d)
+		}
+		if w.isBusy() || w.now()%idleStep == 0 {
+			w.stepSenders()
+		}
+	}
+}
+
+// isBusy reports whether a cut-off has just passed, or something has just happened after the first one.
+func (w *world) isBusy() bool {
+	for _, h := range w.sessions {
+		if since := w.now() - w.minuteOf(h.AbsentFrom); since >= 0 && since < 5*minute {
+			return true
+		}
+	}
+	return w.now() < w.busyUntil && w.now() >= w.minuteOf(w.sessions[0].AbsentFrom)
+}
+
+// stepSenders runs each living sender until it wants to wait.
+func (w *world) stepSenders() {
+	for _, n := range w.nodes {
+		for steps := 0; !n.isDown; steps++ {
+			wait, err := n.sender.step(w.t.Context())
+			if (err != nil && !n.isDown) || steps > 1000 {
+				w.t.Fatalf("the sender has failed at step %d: %v", steps, err)
+			}
+			if wait > 0 {
+				break
+			}
+		}
+	}
+}

@@ -1,0 +1,32 @@
+package main
+
+const notices = "school/parents/notices/"
+
+// messageMutant returns a mistake that some tests of the messages to parents must find.
+func messageMutant(name, breaks, run string, e edit) mutant {
+	return mutant{name: name, breaks: breaks, edits: []edit{e}, pkgs: []string{"./" + notices}, run: run}
+}
+
+// messageMutants break the rules of the messages to parents.
+var messageMutants = []mutant{
+	messageMutant("sign-ignored", "parents hear of an absence although hadir has a sign of the child", "TestMornings",
+		edit{notices + "plan.go", "!p.isStopped(key)", "true"}),
+	messageMutant("gate-trusted", "a dead gate holds no message", "TestMornings",
+		edit{notices + "hold.go", "if g.isUsedBy(t, hasHabits) {", "if g.isUsedBy(t, hasHabits) && false {"}),
+	messageMutant("everything-held", "no message leaves by itself", "TestMornings",
+		edit{notices + "hold.go", "if n.Overdue {", "if true {"}),
+	messageMutant("roll-ends-no-doubt", "a message stays held after the roll has missed the child", "TestMornings",
+		edit{notices + "hold.go", "if pupil.missedAt < n.Due {", "if true {"}),
+	messageMutant("expired-in-silence", "a held message leaves the pages when it expires", "TestMornings",
+		edit{notices + "telling.go", "StatusFailed, StatusExpired, ", "StatusFailed, "}),
+	messageMutant("error-is-no-delivery", "an error after the delivery repeats the message without end", "TestMornings",
+		edit{"export/gateway/response.go", "return fault, ErrUnknown", "return fault, ErrUnavailable"}),
+	messageMutant("fourth-copy", "a tap that is undone sends a message again after three unclear tries", "TestUnclear",
+		edit{notices + "plan.go", "if n.Unsure < maxUnsure {", "if true {"}),
+	messageMutant("number-is-outage", "one bad number makes the gateway look down", "TestUnclear",
+		edit{notices + "pace.go", "if p.failures > 0 || (", "if true || ("}),
+	messageMutant("stranger-written-to", "a number that was removed gets a retraction", "TestRemovedNumber",
+		edit{notices + "plan.go", "if !slices.Contains(p.phones, key.Phone) {", "if false {"}),
+	messageMutant("message-at-night", "a retraction wakes the parents", "TestRetractionWaits",
+		edit{notices + "night.go", "if !waits {", "if !waits || true {"}),
+}
