@@ -261,10 +261,15 @@ var probes = map[string]probe{
 	"PUT /api/v1/gateway":        {body: `{"url":"http://127.0.0.1:1/?to={phone}&text={text}"}`},
 	"POST /api/v1/gateway/trial": {body: `{"phone":"081234567890"}`, want: []int{http.StatusConflict}},
 
-	"POST /api/v1/notices/send":    {body: `{"ids":[1]}`, want: []int{http.StatusNotFound}},
-	"POST /api/v1/notices/discard": {body: `{"ids":[1]}`, want: []int{http.StatusNotFound}},
-	"POST /desk/messages/send":     {body: "ids=1", media: formMedia, want: []int{http.StatusNotFound}},
-	"POST /desk/messages/discard":  {body: "ids=1", media: formMedia, want: []int{http.StatusNotFound}},
+	"GET /api/v1/notices":          {shows: `"user_id":{user},`, noOwn: true},
+	"GET /api/v1/notices/pupils":   {shows: `"user_id":{user},`, noOwn: true},
+	"POST /api/v1/notices/send":    {body: `{"ids":[{user}]}`, noOwn: true},
+	"POST /api/v1/notices/discard": {body: `{"ids":[{user}]}`, noOwn: true},
+	"POST /api/v1/notices/answer":  {body: `{"user_id":{user},"date":"2026-11-23","act":"told"}`, noOwn: true},
+	"GET /desk/messages":           {shows: `id="notice-{user}"`, noOwn: true},
+	"POST /desk/messages/send":     button("", "ids={user}"),
+	"POST /people/{id}/messages":   button("/people/{user}/messages", "act=told&session=1&back=/desk&date="+monday),
+	"POST /desk/messages/discard":  button("", "ids={user}"),
 
 	"GET /api/v1/users/{id}/guardian-link":  {path: linkPath, noOwn: true, want: []int{http.StatusNotFound}},
 	"POST /api/v1/users/{id}/guardian-link": {path: linkPath, noOwn: true},
@@ -532,8 +537,8 @@ func newMatrix(t *testing.T) *matrix {
 	return m
 }
 
-// matrixFacts returns facts of each kind. The ids of notes, corrections and guardians are those of their users,
-// and those of roll calls those of their groups.
+// matrixFacts returns facts of each kind. The ids of notes, corrections, guardians and notices are those of their
+// users, and those of roll calls those of their groups.
 func matrixFacts() (all []attendance.Body) {
 	const day attendance.Day = 20_780 // monday
 	dates, schedule := attendance.Dates{First: day, Last: day}, attendance.Schedule{Name: "A", Versions: []attendance.Version{{Since: 1}}}
@@ -543,13 +548,21 @@ func matrixFacts() (all []attendance.Body) {
 		attendance.RollCall{GroupID: 1, Day: day, Session: 1}, attendance.RollCall{GroupID: 2, Day: day, Session: 1},
 		attendance.Place{Name: "A", Points: []attendance.Point{{}}, RadiusM: 100},
 	}
+	var retractions []attendance.Content // Each is an open item.
 	for user := uint64(adminID); user <= citraID; user++ {
-		contents = append(contents,
+		n := attendance.Notice{Code: attendance.Absent, State: attendance.NoticeSent, Due: 1, Expires: 1}
+		n.NoticeKey = attendance.NoticeKey{UserID: user, Day: day, Session: 1, About: n.Code, Phone: anisPhone}
+		failed := n
+		failed.Retracts, failed.Code = true, 0
+		failed.State = attendance.NoticeFailed
+		retractions = append(retractions, failed)
+
+		contents = append(contents, n,
 			attendance.Guardian{UserID: user, Name: "A", Phone: anisPhone},
 			attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Requested},
 			attendance.Correction{UserID: user, Day: day, Session: 1, Reason: "x"})
 	}
-	for _, c := range append(contents, anisLink) {
+	for _, c := range append(slices.Concat(contents, retractions), anisLink) {
 		all = append(all, attendance.PutFact{Content: c})
 	}
 	return append(all, matrixBatches(dates)...)

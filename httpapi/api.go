@@ -203,11 +203,12 @@ func New(c Config) (*API, error) {
 		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Exports: c.Exports, Archive: c.Archive,
 		Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
+	rolls := new(register.Rolls)
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Jobs: c.Jobs, Runner: a, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
-		ItemKeys: c.ItemKeys, Notices: a.notices,
+		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls,
 		LinkAddress: func(r *auth.Request, link attendance.Link) string {
 			return pages.LinkAddress(r, c.Address.Served(), link)
 		},
@@ -223,7 +224,7 @@ func New(c Config) (*API, error) {
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
-		Rolls: new(register.Rolls), Suspects: new(register.Suspects), Requests: new(facts.Requests),
+		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),
 		Untaken: new(untaken.Index),
 	})
 	if err != nil {

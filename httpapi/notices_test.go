@@ -50,24 +50,19 @@ func TestFrontDeskSendsAndDiscardsNotices(t *testing.T) {
 	s.addNotice(monday, aniID, attendance.NoticeWaiting, "")
 	s.addNotice(monday, budiID, attendance.NoticeFailed, "number")
 	s.addNotice(monday, citraID, attendance.NoticeWaiting, "")
-	s.want(s.send(teacherID, "GET /notices", ""), http.StatusForbidden, "forbidden")
-	s.want(s.send(teacherID, "POST /notices/send", `{"ids":[1]}`), http.StatusForbidden, "forbidden")
+	s.wantNotices(teacherID, "", "1 Ani held", "2 Budi failed")
+	s.want(s.send(teacherID, "POST /notices/send", `{"ids":[1,3]}`), http.StatusForbidden, "forbidden")
 
 	s.assignDuty("front_desk")
 	s.wantNotices(teacherID, "", "1 Ani held", "2 Budi failed", "3 Citra held")
 	s.wantNotices(teacherID, "?state=held&type=absent&group_id=2", "3 Citra held")
 	s.wantNotices(teacherID, "?limit=1&cursor=1&date="+monday, "2 Budi failed")
 	s.want(s.send(teacherID, "GET /notices?state=lost", ""), http.StatusBadRequest, "invalid_query")
-	wantParts(t, wordsOf(s.page(teacherID, "/desk")), "2 messages to parents are held. 1 message needs your decision.")
 	s.wantRows(teacherID, "/desk/messages",
 		"class-0: All classes · 2 messages The servers cannot confirm yet that every check-in is in. "+
 			"Send all Discard all",
 		"class-1: X-1 · 1 message Ani Send Discard", "class-2: X-2 · 1 message Citra Send Discard",
-		"notice-2: Budi X-1 · Absence The gateway cannot send to this number. " +
-			"Check the number, and whether it has WhatsApp. Retry Discard",
-		"untold-3: Ani X-1 · absent, and the parents get no message",
-		"untold-4: Budi X-1 · absent, and the parents get no message",
-		"untold-5: Citra X-2 · absent, and the parents get no message")
+		"notice-2: Budi X-1 · Absence Not sent")
 
 	s.want(s.send(teacherID, "POST /notices/send", `{"ids":[1,9]}`), http.StatusNotFound, "not_found")
 	s.want(s.send(teacherID, "POST /notices/send", `{"ids":[]}`), http.StatusBadRequest, "invalid_body")
@@ -139,6 +134,7 @@ func TestRetractionWhoseLetterIsAbsentAgainAsksForACall(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:30")
+	s.addGuardian(aniID, anisPhone)
 	s.addNotice(monday, aniID, attendance.NoticeSent, "")
 	day, _ := attendance.ParseDay(monday)
 	key := attendance.NoticeKey{UserID: aniID, Day: day, Session: 1, About: attendance.Absent, Phone: anisPhone}
@@ -147,6 +143,8 @@ func TestRetractionWhoseLetterIsAbsentAgainAsksForACall(t *testing.T) {
 	}})
 	const call = "The letter is A again, and no further message follows. Call the parents."
 	wantParts(t, wordsOf(s.page(adminID, "/desk/messages")), call)
+	wantParts(t, wordsOf(s.page(adminID, "/desk")), call)
+	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "1 family has not been told", "Not told · wrongly retracted")
 	s.must(adminID, "POST /corrections", fmt.Sprintf(`{"user_id":3,"date":%q,"code":"sick","reason":"seen"}`, monday))
 	wantAbsent(t, s.page(adminID, "/desk/messages"), call)
 }

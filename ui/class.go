@@ -28,7 +28,8 @@ type Class struct {
 	IsClass       bool // false for a department
 
 	Untaken  []Untaken // the latest first
-	HasLinks bool      // the user may print the links of guardians
+	Untold   Untold
+	HasLinks bool // the user may print the links of guardians
 }
 
 // OffersAllPresent reports whether the page offers the roll call with all members ticked. It does while the roll is not

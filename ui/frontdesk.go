@@ -23,6 +23,7 @@ type DeskBoard struct {
 	Hours     []Hours       // of the site; empty on a day off
 	Day       HoursOfDay    // zero in the live part
 	Messages  NoticeLine
+	Untold    Untold
 	NoGate    bool
 	NoStaff   bool // no teacher is a member of a group, so none has a letter
 }

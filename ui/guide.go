@@ -81,7 +81,7 @@ var sections = map[string]string{
 	"Gateway":     "messages#the-gateway",
 	"DemoGateway": "messages#the-gateway",
 
-	"Notices": "messages#the-hold",
+	"Notices": "messages#were-the-parents-told",
 
 	"Setup":         "install#open-the-link",
 	"SetupLocked":   "install#install-the-program",

@@ -18,6 +18,7 @@ type Home struct {
 	Taps    []Tap    // in and out, the one that is probably needed first
 	Today   Today
 	Asks    Asks
+	Untold  Untold
 
 	Requests int // for leave, which wait for the user's decision
 }

@@ -4,6 +4,7 @@ package ui
 type AdminMenu struct {
 	Groups []MenuGroup
 	Steps  Steps // empty unless the school is being set up
+	Untold Untold
 }
 
 // MenuGroup is a part of AdminMenu. Its key selects the text menu.KEY and the icon.

@@ -4,7 +4,7 @@ import "time"
 
 // NoticeCounts are today's messages to guardians in figures.
 type NoticeCounts struct {
-	Held, Failed, Waiting, Sent, Expired int
+	Held, Waiting, Sent, Expired int
 
 	Fault string // why the gateway takes none; selects the text gatewayfault.FAULT
 }
@@ -21,15 +21,16 @@ type Notices struct {
 	NoticeCounts
 	Now             time.Time
 	Enabled, MaySet bool
+	Class           string // path of the class of a homeroom teacher; "" for the front desk
 
-	All      *HeldNotices // of several classes, with the reasons that they share
-	Classes  []HeldNotices
-	Failures []NoticeRow
-	Rows     []NoticeRow // all others
+	Untold       Untold
+	ExpiredItems int    // those of them that have expired
+	ExpiredIDs   string // their messages, separated by spaces
 
-	AbsentAgain []NoticeRow // sent retractions of a letter that has returned
+	All     *HeldNotices // of several classes, with the reasons that they share
+	Classes []HeldNotices
+	Rows    []NoticeRow // all others
 
-	Untold        []NoticeRow // absent pupils without a number
 	NoNumber      []PupilsOfClass
 	WithoutNumber int
 }
@@ -47,8 +48,9 @@ type HeldNotices struct {
 	Count   int
 	IDs     string // separated by spaces
 	Reasons []NoticeHold
-	// Roll leads to the roll, if all messages wait for one. Sending them would then change nothing.
-	Roll string
+	// MaySend is false if all messages wait for a roll. Roll then leads to it, if the user may take it.
+	MaySend bool
+	Roll    string
 }
 
 // NoticeHold is a reason for the hold. It selects the text hold.REASON.
@@ -67,7 +69,7 @@ type NoticeRow struct {
 	OtherDay              time.Time // zero for today
 	Session               int
 	Type, Code            string
-	State, Fault          string
+	State                 string
 	Unsure                bool // the gateway may have taken it in an attempt without a response
 	At                    time.Time
 }

@@ -20,6 +20,7 @@ type Pupil struct {
 	Reason     string    // of a late arrival
 	AbsentDays int       // in a row, before today
 	Queued     time.Time // of a check-in that waits for its decision; zero for none
+	Told       Told
 
 	Leave []Note // approved, for some hours of the session
 

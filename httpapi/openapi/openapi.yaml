@@ -1647,8 +1647,8 @@ paths:
       summary: List the messages to guardians, by id
       description: >-
         Without dates it has the current ones: those of today and of a running night, those that have changed today,
-        and the open ones. The front desk may list these.
-      x-access: {admin: allowed}
+        and the open ones. The front desk may list these, and a homeroom teacher those of her class.
+      x-access: {teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/Date'}
         - {$ref: '#/components/parameters/From'}
@@ -1694,9 +1694,10 @@ paths:
       summary: Send held notices, or retry failed ones
       description: >-
         It lifts the hold of these notices only. The letter is judged again before each is sent.
-        The front desk may do this for the current notices. A repeated request completes the first one.
+        The front desk and the homeroom teacher may do this for the current notices and for those of open items.
+        A repeated request completes the first one.
         A restored copy refuses it until it is confirmed.
-      x-access: {admin: allowed}
+      x-access: {teacher: group, admin: all}
       x-problems: [not_now]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1723,8 +1724,9 @@ paths:
       summary: Discard notices that are not sent
       description: >-
         A discarded notice is never sent.
-        The front desk may do this for the current notices. A repeated request completes the first one.
-      x-access: {admin: allowed}
+        The front desk and the homeroom teacher may do this for the current notices and for those of open items.
+        A repeated request completes the first one.
+      x-access: {teacher: group, admin: all}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -1740,6 +1742,69 @@ paths:
       responses:
         '200':
           description: Decided. Notices that are being sent or are settled stay as they are.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/NoticesDecided'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/notices/pupils:
+    get:
+      operationId: getNoticesPupils
+      tags: [Days]
+      summary: Show whether the parents of missing pupils were told
+      description: >-
+        It has the pupils who are absent now and whose guardians the caller sees, and the caller's open items of the
+        last 30 days. The latest days are first. It has one page.
+      x-access: {teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The list.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/Telling'}
+                    description: 'One for each pupil and session.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/notices/answer:
+    post:
+      operationId: postNoticesAnswer
+      tags: [Days]
+      summary: Decide about the messages of one pupil
+      description: >-
+        It applies to all unsent messages of one session, and also settles an open item that has none.
+        The front desk and the pupil's homeroom teacher may do this. A repeated request completes the first one.
+      x-access: {teacher: group, admin: all}
+      x-problems: [not_now]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [user_id, date, act]
+              properties:
+                user_id: {type: integer, description: 'Pupil.'}
+                date: {$ref: '#/components/schemas/Date', description: 'Day of the letter.'}
+                session: {type: integer, default: 1, description: 'Counted from 1.'}
+                act: {enum: [send, discard, told], description: 'With `told`, the caller has told the parents.'}
+            example: {user_id: 3, date: '2026-11-23', act: told}
+      responses:
+        '200':
+          description: Decided. Nothing changes if the item is settled, or its message is being sent.
           content:
             application/json: {schema: {$ref: '#/components/schemas/NoticesDecided'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -5003,25 +5068,52 @@ components:
           enum: [held, failed, waiting, sending, sent, withdrawn, discarded, expired, told]
           examples: [held]
           description: 'Sent means that the gateway has taken it; withdrawn, that its reason ended before.'
-        holds:
-          type: array
-          description: Why it is held.
-          items:
-            type: object
-            additionalProperties: false
-            required: [reason]
-            properties:
-              reason:
-                enum:
-                  ['off', no_leader, node_away, queued, set_aside, gate_silent, gate_draining, bundle, undecided,
-                   requested, class_missing, restored, overdue]
-                examples: [gate_silent]
-                description: 'Reason.'
-              name: {type: string, examples: [Gerbang depan], description: 'Of the node, gate or pupil.'}
-              since: {$ref: '#/components/schemas/Time', description: 'Last contact or file of the gate; time of the restore.'}
-              count: {type: integer, examples: [9], description: 'Pupils who are missing or late, or await a decision.'}
-              of: {type: integer, examples: [36], description: 'Pupils of the class who are due.'}
-              not_taken: {type: boolean, description: 'With `class_missing`: the session is not taken. A roll call ends this hold, and no release does.'}
+        holds: {$ref: '#/components/schemas/Holds'}
+    Holds:
+      type: array
+      description: Why it is held.
+      items:
+        type: object
+        additionalProperties: false
+        required: [reason]
+        properties:
+          reason:
+            enum:
+              ['off', no_leader, node_away, queued, set_aside, gate_silent, gate_draining, bundle, undecided,
+               requested, class_missing, restored, overdue]
+            examples: [gate_silent]
+            description: 'Reason.'
+          name: {type: string, examples: [Gerbang depan], description: 'Of the node, gate or pupil.'}
+          since: {$ref: '#/components/schemas/Time', description: 'Last contact or file of the gate; time of the restore.'}
+          count: {type: integer, examples: [9], description: 'Pupils who are missing or late, or await a decision.'}
+          of: {type: integer, examples: [36], description: 'Pupils of the class who are due.'}
+          not_taken: {type: boolean, description: 'With `class_missing`: the session is not taken. A roll call ends this hold, and no release does.'}
+    Telling:
+      type: object
+      description: Whether the parents of a pupil were told about one session.
+      additionalProperties: false
+      required: [user_id, name, group_id, class, date, session, status, open, type, notice_ids, holds]
+      properties:
+        user_id: {type: integer, examples: [3], description: 'Pupil.'}
+        name: {type: string, examples: [Ani], description: 'Name of the pupil.'}
+        group_id: {type: integer, examples: [1], description: 'Class of the pupil on that day.'}
+        class: {type: string, examples: [X-1], description: 'Name of the class.'}
+        date: {$ref: '#/components/schemas/Date', description: 'Day of the letter.'}
+        session: {type: integer, examples: [1], description: 'Counted from 1.'}
+        status:
+          enum: [sent, told, discarded, asked, waiting, not_taken, held, stuck, failed, expired, retracted, no_number, sign]
+          examples: [held]
+          description: >-
+            `asked`: a guardian has asked for leave. `stuck`: the gateway fails. `retracted`: the pupil is absent again
+            after a retraction. `sign`: the pupil seems to be at school.
+        open: {type: boolean, examples: [true], description: 'It needs a person.'}
+        type: {enum: [absent, late, retraction], examples: [absent], description: 'Of the most urgent message.'}
+        notice_ids: {type: array, items: {type: integer}, examples: [[1]], description: 'Messages that have not left.'}
+        holds: {$ref: '#/components/schemas/Holds'}
+        fault: {type: string, examples: [number], description: 'Why the last attempt has failed.'}
+        sign: {enum: [gate, pending, stay, tick], examples: [gate], description: 'What stops the message.'}
+        sign_at: {$ref: '#/components/schemas/Time', description: 'Time of that sign.'}
+        told_at: {$ref: '#/components/schemas/Time', description: 'When a message left, or a person told the parents.'}
     NoticeChange:
       type: object
       description: A notice in an event, which has neither the number nor the text.

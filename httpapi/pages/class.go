@@ -33,6 +33,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		return err
 	}
 	d.Show = readFilter(r.query)
+	t := s.newTellings(r)
 	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		roll, err := s.Rolls.Of(tx, d.ID)
 		if err != nil {
@@ -55,8 +56,17 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if d.Untaken, err = s.readClassUntaken(tx, roll.Group); err != nil {
 			return err
 		}
-		return errors.Join(s.readPupils(tx, day, roll, d), readSession(tx, roll, d), readOwnGroups(tx, d))
+		told, err := s.Notices.TellingsOf(tx, roll)
+		if err != nil {
+			return err
+		}
+		return errors.Join(
+			s.readPupils(tx, day, roll, d), readSession(tx, roll, d), readOwnGroups(tx, d), t.keep(tx, told))
 	})
+
+	t.complete()
+	t.annotate(d.Open)
+	d.Untold = t.untold(0, "")
 	if d.Own {
 		r.nav = "class"
 	}

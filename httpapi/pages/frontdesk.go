@@ -50,6 +50,7 @@ func (s *Site) readDeskBoard(r *request, d *ui.DeskBoard) error {
 // readDesk reads the lists of the front desk. It returns the fields of the form for today's hours; nil on a day off.
 func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err error) {
 	d.Query = strings.TrimSpace(r.query.Text("q"))
+	t := s.newTellings(r)
 	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, errRolls := s.readClasses(tx)
 		b, errRows := s.newRows(tx, day, deskPath)
@@ -70,11 +71,22 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 			}
 		}
 		return errors.Join(
-			b.readSections(classes, others, d), b.readUncalled(classes, d), b.search(d), b.readUnknownCards(d))
+			b.readSections(classes, others, d), b.readUncalled(classes, d), b.search(d), b.readUnknownCards(d),
+			s.readTellings(tx, slices.Concat(classes, others), t))
 	})
-	if err == nil {
-		d.Messages, err = s.readNoticeLine(r.Request)
+	if err != nil {
+		return hours, err
 	}
+
+	t.complete()
+	lists := [][]ui.Pupil{d.Found}
+	for _, section := range d.Sections {
+		lists = append(lists, section.Rows, section.Folded)
+	}
+	t.annotate(lists...)
+	d.Untold = t.untold(maxUntoldRows, deskPath)
+
+	d.Messages, err = s.readNoticeLine(r, t)
 	return hours, err
 }
 

@@ -57,6 +57,8 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 			return err
 		}
 	}
+
+	t := s.newTellings(r)
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		if d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID); err != nil {
 			return err
@@ -64,9 +66,14 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 		if d.Requests, err = s.Requests.CountOpen(tx); err != nil {
 			return err
 		}
-		d.Asks, err = s.readAsks(r, tx)
-		return err
+		if d.Asks, err = s.readAsks(r, tx); err != nil || tx.Viewer.Role == attendance.Student {
+			return err
+		}
+		return s.readOwnTellings(tx, t)
 	})
+
+	t.complete()
+	d.Untold = t.untold(0, "")
 	return err
 }
 

@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"hadir/httpapi/auth"
@@ -93,7 +94,8 @@ func adminMenu() []adminGroup {
 
 // readMenu links all pages for administrators.
 func (s *Site) readMenu(r *request, d *ui.AdminMenu) error {
-	return r.readState(func(tx *access.Scope) error {
+	t := s.newTellings(r)
+	err := r.readState(func(tx *access.Scope) error {
 		counts, err := s.menuCounts(tx)
 		if err != nil {
 			return err
@@ -109,8 +111,12 @@ func (s *Site) readMenu(r *request, d *ui.AdminMenu) error {
 		if s.Operator.Demo == nil {
 			d.Steps, err = s.readSteps(tx)
 		}
-		return err
+		return errors.Join(err, s.readOwnTellings(tx, t))
 	})
+
+	t.complete()
+	d.Untold = t.untold(0, "")
+	return err
 }
 
 // menuCounts returns the numbers that some items of the menu show, by key.

@@ -11,10 +11,11 @@ import (
 	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/attendance/names"
-	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/parents/notices"
+	"hadir/school/register"
+	"hadir/school/register/untaken"
 	"hadir/school/site/items"
 	"hadir/ui"
 )
@@ -22,11 +23,12 @@ import (
 const noticesPath = deskPath + "/messages"
 
 func (s *Site) noticeRoutes() []auth.Route {
-	p := newPage(s, "desk", s.readNotices)
+	p, pupil := newPage(s, "desk", s.readNotices), access.Staff.About(access.Person)
 	return []auth.Route{
-		get(noticesPath, access.FrontDesk, p.show),
-		post(noticesPath+"/send", access.FrontDesk, p.form(decideNotices(false, "notices_released"))),
-		post(noticesPath+"/discard", access.FrontDesk, p.form(decideNotices(true, "notices_discarded"))),
+		get(noticesPath, access.Staff.About(access.People), p.show),
+		post(noticesPath+"/send", pupil, p.form(decideNotices(false, "notices_released"))),
+		post(noticesPath+"/discard", pupil, p.form(decideNotices(true, "notices_discarded"))),
+		post("/people/{id}/messages", pupil, s.noPage().form(s.answerButton)),
 	}
 }
 
@@ -51,11 +53,11 @@ func decideNotices(discard bool, what string) action[ui.Notices] {
 }
 
 // readNoticeLine returns the line of the front desk about messages. It asks the leader only while some wait.
-func (s *Site) readNoticeLine(r *auth.Request) (line ui.NoticeLine, err error) {
+func (s *Site) readNoticeLine(r *request, t *tellings) (line ui.NoticeLine, err error) {
 	var all []notices.Item
 	read := func(report *notices.Report) error {
-		_, err := r.Read(cluster.Read{MinIndex: r.Trace().Index}, func(tx *access.Scope) (err error) {
-			line.HasGateway = tx.ItemVersion(notices.SettingsItem(s.ItemKeys).Name()) != 0
+		_, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
+			line.HasGateway = s.hasGateway(tx)
 			all, err = notices.List(tx, notices.Filter{}, report)
 			return err
 		})
@@ -64,10 +66,14 @@ func (s *Site) readNoticeLine(r *auth.Request) (line ui.NoticeLine, err error) {
 	err = read(nil)
 	waits := func(n notices.Item) bool { return n.State == attendance.NoticeWaiting }
 	if err == nil && slices.ContainsFunc(all, waits) {
-		err = read(s.Notices.LeadersReport(r.Context()))
+		err = read(t.report())
 	}
 	line.NoticeCounts = countNotices(all)
 	return line, err
+}
+
+func (s *Site) hasGateway(tx *access.Scope) bool {
+	return tx.ItemVersion(notices.SettingsItem(s.ItemKeys).Name()) != 0
 }
 
 func countNotices(all []notices.Item) (c ui.NoticeCounts) {
@@ -76,8 +82,7 @@ func countNotices(all []notices.Item) (c ui.NoticeCounts) {
 		switch {
 		case n.Shown == notices.Held:
 			c.Held++
-		case n.State == attendance.NoticeFailed:
-			c.Failed++
+		case n.State == attendance.NoticeFailed: // It is an open item.
 		case n.State.IsOpen():
 			c.Waiting++
 		case n.State == attendance.NoticeSent:
@@ -90,8 +95,9 @@ func countNotices(all []notices.Item) (c ui.NoticeCounts) {
 }
 
 func (s *Site) readNotices(r *request, d *ui.Notices) error {
-	report := s.Notices.LeadersReport(r.Context())
-	return r.readState(func(tx *access.Scope) error {
+	t := s.newTellings(r)
+	report := t.report()
+	err := r.readState(func(tx *access.Scope) error {
 		settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		if err != nil && !errors.Is(err, items.ErrSealed) {
 			return err
@@ -105,11 +111,44 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 		}
 		d.NoticeCounts, d.Now = countNotices(all), site(tx.Params().Zone).local(tx.Now())
 		d.Enabled, d.MaySet = settings.Enabled, tx.Everyone()
-		if err := listNotices(tx, all, d); err != nil {
+		if !tx.IsFrontDesk() {
+			d.Class, r.nav = classPath(tx.OwnGroups()[0]), "class"
+		}
+
+		classes, others, err := s.readClasses(tx)
+		if err != nil {
 			return err
 		}
-		return s.readUnreachable(tx, d)
+		return errors.Join(
+			listNotices(tx, all, d), readUnreachable(tx, classes, d),
+			s.readTellings(tx, slices.Concat(classes, others), t))
 	})
+
+	t.complete()
+	d.Untold = t.untold(maxOpenRows, noticesPath)
+	d.ExpiredIDs, d.ExpiredItems = expiredOf(t.all.Open())
+	return err
+}
+
+// maxOpenRows bounds the open items of the page. The others follow when these are settled.
+const maxOpenRows = 200
+
+// expiredOf returns the ids of the expired messages of some open items, and the number of those items.
+func expiredOf(open notices.Tellings) (ids string, count int) {
+	var all []notices.Item
+	for _, one := range open {
+		if one.Status != notices.StatusExpired || len(one.Unsent) == 0 || len(all)+len(one.Unsent) > notices.MaxIDs {
+			continue
+		}
+
+		count++
+		for _, n := range one.Unsent {
+			if n.State == attendance.NoticeExpired {
+				all = append(all, notices.Item{Notice: n})
+			}
+		}
+	}
+	return idsOf(all), count
 }
 
 // listNotices sorts the notices into the parts of the page.
@@ -120,32 +159,28 @@ func listNotices(tx *access.Scope, all []notices.Item, d *ui.Notices) error {
 	for _, n := range all {
 		row := ui.NoticeRow{
 			ID: n.ID, User: n.UserID, Name: n.Pupil, Class: n.Class, Guardian: n.Guardian, Date: n.Day.String(),
-			Session: int(n.Session), Type: n.Type(), Code: n.Code.String(), State: string(n.Shown), Fault: n.Fault,
+			Session: int(n.Session), Type: n.Type(), Code: n.Code.String(), State: string(n.Shown),
 			Unsure: n.Unsure > 0, At: zone.local(n.At),
 		}
 		if n.Day != tx.Today() {
 			row.OtherDay = n.Day.Time()
 		}
-		switch isAbsentAgain, err := notices.IsAbsentAgain(tx, n.Notice); {
-		case err != nil:
-			return err
-		case isAbsentAgain:
-			d.AbsentAgain = append(d.AbsentAgain, row)
-		case n.Shown == notices.Held:
+		if n.Shown == notices.Held {
 			held = append(held, n)
-		case n.State == attendance.NoticeFailed:
-			d.Failures = append(d.Failures, row)
-		default:
+		} else {
 			d.Rows = append(d.Rows, row)
 		}
 	}
-	d.Classes, d.All = heldClasses(zone, held)
-	return nil
+
+	var err error
+	d.Classes, d.All, err = heldClasses(tx, held)
+	return err
 }
 
 // heldClasses returns the held notices by class. Of several classes it also returns the whole, with the reasons that
 // all share.
-func heldClasses(zone site, held []notices.Item) (classes []ui.HeldNotices, whole *ui.HeldNotices) {
+func heldClasses(tx *access.Scope, held []notices.Item) (classes []ui.HeldNotices, whole *ui.HeldNotices, err error) {
+	zone := site(tx.Params().Zone)
 	byClass := make(map[uint64][]notices.Item)
 	for _, n := range held {
 		byClass[n.GroupID] = append(byClass[n.GroupID], n)
@@ -157,17 +192,19 @@ func heldClasses(zone site, held []notices.Item) (classes []ui.HeldNotices, whol
 			shared = slices.DeleteFunc(shared, func(h notices.Hold) bool { return !slices.Contains(n.Holds, h) })
 		}
 		whole = &ui.HeldNotices{Count: len(held), IDs: idsOf(held), Reasons: zone.holds(shared)}
-		if !slices.ContainsFunc(held, isReleasable) {
-			whole.Roll = deskPath
-		}
+		whole.MaySend = slices.ContainsFunc(held, isReleasable)
 	}
 
 	for id, ofClass := range byClass {
 		class := ui.HeldNotices{Count: len(ofClass), IDs: idsOf(ofClass)}
 		class.Group, class.Class = id, ofClass[0].Class
-		if first := ofClass[0]; !slices.ContainsFunc(ofClass, isReleasable) {
-			class.Roll = rollCallPath(id, first.Day, first.Session)
+		class.MaySend = slices.ContainsFunc(ofClass, isReleasable)
+		if !class.MaySend {
+			if class.Roll, err = rollOf(tx, ofClass[0]); err != nil {
+				return nil, nil, err
+			}
 		}
+
 		var own []notices.Hold
 		for i, n := range ofClass {
 			for _, h := range n.Holds {
@@ -183,7 +220,16 @@ func heldClasses(zone site, held []notices.Item) (classes []ui.HeldNotices, whol
 		classes = append(classes, class)
 	}
 	grade.Sort(classes, func(c ui.HeldNotices) string { return c.Class })
-	return classes, whole
+	return classes, whole, nil
+}
+
+// rollOf returns the path of the roll for which a notice waits; "" if the caller may not take it.
+func rollOf(tx *access.Scope, n notices.Item) (string, error) {
+	may, err := mayTake(tx, untaken.Session{Class: attendance.Group{ID: n.GroupID}, Day: n.Day, Number: n.Session})
+	if !may {
+		return "", err
+	}
+	return rollCallPath(n.GroupID, n.Day, n.Session), nil
 }
 
 func isReleasable(n notices.Item) bool {
@@ -208,27 +254,18 @@ func (z site) holds(all []notices.Hold) (shown []ui.NoticeHold) {
 	return shown
 }
 
-// readUnreachable lists the pupils without a number: the absent ones each, and all by class.
-func (s *Site) readUnreachable(tx *access.Scope, d *ui.Notices) error {
-	classes, _, err := s.readClasses(tx)
-	if err != nil {
-		return err
-	}
+// readUnreachable lists the caller's pupils without a number, by class.
+func readUnreachable(tx *access.Scope, classes []register.Roll, d *ui.Notices) error {
 	for _, roll := range classes {
 		class := ui.PupilsOfClass{Group: roll.Group.ID, Class: roll.Group.Name}
 		for _, m := range roll.Members {
-			has, err := notices.HasPhone(tx.ReadTx, m.ID)
-			if err != nil {
+			has, errPhone := notices.HasPhone(tx.ReadTx, m.ID)
+			tells, err := tx.TellsParents(m.ID)
+			if err := errors.Join(errPhone, err); err != nil {
 				return err
 			}
-			if has || m.Role != attendance.Student {
-				continue
-			}
-			class.Pupils = append(class.Pupils, m.Name)
-			if m.Letter() == attendance.Absent {
-				d.Untold = append(d.Untold, ui.NoticeRow{
-					User: m.ID, Name: m.Name, Class: roll.Group.Name, Date: m.Session.Day.String(),
-				})
+			if !has && tells && m.Role == attendance.Student {
+				class.Pupils = append(class.Pupils, m.Name)
 			}
 		}
 		if len(class.Pupils) > 0 {

@@ -12,10 +12,13 @@ import (
 )
 
 func (a *API) noticeRoutes() []auth.Route {
+	list, pupil := access.Staff.About(access.People), access.Staff.About(access.Person)
 	return []auth.Route{
-		get("/notices", access.FrontDesk, a.getNotices),
-		post("/notices/send", access.FrontDesk, decideNotices(false)),
-		post("/notices/discard", access.FrontDesk, decideNotices(true)),
+		get("/notices", list, a.getNotices),
+		post("/notices/send", pupil, decideNotices(false)),
+		post("/notices/discard", pupil, decideNotices(true)),
+		get("/notices/pupils", list, a.getTellings),
+		post("/notices/answer", pupil, a.answerTelling),
 	}
 }
 
@@ -54,15 +57,19 @@ type holdJSON struct {
 }
 
 func jsonNotice(n notices.Item) noticeJSON {
-	out := noticeJSON{
+	return noticeJSON{
 		ID: n.ID, UserID: n.UserID, Name: n.Pupil, GroupID: n.GroupID, Class: n.Class, Guardian: n.Guardian,
 		Date: n.Day.String(), Session: n.Session, Type: n.Type(), About: n.About.String(), Code: n.Code.String(),
-		State: n.Shown, Holds: []holdJSON{}, Released: n.Released,
+		State: n.Shown, Holds: jsonHolds(n.Holds), Released: n.Released,
 		FailedTries: n.Tries, LostResponses: n.Unsure, Fault: n.Fault,
 		DueAt: web.Time(n.Due), ExpiresAt: web.Time(n.Expires), UpdatedAt: web.Time(n.At),
 	}
-	for _, h := range n.Holds {
-		out.Holds = append(out.Holds, holdJSON{h.Reason, h.Name, web.Time(h.Since), h.Count, h.Of, h.NotTaken})
+}
+
+func jsonHolds(all []notices.Hold) []holdJSON {
+	out := []holdJSON{}
+	for _, h := range all {
+		out = append(out, holdJSON{h.Reason, h.Name, web.Time(h.Since), h.Count, h.Of, h.NotTaken})
 	}
 	return out
 }
@@ -105,4 +112,65 @@ func decideNotices(discard bool) handler {
 		}
 		return r.SendJSON(http.StatusOK, noticesDecidedJSON{changed})
 	}
+}
+
+type tellingJSON struct {
+	UserID    uint64           `json:"user_id"`
+	Name      string           `json:"name"`
+	GroupID   uint64           `json:"group_id"`
+	Class     string           `json:"class"`
+	Date      string           `json:"date"`
+	Session   uint8            `json:"session"`
+	Status    notices.Status   `json:"status"`
+	Open      bool             `json:"open"`
+	Type      string           `json:"type"`
+	NoticeIDs []uint64         `json:"notice_ids"`
+	Holds     []holdJSON       `json:"holds"`
+	Fault     string           `json:"fault,omitempty"`
+	Sign      notices.SignKind `json:"sign,omitempty"`
+	SignAt    web.Time         `json:"sign_at,omitzero"`
+	ToldAt    web.Time         `json:"told_at,omitzero"`
+}
+
+func jsonTelling(t notices.Telling) tellingJSON {
+	out := tellingJSON{
+		UserID: t.UserID, Name: t.Pupil, GroupID: t.GroupID, Class: t.Class, Date: t.Day.String(), Session: t.Session,
+		Status: t.Status, Open: t.Status.IsOpen(), Type: t.Message().Type(), NoticeIDs: []uint64{},
+		Holds: jsonHolds(t.Holds), Fault: t.Message().Fault,
+		Sign: t.Sign.Kind, SignAt: web.Time(t.Sign.At), ToldAt: web.Time(t.ToldAt),
+	}
+	for _, n := range t.Unsent {
+		out.NoticeIDs = append(out.NoticeIDs, n.ID)
+	}
+	return out
+}
+
+func (a *API) getTellings(r *auth.Request) error {
+	report := a.Notices.LeadersReport(r.Context())
+	return sendList(r, r.FreshQuery(), func(s *access.Scope, page *web.List[tellingJSON]) (next string, err error) {
+		rolls, err := a.Rolls.All(s)
+		if err != nil {
+			return "", err
+		}
+
+		all, err := a.Notices.Tellings(s, rolls)
+		all.ApplyHolds(report)
+		for _, t := range all {
+			page.Items = append(page.Items, jsonTelling(t))
+		}
+		return "", err
+	})
+}
+
+func (a *API) answerTelling(r *auth.Request) error {
+	answer, key, err := readBody(r, notices.ReadAnswer)
+	if err != nil {
+		return err
+	}
+
+	changed, err := a.Notices.Answer(r.Context(), r.Caller, key, answer)
+	if err != nil {
+		return err
+	}
+	return r.SendJSON(http.StatusOK, noticesDecidedJSON{changed})
 }

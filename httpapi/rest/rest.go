@@ -40,6 +40,7 @@ type Config struct {
 	Notices  *notices.Sender
 	CheckIns *checkin.Service
 	Day      *register.Day
+	Rolls    *register.Rolls
 	Operator *admin.Operator
 	Live     *live.Live
 	Journal  *journal.Journal

@@ -25,6 +25,17 @@ func (w *writer) notices() {
 	w.mustDo(admin, "", attendance.EraseUser{UserID: pupil})
 }
 
+// noticesByHand covers a message that a person has replaced by a call, and such a call without a message.
+func (w *writer) noticesByHand() {
+	key := attendance.NoticeKey{UserID: 3, Day: 20_781, Session: 1, About: attendance.Absent, Phone: "6280000001234"}
+	n := attendance.Notice{NoticeKey: key, Code: key.About, State: attendance.NoticeTold}
+	w.mustDo(admin, "", attendance.PutFact{Content: n})
+
+	n.Phone = ""
+	w.mustDo(admin, "", attendance.PutFact{Content: n})
+	w.mustReject(admin, "", attendance.PutFact{Content: n}, attendance.FactChanged)
+}
+
 // bulletins covers an announced request, the deletion of old arrivals, and a choice that the school cannot make.
 func (w *writer) bulletins() {
 	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Kabar", Role: attendance.Student, Active: new(true)}).ID

@@ -224,6 +224,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	}
 	if level >= attendance.BulletinLevel {
 		w.bulletins()
+		w.noticesByHand()
 	}
 	return w.log
 }

@@ -63,7 +63,7 @@ func ofForms(s *source) map[string]values {
 func ofOutcomes(s *source) map[string]values {
 	// These are no direct argument of the function done.
 	const indirect = "checked_in received retried dismissed export_empty export_kept export_retired " +
-		"notices_discarded notices_released"
+		"notices_discarded notices_released notices_told notices_unchanged"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone nothing_picked unclear who_is_meant"
 	requests := s.from("school/facts", "Decider").after("requested_")
@@ -111,6 +111,9 @@ func ofTheDay(s *source) map[string]values {
 		"hold.*":         s.from("school/parents/notices", "Reason").but("settling"),
 		"noticestate.*":  s.from(rules, "noticeStateNames"),
 		"noticetype.*":   s.among("school/parents/notices", "absent late retraction"),
+		"sign.*":         s.from("school/parents/notices", "SignKind"),
+		"told.*":         s.from("school/parents/notices", "Status").but("sign"),
+		"toldwhy.*":      s.among("school/parents/notices", "stuck failed expired retracted no_number"),
 		"preset.*":       s.from("export/gateway", "Preset.0"),
 		"presethow.*":    s.from("export/gateway", "Preset.0").and(s.among(templates, "other")),
 		"relation.*":     s.from(rules, "relationNames"),

@@ -38,9 +38,6 @@ type Answer struct {
 func ReadAnswer(in *input.Body) (Answer, error) {
 	a := Answer{Matter: Matter{UserID: in.ID("user_id"), Session: 1}, Act: Act(in.RequiredText("act", maxField))}
 	in.Require("user_id", a.UserID != 0 || in.IsWrong("user_id"))
-	if a.Act != "" && auditActions[a.Act] == "" {
-		in.Wrong("act", invalid.Choice, "send, discard, told")
-	}
 
 	day, hasDay := in.Day("date")
 	in.Require("date", hasDay || in.IsWrong("date"))
@@ -51,9 +48,23 @@ func ReadAnswer(in *input.Body) (Answer, error) {
 	return a, in.Done()
 }
 
+func (a Answer) check() error {
+	switch {
+	case auditActions[a.Act] == "":
+		return invalid.New("act", invalid.Choice, "send, discard, told")
+	case a.Session < 1 || a.Session > attendance.MaxSessions:
+		return invalid.New("session", invalid.Range, 1, attendance.MaxSessions)
+	}
+	return nil
+}
+
 // Answer records an answer like [Decide], and returns the number of notices that it has changed. It changes nothing if
 // the matter is settled, as when the pupil has come meanwhile.
 func (s *Sender) Answer(ctx context.Context, c *access.Caller, key string, a Answer) (changed int, err error) {
+	if err := a.check(); err != nil {
+		return 0, err
+	}
+
 	note := attendance.Audit{
 		Action: auditActions[a.Act], Subject: "1",
 		Note: fmt.Sprintf("user %d, %s, session %d", a.UserID, a.Day, a.Session),

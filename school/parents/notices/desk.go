@@ -149,16 +149,6 @@ func AddNames(tx *store.ReadTx, items []Item) error {
 	return nil
 }
 
-// IsAbsentAgain reports whether a notice is the sent retraction of an absence, and the letter has returned to A. The
-// guardian then gets no further message, and the desk must call.
-func IsAbsentAgain(s *access.Scope, n store.Notice) (bool, error) {
-	if !n.Retracts || n.About != attendance.Absent || n.State != attendance.NoticeSent {
-		return false, nil
-	}
-	l, err := newView(s.ReadTx, Settings{}, s.Now()).letters(n.UserID, n.Day)
-	return l.mark(n.Session).Code == attendance.Absent, err
-}
-
 // GatewayFault returns the fault that keeps messages waiting; "" if the gateway has taken a message since that fault.
 func GatewayFault(items []Item) (fault string) {
 	var latest attendance.Millis

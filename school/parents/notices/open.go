@@ -111,6 +111,35 @@ func (s *Sender) readTellings(tx *access.Scope, rolls []register.Roll, wants fun
 	return all, nil
 }
 
+// Unattended returns the tellings that may reach no teacher: all of them on a day without a front desk, and else those
+// of the classes without a homeroom teacher.
+func (all Tellings) Unattended(tx *access.Scope) (left Tellings, err error) {
+	if len(all) == 0 {
+		return nil, nil
+	}
+
+	isTeacher := func(u attendance.User) bool { return u.Active && u.Role == attendance.Teacher }
+	desk, err := access.Holders(tx.ReadTx, attendance.FrontDeskDuty, tx.Today())
+	if err != nil || !slices.ContainsFunc(desk, isTeacher) {
+		return all, err
+	}
+
+	for _, t := range all {
+		var teachers []attendance.User
+		for _, id := range tx.PeopleOf(t.GroupID, store.Responsible) {
+			u, err := tx.User(id)
+			if err != nil {
+				return nil, err
+			}
+			teachers = append(teachers, u)
+		}
+		if !slices.ContainsFunc(teachers, isTeacher) {
+			left = append(left, t)
+		}
+	}
+	return left, nil
+}
+
 // readersView returns a view for people. Messages are off in a restored copy, and with unreadable settings.
 func readersView(tx *access.Scope, keys items.Keys) (*view, error) {
 	settings, errSettings := StoredSettings(tx.ReadTx, keys)
@@ -222,6 +251,13 @@ func (x *suspects) wake(concerns func(pupilDay) bool) {
 // judge returns the tellings of a day: all of them for a pupil who is missing now, and else those that rest on a kept
 // notice and are not settled. If there are none of the latter, the day rests.
 func (x *suspects) judge(v *view, d pupilDay, isMissing bool, isKept func(store.Notice) bool) (Tellings, error) {
+	if !v.settings.Enabled { // Then only a stored notice has something to tell.
+		stored, err := v.NoticesOf(d.pupil, d.day)
+		if len(stored) == 0 {
+			return nil, err
+		}
+	}
+
 	p, err := v.plan(d.pupil, d.day)
 	if errors.Is(err, store.ErrNotFound) { // The pupil was erased.
 		return nil, nil

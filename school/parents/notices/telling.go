@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"hadir/attendance"
+	"hadir/export/gateway"
 	"hadir/store"
 )
 
@@ -84,6 +85,12 @@ func (t Telling) Message() attendance.Notice {
 func (t Telling) MaySend() bool {
 	isOff := slices.ContainsFunc(t.Holds, func(h Hold) bool { return h.Reason == Off })
 	return t.Status == StatusFailed || (t.Status == StatusHeld && !isOff)
+}
+
+// DoubtsNumber reports whether the pupil has no number, or one that may be the reason for a failure.
+func (t Telling) DoubtsNumber() bool {
+	ofNumber := []gateway.Fault{gateway.WrongNumber, gateway.Unclear, gateway.Other}
+	return t.Status == StatusNoNumber || slices.Contains(ofNumber, gateway.Fault(t.Message().Fault))
 }
 
 // Tellings are ordered by day, the latest first, and then by pupil and session.

@@ -1,0 +1,187 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"hadir/attendance"
+	"hadir/attendance/names"
+	"hadir/school/access"
+	"hadir/school/parents/notices"
+	"hadir/school/register"
+	"hadir/ui"
+)
+
+// tellings are what a page says about the parents of missing pupils. A page reads them with its state, and completes
+// them after that transaction, because it may have to ask the leader.
+type tellings struct {
+	all    notices.Tellings
+	zone   site
+	today  attendance.Day
+	mayFix map[uint64]bool // by pupil: the caller may correct a doubtful or missing number
+
+	report func() *notices.Report // asks the leader at most once
+}
+
+func (s *Site) newTellings(r *request) *tellings {
+	return &tellings{report: sync.OnceValue(func() *notices.Report { return s.Notices.LeadersReport(r.Context()) })}
+}
+
+// keep takes the result of a reader.
+func (t *tellings) keep(tx *access.Scope, all notices.Tellings) (err error) {
+	t.all, t.mayFix = all, make(map[uint64]bool)
+	t.zone, t.today = site(tx.Params().Zone), tx.Today()
+	for _, one := range all {
+		if !one.DoubtsNumber() {
+			continue
+		}
+		if t.mayFix[one.UserID], err = tx.ChangesGuardians(one.UserID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readTellings reads the tellings of the missing pupils in some rolls, and all open items of the caller.
+func (s *Site) readTellings(tx *access.Scope, rolls []register.Roll, t *tellings) error {
+	all, err := s.Notices.Tellings(tx, rolls)
+	if err != nil {
+		return err
+	}
+	return t.keep(tx, all)
+}
+
+// complete adds the holds. It asks the leader only while a message waits.
+func (t *tellings) complete() {
+	if t.all.NeedHolds() {
+		t.all.ApplyHolds(t.report())
+	}
+}
+
+// annotate says beside each missing pupil of some lists whether the parents were told.
+func (t *tellings) annotate(lists ...[]ui.Pupil) {
+	type row struct {
+		user    uint64
+		date    string
+		session uint8
+	}
+	byRow := make(map[row]notices.Telling, len(t.all))
+	for _, one := range t.all {
+		byRow[row{one.UserID, one.Day.String(), one.Session}] = one
+	}
+
+	for _, list := range lists {
+		for i := range list {
+			p := &list[i]
+			one, ok := byRow[row{p.User, p.Date, max(p.Session, 1)}]
+			if ok && p.Code == ui.Code(attendance.Absent.String()) {
+				p.Told = t.told(one)
+			}
+		}
+	}
+}
+
+func (t *tellings) told(one notices.Telling) ui.Told {
+	return ui.Told{
+		Status: string(one.Status), At: t.zone.local(one.ToldAt), IsOpen: one.Status.IsOpen(),
+		Sign: string(one.Sign.Kind), SignAt: t.zone.local(one.Sign.At),
+	}
+}
+
+// The bounds of the names in the summary of the open items, and of their rows at the front desk.
+const (
+	maxUntoldNames = 3
+	maxUntoldRows  = 5
+)
+
+// untold returns the summary of the open items, with rows for the first ones. The latest days are first, and in each
+// day the pupils without a number are last. back is the page on which the rows stand.
+func (t *tellings) untold(maxRows int, back string) (u ui.Untold) {
+	open := t.all.Open()
+	names.Sort(open, func(one notices.Telling) string { return one.Pupil })
+	slices.SortStableFunc(open, func(a, b notices.Telling) int {
+		return cmp.Or(cmp.Compare(b.Day, a.Day),
+			oneIf(a.Status == notices.StatusNoNumber)-oneIf(b.Status == notices.StatusNoNumber))
+	})
+
+	isCounted := make(map[uint64]bool)
+	for _, one := range open {
+		if !isCounted[one.UserID] && len(u.Names) < maxUntoldNames {
+			u.Names = append(u.Names, one.Pupil)
+		}
+		isCounted[one.UserID] = true
+		if len(u.Rows) < maxRows {
+			u.Rows = append(u.Rows, t.row(one, back))
+		}
+	}
+	u.Pupils, u.Unnamed = len(isCounted), len(isCounted)-len(u.Names)
+	return u
+}
+
+func (t *tellings) row(one notices.Telling, back string) ui.UntoldRow {
+	message := one.Message()
+	row := ui.UntoldRow{
+		Subject: ui.Subject{User: one.UserID, Date: one.Day.String(), Session: one.Session, Back: back},
+		Told:    t.told(one), Name: one.Pupil, Class: one.Class,
+		Type: message.Type(), Fault: message.Fault, Unsure: message.Unsure > 0, Holds: t.zone.holds(one.Holds),
+		MaySend: one.MaySend(),
+	}
+	if one.Day != t.today {
+		row.OtherDay = one.Day.Time()
+	}
+	if one.DoubtsNumber() {
+		row.Numbers, row.MayFix = fmt.Sprintf("/people/%d/guardians", one.UserID), t.mayFix[one.UserID]
+	}
+	return row
+}
+
+// readOwnTellings reads the open items for a first page. An administrator gets those that may reach no teacher.
+func (s *Site) readOwnTellings(tx *access.Scope, t *tellings) error {
+	err := tx.NeedToTellParents()
+	if errors.Is(err, access.ErrNoDuty) {
+		return nil
+	}
+
+	// Without a gateway, only stored notices make an open item.
+	var rolls []register.Roll
+	if err == nil && s.hasGateway(tx) {
+		rolls, err = s.Rolls.All(tx)
+	}
+	if err != nil {
+		return err
+	}
+
+	if err := s.readTellings(tx, rolls, t); err != nil || tx.Viewer.Role != attendance.Admin {
+		return err
+	}
+	t.all, err = t.all.Unattended(tx)
+	return err
+}
+
+// answerButton takes a button of an open item.
+func (s *Site) answerButton(r *request, in *form, _ *noData) (next, error) {
+	back, errBack := in.back()
+	user, errUser := r.PathID()
+	day, errDay := readDay(in.values, "date")
+	session, errSession := in.session()
+	if err := cmp.Or(errBack, errUser, errDay, errSession); err != nil {
+		return nil, err
+	}
+
+	a := notices.Answer{
+		Matter: notices.Matter{UserID: user, Day: day, Session: session}, Act: notices.Act(in.text("act")),
+	}
+	changed, err := s.Notices.Answer(r.Context(), r.Caller, in.key, a)
+	switch {
+	case changed == 0:
+		return pressed(back, "notices_unchanged"), err
+	case a.Act == notices.Send:
+		return pressed(back, "notices_released"), err
+	case a.Act == notices.Told:
+		return pressed(back, "notices_told"), err
+	}
+	return pressed(back, "notices_discarded"), err
+}

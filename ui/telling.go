@@ -1,0 +1,37 @@
+package ui
+
+import "time"
+
+// Told is whether the parents of a missing pupil were told. Its zero value shows nothing.
+type Told struct {
+	Status string    // selects the text told.STATUS
+	At     time.Time // when the parents were told; zero if they were not
+	IsOpen bool      // it needs a person
+
+	Sign   string // selects the text sign.SIGN; "" unless that stops the message
+	SignAt time.Time
+}
+
+// Untold are the open items about parents who have not been told.
+type Untold struct {
+	Pupils  int
+	Names   []string // of the first pupils
+	Unnamed int      // the other pupils
+	Rows    []UntoldRow
+}
+
+// UntoldRow is one open item, with the actions that the user may take.
+type UntoldRow struct {
+	Subject
+	Told
+	Name, Class string
+	OtherDay    time.Time // zero for today
+
+	Type, Fault string // of the message
+	Unsure      bool   // it may have arrived
+	Holds       []NoticeHold
+
+	MaySend bool
+	Numbers string // path of the pupil's guardians; "" unless a number is missing or may be wrong
+	MayFix  bool   // the user may change them there
+}
