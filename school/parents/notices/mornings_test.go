@@ -17,13 +17,13 @@ import (
 // failing gateways and killed leaders. A failure prints the story of its day.
 func TestMornings(t *testing.T) {
 	t.Parallel()
-	first, err := strconv.ParseUint(cmp.Or(os.Getenv("HADIR_SEED"), "0"), 10, 64)
-	if err != nil {
-		t.Fatal(err)
-	}
-	count := uint64(25)
+	first, count := uint64(0), uint64(60) // The short run always has the same days, so that it finds each mutant.
 	if slots.Long(t) {
-		count = 1000
+		seed, err := strconv.ParseUint(cmp.Or(os.Getenv("HADIR_SEED"), "0"), 10, 64)
+		if err != nil {
+			t.Fatal(err)
+		}
+		first, count = seed, 1000
 	}
 
 	answers := readAnswers(t)
