@@ -95,3 +95,15 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	w.WriteHeader(status)
 	_, _ = w.Write([]byte(body)) // the client reports a lost response
 }
+
+// ResultOf returns the result of an attempt that gets a response with a status and a body.
+func ResultOf(t testing.TB, status int, body string) error {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(status)
+		_, _ = w.Write([]byte(body)) // The client reports a lost response.
+	}))
+	defer server.Close()
+
+	e := gateway.Endpoint{URL: server.URL, Body: "target={phone}&message={text}", Private: true}
+	return e.Send(t.Context(), gateway.Message{ID: "1", Phone: "6281200000000", Text: "text"})
+}

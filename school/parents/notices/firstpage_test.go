@@ -3,6 +3,7 @@ package notices
 import (
 	"context"
 	"crypto/rand"
+	"slices"
 	"testing"
 
 	"hadir/attendance"
@@ -23,8 +24,8 @@ func (s *school) addAdministrator() uint64 {
 }
 
 // openItems returns the matters of Monday about which a first page asks a person, as the pages read them. A session
-// that is not taken counts, too: the pages ask for its roll.
-func (w *world) openItems() map[Matter]bool {
+// that is not taken counts, too: the pages ask for its roll. isWaiting reports whether a message only awaits its turn.
+func (w *world) openItems() (open map[Matter]bool, isWaiting bool) {
 	ctx, sender := w.t.Context(), w.nodes[w.leader].sender
 	admin, err := sender.cfg.Owner(ctx, w.admin, 0, attendance.Sender{})
 	w.must(err)
@@ -41,7 +42,7 @@ func (w *world) openItems() map[Matter]bool {
 	w.must(err)
 	tellings.ApplyHolds(sender.LeadersReport(ctx))
 
-	open := make(map[Matter]bool)
+	open = make(map[Matter]bool)
 	for _, t := range tellings.Open() {
 		open[t.Matter] = true
 	}
@@ -58,7 +59,7 @@ func (w *world) openItems() map[Matter]bool {
 		}
 		return nil
 	})
-	return open
+	return open, slices.ContainsFunc(tellings, func(t Telling) bool { return t.Status == StatusWaiting })
 }
 
 func (w *world) matter(c *child, session int) Matter {

@@ -48,7 +48,7 @@ func (w *world) live() {
 		if w.isOrdinary {
 			w.checkOrdinary(session)
 		}
-		w.liveUntil(w.minuteOf(h.End) - 35*minute)
+		w.liveUntil(w.minuteOf(h.End) - 45*minute)
 		w.checkOutcomes(session)
 	}
 
@@ -113,10 +113,16 @@ func (w *world) checkOrdinary(session int) {
 
 // checkOutcomes checks that the parents know the truth about a session, or that a page asks a person.
 func (w *world) checkOutcomes(session int) {
-	open := w.openItems()
+	open, isWaiting := w.openItems()
+	for limit := w.now() + 10*minute; isWaiting && w.now() < limit; { // A message is about to leave.
+		w.busyUntil = max(w.busyUntil, w.now()+minute)
+		w.liveUntil(w.now() + minute)
+		open, isWaiting = w.openItems()
+	}
+
 	for _, c := range w.children {
 		// A child who still seems to stay at midnight has no notice. The pages show that sign only on its day.
-		hasSlippedAway := session == 1 && c.hasArrival[0] && !c.hasArrival[1] && c.leftAt > w.at("24:00")
+		hasSlippedAway := session == 1 && c.seenAt[0] != never && !c.hasArrival[1] && c.leftAt > w.at("24:00")
 		isOpen := open[w.matter(c, session)] || (hasSlippedAway && w.now() > w.at("24:00"))
 		isTold := w.post.copies[delivery{c.id, session, false}] > 0
 		isRetracted := w.post.copies[delivery{c.id, session, true}] > 0

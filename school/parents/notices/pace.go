@@ -1,9 +1,8 @@
 package notices
 
 import (
-	"crypto/rand"
+	"encoding/binary"
 	"errors"
-	"math/big"
 	"time"
 
 	"hadir/attendance"
@@ -32,12 +31,12 @@ func (s Settings) MeanPause() time.Duration { return s.Pause + s.Pause/4 }
 
 // varied returns a pause that is up to half longer.
 func (s *Sender) varied(pause time.Duration) time.Duration {
-	more, err := rand.Int(s.cfg.Rand, big.NewInt(int64(pause/2)+1))
-	if err != nil {
+	var random uint64
+	if err := binary.Read(s.cfg.Rand, binary.BigEndian, &random); err != nil {
 		s.cfg.Log.Warn("cannot read random bytes, pausing for the least time", "error", err)
 		return pause
 	}
-	return pause + time.Duration(more.Int64())
+	return pause + time.Duration(random%uint64(pause/2+1))
 }
 
 // pace is what a leader has learnt from its attempts: whether the gateway works, and when the next one may begin.

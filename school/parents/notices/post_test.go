@@ -1,15 +1,13 @@
 package notices
 
 import (
-	"io"
-	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
 
 	"hadir/attendance"
 	"hadir/export/gateway"
+	"hadir/export/gateway/gatewaytest"
 )
 
 // reply is what a gateway does with a message.
@@ -20,15 +18,15 @@ type reply struct {
 }
 
 var (
-	replyTaken      = reply{http.StatusCreated, `{"id":"A1"}`, true}
-	replyCrash      = reply{http.StatusInternalServerError, `{"success":false,"error":"Evaluation failed"}`, true}
-	replyCutOff     = reply{http.StatusBadGateway, "", true}
-	replyNoUpstream = reply{http.StatusBadGateway, "", false}
-	replyDown       = reply{http.StatusServiceUnavailable, "", false}
-	replyNoQuota    = reply{http.StatusOK, `{"status":false,"reason":"insufficient quota"}`, false}
-	replyRestricted = reply{http.StatusInternalServerError, `{"message":"server returned error 463"}`, false}
-	replyNoWhatsApp = reply{http.StatusInternalServerError, `{"message":"no LID found"}`, false}
-	replyStrange    = reply{http.StatusInternalServerError, `{"message":"t"}`, false}
+	replyTaken      = reply{201, `{"id":"A1"}`, true}
+	replyCrash      = reply{500, `{"success":false,"error":"Evaluation failed"}`, true}
+	replyCutOff     = reply{502, "", true}
+	replyNoUpstream = reply{502, "", false}
+	replyDown       = reply{503, "", false}
+	replyNoQuota    = reply{200, `{"status":false,"reason":"insufficient quota"}`, false}
+	replyRestricted = reply{500, `{"message":"server returned error 463"}`, false}
+	replyNoWhatsApp = reply{500, `{"message":"no LID found"}`, false}
+	replyStrange    = reply{500, `{"message":"t"}`, false}
 
 	outages    = []reply{replyCrash, replyCrash, replyCutOff, replyNoUpstream, replyDown, replyNoQuota, replyRestricted}
 	badNumbers = []reply{replyNoWhatsApp, replyStrange, replyCrash}
@@ -41,13 +39,7 @@ type answers map[reply]error
 func readAnswers(t *testing.T) answers {
 	all := answers{}
 	for _, r := range slices.Concat([]reply{replyTaken}, outages, badNumbers) {
-		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-			w.WriteHeader(r.status)
-			_, _ = io.WriteString(w, r.body) // The client reports a lost response.
-		}))
-		e := gateway.Endpoint{URL: server.URL, Body: "to={phone}&text={text}", Private: true}
-		all[r] = e.Send(t.Context(), gateway.Message{ID: "1", Phone: string(phoneOf(1)), Text: "text"})
-		server.Close()
+		all[r] = gatewaytest.ResultOf(t, r.status, r.body)
 	}
 	return all
 }
