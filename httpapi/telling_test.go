@@ -113,3 +113,32 @@ func TestPrincipalSeesWhetherParentsWereToldAndDecidesNothing(t *testing.T) {
 	wantAbsent(t, s.page(teacherID, "/desk/messages"), "Citra")
 	s.want(s.send(teacherID, "POST /notices/discard", `{"ids":[3]}`), http.StatusForbidden, "forbidden")
 }
+
+func TestToldWaitsForTheUpgradeOfAllServers(t *testing.T) {
+	t.Parallel()
+	s := newUntoldSchool(t)
+	s.setLevel(attendance.NoticeLevel)
+	refusal := s.send(teacherID, "POST /notices/answer", answerAbout(aniID, "told"))
+	s.want(refusal, http.StatusServiceUnavailable, "upgrading")
+	wantAbsent(t, strings.Join(s.audit(), "\n"), "notices.told")
+
+	s.setLevel(attendance.Level)
+	s.wantTellings(teacherID, "Ani held", "Budi failed")
+}
+
+func TestSignAfterTheMessageAsksTheTeacher(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "08:05")
+	s.addGuardian(aniID, anisPhone)
+	s.addNotice(monday, aniID, attendance.NoticeSent, "")
+
+	s.checkInAt("08:20", aniID, "out")
+	wantParts(t, wordsOf(s.page(teacherID, "/")), "1 family has not been told")
+	page := wordsOf(s.page(teacherID, "/desk/messages"))
+	wantParts(t, page, "told of the absence at 08:05, which may be wrong: seen at a gate at 08:20")
+	wantAbsent(t, page, "another number")
+
+	s.must(teacherID, "POST /notices/answer", answerAbout(aniID, "told"))
+	s.wantTellings(teacherID, "Ani sent")
+}

@@ -151,6 +151,16 @@ func TestLatenessOfMostOfAClassIsADoubt(t *testing.T) {
 	}
 }
 
+func TestLateClassHoldsNoAbsence(t *testing.T) {
+	s := newSchool(t)
+	s.configure(func(m *Settings) { m.Lateness = true })
+	s.jump("07:45")
+	s.arrive(allBut(1)...)
+	s.jump("08:00")
+	s.runUntil("08:01")
+	s.wantTaken("p1 absent")
+}
+
 func TestClaimHoldsOnlyTheLatenessOfItsPupil(t *testing.T) {
 	s := newSchool(t)
 	s.configure(func(m *Settings) { m.Lateness = true })

@@ -149,8 +149,8 @@ func (in inspection) gateDoubts(t tally, pupil attendance.User, due attendance.M
 }
 
 // classDoubts returns a hold if the class makes a letter unbelievable that no teacher has confirmed. Of 30 pupils who
-// are due, that takes over a fifth who are missing, such as 7, or over half who are missing or late, such as 16. One
-// or two pupils are believable in any class, unless they are all who are due.
+// are due, that takes over a fifth who are missing, such as 7. A lateness is also in doubt if over half are missing or
+// late, such as 16. One or two pupils are believable in any class, unless they are all who are due.
 func classDoubts(t tally, pupil seat, by attendance.Millis) []Hold {
 	due, missing, late := t.count(by)
 	exceeds := func(count, parts int) bool { return count*parts > due && (count > 2 || count == due) }
@@ -158,7 +158,7 @@ func classDoubts(t tally, pupil seat, by attendance.Millis) []Hold {
 	case !pupil.isMissing && !pupil.isLate && !pupil.isUnknown:
 	case pupil.isUnknown || exceeds(missing, 5):
 		return []Hold{{Reason: ClassMissing, Count: missing, Of: due, NotTaken: pupil.isUnknown}}
-	case exceeds(missing+late, 2):
+	case pupil.isLate && exceeds(missing+late, 2):
 		return []Hold{{Reason: ClassMissing, Count: missing + late, Of: due}}
 	}
 	return nil

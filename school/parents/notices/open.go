@@ -57,6 +57,20 @@ func mayBeOpen(n attendance.Notice) bool {
 	return !n.IsBulletin() && (n.Retracts || slices.Contains(urgency, n.State))
 }
 
+// mayBeFalse reports whether a notice makes an open item if its pupil gets a [Sign].
+func mayBeFalse(n attendance.Notice) bool { return n.About == attendance.Absent && n.MayHaveArrived() }
+
+// restsOn reports whether a telling is not settled, and a notice is a reason for that.
+func (t Telling) restsOn(n attendance.Notice) bool {
+	switch {
+	case n.Session != t.Session || t.Status == StatusNotTaken:
+		return false
+	case t.Status == StatusSign:
+		return mayBeFalse(n)
+	}
+	return mayBeOpen(n) && (t.Status == StatusRetracted || len(t.Unsent) > 0)
+}
+
 // Tellings returns whether the parents of the absent pupils of some rolls were told, and all open items of the caller.
 // The caller then completes them with [Tellings.ApplyHolds].
 func (s *Sender) Tellings(tx *access.Scope, rolls []register.Roll) (Tellings, error) {
@@ -201,12 +215,17 @@ const maxLag = 10_000
 func (x *suspects) rebuild(v *view) error {
 	all, err := v.Notices((v.today - keptDays).Onwards())
 	x.rests = make(map[pupilDay]attendance.Millis)
+	x.add(all...)
+	return err
+}
+
+// add wakes the days of some notices, also those that the index has forgotten.
+func (x *suspects) add(all ...store.Notice) {
 	for _, n := range all {
-		if mayBeOpen(n.Notice) {
+		if mayBeOpen(n.Notice) || mayBeFalse(n.Notice) {
 			x.rests[pupilDay{n.Day, n.UserID}] = 0
 		}
 	}
-	return err
 }
 
 // apply wakes the days whose letters, numbers or notices an event may have changed.
@@ -215,20 +234,24 @@ func (x *suspects) apply(tx *store.ReadTx, e attendance.Event) error {
 	case attendance.Tap: // It may also show that the pupil's class is taken.
 		day, _ := tx.Params().Zone.Day(detail.At) // A night belongs to the day before.
 		x.wake(func(d pupilDay) bool { return d.pupil == detail.UserID || d.day == day || d.day == day-1 })
+
+		ofDay, errDay := tx.NoticesOf(detail.UserID, day)
+		ofNight, errNight := tx.NoticesOf(detail.UserID, day-1)
+		x.add(slices.Concat(ofDay, ofNight)...)
+		return errors.Join(errDay, errNight)
 	case attendance.Fact:
 		if n, ok := detail.Content.(attendance.Notice); ok {
-			if mayBeOpen(n) {
-				x.rests[pupilDay{n.Day, n.UserID}] = 0
-			}
+			x.add(store.Notice{Notice: n})
 			return nil
 		}
-
-		// A fact that has changed no longer names its former days. A roll call never changes.
-		pupil, days := detail.Subject(), attendance.Always()
 		if detail.Kind() == attendance.RollCallFact {
-			days = detail.Days()
+			all, err := tx.Notices(detail.Days())
+			x.add(all...)
+			return err
 		}
-		x.wake(func(d pupilDay) bool { return cmp.Or(pupil, d.pupil) == d.pupil && days.Has(d.day) })
+
+		// A fact that has changed no longer names its former days.
+		x.wake(func(d pupilDay) bool { return cmp.Or(detail.Subject(), d.pupil) == d.pupil })
 	case attendance.AuditNote:
 		if detail.Action == attendance.ItemSetAction {
 			x.wake(func(pupilDay) bool { return true })
@@ -271,9 +294,7 @@ func (x *suspects) judge(v *view, d pupilDay, isMissing bool, isKept func(store.
 	}
 
 	unsettled := slices.DeleteFunc(slices.Clone(all), func(t Telling) bool {
-		isCause := func(n store.Notice) bool { return n.Session == t.Session && mayBeOpen(n.Notice) && isKept(n) }
-		isLeft := t.Status == StatusRetracted || (len(t.Unsent) > 0 && t.Status != StatusNotTaken)
-		return !isLeft || !slices.ContainsFunc(p.notices, isCause)
+		return !slices.ContainsFunc(p.notices, func(n store.Notice) bool { return t.restsOn(n.Notice) && isKept(n) })
 	})
 	if len(unsettled) == 0 {
 		x.rest(v, d, p)

@@ -30,7 +30,7 @@ const (
 	StatusExpired   Status = "expired"   // the session has ended without a message
 	StatusRetracted Status = "retracted" // the last message names another letter, and the pupil is absent again
 	StatusNoNumber  Status = "no_number"
-	StatusSign      Status = "sign" // a [Sign] stops the message, and the letter is still A
+	StatusSign      Status = "sign" // a [Sign] stops or contradicts the message, and the letter is still A
 )
 
 // IsOpen reports whether the status needs a person.
@@ -138,12 +138,14 @@ func (v *view) tellings(p plan) (all Tellings, err error) {
 			continue
 		}
 
-		isUnknown, err := v.isUnknown(p.letters, session)
-		if err != nil {
-			return nil, err
-		}
-		if isUnknown && t.ToldAt == 0 {
-			t.Status = StatusNotTaken
+		if t.ToldAt == 0 {
+			isUnknown, err := v.isUnknown(p.letters, session)
+			if err != nil {
+				return nil, err
+			}
+			if isUnknown {
+				t.Status = StatusNotTaken
+			}
 		}
 		if t.Class, err = className(v.ReadTx, t.GroupID); err != nil {
 			return nil, err
@@ -176,6 +178,8 @@ func (p plan) telling(session uint8, isEnabled bool) Telling {
 		t.Status = StatusStuck
 	case first.State.IsOpen():
 		t.Status = StatusWaiting
+	case p.contradicts(t):
+		t.Status, t.Sign = StatusSign, p.signs[session-1]
 	case heard != "":
 		t.Status = heard
 	case p.mark(session).Code != attendance.Absent || !isEnabled:
@@ -191,6 +195,16 @@ func (p plan) telling(session uint8, isEnabled bool) Telling {
 		t.Status = StatusWaiting
 	}
 	return t
+}
+
+// contradicts reports whether a sign speaks against the absence of which the parents were told, and no person has dealt
+// with that since. The letter is still A, so no retraction follows.
+//
+// The absence is sent at 08:00:30, and the pupil comes at 08:20 and presses "out". A tick from before the message does
+// not count, because a person has sent the message despite it.
+func (p plan) contradicts(t Telling) bool {
+	sign := p.signs[t.Session-1]
+	return t.ToldAt != 0 && sign.At > p.find(t.byHand()).At && (sign.Kind != Tick || sign.At > t.ToldAt)
 }
 
 // urgency has the states of the messages that have not left, the most urgent one first.

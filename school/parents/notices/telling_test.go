@@ -224,6 +224,38 @@ func TestSignAtAGateIsShownInPlaceOfAMessage(t *testing.T) {
 	s.wantTellings("1 sign")
 }
 
+func TestSignAfterTheMessageIsOpenUntilAPersonDealsWithIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		sign string
+		deal func(*school)
+	}{
+		"told":      {"08:20 out", func(s *school) { s.settle(1, Told) }},
+		"discarded": {"08:20 ticked", func(s *school) { s.settle(1, Discard) }},
+		"corrected": {"08:20 claim", func(s *school) { s.correct(1, attendance.Absent) }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSchool(t)
+			s.morning(1)
+			s.runUntil("08:01")
+			s.wantOpen()
+
+			s.observe(c.sign)
+			s.runUntil("08:21")
+			s.wantTellings("1 sign")
+			s.wantOpen(1)
+
+			s.jump("30:00") // on Tuesday
+			s.wantOpen(1)
+
+			c.deal(s)
+			s.runUntil("30:01")
+			s.wantTellings("1 sent")
+			s.wantOpen()
+			s.wantTaken("p1 absent")
+		})
+	}
+}
+
 func TestOnlyNoticesByHandNeedANewLevel(t *testing.T) {
 	n := attendance.Notice{NoticeKey: attendance.NoticeKey{Phone: phoneOf(1)}, State: attendance.NoticeDiscarded}
 	told, numberless := n, n
