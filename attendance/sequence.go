@@ -215,8 +215,8 @@ func (j *judge) sessionsOfArrival(at Minute, before []step) sessionSet {
 
 // sessionsOfDeparture returns the sessions for which a departure counts: those of the stay that the departure ends.
 // After an arrival at 07:55, a departure at 12:05 counts for the morning. A second departure at 17:05 ends no stay, so
-// sessionOfDeparture gives it to the afternoon. A corrected departure always counts for the session that its correction
-// names.
+// sessionOfDeparture assigns it to the afternoon. A corrected departure always counts for the session that its
+// correction names.
 func (j *judge) sessionsOfDeparture(x step, before []step) sessionSet {
 	of := j.endStay(x, before)
 	switch {
@@ -233,7 +233,7 @@ func (j *judge) sessionsOfDeparture(x step, before []step) sessionSet {
 
 // endStay returns the sessions of the stay that a departure ends, and updates the stay's arrival to match. An arrival
 // at 07:55 counts for the morning, until a departure at 17:05 adds the afternoon. The result is empty if the previous
-// step is no arrival, or if the departure is later than lastDeparture.
+// step is a departure, or if this one is later than LastDeparture.
 func (j *judge) endStay(out step, before []step) sessionSet {
 	if len(before) == 0 {
 		return 0
@@ -253,7 +253,7 @@ func (j *judge) endStay(out step, before []step) sessionSet {
 	return in.of
 }
 
-// moveStayToPrevious gives a stay to session i−1 if the stay began during that session. The caller has checked that the
+// moveStayToPrevious moves a stay to session i−1 if the stay began during that session. The caller has checked that the
 // stay ends before session i starts. An arrival at 11:40 counts for the afternoon, until a departure at 12:05 shows
 // that the person came late for the morning. A corrected departure moves the stay only if its correction names the
 // morning, and the morning has no other arrival.

@@ -31,7 +31,7 @@ type EventFollower struct {
 	seq     uint64
 }
 
-// Indexer tells an [EventFollower] how to maintain one index.
+// Indexer has the functions with which an [EventFollower] maintains one index.
 type Indexer struct {
 	// Rebuild replaces the index by one that is computed from tx, and returns the newest event that the new index
 	// covers. That is usually the last event of tx. After an earlier one, Apply gets all the rest.

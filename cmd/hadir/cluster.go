@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hadir/client/api"
+	"hadir/internal/clock"
 )
 
 // clusterCmd manages a cluster through any of its nodes.
@@ -130,7 +131,7 @@ func poll(ctx context.Context, out io.Writer, f func(ctx context.Context) error)
 			reported = time.Now()
 			fmt.Fprintln(out, "waiting:", last)
 		}
-		if !pause(ctx, pollEvery) {
+		if clock.Sleep(ctx, clock.System{}, pollEvery, nil) != nil {
 			return fmt.Errorf("timed out: %w", last)
 		}
 	}

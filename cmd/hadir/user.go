@@ -13,6 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"hadir/client/api"
+	"hadir/internal/clock"
 	"hadir/node/local"
 	"hadir/node/serve"
 	"hadir/node/textfile"
@@ -162,7 +163,7 @@ const (
 func retry(ctx context.Context, f func() error) error {
 	for tries := 1; ; tries++ {
 		err := f()
-		if !undecided(err) || tries == maxTries || !pause(ctx, retryPause) {
+		if !undecided(err) || tries == maxTries || clock.Sleep(ctx, clock.System{}, retryPause, nil) != nil {
 			return err
 		}
 	}
@@ -172,16 +173,6 @@ func retry(ctx context.Context, f func() error) error {
 func undecided(err error) bool {
 	p, ok := errors.AsType[*api.Problem](err)
 	return ok && p.Status == http.StatusServiceUnavailable
-}
-
-// pause waits for d and reports false if ctx ended before.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }
 
 // userPasswdCmd sets a password.

@@ -14,7 +14,8 @@ func downloads(path string, params ...string) ui.Downloads {
 	return ui.Downloads{XLSX: file("format", "xlsx"), CSV: file("format", "csv", "spreadsheet", "true")}
 }
 
-// reportDownloads is downloads for a report. Its files have the language of the page, and a state that is no older.
+// reportDownloads returns the links to the files of a report. They have the language of the page, and at least its
+// state.
 func reportDownloads(path string, lang ui.Lang, fresh cluster.Freshness, params []string) ui.Downloads {
 	return downloads(path, append(params, "lang", string(lang), "min_index", web.Cursor(fresh.Index))...)
 }

@@ -6,9 +6,9 @@ import "hadir/attendance"
 // all rights of each standing that applies, and a [Scope] computes its results from this table alone.
 // docs/integrate/rights.md has the same rights for users, and a test compares the two.
 //
-// Two other checks come on top. The [Access] of a route admits the caller at all, and so tells a kiosk from a wall
-// display. Package facts has the rules of each kind of fact: a teacher's note begins at most seven days back, pupils
-// only request notes, and approving or correcting needs another person.
+// Two other checks come on top. The [Access] of a route admits the caller at all, and so distinguishes a kiosk from a
+// wall display. Package facts has the rules of each kind of fact: a teacher's note begins at most seven days back,
+// pupils only request notes, and approving or correcting needs another person.
 var rights = [...][]right{
 	administrator: {{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents}},
 	self:          {{oneself, anyDay, ordinary}},
@@ -50,7 +50,7 @@ const (
 	groupDevice // its token names groups
 )
 
-// standings tells for each standing whether it applies to a caller.
+// standings records which standings apply to a caller.
 type standings [len(rights)]bool
 
 // standings returns the standings of the caller on the route. groups are those that the token of a device names.

@@ -53,7 +53,7 @@ func Episodes(lines []Line) []Episode {
 	return join(uploads, func(a, b Episode) bool { return isSmall(a.Offset() - b.Offset()) })
 }
 
-func isSmall(offset attendance.Millis) bool { return max(offset, -offset) <= clockTolerance }
+func isSmall(offset attendance.Millis) bool { return offset.Abs() <= clockTolerance }
 
 // join merges the neighbours that belong together.
 func join(all []Episode, together func(a, b Episode) bool) (joined []Episode) {

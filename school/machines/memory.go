@@ -154,7 +154,7 @@ func takenBy(s *access.Scope, machine Machine, lines []attendance.MachineLine) (
 		return attendance.Memory{}, nil
 	}
 	_, isKnown, err := lookUp(s.ReadTx, machine.Token, lines[0])
-	if age := s.Now() - s.Params().Zone.Instant(lines[0].Wall); !isKnown || max(age, -age) <= maxDelay {
+	if age := s.Now() - s.Params().Zone.Instant(lines[0].Wall); !isKnown || age.Abs() <= maxDelay {
 		return attendance.Memory{}, err
 	}
 	return attendance.Memory{Request: machine.Request.Request, Stage: attendance.MemoryTaken}, err

@@ -20,12 +20,12 @@ type Answer string
 
 // The answers. Those with a letter have the name of its code.
 const (
-	Unknown Answer = ""        // there is no evidence, and no roll call has missed the member
+	Unknown Answer = ""        // the member has neither evidence nor an answer
 	Present Answer = "present" // in the room; a member who has checked in late stays late
 	Late    Answer = "late"    // by a teacher's word
 	Sick    Answer = "sick"
 	Excused Answer = "excused"
-	OnDuty  Answer = "on_duty" // only a note or a correction gives it
+	OnDuty  Answer = "on_duty" // it comes only from a note or a correction
 	Absent  Answer = "absent"
 	Away    Answer = "away" // not in the room; the letter stays
 )
