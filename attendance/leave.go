@@ -11,37 +11,59 @@ type interval struct{ from, until Minute }
 // openEnd is further from a day than any of its times.
 const openEnd = 100 * DayMinutes
 
-// hoursAmong returns the hours of the note on a day with some sessions, which include one that it covers. Times as on
-// a clock are on the next morning if those sessions have them only then.
-func (n *Note) hoursAmong(sessions []Hours) interval {
+// hours returns the minutes of a note on one day.
+func (n *Note) hours() interval {
+	hours := interval{-openEnd, openEnd}
+	if n.From.Set {
+		hours.from = n.From.At
+	}
+	if n.Until.Set {
+		hours.until = n.Until.At
+	}
+	return hours
+}
+
+// isOnNextMorning reports whether the sessions of a day have the hours of a note only after midnight, as a night from
+// 22:00 to 06:00 has 02:00–04:00. The sessions include one that the note covers.
+func (n *Note) isOnNextMorning(sessions []Hours) bool {
 	if n.Session != 0 {
 		sessions = sessions[n.Session-1 : n.Session]
 	}
 	first, last := sessions[0], sessions[len(sessions)-1]
 	earliest := cmp.Or(n.From, n.Until).At
-	var shift Minute
-	if earliest < first.Start+first.Opens && earliest+DayMinutes <= last.End && n.Until.At <= first.Start {
-		shift = DayMinutes
+	return earliest < first.Start+first.Opens && earliest+DayMinutes <= last.End && n.Until.At <= first.Start
+}
+
+// NoteOn returns the part of a note that is about a session of a day, and reports whether there is one. Its times
+// count from the midnight that begins that day. A day without the session has only parts without hours.
+func (f *Facts) NoteOn(n Note, day Day, number uint8) (Note, bool) {
+	if day < n.First-1 || day > n.Last { // This saves finding the sessions.
+		return Note{}, false
 	}
 
-	hours := interval{-openEnd, openEnd}
-	if n.From.Set {
-		hours.from = n.From.At + shift
+	s, sessions := DatedSession{Day: day, Number: number}, f.Sessions(day)
+	hasSession := number != 0 && int(number) <= len(sessions)
+	if hasSession {
+		s.Hours = sessions[number-1]
 	}
-	if n.Until.Set {
-		hours.until = n.Until.At + shift
+	part, ok := n.In(s)
+	switch {
+	case !ok || !part.HasHours():
+	case !hasSession:
+		return Note{}, false
+	case !n.Continuous && part.isOnNextMorning(sessions):
+		part.From, part.Until = part.From.later(1), part.Until.later(1)
 	}
-	return hours
+	return part, ok
 }
 
 // Spans reports whether a note is about a time in a session of a day, whatever its state is. Its end counts.
 func (f *Facts) Spans(n Note, day Day, session uint8, at Millis) bool {
-	sessions := f.Sessions(day)
-	if !n.Covers(day, session) || session == 0 || int(session) > len(sessions) {
+	n, ok := f.NoteOn(n, day, session)
+	if !ok || session == 0 || int(session) > len(f.Sessions(day)) {
 		return false
 	}
-	n = n.On(day)
-	hours := n.hoursAmong(sessions)
+	hours := n.hours()
 	return !n.HasHours() || (f.Zone.At(day, hours.from) <= at && at <= f.Zone.At(day, hours.until))
 }
 
@@ -81,18 +103,17 @@ type excusal struct {
 func (f *Facts) excusals(day Day, number uint8) (all []excusal) {
 	for i := len(f.Entered) - 1; i >= 0; i-- {
 		n, ok := f.Entered[i].Content.(Note)
-		if !ok || !n.excuses() || !n.Covers(day, number) {
+		if !ok || !n.excuses() {
 			continue
 		}
-		x := excusal{n.On(day), interval{-openEnd, openEnd}}
+		if n, ok = f.NoteOn(n, day, number); !ok {
+			continue
+		}
+
+		x := excusal{n, n.hours()}
 		x.Rank = n.rank(f.Entered[i].Seq)
 		if x.HasHours() {
-			sessions := f.Sessions(day)
-			if number == 0 || int(number) > len(sessions) {
-				continue
-			}
-			x.hours = x.hoursAmong(sessions)
-			if s := sessions[number-1]; x.hours.from >= s.End || x.hours.until <= s.Start {
+			if s := f.Sessions(day)[number-1]; x.hours.from >= s.End || x.hours.until <= s.Start {
 				continue
 			}
 		}
@@ -274,14 +295,16 @@ func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 	now, seen := j.minute(j.asOf)-s.midnight, last.minute-s.midnight
 	for _, fact := range j.Entered {
 		n, ok := fact.Content.(Note)
-		n = n.On(day)
-		if !ok || !n.From.Set || !n.excuses() || !n.Covers(day, number) {
+		if !ok || !n.excuses() {
+			continue
+		}
+		if n, ok = j.NoteOn(n, day, number); !ok || !n.From.Set {
 			continue
 		}
 		if !p.AtSchool && !p.MayHaveLeft {
 			break
 		}
-		hours := n.hoursAmong(j.Sessions(day))
+		hours := n.hours()
 		if now < hours.from {
 			p.changeAt(j.Zone.At(day, hours.from))
 			continue

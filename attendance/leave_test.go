@@ -173,6 +173,43 @@ func TestContinuousLeaveHasItsTimesOnTheFirstAndTheLastDay(t *testing.T) {
 	}
 }
 
+func TestContinuousLeaveFollowsTheCalendarOverNights(t *testing.T) {
+	for _, c := range []struct {
+		days        Day // after the first
+		from, until string
+		want        string // minutes of leave in the night before the first day and in the next three; "all" for whole ones
+	}{
+		{1, "23:00", "02:00", "0 180 0 0"},
+		{2, "23:00", "02:00", "0 420 240 0"},
+		{1, "23:00", "12:00", "0 420 0 0"},
+		{1, "23:00", "23:00", "0 420 60 0"},
+		{1, "", "02:00", "0 240 0 0"},
+		{1, "02:00", "12:00", "240 480 0 0"},
+		{2, "02:00", "", "240 480 all all"},
+		{1, "26:00", "04:00", "0 120 0 0"},
+		{1, "26:00", "01:00", "0 0 0 0"},
+	} {
+		f, n := story(t, nightShift, "in 21:55"), Note{UserID: 1, Code: Excused, State: Approved, Continuous: true}
+		n.Dates = Dates{storyDay, storyDay + c.days}
+		n.From, _ = ParseBound(c.from)
+		n.Until, _ = ParseBound(c.until)
+		f.enter(n)
+
+		var got []string
+		for day := storyDay - 1; day <= storyDay+2; day++ {
+			m := Judge(f, day, MaxMillis).Marks[0]
+			if m.Code == Excused && m.Leave == 0 {
+				got = append(got, "all")
+			} else {
+				got = append(got, fmt.Sprint(int(m.Leave)))
+			}
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("from %q until %q, %d days later: %v, want %s", c.from, c.until, c.days, got, c.want)
+		}
+	}
+}
+
 func TestSpansAndYieldingNotesNeedTheirLevel(t *testing.T) {
 	for _, n := range []Note{{Continuous: true}, {Yields: true}} {
 		for _, b := range []Body{PutFact{Content: n}, PutBatch{Note: n}} {

@@ -100,6 +100,14 @@ func ParseBound(s string) (Bound, bool) {
 	return Bound{true, at}, ok
 }
 
+// later returns the bound some days later. An open side stays open.
+func (b Bound) later(days Day) Bound {
+	if b.Set {
+		b.At += Minute(days) * DayMinutes
+	}
+	return b
+}
+
 func (b Bound) check(field string) error {
 	if parsed, ok := ParseBound(b.String()); !ok || parsed != b {
 		return invalid.New(field, invalid.OutOfRange)
@@ -117,7 +125,7 @@ type Note struct {
 	Text    string
 
 	// These are zero below LeaveLevel.
-	From, Until Bound // limit the leave to some hours; see [Note.On]
+	From, Until Bound // limit the leave to some hours; see [Note.In]
 	Reason      NoteReason
 	Batch       uint64 // id of the first of the notes that were entered as one; 0 for a note of its own
 	Rank        uint64 // orders the note among others in place of its seq; see [Note.RankAfter]
@@ -133,23 +141,34 @@ type Note struct {
 // all of the following days.
 func (n Note) IsOneSpan() bool { return n.Continuous || n.Reason == SentHome }
 
-// During returns the part of the note that is within some days. Of a span from Monday 11:00 until Wednesday 09:00,
-// Monday has leave from 11:00, Tuesday has no hours, and Wednesday has leave until 09:00.
-func (n Note) During(days Period) Note {
-	days = days.Within(n.Days())
-	if n.IsOneSpan() && days.Since != n.First {
-		n.From = Bound{}
+// In returns the part of the note that is about a session, and reports whether there is one. Of a span from Monday
+// 11:00 until Wednesday 09:00, Monday has leave from 11:00, Tuesday has no hours, and Wednesday has leave until 09:00.
+//
+// The dates of a continuous note are those of the calendar. So Tuesday 02:00 is in Monday's night, whether the span
+// begins or ends then, and the part has it as 26:00.
+func (n Note) In(s DatedSession) (Note, bool) {
+	part, ok := n, n.Covers(s.Day, s.Number)
+	part.Dates, part.Continuous = Dates{s.Day, s.Day}, false
+	if !n.Continuous {
+		if n.Reason == SentHome && s.Day != n.First {
+			part.From = Bound{}
+		}
+		return part, ok
 	}
-	if n.IsOneSpan() && days.Until != n.Last+1 {
-		n.Until = Bound{}
-	}
-	n.First, n.Last = days.Since, days.Until-1
-	n.Continuous = n.Continuous && n.HasHours() && n.First < n.Last
-	return n
-}
 
-// On returns the part of the note on a day. It covers no day unless the note has that one.
-func (n Note) On(day Day) Note { return n.During(day.Only()) }
+	part.From, part.Until = n.From.later(n.First-s.Day), n.Until.later(n.Last-s.Day)
+	if s.Day == n.First-1 && n.From.Set && part.From.At < s.End {
+		ok = n.Covers(n.First, s.Number)
+	}
+	if s.Day > n.First && part.From.At <= 0 {
+		part.From = Bound{}
+	}
+	if s.Day < n.Last && part.Until.At >= s.End {
+		part.Until = Bound{}
+	}
+	hours := part.hours()
+	return part, ok && hours.from < hours.until
+}
 
 // PlaceUntil moves an end that was given as on a clock to the next day, if [EndAfter] does so for a session.
 func (n *Note) PlaceUntil() {

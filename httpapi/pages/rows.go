@@ -71,7 +71,8 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		if err != nil {
 			return p, err
 		}
-		switch covers := n.Covers(day, number); {
+		today, covers := n.In(m.Session)
+		switch {
 		case n.State == attendance.Requested && (covers || (p.Request == nil && len(note.Acts) > 0)):
 			p.Request = &note
 		case !covers || n.State != attendance.Approved:
@@ -80,8 +81,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		case m.Excused() && !note.Changed.IsZero() && (!n.Yields || n.Code == m.Code):
 			p.Excuse = &note
 		}
-		today := n.On(day)
-		if m.Leave != 0 && today.HasHours() && n.State == attendance.Approved && n.Covers(day, number) {
+		if m.Leave != 0 && today.HasHours() && n.State == attendance.Approved && covers {
 			note := note
 			note.From, note.Until = uiBound(today.From), uiBound(today.Until)
 			p.Leave = append(p.Leave, note)

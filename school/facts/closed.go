@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"errors"
 	"slices"
 
 	"hadir/attendance"
@@ -8,6 +9,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/school/reports/recap"
+	"hadir/store"
 )
 
 var (
@@ -22,7 +24,11 @@ func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, mont
 			continue
 		}
 		user = c.Subject()
-		found, err := recap.ClosedMonths(s.ReadTx, user, c.Days())
+		days, err := daysOf(s, c)
+		if err != nil {
+			return 0, nil, err
+		}
+		found, err := recap.ClosedMonths(s.ReadTx, user, days)
 		if err != nil {
 			return 0, nil, err
 		}
@@ -35,16 +41,35 @@ func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, mont
 	return user, months, nil
 }
 
+// daysOf returns the days whose letters a fact sets. A span from 1 December 02:00 includes the night of 30 November.
+func daysOf(s *access.Scope, c attendance.Content) (attendance.Period, error) {
+	days, n := c.Days(), as[attendance.Note](c)
+	if !n.Continuous {
+		return days, nil
+	}
+
+	eve := n.First - 1
+	f, err := scheduleOf(s, n.UserID, eve.Only())
+	if partsOn(&f, n, eve) != (noteParts{}) {
+		days.Since = eve
+	}
+	return days, err
+}
+
 // checkClosed returns a problem if a change of a closed month lacks an administrator or a reason of its own.
 func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	_, months, err := closedMonths(s, old, changed)
-	before, after := as[attendance.Note](old), as[attendance.Note](changed)
-	isNote := after.UserID != 0
-	affected := func(month recap.Selection) bool {
-		return !isNote || effect(before, month.Days) != effect(after, month.Days)
+	if err != nil {
+		return err
 	}
+	before, after := as[attendance.Note](old), as[attendance.Note](changed)
+	isNote, isAffected := after.UserID != 0, len(months) > 0
+	if isNote {
+		isAffected, err = differIn(s, months, before, after)
+	}
+
 	switch {
-	case err != nil || !slices.ContainsFunc(months, affected):
+	case err != nil || !isAffected:
 		return err
 	case s.Viewer.Role != attendance.Admin:
 		return errClosed
@@ -58,8 +83,44 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	return nil
 }
 
-// effect returns the part of a note that matters for some days.
-func effect(n attendance.Note, days attendance.Period) attendance.Note {
+// differIn reports whether two notes about a user differ in what they say about a session of some months.
+func differIn(s *access.Scope, months []recap.Selection, before, after attendance.Note) (bool, error) {
+	for _, month := range months {
+		f, err := scheduleOf(s, after.UserID, month.Days)
+		if err != nil {
+			return false, err
+		}
+		for day := month.Days.Since; day < month.Days.Until; day++ {
+			if partsOn(&f, before, day) != partsOn(&f, after, day) {
+				return true, nil
+			}
+		}
+	}
+	return false, nil
+}
+
+// noteParts has the part of a note for each session of a day, without its text; zero for none.
+type noteParts [attendance.MaxSessions]attendance.Note
+
+func partsOn(f *attendance.Facts, n attendance.Note, day attendance.Day) (parts noteParts) {
 	n.Text = ""
-	return n.During(days).Entered()
+	for i := range parts {
+		if part, ok := f.NoteOn(n, day, uint8(i+1)); ok {
+			parts[i] = part.Entered()
+		}
+	}
+	return parts
+}
+
+// scheduleOf returns the facts that the sessions of a user depend on. It returns none for an unknown user, whom the
+// state machine refuses.
+func scheduleOf(s *access.Scope, user uint64, days attendance.Period) (attendance.Facts, error) {
+	u, err := s.User(user)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return attendance.Facts{}, nil
+	case err != nil:
+		return attendance.Facts{}, err
+	}
+	return s.ScheduleOf(u, days)
 }

@@ -119,6 +119,28 @@ func movedEnd(s *access.Scope, old, changed attendance.Content) (days attendance
 	return days, before.MovesOnlyEnd(after) && s.Meta().Level >= attendance.LeaveLevel
 }
 
+// checkStart returns a problem if a new last day would move the start of a note. On Monday's night, leave from 02:00
+// begins on Tuesday. As a span of several days, it would begin on Monday at 02:00.
+func checkStart(s *access.Scope, old, changed attendance.Content) error {
+	before, after := as[attendance.Note](old), as[attendance.Note](changed)
+	keepsStart := before.First == after.First && before.From == after.From
+	if !keepsStart || before.Last == after.Last || before.Continuous == after.Continuous {
+		return nil
+	}
+
+	f, err := scheduleOf(s, after.UserID, after.First.Only())
+	if err != nil {
+		return err
+	}
+	was, is := partsOn(&f, before, after.First), partsOn(&f, after, after.First)
+	for i := range was {
+		if was[i].From.Set && is[i].From.Set && was[i].From != is[i].From {
+			return problem.InvalidField("last", invalid.Conflict, "from")
+		}
+	}
+	return nil
+}
+
 // NoteAct is a change of a note's state, as a button offers it.
 type NoteAct struct {
 	Name  string // approve, refuse, withdraw or undo

@@ -33,12 +33,12 @@ func checkChange(s *access.Scope, old, changed attendance.Content) error {
 		return cmp.Or(checkRight(s, changed), error(errOwnNote))
 	}
 	if days, ok := movedEnd(s, old, changed); ok {
-		return cmp.Or(checkRight(s, days), checkClosed(s, old, changed))
+		return cmp.Or(checkRight(s, days), checkStart(s, old, changed), checkClosed(s, old, changed))
 	}
 	if decides, err := isPrincipalsDecision(s, old, changed); decides || err != nil {
 		return cmp.Or(err, checkClosed(s, old, changed))
 	}
-	return cmp.Or(checkRight(s, old), checkRight(s, changed), checkClosed(s, old, changed))
+	return cmp.Or(checkRight(s, old), checkRight(s, changed), checkStart(s, old, changed), checkClosed(s, old, changed))
 }
 
 // checkRight returns a problem unless the caller may enter a fact.

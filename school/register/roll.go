@@ -213,7 +213,8 @@ func (all attendees) member(a Attendee) Member {
 	}
 	m.Arrival = a.Facts.ArrivalAt(m.ArrivedAt)
 	for _, f := range a.Facts.Entered {
-		if n, ok := f.Content.(attendance.Note); ok && n.Covers(day, m.Session.Number) {
+		n, isNote := f.Content.(attendance.Note)
+		if _, covers := n.In(m.Session); isNote && covers {
 			m.Notes = append(m.Notes, f)
 		}
 	}
