@@ -51,13 +51,13 @@ func Worked(f Facts, day Day, asOf Millis) []Work {
 	}
 
 	all = all[r.first:]
+	r.addDoubts(all, stays)
 	if !f.Counts(day) {
-		return []Work{{In: all[0].In, Out: all[0].Out}}
+		return []Work{{In: all[0].In, Out: all[0].Out, Uncounted: all[0].Uncounted}}
 	}
 	for i := range all {
 		all[i].Mark = r.mark(r.first+i, r.steps)
 	}
-	r.addDoubts(all, stays)
 
 	if b := f.Break(day); b != (Break{}) {
 		deductBreak(all, Span{f.Zone.At(day, b.Start), f.Zone.At(day, b.End)})
@@ -155,7 +155,7 @@ func (j *judge) workFor(i int, steps []step, counted Millis) Work {
 	}
 
 	w := watch.result(j.minute(j.asOf) > session.closes())
-	if w.NoCheckOut && i >= j.first {
+	if w.NoCheckOut && i >= j.first && len(j.Sessions(j.day)) > 0 { // Leave excuses nothing on a day off.
 		leave := j.leave(i - j.first)
 		w.NoCheckOut = !leave.reachesEnd()
 	}

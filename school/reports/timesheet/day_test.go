@@ -2,6 +2,7 @@ package timesheet
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -57,5 +58,25 @@ func TestLeaveForSomeHours(t *testing.T) {
 		if strings.Join(got, ", ") != c.want {
 			t.Errorf("in at %q, %+v: %q, want %q", c.arrival, c.entered, got, c.want)
 		}
+	}
+}
+
+func TestLoneCheckInIsShownOnADayWithoutLetters(t *testing.T) {
+	date, _ := attendance.ParseDay("2026-11-22")
+	zone := attendance.DefaultParams().Zone
+	at := zone.At(date, 9*60)
+	sick := attendance.Note{Code: attendance.Sick, State: attendance.Approved}
+	sick.First, sick.Last = date-2, date+2
+	f := attendance.Facts{Zone: zone, Groups: map[uint64]attendance.Periods{1: {attendance.Always()}}}
+	f.Entered = []attendance.Fact{{Seq: 1, Content: sick}}
+
+	f.Records = []attendance.Sighting{{Seq: 2, Kind: attendance.In, At: at}}
+	if s := dayOf(f, date, zone.Start(date+2)).Sessions[0]; s.ArrivedAt != at || !s.NoCheckOut {
+		t.Errorf("an arrival on a day off within leave: %+v", s)
+	}
+
+	f.CountsFrom, f.Records[0].Kind = date+1, attendance.Out
+	if s := dayOf(f, date, zone.Start(date+2)).Sessions[0]; !slices.Equal(s.Uncounted, f.Records) {
+		t.Errorf("a departure before attendance counts: %+v", s)
 	}
 }
