@@ -14,7 +14,7 @@ type Facts struct {
 	Missed  []RollCall // at which the person was missing
 
 	LastDays  []LastDay // on which the person left between two sessions
-	Classless Periods   // on which the person is a pupil in clubs alone, and has no letters
+	Classless Periods   // on which the person is a pupil in clubs alone, and need not attend
 
 	Departments []uint64           // the groups that are no classes
 	OtherKind   map[uint64]Periods // days on which a department was a class, or a class a department
@@ -80,11 +80,8 @@ func (f *Facts) ArrivalAt(t Millis) (seq uint64) {
 	return 0
 }
 
-// IsMember reports whether the person is a member of a group that gives letters on a day.
+// IsMember reports whether the person is a member of a group on a day.
 func (f *Facts) IsMember(day Day) bool {
-	if f.Classless.Overlaps(day.Only()) {
-		return false
-	}
 	for _, days := range f.Groups {
 		if days.Overlaps(day.Only()) {
 			return true

@@ -113,6 +113,8 @@ func (j *judge) mark(i int, steps []step) Mark {
 		m.Code = Present
 	case leave.Excuse.Code != 0:
 		m.Code = leave.Excuse.Code
+	case j.Classless.Overlaps(j.day.Only()):
+		m.Code = NoSchool
 	case j.asOf < j.Zone.At(j.day, leave.AbsentFrom()):
 		m.Code = NotYet
 	default:

@@ -155,7 +155,7 @@ func TestEachRequestIsShownToOneWhoMayDecideIt(t *testing.T) {
 	}
 }
 
-func TestClubGivesNoLettersToAPupilWithoutAClass(t *testing.T) {
+func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.node.setUp(t, attendance.PutUser{Name: "Dewi", Role: attendance.Student, Active: new(true)})
@@ -165,9 +165,22 @@ func TestClubGivesNoLettersToAPupilWithoutAClass(t *testing.T) {
 	s.setClock(monday, "09:00")
 
 	s.wantCodes(citraID, "absent absent")
-	for user, want := range map[int]string{teacherID: "absent", aniID: "absent", citraID: "", dewiID: ""} {
+	letters := map[int]string{teacherID: "absent", aniID: "absent", citraID: "no_school", dewiID: "no_school"}
+	for user, want := range letters {
 		s.wantLetters(user, monday, want)
 	}
+	s.wantWords(adminID, "/admin", "Pupils without a class: 1", "Dewi", "!Citra")
+
+	marks := `[{"user_id":5,"code":"absent"},{"user_id":7,"code":"present"}]`
+	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","marks":`+marks+`}`)
+	s.wantLetters(citraID, monday, "no_school")
+	s.wantLetters(dewiID, monday, "present corrected")
+
+	s.must(deviceID, "POST /checkins", `{"type":"in","user_id":5}`)
+	s.wantLetters(citraID, monday, "late")
+
+	s.must(adminID, "POST /groups/1/join", `{"users":[7],"since":"2026-11-30"}`)
+	s.wantWords(adminID, "/admin", "!without a class")
 }
 
 func TestPupilsOfASchoolWithOnlyDepartmentsKeepTheirLetters(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 // classless returns the days around the period on which a pupil is in departments alone, and they count as clubs. They
 // do after the pupil has left a class, and before the pupil's first class while other people are in one. So a graduate
-// gets no letters from the scouts, and the pupils of a school that has only departments keep theirs.
+// gets no A from the scouts, and the pupils of a school that has only departments keep theirs.
 func (g *Register) classless(u attendance.User, f *attendance.Facts) (days attendance.Periods, err error) {
 	if u.Role != attendance.Student {
 		return nil, nil

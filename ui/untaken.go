@@ -17,12 +17,15 @@ type SchoolQuestion struct {
 	Key string // idempotency key of the answer
 }
 
-// Asks is what the first page asks about sessions that are not taken.
+// Asks is what the first page asks about sessions that are not taken, and about pupils without a class.
 type Asks struct {
 	Own []Untaken // of a teacher's classes
 
 	Question *SchoolQuestion // the latest one, for an administrator
 	HasMore  bool            // the administrator's list has further questions, or days with classes that are not taken
+
+	Classless      int      // number of pupils without a class, for an administrator
+	ClasslessNames []string // of the first ones
 }
 
 // UntakenDays is the administrator's list of the sessions that are not taken.

@@ -54,7 +54,7 @@ func uiOverride(c attendance.Correction, o attendance.Override) ui.Override {
 // fixForms returns a form for each session that the caller may correct. sent is what a refused form had. The times
 // of the staff count on a timesheet, so they can be corrected on a day without a letter, too.
 func (p personDay) fixForms(tx *access.Scope, sent ui.Inputs) (all []ui.FixForm) {
-	hasLetter := len(p.marks) > 0 && p.marks[0].Code != attendance.NoSchool
+	hasLetter := len(p.marks) > 0 && len(p.facts.Sessions(p.day)) > 0
 	if (!hasLetter && p.user.Role == attendance.Student) ||
 		!facts.MayChange(tx, nil, attendance.Correction{UserID: p.user.ID, Day: p.day, Reason: anyReason}) {
 		return nil

@@ -8,6 +8,7 @@ import (
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/people"
 	"hadir/school/register"
 	"hadir/school/register/untaken"
 	"hadir/store"
@@ -75,6 +76,9 @@ func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, er
 	return nil, invalid.New("school", invalid.Choice, "yes, no")
 }
 
+// maxClasslessNames keeps the warning about pupils without a class to about two lines.
+const maxClasslessNames = 6
+
 // readAsks returns what the first page asks its user.
 func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) {
 	if tx.Viewer.Role == attendance.Student {
@@ -84,10 +88,16 @@ func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) 
 		return asks, err
 	}
 
-	school, err := s.Untaken.School(tx)
-	if err != nil {
+	school, errSchool := s.Untaken.School(tx)
+	classless, err := people.WithoutClass(tx.ReadTx, tx.Today())
+	if err := cmp.Or(errSchool, err); err != nil {
 		return asks, err
 	}
+	asks.Classless = len(classless)
+	for _, u := range classless[:min(len(classless), maxClasslessNames)] {
+		asks.ClasslessNames = append(asks.ClasslessNames, u.Name)
+	}
+
 	latest, err := uiQuestions(r, school.Questions[:min(1, len(school.Questions))])
 	if len(latest) > 0 {
 		asks.Question = &latest[0]

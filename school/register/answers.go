@@ -188,7 +188,7 @@ func (s Seat) gets(want attendance.Code, roll attendance.PutRoll, l attendance.R
 
 	day, number := s.Session.Day, s.Session.Number
 	switch got := attendance.Judge(f, day, s.person.now).Marks[number-1].Code; got {
-	case attendance.NotYet:
+	case attendance.NotYet, attendance.NoSchool: // The latter is a pupil in clubs alone.
 		return want == attendance.Absent
 	case attendance.Late:
 		return want == got || (want == attendance.Present && f.Standing(day, number).Code == 0)
