@@ -183,6 +183,26 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.wantWords(adminID, "/admin", "!without a class")
 }
 
+func TestSpanOverANightRespectsItsStartAndClosedMonths(t *testing.T) {
+	t.Parallel()
+	s := newNightSchool(t)
+	span := `{"user_id":4,"code":"excused","text":"a","continuous":true,"first":%q,"from":%q,"last":%q,"until":"02:00"}`
+	s.must(adminID, "POST /notes", fmt.Sprintf(span, monday, "23:00", tuesday))
+	s.must(adminID, "POST /notes", `{"user_id":3,"code":"excused","first":"2026-11-23","from":"02:00"}`)
+	s.want(s.send(adminID, "PATCH /notes/2", `{"last":"2026-11-25","continuous":true}`), http.StatusBadRequest, "invalid")
+	s.setClock("2026-11-25", "07:00")
+	s.wantNights(budiID, "absent on_leave, absent")
+
+	s.setClock("2026-12-01", "12:00")
+	s.must(adminID, "POST /notes", fmt.Sprintf(span, "2026-11-30", "23:00", "2026-12-01"))
+	s.must(adminID, "POST /closings", `{"group_id":1,"month":"2026-11"}`)
+	s.want(s.send(teacherID, "PATCH /notes/3", `{"until":"04:00"}`), http.StatusForbidden, "month_closed")
+	s.want(s.send(teacherID, "PATCH /notes/3", `{"last":"2026-12-02"}`), http.StatusForbidden, "month_closed")
+	early := fmt.Sprintf(span, "2026-12-01", "03:00", "2026-12-02")
+	s.want(s.send(teacherID, "POST /notes", early), http.StatusForbidden, "month_closed")
+	s.must(teacherID, "POST /notes", fmt.Sprintf(span, "2026-12-01", "07:00", "2026-12-02"))
+}
+
 func TestPupilsOfASchoolWithOnlyDepartmentsKeepTheirLetters(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
