@@ -225,7 +225,12 @@ func levelOf(body Body) uint32 {
 		}
 	case ListSession, EndSession:
 		return AccountsLevel
-	case Join, Promote, UndoPromotion, BeginDay:
+	case Promote:
+		if b.Once {
+			return OnceLevel
+		}
+		return PeopleLevel
+	case Join, UndoPromotion, BeginDay:
 		return PeopleLevel
 	case PutUser:
 		if slices.ContainsFunc(b.Identifiers, Identifier.IsLongCard) {

@@ -438,7 +438,7 @@ func validBody(t *rapid.T, op Op) Body {
 		return Join{GroupID: validID(t), Users: []uint64{validID(t)}, AsTeachers: anyBool(t), Period: validDay(t).Onwards()}
 	case OpPromote:
 		from := validID(t)
-		return Promote{From: from, To: from - 1, On: validDay(t), Except: validIDs(t)}
+		return Promote{From: from, To: from - 1, On: validDay(t), Except: validIDs(t), Once: anyBool(t)}
 	case OpUndoPromotion:
 		return UndoPromotion{From: validID(t)}
 	case OpPutFact:

@@ -110,7 +110,17 @@ type Promote struct {
 	To     uint64 // 0 for a class that leaves the school
 	On     Day
 	Except []uint64 // users who stay
+
+	// Once also keeps back those whom a promotion on another day within NearDays has moved. The receiving node finds
+	// them, too, but misses a promotion that is decided at the same time. It is false below OnceLevel.
+	Once bool
 }
+
+// OnceLevel is the lowest command level with Promote.Once.
+const OnceLevel = 15
+
+// NearDays is how far apart two moves of a pupil may be, and still belong to one change of the school year.
+const NearDays = 60
 
 // UndoPromotion moves the users of a class's last promotion back, as of its day. Their later moves stay.
 type UndoPromotion struct{ From uint64 }

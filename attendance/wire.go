@@ -341,7 +341,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		return Join{GroupID: m.GroupId, Users: m.UserIds, AsTeachers: m.AsTeachers, Period: period}, nil
 	}),
 	OpPromote: decoder(func(m *pb.Promote) (Body, error) {
-		return Promote{From: m.From, To: m.To, On: Day(m.On), Except: m.Except}, nil
+		return Promote{From: m.From, To: m.To, On: Day(m.On), Except: m.Except, Once: m.Once}, nil
 	}),
 	OpUndoPromotion: decoder(func(m *pb.UndoPromotion) (Body, error) { return UndoPromotion{From: m.From}, nil }),
 	OpBeginDay:      decoder(func(*pb.BeginDay) (Body, error) { return BeginDay{}, nil }),
@@ -535,7 +535,7 @@ func (b Join) wire() message {
 }
 
 func (b Promote) wire() message {
-	return &pb.Promote{From: b.From, To: b.To, On: int32(b.On), Except: b.Except}
+	return &pb.Promote{From: b.From, To: b.To, On: int32(b.On), Except: b.Except, Once: b.Once}
 }
 func (b UndoPromotion) wire() message { return &pb.UndoPromotion{From: b.From} }
 func (BeginDay) wire() message        { return &pb.BeginDay{} }

@@ -162,7 +162,11 @@ func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 	if p.Users, err = a.promotable(from, b.On, earlier); err != nil {
 		return attendance.Outcome{}, err
 	}
-	p.Users = attendance.Minus(p.Users, b.Except)
+	moved, err := a.movedUp(b, earlier)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	p.Users = attendance.Minus(p.Users, attendance.Union(b.Except, moved))
 	if len(p.Users) == 0 {
 		return a.refuse(attendance.NoMembers, b.From)
 	}
@@ -180,6 +184,23 @@ func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 		}
 	}
 	return out, a.PutPromotion(p)
+}
+
+// movedUp returns the users whom Once keeps back. A promotion between the same classes only moves their day.
+func (a *applier) movedUp(b attendance.Promote, earlier []attendance.Promotion) (users []uint64, err error) {
+	near := b.On.Only().Widen(attendance.NearDays)
+	for _, e := range earlier {
+		if !b.Once || e.On == b.On || !near.Has(e.On) || (e.From == b.From && e.To == b.To) {
+			continue
+		}
+
+		people, err := a.PeopleDuring(e.From, e.On.Only())
+		if err != nil {
+			return nil, err
+		}
+		users = attendance.Union(users, attendance.Minus(e.Users, people[store.Member])) // Some were moved back by hand.
+	}
+	return users, nil
 }
 
 // promotable returns the members of a group on a day, without those who enter it on that day. On the first day of

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"hadir/attendance"
+	"hadir/cluster"
 )
 
 // newThreeYears returns a world with three classes: the first has the pupils 3 and 4, and the second has 5.
@@ -38,6 +39,22 @@ func TestPupilsMoveUpOnceInAnyOrderOfStepsAndDates(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestSimultaneousPromotionsMoveAPupilOnce(t *testing.T) {
+	t.Parallel()
+	w := newThreeYears(t, "XI-1", "XII-1")
+	w.node.onPropose = func(req cluster.Request) error {
+		first, _ := req.Command.Body.(attendance.Promote)
+		first.From, first.To = 1, 2
+		first.On--
+		req.Command = attendance.SystemCommand("n1", "", first)
+		_, err := w.node.apply(req)
+		return err
+	}
+
+	w.wantPage(w.promote(2, 3, 8, ""), http.StatusOK, `"users":[5]`)
+	w.wantMembers(9, "[]", "[3 4]", "[5]")
 }
 
 func TestSecondPromotionNamesWhoStaysAndCanBeAskedFor(t *testing.T) {

@@ -13,11 +13,12 @@
 package pb
 
 import (
-	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
-	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
+
+	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
+	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 )
 
 const (
@@ -1795,6 +1796,7 @@ type Promote struct {
 	To            uint64                 `protobuf:"varint,2,opt,name=to,proto3" json:"to,omitempty"` // 0 = the class leaves the school
 	On            int32                  `protobuf:"varint,3,opt,name=on,proto3" json:"on,omitempty"`
 	Except        []uint64               `protobuf:"varint,4,rep,packed,name=except,proto3" json:"except,omitempty"`
+	Once          bool                   `protobuf:"varint,5,opt,name=once,proto3" json:"once,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1855,6 +1857,13 @@ func (x *Promote) GetExcept() []uint64 {
 		return x.Except
 	}
 	return nil
+}
+
+func (x *Promote) GetOnce() bool {
+	if x != nil {
+		return x.Once
+	}
+	return false
 }
 
 type UndoPromotion struct {
@@ -2816,12 +2825,13 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\vas_teachers\x18\x03 \x01(\bR\n" +
 	"asTeachers\x12\x14\n" +
 	"\x05since\x18\x04 \x01(\x05R\x05since\x12\x14\n" +
-	"\x05until\x18\x05 \x01(\x05R\x05until\"U\n" +
+	"\x05until\x18\x05 \x01(\x05R\x05until\"i\n" +
 	"\aPromote\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x04R\x04from\x12\x0e\n" +
 	"\x02to\x18\x02 \x01(\x04R\x02to\x12\x0e\n" +
 	"\x02on\x18\x03 \x01(\x05R\x02on\x12\x16\n" +
-	"\x06except\x18\x04 \x03(\x04R\x06except\"#\n" +
+	"\x06except\x18\x04 \x03(\x04R\x06except\x12\x12\n" +
+	"\x04once\x18\x05 \x01(\bR\x04once\"#\n" +
 	"\rUndoPromotion\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x04R\x04from\"\n" +
 	"\n" +

@@ -18,9 +18,6 @@ import (
 // recentDays is how long a promotion belongs to the present change of the school year.
 const recentDays = 180
 
-// nearDays is how far a pupil's own move may be from a promotion, and still be a part of it.
-const nearDays = 60
-
 // YearChange is the state of the present change of the school year.
 type YearChange struct {
 	Classes []attendance.Group // in the order of a school
@@ -153,6 +150,7 @@ func (p Promotions) plan(ctx context.Context, c *access.Caller) ([]attendance.Pr
 					return err
 				}
 				b.Except, stayed = attendance.Union(b.Except, pupils), attendance.Union(stayed, pupils)
+				b.Once = s.Meta().Level >= attendance.OnceLevel
 			}
 			commands = append(commands, b)
 		}
@@ -216,11 +214,11 @@ func (m move) isOtherPromotion(b attendance.Promote, earlier []attendance.Promot
 	}
 
 	year := grade.Parse(m.from.Name).Year
-	if year > 0 && grade.Parse(m.to.Name).Year > year && isWithin(b.On, nearDays) {
+	if year > 0 && grade.Parse(m.to.Name).Year > year && isWithin(b.On, attendance.NearDays) {
 		return true
 	}
 	return slices.ContainsFunc(earlier, func(p attendance.Promotion) bool {
-		return p.From == m.from.ID && p.To == m.to.ID && isWithin(p.On, nearDays)
+		return p.From == m.from.ID && p.To == m.to.ID && isWithin(p.On, attendance.NearDays)
 	})
 }
 

@@ -3,6 +3,7 @@ package compat_test
 import "hadir/attendance"
 
 // rolls covers the roll of an earlier day, one that is outdated, and the mending of a mistake under the same key.
+// Its class is then promoted twice.
 func (w *writer) rolls() {
 	var pupils []uint64
 	for _, name := range []string{"Fajar", "Gita"} {
@@ -24,4 +25,8 @@ func (w *writer) rolls() {
 	w.mustReject(admin, "mended", roll, attendance.FactChanged)
 	roll.Seq = w.meta().Seq
 	w.mustDo(admin, "mended", roll)
+
+	next := w.mustDo(admin, "", attendance.PutGroup{Name: "Kertas 2", Kind: attendance.Class}).ID
+	w.mustDo(admin, "", attendance.Promote{From: class, To: next, On: call.Day + 7, Once: true})
+	w.mustReject(admin, "", attendance.Promote{From: next, On: call.Day + 8, Once: true}, attendance.NoMembers)
 }
