@@ -371,8 +371,12 @@ func (b PutUser) canon(c codec) {
 	}
 }
 
-// Once stays out of the hash, so that a request can be repeated after the level has risen.
-func (b Promote) canon(c codec) { c.fields(&b.From, &b.To, (*int32)(&b.On), &b.Except) }
+func (b Promote) canon(c codec) {
+	c.fields(&b.From, &b.To, (*int32)(&b.On), &b.Except)
+	if b.Once { // Keys of earlier levels keep their hash.
+		c.fields(&b.Once)
+	}
+}
 
 func (b Join) canon(c codec)          { MembershipChange(b).canon(c) }
 func (b UndoPromotion) canon(c codec) { c.fields(&b.From) }

@@ -262,8 +262,8 @@ func (b PutFact) check() error {
 	if s, ok := b.Content.(Schedule); ok && b.ID == 0 && len(s.Versions) == 0 {
 		return invalid.New("week", invalid.Missing)
 	}
-	if call, ok := b.Content.(RollCall); ok && call.Afterwards {
-		return errors.New("only a roll enters a roll call afterwards")
+	if call, ok := b.Content.(RollCall); ok && call.hasAppended() {
+		return errors.New("only a roll enters a roll call afterwards or by name")
 	}
 	if b.Kind().describe().immutable && b.ID != 0 {
 		return errors.New("a roll call, a closing or a link is followed by a new one, without an id")

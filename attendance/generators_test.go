@@ -463,7 +463,7 @@ func validBody(t *rapid.T, op Op) Body {
 		return PutShift{Shift{first, first, Span{from, from + 1}, Millis(by), ShiftState(state)}}
 	case OpPutRoll:
 		call := RollCall{GroupID: validID(t), Day: validDay(t), Session: 1, Missing: validIDs(t)}
-		call.Afterwards = anyBool(t)
+		call.Afterwards, call.ByName = anyBool(t), anyBool(t)
 		letters := []RollLetter{{validID(t), Late, anyBool(t), Sick}}
 		return PutRoll{[32]byte{1}, anyUint(t), call, letters, validIDs(t), "roll call"}
 	case OpPutBatch:

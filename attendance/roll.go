@@ -10,7 +10,7 @@ import (
 	"hadir/attendance/pb"
 )
 
-// RollLevel is the lowest command level with PutRoll, and with roll calls that are entered afterwards.
+// RollLevel is the lowest command level with PutRoll, and with roll calls that are entered afterwards or by name.
 const RollLevel = 15
 
 // maxRollCommand holds the three lists of a PutRoll with MaxMissing of the longest ids each.

@@ -3,6 +3,7 @@ package attendance
 import (
 	"cmp"
 	"errors"
+	"slices"
 
 	"hadir/attendance/invalid"
 )
@@ -21,6 +22,16 @@ type RollCall struct {
 	// Afterwards marks a roll call that was entered after its session had ended, as from paper. At then says nothing
 	// about the room, so it gives no remark.
 	Afterwards bool
+
+	// ByName marks a roll call that has given a letter to each member who was found in the room. It says nothing about a
+	// member whom it has not shown. Any other roll call speaks of the whole group.
+	ByName bool
+}
+
+// Establishes reports whether the roll call vouches for the absence of a member. The zero value vouches for none.
+func (r RollCall) Establishes(user uint64) bool {
+	_, isMissing := slices.BinarySearch(r.Missing, user)
+	return isMissing || (r.GroupID != 0 && !r.ByName)
 }
 
 var rollCallDescriptor = descriptor{
@@ -69,9 +80,9 @@ func (r RollCall) canon(c codec) Content {
 	return r
 }
 
-func (r RollCall) hasAppended() bool { return r.Afterwards }
+func (r RollCall) hasAppended() bool { return r.Afterwards || r.ByName }
 
 func (r RollCall) canonAppended(c codec) Content {
-	c.fields(&r.Afterwards)
+	c.fields(&r.Afterwards, &r.ByName)
 	return r
 }

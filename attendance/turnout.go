@@ -2,18 +2,20 @@ package attendance
 
 import "slices"
 
-// MinDue is the number of due pupils from which on a session can be not taken. In a smaller class, it is likely enough
-// that most are really absent.
+// MinDue is the number of due pupils from which on a session speaks for itself. In a smaller one, it is likely enough
+// that most are really absent, so it follows the school; see [IsSchoolNotTaken].
 const MinDue = 5
 
 // Turnout counts the pupils who are due in one session of a class. Those who stay away with S, I or D are not due.
 type Turnout struct {
 	Come    int // are present or late, or had arrived before they got another letter by a note
+	Ticked  int // of those, have a corrected letter
 	Missing int // are absent
 	Awaited int // may still come: their hours start later, or they have leave for some hours
-	Unknown int // are missing without a correction that says so
+	Unknown int // are missing without a correction or a roll call that says so
 
-	Called bool // a teacher has taken the roll
+	Called         bool // a teacher has taken the roll
+	SchoolNotTaken bool // is set only if FollowsSchool
 }
 
 // Turnout returns what a pupil adds to the turnout of a session. It needs only the code and the arrival of the mark.
@@ -27,6 +29,8 @@ func (f *Facts) Turnout(day Day, session uint8, m Mark) Turnout {
 		return Turnout{Missing: 1}
 	case m.Code == Absent:
 		return Turnout{Missing: 1, Unknown: 1}
+	case (m.Code == Present || m.Code == Late) && f.Standing(day, session).Code != 0:
+		return Turnout{Come: 1, Ticked: 1}
 	case m.Code == Present || m.Code == Late || m.ArrivedAt != 0:
 		return Turnout{Come: 1}
 	}
@@ -41,26 +45,69 @@ func (s Standing) statesAbsence() bool {
 // Add counts further pupils.
 func (t *Turnout) Add(more Turnout) {
 	t.Come += more.Come
+	t.Ticked += more.Ticked
 	t.Missing += more.Missing
 	t.Awaited += more.Awaited
 	t.Unknown += more.Unknown
 }
 
+// AddPupil is Add for one pupil of a session with a roll call, which is zero for none.
+func (t *Turnout) AddPupil(user uint64, one Turnout, call RollCall) {
+	if call.Establishes(user) {
+		one.Unknown = 0
+	}
+	t.Add(one)
+}
+
 // Due returns the number of pupils who are expected.
 func (t Turnout) Due() int { return t.Come + t.Missing + t.Awaited }
 
-// IsTaken reports whether the absences are believable: a teacher has taken the roll, or at least half have come.
+// IsAttended reports whether at least half have come, so that a missing record means an absence. The ticks of a roll
+// call are no such sign: they say nothing about a pupil whom the teacher was not shown.
 //
 // Those who may still come count for neither half. If 9 of 10 pupils of the morning have come at 08:00, the session is
-// taken, although 22 others start at 13:00.
-func (t Turnout) IsTaken() bool { return t.Called || t.Come >= t.Missing }
+// attended, although 22 others start at 13:00.
+func (t Turnout) IsAttended() bool {
+	recorded := t.Come
+	if t.Called {
+		recorded -= t.Ticked
+	}
+	return recorded > 0 && 2*recorded >= t.Come+t.Missing
+}
+
+// IsTaken reports whether the absences are believable: the session is attended, or a roll call has left none unknown.
+func (t Turnout) IsTaken() bool {
+	return t.Missing == 0 || t.IsAttended() || (t.Called && t.Unknown == 0)
+}
+
+func (t Turnout) isInDoubt() bool { return !t.IsTaken() && t.Unknown > 0 }
+
+// FollowsSchool reports whether IsNotTaken depends on SchoolNotTaken.
+func (t Turnout) FollowsSchool() bool { return t.isInDoubt() && t.Due() < MinDue }
 
 // IsNotTaken reports whether the session has absences that nobody has established. A session with fewer than MinDue
 // pupils can be neither taken nor not taken.
-func (t Turnout) IsNotTaken() bool { return !t.IsTaken() && t.Due() >= MinDue && t.Unknown > 0 }
+func (t Turnout) IsNotTaken() bool { return t.isInDoubt() && (t.Due() >= MinDue || t.SchoolNotTaken) }
 
-// IsUnknown reports whether an absence without a correction is unknown, from the turnouts of the pupil's classes. One
-// class that is taken establishes it.
+// IsSchoolNotTaken reports whether a day is not taken for the whole school: no session of a class is attended, and at
+// least MinDue pupils are due at once. turnout returns that of a session on that day. On a usual day, the first
+// class decides.
+func IsSchoolNotTaken(classes []uint64, turnout func(class uint64, session uint8) (Turnout, error)) (bool, error) {
+	var due [MaxSessions]int
+	for _, class := range classes {
+		for i := range due {
+			t, err := turnout(class, uint8(i+1))
+			if err != nil || t.IsAttended() {
+				return false, err
+			}
+			due[i] += t.Due()
+		}
+	}
+	return slices.Max(due[:]) >= MinDue, nil
+}
+
+// IsUnknown reports whether an absence that neither a correction nor a roll call establishes is unknown, from the
+// turnouts of the pupil's classes. One class that is taken establishes it.
 func IsUnknown(classes []Turnout) bool {
 	return slices.ContainsFunc(classes, Turnout.IsNotTaken) && !slices.ContainsFunc(classes, Turnout.IsTaken)
 }

@@ -10,18 +10,21 @@ func TestSessionIsNotTakenIfFewerThanHalfHaveCome(t *testing.T) {
 		Turnout
 		want bool
 	}{
-		"nobody came":                 {Turnout{Missing: 32, Unknown: 32}, true},
-		"one fewer than half came":    {Turnout{Come: 15, Missing: 16, Unknown: 16}, true},
-		"half came":                   {Turnout{Come: 16, Missing: 16, Unknown: 16}, false},
-		"the roll was taken":          {Turnout{Missing: 32, Unknown: 32, Called: true}, false},
-		"five were due":               {Turnout{Come: 2, Missing: 3, Unknown: 3}, true},
-		"four were due":               {Turnout{Missing: 4, Unknown: 4}, false},
-		"all may still come":          {Turnout{Awaited: 32}, false},
-		"most of the early ones came": {Turnout{Come: 9, Missing: 1, Awaited: 22, Unknown: 1}, false},
-		"none of the early ones came": {Turnout{Missing: 3, Awaited: 29, Unknown: 3}, true},
-		"one absence was entered":     {Turnout{Missing: 5, Unknown: 4}, true},
-		"all absences were entered":   {Turnout{Missing: 32}, false},
-		"nobody was due":              {Turnout{}, false},
+		"nobody came":                            {Turnout{Missing: 32, Unknown: 32}, true},
+		"one fewer than half came":               {Turnout{Come: 15, Missing: 16, Unknown: 16}, true},
+		"half came":                              {Turnout{Come: 16, Missing: 16, Unknown: 16}, false},
+		"the roll was taken":                     {Turnout{Missing: 32, Called: true}, false},
+		"the roll lacked a pupil":                {Turnout{Come: 31, Ticked: 31, Missing: 1, Unknown: 1, Called: true}, true},
+		"and half had checked in":                {Turnout{Come: 31, Ticked: 15, Missing: 1, Unknown: 1, Called: true}, false},
+		"four were due, and none came to school": {Turnout{Missing: 4, Unknown: 4, SchoolNotTaken: true}, true},
+		"five were due":                          {Turnout{Come: 2, Missing: 3, Unknown: 3}, true},
+		"four were due":                          {Turnout{Missing: 4, Unknown: 4}, false},
+		"all may still come":                     {Turnout{Awaited: 32}, false},
+		"most of the early ones came":            {Turnout{Come: 9, Missing: 1, Awaited: 22, Unknown: 1}, false},
+		"none of the early ones came":            {Turnout{Missing: 3, Awaited: 29, Unknown: 3}, true},
+		"one absence was entered":                {Turnout{Missing: 5, Unknown: 4}, true},
+		"all absences were entered":              {Turnout{Missing: 32}, false},
+		"nobody was due":                         {Turnout{}, false},
 	} {
 		if got := c.IsNotTaken(); got != c.want {
 			t.Errorf("%s: not taken = %t", name, got)
@@ -29,9 +32,29 @@ func TestSessionIsNotTakenIfFewerThanHalfHaveCome(t *testing.T) {
 	}
 }
 
+func TestSchoolIsNotTakenIfNoClassHasHalfOfItsPupils(t *testing.T) {
+	small, empty := Turnout{Missing: 4, Unknown: 4}, Turnout{Come: 2, Missing: 30, Unknown: 30}
+	for name, c := range map[string]struct {
+		classes []Turnout
+		want    bool
+	}{
+		"no class came":            {[]Turnout{small, empty}, true},
+		"one class came":           {[]Turnout{small, empty, {Come: 16, Missing: 16}}, false},
+		"the others have the roll": {[]Turnout{small, {Come: 32, Ticked: 32, Called: true}}, true},
+		"all classes are small":    {[]Turnout{small, small}, true},
+		"the school is small":      {[]Turnout{small, {}}, false},
+	} {
+		ids := []uint64{0, 1, 2}[:len(c.classes)]
+		got, err := IsSchoolNotTaken(ids, func(id uint64, _ uint8) (Turnout, error) { return c.classes[id], nil })
+		if got != c.want || err != nil {
+			t.Errorf("%s: not taken = %t, %v", name, got, err)
+		}
+	}
+}
+
 func TestOneClassThatIsTakenEstablishesAnAbsence(t *testing.T) {
 	empty, small := Turnout{Missing: 30, Unknown: 30}, Turnout{Missing: 2, Unknown: 2}
-	full, called := Turnout{Come: 29, Missing: 1, Unknown: 1}, Turnout{Missing: 30, Unknown: 30, Called: true}
+	full, called := Turnout{Come: 29, Missing: 1, Unknown: 1}, Turnout{Missing: 30, Called: true}
 	for _, c := range []struct {
 		classes []Turnout
 		want    bool

@@ -127,8 +127,28 @@ func TestSessionIsTakenByHalfOfThoseDueOrByTheRoll(t *testing.T) {
 	s = newWeekWithout(t, withoutPowerOnTuesday)
 	s.must(adminID, "POST /groups/2/join", `{"users":[7,8,9],"since":"2026-11-24"}`)
 	s.wantShown(tuesday, "?????")
-	s.must(adminID, "POST /groups/2/join", `{"users":[10],"since":"2026-11-24"}`)
-	s.wantShown(tuesday, "AAAA")
+}
+
+func TestSmallSessionFollowsTheSchool(t *testing.T) {
+	t.Parallel()
+	const tuesday, sheet = "date=2026-11-24", "/timesheets?user_id=2&" + weekDates
+	s := newWeekWithout(t, withoutPowerOnTuesday)
+	s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
+		attendance.Join{GroupID: 4, Users: []uint64{teacherID}, Period: weekStart.Onwards()})
+	for user := firstPupil; user < firstPupil+4; user++ {
+		s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-24","code":"sick"}`, user))
+	}
+	s.wantShown(tuesday, "SSSS????")
+	s.wantWords(teacherID, "/check-in", "X/3 · 24 Nov")
+	s.wantWords(adminID, sheet, "few pupils checked in either", "power cut: 24 November 2026")
+
+	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-24","all_present":true}`)
+	s.wantShown(tuesday, "SSSS????")
+
+	s.must(adminID, "POST /corrections", `{"user_id":5,"date":"2026-11-24","code":"present","reason":"paper"}`)
+	s.wantShown(tuesday, "SSSSAAAA")
+	s.wantWords(teacherID, "/check-in", "!X/3 · 24 Nov")
+	s.wantWords(adminID, sheet, "!few pupils")
 }
 
 type riskFigures struct {

@@ -331,13 +331,49 @@ func TestRollTurnsNoUnknownLetterIntoAbsentBehindItsForm(t *testing.T) {
 		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, Period: today.Onwards()})
 
 	const roll = `{"group_id":3,"date":"2026-11-20","all_present":true}`
-	s.wantWords(teacherID, "/groups/3/roll-call?date="+lastFriday, "before you took it over", "!All present", "!Eka")
-	s.want(s.send(teacherID, "POST /roll-calls", roll), http.StatusForbidden, "forbidden")
+	s.wantWords(teacherID, "/groups/3/roll-call?date="+lastFriday, "All present", "!Eka")
+	s.must(teacherID, "POST /roll-calls", roll)
 	wantParts(t, s.letters("user_id=8&date="+lastFriday), "absent not_taken")
 
-	s.must(adminID, "POST /corrections", `{"user_id":8,"date":"2026-11-20","code":"present","reason":"paper"}`)
-	s.must(teacherID, "POST /roll-calls", roll)
+	s.must(adminID, "POST /roll-calls", roll)
 	wantAbsent(t, s.letters("group_id=3&date="+lastFriday), "absent")
+}
+
+// addTwoPupils adds Dewi and Eka, as the users 7 and 8, to class 1.
+func (s school) addTwoPupils() {
+	for _, name := range []string{"Dewi", "Eka"} {
+		s.must(adminID, "POST /users", fmt.Sprintf(`{"name":%q,"role":"student"}`, name))
+	}
+	s.must(adminID, "POST /groups/1/join", `{"users":[7,8],"since":"2026-11-23"}`)
+}
+
+func TestRollSaysNothingOfAPupilWhoJoinsWhileItsFormIsOpen(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	form := s.openRoll(teacherID, rollOfClass).all().set(budiID, "absent")
+	s.addTwoPupils()
+	form.save()
+	s.setClock(monday, "09:00")
+	s.wantClass(monday, "present corrected, absent, present corrected, absent not_taken, absent not_taken")
+	s.wantWords(teacherID, "/groups/1", "2 not taken")
+
+	s.openRoll(teacherID, rollOfClass).set(7, "present").save()
+	s.wantClass(monday, "present corrected, absent, present corrected, present corrected, absent")
+}
+
+func TestRollOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	s.addTwoPupils()
+	s.must(adminID, "POST /schedules", `{"name":"Malam","since":"2026-11-23","week":[`+nightHours+`,[],[],[],[],[],[]]}`)
+	for _, user := range []int{aniID, budiID, citraID, 7} {
+		s.must(adminID, "POST /assignments",
+			fmt.Sprintf(`{"to":"person","user_id":%d,"schedule_id":2,"since":"2026-11-23"}`, user))
+	}
+
+	s.setClock(tuesday, "00:30")
+	s.openRoll(teacherID, rollOfClass).all().set(budiID, "absent").save()
+	s.wantClass(monday, "present corrected, absent, present corrected, present corrected, absent not_taken")
 }
 
 func TestRollWorksForTodayDuringAnUpgrade(t *testing.T) {
@@ -358,6 +394,10 @@ func TestRollWorksForTodayDuringAnUpgrade(t *testing.T) {
 		form.save()
 	}
 	s.wantClass(monday, "not_yet corrected, late corrected, present corrected")
+
+	s.checkInAt("07:25", aniID, "in") // A retry now derives a roll call without her.
+	form.save()
+	s.wantClass(monday, "late corrected, late corrected, present corrected")
 	s.wantWords(teacherID, rollOfFriday, "once all servers run the same version")
 }
 

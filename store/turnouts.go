@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"slices"
 
 	"hadir/attendance"
@@ -17,7 +18,8 @@ type Turnouts struct {
 
 	registers map[attendance.Period]*Register
 	classes   map[classDuring]class
-	sessions  map[classSession]attendance.Turnout // see turnout
+	sessions  map[classSession]attendance.Turnout // see count
+	school    map[attendance.Day]bool             // see IsSchoolNotTaken
 	judged    map[uint64]*Judged                  // the last result of Letters
 }
 
@@ -28,17 +30,10 @@ type Judged struct {
 	Letters []attendance.Letters
 }
 
-// Untaken is a session of a class that is not taken.
-type Untaken struct {
-	Day     attendance.Day
-	Session uint8 // counted from 1
-	attendance.Turnout
-}
-
 // class has the members and the roll calls of a group during some days.
 type class struct {
 	members []uint64
-	called  map[classSession]bool
+	calls   map[classSession]attendance.RollCall
 }
 
 type classDuring struct {
@@ -57,6 +52,7 @@ func (r *ReadTx) Turnouts(p attendance.Period, asOf attendance.Millis) *Turnouts
 	return &Turnouts{
 		tx: r, period: p, asOf: asOf, registers: make(map[attendance.Period]*Register),
 		classes: make(map[classDuring]class), sessions: make(map[classSession]attendance.Turnout),
+		school: make(map[attendance.Day]bool),
 	}
 }
 
@@ -95,8 +91,9 @@ func (t *Turnouts) Letters(users []uint64) ([]Judged, error) {
 	return all, nil
 }
 
-// NotTaken returns the sessions of a class in the period that are not taken, ascending. A department has none.
-func (t *Turnouts) NotTaken(group uint64) (all []Untaken, err error) {
+// Of returns the turnouts of a class on each day of the period, without SchoolNotTaken. Their numbers are complete only
+// for a session that is not attended. Those of a department are zero.
+func (t *Turnouts) Of(group uint64) ([][attendance.MaxSessions]attendance.Turnout, error) {
 	c, err := t.class(group, t.period)
 	if err != nil {
 		return nil, err
@@ -105,23 +102,47 @@ func (t *Turnouts) NotTaken(group uint64) (all []Untaken, err error) {
 		return nil, err
 	}
 
-	for day := t.period.Since; day < t.period.Until; day++ {
-		for number := uint8(1); number <= attendance.MaxSessions; number++ {
-			turnout, err := t.turnout(classSession{group, day, number})
-			if err != nil {
+	all := make([][attendance.MaxSessions]attendance.Turnout, t.period.Len())
+	for i := range all {
+		for j := range all[i] {
+			s := classSession{group, t.period.Since + attendance.Day(i), uint8(j + 1)}
+			if all[i][j], err = t.count(s); err != nil {
 				return nil, err
-			}
-			if turnout.IsNotTaken() {
-				all = append(all, Untaken{day, number, turnout})
 			}
 		}
 	}
 	return all, nil
 }
 
-// Of returns the turnout of a session of a class. Its numbers are complete only if the session is not taken.
-func (t *Turnouts) Of(group uint64, day attendance.Day, session uint8) (attendance.Turnout, error) {
-	return t.turnout(classSession{group, day, session})
+// IsSchoolNotTaken is [attendance.IsSchoolNotTaken] for a day, which may be outside the period.
+func (t *Turnouts) IsSchoolNotTaken(day attendance.Day) (bool, error) {
+	if is, ok := t.school[day]; ok {
+		return is, nil
+	}
+
+	classes, err := t.tx.ClassesOn(day)
+	if err != nil {
+		return false, err
+	}
+	is, err := attendance.IsSchoolNotTaken(classes, func(class uint64, number uint8) (attendance.Turnout, error) {
+		return t.count(classSession{class, day, number})
+	})
+	if err == nil {
+		t.school[day] = is
+	}
+	return is, err
+}
+
+// ClassesOn returns the ids of the groups that are classes on a day, ascending.
+func (r *ReadTx) ClassesOn(day attendance.Day) (ids []uint64, err error) {
+	groups, errGroups := r.GroupsDuring(day.Only())
+	site, err := r.SiteFacts(day.Only().Widen(1))
+	for _, g := range groups {
+		if len(site.DaysAsClass(g.ID, attendance.Periods{day.Only()})) > 0 {
+			ids = append(ids, g.ID)
+		}
+	}
+	return ids, cmp.Or(errGroups, err)
 }
 
 // judgeAll judges the period for some users, and keeps the result for the turnouts of their classes.
@@ -177,7 +198,16 @@ func (t *Turnouts) isUnknown(u attendance.User, f *attendance.Facts, day attenda
 
 	var turnouts []attendance.Turnout
 	for _, id := range f.Classes(day) {
-		turnout, err := t.turnout(classSession{id, day, number})
+		s := classSession{id, day, number}
+		c, err := t.classOf(s)
+		if err != nil || c.calls[s].Establishes(u.ID) {
+			return false, err
+		}
+
+		turnout, err := t.count(s)
+		if err == nil && turnout.FollowsSchool() {
+			turnout.SchoolNotTaken, err = t.IsSchoolNotTaken(day)
+		}
 		if err != nil {
 			return false, err
 		}
@@ -186,27 +216,24 @@ func (t *Turnouts) isUnknown(u attendance.User, f *attendance.Facts, day attenda
 	return attendance.IsUnknown(turnouts), nil
 }
 
-// turnout returns the turnout of a session. It stops counting once the session is taken whatever the other members did,
-// so the numbers are complete only for a session that is not.
-func (t *Turnouts) turnout(s classSession) (attendance.Turnout, error) {
+// count returns the turnout of a session, without SchoolNotTaken. It stops once the session is attended whatever the
+// other members did, so the numbers are complete only for a session that is not.
+func (t *Turnouts) count(s classSession) (attendance.Turnout, error) {
 	if sum, ok := t.sessions[s]; ok {
 		return sum, nil
 	}
 
-	days := t.period
-	if !days.Has(s.day) {
-		days = s.day.Only()
-	}
-	c, err := t.class(s.class, days)
+	c, err := t.classOf(s)
 	if err != nil {
 		return attendance.Turnout{}, err
 	}
 
-	sum := attendance.Turnout{Called: c.called[s]}
+	call, isCalled := c.calls[s]
+	sum := attendance.Turnout{Called: isCalled}
 	for i, id := range c.members {
 		worst := sum
 		worst.Missing += len(c.members) - i
-		if worst.IsTaken() {
+		if worst.IsAttended() {
 			break
 		}
 
@@ -214,10 +241,18 @@ func (t *Turnouts) turnout(s classSession) (attendance.Turnout, error) {
 		if err != nil {
 			return sum, err
 		}
-		sum.Add(one)
+		sum.AddPupil(id, one, call)
 	}
 	t.sessions[s] = sum
 	return sum, nil
+}
+
+// classOf returns the class of a session, which may be outside the period.
+func (t *Turnouts) classOf(s classSession) (class, error) {
+	if t.period.Has(s.day) {
+		return t.class(s.class, t.period)
+	}
+	return t.class(s.class, s.day.Only())
 }
 
 // turnoutOf returns what a user adds to the turnout of a session.
@@ -283,10 +318,10 @@ func (t *Turnouts) class(id uint64, days attendance.Period) (c class, err error)
 		return c, err
 	}
 
-	c.called = make(map[classSession]bool, len(calls))
+	c.calls = make(map[classSession]attendance.RollCall, len(calls))
 	for _, f := range calls {
 		call, _ := f.Content.(attendance.RollCall)
-		c.called[classSession{id, call.Day, call.Session}] = true
+		c.calls[classSession{id, call.Day, call.Session}] = call
 	}
 	t.classes[classDuring{id, days}] = c
 	return c, nil

@@ -142,10 +142,10 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 		if !isOfRow {
 			continue
 		}
-		if field == "was" {
-			t.Rest = register.Unknown
-		}
 		user, errID := strconv.ParseUint(id, 10, 63)
+		if field == "was" {
+			t.Rest, t.Shown = register.Unknown, append(t.Shown, user)
+		}
 		change, ok := sentChange(v, id)
 		switch {
 		case errID != nil || !ok:
@@ -154,6 +154,7 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 			t.Changes[user] = change
 		}
 	}
+	slices.Sort(t.Shown)
 	return t, nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 
 	"hadir/attendance"
@@ -64,7 +65,7 @@ func attemptRoll(
 	case err != nil:
 		return attendance.Fact{}, problem.NotDone(key, err)
 	case !isAtomic:
-		return putInSteps(ctx, c, key, roll.Call, steps)
+		return putInSteps(ctx, c, key, roll, steps)
 	case !result.Outcome.Replayed:
 		if result, err = c.Change(ctx, key, roll); err != nil {
 			return attendance.Fact{}, err
@@ -112,22 +113,44 @@ func checkRollFact(s *access.Scope, old, changed attendance.Content) error {
 // ErrClosedRoll refuses a roll in a closed month.
 var ErrClosedRoll = problem.New(problem.CodeMonthClosed, "An administrator can correct each member, with a reason.")
 
-// putInSteps stores a roll in a cluster below attendance.RollLevel.
+// putInSteps stores a roll in a cluster below attendance.RollLevel. A retry may derive other facts from a newer state.
+// So the key of a step depends on the request, and a step whose key has a fact is done.
 func putInSteps(
-	ctx context.Context, c *access.Caller, key string, call attendance.RollCall, steps []attendance.Fact,
+	ctx context.Context, c *access.Caller, key string, roll attendance.PutRoll, steps []attendance.Fact,
 ) (attendance.Fact, error) {
-	call.Afterwards = false
-	stored, err := Replace(ctx, c, key, 0, call)
+	put := func(f attendance.Fact) (attendance.Fact, error) {
+		sum := sha256.Sum256(fmt.Appendf(nil, "%s.%x.%d.%d.%d", key, roll.Request, f.Subject(), f.Kind(), f.ID))
+		return putOnce(ctx, c, hex.EncodeToString(sum[:]), f)
+	}
+
+	roll.Call.Afterwards, roll.Call.ByName = false, false
+	stored, err := put(attendance.Fact{Content: roll.Call})
 	if err != nil {
-		return stored, err
+		return stored, problem.NotDone(key, err)
 	}
 
 	for _, f := range steps {
-		stepKey := fmt.Sprintf("%s.%d.%d.%d", key, f.Subject(), f.Kind(), f.ID)
-		if _, err := Replace(ctx, c, stepKey, f.ID, f.Content); err != nil {
+		if _, err := put(f); err != nil {
 			const detail = "The roll call is stored. Send it again to store the rest."
 			return stored, problem.New(problem.CodePartlyDone, detail).Because(err)
 		}
 	}
 	return stored, nil
+}
+
+// putOnce stores a fact, or returns the one that the key has stored, whatever its content is.
+func putOnce(ctx context.Context, c *access.Caller, key string, f attendance.Fact) (attendance.Fact, error) {
+	var first attendance.Event
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		s.MarkChecked() // Callers may see their own earlier decision.
+		first, err = firstEvent(s, c.Principal(), key)
+		return err
+	}); err != nil {
+		return attendance.Fact{}, err
+	}
+
+	if stored, ok := first.Detail.(attendance.Fact); ok {
+		return stored, nil
+	}
+	return Replace(ctx, c, key, f.ID, f.Content)
 }

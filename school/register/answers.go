@@ -24,6 +24,7 @@ type Answers struct {
 	Session uint8
 	Reason  string            // of the corrections; "" for "roll call"
 	Changes map[uint64]Change // by user
+	Shown   []uint64          // the rows of the teacher's form, ascending; nil for all members
 
 	// Rest is the answer for the members without a change. Unknown leaves them as they are, and Present ticks those
 	// that [Seat.IsTickedByAll] selects.
@@ -99,11 +100,15 @@ func (t Answers) derive(s *access.Scope) (attendance.PutRoll, error) {
 
 	roll := attendance.PutRoll{Seq: s.Meta().Seq, Reason: cmp.Or(t.Reason, "roll call")}
 	roll.Call = attendance.RollCall{GroupID: t.GroupID, Day: t.Day, Session: r.Session.Number, Afterwards: r.IsOver}
+	roll.Call.ByName = true
 	slices.SortFunc(r.Seats, func(a, b Seat) int { return cmp.Compare(a.ID, b.ID) })
 
 	var seated []uint64
 	for _, seat := range r.Seats {
 		change, isNamed := t.Changes[seat.ID]
+		if !isNamed && t.Shown != nil && !slices.Contains(t.Shown, seat.ID) { // The member has joined since.
+			continue
+		}
 		if !isNamed {
 			change = Change{Answer: t.Rest, ByAll: t.Rest == Present}
 		}

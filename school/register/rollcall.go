@@ -43,8 +43,7 @@ type RollCall struct {
 	IsOver   bool     // the session has ended for all members
 	Obstacle Obstacle // why the caller cannot save it; "" for none
 
-	missing []uint64   // of the stored roll call
-	barred  []Attendee // the members whom the caller may not correct
+	missing []uint64 // of the stored roll call
 }
 
 // IsMostlyUnknown reports whether most members have neither evidence nor an answer, in a group that can be not taken.
@@ -95,7 +94,6 @@ const (
 	TooOld      Obstacle = "too_old"
 	MonthClosed Obstacle = "month_closed"
 	Upgrading   Obstacle = "upgrading"
-	FormerPupil Obstacle = "former_pupil"
 )
 
 var obstacleProblems = map[Obstacle]error{
@@ -105,7 +103,6 @@ var obstacleProblems = map[Obstacle]error{
 		"Teachers take the roll of today and the %d days before. Ask an administrator.", attendance.NoteDaysBack)),
 	MonthClosed: facts.ErrClosedRoll,
 	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
-	FormerPupil: problem.Forbidden("A pupil of that day left before you took over the class. Ask an administrator."),
 }
 
 // ReadRollCall returns a group in a session, or a problem unless the caller may act for it on that day. The day 0 is
@@ -178,7 +175,6 @@ func (r *RollCall) readSeats(all attendees, mine *access.Scope, users []uint64) 
 		switch {
 		case a.User.Erased || !a.Facts.InAny(day, r.Group.ID):
 		case problem.IsCode(err, problem.CodeForbidden):
-			r.barred = append(r.barred, a)
 		case err != nil:
 			return err
 		case a.Session.Number == 0:
@@ -245,8 +241,7 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 	day := r.Session.Day
 	isRunning, errRunning := s.IsRunning(day, users...)
 	closings, err := s.Closings(r.Group.ID, day.Only())
-	hidesUnknown, errUnknown := r.hidesUnknown(s)
-	if err := cmp.Or(errRunning, err, errUnknown); err != nil {
+	if err := cmp.Or(errRunning, err); err != nil {
 		return "", err
 	}
 
@@ -264,32 +259,6 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 		return TooOld, nil
 	case day != s.Today() && !isRunning && s.Meta().Level < attendance.RollLevel:
 		return Upgrading, nil
-	case hidesUnknown:
-		return FormerPupil, nil
 	}
 	return "", nil
-}
-
-// hidesUnknown reports whether a pupil whom the caller may not correct has an unknown letter, which saving the roll of
-// the class would turn into A.
-//
-// Monday is not taken. Ani leaves the class on Tuesday, and a new teacher takes it over on Wednesday. Her form of
-// Monday lacks Ani, so she saves it only once the former teacher or an administrator has given Ani a letter.
-func (r *RollCall) hidesUnknown(s *access.Scope) (bool, error) {
-	day := r.Session.Day
-	turnouts := s.Turnouts(day.Only(), s.Now())
-	for _, a := range r.barred {
-		if a.Session.Number == 0 || !a.Facts.InClass(day, r.Group.ID) {
-			continue
-		}
-
-		v, err := turnouts.Judge(a.User, a.Facts, day)
-		if err != nil {
-			return false, err
-		}
-		if v.Letters()[a.Session.Number-1] == attendance.Unknown {
-			return true, nil
-		}
-	}
-	return false, nil
 }

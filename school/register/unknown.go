@@ -14,7 +14,13 @@ type unknowns struct {
 	rolls *Rolls
 	all   attendees
 	era   era
-	sums  map[classSession]attendance.Turnout
+	sums  map[classSession]counted
+}
+
+// counted is the turnout of a session, without SchoolNotTaken, and its roll call; zero for none.
+type counted struct {
+	attendance.Turnout
+	call attendance.RollCall
 }
 
 type classSession struct {
@@ -24,7 +30,7 @@ type classSession struct {
 }
 
 func (r *Rolls) unknowns(all attendees) unknowns {
-	return unknowns{r, all, eraOf(all.s.ReadTx, all.today), make(map[classSession]attendance.Turnout)}
+	return unknowns{r, all, eraOf(all.s.ReadTx, all.today), make(map[classSession]counted)}
 }
 
 // members returns the members of a group, with the flag NotTaken. They are a copy only if one has it.
@@ -59,38 +65,59 @@ func (u unknowns) isUnknown(m *Member) (bool, error) {
 
 	var turnouts []attendance.Turnout
 	for _, class := range m.classes {
-		turnout, err := u.turnout(classSession{class, s.Day, s.Number})
-		if err != nil {
+		c, err := u.counted(classSession{class, s.Day, s.Number})
+		if err != nil || c.call.Establishes(m.ID) {
 			return false, err
 		}
-		turnouts = append(turnouts, turnout)
+		if c.FollowsSchool() {
+			if c.SchoolNotTaken, err = u.isSchoolNotTaken(s.Day); err != nil {
+				return false, err
+			}
+		}
+		turnouts = append(turnouts, c.Turnout)
 	}
 	return attendance.IsUnknown(turnouts), nil
 }
 
-// turnout returns the turnout of a session. It looks for a roll call only if fewer than half have come.
-func (u unknowns) turnout(s classSession) (attendance.Turnout, error) {
-	if sum, ok := u.sums[s]; ok {
-		return sum, nil
-	}
-
-	sum, err := u.count(s)
+func (u unknowns) isSchoolNotTaken(day attendance.Day) (bool, error) {
+	classes, err := u.all.s.ClassesOn(day)
 	if err != nil {
-		return sum, err
+		return false, err
 	}
-	if !sum.IsTaken() {
-		_, err := u.all.s.RollCall(s.class, s.day, s.number)
-		if err != nil && !errors.Is(err, store.ErrNotFound) {
-			return sum, err
-		}
-		sum.Called = err == nil
-	}
-	u.sums[s] = sum
-	return sum, nil
+	return attendance.IsSchoolNotTaken(classes, func(class uint64, number uint8) (attendance.Turnout, error) {
+		c, err := u.counted(classSession{class, day, number})
+		return c.Turnout, err
+	})
 }
 
-// count adds up the pupils of a session.
-func (u unknowns) count(s classSession) (sum attendance.Turnout, err error) {
+// counted returns the turnout of a session. It looks for a roll call only if one could change the result.
+func (u unknowns) counted(s classSession) (c counted, err error) {
+	if c, ok := u.sums[s]; ok {
+		return c, nil
+	}
+
+	if c.Turnout, err = u.count(s, c.call); err != nil {
+		return c, err
+	}
+	ifCalled := c.Turnout
+	ifCalled.Called = true
+	if !ifCalled.IsAttended() {
+		stored, err := u.all.s.RollCall(s.class, s.day, s.number)
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return c, err
+		}
+		c.call, _ = stored.Content.(attendance.RollCall)
+		if c.Turnout, err = u.count(s, c.call); err != nil {
+			return c, err
+		}
+	}
+	u.sums[s] = c
+	return c, nil
+}
+
+// count adds up the pupils of a session with a roll call, which is zero for none.
+func (u unknowns) count(s classSession, call attendance.RollCall) (sum attendance.Turnout, err error) {
+	sum.Called = call.GroupID != 0
 	j, err := u.rolls.judged(u.all, u.era, s.class)
 	if err != nil {
 		return sum, err
@@ -107,7 +134,7 @@ func (u unknowns) count(s classSession) (sum attendance.Turnout, err error) {
 				m = new(u.all.member(a))
 			}
 			if slices.Contains(m.classes, s.class) {
-				sum.Add(m.turnouts[s.number-1])
+				sum.AddPupil(m.ID, m.turnouts[s.number-1], call)
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package register
 
 import (
+	"errors"
 	"reflect"
 	"slices"
 	"testing"
@@ -24,8 +25,39 @@ func (s *school) gather() {
 	}
 }
 
-// plainTurnout counts a session in the plainest way: it judges every user.
-func (s *school) plainTurnout(scope *access.Scope, at classSession) (sum attendance.Turnout) {
+// plainTurnout is plainCount with the day of the school.
+func (s *school) plainTurnout(scope *access.Scope, at classSession) attendance.Turnout {
+	sum := s.plainCount(scope, at)
+	if !sum.FollowsSchool() {
+		return sum
+	}
+
+	var all []uint64
+	for class := range uint64(classes) {
+		all = append(all, class+1)
+	}
+	var err error
+	sum.SchoolNotTaken, err = attendance.IsSchoolNotTaken(all, func(class uint64, n uint8) (attendance.Turnout, error) {
+		return s.plainCount(scope, classSession{class, at.day, n}), nil
+	})
+	s.must(err)
+	return sum
+}
+
+// plainCall returns the roll call of a session; zero for none.
+func (s *school) plainCall(scope *access.Scope, at classSession) attendance.RollCall {
+	stored, err := scope.RollCall(at.class, at.day, at.number)
+	if !errors.Is(err, store.ErrNotFound) {
+		s.must(err)
+	}
+	call, _ := stored.Content.(attendance.RollCall)
+	return call
+}
+
+// plainCount counts a session in the plainest way: it judges every user.
+func (s *school) plainCount(scope *access.Scope, at classSession) (sum attendance.Turnout) {
+	call := s.plainCall(scope, at)
+	sum.Called = call.GroupID != 0
 	register, err := scope.Register(at.day.Only())
 	s.must(err)
 	for id := uint64(2); id < 2+pupils; id++ {
@@ -33,12 +65,9 @@ func (s *school) plainTurnout(scope *access.Scope, at classSession) (sum attenda
 		s.must(err)
 		marks := attendance.Judge(f, at.day, scope.Now()).Marks
 		if slices.Contains(f.Classes(at.day), at.class) && int(at.number) <= len(marks) {
-			sum.Add(f.Turnout(at.day, at.number, marks[at.number-1]))
+			sum.AddPupil(id, f.Turnout(at.day, at.number, marks[at.number-1]), call)
 		}
 	}
-
-	_, err = scope.RollCall(at.class, at.day, at.number)
-	sum.Called = err == nil
 	return sum
 }
 
@@ -83,21 +112,18 @@ func (s *school) compareDays(scope *access.Scope, days attendance.Period, totals
 	}
 }
 
-// compareLists fails unless each group lists the sessions whose plain turnout is not taken.
+// compareLists fails unless each group has the plain turnouts, as far as they are counted.
 func (s *school) compareLists(scope *access.Scope, days attendance.Period) {
 	turnouts := scope.Turnouts(days, scope.Now())
 	for class := uint64(1); class <= classes; class++ {
-		var want []store.Untaken
+		all, err := turnouts.Of(class)
+		s.must(err)
 		for i := range days.Len() * attendance.MaxSessions {
 			at := classSession{class, days.Since + attendance.Day(i/2), uint8(i%2 + 1)}
-			if turnout := s.plainTurnout(scope, at); turnout.IsNotTaken() {
-				want = append(want, store.Untaken{Day: at.day, Session: at.number, Turnout: turnout})
+			got, want := all[i/2][i%2], s.plainCount(scope, at)
+			if got != want && (!got.IsAttended() || !want.IsAttended()) {
+				s.t.Fatalf("%+v: %+v, want %+v", at, got, want)
 			}
-		}
-
-		got, err := turnouts.NotTaken(class)
-		if s.must(err); !slices.Equal(got, want) {
-			s.t.Fatalf("class %d: not taken %+v, want %+v", class, got, want)
 		}
 	}
 }

@@ -13,7 +13,7 @@ func (w *writer) rolls() {
 	class := w.mustDo(admin, "", attendance.PutGroup{Name: "Kertas", Kind: attendance.Class, AddMembers: pupils}).ID
 
 	call := attendance.RollCall{GroupID: class, Day: attendance.UTCDay(w.now) - 1, Session: 1, Afterwards: true}
-	call.Missing = pupils[1:]
+	call.Missing, call.ByName = pupils[1:], true
 	roll := attendance.PutRoll{Request: [32]byte{1}, Seq: w.meta().Seq, Call: call, Reason: "Cek kelas"}
 	roll.Letters = []attendance.RollLetter{
 		{UserID: pupils[0], Corrected: attendance.Present}, {UserID: pupils[1], Note: attendance.Sick},

@@ -2,6 +2,7 @@ package untaken
 
 import (
 	"maps"
+	"slices"
 	"sync"
 
 	"hadir/attendance"
@@ -25,11 +26,20 @@ type Index struct {
 
 // classDay is the state of one class on one day.
 type classDay struct {
-	notTaken  [attendance.MaxSessions]bool
-	hadSchool bool // a session has a roll call, or at least half of its pupils
-	allTaken  bool // so further arrivals change nothing
+	sessions [attendance.MaxSessions]attendance.Turnout // an arrival may be missing from those of a settled day
 
 	minute attendance.Millis // in which it was judged; 0 if its sessions were over by then
+}
+
+// hadSchool reports whether a session has a roll call, or at least half of its pupils.
+func (d classDay) hadSchool() bool {
+	return slices.ContainsFunc(d.sessions[:], func(t attendance.Turnout) bool { return t.Called || t.IsAttended() })
+}
+
+// isSettled reports whether further arrivals change nothing.
+func (d classDay) isSettled() bool {
+	isOpen := slices.ContainsFunc(d.sessions[:], func(t attendance.Turnout) bool { return !t.IsTaken() })
+	return !isOpen && slices.ContainsFunc(d.sessions[:], attendance.Turnout.IsAttended)
 }
 
 // minuteOf returns the minute for which the letters of a day hold. Time changes only those of today and of the night
@@ -43,6 +53,43 @@ func minuteOf(tx *store.ReadTx, day attendance.Day, now attendance.Millis) atten
 
 // read returns the state of a class on each day of a period.
 func (x *Index) read(
+	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis,
+) ([]classDay, error) {
+	all, err := x.readAlone(tx, class, days, now)
+	if err != nil {
+		return nil, err
+	}
+
+	for i := range all {
+		for j, t := range all[i].sessions {
+			if !t.FollowsSchool() {
+				continue
+			}
+			all[i].sessions[j].SchoolNotTaken, err = x.isSchoolNotTaken(tx, days.Since+attendance.Day(i), now)
+			if err != nil {
+				return nil, err
+			}
+		}
+	}
+	return all, nil
+}
+
+func (x *Index) isSchoolNotTaken(tx *store.ReadTx, day attendance.Day, now attendance.Millis) (bool, error) {
+	classes, err := tx.ClassesOn(day)
+	if err != nil {
+		return false, err
+	}
+	return attendance.IsSchoolNotTaken(classes, func(class uint64, number uint8) (attendance.Turnout, error) {
+		states, err := x.readAlone(tx, class, day.Only(), now)
+		if err != nil {
+			return attendance.Turnout{}, err
+		}
+		return states[0].sessions[number-1], nil
+	})
+}
+
+// readAlone is read without SchoolNotTaken. So the index keeps nothing that depends on another class.
+func (x *Index) readAlone(
 	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis,
 ) ([]classDay, error) {
 	x.mu.Lock()
@@ -82,24 +129,12 @@ func (x *Index) read(
 func judge(
 	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis, into map[attendance.Day]classDay,
 ) error {
-	turnouts := tx.Turnouts(days, now)
-	if _, err := turnouts.NotTaken(class); err != nil { // This judges all days at once, which costs less.
-		return err
+	all, err := tx.Turnouts(days, now).Of(class)
+	for i, sessions := range all {
+		day := days.Since + attendance.Day(i)
+		into[day] = classDay{sessions, minuteOf(tx, day, now)}
 	}
-
-	for day := days.Since; day < days.Until; day++ {
-		d := classDay{allTaken: true, minute: minuteOf(tx, day, now)}
-		for i := range d.notTaken {
-			t, err := turnouts.Of(class, day, uint8(i+1))
-			if err != nil {
-				return err
-			}
-			d.notTaken[i], d.allTaken = t.IsNotTaken(), d.allTaken && t.IsTaken()
-			d.hadSchool = d.hadSchool || t.Called || (t.Come > 0 && t.IsTaken())
-		}
-		into[day] = d
-	}
-	return nil
+	return err
 }
 
 // follow forgets what the events up to a state may have changed. The caller holds x.mu.
@@ -136,7 +171,7 @@ func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 // applyTap is apply for a check-in, which may count for the sessions of the days around it.
 //
 // The morning's arrivals cost less. In a school without nights, an arrival that is accepted at once changes no earlier
-// day. It also leaves its own day as it is, once that is taken.
+// day. It also leaves its own day as it is, once that is settled.
 func (x *Index) applyTap(tx *store.ReadTx, typ attendance.EventType, tap attendance.Tap) error {
 	day, _ := tx.Params().Zone.Day(tap.At)
 	site, err := tx.SiteFacts(day.Only().Widen(1))
@@ -150,7 +185,7 @@ func (x *Index) applyTap(tx *store.ReadTx, typ attendance.EventType, tap attenda
 
 	all, err := tx.MembershipsOf(tap.UserID)
 	for _, m := range all {
-		if d := x.classes[m.Group][day]; !d.hadSchool || !d.allTaken {
+		if !x.classes[m.Group][day].isSettled() {
 			delete(x.classes[m.Group], day)
 		}
 		delete(x.classes[m.Group], day+1) // Its session may open before midnight.

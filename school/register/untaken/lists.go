@@ -42,8 +42,8 @@ func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, erro
 }
 
 func (d classDay) appendSessions(all []Session, class attendance.Group, day attendance.Day) []Session {
-	for i, isNotTaken := range d.notTaken {
-		if isNotTaken {
+	for i, t := range d.sessions {
+		if t.IsNotTaken() {
 			all = append(all, Session{class, day, uint8(i + 1)})
 		}
 	}
@@ -143,7 +143,7 @@ func (x *Index) readSchool(s *access.Scope, days attendance.Period) ([]schoolDay
 			for i, state := range states {
 				day := p.Since + attendance.Day(i)
 				sum := &all[day-days.Since]
-				sum.hadSchool = sum.hadSchool || state.hadSchool
+				sum.hadSchool = sum.hadSchool || state.hadSchool()
 				sum.sessions = state.appendSessions(sum.sessions, class, day)
 			}
 		}

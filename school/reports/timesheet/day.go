@@ -62,6 +62,7 @@ func (s Session) IsDoubtful() bool { return len(s.Inferred)+len(s.Uncounted) > 0
 type Day struct {
 	Date     attendance.Day
 	Sessions []Session
+	InDoubt  bool // it has an uncorrected A, and is not taken for the whole school
 }
 
 // Letters returns the letters as the recap has them.

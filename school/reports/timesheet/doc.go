@@ -15,6 +15,8 @@
 //
 //   - A sheet may infer the direction of a check-in, and marks it then. Its times and its minutes early can thus
 //     differ from those of the person's day.
+//   - The staff keeps its A on a day that is not taken for the whole school, since it may work while the pupils are
+//     away. A sheet names such a day.
 //   - A closed month stores letters and no times. So a revision vouches for the letters of a sheet alone.
 //   - A sheet shows the kind of leave, and never the text of a note.
 package timesheet

@@ -18,6 +18,7 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 	l := r.layoutOf(r.Sheets, r.Totals, r.View, lang)
 	t.Warning = recap.Warning(missing, lang)
 	t.Notes = []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")}
+	t.Notes = append(t.Notes, l.daysInDoubt(r.Sheets...)...)
 
 	t.Columns, t.Len = l.person(), len(l.rows)
 	add := func(columns ...sheet.Column) { t.Columns = append(t.Columns, columns...) }

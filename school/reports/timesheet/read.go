@@ -12,6 +12,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/problem"
 	"hadir/school/reports/recap"
+	"hadir/school/site/checklist"
 	"hadir/store"
 )
 
@@ -55,6 +56,7 @@ var (
 // Read returns the selected sheets, or a problem unless the caller may see them.
 func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 	r := reader{Scope: s.ToOverseeStaff(), Selection: sel}
+	r.turnouts = s.Turnouts(sel.Days, s.Now())
 	report := Report{Selection: sel, School: s.Params().School, Zone: s.Params().Zone}
 	people, err := r.people()
 	if err != nil {
@@ -91,6 +93,7 @@ type reader struct {
 	*access.Scope
 	Selection
 	register *store.Register
+	turnouts *store.Turnouts
 }
 
 // people returns the ids of those who may have a sheet.
@@ -166,11 +169,23 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 		case facts.IsMember(date) && len(facts.Sessions(date)) > 0:
 			s.IsPartial = true
 		}
+		if day.InDoubt, err = r.isInDoubt(day); err != nil {
+			return s, err
+		}
 		s.Days = append(s.Days, day)
 		s.Totals.add(day.Totals())
 	}
 	err = r.describeGroups(&s, facts)
 	return s, err
+}
+
+// isInDoubt returns Day.InDoubt. Without a gate, the pupils' records say nothing about those of the staff.
+func (r reader) isInDoubt(d Day) (bool, error) {
+	isBare := func(s Session) bool { return s.Code == attendance.Absent && s.Flags&attendance.Corrected == 0 }
+	if !slices.ContainsFunc(d.Sessions, isBare) || !checklist.HasGate(r.ReadTx) {
+		return false, nil
+	}
+	return r.turnouts.IsSchoolNotTaken(d.Date)
 }
 
 // describeGroups sets the groups of a sheet, and its status among their closed months.

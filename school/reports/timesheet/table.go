@@ -157,6 +157,9 @@ func (l layout) remarks() sheet.Column {
 				}
 			}
 		}
+		if r.day.InDoubt {
+			all = append(all, l.Text("sheet.staff.in_doubt"))
+		}
 		return strings.Join(all, " · ")
 	})
 }
@@ -262,7 +265,25 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	if s.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful"))
 	}
+	t.Notes = append(t.Notes, l.daysInDoubt(s)...)
 	return t
+}
+
+// daysInDoubt returns the note that names the days of some sheets with Day.InDoubt; none without such days.
+func (l layout) daysInDoubt(sheets ...Sheet) []string {
+	var days recap.NotTaken
+	for _, s := range sheets {
+		for _, d := range s.Days {
+			if d.InDoubt {
+				days.Add(d.Date, attendance.Letters{attendance.Unknown})
+			}
+		}
+	}
+
+	if len(days) == 0 {
+		return nil
+	}
+	return []string{l.Text("sheet.staff.in_doubt_on", days.Dates(l.Language))}
 }
 
 // date returns a short date such as Mon 23. Unless the sheet has one month, that is Mon 23/11.
@@ -329,6 +350,7 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 	if r.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful_of", r.doubtfulNames()))
 	}
+	t.Notes = append(t.Notes, l.daysInDoubt(r.Sheets...)...)
 	if r.GroupID != 0 || r.IsPartial {
 		t.Status = l.status(r.Status)
 	}
