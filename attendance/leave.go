@@ -106,7 +106,8 @@ func (f *Facts) excusals(day Day, number uint8) (all []excusal) {
 		if !ok || !n.excuses() {
 			continue
 		}
-		if n, ok = f.NoteOn(n, day, number); !ok {
+		n, ok = f.NoteOn(n, day, number)
+		if !ok {
 			continue
 		}
 
@@ -298,7 +299,8 @@ func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 		if !ok || !n.excuses() {
 			continue
 		}
-		if n, ok = j.NoteOn(n, day, number); !ok || !n.From.Set {
+		n, ok = j.NoteOn(n, day, number)
+		if !ok || !n.From.Set {
 			continue
 		}
 		if !p.AtSchool && !p.MayHaveLeft {

@@ -177,7 +177,7 @@ func TestContinuousLeaveFollowsTheCalendarOverNights(t *testing.T) {
 	for _, c := range []struct {
 		days        Day // after the first
 		from, until string
-		want        string // minutes of leave in the night before the first day and in the next three; "all" for whole ones
+		want        string // minutes of leave in four nights, from the eve of the first day on
 	}{
 		{1, "23:00", "02:00", "0 180 0 0"},
 		{2, "23:00", "02:00", "0 420 240 0"},

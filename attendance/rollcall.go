@@ -23,8 +23,8 @@ type RollCall struct {
 	// about the room, so it gives no remark.
 	Afterwards bool
 
-	// ByName marks a roll call that has given a letter to each member who was found in the room. It says nothing about a
-	// member whom it has not shown. Any other roll call speaks of the whole group.
+	// ByName marks a roll call that has given a letter to each member who was found in the room. It says nothing
+	// about a member whom it has not shown. Any other roll call speaks of the whole group.
 	ByName bool
 }
 

@@ -10,21 +10,21 @@ func TestSessionIsNotTakenIfFewerThanHalfHaveCome(t *testing.T) {
 		Turnout
 		want bool
 	}{
-		"nobody came":                            {Turnout{Missing: 32, Unknown: 32}, true},
-		"one fewer than half came":               {Turnout{Come: 15, Missing: 16, Unknown: 16}, true},
-		"half came":                              {Turnout{Come: 16, Missing: 16, Unknown: 16}, false},
-		"the roll was taken":                     {Turnout{Missing: 32, Called: true}, false},
-		"the roll lacked a pupil":                {Turnout{Come: 31, Ticked: 31, Missing: 1, Unknown: 1, Called: true}, true},
-		"and half had checked in":                {Turnout{Come: 31, Ticked: 15, Missing: 1, Unknown: 1, Called: true}, false},
-		"four were due, and none came to school": {Turnout{Missing: 4, Unknown: 4, SchoolNotTaken: true}, true},
-		"five were due":                          {Turnout{Come: 2, Missing: 3, Unknown: 3}, true},
-		"four were due":                          {Turnout{Missing: 4, Unknown: 4}, false},
-		"all may still come":                     {Turnout{Awaited: 32}, false},
-		"most of the early ones came":            {Turnout{Come: 9, Missing: 1, Awaited: 22, Unknown: 1}, false},
-		"none of the early ones came":            {Turnout{Missing: 3, Awaited: 29, Unknown: 3}, true},
-		"one absence was entered":                {Turnout{Missing: 5, Unknown: 4}, true},
-		"all absences were entered":              {Turnout{Missing: 32}, false},
-		"nobody was due":                         {Turnout{}, false},
+		"nobody came":                 {Turnout{Missing: 32, Unknown: 32}, true},
+		"one fewer than half came":    {Turnout{Come: 15, Missing: 16, Unknown: 16}, true},
+		"half came":                   {Turnout{Come: 16, Missing: 16, Unknown: 16}, false},
+		"the roll was taken":          {Turnout{Missing: 32, Called: true}, false},
+		"the roll lacked a pupil":     {Turnout{Come: 31, Ticked: 31, Missing: 1, Unknown: 1, Called: true}, true},
+		"and half had checked in":     {Turnout{Come: 31, Ticked: 15, Missing: 1, Unknown: 1, Called: true}, false},
+		"four in an empty school":     {Turnout{Missing: 4, Unknown: 4, SchoolNotTaken: true}, true},
+		"five were due":               {Turnout{Come: 2, Missing: 3, Unknown: 3}, true},
+		"four were due":               {Turnout{Missing: 4, Unknown: 4}, false},
+		"all may still come":          {Turnout{Awaited: 32}, false},
+		"most of the early ones came": {Turnout{Come: 9, Missing: 1, Awaited: 22, Unknown: 1}, false},
+		"none of the early ones came": {Turnout{Missing: 3, Awaited: 29, Unknown: 3}, true},
+		"one absence was entered":     {Turnout{Missing: 5, Unknown: 4}, true},
+		"all absences were entered":   {Turnout{Missing: 32}, false},
+		"nobody was due":              {Turnout{}, false},
 	} {
 		if got := c.IsNotTaken(); got != c.want {
 			t.Errorf("%s: not taken = %t", name, got)

@@ -198,7 +198,8 @@ func (a *applier) movedUp(b attendance.Promote, earlier []attendance.Promotion) 
 		if err != nil {
 			return nil, err
 		}
-		users = attendance.Union(users, attendance.Minus(e.Users, people[store.Member])) // Some were moved back by hand.
+		gone := attendance.Minus(e.Users, people[store.Member]) // Some may have been moved back by hand.
+		users = attendance.Union(users, gone)
 	}
 	return users, nil
 }

@@ -365,7 +365,8 @@ func TestRollOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.addTwoPupils()
-	s.must(adminID, "POST /schedules", `{"name":"Malam","since":"2026-11-23","week":[`+nightHours+`,[],[],[],[],[],[]]}`)
+	week := `[` + nightHours + `,[],[],[],[],[],[]]`
+	s.must(adminID, "POST /schedules", `{"name":"Malam","since":"2026-11-23","week":`+week+`}`)
 	for _, user := range []int{aniID, budiID, citraID, 7} {
 		s.must(adminID, "POST /assignments",
 			fmt.Sprintf(`{"to":"person","user_id":%d,"schedule_id":2,"since":"2026-11-23"}`, user))

@@ -145,7 +145,7 @@ func TestEachRequestIsShownToOneWhoMayDecideIt(t *testing.T) {
 				s.wantWords(adminID, "/reviews", "!acara")
 				s.wantWords(teacherID, "/groups/1", waits)
 			} else {
-				s.wantWords(adminID, "/admin", "To review 1")
+				s.wantWords(adminID, "/check-in", "To review 1")
 				s.wantWords(adminID, "/reviews", "acara Approve Refuse")
 			}
 			s.wantWords(c.decider, "/check-in", waits)
@@ -169,7 +169,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	for user, want := range letters {
 		s.wantLetters(user, monday, want)
 	}
-	s.wantWords(adminID, "/admin", "Pupils without a class: 1", "Dewi", "!Citra")
+	s.wantWords(adminID, "/check-in", "Pupils without a class: 1", "Dewi", "!Citra")
 
 	marks := `[{"user_id":5,"code":"absent"},{"user_id":7,"code":"present"}]`
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","marks":`+marks+`}`)
@@ -189,7 +189,8 @@ func TestSpanOverANightRespectsItsStartAndClosedMonths(t *testing.T) {
 	span := `{"user_id":4,"code":"excused","text":"a","continuous":true,"first":%q,"from":%q,"last":%q,"until":"02:00"}`
 	s.must(adminID, "POST /notes", fmt.Sprintf(span, monday, "23:00", tuesday))
 	s.must(adminID, "POST /notes", `{"user_id":3,"code":"excused","first":"2026-11-23","from":"02:00"}`)
-	s.want(s.send(adminID, "PATCH /notes/2", `{"last":"2026-11-25","continuous":true}`), http.StatusBadRequest, "invalid")
+	longer := `{"last":"2026-11-25","continuous":true}`
+	s.want(s.send(adminID, "PATCH /notes/2", longer), http.StatusBadRequest, "invalid")
 	s.setClock("2026-11-25", "07:00")
 	s.wantNights(budiID, "absent on_leave, absent")
 
