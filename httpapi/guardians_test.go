@@ -229,6 +229,7 @@ func TestLongListOfMissingPupilsLinksToTheirGuardians(t *testing.T) {
 	}
 	call := attendance.RollCall{GroupID: 2, Day: join.Since, Session: 1, Missing: join.Users}
 	s.node.setUpAll(t, append(pupils, join, attendance.PutFact{Content: call})...)
+	s.callRoll(1, monday)
 	s.setClock(monday, "09:00")
 	page := s.page(adminID, "/groups/list?show=absent")
 	wantParts(t, page, `href="/people/3/guardians"`)

@@ -282,8 +282,8 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 	t.Parallel()
 	s := newWeekWithout(t, func(pupil, day int) bool { return day >= 3 || (pupil == 0 && day == 2) })
 	s.setClock("2026-11-27", "09:00")
-	for _, path := range []string{"/groups/3", "/dashboard", "/desk"} {
-		wantParts(t, s.page(adminID, path), "<strong>8</strong> Not taken")
+	for path, n := range map[string]string{"/groups/3": "8", "/dashboard": "11", "/desk": "11"} {
+		wantParts(t, s.page(adminID, path), "<strong>"+n+"</strong> Not taken")
 	}
 	wantAbsent(t, s.page(adminID, "/desk"), `id="missing-7"`)
 
@@ -374,7 +374,7 @@ func TestEvacuationListNamesThePupilsOfAClassThatIsNotTaken(t *testing.T) {
 	s.node.setUpAll(t, correctedTo(attendance.Present, 0, 1), correctedTo(attendance.Absent, 1, 1))
 
 	page := s.page(adminID, "/desk/inside")
-	wantParts(t, wordsOf(page), "1 person is at school", "Siswa 0", "Not known (6)", "Siswa 2", "Siswa 7")
+	wantParts(t, wordsOf(page), "1 person is at school", "Siswa 0", "Not known (9)", "Ani", "Siswa 2", "Siswa 7")
 	wantAbsent(t, page, "Siswa 1")
 }
 

@@ -398,7 +398,7 @@ func TestRollWorksForTodayDuringAnUpgrade(t *testing.T) {
 
 	s.checkInAt("07:25", aniID, "in") // A retry now derives a roll call without her.
 	form.save()
-	s.wantClass(monday, "late corrected, late corrected, present corrected")
+	s.wantClass(monday, "late 25 corrected, late corrected, present corrected")
 	s.wantWords(teacherID, rollOfFriday, "once all servers run the same version")
 }
 

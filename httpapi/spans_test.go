@@ -177,7 +177,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.wantLetters(dewiID, monday, "present corrected")
 
 	s.must(deviceID, "POST /checkins", `{"type":"in","user_id":5}`)
-	s.wantLetters(citraID, monday, "late")
+	s.wantLetters(citraID, monday, "late 120 not_in_class")
 
 	s.must(adminID, "POST /groups/1/join", `{"users":[7],"since":"2026-11-30"}`)
 	s.wantWords(adminID, "/admin", "!without a class")
@@ -190,7 +190,7 @@ func TestSpanOverANightRespectsItsStartAndClosedMonths(t *testing.T) {
 	s.must(adminID, "POST /notes", fmt.Sprintf(span, monday, "23:00", tuesday))
 	s.must(adminID, "POST /notes", `{"user_id":3,"code":"excused","first":"2026-11-23","from":"02:00"}`)
 	longer := `{"last":"2026-11-25","continuous":true}`
-	s.want(s.send(adminID, "PATCH /notes/2", longer), http.StatusBadRequest, "invalid")
+	s.want(s.send(adminID, "PATCH /notes/2", longer), http.StatusBadRequest, "invalid_body")
 	s.setClock("2026-11-25", "07:00")
 	s.wantNights(budiID, "absent on_leave, absent")
 

@@ -106,7 +106,7 @@ func (t *Turnouts) Of(group uint64) ([][attendance.MaxSessions]attendance.Turnou
 	for i := range all {
 		for j := range all[i] {
 			s := classSession{group, t.period.Since + attendance.Day(i), uint8(j + 1)}
-			if all[i][j], err = t.count(s); err != nil {
+			if all[i][j], err = t.count(s, t.period); err != nil {
 				return nil, err
 			}
 		}
@@ -125,7 +125,7 @@ func (t *Turnouts) IsSchoolNotTaken(day attendance.Day) (bool, error) {
 		return false, err
 	}
 	is, err := attendance.IsSchoolNotTaken(classes, func(class uint64, number uint8) (attendance.Turnout, error) {
-		return t.count(classSession{class, day, number})
+		return t.count(classSession{class, day, number}, day.Only())
 	})
 	if err == nil {
 		t.school[day] = is
@@ -196,15 +196,19 @@ func (t *Turnouts) isUnknown(u attendance.User, f *attendance.Facts, day attenda
 		return false, nil
 	}
 
+	days := t.period
+	if !days.Has(day) {
+		days = day.Only()
+	}
 	var turnouts []attendance.Turnout
 	for _, id := range f.Classes(day) {
 		s := classSession{id, day, number}
-		c, err := t.classOf(s)
+		c, err := t.class(id, days)
 		if err != nil || c.calls[s].Establishes(u.ID) {
 			return false, err
 		}
 
-		turnout, err := t.count(s)
+		turnout, err := t.count(s, days)
 		if err == nil && turnout.FollowsSchool() {
 			turnout.SchoolNotTaken, err = t.IsSchoolNotTaken(day)
 		}
@@ -217,13 +221,14 @@ func (t *Turnouts) isUnknown(u attendance.User, f *attendance.Facts, day attenda
 }
 
 // count returns the turnout of a session, without SchoolNotTaken. It stops once the session is attended whatever the
-// other members did, so the numbers are complete only for a session that is not.
-func (t *Turnouts) count(s classSession) (attendance.Turnout, error) {
+// other members did, so the numbers are complete only for a session that is not. It reads the class for some days
+// that include the session.
+func (t *Turnouts) count(s classSession, days attendance.Period) (attendance.Turnout, error) {
 	if sum, ok := t.sessions[s]; ok {
 		return sum, nil
 	}
 
-	c, err := t.classOf(s)
+	c, err := t.class(s.class, days)
 	if err != nil {
 		return attendance.Turnout{}, err
 	}
@@ -245,14 +250,6 @@ func (t *Turnouts) count(s classSession) (attendance.Turnout, error) {
 	}
 	t.sessions[s] = sum
 	return sum, nil
-}
-
-// classOf returns the class of a session, which may be outside the period.
-func (t *Turnouts) classOf(s classSession) (class, error) {
-	if t.period.Has(s.day) {
-		return t.class(s.class, t.period)
-	}
-	return t.class(s.class, s.day.Only())
 }
 
 // turnoutOf returns what a user adds to the turnout of a session.

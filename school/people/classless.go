@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"slices"
 
 	"hadir/attendance"
@@ -11,29 +12,29 @@ import (
 // WithoutClass returns the active pupils who are in no class, by name. It leaves out those whose class has graduated,
 // and those who join one on a later day. A school whose classes have no members has none. It checks no rights.
 func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.User, err error) {
-	placed, err := classMembers(tx, today.Onwards())
-	if err != nil || len(placed) == 0 {
+	placed, err := placedUsers(tx)
+	if err != nil || placed == nil {
 		return nil, err
-	}
-	promotions, err := tx.Promotions()
-	if err != nil {
-		return nil, err
-	}
-	for _, p := range promotions {
-		if p.To == 0 {
-			placed = attendance.Union(placed, p.Users)
-		}
 	}
 
+	isPlanned := func(m Membership) bool { return m.Kind == attendance.Class && m.As == MemberRole && m.Since > today }
 	for id := uint64(1); id < tx.Meta().NextUser; id++ {
-		if _, isPlaced := slices.BinarySearch(placed, id); isPlaced {
+		if placed[id] {
 			continue
 		}
 		u, err := tx.User(id)
 		if err != nil {
 			return nil, err
 		}
-		if u.Active && u.Role == attendance.Student {
+		if !u.Active || u.Role != attendance.Student {
+			continue
+		}
+
+		all, err := Memberships(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(all, isPlanned) {
 			pupils = append(pupils, u)
 		}
 	}
@@ -41,22 +42,33 @@ func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.U
 	return pupils, nil
 }
 
-// classMembers returns the users who are in a class on one of some days, ascending.
-func classMembers(tx *store.ReadTx, days attendance.Period) (all []uint64, err error) {
-	groups, err := tx.AllGroups()
-	if err != nil {
+// placedUsers returns by id whether a user is in a class or has graduated; nil if no class has a member.
+func placedUsers(tx *store.ReadTx) ([]bool, error) {
+	groups, errGroups := tx.AllGroups()
+	promotions, err := tx.Promotions()
+	if err := cmp.Or(errGroups, err); err != nil {
 		return nil, err
 	}
 
-	for _, g := range groups {
-		if g.Kind != attendance.Class {
-			continue
+	placed := make([]bool, tx.Meta().NextUser)
+	place := func(users []uint64) {
+		for _, id := range users {
+			placed[id] = true
 		}
-		people, err := tx.PeopleDuring(g.ID, days)
-		if err != nil {
-			return nil, err
-		}
-		all = attendance.Union(all, people[store.Member])
 	}
-	return all, nil
+	for _, g := range groups {
+		if g.Kind == attendance.Class {
+			place(tx.PeopleOf(g.ID, store.Member))
+		}
+	}
+	if !slices.Contains(placed, true) {
+		return nil, nil
+	}
+
+	for _, p := range promotions {
+		if p.To == 0 {
+			place(p.Users)
+		}
+	}
+	return placed, nil
 }
