@@ -15,7 +15,7 @@ type Turnout struct {
 	Unknown int // are missing without a correction or a roll call that says so
 
 	Called         bool // a teacher has taken the roll
-	SchoolNotTaken bool // is set only if FollowsSchool
+	SchoolNotTaken bool // matters only if FollowsSchool
 }
 
 // Turnout returns what a pupil adds to the turnout of a session. It needs only the code and the arrival of the mark.

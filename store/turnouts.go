@@ -120,7 +120,7 @@ func (t *Turnouts) IsSchoolNotTaken(day attendance.Day) (bool, error) {
 		return is, nil
 	}
 
-	classes, err := t.tx.ClassesOn(day)
+	classes, err := t.tx.ClassesDuring(day.Only())
 	if err != nil {
 		return false, err
 	}
@@ -133,12 +133,12 @@ func (t *Turnouts) IsSchoolNotTaken(day attendance.Day) (bool, error) {
 	return is, err
 }
 
-// ClassesOn returns the ids of the groups that are classes on a day, ascending.
-func (r *ReadTx) ClassesOn(day attendance.Day) (ids []uint64, err error) {
-	groups, errGroups := r.GroupsDuring(day.Only())
-	site, err := r.SiteFacts(day.Only().Widen(1))
+// ClassesDuring returns the ids of the groups that are classes on one of some days, ascending.
+func (r *ReadTx) ClassesDuring(days attendance.Period) (ids []uint64, err error) {
+	groups, errGroups := r.GroupsDuring(days)
+	site, err := r.SiteFacts(days.Widen(1))
 	for _, g := range groups {
-		if len(site.DaysAsClass(g.ID, attendance.Periods{day.Only()})) > 0 {
+		if len(site.DaysAsClass(g.ID, attendance.Periods{days})) > 0 {
 			ids = append(ids, g.ID)
 		}
 	}

@@ -80,7 +80,7 @@ func (u unknowns) isUnknown(m *Member) (bool, error) {
 }
 
 func (u unknowns) isSchoolNotTaken(day attendance.Day) (bool, error) {
-	classes, err := u.all.s.ClassesOn(day)
+	classes, err := u.all.s.ClassesDuring(day.Only())
 	if err != nil {
 		return false, err
 	}

@@ -36,6 +36,10 @@ func (d classDay) hadSchool() bool {
 	return slices.ContainsFunc(d.sessions[:], func(t attendance.Turnout) bool { return t.Called || t.IsAttended() })
 }
 
+func (d classDay) followsSchool() bool {
+	return slices.ContainsFunc(d.sessions[:], attendance.Turnout.FollowsSchool)
+}
+
 // isSettled reports whether further arrivals change nothing.
 func (d classDay) isSettled() bool {
 	isOpen := slices.ContainsFunc(d.sessions[:], func(t attendance.Turnout) bool { return !t.IsTaken() })
@@ -56,36 +60,37 @@ func (x *Index) read(
 	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis,
 ) ([]classDay, error) {
 	all, err := x.readAlone(tx, class, days, now)
+	if err != nil || !slices.ContainsFunc(all, classDay.followsSchool) {
+		return all, err
+	}
+	classes, err := tx.ClassesDuring(days)
 	if err != nil {
 		return nil, err
 	}
 
+	others := make(map[uint64][]classDay)
 	for i := range all {
-		for j, t := range all[i].sessions {
-			if !t.FollowsSchool() {
-				continue
+		if !all[i].followsSchool() {
+			continue
+		}
+
+		is, err := attendance.IsSchoolNotTaken(classes, func(id uint64, n uint8) (t attendance.Turnout, err error) {
+			if others[id] == nil {
+				others[id], err = x.readAlone(tx, id, days, now)
 			}
-			all[i].sessions[j].SchoolNotTaken, err = x.isSchoolNotTaken(tx, days.Since+attendance.Day(i), now)
 			if err != nil {
-				return nil, err
+				return t, err
 			}
+			return others[id][i].sessions[n-1], nil
+		})
+		if err != nil {
+			return nil, err
+		}
+		for j := range all[i].sessions {
+			all[i].sessions[j].SchoolNotTaken = is
 		}
 	}
 	return all, nil
-}
-
-func (x *Index) isSchoolNotTaken(tx *store.ReadTx, day attendance.Day, now attendance.Millis) (bool, error) {
-	classes, err := tx.ClassesOn(day)
-	if err != nil {
-		return false, err
-	}
-	return attendance.IsSchoolNotTaken(classes, func(class uint64, number uint8) (attendance.Turnout, error) {
-		states, err := x.readAlone(tx, class, day.Only(), now)
-		if err != nil {
-			return attendance.Turnout{}, err
-		}
-		return states[0].sessions[number-1], nil
-	})
 }
 
 // readAlone is read without SchoolNotTaken. So the index keeps nothing that depends on another class.
