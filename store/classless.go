@@ -1,6 +1,8 @@
 package store
 
 import (
+	"bytes"
+	"encoding/binary"
 	"slices"
 
 	"hadir/attendance"
@@ -84,4 +86,20 @@ func (g *Register) daysWithClasses() (attendance.Periods, error) {
 	}
 	g.classDays = append(attendance.Periods{}, days...)
 	return days, nil
+}
+
+// InClasses returns by id whether a user is a member of a class. One cursor reads all of them.
+func (r *ReadTx) InClasses() ([]bool, error) {
+	groups, err := r.AllGroups()
+	isMember, c := make([]bool, r.meta.NextUser), r.tx.Bucket(bucketMembers).Cursor()
+	for _, g := range groups {
+		if g.Kind != attendance.Class {
+			continue
+		}
+		prefix := keyPart(g.ID, Member)
+		for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
+			isMember[binary.BigEndian.Uint64(k[len(prefix):])] = true
+		}
+	}
+	return isMember, err
 }

@@ -44,30 +44,15 @@ func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.U
 
 // placedUsers returns by id whether a user is in a class or has graduated; nil if no class has a member.
 func placedUsers(tx *store.ReadTx) ([]bool, error) {
-	groups, errGroups := tx.AllGroups()
+	placed, errClasses := tx.InClasses()
 	promotions, err := tx.Promotions()
-	if err := cmp.Or(errGroups, err); err != nil {
+	if err := cmp.Or(errClasses, err); err != nil || !slices.Contains(placed, true) {
 		return nil, err
 	}
 
-	placed := make([]bool, tx.Meta().NextUser)
-	place := func(users []uint64) {
-		for _, id := range users {
-			placed[id] = true
-		}
-	}
-	for _, g := range groups {
-		if g.Kind == attendance.Class {
-			place(tx.PeopleOf(g.ID, store.Member))
-		}
-	}
-	if !slices.Contains(placed, true) {
-		return nil, nil
-	}
-
 	for _, p := range promotions {
-		if p.To == 0 {
-			place(p.Users)
+		for _, id := range p.Users {
+			placed[id] = placed[id] || p.To == 0
 		}
 	}
 	return placed, nil
