@@ -55,17 +55,13 @@ func minuteOf(tx *store.ReadTx, day attendance.Day, now attendance.Millis) atten
 	return now / minute
 }
 
-// read returns the state of a class on each day of a period.
+// read returns the state of a class on each day of a period. classes are those of the school on these days.
 func (x *Index) read(
-	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis,
+	tx *store.ReadTx, class uint64, classes []uint64, days attendance.Period, now attendance.Millis,
 ) ([]classDay, error) {
 	all, err := x.readAlone(tx, class, days, now)
 	if err != nil || !slices.ContainsFunc(all, classDay.followsSchool) {
 		return all, err
-	}
-	classes, err := tx.ClassesDuring(days)
-	if err != nil {
-		return nil, err
 	}
 
 	others := make(map[uint64][]classDay)

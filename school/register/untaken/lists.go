@@ -27,7 +27,11 @@ func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, erro
 	if err != nil {
 		return nil, err
 	}
-	states, err := x.read(s.ReadTx, class.ID, days, s.Now())
+	school, err := s.ClassesDuring(days)
+	if err != nil {
+		return nil, err
+	}
+	states, err := x.read(s.ReadTx, class.ID, school, days, s.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -122,6 +126,10 @@ func (x *Index) readSchool(s *access.Scope, days attendance.Period) ([]schoolDay
 	if err != nil {
 		return nil, err
 	}
+	school := make([]uint64, len(classes)) // A department adds no turnout, and may have been a class.
+	for i, g := range classes {
+		school[i] = g.ID
+	}
 	classes = slices.DeleteFunc(classes, func(g attendance.Group) bool { return g.Kind != attendance.Class })
 	grade.Sort(classes, func(g attendance.Group) string { return g.Name })
 
@@ -136,7 +144,7 @@ func (x *Index) readSchool(s *access.Scope, days attendance.Period) ([]schoolDay
 		}
 
 		for _, p := range open {
-			states, err := x.read(s.ReadTx, class.ID, p, s.Now())
+			states, err := x.read(s.ReadTx, class.ID, school, p, s.Now())
 			if err != nil {
 				return nil, err
 			}
