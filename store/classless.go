@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"encoding/binary"
 	"slices"
 
@@ -90,16 +89,16 @@ func (g *Register) daysWithClasses() (attendance.Periods, error) {
 
 // InClasses returns by id whether a user is a member of a class. One cursor reads all of them.
 func (r *ReadTx) InClasses() ([]bool, error) {
-	groups, err := r.AllGroups()
+	departments, err := r.departments()
+	if err != nil {
+		return nil, err
+	}
+
 	isMember, c := make([]bool, r.meta.NextUser), r.tx.Bucket(bucketMembers).Cursor()
-	for _, g := range groups {
-		if g.Kind != attendance.Class {
-			continue
-		}
-		prefix := keyPart(g.ID, Member)
-		for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix); k, _ = c.Next() {
-			isMember[binary.BigEndian.Uint64(k[len(prefix):])] = true
+	for k, _ := c.First(); k != nil; k, _ = c.Next() { // The keys are those of keyMember.
+		if Part(k[8]) == Member && !slices.Contains(departments, binary.BigEndian.Uint64(k)) {
+			isMember[binary.BigEndian.Uint64(k[9:])] = true
 		}
 	}
-	return isMember, err
+	return isMember, nil
 }

@@ -73,6 +73,10 @@ func (r *ReadTx) readSiteFacts(p attendance.Period) (f attendance.Facts, err err
 
 // departments returns the ids of the groups that are no classes, also the archived ones.
 func (r *ReadTx) departments() (ids []uint64, err error) {
+	for _, site := range r.sites { // Each of them has the same departments.
+		return site.Departments, nil
+	}
+
 	groups, errGroups := r.AllGroups()
 	archived, err := r.ArchivedGroups()
 	for _, g := range append(groups, archived...) {
