@@ -161,7 +161,7 @@ func (n Notice) level() uint32 {
 	switch {
 	case n.hasLayout3():
 		return BulletinLevel
-	case n.State == NoticeTold || n.Phone == "":
+	case n.State == NoticeTold || (n.UserID != 0 && n.Phone == ""):
 		return ByHandLevel
 	}
 	return NoticeLevel

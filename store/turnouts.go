@@ -78,12 +78,14 @@ func (t *Turnouts) Judge(u attendance.User, f attendance.Facts, day attendance.D
 // Letters returns some users, whose ids must ascend, with the letters that Judge returns for the period. The facts are
 // those of [Register.LettersOnly]. If the users are whole classes, nobody is judged twice.
 func (t *Turnouts) Letters(users []uint64) ([]Judged, error) {
-	all, err := t.judgeAll(users)
+	kept, err := t.judgeAll(users)
 	if err != nil {
 		return nil, err
 	}
 
+	all := slices.Clone(kept)
 	for i := range all {
+		all[i].Letters = slices.Clone(all[i].Letters) // The turnouts need the letters as they were judged.
 		if err := t.markUnknown(&all[i]); err != nil {
 			return nil, err
 		}
@@ -162,10 +164,7 @@ func (t *Turnouts) judgeAll(users []uint64) ([]Judged, error) {
 		}
 		j.Letters = make([]attendance.Letters, t.period.Len())
 		attendance.JudgeDays(j.Facts, t.period.Since, t.asOf, j.Letters)
-
-		kept := *j
-		kept.Letters = slices.Clone(j.Letters) // The caller may change its own.
-		t.judged[id] = &kept
+		t.judged[id] = j
 	}
 	return all, nil
 }
