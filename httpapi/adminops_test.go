@@ -28,12 +28,12 @@ func TestQueuePage(t *testing.T) {
 		`name="seq" value="7"`)
 	wantAbsent(t, page, "does not answer</span><dl")
 	page = w.wantPage(w.get(adminID, "/admin/queue?reason=foreign"), http.StatusOK, `name="pick.redis/rubbish"`, `<option value="foreign" selected>`,
-		`data-poll="/admin/queue/failed?reason=foreign"`, "dengan alasan ini", `<a href="/admin/queue?lang=en"`)
+		`data-poll="/admin/queue/failed?reason=foreign"`, "dengan alasan ini")
 	wantAbsent(t, page, `name="pick.n1/17"`)
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/queue/failed?where=n1"), http.StatusOK, `name="pick.n1/17"`), "<html", "pick.redis")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/queue/numbers"), http.StatusOK, "n2", "out of reach"), "<html")
 	w.wantPage(w.get(0, "/admin/queue/numbers"), http.StatusUnauthorized)
-	w.wantPage(w.get(adminID, "/admin"), http.StatusOK, `href="/admin/queue"`, `href="/admin/export"`)
+	w.wantPage(w.get(adminID, "/admin/settings"), http.StatusOK, `href="/admin/queue"`, `href="/admin/export"`)
 	for _, path := range []string{"/admin/queue", "/admin/queue/failed", "/admin/export", "/admin/export/list"} {
 		w.wantPage(w.get(teacherID, path), http.StatusForbidden)
 	}
@@ -45,12 +45,14 @@ func TestLanguageIsRemembered(t *testing.T) {
 	w, _, _ := newOpsWorld(t)
 	for _, path := range []string{"/", "/history", "/groups", "/groups/1", "/dashboard", "/cluster", "/records", "/reviews", "/online", "/admin", "/admin/people/3", "/admin/export", "/api/docs"} {
 		r := w.get(adminID, path+"?lang=en")
-		w.wantPage(r, http.StatusOK, `<html lang="en">`, `<a href="`+path+`?lang=id"`)
+		w.wantPage(r, http.StatusOK, `<html lang="en">`)
 		if !strings.Contains(r.Header.Get("Set-Cookie"), "hadir_lang=en") {
 			t.Errorf("%s does not set the language cookie", path)
 		}
 	}
-	w.wantPage(w.postForm(adminID, "/admin/queue/act", "act=retry"), http.StatusBadRequest, `<a href="/?lang=en"`)
+	w.wantPage(w.get(adminID, "/me?lang=en"), http.StatusOK, `href="/me?lang=id"`)
+	w.wantPage(w.get(0, "/api/docs?lang=en"), http.StatusOK, `href="/api/docs?lang=id"`)
+	w.wantPage(w.postForm(0, "/sign-in", "login=x&password=y"), http.StatusUnauthorized, `href="/?lang=en"`)
 }
 
 // Jobs are counted by kind and state, and failed ones can be retried.

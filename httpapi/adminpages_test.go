@@ -125,14 +125,16 @@ func TestRecordsPage(t *testing.T) {
 	w.want(w.checkIn(aniID, key2, `{"type":"out"}`), http.StatusCreated, "")
 	page := w.wantPage(w.get(adminID, "/records"), http.StatusOK, ">Ani</a>", ">Budi</a>", ">Citra</a>",
 		`href="/api/v1/attendances?format=xlsx"`, "/admin/audit?at=")
-	if n := strings.Count(page, `class="kind `); n != 4 {
+	if n := strings.Count(page, `class="chip `); n != 4 {
 		t.Errorf("%d rows", n)
 	}
 	wantAbsent(t, w.wantPage(w.get(teacherID, "/records"), http.StatusOK, ">Ani</span>", ">Budi</span>"), "Citra", "/admin/")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/records?q=an&type=out&node_id=n1&from=2020-01-01&to=2099-01-01&date="), http.StatusOK, ">Ani</a>",
-		"from=2020-01-01&amp;node_id=n1&amp;q=an&amp;to=2099-01-01&amp;type=out", `value="2020-01-01"`), "Budi", `class="kind in"`)
+		"from=2020-01-01&amp;node_id=n1&amp;q=an&amp;to=2099-01-01&amp;type=out", `value="2020-01-01"`),
+		"Budi", `class="chip good"`)
 	wantAbsent(t, w.wantPage(w.get(adminID, "/records?user_id=4"), http.StatusOK, "Hanya catatan Budi", `name="user_id" value="4"`, "user_id=4"), ">Ani<")
-	w.wantPage(w.get(adminID, "/records?node_id=n9"), http.StatusOK, "<option selected>n9</option>", "Tidak ada catatan yang cocok.")
+	w.wantPage(w.get(adminID, "/records?node_id=n9"), http.StatusOK,
+		`name="node_id" value="n9"`, "Tidak ada catatan yang cocok.")
 	w.wantPage(w.get(teacherID, "/records?user_id=5"), http.StatusForbidden)
 	for query, field := range map[string]string{
 		"date=2026-01-01&from=2026-01-01": "date", "from=yesterday": "from", "to=x": "to", "from=2026-02-02&to=2026-01-01": "from",
@@ -162,7 +164,7 @@ func TestAdminPaging(t *testing.T) {
 		mark string
 		rest int
 	}{
-		"/records?q=ani":                                       {`class="kind in"`, 10},
+		"/records?q=ani":                                       {`class="chip good"`, 10},
 		"/admin/people?q=siswa":                                {`<strong>Siswa`, 10},
 		"/admin/groups?kind=department":                        {`<strong>K-`, 10},
 		"/admin/audit?who=%233&event_type=attendance.accepted": {`class="event"`, 10},

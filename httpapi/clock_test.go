@@ -108,7 +108,7 @@ func TestFullDiskIsNamedOnThePagesOfTeachers(t *testing.T) {
 	page := string(s.do(teacherID, "GET", "/cluster?lang=en", "").body)
 	wantParts(t, page, "Check-ins are refused: a disk is full.",
 		"Check-ins may be missing: a server&#39;s disk is full.")
-	wantParts(t, s.open("/cluster"), `<span class="chip off">disk is full</span>`)
+	wantParts(t, s.open("/cluster"), `<span class="chip bad">disk is full</span>`)
 }
 
 func TestAdministratorGivesTheTime(t *testing.T) {

@@ -44,13 +44,14 @@ func linkedFiles(t *testing.T) (school, map[string][]byte) {
 	links := regexp.MustCompile(`href="([^"]*format=(\w+)[^"]*)" download`)
 	for name, path := range map[string]string{"recap": "/recap?group_id=3", "records": "/records"} {
 		found := links.FindAllStringSubmatch(s.page(adminID, path), -1)
-		if len(found) != 2 || found[0][2] != "xlsx" {
-			t.Fatalf("%s links %q, want XLSX and then CSV", path, found)
+		if len(found) != 1 || found[0][2] != "xlsx" {
+			t.Fatalf("%s links %q, want only XLSX", path, found)
 		}
-		for _, link := range found {
-			r := s.get(adminID, html.UnescapeString(link[1]))
-			wantParts(t, r.Header.Get("Content-Disposition"), "."+link[2])
-			files[name+"."+link[2]] = r.body
+		link := html.UnescapeString(found[0][1])
+		for format, query := range map[string]string{"xlsx": "format=xlsx", "csv": "format=csv&spreadsheet=true"} {
+			r := s.get(adminID, strings.Replace(link, "format=xlsx", query, 1))
+			wantParts(t, r.Header.Get("Content-Disposition"), "."+format)
+			files[name+"."+format] = r.body
 		}
 	}
 	return s, files

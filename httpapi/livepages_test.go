@@ -25,13 +25,14 @@ func TestHistoryPage(t *testing.T) {
 	w.want(w.checkIn(budiID, key1, checkInBody), http.StatusCreated, "")
 	b := w.signedIn(aniID)
 	_, page = getPage(w, b, "/history")
-	if n := strings.Count(page, `<span class="kind in">`); n != 50 {
+	if n := strings.Count(page, `<span class="chip good">`); n != 50 {
 		t.Errorf("%d rows on the first page", n)
 	}
 	_, older, _ := strings.Cut(page, `href="/history?cursor=`)
 	older, _, _ = strings.Cut(older, `"`)
 	_, page = getPage(w, b, "/history?lang=en&cursor="+older)
-	if n := strings.Count(page, `<span class="kind in">`); n != 10 || !strings.Contains(page, "Newest") || strings.Contains(page, "Older") {
+	n := strings.Count(page, `<span class="chip good">`)
+	if n != 10 || !strings.Contains(page, "Newest") || strings.Contains(page, "Older") {
 		t.Errorf("%d rows on the second page", n)
 	}
 	if r, _ := getPage(w, b, "/history?cursor=x"); r.StatusCode != http.StatusBadRequest {

@@ -20,7 +20,7 @@ func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
 	}{
 		{adminID, "/admin/checklist", `id="step-cards"`},
 		{adminID, "/admin/checklist", `id="step-kiosk"`},
-		{adminID, "/admin", `href="/admin/cards"`},
+		{adminID, "/admin/data", `href="/admin/cards"`},
 		{adminID, "/admin/restored", `href="/admin/cards"`},
 		{adminID, "/desk", "No card?"},
 		{teacherID, "/groups/1", "no check-out"},

@@ -93,7 +93,7 @@ func TestStudentPages(t *testing.T) {
 	}
 	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
 	_, page = getPage(w, b, "/today")
-	wantParts(t, page, `<span class="kind in">Hadir</span>`)
+	wantParts(t, page, `<span class="chip good">Hadir</span>`)
 	if strings.Contains(page, "<html") {
 		t.Error("a part is a whole page")
 	}
@@ -136,7 +136,7 @@ func TestStaffPages(t *testing.T) {
 		t.Error("a teacher sees a foreign class")
 	}
 	_, page = getPage(w, b, "/cluster")
-	wantParts(t, page, "server pencatat (leader) n2", "mati", "Periode 3: n2")
+	wantParts(t, page, "server utama (leader) n2", "mati", "Periode 3: n2")
 	if strings.Contains(page, "/cluster/demo") || strings.Contains(page, "/cluster/transfer") {
 		t.Error("a teacher sees the actions of administrators")
 	}
@@ -144,7 +144,7 @@ func TestStaffPages(t *testing.T) {
 	_, page = postPage(w, admin, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
 	wantParts(t, page, "Layar penuh") // in a demo, the servers are the first page
 	_, page = getPage(w, admin, "/cluster")
-	wantParts(t, page, `action="/cluster/demo"`, "Bekukan", "Ganti server pencatat")
+	wantParts(t, page, `action="/cluster/demo"`, "Bekukan", "Ganti server utama")
 	postPage(w, admin, "/cluster/demo", url.Values{"node": {"n3"}, "act": {"start"}})
 	postPage(w, admin, "/cluster/transfer", nil)
 	if strings.Join(w.demo.actions, ",") != "start n3" || w.node.transferred != 1 {

@@ -92,10 +92,11 @@ func TestTeacherWithoutAClassHasNoRecap(t *testing.T) {
 	const other = 7
 	s.token[other] = signToken(slices.Repeat([]byte{7}, 32), other, 0, 0, s.clock.Now().AddDate(0, 0, 1))
 	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"front_desk","first":"`+monday+`"}`)
-	wantAbsent(t, s.page(other, "/desk"), tab)
+	wantAbsent(t, s.page(other, "/me"), `href="/recap"`)
 	wantParts(t, s.page(other, "/recap"), "You were in charge of no class")
 	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"`+monday+`"}`)
-	wantParts(t, s.page(other, "/recap"), tab, "X-2")
+	wantParts(t, s.page(other, "/me"), `href="/recap"`)
+	wantParts(t, s.page(other, "/recap"), "X-2")
 }
 
 func TestPrincipalSeesAllRecordsOnThePage(t *testing.T) {
@@ -105,13 +106,13 @@ func TestPrincipalSeesAllRecordsOnThePage(t *testing.T) {
 	s.assignDuty("front_desk")
 	page := s.page(teacherID, "/records?date="+monday)
 	wantAbsent(t, page, "Citra")
-	wantParts(t, page, "Download CSV")
+	wantParts(t, page, "Download Excel")
 
 	s.assignDuty("principal")
 	for _, query := range []string{"", "?q=cit", "?user_id=5"} {
 		page := s.page(teacherID, "/records"+query)
 		wantParts(t, page, "Citra")
-		wantAbsent(t, page, "Download CSV") // the file would have fewer records than the page
+		wantAbsent(t, page, "Download Excel") // the file would have fewer records than the page
 	}
 }
 

@@ -32,7 +32,7 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	s.wantRequests(adminID, "/reviews", sari+" Approve Refuse", wati, own)
 	s.wantRequests(tonoID, "/dashboard")
 	wantParts(t, wordsOf(s.page(principalID, "/")), "2 requests for leave await your decision.")
-	wantParts(t, wordsOf(s.page(adminID, "/admin")), "To review 3")
+	wantParts(t, wordsOf(s.page(adminID, "/admin")), "To review Waiting for a decision. 3")
 
 	s.press(principalID, "/dashboard", "approved")
 	s.wantRequests(principalID, "/dashboard", strings.Replace(sari, "leave", "leave approved", 1)+" Undo", wati)

@@ -145,7 +145,7 @@ func TestEachRequestIsShownToOneWhoMayDecideIt(t *testing.T) {
 				s.wantWords(adminID, "/reviews", "!acara")
 				s.wantWords(teacherID, "/groups/1", waits)
 			} else {
-				s.wantWords(adminID, "/check-in", "To review 1")
+				s.wantWords(adminID, "/admin", "To review Waiting for a decision. 1")
 				s.wantWords(adminID, "/reviews", "acara Approve Refuse")
 			}
 			s.wantWords(c.decider, "/check-in", waits)

@@ -46,11 +46,14 @@ func adminPages() map[string]any {
 	gone := ui.Person{ID: 4, Name: "Gone", Login: "gone@b", Role: "teacher"}
 	edit := map[string]string{"name": bad, "role": "student", "nis": bad}
 	people := []ui.Person{ani, gone}
-	tabs := ui.Tabs{Admin: true, Current: "records", Items: []ui.NavItem{{Key: "records", Href: "/records"}, {Key: "reviews", Href: "/reviews"}, {Key: "online", Href: "/online"}}}
+	tabs := ui.Tabs{Current: "records", Items: []ui.NavItem{
+		{Key: "records", Href: "/records"}, {Key: "reviews", Href: "/reviews"},
+	}}
 	rows := []ui.Row{{Name: bad, Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7, User: 3, Offline: true}, {Name: "Budi", Kind: "out", At: at}}
-	hub := ui.Hub{Key: "admin"}
+	hub := ui.MenuGroup{Key: "today"}
 	for _, key := range []string{"records", "reviews", "online", "people", "groups", "import", "audit", "journal", "params", "tokens", "queue", "export"} {
-		hub.Items = append(hub.Items, ui.HubItem{Key: key, Href: "/x", Count: 3, Counted: key != "online", Urgent: key == "reviews"})
+		item := ui.HubItem{Key: key, Href: "/x", Count: 3, Icon: "list", Urgent: key == "reviews"}
+		hub.Items = append(hub.Items, item)
 	}
 	imported := &ui.Report{
 		DryRun: true, CanApply: true, On: at, KeptActive: 1, Slips: 1, Totals: []ui.Tally{{Name: "error", Count: 2}},
@@ -141,8 +144,8 @@ func adminPages() map[string]any {
 	}
 	unavailable := ui.Inputs{Form: ui.Form{Problem: "target_unavailable"}}
 	records := ui.Records{
-		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{CSV: "/c?q=%3C"}, Tabs: tabs, List: list,
-		Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", Nodes: []string{"n1"}, User: 3},
+		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{XLSX: "/c?q=%3C"}, Tabs: tabs, List: list,
+		Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", User: 3},
 		Person: bad, Days: []ui.Day{{Rows: rows}}, Sparse: true,
 	}
 	return map[string]any{
@@ -150,7 +153,8 @@ func adminPages() map[string]any {
 		"no queue":   ui.Queue{Inputs: ui.Inputs{Form: ui.Form{Key: "k"}}, Totals: ui.QueueTotals{}},
 		"export":     export,
 		"no export":  ui.Export{Report: &report.Verification{}, Inputs: unavailable},
-		"hub":        hub,
+		"menu":       ui.AdminMenu{Key: "admin", Groups: []ui.MenuGroup{hub}},
+		"me":         ui.Me{Groups: []ui.MenuGroup{hub}},
 		"records":    records,
 		"no records": ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
 		"bad records": ui.Records{
@@ -258,7 +262,7 @@ func adminPages() map[string]any {
 			Groups: []ui.Choice{{ID: 1, Name: "X"}},
 		},
 		"online": ui.Online{
-			Inputs: ui.Inputs{Stale: true}, Tabs: tabs, Connections: 3,
+			Inputs: ui.Inputs{Stale: true}, Connections: 3,
 			Rows: []ui.OnlinePerson{
 				{ID: 3, Name: bad, Nodes: []string{"n1", "n2"}, Times: 3}, {Name: "Budi", Times: 1},
 			},

@@ -7,8 +7,9 @@ type Frame struct {
 	Lang   Lang
 	User   *User // nil if not signed in
 	Nav    []NavItem
-	Active string // key of the navigation item that the page belongs to
-	Here   string // URL for the language links; "" for that of the first page
+	Tab    NavItem // to which the page belongs; zero for none
+	Below  bool    // the page is not that of Tab itself, and leads back to it
+	Here   string  // URL for the language links; "" for that of the first page
 	Pulse  Pulse
 	School string    // "" if it has no name yet
 	Now    time.Time // in the site's time zone; zero if that is unknown
@@ -19,7 +20,7 @@ type Frame struct {
 	Snapshot   bool      // the page has letters or records, does not refresh them, and may be loaded again
 }
 
-// NavItem is a link of the navigation. Its key selects the text and the icon.
+// NavItem is a tab. Its key selects the text and the icon.
 type NavItem struct{ Key, Href string }
 
 // Admin reports whether the page is for an administrator.

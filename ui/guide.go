@@ -121,7 +121,7 @@ var sections = map[string]string{
 	"AdminMenu": "admin",
 	"Checklist": "first-week",
 
-	"Hub":       "",
+	"Me":        "",
 	"ErrorPage": "",
 	"Guide":     "",
 }

@@ -1,30 +1,26 @@
 package ui
 
-// AdminMenu is the page that links all pages of administrators.
+// AdminMenu is a tab of administrators that lists pages.
 type AdminMenu struct {
+	Key    string // of the tab
 	Groups []MenuGroup
 	Steps  Steps // empty unless the school is being set up
 	Untold Untold
 }
 
-// MenuGroup is a part of AdminMenu. Its key selects the text menu.KEY and the icon.
-type MenuGroup struct {
-	Key         string
-	Items       []HubItem
-	Diagnostics []HubItem // folded
-}
+// Me is the page with a user's own matters, and with the pages that the tabs lack.
+type Me struct{ Groups []MenuGroup }
 
-// Hub is a page of links to the pages that the navigation lacks.
-type Hub struct {
-	Key   string // of its item in the navigation
+// MenuGroup is a list of links. Its key selects the text menu.KEY.
+type MenuGroup struct {
+	Key   string
 	Items []HubItem
 }
 
-// HubItem is one link of the hub. Its key selects the texts.
+// HubItem is one link of a menu. Its key selects the texts hub.KEY and about.KEY.
 type HubItem struct {
-	Key, Href string
-	Count     uint64
-	Counted   bool // show Count
-	Urgent    bool // an admin should look at it
-	More      bool // the search for Count stopped at its limit
+	Key, Href, Icon string
+	Count           uint64 // 0 is not shown
+	Urgent          bool   // an administrator should look at it
+	More            bool   // the search for Count stopped at its limit
 }

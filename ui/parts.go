@@ -13,7 +13,6 @@ type Link struct{ Name, Href string }
 
 // Tabs links the lists for teachers and admins.
 type Tabs struct {
-	Admin   bool // the user is an admin and has the hub
 	Items   []NavItem
 	Current string // key of the current item
 }
@@ -44,5 +43,5 @@ func spanOf(d time.Duration) Span {
 	return Span{int64(d / (24 * time.Hour)), "d"}
 }
 
-// Downloads has the URLs of the files of a list or a report; "" for none.
-type Downloads struct{ XLSX, CSV string }
+// Downloads has the URL of the file of a list or a report; "" for none.
+type Downloads struct{ XLSX string }

@@ -17,14 +17,12 @@ type Records struct {
 type RecordFilter struct {
 	Date, From, To, Name, Kind, Node string
 	User                             uint64 // 0 for all people
-	Nodes                            []string
 }
 
 // Online is the list of people who are connected.
 type Online struct {
 	Inputs
 	People      int // also those beyond Rows
-	Tabs        Tabs
 	Connections int
 	Rows        []OnlinePerson
 	More        bool // there are more people than these

@@ -56,7 +56,7 @@ func New() (*Pages, error) {
 	for _, lang := range []Lang{Indonesian, English} {
 		p.templates[lang] = sync.OnceValues(func() (*template.Template, error) {
 			m := &memo{templates: template.New("").Option("missingkey=error")}
-			m.templates.Funcs(p.funcs(lang)).Funcs(template.FuncMap{"memo": m.render})
+			m.templates.Funcs(p.funcs(lang)).Funcs(viewFuncs).Funcs(partFuncs).Funcs(template.FuncMap{"memo": m.render})
 			return m.templates.ParseFS(files, "templates/*.html")
 		})
 	}
@@ -240,21 +240,6 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
 		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
 		"warning":    func(w Warning) string { return w.Text(lang) },
-		"wrap":       func(part any) view { return view{Page: part} },
-		// desk is titled for a page with the style sheet of the desks.
-		"desk": func(v view, title string) view {
-			v.Title, v.Desk = title, true
-			return v
-		},
-		// lean is titled for a page that needs only the first style sheet.
-		"lean": func(v view, title string) view {
-			v.Title, v.Lean = title, true
-			return v
-		},
-		"titled": func(v view, title string) view {
-			v.Title = title
-			return v
-		},
 	}
 }
 
@@ -302,16 +287,6 @@ func zoneName(t time.Time) string {
 type options struct {
 	Texts, Chosen string
 	Values        []string
-}
-
-// view is the data of a template: the frame and the content.
-type view struct {
-	Frame
-	Page  any
-	Title string // "" for a part of a page
-	Desk  bool
-	Lean  bool
-	Help  string // address of the page's section in the guide
 }
 
 // TemplateOf returns the name of the template of a page, which is that of its type.

@@ -52,8 +52,9 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 		part(name, ui.TemplateOf(page), f, page)
 	}
 	f := ui.Frame{
-		Lang: lang, User: &ui.User{Name: "<Ani>", Role: "student"}, Pulse: ui.Pulse{Node: "n1", Leader: "n2"},
-		Nav: []ui.NavItem{{Key: "home", Href: "/"}, {Key: "cluster", Href: "/cluster"}}, Active: "home",
+		Lang: lang, User: &ui.User{Name: "<Ani>", Role: "student"}, Pulse: ui.Pulse{Node: "n1", Leader: "n2"}, Now: at,
+		Nav: []ui.NavItem{{Key: "home", Href: "/"}, {Key: "me", Href: "/me"}},
+		Tab: ui.NavItem{Key: "home", Href: "/"},
 	}
 	signedOut := f
 	signedOut.User, signedOut.Pulse = nil, ui.Pulse{Node: "n1"}
@@ -215,10 +216,10 @@ func TestAssetsAreServedByHashedName(t *testing.T) {
 	}
 	page := pages(t, ui.English)["home"]
 	links := regexp.MustCompile(`/assets/([^"]+)`).FindAllStringSubmatch(page, -1)
-	want := 2 // style sheet and icon; the scripts only if they were built
+	want := 3 // style sheet, icon and emblem; the scripts only if they were built
 	built := p.AssetURL("app.js") != ""
 	if built {
-		want = 4
+		want = 5
 	}
 	if len(links) != want {
 		t.Errorf("links: %v", links)

@@ -4,7 +4,7 @@
 // # A page
 //
 // A page has one file: its routes, a reader that fills its data, and an action for each of its forms. routes.go gathers
-// the routes, and menu.go lists the pages of administrators.
+// the routes, and menu.go and me.go list the pages that have no tab.
 //
 //	func (s *Site) motdRoutes() []auth.Route {
 //		p := newPage(s, "admin", readMotd)

@@ -8,10 +8,9 @@ import (
 	"hadir/ui"
 )
 
-// downloads links the files of a path of the API. params are the pairs of parameters of a selection.
+// downloads links the Excel file of a path of the API. params are the pairs of parameters of a selection.
 func downloads(path string, params ...string) ui.Downloads {
-	file := func(more ...string) string { return address(web.Prefix+path, slices.Concat(params, more)...) }
-	return ui.Downloads{XLSX: file("format", "xlsx"), CSV: file("format", "csv", "spreadsheet", "true")}
+	return ui.Downloads{XLSX: address(web.Prefix+path, slices.Concat(params, []string{"format", "xlsx"})...)}
 }
 
 // reportDownloads returns the links to the files of a report. They have the language of the page, and at least its

@@ -60,7 +60,7 @@ func (s *Site) manifest(r *auth.Request) error {
 		Icons      []iconJSON `json:"icons"`
 	}{
 		Name: "hadir", Short: "hadir", Language: string(langOf(r)), Start: "/", Scope: "/", Display: "standalone",
-		Background: "#fbfaf7", Theme: "#16243b",
+		Background: "#f6f4ee", Theme: "#0f4d36",
 		Icons: []iconJSON{{Source: s.ui.AssetURL("icon.svg"), Sizes: "any", Type: "image/svg+xml"}},
 	})
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 
 	"hadir/httpapi/auth"
 	"hadir/school/access"
@@ -15,98 +16,136 @@ import (
 )
 
 const (
-	adminPath = "/admin"
-	morePath  = "/more"
+	adminPath    = "/admin"
+	dataPath     = "/admin/data"
+	settingsPath = "/admin/settings"
 )
 
-func (s *Site) hubRoutes() []auth.Route {
-	return []auth.Route{
-		get(adminPath, access.Admins, newPage(s, "admin", s.readMenu).show),
-		get(morePath, access.Staff, newPage(s, "more", readMore).show),
+func (s *Site) menuRoutes() (routes []auth.Route) {
+	for _, m := range adminMenus() {
+		read := func(r *request, d *ui.AdminMenu) error { return s.readMenu(r, m, d) }
+		routes = append(routes, get(m.tab.Href, access.Admins, newPage(s, m.tab.Key, read).show))
+	}
+	return routes
+}
+
+// Teachers have these pages, too.
+var (
+	dashboardItem = ui.HubItem{Key: "dashboard", Href: "/dashboard", Icon: "grid"}
+	riskItem      = ui.HubItem{Key: "risk", Href: atRiskPath, Icon: "risk"}
+	reviewsItem   = ui.HubItem{Key: "reviews", Href: reviewsPath, Icon: "bell"}
+	doubtsItem    = ui.HubItem{Key: "doubts", Href: doubtsPath, Icon: "find"}
+	recordsItem   = ui.HubItem{Key: "records", Href: recordsPath, Icon: "list"}
+)
+
+// adminMenu is a tab of administrators, with the pages to which it leads.
+type adminMenu struct {
+	tab    ui.NavItem
+	groups []ui.MenuGroup
+}
+
+// adminMenus returns all pages of administrators, in their order.
+func adminMenus() []adminMenu {
+	return []adminMenu{
+		{adminTab, []ui.MenuGroup{
+			{Key: "today", Items: []ui.HubItem{
+				dashboardItem,
+				{Key: "desk", Href: deskPath, Icon: "desk"},
+				{Key: "untaken", Href: untakenPath, Icon: "calendar"},
+				reviewsItem,
+			}},
+			{Key: "reports", Items: []ui.HubItem{
+				riskItem,
+				{Key: "timesheets", Href: timesheetsPath, Icon: "clock"},
+				recordsItem,
+				doubtsItem,
+			}},
+		}},
+		{dataTab, []ui.MenuGroup{
+			{Key: "people", Items: []ui.HubItem{
+				{Key: "people", Href: peoplePath, Icon: "me"},
+				{Key: "groups", Href: groupsPath, Icon: "class"},
+				{Key: "import", Href: importPath, Icon: "upload"},
+				{Key: "cards", Href: cardsPath, Icon: "card"},
+				{Key: "duties", Href: dutiesPath, Icon: "desk"},
+			}},
+			{Key: "year", Items: []ui.HubItem{
+				{Key: "schedule", Href: schedulePath, Icon: "clock"},
+				{Key: "hours", Href: hoursPath, Icon: "history"},
+				{Key: "calendar", Href: calendarPath, Icon: "calendar"},
+				{Key: "promotion", Href: promotionPath, Icon: "stairs"},
+			}},
+		}},
+		{settingsTab, []ui.MenuGroup{
+			{Key: "school", Items: []ui.HubItem{
+				{Key: "params", Href: paramsPath, Icon: "settings"},
+				{Key: "letterhead", Href: letterheadPath, Icon: "school"},
+				{Key: "gateway", Href: gatewayPath, Icon: "chat"},
+				{Key: "places", Href: placesPath, Icon: "pin"},
+				{Key: "limits", Href: limitsPath, Icon: "risk"},
+				{Key: "checklist", Href: checklistPath, Icon: "tick"},
+			}},
+			{Key: "devices", Items: []ui.HubItem{
+				{Key: "tokens", Href: tokensPath, Icon: "devices"},
+				{Key: "machines", Href: machinesPath, Icon: "waiting"},
+			}},
+			{Key: "server", Items: []ui.HubItem{
+				{Key: "cluster", Href: "/cluster", Icon: "server"},
+				{Key: "addserver", Href: addServerPath, Icon: "plus"},
+				{Key: "backups", Href: backupsPath, Icon: "download"},
+				{Key: "address", Href: addressPath, Icon: "lock"},
+				{Key: "clock", Href: clockPath, Icon: "clock"},
+			}},
+			{Key: "diagnostics", Items: []ui.HubItem{
+				{Key: "audit", Href: auditPath, Icon: "list"},
+				{Key: "journal", Href: journalPath, Icon: "cross"},
+				{Key: "queue", Href: queuePath, Icon: "review"},
+				{Key: "export", Href: exportPath, Icon: "duplicate"},
+				{Key: "online", Href: onlinePath, Icon: "cluster"},
+				{Key: "api", Href: "/api/docs", Icon: "book"},
+			}},
+		}},
 	}
 }
 
-// adminPage is a page in the menu of administrators.
-type adminPage struct {
-	key  string // of its texts hub.KEY and about.KEY
-	path string
-}
-
-// adminGroup is a part of that menu.
-type adminGroup struct {
-	key         string // of its text menu.KEY, and of its icon
-	pages       []adminPage
-	diagnostics []adminPage // folded, because a school seldom needs them
-}
-
-// adminMenu returns the menu of administrators, in its order.
-func adminMenu() []adminGroup {
-	return []adminGroup{
-		{key: "today", pages: []adminPage{
-			{key: "desk", path: deskPath},
-			{key: "untaken", path: untakenPath},
-			{key: "reviews", path: reviewsPath},
-			{key: "doubts", path: doubtsPath},
-			{key: "records", path: recordsPath},
-			{key: "recap", path: recapPath},
-			{key: "risk", path: atRiskPath},
-			{key: "timesheets", path: timesheetsPath},
-		}},
-		{key: "people", pages: []adminPage{
-			{key: "people", path: peoplePath},
-			{key: "groups", path: groupsPath},
-			{key: "import", path: importPath},
-			{key: "duties", path: dutiesPath},
-			{key: "promotion", path: promotionPath},
-			{key: "account", path: accountPath},
-		}},
-		{key: "school", pages: []adminPage{
-			{key: "schedule", path: schedulePath},
-			{key: "hours", path: hoursPath},
-			{key: "calendar", path: calendarPath},
-			{key: "places", path: placesPath},
-			{key: "letterhead", path: letterheadPath},
-			{key: "limits", path: limitsPath},
-			{key: "gateway", path: gatewayPath},
-			{key: "params", path: paramsPath},
-			{key: "checklist", path: checklistPath},
-		}},
-		{key: "devices", pages: []adminPage{
-			{key: "tokens", path: tokensPath},
-			{key: "cards", path: cardsPath},
-			{key: "machines", path: machinesPath},
-		}},
-		{key: "server", pages: []adminPage{
-			{key: "cluster", path: "/cluster"},
-			{key: "addserver", path: addServerPath},
-			{key: "backups", path: backupsPath},
-			{key: "address", path: addressPath},
-			{key: "clock", path: clockPath},
-		}, diagnostics: []adminPage{
-			{key: "audit", path: auditPath},
-			{key: "journal", path: journalPath},
-			{key: "queue", path: queuePath},
-			{key: "export", path: exportPath},
-			{key: "online", path: onlinePath},
-		}},
+// adminTabOf returns the tab whose menu has a page, or a page above it. All others belong to the first tab.
+func adminTabOf(path string) ui.NavItem {
+	leadsThere := func(item ui.HubItem) bool { return strings.HasPrefix(path+"/", item.Href+"/") }
+	for _, m := range adminMenus() {
+		for _, g := range m.groups {
+			if slices.ContainsFunc(g.Items, leadsThere) {
+				return m.tab
+			}
+		}
 	}
+	return adminTab
 }
 
-// readMenu links all pages for administrators.
-func (s *Site) readMenu(r *request, d *ui.AdminMenu) error {
+// readMenu links the pages of a tab.
+func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
+	d.Key = m.tab.Key
 	t := s.newTellings(r)
 	err := r.readState(func(tx *access.Scope) error {
 		counts, err := s.menuCounts(tx)
 		if err != nil {
 			return err
 		}
-		for _, g := range adminMenu() {
-			if !checklist.HasGate(tx.ReadTx) {
-				g.pages = slices.DeleteFunc(g.pages, func(p adminPage) bool { return p.path == cardsPath })
+
+		for _, g := range m.groups {
+			shown := ui.MenuGroup{Key: g.Key}
+			for _, item := range g.Items {
+				c := counts[item.Href]
+				item.Count, item.More = c.Count, c.More
+				item.Urgent = c.Urgent
+				if item.Href != cardsPath || checklist.HasGate(tx.ReadTx) {
+					shown.Items = append(shown.Items, item)
+				}
 			}
-			d.Groups = append(d.Groups, ui.MenuGroup{
-				Key: g.key, Items: menuItems(g.pages, counts), Diagnostics: menuItems(g.diagnostics, counts),
-			})
+			d.Groups = append(d.Groups, shown)
+		}
+
+		if m.tab != adminTab {
+			return nil
 		}
 		if s.Operator.Demo == nil {
 			d.Steps, err = s.readSteps(tx)
@@ -119,7 +158,7 @@ func (s *Site) readMenu(r *request, d *ui.AdminMenu) error {
 	return err
 }
 
-// menuCounts returns the numbers that some items of the menu show, by key.
+// menuCounts returns the numbers that some items of the menus show, by path.
 func (s *Site) menuCounts(tx *access.Scope) (map[string]ui.HubItem, error) {
 	m := tx.Meta()
 	open, next, err := checkin.Reviews(tx, 0, store.MaxPage, false)
@@ -131,20 +170,9 @@ func (s *Site) menuCounts(tx *access.Scope) (map[string]ui.HubItem, error) {
 	requests, errRequests := s.Requests.CountOpen(tx)
 	waiting := len(open)+requests > 0 || next != 0
 	return map[string]ui.HubItem{
-		"records":  {Count: m.Records, Counted: true},
-		"reviews":  {Count: uint64(len(open) + requests), Counted: true, Urgent: waiting, More: next != 0},
-		"people":   {Count: m.Users, Counted: true},
-		"groups":   {Count: m.Groups, Counted: true},
-		"machines": {Count: lines, Counted: lines > 0, Urgent: lines > 0},
-		"audit":    {Count: m.Seq, Counted: true},
+		reviewsPath:  {Count: uint64(len(open) + requests), Urgent: waiting, More: next != 0},
+		peoplePath:   {Count: m.Users},
+		groupsPath:   {Count: m.Groups},
+		machinesPath: {Count: lines, Urgent: lines > 0},
 	}, cmp.Or(err, errMachines, errRequests)
-}
-
-func menuItems(pages []adminPage, counts map[string]ui.HubItem) (items []ui.HubItem) {
-	for _, p := range pages {
-		item := counts[p.key]
-		item.Key, item.Href = p.key, p.path
-		items = append(items, item)
-	}
-	return items
 }

@@ -10,32 +10,39 @@ import (
 	"hadir/ui"
 )
 
-// navigation has the links that all users of a role have. The last one of staff leads to all other pages.
-var navigation = map[attendance.Role][]ui.NavItem{
-	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, {Key: "account", Href: accountPath}},
-	attendance.Teacher: {{Key: "home", Href: "/"}, {Key: "more", Href: morePath}},
-	attendance.Admin: {
-		{Key: "home", Href: checkInPath}, {Key: "history", Href: historyPath}, {Key: "dashboard", Href: "/dashboard"},
-		{Key: "cluster", Href: "/cluster"}, {Key: "admin", Href: adminPath},
-	},
-}
+// maxTabs is how many tabs fit a phone.
+const maxTabs = 4
 
-var riskItem = ui.NavItem{Key: "risk", Href: atRiskPath}
+var (
+	todayTab     = ui.NavItem{Key: "today", Href: "/"}
+	deskTab      = ui.NavItem{Key: "desk", Href: deskPath}
+	riskTab      = ui.NavItem{Key: "risk", Href: atRiskPath}
+	dashboardTab = ui.NavItem{Key: "dashboard", Href: "/dashboard"}
+	staffTab     = ui.NavItem{Key: "staff", Href: timesheetsPath}
+	recapTab     = ui.NavItem{Key: "recap", Href: recapPath}
+	meTab        = ui.NavItem{Key: "me", Href: mePath}
+	adminTab     = ui.NavItem{Key: "admin", Href: adminPath}
+	dataTab      = ui.NavItem{Key: "data", Href: dataPath}
+	settingsTab  = ui.NavItem{Key: "settings", Href: settingsPath}
+)
+
+// navigation has the tabs of each role. Those of a teacher also depend on classes and duties.
+var navigation = map[attendance.Role][]ui.NavItem{
+	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, meTab},
+	attendance.Teacher: {todayTab, meTab},
+	attendance.Admin:   {adminTab, dataTab, recapTab, settingsTab},
+}
 
 // desksOf returns the links to the desks that a teacher has at a time, the most specific first.
 func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
 	duties, err := access.DutiesAt(tx, u, now)
 	if duties.Has(attendance.FrontDeskDuty) {
-		desks = append(desks, ui.NavItem{Key: "desk", Href: deskPath})
-	}
-	if duties.Has(attendance.CounsellorDuty) && !duties.Has(attendance.PrincipalDuty) {
-		desks = append(desks, riskItem)
-	}
-	if duties.Has(attendance.PrincipalDuty) || duties.Has(attendance.CounsellorDuty) {
-		desks = append(desks, ui.NavItem{Key: "dashboard", Href: "/dashboard"})
+		desks = append(desks, deskTab)
 	}
 	if duties.Has(attendance.PrincipalDuty) {
-		desks = append(desks, riskItem)
+		desks = append(desks, dashboardTab)
+	} else if duties.Has(attendance.CounsellorDuty) {
+		desks = append(desks, riskTab)
 	}
 	if groups := tx.GroupsOf(u.ID, store.Responsible); len(groups) > 0 && u.Role == attendance.Teacher {
 		desks = append(desks, ui.NavItem{Key: "class", Href: classPath(groups[0])})
@@ -43,33 +50,47 @@ func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks 
 	return desks, err
 }
 
-// navigationOf returns the links of a teacher at a time. The recap is for those who have, or had, something in it.
-func navigationOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.NavItem, error) {
+// workOf returns the links to a teacher's work at a time, in the order in which they get a tab. The recap is for those
+// who have, or had, something in it.
+func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.NavItem, error) {
 	desks, errDesks := desksOf(tx, u, now)
 	groups, err := tx.MembershipsOf(u.ID)
-	nav := slices.Concat(desks, navigation[attendance.Teacher])
-	if slices.ContainsFunc(groups, func(m store.Membership) bool { return m.Part == store.Responsible }) ||
-		slices.ContainsFunc(desks, func(item ui.NavItem) bool { return item.Key == "dashboard" }) {
-		nav = slices.Insert(nav, len(nav)-1, ui.NavItem{Key: "recap", Href: recapPath})
+
+	work := slices.Concat([]ui.NavItem{todayTab}, desks)
+	if i := slices.Index(desks, dashboardTab); i >= 0 {
+		work = slices.Concat([]ui.NavItem{dashboardTab}, desks[:i], desks[i+1:], []ui.NavItem{staffTab})
 	}
-	return nav, cmp.Or(errDesks, err)
+	wasInCharge := slices.ContainsFunc(groups, func(m store.Membership) bool { return m.Part == store.Responsible })
+	if wasInCharge || slices.Contains(desks, dashboardTab) || slices.Contains(desks, riskTab) {
+		work = append(work, recapTab)
+	}
+	return work, cmp.Or(errDesks, err)
 }
 
-// activeItem returns the key of a page's item in the navigation. A page without its own belongs to the last one.
-func activeItem(nav []ui.NavItem, key string) string {
-	if key == "" || len(nav) == 0 || slices.ContainsFunc(nav, func(item ui.NavItem) bool { return item.Key == key }) {
-		return key
-	}
-	return nav[len(nav)-1].Key
+// tabsOf returns the tabs of a teacher. The last one leads to the work that has none.
+func tabsOf(work []ui.NavItem) []ui.NavItem {
+	return slices.Concat(work[:min(len(work), maxTabs-1)], []ui.NavItem{meTab})
 }
 
-// readMore links the pages of a teacher that the navigation lacks.
-func readMore(_ *request, d *ui.Hub) error {
-	*d = ui.Hub{Key: "more", Items: []ui.HubItem{
-		{Key: "history", Href: historyPath}, {Key: "timesheets", Href: timesheetsPath},
-		{Key: "dashboard", Href: "/dashboard"}, {Key: "records", Href: recordsPath},
-		{Key: "reviews", Href: reviewsPath}, {Key: "doubts", Href: doubtsPath}, {Key: "online", Href: onlinePath},
-		{Key: "risk", Href: atRiskPath}, {Key: "account", Href: accountPath},
-	}}
-	return nil
+// tabOf returns the tab to which a page belongs; zero for none. key is the page's own choice, which holds if the user
+// has that tab. Otherwise the page belongs to the menu that leads to it.
+func tabOf(f ui.Frame, key, path string) ui.NavItem {
+	if key == "" || len(f.Nav) == 0 {
+		return ui.NavItem{}
+	}
+	if path == "/" && f.Nav[0] != dashboardTab {
+		return f.Nav[0]
+	}
+	if key == "home" && f.Nav[0] == todayTab {
+		return todayTab
+	}
+
+	i := slices.IndexFunc(f.Nav, func(tab ui.NavItem) bool { return tab.Key == key })
+	switch {
+	case i >= 0 && f.Nav[i] != adminTab: // All pages of administrators choose that key.
+		return f.Nav[i]
+	case f.Admin() && !slices.Contains([]string{"me", "home", "history", "account"}, key):
+		return adminTabOf(path)
+	}
+	return meTab
 }

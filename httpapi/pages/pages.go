@@ -156,14 +156,18 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		f.IsCopy, errCopy = backups.IsCopy(tx)
 		f.Letterhead, errLetterhead = readLetterhead(tx)
 		if r.Kind() == access.Teacher {
-			f.Nav, errNav = navigationOf(tx, r.User, attendance.MillisOf(r.Began))
+			var work []ui.NavItem
+			work, errNav = workOf(tx, r.User, attendance.MillisOf(r.Began))
+			f.Nav = tabsOf(work)
 		}
 		return errors.Join(errCopy, errLetterhead, errNav)
 	})
 	if err != nil { // error pages and the page about the cluster must work without a readable state
 		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)
 	}
-	f.Active = activeItem(f.Nav, active)
+	path := r.HTTP.URL.Path
+	f.Tab = tabOf(f, active, path)
+	f.Below = f.Tab.Href != "" && f.Tab.Href != path && path != "/"
 	switch page.(type) {
 	case ui.Recap, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks:
 		f.Snapshot = f.Here != ""

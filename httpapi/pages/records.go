@@ -33,10 +33,10 @@ func (s *Site) recordRoutes() []auth.Route {
 func (s *Site) readRecords(r *request, d *ui.Records) error {
 	q := r.query
 	l := register.ReadList(q)
-	d.Tabs = tabs(r, "records")
+	d.Tabs = tabs("records")
 	d.Filter = ui.RecordFilter{
 		Date: q.Text("date"), From: q.Text("from"), To: q.Text("to"), Name: q.Text("q"), Kind: q.Text("type"),
-		Node: q.Text("node_id"), User: l.UserID, Nodes: s.nodeNames(q.Text("node_id")),
+		Node: q.Text("node_id"), User: l.UserID,
 	}
 	if err := q.Done(); err != nil {
 		return r.refuseQuery(err)
@@ -74,9 +74,9 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 }
 
 // tabs link the lists for teachers and administrators.
-func tabs(r *request, current string) ui.Tabs {
-	return ui.Tabs{Admin: r.Kind() == access.Admin, Current: current, Items: []ui.NavItem{
-		{Key: "records", Href: recordsPath}, {Key: "reviews", Href: reviewsPath}, {Key: "online", Href: onlinePath},
+func tabs(current string) ui.Tabs {
+	return ui.Tabs{Current: current, Items: []ui.NavItem{
+		{Key: "records", Href: recordsPath}, {Key: "reviews", Href: reviewsPath},
 	}}
 }
 
@@ -104,6 +104,6 @@ func (s *Site) readOnline(r *request, d *ui.Online) error {
 	names.Sort(d.Rows, func(p ui.OnlinePerson) string { return p.Name })
 	d.People, d.More = len(all), len(all) > store.MaxPage
 	d.Rows = d.Rows[:min(len(all), store.MaxPage)]
-	d.Stale, d.Tabs = fresh.Stale, tabs(r, "online")
+	d.Stale = fresh.Stale
 	return err
 }

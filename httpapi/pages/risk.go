@@ -41,8 +41,8 @@ func (s *Site) riskRoutes() []auth.Route {
 }
 
 // riskTabs links the pages about pupils. params are the pairs of parameters of a selection.
-func riskTabs(r *request, current string, params ...string) ui.Tabs {
-	return ui.Tabs{Current: current, Admin: r.Kind() == access.Admin, Items: []ui.NavItem{
+func riskTabs(current string, params ...string) ui.Tabs {
+	return ui.Tabs{Current: current, Items: []ui.NavItem{
 		{Key: "risk", Href: address(atRiskPath, params...)}, {Key: "weeks", Href: address(weeksPath, params...)},
 		{Key: "pupils", Href: pupilsPath},
 	}}
@@ -56,7 +56,7 @@ func datesOf(days attendance.Period, more ...string) []string {
 // uiSurvey returns the head of a page. Its form keeps what was typed.
 func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 	d := ui.Survey{
-		Tabs:    riskTabs(r, tab, datesOf(v.Days, "group_id", web.Cursor(v.GroupID))...),
+		Tabs:    riskTabs(tab, datesOf(v.Days, "group_id", web.Cursor(v.GroupID))...),
 		Dates:   ui.Dates{First: v.Days.Since.Time(), Last: (v.Days.Until - 1).Time()},
 		Warning: recap.Warning(v.Incomplete, langOf(r.Request)), Counting: countingOn(v.Params, v.Today),
 		NotTaken: v.NotTaken.Note(langOf(r.Request)),
@@ -229,7 +229,7 @@ func readWeeks(r *request, d *ui.Weeks) error {
 
 // readFoundPupils lists the pupils whom a name or a number fits, each with a link to the present month.
 func readFoundPupils(r *request, d *ui.FindPupil) error {
-	d.Tabs, d.Query = riskTabs(r, "pupils"), r.query.Text("q")
+	d.Tabs, d.Query = riskTabs("pupils"), r.query.Text("q")
 	return r.readState(func(tx *access.Scope) error {
 		tx.MarkChecked() // A page without a search shows no person.
 		if d.Query == "" {

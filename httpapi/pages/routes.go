@@ -39,7 +39,8 @@ func (s *Site) Routes() []auth.Route {
 		s.homeRoutes(),
 		s.historyRoutes(),
 		s.accountRoutes(),
-		s.hubRoutes(),
+		s.meRoutes(),
+		s.menuRoutes(),
 
 		// The staff runs the day on these.
 		s.dashboardRoutes(),

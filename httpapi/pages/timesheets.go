@@ -18,7 +18,7 @@ import (
 const timesheetsPath = "/timesheets"
 
 func (s *Site) timesheetRoutes() []auth.Route {
-	p := newPage(s, "recap", readTimesheets, timesheet.Params()...)
+	p := newPage(s, "staff", readTimesheets, timesheet.Params()...)
 	return []auth.Route{get(timesheetsPath, access.Staff.About(access.Person), p.show)}
 }
 

@@ -123,7 +123,7 @@ func TestSetupFoundsASchoolOnce(t *testing.T) {
 	enter := regexp.MustCompile(`https?://[^"]+/setup/enter`).FindString(page)
 	other.send(base+"/setup/new", form, "sudah disiapkan lebih dulu")
 	other.open(enter, `action="/sign-in"`)
-	teacher.open(enter, `action="/sign-out"`)
+	teacher.open(enter, `href="/me"`)
 	node := strings.TrimSuffix(enter, "/setup/enter")
 	teacher.open(node+"/admin/params", `value="SMP Contoh"`)
 	teacher.open(node+"/admin/params", `value="Asia/Jayapura"`)

@@ -78,7 +78,7 @@ func startChosen(t *testing.T, count int) ([]chosenNode, *setupBrowser) {
 		nodes = append(nodes, chosenNode{o, c.HTTPAddr})
 	}
 	admin := newSetupBrowser(t)
-	admin.send("https://"+nodes[0].addr+"/sign-in", url.Values{"login": {email}, "password": {secret}}, "/sign-out")
+	admin.send("https://"+nodes[0].addr+"/sign-in", url.Values{"login": {email}, "password": {secret}}, `href="/me"`)
 	return nodes, admin
 }
 

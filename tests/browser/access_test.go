@@ -92,19 +92,15 @@ func TestStudentCannotOpenPagesOfOtherRoles(t *testing.T) {
 	d := newDevice(t, b, chromium.Desktop)
 	p := newTab(t, d, demo.Client.Base)
 	p.signIn(demo.account(t, "admin"))
-	const links = "[...document.querySelectorAll('nav.rail a')].map((a) => a.getAttribute('href'))"
+	const links = "[...document.querySelectorAll('nav.rail a:not(.beside)')].map((a) => a.getAttribute('href'))"
 	all := value[[]string](p, links)
-	p.click("form[action='/sign-out'] button")
-	p.await("document.querySelector('#login')")
+	p.signOut()
 	p.signIn(demo.student(t))
 	allowed := value[[]string](p, links)
-	if len(all) < 5 || !slices.Equal(allowed, []string{"/", "/history", "/account"}) {
+	if len(all) != 4 || !slices.Equal(allowed, []string{"/", "/history", "/me"}) {
 		t.Errorf("links for an administrator: %v, for a student: %v", all, allowed)
 	}
 	for _, path := range all {
-		if slices.Contains(allowed, path) || path == "/check-in" { // a student has that page at "/"
-			continue
-		}
 		if status := p.open(path); status != 403 {
 			t.Errorf("%s: %d for a student", path, status)
 		}

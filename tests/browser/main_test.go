@@ -354,7 +354,15 @@ func (p *tab) signIn(user person) {
 	must(p.t, p.Type("#login", user.Email))
 	must(p.t, p.Type("#password", user.Password))
 	p.click("button.main")
-	p.await("document.querySelector('form[action=\"/sign-out\"]')")
+	p.await("document.querySelector('nav.rail')")
+}
+
+// signOut signs out on the user's own page.
+func (p *tab) signOut() {
+	p.t.Helper()
+	p.open("/me")
+	p.click("form[action='/sign-out'] button")
+	p.await("document.querySelector('#login')")
 }
 
 // within returns a context with a timeout, which is cancelled when the test ends.

@@ -70,7 +70,7 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 		}
 	}
 	queue.await(text("not today"))
-	export.await("document.querySelector('.target .chip.off')?.innerText === '1'")
+	export.await("document.querySelector('.target .chip.bad')?.innerText === '1'")
 	if script, err := readAxe(); err == nil { // TestPagesAreAccessible does not see a failure
 		queue.checkAccessibility(script, "the queue with a failure")
 	}
@@ -83,7 +83,7 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 	queue.click("button[name=seq]")
 	queue.await(text("They are tried again."))
 	queue.await("!" + text("not today"))
-	export.await("!document.querySelector('.target .chip.off')")
+	export.await("!document.querySelector('.target .chip.bad')")
 
 	value[int](queue, "window.sameVisit = 2")
 	demo.kill(t, "n2")

@@ -61,8 +61,7 @@ func TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared(t *testing
 		t.Errorf("private key: %s", exported)
 	}
 
-	phone.click(`[action="/sign-out"] button`)
-	phone.await(`document.querySelector("#login")`)
+	phone.signOut()
 	phone.signIn(friend)
 	phone.awaitScript()
 	phone.click(checkInButton)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"hadir/tests/browser/chromium"
+	"hadir/ui"
 )
 
 // words are the lines of the header and the content of a page, where TIME, DATE and CODE stand for any.
@@ -39,7 +40,7 @@ func TestEveryWordForAStudent(t *testing.T) {
 	}
 	// page returns the lines of the page around those of the buttons.
 	page := func(taps []string, below ...string) []string {
-		above := []string{"hadir", "SMAN 1 Contoh", "Guide", "Switch account", who, "TIME", "DATE"}
+		above := []string{"DATE", "Check in", ui.AvatarOf(user.Name).Initials, who, "TIME"}
 		return slices.Concat(above, taps, below)
 	}
 	const location = "Location found (± 18 m)"

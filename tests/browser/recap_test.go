@@ -49,7 +49,7 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 	p.checkAccessibility(requireAxe(t), "closed sheets")
 
 	screen := value[[][]string](p, `[...document.querySelectorAll(".recap tbody tr")].map((row) => [...row.cells].map((cell) => cell.innerText))`)
-	const forPrograms = `document.querySelector("[href*=csv]").href.replace("spreadsheet=true", "spreadsheet=false")`
+	const forPrograms = `document.querySelector("[href*=xlsx]").href.replace("format=xlsx", "format=csv")`
 	text := value[string](p, `fetch(`+forPrograms+`).then((r) => r.text())`)
 	file, err := csv.NewReader(strings.NewReader(text)).ReadAll()
 	must(t, err)

@@ -27,8 +27,7 @@ func TestSignIn(t *testing.T) {
 	if !strings.Contains(p.text("main"), user.Name) {
 		t.Errorf("the page does not name %s: %q", user.Name, p.text("main"))
 	}
-	p.click("form[action='/sign-out'] button")
-	p.await("document.querySelector('#login')")
+	p.signOut()
 	if status := p.open("/history"); status != 200 || p.text("#login") != "" || value[bool](p, "!document.querySelector('#login')") {
 		t.Errorf("after signing out, /history is %d: %q", status, p.text("main"))
 	}
@@ -39,7 +38,7 @@ func TestSignIn(t *testing.T) {
 		t.Errorf("%d buttons to sign in, want 6", buttons)
 	}
 	p.click("form:has([value^='admin@']) button")
-	p.await("document.querySelector('nav a[href=\"/cluster\"]')")
+	p.await("document.querySelector('nav a[href=\"/admin/settings\"]')")
 }
 
 // TestLanguageIsKeptOnAllPages changes the language of a page, which must stay open, and follows a
@@ -50,16 +49,16 @@ func TestLanguageIsKeptOnAllPages(t *testing.T) {
 	user := demo.student(t)
 	p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
 	p.signIn(user)
-	for _, tc := range []struct{ lang, in, history string }{
-		{"id", "Saya hadir", "Riwayat"}, {"en", "I'm here", "History"},
+	for _, tc := range []struct{ lang, in, tab string }{
+		{"id", "Saya hadir", "Saya"}, {"en", "I'm here", "Me"},
 	} {
-		p.open("/history")
-		p.click("footer a[hreflang=" + tc.lang + "]")
-		p.await("location.pathname === '/history' && document.documentElement.lang === '" + tc.lang + "'")
-		if got := p.text("nav a[aria-current]"); got != tc.history {
+		p.open("/me")
+		p.click("a[hreflang=" + tc.lang + "]")
+		p.await("location.pathname === '/me' && document.documentElement.lang === '" + tc.lang + "'")
+		if got := p.text("nav a[aria-current]"); got != tc.tab {
 			t.Errorf("%s: navigation %q", tc.lang, got)
 		}
-		p.click("nav a[href='/']")
+		p.click("nav a:not(.beside)[href='/']")
 		p.await("document.documentElement.lang === '" + tc.lang + "' && document.querySelector('.clock small')?.innerText")
 		if got := p.text(checkInButton); !strings.Contains(got, tc.in) {
 			t.Errorf("%s: button %q", tc.lang, got)

@@ -137,7 +137,7 @@ func TestSchoolGrowsByTokensAndLosesItsFirstServer(t *testing.T) {
 	fourth.want(fourth.submit("/setup/join", "token", third.createToken()), "This server joins the school")
 	atFourth := fourth.signIn()
 	second.awaitPage("It keeps a full copy.")
-	dead := regexp.MustCompile(`(?s)chip off.*?href="(/admin/servers/[^"]+/remove)"`).FindStringSubmatch(page)
+	dead := regexp.MustCompile(`(?s)chip bad.*?href="(/admin/servers/[^"]+/remove)"`).FindStringSubmatch(page)
 	second.want(second.submit(dead[1]), "The server is removed.")
 	second.awaitPage("Any one server may fail.")
 	ops = append(ops, failing.Stop()...)

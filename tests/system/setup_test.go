@@ -124,7 +124,7 @@ func firstStart(t *testing.T, killAt string) {
 		signIn := url.Values{"login": {email}, "password": {password}}
 		home = page(browser.PostForm(base+"/sign-in", signIn)) //nolint:bodyclose // as above
 	}
-	if !strings.Contains(home, "SMP Contoh") || !strings.Contains(home, `action="/sign-out"`) {
+	if !strings.Contains(home, "SMP Contoh") || !strings.Contains(home, `href="/me"`) {
 		t.Fatalf("not signed in:\n%s\n%s", home, p.Stderr)
 	}
 

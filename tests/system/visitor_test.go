@@ -137,7 +137,7 @@ func (v visitor) importPupils() {
 	v.click("button.main")
 	v.click(".report button.main")
 	v.await("document.querySelector('.report') && !document.querySelector('.report button.main')")
-	v.click(`header a[href="/"]`)
+	v.click(`a.brand`)
 }
 
 // addKiosk leads from the checklist to a pairing code, and returns the address that the page names for the tablet.

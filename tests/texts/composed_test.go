@@ -181,15 +181,15 @@ func ofReports(s *source) map[string]values {
 func ofAdmins(s *source) map[string]values {
 	const lists = "school/imports/roster"
 	roles, groups := s.from(rules, "roleNames"), s.from(rules, "groupNames")
-	menu := s.from(pages, "adminPage.key", "HubItem.Key")
+	menu := s.from(pages, "HubItem.Key")
 	steps := s.from(pages, "step.key").and(s.from("school/site/health", "BackupStep"))
 	// A mistake in one of these refuses the whole file, and the page shows it without the name of its field.
 	const ofRequest = "header columns phone_owner on deactivate_missing"
 	fields := s.from(lists, "New()", "change()", "guardiansField").but(ofRequest)
 	reviews := s.from("school/checkin", "tapReview", "claimReview")
 	return map[string]values{
-		"nav.*":   s.from(pages, "NavItem.Key").but("records reviews online weeks pupils"),
-		"menu.*":  s.from(pages, "adminGroup.key"),
+		"nav.*":   s.from(pages, "NavItem.Key").but("records reviews weeks pupils"),
+		"menu.*":  s.from(pages, "MenuGroup.Key"),
 		"hub.*":   menu.and(s.among(pages, "weeks pupils")),
 		"about.*": menu,
 		"step.*":  steps,

@@ -1,0 +1,72 @@
+package pages
+
+import (
+	"slices"
+	"strconv"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/school/access"
+	"hadir/ui"
+	"hadir/ui/guide"
+)
+
+const mePath = "/me"
+
+func (s *Site) meRoutes() []auth.Route {
+	p := newPage(s, "me", readMe)
+	return []auth.Route{
+		get(mePath, access.SignedIn.About(access.Self), p.show),
+		get("/more", access.Staff.About(access.Self), p.show), // its address up to release 0.3.0
+	}
+}
+
+// readMe links the user's own matters, and the pages of a teacher's work that have no tab.
+func readMe(r *request, d *ui.Me) error {
+	if r.Kind() != access.Student {
+		own := address(timesheetsPath, "user_id", strconv.FormatUint(r.User.ID, 10))
+		d.Groups = append(d.Groups, ui.MenuGroup{Key: "own", Items: []ui.HubItem{
+			{Key: "checkin", Href: checkInPath, Icon: "home"},
+			{Key: "history", Href: historyPath, Icon: "calendar"},
+			{Key: "timesheet", Href: own, Icon: "clock"},
+		}})
+	}
+
+	err := r.readState(func(tx *access.Scope) error {
+		if r.Kind() != access.Teacher {
+			return nil
+		}
+		work, err := workOf(tx.ReadTx, r.User, attendance.MillisOf(r.Began))
+		d.Groups = append(d.Groups, ui.MenuGroup{Key: "work", Items: workWithoutTab(work)})
+		return err
+	})
+
+	d.Groups = append(d.Groups, ui.MenuGroup{Key: "account", Items: []ui.HubItem{
+		{Key: "account", Href: accountPath, Icon: "lock"},
+		{Key: "guide", Href: guide.Path, Icon: "book"},
+	}})
+	return err
+}
+
+// workWithoutTab returns the pages of a teacher that the tabs lack. The lists about other people would be empty for a
+// teacher without a group or a duty.
+func workWithoutTab(work []ui.NavItem) (items []ui.HubItem) {
+	for _, w := range work {
+		switch {
+		case w.Key == "class":
+			items = append(items, ui.HubItem{Key: "class", Href: w.Href, Icon: "class"})
+		case w == staffTab:
+			items = append(items, ui.HubItem{Key: "timesheets", Href: w.Href, Icon: "clock"})
+		case w == recapTab:
+			items = append(items, ui.HubItem{Key: "recap", Href: w.Href, Icon: "recap"})
+		}
+	}
+	if len(work) > 1 {
+		items = append(items, dashboardItem, riskItem, reviewsItem, doubtsItem)
+	}
+
+	tabs := tabsOf(work)
+	return slices.DeleteFunc(append(items, recordsItem), func(item ui.HubItem) bool {
+		return slices.ContainsFunc(tabs, func(tab ui.NavItem) bool { return tab.Href == item.Href })
+	})
+}

@@ -1,0 +1,56 @@
+package ui
+
+// view is the data of a template: the frame and the content.
+type view struct {
+	Frame
+	Page  any
+	Title string // "" for a part of a page
+	Desk  bool
+	Lean  bool
+	Help  string // address of the page's section in the guide
+
+	Heading    string // stands in the header instead of Title; "" for none
+	Above      string // the line above the heading; "" for the name of the way back, or else the date
+	Back       Link   // replaces the way back to the page's tab; zero for none
+	Full       bool   // the content takes the whole width of a desktop
+	OwnHeading bool   // the content has the h1
+}
+
+// viewFuncs describe a page to its frame, as in: titled . .Page.Name | back "/admin/people" (t "hub.people").
+var viewFuncs = map[string]any{
+	"wrap": func(part any) view { return view{Page: part} },
+	"titled": func(v view, title string) view {
+		v.Title = title
+		return v
+	},
+	// desk is titled for a page with the style sheet of the desks.
+	"desk": func(v view, title string) view {
+		v.Title, v.Desk = title, true
+		return v
+	},
+	// lean is titled for a page that needs only the first style sheet.
+	"lean": func(v view, title string) view {
+		v.Title, v.Lean = title, true
+		return v
+	},
+	"headed": func(heading string, v view) view {
+		v.Heading = heading
+		return v
+	},
+	"above": func(line string, v view) view {
+		v.Above = line
+		return v
+	},
+	"back": func(href, name string, v view) view {
+		v.Back = Link{Name: name, Href: href}
+		return v
+	},
+	"full": func(v view) view {
+		v.Full = true
+		return v
+	},
+	"ownheading": func(v view) view {
+		v.OwnHeading = true
+		return v
+	},
+}
