@@ -17,7 +17,7 @@ func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.U
 		return nil, err
 	}
 
-	isPlanned := func(m Membership) bool { return m.Kind == attendance.Class && m.As == MemberRole && m.Since > today }
+	isPlanned := func(m Membership) bool { return m.isStay() && m.Since > today }
 	for id := uint64(1); id < tx.Meta().NextUser; id++ {
 		if placed[id] {
 			continue

@@ -21,6 +21,9 @@ type Membership struct {
 	Archived bool // the group was deleted
 }
 
+// isStay reports whether the user is a member of a class.
+func (m Membership) isStay() bool { return m.Kind == attendance.Class && m.As == MemberRole }
+
 // How a user belongs to a group.
 const (
 	MemberRole  = "member"

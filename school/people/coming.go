@@ -1,0 +1,157 @@
+package people
+
+import (
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/names"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// Coming is a group with the people for whom the school prepares it: cards, links, guardians and homeroom teachers.
+//
+// These are its present and its planned members, without those who move on to another class. If most of the present
+// members leave, the list is that of the time after them. On 28 June, with a promotion on 12 July, VII A has the new
+// pupils and those who repeat the year, and the graduates are in no list. A pupil who joins next Monday is listed today.
+type Coming struct {
+	attendance.Group
+	Since  attendance.Day    // on which most of the present members have left; else today
+	People []attendance.User // the active members, by name
+	Heads  []attendance.User // the active teachers in charge from Since on, by name
+}
+
+// ComingClasses returns all classes in the order of a school. It checks no rights.
+func ComingClasses(s *access.Scope) ([]Coming, error) {
+	classes, err := Classes(s)
+	if err != nil {
+		return nil, err
+	}
+
+	all := make([]Coming, len(classes))
+	for i, g := range classes {
+		if all[i], err = ReadComing(s.ReadTx, g, s.Today()); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// ReadComing returns a group with its coming people.
+func ReadComing(tx *store.ReadTx, g attendance.Group, today attendance.Day) (Coming, error) {
+	all, err := tx.MembershipsIn(g.ID)
+	if err != nil {
+		return Coming{}, err
+	}
+
+	c := Coming{Group: g, Since: turnover(all, today)}
+	for _, m := range all {
+		if !m.Periods.Overlaps(c.Since.Onwards()) {
+			continue
+		}
+		if err := c.add(tx, m); err != nil {
+			return Coming{}, err
+		}
+	}
+
+	name := func(u attendance.User) string { return u.Name }
+	names.Sort(c.People, name)
+	names.Sort(c.Heads, name)
+	return c, nil
+}
+
+// add lists the user of a membership, unless that user is deactivated or moves on to another class.
+func (c *Coming) add(tx *store.ReadTx, m store.Membership) error {
+	u, err := tx.User(m.User)
+	if err != nil || !u.Active {
+		return err
+	}
+	if m.Part == store.Responsible {
+		c.Heads = append(c.Heads, u)
+		return nil
+	}
+
+	end := m.Periods[len(m.Periods)-1].Until
+	if c.Kind == attendance.Class && end != attendance.Forever {
+		stays, err := Memberships(tx, u.ID)
+		if err != nil || slices.ContainsFunc(stays, func(s Membership) bool { return s.isStay() && s.Since >= end }) {
+			return err
+		}
+	}
+	c.People = append(c.People, u)
+	return nil
+}
+
+// turnover returns the day on which most of today's members have left, or today. An end that is more than NearDays
+// away counts only if other members are planned, because a school may enter the end of each year at its start.
+func turnover(all []store.Membership, today attendance.Day) attendance.Day {
+	var ends []attendance.Day
+	hasPlanned := false
+	for _, m := range all {
+		stay, ok := m.Periods.Find(today.Onwards())
+		switch {
+		case !ok || m.Part != store.Member:
+		case stay.Has(today):
+			ends = append(ends, stay.Until)
+		default:
+			hasPlanned = true
+		}
+	}
+	if len(ends) == 0 {
+		return today
+	}
+
+	slices.Sort(ends)
+	day := ends[len(ends)/2]
+	if day == attendance.Forever || !hasPlanned && day > today+attendance.NearDays {
+		return today
+	}
+	return day
+}
+
+// HasCard reports whether a user can check in at a gate: with a printed card, an enrolled one, or the PIN of a machine.
+func HasCard(u attendance.User) bool {
+	return u.PrintedCard != "" || u.Card != "" || u.MachinePIN != ""
+}
+
+// Readiness counts pupils, and those of them who have a card, a guardian with a number, and a link for guardians.
+type Readiness struct{ Pupils, Cards, Guardians, Links int }
+
+// ReadinessOf counts the coming pupils of some classes.
+func ReadinessOf(tx *store.ReadTx, classes ...Coming) (r Readiness, err error) {
+	for _, class := range classes {
+		for _, u := range class.People {
+			if u.Role != attendance.Student {
+				continue
+			}
+			if err := r.add(tx, u); err != nil {
+				return Readiness{}, err
+			}
+		}
+	}
+	return r, nil
+}
+
+func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
+	guardians, err := tx.GuardiansOf(pupil.ID)
+	if err != nil {
+		return err
+	}
+	link, _, err := tx.Link(pupil.ID)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+
+	r.Pupils++
+	if HasCard(pupil) {
+		r.Cards++
+	}
+	if slices.ContainsFunc(guardians, func(g attendance.Guardian) bool { return g.Phone != "" }) {
+		r.Guardians++
+	}
+	if link.Secret != "" {
+		r.Links++
+	}
+	return nil
+}
