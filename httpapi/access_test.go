@@ -210,7 +210,7 @@ var probes = map[string]probe{
 	"POST /api/v1/export/retry":                                  {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
 	"POST /api/v1/export/verify":                                 {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
 	"POST /api/v1/demo/{node}/{act:kill|freeze|thaw|start|stop}": {path: "/api/v1/demo/n2/kill"},
-	"GET /":                              {shows: `datetime="{at}"`},
+	"GET /":                              {want: []int{http.StatusSeeOther}},
 	"GET /today":                         {shows: `datetime="{at}"`},
 	"GET /dashboard":                     {shows: `datetime="{at}"`},
 	"GET /dashboard/board":               {shows: `datetime="{at}"`},

@@ -28,7 +28,13 @@ func (w *world) steps(path string) map[string]string {
 	return states
 }
 
-func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
+// beginsWithChecklist reports whether the first page of the administrator has the progress of the checklist.
+func (w *world) beginsWithChecklist() bool {
+	w.t.Helper()
+	return strings.Contains(w.wantPage(w.get(adminID, "/admin"), http.StatusOK), "<progress")
+}
+
+func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, withoutDemo)
 	week := attendance.Version{Since: 20_000, Week: facts.UsualWeek()}
@@ -36,7 +42,7 @@ func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
 	w.node.setUp(t, attendance.PutFact{Content: facts.SiteAssignment(1)})
 	want := func(step, state string) {
 		t.Helper()
-		if got := w.steps("/")[step]; got != state {
+		if got := w.steps("/admin/checklist")[step]; got != state {
 			t.Fatalf("step %s is %q, want %q", step, got, state)
 		}
 	}
@@ -48,7 +54,6 @@ func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
 	}
 	want("people", "done")
 	w.wantPage(w.get(adminID, "/check-in"), http.StatusOK, `class="checkin"`)
-	w.wantPage(w.get(teacherID, "/"), http.StatusOK, `class="checkin"`)
 	w.wantPage(w.get(adminID, "/admin"), http.StatusOK, "langkah selesai")
 
 	// The hours of a new cluster count once a person has saved them, also unchanged.
@@ -64,7 +69,7 @@ func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
 	for _, pupil := range []int{aniID, budiID, citraID} {
 		want("cards", "open")
 		api("PUT", fmt.Sprintf("/users/%d/identifiers/card", pupil), fmt.Sprintf(`{"value":"056353748%d"}`, pupil))
-		w.wantPage(w.get(adminID, "/"), http.StatusOK, fmt.Sprintf("%d dari 3 siswa", pupil-aniID+1))
+		w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, fmt.Sprintf("%d dari 3 siswa", pupil-aniID+1))
 	}
 	want("cards", "done")
 
@@ -80,7 +85,7 @@ func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
 	for _, form := range []string{"aside=counting", "aside=nothing", ""} {
 		w.wantPage(w.postForm(adminID, "/admin/checklist", form), http.StatusBadRequest)
 	}
-	for step, state := range w.steps("/") {
+	for step, state := range w.steps("/admin/checklist") {
 		if state == "open" && step != "counting" {
 			w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "changed")
 		}
@@ -90,27 +95,28 @@ func TestChecklistIsTheFirstPageUntilItIsDone(t *testing.T) {
 		want("counting", "open")
 		w.node.setUp(t, attendance.SetParams{Params: params})
 	}
-	w.wantPage(w.get(adminID, "/"), http.StatusOK, `class="checkin"`)
 	w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, "Sekolah siap", "Mulai 23 Mar 2027")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin"), http.StatusOK), "langkah selesai")
 }
 
 func TestSchoolInUseAndDemoKeepTheirFirstPage(t *testing.T) {
 	t.Parallel()
-	if steps := newWorld(t).steps("/"); len(steps) > 0 {
-		t.Errorf("the demo begins with %v", steps)
+	if newWorld(t).beginsWithChecklist() {
+		t.Error("the demo begins with the checklist")
 	}
 
 	w := newWorld(t, withoutDemo)
 	for _, kind := range []string{"in", "out"} {
-		if len(w.steps("/")) == 0 {
+		if !w.beginsWithChecklist() {
 			t.Fatal("a few check-ins have ended the checklist")
 		}
 		for _, pupil := range []int{aniID, budiID, citraID} {
 			w.want(w.do(pupil, "POST", "/api/v1/checkins", `{"type":"`+kind+`"}`), http.StatusCreated, "")
 		}
 	}
-	w.wantPage(w.get(adminID, "/"), http.StatusOK, `class="checkin"`)
+	if w.beginsWithChecklist() {
+		t.Error("a school in use begins with the checklist")
+	}
 	if got := w.steps("/admin/checklist")["counting"]; got != "done" {
 		t.Errorf("a school that counts all days is asked for the first: %s", got)
 	}

@@ -42,7 +42,7 @@ func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
 
 	s.wantDone(s.postForm(adminID, "/admin/checklist/gate", "gate=no"), "/admin/checklist", "changed")
 	wantAsked(false)
-	s.wantPage(s.get(teacherID, "/"), http.StatusOK, `name="type" value="out"`) // The staff keep their timesheets.
+	s.wantPage(s.get(teacherID, "/check-in"), http.StatusOK, `name="type" value="out"`) // The staff keep their timesheets.
 	if r := s.must(adminID, "GET /days?user_id=3", ""); !strings.Contains(string(r.body), "no_check_out") {
 		t.Errorf("the API has lost its flag: %s", r.body)
 	}
@@ -62,7 +62,7 @@ func TestSchoolWithoutAGateLeavesItsSetupAfterSixWeeks(t *testing.T) {
 	for days, isFirstPage := range map[attendance.Day]bool{41: true, 42: false} {
 		params.CountsFrom = today - days
 		s.node.setUp(t, attendance.SetParams{Params: params})
-		if got := len(s.steps("/")) > 0; got != isFirstPage {
+		if got := s.beginsWithChecklist(); got != isFirstPage {
 			t.Errorf("after %d days the checklist is the first page: %t", days, got)
 		}
 	}

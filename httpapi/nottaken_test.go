@@ -139,7 +139,7 @@ func TestSmallSessionFollowsTheSchool(t *testing.T) {
 		s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-24","code":"sick"}`, user))
 	}
 	s.wantShown(tuesday, "SSSS????")
-	s.wantWords(teacherID, "/check-in", "X/3 · 24 Nov")
+	s.wantWords(teacherID, "/", "X/3 · 24 Nov")
 	s.wantWords(adminID, sheet, "few pupils checked in either", "power cut: 24 November 2026")
 
 	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-24","all_present":true}`)
@@ -147,7 +147,7 @@ func TestSmallSessionFollowsTheSchool(t *testing.T) {
 
 	s.must(adminID, "POST /corrections", `{"user_id":5,"date":"2026-11-24","code":"present","reason":"paper"}`)
 	s.wantShown(tuesday, "SSSSAAAA")
-	s.wantWords(teacherID, "/check-in", "!X/3 · 24 Nov")
+	s.wantWords(teacherID, "/", "!X/3 · 24 Nov")
 	s.wantWords(adminID, sheet, "!few pupils")
 }
 

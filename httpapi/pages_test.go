@@ -131,7 +131,9 @@ func TestStaffPages(t *testing.T) {
 	b := w.browser()
 	_, page := postPage(w, b, "/sign-in", url.Values{"email": {emails[teacherID]}, "password": {testPassword}})
 	wantAbsent(t, page, `href="/cluster"`)
-	wantParts(t, page, ">Ani<", ">Budi<") // the teacher's class is the first page
+	wantParts(t, page, `href="/groups/1"`)
+	_, page = getPage(w, b, "/groups/1")
+	wantParts(t, page, ">Ani<", ">Budi<")
 	if strings.Contains(page, ">Citra<") {
 		t.Error("a teacher sees a foreign class")
 	}

@@ -31,7 +31,6 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	s.wantRequests(principalID, "/dashboard", sari+" Approve Refuse", wati)
 	s.wantRequests(adminID, "/reviews", sari+" Approve Refuse", wati, own)
 	s.wantRequests(tonoID, "/dashboard")
-	wantParts(t, wordsOf(s.page(principalID, "/")), "2 requests for leave await your decision.")
 	wantParts(t, wordsOf(s.page(adminID, "/admin")), "To review Waiting for a decision. 3")
 
 	s.press(principalID, "/dashboard", "approved")

@@ -104,7 +104,7 @@ func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
 	w := newWorld(t)
 	wantNotice := func(want bool) {
 		t.Helper()
-		for _, path := range []string{"/", "/dashboard", "/admin"} {
+		for _, path := range []string{"/dashboard", "/admin"} {
 			if got := strings.Contains(w.wantPage(w.get(adminID, path), http.StatusOK), notice); got != want {
 				t.Errorf("%s has the notice: %v", path, got)
 			}

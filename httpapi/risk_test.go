@@ -74,10 +74,7 @@ func TestPagesOfTheCounsellor(t *testing.T) {
 	t.Parallel()
 	s := newSchoolAtRisk(t)
 	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"counsellor","first":"2026-12-01"}`)
-	signedIn := s.form(0, "/sign-in", "password=rahasia&email="+emails[teacherID], http.StatusSeeOther)
-	if home := signedIn.Header.Get("Location"); home != "/at-risk" {
-		t.Errorf("the counsellor begins at %s", home)
-	}
+	wantParts(t, s.page(teacherID, "/"), `href="/at-risk"`)
 
 	const limits = "absent_days=5&missed_percent=0&streak_days=0&trend_points=0&late_days="
 	for _, late := range []string{"", "367", "1.5"} {

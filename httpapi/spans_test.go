@@ -144,13 +144,13 @@ func TestEachRequestIsShownToOneWhoMayDecideIt(t *testing.T) {
 			if c.decider == teacherID {
 				s.wantWords(adminID, "/reviews", "!acara")
 				s.wantWords(teacherID, "/groups/1", waits)
+				s.wantWords(teacherID, "/", "acara Approve Refuse")
 			} else {
 				s.wantWords(adminID, "/admin", "To review Waiting for a decision. 1")
 				s.wantWords(adminID, "/reviews", "acara Approve Refuse")
 			}
-			s.wantWords(c.decider, "/check-in", waits)
 			s.press(c.decider, "/dashboard", "approved")
-			s.wantWords(c.decider, "/check-in", "!"+waits)
+			s.wantWords(c.decider, "/dashboard", "!acara Approve")
 		})
 	}
 }
@@ -169,7 +169,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	for user, want := range letters {
 		s.wantLetters(user, monday, want)
 	}
-	s.wantWords(adminID, "/check-in", "Pupils without a class: 1", "Dewi", "!Citra")
+	s.wantWords(adminID, "/admin", "Pupils without a class: 1", "Dewi", "!Citra")
 
 	marks := `[{"user_id":5,"code":"absent"},{"user_id":7,"code":"present"}]`
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","marks":`+marks+`}`)

@@ -83,7 +83,7 @@ func TestOpenItemsStayOnTheNextDays(t *testing.T) {
 
 	// With a front desk, the administrator keeps only the class without a teacher.
 	s.must(adminID, "POST /duties", fmt.Sprintf(`{"user_id":2,"kind":"front_desk","first":%q}`, tuesday))
-	wantParts(t, wordsOf(s.page(adminID, "/")), "1 family has not been told Citra")
+	wantParts(t, wordsOf(s.page(adminID, "/admin")), "1 family has not been told Citra")
 	wantParts(t, wordsOf(s.page(teacherID, "/desk")), "3 families have not been told", "did not leave in time")
 
 	s.must(teacherID, "POST /notices/answer", answerAbout(citraID, "told"))

@@ -75,17 +75,17 @@ func TestTeacherIsAskedForTheDaysThatSheCanEnter(t *testing.T) {
 func TestHolidayThatWasNotEnteredIsOneQuestion(t *testing.T) {
 	t.Parallel()
 	s := newDarkSchool(t, "2026-11-02")
-	s.wantWords(adminID, "/", "Was there school on these days? Monday, 2 November 2026 – Monday, 23 November 2026",
+	s.wantWords(adminID, "/admin", "Was there school on these days? Monday, 2 November 2026 – Monday, 23 November 2026",
 		"!still missing")
 
 	// The last day was one without power.
 	s.wantDone(s.answer("no", "2026-11-02", "2026-11-21"), untakenPage, "day_off_entered")
 	s.wantAni(lastFriday, "no_school")
-	s.wantWords(adminID, "/", "Was there school on Monday?")
+	s.wantWords(adminID, "/admin", "Was there school on Monday?")
 	s.wantWords(teacherID, "/", "!Friday was not taken")
 
 	s.wantDone(s.answer("yes", monday, monday), untakenPage, "school_confirmed")
-	s.wantWords(adminID, "/", "!Was there school", "still missing")
+	s.wantWords(adminID, "/admin", "!Was there school", "still missing")
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-1 X-2")
 	s.callRoll(1, monday)
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-2")

@@ -118,6 +118,7 @@ var sections = map[string]string{
 	"FamilyChild":   "parents#the-guardians-link",
 	"FamilyProblem": "parents#the-guardians-link",
 
+	"Agenda":    "homeroom",
 	"AdminMenu": "admin",
 	"Checklist": "first-week",
 

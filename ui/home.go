@@ -17,10 +17,7 @@ type Home struct {
 	Classes []string // of the user
 	Taps    []Tap    // in and out, the one that is probably needed first
 	Today   Today
-	Asks    Asks
-	Untold  Untold
-
-	Requests int // for leave, which wait for the user's decision
+	HasArea bool // the school has drawn its area, so the page asks for the location
 }
 
 // Tap is a button that checks in or out.

@@ -5,6 +5,7 @@ type AdminMenu struct {
 	Key    string // of the tab
 	Groups []MenuGroup
 	Steps  Steps // empty unless the school is being set up
+	Asks   Asks
 	Untold Untold
 }
 

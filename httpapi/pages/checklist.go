@@ -5,9 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
 	"hadir/attendance/invalid"
-	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/site/checklist"
@@ -57,29 +55,6 @@ func (s *Site) checklistRoutes() []auth.Route {
 }
 
 func (s *Site) checklistPage() page[ui.Checklist] { return newPage(s, "admin", s.readChecklist) }
-
-// firstPage shows the checklist to an administrator until it is done, and otherwise the check-in page.
-func (s *Site) firstPage(r *auth.Request) error {
-	params := r.HTTP.URL.Query()
-	params.Del("lang")
-	if r.Kind() != access.Admin || s.Operator.Demo != nil || len(params) > 0 {
-		return s.home(r)
-	}
-	var steps ui.Steps
-	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
-		// During an upgrade no step can be put aside.
-		if tx.Meta().Level >= attendance.ItemLevel && !checklist.InUse(tx.ReadTx) {
-			steps, err = s.readSteps(tx)
-		}
-		return err
-	}); err != nil {
-		return err
-	}
-	if steps.Next() == "" {
-		return s.home(r)
-	}
-	return s.checklistPage().show(r)
-}
 
 // setAside puts the step in the field aside aside, or takes up the one in the field resume.
 func (s *Site) setAside(r *request, in *form, _ *ui.Checklist) (next, error) {

@@ -58,22 +58,11 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 		}
 	}
 
-	t := s.newTellings(r)
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
-		if d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID); err != nil {
-			return err
-		}
-		if d.Requests, err = s.Requests.CountOpen(tx); err != nil {
-			return err
-		}
-		if d.Asks, err = s.readAsks(r, tx); err != nil || tx.Viewer.Role == attendance.Student {
-			return err
-		}
-		return s.readOwnTellings(tx, t)
+		d.HasArea = len(tx.Places()) > 0
+		d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID)
+		return err
 	})
-
-	t.complete()
-	d.Untold = t.untold(0, "")
 	return err
 }
 
@@ -128,15 +117,7 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
 		return goTo("/cluster"), nil
 	}
-	var desks []ui.NavItem
-	_, err = s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		desks, err = desksOf(tx, session.User, attendance.MillisOf(r.Began))
-		return err
-	})
-	if len(desks) > 0 {
-		return goTo(desks[0].Href), err
-	}
-	return goTo("/"), err
+	return goTo(firstPath), nil
 }
 
 func (s *Site) signOut(r *auth.Request) error {

@@ -147,7 +147,10 @@ func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
 		if m.tab != adminTab {
 			return nil
 		}
-		if s.Operator.Demo == nil {
+		if d.Asks, err = s.readAsks(r, tx); err != nil {
+			return err
+		}
+		if s.Operator.Demo == nil && !checklist.InUse(tx.ReadTx) {
 			d.Steps, err = s.readSteps(tx)
 		}
 		return errors.Join(err, s.readOwnTellings(tx, t))

@@ -78,9 +78,6 @@ func tabOf(f ui.Frame, key, path string) ui.NavItem {
 	if key == "" || len(f.Nav) == 0 {
 		return ui.NavItem{}
 	}
-	if path == "/" && f.Nav[0] != dashboardTab {
-		return f.Nav[0]
-	}
 	if key == "home" && f.Nav[0] == todayTab {
 		return todayTab
 	}

@@ -167,7 +167,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	}
 	path := r.HTTP.URL.Path
 	f.Tab = tabOf(f, active, path)
-	f.Below = f.Tab.Href != "" && f.Tab.Href != path && path != "/"
+	f.Below = f.Tab.Href != "" && f.Tab.Href != path
 	switch page.(type) {
 	case ui.Recap, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks:
 		f.Snapshot = f.Here != ""

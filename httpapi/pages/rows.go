@@ -173,7 +173,7 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.Period, back string)
 }
 
 // localPath matches the paths to which a button may return. No other site has such an address.
-var localPath = regexp.MustCompile(`^(/[a-z0-9-]+)+$`)
+var localPath = regexp.MustCompile(`^(/|(/[a-z0-9-]+)+)$`)
 
 // buttonRoutes returns the routes of the buttons in a row, which stand on several pages.
 func (s *Site) buttonRoutes() []auth.Route {

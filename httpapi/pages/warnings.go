@@ -29,7 +29,7 @@ const diskHelp = "/guide/trouble#the-disk-is-full"
 
 // showsWarnings reports whether a page lists the whole verdict. Administrators begin their work at these.
 func showsWarnings(path string) bool {
-	return slices.Contains([]string{"/", "/dashboard", adminPath, checklistPath, "/cluster"}, path)
+	return slices.Contains([]string{"/dashboard", adminPath, checklistPath, "/cluster"}, path)
 }
 
 // addVerdict adds the verdict on health to the frame of an administrator.

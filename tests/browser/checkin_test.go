@@ -3,6 +3,7 @@ package browser_test
 import (
 	"fmt"
 	"math"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"hadir/tests/browser/chromium"
+	"hadir/tests/system/harness"
 )
 
 // receiptState is the state of the receipt of the latest check-in.
@@ -66,8 +68,15 @@ func onlyRecord(t *testing.T, demo *demo, user person) record {
 // of 2 km. Each check-in must be accepted, and the record must have the location or the error.
 func TestLocationIsOptional(t *testing.T) {
 	t.Parallel()
-	demo, b := sharedDemo(t)
+	b := requireBrowser(t)
+	demo := startDemo(t, harness.DemoOptions{})
 	const latitude, longitude = -6.2009, 106.8451
+	area := map[string]any{"name": "Campus", "latitude": latitude, "longitude": longitude, "radius_m": 100}
+	demo.call(t, http.MethodPost, "/places", area, nil)
+	for node := range 3 {
+		must(t, demo.admin.At(demo.node(node)).Get(within(t, 20*time.Second), "/api/v1/places?consistency=strong", nil))
+	}
+
 	for _, tc := range []struct {
 		name     string
 		allow    bool

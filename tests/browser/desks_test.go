@@ -47,7 +47,8 @@ func openDesks(t *testing.T, s *demo, b *chromium.Browser) desks {
 	open := func(i int, spec chromium.Spec) *tab {
 		must(t, s.admin.At(s.node(i)).Get(within(t, 20*time.Second), "/api/v1/notes/1?consistency=strong", nil))
 		p := newTab(t, newDevice(t, b, spec), s.node(i))
-		p.signIn(person{Email: teachers.Items[i].Email, Password: s.account(t, "teacher").Password}) // leads to the desk
+		p.signIn(person{Email: teachers.Items[i].Email, Password: s.account(t, "teacher").Password})
+		p.open([]string{"/groups/1", "/desk", "/dashboard"}[i])
 		return p
 	}
 	d.class, d.front, d.overview = open(0, chromium.Spec{Width: 360, Height: 740}), open(1, chromium.Desktop), open(2, chromium.Desktop)

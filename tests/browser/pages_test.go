@@ -241,7 +241,7 @@ func TestPagesStayWithinSizeLimits(t *testing.T) {
 		path        string
 		script, css int // limits in bytes
 	}{
-		{"/", 35 * kilobyte, 8 * kilobyte},
+		{"/check-in", 35 * kilobyte, 8 * kilobyte},
 		{"/dashboard", 10 * kilobyte, 15 * kilobyte},
 		{"/cluster", 60 * kilobyte, 15 * kilobyte},
 	} {

@@ -41,7 +41,7 @@ func TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet(t *testing.T) {
 
 	admin := newTab(t, newDevice(t, b, chromium.Desktop), s.node(0))
 	admin.signIn(s.account(t, "admin"))
-	admin.open("/")
+	admin.open("/admin")
 	admin.awaitText("main", fmt.Sprintf("Was there school on %s?", yesterday.Weekday()))
 	admin.checkAccessibility(requireAxe(t), "the question")
 	tap(admin, `button[name=school][value=yes]`)

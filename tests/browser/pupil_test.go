@@ -28,10 +28,7 @@ func TestEveryWordForAStudent(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	user := demo.student(t)
-	d := newDevice(t, b, chromium.Phone)
-	must(t, d.AllowLocation(true))
-	p := newTab(t, d, demo.node(2))
-	must(t, p.SetLocation(-6.2009, 106.8451, 18))
+	p := newTab(t, newDevice(t, b, chromium.Phone), demo.node(2))
 	p.signIn(user)
 	p.awaitScript()
 	who := p.text(".checkin h1")
@@ -43,13 +40,12 @@ func TestEveryWordForAStudent(t *testing.T) {
 		above := []string{"DATE", "Check in", ui.AvatarOf(user.Name).Initials, who, "TIME"}
 		return slices.Concat(above, taps, below)
 	}
-	const location = "Location found (± 18 m)"
 	const hours = "TIME–TIME · late from TIME · absent from TIME"
-	p.awaitWords(page([]string{"I'm here", "I'm leaving"}, location, "Today", "–", "Not here yet", hours)...)
+	p.awaitWords(page([]string{"I'm here", "I'm leaving"}, "Today", "–", "Not here yet", hours)...)
 
 	p.click(checkInButton)
 	arrived := []string{"Arrived TIME", "On time. You can put your phone away.", "I'm leaving"}
-	p.awaitWords(page(arrived, "Proof · safe on 3 servers", location, "Today", "H", "Present TIME", hours, "Arrived", "TIME")...)
+	p.awaitWords(page(arrived, "Proof · safe on 3 servers", "Today", "H", "Present TIME", hours, "Arrived", "TIME")...)
 	p.click(".proof summary")
 	p.await(`document.querySelector(".proof").innerText.includes("Copied to 3 of 3 servers")`)
 
@@ -64,6 +60,6 @@ func TestEveryWordForAStudent(t *testing.T) {
 	p.await(words + `.includes("Check-ins are received and will be recorded.")`)
 	demo.restart(t)
 	known := []string{"Already recorded TIME", "No need to repeat.", "I'm leaving"}
-	p.awaitWords(page(known, "Proof", location, "Today", "H", "Present TIME", hours, "Arrived", "TIME")...)
+	p.awaitWords(page(known, "Proof", "Today", "H", "Present TIME", hours, "Arrived", "TIME")...)
 	onlyRecord(t, demo, user)
 }

@@ -37,6 +37,10 @@ func checkInByPhone(t *testing.T, s *composeProject) {
 	if err := json.Unmarshal(body, &user); status != 201 || err != nil {
 		t.Fatalf("create a student: %d %s", status, body)
 	}
+	area := map[string]any{"name": "Campus", "latitude": -6.2009, "longitude": 106.8451, "radius_m": 100}
+	if status, body := admin.do("POST", "/api/v1/places", api.NewKey(), area); status != 201 {
+		t.Fatalf("create the area, without which no page asks for the location: %d %s", status, body)
+	}
 	// A password from an administrator is temporary, and the pages would ask for a new one.
 	student := s.client()
 	student.signIn("siti@deploy.example", "hanya sementara")

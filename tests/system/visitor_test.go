@@ -125,6 +125,7 @@ func (v visitor) importPupils() {
 	for i := range importedPupils {
 		file += fmt.Sprintf("Siswa %d;%d;X-%d;%d\n", i, 260000+i, 1+i%30, firstCard+i)
 	}
+	v.click(`main a[href="/admin/checklist"]`)
 	v.click("#step-people a")
 	v.await("document.querySelector('#file')")
 	*v.clicks += 2 // the field, and the file in its dialog
@@ -142,6 +143,7 @@ func (v visitor) importPupils() {
 
 // addKiosk leads from the checklist to a pairing code, and returns the address that the page names for the tablet.
 func (v visitor) addKiosk() string {
+	v.click(`main a[href="/admin/checklist"]`)
 	v.click("#step-kiosk a")
 	v.fill("#name", "Gerbang")
 	v.click(`form[action="/admin/tokens"] button.main`)

@@ -1,10 +1,19 @@
 // The script of every page.
 import { clockOf } from "./lib/clock";
 import { poll } from "./lib/poll";
-import { forget } from "./lib/profile";
+import { forget, recall } from "./lib/profile";
 import { throttled } from "./lib/throttle";
 
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
+
+// The first page of the staff cannot check in. It hands over a scanned gate code, and a check-in that is still unsent.
+if (document.querySelector(".rail .brand + a")?.getAttribute("href") === location.pathname && !document.querySelector(".checkin")) {
+  const handOver = (): void => {
+    if (location.hash.startsWith("#gate=") || recall()?.unsent) location.replace(`/check-in${location.hash}`);
+  };
+  addEventListener("hashchange", handOver);
+  handOver();
+}
 
 document.addEventListener("click", (event) => {
   if ((event.target as Element).closest("[data-print]")) print();

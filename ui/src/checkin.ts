@@ -3,7 +3,7 @@ import Alpine from "@alpinejs/csp";
 import { browser } from "./lib/browser";
 import { Clock } from "./lib/clock";
 import { type Body, type CheckIn, type Direction, Outbox } from "./lib/outbox";
-import { recall, remember } from "./lib/profile";
+import { type Profile, recall, remember } from "./lib/profile";
 import { locationOf, type Place, watch } from "./lib/place";
 import { proofHeaders, scanOf } from "./lib/proof";
 import { codeOf, type Decision, decisionOf, type Letter, type Look, lookOf, type Progress, type Step, stepsOf } from "./lib/receipt";
@@ -45,8 +45,8 @@ Alpine.data("checkin", () => ({
     const text = (key: string, ...values: Array<string | number>): string => texts.get(key, ...values);
     // The cached page has no user: without a connection the data of the last visit is used.
     const online = data["user"] !== "0";
-    const profile = online
-      ? { user: Number(data["user"]), offset: Number(data["offset"]), ahead: Number(data["now"]) - Date.now() }
+    const profile: Profile | undefined = online
+      ? { user: Number(data["user"]), offset: Number(data["offset"]), ahead: Number(data["now"]) - Date.now(), locate: "locate" in data }
       : recall();
     if (!profile) return location.replace("/");
     if (online) remember(profile);
@@ -95,7 +95,10 @@ Alpine.data("checkin", () => ({
     };
 
     const count = async (): Promise<void> => {
-      const keys = new Set([...recorded, ...(await outbox.undecided()).map((checkIn) => checkIn.key)]);
+      const undecided = await outbox.undecided();
+      const unsent = undecided.some((checkIn) => checkIn.state === "waiting");
+      if (recall()?.user === owner) remember({ ...profile, unsent });
+      const keys = new Set([...recorded, ...undecided.map((checkIn) => checkIn.key)]);
       if (current) keys.delete(current.key); // the receipt shows it
       this.pending = keys.size === 0 ? "" : texts.count("checkin.pending", keys.size, keys.size);
     };
@@ -138,7 +141,7 @@ Alpine.data("checkin", () => ({
       const type = form.dataset["kind"] as Direction;
       const reachable = navigator.onLine && (connected || performance.now() - lastResponse < recent);
       const now = new Date(Date.now() + profile.ahead); // a claim counts at this time, and the phone's clock may be wrong
-      const body: Body = { type, client_time: now.toISOString(), ...locationOf(place, Date.now()) };
+      const body: Body = { type, client_time: now.toISOString(), ...(profile.locate ? locationOf(place, Date.now()) : {}) };
       if (!navigator.onLine || !online) body.offline = true; // in other cases the outbox marks it, if it has to wait
       current = undefined; // a refresh of the page must not show the earlier receipt again
       sending = reachable;
@@ -152,6 +155,7 @@ Alpine.data("checkin", () => ({
         form.submit();
       };
       current = await added;
+      void count();
       show();
       document.querySelector<HTMLElement>("#receipt h2")?.focus({ preventScroll: true });
     };
@@ -202,7 +206,7 @@ Alpine.data("checkin", () => ({
       connected: (node) => {
         connected = node !== undefined;
         if (!connected) return;
-        if (!online) return location.replace("/");
+        if (!online) return location.replace("/check-in");
         lastResponse = performance.now();
         void outbox.drain();
       },
@@ -216,7 +220,7 @@ Alpine.data("checkin", () => ({
     }
     setInterval(() => void outbox.drain(), drainInterval * (0.75 + Math.random() / 2));
 
-    watch((next) => {
+    const showPlace = (next: Place): void => {
       place = next;
       this.placeState = next.state;
       if (next.state === "found") {
@@ -226,8 +230,11 @@ Alpine.data("checkin", () => ({
       } else if (next.state === "failed") {
         this.placeText = text(isSecureContext ? `place.${next.why}` : "place.insecure");
       }
-    });
-    this.placeText ||= text("place.seeking");
+    };
+    if (profile.locate) {
+      this.placeText = text("place.seeking");
+      watch(showPlace);
+    }
 
     // The code leaves the address, so that no bookmark keeps it.
     const readScan = (): void => {

@@ -5,6 +5,8 @@ export interface Profile {
   user: number;
   offset: number; // of the site's time zone from UTC, in minutes
   ahead: number; // server's clock minus this phone's, in milliseconds
+  locate?: boolean; // the school has an area
+  unsent?: boolean; // a check-in is only on this phone
 }
 
 const storageKey = "hadir-profile";
