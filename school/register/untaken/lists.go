@@ -152,6 +152,9 @@ func (x *Index) readSchool(s *access.Scope, days attendance.Period) ([]schoolDay
 				day := p.Since + attendance.Day(i)
 				sum := &all[day-days.Since]
 				sum.hadSchool = sum.hadSchool || state.hadSchool()
+				if sum.sessions == nil && slices.ContainsFunc(state.sessions[:], attendance.Turnout.IsNotTaken) {
+					sum.sessions = make([]Session, 0, len(classes)) // A day without power has all classes.
+				}
 				sum.sessions = state.appendSessions(sum.sessions, class, day)
 			}
 		}
