@@ -27,10 +27,7 @@ type Offer struct {
 
 // ReadOffer returns the offer for the number with which the caller, a guardian, has opened the link.
 func ReadOffer(s *access.Scope, c *access.Caller, keys items.Keys) (o Offer, err error) {
-	settings, errSettings := StoredSettings(s.ReadTx, keys)
-	if errors.Is(errSettings, items.ErrSealed) { // No message is sent.
-		errSettings = nil
-	}
+	settings, errSettings := settingsInForce(s.ReadTx, keys)
 	link, _, errLink := s.Link(c.Child)
 	guardians, err := s.Guardians(c.Child)
 	if err := errors.Join(errSettings, errLink, err); err != nil {

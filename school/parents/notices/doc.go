@@ -54,6 +54,7 @@
 //   - A reservation that has passed the hold proves that all queues were empty. If the first message of 08:00 is
 //     reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
 //   - A pupil with a sign gets no message about an absence, even after a release. A teacher's later word ends the sign.
+//   - A sign after that message brings no retraction, because the letter is still A. It makes an open item.
 //   - An absence in a session that is not taken is held, and no person can release it. A roll call ends that hold.
 //   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
 //   - A request from the link prevents a notice only for a phone that was sent its confirmation.

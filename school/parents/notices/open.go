@@ -11,7 +11,6 @@ import (
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/register"
-	"hadir/school/site/backups"
 	"hadir/school/site/items"
 	"hadir/store"
 )
@@ -154,16 +153,10 @@ func (all Tellings) Unattended(tx *access.Scope) (left Tellings, err error) {
 	return left, nil
 }
 
-// readersView returns a view for people. Messages are off in a restored copy, and with unreadable settings.
+// readersView returns a view for people.
 func readersView(tx *access.Scope, keys items.Keys) (*view, error) {
-	settings, errSettings := StoredSettings(tx.ReadTx, keys)
-	if errors.Is(errSettings, items.ErrSealed) {
-		errSettings = nil
-	}
-
-	restore, err := backups.ReadRestore(tx.ReadTx)
-	settings.Enabled = settings.Enabled && !restore.IsCopy
-	return newView(tx.ReadTx, settings, tx.Now()), errors.Join(errSettings, err)
+	settings, err := settingsInForce(tx.ReadTx, keys)
+	return newView(tx.ReadTx, settings, tx.Now()), err
 }
 
 // missingIn returns the pupils who are known to be absent from their running session.

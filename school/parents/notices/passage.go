@@ -41,14 +41,9 @@ func (v *view) passages(p plan) (all []store.Notice, err error) {
 }
 
 // followersOf returns the distinct numbers of a pupil's guardians that have chosen the passages.
-func followersOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, err error) {
+func followersOf(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, error) {
 	all, err := tx.GuardiansOf(pupil)
-	for _, g := range all {
-		if g.Choice.Arrivals && g.Phone.IsMobile() && !slices.Contains(phones, g.Phone) {
-			phones = append(phones, g.Phone)
-		}
-	}
-	return phones, err
+	return mobileNumbers(slices.DeleteFunc(all, func(g attendance.Guardian) bool { return !g.Choice.Arrivals })), err
 }
 
 // passage returns the next bulletin about a passage for a phone; zero for none. A reservation counts as told whatever

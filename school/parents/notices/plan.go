@@ -184,14 +184,18 @@ func (l letters) requests(key attendance.NoticeKey, byGuardian bool) (all []atte
 func (l letters) hasRequest(key attendance.NoticeKey) bool { return len(l.requests(key, false)) > 0 }
 
 // phonesOf returns the distinct numbers of a pupil's guardians that can receive a message.
-func phonesOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, err error) {
+func phonesOf(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, error) {
 	all, err := tx.GuardiansOf(pupil)
-	for _, g := range all {
+	return mobileNumbers(all), err
+}
+
+func mobileNumbers(guardians []attendance.Guardian) (phones []attendance.PhoneNumber) {
+	for _, g := range guardians {
 		if g.Phone.IsMobile() && !slices.Contains(phones, g.Phone) {
 			phones = append(phones, g.Phone)
 		}
 	}
-	return phones, err
+	return phones
 }
 
 // plan compares the letters of a pupil on one day with the notices about them.

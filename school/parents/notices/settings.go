@@ -13,6 +13,7 @@ import (
 	"hadir/export/gateway"
 	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/site/backups"
 	"hadir/school/site/items"
 	"hadir/store"
 )
@@ -49,6 +50,18 @@ func StoredSettings(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 		return Settings{Pause: DefaultPause, Language: Indonesian}, err
 	}
 	return s, nil
+}
+
+// settingsInForce is StoredSettings with messages off in a restored copy, and with unreadable settings.
+func settingsInForce(tx *store.ReadTx, keys items.Keys) (Settings, error) {
+	s, err := StoredSettings(tx, keys)
+	if err != nil && !errors.Is(err, items.ErrSealed) {
+		return s, err
+	}
+
+	restore, err := backups.ReadRestore(tx)
+	s.Enabled = s.Enabled && !restore.IsCopy
+	return s, err
 }
 
 // IsSet reports whether the school has entered a gateway.

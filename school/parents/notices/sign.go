@@ -207,8 +207,12 @@ func (v *view) openReviews() (map[uint64][]attendance.Tap, error) {
 
 // rolls returns what the roll calls of a pupil's groups say about a session. A tick counts from the opening at 05:30,
 // but a pupil can be missed only from the start at 07:00.
+//
+// A roll by name gives a letter to those whom it ticks. So that of 07:10 says nothing about a pupil who joins the class
+// at 07:30, and has no letter.
 func (v *view) rolls(l letters, session uint8) (all []clue, err error) {
-	h := l.hours[session-1]
+	h, code := l.hours[session-1], l.mark(session).Code
+	hasCome := code == attendance.Present || code == attendance.Late
 	for group := range l.facts.Groups {
 		f, err := v.RollCall(group, l.day, session)
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
@@ -220,7 +224,7 @@ func (v *view) rolls(l letters, session uint8) (all []clue, err error) {
 		case !isTaken || !l.facts.InAny(l.day, group) || roll.At < l.user.CreatedAt:
 		case isMissed && roll.At >= l.at(h.Start):
 			all = append(all, clue{Sign{At: roll.At}, isNotThere})
-		case !isMissed && roll.At >= l.at(h.Start+h.Opens):
+		case !isMissed && (hasCome || !roll.ByName) && roll.At >= l.at(h.Start+h.Opens):
 			all = append(all, clue{Sign{Tick, roll.At}, isThere})
 		}
 	}

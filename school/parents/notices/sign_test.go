@@ -31,6 +31,14 @@ func (s *school) observe(what string) {
 		s.do(attendance.CheckIn{UserID: 1, Kind: attendance.In, Offline: true, ClientTime: s.at("06:55")})
 	case "ticked":
 		s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: session})
+	case "unseen": // The teacher's form has not shown the pupil.
+		call := attendance.RollCall{GroupID: 1, Day: s.monday, Session: session, ByName: true}
+		roll := attendance.PutRoll{Request: [32]byte{1}, Call: call, Reason: "roll call"}
+		s.withView(func(v *view) error {
+			roll.Seq = v.Meta().Seq
+			return nil
+		})
+		s.do(roll)
 	case "missed":
 		s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: session, Missing: []uint64{1}})
 	case "left":
@@ -67,6 +75,7 @@ func TestSignStopsTheMessageUntilATeacherMissesThePupil(t *testing.T) {
 		"07:30 claim":                        Pending,
 		"07:30 claim, 07:40 missed":          "",
 		"07:10 ticked":                       Tick,
+		"07:10 unseen":                       "",
 		"07:10 ticked, 07:20 missed":         "",
 		"07:10 ticked, 07:20 absent":         "",
 	} {

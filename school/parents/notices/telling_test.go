@@ -257,7 +257,8 @@ func TestSignAfterTheMessageIsOpenUntilAPersonDealsWithIt(t *testing.T) {
 }
 
 func TestOnlyNoticesByHandNeedANewLevel(t *testing.T) {
-	n := attendance.Notice{NoticeKey: attendance.NoticeKey{Phone: phoneOf(1)}, State: attendance.NoticeDiscarded}
+	key := attendance.NoticeKey{UserID: 1, Phone: phoneOf(1)}
+	n := attendance.Notice{NoticeKey: key, State: attendance.NoticeDiscarded}
 	told, numberless := n, n
 	told.State, numberless.Phone = attendance.NoticeTold, ""
 
