@@ -274,10 +274,13 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 // isStopped reports whether a sign stops a message.
 //
 // A program's roll call ticks everyone whom it does not list, and gives no letter. If messages are switched on after
-// such a tick of 11:00, the absence of 08:00 is overdue as without the tick, and a person decides.
+// such a tick of 11:00, the absence of 08:00 is overdue as without the tick, and a person decides. The same holds for a
+// notice of 10:55. One that has waited since 08:00 is stopped.
 func (p plan) isStopped(key attendance.NoticeKey) bool {
 	sign, n := p.signs[key.Session-1], p.find(key)
-	isOverdue := n.Overdue || (n.ID == 0 && sign.At > p.due(key)+overdueAfter)
+	late := p.due(key) + overdueAfter
+	aroseLate := n.ID == 0 || (n.Due > late && n.State != attendance.NoticeSending)
+	isOverdue := n.Overdue || (aroseLate && sign.At > late)
 	return sign != Sign{} && (sign.Kind != Tick || !isOverdue)
 }
 
@@ -375,6 +378,9 @@ func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 		if !n.Retracts {
 			n.GroupID = p.class()
 		}
+		if !n.Retracts && !n.Overdue && p.signs[n.Session-1].Kind == Tick { // See isStopped.
+			n.Overdue, n.Released = true, false
+		}
 	case !n.State.IsOpen():
 	case isCalledFor:
 		n.State = attendance.NoticeExpired
@@ -410,6 +416,6 @@ func (p plan) opened(n store.Notice, touched attendance.Millis) store.Notice {
 		return n
 	}
 	n.Due = min(max(p.due(n.NoticeKey), touched), p.now)
-	n.Overdue = p.now-n.Due > overdueAfter || p.joined > p.due(n.NoticeKey) || p.signs[n.Session-1].Kind == Tick
+	n.Overdue = p.now-n.Due > overdueAfter || p.joined > p.due(n.NoticeKey)
 	return n
 }

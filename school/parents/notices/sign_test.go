@@ -173,3 +173,21 @@ func TestOverdueMessageWaitsForAPersonDespiteATick(t *testing.T) {
 	s.runUntil("11:02")
 	s.wantTaken("p1 absent")
 }
+
+func TestLateTickStopsAMessageOfTheMorningAndLeavesALateOneToAPerson(t *testing.T) {
+	s := newSchool(t)
+	s.reasons = incomplete.Queued
+	excuse := s.note(2, attendance.Sick, attendance.Approved)
+	s.morning(1, 2)
+	s.runUntil("08:01")
+	s.jump("10:55")
+	s.remove(attendance.NoteFact, excuse)
+	s.runUntil("10:56")
+	s.decide(Decision{})
+
+	s.observe("11:00 ticked")
+	s.reasons = 0
+	s.runUntil("11:02")
+	s.wantStates("1 absent withdrawn", "2 absent overdue")
+	s.wantTaken()
+}
