@@ -251,6 +251,12 @@ var probes = map[string]probe{
 	"GET /admin/cards/{id}/print":          {path: printPage},
 	"POST /admin/cards/{id}/print":         button(printPage, ""),
 	"POST /admin/cards/{id}/print/replace": button(printPage+"/replace?user_id=3", ""),
+	"POST /admin/cards/print":              button("", ""),
+	"POST /admin/links":                    button("", ""),
+	"POST /admin/groups/heads":             button("", "head.2=2"),
+	"GET /people/{id}/card":                {path: "/people/{user}/card", noOwn: true},
+	"POST /people/{id}/card":               button("/people/{user}/card", ""),
+	"POST /people/{id}/password":           {path: "/people/{user}/password", media: formMedia, noOwn: true},
 	"POST /admin/barcodes":                 button("", "admit=true"),
 	"GET /kiosk/assets/{name}":             {path: "/kiosk/assets/app.0.js", want: []int{http.StatusNotFound}},
 

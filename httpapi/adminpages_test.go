@@ -284,12 +284,12 @@ func TestOwnPasswordPage(t *testing.T) {
 func TestGroupAdminPages(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.wantPage(w.get(adminID, "/admin/groups"), http.StatusOK, "X-1", "2 siswa · 1 wali kelas", "X-2")
+	w.wantPage(w.get(adminID, "/admin/groups"), http.StatusOK, "X-1", "2 kelas · 3 siswa", "X-2")
 	w.wantPage(w.get(adminID, "/admin/groups/1"), http.StatusOK, "Wali kelas", "Tambahkan ke kelas", "Hapus kelas")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/groups?q=x-2"), http.StatusOK, "X-2"), "X-1")
 	w.wantPage(w.postForm(adminID, "/admin/groups", "name=&kind=club"), http.StatusBadRequest, `id="wrong-name"`, `id="wrong-kind"`)
 	page := w.wantDone(w.postForm(adminID, "/admin/groups", "key="+key1+"&name=TU&kind=department"), "/admin/groups/3", "created")
-	wantParts(t, page, "TU", "Kepala bagian", "Belum ada.")
+	wantParts(t, page, "TU", "kepala bagian", "Tambahkan ke bagian")
 	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/groups/3", "name=Tata+Usaha&kind=department"), "/admin/groups/3", "changed"), "Tata Usaha")
 	w.wantPage(w.postForm(adminID, "/admin/groups/3", "name=&kind=department"), http.StatusBadRequest, `id="wrong-name"`, "<h1>Tata Usaha</h1>")
 

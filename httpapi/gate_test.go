@@ -253,7 +253,7 @@ func TestEnrolmentTakesTheCardsOfAClassInOrder(t *testing.T) {
 	wantParts(t, page, ">Budi</h2>")
 	wantParts(t, lay(page, "07000000", http.StatusSeeOther), "2 of 2 have a card", "end of the list", "Card …0007")
 	wantParts(t, s.page(adminID, "/admin/cards/1?user_id=3"), ">Ani</h2>", "The old card …7489")
-	wantParts(t, wordsOf(s.page(adminID, "/admin/cards")), "X-1 2 of 2 have a card X-2 0 of 1")
+	wantParts(t, wordsOf(s.page(adminID, "/admin/cards")), "X-1 2 of 2 have a card X-2 No cards yet")
 }
 
 func TestKioskTokenIsRefusedOnAnyOtherRoute(t *testing.T) {

@@ -47,7 +47,7 @@ func TestPrintedCardChecksInUntilItIsReplaced(t *testing.T) {
 	s.must(adminID, "PUT /users/3/identifiers/nis", `{"value":"21045"}`)
 	wantParts(t, s.page(adminID, printPage), "2 people have no printed card yet.")
 	s.form(adminID, printPage, "", http.StatusSeeOther)
-	wantParts(t, wordsOf(s.page(adminID, printPage)), "Ani NIS 21045 Attendance card", "Budi Attendance card")
+	wantParts(t, wordsOf(s.page(adminID, printPage)), "Student card Ani NIS 21045", "Student card Budi")
 	wantParts(t, wordsOf(s.page(adminID, "/admin/checklist")), "2 of 3 pupils have a card")
 	ani, lost := s.printedCode(aniID), s.printedCode(budiID)
 	s.form(adminID, printPage, "", http.StatusSeeOther)

@@ -212,8 +212,12 @@ func adminPages() map[string]any {
 		"no promotion": ui.Promotion{},
 		"admin groups": ui.GroupList{
 			Inputs: ui.Inputs{Form: done("deleted")}, Query: bad, Only: "class",
-			Rows: []ui.AdminGroup{{ID: 1, Name: bad, Kind: "class", Members: 3}, {ID: 2, Kind: "department"}}, Total: 2,
+			Rows: []ui.AdminGroup{{ID: 1, Name: bad, Kind: "class", Members: 3}, {ID: 2, Kind: "department"}},
 			List: ui.List{Older: "/o"},
+			Table: ui.ClassTable{
+				HasGate: true, Staff: []ui.Choice{{ID: 1, Name: bad}}, Classes: 2, Pupils: 3, First: at,
+				Rows: []ui.ClassRow{{ID: 1, Name: bad, Heads: people, Pupils: 3, NoPhone: 1}, {ID: 2}},
+			},
 		},
 		"no admin groups": ui.GroupList{
 			Inputs: ui.Inputs{Form: wrong}, Open: true, Edit: ui.AdminGroup{Name: bad, Kind: "department"},

@@ -8,10 +8,12 @@ type ReaderTest struct {
 	Path, Back string
 }
 
-// Cards lists the groups whose cards can be enrolled.
+// Cards lists the groups whose cards can be printed or enrolled.
 type Cards struct {
-	Format string // of this browser's reader
-	Groups []CardGroup
+	Inputs
+	Missing Lacking
+	Format  string // of this browser's reader
+	Groups  []CardGroup
 
 	Counting Counting
 }
@@ -21,6 +23,7 @@ type CardGroup struct {
 	ID            uint64
 	Name          string
 	People, Cards int
+	Missing       Lacking
 }
 
 // Badge is a card or a PIN.
@@ -34,6 +37,8 @@ type CardHolder struct {
 	ID          uint64
 	Name, Class string
 	Badge
+	IsPrinted bool // the person has a printed card
+	HasCard   bool // of any kind
 }
 
 // Enrolment takes the cards of a group one by one.
@@ -41,6 +46,7 @@ type Enrolment struct {
 	Inputs
 	CardGroup
 	Format  string // of this browser's reader
+	Prints  bool   // the school prints its cards, so the page asks for none
 	Members []CardHolder
 	Turn    CardHolder // whose card is next; zero at the end of the list
 	Saved   string     // name of the member whose card was just saved

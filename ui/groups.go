@@ -1,5 +1,10 @@
 package ui
 
+import (
+	"slices"
+	"time"
+)
+
 // GroupList is the list of all groups, for admins.
 type GroupList struct {
 	Inputs
@@ -7,8 +12,37 @@ type GroupList struct {
 	Edit        AdminGroup // values in that form
 	Open        bool       // the form is open
 	Query, Only string     // filter
-	Rows        []AdminGroup
-	Total       uint64 // number of all groups; 0 if unknown
+	Table       ClassTable
+	Rows        []AdminGroup // the departments
+}
+
+// ClassTable shows what each class still lacks, with the form for the homeroom teachers.
+type ClassTable struct {
+	Key     string // of its forms
+	Rows    []ClassRow
+	Staff   []Choice // who can be a homeroom teacher
+	HasGate bool
+
+	// These are about the whole school.
+	Classes, Pupils int
+	First           time.Time // the later day from which the lists hold; zero for today
+	Cards, Links    Lacking
+}
+
+// LacksHeads reports whether a class has no homeroom teacher.
+func (t ClassTable) LacksHeads() bool {
+	return slices.ContainsFunc(t.Rows, func(r ClassRow) bool { return len(r.Heads) == 0 })
+}
+
+// ClassRow is a class in the table.
+type ClassRow struct {
+	ID           uint64
+	Name         string
+	Heads        []Person // the field of the table changes the first
+	Chosen       string   // id in that field; "" for none
+	Pupils       int
+	NoPhone      int // pupils without a guardian's number
+	Cards, Links Lacking
 }
 
 // AdminGroup is a group as admins see it.
@@ -22,15 +56,17 @@ type AdminGroup struct {
 // GroupPage shows one group, with the forms that change it.
 type GroupPage struct {
 	Inputs
-	List                         // of the members
-	Group             AdminGroup // current values
-	Edit              AdminGroup // values in the edit form
-	Date              string     // day whose people are shown, without forms; "" for the present ones
-	Members, Teachers []Person
-	Who, As           string // values in the form that adds people
-	Matches           []Match
-	HasHistory        bool // the group has had members
-	Archives          bool // a deletion keeps the history; not until an upgrade is finished
+	List                                // of the members
+	Group                    AdminGroup // current values
+	Edit                     AdminGroup // values in the edit form
+	Date                     string     // day whose people are shown, without forms; "" for the present ones
+	Members, Teachers        []Person
+	Planned, PlannedTeachers []Person // who join on a later day
+	Staff                    []string // names of the teachers who would become pupils
+	Who, As, Since           string   // values in the form that adds people
+	Matches                  []Match
+	HasHistory               bool // the group has had members
+	Archives                 bool // a deletion keeps the history; not until an upgrade is finished
 }
 
 // Match is an entered line that does not identify one person, with the people that it matches:

@@ -75,6 +75,7 @@ var sections = map[string]string{
 	"Machines":    "machines",
 	"Bundle":      "machines#old-check-ins",
 
+	"Reissue":      "cards#a-lost-card",
 	"PrintedCards": "cards#print-cards",
 	"Barcodes":     "cards#cards-with-a-barcode",
 

@@ -1,14 +1,11 @@
 package ui
 
-// GuardianLinks is the page from which the links of a group's guardians are printed.
+// GuardianLinks is the page from which the links of guardians are printed.
 type GuardianLinks struct {
 	Inputs
-	ID     uint64
-	Name   string
-	Only   uint64 // the pupil whose slip is shown alone; 0 for all
-	Sheets [][]LinkSlip
+	Printout
+	Sheets []CutSheet[LinkSlip]
 
-	Missing int        // pupils without a link
 	NoPhone []string   // names of the pupils without a guardian's number
 	Locked  []LinkSlip // without Address and Code
 
@@ -18,6 +15,7 @@ type GuardianLinks struct {
 
 // LinkSlip is the link of one pupil on a sheet.
 type LinkSlip struct {
+	Group   uint64
 	User    uint64
 	Name    string
 	Address string

@@ -1,21 +1,74 @@
 package ui
 
-// PrintedCards is the page from which the cards of a group are printed.
+import "unicode/utf8"
+
+// Printout is what the pages of cards and of links have in common.
+type Printout struct {
+	ID      uint64 // of the group; 0 for all groups
+	Name    string
+	Path    string // of the page, without a query
+	Only    uint64 // the user who is shown alone; 0 for a list
+	IsPart  bool   // the list is narrowed to some users
+	Missing Lacking
+}
+
+// Lacking is a button that makes the cards or the links that some people lack.
+type Lacking struct {
+	Count  int
+	Action string // "" if none is lacking
+}
+
+// CutSheet is a sheet of A4 with cards or slips of one group.
+type CutSheet[T any] struct {
+	Group      uint64
+	Name       string
+	Number, Of int // among the sheets of the group
+	Items      []T
+}
+
+// PrintedCards is the page from which cards are printed.
 type PrintedCards struct {
 	Inputs
-	ID      uint64
-	Name    string
-	Only    uint64 // the user whose card is shown alone; 0 for all
-	Sheets  [][]PrintedCard
-	Missing int // members without a printed card
+	Printout
+	Sheets         []CutSheet[PrintedCard]
+	WithClass      bool
+	Plain, Classed string // addresses of the page without and with the class on the cards
 }
 
 // PrintedCard is one card on a sheet.
 type PrintedCard struct {
 	User         uint64
 	Name         string
+	IsPupil      bool
 	Kind, Number string // of an identifier, such as nis; Number is "" for none
+	Class, Year  string // "" unless they are printed
 	Code         QR
+}
+
+// longName is the number of letters that fit on a card in large type.
+const longName = 24
+
+// HasLongName reports whether the name needs smaller type.
+func (c PrintedCard) HasLongName() bool { return utf8.RuneCountInString(c.Name) > longName }
+
+// CardFace is a card with the school that issues it.
+type CardFace struct {
+	PrintedCard
+	School     string
+	Letterhead Letterhead
+}
+
+// From returns the card as the school of a page issues it.
+func (c PrintedCard) From(f Frame) CardFace { return CardFace{c, f.School, f.Letterhead} }
+
+// Reissue is the page on which a pupil gets a new card or password.
+type Reissue struct {
+	Inputs
+	Pupil    Person
+	Day      string // today, to which the page leads back
+	HasGate  bool
+	Card     PrintedCard // zero for none
+	Password string      // that was just made; "" for none
 }
 
 // Barcodes is the page of the setting for cards with a NIS or a NISN.

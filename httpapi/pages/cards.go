@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"hadir/attendance"
-	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
@@ -84,28 +83,25 @@ func testReader(r *request, in *form, _ *ui.ReaderTest) (next, error) {
 // readCards reads how many members of each group have a card.
 func readCards(r *request, d *ui.Cards) error {
 	d.Format = string(keepReader(r.Request))
-	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
+	return r.readState(func(tx *access.Scope) error {
 		d.Counting = countingOn(tx.Params(), tx.Today())
-		groups, err := tx.AllGroups()
-		grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+		groups, err := people.Selection{}.Read(tx)
 		for _, g := range groups {
-			members, err := people.ActiveMembers(tx.ReadTx, g.ID)
-			if err != nil {
-				return err
+			if len(g.People) > 0 {
+				d.Groups = append(d.Groups, cardGroup(g))
 			}
-			d.Groups = append(d.Groups, cardGroup(g, members))
 		}
+		d.Missing = lacking(allCardsPath, people.WithoutCard(groups...))
 		return err
 	})
-	return err
 }
 
-func cardGroup(g attendance.Group, members []attendance.User) ui.CardGroup {
-	c := ui.CardGroup{ID: g.ID, Name: g.Name, People: len(members)}
-	for _, u := range members {
-		c.Cards += oneIf(u.Card != "")
+func cardGroup(g people.Coming) ui.CardGroup {
+	missing := people.WithoutCard(g)
+	return ui.CardGroup{
+		ID: g.ID, Name: g.Name, People: len(g.People), Cards: len(g.People) - len(missing),
+		Missing: lacking(pathOf(printPath, g.ID), missing),
 	}
-	return c
 }
 
 // uiBadge returns a PIN, or the end of a card's number. That distinguishes cards, and is useless at a reader.
@@ -119,10 +115,14 @@ func uiBadge(id attendance.Identifier) ui.Badge {
 
 // holderOf returns a user with the badge of a kind.
 func holderOf(u attendance.User, kind attendance.IdentifierKind) ui.CardHolder {
-	return ui.CardHolder{ID: u.ID, Name: u.Name, Badge: uiBadge(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})}
+	badge := uiBadge(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})
+	return ui.CardHolder{
+		ID: u.ID, Name: u.Name, Badge: badge, IsPrinted: u.PrintedCard != "", HasCard: people.HasCard(u),
+	}
 }
 
 // readEnrolment asks for the card of one member: the one in user_id, or the next without a card after the one in after.
+// A school that prints most of its cards is asked only with one of these parameters.
 func readEnrolment(r *request, d *ui.Enrolment) error {
 	id, err := r.PathID()
 	if err != nil {
@@ -130,17 +130,27 @@ func readEnrolment(r *request, d *ui.Enrolment) error {
 	}
 	picked, after := r.query.ID("user_id"), r.query.ID("after")
 	d.Format = string(readerFormat(r.Request))
-	if err := r.readState(func(tx *access.Scope) error {
-		g, errGroup := tx.Group(id)
-		members, err := people.ActiveMembers(tx.ReadTx, id)
-		d.CardGroup = cardGroup(g, members)
-		for _, u := range members {
+	err = r.readState(func(tx *access.Scope) error {
+		lists, err := people.Selection{Group: id}.Read(tx)
+		if err != nil {
+			return err
+		}
+		d.CardGroup = cardGroup(lists[0])
+		for _, u := range lists[0].People {
 			d.Members = append(d.Members, holderOf(u, attendance.Card))
 		}
-		return cmp.Or(errGroup, err)
-	}); err != nil {
+		if picked != 0 || after != 0 {
+			return nil
+		}
+
+		printed, enrolled, err := people.CountCards(tx.ReadTx)
+		d.Prints = printed > enrolled
+		return err
+	})
+	if err != nil || d.Prints {
 		return err
 	}
+
 	last := slices.IndexFunc(d.Members, func(m ui.CardHolder) bool { return m.ID == after })
 	if last >= 0 && d.Form.Done != "" {
 		d.Saved = d.Members[last].Name

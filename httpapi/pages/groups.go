@@ -26,6 +26,7 @@ func (s *Site) groupRoutes() []auth.Route {
 	return []auth.Route{
 		get(groupsPath, access.Admins, list.show),
 		post(groupsPath, access.Admins, list.form(createGroup)),
+		post(groupsPath+"/heads", access.Admins, list.form(saveHeads)), // It precedes {id}, which would match.
 		get(groupsPath+"/{id}", access.Admins, p.show),
 		post(groupsPath+"/{id}", access.Admins, p.form(editGroup)),
 		post(groupsPath+"/{id}/join", access.Admins, p.form(joinGroup)),
@@ -34,22 +35,25 @@ func (s *Site) groupRoutes() []auth.Route {
 	}
 }
 
-// readGroupList reads the list of groups, which has the form for a new one.
+// readGroupList reads the table of classes and the list of departments, with the form for a new one.
 func readGroupList(r *request, d *ui.GroupList) error {
 	filter := people.ReadGroupFilter(r.query)
 	d.Query, d.Only = r.query.Text("q"), r.query.Text("kind")
-	if d.Values == nil {
+	if !d.Open {
 		d.Edit.Kind = attendance.Class.String()
 	}
 	same := []string{"q", d.Query, "kind", d.Only}
 	return r.readList(&d.List, groupsPath, same, func(tx *access.Scope, after uint64) (uint64, error) {
-		if filter.IsZero() {
-			d.Total = tx.Meta().Groups
-		}
 		groups, next, err := people.GroupsByName(tx, filter, after, input.DefaultLimit)
-		for _, g := range groups {
-			d.Rows = append(d.Rows, uiGroup(g))
+		if err != nil {
+			return 0, err
 		}
+		for _, g := range groups {
+			if g.Kind != attendance.Class {
+				d.Rows = append(d.Rows, uiGroup(g))
+			}
+		}
+		d.Table, err = readClassTable(tx, groups, d.Inputs)
 		return next, err
 	})
 }
@@ -110,9 +114,32 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		if d.Members, next, err = personRows(tx.ReadTx, group.MemberIDs, after); err != nil {
 			return 0, err
 		}
-		d.Teachers, _, err = personRows(tx.ReadTx, group.TeacherIDs, 0)
-		return next, err
+		if d.Teachers, _, err = personRows(tx.ReadTx, group.TeacherIDs, 0); err != nil {
+			return 0, err
+		}
+		return next, readPlanned(tx, g, d)
 	})
+}
+
+// readPlanned reads the people who join a group on a later day, and proposes the first day of further ones.
+func readPlanned(tx *access.Scope, g attendance.Group, d *ui.GroupPage) error {
+	coming, err := people.ReadComing(tx.ReadTx, g, tx.Today())
+	if err != nil {
+		return err
+	}
+
+	d.Since = cmp.Or(d.Values.Get("since"), coming.First.String())
+	for _, u := range coming.People {
+		if !tx.Belongs(g.ID, store.Member, u.ID) {
+			d.Planned = append(d.Planned, uiPerson(u))
+		}
+	}
+	for _, u := range coming.Heads {
+		if !tx.Belongs(g.ID, store.Responsible, u.ID) {
+			d.PlannedTeachers = append(d.PlannedTeachers, uiPerson(u))
+		}
+	}
+	return nil
 }
 
 // personRows returns a page of some users by name, and the id after which the next one starts, or 0.
@@ -146,15 +173,29 @@ func deleteGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	return done(groupsPath, "deleted"), people.DeleteGroup(r.Context(), r.Caller, in.keyFor("delete"), id)
 }
 
-// leaveGroup removes the checked people from a group.
+// leaveGroup removes the checked people from a group: from today on, or members also from the start of their stay.
 func leaveGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	d.Form.Act = "remove"
 	ids := in.pickedIDs()
 	if len(ids) == 0 {
 		return nil, problem.InvalidField("pick", invalid.Missing)
 	}
-	return changePeople(r, in, in.keyFor("remove"), people.Edit{Remove: ids})
+	if in.text("from") != "start" {
+		return changePeople(r, in, in.keyFor("remove"), people.Edit{Remove: ids})
+	}
+
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	kept, err := people.RemoveFromStart(r.Context(), r.Caller, in.keyFor("undo"), id, ids)
+	if kept {
+		return done(groupPath(id), "removed_after_closing"), err
+	}
+	return done(groupPath(id), "changed"), err
 }
+
+var errNoPart = invalid.New("as", invalid.Choice, "member, teacher")
 
 // changePeople changes the members or the teachers of the group in the path.
 func changePeople(r *request, in *form, key string, e people.Edit) (next, error) {
@@ -169,7 +210,7 @@ func changePeople(r *request, in *form, key string, e people.Edit) (next, error)
 	case people.TeacherRole:
 		change.Teachers = e
 	default:
-		return nil, problem.InvalidField("as", invalid.Choice, "member, teacher")
+		return nil, errNoPart
 	}
 	_, err = people.ChangeGroup(r.Context(), r.Caller, key, id, change)
 	return done(groupPath(id), "changed"), err
@@ -178,7 +219,8 @@ func changePeople(r *request, in *form, key string, e people.Edit) (next, error)
 // maxLines bounds the people that one form may name.
 const maxLines = 200
 
-// joinGroup adds people to a group. If a line matches no person or several, nothing is changed and the form asks.
+// joinGroup adds people to a group. If a line matches no person or several, or if a teacher would become a
+// pupil, nothing is changed and the form asks.
 func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	d.Form.Act, d.Who = "add", in.text("who")
 	found, err := in.findPeople(r)
@@ -191,7 +233,46 @@ func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	case len(found.ids) == 0:
 		return nil, problem.InvalidField("who", invalid.Missing)
 	}
+
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	var g attendance.Group
+	var today attendance.Day
+	err = r.Find(r.Context(), func(tx *access.Scope) (err error) {
+		today = tx.Today()
+		g, err = tx.Group(id)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	isPupils := g.Kind == attendance.Class && in.text("as") == people.MemberRole
+	if isPupils && len(found.staff) > 0 && in.text("confirmed") == "" {
+		d.Who, d.Staff = strings.Join(found.text, "\n"), found.staff
+		return stay(http.StatusUnprocessableEntity), nil
+	}
+	if since := in.text("since"); since != "" && since != today.String() {
+		return joinFromDay(r, in, id, found.ids)
+	}
 	return changePeople(r, in, in.keyFor("add"), people.Edit{Add: found.ids})
+}
+
+// joinFromDay adds people to a group from the day in the field since on.
+func joinFromDay(r *request, in *form, group uint64, users []uint64) (next, error) {
+	as := in.text("as")
+	if as != people.MemberRole && as != people.TeacherRole {
+		return nil, errNoPart
+	}
+	since, err := readDay(in.values, "since")
+	if err != nil {
+		return nil, err
+	}
+
+	b := attendance.Join{GroupID: group, Users: users, AsTeachers: as == people.TeacherRole, Period: since.Onwards()}
+	return done(groupPath(group), "changed"), people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
 }
 
 // askWhoIsMeant follows a form with lines that match no person or several.
@@ -205,6 +286,7 @@ func askWhoIsMeant(r *request) error {
 type matches struct {
 	ids     []uint64   // ascending
 	text    []string   // for the form, if it is shown again
+	staff   []string   // names of those who are no pupils
 	unclear []ui.Match // lines that match no person or several
 }
 
@@ -227,6 +309,9 @@ func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, 
 	add := func(u attendance.User) {
 		m.ids = append(m.ids, u.ID)
 		m.text = append(m.text, people.Mention(u))
+		if u.Role != attendance.Student {
+			m.staff = append(m.staff, u.Name)
+		}
 	}
 	for _, id := range picked {
 		u, err := tx.User(id)

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"hadir/attendance"
-	"hadir/attendance/names"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/facts"
+	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/school/register"
 	"hadir/store"
@@ -123,27 +123,19 @@ func listGuardians(tx *access.Scope, d *ui.ClassGuardians) error {
 	if err := tx.ToView(tx.Today().Only()).NeedGroup(d.ID); err != nil {
 		return err
 	}
-	class, err := tx.Group(d.ID)
+	lists, err := people.Selection{Group: d.ID}.Read(tx)
 	if err != nil {
 		return err
 	}
-	d.Name = class.Name
+	d.Name = lists[0].Name
 
-	for _, id := range tx.PeopleOf(d.ID, store.Member) {
-		u, err := tx.User(id)
+	for _, u := range lists[0].Pupils() {
+		all, err := uiGuardians(tx, u.ID)
 		if err != nil {
 			return err
 		}
-		if u.Role != attendance.Student || !u.Active {
-			continue
-		}
-		all, err := uiGuardians(tx, id)
-		if err != nil {
-			return err
-		}
-		d.Pupils = append(d.Pupils, ui.ContactButton{User: id, Name: u.Name, Guardians: all})
+		d.Pupils = append(d.Pupils, ui.ContactButton{User: u.ID, Name: u.Name, Guardians: all})
 		d.Reached += oneIf(slices.ContainsFunc(all, func(g ui.Guardian) bool { return g.Digits != "" }))
 	}
-	names.Sort(d.Pupils, func(p ui.ContactButton) string { return p.Name })
 	return nil
 }

@@ -14,20 +14,26 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/parents/link"
+	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/school/site/domain"
-	"hadir/store"
 	"hadir/ui"
 )
 
-const linksPath = "/groups/{id}/links"
+const (
+	linksPath    = "/groups/{id}/links"
+	allLinksPath = "/admin/links"
+)
 
 // linksPerSheet is how many slips fit on A4.
 const linksPerSheet = 8
 
 func (s *Site) linkRoutes() []auth.Route {
-	p, class := newPage(s, "class", s.readLinks, "user_id"), access.Staff.About(access.OneGroup)
+	p, class := newPage(s, "class", s.readLinks, "user_id", onlyParam), access.Staff.About(access.OneGroup)
+	all := newPage(s, "admin", s.readLinks, onlyParam)
 	return []auth.Route{
+		get(allLinksPath, access.Admins, all.show),
+		post(allLinksPath, access.Admins, all.form(s.issueLinks)),
 		get(linksPath, class, p.show),
 		post(linksPath, class, p.form(s.issueLinks)),
 		post(linksPath+"/unlock", class, p.form(unlockLink)),
@@ -62,41 +68,65 @@ func isLocal(origin string) bool {
 	return !strings.Contains(name, ".") || strings.HasSuffix(name, ".local")
 }
 
-// readLinks reads the slips of a group, or only that of the pupil in user_id.
+// readLinks reads the selected slips. Each group begins a sheet.
 func (s *Site) readLinks(r *request, d *ui.GuardianLinks) error {
-	id, err := r.PathID()
+	sel, err := readSelection(r)
 	if err != nil {
 		return err
 	}
-	d.Only, d.Origin = r.query.ID("user_id"), originOf(r.Request, s.Address.Served())
-	d.IsLocal = isLocal(d.Origin)
-	var slips []link.Slip
+	var groups []people.Coming
+	var slips map[uint64][]link.Slip
 	err = r.readState(func(tx *access.Scope) (err error) {
-		if slips, err = link.ReadSlips(tx, id); err != nil {
-			return err
-		}
-		g, err := tx.Group(id)
-		d.ID, d.Name = g.ID, g.Name
+		groups, slips, err = selectedSlips(tx, sel)
 		return err
 	})
 	if err != nil {
 		return err
 	}
 
-	if d.Only != 0 {
-		slips = slices.DeleteFunc(slips, func(slip link.Slip) bool { return slip.Pupil.ID != d.Only })
-		if len(slips) == 0 {
-			return store.ErrNotFound
+	d.Printout, d.Origin = printoutOf(sel, groups, linksPath, allLinksPath), originOf(r.Request, s.Address.Served())
+	d.IsLocal = isLocal(d.Origin)
+	var missing []uint64
+	for _, g := range groups {
+		if err := s.drawSlips(r.Request, g.Group, slips[g.ID], d); err != nil {
+			return err
+		}
+		for _, slip := range slices.DeleteFunc(slips[g.ID], link.Slip.IsIssued) {
+			missing = append(missing, slip.Pupil.ID)
 		}
 	}
-	return s.drawSlips(r.Request, slips, d)
+	d.Missing = lacking(d.Path, missing)
+	return nil
 }
 
-func (s *Site) drawSlips(r *auth.Request, slips []link.Slip, d *ui.GuardianLinks) (err error) {
+// selectedSlips returns the groups of a selection, and the slips of their pupils by group.
+func selectedSlips(tx *access.Scope, sel people.Selection) ([]people.Coming, map[uint64][]link.Slip, error) {
+	if err := tx.NeedLinks(sel.Group); err != nil {
+		return nil, nil, err
+	}
+	groups, err := sel.Read(tx)
+	if err != nil {
+		return nil, nil, err
+	}
+
+	slips := make(map[uint64][]link.Slip)
+	for _, g := range groups {
+		for _, u := range g.Pupils() {
+			slip, err := link.ReadSlip(tx, u.ID)
+			if err != nil {
+				return nil, nil, err
+			}
+			slips[g.ID] = append(slips[g.ID], slip)
+		}
+	}
+	return groups, slips, nil
+}
+
+func (s *Site) drawSlips(r *auth.Request, g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) (err error) {
 	var issued []ui.LinkSlip
 	served := s.Address.Served()
 	for _, slip := range slips {
-		drawn := ui.LinkSlip{User: slip.Pupil.ID, Name: slip.Pupil.Name}
+		drawn := ui.LinkSlip{Group: g.ID, User: slip.Pupil.ID, Name: slip.Pupil.Name}
 		if !slip.HasPhone {
 			d.NoPhone = append(d.NoPhone, drawn.Name)
 		}
@@ -104,7 +134,6 @@ func (s *Site) drawSlips(r *auth.Request, slips []link.Slip, d *ui.GuardianLinks
 			d.Locked = append(d.Locked, drawn)
 		}
 		if !slip.IsIssued() {
-			d.Missing++
 			continue
 		}
 		drawn.Address = LinkAddress(r, served, slip.Link)
@@ -113,16 +142,18 @@ func (s *Site) drawSlips(r *auth.Request, slips []link.Slip, d *ui.GuardianLinks
 		}
 		issued = append(issued, drawn)
 	}
-	d.Sheets = slices.Collect(slices.Chunk(issued, linksPerSheet))
+	d.Sheets = append(d.Sheets, sheetsOf(g, issued, linksPerSheet)...)
 	return nil
 }
 
+// issueLinks makes the selected links that are missing, and shows the selection.
 func (s *Site) issueLinks(r *request, _ *form, _ *ui.GuardianLinks) (next, error) {
-	group, err := r.PathID()
+	sel, err := readSelection(r)
 	if err != nil {
-		return nil, err
+		return errorPage(err), nil
 	}
-	return done(linksPath, "links_issued"), link.Issue(r.Context(), r.Caller, s.Rand, group)
+	err = people.IssueLinks(r.Context(), r.Caller, s.Rand, sel)
+	return done(r.Route.Path, "links_issued", onlyParam, r.query.Text(onlyParam)), err
 }
 
 func unlockLink(r *request, in *form, _ *ui.GuardianLinks) (next, error) {

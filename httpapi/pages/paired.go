@@ -8,7 +8,9 @@ import (
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/people"
 	"hadir/school/problem"
+	"hadir/store"
 	"hadir/ui"
 )
 
@@ -84,7 +86,25 @@ func (s *Site) pair(r *request, in *form, d *ui.Pairing) (next, error) {
 		return stay(p.Status()), nil
 	}
 	if scope == attendance.KioskScope {
-		return goTo(auth.KioskPath + readerPath), nil
+		return s.toFirstPageOfKiosk, nil
 	}
 	return goTo(auth.PathOf(scope)), nil
+}
+
+// toFirstPageOfKiosk follows the pairing of a kiosk. The test of a reader needs an enrolled card, so a school without
+// one skips it.
+func (s *Site) toFirstPageOfKiosk(r *request) error {
+	var enrolled int
+	_, err := s.People.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		_, enrolled, err = people.CountCards(tx)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+
+	if enrolled == 0 {
+		return r.Redirect(auth.KioskPath)
+	}
+	return r.Redirect(auth.KioskPath + readerPath)
 }

@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,6 +16,7 @@ import (
 )
 
 const (
+	allCardsPath = cardsPath + "/print"
 	printPath    = cardsPath + "/{id}/print"
 	barcodesPath = "/admin/barcodes"
 )
@@ -25,8 +25,11 @@ const (
 const cardsPerSheet = 10
 
 func (s *Site) printedRoutes() []auth.Route {
-	p, barcodes := newPage(s, "admin", readPrintedCards, "user_id"), newPage(s, "admin", readBarcodes)
+	p := newPage(s, "admin", readPrintedCards, "user_id", onlyParam, "class")
+	barcodes := newPage(s, "admin", readBarcodes)
 	return []auth.Route{
+		get(allCardsPath, access.Admins, p.show),
+		post(allCardsPath, access.Admins, p.form(s.issueCards)),
 		get(printPath, access.Admins, p.show),
 		post(printPath, access.Admins, p.form(s.issueCards)),
 		post(printPath+"/replace", access.Admins, p.form(s.replacePrintedCard)),
@@ -36,65 +39,92 @@ func (s *Site) printedRoutes() []auth.Route {
 	}
 }
 
-// readPrintedCards reads the cards of a group, or only that of the member in user_id.
+// readPrintedCards reads the selected cards. Each group begins a sheet.
 func readPrintedCards(r *request, d *ui.PrintedCards) error {
-	id, err := r.PathID()
+	d.WithClass = r.query.Flag("class")
+	sel, err := readSelection(r)
 	if err != nil {
 		return err
 	}
-	d.Only = r.query.ID("user_id")
-	var members []attendance.User
+	var groups []people.Coming
 	err = r.readState(func(tx *access.Scope) (err error) {
-		g, errGroup := tx.Group(id)
-		d.ID, d.Name = g.ID, g.Name
-		members, err = people.ActiveMembers(tx.ReadTx, id)
-		return cmp.Or(errGroup, err)
+		groups, err = sel.Read(tx)
+		return err
 	})
 	if err != nil {
 		return err
 	}
 
-	if d.Only != 0 {
-		members = slices.DeleteFunc(members, func(u attendance.User) bool { return u.ID != d.Only })
-		if len(members) == 0 {
-			return store.ErrNotFound
+	d.Printout = printoutOf(sel, groups, printPath, allCardsPath)
+	d.Plain = address(d.Path, "user_id", r.query.Text("user_id"), onlyParam, r.query.Text(onlyParam))
+	d.Classed = address(d.Path, "user_id", r.query.Text("user_id"), onlyParam, r.query.Text(onlyParam), "class", "true")
+	var missing []uint64
+	for _, g := range groups {
+		var cards []ui.PrintedCard
+		for _, u := range g.People {
+			if u.PrintedCard == "" {
+				missing = append(missing, u.ID)
+				continue
+			}
+			card, err := drawCard(u)
+			if err != nil {
+				return err
+			}
+			if d.WithClass && g.Kind == attendance.Class {
+				card.Class, card.Year = g.Name, schoolYearOf(g.First)
+			}
+			cards = append(cards, card)
 		}
+		d.Sheets = append(d.Sheets, sheetsOf(g.Group, cards, cardsPerSheet)...)
 	}
-	cards, err := drawCards(members)
-	if err != nil {
-		return err
-	}
-	d.Sheets, d.Missing = slices.Collect(slices.Chunk(cards, cardsPerSheet)), len(members)-len(cards)
+	d.Missing = lacking(d.Path, missing)
 	return nil
 }
 
-// drawCards returns the printed cards of the users who have one.
-func drawCards(users []attendance.User) (cards []ui.PrintedCard, err error) {
-	for _, u := range users {
-		if u.PrintedCard == "" {
-			continue
-		}
-		code, err := drawQR(u.PrintedCard, qrcode.High)
-		if err != nil {
-			return nil, err
-		}
-		card := ui.PrintedCard{User: u.ID, Name: u.Name, Code: code}
-		for _, kind := range []attendance.IdentifierKind{attendance.NIS, attendance.NISN, attendance.NIP} {
-			if card.Number == "" {
-				card.Kind, card.Number = kind.String(), u.Identifier(kind)
-			}
-		}
-		cards = append(cards, card)
+// printoutOf describes the page of a selection, which has one route for a group and one for all groups.
+func printoutOf(sel people.Selection, groups []people.Coming, ofGroup, ofAll string) ui.Printout {
+	p := ui.Printout{ID: sel.Group, Only: sel.User, Path: ofAll, IsPart: sel.Keeps != nil}
+	if sel.Group != 0 {
+		p.Name, p.Path = groups[0].Name, pathOf(ofGroup, sel.Group)
 	}
-	return cards, nil
+	return p
 }
 
-func (s *Site) issueCards(r *request, _ *form, _ *ui.PrintedCards) (next, error) {
-	group, err := r.PathID()
-	if err != nil {
-		return nil, err
+// sheetsOf spreads the cards or the slips of a group over sheets.
+func sheetsOf[T any](g attendance.Group, items []T, perSheet int) (sheets []ui.CutSheet[T]) {
+	chunks := slices.Collect(slices.Chunk(items, perSheet))
+	for i, chunk := range chunks {
+		sheets = append(sheets, ui.CutSheet[T]{Group: g.ID, Name: g.Name, Number: i + 1, Of: len(chunks), Items: chunk})
 	}
-	return done(printPath, "cards_issued"), people.IssueCards(r.Context(), r.Caller, s.Auth.Rand, group)
+	return sheets
+}
+
+// schoolYearOf returns the name of the school year of a day, such as 2026/2027.
+func schoolYearOf(day attendance.Day) string {
+	year := day.FirstOfSchoolYear().Time().Year()
+	return fmt.Sprintf("%d/%d", year, year+1)
+}
+
+// drawCard returns the printed card of a user who has one.
+func drawCard(u attendance.User) (ui.PrintedCard, error) {
+	code, err := drawQR(u.PrintedCard, qrcode.High)
+	card := ui.PrintedCard{User: u.ID, Name: u.Name, IsPupil: u.Role == attendance.Student, Code: code}
+	for _, kind := range []attendance.IdentifierKind{attendance.NIS, attendance.NISN, attendance.NIP} {
+		if card.Number == "" {
+			card.Kind, card.Number = kind.String(), u.Identifier(kind)
+		}
+	}
+	return card, err
+}
+
+// issueCards makes the selected cards that are missing, and shows the selection.
+func (s *Site) issueCards(r *request, _ *form, _ *ui.PrintedCards) (next, error) {
+	sel, err := readSelection(r)
+	if err != nil {
+		return errorPage(err), nil
+	}
+	err = people.IssueCards(r.Context(), r.Caller, s.Auth.Rand, sel)
+	return done(r.Route.Path, "cards_issued", onlyParam, r.query.Text(onlyParam)), err
 }
 
 // replacePrintedCard replaces the card of the user in the query, and shows the new one.

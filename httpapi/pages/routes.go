@@ -32,7 +32,8 @@ func file(path string, do handler) auth.Route {
 }
 
 // Routes returns the route table of the pages. The first route that matches a path wins, so the dashboard with
-// /groups/list precedes the classes with /groups/{id}, and the import precedes the people.
+// /groups/list precedes the classes with /groups/{id}, the import precedes the people, and
+// /admin/cards/print precedes /admin/cards/{id}.
 func (s *Site) Routes() []auth.Route {
 	table := slices.Concat(
 		// Each user has these pages.
@@ -88,8 +89,9 @@ func (s *Site) Routes() []auth.Route {
 		s.kioskRoutes(),
 		s.gateRoutes(),
 		s.tokenRoutes(),
-		s.cardRoutes(),
 		s.printedRoutes(),
+		s.cardRoutes(),
+		s.reissueRoutes(),
 		s.machineRoutes(),
 
 		// These are about the servers.

@@ -36,6 +36,7 @@ var manualRows = map[string]struct {
 	"take the roll call":          {what: change},
 	"check in by hand":            {what: checkIn},
 	"send or discard":             {what: tellParents},
+	"print or replace":            {what: reissue},
 	"change schedules":            {what: change},
 	"read and change assignments": {what: ordinary},
 }
@@ -63,7 +64,7 @@ func TestManualHasTheTableOfRights(t *testing.T) {
 			}
 			promised := daysInCell(cell)
 			circle := column.whom
-			if what == tellParents && circle == ownGroups {
+			if (what == tellParents || what == reissue) && circle == ownGroups {
 				circle = ownClasses
 			}
 			granted := daysInCode(column.who, circle, asked)

@@ -10,11 +10,11 @@ import "hadir/attendance"
 // wall display. Package facts has the rules of each kind of fact: a teacher's note begins at most seven days back,
 // pupils only request notes, and approving or correcting needs another person.
 var rights = [...][]right{
-	administrator: {{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents}},
+	administrator: {{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents | reissue}},
 	self:          {{oneself, anyDay, ordinary}},
 	homeroomTeacher: {
 		{ownGroups, daysInGroup, ordinary},
-		{ownClasses, anyDay, seeGuardians | changeGuardians | tellParents},
+		{ownClasses, anyDay, seeGuardians | changeGuardians | tellParents | reissue},
 	},
 	frontDesk: {
 		{everyone, presentDay, view},
@@ -122,11 +122,12 @@ const (
 	seeGuardians                       // SeesGuardians
 	changeGuardians                    // and their links: ChangesGuardians, NeedLinks
 	tellParents                        // see and decide the messages to guardians: TellsParents
+	reissue                            // a pupil's card and password: Reissues
 	useRoute                           // all else that a route offers, such as users, files of records and the stream
 
 	view = seeLetters | seeDetails
 
-	// ordinary is all that a route offers, except guardians and messages.
+	// ordinary is all that a route offers, except guardians, messages, cards and passwords.
 	// A new scope has the rights that allow all of it.
 	ordinary = view | seeNumbers | change | checkIn | overseeStaff | useRoute
 )

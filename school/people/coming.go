@@ -1,7 +1,6 @@
 package people
 
 import (
-	"errors"
 	"slices"
 
 	"hadir/attendance"
@@ -14,10 +13,12 @@ import (
 //
 // These are its present and its planned members, without those who move on to another class. If most of the present
 // members leave, the list is that of the time after them. On 28 June, with a promotion on 12 July, VII A has the new
-// pupils and those who repeat the year, and the graduates are in no list. A pupil who joins next Monday is listed today.
+// pupils and those who repeat the year, and the graduates are in no list. A pupil who joins next Monday is listed
+// already today.
 type Coming struct {
 	attendance.Group
 	Since  attendance.Day    // on which most of the present members have left; else today
+	First  attendance.Day    // on which the first of People is a member; at least Since
 	People []attendance.User // the active members, by name
 	Heads  []attendance.User // the active teachers in charge from Since on, by name
 }
@@ -46,19 +47,35 @@ func ReadComing(tx *store.ReadTx, g attendance.Group, today attendance.Day) (Com
 	}
 
 	c := Coming{Group: g, Since: turnover(all, today)}
+	var starts []attendance.Day
 	for _, m := range all {
-		if !m.Periods.Overlaps(c.Since.Onwards()) {
+		stay, ok := m.Periods.Find(c.Since.Onwards())
+		if !ok {
 			continue
+		}
+		if m.Part == store.Member {
+			starts = append(starts, stay.Since)
 		}
 		if err := c.add(tx, m); err != nil {
 			return Coming{}, err
 		}
 	}
 
+	c.First = c.Since
+	if len(starts) > 0 {
+		c.First = max(c.Since, slices.Min(starts))
+	}
+
 	name := func(u attendance.User) string { return u.Name }
 	names.Sort(c.People, name)
 	names.Sort(c.Heads, name)
 	return c, nil
+}
+
+// Pupils returns the People who are pupils.
+func (c *Coming) Pupils() []attendance.User {
+	isStaff := func(u attendance.User) bool { return u.Role != attendance.Student }
+	return slices.DeleteFunc(slices.Clone(c.People), isStaff)
 }
 
 // add lists the user of a membership, unless that user is deactivated or moves on to another class.
@@ -115,16 +132,25 @@ func HasCard(u attendance.User) bool {
 	return u.PrintedCard != "" || u.Card != "" || u.MachinePIN != ""
 }
 
+// WithoutCard returns the ids of the people in some groups who have no card.
+func WithoutCard(groups ...Coming) (ids []uint64) {
+	for _, g := range groups {
+		for _, u := range g.People {
+			if !HasCard(u) {
+				ids = append(ids, u.ID)
+			}
+		}
+	}
+	return ids
+}
+
 // Readiness counts pupils, and those of them who have a card, a guardian with a number, and a link for guardians.
 type Readiness struct{ Pupils, Cards, Guardians, Links int }
 
 // ReadinessOf counts the coming pupils of some classes.
 func ReadinessOf(tx *store.ReadTx, classes ...Coming) (r Readiness, err error) {
 	for _, class := range classes {
-		for _, u := range class.People {
-			if u.Role != attendance.Student {
-				continue
-			}
+		for _, u := range class.Pupils() {
 			if err := r.add(tx, u); err != nil {
 				return Readiness{}, err
 			}
@@ -138,8 +164,8 @@ func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
 	if err != nil {
 		return err
 	}
-	link, _, err := tx.Link(pupil.ID)
-	if err != nil && !errors.Is(err, store.ErrNotFound) {
+	hasLink, err := HasLink(tx, pupil.ID)
+	if err != nil {
 		return err
 	}
 
@@ -150,7 +176,7 @@ func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
 	if slices.ContainsFunc(guardians, func(g attendance.Guardian) bool { return g.Phone != "" }) {
 		r.Guardians++
 	}
-	if link.Secret != "" {
+	if hasLink {
 		r.Links++
 	}
 	return nil

@@ -8,6 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/input"
+	"hadir/school/problem"
 	"hadir/store"
 )
 
@@ -102,4 +103,51 @@ func Join(ctx context.Context, c *access.Caller, key string, b attendance.Join) 
 // MoveToClass makes a user a member of a class from a day on.
 func MoveToClass(ctx context.Context, c *access.Caller, key string, user, class uint64, on attendance.Day) error {
 	return Join(ctx, c, key, attendance.Join{GroupID: class, Users: []uint64{user}, Period: on.Onwards()})
+}
+
+// RemoveFromStart removes members from a group as if their present or planned stay had never begun. Closed months keep
+// their members: a stay from 4 January ends on 31 January if January is closed. kept reports such a stay.
+func RemoveFromStart(ctx context.Context, c *access.Caller, key string, group uint64, users []uint64) (bool, error) {
+	var joins []attendance.Join
+	kept := false
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		if _, err := s.Group(group); err != nil {
+			return err
+		}
+		for _, user := range users {
+			m, err := s.Membership(group, store.Member, user)
+			if err != nil {
+				return err
+			}
+			stay, ok := m.Periods.Find(s.Today().Onwards())
+			if !ok {
+				continue
+			}
+
+			day, err := firstOpenDay(s, group, stay.Since)
+			if err != nil {
+				return err
+			}
+			kept = kept || day > stay.Since
+			joins = append(joins, leaving(group, user, store.Member, day))
+		}
+		return nil
+	})
+	if err != nil {
+		return false, problem.NotDone(key, err)
+	}
+	return kept, joinAll(ctx, c, key, joins)
+}
+
+// firstOpenDay returns the first day from one on that follows all closed months of a group.
+func firstOpenDay(s *access.Scope, group uint64, day attendance.Day) (attendance.Day, error) {
+	if day > s.Today() {
+		return day, nil
+	}
+
+	closings, err := s.Closings(group, attendance.Period{Since: day, Until: s.Today() + 1})
+	for _, closing := range closings {
+		day = max(day, closing.Days().Until)
+	}
+	return day, err
 }

@@ -10,29 +10,41 @@ import (
 	"hadir/store"
 )
 
-// IssueCards gives a printed card to each active member of a group who has none. After an error, some may have theirs;
-// a repeated call serves the others.
-func IssueCards(ctx context.Context, c *access.Caller, random io.Reader, group uint64) error {
-	var members []attendance.User
+// IssueCards gives a printed card to each selected person who has none. After an error, some may have theirs; a
+// repeated call serves the others.
+func IssueCards(ctx context.Context, c *access.Caller, random io.Reader, sel Selection) error {
+	var groups []Coming
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		if _, err := s.Group(group); err != nil {
-			return err
-		}
-		members, err = ActiveMembers(s.ReadTx, group)
+		groups, err = sel.Read(s)
 		return err
 	}); err != nil {
 		return err
 	}
 
-	for _, u := range members {
-		if u.PrintedCard != "" {
-			continue
-		}
-		if err := issueCard(ctx, c, random, u.ID); err != nil {
-			return err
+	for _, g := range groups {
+		for _, u := range g.People {
+			if u.PrintedCard != "" {
+				continue
+			}
+			if err := issueCard(ctx, c, random, u.ID); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
+}
+
+// CountCards returns how many active users have a printed card, and how many an enrolled one.
+func CountCards(tx *store.ReadTx) (printed, enrolled int, err error) {
+	err = eachActive(tx, func(u attendance.User) {
+		if u.PrintedCard != "" {
+			printed++
+		}
+		if u.Card != "" {
+			enrolled++
+		}
+	})
+	return printed, enrolled, err
 }
 
 // ReplaceCard makes the printed card of a user invalid, and issues another. Under the same key it does so once.

@@ -146,11 +146,11 @@ func TestEnrolmentTakesACardWhereverTheFocusIs(t *testing.T) {
 	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.node(0))
 	p.signIn(demo.account(t, "admin"))
 	p.open("/admin/cards/2")
-	p.click(".pupils a")
+	p.click(".holders a")
 	p.await("document.querySelector('#card') && document.readyState === 'complete'")
 	value[bool](p, "document.querySelector('.turn a').focus(), true")
 	must(t, p.ReadCard(fmt.Sprintf("05%04d7489", demo.student(t).ID)))
-	p.await("document.querySelector('.done') && document.querySelector('.pupils li').innerText.includes('7489')")
+	p.await("document.querySelector('.done') && document.querySelector('.holders li').innerText.includes('7489')")
 }
 
 func TestNoKeyOfAReaderPressesAButton(t *testing.T) {

@@ -203,7 +203,6 @@ func ofAdmins(s *source) map[string]values {
 		"groupkind.*": groups,
 		"owner.*":     groups.and(s.among(rules, "person")),
 		"of.*.*":      groups.joined(s.among(templates, "member teacher members teachers counts add delete")),
-		"of.*.counts": groups,
 
 		"field.*":        fields.and(roster.Fields(), s.among(templates, "row")),
 		"flaw.*":         s.from("school/imports/calendar", "Code").but("table").and(s.among(pages, "known upload")),

@@ -1,6 +1,7 @@
 // A worker that reads the codes in pictures, for browsers without a BarcodeDetector. It answers each picture with its
 // texts, or with null after an error.
 import { prepareZXingModule, readBarcodes } from "zxing-wasm/reader";
+import { withoutEnds } from "./lib/codabar";
 
 export interface Picture {
   library: string; // URL of the WebAssembly
@@ -14,11 +15,12 @@ async function read({ library, pixels, bars }: Picture): Promise<string[]> {
   if (!prepared) prepareZXingModule({ overrides: { locateFile: () => library } });
   prepared = true;
   const found = await readBarcodes(pixels, {
-    formats: bars ? ["QRCode", "Code128", "Code39", "Code93", "Codabar", "ITF"] : ["QRCode"],
+    // Code39 would include Code 32, which turns some numbers of six digits into others.
+    formats: bars ? ["QRCode", "Code128", "Code39Std", "Code93", "Codabar", "ITF"] : ["QRCode"],
     maxNumberOfSymbols: 4,
     tryInvert: false,
   });
-  return found.map((code) => code.text);
+  return found.map((code) => (code.format === "Codabar" ? withoutEnds(code.text) : code.text));
 }
 
 addEventListener("message", (event: MessageEvent<Picture>) => {

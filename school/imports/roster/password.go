@@ -28,21 +28,11 @@ var passwordHash = regexp.MustCompile(`^'?(` + strings.Join([]string{
 	`AQAAAA[\w+/]{70,}=*`,
 }, "|") + `)$`)
 
-// alphabet has no characters that look alike on paper.
-const alphabet = "abcdefghjkmnpqrstuvwxyz23456789"
-
-// generatedLen is the length of a generated password, which has about 49 bits.
-const generatedLen = 10
-
 // generate returns the password for a place in the file.
 func (s spec) generate(place string) string {
 	mac := hmac.New(sha256.New, s.Secret)
 	mac.Write([]byte(place))
-	text := mac.Sum(nil)[:generatedLen]
-	for i, b := range text {
-		text[i] = alphabet[int(b)%len(alphabet)]
-	}
-	return string(text)
+	return password.ForSlip(mac.Sum(nil))
 }
 
 // planPassword adds the hash of a password to the command of a row, unless the user has that password already. It

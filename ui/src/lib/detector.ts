@@ -1,8 +1,9 @@
 // Finds the codes in a picture: with the browser's detector where it has one, else with the library in a worker.
 import type { Picture } from "../decoder";
+import { withoutEnds } from "./codabar";
 
 declare const BarcodeDetector: undefined | {
-  new (options: { formats: string[] }): { detect(picture: HTMLVideoElement): Promise<Array<{ rawValue: string }>> };
+  new (options: { formats: string[] }): { detect(picture: HTMLVideoElement): Promise<Array<{ rawValue: string; format: string }>> };
   getSupportedFormats(): Promise<string[]>;
 };
 
@@ -19,7 +20,10 @@ async function native(): Promise<Detect | undefined> {
   if (!supported.includes("qr_code")) return undefined;
   const codes = new BarcodeDetector({ formats: ["qr_code"] });
   const all = new BarcodeDetector({ formats: ["qr_code", ...barFormats.filter((f) => supported.includes(f))] });
-  return async (video, bars) => (await (bars ? all : codes).detect(video)).map((code) => code.rawValue);
+  return async (video, bars) => {
+    const found = await (bars ? all : codes).detect(video);
+    return found.map((code) => (code.format === "codabar" ? withoutEnds(code.rawValue) : code.rawValue));
+  };
 }
 
 /** inWorker starts its worker with the first picture, and again after an error. */

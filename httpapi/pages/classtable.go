@@ -1,0 +1,132 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/people"
+	"hadir/school/site/checklist"
+	"hadir/ui"
+)
+
+// readClassTable reads the rows of some classes, and what the whole school lacks.
+func readClassTable(tx *access.Scope, shown []attendance.Group, in ui.Inputs) (t ui.ClassTable, err error) {
+	groups, err := people.Selection{}.Read(tx)
+	if err != nil {
+		return t, err
+	}
+	staff, err := people.ActiveStaff(tx.ReadTx)
+	if err != nil {
+		return t, err
+	}
+	unlinked, err := people.WithoutLink(tx.ReadTx, groups...)
+	if err != nil {
+		return t, err
+	}
+
+	t = ui.ClassTable{
+		Key: in.Form.Key, HasGate: checklist.HasGate(tx.ReadTx), Staff: staffChoices(staff),
+		Cards: lacking(allCardsPath, people.WithoutCard(groups...)), Links: lacking(allLinksPath, unlinked),
+	}
+	for _, class := range groups {
+		if class.Kind != attendance.Class {
+			continue
+		}
+		t.Classes++
+		t.Pupils += len(class.Pupils())
+		if class.First > tx.Today() && class.First.Time().After(t.First) {
+			t.First = class.First.Time()
+		}
+
+		if !slices.ContainsFunc(shown, func(g attendance.Group) bool { return g.ID == class.ID }) {
+			continue
+		}
+		row, err := readClassRow(tx, class, in)
+		if err != nil {
+			return t, err
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t, nil
+}
+
+func readClassRow(tx *access.Scope, class people.Coming, in ui.Inputs) (ui.ClassRow, error) {
+	ready, errReady := people.ReadinessOf(tx.ReadTx, class)
+	unlinked, err := people.WithoutLink(tx.ReadTx, class)
+	if err := cmp.Or(errReady, err); err != nil {
+		return ui.ClassRow{}, err
+	}
+
+	row := ui.ClassRow{
+		ID: class.ID, Name: class.Name, Pupils: ready.Pupils, NoPhone: ready.Pupils - ready.Guardians,
+		Cards: lacking(pathOf(printPath, class.ID), people.WithoutCard(class)),
+		Links: lacking(pathOf(linksPath, class.ID), unlinked),
+	}
+	for _, u := range class.Heads {
+		row.Heads = append(row.Heads, uiPerson(u))
+	}
+	if len(row.Heads) > 0 {
+		row.Chosen = fmt.Sprint(row.Heads[0].ID)
+	}
+	if field := fmt.Sprint("head.", class.ID); in.Values.Has(field) {
+		row.Chosen = in.Values.Get(field)
+	}
+	return row, nil
+}
+
+// pathOf returns a route with an id in place of its variable.
+func pathOf(route string, id uint64) string { return strings.Replace(route, "{id}", fmt.Sprint(id), 1) }
+
+// lacking returns the button that makes what some users lack on a page.
+func lacking(path string, users []uint64) ui.Lacking {
+	return ui.Lacking{Count: len(users), Action: onlyPath(path, users)}
+}
+
+// staffChoices returns the options for a homeroom teacher. Namesakes also show the name with which they sign in.
+func staffChoices(staff []attendance.User) (all []ui.Choice) {
+	bearers := make(map[string]int)
+	for _, u := range staff {
+		bearers[u.Name]++
+	}
+
+	for _, u := range staff {
+		name := u.Name
+		if bearers[name] > 1 {
+			name += " · " + people.Mention(u)
+		}
+		all = append(all, ui.Choice{ID: u.ID, Name: name})
+	}
+	return all
+}
+
+// saveHeads changes the homeroom teacher of each class whose field head.ID differs from was.ID. So the changes of two
+// administrators to different classes both take effect.
+func saveHeads(r *request, in *form, _ *ui.GroupList) (next, error) {
+	var all []people.Handover
+	for _, field := range slices.Sorted(maps.Keys(in.values)) {
+		id, isHead := strings.CutPrefix(field, "head.")
+		if !isHead {
+			continue
+		}
+		class, err := strconv.ParseUint(id, 10, 63)
+		if err != nil {
+			return nil, invalid.New("teachers", invalid.NotID)
+		}
+		from, errFrom := in.number("was."+id, 63)
+		to, err := in.number(field, 63)
+		if err := cmp.Or(errFrom, err); err != nil {
+			return nil, err
+		}
+		if from != to {
+			all = append(all, people.Handover{Group: class, From: from, To: to})
+		}
+	}
+	return done(groupsPath, "changed"), people.HandOver(r.Context(), r.Caller, in.keyFor("heads"), all)
+}

@@ -1,0 +1,64 @@
+package pages
+
+import (
+	"net/http"
+
+	"hadir/httpapi/auth"
+	"hadir/school/access"
+	"hadir/school/people"
+	"hadir/school/site/checklist"
+	"hadir/ui"
+)
+
+// reissuePath is the route on which a pupil gets a new card or password.
+const reissuePath = "/people/{id}/card"
+
+func (s *Site) reissueRoutes() []auth.Route {
+	p, pupil := newPage(s, "", readReissue), access.Staff.About(access.Person)
+	return []auth.Route{
+		get(reissuePath, pupil, p.show),
+		post(reissuePath, pupil, p.form(s.reissueCard)),
+		post("/people/{id}/password", pupil, p.form(s.resetPassword)),
+	}
+}
+
+func readReissue(r *request, d *ui.Reissue) error {
+	id, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	return r.readState(func(tx *access.Scope) error {
+		if err := tx.NeedToReissue(id); err != nil {
+			return err
+		}
+		u, err := tx.User(id)
+		if err != nil {
+			return err
+		}
+
+		d.Pupil, d.Day = uiPerson(u), tx.Today().String()
+		d.HasGate = checklist.HasGate(tx.ReadTx)
+		if u.PrintedCard != "" {
+			d.Card, err = drawCard(u)
+		}
+		return err
+	})
+}
+
+func (s *Site) reissueCard(r *request, in *form, _ *ui.Reissue) (next, error) {
+	pupil, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	return done(reissuePath, "cards_issued"), people.ReissueCard(r.Context(), r.Caller, s.Auth.Rand, in.key, pupil)
+}
+
+// resetPassword shows the new password once.
+func (s *Site) resetPassword(r *request, _ *form, d *ui.Reissue) (next, error) {
+	pupil, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	d.Password, err = s.People.ResetPassword(r.Context(), r.Caller, pupil)
+	return stay(http.StatusOK), err
+}

@@ -1,0 +1,33 @@
+package access
+
+import (
+	"cmp"
+
+	"hadir/attendance"
+	"hadir/school/problem"
+)
+
+var errNotToReissue = problem.Forbidden(
+	"Only administrators and the teachers of an active pupil's class replace that pupil's card or password.")
+
+// Reissues reports whether the caller may print and replace the card of an active pupil, and reset the password. The
+// right follows the present class: for a pupil who moves on Monday, it passes to the new teacher on Monday at 00:00. It
+// never reaches the account of a teacher or an administrator who is a member of a class.
+func (s *Scope) Reissues(pupil uint64) (bool, error) {
+	s.MarkChecked()
+	may, err := s.mayNow(reissue, pupil)
+	if !may || err != nil {
+		return false, err
+	}
+
+	u, err := s.User(pupil)
+	return u.Active && u.Role == attendance.Student, err
+}
+
+// NeedToReissue returns a problem unless [Scope.Reissues].
+func (s *Scope) NeedToReissue(pupil uint64) error {
+	if may, err := s.Reissues(pupil); !may {
+		return cmp.Or(err, error(errNotToReissue))
+	}
+	return nil
+}

@@ -1,0 +1,105 @@
+package people
+
+import (
+	"context"
+	"fmt"
+
+	"hadir/attendance"
+	"hadir/attendance/names"
+	"hadir/school/access"
+	"hadir/school/problem"
+	"hadir/store"
+)
+
+// ActiveStaff returns the users who can be in charge of a group, by name. It checks no rights.
+func ActiveStaff(tx *store.ReadTx) (staff []attendance.User, err error) {
+	err = eachActive(tx, func(u attendance.User) {
+		if u.Role != attendance.Student {
+			staff = append(staff, u)
+		}
+	})
+	names.Sort(staff, func(u attendance.User) string { return u.Name })
+	return staff, err
+}
+
+func eachActive(tx *store.ReadTx, visit func(attendance.User)) error {
+	for id := uint64(1); id < tx.Meta().NextUser; id++ {
+		u, err := tx.User(id)
+		if err != nil {
+			return err
+		}
+		if u.Active {
+			visit(u)
+		}
+	}
+	return nil
+}
+
+// Handover passes a group from one teacher to another. Either may be 0 for none. Its other teachers stay.
+type Handover struct{ Group, From, To uint64 }
+
+// HandOver makes some handovers, each from [Coming.Since] of its group on. On 28 June, with a promotion on 12 July, the
+// old teacher keeps the class until 11 July. An unknown group or an unfit teacher changes nothing.
+func HandOver(ctx context.Context, c *access.Caller, key string, all []Handover) error {
+	var joins []attendance.Join
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		for _, h := range all {
+			planned, err := h.plan(s)
+			if err != nil {
+				return err
+			}
+			joins = append(joins, planned...)
+		}
+		return nil
+	})
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	return joinAll(ctx, c, key, joins)
+}
+
+func (h Handover) plan(s *access.Scope) (joins []attendance.Join, err error) {
+	if _, err := s.Group(h.Group); err != nil {
+		return nil, err
+	}
+	all, err := s.MembershipsIn(h.Group)
+	if err != nil {
+		return nil, err
+	}
+
+	day := turnover(all, s.Today())
+	if h.To != 0 {
+		if err := checkPeople(s.ReadTx, "teachers", []uint64{h.To}, true); err != nil {
+			return nil, err
+		}
+		joins = append(joins, attendance.Join{
+			GroupID: h.Group, Users: []uint64{h.To}, AsTeachers: true, Period: day.Onwards(),
+		})
+	}
+	if h.From != 0 {
+		joins = append(joins, leaving(h.Group, h.From, store.Responsible, day))
+	}
+	return joins, nil
+}
+
+// leaving returns the command that removes a user from a part of a group, from a day on.
+func leaving(group, user uint64, part store.Part, day attendance.Day) attendance.Join {
+	return attendance.Join{
+		GroupID: group, Users: []uint64{user}, AsTeachers: part == store.Responsible,
+		Period: attendance.Period{Since: day, Until: day},
+	}
+}
+
+// joinAll decides commands about one user each, under keys derived from the request's.
+func joinAll(ctx context.Context, c *access.Caller, key string, joins []attendance.Join) error {
+	for i, b := range joins {
+		err := Join(ctx, c, fmt.Sprint(key, ".", b.GroupID, ".", b.Users[0]), b)
+		switch {
+		case err != nil && i > 0:
+			return partly(key, err)
+		case err != nil:
+			return err
+		}
+	}
+	return nil
+}

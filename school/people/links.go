@@ -1,0 +1,69 @@
+package people
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// HasLink reports whether a link for the guardians of a pupil was issued.
+func HasLink(tx *store.ReadTx, pupil uint64) (bool, error) {
+	link, _, err := tx.Link(pupil)
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	return link.Secret != "", err
+}
+
+// IssueLinks creates a link for the guardians of each selected pupil who has none. After an error, some may have
+// theirs; a repeated call serves the others.
+func IssueLinks(ctx context.Context, c *access.Caller, random io.Reader, sel Selection) error {
+	var pupils []uint64
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		if err := s.NeedLinks(sel.Group); err != nil {
+			return err
+		}
+		groups, err := sel.Read(s)
+		if err != nil {
+			return err
+		}
+		pupils, err = WithoutLink(s.ReadTx, groups...)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+
+	for _, pupil := range pupils {
+		secret, err := attendance.NewLinkSecret(random)
+		if err != nil {
+			return err
+		}
+		link := attendance.Link{UserID: pupil, Change: attendance.LinkIssued, Secret: secret}
+		result, err := c.Step(ctx, attendance.PutFact{Content: link})
+		if err != nil && result.Outcome.Reason != attendance.FactChanged { // Another request may have come first.
+			return err
+		}
+	}
+	return nil
+}
+
+// WithoutLink returns the ids of the pupils in some groups who have no link.
+func WithoutLink(tx *store.ReadTx, groups ...Coming) (ids []uint64, err error) {
+	for _, g := range groups {
+		for _, u := range g.Pupils() {
+			has, err := HasLink(tx, u.ID)
+			if err != nil {
+				return nil, err
+			}
+			if !has {
+				ids = append(ids, u.ID)
+			}
+		}
+	}
+	return ids, nil
+}

@@ -1,0 +1,88 @@
+package people
+
+import (
+	"slices"
+
+	"hadir/attendance"
+	"hadir/attendance/grade"
+	"hadir/school/access"
+	"hadir/store"
+)
+
+// Selection names the people for whom cards or links are made and printed.
+type Selection struct {
+	Group uint64                 // 0 for all groups
+	User  uint64                 // one present or planned member of Group; 0 for its list
+	Keeps func(user uint64) bool // narrows the lists; nil keeps all
+}
+
+// Read returns the selected people by group. An administrator gets the [Coming] people. Other callers get the present
+// ones, because their rights follow the present class. The caller checks the right to the group.
+func (sel Selection) Read(s *access.Scope) ([]Coming, error) {
+	groups, err := sel.groups(s)
+	if err != nil {
+		return nil, err
+	}
+
+	lists := make([]Coming, len(groups))
+	listed := make(map[uint64]bool)
+	for i, g := range groups {
+		if lists[i], err = sel.list(s, g); err != nil {
+			return nil, err
+		}
+		lists[i].People = slices.DeleteFunc(lists[i].People, func(u attendance.User) bool {
+			isRepeated := listed[u.ID]
+			listed[u.ID] = true
+			return isRepeated || sel.Keeps != nil && !sel.Keeps(u.ID)
+		})
+	}
+	return lists, nil
+}
+
+// groups returns the selected groups. Classes come first, so a pupil who is also in a club is listed with the class.
+func (sel Selection) groups(s *access.Scope) ([]attendance.Group, error) {
+	if sel.Group != 0 {
+		g, err := s.Group(sel.Group)
+		return []attendance.Group{g}, err
+	}
+
+	classes, err := Classes(s)
+	if err != nil {
+		return nil, err
+	}
+	others, err := s.AllGroups()
+	others = slices.DeleteFunc(others, func(g attendance.Group) bool { return g.Kind == attendance.Class })
+	grade.Sort(others, func(g attendance.Group) string { return g.Name })
+	return append(classes, others...), err
+}
+
+func (sel Selection) list(s *access.Scope, g attendance.Group) (Coming, error) {
+	today := s.Today()
+	switch {
+	case sel.User != 0:
+		return sel.single(s, g)
+	case s.Viewer.Role == attendance.Admin:
+		return ReadComing(s.ReadTx, g, today)
+	}
+
+	members, err := ActiveMembers(s.ReadTx, g.ID)
+	return Coming{Group: g, Since: today, First: today, People: members}, err
+}
+
+func (sel Selection) single(s *access.Scope, g attendance.Group) (Coming, error) {
+	u, err := s.User(sel.User)
+	if err != nil {
+		return Coming{}, err
+	}
+	m, err := s.Membership(g.ID, store.Member, u.ID)
+	if err != nil {
+		return Coming{}, err
+	}
+
+	today := s.Today()
+	stay, ok := m.Periods.Find(today.Onwards())
+	if !ok || !u.Active {
+		return Coming{}, store.ErrNotFound
+	}
+	return Coming{Group: g, Since: today, First: max(today, stay.Since), People: []attendance.User{u}}, nil
+}
