@@ -39,7 +39,10 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	const rest = " 1 Late 1 Sick 1 Excused 1 On school duty 2 Absent 0 Not here yet"
 	const apart = "Included above: 1 left"
 	for path, want := range map[string][]string{
-		"/dashboard": {"1 of 8 present" + rest + " 1 No school " + apart + " 1 open request", "X-1 2 absent"},
+		"/dashboard": {
+			"29% 2 of 7 pupils came to school The late are included.", "X-1 2/7 2 absent", "1 of 1 staff came 1 late",
+			"1 On time 1 Late 1 Sick 1 Excused 1 On school duty 2 Absent 1 No school 1 Asked for leave 1 Left",
+		},
 		"/desk": {
 			"1 of 8 present" + rest + " 1 No school " + apart,
 			"Late 1 Show 1 Budi", "Departments: late or on leave 1 Show 1 Guru",
@@ -68,11 +71,11 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	wall := s.signedIn(aniID)
 	postPage(s.world, wall, "/wall", url.Values{"code": {s.newDisplay("[]")}})
 	_, page := getPage(s.world, wall, "/wall/counts")
-	wantParts(t, wordsOf(page), "2 dari 8 sudah datang", "2 alpa · 3 berhalangan 1 libur")
+	wantParts(t, wordsOf(page), "2 dari 7 sudah datang", "29 % siswa", "2 alpa · 3 berhalangan 1 libur")
 	wantAbsent(t, page, "belum datang", "sick", "absent")
 
 	for _, user := range []int{10, 11} {
 		s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-23","code":"sick"}`, user))
 	}
-	wantParts(t, wordsOf(s.page(adminID, "/dashboard")), "X-1 3 sick · 1 excused · 1 on school duty")
+	wantParts(t, wordsOf(s.page(adminID, "/dashboard")), "X-1 2/7 3 sick · 1 excused · 1 on school duty")
 }

@@ -79,27 +79,27 @@ func TestDashboardHasOneCellForEachPupil(t *testing.T) {
 	w := newWorld(t)
 	w.node.setUp(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class, AddMembers: []uint64{aniID, budiID, citraID, goneID}})
 	w.node.setUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{teacherID}})
-	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>0</strong> dari 3 hadir", "Belum ada yang datang.")
+	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>3</strong> Belum datang", "Belum ada yang datang.")
 
 	w.want(w.checkIn(budiID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(budiID, key2, checkInBody), http.StatusConflict, "")
 	w.want(w.checkIn(teacherID, key1, checkInBody), http.StatusCreated, "")
 	// The figure counts neither the teacher nor the deactivated pupil, and a member of two classes once.
-	page := w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>1</strong> dari 3 hadir", "Staf, 1 dari 1",
+	page := w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "1 dari 3 siswa masuk", "Staf, 1 dari 1",
 		`X-3, 1 dari 3 sudah datang"><i class="not_yet"></i><i class="present"></i><i class="not_yet"></i></span>`)
 	if strings.Index(page, "X-3") > strings.Index(page, "X-1") {
 		t.Error("the class with the most missing pupils is not first")
 	}
 
 	w.want(w.checkIn(citraID, key1, checkInBody), http.StatusCreated, "")
-	page = w.wantPage(w.get(teacherID, "/dashboard"), http.StatusOK, "<strong>1</strong> dari 2 hadir", `class="name">Budi<`)
+	page = w.wantPage(w.get(teacherID, "/dashboard"), http.StatusOK, "1 dari 2 siswa masuk", `class="name">Budi<`)
 	wantAbsent(t, page, "Citra", "X-2")
 	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "Budi", "Citra")
 	w.wantPage(w.get(aniID, "/dashboard"), http.StatusForbidden)
 
 	w.clock.Advance(24 * time.Hour)
 	delete(w.token, adminID) // expired
-	w.wantPage(w.get(adminID, "/dashboard/board"), http.StatusOK, "<strong>0</strong> dari 3 hadir")
+	w.wantPage(w.get(adminID, "/dashboard/board"), http.StatusOK, "<strong>3</strong> Belum datang")
 }
 
 func TestDashboardWithoutClasses(t *testing.T) {
@@ -111,7 +111,7 @@ func TestDashboardWithoutClasses(t *testing.T) {
 	w.node.setUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department})
 	w.wantPage(w.get(adminID, "/groups/3"), http.StatusOK, `href="/admin/groups/3#join"`)
 	w.node.setUp(t, attendance.PutGroup{GroupID: 3, AddMembers: []uint64{teacherID}})
-	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>0</strong> dari 1 hadir")
+	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "<strong>1</strong> Belum datang")
 }
 
 func TestFiguresListTheirPeople(t *testing.T) {

@@ -46,7 +46,8 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 		"person-4: Budi absent 18 days in a row A S I", "person-3: Ani Present 21:55 · gate H")
 	s.wantRows(adminID, "/groups/2?show=all", "person-5: Citra Not here yet – S I")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), night)
-	wantParts(t, wordsOf(s.page(adminID, "/dashboard")), "1 of 3 present", night+" : X-1", "Peak 21:55", "21:55 Ani")
+	wantParts(t, wordsOf(s.page(adminID, "/dashboard")),
+		"1 of 3 pupils came", night+" : X-1", "Peak 21:55", "21:55 Ani")
 	wantParts(t, wordsOf(s.page(adminID, "/desk")), "1 of 3 present", night)
 	wantParts(t, wordsOf(s.page(aniID, "/today")), "H Present 21:55 22:00–06:00")
 	if got := s.letters(""); got != "present, absent, not_yet" {

@@ -252,10 +252,10 @@ func TestReportsNameTheDaysThatAreNotTaken(t *testing.T) {
 	const note = "? = not taken, and left out of the figures: 24 November 2026"
 	for path, want := range map[string][]string{
 		"/recap?" + november:                   {note, "2 of 32 days"},
-		"/recap?month=2026-11":                 {"X/3 · " + note},
+		"/recap?month=2026-11":                 {"people " + note},
 		"/recap?" + weekClass:                  {note, "Siswa 0 0 0 2 2 0 50 1"},
 		"/recap?view=report_card&" + weekClass: {note, "Siswa 0 0 0 2 1"},
-		"/at-risk?all=true&" + weekClass:       {note, "Absent 2 Late 0 Not taken 1"},
+		"/at-risk?all=true&" + weekClass:       {note, "2 absent 1 not taken"},
 		"/weeks?" + weekClass:                  {note, "93.7%"},
 		"/people/7/summons?" + weekDates: {
 			"Absent on 23, 25 November 2026", "Not recorded, not counted 24 November 2026",
@@ -329,6 +329,8 @@ func TestRecapLinksOnlyToRollsThatOpen(t *testing.T) {
 	const path, link = "/recap?" + november, "/groups/3/roll-call"
 	s := newWeekWithout(t, withoutPowerOnTuesday)
 	wantParts(t, s.page(adminID, path), link)
+	wantParts(t, s.page(teacherID, path), link)
+	s.setClock("2026-12-02", "07:00") // The day is now eight days old.
 	wantAbsent(t, s.page(teacherID, path), link)
 
 	s.must(adminID, "DELETE /groups/3", "")

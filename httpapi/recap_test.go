@@ -250,7 +250,7 @@ func TestOtherChangesOfAClosedMonthAreADraftUntilItIsClosedAgain(t *testing.T) {
 	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-25","kind":"off"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":9,"date":"2026-11-02","code":"sick","reason":"signs no holiday"}`)
 	wantParts(t, s.page(adminID, path), "Draft: changed since revision 1", "Store a new revision")
-	wantParts(t, s.page(adminID, "/recap?month=2026-11"), "Changed since revision 1", "Open")
+	wantParts(t, s.page(adminID, "/recap?month=2026-11"), "Changed since revision 1")
 	wantParts(t, string(s.form(adminID, path, "", http.StatusBadRequest).body), `id="wrong-reason"`)
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3,"reason":"libur"}`)
 	if got := s.sheet(november); got.Revision != 2 || got.Revisions[1].Reason != "libur" || got.Totals["school_days"] != 720 {

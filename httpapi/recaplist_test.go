@@ -11,6 +11,14 @@ import (
 	"hadir/school/reports/recap"
 )
 
+// rowsOfRecap returns the words of each row in the list of sheets.
+func rowsOfRecap(page string) (rows []string) {
+	for _, row := range rowPattern.FindAllStringSubmatch(page, -1) {
+		rows = append(rows, wordsOf(row[2]))
+	}
+	return rows
+}
+
 func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 	t.Parallel()
 	const size, classes = attendance.MaxLines, recap.MaxLetters/30/attendance.MaxLines + 2
@@ -37,14 +45,14 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 	last := fmt.Sprint("XI-", classes)
 	for _, query := range []string{"month=2026-11", "view=report_card"} {
 		page := s.page(adminID, "/recap?"+query)
-		rows := cellsOf(page)[1:]
-		if len(rows) != classes+2 || rows[0][1] != "2" || strings.Join(rows[classes+1], "|") != last+"|Show figures" {
+		rows := rowsOfRecap(page)
+		if len(rows) != classes+2 || !strings.Contains(rows[0], "2 people") || rows[classes+1] != last+" Show figures" {
 			t.Fatalf("%s: %q", query, rows)
 		}
 		wantAbsent(t, page, "format=csv", "all=true")
 	}
-	rows := cellsOf(s.page(adminID, fmt.Sprint("/recap?view=totals&start=", classes+2)))
-	if got := strings.Join(rows[classes+2], "|"); got != last+"|100|100|100|100" {
+	rows := rowsOfRecap(s.page(adminID, fmt.Sprint("/recap?view=totals&start=", classes+2)))
+	if got := rows[classes+1]; got != last+" 0% attended · 100 people" {
 		t.Errorf("figures of the last class: %s", got)
 	}
 
@@ -57,15 +65,9 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 func TestPercentageSaysWhatItIsOf(t *testing.T) {
 	t.Parallel()
 	s := newNovember(t)
-	list := cellsOf(s.page(adminID, "/recap?month=2026-11"))
-	want := [][]string{
-		{"Class", "People", "Days absent", "School days", "% absent", "State"},
-		{"X/3", "36", "23", "756", "3", "Open"},
-	}
-	for _, row := range want {
-		if !slices.ContainsFunc(list, func(got []string) bool { return slices.Equal(got, row) }) {
-			t.Errorf("the list lacks %q: %q", row, list)
-		}
+	const want = "X/3 97% attended · 36 people" // They have missed 23 of 756 days.
+	if list := rowsOfRecap(s.page(adminID, "/recap?month=2026-11")); !slices.Contains(list, want) {
+		t.Errorf("the list lacks %q: %q", want, list)
 	}
 	wantParts(t, s.page(teacherID, "/recap?lang=id&view=totals&"+november), `class="percent">% tidak hadir<`)
 

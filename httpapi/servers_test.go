@@ -124,7 +124,7 @@ func TestServerTokenWorksOnce(t *testing.T) {
 	}); err != nil || !slices.Equal(added, []string{"1 pc 10.0.0.4:7400"}) {
 		t.Errorf("audit trail %q, error %v", added, err)
 	}
-	wantParts(t, s.open("/admin/audit"), `Server added</strong> <span class="name">pc<`, "Requested by Admin")
+	wantParts(t, wordsOf(s.open("/admin/audit")), "Server added pc · ", "Requested by Admin")
 }
 
 func TestServerTokenEnds(t *testing.T) {

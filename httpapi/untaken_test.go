@@ -69,7 +69,7 @@ func TestTeacherIsAskedForTheDaysThatSheCanEnter(t *testing.T) {
 	s.callRoll(1, monday)
 	s.callRoll(1, tuesday)
 	s.wantWords(teacherID, "/", "!Monday was not taken", "!Today is not taken", "Saturday was not taken")
-	s.wantWords(adminID, "/dashboard/board", "1 class is not taken yet")
+	s.wantWords(adminID, "/dashboard/board", "X-2 is not taken yet", "!X-1 is not taken")
 }
 
 func TestHolidayThatWasNotEnteredIsOneQuestion(t *testing.T) {

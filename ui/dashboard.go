@@ -26,19 +26,59 @@ type Card struct {
 // Dashboard has the attendance of today.
 type Dashboard struct {
 	Live
-	Count          // of the classes
+	Summary
 	Classes []Card // most missing first
 	Others  []Card // departments
+	Staff   StaffToday
 	Chart   *Chart // nil before the first arrival
 	Rows    []Row  // newest first
 
 	ToDecide []LeaveRequest
+	Untaken  []UntakenClass // in their running session
 
-	Untaken []Untaken // classes in their running session
+	// These cover weeks. Only the whole page has them, and only for a user who sees all pupils on any day.
+	AtRisk int
+	Trend  WeekChart
 
-	OnDuty    bool    // the user sees the whole school because of a duty
-	Scheduled bool    // the site has a schedule
-	Hours     []Hours // of the site; empty on a day off
+	OnDuty    bool // the user sees the whole school because of a duty
+	Scheduled bool // the site has a schedule
+}
+
+// Summary has the figures of all classes.
+type Summary struct {
+	Count
+	Share Share
+	IsOff bool // the day has no school
+}
+
+// Chips returns the figures that lead to a list of people, unless they are 0.
+func (s Summary) Chips() []Tally {
+	apart := []Tally{{"requests", s.Requests}, {"left", s.Left}, {"visitors", s.Visitors}}
+	return append(s.Only(partOrder...), slices.DeleteFunc(apart, func(t Tally) bool { return t.Count == 0 })...)
+}
+
+// UntakenClass is a class that is not taken.
+type UntakenClass struct {
+	Link
+	Teachers []string
+}
+
+// StaffToday has the attendance of teachers and other staff.
+type StaffToday struct {
+	Count
+	Notable []StaffMember // those who have school, and are not present on time; the most urgent first
+}
+
+// Came returns how many of those who have school have come.
+func (s StaffToday) Came() int { return s.Present + s.Late }
+
+// Due returns how many have school.
+func (s StaffToday) Due() int { return s.People - s.NoSchool }
+
+// StaffMember is a row of StaffToday.
+type StaffMember struct {
+	Member
+	Href string // of the person's day
 }
 
 // Chart has the arrivals of each minute.

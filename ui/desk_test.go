@@ -130,14 +130,16 @@ func recapPages() map[string]any {
 		Notes:   []string{bad}, Signatures: []sheet.Signature{{Name: bad}},
 	}
 	sheets := []sheet.Table{table}
+	totals := ui.Attendance{Link: ui.Link{Name: bad}, Percent: "97", Totals: []ui.Miss{{Code: ui.Present, Days: "3"}}}
+	digest := &ui.Digest{SheetSummary: ui.SheetSummary{Attendance: totals}, Rows: []ui.Attendance{totals}}
 	return map[string]any{
 		"recap": ui.Recap{
 			AsOf: at, View: "days", Views: []ui.Link{{Name: "days"}, {Name: "totals"}, {Name: "report_card"}},
-			Index: "/", Sheets: sheets,
+			Index: "/", Sheets: sheets, Digest: digest,
 			Present: "/", Revisions: []ui.Revision{{Number: 2}, {Number: 1, Reason: bad}}, Close: ui.Close{Action: "/", NeedsReason: true},
 		},
 		"list of recaps": ui.Recap{
-			View: "days", List: []ui.SheetSummary{{Link: ui.Link{Name: bad}}, {Revisions: 1}, {Revisions: 1, Changed: true}},
+			View: "days", List: []ui.SheetSummary{{Attendance: totals}, {Revisions: 1}, {Revisions: 1, Changed: true}},
 			Close: ui.Close{Unfinished: true, MaxPeople: 100},
 		},
 		"recap of unknown age": ui.Recap{View: "totals", Sheets: sheets},

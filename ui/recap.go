@@ -14,7 +14,7 @@ type Recap struct {
 	View      string // days, totals or report_card
 	Views     []Link // named by view
 	GroupID   uint64 // 0 for all
-	Month     time.Time
+	Period    string // in words
 	Warning   string // that check-ins may be missing from the letters, or ""
 
 	// URLs; "" for none.
@@ -25,21 +25,39 @@ type Recap struct {
 
 	List      []SheetSummary
 	Sheets    []sheet.Table
-	Present   string // URL of the present letters, while a revision is selected
+	Digest    *Digest // of the only sheet; nil if there are more
+	Present   string  // URL of the present letters, while a revision is selected
 	Revisions []Revision
 	Close     Close
 }
 
 // SheetSummary is a row of the list of sheets.
 type SheetSummary struct {
+	Attendance
+	ID        uint64
+	People    int
+	NotTaken  string // the days that the figures leave out; "" for none
+	Figures   string // URL of a list with the figures of this row, if it has none
+	Revisions int
+	Changed   bool // since the last revision
+}
+
+// Attendance has the totals of a person or a group.
+type Attendance struct {
 	Link
-	ID              uint64
-	People, Percent int
-	Absences, Days  string // of all people
-	NotTaken        string // the days that the figures leave out; "" for none
-	Figures         string // URL of a list with the figures of this row, if it has none
-	Revisions       int
-	Changed         bool // since the last revision
+	Percent string // of the school days that were not missed; "" without one
+	Totals  []Miss // H, T, S, I and A
+}
+
+// Digest is a sheet in short. A phone shows its rows in place of the sheet.
+type Digest struct {
+	SheetSummary
+	Status string
+	Roll   string // URL of the latest roll that is not taken; "" unless the user may enter it
+
+	Rows    []Attendance
+	ByName  bool   // otherwise those who have missed most come first
+	Reorder string // URL of the other order
 }
 
 // Revision is a stored state of a month.

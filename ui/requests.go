@@ -10,6 +10,7 @@ type LeaveRequest struct {
 	Name, Href string // of another person, and of that person's day
 	Class      string // of a pupil
 	IsClosed   bool   // the request is open, and has days of a closed month
+	IsMain     bool   // its approval is the filled button of the page
 }
 
 // OwnLeave has the notes about a teacher or an administrator, the newest first.

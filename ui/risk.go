@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"strconv"
+	"time"
+)
 
 // Survey is the head of a page about classes and a period, with the form that selects them.
 type Survey struct {
@@ -55,47 +58,26 @@ type Miss struct {
 	None bool
 }
 
-// WholeWeek is the share of all school days of a week.
-const WholeWeek = 10_000
-
 // Week is a bar of a WeekChart.
 type Week struct {
 	Monday   time.Time
 	Attended string // in percent; "" for a week without school
+	PerMille int    // the same share
 	Totals   []Miss
 	// HasUnknown is set if some letters are unknown. If all are, Attended is "".
 	HasUnknown bool
-
-	Absent, Leave, Late int // shares of WholeWeek
 }
 
-// Missed returns the share of the days with S, I or A.
-func (w Week) Missed() int { return w.Absent + w.Leave }
+// IsEmpty reports whether the week has no school.
+func (w Week) IsEmpty() bool { return w.Attended == "" && !w.HasUnknown }
 
-// WeekChart has one bar for each week.
+// WeekChart shows the attendance of each week, on an axis from 0 to 100 %.
 type WeekChart struct {
-	Weeks    []Week
-	Max      int // share at the top of the chart
-	WithLate bool
+	Weeks     []Week
+	IsCompact bool // it has no labels but those of the axis
 }
 
-// NewWeekChart returns a chart of missed days. Its top is a multiple of 5 %.
-func NewWeekChart(weeks []Week) WeekChart {
-	const step = WholeWeek / 20
-	c := WeekChart{Weeks: weeks, Max: step}
-	for _, w := range weeks {
-		c.Max = max(c.Max, (w.Missed()+step-1)/step*step)
-	}
-	return c
-}
-
-// Width returns the number of places for bars. A few weeks leave some empty, so that their bars stay narrow.
-func (c WeekChart) Width() int { return max(len(c.Weeks), 8) }
-
-// Percent returns Max in percent.
-func (c WeekChart) Percent() int { return 100 * c.Max / WholeWeek }
-
-// Latest returns the last week with school; zero for none.
+// Latest returns the last week with a known share; zero for none.
 func (c WeekChart) Latest() (latest Week) {
 	for _, w := range c.Weeks {
 		if w.Attended != "" {
@@ -105,24 +87,41 @@ func (c WeekChart) Latest() (latest Week) {
 	return latest
 }
 
-// AxisMonth is the name of a month under the first week that begins in it.
-type AxisMonth struct {
-	Monday  time.Time
-	Percent int // of the width of the chart
+// Bar is a week with its place in a chart. Its lengths are percentages of the chart.
+type Bar struct {
+	Week
+	Left, Middle, Width, Top, Height string
+
+	HasValue, HasDate bool // there is room for that label
+	IsLatest          bool
 }
 
-// Name returns the first letters of the month in a language.
-func (m AxisMonth) Name(lang string) string { return Lang(lang).shortMonth(m.Monday) }
+// Date returns the label of the bar in a language, such as 4 Jan.
+func (b Bar) Date(lang string) string {
+	return strconv.Itoa(b.Monday.Day()) + " " + Lang(lang).shortMonth(b.Monday)
+}
 
-// Months returns the labels of the chart. A month with only the first or the last bar has no room for one.
-func (c WeekChart) Months() (all []AxisMonth) {
-	for i := 0; i < min(len(c.Weeks), c.Width()-1); i++ {
-		monday := c.Weeks[i].Monday
-		if monday.Day() <= 7 || i == 0 && (len(c.Weeks) == 1 || monday.AddDate(0, 0, 7).Month() == monday.Month()) {
-			all = append(all, AxisMonth{monday, 100 * i / c.Width()})
+// A phone has room for the values of labelledBars bars, and for maxDates dates.
+const labelledBars, maxDates = 6, 4
+
+// Bars lays out the weeks. A few weeks leave some places empty, so that their bars stay narrow.
+func (c WeekChart) Bars() []Bar {
+	percent := func(x float64) string { return strconv.FormatFloat(x, 'f', 1, 64) + "%" }
+	place := 100 / float64(max(len(c.Weeks), labelledBars))
+	step := (max(len(c.Weeks), labelledBars) + maxDates - 1) / maxDates
+	latest := c.Latest().Monday
+
+	bars := make([]Bar, len(c.Weeks))
+	for i, w := range c.Weeks {
+		middle, height := place*(float64(i)+0.5), float64(w.PerMille)/10
+		bars[i] = Bar{
+			Week: w, Left: percent(middle - 0.3*place), Middle: percent(middle), Width: percent(0.6 * place),
+			Top: percent(100 - height), Height: percent(height), IsLatest: w.Monday.Equal(latest),
+			HasValue: !c.IsCompact && len(c.Weeks) <= labelledBars,
+			HasDate:  !c.IsCompact && (len(c.Weeks)-1-i)%step == 0,
 		}
 	}
-	return all
+	return bars
 }
 
 // Weeks shows the attendance of a school and its classes by week.

@@ -14,6 +14,7 @@ type Timesheets struct {
 	Period    string // "" if the selection was refused
 	Warning   string // that check-ins may be missing, or ""
 	Tabs      []TimesheetTab
+	Today     StaffToday // zero unless the page is a summary that includes today
 	Sheets    []Timesheet
 
 	// The form for other dates keeps these.
@@ -34,4 +35,18 @@ type TimesheetTab struct {
 type Timesheet struct {
 	sheet.Table
 	NoGroup bool // the person has no letters on these days
+
+	// A phone shows these in place of the table.
+	Totals []Chip
+	Doubts []string // of a summary: the note on the days whose A may be wrong
+	List   []TimesheetRow
+}
+
+// TimesheetRow is a person of a summary, or a day of a person.
+type TimesheetRow struct {
+	Link
+	Code    Code   // of a day; "" for a person
+	Note    string // times and hours
+	Remarks string
+	Chips   []Chip
 }

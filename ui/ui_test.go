@@ -88,7 +88,9 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	part("empty group", "members", f, ui.Group{})
 	cards := []ui.Card{{Count: count, ID: 3, Name: "<Ani>", Cells: []ui.Code{ui.Present, ui.NotYet}}, {ID: 4, Name: "X-2"}}
 	chart := ui.NewChart(map[int]uint64{415: 3, 417: 5, 418: 5})
-	keep("dashboard", f, ui.Dashboard{Live: live, Count: count, Classes: cards, Others: cards, Chart: chart, Rows: rows})
+	keep("dashboard", f, ui.Dashboard{
+		Live: live, Summary: ui.Summary{Count: count}, Classes: cards, Others: cards, Chart: chart, Rows: rows,
+	})
 	keep("wall", signedOut, ui.Wall{Live: live, Count: count, School: "<Ani>", Classes: cards})
 	keep("pairing", signedOut, ui.Pairing{Error: "error.code"})
 	keep("empty dashboard", f, ui.Dashboard{})

@@ -6,6 +6,7 @@ import "time"
 type Wall struct {
 	Live
 	Count
+	Share   Share
 	School  string
 	Classes []Card
 	Banner  Banner

@@ -2,12 +2,15 @@ package pages
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/input"
 	"hadir/school/register"
+	"hadir/school/reports/risk"
 	"hadir/school/site/checklist"
 	"hadir/store"
 	"hadir/ui"
@@ -28,17 +31,20 @@ func (s *Site) dashboardRoutes() []auth.Route {
 // readDashboard reads the day so far. The chart covers the whole site, and the rest what the caller may see.
 func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 	needsDuty := r.query.Flag("duty") // An open page reports the end of the duty.
-	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
+	var today attendance.Day
+	var seesAllWeeks bool
+	err := r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		noDuty := tx.NeedDuty()
 		if needsDuty && noDuty != nil {
 			return noDuty
 		}
 		d.OnDuty = noDuty == nil
+		today, seesAllWeeks = day, !r.Route.Part && tx.ToView(attendance.Always()).Everyone()
 		classes, others, err := s.readClasses(tx)
 		if err != nil {
 			return err
 		}
-		if d.Untaken, err = untakenNow(tx, classes); err != nil {
+		if err := s.readWaiting(tx, classes, d); err != nil {
 			return err
 		}
 		refreshAt(&d.Live, classes...)
@@ -47,17 +53,84 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		if err := cmp.Or(errSite, err); err != nil {
 			return err
 		}
-		d.Hours, d.Scheduled = uiHours(site.Sessions(site.Running(tx.Now()).Day)), site.Version(day) != nil
+		d.Scheduled = site.Version(day) != nil
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
+		d.IsOff = d.Scheduled && !d.Counting.NotYet && d.People > 0 && d.NoSchool == d.People
+		d.Share, d.Staff = shareOf(classes), ui.StaffToday{Count: countOf(staffOf(others)...)}
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
-		if d.ToDecide, err = s.readRequests(tx, "/dashboard"); err != nil {
-			return err
-		}
 		d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
 		d.Rows, err = latestRows(tx.ToView(day.Only()), since, day)
 		return err
 	})
+	if err != nil || !seesAllWeeks {
+		return err
+	}
+	return readOutlook(r, today, d)
+}
+
+// readWaiting reads what waits for the caller: requests, and classes that are not taken.
+func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dashboard) (err error) {
+	if d.ToDecide, err = s.readRequests(tx, "/dashboard"); err != nil {
+		return err
+	}
+	isOpen := func(x ui.LeaveRequest) bool { return x.State == attendance.Requested.String() && !x.IsClosed }
+	if i := slices.IndexFunc(d.ToDecide, isOpen); i >= 0 {
+		d.ToDecide[i].IsMain = true
+	}
+
+	for _, class := range classes {
+		if !isUntaken(class) {
+			continue
+		}
+		row, err := uiUntakenClass(tx, class)
+		if err != nil {
+			return err
+		}
+		d.Untaken = append(d.Untaken, row)
+	}
+	return nil
+}
+
+// uiUntakenClass returns the row of a class that is not taken. It leads to the roll, or for a caller who may not take
+// that to the page of the class.
+func uiUntakenClass(tx *access.Scope, class register.Roll) (row ui.UntakenClass, err error) {
+	sessions, err := untakenNow(tx, []register.Roll{class})
+	if err != nil {
+		return row, err
+	}
+
+	row.Link = ui.Link{Name: class.Group.Name, Href: sessions[0].Href}
+	for _, id := range tx.PeopleOf(class.Group.ID, store.Responsible) {
+		teacher, err := tx.User(id)
+		if err != nil {
+			return row, err
+		}
+		row.Teachers = append(row.Teachers, teacher.Name)
+	}
+	return row, nil
+}
+
+// The trend has the last weeks with school. It looks further back than that, so that it spans a holiday.
+const trendWeeks, trendWeeksBack = 6, 10
+
+// readOutlook reads the number of pupils at risk, and the trend. That judges weeks, so no refresh repeats it.
+func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
+	pupils, err := risk.Read(r.Context(), r.Caller, r.latest(), input.NewQuery(nil))
+	if err != nil {
+		return err
+	}
+	d.AtRisk = pupils.AtRisk
+
+	first := today - attendance.Day(today.Weekday()) - 7*(trendWeeksBack-1)
+	dates := url.Values{"from": {first.String()}, "to": {today.String()}}
+	w, err := risk.ReadWeeks(r.Context(), r.Caller, r.latest(), input.NewQuery(dates, risk.Params()...))
+	if err != nil {
+		return err
+	}
+	weeks := slices.DeleteFunc(uiWeeks(&w.Survey, w.Total, 0, langOf(r.Request)), ui.Week.IsEmpty)
+	d.Trend = ui.WeekChart{Weeks: weeks[max(0, len(weeks)-trendWeeks):]}
+	return nil
 }
 
 // readClasses returns the rolls of the classes that the caller may see, and those of the other

@@ -46,6 +46,35 @@ func countOf(rolls ...register.Roll) (c ui.Count) {
 	return c
 }
 
+// isUntaken reports whether the running session of a class is not taken.
+func isUntaken(class register.Roll) bool {
+	return slices.ContainsFunc(class.Members, func(m register.Member) bool { return m.Flags&attendance.NotTaken != 0 })
+}
+
+// shareOf returns the share of some classes. The overview and the wall both show it.
+func shareOf(classes []register.Roll) (s ui.Share) {
+	taken := make([]register.Roll, 0, len(classes))
+	for _, class := range classes {
+		if isUntaken(class) {
+			s.LeftOut = append(s.LeftOut, class.Group.Name)
+		} else {
+			taken = append(taken, class)
+		}
+	}
+
+	c := countOf(taken...)
+	s.Came, s.Due = c.Present+c.Late, c.People-c.NoSchool
+	return s
+}
+
+// staffOf returns the rolls without their pupils, whom a club has.
+func staffOf(rolls []register.Roll) (staff []register.Roll) {
+	for _, roll := range rolls {
+		staff = append(staff, roll.Only(func(m register.Member) bool { return m.Role != attendance.Student }))
+	}
+	return staff
+}
+
 // codes has the code of a member by the code of the mark. A membership that ended at midnight has none until the leader
 // has begun the day.
 var codes = [...]ui.Code{

@@ -86,6 +86,8 @@ func tabOf(f ui.Frame, key, path string) ui.NavItem {
 	switch {
 	case i >= 0 && f.Nav[i] != adminTab: // All pages of administrators choose that key.
 		return f.Nav[i]
+	case key == riskTab.Key && f.Nav[0] == dashboardTab: // The overview leads to the pupils at risk.
+		return dashboardTab
 	case f.Admin() && !slices.Contains([]string{"me", "home", "history", "account"}, key):
 		return adminTabOf(path)
 	}

@@ -21,7 +21,7 @@ import (
 const recapPath = "/recap"
 
 func (s *Site) recapRoutes() []auth.Route {
-	p := newPage(s, "recap", readRecap, recap.Params("all", "start", "letters")...)
+	p := newPage(s, "recap", readRecap, recap.Params("all", "start", "letters", "sort")...)
 	return []auth.Route{
 		get(recapPath, access.Staff.About(access.People), p.show),
 		post(recapPath, access.Admins, p.form(closeMonth)),
@@ -49,12 +49,13 @@ func recapOf(sel recap.Selection, more ...string) string {
 
 // readRecap reads a single sheet, or a list of several. The parameter all shows all sheets, for printing.
 // start is the group from which a long list has figures. The month of a department with staff is its timesheet,
-// unless the parameter letters is set.
+// unless the parameter letters is set. sort orders the rows for a phone.
 func readRecap(r *request, d *ui.Recap) error {
 	q, lang := r.query, langOf(r.Request)
 	all := q.Flag("all")
 	start, letters := q.ID("start"), q.Flag("letters")
-	var instead string
+	byName := readsByName(q)
+	var instead, roll string
 	var sel recap.Selection
 	var list recap.List
 	var zone site
@@ -81,6 +82,9 @@ func readRecap(r *request, d *ui.Recap) error {
 		if err == nil && !all && !letters && r.status == http.StatusOK {
 			instead, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
 		}
+		if err == nil && len(list.Sheets) == 1 {
+			roll, err = openRollOf(tx, list.Sheets[0])
+		}
 		return err
 	})
 	if sel.View != recap.Days {
@@ -88,6 +92,7 @@ func readRecap(r *request, d *ui.Recap) error {
 			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())}, "to": {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
 		}
 	}
+	d.Period = recap.PeriodName(sel.Days, lang)
 	if problem.IsCode(err, problem.CodeInvalidQuery) || problem.IsCode(err, problem.CodeManyDays) {
 		return r.refuse(err)
 	}
@@ -112,6 +117,8 @@ func readRecap(r *request, d *ui.Recap) error {
 	}
 	if single {
 		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, d)
+		d.Digest = uiDigest(list.Sheets[0], byName, lang)
+		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, roll
 	}
 	if r.Kind() == access.Admin && sel.View == recap.Days {
 		d.Close = uiClose(sel, list.Sheets)
@@ -137,7 +144,7 @@ func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
 	if sel.View == recap.Days {
 		semester = recap.Semester(sel.Days.Since)
 	}
-	d.View, d.GroupID, d.Month = string(sel.View), sel.GroupID, month.Since.Time()
+	d.View, d.GroupID = string(sel.View), sel.GroupID
 	d.Previous, d.Next = link(recap.Days, (month.Since-1).Month()), link(recap.Days, month.Until.Month())
 	d.Views = []ui.Link{
 		{Name: string(recap.Days), Href: link(recap.Days, month)}, {Name: string(recap.Totals), Href: link(recap.Totals, semester)},
@@ -163,10 +170,8 @@ func linkRevisions(s recap.Sheet, selected bool, zone site, d *ui.Recap) {
 func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	sel := recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View}
 	row := ui.SheetSummary{
-		Link: ui.Link{Name: s.Name, Href: recapOf(sel)}, ID: s.GroupID, People: len(s.Rows),
-		Absences: lang.Decimal(s.Totals.Absences().Days()), Days: lang.Decimal(s.Totals.SchoolDays().Days()),
-		Percent: s.Totals.Rate(100), Revisions: len(s.Revisions), Changed: s.HasChanged(),
-		NotTaken: s.NotTaken.Dates(lang),
+		Attendance: uiAttendance(ui.Link{Name: s.Name, Href: recapOf(sel)}, s.Totals, lang), ID: s.GroupID,
+		People: len(s.Rows), Revisions: len(s.Revisions), Changed: s.HasChanged(), NotTaken: s.NotTaken.Dates(lang),
 	}
 	if s.IsOutline {
 		id := web.Cursor(s.GroupID)

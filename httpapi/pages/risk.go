@@ -108,7 +108,7 @@ func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 	}
 	for _, p := range page {
 		row := uiRiskPupil(l, p, lang)
-		row.Chart = ui.WeekChart{Weeks: uiWeeks(&l.Survey, p.Weeks, firstWeek, lang), Max: ui.WholeWeek, WithLate: true}
+		row.Chart = ui.WeekChart{Weeks: uiWeeks(&l.Survey, p.Weeks, firstWeek, lang), IsCompact: true}
 		d.Pupils = append(d.Pupils, row)
 	}
 	if err == nil {
@@ -186,11 +186,9 @@ func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.We
 	all := make([]ui.Week, len(weeks)-first)
 	for i, w := range weeks[first:] {
 		t := risk.Sum(w)
-		share := func(n attendance.Halves) int { return ui.WholeWeek * int(n) / max(1, int(t.SchoolDays())) }
 		all[i] = ui.Week{
 			Monday: v.Monday(first + i).Time(), Attended: attended(t, lang), Totals: uiMisses(t, lang),
-			Absent: share(t[attendance.Absent]), Late: share(t[attendance.Late]),
-			Leave: share(t[attendance.Sick] + t[attendance.Excused]),
+			PerMille: 1000 - t.Rate(1000),
 		}
 		if len(v.NotTaken) > 0 {
 			all[i].Totals = append(all[i].Totals, uiMiss(t, attendance.Unknown, lang))
@@ -205,23 +203,17 @@ func readWeeks(r *request, d *ui.Weeks) error {
 	w, err := risk.ReadWeeks(r.Context(), r.Caller, r.latest(), q)
 	*d = ui.Weeks{Survey: uiSurvey(r, "weeks", &w.Survey), Attended: attended(risk.Sum(w.Total...), lang)}
 	firstWeek := firstWithSchool(w.Total)
-	d.Chart = ui.NewWeekChart(uiWeeks(&w.Survey, w.Total, firstWeek, lang))
+	d.Chart = ui.WeekChart{Weeks: uiWeeks(&w.Survey, w.Total, firstWeek, lang)}
 
-	// The charts of the classes share one scale.
-	scale := 0
 	for _, c := range w.ByClass {
 		href := address(weeksPath, datesOf(w.Days, "group_id", web.Cursor(c.Class.ID))...)
 		row := ui.ClassWeeks{
 			Link: ui.Link{Name: c.Class.Name, Href: href}, Attended: attended(risk.Sum(c.Weeks...), lang),
-			Chart: ui.NewWeekChart(uiWeeks(&w.Survey, c.Weeks, firstWeek, lang)),
+			Chart: ui.WeekChart{Weeks: uiWeeks(&w.Survey, c.Weeks, firstWeek, lang), IsCompact: true},
 		}
 		if row.Attended != "" {
-			scale = max(scale, row.Chart.Max)
 			d.ByClass = append(d.ByClass, row)
 		}
-	}
-	for i := range d.ByClass {
-		d.ByClass[i].Chart.Max = scale
 	}
 	d.Partial = slices.ContainsFunc(w.ByClass, func(c risk.ClassWeeks) bool { return c.IsPartial })
 	return r.refuseQuery(err)

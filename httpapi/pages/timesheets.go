@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"net/url"
 	"slices"
+	"strings"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/problem"
+	"hadir/school/register"
 	"hadir/school/reports/recap"
+	"hadir/school/reports/sheet"
 	"hadir/school/reports/timesheet"
 	"hadir/ui"
 )
@@ -18,7 +21,7 @@ import (
 const timesheetsPath = "/timesheets"
 
 func (s *Site) timesheetRoutes() []auth.Route {
-	p := newPage(s, "staff", readTimesheets, timesheet.Params()...)
+	p := newPage(s, "staff", s.readTimesheets, timesheet.Params()...)
 	return []auth.Route{get(timesheetsPath, access.Staff.About(access.Person), p.show)}
 }
 
@@ -37,7 +40,7 @@ func timesheetsOf(sel timesheet.Selection, more ...string) string {
 }
 
 // readTimesheets reads a summary, or the sheets of the selected people. Callers who see no department get their own.
-func readTimesheets(r *request, d *ui.Timesheets) error {
+func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	q, lang := r.query, langOf(r.Request)
 	d.Warning = recap.Warning(r.Incomplete(), lang)
 	var report timesheet.Report
@@ -63,6 +66,9 @@ func readTimesheets(r *request, d *ui.Timesheets) error {
 			sel.UserID, sel.View = cmp.Or(sel.UserID, tx.Viewer.ID), timesheet.DaysView
 		}
 		report, err = timesheet.Read(r.Context(), tx, sel)
+		if err == nil && sel.View == timesheet.TotalsView && sel.Days.Has(tx.Today()) {
+			d.Today, err = s.readStaffToday(tx, departments, sel.GroupID)
+		}
 		return err
 	})
 	if problem.IsCode(err, problem.CodeInvalidQuery) || problem.IsCode(err, problem.CodeManyDays) {
@@ -78,6 +84,25 @@ func readTimesheets(r *request, d *ui.Timesheets) error {
 	linkTimesheets(report.Selection, d)
 	fillTimesheets(report, lang, d)
 	return nil
+}
+
+// readStaffToday reads the staff of the selected one of some departments, or of all of them if that is 0.
+func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selected uint64) (ui.StaffToday, error) {
+	rolls, err := s.Rolls.All(tx)
+	rolls = staffOf(slices.DeleteFunc(rolls, func(roll register.Roll) bool {
+		isListed := slices.ContainsFunc(groups, func(g attendance.Group) bool { return g.ID == roll.Group.ID })
+		return !isListed || (selected != 0 && selected != roll.Group.ID)
+	}))
+
+	today := ui.StaffToday{Count: countOf(rolls...)}
+	for m := range everyone(rolls) {
+		if code := codeOf(*m); code != ui.Present && code != ui.NoSchool {
+			href := dayOf(m.ID, cmp.Or(m.Session.Day, tx.Today()))
+			today.Notable = append(today.Notable, ui.StaffMember{Member: uiMember(tx, m.Name, m.Mark), Href: href})
+		}
+	}
+	slices.SortStableFunc(today.Notable, func(a, b ui.StaffMember) int { return byUrgency(a.Member, b.Member) })
+	return today, err
 }
 
 func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.Group) []ui.TimesheetTab {
@@ -111,10 +136,13 @@ func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
 		t := report.Summary(lang)
-		t.Link("name", func(row int) string {
-			return timesheetsOf(timesheet.Selection{UserID: report.Sheets[row].ID, Days: report.Days})
-		})
-		d.Sheets = []ui.Timesheet{{Table: t}}
+		summary := ui.Timesheet{Table: t, Totals: staffChips(report.Totals, lang), Doubts: report.DaysInDoubt(lang)}
+		for _, s := range report.Sheets {
+			href := timesheetsOf(timesheet.Selection{UserID: s.ID, Days: report.Days})
+			summary.List = append(summary.List, personRow(ui.Link{Name: s.Name, Href: href}, s.Totals, lang))
+		}
+		summary.Link("name", func(row int) string { return summary.List[row].Href })
+		d.Sheets = []ui.Timesheet{summary}
 		return
 	}
 	for _, s := range report.Sheets {
@@ -125,8 +153,74 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 			}
 			return dayOf(s.ID, s.Days[row].Date)
 		})
-		d.Sheets = append(d.Sheets, ui.Timesheet{Table: t, NoGroup: len(s.Groups) == 0})
+		d.Sheets = append(d.Sheets, ui.Timesheet{
+			Table: t, NoGroup: len(s.Groups) == 0, Totals: staffChips(s.Totals, lang), List: dayRows(t),
+		})
 	}
+}
+
+// kindTones has the tones of the kinds of days, except those of leave.
+var kindTones = map[timesheet.Kind]string{timesheet.Present: "good", timesheet.Late: "warn", timesheet.Absent: "bad"}
+
+// staffChips returns the totals that are not 0.
+func staffChips(t timesheet.Totals, lang ui.Lang) (chips []ui.Chip) {
+	add := func(applies bool, tone, number, name string) {
+		if applies {
+			chips = append(chips, ui.Chip{Tone: tone, Text: number + " " + strings.ToLower(lang.Text(name))})
+		}
+	}
+	for k := timesheet.Present; k <= timesheet.Absent; k++ {
+		add(t.Days[k] > 0, cmp.Or(kindTones[k], "info"), lang.Decimal(t.Days[k].Days()), "sheet.staff.kind."+k.String())
+	}
+	add(t.Worked > 0, "plain", sheet.Duration(int(t.Worked)).Text, "sheet.staff.column.worked")
+	add(t.Late > 0, "plain", lang.Decimal(float64(t.Late)), "sheet.staff.column.late")
+	add(t.Early > 0, "plain", lang.Decimal(float64(t.Early)), "sheet.staff.column.early")
+	add(t.NoCheckOuts > 0, "plain", lang.Decimal(float64(t.NoCheckOuts)), "sheet.staff.column.no_check_out")
+	add(t.Doubtful > 0, "warn", lang.Decimal(float64(t.Doubtful)), "sheet.staff.column.doubtful")
+	return chips
+}
+
+// personRow returns a row of a summary. Its chips are the unusual days, and its note has the other totals.
+func personRow(link ui.Link, t timesheet.Totals, lang ui.Lang) ui.TimesheetRow {
+	row := ui.TimesheetRow{Link: link}
+	var usual []string
+	for _, chip := range staffChips(t, lang) {
+		if chip.Tone == "good" || chip.Tone == "plain" {
+			usual = append(usual, chip.Text)
+		} else {
+			row.Chips = append(row.Chips, chip)
+		}
+	}
+	row.Note = strings.Join(usual, " · ")
+	return row
+}
+
+// dayRows returns the days of a person's table, the latest first. It omits those on which nothing has happened.
+func dayRows(t sheet.Table) (rows []ui.TimesheetRow) {
+	for i := range t.Len {
+		var row ui.TimesheetRow
+		var figures []string
+		for _, column := range t.Columns {
+			switch cell := column.Cell(i); {
+			case column.Class == "date":
+				row.Link = ui.Link{Name: cell.Text, Href: cell.Href}
+			case column.Class == "letters":
+				code, _ := attendance.ParseCode(cell.Class)
+				row.Code = codes[code]
+			case column.Class == "remarks":
+				row.Remarks = cell.Text
+			case cell.Text != "":
+				figures = append(figures, column.Title+" "+cell.Text)
+			}
+		}
+
+		row.Note = strings.Join(figures, " · ")
+		if row.Note != "" || (row.Code != ui.NoSchool && row.Code != ui.NotYet) {
+			rows = append(rows, row)
+		}
+	}
+	slices.Reverse(rows)
+	return rows
 }
 
 // timesheetInstead returns the URL of the timesheet that stands for a recap, or "". That is so for the month of one

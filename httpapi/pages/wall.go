@@ -40,7 +40,7 @@ func (s *Site) readWall(r *request, d *ui.Wall) error {
 			classes = append(classes, others...)
 		}
 		d.School = tx.Params().School
-		d.Count = countOf(classes...)
+		d.Count, d.Share = countOf(classes...), shareOf(classes)
 		for _, card := range cardsOf(r, classes) {
 			if card.People == 0 {
 				continue
@@ -54,7 +54,7 @@ func (s *Site) readWall(r *request, d *ui.Wall) error {
 		site, err := tx.SiteFacts(day.Only().Widen(1))
 		session := wallSession(classes, site, tx.Now())
 		if session.Number != 0 || (site.Version(day) != nil && site.Counts(day)) {
-			d.Banner = bannerOf(site.Zone, session, tx.Now(), d.Count)
+			d.Banner = bannerOf(site.Zone, session, tx.Now(), d.Share)
 		}
 		return err
 	})
@@ -85,7 +85,7 @@ func isAnnounced(zone attendance.Zone, s attendance.DatedSession, now attendance
 }
 
 // bannerOf returns what the wall shows about a session at a time.
-func bannerOf(zone attendance.Zone, s attendance.DatedSession, now attendance.Millis, c ui.Count) ui.Banner {
+func bannerOf(zone attendance.Zone, s attendance.DatedSession, now attendance.Millis, share ui.Share) ui.Banner {
 	switch start := zone.At(s.Day, s.Start); {
 	case s.Number == 0:
 		return ui.Banner{Kind: "off"}
@@ -96,8 +96,8 @@ func bannerOf(zone attendance.Zone, s attendance.DatedSession, now attendance.Mi
 		return ui.Banner{Kind: "starts", At: wallTime(s.Start), Number: int(minutes)}
 	case now >= zone.At(s.Day, s.End-announceEnd):
 		return ui.Banner{Kind: "ends", At: wallTime(s.End)}
-	case now < zone.At(s.Day, s.AbsentFrom), c.Unknown > 0 && c.Arrived() == 0:
+	case now < zone.At(s.Day, s.AbsentFrom), share.Came == 0:
 		return ui.Banner{Kind: "started", At: wallTime(s.Start)}
 	}
-	return ui.Banner{Kind: "share", Number: 100 * c.Arrived() / max(1, c.People-c.Unknown)}
+	return ui.Banner{Kind: "share", Number: share.Percent()}
 }

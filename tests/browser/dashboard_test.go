@@ -50,7 +50,7 @@ func TestDashboardUpdatesInPlace(t *testing.T) {
 	p.await("document.querySelector('.sheet').innerText.includes('3 of 34 have arrived')")
 	p.checkAccessibility(requireAxe(t), "the sheet of a class")
 	p.click(".sheet button")
-	p.click(".stats a")
+	p.click("#summary .chip.present")
 	p.await("document.querySelectorAll('.sheet[open] .persons li').length === 3")
 }
 
@@ -81,5 +81,21 @@ func TestDashboardIgnoresANodeThatIsBehind(t *testing.T) {
 	p.await(fmt.Sprintf("%s > %d", filledCells, before))
 	if got := value[int](p, replayBoard); got <= before {
 		t.Errorf("the page went back to %d pupils", got)
+	}
+}
+
+func TestOverviewFitsThirtyClassesOnADesktop(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	demo.checkIn(t, demo.student(t), "in") // so that the page has its large figure
+	p := newTab(t, newDevice(t, b, chromium.Spec{Width: 1366, Height: 768}), demo.Client.Base)
+	p.signIn(demo.account(t, "admin"))
+	p.open("/dashboard")
+	p.await("document.querySelector('#summary .share')")
+
+	const visible = `[...document.querySelectorAll("#classes li")]
+		.filter((card) => card.getBoundingClientRect().bottom <= innerHeight).length`
+	if n := value[int](p, visible); n < 30 {
+		t.Errorf("%d classes are on the first screen", n)
 	}
 }

@@ -103,7 +103,7 @@ func (d desks) fivePupilsTakeFiveTaps(t *testing.T) {
 func (d desks) approvalShowsOnAllThreePages(before uint64) {
 	const byStream = `performance.getEntriesByType("resource").some((r) => new URL(r.name).searchParams.get("min_index") > %d)`
 	for _, p := range []*tab{d.front, d.overview} {
-		p.awaitText(".stats .sick", "5")
+		p.awaitText(":is(.stats, #summary) .sick", "5")
 		p.await(fmt.Sprintf(byStream, before))
 	}
 	d.front.awaitText(row("leave", d.missing[0]), "Sick")

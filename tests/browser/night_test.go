@@ -67,12 +67,14 @@ func TestDesksShowTheRunningNightAfterMidnight(t *testing.T) {
 
 	p := newTab(t, newDevice(t, b, chromium.Phone), s.node(0))
 	p.signIn(s.account(t, "admin"))
-	for _, path := range []string{"/dashboard", "/desk"} {
-		p.open(path)
-		p.awaitText(".stats a", "32 of")
-		p.awaitText(".stats .absent", "2")
-		p.awaitText(".night", session+": X-1")
-	}
+	p.open("/dashboard")
+	p.awaitText("#summary", "32 of")
+	p.awaitText("#summary .absent", "2")
+	p.awaitText(".night", session+": X-1")
+	p.open("/desk")
+	p.awaitText(".stats a", "32 of")
+	p.awaitText(".stats .absent", "2")
+	p.awaitText(".night", session+": X-1")
 
 	p.open("/groups/1")
 	p.awaitText(".night", session)

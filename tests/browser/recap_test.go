@@ -47,6 +47,7 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 	p.awaitText(".summary", "Revision 1")
 	p.open("/recap?all=true&month=" + month)
 	p.checkAccessibility(requireAxe(t), "closed sheets")
+	p.setDisplay(chromium.Desktop, 100)
 
 	screen := value[[][]string](p, `[...document.querySelectorAll(".recap tbody tr")].map((row) => [...row.cells].map((cell) => cell.innerText))`)
 	const forPrograms = `document.querySelector("[href*=xlsx]").href.replace("format=xlsx", "format=csv")`
@@ -69,6 +70,24 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 			t.Errorf("page %d lacks its fingerprint or signatures: %s", i+1, page)
 		}
 	}
+}
+
+func TestRecapShowsRowsOnAPhoneAndPrintsItsSheet(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	needs.Programs(t, "pdftotext", "pdftotext")
+	p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
+	p.signIn(demo.account(t, "admin"))
+	p.open("/recap?lang=en&group_id=1")
+	if value[bool](p, `document.querySelector(".recap table").checkVisibility()`) {
+		t.Error("the phone shows the columns of the days")
+	}
+	if pages := printedPages(t, p); len(pages) != 1 || !strings.Contains(pages[0], "Homeroom teacher") {
+		t.Errorf("the print has %q", pages)
+	}
+
+	p.click("#totals a.row")
+	p.await(`location.pathname.startsWith("/people/")`)
 }
 
 // printedPages returns the text of each page, with single spaces.

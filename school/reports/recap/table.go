@@ -20,10 +20,18 @@ func Warning(missing incomplete.Reasons, l sheet.Language) string {
 	return l.Text("incomplete." + missing.Gravest())
 }
 
+// PeriodName returns some days in words: a month, or two dates.
+func PeriodName(days attendance.Period, l sheet.Language) string {
+	if days == days.Since.Month() {
+		return l.Month(days.Since.Time())
+	}
+	return l.Date(days.Since.Time()) + " – " + l.Date((days.Until - 1).Time())
+}
+
 // Table returns the sheet in a language.
 func (s Sheet) Table(l sheet.Language) sheet.Table {
 	t := sheet.Table{
-		Title: l.Text("sheet.title." + string(s.View)), Name: s.Name, Period: l.Month(s.Days.Since.Time()),
+		Title: l.Text("sheet.title." + string(s.View)), Name: s.Name, Period: PeriodName(s.Days, l),
 		School: s.School, Columns: s.columns(l), Len: len(s.Rows), Layout: sheet.Paper, ID: s.GroupID,
 	}
 	if s.IsPartial {
@@ -34,9 +42,6 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 		t.Signatures = []sheet.Signature{
 			Signature(l.Text("sheet.principal"), s.Principal...), Signature(l.Text("sheet.teacher"), s.Teachers...),
 		}
-	}
-	if s.Days != s.Days.Since.Month() {
-		t.Period = l.Date(s.Days.Since.Time()) + " – " + l.Date((s.Days.Until - 1).Time())
 	}
 	if s.View != ReportCard {
 		absences, all := l.Decimal(s.Totals.Absences().Days()), l.Decimal(s.Totals.SchoolDays().Days())

@@ -99,12 +99,7 @@ func (sel Selection) Adjacent() (previous, next Selection) {
 }
 
 // Period returns the days as a heading.
-func (sel Selection) Period(l sheet.Language) string {
-	if sel.IsMonth() {
-		return l.Month(sel.Days.Since.Time())
-	}
-	return l.Date(sel.Days.Since.Time()) + " – " + l.Date((sel.Days.Until - 1).Time())
-}
+func (sel Selection) Period(l sheet.Language) string { return recap.PeriodName(sel.Days, l) }
 
 // Filename returns the name of the file in a form.
 func (sel Selection) Filename(form sheet.Form) string {

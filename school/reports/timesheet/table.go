@@ -269,6 +269,11 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	return t
 }
 
+// DaysInDoubt returns the note of the summary that names the days with Day.InDoubt; none without such days.
+func (r Report) DaysInDoubt(lang sheet.Language) []string {
+	return layout{Language: lang}.daysInDoubt(r.Sheets...)
+}
+
 // daysInDoubt returns the note that names the days of some sheets with Day.InDoubt; none without such days.
 func (l layout) daysInDoubt(sheets ...Sheet) []string {
 	var days recap.NotTaken

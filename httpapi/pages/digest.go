@@ -1,0 +1,75 @@
+package pages
+
+import (
+	"slices"
+	"strconv"
+
+	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/problem"
+	"hadir/school/register"
+	"hadir/school/reports/recap"
+	"hadir/ui"
+)
+
+// readsByName reports whether the parameter sort asks for the order of names.
+func readsByName(q *input.Query) bool {
+	order := q.Text("sort")
+	if order != "" && order != "name" {
+		q.Wrong("sort", invalid.Choice, "name")
+	}
+	return order == "name"
+}
+
+// uiDigest returns the totals of a sheet, and of each person.
+func uiDigest(s recap.Sheet, byName bool, lang ui.Lang) *ui.Digest {
+	rows, otherOrder := slices.Clone(s.Rows), ""
+	if !byName {
+		const per = 1_000_000
+		slices.SortStableFunc(rows, func(a, b recap.Row) int { return b.Totals.Rate(per) - a.Totals.Rate(per) })
+		otherOrder = "name"
+	}
+
+	// Without the parameter letters, the month of a department leads to its timesheet.
+	reorder := recapOf(s.Selection, "sort", otherOrder, "letters", "true")
+	d := &ui.Digest{SheetSummary: uiSummary(s, lang), ByName: byName, Reorder: reorder}
+	for _, row := range rows {
+		d.Rows = append(d.Rows, uiAttendance(ui.Link{Name: row.Name, Href: dayOf(row.ID, row.First)}, row.Totals, lang))
+	}
+	return d
+}
+
+// uiAttendance returns totals as the sheet has them: D counts as H, and the share is 100 less its column %.
+func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
+	a := ui.Attendance{Link: link}
+	if t.SchoolDays() > 0 {
+		a.Percent = strconv.Itoa(100 - t.Rate(100))
+	}
+
+	t[attendance.Present] += t[attendance.OnDuty]
+	for _, code := range []attendance.Code{
+		attendance.Present, attendance.Late, attendance.Sick, attendance.Excused, attendance.Absent,
+	} {
+		a.Totals = append(a.Totals, uiMiss(t, code, lang))
+	}
+	return a
+}
+
+// openRollOf returns the URL of the latest roll of a draft that is not taken, or "" unless the caller may enter it.
+func openRollOf(tx *access.Scope, s recap.Sheet) (string, error) {
+	if len(s.NotTaken) == 0 || !s.HasRoll || len(s.Revisions) > 0 {
+		return "", nil
+	}
+
+	last := s.NotTaken[len(s.NotTaken)-1]
+	call, err := register.ReadRollCall(tx, s.GroupID, last.Day, last.Number)
+	if problem.IsCode(err, problem.CodeForbidden) {
+		return "", nil
+	}
+	if err != nil || call.Obstacle != "" {
+		return "", err
+	}
+	return rollCallPath(s.GroupID, last.Day, last.Number), nil
+}
