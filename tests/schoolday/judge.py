@@ -216,24 +216,30 @@ def rank(note):
     return note.Rank or note.Seq
 
 
-def bounds(f, note):
-    """Return the start and the end that a note has on the day, each None for an open side."""
-    once = note.Continuous or note.Reason == SENT_HOME
-    return [bound.At if bound.Set and (not once or day == f.day) else None
-            for bound, day in ((note.From, note.First), (note.Until, note.Last))]
+def bounds(f, s, note):
+    """Return the start and the end that a note has in a session, as instants, each None for an open side."""
+    first, last = (note.First, note.Last) if note.Continuous else (f.day, f.day)
+    start = first * DAY + note.From.At if note.From.Set else None
+    end = last * DAY + note.Until.At if note.Until.Set else None
+    began_earlier = start is not None and start <= f.day * DAY if note.Continuous else note.Reason == SENT_HOME
+    if f.day > note.First and began_earlier:
+        start = None
+    if f.day < last and end is not None and end >= s.end:
+        end = None
+    return [start, end]
 
 
-def has_hours(f, note):
-    return bounds(f, note) != [None, None]
+def has_hours(f, s, note):
+    return bounds(f, s, note) != [None, None]
 
 
-def hours_of(f, near, note):
-    """Return the instants of a note. Times that only the next morning of its sessions has are then."""
-    own = [s for s in near if s.day == f.day and note.Session in (0, s.n)]
-    start, end = bounds(f, note)
-    times = [f.day * DAY + at for at in (start, end) if at is not None]
+def hours_of(f, near, s, note):
+    """Return the instants of a note. Daily times that only the next morning of its sessions has are then."""
+    own = [x for x in near if x.day == f.day and note.Session in (0, x.n)]
+    start, end = bounds(f, s, note)
+    times = [at for at in (start, end) if at is not None]
     too_early = times and times[0] < own[0].opens and (end is None or times[-1] <= own[0].start)
-    if too_early and times[0] + DAY <= own[-1].end:
+    if too_early and not note.Continuous and times[0] + DAY <= own[-1].end:
         times = [t + DAY for t in times]
     return range(0 if start is None else times[0], sys.maxsize if end is None else times[-1])
 
@@ -241,11 +247,15 @@ def hours_of(f, near, note):
 def notes_in(f, near, s):
     """Return the approved notes of a session with their instants. A minute belongs to the first that has it."""
     def precedence(note):
-        return (2, rank(note)) if note.Yields else (int(has_hours(f, note)), -rank(note))
+        return (2, rank(note)) if note.Yields else (int(has_hours(f, s, note)), -rank(note))
 
-    notes = [(x, hours_of(f, near, x)) for x in sorted(reversed(f.notes), key=precedence)
-             if x.State == APPROVED and x.Code != LATE and x.First <= f.day <= x.Last and x.Session in (0, s.n)]
-    return [(x, hours) for x, hours in notes if hours.start < s.end and s.start < hours.stop]
+    def reaches(note):
+        """A span that begins after midnight also reaches into the night before."""
+        return note.First - (note.Continuous and note.From.Set) <= f.day <= note.Last
+
+    notes = [(x, hours_of(f, near, s, x)) for x in sorted(reversed(f.notes), key=precedence)
+             if x.State == APPROVED and x.Code != LATE and reaches(x) and x.Session in (0, s.n)]
+    return [(x, hours) for x, hours in notes if hours and hours.start < s.end and s.start < hours.stop]
 
 
 def longest(s, notes):
@@ -263,8 +273,8 @@ def mark(f, near, i, steps):
     if OUT in fixed and OUT in fix.final:
         went = gone = fixed[OUT]
     notes = notes_in(f, near, s)
-    hourly = [(x, hours) for x, hours in notes if has_hours(f, x)]
-    whole = [x for x, _ in notes if not has_hours(f, x)]
+    hourly = [(x, hours) for x, hours in notes if has_hours(f, s, x)]
+    whole = [x for x, _ in notes if not has_hours(f, s, x)]
     leave = {t for _, hours in hourly for t in range(max(hours.start, s.start), min(hours.stop, s.end))}
     owed = [t for t in range(s.start, s.end) if t not in leave] if leave else range(s.start, s.end)
     due = [*owed[s.hours.AbsentFrom - s.hours.Start:][:1], s.end][0]
