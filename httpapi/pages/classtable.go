@@ -31,14 +31,16 @@ func readClassTable(tx *access.Scope, shown []attendance.Group, in ui.Inputs) (t
 		return t, err
 	}
 
+	lacksCards := false
 	t = ui.ClassTable{
 		Key: in.Form.Key, HasGate: checklist.HasGate(tx.ReadTx), Staff: staffChoices(staff),
-		Cards: lacking(allCardsPath, people.WithoutCard(groups...)), Links: lacking(allLinksPath, unlinked),
+		Links: lacking(allLinksPath, unlinked),
 	}
 	for _, class := range groups {
 		if class.Kind != attendance.Class {
 			continue
 		}
+		lacksCards = lacksCards || len(people.WithoutCard(class)) > 0
 		t.Classes++
 		t.Pupils += len(class.Pupils())
 		if class.First > tx.Today() && class.First.Time().After(t.First) {
@@ -53,6 +55,11 @@ func readClassTable(tx *access.Scope, shown []attendance.Group, in ui.Inputs) (t
 			return t, err
 		}
 		t.Rows = append(t.Rows, row)
+	}
+
+	// The cards of the staff are printed along with those of the pupils. A school may also do without them.
+	if lacksCards {
+		t.Cards = lacking(allCardsPath, people.WithoutCard(groups...))
 	}
 	return t, nil
 }

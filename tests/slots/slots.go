@@ -49,6 +49,7 @@ var All = slices.Concat(
 		long("looks-of-pages", "./tests/browser", "TestPagesAreAccessible", "TestPagesAreAccessibleInIndonesian"),
 		long("looks-of-states", "./tests/browser", "TestPageOpensOffline", "TestDashboardUpdatesInPlace",
 			"TestThreeDesksOnOneMorning", "TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum",
+			"TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan",
 			"TestImportedPupilSignsInWithTheirSlip", "TestFrontDeskLinksTheCardThatTheKioskDidNotKnow",
 			"TestQueueAndExportPagesUpdateThemselves", "TestReceiptsAreAccessible",
 			"TestAreaIsDrawnByWalkingAndFlagsACheckInWithoutAQuorum",

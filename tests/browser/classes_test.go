@@ -1,0 +1,58 @@
+package browser_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"hadir/client/api"
+	"hadir/tests/browser/chromium"
+	"hadir/tests/slots"
+)
+
+func TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan(t *testing.T) {
+	slots.SkipUnlessLong(t)
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	create := func(path string, body map[string]any) uint64 {
+		var created struct{ ID uint64 }
+		ctx := within(t, 20*time.Second)
+		must(t, demo.admin.Call(ctx, http.MethodPost, "/api/v1"+path, api.NewKey(), body, &created))
+		return created.ID
+	}
+
+	const pupils = 11
+	var members []uint64
+	for i := range pupils {
+		name := fmt.Sprint(strings.Repeat("Muhammad ", i), "Calon")
+		members = append(members, create("/users", map[string]any{"name": name, "role": "student"}))
+	}
+	class := create("/groups", map[string]any{"name": "X-Calon", "kind": "class"})
+	since := time.Now().AddDate(0, 0, 7).Format(time.DateOnly)
+	join := map[string]any{"users": members, "since": since}
+	path := fmt.Sprint("/api/v1/groups/", class, "/join")
+	must(t, demo.admin.Call(within(t, 20*time.Second), http.MethodPost, path, api.NewKey(), join, nil))
+
+	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.node(0))
+	p.signIn(demo.account(t, "admin"))
+	button := fmt.Sprintf(`button[formaction^="/admin/cards/%d/print"]`, class)
+	must(t, api.Await(within(t, 20*time.Second), func() error {
+		p.open("/admin/groups?q=calon")
+		if !value[bool](p, fmt.Sprintf("!!document.querySelector(%q)", button)) {
+			return fmt.Errorf("the table has no %s", button)
+		}
+		return nil
+	}))
+	p.checkAccessibility(requireAxe(t), "the table of classes")
+	p.click(button)
+	p.awaitText("main", "X-Calon sheet 2 of 2")
+
+	if scanned := p.scanPrint(); len(scanned) != pupils {
+		t.Errorf("%d of %d printed codes were read", len(scanned), pupils)
+	}
+	p.checkAccessibility(requireAxe(t), "the printed cards")
+	p.open(fmt.Sprint("/people/", members[0], "/card"))
+	p.checkAccessibility(requireAxe(t), "the card and the password of a pupil")
+}
