@@ -246,6 +246,7 @@ var probes = map[string]probe{
 	"POST /admin/checklist":              button("", "aside=cards"),
 	"POST /admin/not-taken":              button("", "school=yes&first=2026-11-20&last=2026-11-20"),
 	"POST /admin/checklist/gate":         button("", "gate=no"),
+	"POST /admin/params/check-out":       button("", "check_out=no"),
 	"POST /admin/params/gate":            button("", "gate=no"),
 
 	"GET /admin/cards/{id}/print":          {path: printPage},

@@ -1,10 +1,73 @@
 package ui
 
+import (
+	"strings"
+	"time"
+)
+
 // Agenda is the first page of a teacher. It begins with what waits for her.
 type Agenda struct {
 	Inputs
+	Own   OwnDay
+	Board AgendaBoard
+
+	Reviews, Doubts int // check-ins that wait for a decision, and people with a doubtful one
+
+	AtRisk    []RiskPupil // the first ones, for a counsellor
+	AllAtRisk int
+	Counsels  bool
+}
+
+// Greeting returns the key of the text that greets the user at this time of day.
+func (a Agenda) Greeting() string {
+	switch hour := a.Board.Now.Hour(); {
+	case hour < 11:
+		return "greeting.morning"
+	case hour < 15:
+		return "greeting.midday"
+	case hour < 18:
+		return "greeting.afternoon"
+	}
+	return "greeting.evening"
+}
+
+// Greeted returns the name of the user without the degrees that follow it.
+func (u User) Greeted() string {
+	name, _, _ := strings.Cut(u.Name, ",")
+	return name
+}
+
+// OwnDay is the line about the teacher's own attendance.
+type OwnDay struct {
+	In, Out time.Time // zero for none
+	Offer   string    // in or out: the check-in that the line offers; "" for none
+}
+
+// AgendaBoard is the live part of an Agenda.
+type AgendaBoard struct {
 	Live
 	Untaken  []Untaken // the latest first
 	Requests []LeaveRequest
 	Untold   Untold
+	Classes  []OwnClass
+
+	School *Count  // of all classes; nil without a duty
+	IsDesk bool    // the teacher has the front desk
+	AtDesk []Pupil // the first who need it
 }
+
+// Waits reports whether something waits for the teacher.
+func (b AgendaBoard) Waits() bool { return len(b.Untaken)+len(b.Requests)+b.Untold.Pupils > 0 }
+
+// OwnClass is a group of the teacher, with the members who are missing.
+type OwnClass struct {
+	Count
+	ID      uint64
+	Name    string
+	Rows    []Pupil
+	More    int // missing members without a row
+	MayCall bool
+}
+
+// Expected returns how many members have school, or have come anyway.
+func (c OwnClass) Expected() int { return c.People - c.Free() }

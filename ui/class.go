@@ -7,19 +7,17 @@ type Class struct {
 	Inputs
 	Live
 	Count
-	ID            uint64
-	Name          string
-	Others        []Link // the teacher's other groups
-	ToDecide      int    // all requests that await the user, if they are more than the group has for today
-	Own           bool   // the user is responsible for the group
-	Hours         *Hours // of the present session; nil without one
-	Show          string // filter of Open; "" for none
-	Open          []Pupil
-	Arrivals      []Pupil // the members who are not in Open
-	ArrivalsAbove int     // present and late members in Open
-	LastArrival   time.Time
-	Called        time.Time // time of the session's roll call; zero for none
-	MayCall       bool
+	ID       uint64
+	Name     string
+	Others   []Link // the teacher's other groups
+	ToDecide int    // all requests that await the user, if they are more than the group has for today
+	Own      bool   // the user is responsible for the group
+	Hours    *Hours // of the present session; nil without one
+	Show     string // filter of Open; "" for none
+	Open     []Pupil
+	Arrivals []Pupil   // the members who are not in Open
+	Called   time.Time // time of the session's roll call; zero for none
+	MayCall  bool
 
 	Batches       []BatchRow // of today and later
 	InBatch       []Pupil    // the members who are away with one of them

@@ -61,7 +61,7 @@ func deskPages() map[string]any {
 		"no doubts": ui.Doubts{Admin: true},
 		"class": ui.Class{
 			Count: count, Name: bad, Others: []ui.Link{{Name: bad}}, Hours: &ui.Hours{}, Open: pupils, Arrivals: pupils,
-			LastArrival: at, Called: at, MayCall: true, MayExcuse: true, Batches: batches, InBatch: pupils,
+			Called: at, MayCall: true, MayExcuse: true, Batches: batches, InBatch: pupils,
 		},
 		"new batch":      ui.NewBatch{Inputs: inputs, Groups: boxes, OnlyToday: true},
 		"batch of class": ui.NewBatch{Inputs: inputs, Groups: boxes, Class: choices[0], HasOthers: true},
@@ -73,6 +73,15 @@ func deskPages() map[string]any {
 			Inputs: inputs, Note: permit, People: []ui.BatchPerson{{Name: bad, Note: permit}}, MayChange: true,
 		},
 
+		"calm agenda": ui.Agenda{Own: ui.OwnDay{Offer: "in"}},
+		"agenda": ui.Agenda{
+			Own: ui.OwnDay{In: at, Out: at}, Reviews: 1, Doubts: 1, Counsels: true,
+			Board: ui.AgendaBoard{
+				Requests: []ui.LeaveRequest{{Note: permit, Name: bad, IsClosed: true}},
+				Classes:  []ui.OwnClass{{Count: count, Name: bad, Rows: pupils, MayCall: true}, {More: 1}, {}},
+				School:   &count, IsDesk: true, AtDesk: pupils,
+			},
+		},
 		"filtered class": ui.Class{Count: count, Name: bad, Show: "leave"},
 		"empty class":    ui.Class{Name: bad},
 		"roll call": ui.RollCall{
@@ -84,7 +93,7 @@ func deskPages() map[string]any {
 		"class lists":  ui.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
 		"no roll call": ui.RollCall{},
 		"front desk": ui.FrontDesk{Inputs: inputs, Board: ui.DeskBoard{
-			Count: count, Query: bad, Found: pupils, MoreFound: true, Sections: sections, Uncalled: choices, NoStaff: true,
+			Count: count, Query: bad, Found: pupils, MoreFound: true, Sections: sections, Uncalled: choices,
 		}},
 		"empty front desk": ui.FrontDesk{Board: ui.DeskBoard{Query: bad}},
 		"inside":           ui.Inside{Live: ui.Live{Stale: true}, People: 1, Rooms: []ui.Room{{Name: bad, People: []ui.Member{late}}, {}}},

@@ -76,6 +76,12 @@ func (c Count) Apart() []Tally {
 	return all
 }
 
+// Figures returns the parts, and then those who have left or have come on a day off. It omits all that are 0.
+func (c Count) Figures() []Tally {
+	all := append(c.Only(partOrder...), Tally{"left", c.Left}, Tally{"visitors", c.Visitors})
+	return slices.DeleteFunc(all, func(t Tally) bool { return t.Count == 0 })
+}
+
 // Only returns the parts with some codes, unless they are 0.
 func (c Count) Only(codes ...Code) (parts []Tally) {
 	for _, code := range codes {

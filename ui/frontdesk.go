@@ -14,18 +14,14 @@ type DeskBoard struct {
 	Found     []Pupil
 	MoreFound bool
 	Sections  []DeskSection
-	Settled   int           // on the list of leave, with neither leave nor an open request
-	ByHours   int           // on that list, and at school or expected for a part of the session
 	Cards     []UnknownCard // the latest first
 	AllCards  int           // may be more than Cards
 	Uncalled  []Choice      // classes without a roll call
 	Untaken   []Untaken     // classes in their running session
-	Hours     []Hours       // of the site; empty on a day off
+	IsOff     bool          // the site has no session
 	Day       HoursOfDay    // zero in the live part
 	Messages  NoticeLine
 	Untold    Untold
-	NoGate    bool
-	NoStaff   bool // no teacher is a member of a group, so none has a letter
 }
 
 // DeskSection is a list of the front desk. Its key selects the texts.

@@ -32,7 +32,7 @@ type Today struct {
 	Next string // in or out: what the user probably does next
 	Rows []Row  // newest first
 
-	NoCheckOut bool // the user is a pupil of a school without a gate
+	NoCheckOut bool // the user is a pupil, and pupils do not check out
 
 	Mark     *Member   // of the present session; nil without a group or a schedule
 	Hours    []Hours   // that session; empty on a day off

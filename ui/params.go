@@ -20,6 +20,8 @@ type Params struct {
 	Now     time.Time
 	Gate    GateChoice
 
+	PupilsCheckOut bool
+
 	NoRequests bool
 	CountsFrom string
 	Undecided  bool      // no day counts until one is saved

@@ -28,11 +28,13 @@ type PersonDay struct {
 	Fixes       []FixForm    // one for each session; none if the user may not correct
 	Month       *Month       // nil if the user may see only this day
 
+	DaysBack int // that teachers can change, if the day is older and has no forms; otherwise 0
+
 	SendHome, Permit *LeaveForm // nil if the user may not enter them
 
 	MayExcuse, MayCheckIn, IsLate bool
 	SeesGuardians                 bool
-	NoCheckOut                    bool // the person is a pupil of a school without a gate
+	NoCheckOut                    bool // the person is a pupil, and pupils do not check out
 }
 
 // Correction is a change of the times or the letter of a session.

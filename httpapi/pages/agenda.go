@@ -1,15 +1,32 @@
 package pages
 
 import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
 	"hadir/attendance"
 	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/checkin"
+	"hadir/school/register"
+	"hadir/school/reports/risk"
+	"hadir/store"
 	"hadir/ui"
 )
 
 // firstPath is the address of the school, and of the icon on a home screen.
 const firstPath = "/"
+
+func (s *Site) agendaRoutes() []auth.Route {
+	self := access.Staff.About(access.Self)
+	return []auth.Route{
+		part("/agenda/board", self, newPage(s, "", s.readAgendaBoard).part("agendaboard")),
+		part("/agenda/own", self, newPage(s, "", readOwnDay).part("ownday")),
+	}
+}
 
 // firstPage opens the caller's first tab, or for a guest the sign-in page.
 func (s *Site) firstPage(r *auth.Request) error {
@@ -35,20 +52,201 @@ func (s *Site) firstPage(r *auth.Request) error {
 	return r.Redirect(tabs[0].Href)
 }
 
-// readAgenda reads what waits for a teacher.
+// readAgenda reads the whole page. What takes long to read is no part of the live board.
 func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
+	if err := cmp.Or(s.readAgendaBoard(r, &d.Board), readOwnDay(r, &d.Own)); err != nil {
+		return err
+	}
+	if len(d.Board.Classes) == 0 && d.Board.School == nil {
+		return nil
+	}
+
+	err := r.readState(func(tx *access.Scope) error {
+		duties, errDuties := access.DutiesAt(tx.ReadTx, r.User, tx.Now())
+		reviews, _, errReviews := checkin.Reviews(tx, 0, store.MaxPage, false)
+		doubtful, errDoubts := s.Suspects.Doubtful(tx.ToView(tx.Today().Only()))
+
+		people := make(map[uint64]bool)
+		for _, record := range slices.Concat(doubtful.Flagged, doubtful.Early) {
+			people[record.UserID] = true
+		}
+		d.Reviews, d.Doubts = len(reviews), len(people)
+		d.Counsels = duties.Has(attendance.CounsellorDuty)
+		return errors.Join(errDuties, errReviews, errDoubts)
+	})
+	if err != nil || !d.Counsels {
+		return err
+	}
+	return readFirstAtRisk(r, d)
+}
+
+// readFirstAtRisk reads the pupils who are furthest beyond the limits of this semester.
+func readFirstAtRisk(r *request, d *ui.Agenda) error {
+	list, err := risk.Read(r.Context(), r.Caller, r.latest(), r.query)
+	if err != nil {
+		return err
+	}
+
+	d.AllAtRisk = list.AtRisk
+	first, _ := list.Page(0, maxDutyRows)
+	for _, p := range first {
+		d.AtRisk = append(d.AtRisk, uiRiskPupil(list, p, langOf(r.Request)))
+	}
+	return nil
+}
+
+// readOwnDay reads when the caller came and left. Until she has come, it offers the check-in, unless she is free or on
+// leave. It offers the check-out when the check-in page puts that first.
+func readOwnDay(r *request, d *ui.OwnDay) error {
+	var today ui.Today
+	if err := readLatestToday(r, &today); err != nil {
+		return err
+	}
+
+	m := today.Mark
+	isDue := m == nil
+	if m != nil && len(today.Hours) > 0 {
+		d.In, d.Out = m.In, m.Out
+		isDue = slices.Contains([]ui.Code{ui.NotYet, ui.Absent, ui.Unknown}, m.Code)
+	} else {
+		d.In, d.Out = firstInAndLastOut(today.Rows)
+	}
+
+	switch {
+	case d.In.IsZero() && isDue:
+		d.Offer = attendance.In.String()
+	case !d.In.IsZero() && today.Next == attendance.Out.String():
+		d.Offer = today.Next
+	}
+	return nil
+}
+
+// firstInAndLastOut returns the times of a day without a session, from records with the newest first.
+func firstInAndLastOut(records []ui.Row) (in, out time.Time) {
+	for i, record := range records {
+		if record.Kind == attendance.In.String() {
+			in = record.At
+		} else if i == 0 {
+			out = record.At
+		}
+	}
+	return in, out
+}
+
+// readAgendaBoard reads what waits for a teacher, her classes, and what her duties are about.
+func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 	t := s.newTellings(r)
-	err := r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) (err error) {
+	err := r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
 		if d.Untaken, err = s.readOwnUntaken(tx); err != nil {
 			return err
+		}
+		if len(d.Untaken) > 0 {
+			d.Untaken[0].IsMain = true
 		}
 		if d.Requests, err = s.readRequests(tx, firstPath); err != nil {
 			return err
 		}
-		return s.readOwnTellings(tx, t)
+
+		b, err := s.newRows(tx, day, firstPath)
+		if err != nil {
+			return err
+		}
+		for _, id := range tx.GroupsOf(tx.Viewer.ID, store.Responsible) {
+			if err := s.addOwnClass(b, id, d); err != nil {
+				return err
+			}
+		}
+		return errors.Join(s.readDuties(b, d), s.readOwnTellings(tx, t))
 	})
 
 	t.complete()
+	t.annotate(d.AtDesk)
+	for _, class := range d.Classes {
+		t.annotate(class.Rows)
+	}
 	d.Untold = t.untold(0, "")
+	return err
+}
+
+// The bounds of the rows of a class and of a duty. Their own pages have the rest.
+const (
+	maxMissingRows = 10
+	maxDutyRows    = 5
+)
+
+// addOwnClass adds a group with its missing members, those who were absent longest first. A member whose request waits
+// above has no second row. One who was just excused keeps the row for a while, so that a wrong tap can be undone.
+func (s *Site) addOwnClass(b rows, id uint64, d *ui.AgendaBoard) error {
+	roll, err := s.Rolls.Of(b.tx, id)
+	if err != nil {
+		return err
+	}
+	absentDays, err := s.Rolls.AbsentDays(b.tx, roll)
+	if err != nil {
+		return err
+	}
+
+	refreshAt(&d.Live, roll)
+	class := ui.OwnClass{Count: countOf(roll), ID: id, Name: roll.Group.Name, MayCall: mayCall(b.tx, roll)}
+	members := slices.Clone(roll.Members)
+	slices.SortStableFunc(members, func(a, b register.Member) int { return absentDays[b.ID] - absentDays[a.ID] })
+	for _, m := range members {
+		isAbove := slices.ContainsFunc(m.Notes, func(note attendance.Fact) bool {
+			return slices.ContainsFunc(d.Requests, func(x ui.LeaveRequest) bool {
+				return x.ID == note.ID && x.State != attendance.Refused.String()
+			})
+		})
+		isMissing := m.Missing() || m.Skipping()
+		if isAbove || !isMissing && (!m.Excused() || isOnlyInBatch(m)) {
+			continue
+		}
+		if len(class.Rows) == maxMissingRows {
+			class.More += oneIf(isMissing)
+			continue
+		}
+
+		p, err := b.pupil(m, m.Notes)
+		if err != nil {
+			return err
+		}
+		if !isMissing && (p.Excuse == nil || b.tx.Now()-attendance.MillisOf(p.Excuse.Changed) >= recentFor) {
+			continue
+		}
+		if p.Contact, err = b.contact(m, class.Name); err != nil {
+			return err
+		}
+		p.AbsentDays = absentDays[m.ID]
+		class.Rows = append(class.Rows, p)
+	}
+	d.Classes = append(d.Classes, class)
+	return nil
+}
+
+// readDuties reads the figures of the school for a teacher with a duty, and for the front desk the first who need it.
+func (s *Site) readDuties(b rows, d *ui.AgendaBoard) error {
+	duties, err := access.DutiesAt(b.tx.ReadTx, b.tx.Viewer, b.tx.Now())
+	d.IsDesk = duties.Has(attendance.FrontDeskDuty)
+	if err != nil || !d.IsDesk && !duties.Has(attendance.CounsellorDuty) {
+		return err
+	}
+	classes, _, err := s.readClasses(b.tx)
+	if err != nil {
+		return err
+	}
+
+	d.School = new(countOf(classes...))
+	refreshAt(&d.Live, classes...)
+	if !d.IsDesk {
+		return nil
+	}
+
+	var waiting []listed
+	for m, group := range everyone(classes) {
+		if hasRequest(*m) || m.Skipping() || m.IsLate() || b.isOverdue(*m) {
+			waiting = append(waiting, listed{Member: m, group: group.Name})
+		}
+	}
+	section, err := b.section("", waiting, maxDutyRows)
+	d.AtDesk = section.Rows[:min(len(section.Rows), maxDutyRows)]
 	return err
 }

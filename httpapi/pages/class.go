@@ -102,14 +102,10 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 		}
 		came := m.Arrived() && !isVisitor(m)
 		if d.Show != "" || !came || p.Request != nil || p.MayReturn || m.Skipping() || p.Evidence.IsDoubtful() {
-			d.ArrivalsAbove += oneIf(came)
 			d.Open = append(d.Open, p)
 			continue
 		}
 		d.Arrivals = append(d.Arrivals, p)
-		if p.In.After(d.LastArrival) {
-			d.LastArrival = p.In
-		}
 	}
 	slices.SortStableFunc(d.Open, func(a, b ui.Pupil) int {
 		return cmp.Or(oneIf(b.Request != nil)-oneIf(a.Request != nil), byUrgency(a.Member, b.Member), b.AbsentDays-a.AbsentDays)
@@ -124,10 +120,16 @@ func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) error {
 		return nil
 	}
 	d.Hours = &uiHours([]attendance.Hours{session.Hours})[0]
-	d.MayCall = facts.MayChange(tx, nil, attendance.RollCall{GroupID: d.ID, Day: session.Day})
+	d.MayCall = mayCall(tx, roll)
 	at, err := calledAt(tx, roll)
 	d.Called = site(tx.Params().Zone).local(at)
 	return err
+}
+
+// mayCall reports whether a group has a running session whose roll the caller may take.
+func mayCall(tx *access.Scope, roll register.Roll) bool {
+	session := roll.Session()
+	return session.Number != 0 && facts.MayChange(tx, nil, attendance.RollCall{GroupID: roll.Group.ID, Day: session.Day})
 }
 
 // calledAt returns the time of the roll call in a group's running session; 0 for none.

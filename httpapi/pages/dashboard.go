@@ -277,9 +277,9 @@ func byUrgency(a, b ui.Member) int {
 	return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
 }
 
-// uiMember returns a mark as the pages show it. A school without a gate misses no check-out.
+// uiMember returns a mark as the pages show it. A school whose pupils do not check out misses no check-out.
 func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
-	if m.Flags&attendance.NoCheckOut != 0 && !checklist.HasGate(tx.ReadTx) {
+	if m.Flags&attendance.NoCheckOut != 0 && !checklist.PupilsCheckOut(tx.ReadTx) {
 		m.Flags &^= attendance.NoCheckOut
 	}
 

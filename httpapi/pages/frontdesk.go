@@ -14,7 +14,6 @@ import (
 	"hadir/school/facts"
 	"hadir/school/people"
 	"hadir/school/register"
-	"hadir/school/site/checklist"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -63,7 +62,6 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 			return err
 		}
 		refreshAt(&d.Live, classes...)
-		d.NoGate = !checklist.HasGate(tx.ReadTx)
 		hours = readTodaysHours(tx, site, d)
 		if !r.Route.Part {
 			if d.Day, err = readHoursOfDay(tx, site); err != nil {
@@ -107,8 +105,11 @@ func needsTheDesk(m register.Member) bool {
 	return !isMissingTeacher(m) && (m.IsLate() || isOnLeaveList(m) || m.Skipping())
 }
 
-// maxDeskRows bounds each list of the front desk.
-const maxDeskRows = 30
+// maxDeskRows bounds each list of the front desk. Of the late and the missing, minDeskRows always stay unfolded.
+const (
+	minDeskRows = 3
+	maxDeskRows = 30
+)
 
 // listed is a member with the name of their first group.
 type listed struct {
@@ -122,7 +123,6 @@ type listed struct {
 func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) error {
 	var leave, skipping, teachers, late, missing, rest []listed
 	var batches []ui.BatchRow
-	d.NoStaff = true
 	seen := 0
 	for m, group := range everyone(slices.Concat(classes, others)) {
 		addIf := func(yes bool, list *[]listed) {
@@ -130,7 +130,6 @@ func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) err
 				*list = append(*list, listed{Member: m, group: group.Name})
 			}
 		}
-		d.NoStaff = d.NoStaff && m.Role == attendance.Student
 		addIf(isMissingTeacher(*m), &teachers)
 		seen++
 		if seen > d.People {
@@ -138,10 +137,6 @@ func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) err
 			continue
 		}
 		batches = withBatches(batches, m.Notes, m.Session.Day)
-		if hasLeaveRow(*m) && !m.Excused() && !hasRequest(*m) {
-			d.Settled += oneIf(m.Leave == 0)
-			d.ByHours += oneIf(m.Leave != 0)
-		}
 		addIf(hasLeaveRow(*m), &leave)
 		addIf(m.Skipping(), &skipping)
 		addIf(m.IsLate(), &late)
@@ -150,11 +145,12 @@ func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) err
 	for _, list := range []struct {
 		key     string
 		members []listed
+		minRows int
 	}{
-		{"leave", leave}, {"skipping", skipping}, {"teachers", teachers}, {"late", late}, {"missing", missing},
-		{"others", rest},
+		{"leave", leave, 0}, {"skipping", skipping, 0}, {"late", late, minDeskRows}, {"missing", missing, minDeskRows},
+		{"teachers", teachers, 0}, {"others", rest, 0},
 	} {
-		section, err := b.section(list.key, list.members)
+		section, err := b.section(list.key, list.members, list.minRows)
 		if err != nil {
 			return err
 		}
@@ -172,8 +168,8 @@ const (
 	recentFor     attendance.Millis = 15 * 60_000
 )
 
-// section returns a list with requests first and then the latest changes. It folds the rows that are settled.
-func (b rows) section(key string, members []listed) (ui.DeskSection, error) {
+// section returns a list with requests first and then the latest changes. It folds the settled rows after minRows.
+func (b rows) section(key string, members []listed, minRows int) (ui.DeskSection, error) {
 	section := ui.DeskSection{Key: key, Count: len(members)}
 	for i, m := range members {
 		var err error
@@ -196,7 +192,7 @@ func (b rows) section(key string, members []listed) (ui.DeskSection, error) {
 			return section, err
 		case hasRequest(m) || p.MayReturn || m.Skipping() || isMissingTeacher(m) && !m.Excused():
 			section.Rows = append(section.Rows, p)
-		case recent < maxRecentRows && b.tx.Now()-row.changed < recentFor:
+		case len(section.Rows) < minRows, recent < maxRecentRows && b.tx.Now()-row.changed < recentFor:
 			section.Rows = append(section.Rows, p)
 			recent++
 		default:
@@ -286,7 +282,7 @@ func (b rows) search(d *ui.DeskBoard) error {
 func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) url.Values {
 	running := site.Running(tx.Now())
 	day := running.Day
-	d.Hours = uiHours(site.Sessions(day))
+	d.IsOff = len(site.Sessions(day)) == 0
 	if running.Number == 0 {
 		return nil
 	}

@@ -78,8 +78,8 @@ func tabOf(f ui.Frame, key, path string) ui.NavItem {
 	if key == "" || len(f.Nav) == 0 {
 		return ui.NavItem{}
 	}
-	if key == "home" && f.Nav[0] == todayTab {
-		return todayTab
+	if key == todayTab.Key || key == "home" && f.Nav[0] == todayTab {
+		return f.Nav[0]
 	}
 
 	i := slices.IndexFunc(f.Nav, func(tab ui.NavItem) bool { return tab.Key == key })

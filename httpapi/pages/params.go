@@ -27,6 +27,7 @@ func (s *Site) paramsRoutes() []auth.Route {
 		get(paramsPath, access.Admins, p.show),
 		post(paramsPath, access.Admins, p.form(s.setParams)),
 		post(paramsPath+"/gate", access.Admins, p.form(setGate[ui.Params](paramsPath))),
+		post(paramsPath+"/check-out", access.Admins, p.form(setCheckOut)),
 	}
 }
 
@@ -96,6 +97,7 @@ func readParams(r *request, d *ui.Params) error {
 			return err
 		}
 		d.Gate = ui.GateChoice{Page: paramsPath, HasGate: checklist.HasGate(tx.ReadTx)}
+		d.PupilsCheckOut = checklist.PupilsCheckOut(tx.ReadTx)
 		d.Undecided = p.CountsFrom == attendance.Undecided
 		if d.Sizes == nil {
 			for _, span := range spans {
@@ -271,4 +273,13 @@ func paramChanges(before, after attendance.Params, held bool) (changes []ui.Chan
 	add(marginField, number(before.ExportMargin), number(after.ExportMargin))
 	add(zoneField, ui.Quantity{Value: before.Zone.Name}, ui.Quantity{Value: after.Zone.Name})
 	return changes
+}
+
+// setCheckOut stores whether pupils check out.
+func setCheckOut(r *request, in *form, _ *ui.Params) (next, error) {
+	answer := in.text("check_out")
+	if answer != "yes" && answer != "no" {
+		return nil, invalid.New("check_out", invalid.Choice, "yes, no")
+	}
+	return done(paramsPath, "changed"), checklist.SetCheckOut(r.Context(), r.Caller, answer == "yes")
 }

@@ -21,7 +21,7 @@ import (
 const dayPath = "/people/{id}/days/{date}"
 
 func (s *Site) personDayRoutes() []auth.Route {
-	p, slip := newPage(s, "", readDayPage), newPage(s, "desk", readLateSlip)
+	p, slip := newPage(s, todayTab.Key, readDayPage), newPage(s, "desk", readLateSlip)
 	pupil := access.Staff.About(access.Person)
 	remove := p.deleteFact(attendance.CorrectionFact, done(dayPath, "fact_deleted"))
 	return []auth.Route{
@@ -121,6 +121,9 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 		d.MayExcuse = mayExcuse(tx, user, p.day)
 		forms := newLeaveForms(&d.Inputs)
 		d.Fixes = p.fixForms(tx, d.Inputs)
+		if !d.MayExcuse && len(d.Fixes) == 0 && p.day < tx.Today()-attendance.NoteDaysBack {
+			d.DaysBack = int(attendance.NoteDaysBack)
+		}
 		running, err := tx.IsRunning(p.day, user)
 		if err != nil {
 			return err

@@ -44,6 +44,7 @@ func (s *Site) Routes() []auth.Route {
 		s.menuRoutes(),
 
 		// The staff runs the day on these.
+		s.agendaRoutes(),
 		s.dashboardRoutes(),
 		s.classRoutes(),
 		s.rollCallRoutes(),

@@ -17,12 +17,31 @@ func HasGate(tx *store.ReadTx) bool { return tx.ItemVersion(noGate.Name()) == 0 
 
 // SetGate stores whether the school has a gate. The caller must be an administrator.
 func SetGate(ctx context.Context, c *access.Caller, hasGate bool) error {
-	put, err := noGate.Put(true)
+	return setAbsence(ctx, c, noGate, !hasGate)
+}
+
+// noCheckOut exists while the school says that its pupils only check in.
+var noCheckOut = items.Plain[bool]("no-check-out")
+
+// PupilsCheckOut reports whether pupils are expected to check out. If not, no page offers that or misses it. The choice
+// changes no letter, and no response of the API.
+func PupilsCheckOut(tx *store.ReadTx) bool {
+	return HasGate(tx) && tx.ItemVersion(noCheckOut.Name()) == 0
+}
+
+// SetCheckOut stores whether pupils check out. The caller must be an administrator.
+func SetCheckOut(ctx context.Context, c *access.Caller, checksOut bool) error {
+	return setAbsence(ctx, c, noCheckOut, !checksOut)
+}
+
+// setAbsence creates or deletes an item that says what the school lacks.
+func setAbsence(ctx context.Context, c *access.Caller, item items.Item[bool], lacks bool) error {
+	put, err := item.Put(true)
 	if err != nil {
 		return err
 	}
-	if hasGate {
-		put = noGate.Delete()
+	if !lacks {
+		put = item.Delete()
 	}
 
 	_, err = items.For(c).Write(ctx, put)

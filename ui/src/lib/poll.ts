@@ -21,10 +21,10 @@ export function poll(part: HTMLElement): void {
 
   const show = (fresh: HTMLElement, index: number): void => {
     const start = performance.now();
-    const list = part.querySelector("[data-steady]");
+    const lists = [...part.querySelectorAll("[data-steady]")];
     const held = part.dataset["held"]; // set by a script that decides when the order may change
-    const steady = held ? held === "true" : start - sortedAt < sortInterval || (list && isPointedAt(list));
-    if (list && steady) keepOrder(list, fresh, held === "true");
+    const steady = held ? held === "true" : start - sortedAt < sortInterval || lists.some(isPointedAt);
+    if (steady) lists.forEach((list) => keepOrder(list, fresh, held === "true"));
     else sortedAt = start;
     morphdom(part, fresh, { childrenOnly: true, onBeforeElUpdated: prepare, onBeforeElChildrenUpdated: (shown) => !shown.hasAttribute("data-cells") });
     part.querySelectorAll<HTMLElement>("[data-cells]").forEach(unpack);
@@ -127,7 +127,7 @@ function unpack(cells: HTMLElement): void {
 function keepOrder(list: Element, fresh: Element, pad: boolean): void {
   const copy = (item: Element): HTMLElement => Object.assign(item.cloneNode(true) as HTMLElement, { inert: true });
   const items = [...list.children].flatMap((item) => fresh.ownerDocument.getElementById(item.id) ?? (pad ? copy(item) : []));
-  fresh.querySelector("[data-steady]")?.prepend(...items);
+  fresh.ownerDocument.getElementById(list.id)?.prepend(...items);
 }
 
 /** inUse reports whether the user works in a form of the part, so that it must not change now. */
