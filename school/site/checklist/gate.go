@@ -35,7 +35,7 @@ func SetCheckOut(ctx context.Context, c *access.Caller, checksOut bool) error {
 }
 
 // setAbsence creates or deletes an item that says what the school lacks.
-func setAbsence(ctx context.Context, c *access.Caller, item items.Item[bool], lacks bool) error {
+func setAbsence(ctx context.Context, c *access.Caller, item items.Of[bool], lacks bool) error {
 	put, err := item.Put(true)
 	if err != nil {
 		return err
