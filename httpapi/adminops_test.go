@@ -43,7 +43,10 @@ func TestQueuePage(t *testing.T) {
 func TestLanguageIsRemembered(t *testing.T) {
 	t.Parallel()
 	w, _, _ := newOpsWorld(t)
-	for _, path := range []string{"/check-in", "/history", "/groups", "/groups/1", "/dashboard", "/cluster", "/records", "/reviews", "/online", "/admin", "/admin/people/3", "/admin/export", "/api/docs"} {
+	for _, path := range []string{
+		"/check-in", "/history", "/groups", "/groups/1", "/dashboard", "/cluster", "/records", "/reviews", "/online",
+		"/admin", "/admin/people/3", "/admin/export", "/api/docs",
+	} {
 		r := w.get(adminID, path+"?lang=en")
 		w.wantPage(r, http.StatusOK, `<html lang="en">`)
 		if !strings.Contains(r.Header.Get("Set-Cookie"), "hadir_lang=en") {

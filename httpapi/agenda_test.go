@@ -55,11 +55,10 @@ func TestTeachersFirstPageHasOnlyTheMissingPupils(t *testing.T) {
 	s := newSchool(t)
 	s.setClock(tuesday, "06:50")
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)
-	s.wantWords(teacherID, "/", "X-1 · 1 of 2 here", "Budi Not here yet", "!Ani", "!Citra")
+	s.wantWords(teacherID, "/", "X-1 · 1 of 2 here", "Budi absent 19 days in a row", "!Ani", "!Citra")
 
 	// A wrong tap can be undone for a quarter of an hour.
-	path, body := s.buttonOf(s.page(teacherID, "/"), "sick")
-	s.wantDone(s.form(teacherID, path, body, http.StatusSeeOther), "/", "fact_saved")
+	s.press(teacherID, "/", "sick")
 	s.wantWords(teacherID, "/agenda/board", "Budi Sick", "Undo")
 	s.setClock(tuesday, "07:06")
 	s.wantWords(teacherID, "/", "1 sick", "!Budi")

@@ -18,9 +18,9 @@ var (
 	shifts     = []string{usualDay, splitDay, nightHours, `[{"start":"13:00","end":"17:30"}]`}
 
 	letterOnPage = regexp.MustCompile(`class="letter (\w+)"`)
-	rowOfPupil   = regexp.MustCompile(`(?s)<li id="person-(\d+)">.*?</li>`)
-	dayOfRow     = regexp.MustCompile(`class="button open" href="/people/\d+/days/([\d-]+)"`)
-	figureOnPage = regexp.MustCompile(`\?show=(\w+)"[^>]*>\s*<strong>(\d+)</strong>`)
+	rowOfPupil   = regexp.MustCompile(`(?s)<li id="person-(\d+)" class="row">.*?</li>`)
+	dayOfRow     = regexp.MustCompile(`href="/people/\d+/days/([\d-]+)"`)
+	figureOnPage = regexp.MustCompile(`\?show=(\w+)"[^>]*>\s*(?:<strong>)?(\d+)`)
 )
 
 // TestAllViewsAgreeAtAnyInstant plays some days of two classes in any shifts. After each event, the API, the recap,
@@ -127,7 +127,7 @@ func (s school) wantDaysToAgree() {
 		month := s.page(adminID, fmt.Sprintf("/people/%d/days/%s", user, s.dateIn(0)))
 		for _, day := range []string{s.dateIn(-1), s.dateIn(0)} {
 			want := schoolCodes(s.codes(user, day))
-			cell := regexp.MustCompile(`(?s)<td><a href="[^"]*/days/` + day + `".*?</td>`).FindString(month)
+			cell := regexp.MustCompile(`(?s)<td><a class="\w*" href="[^"]*/days/` + day + `".*?</td>`).FindString(month)
 			var inMonth, inRecap []string
 			for _, letter := range letterOnPage.FindAllStringSubmatch(cell, -1) {
 				inMonth = append(inMonth, letter[1])

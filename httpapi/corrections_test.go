@@ -214,7 +214,7 @@ func TestEvacuationListNamesThoseWhoMayHaveLeft(t *testing.T) {
 	s.setClock(monday, "09:00")
 	correct(`"code":"sick"`)(s)
 	wantParts(t, wordsOf(s.page(adminID, "/desk/inside")),
-		"0 people are at school", "May still be at school (1)", "Ani")
+		"Nobody is recorded as at school", "May still be at school (1)", "Ani")
 	correct(`"out":"09:00"`)(s)
 	wantAbsent(t, s.page(adminID, "/desk/inside"), "Ani", "May still be")
 }

@@ -35,8 +35,8 @@ func (s school) form(who int, path, body string, status int) reply {
 }
 
 var (
-	tags       = regexp.MustCompile(`(?s)<svg.*?</svg>|<[^>]*>`)
-	rowPattern = regexp.MustCompile(`(?s)<li id="([a-z]+-\d+)">(.*?)</li>`)
+	tags       = regexp.MustCompile(`(?s)<svg.*?</svg>|<span class="avatar.*?</span>|<[^>]*>`)
+	rowPattern = regexp.MustCompile(`(?s)<li id="([a-z]+-\d+)"(?: class="row")?>(.*?)</li>`)
 	inputs     = regexp.MustCompile(`<input type="hidden" name="([\w.]+)" value="([^"]*)">`)
 )
 
@@ -315,15 +315,16 @@ func TestFrontDeskFoldsWhatIsSettled(t *testing.T) {
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"sick"}`)
 	s.must(budiID, "POST /notes", `{"first":"2026-11-23","code":"excused"}`)
 	s.checkInAt("07:12", citraID, "in")
-	wantAbsent(t, s.page(adminID, "/desk/board"), "<details")
+	wantAbsent(t, s.page(adminID, "/desk/board"), "-settled")
 
 	s.setClock(monday, "07:30")
-	parts := regexp.MustCompile(`id="((?:leave|late)-\w+)"`).FindAllStringSubmatch(s.page(adminID, "/desk/board"), -1)
+	part := regexp.MustCompile(`id="((?:leave|late)-(?:\d+|settled))"`)
+	parts := part.FindAllStringSubmatch(s.page(adminID, "/desk/board"), -1)
 	var got []string
 	for _, part := range parts {
 		got = append(got, part[1])
 	}
-	if want := "leave-4 leave-settled leave-3 late-settled late-5"; strings.Join(got, " ") != want {
+	if want := "leave-4 leave-settled leave-3 late-5"; strings.Join(got, " ") != want {
 		t.Errorf("the desk has %v, want %s", got, want)
 	}
 }
@@ -331,7 +332,7 @@ func TestFrontDeskFoldsWhatIsSettled(t *testing.T) {
 func TestFrontDeskListsTeachersWhoAreNotThere(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	wantParts(t, s.page(adminID, "/desk"), "members of a department")
+	wantAbsent(t, s.page(adminID, "/desk"), "Teachers not here")
 	s.must(adminID, "POST /groups", `{"name":"Guru","kind":"department","members":[2]}`)
 	s.wantRows(adminID, "/desk", "teachers-2: Guru Guru · Not here yet – S I")
 	s.checkInAt("07:00", teacherID, "in")
@@ -387,7 +388,9 @@ func TestEvacuationListHasTheNightShift(t *testing.T) {
 	s := newSchool(t)
 	hoursOn(monday, `[{"start":"18:00","end":"31:00"}]`)(s)
 	s.checkInAt("17:55", aniID, "in")
-	for clock, want := range map[string]string{"02:00": "1 person is at school. X-1 (1) Ani", "07:01": "Ani", "11:01": "0 people"} {
+	for clock, want := range map[string]string{
+		"02:00": "1 person is at school. X-1 (1) Ani", "07:01": "Ani", "11:01": "Nobody is recorded",
+	} {
 		s.setClock(tuesday, clock)
 		wantParts(t, wordsOf(s.page(adminID, "/desk/inside")), want)
 	}
@@ -465,8 +468,9 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 	s.form(aniID, "/history", "code=excused&first=2026-12-02&text=nikahan", http.StatusSeeOther)
 	wantParts(t, wordsOf(s.page(aniID, "/history")),
 		"November 2026 Mon Tue Wed Thu Fri Sat Sun 1 2 T +15 by 15 min 3 S A 4 I", "23 T +11 by 11 min 24 25",
-		"H 0 T 2 S ½ I 16 D 0 A ½ 26 minutes late in this month.", "Excused · awaits a decision 2 Dec 2026 · nikahan Withdraw")
-	wantParts(t, wordsOf(s.page(aniID, "/history?date=2026-10-31")), "October 2026", "H 0 T 0 S 0 I 0 D 0 A 0")
+		"2 late ½ sick 16 excused ½ absent 26 minutes late in this month.",
+		"Excused · awaits a decision 2 Dec 2026 · nikahan Withdraw")
+	s.wantWords(aniID, "/history?date=2026-10-31", "October 2026", "!present", "!absent")
 }
 
 func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {

@@ -85,7 +85,7 @@ func TestDoubtsListTodaysCheckInsOutsideAndPupilsWhoAreNotInClass(t *testing.T) 
 	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"front_desk","first":"`+tuesday+`"}`)
 	wantParts(t, wordsOf(s.page(teacherID, "/doubts")), "Outside the area 2")
 	s.setClock("2026-11-25", "07:00")
-	wantParts(t, wordsOf(s.page(adminID, "/doubts")), "Outside the area 0 None. Not in class 0 None.")
+	wantParts(t, wordsOf(s.page(adminID, "/doubts")), "Nothing is doubtful today.")
 }
 
 func TestClaimFromBedIsFlaggedBeforeAndAfterItsReview(t *testing.T) {
@@ -96,7 +96,7 @@ func TestClaimFromBedIsFlaggedBeforeAndAfterItsReview(t *testing.T) {
 	claim := s.must(aniID, "POST /checkins", fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q,%s}`, local(tuesday, "07:09"), inBed))
 	wantParts(t, wordsOf(s.page(adminID, "/reviews")), "outside the area")
 	s.must(adminID, fmt.Sprint("POST /reviews/", claim.doc["seq"]), `{"decision":"accept"}`)
-	wantParts(t, wordsOf(s.page(adminID, "/doubts")), "Outside the area 1 Ani X-1 · Arrived 07:09, without a signal Not")
+	wantParts(t, wordsOf(s.page(adminID, "/doubts")), "Outside the area 1 Ani X-1 · Arrived 07:09, without a signal")
 }
 
 func TestInvalidPlaceNamesItsField(t *testing.T) {

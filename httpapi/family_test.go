@@ -277,7 +277,7 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 	s.checkInAt("09:30", aniID, "in")
 	s.checkInAt("14:20", aniID, "out")
 	page := mother.open(anisPage, http.StatusOK,
-		"T Late by 150 min Arrived at 09:30 · Left at 14:20", "Homeroom teacher: Guru", "phone: (0266) 531-001",
+		"T Late by 150 min Arrived at 09:30 · Left at 14:20", "Guru Homeroom teacher", "phone (0266) 531-001",
 		"H Present 1 T Late 1 10 S Sick 1", "A Absent 16 reached 3", "89% reached 10%", "A limit is reached.")
 	wantNone(t, page, "internal", "<script", "Wagiyem", "7890")
 	wantParts(t, page, `href="tel:0266531001"`, "date=2026-10-31")

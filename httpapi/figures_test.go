@@ -37,6 +37,7 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	t.Parallel()
 	s := newSchoolOfAllLetters(t)
 	const rest = " 1 Late 1 Sick 1 Excused 1 On school duty 2 Absent 0 Not here yet"
+	const chips = "1 present 1 late 1 sick 1 excused 1 on school duty 2 absent"
 	const apart = "Included above: 1 left"
 	for path, want := range map[string][]string{
 		"/dashboard": {
@@ -44,11 +45,10 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 			"1 On time 1 Late 1 Sick 1 Excused 1 On school duty 2 Absent 1 No school 1 Asked for leave 1 Left",
 		},
 		"/desk": {
-			"1 of 8 present" + rest + " 1 No school " + apart,
-			"Late 1 Show 1 Budi", "Departments: late or on leave 1 Show 1 Guru",
-			"Sick 1 · Excused 1 · On school duty 1 Ani", "Sinta X-1 · Sick", "Also on this list: 1 open request",
+			chips + " 1 without school 1 left", "Late 1 Budi", "Departments: late or on leave 1 Show 1 Guru",
+			"Sick and on leave 4 Ani", "Sinta X-1 · Sick",
 		},
-		"/groups/1": {"1 Present" + rest + " 2 absent", "1 present · 1 late 1 of them above", apart},
+		"/groups/1": {chips + " 1 left"},
 		"/groups/1/members": {
 			"2 of 7 have arrived 1 present · 1 late · 1 sick · 1 excused · 1 on school duty · 2 absent",
 		},

@@ -155,7 +155,7 @@ func TestTeacherEntersGuardiansOnTheirPage(t *testing.T) {
 	wantParts(t, wordsOf(shown), "Wagiyem Mother · 0800-1111-2233 WhatsApp Call", "Father 0215551234 Call")
 	wantAbsent(t, shown, "Add a guardian")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1/guardians")),
-		"1 of 2 pupils", "Ani Mother: Wagiyem · 0800-1111-2233 Father · 0215551234 B Budi no number")
+		"1 of 2 pupils", "Ani Mother: Wagiyem · 0800-1111-2233 Father · 0215551234 Budi no number")
 
 	// The guardian of one pupil cannot become that of another.
 	s.form(teacherID, "/people/4/guardians", "id=1&relation=mother&name=Wagiyem", http.StatusBadRequest)

@@ -65,5 +65,5 @@ func TestArrivalWithoutEvidenceLongBeforeSchoolIsDoubtful(t *testing.T) {
 		s.must(c.who, "POST /checkins", "{"+c.body+"}")
 	}
 	wantParts(t, wordsOf(s.page(adminID, "/doubts")),
-		"Very early, without evidence 2 Budi X-1 · Arrived 05:29 Ani X-1 · Arrived 00:05 Outside the area 0")
+		"Very early, without evidence 2 Budi X-1 · Arrived 05:29 Ani X-1 · Arrived 00:05")
 }

@@ -28,8 +28,8 @@ func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 	s.press(teacherID, "/groups/1", "approved")
 
 	s.setClock(monday, "09:00")
-	s.wantWords(teacherID, "/groups/1", "1 Not here yet", "· Excused 07:00–10:00", "!Absent from 08:00")
-	s.wantWords(adminID, "/desk", "1 with leave for some hours", "!came anyway")
+	s.wantWords(teacherID, "/groups/1", "1 not here yet", "· Excused 07:00–10:00", "!Absent from 08:00")
+	s.wantWords(adminID, "/desk", "Sick and on leave 1", "!came anyway")
 	wantParts(t, string(s.must(aniID, "GET /days", "").body), `"next_change_at":"2026-11-23T04:00:00.000Z"`)
 
 	s.pairKiosk()
@@ -108,7 +108,7 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 	for range 2 {
 		s.form(adminID, "/note-batches", trip+"&pick.g1=on&pick.5.2=on&key="+key1, http.StatusSeeOther)
 	}
-	s.wantRows(adminID, "/desk", "batch-1: On school duty · 3 people 23 Nov 2026 · Museum D")
+	s.wantRows(adminID, "/desk", "batch-1: D On school duty · 3 people 23 Nov 2026 · Museum")
 	s.wantWords(teacherID, "/groups/1", "On school duty · 2 people", "2 with a note for many")
 	s.wantWords(teacherID, "/note-batches/1", "Ani", "!Citra", "!for everyone")
 

@@ -53,7 +53,7 @@ func TestGroupPages(t *testing.T) {
 		t.Error("a teacher sees a foreign group")
 	}
 	_, page = getPage(w, b, "/groups/1")
-	wantParts(t, page, "<strong>1</strong> Hadir", "1 belum datang", "Budi", "Belum datang")
+	wantParts(t, page, ">1 hadir<", "1 belum datang", "Budi", "Belum datang")
 	if strings.Index(page, "Budi") > strings.Index(page, "Ani") {
 		t.Error("absent members are not listed first")
 	}

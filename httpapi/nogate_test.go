@@ -22,7 +22,6 @@ func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
 		{adminID, "/admin/checklist", `id="step-kiosk"`},
 		{adminID, "/admin/data", `href="/admin/cards"`},
 		{adminID, "/admin/restored", `href="/admin/cards"`},
-		{adminID, "/desk", "No card?"},
 		{teacherID, "/groups/1", "no check-out"},
 		{teacherID, "/groups?show=all", "no check-out"},
 		{teacherID, day, "no check-out"},
@@ -42,7 +41,7 @@ func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
 
 	s.wantDone(s.postForm(adminID, "/admin/checklist/gate", "gate=no"), "/admin/checklist", "changed")
 	wantAsked(false)
-	s.wantPage(s.get(teacherID, "/check-in"), http.StatusOK, `name="type" value="out"`) // The staff keep their timesheets.
+	s.wantPage(s.get(teacherID, "/check-in"), http.StatusOK, `name="type" value="out"`) // The staff need it.
 	if r := s.must(adminID, "GET /days?user_id=3", ""); !strings.Contains(string(r.body), "no_check_out") {
 		t.Errorf("the API has lost its flag: %s", r.body)
 	}

@@ -231,7 +231,7 @@ func TestPagesFilesAndAPIAgreeOnUnknownLetters(t *testing.T) {
 			}
 
 			month := s.page(adminID, fmt.Sprintf("/people/%d/days/2026-11-01", firstPupil+i))
-			if n := strings.Count(month, `class="letter not_taken"`); n != unknown+min(unknown, 1) { // with the total
+			if n := strings.Count(month, `class="letter not_taken"`); n != unknown {
 				t.Errorf("seed %d: the month of %s has %d unknown letters", seed, want, n)
 			}
 		}
@@ -282,9 +282,9 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 	t.Parallel()
 	s := newWeekWithout(t, func(pupil, day int) bool { return day >= 3 || (pupil == 0 && day == 2) })
 	s.setClock("2026-11-27", "09:00")
-	for path, n := range map[string]string{"/groups/3": "8", "/dashboard": "11", "/desk": "11"} {
-		wantParts(t, s.page(adminID, path), "<strong>"+n+"</strong> Not taken")
-	}
+	wantParts(t, s.page(adminID, "/dashboard"), "<strong>11</strong> Not taken")
+	wantParts(t, s.page(adminID, "/groups/3"), `?show=not_taken">8 not taken<`)
+	wantParts(t, s.page(adminID, "/desk"), ">11 not taken<")
 	wantAbsent(t, s.page(adminID, "/desk"), `id="missing-7"`)
 
 	class := wordsOf(s.page(teacherID, "/groups/3"))

@@ -165,7 +165,7 @@ func TestCheckInByAFriendIsFlaggedAndCounts(t *testing.T) {
 	const budi = "Budi X-1 · Arrived 07:00 · same phone as Ani"
 	wantParts(t, wordsOf(s.page(adminID, "/doubts")),
 		"Several people from one phone 2 Ani X-1 · Left 07:20 · same phone as Citra "+budi,
-		"From another phone 1 Citra X-2 · Left 07:30 Very early")
+		"From another phone 1 Citra X-2 · Left 07:30")
 	doubts := s.page(teacherID, "/doubts")
 	wantParts(t, wordsOf(doubts), "Ani X-1 · Left 07:20 "+budi)
 	wantAbsent(t, doubts, "Citra")

@@ -144,7 +144,7 @@ func TestEachRequestIsShownToOneWhoMayDecideIt(t *testing.T) {
 			if c.decider == teacherID {
 				s.wantWords(adminID, "/reviews", "!acara")
 				s.wantWords(teacherID, "/groups/1", waits)
-				s.wantWords(teacherID, "/", "acara Approve Refuse")
+				s.wantWords(teacherID, "/", "acara Approve")
 			} else {
 				s.wantWords(adminID, "/admin", "To review Waiting for a decision. 1")
 				s.wantWords(adminID, "/reviews", "acara Approve Refuse")

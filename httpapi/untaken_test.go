@@ -129,12 +129,12 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 	s.node.setUp(t, attendance.PutFact{Content: anisLink})
 	mother := s.newParent()
 	page := mother.try(anisLink.Code(), "7890", http.StatusOK, "The school has not taken attendance for this class yet",
-		"Absent 0", "20 days have a “?”", "Sick, excused and absent 0%")
+		"Absent –", "20 days have a “?”", "Sick, excused and absent –")
 	wantNone(t, wordsOf(page), "reached", "No arrival")
 
 	// A roll that misses nobody has found Ani in the room, so her check-in is in doubt.
 	s.callRoll(1, tuesday)
-	mother.open(anisPage, http.StatusOK, "Not known yet", "Absent 0", "19 days have a “?”")
+	mother.open(anisPage, http.StatusOK, "Not known yet", "Absent –", "19 days have a “?”")
 
 	roll := attendance.RollCall{GroupID: 1, Day: mustDay(t, tuesday), Session: 1, Missing: []uint64{aniID}}
 	s.node.setUp(t, attendance.PutFact{Content: roll})

@@ -115,7 +115,7 @@ func readOwnDay(r *request, d *ui.OwnDay) error {
 	switch {
 	case d.In.IsZero() && isDue:
 		d.Offer = attendance.In.String()
-	case !d.In.IsZero() && today.Next == attendance.Out.String():
+	case !d.In.IsZero() && d.Out.IsZero() && today.Next == attendance.Out.String():
 		d.Offer = today.Next
 	}
 	return nil

@@ -129,7 +129,8 @@ func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) error {
 // mayCall reports whether a group has a running session whose roll the caller may take.
 func mayCall(tx *access.Scope, roll register.Roll) bool {
 	session := roll.Session()
-	return session.Number != 0 && facts.MayChange(tx, nil, attendance.RollCall{GroupID: roll.Group.ID, Day: session.Day})
+	call := attendance.RollCall{GroupID: roll.Group.ID, Day: session.Day}
+	return session.Number != 0 && facts.MayChange(tx, nil, call)
 }
 
 // calledAt returns the time of the roll call in a group's running session; 0 for none.

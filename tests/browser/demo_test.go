@@ -24,10 +24,10 @@ func TestEachAccountOfTheDemoHasSomethingToSee(t *testing.T) {
 	principal.await(`["late", "sick", "absent", "present", "not_yet"].every((code) => document.querySelector(".cells ." + code))`)
 	signIn(3).awaitText("main", "Summons") // the counsellor
 	frontDesk := signIn(4)
-	frontDesk.await("document.querySelector('li[id^=late-]')")
+	frontDesk.await("document.querySelector('#at-desk li')")
 	teacher := signIn(5)
-	teacher.awaitText("#open", "Approve")
-	teacher.awaitText("#open", "days in a row")
+	teacher.awaitText("#waiting", "Approve")
+	teacher.awaitText("[id^=missing-]", "days in a row")
 
 	pupil := signIn(6)
 	pupil.awaitScript()

@@ -103,7 +103,7 @@ func (d desks) fivePupilsTakeFiveTaps(t *testing.T) {
 func (d desks) approvalShowsOnAllThreePages(before uint64) {
 	const byStream = `performance.getEntriesByType("resource").some((r) => new URL(r.name).searchParams.get("min_index") > %d)`
 	for _, p := range []*tab{d.front, d.overview} {
-		p.awaitText(":is(.stats, #summary) .sick", "5")
+		p.awaitText(":is(#school, #summary) .sick", "5")
 		p.await(fmt.Sprintf(byStream, before))
 	}
 	d.front.awaitText(row("leave", d.missing[0]), "Sick")
@@ -146,7 +146,7 @@ func (d desks) pagesWorkOnOneSurvivingNode(t *testing.T) {
 	d.restart(t)
 	p.await(`document.querySelector(".toast").innerText === ""`)
 	d.class.awaitText("#headline", "1 not here yet")
-	d.class.awaitText("#arrivals", "30 present")
+	d.class.awaitText("#figures", "30 present")
 }
 
 func (d desks) openPageReportsTheEndOfItsDuty(t *testing.T) {

@@ -84,7 +84,7 @@ func TestDesksShowTheRunningNightAfterMidnight(t *testing.T) {
 	p.open("/groups/1/roll-call")
 	p.click(fmt.Sprintf("[name='pick.%d']", found.ID))
 	p.click(".roll button.main")
-	p.awaitText("#arrivals", "33 present")
+	p.awaitText("#figures", "33 present")
 
 	for pupil, want := range map[uint64]string{sick.ID: "sick", found.ID: "present"} {
 		var days struct {

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -259,6 +260,28 @@ func TestPagesStayWithinSizeLimits(t *testing.T) {
 		if script == 0 || css == 0 || script > page.script || css > page.css {
 			t.Errorf("%s: %d bytes of scripts and %d bytes of style in %v", page.path, script, css, files)
 		}
+	}
+}
+
+// TestTeachersFirstPageIsSmall adds up all that a phone without a cache receives for it.
+func TestTeachersFirstPageIsSmall(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
+	p.signIn(demo.account(t, "teacher"))
+	p.open("/")
+	p.await("document.querySelector('[id^=missing-] li')")
+
+	size := value[int](p, "performance.getEntriesByType('navigation')[0].encodedBodySize")
+	const linked = `[...document.querySelectorAll("link[href], script[src], img")].map((e) => e.href ?? e.src)`
+	files := value[[]string](p, linked)
+	for _, file := range slices.Compact(slices.Sorted(slices.Values(files))) {
+		size += compressedSize(t, file)
+	}
+
+	t.Logf("%d bytes", size)
+	if size > 60_000 {
+		t.Errorf("the page and %v take %d bytes", files, size)
 	}
 }
 

@@ -90,7 +90,7 @@ func ofTheDay(s *source) map[string]values {
 		"show.*":       s.from(pages, "filters").but(strings.Join(codes, " ")),
 		"tallied.*":    codes.and(s.among("ui", "left visitors requests")),
 		"banner.*":     s.from(pages, "bannerOf").but("off"),
-		"desklist.*":   s.from(pages, "readSections").but("leave"),
+		"desklist.*":   s.from(pages, "readSections"),
 		"incomplete.*": s.from("school/incomplete", "names"),
 
 		"checkin_at.*": kinds,
