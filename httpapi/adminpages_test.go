@@ -195,7 +195,8 @@ func TestPeoplePages(t *testing.T) {
 
 	// Create a user, with invalid and valid input.
 	bad := w.wantPage(w.postForm(adminID, "/admin/people", "key="+key1+"&name=&email=nobody&role=boss&password=short"), http.StatusBadRequest,
-		"Perbaiki isian", `id="wrong-name"`, `id="wrong-email"`, `id="wrong-role"`, `id="wrong-password"`, `value="nobody"`, "<details class=\"card\" open>")
+		"Perbaiki isian", `id="wrong-name"`, `id="wrong-email"`, `id="wrong-role"`,
+		`id="wrong-password"`, `value="nobody"`, `<details class="card add" open>`)
 	wantAbsent(t, bad, "short", `value="`+key1+`"`)
 	before := w.node.proposals()
 	for _, body := range []string{"key=x&name=D&email=d@x&role=student", "name=D&name=E", "name=D&colour=blue&email=d@x&role=student"} {

@@ -31,7 +31,7 @@ func TestOverviewBeginsWithWhatWaitsAndNeverSaysZero(t *testing.T) {
 	s.request(watiID, "code=sick&first="+tuesday)
 	page := s.page(principalID, "/dashboard/board")
 	words := wordsOf(page)
-	if !strings.HasPrefix(words, "Waiting for you S Sari · Sick leave") || zero.MatchString(words) {
+	if !strings.HasPrefix(words, "Waiting for you Sari · Sick leave") || zero.MatchString(words) {
 		t.Errorf("the overview says: %s", words)
 	}
 	if n := strings.Count(page, `class="main"`); n != 1 {
@@ -93,14 +93,14 @@ func TestRecapHasTotalsAndRowsForAPhone(t *testing.T) {
 	}
 
 	byName := wordsOf(between(t, s.page(teacherID, path+"&sort=name"), `id="totals">`, "</section>"))
-	wantParts(t, byName, "H T S I A S Siswa 01")
+	wantParts(t, byName, "H T S I A Siswa 01")
 	s.wantPage(s.get(teacherID, path+"&sort=age"), http.StatusBadRequest)
 }
 
 func TestStaffPageBeginsWithToday(t *testing.T) {
 	t.Parallel()
 	s := newSchoolOfAllLetters(t)
-	s.wantWords(adminID, "/timesheets", "Today · 1 of 1 staff came G Guru Late")
+	s.wantWords(adminID, "/timesheets", "Today · 1 of 1 staff came Guru Late")
 	s.wantWords(adminID, "/timesheets?month=2026-10", "!staff came")
 	s.wantWords(teacherID, "/timesheets", "!staff came", "1 late", "T Mon 23")
 }

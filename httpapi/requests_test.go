@@ -25,9 +25,9 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	s.form(aniID, "/history", "code=annual_leave&first="+monday, http.StatusBadRequest)
 	wantParts(t, string(s.form(sariID, "/history", "code=x&first="+monday, http.StatusBadRequest).body), "wrong-code")
 
-	const sari = "request-1: S Sari · Annual leave Tuesday, 1 December 2026 – Wednesday, 2 December 2026 · Umrah"
-	const wati = "request-2: W Wati · Official travel Tuesday, 24 November 2026 Approve Refuse"
-	const own = "request-3: BK Bu Kepala · Sick leave Monday, 23 November 2026 Approve Refuse"
+	const sari = "request-1: Sari · Annual leave Tuesday, 1 December 2026 – Wednesday, 2 December 2026 · Umrah"
+	const wati = "request-2: Wati · Official travel Tuesday, 24 November 2026 Approve Refuse"
+	const own = "request-3: Bu Kepala · Sick leave Monday, 23 November 2026 Approve Refuse"
 	s.wantRequests(principalID, "/dashboard", sari+" Approve Refuse", wati)
 	s.wantRequests(adminID, "/reviews", sari+" Approve Refuse", wati, own)
 	s.wantRequests(tonoID, "/dashboard")
@@ -48,7 +48,7 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	s.must(principalID, "PATCH /notes/2", `{"state":"refused"}`)
 
 	s.setClock("2026-12-02", "12:00")
-	const tooOld = "request-4: A Ani · X-1 · Sick leave Monday, 23 November 2026 Approve Refuse"
+	const tooOld = "request-4: Ani · X-1 · Sick leave Monday, 23 November 2026 Approve Refuse"
 	s.wantRequests(adminID, "/dashboard", own, tooOld)
 	s.press(adminID, "/reviews", "approved")
 	s.wantLetters(principalID, monday, "sick")

@@ -85,7 +85,7 @@ func TestPagesOfTheCounsellor(t *testing.T) {
 	s.must(adminID, "POST /guardians", `{"user_id":5,"name":"Sri","phone":"0812 3456 7890"}`)
 	page := s.page(teacherID, "/at-risk")
 	wantParts(t, wordsOf(page), "At a limit: 2 of 3 pupils", "Days absent: 5", "Days absent in a row: off",
-		"Citra X-2 Absent on 25 days 25 absent Summons B Budi X-1 Late on 1 day")
+		"Citra X-2 Absent on 25 days 25 absent Summons Budi X-1 Late on 1 day")
 	wantParts(t, page, `href="/people/5/days/2026-12-01"`, "2 Nov 2026: 0; 9 Nov 2026: 0;",
 		"https://wa.me/6281234567890?text=", "kehadiran%20Citra")
 	s.wantPage(s.get(teacherID, "/at-risk?from=2026-12-05&to=2026-12-01"), http.StatusBadRequest, `id="wrong-from"`)
@@ -93,7 +93,7 @@ func TestPagesOfTheCounsellor(t *testing.T) {
 	wantParts(t, wordsOf(s.page(teacherID, "/weeks")), "61.3% attended", "23 Nov 2026 50 9 30 Nov",
 		"X-1 92% attended latest week 50%", "X-2 0% attended")
 
-	s.wantRows(teacherID, "/pupils?q=cit", "pupil-5: C Citra X-2 Summons")
+	s.wantRows(teacherID, "/pupils?q=cit", "pupil-5: Citra X-2 Summons")
 	s.wantRows(teacherID, "/pupils?q=guru")
 	wantParts(t, s.page(adminID, "/admin/people/5"), `href="/people/5/days/2026-12-01"`)
 }

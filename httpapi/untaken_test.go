@@ -130,7 +130,7 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 	mother := s.newParent()
 	page := mother.try(anisLink.Code(), "7890", http.StatusOK, "The school has not taken attendance for this class yet",
 		"Absent –", "20 days have a “?”", "Sick, excused and absent –")
-	wantNone(t, wordsOf(page), "reached", "No arrival")
+	wantNone(t, wordsOf(page), "reached", "No arrival", "Excused –")
 
 	// A roll that misses nobody has found Ani in the room, so her check-in is in doubt.
 	s.callRoll(1, tuesday)
