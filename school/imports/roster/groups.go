@@ -7,6 +7,7 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/grade"
 	"hadir/attendance/invalid"
+	"hadir/store"
 )
 
 // groupIndex finds groups by name.
@@ -15,6 +16,7 @@ type groupIndex struct {
 	byClean   map[string][]*attendance.Group // those whose name has stray spaces, by folded name without them
 	byMeaning map[grade.Class][]*attendance.Group
 	byID      map[uint64]*attendance.Group
+	staff     *attendance.Group // the department that teachers join; nil for none
 }
 
 // readGroups reads the existing groups, and adds those that only the file has.
@@ -45,7 +47,76 @@ func (p *planner) readGroups(entries []entry) error {
 			add(e.groups, attendance.Department)
 		}
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return p.findStaff()
+}
+
+// staffName is the name of the department that an import creates for teachers.
+const staffName = "Guru"
+
+// findStaff finds the staff's department: the one with the most teachers and no pupil. Without one, it is the
+// department with the name staffName, which may be new. A basic import has none.
+func (p *planner) findStaff() error {
+	if p.basic {
+		return nil
+	}
+
+	most := 0
+	for _, g := range p.groups {
+		if g.Kind != attendance.Department || g.ID == 0 {
+			continue
+		}
+		teachers, err := p.countStaff(g.ID)
+		if err != nil {
+			return err
+		}
+		if teachers > most {
+			p.staff, most = g, teachers
+		}
+	}
+	if p.staff != nil {
+		return nil
+	}
+
+	if len(p.named(staffName)) == 0 {
+		p.addGroup(&attendance.Group{Name: staffName, Kind: attendance.Department})
+	}
+	if g := p.named(staffName)[0]; g.Kind == attendance.Department {
+		p.staff = g
+	}
+	return nil
+}
+
+// countStaff returns the number of teachers among the members of a group; 0 if it has a pupil.
+func (p *planner) countStaff(group uint64) (teachers int, err error) {
+	people, err := p.tx.PeopleDuring(group, p.On.Onwards())
+	if err != nil {
+		return 0, err
+	}
+	for _, id := range people[store.Member] {
+		u, err := p.tx.User(id)
+		if err != nil || u.Role == attendance.Student {
+			return 0, err
+		}
+		if u.Role == attendance.Teacher {
+			teachers++
+		}
+	}
+	return teachers, nil
+}
+
+// joinsStaff reports whether the user of a row is a teacher who has never been a member of a department, and gets
+// none from the row. So a teacher who was taken out of the staff's department stays out.
+func (p *planner) joinsStaff(e *entry, role attendance.Role, all []store.Membership, want []move) bool {
+	isTeacher := role == attendance.Teacher || role == attendance.Admin && e.listRole == attendance.Teacher
+	wasMember := slices.ContainsFunc(all, func(m store.Membership) bool {
+		g := p.byID[m.Group] // It is nil if the group is archived.
+		return m.Part == store.Member && g != nil && g.Kind == attendance.Department
+	})
+	getsOne := slices.ContainsFunc(want, func(m move) bool { return !m.isClass() })
+	return p.staff != nil && isTeacher && !wasMember && !getsOne
 }
 
 func (p *planner) addGroup(g *attendance.Group) {

@@ -301,6 +301,9 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 	if err != nil {
 		return err
 	}
+	if p.joinsStaff(e, role, all, want) {
+		want = append(want, move{group: p.staff, part: store.Member})
+	}
 
 	// The command that joins a class takes a student out of all others.
 	changesClass := role == attendance.Student && len(own) > 0 && !slices.Contains(have, own[0])
