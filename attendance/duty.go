@@ -19,6 +19,12 @@ const (
 // CounsellorLevel is the lowest command level with CounsellorDuty.
 const CounsellorLevel = 14
 
+// LongDutyLevel is the lowest command level with a duty of more than MaxDates days.
+const LongDutyLevel = 15
+
+// NoEnd is the last day of a duty without an end: 31 December 9999.
+const NoEnd = Forever - 1
+
 // String returns the name used in the API.
 func (k DutyKind) String() string { return nameOf(dutyNames, k) }
 
@@ -29,7 +35,7 @@ var dutyNames = map[DutyKind]string{
 	FrontDeskDuty: "front_desk", PrincipalDuty: "principal", CounsellorDuty: "counsellor",
 }
 
-// Duty widens the rights of a teacher on some days.
+// Duty widens the rights of a teacher on some days. Unlike other facts, it may have any number of them.
 type Duty struct {
 	UserID uint64
 	Post   DutyKind
@@ -54,7 +60,10 @@ func (d Duty) AppliesOn(day Day) bool {
 }
 
 func (d Duty) level() uint32 {
-	if d.Post == CounsellorDuty {
+	switch {
+	case d.Last-d.First >= MaxDates:
+		return LongDutyLevel
+	case d.Post == CounsellorDuty:
 		return CounsellorLevel
 	}
 	return DeskLevel
@@ -65,7 +74,8 @@ func (d Duty) check() error {
 		return invalid.New("user_id", invalid.Missing)
 	}
 	return cmp.Or(
-		checkRange("kind", d.Post, FrontDeskDuty, CounsellorDuty), d.CheckDates(),
+		checkRange("kind", d.Post, FrontDeskDuty, CounsellorDuty),
+		CheckDay("first", d.First), checkRange("last", d.Last, d.First, NoEnd),
 		checkRange("weekday", d.Weekday, 0, 7),
 	)
 }

@@ -168,7 +168,7 @@ func (k FactKind) ChangesLetters() bool { return !k.describe().keepsLetters }
 // may see its events, and is the only person whose letters may depend on it.
 func (k FactKind) IsPersonal() bool { return k.describe().personal }
 
-// Dates are the days from First to Last, at most MaxDates.
+// Dates are the days from First to Last. CheckDates admits at most MaxDates.
 type Dates struct{ First, Last Day }
 
 // MaxDates is the number of days of a leap year.

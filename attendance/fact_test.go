@@ -70,6 +70,15 @@ func TestFactWithoutADescriptorCannotBeProposed(t *testing.T) {
 	}
 }
 
+func TestDutyOfMoreThanAYearNeedsLevel15(t *testing.T) {
+	for last, want := range map[Day]uint32{20647 + 365: 7, 20647 + 366: 15, NoEnd: 15} {
+		put := PutFact{Content: Duty{UserID: 7, Post: PrincipalDuty, Dates: Dates{20647, last}}}
+		if got := (Command{Body: put}).Level(); got != want || put.check() != nil {
+			t.Errorf("a duty until %s has level %d, want %d: %v", last, got, want, put.check())
+		}
+	}
+}
+
 func TestCounsellorNeedsALevelThatNoReleaseHas(t *testing.T) {
 	for post, want := range map[DutyKind]uint32{FrontDeskDuty: 7, PrincipalDuty: 7, CounsellorDuty: 14} {
 		if got := (Command{Body: PutFact{Content: Duty{Post: post}}}).Level(); got != want {

@@ -403,6 +403,8 @@ var probes = map[string]probe{
 	"POST /admin/duties":                               button("", "user_id=2&kind=principal&first="+monday),
 	"POST /admin/places":                               button("", "name=Kampus&radius_m=100&corners=-6.2,106.8"),
 	"POST /admin/places/delete":                        button("", "delete=1"),
+	"POST /admin/duties/fill":                          button("", "teacher.principal.0.0=2&first.principal.0.0="+monday),
+	"POST /admin/duties/end":                           button("", "end=1"),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
 	"POST /admin/clock": button("", "now=2026-11-23T07:00"),

@@ -42,10 +42,11 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 			request: "POST /duties",
 			body:    `{"user_id":2,"kind":"principal","weekday":3,"first":"2026-11-23","last":"2026-12-18"}`,
 		},
-		"a duty of one day": {
+		"a duty without an end": {
 			who: adminID, collection: "/duties",
 			page: "/admin/duties", form: "user_id=2&kind=front_desk&weekday=0&first=2026-11-23&last=",
-			request: "POST /duties", body: `{"user_id":2,"kind":"front_desk","first":"2026-11-23"}`,
+			request: "POST /duties",
+			body:    `{"user_id":2,"kind":"front_desk","first":"2026-11-23","last":"9999-12-31"}`,
 		},
 		"a circle": {
 			who: adminID, collection: "/places",
@@ -149,14 +150,6 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 			}
 		})
 	}
-}
-
-func TestOnlyTheFormDemandsTheEndOfAWeeklyDuty(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	r := s.postForm(adminID, "/admin/duties", "user_id=2&kind=front_desk&weekday=1&first=2026-11-23&last=")
-	s.wantPage(r, http.StatusBadRequest, `id="wrong-last"`)
-	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"front_desk","weekday":1,"first":"2026-11-23"}`)
 }
 
 func TestFormMarksTheFieldThatWasTyped(t *testing.T) {

@@ -1,9 +1,12 @@
 package ui
 
+import "time"
+
 // Duties is the page that assigns duties to teachers.
 type Duties struct {
 	Inputs
 	Teachers     []Choice
+	Vacancies    []Vacancy
 	Coming, Past []Duty
 }
 
@@ -14,4 +17,22 @@ type Duty struct {
 	Name    string
 	Kind    string // front_desk, principal or counsellor
 	Weekday int    // 1 for Monday … 7 for Sunday; 0 for every day
+	Lasts   bool   // it has no end
+	MayEnd  bool   // it has begun before today, and goes on
+}
+
+// Lapse is a duty that has no successor.
+type Lapse struct {
+	Kind    string
+	Weekday int
+	Name    string    // of its teacher; "" if the post has had none
+	Last    time.Time // zero if that teacher has left
+}
+
+// Vacancy is the field that chooses the teacher of a post.
+type Vacancy struct {
+	Lapse
+	Key     string // within the names of its inputs
+	From    time.Time
+	Teacher string // id of the chosen one
 }

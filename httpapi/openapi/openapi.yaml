@@ -5009,7 +5009,7 @@ components:
         user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
         kind: {type: string, enum: [front_desk, principal, counsellor], description: 'Kind of duty.'}
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
-        last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
+        last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. A duty without an end has 9999-12-31.'}
         weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}
     Relation:
       type: string

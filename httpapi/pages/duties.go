@@ -1,16 +1,21 @@
 package pages
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"net/url"
 	"slices"
+	"strings"
 
 	"hadir/attendance"
+	"hadir/attendance/invalid"
+	"hadir/cluster"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/facts"
 	"hadir/school/people"
+	"hadir/school/site/checklist"
 	"hadir/ui"
 )
 
@@ -21,16 +26,19 @@ func (s *Site) dutiesRoutes() []auth.Route {
 	return []auth.Route{
 		get(dutiesPath, access.Admins, p.show),
 		post(dutiesPath, access.Admins, p.form(addDuty)),
+		post(dutiesPath+"/fill", access.Admins, p.form(fillVacancies)),
+		post(dutiesPath+"/end", access.Admins, p.form(endDuty)),
 		post(dutiesPath+"/delete", access.Admins, p.deleteFact(attendance.DutyFact, done(dutiesPath, "changed"))),
 	}
 }
 
 func readDutiesPage(r *request, d *ui.Duties) error {
 	return r.readState(func(tx *access.Scope) error {
-		if d.Values == nil {
+		err := errors.Join(readTeachers(tx, d), readVacancies(tx, d), readDuties(tx, d))
+		if !d.Values.Has("first") {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}
-		return errors.Join(readTeachers(tx, d), readDuties(tx, d))
+		return err
 	})
 }
 
@@ -46,33 +54,91 @@ func readTeachers(tx *access.Scope, d *ui.Duties) error {
 	return err
 }
 
-// pastDutyDays is for how long the page lists a duty that has ended.
-const pastDutyDays = 31
+// readVacancies reads a field for each post that needs a teacher. It proposes the one whose duty ends.
+func readVacancies(tx *access.Scope, d *ui.Duties) error {
+	all, err := checklist.Vacancies(tx)
+	for _, v := range all {
+		row := ui.Vacancy{Lapse: uiLapse(v), From: v.From.Time()}
+		row.Key = fmt.Sprintf("%s.%d.%d", v.Post, v.Weekday, v.Duty)
+		if v.Duty != 0 && !v.HasLeft {
+			row.Teacher = fmt.Sprint(v.Holder.ID)
+		}
+		if d.Values.Has("teacher." + row.Key) {
+			row.Teacher = d.Values.Get("teacher." + row.Key)
+		}
+		d.Vacancies = append(d.Vacancies, row)
+	}
+	return err
+}
+
+func uiLapse(v checklist.Vacancy) ui.Lapse {
+	l := ui.Lapse{Kind: v.Post.String(), Weekday: int(v.Weekday), Name: v.Holder.Name}
+	if v.Duty != 0 && !v.HasLeft {
+		l.Last = v.Last.Time()
+	}
+	return l
+}
 
 func readDuties(tx *access.Scope, d *ui.Duties) error {
-	names, today := namesOf(tx.ReadTx), tx.Today()
-	for row := range tx.FactRows(attendance.DutyFact, 0) {
-		if row.Until < today-pastDutyDays {
-			continue
+	all, err := checklist.RecentDuties(tx)
+	today := tx.Today()
+	for _, duty := range all {
+		item := ui.Duty{
+			Dates: uiDates(duty.Dates), ID: duty.ID, Name: duty.Holder.Name, Kind: duty.Post.String(),
+			Weekday: int(duty.Weekday), Lasts: duty.Last == attendance.NoEnd,
+			MayEnd: duty.First < today && today <= duty.Last,
 		}
-		f, errFact := tx.Fact(attendance.DutyFact, row.ID)
-		name, err := names(row.Subject)
-		if err := errors.Join(errFact, err); err != nil {
-			return err
-		}
-		duty, _ := f.Content.(attendance.Duty)
-		item := ui.Duty{Dates: uiDates(duty.Dates), ID: f.ID, Name: name, Kind: duty.Post.String(), Weekday: int(duty.Weekday)}
 		if duty.Last < today {
 			d.Past = append(d.Past, item)
 		} else {
 			d.Coming = append(d.Coming, item)
 		}
 	}
-	slices.SortStableFunc(d.Coming, func(a, b ui.Duty) int { return cmp.Or(a.Weekday-b.Weekday, a.First.Compare(b.First)) })
-	return nil
+	return err
 }
 
 func addDuty(r *request, in *form, _ *ui.Duties) (next, error) {
 	duty := in.fact("user_id", "kind", "weekday", "first", "last")
 	return done(dutiesPath, "created"), createFact(r, in.key, attendance.DutyFact, duty)
+}
+
+// fillVacancies adds a duty without an end for each field teacher.KEY that has a teacher. The key of a vacancy begins
+// with its kind and its weekday. After an error, the page offers those that are still open.
+func fillVacancies(r *request, in *form, _ *ui.Duties) (next, error) {
+	var result error = invalid.New("teachers", invalid.Missing)
+	for _, name := range slices.Sorted(maps.Keys(in.values)) {
+		key, isTeacher := strings.CutPrefix(name, "teacher.")
+		if !isTeacher || in.text(name) == "" {
+			continue
+		}
+
+		kind, rest, _ := strings.Cut(key, ".")
+		weekday, _, _ := strings.Cut(rest, ".")
+		duty := facts.Form{"user_id": in.text(name), "kind": kind, "weekday": weekday, "first": in.text("first." + key)}
+		if result = createFact(r, in.keyFor(key), attendance.DutyFact, duty); result != nil {
+			break
+		}
+	}
+	return done(dutiesPath, "changed"), result
+}
+
+// endDuty makes yesterday the last day of a duty. Its earlier days stay, because they name who signs their recap.
+func endDuty(r *request, in *form, _ *ui.Duties) (next, error) {
+	id, err := in.number("end", 63)
+	if err != nil || id == 0 {
+		return nil, invalid.New("end", invalid.NotID)
+	}
+
+	var yesterday attendance.Day
+	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
+		yesterday = tx.Today() - 1
+		return nil
+	}); err != nil {
+		return nil, err
+	}
+
+	ref := facts.Ref{Kind: attendance.DutyFact, ID: id}
+	change := facts.Form{"last": yesterday.String()}
+	_, err = facts.PutForm(r.Context(), r.Caller, in.keyFor(fmt.Sprint("end.", id)), ref, change)
+	return done(dutiesPath, "changed"), err
 }

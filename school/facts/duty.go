@@ -1,9 +1,6 @@
 package facts
 
-import (
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-)
+import "hadir/attendance"
 
 var duties = Kind{
 	Of:         attendance.DutyFact,
@@ -11,7 +8,7 @@ var duties = Kind{
 	Rights:     adminsOnly,
 	filters:    []string{"date", "from", "to", "user_id"},
 	read:       readDuty,
-	checkForm:  checkDutyForm,
+	lasts:      true,
 }
 
 var dutyKinds = []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty, attendance.CounsellorDuty}
@@ -26,12 +23,4 @@ func readDuty(r reader, old attendance.Content) attendance.Content {
 		d.Weekday = uint8(n)
 	}
 	return d
-}
-
-// checkDutyForm demands the end of a weekly duty. "Every Monday from 23 November" would otherwise last one day.
-func checkDutyForm(c attendance.Content) error {
-	if d := as[attendance.Duty](c); d.Weekday != 0 && d.First == d.Last {
-		return invalid.New("last", invalid.Missing)
-	}
-	return nil
 }

@@ -20,12 +20,11 @@ import (
 //
 //   - A number is a text. An empty session or weekday is absent. A flag of a note is "true" or "false".
 //   - A time may be typed as 7:30 or 07.30.
-//   - With a first day and no last one, the fact lasts one day, also after a change.
+//   - With a first day and no last one, the fact lasts one day, also after a change. A duty then has no end.
 //   - A day out of range, such as 0026-11-23, is an invalid field before the rights for that day are checked.
 //   - A time of a note stays if its field still shows it: 02:00 in the form leaves 26:00 as it is.
 //   - Hours over several days are continuous, unless the form says otherwise or the note has such hours already.
 //   - The fields of a session have no prefix in a problem: "end", not "sessions[0].end".
-//   - A kind may refuse more, in its checkForm.
 //   - A correction has the rules of [Form.Correction].
 type Form map[string]any
 
@@ -69,6 +68,11 @@ func (f Form) content(k Kind, old attendance.Content, caller uint64) (attendance
 	if k.Of == attendance.NoteFact {
 		f = f.forNote(as[attendance.Note](old))
 	}
+	if k.lasts && f.text("first") != "" && f.text("last") == "" {
+		f = maps.Clone(f)
+		f["last"] = attendance.NoEnd.String()
+	}
+
 	in, err := f.body()
 	if err != nil {
 		return nil, err
@@ -81,10 +85,7 @@ func (f Form) content(k Kind, old attendance.Content, caller uint64) (attendance
 		}
 		return nil, p
 	}
-	if k.checkForm != nil {
-		err = k.checkForm(content)
-	}
-	return content, err
+	return content, nil
 }
 
 // body returns the form as a body of the API.

@@ -34,8 +34,8 @@ type Kind struct {
 	filters []string
 	// read returns old, which is nil for a new fact, with the fields of a body.
 	read func(r reader, old attendance.Content) attendance.Content
-	// checkForm returns an error for a fact that the API accepts, but that is a slip if a person has typed it.
-	checkForm func(c attendance.Content) error
+	// lasts gives a fact no end if its form has a first day and no last one.
+	lasts bool
 	// check returns a problem unless the caller may enter a fact. The scope has the rights for the days of the fact.
 	// Without check, only administrators may.
 	check func(s *access.Scope, c attendance.Content) error

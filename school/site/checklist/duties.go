@@ -1,0 +1,152 @@
+package checklist
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+)
+
+// noticeDays is how long before and after its end a duty is worth a warning.
+const noticeDays = 31
+
+// maxHolidayDays bounds the search for the next school day.
+const maxHolidayDays = 90
+
+// Duty is a stored duty with its teacher.
+type Duty struct {
+	attendance.Duty
+	ID     uint64
+	Holder attendance.User
+}
+
+// isVoid reports whether the holder has left the school, or is no teacher any more.
+func (d Duty) isVoid() bool { return !d.Holder.Active || d.Holder.Role != attendance.Teacher }
+
+// RecentDuties returns the duties that have not ended, or only just, by weekday and first day. It checks no rights.
+func RecentDuties(s *access.Scope) (all []Duty, err error) {
+	for row := range s.FactRows(attendance.DutyFact, 0) {
+		if row.Until <= s.Today()-noticeDays {
+			continue
+		}
+		f, errFact := s.Fact(attendance.DutyFact, row.ID)
+		holder, err := s.User(row.Subject)
+		if err := errors.Join(errFact, err); err != nil {
+			return nil, err
+		}
+		duty, _ := f.Content.(attendance.Duty)
+		all = append(all, Duty{Duty: duty, ID: f.ID, Holder: holder})
+	}
+
+	slices.SortStableFunc(all, func(a, b Duty) int {
+		return cmp.Or(cmp.Compare(a.Weekday, b.Weekday), cmp.Compare(a.First, b.First))
+	})
+	return all, nil
+}
+
+// Vacancy is a post that needs a teacher.
+type Vacancy struct {
+	Post    attendance.DutyKind
+	Weekday uint8          // as in a duty
+	From    attendance.Day // today or later
+
+	// The rest describes the duty that lapses. It is zero if the post has had no teacher lately.
+	Duty    uint64
+	Holder  attendance.User
+	Last    attendance.Day
+	HasLeft bool // the duty goes on, and its holder is no active teacher
+}
+
+// Vacancies returns the duties that lapse, and the posts without any duty: the principal, the counsellor, and the
+// front desk of each school day of the week. It checks no rights.
+//
+// A duty lapses if it ends within 31 days of today, or its holder has left, and no teacher has that post on the next
+// school day that it would have had. Monday's front desk until Wednesday 30 June, with holidays until 11 July, needs
+// a successor on Monday 12 July. A single day at the front desk is a substitute's, and needs none.
+func Vacancies(s *access.Scope) ([]Vacancy, error) {
+	today := s.Today()
+	duties, errDuties := RecentDuties(s)
+	site, err := s.SiteFacts(attendance.Period{Since: today, Until: today + noticeDays + maxHolidayDays + 1})
+	if err := errors.Join(errDuties, err); err != nil {
+		return nil, err
+	}
+
+	r := roster{site: &site, today: today}
+	r.duties = slices.DeleteFunc(duties, func(d Duty) bool {
+		return d.Post == attendance.FrontDeskDuty && d.First == d.Last
+	})
+	lapses := r.lapses()
+	all := slices.Concat(lapses, r.openPosts(lapses))
+	slices.SortStableFunc(all, func(a, b Vacancy) int {
+		return cmp.Or(slices.Index(posts, a.Post)-slices.Index(posts, b.Post), cmp.Compare(a.Weekday, b.Weekday))
+	})
+	return all, nil
+}
+
+// posts has the kinds of duty in the order of the pages.
+var posts = []attendance.DutyKind{attendance.PrincipalDuty, attendance.CounsellorDuty, attendance.FrontDeskDuty}
+
+// roster has the recent duties of a school, and its days.
+type roster struct {
+	duties []Duty
+	site   *attendance.Facts
+	today  attendance.Day
+}
+
+func (r roster) lapses() (all []Vacancy) {
+	for _, d := range r.duties {
+		v := Vacancy{Post: d.Post, Weekday: d.Weekday, Duty: d.ID, Holder: d.Holder, Last: d.Last, HasLeft: d.isVoid()}
+		v.From = max(r.today, d.Last+1)
+		if v.HasLeft {
+			v.From = r.today
+		}
+		if v.From > r.today+noticeDays {
+			continue
+		}
+
+		day := r.nextSchoolDay(v.From, d.Weekday)
+		succeeds := func(next Duty) bool { return next.Post == d.Post && !next.isVoid() && next.AppliesOn(day) }
+		if !slices.ContainsFunc(r.duties, succeeds) {
+			all = append(all, v)
+		}
+	}
+	return all
+}
+
+// nextSchoolDay returns the first school day from a day on that falls on the weekday of a duty. If the school has
+// none, it returns the first day with that weekday.
+func (r roster) nextSchoolDay(from attendance.Day, weekday uint8) attendance.Day {
+	step := attendance.Day(1)
+	if weekday != 0 {
+		from += attendance.Day((int(weekday) - 1 - from.Weekday() + 7) % 7)
+		step = 7
+	}
+
+	for day := from; day < from+maxHolidayDays-step; day += step {
+		if len(r.site.Sessions(day)) > 0 {
+			return day
+		}
+	}
+	return from
+}
+
+// openPosts returns the posts that have neither a duty from today on, nor one that lapses.
+func (r roster) openPosts(lapses []Vacancy) []Vacancy {
+	all := []Vacancy{{Post: attendance.PrincipalDuty, From: r.today}, {Post: attendance.CounsellorDuty, From: r.today}}
+	for i, sessions := range cmp.Or(r.site.Version(r.today), new(attendance.Version)).Week {
+		if len(sessions) > 0 {
+			all = append(all, Vacancy{Post: attendance.FrontDeskDuty, Weekday: uint8(i + 1), From: r.today})
+		}
+	}
+
+	return slices.DeleteFunc(all, func(v Vacancy) bool {
+		return slices.ContainsFunc(r.duties, func(d Duty) bool {
+			isRunning := d.Last >= r.today && !d.isVoid()
+			isListed := slices.ContainsFunc(lapses, func(l Vacancy) bool { return l.Duty == d.ID })
+			onItsDay := v.Weekday == 0 || d.Weekday == 0 || d.Weekday == v.Weekday
+			return d.Post == v.Post && onItsDay && (isRunning || isListed)
+		})
+	})
+}
