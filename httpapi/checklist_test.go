@@ -53,6 +53,20 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 		}
 	}
 	want("people", "done")
+	want("teachers", "done")
+	want("homerooms", "open")
+	api("PATCH", "/groups/2", `{"add_teachers":[2]}`)
+	want("homerooms", "done")
+	for _, duty := range []string{"principal", "front_desk"} {
+		want(duty, "open")
+		api("POST", "/duties", fmt.Sprintf(`{"user_id":2,"kind":%q,"first":"2026-11-23","last":"9999-12-31"}`, duty))
+		want(duty, "done")
+	}
+	for _, pupil := range []uint64{aniID, budiID, citraID} {
+		want("guardians", "open")
+		w.addGuardian(pupil, "+6280000001234")
+	}
+	want("guardians", "done")
 	w.wantPage(w.get(adminID, "/check-in"), http.StatusOK, `class="checkin"`)
 	w.wantPage(w.get(adminID, "/admin"), http.StatusOK, "langkah selesai")
 
@@ -91,10 +105,11 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 		}
 	}
 	params := attendance.DefaultParams()
-	for _, params.CountsFrom = range []attendance.Day{attendance.Undecided, 20_900} {
-		want("counting", "open")
-		w.node.setUp(t, attendance.SetParams{Params: params})
-	}
+	params.CountsFrom = attendance.Undecided
+	w.node.setUp(t, attendance.SetParams{Params: params})
+	w.wantPage(w.postForm(adminID, "/admin/first-day", "counts_from=2026-11-22"), http.StatusBadRequest, "wrong-first-day")
+	want("counting", "open")
+	w.wantDone(w.postForm(adminID, "/admin/first-day", "counts_from=2027-03-23"), "/admin", "changed")
 	w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, "Sekolah siap", "Mulai 23 Mar 2027")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin"), http.StatusOK), "langkah selesai")
 }

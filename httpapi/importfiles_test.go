@@ -136,7 +136,7 @@ func TestListOfTeachersTouchesNoPupil(t *testing.T) {
 		"1;Guru, S.Pd.;9999000000001023;;guru@sekolah.test;Wali Kelas\n"+
 		"2;Laras;9999000000001024;;ani@sekolah.test;Pembina OSIS, Wali Kelas X-2\n"+
 		"3;Admin;;;admin@sekolah.test\n", complete)
-	w.wantOutcomes(r, "updated name login, created, unchanged")
+	w.wantOutcomes(r, "updated name login groups, created, updated groups")
 	w.wantWarnings(r, "3 class is not named: write it into the cell", "4 email belongs to another person")
 	if laras := r.Items[1]; laras.Role != "teacher" || laras.Login != "9999000000001024" || laras.Class != "X-2" {
 		t.Errorf("%+v", laras)

@@ -76,7 +76,7 @@ func TestHolidayThatWasNotEnteredIsOneQuestion(t *testing.T) {
 	t.Parallel()
 	s := newDarkSchool(t, "2026-11-02")
 	s.wantWords(adminID, "/admin", "Was there school on these days? Monday, 2 November 2026 – Monday, 23 November 2026",
-		"!still missing")
+		"!Days not taken")
 
 	// The last day was one without power.
 	s.wantDone(s.answer("no", "2026-11-02", "2026-11-21"), untakenPage, "day_off_entered")
@@ -85,7 +85,7 @@ func TestHolidayThatWasNotEnteredIsOneQuestion(t *testing.T) {
 	s.wantWords(teacherID, "/", "!Friday was not taken")
 
 	s.wantDone(s.answer("yes", monday, monday), untakenPage, "school_confirmed")
-	s.wantWords(adminID, "/admin", "!Was there school", "still missing")
+	s.wantWords(adminID, "/admin", "!Was there school", "Days not taken")
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-1 X-2")
 	s.callRoll(1, monday)
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-2")

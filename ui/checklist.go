@@ -1,11 +1,15 @@
 package ui
 
-// Checklist is the page with the steps of a school's setup.
-type Checklist struct {
+import (
+	"slices"
+	"time"
+)
+
+// Checklists is the page with the steps of a school's setup, and with those of a new school year.
+type Checklists struct {
 	Inputs
-	Steps Steps
-	Asks  Asks
-	Gate  GateChoice
+	Setup, Year Checklist
+	Gate        GateChoice
 }
 
 // GateChoice is the form with which a school says whether it has a gate.
@@ -14,37 +18,66 @@ type GateChoice struct {
 	HasGate bool
 }
 
-// Step is a line of the checklist. Its key selects the texts.
+// Checklist is a list of steps.
+type Checklist struct {
+	Year     int       // in which the new school year begins; 0 for the setup
+	FirstDay time.Time // zero unless it is chosen, and still to come
+	Steps    []Step
+}
+
+// Step is a line of a checklist.
 type Step struct {
-	Key, Href string
-	Done      bool
-	Optional  bool  // it may be put aside
-	Aside     bool  // it was put aside
-	Figures   []any // values of the text sofar.KEY; empty for none
+	Key      string // selects the texts
+	Name     string // under which it is put aside
+	Number   int    // counted from 1
+	Href     string
+	Done     bool
+	Optional bool      // it may be put aside
+	Aside    bool      // it was put aside
+	Figures  []any     // values of the text sofar.KEY; empty for none
+	From     time.Time // before which it cannot be done; zero if it can be done now
 }
 
 // Open reports whether the step is still to be done.
 func (s Step) Open() bool { return !s.Done && !s.Aside }
 
-// Steps are the lines of the checklist.
-type Steps []Step
+// EndYear returns the year in which the new school year ends.
+func (c Checklist) EndYear() int { return c.Year + 1 }
 
-// Settled returns how many steps are done or put aside.
-func (all Steps) Settled() (n int) {
-	for _, s := range all {
-		if !s.Open() {
-			n++
-		}
-	}
-	return n
+// Open returns the steps that are still to be done.
+func (c Checklist) Open() []Step {
+	return slices.DeleteFunc(slices.Clone(c.Steps), func(s Step) bool { return !s.Open() })
 }
 
-// Next returns the key of the first open step; "" if none is open.
-func (all Steps) Next() string {
-	for _, s := range all {
-		if s.Open() {
-			return s.Key
+// Settled returns how many steps are done or put aside.
+func (c Checklist) Settled() int { return len(c.Steps) - len(c.Open()) }
+
+// IsSettled reports whether no step is open.
+func (c Checklist) IsSettled() bool { return !slices.ContainsFunc(c.Steps, Step.Open) }
+
+// AsksFor reports whether the step with a key is open.
+func (c Checklist) AsksFor(key string) bool {
+	return slices.ContainsFunc(c.Open(), func(s Step) bool { return s.Key == key })
+}
+
+// Next returns the first step that can be done now; nil for none.
+func (c Checklist) Next() *Step {
+	for _, s := range c.Open() {
+		if s.From.IsZero() {
+			return &s
 		}
 	}
-	return ""
+	return nil
+}
+
+// maxLaterSteps keeps today's attendance in reach on a phone.
+const maxLaterSteps = 3
+
+// Later returns the first open steps beside the next one.
+func (c Checklist) Later() []Step {
+	open := c.Open()
+	if next := c.Next(); next != nil {
+		open = slices.DeleteFunc(open, func(s Step) bool { return s.Key == next.Key })
+	}
+	return open[:min(len(open), maxLaterSteps)]
 }

@@ -9,6 +9,8 @@ type Form struct {
 	Done    string   // code of the action that just succeeded; "" for none
 	Problem string   // error code of the last attempt; "" for none
 	Wrong   []string // names of the invalid fields
+
+	NextStep *Step // of the checklist, after an action has succeeded; nil for none
 }
 
 // IfWrong returns the name of the field if it is invalid, and "" otherwise.

@@ -119,9 +119,10 @@ var sections = map[string]string{
 	"FamilyChild":   "parents#the-guardians-link",
 	"FamilyProblem": "parents#the-guardians-link",
 
-	"Agenda":    "homeroom",
-	"AdminMenu": "admin",
-	"Checklist": "first-week",
+	"Agenda":     "homeroom",
+	"AdminMenu":  "admin",
+	"AdminHome":  "admin",
+	"Checklists": "first-week",
 
 	"Me":        "",
 	"ErrorPage": "",

@@ -4,9 +4,6 @@ package ui
 type AdminMenu struct {
 	Key    string // of the tab
 	Groups []MenuGroup
-	Steps  Steps // empty unless the school is being set up
-	Asks   Asks
-	Untold Untold
 }
 
 // Me is the page with a user's own matters, and with the pages that the tabs lack.

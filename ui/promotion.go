@@ -12,6 +12,8 @@ type Promotion struct {
 	SomeStayed bool              // the form has left out pupils who move up on another day
 	Matches    []Match
 	Recent     []Promoted
+
+	Graduates int // number of those who have left, and are still active
 }
 
 // Promoted is a promotion that can be undone.

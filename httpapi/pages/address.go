@@ -110,7 +110,7 @@ func reachableHost(r *auth.Request, served domain.Served) string {
 }
 
 // domainProgress is the step of the checklist. It is done unless phones need the school's own authority.
-func (s *Site) domainProgress(*access.Scope) (checklist.Progress, error) {
+func (s *Site) domainProgress(checklist.School) (checklist.Progress, error) {
 	served := s.Address.Served()
 	return checklist.Progress{Done: !served.Managed || served.Domain != ""}, nil
 }

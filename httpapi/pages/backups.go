@@ -126,12 +126,12 @@ func (s *Site) downloadBackup(r *request, in *form, d *ui.Backups) (next, error)
 	return attachment{name, "application/octet-stream", size, content}.send, nil
 }
 
-func (s *Site) backupProgress(tx *access.Scope) (checklist.Progress, error) {
+func (s *Site) backupProgress(tx checklist.School) (checklist.Progress, error) {
 	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
 	return checklist.Progress{Done: sum.Nightly && sum.Apart}, err
 }
 
-func (s *Site) sheetProgress(tx *access.Scope) (checklist.Progress, error) {
+func (s *Site) sheetProgress(tx checklist.School) (checklist.Progress, error) {
 	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
 	return checklist.Progress{Done: sum.Sheet || len(s.Backups.Keys) == 0}, err
 }

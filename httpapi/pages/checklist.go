@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
+	"hadir/attendance"
 	"hadir/attendance/invalid"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
+	"hadir/school/site/admin"
 	"hadir/school/site/checklist"
 	"hadir/school/site/health"
 	"hadir/ui"
@@ -15,54 +18,85 @@ import (
 
 const checklistPath = "/admin/checklist"
 
-// step is a line of the checklist.
+// step is a line of a checklist.
 type step struct {
 	// key selects its texts: step.KEY is the title, todo.KEY says what to do, and sofar.KEY shows the figures of its
 	// progress.
 	key  string
 	path string
-	// optional allows a school to put the step aside.
-	optional bool
+	// required keeps a school from putting the step aside.
+	required bool
 	// forGate hides the step from a school without a gate.
 	forGate bool
 	// progress must be cheap, and ask no other node.
-	progress func(*access.Scope) (checklist.Progress, error)
+	progress func(checklist.School) (checklist.Progress, error)
 }
 
-// steps returns the lines of the checklist, in their order.
-func (s *Site) steps() []step {
+// Both checklists have these steps.
+var (
+	homeroomsStep = step{key: "homerooms", path: groupsPath, progress: checklist.Homerooms}
+	guardiansStep = step{key: "guardians", path: groupsPath, progress: checklist.Guardians}
+	cardsStep     = step{key: "cards", path: cardsPath, forGate: true, progress: checklist.Cards}
+)
+
+// setupSteps returns the steps of a new school, in their order.
+func (s *Site) setupSteps() []step {
 	return []step{
-		{key: "hours", path: schedulePath, progress: checklist.Hours},
-		{key: "people", path: importPath, progress: checklist.People},
-		{key: "calendar", path: calendarPath, optional: true, progress: checklist.Calendar},
-		{key: "cards", path: cardsPath, optional: true, forGate: true, progress: checklist.Cards},
-		{key: "kiosk", path: tokensPath + "?scope=kiosk", optional: true, forGate: true, progress: checklist.Kiosk},
-		{key: "address", path: addressPath, optional: true, progress: s.domainProgress},
-		{key: "counting", path: paramsPath + "#" + countsField, progress: checklist.Counting},
-		{key: health.BackupStep, path: backupsPath, optional: true, progress: s.backupProgress},
-		{key: "sheet", path: sheetPath, optional: true, progress: s.sheetProgress},
-		{key: "servers", path: addServerPath, optional: true, progress: s.serversProgress},
+		{key: "hours", path: schedulePath, required: true, progress: checklist.Hours},
+		{key: "people", path: importPath, progress: checklist.Pupils},
+		{key: "teachers", path: importPath + "?list=teachers", progress: checklist.Teachers},
+		homeroomsStep,
+		{key: "principal", path: dutiesPath, progress: checklist.Principal},
+		{key: "front_desk", path: dutiesPath, progress: checklist.FrontDesk},
+		guardiansStep,
+		{key: "calendar", path: calendarPath, progress: checklist.Calendar},
+		cardsStep,
+		{key: "kiosk", path: tokensPath + "?scope=kiosk", forGate: true, progress: checklist.Kiosk},
+		{key: "address", path: addressPath, progress: s.domainProgress},
+		{key: "counting", path: paramsPath + "#" + countsField, required: true, progress: checklist.Counting},
+		{key: health.BackupStep, path: backupsPath, progress: s.backupProgress},
+		{key: "sheet", path: sheetPath, progress: s.sheetProgress},
+		{key: "servers", path: addServerPath, progress: s.serversProgress},
 	}
+}
+
+// yearSteps are the steps of each new school year, in their order.
+var yearSteps = []step{
+	{key: "promotion", path: promotionPath, progress: checklist.Promotion},
+	{key: "new_pupils", path: importPath, progress: checklist.NewPupils},
+	cardsStep,
+	homeroomsStep,
+	guardiansStep,
+	{key: "holidays", path: calendarPath, progress: checklist.Holidays},
+	{key: "duties", path: dutiesPath, progress: checklist.Duties},
+	{key: "graduates", path: promotionPath, progress: checklist.Graduates},
 }
 
 func (s *Site) checklistRoutes() []auth.Route {
-	p := s.checklistPage()
+	p := newPage(s, "admin", s.readChecklists)
 	return []auth.Route{
 		get(checklistPath, access.Admins, p.show),
-		post(checklistPath, access.Admins, p.form(s.setAside)),
-		post(checklistPath+"/gate", access.Admins, p.form(setGate[ui.Checklist](checklistPath))),
+		post(checklistPath, access.Admins, p.form(setAside[ui.Checklists](checklistPath))),
+		post(checklistPath+"/gate", access.Admins, p.form(setGate[ui.Checklists](checklistPath))),
 	}
 }
 
-func (s *Site) checklistPage() page[ui.Checklist] { return newPage(s, "admin", s.readChecklist) }
+// setAside returns the action that puts the step in the field aside aside, or takes up the one in the field resume,
+// for the page with a path. The name of a step of a new school year begins with that year, as in 2027.cards.
+func setAside[T any](path string) action[T] {
+	return func(r *request, in *form, _ *T) (next, error) {
+		name := cmp.Or(in.text("aside"), in.text("resume"))
+		var lists ui.Checklists
+		if err := r.readState(func(tx *access.Scope) error { return r.site.readLists(tx, &lists) }); err != nil {
+			return nil, err
+		}
 
-// setAside puts the step in the field aside aside, or takes up the one in the field resume.
-func (s *Site) setAside(r *request, in *form, _ *ui.Checklist) (next, error) {
-	key := cmp.Or(in.text("aside"), in.text("resume"))
-	if !slices.ContainsFunc(s.steps(), func(st step) bool { return st.key == key && st.optional }) {
-		return nil, invalid.New("aside", invalid.Unknown)
+		isNamed := func(st ui.Step) bool { return st.Name == name && st.Optional }
+		if !slices.ContainsFunc(slices.Concat(lists.Setup.Steps, lists.Year.Steps), isNamed) {
+			return nil, invalid.New("aside", invalid.Unknown)
+		}
+		return done(path, "changed"), checklist.SetAside(r.Context(), r.Caller, name, in.text("aside") != "")
 	}
-	return done(checklistPath, "changed"), checklist.SetAside(r.Context(), r.Caller, key, in.text("aside") != "")
 }
 
 // setGate returns the action that stores whether the school has a gate, for the page with a path.
@@ -76,34 +110,129 @@ func setGate[T any](path string) action[T] {
 	}
 }
 
-func (s *Site) readChecklist(r *request, d *ui.Checklist) error {
-	return r.readState(func(tx *access.Scope) (err error) {
-		d.Gate = ui.GateChoice{Page: checklistPath, HasGate: checklist.HasGate(tx.ReadTx)}
-		if d.Asks, err = s.readAsks(r, tx); err != nil {
-			return err
-		}
-		d.Steps, err = s.readSteps(tx)
-		return err
-	})
-}
-
-func (s *Site) readSteps(tx *access.Scope) (all ui.Steps, err error) {
-	aside, err := checklist.Aside(tx.ReadTx)
+// setFirstDay sets the day from which attendance counts. A past day, or another date instead of a chosen one, can
+// change letters, so only the settings take those.
+func setFirstDay(r *request, in *form, _ *ui.AdminHome) (next, error) {
+	day, err := readDay(in.values, countsField)
 	if err != nil {
 		return nil, err
 	}
-	for _, st := range s.steps() {
-		if st.forGate && !checklist.HasGate(tx.ReadTx) {
+	if err := r.readState(func(tx *access.Scope) error {
+		if day < tx.Today() || countsText(tx.Params()) != "" {
+			return invalid.New(countsField, invalid.OutOfRange)
+		}
+		return nil
+	}); err != nil {
+		return nil, err
+	}
+
+	_, err = admin.SetCountsFrom(r.Context(), r.Caller, in.key, day)
+	return done(adminPath, "changed"), err
+}
+
+func (s *Site) readChecklists(r *request, d *ui.Checklists) error {
+	return r.readState(func(tx *access.Scope) error {
+		d.Gate = ui.GateChoice{Page: checklistPath, HasGate: checklist.HasGate(tx.ReadTx)}
+		return s.readLists(tx, d)
+	})
+}
+
+func (s *Site) readLists(tx *access.Scope, d *ui.Checklists) error {
+	school, err := checklist.Read(tx)
+	if err != nil {
+		return err
+	}
+	if d.Year, err = readYearList(school); err != nil {
+		return err
+	}
+	d.Setup, err = s.readSetupList(school)
+	return err
+}
+
+// readDueList returns the checklist that the administrator is to work on; an empty one if none is due. That of a new
+// year comes first. The setup ends when the school is in use, and a demo has neither.
+func (s *Site) readDueList(school checklist.School) (ui.Checklist, error) {
+	if s.Operator.Demo != nil {
+		return ui.Checklist{}, nil
+	}
+
+	list, err := readYearList(school)
+	if err == nil && list.IsSettled() && !checklist.InUse(school.ReadTx) {
+		list, err = s.readSetupList(school)
+	}
+	if list.IsSettled() {
+		return ui.Checklist{}, err
+	}
+	return list, err
+}
+
+func (s *Site) readSetupList(school checklist.School) (list ui.Checklist, err error) {
+	if from := school.Params().CountsFrom; from != attendance.Undecided && from > school.Today() {
+		list.FirstDay = from.Time()
+	}
+	list.Steps, err = readSteps(school, s.setupSteps(), "")
+	return list, err
+}
+
+// readYearList returns an empty checklist outside the change of the school year.
+func readYearList(school checklist.School) (list ui.Checklist, err error) {
+	if school.Year.Begins == 0 {
+		return list, nil
+	}
+	list.Year = school.Year.Begins.Time().Year()
+	if school.Year.FirstDay > school.Today() {
+		list.FirstDay = school.Year.FirstDay.Time()
+	}
+	list.Steps, err = readSteps(school, yearSteps, fmt.Sprint(list.Year, "."))
+	return list, err
+}
+
+// readSteps returns the state of some steps, whose names have a prefix.
+func readSteps(school checklist.School, steps []step, prefix string) (all []ui.Step, err error) {
+	aside, err := checklist.Aside(school.ReadTx)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, st := range steps {
+		if st.forGate && !checklist.HasGate(school.ReadTx) {
 			continue
 		}
-		p, err := st.progress(tx)
+		p, err := st.progress(school)
 		if err != nil {
 			return nil, fmt.Errorf("step %s of the checklist: %w", st.key, err)
 		}
-		all = append(all, ui.Step{
-			Key: st.key, Href: st.path, Done: p.Done, Figures: p.Figures,
-			Optional: st.optional, Aside: !p.Done && slices.Contains(aside, st.key),
-		})
+
+		row := ui.Step{Key: st.key, Name: prefix + st.key, Number: len(all) + 1, Href: st.path, Optional: !st.required}
+		row.Done, row.Figures = p.Done, p.Figures
+		row.Aside = !p.Done && slices.Contains(aside, row.Name)
+		if p.From != 0 {
+			row.From = p.From.Time()
+		}
+		all = append(all, row)
 	}
 	return all, nil
+}
+
+// addNextStep names the next step of the checklist on a page on which an administrator has just finished something.
+// The pages with a checklist have it already, and a page names no step of its own.
+func (s *Site) addNextStep(r *request) error {
+	here := r.HTTP.URL.Path
+	if r.Kind() != access.Admin || !strings.HasPrefix(here, adminPath+"/") || here == checklistPath {
+		return nil
+	}
+
+	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
+		school, err := checklist.Read(tx)
+		if err != nil {
+			return err
+		}
+		list, err := s.readDueList(school)
+		st := list.Next()
+		if st != nil && st.Href != here {
+			r.inputs.Form.NextStep = st
+		}
+		return err
+	})
+	return err
 }

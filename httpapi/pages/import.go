@@ -23,6 +23,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/imports/roster"
 	"hadir/school/problem"
+	"hadir/school/site/checklist"
 	"hadir/ui"
 )
 
@@ -46,14 +47,20 @@ func (s *Site) importRoutes() []auth.Route {
 // maxUpload leaves room for the other fields of the form. The reader of the file has the exact limit.
 const maxUpload = roster.MaxBytes + 64<<10
 
-func (s *Site) importPage() page[ui.Import] { return newPage(s, "admin", s.readImport) }
+func (s *Site) importPage() page[ui.Import] { return newPage(s, "admin", s.readImport, "list") }
 
-// readImport reads the form, and the links to the imports whose reports are still kept.
+// readImport reads the form, and the links to the imports whose reports are still kept. It proposes the first day of
+// a new school year once the classes move on. With list=teachers it proposes passwords, because teachers sign in.
 func (s *Site) readImport(r *request, d *ui.Import) error {
+	if r.query.Text("list") == "teachers" {
+		d.Passwords = "missing"
+	}
+
 	var live ui.Live
-	if err := r.readLive(&live, func(_ *access.Scope, today attendance.Day) error {
-		d.On = cmp.Or(d.On, today.String())
-		return nil
+	if err := r.readLive(&live, func(tx *access.Scope, today attendance.Day) error {
+		year, err := checklist.ReadYear(tx)
+		d.On = cmp.Or(d.On, max(today, year.FirstDay).String())
+		return err
 	}); err != nil {
 		return err
 	}
@@ -160,6 +167,9 @@ func (s *Site) readImportJob(r *request, d *ui.ImportJob) error {
 		}
 		if d.Report, err = uiReport(result); err != nil {
 			return err
+		}
+		if !result.DryRun {
+			return s.addNextStep(r)
 		}
 	case jobs.Failed:
 		d.Failure = job.Reason

@@ -1,17 +1,13 @@
 package pages
 
 import (
-	"cmp"
-	"errors"
 	"slices"
 	"strings"
 
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/checkin"
 	"hadir/school/machines"
 	"hadir/school/site/checklist"
-	"hadir/store"
 	"hadir/ui"
 )
 
@@ -44,23 +40,9 @@ type adminMenu struct {
 	groups []ui.MenuGroup
 }
 
-// adminMenus returns all pages of administrators, in their order.
+// adminMenus returns the tabs of administrators that only list pages, in their order.
 func adminMenus() []adminMenu {
 	return []adminMenu{
-		{adminTab, []ui.MenuGroup{
-			{Key: "today", Items: []ui.HubItem{
-				dashboardItem,
-				{Key: "desk", Href: deskPath, Icon: "desk"},
-				{Key: "untaken", Href: untakenPath, Icon: "calendar"},
-				reviewsItem,
-			}},
-			{Key: "reports", Items: []ui.HubItem{
-				riskItem,
-				{Key: "timesheets", Href: timesheetsPath, Icon: "clock"},
-				recordsItem,
-				doubtsItem,
-			}},
-		}},
 		{dataTab, []ui.MenuGroup{
 			{Key: "people", Items: []ui.HubItem{
 				{Key: "people", Href: peoplePath, Icon: "me"},
@@ -124,9 +106,8 @@ func adminTabOf(path string) ui.NavItem {
 // readMenu links the pages of a tab.
 func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
 	d.Key = m.tab.Key
-	t := s.newTellings(r)
-	err := r.readState(func(tx *access.Scope) error {
-		counts, err := s.menuCounts(tx)
+	return r.readState(func(tx *access.Scope) error {
+		counts, err := menuCounts(tx)
 		if err != nil {
 			return err
 		}
@@ -134,48 +115,28 @@ func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
 		for _, g := range m.groups {
 			shown := ui.MenuGroup{Key: g.Key}
 			for _, item := range g.Items {
-				c := counts[item.Href]
-				item.Count, item.More = c.Count, c.More
-				item.Urgent = c.Urgent
+				item.Count, item.Urgent = counts[item.Href].Count, counts[item.Href].Urgent
 				if item.Href != cardsPath || checklist.HasGate(tx.ReadTx) {
 					shown.Items = append(shown.Items, item)
 				}
 			}
 			d.Groups = append(d.Groups, shown)
 		}
-
-		if m.tab != adminTab {
-			return nil
-		}
-		if d.Asks, err = s.readAsks(r, tx); err != nil {
-			return err
-		}
-		if s.Operator.Demo == nil && !checklist.InUse(tx.ReadTx) {
-			d.Steps, err = s.readSteps(tx)
-		}
-		return errors.Join(err, s.readOwnTellings(tx, t))
+		return nil
 	})
-
-	t.complete()
-	d.Untold = t.untold(0, "")
-	return err
 }
 
 // menuCounts returns the numbers that some items of the menus show, by path.
-func (s *Site) menuCounts(tx *access.Scope) (map[string]ui.HubItem, error) {
+func menuCounts(tx *access.Scope) (map[string]ui.HubItem, error) {
 	m := tx.Meta()
-	open, next, err := checkin.Reviews(tx, 0, store.MaxPage, false)
-	all, errMachines := machines.All(tx.ReadTx)
+	all, err := machines.All(tx.ReadTx)
 	var lines uint64
 	for _, machine := range all {
 		lines += machine.Waiting
 	}
-	requests, errRequests := s.Requests.CountOpen(tx)
-	waiting := len(open)+requests > 0 || next != 0
 	return map[string]ui.HubItem{
-		reviewsPath:  {Count: uint64(len(open) + requests), Urgent: waiting, More: next != 0},
 		peoplePath:   {Count: m.Users},
 		groupsPath:   {Count: m.Groups},
 		machinesPath: {Count: lines, Urgent: lines > 0},
-	}, cmp.Or(err, errMachines, errRequests)
+	}, err
 }

@@ -159,6 +159,11 @@ func (p page[T]) send(r *request, d *T) error {
 	if err := p.fill(r, d); err != nil || r.Status() != 0 {
 		return err
 	}
+	if r.inputs != nil && r.inputs.Form.Done != "" {
+		if err := p.site.addNextStep(r); err != nil {
+			return err
+		}
+	}
 	return p.site.screen(r.Request, r.status, r.nav, *d)
 }
 

@@ -23,6 +23,7 @@ func (s *Site) promotionRoutes() []auth.Route {
 		get(promotionPath, access.Admins, p.show),
 		post(promotionPath, access.Admins, p.form(promote)),
 		post(promotionPath+"/undo", access.Admins, p.form(undoPromotion)),
+		post(promotionPath+"/graduates", access.Admins, p.form(deactivateGraduates)),
 	}
 }
 
@@ -42,7 +43,12 @@ func readPromotion(r *request, d *ui.Promotion) error {
 		if err != nil {
 			return err
 		}
-		d.Classes = uiGroups(change.Classes)
+		graduates, err := people.ReadGraduates(tx)
+		if err != nil {
+			return err
+		}
+
+		d.Classes, d.Graduates = uiGroups(change.Classes), len(graduates.Gone)
 		names := make(map[uint64]string)
 		for _, g := range change.Classes {
 			names[g.ID] = g.Name
@@ -105,4 +111,8 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 func undoPromotion(r *request, in *form, _ *ui.Promotion) (next, error) {
 	err := people.UndoPromotions(r.Context(), r.Caller, in.keyFor("undo"), in.pickedIDs())
 	return done(promotionPath, "promotion_undone"), err
+}
+
+func deactivateGraduates(r *request, _ *form, _ *ui.Promotion) (next, error) {
+	return done(promotionPath, "graduates_deactivated"), people.DeactivateGraduates(r.Context(), r.Caller)
 }

@@ -42,6 +42,7 @@ func (s *Site) Routes() []auth.Route {
 		s.accountRoutes(),
 		s.meRoutes(),
 		s.menuRoutes(),
+		s.adminHomeRoutes(),
 
 		// The staff runs the day on these.
 		s.agendaRoutes(),

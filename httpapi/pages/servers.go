@@ -125,6 +125,6 @@ func (s *Site) removeServer(r *request, _ *form, _ *ui.RemoveServer) (next, erro
 	return done(addServerPath, "server_removed"), err
 }
 
-func (s *Site) serversProgress(*access.Scope) (checklist.Progress, error) {
+func (s *Site) serversProgress(checklist.School) (checklist.Progress, error) {
 	return servers.Progress(s.Node.Status()), nil
 }

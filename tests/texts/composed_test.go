@@ -194,7 +194,7 @@ func ofAdmins(s *source) map[string]values {
 		"about.*": menu,
 		"step.*":  steps,
 		"todo.*":  steps,
-		"sofar.*": steps.but("hours address backup sheet"),
+		"sofar.*": steps.but("hours principal front_desk duties address backup sheet"),
 
 		"demo.*":      roles.and(s.from(rules, "dutyNames")),
 		"duty.*":      s.from(rules, "dutyNames"),

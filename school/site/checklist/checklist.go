@@ -1,5 +1,5 @@
-// Package checklist computes from the state how far a school has come with its setup. Nothing is ticked by hand,
-// but a school can put aside a step that it does not want, and say that it has no gate.
+// Package checklist computes from the state how far a school has come with its setup, and with each new school year.
+// Nothing is ticked by hand, but a school can put aside a step that it does not want, and say that it has no gate.
 package checklist
 
 import (
@@ -8,6 +8,7 @@ import (
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/facts"
+	"hadir/school/people"
 	"hadir/store"
 )
 
@@ -16,11 +17,36 @@ type Progress struct {
 	Done bool
 	// Figures describe what exists so far, as numbers and times. They are empty if nothing does.
 	Figures []any
+	// From is the day before which the step cannot be done; 0 if it can be done now.
+	From attendance.Day
+}
+
+// School is the state from which the steps compute their progress. Its pupils are those of [people.Coming].
+type School struct {
+	*access.Scope
+	Year      Year
+	Vacancies []Vacancy
+
+	classes []people.Coming
+	ready   people.Readiness
+}
+
+// Read reads what several steps need. The caller must be an administrator.
+func Read(s *access.Scope) (School, error) {
+	year, errYear := ReadYear(s)
+	vacancies, errDuties := Vacancies(s)
+	classes, err := people.ComingClasses(s)
+	if err := errors.Join(errYear, errDuties, err); err != nil {
+		return School{}, err
+	}
+
+	ready, err := people.ReadinessOf(s.ReadTx, classes...)
+	return School{Scope: s, Year: year, Vacancies: vacancies, classes: classes, ready: ready}, err
 }
 
 // Hours is done when a person has saved the school's hours. Those of a new cluster are only a proposal.
-func Hours(s *access.Scope) (Progress, error) {
-	id, _, err := facts.SiteSchedule(s, s.Today())
+func Hours(s School) (Progress, error) {
+	id, _, err := facts.SiteSchedule(s.Scope, s.Today())
 	if err != nil || id == 0 {
 		return Progress{}, err
 	}
@@ -32,19 +58,8 @@ func Hours(s *access.Scope) (Progress, error) {
 	return Progress{Done: saved.Principal.Kind != attendance.SystemPrincipal}, err
 }
 
-// People is done when a group has members. Its figures are the users and the groups.
-func People(s *access.Scope) (Progress, error) {
-	groups, err := s.AllGroups()
-	for _, g := range groups {
-		if g.Members > 0 {
-			return Progress{Done: true, Figures: []any{s.Meta().Users, len(groups)}}, err
-		}
-	}
-	return Progress{}, err
-}
-
 // Calendar is done when the calendar has an entry. Its figure is their number.
-func Calendar(s *access.Scope) (Progress, error) {
+func Calendar(s School) (Progress, error) {
 	n := 0
 	for range s.FactRows(attendance.SpecialDayFact, 0) {
 		n++
@@ -52,39 +67,8 @@ func Calendar(s *access.Scope) (Progress, error) {
 	return counted(n), nil
 }
 
-// cardsPercent is the share of pupils with a card that is enough. Some are always away when cards are handed out.
-const cardsPercent = 90
-
-// Cards is done when nearly all active pupils have a card of either kind, or a PIN of a machine. Its figures are those
-// who have, and all of them.
-func Cards(s *access.Scope) (Progress, error) {
-	var with, pupils int
-	for after := uint64(0); ; {
-		page, err := s.Users(after, store.MaxPage)
-		if err != nil {
-			return Progress{}, err
-		}
-		if len(page) == 0 {
-			break
-		}
-		for _, u := range page {
-			if u.Active && u.Role == attendance.Student {
-				pupils++
-				if u.Card != "" || u.PrintedCard != "" || u.MachinePIN != "" {
-					with++
-				}
-			}
-		}
-		after = page[len(page)-1].ID
-	}
-	if with == 0 {
-		return Progress{}, nil
-	}
-	return Progress{Done: 100*with >= cardsPercent*pupils, Figures: []any{with, pupils}}, nil
-}
-
 // Kiosk is done when a device takes check-ins: a paired kiosk, a reader or a machine. Its figure is their number.
-func Kiosk(s *access.Scope) (Progress, error) {
+func Kiosk(s School) (Progress, error) {
 	n := 0
 	for id := uint64(1); id < s.Meta().NextToken; id++ {
 		t, err := s.Token(id)
@@ -106,7 +90,7 @@ func Kiosk(s *access.Scope) (Progress, error) {
 }
 
 // Counting is done when the first day that counts is chosen, which is its figure. A school in use needs no such day.
-func Counting(s *access.Scope) (Progress, error) {
+func Counting(s School) (Progress, error) {
 	from := s.Params().CountsFrom
 	if from == 0 || from == attendance.Undecided {
 		return Progress{Done: from == 0 && InUse(s.ReadTx)}, nil
@@ -119,6 +103,14 @@ func counted(n int) Progress {
 		return Progress{}
 	}
 	return Progress{Done: true, Figures: []any{n}}
+}
+
+// share is the progress of a step that is done when it covers all of something.
+func share(n, all int) Progress {
+	if n == 0 {
+		return Progress{}
+	}
+	return Progress{Done: n == all, Figures: []any{n, all}}
 }
 
 // settledRecords is the number of records for each user after which a school has left its setup behind: about six

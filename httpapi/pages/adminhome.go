@@ -1,0 +1,98 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/httpapi/auth"
+	"hadir/school/access"
+	"hadir/school/checkin"
+	"hadir/school/site/checklist"
+	"hadir/store"
+	"hadir/ui"
+)
+
+func (s *Site) adminHomeRoutes() []auth.Route {
+	p := newPage(s, adminTab.Key, s.readAdminHome)
+	return []auth.Route{
+		get(adminPath, access.Admins, p.show),
+		post(adminPath+"/aside", access.Admins, p.form(setAside[ui.AdminHome](adminPath))),
+		post(adminPath+"/first-day", access.Admins, p.form(setFirstDay)),
+	}
+}
+
+// adminHomeMenu returns the pages about today and the past.
+func adminHomeMenu() []ui.MenuGroup {
+	return []ui.MenuGroup{
+		{Key: "today", Items: []ui.HubItem{dashboardItem, {Key: "desk", Href: deskPath, Icon: "desk"}}},
+		{Key: "reports", Items: []ui.HubItem{
+			riskItem,
+			{Key: "timesheets", Href: timesheetsPath, Icon: "clock"},
+			recordsItem,
+			doubtsItem,
+		}},
+	}
+}
+
+// readAdminHome reads what waits for the administrator, the checklist that is due, and today's attendance.
+func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
+	d.Menu = adminHomeMenu()
+	t := s.newTellings(r)
+	err := r.readState(func(tx *access.Scope) (err error) {
+		if d.Asks, err = s.readAsks(r, tx); err != nil {
+			return err
+		}
+		return errors.Join(
+			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.readOwnTellings(tx, t),
+		)
+	})
+
+	t.complete()
+	d.Untold = t.untold(0, "")
+	return err
+}
+
+// readToReview counts the check-ins and the requests that wait for a decision.
+func (s *Site) readToReview(tx *access.Scope, d *ui.AdminHome) error {
+	open, next, errReviews := checkin.Reviews(tx, 0, store.MaxPage, false)
+	requests, err := s.Requests.CountOpen(tx)
+	d.Reviews = reviewsItem
+	d.Reviews.Count, d.Reviews.More = uint64(len(open)+requests), next != 0
+	return cmp.Or(errReviews, err)
+}
+
+// readPreparation reads the checklist that is due, the duties that lapse, and the pupils without a card.
+func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
+	school, err := checklist.Read(tx)
+	if err != nil {
+		return err
+	}
+	if d.Checklist, err = s.readDueList(school); err != nil {
+		return err
+	}
+
+	if tx.Params().CountsFrom == attendance.Undecided {
+		d.EarliestDay = tx.Today().Time()
+	}
+	if !d.Checklist.AsksFor(cardsStep.key) {
+		d.WithoutCard = school.WithoutCard()
+	}
+
+	// One row stands for all lapses of a kind of duty, with the earliest.
+	slices.SortStableFunc(school.Vacancies, func(a, b checklist.Vacancy) int { return cmp.Compare(a.From, b.From) })
+	for _, v := range school.Vacancies {
+		isListed := slices.ContainsFunc(d.Lapses, func(l ui.Lapse) bool { return l.Kind == v.Post.String() })
+		if v.Duty != 0 && !isListed {
+			d.Lapses = append(d.Lapses, uiLapse(v))
+		}
+	}
+	return nil
+}
+
+func (s *Site) readSchoolToday(tx *access.Scope, d *ui.AdminHome) error {
+	classes, _, err := s.readClasses(tx)
+	d.Today = countOf(classes...)
+	return err
+}

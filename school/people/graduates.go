@@ -1,0 +1,74 @@
+package people
+
+import (
+	"context"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+)
+
+// Graduates are the active pupils whose class has graduated or will, and who have no later class.
+type Graduates struct {
+	Gone   []uint64       // whose last day has passed
+	Coming int            // the number of the others
+	From   attendance.Day // on which all of those have gone
+}
+
+// ReadGraduates returns the graduates. It checks no rights.
+func ReadGraduates(s *access.Scope) (g Graduates, err error) {
+	promotions, err := s.Promotions()
+	if err != nil {
+		return g, err
+	}
+
+	for _, p := range promotions {
+		if p.To != 0 {
+			continue
+		}
+		for _, id := range p.Users {
+			if err := g.add(s, id, p.On); err != nil {
+				return Graduates{}, err
+			}
+		}
+	}
+	return g, nil
+}
+
+func (g *Graduates) add(s *access.Scope, id uint64, on attendance.Day) error {
+	u, err := s.User(id)
+	if err != nil || !u.Active || u.Role != attendance.Student {
+		return err
+	}
+	all, err := Memberships(s.ReadTx, id)
+	if err != nil || slices.ContainsFunc(all, func(m Membership) bool { return m.isStay() && m.Until > on }) {
+		return err
+	}
+
+	if on <= s.Today() {
+		g.Gone = attendance.Union(g.Gone, []uint64{id})
+		return nil
+	}
+	g.Coming++
+	g.From = max(g.From, on)
+	return nil
+}
+
+// DeactivateGraduates deactivates the graduates whose last day has passed. The caller must be an administrator. After
+// an error some may be deactivated, and a repeated call serves the others.
+func DeactivateGraduates(ctx context.Context, c *access.Caller) error {
+	var g Graduates
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		g, err = ReadGraduates(s)
+		return err
+	}); err != nil {
+		return err
+	}
+
+	for _, id := range g.Gone {
+		if _, err := c.Step(ctx, attendance.DeactivateUser{UserID: id}); err != nil {
+			return err
+		}
+	}
+	return nil
+}

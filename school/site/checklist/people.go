@@ -1,0 +1,78 @@
+package checklist
+
+import (
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/people"
+	"hadir/store"
+)
+
+// Pupils is done when a class has a pupil, today or later. Its figures are the pupils and their classes.
+func Pupils(s School) (Progress, error) {
+	if s.ready.Pupils > 0 {
+		return Progress{Done: true, Figures: []any{s.ready.Pupils, len(s.filledClasses())}}, nil
+	}
+	return Progress{}, nil
+}
+
+// Teachers is done when the school has an active teacher. Its figure is their number.
+func Teachers(s School) (Progress, error) {
+	active := people.UserFilter{Role: attendance.Teacher, Active: new(true)}
+	teachers, _, err := people.UsersByName(s.Scope, active, 0, store.MaxPage)
+	return counted(len(teachers)), err
+}
+
+// Homerooms is done when each class with pupils has a homeroom teacher. Its figures are those that have, and all.
+func Homerooms(s School) (Progress, error) {
+	classes := s.filledClasses()
+	with := 0
+	for _, class := range classes {
+		if len(class.Heads) > 0 {
+			with++
+		}
+	}
+	return share(with, len(classes)), nil
+}
+
+// Principal is done when a teacher has that duty, and it does not lapse.
+func Principal(s School) (Progress, error) {
+	return Progress{Done: !s.isVacant(attendance.PrincipalDuty)}, nil
+}
+
+// FrontDesk is done when each school day of the week has a front desk.
+func FrontDesk(s School) (Progress, error) {
+	duties, err := RecentDuties(s.Scope)
+	hasOne := slices.ContainsFunc(duties, func(d Duty) bool { return d.Post == attendance.FrontDeskDuty })
+	return Progress{Done: hasOne && !s.isVacant(attendance.FrontDeskDuty)}, err
+}
+
+// guardiansPercent is the share of pupils with a guardian's number that is enough. Some families have no phone.
+const guardiansPercent = 90
+
+// Guardians is done when nearly all pupils have a guardian with a number. Its figures are those who have, and all.
+func Guardians(s School) (Progress, error) {
+	p := share(s.ready.Guardians, s.ready.Pupils)
+	p.Done = s.ready.Guardians > 0 && 100*s.ready.Guardians >= guardiansPercent*s.ready.Pupils
+	return p, nil
+}
+
+// Cards is done when each pupil has a card of either kind, or a PIN of a machine. Its figures are those who have, and
+// all.
+func Cards(s School) (Progress, error) { return share(s.ready.Cards, s.ready.Pupils), nil }
+
+// WithoutCard returns how many pupils lack a card in a school where most have one at the gate.
+func (s School) WithoutCard() int {
+	if !HasGate(s.ReadTx) || 2*s.ready.Cards <= s.ready.Pupils {
+		return 0
+	}
+	return s.ready.Pupils - s.ready.Cards
+}
+
+func (s School) filledClasses() []people.Coming {
+	return slices.DeleteFunc(slices.Clone(s.classes), func(c people.Coming) bool { return len(c.People) == 0 })
+}
+
+func (s School) isVacant(post attendance.DutyKind) bool {
+	return slices.ContainsFunc(s.Vacancies, func(v Vacancy) bool { return v.Post == post })
+}

@@ -1,0 +1,147 @@
+package checklist
+
+import (
+	"cmp"
+	"slices"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/people"
+	"hadir/store"
+)
+
+// The change of the school year lasts from 1 June to 31 August. These are its days before and from 1 July.
+const (
+	daysBeforeYear = 30
+	daysIntoYear   = 62
+)
+
+// Year is a change of the school year. It goes by where the pupils are, so an import can replace the promotion.
+type Year struct {
+	Begins   attendance.Day // 1 July; 0 if the school is in no such change
+	FirstDay attendance.Day // on which the first class moves on; 0 if none does
+
+	before  attendance.Day // a day of the old year
+	classes int            // that had pupils on it
+	moved   int            // those of them whose pupils move on
+}
+
+// ReadYear returns the change of the school year in which the school is. A school that counts no day of the old year,
+// or had no pupil in it, is being set up instead.
+func ReadYear(s *access.Scope) (Year, error) {
+	today := s.Today()
+	y := Year{Begins: (today + daysBeforeYear).FirstOfSchoolYear()}
+	y.before = max(y.Begins-daysBeforeYear, s.Params().CountsFrom)
+	if today >= y.Begins+daysIntoYear || y.before > min(today, y.Begins-1) {
+		return Year{}, nil
+	}
+
+	classes, err := people.Classes(s)
+	if err != nil {
+		return Year{}, err
+	}
+	for _, class := range classes {
+		members, err := s.MembershipsIn(class.ID)
+		if err != nil {
+			return Year{}, err
+		}
+		y.add(members)
+	}
+	if y.classes == 0 {
+		return Year{}, nil
+	}
+	return y, nil
+}
+
+// add counts a class. It moves on when most of its pupils leave it during the change.
+func (y *Year) add(members []store.Membership) {
+	var ends []attendance.Day
+	for _, m := range members {
+		stay, ok := m.Periods.Find(y.before.Only())
+		if ok && m.Part == store.Member {
+			ends = append(ends, stay.Until)
+		}
+	}
+	if len(ends) == 0 {
+		return
+	}
+
+	y.classes++
+	slices.Sort(ends)
+	end := ends[len(ends)/2]
+	if end <= y.Begins+daysIntoYear {
+		y.moved++
+		y.FirstDay = min(cmp.Or(y.FirstDay, end), end)
+	}
+}
+
+// Promotion is done when the pupils of all classes move on. Its figures are those classes, and all.
+func Promotion(s School) (Progress, error) {
+	p := share(s.Year.moved, s.Year.classes)
+	p.Done = p.Done && s.ready.Pupils > 0 // An end of all memberships is no promotion.
+	return p, nil
+}
+
+// NewPupils is done when pupils join the school for the new year. Its figure is their number.
+func NewPupils(s School) (Progress, error) {
+	if s.Year.FirstDay == 0 {
+		return Progress{}, nil
+	}
+
+	var known []uint64
+	for _, class := range s.classes {
+		old, err := s.PeopleDuring(class.ID, attendance.Period{Since: s.Year.before, Until: s.Year.FirstDay})
+		if err != nil {
+			return Progress{}, err
+		}
+		known = attendance.Union(known, old[store.Member])
+	}
+
+	n := 0
+	for _, class := range s.classes {
+		for _, u := range class.People {
+			if _, isKnown := slices.BinarySearch(known, u.ID); !isKnown {
+				n++
+			}
+		}
+	}
+	return counted(n), nil
+}
+
+// Holidays is done when the calendar has an entry that begins in the new year. Its figure is their number.
+func Holidays(s School) (Progress, error) {
+	first := max(s.Year.Begins, s.Year.FirstDay)
+	n := 0
+	for row := range s.FactRows(attendance.SpecialDayFact, 0) {
+		if row.Until <= first {
+			continue
+		}
+		f, err := s.Fact(attendance.SpecialDayFact, row.ID)
+		if err != nil {
+			return Progress{}, err
+		}
+		if f.Days().Since >= first {
+			n++
+		}
+	}
+	return counted(n), nil
+}
+
+// Duties is done when the school has a principal, and no duty lapses.
+func Duties(s School) (Progress, error) {
+	isOpen := func(v Vacancy) bool { return v.Duty != 0 || v.Post == attendance.PrincipalDuty }
+	return Progress{Done: !slices.ContainsFunc(s.Vacancies, isOpen)}, nil
+}
+
+// Graduates is done when the classes have moved on, and no graduate is active. It waits until they have left. Its
+// figure is their number.
+func Graduates(s School) (Progress, error) {
+	g, err := people.ReadGraduates(s.Scope)
+	switch {
+	case len(g.Gone) > 0:
+		return Progress{Figures: []any{len(g.Gone)}}, err
+	case g.Coming > 0:
+		return Progress{Figures: []any{g.Coming}, From: g.From}, err
+	}
+	return Progress{Done: s.Year.moved == s.Year.classes}, err
+}

@@ -1,0 +1,32 @@
+package ui
+
+import "time"
+
+// AdminHome is the first page of an administrator.
+type AdminHome struct {
+	Inputs
+
+	Asks        Asks
+	Reviews     HubItem
+	Untold      Untold
+	WithoutCard int     // number of pupils
+	Lapses      []Lapse // one for each kind of duty
+
+	Checklist   Checklist // empty unless one is due
+	EarliestDay time.Time // that the page offers as the first day that counts; zero if that is decided
+
+	Today Count // of the pupils
+	Menu  []MenuGroup
+}
+
+// HasWaiting reports whether the page has a row about something that waits.
+func (h AdminHome) HasWaiting() bool {
+	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses)
+	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More
+}
+
+// AtSchool returns how many pupils have come today, on time or late.
+func (h AdminHome) AtSchool() int { return h.Today.Present + h.Today.Late }
+
+// Due returns how many pupils have school today, without those whose class is not taken.
+func (h AdminHome) Due() int { return h.Today.People - h.Today.NoSchool - h.Today.Unknown }
