@@ -64,7 +64,7 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 	}
 	for _, pupil := range []uint64{aniID, budiID, citraID} {
 		want("guardians", "open")
-		w.addGuardian(pupil, "+6280000001234")
+		w.addGuardian(pupil, "6280000001234")
 	}
 	want("guardians", "done")
 	w.wantPage(w.get(adminID, "/check-in"), http.StatusOK, `class="checkin"`)

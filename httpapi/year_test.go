@@ -68,7 +68,7 @@ func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
 	s.wantWords(adminID, "/admin", "School begins on Monday, 12 July 2027")
 
 	// A new pupil needs a card before the first day, and the graduate is not counted.
-	pupil := s.must(adminID, "POST /users", `{"name":"Dewi","role":"student","nis":"270101"}`).at("id")
+	pupil := s.must(adminID, "POST /users", `{"name":"Dewi","role":"student"}`).at("id")
 	s.must(adminID, "POST /groups/1/join", fmt.Sprintf(`{"users":[%v],"since":"2027-07-12"}`, pupil))
 	s.wantOpenYearSteps("cards holidays duties graduates")
 	s.wantWords(adminID, "/admin", "2 of 3 pupils have a card", "Wait until 12 Jul 2027")

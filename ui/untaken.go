@@ -18,14 +18,12 @@ type SchoolQuestion struct {
 	Key string // idempotency key of the answer
 }
 
-// Asks is what the first page asks about sessions that are not taken, and about pupils without a class.
+// Asks is what an administrator is asked about sessions that are not taken, and about pupils without a class.
 type Asks struct {
-	Own []Untaken // of a teacher's classes
-
-	Question *SchoolQuestion // the latest one, for an administrator
+	Question *SchoolQuestion // the latest one
 	HasMore  bool            // the administrator's list has further questions, or days with classes that are not taken
 
-	Classless      int      // number of pupils without a class, for an administrator
+	Classless      int      // number of pupils without a class
 	ClasslessNames []string // of the first ones
 }
 

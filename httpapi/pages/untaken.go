@@ -79,15 +79,8 @@ func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, er
 // maxClasslessNames keeps the warning about pupils without a class to about two lines.
 const maxClasslessNames = 6
 
-// readAsks returns what the first page asks its user.
+// readAsks returns what the first page asks an administrator.
 func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) {
-	if tx.Viewer.Role == attendance.Student {
-		return asks, nil
-	}
-	if asks.Own, err = s.readOwnUntaken(tx); err != nil || tx.Viewer.Role != attendance.Admin {
-		return asks, err
-	}
-
 	school, errSchool := s.Untaken.School(tx)
 	classless, err := people.WithoutClass(tx.ReadTx, tx.Today())
 	if err := cmp.Or(errSchool, err); err != nil {

@@ -25,6 +25,7 @@ var All = slices.Concat(
 	[]Slot{
 		long("first-start", "./tests/system", "TestFirstStartLeadsToASignIn",
 			"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer"),
+		long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide"),
 		long("messages", "./tests/system", "TestMessagesOfAMorningWithAnOutage"),
 		long("mornings", "./school/parents/notices", "TestMornings"),
 		long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",

@@ -36,10 +36,10 @@ func reachFirstCard(t *testing.T, link string) (clicks int) {
 	defer browser.Close()
 	teacher, kiosk := newVisitor(t, browser, &clicks), newVisitor(t, browser, &clicks)
 	teacher.setUpSchool(link)
+	teacher.click(`a[href$="/setup/enter"]`)
 	teacher.importPupils()
-	kiosk.open(teacher.addKiosk())
-	kiosk.fill("#code", teacher.text(".secret .token"))
-	kiosk.click("button.main")
+	teacher.click("#step-kiosk a")
+	teacher.pair(kiosk)
 	kiosk.await("document.querySelector('#card')")
 	must(t, kiosk.ReadCard(strconv.Itoa(firstCard))) // tests the reader
 	kiosk.await("document.querySelector('#name')?.innerText.includes('Gerbang')")
@@ -99,6 +99,51 @@ func (v visitor) fill(selector, text string) {
 	v.check(v.Type(selector, text))
 }
 
+// follow is click for a link or a button that leads to another page, for which it waits.
+func (v visitor) follow(selector string) {
+	v.t.Helper()
+	v.onElement(selector, "window.isLeft = true")
+	v.click(selector)
+	v.await("!window.isLeft")
+}
+
+// onElement waits for an element, and runs a statement in which it has the name el.
+func (v visitor) onElement(selector, statement string) {
+	v.t.Helper()
+	find := fmt.Sprintf("document.querySelector(%q)", selector)
+	v.await(find)
+	_, err := chromium.Eval[bool](v.Page, fmt.Sprintf("{ const el = %s; %s; true }", find, statement))
+	v.check(err)
+}
+
+// choose picks the option with a text.
+func (v visitor) choose(selector, option string) {
+	v.t.Helper()
+	*v.clicks++
+	v.onElement(selector, fmt.Sprintf("el.value = [...el.options].find((o) => o.text === %q).value", option))
+}
+
+func (v visitor) pickDay(selector string, day time.Time) {
+	v.t.Helper()
+	*v.clicks++
+	v.onElement(selector, fmt.Sprintf("el.value = %q", day.Format(time.DateOnly)))
+}
+
+// upload fills a field with a CSV file.
+func (v visitor) upload(selector, content string) {
+	v.t.Helper()
+	*v.clicks++
+	const choose = `const d = new DataTransfer(); d.items.add(new File([%q], "daftar.csv")); el.files = d.files`
+	v.onElement(selector, fmt.Sprintf(choose, content))
+}
+
+// print presses the page's button for printing. The browser's dialog is left out.
+func (v visitor) print() {
+	v.t.Helper()
+	v.onElement("[data-print]", "window.print = () => {}")
+	v.click("[data-print]")
+}
+
 func (v visitor) text(selector string) string {
 	v.t.Helper()
 	v.await(fmt.Sprintf("document.querySelector(%q)", selector))
@@ -116,38 +161,30 @@ func (v visitor) setUpSchool(link string) {
 	v.fill("#password", firstPassword)
 	v.fill("#again", firstPassword)
 	v.click("button.main")
-	v.click(`a[href$="/setup/enter"]`)
 }
 
-// importPupils leads from the checklist back to it.
+// importPupils leads from the first page to the whole checklist.
 func (v visitor) importPupils() {
 	file := "nama;nis;kelas;kartu\n"
 	for i := range importedPupils {
 		file += fmt.Sprintf("Siswa %d;%d;X-%d;%d\n", i, 260000+i, 1+i%30, firstCard+i)
 	}
-	v.click(`main a[href="/admin/checklist"]`)
 	v.click("#step-people a")
-	v.await("document.querySelector('#file')")
-	*v.clicks += 2 // the field, and the file in its dialog
-	_, err := chromium.Eval[bool](v.Page, fmt.Sprintf(`{
-		const chosen = new DataTransfer();
-		chosen.items.add(new File([%q], "siswa.csv"));
-		document.querySelector("#file").files = chosen.files; true
-	}`, file))
-	v.check(err)
+	v.upload("#file", file)
 	v.click("button.main")
 	v.click(".report button.main")
 	v.await("document.querySelector('.report') && !document.querySelector('.report button.main')")
 	v.click(`a.brand`)
+	v.click(`main a[href="/admin/checklist"]`)
 }
 
-// addKiosk leads from the checklist to a pairing code, and returns the address that the page names for the tablet.
-func (v visitor) addKiosk() string {
-	v.click(`main a[href="/admin/checklist"]`)
-	v.click("#step-kiosk a")
+// pair adds a kiosk on the page of devices, and types its code on the tablet.
+func (v visitor) pair(tablet visitor) {
 	v.fill("#name", "Gerbang")
 	v.click(`form[action="/admin/tokens"] button.main`)
-	return regexp.MustCompile(`https?://\S+/kiosk`).FindString(v.text(".secret"))
+	tablet.open(regexp.MustCompile(`https?://\S+/kiosk`).FindString(v.text(".secret")))
+	tablet.fill("#code", v.text(".secret .token"))
+	tablet.follow("button.main")
 }
 
 // awaitOnlyRecord waits until the school has one record, of the person with a name.

@@ -27,7 +27,8 @@
 //   - A user whose stored identifier has an invalid shape is still matched by it, and keeps it.
 //   - A number is taken only if its title or the Mapping says whose it is. An import removes no number, and replaces
 //     a guardian by another person only if the file has the name of the first.
-//   - A teacher who has never had a department joins that of the staff, except in a basic import (groups.go).
+//   - New teachers, and those in a list of teachers, join the staff's department unless they have had one. A basic
+//     import leaves that out.
 //   - The role of a list applies to new users only, and is never that of an administrator.
 //
 // # Trade-offs

@@ -107,16 +107,17 @@ func (p *planner) countStaff(group uint64) (teachers int, err error) {
 	return teachers, nil
 }
 
-// joinsStaff reports whether the user of a row is a teacher who has never been a member of a department, and gets
-// none from the row. So a teacher who was taken out of the staff's department stays out.
-func (p *planner) joinsStaff(e *entry, role attendance.Role, all []store.Membership, want []move) bool {
-	isTeacher := role == attendance.Teacher || role == attendance.Admin && e.listRole == attendance.Teacher
+// joinsStaff reports whether the user of a row is a new teacher, or stands in a list of teachers, and has never been a
+// member of a department nor gets one from the row. So a teacher who was taken out of the department stays out.
+func (p *planner) joinsStaff(w *work, e *entry, all []store.Membership, want []move) bool {
+	isNew := w.old.ID == 0 && w.Role == attendance.Teacher.String()
+	isListed := e.listRole == attendance.Teacher && w.Role != attendance.Student.String()
 	wasMember := slices.ContainsFunc(all, func(m store.Membership) bool {
 		g := p.byID[m.Group] // It is nil if the group is archived.
 		return m.Part == store.Member && g != nil && g.Kind == attendance.Department
 	})
 	getsOne := slices.ContainsFunc(want, func(m move) bool { return !m.isClass() })
-	return p.staff != nil && isTeacher && !wasMember && !getsOne
+	return p.staff != nil && (isNew || isListed) && !wasMember && !getsOne
 }
 
 func (p *planner) addGroup(g *attendance.Group) {

@@ -301,7 +301,7 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 	if err != nil {
 		return err
 	}
-	if p.joinsStaff(e, role, all, want) {
+	if p.joinsStaff(w, e, all, want) {
 		want = append(want, move{group: p.staff, part: store.Member})
 	}
 
