@@ -12,8 +12,9 @@ type AdminHome struct {
 	WithoutCard int     // number of pupils
 	Lapses      []Lapse // one for each kind of duty
 
-	Checklist   Checklist // empty unless one is due
-	EarliestDay time.Time // that the page offers as the first day that counts; zero if that is decided
+	Checklist   Checklist  // empty unless one is due
+	EarliestDay time.Time  // that the page offers as the first day that counts; zero if that is decided
+	Classes     ClassTable // empty unless a checklist is due
 
 	Today Count // of the pupils
 	Menu  []MenuGroup

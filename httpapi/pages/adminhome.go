@@ -9,6 +9,7 @@ import (
 	"hadir/httpapi/auth"
 	"hadir/school/access"
 	"hadir/school/checkin"
+	"hadir/school/people"
 	"hadir/school/site/checklist"
 	"hadir/store"
 	"hadir/ui"
@@ -63,7 +64,7 @@ func (s *Site) readToReview(tx *access.Scope, d *ui.AdminHome) error {
 	return cmp.Or(errReviews, err)
 }
 
-// readPreparation reads the checklist that is due, the duties that lapse, and the pupils without a card.
+// readPreparation reads the checklist that is due with the classes, the duties that lapse, and the missing cards.
 func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
 	school, err := checklist.Read(tx)
 	if err != nil {
@@ -79,16 +80,29 @@ func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
 	if !d.Checklist.AsksFor(cardsStep.key) {
 		d.WithoutCard = school.WithoutCard()
 	}
+	d.Lapses = earliestLapses(school.Vacancies)
+	if d.Checklist.IsSettled() {
+		return nil
+	}
 
-	// One row stands for all lapses of a kind of duty, with the earliest.
-	slices.SortStableFunc(school.Vacancies, func(a, b checklist.Vacancy) int { return cmp.Compare(a.From, b.From) })
-	for _, v := range school.Vacancies {
-		isListed := slices.ContainsFunc(d.Lapses, func(l ui.Lapse) bool { return l.Kind == v.Post.String() })
+	classes, err := people.Classes(tx)
+	if err != nil {
+		return err
+	}
+	d.Classes, err = readClassTable(tx, classes, d.Inputs)
+	return err
+}
+
+// earliestLapses returns the first duty of each kind that lapses.
+func earliestLapses(all []checklist.Vacancy) (lapses []ui.Lapse) {
+	byDay := func(a, b checklist.Vacancy) int { return cmp.Compare(a.From, b.From) }
+	for _, v := range slices.SortedStableFunc(slices.Values(all), byDay) {
+		isListed := slices.ContainsFunc(lapses, func(l ui.Lapse) bool { return l.Kind == v.Post.String() })
 		if v.Duty != 0 && !isListed {
-			d.Lapses = append(d.Lapses, uiLapse(v))
+			lapses = append(lapses, uiLapse(v))
 		}
 	}
-	return nil
+	return lapses
 }
 
 func (s *Site) readSchoolToday(tx *access.Scope, d *ui.AdminHome) error {

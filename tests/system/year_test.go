@@ -255,7 +255,7 @@ func (y *schoolYear) importTeachers() {
 func (y *schoolYear) chooseTeachers() {
 	v := y.admin
 	for i := range yearClasses {
-		v.choose(fmt.Sprintf(".classes tbody tr:nth-child(%d) select", i+1), teacherName(i))
+		v.choose(fmt.Sprintf(".classtable tbody tr:nth-child(%d) select", i+1), teacherName(i))
 	}
 	v.follow("#save-heads")
 
