@@ -102,7 +102,7 @@ func TestFirstPageOfAnAdministratorSaysNoZero(t *testing.T) {
 	s.checkInAt("06:58", aniID, "in")
 	page := s.page(adminID, "/admin")
 	wantAbsent(t, page, `id="waiting"`)
-	wantParts(t, wordsOf(page), "1 of 3 pupils are at school")
+	wantParts(t, wordsOf(page), "33% 1 of 3")
 	wantAbsent(t, wordsOf(page), " 0 ")
 }
 

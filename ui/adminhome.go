@@ -16,7 +16,7 @@ type AdminHome struct {
 	EarliestDay time.Time  // that the page offers as the first day that counts; zero if that is decided
 	Classes     ClassTable // empty unless a checklist is due
 
-	Today Count // of the pupils
+	Today Summary
 	Menu  []MenuGroup
 }
 
@@ -25,9 +25,3 @@ func (h AdminHome) HasWaiting() bool {
 	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses)
 	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More
 }
-
-// AtSchool returns how many pupils have come today, on time or late.
-func (h AdminHome) AtSchool() int { return h.Today.Present + h.Today.Late }
-
-// Due returns how many pupils have school today, without those whose class is not taken.
-func (h AdminHome) Due() int { return h.Today.People - h.Today.NoSchool - h.Today.Unknown }

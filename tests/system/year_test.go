@@ -330,11 +330,13 @@ func (y *schoolYear) liveMorning(day time.Time, pupils int) {
 
 	y.startAt(day.Add(10 * time.Hour))
 	y.goHome()
-	today := y.admin.text("#today-count")
-	want := []string{fmt.Sprint(pupils), fmt.Sprint(pupils)}
+	today := y.admin.text("#summary .headline") + " " + y.admin.text("#summary .chips .present")
+	n := fmt.Sprint(pupils)
+	want := []string{"100", n, n, n} // These are the share, who came of how many, and who was on time.
 	if !slices.Equal(regexp.MustCompile(`\d+`).FindAllString(today, -1), want) {
 		y.t.Errorf("%s: %q, want all %d pupils at school", day.Format(time.DateOnly), today, pupils)
 	}
+	y.admin.await("!document.querySelector('#summary .absent, #summary .not_taken')")
 }
 
 // printedCodes returns the codes on the printed cards. Pages have them only as pictures, so it reads them from the
@@ -346,13 +348,16 @@ func (y *schoolYear) printedCodes() (codes []string) {
 	defer func() { must(y.t, state.Close()) }()
 
 	must(y.t, state.View(func(tx *store.ReadTx) error {
-		users, err := tx.Users(0, store.MaxPage)
-		for _, u := range users {
-			if strings.HasPrefix(u.Name, "Siswa") && slices.Contains(y.printed, u.Name) {
+		for id := uint64(1); id < tx.Meta().NextUser; id++ {
+			u, err := tx.User(id)
+			if err != nil {
+				return err
+			}
+			if slices.Contains(y.printed, u.Name) {
 				codes = append(codes, u.PrintedCard)
 			}
 		}
-		return err
+		return nil
 	}))
 	return codes
 }
@@ -362,7 +367,7 @@ func (y *schoolYear) closeLastMonth() {
 	y.goHome()
 	v := y.admin
 	v.follow(`nav a[href="/recap"]`)
-	v.follow(".months a")
+	v.follow("main .heading a.round")
 	v.follow(`form[method=post][action^="/recap"] button.main`)
 	v.await("document.querySelector('.done')")
 }

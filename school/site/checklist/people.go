@@ -5,7 +5,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/school/people"
-	"hadir/store"
 )
 
 // Pupils is done when a class has a pupil, today or later. Its figures are the pupils and their classes.
@@ -18,8 +17,8 @@ func Pupils(s School) (Progress, error) {
 
 // Teachers is done when the school has an active teacher. Its figure is their number.
 func Teachers(s School) (Progress, error) {
-	active := people.UserFilter{Role: attendance.Teacher, Active: new(true)}
-	teachers, _, err := people.UsersByName(s.Scope, active, 0, store.MaxPage)
+	staff, err := people.ActiveStaff(s.ReadTx)
+	teachers := slices.DeleteFunc(staff, func(u attendance.User) bool { return u.Role != attendance.Teacher })
 	return counted(len(teachers)), err
 }
 
