@@ -406,7 +406,7 @@ var probes = map[string]probe{
 	"POST /admin/aside":                                button("", "aside=kiosk"),
 	"POST /admin/first-day":                            button("", "counts_from="+tuesday),
 	"POST /admin/promotion/graduates":                  button("", ""),
-	"POST /admin/duties/fill":                          button("", "teacher.principal.0.0=2&first.principal.0.0="+monday),
+	"POST /admin/duties/fill":                          button("", "teacher.principal=2&first.principal="+monday),
 	"POST /admin/duties/end":                           button("", "end=1"),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 

@@ -107,7 +107,8 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 	params := attendance.DefaultParams()
 	params.CountsFrom = attendance.Undecided
 	w.node.setUp(t, attendance.SetParams{Params: params})
-	w.wantPage(w.postForm(adminID, "/admin/first-day", "counts_from=2026-11-22"), http.StatusBadRequest, "wrong-first-day")
+	past := w.postForm(adminID, "/admin/first-day", "counts_from=2026-11-22")
+	w.wantPage(past, http.StatusBadRequest, "wrong-first-day")
 	want("counting", "open")
 	w.wantDone(w.postForm(adminID, "/admin/first-day", "counts_from=2027-03-23"), "/admin", "changed")
 	w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, "Sekolah siap", "Mulai 23 Mar 2027")

@@ -171,7 +171,7 @@ func TestWeeklyDutyAppliesOnItsWeekday(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, "/admin/duties", "user_id=2&kind=front_desk&weekday=2&last=2026-12-01&first="+monday, http.StatusSeeOther)
-	wantParts(t, wordsOf(s.page(adminID, "/admin/duties")), "Guru Front desk · Every Tuesday · 23 Nov 2026 – 1 Dec 2026")
+	s.wantWords(adminID, "/admin/duties", "Guru Front desk · Every Tuesday · 23 Nov 2026 – 1 Dec 2026")
 	for day, want := range map[string]bool{monday: false, tuesday: true, "2026-12-01": true, "2026-12-08": false} {
 		s.setClock(day, "07:00")
 		if got := strings.Contains(s.page(teacherID, "/more"), `href="/desk"`); got != want {

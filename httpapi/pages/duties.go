@@ -105,7 +105,7 @@ func addDuty(r *request, in *form, _ *ui.Duties) (next, error) {
 // fillVacancies adds a duty without an end for each field teacher.KEY that has a teacher. The key of a vacancy begins
 // with its kind and its weekday. After an error, the page offers those that are still open.
 func fillVacancies(r *request, in *form, _ *ui.Duties) (next, error) {
-	var result error = invalid.New("teachers", invalid.Missing)
+	added := 0
 	for _, name := range slices.Sorted(maps.Keys(in.values)) {
 		key, isTeacher := strings.CutPrefix(name, "teacher.")
 		if !isTeacher || in.text(name) == "" {
@@ -115,11 +115,16 @@ func fillVacancies(r *request, in *form, _ *ui.Duties) (next, error) {
 		kind, rest, _ := strings.Cut(key, ".")
 		weekday, _, _ := strings.Cut(rest, ".")
 		duty := facts.Form{"user_id": in.text(name), "kind": kind, "weekday": weekday, "first": in.text("first." + key)}
-		if result = createFact(r, in.keyFor(key), attendance.DutyFact, duty); result != nil {
-			break
+		if err := createFact(r, in.keyFor(key), attendance.DutyFact, duty); err != nil {
+			return nil, err
 		}
+		added++
 	}
-	return done(dutiesPath, "changed"), result
+
+	if added == 0 {
+		return nil, invalid.New("teachers", invalid.Missing)
+	}
+	return done(dutiesPath, "changed"), nil
 }
 
 // endDuty makes yesterday the last day of a duty. Its earlier days stay, because they name who signs their recap.

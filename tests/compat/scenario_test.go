@@ -215,6 +215,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.shifts()
 		w.breaks()
 		w.spans()
+		w.longDuty()
 	}
 	if level >= attendance.RollLevel {
 		w.rolls()
