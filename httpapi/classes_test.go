@@ -140,6 +140,7 @@ func TestHomeroomTeacherReplacesTheCardAndThePasswordOfOwnPupilsOnly(t *testing.
 	s.form(adminID, printPage, "", http.StatusSeeOther)
 	lost := s.printedCode(aniID)
 
+	wantParts(t, s.page(teacherID, "/people/3/days/"+s.day(0)), `href="/people/3/card"`)
 	s.form(teacherID, "/people/3/card", "", http.StatusSeeOther)
 	s.wantCard("07:00", lost, "unknown 07:00")
 	s.wantCard("07:01", s.printedCode(aniID), "in 07:01 Ani · X-1")

@@ -33,7 +33,7 @@ type PersonDay struct {
 	SendHome, Permit *LeaveForm // nil if the user may not enter them
 
 	MayExcuse, MayCheckIn, IsLate bool
-	SeesGuardians                 bool
+	SeesGuardians, Reissues       bool
 	NoCheckOut                    bool // the person is a pupil, and pupils do not check out
 }
 

@@ -130,6 +130,9 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 		}
 		d.MayCheckIn = running && p.user.Active && tx.NeedNow(user) == nil
 		if p.user.Role == attendance.Student && !p.user.Erased {
+			if d.Reissues, err = tx.Reissues(user); err != nil {
+				return err
+			}
 			if d.SeesGuardians, err = tx.SeesGuardians(user); err != nil {
 				return err
 			}
