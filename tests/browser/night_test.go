@@ -72,8 +72,8 @@ func TestDesksShowTheRunningNightAfterMidnight(t *testing.T) {
 	p.awaitText("#summary .absent", "2")
 	p.awaitText(".night", session+": X-1")
 	p.open("/desk")
-	p.awaitText(".stats a", "32 of")
-	p.awaitText(".stats .absent", "2")
+	p.awaitText("#school .present", "32 present")
+	p.awaitText("#school .absent", "2 absent")
 	p.awaitText(".night", session+": X-1")
 
 	p.open("/groups/1")

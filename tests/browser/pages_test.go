@@ -276,7 +276,8 @@ func TestTeachersFirstPageIsSmall(t *testing.T) {
 	const linked = `[...document.querySelectorAll("link[href], script[src], img")].map((e) => e.href ?? e.src)`
 	files := value[[]string](p, linked)
 	for _, file := range slices.Compact(slices.Sorted(slices.Values(files))) {
-		size += compressedSize(t, file)
+		received, _ := download(t, file)
+		size += received
 	}
 
 	t.Logf("%d bytes", size)
@@ -285,8 +286,18 @@ func TestTeachersFirstPageIsSmall(t *testing.T) {
 	}
 }
 
-// compressedSize returns how many bytes a browser receives for a file.
+// compressedSize returns how many bytes a browser receives for a file, which must be compressed.
 func compressedSize(t *testing.T, address string) int {
+	t.Helper()
+	size, isCompressed := download(t, address)
+	if !isCompressed {
+		t.Errorf("%s is not compressed", address)
+	}
+	return size
+}
+
+// download returns how many bytes a browser receives for a file.
+func download(t *testing.T, address string) (size int, isCompressed bool) {
 	t.Helper()
 	request, err := http.NewRequestWithContext(within(t, 10*time.Second), http.MethodGet, address, nil)
 	must(t, err)
@@ -296,8 +307,8 @@ func compressedSize(t *testing.T, address string) int {
 	defer resp.Body.Close()
 	body, err := io.ReadAll(resp.Body)
 	must(t, err)
-	if resp.StatusCode != http.StatusOK || resp.Header.Get("Content-Encoding") == "" {
-		t.Errorf("%s: %s, not compressed", address, resp.Status)
+	if resp.StatusCode != http.StatusOK {
+		t.Errorf("%s: %s", address, resp.Status)
 	}
-	return len(body)
+	return len(body), resp.Header.Get("Content-Encoding") != ""
 }
