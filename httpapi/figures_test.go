@@ -36,9 +36,7 @@ func newSchoolOfAllLetters(t *testing.T) school {
 func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	t.Parallel()
 	s := newSchoolOfAllLetters(t)
-	const rest = " 1 Late 1 Sick 1 Excused 1 On school duty 2 Absent 0 Not here yet"
 	const chips = "1 present 1 late 1 sick 1 excused 1 on school duty 2 absent"
-	const apart = "Included above: 1 left"
 	for path, want := range map[string][]string{
 		"/dashboard": {
 			"29% 2 of 7 pupils came to school The late are included.", "X-1 2/7 2 absent", "1 of 1 staff came 1 late",

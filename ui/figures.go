@@ -53,29 +53,6 @@ func (c *Count) Add(code Code) {
 	*c.part(code)++
 }
 
-// Parts returns the figures that add up to People, named by their codes. The rare ones are omitted if they are 0.
-func (c Count) Parts() (parts []Tally) {
-	rare := []Code{OnDuty, Unknown, NoSchool}
-	if c.Unknown > 0 { // It takes that place, so that the figures keep to one line of a phone.
-		rare = append(rare, NotYet)
-	}
-	for _, code := range partOrder {
-		if n := *c.part(code); n > 0 || !slices.Contains(rare, code) {
-			parts = append(parts, Tally{string(code), n})
-		}
-	}
-	return parts
-}
-
-// Apart returns the figures that are no part of People. The rare one is omitted if it is 0.
-func (c Count) Apart() []Tally {
-	all := []Tally{{"left", c.Left}, {"requests", c.Requests}}
-	if c.Visitors > 0 {
-		all = append(all, Tally{"visitors", c.Visitors})
-	}
-	return all
-}
-
 // Figures returns the parts, and then those who have left or have come on a day off. It omits all that are 0.
 func (c Count) Figures() []Tally {
 	all := append(c.Only(partOrder...), Tally{"left", c.Left}, Tally{"visitors", c.Visitors})
