@@ -65,7 +65,7 @@ func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
 		phone.open(link + "&lang=en")
 		must(t, phone.Type("#digits", digits))
 		phone.click("form button")
-		phone.awaitText("main", want)
+		phone.awaitText("body", want)
 	}
 	mother := newTab(t, newDevice(t, b, chromium.Phone), demo.node(1))
 	mother.open(link)
@@ -79,7 +79,7 @@ func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
 	demo.kill(t, demo.info.Nodes[0].ID)
 	demo.kill(t, demo.info.Nodes[2].ID)
 	mother.open(link)
-	mother.awaitText("main", "Wulan Tautan")
+	mother.awaitText("h1", "Wulan Tautan")
 	demo.restart(t)
 	demo.healthy(t)
 	try(newTab(t, stranger, demo.node(2)), "0002", "2 tries are left")

@@ -223,8 +223,15 @@ func TestPrintIsBlackAndHasNoControls(t *testing.T) {
 	p.open("/groups/1")
 	must(t, p.SetDisplay(chromium.Spec{Width: 794, Height: 1123, Dark: true, Media: "print"}))
 	p.await(words + `.startsWith("SMAN 1 Contoh\nPrinted at TIME\nX-1\nDATE · As of TIME\n")`)
-	if n := value[int](p, "[...document.querySelectorAll('a, button')].filter((e) => e.checkVisibility()).length"); n > 0 {
+
+	// A pupil's name is a link on the screen, and plain text on paper.
+	const controls = `[...document.querySelectorAll("a:not(.grow), button")].filter((e) => e.checkVisibility()).length`
+	if n := value[int](p, controls); n > 0 {
 		t.Errorf("%d links and buttons are printed", n)
+	}
+	const name = `((s) => s.color + " " + s.textDecorationLine)(getComputedStyle(document.querySelector("a.grow")))`
+	if style := value[string](p, name); style != "rgb(0, 0, 0) none" {
+		t.Errorf("names are printed in %s", style)
 	}
 	if colour := value[string](p, "getComputedStyle(document.querySelector('.letter')).color"); colour != "rgb(0, 0, 0)" {
 		t.Errorf("letters are printed in %s", colour)
