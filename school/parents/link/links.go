@@ -1,15 +1,12 @@
 package link
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
-	"slices"
 
 	"hadir/attendance"
 	"hadir/school/access"
-	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/store"
 )
@@ -42,29 +39,6 @@ func ReadSlip(s *access.Scope, pupil uint64) (Slip, error) {
 	return slipOf(s, u)
 }
 
-// ReadSlips returns the slips of a group's active pupils by name, or the problem of [access.Scope.NeedLinks].
-func ReadSlips(s *access.Scope, group uint64) (slips []Slip, err error) {
-	if err := s.NeedLinks(group); err != nil {
-		return nil, err
-	}
-	_, errGroup := s.Group(group)
-	members, err := people.ActiveMembers(s.ReadTx, group)
-	if err := cmp.Or(errGroup, err); err != nil {
-		return nil, err
-	}
-	for _, u := range members {
-		if u.Role != attendance.Student {
-			continue
-		}
-		slip, err := slipOf(s, u)
-		if err != nil {
-			return nil, err
-		}
-		slips = append(slips, slip)
-	}
-	return slips, nil
-}
-
 func slipOf(s *access.Scope, pupil attendance.User) (Slip, error) {
 	link, _, err := s.Link(pupil.ID)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
@@ -83,31 +57,6 @@ func phonesOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, 
 		}
 	}
 	return phones, err
-}
-
-// Issue creates a link for each active pupil of a group who has none. After an error, some may have theirs; a repeated
-// call serves the others.
-func Issue(ctx context.Context, c *access.Caller, random io.Reader, group uint64) error {
-	var slips []Slip
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		slips, err = ReadSlips(s, group)
-		return err
-	}); err != nil {
-		return err
-	}
-
-	for _, slip := range slices.DeleteFunc(slips, Slip.IsIssued) {
-		secret, err := attendance.NewLinkSecret(random)
-		if err != nil {
-			return err
-		}
-		link := attendance.Link{UserID: slip.Pupil.ID, Change: attendance.LinkIssued, Secret: secret}
-		result, err := c.Step(ctx, attendance.PutFact{Content: link})
-		if err != nil && result.Outcome.Reason != attendance.FactChanged { // another request may have come first
-			return err
-		}
-	}
-	return nil
 }
 
 // Replace ends the link of a pupil with all its devices, and creates a new one. Under the same key it does so once.
