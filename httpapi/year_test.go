@@ -37,6 +37,21 @@ func TestChecklistReturnsFromJuneToAugust(t *testing.T) {
 	}
 }
 
+func TestPromotionBeforeJuneNamesTheNextStep(t *testing.T) {
+	t.Parallel()
+	for day, want := range map[string]string{"2027-04-30": "!School year", "2027-05-01": "School year 2027/2028"} {
+		s := newSchool(t, withoutDemo)
+		s.travelTo(day)
+		promoted := s.form(adminID, "/admin/promotion", "on=2027-07-12&to.1=2&to.2=0", http.StatusSeeOther)
+		s.wantWords(adminID, promoted.Header.Get("Location"), "Next: ")
+		s.wantWords(adminID, "/admin", want)
+	}
+
+	demo := newSchool(t)
+	promoted := demo.form(adminID, "/admin/promotion", "on=2027-07-12&to.1=2", http.StatusSeeOther)
+	demo.wantWords(adminID, promoted.Header.Get("Location"), "Next: New pupils")
+}
+
 func TestSchoolThatBeginsInJulyIsSetUpAndNotPromoted(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t, withoutDemo)

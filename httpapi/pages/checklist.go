@@ -60,10 +60,13 @@ func (s *Site) setupSteps() []step {
 	}
 }
 
+// newPupilsStep follows a promotion, at any time of the year.
+var newPupilsStep = step{key: "new_pupils", path: importPath, progress: checklist.NewPupils}
+
 // yearSteps are the steps of each new school year, in their order.
 var yearSteps = []step{
 	{key: "promotion", path: promotionPath, progress: checklist.Promotion},
-	{key: "new_pupils", path: importPath, progress: checklist.NewPupils},
+	newPupilsStep,
 	cardsStep,
 	homeroomsStep,
 	guardiansStep,

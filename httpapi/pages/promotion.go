@@ -38,6 +38,10 @@ func readPromotion(r *request, d *ui.Promotion) error {
 	if slices.Contains(d.Form.Wrong, "") {
 		d.Form.Problem = "nothing_picked"
 	}
+	if strings.HasPrefix(d.Form.Done, "promoted") { // A checklist that is due replaces it with its next step.
+		d.Form.NextStep = &ui.Step{Key: newPupilsStep.key, Href: newPupilsStep.path}
+	}
+
 	return r.readState(func(tx *access.Scope) error {
 		change, err := people.ReadYearChange(tx)
 		if err != nil {

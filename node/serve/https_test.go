@@ -105,10 +105,12 @@ func TestNodesThatWereSetUpShareOneAuthority(t *testing.T) {
 		}
 	}
 
-	for addr, scheme := range map[string]string{nodes[0].addr: "https", nodes[0].MachineAddr: "http"} {
+	pages, machines := nodes[0].addr, nodes[0].MachineAddr
+	ends := map[string]string{pages: "https://" + pages + "/admin", machines: "http://" + machines + "/"}
+	for addr, want := range ends {
 		//nolint:bodyclose // the next statement closes it
 		resp := must(admin.client.Get("http://" + addr + "/"))
-		if err := resp.Body.Close(); err != nil || resp.Request.URL.String() != scheme+"://"+addr+"/" ||
+		if err := resp.Body.Close(); err != nil || resp.Request.URL.String() != want ||
 			resp.Header.Get("Strict-Transport-Security") != "" {
 			t.Errorf("%s leads to %s with %v, %v", addr, resp.Request.URL, resp.Header, err)
 		}

@@ -128,7 +128,8 @@ func TestFileAndSheetBringTheSchoolBack(t *testing.T) {
 		"password": {secret}, "again": {secret},
 	}, "/setup/enter?sheet"))
 	b.open(node+"/setup/enter?sheet", `name="current_password"`)
-	sheet := b.send(node+"/admin/backups/sheet", url.Values{"current_password": {secret}}, "pemulihan · SMP Contoh")
+	const aboveHeading = `<p class="small">SMP Contoh</p>`
+	sheet := b.send(node+"/admin/backups/sheet", url.Values{"current_password": {secret}}, aboveHeading)
 	groups := regexp.MustCompile(`<li>(\w{5})</li>`).FindAllStringSubmatch(sheet, -1)
 	var key string
 	for _, g := range groups {

@@ -10,8 +10,10 @@ import (
 	"hadir/store"
 )
 
-// The change of the school year lasts from 1 June to 31 August. These are its days before and from 1 July.
+// The change of the school year lasts from 1 June to 31 August. It begins in May for a school that plans the promotion
+// then. These are the days before and from 1 July.
 const (
+	earlyDays      = 61
 	daysBeforeYear = 30
 	daysIntoYear   = 62
 )
@@ -30,8 +32,9 @@ type Year struct {
 // or had no pupil in it, is being set up instead.
 func ReadYear(s *access.Scope) (Year, error) {
 	today := s.Today()
-	y := Year{Begins: (today + daysBeforeYear).FirstOfSchoolYear()}
-	y.before = max(y.Begins-daysBeforeYear, s.Params().CountsFrom)
+	y := Year{Begins: (today + earlyDays).FirstOfSchoolYear()}
+	june := y.Begins - daysBeforeYear
+	y.before = max(min(today, june), s.Params().CountsFrom)
 	if today >= y.Begins+daysIntoYear || y.before > min(today, y.Begins-1) {
 		return Year{}, nil
 	}
@@ -47,7 +50,7 @@ func ReadYear(s *access.Scope) (Year, error) {
 		}
 		y.add(members)
 	}
-	if y.classes == 0 {
+	if y.classes == 0 || today < june && y.moved == 0 {
 		return Year{}, nil
 	}
 	return y, nil
