@@ -173,7 +173,7 @@ func staffChips(t timesheet.Totals, lang ui.Lang) (chips []ui.Chip) {
 		add(t.Days[k] > 0, cmp.Or(kindTones[k], "info"), lang.Decimal(t.Days[k].Days()), "sheet.staff.kind."+k.String())
 	}
 	add(t.Worked > 0, "plain", sheet.Duration(int(t.Worked)).Text, "sheet.staff.column.worked")
-	add(t.Late > 0, "plain", lang.Decimal(float64(t.Late)), "sheet.staff.column.late")
+	add(t.Late > 0, "plain", lang.Decimal(float64(t.Late)), "timesheets.late")
 	add(t.Early > 0, "plain", lang.Decimal(float64(t.Early)), "sheet.staff.column.early")
 	add(t.NoCheckOuts > 0, "plain", lang.Decimal(float64(t.NoCheckOuts)), "sheet.staff.column.no_check_out")
 	add(t.Doubtful > 0, "warn", lang.Decimal(float64(t.Doubtful)), "sheet.staff.column.doubtful")
