@@ -31,7 +31,7 @@ type screen struct {
 // demoPictures has the screens of the pictures that show a school at work.
 var demoPictures = map[string][]screen{
 	"desks": {
-		{"teacher", "/groups/1", guidePhone}, {"admin", "/desk", guidePhone}, {"student", "/history", guidePhone},
+		{"teacher", "/", guidePhone}, {"admin", "/desk", guidePhone}, {"student", "/history", guidePhone},
 	},
 	"overview": {{"admin", "/dashboard", guideDesktop}},
 	"recap":    {{"admin", "/recap?group_id=1", chromium.Spec{Width: 1366, Height: 700}}},
