@@ -68,6 +68,19 @@ func TestCardsAndLinksAreForThePupilsOfTheComingYear(t *testing.T) {
 	}
 }
 
+func TestTeacherIssuesNoLinkForAPupilWhoJoinsLater(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(adminID, "POST /groups/1/join", fmt.Sprintf(`{"users":[%d],"since":%q}`, citraID, s.day(7)))
+	path := fmt.Sprint("/groups/1/links?user_id=", citraID)
+
+	s.form(teacherID, path, "", http.StatusNotFound)
+	wantParts(t, wordsOf(s.page(adminID, path)), "1 pupil has no link yet.")
+
+	s.form(adminID, path, "", http.StatusSeeOther)
+	wantNone(t, wordsOf(s.page(adminID, path)), "no link yet")
+}
+
 func TestPupilWhoJoinsOrMovesLaterIsListedOnceInTheNewClass(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

@@ -81,7 +81,8 @@ func (sel Selection) single(s *access.Scope, g attendance.Group) (Coming, error)
 
 	today := s.Today()
 	stay, ok := m.Periods.Find(today.Onwards())
-	if !ok || !u.Active {
+	isListed := stay.Has(today) || s.Viewer.Role == attendance.Admin
+	if !ok || !isListed || !u.Active {
 		return Coming{}, store.ErrNotFound
 	}
 	return Coming{Group: g, Since: today, First: max(today, stay.Since), People: []attendance.User{u}}, nil
