@@ -39,3 +39,15 @@ func TestImportedTeachersJoinTheDepartmentOfTheStaffAndNoClub(t *testing.T) {
 		t.Errorf("new groups %v, club %v, staff %v", r.NewGroups, club, staff)
 	}
 }
+
+func TestImportedTeachersPreferTheDepartmentWithTheirName(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	w.importFile("nama,email,peran,grup\nUmi,umi@sekolah.test,guru,Satpam\n"+
+		"Bayu,bayu@sekolah.test,guru,Satpam\nNur,nur@sekolah.test,guru,Guru\n", "")
+
+	w.importFile(teacherList, "")
+	if guards, staff := w.members(3, store.Member), w.members(4, store.Member); len(guards) != 2 || len(staff) != 3 {
+		t.Errorf("guards %v, staff %v", guards, staff)
+	}
+}

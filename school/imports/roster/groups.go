@@ -56,8 +56,8 @@ func (p *planner) readGroups(entries []entry) error {
 // staffName is the name of the department that an import creates for teachers.
 const staffName = "Guru"
 
-// findStaff finds the staff's department: the one with the most teachers and no pupil. Without one, it is the
-// department with the name staffName, which may be new. A basic import has none.
+// findStaff finds the staff's department: the one with the name staffName, else the one with the most teachers and no
+// pupil, else a new one. A basic import has none.
 func (p *planner) findStaff() error {
 	if p.basic {
 		return nil
@@ -68,6 +68,11 @@ func (p *planner) findStaff() error {
 		if g.Kind != attendance.Department || g.ID == 0 {
 			continue
 		}
+		if slices.Contains(p.named(staffName), g) {
+			p.staff = g
+			return nil
+		}
+
 		teachers, err := p.countStaff(g.ID)
 		if err != nil {
 			return err
