@@ -15,21 +15,24 @@ import (
 	"hadir/tests/slots"
 )
 
-// scanPrint returns the texts of the QR codes on the printed page.
+// scanPrint returns the distinct texts of the QR codes on the printed page. Like a camera, it takes more than one
+// picture: zbarimg misses about one code of 3,000 at one resolution, and reads it at the next.
 func (p *tab) scanPrint() []string {
 	p.t.Helper()
 	pdf, err := p.PDF()
 	must(p.t, err)
 	ctx, dir := within(p.t, 2*time.Minute), p.t.TempDir()
-	draw := exec.CommandContext(ctx, "pdftoppm", "-r", "150", "-gray", "-", filepath.Join(dir, "sheet"))
-	draw.Stdin = bytes.NewReader(pdf)
-	must(p.t, draw.Run())
+	for _, dpi := range []string{"150", "160"} {
+		draw := exec.CommandContext(ctx, "pdftoppm", "-r", dpi, "-gray", "-", filepath.Join(dir, "sheet"+dpi))
+		draw.Stdin = bytes.NewReader(pdf)
+		must(p.t, draw.Run())
+	}
 	sheets, err := filepath.Glob(filepath.Join(dir, "sheet*"))
 	must(p.t, err)
 	flags := []string{"--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable"}
 	text, err := exec.CommandContext(ctx, "zbarimg", append(flags, sheets...)...).Output()
 	must(p.t, err)
-	return strings.Fields(string(text))
+	return slices.Compact(slices.Sorted(strings.FieldsSeq(string(text))))
 }
 
 func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
