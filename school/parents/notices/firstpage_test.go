@@ -93,3 +93,14 @@ func TestCheckInsThatComeOnTheNextDayUncoverAnOpenItem(t *testing.T) {
 	s.deliver(s.at("06:55"), 2, 3, 4, 5, 6)
 	s.wantOpen(1)
 }
+
+func TestArrivalOpensNoItemForASessionBeforeMessagesWereSwitchedOn(t *testing.T) {
+	s := newSchool(t, attendance.NewHours(7*60, 12*60), attendance.NewHours(13*60, 16*60))
+	s.configure(func(m *Settings) { m.Enabled = false })
+	s.morning(1)
+	s.jump("12:50")
+	s.configure(func(m *Settings) { m.Enabled = true })
+	s.arrive(allBut()...)
+	s.runUntil("12:52")
+	s.wantStates()
+}

@@ -207,6 +207,7 @@ type plan struct {
 	notices  []store.Notice
 	signs    [attendance.MaxSessions]Sign // of the sessions in which the pupil is absent
 	joined   attendance.Millis            // when the pupil last entered a group, if that is recent and known
+	amended  attendance.Millis            // when an event last concerned the pupil's past, likewise
 
 	bulletins []store.Notice // of all days
 	confirmed uint64         // as in view
@@ -370,7 +371,7 @@ func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 
 	isCalledFor := p.callsFor(n.NoticeKey)
 	switch {
-	case isCalledFor && (p.now < p.expires(n.NoticeKey) || p.aroseTooLate(n.NoticeKey, touched)):
+	case isCalledFor && (p.now < p.expires(n.NoticeKey) || p.aroseTooLate(n.NoticeKey)):
 		if !n.State.IsOpen() {
 			n = p.opened(n, touched)
 		}
@@ -394,11 +395,11 @@ func (p plan) revised(n store.Notice, touched attendance.Millis) store.Notice {
 // notice is stored and expires at once, so that the matter stays on the pages.
 //
 // A pupil seems to stay for the session from 13:00 to 16:00. At 19:00 a gate delivers the check-out of 12:05.
-func (p plan) aroseTooLate(key attendance.NoticeKey, touched attendance.Millis) bool {
+func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 	isKnown := slices.ContainsFunc(p.notices, func(n store.Notice) bool {
 		return n.Session == key.Session && n.About == attendance.Absent && n.State != attendance.NoticeWithdrawn
 	})
-	return key.About == attendance.Absent && !key.Retracts && !isKnown && touched >= p.expires(key)
+	return key.About == attendance.Absent && !key.Retracts && !isKnown && p.amended >= p.expires(key)
 }
 
 // opened returns a notice that begins to wait. The release of an earlier wait does not carry over.

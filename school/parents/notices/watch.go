@@ -35,6 +35,7 @@ type watcher struct {
 	next     attendance.Millis // time of the next one, for a cut-off or a new day
 
 	touched  map[uint64]attendance.Millis // last arrival, review, note, correction or roll of each pupil
+	amended  map[uint64]attendance.Millis // the same, but for an arrival that was reported at once
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
 	missed   map[uint64]attendance.Millis // when a roll call last missed each pupil
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
@@ -79,6 +80,7 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 		dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
 		touched: make(map[uint64]attendance.Millis), joined: make(map[uint64]attendance.Millis),
 		missed: make(map[uint64]attendance.Millis), bulletins: make(map[pupilDay][]store.Notice),
+		amended: make(map[uint64]attendance.Millis),
 	}
 	return seq, nil
 }
@@ -94,7 +96,9 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		w.dirty[d.UserID] = true
-		if d.Kind == attendance.In || d.ReviewOf != 0 || e.At-d.At > activity.MaxDelay {
+		if d.ReviewOf != 0 || e.At-d.At > activity.MaxDelay {
+			w.amend(d.UserID, e.At)
+		} else if d.Kind == attendance.In {
 			w.touched[d.UserID] = e.At
 		}
 	case attendance.Fact:
@@ -110,7 +114,7 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 		}
 		w.allDirty = w.allDirty || !d.IsAboutLetters()
 		if d.IsAboutLetters() {
-			w.touched[d.Subject()] = e.At
+			w.amend(d.Subject(), e.At)
 		}
 	case attendance.UserChange:
 		w.dirty[d.User.ID] = true
@@ -135,6 +139,11 @@ func (w *watcher) note(e attendance.Event, now attendance.Millis) {
 	clear(w.tallies)
 }
 
+// amend records an event that may have changed a pupil's letter in a session that is over.
+func (w *watcher) amend(pupil uint64, at attendance.Millis) {
+	w.touched[pupil], w.amended[pupil] = at, at
+}
+
 // noteRoll records the members of a group whose roll call has changed. It gives them a sign, or overrules one.
 func (w *watcher) noteRoll(tx *store.ReadTx, e attendance.Event) error {
 	f, _ := e.Detail.(attendance.Fact)
@@ -144,7 +153,8 @@ func (w *watcher) noteRoll(tx *store.ReadTx, e attendance.Event) error {
 	}
 
 	for _, id := range roll.Missing {
-		w.touched[id], w.missed[id] = e.At, e.At
+		w.amend(id, e.At)
+		w.missed[id] = e.At
 	}
 	members, err := tx.MembersDuring(roll.GroupID, roll.Days())
 	for _, id := range members {
@@ -216,7 +226,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 		if w.bulletins[d], err = v.dueBulletins(p); err != nil {
 			return nil, err
 		}
-		p.joined = w.joined[d.pupil]
+		p.joined, p.amended = w.joined[d.pupil], w.amended[d.pupil]
 		changed = append(changed, p.changes(w.touched[d.pupil])...)
 		w.next = min(w.next, cmp.Or(p.nextDue(), w.next))
 	}
@@ -237,6 +247,7 @@ func (w *watcher) beginSurvey(v *view) {
 	w.next = v.Params().Zone.Start(v.today + 1)
 	clear(w.tallies)
 	maps.DeleteFunc(w.touched, func(_ uint64, at attendance.Millis) bool { return v.now-at > overdueAfter })
+	maps.DeleteFunc(w.amended, func(_ uint64, at attendance.Millis) bool { return v.now-at > overdueAfter })
 	maps.DeleteFunc(w.joined, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
 	maps.DeleteFunc(w.missed, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
 }
