@@ -65,7 +65,8 @@ func TestHomeroomTeacherDecidesForEachPupilOfHerClass(t *testing.T) {
 	s.form(teacherID, path, body, http.StatusSeeOther)
 	s.wantTellings(teacherID, "Ani waiting", "Budi failed")
 
-	s.must(teacherID, "POST /notices/answer", answerAbout(budiID, "told"))
+	told := fmt.Sprintf(`{"user_id":%d,"date":%q,"session":1,"act":"told"}`, budiID, monday)
+	s.must(teacherID, "POST /notices/answer", told)
 	s.wantNotices(adminID, "", "1 Ani waiting", "2 Budi told", "3 Citra held")
 	class := wordsOf(s.page(teacherID, "/groups/1"))
 	wantParts(t, class, "Told at 08:05 · in person")
