@@ -43,9 +43,12 @@ type Totals [Unknown + 1]Halves
 // Add counts some days.
 func (t *Totals) Add(days ...Letters) {
 	for _, day := range days {
-		codes := day.Codes()
-		for _, code := range codes {
-			t[code] += WholeDay / Halves(len(codes))
+		switch {
+		case day[1] != 0:
+			t[day[0]]++
+			t[day[1]]++
+		case day[0] != 0:
+			t[day[0]] += WholeDay
 		}
 	}
 }

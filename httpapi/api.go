@@ -36,6 +36,7 @@ import (
 	"hadir/school/parents/notices"
 	"hadir/school/people"
 	"hadir/school/register"
+	"hadir/school/register/past"
 	"hadir/school/register/untaken"
 	"hadir/school/site/admin"
 	"hadir/school/site/backups"
@@ -217,12 +218,12 @@ func New(c Config) (*API, error) {
 		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Exports: c.Exports, Archive: c.Archive,
 		Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
-	rolls := new(register.Rolls)
+	rolls, letters := new(register.Rolls), new(past.Index)
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Jobs: c.Jobs, Runner: a, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
-		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls,
+		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls, Past: letters,
 		LinkAddress: func(r *auth.Request, way home.Settings, link attendance.Link) string {
 			return pages.LinkAddress(r, c.Address.Served(), way, link)
 		},
@@ -240,7 +241,7 @@ func New(c Config) (*API, error) {
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),
-		Untaken: new(untaken.Index),
+		Untaken: new(untaken.Index), Past: letters,
 	})
 	if err != nil {
 		a.Close(context.Background())

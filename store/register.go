@@ -74,12 +74,16 @@ func (r *ReadTx) readGroupKinds(f *attendance.Facts) (err error) {
 	if f.OtherKind, err = r.otherKinds(); err != nil {
 		return err
 	}
-	f.Departments, err = r.departments()
+	f.Departments, err = r.Departments()
 	return err
 }
 
-// departments returns the ids of the groups that are no classes, also the archived ones.
-func (r *ReadTx) departments() (ids []uint64, err error) {
+// Departments returns the ids of the groups that are no classes, also the archived ones. They are read only.
+func (r *ReadTx) Departments() (ids []uint64, err error) {
+	for _, kept := range r.sites {
+		return kept.Departments, nil
+	}
+
 	groups, errGroups := r.AllGroups()
 	archived, err := r.ArchivedGroups()
 	for _, g := range append(groups, archived...) {

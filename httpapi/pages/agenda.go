@@ -12,7 +12,6 @@ import (
 	"hadir/school/access"
 	"hadir/school/checkin"
 	"hadir/school/register"
-	"hadir/school/reports/risk"
 	"hadir/store"
 	"hadir/ui"
 )
@@ -96,7 +95,7 @@ func readTodaysTeaching(r *request, d *ui.Agenda) error {
 
 // readFirstAtRisk reads the pupils who are furthest beyond the limits of this semester.
 func readFirstAtRisk(r *request, d *ui.Agenda) error {
-	list, err := risk.Read(r.Context(), r.Caller, r.latest(), r.query)
+	list, err := r.reports().Pupils(r.Context(), r.query)
 	if err != nil {
 		return err
 	}

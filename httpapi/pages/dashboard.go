@@ -2,15 +2,12 @@ package pages
 
 import (
 	"cmp"
-	"net/url"
 	"slices"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
 	"hadir/school/access"
-	"hadir/school/input"
 	"hadir/school/register"
-	"hadir/school/reports/risk"
 	"hadir/school/site/checklist"
 	"hadir/store"
 	"hadir/ui"
@@ -114,21 +111,17 @@ func uiUntakenClass(tx *access.Scope, class register.Roll) (row ui.UntakenClass,
 // The trend has the last weeks with school. It looks further back than that, so that it spans a holiday.
 const trendWeeks, trendWeeksBack = 6, 10
 
-// readOutlook reads the number of pupils at risk, and the trend. That judges weeks, so no refresh repeats it.
+// readOutlook reads the number of pupils at risk, and the trend. That reads every pupil, so no refresh repeats it.
 func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
-	pupils, err := risk.Read(r.Context(), r.Caller, r.latest(), input.NewQuery(nil))
-	if err != nil {
-		return err
-	}
-	d.AtRisk = pupils.AtRisk
-
 	first := today - attendance.Day(today.Weekday()) - 7*(trendWeeksBack-1)
-	dates := url.Values{"from": {first.String()}, "to": {today.String()}}
-	w, err := risk.ReadWeeks(r.Context(), r.Caller, r.latest(), input.NewQuery(dates, risk.Params()...))
+	o, err := r.reports().Outlook(r.Context(), first, today)
 	if err != nil {
 		return err
 	}
-	weeks := slices.DeleteFunc(uiWeeks(&w.Survey, w.Total, 0, langOf(r.Request)), ui.Week.IsEmpty)
+
+	d.AtRisk = o.AtRisk
+	weeks := uiWeeks(&o.Survey, o.Total, len(o.Total)-trendWeeksBack, langOf(r.Request))
+	weeks = slices.DeleteFunc(weeks, ui.Week.IsEmpty)
 	d.Trend = ui.WeekChart{Weeks: weeks[max(0, len(weeks)-trendWeeks):]}
 	return nil
 }

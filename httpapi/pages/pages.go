@@ -23,6 +23,7 @@ import (
 	"hadir/school/people"
 	"hadir/school/problem"
 	"hadir/school/register"
+	"hadir/school/register/past"
 	"hadir/school/register/untaken"
 	"hadir/school/site/admin"
 	"hadir/school/site/backups"
@@ -46,6 +47,7 @@ type Config struct {
 	Notices  *notices.Sender
 	Devices  *activity.Devices
 	Rolls    *register.Rolls
+	Past     *past.Index
 	Untaken  *untaken.Index
 	Suspects *register.Suspects
 	Requests *facts.Requests

@@ -75,13 +75,17 @@ func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 	return d
 }
 
+func (r *request) reports() risk.Reader {
+	return risk.Reader{Caller: r.Caller, How: r.latest(), Past: r.site.Past}
+}
+
 // riskRows is the number of pupils on a page.
 const riskRows = 100
 
 func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 	q, lang := r.query, langOf(r.Request)
 	offset := q.ID("cursor")
-	l, err := risk.Read(r.Context(), r.Caller, r.latest(), q)
+	l, err := r.reports().Pupils(r.Context(), q)
 	*d = ui.AtRisk{
 		Survey: uiSurvey(r, "risk", &l.Survey), Order: string(l.Order), Orders: risk.Orders(), All: l.All,
 		Count: l.AtRisk, Enrolled: l.Enrolled,
@@ -200,7 +204,7 @@ func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.We
 
 func readWeeks(r *request, d *ui.Weeks) error {
 	q, lang := r.query, langOf(r.Request)
-	w, err := risk.ReadWeeks(r.Context(), r.Caller, r.latest(), q)
+	w, err := r.reports().Weeks(r.Context(), q)
 	*d = ui.Weeks{Survey: uiSurvey(r, "weeks", &w.Survey), Attended: attended(risk.Sum(w.Total...), lang)}
 	firstWeek := firstWithSchool(w.Total)
 	d.Chart = ui.WeekChart{Weeks: uiWeeks(&w.Survey, w.Total, firstWeek, lang)}

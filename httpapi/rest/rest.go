@@ -24,6 +24,7 @@ import (
 	"hadir/school/parents/notices"
 	"hadir/school/people"
 	"hadir/school/register"
+	"hadir/school/register/past"
 	"hadir/school/reports/sheet"
 	"hadir/school/site/admin"
 	"hadir/school/site/home"
@@ -42,6 +43,7 @@ type Config struct {
 	CheckIns *checkin.Service
 	Day      *register.Day
 	Rolls    *register.Rolls
+	Past     *past.Index
 	Operator *admin.Operator
 	Live     *live.Live
 	Journal  *journal.Journal

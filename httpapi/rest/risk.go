@@ -17,7 +17,7 @@ func (a *API) riskRoutes() []auth.Route {
 		get("/at-risk", access.Staff.About(access.People), a.getAtRisk).FromHome(),
 		get("/at-risk/limits", access.Staff, getRiskLimits),
 		put("/at-risk/limits", access.Admins, putRiskLimits),
-		get("/weeks", access.Staff.About(access.People), getWeeks),
+		get("/weeks", access.Staff.About(access.People), a.getWeeks),
 	}
 }
 
@@ -98,7 +98,7 @@ func (a *API) getAtRisk(r *auth.Request) error {
 		}
 	}
 	offset, limit := q.ID("cursor"), q.Number("limit", 1, maxRiskPupils, maxRiskPupils)
-	l, err := risk.Read(r.Context(), r.Caller, q.Fresh(), q)
+	l, err := risk.Reader{Caller: r.Caller, How: q.Fresh(), Past: a.Past}.Pupils(r.Context(), q)
 	if err != nil {
 		return err
 	}
@@ -131,9 +131,9 @@ type classWeeksJSON struct {
 	Weeks   []weekJSON `json:"weeks"`
 }
 
-func getWeeks(r *auth.Request) error {
+func (a *API) getWeeks(r *auth.Request) error {
 	q := r.FreshQuery(risk.Params()...)
-	w, err := risk.ReadWeeks(r.Context(), r.Caller, q.Fresh(), q)
+	w, err := risk.Reader{Caller: r.Caller, How: q.Fresh(), Past: a.Past}.Weeks(r.Context(), q)
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/facts"
+	"hadir/school/register/past"
 	"hadir/school/register/today"
 	"hadir/school/register/untaken"
 	"hadir/store"
@@ -24,6 +25,7 @@ type indexes struct {
 	suspects Suspects
 	counter  today.Counter
 	untaken  untaken.Index
+	past     past.Index
 	requests facts.Requests
 
 	founded int            // the number of entries in the oldest backup
@@ -148,16 +150,19 @@ func (x *indexes) shift() {
 // readOlderState reads the indexes in one state after they have followed a newer one.
 func (x *indexes) readOlderState() {
 	x.view(func(older *access.Scope) {
-		x.do(pick(x.school, x.event(), x.request(), attendance.Body(doubtfulCheckIn(x.pupil()))))
+		x.do(pick(x.school, x.event(), x.lateEvent(), x.request(), attendance.Body(doubtfulCheckIn(x.pupil()))))
 		x.view(x.check)
 
 		x.compare(&x.rolls, older)
 		x.checkSuspects(older)
-		// These three may return the newer result. The next check shows that the older state has not damaged them.
+		// These may return the newer result. The next check shows that the older state has not damaged them.
 		_, err := x.requests.List(older)
 		x.must(err)
 		x.totals(&x.counter, older)
 		x.recent(&x.untaken, older)
+		days := attendance.Period{Since: x.today() - 20, Until: x.today()}
+		_, err = x.past.Read(older.ReadTx, []uint64{2, 3, 4, 5}, days, x.now())
+		x.must(err)
 	})
 }
 
@@ -166,6 +171,7 @@ func (x *indexes) check(s *access.Scope) {
 	x.compare(&x.rolls, s)
 	x.checkSuspects(s)
 	x.checkUntaken(s)
+	x.checkPast(s)
 
 	totals := x.totals(new(today.Counter), s)
 	x.equal("totals", x.totals(&x.counter, s), totals)

@@ -43,7 +43,7 @@ var All = slices.Concat(
 		long("disks", "./cluster ./cluster/raftlog ./tests/compat",
 			"TestPurgesUnderFaultsKeepEveryDecision", "TestPowerLossKeepsTheLog", "TestFlippedBitsAreFound"),
 		long("letters", "./tests/schoolday", "TestJudgeMatchesModel"),
-		long("rolls", "./school/register", "TestKeptRollsEqualFreshOnes",
+		long("rolls", "./school/register", "TestKeptRollsEqualFreshOnes", "TestKeptLettersEqualFreshOnes",
 			"TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts"),
 		long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",
 			"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",

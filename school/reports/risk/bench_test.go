@@ -8,6 +8,7 @@ import (
 	"hadir/cluster"
 	"hadir/school/access"
 	"hadir/school/facts"
+	"hadir/school/register/past"
 	"hadir/school/reports/recap"
 )
 
@@ -31,14 +32,19 @@ func BenchmarkSemester(b *testing.B) {
 	}
 
 	admin, query := s.admin, fmt.Sprintf("from=%s&to=%s", first, first+days-1)
-	b.Run("risk", func(b *testing.B) {
-		b.ReportAllocs()
-		for b.Loop() {
-			if l := s.list(admin, query); l.Enrolled != len(pupils) || l.AtRisk == 0 {
-				b.Fatalf("%d of %d pupils are at risk", l.AtRisk, l.Enrolled)
+	for _, name := range []string{"risk", "risk again"} {
+		b.Run(name, func(b *testing.B) {
+			b.ReportAllocs()
+			for b.Loop() {
+				if name == "risk" {
+					s.past = past.Index{}
+				}
+				if l := s.list(admin, query); l.Enrolled != len(pupils) || l.AtRisk == 0 {
+					b.Fatalf("%d of %d pupils are at risk", l.AtRisk, l.Enrolled)
+				}
 			}
-		}
-	})
+		})
+	}
 	b.Run("recap", func(b *testing.B) {
 		b.ReportAllocs()
 		sel := recap.Selection{Days: attendance.Period{Since: first, Until: first + days}, View: recap.Totals}

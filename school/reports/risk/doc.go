@@ -1,7 +1,7 @@
 // Package risk finds the pupils whose attendance has reached a limit of the school, and sums up classes by week.
 //
-// [Read] returns the pupils at risk, [ReadWeeks] the weeks of classes, and [ReadSummons] what a letter to the guardians
-// of a pupil says. Nothing is stored but the [Limits].
+// A [Reader] returns the pupils at risk and the weeks of classes, and [ReadSummons] the content of a letter to the
+// guardians of a pupil. Nothing is stored but the [Limits].
 //
 // # Invariants
 //
@@ -14,5 +14,5 @@
 //   - A school is judged in several short transactions, so that a large one does not hold an old state for seconds.
 //     Each pupil is read in one of them, and all are judged at the same time. A change during the request may show for
 //     some pupils only.
-//   - Each request judges all its days again. A cache would have to follow every late note and check-in.
+//   - Each request judges the last three days, and sums up all. The earlier letters come from a [past.Index].
 package risk

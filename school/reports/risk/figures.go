@@ -1,10 +1,6 @@
 package risk
 
-import (
-	"slices"
-
-	"hadir/attendance"
-)
+import "hadir/attendance"
 
 // TrendDays is the number of school days that count as recent. A trend needs as many earlier ones.
 const TrendDays = 10
@@ -33,6 +29,10 @@ func (t Trend) Points() int { return t.Recent - t.Earlier }
 // without a decided and known letter, and ends at any session with a letter other than A.
 func figuresOf(days []attendance.Letters) (f Figures) {
 	for _, letters := range days {
+		if f.Running == 0 && letters[0] != attendance.Absent { // Most days neither begin nor end a streak.
+			continue
+		}
+
 		var t attendance.Totals
 		t.Add(letters)
 		switch {
@@ -51,13 +51,10 @@ func figuresOf(days []attendance.Letters) (f Figures) {
 func trendOf(days []attendance.Letters) Trend {
 	const enough = TrendDays * attendance.WholeDay
 	var earlier, recent attendance.Totals
-	for _, letters := range slices.Backward(days) {
-		if recent.SchoolDays() < enough {
-			recent.Add(letters)
-		} else {
-			earlier.Add(letters)
-		}
+	for ; len(days) > 0 && recent.SchoolDays() < enough; days = days[:len(days)-1] {
+		recent.Add(days[len(days)-1])
 	}
+	earlier.Add(days...)
 	if earlier.SchoolDays() < enough {
 		return Trend{}
 	}
@@ -97,9 +94,9 @@ func (l Limits) reasons(f Figures) (all []Reason, severity int) {
 // because a list holds a year of them for each pupil.
 type Week struct{ present, late, sick, excused, onDuty, absent, unknown int32 }
 
-func (w *Week) add(letters attendance.Letters) {
+func (w *Week) add(days []attendance.Letters) {
 	var t attendance.Totals
-	t.Add(letters)
+	t.Add(days...)
 	w.present += int32(t[attendance.Present])
 	w.late += int32(t[attendance.Late])
 	w.sick += int32(t[attendance.Sick])

@@ -7,7 +7,6 @@ import (
 
 	"hadir/attendance"
 	"hadir/attendance/names"
-	"hadir/cluster"
 	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/reports/recap"
@@ -44,14 +43,14 @@ type Pupil struct {
 	nameKey             string
 }
 
-// ListParams returns the parameters that Read reads, and some more.
+// ListParams returns the parameters that [Reader.Pupils] reads, and some more.
 func ListParams(more ...string) []string { return Params(append(more, "sort", "all")...) }
 
-// Read returns the pupils that a query selects, among those whom the caller may see. It ends the query. After an
+// Pupils returns the pupils that a query selects, among those whom the caller may see. It ends the query. After an
 // invalid one, the list has the selection as far as it was understood.
-func Read(ctx context.Context, c *access.Caller, how cluster.Read, q *input.Query) (*List, error) {
+func (r Reader) Pupils(ctx context.Context, q *input.Query) (*List, error) {
 	l := &List{Order: readOrder(q), All: q.Flag("all")}
-	if err := l.run(ctx, c, how, q, l.prepare, l.add); err != nil {
+	if err := l.run(ctx, r, q, l.prepare, l.add); err != nil {
 		return l, err
 	}
 	slices.SortFunc(l.Pupils, l.Order.compare)
@@ -83,12 +82,12 @@ func (l *List) add(m *member) {
 		ID: m.ID, Name: m.Name, NIS: m.NIS, NISN: m.NISN, Class: l.selected[rank], LastDay: last, classRank: rank,
 		Left: !m.Active || last < l.Judged.Until-1,
 	}
-	letters := m.letters[:last-l.Judged.Since+1]
-	p.Figures = figuresOf(letters)
+	days := attendance.Period{Since: l.Judged.Since, Until: last + 1}
+	p.Figures = figuresOf(m.letters(days))
 	p.Reasons, p.severity = l.Limits.reasons(p.Figures)
 	if p.Totals[attendance.Unknown] > 0 {
-		m.addNotTaken(&p.NotTaken, l.Judged.Since, last)
-		m.addNotTaken(&l.NotTaken, l.Judged.Since, last)
+		m.addNotTaken(&p.NotTaken, days)
+		m.addNotTaken(&l.NotTaken, days)
 	}
 	isAtRisk := !p.Left && len(p.Reasons) > 0
 	if !p.Left {
@@ -102,20 +101,18 @@ func (l *List) add(m *member) {
 	}
 
 	p.nameKey, p.Weeks = names.Key(m.Name), l.newWeeks()
-	for i, day := range letters {
-		p.Weeks[l.weekOf(l.Judged.Since+attendance.Day(i))].add(day)
-	}
+	l.addWeeks(p.Weeks, m, days)
 	l.Pupils = append(l.Pupils, p)
 }
 
 // lastClasses returns the last day of a period on which the member was in a class, with the ids of the classes of that
 // day, ascending. There are none for a person who was in no class.
 func (m *member) lastClasses(days attendance.Period) (last attendance.Day, classes []uint64) {
-	for _, id := range slices.Sorted(maps.Keys(m.facts.Groups)) {
-		if slices.Contains(m.facts.Departments, id) {
+	for _, id := range slices.Sorted(maps.Keys(m.Groups)) {
+		if slices.Contains(m.departments, id) {
 			continue
 		}
-		for _, stay := range m.facts.Groups[id] {
+		for _, stay := range m.Groups[id] {
 			switch stay = stay.Within(days); {
 			case stay.IsEmpty():
 			case stay.Until-1 > last:

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"hadir/attendance"
 	"hadir/cluster"
@@ -142,6 +143,7 @@ func TestFiguresOfFiveWeeks(t *testing.T) {
 	for name, test := range map[string]func(story, *testing.T){
 		"pupils at risk are listed with their reasons, the worst first": story.testReasons,
 		"the figures equal those of the recap":                          story.testRecap,
+		"the outlook has the figures of the list and of the weeks":      story.testOutlook,
 		"each caller sees their own classes":                            story.testRights,
 		"a summons has the dates that the caller may see":               story.testSummons,
 	} {
@@ -208,7 +210,7 @@ func (s story) testRecap(t *testing.T) {
 			}
 		}
 
-		w, err := ReadWeeks(t.Context(), s.caller(s.admin), cluster.Read{}, s.query(query))
+		w, err := s.reader(s.admin).Weeks(t.Context(), s.query(query))
 		if err != nil || len(w.ByClass) != 2 || len(l.Pupils) < 5 {
 			t.Fatalf("%s: %d pupils, classes %v: %v", query, len(l.Pupils), w.ByClass, err)
 		}
@@ -223,6 +225,23 @@ func (s story) testRecap(t *testing.T) {
 				t.Errorf("%s: the week of %s has %v, %v and %v, want %v", query, week.Since, x1, x2, total, want)
 			}
 		}
+	}
+}
+
+func (s story) testOutlook(t *testing.T) {
+	s.state.Advance(14 * 24 * time.Hour) // The second semester has begun.
+	defer s.state.Advance(-14 * 24 * time.Hour)
+	o, err := s.reader(s.admin).Outlook(t.Context(), first, today+14)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w, err := s.reader(s.admin).Weeks(t.Context(), s.query(fmt.Sprintf("from=%s&to=%s", first, today+14)))
+	if err != nil || !slices.Equal(o.Total, w.Total) {
+		t.Errorf("the weeks are %v, want %v: %v", o.Total, w.Total, err)
+	}
+	semester, all := s.list(s.admin, "").AtRisk, s.list(s.admin, storyPeriod).AtRisk
+	if o.AtRisk != semester || semester == all {
+		t.Errorf("%d are at risk; the semester has %d, and all days have %d", o.AtRisk, semester, all)
 	}
 }
 
@@ -241,11 +260,11 @@ func (s story) testRights(t *testing.T) {
 		t.Errorf("the new teacher sees the streak %d", dewi.Streak)
 	}
 
-	_, err := Read(t.Context(), s.caller(s.id["Wali 1"]), cluster.Read{}, s.query(fmt.Sprint("group_id=", s.x2)))
+	_, err := s.reader(s.id["Wali 1"]).Pupils(t.Context(), s.query(fmt.Sprint("group_id=", s.x2)))
 	if !problem.IsCode(err, problem.CodeForbidden) {
 		t.Errorf("another class: %v", err)
 	}
-	_, err = Read(t.Context(), s.caller(s.admin), cluster.Read{}, s.query(fmt.Sprint("group_id=", s.office)))
+	_, err = s.reader(s.admin).Pupils(t.Context(), s.query(fmt.Sprint("group_id=", s.office)))
 	if !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("a department: %v", err)
 	}
@@ -296,13 +315,13 @@ func TestLargeSchoolIsJudgedInSeveralTransactions(t *testing.T) {
 		s.put(attendance.RollCall{GroupID: id, Day: first, Session: 1, Missing: class},
 			attendance.RollCall{GroupID: id, Day: first + 1, Session: 1, Missing: class})
 	}
-	caller := s.caller(s.admin)
+	reader := s.reader(s.admin)
 
 	// A node goes away after the first of the reads.
 	s.reads = 0
 	s.missing = func() incomplete.Reasons { return incomplete.NodeAway * incomplete.Reasons(min(s.reads, 1)) }
 	query := s.query(fmt.Sprintf("from=%s&to=%s", first+2-days, first+1))
-	l, err := Read(t.Context(), caller, cluster.Read{}, query)
+	l, err := reader.Pupils(t.Context(), query)
 	if err != nil {
 		t.Fatal(err)
 	}

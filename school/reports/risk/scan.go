@@ -10,12 +10,20 @@ import (
 	"hadir/school/access"
 	"hadir/school/incomplete"
 	"hadir/school/input"
+	"hadir/school/register/past"
 	"hadir/school/reports/recap"
 )
 
 // lettersPerRead bounds people times days of one read transaction: a semester of about 200 pupils. A larger class is
 // still read at once, because an absence depends on the classmates.
 const lettersPerRead = 36_000
+
+// Reader reads the reports for one request.
+type Reader struct {
+	Caller *access.Caller
+	How    cluster.Read
+	Past   *past.Index // of the node
+}
 
 // Survey is what a list of pupils and the weeks of classes have in common.
 type Survey struct {
@@ -95,26 +103,35 @@ func (v *Survey) addToBatch(ids []uint64) {
 
 // member is a person with the letters of the judged days.
 type member struct {
-	attendance.User
-	facts   attendance.Facts
-	visible attendance.Periods // the days that the caller may see
-	letters []attendance.Letters
+	past.Person
+	visible     attendance.Periods // the days that the caller may see
+	departments []uint64           // of the school
 }
 
-// addNotTaken adds the unknown letters that the caller may see, from the first judged day up to the last one.
-func (m *member) addNotTaken(to *recap.NotTaken, first, last attendance.Day) {
-	for _, p := range m.visible.Within(attendance.Period{Since: first, Until: last + 1}) {
-		to.Add(p.Since, m.letters[p.Since-first:p.Until-first]...)
+// letters returns those of some judged days.
+func (m *member) letters(days attendance.Period) []attendance.Letters { return m.Within(days).Letters }
+
+// addNotTaken adds the unknown letters of some days, as far as the caller may see them.
+func (m *member) addNotTaken(to *recap.NotTaken, days attendance.Period) {
+	for _, p := range m.visible.Within(days) {
+		to.Add(p.Since, m.letters(p)...)
+	}
+}
+
+// addWeeks adds the letters of some judged days to their weeks.
+func (v *Survey) addWeeks(to []Week, m *member, days attendance.Period) {
+	for week := v.weekOf(days.Since); v.Monday(week) < days.Until; week++ {
+		to[week].add(m.letters(days.Within(attendance.Period{Since: v.Monday(week), Until: v.Monday(week + 1)})))
 	}
 }
 
 // run reads the selection, calls prepare on the same state, and then visit for each member.
 func (v *Survey) run(
-	ctx context.Context, c *access.Caller, how cluster.Read, q *input.Query,
-	prepare func(*access.Scope) error, visit func(*member),
+	ctx context.Context, r Reader, q *input.Query, prepare func(*access.Scope) error, visit func(*member),
 ) (err error) {
+	c := r.Caller
 	v.Incomplete = c.Incomplete()
-	if v.Fresh, err = c.Read(ctx, how, func(s *access.Scope) error {
+	if v.Fresh, err = c.Read(ctx, r.How, func(s *access.Scope) error {
 		errBegin := v.begin(s, q)
 		return cmp.Or(prepare(s), errBegin)
 	}); err != nil {
@@ -123,7 +140,7 @@ func (v *Survey) run(
 
 	for _, ids := range v.batches {
 		fresh, err := c.Read(ctx, cluster.Read{MinIndex: v.Fresh.Index}, func(s *access.Scope) error {
-			return v.judge(viewOf(s), ids, visit)
+			return v.judge(viewOf(s), r.Past, ids, visit)
 		})
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return err
@@ -135,18 +152,19 @@ func (v *Survey) run(
 }
 
 // judge calls visit for each of some users.
-func (v *Survey) judge(view *access.Scope, ids []uint64, visit func(*member)) error {
-	all, err := view.Turnouts(v.Judged, v.now).Letters(ids)
-	if err != nil {
+func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit func(*member)) error {
+	all, errPeople := kept.Read(view.ReadTx, ids, v.Judged, v.now)
+	departments, err := view.Departments()
+	if err := cmp.Or(errPeople, err); err != nil {
 		return err
 	}
 
-	for _, judged := range all {
-		visible, err := view.DaysOf(judged.User.ID)
+	for _, person := range all {
+		visible, err := view.DaysOf(person.ID)
 		if err != nil {
 			return err
 		}
-		visit(&member{judged.User, judged.Facts, visible, judged.Letters})
+		visit(&member{person, visible, departments})
 	}
 	return nil
 }

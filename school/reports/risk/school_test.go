@@ -16,6 +16,7 @@ import (
 	"hadir/school/facts"
 	"hadir/school/incomplete"
 	"hadir/school/input"
+	"hadir/school/register/past"
 	"hadir/store"
 )
 
@@ -31,6 +32,7 @@ type school struct {
 	secret  []byte
 	admin   uint64
 	reads   int
+	past    past.Index
 	missing func() incomplete.Reasons
 }
 
@@ -148,9 +150,11 @@ func (s *school) query(text string) *input.Query {
 	return input.NewQuery(values, ListParams()...)
 }
 
+func (s *school) reader(user uint64) Reader { return Reader{Caller: s.caller(user), Past: &s.past} }
+
 func (s *school) list(user uint64, query string) *List {
 	s.t.Helper()
-	l, err := Read(s.t.Context(), s.caller(user), cluster.Read{}, s.query(query))
+	l, err := s.reader(user).Pupils(s.t.Context(), s.query(query))
 	if err != nil {
 		s.t.Fatal(err)
 	}

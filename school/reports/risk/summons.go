@@ -8,6 +8,7 @@ import (
 	"hadir/school/access"
 	"hadir/school/input"
 	"hadir/school/problem"
+	"hadir/school/register/past"
 	"hadir/school/reports/recap"
 	"hadir/store"
 )
@@ -61,7 +62,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 
 	v := Survey{Judged: out.Judged, now: s.Now()}
 	var m member
-	if err := v.judge(view, []uint64{pupil}, func(judged *member) { m = *judged }); err != nil {
+	if err := v.judge(view, new(past.Index), []uint64{pupil}, func(judged *member) { m = *judged }); err != nil {
 		return out, err
 	}
 	if m.Role != attendance.Student || m.Erased {
@@ -73,8 +74,9 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 		return out, err
 	}
 	out.Pupil = m.User
-	out.count(m.letters[:last-out.Judged.Since+1], m.visible)
-	m.addNotTaken(&out.NotTaken, out.Judged.Since, last)
+	days := attendance.Period{Since: out.Judged.Since, Until: last + 1}
+	out.count(m.letters(days), m.visible)
+	m.addNotTaken(&out.NotTaken, days)
 	if out.Meeting, err = nextSchoolDay(s.ReadTx, m.User, today); err != nil {
 		return out, err
 	}

@@ -2,9 +2,9 @@ package risk
 
 import (
 	"context"
+	"slices"
 
 	"hadir/attendance"
-	"hadir/cluster"
 	"hadir/school/access"
 	"hadir/school/input"
 )
@@ -28,10 +28,10 @@ type ClassWeeks struct {
 	IsPartial bool
 }
 
-// ReadWeeks is Read for the weeks of classes.
-func ReadWeeks(ctx context.Context, c *access.Caller, how cluster.Read, q *input.Query) (*Weeks, error) {
+// Weeks is Pupils for the weeks of classes.
+func (r Reader) Weeks(ctx context.Context, q *input.Query) (*Weeks, error) {
 	w := new(Weeks)
-	return w, w.run(ctx, c, how, q, w.prepare, w.add)
+	return w, w.run(ctx, r, q, w.prepare, w.add)
 }
 
 func (w *Weeks) prepare(*access.Scope) error {
@@ -46,27 +46,30 @@ func (w *Weeks) prepare(*access.Scope) error {
 
 // add counts each day of a member for the classes of that day.
 func (w *Weeks) add(m *member) {
-	var classes []*ClassWeeks
-	for id := range m.facts.Groups {
-		if class := w.byID[id]; class != nil {
-			classes = append(classes, class)
+	var counted attendance.Periods
+	for id, stays := range m.Groups {
+		class := w.byID[id]
+		if class == nil {
+			continue
+		}
+
+		hidden := stays.Within(w.Judged)
+		for _, visible := range m.visible {
+			for _, days := range hidden.Within(visible) {
+				w.addWeeks(class.Weeks, m, days)
+				counted = counted.With(days)
+			}
+			hidden = hidden.Without(visible)
+		}
+		for _, days := range hidden {
+			class.IsPartial = class.IsPartial || slices.ContainsFunc(m.letters(days), isSchoolDay)
 		}
 	}
-	for i, letters := range m.letters {
-		day, counted := w.Judged.Since+attendance.Day(i), false
-		for _, class := range classes {
-			switch {
-			case letters[0] == attendance.NoSchool || !m.facts.InAny(day, class.Class.ID):
-			case !m.visible.Overlaps(day.Only()):
-				class.IsPartial = true
-			default:
-				class.Weeks[w.weekOf(day)].add(letters)
-				counted = true
-			}
-		}
-		if counted {
-			w.Total[w.weekOf(day)].add(letters)
-			w.NotTaken.Add(day, letters)
-		}
+
+	for _, days := range counted {
+		w.addWeeks(w.Total, m, days)
+		w.NotTaken.Add(days.Since, m.letters(days)...)
 	}
 }
+
+func isSchoolDay(l attendance.Letters) bool { return l[0] != attendance.NoSchool }

@@ -1,0 +1,140 @@
+package past
+
+import (
+	"slices"
+	"sync"
+
+	"hadir/attendance"
+	"hadir/store"
+)
+
+// reach is the number of days before an event whose letters it may change: Wednesday's check-out at 00:30 may end a
+// night that began on Monday.
+const reach = 2
+
+// lagPerUser bounds the new events that the index reads. Judging a semester again costs about as much.
+const lagPerUser = 50
+
+// Index keeps the letters of each person who was read. The zero value is ready for use, and its methods may be called
+// concurrently.
+type Index struct {
+	// mu is held while some people are judged. So several callers at once judge their past days once.
+	mu      sync.Mutex
+	events  store.EventFollower
+	deleted deletions
+	people  map[uint64]Days
+	until   attendance.Day            // no kept day is on or after it
+	facts   map[factID]attendance.Day // the first day of each fact whose last event the index has read
+}
+
+// deletions is the progress of the retention, which deletes the letters of old days without an event.
+type deletions struct {
+	firstSeq, finished uint64
+	floor              attendance.Millis
+}
+
+// Days are consecutive days of a person.
+type Days struct {
+	Since   attendance.Day
+	Letters []attendance.Letters
+	Groups  map[uint64]attendance.Periods // see attendance.Facts; valid only for these days
+}
+
+func (d Days) until() attendance.Day { return d.Since + attendance.Day(len(d.Letters)) }
+
+// Within returns the part of the days in a period, which must lie within them.
+func (d Days) Within(p attendance.Period) Days {
+	return Days{p.Since, d.Letters[p.Since-d.Since : p.Until-d.Since], d.Groups}
+}
+
+// join returns d up to the first of some later days, followed by those.
+func (d Days) join(later Days) Days {
+	groups := make(map[uint64]attendance.Periods, len(later.Groups))
+	for id, days := range d.Groups {
+		groups[id] = days.Without(later.Since.Onwards())
+	}
+	for id, days := range later.Groups {
+		for _, p := range days.Within(later.Since.Onwards()) {
+			groups[id] = groups[id].With(p)
+		}
+	}
+	return Days{d.Since, slices.Concat(d.Letters[:later.Since-d.Since], later.Letters), groups}
+}
+
+// Person is a user with the days of a period. Callers share the days, and must not change them.
+type Person struct {
+	attendance.User
+	Days
+}
+
+// Read is [store.Turnouts.Letters] for a period of at least one day. It checks no rights. For a state that is older than
+// that of another caller, the past days may be those of the newer state.
+func (x *Index) Read(tx *store.ReadTx, users []uint64, days attendance.Period, now attendance.Millis) ([]Person, error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if err := x.follow(tx); err != nil {
+		return nil, err
+	}
+
+	today, _ := tx.Params().Zone.Day(min(now, tx.Meta().Clock))
+	over := min(today-reach, days.Until)
+	open := attendance.Period{Since: max(days.Since, min(over, days.Until-1)), Until: days.Until}
+	for _, id := range users {
+		open.Since = min(open.Since, x.kept(id, days.Since).until())
+	}
+	judged, err := tx.Turnouts(open, now).Letters(users)
+	if err != nil {
+		return nil, err
+	}
+
+	all := make([]Person, len(users))
+	mayKeep := over > days.Since && tx.Meta().Seq == x.events.Seq()
+	for i, j := range judged {
+		whole := x.kept(j.User.ID, days.Since).join(Days{open.Since, j.Letters, j.Facts.Groups})
+		all[i] = Person{j.User, whole.Within(days)}
+		if mayKeep && over >= x.people[j.User.ID].until() { // An earlier period does not displace the present one.
+			x.people[j.User.ID] = whole.Within(attendance.Period{Since: whole.Since, Until: over})
+			x.until = max(x.until, over)
+		}
+	}
+	return all, nil
+}
+
+// kept returns the kept days of a user if they reach from a day on. Otherwise it returns none, from that day on.
+func (x *Index) kept(user uint64, since attendance.Day) Days {
+	if d := x.people[user]; d.Since <= since && since < d.until() {
+		return d
+	}
+	return Days{Since: since}
+}
+
+// follow discards what the events up to a state may have changed. The caller holds x.mu.
+func (x *Index) follow(tx *store.ReadTx) error {
+	m := tx.Meta()
+	if d := (deletions{m.FirstSeq, tx.Retention().Dropped, m.Floor}); d != x.deleted {
+		x.deleted = d
+		x.events.Reset()
+	}
+	return x.events.Follow(tx, store.Indexer{Rebuild: x.rebuild, Apply: x.apply, MaxLag: lagPerUser * m.Users})
+}
+
+func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
+	x.people, x.facts, x.until = make(map[uint64]Days), make(map[factID]attendance.Day), 0
+	return tx.Meta().Seq, nil
+}
+
+// discard discards a day and all later ones.
+func (x *Index) discard(since attendance.Day) {
+	if since >= x.until {
+		return
+	}
+
+	x.until = since
+	for id, d := range x.people {
+		if since <= d.Since {
+			delete(x.people, id)
+		} else if since < d.until() {
+			x.people[id] = d.Within(attendance.Period{Since: d.Since, Until: since})
+		}
+	}
+}

@@ -1,0 +1,90 @@
+package register
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/store"
+	"hadir/tests/slots"
+)
+
+// checkPast reads some of the pupils in some period, and fails unless the result is that of a new computation.
+func (x *indexes) checkPast(s *access.Scope) {
+	days := attendance.Period{
+		Since: x.today() - pick[attendance.Day](x.school, 20, 20, 20, 12, 30, 3),
+		Until: x.today() + pick[attendance.Day](x.school, 1, 1, 1, -2),
+	}
+	users := pick(x.school, []uint64{2, 3, 4, 5, 6, 7, 8, 9}, []uint64{2, 3, 4}, []uint64{x.pupil()})
+	got, err := x.past.Read(s.ReadTx, users, days, s.Now())
+	x.must(err)
+	want, err := s.Turnouts(days, s.Now()).Letters(users)
+	x.must(err)
+
+	for i, fresh := range want {
+		x.equal(fmt.Sprint("letters of ", fresh.User.ID, " from ", days.Since), got[i].Letters, fresh.Letters)
+		for class := uint64(1); class <= classes; class++ {
+			x.equal("days in a class", got[i].Groups[class].Within(days), fresh.Facts.Groups[class].Within(days))
+		}
+
+		var t attendance.Totals
+		t.Add(fresh.Letters...)
+		x.seen["unknown letter"] += int(t[attendance.Unknown])
+	}
+}
+
+// lateEvent returns a command about the last two weeks. It may move a fact to other days.
+func (x *indexes) lateEvent() attendance.Body {
+	ago := time.Duration(x.IntN(14*24*60)) * time.Minute
+	x.clock.Advance(-ago)
+	put, then := attendance.PutFact{Content: x.fact()}, x.now()
+	x.clock.Advance(ago)
+
+	var old []attendance.Fact
+	var open []uint64
+	x.must(x.state.View(func(tx *store.ReadTx) (err error) {
+		open = tx.Open(0, store.MaxPage)
+		old, err = tx.FactsAbout(put.Subject(), attendance.Always())
+		return err
+	}))
+	move, removal := put, attendance.DeleteFact{}
+	for _, f := range old {
+		if f.Kind() == put.Kind() && x.IntN(2) == 0 {
+			move.ID, move.Seq = f.ID, f.Seq
+			removal = attendance.DeleteFact{Kind: f.Kind(), ID: f.ID, Seq: f.Seq}
+		}
+	}
+
+	kind := pick(x.school, attendance.In, attendance.In, attendance.Out)
+	queued := attendance.CheckIn{UserID: x.pupil(), Kind: kind, Age: x.now() - then, Recorded: true}
+	claim := attendance.CheckIn{UserID: x.pupil(), Kind: kind, Offline: true, ClientTime: then, Age: x.now() - then}
+	review := attendance.Resolve{Seq: 1, Accept: x.IntN(3) > 0}
+	if len(open) > 0 {
+		review.Seq = pick(x.school, open...)
+	}
+	return pick[attendance.Body](x.school, put, move, move, removal, queued, queued, claim, review, review)
+}
+
+func TestKeptLettersEqualFreshOnes(t *testing.T) {
+	t.Parallel()
+	schools := uint64(6)
+	if slots.Long(t) {
+		schools = 100
+	}
+	for seed := range schools {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			x := newIndexes(t, seed)
+			x.mustDo(attendance.PutGroup{GroupID: 1, AddMembers: []uint64{2, 3, 4, 5, 6, 7}})
+			for range 400 {
+				x.clock.Advance(time.Duration(x.IntN(240)) * time.Minute)
+				x.do(pick(x.school, x.event(), x.lateEvent(), x.lateEvent()))
+				x.view(x.checkPast)
+			}
+			if x.seen["unknown letter"] == 0 {
+				t.Error("no letter was unknown")
+			}
+		})
+	}
+}

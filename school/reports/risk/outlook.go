@@ -1,0 +1,36 @@
+package risk
+
+import (
+	"context"
+	"errors"
+	"net/url"
+
+	"hadir/attendance"
+	"hadir/school/access"
+	"hadir/school/input"
+	"hadir/school/reports/recap"
+)
+
+// Outlook is the summary of all classes that the caller may see.
+type Outlook struct {
+	Weeks      // up to today
+	AtRisk int // pupils, in the present semester
+}
+
+// Outlook returns the outlook with the weeks from a day on. They begin earlier if the semester does. It reads each
+// pupil once for both figures.
+func (r Reader) Outlook(ctx context.Context, since, today attendance.Day) (*Outlook, error) {
+	o, l, semester := new(Outlook), new(List), recap.Semester(today)
+	prepare := func(s *access.Scope) error {
+		l.Survey = o.Survey
+		l.Days, l.Judged = semester, o.Judged.Within(semester)
+		return errors.Join(o.prepare(s), l.prepare(s))
+	}
+	dates := url.Values{"from": {min(since, semester.Since).String()}, "to": {today.String()}}
+	err := o.run(ctx, r, input.NewQuery(dates, Params()...), prepare, func(m *member) {
+		o.add(m)
+		l.add(m)
+	})
+	o.AtRisk = l.AtRisk
+	return o, err
+}
