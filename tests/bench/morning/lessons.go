@@ -13,21 +13,14 @@ import (
 	"hadir/tests/system/harness"
 )
 
-func (s *school) members(class uint64) (pupils []uint64) {
-	for id := (class-1)*classSize + 1; id <= min(class*classSize, uint64(s.pupils)); id++ {
-		pupils = append(pupils, id)
-	}
-	return pupils
-}
-
 // lessonsOf returns four lessons for each class, in which the sick and the absent pupils are missing.
 func (s *school) lessonsOf(day attendance.Day) (all []attendance.Body) {
 	for class := uint64(1); class <= uint64(s.classes()); class++ {
 		l := attendance.Lesson{Title: "Matematika", Topic: "Persamaan linear", State: attendance.LessonHeld}
-		l.Present = slices.DeleteFunc(s.members(class), func(id uint64) bool {
+		l.Present = slices.DeleteFunc(s.members(class, day), func(id uint64) bool {
 			return isSick(id, day) || isAbsent(id, day)
 		})
-		l.Missing = attendance.Minus(s.members(class), l.Present)
+		l.Missing = attendance.Minus(s.members(class, day), l.Present)
 
 		for from := attendance.Minute(7 * 60); from < 13*60; from += 90 {
 			teacher := s.teacherID(int(class))
@@ -72,7 +65,7 @@ func (s *site) lessonRush(ctx context.Context) error {
 // saveLesson saves lesson n of today. Each lasts a minute, early in the morning, so that it has begun.
 func (s *site) saveLesson(ctx context.Context, n int) error {
 	i, from := n%len(s.teachers), attendance.Minute(n/len(s.teachers))
-	pupils := s.members(uint64(i + 1))
+	pupils := s.members(uint64(i+1), s.today)
 	body := map[string]any{
 		"group_id": i + 1, "date": s.today.String(), "from": from.String(), "until": (from + 1).String(),
 		"subject": "Matematika", "missing": pupils[:3], "present": pupils[3:],

@@ -4,7 +4,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"slices"
 
 	"hadir/attendance"
 	"hadir/school/access/password"
@@ -21,23 +20,21 @@ func (s *school) addPeople(first attendance.Day) {
 	hash, err := password.Hash(rand.Reader, harness.AdminPassword)
 	s.err = errors.Join(s.err, err)
 	var users, groups []attendance.Body
-	var pupils []uint64
 	for id := range uint64(s.pupils) {
 		u := attendance.PutUser{Name: fmt.Sprint("Siswa ", id+1), Role: attendance.Student, Active: new(true)}
 		u.SetIdentifier(attendance.Identifier{Kind: attendance.Card, Value: fmt.Sprint(cardOfUser0 + id + 1)})
 		if id == 0 {
 			u.Email, u.PasswordHash = emailOf(pupilRole), hash
 		}
-		users, pupils = append(users, u), append(pupils, id+1)
+		users = append(users, u)
 	}
-	for members := range slices.Chunk(pupils, classSize) {
-		class := len(groups) + 1
+	for class := 1; class <= s.classes(); class++ {
 		users = append(users, attendance.PutUser{
 			Name: fmt.Sprint("Guru ", class), Email: teacherEmail(class), Role: attendance.Teacher, Active: new(true),
 			PasswordHash: hash,
 		})
 		groups = append(groups, attendance.PutGroup{
-			Name: fmt.Sprint("X-", class), Kind: attendance.Class, AddMembers: members,
+			Name: fmt.Sprint("X-", class), Kind: attendance.Class, AddMembers: s.members(uint64(class), first),
 			AddTeachers: []uint64{uint64(len(users))},
 		})
 	}
@@ -49,12 +46,12 @@ func (s *school) addPeople(first attendance.Day) {
 	s.do(append(users, attendance.PutUser{
 		Name: "Admin", Email: harness.AdminEmail, Role: attendance.Admin, Active: new(true), PasswordHash: hash,
 	})...)
+	s.addGraduates()
 	s.do(groups...)
 	s.do(attendance.PutFact{Content: facts.NewSiteSchedule(attendance.Version{Since: first, Week: facts.UsualWeek()})},
 		attendance.PutFact{Content: facts.SiteAssignment(1)})
 	s.addStaff(first)
 	s.addGuardians()
-	s.addGraduates()
 }
 
 // staff returns the ids of all teachers.
@@ -77,23 +74,30 @@ func (s *school) addStaff(first attendance.Day) {
 	}
 }
 
-func (s *school) addGuardians() {
-	var guardians []attendance.Body
-	for id := range uint64(s.pupils) {
-		guardians = append(guardians, attendance.PutFact{Content: attendance.Guardian{
-			UserID: id + 1, Relation: attendance.Mother,
-			Phone: attendance.PhoneNumber(fmt.Sprint("62812", 10_000_000+id)),
-		}})
-	}
-	s.do(guardians...)
+func phoneOf(pupil uint64) attendance.PhoneNumber {
+	return attendance.PhoneNumber(fmt.Sprint("62812", 10_000_000+pupil))
 }
 
-// addGraduates adds as many deactivated pupils as leave a school of three grades in its past years.
+// addGuardians adds a guardian and a link for each pupil.
+func (s *school) addGuardians() {
+	secret, err := attendance.NewLinkSecret(rand.Reader)
+	s.err = errors.Join(s.err, err)
+	s.link = attendance.Link{UserID: 1, Change: attendance.LinkIssued, Secret: secret}
+
+	var all []attendance.Body
+	for link := s.link; link.UserID <= uint64(s.pupils); link.UserID++ {
+		guardian := attendance.Guardian{UserID: link.UserID, Relation: attendance.Mother, Phone: phoneOf(link.UserID)}
+		all = append(all, attendance.PutFact{Content: guardian}, attendance.PutFact{Content: link})
+	}
+	s.do(all...)
+}
+
+// addGraduates adds the pupils who leave before the present school year.
 func (s *school) addGraduates() {
 	var users []attendance.Body
-	for i := range s.days / 365 * s.pupils / 3 {
+	for i := range s.yearsAgo(s.firstDay()) * s.leavers() {
 		users = append(users, attendance.PutUser{
-			Name: fmt.Sprint("Alumnus ", i+1), Role: attendance.Student, Active: new(false),
+			Name: fmt.Sprint("Alumnus ", i+1), Role: attendance.Student, Active: new(true),
 		})
 	}
 	s.do(users...)

@@ -25,7 +25,9 @@ const (
 type school struct {
 	pupils, days int
 	today        attendance.Day
-	expected     []uint64 // the pupils who have yet to come, in their order
+	zone         attendance.Zone
+	expected     []uint64        // the pupils who have yet to come, in their order
+	link         attendance.Link // of the first pupil
 
 	state *exporttest.School
 	err   error // the first one
@@ -36,6 +38,10 @@ func (s *school) classes() int { return (s.pupils + classSize - 1) / classSize }
 func classOf(pupil uint64) uint64 { return (pupil-1)/classSize + 1 }
 
 func (s *school) teacherID(class int) uint64 { return uint64(s.pupils + class) }
+
+func (s *school) adminID() uint64 { return s.teacherID(s.classes() + len(staffRoles) + 1) }
+
+func (s *school) firstDay() attendance.Day { return s.today - attendance.Day(s.days) }
 
 func emailOf(role string) string { return strings.ReplaceAll(role, " ", ".") + "@bench.example" }
 
@@ -57,31 +63,26 @@ func (s *school) build(ctx context.Context, dir string) (path string, err error)
 		return "", err
 	}
 	s.today, _ = params.Zone.Day(attendance.MillisOf(now))
-	at := func(t attendance.Millis) { s.state.Advance((t - s.state.Now()).Duration()) }
-	first := s.today - attendance.Day(s.days)
+	s.zone, params.KeepYears = params.Zone, attendance.MaxKeepYears
 
-	at(params.Zone.Start(first))
+	s.advance(s.firstDay(), 0)
 	s.do(attendance.SetLevel{Level: attendance.Level}, attendance.SetParams{Params: params})
-	s.addPeople(first)
-	for day := first; day < s.today; day++ {
-		if day.Weekday() < 5 {
-			morning, late, evening := s.schoolDay(day)
-			at(params.Zone.At(day, 6*60+50))
-			s.do(morning...)
-			at(params.Zone.At(day, 7*60+30))
-			s.do(late...)
-			at(params.Zone.At(day, 15*60))
-			s.do(evening...)
-			s.do(s.lessonsOf(day)...)
-		}
+	s.addPeople(s.firstDay())
+	for day := s.firstDay(); day < s.today; day++ {
+		s.addPastDay(day)
 	}
-	at(attendance.MillisOf(now))
+	s.state.Advance(now.Sub(s.state.Now().Time()))
 	s.beginToday()
 	if err := errors.Join(s.err, s.state.Close()); err != nil {
 		return "", err
 	}
 	path = filepath.Join(dir, "backup")
 	return path, writeBackup(ctx, filepath.Join(dir, "state.db"), path)
+}
+
+// advance sets the clock of the state.
+func (s *school) advance(day attendance.Day, at attendance.Minute) {
+	s.state.Advance((s.zone.At(day, at) - s.state.Now()).Duration())
 }
 
 func (s *school) do(bodies ...attendance.Body) {
@@ -97,35 +98,6 @@ func (s *school) do(bodies ...attendance.Body) {
 			}
 		}
 	}
-}
-
-// On each day one person of 30 is sick, and one is late. One of 10 is absent once in 25 days.
-func isSick(user uint64, day attendance.Day) bool { return (user+uint64(day))%30 == 0 }
-func isLate(user uint64, day attendance.Day) bool { return (user+uint64(day))%30 == 15 }
-func isAbsent(user uint64, day attendance.Day) bool {
-	return user%10 == 0 && (user/10+uint64(day))%25 == 0
-}
-
-// schoolDay returns the notes and check-ins of a day.
-func (s *school) schoolDay(day attendance.Day) (morning, late, evening []attendance.Body) {
-	for id := uint64(1); id <= s.teacherID(s.classes()+len(staffRoles)); id++ {
-		switch {
-		case isSick(id, day):
-			morning = append(morning, attendance.PutFact{Content: attendance.Note{
-				UserID: id, Dates: attendance.Dates{First: day, Last: day},
-				Code: attendance.Sick, State: attendance.Approved,
-			}})
-			continue
-		case isAbsent(id, day):
-			continue
-		case isLate(id, day):
-			late = append(late, attendance.CheckIn{UserID: id, Kind: attendance.In})
-		default:
-			morning = append(morning, attendance.CheckIn{UserID: id, Kind: attendance.In})
-		}
-		evening = append(evening, attendance.CheckIn{UserID: id, Kind: attendance.Out})
-	}
-	return morning, late, evening
 }
 
 // beginToday lets school start at eight, on any day of the week. The pupils come in an order that mixes the classes.

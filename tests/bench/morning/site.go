@@ -67,18 +67,6 @@ func (s *site) open(ctx context.Context, backup string) error {
 	return s.signInViewers(ctx)
 }
 
-func (s *site) signInViewers(ctx context.Context) error {
-	s.viewers = []viewer{{"administrator", s.Admin}, {"homeroom teacher", s.teachers[0]}, {"gate", s.gates[0]}}
-	for _, role := range append([]string{pupilRole}, staffRoles...) {
-		client, err := s.Admin.SignIn(ctx, emailOf(role), harness.AdminPassword)
-		if err != nil {
-			return fmt.Errorf("cannot sign in as %s: %w", role, err)
-		}
-		s.viewers = append(s.viewers, viewer{role, client})
-	}
-	return nil
-}
-
 // nextPupil returns a pupil who has not come, and whether that is the first time. Then they leave in the same order.
 func (s *site) nextPupil() (id uint64, arrives bool, err error) {
 	s.mu.Lock()

@@ -16,12 +16,6 @@ import (
 // cheap is the cost of a first request below which an address is not measured again.
 const cheap = 5 * time.Millisecond
 
-// viewer is a signed-in person.
-type viewer struct {
-	role string
-	api.Client
-}
-
 // visit is an address that a viewer may open.
 type visit struct {
 	role, route, address string
