@@ -170,18 +170,11 @@ func (r *runner) empty(ctx context.Context, w watermark, h head, term uint64) er
 func (r *runner) seed(ctx context.Context, w watermark, term uint64) error {
 	p := newPlan()
 	_, err := r.cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		for after := uint64(0); ; {
-			page, err := tx.Users(after, store.MaxPage)
+		for u, err := range tx.AllUsers() {
 			if err != nil {
 				return err
 			}
-			if len(page) == 0 {
-				break
-			}
-			for _, u := range page {
-				p.users[u.ID] = userRow(u)
-			}
-			after = page[len(page)-1].ID
+			p.users[u.ID] = userRow(u)
 		}
 		all, err := tx.AllGroups()
 		if err != nil {

@@ -6,8 +6,8 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// boltTx is a transaction that keeps the buckets it has opened. bbolt does so only while it writes; otherwise it
-// searches and copies a bucket for each row that is read.
+// boltTx is a transaction that keeps the buckets it has opened, each with a cursor. bbolt keeps buckets only while it
+// writes, and allocates a cursor for each row that is read. That would be more than half of the garbage of a report.
 type boltTx struct {
 	*bbolt.Tx
 	opened []openedBucket
@@ -16,19 +16,59 @@ type boltTx struct {
 type openedBucket struct {
 	name   []byte
 	bucket *bbolt.Bucket
+	idle   *bbolt.Cursor // nil while it is in use
 }
 
 // Bucket returns a bucket, or nil if the state lacks it.
 func (t *boltTx) Bucket(name []byte) *bbolt.Bucket {
-	if t.Writable() {
+	if t.Writable() { // It may have been created since the last call.
 		return t.Tx.Bucket(name)
 	}
-	for _, o := range t.opened {
-		if bytes.Equal(o.name, name) {
-			return o.bucket
+	return t.open(name).bucket
+}
+
+func (t *boltTx) open(name []byte) *openedBucket {
+	for i := range t.opened {
+		if bytes.Equal(t.opened[i].name, name) {
+			return &t.opened[i]
 		}
 	}
-	b := t.Tx.Bucket(name)
-	t.opened = append(t.opened, openedBucket{name, b})
-	return b
+	t.opened = append(t.opened, openedBucket{name: name, bucket: t.Tx.Bucket(name)})
+	return &t.opened[len(t.opened)-1]
+}
+
+// cursor returns a cursor at any position, or nil if the state lacks the bucket. The caller passes it to release.
+func (t *boltTx) cursor(name []byte) *bbolt.Cursor {
+	o := t.open(name)
+	if t.Writable() {
+		o.bucket = t.Tx.Bucket(name)
+	}
+
+	c := o.idle
+	o.idle = nil
+	switch {
+	case o.bucket == nil:
+		return nil
+	case c == nil || c.Bucket() != o.bucket:
+		return o.bucket.Cursor()
+	}
+	return c
+}
+
+// release makes a cursor available for the next read of its bucket.
+func (t *boltTx) release(name []byte, c *bbolt.Cursor) { t.open(name).idle = c }
+
+// value returns the value of a key, or nil. It is memory of the database.
+func (t *boltTx) value(bucket, key []byte) []byte {
+	c := t.cursor(bucket)
+	if c == nil {
+		return nil
+	}
+
+	k, v := c.Seek(key)
+	t.release(bucket, c)
+	if !bytes.Equal(k, key) {
+		return nil
+	}
+	return v
 }

@@ -8,21 +8,17 @@ import (
 // The methods in this file also work on optionalBuckets: a missing bucket is like an empty one.
 
 // value returns the value of a key, or nil. It is memory of the database.
-func (r *ReadTx) value(bucket, key []byte) []byte {
-	if b := r.tx.Bucket(bucket); b != nil {
-		return b.Get(key)
-	}
-	return nil
-}
+func (r *ReadTx) value(bucket, key []byte) []byte { return r.tx.value(bucket, key) }
 
 // rows yields the rows from a key on that share its first prefixLen bytes. They are memory of the database.
 func (r *ReadTx) rows(bucket, from []byte, prefixLen int) iter.Seq2[[]byte, []byte] {
 	return func(yield func(k, v []byte) bool) {
-		b := r.tx.Bucket(bucket)
-		if b == nil {
+		c := r.tx.cursor(bucket)
+		if c == nil {
 			return
 		}
-		c := b.Cursor()
+		defer r.tx.release(bucket, c)
+
 		for k, v := c.Seek(from); k != nil && bytes.HasPrefix(k, from[:prefixLen]); k, v = c.Next() {
 			if !yield(k, v) {
 				return

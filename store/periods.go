@@ -20,7 +20,7 @@ type Membership struct {
 // Day returns the local day whose memberships are in effect. dated is false until the first SetDay: memberships
 // have no periods before that, and the state has no buckets for them.
 func (r *ReadTx) Day() (day attendance.Day, dated bool) {
-	v := r.tx.Bucket(bucketMeta).Get(rowDay)
+	v := r.value(bucketMeta, rowDay)
 	if v == nil {
 		return 0, false
 	}
@@ -54,7 +54,7 @@ func (r *ReadTx) Membership(group uint64, part Part, user uint64) (Membership, e
 	var err error
 	switch {
 	case r.dated():
-		m.Periods, err = decodePeriods(r.tx.Bucket(bucketPeriods).Get(keyMember(group, part, user)))
+		m.Periods, err = decodePeriods(r.value(bucketPeriods, keyMember(group, part, user)))
 	case r.Belongs(group, part, user): // since the group was created
 		var g attendance.Group
 		g, err = r.Group(group)
@@ -65,14 +65,21 @@ func (r *ReadTx) Membership(group uint64, part Part, user uint64) (Membership, e
 }
 
 // MembershipsIn returns the past, present and planned memberships in a group, by part and user.
-func (r *ReadTx) MembershipsIn(group uint64) ([]Membership, error) {
-	bucket := bucketMembers
-	if r.dated() {
-		bucket = bucketPeriods
+func (r *ReadTx) MembershipsIn(group uint64) (all []Membership, err error) {
+	if !r.dated() {
+		return r.memberships(bucketMembers, group, func(part Part, user uint64) (Membership, error) {
+			return r.Membership(group, part, user)
+		})
 	}
-	return r.memberships(bucket, group, func(part Part, user uint64) (Membership, error) {
-		return r.Membership(group, part, user)
-	})
+
+	for k, v := range r.rows(bucketPeriods, keySeq(group), idLen) {
+		m := Membership{Group: group, Part: Part(k[idLen]), User: seqOf(k[idLen+1:])}
+		if m.Periods, err = decodePeriods(v); err != nil {
+			return nil, err
+		}
+		all = append(all, m)
+	}
+	return all, nil
 }
 
 // MembershipsOf returns the past, present and planned memberships of a user, by part and group.

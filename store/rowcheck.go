@@ -74,9 +74,7 @@ func (r *ReadTx) hasRecordRows(e attendance.Event, seekDay func([]byte) (k, v []
 	if row.at < r.meta.Floor || e.Seq > r.mem.written && (r.mem.active.Has(row) || r.mem.frozen.Has(row)) {
 		return true
 	}
-	key = row.key()
-	k, v := r.reusedCursor(&r.timesCursor, bucketTimes).Seek(key)
-	return bytes.Equal(k, key) && bytes.Equal(v, row.value())
+	return bytes.Equal(r.value(bucketTimes, row.key()), row.value())
 }
 
 // rowChecks report whether a row of a bucket is sound. One may panic on a row that is too short.

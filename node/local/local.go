@@ -83,18 +83,15 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (h handler) sendAdmins(w http.ResponseWriter, r *http.Request) {
 	var logins []string
 	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
-		for after := uint64(0); ; {
-			page, err := tx.Users(after, store.MaxPage)
-			if err != nil || len(page) == 0 {
+		for u, err := range tx.AllUsers() {
+			if err != nil {
 				return err
 			}
-			for _, u := range page {
-				if u.Active && u.Role == attendance.Admin {
-					logins = append(logins, cmp.Or(u.Email, u.Login, u.NIP, u.NIS, u.NISN))
-				}
+			if u.Active && u.Role == attendance.Admin {
+				logins = append(logins, cmp.Or(u.Email, u.Login, u.NIP, u.NIS, u.NISN))
 			}
-			after = page[len(page)-1].ID
 		}
+		return nil
 	})
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)

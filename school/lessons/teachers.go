@@ -6,7 +6,6 @@ import (
 	"hadir/attendance"
 	"hadir/attendance/names"
 	"hadir/school/access"
-	"hadir/store"
 )
 
 // Teachers returns those whom the form of a lesson offers, by name: the active teachers, and the two that the lesson
@@ -16,24 +15,17 @@ func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 		return nil, err
 	}
 
-	for after := uint64(0); ; {
-		page, err := s.Users(after, store.MaxPage)
+	for u, err := range s.AllUsers() {
 		if err != nil {
 			return nil, err
 		}
-		for _, u := range page {
-			isNamed := u.Role != attendance.Student && slices.Contains([]uint64{l.TeacherID, l.ForID}, u.ID)
-			if isNamed || (u.Role == attendance.Teacher && u.Active) {
-				all = append(all, Named{u.ID, u.Name})
-			}
+		isNamed := u.Role != attendance.Student && slices.Contains([]uint64{l.TeacherID, l.ForID}, u.ID)
+		if isNamed || (u.Role == attendance.Teacher && u.Active) {
+			all = append(all, Named{u.ID, u.Name})
 		}
-
-		if len(page) < store.MaxPage {
-			names.Sort(all, func(teacher Named) string { return teacher.Name })
-			return all, nil
-		}
-		after = page[len(page)-1].ID
 	}
+	names.Sort(all, func(teacher Named) string { return teacher.Name })
+	return all, nil
 }
 
 // MayEnterForOthers reports whether the caller may enter the lessons of any teacher in a group on a day.
