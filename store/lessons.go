@@ -17,29 +17,70 @@ func lessonsUnder(day attendance.Day, group uint64) uint64 {
 }
 
 // Lessons yields the lessons of a period that keep selects, by day, group and id. It decodes only those, so it needs no
-// index of teachers or groups. It ends after an error.
+// index of teachers. It ends after an error.
 func (r *ReadTx) Lessons(p attendance.Period, keep func(attendance.Slot) bool) iter.Seq2[attendance.Fact, error] {
-	return r.lessons(p, func(stored []byte) (bool, error) {
-		slot, err := attendance.DecodeSlot(stored)
-		return err == nil && keep(slot), err
-	})
+	return decodeLessons(r.lessonRows(p), bySlot(keep))
+}
+
+// LessonsOf is Lessons for some groups, whose ids must ascend. It reads no lesson of another group.
+func (r *ReadTx) LessonsOf(
+	groups []uint64, p attendance.Period, keep func(attendance.Slot) bool,
+) iter.Seq2[attendance.Fact, error] {
+	return decodeLessons(r.lessonRowsOf(groups, p), bySlot(keep))
 }
 
 // LessonsAttended is Lessons for those that overlap a slot, and have one of some users as present or late.
 func (r *ReadTx) LessonsAttended(during attendance.Slot, users []uint64) iter.Seq2[attendance.Fact, error] {
-	return r.lessons(during.Day.Only(), func(stored []byte) (bool, error) {
+	return decodeLessons(r.lessonRows(during.Day.Only()), func(stored []byte) (bool, error) {
 		return attendance.WasAttended(stored, during, users)
 	})
 }
 
-func (r *ReadTx) lessons(p attendance.Period, keep func([]byte) (bool, error)) iter.Seq2[attendance.Fact, error] {
+func bySlot(keep func(attendance.Slot) bool) func([]byte) (bool, error) {
+	return func(stored []byte) (bool, error) {
+		slot, err := attendance.DecodeSlot(stored)
+		return err == nil && keep(slot), err
+	}
+}
+
+// lessonRows yields the keys and the stored lessons of a period.
+func (r *ReadTx) lessonRows(p attendance.Period) iter.Seq2[[]byte, []byte] {
 	from, until := lessonsUnder(max(p.Since, 0), 0), lessonsUnder(max(p.Until, 0), 0)
-	return func(yield func(attendance.Fact, error) bool) {
+	return func(yield func(k, v []byte) bool) {
 		for k, v := range r.rows(bucketFacts, keySeq(from), 0) {
-			if seqOf(k) >= until {
+			if seqOf(k) >= until || !yield(k, v) {
 				return
 			}
+		}
+	}
+}
 
+// lessonRowsOf is lessonRows for some groups.
+func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.Period) iter.Seq2[[]byte, []byte] {
+	return func(yield func(k, v []byte) bool) {
+		for day, ok := r.firstLessonDay(p); ok; day, ok = r.firstLessonDay(p.Within((day + 1).Onwards())) {
+			for _, group := range groups {
+				for k, v := range r.rows(bucketFacts, keySeq(lessonsUnder(day, group)), idLen) {
+					if !yield(k, v) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+// firstLessonDay returns the first day of a period that has a lesson, and reports whether there is one.
+func (r *ReadTx) firstLessonDay(p attendance.Period) (attendance.Day, bool) {
+	for k := range r.lessonRows(p) {
+		return dayOf(k[idLen:]) - 1, true
+	}
+	return 0, false
+}
+
+func decodeLessons(rows iter.Seq2[[]byte, []byte], keep func([]byte) (bool, error)) iter.Seq2[attendance.Fact, error] {
+	return func(yield func(attendance.Fact, error) bool) {
+		for _, v := range rows {
 			isKept, err := keep(v)
 			if err != nil {
 				yield(attendance.Fact{}, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketFacts, err))

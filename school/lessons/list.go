@@ -53,11 +53,14 @@ const (
 	dayBits = idBits + 11
 )
 
+// maxExamined bounds the lessons that a page with a limit examines, apart from the rest of their last day.
+const maxExamined = 20_000
+
 // position returns the place of a lesson in a list.
 func (m Marked) position() uint64 { return uint64(m.Day)<<dayBits | uint64(m.From)<<idBits | m.ID }
 
 // Page returns the lessons that the caller may read, by day, start and id. It also returns the cursor of the next page,
-// or 0.
+// or 0. A page may be short and still have a next one.
 func (l List) Page(s *access.Scope) (page []Marked, next uint64, err error) {
 	sees, err := s.SeesLessons()
 	if err != nil {
@@ -89,19 +92,41 @@ func (l List) Unmarked(s *access.Scope) ([]Marked, error) {
 
 // read is Page without the marks, for the lessons that keep selects.
 func (l List) read(s *access.Scope, keep func(attendance.Slot) bool) (page []Marked, next uint64, _ error) {
+	if l.GroupID != 0 {
+		return l.readOf(s, []uint64{l.GroupID}, keep)
+	}
+	return l.readOf(s, nil, keep)
+}
+
+// readOf is read for some groups, whose ids must ascend; nil for all.
+func (l List) readOf(
+	s *access.Scope, groups []uint64, keep func(attendance.Slot) bool,
+) (page []Marked, next uint64, _ error) {
 	days := l.Days.Within(attendance.Day(l.After >> dayBits).Onwards())
+	examined, end := 0, attendance.Forever // The page has no lesson on the day end or later.
 	selects := func(slot attendance.Slot) bool {
-		return cmp.Or(l.GroupID, slot.GroupID) == slot.GroupID &&
-			cmp.Or(l.TeacherID, slot.TeacherID) == slot.TeacherID && keep(slot)
+		examined++
+		if l.Limit != 0 && examined == maxExamined {
+			end = slot.Day + 1
+		}
+		return slot.Day >= end || (cmp.Or(l.TeacherID, slot.TeacherID) == slot.TeacherID && keep(slot))
 	}
 	isFull := func() bool { return l.Limit != 0 && len(page) > l.Limit }
 
-	for f, err := range s.Lessons(days, selects) {
+	stored := s.Lessons(days, selects)
+	if groups != nil {
+		stored = s.LessonsOf(groups, days, selects)
+	}
+	for f, err := range stored {
 		if err != nil {
 			return nil, 0, err
 		}
 		m := unmarked(f)
 		if isFull() && m.Day > page[len(page)-1].Day { // Only whole days can be sorted.
+			break
+		}
+		if m.Day >= end {
+			next = uint64(m.Day) << dayBits
 			break
 		}
 		isOfSubject := l.Subject == "" || strings.EqualFold(l.Subject, m.Title)
@@ -114,17 +139,17 @@ func (l List) read(s *access.Scope, keep func(attendance.Slot) bool) (page []Mar
 	if isFull() {
 		return page[:l.Limit], page[l.Limit-1].position(), nil
 	}
-	return page, 0, nil
+	return page, next, nil
 }
 
 // OfPupil returns the lessons of a pupil on the days of a period on which the caller may see that pupil, in the order
 // of Page. Each has only the mark of that pupil, and no lists. So it also serves the pupil and the guardians.
 func OfPupil(s *access.Scope, user uint64, days attendance.Period) ([]Marked, error) {
-	return ofPupil(s, user, days, anySlot)
+	return ofPupil(s, user, days, nil)
 }
 
-// ofPupil is OfPupil for the lessons that keep selects.
-func ofPupil(s *access.Scope, user uint64, days attendance.Period, keep func(attendance.Slot) bool) ([]Marked, error) {
+// ofPupil is OfPupil for the lessons of some groups; nil for all.
+func ofPupil(s *access.Scope, user uint64, days attendance.Period, groups []uint64) ([]Marked, error) {
 	s = s.ToView(days)
 	if err := s.NeedSome(user, days); err != nil {
 		return nil, err
@@ -134,8 +159,8 @@ func ofPupil(s *access.Scope, user uint64, days attendance.Period, keep func(att
 		return nil, err
 	}
 
-	all, _, err := List{Days: days, UserID: user}.read(s, func(slot attendance.Slot) bool {
-		return keep(slot) && visible.Overlaps(slot.Day.Only())
+	all, _, err := List{Days: days, UserID: user}.readOf(s, groups, func(slot attendance.Slot) bool {
+		return visible.Overlaps(slot.Day.Only())
 	})
 	if err != nil {
 		return nil, err

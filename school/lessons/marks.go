@@ -81,6 +81,29 @@ func (m *Marker) Marks(l attendance.Lesson, users []uint64) ([]Mark, error) {
 	return marks, nil
 }
 
+// skipped returns the pupils with a sure B in a lesson. Another lesson can only take a B away, so it looks for those
+// only for a pupil who would have one.
+func (m *Marker) skipped(l attendance.Lesson) (users []uint64, _ error) {
+	for _, id := range l.Missing {
+		p, err := m.read(id, l.Day)
+		if err != nil {
+			return nil, err
+		}
+		if attendance.JudgeLesson(p.facts, id, l, nil).Code != attendance.Skipped {
+			continue
+		}
+
+		marks, err := m.Marks(l, []uint64{id})
+		if err != nil {
+			return nil, err
+		}
+		if marks[0].HasSkipped() {
+			users = append(users, id)
+		}
+	}
+	return users, nil
+}
+
 // overlapping reads those of some users who are missing in a lesson, and returns the lessons that they attended
 // instead.
 func (m *Marker) overlapping(l attendance.Lesson, users []uint64) (others []attendance.Lesson, _ error) {

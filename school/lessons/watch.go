@@ -8,7 +8,6 @@ import (
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/register"
-	"hadir/store"
 )
 
 const (
@@ -134,19 +133,21 @@ func anySlot(attendance.Slot) bool { return true }
 type Truant struct {
 	UserID  uint64
 	Skipped int
-	Last    Marked // the last of those lessons
+	Last    Marked // the last of those lessons, without marks
 }
 
 // Truants returns the pupils with a sure B in the lessons of some days that the caller may read: those with the most
 // first, and then the latest.
 func Truants(s *access.Scope, days attendance.Period) ([]Truant, error) {
-	all, _, err := List{Days: days}.Page(s)
-	byUser := make(map[uint64]Truant)
+	all, err := List{Days: days}.Unmarked(s)
+	marker, byUser := NewMarker(s, days), make(map[uint64]Truant)
 	for _, m := range all {
-		for _, mark := range m.Marks {
-			if mark.HasSkipped() {
-				byUser[mark.UserID] = Truant{mark.UserID, byUser[mark.UserID].Skipped + 1, m}
-			}
+		users, err := marker.skipped(m.Lesson)
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range users {
+			byUser[id] = Truant{id, byUser[id].Skipped + 1, m}
 		}
 	}
 
@@ -159,7 +160,7 @@ func Truants(s *access.Scope, days attendance.Period) ([]Truant, error) {
 // HasSkipped reports whether the mark is a sure B.
 func (m Mark) HasSkipped() bool { return m.Code == attendance.Skipped && !m.Unsure }
 
-// SkippedBy is OfPupil for the lessons in which the pupil has a sure B. It decodes only the lessons of the groups
+// SkippedBy is OfPupil for the lessons in which the pupil has a sure B. It reads only the lessons of the groups
 // that the pupil was ever in, so a semester takes a few milliseconds.
 func SkippedBy(s *access.Scope, user uint64, days attendance.Period) ([]Marked, error) {
 	memberships, err := s.MembershipsOf(user)
@@ -167,8 +168,12 @@ func SkippedBy(s *access.Scope, user uint64, days attendance.Period) ([]Marked, 
 		return nil, err
 	}
 
-	all, err := ofPupil(s, user, days, func(slot attendance.Slot) bool {
-		return slices.ContainsFunc(memberships, func(m store.Membership) bool { return m.Group == slot.GroupID })
-	})
+	groups := []uint64{}
+	for _, m := range memberships {
+		groups = append(groups, m.Group)
+	}
+	slices.Sort(groups)
+
+	all, err := ofPupil(s, user, days, slices.Compact(groups))
 	return slices.DeleteFunc(all, func(m Marked) bool { return !m.Marks[0].HasSkipped() }), err
 }

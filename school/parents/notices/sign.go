@@ -3,6 +3,7 @@ package notices
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"slices"
 
 	"hadir/attendance"
@@ -245,7 +246,8 @@ func (v *view) lessonTicks(l letters, session uint8) (all []clue, _ error) {
 		return isDuring && during.Is(l.day, session)
 	}
 
-	for f, err := range v.Lessons(attendance.Period{Since: l.day, Until: l.day + 2}, isOfSession) {
+	groups := slices.Sorted(maps.Keys(l.facts.Groups))
+	for f, err := range v.LessonsOf(groups, attendance.Period{Since: l.day, Until: l.day + 2}, isOfSession) {
 		if err != nil {
 			return nil, err
 		}

@@ -1,0 +1,44 @@
+package lessons
+
+import (
+	"testing"
+
+	"hadir/attendance"
+	"hadir/school/access"
+)
+
+func TestPageEndsAfterManyLessonsOfOthersAndLosesNone(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	pupils := map[uint64][]uint64{class7A: {budi}, class7B: {dewi}, club: {ani}}
+	days := maxExamined/(len(pupils)*attendance.MaxLessons) + 3
+	for day := monday; day < monday+attendance.Day(days); day++ {
+		s.at(day, "15:00")
+		var all []attendance.Body
+		for group := range pupils {
+			for i := range attendance.Minute(attendance.MaxLessons) {
+				slot := attendance.Slot{GroupID: group, TeacherID: teacher, Day: day, From: 420 + i, Until: 421 + i}
+				if i == 0 && group == club {
+					slot.TeacherID = coach
+				}
+				l := attendance.Lesson{Slot: slot, Title: "IPA", State: attendance.LessonHeld, Present: pupils[group]}
+				all = append(all, attendance.PutFact{Content: l})
+			}
+		}
+		s.do(all...)
+	}
+
+	l := List{Days: attendance.Always(), TeacherID: coach, Limit: 200}
+	var sizes []int
+	for len(sizes) == 0 || l.After != 0 {
+		page, err := read(s, admin, func(scope *access.Scope) (page []Marked, err error) {
+			page, l.After, err = l.Page(scope)
+			return page, err
+		})
+		s.must(err)
+		sizes = append(sizes, len(page))
+	}
+	if len(sizes) != 2 || sizes[0]+sizes[1] != days {
+		t.Errorf("the pages have %v lessons, want %d on two", sizes, days)
+	}
+}
