@@ -193,6 +193,16 @@ func (r *ReadTx) userDay(day attendance.Day, user uint64, buffer []timeRow) []ti
 
 func (r timeRow) cursor() Cursor { return Cursor{Day: r.day, At: r.at, Seq: r.seq} }
 
+// RecordedSince returns by id whether a user has a record on a UTC day or later.
+func (r *ReadTx) RecordedSince(day attendance.Day) []bool {
+	has := make([]bool, r.meta.NextUser)
+	r.times(timeRow{day: day}, func(row timeRow) bool {
+		has[row.user] = true
+		return true
+	})
+	return has
+}
+
 // timeDays returns the first and the last day with accepted times; first is later if there is none.
 func (r *ReadTx) timeDays() (first, last attendance.Day) {
 	first, last = maxDay, -maxDay

@@ -315,7 +315,10 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 			return err
 		}
 		var rest register.Roll
-		unlisted := onNoRoll(tx.ReadTx, slices.Concat(classes, others))
+		unlisted, err := register.OnNoRoll(tx.ReadTx, slices.Concat(classes, others), day, b.queued)
+		if err != nil {
+			return err
+		}
 		if rest.Members, err = register.ReadEveryone(tx, unlisted); err != nil {
 			return err
 		}
@@ -346,18 +349,4 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 		d.People = len(listed) - len(d.Unsure) - len(d.Unknown)
 		return nil
 	})
-}
-
-// onNoRoll returns the users whom the rolls lack: those without a group, or whose group of the day is archived.
-func onNoRoll(tx *store.ReadTx, rolls []register.Roll) (users []uint64) {
-	onRoll := make([]bool, tx.Meta().NextUser)
-	for m := range everyone(rolls) {
-		onRoll[m.ID] = true
-	}
-	for id := uint64(1); id < tx.Meta().NextUser; id++ {
-		if !onRoll[id] {
-			users = append(users, id)
-		}
-	}
-	return users
 }

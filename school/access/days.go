@@ -197,24 +197,36 @@ func (s *Scope) forPeople(users ...uint64) (*Scope, error) {
 	return &resolved, nil
 }
 
-// DaysDuring returns DaysOf for the people who are in OwnGroupsDuring now or in a period, if the caller may see a day
-// of theirs in the period. It returns nil unless the Reach is Group.
-func (s *Scope) DaysDuring(p attendance.Period) (map[uint64]attendance.Periods, error) {
+// TaughtDuring returns the people who are in OwnGroupsDuring now or in a period, by id. The caller may see no day of some
+// of them. It returns nil unless the Reach is Group.
+func (s *Scope) TaughtDuring(p attendance.Period) (people []uint64, _ error) {
 	groups, err := s.OwnGroupsDuring(p)
 	if err != nil || s.reach() != Group {
 		return nil, err
 	}
 
-	all := make(map[uint64]attendance.Periods)
 	for _, g := range groups {
 		members, err := s.MembersDuring(g, p)
 		if err != nil {
 			return nil, err
 		}
-		for _, id := range attendance.Union(members, s.PeopleOf(g, store.Member)) {
-			if all[id], err = s.DaysOf(id); err != nil {
-				return nil, err
-			}
+		people = slices.Concat(people, members, s.PeopleOf(g, store.Member))
+	}
+	return attendance.Union(people, nil), nil
+}
+
+// DaysDuring returns DaysOf for those of TaughtDuring of whom the caller may see a day in the period. It returns nil
+// unless the Reach is Group.
+func (s *Scope) DaysDuring(p attendance.Period) (map[uint64]attendance.Periods, error) {
+	people, err := s.TaughtDuring(p)
+	if err != nil || s.reach() != Group {
+		return nil, err
+	}
+
+	all := make(map[uint64]attendance.Periods)
+	for _, id := range people {
+		if all[id], err = s.DaysOf(id); err != nil {
+			return nil, err
 		}
 	}
 	maps.DeleteFunc(all, func(_ uint64, days attendance.Periods) bool { return !days.Overlaps(p) })

@@ -1,6 +1,8 @@
 package facts
 
 import (
+	"slices"
+
 	"hadir/attendance"
 	"hadir/school/access"
 	"hadir/school/input"
@@ -72,10 +74,10 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 		return l.guardianPage(s)
 	}
 	s = s.ToView(l.Days)
-	var people map[uint64]attendance.Periods
+	var people []uint64
 	if l.Kind.Rights.List.Subject == access.People {
 		s.MarkChecked() // An empty list also counts as checked.
-		if people, err = s.DaysDuring(l.Days); err != nil {
+		if people, err = s.TaughtDuring(l.Days); err != nil {
 			return nil, 0, err
 		}
 	}
@@ -99,7 +101,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 		}
 		examined++
 		next = row.ID
-		if _, known := people[row.Subject]; row.Subject != 0 && !known && !s.Sees(row.Subject) {
+		if _, known := slices.BinarySearch(people, row.Subject); row.Subject != 0 && !known && !s.Sees(row.Subject) {
 			continue
 		}
 		f, err := s.Fact(l.Kind.Of, row.ID)

@@ -107,18 +107,18 @@ func (d Days) lists(f *attendance.Facts, day attendance.Day) bool {
 	return d.UserID != 0 || f.IsMember(day)
 }
 
-// people returns the users from the cursor on. They are more than maxDays if a page cannot examine all.
+// people returns the users from the cursor on.
 func (d Days) people(s *access.Scope) (ids []uint64, err error) {
-	first := max(1, d.Cursor/attendance.MaxDates)
+	first, days := max(1, d.Cursor/attendance.MaxDates), d.Days()
+	if d.running {
+		days = days.Widen(1)
+	}
+
 	switch {
 	case d.GroupID != 0:
 		_, err := s.GroupDuring(d.GroupID, d.Days())
 		if err := cmp.Or(s.NeedGroupDuring(d.GroupID, d.Days()), err); err != nil {
 			return nil, err
-		}
-		days := d.Days()
-		if d.running {
-			days = days.Widen(1)
 		}
 		all, err := s.MembersDuring(d.GroupID, days)
 		return slices.DeleteFunc(all, func(id uint64) bool {
@@ -131,8 +131,14 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 		ids = attendance.Union([]uint64{s.Viewer.ID}, slices.Collect(maps.Keys(taught)))
 		return slices.DeleteFunc(ids, func(id uint64) bool { return id < first }), err
 	}
-	for id := first; id < s.Meta().NextUser && len(ids) <= maxDays; id++ {
-		ids = append(ids, id)
+
+	groups, err := s.GroupsDuring(days)
+	for _, g := range groups {
+		members, err := s.MembersDuring(g.ID, days)
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, members...)
 	}
-	return ids, nil
+	return slices.DeleteFunc(attendance.Union(ids, nil), func(id uint64) bool { return id < first }), err
 }

@@ -4,7 +4,38 @@ import (
 	"slices"
 
 	"hadir/attendance"
+	"hadir/store"
 )
+
+// OnNoRoll returns the users whom some rolls lack, and who may be at school: those without a group, or whose group of the
+// day is archived. Of those who were deactivated before the last nights, it returns the ones with a record or a fact
+// since then, or with a queued check-in.
+func OnNoRoll(
+	tx *store.ReadTx, rolls []Roll, today attendance.Day, queued map[uint64]attendance.Sighting,
+) (users []uint64, _ error) {
+	onRoll := make([]bool, tx.Meta().NextUser)
+	for _, roll := range rolls {
+		for i := range roll.Members {
+			onRoll[roll.Members[i].ID] = true
+		}
+	}
+
+	since := today - 3
+	isRecorded, start := tx.RecordedSince(since), tx.Params().Zone.Start(since)
+	for u, err := range tx.AllUsers() {
+		if err != nil {
+			return nil, err
+		}
+		if onRoll[u.ID] {
+			continue
+		}
+		_, isQueued := queued[u.ID]
+		if u.Active || u.UpdatedAt >= start || isRecorded[u.ID] || isQueued || tx.CountFacts(u.ID, since) > 0 {
+			users = append(users, u.ID)
+		}
+	}
+	return users, nil
+}
 
 // Inside reports whether the person is or may be at school now, whatever the letter is. queued is a check-in that waits
 // for its decision, or zero.
