@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"html/template"
+	"math"
 	"reflect"
 	"strings"
 	"sync"
@@ -13,7 +14,7 @@ import (
 // memoSize bounds each of the two generations of a memo, in bytes. It holds the rows of about 3,000 people.
 const memoSize = 4 << 20
 
-// memo keeps the HTML of the rows and cards that many open pages request again and again. Its key is the name of a
+// memo keeps the HTML of the rows, cards, cells and charts that pages request again and again. Its key is the name of a
 // template with all of its data, and a template reads nothing else. So an entry is never out of date, and it serves
 // only callers who have that data.
 type memo struct {
@@ -43,6 +44,20 @@ func (m *memo) render(name string, data any) (template.HTML, error) {
 	defer m.mu.Unlock()
 	m.put(string(key), html)
 	return html, nil
+}
+
+// renderEach is the function memoEach: {{memoEach "cell" .}} equals {{range .}}{{memo "cell" .}}{{end}}. A table has too
+// many cells for a call from the template for each.
+func (m *memo) renderEach(name string, slice any) (template.HTML, error) {
+	var b strings.Builder
+	for _, item := range reflect.ValueOf(slice).Seq2() {
+		html, err := m.render(name, item.Interface())
+		if err != nil {
+			return "", err
+		}
+		b.WriteString(string(html))
+	}
+	return template.HTML(b.String()), nil // html/template has escaped each part
 }
 
 func (m *memo) get(key []byte) (template.HTML, bool) {
@@ -81,6 +96,8 @@ func appendValue(b []byte, v reflect.Value) (_ []byte, err error) {
 		return binary.AppendVarint(b, v.Int()), nil
 	case v.CanUint():
 		return binary.AppendUvarint(b, v.Uint()), nil
+	case v.CanFloat():
+		return binary.AppendUvarint(b, math.Float64bits(v.Float())), nil
 	case kind == reflect.Pointer:
 		return appendValue(append(b, 1), v.Elem())
 	case kind == reflect.Interface:

@@ -42,3 +42,11 @@ func TestMemoEqualsItsTemplate(t *testing.T) {
 		t.Error("a map has a key")
 	}
 }
+
+func TestMemoOfEachItemIsEscaped(t *testing.T) {
+	m := &memo{templates: template.Must(template.New("cell").Parse(`<b>{{.}}</b>`))}
+	got, err := m.renderEach("cell", []any{"<i>", 1.5, 2.5, "<i>"})
+	if want := "<b>&lt;i&gt;</b><b>1.5</b><b>2.5</b><b>&lt;i&gt;</b>"; err != nil || string(got) != want {
+		t.Errorf("got %s, want %s: %v", got, want, err)
+	}
+}

@@ -56,7 +56,8 @@ func New() (*Pages, error) {
 	for _, lang := range []Lang{Indonesian, English} {
 		p.templates[lang] = sync.OnceValues(func() (*template.Template, error) {
 			m := &memo{templates: template.New("").Option("missingkey=error")}
-			m.templates.Funcs(p.funcs(lang)).Funcs(viewFuncs).Funcs(partFuncs).Funcs(template.FuncMap{"memo": m.render})
+			m.templates.Funcs(p.funcs(lang)).Funcs(viewFuncs).Funcs(partFuncs)
+			m.templates.Funcs(template.FuncMap{"memo": m.render, "memoEach": m.renderEach})
 			return m.templates.ParseFS(files, "templates/*.html")
 		})
 	}

@@ -94,7 +94,6 @@ func sendTables(r *auth.Request, name string, form sheet.Form, fresh cluster.Fre
 // disconnected. So is one for which an error occurs on the way: an incomplete file must not
 // look complete.
 func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how cluster.Read) error {
-	l.Limit = store.MaxPage
 	var whole cachedFile
 	var b bytes.Buffer
 	missing := r.Incomplete()

@@ -17,6 +17,10 @@ import (
 	"hadir/store"
 )
 
+// maxPartRows bounds a part of a teacher's file. Each part reads again which days the teacher may see. The parts of an
+// unfiltered file have store.MaxPage rows.
+const maxPartRows = 2_000
+
 // File writes records with the names of their people.
 type File struct {
 	out     sheet.Writer
@@ -41,6 +45,7 @@ func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) *File {
 // WritePage writes a page of a list, and returns the number of its records and where the
 // next page starts. After the last page it ends the file.
 func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, err error) {
+	l.Limit = maxPartRows
 	page, next, err := l.Page(s)
 	if err != nil {
 		return next, 0, err

@@ -1,7 +1,6 @@
 package sheet
 
 import (
-	"archive/zip"
 	"bytes"
 	"encoding/xml"
 	"errors"
@@ -10,6 +9,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/klauspost/compress/zip"
 )
 
 // maxSheetRows is Excel's limit. Further rows continue on the next sheet.
@@ -130,11 +131,12 @@ func (w *workbook) writeLines(t Table, lines ...line) error {
 		w.rows++
 
 		w.row.Reset()
-		fmt.Fprintf(&w.row, `<row r="%d">`, w.rows)
+		number := strconv.Itoa(w.rows)
+		w.add(`<row r="`, number, `">`)
 		for i, c := range l.cells {
-			w.addCell(i, c, l.style(i, c))
+			w.addCell(i, number, c, l.style(i, c))
 		}
-		w.row.WriteString(`</row>`)
+		w.add(`</row>`)
 		if _, err := w.sheet.Write(w.row.Bytes()); err != nil {
 			return err
 		}
@@ -142,21 +144,37 @@ func (w *workbook) writeLines(t Table, lines ...line) error {
 	return nil
 }
 
+// add adds XML to the row. Package fmt would take half of the time of a large file.
+func (w *workbook) add(parts ...string) {
+	for _, part := range parts {
+		w.row.WriteString(part)
+	}
+}
+
 // addCell adds a cell to the row. An empty cell is left out, unless it has rules to show.
-func (w *workbook) addCell(column int, c Cell, s style) {
+func (w *workbook) addCell(column int, row string, c Cell, s style) {
 	if c.isEmpty() && !s.ruled {
 		return
 	}
-	fmt.Fprintf(&w.row, `<c r="%s%d" s="%d"`, columnName(column), w.rows, w.styles.id(s))
+	w.add(`<c r="`, columnName(column), row, `" s="`, strconv.Itoa(w.styles.id(s)), `"`)
 	switch {
 	case c.isEmpty():
-		w.row.WriteString(`/>`)
+		w.add(`/>`)
 	case c.isText():
-		text := escapeXML(escapeLike.ReplaceAllString(c.Text, "_x005F${0}"))
-		fmt.Fprintf(&w.row, ` t="inlineStr"><is><t xml:space="preserve">%s</t></is></c>`, text)
+		w.add(` t="inlineStr"><is><t xml:space="preserve">`, escapeCell(c.Text), `</t></is></c>`)
 	default:
-		fmt.Fprintf(&w.row, `><v>%s</v></c>`, strconv.FormatFloat(c.number, 'f', -1, 64))
+		w.add(`><v>`, strconv.FormatFloat(c.number, 'f', -1, 64), `</v></c>`)
 	}
+}
+
+// escapeCell returns a text as the content of a cell.
+func escapeCell(text string) string {
+	for _, r := range text {
+		if r < ' ' || r > '~' || r == '&' || r == '<' || r == '>' || r == '_' {
+			return escapeXML(escapeLike.ReplaceAllString(text, "_x005F${0}"))
+		}
+	}
+	return text
 }
 
 // escapeXML returns a text as the content of an element or an attribute.
@@ -169,7 +187,7 @@ func escapeXML(text string) string {
 // columnName returns A for 0, and AA for 26.
 func columnName(i int) string {
 	const letters = 26
-	name := string(rune('A' + i%letters))
+	name := "ABCDEFGHIJKLMNOPQRSTUVWXYZ"[i%letters:][:1]
 	if i < letters {
 		return name
 	}
