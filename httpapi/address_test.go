@@ -161,7 +161,7 @@ func TestGuestGetsTheAuthority(t *testing.T) {
 	t.Parallel()
 	s, serve := newServingSchool(t)
 	page := s.page(0, "/certificate")
-	wantParts(t, page, "AB CD", "http://192.168.1.5:8080/certificate", "Android", "iPhone", `<path d="M4 4h1v1h-1z`)
+	wantParts(t, page, "AB CD", "http://192.168.1.5:8080/certificate", "Android", "iPhone", `<path d="M4 4h7v1h-7z`)
 	if strings.Contains(page, "data-poll") {
 		t.Error("the page polls over plain HTTP")
 	}

@@ -1,11 +1,10 @@
 package pages
 
 import (
-	"fmt"
 	"net/http"
 	"strings"
 
-	qrcode "github.com/skip2/go-qrcode"
+	qr "github.com/piglig/go-qr"
 
 	"hadir/cluster"
 	"hadir/httpapi/auth"
@@ -35,7 +34,7 @@ func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 		Name: served.Name, HasRootKey: served.HasRootKey,
 	}
 	var err error
-	if d.Code, err = drawQR(d.PageURL, qrcode.Medium); err != nil {
+	if d.Code, err = drawQR(d.PageURL, qr.Medium); err != nil {
 		return problem.NotFound("The name of the host is too long.")
 	}
 	if r.Secure() {
@@ -69,22 +68,4 @@ func (s *Site) authorityFile(r *auth.Request) error {
 	}
 	r.Header().Set("Content-Disposition", `attachment; filename="hadir.crt"`)
 	return r.Send(http.StatusOK, "application/x-x509-ca-cert", authority)
-}
-
-// drawQR returns the QR code of a text, with its quiet zone.
-func drawQR(text string, level qrcode.RecoveryLevel) (ui.QR, error) {
-	code, err := qrcode.New(text, level)
-	if err != nil {
-		return ui.QR{}, err
-	}
-	var path strings.Builder
-	rows := code.Bitmap()
-	for y, row := range rows {
-		for x, dark := range row {
-			if dark {
-				fmt.Fprintf(&path, "M%d %dh1v1h-1z", x, y)
-			}
-		}
-	}
-	return ui.QR{Size: len(rows), Path: path.String()}, nil
 }

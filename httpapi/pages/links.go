@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	qrcode "github.com/skip2/go-qrcode"
+	qr "github.com/piglig/go-qr"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
@@ -134,7 +134,7 @@ func drawSlips(g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) (err 
 			continue
 		}
 		drawn.Address = linkAt(d.Origin, slip.Link)
-		if drawn.Code, err = drawQR(drawn.Address, qrcode.Medium); err != nil {
+		if drawn.Code, err = drawQR(drawn.Address, qr.Medium); err != nil {
 			return problem.NotFound("The name of the host is too long.")
 		}
 		issued = append(issued, drawn)

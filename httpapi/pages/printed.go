@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	qrcode "github.com/skip2/go-qrcode"
+	qr "github.com/piglig/go-qr"
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
@@ -122,7 +122,7 @@ func recordCards(r *request, group uint64, users ...attendance.User) error {
 
 // drawCard returns the printed card of a user who has one.
 func drawCard(u attendance.User) (ui.PrintedCard, error) {
-	code, err := drawQR(u.PrintedCard, qrcode.High)
+	code, err := drawQR(u.PrintedCard, qr.Quartile)
 	card := ui.PrintedCard{User: u.ID, Name: u.Name, IsPupil: u.Role == attendance.Student, Code: code}
 	for _, kind := range []attendance.IdentifierKind{attendance.NIS, attendance.NISN, attendance.NIP} {
 		if card.Number == "" {

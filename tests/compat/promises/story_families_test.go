@@ -168,8 +168,8 @@ func (s *school) printCards() {
 	}
 }
 
-// darkModule matches a square of a QR code in SVG.
-var darkModule = regexp.MustCompile(`M(\d+) (\d+)h1v1h-1z`)
+// darkModules matches a rectangle of a QR code in SVG.
+var darkModules = regexp.MustCompile(`M(\d+) (\d+)h(\d+)v1h-\d+z`)
 
 // scan returns the text of the one QR code on a page, as a scanner reads it.
 func (s *site) scan(page response) string {
@@ -181,13 +181,15 @@ func (s *site) scan(page response) string {
 	const pixels, maxModules = 4, 64
 	paper := image.NewGray(image.Rect(0, 0, pixels*maxModules, pixels*maxModules))
 	draw.Draw(paper, paper.Rect, image.White, image.Point{}, draw.Src)
-	for _, m := range darkModule.FindAllStringSubmatch(string(page.raw), -1) {
+	for _, m := range darkModules.FindAllStringSubmatch(string(page.raw), -1) {
 		x, err := strconv.Atoi(m[1])
 		must(s.t, err)
 		y, err := strconv.Atoi(m[2])
 		must(s.t, err)
-		square := image.Rect(pixels*x, pixels*y, pixels*(x+1), pixels*(y+1))
-		draw.Draw(paper, square, image.Black, image.Point{}, draw.Src)
+		width, err := strconv.Atoi(m[3])
+		must(s.t, err)
+		dark := image.Rect(pixels*x, pixels*y, pixels*(x+width), pixels*(y+1))
+		draw.Draw(paper, dark, image.Black, image.Point{}, draw.Src)
 	}
 	var file bytes.Buffer
 	must(s.t, png.Encode(&file, paper))

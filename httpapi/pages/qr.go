@@ -1,0 +1,40 @@
+package pages
+
+import (
+	"strconv"
+
+	qr "github.com/piglig/go-qr"
+
+	"hadir/ui"
+)
+
+// quietZone is the light margin that a scanner needs, in modules.
+const quietZone = 4
+
+// drawQR returns the QR code of a text, with its quiet zone. Each run of dark modules in a row is one rectangle.
+func drawQR(text string, level qr.Ecc) (ui.QR, error) {
+	code, err := qr.EncodeText(text, level)
+	if err != nil {
+		return ui.QR{}, err
+	}
+
+	size := code.Size()
+	path := make([]byte, 0, 4*size*size)
+	add := func(command string, n int) { path = strconv.AppendInt(append(path, command...), int64(n), 10) }
+	for y := range size {
+		for x := 0; x < size; x++ {
+			first := x
+			for x < size && code.Module(x, y) {
+				x++
+			}
+			if x > first {
+				add("M", quietZone+first)
+				add(" ", quietZone+y)
+				add("h", x-first)
+				add("v1h", first-x)
+				path = append(path, 'z')
+			}
+		}
+	}
+	return ui.QR{Size: size + 2*quietZone, Path: string(path)}, nil
+}
