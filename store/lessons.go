@@ -60,6 +60,9 @@ func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.Period) iter.Seq2[[]
 	return func(yield func(k, v []byte) bool) {
 		for day, ok := r.firstLessonDay(p); ok; day, ok = r.firstLessonDay(p.Within((day + 1).Onwards())) {
 			for _, group := range groups {
+				if group > lessonGroup { // No group has such an id, and its key would be that of another.
+					break
+				}
 				for k, v := range r.rows(bucketFacts, keySeq(lessonsUnder(day, group)), idLen) {
 					if !yield(k, v) {
 						return

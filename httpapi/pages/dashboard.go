@@ -120,7 +120,7 @@ func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
 	}
 
 	d.AtRisk = o.AtRisk
-	weeks := uiWeeks(&o.Survey, o.Total, len(o.Total)-trendWeeksBack, langOf(r.Request))
+	weeks := uiWeeks(&o.Survey, o.Total, max(0, len(o.Total)-trendWeeksBack), langOf(r.Request))
 	weeks = slices.DeleteFunc(weeks, ui.Week.IsEmpty)
 	d.Trend = ui.WeekChart{Weeks: weeks[max(0, len(weeks)-trendWeeks):]}
 	return nil

@@ -42,3 +42,16 @@ func TestPageEndsAfterManyLessonsOfOthersAndLosesNone(t *testing.T) {
 		t.Errorf("the pages have %v lessons, want %d on two", sizes, days)
 	}
 }
+
+func TestListOfAGroupThatDoesNotExistIsEmpty(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.at(monday, "11:00")
+	s.teach(maths(monday))
+	for group, want := range map[uint64]int{class7A: 1, 1<<32 + class7A: 0} {
+		all, err := read(s, admin, List{Days: monday.Only(), GroupID: group}.Unmarked)
+		if err != nil || len(all) != want {
+			t.Errorf("group %d has %d lessons, want %d: %v", group, len(all), want, err)
+		}
+	}
+}

@@ -2,7 +2,8 @@
 //
 // # Invariants
 //
-//   - The results of an [Index] equal those of a new one.
+//   - The results of an [Index] equal those of a new one. While the shift of a wrong clock runs, kept days may lack its
+//     steps. A report then has the warning that check-ins may be missing.
 //   - Time changes no kept letter, and neither does a check-in of today.
 //
 // # Trade-offs

@@ -72,4 +72,6 @@ func (w *Weeks) add(m *member) {
 	}
 }
 
-func isSchoolDay(l attendance.Letters) bool { return l[0] != attendance.NoSchool }
+func isSchoolDay(l attendance.Letters) bool {
+	return slices.ContainsFunc(l.Codes(), func(c attendance.Code) bool { return c != attendance.NoSchool })
+}
