@@ -25,6 +25,8 @@ var (
 	number   = regexp.MustCompile(`\d+`)
 )
 
+const recordsPath = web.Prefix + "/attendances"
+
 // routeTable has the routes that answer GET.
 type routeTable struct {
 	router *mux.Router
@@ -46,9 +48,11 @@ func readRoutes() routeTable {
 }
 
 // addresses returns addresses for all routes. Their variables name the first thing of each kind, and the first teacher.
-// A route of the API is also tried with a semester: of the school, of a class and of a pupil.
+// A route of the API is also tried with a semester: of the school, of a class and of a pupil. The file of
+// the records is tried with a month.
 func (t routeTable) addresses(today attendance.Day, teacher uint64) (all []string) {
 	days := fmt.Sprintf("?from=%s&to=%s", today-semester, today-1)
+	all = append(all, fmt.Sprintf("%s?format=xlsx&from=%s&to=%s", recordsPath, today-30, today-1))
 	for _, path := range t.paths {
 		for _, id := range []uint64{1, teacher} {
 			address := fill(path, id, today-1)
@@ -77,7 +81,7 @@ func fill(path string, id uint64, day attendance.Day) string {
 }
 
 // kind returns the route of an address, and the form of its query: the names, and the values without their numbers.
-// The route is "" for an address that has none.
+// The route is "" for an address that has none, and for the file with the records of all years.
 func (t routeTable) kind(address string) (route, query string) {
 	u, err := url.Parse(address)
 	var match mux.RouteMatch
@@ -86,6 +90,9 @@ func (t routeTable) kind(address string) (route, query string) {
 	}
 
 	values := u.Query()
+	if u.Path == recordsPath && values.Has("format") && !values.Has("from") && !values.Has("date") {
+		return "", ""
+	}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		query += "&" + name
 		if !strings.Contains(values.Get(name), "/") { // A way back is another page's address.
