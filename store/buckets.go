@@ -28,7 +28,7 @@ func (t *boltTx) Bucket(name []byte) *bbolt.Bucket {
 }
 
 func (t *boltTx) open(name []byte) *openedBucket {
-	for i := range t.opened {
+	for i := len(t.opened) - 1; i >= 0; i-- { // The buckets of inner loops are opened last.
 		if bytes.Equal(t.opened[i].name, name) {
 			return &t.opened[i]
 		}

@@ -24,7 +24,11 @@ func (g *Register) Prefetch(users []uint64) {
 	const margin = 4 // days, for nights and zones
 	p := prefetched{days: g.period.Widen(margin), users: users, rows: make([][]timeRow, len(users))}
 	for i := range p.rows {
-		p.rows[i] = make([]timeRow, 0, p.days.Len()*3/2) // two check-ins on five days of a week
+		if i < len(g.prefetched.rows) { // of the class before
+			p.rows[i] = g.prefetched.rows[i][:0]
+		} else {
+			p.rows[i] = make([]timeRow, 0, p.days.Len()*3/2) // two check-ins on five days of a week
+		}
 	}
 	for day := p.days.Since; day < p.days.Until; day++ {
 		for first, end := 0, 1; first < len(users); end++ {

@@ -25,7 +25,7 @@ type memo struct {
 	size       int // of young
 }
 
-// render is the function memo of the templates: {{memo "card" .}} equals {{template "card" .}} in an element's content.
+// render is the function memo or chart: {{memo "card" .}} equals {{template "card" .}} in an element's content.
 func (m *memo) render(name string, data any) (template.HTML, error) {
 	var buffer [1024]byte
 	key, err := appendValue(append(buffer[:0], name...), reflect.ValueOf(&data).Elem())
@@ -46,8 +46,7 @@ func (m *memo) render(name string, data any) (template.HTML, error) {
 	return html, nil
 }
 
-// renderEach is the function memoEach: {{memoEach "cell" .}} equals {{range .}}{{memo "cell" .}}{{end}}. A table has too
-// many cells for a call from the template for each.
+// renderEach is render for each item of a slice. A table has too many cells for a call from the template for each.
 func (m *memo) renderEach(name string, slice any) (template.HTML, error) {
 	var b strings.Builder
 	for _, item := range reflect.ValueOf(slice).Seq2() {

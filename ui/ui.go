@@ -57,7 +57,8 @@ func New() (*Pages, error) {
 		p.templates[lang] = sync.OnceValues(func() (*template.Template, error) {
 			m := &memo{templates: template.New("").Option("missingkey=error")}
 			m.templates.Funcs(p.funcs(lang)).Funcs(viewFuncs).Funcs(partFuncs)
-			m.templates.Funcs(template.FuncMap{"memo": m.render, "memoEach": m.renderEach})
+			reports := &memo{templates: m.templates} // A large report does not displace the rows of open pages.
+			m.templates.Funcs(template.FuncMap{"memo": m.render, "chart": reports.render, "cells": reports.renderEach})
 			return m.templates.ParseFS(files, "templates/*.html")
 		})
 	}
