@@ -3,6 +3,7 @@ package httpapi_test
 import (
 	"encoding/json"
 	"fmt"
+	"html"
 	"net/http"
 	"net/url"
 	"strings"
@@ -129,6 +130,31 @@ func TestFiguresListTheirPeople(t *testing.T) {
 		}
 	}
 	w.wantPage(w.get(adminID, "/groups?show=x"), http.StatusBadRequest)
+}
+
+func TestLongListOfPeopleContinuesOnTheNextPage(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	for class := range 3 {
+		var pupils []attendance.Body
+		group := attendance.PutGroup{Name: fmt.Sprint("XI-", class+1), Kind: attendance.Class}
+		for i := range 250 {
+			name := fmt.Sprintf("Siswa %d.%d", class+1, i)
+			pupils = append(pupils, attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)})
+			group.AddMembers = append(group.AddMembers, uint64(goneID+1+250*class+i))
+		}
+		w.node.setUpAll(t, pupils...)
+		w.node.setUp(t, group)
+	}
+
+	const second = "?cursor=4&amp;show=missing"
+	page := w.wantPage(w.get(adminID, "/groups?show=missing"), http.StatusOK,
+		"Ani", "Siswa 2.249", "sebagian kelas", `href="/groups`+second)
+	wantAbsent(t, page, "XI-3")
+	page = w.wantPage(w.get(adminID, "/groups"+html.UnescapeString(second)), http.StatusOK,
+		"Siswa 3.0", "Siswa 3.249", `data-poll="/groups/list`+second, `href="/groups?show=missing"`)
+	wantAbsent(t, page, "XI-2", "Berikutnya")
+	wantAbsent(t, w.wantPage(w.get(teacherID, "/groups"), http.StatusOK, "Ani"), "sebagian kelas")
 }
 
 // A phone caches this page, so it must be the same for all users.

@@ -114,6 +114,9 @@ type Groups struct {
 	Live
 	Show  string // the name of a figure of Count, or all, arrived, missing or leave
 	Rolls []Roll
+
+	Part        string // the address from which the page refreshes
+	Start, More string // of the first and of the next page; "" for none
 }
 
 // Group has the attendance of one group today.

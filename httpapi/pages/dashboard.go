@@ -6,6 +6,7 @@ import (
 
 	"hadir/attendance"
 	"hadir/httpapi/auth"
+	"hadir/httpapi/web"
 	"hadir/school/access"
 	"hadir/school/register"
 	"hadir/school/site/checklist"
@@ -15,7 +16,7 @@ import (
 
 func (s *Site) dashboardRoutes() []auth.Route {
 	p, lists := newPage(s, "dashboard", s.readDashboard, "duty"), access.Staff.About(access.People)
-	groups, members := newPage(s, "dashboard", s.readGroups, "show"), newPage(s, "", s.readGroup)
+	groups, members := newPage(s, "dashboard", s.readGroups, "show", "cursor"), newPage(s, "", s.readGroup)
 	return []auth.Route{
 		get("/dashboard", lists, p.show).FromHome(),
 		part("/dashboard/board", lists, p.part("board")).FromHome(),
@@ -222,9 +223,18 @@ func latestRows(tx *access.Scope, since attendance.Millis, day attendance.Day) (
 	return uiRows(tx.ReadTx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < since }))
 }
 
-// readGroups reads the people that a figure of the dashboard counts, by class.
+// peoplePerPage is the number of people after whom a list of classes continues on the next page.
+const peoplePerPage = 500
+
+// readGroups reads the people that a figure of the dashboard counts, by class. A cursor is the place of a class among
+// all, so a page keeps its start while the people change.
 func (s *Site) readGroups(r *request, d *ui.Groups) error {
 	d.Show = cmp.Or(readFilter(r.query), "all")
+	first := r.query.ID("cursor")
+	d.Part = address("/groups/list", "show", d.Show, "cursor", web.Cursor(first))
+	if first != 0 {
+		d.Start = address("/groups", "show", d.Show)
+	}
 	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, _, errRolls := s.readClasses(tx)
 		b, err := s.newRows(tx, day, "")
@@ -232,11 +242,16 @@ func (s *Site) readGroups(r *request, d *ui.Groups) error {
 			return err
 		}
 		var shown []register.Roll
-		for _, roll := range classes {
-			roll = roll.Only(filters[d.Show])
-			if len(roll.Members) > 0 {
-				shown = append(shown, roll)
+		for i, listed := first, 0; i < uint64(len(classes)); i++ {
+			roll := classes[i].Only(filters[d.Show])
+			if len(roll.Members) == 0 {
+				continue
 			}
+			if listed >= peoplePerPage {
+				d.More = address("/groups", "show", d.Show, "cursor", web.Cursor(i))
+				break
+			}
+			shown, listed = append(shown, roll), listed+len(roll.Members)
 		}
 		d.Rolls, err = b.rolls(shown...)
 		return err
