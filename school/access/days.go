@@ -197,8 +197,8 @@ func (s *Scope) forPeople(users ...uint64) (*Scope, error) {
 	return &resolved, nil
 }
 
-// TaughtDuring returns the people who are in OwnGroupsDuring now or in a period, by id. The caller may see no day of some
-// of them. It returns nil unless the Reach is Group.
+// TaughtDuring returns the people who are in OwnGroupsDuring now or in a period, by id. The caller may see no day of
+// some of them. It returns nil unless the Reach is Group.
 func (s *Scope) TaughtDuring(p attendance.Period) (people []uint64, _ error) {
 	groups, err := s.OwnGroupsDuring(p)
 	if err != nil || s.reach() != Group {

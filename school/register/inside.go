@@ -7,9 +7,9 @@ import (
 	"hadir/store"
 )
 
-// OnNoRoll returns the users whom some rolls lack, and who may be at school: those without a group, or whose group of the
-// day is archived. Of those who were deactivated before the last nights, it returns the ones with a record or a fact
-// since then, or with a queued check-in.
+// OnNoRoll returns the users whom some rolls lack, and who may be at school: those without a group, or whose group of
+// the day is archived. Of those who were deactivated before the last nights, it returns the ones with a record or a
+// fact since then, or with a queued check-in.
 func OnNoRoll(
 	tx *store.ReadTx, rolls []Roll, today attendance.Day, queued map[uint64]attendance.Sighting,
 ) (users []uint64, _ error) {

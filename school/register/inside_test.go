@@ -11,7 +11,13 @@ import (
 
 func TestGraduateIsReadForTheEvacuationOnlyAfterASign(t *testing.T) {
 	x := newIndexes(t, 0)
-	const silent, reviewed, corrected, queued, lately = 2, 3, 4, 5, 6
+	const (
+		silent = iota + 2
+		reviewed
+		corrected
+		queued
+		lately
+	)
 	for _, id := range []uint64{silent, reviewed, corrected, queued} {
 		x.mustDo(attendance.DeactivateUser{UserID: id})
 	}

@@ -67,9 +67,11 @@ type Person struct {
 	Days
 }
 
-// Read is [store.Turnouts.Letters] for a period of at least one day. It checks no rights. For a state that is older than
-// that of another caller, the past days may be those of the newer state.
-func (x *Index) Read(tx *store.ReadTx, users []uint64, days attendance.Period, now attendance.Millis) ([]Person, error) {
+// Read is [store.Turnouts.Letters] for a period of at least one day. It checks no rights. For a state that is older
+// than that of another caller, the past days may be those of the newer state.
+func (x *Index) Read(
+	tx *store.ReadTx, users []uint64, days attendance.Period, now attendance.Millis,
+) ([]Person, error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if err := x.follow(tx); err != nil {
@@ -119,7 +121,8 @@ func (x *Index) follow(tx *store.ReadTx) error {
 }
 
 func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
-	x.people, x.facts, x.until = make(map[uint64]Days), make(map[factID]attendance.Day), 0
+	x.people, x.until = make(map[uint64]Days), 0
+	x.facts = make(map[factID]attendance.Day)
 	return tx.Meta().Seq, nil
 }
 
