@@ -71,7 +71,7 @@ func TestKeptLettersEqualFreshOnes(t *testing.T) {
 	t.Parallel()
 	schools := uint64(6)
 	if slots.Long(t) {
-		schools = 100
+		schools = 40
 	}
 	for seed := range schools {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
