@@ -487,6 +487,16 @@ func (u User) Encode() []byte { return encode(u.canon) }
 // DecodeUser reads what Encode wrote.
 func DecodeUser(b []byte) (User, error) { return decode(b, (*User).canon) }
 
+// DecodeRole returns the role of what DecodeUser reads. It allocates nothing.
+func DecodeRole(b []byte) (Role, error) {
+	r := Reader{b: b}
+	r.Uint() // version
+	r.Uint() // id
+	r.take() // name
+	r.take() // email
+	return Role(r.Uint8()), r.err
+}
+
 func (g *Group) canon(c codec) {
 	c.version()
 	c.fields(&g.ID)

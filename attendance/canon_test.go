@@ -56,6 +56,15 @@ func decodeWhole(b []byte) (Event, error) {
 	return e, err
 }
 
+func TestRoleIsThatOfTheWholeUser(t *testing.T) {
+	property(t, func(t *rapid.T) {
+		u := anyUser(t)
+		if role, err := DecodeRole(u.Encode()); err != nil || role != u.Role {
+			t.Fatalf("%#v has the role %d: %v", u, role, err)
+		}
+	})
+}
+
 // A stored value is read unchanged, and any change of its bytes is an error or another value,
 // because a value has exactly one encoding.
 func TestCanonRoundTrip(t *testing.T) {

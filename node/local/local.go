@@ -83,7 +83,7 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (h handler) sendAdmins(w http.ResponseWriter, r *http.Request) {
 	var logins []string
 	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
-		for u, err := range tx.AllUsers() {
+		for u, err := range tx.Staff() {
 			if err != nil {
 				return err
 			}

@@ -1,8 +1,6 @@
 package lessons
 
 import (
-	"slices"
-
 	"hadir/attendance"
 	"hadir/attendance/names"
 	"hadir/school/access"
@@ -15,12 +13,11 @@ func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 		return nil, err
 	}
 
-	for u, err := range s.AllUsers() {
+	for u, err := range s.Staff() {
 		if err != nil {
 			return nil, err
 		}
-		isNamed := u.Role != attendance.Student && slices.Contains([]uint64{l.TeacherID, l.ForID}, u.ID)
-		if isNamed || (u.Role == attendance.Teacher && u.Active) {
+		if u.ID == l.TeacherID || u.ID == l.ForID || (u.Role == attendance.Teacher && u.Active) {
 			all = append(all, Named{u.ID, u.Name})
 		}
 	}

@@ -12,19 +12,21 @@ import (
 )
 
 // ActiveStaff returns the users who can be in charge of a group, by name. It checks no rights.
-func ActiveStaff(tx *store.ReadTx) (staff []attendance.User, err error) {
-	err = eachActive(tx, func(u attendance.User) {
-		if u.Role != attendance.Student {
+func ActiveStaff(tx *store.ReadTx) (staff []attendance.User, _ error) {
+	for u, err := range tx.Staff() {
+		if err != nil {
+			return nil, err
+		}
+		if u.Active {
 			staff = append(staff, u)
 		}
-	})
+	}
 	names.Sort(staff, func(u attendance.User) string { return u.Name })
-	return staff, err
+	return staff, nil
 }
 
 func eachActive(tx *store.ReadTx, visit func(attendance.User)) error {
-	for id := uint64(1); id < tx.Meta().NextUser; id++ {
-		u, err := tx.User(id)
+	for u, err := range tx.AllUsers() {
 		if err != nil {
 			return err
 		}
