@@ -2,6 +2,7 @@ package ui
 
 import (
 	"slices"
+	"strconv"
 	"time"
 )
 
@@ -33,6 +34,15 @@ type ClassTable struct {
 // LacksHeads reports whether a class has no homeroom teacher.
 func (t ClassTable) LacksHeads() bool {
 	return slices.ContainsFunc(t.Rows, func(r ClassRow) bool { return len(r.Heads) == 0 })
+}
+
+// HeadsOf returns the staff with the choice of a row.
+func (t ClassTable) HeadsOf(row ClassRow) []Choice {
+	all := slices.Clone(t.Staff)
+	for i := range all {
+		all[i].Picked = strconv.FormatUint(all[i].ID, 10) == row.Chosen
+	}
+	return all
 }
 
 // ClassRow is a class in the table.

@@ -46,7 +46,8 @@ func (m *memo) render(name string, data any) (template.HTML, error) {
 	return html, nil
 }
 
-// renderEach is render for each item of a slice. A table has too many cells for a call from the template for each.
+// renderEach is the function each: render for each item of a slice. The cells of a table, or the options of many
+// selects, are too many for a call from the template for each.
 func (m *memo) renderEach(name string, slice any) (template.HTML, error) {
 	var b strings.Builder
 	for _, item := range reflect.ValueOf(slice).Seq2() {

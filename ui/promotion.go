@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"strconv"
+	"time"
+)
 
 // Promotion is the page that promotes classes for a new school year.
 type Promotion struct {
@@ -14,6 +17,16 @@ type Promotion struct {
 	Recent     []Promoted
 
 	Graduates int // number of those who have left, and are still active
+}
+
+// TargetsOf returns the classes to which a class can move.
+func (p Promotion) TargetsOf(from uint64) (all []Choice) {
+	for _, class := range p.Classes {
+		if class.ID != from {
+			all = append(all, Choice{class.ID, class.Name, p.Targets[from] == strconv.FormatUint(class.ID, 10)})
+		}
+	}
+	return all
 }
 
 // Promoted is a promotion that can be undone.
