@@ -82,7 +82,7 @@ func (a *applier) checkLesson(before, l attendance.Lesson) (attendance.Reason, e
 // lesson that has the slot already, or else id.
 func (a *applier) findRoom(id uint64, slot attendance.Slot) (_ attendance.Reason, subject uint64, _ error) {
 	others := 0
-	for f, err := range a.Lessons(slot.Day.Only(), func(s attendance.Slot) bool { return s.GroupID == slot.GroupID }) {
+	for f, err := range a.LessonsOfGroup(slot.GroupID, slot.Day.Only()) {
 		other, _ := f.Content.(attendance.Lesson)
 		switch {
 		case err != nil:
@@ -173,7 +173,7 @@ func reportOf(n attendance.Note, day attendance.Day) attendance.LeaveReport {
 
 // isMissedElsewhere reports whether a request covers another lesson of a slot's group and day that misses its pupil.
 func (a *applier) isMissedElsewhere(id uint64, slot attendance.Slot, n attendance.Note) (bool, error) {
-	for f, err := range a.Lessons(slot.Day.Only(), func(s attendance.Slot) bool { return s.GroupID == slot.GroupID }) {
+	for f, err := range a.LessonsOfGroup(slot.GroupID, slot.Day.Only()) {
 		if err != nil {
 			return false, err
 		}

@@ -68,7 +68,7 @@ func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
 		return err == nil, err
 	}
 
-	for _, err := range r.Lessons(first.Onwards(), func(s attendance.Slot) bool { return s.GroupID == group }) {
+	for _, err := range r.LessonsOfGroup(group, first.Onwards()) {
 		return err == nil, err
 	}
 	return false, nil

@@ -29,6 +29,11 @@ func (r *ReadTx) LessonsOf(
 	return decodeLessons(r.lessonRowsOf(groups, p), bySlot(keep))
 }
 
+// LessonsOfGroup is Lessons for all lessons of one group.
+func (r *ReadTx) LessonsOfGroup(group uint64, p attendance.Period) iter.Seq2[attendance.Fact, error] {
+	return r.LessonsOf([]uint64{group}, p, func(attendance.Slot) bool { return true })
+}
+
 // LessonsAttended is Lessons for those that overlap a slot, and have one of some users as present or late.
 func (r *ReadTx) LessonsAttended(during attendance.Slot, users []uint64) iter.Seq2[attendance.Fact, error] {
 	return decodeLessons(r.lessonRows(during.Day.Only()), func(stored []byte) (bool, error) {
