@@ -21,6 +21,11 @@ func (a *API) riskRoutes() []auth.Route {
 	}
 }
 
+// reports returns a reader of the caller's reports, as fresh as the query requires.
+func (a *API) reports(r *auth.Request, q *input.Query) risk.Reader {
+	return risk.Reader{Caller: r.Caller, How: q.Fresh(), Past: a.Past}
+}
+
 // surveyJSON is what the responses about pupils at risk and about weeks have in common.
 type surveyJSON struct {
 	From       string             `json:"from"`
@@ -98,7 +103,7 @@ func (a *API) getAtRisk(r *auth.Request) error {
 		}
 	}
 	offset, limit := q.ID("cursor"), q.Number("limit", 1, maxRiskPupils, maxRiskPupils)
-	l, err := risk.Reader{Caller: r.Caller, How: q.Fresh(), Past: a.Past}.Pupils(r.Context(), q)
+	l, err := a.reports(r, q).Pupils(r.Context(), q)
 	if err != nil {
 		return err
 	}
@@ -133,7 +138,7 @@ type classWeeksJSON struct {
 
 func (a *API) getWeeks(r *auth.Request) error {
 	q := r.FreshQuery(risk.Params()...)
-	w, err := risk.Reader{Caller: r.Caller, How: q.Fresh(), Past: a.Past}.Weeks(r.Context(), q)
+	w, err := a.reports(r, q).Weeks(r.Context(), q)
 	if err != nil {
 		return err
 	}

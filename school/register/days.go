@@ -2,7 +2,6 @@ package register
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"hadir/attendance"
@@ -127,8 +126,8 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 	case d.UserID != 0:
 		return []uint64{d.UserID}, s.NeedSome(d.UserID, d.Days())
 	case !s.Everyone():
-		taught, err := s.DaysDuring(d.Days())
-		ids = attendance.Union([]uint64{s.Viewer.ID}, slices.Collect(maps.Keys(taught)))
+		taught, err := s.TaughtDuring(d.Days())
+		ids = attendance.Union([]uint64{s.Viewer.ID}, taught)
 		return slices.DeleteFunc(ids, func(id uint64) bool { return id < first }), err
 	}
 
