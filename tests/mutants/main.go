@@ -334,7 +334,7 @@ func (r *runner) command(overlay, verb string, args ...string) (out string, ok b
 
 var (
 	failed  = regexp.MustCompile(`(?m)^\s*--- FAIL: (\S+)`)
-	running = regexp.MustCompile(`(?m)^running tests:\s+(\S+)`)
+	running = regexp.MustCompile(`(?m)^\s*running tests:\s+(\S+)`)
 	check   = regexp.MustCompile(`check failed: (.*)`) // of the simulation
 )
 

@@ -758,7 +758,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "streak-capped", breaks: "the days of absence in a row end after a week",
-		edits: []edit{{"school/register/streak.go", "k.ended || k.floor >= days.Since", "true"}},
+		edits: []edit{{"school/register/streak.go", "k.ended || k.floor >= days.Since", "k != nil"}},
 		pkgs:  []string{"./httpapi"}, run: "TestDaysOfAbsenceInARowAreExact",
 	},
 
