@@ -33,21 +33,31 @@ linters:
         attendance:
           list-mode: lax
           files: ["${base-path}/attendance/**"]
-          allow: [hadir/attendance]
+          allow:
+            - github.com/hadir-school/hadir/attendance
           deny:
-            - {pkg: hadir, desc: "attendance is the bottom: it imports nothing of ours but its own wire form"}
+            - {pkg: github.com/hadir-school/hadir, desc: "attendance is the bottom: it imports nothing of ours but its own wire form"}
         store:
           list-mode: lax
           files: ["${base-path}/store/**"]
-          allow: [hadir/internal, hadir/store, hadir/attendance, hadir/tests/scratch]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/tests/scratch
           deny:
-            - {pkg: hadir, desc: "store sees attendance only"}
+            - {pkg: github.com/hadir-school/hadir, desc: "store sees attendance only"}
         fsm:
           list-mode: lax
           files: ["${base-path}/fsm/**"]
-          allow: [hadir/fsm, hadir/store, hadir/attendance, hadir/internal/advice, hadir/tests/scratch]
+          allow:
+            - github.com/hadir-school/hadir/fsm
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/internal/advice
+            - github.com/hadir-school/hadir/tests/scratch
           deny:
-            - {pkg: hadir, desc: "fsm sees store and attendance only"}
+            - {pkg: github.com/hadir-school/hadir, desc: "fsm sees store and attendance only"}
         pure:
           list-mode: lax
           files: ["${base-path}/attendance/**", "${base-path}/store/**", "${base-path}/fsm/**", "!$test"]
@@ -62,99 +72,193 @@ linters:
         cluster:
           list-mode: lax
           files: ["${base-path}/cluster/**"]
-          allow: [hadir/internal, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch, hadir/tests/slots]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/cluster
+            - github.com/hadir-school/hadir/fsm
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/tests/ports
+            - github.com/hadir-school/hadir/tests/scratch
+            - github.com/hadir-school/hadir/tests/slots
           deny:
-            - {pkg: hadir, desc: "cluster sees fsm, store and attendance only"}
+            - {pkg: github.com/hadir-school/hadir, desc: "cluster sees fsm, store and attendance only"}
         carriers:
           list-mode: lax
           files: ["${base-path}/cluster/transport/**", "${base-path}/cluster/rpc/**", "${base-path}/cluster/gossip/**"]
-          allow: [hadir/internal, hadir/cluster/transport, hadir/cluster/raftlog, hadir/cluster/rpc, hadir/cluster/gossip, hadir/tests/scratch]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/cluster/transport
+            - github.com/hadir-school/hadir/cluster/raftlog
+            - github.com/hadir-school/hadir/cluster/rpc
+            - github.com/hadir-school/hadir/cluster/gossip
+            - github.com/hadir-school/hadir/tests/scratch
           deny:
-            - {pkg: hadir, desc: "transport, rpc and gossip carry bytes: they see no state and no state machine"}
+            - {pkg: github.com/hadir-school/hadir, desc: "transport, rpc and gossip carry bytes: they see no state and no state machine"}
         raftlog:
           list-mode: lax
           files: ["${base-path}/cluster/raftlog/**"]
-          allow: [hadir/internal, hadir/tests/scratch, hadir/tests/slots]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/tests/scratch
+            - github.com/hadir-school/hadir/tests/slots
           deny:
-            - {pkg: hadir, desc: "raftlog stores bytes: it sees no network and no state"}
+            - {pkg: github.com/hadir-school/hadir, desc: "raftlog stores bytes: it sees no network and no state"}
         redis:
           list-mode: lax
           files: ["${base-path}/redis/**"]
-          allow: [hadir/internal, hadir/redis, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/needs, hadir/tests/ports, hadir/tests/scratch]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/redis
+            - github.com/hadir-school/hadir/cluster
+            - github.com/hadir-school/hadir/fsm
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/tests/needs
+            - github.com/hadir-school/hadir/tests/ports
+            - github.com/hadir-school/hadir/tests/scratch
           deny:
-            - {pkg: hadir, desc: "redis sees nothing beside or above itself"}
+            - {pkg: github.com/hadir-school/hadir, desc: "redis sees nothing beside or above itself"}
         jobs:
           list-mode: lax
           files: ["${base-path}/jobs/**"]
-          allow: [hadir/internal, hadir/jobs, hadir/redis, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/jobs
+            - github.com/hadir-school/hadir/redis
+            - github.com/hadir-school/hadir/cluster
+            - github.com/hadir-school/hadir/fsm
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/tests/ports
+            - github.com/hadir-school/hadir/tests/scratch
           deny:
-            - {pkg: hadir, desc: "jobs sees nothing beside or above itself"}
+            - {pkg: github.com/hadir-school/hadir, desc: "jobs sees nothing beside or above itself"}
         queue:
           list-mode: lax
           files: ["${base-path}/queue/**"]
-          allow: [hadir/internal, hadir/queue, hadir/jobs, hadir/redis, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/queue
+            - github.com/hadir-school/hadir/jobs
+            - github.com/hadir-school/hadir/redis
+            - github.com/hadir-school/hadir/cluster
+            - github.com/hadir-school/hadir/fsm
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/tests/ports
+            - github.com/hadir-school/hadir/tests/scratch
           deny:
-            - {pkg: hadir, desc: "queue sees nothing beside or above itself"}
+            - {pkg: github.com/hadir-school/hadir, desc: "queue sees nothing beside or above itself"}
         export:
           list-mode: lax
           files: ["${base-path}/export/**"]
-          allow: [hadir/internal, hadir/export, hadir/redis/redistest, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/ports, hadir/tests/scratch]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/export
+            - github.com/hadir-school/hadir/redis/redistest
+            - github.com/hadir-school/hadir/cluster
+            - github.com/hadir-school/hadir/fsm
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/tests/ports
+            - github.com/hadir-school/hadir/tests/scratch
           deny:
-            - {pkg: hadir, desc: "export sees nothing beside or above itself"}
+            - {pkg: github.com/hadir-school/hadir, desc: "export sees nothing beside or above itself"}
         internal:
           list-mode: lax
           files: ["${base-path}/internal/**"]
-          allow: [hadir/internal]
+          allow:
+            - github.com/hadir-school/hadir/internal
           deny:
-            - {pkg: hadir, desc: "internal imports nothing of ours: every floor may use it"}
+            - {pkg: github.com/hadir-school/hadir, desc: "internal imports nothing of ours: every floor may use it"}
         client:
           list-mode: lax
           files: ["${base-path}/client/**"]
-          allow: [hadir/client, hadir/internal, hadir/cluster/faults]
+          allow:
+            - github.com/hadir-school/hadir/client
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/cluster/faults
           deny:
-            - {pkg: hadir, desc: "client uses hadir from outside, and none of the server but the faults that it asks for"}
+            - {pkg: github.com/hadir-school/hadir, desc: "client uses hadir from outside, and none of the server but the faults that it asks for"}
         school:
           list-mode: lax
           files: ["${base-path}/school/**"]
-          allow: [hadir/internal, hadir/school, hadir/queue, hadir/jobs, hadir/export/report, hadir/export/gateway, hadir/export/exporttest, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/scratch, hadir/tests/slots]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/school
+            - github.com/hadir-school/hadir/queue
+            - github.com/hadir-school/hadir/jobs
+            - github.com/hadir-school/hadir/export/report
+            - github.com/hadir-school/hadir/export/gateway
+            - github.com/hadir-school/hadir/export/exporttest
+            - github.com/hadir-school/hadir/cluster
+            - github.com/hadir-school/hadir/fsm
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/tests/scratch
+            - github.com/hadir-school/hadir/tests/slots
           deny:
-            - {pkg: hadir, desc: "school sees nothing beside or above itself"}
+            - {pkg: github.com/hadir-school/hadir, desc: "school sees nothing beside or above itself"}
             - {pkg: net/http, desc: "school would be the same without HTTP"}
         ui:
           list-mode: lax
           files: ["${base-path}/ui/**"]
-          allow: [hadir/ui, hadir/docs, hadir/export/report, hadir/school/reports/sheet]
+          allow:
+            - github.com/hadir-school/hadir/ui
+            - github.com/hadir-school/hadir/docs
+            - github.com/hadir-school/hadir/export/report
+            - github.com/hadir-school/hadir/school/reports/sheet
           deny:
-            - {pkg: hadir, desc: "ui renders what it is given: it imports only plain data"}
+            - {pkg: github.com/hadir-school/hadir, desc: "ui renders what it is given: it imports only plain data"}
         httpapi:
           list-mode: lax
           files: ["${base-path}/httpapi/**"]
-          allow: [hadir/internal, hadir/httpapi, hadir/ui, hadir/school, hadir/queue, hadir/jobs, hadir/redis, hadir/export/report, hadir/export/gateway, hadir/export/outbound, hadir/export/webhook, hadir/cluster, hadir/fsm, hadir/store, hadir/attendance, hadir/tests/needs, hadir/tests/scratch, hadir/tests/slots]
+          allow:
+            - github.com/hadir-school/hadir/internal
+            - github.com/hadir-school/hadir/httpapi
+            - github.com/hadir-school/hadir/ui
+            - github.com/hadir-school/hadir/school
+            - github.com/hadir-school/hadir/queue
+            - github.com/hadir-school/hadir/jobs
+            - github.com/hadir-school/hadir/redis
+            - github.com/hadir-school/hadir/export/report
+            - github.com/hadir-school/hadir/export/gateway
+            - github.com/hadir-school/hadir/export/outbound
+            - github.com/hadir-school/hadir/export/webhook
+            - github.com/hadir-school/hadir/cluster
+            - github.com/hadir-school/hadir/fsm
+            - github.com/hadir-school/hadir/store
+            - github.com/hadir-school/hadir/attendance
+            - github.com/hadir-school/hadir/tests/needs
+            - github.com/hadir-school/hadir/tests/scratch
+            - github.com/hadir-school/hadir/tests/slots
           deny:
-            - {pkg: hadir, desc: "httpapi sees no command and no database driver"}
+            - {pkg: github.com/hadir-school/hadir, desc: "httpapi sees no command and no database driver"}
         node:
           list-mode: lax
           files: ["${base-path}/node/**"]
-          allow: [hadir/demo/sample]
+          allow:
+            - github.com/hadir-school/hadir/demo/sample
           deny:
-            - {pkg: hadir/cmd, desc: "node reads no flags"}
-            - {pkg: hadir/demo, desc: "node knows of the demo only its sample people"}
+            - {pkg: github.com/hadir-school/hadir/cmd, desc: "node reads no flags"}
+            - {pkg: github.com/hadir-school/hadir/demo, desc: "node knows of the demo only its sample people"}
         demo:
           list-mode: lax
           files: ["${base-path}/demo/**"]
           deny:
-            - {pkg: hadir/cmd, desc: "demo reads no flags"}
+            - {pkg: github.com/hadir-school/hadir/cmd, desc: "demo reads no flags"}
         handlers:
           list-mode: lax
           files: ["${base-path}/httpapi/*/**"]
           deny:
-            - {pkg: hadir/httpapi/rest, desc: "only httpapi itself imports the handlers"}
-            - {pkg: hadir/httpapi/pages, desc: "only httpapi itself imports the handlers"}
+            - {pkg: github.com/hadir-school/hadir/httpapi/rest, desc: "only httpapi itself imports the handlers"}
+            - {pkg: github.com/hadir-school/hadir/httpapi/pages, desc: "only httpapi itself imports the handlers"}
         pages:
           list-mode: lax
           files: ["${base-path}/httpapi/**", "!${base-path}/httpapi/pages/**", "!$test"]
           deny:
-            - {pkg: hadir/ui, desc: "only the pages import ui"}
+            - {pkg: github.com/hadir-school/hadir/ui, desc: "only the pages import ui"}
         # Clock, Rand and Halt are injected below httpapi, so that a simulator can
         # drive the whole core; the functions are forbidigo's, below.
         chance:
@@ -191,10 +295,10 @@ linters:
           msg: Halt is injected below httpapi
         # A handler decodes, calls school, and encodes.
         - pattern: ^attendance\.Judge$
-          pkg: ^hadir/attendance$
+          pkg: ^github\.com/hadir-school/hadir/attendance$
           msg: only school judges a letter
         - pattern: \.(Caller|Request|Cluster|Node|API|Site|Authenticator)\.(Change|Propose|Step|Audit|AuditChange|Command|Submit)$
-          pkg: ^hadir/
+          pkg: ^github\.com/hadir-school/hadir/
           msg: only school proposes a command
 
     staticcheck:

@@ -29,6 +29,7 @@ LINT_BASELINE := 3217285e
 PINS := github.com/hashicorp/raft@v1.8.0 github.com/hashicorp/raft-boltdb/v2@v2.3.0 github.com/hashicorp/raft-wal@v0.4.1 go.etcd.io/bbolt@v1.5.0 \
 	modernc.org/sqlite@v1.50.1
 
+MODULE  := github.com/hadir-school/hadir
 COMMIT  := $(shell git rev-parse -q --verify HEAD 2>/dev/null)
 STAMP   := $(COMMIT)$(if $(shell git status --porcelain 2>/dev/null),-dirty)
 VERSION := $(shell sed -n 's/^const Current = "\(.*\)"$$/\1/p' internal/release/release.go)
@@ -276,7 +277,7 @@ $(RUFF)/bin/ruff:
 .PHONY: imports
 imports: ## the packages from top to bottom, each with those that it imports
 	@edges=$$(go list -f '{{$$p := .ImportPath}}{{range .Imports}}{{$$p}} {{.}}{{"\n"}}{{end}}' ./... | \
-		sed -n 's|^hadir/\([^ ]*\) hadir/\(.*\)|\1 \2|p' | grep -v '^tests/'); \
+		sed -n 's|^$(MODULE)/\([^ ]*\) $(MODULE)/\(.*\)|\1 \2|p' | grep -v '^tests/'); \
 	tsort <<< "$$edges" | while read -r package; do \
 		echo "$$package → $$(awk -v p="$$package" '$$1 == p { printf "%s ", $$2 }' <<< "$$edges")"; \
 	done
@@ -320,7 +321,7 @@ tools: $(GOLANGCI) $(GOVULNCHECK) linters ## the pinned tools of make check
 
 PROTO := attendance/pb/command.proto
 
-protoc = protoc --plugin=protoc-gen-go=$$(go tool -n protoc-gen-go) --go_out=$(1) --go_opt=module=hadir $(PROTO)
+protoc = protoc --plugin=protoc-gen-go=$$(go tool -n protoc-gen-go) --go_out=$(1) --go_opt=module=$(MODULE) $(PROTO)
 
 .PHONY: generate
 generate: ## generated code anew (needs protoc)

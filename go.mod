@@ -1,4 +1,4 @@
-module hadir
+module github.com/hadir-school/hadir
 
 go 1.26.0
 

@@ -3,7 +3,7 @@ package attendance
 import (
 	"cmp"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Target is to whom a schedule is assigned. A higher one takes precedence.

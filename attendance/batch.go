@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 
-	"hadir/attendance/invalid"
-	"hadir/attendance/pb"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/pb"
 )
 
 // Limits of a batch, so that it fits in a command.

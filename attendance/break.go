@@ -1,6 +1,6 @@
 package attendance
 
-import "hadir/attendance/invalid"
+import "github.com/hadir-school/hadir/attendance/invalid"
 
 // BreakLevel is the lowest command level with Version.Breaks.
 const BreakLevel = 15

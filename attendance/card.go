@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // A card is a number. One that fits in 32 bits is stored as ten decimal digits. A longer one is stored as longPrefix

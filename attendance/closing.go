@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // MonthLayout is the form of a month in the API.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Override is the correction of an arrival or a departure. The zero value keeps the recorded time.

@@ -3,7 +3,7 @@ package attendance
 import (
 	"cmp"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // DutyKind is the kind of a duty. Package school/access defines the rights of each. The values are append-only.

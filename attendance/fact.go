@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Fact is what a person has entered about school days and the site. It is also the detail of the events about it.

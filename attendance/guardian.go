@@ -3,7 +3,7 @@ package attendance
 import (
 	"cmp"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // GuardianLevel is the lowest command level with guardians.

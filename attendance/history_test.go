@@ -3,7 +3,7 @@ package attendance_test
 import (
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestHistoryHasALongAndAShortName(t *testing.T) {

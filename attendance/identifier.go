@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // IdentifierKind is the kind of an identifier. A user has at most one of each kind.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 func TestParseIdentifier(t *testing.T) {

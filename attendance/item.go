@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/attendance/pb"
+	"github.com/hadir-school/hadir/attendance/pb"
 )
 
 // ItemLevel is the lowest command level with items.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // LessonLevel is the lowest command level with lessons.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // storyLesson returns a lesson of the story's day, with hours such as 08:45-10:15. The user 1 is missing.

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Limits of the tries with which devices open a link. They also bound the events that the holder of a link can cause.

@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"strings"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // MemoryLevel is the lowest command level with Upload.Memory and DecideLines.Shift. From it on, PINs match without

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 func TestMaskedBadgesAreNoIdentifiers(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Forever is the day after all days that are accepted.

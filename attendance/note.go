@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // LeaveLevel is the lowest command level with the hours, reasons, batches and ranks of notes.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Params are the replicated parameters. Only a SetParams command changes them: the configuration of

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // PutUser creates (UserID 0) or changes a user. A change keeps the fields that are zero, so that

@@ -3,7 +3,7 @@ package attendance
 import (
 	"cmp"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Place is an area of the site: a circle around one point, or a polygon.

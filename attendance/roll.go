@@ -6,8 +6,8 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance/invalid"
-	"hadir/attendance/pb"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/pb"
 )
 
 // RollLevel is the lowest command level with PutRoll, and with roll calls that are entered afterwards or by name.

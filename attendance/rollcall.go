@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // MaxMissing bounds the users of a roll call, so that it fits in a command.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Minute is a time on the wall clock in minutes after the midnight that begins a day, or a number of minutes. It passes

@@ -8,8 +8,8 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance/invalid"
-	"hadir/attendance/pb"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/pb"
 )
 
 // ReplaceLevel is the lowest command level with ReplaceSecrets, and at which an API token erases no administrator.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"hadir/attendance/pb"
+	"github.com/hadir-school/hadir/attendance/pb"
 )
 
 // ClockLevel is the lowest command level with PutShift, and at which a clock that is set back changes no stored day.

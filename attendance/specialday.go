@@ -3,7 +3,7 @@ package attendance
 import (
 	"cmp"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // SpecialDay replaces the sessions of the week on some days.

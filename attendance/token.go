@@ -3,7 +3,7 @@ package attendance
 import (
 	"errors"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // PutToken creates (TokenID 0) or changes a device token. A token that needs pairing is created with

@@ -7,7 +7,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
-	"hadir/attendance/pb"
+	"github.com/hadir-school/hadir/attendance/pb"
 )
 
 // Errors of DecodeEntry. A node that finds one in a committed entry stops.

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
 
-	"hadir/attendance/pb"
+	"github.com/hadir-school/hadir/attendance/pb"
 )
 
 var someCluster = ClusterID{1, 15: 2}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Zone is a time zone as a table of its offsets. The table is replicated, because nodes may have

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // Addresses are where a node is reached. They stand for the Advertise fields of Config.

@@ -8,11 +8,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/cluster/gossip"
-	"hadir/cluster/transport"
-	"hadir/fsm"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/gossip"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
 )
 
 // verdict is the leader's answer to a node that applies for admission, or to a member that

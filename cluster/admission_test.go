@@ -10,9 +10,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/cluster/gossip"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/gossip"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 func TestInvalidAdmissionIsRefused(t *testing.T) {

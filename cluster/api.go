@@ -4,8 +4,8 @@ import (
 	"errors"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/siteclock"
 )
 
 // Errors of Propose, Read and Start. Only after ErrUnknown may the command have been decided.

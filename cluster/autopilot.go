@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 	autopilot "github.com/hashicorp/raft-autopilot"
 
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 // Health is the leader's judgement of the cluster, by raft-autopilot.

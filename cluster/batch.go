@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // pending is a command that waits for its decision.

@@ -10,8 +10,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hadir/fsm"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // memoryReplica returns a replica without a state. Its commits write nothing.

@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/fsm"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Comparison is what Compare found on one node.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // diskSpace returns the free space of n disks in MiB, which the test sets, and a change that uses

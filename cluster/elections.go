@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // elections is the changes of leader that this node has seen, newest last.

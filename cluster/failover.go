@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"hadir/cluster/transport"
-	"hadir/internal/errno"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/errno"
 )
 
 // Raft replaces a leader when its heartbeats have been missing for a while, because a slow network must

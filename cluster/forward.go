@@ -7,9 +7,9 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/cluster/rpc"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/rpc"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // Methods of the node RPC. Bodies are canonical encodings (attendance.Writer) unless a handler says otherwise.

@@ -12,11 +12,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/cluster/gossip"
-	"hadir/cluster/raftlog"
-	"hadir/cluster/transport"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/gossip"
+	"github.com/hadir-school/hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/store"
 )
 
 // hashOf returns the hash of the server ids that found a cluster together. The id of the

@@ -3,8 +3,8 @@ package cluster
 import (
 	"testing"
 
-	"hadir/cluster/gossip"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/cluster/gossip"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // seeds is a Gossip that only knows whether its seeds are its own addresses.

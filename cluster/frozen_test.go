@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/cluster/transport"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/store"
 )
 
 // proxy is a TCP proxy in front of a node's port. Its connections can be frozen like those of a

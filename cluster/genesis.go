@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The commands of Config.Genesis may have past times. The replicated clock never goes back, so the leader proposes

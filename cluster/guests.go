@@ -8,7 +8,7 @@ import (
 	"net"
 	"slices"
 
-	"hadir/cluster/join"
+	"github.com/hadir-school/hadir/cluster/join"
 )
 
 // ErrNoKey means that the cluster runs on one machine without a cluster key, so it has none to send to a new server.

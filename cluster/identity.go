@@ -7,10 +7,10 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"hadir/attendance"
-	"hadir/cluster/transport"
-	"hadir/internal/advice"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/advice"
+	"github.com/hadir-school/hadir/store"
 )
 
 // identity is what makes this node one certain server of one certain cluster. It is kept in

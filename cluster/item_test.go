@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestLargestItemsReachAllNodesAndSurviveARestore(t *testing.T) {

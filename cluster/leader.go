@@ -9,8 +9,8 @@ import (
 
 	autopilot "github.com/hashicorp/raft-autopilot"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // leaderLoop is what only the leader does. One goroutine runs it: the loop of one term has

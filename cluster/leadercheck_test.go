@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/store"
+	"github.com/hadir-school/hadir/store"
 )
 
 // TestReplicaDoesNotConfirmLeadership disconnects the leader from all other voters but not from a

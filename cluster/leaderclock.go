@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/cluster/siteclock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // maxShifted bounds the stretch for which a shift is offered. A clock that has served for longer was most likely right.

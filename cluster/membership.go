@@ -10,8 +10,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/transport"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // membership is this node's part in the Raft group: raft itself, the servers of the group,

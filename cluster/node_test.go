@@ -16,15 +16,15 @@ import (
 
 	"go.uber.org/goleak"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/cluster/faults"
-	"hadir/cluster/offline"
-	"hadir/cluster/transport"
-	"hadir/internal/clock"
-	"hadir/store"
-	"hadir/tests/ports"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/faults"
+	"github.com/hadir-school/hadir/cluster/offline"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // TestMain ignores two leaks of libraries: raft forgets futures when it shuts down, and memberlist

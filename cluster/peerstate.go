@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // Limits of published states.

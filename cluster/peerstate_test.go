@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 func bodyOf(n *Node, topic, from string) string {

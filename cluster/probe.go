@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Each member probes the others. The answers are for people, for autopilot and for the

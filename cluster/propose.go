@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // The retry table decides what is retried, and when.

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/faults"
-	"hadir/store"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/faults"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // In each round a user is erased while one node has a fault. Then all nodes must catch up, and in the end they must

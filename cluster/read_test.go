@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/clock/clocktest"
-	"hadir/store"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestStateIsStaleTwoSecondsAfterItsLastProof(t *testing.T) {

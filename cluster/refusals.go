@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster/transport"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 // Cause is why two nodes refuse each other until a person acts.

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/cluster/transport"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 func TestOnlyLastingRefusalsHaveACause(t *testing.T) {

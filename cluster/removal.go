@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/cluster/datadir"
-	"hadir/cluster/transport"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Remove removes a server from the cluster for good, by its server id or its name. It may be

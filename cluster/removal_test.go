@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/datadir"
 )
 
 // A removed server stops for good, and the next leader may drop a removal that was not committed.

@@ -8,10 +8,10 @@ import (
 	"os"
 	"time"
 
-	"hadir/cluster/datadir"
-	"hadir/fsm"
-	"hadir/internal/logs"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A node with a damaged state.db replaces that one file by a checked copy from another member. Its identity, votes,

@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/store"
 )
 
 func quickScrub(_ int, c *Config) {

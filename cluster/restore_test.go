@@ -12,9 +12,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/internal/logs"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/store"
 )
 
 // backupNode returns a backup of a node.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"io"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // checkLevels returns ErrIncomplete if the program of a member is too old for a backup, and otherwise the whole

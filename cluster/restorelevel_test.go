@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestRestoreWaitsForProgramsThatKeepOldData(t *testing.T) {

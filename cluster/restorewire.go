@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/cluster/transport"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/store"
 )
 
 // restoreErrors numbers the errors of Restore, append only. Others are unknown. A number with two

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/siteclock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // prunePause separates two steps of a deletion, so that check-ins get most of the time.

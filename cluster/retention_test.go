@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/store"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 func (g *group) do(i int, body attendance.Body) attendance.Outcome {

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ScrubPolicy is the pace at which a node reads its whole state.db in search of damage.

@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster/gossip"
-	"hadir/cluster/rpc"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster/gossip"
+	"github.com/hadir-school/hadir/cluster/rpc"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 const (

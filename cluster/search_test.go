@@ -8,8 +8,8 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/cluster/offline"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster/offline"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // setHost moves a stopped node to another address of the loopback network, with the same ports. It has no seeds there.

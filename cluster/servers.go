@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // unconditional is the previous index of a change that raft makes whatever its configuration is. raft (v1.8.0) does

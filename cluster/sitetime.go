@@ -10,9 +10,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/siteclock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // timekeeper adjusts the clock of this node.

@@ -10,10 +10,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/transport"
-	"hadir/fsm"
-	"hadir/internal/advice"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/advice"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A snapshot is a copy of state.db, so a damaged one can be written again. raft only reports that it cannot read it:

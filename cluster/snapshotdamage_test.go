@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
 )
 
 func flipBit(path string) error {

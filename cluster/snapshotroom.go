@@ -6,8 +6,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/datadir"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A snapshot from the leader is stored, and then unpacked beside the old state.db. If that fills the disk, the next

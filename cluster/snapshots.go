@@ -10,9 +10,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/datadir"
-	"hadir/fsm"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 // SnapshotPolicy is when a node takes a snapshot of its state: when the log has grown by a share

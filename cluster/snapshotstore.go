@@ -13,11 +13,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/datadir"
-	"hadir/cluster/transport"
-	"hadir/fsm"
-	"hadir/internal/logs"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/store"
 )
 
 // snapshotStore is the directory of raft's snapshots.

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/fsm"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/fsm"
 )
 
 func TestWatchdogJudgesSamples(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // Status returns this node's own view. It needs no leader and never blocks on another node.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/cluster/raftlog"
 )
 
 // terms is raft's stable store. Raft panics if it cannot store a term, and that panic would race with the Halt of a log

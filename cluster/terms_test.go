@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/cluster/raftlog"
 )
 
 type failingStore struct {

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"os"
 
-	"hadir/cluster/datadir"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A migration of state.db locks older programs out. But the state follows from the last snapshot and the log after

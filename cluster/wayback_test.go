@@ -9,10 +9,10 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/cluster/offline"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/offline"
+	"github.com/hadir-school/hadir/store"
 )
 
 // migratedNode returns a stopped node that has migrated its state.db, and the free MiB of its disk.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // code is an error on the node RPC. Numbers, not texts, say what was decided. They are append only.

@@ -7,8 +7,8 @@ import (
 	"os"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 // awaitNodes waits until every node can decide and has the sample people. A node is ready when it

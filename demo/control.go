@@ -12,8 +12,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/demo/proc"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // A node finds its parent process through these environment variables. Every user of the machine can

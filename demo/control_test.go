@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/demo/proc"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // fakeProcesses records the actions.

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/demo/sample"
-	"hadir/httpapi/pages"
-	"hadir/httpapi/web"
-	"hadir/internal/clock"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

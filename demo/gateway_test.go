@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/demo/sample"
-	sending "hadir/export/gateway"
+	"github.com/hadir-school/hadir/demo/sample"
+	sending "github.com/hadir-school/hadir/export/gateway"
 )
 
 func TestGatewayShowsOnlyWhatItHasTaken(t *testing.T) {

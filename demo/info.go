@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"os"
 
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // Info describes a running demo, for scripts.

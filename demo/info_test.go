@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 func TestInfoIsReplacedInOneStep(t *testing.T) {

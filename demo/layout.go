@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"hadir/internal/errno"
+	"github.com/hadir-school/hadir/internal/errno"
 )
 
 // layout has the ports and directories of the nodes. It is stored in the demo's directory.

@@ -15,10 +15,10 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/demo/sample"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 const (

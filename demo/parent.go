@@ -9,7 +9,7 @@ import (
 	"net/url"
 	"time"
 
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // Parent is the connection of a node to the control of its parent process.

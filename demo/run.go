@@ -19,12 +19,12 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster/faults"
-	"hadir/demo/front"
-	"hadir/demo/proc"
-	"hadir/demo/sample"
-	"hadir/internal/errno"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/cluster/faults"
+	"github.com/hadir-school/hadir/demo/front"
+	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/internal/errno"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // Config is what Run needs. Fields without "optional" are required.

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/report"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/store"
 )
 
 // head describes the history in this node's state.

@@ -10,10 +10,10 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/report"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Bounds of one step of attendance_days.

@@ -5,7 +5,7 @@ import (
 	"database/sql"
 	"time"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // dialect covers the differences between databases.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // advice is what an administrator should do for each reason. It is stored in a replicated event, so

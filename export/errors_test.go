@@ -10,7 +10,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 func TestMySQLErrorsAreClassified(t *testing.T) {

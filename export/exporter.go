@@ -9,12 +9,12 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/report"
-	"hadir/export/webhook"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/export/webhook"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Cluster is the part of a *cluster.Node that an exporter uses.

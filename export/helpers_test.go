@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/export/exporttest"
-	"hadir/export/report"
-	"hadir/internal/clock/clocktest"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // newClock returns a clock one day ahead of the school's.

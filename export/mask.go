@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
 // maskLevel is the lowest command level at which targets have masked cards and PINs. Below it, the nodes can go back to

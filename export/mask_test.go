@@ -4,8 +4,8 @@ import (
 	"database/sql"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 func TestCardsAndPINsAreMaskedAlsoInEarlierRows(t *testing.T) {

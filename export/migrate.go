@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"strings"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 //go:embed migrations/*.sql

@@ -12,7 +12,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // mysqlDialect is the dialect of MySQL 8 and 9 and of MariaDB 10.11. Every statement works on all of them.

@@ -8,8 +8,8 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
 // plan holds the rows that result from events in order. Planning many events at once has the same

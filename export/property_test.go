@@ -13,10 +13,10 @@ import (
 
 	"pgregory.net/rapid"
 
-	"hadir/attendance"
-	"hadir/export/exporttest"
-	"hadir/export/report"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // property checks f for 20 cases, or for HADIR_CASES / 50 if that is more, at most 20 000, because each case opens

@@ -5,8 +5,8 @@ import (
 	"database/sql"
 	"errors"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // retryItem is a parked event with the rows to write for it. They show the current state of its

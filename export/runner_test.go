@@ -13,11 +13,11 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/exporttest"
-	"hadir/export/report"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestEveryEventIsExported(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"modernc.org/sqlite"
 	sqlite3 "modernc.org/sqlite/lib"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // sqliteDialect is the dialect of SQLite, for a file that only this node writes.

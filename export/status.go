@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/report"
-	"hadir/export/webhook"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/export/webhook"
+	"github.com/hadir-school/hadir/store"
 )
 
 // maxListed is the maximum number of parked events in a status.

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/export/report"
-	"hadir/export/webhook"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/export/webhook"
 )
 
 func TestOnlyARemovedWebhookIsListedAndRetired(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // kind determines how the values of a column are compared.

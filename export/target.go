@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // Target is a database to export to. It holds a password, so it prints as its name.

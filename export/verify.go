@@ -15,10 +15,10 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/report"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/store"
 )
 
 // maxDifferences is the maximum number of differences in a report.

@@ -1,8 +1,8 @@
 package fsm
 
 import (
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // admitToken sets the API token for the events of the command, and returns the reason to refuse the command.

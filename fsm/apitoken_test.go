@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func apiToken(n byte) attendance.PutToken {

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Entry is one entry of the replicated log.

@@ -3,7 +3,7 @@ package fsm
 import (
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // maxPerCommand bounds the check-ins that one command accepts for new badges. Further ones wait for a person.

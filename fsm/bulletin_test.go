@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestOnlyTheGuardianChoosesAndTheChoiceEndsWithTheNumber(t *testing.T) {

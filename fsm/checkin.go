@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"errors"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // checkIn applies the rule to a check-in. The order of the checks is part of the API: key (done by

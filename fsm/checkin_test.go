@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // TestCheckInRule shows the rule by example. Ani (user 1) has one record, of type "in" at 07:00:00.000.

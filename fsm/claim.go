@@ -3,7 +3,7 @@ package fsm
 import (
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // claim opens the review of a claim, unless its session has an open one of that kind that it does not replace.

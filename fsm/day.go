@@ -4,8 +4,8 @@ import (
 	"errors"
 	"math"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // today returns the local day of the replicated clock.

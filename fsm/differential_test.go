@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // source returns random choices: from rapid, which shrinks them, or from the bytes of a fuzz input.

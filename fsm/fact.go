@@ -3,7 +3,7 @@ package fsm
 import (
 	"errors"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func sickOn(user uint64, day attendance.Day, state attendance.NoteState) attendance.PutFact {

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // populated is a state with data for every operation: users, a group, a token, a secret, records,

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func guardianOf(pupil uint64, name string, phone attendance.PhoneNumber) attendance.PutFact {

@@ -3,8 +3,8 @@ package fsm
 import (
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // newOldSchool returns a client at level 1 whose pupil has checked in five years ago, and the seq of that check-in.

@@ -3,7 +3,7 @@ package fsm
 import (
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func identify(user uint64, kind attendance.IdentifierKind, value string) attendance.PutUser {

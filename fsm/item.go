@@ -3,7 +3,7 @@ package fsm
 import (
 	"strings"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // putItem sets or deletes an item. Its event has only the name. The former value of a secret is purged.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestItemIsComparedAndSet(t *testing.T) {

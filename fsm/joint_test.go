@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Cards, machines, claims, shifts, erasure and the daily Prune are in one log over years, on two machines. The second

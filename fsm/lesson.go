@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // putLesson stores a lesson with the requests for leave that its reports become, all of them or none. Each has its own

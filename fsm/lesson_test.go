@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // lessonAt returns a lesson of ten minutes in which the user 1 teaches the group 1, and the user 2 is missing.

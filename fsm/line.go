@@ -1,8 +1,8 @@
 package fsm
 
 import (
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // checkInLine decides the check-in of a machine. A machine may send a line again after years, so lines are remembered

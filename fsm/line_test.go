@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

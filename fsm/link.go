@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // putLink applies a change to the link of a pupil. Tries are counted here, so all nodes together have one limit.

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // undated is the first day of a change whose command names none.

@@ -3,8 +3,8 @@ package fsm
 import (
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // history returns whether group 1 is archived, and the days of user 2 in it.

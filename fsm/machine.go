@@ -6,9 +6,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"hadir/attendance"
-	"hadir/internal/advice"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/advice"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ErrHalted reports that the machine has stopped for good. Halt has received the reason.

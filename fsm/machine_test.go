@@ -3,7 +3,7 @@ package fsm
 import (
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Each commit waits for the disk twice, so the number of commits bounds the check-ins per second.

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {

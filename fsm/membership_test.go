@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // classes is a state with the students 1 to 6 in the classes 1 to 3, two in each, and the teacher 7.

@@ -3,7 +3,7 @@ package fsm
 import (
 	"reflect"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // model is the reference implementation of the rule and of idempotency keys, in maps and slices. It

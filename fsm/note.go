@@ -3,7 +3,7 @@ package fsm
 import (
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // storedNote returns a note that replaces old, with the fields that the state machine sets. old is zero for a new one.

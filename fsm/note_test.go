@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func tripOn(day attendance.Day) attendance.Note {

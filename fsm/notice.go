@@ -3,8 +3,8 @@ package fsm
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // putNotice creates the only notice with its key, or changes one that is not sent yet.

@@ -3,8 +3,8 @@ package fsm
 import (
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestNoticeIsDecidedOnce(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // user returns a user; ok is false if there is none.

@@ -18,10 +18,10 @@ import (
 	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
 
-	"hadir/attendance"
-	"hadir/attendance/pb"
-	"hadir/store"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/pb"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // tester is the common part of *testing.T and *rapid.T that these tests use.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/internal/advice"
-	"hadir/store"
+	"github.com/hadir-school/hadir/internal/advice"
+	"github.com/hadir-school/hadir/store"
 )
 
 // IndexGap is the distance by which the raft index jumps when a restore or a recovery replaces a

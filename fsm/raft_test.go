@@ -17,11 +17,11 @@ import (
 	"go.uber.org/goleak"
 	"google.golang.org/protobuf/proto"
 
-	"hadir/attendance"
-	"hadir/attendance/pb"
-	"hadir/fsm"
-	"hadir/store"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/pb"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 var (

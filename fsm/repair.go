@@ -3,7 +3,7 @@ package fsm
 import (
 	"errors"
 
-	"hadir/store"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The state follows from the log, so damage in it need not end the process. A machine that meets some is suspended:

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/store"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The log before a snapshot from the leader may have entries that were never committed.

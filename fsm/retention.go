@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Bounds of one step of the daily Prune. Check-ins wait behind it for some milliseconds.

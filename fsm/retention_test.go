@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 var atHome = attendance.Location{Known: true, LatE7: -62_009_123, LonE7: 1_068_451_456, AccuracyCM: 900}

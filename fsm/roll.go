@@ -3,7 +3,7 @@ package fsm
 import (
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // putRollCall stores a roll call in place of the earlier one of its session.

@@ -5,8 +5,8 @@ import (
 	"math"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // rollOf returns a roll of group 1 that is derived from the present state.

@@ -1,6 +1,6 @@
 package fsm
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // replaceSecrets replaces the links or the cards of some users. Only an unknown group refuses it, so it is never done
 // in part.

@@ -3,8 +3,8 @@ package fsm
 import (
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // secretsOf returns the secret of a user's link and the code of the printed card; "" for none.

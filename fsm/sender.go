@@ -1,8 +1,8 @@
 package fsm
 
 import (
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // admit returns the reason to refuse the command because of who has sent it.

@@ -3,7 +3,7 @@ package fsm
 import (
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // viaSession returns a command of the administrator 1 from the session 7.

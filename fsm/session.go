@@ -1,8 +1,8 @@
 package fsm
 
 import (
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // sessionMargin is how long a session stays stored after it expires. Nodes check tokens by their own clocks, which

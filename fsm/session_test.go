@@ -3,8 +3,8 @@ package fsm
 import (
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // session returns a session of user 1 for 30 days from now.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // shiftPerStep is the number of events that one step of a shift examines. Check-ins wait behind it.

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // dayShift is the day on which a wrong clock has dated a change, and the right one.

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func (a *applier) rotateSecret(b attendance.RotateSecret) (attendance.Outcome, error) {

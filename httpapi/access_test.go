@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // routeInfo is a row of the route table.

@@ -10,12 +10,12 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/school/site/domain"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 var (

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/export/report"
-	"hadir/httpapi"
-	"hadir/jobs"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/jobs"
 )
 
 func newOpsWorld(t *testing.T) (*world, *fakeBacklog, *fakeExports) {

@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/live"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/live"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

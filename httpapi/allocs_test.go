@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/queue"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // maxAllocations bounds what the handlers allocate for one check-in. Under load, a fifth of the

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/jobs"
+	"github.com/hadir-school/hadir/jobs"
 )
 
 // newAPIToken creates the token of scriptID, and returns its path.

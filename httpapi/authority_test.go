@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/site/domain"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/store"
 )
 
 const authorityPage = "/admin/address/authority"

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/datadir"
-	"hadir/httpapi"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/store"
 )
 
 // noArchive fails every backup and restore.

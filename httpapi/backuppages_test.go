@@ -10,13 +10,13 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/internal/clock/clocktest"
-	"hadir/jobs/backup"
-	"hadir/school/site/backups"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi"
 )
 
 func TestInvalidInputIsNotProposed(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/imports/roster"
 )
 
 func (w *world) sendBasic(file, query string) reply {

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/ui"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func (s school) previewCalendar(body string) reply {

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi"
-	"hadir/school/facts"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/facts"
 )
 
 func withoutDemo(c *httpapi.Config) { c.Demo, c.Accounts = nil, nil }

@@ -7,9 +7,9 @@ import (
 	"regexp"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // claim sends a user's own claim of an arrival on Tuesday, with further fields, and returns its seq.

@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // pressPrint sends the form of the button with an id, and returns the page that follows.

@@ -16,10 +16,10 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"hadir/httpapi"
-	"hadir/httpapi/openapi"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/openapi"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // ledger compares all responses of the tests with the contract, and records which parts of it they

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 const anisMonday = "/people/3/days/" + monday

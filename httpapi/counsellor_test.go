@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // The other teacher is a member of a department and, by mistake, of Citra's class.

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
 )
 
 // Days of the week of clocktest.Start.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/google/uuid"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // addAfternoonClass ends the site's day at 12:00, and gives Citra's class the hours from 13:15 to 17:45.

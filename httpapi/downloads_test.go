@@ -12,9 +12,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/tests/needs"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // awkwardNames are texts that a spreadsheet is tempted to split, convert or compute.

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/pages"
-	"hadir/httpapi/rest"
-	"hadir/httpapi/stream"
-	"hadir/school/access"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/rest"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // AddRoutesWithoutScope adds routes about people whose handlers do not consult their scope, and

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/export/report"
-	"hadir/httpapi"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 const copyName = "mysql://db.example:3306/hadir"

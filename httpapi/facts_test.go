@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {

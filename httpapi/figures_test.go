@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // newSchoolOfAllLetters returns a school at 09:00 whose X-1 has 7 pupils. Ani is present and has requested leave, Budi

@@ -6,9 +6,9 @@ import (
 	"net/url"
 	"testing"
 
-	"hadir/cluster"
-	"hadir/cluster/rpc"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/rpc"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // Find knows one network, with a host for each result.

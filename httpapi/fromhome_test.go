@@ -12,10 +12,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/outbound"
-	"hadir/httpapi"
-	"hadir/school/site/home"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/outbound"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/site/home"
 )
 
 const fromHomePath = "/admin/home"

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi/web"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/web"
 )
 
 // requestGap is the time between two requests of one user that keeps them below the rate limit.

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // freshToken returns a valid token of a user. Earlier requests may have ended the other sessions.

@@ -14,8 +14,8 @@ import (
 
 	"github.com/google/uuid"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 const aniCard = "0563537489"

@@ -6,8 +6,8 @@ import (
 	"net/url"
 	"testing"
 
-	"hadir/export/gateway"
-	"hadir/export/gateway/gatewaytest"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
 )
 
 // gatewayForm sets a gateway on loopback that is not marked as private, so no request can reach it.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // The mother of Ani, as it is typed, and the parts of it that must stay private.

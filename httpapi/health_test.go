@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/httpapi/metrics"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/metrics"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestHealth(t *testing.T) {

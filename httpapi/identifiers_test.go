@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 func (w *world) putIdentifier(user int, kind, value string) reply {

@@ -17,13 +17,13 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/web"
-	"hadir/jobs"
-	"hadir/school/imports/roster"
-	"hadir/school/site/home"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 )
 
 const importPath = "/api/v1/imports"

@@ -11,8 +11,8 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"hadir/attendance"
-	"hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/imports/roster"
 )
 
 // wantWarnings compares the warnings of a report, each with its line and its English text.

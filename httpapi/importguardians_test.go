@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // dapodikList has the header of Dapodik's export, a valid number and one that a spreadsheet has rounded.

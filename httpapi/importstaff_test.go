@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/store"
+	"github.com/hadir-school/hadir/store"
 )
 
 const teacherList = "Nama Guru,NUPTK\nSri,9999000000002001\nWahid,9999000000002002\n"

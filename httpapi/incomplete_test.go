@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/incomplete"
 )
 
 const (

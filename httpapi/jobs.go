@@ -5,13 +5,13 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/httpapi/pages"
-	"hadir/jobs"
-	"hadir/school/access"
-	"hadir/school/imports/roster"
-	"hadir/school/machines"
-	"hadir/school/register"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/school/machines"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 var errRightsEnded = fmt.Errorf(

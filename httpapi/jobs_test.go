@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/jobs"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/jobs"
 )
 
 // fakeJobs runs a job when the test calls work.

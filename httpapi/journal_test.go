@@ -16,11 +16,11 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi"
-	"hadir/httpapi/journal"
-	"hadir/store"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/journal"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // withJournal returns a world with the journal of a real node.db.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // lessonRights returns what a user may do with a lesson of the subject teacher: r for reading it, l for finding it in

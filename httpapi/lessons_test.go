@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/incomplete"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/incomplete"
 )
 
 // The users that newLessonSchool adds.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/school/site/letterhead"
+	"github.com/hadir-school/hadir/school/site/letterhead"
 )
 
 // logoForm returns the body of the form that uploads a logo.

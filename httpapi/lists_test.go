@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"hadir/attendance"
-	"hadir/httpapi"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
 )
 
 const wednesday = "2026-11-25"

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Users see their own records by day, in pages.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // knownBrowser returns the header of a browser in which a user has signed in before.

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi/zkteco/machinetest"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
+	"github.com/hadir-school/hadir/store"
 )
 
 // poll returns the command that the machine has got and carried out, or "".

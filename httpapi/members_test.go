@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 func TestRemoveAServer(t *testing.T) {

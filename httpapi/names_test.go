@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // addPupils adds pupils, and returns their ids as a JSON array.

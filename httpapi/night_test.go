@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 const nightHours = `[{"start":"22:00","end":"06:00"}]`

@@ -1,9 +1,9 @@
 package httpapi_test
 
 import (
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/httpapi/metrics"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/metrics"
 )
 
 // *cluster.Node and *metrics.Metrics implement the interfaces of their callers.

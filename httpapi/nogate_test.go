@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {

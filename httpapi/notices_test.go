@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/zkteco/machinetest"
-	"hadir/school/access/activity"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
+	"github.com/hadir-school/hadir/school/access/activity"
 )
 
 // addNotice stores a notice about an absence, as the leader does. Node 2 leads and does not answer, so one that waits

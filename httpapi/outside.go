@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"time"
 
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/school/site/home"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 )
 
 // refusedBodyTimeout replaces Config.BodyTimeout for a request beyond the share. The server reads its body before it

@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi"
-	"hadir/httpapi/stream"
-	"hadir/school/site/home"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/school/site/home"
 )
 
 // visitorAt returns the header of a tunnel for the nth visitor, who has sent a forged address of the school.

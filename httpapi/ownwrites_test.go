@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // lag is how far a fakeNode is behind.

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/cluster"
-	"hadir/httpapi"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
 )
 
 // getPage returns the page at a path, after redirects.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/uuid"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 const printPage = "/admin/cards/1/print"

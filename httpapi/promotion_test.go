@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // newThreeYears returns a world with three classes: the first has the pupils 3 and 4, and the second has 5.

@@ -17,9 +17,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"hadir/attendance"
-	"hadir/school/checkin/proof"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/checkin/proof"
+	"github.com/hadir-school/hadir/store"
 )
 
 const arrive = `{"type":"in"}`

@@ -12,10 +12,10 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/queue"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/store"
 )
 
 // fakeQueue queues all check-ins, decides all, or fails.

@@ -12,13 +12,13 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi"
-	"hadir/jobs"
-	"hadir/queue"
-	"hadir/queue/backlog"
-	"hadir/queue/mirror"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/queue/mirror"
+	"github.com/hadir-school/hadir/store"
 )
 
 // fakeBacklog records the actions that it receives.

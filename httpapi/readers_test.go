@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestEnrolmentNeverGuessesTheBaseOfEightDigits(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 // rowsOfRecap returns the words of each row in the list of sheets.

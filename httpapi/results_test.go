@@ -11,10 +11,10 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/store"
 )
 
 // fakeCache is a cache that nodes share.

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/jobs"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // atBothLevels runs a test with and without senders in commands. prepare sets the level, and adds a second

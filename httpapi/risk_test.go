@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/incomplete"
 )
 
 const lowLimits = `{"absent_days":3,"missed_percent":0,"streak_days":3,"late_days":1,"trend_points":25}`

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 
 	"github.com/gorilla/mux"
 
-	"hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/auth"
 )
 
 // router has one entry for each path of a route table, so that a wrong method differs from a wrong path.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // weekForm has school on Monday, Tuesday and Friday.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 const linksPage = "/groups/1/links"

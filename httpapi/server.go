@@ -12,13 +12,13 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/metrics"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/metrics"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Limits of a connection. Each request sets its own deadlines for bodies, because the stream

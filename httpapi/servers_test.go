@@ -12,12 +12,12 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/join"
-	"hadir/httpapi"
-	"hadir/school/site/servers"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/join"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/site/servers"
+	"github.com/hadir-school/hadir/store"
 )
 
 // fakeGuests is the part of a fakeNode that new servers talk to.

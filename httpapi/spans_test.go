@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // wantCodes checks the letters of a user from Monday, 16 November on.

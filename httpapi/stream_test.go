@@ -17,11 +17,11 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/httpapi/live"
-	"hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/live"
+	"github.com/hadir-school/hadir/httpapi/stream"
 )
 
 // subscriber is a client of the stream.

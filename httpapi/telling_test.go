@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // newUntoldSchool returns a school on Monday at 08:05. Ani's message is held, the gateway has refused Budi's number,

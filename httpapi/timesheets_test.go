@@ -11,8 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/xuri/excelize/v2"
 
-	"hadir/attendance"
-	"hadir/school/incomplete"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/incomplete"
 )
 
 // The staff of newStaff. All but Wati are in department 3, which the teacher leads.

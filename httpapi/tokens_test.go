@@ -12,8 +12,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // newDevice creates a device token. It returns its id and the Authorization header.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/cluster"
-	"hadir/fsm"
-	"hadir/httpapi/live"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/httpapi/live"
 )
 
 // fakeWatch holds the states that this node and its peers have published. At first every user has one

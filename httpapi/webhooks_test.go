@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/export/webhook"
-	"hadir/httpapi"
+	"github.com/hadir-school/hadir/export/webhook"
+	"github.com/hadir-school/hadir/httpapi"
 )
 
 // noHooks has no webhooks.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 var openYearStep = regexp.MustCompile(`id="year-(\w+)" data-state="open"`)

@@ -13,11 +13,11 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock/clocktest"
-	"hadir/jobs"
-	"hadir/redis/redistest"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/redis/redistest"
 )
 
 // site has the nodes of a cluster.

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // FirstNumber is the lowest number of a job at a node. Numbers are microseconds since 1970, so that a

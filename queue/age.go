@@ -4,10 +4,10 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/siteclock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // behindMark ends the boot id of a receipt whose wall clock was behind the stored time. An older program takes that for

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Limits of the drain.

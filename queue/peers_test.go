@@ -5,9 +5,9 @@ import (
 	"errors"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 // findPeers answer questions about keys. The name "gone" is of a node that is unreachable.

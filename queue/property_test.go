@@ -15,9 +15,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // Whatever crashes, in any order, and however often another node proposes a copy of an entry: each

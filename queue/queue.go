@@ -11,11 +11,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/siteclock"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Node is what the queue needs of the cluster; *cluster.Node implements it.

@@ -10,9 +10,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

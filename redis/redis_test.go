@@ -13,11 +13,11 @@ import (
 	"github.com/hibiken/asynq"
 	goredis "github.com/redis/go-redis/v9"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/redis"
-	"hadir/redis/redistest"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/redis"
+	"github.com/hadir-school/hadir/redis/redistest"
 )
 
 type member struct{}

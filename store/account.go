@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Session is a session that is listed or has ended.

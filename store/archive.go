@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // ArchivedGroups returns the groups that were deleted and have a history, by id.

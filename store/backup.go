@@ -16,7 +16,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // A backup and a raft snapshot have the same format:

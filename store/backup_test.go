@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 func backup(t testing.TB, s *State) []byte {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // badgePrefixes distinguish the other badges from a card, which begins with a digit.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"reflect"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -199,7 +200,7 @@ func panickedInStore() bool {
 		frame, more := frames.Next()
 		in := func(prefix string) bool { return strings.HasPrefix(frame.Function, prefix) }
 		if !more || !in("runtime.") && !in("encoding/binary.") {
-			return in("go.etcd.io/bbolt") || in("hadir/store.")
+			return in("go.etcd.io/bbolt") || in(reflect.TypeFor[State]().PkgPath()+".")
 		}
 	}
 }

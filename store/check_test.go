@@ -11,8 +11,8 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"hadir/attendance"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // damageable returns a state with trees of several levels, a user, a fact, and an old event with a personal part.
@@ -179,6 +179,9 @@ func TestDamagedPageIsAnErrorOfAView(t *testing.T) {
 	read := func(r *ReadTx) error { _, err := r.Event(7); return err }
 	if err := s.View(read); !errors.Is(err, ErrCorrupt) || !s.Suspected() || s.Suspected() {
 		t.Errorf("a wrong page: %v", err)
+	}
+	if err := s.View(func(*ReadTx) error { panic("short row") }); !errors.Is(err, ErrCorrupt) {
+		t.Errorf("a panic of this package: %v", err)
 	}
 	if err := os.Truncate(s.Path(), emptyFileSize); err != nil {
 		t.Fatal(err)

@@ -6,7 +6,7 @@ import (
 	"iter"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // claims: user(8) time(8) seq(8)

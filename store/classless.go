@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // classless returns the days around the period on which a pupil is in departments alone, and they count as clubs. They

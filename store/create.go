@@ -9,7 +9,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // emptyFileSize is the size of an empty bbolt file.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // repeatsOfDiscarded returns the duplicates of each record that a correction discards, if they were decided after that

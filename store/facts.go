@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"iter"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // These bits mark a group in the place of the subject. So reads of the site's facts skip the many roll calls and closings.

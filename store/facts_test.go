@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestEveryKindOfFactCanBeFiled(t *testing.T) {

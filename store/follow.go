@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // EventFollower keeps an index in memory up to date with the events. It has no goroutine: each reader calls Follow with

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // tracedIndex is an index that records the calls of its follower.

@@ -3,7 +3,7 @@ package store
 import (
 	"errors"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Guardians returns the guardians of a pupil, by id.

@@ -11,7 +11,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // StateHash returns a hash over all rows of the replicated state in order. Nodes at the same applied

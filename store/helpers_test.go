@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // testOptions keep files small and fast. These tests check what is stored; crash tests check syncing.

@@ -1,6 +1,6 @@
 package store
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // PredatesRetention reports whether the state has events from a program that deleted nothing, and is still at such a
 // command level.

@@ -9,7 +9,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // InspectState runs f on the state.db at path, which it opens for reading only. The error is

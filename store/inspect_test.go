@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 func TestVerifyDetectsDamage(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"hash/crc32"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // A row of the bucket items has a checksum, because no event can prove its value.

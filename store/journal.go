@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // JournalRow is a request that this node refused, or answered from an earlier decision. Only this

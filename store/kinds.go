@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // otherKinds returns the days on which groups had another kind than now; nil if none had.

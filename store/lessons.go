@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"iter"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // lessonGroup selects the group from the result of lessonsUnder.

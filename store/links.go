@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"errors"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Link returns the guardians' link of a pupil with the id of its fact, or ErrNotFound.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // list_changes: user(8) day(4) seq(8); former_members: group(8) day(4) user(8)

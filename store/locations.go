@@ -3,7 +3,7 @@ package store
 import (
 	"errors"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // locationsChecked returns the last event that EraseLocations has examined, or that was deleted before.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Machine is what an attendance machine has uploaded.

@@ -4,7 +4,7 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Each reader must see the rows in memory that belong to its transaction, while a writer moves them

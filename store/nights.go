@@ -3,7 +3,7 @@ package store
 import (
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Nights are the running sessions that belong to another day than the calendar's, each once.

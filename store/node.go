@@ -12,7 +12,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Node is node.db, the data of this node alone. It is neither replicated nor part of a backup. All

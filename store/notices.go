@@ -4,7 +4,7 @@ import (
 	"errors"
 	"math"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Notice is a stored notice.

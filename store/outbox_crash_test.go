@@ -15,8 +15,8 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // The crash tests run this binary as a child that records and decides check-ins and logs each result

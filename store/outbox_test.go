@@ -15,8 +15,8 @@ import (
 	"go.etcd.io/bbolt"
 	"pgregory.net/rapid"
 
-	"hadir/attendance"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // openOutbox opens the outbox of a node file until closeFile is called or the test ends.

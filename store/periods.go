@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Membership is the days on which a user has a part in a group.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func phoneFields(p *attendance.Phones) []any {

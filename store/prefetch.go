@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // maxGap is the largest difference of two ids whose accepted times are read in one pass. A seek costs as much as about

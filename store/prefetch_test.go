@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestPrefetchChangesNoTimes(t *testing.T) {

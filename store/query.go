@@ -10,7 +10,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Limits of a page. maxExamined keeps one request from reading a whole busy day to find three rows.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Register reads what attendance.Judge needs for the days of a period. It is valid as long as its transaction.

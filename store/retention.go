@@ -7,7 +7,7 @@ import (
 	"math"
 	"sort"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Retention is the progress of deletions. It is zero, and has no row, until something is due.

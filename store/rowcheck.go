@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // The checks in this file ask only for what every release has kept true. Their errors name no personal data.

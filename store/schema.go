@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Schema is the layout of state.db that this program reads and writes.

@@ -8,7 +8,7 @@ import (
 	"math"
 	"sort"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Shifts returns the shifts that are offered or running, the oldest first.

@@ -12,8 +12,8 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 func TestStateIsUnchangedAfterReopening(t *testing.T) {

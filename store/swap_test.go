@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // The swap is what Windows does instead of a rename. A copy of the directory stands for a crash at each step.

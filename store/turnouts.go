@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Turnouts finds the sessions of classes that are not taken; see [attendance.Turnout]. It is valid as long as its

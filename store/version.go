@@ -3,7 +3,7 @@ package store
 import (
 	"sync/atomic"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // version is what a transaction has in memory: scalars that it need not decode, and the rows that are

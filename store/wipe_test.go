@@ -11,8 +11,8 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"hadir/attendance"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 func TestWipeOverwritesDeletedData(t *testing.T) {

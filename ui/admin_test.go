@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/export/report"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // Event types and field names for which the pages of admins need a text.

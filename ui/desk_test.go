@@ -3,8 +3,8 @@ package ui_test
 import (
 	"net/url"
 
-	"hadir/school/reports/sheet"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // deskPages returns the desks and the pages of a person in all states, with data that must be escaped.

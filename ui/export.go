@@ -3,7 +3,7 @@ package ui
 import (
 	"time"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // Export has the state of the SQL copies.

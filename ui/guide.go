@@ -3,7 +3,7 @@ package ui
 import (
 	"path"
 
-	"hadir/ui/guide"
+	"github.com/hadir-school/hadir/ui/guide"
 )
 
 // Guide is a page of the guide.

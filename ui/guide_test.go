@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/ui/guide"
+	"github.com/hadir-school/hadir/ui/guide"
 )
 
 func TestEveryPageLinksToASectionOfTheGuide(t *testing.T) {

@@ -3,7 +3,7 @@ package ui
 import (
 	"time"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // Queue has the check-ins that wait for a decision, the jobs, and the failures of both.

@@ -3,7 +3,7 @@ package ui
 import (
 	"time"
 
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // Recap shows sheets or, in their place, a list of them.

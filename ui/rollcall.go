@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // RollCall is the form on which a teacher ticks who is in the room, or was on an earlier day.

@@ -3,7 +3,7 @@ package ui_test
 import (
 	"time"
 
-	"hadir/ui"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // setupPages returns the pages of the setup in every state.

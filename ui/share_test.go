@@ -3,7 +3,7 @@ package ui_test
 import (
 	"testing"
 
-	"hadir/ui"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func TestShareIsRoundedButNeverToAllOrNone(t *testing.T) {

@@ -3,7 +3,7 @@ package ui
 import (
 	"time"
 
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // TeachingJournal shows the journal of a teacher or a class, the sheet of a subject, or the index of journals.

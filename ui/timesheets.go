@@ -3,7 +3,7 @@ package ui
 import (
 	"time"
 
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // Timesheets shows the summary of the staff or of a department, or the sheets of people.

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/ui"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func TestPreferredLanguageFollowsQuality(t *testing.T) {

@@ -1,6 +1,6 @@
 package eventjson
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // Append appends the JSON object of an event.
 func Append(dst []byte, e attendance.Event) []byte {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden file")

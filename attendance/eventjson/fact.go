@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // AppendFact appends the JSON object of a fact, as the API and the events about it have it.

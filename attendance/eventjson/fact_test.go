@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
 func TestEveryKindOfFactHasJSON(t *testing.T) {

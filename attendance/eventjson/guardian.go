@@ -1,6 +1,6 @@
 package eventjson
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // AppendGuardian is AppendFact with the name and the number, which events lack. The number has its plus sign, because
 // a foreign one could otherwise be read back as an Indonesian one.

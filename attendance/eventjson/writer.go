@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"strconv"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // writer appends JSON. It sets the order of the fields and the format of times and decimals itself,

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance/names"
+	"github.com/hadir-school/hadir/attendance/names"
 )
 
 var (

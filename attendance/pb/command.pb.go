@@ -3009,7 +3009,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\vOP_PUT_ITEM\x10\x1e\x12\x10\n" +
 	"\fOP_PUT_BATCH\x10\x1f\x12\x10\n" +
 	"\fOP_PUT_SHIFT\x10 \x12\x0f\n" +
-	"\vOP_PUT_ROLL\x10!B\x15Z\x13hadir/attendance/pbb\x06proto3"
+	"\vOP_PUT_ROLL\x10!B-Z+github.com/hadir-school/hadir/attendance/pbb\x06proto3"
 
 var (
 	file_attendance_pb_command_proto_rawDescOnce sync.Once

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"unicode"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // MaxText bounds a text with numbers, in bytes.

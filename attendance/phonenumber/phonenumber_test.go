@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 var understood = map[attendance.PhoneNumber][]string{

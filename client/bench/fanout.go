@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // FanoutConfig is what Fanout needs.

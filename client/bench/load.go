@@ -10,8 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // Config is what Run needs.

@@ -13,7 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 func TestPercentiles(t *testing.T) {

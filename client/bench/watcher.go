@@ -12,7 +12,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // watcher is one client of the stream. It records when events arrive, not what they contain.

@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"sync"
 
-	"hadir/client/api"
-	"hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/plan"
 )
 
 // administrator injects the faults that need an administrator, and passes the others to the

@@ -24,13 +24,13 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"hadir/client/api"
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/load"
-	"hadir/client/chaos/plan"
-	"hadir/client/chaos/report"
-	"hadir/client/chaos/revoke"
-	"hadir/client/chaos/target"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/chaos/report"
+	"github.com/hadir-school/hadir/client/chaos/revoke"
+	"github.com/hadir-school/hadir/client/chaos/target"
 )
 
 // Config configures Run.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/report"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/report"
 )
 
 // awaitQueues waits until all outboxes and Redis queues are empty. Check-ins that were set aside

@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/chaos/plan"
-	"hadir/client/chaos/report"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/chaos/report"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // injector injects and undoes faults. target.Target is one.

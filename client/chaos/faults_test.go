@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/chaos/plan"
-	"hadir/client/chaos/report"
+	"github.com/hadir-school/hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/chaos/report"
 )
 
 // fakeTarget records the faults that are injected into it.

@@ -6,7 +6,7 @@ import (
 	"io"
 	"time"
 
-	"hadir/client/chaos/report"
+	"github.com/hadir-school/hadir/client/chaos/report"
 )
 
 // printPlan prints what the run will do.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/client/api"
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/report"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/report"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // monitor polls the cluster status of every node.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 const maxPeople = 2000

@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"hadir/client/api"
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/load"
-	"hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/client/chaos/plan"
 )
 
 // restoreTimeout bounds a restore and its checks.

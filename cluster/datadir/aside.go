@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/internal/fsync"
-	"hadir/internal/private"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/private"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // Files that belong together: none of them may be replaced alone.

@@ -19,8 +19,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/internal/clock"
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // State is the set of active faults. The zero State has none.

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 const (

@@ -13,8 +13,8 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"hadir/cluster/transport"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 func TestNodesFindEachOther(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 var (

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 func node(name, ip string, meta []byte) *memberlist.Node {

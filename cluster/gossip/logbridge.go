@@ -5,7 +5,7 @@ import (
 	"log/slog"
 	"strings"
 
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"net"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // Guest is a new server.

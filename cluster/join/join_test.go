@@ -13,10 +13,10 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster/transport"
-	"hadir/internal/clock"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // fakeLedger admits each request unless it has an error.

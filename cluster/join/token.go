@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/crypto/cryptobyte"
 
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // Secret is the random part of a token.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 var sample = Token{

@@ -9,8 +9,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"hadir/cluster/datadir"
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // files of a data directory that belong together.

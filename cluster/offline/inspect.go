@@ -13,12 +13,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/cluster/raftlog"
-	"hadir/cluster/transport"
-	"hadir/fsm"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Inspection is what the files of a stopped node hold.

@@ -16,15 +16,15 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/datadir"
-	"hadir/cluster/transport"
-	"hadir/fsm"
-	"hadir/internal/clock"
-	"hadir/store"
-	"hadir/tests/ports"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // newNode returns the configuration of a fresh node that founds a cluster of so many.

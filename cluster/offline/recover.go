@@ -15,15 +15,15 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/cluster/raftlog"
-	"hadir/cluster/transport"
-	"hadir/fsm"
-	"hadir/internal/clock"
-	"hadir/internal/fsync"
-	"hadir/internal/logs"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Recovery describes what Recover has done.

@@ -10,11 +10,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/cluster/raftlog"
-	"hadir/internal/fsync"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Formats is what an older program can read.

@@ -12,12 +12,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/datadir"
-	"hadir/cluster/raftlog"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // older is a program that differs from this one in its files, so that this one can stand in for it.

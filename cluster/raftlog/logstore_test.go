@@ -17,9 +17,9 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 
-	"hadir/internal/clock"
-	"hadir/internal/clock/clocktest"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 var errDisk = errors.New("input/output error")

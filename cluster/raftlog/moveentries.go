@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // moveBatch is how many bytes of entries are copied at a time.

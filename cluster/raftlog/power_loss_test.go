@@ -16,8 +16,8 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
-	"hadir/tests/scratch"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/scratch"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // volatileDisk knows what is synced. At one write it makes an image of the disk after a power loss: each unsynced

@@ -20,9 +20,9 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
-	"hadir/internal/advice"
-	"hadir/internal/fsync"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/advice"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 // ErrLogIncomplete means that segments of the log are missing, damaged or older than their list in

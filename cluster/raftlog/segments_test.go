@@ -18,8 +18,8 @@ import (
 	"github.com/hashicorp/raft"
 	"github.com/hashicorp/raft-wal/types"
 
-	"hadir/internal/clock"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // everyStore are the two places for the entries, as LogStoreOptions.Bolt.

@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 const (

@@ -15,7 +15,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -5,8 +5,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/attendance"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // booted is a clock that knows the time since the start of its machine, including sleep.

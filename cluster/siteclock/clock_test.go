@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 const (

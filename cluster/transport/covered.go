@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/cluster/raftlog"
 )
 
 // skipCovered rewrites a request that begins within this node's snapshot, so that raft accepts it.

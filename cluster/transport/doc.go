@@ -56,7 +56,7 @@
 //
 // # Trade-offs
 //
-//   - Node RPC has a protocol of its own ([hadir/cluster/rpc]) instead of HTTP/2: followers send small commands one by
+//   - Node RPC has a protocol of its own (package rpc) instead of HTTP/2: followers send small commands one by
 //     one, and HTTP/2 has headers, flow control and several goroutines for each of them.
 //   - The preamble costs one round trip per connection. Connections are long-lived.
 //   - A certificate cannot be revoked. Rotate the key to lock out a node that has it.

@@ -13,8 +13,8 @@ import (
 
 	"go.uber.org/goleak"
 
-	"hadir/internal/clock"
-	"hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

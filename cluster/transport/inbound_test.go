@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
 )
 
 const snapshotBody = "the state"

@@ -18,8 +18,8 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/internal/clock"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
 )
 
 func TestMismatchedPeersAreRefused(t *testing.T) {

@@ -15,9 +15,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/raftlog"
-	"hadir/internal/clock"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 // memFSM stores the commands that it applied.

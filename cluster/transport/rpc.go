@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/cluster/rpc"
+	"github.com/hadir-school/hadir/cluster/rpc"
 )
 
 const (

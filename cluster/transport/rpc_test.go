@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/cluster/rpc"
-	"hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/cluster/rpc"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
 )
 
 // serveRPC serves requests until the node is closed.

@@ -8,11 +8,11 @@ import (
 	"fmt"
 	"net/http"
 
-	"hadir/client/api"
-	"hadir/demo/sample"
-	"hadir/node/serve"
-	"hadir/node/textfile"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/node/serve"
+	"github.com/hadir-school/hadir/node/textfile"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // access holds the credentials of the commands that use the API.

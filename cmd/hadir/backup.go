@@ -9,13 +9,13 @@ import (
 	"os"
 	"path/filepath"
 
-	"hadir/attendance"
-	"hadir/cluster/transport"
-	"hadir/internal/fsync"
-	"hadir/internal/logs"
-	"hadir/internal/progress"
-	"hadir/node/serve"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/progress"
+	"github.com/hadir-school/hadir/node/serve"
+	"github.com/hadir-school/hadir/store"
 )
 
 // backupCmd backs up a cluster.

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // newBackup returns the backup of an almost empty state.

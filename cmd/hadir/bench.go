@@ -12,10 +12,10 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/bench"
-	"hadir/demo"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/bench"
+	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // benchCmd measures a cluster.

@@ -10,13 +10,13 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos"
-	"hadir/client/chaos/plan"
-	chaostarget "hadir/client/chaos/target"
-	"hadir/demo"
-	"hadir/internal/logs"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos"
+	"github.com/hadir-school/hadir/client/chaos/plan"
+	chaostarget "github.com/hadir-school/hadir/client/chaos/target"
+	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // chaosCmd injects faults into a cluster under load and checks that it loses nothing.

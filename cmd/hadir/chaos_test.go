@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 func TestChaosRejectsWrongUsageBeforeItStarts(t *testing.T) {

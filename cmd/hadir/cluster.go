@@ -10,8 +10,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // clusterCmd manages a cluster through any of its nodes.

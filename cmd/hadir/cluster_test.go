@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 func TestMissingNamesWhatIsIncomplete(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/demo"
-	"hadir/internal/logs"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // demoCmd runs a cluster of real processes on this machine.

@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/demo"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // asNode makes the test binary run as hadir, because the demo starts its own binary for each node.

@@ -2,7 +2,7 @@
 
 package main
 
-import "hadir/node/serve"
+import "github.com/hadir-school/hadir/node/serve"
 
 var errOnlyWindows = &serve.UsageError{Text: "this command is for Windows: use hadir serve, or the package"}
 

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"hadir/node/choices"
-	"hadir/node/desktop"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/desktop"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 const (

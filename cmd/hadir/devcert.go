@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/node/certs/authority"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // devCertCmd creates certificates for a local network.

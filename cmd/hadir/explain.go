@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"strings"
 
-	"hadir/client/api"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 const (

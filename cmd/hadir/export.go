@@ -9,8 +9,8 @@ import (
 	"io"
 	"text/tabwriter"
 
-	"hadir/client/api"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // exportCmd manages the exports to SQL databases.

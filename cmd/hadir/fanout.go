@@ -7,9 +7,9 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/bench"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/bench"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // benchFanoutCmd measures the event stream: it sends check-ins to the leader, and connects clients

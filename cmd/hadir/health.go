@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/node/serve"
-	"hadir/node/textfile"
+	"github.com/hadir-school/hadir/node/serve"
+	"github.com/hadir-school/hadir/node/textfile"
 )
 
 // healthCmd checks the node on this machine. It is made for containers, which have no shell and no

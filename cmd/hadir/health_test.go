@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // fakeNode responds to health checks like a node.

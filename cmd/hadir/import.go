@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/api"
-	"hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/school/imports/roster"
 )
 
 const (

@@ -11,11 +11,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/cluster/offline"
-	"hadir/internal/logs"
-	"hadir/internal/progress"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/offline"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/progress"
 )
 
 // inspectCmd shows the data of a stopped node.

@@ -11,9 +11,9 @@ import (
 	"io/fs"
 	"strings"
 
-	"hadir/cluster/join"
-	"hadir/node/choices"
-	"hadir/node/setup"
+	"github.com/hadir-school/hadir/cluster/join"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/setup"
 )
 
 // joinCmd adds this machine to a school.

@@ -13,12 +13,12 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/cluster/join"
-	"hadir/cluster/transport"
-	"hadir/internal/clock"
-	"hadir/node/choices"
-	"hadir/tests/ports"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/cluster/join"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // forgetfulSchool records the first use of its token, and then fails to respond.

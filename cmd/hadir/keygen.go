@@ -7,8 +7,8 @@ import (
 	"io/fs"
 	"os"
 
-	"hadir/cluster/transport"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // keygenCmd creates a cluster key.

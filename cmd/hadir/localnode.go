@@ -14,8 +14,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"hadir/node/certs/authority"
-	"hadir/node/choices"
+	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/node/choices"
 )
 
 // operating are the commands that mean the node on this machine unless a flag names another. The tools that put load

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/node/choices"
+	"github.com/hadir-school/hadir/node/choices"
 )
 
 func TestCommandsFindTheNodeThatWasSetUp(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/client/api"
-	"hadir/school/machines"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/school/machines"
 )
 
 // machineCmd manages attendance machines through any node of a cluster.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/school/machines"
-	"hadir/school/machines/usb"
+	"github.com/hadir-school/hadir/school/machines"
+	"github.com/hadir-school/hadir/school/machines/usb"
 )
 
 func TestMachineImportSendsTheFileAndNamesWhatIsNotStored(t *testing.T) {

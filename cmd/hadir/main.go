@@ -12,8 +12,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"hadir/node/certs/acme"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/node/certs/acme"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // cli is the command line.

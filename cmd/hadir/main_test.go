@@ -17,10 +17,10 @@ import (
 	"github.com/alecthomas/kong"
 	"go.uber.org/goleak"
 
-	"hadir/attendance"
-	"hadir/client/api"
-	"hadir/internal/release"
-	"hadir/node/certs/acme/acmetest"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/release"
+	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
 )
 
 func TestMain(m *testing.M) {

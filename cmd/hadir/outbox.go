@@ -11,13 +11,13 @@ import (
 	"path/filepath"
 	"strings"
 
-	"hadir/client/api"
-	"hadir/cluster/transport"
-	"hadir/node/choices"
-	"hadir/node/serve"
-	"hadir/node/textfile"
-	"hadir/queue/mirror"
-	"hadir/store"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/serve"
+	"github.com/hadir-school/hadir/node/textfile"
+	"github.com/hadir-school/hadir/queue/mirror"
+	"github.com/hadir-school/hadir/store"
 )
 
 // outboxCmd rescues check-ins from the disk of a node that will not run again.

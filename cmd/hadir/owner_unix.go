@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"hadir/cluster/datadir"
-	"hadir/node/choices"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/node/choices"
 )
 
 // otherOwner returns the owner of a directory if this process is root and the owner is not. Otherwise it returns nil.

@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 func TestCommandsUnderSudoLeaveTheFilesToTheOwner(t *testing.T) {

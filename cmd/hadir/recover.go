@@ -15,13 +15,13 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster/datadir"
-	"hadir/cluster/offline"
-	"hadir/cluster/transport"
-	"hadir/internal/clock"
-	"hadir/internal/logs"
-	"hadir/node/serve"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/offline"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/node/serve"
+	"github.com/hadir-school/hadir/store"
 )
 
 // recoverCmd makes the last remaining node a cluster of its own.

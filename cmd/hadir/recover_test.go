@@ -10,10 +10,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"hadir/cluster/datadir"
-	"hadir/cluster/offline"
-	"hadir/store"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/offline"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 func TestRecoverTriesTheAddressesAtWhichServersWereLastSeen(t *testing.T) {

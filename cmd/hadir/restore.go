@@ -9,10 +9,10 @@ import (
 	"strings"
 	"sync"
 
-	"hadir/client/api"
-	"hadir/cluster/transport"
-	"hadir/node/textfile"
-	"hadir/store"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/node/textfile"
+	"github.com/hadir-school/hadir/store"
 )
 
 // restoreCmd restores a backup.

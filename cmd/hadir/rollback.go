@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/cluster/datadir"
-	"hadir/cluster/offline"
-	"hadir/internal/clock"
-	"hadir/internal/logs"
-	"hadir/internal/release"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/offline"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/release"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // rollbackCmd prepares the data of a stopped node for an older release.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/cluster/offline"
+	"github.com/hadir-school/hadir/cluster/offline"
 )
 
 func TestRollbackKnowsTheFormatsOfReleases(t *testing.T) {

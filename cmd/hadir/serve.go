@@ -9,8 +9,8 @@ import (
 	"github.com/alecthomas/kong"
 	"golang.org/x/term"
 
-	"hadir/demo"
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 // serveCmd runs one node.

@@ -7,10 +7,10 @@ import (
 	"path/filepath"
 	"time"
 
-	"hadir/cluster/datadir"
-	"hadir/node/choices"
-	"hadir/node/serve"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/serve"
+	"github.com/hadir-school/hadir/store"
 )
 
 // setAsideCmd empties the data directory of a stopped node, and deletes nothing.

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/cluster/datadir"
-	"hadir/node/choices"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestSetAsideKeepsAllDataOfARemovedNode(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"io/fs"
 	"time"
 
-	"hadir/node/choices"
-	"hadir/node/setup"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/setup"
 )
 
 // setupLinkCmd prints the link to the setup again.

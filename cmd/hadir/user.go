@@ -12,11 +12,11 @@ import (
 
 	"golang.org/x/term"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
-	"hadir/node/local"
-	"hadir/node/serve"
-	"hadir/node/textfile"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/node/local"
+	"github.com/hadir-school/hadir/node/serve"
+	"github.com/hadir-school/hadir/node/textfile"
 )
 
 // userCmd manages people through any node of a cluster.

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/school/imports/roster"
 )
 
 // request is one that a fakeUsers has received.

@@ -6,8 +6,8 @@ import (
 	"runtime"
 	"runtime/debug"
 
-	"hadir/attendance"
-	"hadir/internal/release"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/release"
 )
 
 // commit is set by the linker in builds in which the go command does not record it: -X main.commit=…

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/facts"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/facts"
 )
 
 const (

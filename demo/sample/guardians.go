@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/school/parents/notices"
 )
 
 // GatewayToken is the token of the demo's gateway.

@@ -5,9 +5,9 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/facts"
-	"hadir/school/reports/risk"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/reports/risk"
 )
 
 // perMille has the usual shares of the letters. All other pupils are present.

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/lessons"
-	"hadir/school/site/items"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/site/items"
 )
 
 // subjectTeacher is the Duty of the teacher who has lessons and no class. Only the sign-in page shows it.

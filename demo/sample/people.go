@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/access/password"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // passwords has one password for each role. They are printed and shown on the sign-in page, because

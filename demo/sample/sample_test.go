@@ -9,12 +9,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/fsm"
-	"hadir/school/access/password"
-	"hadir/school/reports/risk"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/reports/risk"
+	"github.com/hadir-school/hadir/store"
 )
 
 const sunday attendance.Day = 20_779

@@ -6,8 +6,8 @@ import (
 	"os"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // School has the people for a new cluster.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // teachers returns the ids of the members of the department.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode"
 
-	"hadir/attendance/invalid"
-	"hadir/export/outbound"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/export/outbound"
 )
 
 // Endpoint describes the POST request that sends a message. Its templates may have the placeholders {token} and {id};

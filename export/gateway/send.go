@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/export/outbound"
+	"github.com/hadir-school/hadir/export/outbound"
 )
 
 // Timeout bounds one attempt.

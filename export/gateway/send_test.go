@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance/invalid"
-	"hadir/export/gateway"
-	"hadir/export/gateway/gatewaytest"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
 )
 
 const token = "t0k+en/.s3cret&key"

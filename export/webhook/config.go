@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/export/outbound"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/outbound"
 )
 
 // Hook is a receiver of events.

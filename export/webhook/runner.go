@@ -7,10 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // runner delivers to one hook. Only its goroutine uses the fields before mu.

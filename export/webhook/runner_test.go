@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // hourlyClock advances by an hour with each reading, so that a mark is always due.

@@ -16,9 +16,9 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
-	"hadir/export/outbound"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/export/outbound"
 )
 
 const sendTimeout = 10 * time.Second

@@ -10,10 +10,10 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ErrUnknown means that this node has no hook of that name, or that the event is not kept any more, is of another

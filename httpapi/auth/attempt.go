@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/internal/clock"
-	"hadir/school/access/password"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // source is where attempts to sign in come from: the account's own browsers, or else a network. The other known

@@ -8,14 +8,14 @@ import (
 	"log/slog"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/access/password"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Config is what an Authenticator needs.

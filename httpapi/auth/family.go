@@ -6,10 +6,10 @@ import (
 	"net/http"
 	"time"
 
-	"hadir/cluster"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/parents/link"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/link"
 )
 
 // FamilyPath is the page that a guardian's link opens. The code is in its query, which proxies omit from their logs.

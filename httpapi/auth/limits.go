@@ -6,10 +6,10 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // limit allows burst requests at once, and one more after each interval.

@@ -10,10 +10,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hadir/attendance"
-	"hadir/internal/clock"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 func guess(from netip.Addr, login string) attempt {

@@ -5,9 +5,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi/web"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Opening is for whom a route is open at the outside listener.

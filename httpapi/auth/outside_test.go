@@ -10,8 +10,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hadir/httpapi/web"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 func requestFrom(address string) *web.Request {

@@ -3,8 +3,8 @@ package auth
 import (
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi/web"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/web"
 )
 
 // Attempts to pair are limited by address and by node. Three nodes check about 1 000 of the million

@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"net/netip"
 
-	"hadir/cluster"
-	"hadir/httpapi/web"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // Route is a row of the route table.

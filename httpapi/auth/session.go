@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi/web"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 const cookieName = "hadir_session"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // Sessions is Caller.Sessions with the name of the browser that sent the request.

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // A ticket stands for a session in the URL of one WebSocket. Browser programs with a

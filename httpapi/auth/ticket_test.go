@@ -8,10 +8,10 @@ import (
 	"log/slog"
 	"testing"
 
-	"hadir/cluster"
-	"hadir/httpapi/web"
-	"hadir/internal/clock/clocktest"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // member is a node among others, which has only a name and answers.

@@ -14,9 +14,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Store keeps the rows; *store.Node implements it.

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/clock/clocktest"
-	"hadir/store"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/store"
 )
 
 // heldStore keeps rows in memory. It waits for hold and returns err, if they are set.

@@ -4,8 +4,8 @@ import (
 	"net/netip"
 	"time"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Rows per period that requests from outside get one by one. The others are counted by reason. So a flood of maxDays

@@ -7,8 +7,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestFloodFromOutsideFillsLessThanHalfOfTheJournal(t *testing.T) {

@@ -3,10 +3,10 @@ package live
 import (
 	"time"
 
-	"hadir/cluster"
-	"hadir/httpapi/stream"
-	"hadir/httpapi/web"
-	"hadir/school/incomplete"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/incomplete"
 )
 
 type nodeView struct {

@@ -3,9 +3,9 @@ package live
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/httpapi/stream"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/store"
 )
 
 // unseenFacts are the kinds that no desk shows. Guardians and the sender of messages change them by the thousand.

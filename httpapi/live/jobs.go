@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/httpapi/stream"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // endedFor is how long an ended job is reported: longer than a published state needs to reach the node

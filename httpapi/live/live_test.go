@@ -7,10 +7,10 @@ import (
 	"net/url"
 	"testing"
 
-	"hadir/cluster"
-	"hadir/httpapi/live"
-	"hadir/httpapi/stream"
-	"hadir/httpapi/web"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/live"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/httpapi/web"
 )
 
 func TestPeopleNote(t *testing.T) {

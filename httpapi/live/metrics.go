@@ -6,8 +6,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"hadir/httpapi/metrics"
-	"hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/httpapi/metrics"
+	"github.com/hadir-school/hadir/httpapi/stream"
 )
 
 // streamMetrics are the measurements of the stream.

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/stream"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // presence is who is connected to each node. It never changes.

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster"
-	"hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/stream"
 )
 
 // progress follows the newest check-ins of people who subscribe to their progress.

@@ -5,11 +5,11 @@ import (
 	"context"
 	"time"
 
-	"hadir/export/report"
-	"hadir/httpapi/stream"
-	"hadir/jobs"
-	"hadir/queue/backlog"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 const (

@@ -11,18 +11,18 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
-	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/stream"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/school/site/home"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 )
 
 // topicAccess is who may subscribe to a topic. All users may subscribe to the others.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // Exports reports the state of the export targets.

@@ -11,7 +11,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // Metrics are the measurements of a node, hadir_*, in their own registry. They implement

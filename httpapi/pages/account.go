@@ -3,11 +3,11 @@ package pages
 import (
 	"net/http"
 
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/people"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const accountPath = "/account"

@@ -6,14 +6,14 @@ import (
 	"net/url"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/site/backups"
-	"hadir/school/site/checklist"
-	"hadir/school/site/domain"
-	"hadir/school/site/items"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const addressPath = "/admin/address"

@@ -5,13 +5,13 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/checkin"
-	"hadir/school/site/checklist"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func (s *Site) adminHomeRoutes() []auth.Route {

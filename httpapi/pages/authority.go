@@ -1,9 +1,9 @@
 package pages
 
 import (
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const authorityPath = addressPath + "/authority"

@@ -5,13 +5,13 @@ import (
 	"net/http"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/jobs/backup"
-	"hadir/school/access"
-	"hadir/school/site/checklist"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

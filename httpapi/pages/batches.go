@@ -9,17 +9,17 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/attendance/invalid"
-	"hadir/attendance/names"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/people"
-	"hadir/school/register"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

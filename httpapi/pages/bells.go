@@ -9,13 +9,13 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/lessons"
-	"hadir/school/problem"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"net/url"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // The forms of hours share the fields of a break: break_start and break_end for all days that contain it, and

@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/imports/calendar"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/imports/calendar"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const calendarPath = "/admin/calendar"

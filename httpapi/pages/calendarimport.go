@@ -9,14 +9,14 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/imports/calendar"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/imports/calendar"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // maxCalendarUpload has room for the copy of a file, which is in base64.

@@ -6,13 +6,13 @@ import (
 
 	qr "github.com/piglig/go-qr"
 
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/site/domain"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // certificatePath is also served over plain HTTP, because its readers do not trust the school's authority yet.

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/site/admin"
-	"hadir/school/site/checklist"
-	"hadir/school/site/health"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/site/health"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const checklistPath = "/admin/checklist"

@@ -1,13 +1,13 @@
 package pages
 
 import (
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/register"
-	"hadir/school/reports/recap"
-	"hadir/school/reports/sheet"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func (s *Site) classListRoutes() []auth.Route {

@@ -5,13 +5,13 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/site/admin"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const clockPath = "/admin/clock"

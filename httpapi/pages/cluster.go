@@ -3,14 +3,14 @@ package pages
 import (
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/site/health"
-	"hadir/school/site/servers"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/health"
+	"github.com/hadir-school/hadir/school/site/servers"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func (s *Site) clusterRoutes() []auth.Route {

@@ -3,11 +3,11 @@ package pages
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/parents/notices"
-	"hadir/school/register"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // maxContacts bounds the rows of a page whose button has the numbers and the text. Before school starts, every pupil

@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // The form of a correction shows the standing one, and repeats it in hidden fields such as was_in. Only what differs

@@ -1,9 +1,9 @@
 package pages
 
 import (
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const countsField = "counts_from"

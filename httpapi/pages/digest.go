@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strconv"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/school/register"
-	"hadir/school/reports/recap"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // readsByName reports whether the parameter sort asks for the order of names.

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"sync"
 
-	"hadir/httpapi/auth"
-	"hadir/httpapi/openapi"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/openapi"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func (s *Site) docsRoutes() []auth.Route {

@@ -3,9 +3,9 @@ package pages
 import (
 	"slices"
 
-	"hadir/cluster"
-	"hadir/httpapi/web"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // downloads links the Excel file of a path of the API. params are the pairs of parameters of a selection.

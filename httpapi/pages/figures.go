@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/input"
-	"hadir/school/register"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // everyone yields each member of the rolls once, with the first group that has them.

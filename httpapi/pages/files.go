@@ -9,10 +9,10 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func (s *Site) fileRoutes() []auth.Route {

@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"slices"
 
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/site/servers"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/servers"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // findServersPath is the page for servers that have got new addresses. It needs no quorum.

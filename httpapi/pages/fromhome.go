@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"net/url"
 
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/site/home"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const fromHomePath = "/admin/home"

@@ -8,14 +8,14 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/people"
-	"hadir/school/register"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const deskPath = "/desk"

@@ -1,10 +1,10 @@
 package pages
 
 import (
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/checkin"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func (s *Site) gateRoutes() []auth.Route {

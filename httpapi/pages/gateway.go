@@ -8,14 +8,14 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance/invalid"
-	"hadir/export/gateway"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/parents/notices"
-	"hadir/school/site/items"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const gatewayPath = "/admin/gateway"

@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/people"
-	"hadir/school/problem"
-	"hadir/school/register"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // guardiansPath is the route of a pupil's guardians.

@@ -5,12 +5,12 @@ import (
 	"net/http"
 	"strings"
 
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/ui"
-	"hadir/ui/guide"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
+	"github.com/hadir-school/hadir/ui/guide"
 )
 
 func (s *Site) guideRoutes() []auth.Route {

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/checkin"
-	"hadir/school/people"
-	"hadir/school/register"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func (s *Site) kioskRoutes() []auth.Route {

@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/register"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // onClock returns a bound as the value of a field.

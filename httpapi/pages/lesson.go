@@ -7,13 +7,13 @@ import (
 	"net/url"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/lessons"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/lessons"
-	"hadir/school/register"
-	"hadir/school/reports/recap"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/ui"
 )
 
 func lessonLine(m lessons.Marked, with string) ui.LessonLine {

@@ -7,15 +7,15 @@ import (
 
 	qr "github.com/piglig/go-qr"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/parents/link"
-	"hadir/school/people"
-	"hadir/school/problem"
-	"hadir/school/site/domain"
-	"hadir/school/site/home"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/link"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

@@ -7,13 +7,13 @@ import (
 	"net/url"
 	"strconv"
 
-	"hadir/attendance/invalid"
-	"hadir/jobs"
-	"hadir/school/machines"
-	"hadir/school/machines/usb"
-	"hadir/school/problem"
-	"hadir/school/site/admin"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/machines"
+	"github.com/hadir-school/hadir/school/machines/usb"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const machineFilesPath = "/admin/machine-files/"

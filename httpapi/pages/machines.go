@@ -9,15 +9,15 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/access/activity"
-	"hadir/school/imports/table"
-	"hadir/school/input"
-	"hadir/school/machines"
-	"hadir/school/people"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/machines"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strconv"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/ui"
-	"hadir/ui/guide"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/ui"
+	"github.com/hadir-school/hadir/ui/guide"
 )
 
 const mePath = "/me"

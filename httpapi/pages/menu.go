@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/machines"
-	"hadir/school/site/checklist"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/machines"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // page makes the handlers of one page. T is its data: a struct of package ui, with a template of the same name.

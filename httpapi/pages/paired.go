@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"net/http"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/people"
-	"hadir/school/problem"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // pairedRoutes returns the routes of a kind of device that works without a connection. Its page T is the same for all

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // The values are those of 0.3.0. During an upgrade, a form of one program is sent to the other.

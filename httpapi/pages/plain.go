@@ -1,9 +1,9 @@
 package pages
 
 import (
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // Plain sends pages that need neither a node nor a caller, such as those of the setup.

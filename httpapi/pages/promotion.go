@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/people"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const promotionPath = "/admin/promotion"

@@ -5,7 +5,7 @@ import (
 
 	qr "github.com/piglig/go-qr"
 
-	"hadir/ui"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // quietZone is the light margin that a scanner needs, in modules.

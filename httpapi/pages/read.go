@@ -5,13 +5,13 @@ import (
 	"net/url"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // latest returns a read that reflects this request and the form before it, whichever node processed that.

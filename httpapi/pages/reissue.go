@@ -3,12 +3,12 @@ package pages
 import (
 	"net/http"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/people"
-	"hadir/school/site/checklist"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // reissuePath is the route on which a pupil gets a new card or password.

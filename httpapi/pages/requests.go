@@ -5,11 +5,11 @@ import (
 	"net/url"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/reports/timesheet"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/reports/timesheet"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // readRequests returns the requests that the caller decides, the oldest first. back is the page.

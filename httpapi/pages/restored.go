@@ -1,11 +1,11 @@
 package pages
 
 import (
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/site/backups"
-	"hadir/school/site/checklist"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const restoredPath = "/admin/restored"

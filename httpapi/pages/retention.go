@@ -5,11 +5,11 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/site/admin"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // describeRetention adds to the settings what is kept on a day, and what is about to be deleted.

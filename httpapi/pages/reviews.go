@@ -6,13 +6,13 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance/invalid"
-	"hadir/attendance/names"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/checkin"
-	"hadir/school/input"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const reviewsPath = "/reviews"

@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"slices"
 
-	"hadir/httpapi/auth"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 type handler = func(*auth.Request) error

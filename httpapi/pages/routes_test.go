@@ -8,7 +8,7 @@ import (
 
 	"github.com/gorilla/mux"
 
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // The first route that matches wins, so /groups/{id} before /groups/list would hide the latter.

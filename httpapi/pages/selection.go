@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance/invalid"
-	"hadir/school/input"
-	"hadir/school/people"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/people"
 )
 
 // onlyParam narrows a page of cards or links to some users. A form that makes the missing ones names them in it, so the

@@ -9,14 +9,14 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/reports/recap"
-	"hadir/school/reports/risk"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/risk"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const summonsPath = "/people/{id}/summons"

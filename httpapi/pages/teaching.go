@@ -5,11 +5,11 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/lessons"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const teachingPath = "/teaching"

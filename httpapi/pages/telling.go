@@ -7,12 +7,12 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/school/parents/notices"
-	"hadir/school/register"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // tellings are what a page shows about the parents of missing pupils. A page reads them with its state, and completes

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // readHoursOfDay returns all that decides the hours of the site's running day besides its week.

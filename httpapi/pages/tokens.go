@@ -5,14 +5,14 @@ import (
 	"fmt"
 	"net/http"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/people"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const tokensPath = "/admin/tokens"

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // sessionFields are the fields of one session in the form of a group's or a person's hours. Their names begin with

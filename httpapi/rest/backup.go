@@ -7,11 +7,11 @@ import (
 	"net/http"
 	"time"
 
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/problem"
-	"hadir/school/site/admin"
-	"hadir/store"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

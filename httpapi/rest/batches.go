@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"net/http"
 
-	"hadir/httpapi/auth"
-	"hadir/school/access"
-	"hadir/school/facts"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 )
 
 // batchRoutes returns the routes of notes for many people.

@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"sync"
 
-	"hadir/school/access"
-	"hadir/school/incomplete"
-	"hadir/school/register"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // Cache shares results between nodes. A result never becomes stale: its key contains

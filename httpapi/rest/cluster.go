@@ -6,14 +6,14 @@ import (
 	"strings"
 	"sync"
 
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/live"
-	"hadir/httpapi/openapi"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/site/admin"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/live"
+	"github.com/hadir-school/hadir/httpapi/openapi"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/store"
 )
 
 func (a *API) getCluster(r *auth.Request) error {

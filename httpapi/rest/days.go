@@ -3,12 +3,12 @@ package rest
 import (
 	"net/http"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/incomplete"
-	"hadir/school/register"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/register"
 )
 
 type daysJSON struct {

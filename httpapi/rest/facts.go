@@ -7,14 +7,14 @@ import (
 	"net/http"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/problem"
-	"hadir/school/register"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/register"
 )
 
 // collection serves the facts of one kind.

@@ -10,15 +10,15 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/register"
-	"hadir/school/reports/sheet"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/store"
 )
 
 // fileFormats are the values of the parameter format that ask for a file.

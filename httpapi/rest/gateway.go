@@ -5,13 +5,13 @@ import (
 	"net/http"
 	"time"
 
-	"hadir/export/gateway"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/parents/notices"
-	"hadir/school/problem"
-	"hadir/school/site/items"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/items"
 )
 
 func (a *API) gatewayRoutes() []auth.Route {

@@ -6,16 +6,16 @@ import (
 	"net/http"
 	"slices"
 
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/incomplete"
-	"hadir/school/input"
-	"hadir/school/lessons"
-	"hadir/school/problem"
-	"hadir/school/reports/sheet"
-	"hadir/school/reports/teaching"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/reports/teaching"
 )
 
 func (a *API) lessonRoutes() []auth.Route {

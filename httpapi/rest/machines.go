@@ -5,12 +5,12 @@ import (
 	"net/http"
 	"strconv"
 
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/machines"
-	"hadir/school/machines/usb"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/machines"
+	"github.com/hadir-school/hadir/school/machines/usb"
 )
 
 type machinesJSON struct {

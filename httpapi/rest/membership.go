@@ -3,9 +3,9 @@ package rest
 import (
 	"net/http"
 
-	"hadir/attendance"
-	"hadir/httpapi/auth"
-	"hadir/school/people"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/people"
 )
 
 type membershipJSON struct {

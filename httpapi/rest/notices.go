@@ -4,11 +4,11 @@ import (
 	"net/http"
 	"slices"
 
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/parents/notices"
 )
 
 func (a *API) noticeRoutes() []auth.Route {

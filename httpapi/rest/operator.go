@@ -4,14 +4,14 @@ import (
 	"context"
 	"net/http"
 
-	"hadir/attendance/invalid"
-	"hadir/export/report"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/live"
-	"hadir/httpapi/web"
-	"hadir/queue/backlog"
-	"hadir/school/input"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/live"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 type queueJSON struct {

@@ -3,13 +3,13 @@ package rest
 import (
 	"net/http"
 
-	"hadir/attendance/invalid"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/incomplete"
-	"hadir/school/input"
-	"hadir/school/reports/risk"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/risk"
 )
 
 func (a *API) riskRoutes() []auth.Route {

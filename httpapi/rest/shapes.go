@@ -3,12 +3,12 @@ package rest
 import (
 	"encoding/json"
 
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
-	"hadir/httpapi/web"
-	"hadir/school/checkin"
-	"hadir/school/input"
-	"hadir/school/register"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/register"
 )
 
 type userJSON struct {

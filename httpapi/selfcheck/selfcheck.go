@@ -15,11 +15,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/export/outbound"
-	"hadir/httpapi/auth"
-	"hadir/internal/errno"
-	"hadir/school/access"
-	"hadir/school/site/home"
+	"github.com/hadir-school/hadir/export/outbound"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/internal/errno"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/home"
 )
 
 // Path is the route of the proof. Both listeners serve it, so that the check recognises the ordinary port.

@@ -8,9 +8,9 @@ import (
 	"os"
 	"testing"
 
-	"hadir/export/outbound"
-	"hadir/internal/errno"
-	"hadir/school/site/home"
+	"github.com/hadir-school/hadir/export/outbound"
+	"github.com/hadir-school/hadir/internal/errno"
+	"github.com/hadir-school/hadir/school/site/home"
 )
 
 func TestFailedConnectionsHaveTheirFaults(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Topic is something to subscribe to.

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // fakeSource holds the events of one node: oldest to applied of a history.

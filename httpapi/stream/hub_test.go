@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
 )
 
 func TestEventsArriveInOrder(t *testing.T) {

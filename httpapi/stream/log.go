@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // The log keeps the newest events in at most maxChunks chunks of chunkBytes: 8 MiB, about

@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
 )
 
 // world is a cluster of nodes that share one history. The property: a client that connects to one

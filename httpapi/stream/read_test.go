@@ -17,8 +17,8 @@ import (
 	"github.com/gorilla/websocket"
 	"go.uber.org/goleak"
 
-	"hadir/internal/clock"
-	"hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
 )
 
 // testServer serves a hub. The query describes the client: /?user=1&kind=admin&after=3.

@@ -1,8 +1,8 @@
 package web
 
 import (
-	"hadir/attendance/invalid"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 type fieldJSON struct {

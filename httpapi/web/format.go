@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // Time is a time in JSON: RFC 3339 in UTC with milliseconds, or null for 0.

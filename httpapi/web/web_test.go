@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/httpapi/web"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 const key1 = "01930000-0000-7000-8000-000000000001"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // isAccessControl reports whether a handshake is that of a machine in the mode for access control. Controllers name

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // content is what the rows of a table are.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestParseKeepsEveryLine(t *testing.T) {

@@ -20,16 +20,16 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/httpapi/auth"
-	"hadir/httpapi/web"
-	"hadir/school/access"
-	"hadir/school/access/activity"
-	"hadir/school/input"
-	"hadir/school/machines"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/machines"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Handlers serves the requests of machines.

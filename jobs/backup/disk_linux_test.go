@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 func TestErrorsOfDisksAreNamed(t *testing.T) {

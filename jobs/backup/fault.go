@@ -5,7 +5,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"hadir/store"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Fault is why a backup was not made, or a folder was refused. It is stored, and sent to other nodes.

@@ -13,8 +13,8 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/internal/fsync"
-	"hadir/store"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The name of a file is namePrefix, the school's time, "-", the owner, and nameSuffix.

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/internal/clock/clocktest"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 func must(t *testing.T, err error) {

@@ -18,10 +18,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/store"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 var testKey = bytes.Repeat([]byte{1}, 32)

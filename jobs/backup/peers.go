@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/store"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"hadir/cluster/datadir"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/store"
 )
 
 // BeforeUpgrade backs up the state of a stopped node as the last program has left it, so that that program can restore

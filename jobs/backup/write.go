@@ -7,8 +7,8 @@ import (
 	"io"
 	"time"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // headroom is for the growth of the node's log, beyond Config.MinFree.

@@ -22,10 +22,10 @@ import (
 	"strings"
 	"syscall"
 
-	"hadir/cluster/datadir"
-	"hadir/internal/fsync"
-	"hadir/internal/private"
-	"hadir/node/textfile"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/private"
+	"github.com/hadir-school/hadir/node/textfile"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"hadir/cluster/datadir"
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // ErrNoPass means that no setup is waiting in a data directory.

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/sys/windows/svc"
 	"golang.org/x/sys/windows/svc/mgr"
 
-	"hadir/internal/private"
+	"github.com/hadir-school/hadir/internal/private"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/windows/svc"
 
-	"hadir/node/serve"
+	"github.com/hadir-school/hadir/node/serve"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/windows"
 
-	"hadir/internal/private"
+	"github.com/hadir-school/hadir/internal/private"
 )
 
 // ErrRunning means that a window or the service runs a node in the data directory.

@@ -8,12 +8,12 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"hadir/cluster/datadir"
-	"hadir/httpapi/metrics"
-	"hadir/internal/clock"
-	"hadir/jobs/backup"
-	"hadir/school/site/backups"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/httpapi/metrics"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/store"
 )
 
 // backupStopTime bounds the wait for a backup at a shutdown, so that a slow USB disk does not prevent the transfer of

@@ -5,7 +5,7 @@ import (
 	"crypto/tls"
 	"fmt"
 
-	"hadir/node/textfile"
+	"github.com/hadir-school/hadir/node/textfile"
 )
 
 func (p *settings) readCertificate() error {

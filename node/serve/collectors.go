@@ -5,9 +5,9 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"hadir/jobs"
-	"hadir/queue"
-	"hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/school/parents/notices"
 )
 
 // collector is a prometheus.Collector that sends its metrics without describing them before.

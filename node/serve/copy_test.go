@@ -14,7 +14,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/redis/redistest"
+	"github.com/hadir-school/hadir/redis/redistest"
 )
 
 func (b *setupBrowser) signIn(node string) string {

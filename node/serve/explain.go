@@ -5,9 +5,9 @@ import (
 	"io/fs"
 	"strings"
 
-	"hadir/cluster/raftlog"
-	"hadir/internal/errno"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/internal/errno"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 // UsageError means wrong usage: exit code 2.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/export"
-	"hadir/node/textfile"
+	"github.com/hadir-school/hadir/export"
+	"github.com/hadir-school/hadir/node/textfile"
 )
 
 // readExports reads the export targets. Errors never contain a URL, because it may contain a

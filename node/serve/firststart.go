@@ -14,11 +14,11 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/cluster"
-	"hadir/internal/logs"
-	"hadir/node/choices"
-	"hadir/node/setup"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/setup"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -14,8 +14,8 @@ import (
 	"syscall"
 	"testing"
 
-	"hadir/node/certs/acme/acmetest"
-	"hadir/node/choices"
+	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
+	"github.com/hadir-school/hadir/node/choices"
 )
 
 // withoutFlags returns the options of a node that is only kept on loopback.

@@ -6,17 +6,17 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/demo/sample"
-	"hadir/node/choices"
-	"hadir/school/access"
-	"hadir/school/access/password"
-	"hadir/school/facts"
-	"hadir/school/parents/notices"
-	"hadir/school/site/backups"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // errNoAdmin means that nobody could sign in to the new cluster.

@@ -6,7 +6,7 @@ import (
 	"io"
 	"time"
 
-	"hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/datadir"
 )
 
 // haltTimeout bounds the write of the last line, because standard error may be a pipe that is never

@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/node/certs/https"
-	"hadir/node/choices"
-	"hadir/school/site/domain"
+	"github.com/hadir-school/hadir/node/certs/https"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/school/site/domain"
 )
 
 // speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.

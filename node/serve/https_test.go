@@ -14,14 +14,14 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/cluster/transport"
-	"hadir/node/certs/acme/acmetest"
-	"hadir/node/certs/https"
-	"hadir/node/choices"
-	"hadir/school/access/password"
-	"hadir/tests/ports"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
+	"github.com/hadir-school/hadir/node/certs/https"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // chosenNode is a node that starts from stored choices.

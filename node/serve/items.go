@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // resealRetry is the pause after a failed attempt to seal the secrets anew.

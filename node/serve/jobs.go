@@ -5,9 +5,9 @@ import (
 	"crypto/rand"
 	"sync"
 
-	"hadir/export/webhook"
-	"hadir/jobs"
-	"hadir/school/site/backups"
+	"github.com/hadir-school/hadir/export/webhook"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/site/backups"
 )
 
 // newJobs creates the jobs and webhooks of this node. runJobs runs them.

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"time"
 
-	"hadir/cluster"
-	"hadir/cluster/gossip"
-	"hadir/internal/logs"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/gossip"
+	"github.com/hadir-school/hadir/internal/logs"
 )
 
 // hostPoll is how often a node that was set up reads the addresses of its machine.

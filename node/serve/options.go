@@ -15,17 +15,17 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"hadir/cluster"
-	"hadir/cluster/transport"
-	"hadir/demo/sample"
-	"hadir/export"
-	"hadir/export/webhook"
-	"hadir/node/certs/https"
-	"hadir/node/choices"
-	"hadir/node/setup"
-	"hadir/node/textfile"
-	"hadir/school/access/password"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/export"
+	"github.com/hadir-school/hadir/export/webhook"
+	"github.com/hadir-school/hadir/node/certs/https"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/setup"
+	"github.com/hadir-school/hadir/node/textfile"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/store"
 )
 
 // RedisHelp is the help text of --redis-url. The parser needs it as the variable redis_help.

@@ -12,10 +12,10 @@ import (
 
 	"golang.org/x/net/netutil"
 
-	"hadir/cluster"
-	"hadir/httpapi"
-	"hadir/school/site/home"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -10,16 +10,16 @@ import (
 
 	goredis "github.com/redis/go-redis/v9"
 
-	"hadir/attendance"
-	"hadir/httpapi/metrics"
-	"hadir/node/textfile"
-	"hadir/queue"
-	"hadir/queue/backlog"
-	"hadir/queue/mirror"
-	"hadir/redis"
-	"hadir/redis/cache"
-	"hadir/school/incomplete"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/metrics"
+	"github.com/hadir-school/hadir/node/textfile"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/queue/mirror"
+	"github.com/hadir-school/hadir/redis"
+	"github.com/hadir-school/hadir/redis/cache"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/store"
 )
 
 // readRedis reads the Redis URL. Errors do not contain the URL, because it may contain a password.

@@ -9,10 +9,10 @@ import (
 	"os"
 	"time"
 
-	"hadir/cluster"
-	"hadir/node/choices"
-	"hadir/school/site/backups"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/store"
 )
 
 // restoreFounding restores the backup of the setup into the cluster that was founded for it, unless an earlier start

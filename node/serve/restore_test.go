@@ -12,9 +12,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/cluster/transport"
-	"hadir/node/choices"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/store"
 )
 
 // restore sends the form of the way that restores a backup.

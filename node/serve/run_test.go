@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // singleNode returns the options of a new cluster with one node.

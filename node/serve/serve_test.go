@@ -21,14 +21,14 @@ import (
 
 	"go.uber.org/goleak"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/datadir"
-	"hadir/demo/sample"
-	"hadir/node/certs/acme/acmetest"
-	"hadir/school/access"
-	"hadir/school/access/password"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestMain(m *testing.M) {

@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"testing"
 
-	"hadir/redis/redistest"
+	"github.com/hadir-school/hadir/redis/redistest"
 )
 
 func TestShutdownDoesNotWaitForAHangingRedis(t *testing.T) {

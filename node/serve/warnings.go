@@ -5,10 +5,10 @@ import (
 	"errors"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/access/password"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/store"
 )
 
 // compareRetry is the pause between attempts to compare the flags with the cluster.

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/export/webhook"
-	"hadir/jobs"
-	"hadir/node/textfile"
+	"github.com/hadir-school/hadir/export/webhook"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/node/textfile"
 )
 
 // readWebhooks reads the webhooks. Errors do not contain the line, because it contains a secret.

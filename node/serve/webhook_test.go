@@ -13,8 +13,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/export/webhook"
-	"hadir/redis/redistest"
+	"github.com/hadir-school/hadir/export/webhook"
+	"github.com/hadir-school/hadir/redis/redistest"
 )
 
 // request sends a request to a node and returns the response body as an object.

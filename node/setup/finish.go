@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"net/url"
 
-	"hadir/cluster/datadir"
-	"hadir/httpapi/web"
-	"hadir/node/choices"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // ending is the result of a way.

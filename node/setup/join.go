@@ -8,10 +8,10 @@ import (
 	"net"
 	"net/http"
 
-	"hadir/cluster/join"
-	"hadir/httpapi/web"
-	"hadir/node/choices"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/cluster/join"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // joinSchool is the way that adds this machine to a running school.

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/transport"
-	"hadir/httpapi/web"
-	"hadir/node/choices"
-	"hadir/school/access/password"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // newSchool is the way that founds a school.

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"hadir/node/choices"
+	"github.com/hadir-school/hadir/node/choices"
 )
 
 const invitation = `

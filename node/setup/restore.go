@@ -13,14 +13,14 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/datadir"
-	"hadir/cluster/transport"
-	"hadir/httpapi/web"
-	"hadir/jobs/backup"
-	"hadir/node/choices"
-	"hadir/store"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

@@ -7,10 +7,10 @@ import (
 	"net/http"
 	"strings"
 
-	"hadir/httpapi/pages"
-	"hadir/httpapi/web"
-	"hadir/school/problem"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const firstPath = "/setup"

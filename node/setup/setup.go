@@ -11,8 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/httpapi"
-	"hadir/node/choices"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/node/choices"
 )
 
 const (

@@ -16,8 +16,8 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/node/choices"
-	"hadir/school/access/password"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/school/access/password"
 )
 
 const (

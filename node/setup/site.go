@@ -6,11 +6,11 @@ import (
 	"net/http"
 	"time"
 
-	"hadir/httpapi/pages"
-	"hadir/httpapi/web"
-	"hadir/internal/clock"
-	"hadir/school/problem"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/httpapi/web"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 // Errors about the content of a file. Each continues a sentence that begins with its path.

@@ -10,10 +10,10 @@ import (
 	"fmt"
 	"strconv"
 
-	"hadir/attendance"
-	"hadir/jobs"
-	"hadir/queue"
-	"hadir/queue/mirror"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/queue/mirror"
 )
 
 // Redis is the place of everything that Redis holds.

@@ -14,16 +14,16 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/jobs"
-	"hadir/queue"
-	"hadir/queue/backlog"
-	"hadir/queue/mirror"
-	"hadir/redis/redistest"
-	"hadir/store"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/queue/mirror"
+	"github.com/hadir-school/hadir/redis/redistest"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // loneNode is the only node of its cluster, and has no leader.

@@ -16,12 +16,12 @@ import (
 
 	"github.com/hibiken/asynq"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/queue"
-	"hadir/redis"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/redis"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Where is the name of Redis in the list of copies.

@@ -18,14 +18,14 @@ import (
 	"github.com/hibiken/asynq"
 	goredis "github.com/redis/go-redis/v9"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/internal/clock/clocktest"
-	"hadir/queue"
-	"hadir/redis/redistest"
-	"hadir/store"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/redis/redistest"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // site is a cluster that decides each key once.

@@ -9,8 +9,8 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ErrForeign means that a copy was not made by this cluster, or was changed.

@@ -11,10 +11,10 @@ import (
 
 	goredis "github.com/redis/go-redis/v9"
 
-	"hadir/attendance"
-	"hadir/queue"
-	"hadir/redis"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/redis"
+	"github.com/hadir-school/hadir/store"
 )
 
 // syncer makes sure that every waiting check-in has a copy. Only the goroutine of Run uses it.

@@ -8,11 +8,11 @@ import (
 
 	"github.com/hibiken/asynq"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/queue"
-	"hadir/redis"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/redis"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -21,9 +21,9 @@ import (
 
 	goredis "github.com/redis/go-redis/v9"
 
-	"hadir/internal/clock"
-	"hadir/redis"
-	"hadir/redis/sealed"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/redis"
+	"github.com/hadir-school/hadir/redis/sealed"
 )
 
 const (

@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/redis/cache"
-	"hadir/redis/redistest"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/redis/cache"
+	"github.com/hadir-school/hadir/redis/redistest"
 )
 
 type member struct{ id byte }

@@ -13,10 +13,10 @@ import (
 
 	goredis "github.com/redis/go-redis/v9"
 
-	"hadir/internal/clock"
-	"hadir/redis"
-	"hadir/tests/needs"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/redis"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // Server is a Redis process on a free loopback port, with a client.

@@ -11,7 +11,7 @@ import (
 	"fmt"
 	"io"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // ErrForeign means that data was not sealed by this cluster for this purpose.

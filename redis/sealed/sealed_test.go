@@ -6,8 +6,8 @@ import (
 	"errors"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/redis/sealed"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/redis/sealed"
 )
 
 func TestOpenRejectsForeignData(t *testing.T) {

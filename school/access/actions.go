@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ToView returns the scope for reading the letters, notes and corrections of some days. The handler must read no other

@@ -1,9 +1,9 @@
 package access
 
 import (
-	"hadir/attendance"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ErrNeedsSession is the problem of a request that an API token may not make.

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 var errOtherDay = problem.Forbidden("Teachers see and act for the days that a person spent in their own groups only.")

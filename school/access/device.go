@@ -8,9 +8,9 @@ import (
 	"fmt"
 	"io"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A device token is a random secret. The state has only its hash, so it is shown once.

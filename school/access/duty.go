@@ -4,9 +4,9 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ErrNoDuty is the cause of the problem of a teacher who needs a duty and has none today.

@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/fsm"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ErrNoLink is the problem of a guardian's link or device that is not valid. It is the same for a guessed, a replaced

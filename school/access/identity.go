@@ -7,9 +7,9 @@ import (
 	"strings"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 // identity is who a device token or a session belongs to.

@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"testing"
 
-	"hadir/store"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestIdentitiesAreBounded(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // BellsItem is the name of the item with the bell times. Lessons are on while it exists.

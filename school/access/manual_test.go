@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // manualColumns are the standings in the manual's table of rights, by the heading of their column.

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Owner returns the administrator who started a job, with their present rights. The error

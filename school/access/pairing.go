@@ -10,9 +10,9 @@ import (
 	"math/big"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // NewPairingCode returns a code of six digits and its hash.

@@ -3,8 +3,8 @@ package access
 import (
 	"cmp"
 
-	"hadir/attendance"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 var errNotToReissue = problem.Forbidden(

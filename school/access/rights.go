@@ -1,6 +1,6 @@
 package access
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // rights has one row for each standing: whom a caller reaches, on which days, and what the caller may do. A caller has
 // all rights of each standing that applies, and a [Scope] computes its results from this table alone.

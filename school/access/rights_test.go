@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func views(day attendance.Day) question {

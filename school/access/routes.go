@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Kind distinguishes callers by their rights.

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The refusals of a person or group out of scope.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/fsm"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Sender returns the session on whose rights the caller acts; zero for a device or an API token.

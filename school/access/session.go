@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Claims are the content of a session token, in the order of its bytes.

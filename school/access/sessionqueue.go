@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 const (

@@ -4,8 +4,8 @@ import (
 	"context"
 	"strconv"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // SignOut ends the caller's session on all nodes. It needs a quorum.

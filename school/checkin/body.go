@@ -1,9 +1,9 @@
 package checkin
 
 import (
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // anyAccuracy bounds the accuracy in a request, in the units of attendance.Location.

@@ -6,15 +6,15 @@ import (
 	"log/slog"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/queue"
-	"hadir/school/access"
-	"hadir/school/access/activity"
-	"hadir/school/checkin/area"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/checkin/area"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Queue decides check-ins, or queues those that cannot be decided now; *queue.Queue

@@ -6,10 +6,10 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // withClaim returns a user's offline check-in with its session, and with the time at which its phone was online since.

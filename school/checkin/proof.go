@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/checkin/proof"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin/proof"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Proofs are what a phone sends with a check-in, unchecked. Each may be empty.

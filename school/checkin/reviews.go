@@ -8,13 +8,13 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Review is an open review: a check-in that could not be decided, or the time that an offline phone claims.

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/people"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // inEitherBase returns the card of a scan. An untested reader may write either base, so if the usual reading has no

@@ -3,9 +3,9 @@ package facts
 import (
 	"cmp"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 var assignments = Kind{

@@ -1,6 +1,6 @@
 package facts
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 var duties = Kind{
 	Of:         attendance.DutyFact,

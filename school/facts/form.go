@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Form has the fields of a page's form about a fact, under the names that they have in the API. The reader of the kind

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // kinds has a row for each attendance.FactKind.

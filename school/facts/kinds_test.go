@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 func TestEveryKindOfFactHasOneRow(t *testing.T) {

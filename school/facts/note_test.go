@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // patched returns a note with the fields of a body, and the error of the body or of the command.

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Owner is a group or a person that can have hours of its own. One of the ids is 0.

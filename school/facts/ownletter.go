@@ -3,8 +3,8 @@ package facts
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // keepOwnLetters returns a special day that changes no letter of the caller on a day that has begun, if need be with

@@ -1,10 +1,10 @@
 package facts
 
 import (
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/checkin"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 var places = Kind{

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // maxWord bounds a choice or a time of day, in bytes.

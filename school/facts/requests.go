@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/reports/recap"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Decider is who is shown a request of a teacher or an administrator, and decides it.

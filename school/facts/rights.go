@@ -3,10 +3,10 @@ package facts
 import (
 	"cmp"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 var errAdminsOnly = problem.Forbidden(

@@ -7,10 +7,10 @@ import (
 	"encoding/hex"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // maxRollAttempts bounds how often a roll is derived. Of the teachers who save one class at once, one succeeds in each

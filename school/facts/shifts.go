@@ -4,9 +4,9 @@ import (
 	"iter"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Shift is a group or a person with a schedule of their own.

@@ -5,9 +5,9 @@ import (
 	"context"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // UsualHours returns the session of a new cluster: 07:00 to 14:15.

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster"
-	"hadir/internal/clock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Topics on which each node publishes a number of check-ins in its queue.

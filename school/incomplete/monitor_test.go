@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/cluster"
-	"hadir/internal/clock/clocktest"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/store"
 )
 
 // site is a cluster as its node n1 sees it.

@@ -13,9 +13,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Body is a JSON object whose fields are read one by one. Done reports all errors at

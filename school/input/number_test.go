@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 func TestFixedPoint(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 const (

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // lookBack is the number of days in which a draft finds earlier lessons. It spans the holidays between two semesters.

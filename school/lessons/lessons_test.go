@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 func (s *school) draft(l attendance.Lesson) Draft {

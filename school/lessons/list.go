@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // Find returns a lesson that the caller may read.

@@ -3,8 +3,8 @@ package lessons
 import (
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 func TestPageEndsAfterManyLessonsOfOthersAndLosesNone(t *testing.T) {

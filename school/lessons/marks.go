@@ -3,9 +3,9 @@ package lessons
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Mark is the mark of a pupil in a lesson.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Plan describes a day whose periods have one length.

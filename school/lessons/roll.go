@@ -8,11 +8,11 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/register"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/store"
 )
 
 // errNoRoll means that a lesson cannot be the roll call of its session.

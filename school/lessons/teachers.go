@@ -1,9 +1,9 @@
 package lessons
 
 import (
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // Teachers returns those whom the form of a lesson offers, by name: the active teachers, and the two that the lesson

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/register"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 var errUnknown = problem.Forbidden("This machine is unknown. An administrator adds it under Machines.")

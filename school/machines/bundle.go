@@ -7,15 +7,15 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/jobs"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/school/site/admin"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Obstacle is why a line cannot be accepted.

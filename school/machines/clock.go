@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestStrangersFillBoundedMemory(t *testing.T) {

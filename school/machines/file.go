@@ -9,13 +9,13 @@ import (
 	"slices"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/jobs"
-	"hadir/school/access"
-	"hadir/school/machines/usb"
-	"hadir/school/site/admin"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/machines/usb"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/store"
 )
 
 // FileJobKind is the kind of the jobs that read a file from a USB stick.

@@ -7,8 +7,8 @@ import (
 	"net/netip"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Machine is a machine that an administrator has added.

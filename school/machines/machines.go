@@ -3,9 +3,9 @@ package machines
 import (
 	"log/slog"
 
-	"hadir/school/access"
-	"hadir/school/checkin"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // Config is what Machines need.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"hash/crc32"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A machine keeps its lines in its memory, and normally sends only those after its stamp. A request for the memory

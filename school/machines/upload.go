@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/checkin"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/store"
 )
 
 // linesPerStep is the number of lines in one command about a bundle. A step then costs about as much as a check-in.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/store"
 )
 
 // WithoutClass returns the active pupils who are in no class, by name. It leaves out those whose class has graduated,

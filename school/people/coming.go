@@ -3,9 +3,9 @@ package people
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Coming is a group with the people for whom the school prepares it: cards, links, guardians and homeroom teachers.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // Graduates are the active pupils whose class has graduated or will, and who have no later class.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // TestSplitGroup: each part can be proposed, and together they are the whole.

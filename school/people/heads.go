@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ActiveStaff returns the users who can be in charge of a group, by name. It checks no rights.

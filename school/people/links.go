@@ -5,9 +5,9 @@ import (
 	"errors"
 	"io"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // HasLink reports whether a link for the guardians of a pupil was issued.

@@ -5,11 +5,11 @@ import (
 	"context"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Membership is a period of a user in a group.

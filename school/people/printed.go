@@ -4,10 +4,10 @@ import (
 	"context"
 	"io"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // IssueCards issues a printed card to each selected person who has none. After an error, some may have theirs; a

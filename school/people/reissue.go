@@ -4,10 +4,10 @@ import (
 	"context"
 	"io"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/access/password"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // ReissueCard is ReplaceCard for a caller with the right of [access.Scope.NeedToReissue].

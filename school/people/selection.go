@@ -3,11 +3,11 @@ package people
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Selection names the people for whom cards or links are made and printed.

@@ -11,9 +11,9 @@ import (
 	"slices"
 	"time"
 
-	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Code names a kind of problem. Codes are stable: programs act on them.

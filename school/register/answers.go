@@ -8,13 +8,13 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Answers are what a teacher says about a group in one session.

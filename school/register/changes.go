@@ -1,9 +1,9 @@
 package register
 
 import (
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // maxLag is the number of new events above which all rolls count as changed, and the events are not read.

@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/register/today"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register/today"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Day counts the people of the present day.

@@ -1,11 +1,11 @@
 package register
 
 import (
-	"hadir/attendance"
-	"hadir/attendance/eventjson"
-	"hadir/attendance/invalid"
-	"hadir/school/input"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/store"
 )
 
 // maxEvents bounds how many events one request reads.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Sender returns who made the check-in of a record, as the API names it: "self", "device" or the id of another user.

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/checkin"
-	"hadir/school/incomplete"
-	"hadir/school/input"
-	"hadir/school/reports/sheet"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/store"
 )
 
 // maxPartRows bounds a part of a teacher's file. Each part reads again which days the teacher may see. The parts of an

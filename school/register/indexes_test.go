@@ -6,14 +6,14 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/register/past"
-	"hadir/school/register/today"
-	"hadir/school/register/untaken"
-	"hadir/store"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/register/past"
+	"github.com/hadir-school/hadir/school/register/today"
+	"github.com/hadir-school/hadir/school/register/untaken"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 const teacher = 2 + pupils // the id

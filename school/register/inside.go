@@ -3,8 +3,8 @@ package register
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // OnNoRoll returns the users whom some rolls lack, and who may be at school: those without a group, or whose group of

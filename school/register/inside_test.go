@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 func TestGraduateIsReadForTheEvacuationOnlyAfterASign(t *testing.T) {

@@ -3,7 +3,7 @@ package register
 import (
 	"cmp"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // InLessons is what the lessons of a session show about a pupil. It changes no letter.

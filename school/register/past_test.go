@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // checkPast reads some of the pupils in some period, and fails unless the result is that of a new computation.

@@ -1,8 +1,8 @@
 package register
 
 import (
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // Person is a user with the facts that decide their letters in a period.

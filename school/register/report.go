@@ -6,14 +6,14 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/cluster"
-	"hadir/jobs"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/reports/sheet"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // JobKind is the kind of the jobs of this package.

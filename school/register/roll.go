@@ -3,10 +3,10 @@ package register
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Roll is a group with the attendance of its members, each in their running session.

@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Answer is what a roll call says about a member. The values are those of forms and of the API.

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Rolls reads the rolls of groups, and keeps them for all callers. It judges a person again only after an event that

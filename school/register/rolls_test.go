@@ -13,13 +13,13 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/fsm"
-	"hadir/internal/clock/clocktest"
-	"hadir/school/access"
-	"hadir/store"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 const (

@@ -1,9 +1,9 @@
 package register
 
 import (
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Attendee is a person in one session. The facts are those of its day.

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // firstLook is the number of days that AbsentDays reads first. Most streaks end within them.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Suspects is an index of today's check-ins that may be doubtful. With it, a teacher's list reads only the events of

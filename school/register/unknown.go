@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // unknowns finds the absences on rolls that are unknown. Its results equal those of [store.Turnouts], but it adds up

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // gather moves all pupils into the first class, which can then be not taken, and makes the last group a club of some.

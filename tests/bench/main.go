@@ -21,10 +21,10 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/attendance"
-	"hadir/fsm"
-	"hadir/store"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func main() {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
 )
 
 // TestTeacherSeesOnlyOwnGroup opens every page with names as a teacher. None may name a student of

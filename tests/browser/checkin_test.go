@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // receiptState is the state of the receipt of the latest check-in.

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 func TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestEachAccountOfTheDemoHasSomethingToSee(t *testing.T) {

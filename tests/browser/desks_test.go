@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // desks are the three pages of a morning, each on another node. In the class, five pupils are missing.

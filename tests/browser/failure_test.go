@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // checkIn sends a check-in without a browser. After an election a slow node may not know the new

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/needs"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // scanPrint returns the distinct texts of the QR codes on the printed page. Like a camera, it takes more than one

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // No link leads to these pages before an import, so their accessibility is checked here.

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
 )
 
 // typed returns what a hexadecimal reader with the reverse order types for the card of a pupil of the demo.

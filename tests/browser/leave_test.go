@@ -3,8 +3,8 @@ package browser_test
 import (
 	"testing"
 
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestTripOfAClassTakesTwoTapsAndIsOneRow(t *testing.T) {

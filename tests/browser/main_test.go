@@ -19,10 +19,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/needs"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 var (

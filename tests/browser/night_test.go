@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // zoneAtHalfPastMidnight returns a time zone in which it is 00:30 now, and the environment that gives it to a demo.

@@ -3,8 +3,8 @@ package browser_test
 import (
 	"testing"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // oldBrowser removes features that the oldest supported browsers lack.

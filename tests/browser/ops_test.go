@@ -10,9 +10,9 @@ import (
 
 	_ "modernc.org/sqlite"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // execSQLite waits until a SQLite file exists and runs a statement on it.

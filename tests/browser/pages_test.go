@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/browser/tour"
-	"hadir/tests/needs"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/browser/tour"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // readAxe returns the script of axe-core.

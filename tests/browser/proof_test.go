@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // scan returns the text of the QR code on the screen, as a camera reads it.

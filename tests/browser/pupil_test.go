@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/tests/browser/chromium"
-	"hadir/ui"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // words are the lines of the header and the content of a page, where TIME, DATE and CODE stand for any.

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/needs"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass closes a past month of two classes of 36.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
 )
 
 // TestSignIn signs in with a wrong password, with the right one, and with a button of the demo.

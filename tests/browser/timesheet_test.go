@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/browser/chromium"
-	"hadir/tests/needs"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestTimesheetAndSummaryOfFiftyPrintOnOnePage(t *testing.T) {

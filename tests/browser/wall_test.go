@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
 )
 
 // TestWallFollowsArrivalsUntilItIsRevoked pairs a display at one node with a code from another one.

@@ -1,6 +1,6 @@
 package compat_test
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // breaks covers a schedule that gains a version with a break, beside one without.
 func (w *writer) breaks() {

@@ -27,9 +27,9 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"hadir/attendance"
-	"hadir/fsm"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
 )
 
 var update = flag.Bool("update", false, "write the golden data of the newest command level, which must not exist")

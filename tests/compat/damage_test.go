@@ -9,10 +9,10 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/store"
-	"hadir/tests/scratch"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // A false alarm would refuse the backups of a school.

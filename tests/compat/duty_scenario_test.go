@@ -1,6 +1,6 @@
 package compat_test
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // longDuty covers a duty without an end, which then gets one after more than a year.
 func (w *writer) longDuty() {

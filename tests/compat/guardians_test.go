@@ -1,6 +1,6 @@
 package compat_test
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // guardians covers their limit, a change, and their deletion by an erasure.
 func (w *writer) guardians() {

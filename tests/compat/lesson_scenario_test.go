@@ -1,6 +1,6 @@
 package compat_test
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // lessons covers a lesson with requests for leave, its repetition, a change, and the deletion of its group.
 func (w *writer) lessons() {

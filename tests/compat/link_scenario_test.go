@@ -3,7 +3,7 @@ package compat_test
 import (
 	"strings"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // links covers a guardian's link that is issued twice, locked, unlocked, opened and replaced.

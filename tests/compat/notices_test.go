@@ -1,6 +1,6 @@
 package compat_test
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // notices covers a notice that is proposed twice, its retraction, and their deletion by an erasure.
 func (w *writer) notices() {

@@ -3,7 +3,7 @@ package compat_test
 import (
 	"bytes"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // printedCards covers a printed card that is issued twice and removed, a barcode, and an ambiguous number.

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/internal/release"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/release"
+	"github.com/hadir-school/hadir/store"
 )
 
 // frozen has the checksum of the golden data of each released level. A release adds a line, and no line ever changes.

@@ -1,6 +1,6 @@
 package compat_test
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // rolls covers the roll of an earlier day, one that is outdated, and the mending of a mistake under the same key.
 // Its class is then promoted twice.

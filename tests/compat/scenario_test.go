@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/fsm"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The scenario covers two terms of a small school, from the night before summer time

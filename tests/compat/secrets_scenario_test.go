@@ -1,6 +1,6 @@
 package compat_test
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // replacedSecrets covers the replacement of a class's links and cards. Its second pupil has neither.
 func (w *writer) replacedSecrets() {

@@ -3,7 +3,7 @@ package compat_test
 import (
 	"bytes"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // shifts covers a clock that is a month ahead: a planned move that returns to its day, a change of that day, a record,

@@ -1,6 +1,6 @@
 package compat_test
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // spans covers a note of one day that grows into one span and keeps its rank, and a batch that yields.
 func (w *writer) spans() {

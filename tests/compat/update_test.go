@@ -11,7 +11,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"hadir/internal/release"
+	"github.com/hadir-school/hadir/internal/release"
 )
 
 // writeGolden writes the golden data of a level below root. It never replaces existing data, and never writes that of

@@ -3,7 +3,7 @@ package compat_test
 import (
 	"bytes"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // upgrade takes the school from level 1 to ChoiceLevel. It covers the hold, other settings during it, and the choice.

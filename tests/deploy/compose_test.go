@@ -20,9 +20,9 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/client/api"
-	"hadir/tests/needs"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // composeProject is a running copy of docker-compose.yml with its own secrets, ports and networks.

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/slots"
 
 	"go.yaml.in/yaml/v3"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // uploadByMachine adds a machine and a pupil, uploads one line to the address for machines, and

@@ -16,8 +16,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/needs"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 const root = "../.."

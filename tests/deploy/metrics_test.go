@@ -17,9 +17,9 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
-	"hadir/client/api"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // nodeMetrics are the metrics of a node by name, each with its type and the labels of its samples.

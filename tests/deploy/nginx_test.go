@@ -22,8 +22,8 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/client/api"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // fakeNode is a node behind nginx whose responses the test chooses.

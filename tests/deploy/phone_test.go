@@ -15,8 +15,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
 )
 
 // checkInByPhone checks in with a phone-sized browser over TLS, because browsers allow a location

@@ -16,7 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"go.yaml.in/yaml/v3"
 
-	"hadir/school/facts"
+	"github.com/hadir-school/hadir/school/facts"
 )
 
 var update = flag.Bool("update", false, "rewrite the lists of the manual")

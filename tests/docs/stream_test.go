@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/stream"
 )
 
 const (

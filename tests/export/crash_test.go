@@ -11,12 +11,12 @@ import (
 	"testing"
 	"time"
 
-	"hadir/export/exporttest"
-	"hadir/export/report"
-	"hadir/tests/needs"
-	"hadir/tests/ports"
-	"hadir/tests/scratch"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/scratch"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // TestEveryEventIsExportedOnceDespiteCrashes exports 20 000 events with two concurrent exporter

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/exporttest"
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 // docQuery matches a query of docs/integrate/sql.md and its heading.

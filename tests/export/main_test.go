@@ -21,16 +21,16 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"hadir/client/api"
-	"hadir/cluster"
-	"hadir/export"
-	"hadir/export/exporttest"
-	"hadir/export/report"
-	"hadir/internal/clock"
-	"hadir/tests/needs"
-	"hadir/tests/ports"
-	"hadir/tests/scratch"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/scratch"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // exporterEnv makes this program an exporter. Its value is state directory, term and URL.

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/export/report"
-	"hadir/tests/needs"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestEveryEventIsInMySQL(t *testing.T) {

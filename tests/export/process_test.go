@@ -6,7 +6,7 @@ import (
 	"os/exec"
 	"time"
 
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // process is this program as an exporter. It ends when its standard input does, so it never

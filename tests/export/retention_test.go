@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/report"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/report"
 )
 
 func TestErasureReachesTheExport(t *testing.T) {

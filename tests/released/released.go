@@ -15,11 +15,11 @@ import (
 	"syscall"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/internal/release"
-	"hadir/tests/needs"
-	"hadir/tests/system/harness"
-	"hadir/tests/timeshift"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/release"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
 // Chosen returns the releases that HADIR_UPGRADE_FROM names: newest, all or a version. The default is newest.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/tests/released"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/released"
 )
 
 func checkVersion(t *testing.T, program, want string) {

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/tests/needs"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // lessonDay is the input of the model lessons.py.

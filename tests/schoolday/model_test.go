@@ -19,9 +19,9 @@ import (
 	"strconv"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/tests/needs"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // sample is the input of the model. Facts are in the order of their entry.

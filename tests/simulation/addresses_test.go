@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 const newNetworkPrefix = "new."

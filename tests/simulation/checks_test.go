@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The checks. Each failure wraps one of them.

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster/siteclock"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The errors of clocks that a start may bring.

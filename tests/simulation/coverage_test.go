@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // rareState is a state that a long run must reach: checks prove little about states that never occur.

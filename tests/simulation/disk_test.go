@@ -11,9 +11,9 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/cluster/datadir"
-	"hadir/queue"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The files of a node are real. The disk decides how long a write to one of them takes, and whether it happens.

@@ -3,7 +3,7 @@ package simulation
 import (
 	"time"
 
-	"hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/datadir"
 )
 
 // maxClockStep bounds how far a clock is set ahead.

@@ -6,8 +6,8 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/cluster"
-	"hadir/cluster/gossip"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/gossip"
 )
 
 // rumour stands in for memberlist: a process knows the descriptions of all processes of its circle that it can reach.

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // history is what the clients have sent and received, and what the cluster has stored in the end. Its times are

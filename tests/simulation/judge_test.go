@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // check judges a complete history.

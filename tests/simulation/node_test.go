@@ -14,14 +14,14 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/cluster"
-	"hadir/cluster/datadir"
-	"hadir/cluster/raftlog"
-	"hadir/cluster/transport"
-	"hadir/fsm"
-	"hadir/internal/clock"
-	"hadir/queue"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/raftlog"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/store"
 )
 
 // restartAfter is how long the supervisor of a machine waits before it starts a process again.

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"os"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // operation is something that an administrator does through the healthy machines while others have faults.

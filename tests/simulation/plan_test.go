@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // plan is what happens in one run. It depends only on the seed.

@@ -15,7 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // TestSimulation runs the plan of HADIR_SEED. With a duration in HADIR_SIMULATE it continues with the following seeds

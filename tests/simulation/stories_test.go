@@ -12,10 +12,10 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/datadir"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/store"
 )
 
 // story is a step that forces a state which random faults reach too rarely. It gets all machines, the leader first.

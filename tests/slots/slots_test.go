@@ -16,7 +16,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/internal/release"
+	"github.com/hadir-school/hadir/internal/release"
 )
 
 const root = "../.."

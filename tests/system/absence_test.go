@@ -17,10 +17,10 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // absenceOptions returns how many events a node misses, and flags with which the logs of the others

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestSignOutReachesEveryNode(t *testing.T) {

@@ -17,10 +17,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/load"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // lastSeq matches the number of the last event in the output of hadir backup and restore.

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/export"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/export"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // tlsNode is a cluster of one node with a certificate from a private authority.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 func TestThreeNodesReturnTheSameDays(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/judge"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // fields decodes a response that is a JSON object.

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/needs"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // runMake runs make in a directory and returns its output. Variables of the make that runs the tests do not reach it.

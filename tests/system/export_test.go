@@ -11,11 +11,11 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/tests/needs"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // exportStatus is an export target in the response of GET /export.

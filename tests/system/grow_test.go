@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/client/api"
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/load"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // awaitPage waits until the page of the servers has a text, and returns it.

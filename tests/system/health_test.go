@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/plan"
-	"hadir/client/chaos/target"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/chaos/target"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // TestVerdictAgreesWithACheckInUnderEveryFault injects each fault of hadir chaos. A node that refuses or queues

@@ -17,10 +17,10 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"hadir/client/api"
-	"hadir/tests/needs"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // schoolAddress is the address of this machine in the network of isolate.

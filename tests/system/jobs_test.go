@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/redis/redistest"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/redis/redistest"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // TestReportIsAvailableOnAllNodes requests a report from one node and downloads it from another

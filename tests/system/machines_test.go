@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/needs"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // bootScript keeps changes to the system directories of a machine in memory. It replaces the

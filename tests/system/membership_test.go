@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // longTimeout bounds waits in tests that slow down a lot on a busy machine.

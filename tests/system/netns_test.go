@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // network is a bridge with a network namespace for each node. Clients are on the bridge and reach

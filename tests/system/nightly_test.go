@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/client/api"
-	"hadir/tests/released"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/released"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // checkPupilsIn creates pupils, checks them in, and returns the records.

@@ -13,12 +13,12 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/cluster/faults"
-	"hadir/export/gateway"
-	"hadir/export/gateway/gatewaytest"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/cluster/faults"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // Pupils of a morning, counted from 0: the absent ones come first, then those at the kiosk, then those in a queue.

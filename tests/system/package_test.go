@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/needs"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // debianScript keeps all changes to the system in memory, and lets the package find a running systemd. apt knows no

@@ -18,9 +18,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // patience bounds each wait of a school, on a busy machine.

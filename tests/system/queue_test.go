@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/client/api"
-	"hadir/store"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // receipt is the response to a check-in that was queued.

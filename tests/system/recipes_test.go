@@ -10,8 +10,8 @@ import (
 	"syscall"
 	"testing"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // shellBlock matches the blocks of a section that contain commands.

@@ -13,9 +13,9 @@ import (
 
 	"github.com/hibiken/asynq"
 
-	"hadir/client/api"
-	"hadir/redis/redistest"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/redis/redistest"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // TestCopiesInRedisAreDecidedAfterDiskLoss kills two of three nodes. The survivor queues check-ins

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/client/api"
-	"hadir/tests/released"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/released"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // awaitReadiness waits until /readyz of a node has a status and exactly the given refusals.

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/internal/release"
-	"hadir/tests/released"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/internal/release"
+	"github.com/hadir-school/hadir/tests/released"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 const recipeGoBack = "Go back"

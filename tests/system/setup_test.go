@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/tests/ports"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // The server has no flag and no variable. Its PC has an address in the school's network, so the pages use HTTPS.

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/tests/released"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/released"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // runIn runs a program in a directory and returns its output.

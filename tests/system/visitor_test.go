@@ -10,9 +10,9 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/needs"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // requireBrowser ends a test unless Chromium is installed and the pages have their scripts.

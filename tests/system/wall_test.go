@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/httpapi/zkteco/machinetest"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestNodeKilledBetweenStoringAndOKCountsNoLineTwice(t *testing.T) {

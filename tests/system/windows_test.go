@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/needs"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // wineScript creates a Windows whose browser only notes its address. Go needs ProcessPrng, which Wine 8 lacks:

@@ -13,14 +13,14 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"hadir/client/api"
-	"hadir/store"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/ports"
-	"hadir/tests/released"
-	"hadir/tests/slots"
-	"hadir/tests/system/harness"
-	"hadir/tests/timeshift"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/released"
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
 // The school has the years VII to IX, each with the classes A to D.

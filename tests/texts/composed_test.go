@@ -4,7 +4,7 @@ import (
 	"maps"
 	"strings"
 
-	"hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/school/imports/roster"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 func TestEveryKeyIsUsedAndNoneIsMissing(t *testing.T) {

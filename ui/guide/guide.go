@@ -13,7 +13,7 @@ import (
 	"path"
 	"sync"
 
-	"hadir/docs"
+	"github.com/hadir-school/hadir/docs"
 )
 
 // Path is the address of the first page. The others lie below it.

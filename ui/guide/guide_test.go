@@ -19,7 +19,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	tables "github.com/yuin/goldmark/extension/ast"
 
-	"hadir/docs"
+	"github.com/hadir-school/hadir/docs"
 )
 
 func TestPageHasTheAddressesOfTheProgram(t *testing.T) {

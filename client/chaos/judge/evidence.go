@@ -12,8 +12,8 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
 )
 
 // Window is the default duplicate window of a cluster: the minimum time between two accepted

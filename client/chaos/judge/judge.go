@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
 )
 
 // Judge checks on every node that

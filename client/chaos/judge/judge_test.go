@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
 )
 
 var at = time.Date(2026, 11, 23, 7, 0, 0, 0, time.UTC)

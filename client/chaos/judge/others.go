@@ -3,7 +3,7 @@ package judge
 import (
 	"fmt"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // Hashes returns the nodes that could not be compared or that differ. nodes is the number of nodes

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/client/chaos/load"
 )
 
 // Verdict is the result of Judge. It counts each operation once, from Accepted to Unanswered, by

@@ -12,8 +12,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // Follower is a client of the event stream that moves from node to node and resumes where it

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 func hello(seq uint64, resume string) api.Frame {

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // Config configures Start. Rate and URLs are required.

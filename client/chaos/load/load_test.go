@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 func TestGapIncludesBothEndsOfTheLoad(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // Try is one request of an operation.

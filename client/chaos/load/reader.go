@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // freshness is the API's guarantee: a response that is not marked stale includes everything that

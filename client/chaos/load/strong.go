@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"slices"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // ReadStrongly starts to send strong reads to each node, until Stop is called. A response must include everything that

@@ -6,7 +6,7 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 func TestStrongReadMustIncludeWhatWasAcknowledged(t *testing.T) {

@@ -11,10 +11,10 @@ import (
 	"path/filepath"
 	"time"
 
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/load"
-	"hadir/client/chaos/plan"
-	"hadir/client/chaos/revoke"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/chaos/revoke"
 )
 
 // Report is the result of a run. Times are in milliseconds since the load began.

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/plan"
 )
 
 const nasty = `</title><script>alert("1")</script>&'`

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 const (

@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // MaxRounds bounds the rounds of a run, so that the events about the people to erase fit in one page of the log.

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/client/api"
-	"hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/plan"
 )
 
 // ComposeConfig configures NewCompose.

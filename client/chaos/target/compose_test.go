@@ -13,7 +13,7 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/chaos/plan"
 )
 
 // fakeEngine is a container engine that records which containers were changed.

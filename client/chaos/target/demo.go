@@ -14,9 +14,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/plan"
-	"hadir/cluster/faults"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/cluster/faults"
 )
 
 // DemoConfig configures NewDemo.

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/client/chaos/plan"
 )
 
 // fakeParent is the fakeParent process of a demo.

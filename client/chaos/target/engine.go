@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // engine is a client of a container engine on a Unix socket.

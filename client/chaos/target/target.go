@@ -18,9 +18,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/chaos/plan"
-	"hadir/cluster/faults"
-	"hadir/internal/clock"
+	"github.com/hadir-school/hadir/client/chaos/plan"
+	"github.com/hadir-school/hadir/cluster/faults"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // Node is a node of the cluster and its own address.

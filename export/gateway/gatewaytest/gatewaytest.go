@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/export/gateway"
+	"github.com/hadir-school/hadir/export/gateway"
 )
 
 // Answer is how the server treats a message.

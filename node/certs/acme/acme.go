@@ -23,8 +23,8 @@ import (
 	rfc8555 "github.com/mholt/acmez/v3/acme"
 	"go.uber.org/zap"
 
-	"hadir/school/site/domain"
-	"hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items"
 )
 
 // Client talks to the authority and the DNS provider of the settings.

@@ -18,10 +18,10 @@ import (
 
 	rfc8555 "github.com/mholt/acmez/v3/acme"
 
-	"hadir/node/certs/acme/acmetest"
-	"hadir/school/site/domain"
-	"hadir/school/site/items/itemstest"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 const token = "right+token/of-a-test"

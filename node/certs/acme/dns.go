@@ -17,8 +17,8 @@ import (
 	"github.com/miekg/dns"
 	"golang.org/x/net/publicsuffix"
 
-	"hadir/internal/clock"
-	"hadir/school/site/domain"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/site/domain"
 )
 
 var (

@@ -12,7 +12,7 @@ import (
 	rfc8555 "github.com/mholt/acmez/v3/acme"
 	"go.uber.org/zap"
 
-	"hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/site/items"
 )
 
 // ChallengePath begins the paths of HTTP-01.

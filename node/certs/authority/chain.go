@@ -12,7 +12,7 @@ import (
 	"slices"
 	"time"
 
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 var serverOnly = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}

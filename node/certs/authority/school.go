@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // localZones are the zones that a School may sign. None of them exists on the internet. A bare host name is missing

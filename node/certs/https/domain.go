@@ -10,12 +10,12 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/internal/clock"
-	"hadir/node/certs/acme"
-	"hadir/school/site/backups"
-	"hadir/school/site/domain"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/node/certs/acme"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -18,16 +18,16 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/internal/clock/clocktest"
-	"hadir/node/certs/acme"
-	"hadir/node/certs/acme/acmetest"
-	"hadir/node/certs/authority"
-	"hadir/school/site/backups"
-	"hadir/school/site/domain"
-	"hadir/school/site/items"
-	"hadir/school/site/items/itemstest"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/node/certs/acme"
+	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
+	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 const name, day = "absen.sman1.sch.id", 24 * time.Hour

@@ -11,11 +11,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/internal/clock"
-	"hadir/node/certs/acme"
-	"hadir/node/certs/authority"
-	"hadir/school/site/domain"
-	"hadir/school/site/items"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/node/certs/acme"
+	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items"
 )
 
 // Ports are those that a domain uses.

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"time"
 
-	"hadir/export/outbound"
-	"hadir/school/site/domain"
-	"hadir/school/site/home"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/export/outbound"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // nameInterval is the pause between checks of where the domain leads, and nameTimeout bounds one.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/site/domain"
-	"hadir/school/site/home"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/home"
 )
 
 func TestNameFollowsTheServerUnlessAPersonHasMovedIt(t *testing.T) {

@@ -10,12 +10,12 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/node/certs/authority"
-	"hadir/school/site/domain"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // authorityPrefix begins the names of the authorities' items. A number follows.

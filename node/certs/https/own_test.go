@@ -5,10 +5,10 @@ import (
 	"errors"
 	"testing"
 
-	"hadir/school/site/domain"
-	"hadir/school/site/items"
-	"hadir/school/site/items/itemstest"
-	"hadir/store"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestAllNodesFollowAReplacedAuthority(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/httpapi/selfcheck"
-	"hadir/node/certs/acme"
-	"hadir/school/site/domain"
+	"github.com/hadir-school/hadir/httpapi/selfcheck"
+	"github.com/hadir-school/hadir/node/certs/acme"
+	"github.com/hadir-school/hadir/school/site/domain"
 )
 
 // Redirect serves requests over HTTPS with Next, and sends others there.

@@ -13,8 +13,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // Peers asks the other nodes; *cluster.Node implements it.

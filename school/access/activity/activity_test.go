@@ -5,8 +5,8 @@ import (
 	"log/slog"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 // node is one of the nodes a and b. A third one hangs if it is reachable.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"hadir/cluster"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 func TestDevicesAreHeardByAnyNodeAndAcrossARestart(t *testing.T) {

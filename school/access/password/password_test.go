@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/access/password"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/password"
 )
 
 func TestHashAndVerify(t *testing.T) {

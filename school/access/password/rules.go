@@ -11,8 +11,8 @@ import (
 
 	"github.com/trustelem/zxcvbn/frequency"
 
-	"hadir/attendance/invalid"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // minPassword is the minimum length of a new password in characters.

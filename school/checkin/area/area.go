@@ -8,7 +8,7 @@ package area
 import (
 	"math"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Locate returns Inside if a location with its accuracy is within one place, Outside if it touches none, and else

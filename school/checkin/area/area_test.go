@@ -3,8 +3,8 @@ package area_test
 import (
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/checkin/area"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/checkin/area"
 )
 
 func TestLocate(t *testing.T) {

@@ -23,7 +23,7 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Headers of a check-in. They are outside its body, so that a node of an older version ignores them.

@@ -3,7 +3,7 @@ package proof
 import (
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // ui/src/lib/proof.test.ts has the same code.

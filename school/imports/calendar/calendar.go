@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"hadir/attendance"
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 // Limits of a file.

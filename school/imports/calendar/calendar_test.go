@@ -10,7 +10,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 var jakarta = Options{Zone: attendance.Zone{Changes: []attendance.ZoneChange{{OffsetS: 7 * 3600}}}}

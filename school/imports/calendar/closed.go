@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // This file finds the signs that the school is closed. An entry without one is left for a person to tick, because a

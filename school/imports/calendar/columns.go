@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 // The fields of a table.

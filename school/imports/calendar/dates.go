@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // Order is the order of day and month in a date such as 01/05/2032.

@@ -7,7 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 var (

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access"
-	"hadir/school/imports/table"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Limits of a basic import.

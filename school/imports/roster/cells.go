@@ -7,11 +7,11 @@ import (
 	"strings"
 	"unicode"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/attendance/names"
-	"hadir/school/imports/table"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // isDate reports whether a workbook stores a date or a time of day in a cell.

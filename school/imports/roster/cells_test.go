@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 // outcome returns a value, or the code of its error after "!".

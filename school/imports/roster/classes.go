@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/attendance/invalid"
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 var (

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/attendance/names"
-	"hadir/school/imports/table"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // The fields that a column can have, besides the kinds of identifier.

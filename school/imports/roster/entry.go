@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access/password"
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 // entry is a parsed line of a file.

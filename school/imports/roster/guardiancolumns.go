@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/attendance/phonenumber"
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/phonenumber"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 // This file reads the guardians in a list of pupils. Their cells never decide whether a line is a person, and never

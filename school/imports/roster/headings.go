@@ -5,9 +5,9 @@ import (
 	"regexp"
 	"strings"
 
-	"hadir/attendance/grade"
-	"hadir/attendance/invalid"
-	"hadir/attendance/names"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
 )
 
 // Words for the people of a list.

@@ -3,8 +3,8 @@ package roster
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // This file decides whether a line is about the user who has its number. A mistyped number must not hand the days, the

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 func TestRespellingIsToldFromAnotherName(t *testing.T) {

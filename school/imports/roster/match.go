@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/imports/table"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/table"
+	"github.com/hadir-school/hadir/store"
 )
 
 // matchKinds are the identifiers by which a row is matched with a user, the most reliable first.

@@ -7,9 +7,9 @@ import (
 	"regexp"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/access/password"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access/password"
 )
 
 // passwordHash matches what other programs store in place of a password. Its owner could not sign in with it, and each

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Status is the outcome of a row.

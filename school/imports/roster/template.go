@@ -1,6 +1,6 @@
 package roster
 
-import "hadir/school/reports/sheet"
+import "github.com/hadir-school/hadir/school/reports/sheet"
 
 // Template returns a workbook with a header and nothing else. Its columns have the format text, so that a spreadsheet
 // keeps leading zeros, long numbers and classes such as 7-1.

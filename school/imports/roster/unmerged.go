@@ -3,9 +3,9 @@ package roster
 import (
 	"regexp"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 // This file finds the lines that rely on the line above them. An empty cell may also mean "keep", so none is filled in.

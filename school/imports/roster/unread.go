@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"slices"
 
-	"hadir/attendance/invalid"
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 // This file warns of texts that the import does not use, although they may change what a line means.

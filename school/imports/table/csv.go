@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // separators are the usual separators. The first wins a tie.

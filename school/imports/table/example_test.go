@@ -3,7 +3,7 @@ package table_test
 import (
 	"fmt"
 
-	"hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/imports/table"
 )
 
 func ExampleRead() {

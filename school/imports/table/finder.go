@@ -3,7 +3,7 @@ package table
 import (
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // otherFormat is a format that is recognized only to be named.

@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 var people = Schema{

@@ -1,8 +1,8 @@
 package table
 
 import (
-	"hadir/attendance/invalid"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Limits of a file. The manual states them.

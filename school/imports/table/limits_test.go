@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 func TestLargeFilesAreReadOrRefusedByName(t *testing.T) {

@@ -3,7 +3,7 @@ package table
 import (
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // merge is a range of merged cells. Rows count from 1, columns from 0.

@@ -9,7 +9,7 @@ import (
 	"io"
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // sheetReader reads the rows of a sheet.

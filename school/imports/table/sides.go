@@ -3,7 +3,7 @@ package table
 import (
 	"slices"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // maxSides bounds the tables that stand side by side.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Schema describes the tables that a caller looks for.

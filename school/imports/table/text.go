@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Decode returns the text of a file in UTF-8, UTF-16 or Windows-1252, without a byte order mark and with "\n" as the

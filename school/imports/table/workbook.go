@@ -11,9 +11,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"hadir/attendance/invalid"
-	"hadir/school/input"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // workbook reads an XLSX file.

@@ -12,11 +12,11 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/imports/table"
-	"hadir/school/input"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Log is the content of a file.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // outcome returns the lines and the faults of a file, after the code of its error.

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/parents/notices"
-	"hadir/school/register"
-	"hadir/school/reports/recap"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Child is what a guardian sees of a pupil. It is valid as long as its scope.

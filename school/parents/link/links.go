@@ -5,11 +5,11 @@ import (
 	"errors"
 	"io"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/people"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 var errNoPupil = problem.NotFound("Only an active pupil has a link for guardians.")

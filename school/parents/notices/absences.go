@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 // absencesPlaceholder stands for Case.Absences.

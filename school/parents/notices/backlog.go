@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strconv"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/queue/backlog"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Failures implements backlog.Messages. It lists the notices that wait for a person or for another attempt.

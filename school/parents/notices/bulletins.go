@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/store"
 )
 
 // dueBulletins returns the bulletins that a plan calls for. They wait in the leader's memory, and the reservation is

@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // errCannotStart is the problem of a guardian whom the school does not offer the passages, or who has started them too

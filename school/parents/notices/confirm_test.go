@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/store"
 )
 
 // requestFromLink sends a request of pupil 1 for Monday. The function that it returns changes its state.

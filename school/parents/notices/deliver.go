@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/internal/clock"
-	"hadir/school/site/home"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/queue/backlog"
-	"hadir/school/incomplete"
-	"hadir/school/site/home"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 )
 
 var (

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access/activity"
-	"hadir/school/incomplete"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/incomplete"
 )
 
 // pass checks pupils in at a gate now.

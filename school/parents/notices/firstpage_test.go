@@ -6,10 +6,10 @@ import (
 	"slices"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/register"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
 )
 
 func (n *node) Applied() uint64                          { return n.index }

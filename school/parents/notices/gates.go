@@ -8,10 +8,10 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access/activity"
-	"hadir/school/site/checklist"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -3,10 +3,10 @@ package notices
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/incomplete"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Reason is why a message is held. The values are those of the API.

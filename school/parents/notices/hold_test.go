@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/incomplete"
-	"hadir/school/site/backups"
-	"hadir/school/site/items"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/items"
 )
 
 // TestHoldEndsWithItsReason has pupil 1 of class 1 and pupil 11 of class 2 absent.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // TestMornings lives through whole school days, each from a seed, and compares what the parents hear with where their

@@ -3,9 +3,9 @@ package notices
 import (
 	"context"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The night, by the school's clock.

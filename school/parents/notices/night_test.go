@@ -3,7 +3,7 @@ package notices
 import (
 	"testing"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestRetractionWaitsForTheMorning(t *testing.T) {

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/register"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // keptDays is how long an open item stays after its day. That outlasts the holidays between two semesters.

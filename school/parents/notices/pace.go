@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
 )
 
 var (

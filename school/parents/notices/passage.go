@@ -3,8 +3,8 @@ package notices
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A passage is an arrival or a departure. Its bulletin goes only to the guardians who have chosen it.

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/school/incomplete"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/store"
 )
 
 // newFollowedSchool returns a school that offers the passages, and in which the guardians of some pupils have chosen

@@ -3,7 +3,7 @@ package notices
 import (
 	"strings"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // phrasebook has the words of the messages in one language.

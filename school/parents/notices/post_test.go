@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/export/gateway/gatewaytest"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
 )
 
 // reply is what a gateway does with a message.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // questions has the texts with which a teacher asks about a missing pupil, by language and letter. They state what is

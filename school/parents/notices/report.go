@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 const questionReport = "notices.report"

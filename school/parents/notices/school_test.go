@@ -15,16 +15,16 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/gateway"
-	"hadir/fsm"
-	"hadir/internal/clock/clocktest"
-	"hadir/school/access"
-	"hadir/school/access/activity"
-	"hadir/school/incomplete"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // classSize is the number of pupils in each of the classes 1 and 2. Their ids count from 1. Two missing ones are a

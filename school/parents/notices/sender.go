@@ -10,15 +10,15 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/gateway"
-	"hadir/internal/clock"
-	"hadir/school/access"
-	"hadir/school/access/activity"
-	"hadir/school/site/backups"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

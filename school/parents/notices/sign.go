@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // SignKind is what shows that a pupil is at school.

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/incomplete"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/store"
 )
 
 // observe lets something happen to pupil 1, such as "06:50 out" or "08:20 missed2". The digit names the session.

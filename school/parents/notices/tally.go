@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // sitting is one session of one class.

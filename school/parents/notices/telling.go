@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Status is whether the parents of a pupil were told. The values are those of the API.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/export/gateway"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/store"
 )
 
 // withView runs f with the view of a reader.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Language is the language of dates, of the state of a pupil, and of the texts that a school has not replaced.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 func example(t *testing.T, code attendance.Code, arrival attendance.Minute) Case {

@@ -3,7 +3,7 @@ package notices
 import (
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // touch is an event that may have changed a pupil's letters.

@@ -4,15 +4,15 @@ import (
 	"context"
 	"errors"
 
-	"hadir/attendance"
-	"hadir/attendance/phonenumber"
-	"hadir/cluster"
-	"hadir/export/gateway"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/problem"
-	"hadir/school/site/backups"
-	"hadir/school/site/items"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/phonenumber"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/items"
 )
 
 var errNoGateway = problem.New(problem.CodeNotNow, "No gateway is set.")

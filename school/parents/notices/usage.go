@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // usage follows the events, and finds who checks in at which gate. Unlike the requests of a gate, the events outlast

@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access/activity"
-	"hadir/school/site/backups"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/access/activity"
-	"hadir/school/incomplete"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/store"
 )
 
 // never is the time of what does not happen.

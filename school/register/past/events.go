@@ -1,8 +1,8 @@
 package past
 
 import (
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 type factID struct {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // reach is the number of days before an event whose letters it may change: Wednesday's check-out at 00:30 may end a

@@ -4,11 +4,11 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/exporttest"
-	"hadir/school/facts"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/store"
 )
 
 // That the kept letters are right is a property in package register.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // One step reads at most these numbers of events, and the corrections of these many users.

@@ -11,11 +11,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"hadir/attendance"
-	"hadir/fsm"
-	"hadir/school/register/today"
-	"hadir/store"
-	"hadir/tests/scratch"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/school/register/today"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // testState is a real state machine with a counter. Each command is one entry.

@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/problem"
-	"hadir/school/site/items"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/items"
 )
 
 // schoolDays has the days for which an administrator has said that there was school. No letter depends on it.

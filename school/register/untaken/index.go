@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // maxLag is the number of new events above which the index forgets everything, and does not read them.

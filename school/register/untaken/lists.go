@@ -3,10 +3,10 @@ package untaken
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/school/access"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Session is a session of a class that is not taken.

@@ -1,6 +1,6 @@
 package recap
 
-import "hadir/school/reports/sheet"
+import "github.com/hadir-school/hadir/school/reports/sheet"
 
 // blankDays is the number of empty columns: a week with school on Saturday.
 const blankDays = 6

@@ -1,8 +1,8 @@
 package recap
 
 import (
-	"hadir/attendance"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 var errPartOnly = problem.Forbidden("A revision is for those who may see all days of its sheet.")

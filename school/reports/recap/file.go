@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/incomplete"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // Tables returns the tables of the file with some sheets. A workbook has a worksheet for each one.

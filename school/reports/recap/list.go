@@ -3,8 +3,8 @@ package recap
 import (
 	"context"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // List has the sheets of all groups, however large the school is.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // Session is one session of a day.

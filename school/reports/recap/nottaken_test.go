@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 type months struct{ sheet.Language }

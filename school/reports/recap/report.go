@@ -5,12 +5,12 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"hadir/cluster"
-	"hadir/jobs"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/reports/sheet"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // JobKind is the kind of the jobs of this package.

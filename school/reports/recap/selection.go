@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"math"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/input"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // View is the form of a sheet.

@@ -6,13 +6,13 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/site/letterhead"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/letterhead"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Sheet is the recap of one group.

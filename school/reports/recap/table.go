@@ -5,11 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/school/incomplete"
-	"hadir/school/input"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // Warning returns the sentence that check-ins may be missing, or "" without a reason.

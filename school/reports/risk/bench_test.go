@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/register/past"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/register/past"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 // BenchmarkSemester lists the pupils at risk among 1 512 in 42 classes, after 110 school days with two check-ins each.

@@ -1,6 +1,6 @@
 package risk
 
-import "hadir/attendance"
+import "github.com/hadir-school/hadir/attendance"
 
 // TrendDays is the number of school days that count as recent. A trend needs as many earlier ones.
 const TrendDays = 10

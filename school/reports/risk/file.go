@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/reports/recap"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // Phrase is the key of a text with its values.

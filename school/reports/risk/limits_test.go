@@ -3,8 +3,8 @@ package risk
 import (
 	"testing"
 
-	"hadir/school/site/items/itemstest"
-	"hadir/store"
+	"github.com/hadir-school/hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestLimitsAreTheDefaultsUntilTheyAreSet(t *testing.T) {

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"net/url"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 // Outlook is the summary of all classes that the caller may see.

@@ -5,11 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 // List has the pupils at risk.

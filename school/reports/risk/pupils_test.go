@@ -8,14 +8,14 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/incomplete"
-	"hadir/school/problem"
-	"hadir/school/reports/recap"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
 )
 
 // story is a school after five weeks. X-2 has two sessions. Attendance counts from the third day on, the second

@@ -5,13 +5,13 @@ import (
 	"context"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/incomplete"
-	"hadir/school/input"
-	"hadir/school/register/past"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/register/past"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 // lettersPerRead bounds people times days of one read transaction: a semester of about 200 pupils. A larger class is

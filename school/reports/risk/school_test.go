@@ -8,16 +8,16 @@ import (
 	"testing"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/exporttest"
-	"hadir/internal/clock"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/incomplete"
-	"hadir/school/input"
-	"hadir/school/register/past"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/register/past"
+	"github.com/hadir-school/hadir/store"
 )
 
 // first is the Monday on which a school of the tests begins, 23 November 2026.

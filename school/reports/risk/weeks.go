@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/input"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // Weeks has the attendance of classes by week.

@@ -5,17 +5,17 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/attendance/invalid"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/lessons"
-	"hadir/school/problem"
-	"hadir/school/reports/recap"
-	"hadir/school/reports/sheet"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/store"
 )
 
 // maxLessons bounds a journal. A class has about 1,000 lessons in a year, and a school of 32 classes 3,000 in a month.

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/attendance/names"
-	"hadir/school/incomplete"
-	"hadir/school/lessons"
-	"hadir/school/reports/recap"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // codes are those of the columns with totals. Unknown stands for the unsure marks.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 // Kind is what a session counts as: its letter, with two of them divided by the reason of the note.

@@ -3,9 +3,9 @@ package timesheet
 import (
 	"strings"
 
-	"hadir/school/incomplete"
-	"hadir/school/reports/recap"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // FileTable returns the report as one table, with a person in each row and all sums as columns. A workbook also has

@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 const someDay attendance.Day = 20_780

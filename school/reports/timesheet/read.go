@@ -6,14 +6,14 @@ import (
 	"maps"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/attendance/grade"
-	"hadir/attendance/names"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/reports/recap"
-	"hadir/school/site/checklist"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Report has the sheets of a selection.

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/attendance/invalid"
-	"hadir/school/input"
-	"hadir/school/reports/recap"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // View is the form of a report.

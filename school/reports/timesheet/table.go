@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/school/reports/recap"
-	"hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // layout lays out the rows of a table in a language.

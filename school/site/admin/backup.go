@@ -7,12 +7,12 @@ import (
 	"io"
 	"os"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/datadir"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Archive creates and restores backups; *cluster.Node implements it.

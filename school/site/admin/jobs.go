@@ -4,10 +4,10 @@ import (
 	"context"
 	"encoding/json"
 
-	"hadir/cluster"
-	"hadir/jobs"
-	"hadir/school/access"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Jobs runs work that takes too long for a request; *jobs.Jobs implements it and documents

@@ -14,13 +14,13 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/export/report"
-	"hadir/queue/backlog"
-	"hadir/school/access"
-	"hadir/school/input"
-	"hadir/school/problem"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // Members changes and compares the members of a cluster; *cluster.Node implements it.

@@ -11,12 +11,12 @@ import (
 	"slices"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/jobs/backup"
-	"hadir/school/access"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Keeper reaches the backups of all nodes; *backup.Keeper implements it and documents the methods.

@@ -3,11 +3,11 @@ package backups
 import (
 	"context"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ConfirmedItem is the name of the item that an administrator sets to make a copy the school.

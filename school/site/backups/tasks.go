@@ -3,9 +3,9 @@ package backups
 import (
 	"context"
 
-	"hadir/school/access"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // repeated has the id of the cluster in which an administrator has finished the tasks after a restore. The next restore

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"hadir/school/access"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 var aside = items.Plain[[]string]("checklist")

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/facts"
-	"hadir/school/people"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Progress is the state of one step.

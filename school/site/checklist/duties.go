@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // noticeDays is how long before and after its end a duty is worth a warning.

@@ -3,9 +3,9 @@ package checklist
 import (
 	"context"
 
-	"hadir/school/access"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // noGate exists while the school says that it has no gate.

@@ -3,8 +3,8 @@ package checklist
 import (
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/people"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/people"
 )
 
 // Pupils is done when a class has a pupil, today or later. Its figures are the pupils and their classes.

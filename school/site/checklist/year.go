@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"hadir/attendance"
-	"hadir/school/access"
-	"hadir/school/people"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/store"
 )
 
 // The change of the school year lasts from 1 June to 31 August. It begins in May for a school that plans the promotion

@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // AuthorityLevel is the lowest command level with a new authority. A node of 0.3.0 would omit the intermediate from its

@@ -7,10 +7,10 @@ import (
 	"errors"
 	"time"
 
-	"hadir/school/access"
-	"hadir/school/problem"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // SettingsItem returns the item of the settings.

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
 // Method is how the school proves to the authority that it controls its domain.

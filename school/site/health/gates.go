@@ -7,10 +7,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/access/activity"
-	"hadir/school/site/checklist"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A kiosk or a machine is missed while people arrive. With school from 07:00 that is from 06:30 to 08:00, if it was

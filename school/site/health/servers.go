@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"hadir/cluster"
-	"hadir/school/incomplete"
-	"hadir/school/site/servers"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/site/servers"
 )
 
 // diskMargin is the multiple of the minimum below which free disk space is a warning: 1 GiB by default.

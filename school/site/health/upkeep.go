@@ -6,14 +6,14 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/school/parents/notices"
-	"hadir/school/site/backups"
-	"hadir/school/site/checklist"
-	"hadir/school/site/domain"
-	"hadir/school/site/home"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // BackupStep is the name of the checklist's line for backups. A school that has put it aside gets no advice on them.

@@ -9,10 +9,10 @@ import (
 	"log/slog"
 	"strings"
 
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Fault is why an address does not lead to the school; "" if it does. Each has its own remedy.

@@ -5,8 +5,8 @@
 package home
 
 import (
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Item holds the settings. Without it, the way in is closed.

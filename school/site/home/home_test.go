@@ -3,7 +3,7 @@ package home_test
 import (
 	"testing"
 
-	"hadir/school/site/home"
+	"github.com/hadir-school/hadir/school/site/home"
 )
 
 const origin = "https://hadir.example.org"

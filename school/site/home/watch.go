@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
-	"hadir/internal/clock"
-	"hadir/school/site/backups"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Interval is the pause between the leader's checks of the public address.

@@ -5,12 +5,12 @@ import (
 	"log/slog"
 	"testing"
 
-	"hadir/cluster"
-	"hadir/school/access"
-	"hadir/school/site/backups"
-	"hadir/school/site/items"
-	"hadir/school/site/items/itemstest"
-	"hadir/store"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/store"
 )
 
 // node implements what a Checker needs of access.Node.

@@ -16,8 +16,8 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ErrChanged means that the item has another version than the command expected.

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/school/site/items"
-	"hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/site/items/itemstest"
 )
 
 func TestConcurrentUpdatesAllCount(t *testing.T) {

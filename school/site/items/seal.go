@@ -10,8 +10,8 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ErrSealed means that none of this node's keys opens a secret, as after the restore of another cluster's backup.

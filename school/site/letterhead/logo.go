@@ -11,9 +11,9 @@ import (
 	"image/jpeg"
 	"image/png"
 
-	"hadir/school/access"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // MaxUpload bounds the file of a logo, in bytes.

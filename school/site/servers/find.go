@@ -8,8 +8,8 @@ import (
 	"regexp"
 	"strings"
 
-	"hadir/cluster"
-	"hadir/cluster/transport"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // Finder looks for members at new addresses; *cluster.Node implements it and documents the method.

@@ -3,8 +3,8 @@ package servers
 import (
 	"time"
 
-	"hadir/cluster"
-	"hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/site/checklist"
 )
 
 // Outlook is what the failure of a server would mean now.

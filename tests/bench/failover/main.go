@@ -27,10 +27,10 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/internal/clock"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 type config struct {

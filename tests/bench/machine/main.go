@@ -11,10 +11,10 @@ import (
 	"os"
 	"time"
 
-	"hadir/client/api"
-	"hadir/httpapi/zkteco/machinetest"
-	"hadir/internal/clock"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 const (

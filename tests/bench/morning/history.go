@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"hadir/attendance"
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // grades is the number of years that a pupil stays.

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // lessonsOf returns four lessons for each class, in which the sick and the absent pupils are missing.

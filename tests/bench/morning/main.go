@@ -19,7 +19,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // options are the flags.

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // The times of ui/src/more.ts and of the templates.

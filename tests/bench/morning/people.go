@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 
-	"hadir/attendance"
-	"hadir/school/access/password"
-	"hadir/school/facts"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // pupilRole and staffRoles name the accounts besides the administrator and the homeroom teachers.

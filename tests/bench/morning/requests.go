@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"hadir/attendance"
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 const (

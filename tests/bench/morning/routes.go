@@ -12,11 +12,11 @@ import (
 
 	"github.com/gorilla/mux"
 
-	"hadir/attendance"
-	"hadir/httpapi/pages"
-	"hadir/httpapi/rest"
-	"hadir/httpapi/web"
-	"hadir/school/site/admin"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/rest"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 var (

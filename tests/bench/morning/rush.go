@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // rate returns the check-ins in a second: the whole school would come within five minutes.

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"hadir/attendance"
-	"hadir/export/exporttest"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/exporttest"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 const gates = 4

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // cheap is the cost of a first request below which an address is not measured again.

@@ -9,10 +9,10 @@ import (
 	"net/url"
 	"strings"
 
-	"hadir/attendance"
-	"hadir/client/api"
-	"hadir/httpapi/auth"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // viewer is a signed-in person, or a paired browser.

@@ -17,10 +17,10 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 var (

@@ -11,9 +11,9 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"hadir/client/api"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // bareServer sends events to WebSocket clients and does nothing else: it numbers the check-ins,

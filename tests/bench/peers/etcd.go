@@ -14,9 +14,9 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
-	"hadir/client/api"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // record is as large as the JSON of a check-in.

@@ -1,13 +1,13 @@
-module hadir/tests/bench/peers
+module github.com/hadir-school/hadir/tests/bench/peers
 
 go 1.26.0
 
 require (
 	github.com/gorilla/websocket v1.5.3
+	github.com/hadir-school/hadir v0.0.0
 	go.etcd.io/etcd/client/v3 v3.7.1
 	go.etcd.io/etcd/server/v3 v3.7.1
 	go.uber.org/zap v1.28.0
-	hadir v0.0.0
 )
 
 require (
@@ -105,4 +105,4 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-replace hadir => ../../..
+replace github.com/hadir-school/hadir => ../../..

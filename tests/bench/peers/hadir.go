@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/bench"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/bench"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // devices is the number of devices that send check-ins: one may send only 100 a second to a node.

@@ -16,8 +16,8 @@ import (
 
 	"go.etcd.io/etcd/server/v3/etcdmain"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // config are the flags.

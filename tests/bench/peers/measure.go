@@ -12,10 +12,10 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/bench"
-	"hadir/internal/clock"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/bench"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // warmUp is the part of a measurement that is not counted.

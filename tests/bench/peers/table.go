@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // table collects the figures of all rounds.

@@ -16,8 +16,8 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 type result struct {

@@ -20,12 +20,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/cluster/transport"
-	"hadir/internal/clock"
-	"hadir/store"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func main() {

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
 )
 
 // The displays of the guide's pictures. They are small, so that their text stays readable in a column.

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 var setupLink = regexp.MustCompile(`(http://\S+)/setup\?key=\w+`)

@@ -31,11 +31,11 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"hadir/client/api"
-	"hadir/internal/clock"
-	"hadir/tests/browser/chromium"
-	"hadir/tests/browser/tour"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/browser/tour"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func main() {

@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
 )
 
 // Page is a page of the site.

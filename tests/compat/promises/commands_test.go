@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // runProgram runs a program to its end, and returns its standard output.

@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // cookiesOf returns the cookies of a response as a browser sends them.

@@ -27,10 +27,10 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/internal/release"
-	"hadir/store"
-	"hadir/tests/released"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/release"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/released"
 )
 
 func TestReleasesKeepTheirPromises(t *testing.T) {

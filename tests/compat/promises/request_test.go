@@ -14,8 +14,8 @@ import (
 	"strings"
 	"testing"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // guest is the token of a request without credentials.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/api"
-	"hadir/internal/release"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/internal/release"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // school is a site with the client that lives through the story, and with everything that the client has seen.

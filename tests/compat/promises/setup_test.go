@@ -18,10 +18,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/ports"
-	"hadir/tests/system/harness"
-	"hadir/tests/timeshift"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
 // pc is a site of one computer that is set up in the browser.

@@ -13,11 +13,11 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"hadir/client/api"
-	"hadir/redis/redistest"
-	"hadir/tests/needs"
-	"hadir/tests/system/harness"
-	"hadir/tests/timeshift"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/redis/redistest"
+	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	_ "github.com/go-sql-driver/mysql"
 	_ "modernc.org/sqlite"
 
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // dialect is the name of a driver.

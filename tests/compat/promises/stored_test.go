@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/httpapi/zkteco/machinetest"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // stored is what a school has at the end of the story.

@@ -15,8 +15,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/export/gateway/gatewaytest"
-	"hadir/tests/needs"
+	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // families is what the homes of the pupils get from a school. It is zero before 0.3.0.

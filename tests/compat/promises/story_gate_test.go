@@ -12,8 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"hadir/client/api"
-	"hadir/httpapi/zkteco/machinetest"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
 )
 
 const (

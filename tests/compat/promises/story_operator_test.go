@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // operate does what an operator and a monitor do.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"hadir/client/api"
-	"hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // cast is who and what the story is about.

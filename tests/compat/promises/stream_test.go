@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // listener collects the frames of all topics that a release has.

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // besideRate is the number of check-ins a second that run beside other work.

@@ -3,9 +3,9 @@ package harness
 import (
 	"context"
 
-	"hadir/client/api"
-	"hadir/client/chaos/judge"
-	"hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/load"
 )
 
 // Judge compares the responses that clients got with the state of every node. The cluster must be

@@ -17,10 +17,10 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/school/access/password"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // The users of a test cluster: an administrator, a teacher of all classes, and students. Teacher

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"hadir/client/api"
-	"hadir/client/chaos/load"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // Demo is a running hadir demo.

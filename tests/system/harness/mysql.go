@@ -14,8 +14,8 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"hadir/client/api"
-	"hadir/tests/ports"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // MySQL is a database server for one test, on loopback and with its own directory. It is MariaDB,

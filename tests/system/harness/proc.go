@@ -19,7 +19,7 @@ import (
 	"syscall"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 // Output keeps the beginning and the end of what a process writes.

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
+	"github.com/hadir-school/hadir/client/api"
 )
 
 const endFirstThread = "HADIR_TEST_END_FIRST_THREAD"

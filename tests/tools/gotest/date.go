@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"hadir/tests/timeshift"
+	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
 // shiftDate returns the environment in which go test runs the tests on a date. It writes files into dir.

@@ -32,11 +32,13 @@ func TestInvalidDateOrSeedIsRefused(t *testing.T) {
 }
 
 func TestChooseKeepsTheOrderAndSeparatesTheKinds(t *testing.T) {
-	patterns := []string{"hadir/store", "hadir/redis", "hadir/fsm", "hadir/attendance", "-hadir/fsm"}
+	const store, redis = module + "store", module + "redis"
+	const fsm, attendance = module + "fsm", module + "attendance"
+	patterns := []string{store, redis, fsm, attendance, "-" + fsm}
 	for only, want := range map[kind][]string{
-		"":     {"hadir/store", "hadir/redis", "hadir/attendance"},
-		plain:  {"hadir/store", "hadir/attendance"},
-		system: {"hadir/redis"},
+		"":     {store, redis, attendance},
+		plain:  {store, attendance},
+		system: {redis},
 	} {
 		got, err := choose(patterns, only)
 		if err != nil || !slices.Equal(got, want) {
@@ -44,7 +46,7 @@ func TestChooseKeepsTheOrderAndSeparatesTheKinds(t *testing.T) {
 		}
 	}
 
-	got, err := choose([]string{"hadir/store"}, system)
+	got, err := choose([]string{store}, system)
 	if err == nil {
 		t.Errorf("a choice of nothing gives %v and no error", got)
 	}

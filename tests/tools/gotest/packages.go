@@ -16,10 +16,15 @@ const (
 	system kind = "system"
 )
 
+// module begins the import paths of our packages.
+const module = "github.com/hadir-school/hadir/"
+
 // starters are the packages with which tests start hadir, Redis, MariaDB, nginx and Chromium.
 var starters = []string{
-	"hadir/redis/redistest", "hadir/tests/system/harness", "hadir/tests/browser/chromium",
-	"hadir/tests/released",
+	module + "redis/redistest",
+	module + "tests/system/harness",
+	module + "tests/browser/chromium",
+	module + "tests/released",
 }
 
 // choose returns the packages of a kind that have tests and match the patterns.

@@ -53,6 +53,7 @@ func (r *report) read(stream io.Reader) {
 }
 
 func (r *report) add(e event) {
+	e.Package = strings.TrimPrefix(e.Package, module)
 	name := e.Package + " " + e.Test
 	if e.Elapsed > 0 && e.Test != "" && !strings.Contains(e.Test, "/") {
 		r.durations = append(r.durations, duration{name, e.Elapsed})

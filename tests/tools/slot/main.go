@@ -16,7 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 var errFailed = errors.New("a slot has failed")

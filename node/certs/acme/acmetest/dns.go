@@ -9,7 +9,7 @@ import (
 
 	"github.com/miekg/dns"
 
-	"hadir/school/site/domain"
+	"github.com/hadir-school/hadir/school/site/domain"
 )
 
 // Zone is the only zone of a DNS. Every name in it leads to loopback.

@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
-	"hadir/client/api"
-	"hadir/node/certs/authority"
-	"hadir/tests/ports"
-	"hadir/tests/slots"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/tests/ports"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // Pebble is a running authority.

@@ -9,12 +9,12 @@ import (
 	"sync"
 	"testing"
 
-	"hadir/attendance"
-	"hadir/cluster"
-	"hadir/fsm"
-	"hadir/internal/clock"
-	"hadir/school/site/items"
-	"hadir/store"
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // New returns the writer of a node with an empty state. Copies of it act as further nodes.
