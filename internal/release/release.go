@@ -31,10 +31,14 @@ var All = []Release{
 		Version: "0.3.0", Commit: "3217285e30dcba8dd1b9963f64187680b0eae9e1",
 		Schema: 3, Level: 14, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
 	},
+	{
+		Version: "0.4.0", Commit: "358962c55a7dd52b1fe19fce32940d2463162fd4",
+		Schema: 3, Level: 15, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
+	},
 }
 
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
-const Current = "0.4.0-dev"
+const Current = "0.5.0-dev"
 
 // Newest returns the latest release.
 func Newest() Release { return All[len(All)-1] }

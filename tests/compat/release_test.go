@@ -32,6 +32,7 @@ var frozen = map[uint32]string{
 	12: "a351f7e9394c5ea3b659fe8da96908cdc7a08dc756c81173c736551a5f4cacbf",
 	13: "0e8da3effbd03d1899cc589456fd189484870b37cafb37e45cdb86fb07bd0488",
 	14: "69df1dad932e824ed3a281fa453517cdceaa3a31cb4ddc0f80955b5d56641e6b",
+	15: "155caee778cb06ac7e90dbe3fa37f709edc97cda194336527e7cf8b476aaa865",
 }
 
 // checksum returns the SHA-256 of the names and contents of the files in a directory.
@@ -83,6 +84,10 @@ var releasedFeatures = map[uint32][]string{
 	14: {
 		"API", "Choice", "Counsellor", "Direction", "Guardian", "Hours", "Item", "Leave", "Lists", "LongCard", "Memory",
 		"Notice", "Printed", "Sender", "Sequence", "Zone",
+	},
+	15: {
+		"Break", "Bulletin", "ByHand", "Clock", "Lesson", "LongDuty", "NotTaken", "Once", "Outside", "Replace", "Roll",
+		"Secret", "Span",
 	},
 }
 

@@ -68,6 +68,7 @@ var All = slices.Concat(
 		call("mysql", "mysql-test"),
 		call("from-0.1.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.1.0"),
 		call("from-0.2.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.2.0"),
+		call("from-0.3.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.3.0"),
 		call("dist", "dist"),
 		call("other-systems", "build-other-systems", "check-peers"),
 		call("date", "test", "DATE=future", "PKG=./..."),
