@@ -139,24 +139,29 @@ RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/.
 test-race: ## the race detector on the small packages that own goroutines
 	@$(MAKE) --no-print-directory test RACE=1 PKG='$(RACED)'
 
-# The number of the commit picks the slot, so a failure repeats.
-SLOT ?= $(shell git rev-list --count HEAD 2>/dev/null || echo 0)
+SLOT  ?= due
+SINCE ?=
+SLOTS := go run ./tests/tools/slot -since '$(SINCE)'
 
 .PHONY: slot
-slot: ## the slot of this commit, of about two minutes (SLOT: other names, or all)
-	@go run ./tests/tools/slot $(SLOT)
+slot: ## the slots of what has changed, each of about two minutes (SINCE: after this commit; SLOT: names, or all)
+	@$(SLOTS) $(SLOT)
 
 .PHONY: slots
-slots: ## the list of slots
-	@go run ./tests/tools/slot -list all
+slots: ## the slots and their folders (SLOT=due: those that make slot runs)
+	@$(SLOTS) -list $(if $(filter file,$(origin SLOT)),all,$(SLOT))
+
+.PHONY: slot-names
+slot-names:
+	@$(SLOTS) -names $(SLOT)
 
 .PHONY: slot-packages
 slot-packages:
-	@go run ./tests/tools/slot -debian $(SLOT)
+	@$(SLOTS) -debian $(SLOT)
 
 .PHONY: test-full
-test-full: linters ## the three targets above, every slot, and Compose where a container engine runs
-	@$(MAKE) --no-print-directory --keep-going test test-system test-race slot test-compose SLOT=all
+test-full: linters ## the three targets above, every slot, cases, fuzz, mutants, and Compose where a container engine runs
+	@$(MAKE) --no-print-directory --keep-going test test-system test-race slot cases fuzz mutants test-compose SLOT=all
 
 .PHONY: test-compose
 test-compose: ## the image, and the whole system with Compose under faults (needs a container engine)

@@ -1,5 +1,6 @@
 // Package slots lists the checks that are too long for every run of CI. Each slot takes about two minutes on two
-// cores with a warm build cache. CI runs the slot whose turn it is, and make test-full runs them all.
+// cores with a warm build cache, and names the folders that it checks. CI runs the slots whose folders have changed,
+// and then others in rotation, as long as it has time. make test-full runs them all.
 //
 // A long test calls [SkipUnlessLong], or [Long] to choose its size. Both fail a test that is in no slot.
 package slots
@@ -8,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -18,75 +18,104 @@ type Slot struct {
 	Make   []string // targets and variables
 	Long   []string // the long tests that it runs
 	Debian []string // packages that it needs beyond those of every run
+
+	// Folders has the paths of what the slot checks, from the top of the clone: folders with all that is below them,
+	// or files. A path may be a pattern of [path.Match]. The files of the long tests need not be named.
+	Folders []string
 }
 
-// All has the slots in the order of their turns.
-var All = slices.Concat(
-	[]Slot{
-		long("first-start", "./tests/system", "TestFirstStartLeadsToASignIn",
-			"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer"),
-		long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide"),
-		long("messages", "./tests/system", "TestMessagesOfAMorningWithAnOutage"),
-		long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server"),
-		long("mornings", "./school/parents/notices", "TestMornings"),
-		long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
-			"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd"),
-		long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
-			"TestWindowsOpensTheSetupAndContinuesAsAService").with("wine", "wine64"),
-		long("certificates", "./node/certs/acme ./node/serve",
-			"TestOrdersAtPebble", "TestCertificateOfPebbleIsIssuedRenewedAndServedByAllNodes"),
-		long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
-			"TestNodeReturnsBySnapshotAfterLongAbsence"),
-		long("files", "./tests/system ./school/imports/table ./httpapi ./tests/deploy",
-			"TestLargeImportFitsTheDefaultContainer", "TestLargeFilesAreReadOrRefusedByName",
-			"TestDownloadsOpenRightInLibreOffice", "TestRulesLoad").with("libreoffice-calc", "prometheus"),
-		long("disks", "./cluster ./cluster/raftlog ./tests/compat",
-			"TestPurgesUnderFaultsKeepEveryDecision", "TestPowerLossKeepsTheLog", "TestFlippedBitsAreFound"),
-		long("letters", "./tests/schoolday", "TestJudgeMatchesModel"),
-		long("rolls", "./school/register", "TestKeptRollsEqualFreshOnes", "TestKeptLettersEqualFreshOnes",
-			"TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts"),
-		long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",
-			"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",
-			"TestTripOfAClassTakesTwoTapsAndIsOneRow"),
-		long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone"),
-		long("looks-of-pages", "./tests/browser", "TestPagesAreAccessible", "TestPagesAreAccessibleInIndonesian"),
-		long("looks-of-states", "./tests/browser", "TestPageOpensOffline", "TestDashboardUpdatesInPlace",
-			"TestThreeDesksOnOneMorning", "TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum",
-			"TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan",
-			"TestImportedPupilSignsInWithTheirSlip", "TestFrontDeskLinksTheCardThatTheKioskDidNotKnow",
-			"TestQueueAndExportPagesUpdateThemselves", "TestReceiptsAreAccessible",
-			"TestAreaIsDrawnByWalkingAndFlagsACheckInWithoutAQuorum",
-			"TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared",
-			"TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass",
-			"TestJournalIsAccessibleAndPrintsWithItsSignatures",
-			"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked",
-			"TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet", "TestFirstPageWithAChecklistIsAccessible"),
-		long("verdict", "./tests/system", "TestVerdictAgreesWithACheckInUnderEveryFault"),
-		long("chaos", "./tests/system", "TestChaos").set("RACE=1"),
+// formats are the folders that read what a release has stored, or talk to its nodes.
+const formats = "internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
+	"tests/compat/promises tests/released"
 
-		call("simulation", "simulation", "SIMULATE=90s"),
-		call("mysql", "mysql-test"),
-		call("from-0.1.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.1.0"),
-		call("from-0.2.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.2.0"),
-		call("from-0.3.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.3.0"),
-		call("dist", "dist"),
-		call("other-systems", "build-other-systems", "check-peers"),
-		call("date", "test", "DATE=future", "PKG=./..."),
+// All has the slots in the order of the rotation.
+var All = []Slot{
+	long("first-start", "./tests/system", "TestFirstStartLeadsToASignIn",
+		"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer").
+		checks("node/setup node/choices node/serve cluster/join jobs/backup school/site/backups school/site/servers"),
+	long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide").
+		checks("school/people school/imports school/reports/recap school/site/checklist httpapi/pages"),
+	long("messages", "./tests/system", "TestMessagesOfAMorningWithAnOutage").
+		checks("school/parents/notices school/incomplete export/gateway"),
+	long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server").
+		checks("deploy/tunnel docs/operate/from-home.md school/site/home school/parents/link httpapi/selfcheck " +
+			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go"),
+	long("mornings", "./school/parents/notices", "TestMornings").
+		checks("school/parents/notices"),
+	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
+		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
+		checks("deploy/deb deploy/systemd deploy/dist.sh Makefile node/setup node/local"),
+	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
+		"TestWindowsOpensTheSetupAndContinuesAsAService").with("wine", "wine64").
+		checks("node/desktop cmd/hadir/desktop.go */*_windows.go */*/*_windows.go"),
+	long("certificates", "./node/certs/acme ./node/serve",
+		"TestOrdersAtPebble", "TestCertificateOfPebbleIsIssuedRenewedAndServedByAllNodes").
+		checks("node/certs school/site/domain"),
+	long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
+		"TestNodeReturnsBySnapshotAfterLongAbsence").
+		checks("cluster httpapi/stream"),
+	long("files", "./tests/system ./school/imports/table ./httpapi ./tests/deploy",
+		"TestLargeImportFitsTheDefaultContainer", "TestLargeFilesAreReadOrRefusedByName",
+		"TestDownloadsOpenRightInLibreOffice", "TestRulesLoad").with("libreoffice-calc", "prometheus").
+		checks("school/imports school/reports/sheet export/report deploy/prometheus"),
+	long("disks", "./cluster ./cluster/raftlog ./tests/compat",
+		"TestPurgesUnderFaultsKeepEveryDecision", "TestPowerLossKeepsTheLog", "TestFlippedBitsAreFound").
+		checks("store cluster/raftlog cluster/snapshot*.go cluster/retention.go internal/fsync"),
+	long("letters", "./tests/schoolday", "TestJudgeMatchesModel").
+		checks("attendance/*.go tests/schoolday"),
+	long("rolls", "./school/register", "TestKeptRollsEqualFreshOnes", "TestKeptLettersEqualFreshOnes",
+		"TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts").
+		checks("school/register store/follow.go store/turnouts.go attendance/judge.go attendance/steady.go"),
+	long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",
+		"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",
+		"TestTripOfAClassTakesTwoTapsAndIsOneRow").
+		checks("ui/src school/checkin"),
+	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone").
+		checks("school/lessons ui/lesson.go ui/src/lesson.ts httpapi/pages/lesson*.go"),
+	long("looks-of-pages", "./tests/browser", "TestPagesAreAccessible", "TestPagesAreAccessibleInIndonesian").
+		checks("ui/css ui/templates ui/texts tests/browser/tour"),
+	long("looks-of-states", "./tests/browser", "TestPageOpensOffline", "TestDashboardUpdatesInPlace",
+		"TestThreeDesksOnOneMorning", "TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum",
+		"TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan",
+		"TestImportedPupilSignsInWithTheirSlip", "TestFrontDeskLinksTheCardThatTheKioskDidNotKnow",
+		"TestQueueAndExportPagesUpdateThemselves", "TestReceiptsAreAccessible",
+		"TestAreaIsDrawnByWalkingAndFlagsACheckInWithoutAQuorum",
+		"TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared",
+		"TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass",
+		"TestJournalIsAccessibleAndPrintsWithItsSignatures",
+		"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked",
+		"TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet", "TestFirstPageWithAChecklistIsAccessible").
+		checks("ui/css ui/templates ui/src"),
+	long("verdict", "./tests/system", "TestVerdictAgreesWithACheckInUnderEveryFault").
+		checks("school/site/health school/incomplete cluster/status.go cluster/stall.go cluster/faults"),
+	long("chaos", "./tests/system", "TestChaos").set("RACE=1").
+		checks("client/chaos demo/front demo/proc cluster queue"),
 
-		race("cluster-1", "./cluster").set("RUN=^Test[A-L]"),
-		race("cluster-2", "./cluster").set("SKIP=^Test[A-L]"),
-		race("httpapi-1", "./httpapi").set("RUN=^Test[A-Q]"),
-		race("httpapi-2", "./httpapi").set("SKIP=^Test[A-Q]"),
-		race("state", "./fsm ./store ./tests/compat"),
-		race("export", "./export/... ./tests/export"),
-		race("commands", "./cmd/... ./node/... ./demo/... ./client/..."),
-		race("rest", "./... -./cluster -./httpapi -./fsm -./store -./export/... -./cmd/... -./node/... -./demo/... "+
-			"-./client/... -./tests/..."),
-	},
-	shares("cases", 8),
-	shares("fuzz", 3),
-	shares("mutants", 16),
-)
+	call("simulation", "simulation", "SIMULATE=90s").
+		checks("cluster fsm store queue tests/simulation"),
+	call("mysql", "mysql-test").
+		checks("export/*.go export/migrations tests/export"),
+	call("from-0.1.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.1.0").checks(formats),
+	call("from-0.2.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.2.0").checks(formats),
+	call("from-0.3.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.3.0").checks(formats),
+	call("dist", "dist").
+		checks("deploy/dist.sh deploy/deb go.mod ui/package.json"),
+	call("other-systems", "build-other-systems", "check-peers").
+		checks("go.mod tests/bench/peers client/api client/bench tests/system/harness */*/*_other.go */*/*_unix.go"),
+	call("date", "test", "DATE=future", "PKG=./...").
+		checks("internal/clock tests/timeshift school/*/*_test.go httpapi/*_test.go"),
+
+	race("cluster-1", "./cluster").set("RUN=^Test[A-L]").checks("cluster"),
+	race("cluster-2", "./cluster").set("SKIP=^Test[A-L]").checks("cluster"),
+	race("httpapi-1", "./httpapi").set("RUN=^Test[A-Q]").checks("httpapi"),
+	race("httpapi-2", "./httpapi").set("SKIP=^Test[A-Q]").checks("httpapi"),
+	race("state", "./fsm ./store ./tests/compat").checks("fsm store"),
+	race("export", "./export/... ./tests/export").checks("export"),
+	race("commands", "./cmd/... ./node/... ./demo/... ./client/...").checks("cmd node demo client"),
+	race("rest", "./... -./cluster -./httpapi -./fsm -./store -./export/... -./cmd/... -./node/... -./demo/... "+
+		"-./client/... -./tests/...").
+		checks("attendance cluster/*/* httpapi/*/* internal jobs queue redis school ui/*.go ui/guide"),
+}
 
 func call(name string, args ...string) Slot { return Slot{Name: name, Make: args} }
 
@@ -99,14 +128,6 @@ func long(name, packages string, tests ...string) Slot {
 
 func race(name, packages string) Slot { return call("race-"+name, "test", "RACE=1", "PKG="+packages) }
 
-// shares returns n slots that share the work of a target.
-func shares(target string, n int) (all []Slot) {
-	for i := 1; i <= n; i++ {
-		all = append(all, call(fmt.Sprint(target, "-", i), target, fmt.Sprintf("SHARE=%d/%d", i, n)))
-	}
-	return all
-}
-
 func (s Slot) with(packages ...string) Slot {
 	s.Debian = packages
 	return s
@@ -117,28 +138,20 @@ func (s Slot) set(variable string) Slot {
 	return s
 }
 
-// ErrUnknown means that a word is neither the name of a slot, nor a number, nor "all".
+// checks sets the folders of a slot, which are separated by spaces.
+func (s Slot) checks(folders string) Slot {
+	s.Folders = strings.Fields(folders)
+	return s
+}
+
+// ErrUnknown means that no slot has a name.
 var ErrUnknown = errors.New("no such slot: make slots lists them")
 
-// Choose returns the slots of some words. A word is a name, "all", or a number: 0 is the first slot, and the numbers
-// begin again after the last.
-func Choose(words ...string) (chosen []Slot, err error) {
-	for _, word := range words {
-		named := slices.IndexFunc(All, func(s Slot) bool { return s.Name == word })
-		turn, err := strconv.Atoi(word)
-		switch {
-		case word == "all":
-			chosen = append(chosen, All...)
-		case named >= 0:
-			chosen = append(chosen, All[named])
-		case err == nil && turn >= 0:
-			chosen = append(chosen, All[turn%len(All)])
-		default:
-			return nil, fmt.Errorf("%q: %w", word, ErrUnknown)
-		}
+// Named returns the slot with a name, or ErrUnknown.
+func Named(name string) (Slot, error) {
+	i := slices.IndexFunc(All, func(s Slot) bool { return s.Name == name })
+	if i < 0 {
+		return Slot{}, fmt.Errorf("%q: %w", name, ErrUnknown)
 	}
-	if len(chosen) == 0 {
-		return nil, ErrUnknown
-	}
-	return chosen, nil
+	return All[i], nil
 }

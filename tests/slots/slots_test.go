@@ -1,7 +1,6 @@
 package slots
 
 import (
-	"errors"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -164,7 +163,7 @@ func TestSlotsHaveUniqueNamesAndCallExistingTargets(t *testing.T) {
 
 func TestEachOlderReleaseHasASlot(t *testing.T) {
 	for _, r := range release.All {
-		_, err := Choose("from-" + r.Version)
+		_, err := Named("from-" + r.Version)
 		if older := r != release.Newest(); older != (err == nil) {
 			t.Errorf("release %s: older than the newest is %t, and its slot gives the error %v", r.Version, older, err)
 		}
@@ -210,36 +209,13 @@ func TestRaceDetectorReachesEveryPackageOfTheProgram(t *testing.T) {
 
 // make expands the dollar sign of a pattern, so a slot doubles it.
 func TestPatternOfASlotPassesMakeUnchanged(t *testing.T) {
-	chaos, err := Choose("chaos")
+	chaos, err := Named("chaos")
 	must(t, err)
-	cmd := exec.Command("make", append([]string{"--dry-run", "-C", root}, chaos[0].Make...)...)
+	cmd := exec.Command("make", append([]string{"--dry-run", "-C", root}, chaos.Make...)...)
 	cmd.Env = append(os.Environ(), "MAKEFLAGS=")
 	out, err := cmd.CombinedOutput()
 	must(t, err)
 	if got := regexp.MustCompile(`-run \S+`).Find(out); string(got) != `-run '^(TestChaos)$'` {
 		t.Errorf("go test gets %s", got)
-	}
-}
-
-func TestChoose(t *testing.T) {
-	names := func(slots []Slot) (names []string) {
-		for _, s := range slots {
-			names = append(names, s.Name)
-		}
-		return names
-	}
-	for words, want := range map[string][]string{
-		"all":                    names(All),
-		"mysql chaos":            {"mysql", "chaos"},
-		"0":                      {All[0].Name},
-		fmt.Sprint(len(All) + 1): {All[1].Name},
-		"":                       nil,
-		"-1":                     nil,
-		"mysql nothing":          nil,
-	} {
-		got, err := Choose(strings.Fields(words)...)
-		if !slices.Equal(names(got), want) || errors.Is(err, ErrUnknown) != (want == nil) {
-			t.Errorf("%q: got %v, %v, want %v", words, names(got), err, want)
-		}
 	}
 }

@@ -1,10 +1,13 @@
 // Command slot runs slots of package slots, at the top of a clone.
 //
-//	slot [-list | -debian] NAME|NUMBER|all …
+//	slot [-list | -names | -debian] [-since COMMIT] NAME|due|others|all …
 //
-// A number chooses the slots in turn, and begins again after the last. With -list it prints the slots and their
-// commands, and with -debian the packages that they need. Otherwise it runs all of them, also after a failure, and
-// prints their results and times.
+// The word due stands for the slots whose files have changed, the most urgent first, and others for the rest in the
+// order of the rotation. Without -since, the changes are those that the upstream branch lacks. If it lacks none, as
+// in a fresh clone, they are those of the last three hours of the history.
+//
+// With -list it prints the slots with their folders, with -names only their names, and with -debian the packages that
+// they need. Otherwise it runs all of them, also after a failure, and prints their results and times.
 package main
 
 import (
@@ -22,31 +25,81 @@ import (
 var errFailed = errors.New("a slot has failed")
 
 func main() {
-	list := flag.Bool("list", false, "print the slots and their commands")
+	list := flag.Bool("list", false, "print the slots and their folders")
+	names := flag.Bool("names", false, "print the names of the slots")
 	debian := flag.Bool("debian", false, "print the packages of Debian that the slots need")
+	since := flag.String("since", "", "`commit` after which a change makes a slot due")
 	flag.Parse()
 
-	chosen, err := slots.Choose(flag.Args()...)
+	chosen, err := choose(flag.Args(), *since)
+	if err != nil {
+		fail(err)
+	}
 	switch {
-	case err != nil:
 	case *list:
 		for _, s := range chosen {
-			fmt.Printf("%-16s make %s\n", s.Name, strings.Join(s.Make, " "))
+			fmt.Printf("%-16s %s\n", s.Name, strings.Join(s.Folders, " "))
+		}
+	case *names:
+		for _, s := range chosen {
+			fmt.Println(s.Name)
 		}
 	case *debian:
 		for _, s := range chosen {
 			fmt.Println(strings.Join(s.Debian, " "))
 		}
 	default:
-		err = run(chosen)
-	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "slot:", err)
-		os.Exit(1)
+		if err := run(chosen); err != nil {
+			fail(err)
+		}
 	}
 }
 
+func fail(err error) {
+	fmt.Fprintln(os.Stderr, "slot:", err)
+	os.Exit(1)
+}
+
+// choose returns the slots that some words stand for.
+func choose(words []string, since string) ([]slots.Slot, error) {
+	if len(words) == 0 {
+		return nil, slots.ErrUnknown
+	}
+	var chosen []slots.Slot
+	for _, word := range words {
+		some, err := slotsOf(word, since)
+		if err != nil {
+			return nil, err
+		}
+		chosen = append(chosen, some...)
+	}
+	return chosen, nil
+}
+
+func slotsOf(word, since string) ([]slots.Slot, error) {
+	if word == "all" {
+		return slots.All, nil
+	}
+	if word != "due" && word != "others" {
+		s, err := slots.Named(word)
+		return []slots.Slot{s}, err
+	}
+
+	change, err := readChange(since)
+	if err != nil {
+		return nil, fmt.Errorf("cannot find what has changed: %w", err)
+	}
+	due, others := slots.Plan(change)
+	if word == "due" {
+		return due, nil
+	}
+	return others, nil
+}
+
 func run(chosen []slots.Slot) (failure error) {
+	if len(chosen) == 0 {
+		fmt.Println("no slot is due")
+	}
 	var summary strings.Builder
 	for _, s := range chosen {
 		fmt.Printf("=== slot %s: make %s\n", s.Name, strings.Join(s.Make, " "))

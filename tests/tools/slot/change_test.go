@@ -1,0 +1,75 @@
+package main
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/tools/gittest"
+)
+
+// commit changes a file, and commits it at a time of some day.
+func commit(t *testing.T, clock, file, text string) {
+	t.Helper()
+	gittest.Tree{file: text}.Write(t)
+	t.Setenv("GIT_COMMITTER_DATE", "2026-11-23T"+clock+":00Z")
+	gittest.CommitAll(t)
+}
+
+func wantDue(t *testing.T, since, want string) {
+	t.Helper()
+	due, err := choose([]string{"due"}, since)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, s := range due {
+		got = append(got, s.Name)
+	}
+	slices.Sort(got)
+	if strings.Join(got, " ") != want {
+		t.Errorf("due are %q, want %q", got, want)
+	}
+}
+
+func TestChangesAreTheLastBatchOrWhatUpstreamLacks(t *testing.T) {
+	gittest.EnterDir(t)
+	gittest.Run(t, "init")
+	commit(t, "07:00", "tests/system/x_test.go", "func TestChaos(t *testing.T) {}")
+	wantDue(t, "", "chaos")
+
+	commit(t, "10:30", "deploy/systemd/hadir.service", "1")
+	commit(t, "13:00", "tests/schoolday/judge.py", "1")
+	wantDue(t, "", "letters package")
+	wantDue(t, "HEAD~1", "letters")
+	wantDue(t, "HEAD", "")
+
+	clone := filepath.Join(t.TempDir(), "clone")
+	gittest.Run(t, "clone", ".", clone)
+	t.Chdir(clone)
+	wantDue(t, "", "letters package")
+
+	commit(t, "13:01", "deploy/tunnel/nginx.conf", "1")
+	wantDue(t, "", "from-home")
+	if err := os.Remove("deploy/systemd/hadir.service"); err != nil {
+		t.Fatal(err)
+	}
+	wantDue(t, "", "from-home package")
+
+	if due, err := choose([]string{"due"}, "no-such-commit"); err == nil {
+		t.Errorf("an unknown commit gives %v and no error", due)
+	}
+}
+
+func TestChooseKnowsNamesAndAll(t *testing.T) {
+	for words, want := range map[string]int{"all": len(slots.All), "mysql chaos": 2, "": 0, "mysql nothing": 0} {
+		got, err := choose(strings.Fields(words), "")
+		if errors.Is(err, slots.ErrUnknown) != (want == 0) || len(got) != want {
+			t.Errorf("%q: got %d slots and %v, want %d", words, len(got), err, want)
+		}
+	}
+}
