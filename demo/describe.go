@@ -6,6 +6,8 @@ import (
 	"strings"
 	"text/tabwriter"
 	"time"
+
+	"github.com/hadir-school/hadir/ui"
 )
 
 // describe prints the addresses and accounts.
@@ -31,5 +33,8 @@ func (s *supervisor) describe(took time.Duration) {
 		kept = "kept"
 	}
 	fmt.Fprintf(&b, "\n  data and logs in %s (%s)\n  Ctrl-C stops everything\n\n", s.layout.dir, kept)
+	if !ui.HasScripts() {
+		fmt.Fprintf(&b, "  %s\n\n", ui.MissingScripts)
+	}
 	fmt.Fprint(s.cfg.Out, b.String())
 }

@@ -2,14 +2,10 @@ package ui
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"embed"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"html/template"
-	"io/fs"
-	"path"
 	"reflect"
 	"slices"
 	"strconv"
@@ -31,17 +27,11 @@ type Pages struct {
 	urls      map[string]string // of the assets, by plain name
 }
 
-// Asset is a file that pages refer to.
-type Asset struct {
-	Type    string
-	Content []byte
-	Brotli  []byte // the compressed content; nil if there is none
-	Gzip    []byte // likewise
-	hash    string // start of the SHA-256 of Content, in hex
-}
-
 // New parses the templates and loads the assets. It fails only for a faulty build.
-func New() (*Pages, error) {
+func New() (*Pages, error) { return newPages(HasScripts()) }
+
+// newPages returns the pages with the output of build.mjs, or as Go alone builds them.
+func newPages(isBundled bool) (*Pages, error) {
 	if errCatalogues != nil {
 		return nil, fmt.Errorf("ui: texts: %w", errCatalogues)
 	}
@@ -50,7 +40,7 @@ func New() (*Pages, error) {
 		templates: make(map[Lang]func() (*template.Template, error)),
 		assets:    make(map[string]Asset), urls: make(map[string]string),
 	}
-	if err := p.loadAssets(); err != nil {
+	if err := p.loadAssets(isBundled); err != nil {
 		return nil, fmt.Errorf("ui: assets: %w", err)
 	}
 	for _, lang := range []Lang{Indonesian, English} {
@@ -66,77 +56,6 @@ func New() (*Pages, error) {
 		return nil, fmt.Errorf("ui: templates: %w", err)
 	}
 	return p, nil
-}
-
-var assetTypes = map[string]string{
-	".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".svg": "image/svg+xml",
-	".wasm": "application/wasm",
-}
-
-// loadAssets reads the assets. If the style sheets were not built, it uses the source files.
-func (p *Pages) loadAssets() error {
-	for _, dir := range []string{"assets", "dist"} {
-		entries, err := files.ReadDir(dir)
-		if err != nil {
-			return err
-		}
-		for _, e := range entries {
-			name := dir + "/" + e.Name()
-			contentType, known := assetTypes[path.Ext(name)]
-			if !known {
-				continue // compressed forms are read with their asset
-			}
-			a := Asset{Type: contentType}
-			if a.Content, err = files.ReadFile(name); err != nil {
-				return err
-			}
-			for suffix, form := range map[string]*[]byte{".br": &a.Brotli, ".gz": &a.Gzip} {
-				if *form, err = files.ReadFile(name + suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
-					return err
-				}
-			}
-			p.add(e.Name(), a)
-		}
-	}
-	if _, built := p.assets["app.css"]; built {
-		return nil
-	}
-	for _, name := range []string{"app.css", "more.css", "desk.css", "kiosk.css", "printed.css", "family.css"} {
-		css, err := plainCSS(name)
-		if err != nil {
-			return err
-		}
-		p.add(name, Asset{Type: assetTypes[".css"], Content: css})
-	}
-	return nil
-}
-
-func (p *Pages) add(name string, a Asset) {
-	ext := path.Ext(name)
-	a.hash = fmt.Sprintf("%x", sha256.Sum256(a.Content))[:10]
-	p.assets[name] = a
-	p.urls[name] = "/assets/" + strings.TrimSuffix(name, ext) + "." + a.hash + ext
-}
-
-// plainCSS returns a style sheet with its imports replaced by the imported files.
-func plainCSS(sheet string) ([]byte, error) {
-	main, err := files.ReadFile("css/" + sheet)
-	if err != nil {
-		return nil, err
-	}
-	var out []byte
-	for line := range strings.Lines(string(main)) {
-		if name, ok := strings.CutPrefix(line, `@import "./`); ok {
-			part, err := files.ReadFile("css/" + strings.TrimSuffix(strings.TrimSpace(name), `";`))
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, part...)
-			continue
-		}
-		out = append(out, line...)
-	}
-	return out, nil
 }
 
 // funcs returns the functions of the templates for one language.
@@ -225,7 +144,8 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"ms": func(d time.Duration) string {
 			return strings.Replace(strconv.FormatFloat(float64(d.Microseconds())/1000, 'f', 1, 64), ".", lang.decimalPoint(), 1)
 		},
-		"asset": p.AssetURL,
+		"asset":    p.AssetURL,
+		"scripted": func() bool { return p.AssetURL(mainScript) != "" },
 		"icon": func(key string) (string, error) {
 			if d, ok := icons[key]; ok {
 				return d, nil
@@ -312,19 +232,4 @@ func (p *Pages) Render(name string, f Frame, data any) ([]byte, error) {
 		return nil, fmt.Errorf("ui: %s: %w", name, err)
 	}
 	return b.Bytes(), nil
-}
-
-// ServiceWorker returns the script of the service worker, or nil if the scripts were not built.
-func (p *Pages) ServiceWorker() []byte { return p.assets["sw.js"].Content }
-
-// AssetURL returns the URL of an asset by its plain name, or "" if it was not built.
-func (p *Pages) AssetURL(name string) string { return p.urls[name] }
-
-// Asset returns the asset with a hashed name, if it exists. exact reports whether the hash is that
-// of the content, so that browsers may cache it.
-func (p *Pages) Asset(name string) (a Asset, exact, exists bool) {
-	ext := path.Ext(name)
-	base, hash, hashed := strings.Cut(strings.TrimSuffix(name, ext), ".")
-	a, exists = p.assets[base+ext]
-	return a, a.hash == hash, hashed && exists
 }

@@ -219,15 +219,11 @@ func TestAssetsAreServedByHashedName(t *testing.T) {
 	page := pages(t, ui.English)["home"]
 	links := regexp.MustCompile(`/assets/([^"]+)`).FindAllStringSubmatch(page, -1)
 	want := 3 // style sheet, icon and emblem; the scripts only if they were built
-	built := p.AssetURL("app.js") != ""
-	if built {
+	if ui.HasScripts() {
 		want = 5
 	}
 	if len(links) != want {
 		t.Errorf("links: %v", links)
-	}
-	if strings.Contains(page, "make build") == built {
-		t.Error("the hint on building the scripts must appear only if they are missing")
 	}
 	for _, m := range links {
 		a, exact, exists := p.Asset(m[1])

@@ -98,6 +98,7 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 	if err != nil {
 		return none, err
 	}
+	warnOfMissingScripts(log)
 	announce(server.Pass(), o.DataDir, proc.Terminal, log)
 
 	ctx, cancel := context.WithCancel(ctx)

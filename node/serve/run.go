@@ -242,6 +242,7 @@ func (n *running) start(ctx context.Context) error {
 		return err
 	}
 	n.log.Info("node is up", "url", at.HTTP, "data", n.DataDir, "version", n.proc.Version)
+	warnOfMissingScripts(n.log)
 	n.warnOfPlainHTTP(n.listener.Addr().String())
 	go n.followHost()
 	go n.outside.follow(ctx, n.stopping)

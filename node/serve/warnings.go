@@ -3,12 +3,14 @@ package serve
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // compareRetry is the pause between attempts to compare the flags with the cluster.
@@ -86,5 +88,12 @@ func (n *running) warnOfPlainHTTP(bound string) {
 	if n.tls == nil && !isLoopback(bound) {
 		n.log.Warn("serving plain HTTP, which shows passwords to the network: "+
 			"set --tls-cert and --tls-key, or let only a proxy with TLS reach this address", "addr", bound)
+	}
+}
+
+// warnOfMissingScripts logs what a program lacks that Go alone has built.
+func warnOfMissingScripts(log *slog.Logger) {
+	if !ui.HasScripts() {
+		log.Warn(ui.MissingScripts)
 	}
 }

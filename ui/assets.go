@@ -1,0 +1,129 @@
+package ui
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+	"strings"
+)
+
+// Asset is a file that pages refer to.
+type Asset struct {
+	Type    string
+	Content []byte
+	Brotli  []byte // the compressed content; nil if there is none
+	Gzip    []byte // likewise
+	hash    string // start of the SHA-256 of Content, in hex
+}
+
+var assetTypes = map[string]string{
+	".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".svg": "image/svg+xml",
+	".wasm": "application/wasm",
+}
+
+// mainScript is the script of every page.
+const mainScript = "app.js"
+
+// MissingScripts is what a program without scripts says at its start.
+const MissingScripts = "built without scripts, so the kiosk, the gate screen, live pages and working offline " +
+	"are missing: install Node, and run make install in a clone"
+
+// HasScripts reports whether the program has the scripts of the pages. One that Go alone has built lacks them.
+func HasScripts() bool {
+	_, err := fs.Stat(files, "dist/"+mainScript)
+	return err == nil
+}
+
+// loadAssets reads the assets. Without the bundles, it reads the sources of all style sheets.
+func (p *Pages) loadAssets(isBundled bool) error {
+	if err := p.loadFolder("assets"); err != nil {
+		return err
+	}
+	if isBundled {
+		return p.loadFolder("dist")
+	}
+
+	sheets, err := files.ReadDir("css")
+	if err != nil {
+		return err
+	}
+	for _, sheet := range sheets {
+		css, err := plainCSS(sheet.Name())
+		if err != nil {
+			return err
+		}
+		p.add(sheet.Name(), Asset{Type: assetTypes[".css"], Content: css})
+	}
+	return nil
+}
+
+// loadFolder reads the files of a folder as they are.
+func (p *Pages) loadFolder(dir string) error {
+	entries, err := files.ReadDir(dir)
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		name := dir + "/" + e.Name()
+		contentType, known := assetTypes[path.Ext(name)]
+		if !known {
+			continue // compressed forms are read with their asset
+		}
+		a := Asset{Type: contentType}
+		if a.Content, err = files.ReadFile(name); err != nil {
+			return err
+		}
+		for suffix, form := range map[string]*[]byte{".br": &a.Brotli, ".gz": &a.Gzip} {
+			if *form, err = files.ReadFile(name + suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				return err
+			}
+		}
+		p.add(e.Name(), a)
+	}
+	return nil
+}
+
+func (p *Pages) add(name string, a Asset) {
+	ext := path.Ext(name)
+	a.hash = fmt.Sprintf("%x", sha256.Sum256(a.Content))[:10]
+	p.assets[name] = a
+	p.urls[name] = "/assets/" + strings.TrimSuffix(name, ext) + "." + a.hash + ext
+}
+
+// plainCSS returns a style sheet with its imports replaced by the imported files.
+func plainCSS(sheet string) ([]byte, error) {
+	main, err := files.ReadFile("css/" + sheet)
+	if err != nil {
+		return nil, err
+	}
+	var out []byte
+	for line := range strings.Lines(string(main)) {
+		if name, ok := strings.CutPrefix(line, `@import "./`); ok {
+			part, err := files.ReadFile("css/" + strings.TrimSuffix(strings.TrimSpace(name), `";`))
+			if err != nil {
+				return nil, err
+			}
+			out = append(out, part...)
+			continue
+		}
+		out = append(out, line...)
+	}
+	return out, nil
+}
+
+// ServiceWorker returns the script of the service worker, or nil if the scripts were not built.
+func (p *Pages) ServiceWorker() []byte { return p.assets["sw.js"].Content }
+
+// AssetURL returns the URL of an asset by its plain name, or "" if it was not built.
+func (p *Pages) AssetURL(name string) string { return p.urls[name] }
+
+// Asset returns the asset with a hashed name, if it exists. exact reports whether the hash is that
+// of the content, so that browsers may cache it.
+func (p *Pages) Asset(name string) (a Asset, exact, exists bool) {
+	ext := path.Ext(name)
+	base, hash, hashed := strings.Cut(strings.TrimSuffix(name, ext), ".")
+	a, exists = p.assets[base+ext]
+	return a, a.hash == hash, hashed && exists
+}

@@ -1,0 +1,100 @@
+package ui
+
+import (
+	"io/fs"
+	"path"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// eachTemplate calls do with the name and the source of each file of templates.
+func eachTemplate(t *testing.T, do func(name, source string)) {
+	t.Helper()
+	names, err := fs.Glob(files, "templates/*.html")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("found %d templates: %v", len(names), err)
+	}
+	for _, name := range names {
+		source, err := files.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		do(name, string(source))
+	}
+}
+
+func mustLoad(t *testing.T, isBundled bool) *Pages {
+	t.Helper()
+	p, err := newPages(isBundled)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+func TestEveryAssetOfATemplateIsServed(t *testing.T) {
+	reference := regexp.MustCompile(`\basset "([^"]+)"`)
+	for _, isBundled := range []bool{false, HasScripts()} {
+		p := mustLoad(t, isBundled)
+		eachTemplate(t, func(template, source string) {
+			for _, m := range reference.FindAllStringSubmatch(source, -1) {
+				name := m[1]
+				needsNode := path.Ext(name) == ".js" || path.Ext(name) == ".wasm"
+				a, exact, _ := p.Asset(path.Base(p.AssetURL(name)))
+				if isServed := exact && len(a.Content) > 0; isServed != (isBundled || !needsNode) {
+					t.Errorf("%s: %s is served: %v, with the bundles: %v", template, name, isServed, isBundled)
+				}
+				if path.Ext(name) == ".css" && strings.Contains(string(a.Content), "@import") {
+					t.Errorf("%s imports a sheet, which has no address", name)
+				}
+			}
+		})
+	}
+}
+
+func TestTemplatesLinkOnlyWhatTheProgramHas(t *testing.T) {
+	guarded := regexp.MustCompile(`\{\{(- )?with asset "\w+\.js"\}\}<script type="module" src="\{\{\.\}\}">|` +
+		`<link rel="stylesheet" href="\{\{asset "\w+\.css"\}\}">|` +
+		`\{\{if scripted\}\}<button[^>]* data-print>`)
+	needsGuard := regexp.MustCompile(`.*(<script|stylesheet|data-print).*`)
+	eachTemplate(t, func(template, source string) {
+		for _, line := range needsGuard.FindAllString(guarded.ReplaceAllString(source, ""), -1) {
+			t.Errorf("%s: a program without scripts may lack what this line needs: %s", template, line)
+		}
+	})
+}
+
+func TestOnlyAProgramWithoutScriptsSaysSo(t *testing.T) {
+	cases := []struct {
+		page any
+		key  string // of the text that it shows without scripts
+	}{
+		{AdminHome{}, "unbuilt"}, {Tokens{}, "unbuilt"}, {Pairing{Path: "/kiosk"}, "unbuilt"},
+		{Kiosk{}, "unbuilt.screen.ask"}, {Gate{}, "unbuilt.screen.ask"}, {Doubts{}, "unbuilt.reload"},
+		{Pairing{Path: "/wall"}, ""}, {Wall{}, ""}, {SignIn{}, ""},
+	}
+	for _, isBundled := range []bool{false, HasScripts()} {
+		p := mustLoad(t, isBundled)
+		for _, lang := range []Lang{Indonesian, English} {
+			for _, c := range cases {
+				name := TemplateOf(c.page)
+				rendered, err := p.Render(name, Frame{Lang: lang}, c.page)
+				if err != nil {
+					t.Fatal(err)
+				}
+
+				page := string(rendered)
+				if c.key == "" && strings.Contains(page, lang.Text("unbuilt")) {
+					t.Errorf("%s, %s: the page needs no scripts, and has the notice", name, lang)
+				}
+				if c.key != "" && strings.Contains(page, lang.Text(c.key)) == isBundled {
+					t.Errorf("%s, %s: %s must show only without scripts:\n%s", name, lang, c.key, page)
+				}
+				if !isBundled && (strings.Contains(page, "<script") || strings.Contains(page, lang.Text("kiosk.ask"))) {
+					t.Errorf("%s, %s: the page relies on a script:\n%s", name, lang, page)
+				}
+			}
+		}
+	}
+}
