@@ -22,7 +22,7 @@ RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
 ESLINT      := tests/tools/eslint
 
 # make check-new ignores the lines that this commit has, in whatever file.
-LINT_BASELINE := 3217285e
+LINT_BASELINE := 358962c5
 
 # Exact, whatever the resolver prefers: raft-boltdb v2.3.1 and raft-wal v0.4.2 do not build with
 # raft v1.8.0, and the bbolt that raft-boltdb asks for is too old.

@@ -13,7 +13,7 @@ const maxValues = 2
 
 func isGo(f file) bool { return path.Ext(f.path) == ".go" }
 
-// checkForm finds statements that do more than a reader expects of one line.
+// checkForm finds statements that do more than a reader expects of one line, and guards that are late or hidden.
 func checkForm(_ string, files []file) ([]finding, error) {
 	var findings []finding
 	for _, f := range files {
@@ -27,34 +27,58 @@ func checkForm(_ string, files []file) ([]finding, error) {
 			continue
 		}
 
-		for node := range ast.Preorder(tree) {
-			if message := faultOfForm(node); message != "" {
+		ast.PreorderStack(tree, nil, func(node ast.Node, ancestors []ast.Node) bool {
+			if message, last := faultOfForm(node, ancestors); message != "" {
 				line := positions.Position(node.Pos()).Line
-				findings = append(findings, finding{path: f.path, line: line, message: message})
+				more := positions.Position(last.Pos()).Line - line
+				findings = append(findings, finding{path: f.path, line: line, more: more, message: message})
 			}
-		}
+			return true
+		})
 	}
 	return findings, nil
 }
 
-// faultOfForm returns what is wrong with a node, or "".
-func faultOfForm(node ast.Node) string {
+// faultOfForm returns what is wrong with a node, or "". The fault reaches from the node to the start of last.
+func faultOfForm(node ast.Node, ancestors []ast.Node) (message string, last ast.Node) {
 	const tooMany = "statement assigns more than two values: split it"
 	switch n := node.(type) {
 	case *ast.AssignStmt:
 		if len(n.Rhs) > maxValues {
-			return tooMany
+			return tooMany, n
+		}
+		if use := useBeforeCheck(n, ancestors); use != nil {
+			return "result is used before its error is checked: check the error directly after the call", use
 		}
 	case *ast.ValueSpec:
 		if len(n.Values) > maxValues {
-			return tooMany
+			return tooMany, n
 		}
 	case *ast.IfStmt:
 		if outlivesIf(n.Init) {
-			return "if hides an assignment: move it to a line of its own"
+			return "if hides an assignment: move it to a line of its own", n
+		}
+	case *ast.CaseClause:
+		if guarded := guardedBy(n, ancestors[len(ancestors)-2]); guarded != nil {
+			return "empty case is a guard: return or continue early", guarded
 		}
 	}
-	return ""
+	return "", nil
+}
+
+// guardedBy returns the first statement that an empty case of a switch skips, or nil. Only a switch without a value
+// has guards: in any other, an empty case lists values that need no action.
+func guardedBy(clause *ast.CaseClause, statement ast.Node) ast.Node {
+	s, ok := statement.(*ast.SwitchStmt)
+	if !ok || s.Tag != nil || len(clause.Body) > 0 || clause.List == nil {
+		return nil
+	}
+	for _, other := range s.Body.List {
+		if body := other.(*ast.CaseClause).Body; other.Pos() > clause.Pos() && len(body) > 0 {
+			return body[0]
+		}
+	}
+	return clause
 }
 
 // outlivesIf reports whether the first statement of an if changes a variable outside of the if.

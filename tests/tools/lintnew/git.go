@@ -38,28 +38,39 @@ func readFiles() ([]file, error) {
 	return files, nil
 }
 
-// A baseline is the set of all lines in the text files of a commit, without their alignment.
-type baseline map[string]bool
+// A baseline has the lines in the text files of a commit, without their alignment.
+type baseline struct {
+	lines  []string         // of all files, one after the other
+	places map[string][]int // of each text in lines
+}
 
 func readBaseline(commit string) (baseline, error) {
 	text, err := git("grep", "-I", "-h", "--no-color", "--no-line-number", "--no-column", "-e", "", commit, "--")
 	if err != nil {
-		return nil, err
+		return baseline{}, err
 	}
-	old := make(baseline)
+	old := baseline{places: make(map[string][]int)}
 	for line := range strings.SplitSeq(text, "\n") {
-		old[unaligned(line)] = true
+		line = unaligned(line)
+		old.places[line] = append(old.places[line], len(old.lines))
+		old.lines = append(old.lines, line)
 	}
 	return old, nil
 }
 
-// hasLineOf reports whether a finding is on an old line of one of the files.
-func (b baseline) hasLineOf(f finding, files []file) bool {
+// hasLinesOf reports whether the baseline has the lines of a finding in one of the files, adjacent and in their order.
+func (b baseline) hasLinesOf(f finding, files []file) bool {
 	i := slices.IndexFunc(files, func(in file) bool { return in.path == f.path })
-	if i < 0 || f.line < 1 || f.line > len(files[i].lines) {
+	if i < 0 || f.line < 1 || f.line+f.more > len(files[i].lines) {
 		return false
 	}
-	return b[unaligned(files[i].lines[f.line-1])]
+	var lines []string
+	for _, line := range files[i].lines[f.line-1 : f.line+f.more] {
+		lines = append(lines, unaligned(line))
+	}
+	return slices.ContainsFunc(b.places[lines[0]], func(first int) bool {
+		return slices.Equal(b.lines[first:min(first+len(lines), len(b.lines))], lines)
+	})
 }
 
 // unaligned returns a line with its indentation and single spaces, because gofmt realigns the neighbours of a new line.

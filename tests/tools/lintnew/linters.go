@@ -39,7 +39,8 @@ func eslint(program string, files []file) ([]finding, error) {
 			return nil, err
 		}
 		for _, m := range r.Messages {
-			findings = append(findings, finding{name, m.Line, withRule(m.Message, m.RuleID), m.Fatal})
+			message := withRule(m.Message, m.RuleID)
+			findings = append(findings, finding{path: name, line: m.Line, message: message, syntax: m.Fatal})
 		}
 	}
 	return findings, nil
@@ -56,7 +57,8 @@ func shellcheck(program string, files []file) ([]finding, error) {
 	var findings []finding
 	for _, r := range results {
 		syntax := r.Level == "error" && r.Code < 2000 // The parser's codes are SC1xxx.
-		findings = append(findings, finding{r.File, r.Line, withRule(r.Message, fmt.Sprint("SC", r.Code)), syntax})
+		message := withRule(r.Message, fmt.Sprint("SC", r.Code))
+		findings = append(findings, finding{path: r.File, line: r.Line, message: message, syntax: syntax})
 	}
 	return findings, nil
 }
@@ -76,7 +78,8 @@ func ruff(program string, files []file) ([]finding, error) {
 			return nil, err
 		}
 		syntax := r.Code == "invalid-syntax" || r.Code == "" // Older versions give these errors no code.
-		findings = append(findings, finding{name, r.Location.Row, withRule(r.Message, r.Code), syntax})
+		message := withRule(r.Message, r.Code)
+		findings = append(findings, finding{path: name, line: r.Location.Row, message: message, syntax: syntax})
 	}
 	return findings, nil
 }

@@ -1,10 +1,11 @@
-// Command lintnew checks new and changed lines: their width in Go and in templates, the form of Go's assignments, and
-// the findings of eslint, shellcheck and ruff.
+// Command lintnew checks new and changed lines: their width in Go and in templates, the form of Go's assignments and
+// guards, and the findings of eslint, shellcheck and ruff.
 //
 //	lintnew COMMIT
 //
 // It runs at the top of a clone and reads the files as they are, committed or not. A line is old if any file of
-// COMMIT has a line with the same text, so code that has only moved stays old. Findings on old lines are ignored.
+// COMMIT has a line with the same text, so code that has only moved stays old. Findings on old lines are ignored. A
+// finding that spans several lines is old only if COMMIT has them in the same order.
 //
 // A check whose program is missing is left out. Without COMMIT, all checks are. This is an error if
 // HADIR_TEST_REQUIRE contains the name of the program, or "history" for the commit.
@@ -33,10 +34,11 @@ type check struct {
 	run     func(program string, files []file) ([]finding, error)
 }
 
-// A finding is a fault in one line.
+// A finding is a fault in a line, or in several adjacent ones.
 type finding struct {
 	path    string
 	line    int // from 1
+	more    int // the number of further lines
 	message string
 	// syntax marks a file that the linter cannot parse. That hides its other findings, so it counts on old lines too.
 	syntax bool
@@ -115,7 +117,7 @@ func (c check) report(out io.Writer, all []file, old baseline) error {
 		return err
 	}
 
-	findings = slices.DeleteFunc(findings, func(f finding) bool { return !f.syntax && old.hasLineOf(f, files) })
+	findings = slices.DeleteFunc(findings, func(f finding) bool { return !f.syntax && old.hasLinesOf(f, files) })
 	for _, f := range findings {
 		fmt.Fprintf(out, "%s:%d: %s\n", f.path, f.line, f.message)
 	}
