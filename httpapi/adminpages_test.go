@@ -101,8 +101,9 @@ func TestAdminPagesAreForAdmins(t *testing.T) {
 		if r := w.get(0, path); r.StatusCode != http.StatusSeeOther || r.Header.Get("Location") != "/" {
 			t.Errorf("%s for a guest: %d", path, r.StatusCode)
 		}
+		w.wantPage(w.get(adminID, path+"?colour=blue"), http.StatusOK)
 		if path != "/admin/people/import" {
-			w.wantPage(w.get(adminID, path+"?colour=blue"), http.StatusBadRequest)
+			w.wantPage(w.get(adminID, path+"?min_index=blue"), http.StatusBadRequest)
 		}
 	}
 	for _, path := range []string{"/records", "/reviews"} {

@@ -44,4 +44,9 @@
 //
 // A form with files uses page.upload, a link to a file page.download, and a part that a script polls page.part. A page
 // whose form is its query passes its errors through request.refuseQuery.
+//
+// # An address
+//
+// A page ignores the parameters that it does not know. A value has at most 200 bytes, unless the page reads it with
+// request.longParam. A list of ids travels as idRanges.
 package pages

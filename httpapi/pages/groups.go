@@ -21,8 +21,8 @@ import (
 const groupsPath = "/admin/groups"
 
 func (s *Site) groupRoutes() []auth.Route {
-	list := newPage(s, "admin", readGroupList, "q", "kind", "cursor", formerParam)
-	p := newPage(s, "admin", readGroupPage, "cursor", "date", formerParam)
+	list := newPage(s, "admin", readGroupList, "q", "kind", "cursor")
+	p := newPage(s, "admin", readGroupPage, "cursor", "date")
 	return []auth.Route{
 		get(groupsPath, access.Admins, list.show),
 		post(groupsPath, access.Admins, list.form(createGroup)),
@@ -43,7 +43,7 @@ func readGroupList(r *request, d *ui.GroupList) error {
 		d.Edit.Kind = attendance.Class.String()
 	}
 	same := []string{"q", d.Query, "kind", d.Only}
-	former := readRanges(r.query, formerParam)
+	former := r.readRanges(formerParam)
 	return r.readList(&d.List, groupsPath, same, func(tx *access.Scope, after uint64) (uint64, error) {
 		groups, next, err := people.GroupsByName(tx, filter, after, input.DefaultLimit)
 		if err != nil {
@@ -104,7 +104,7 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		d.As = people.MemberRole
 	}
 	same := []string{"date", d.Date}
-	former := readRanges(r.query, formerParam)
+	former := r.readRanges(formerParam)
 	return r.readList(&d.List, groupPath(id), same, func(tx *access.Scope, after uint64) (next uint64, err error) {
 		g, err := tx.Group(id)
 		if err != nil {

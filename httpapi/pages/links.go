@@ -27,8 +27,8 @@ const (
 const linksPerSheet = 8
 
 func (s *Site) linkRoutes() []auth.Route {
-	p, class := newPage(s, "class", s.readLinks, "user_id", onlyParam), access.Staff.About(access.OneGroup)
-	all := newPage(s, "admin", s.readLinks, onlyParam)
+	p, class := newPage(s, "class", s.readLinks, "user_id"), access.Staff.About(access.OneGroup)
+	all := newPage(s, "admin", s.readLinks)
 	return []auth.Route{
 		get(allLinksPath, access.Admins, all.show),
 		post(allLinksPath, access.Admins, all.form(s.issueLinks)),
@@ -150,7 +150,7 @@ func (s *Site) issueLinks(r *request, _ *form, _ *ui.GuardianLinks) (next, error
 		return errorPage(err), nil
 	}
 	err = people.IssueLinks(r.Context(), r.Caller, s.Rand, sel)
-	return done(r.Route.Path, "links_issued", onlyParam, r.query.Text(onlyParam)), err
+	return done(r.Route.Path, "links_issued", onlyParam, r.longParam(onlyParam)), err
 }
 
 func unlockLink(r *request, in *form, _ *ui.GuardianLinks) (next, error) {

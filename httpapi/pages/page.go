@@ -24,7 +24,7 @@ type page[T any] struct {
 }
 
 // newPage returns a page. nav is its item in the navigation, or "". read fills its data, and may be nil. params are the
-// parameters that its query may have.
+// parameters that it knows; it ignores all others.
 func newPage[T any](s *Site, nav string, read func(r *request, d *T) error, params ...string) page[T] {
 	return page[T]{site: s, nav: nav, read: read, params: params}
 }
@@ -123,7 +123,7 @@ func (p page[T]) download(open func(r *request) (attachment, error)) handler {
 // begin returns the request for the data d. The parameters did and min_index come from a form that has succeeded.
 func (p page[T]) begin(req *auth.Request, d *T) *request {
 	r := &request{Request: req, site: p.site, status: http.StatusOK, nav: p.nav}
-	r.query = req.Query(append([]string{"lang", "did", "min_index"}, p.params...)...)
+	r.query = readQuery(req.HTTP.URL.RawQuery, append([]string{"lang", "did", "min_index"}, p.params...)...)
 	r.minIndex = r.query.Number("min_index", 0, input.MaxID, 0)
 	if data, ok := any(d).(interface{ OwnInputs() *ui.Inputs }); ok {
 		r.inputs = data.OwnInputs()

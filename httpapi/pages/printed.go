@@ -25,7 +25,7 @@ const (
 const cardsPerSheet = 10
 
 func (s *Site) printedRoutes() []auth.Route {
-	p := newPage(s, "admin", readPrintedCards, "user_id", onlyParam, "class")
+	p := newPage(s, "admin", readPrintedCards, "user_id", "class")
 	barcodes := newPage(s, "admin", readBarcodes)
 	return []auth.Route{
 		get(allCardsPath, access.Admins, p.show),
@@ -56,8 +56,8 @@ func readPrintedCards(r *request, d *ui.PrintedCards) error {
 	}
 
 	d.Printout = printoutOf(sel, groups, printPath, allCardsPath)
-	d.Plain = address(d.Path, "user_id", r.query.Text("user_id"), onlyParam, r.query.Text(onlyParam))
-	d.Classed = address(d.Path, "user_id", r.query.Text("user_id"), onlyParam, r.query.Text(onlyParam), "class", "true")
+	same := []string{"user_id", r.query.Text("user_id"), onlyParam, r.longParam(onlyParam)}
+	d.Plain, d.Classed = address(d.Path, same...), address(d.Path, append(same, "class", "true")...)
 	var missing []uint64
 	for _, g := range groups {
 		if err := recordCards(r, g.ID, g.People...); err != nil {
@@ -139,7 +139,7 @@ func (s *Site) issueCards(r *request, _ *form, _ *ui.PrintedCards) (next, error)
 		return errorPage(err), nil
 	}
 	err = people.IssueCards(r.Context(), r.Caller, s.Auth.Rand, sel)
-	return done(r.Route.Path, "cards_issued", onlyParam, r.query.Text(onlyParam)), err
+	return done(r.Route.Path, "cards_issued", onlyParam, r.longParam(onlyParam)), err
 }
 
 // replacePrintedCard replaces the card of the user in the query, and shows the new one.

@@ -27,7 +27,7 @@ import (
 const queuePath = "/admin/queue"
 
 func (s *Site) queueRoutes() []auth.Route {
-	p := newPage(s, "admin", s.readQueue, "reason", "where", "missing")
+	p := newPage(s, "admin", s.readQueue, "where")
 	return []auth.Route{
 		get(queuePath, access.Admins, p.show),
 		part(queuePath+"/numbers", access.Admins, p.part("queuenumbers")),
@@ -39,14 +39,15 @@ func (s *Site) queueRoutes() []auth.Route {
 
 // readQueue reads what waits and what failed on all nodes.
 func (s *Site) readQueue(r *request, d *ui.Queue) error {
+	reason, missing := r.longParam("reason"), r.longParam("missing")
 	if err := r.query.Done(); err != nil {
 		return err
 	}
-	if missing := r.query.Text("missing"); missing != "" {
+	if missing != "" {
 		d.Missing = strings.Split(missing, ",")
 	}
 	if d.Form.Problem == "" {
-		d.Reason, d.Where = r.query.Text("reason"), r.query.Text("where")
+		d.Reason, d.Where = reason, r.query.Text("where")
 	}
 
 	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)

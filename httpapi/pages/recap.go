@@ -20,8 +20,10 @@ import (
 
 const recapPath = "/recap"
 
+var recapParams = recap.Params("all", "start", "letters", "sort")
+
 func (s *Site) recapRoutes() []auth.Route {
-	p := newPage(s, "recap", readRecap, recap.Params("all", "start", "letters", "sort")...)
+	p := newPage(s, "recap", readRecap, recapParams...)
 	return []auth.Route{
 		get(recapPath, access.Staff.About(access.People), p.show).FromHome(),
 		post(recapPath, access.Admins, p.form(closeMonth)),
@@ -234,7 +236,12 @@ func uiOpenRolls(s recap.Sheet) ui.OpenRolls {
 
 // closeMonth closes the month in the query. It asks first while check-ins may be missing, or a session is not taken.
 func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
-	q := r.Query("group_id", "month", "lang", "did", "min_index") // The page has more, which select no month.
+	q := r.query
+	for _, name := range recapParams {
+		if q.Has(name) && name != "group_id" && name != "month" { // The other parameters select no month.
+			q.Wrong(name, invalid.Unknown)
+		}
+	}
 	sel := recap.ReadSelection(q, 0)
 	if q.Text("month") == "" {
 		q.Wrong("month", invalid.Missing)

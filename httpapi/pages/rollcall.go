@@ -21,7 +21,6 @@ import (
 const (
 	rollCallRoute = "/groups/{id}/roll-call"
 	maxRollForm   = 256 << 10 // bytes; holds four fields for each of attendance.MaxMissing members
-	maxOverruled  = 50        // members whom a URL names
 )
 
 // rollCallPath returns the URL of the roll call of a group in a session.
@@ -30,7 +29,7 @@ func rollCallPath(group uint64, day attendance.Day, session uint8) string {
 }
 
 func (s *Site) rollCallRoutes() []auth.Route {
-	p := newPage(s, "class", readRollCall, "date", "session", "all", "kept")
+	p := newPage(s, "class", readRollCall, "date", "session", "all")
 	class := access.Staff.About(access.OneGroup)
 	return []auth.Route{
 		get(rollCallRoute, class, p.show).FromHome(),
@@ -47,7 +46,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 	day, _ := r.query.Day("date")
 	session := uint8(r.query.Number("session", 1, attendance.MaxSessions, 0))
 	ticksAll := r.query.Flag("all") || d.Values.Has("all")
-	kept := strings.Split(r.query.Text("kept"), ".")
+	kept := r.readRanges("kept")
 
 	sent, err := sentAnswers(d.Values)
 	if err == nil { // Otherwise the action has reported the error, or no form was sent.
@@ -68,7 +67,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 			row := uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll)
 			d.Seats = append(d.Seats, row)
 			ticked += oneIf(row.IsTicked)
-			if slices.Contains(kept, fmt.Sprint(seat.ID)) {
+			if kept.has(seat.ID) {
 				d.Kept = append(d.Kept, seat.Name)
 			}
 		}
@@ -221,21 +220,20 @@ func isMostlyUnknown(r *request, t register.Answers) (is bool, _ error) {
 func afterRollCall(r *request, t register.Answers) (then next, _ error) {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
-		var kept []string
-		for _, user := range t.Overruled(call) {
-			kept = append(kept, fmt.Sprint(user))
+		if err != nil {
+			return err
 		}
 
-		switch {
+		switch kept := t.Overruled(call); {
 		case len(kept) > 0:
-			ids := strings.Join(kept[:min(len(kept), maxOverruled)], ".")
+			ids := rangesOf(kept).String()
 			then = done(rollCallRoute, "called", "date", t.Day.String(), "session", fmt.Sprint(t.Session), "kept", ids)
 		case call.IsOver && t.Day < tx.Today():
 			then = done("/groups/{id}", "called_earlier")
 		default:
 			then = done("/groups/{id}", "called")
 		}
-		return err
+		return nil
 	})
 	return then, err
 }

@@ -1,0 +1,133 @@
+package pages
+
+import (
+	"fmt"
+	"math/big"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance/invalid"
+)
+
+// idRanges is a set of ids in an address. Its ranges ascend and do not touch.
+//
+// A few ranges are written as 3-35.40-40. But a list that was imported in the order of the names scatters each class
+// over the ids of the whole school, and a proxy may refuse a redirect above 4 KiB. So a longer text is packed, to about
+// a quarter of a character for each id up to the highest, at worst.
+type idRanges []idRange
+
+type idRange struct{ first, last uint64 }
+
+const (
+	maxPlainRanges = 100 // bytes
+	packedMark     = "~"
+	packedBase     = 62
+)
+
+// readRanges returns the ids in a parameter; nil without it.
+func (r *request) readRanges(param string) idRanges {
+	text := r.longParam(param)
+	if text == "" {
+		return nil
+	}
+	ranges, ok := parseRanges(text)
+	if !ok {
+		r.query.Wrong(param, invalid.NotID)
+	}
+	return ranges
+}
+
+func rangesOf(ids []uint64) (all idRanges) {
+	for _, id := range slices.Sorted(slices.Values(ids)) {
+		if n := len(all); n > 0 && id <= all[n-1].last+1 {
+			all[n-1].last = id
+			continue
+		}
+		all = append(all, idRange{id, id})
+	}
+	return all
+}
+
+func (all idRanges) has(id uint64) bool {
+	return slices.ContainsFunc(all, func(r idRange) bool { return r.first <= id && id <= r.last })
+}
+
+// String returns the text that parseRanges reads.
+func (all idRanges) String() string {
+	parts := make([]string, len(all))
+	for i, r := range all {
+		parts[i] = fmt.Sprint(r.first, "-", r.last)
+	}
+	if plain := strings.Join(parts, "."); len(plain) <= maxPlainRanges {
+		return plain
+	}
+	return packedMark + all.pack()
+}
+
+func parseRanges(text string) (all idRanges, ok bool) {
+	if packed, isPacked := strings.CutPrefix(text, packedMark); isPacked {
+		return unpackRanges(packed)
+	}
+
+	for part := range strings.SplitSeq(text, ".") {
+		from, to, _ := strings.Cut(part, "-")
+		first, errFirst := strconv.ParseUint(from, 10, 63)
+		last, errLast := strconv.ParseUint(to, 10, 63)
+		if errFirst != nil || errLast != nil || first > last {
+			return nil, false
+		}
+		all = append(all, idRange{first, last})
+	}
+	return all, true
+}
+
+// pack returns the length of each gap and each range in Elias gamma code: a number of n bits follows n-1 zeros. The
+// first gap starts at id 0. The bits follow a 1, and are written as one number.
+func (all idRanges) pack() string {
+	bits := []byte{'1'}
+	var next uint64
+	for _, r := range all {
+		for _, length := range []uint64{r.first - next, r.last + 1 - r.first} {
+			binary := strconv.FormatUint(length, 2)
+			bits = append(bits, strings.Repeat("0", len(binary)-1)+binary...)
+		}
+		next = r.last + 1
+	}
+
+	number, _ := new(big.Int).SetString(string(bits), 2)
+	return number.Text(packedBase)
+}
+
+func unpackRanges(text string) (all idRanges, ok bool) {
+	number, ok := new(big.Int).SetString(text, packedBase)
+	if !ok || number.Sign() <= 0 {
+		return nil, false
+	}
+
+	var next uint64
+	for bits := number.Text(2)[1:]; bits != ""; {
+		gap, rest := cutGamma(bits)
+		size, rest := cutGamma(rest)
+		if gap == 0 || size == 0 {
+			return nil, false
+		}
+		first := next + gap
+		all = append(all, idRange{first, first + size - 1})
+		next, bits = first+size, rest
+	}
+	return all, len(all) > 0
+}
+
+// cutGamma returns the number with which some bits start, and the rest. The number is 0 if they start with none.
+func cutGamma(bits string) (n uint64, rest string) {
+	zeros := strings.IndexByte(bits, '1')
+	if zeros < 0 || 2*zeros >= len(bits) {
+		return 0, ""
+	}
+	n, err := strconv.ParseUint(bits[zeros:2*zeros+1], 2, 63)
+	if err != nil {
+		return 0, ""
+	}
+	return n, bits[2*zeros+1:]
+}
