@@ -191,7 +191,6 @@ linters:
             - github.com/hadir-school/hadir/jobs
             - github.com/hadir-school/hadir/export/report
             - github.com/hadir-school/hadir/export/gateway
-            - github.com/hadir-school/hadir/export/exporttest
             - github.com/hadir-school/hadir/cluster
             - github.com/hadir-school/hadir/fsm
             - github.com/hadir-school/hadir/store

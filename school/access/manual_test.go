@@ -96,6 +96,7 @@ func daysInCell(cell string) int {
 }
 
 func daysInCode(who standing, w whom, what action) int {
+	const monday attendance.Day = 20_780
 	var held standings
 	held[who] = true
 	duties := Duties{today: monday, deskDays: []attendance.Day{monday}}

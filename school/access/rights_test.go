@@ -1,11 +1,14 @@
-package access
+package access_test
 
 import (
 	"slices"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
+
+type Scope = access.Scope
 
 func views(day attendance.Day) question {
 	return func(s *Scope, person uint64) error { return s.ToView(day.Only()).NeedAll(person, day.Only()) }
@@ -31,15 +34,15 @@ func oversees(s *Scope, person uint64) error { return s.ToOverseeStaff().Need(pe
 
 type example struct {
 	want string // see school.reached
-	who  signIn
+	who  access.SignIn
 }
 
 func (s *school) check(questions []question, examples []example) {
-	s.t.Helper()
+	s.T.Helper()
 	for i, e := range examples {
 		got := s.reached(e.who, questions...)
 		if got != e.want {
-			s.t.Errorf("example %d at %s:\n got %s\nwant %s", i+1, s.Now(), got, e.want)
+			s.T.Errorf("example %d at %s:\n got %s\nwant %s", i+1, s.Clock.Now(), got, e.want)
 		}
 	}
 }
@@ -48,7 +51,7 @@ func (s *school) check(questions []question, examples []example) {
 // in the office.
 func TestRightsOfEachStanding(t *testing.T) {
 	s := newSchool(t)
-	s.at(tuesday, "12:00")
+	s.At(tuesday, "12:00")
 
 	s.check([]question{
 		(*Scope).Need, views(tuesday), views(monday), changes(tuesday), changes(monday),
@@ -66,12 +69,12 @@ func TestRightsOfEachStanding(t *testing.T) {
 		{".... abcd abcd .... .... .... abcd abcd abcd ....", user(thePrincipal)},
 		{".... abc. abc. .... .... .... abc. .... abc. ....", user(theCounsellor)},
 		{"a... a... a... a... a... a... a... a... .... ....", guardianOfAni},
-		{"abcd abcd abcd abcd abcd abcd abcd abcd .... ....", device(deviceOfSite)},
-		{"a... a... a... a... a... a... a... a... .... ....", device(deviceOf7A)},
+		{"abcd abcd abcd abcd abcd abcd abcd abcd .... ....", access.AsDevice(deviceOfSite)},
+		{"a... a... a... a... a... a... a... a... .... ....", access.AsDevice(deviceOf7A)},
 
 		// A route for one's own account leaves out the class and the duty.
-		{".... .... .... .... .... .... .... .... .... ....", userOn(Themselves, teacherOf7A)},
-		{".... .... .... .... .... .... .... .... .... ....", userOn(Themselves, tuesdaysDesk)},
+		{".... .... .... .... .... .... .... .... .... ....", access.AsUser(access.Themselves, teacherOf7A)},
+		{".... .... .... .... .... .... .... .... .... ....", access.AsUser(access.Themselves, tuesdaysDesk)},
 	})
 }
 
@@ -80,8 +83,8 @@ func TestRightsOfSeveralStandingsAddUp(t *testing.T) {
 	s.addDuty(teacherOf7A, attendance.FrontDeskDuty, tuesday, tuesday)
 	s.addDuty(theCounsellor, attendance.FrontDeskDuty, tuesday, tuesday)
 	s.addDuty(thePrincipal, attendance.FrontDeskDuty, tuesday, tuesday)
-	s.do(attendance.PutUser{UserID: budi, Active: new(false)})
-	s.at(tuesday, "00:30")
+	s.Do(attendance.PutUser{UserID: budi, Active: new(false)})
+	s.At(tuesday, "00:30")
 
 	s.check([]question{views(monday), changes(monday), seesNumbers(tuesday), (*Scope).NeedGuardians}, []example{
 		{"a.c. a.c. a... a.cd", user(teacherOf7A)},
@@ -104,34 +107,34 @@ func TestFrontDeskKeepsTheNightOfItsDay(t *testing.T) {
 		{"10:00", none, "abcd ..c. abcd ..c. abcd abcd"},
 		{"10:01", none, "abcd .... abcd .... abcd abcd"},
 	} {
-		s.at(tuesday, c.time)
+		s.At(tuesday, c.time)
 		s.check(questions, []example{{c.mondays, user(mondaysDesk)}, {c.tuesdays, user(tuesdaysDesk)}})
 	}
 }
 
 func TestDutyBeginsWhenItsSessionOpens(t *testing.T) {
 	s := newSchool(t)
-	s.addSchedule(3, class7B, attendance.NewHours(30, 5*60))
+	s.addSchedule(class7B, attendance.NewHours(30, 5*60))
 	questions := []question{views(monday), views(tuesday), changes(monday), changes(tuesday), (*Scope).NeedNow}
 
-	s.at(monday, "22:59")
+	s.At(monday, "22:59")
 	s.check(questions, []example{{".... .... .... .... ....", user(tuesdaysDesk)}})
 
-	s.at(monday, "23:00")
+	s.At(monday, "23:00")
 	s.check(questions, []example{{"abcd .b.. .... .b.. .b..", user(tuesdaysDesk)}})
 }
 
 func TestFrontDeskSeesSingleDays(t *testing.T) {
 	s := newSchool(t)
 	week := attendance.Period{Since: monday, Until: friday + 1}
-	s.at(monday, "09:00")
+	s.At(monday, "09:00")
 	s.read(user(mondaysDesk), func(desk *Scope) {
 		if !desk.ToView(monday.Only()).Everyone() || desk.ToView(week).Everyone() || desk.ToChange(week).Everyone() {
 			t.Error("the front desk must have everyone for Monday, and not for the week")
 		}
 	})
 
-	s.at(tuesday, "00:30")
+	s.At(tuesday, "00:30")
 	s.read(user(tuesdaysDesk), func(desk *Scope) {
 		weekend := attendance.Period{Since: friday - 7, Until: monday}
 		for days, want := range map[attendance.Period]attendance.Period{
@@ -178,8 +181,8 @@ func TestDayBelongsToTheClassOfThatDay(t *testing.T) {
 		},
 	} {
 		s := newSchool(t)
-		s.at(wednesday, "05:00")
-		s.do(c.onWednesday...)
+		s.At(wednesday, "05:00")
+		s.Do(c.onWednesday...)
 
 		for teacher, want := range c.daysOfAni {
 			s.read(user(teacher), func(scope *Scope) {
@@ -195,8 +198,8 @@ func TestDayBelongsToTheClassOfThatDay(t *testing.T) {
 func TestNewTeacherGetsTheDaysSinceJuly(t *testing.T) {
 	s := newSchool(t)
 	july := (monday + 300).FirstOfSchoolYear()
-	s.at(july+30, "05:00")
-	s.do(attendance.PutGroup{GroupID: class7A, AddTeachers: []uint64{teacherOf7B}})
+	s.At(july+30, "05:00")
+	s.Do(attendance.PutGroup{GroupID: class7A, AddTeachers: []uint64{teacherOf7B}})
 
 	s.check([]question{views(july - 1), views(july)}, []example{{".b.. ab..", user(teacherOf7B)}})
 }

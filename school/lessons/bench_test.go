@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/schooltest"
 )
 
 const (
@@ -32,8 +33,8 @@ func BenchmarkYear(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
-				n, err := read(s, user, f)
-				s.must(err)
+				n, err := schooltest.Read(s.School, user, f)
+				s.Must(err)
 				b.ReportMetric(float64(n), "items")
 			}
 		})
@@ -44,7 +45,7 @@ func BenchmarkYear(b *testing.B) {
 	}
 
 	measure("recap without lessons", admin, readRecap)
-	s.do(lessons...)
+	s.Do(lessons...)
 	measure("recap with lessons", admin, readRecap)
 	measure("semester of a teacher", teacher, func(scope *access.Scope) (int, error) {
 		page, _, err := List{Days: semester, TeacherID: teacher}.Page(scope)
@@ -67,12 +68,11 @@ func BenchmarkYear(b *testing.B) {
 // addClasses returns the pupils of new classes, whose ids follow that of the club.
 func (s *school) addClasses() (classes [][]uint64) {
 	var pupils []uint64
-	for i := range uint64(benchClasses * benchSize) {
-		s.do(newUser(fmt.Sprint("Siswa ", i), attendance.Student))
-		pupils = append(pupils, dewi+1+i)
+	for i := range benchClasses * benchSize {
+		pupils = append(pupils, s.AddUser(fmt.Sprint("Siswa ", i), attendance.Student))
 	}
 	for members := range slices.Chunk(pupils, benchSize) {
-		s.addGroup(fmt.Sprint("X-", len(classes)), attendance.Class, members)
+		s.AddGroup(fmt.Sprint("X-", len(classes)), attendance.Class, members)
 		classes = append(classes, members)
 	}
 	return classes
@@ -115,11 +115,11 @@ func (s *school) passDay(day attendance.Day, classes [][]uint64, isRead bool) (l
 	}
 
 	if isRead {
-		s.at(day, "06:45")
-		s.do(notes...)
-		s.checkIn(attendance.In, come...)
-		s.at(day, "14:30")
-		s.checkIn(attendance.Out, come...)
+		s.At(day, "06:45")
+		s.Do(notes...)
+		s.CheckIn(attendance.In, come...)
+		s.At(day, "14:30")
+		s.CheckIn(attendance.Out, come...)
 	}
 	return lessons
 }

@@ -9,12 +9,13 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/schooltest"
 )
 
 func (s *school) draft(l attendance.Lesson) Draft {
-	s.t.Helper()
-	d, err := read(s, teacher, func(scope *access.Scope) (Draft, error) { return NewDraft(scope, l) })
-	s.must(err)
+	s.T.Helper()
+	d, err := schooltest.Read(s.School, teacher, func(scope *access.Scope) (Draft, error) { return NewDraft(scope, l) })
+	s.Must(err)
 	return d
 }
 
@@ -36,32 +37,32 @@ func wantSeats(t *testing.T, d Draft, want string) {
 
 func TestDraftTicksThoseAtSchool(t *testing.T) {
 	s := newSchool(t)
-	s.at(monday, "06:55")
-	s.checkIn(attendance.In, ani, citra)
-	s.at(monday, "08:30")
-	s.checkIn(attendance.Out, citra)
+	s.At(monday, "06:55")
+	s.CheckIn(attendance.In, ani, citra)
+	s.At(monday, "08:30")
+	s.CheckIn(attendance.Out, citra)
 
-	s.at(monday, "08:58")
+	s.At(monday, "08:58")
 	d := s.draft(inGroup(class7A))
 	wantSeats(t, d, "Ani present:present, Budi absent:missing, Citra present:missing")
 	if d.First != 3 || d.From.String() != "08:45" || d.Until.String() != "09:30" || d.OffersRoll {
 		t.Errorf("the draft is %+v", d)
 	}
 
-	s.checkIn(attendance.In, budi)
+	s.CheckIn(attendance.In, budi)
 	permit := attendance.Note{UserID: ani, Dates: attendance.Dates{First: monday, Last: monday}}
 	permit.Code, permit.State = attendance.Excused, attendance.Approved
 	permit.From = attendance.Bound{Set: true, At: 8*60 + 50}
-	s.put(permit)
+	s.Put(permit)
 	wantSeats(t, s.draft(inGroup(class7A)), "Ani present:missing, Budi late:present, Citra present:missing")
 
-	s.at(monday+5, "08:00")
+	s.At(monday+5, "08:00")
 	wantSeats(t, s.draft(inGroup(class7B)), "Dewi no_school:")
 }
 
 func TestDraftOfAClassThatIsNotTakenOffersTheRollCall(t *testing.T) {
 	s := newSchool(t)
-	s.at(monday, "07:20")
+	s.At(monday, "07:20")
 	d := s.draft(inGroup(class7A))
 	wantSeats(t, d, "Ani not_yet:, Budi not_yet:, Citra not_yet:")
 
@@ -72,7 +73,7 @@ func TestDraftOfAClassThatIsNotTakenOffersTheRollCall(t *testing.T) {
 		t.Errorf("offered: %v, saved: %v", d.OffersRoll, saved.IsRoll)
 	}
 
-	s.at(monday, "08:00")
+	s.At(monday, "08:00")
 	d = s.draft(inGroup(class7A))
 	wantSeats(t, d, "Ani present:present, Budi absent:missing, Citra present:present")
 	if d.OffersRoll {
@@ -82,14 +83,14 @@ func TestDraftOfAClassThatIsNotTakenOffersTheRollCall(t *testing.T) {
 
 func TestDraftFollowsTheLastLessonOfItsSubject(t *testing.T) {
 	s := newSchool(t)
-	s.at(monday, "12:00")
+	s.At(monday, "12:00")
 	e := maths(monday)
 	e.Topic, e.Answers = "Pecahan", map[uint64]Answer{ani: Missing, budi: Present, citra: NotPart}
 	first := s.teach(e)
 	s.teach(Entry{GroupID: class7B, Date: e.Date, First: "5", Subject: "Fisika", State: "cancelled"})
 	e.Subject = "Agama"
 	_, err := s.save(homeroom, e)
-	s.must(err)
+	s.Must(err)
 
 	again := inGroup(class7A)
 	again.HasPeriods = true
@@ -98,23 +99,25 @@ func TestDraftFollowsTheLastLessonOfItsSubject(t *testing.T) {
 		t.Errorf("the existing lesson is %d", d.Existing)
 	}
 
-	s.at(monday+1, "06:55")
-	s.do(attendance.Join{GroupID: class7A, Users: []uint64{dewi}, Period: (monday + 1).Onwards()})
-	s.checkIn(attendance.In, ani, budi, citra, dewi)
+	s.At(monday+1, "06:55")
+	s.Do(attendance.Join{GroupID: class7A, Users: []uint64{dewi}, Period: (monday + 1).Onwards()})
+	s.CheckIn(attendance.In, ani, budi, citra, dewi)
 	d := s.draft(inGroup(class7A))
 	wantSeats(t, d, "Ani present:present, Budi present:present, Citra present:not_part, Dewi present:present")
 	if got := fmt.Sprintln(d.Title, d.LastTopic, d.Subjects); got != "Matematika Pecahan [Matematika Fisika Agama]\n" {
 		t.Errorf("the draft has %s", got)
 	}
 
-	d, err = read(s, teacher, func(scope *access.Scope) (Draft, error) { return ReadDraft(scope, first.ID) })
-	s.must(err)
+	d, err = schooltest.Read(s.School, teacher, func(scope *access.Scope) (Draft, error) {
+		return ReadDraft(scope, first.ID)
+	})
+	s.Must(err)
 	wantSeats(t, d, "Ani absent:missing, Budi absent:present, Citra absent:not_part")
 }
 
 func TestFormOfAnOlderVersionIsRefused(t *testing.T) {
 	s := newSchool(t)
-	s.at(monday, "12:00")
+	s.At(monday, "12:00")
 	first, e := s.teach(maths(monday)), maths(monday)
 	e.ID, e.Seq = first.ID, first.Seq
 	e.First, e.Last = "", ""
@@ -131,7 +134,7 @@ func TestFormOfAnOlderVersionIsRefused(t *testing.T) {
 
 func TestInvalidFormNamesItsField(t *testing.T) {
 	s := newSchool(t)
-	s.at(monday, "12:00")
+	s.At(monday, "12:00")
 	for want, change := range map[string]func(*Entry){
 		"date":  func(e *Entry) { e.Date = "besok" },
 		"first": func(e *Entry) { e.First, e.Last = "tiga", "" },
@@ -150,18 +153,18 @@ func TestInvalidFormNamesItsField(t *testing.T) {
 }
 
 func (s *school) wantSuggestions(day attendance.Day, want ...string) {
-	s.t.Helper()
-	all, err := read(s, teacher, func(scope *access.Scope) ([]attendance.Lesson, error) {
+	s.T.Helper()
+	all, err := schooltest.Read(s.School, teacher, func(scope *access.Scope) ([]attendance.Lesson, error) {
 		return Suggestions(scope, day)
 	})
-	s.must(err)
+	s.Must(err)
 
 	var got []string
 	for _, l := range all {
 		got = append(got, fmt.Sprint(l.From, " ", l.Title))
 	}
 	if !slices.Equal(got, want) {
-		s.t.Errorf("the suggestions for %s are %q, want %q", day, got, want)
+		s.T.Errorf("the suggestions for %s are %q, want %q", day, got, want)
 	}
 }
 
@@ -170,28 +173,28 @@ func TestLastTwoWeeksAreTheSuggestions(t *testing.T) {
 	task := func(day attendance.Day, period, subject string) Entry {
 		return Entry{GroupID: class7B, Date: day.String(), First: period, Subject: subject, State: "task"}
 	}
-	s.at(monday, "12:00")
+	s.At(monday, "12:00")
 	s.teach(task(monday, "1", "Fisika"))
 	s.teach(task(monday, "4", "Kimia"))
 
-	s.at(monday+7, "12:00")
+	s.At(monday+7, "12:00")
 	s.teach(maths(monday + 7))
 	substitute := task(monday+7, "6", "Agama")
 	substitute.ForID = homeroom
 	s.teach(substitute)
 
-	s.at(monday+14, "09:00")
+	s.At(monday+14, "09:00")
 	s.wantSuggestions(monday + 11)
 	s.wantSuggestions(monday+14, "07:15 Fisika", "08:45 Matematika")
 
 	short := attendance.SpecialDay{Name: "Rapat", Dates: attendance.Dates{First: monday + 14, Last: monday + 14}}
 	short.Sessions = []attendance.Hours{attendance.NewHours(7*60, 11*60)}
-	s.put(short)
+	s.Put(short)
 	s.teach(task(monday+14, "1", "Fisika"))
 	s.wantSuggestions(monday+14, "08:15 Matematika")
 
 	short.Sessions, short.Groups = nil, []uint64{class7A}
-	s.put(short)
+	s.Put(short)
 	s.wantSuggestions(monday + 14)
 }
 
@@ -201,8 +204,10 @@ func TestTeacherPicksAnyClassAndOwnDepartments(t *testing.T) {
 		teacher: "[{1 7A} {2 7B}]", coach: "[{1 7A} {2 7B} {3 Pramuka}]", admin: "[{1 7A} {2 7B} {3 Pramuka}]",
 		ani: "[]",
 	} {
-		got, err := read(s, user, func(scope *access.Scope) ([]Named, error) { return Groups(scope, monday) })
-		if fmt.Sprint(got) != want || err != nil {
+		got, err := schooltest.Read(s.School, user, func(scope *access.Scope) ([]Named, error) {
+			return Groups(scope, monday)
+		})
+		if err != nil || fmt.Sprint(got) != want {
 			t.Errorf("user %d has %v, want %s: %v", user, got, want, err)
 		}
 	}
@@ -210,23 +215,23 @@ func TestTeacherPicksAnyClassAndOwnDepartments(t *testing.T) {
 
 func TestLessonsOfAPupilHaveNoOtherPupil(t *testing.T) {
 	s := newSchool(t)
-	s.at(monday, "06:55")
-	s.checkIn(attendance.In, ani)
-	s.at(monday, "12:00")
+	s.At(monday, "06:55")
+	s.CheckIn(attendance.In, ani)
+	s.At(monday, "12:00")
 	e := maths(monday)
 	e.Answers[ani] = Missing
 	s.teach(e)
 
 	ofAni := func(scope *access.Scope) ([]Marked, error) { return OfPupil(scope, ani, monday.Only().Widen(3)) }
 	for _, user := range []uint64{ani, homeroom} {
-		all, err := read(s, user, ofAni)
+		all, err := schooltest.Read(s.School, user, ofAni)
 		want := []Mark{{ani, attendance.LessonMark{Code: attendance.Skipped}}}
 		if err != nil || len(all) != 1 || len(all[0].Pupils()) != 0 || !slices.Equal(all[0].Marks, want) {
 			t.Errorf("user %d has %+v: %v", user, all, err)
 		}
 	}
 	for _, user := range []uint64{budi, teacher} {
-		if _, err := read(s, user, ofAni); !problem.IsCode(err, problem.CodeForbidden) {
+		if _, err := schooltest.Read(s.School, user, ofAni); !problem.IsCode(err, problem.CodeForbidden) {
 			t.Errorf("user %d: %v", user, err)
 		}
 	}

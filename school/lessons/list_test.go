@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/schooltest"
 )
 
 func TestPageEndsAfterManyLessonsOfOthersAndLosesNone(t *testing.T) {
@@ -13,7 +14,7 @@ func TestPageEndsAfterManyLessonsOfOthersAndLosesNone(t *testing.T) {
 	pupils := map[uint64][]uint64{class7A: {budi}, class7B: {dewi}, club: {ani}}
 	days := maxExamined/(len(pupils)*attendance.MaxLessons) + 3
 	for day := monday; day < monday+attendance.Day(days); day++ {
-		s.at(day, "15:00")
+		s.At(day, "15:00")
 		var all []attendance.Body
 		for group := range pupils {
 			for i := range attendance.Minute(attendance.MaxLessons) {
@@ -25,17 +26,17 @@ func TestPageEndsAfterManyLessonsOfOthersAndLosesNone(t *testing.T) {
 				all = append(all, attendance.PutFact{Content: l})
 			}
 		}
-		s.do(all...)
+		s.Do(all...)
 	}
 
 	l := List{Days: attendance.Always(), TeacherID: coach, Limit: 200}
 	var sizes []int
 	for len(sizes) == 0 || l.After != 0 {
-		page, err := read(s, admin, func(scope *access.Scope) (page []Marked, err error) {
+		page, err := schooltest.Read(s.School, admin, func(scope *access.Scope) (page []Marked, err error) {
 			page, l.After, err = l.Page(scope)
 			return page, err
 		})
-		s.must(err)
+		s.Must(err)
 		sizes = append(sizes, len(page))
 	}
 	if len(sizes) != 2 || sizes[0]+sizes[1] != days {
@@ -46,10 +47,10 @@ func TestPageEndsAfterManyLessonsOfOthersAndLosesNone(t *testing.T) {
 func TestListOfAGroupThatDoesNotExistIsEmpty(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	s.at(monday, "11:00")
+	s.At(monday, "11:00")
 	s.teach(maths(monday))
 	for group, want := range map[uint64]int{class7A: 1, 1<<32 + class7A: 0} {
-		all, err := read(s, admin, List{Days: monday.Only(), GroupID: group}.Unmarked)
+		all, err := schooltest.Read(s.School, admin, List{Days: monday.Only(), GroupID: group}.Unmarked)
 		if err != nil || len(all) != want {
 			t.Errorf("group %d has %d lessons, want %d: %v", group, len(all), want, err)
 		}

@@ -12,7 +12,6 @@ import (
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/today"
 	"github.com/hadir-school/hadir/school/register/untaken"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/slots"
 )
 
@@ -34,24 +33,12 @@ type indexes struct {
 
 func newIndexes(t *testing.T, seed uint64) *indexes {
 	x := &indexes{school: newSchool(t, seed), seen: make(map[string]int)}
-	x.mustDo(attendance.PutUser{Name: "Teacher", Role: attendance.Teacher, Active: new(true)})
-	for x.meta().Seq < 100 { // A history of some length keeps the recent events from being pruned.
-		x.mustDo(attendance.Audit{Action: "noise"})
+	x.Do(attendance.PutUser{Name: "Teacher", Role: attendance.Teacher, Active: new(true)})
+	for x.Meta().Seq < 100 { // A history of some length keeps the recent events from being pruned.
+		x.Do(attendance.Audit{Action: "noise"})
 	}
-	x.founded = len(x.log)
+	x.founded = x.Entries()
 	return x
-}
-
-func (x *indexes) mustDo(body attendance.Body) {
-	x.t.Helper()
-	if !x.do(body) {
-		x.t.Fatalf("refused: %+v", body)
-	}
-}
-
-func (x *indexes) meta() (m store.Meta) {
-	x.view(func(s *access.Scope) { m = s.Meta() })
-	return m
 }
 
 func doubtfulCheckIn(user uint64) attendance.CheckIn {
@@ -62,13 +49,13 @@ func doubtfulCheckIn(user uint64) attendance.CheckIn {
 // request returns a new request of the teacher, or the decision about an earlier one.
 func (x *indexes) request() attendance.Body {
 	note := attendance.Note{
-		UserID: teacher, Dates: attendance.Dates{First: x.today(), Last: x.today()}, Code: attendance.Sick,
+		UserID: teacher, Dates: attendance.Dates{First: x.Today(), Last: x.Today()}, Code: attendance.Sick,
 		State: attendance.Requested,
 	}
 	put := attendance.PutFact{Content: note}
 	x.view(func(s *access.Scope) {
 		listed, err := new(facts.Requests).List(s)
-		x.must(err)
+		x.Must(err)
 		if len(listed) > x.IntN(3) {
 			old := pick(x.school, listed...)
 			old.Note.State = pick(x.school, attendance.Approved, attendance.Refused, attendance.Requested)
@@ -81,8 +68,8 @@ func (x *indexes) request() attendance.Body {
 // live lets some time pass, in which commands are decided. The indexes are read after only some of them.
 func (x *indexes) live(commands int) {
 	for range commands {
-		x.clock.Advance(time.Duration(x.IntN(600)) * time.Second)
-		x.do(pick(x.school, x.event(), x.event(), x.request(), attendance.Body(doubtfulCheckIn(x.pupil()))))
+		x.Clock.Advance(time.Duration(x.IntN(600)) * time.Second)
+		x.Try(pick(x.school, x.event(), x.event(), x.request(), attendance.Body(doubtfulCheckIn(x.pupil()))))
 		if x.IntN(2) == 0 {
 			x.view(x.check)
 		}
@@ -91,36 +78,27 @@ func (x *indexes) live(commands int) {
 
 // restore goes back to a backup, and lets the new history grow past the old one before the next read.
 func (x *indexes) restore() {
-	before := x.meta()
-	x.log = x.log[:max(x.founded, len(x.log)-x.IntN(15))]
-	x.openState()
-	_, err := x.machine.Apply(x.log)
-	x.must(err)
-	x.must(x.state.Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Epoch = before.Epoch + 1 })
-		return nil
-	}))
-
+	x.Restore(max(x.founded, x.Entries()-x.IntN(15)))
 	for range pick(x.school, 0, 20) {
-		x.do(x.event())
+		x.Try(x.event())
 	}
 }
 
 // prune deletes the old events after a holiday. The indexes have read them, or not.
 func (x *indexes) prune() {
-	x.do(x.request())
-	before, floor := x.meta(), x.now()+1
-	x.clock.Advance(30 * 24 * time.Hour)
+	x.Try(x.request())
+	before, floor := x.Meta(), x.Now()+1
+	x.Clock.Advance(30 * 24 * time.Hour)
 	for range 8 { // The generator refers to so many events.
-		x.mustDo(attendance.Audit{Action: "noise"})
+		x.Do(attendance.Audit{Action: "noise"})
 	}
 	if x.IntN(2) == 0 {
 		x.view(x.check)
 	}
 
-	x.mustDo(attendance.Prune{Floor: floor, ThroughSeq: before.Seq})
-	x.mustDo(attendance.Audit{Action: "noise"}) // A later entry deletes the events.
-	if x.meta().FirstSeq > before.FirstSeq {
+	x.Do(attendance.Prune{Floor: floor, ThroughSeq: before.Seq})
+	x.Do(attendance.Audit{Action: "noise"}) // A later entry deletes the events.
+	if x.Meta().FirstSeq > before.FirstSeq {
 		x.seen["pruning"]++
 	}
 }
@@ -128,41 +106,41 @@ func (x *indexes) prune() {
 // shift runs the school with a clock that is ahead, corrects the clock, and moves what the clock has dated wrongly.
 func (x *indexes) shift() {
 	ahead := pick(x.school, 20*time.Minute, 24*time.Hour)
-	x.clock.Advance(ahead)
-	s := attendance.Shift{First: x.meta().Seq + 1, By: -attendance.Millis(ahead.Milliseconds())}
-	s.From, s.State = x.now(), attendance.ShiftRunning
+	x.Clock.Advance(ahead)
+	s := attendance.Shift{First: x.Meta().Seq + 1, By: -attendance.Millis(ahead.Milliseconds())}
+	s.From, s.State = x.Now(), attendance.ShiftRunning
 	x.live(10)
-	x.mustDo(attendance.Audit{Action: "noise"})
-	s.Last, s.Until = x.meta().Seq, x.now()+1
+	x.Do(attendance.Audit{Action: "noise"})
+	s.Last, s.Until = x.Meta().Seq, x.Now()+1
 
-	x.clock.Advance(-ahead)
-	x.mustDo(attendance.SetClock{Clock: x.now()})
+	x.Clock.Advance(-ahead)
+	x.Do(attendance.SetClock{Clock: x.Now()})
 	x.view(func(scope *access.Scope) {
 		x.check(scope)
 		for _, err := range scope.Shifted(s) {
-			x.must(err)
+			x.Must(err)
 			x.seen["shifted event"]++
 		}
 	})
-	x.mustDo(attendance.PutShift{Shift: s})
+	x.Do(attendance.PutShift{Shift: s})
 }
 
 // readOlderState reads the indexes in one state after they have followed a newer one.
 func (x *indexes) readOlderState() {
 	x.view(func(older *access.Scope) {
-		x.do(pick(x.school, x.event(), x.lateEvent(), x.request(), attendance.Body(doubtfulCheckIn(x.pupil()))))
+		x.Try(pick(x.school, x.event(), x.lateEvent(), x.request(), attendance.Body(doubtfulCheckIn(x.pupil()))))
 		x.view(x.check)
 
 		x.compare(&x.rolls, older)
 		x.checkSuspects(older)
 		// These may return the newer result. The next check shows that the older state has not damaged them.
 		_, err := x.requests.List(older)
-		x.must(err)
+		x.Must(err)
 		x.totals(&x.counter, older)
 		x.recent(&x.untaken, older)
-		days := attendance.Period{Since: x.today() - 20, Until: x.today()}
-		_, err = x.past.Read(older.ReadTx, []uint64{2, 3, 4, 5}, days, x.now())
-		x.must(err)
+		days := attendance.Period{Since: x.Today() - 20, Until: x.Today()}
+		_, err = x.past.Read(older.ReadTx, []uint64{2, 3, 4, 5}, days, x.Now())
+		x.Must(err)
 	})
 }
 
@@ -178,18 +156,18 @@ func (x *indexes) check(s *access.Scope) {
 	x.seen["arrival"] += totals.People.Arrived
 
 	got, err := x.requests.List(s)
-	x.must(err)
+	x.Must(err)
 	want, err := new(facts.Requests).List(s)
-	x.must(err)
+	x.Must(err)
 	x.equal("requests", got, want)
 	x.seen["request"] += len(want)
 }
 
 func (x *indexes) checkSuspects(s *access.Scope) {
 	got, err := x.suspects.Doubtful(s)
-	x.must(err)
+	x.Must(err)
 	want, err := new(Suspects).Doubtful(s)
-	x.must(err)
+	x.Must(err)
 	x.equal("doubts", got, want)
 	x.seen["doubt"] += len(want.Flagged)
 }
@@ -202,10 +180,10 @@ func (x *indexes) checkUntaken(s *access.Scope) {
 
 func (x *indexes) recent(index *untaken.Index, s *access.Scope) (all []untaken.Session) {
 	groups, err := s.AllGroups()
-	x.must(err)
+	x.Must(err)
 	for _, g := range groups {
 		sessions, err := index.Recent(s, g)
-		x.must(err)
+		x.Must(err)
 		all = append(all, sessions...)
 	}
 	return all
@@ -213,17 +191,17 @@ func (x *indexes) recent(index *untaken.Index, s *access.Scope) (all []untaken.S
 
 func (x *indexes) totals(c *today.Counter, s *access.Scope) today.Totals {
 	totals, done, err := c.Step(s.ReadTx, s.Now())
-	x.must(err)
+	x.Must(err)
 	if !done {
-		x.t.Fatal("a small school is not counted in one step")
+		x.T.Fatal("a small school is not counted in one step")
 	}
 	return totals
 }
 
 func (x *indexes) equal(what string, got, want any) {
-	x.t.Helper()
+	x.T.Helper()
 	if !reflect.DeepEqual(got, want) {
-		x.t.Fatalf("%s at %v:\n got %+v\nwant %+v", what, x.clock.Now(), got, want)
+		x.T.Fatalf("%s at %v:\n got %+v\nwant %+v", what, x.Clock.Now(), got, want)
 	}
 }
 
@@ -238,8 +216,8 @@ func TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			x := newIndexes(t, seed)
 			x.seen = seen
-			x.mustDo(attendance.PutGroup{GroupID: 1, AddMembers: []uint64{2, 3, 4, 5, 6, 7}}) // It can be not taken.
-			x.founded = len(x.log)
+			x.Do(attendance.PutGroup{GroupID: 1, AddMembers: []uint64{2, 3, 4, 5, 6, 7}}) // It can be not taken.
+			x.founded = x.Entries()
 			for range 30 {
 				x.live(8)
 				pick(x.school, x.restore, x.prune, x.shift, x.shift, x.readOlderState)()
@@ -257,16 +235,16 @@ func TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts(t *testing.T) {
 // The clock is two days ahead during a check-in, and is then corrected. The list is next read two days later.
 func TestDoubtOfAWrongClockIsForgottenWhenItsDayComes(t *testing.T) {
 	x := newIndexes(t, 0)
-	x.clock.Advance(48 * time.Hour)
-	x.mustDo(doubtfulCheckIn(2))
+	x.Clock.Advance(48 * time.Hour)
+	x.Do(doubtfulCheckIn(2))
 	x.view(x.checkSuspects)
 	if x.seen["doubt"] != 1 {
 		t.Fatal("the check-in is not doubtful")
 	}
 
-	x.clock.Advance(-48 * time.Hour)
-	x.mustDo(attendance.SetClock{Clock: x.now()})
-	x.clock.Advance(48 * time.Hour)
+	x.Clock.Advance(-48 * time.Hour)
+	x.Do(attendance.SetClock{Clock: x.Now()})
+	x.Clock.Advance(48 * time.Hour)
 	x.view(x.checkSuspects)
 }
 
@@ -274,24 +252,24 @@ func TestDoubtOfAWrongClockIsForgottenWhenItsDayComes(t *testing.T) {
 // night while it goes on for the others.
 func TestPersonWhoLeavesARunningNightIsNoLongerCounted(t *testing.T) {
 	x := newIndexes(t, 0)
-	day := x.today() + 10
+	day := x.Today() + 10
 	assign := func(a attendance.Assignment, hours ...attendance.Hours) {
 		v := attendance.Version{Since: day, Week: attendance.Week{hours, hours, hours, hours, hours, hours, hours}}
-		x.mustDo(attendance.PutFact{Content: attendance.Schedule{Name: "N", Versions: []attendance.Version{v}}})
-		x.mustDo(attendance.PutFact{Content: a})
+		x.Do(attendance.PutFact{Content: attendance.Schedule{Name: "N", Versions: []attendance.Version{v}}})
+		x.Do(attendance.PutFact{Content: a})
 	}
 	night, early := attendance.NewHours(22*60, 30*60), attendance.NewHours(30, 5*60)
 	assign(attendance.Assignment{ScheduleID: classes + 1, GroupID: 1, Period: day.Onwards()}, night)
 	assign(attendance.Assignment{ScheduleID: classes + 2, UserID: 2, Period: (day + 1).Only()}, early)
 
-	x.clock.Set(x.zone.At(day, 22*60).Time())
-	x.mustDo(attendance.CheckIn{UserID: 2, Kind: attendance.In})
-	x.mustDo(attendance.CheckIn{UserID: 3, Kind: attendance.In})
+	x.Clock.Set(x.zone.At(day, 22*60).Time())
+	x.Do(attendance.CheckIn{UserID: 2, Kind: attendance.In})
+	x.Do(attendance.CheckIn{UserID: 3, Kind: attendance.In})
 	for _, step := range []struct {
 		minute  attendance.Minute
 		arrived int
 	}{{29, 2}, {30, 1}} {
-		x.clock.Set(x.zone.At(day+1, step.minute).Time())
+		x.Clock.Set(x.zone.At(day+1, step.minute).Time())
 		x.view(func(s *access.Scope) { x.equal("arrived", x.totals(&x.counter, s).People.Arrived, step.arrived) })
 	}
 }

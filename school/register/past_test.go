@@ -14,14 +14,14 @@ import (
 // checkPast reads some of the pupils in some period, and fails unless the result is that of a new computation.
 func (x *indexes) checkPast(s *access.Scope) {
 	days := attendance.Period{
-		Since: x.today() - pick[attendance.Day](x.school, 20, 20, 20, 12, 30, 3),
-		Until: x.today() + pick[attendance.Day](x.school, 1, 1, 1, -2),
+		Since: x.Today() - pick[attendance.Day](x.school, 20, 20, 20, 12, 30, 3),
+		Until: x.Today() + pick[attendance.Day](x.school, 1, 1, 1, -2),
 	}
 	users := pick(x.school, []uint64{2, 3, 4, 5, 6, 7, 8, 9}, []uint64{2, 3, 4}, []uint64{x.pupil()})
 	got, err := x.past.Read(s.ReadTx, users, days, s.Now())
-	x.must(err)
+	x.Must(err)
 	want, err := s.Turnouts(days, s.Now()).Letters(users)
-	x.must(err)
+	x.Must(err)
 
 	for i, fresh := range want {
 		x.equal(fmt.Sprint("letters of ", fresh.User.ID, " from ", days.Since), got[i].Letters, fresh.Letters)
@@ -38,13 +38,13 @@ func (x *indexes) checkPast(s *access.Scope) {
 // lateEvent returns a command about the last two weeks. It may move a fact to other days.
 func (x *indexes) lateEvent() attendance.Body {
 	ago := time.Duration(x.IntN(14*24*60)) * time.Minute
-	x.clock.Advance(-ago)
-	put, then := attendance.PutFact{Content: x.fact()}, x.now()
-	x.clock.Advance(ago)
+	x.Clock.Advance(-ago)
+	put, then := attendance.PutFact{Content: x.fact()}, x.Now()
+	x.Clock.Advance(ago)
 
 	var old []attendance.Fact
 	var open []uint64
-	x.must(x.state.View(func(tx *store.ReadTx) (err error) {
+	x.Must(x.State.View(func(tx *store.ReadTx) (err error) {
 		open = tx.Open(0, store.MaxPage)
 		old, err = tx.FactsAbout(put.Subject(), attendance.Always())
 		return err
@@ -58,8 +58,8 @@ func (x *indexes) lateEvent() attendance.Body {
 	}
 
 	kind := pick(x.school, attendance.In, attendance.In, attendance.Out)
-	queued := attendance.CheckIn{UserID: x.pupil(), Kind: kind, Age: x.now() - then, Recorded: true}
-	claim := attendance.CheckIn{UserID: x.pupil(), Kind: kind, Offline: true, ClientTime: then, Age: x.now() - then}
+	queued := attendance.CheckIn{UserID: x.pupil(), Kind: kind, Age: x.Now() - then, Recorded: true}
+	claim := attendance.CheckIn{UserID: x.pupil(), Kind: kind, Offline: true, ClientTime: then, Age: x.Now() - then}
 	review := attendance.Resolve{Seq: 1, Accept: x.IntN(3) > 0}
 	if len(open) > 0 {
 		review.Seq = pick(x.school, open...)
@@ -76,10 +76,10 @@ func TestKeptLettersEqualFreshOnes(t *testing.T) {
 	for seed := range schools {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			x := newIndexes(t, seed)
-			x.mustDo(attendance.PutGroup{GroupID: 1, AddMembers: []uint64{2, 3, 4, 5, 6, 7}})
+			x.Do(attendance.PutGroup{GroupID: 1, AddMembers: []uint64{2, 3, 4, 5, 6, 7}})
 			for range 400 {
-				x.clock.Advance(time.Duration(x.IntN(240)) * time.Minute)
-				x.do(pick(x.school, x.event(), x.lateEvent(), x.lateEvent()))
+				x.Clock.Advance(time.Duration(x.IntN(240)) * time.Minute)
+				x.Try(pick(x.school, x.event(), x.lateEvent(), x.lateEvent()))
 				x.view(x.checkPast)
 			}
 			if x.seen["unknown letter"] == 0 {

@@ -1,13 +1,9 @@
 package register
 
 import (
-	"context"
-	"crypto/rand"
 	"errors"
-	"fmt"
 	"maps"
-	mathrand "math/rand/v2"
-	"path/filepath"
+	"math/rand/v2"
 	"reflect"
 	"slices"
 	"testing"
@@ -15,9 +11,9 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
-	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/internal/clock/clocktest"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/slots"
 )
@@ -27,112 +23,35 @@ const (
 	classes = 3
 )
 
-// school is a node without a cluster, with a generator of what happens at a school.
+// school has a generator of what happens at a school.
 type school struct {
-	access.Node
-	*mathrand.Rand
-	t       *testing.T
-	state   *store.State
-	machine *fsm.Machine
-	clock   *clocktest.Clock
-	zone    attendance.Zone
-	index   uint64
-	log     []fsm.Entry
-	admin   *access.Caller
-}
-
-func (s *school) Applied() uint64 { return s.index }
-
-func (*school) AwaitAcknowledged(context.Context) uint64 { return 0 }
-
-func (s *school) Read(_ context.Context, _ cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error) {
-	return cluster.Freshness{}, s.state.View(f)
-}
-
-func (s *school) must(err error) {
-	s.t.Helper()
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	*schooltest.School
+	*rand.Rand
+	zone  attendance.Zone
+	admin *access.Caller
 }
 
 // newSchool starts shortly before the clocks of its zone are set back.
 func newSchool(t *testing.T, seed uint64) *school {
-	s := &school{Rand: mathrand.New(mathrand.NewPCG(seed, 0)), t: t, clock: clocktest.New()}
-	setBack := s.clock.Now().Truncate(time.Hour).Add(time.Duration(40+s.IntN(90)) * time.Hour)
-	s.openState()
-
+	s := &school{School: schooltest.NewAt(t, clocktest.Start), Rand: rand.New(rand.NewPCG(seed, 0))}
+	setBack := s.Clock.Now().Truncate(time.Hour).Add(time.Duration(40+s.IntN(90)) * time.Hour)
 	params := attendance.DefaultParams()
 	params.Zone = attendance.Zone{Name: "Site", Changes: []attendance.ZoneChange{
 		{OffsetS: 7200}, {From: attendance.MillisOf(setBack), OffsetS: 3600},
 	}}
 	s.zone = params.Zone
-	secret, err := access.NewSecret(rand.Reader)
-	s.must(err)
-	setUp := []attendance.Body{
-		attendance.SetLevel{Level: attendance.Level}, attendance.SetParams{Params: params}, secret,
-		attendance.PutUser{Name: "Admin", Role: attendance.Admin, Active: new(true)},
-	}
+	s.Do(attendance.SetParams{Params: params})
+
+	s.admin = s.Caller(s.AddUser("Admin", attendance.Admin))
 	for range pupils {
-		setUp = append(setUp, attendance.PutUser{Name: s.name(), Role: attendance.Student, Active: new(true)})
+		s.AddUser(s.name(), attendance.Student)
 	}
 	for id := range uint64(classes) {
-		members := []uint64{2 + 2*id, 3 + 2*id}
-		class := attendance.PutGroup{Name: s.name(), Kind: attendance.Class, AddMembers: members}
-		setUp = append(setUp, class, s.schedule())
+		s.AddGroup(s.name(), attendance.Class, []uint64{2 + 2*id, 3 + 2*id})
+		s.Do(s.schedule())
 	}
-	site := attendance.Assignment{ScheduleID: 1, Period: s.today().Onwards()}
-	for _, body := range append(setUp, attendance.PutFact{Content: site}) {
-		if !s.do(body) {
-			t.Fatalf("refused: %+v", body)
-		}
-	}
-	n := &access.Cluster{Node: s, Clock: s.clock}
-	s.admin, err = n.Owner(t.Context(), 1, 0, attendance.Sender{})
-	s.must(err)
+	s.Put(attendance.Assignment{ScheduleID: 1, Period: s.Today().Onwards()})
 	return s
-}
-
-// openState gives the school an empty state.
-func (s *school) openState() {
-	path := filepath.Join(s.t.TempDir(), "state.db")
-	state, err := store.OpenState(path, store.Options{NoSync: true, MmapSize: 1 << 26})
-	s.must(err)
-	s.t.Cleanup(func() { s.must(state.Close()) })
-	s.state = state
-	s.machine = fsm.New(state, fsm.Options{Halt: func(error) {}})
-}
-
-// do applies a command, and reports whether it has taken effect.
-func (s *school) do(body attendance.Body) bool {
-	command := attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: fmt.Sprint("key-", s.index), Node: "n1",
-		Body: body,
-	}
-	if body.Op().Quiet() {
-		command.Key = ""
-	}
-	if command.Check() != nil {
-		return false
-	}
-	data, err := attendance.EncodeEntry(attendance.Entry{
-		Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1}, ProposedAt: s.now(),
-		Commands: []attendance.Command{command},
-	})
-	s.must(err)
-	s.index++
-	entry := fsm.Entry{Index: s.index, Term: 1, Data: data}
-	s.log = append(s.log, entry)
-	out, err := s.machine.Apply([]fsm.Entry{entry})
-	s.must(err)
-	return out[0][0].Status != attendance.RejectedStatus
-}
-
-func (s *school) now() attendance.Millis { return attendance.MillisOf(s.clock.Now()) }
-
-func (s *school) today() attendance.Day {
-	day, _ := s.zone.Day(s.now())
-	return day
 }
 
 func pick[T any](s *school, choices ...T) T { return choices[s.IntN(len(choices))] }
@@ -141,11 +60,11 @@ func (s *school) name() string  { return string(rune('A' + s.IntN(26))) }
 func (s *school) pupil() uint64 { return 2 + s.Uint64N(pupils) }
 func (s *school) class() uint64 { return 1 + s.Uint64N(classes) }
 
-func (s *school) day() attendance.Day { return s.today() + pick[attendance.Day](s, -1, 0, 0, 0, 1) }
+func (s *school) day() attendance.Day { return s.Today() + pick[attendance.Day](s, -1, 0, 0, 0, 1) }
 
 // minute returns a time of day near the present one.
 func (s *school) minute() attendance.Minute {
-	_, minute := s.zone.Day(s.now())
+	_, minute := s.zone.Day(s.Now())
 	return attendance.Minute(max(minute+s.IntN(240)-90, 0))
 }
 
@@ -158,7 +77,7 @@ func (s *school) sessions() []attendance.Hours {
 }
 
 func (s *school) schedule() attendance.Body {
-	v := attendance.Version{Since: s.today() - 2}
+	v := attendance.Version{Since: s.Today() - 2}
 	for i := range v.Week {
 		v.Week[i] = s.sessions()
 	}
@@ -192,7 +111,7 @@ func (s *school) fact() attendance.Content {
 // event returns a command. The state machine may refuse it.
 func (s *school) event() (body attendance.Body) {
 	user, kind := s.pupil(), pick(s, attendance.In, attendance.In, attendance.Out)
-	s.must(s.state.View(func(tx *store.ReadTx) error {
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		recent := tx.Meta().Seq - s.Uint64N(8)
 		e, err := tx.Event(recent)
 		body = attendance.Resolve{Seq: recent, Accept: s.IntN(2) == 0}
@@ -210,36 +129,36 @@ func (s *school) event() (body attendance.Body) {
 	)
 	return pick[attendance.Body](s,
 		attendance.CheckIn{UserID: user, Kind: kind}, attendance.CheckIn{UserID: user, Kind: kind},
-		attendance.CheckIn{UserID: user, Kind: kind, Offline: true, ClientTime: s.now() - 3_600_000},
+		attendance.CheckIn{UserID: user, Kind: kind, Offline: true, ClientTime: s.Now() - 3_600_000},
 		attendance.PutFact{Content: s.fact()}, attendance.BeginDay{}, body, rare,
 	)
 }
 
 func (s *school) view(f func(*access.Scope)) {
-	_, err := s.admin.Read(s.t.Context(), cluster.Read{}, func(scope *access.Scope) error {
+	_, err := s.admin.Read(s.T.Context(), cluster.Read{}, func(scope *access.Scope) error {
 		f(scope)
 		return nil
 	})
-	s.must(err)
+	s.Must(err)
 }
 
 // compare fails unless kept returns what a new computation does. It returns the rolls.
 func (s *school) compare(kept *Rolls, scope *access.Scope) []Roll {
 	got, err := kept.All(scope)
-	s.must(err)
+	s.Must(err)
 	want, err := new(Rolls).All(scope)
-	s.must(err)
+	s.Must(err)
 	for i := range want {
 		if !slices.EqualFunc(got[i].Members, want[i].Members, func(a, b Member) bool {
 			a.steady = b.steady // may differ, and still be right
 			return reflect.DeepEqual(a, b)
 		}) {
-			s.t.Fatalf("at %v, event %d:\n got %+v\nwant %+v", s.clock.Now(), scope.Meta().Seq, got[i], want[i])
+			s.T.Fatalf("at %v, event %d:\n got %+v\nwant %+v", s.Clock.Now(), scope.Meta().Seq, got[i], want[i])
 		}
 		gotDays, errGot := kept.AbsentDays(scope, got[i])
 		wantDays, err := new(Rolls).AbsentDays(scope, want[i])
-		if s.must(errors.Join(errGot, err)); !maps.Equal(gotDays, wantDays) {
-			s.t.Fatalf("at %v, event %d: absent days %v, want %v", s.clock.Now(), scope.Meta().Seq, gotDays, wantDays)
+		if s.Must(errors.Join(errGot, err)); !maps.Equal(gotDays, wantDays) {
+			s.T.Fatalf("at %v, event %d: absent days %v, want %v", s.Clock.Now(), scope.Meta().Seq, gotDays, wantDays)
 		}
 	}
 	return got
@@ -257,12 +176,12 @@ func TestKeptRollsEqualFreshOnes(t *testing.T) {
 		for range 600 {
 			switch n := s.IntN(20); {
 			case n < 11: // only the time passes
-				s.clock.Advance(time.Duration(s.IntN(pick(s, 60, 3600, 3600))) * time.Second)
+				s.Clock.Advance(time.Duration(s.IntN(pick(s, 60, 3600, 3600))) * time.Second)
 			case n < 19:
-				s.do(s.event())
+				s.Try(s.event())
 			default: // a caller with an older transaction comes after one with a newer
 				s.view(func(older *access.Scope) {
-					s.do(s.event())
+					s.Try(s.event())
 					s.view(func(newer *access.Scope) { s.compare(kept, newer) })
 					s.compare(kept, older)
 				})
@@ -285,7 +204,7 @@ func TestCheckInLeavesOtherRollsUntouched(t *testing.T) {
 	s, kept := newSchool(t, 0), new(Rolls)
 	var before []Roll
 	s.view(func(scope *access.Scope) { before = s.compare(kept, scope) })
-	s.do(attendance.CheckIn{UserID: before[0].Members[0].ID, Kind: attendance.In})
+	s.Try(attendance.CheckIn{UserID: before[0].Members[0].ID, Kind: attendance.In})
 	s.view(func(scope *access.Scope) {
 		for i, roll := range s.compare(kept, scope) {
 			if isKept := &roll.Members[0] == &before[i].Members[0]; isKept != (i > 0) {

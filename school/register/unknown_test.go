@@ -17,10 +17,10 @@ func (s *school) gather() {
 	everyone := []uint64{2, 3, 4, 5, 6, 7, 8, 9}
 	for _, body := range []attendance.Body{
 		attendance.PutGroup{GroupID: classes, Kind: attendance.Department},
-		attendance.Join{GroupID: 1, Users: everyone, Period: (s.today() - 2).Onwards()},
+		attendance.Join{GroupID: 1, Users: everyone, Period: (s.Today() - 2).Onwards()},
 	} {
-		if !s.do(body) {
-			s.t.Fatalf("refused: %+v", body)
+		if !s.Try(body) {
+			s.T.Fatalf("refused: %+v", body)
 		}
 	}
 }
@@ -40,7 +40,7 @@ func (s *school) plainTurnout(scope *access.Scope, at classSession) attendance.T
 	sum.SchoolNotTaken, err = attendance.IsSchoolNotTaken(all, func(class uint64, n uint8) (attendance.Turnout, error) {
 		return s.plainCount(scope, classSession{class, at.day, n}), nil
 	})
-	s.must(err)
+	s.Must(err)
 	return sum
 }
 
@@ -48,7 +48,7 @@ func (s *school) plainTurnout(scope *access.Scope, at classSession) attendance.T
 func (s *school) plainCall(scope *access.Scope, at classSession) attendance.RollCall {
 	stored, err := scope.RollCall(at.class, at.day, at.number)
 	if !errors.Is(err, store.ErrNotFound) {
-		s.must(err)
+		s.Must(err)
 	}
 	call, _ := stored.Content.(attendance.RollCall)
 	return call
@@ -59,10 +59,10 @@ func (s *school) plainCount(scope *access.Scope, at classSession) (sum attendanc
 	call := s.plainCall(scope, at)
 	sum.Called = call.GroupID != 0
 	register, err := scope.Register(at.day.Only())
-	s.must(err)
+	s.Must(err)
 	for id := uint64(2); id < 2+pupils; id++ {
 		_, f, err := register.Read(id)
-		s.must(err)
+		s.Must(err)
 		marks := attendance.Judge(f, at.day, scope.Now()).Marks
 		if slices.Contains(f.Classes(at.day), at.class) && int(at.number) <= len(marks) {
 			sum.AddPupil(id, f.Turnout(at.day, at.number, marks[at.number-1]), call)
@@ -93,19 +93,19 @@ func (s *school) plainVerdict(scope *access.Scope, f attendance.Facts, day atten
 // compareDays fails unless each reader has the plain verdicts of some days. It adds them to totals.
 func (s *school) compareDays(scope *access.Scope, days attendance.Period, totals *attendance.Totals) {
 	together, err := scope.Turnouts(days, scope.Now()).Letters([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
-	s.must(err)
-	shared := scope.Turnouts(s.today().Only(), scope.Now())
+	s.Must(err)
+	shared := scope.Turnouts(s.Today().Only(), scope.Now())
 	for _, j := range together {
 		alone, err := ReadPerson(scope, j.User.ID, days)
-		s.must(err)
+		s.Must(err)
 		for i, letters := range j.Letters {
 			day := days.Since + attendance.Day(i)
 			want := s.plainVerdict(scope, alone.Facts, day)
 			got, err := shared.Judge(alone.User, alone.Facts, day)
-			s.must(err)
+			s.Must(err)
 			own := alone.Verdict(day)
 			if letters != want.Letters() || !reflect.DeepEqual(got, want) || !reflect.DeepEqual(own, want) {
-				s.t.Fatalf("user %d on %s: %v, %+v and %+v, want %+v", j.User.ID, day, letters, got, own, want)
+				s.T.Fatalf("user %d on %s: %v, %+v and %+v, want %+v", j.User.ID, day, letters, got, own, want)
 			}
 			totals.Add(letters)
 		}
@@ -117,12 +117,12 @@ func (s *school) compareLists(scope *access.Scope, days attendance.Period) {
 	turnouts := scope.Turnouts(days, scope.Now())
 	for class := uint64(1); class <= classes; class++ {
 		all, err := turnouts.Of(class)
-		s.must(err)
+		s.Must(err)
 		for i := range days.Len() * attendance.MaxSessions {
 			at := classSession{class, days.Since + attendance.Day(i/2), uint8(i%2 + 1)}
 			got, want := all[i/2][i%2], s.plainCount(scope, at)
 			if got != want && (!got.IsRecorded() || !want.IsRecorded()) {
-				s.t.Fatalf("%+v: %+v, want %+v", at, got, want)
+				s.T.Fatalf("%+v: %+v, want %+v", at, got, want)
 			}
 		}
 	}
@@ -133,12 +133,12 @@ func (s *school) compareMembers(kept *Rolls, scope *access.Scope) {
 	for _, roll := range s.compare(kept, scope) {
 		for _, m := range roll.Members {
 			a, err := ReadAttendee(scope, m.ID, scope.Now())
-			s.must(err)
+			s.Must(err)
 			alone, err := ReadEveryone(scope, []uint64{m.ID})
-			s.must(err)
+			s.Must(err)
 			want := a.markIn(s.plainVerdict(scope, a.Facts, a.Session.Day))
 			if m.Mark != want || a.Mark() != want || alone[0].Mark != want {
-				s.t.Fatalf("user %d: %+v, %+v and %+v, want %+v", m.ID, m.Mark, a.Mark(), alone[0].Mark, want)
+				s.T.Fatalf("user %d: %+v, %+v and %+v, want %+v", m.ID, m.Mark, a.Mark(), alone[0].Mark, want)
 			}
 		}
 	}
@@ -150,11 +150,11 @@ func TestAllReadersAgreeOnUnknownAbsences(t *testing.T) {
 		s, kept := newSchool(t, seed), new(Rolls)
 		s.gather()
 		for range 40 {
-			s.clock.Advance(time.Duration(s.IntN(pick(s, 600, 7200, 14400))) * time.Second)
-			s.do(s.event())
-			s.do(attendance.CheckIn{UserID: s.pupil(), Kind: attendance.In})
+			s.Clock.Advance(time.Duration(s.IntN(pick(s, 600, 7200, 14400))) * time.Second)
+			s.Try(s.event())
+			s.Try(attendance.CheckIn{UserID: s.pupil(), Kind: attendance.In})
 			s.view(func(scope *access.Scope) {
-				days := attendance.Period{Since: s.today() - 2, Until: s.today() + 1}
+				days := attendance.Period{Since: s.Today() - 2, Until: s.Today() + 1}
 				s.compareDays(scope, days, &totals)
 				s.compareLists(scope, days)
 				s.compareMembers(kept, scope)

@@ -18,9 +18,11 @@ import (
 
 	rfc8555 "github.com/mholt/acmez/v3/acme"
 
+	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/school/site/domain"
-	"github.com/hadir-school/hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/tests/ports"
 )
 
@@ -69,7 +71,7 @@ func TestAuthorityThatCannotBeUsedIsExplained(t *testing.T) {
 		"https://" + closedPort(t): domain.AuthorityUnreachable, untrusted.URL: domain.AuthorityUntrusted,
 	} {
 		settings := domain.Settings{Domain: acmetest.Name, Method: domain.RFC2136, Directory: directory}
-		_, err := (&Client{Guard: guard, Settings: settings, Items: itemstest.New(t)}).Order(t.Context())
+		_, err := (&Client{Guard: guard, Settings: settings, Items: newItems(t)}).Order(t.Context())
 		wantFault(t, err, want)
 	}
 }
@@ -179,7 +181,7 @@ func TestErrorsHaveNoSecret(t *testing.T) {
 
 func TestSignedUpdateSetsAndRemovesTheRecord(t *testing.T) {
 	server := acmetest.NewDNS(t)
-	c := &Client{Guard: guard, Settings: server.Settings(), Items: itemstest.New(t)}
+	c := &Client{Guard: guard, Settings: server.Settings(), Items: newItems(t)}
 	s, name := solver{c, c.provider()}, challenge.DNS01TXTRecordName()
 	if err := s.Present(t.Context(), challenge); err != nil ||
 		!slices.Equal(server.Texts(name), []string{challenge.DNS01KeyAuthorization()}) {
@@ -193,7 +195,7 @@ func TestSignedUpdateSetsAndRemovesTheRecord(t *testing.T) {
 }
 
 func TestOrdersAtPebble(t *testing.T) {
-	system, names := itemstest.New(t), acmetest.NewDNS(t)
+	system, names := newItems(t), acmetest.NewDNS(t)
 	// The node that orders never gets the authority's request.
 	orders := httptest.NewServer(http.NotFoundHandler())
 	defer orders.Close()
@@ -234,4 +236,12 @@ func TestOrdersAtPebble(t *testing.T) {
 			}
 		})
 	}
+}
+
+// newItems returns the items of a new school. They have the real time, which a DNS server compares with its own.
+func newItems(t *testing.T) *items.System {
+	t.Helper()
+	system := schooltest.New(t).Items()
+	system.Clock = clock.System{}
+	return system
 }

@@ -23,10 +23,11 @@ import (
 	"github.com/hadir-school/hadir/node/certs/acme"
 	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
 	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/ports"
 )
 
@@ -35,6 +36,7 @@ const name, day = "absen.sman1.sch.id", 24 * time.Hour
 // school is a cluster whose nodes take one step at a time.
 type school struct {
 	t      *testing.T
+	state  *store.State
 	system *items.System
 	clock  *clocktest.Clock
 	found  []string // addresses of the domain
@@ -43,9 +45,10 @@ type school struct {
 }
 
 func newSchool(t *testing.T) *school {
-	s := &school{t: t, system: itemstest.New(t), clock: clocktest.New(), during: func() error { return nil }}
-	s.system.Clock = s.clock
-	return s
+	node := schooltest.NewAt(t, clocktest.Start)
+	return &school{
+		t: t, state: node.State, system: node.Items(), clock: node.Clock, during: func() error { return nil },
+	}
 }
 
 func (s *school) check(err error) {
@@ -286,7 +289,7 @@ func TestCopyLeavesTheDomainAloneUntilItIsConfirmed(t *testing.T) {
 		s.check(err)
 	}
 	write(domain.SettingsItem(s.system.Keys).Put(domain.Settings{Domain: name, Method: domain.DuckDNS}))
-	s.check(itemstest.Update(s.system, backups.MarkCopy))
+	s.check(s.state.Update(backups.MarkCopy))
 	s.found = []string{"10.0.0.2"}
 	a := s.node("10.0.0.1", t.TempDir())
 	a.Members = func() ([]string, bool) { return nil, true }

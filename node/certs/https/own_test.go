@@ -7,7 +7,6 @@ import (
 
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/school/site/items/itemstest"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -57,7 +56,7 @@ func TestAddedKeyBringsNoReplacedAuthorityBack(t *testing.T) {
 
 func TestNoAuthorityIsCreatedForNodesOfAnOlderRelease(t *testing.T) {
 	s := newSchool(t)
-	s.check(itemstest.Update(s.system, func(tx *store.Tx) error {
+	s.check(s.state.Update(func(tx *store.Tx) error {
 		tx.SetMeta(func(m *store.Meta) { m.Level = domain.AuthorityLevel - 1 })
 		return nil
 	}))

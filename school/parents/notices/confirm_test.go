@@ -11,15 +11,15 @@ import (
 
 // requestFromLink sends a request of pupil 1 for Monday. The function that it returns changes its state.
 func (s *school) requestFromLink() (id uint64, change func(attendance.NoteState)) {
-	s.t.Helper()
+	s.T.Helper()
 	n := attendance.Note{
 		UserID: 1, Dates: attendance.Dates{First: s.monday, Last: s.monday}, Code: attendance.Sick,
 		Text: "visit x.test", State: attendance.Requested, ByGuardian: true, Announced: true,
 	}
-	entered := s.enter(n)
+	entered := s.Put(n)
 	return entered.ID, func(state attendance.NoteState) {
 		n.State = state
-		entered = s.do(attendance.PutFact{ID: entered.ID, Seq: entered.Seq, Content: n})
+		entered = s.Do(attendance.PutFact{ID: entered.ID, Seq: entered.Seq, Content: n})
 	}
 }
 
@@ -31,11 +31,11 @@ func (s *school) confirmation() string {
 }
 
 func (s *school) wantFailedConfirmation(request uint64, want bool) {
-	s.t.Helper()
-	s.must(s.state.View(func(tx *store.ReadTx) error {
+	s.T.Helper()
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		got, err := HasFailedConfirmation(tx, 1, request)
 		if got != want {
-			s.t.Errorf("the confirmation has failed: %t, want %t", got, want)
+			s.T.Errorf("the confirmation has failed: %t, want %t", got, want)
 		}
 		return err
 	}))
@@ -43,7 +43,7 @@ func (s *school) wantFailedConfirmation(request uint64, want bool) {
 
 func TestRequestIsConfirmedToEachNumberOnce(t *testing.T) {
 	s := newSchool(t)
-	s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
+	s.Put(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
 	request, change := s.requestFromLink()
 	s.runUntil("06:01")
 	if got := s.wantTaken(s.confirmation(), s.confirmation()); len(got) == 2 && got[0].Phone == got[1].Phone {
@@ -78,7 +78,7 @@ func TestRequestAtNightIsConfirmedInTheMorning(t *testing.T) {
 func TestConfirmationGoesBeforeAnAbsenceThatWaits(t *testing.T) {
 	s := newSchool(t)
 	s.configure(func(c *Settings) { c.Pause = time.Minute })
-	s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
+	s.Put(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
 	s.morning(1, 2)
 	s.requestFromLink()
 	s.runUntil("08:10")
@@ -116,7 +116,7 @@ func TestNumberWithoutTheConfirmationGetsTheAbsence(t *testing.T) {
 		s.wantFailedConfirmation(request, true)
 
 		s.answer, s.taken = nil, nil
-		s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
+		s.Put(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
 		s.morning(1)
 		s.runUntil("08:02")
 		if got := s.wantTaken(s.confirmation(), "p1 absent"); len(got) == 2 && got[1].Phone != string(phoneOf(1)) {

@@ -42,17 +42,17 @@ func isReservation(b attendance.Body) bool {
 }
 
 func (s *school) wantGaps(least time.Duration) {
-	s.t.Helper()
+	s.T.Helper()
 	for i := 1; i < len(s.attempts); i++ {
 		if gap := s.attempts[i].Sub(s.attempts[i-1]); gap < least {
-			s.t.Errorf("attempt %d follows after %s, want at least %s", i, gap, least)
+			s.T.Errorf("attempt %d follows after %s, want at least %s", i, gap, least)
 		}
 	}
 }
 
 func (s *school) failures() (reasons []string) {
-	all, err := s.nodes[1].sender.Failures(s.t.Context())
-	s.must(err)
+	all, err := s.nodes[1].sender.Failures(s.T.Context())
+	s.Must(err)
 	for _, f := range all {
 		reasons = append(reasons, f.Reason)
 	}
@@ -94,11 +94,11 @@ func TestAbsenceHasOnlyAPageThatOpensFromHome(t *testing.T) {
 	} {
 		s := newSchool(t)
 		put, err := home.Item.Put(home.Settings{IsOpen: true, Address: "https://hadir.example.org"})
-		s.must(err)
-		s.do(put)
+		s.Must(err)
+		s.Do(put)
 		s.configure(func(c *Settings) { c.Texts.Absent = tc.text })
 		if tc.hasLink {
-			s.enter(attendance.Link{UserID: 1, Change: attendance.LinkIssued, Secret: strings.Repeat("a", 26)})
+			s.Put(attendance.Link{UserID: 1, Change: attendance.LinkIssued, Secret: strings.Repeat("a", 26)})
 		}
 		s.morning(1)
 		s.runUntil("08:10")
@@ -159,7 +159,7 @@ func TestRetractionPassesAPacedQueue(t *testing.T) {
 	s.runFor(35 * time.Second) // the next turn is after the wait of a retraction
 	var first uint64
 	_, err := fmt.Sscanf(s.taken[0].Text, "p%d", &first)
-	s.must(err)
+	s.Must(err)
 
 	s.taken = nil
 	s.correct(first, attendance.Present)
@@ -276,12 +276,13 @@ func (s *school) changeLetter(random *rand.Rand, pupil uint64) {
 }
 
 func (s *school) letterOf(pupil uint64) (m attendance.Mark) {
-	s.must(s.state.View(func(tx *store.ReadTx) error {
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		g, err := tx.Register(s.monday.Only())
-		s.must(err)
+		s.Must(err)
 		_, facts, err := g.Read(pupil)
-		m = attendance.Judge(facts, s.monday, s.now()).Marks[0]
-		return err
+		s.Must(err)
+		m = attendance.Judge(facts, s.monday, s.Now()).Marks[0]
+		return nil
 	}))
 	return m
 }
@@ -290,7 +291,7 @@ func (s *school) checkAgainstLetter(m gateway.Message) {
 	var kind string
 	var pupil uint64
 	_, err := fmt.Sscanf(m.Text, "%s p%d", &kind, &pupil)
-	s.must(err)
+	s.Must(err)
 	code := s.letterOf(pupil).Code
 	words := "is recorded as " + code.String()
 	if code == attendance.Absent {
@@ -300,7 +301,7 @@ func (s *school) checkAgainstLetter(m gateway.Message) {
 		"A": code == attendance.Absent, "T": code == attendance.Late, "R": strings.Contains(m.Text, words),
 	}
 	if !isRight[kind] || m.Phone != string(phoneOf(pupil)) {
-		s.t.Errorf("%v was sent for the letter %s", m, code)
+		s.T.Errorf("%v was sent for the letter %s", m, code)
 	}
 }
 
@@ -311,13 +312,13 @@ func (s *school) checkRetractions() {
 	for _, n := range s.notices() {
 		switch {
 		case n.Retracts && !isTaken(n.Original()):
-			s.t.Errorf("%+v retracts nothing", n)
+			s.T.Errorf("%+v retracts nothing", n)
 		case !n.Retracts && isTaken(n.NoticeKey) && s.letterOf(n.UserID).Code != n.About && !isTaken(n.Retraction()):
-			s.t.Errorf("%+v has no retraction", n)
+			s.T.Errorf("%+v has no retraction", n)
 		}
 	}
 	if len(s.taken) < 5 {
-		s.t.Errorf("only %d messages were sent", len(s.taken))
+		s.T.Errorf("only %d messages were sent", len(s.taken))
 	}
 }
 
@@ -347,7 +348,7 @@ func TestReleasedMessageProvesNothingAboutANode(t *testing.T) {
 	s.nodes[1].isDown = true
 	s.morning(1, 11)
 	s.runUntil("08:01")
-	s.do(Decision{}.apply(s.notices()[0]).Put())
+	s.Do(Decision{}.apply(s.notices()[0]).Put())
 	s.runUntil("08:05")
 	s.wantStates("1 absent sent", "11 absent node_away n2")
 }

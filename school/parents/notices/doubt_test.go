@@ -12,33 +12,24 @@ import (
 
 // pass checks pupils in at a gate now.
 func (s *school) pass(gate uint64, pupils ...uint64) {
-	s.t.Helper()
+	s.T.Helper()
 	for _, id := range pupils {
 		s.asGate(gate, attendance.CheckIn{UserID: id, Kind: attendance.In})
 	}
 }
 
 func (s *school) asGate(gate uint64, b attendance.Body) {
-	s.t.Helper()
-	device := attendance.Principal{Kind: attendance.DevicePrincipal, ID: gate}
-	c := attendance.Command{Principal: device, Node: "n1", Body: b}
-	if !b.Op().Quiet() {
-		c.Key = fmt.Sprint("gate.", s.index)
-	}
-	outcomes, err := s.apply(c)
-	s.must(err)
-	if outcomes[0].Status == attendance.RejectedStatus {
-		s.t.Fatalf("%+v was refused: %s", b, outcomes[0].Reason)
-	}
+	s.T.Helper()
+	s.DoAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: gate}, b)
 }
 
 // readFile reads in the file of the machine "Side", with the arrival of a pupil.
 func (s *school) readFile(machine, pupil uint64, clock string) {
-	s.t.Helper()
+	s.T.Helper()
 	lines := []attendance.MachineLine{{PIN: fmt.Sprint(pupil), Wall: s.at(clock) + 7*hour, Kind: attendance.In}}
-	s.do(attendance.Audit{Action: attendance.FileUploadedAction, Subject: "Side"})
+	s.Do(attendance.Audit{Action: attendance.FileUploadedAction, Subject: "Side"})
 	s.asGate(machine, attendance.Upload{Lines: lines})
-	s.do(attendance.DecideLines{MachineID: machine, Accept: true, Lines: lines})
+	s.Do(attendance.DecideLines{MachineID: machine, Accept: true, Lines: lines})
 }
 
 // forgetGates lets node 2 lose the requests that it has heard, as when it is replaced.
@@ -54,7 +45,7 @@ func TestMachineWithoutANetworkHoldsItsUsersUntilTodaysFile(t *testing.T) {
 	machine := s.addGate("Side", attendance.MachineScope)
 	s.forgetGates()
 	s.readFile(machine, 1, "-90:00")
-	s.do(attendance.PutUser{
+	s.Do(attendance.PutUser{
 		UserID: 2, Identifiers: []attendance.Identifier{{Kind: attendance.MachinePIN}},
 	})
 
@@ -120,11 +111,11 @@ func TestClassIsCountedAmongThoseWhoAreDue(t *testing.T) {
 			for _, pupil := range c.sick {
 				s.note(pupil, attendance.Sick, attendance.Approved)
 			}
-			group := s.do(attendance.PutGroup{Name: "Workshop", Kind: attendance.Department, AddMembers: c.afternoon})
+			group := s.Do(attendance.PutGroup{Name: "Workshop", Kind: attendance.Department, AddMembers: c.afternoon})
 			week := attendance.Week{{attendance.NewHours(13*60, 17*60)}}
 			versions := []attendance.Version{{Since: s.monday, Week: week}}
-			hours := s.enter(attendance.Schedule{Name: "late", Versions: versions})
-			s.enter(attendance.Assignment{
+			hours := s.Put(attendance.Schedule{Name: "late", Versions: versions})
+			s.Put(attendance.Assignment{
 				GroupID: group.ID, ScheduleID: hours.ID, Period: s.monday.Onwards(), ClassWeek: attendance.ReplaceClass,
 			})
 
@@ -188,7 +179,7 @@ func TestRestoreByAClockThatIsFarAheadHoldsOnlyItsOwnSession(t *testing.T) {
 		s := newSchool(t)
 		s.jump("-72:00")
 		note := attendance.RestoreNote("new epoch 2", s.at(clock).Time().AddDate(5, 0, 0), "root")
-		s.do(attendance.Audit{Action: attendance.RestoredAction, Note: note})
+		s.Do(attendance.Audit{Action: attendance.RestoredAction, Note: note})
 		s.jump(clock)
 		s.configure(func(*Settings) {})
 		s.morning(1)

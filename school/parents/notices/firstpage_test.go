@@ -1,8 +1,6 @@
 package notices
 
 import (
-	"context"
-	"crypto/rand"
 	"slices"
 	"testing"
 
@@ -12,23 +10,18 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
-func (n *node) Applied() uint64                          { return n.index }
-func (n *node) AwaitAcknowledged(context.Context) uint64 { return 0 }
-
 // addAdministrator adds a person who sees the items of all classes, and returns the id.
 func (s *school) addAdministrator() uint64 {
-	secret, err := access.NewSecret(rand.Reader)
-	s.must(err)
 	admin := attendance.PutUser{Name: "admin", Email: "admin@sekolah.test", Role: attendance.Admin, Active: new(true)}
-	return s.do(secret, admin).ID
+	return s.Do(admin).ID
 }
 
 // openItems returns the matters of Monday about which a first page asks a person, as the pages read them. A session
 // that is not taken counts, too: the pages ask for its roll. isWaiting reports whether a message only awaits its turn.
 func (w *world) openItems() (open map[Matter]bool, isWaiting bool) {
-	ctx, sender := w.t.Context(), w.nodes[w.leader].sender
+	ctx, sender := w.T.Context(), w.nodes[w.leader].sender
 	admin, err := sender.cfg.Owner(ctx, w.admin, 0, attendance.Sender{})
-	w.must(err)
+	w.Must(err)
 
 	var tellings Tellings
 	_, err = admin.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
@@ -39,7 +32,7 @@ func (w *world) openItems() (open map[Matter]bool, isWaiting bool) {
 		tellings, err = sender.Tellings(s, rolls)
 		return err
 	})
-	w.must(err)
+	w.Must(err)
 	tellings.ApplyHolds(sender.LeadersReport(ctx))
 
 	open = make(map[Matter]bool)
@@ -49,11 +42,11 @@ func (w *world) openItems() (open map[Matter]bool, isWaiting bool) {
 	w.withView(func(v *view) error {
 		for _, c := range w.children {
 			l, err := v.letters(c.id, w.monday)
-			w.must(err)
+			w.Must(err)
 			for session := range w.sessions {
 				m := w.matter(c, session)
 				isUnknown, err := v.isUnknown(l, m.Session)
-				w.must(err)
+				w.Must(err)
 				open[m] = open[m] || isUnknown
 			}
 		}
@@ -75,7 +68,7 @@ func TestCheckOutThatComesAfterTheSessionLeavesAnOpenItem(t *testing.T) {
 	s.runUntil("19:01")
 	s.wantStates()
 
-	s.do(attendance.CheckIn{UserID: 1, Kind: attendance.Out, Age: s.now() - s.at("12:05"), Recorded: true})
+	s.Do(attendance.CheckIn{UserID: 1, Kind: attendance.Out, Age: s.Now() - s.at("12:05"), Recorded: true})
 	s.runUntil("19:02")
 	s.wantTaken()
 	s.jump("30:30")
@@ -113,7 +106,7 @@ func TestEventAboutAnotherDayOpensNoItemForAPastSession(t *testing.T) {
 	s.configure(func(m *Settings) { m.Enabled = true })
 
 	s.deliver(s.at("06:55")-72*hour, 1)
-	s.enter(s.sickTomorrow(2))
+	s.Put(s.sickTomorrow(2))
 	s.runUntil("19:02")
 	s.wantStates()
 }
@@ -137,7 +130,7 @@ func TestNoteForTomorrowLeavesAnOldAbsenceToAPerson(t *testing.T) {
 	s.jump("11:00")
 	s.configure(func(m *Settings) { m.Enabled = true })
 
-	s.enter(s.sickTomorrow(1))
+	s.Put(s.sickTomorrow(1))
 	s.runUntil("11:05")
 	s.wantStates("1 absent overdue")
 }

@@ -36,22 +36,18 @@ func TestHoldEndsWithItsReason(t *testing.T) {
 		}},
 		{"gate_silent Lobby", false, func(s *school) func() {
 			gate := s.addGate("Lobby", attendance.MachineScope)
-			return func() { s.do(attendance.RevokeToken{TokenID: gate}) }
+			return func() { s.Do(attendance.RevokeToken{TokenID: gate}) }
 		}},
 		{"bundle Lobby", true, func(s *school) func() {
 			gate := s.addGate("Lobby", attendance.MachineScope)
 			s.gates[gate] = 0
 			lines := []attendance.MachineLine{{PIN: "1", Wall: 946_710_000_000, Kind: attendance.In}} // of 2000
-			_, err := s.apply(attendance.Command{
-				Principal: attendance.Principal{Kind: attendance.DevicePrincipal, ID: gate}, Node: "n1",
-				Body: attendance.Upload{Lines: lines},
-			})
-			s.must(err)
-			return func() { s.do(attendance.DecideLines{MachineID: gate, Lines: lines}) }
+			s.asGate(gate, attendance.Upload{Lines: lines})
+			return func() { s.Do(attendance.DecideLines{MachineID: gate, Lines: lines}) }
 		}},
 		{"class_missing", true, func(s *school) func() {
 			for _, pupil := range []uint64{2, 3} { // they get no message themselves
-				s.enter(attendance.Note{
+				s.Put(attendance.Note{
 					UserID: pupil, Dates: attendance.Dates{First: s.monday, Last: s.monday}, Code: attendance.Sick,
 					State: attendance.Requested, ByGuardian: true,
 				})
@@ -125,7 +121,7 @@ func TestGateThatReturnsForOneRequestIsNotTrusted(t *testing.T) {
 	s := newSchool(t)
 	kiosk := s.addGate("Gate", attendance.KioskScope)
 	s.morning(1)
-	s.nodes[0].devices.Note(kiosk, s.now())
+	s.nodes[0].devices.Note(kiosk, s.Now())
 	s.runUntil("08:01")
 	s.wantStates("1 absent gate_draining Gate")
 }
@@ -138,7 +134,7 @@ func TestGateCountsForTwoSchoolDays(t *testing.T) {
 		5 * day: "sent",
 	} {
 		s := newSchool(t)
-		s.clock.Advance(-before)
+		s.Clock.Advance(-before)
 		s.addGate("Gate", attendance.KioskScope)
 		s.morning(1)
 		s.runUntil("08:01")
@@ -149,9 +145,9 @@ func TestGateCountsForTwoSchoolDays(t *testing.T) {
 func TestRestoreHoldsTheSessionsThatHadOpened(t *testing.T) {
 	for clock, want := range map[string]string{"03:00": "sent", "06:30": "restored"} {
 		s := newSchool(t)
-		s.clock.Advance(-3 * 24 * time.Hour) // the event has the time of the backup
+		s.Clock.Advance(-3 * 24 * time.Hour) // the event has the time of the backup
 		note := attendance.RestoreNote("new epoch 2", s.at(clock).Time(), "root")
-		s.do(attendance.Audit{Action: attendance.RestoredAction, Note: note})
+		s.Do(attendance.Audit{Action: attendance.RestoredAction, Note: note})
 		s.morning(1)
 		s.runUntil("08:01")
 		s.wantStates("1 absent " + want)
@@ -160,8 +156,8 @@ func TestRestoreHoldsTheSessionsThatHadOpened(t *testing.T) {
 
 func TestRestoreWithAnUnreadableNoteHoldsTheRunningSession(t *testing.T) {
 	s := newSchool(t)
-	s.clock.Advance(-3 * 24 * time.Hour)
-	s.do(attendance.Audit{Action: attendance.RestoredAction, Note: "in other words"})
+	s.Clock.Advance(-3 * 24 * time.Hour)
+	s.Do(attendance.Audit{Action: attendance.RestoredAction, Note: "in other words"})
 	s.morning(1)
 	s.runUntil("08:01")
 	s.wantStates("1 absent restored")
@@ -169,8 +165,8 @@ func TestRestoreWithAnUnreadableNoteHoldsTheRunningSession(t *testing.T) {
 
 func (s *school) confirmCopy() {
 	put, err := items.Plain[bool](backups.ConfirmedItem).Put(true)
-	s.must(err)
-	s.do(put)
+	s.Must(err)
+	s.Do(put)
 }
 
 func TestCopySendsNothingAndItsConfirmationHoldsWhatMayBeOutdated(t *testing.T) {
@@ -186,7 +182,7 @@ func TestCopySendsNothingAndItsConfirmationHoldsWhatMayBeOutdated(t *testing.T) 
 		s.runUntil("08:02")
 		s.decide(Decision{})
 		s.correct(3, attendance.Present)
-		s.must(s.state.Update(backups.MarkCopy))
+		s.Must(s.State.Update(backups.MarkCopy))
 		s.reasons = 0
 		s.elect(1)
 		s.runUntil("08:10")
@@ -203,7 +199,7 @@ func TestCopySendsNothingAndItsConfirmationHoldsWhatMayBeOutdated(t *testing.T) 
 
 func TestCopyThatIsConfirmedBeforeSchoolSendsAsUsual(t *testing.T) {
 	s := newSchool(t)
-	s.must(s.state.Update(backups.MarkCopy))
+	s.Must(s.State.Update(backups.MarkCopy))
 	s.jump("03:00")
 	s.runUntil("03:01")
 	s.confirmCopy()
@@ -239,7 +235,7 @@ func TestMachineIsCaughtUpOnlyAfterItsNextUploadWasDue(t *testing.T) {
 	s.gates[machine] = 1
 	for range 3 {
 		s.runFor(70 * time.Second)
-		s.nodes[1].devices.NoteBacklog(machine, s.now())
+		s.nodes[1].devices.NoteBacklog(machine, s.Now())
 	}
 	s.wantStates("1 absent gate_draining Lobby", "2 absent gate_draining Lobby")
 	s.deliver(s.at("06:55"), 1)
@@ -255,7 +251,7 @@ func TestKioskThatIsSwitchedOffAfterTheCutOffHoldsNothing(t *testing.T) {
 		s.morning(1)
 		s.runUntil("08:01")
 		if hasBacklog {
-			s.nodes[1].devices.NoteBacklog(kiosk, s.now())
+			s.nodes[1].devices.NoteBacklog(kiosk, s.Now())
 		}
 		clear(s.gates)
 		s.runUntil("08:04")
@@ -277,7 +273,7 @@ func TestReaderIsSilentOnlyIfItHasMissedTheWholeSession(t *testing.T) {
 		s.jump(c.added)
 		reader := s.addGate("Reader", attendance.CheckInScope)
 		s.jump(c.heard)
-		s.nodes[1].devices.Note(reader, s.now())
+		s.nodes[1].devices.Note(reader, s.Now())
 		s.morning(1)
 		s.runFor(40 * time.Second)
 		s.wantStates("1 absent " + c.want)
@@ -290,15 +286,15 @@ func TestReaderHoldsWhileItDrains(t *testing.T) {
 		reader, devices := s.addGate("Reader", attendance.CheckInScope), s.nodes[1].devices
 		s.morning(1)
 		for range 2 {
-			devices.Note(reader, s.now())
-			devices.NoteBacklog(reader, s.now())
+			devices.Note(reader, s.Now())
+			devices.NoteBacklog(reader, s.Now())
 			s.runFor(70 * time.Second)
 			s.wantStates("1 absent gate_draining Reader")
 		}
-		devices.NoteBacklog(reader, s.now())
+		devices.NoteBacklog(reader, s.Now())
 		s.runFor(tick)
 		if endsWithFresh {
-			devices.NoteFresh(reader, s.now())
+			devices.NoteFresh(reader, s.Now())
 		}
 		s.runFor(sentBy)
 		s.wantTaken("p1 absent")
@@ -314,8 +310,8 @@ func TestKioskHoldsNothingInASchoolWithoutAGate(t *testing.T) {
 	s.wantStates("1 absent gate_silent Gate")
 
 	put, err := items.Plain[bool]("no-gate").Put(true)
-	s.must(err)
-	s.do(put)
+	s.Must(err)
+	s.Do(put)
 	s.runUntil("08:05")
 	s.wantTaken("p1 absent")
 }
@@ -345,7 +341,7 @@ func TestSessionThatIsNotTakenSendsNothingUntilItsRoll(t *testing.T) {
 	}
 	s.runFor(time.Minute)
 	s.wantTaken()
-	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1, 2, 3}})
+	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1, 2, 3}})
 	s.runFor(2 * time.Minute)
 	for _, n := range s.notices() {
 		if isSent := n.State == attendance.NoticeSent; isSent != (n.UserID <= 3) {
@@ -360,7 +356,7 @@ func TestRollBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 	s.addGate("Gate", attendance.KioskScope)
 	s.arrive(allBut(1)...)
 	s.jump("07:05")
-	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
+	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
 	s.jump("07:59")
 	s.runUntil("08:03")
 	s.wantStates("1 absent gate_silent Gate")
@@ -370,7 +366,7 @@ func TestRollBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 func TestRollSendsOnlyTheMessagesOfThoseItMisses(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1, 2, 3)
-	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
+	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
 	s.runUntil("08:05")
 	s.wantTaken("p1 absent")
 }

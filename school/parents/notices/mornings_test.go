@@ -55,7 +55,7 @@ func (w *world) live() {
 	w.liveUntil(w.minuteOf(w.sessions[len(w.sessions)-1].End) + 30*minute)
 	for _, clock := range []string{"19:00", "30:30"} {
 		w.jump(clock)
-		w.liveUntil(w.now() + 2*idleStep)
+		w.liveUntil(w.Now() + 2*idleStep)
 		for session := range w.sessions {
 			w.checkOutcomes(session)
 		}
@@ -63,14 +63,14 @@ func (w *world) live() {
 
 	for d, copies := range w.post.copies {
 		if copies > 3 {
-			w.t.Errorf("too many copies: %d of %+v", copies, d)
+			w.T.Errorf("too many copies: %d of %+v", copies, d)
 		}
 	}
 }
 
 func (w *world) fail(what string, c *child, session int) {
-	w.t.Helper()
-	w.t.Errorf("%s: p%d in session %d, at %s", what, c.id, session+1, w.clockOf(w.now()))
+	w.T.Helper()
+	w.T.Errorf("%s: p%d in session %d, at %s", what, c.id, session+1, w.clockOf(w.Now()))
 }
 
 // checkAbsence runs when hadir hands the message about an absence to the gateway.
@@ -80,7 +80,7 @@ func (w *world) checkAbsence(c *child, session int) {
 		w.fail("absent despite a sign", c, session)
 	case c.passedAt[session] < w.dueAt(c, session) && c.missedAt[session] == never:
 		w.fail("absent while a gate has the line", c, session)
-	case c.excused || w.now() < w.dueAt(c, session):
+	case c.excused || w.Now() < w.dueAt(c, session):
 		w.fail("absent although not due", c, session)
 	}
 }
@@ -106,7 +106,7 @@ func (w *world) checkOrdinary(session int) {
 			want = 1
 		}
 		if got := w.post.copies[delivery{child: c.id, session: session}]; got != want {
-			w.t.Errorf("an ordinary day: p%d has %d messages in session %d, want %d", c.id, got, session+1, want)
+			w.T.Errorf("an ordinary day: p%d has %d messages in session %d, want %d", c.id, got, session+1, want)
 		}
 	}
 }
@@ -114,16 +114,16 @@ func (w *world) checkOrdinary(session int) {
 // checkOutcomes checks that the parents know the truth about a session, or that a page asks a person.
 func (w *world) checkOutcomes(session int) {
 	open, isWaiting := w.openItems()
-	for limit := w.now() + 10*minute; isWaiting && w.now() < limit; { // A message is about to leave.
-		w.busyUntil = max(w.busyUntil, w.now()+minute)
-		w.liveUntil(w.now() + minute)
+	for limit := w.Now() + 10*minute; isWaiting && w.Now() < limit; { // A message is about to leave.
+		w.busyUntil = max(w.busyUntil, w.Now()+minute)
+		w.liveUntil(w.Now() + minute)
 		open, isWaiting = w.openItems()
 	}
 
 	for _, c := range w.children {
 		// A child who still seems to stay at midnight has no notice. The pages show that sign only on its day.
 		hasSlippedAway := session == 1 && c.seenAt[0] != never && !c.hasArrival[1] && c.leftAt > w.at("24:00")
-		isOpen := open[w.matter(c, session)] || (hasSlippedAway && w.now() > w.at("24:00"))
+		isOpen := open[w.matter(c, session)] || (hasSlippedAway && w.Now() > w.at("24:00"))
 		isTold := w.post.copies[delivery{c.id, session, false}] > 0
 		isRetracted := w.post.copies[delivery{c.id, session, true}] > 0
 		isConfirmed := c.missedAt[session] != never && c.missedAt[session] >= w.dueAt(c, session)

@@ -42,7 +42,7 @@ func TestRetractionWaitsForTheMorning(t *testing.T) {
 
 func TestRemovedNumberGetsNoRetraction(t *testing.T) {
 	s := newSchool(t)
-	stranger := s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(101)})
+	stranger := s.Put(attendance.Guardian{UserID: 1, Phone: phoneOf(101)})
 	s.morning(1)
 	s.runUntil("08:01")
 	s.wantTaken("p1 absent", "p1 absent")

@@ -16,7 +16,7 @@ var (
 
 // looksDownUntil runs the senders up to a time, and reports whether the gateway has counted as failing meanwhile.
 func (s *school) looksDownUntil(clock string) (isDown bool) {
-	for s.now() < s.at(clock) {
+	for s.Now() < s.at(clock) {
 		s.runFor(time.Second)
 		isDown = isDown || s.nodes[s.leader].sender.Report().IsFailing
 	}
@@ -25,13 +25,13 @@ func (s *school) looksDownUntil(clock string) (isDown bool) {
 
 // wantFaults checks the faults of all notices, in the order of their pupils.
 func (s *school) wantFaults(want ...gateway.Fault) {
-	s.t.Helper()
+	s.T.Helper()
 	var got []gateway.Fault
 	for _, n := range s.notices() {
 		got = append(got, gateway.Fault(n.Fault))
 	}
 	if !slices.Equal(got, want) {
-		s.t.Errorf("the faults are %q, want %q", got, want)
+		s.T.Errorf("the faults are %q, want %q", got, want)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/store"
 )
@@ -18,13 +19,12 @@ import (
 func newFollowedSchool(t *testing.T, pupils []uint64, sessions ...attendance.Hours) *school {
 	s := newSchool(t, sessions...)
 	s.configure(func(c *Settings) { c.Arrivals = true })
-	s.do(attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32)})
 
 	for _, pupil := range pupils {
 		link := attendance.Link{UserID: pupil, Change: attendance.LinkIssued, Secret: strings.Repeat("a", 26)}
-		s.enter(link)
+		s.Put(link)
 		var put attendance.PutFact
-		s.must(s.state.View(func(tx *store.ReadTx) error {
+		s.Must(s.State.View(func(tx *store.ReadTx) error {
 			f, err := tx.Fact(attendance.GuardianFact, pupil)
 			put = attendance.PutFact(f)
 			return err
@@ -32,18 +32,19 @@ func newFollowedSchool(t *testing.T, pupils []uint64, sessions ...attendance.Hou
 
 		choice := attendance.Choice{Arrivals: true}
 		put.Content = attendance.Guardian{UserID: pupil, Phone: phoneOf(pupil), Choice: choice}
-		_, err := s.apply(attendance.Command{
+		result, err := s.Cluster.Submit(s.T.Context(), attendance.Command{
 			Principal: attendance.Principal{Kind: attendance.GuardianPrincipal, ID: pupil}, Node: "n1", Body: put,
 			Sender: attendance.Sender{Session: link.Session(phoneOf(pupil)), Secret: 1},
 		})
-		s.must(err)
+		s.Must(err)
+		s.Must(access.Refusal(result.Outcome))
 	}
 	return s
 }
 
 // wantPassages is wantTaken with passages in a short form, such as "p1 in 06:50".
 func (s *school) wantPassages(want ...string) {
-	s.t.Helper()
+	s.T.Helper()
 	for i, m := range s.taken {
 		if words := strings.Fields(m.Text); slices.Contains(words, "checked") {
 			clock := strings.TrimSuffix(words[len(words)-3], ".")
@@ -89,12 +90,12 @@ func TestPassagesAreTrue(t *testing.T) {
 			}
 			for tap := range strings.SplitSeq(c.taps, ", ") {
 				button, clock, _ := strings.Cut(tap, " ")
-				if at := s.at(clock); at > s.now() {
+				if at := s.at(clock); at > s.Now() {
 					s.runFor(2 * time.Minute)
 					s.jump(clock)
 				}
 				kind := map[string]attendance.Kind{"in": attendance.In, "out": attendance.Out}[button]
-				s.do(attendance.CheckIn{UserID: 1, Kind: kind})
+				s.Do(attendance.CheckIn{UserID: 1, Kind: kind})
 				s.runFor(10 * time.Second)
 			}
 			s.runFor(2 * time.Minute)
@@ -147,7 +148,7 @@ func TestPassagesDelayNoAbsenceAndNoRetraction(t *testing.T) {
 		s.configure(func(c *Settings) { c.Arrivals, c.Pause = true, time.Minute })
 		s.answer = func(m gateway.Message) error {
 			if !strings.Contains(m.Text, "checked") {
-				urgent = append(urgent, s.clock.Now().Truncate(2*tick))
+				urgent = append(urgent, s.Clock.Now().Truncate(2*tick))
 			}
 			return nil
 		}
@@ -158,11 +159,11 @@ func TestPassagesDelayNoAbsenceAndNoRetraction(t *testing.T) {
 			s.runFor(time.Second)
 		}
 
-		changed := s.clock.Now()
+		changed := s.Clock.Now()
 		s.note(1, attendance.Sick, attendance.Approved)
 		s.runFor(undoTime + 2*tick)
 		if len(urgent) != 2 {
-			t.Fatalf("by %s after the change, the urgent attempts are %v", s.clock.Now().Sub(changed), urgent)
+			t.Fatalf("by %s after the change, the urgent attempts are %v", s.Clock.Now().Sub(changed), urgent)
 		}
 		return urgent
 	}
@@ -187,7 +188,7 @@ func TestPassageIsDroppedAfterHalfAnHour(t *testing.T) {
 	s.wantPassages("p2 in 06:02")
 
 	stuck, err := s.nodes[0].sender.Failures(t.Context())
-	s.must(err)
+	s.Must(err)
 	if report := s.nodes[0].sender.Report(); len(stuck) > 0 || len(report.Counts) > 0 {
 		t.Errorf("the queue has %v, and the report %v", stuck, report)
 	}

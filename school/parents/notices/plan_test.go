@@ -11,9 +11,9 @@ import (
 
 func TestEachPhoneOfAnAbsentPupilGetsOneMessage(t *testing.T) {
 	s := newSchool(t)
-	s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(1)})
-	s.enter(attendance.Guardian{UserID: 2, Phone: phoneOf(102)})
-	s.enter(attendance.Guardian{UserID: 11, Phone: "62215550100"}) // a landline
+	s.Put(attendance.Guardian{UserID: 1, Phone: phoneOf(1)})
+	s.Put(attendance.Guardian{UserID: 2, Phone: phoneOf(102)})
+	s.Put(attendance.Guardian{UserID: 11, Phone: "62215550100"}) // a landline
 	s.note(3, attendance.Sick, attendance.Approved)
 	s.morning(1, 2, 3, 11)
 	s.wantStates()
@@ -68,7 +68,7 @@ func TestRetractionGoesToTheNumberThatWasTold(t *testing.T) {
 	s.morning(1)
 	s.runUntil("08:01")
 	s.wantTaken("p1 absent")
-	s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(101)})
+	s.Put(attendance.Guardian{UserID: 1, Phone: phoneOf(101)})
 	s.correct(1, attendance.Sick)
 	s.runUntil("08:03")
 	if taken := s.wantTaken("p1 is recorded as sick"); len(taken) == 1 && taken[0].Phone != string(phoneOf(1)) {
@@ -107,14 +107,14 @@ func TestOnlyARequestThatCoversTheCutOffDelaysTheMessage(t *testing.T) {
 		s, n := newSchool(t), c.request
 		n.UserID, n.Code, n.State = 1, attendance.Excused, attendance.Requested
 		n.Dates = attendance.Dates{First: s.monday, Last: s.monday}
-		request := s.enter(n)
+		request := s.Put(n)
 		s.morning(1)
 		s.runUntil("08:02")
 		s.wantStates(c.want...)
 
 		s.jump("11:00")
 		n.State = attendance.Refused
-		s.do(attendance.PutFact{ID: request.ID, Seq: request.Seq, Content: n})
+		s.Do(attendance.PutFact{ID: request.ID, Seq: request.Seq, Content: n})
 		s.runUntil("11:01")
 		s.wantTaken("p1 absent")
 	}
@@ -134,7 +134,7 @@ func TestPupilsOwnRequestHoldsNoClassmateAndTheDeskCanSend(t *testing.T) {
 func TestLeaveForSomeHoursMovesTheCutOffAndHoldsNoClass(t *testing.T) {
 	s := newSchool(t)
 	for pupil := uint64(2); pupil <= 4; pupil++ {
-		s.enter(attendance.Note{
+		s.Put(attendance.Note{
 			UserID: pupil, Dates: attendance.Dates{First: s.monday, Last: s.monday}, Code: attendance.Excused,
 			State: attendance.Approved, Until: attendance.Bound{Set: true, At: 10 * 60},
 		})
@@ -218,15 +218,15 @@ func TestPupilWhoLeavesGetsNoMessageAndErasureDeletesTheNotices(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1, 2)
 	s.runFor(10 * time.Second)
-	s.do(attendance.DeactivateUser{UserID: 1})
+	s.Do(attendance.DeactivateUser{UserID: 1})
 	s.runUntil("08:01")
 	s.wantTaken("p2 absent")
 	s.wantStates("1 absent withdrawn", "2 absent sent")
 
-	s.do(attendance.DeactivateUser{UserID: 2}, attendance.EraseUser{UserID: 2})
+	s.Do(attendance.DeactivateUser{UserID: 2}, attendance.EraseUser{UserID: 2})
 	s.runUntil("08:02")
 	s.wantStates("1 absent withdrawn")
-	s.must(s.state.View(func(tx *store.ReadTx) error {
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		tx.Events(0, store.MaxPage, func(seq uint64, event []byte) bool {
 			if strings.Contains(string(event), string(phoneOf(2))) {
 				t.Errorf("event %d has the number", seq)
@@ -242,10 +242,10 @@ func TestIdleSenderJudgesNoPupil(t *testing.T) {
 	s.morning(1)
 	s.runUntil("08:01")
 	w := &s.nodes[0].sender.tenure.watcher
-	surveyed, index := w.surveyed, s.index
+	surveyed, index := w.surveyed, s.Applied()
 	s.runUntil("08:10")
-	if w.surveyed != surveyed || len(w.dirty) > 0 || s.index != index {
-		t.Errorf("surveyed at %d and again at %d, with %d entries", surveyed, w.surveyed, s.index-index)
+	if w.surveyed != surveyed || len(w.dirty) > 0 || s.Applied() != index {
+		t.Errorf("surveyed at %d and again at %d, with %d entries", surveyed, w.surveyed, s.Applied()-index)
 	}
 }
 
@@ -253,15 +253,15 @@ func TestPupilWhoJoinsAfterTheCutOffNeedsAPerson(t *testing.T) {
 	const pupil = 2*classSize + 1
 	for _, join := range []func(*school){
 		func(s *school) {
-			s.do(attendance.PutGroup{Name: "X-3", Kind: attendance.Class, AddMembers: append(allBut(), pupil)})
+			s.Do(attendance.PutGroup{Name: "X-3", Kind: attendance.Class, AddMembers: append(allBut(), pupil)})
 		},
-		func(s *school) { s.do(attendance.Join{GroupID: 1, Users: []uint64{pupil}, Period: s.monday.Onwards()}) },
+		func(s *school) { s.Do(attendance.Join{GroupID: 1, Users: []uint64{pupil}, Period: s.monday.Onwards()}) },
 	} {
 		s := newSchool(t)
 		s.morning()
 		s.jump("08:20")
-		s.do(attendance.PutUser{Name: "new", Email: "new@sekolah.test", Role: attendance.Student, Active: new(true)})
-		s.enter(attendance.Guardian{UserID: pupil, Phone: phoneOf(pupil)})
+		s.Do(attendance.PutUser{Name: "new", Email: "new@sekolah.test", Role: attendance.Student, Active: new(true)})
+		s.Put(attendance.Guardian{UserID: pupil, Phone: phoneOf(pupil)})
 		join(s)
 		s.runUntil("08:22")
 		s.wantStates("21 absent overdue")
@@ -301,18 +301,18 @@ func TestTapThatIsUndoneAtOnceCausesNoRetraction(t *testing.T) {
 func TestAbsenceThatAShiftUncoversIsReported(t *testing.T) {
 	s := newSchool(t)
 	s.jump("-72:00")
-	s.do(attendance.DeactivateUser{UserID: 1})
+	s.Do(attendance.DeactivateUser{UserID: 1})
 	s.jump("30:00")
-	seq := s.do(attendance.PutUser{UserID: 1, Active: new(true)}).Seq
+	seq := s.Do(attendance.PutUser{UserID: 1, Active: new(true)}).Seq
 	s.jump("06:00")
-	s.do(attendance.SetClock{Clock: s.now()})
+	s.Do(attendance.SetClock{Clock: s.Now()})
 	s.morning(1)
 	s.runUntil("08:10")
 	s.wantStates()
 
 	wrong := attendance.Span{From: s.at("30:00"), Until: s.at("30:01")}
 	shift := attendance.Shift{First: seq, Last: seq, Span: wrong, By: -24 * hour, State: attendance.ShiftRunning}
-	s.do(attendance.PutShift{Shift: shift})
+	s.Do(attendance.PutShift{Shift: shift})
 	s.runUntil("08:11")
 	s.wantTaken("p1 absent")
 }
@@ -336,7 +336,7 @@ func TestSenderJudgesEveryPupilAgainAfterARestoreAndAfterPruning(t *testing.T) {
 			w := &s.nodes[0].sender.tenure.watcher
 
 			s.remove(attendance.NoteFact, excuse)
-			s.must(s.state.Update(change))
+			s.Must(s.State.Update(change))
 			s.runFor(tick)
 			if w.surveyed != s.at("08:10") {
 				t.Errorf("the last survey was at %v", w.surveyed.Time())

@@ -94,7 +94,7 @@ func (p *post) receive(m gateway.Message) error {
 	d := p.identify(m)
 	r := replyTaken
 	switch {
-	case p.outage.From <= p.now() && p.now() < p.outage.Until:
+	case p.outage.From <= p.Now() && p.Now() < p.outage.Until:
 		r = p.fault
 	case p.bad[d.child] != reply{}:
 		r = p.bad[d.child]
@@ -108,7 +108,7 @@ func (p *post) receive(m gateway.Message) error {
 		p.tell("the phone gets %q about session %d, status %d", m.Text, d.session+1, r.status)
 	}
 	if r != replyDown && r != replyNoQuota { // An outage of hours needs no close look.
-		p.busyUntil = p.now() + 2*minute
+		p.busyUntil = p.Now() + 2*minute
 	}
 	if p.kills > 0 && !p.nodes[1-p.leader].isDown {
 		p.kills--
@@ -136,6 +136,6 @@ func (p *post) identify(m gateway.Message) delivery {
 		}
 	}
 
-	p.t.Fatalf("the message %+v is about no absence of today", m)
+	p.T.Fatalf("the message %+v is about no absence of today", m)
 	return delivery{}
 }

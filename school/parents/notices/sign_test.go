@@ -13,7 +13,7 @@ import (
 
 // observe lets something happen to pupil 1, such as "06:50 out" or "08:20 missed2". The digit names the session.
 func (s *school) observe(what string) {
-	s.t.Helper()
+	s.T.Helper()
 	clock, action, _ := strings.Cut(what, " ")
 	s.jump(clock)
 	session := uint8(1)
@@ -26,11 +26,11 @@ func (s *school) observe(what string) {
 	case "in":
 		s.arrive(1)
 	case "out":
-		s.do(attendance.CheckIn{UserID: 1, Kind: attendance.Out})
+		s.Do(attendance.CheckIn{UserID: 1, Kind: attendance.Out})
 	case "claim":
-		s.do(attendance.CheckIn{UserID: 1, Kind: attendance.In, Offline: true, ClientTime: s.at("06:55")})
+		s.Do(attendance.CheckIn{UserID: 1, Kind: attendance.In, Offline: true, ClientTime: s.at("06:55")})
 	case "ticked":
-		s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: session})
+		s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: session})
 	case "unseen": // The teacher's form has not shown the pupil.
 		call := attendance.RollCall{GroupID: 1, Day: s.monday, Session: session, ByName: true}
 		roll := attendance.PutRoll{Request: [32]byte{1}, Call: call, Reason: "roll call"}
@@ -38,28 +38,28 @@ func (s *school) observe(what string) {
 			roll.Seq = v.Meta().Seq
 			return nil
 		})
-		s.do(roll)
+		s.Do(roll)
 	case "missed":
-		s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: session, Missing: []uint64{1}})
+		s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: session, Missing: []uint64{1}})
 	case "taught", "untaught":
 		l := attendance.Lesson{Title: "IPA", State: attendance.LessonHeld, Present: []uint64{1}}
 		l.Slot = attendance.Slot{GroupID: 1, TeacherID: 2, Day: s.monday, From: 7 * 60, Until: 7*60 + 45}
 		if action == "untaught" {
 			l.Present, l.Missing = nil, l.Present
 		}
-		s.enter(l)
+		s.Put(l)
 	case "left":
 		correction.Out = attendance.Override{Set: true, At: 11 * 60}
-		s.enter(correction)
+		s.Put(correction)
 	default:
 		correction.Code, _ = attendance.ParseCode(action)
-		s.enter(correction)
+		s.Put(correction)
 	}
 }
 
 func (s *school) sign(session uint8) (sign Sign) {
-	s.must(s.state.View(func(tx *store.ReadTx) error {
-		v := newView(tx, Settings{}, s.now())
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
+		v := newView(tx, Settings{}, s.Now())
 		l, err := v.letters(1, s.monday)
 		if err == nil {
 			sign, err = v.sign(l, session)
@@ -114,7 +114,7 @@ func TestTickThatIsTakenBackLetsTheMessageGo(t *testing.T) {
 		s.jump("07:10")
 		l := attendance.Lesson{Title: "IPA", State: attendance.LessonHeld, Present: []uint64{1}}
 		l.Slot = attendance.Slot{GroupID: 1, TeacherID: 2, Day: s.monday, From: 7 * 60, Until: 7*60 + 45}
-		entered := s.enter(l)
+		entered := s.Put(l)
 		s.jump("08:00")
 		s.runUntil("08:01")
 
@@ -123,7 +123,7 @@ func TestTickThatIsTakenBackLetsTheMessageGo(t *testing.T) {
 			s.remove(attendance.LessonFact, entered)
 		} else {
 			l.State, l.Present = attendance.LessonCancelled, nil
-			s.do(attendance.PutFact{ID: entered.ID, Seq: entered.Seq, Content: l})
+			s.Do(attendance.PutFact{ID: entered.ID, Seq: entered.Seq, Content: l})
 		}
 		s.runUntil("09:32")
 		if len(s.taken) != 1 {
@@ -173,16 +173,16 @@ func TestMessageFollowsHoursLaterWhenItsSignIsOverruled(t *testing.T) {
 		s := newSchool(t)
 		s.arrive(allBut(1, 2)...)
 		s.jump("07:30")
-		claim := s.do(attendance.CheckIn{UserID: 1, Kind: attendance.In, Offline: true, ClientTime: s.at("06:55")})
+		claim := s.Do(attendance.CheckIn{UserID: 1, Kind: attendance.In, Offline: true, ClientTime: s.at("06:55")})
 		s.jump("08:00")
 		s.runUntil("08:01")
 		s.wantTaken("p2 absent")
 
 		s.jump("10:30")
 		if isRoll {
-			s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1, 2}})
+			s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1, 2}})
 		} else {
-			s.do(attendance.Resolve{Seq: claim.Seq, Note: "was at home"})
+			s.Do(attendance.Resolve{Seq: claim.Seq, Note: "was at home"})
 		}
 		s.runFor(time.Minute)
 		s.wantTaken("p1 absent")

@@ -13,26 +13,26 @@ import (
 
 // withView runs f with the view of a reader.
 func (s *school) withView(f func(*view) error) {
-	s.t.Helper()
-	s.must(s.state.View(func(tx *store.ReadTx) error {
+	s.T.Helper()
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		settings, err := StoredSettings(tx, keys)
 		if err != nil {
 			return err
 		}
-		return f(newView(tx, settings, s.now()))
+		return f(newView(tx, settings, s.Now()))
 	}))
 }
 
 // wantTellings checks the tellings of all pupils about Monday.
 func (s *school) wantTellings(want ...string) {
-	s.t.Helper()
+	s.T.Helper()
 	var all Tellings
 	s.withView(func(v *view) error {
 		for _, pupil := range allBut() {
 			p, err := v.plan(pupil, s.monday)
-			s.must(err)
+			s.Must(err)
 			found, err := v.tellings(p)
-			s.must(err)
+			s.Must(err)
 			all = append(all, found...)
 		}
 		return nil
@@ -44,20 +44,20 @@ func (s *school) wantTellings(want ...string) {
 		got = append(got, strings.TrimSpace(fmt.Sprint(t.UserID, " ", t.Status, " ", t.Message().Fault)))
 	}
 	if !slices.Equal(got, want) {
-		s.t.Errorf("tellings are %q, want %q", got, want)
+		s.T.Errorf("tellings are %q, want %q", got, want)
 	}
 }
 
 // wantOpen checks the pupils who have an open item without a look at any roll. The index must equal a new one.
 func (s *school) wantOpen(want ...uint64) {
-	s.t.Helper()
+	s.T.Helper()
 	for _, x := range []*suspects{&s.nodes[0].sender.suspects, new(suspects)} {
 		var got []uint64
 		s.withView(func(v *view) error {
 			days, err := x.awake(v)
 			for _, d := range days {
 				found, err := x.judge(v, d, false, func(store.Notice) bool { return true })
-				s.must(err)
+				s.Must(err)
 				if d.day == s.monday && len(found.Open()) > 0 {
 					got = append(got, d.pupil)
 				}
@@ -67,14 +67,14 @@ func (s *school) wantOpen(want ...uint64) {
 
 		slices.Sort(got)
 		if !slices.Equal(got, want) {
-			s.t.Errorf("the pupils with an open item are %v, want %v", got, want)
+			s.T.Errorf("the pupils with an open item are %v, want %v", got, want)
 		}
 	}
 }
 
 // settle applies a person's answer about Monday.
 func (s *school) settle(pupil uint64, act Act) {
-	s.t.Helper()
+	s.T.Helper()
 	var changed []store.Notice
 	s.withView(func(v *view) error {
 		p, err := v.plan(pupil, s.monday)
@@ -82,13 +82,13 @@ func (s *school) settle(pupil uint64, act Act) {
 		return err
 	})
 	for _, n := range changed {
-		s.do(n.Put())
+		s.Do(n.Put())
 	}
 }
 
 // changeNumber changes the number of a pupil's first guardian.
 func (s *school) changeNumber(pupil uint64, phone attendance.PhoneNumber) {
-	s.t.Helper()
+	s.T.Helper()
 	var all []attendance.Fact
 	s.withView(func(v *view) (err error) {
 		all, err = v.Guardians(pupil)
@@ -96,7 +96,7 @@ func (s *school) changeNumber(pupil uint64, phone attendance.PhoneNumber) {
 	})
 
 	guardian := attendance.Guardian{UserID: pupil, Name: "Ibu", Phone: phone}
-	s.do(attendance.PutFact{ID: all[0].ID, Seq: all[0].Seq, Content: guardian})
+	s.Do(attendance.PutFact{ID: all[0].ID, Seq: all[0].Seq, Content: guardian})
 }
 
 func refuseNumber(gateway.Message) error {
@@ -171,7 +171,7 @@ func TestFailedRetractionIsOpen(t *testing.T) {
 
 func TestOneWrongNumberOfTwoIsOpen(t *testing.T) {
 	s := newSchool(t)
-	s.enter(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
+	s.Put(attendance.Guardian{UserID: 1, Phone: phoneOf(99)})
 	s.answer = func(m gateway.Message) error {
 		if m.Phone == string(phoneOf(99)) {
 			return refuseNumber(m)
@@ -211,14 +211,14 @@ func TestUnknownAbsenceIsNoOpenItemBeforeTheRoll(t *testing.T) {
 	s.runUntil("15:01")
 	s.wantOpen()
 
-	s.enter(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{2}})
+	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{2}})
 	s.wantOpen(2)
 }
 
 func TestSignAtAGateIsShownInPlaceOfAMessage(t *testing.T) {
 	s := newSchool(t)
 	s.jump("06:45")
-	s.do(attendance.CheckIn{UserID: 1, Kind: attendance.Out, Recorded: true})
+	s.Do(attendance.CheckIn{UserID: 1, Kind: attendance.Out, Recorded: true})
 	s.morning(1)
 	s.runUntil("08:02")
 	s.wantTellings("1 sign")

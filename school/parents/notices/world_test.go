@@ -93,7 +93,7 @@ func newWorld(t *testing.T, seed uint64, answers answers) *world {
 		w.sessions = append(w.sessions, attendance.NewHours(13*60, 16*60))
 	}
 	w.school = newSchool(t, w.sessions...)
-	w.clock.Set(w.at("-67:00").Time()) // Friday at 05:00
+	w.Clock.Set(w.at("-67:00").Time()) // Friday at 05:00
 	w.configure(func(m *Settings) {
 		m.Pause = DefaultPause
 		m.Texts = Texts{Absent: "absent {name}", Late: "late {name}", Retraction: "retraction {name} {status}"}
@@ -138,7 +138,7 @@ func (w *world) plan(at attendance.Millis, do func()) { w.agenda = append(w.agen
 
 // tell adds a line to the story, which a failed test prints.
 func (w *world) tell(format string, args ...any) {
-	w.story = append(w.story, w.clockOf(w.now())+" "+fmt.Sprintf(format, args...))
+	w.story = append(w.story, w.clockOf(w.Now())+" "+fmt.Sprintf(format, args...))
 }
 
 func (w *world) clockOf(at attendance.Millis) string {
@@ -153,8 +153,8 @@ func (w *world) addDoors() {
 		Name: "Machine", Hash: hash[:], Scope: attendance.MachineScope, Serial: "SN1", OwnDirection: true,
 	}
 	w.doors = []*door{
-		{id: w.do(kiosk).ID, node: w.random.IntN(2)},
-		{id: w.do(machine).ID, node: w.random.IntN(2), isUSB: !w.isOrdinary && w.chance(15)},
+		{id: w.Do(kiosk).ID, node: w.random.IntN(2)},
+		{id: w.Do(machine).ID, node: w.random.IntN(2), isUSB: !w.isOrdinary && w.chance(15)},
 	}
 }
 
@@ -172,7 +172,7 @@ func (w *world) addChildren() {
 		w.children = append(w.children, c)
 		numbers = append(numbers, attendance.PutUser{UserID: id, Identifiers: []attendance.Identifier{c.badge()}})
 	}
-	w.do(numbers...)
+	w.Do(numbers...)
 }
 
 func (c *child) badge() attendance.Identifier {
@@ -186,7 +186,7 @@ func (w *world) liveFriday() {
 		var lines []line
 		for _, c := range w.children {
 			if c.door == d {
-				lines = append(lines, line{child: c, at: w.now() - 10*second, button: attendance.In})
+				lines = append(lines, line{child: c, at: w.Now() - 10*second, button: attendance.In})
 			}
 		}
 		w.upload(d, lines)
@@ -274,7 +274,7 @@ func (w *world) giveLeave(c *child, n attendance.Note) {
 	c.excused, c.dueLater = !n.Until.Set, n.Until.Set
 	w.plan(w.between("06:00", "07:30"), func() {
 		w.tell("p%d has a note: %s, %s, for some hours %t", c.id, n.Code, n.State, c.dueLater)
-		w.enter(n)
+		w.Put(n)
 	})
 }
 
@@ -316,7 +316,7 @@ func (w *world) killLeader() {
 	w.elect(1 - w.leader)
 
 	isNew := w.chance(30)
-	w.plan(w.now()+w.upTo(10*minute), func() {
+	w.plan(w.Now()+w.upTo(10*minute), func() {
 		w.tell("%s is back, as a new server %t", dead.name, isNew)
 		if isNew {
 			dead.devices = activity.OpenDevices(dead, slog.New(slog.DiscardHandler), "")
@@ -340,37 +340,39 @@ func (w *world) planTeachers() {
 // takeRoll ticks the children of a class who are in the room, and misses the others.
 func (w *world) takeRoll(class uint64, session int) {
 	roll := attendance.PutRoll{Reason: "roll call"}
-	w.must(w.state.View(func(tx *store.ReadTx) error {
+	w.Must(w.State.View(func(tx *store.ReadTx) error {
 		roll.Seq = tx.Meta().Seq
 		return nil
 	}))
 
 	roll.Call = attendance.RollCall{GroupID: class, Day: w.monday, Session: uint8(session + 1)}
 	for _, c := range w.children {
+		if c.class != class {
+			continue
+		}
 		switch {
-		case c.class != class:
-		case !c.isAtSchool(w.now()):
+		case !c.isAtSchool(w.Now()):
 			roll.Call.Missing = append(roll.Call.Missing, c.id)
-			c.missedAt[session] = w.now()
+			c.missedAt[session] = w.Now()
 			if session == 1 { // The teacher knows better than a stay without a check-out.
-				c.leftAt = min(c.leftAt, w.now())
+				c.leftAt = min(c.leftAt, w.Now())
 			}
 		case !c.hasArrival[session]:
 			roll.Letters = append(roll.Letters, attendance.RollLetter{UserID: c.id, Corrected: attendance.Present})
-			c.seenAt[session], c.hasArrival[session] = min(c.seenAt[session], w.now()), true
+			c.seenAt[session], c.hasArrival[session] = min(c.seenAt[session], w.Now()), true
 		}
 	}
 	w.tell("the roll of class %d in session %d misses %v", class, session+1, roll.Call.Missing)
-	w.do(roll)
+	w.Do(roll)
 }
 
 // call lets a gate that can reach its server report, and send a few of its lines.
 func (w *world) call(d *door) {
-	isCutOff := d.cutOff.From <= w.now() && w.now() < d.cutOff.Until
+	isCutOff := d.cutOff.From <= w.Now() && w.Now() < d.cutOff.Until
 	if d.isUSB || isCutOff || w.nodes[d.node].isDown {
 		return
 	}
-	w.nodes[d.node].devices.Note(d.id, w.now())
+	w.nodes[d.node].devices.Note(d.id, w.Now())
 	w.empty(d, min(len(d.waiting), 4))
 }
 
@@ -382,14 +384,14 @@ func (w *world) empty(d *door, count int) {
 
 	for _, l := range lines {
 		c := l.child
-		if w.now()-l.at > activity.MaxDelay {
+		if w.Now()-l.at > activity.MaxDelay {
 			w.tell("hadir gets the line of p%d from %s", c.id, w.clockOf(l.at))
 		}
 		if l.leaves {
-			c.leftAt = w.now()
+			c.leftAt = w.Now()
 			continue
 		}
-		c.seenAt[l.session] = min(c.seenAt[l.session], w.now())
+		c.seenAt[l.session] = min(c.seenAt[l.session], w.Now())
 		c.hasArrival[l.session] = c.hasArrival[l.session] || l.button == attendance.In
 	}
 }
@@ -399,26 +401,26 @@ func (w *world) upload(d *door, lines []line) {
 	if len(lines) == 0 {
 		return
 	}
-	w.busyUntil = max(w.busyUntil, w.now()+minute)
+	w.busyUntil = max(w.busyUntil, w.Now()+minute)
 	if d.isUSB {
 		w.importFile(d, lines)
 		return
 	}
 
 	devices := w.nodes[d.node].devices
-	devices.Note(d.id, w.now())
+	devices.Note(d.id, w.Now())
 	var all []attendance.Body
 	for _, l := range lines {
 		all = append(all, attendance.CheckIn{
 			Badge: l.child.badge(), Kind: l.button, ClientTime: l.at, ClaimTrusted: true,
 		})
-		if w.now()-l.at > activity.MaxDelay {
-			devices.NoteBacklog(d.id, w.now())
+		if w.Now()-l.at > activity.MaxDelay {
+			devices.NoteBacklog(d.id, w.Now())
 		} else {
-			devices.NoteFresh(d.id, w.now())
+			devices.NoteFresh(d.id, w.Now())
 		}
 	}
-	w.doAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: d.id}, all...)
+	w.DoAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: d.id}, all...)
 }
 
 func (w *world) importFile(d *door, lines []line) {
@@ -427,9 +429,9 @@ func (w *world) importFile(d *door, lines []line) {
 		wall := l.at + attendance.Millis(w.zone.Offset(l.at).Duration().Milliseconds())
 		file = append(file, attendance.MachineLine{PIN: l.child.badge().Value, Wall: wall, Kind: l.button})
 	}
-	w.do(attendance.Audit{Action: "machine.file_uploaded", Subject: "Machine"})
-	w.doAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: d.id}, attendance.Upload{Lines: file})
-	w.do(attendance.DecideLines{MachineID: d.id, Accept: true, Lines: file})
+	w.Do(attendance.Audit{Action: "machine.file_uploaded", Subject: "Machine"})
+	w.DoAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: d.id}, attendance.Upload{Lines: file})
+	w.Do(attendance.DecideLines{MachineID: d.id, Accept: true, Lines: file})
 }
 
 const (
@@ -441,20 +443,20 @@ const (
 
 // liveUntil lets the day go on.
 func (w *world) liveUntil(end attendance.Millis) {
-	for w.now() < end {
-		w.clock.Set((w.now() + beat).Time())
+	for w.Now() < end {
+		w.Clock.Set((w.Now() + beat).Time())
 		slices.SortStableFunc(w.agenda, func(a, b happening) int { return cmp.Compare(a.at, b.at) })
-		for len(w.agenda) > 0 && w.agenda[0].at <= w.now() {
+		for len(w.agenda) > 0 && w.agenda[0].at <= w.Now() {
 			next := w.agenda[0]
 			w.agenda = w.agenda[1:]
 			next.do()
-			w.busyUntil = max(w.busyUntil, w.now()+minute)
+			w.busyUntil = max(w.busyUntil, w.Now()+minute)
 		}
 
 		for _, d := range w.doors {
 			w.call(d)
 		}
-		if w.isBusy() || w.now()%idleStep == 0 {
+		if w.isBusy() || w.Now()%idleStep == 0 {
 			w.stepSenders()
 		}
 	}
@@ -463,20 +465,20 @@ func (w *world) liveUntil(end attendance.Millis) {
 // isBusy reports whether a cut-off has just passed, or something has just happened after the first one.
 func (w *world) isBusy() bool {
 	for _, h := range w.sessions {
-		if since := w.now() - w.minuteOf(h.AbsentFrom); since >= 0 && since < 5*minute {
+		if since := w.Now() - w.minuteOf(h.AbsentFrom); since >= 0 && since < 5*minute {
 			return true
 		}
 	}
-	return w.now() < w.busyUntil && w.now() >= w.minuteOf(w.sessions[0].AbsentFrom)
+	return w.Now() < w.busyUntil && w.Now() >= w.minuteOf(w.sessions[0].AbsentFrom)
 }
 
 // stepSenders runs each living sender until it wants to wait.
 func (w *world) stepSenders() {
 	for _, n := range w.nodes {
 		for steps := 0; !n.isDown; steps++ {
-			wait, err := n.sender.step(w.t.Context())
+			wait, err := n.sender.step(w.T.Context())
 			if (err != nil && !n.isDown) || steps > 1000 {
-				w.t.Fatalf("the sender has failed at step %d: %v", steps, err)
+				w.T.Fatalf("the sender has failed at step %d: %v", steps, err)
 			}
 			if wait > 0 {
 				break

@@ -2,59 +2,34 @@ package past
 
 import (
 	"testing"
-	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster"
-	"github.com/hadir-school/hadir/export/exporttest"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
 )
 
 // That the kept letters are right is a property in package register.
 func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
-	s, err := exporttest.New(t.TempDir(), "n1")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := s.Close(); err != nil {
-			t.Error(err)
-		}
-	})
-	var last attendance.Outcome
-	do := func(bodies ...attendance.Body) {
-		t.Helper()
-		outcomes, err := s.Do(bodies...)
-		if err != nil || outcomes[len(bodies)-1].Status == attendance.RejectedStatus {
-			t.Fatalf("%+v: %v", outcomes, err)
-		}
-		last = outcomes[0]
-	}
-	first := attendance.UTCDay(s.Now())
+	s := schooltest.NewAt(t, attendance.DefaultParams().Zone.At(schooltest.Monday-1, 12*60).Time())
+	first := s.Today()
 	today := first + 30
-	do(attendance.SetLevel{Level: attendance.Level},
-		attendance.PutUser{Name: "Ani", Role: attendance.Student, Active: new(true)},
-		attendance.PutGroup{Name: "7A", Kind: attendance.Class, AddMembers: []uint64{1}},
-		attendance.PutFact{Content: facts.NewSiteSchedule(attendance.Version{Since: first, Week: facts.UsualWeek()})},
-		attendance.PutFact{Content: facts.SiteAssignment(1)})
-	s.Advance(30*24*time.Hour - 12*time.Hour)
-	do(attendance.BeginDay{})
+	s.AddGroup("7A", attendance.Class, []uint64{s.AddUser("Ani", attendance.Student)})
+	s.AddSchedule(0, facts.UsualWeek())
+	s.At(today, "18:00")
 
 	var x Index
 	// read returns the number of days that the events have left.
 	read := func() (kept int) {
 		t.Helper()
-		if _, err := s.Read(t.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+		s.Must(s.State.View(func(tx *store.ReadTx) error {
 			if err := x.follow(tx); err != nil {
 				return err
 			}
 			kept = len(x.people[1].Letters)
 			_, err := x.Read(tx, []uint64{1}, attendance.Period{Since: first, Until: today + 1}, s.Now())
 			return err
-		}); err != nil {
-			t.Fatal(err)
-		}
+		}))
 		return kept
 	}
 	note := func(id uint64, day attendance.Day, state attendance.NoteState) attendance.Body {
@@ -65,6 +40,7 @@ func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
 	}
 
 	read()
+	var last attendance.Outcome
 	for _, step := range []struct {
 		name string
 		body attendance.Body
@@ -82,7 +58,7 @@ func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
 			put.Seq = last.Seq
 			step.body = put
 		}
-		do(step.body)
+		last = s.Do(step.body)
 		if kept := read(); kept != step.kept {
 			t.Errorf("%s leaves %d days, want %d", step.name, kept, step.kept)
 		}

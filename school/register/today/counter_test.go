@@ -3,7 +3,6 @@ package today_test
 import (
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -12,19 +11,15 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/school/register/today"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/scratch"
 )
 
-// testState is a real state machine with a counter. Each command is one entry.
+// testState is a school with a counter.
 type testState struct {
+	*schooltest.School
 	t       fatal
-	state   *store.State
-	machine *fsm.Machine
-	applied uint64
-	now     attendance.Millis
 	counter today.Counter
 }
 
@@ -38,41 +33,13 @@ const morning attendance.Millis = 1_770_000_000_000 // 2026-02-02, 09:40 in Jaka
 
 func newSite(t *testing.T, f fatal) *testState {
 	t.Helper()
-	state, err := store.OpenState(filepath.Join(scratch.Dir(t), "state.db"), store.Options{NoSync: true, MmapSize: 1 << 22})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := state.Close(); err != nil {
-			t.Error(err)
-		}
-	})
-	halt := func(reason error) { f.Fatal(reason) }
-	return &testState{t: f, state: state, machine: fsm.New(state, fsm.Options{Halt: halt}), now: morning}
-}
-
-func (s *testState) do(body attendance.Body) attendance.Outcome {
-	s.t.Helper()
-	data, err := attendance.EncodeEntry(attendance.Entry{
-		Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1}, ProposedAt: s.now, Commands: []attendance.Command{{
-			Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: "n1", Body: body,
-		}},
-	})
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	s.applied++
-	out, err := s.machine.Apply([]fsm.Entry{{Index: s.applied, Term: 1, Data: data}})
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	return out[0][0]
+	return &testState{School: schooltest.NewAt(t, morning.Time()), t: f}
 }
 
 func (s *testState) step() (totals today.Totals, done bool) {
 	s.t.Helper()
-	if err := s.state.View(func(tx *store.ReadTx) (err error) {
-		totals, done, err = s.counter.Step(tx, s.now)
+	if err := s.State.View(func(tx *store.ReadTx) (err error) {
+		totals, done, err = s.counter.Step(tx, s.Now())
 		return err
 	}); err != nil {
 		s.t.Fatal(err)
@@ -95,8 +62,8 @@ func (s *testState) totals() today.Totals {
 func (s *testState) want() today.Totals {
 	s.t.Helper()
 	want := today.Totals{Groups: make(map[uint64]today.Count)}
-	if err := s.state.View(func(tx *store.ReadTx) error {
-		want.Day, _ = tx.Params().Zone.Day(s.now)
+	if err := s.State.View(func(tx *store.ReadTx) error {
+		want.Day, _ = tx.Params().Zone.Day(s.Now())
 		want.Seq = tx.Meta().Seq
 		in, out := make(map[uint64]attendance.Millis), make(map[uint64]attendance.Millis)
 		people := make(map[uint64]bool)
@@ -149,7 +116,7 @@ func (s *testState) check(when string) {
 func (s *testState) people(n int) {
 	s.t.Helper()
 	for i := range n {
-		s.do(attendance.PutUser{Name: fmt.Sprintf("P%d", i), Email: fmt.Sprintf("p%d@x.test", i), Role: attendance.Student, Active: new(true)})
+		s.AddUser(fmt.Sprint("P", i), attendance.Student)
 	}
 }
 
@@ -158,9 +125,9 @@ func (s *testState) people(n int) {
 func TestWholeDay(t *testing.T) {
 	s := newSite(t, t)
 	s.people(5)
-	a := s.do(attendance.PutGroup{Name: "A", Kind: attendance.Class, AddMembers: []uint64{1, 2, 3}}).ID
-	b := s.do(attendance.PutGroup{Name: "B", Kind: attendance.Department, AddMembers: []uint64{3}}).ID
-	checkIn := func(user uint64, kind attendance.Kind) { s.do(attendance.CheckIn{UserID: user, Kind: kind}) }
+	a := s.AddGroup("A", attendance.Class, []uint64{1, 2, 3})
+	b := s.AddGroup("B", attendance.Department, []uint64{3})
+	checkIn := func(user uint64, kind attendance.Kind) { s.Do(attendance.CheckIn{UserID: user, Kind: kind}) }
 	expect := func(when string, all, inA, inB today.Count) {
 		t.Helper()
 		got := s.totals()
@@ -179,27 +146,29 @@ func TestWholeDay(t *testing.T) {
 	checkIn(5, attendance.In)
 	checkIn(5, attendance.In) // a duplicate
 	expect("three arrive", count(3, 0, 3), count(2, 0, 2), count(1, 0, 1))
-	s.now += 3_600_000
+	s.Clock.Advance(time.Hour)
 	checkIn(3, attendance.Out)
 	checkIn(2, attendance.Out) // without a check-in
 	expect("two leave", count(3, 2, 2), count(2, 2, 1), count(1, 1, 0))
-	s.now += 3_600_000
+	s.Clock.Advance(time.Hour)
 	checkIn(3, attendance.In)
 	expect("one comes back", count(3, 2, 3), count(2, 2, 2), count(1, 1, 1))
-	s.do(attendance.PutGroup{GroupID: a, Name: "A", Kind: attendance.Class, RemoveMembers: []uint64{3}, AddMembers: []uint64{4, 5}})
+	s.Do(attendance.PutGroup{
+		GroupID: a, Name: "A", Kind: attendance.Class, RemoveMembers: []uint64{3}, AddMembers: []uint64{4, 5},
+	})
 	expect("groups change", count(3, 2, 3), count(2, 1, 2), count(1, 1, 1))
-	s.do(attendance.DeleteGroup{GroupID: b})
+	s.Do(attendance.DeleteGroup{GroupID: b})
 	expect("a group is deleted", count(3, 2, 3), count(2, 1, 2), none)
-	s.do(attendance.CheckIn{UserID: 4, Kind: attendance.In, Age: 24 * 3_600_000, Recorded: true})
+	s.Do(attendance.CheckIn{UserID: 4, Kind: attendance.In, Age: 24 * 3_600_000, Recorded: true})
 	expect("a check-in of yesterday is decided", count(3, 2, 3), count(2, 1, 2), none)
-	s.now += 24 * 3_600_000
+	s.Clock.Advance(24 * time.Hour)
 	expect("the next day", none, none, none)
 	checkIn(1, attendance.In)
 	expect("one arrives on the next day", count(1, 0, 1), count(1, 0, 1), none)
 	// In this zone it is still the day before.
 	params := attendance.DefaultParams()
 	params.Zone = attendance.Zone{Name: "Pacific/Honolulu", Changes: []attendance.ZoneChange{{OffsetS: -10 * 3600}}}
-	s.do(attendance.SetParams{Params: params})
+	s.Do(attendance.SetParams{Params: params})
 	if got := s.totals().Day.String(); got != "2026-02-02" {
 		t.Errorf("the day in Honolulu is %s", got)
 	}
@@ -211,7 +180,7 @@ func TestStepsAreBounded(t *testing.T) {
 	s := newSite(t, t)
 	s.people(3*store.MaxPage - 1)
 	for i := range 3*store.MaxPage - 1 {
-		s.do(attendance.CheckIn{UserID: uint64(i) + 1, Kind: attendance.In})
+		s.Do(attendance.CheckIn{UserID: uint64(i) + 1, Kind: attendance.In})
 	}
 	steps := 0
 	for ; ; steps++ {
@@ -219,20 +188,20 @@ func TestStepsAreBounded(t *testing.T) {
 			break
 		}
 		// A check-out that is newer than the records that are being read.
-		s.do(attendance.CheckIn{UserID: uint64(steps) + 1, Kind: attendance.Out})
+		s.Do(attendance.CheckIn{UserID: uint64(steps) + 1, Kind: attendance.Out})
 	}
 	if steps+1 != 3 {
 		t.Errorf("%d steps for three pages", steps+1)
 	}
 	s.check("after the first count")
-	s.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})
-	s.now += 1_000
+	s.Do(attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	s.Clock.Advance(time.Second)
 	if _, done := s.step(); !done {
 		t.Error("one event takes more than one step")
 	}
 	s.people(0)
 	for i := range 2_500 {
-		s.do(attendance.Audit{Action: "noise", Subject: fmt.Sprint(i)})
+		s.Do(attendance.Audit{Action: "noise", Subject: fmt.Sprint(i)})
 	}
 	steps = 1
 	for ; ; steps++ {
@@ -252,27 +221,27 @@ func TestOlderSnapshotGetsNewerTotals(t *testing.T) {
 	const people = store.MaxPage + 50
 	s.people(people)
 	for i := range people - 2 {
-		s.do(attendance.CheckIn{UserID: uint64(i) + 1, Kind: attendance.In})
+		s.Do(attendance.CheckIn{UserID: uint64(i) + 1, Kind: attendance.In})
 	}
 	older, release, ended := make(chan *store.ReadTx), make(chan struct{}), make(chan error)
 	go func() {
-		ended <- s.state.View(func(tx *store.ReadTx) error {
+		ended <- s.State.View(func(tx *store.ReadTx) error {
 			older <- tx
 			<-release
 			return nil
 		})
 	}()
 	tx := <-older
-	s.do(attendance.CheckIn{UserID: people - 1, Kind: attendance.In})
-	s.do(attendance.CheckIn{UserID: people, Kind: attendance.In})
+	s.Do(attendance.CheckIn{UserID: people - 1, Kind: attendance.In})
+	s.Do(attendance.CheckIn{UserID: people, Kind: attendance.In})
 	if _, done := s.step(); done {
 		t.Fatal("the day is read in one step")
 	}
-	if _, done, err := s.counter.Step(tx, s.now); err != nil || done {
+	if _, done, err := s.counter.Step(tx, s.Now()); err != nil || done {
 		t.Errorf("during the first count: done %v, %v", done, err)
 	}
 	s.check("after the first count")
-	got, done, err := s.counter.Step(tx, s.now)
+	got, done, err := s.counter.Step(tx, s.Now())
 	if err != nil || !done || got.People.Arrived != people {
 		t.Errorf("for an older snapshot: %+v %v %v", got.People, done, err)
 	}
@@ -287,18 +256,13 @@ func TestOlderSnapshotGetsNewerTotals(t *testing.T) {
 func TestRestoreStartsTheCounterAgain(t *testing.T) {
 	s := newSite(t, t)
 	s.people(2)
-	s.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	s.Do(attendance.CheckIn{UserID: 1, Kind: attendance.In})
 	s.check("before")
 	for range 50 {
-		s.do(attendance.Audit{Action: "noise"})
+		s.Do(attendance.Audit{Action: "noise"})
 	}
-	if err := s.state.Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Epoch++ })
-		return nil
-	}); err != nil {
-		t.Fatal(err)
-	}
-	s.do(attendance.CheckIn{UserID: 2, Kind: attendance.In})
+	s.Restore(s.Entries())
+	s.Do(attendance.CheckIn{UserID: 2, Kind: attendance.In})
 	s.check("after")
 }
 
@@ -319,30 +283,31 @@ func TestCounterMatchesAFullCount(t *testing.T) {
 		for range rapid.IntRange(1, 40).Draw(rt, "acts") {
 			switch rapid.IntRange(0, 9).Draw(rt, "act") {
 			case 0:
-				groups = append(groups, s.do(attendance.PutGroup{Name: "G", Kind: attendance.Class, AddMembers: some("members")}).ID)
+				groups = append(groups, s.AddGroup("G", attendance.Class, some("members")))
 			case 1:
 				if len(groups) > 0 {
-					s.do(attendance.PutGroup{
+					s.Try(attendance.PutGroup{
 						GroupID: rapid.SampledFrom(groups).Draw(rt, "group"), Name: "G", Kind: attendance.Class,
 						AddMembers: some("more"), RemoveMembers: some("less"),
 					})
 				}
 			case 2:
 				if len(groups) > 0 {
-					s.do(attendance.DeleteGroup{GroupID: rapid.SampledFrom(groups).Draw(rt, "group")})
+					s.Try(attendance.DeleteGroup{GroupID: rapid.SampledFrom(groups).Draw(rt, "group")})
 				}
 			case 3:
-				s.now += attendance.Millis(rapid.Int64Range(0, int64(30*time.Hour/time.Millisecond)).Draw(rt, "later"))
+				later := rapid.Int64Range(0, (30*time.Hour).Milliseconds()).Draw(rt, "later")
+				s.Clock.Advance(time.Duration(later) * time.Millisecond)
 			case 4:
 				s.step()
 			case 5:
 				s.check("in between")
 			default:
-				s.do(attendance.CheckIn{
+				s.Do(attendance.CheckIn{
 					UserID: id.Draw(rt, "who"), Kind: rapid.SampledFrom([]attendance.Kind{attendance.In, attendance.Out}).Draw(rt, "kind"),
 					Age: attendance.Millis(rapid.Int64Range(0, int64(10*time.Hour/time.Millisecond)).Draw(rt, "age")), Recorded: true,
 				})
-				s.now += 1_000
+				s.Clock.Advance(time.Second)
 			}
 		}
 		s.check("at the end")

@@ -20,10 +20,10 @@ func BenchmarkSemester(b *testing.B) {
 	var pupils []uint64
 	for class := range classes {
 		for range classSize {
-			pupils = append(pupils, s.addUser(fmt.Sprint("Siswa ", len(pupils)), attendance.Student))
+			pupils = append(pupils, s.AddUser(fmt.Sprint("Siswa ", len(pupils)), attendance.Student))
 		}
 		group := s.addClass(fmt.Sprint("X-", class), pupils[class*classSize:]...)
-		s.put(attendance.Assignment{ScheduleID: 1, GroupID: group, Period: first.Onwards()})
+		s.Put(attendance.Assignment{ScheduleID: 1, GroupID: group, Period: first.Onwards()})
 	}
 	for day := first; day < first+days; day++ {
 		if day.Weekday() < 5 {
@@ -49,7 +49,7 @@ func BenchmarkSemester(b *testing.B) {
 		b.ReportAllocs()
 		sel := recap.Selection{Days: attendance.Period{Since: first, Until: first + days}, View: recap.Totals}
 		for b.Loop() {
-			if _, err := s.caller(admin).Read(b.Context(), cluster.Read{}, func(scope *access.Scope) error {
+			if _, err := s.Caller(admin).Read(b.Context(), cluster.Read{}, func(scope *access.Scope) error {
 				_, err := recap.Read(b.Context(), scope, sel)
 				return err
 			}); err != nil {
@@ -75,7 +75,7 @@ func (s *school) attend(day attendance.Day, pupils []uint64) {
 		}
 	}
 	s.at(day, 6*60+45)
-	s.do(morning...)
+	s.Do(morning...)
 	s.at(day, 15*60+30)
-	s.do(evening...)
+	s.Do(evening...)
 }

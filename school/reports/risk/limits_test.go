@@ -3,12 +3,12 @@ package risk
 import (
 	"testing"
 
-	"github.com/hadir-school/hadir/school/site/items/itemstest"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
 )
 
 func TestLimitsAreTheDefaultsUntilTheyAreSet(t *testing.T) {
-	node := itemstest.New(t)
+	node := schooltest.New(t).Items()
 	want := func(want Limits) {
 		t.Helper()
 		if err := node.View(t.Context(), func(tx *store.ReadTx) error {

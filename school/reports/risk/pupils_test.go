@@ -44,24 +44,24 @@ func newStory(t *testing.T) story {
 	t.Helper()
 	s := story{school: newSchool(t, facts.UsualWeek()), id: make(map[string]uint64)}
 	for _, name := range []string{"Ani", "Budi", "Citra", "Dewi", "Eko", "Fajar", "Gita"} {
-		s.id[name] = s.addUser(name, attendance.Student)
+		s.id[name] = s.AddUser(name, attendance.Student)
 	}
 	for _, name := range []string{"Wali 1", "Wali 2", "BK", "Kepala", "Piket"} {
-		s.id[name] = s.addUser(name, attendance.Teacher)
+		s.id[name] = s.AddUser(name, attendance.Teacher)
 	}
 	s.x1 = s.addClass("X-1", s.id["Ani"], s.id["Budi"], s.id["Dewi"], s.id["Eko"], s.id["Fajar"])
 	s.x2 = s.addClass("X-2", s.id["Citra"], s.id["Gita"])
 	s.office = s.x2 + 1
 	params := attendance.DefaultParams()
 	params.CountsFrom = first + 2
-	s.do(attendance.PutGroup{Name: "Guru", Kind: attendance.Department, AddMembers: []uint64{s.id["Piket"]}},
+	s.Do(attendance.PutGroup{Name: "Guru", Kind: attendance.Department, AddMembers: []uint64{s.id["Piket"]}},
 		attendance.PutGroup{GroupID: s.x1, AddTeachers: []uint64{s.id["Wali 1"]}},
 		attendance.PutGroup{GroupID: s.x2, AddTeachers: []uint64{s.id["Wali 2"]}},
 		attendance.SetParams{Params: params},
 		attendance.Join{GroupID: s.x2, Users: []uint64{s.id["Dewi"]}, Period: (first + 16).Onwards()})
 	two := []attendance.Hours{attendance.NewHours(7*60, 11*60), attendance.NewHours(13*60, 15*60)}
 	year := attendance.Dates{First: first, Last: first + 300}
-	s.put(facts.NewSiteSchedule(attendance.Version{Since: first, Week: attendance.Week{two, two, two, two, two}}),
+	s.Put(facts.NewSiteSchedule(attendance.Version{Since: first, Week: attendance.Week{two, two, two, two, two}}),
 		attendance.Assignment{ScheduleID: 2, GroupID: s.x2, Period: first.Onwards()},
 		attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: first + 7, Last: first + 7}},
 		attendance.Duty{UserID: s.id["BK"], Post: attendance.CounsellorDuty, Dates: year},
@@ -77,17 +77,17 @@ func newStory(t *testing.T) story {
 // pass enters the check-ins and the changes of a day.
 func (s story) pass(day attendance.Day) {
 	s.at(day, 6*60)
-	s.do(attendance.BeginDay{})
+	s.Do(attendance.BeginDay{})
 	switch day - first {
 	case 10:
 		november := recap.Selection{Days: first.Month(), View: recap.Days}
-		if _, err := recap.Close(s.t.Context(), s.caller(s.admin), november, ""); err != nil {
-			s.t.Fatal(err)
+		if _, err := recap.Close(s.T.Context(), s.Caller(s.admin), november, ""); err != nil {
+			s.T.Fatal(err)
 		}
 	case 17:
-		s.do(attendance.PutUser{UserID: s.id["Eko"], Active: new(false)})
+		s.Do(attendance.PutUser{UserID: s.id["Eko"], Active: new(false)})
 	case 22:
-		s.do(attendance.PutGroup{GroupID: s.x1, RemoveMembers: []uint64{s.id["Fajar"]}})
+		s.Do(attendance.PutGroup{GroupID: s.x1, RemoveMembers: []uint64{s.id["Fajar"]}})
 	}
 	s.at(day, 6*60+50)
 	for name, days := range storyDays {
@@ -96,14 +96,14 @@ func (s story) pass(day attendance.Day) {
 		}
 		id, letters := s.id[name], days[day-first]
 		if letters == "" {
-			s.do(attendance.CheckIn{UserID: id, Kind: attendance.In})
+			s.Do(attendance.CheckIn{UserID: id, Kind: attendance.In})
 		}
 		if letters == "" && day != today && (name == "Citra" || name == "Gita" || name == "Dewi" && day >= first+16) {
 			letters = "_H"
 		}
 		for i, letter := range letters {
 			if !strings.ContainsRune("A?_", letter) {
-				s.put(attendance.Correction{
+				s.Put(attendance.Correction{
 					UserID: id, Day: day, Session: uint8(i + 1), Code: codes[letter], Reason: "x",
 				})
 			}
@@ -114,12 +114,12 @@ func (s story) pass(day attendance.Day) {
 const storyPeriod = "from=2026-11-01&to=2027-01-31"
 
 func (s story) sheets(view recap.View, days attendance.Period) (sheets []recap.Sheet) {
-	s.t.Helper()
-	if _, err := s.caller(s.admin).Read(s.t.Context(), cluster.Read{}, func(tx *access.Scope) (err error) {
-		sheets, err = recap.Read(s.t.Context(), tx, recap.Selection{Days: days, View: view})
+	s.T.Helper()
+	if _, err := s.Caller(s.admin).Read(s.T.Context(), cluster.Read{}, func(tx *access.Scope) (err error) {
+		sheets, err = recap.Read(s.T.Context(), tx, recap.Selection{Days: days, View: view})
 		return err
 	}); err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	return sheets
 }
@@ -148,7 +148,7 @@ func TestFiguresOfFiveWeeks(t *testing.T) {
 		"a summons has the dates that the caller may see":               story.testSummons,
 	} {
 		t.Run(name, func(t *testing.T) {
-			s.t = t
+			s.T = t
 			test(s, t)
 		})
 	}
@@ -229,8 +229,8 @@ func (s story) testRecap(t *testing.T) {
 }
 
 func (s story) testOutlook(t *testing.T) {
-	s.state.Advance(14 * 24 * time.Hour) // The second semester has begun.
-	defer s.state.Advance(-14 * 24 * time.Hour)
+	s.Clock.Advance(14 * 24 * time.Hour) // The second semester has begun.
+	defer s.Clock.Advance(-14 * 24 * time.Hour)
 	o, err := s.reader(s.admin).Outlook(t.Context(), first, today+14)
 	if err != nil {
 		t.Fatal(err)
@@ -272,7 +272,7 @@ func (s story) testRights(t *testing.T) {
 
 func (s story) testSummons(t *testing.T) {
 	read := func(caller, pupil string) (out Summons, err error) {
-		_, err = s.caller(s.id[caller]).Read(t.Context(), cluster.Read{}, func(tx *access.Scope) (err error) {
+		_, err = s.Caller(s.id[caller]).Read(t.Context(), cluster.Read{}, func(tx *access.Scope) (err error) {
 			out, err = ReadSummons(tx, s.id[pupil], s.query(storyPeriod))
 			return err
 		})
@@ -306,20 +306,22 @@ func TestLargeSchoolIsJudgedInSeveralTransactions(t *testing.T) {
 	s := newSchool(t, facts.UsualWeek())
 	var members []uint64
 	for i := range pupils {
-		members = append(members, s.addUser(fmt.Sprint("Siswa ", i), attendance.Student))
+		members = append(members, s.AddUser(fmt.Sprint("Siswa ", i), attendance.Student))
 	}
 	s.at(first+1, 9*60)
 	for class := range slices.Chunk(members, 49) { // Two classes fit in one read.
 		id := s.addClass(fmt.Sprint("X-", class[0]), class...)
-		s.do(attendance.Join{GroupID: id, Users: class, Period: first.Onwards()})
-		s.put(attendance.RollCall{GroupID: id, Day: first, Session: 1, Missing: class},
+		s.Do(attendance.Join{GroupID: id, Users: class, Period: first.Onwards()})
+		s.Put(attendance.RollCall{GroupID: id, Day: first, Session: 1, Missing: class},
 			attendance.RollCall{GroupID: id, Day: first + 1, Session: 1, Missing: class})
 	}
-	reader := s.reader(s.admin)
 
 	// A node goes away after the first of the reads.
+	s.Cluster.Incomplete = func() incomplete.Reasons {
+		return incomplete.NodeAway * incomplete.Reasons(min(s.reads, 1))
+	}
+	reader := s.reader(s.admin)
 	s.reads = 0
-	s.missing = func() incomplete.Reasons { return incomplete.NodeAway * incomplete.Reasons(min(s.reads, 1)) }
 	query := s.query(fmt.Sprintf("from=%s&to=%s", first+2-days, first+1))
 	l, err := reader.Pupils(t.Context(), query)
 	if err != nil {

@@ -7,46 +7,29 @@ import (
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/school/site/items/itemstest"
-	"github.com/hadir-school/hadir/store"
 )
 
-// node implements what a Checker needs of access.Node.
-type node struct {
-	access.Node
-	state  items.Node
-	leader string
-}
+// follower is a node that another one leads.
+type follower struct{ access.Node }
 
-func (n *node) Name() string           { return "n1" }
-func (n *node) Status() cluster.Status { return cluster.Status{Node: "n1", Leader: n.leader} }
-
-func (n *node) Propose(ctx context.Context, req cluster.Request) (cluster.Result, error) {
-	return n.state.Propose(ctx, req)
-}
-
-func (n *node) Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error) {
-	return n.state.Read(ctx, how, f)
-}
+func (follower) Status() cluster.Status { return cluster.Status{Node: "n1", Leader: "n2"} }
 
 var tunnel = Settings{IsOpen: true, Address: "https://hadir.example.org"}
 
 // newChecker returns the checker of a leader whose school has a tunnel.
-func newChecker(t *testing.T) (*Checker, *items.System) {
+func newChecker(t *testing.T) (*Checker, *schooltest.School) {
 	t.Helper()
-	system := itemstest.New(t)
-	if err := Item.Update(t.Context(), system, func(s *Settings) error { *s = tunnel; return nil }); err != nil {
-		t.Fatal(err)
-	}
-	leader := access.Cluster{Node: &node{state: system.Node, leader: "n1"}, Clock: system.Clock, Rand: system.Rand}
-	return &Checker{Cluster: leader, Keys: system.Keys, Log: slog.New(slog.DiscardHandler)}, system
+	s := schooltest.New(t)
+	s.Must(Item.Update(t.Context(), s.Items(), func(s *Settings) error { *s = tunnel; return nil }))
+	return &Checker{Cluster: s.Cluster, Keys: schooltest.Keys, Log: slog.New(slog.DiscardHandler)}, s
 }
 
 func TestProofHoldsForOneClusterKeyAndNonce(t *testing.T) {
-	c, system := newChecker(t)
-	own, next := system.Keys[0], []byte("the next key of the cluster, 32 b")
+	c, _ := newChecker(t)
+	own, next := c.Keys[0], []byte("the next key of the cluster, 32 b")
 	c.Keys = items.Keys{own, next}
 	id, err := c.clusterID(t.Context())
 	if err != nil {
@@ -78,7 +61,7 @@ func TestProofHoldsForOneClusterKeyAndNonce(t *testing.T) {
 }
 
 func TestLeaderStoresALastingFaultOnce(t *testing.T) {
-	c, system := newChecker(t)
+	c, s := newChecker(t)
 	var previous Fault
 	var lastVersion uint64
 	var last Fault
@@ -100,7 +83,7 @@ func TestLeaderStoresALastingFaultOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		got, version, err := findingItem.Read(t.Context(), system)
+		got, version, err := findingItem.Read(t.Context(), s.Items())
 		if err != nil || got.Fault != step.want || (version != lastVersion) != (step.want != last) {
 			t.Fatalf("step %d: version %d has %q, want %q: %v", i, version, got.Fault, step.want, err)
 		}
@@ -109,19 +92,19 @@ func TestLeaderStoresALastingFaultOnce(t *testing.T) {
 }
 
 func TestOnlyTheLeaderOfTheSchoolChecksAnAddressInUse(t *testing.T) {
-	for name, change := range map[string]func(*Checker, *items.System) error{
-		"a follower": func(c *Checker, s *items.System) error {
-			c.Node = &node{state: s.Node, leader: "n2"}
+	for name, change := range map[string]func(*Checker, *schooltest.School) error{
+		"a follower": func(c *Checker, s *schooltest.School) error {
+			c.Node = follower{s}
 			return nil
 		},
-		"a restored copy": func(_ *Checker, s *items.System) error { return itemstest.Update(s, backups.MarkCopy) },
-		"a closed school": func(_ *Checker, s *items.System) error {
-			return Item.Update(t.Context(), s, func(s *Settings) error { s.IsOpen = false; return nil })
+		"a restored copy": func(_ *Checker, s *schooltest.School) error { return s.State.Update(backups.MarkCopy) },
+		"a closed school": func(_ *Checker, s *schooltest.School) error {
+			return Item.Update(t.Context(), s.Items(), func(s *Settings) error { s.IsOpen = false; return nil })
 		},
 	} {
-		c, system := newChecker(t)
+		c, s := newChecker(t)
 		c.Probe = func(context.Context, string, string) (string, Fault) { return "", NoAnswer }
-		if err := change(c, system); err != nil {
+		if err := change(c, s); err != nil {
 			t.Fatal(err)
 		}
 		if got, err := c.recheck(t.Context(), ""); got != "" || err != nil {

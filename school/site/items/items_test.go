@@ -7,12 +7,12 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/school/site/items/itemstest"
 )
 
 func TestConcurrentUpdatesAllCount(t *testing.T) {
-	s := itemstest.New(t)
+	s := schooltest.New(t).Items()
 	count := items.Plain[int]("count")
 	var wg sync.WaitGroup
 	for range 8 {
@@ -29,7 +29,7 @@ func TestConcurrentUpdatesAllCount(t *testing.T) {
 }
 
 func TestBytesAreStoredAsTheyAre(t *testing.T) {
-	s := itemstest.New(t)
+	s := schooltest.New(t).Items()
 	logo, value := items.Plain[[]byte]("logo"), bytes.Repeat([]byte{0xff}, attendance.MaxItemBytes)
 	put, err := logo.Put(value)
 	if err != nil {
@@ -48,7 +48,7 @@ func TestBytesAreStoredAsTheyAre(t *testing.T) {
 }
 
 func TestSecretSurvivesAChangeOfTheKey(t *testing.T) {
-	s := itemstest.New(t)
+	s := schooltest.New(t).Items()
 	old, next := s.Keys[0], bytes.Repeat([]byte{2}, 32)
 	read := func(name string, keys ...[]byte) (string, error) {
 		value, _, err := items.Secret[string](name, keys).Read(t.Context(), s)
