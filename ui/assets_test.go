@@ -70,7 +70,7 @@ func TestOnlyAProgramWithoutScriptsSaysSo(t *testing.T) {
 		page any
 		key  string // of the text that it shows without scripts
 	}{
-		{AdminHome{}, "unbuilt"}, {Tokens{}, "unbuilt"}, {Pairing{Path: "/kiosk"}, "unbuilt"},
+		{AdminHome{}, "unbuilt"}, {Tokens{}, "unbuilt"}, {Cluster{}, "unbuilt"}, {Pairing{Path: "/kiosk"}, "unbuilt"},
 		{Kiosk{}, "unbuilt.screen.ask"}, {Gate{}, "unbuilt.screen.ask"}, {Doubts{}, "unbuilt.reload"},
 		{Pairing{Path: "/wall"}, ""}, {Wall{}, ""}, {SignIn{}, ""},
 	}
