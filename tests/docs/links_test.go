@@ -15,13 +15,36 @@ import (
 
 func TestLinksOfTheManualResolve(t *testing.T) {
 	repository := os.DirFS(root)
-	for _, page := range append(manualPages(t), "README.md", "README.id.md", "CHANGELOG.md") {
+	for _, page := range allPages(t) {
 		for _, link := range links(read(t, page)) {
 			if err := resolve(repository, page, link); err != nil {
 				t.Errorf("%s: link to %s: %v", page, link, err)
 			}
 		}
 	}
+}
+
+// The module's path names a place where hadir is not published.
+func TestNoPageSendsAReaderToThePathOfTheModule(t *testing.T) {
+	// The one exception is the address that git is told to replace.
+	address := regexp.MustCompile(`(\S*)(://|@)github\.com[/:]hadir-school`)
+	for _, page := range allPages(t) {
+		for _, m := range address.FindAllStringSubmatch(read(t, page), -1) {
+			if !strings.HasSuffix(m[1], ".insteadOf=https") {
+				t.Errorf("%s has the address %s", page, m[0])
+			}
+		}
+	}
+}
+
+// allPages returns the Markdown files of the top folder and of the manual.
+func allPages(t *testing.T) []string {
+	t.Helper()
+	top, err := fs.Glob(os.DirFS(root), "*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return append(top, manualPages(t)...)
 }
 
 // manualPages returns the Markdown files below docs.

@@ -45,6 +45,8 @@ var All = []Slot{
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
 		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
 		checks("deploy/deb deploy/systemd deploy/dist.sh Makefile node/setup node/local"),
+	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableProgram").
+		checks("go.mod cmd/hadir/version.go ui/ui.go ui/assets.go ui/dist docs/operate/source.md"),
 	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
 		"TestWindowsOpensTheSetupAndContinuesAsAService").with("wine", "wine64").
 		checks("node/desktop cmd/hadir/desktop.go */*_windows.go */*/*_windows.go"),

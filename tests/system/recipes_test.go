@@ -1,6 +1,7 @@
 package system_test
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -70,16 +71,21 @@ func runSection(t *testing.T, section, prefix, dir, stdin string, at api.Client)
 	path, secret := t.TempDir(), filepath.Join(t.TempDir(), "password")
 	must(t, os.Symlink(bin, filepath.Join(path, "hadir")))
 	must(t, os.WriteFile(secret, []byte(harness.AdminPassword+"\n"), 0o600))
-	cmd := exec.CommandContext(within(t, longTimeout), "sh", "-eu", "-c", script)
+	cmd := shell(within(t, longTimeout), script)
 	cmd.Dir, cmd.Stdin = dir, strings.NewReader(stdin)
-	// The commands of the shell end with it.
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	cmd.Env = append(os.Environ(), "PATH="+path+":"+os.Getenv("PATH"), "HADIR_URL="+at.Base,
 		"HADIR_EMAIL="+harness.AdminEmail, "HADIR_PASSWORD_FILE="+secret)
 	out, err := cmd.CombinedOutput()
 	t.Logf("%s:\n%s\n%s", section, script, out)
 	return string(out), err
+}
+
+// shell returns the command that runs a script. The commands of the script end with ctx.
+func shell(ctx context.Context, script string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "sh", "-eu", "-c", script)
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+	return cmd
 }
 
 // codeBlock matches a block of Markdown, with its language.
