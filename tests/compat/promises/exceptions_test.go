@@ -8,7 +8,8 @@ type exception struct {
 	reason  string
 }
 
-// exceptions has only corrections of wrong or unsafe results. CHANGELOG.md says for each of them what to do.
+// exceptions has the corrected results, the breaks for safety and the rule of sessions that are not taken.
+// CHANGELOG.md says for each of them what to do.
 var exceptions = []exception{
 	{
 		"0.1.0", programs, `^(decide )?offline (phone|device)|^frame claim\.|^GET /(reviews|stats/today): \.200\.`,

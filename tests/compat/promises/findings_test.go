@@ -8,17 +8,18 @@ import (
 	"testing"
 )
 
-// The two promises.
+// The promises. The third is the part of the second that admits no exception: signed figures never change.
 const (
-	programs = 1
-	storage  = 2
+	programs   = 1
+	storage    = 2
+	signatures = 3
 )
 
 // findings are the differences between a release and the current program. Parts of a test may add them concurrently.
 type findings struct {
 	mu       sync.Mutex
-	lines    [storage + 1][]string // by promise
-	complete bool                  // every comparison has run
+	lines    [signatures + 1][]string // by promise
+	complete bool                     // every comparison has run
 }
 
 func (f *findings) add(promise int, format string, args ...any) {
@@ -42,7 +43,7 @@ func (f *findings) judge(t *testing.T, version string) {
 	for promise, lines := range f.lines {
 		slices.Sort(lines)
 		for _, e := range exceptions {
-			if e.release != version || e.promise != promise {
+			if e.release != version || e.promise != promise || promise == signatures {
 				continue
 			}
 			before := len(lines)

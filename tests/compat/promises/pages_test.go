@@ -57,6 +57,7 @@ const (
 	settingsPath   = "/admin/params"
 	letterheadPath = "/admin/letterhead"
 	barcodesPath   = "/admin/barcodes"
+	fromHomePath   = "/admin/home"
 )
 
 // submit sends a form, which must be accepted.
@@ -110,7 +111,7 @@ func (s *site) saveSettings(changes map[string]string) {
 // settings returns the settings, which only their pages show.
 func (s *site) settings() object {
 	all, cookie := object{}, s.browser(harness.AdminEmail, harness.AdminPassword)
-	for _, path := range []string{settingsPath, letterheadPath, barcodesPath} {
+	for _, path := range []string{settingsPath, letterheadPath, barcodesPath, fromHomePath} {
 		for name, values := range s.settingsForm(path, cookie) {
 			all[name] = values[0]
 		}
@@ -130,8 +131,11 @@ var unlinked = []string{"/wall", "/kiosk", "/gate", "/offline", "/api/docs", "/m
 var (
 	// printed matches the pages that schools print.
 	printed = regexp.MustCompile(`^/recap|/slip|^/desk/inside|^/groups/\d+(/links)?$|^/admin/cards/\d+/print$`)
-	// dataWord matches the data on them: names, and fingerprints of closed months.
-	dataWord = regexp.MustCompile(schoolName + `|Student \d+|Ani 李|Class 1|\b[0-9a-f]{4}([ -]?[0-9a-f]{4}){2,}\b`)
+	// dataWord matches the data on them: names, lessons, and fingerprints of closed months.
+	dataWord = regexp.MustCompile(strings.Join([]string{
+		schoolName, `Student \d+`, "Ani 李", clerkName, "Class 1", subject, topic,
+		`\b[0-9a-f]{4}([ -]?[0-9a-f]{4}){2,}\b`,
+	}, "|"))
 )
 
 func wordsOf(root *html.Node) (words []string) {
@@ -147,7 +151,7 @@ func wordsOf(root *html.Node) (words []string) {
 func (s *school) crawl() (pages []page) {
 	for role, cookie := range s.browsers {
 		seen := map[string]bool{}
-		waiting := append([]string{"/", s.printedRecap()}, unlinked...)
+		waiting := slices.Concat([]string{"/", s.printedRecap()}, s.prints, unlinked)
 		for ; len(waiting) > 0; waiting = waiting[1:] {
 			path := waiting[0]
 			kind := kindOfPage(path)
@@ -161,7 +165,7 @@ func (s *school) crawl() (pages []page) {
 			}
 
 			p := page{role: role, path: path, media: r.media}
-			if printed.MatchString(path) {
+			if printed.MatchString(path) || slices.Contains(s.prints, path) {
 				p.words = wordsOf(root)
 			}
 			pages = append(pages, p)

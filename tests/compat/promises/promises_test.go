@@ -6,7 +6,8 @@
 // The released program and the current one each live through the same story of a school, and their responses are
 // compared. Then the current program restores the backup of the release, and starts on its data directories.
 // Beside that, a school that was set up in the browser is upgraded, and is restored from its nightly backup.
-// Differences fail the test unless they are in the list of exceptions. HADIR_UPGRADE_FROM chooses the releases.
+// Differences fail the test unless they are in the list of exceptions. A closed month has none.
+// HADIR_UPGRADE_FROM chooses the releases.
 //
 // The story is the client that was written against the releases. It uses no type of the server, and it only grows:
 // a request that has to change is a broken promise. The test fails if the story lacks a route, a type of event or a
@@ -191,6 +192,7 @@ func (g *guard) compareRestored(node *site) {
 	g.compareAccess("restore", node, s.device)
 	g.compareScript("restore", node, http.StatusUnauthorized)
 	g.compareFamilies("restore", node)
+	g.compareOutside("restore", node)
 }
 
 // upgrade starts the current program on the data directories of the release.
@@ -215,6 +217,7 @@ func (g *guard) upgrade() {
 	g.compareScript("upgrade", s.site, http.StatusOK)
 	g.compareGuardiansPhone()
 	g.compareFamilies("upgrade", s.site)
+	g.compareOutside("upgrade", s.site)
 
 	// A deletion is announced a week before it begins.
 	s.stop()

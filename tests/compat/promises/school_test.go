@@ -30,6 +30,8 @@ type school struct {
 	used      map[string]bool     // routes, types of events and kinds of facts
 	checkIns  []sentCheckIn
 	reads     []string // paths whose content is stored data
+	signed    []string // those of them that show a closed month
+	prints    []string // pages that schools print, beside those that links lead to
 	stored    stored
 }
 
@@ -148,6 +150,12 @@ func (s *school) keep(paths ...string) {
 			s.reads = append(s.reads, path)
 		}
 	}
+}
+
+// sign is keep for the reports of a closed month.
+func (s *school) sign(paths ...string) {
+	s.keep(paths...)
+	s.signed = append(s.signed, paths...)
 }
 
 // checkIn sends a check-in, by default an arrival.

@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/redis/redistest"
 	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/ports"
 	"github.com/hadir-school/hadir/tests/system/harness"
 	"github.com/hadir-school/hadir/tests/timeshift"
 )
@@ -71,6 +72,7 @@ type site struct {
 	connect func() // adds the exports and the webhook from the next start on
 	exports map[dialect]*sql.DB
 	hooks   *receiver
+	outside []*harness.Node // the outside listener of each node, if the first program has one
 }
 
 // site prepares a site of three nodes, and starts none.
@@ -102,13 +104,25 @@ func (sv services) connect(s *site, name string) {
 
 func (s *site) prepare(program string, nodes int) {
 	args := append([]string{"--redis-url", "redis://" + s.redis.Options().Addr}, s.args...)
+	serve := commandsOf(s.t, program, "serve")["hadir serve"]
 	c, err := harness.New(harness.Options{
 		Bin: program, Dir: s.t.TempDir(), Nodes: nodes, Students: students, Args: args,
-		Machines: commandsOf(s.t, program, "serve")["hadir serve"].has("--machine-addr"),
+		Machines: serve.has("--machine-addr"),
 	})
 	must(s.t, err)
 	s.Cluster = c
 	s.t.Cleanup(c.Close)
+	if !serve.has("--outside-addr") {
+		return
+	}
+
+	port, err := ports.Free(nodes)
+	must(s.t, err)
+	for i, n := range s.Nodes {
+		addr := ports.Loopback(port + i)
+		n.SetArgs(append(n.Args(), "--outside-addr", addr))
+		s.outside = append(s.outside, &harness.Node{ID: n.ID, URL: "http://" + addr})
+	}
 }
 
 // replacement returns an empty site of one node with the same key and a copy of the same Redis.

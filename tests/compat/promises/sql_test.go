@@ -39,7 +39,7 @@ var rowQueries = map[string]string{
 	"user_group_members": "SELECT * FROM user_group_members",
 	"attendances":        "SELECT * FROM attendances",
 	"attendance_logs":    "SELECT * FROM attendance_logs",
-	"attendance_days":    "SELECT user_id, date, session, code, late_minutes FROM attendance_days",
+	"attendance_days":    "SELECT * FROM attendance_days",
 	"export_failures":    "SELECT * FROM export_failures",
 	"export_gaps":        "SELECT * FROM export_gaps",
 }
@@ -159,6 +159,11 @@ func (s *site) tables() map[dialect]map[string]table {
 			if statement := rowQueries[name]; statement != "" {
 				_, t.rows, err = query(db, statement)
 				must(s.t, err)
+			}
+			if name == "attendance_days" {
+				for _, row := range t.rows {
+					delete(row, "as_of_seq") // An upgrade may judge a day again.
+				}
 			}
 			all[d][name] = t
 		}

@@ -21,6 +21,7 @@ type stored struct {
 	events   []any
 	settings object
 	pages    []page
+	outside  object // states by route
 	position position
 	tables   map[dialect]map[string]table
 	queued   []queuedCheckIn
@@ -61,12 +62,14 @@ func (s *school) store() {
 	}
 	s.stored.settings = s.settings()
 	s.stored.pages = s.crawl()
+	s.storeOutside()
 
 	s.stored.events = s.events()
 	s.stored.backup = filepath.Join(s.t.TempDir(), "backup")
 	_, err := s.command(s.program, "backup", s.stored.backup)
 	s.check(err)
 	s.stored.tables = s.tables()
+	s.checkClassroomIsStored()
 }
 
 // awaitComplete waits until no node reports that check-ins may be missing, as it does while a queue drains.
@@ -90,8 +93,12 @@ func (g *guard) compareReads(when string, at *site, reads object) {
 	at.awaitComplete()
 	for _, n := range at.Nodes {
 		for path, was := range reads {
+			promise := storage
+			if slices.Contains(g.school.signed, path) {
+				promise = signatures
+			}
 			where := when + ": GET " + digits.ReplaceAllString(path, "N")
-			g.addAll(storage, where, changed(was, at.read(n, path), "", everything))
+			g.addAll(promise, where, changed(was, at.read(n, path), "", everything))
 		}
 	}
 	g.addAll(storage, when+": settings", changed(stored.settings, at.settings(), "", everything))

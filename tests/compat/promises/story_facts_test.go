@@ -97,7 +97,7 @@ func (s *school) closeMonth() {
 	s.do("recap", "GET "+recap, nil)
 	s.do("recap as a workbook", "GET "+recap+"&format=xlsx", nil)
 	s.job("recap in a job", "POST /reports"+recap+"&format=csv", nil)
-	s.keep(recap, recap+"&revision=1", recap+"&format=csv")
+	s.sign(recap, recap+"&revision=1", recap+"&format=csv")
 
 	for _, id := range s.involved() {
 		days := fmt.Sprintf("/days?user_id=%d&from=%s&to=%s", id, s.lastMonth(1), s.date(0))

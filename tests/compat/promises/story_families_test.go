@@ -2,6 +2,7 @@ package promises_test
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"image"
 	"image/draw"
@@ -133,6 +134,40 @@ func (s *school) openLink() {
 	s.submit(fmt.Sprint("/family/", pupil(told)), s.guardiansPhone,
 		url.Values{"first": {s.date(3)}, "last": {s.date(4)}, "code": {"sick"}, "text": {"operasi"}})
 	s.catchUp()
+}
+
+// tellParents waits for the confirmation of the guardian's request. Then a teacher records that she has told the
+// parents of an absent pupil.
+func (s *school) tellParents() {
+	if !since(s.release, "0.4.0") {
+		return
+	}
+	s.await("the confirmation of a request", func() error {
+		isSent := func(e any) bool {
+			return text(e, "data", "kind") == "bulletin" && text(e, "data", "fact", "state") == "sent"
+		}
+		if !slices.ContainsFunc(s.events(), isSent) {
+			return errors.New("no bulletin is sent")
+		}
+		return nil
+	})
+	var phones []string
+	for _, m := range s.gateway.Taken()[s.stored.messages:] {
+		phones = append(phones, m.Phone)
+	}
+	s.stored.messages += len(phones)
+	s.expect("receivers of the confirmation", strings.Join(phones, " "), phoneOf(told))
+
+	absent, own := s.room.pupils[4], as(s.teacherSession)
+	s.do("tell the parents", "POST /notices/answer", object{"user_id": absent, "date": s.date(0), "act": "told"}, own)
+	s.look("GET /notices/pupils", nil, own)
+	path := fmt.Sprintf("/notices?date=%s&user_id=%d", s.date(0), absent)
+	var states []string
+	for _, notice := range list(s.read(nil, path), "items") {
+		states = append(states, text(notice, "state"))
+	}
+	s.expect("notices after an answer", strings.Join(states, " "), "told")
+	s.keep(path)
 }
 
 func lastDigits(n int) string { return phoneOf(n)[len(phoneOf(n))-4:] }

@@ -114,7 +114,7 @@ func (s *school) loseQuorum(stream *listener) {
 	stream.close()
 	s.stop()
 
-	s.viewCommand("inspect", s.Nodes[0].Dir)
+	s.viewCommand("inspect", s.Nodes[0].Dir, "--events=1000") // The last events of the two stories differ.
 	outbox, err := s.command(s.program, "outbox", "export", s.Nodes[0].Dir, "--cluster-key-file", s.KeyFile)
 	s.check(err)
 	s.stored.outbox = writeFile(s.t, "outbox", outbox)

@@ -19,6 +19,7 @@ type cast struct {
 	script                       string            // an API token
 	screens                      map[string]string // cookies by path
 	browsers                     map[string]string // cookies by role
+	room                         classroom
 	families
 }
 
@@ -28,6 +29,9 @@ const (
 	aniEmail    = "ani@school.example"
 	aniName     = "Ani 李 O'Neil, \"Jr\""
 	schoolName  = "SMA Ñusantara"
+	clerkName   = "Pak Budi"
+	subject     = "Matematika"
+	topic       = "Pecahan"
 	firstQueued = 17 // this pupil and the later ones check in only while there is no quorum
 )
 
@@ -59,7 +63,9 @@ func (s *school) live() {
 	s.configure()
 	stream := s.listen()
 	s.signInPeople()
+	s.openTunnel()
 	s.facts()
+	s.teach()
 	s.addGuardians()
 	s.checkInPeople()
 	s.cards()
@@ -74,8 +80,10 @@ func (s *school) live() {
 	s.importPeople()
 	s.closeMonth()
 	s.counsel()
-	s.openLink()
 	s.awaitNotice()
+	s.openLink()
+	s.tellParents()
+	s.comeFromHome()
 	s.readAsEveryone()
 	s.operate()
 	s.readOwnWrites()
@@ -151,6 +159,7 @@ func (s *school) found() {
 	s.department = s.do("create a department", "POST /groups",
 		object{"name": "Staff", "kind": "department", "members": []int{teacher}}).id()
 	s.device = text(s.do("create a device", "POST /tokens", object{"name": "Gate"}).body, "token")
+	s.foundClassroom()
 }
 
 func (s *school) configure() {
@@ -201,6 +210,15 @@ func (s *school) signInPeople() {
 // observe keeps a result that is not a response.
 func (s *school) observe(label string, value any) {
 	s.responses[label] = response{body: object{"value": value}}
+}
+
+// expect is observe for a result that the story is about. The release must have the value want.
+func (s *school) expect(label, got, want string) {
+	s.t.Helper()
+	if got != want && s.isRelease() {
+		s.t.Errorf("%s: the release has %q, and the story intends %q", label, got, want)
+	}
+	s.observe(label, got)
 }
 
 func (s *school) checkInPeople() {
