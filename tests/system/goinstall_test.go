@@ -30,15 +30,20 @@ func TestGoAloneInstallsAUsableProgram(t *testing.T) {
 	m := newGoMachine(t)
 	commit := m.publishWorkingTree()
 
-	var program string
-	for _, start := range []string{"git clone", "GONOPROXY"} {
+	install := func(start, flags string) (program string) {
 		began := time.Now()
 		program = filepath.Join(t.TempDir(), "hadir")
-		m.run(recipe(t, "With Go alone", start), "GOBIN="+filepath.Dir(program))
+		m.run(recipe(t, "With Go alone", start),
+			"GOBIN="+filepath.Dir(program), "GOFLAGS=-trimpath -modcacherw -ldflags=-w "+flags)
 		version := m.run(`"$program" version`, "program="+program)
 		wantText(t, version, "\ncommit "+commit[:12])
 		t.Logf("%s …: %s\n%s", start, time.Since(began).Round(time.Second), version)
+		return program
 	}
+	install("git clone", "")
+	// The build cache has the libraries. It knows hadir's own packages by their version, which each change renews, so
+	// they are compiled in the quickest way.
+	program := install("GONOPROXY", "'-gcflags=github.com/hadir-school/...=-N -l -dwarf=false'")
 	takeCheckInAndRoll(t, program)
 }
 
@@ -78,7 +83,7 @@ func newGoMachine(t *testing.T) goMachine {
 
 	return goMachine{t, []string{
 		"HOME=" + home, "PATH=" + tools, "url=file://" + filepath.Join(home, "hadir.git"),
-		"GOCACHE=" + buildCache, "GOFLAGS=-trimpath -modcacherw", "GOTOOLCHAIN=local",
+		"GOCACHE=" + buildCache, "GOTOOLCHAIN=local",
 		"GOPROXY=" + proxy.URL, "GOSUMDB=off", "HTTP_PROXY=" + proxy.URL, "HTTPS_PROXY=" + proxy.URL,
 		"GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_NOSYSTEM=1",
 	}}
