@@ -39,6 +39,7 @@ type response struct {
 	media  string
 	raw    []byte
 	body   any
+	tries  int // of call
 }
 
 func (r response) ok() bool { return r.status/100 == 2 }
@@ -61,7 +62,9 @@ func (s *site) call(q request) (r response) {
 	if q.method != http.MethodGet {
 		q.key = cmp.Or(q.key, api.NewKey())
 	}
+	tries := 0
 	s.await(q.method+" "+q.path, func() (err error) {
+		tries++
 		if r, err = s.send(q); err != nil {
 			return err
 		}
@@ -71,6 +74,7 @@ func (s *site) call(q request) (r response) {
 		}
 		return nil
 	})
+	r.tries = tries
 	return r
 }
 

@@ -256,7 +256,8 @@ func (g *guard) compareStories(old, current *school) {
 			continue
 		}
 		for name := range was.header {
-			if ownHeader.MatchString(name) && is.header[name] == nil {
+			isOfRetry := name == "Idempotency-Replayed" && was.tries > 1 // The first try was decided after all.
+			if ownHeader.MatchString(name) && is.header[name] == nil && !isOfRetry {
 				g.add(programs, "%s: the header %s is gone", label, name)
 			}
 		}
