@@ -143,3 +143,16 @@ func TestSignAfterTheMessageAsksTheTeacher(t *testing.T) {
 	s.must(teacherID, "POST /notices/answer", answerAbout(aniID, "told"))
 	s.wantTellings(teacherID, "Ani sent")
 }
+
+func TestMessageOfAnEarlierDayLinksToItOnlyForThoseWhoSeeThatDay(t *testing.T) {
+	t.Parallel()
+	s := newUntoldSchool(t, keepsOpenItems)
+	s.must(adminID, "POST /duties", fmt.Sprintf(`{"user_id":2,"kind":"front_desk","first":%q}`, tuesday))
+	s.setClock(tuesday, "06:30")
+	const ownPupil, otherPupil = `href="/people/4/days/` + monday, `href="/people/5/days/` + monday
+
+	page := s.page(teacherID, "/desk/messages")
+	wantParts(t, page, "Citra", ownPupil)
+	wantAbsent(t, page, otherPupil)
+	wantParts(t, s.page(adminID, "/desk/messages"), ownPupil, otherPupil)
+}

@@ -23,9 +23,9 @@ func NewComponents() Components {
 	c := Components{
 		Icons: slices.Sorted(maps.Keys(icons)),
 		Cards: []Card{
-			{ID: 1, Name: "X-1", Count: Count{Left: 2, Requests: 1}, Cells: slices.Repeat(codes, 4)},
-			{ID: 2, Name: "X-2", Cells: slices.Repeat([]Code{Present}, 32)},
-			{ID: 3, Name: "X-3"},
+			{ID: 1, Name: "X-1", Count: Count{Left: 2, Requests: 1}, Cells: slices.Repeat(codes, 4), IsSample: true},
+			{ID: 2, Name: "X-2", Cells: slices.Repeat([]Code{Present}, 32), IsSample: true},
+			{ID: 3, Name: "X-3", IsSample: true},
 		},
 		Chart: NewChart(map[int]uint64{400: 1, 409: 3, 410: 8, 411: 14, 412: 9, 413: 4, 420: 1}),
 		Fresh: Live{Now: at, AsOf: at},

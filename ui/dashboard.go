@@ -22,6 +22,8 @@ type Card struct {
 	Start time.Time // of the session; zero unless members come later
 	// Packed sends the cells as one attribute, for a script. Parsing 1 500 elements takes half a frame.
 	Packed bool
+	// IsSample marks a card of the page of components. Its group may not exist.
+	IsSample bool
 }
 
 // StartsLater reports whether the group has nothing to show but the start of its session.

@@ -65,7 +65,7 @@ type NoticeHold struct {
 type NoticeRow struct {
 	ID, User              uint64
 	Name, Class, Guardian string
-	Date                  string
+	DayPath               string    // "" if the caller may not open the day
 	OtherDay              time.Time // zero for today
 	Session               int
 	Type, Code            string

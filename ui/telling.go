@@ -26,6 +26,7 @@ type UntoldRow struct {
 	Told
 	Name, Class string
 	OtherDay    time.Time // zero for today
+	DayPath     string    // "" if the caller may not open the day
 
 	Type, Fault string // of the message
 	Unsure      bool   // it may have arrived

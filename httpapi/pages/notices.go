@@ -157,19 +157,24 @@ func listNotices(tx *access.Scope, all []notices.Item, d *ui.Notices) error {
 	names.Sort(all, func(n notices.Item) string { return n.Pupil })
 	var held []notices.Item
 	for _, n := range all {
+		if n.Shown == notices.Held {
+			held = append(held, n)
+			continue
+		}
+
+		day, err := openDayOf(tx, n.UserID, n.Day)
+		if err != nil {
+			return err
+		}
 		row := ui.NoticeRow{
-			ID: n.ID, User: n.UserID, Name: n.Pupil, Class: n.Class, Guardian: n.Guardian, Date: n.Day.String(),
+			ID: n.ID, User: n.UserID, Name: n.Pupil, Class: n.Class, Guardian: n.Guardian, DayPath: day,
 			Session: int(n.Session), Type: n.Type(), Code: n.Code.String(), State: string(n.Shown),
 			Unsure: n.Unsure > 0, At: zone.local(n.At),
 		}
 		if n.Day != tx.Today() {
 			row.OtherDay = n.Day.Time()
 		}
-		if n.Shown == notices.Held {
-			held = append(held, n)
-		} else {
-			d.Rows = append(d.Rows, row)
-		}
+		d.Rows = append(d.Rows, row)
 	}
 
 	var err error

@@ -72,6 +72,16 @@ func readPersonDay(r *request, tx *access.Scope) (p personDay, err error) {
 	return personDay{person.User, day, class, person.Verdict(day).Marks, person.Facts}, err
 }
 
+// openDayOf is dayOf, or "" if the caller may not open that day. The front desk settles the messages of earlier days,
+// but sees only today.
+func openDayOf(tx *access.Scope, user uint64, day attendance.Day) (string, error) {
+	days, err := tx.ToView(day.Only()).DaysOf(user)
+	if err != nil || !days.Overlaps(day.Only()) {
+		return "", err
+	}
+	return dayOf(user, day), nil
+}
+
 // classOn returns the names of a person's classes on a day.
 func classOn(tx *access.Scope, f attendance.Facts, day attendance.Day) (string, error) {
 	var names []string

@@ -21,9 +21,15 @@ type tellings struct {
 	all    notices.Tellings
 	zone   site
 	today  attendance.Day
-	mayFix map[uint64]bool // by pupil: the caller may correct a doubtful or missing number
+	mayFix map[uint64]bool     // by pupil: the caller may correct a doubtful or missing number
+	days   map[pupilDay]string // by openDayOf
 
 	report func() *notices.Report // asks the leader at most once
+}
+
+type pupilDay struct {
+	pupil uint64
+	day   attendance.Day
 }
 
 func (s *Site) newTellings(r *request) *tellings {
@@ -34,7 +40,11 @@ func (s *Site) newTellings(r *request) *tellings {
 func (t *tellings) keep(tx *access.Scope, all notices.Tellings) (err error) {
 	t.all, t.mayFix = all, make(map[uint64]bool)
 	t.zone, t.today = site(tx.Params().Zone), tx.Today()
+	t.days = make(map[pupilDay]string)
 	for _, one := range all {
+		if t.days[pupilDay{one.UserID, one.Day}], err = openDayOf(tx, one.UserID, one.Day); err != nil {
+			return err
+		}
 		if !one.DoubtsNumber() {
 			continue
 		}
@@ -127,7 +137,7 @@ func (t *tellings) row(one notices.Telling, back string) ui.UntoldRow {
 		Subject: ui.Subject{User: one.UserID, Date: one.Day.String(), Session: one.Session, Back: back},
 		Told:    t.told(one), Name: one.Pupil, Class: one.Class,
 		Type: message.Type(), Fault: message.Fault, Unsure: message.Unsure > 0, Holds: t.zone.holds(one.Holds),
-		MaySend: one.MaySend(),
+		MaySend: one.MaySend(), DayPath: t.days[pupilDay{one.UserID, one.Day}],
 	}
 	if one.Day != t.today {
 		row.OtherDay = one.Day.Time()
