@@ -28,7 +28,7 @@ func newDarkSchool(t *testing.T, countsFrom string) school {
 	return s
 }
 
-func mustDay(t *testing.T, date string) attendance.Day {
+func mustDay(t testing.TB, date string) attendance.Day {
 	t.Helper()
 	day, err := attendance.ParseDay(date)
 	if err != nil {

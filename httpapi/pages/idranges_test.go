@@ -39,7 +39,9 @@ func TestScatteredIDsFitIntoAnAddress(t *testing.T) {
 
 func TestMalformedIDsAreRefused(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{"5", "5-3", "3-5.", "a-b", "~", "~0", "~1", "~2", "~3", "~-7", "~7.7", "~100000000000"} {
+	for _, text := range []string{
+		"5", "5-3", "3-5.", "a-b", "~", "~0", "~1", "~2", "~3", "~-7", "~7.7", "~100000000000",
+	} {
 		if got, ok := parseRanges(text); ok {
 			t.Errorf("%q is read as %v", text, got)
 		}

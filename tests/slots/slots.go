@@ -40,6 +40,8 @@ var All = []Slot{
 	long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server").
 		checks("deploy/tunnel docs/operate/from-home.md school/site/home school/parents/link httpapi/selfcheck " +
 			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go"),
+	long("press", "./httpapi", "TestEveryOfferOfEveryPageWorks").
+		checks("httpapi/pages httpapi/presstest ui/templates school/access"),
 	long("mornings", "./school/parents/notices", "TestMornings").
 		checks("school/parents/notices"),
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
