@@ -161,7 +161,6 @@ func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (users []uint64, er
 	events, err := readEvents(tx, c.seq, maxDayEvents)
 	for _, e := range events {
 		user, since := cal.firstChange(e)
-		c.through = max(0, min(c.through, changedTurnout(e)-1))
 		switch {
 		case since > c.through:
 		case user == 0:
@@ -217,68 +216,32 @@ func (cal calendar) lastFinished(at attendance.Millis) attendance.Day {
 	return max(0, day-1)
 }
 
-// firstChange returns the first day whose letters an event may change, or Forever. user is 0 unless they are those of
-// one person. A session that reaches into the next day depends on that day, too.
+// firstChange returns the first day whose rows an event may change, or Forever. user is 0 unless it is enough to judge
+// that person first; see [writer.writeDays].
+//
+// A sweep over all days may take minutes, so the export narrows the effect of frequent events by what it knows.
 func (cal calendar) firstChange(e attendance.Event) (user uint64, since attendance.Day) {
+	effect := e.Effect(cal.zone)
+	if !effect.Letters {
+		return 0, attendance.Forever
+	}
+
 	switch d := e.Detail.(type) {
-	case attendance.Tap:
-		if e.Type == attendance.TapRejected || (e.Type == attendance.TapReview && d.Reason != attendance.OfflineClaim) {
-			break // no letter depends on it, and a client may choose its time
-		}
-		if d.Winner != 0 {
-			d.At = min(d.At, d.FirstSeenAt)
-		}
-		cal.latest = attendance.LastDeparture(cal.latest) // a check-out may prove a stay until then
-		return 0, cal.lastFinished(d.At) + 1
-	case attendance.Fact:
-		return changeOfFact(e.Type, d)
-	case attendance.MembershipChange:
-		return 0, d.Since - 1
-	case attendance.Promotion:
-		return 0, d.On - 1
-	case attendance.UserChange, attendance.GroupChange:
+	case attendance.Tap: // An arrival of this morning leaves yesterday as it is.
+		cal.latest = attendance.LastDeparture(cal.latest) // A check-out may prove a stay until then.
+		return 0, cal.lastFinished(d.Span().From) + 1
+	case attendance.UserChange: // Only a new role changes the past; see restartAfterNewRole.
+		return 0, cal.lastFinished(e.At)
+	case attendance.GroupChange: // Lists change from their day on.
 		if e.Type != attendance.GroupDeleted {
 			return 0, cal.lastFinished(e.At)
 		}
-		return 0, 0
-	case attendance.ParamsChange, attendance.ClockChange:
-		return 0, 0
-	case attendance.AuditNote:
-		if d.Action == attendance.ShiftedAction { // Memberships may have moved.
-			return 0, 0
+	case attendance.Fact: // A note changes not_taken of the classmates only on days on which its pupil's row changes.
+		if d.Kind() == attendance.NoteFact {
+			user = d.Subject()
 		}
 	}
-	return 0, attendance.Forever
-}
-
-// changeOfFact is firstChange for a fact. An update has only the new days, and the old ones may be any.
-func changeOfFact(typ attendance.EventType, f attendance.Fact) (user uint64, since attendance.Day) {
-	if !f.Kind().ChangesLetters() {
-		return 0, attendance.Forever
-	}
-	if f.IsAboutLetters() {
-		user = f.Subject() // the API keeps it in an update
-	}
-	if typ == attendance.FactUpdated {
-		return user, 0
-	}
-	return user, f.Days().Since - 1
-}
-
-// changedTurnout returns the day on which an event may change the flags of a class without changing any letter, or
-// Forever. A roll call does so, and a correction that gives a sick pupil an arrival.
-func changedTurnout(e attendance.Event) attendance.Day {
-	f, _ := e.Detail.(attendance.Fact)
-	switch c := f.Content.(type) {
-	case attendance.RollCall:
-		return c.Day
-	case attendance.Correction:
-		if e.Type == attendance.FactUpdated { // It may have left any day.
-			return 0
-		}
-		return c.Day
-	}
-	return attendance.Forever
+	return user, effect.Days.Since
 }
 
 // restartAfterNewRole makes the sweep start again if an event changes the role of a user, because only pupils count for

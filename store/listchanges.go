@@ -248,3 +248,16 @@ func (r *ReadTx) DaysIn(user uint64, p attendance.Period) (map[uint64]attendance
 	}
 	return groups, nil
 }
+
+// UsersOf returns the users that an effect names, with the members of its groups, ascending. It ignores Everyone.
+func (r *ReadTx) UsersOf(x attendance.Effect) ([]uint64, error) {
+	users := x.Users
+	for _, group := range x.Groups {
+		members, err := r.MembersDuring(group, x.Days)
+		if err != nil {
+			return nil, err
+		}
+		users = attendance.Union(users, members)
+	}
+	return users, nil
+}

@@ -34,47 +34,25 @@ type changes struct {
 	today   attendance.Day
 }
 
-// add records what an event may have changed. An event of a type that is not listed changes everything.
+// add records what an event may have changed.
 func (c *changes) add(tx *store.ReadTx, e attendance.Event) error {
-	if tap, ok := e.Detail.(attendance.Tap); !ok || tap.Kind != attendance.In || tap.Day != c.today || tap.Offline {
+	effect := e.Effect(tx.Params().Zone)
+	note, _ := e.Detail.(attendance.AuditNote)
+	if effect.Everyone || note.Subject == access.BellsItem {
+		c.all = e.Seq
+	}
+
+	tap, _ := e.Detail.(attendance.Tap)
+	if isArrival := tap.Kind == attendance.In && tap.Day == c.today && !tap.Offline; effect.Letters && !isArrival {
 		c.earlier = e.Seq
 	}
 
-	switch d := e.Detail.(type) {
-	case attendance.AuditNote:
-		if d.Subject == access.BellsItem {
-			c.all = e.Seq
-		}
-	case attendance.Refusal, attendance.SecretChange, attendance.SessionEnd, attendance.SessionsChange,
-		attendance.TokenChange:
-	case attendance.Tap:
-		c.users[d.UserID] = e.Seq
-	case attendance.UserChange:
-		c.users[d.User.ID] = e.Seq
-	case attendance.Fact:
-		call, isRollCall := d.Content.(attendance.RollCall)
-		lesson, isLesson := d.Content.(attendance.Lesson)
-		switch {
-		case isLesson && e.Type == attendance.FactCreated:
-			for _, id := range lesson.Pupils() {
-				c.users[id] = e.Seq
-			}
-		case isLesson: // The event lacks the pupils that the lesson had before.
-			c.all = e.Seq
-		case isRollCall:
-			members, err := tx.MembersDuring(call.GroupID, call.Days())
-			for _, id := range members {
-				c.users[id] = e.Seq
-			}
-			return err
-		case !d.Kind().ChangesLetters():
-		case d.Kind().IsPersonal():
-			c.users[d.Subject()] = e.Seq
-		default:
-			c.all = e.Seq
-		}
-	default:
-		c.all = e.Seq
+	users, err := tx.UsersOf(effect)
+	if err != nil {
+		return err
+	}
+	for _, id := range users {
+		c.users[id] = e.Seq
 	}
 	return nil
 }

@@ -27,6 +27,8 @@ var messageMutants = []mutant{
 		edit{notices + "pace.go", "if p.failures > 0 || (", "if true || ("}),
 	messageMutant("stranger-written-to", "a number that was removed gets a retraction", "TestRemovedNumber",
 		edit{notices + "plan.go", "if !slices.Contains(p.phones, key.Phone) {", "if false {"}),
+	messageMutant("item-needs-a-restart", "a tick after the message is no open item", "TestKeptOpenItems",
+		edit{notices + "open.go", "x.add(stored...)", "x.add(stored[:0]...)"}),
 	messageMutant("message-at-night", "a retraction wakes the parents", "TestRetractionWaits",
 		edit{notices + "night.go", "if !waits {", "if !waits || true {"}),
 }

@@ -503,7 +503,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "letters-keep-old-days", breaks: "attendance_days keeps the letters of the days from which a fact was moved",
-		edits: []edit{{"export/days.go", "typ == attendance.FactUpdated", "typ == attendance.FactDeleted"}},
+		edits: []edit{{"attendance/effect.go", "e.Type == FactUpdated", "e.Type == FactDeleted"}},
 		pkgs:  []string{"./export"}, run: "TestLettersInSQLEqualThoseOfTheState",
 	},
 

@@ -3,18 +3,23 @@ package main
 // pastMutants make a report use letters that have changed since they were kept.
 var pastMutants = []mutant{
 	pastMutant("late-check-in-unseen", "a check-in that waited for days leaves an A in the reports",
-		"events.go", "x.discard(day - reach)", "x.discard(day + reach)"),
+		"school/register/past/events.go", "x.discard(since)", "x.discard(since + 2*reach)"),
 	pastMutant("moved-note-unseen", "the days that a note has left stay excused in the reports",
-		"events.go", "return min(since, before)", "return max(since, before)"),
+		"school/register/past/events.go", "return min(since, before)", "return max(since, before)"),
 	pastMutant("late-roll-unseen", "a roll call from paper leaves unknown letters in the reports",
-		"events.go", " || d.Kind() == attendance.RollCallFact", ""),
+		"attendance/effect.go", "c.Days(), Letters: true", "c.Days()"),
 	pastMutant("today-is-kept", "a pupil who never comes stays awaited in the reports",
-		"index.go", "min(today-reach, days.Until)", "min(today+1, days.Until)"),
+		"school/register/past/index.go", "min(today-reach, days.Until)", "min(today+1, days.Until)"),
+	{
+		name: "night-outside-the-effect", breaks: "a check-out after midnight leaves the kept letter of its night",
+		edits: []edit{{"attendance/effect.go", "last + 1}.Widen(nightReach)", "last + 1}"}},
+		pkgs:  []string{"./school/register"}, run: "TestNoLetterChangesOutsideTheEffectOfAnEvent",
+	},
 }
 
 func pastMutant(name, breaks, file, old, broken string) mutant {
 	return mutant{
-		name: name, breaks: breaks, edits: []edit{{"school/register/past/" + file, old, broken}},
+		name: name, breaks: breaks, edits: []edit{{file, old, broken}},
 		pkgs: []string{"./school/register"}, run: "TestKeptLettersEqualFreshOnes",
 	}
 }

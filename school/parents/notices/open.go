@@ -188,7 +188,7 @@ func (x *suspects) awake(v *view) (days []pupilDay, err error) {
 
 	err = x.events.Follow(v.ReadTx, store.Indexer{
 		Rebuild: func(tx *store.ReadTx) (uint64, error) { return tx.Meta().Seq, x.rebuild(v) },
-		Apply:   x.apply,
+		Apply:   func(_ *store.ReadTx, e attendance.Event) error { return x.apply(v, e) },
 		MaxLag:  maxLag,
 	})
 	for d, until := range x.rests {
@@ -206,10 +206,21 @@ func (x *suspects) awake(v *view) (days []pupilDay, err error) {
 const maxLag = 10_000
 
 func (x *suspects) rebuild(v *view) error {
-	all, err := v.Notices((v.today - keptDays).Onwards())
 	x.rests = make(map[pupilDay]attendance.Millis)
+	return x.addDays(v, (v.today - keptDays).Onwards())
+}
+
+// addDays adds the notices of all pupils on some days.
+func (x *suspects) addDays(v *view, days attendance.Period) error {
+	if days.IsEmpty() {
+		return nil
+	}
+	all, err := v.Notices(days)
+	if err != nil {
+		return err
+	}
 	x.add(all...)
-	return err
+	return nil
 }
 
 // add wakes the days of some notices, also those that the index has forgotten.
@@ -222,46 +233,42 @@ func (x *suspects) add(all ...store.Notice) {
 }
 
 // apply wakes the days whose letters, numbers or notices an event may have changed.
-func (x *suspects) apply(tx *store.ReadTx, e attendance.Event) error {
-	switch detail := e.Detail.(type) {
-	case attendance.Tap: // It may also show that the pupil's class is taken.
-		day, _ := tx.Params().Zone.Day(detail.At) // A night belongs to the day before.
-		x.wake(func(d pupilDay) bool { return d.pupil == detail.UserID || d.day == day || d.day == day-1 })
-
-		ofDay, errDay := tx.NoticesOf(detail.UserID, day)
-		ofNight, errNight := tx.NoticesOf(detail.UserID, day-1)
-		x.add(slices.Concat(ofDay, ofNight)...)
-		return errors.Join(errDay, errNight)
-	case attendance.Fact:
-		if n, ok := detail.Content.(attendance.Notice); ok {
-			x.add(store.Notice{Notice: n})
-			return nil
-		}
-		if detail.Kind() == attendance.RollCallFact {
-			all, err := tx.Notices(detail.Days())
-			x.add(all...)
-			return err
-		}
-
-		// A fact that has changed no longer names its former days.
-		x.wake(func(d pupilDay) bool { return cmp.Or(detail.Subject(), d.pupil) == d.pupil })
-	case attendance.AuditNote:
-		if detail.Action == attendance.ItemSetAction {
-			x.wake(func(pupilDay) bool { return true })
-		}
-	case attendance.UserChange, attendance.GroupChange, attendance.MembershipChange, attendance.Promotion,
-		attendance.ParamsChange, attendance.ClockChange:
-		x.wake(func(pupilDay) bool { return true })
+func (x *suspects) apply(v *view, e attendance.Event) error {
+	effect := e.Effect(v.Params().Zone)
+	if f, ok := e.Detail.(attendance.Fact); ok && effect.IsZero() { // A guardian and a notice concern their pupil.
+		effect = attendance.Effect{Users: []uint64{f.Subject()}, Days: f.Days()}
 	}
-	return nil
-}
+	if note, _ := e.Detail.(attendance.AuditNote); note.Action == attendance.ItemSetAction { // It may be a setting.
+		effect = attendance.Effect{Everyone: true, Days: attendance.Always()}
+	}
+	pupils, err := v.UsersOf(effect)
+	if err != nil {
+		return err
+	}
 
-func (x *suspects) wake(concerns func(pupilDay) bool) {
+	// One pupil's letter may decide whether the absences of all others are known.
 	for d := range x.rests {
-		if concerns(d) {
+		if effect.Days.Has(d.day) && (effect.Letters || effect.Everyone || slices.Contains(pupils, d.pupil)) {
 			x.rests[d] = 0
 		}
 	}
+
+	// The index has forgotten the settled days. No notice is about a day after the next one.
+	decidedOn, _ := v.Params().Zone.Day(e.At)
+	days := effect.Days.Within(attendance.Period{Since: v.today - keptDays, Until: decidedOn + 2})
+	if effect.Everyone && effect.Letters {
+		return x.addDays(v, days)
+	}
+	for _, pupil := range pupils {
+		for day := days.Since; day < days.Until; day++ {
+			stored, err := v.NoticesOf(pupil, day)
+			if err != nil {
+				return err
+			}
+			x.add(stored...)
+		}
+	}
+	return nil
 }
 
 // judge returns the tellings of a day: all of them for a pupil who is missing now, and else those that rest on a kept

@@ -51,10 +51,7 @@ type watcher struct {
 func (w *watcher) follow(v *view) error {
 	err := w.events.Follow(v.ReadTx, store.Indexer{
 		Rebuild: func(*store.ReadTx) (uint64, error) { return w.rewind(v) },
-		Apply: func(tx *store.ReadTx, e attendance.Event) error {
-			w.note(e, v)
-			return w.noteRoll(tx, e)
-		},
+		Apply:   func(_ *store.ReadTx, e attendance.Event) error { return w.apply(v, e) },
 	})
 	w.restored = min(w.restored, v.now)
 	return err
@@ -83,93 +80,91 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	return seq, nil
 }
 
-// note records what an event may have changed. The tallies stay valid only if it can have changed neither a letter
-// nor a roll call.
-func (w *watcher) note(e attendance.Event, v *view) {
+// apply marks the pupils whom an event affects, and records its time where a rule needs it.
+func (w *watcher) apply(v *view, e attendance.Event) error {
+	effect := e.Effect(v.Params().Zone)
+	users, err := v.UsersOf(effect)
+	if err != nil {
+		return err
+	}
+	for _, id := range users {
+		w.dirty[id] = true
+	}
+	w.allDirty = w.allDirty || effect.Everyone
+	if !effect.IsZero() {
+		clear(w.tallies)
+	}
+
 	// A clock that is far ahead may have dated a restore. If the next event is of 03:05, the restore was no later.
 	if w.restored > v.now && e.At != w.notedAt && e.At <= v.now {
 		w.restored = e.At
 	}
-
+	for _, id := range joiners(e) {
+		w.joined[id] = e.At
+	}
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
-		w.dirty[d.UserID] = true
 		if d.Kind == attendance.In || d.ReviewOf != 0 || e.At-d.At > activity.MaxDelay {
 			w.touches.addTap(e.At, d)
 		}
 	case attendance.Fact:
-		w.dirty[d.Subject()] = true
-		if n, ok := d.Content.(attendance.Notice); ok && w.provesDrained(n) {
-			w.drained = max(w.drained, e.At-reserveDelay)
-		}
-		if d.Kind() == attendance.RollCallFact || d.Kind() == attendance.LessonFact {
-			break // It changes no letter, but ends holds.
-		}
-		if !d.Kind().ChangesLetters() {
-			return
-		}
-		w.allDirty = w.allDirty || !d.IsAboutLetters()
-		if d.IsAboutLetters() {
-			days := d.Days()
-			if e.Type == attendance.FactUpdated {
-				days = window(v.today) // The event lacks the days that the fact had before.
-			}
-			w.touches.addDays(e.At, d.Subject(), v.Params().Zone, days)
-		}
-	case attendance.UserChange:
-		w.dirty[d.User.ID] = true
+		w.dirty[d.Subject()] = true // A guardian and a notice change the plan, too.
+		return w.noteFact(v, e, effect)
 	case attendance.AuditNote:
-		if at, isRestore := d.RestoredAt(v.now); isRestore {
-			w.restored, w.notedAt = max(w.restored, at), e.At
-		}
-		if d.Action == attendance.ItemSetAction && d.Subject == backups.ConfirmedItem {
-			// The old server may have run until the copy was confirmed.
-			w.restored, w.notedAt = max(w.restored, e.At), e.At
-		}
-		if d.Action == attendance.ItemSetAction && d.Subject == SettingsItem(nil).Name() {
-			clear(w.touches) // Either their notices are stored, or messages were off.
-		}
-		return
-	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion, attendance.ParamsChange,
-		attendance.ClockChange:
-		w.allDirty = true
-		for _, id := range joiners(e) {
-			w.joined[id] = e.At
-		}
-	default:
-		return
+		w.noteAudit(v, e.At, d)
 	}
-	clear(w.tallies)
+	return nil
 }
 
-// noteRoll records the members of a group whose roll call or lesson has changed. Both may be a sign, and a roll may
-// overrule one. If a teacher takes a tick back at 09:30, the absence is due then, and is not overdue since 08:00.
-func (w *watcher) noteRoll(tx *store.ReadTx, e attendance.Event) error {
+// noteFact records when a fact has changed the days of pupils, and whether a notice shows that the queues were empty.
+func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect) error {
 	f, _ := e.Detail.(attendance.Fact)
-	var group uint64
-	var mayEndTicks bool
+	zone := v.Params().Zone
 	switch c := f.Content.(type) {
+	case attendance.Notice:
+		if w.provesDrained(c) {
+			w.drained = max(w.drained, e.At-reserveDelay)
+		}
+	case attendance.Note, attendance.Correction:
+		days := f.Days()
+		if effect.Days == attendance.Always() { // The fact may have left any day.
+			days = window(v.today)
+		}
+		w.touches.addDays(e.At, f.Subject(), zone, days)
 	case attendance.RollCall:
-		group = c.GroupID
 		for _, id := range c.Missing {
-			w.touches.addDays(e.At, id, tx.Params().Zone, c.Days())
+			w.touches.addDays(e.At, id, zone, c.Days())
 			w.missed[id] = e.At
 		}
 	case attendance.Lesson:
-		group, mayEndTicks = c.GroupID, e.Type != attendance.FactCreated
-		w.allDirty = w.allDirty || e.Type == attendance.FactUpdated // It may have had another group.
-	default:
-		return nil
-	}
-
-	members, err := tx.MembersDuring(group, f.Days())
-	for _, id := range members {
-		w.dirty[id] = true
-		if mayEndTicks {
-			w.touches.addDays(e.At, id, tx.Params().Zone, f.Days())
+		// If a teacher takes a tick back at 09:30, the absence is due then, and is not overdue since 08:00.
+		if e.Type == attendance.FactCreated {
+			return nil
+		}
+		members, err := v.MembersDuring(c.GroupID, c.Days())
+		if err != nil {
+			return err
+		}
+		for _, id := range members {
+			w.dirty[id] = true // They need not wait for the next survey.
+			w.touches.addDays(e.At, id, zone, c.Days())
 		}
 	}
-	return err
+	return nil
+}
+
+// noteAudit records a restore, and a change of the settings.
+func (w *watcher) noteAudit(v *view, at attendance.Millis, note attendance.AuditNote) {
+	if restored, isRestore := note.RestoredAt(v.now); isRestore {
+		w.restored, w.notedAt = max(w.restored, restored), at
+	}
+	if note.Action == attendance.ItemSetAction && note.Subject == backups.ConfirmedItem {
+		// The old server may have run until the copy was confirmed.
+		w.restored, w.notedAt = max(w.restored, at), at
+	}
+	if note.Action == attendance.ItemSetAction && note.Subject == SettingsItem(nil).Name() {
+		clear(w.touches) // Either their notices are stored, or messages were off.
+	}
 }
 
 // joiners returns the users whom an event adds to a group.

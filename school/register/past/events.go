@@ -10,41 +10,26 @@ type factID struct {
 	id   uint64
 }
 
-// apply discards the days that an event may have changed. An event of a type that is not listed changes all.
+// apply discards the days that an event may have changed.
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
-	switch d := e.Detail.(type) {
-	case attendance.AuditNote, attendance.EventRange, attendance.Refusal, attendance.SecretChange,
-		attendance.SessionEnd, attendance.SessionsChange, attendance.TokenChange:
-	case attendance.Tap:
-		day, _ := tx.Params().Zone.Day(earliest(d))
-		x.discard(day - reach)
-	case attendance.Fact:
-		if d.Kind().ChangesLetters() || d.Kind() == attendance.RollCallFact {
-			x.discard(x.firstDay(e.Type, d) - reach)
-		}
-	default:
-		return store.ErrRebuild
+	effect := e.Effect(tx.Params().Zone)
+	if !effect.Letters {
+		return nil
 	}
+
+	since := effect.Days.Since
+	if f, ok := e.Detail.(attendance.Fact); ok {
+		since = max(since, x.noteFirstDay(f)-reach)
+	}
+	x.discard(since)
 	return nil
 }
 
-// earliest returns the earliest time that a check-in has, or that it gives to a record.
-func earliest(tap attendance.Tap) attendance.Millis {
-	at := min(tap.At, tap.At-tap.Delta)
-	if tap.FirstSeenAt != 0 {
-		at = min(at, tap.FirstSeenAt)
-	}
-	return at
-}
-
-// firstDay returns the first day of a fact before or after an event. An update has only the new days. So the old ones
-// may be any, unless the index has read the previous event, as it has when a request of this morning is approved.
-func (x *Index) firstDay(typ attendance.EventType, f attendance.Fact) attendance.Day {
+// noteFirstDay stores the first day of a fact. It returns that day or the stored one, whichever is earlier, and 0 if
+// none was stored. So the approval of this morning's request keeps the semester, although an update may affect any day.
+func (x *Index) noteFirstDay(f attendance.Fact) attendance.Day {
 	id, since := factID{f.Kind(), f.ID}, f.Days().Since
 	before := x.facts[id]
 	x.facts[id] = since
-	if typ == attendance.FactUpdated {
-		return min(since, before)
-	}
-	return since
+	return min(since, before)
 }

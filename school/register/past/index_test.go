@@ -50,7 +50,7 @@ func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
 		{"a departure", attendance.CheckIn{UserID: 1, Kind: attendance.Out}, 28},
 		{"a request for today", note(0, today, attendance.Requested), 28},
 		{"its approval", note(1, today, attendance.Approved), 28},
-		{"a note for last week", note(0, today-7, attendance.Approved), 21},
+		{"a note for last week", note(0, today-7, attendance.Approved), 22},
 		{"its move to today", note(2, today, attendance.Approved), 21},
 		{"a change of the pupil", attendance.PutUser{UserID: 1, Role: attendance.Teacher}, 0},
 	} {

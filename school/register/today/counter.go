@@ -54,9 +54,6 @@ type count struct {
 	steady  attendance.Span // in which the users of the records that were read keep their running sessions
 }
 
-// hoursFacts are the kinds of fact that the sessions of a person depend on.
-var hoursFacts = []attendance.FactKind{attendance.ScheduleFact, attendance.AssignmentFact, attendance.SpecialDayFact}
-
 // source is what one step reads.
 type source struct {
 	*store.ReadTx
@@ -222,9 +219,13 @@ func (c *count) scheduleOf(tx source, user uint64) (attendance.Facts, error) {
 	return f, nil
 }
 
-// addEvent counts an event. It returns store.ErrRebuild for an event that changes which records count.
+// addEvent counts an event. It returns store.ErrRebuild for an event that may change which records count.
 func (c *count) addEvent(tx source, e attendance.Event) error {
-	if e.Type == attendance.RecordWithdrawn || c.atNight && mayChangeSessions(e) {
+	effect := e.Effect(tx.Params().Zone)
+	if !effect.Letters {
+		return nil
+	}
+	if e.Type == attendance.RecordWithdrawn {
 		return store.ErrRebuild
 	}
 
@@ -233,35 +234,45 @@ func (c *count) addEvent(tx source, e attendance.Event) error {
 		if record, ok := e.Record(); ok && c.firstDay() <= d.Day && d.Day <= c.day {
 			return c.addRecord(tx, record)
 		}
-	case attendance.Fact:
-		if d.Kind() == attendance.CorrectionFact {
-			return c.addCorrections(tx, d.Subject())
-		}
+		return nil
 	case attendance.GroupChange:
-		changed := slices.Concat(d.AddedMembers, d.RemovedMembers)
-		if e.Type == attendance.GroupDeleted {
-			// The event does not name the members: check everyone.
-			changed = slices.Collect(maps.Keys(c.people))
+		if !c.atNight {
+			c.regroup(tx, e.Type, d)
+			return nil
 		}
-		for _, id := range changed {
-			if c.people[id] != nil {
-				c.change(tx, id, func(p *person) { p.groups = tx.GroupsOf(id, store.Member) })
-			}
+	case attendance.MembershipChange, attendance.Promotion:
+		if !c.atNight { // A GroupChange follows when it takes effect.
+			return nil
+		}
+	}
+	if !c.atNight && !effect.Days.Has(c.day) {
+		return nil
+	}
+
+	// In a school with nights, a change of a user may also change the running session.
+	_, isFact := e.Detail.(attendance.Fact)
+	if effect.Everyone || c.atNight && !isFact {
+		return store.ErrRebuild
+	}
+	for _, user := range effect.Users {
+		if err := c.addCorrections(tx, user); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// mayChangeSessions reports whether an event may give a person other sessions.
-func mayChangeSessions(e attendance.Event) bool {
-	switch d := e.Detail.(type) {
-	case attendance.Fact:
-		return slices.Contains(hoursFacts, d.Kind())
-	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion, attendance.UserChange,
-		attendance.ParamsChange:
-		return true
+// regroup counts the people who have joined or left a group in their present groups.
+func (c *count) regroup(tx source, typ attendance.EventType, d attendance.GroupChange) {
+	changed := slices.Concat(d.AddedMembers, d.RemovedMembers)
+	if typ == attendance.GroupDeleted { // The event does not name the members.
+		changed = slices.Collect(maps.Keys(c.people))
 	}
-	return false
+	for _, id := range changed {
+		if c.people[id] != nil {
+			c.change(tx, id, func(p *person) { p.groups = tx.GroupsOf(id, store.Member) })
+		}
+	}
 }
 
 // firstDay returns the first day whose records may count.

@@ -8,11 +8,12 @@
 //
 // The counter has no goroutine. Each step uses the caller's transaction, so the totals are of the
 // same moment as what else the caller reads. The counter starts again when the local day changes,
-// when a record is withdrawn, and whenever its [store.EventFollower] demands it, as after a restore.
+// when a record is withdrawn, after an event that affects everyone, and whenever its [store.EventFollower] demands it,
+// as after a restore.
 //
 // A person in a night counts with the records of that night, and not with those of the next. So in a school with
 // nights, the counter also starts again when the running session of a person with a record may change: at each
-// boundary of that person's hours, and after a change of hours, groups, users or parameters.
+// boundary of that person's hours, and after a change of a group or a user.
 //
 // Groups are the present ones: who changes class at noon counts in the new class for the whole day.
 package today

@@ -152,79 +152,72 @@ func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 	return tx.Meta().Seq, nil
 }
 
-// apply forgets what an event may have changed. An event of a type that is not listed changes everything.
+// apply forgets what an event may have changed.
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
-	switch d := e.Detail.(type) {
-	case attendance.AuditNote, attendance.Refusal, attendance.SecretChange, attendance.SessionEnd,
-		attendance.SessionsChange, attendance.TokenChange:
-	case attendance.Tap:
-		return x.applyTap(tx, e.Type, d)
-	case attendance.UserChange:
-		return x.forgetUser(tx, d.User.ID, attendance.Always())
-	case attendance.Fact:
-		return x.applyFact(tx, e.Type, d)
-	default:
-		clear(x.classes)
+	effect := e.Effect(tx.Params().Zone)
+	if !effect.Letters {
+		return nil
 	}
-	return nil
-}
+	if effect.Everyone {
+		for class := range x.classes {
+			x.forget(class, effect.Days)
+		}
+		return nil
+	}
 
-// applyTap is apply for a check-in, which may count for the sessions of the days around it.
-//
-// The morning's arrivals cost less. In a school without nights, an arrival that is accepted at once changes no earlier
-// day. It also leaves its own day as it is, once that is settled.
-func (x *Index) applyTap(tx *store.ReadTx, typ attendance.EventType, tap attendance.Tap) error {
-	day, _ := tx.Params().Zone.Day(tap.At)
-	site, err := tx.SiteFacts(day.Only().Widen(1))
+	classes, err := groupsOf(tx, effect)
 	if err != nil {
 		return err
 	}
-	isArrival := typ == attendance.TapAccepted && tap.Kind == attendance.In
-	if !isArrival || tap.ProposedAt-tap.At >= minute || site.HasNights() {
-		return x.forgetUser(tx, tap.UserID, day.Only().Widen(2))
+	day, isArrival, err := dayOfArrival(tx, e)
+	if err != nil {
+		return err
 	}
-
-	all, err := tx.MembershipsOf(tap.UserID)
-	for _, m := range all {
-		if !x.classes[m.Group][day].isSettled() {
-			delete(x.classes[m.Group], day)
+	for _, class := range classes {
+		days := effect.Days
+		if isArrival {
+			days.Since = day
 		}
-		delete(x.classes[m.Group], day+1) // Its session may open before midnight.
-	}
-	return err
-}
-
-// applyFact is apply for a fact. An update has only the new days, and the old ones may be any.
-func (x *Index) applyFact(tx *store.ReadTx, typ attendance.EventType, f attendance.Fact) error {
-	if call, ok := f.Content.(attendance.RollCall); ok {
-		x.forget(call.GroupID, call.Days())
-		return nil
-	}
-	if !f.Kind().ChangesLetters() {
-		return nil
-	}
-
-	days := attendance.Always()
-	if typ != attendance.FactUpdated {
-		days = (f.Days().Since - 1).Onwards()
-	}
-	if f.Kind().IsPersonal() {
-		return x.forgetUser(tx, f.Subject(), days)
-	}
-	for class := range x.classes {
+		if isArrival && x.classes[class][day].isSettled() {
+			days.Since = day + 1 // Its session may open before midnight.
+		}
 		x.forget(class, days)
 	}
 	return nil
 }
 
-func (x *Index) forgetUser(tx *store.ReadTx, user uint64, days attendance.Period) error {
-	all, err := tx.MembershipsOf(user)
-	for _, m := range all {
-		if m.Part == store.Member {
-			x.forget(m.Group, days)
+// groupsOf returns the groups that an effect names, and those of its users.
+func groupsOf(tx *store.ReadTx, effect attendance.Effect) ([]uint64, error) {
+	groups := slices.Clone(effect.Groups)
+	for _, user := range effect.Users {
+		all, err := tx.MembershipsOf(user)
+		if err != nil {
+			return nil, err
+		}
+		for _, m := range all {
+			if m.Part == store.Member {
+				groups = append(groups, m.Group)
+			}
 		}
 	}
-	return err
+	return groups, nil
+}
+
+// dayOfArrival reports whether an event is one of the morning's arrivals, and returns its day.
+//
+// In a school without nights, an arrival that is accepted at once changes no earlier day. It also leaves its own day as
+// it is, once that is settled.
+func dayOfArrival(tx *store.ReadTx, e attendance.Event) (day attendance.Day, ok bool, err error) {
+	tap, _ := e.Detail.(attendance.Tap)
+	if e.Type != attendance.TapAccepted || tap.Kind != attendance.In || tap.ProposedAt-tap.At >= minute {
+		return 0, false, nil
+	}
+	day, _ = tx.Params().Zone.Day(tap.At)
+	site, err := tx.SiteFacts(day.Only().Widen(1))
+	if err != nil {
+		return 0, false, err
+	}
+	return day, !site.HasNights(), nil
 }
 
 func (x *Index) forget(class uint64, days attendance.Period) {

@@ -1,0 +1,117 @@
+package attendance
+
+// Effect is what an event may have changed about attendance: whose letters, marks of lessons and places on a roll, and
+// on which days. It may name more than has changed, and never less. The zero value is no change.
+//
+// It names the people whose own facts have changed. Whether the absence of any other person is [Unknown] may change,
+// too, but only on the same days.
+type Effect struct {
+	Users    []uint64 // ascending
+	Groups   []uint64 // The effect includes their members during Days.
+	Everyone bool
+	Days     Period
+
+	// Letters is false if all letters stay as they are, as after a lesson or a check-in that was rejected.
+	Letters bool
+}
+
+// IsZero reports whether nothing has changed.
+func (x Effect) IsZero() bool { return x.Days.IsEmpty() }
+
+// Effect returns what the event may have changed. Every result that is kept between reads asks it, so a new type of
+// event or fact needs no change of an index: it affects everyone on all days until it has a case here.
+//
+// A session may cross midnight, so the days reach beyond those of the event: by one day for most facts, and by two for
+// a check-in. A check-out on Wednesday at 00:30 may end a stay in the night that began on Monday.
+func (e Event) Effect(zone Zone) Effect {
+	everything := Effect{Everyone: true, Days: Always(), Letters: true}
+	today, _ := zone.Day(e.At)
+
+	switch e.Type {
+	case PasswordSet, SessionsEnded, SignedOut, SecretRotated, TokenCreated, TokenUpdated, TokenRevoked,
+		CommandRefused, LocationsErased:
+		return Effect{}
+	case AuditNoted:
+		if note, _ := e.Detail.(AuditNote); note.Action != ShiftedAction { // A shift moves memberships.
+			return Effect{}
+		}
+	case TapAccepted, TapDuplicate, TapReview, TapRejected, ReviewAccepted, ReviewDuplicate, ReviewRejected,
+		ClaimAccepted, ClaimRejected, RecordWithdrawn:
+		tap, _ := e.Detail.(Tap)
+		return tap.effect(e.Type, zone)
+	case FactCreated, FactUpdated, FactDeleted:
+		f, _ := e.Detail.(Fact)
+		return f.effect(e.Type == FactUpdated)
+	case UserCreated:
+		d, _ := e.Detail.(UserChange)
+		return Effect{Users: []uint64{d.User.ID}, Days: around(today.Onwards()), Letters: true}
+	case UserUpdated, UserDeactivated, UserErased: // A new role also holds for the past.
+		d, _ := e.Detail.(UserChange)
+		return Effect{Users: []uint64{d.User.ID}, Days: Always(), Letters: true}
+
+	// The lists of a group also affect others: a pupil who is only in a club need not attend once the school has a
+	// class. An update of a group affects all days, because below ListsLevel a new kind also holds for the past.
+	case GroupCreated:
+		everything.Days = around(today.Onwards())
+	case MembershipSet:
+		d, _ := e.Detail.(MembershipChange)
+		everything.Days = around(d.Since.Onwards())
+	case Promoted, PromotionUndone:
+		d, _ := e.Detail.(Promotion)
+		everything.Days = around(d.On.Onwards())
+	}
+	return everything
+}
+
+// around returns some days with the adjacent ones.
+func around(days Period) Period { return days.Widen(1).Within(Always()) }
+
+// Span returns a span that includes At, the time of the record Winner, and FirstSeenAt.
+func (t Tap) Span() Span {
+	record := t.At - t.Delta
+	span := Span{From: min(t.At, record), Until: max(t.At, record) + 1}
+	if t.FirstSeenAt != 0 {
+		span.From = min(span.From, t.FirstSeenAt)
+	}
+	return span
+}
+
+func (t Tap) effect(typ EventType, zone Zone) Effect {
+	if t.UserID == 0 { // The card has no holder.
+		return Effect{}
+	}
+	first, _ := zone.Day(t.Span().From)
+	last, _ := zone.Day(t.Span().Until)
+	days := Period{first, last + 1}.Widen(nightReach).Within(Always())
+	isIgnored := typ == TapRejected || typ == TapReview && t.Reason != OfflineClaim
+	return Effect{Users: []uint64{t.UserID}, Days: days, Letters: !isIgnored}
+}
+
+// effect returns the effect of a fact. The event of an update lacks what the fact was before: it may have had any days
+// and, unless it is personal, any subject.
+func (f Fact) effect(isUpdate bool) Effect {
+	switch c := f.Content.(type) {
+	case RollCall: // A later one replaces it, for the same session.
+		return Effect{Groups: []uint64{c.GroupID}, Days: c.Days(), Letters: true}
+	case Lesson:
+		x := Effect{Users: c.Pupils(), Groups: []uint64{c.GroupID}, Days: around(c.Days())}
+		if isUpdate {
+			x.Everyone, x.Days = true, Always()
+		}
+		return x
+	}
+	if !f.Kind().ChangesLetters() {
+		return Effect{}
+	}
+
+	x := Effect{Days: around(f.Days()), Letters: true}
+	if isUpdate {
+		x.Days = Always()
+	}
+	if f.Kind().IsPersonal() {
+		x.Users = []uint64{f.Subject()}
+	} else {
+		x.Everyone = true
+	}
+	return x
+}
