@@ -93,6 +93,8 @@ func (s *school) shiftMorning() {
 		}
 		return nil
 	})
+	s.awaitComplete() // A node notices the end of a shift a moment later.
+
 	withdrawn := slices.DeleteFunc(events, func(e any) bool { return text(e, "type") != "attendance.withdrawn" })
 	s.expect("records that a shift withdraws", fmt.Sprint(len(withdrawn)), "4")
 	s.expect("letters of a shifted morning", s.lettersOn(s.date(0)), "HHHHAA")
