@@ -33,8 +33,16 @@ const MaxLines = 100
 // NotTakenLevel is the lowest command level with the letter Unknown in a closing.
 const NotTakenLevel = 15
 
-// Closing is one revision of a group's month: its letters as they were signed. It never changes, and no letter depends
-// on it. It has no names of people, so an erasure need not touch it.
+// MinutesLevel is the lowest command level at which a closing has an edition, and may have minutes.
+const MinutesLevel = 16
+
+// maxClosingCommand holds MaxLines with their minutes.
+const maxClosingCommand = 2 * MaxCommandBytes
+
+// Closing is one revision of a group's month: its figures as they were signed. It never changes. It has no names of
+// people, so an erasure need not touch it.
+//
+// The last revision decides between Absent and Unknown in its month, so that a new rule changes neither.
 type Closing struct {
 	GroupID  uint64
 	Month    Day    // its first day
@@ -43,10 +51,13 @@ type Closing struct {
 	Name     string // of the group
 	Reason   string
 	Lines    []Line // ascending by user
+
+	Edition    uint32 // of the rules: the command level of the cluster; 0 below MinutesLevel
+	HasMinutes bool   // it needs an edition
 }
 
 var closingDescriptor = descriptor{
-	name: "closing", empty: Closing{}, level: RecapLevel, keepsLetters: true, immutable: true, permanent: true,
+	name: "closing", empty: Closing{}, level: RecapLevel, immutable: true, permanent: true,
 }
 
 // Kind implements Content.
@@ -64,7 +75,19 @@ func (x Closing) NamedGroups() []uint64 { return []uint64{x.GroupID} }
 // Group implements GroupContent.
 func (x Closing) Group() uint64 { return x.GroupID }
 
+// Line returns the line of a user.
+func (x Closing) Line(user uint64) (l Line, ok bool) {
+	i, ok := slices.BinarySearchFunc(x.Lines, user, func(l Line, id uint64) int { return cmp.Compare(l.UserID, id) })
+	if !ok {
+		return Line{}, false
+	}
+	return x.Lines[i], true
+}
+
 func (x Closing) level() uint32 {
+	if x.hasLayout3() {
+		return MinutesLevel
+	}
 	for _, l := range x.Lines {
 		if slices.ContainsFunc(l.Days, func(day Letters) bool { return day != day.Judged() }) {
 			return NotTakenLevel
@@ -75,13 +98,24 @@ func (x Closing) level() uint32 {
 
 // Line has the letters of one person for consecutive days.
 type Line struct {
-	UserID uint64
-	Days   []Letters
+	UserID  uint64
+	Days    []Letters
+	Minutes WorkMinutes // of all these days; zero unless the closing has minutes
+}
+
+// Vouches reports whether a stored line of the closing has the figures of another line. Minutes count only if the
+// closing has them.
+func (x Closing) Vouches(stored, other Line) bool {
+	isSame := stored.UserID == other.UserID && slices.Equal(stored.Days, other.Days)
+	return isSame && (!x.HasMinutes || stored.Minutes == other.Minutes)
 }
 
 // Fingerprint returns a hash of the group, the month and the lines that is short enough to compare on paper.
 func (x Closing) Fingerprint() string {
-	sum := sha256.Sum256(encode(x.canonSheet))
+	sum := sha256.Sum256(encode(func(c codec) {
+		x.canonSheet(c)
+		x.canonMinutes(c)
+	}))
 	return fmt.Sprintf("%X-%X-%X-%X", sum[0:2], sum[2:4], sum[4:6], sum[6:8])
 }
 
@@ -94,11 +128,16 @@ func (x Closing) check() error {
 		return invalid.New("group_id", invalid.TooMany, MaxLines)
 	case x.Month != days.Since || x.Revision == 0 || x.At != 0:
 		return errors.New("a closing needs the first day of its month, a revision and no time")
+	case x.hasLayout3() && x.Edition < MinutesLevel:
+		return fmt.Errorf("edition %d of a closing is below %d", x.Edition, MinutesLevel)
 	}
 	var last uint64
 	for _, l := range x.Lines {
 		if l.UserID <= last || len(l.Days) != days.Len() || slices.ContainsFunc(l.Days, Letters.isInvalid) {
 			return fmt.Errorf("line of user %d is out of order or not valid", l.UserID)
+		}
+		if m := l.Minutes; min(m.Worked, m.Late, m.Early) < 0 || (!x.HasMinutes && m != WorkMinutes{}) {
+			return fmt.Errorf("minutes of user %d are not valid", l.UserID)
 		}
 		last = l.UserID
 	}
@@ -116,6 +155,25 @@ func (x Closing) canon(c codec) Content {
 func (x *Closing) canonSheet(c codec) {
 	c.fields(&x.GroupID, (*int32)(&x.Month))
 	items(c, &x.Lines, MaxGroupMembers, (*Line).canon)
+}
+
+func (x Closing) hasLayout3() bool { return x.Edition != 0 || x.HasMinutes }
+
+func (x Closing) canonLayout3(c codec) Content {
+	c.fields(&x.Edition, &x.HasMinutes)
+	x.canonMinutes(c)
+	return x
+}
+
+// canonMinutes has no bytes for a closing without minutes.
+func (x *Closing) canonMinutes(c codec) {
+	if !x.HasMinutes {
+		return
+	}
+	for i := range x.Lines {
+		m := &x.Lines[i].Minutes
+		c.fields((*int32)(&m.Worked), (*int32)(&m.Late), (*int32)(&m.Early))
+	}
 }
 
 // canon has one byte for a day, with the second session in the upper half.

@@ -22,7 +22,7 @@ func TestLargestClosingFitsInACommand(t *testing.T) {
 	name := strings.Repeat("x", MaxName)
 	x := Closing{GroupID: 1 << 20, Month: 20_788, Revision: 1_000, Name: name, Reason: name} // December
 	for user := range uint64(MaxLines) {
-		x.Lines = append(x.Lines, Line{1<<20 + user, slices.Repeat([]Letters{{Absent, Absent}}, 31)})
+		x.Lines = append(x.Lines, Line{UserID: 1<<20 + user, Days: slices.Repeat([]Letters{{Absent, Absent}}, 31)})
 	}
 	c := Command{
 		Principal: Principal{UserPrincipal, 1 << 20}, Key: name[:MaxKey], Node: name[:MaxNodeID],
@@ -31,17 +31,78 @@ func TestLargestClosingFitsInACommand(t *testing.T) {
 	if _, err := c.Size(); err != nil {
 		t.Error(err)
 	}
+
+	const month = 31 * DayMinutes
+	x.Edition, x.HasMinutes = MinutesLevel, true
+	for i := range x.Lines {
+		x.Lines[i].Minutes = WorkMinutes{month, month, month}
+	}
+	c.Body = PutFact{Content: x}
+	b, err := EncodeEntry(Entry{Level: Level, Cluster: ClusterID{1}, Salt: Salt{1}, Commands: []Command{c}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := DecodeEntry(b); err != nil {
+		t.Errorf("with minutes: %v", err)
+	}
 }
 
-func TestFingerprintCoversOnlyTheLetters(t *testing.T) {
+// A node of an earlier level would halt at such a fact.
+func TestOnlyAClosingWithAnEditionMayBeLonger(t *testing.T) {
+	for _, content := range []Content{Closing{}, Lesson{}, nil} {
+		if got := maxBytesOf(PutFact{Content: content}); got != MaxCommandBytes {
+			t.Errorf("%T may have %d bytes", content, got)
+		}
+	}
+}
+
+func TestMinutesNeedTheirLevelAndAnEdition(t *testing.T) {
+	for _, c := range []struct {
+		edition    uint32
+		hasMinutes bool
+		minutes    WorkMinutes
+		level      uint32 // 0 for a refusal
+	}{
+		{0, false, WorkMinutes{}, RecapLevel},
+		{MinutesLevel, false, WorkMinutes{}, MinutesLevel},
+		{MinutesLevel, true, WorkMinutes{Worked: 1}, MinutesLevel},
+		{0, true, WorkMinutes{}, 0},
+		{MinutesLevel - 1, false, WorkMinutes{}, 0},
+		{MinutesLevel, false, WorkMinutes{Worked: 1}, 0},
+		{MinutesLevel, true, WorkMinutes{Early: -1}, 0},
+	} {
+		put := PutFact{Content: Closing{
+			GroupID: 1, Month: 20_758, Revision: 1, Name: "X", Lines: []Line{{3, make([]Letters, 30), c.minutes}},
+			Edition: c.edition, HasMinutes: c.hasMinutes,
+		}}
+		if err := put.check(); (err != nil) != (c.level == 0) || (err == nil && put.level() != c.level) {
+			t.Errorf("%+v: level %d, %v", c, put.level(), err)
+		}
+	}
+}
+
+func TestFingerprintCoversOnlyTheFigures(t *testing.T) {
 	closing := func(change func(*Closing)) string {
-		x := Closing{GroupID: 1, Month: 20_758, Revision: 1, Name: "X", Lines: []Line{{3, []Letters{{Present, Late}, {Sick}}}}}
+		lines := []Line{{UserID: 3, Days: []Letters{{Present, Late}, {Sick}}}}
+		x := Closing{GroupID: 1, Month: 20_758, Revision: 1, Name: "X", Lines: lines}
 		change(&x)
 		return x.Fingerprint()
 	}
 	const want = "9FCD-2286-4DCF-433D"
 	if got := closing(func(x *Closing) { x.Revision, x.At, x.Name, x.Reason = 2, 1, "Y", "z" }); got != want {
 		t.Errorf("fingerprint %s, want %s: printed ones must stay valid", got, want)
+	}
+	if got := closing(func(x *Closing) { x.Edition = MinutesLevel }); got != want {
+		t.Errorf("fingerprint %s with an edition, want %s", got, want)
+	}
+
+	seen := map[string]bool{want: true}
+	for _, m := range []WorkMinutes{{}, {Worked: 1}, {Late: 1}, {Early: 1}} {
+		got := closing(func(x *Closing) { x.HasMinutes, x.Lines[0].Minutes = true, m })
+		if seen[got] {
+			t.Errorf("the fingerprint does not cover %+v", m)
+		}
+		seen[got] = true
 	}
 	for i, change := range []func(*Closing){
 		func(x *Closing) { x.GroupID++ }, func(x *Closing) { x.Month = 20_788 }, func(x *Closing) { x.Lines[0].UserID++ },

@@ -9,7 +9,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command. A released level never changes: everything new until the next release shares the one after it.
-const Level uint32 = 15
+const Level uint32 = 16
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3
@@ -71,8 +71,8 @@ const SequenceLevel = 14
 const DirectionLevel = 14
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
-// heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem or a PutRoll may exceed MaxCommandBytes,
-// and only a PutItem that is alone in its entry may make that exceed MaxEntryBytes.
+// heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem, a PutRoll or a Closing with an edition may
+// exceed MaxCommandBytes, and only a PutItem that is alone in its entry may make that exceed MaxEntryBytes.
 const (
 	MaxCommands     = 256
 	MaxEntryBytes   = 128 << 10

@@ -38,7 +38,8 @@
 // place that has these rules. No decision of the state machine depends on a letter. The only stored ones are
 // the copies in a [Closing].
 //
-// Judge sees one person. Whether an absence is believable depends on the class: that rule is [Turnout].
+// Judge sees one person. Whether an absence is believable depends on the class: that rule is [Turnout]. In a closed
+// month, the last revision takes its place.
 //
 // # Two encodings
 //

@@ -343,7 +343,14 @@ func validContents(t *rapid.T) []Content {
 		Duty{validID(t), PrincipalDuty, Dates{day, day}, 7},
 		Duty{validID(t), CounsellorDuty, Dates{day, day}, 0},
 		RollCall{GroupID: validID(t), Day: day, Session: 2, Missing: validIDs(t)},
-		Closing{validID(t), february, 1, 0, validName(t), validName(t), []Line{{validID(t), slices.Repeat([]Letters{{Late, Absent}}, 28)}}},
+		Closing{
+			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Reason: validName(t),
+			Lines: []Line{{UserID: validID(t), Days: slices.Repeat([]Letters{{Late, Absent}}, 28)}},
+		},
+		Closing{
+			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Edition: MinutesLevel,
+			HasMinutes: true, Lines: []Line{{validID(t), make([]Letters, 28), WorkMinutes{9_000, 12, 3}}},
+		},
 		Place{validName(t), []Point{{-MaxLatE7, MaxLonE7}}, MaxRadiusM},
 		Place{validName(t), []Point{{1, 2}, {3, 9}, {9, 4}}, 0},
 		Notice{

@@ -51,15 +51,26 @@ func (op Op) Quiet() bool {
 	return false
 }
 
-// maxBytes returns the limit for an encoded command.
+// maxBytes returns the limit for an encoded command, as far as its operation decides that.
 func (op Op) maxBytes() int {
 	switch op {
 	case OpPutItem:
 		return maxItemCommand
 	case OpPutRoll:
 		return maxRollCommand
+	case OpPutFact:
+		return maxClosingCommand
 	}
 	return MaxCommandBytes
+}
+
+// maxBytesOf returns the limit for the command with a body. A node below MinutesLevel refuses every longer fact.
+func maxBytesOf(b Body) int {
+	put, isFact := b.(PutFact)
+	if x, _ := put.Content.(Closing); isFact && !x.hasLayout3() {
+		return MaxCommandBytes
+	}
+	return b.Op().maxBytes()
 }
 
 // String returns the name of the operation, as in logs and audit events.

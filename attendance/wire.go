@@ -205,8 +205,8 @@ func (c Command) wire() (*pb.Command, error) {
 		SenderRole: uint32(c.Sender.Role), SenderSession: uint64(c.Sender.Session),
 		SenderEpoch: c.Sender.Epoch, SenderGlobal: c.Sender.Global, SenderSecret: c.Sender.Secret,
 	}
-	if n := proto.Size(w); n > c.Body.Op().maxBytes() {
-		return nil, fmt.Errorf("%s has %d bytes, more than %d", c.Body.Op(), n, c.Body.Op().maxBytes())
+	if n := proto.Size(w); n > maxBytesOf(c.Body) {
+		return nil, fmt.Errorf("%s has %d bytes, more than %d", c.Body.Op(), n, maxBytesOf(c.Body))
 	}
 	return w, nil
 }
@@ -218,12 +218,16 @@ func fromWire(w *pb.Command) (Command, error) {
 	if len(w.ProtoReflect().GetUnknown()) > 0 || w.PrincipalKind > 255 || w.SenderRole > 255 {
 		return Command{}, fmt.Errorf("%w: unknown fields", ErrMalformed)
 	}
-	if n := proto.Size(w); n > Op(w.Op).maxBytes() {
-		return Command{}, fmt.Errorf("%w: %s has %d bytes", ErrMalformed, Op(w.Op), n)
+	size := proto.Size(w)
+	if size > Op(w.Op).maxBytes() {
+		return Command{}, fmt.Errorf("%w: %s has %d bytes", ErrMalformed, Op(w.Op), size)
 	}
 	body, err := decoders[Op(w.Op)](w.Body)
 	if err != nil {
 		return Command{}, fmt.Errorf("%w: %s: %w", ErrMalformed, Op(w.Op), err)
+	}
+	if size > maxBytesOf(body) {
+		return Command{}, fmt.Errorf("%w: %s has %d bytes", ErrMalformed, Op(w.Op), size)
 	}
 	c := Command{
 		Principal: Principal{Kind: PrincipalKind(w.PrincipalKind), ID: w.PrincipalId},

@@ -34,6 +34,34 @@ func (w Work) Minutes() (sum Minute) {
 
 const minuteMillis Millis = 60_000
 
+// WorkMinutes are the minutes that a timesheet sums up.
+type WorkMinutes struct{ Worked, Late, Early Minute }
+
+// Add counts further minutes.
+func (m *WorkMinutes) Add(more WorkMinutes) {
+	m.Worked += more.Worked
+	m.Late += more.Late
+	m.Early += more.Early
+}
+
+// Count returns the minutes of a session that has a mark of Judge, or the zero mark on a day in no group.
+func (w Work) Count(m Mark) WorkMinutes {
+	if m.Code == Present || m.Code == Late {
+		m.LeftEarly = w.Mark.LeftEarly
+	}
+	return WorkMinutes{w.Minutes(), m.Late, m.LeftEarly}
+}
+
+// MinutesOn returns the minutes of a person in all sessions of a day. It needs the same facts as Worked.
+func MinutesOn(f Facts, day Day, asOf Millis) (sum WorkMinutes) {
+	var marks [MaxSessions]Mark
+	copy(marks[:], Judge(f, day, asOf).Marks)
+	for i, w := range Worked(f, day, asOf) {
+		sum.Add(w.Count(marks[i]))
+	}
+	return sum
+}
+
 // Worked returns the work of a person for each session of a day, or one for a day without school. It counts the same
 // check-ins and corrections as Judge, and the stays that have ended by asOf. f must cover the two days before, too.
 func Worked(f Facts, day Day, asOf Millis) []Work {

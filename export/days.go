@@ -21,7 +21,7 @@ const (
 // rules counts the releases that have changed letters of stored days. It is kept in the top byte of hadir_days.dropped,
 // because a new column would stop the export of 0.2.0. Each release judges all days again if that column differs from
 // its own value, so the rows follow the rules of the leader during an upgrade and after a return.
-const rules = 2
+const rules = 3
 
 // basisOf returns what all rows depend on, apart from events.
 func basisOf(tx *store.ReadTx) uint64 { return rules<<56 | tx.Retention().Dropped }

@@ -253,12 +253,18 @@ func TestDeletedSchoolYearLeavesNoLetters(t *testing.T) {
 func TestOneEventChangesTheFlagsOfAWholeClass(t *testing.T) {
 	put := func(c attendance.Content) attendance.Body { return attendance.PutFact{Content: c} }
 	dates := attendance.Dates{First: monday, Last: monday}
+	month := monday.Month()
+	signed := attendance.Line{UserID: 4, Days: slices.Repeat([]attendance.Letters{{attendance.Absent}}, month.Len())}
+	closing := attendance.Closing{
+		GroupID: 1, Month: month.Since, Revision: 1, Name: "X", Lines: []attendance.Line{signed},
+	}
 	for name, c := range map[string]struct {
 		change attendance.Body
 		flags  string
 	}{
 		"no change": {attendance.Audit{Action: "noise"}, "00111"},
 		"roll call": {put(attendance.RollCall{GroupID: 1, Day: monday, Session: 1}), "00000"},
+		"closing":   {put(closing), "00101"},
 		"too few are due": {
 			put(attendance.Note{UserID: 5, Dates: dates, Code: attendance.Sick, State: attendance.Approved}), "00000",
 		},

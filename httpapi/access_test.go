@@ -443,6 +443,7 @@ var probes = map[string]probe{
 	"POST /admin/places":                               button("", "name=Kampus&radius_m=100&corners=-6.2,106.8"),
 	"POST /admin/places/delete":                        button("", "delete=1"),
 	"POST /admin/aside":                                button("", "aside=kiosk"),
+	"POST /admin/old-drafts":                           button("", ""),
 	"POST /admin/first-day":                            button("", "counts_from="+tuesday),
 	"POST /admin/promotion/graduates":                  button("", ""),
 	"POST /admin/duties/fill":                          button("", "teacher.principal=2&first.principal="+monday),

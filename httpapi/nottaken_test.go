@@ -375,8 +375,16 @@ func TestMonthThatWasClosedWithoutUnknownLettersKeepsItsSheet(t *testing.T) {
 	if n := strings.Count(page, ` changed"`); n != 1 || !strings.Contains(page, "Revision 2") {
 		t.Errorf("%d cells differ: %s", n, wordsOf(page))
 	}
-	if got := s.sheet(weekClass).Totals["not_taken"]; got != weekSize-1 {
-		t.Errorf("the totals of the week have %v unknown days", got)
+	for _, query := range []string{weekClass, "view=report_card&" + weekClass} {
+		if got := s.sheet(query).Totals; got["not_taken"] != 0 || got["absent"] != 9 {
+			t.Errorf("%s has the totals %v", query, got)
+		}
+	}
+	s.wantShown("date=2026-11-24", "AASAAAAA")
+	for _, path := range []string{
+		"/at-risk?all=true&" + weekClass, "/weeks?" + weekClass, "/people/7/summons?" + weekDates,
+	} {
+		wantAbsent(t, wordsOf(s.page(adminID, path)), "not taken", "Not recorded")
 	}
 }
 

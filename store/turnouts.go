@@ -8,13 +8,15 @@ import (
 )
 
 // Turnouts finds the sessions of classes that are not taken; see [attendance.Turnout]. It is valid as long as its
-// transaction, and reads a class and a session at most once, when an absence needs it.
+// transaction, and reads a class and a session at most once, when an absence needs it. In a closed month, it follows
+// what was signed; see [SignedAbsences].
 //
 // It checks no rights. About the classmates of a pupil, it returns only what follows for that pupil.
 type Turnouts struct {
 	tx     *ReadTx
 	period attendance.Period
 	asOf   attendance.Millis
+	signed *SignedAbsences
 
 	registers map[attendance.Period]*Register
 	classes   map[during]class
@@ -52,7 +54,7 @@ type classSession struct {
 // Turnouts returns the turnouts of a period, with the letters as of a time.
 func (r *ReadTx) Turnouts(p attendance.Period, asOf attendance.Millis) *Turnouts {
 	return &Turnouts{
-		tx: r, period: p, asOf: asOf, registers: make(map[attendance.Period]*Register),
+		tx: r, period: p, asOf: asOf, signed: r.SignedAbsences(), registers: make(map[attendance.Period]*Register),
 		classes: make(map[during]class), sessions: make(map[classSession]attendance.Turnout),
 		school: make(map[attendance.Day]bool), entered: make(map[during]Judged),
 	}
@@ -191,22 +193,29 @@ func (t *Turnouts) markUnknown(j *Judged) error {
 	return nil
 }
 
-// isUnknown reports whether the absence of a user in a session is unknown.
+// isUnknown reports whether the absence of a user in a session is unknown. The first that applies decides: an entry
+// that establishes the absence, the last revision of a closed month, and the turnouts of the user's classes.
 func (t *Turnouts) isUnknown(u attendance.User, f *attendance.Facts, day attendance.Day, number uint8) (bool, error) {
-	if u.Role != attendance.Student || f.Turnout(day, number, attendance.Mark{Code: attendance.Absent}).Unknown == 0 {
+	if f.Turnout(day, number, attendance.Mark{Code: attendance.Absent}).Unknown == 0 {
 		return false, nil
 	}
 
-	days := t.around(day)
-	var turnouts []attendance.Turnout
-	for _, id := range f.Classes(day) {
-		s := classSession{id, day, number}
+	days, classes := t.around(day), f.Classes(day)
+	for _, id := range classes {
 		c, err := t.class(id, days)
-		if err != nil || c.calls[s].Establishes(u.ID) {
+		if err != nil || c.calls[classSession{id, day, number}].Establishes(u.ID) {
 			return false, err
 		}
+	}
 
-		turnout, err := t.count(s, days)
+	signed, err := t.signed.Letter(u.ID, f.Groups, day, number)
+	if err != nil || signed != 0 || u.Role != attendance.Student {
+		return signed == attendance.Unknown, err
+	}
+
+	var turnouts []attendance.Turnout
+	for _, id := range classes {
+		turnout, err := t.count(classSession{id, day, number}, days)
 		if err == nil && turnout.FollowsSchool() {
 			turnout.SchoolNotTaken, err = t.IsSchoolNotTaken(day)
 		}

@@ -6,6 +6,7 @@ import "time"
 type AdminHome struct {
 	Inputs
 
+	OldDrafts   []DraftMonth
 	Asks        Asks
 	Reviews     HubItem
 	Untold      Untold
@@ -18,6 +19,12 @@ type AdminHome struct {
 
 	Today Summary
 	Menu  []MenuGroup
+}
+
+// DraftMonth is a month that was closed before an upgrade, with the groups whose sheets are drafts now.
+type DraftMonth struct {
+	Link
+	Groups string
 }
 
 // HasWaiting reports whether the page has a row about something that waits.

@@ -38,7 +38,7 @@ type Timesheet struct {
 
 	// A phone shows these in place of the table.
 	Totals []Chip
-	Doubts []string // of a summary: the note on the days whose A may be wrong
+	Doubts []string // the notes that a phone shows, too: on days whose A may be wrong, and on minutes
 	List   []TimesheetRow
 }
 

@@ -763,7 +763,7 @@ paths:
       summary: Get the recap of a month or a semester
       description: >-
         One sheet for each group; pupils get their own rows. Accept or format selects a file with the same rows. A closed
-        month has its revision while its letters equal the stored ones. More than 300,000 people times days need
+        month has its revision while its figures equal the stored ones. More than 300,000 people times days need
         POST /reports/recap.
       x-access: {student: own, teacher: group, admin: all}
       x-problems: [not_found, too_many_days]
@@ -1038,7 +1038,7 @@ paths:
       tags: [Days]
       summary: Close a month
       description: >-
-        Stores a revision for each group whose letters are new, so it may be repeated. Groups with more than 100 people
+        Stores a revision for each group whose figures are new, so it may be repeated. Groups with more than 100 people
         stay open. From then on a note or a correction of those days needs an administrator and a reason, and stores the
         next revision.
       x-access: {admin: allowed}
@@ -5578,7 +5578,7 @@ components:
         group_id: {type: integer, description: 'Group.'}
         month: {type: string, examples: ['2026-11'], description: 'Month.'}
         revision: {type: integer, examples: [1], description: 'Counted from 1.'}
-        fingerprint: {type: string, examples: [3F2A-91C0-77DE-0B14], description: 'Hash of group, month, user ids and letters.'}
+        fingerprint: {type: string, examples: [3F2A-91C0-77DE-0B14], description: 'Hash of group, month, user ids, letters and any minutes.'}
         at: {type: string, format: date-time, description: 'Time at which it was stored.'}
         reason: {type: string, description: 'Empty for the first revision, and after a note or a correction.'}
     Sheet:
@@ -5590,7 +5590,7 @@ components:
         name: {type: string, description: 'Name of the group.'}
         from: {$ref: '#/components/schemas/Date', description: 'First day.'}
         to: {$ref: '#/components/schemas/Date', description: 'Last day.'}
-        revision: {type: integer, description: 'Revision that has exactly these letters; 0 for a draft.'}
+        revision: {type: integer, description: 'Revision that has exactly these figures; 0 for a draft.'}
         fingerprint: {type: string, description: 'Fingerprint of that revision.'}
         partial: {type: boolean, description: 'Present if the sheet lacks days that the calling teacher may not see. It then has no revisions.'}
         revisions: {type: array, items: {$ref: '#/components/schemas/Closing'}, description: 'All revisions of the month.'}
@@ -5626,6 +5626,15 @@ components:
           type: array
           items: {$ref: '#/components/schemas/NotTakenSession'}
           description: 'Sessions in which the absence of the person is unknown; omitted for none.'
+        minutes: {$ref: '#/components/schemas/WorkMinutes', description: 'In a month that was closed with minutes, unless the sheet is partial.'}
+    WorkMinutes:
+      type: object
+      additionalProperties: false
+      required: [worked_minutes, late_minutes, left_early_minutes]
+      properties:
+        worked_minutes: {type: integer, description: 'Minutes worked in the month.'}
+        late_minutes: {type: integer, description: 'Minutes late.'}
+        left_early_minutes: {type: integer, description: 'Minutes left early.'}
     Timesheet:
       type: object
       additionalProperties: false
@@ -5634,9 +5643,11 @@ components:
         user_id: {type: integer, description: 'Person.'}
         name: {type: string, description: 'Present name.'}
         nip: {type: string, description: 'Number of the employee; empty for none.'}
-        revision: {type: integer, description: 'Last revision of the closed month, if it has exactly the letters of this person; else 0.'}
+        revision: {type: integer, description: 'Last revision of the closed month, if it has exactly the figures of this person; else 0.'}
         fingerprint: {type: string, description: 'Fingerprint of that revision.'}
-        changed: {type: boolean, description: 'Present if the month is closed, and the letters have changed since.'}
+        changed: {type: boolean, description: 'Present if the month is closed, and the letters or the stored minutes have changed since.'}
+        minutes_computed: {type: boolean, description: 'Present if the month was closed without minutes. They may then differ from the signed sheet.'}
+        signed_minutes: {$ref: '#/components/schemas/WorkMinutes', description: 'Those of the last revision, if it has any.'}
         partial: {type: boolean, description: 'Present if the sheet lacks days that the calling teacher may not see.'}
         days: {type: array, items: {$ref: '#/components/schemas/WorkDay'}, description: 'In the view days: each day.'}
         totals: {$ref: '#/components/schemas/WorkTotals', description: 'Sums of the person.'}

@@ -25,6 +25,7 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/untaken"
+	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/domain"
@@ -72,7 +73,8 @@ type Config struct {
 // Site serves the pages. Its methods may be called concurrently.
 type Site struct {
 	Config
-	ui *ui.Pages
+	ui        *ui.Pages
+	oldDrafts recap.OldDrafts
 }
 
 // templates are parsed once for all sites of a process.

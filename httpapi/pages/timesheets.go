@@ -137,6 +137,7 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
 		t := report.Summary(lang)
 		summary := ui.Timesheet{Table: t, Totals: staffChips(report.Totals, lang), Doubts: report.DaysInDoubt(lang)}
+		summary.Doubts = append(summary.Doubts, timesheet.NotesOnMinutes(lang, report.Sheets...)...)
 		for _, s := range report.Sheets {
 			href := timesheetsOf(timesheet.Selection{UserID: s.ID, Days: report.Days})
 			summary.List = append(summary.List, personRow(ui.Link{Name: s.Name, Href: href}, s.Totals, lang))
@@ -155,6 +156,7 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 		})
 		d.Sheets = append(d.Sheets, ui.Timesheet{
 			Table: t, NoGroup: len(s.Groups) == 0, Totals: staffChips(s.Totals, lang), List: dayRows(t),
+			Doubts: timesheet.NotesOnMinutes(lang, s),
 		})
 	}
 }

@@ -66,6 +66,7 @@ type rowJSON struct {
 	Days     [][]string     `json:"days,omitempty"`
 	Totals   totalsJSON     `json:"totals"`
 	NotTaken []notTakenJSON `json:"not_taken,omitempty"`
+	Minutes  *minutesJSON   `json:"minutes,omitempty"`
 }
 
 type totalsJSON struct {
@@ -112,7 +113,10 @@ func jsonSheet(s recap.Sheet) sheetJSON {
 	for i, row := range s.Rows {
 		out.Rows[i] = rowJSON{
 			row.ID, row.NIS, row.NISN, row.Name, row.Sex.String(), nil, jsonTotals(row.Totals),
-			jsonNotTaken(row.NotTaken),
+			jsonNotTaken(row.NotTaken), nil,
+		}
+		if s.HasMinutes {
+			out.Rows[i].Minutes = new(minutesJSON(row.Minutes))
 		}
 		if s.View == recap.Days {
 			out.Rows[i].Days = jsonLetters(row.Days)

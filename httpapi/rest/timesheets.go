@@ -31,6 +31,15 @@ type timesheetJSON struct {
 	Partial     bool           `json:"partial,omitempty"`
 	Days        []workDayJSON  `json:"days,omitempty"`
 	Totals      workTotalsJSON `json:"totals"`
+
+	IsComputed bool         `json:"minutes_computed,omitempty"`
+	Signed     *minutesJSON `json:"signed_minutes,omitempty"`
+}
+
+type minutesJSON struct {
+	Worked attendance.Minute `json:"worked_minutes"`
+	Late   attendance.Minute `json:"late_minutes"`
+	Early  attendance.Minute `json:"left_early_minutes"`
 }
 
 type workDayJSON struct {
@@ -124,7 +133,8 @@ func jsonWork(s timesheet.Session) workJSON {
 func jsonTimesheet(s timesheet.Sheet, view timesheet.View) timesheetJSON {
 	out := timesheetJSON{
 		UserID: s.ID, Name: s.Name, NIP: s.NIP, Fingerprint: s.Fingerprint, Changed: s.HasChanged(),
-		Partial: s.IsPartial, Totals: jsonWorkTotals(s.Totals),
+		Partial: s.IsPartial, Totals: jsonWorkTotals(s.Totals), IsComputed: s.IsComputed,
+		Signed: (*minutesJSON)(s.Signed),
 	}
 	if !s.HasChanged() {
 		out.Revision = s.Revision

@@ -11,10 +11,11 @@ import (
 // unknowns finds the absences on rolls that are unknown. Its results equal those of [store.Turnouts], but it adds up
 // members that Rolls has kept, so that a check-in does not make a page judge a class again.
 type unknowns struct {
-	rolls *Rolls
-	all   attendees
-	era   era
-	sums  map[classSession]counted
+	rolls  *Rolls
+	all    attendees
+	era    era
+	sums   map[classSession]counted
+	signed *store.SignedAbsences // The last night of a month may still run when that is closed.
 }
 
 // counted is the turnout of a session, without SchoolNotTaken, and its roll call; zero for none.
@@ -30,7 +31,7 @@ type classSession struct {
 }
 
 func (r *Rolls) unknowns(all attendees) unknowns {
-	return unknowns{r, all, eraOf(all.s.ReadTx, all.today), make(map[classSession]counted)}
+	return unknowns{r, all, eraOf(all.s.ReadTx, all.today), make(map[classSession]counted), all.s.SignedAbsences()}
 }
 
 // members returns the members of a group, with the flag NotTaken. They are a copy only if one has it.
@@ -75,6 +76,11 @@ func (u unknowns) isUnknown(m *Member) (bool, error) {
 			}
 		}
 		turnouts = append(turnouts, c.Turnout)
+	}
+
+	signed, err := u.signed.Letter(m.ID, m.groups, s.Day, s.Number)
+	if err != nil || signed != 0 {
+		return signed == attendance.Unknown, err
 	}
 	return attendance.IsUnknown(turnouts), nil
 }

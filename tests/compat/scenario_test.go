@@ -205,7 +205,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.phones()
 	}
 	if level >= attendance.ClaimLevel {
-		w.level = level
+		w.level = min(level, attendance.ClockLevel)
 		w.claims()
 	}
 	if level >= attendance.MemoryLevel {
@@ -235,6 +235,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	}
 	if level >= attendance.LessonLevel {
 		w.lessons()
+	}
+	if level >= attendance.MinutesLevel {
+		w.closedMinutes()
 	}
 	return w.log
 }

@@ -34,13 +34,13 @@ func (s Sheet) IsUnfinished() bool {
 	})
 }
 
-// NeedsClosing reports whether the letters are new, and can be stored once the month is finished.
+// NeedsClosing reports whether the figures are new, and can be stored once the month is finished.
 func (s Sheet) NeedsClosing() bool {
 	hasLetters := s.Totals.SchoolDays() > 0 || len(s.NotTaken) > 0
 	return s.Revision == 0 && !s.IsTooLong() && (s.HasChanged() || hasLetters || s.IsUnfinished())
 }
 
-// Close stores a revision for each selected group whose letters are new, and returns the last revisions of all. Every
+// Close stores a revision for each selected group whose figures are new, and returns the last revisions of all. Every
 // revision after the first needs a reason. After an error, the same call continues.
 func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) ([]attendance.Closing, error) {
 	return closeMonth(ctx, c, sel, reason, false)
@@ -101,7 +101,7 @@ func closeMonth(
 // readDecided returns the sheets of a month after all earlier decisions, however many.
 func readDecided(ctx context.Context, c *access.Caller, sel Selection) (sheets []Sheet, err error) {
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		sheets, err = ReadEach(s, sel, ctx.Err)
+		sheets, err = reader{Selection: sel, before: ctx.Err, toClose: true}.read(s)
 		return err
 	})
 	return sheets, err

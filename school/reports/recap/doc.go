@@ -8,10 +8,12 @@
 //   - A day is on the sheet of a group if the person was a member on that day. A report card adds the earlier days.
 //   - A teacher's sheet has only the days that the teacher may see. If that leaves a letter out, it says so, and has
 //     neither revisions nor signatures.
-//   - A sheet is computed from the facts, also for a closed month. It carries a revision only if its letters equal the
-//     stored ones, so a printed revision and fingerprint always belong to stored letters.
-//   - A letter that the last revision has as A stays A on the sheet of that month, also if its session is not taken.
-//   - Revisions never change. Closing a month whose letters are unchanged stores nothing, so it may be repeated.
+//   - A sheet is computed from the facts, also for a closed month. It carries a revision only if its figures equal the
+//     stored ones, so a printed revision and fingerprint always belong to stored figures.
+//   - The figures are the letters. A revision of a department with staff also has the minutes of each timesheet,
+//     unless it was stored below [attendance.MinutesLevel].
+//   - Between A and an unknown letter, the last revision decides in every view; see [store.SignedAbsences].
+//   - Revisions never change. Closing a month whose figures are unchanged stores nothing, so it may be repeated.
 //
 // # Trade-offs
 //

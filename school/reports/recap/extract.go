@@ -68,6 +68,7 @@ func (r reader) limit(s *Sheet) error {
 		return errPartOnly
 	}
 	s.IsExtract, s.Revision = true, 0
+	s.HasMinutes = false // They are sums of all days.
 	s.Revisions, s.Teachers, s.Principal = nil, nil, nil
 	return nil
 }

@@ -70,24 +70,3 @@ func (n NotTaken) Note(l sheet.Language) string {
 	}
 	return l.Text("sheet.not_taken", n.Dates(l))
 }
-
-// keepSigned turns an unknown letter into A where a revision has an A. So a month that was closed before there were
-// unknown letters keeps its sheet, and its next revision differs only in what was changed.
-func keepSigned(rows []Row, signed attendance.Closing) {
-	for _, row := range rows {
-		at, found := slices.BinarySearchFunc(signed.Lines, row.ID, func(l attendance.Line, id uint64) int {
-			return cmp.Compare(l.UserID, id)
-		})
-		if !found {
-			continue
-		}
-
-		for day, letters := range signed.Lines[at].Days {
-			for i, code := range letters {
-				if code == attendance.Absent && row.Days[day][i] == attendance.Unknown {
-					row.Days[day][i] = attendance.Absent
-				}
-			}
-		}
-	}
-}

@@ -32,8 +32,11 @@ type Sheet struct {
 	Revisions           []attendance.Closing // of the month, ascending; only in the view Days
 	Teachers, Principal []attendance.User    // on the last day
 
-	today attendance.Day
-	level uint32 // of the cluster
+	HasMinutes bool // its rows have them, because its revision does
+
+	isStored bool // its rows are read from a revision
+	today    attendance.Day
+	level    uint32 // of the cluster
 }
 
 // Row is a person with the letters of each day. They are zero outside the group.
@@ -43,6 +46,7 @@ type Row struct {
 	Days     []attendance.Letters
 	Totals   attendance.Totals
 	NotTaken NotTaken
+	Minutes  attendance.WorkMinutes // only for a sheet with HasMinutes
 }
 
 // Closing returns the revision of the sheet; ok is false for a draft.
@@ -53,7 +57,7 @@ func (s Sheet) Closing() (x attendance.Closing, ok bool) {
 	return s.Revisions[s.Revision-1], true
 }
 
-// HasChanged reports whether the month is closed, and the letters differ from its last revision.
+// HasChanged reports whether the month is closed, and the figures differ from its last revision.
 func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 0 }
 
 // CanStoreUnknown reports whether a revision can have unknown letters. During an upgrade it gets A in their place.
@@ -62,8 +66,11 @@ func (s Sheet) CanStoreUnknown() bool { return s.level >= attendance.NotTakenLev
 // next returns the sheet as the next revision.
 func (s Sheet) next() attendance.Closing {
 	x := attendance.Closing{GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name}
+	if s.level >= attendance.MinutesLevel {
+		x.Edition, x.HasMinutes = s.level, s.HasMinutes
+	}
 	for _, row := range s.Rows {
-		line := attendance.Line{UserID: row.ID, Days: row.Days}
+		line := attendance.Line{UserID: row.ID, Days: row.Days, Minutes: row.Minutes}
 		if !s.CanStoreUnknown() {
 			line.Days = slices.Clone(row.Days)
 			for i, letters := range row.Days {
@@ -76,10 +83,11 @@ func (s Sheet) next() attendance.Closing {
 	return x
 }
 
-// differsBeyond reports whether the letters of anyone but one user differ from the last revision.
+// differsBeyond reports whether the figures of anyone but some users differ from the last revision.
 func (s Sheet) differsBeyond(users []uint64) bool {
-	return !slices.EqualFunc(s.Revisions[len(s.Revisions)-1].Lines, s.next().Lines, func(a, b attendance.Line) bool {
-		return a.UserID == b.UserID && (slices.Contains(users, a.UserID) || slices.Equal(a.Days, b.Days))
+	last := s.Revisions[len(s.Revisions)-1]
+	return !slices.EqualFunc(last.Lines, s.next().Lines, func(a, b attendance.Line) bool {
+		return last.Vouches(a, b) || (a.UserID == b.UserID && slices.Contains(users, a.UserID))
 	})
 }
 
@@ -146,6 +154,7 @@ type reader struct {
 	Selection
 	before    func() error
 	skips     func(attendance.Group) bool // selects outlines; optional
+	toClose   bool                        // the sheets may become revisions
 	turnouts  *store.Turnouts
 	principal []attendance.User
 }
@@ -219,7 +228,8 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 		return s, errNoSheet
 	}
 	if x, stored := s.Closing(); stored {
-		s.Name = x.Name
+		s.Name, s.HasMinutes = x.Name, x.HasMinutes
+		s.isStored = true
 		s.Rows, err = r.storedRows(x)
 	} else {
 		s.Rows, err = r.judgedRows(g.ID)
@@ -227,11 +237,13 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	if err != nil {
 		return s, err
 	}
-	if s.HasChanged() {
-		keepSigned(s.Rows, s.Revisions[len(s.Revisions)-1])
-		if !s.differsBeyond(nil) {
-			s.Revision = uint32(len(s.Revisions))
+	if r.needsMinutes(s, g) {
+		if err := r.addMinutes(&s); err != nil {
+			return s, err
 		}
+	}
+	if s.HasChanged() && !s.differsBeyond(nil) {
+		s.Revision = uint32(len(s.Revisions))
 	}
 	if err := r.limit(&s); err != nil {
 		return s, err
@@ -282,7 +294,7 @@ func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
 		if err != nil {
 			return nil, err
 		}
-		rows = append(rows, Row{User: u, Days: l.Days})
+		rows = append(rows, Row{User: u, Days: l.Days, Minutes: l.Minutes})
 	}
 	return rows, nil
 }

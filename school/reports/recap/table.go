@@ -51,6 +51,9 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 	if len(s.NotTaken) > 0 {
 		t.Notes = append(t.Notes, s.NotTaken.Note(l))
 	}
+	if s.HasMinutes && s.isStored { // The present minutes are on the timesheets.
+		t.Notes = append(t.Notes, s.minutesNote(l))
+	}
 	return t
 }
 

@@ -13,7 +13,7 @@ type Kind uint8
 
 // The kinds, in the order of a sheet.
 const (
-	Uncounted Kind = iota // a day off, or one whose letter is open
+	Uncounted Kind = iota // a day off, or one whose letter is open or unknown
 	Present
 	Late
 	Sick
@@ -68,7 +68,7 @@ type Day struct {
 // Letters returns the letters as the recap has them.
 func (d Day) Letters() (l attendance.Letters) {
 	for i, s := range d.Sessions {
-		l[i] = s.Code
+		l[i] = s.Letter()
 	}
 	return l
 }
@@ -125,10 +125,14 @@ func (t *Totals) add(other Totals) {
 	t.Doubtful += other.Doubtful
 }
 
+// minutes returns those that a revision stores.
+func (t Totals) minutes() attendance.WorkMinutes {
+	return attendance.WorkMinutes{Worked: t.Worked, Late: t.Late, Early: t.Early}
+}
+
 // dayOf returns a day of a person as it stands at a time.
-func dayOf(f attendance.Facts, date attendance.Day, now attendance.Millis) Day {
+func dayOf(f attendance.Facts, verdict attendance.Verdict, date attendance.Day, now attendance.Millis) Day {
 	today, _ := f.Zone.Day(now)
-	verdict := attendance.Judge(f, date, now)
 	letters := recap.LettersOf(verdict, date > today)
 	d := Day{Date: date}
 	for i, work := range attendance.Worked(f, date, now) {
@@ -136,7 +140,7 @@ func dayOf(f attendance.Facts, date attendance.Day, now attendance.Millis) Day {
 		if i < len(verdict.Marks) && date <= today {
 			s.Mark = verdict.Marks[i]
 		}
-		s.Code = letters[i]
+		s.Code = letters[i].Judged()
 		if s.Code != 0 && s.Code != attendance.NoSchool {
 			s.explain(f.NotesOn(date, uint8(i+1)))
 		}
@@ -150,7 +154,7 @@ func dayOf(f attendance.Facts, date attendance.Day, now attendance.Millis) Day {
 
 // explain sets the kind and the leave from the result of attendance.Facts.NotesOn.
 func (s *Session) explain(notes []attendance.Note) {
-	s.Kind = KindOf(s.Code, 0)
+	s.Kind = KindOf(s.Letter(), 0)
 	if i := slices.IndexFunc(notes, func(n attendance.Note) bool { return n.Code == s.Code }); i >= 0 {
 		s.Kind = KindOf(s.Code, notes[i].Reason)
 	}
@@ -163,16 +167,14 @@ func (s *Session) explain(notes []attendance.Note) {
 
 // addWork sets the times. The letter and the minutes late stay those of the recap.
 func (s *Session) addWork(w attendance.Work) {
-	s.Stays, s.Worked = w.Stays, w.Minutes()
-	s.Break = w.Break
+	minutes := w.Count(s.Mark)
+	s.Worked, s.LeftEarly = minutes.Worked, minutes.Early
+	s.Stays, s.Break = w.Stays, w.Break
 	if s.Code == 0 || s.Code == attendance.NoSchool { // the mark may have the end of the night before
 		s.ArrivedAt, s.LeftAt = w.In, w.Out
 		s.Flags |= w.Mark.Flags & attendance.Corrected
 	} else {
 		s.ArrivedAt, s.LeftAt = cmp.Or(w.Mark.ArrivedAt, w.In, s.ArrivedAt), w.Mark.LeftAt
-	}
-	if s.Code == attendance.Present || s.Code == attendance.Late {
-		s.LeftEarly = w.Mark.LeftEarly
 	}
 
 	isAway := Sick <= s.Kind && s.Kind <= OnDuty

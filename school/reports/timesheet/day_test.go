@@ -52,7 +52,7 @@ func TestLeaveForSomeHours(t *testing.T) {
 			f.Records = []attendance.Sighting{{Seq: 1, Kind: attendance.In, At: zone.At(date, at)}}
 		}
 		var got []string
-		for _, s := range dayOf(f, date, zone.Start(date+2)).Sessions {
+		for _, s := range judgedDay(f, date, zone.Start(date+2)).Sessions {
 			got = append(got, fmt.Sprintf("%s %d%s", s.Kind, int(s.Worked), map[bool]string{true: "?"}[s.NoCheckOut]))
 		}
 		if strings.Join(got, ", ") != c.want {
@@ -71,12 +71,17 @@ func TestLoneCheckInIsShownOnADayWithoutLetters(t *testing.T) {
 	f.Entered = []attendance.Fact{{Seq: 1, Content: sick}}
 
 	f.Records = []attendance.Sighting{{Seq: 2, Kind: attendance.In, At: at}}
-	if s := dayOf(f, date, zone.Start(date+2)).Sessions[0]; s.ArrivedAt != at || !s.NoCheckOut {
+	if s := judgedDay(f, date, zone.Start(date+2)).Sessions[0]; s.ArrivedAt != at || !s.NoCheckOut {
 		t.Errorf("an arrival on a day off within leave: %+v", s)
 	}
 
 	f.CountsFrom, f.Records[0].Kind = date+1, attendance.Out
-	if s := dayOf(f, date, zone.Start(date+2)).Sessions[0]; !slices.Equal(s.Uncounted, f.Records) {
+	if s := judgedDay(f, date, zone.Start(date+2)).Sessions[0]; !slices.Equal(s.Uncounted, f.Records) {
 		t.Errorf("a departure before attendance counts: %+v", s)
 	}
+}
+
+// judgedDay is dayOf for a person without a class or a closed month.
+func judgedDay(f attendance.Facts, date attendance.Day, now attendance.Millis) Day {
+	return dayOf(f, attendance.Judge(f, date, now), date, now)
 }

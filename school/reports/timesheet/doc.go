@@ -5,10 +5,10 @@
 //
 // # Invariants
 //
-//   - The letters are those of the recap: both come from [attendance.Judge], and a day after today has none.
+//   - The letters are those of the recap: both come from [store.Turnouts], and a day after today has none.
 //   - Time is counted only between an arrival and a departure; see [attendance.Worked].
 //   - Each check-in that no correction discards is on a sheet, or lies within a stay.
-//   - A sheet names a revision only if its letters equal the stored ones.
+//   - A sheet names a revision only if its letters, and its minutes if that has any, equal the stored ones.
 //   - Only the principal's duty widens a teacher's rights. A sheet that lacks days for that reason has no signatures.
 //
 // # Trade-offs
@@ -17,6 +17,7 @@
 //     differ from those of the person's day.
 //   - The staff keeps its A on a day that is not taken for the whole school, since it may work while the pupils are
 //     away. A sheet names such a day.
-//   - A closed month stores letters and no times. So a revision vouches for the letters of a sheet alone.
+//   - A revision has each person's sums of minutes, and no times of day. One from below [attendance.MinutesLevel] has
+//     only letters, and its sheets say that their minutes are computed.
 //   - A sheet shows the kind of leave, and never the text of a note.
 package timesheet

@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/hadir-school/hadir/school/incomplete"
@@ -9,7 +10,7 @@ import (
 )
 
 // FileTable returns the report as one table, with a person in each row and all sums as columns. A workbook also has
-// what a print has around the table. In a CSV file, each row has the warning.
+// what a print has around the table. In a CSV file, each row has the warning, and says if its minutes are computed.
 func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang sheet.Language) sheet.Table {
 	t := r.Summary(lang)
 	if r.UserID != 0 {
@@ -18,7 +19,7 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 	l := r.layoutOf(r.Sheets, r.Totals, r.View, lang)
 	t.Warning = recap.Warning(missing, lang)
 	t.Notes = []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")}
-	t.Notes = append(t.Notes, l.daysInDoubt(r.Sheets...)...)
+	t.Notes = slices.Concat(t.Notes, l.daysInDoubt(r.Sheets...), NotesOnMinutes(lang, r.Sheets...))
 
 	t.Columns, t.Len = l.person(), len(l.rows)
 	add := func(columns ...sheet.Column) { t.Columns = append(t.Columns, columns...) }
@@ -41,6 +42,14 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 	)
 	if form != sheet.XLSX && t.Warning != "" {
 		add(sheet.Column{Title: l.Text("sheet.column.warning"), Cell: sheet.Same(t.Warning)})
+	}
+	if form != sheet.XLSX && slices.ContainsFunc(r.Sheets, func(s Sheet) bool { return s.IsComputed }) {
+		add(l.text("remarks", l.label("computed"), func(r row) string {
+			if !r.person.IsComputed {
+				return ""
+			}
+			return l.Text("sheet.staff.computed")
+		}))
 	}
 	return t
 }

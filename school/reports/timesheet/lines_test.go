@@ -59,7 +59,7 @@ func TestEveryCheckInIsOnTheSheetOrWithinAStay(t *testing.T) {
 
 		var sessions []Session
 		for day := someDay - 1; day <= someDay+3; day++ {
-			sessions = append(sessions, dayOf(f, day, now).Sessions...)
+			sessions = append(sessions, judgedDay(f, day, now).Sessions...)
 		}
 		for _, x := range f.Records {
 			if !slices.ContainsFunc(sessions, func(s Session) bool { return shows(s, x.At) }) {
@@ -79,7 +79,7 @@ func TestLeavingSoonerNeverGivesABetterSheet(t *testing.T) {
 		for m := usual.Start; m < usual.End+120; m += 5 {
 			at := f.Zone.At(someDay, m)
 			f.Records = []attendance.Sighting{came, {Seq: 2, Kind: f.Direction(at), At: at}}
-			later := dayOf(f, someDay, f.Zone.Start(someDay+3)).Totals()
+			later := judgedDay(f, someDay, f.Zone.Start(someDay+3)).Totals()
 
 			wasLessEarly := sooner.NoCheckOuts == 0 && sooner.Worked > 0 && sooner.Early < later.Early
 			isLost := m >= usual.Start+attendance.MinStay && later.Worked != m-usual.Start+5

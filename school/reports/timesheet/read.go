@@ -41,11 +41,15 @@ type Sheet struct {
 // Status describes how far a sheet can be relied on. Only the sheet of a whole month has a revision.
 type Status struct {
 	Revision    uint32 // the last one of a closed month; 0 for an open one
-	Fingerprint string // of that revision; "" if the letters have changed since
+	Fingerprint string // of that revision; "" if the figures have changed since
 	IsPartial   bool   // the sheet lacks days that the caller may not see
+
+	// Only the sheet of a person has these.
+	IsComputed bool                    // the revision has no minutes, so it vouches for the letters alone
+	Signed     *attendance.WorkMinutes // of the person in that revision; nil for none
 }
 
-// HasChanged reports whether the month is closed, and the letters differ from its last revision.
+// HasChanged reports whether the month is closed, and the figures differ from its last revision.
 func (s Status) HasChanged() bool { return s.Revision != 0 && s.Fingerprint == "" }
 
 var (
@@ -162,11 +166,15 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 	now := r.Now()
 	for date := r.Days.Since; date < r.Days.Until; date++ {
 		day := Day{Date: date}
+		belongs := r.GroupID == 0 || facts.InAny(date, r.GroupID)
 		switch {
-		case r.GroupID != 0 && !facts.InAny(date, r.GroupID):
-		case visible.Overlaps(date.Only()):
-			day = dayOf(facts, date, now)
-		case facts.IsMember(date) && len(facts.Sessions(date)) > 0:
+		case belongs && visible.Overlaps(date.Only()):
+			verdict, err := r.turnouts.Judge(u, facts, date)
+			if err != nil {
+				return s, err
+			}
+			day = dayOf(facts, verdict, date, now)
+		case belongs && facts.IsMember(date) && len(facts.Sessions(date)) > 0:
 			s.IsPartial = true
 		}
 		if day.InDoubt, err = r.isInDoubt(day); err != nil {
@@ -181,7 +189,7 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 
 // isInDoubt returns Day.InDoubt. Without a gate, the pupils' records say nothing about those of the staff.
 func (r reader) isInDoubt(d Day) (bool, error) {
-	isBare := func(s Session) bool { return s.Code == attendance.Absent && s.Flags&attendance.Corrected == 0 }
+	isBare := func(s Session) bool { return s.Kind == Absent && s.Flags&attendance.Corrected == 0 }
 	if !slices.ContainsFunc(d.Sessions, isBare) || !checklist.HasGate(r.ReadTx) {
 		return false, nil
 	}
@@ -213,26 +221,33 @@ func (r reader) describeGroups(s *Sheet, f attendance.Facts) error {
 		i = max(0, slices.Index(all, Status{}))
 	}
 	s.Status = all[i]
+	s.IsComputed = slices.ContainsFunc(all, func(one Status) bool { return one.IsComputed }) && s.Revision != 0
 	return nil
 }
 
-// statusAmong compares the letters of a sheet with the last revision of a group's month.
+// statusAmong compares the figures of a sheet with the last revision of a group's month.
 func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.Facts) Status {
 	if len(revisions) == 0 || revisions[0].Revision != 1 { // else the retention is deleting them
 		return Status{}
 	}
 	last := revisions[len(revisions)-1]
-	letters := make([]attendance.Letters, len(s.Days))
+	line := attendance.Line{UserID: s.ID, Days: make([]attendance.Letters, len(s.Days))}
 	for i, d := range s.Days {
 		if f.InAny(d.Date, last.GroupID) {
-			letters[i] = d.Letters()
+			line.Days[i] = d.Letters()
+			line.Minutes.Add(d.Totals().minutes())
 		}
 	}
-	isStored := func(l attendance.Line) bool { return l.UserID == s.ID && slices.Equal(l.Days, letters) }
-	if !slices.ContainsFunc(last.Lines, isStored) {
-		return Status{Revision: last.Revision}
+
+	status := Status{Revision: last.Revision, IsComputed: !last.HasMinutes}
+	stored, isListed := last.Line(s.ID)
+	if isListed && last.HasMinutes {
+		status.Signed = &stored.Minutes
 	}
-	return Status{Revision: last.Revision, Fingerprint: last.Fingerprint()}
+	if last.Vouches(stored, line) {
+		status.Fingerprint = last.Fingerprint()
+	}
+	return status
 }
 
 // describeDepartment takes the name, the heads and the status from the recap of the department.

@@ -265,8 +265,23 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	if s.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful"))
 	}
-	t.Notes = append(t.Notes, l.daysInDoubt(s)...)
+	t.Notes = slices.Concat(t.Notes, l.daysInDoubt(s), NotesOnMinutes(lang, s))
 	return t
+}
+
+// NotesOnMinutes returns the notes about minutes that are not those of a revision: because that has none, or has
+// others.
+func NotesOnMinutes(l sheet.Language, sheets ...Sheet) (notes []string) {
+	if slices.ContainsFunc(sheets, func(s Sheet) bool { return s.IsComputed }) {
+		notes = append(notes, l.Text("sheet.staff.computed"))
+	}
+	for _, s := range sheets {
+		if m := s.Signed; s.HasChanged() && m != nil && *m != s.Totals.minutes() {
+			worked := duration(m.Worked).Text
+			notes = append(notes, l.Text("sheet.staff.signed", s.Name, s.Revision, worked, int(m.Late), int(m.Early)))
+		}
+	}
+	return notes
 }
 
 // DaysInDoubt returns the note of the summary that names the days with Day.InDoubt; none without such days.
@@ -355,7 +370,7 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 	if r.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful_of", r.doubtfulNames()))
 	}
-	t.Notes = append(t.Notes, l.daysInDoubt(r.Sheets...)...)
+	t.Notes = slices.Concat(t.Notes, l.daysInDoubt(r.Sheets...), NotesOnMinutes(lang, r.Sheets...))
 	if r.GroupID != 0 || r.IsPartial {
 		t.Status = l.status(r.Status)
 	}

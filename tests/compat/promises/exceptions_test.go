@@ -52,10 +52,6 @@ var exceptions = []exception{
 	{"0.3.0", programs, newFlagInResponse, unknownWasAbsent},
 	{"0.3.0", storage, newFlagInStoredDay, unknownWasAbsent},
 	{"0.3.0", programs, `^(pupils at risk as a file|read /at-risk\?\S+): \S* had \d+ items`, unknownWasAbsent},
-	{
-		"0.3.0", storage, `GET /at-risk\?\S+ \.(at_risk was|items had \d+ items)|GET /weeks\?\S+ \S+percent was`,
-		unknownWasAbsent,
-	},
 	{"0.2.0", programs, maskedInEvent, eventsOpenedTheGate},
 	{"0.2.0", storage, maskedInEvent, eventsOpenedTheGate},
 	{"0.3.0", programs, maskedInEvent, eventsOpenedTheGate},

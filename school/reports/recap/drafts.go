@@ -1,0 +1,73 @@
+package recap
+
+import (
+	"context"
+	"sync"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+)
+
+// draftsSeen exists once an administrator has dismissed the old drafts.
+var draftsSeen = items.Plain[bool]("old-drafts-seen")
+
+// OldDrafts finds the sheets that an upgrade may have turned into drafts: their last revision has no edition, and other
+// letters. A revision does not show whether a rule or a late entry has changed them, so both count.
+//
+// A sheet that equals its revision was spared by the upgrade, and is judged only once. The zero value is ready for use,
+// and its method may be called concurrently.
+type OldDrafts struct {
+	mu      sync.Mutex
+	epoch   uint64
+	settled map[uint64]bool // by id of the revision: it is not the last, or has equalled its sheet
+}
+
+// Read returns the sheets in the order of their revisions, or none after DismissOldDrafts. The caller must be an
+// administrator.
+func (d *OldDrafts) Read(ctx context.Context, s *access.Scope) (drafts []Sheet, err error) {
+	if s.ItemVersion(draftsSeen.Name()) != 0 {
+		return nil, nil
+	}
+
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if epoch := s.Meta().Epoch; d.epoch != epoch { // A restore gives ids out again.
+		d.epoch, d.settled = epoch, make(map[uint64]bool)
+	}
+
+	for row := range s.FactRows(attendance.ClosingFact, 0) {
+		if d.settled[row.ID] {
+			continue
+		}
+		f, err := s.Fact(attendance.ClosingFact, row.ID)
+		if err != nil {
+			return nil, err
+		}
+		x, _ := f.Content.(attendance.Closing)
+		if x.Edition != 0 { // All later ones are from after the upgrade, too.
+			break
+		}
+
+		sheets, err := ReadEach(s, Selection{GroupID: x.GroupID, Days: x.Days(), View: Days}, ctx.Err)
+		if err != nil {
+			return nil, err
+		}
+		if sheet := sheets[0]; sheet.HasChanged() && len(sheet.Revisions) == int(x.Revision) {
+			drafts = append(drafts, sheet)
+		} else {
+			d.settled[row.ID] = true
+		}
+	}
+	return drafts, nil
+}
+
+// DismissOldDrafts ends the notice for all administrators. The caller must be one.
+func DismissOldDrafts(ctx context.Context, c *access.Caller) error {
+	put, err := draftsSeen.Put(true)
+	if err != nil {
+		return err
+	}
+	_, err = items.For(c).Write(ctx, put)
+	return err
+}

@@ -1,0 +1,139 @@
+package recap_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/timesheet"
+	"github.com/hadir-school/hadir/school/schooltest"
+)
+
+// The last of six pupils misses two days. On the first, all others come. On the second, nobody does.
+const (
+	attended, dark = schooltest.Monday, schooltest.Tuesday
+
+	pupil, admin = 6, 7
+	class        = 1
+)
+
+func newClass(t *testing.T) *schooltest.School {
+	s := schooltest.New(t)
+	s.AddSchedule(0, facts.UsualWeek())
+	var pupils []uint64
+	for i := range pupil {
+		pupils = append(pupils, s.AddUser(fmt.Sprint("Siswa ", i), attendance.Student))
+	}
+	s.AddUser("Admin", attendance.Admin)
+	s.AddGroup("7A", attendance.Class, pupils)
+
+	s.At(attended, "06:50")
+	s.CheckIn(attendance.In, pupils[:pupil-1]...)
+	s.At(attended.Month().Until, "06:00")
+	return s
+}
+
+func readSheet(s *schooltest.School, view recap.View) recap.Sheet {
+	s.T.Helper()
+	sheets, err := schooltest.Read(s, admin, func(scope *access.Scope) ([]recap.Sheet, error) {
+		return recap.Read(s.T.Context(), scope, recap.Selection{GroupID: class, Days: attended.Month(), View: view})
+	})
+	s.Must(err)
+	return sheets[0]
+}
+
+// sign stores the next revision as a program with other rules would: with these letters for the pupil's two days.
+func sign(s *schooltest.School, first, second attendance.Code) {
+	s.T.Helper()
+	sheet := readSheet(s, recap.Days)
+	month := attended.Month().Since
+	x := attendance.Closing{GroupID: class, Month: month, Revision: uint32(len(sheet.Revisions) + 1), Name: sheet.Name}
+	for _, row := range sheet.Rows {
+		x.Lines = append(x.Lines, attendance.Line{UserID: row.ID, Days: row.Days})
+	}
+	days := x.Lines[pupil-1].Days
+	days[attended-month][0], days[dark-month][0] = first, second
+	s.Put(x)
+}
+
+// wantLetter checks the letter of the pupil in each reader of letters.
+func wantLetter(s *schooltest.School, day attendance.Day, want attendance.Code) {
+	s.T.Helper()
+	got := make(map[string]attendance.Letters)
+	for _, view := range []recap.View{recap.Days, recap.Totals, recap.ReportCard} {
+		got[string(view)] = readSheet(s, view).Rows[pupil-1].Days[day-day.Month().Since]
+	}
+
+	_, err := schooltest.Read(s, admin, func(scope *access.Scope) (none struct{}, err error) {
+		dates := attendance.Dates{First: day, Last: day}
+		page, _, err := register.Days{Dates: dates, UserID: pupil, AsOf: s.Now(), Limit: 1}.Page(scope)
+		s.Must(err)
+		got["list of days"] = page[0].Letters()
+
+		person, err := register.ReadPerson(scope, pupil, day.Only())
+		s.Must(err)
+		got["person"] = person.Verdict(day).Letters()
+
+		report, err := timesheet.Read(s.T.Context(), scope, timesheet.Selection{UserID: pupil, Days: day.Only()})
+		s.Must(err)
+		got["timesheet"] = report.Sheets[0].Days[0].Letters()
+		return none, nil
+	})
+	s.Must(err)
+
+	for reader, letters := range got {
+		if letters[0] != want {
+			s.T.Errorf("%s has %s on %s, want %s", reader, letters[0], day, want)
+		}
+	}
+}
+
+func TestLastRevisionDecidesBetweenAbsentAndUnknown(t *testing.T) {
+	s := newClass(t)
+	wantLetter(s, attended, attendance.Absent)
+	wantLetter(s, dark, attendance.Unknown)
+
+	for i, signed := range [][2]attendance.Code{
+		{attendance.Unknown, attendance.Absent}, {attendance.Absent, attendance.Unknown},
+	} {
+		sign(s, signed[0], signed[1])
+		wantLetter(s, attended, signed[0])
+		wantLetter(s, dark, signed[1])
+		if got := readSheet(s, recap.Days).Revision; int(got) != i+1 {
+			t.Errorf("the sheet has revision %d, want %d", got, i+1)
+		}
+	}
+}
+
+func TestEntryAboutThePupilOutweighsTheRevision(t *testing.T) {
+	for want, entry := range map[attendance.Code]attendance.Content{
+		attendance.Absent: attendance.Correction{
+			UserID: pupil, Day: dark, Session: 1, Code: attendance.Absent, Reason: "bolos",
+		},
+		attendance.Sick: attendance.Note{
+			UserID: pupil, Dates: attendance.Dates{First: dark, Last: dark}, Code: attendance.Sick,
+			State: attendance.Approved,
+		},
+	} {
+		s := newClass(t)
+		sign(s, attendance.Absent, attendance.Unknown)
+		s.Put(entry)
+		wantLetter(s, dark, want)
+		if !readSheet(s, recap.Days).HasChanged() {
+			t.Errorf("the sheet with %s is no draft", want)
+		}
+	}
+}
+
+func TestClassmatesLeaveASignedLetterAlone(t *testing.T) {
+	s := newClass(t)
+	sign(s, attendance.Absent, attendance.Unknown)
+	for user := uint64(1); user < pupil; user++ {
+		s.Put(attendance.Correction{UserID: user, Day: dark, Session: 1, Code: attendance.Present, Reason: "hadir"})
+	}
+	wantLetter(s, dark, attendance.Unknown)
+}
