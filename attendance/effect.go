@@ -91,8 +91,8 @@ func (t Tap) effect(typ EventType, zone Zone) Effect {
 // and, unless it is personal, any subject.
 func (f Fact) effect(isUpdate bool) Effect {
 	switch c := f.Content.(type) {
-	case RollCall: // A later one replaces it, for the same session.
-		return Effect{Groups: []uint64{c.GroupID}, Days: c.Days(), Letters: true}
+	case RollCall, Closing: // A later one replaces it, for the same group and days.
+		return Effect{Groups: c.NamedGroups(), Days: c.Days(), Letters: true}
 	case Lesson:
 		x := Effect{Users: c.Pupils(), Groups: []uint64{c.GroupID}, Days: around(c.Days())}
 		if isUpdate {

@@ -41,6 +41,10 @@ func TestEffectNamesPeopleGroupsAndDays(t *testing.T) {
 		"a changed lesson": {
 			FactUpdated, lesson, Effect{Users: ani, Groups: class, Everyone: true, Days: Always()},
 		},
+		"a closing": {
+			FactCreated, Fact{Content: Closing{GroupID: 3, Month: day.Month().Since}},
+			Effect{Groups: class, Days: day.Month(), Letters: true},
+		},
 		"a second roll call": {
 			FactUpdated, Fact{Content: RollCall{GroupID: 3, Day: day}},
 			Effect{Groups: class, Days: day.Only(), Letters: true},

@@ -115,6 +115,14 @@ func (f *Facts) Classes(day Day) []uint64 {
 	return slices.DeleteFunc(f.groupsOn(day), func(g uint64) bool { return f.isDepartment(day, g) })
 }
 
+// MainGroups returns the classes of the person on a day, or all groups of a person without a class, ascending.
+func (f *Facts) MainGroups(day Day) []uint64 {
+	if classes := f.Classes(day); len(classes) > 0 {
+		return classes
+	}
+	return f.groupsOn(day)
+}
+
 // InClass reports whether the person is a member of a group on a day on which that is a class.
 func (f *Facts) InClass(day Day, group uint64) bool {
 	return f.InAny(day, group) && !f.isDepartment(day, group)

@@ -1,6 +1,7 @@
 package httpapi_test
 
 import (
+	"encoding/json"
 	"net/http"
 	"testing"
 
@@ -47,6 +48,22 @@ func TestClosedTimesheetKeepsItsMinutes(t *testing.T) {
 	}
 }
 
+func TestTimesheetOfTwoDepartmentsHasNoSignedMinutes(t *testing.T) {
+	t.Parallel()
+	s := newStaffWeek(t)
+	var office struct{ ID uint64 }
+	created := s.must(adminID, "POST /groups", `{"name":"TU","kind":"department"}`)
+	if err := json.Unmarshal(created.body, &office); err != nil {
+		t.Fatal(err)
+	}
+	s.node.setUp(t, attendance.Join{GroupID: office.ID, Users: []uint64{sariID}, Period: (weekStart + 1).Onwards()})
+	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
+
+	body := string(s.must(sariID, "GET /timesheets?"+sarisMonth, "").body)
+	wantParts(t, body, `"revision":1`)
+	wantAbsent(t, body, "signed_minutes")
+}
+
 func TestPartialSheetHasNoMinutes(t *testing.T) {
 	t.Parallel()
 	s := newStaffWeek(t)
@@ -73,8 +90,14 @@ func TestOlderTimesheetSaysThatItsMinutesAreComputed(t *testing.T) {
 	wantParts(t, string(s.must(sariID, "GET /timesheets?"+sarisMonth, "").body), `"minutes_computed":true`)
 
 	s.must(adminID, "POST /corrections", `{"user_id":9,"date":"`+monday+`","code":"sick","reason":"surat"}`)
+	wantParts(t, s.page(sariID, "/timesheets?"+sarisMonth), "Revision 2", note) // No person has signed her minutes.
+
+	s.node.setUp(t, attendance.PutFact{Content: attendance.Correction{
+		UserID: tonoID, Day: weekStart + 1, Session: 1, Code: attendance.OnDuty, Reason: "x",
+	}})
+	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3,"reason":"diperiksa"}`)
 	page := s.page(sariID, "/timesheets?"+sarisMonth)
-	wantParts(t, page, "Revision 2")
+	wantParts(t, page, "Revision 3")
 	wantAbsent(t, page, note)
 }
 

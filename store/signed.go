@@ -16,15 +16,10 @@ func (r *ReadTx) SignedAbsences() *SignedAbsences {
 	return &SignedAbsences{r, make(map[during]attendance.Closing)}
 }
 
-// Letter returns Absent or Unknown if the last revision of one of the user's groups has that letter for a session,
-// and otherwise 0. If a class and a club differ, it returns Absent. groups is as in [attendance.Facts].
-func (s *SignedAbsences) Letter(
-	user uint64, groups map[uint64]attendance.Periods, day attendance.Day, session uint8,
-) (signed attendance.Code, err error) {
-	for group, days := range groups {
-		if !days.Overlaps(day.Only()) {
-			continue
-		}
+// Letter returns Absent or Unknown from the first of some groups whose last revision has one of them for a session of
+// a user. Otherwise it returns 0.
+func (s *SignedAbsences) Letter(user uint64, groups []uint64, day attendance.Day, n uint8) (attendance.Code, error) {
+	for _, group := range groups {
 		x, err := s.lastClosing(group, day.Month())
 		if err != nil {
 			return 0, err
@@ -33,16 +28,11 @@ func (s *SignedAbsences) Letter(
 		if !ok {
 			continue
 		}
-
-		code := line.Days[day-x.Month][session-1]
-		if code == attendance.Absent {
+		if code := line.Days[day-x.Month][n-1]; code == attendance.Absent || code == attendance.Unknown {
 			return code, nil
 		}
-		if code == attendance.Unknown {
-			signed = code
-		}
 	}
-	return signed, nil
+	return 0, nil
 }
 
 // lastClosing decodes only the last revision of a month. It returns the zero value if there is none.

@@ -13,6 +13,10 @@ import (
 //
 // It checks no rights. About the classmates of a pupil, it returns only what follows for that pupil.
 type Turnouts struct {
+	// Sheet is the group whose sheet is being read, or 0. A club may have signed another letter than the pupil's class.
+	// The club's letter holds on its own sheet, and that of the class everywhere else.
+	Sheet uint64
+
 	tx     *ReadTx
 	period attendance.Period
 	asOf   attendance.Millis
@@ -208,7 +212,11 @@ func (t *Turnouts) isUnknown(u attendance.User, f *attendance.Facts, day attenda
 		}
 	}
 
-	signed, err := t.signed.Letter(u.ID, f.Groups, day, number)
+	groups := f.MainGroups(day)
+	if t.Sheet != 0 {
+		groups = slices.Insert(groups, 0, t.Sheet)
+	}
+	signed, err := t.signed.Letter(u.ID, groups, day, number)
 	if err != nil || signed != 0 || u.Role != attendance.Student {
 		return signed == attendance.Unknown, err
 	}

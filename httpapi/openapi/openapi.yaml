@@ -5647,7 +5647,7 @@ components:
         fingerprint: {type: string, description: 'Fingerprint of that revision.'}
         changed: {type: boolean, description: 'Present if the month is closed, and the letters or the stored minutes have changed since.'}
         minutes_computed: {type: boolean, description: 'Present if the month was closed without minutes. They may then differ from the signed sheet.'}
-        signed_minutes: {$ref: '#/components/schemas/WorkMinutes', description: 'Those of the last revision, if it has any.'}
+        signed_minutes: {$ref: '#/components/schemas/WorkMinutes', description: 'Those of the last revision, if it has any and the sheet is about one group.'}
         partial: {type: boolean, description: 'Present if the sheet lacks days that the calling teacher may not see.'}
         days: {type: array, items: {$ref: '#/components/schemas/WorkDay'}, description: 'In the view days: each day.'}
         totals: {$ref: '#/components/schemas/WorkTotals', description: 'Sums of the person.'}

@@ -75,7 +75,7 @@ type Member struct {
 	steady   attendance.Span // in which only an event changes the member
 
 	// Only a pupil has these. They are of the day of the session.
-	groups   map[uint64]attendance.Periods // see attendance.Facts
+	groups   []uint64 // see attendance.Facts.MainGroups
 	classes  []uint64
 	turnouts [attendance.MaxSessions]attendance.Turnout // what the pupil adds to each session
 }
@@ -217,7 +217,7 @@ func (all attendees) member(a Attendee) Member {
 	m.IsLater = m.Session.Number != 0 && all.at < a.Facts.Zone.At(day, m.Session.Start+m.Session.Opens)
 	m.steady = a.steady
 	if m.Role == attendance.Student {
-		m.groups, m.classes = a.Facts.Groups, a.Facts.Classes(day)
+		m.groups, m.classes = a.Facts.MainGroups(day), a.Facts.Classes(day)
 		for i, mark := range v.Marks {
 			m.turnouts[i] = a.Facts.Turnout(day, uint8(i+1), mark)
 		}

@@ -58,7 +58,7 @@ func closeMonth(
 	if err := attendance.CheckText("reason", reason, attendance.MaxName); err != nil {
 		return nil, err
 	}
-	sheets, err := readDecided(ctx, c, sel)
+	sheets, err := readDecided(ctx, c, reader{Selection: sel, toClose: true})
 	if err != nil {
 		return nil, err
 	}
@@ -99,9 +99,10 @@ func closeMonth(
 }
 
 // readDecided returns the sheets of a month after all earlier decisions, however many.
-func readDecided(ctx context.Context, c *access.Caller, sel Selection) (sheets []Sheet, err error) {
+func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Sheet, err error) {
+	r.before = ctx.Err
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		sheets, err = reader{Selection: sel, before: ctx.Err, toClose: true}.read(s)
+		sheets, err = r.read(s)
 		return err
 	})
 	return sheets, err
@@ -139,10 +140,10 @@ func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.Period) (months
 }
 
 // Revise stores a revision of closed months after facts about some users, which have their own reason. A sheet with
-// other changes stays a draft.
+// other changes stays a draft. A month that was signed without minutes gets none: they may differ from its paper.
 func Revise(ctx context.Context, c *access.Caller, users []uint64, months []Selection) error {
 	for _, sel := range months {
-		sheets, err := readDecided(ctx, c, sel)
+		sheets, err := readDecided(ctx, c, reader{Selection: sel})
 		if err != nil {
 			return err
 		}

@@ -2,11 +2,14 @@ package recap
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"sync"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
 // draftsSeen exists once an administrator has dismissed the old drafts.
@@ -20,7 +23,7 @@ var draftsSeen = items.Plain[bool]("old-drafts-seen")
 type OldDrafts struct {
 	mu      sync.Mutex
 	epoch   uint64
-	settled map[uint64]bool // by id of the revision: it is not the last, or has equalled its sheet
+	settled map[uint64]bool // by id of the revision: it has equalled its sheet
 }
 
 // Read returns the sheets in the order of their revisions, or none after DismissOldDrafts. The caller must be an
@@ -36,11 +39,11 @@ func (d *OldDrafts) Read(ctx context.Context, s *access.Scope) (drafts []Sheet, 
 		d.epoch, d.settled = epoch, make(map[uint64]bool)
 	}
 
-	for row := range s.FactRows(attendance.ClosingFact, 0) {
-		if d.settled[row.ID] {
+	for _, id := range lastRevisions(s.ReadTx) {
+		if d.settled[id] {
 			continue
 		}
-		f, err := s.Fact(attendance.ClosingFact, row.ID)
+		f, err := s.Fact(attendance.ClosingFact, id)
 		if err != nil {
 			return nil, err
 		}
@@ -53,13 +56,22 @@ func (d *OldDrafts) Read(ctx context.Context, s *access.Scope) (drafts []Sheet, 
 		if err != nil {
 			return nil, err
 		}
-		if sheet := sheets[0]; sheet.HasChanged() && len(sheet.Revisions) == int(x.Revision) {
-			drafts = append(drafts, sheet)
+		if sheets[0].HasChanged() {
+			drafts = append(drafts, sheets[0])
 		} else {
-			d.settled[row.ID] = true
+			d.settled[id] = true
 		}
 	}
 	return drafts, nil
+}
+
+// lastRevisions returns the id of the last revision of each closed month of each group, ascending.
+func lastRevisions(tx *store.ReadTx) []uint64 {
+	last := make(map[store.FactRow]uint64)
+	for row := range tx.FactRows(attendance.ClosingFact, 0) {
+		last[store.FactRow{Group: row.Group, Until: row.Until}] = row.ID
+	}
+	return slices.Sorted(maps.Values(last))
 }
 
 // DismissOldDrafts ends the notice for all administrators. The caller must be one.

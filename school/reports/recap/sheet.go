@@ -154,7 +154,7 @@ type reader struct {
 	Selection
 	before    func() error
 	skips     func(attendance.Group) bool // selects outlines; optional
-	toClose   bool                        // the sheets may become revisions
+	toClose   bool                        // a person closes the month, so a department gets its minutes
 	turnouts  *store.Turnouts
 	principal []attendance.User
 }
@@ -314,7 +314,11 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 		}
 	}
 
+	r.turnouts.Sheet = group
 	all, err := r.turnouts.Letters(members)
+	if err != nil {
+		return nil, err
+	}
 	today := r.Today()
 	for _, judged := range all {
 		facts := &judged.Facts

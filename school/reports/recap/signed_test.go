@@ -18,7 +18,7 @@ const (
 	attended, dark = schooltest.Monday, schooltest.Tuesday
 
 	pupil, admin = 6, 7
-	class        = 1
+	class, club  = 1, 2
 )
 
 func newClass(t *testing.T) *schooltest.School {
@@ -30,6 +30,7 @@ func newClass(t *testing.T) *schooltest.School {
 	}
 	s.AddUser("Admin", attendance.Admin)
 	s.AddGroup("7A", attendance.Class, pupils)
+	s.AddGroup("Pramuka", attendance.Department, pupils)
 
 	s.At(attended, "06:50")
 	s.CheckIn(attendance.In, pupils[:pupil-1]...)
@@ -37,21 +38,21 @@ func newClass(t *testing.T) *schooltest.School {
 	return s
 }
 
-func readSheet(s *schooltest.School, view recap.View) recap.Sheet {
+func readSheet(s *schooltest.School, group uint64, view recap.View) recap.Sheet {
 	s.T.Helper()
 	sheets, err := schooltest.Read(s, admin, func(scope *access.Scope) ([]recap.Sheet, error) {
-		return recap.Read(s.T.Context(), scope, recap.Selection{GroupID: class, Days: attended.Month(), View: view})
+		return recap.Read(s.T.Context(), scope, recap.Selection{GroupID: group, Days: attended.Month(), View: view})
 	})
 	s.Must(err)
 	return sheets[0]
 }
 
 // sign stores the next revision as a program with other rules would: with these letters for the pupil's two days.
-func sign(s *schooltest.School, first, second attendance.Code) {
+func sign(s *schooltest.School, group uint64, first, second attendance.Code) {
 	s.T.Helper()
-	sheet := readSheet(s, recap.Days)
+	sheet := readSheet(s, group, recap.Days)
 	month := attended.Month().Since
-	x := attendance.Closing{GroupID: class, Month: month, Revision: uint32(len(sheet.Revisions) + 1), Name: sheet.Name}
+	x := attendance.Closing{GroupID: group, Month: month, Revision: uint32(len(sheet.Revisions) + 1), Name: sheet.Name}
 	for _, row := range sheet.Rows {
 		x.Lines = append(x.Lines, attendance.Line{UserID: row.ID, Days: row.Days})
 	}
@@ -65,7 +66,7 @@ func wantLetter(s *schooltest.School, day attendance.Day, want attendance.Code) 
 	s.T.Helper()
 	got := make(map[string]attendance.Letters)
 	for _, view := range []recap.View{recap.Days, recap.Totals, recap.ReportCard} {
-		got[string(view)] = readSheet(s, view).Rows[pupil-1].Days[day-day.Month().Since]
+		got[string(view)] = readSheet(s, class, view).Rows[pupil-1].Days[day-day.Month().Since]
 	}
 
 	_, err := schooltest.Read(s, admin, func(scope *access.Scope) (none struct{}, err error) {
@@ -100,10 +101,10 @@ func TestLastRevisionDecidesBetweenAbsentAndUnknown(t *testing.T) {
 	for i, signed := range [][2]attendance.Code{
 		{attendance.Unknown, attendance.Absent}, {attendance.Absent, attendance.Unknown},
 	} {
-		sign(s, signed[0], signed[1])
+		sign(s, class, signed[0], signed[1])
 		wantLetter(s, attended, signed[0])
 		wantLetter(s, dark, signed[1])
-		if got := readSheet(s, recap.Days).Revision; int(got) != i+1 {
+		if got := readSheet(s, class, recap.Days).Revision; int(got) != i+1 {
 			t.Errorf("the sheet has revision %d, want %d", got, i+1)
 		}
 	}
@@ -120,10 +121,10 @@ func TestEntryAboutThePupilOutweighsTheRevision(t *testing.T) {
 		},
 	} {
 		s := newClass(t)
-		sign(s, attendance.Absent, attendance.Unknown)
+		sign(s, class, attendance.Absent, attendance.Unknown)
 		s.Put(entry)
 		wantLetter(s, dark, want)
-		if !readSheet(s, recap.Days).HasChanged() {
+		if !readSheet(s, class, recap.Days).HasChanged() {
 			t.Errorf("the sheet with %s is no draft", want)
 		}
 	}
@@ -131,9 +132,24 @@ func TestEntryAboutThePupilOutweighsTheRevision(t *testing.T) {
 
 func TestClassmatesLeaveASignedLetterAlone(t *testing.T) {
 	s := newClass(t)
-	sign(s, attendance.Absent, attendance.Unknown)
+	sign(s, class, attendance.Absent, attendance.Unknown)
 	for user := uint64(1); user < pupil; user++ {
 		s.Put(attendance.Correction{UserID: user, Day: dark, Session: 1, Code: attendance.Present, Reason: "hadir"})
 	}
 	wantLetter(s, dark, attendance.Unknown)
+}
+
+func TestLetterOfAClubHoldsOnlyOnItsOwnSheet(t *testing.T) {
+	s := newClass(t)
+	sign(s, club, attendance.Unknown, attendance.Absent)
+	wantLetter(s, attended, attendance.Absent) // The class is still open.
+	wantLetter(s, dark, attendance.Unknown)
+
+	sign(s, class, attendance.Absent, attendance.Unknown)
+	wantLetter(s, dark, attendance.Unknown)
+	for _, group := range []uint64{class, club} {
+		if readSheet(s, group, recap.Days).HasChanged() {
+			t.Errorf("the sheet of group %d is a draft", group)
+		}
+	}
 }

@@ -221,6 +221,9 @@ func (r reader) describeGroups(s *Sheet, f attendance.Facts) error {
 		i = max(0, slices.Index(all, Status{}))
 	}
 	s.Status = all[i]
+	if len(all) > 1 { // One revision may have only a part of the month.
+		s.Signed = nil
+	}
 	s.IsComputed = slices.ContainsFunc(all, func(one Status) bool { return one.IsComputed }) && s.Revision != 0
 	return nil
 }
