@@ -156,7 +156,7 @@ func ofDevices(s *source) map[string]values {
 func ofReports(s *source) map[string]values {
 	const recap, timesheet = "school/reports/recap", "school/reports/timesheet"
 	const staffColumns = "date month groups letter in out late early worked worked_off worked_minutes no_check_out " +
-		"work_days remarks doubtful from to break"
+		"work_days remarks doubtful from to break computed"
 	inDays := s.among("school/reports/risk", "absent late streak running")
 	orders := s.from("school/reports/risk", "Order")
 	return map[string]values{
