@@ -60,7 +60,7 @@ var All = []Slot{
 		checks("cluster httpapi/stream"),
 	long("files", "./tests/system ./school/imports/table ./httpapi ./tests/deploy",
 		"TestLargeImportFitsTheDefaultContainer", "TestLargeFilesAreReadOrRefusedByName",
-		"TestDownloadsOpenRightInLibreOffice", "TestRulesLoad").with("libreoffice-calc", "prometheus").
+		"TestDownloadsOpenRightInLibreOffice", "TestRulesLoad").with("libreoffice-calc").
 		checks("school/imports school/reports/sheet export/report deploy/prometheus"),
 	long("disks", "./cluster ./cluster/raftlog ./tests/compat",
 		"TestPurgesUnderFaultsKeepEveryDecision", "TestPowerLossKeepsTheLog", "TestFlippedBitsAreFound").
