@@ -369,6 +369,9 @@ func (b PutUser) canon(c codec) {
 	for _, id := range b.Identifiers {
 		c.fields((*uint8)(&id.Kind), &id.Value)
 	}
+	if b.NonTeaching != nil { // One byte is shorter than any identifier.
+		c.fields(b.NonTeaching)
+	}
 }
 
 func (b Promote) canon(c codec) {
@@ -464,12 +467,12 @@ func (u *User) canon(c codec) {
 	needed := func() bool {
 		return u.Sex != 0 || cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Card, u.MachinePIN, u.Dapodik) != ""
 	}
-	version := c.layout(needed(), u.Erased, u.PrintedCard != "")
-	u.Erased = version == 3
+	version := c.layout(needed(), u.Erased, u.PrintedCard != "", u.NonTeaching)
+	u.Erased, u.NonTeaching = version == 3, version == 5
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
 	c.fields((*uint8)(&u.Role), &u.Active, &u.SessionEpoch, &u.CreatedAt, &u.UpdatedAt)
-	if version == 2 || version == 4 {
+	if version == 2 || version >= 4 {
 		c.personalFields((*uint8)(&u.Sex), &u.Login, &u.NIS, &u.NISN, &u.NIP, &u.Card, &u.MachinePIN, &u.Dapodik)
 	}
 	switch version {
@@ -478,6 +481,8 @@ func (u *User) canon(c codec) {
 	case 4:
 		c.personalFields(&u.PrintedCard)
 		c.requireExtension(u.PrintedCard != "" || c.erased())
+	case 5:
+		c.personalFields(&u.PrintedCard)
 	}
 }
 

@@ -294,7 +294,12 @@ func examples() []example {
 	for _, body := range exampleBodies() {
 		out = append(out, example{"body " + body.Op().String(), body})
 	}
-	return out
+	clerk := identifiedUser
+	clerk.Role, clerk.NonTeaching = Teacher, true
+	return append(out,
+		example{"user who does not teach", clerk},
+		example{"body put_user who does not teach", PutUser{UserID: 8, NonTeaching: new(true)}},
+	)
 }
 
 // exampleBodies returns one body of every operation.
@@ -438,6 +443,8 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 					f.SetString("1")
 				case reflect.Slice:
 					f.Set(reflect.MakeSlice(f.Type(), 1, 1))
+				case reflect.Pointer:
+					f.Set(reflect.New(f.Type().Elem()))
 				case reflect.Struct:
 					f.Set(reflect.ValueOf(map[string]any{
 						"Badge": Identifier{MachinePIN, "17"}, "Session": Span{1, 2}, "Memory": Memory{Request: 1},

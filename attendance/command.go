@@ -238,6 +238,9 @@ func levelOf(body Body) uint32 {
 	case Join, UndoPromotion, BeginDay:
 		return PeopleLevel
 	case PutUser:
+		if b.NonTeaching != nil {
+			return NonTeachingLevel
+		}
 		if slices.ContainsFunc(b.Identifiers, Identifier.IsLongCard) {
 			return LongCardLevel
 		}

@@ -99,6 +99,7 @@ func anyUser(t *rapid.T) User {
 	if anyBool(t) {
 		u.PrintedCard = anyText(t)
 	}
+	u.NonTeaching = anyBool(t)
 	return u
 }
 
@@ -430,6 +431,9 @@ func validBody(t *rapid.T, op Op) Body {
 		if anyBool(t) {
 			b.Sex = Female
 			b.Identifiers = []Identifier{{Kind: Login}, {NIS, rapid.StringMatching(`[!-~]{1,64}`).Draw(t, "nis")}}
+		}
+		if anyBool(t) {
+			b.NonTeaching = new(anyBool(t))
 		}
 		return b
 	case OpDeactivateUser:

@@ -8,6 +8,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// NonTeachingLevel is the lowest command level with PutUser.NonTeaching.
+const NonTeachingLevel = 16
+
 // PutUser creates (UserID 0) or changes a user. A change keeps the fields that are zero, so that
 // two concurrent changes both take effect.
 type PutUser struct {
@@ -19,6 +22,7 @@ type PutUser struct {
 	PasswordHash string
 	Sex          Sex
 	Identifiers  []Identifier // to set, by kind; an empty value removes one
+	NonTeaching  *bool        // a user with another role than Teacher loses the mark
 }
 
 // SetIdentifier adds the change of an identifier to the command. An empty value removes the identifier.
@@ -40,6 +44,11 @@ func (b PutUser) Apply(u User) User {
 	if b.Active != nil {
 		u.Active = *b.Active
 	}
+	if b.NonTeaching != nil {
+		u.NonTeaching = *b.NonTeaching
+	}
+	u.NonTeaching = u.NonTeaching && u.Role == Teacher
+
 	for _, id := range b.Identifiers {
 		// A printed card stays until it is removed. Else two administrators who print at once would void a sheet.
 		if id.Kind == PrintedCard && id.Value != "" && u.PrintedCard != "" {
@@ -55,8 +64,8 @@ func (b PutUser) IsEmpty() bool {
 	return b.Name == "" && b.Email == "" && b.Role == 0 && b.Active == nil && b.PasswordHash == "" && !b.extended()
 }
 
-// extended reports whether the command has fields of PeopleLevel.
-func (b PutUser) extended() bool { return b.Sex != 0 || len(b.Identifiers) > 0 }
+// extended reports whether the command has fields of PeopleLevel or a later one.
+func (b PutUser) extended() bool { return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil }
 
 // DeactivateUser ends the rights and sessions of a user. Earlier records stay.
 type DeactivateUser struct{ UserID uint64 }

@@ -171,6 +171,7 @@ type User struct {
 	Sex          Sex
 	Role         Role
 	Active       bool
+	NonTeaching  bool   // the user has the role Teacher, and enters no lessons: a clerk, or the watchman
 	Erased       bool   // see [User.Erase]
 	SessionEpoch uint64 // sessions signed under a smaller one are invalid
 	CreatedAt    Millis

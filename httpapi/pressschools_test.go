@@ -34,7 +34,7 @@ const (
 	livedFrontDesk
 	livedPrincipal
 	livedCounsellor
-	livedClerk // has neither a class nor a duty
+	livedClerk // has no class, no duty and no lessons
 	livedFirstPupil
 )
 
@@ -173,6 +173,7 @@ func (s *livedSchool) importPupils() {
 
 	staff := []uint64{teacherID, livedSubjectTeacher, livedFrontDesk, livedPrincipal, livedClerk}
 	s.node.setUp(s.t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department, AddMembers: staff})
+	s.setNonTeaching(livedClerk, true)
 }
 
 func (s *livedSchool) setUpSite(t *testing.T) {

@@ -41,6 +41,8 @@ type User struct {
 	ID   uint64
 	Name string
 	Role string // student, teacher or admin
+
+	NonTeaching bool
 }
 
 // Pulse is the state of the cluster, which every page shows in one line.

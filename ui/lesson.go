@@ -78,6 +78,8 @@ type Bells struct {
 	IsOn   bool      // lessons are on
 	Breaks int       // how many the form has
 	Days   []BellDay // Monday to Sunday, and then the days with special hours
+
+	Teachers, NonTeaching []Person // the active users with the role teacher
 }
 
 // BellDay sums up the periods of a day.

@@ -13,6 +13,9 @@ type People struct {
 	Total               uint64 // number of all people; 0 if unknown
 }
 
+// OffersNonTeaching reports true, because a new person may get any role.
+func (People) OffersNonTeaching() bool { return true }
+
 // Person is a user account.
 type Person struct {
 	ID     uint64
@@ -21,6 +24,8 @@ type Person struct {
 	Role   string // student, teacher or admin
 	Active bool
 	Erased bool
+
+	NonTeaching bool // the role is teacher, and the person enters no lessons
 }
 
 // PersonPage shows one person, with the forms that change the account.
@@ -39,6 +44,9 @@ type PersonPage struct {
 	Class, On        string // values in the form that moves a pupil
 	Month            string // URL of the person's present month
 }
+
+// OffersNonTeaching reports whether the form asks if the person teaches.
+func (p PersonPage) OffersNonTeaching() bool { return p.Was["role"] == "teacher" }
 
 // Membership is a period of a person in a group.
 type Membership struct {

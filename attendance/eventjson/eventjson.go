@@ -233,6 +233,7 @@ func (w *writer) user(u attendance.User) {
 	w.string("email", u.Email)
 	w.string("role", u.Role.String())
 	w.bool("active", u.Active)
+	w.flag("non_teaching", u.NonTeaching)
 	w.flag("erased", u.Erased)
 	w.time("created_at", u.CreatedAt)
 	w.time("updated_at", u.UpdatedAt)

@@ -229,6 +229,10 @@ const (
 	NotStatus      Code = "not_status"
 	HasLeft        Code = "has_left"
 	StaysActive    Code = "stays_active"
+	UnknownPost    Code = "unknown_post" // text
+	NoPost         Code = "no_post"
+	KeepsTeaching  Code = "keeps_teaching"   // post
+	TeachesForNow  Code = "teaches_for_now"  // post
 	TooManyMissing Code = "too_many_missing" // number now, number in the preview
 )
 
@@ -416,5 +420,9 @@ var texts = map[Code]string{
 	NotStatus:      "is not known: write Aktif or Tidak Aktif",
 	HasLeft:        "is about a person who has left",
 	StaysActive:    "says that the person has left, who stays active: deactivate them, or import a complete list",
+	UnknownPost:    "is %q, which is unknown: the new account enters no lessons until you allow that",
+	NoPost:         "is empty: the new account has a teacher's rights until you change that",
+	KeepsTeaching:  "is %q, but the account keeps a teacher's rights until you change that",
+	TeachesForNow:  "is %q, but the new account has a teacher's rights: upgrade all servers, then change that",
 	TooManyMissing: "lacks %v people now, and lacked %v in the preview: they stay active, so check the file again",
 }

@@ -632,8 +632,10 @@ type PutUser struct {
 	Sex              uint32   `protobuf:"varint,8,opt,name=sex,proto3" json:"sex,omitempty"`
 	IdentifierKinds  []byte   `protobuf:"bytes,9,opt,name=identifier_kinds,json=identifierKinds,proto3" json:"identifier_kinds,omitempty"`     // one byte for each value
 	IdentifierValues []string `protobuf:"bytes,10,rep,name=identifier_values,json=identifierValues,proto3" json:"identifier_values,omitempty"` // empty removes
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// Since level 16:
+	NonTeaching   *bool `protobuf:"varint,11,opt,name=non_teaching,json=nonTeaching,proto3,oneof" json:"non_teaching,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PutUser) Reset() {
@@ -734,6 +736,13 @@ func (x *PutUser) GetIdentifierValues() []string {
 		return x.IdentifierValues
 	}
 	return nil
+}
+
+func (x *PutUser) GetNonTeaching() bool {
+	if x != nil && x.NonTeaching != nil {
+		return *x.NonTeaching
+	}
+	return false
 }
 
 type DeactivateUser struct {
@@ -2805,7 +2814,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\vby_schedule\x18\x17 \x01(\bR\n" +
 	"bySchedule\x12\x1b\n" +
 	"\tcard_kind\x18\x18 \x01(\rR\bcardKind\x12!\n" +
-	"\ffrom_outside\x18\x19 \x01(\bR\vfromOutside\"\xa8\x02\n" +
+	"\ffrom_outside\x18\x19 \x01(\bR\vfromOutside\"\xe1\x02\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2818,7 +2827,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x03sex\x18\b \x01(\rR\x03sex\x12)\n" +
 	"\x10identifier_kinds\x18\t \x01(\fR\x0fidentifierKinds\x12+\n" +
 	"\x11identifier_values\x18\n" +
-	" \x03(\tR\x10identifierValues\")\n" +
+	" \x03(\tR\x10identifierValues\x12&\n" +
+	"\fnon_teaching\x18\v \x01(\bH\x00R\vnonTeaching\x88\x01\x01B\x0f\n" +
+	"\r_non_teaching\")\n" +
 	"\x0eDeactivateUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\"K\n" +
 	"\vSetPassword\x12\x17\n" +
@@ -3081,6 +3092,7 @@ func file_attendance_pb_command_proto_init() {
 	if File_attendance_pb_command_proto != nil {
 		return
 	}
+	file_attendance_pb_command_proto_msgTypes[3].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

@@ -2877,7 +2877,7 @@ paths:
       operationId: putBells
       tags: [Days]
       summary: Replace the bell times, and switch lessons on
-      description: From then on, any teacher sees the names and that day's letters of any class.
+      description: From then on, any teacher without non_teaching sees the names and that day's letters of any class.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3439,6 +3439,7 @@ paths:
                   examples: [ani@sekolah.test]
                 identifiers: {$ref: '#/components/schemas/Identifiers'}
                 sex: {$ref: '#/components/schemas/Sex'}
+                non_teaching: {$ref: '#/components/schemas/NonTeaching'}
                 role:
                   type: string
                   enum: [student, teacher, admin]
@@ -3528,6 +3529,7 @@ paths:
                   examples: [ani@sekolah.test]
                 identifiers: {$ref: '#/components/schemas/Identifiers'}
                 sex: {$ref: '#/components/schemas/Sex'}
+                non_teaching: {$ref: '#/components/schemas/NonTeaching'}
                 role:
                   type: string
                   enum: [student, teacher, admin]
@@ -3813,7 +3815,8 @@ paths:
         A CSV or XLSX file of up to 8 MiB and 50,000 people, such as an export of Dapodik or EMIS. It needs the column
         name, and one of dapodik, nisn, nis, nip, login (or nuptk) and email: users are matched by them in this order. An
         invalid optional cell is a warning, except for role, class and password. Optional columns: role,
-        class, groups (separated by |), sex, card, machine_pin, password. The column class replaces the user's class; the
+        class, groups (separated by |), sex, card, machine_pin, password, and Jenis PTK, which sets
+        non_teaching for new users. The column class replaces the user's class; the
         column groups only adds, and missing groups are created. A password is set for users who have none. Errors of
         the file as a whole are reported at once, errors of lines in the result. Importing a file again changes nothing.
       x-access: {admin: allowed}
@@ -6189,8 +6192,8 @@ components:
           type: string
           description: >-
             Meaning of the column: name, nis, nisn, nip, nuptk, email, login, role, class, homeroom, groups, sex, card,
-            machine_pin, password, status, dapodik, nis_nisn, nisn_nis, nip_nuptk, year, year_class, duty, male, female,
-            left, father_name, father_phone, mother_name, mother_phone, parent_name, parent_phone, guardian_name,
+            machine_pin, password, status, dapodik, nis_nisn, nisn_nis, nip_nuptk, year, year_class, duty, post, male,
+            female, left, father_name, father_phone, mother_name, mother_phone, parent_name, parent_phone, guardian_name,
             guardian_phone, phone, telephone or ignore.
           examples: [nis]
     ImportNote:
@@ -6226,6 +6229,7 @@ components:
         old_name: {type: string, description: 'Name before the import, if it differs.'}
         login: {type: string, description: Identifier to sign in with., examples: ['12345']}
         role: {type: string, enum: [student, teacher, admin], description: Role after the import.}
+        non_teaching: {type: boolean, description: True for a new user whom the import marks as not teaching.}
         class: {type: string, description: Names of the user's classes., examples: [X-1]}
         old_class: {type: string, description: Names of the classes before a move.}
         changed: {type: array, items: {type: string}, description: Fields of an existing user that change.}
@@ -6363,6 +6367,11 @@ components:
           description: Ids of the users who were left out because they move up on another day. Only in the response.
           examples: [[8]]
     Sex: {type: string, enum: [male, female], description: 'Sex, for class lists; absent if it is not known.'}
+    NonTeaching:
+      type: boolean
+      description: >-
+        True for a user with the role teacher who enters no lessons, such as a clerk. Responses leave it out if it is
+        false, which is the default, and always so for other roles.
     Membership:
       type: object
       additionalProperties: false
@@ -7005,6 +7014,7 @@ components:
           examples: [ani@sekolah.test]
         identifiers: {$ref: '#/components/schemas/Identifiers'}
         sex: {$ref: '#/components/schemas/Sex'}
+        non_teaching: {$ref: '#/components/schemas/NonTeaching'}
         role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
         active:
           type: boolean
@@ -7026,6 +7036,7 @@ components:
           examples: [ani@sekolah.test]
         identifiers: {$ref: '#/components/schemas/Identifiers'}
         sex: {$ref: '#/components/schemas/Sex'}
+        non_teaching: {$ref: '#/components/schemas/NonTeaching'}
         role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
         active:
           type: boolean

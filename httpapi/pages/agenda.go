@@ -83,10 +83,10 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 	return readFirstAtRisk(r, d)
 }
 
-// readTodaysTeaching reads the caller's lessons, unless lessons are off.
+// readTodaysTeaching reads the caller's lessons, if the caller has any to enter.
 func readTodaysTeaching(r *request, d *ui.Agenda) error {
 	return r.readState(func(tx *access.Scope) (err error) {
-		if tx.HasLessons() {
+		if tx.HasOwnLessons() {
 			d.Teaching, err = readTeaching(tx, tx.Today())
 		}
 		return err
@@ -150,7 +150,7 @@ func firstInAndLastOut(records []ui.Row) (in, out time.Time) {
 func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 	t := s.newTellings(r)
 	err := r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
-		d.Teaches = tx.HasLessons()
+		d.Teaches = tx.HasOwnLessons()
 		if d.Untaken, err = s.readOwnUntaken(tx); err != nil {
 			return err
 		}

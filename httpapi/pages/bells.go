@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -31,6 +32,7 @@ func (s *Site) bellRoutes() []auth.Route {
 		get(bellsPath, access.Admins, p.show),
 		post(bellsPath, access.Admins, p.form(planBells)),
 		post(bellsPath+"/periods", access.Admins, p.form(editBells)),
+		post(bellsPath+"/teachers", access.Admins, p.form(setTeaching)),
 		post(bellsPath+"/delete", access.Admins, p.form(deleteBells)),
 	}
 }
@@ -45,10 +47,13 @@ func bellDays(b *lessons.Bells) (days []*lessons.Periods) {
 
 func periodsField(day int) string { return fmt.Sprint("periods.", day) }
 
-// readBellsPage reads both forms. The one that was not sent has its defaults.
+// readBellsPage reads the staff, and both forms of the times. A form that was not sent has its defaults.
 func readBellsPage(r *request, d *ui.Bells) error {
 	return r.readState(func(tx *access.Scope) error {
 		bells, err := lessons.ReadBells(tx.ReadTx)
+		if err != nil {
+			return err
+		}
 		d.IsOn, d.Breaks = tx.HasLessons(), bellBreaks
 
 		values := make(url.Values)
@@ -66,8 +71,39 @@ func readBellsPage(r *request, d *ui.Bells) error {
 
 		maps.Copy(values, d.Values)
 		d.Values = values
-		return err
+		return readWhoTeaches(tx, d)
 	})
+}
+
+func readWhoTeaches(tx *access.Scope, d *ui.Bells) error {
+	teachers, others, err := people.Teaching(tx)
+	if err != nil {
+		return err
+	}
+
+	for _, u := range teachers {
+		d.Teachers = append(d.Teachers, uiPerson(u))
+	}
+	for _, u := range others {
+		d.NonTeaching = append(d.NonTeaching, uiPerson(u))
+	}
+	return nil
+}
+
+// setTeaching moves the ticked people to the list that the button names.
+func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
+	d.Form.Act, d.Values = "teachers", nil // The boxes have the names of those for the weekdays.
+	nonTeaching, err := strconv.ParseBool(in.text(nonTeachingBox))
+	if err != nil {
+		return nil, invalid.New(nonTeachingBox, invalid.NotBoolean)
+	}
+	users := in.pickedIDs()
+	if len(users) == 0 {
+		return nil, invalid.New("who_teaches", invalid.Missing)
+	}
+
+	key := in.keyFor(fmt.Sprint(nonTeaching))
+	return done(bellsPath, "teaching_set"), people.SetNonTeaching(r.Context(), r.Caller, key, users, nonTeaching)
 }
 
 // usualPlan returns the fields with which the plan begins: those of the first weekday that has periods. Without one,

@@ -324,9 +324,9 @@ func uiReason(code invalid.Code, args []string, text string) ui.Reason {
 
 func uiImportRow(row roster.Row) ui.ImportRow {
 	out := ui.ImportRow{
-		Person: ui.Person{ID: row.ID, Name: row.Name, Login: row.Login, Role: row.Role}, Status: string(row.Status),
-		OldName: row.OldName, Class: row.Class, OldClass: row.OldClass, Changed: row.Changed,
-		Field: row.Field, Reason: uiReason(row.Code, row.Args, row.Reason),
+		Person: ui.Person{ID: row.ID, Name: row.Name, Login: row.Login, Role: row.Role, NonTeaching: row.NonTeaching},
+		Status: string(row.Status), OldName: row.OldName, Class: row.Class, OldClass: row.OldClass,
+		Changed: row.Changed, Field: row.Field, Reason: uiReason(row.Code, row.Args, row.Reason),
 	}
 	if row.Line != 0 {
 		out.Place = row.Place()

@@ -38,7 +38,7 @@ func readMe(r *request, d *ui.Me) error {
 		}
 		work, err := workOf(tx.ReadTx, r.User, attendance.MillisOf(r.Began))
 		items := workWithoutTab(work)
-		if tx.HasLessons() && work[0] != todayTab {
+		if tx.HasOwnLessons() && work[0] != todayTab {
 			items = slices.Insert(items, 0, ui.HubItem{Key: "teaching", Href: teachingPath, Icon: "book"})
 		}
 		d.Groups = append(d.Groups, ui.MenuGroup{Key: "work", Items: items})

@@ -62,10 +62,12 @@ func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.Na
 		work = slices.Concat([]ui.NavItem{dashboardTab}, desks[:i], desks[i+1:], []ui.NavItem{staffTab})
 	}
 	wasInCharge := slices.ContainsFunc(groups, func(m store.Membership) bool { return m.Part == store.Responsible })
-	if wasInCharge || slices.Contains(desks, dashboardTab) || slices.Contains(desks, riskTab) {
+	seesSchool := slices.Contains(desks, dashboardTab) || slices.Contains(desks, riskTab)
+	if wasInCharge || seesSchool {
 		work = append(work, recapTab)
 	}
-	if tx.ItemVersion(access.BellsItem) != 0 {
+	hasJournal := !u.NonTeaching || seesSchool || len(tx.GroupsOf(u.ID, store.Responsible)) > 0
+	if hasJournal && tx.ItemVersion(access.BellsItem) != 0 {
 		work = append(work, journalTab)
 	}
 	return work, cmp.Or(errDesks, err)

@@ -121,7 +121,7 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 		f.Here = r.HTTP.URL.EscapedPath()
 	}
 	if r.HasSession() {
-		f.User = &ui.User{ID: r.User.ID, Name: r.User.Name, Role: r.User.Role.String()}
+		f.User = &ui.User{ID: r.User.ID, Name: r.User.Name, Role: r.User.Role.String(), NonTeaching: r.User.NonTeaching}
 		f.Nav = navigation[r.User.Role]
 	}
 	return f

@@ -16,7 +16,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const peoplePath = "/admin/people"
+const (
+	peoplePath = "/admin/people"
+
+	nonTeachingBox = "non_teaching" // in the form about a person
+)
 
 func (s *Site) peopleRoutes() []auth.Route {
 	list := newPage(s, "admin", readPeople, "q", "role", "active", "cursor")
@@ -71,7 +75,10 @@ func (s *Site) createUser(r *request, in *form, d *ui.People) (next, error) {
 
 // personFields returns the values of the form about a person, by name.
 func personFields(u attendance.User) map[string]string {
-	fields := map[string]string{"name": u.Name, "role": u.Role.String(), "sex": u.Sex.String()}
+	fields := map[string]string{"name": u.Name, "role": u.Role.String(), "sex": u.Sex.String(), nonTeachingBox: ""}
+	if u.NonTeaching {
+		fields[nonTeachingBox] = "on"
+	}
 	for _, kind := range attendance.IdentifierKinds() {
 		fields[kind.String()] = u.Identifier(kind)
 	}
@@ -91,11 +98,15 @@ func (f *form) person(prefix string) map[string]string {
 // fields that differ are changed, so that concurrent changes of two administrators both take effect.
 func (f *form) readUser(id uint64) attendance.PutUser {
 	var changed []attendance.IdentifierKind
+	var nonTeaching *bool
 	for field, before := range f.person("was.") {
 		f.Drop("was." + field)
 		switch kind, identifies := attendance.ParseIdentifierKind(field); {
 		case f.text(field) == before:
 			f.Drop(field)
+		case field == nonTeachingBox:
+			f.Drop(field)
+			nonTeaching = new(f.text(field) != "")
 		case identifies:
 			f.Drop(field)
 			changed = append(changed, kind)
@@ -104,6 +115,7 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 		}
 	}
 	b := people.ReadUser(f.Body, id)
+	b.NonTeaching = nonTeaching
 	for _, kind := range changed {
 		people.SetIdentifier(f.Body, &b, kind, f.text(kind.String()))
 	}

@@ -63,7 +63,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 
 		seesAll, isOfAll := sees(attendance.Slot{}), sel.GroupID == 0 && sel.TeacherID == 0
 		if isOfAll && !seesAll {
-			sel.TeacherID = tx.Viewer.ID
+			sel.TeacherID, sel.GroupID = ownJournal(tx)
 		}
 		if d.Tabs, err = journalTabs(tx, sel, seesAll); err != nil {
 			return err
@@ -95,6 +95,14 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 	return nil
 }
 
+// ownJournal selects the caller's own lessons, or the first group of a caller who does not teach.
+func ownJournal(tx *access.Scope) (teacher, group uint64) {
+	if groups := tx.OwnGroups(); tx.Viewer.NonTeaching && len(groups) > 0 {
+		return 0, groups[0]
+	}
+	return tx.Viewer.ID, 0
+}
+
 // keepJournalForm fills the form for other dates.
 func keepJournalForm(r *request, sel teaching.Selection, d *ui.TeachingJournal) {
 	d.Values = url.Values{
@@ -119,7 +127,7 @@ func journalTabs(tx *access.Scope, sel teaching.Selection, seesAll bool) (tabs [
 	if seesAll {
 		add("", 0, 0)
 	}
-	if tx.Viewer.Role == attendance.Teacher {
+	if tx.Viewer.Role == attendance.Teacher && !tx.Viewer.NonTeaching {
 		add("", tx.Viewer.ID, 0)
 	}
 	for _, id := range tx.OwnGroups() {

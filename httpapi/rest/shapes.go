@@ -17,6 +17,7 @@ type userJSON struct {
 	Email       string           `json:"email"`
 	Role        string           `json:"role"`
 	Active      bool             `json:"active"`
+	NonTeaching bool             `json:"non_teaching,omitempty"`
 	Erased      bool             `json:"erased,omitempty"`
 	CreatedAt   web.Time         `json:"created_at"`
 	UpdatedAt   web.Time         `json:"updated_at"`
@@ -32,7 +33,8 @@ type identifierJSON struct {
 func jsonUser(u attendance.User) userJSON {
 	out := userJSON{
 		ID: u.ID, Name: u.Name, Email: u.Email, Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
-		CreatedAt: web.Time(u.CreatedAt), UpdatedAt: web.Time(u.UpdatedAt), Sex: u.Sex.String(), Identifiers: []identifierJSON{},
+		CreatedAt: web.Time(u.CreatedAt), UpdatedAt: web.Time(u.UpdatedAt), Sex: u.Sex.String(),
+		NonTeaching: u.NonTeaching, Identifiers: []identifierJSON{},
 	}
 	for _, id := range u.OtherIdentifiers() {
 		out.Identifiers = append(out.Identifiers, identifierJSON{id.Kind.String(), id.Value})

@@ -16,6 +16,7 @@ var ErrLessonsOff = problem.New(problem.CodeLessonsOff, "An administrator switch
 
 var (
 	errOtherLesson = problem.Forbidden("Teachers see their own lessons, and those of their own groups.")
+	errNonTeaching = problem.Forbidden("This account is marked as not teaching. An administrator can change that.")
 	errCannotTeach = problem.Forbidden(fmt.Sprintf(
 		"Teachers enter their own lessons of today and the %d days before, in a class or in their own department.",
 		attendance.NoteDaysBack))
@@ -23,6 +24,9 @@ var (
 
 // HasLessons reports whether lessons are on.
 func (s *Scope) HasLessons() bool { return s.ItemVersion(BellsItem) != 0 }
+
+// HasOwnLessons reports whether lessons are on, and the caller is not among the non-teaching staff.
+func (s *Scope) HasOwnLessons() bool { return s.HasLessons() && !s.Viewer.NonTeaching }
 
 // NeedToEnterLesson returns a problem unless lessons are on, and the caller may enter, change and delete a lesson. The
 // right includes the names of the group's pupils and their letters of that day, and nothing else about them.
@@ -42,6 +46,9 @@ func (s *Scope) NeedToEnterLesson(slot attendance.Slot) error {
 	may, err := s.includesGroup(groups, slot.GroupID)
 	if may || err != nil {
 		return err
+	}
+	if s.Viewer.NonTeaching {
+		return errNonTeaching
 	}
 	return errCannotTeach
 }

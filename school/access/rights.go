@@ -45,7 +45,7 @@ type standing uint8
 const (
 	administrator   standing = iota
 	self                     // any user
-	subjectTeacher           // any teacher, while lessons are on
+	subjectTeacher           // any teacher but the non-teaching staff, while lessons are on
 	homeroomTeacher          // also the head of a department
 	frontDesk
 	principal
@@ -58,10 +58,11 @@ const (
 // standings records which standings apply to a caller.
 type standings [len(rights)]bool
 
-// standings returns the standings of the caller on the route. groups are those that the token of a device names.
+// standings returns the standings of the caller on the route. user is the caller in the present state, and groups are
+// those that the token of a device names.
 //
 // A route can leave a standing out. On the route that changes a password, the principal is only a user.
-func (c *Caller) standings(groups []uint64, duties Duties) standings {
+func (c *Caller) standings(user attendance.User, groups []uint64, duties Duties) standings {
 	kind := c.Kind()
 	reach := c.access.Reach[kind]
 	isTeacher := kind == Teacher && (reach >= Group || c.access.FrontDesk)
@@ -70,7 +71,7 @@ func (c *Caller) standings(groups []uint64, duties Duties) standings {
 	return standings{
 		administrator:   kind == Admin && reach == All,
 		self:            c.User.ID != 0,
-		subjectTeacher:  isTeacher,
+		subjectTeacher:  isTeacher && !user.NonTeaching,
 		homeroomTeacher: isTeacher,
 		frontDesk:       isTeacher && duties.Has(attendance.FrontDeskDuty),
 		principal:       isTeacher && duties.Has(attendance.PrincipalDuty),

@@ -52,7 +52,7 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 		return nil, err
 	}
 
-	s.standings = c.standings(s.groups, s.duties)
+	s.standings = c.standings(s.Viewer, s.groups, s.duties)
 	s.grant = s.granted(ordinary, attendance.Always())
 	if s.standings[homeroomTeacher] {
 		s.groups = tx.GroupsOf(s.Viewer.ID, store.Responsible)

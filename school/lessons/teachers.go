@@ -6,8 +6,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// Teachers returns those whom the form of a lesson offers, by name: the active teachers, and the two that the lesson
-// has. It returns a problem unless the caller may enter the lesson.
+// Teachers returns those whom the form of a lesson offers, by name: the active users who teach, and the two that the
+// lesson has. It returns a problem unless the caller may enter the lesson.
 func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 	if err := s.NeedToEnterLesson(l.Slot); err != nil {
 		return nil, err
@@ -17,7 +17,7 @@ func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if u.ID == l.TeacherID || u.ID == l.ForID || (u.Role == attendance.Teacher && u.Active) {
+		if u.ID == l.TeacherID || u.ID == l.ForID || (u.Role == attendance.Teacher && u.Active && !u.NonTeaching) {
 			all = append(all, Named{u.ID, u.Name})
 		}
 	}

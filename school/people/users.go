@@ -159,7 +159,7 @@ func Name(in *input.Body) (string, bool) {
 
 // ReadUser reads the fields of a user that are present; id is 0 for a new one. The caller ends with in.Done.
 func ReadUser(in *input.Body, id uint64) attendance.PutUser {
-	b := attendance.PutUser{UserID: id, Active: in.Bool("active")}
+	b := attendance.PutUser{UserID: id, Active: in.Bool("active"), NonTeaching: in.Bool("non_teaching")}
 	b.Name, _ = Name(in)
 	readIdentifiers(in, &b)
 	b.Role = choice(in, "role", attendance.ParseRole, "student, teacher, admin")

@@ -238,6 +238,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	}
 	if level >= attendance.MinutesLevel {
 		w.closedMinutes()
+		w.nonTeaching()
 	}
 	return w.log
 }

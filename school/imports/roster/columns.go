@@ -29,6 +29,7 @@ const (
 	yearClassField = "year_class" // both in one cell, as in EMIS
 	homeroomField  = "homeroom"   // the class of a teacher
 	dutyField      = "duty"       // may name such a class among other duties
+	postField      = "post"       // shows whether a member of the staff teaches
 	groupsField    = "groups"
 	nuptkField     = "nuptk"
 	nisNISNField   = "nis_nisn" // two numbers in one cell
@@ -79,6 +80,7 @@ var fields = []field{
 	{yearField, "tingkat", "tingkatkelas tingkatpendidikan grade"},
 	{yearClassField, "tingkatrombel", ""},
 	{dutyField, "tugastambahan", "jabatan"},
+	{postField, "jenisptk jenisgtk", "jabatanptk jabatangtk jenistenaga jenisketenagaan"},
 	{maleField, "", "l lk lakilaki jkl jeniskelaminl jeniskelaminlk jeniskelaminlakilaki"},
 	{femaleField, "", "p pr perempuan jkp jeniskelaminp jeniskelaminpr jeniskelaminperempuan"},
 	{leftField, "keluarkarena", "alasankeluar jeniskeluar"},
@@ -123,6 +125,7 @@ var meanings = func() map[string]meaning {
 	// These words have other meanings in a list.
 	delete(all, leftField)
 	delete(all, yearField)
+	delete(all, postField)
 	all[statusField] = meaning{statusField, likely}
 	return all
 }()
@@ -281,7 +284,9 @@ func (l layout) has(fields ...string) bool {
 }
 
 // helpers are the fields that only add to others. The first column with one of them counts.
-var helpers = append([]string{statusField, leftField, yearField, dutyField, maleField, femaleField}, guardianFields...)
+var helpers = append(
+	[]string{statusField, leftField, yearField, dutyField, postField, maleField, femaleField}, guardianFields...,
+)
 
 // newLayout gives each field to its most certain column. The layout is complete also with an error.
 func newLayout(columns []column) (layout, error) {

@@ -29,7 +29,8 @@
 //     a guardian by another person only if the file has the name of the first.
 //   - New teachers, and those in a list of teachers, join the staff's department unless they have had one. A basic
 //     import leaves that out.
-//   - The role of a list applies to new users only, and is never that of an administrator.
+//   - The role of a list applies to new users only, and is never that of an administrator. So does the post, which
+//     shows who teaches (posts.go).
 //
 // # Trade-offs
 //

@@ -26,6 +26,9 @@ type entry struct {
 	listRole  attendance.Role // of the list as a whole; 0 if it says nothing
 	needsRole bool            // the list may be of staff
 
+	post          string
+	hasPostColumn bool
+
 	classes        []string
 	classCell      string // as it is written, since a class may exist with that name
 	wrongClass     error

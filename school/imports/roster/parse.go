@@ -285,6 +285,7 @@ func (l *list) readRow(row table.Row) entry {
 	e.readGuardians(c, l.layout, l.phoneOwner)
 	e.wrong = cmp.Or(row.Err, e.wrong)
 
+	e.post, e.hasPostColumn = c.text(postField), l.has(postField)
 	e.listRole = l.role
 	isPupil := cmp.Or(e.user.NIS, e.user.NISN, e.user.Dapodik) != ""
 	e.needsRole = l.role == 0 && (e.user.NIP != "" || e.isNUPTK || (l.needsRole && (!isPupil || l.teachers)))

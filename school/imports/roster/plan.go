@@ -189,6 +189,9 @@ func (p *planner) planRow(w *work, e *entry) error {
 	if err := p.checkUser(w, e, u); err != nil {
 		return err
 	}
+	if u.Role == attendance.Teacher {
+		p.planPost(w, e)
+	}
 	if role := cmp.Or(e.user.Role, w.old.Role); role != 0 || cmp.Or(u.NIS, u.NISN, u.Dapodik) == "" {
 		p.roles[role] = true
 	} else {

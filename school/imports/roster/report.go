@@ -141,6 +141,8 @@ type Row struct {
 	Code     invalid.Code `json:"code,omitempty"`
 	Args     []string     `json:"args,omitempty"`
 	Reason   string       `json:"reason,omitempty"`
+
+	NonTeaching bool `json:"non_teaching,omitempty"` // of a new user
 }
 
 // Place returns the number of the line, with its sheet if the file has several.
@@ -155,7 +157,7 @@ func (r *Row) refuse(why invalid.Field) {
 	r.Status = Refused
 	r.Field, r.Code = why.Name, why.Code
 	r.Reason = why.Text()
-	r.Changed = nil
+	r.Changed, r.NonTeaching = nil, false
 	r.Args = argsOf(why)
 }
 

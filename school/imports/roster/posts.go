@@ -1,0 +1,49 @@
+package roster
+
+import (
+	"regexp"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+)
+
+// These match the compact form of a post, which is the Jenis PTK of Dapodik. Its newer lists have only Guru, Kepala
+// Sekolah and Tenaga Kependidikan. The short forms are those that schools type.
+var (
+	teachingPosts = regexp.MustCompile(`^(guru|(wakil)?kepala(sekolah|madrasah)|kepsek|wakasek|walikelas|` +
+		`(tenaga)?pendidik$|instruktur|tutor|pamongbelajar|dosen|(vice)?principal$|teachingassistant$|` +
+		`(kinder?garten|playgroup)?teacher$)`)
+	otherPosts = regexp.MustCompile(`^(tenagakependidikan|tendik|(tenaga|staff?|kepala)?(administrasi|tatausaha|tu$)|` +
+		`tas$|operator|penjaga|(petugas|tenaga)(keamanan|kebersihan)|satpam|pesuruh|officeboy|tukangkebun|laboran|` +
+		`teknisi|(petugas|tenaga)perpustakaan|pustakawan|pengemudi|sopir|terapis|pengawas|penilik)`)
+)
+
+// planPost lets the post of a line decide whether a new member of the staff teaches. A stored account keeps its
+// rights, because a person may have chosen them. Each result that the post does not explain gets a warning.
+func (p *planner) planPost(w *work, e *entry) {
+	post := shorten(clean(e.post))
+	if !e.hasPostColumn || teachingPosts.MatchString(compact(e.post)) {
+		return
+	}
+	isKnown := otherPosts.MatchString(compact(e.post))
+
+	if w.old.ID != 0 {
+		if isKnown && !w.old.NonTeaching {
+			e.warn(postField, invalid.KeepsTeaching, post)
+		}
+		return
+	}
+	if post == "" {
+		e.warn(postField, invalid.NoPost)
+		return
+	}
+	if p.tx.Meta().Level < attendance.NonTeachingLevel {
+		e.warn(postField, invalid.TeachesForNow, post)
+		return
+	}
+
+	w.put.NonTeaching, w.NonTeaching = new(true), true
+	if !isKnown { // A teacher who lacks a right reports that. A watchman who has one does not.
+		e.warn(postField, invalid.UnknownPost, post)
+	}
+}

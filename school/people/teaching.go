@@ -1,0 +1,45 @@
+package people
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+)
+
+// Teaching returns the active users with the role teacher, by name: those who teach, and those who do not.
+func Teaching(s *access.Scope) (teachers, others []attendance.User, _ error) {
+	for u, err := range s.Staff() {
+		if err != nil {
+			return nil, nil, err
+		}
+		if u.Role != attendance.Teacher || !u.Active || !s.Sees(u.ID) {
+			continue
+		}
+
+		if u.NonTeaching {
+			others = append(others, u)
+		} else {
+			teachers = append(teachers, u)
+		}
+	}
+
+	byName := func(u attendance.User) string { return u.Name }
+	names.Sort(teachers, byName)
+	names.Sort(others, byName)
+	return teachers, others, nil
+}
+
+// SetNonTeaching marks users as staff who do not teach, or removes that mark. Each user is one decision, so after an
+// error the earlier ones stay changed, and a retry under the same key continues.
+func SetNonTeaching(ctx context.Context, c *access.Caller, key string, users []uint64, nonTeaching bool) error {
+	for _, id := range users {
+		b := attendance.PutUser{UserID: id, NonTeaching: &nonTeaching}
+		if err := actOnUser(ctx, c, fmt.Sprint(key, ".", id), id, b); err != nil {
+			return err
+		}
+	}
+	return nil
+}
