@@ -1,6 +1,7 @@
 package release
 
 import (
+	"regexp"
 	"runtime/debug"
 	"strings"
 )
@@ -14,8 +15,13 @@ type Build struct {
 // dirty follows a commit from which the source differs, as in the output of git describe.
 const dirty = "-dirty"
 
+// pseudoVersion matches the version that Go gives to a commit without a tag, such as
+// v0.0.0-20261229214316-1a2b3c4d5e6f. Its group is the start of the commit.
+var pseudoVersion = regexp.MustCompile(`[-.]\d{14}-([0-9a-f]{12})$`)
+
 // BuildOf returns the build of a program. stamp is the commit that the linker has set, perhaps with the suffix -dirty.
-// Without one, BuildOf reads what the go command has recorded in info, which may be nil.
+// Without one, BuildOf reads what the go command has recorded in info, which may be nil. Outside a clone, go install
+// records the commit only in the module's version.
 func BuildOf(stamp string, info *debug.BuildInfo) Build {
 	var b Build
 	b.Commit, b.Modified = strings.CutSuffix(stamp, dirty)
@@ -23,6 +29,9 @@ func BuildOf(stamp string, info *debug.BuildInfo) Build {
 		return b
 	}
 
+	if m := pseudoVersion.FindStringSubmatch(info.Main.Version); m != nil {
+		b.Commit = m[1]
+	}
 	for _, s := range info.Settings {
 		switch s.Key {
 		case "vcs.revision":
