@@ -1,14 +1,13 @@
 package main
 
 import (
-	"bytes"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"slices"
 	"strings"
+
+	"github.com/hadir-school/hadir/tests/tools/command"
 )
 
 // A file is a file of the working tree.
@@ -19,7 +18,7 @@ type file struct {
 
 // readFiles reads the regular files that git tracks or would add.
 func readFiles() ([]file, error) {
-	list, err := git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate")
+	list, err := command.Git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate")
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +44,8 @@ type baseline struct {
 }
 
 func readBaseline(commit string) (baseline, error) {
-	text, err := git("grep", "-I", "-h", "--no-color", "--no-line-number", "--no-column", "-e", "", commit, "--")
+	text, err := command.Git("grep", "-I", "-h", "--no-color", "--no-line-number", "--no-column",
+		"-e", "", commit, "--")
 	if err != nil {
 		return baseline{}, err
 	}
@@ -77,19 +77,4 @@ func (b baseline) hasLinesOf(f finding, files []file) bool {
 func unaligned(line string) string {
 	text := strings.TrimLeft(line, " \t")
 	return line[:len(line)-len(text)] + strings.Join(strings.Fields(text), " ")
-}
-
-// git runs git and returns its output. In CI, the clone may have another owner.
-func git(args ...string) (string, error) {
-	out, err := output("git", append([]string{"-c", "safe.directory=*"}, args...)...)
-	return string(out), err
-}
-
-// output runs a program and returns its output, also if it fails. The error includes the program's own message.
-func output(program string, args ...string) ([]byte, error) {
-	out, err := exec.Command(program, args...).Output()
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
-		err = fmt.Errorf("%w: %s", err, bytes.TrimSpace(exit.Stderr))
-	}
-	return out, err
 }

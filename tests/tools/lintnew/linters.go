@@ -9,6 +9,8 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+
+	"github.com/hadir-school/hadir/tests/tools/command"
 )
 
 // eslintDir holds eslint's configuration and packages.
@@ -90,7 +92,7 @@ func lint(results any, program string, files []file, args ...string) error {
 	for _, f := range files {
 		args = append(args, f.path)
 	}
-	out, failed := output(program, args...)
+	out, failed := command.Output(program, args...)
 
 	// Each of the linters exits with 1 if it has findings, and with more if it could not run.
 	if exit, ok := errors.AsType[*exec.ExitError](failed); failed != nil && (!ok || exit.ExitCode() != 1) {

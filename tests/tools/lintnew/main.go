@@ -19,6 +19,8 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+
+	"github.com/hadir-school/hadir/tests/tools/command"
 )
 
 var (
@@ -65,7 +67,7 @@ func main() {
 
 // run prints the findings on lines that the commit lacks, and returns errFindings if there are any.
 func run(out io.Writer, commit string, checks []check) error {
-	if _, err := git("cat-file", "-e", commit+"^{commit}"); err != nil {
+	if _, err := command.Git("cat-file", "-e", commit+"^{commit}"); err != nil {
 		return leaveOut(out, "history", fmt.Sprintf("all checks of new lines, they need a git clone (%v)", err))
 	}
 	old, err := readBaseline(commit)

@@ -1,15 +1,12 @@
 package main
 
 import (
-	"bytes"
-	"errors"
-	"fmt"
-	"os/exec"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/tools/command"
 )
 
 // batch is how far back the changes of a fresh clone reach. CI runs once for several commits, and a clone has no
@@ -42,7 +39,7 @@ func readFiles(since string) (map[string]bool, error) {
 		}
 		since = base
 	}
-	tracked, err := git("ls-files")
+	tracked, err := gitLines("ls-files")
 	if err != nil {
 		return nil, err
 	}
@@ -62,14 +59,14 @@ func readFiles(since string) (map[string]bool, error) {
 }
 
 func changedSince(commit string) ([]string, error) {
-	return git("diff", "--name-only", "--no-renames", "--end-of-options", commit, "--")
+	return gitLines("diff", "--name-only", "--no-renames", "--end-of-options", commit, "--")
 }
 
 // findBase returns the last commit that the upstream branch has, if anything has changed since. Otherwise it returns
 // the last commit before the batch, or the empty tree in a history that is shorter.
 func findBase() (string, error) {
 	// Without an upstream branch, git fails.
-	if shared, err := git("merge-base", "HEAD", "@{upstream}"); err == nil {
+	if shared, err := gitLines("merge-base", "HEAD", "@{upstream}"); err == nil {
 		changed, err := changedSince(shared[0])
 		if err != nil {
 			return "", err
@@ -84,9 +81,9 @@ func findBase() (string, error) {
 		return "", err
 	}
 	start := time.Unix(int64(newest), 0).Add(-batch)
-	base, err := git("rev-list", "-1", "--first-parent", "--before="+start.Format(time.RFC3339), "HEAD")
+	base, err := gitLines("rev-list", "-1", "--first-parent", "--before="+start.Format(time.RFC3339), "HEAD")
 	if err == nil && len(base) == 0 {
-		base, err = git("hash-object", "-t", "tree", "--stdin")
+		base, err = gitLines("hash-object", "-t", "tree", "--stdin")
 	}
 	if err != nil {
 		return "", err
@@ -96,7 +93,7 @@ func findBase() (string, error) {
 
 // readTests returns the files that define each test.
 func readTests() (map[string][]string, error) {
-	lines, err := git("grep", "--no-color", "--no-line-number", "--no-column", "-oE", `^func Test[[:alnum:]_]+`,
+	lines, err := gitLines("grep", "--no-color", "--no-line-number", "--no-column", "-oE", `^func Test[[:alnum:]_]+`,
 		"--", "*_test.go")
 	if err != nil {
 		return nil, err
@@ -109,22 +106,18 @@ func readTests() (map[string][]string, error) {
 	return tests, nil
 }
 
-// git runs git, and returns the lines of its output. In CI, the clone may have another owner.
-func git(args ...string) ([]string, error) {
-	options := []string{"-c", "safe.directory=*", "-c", "core.quotePath=false"}
-	out, err := exec.Command("git", append(options, args...)...).Output()
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
-		return nil, fmt.Errorf("git %s: %w: %s", args[0], err, bytes.TrimSpace(exit.Stderr))
-	}
+// gitLines runs git, and returns the lines of its output.
+func gitLines(args ...string) ([]string, error) {
+	out, err := command.Git(args...)
 	if err != nil {
 		return nil, err
 	}
-	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
+	return strings.FieldsFunc(out, func(r rune) bool { return r == '\n' }), nil
 }
 
 // gitNumber runs git, and returns the number that it prints.
 func gitNumber(args ...string) (int, error) {
-	lines, err := git(args...)
+	lines, err := gitLines(args...)
 	if err != nil {
 		return 0, err
 	}
