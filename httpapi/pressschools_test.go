@@ -105,7 +105,7 @@ func newLivedSchool(t *testing.T, hasGate bool) *livedSchool {
 	return s
 }
 
-// withServices gives the node its jobs, a journal, an export and a backup.
+// withServices adds jobs, a journal, an export and a backup to the node.
 func (s *livedSchool) withServices(t *testing.T) func(*httpapi.Config) {
 	own, err := store.OpenNode(filepath.Join(scratch.Dir(t), "node.db"), rand.Reader)
 	if err != nil {

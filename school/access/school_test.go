@@ -95,7 +95,7 @@ func newSchool(t *testing.T) *school {
 	return s
 }
 
-// addSchedule gives a group, or the site, the same hours on each day.
+// addSchedule sets the same hours on each day for a group, or for the site.
 func (s *school) addSchedule(group uint64, h attendance.Hours) {
 	s.T.Helper()
 	s.AddSchedule(group, attendance.Week(slices.Repeat([][]attendance.Hours{{h}}, 7)))

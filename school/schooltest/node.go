@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/tests/scratch"
 )
 
-// open gives the school an empty state.
+// open creates an empty state for the school.
 func (s *School) open() {
 	s.T.Helper()
 	// The large map lets a test write while it holds a transaction for reading.

@@ -201,7 +201,7 @@ func (s *School) AddGroup(name string, kind attendance.GroupKind, members []uint
 	return s.Do(attendance.PutGroup{Name: name, Kind: kind, AddMembers: members, AddTeachers: teachers}).ID
 }
 
-// AddSchedule gives a group its hours from today on. Group 0 is the whole school.
+// AddSchedule sets the hours of a group from today on. Group 0 is the whole school.
 func (s *School) AddSchedule(group uint64, week attendance.Week) {
 	s.T.Helper()
 	today := s.Today()

@@ -23,7 +23,7 @@ func (r reader) needsMinutes(s Sheet, g attendance.Group) bool {
 	return r.toClose && g.Kind == attendance.Department && slices.ContainsFunc(s.Rows, isStaff)
 }
 
-// addMinutes gives each row the minutes of its days in the group, as its timesheet has them.
+// addMinutes adds to each row the minutes of its days in the group, as its timesheet has them.
 func (r reader) addMinutes(s *Sheet) error {
 	register, err := r.Register(r.Days.Widen(2)) // See attendance.Worked.
 	if err != nil {

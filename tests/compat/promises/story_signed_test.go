@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// signRecap gives the classroom a day for each source of a letter, and closes the month. The other days are not taken.
+// signRecap enters a day of the classroom for each source of a letter, and closes the month. Other days are not taken.
 func (s *school) signRecap() {
 	p, day := s.room.pupils, s.lastMonth
 	roll := func(d int, marks ...object) {
@@ -58,7 +58,7 @@ func (s *school) signRecap() {
 	s.sign("/recap"+period, "/at-risk"+period+"&all=true", "/weeks"+period)
 }
 
-// signTimesheet gives the clerk a whole day, a corrected one, leave and a missing check-out, and closes the month.
+// signTimesheet enters the clerk's whole day, a corrected one, leave and a missing check-out, and closes the month.
 func (s *school) signTimesheet() {
 	clerk, day := s.room.clerk, s.lastMonth
 	s.cardOn(2, "07:00", "in", clerk)
