@@ -409,7 +409,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 		"put_fact Seq":         true, "delete_fact Seq": true, "put_batch Seq": true, "put_batch Members": true,
 		"replace_secrets Users": true, "replace_secrets Seed": true,
 	}
-	for _, field := range []string{"Seq", "Call", "Letters", "Withdrawn", "Reason"} { // They follow from the request.
+	for _, field := range []string{"Seq", "Call", "Letters", "Withdrawn", "Reason", "Observations"} { // derived
 		added["put_roll "+field] = true
 	}
 	for _, field := range []string{"Epoch", "Global", "Issued", "Expires", "Device"} { // the id determines them
@@ -448,6 +448,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 				case reflect.Struct:
 					f.Set(reflect.ValueOf(map[string]any{
 						"Badge": Identifier{MachinePIN, "17"}, "Session": Span{1, 2}, "Memory": Memory{Request: 1},
+						"Observations": ObservationChanges{Deleted: []uint64{1}},
 					}[typ.Field(i).Name]))
 				default:
 					t.Fatalf("%s is zero in the example", field)

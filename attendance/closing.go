@@ -36,9 +36,6 @@ const NotTakenLevel = 15
 // MinutesLevel is the lowest command level at which a closing has an edition, and may have minutes.
 const MinutesLevel = 16
 
-// maxClosingCommand holds MaxLines with their minutes.
-const maxClosingCommand = 2 * MaxCommandBytes
-
 // Closing is one revision of a group's month: its figures as they were signed. It never changes. It has no names of
 // people, so an erasure need not touch it.
 //

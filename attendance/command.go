@@ -71,7 +71,7 @@ const SequenceLevel = 14
 const DirectionLevel = 14
 
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
-// heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem, a PutRoll or a Closing with an edition may
+// heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem, a PutRoll or a fact of level 16 may
 // exceed MaxCommandBytes, and only a PutItem that is alone in its entry may make that exceed MaxEntryBytes.
 const (
 	MaxCommands     = 256
@@ -149,7 +149,7 @@ func levelOf(body Body) uint32 {
 	case PutShift:
 		return ClockLevel
 	case PutRoll:
-		return RollLevel
+		return b.level()
 	case ReplaceSecrets:
 		return ReplaceLevel
 	case CheckIn:

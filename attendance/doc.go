@@ -38,8 +38,11 @@
 // place that has these rules. No decision of the state machine depends on a letter. The only stored ones are
 // the copies in a [Closing].
 //
-// Judge sees one person. Whether an absence is believable depends on the class: that rule is [Turnout]. In a closed
-// month, the last revision takes its place.
+// A correction beats a card, a card beats a note, and a note beats a tick. Ticks and misses are each an [Observation],
+// which the marks of lessons, the forms ([Look]) and the evacuation list ([Presence]) read, too.
+//
+// Judge sees one person. Whether an [Absence] that no teacher has stated is A depends on the class: that rule is
+// [Turnout]. In a closed month, the last revision takes its place.
 //
 // # Two encodings
 //

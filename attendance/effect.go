@@ -11,7 +11,8 @@ type Effect struct {
 	Everyone bool
 	Days     Period
 
-	// Letters is false if all letters stay as they are, as after a lesson or a check-in that was rejected.
+	// Letters is false if all letters stay as they are, as after a check-in that was rejected, or a lesson: each of its
+	// observations has an event of its own.
 	Letters bool
 }
 
@@ -83,8 +84,7 @@ func (t Tap) effect(typ EventType, zone Zone) Effect {
 	first, _ := zone.Day(t.Span().From)
 	last, _ := zone.Day(t.Span().Until)
 	days := Period{first, last + 1}.Widen(nightReach).Within(Always())
-	isIgnored := typ == TapRejected || typ == TapReview && t.Reason != OfflineClaim
-	return Effect{Users: []uint64{t.UserID}, Days: days, Letters: !isIgnored}
+	return Effect{Users: []uint64{t.UserID}, Days: days, Letters: typ != TapRejected}
 }
 
 // effect returns the effect of a fact. The event of an update lacks what the fact was before: it may have had any days

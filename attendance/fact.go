@@ -106,6 +106,8 @@ const (
 	NoticeFact     FactKind = 11
 	LinkFact       FactKind = 12
 	LessonFact     FactKind = 13
+
+	ObservationFact FactKind = 14
 )
 
 // descriptors has a row for each kind.
@@ -123,6 +125,8 @@ var descriptors = [...]descriptor{
 	NoticeFact:     noticeDescriptor,
 	LinkFact:       linkDescriptor,
 	LessonFact:     lessonDescriptor,
+
+	ObservationFact: observationDescriptor,
 }
 
 // descriptor has what all facts of a kind share. That of an unknown kind is zero.
@@ -264,8 +268,11 @@ func (b PutFact) check() error {
 	if s, ok := b.Content.(Schedule); ok && b.ID == 0 && len(s.Versions) == 0 {
 		return invalid.New("week", invalid.Missing)
 	}
-	if call, ok := b.Content.(RollCall); ok && call.hasAppended() {
+	if call, ok := b.Content.(RollCall); ok && (call.hasAppended() || call.hasLayout3()) {
 		return errors.New("only a roll enters a roll call afterwards or by name")
+	}
+	if b.Kind() == ObservationFact {
+		return errors.New("only a roll or a lesson enters an observation")
 	}
 	if b.Kind().describe().immutable && b.ID != 0 {
 		return errors.New("a roll call, a closing or a link is followed by a new one, without an id")

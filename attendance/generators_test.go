@@ -380,11 +380,17 @@ func validContents(t *rapid.T) []Content {
 			Title: "IPA", Topic: validName(t), State: LessonHeld, Present: []uint64{1, 4}, Late: []uint64{2},
 			Missing: []uint64{3}, Reports: []LeaveReport{{UserID: 3, Code: Sick}},
 		},
+		Lesson{
+			Slot: Slot{validID(t), validID(t), day, start, start + 45}, Title: "IPA", State: LessonHeld,
+			Late: []uint64{2}, Observations: validObservations(t),
+		},
+		validObservations(t).Added[0],
 	}
 }
 
 func validFact(t *rapid.T) Fact {
-	f := Fact{anyUint(t), anyUint(t), rapid.SampledFrom(validContents(t)).Draw(t, "content")}
+	contents := slices.DeleteFunc(validContents(t), func(c Content) bool { return c.Kind() == ObservationFact })
+	f := Fact{anyUint(t), anyUint(t), rapid.SampledFrom(contents).Draw(t, "content")}
 	if f.Kind().describe().immutable {
 		f.ID = 0
 	}
@@ -482,7 +488,11 @@ func validBody(t *rapid.T, op Op) Body {
 		call := RollCall{GroupID: validID(t), Day: validDay(t), Session: 1, Missing: validIDs(t)}
 		call.Afterwards, call.ByName = anyBool(t), anyBool(t)
 		letters := []RollLetter{{validID(t), Late, anyBool(t), Sick}}
-		return PutRoll{[32]byte{1}, anyUint(t), call, letters, validIDs(t), "roll call"}
+		roll := PutRoll{[32]byte{1}, anyUint(t), call, letters, validIDs(t), "roll call", ObservationChanges{}}
+		if anyBool(t) {
+			roll.Call.IsObserved, roll.Observations = true, validObservations(t)
+		}
+		return roll
 	case OpReplaceSecrets:
 		return ReplaceSecrets{validID(t), PrintedSecret(rapid.IntRange(1, 2).Draw(t, "kind")), validIDs(t), [32]byte{1}}
 	case OpPutBatch:
@@ -577,4 +587,9 @@ func validCommand(t *rapid.T, op Op) Command {
 		c.Body = b
 	}
 	return c
+}
+
+func validObservations(t *rapid.T) ObservationChanges {
+	o := Observation{UserID: validID(t), Day: validDay(t), Session: 1, Saw: Late, At: 1e12, Afterwards: anyBool(t)}
+	return ObservationChanges{Deleted: validIDs(t), Added: []Observation{o}}
 }

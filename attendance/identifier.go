@@ -2,6 +2,7 @@ package attendance
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -133,6 +134,11 @@ func (u User) Identifiers() (all []Identifier) {
 		}
 	}
 	return all
+}
+
+// HasBadge reports whether the user has a card, a printed card or a PIN at a machine.
+func (u User) HasBadge() bool {
+	return slices.ContainsFunc(u.Identifiers(), func(id Identifier) bool { return id.Kind.IsBadge() })
 }
 
 // OtherIdentifiers is Identifiers without the email address, which has a field of its own in JSON.

@@ -10,8 +10,9 @@ type Facts struct {
 	Groups  map[uint64]Periods // days of membership, by group
 	Entered []Fact             // about the person, the site and any group; ascending by Seq
 	Records []Sighting
-	Claims  []Claim    // ascending by time
-	Missed  []RollCall // at which the person was missing
+	Claims  []Claim // ascending by time
+
+	Observations Observations // with those that follow from roll calls; see [RollCall.Observation]
 
 	LastDays  []LastDay // on which the person left between two sessions
 	Classless Periods   // on which the person is a pupil in clubs alone, and need not attend
@@ -140,6 +141,7 @@ type judge struct {
 type session struct {
 	Hours
 	midnight Minute
+	number   uint8 // on its day, counted from 1
 	fix      Standing
 }
 
@@ -160,7 +162,7 @@ func newJudge(f *Facts, day Day, asOf Millis, near []session) judge {
 		}
 		for i, h := range sessions {
 			fix := f.Standing(d, uint8(i+1))
-			near = append(near, session{h, Minute(d-day) * DayMinutes, fix})
+			near = append(near, session{h, Minute(d-day) * DayMinutes, uint8(i + 1), fix})
 			if h.openAtMidnight() {
 				j.reach = day.Only().Widen(nightReach)
 			} else if fix.out.Set {
@@ -170,6 +172,18 @@ func newJudge(f *Facts, day Day, asOf Millis, near []session) judge {
 	}
 	j.near = near
 	return j
+}
+
+// newSessionJudge returns the judge of a session's day, and the index of the session. The person must have it.
+func newSessionJudge(f *Facts, s DatedSession) (j judge, i int) {
+	j = newJudge(f, s.Day, 0, nil)
+	return j, j.first + int(s.Number) - 1
+}
+
+// dated returns session i with its day.
+func (j *judge) dated(i int) DatedSession {
+	s := &j.near[i]
+	return DatedSession{j.day + Day(s.midnight/DayMinutes), s.number, s.Hours}
 }
 
 // minute returns the minute on the wall clock at t.

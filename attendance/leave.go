@@ -250,6 +250,12 @@ func (l *Leave) fillsSession() bool {
 	return l.hasWhole || (2*l.Between(h.Start, h.End) > h.End-h.Start && l.postponed(h.AbsentFrom) >= h.End)
 }
 
+// isWhole reports whether the leave has every minute of the session.
+func (l *Leave) isWhole() bool {
+	h := &l.session
+	return l.hasWhole || l.Between(h.Start, h.End) == h.End-h.Start
+}
+
 // reachesEnd reports whether the leave excuses the end of the session, so that no check-out is owed.
 func (l *Leave) reachesEnd() bool { return l.excusesAll || l.hoursReachEnd() }
 
@@ -289,10 +295,7 @@ const wayOut Minute = 10
 // presenceByLeave returns the presence of a person who came, after the leave of session i that has begun.
 func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 	s := &j.near[i]
-	day, number := j.day+Day(s.midnight/DayMinutes), uint8(1)
-	if i > 0 && j.near[i-1].midnight == s.midnight {
-		number = 2
-	}
+	day, number := j.dated(i).Day, s.number
 	now, seen := j.minute(j.asOf)-s.midnight, last.minute-s.midnight
 	for _, fact := range j.Entered {
 		n, ok := fact.Content.(Note)

@@ -54,8 +54,8 @@ func (s Slot) Repeats(other Slot) bool {
 	return s.GroupID == other.GroupID && s.TeacherID == other.TeacherID && s.Overlaps(other)
 }
 
-// Lesson is a teacher's entry about a lesson or an activity, such as a prayer. It refers to no timetable, and changes
-// no letter. [JudgeLesson] computes the marks of its pupils.
+// Lesson is a teacher's entry about a lesson or an activity, such as a prayer. It refers to no timetable. Letters read
+// its observations, and never the lesson. [JudgeLesson] computes the marks of its pupils.
 type Lesson struct {
 	Slot
 	HasPeriods  bool  // an activity has none
@@ -71,6 +71,9 @@ type Lesson struct {
 
 	// Reports are ascending by user. Only a command has them: the state machine stores them as requests for leave.
 	Reports []LeaveReport
+
+	// Observations are only in a command, too. The receiving node sets them.
+	Observations ObservationChanges
 }
 
 // LeaveReport is a teacher's statement that a missing pupil is sick or excused.
@@ -189,7 +192,7 @@ func (l Lesson) check() error {
 	if l.At != 0 {
 		return errors.New("the state machine sets the time of a lesson")
 	}
-	return l.Check()
+	return cmp.Or(l.Check(), l.Observations.check())
 }
 
 func (l Lesson) checkPeriods() error {
@@ -250,7 +253,22 @@ func (l Lesson) canon(c codec) Content {
 	return l
 }
 
+func (l Lesson) hasLayout3() bool { return !l.Observations.IsZero() }
+
+func (l Lesson) canonLayout3(c codec) Content {
+	l.Observations.fields(c)
+	return l
+}
+
+func (l Lesson) level() uint32 {
+	if l.hasLayout3() {
+		return ObservationLevel
+	}
+	return LessonLevel
+}
+
 func (l Lesson) chosen() Content {
+	l.Observations = ObservationChanges{}
 	l.Reports = slices.Clone(l.Reports)
 	for i, r := range l.Reports {
 		l.Reports[i] = LeaveReport{UserID: r.UserID, Code: r.Code}
@@ -276,14 +294,11 @@ func (r *Reader) slot() Slot {
 	return Slot{r.Uint(), r.Uint(), Day(r.Int32()), Minute(r.Int32()), Minute(r.Int32())}
 }
 
-// WasAttended reports whether the stored form of a lesson's fact overlaps a slot, and has one of some users as present
-// or late. Like DecodeSlot, it allocates nothing.
-func WasAttended(b []byte, during Slot, users []uint64) (bool, error) {
+// WasAttended reports whether the stored form of a lesson's fact has one of some users as present or late. Like
+// DecodeSlot, it allocates nothing.
+func WasAttended(b []byte, users []uint64) (bool, error) {
 	r := Reader{b: b}
-	if !r.slot().Overlaps(during) {
-		return false, r.err
-	}
-
+	r.slot()
 	r.Bool() // periods
 	r.Uint() // first
 	r.Uint() // last

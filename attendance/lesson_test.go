@@ -18,7 +18,7 @@ func storyLesson(hours string) Lesson {
 		l.Day++
 		l.From, l.Until = l.From-DayMinutes, l.Until-DayMinutes
 	}
-	l.Missing = []uint64{1}
+	l.Missing, l.At = []uint64{1}, DefaultParams().Zone.At(l.Day, l.Until) // It is entered from paper.
 	return l
 }
 
@@ -42,30 +42,30 @@ func TestMarkOfAMissingPupil(t *testing.T) {
 		{oneSession, maths, "in 08:56", "absent"},
 		{oneSession, maths, "in 09:30", "absent"},
 		{oneSession, "08:45-08:50", "in 08:50", "absent"},
-		{oneSession, maths, "in 06:55, out 10:14", "absent"},
-		{oneSession, maths, "in 06:55, out 10:15", "skipped"},
-		{oneSession, maths, "in 06:55, out 08:00, in 08:30", "skipped"},
-		{oneSession, maths, "in 06:55, out 08:00, in 11:00", "absent"},
+		{oneSession, maths, "in 06:55, out 10:14", "skipped"},
+		{oneSession, maths, "in 06:55, out 08:00, in 11:00", "skipped"},
 
 		{oneSession, maths, "in 06:55, leave 0 09:00-11:00 permit", "excused"},
 		{oneSession, maths, "in 06:55, leave 0 10:15-11:00 permit", "skipped"},
 		{oneSession, maths, "in 06:55, leave 0 07:30-08:45", "skipped"},
-		{oneSession, maths, "in 06:55, leave 0 07:30-08:00 permit", "skipped?"},
-		{oneSession, maths, "in 06:55, leave 0 07:30-08:00 permit, in 08:05", "skipped"},
+		{oneSession, maths, "in 06:55, leave 0 07:30-08:00 permit", "skipped"},
+		{oneSession, maths, "in 06:55, leave 0 07:30-09:29", "skipped"},
+		{oneSession, maths, "in 06:55, leave 0 07:30-09:30", "excused"},
 		{oneSession, maths, "note 0", "sick"},
 		{oneSession, maths, "note 0, in 06:55", "sick"},
 		{oneSession, maths, "note 0, fix 1 on_duty", "on_duty"},
-		{oneSession, maths, "in 06:55, leave 0 11:00- sent_home", "sick"},
-		{oneSession, maths, "in 06:55, leave 0 -09:00 on_duty, leave 0 11:00- sent_home", "on_duty"},
+		{oneSession, maths, "in 06:55, leave 0 11:00- sent_home", "skipped"},
+		{oneSession, maths, "in 06:55, leave 0 -09:30 on_duty, leave 0 11:00- sent_home", "on_duty"},
 
-		{oneSession, maths, "fix 1 present", "skipped"},
-		{oneSession, maths, "fix 1 present, out 08:00", "absent"},
-		{oneSession, maths, "fix 1 present, in 09:30", "skipped?"},
-		{oneSession, maths, "fix 1 late", "absent?"},
+		{oneSession, maths, "fix 1 present", "skipped?"},
+		{oneSession, maths, "tick 1 07:19", "skipped?"},
+		{oneSession, maths, "tick 1 11:00", "absent"},
+		{oneSession, maths, "fix 1 present, in 09:30", "absent"},
+		{oneSession, maths, "fix 1 late", "absent"},
 		{oneSession, maths, "fix 1 in=07:30", "skipped"},
 		{oneSession, maths, "in 06:55, fix 1 absent", "absent"},
 		{oneSession, maths, "in 06:55, fix 1 !06:55", "absent"},
-		{oneSession, maths, "in 06:55, fix 1 out=09:00", "absent"},
+		{oneSession, maths, "in 06:55, fix 1 out=09:00", "skipped"},
 
 		{oneSession, prayer, "in 06:55", "absent"},
 		{oneSession, prayer, "note 0", "sick"},
@@ -73,7 +73,7 @@ func TestMarkOfAMissingPupil(t *testing.T) {
 		{oneSession, prayer, "in 06:55, leave 0 17:00-19:00", "excused"},
 		{nil, maths, "in 06:55", "absent"},
 		{nil, maths, "note 0", "sick"},
-		{nil, maths, "leave 0 10:00-12:00 on_duty", "on_duty"},
+		{nil, maths, "leave 0 09:00-12:00 on_duty", "on_duty"},
 		{nil, maths, "leave 0 11:00-12:00", "absent"},
 
 		{twoSessions, maths, "note 2, in 07:55", "skipped"},
@@ -93,7 +93,7 @@ func TestMarkOfAMissingPupil(t *testing.T) {
 func TestListsOfALessonComeBeforeAllFacts(t *testing.T) {
 	f := story(t, oneSession, "note 0")
 	l := storyLesson("08:45-10:15")
-	club, before := storyLesson("10:00-11:00"), storyLesson("08:00-08:45")
+	club, before := storyLesson("09:30-11:00"), storyLesson("08:00-09:29")
 	l.Present, l.Late = []uint64{2}, []uint64{3}
 	l.Missing = []uint64{4, 5, 6}
 	club.Present, club.Late = []uint64{1, 4}, []uint64{5}
@@ -115,22 +115,30 @@ func TestUndecidedClaimMakesAMarkUnsure(t *testing.T) {
 	}
 }
 
-func TestClaimThatIsHarmlessForTheLetterCanMakeAMarkUnsure(t *testing.T) {
-	for _, c := range []struct {
-		events              string
-		kind                Kind
-		at, delivered, want string
-	}{
-		{"in 06:55", Out, "08:40", "12:00", "absent?"},
-		{"missed 1 07:15", In, "07:30", "12:00", "skipped?"},
-		{"missed 1 07:15", In, "06:55", "06:58", "skipped"},
+func TestMarkDependsOnWhenTheTeacherLooked(t *testing.T) {
+	for _, c := range []struct{ events, looked, want string }{
+		{"in 07:09", "07:19", "skipped"},
+		{"in 07:12", "07:19", "absent"},
+		{"in 07:21", "07:17", "absent"},
+		{"in 07:12, miss 1 07:40", "07:17", "skipped"},
+		{"in 06:55, leave 0 07:00-07:25", "07:19", "excused"},
+		{"in 06:55, leave 0 07:00-07:25", "07:25", "skipped"},
 	} {
-		f := story(t, oneSession, c.events)
-		f.Claims = []Claim{{Seq: 5, Kind: c.kind, At: storyTime(t, c.at), Delivered: storyTime(t, c.delivered)}}
-
-		if got := toldMark(JudgeLesson(f, 1, storyLesson("08:45-10:15"), nil)); got != c.want {
-			t.Errorf("a claim for %s, delivered at %s: %s, want %s", c.at, c.delivered, got, c.want)
+		l := storyLesson("07:15-08:45")
+		l.At = storyTime(t, c.looked)
+		if got := toldMark(JudgeLesson(story(t, oneSession, c.events), 1, l, nil)); got != c.want {
+			t.Errorf("%s, saved at %s: %s, want %s", c.events, c.looked, got, c.want)
 		}
+	}
+}
+
+func TestSecondTickMakesABSure(t *testing.T) {
+	later := storyLesson("10:30-12:00")
+	later.Present, later.Missing = []uint64{1}, nil
+	f := story(t, oneSession, "fix 1 present")
+
+	if got := toldMark(JudgeLesson(f, 1, storyLesson("08:45-10:15"), []Lesson{later})); got != "skipped" {
+		t.Errorf("the mark is %s", got)
 	}
 }
 
@@ -156,6 +164,7 @@ func TestInvalidLessonNamesItsField(t *testing.T) {
 		"state conflict":          func(l *Lesson) { l.State = LessonCancelled },
 	} {
 		l := storyLesson("08:45-10:15")
+		l.At = 0
 		change(&l)
 		field, _ := errors.AsType[invalid.Field](l.check())
 		if got := strings.TrimSpace(field.Name + " " + string(field.Code)); got != want {

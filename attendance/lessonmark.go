@@ -1,27 +1,36 @@
 package attendance
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // LessonMark is the result for one pupil in one lesson.
 type LessonMark struct {
 	Code Code // Present, Late, Sick, Excused, OnDuty, Skipped or Absent; 0 for a pupil who is not part of the lesson
 
 	// Unsure is set on Skipped and Absent if the other one may be right. A teacher has seen that the pupil was missing,
-	// but it is in doubt whether the pupil was at school.
+	// but it is in doubt whether the pupil was at school, or has leave.
 	Unsure bool
 }
 
+// HasSkipped reports whether the mark is a sure B.
+func (m LessonMark) HasSkipped() bool { return m.Code == Skipped && !m.Unsure }
+
+// walk is the time that a pupil may need from the gate to the room.
+const walk Millis = 10 * 60_000
+
 // JudgeLesson returns the mark of a pupil in a lesson. f are the facts of the pupil for the day of the lesson, and
-// others are lessons of that day. The first rule that applies decides:
+// others are the lessons of that day that have ticked the pupil. The first rule that applies decides:
 //
 //  1. A pupil in none of the lists has no mark.
-//  2. A pupil who is present or late, here or in a lesson that overlaps, has that mark.
-//  3. A pupil with leave during the lesson, or with S, I or D for its session, has that letter.
-//  4. A pupil who was at school from the start plus the tolerance until the end has skipped it. That needs a session.
-//  5. Any other pupil is absent.
+//  2. A pupil who is present or late, here or in a lesson that covers half of this one, has that mark.
+//  3. A corrected S, I or D is the mark. So is leave that covers half of the lesson, or the teacher's look.
+//  4. A pupil who was seen by the start plus the tolerance, and before the teacher looked, has skipped the lesson.
+//  5. Any other pupil is absent, or has the S, I or D of the session.
 //
 // For a lesson from 08:45 to 10:15, a missing pupil who came at 06:55 has skipped it, and one who came at 09:30 is
-// absent. The result does not depend on the class, so the caller sets Unsure if the session is not taken.
+// absent. The result does not depend on the class, so the caller sets Unsure if the letter is unknown.
 func JudgeLesson(f Facts, user uint64, l Lesson, others []Lesson) LessonMark {
 	if code := l.Listed(user); code != Absent {
 		return LessonMark{Code: code}
@@ -31,50 +40,138 @@ func JudgeLesson(f Facts, user uint64, l Lesson, others []Lesson) LessonMark {
 	}
 
 	session, isDuring := f.SessionOf(l.Slot)
-	hours := l.within(session.Day)
-	notes := f.lessonNotes(session)
+	x := missedLesson{Lesson: l, user: user, others: others, hours: l.within(session.Day)}
+	x.looked = f.lookedAt(l, session)
 	if session.Number == 0 {
-		return LessonMark{Code: excuse(notes, hours, 0)}
+		return LessonMark{Code: cmp.Or(x.excuse(&f, session, Approved), Absent)}
 	}
 
-	j := newJudge(&f, session.Day, 0, nil)
-	i := j.first + int(session.Number) - 1
-	judgeBy := func(seen []Sighting) LessonMark {
-		steps := j.sequence(seen, nil)
-		m := j.mark(i, steps)
-		if code := excuse(notes, hours, m.Code); code != Absent || !isDuring {
-			return LessonMark{Code: code}
-		}
-		return j.whereabouts(i, m, steps, hours, notes)
-	}
-
+	j, i := newSessionJudge(&f, session)
 	seen, _ := j.admitClaims(nil)
-	mark := judgeBy(seen)
-	if len(f.Claims) > 0 && !mark.Unsure && (mark.Code == Skipped || mark.Code == Absent) {
-		mark.Unsure = judgeBy(j.withClaims()).Code != mark.Code || judgeBy(j.asDelivered()).Code != mark.Code
+	mark := j.lessonMark(i, x, seen, isDuring)
+	if len(f.Claims) > 0 && j.lessonMark(i, x, j.withClaims(), isDuring).Code != mark.Code {
+		mark.Unsure = mark.Code == Skipped || mark.Code == Absent
 	}
 	return mark
 }
 
-// asDelivered returns the sightings with each claim at the time of its delivery. A claim that is harmless for the
-// letter can still decide a lesson: a departure at 08:40 that a phone delivers at 12:00 turns B at 08:45 into A.
-func (j *judge) asDelivered() []Sighting {
-	seen, claims := j.withinReach(nil)
-	for _, c := range claims {
-		seen = with(seen, c, c.Delivered)
-	}
-	return seen
+// missedLesson is a lesson that misses a pupil.
+type missedLesson struct {
+	Lesson
+	user   uint64
+	others []Lesson
+	hours  interval // counted from the midnight that begins the day of the session
+	looked Millis
 }
 
-// seenElsewhere returns Present or Late if a lesson that overlaps a slot has the user so, and 0 otherwise.
+// lookedAt returns when the teacher last missed the person in a lesson. That is its end for an entry from paper.
+func (f *Facts) lookedAt(l Lesson, s DatedSession) Millis {
+	at, end := l.At, f.Zone.At(l.Day, l.Until)
+	for _, o := range f.Observations.In(s.Day, s.Number) {
+		if o.Saw == Absent && o.LessonID != 0 && (o.At < end || (o.At == end && o.Afterwards)) {
+			at = max(at, o.At)
+		}
+	}
+	return min(at, end)
+}
+
+// lessonMark applies the rules from the third on, if exactly these sightings count.
+func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool) LessonMark {
+	s, fix := j.dated(i), &j.near[i].fix
+	if Sick <= fix.Code && fix.Code <= OnDuty {
+		return LessonMark{Code: fix.Code}
+	}
+	if code := x.excuse(j.Facts, s, Approved); code != 0 {
+		return LessonMark{Code: code}
+	}
+
+	m, leave := j.mark(i, j.sequence(seen, nil)), j.Leave(s)
+	first := j.firstSeen(i, &leave, m.ArrivedAt)
+	inRoom := first
+	if first != 0 && first == m.ArrivedAt {
+		inRoom += walk
+	}
+	wasThere := first != 0 && j.minute(first) <= x.hours.from+s.Tolerance && inRoom <= x.looked
+	if first == 0 && fix.Code == Present { // An H without a time holds from the start.
+		wasThere = true
+	}
+
+	switch {
+	case isDuring && wasThere && fix.Code <= Late:
+		isSure := m.ArrivedAt != 0 || j.countTicks(i, x) > 1
+		return LessonMark{Code: Skipped, Unsure: !isSure || x.excuse(j.Facts, s, Requested) != 0}
+	case Sick <= m.Code && m.Code <= OnDuty:
+		return LessonMark{Code: m.Code}
+	}
+	return LessonMark{Code: Absent}
+}
+
+// countTicks returns the number of entries that have found a pupil. It reads the lists of the lessons, because a tick
+// that repeats what is known has no observation.
+func (j *judge) countTicks(i int, x missedLesson) (n int) {
+	isInRoll := func(o Observed) bool { return o.IsTick() && o.LessonID == 0 }
+	if j.near[i].fix.Code != 0 || slices.ContainsFunc(j.observed(i), isInRoll) {
+		n++
+	}
+	for _, other := range x.others {
+		if listed := other.Listed(x.user); other.Day == x.Day && (listed == Present || listed == Late) {
+			n++
+		}
+	}
+	return n
+}
+
+// excuse returns the letter of the notes in a state that cover half of the lesson, or the moment at which the teacher
+// looked. Otherwise it returns 0.
+func (x missedLesson) excuse(f *Facts, s DatedSession, state NoteState) Code {
+	notes := f.notesOf(s, state)
+	if len(notes) == 0 {
+		return 0
+	}
+
+	var leave Leave
+	for _, n := range notes {
+		leave.parts = append(leave.parts, n.hours)
+	}
+	leave.parts = merged(leave.parts)
+	if x.hours.isHalfCovered(leave.Between(x.hours.from, x.hours.until)) {
+		return covering(notes, x.hours).Code
+	}
+
+	day, minute := f.Zone.Day(x.looked)
+	at := max(Minute(day-s.Day)*DayMinutes+Minute(minute), x.hours.from)
+	if n := covering(notes, interval{at, at + 1}); n != nil && at < x.hours.until {
+		return n.Code
+	}
+	return 0
+}
+
+// covering returns the first note that has some of these minutes, or nil.
+func covering(notes []excusal, hours interval) *excusal {
+	for i := range notes {
+		if notes[i].hours.overlaps(hours) {
+			return &notes[i]
+		}
+	}
+	return nil
+}
+
+// seenElsewhere returns Present or Late if a lesson that covers half of a slot has the user so, and 0 otherwise. So a
+// prayer in the break of a double period counts for nothing.
 func seenElsewhere(user uint64, s Slot, others []Lesson) (code Code) {
 	for _, other := range others {
-		if listed := other.Listed(user); other.Overlaps(s) && (listed == Present || (listed == Late && code == 0)) {
+		shared := min(other.Until, s.Until) - max(other.From, s.From)
+		if other.Day != s.Day || !s.within(s.Day).isHalfCovered(shared) {
+			continue
+		}
+		if listed := other.Listed(user); listed == Present || (listed == Late && code == 0) {
 			code = listed
 		}
 	}
 	return code
 }
+
+func (a interval) isHalfCovered(by Minute) bool { return 2*by >= a.until-a.from }
 
 // within returns the minutes of the slot, counted from the midnight that begins a day.
 func (s Slot) within(day Day) interval {
@@ -108,12 +205,12 @@ func (f *Facts) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 	return session, most > 0
 }
 
-// lessonNotes returns the approved leave of a session, by precedence. Unlike excusals, it keeps the hours outside the
-// session, and those of a day without school.
-func (f *Facts) lessonNotes(s DatedSession) (all []excusal) {
+// notesOf returns the leave of a session that has a state, by precedence. Unlike excusals, it keeps the hours outside
+// the session, and those of a day without school.
+func (f *Facts) notesOf(s DatedSession, state NoteState) (all []excusal) {
 	for _, fact := range slices.Backward(f.Entered) {
 		n, ok := fact.Content.(Note)
-		if !ok || !n.excuses() {
+		if !ok || n.State != state || n.Code == Late {
 			continue
 		}
 
@@ -129,48 +226,4 @@ func (f *Facts) lessonNotes(s DatedSession) (all []excusal) {
 	}
 	slices.SortStableFunc(all, byPrecedence)
 	return all
-}
-
-// excuse returns the letter that excuses some hours, or Absent. Leave by the hour is more exact than the letter of the
-// session: a pupil who is on duty until 09:00 and sent home sick at 11:00 has D for a lesson at 08:00.
-func excuse(notes []excusal, hours interval, letter Code) Code {
-	i := slices.IndexFunc(notes, func(x excusal) bool { return x.hours.overlaps(hours) })
-	switch {
-	case Sick <= letter && letter <= OnDuty && (i < 0 || !notes[i].HasHours()):
-		return letter
-	case i >= 0:
-		return notes[i].Code
-	}
-	return Absent
-}
-
-// whereabouts returns Skipped or Absent for a pupil who was missing without an excuse for some hours of session i.
-//
-// With a lesson from 08:45 to 10:15, the result is unsure for a T without a time, for an H by correction whose first
-// check-in is at 09:30, and after a permit from 07:30 to 08:00 without a check-in on the way back.
-func (j *judge) whereabouts(i int, m Mark, steps []step, hours interval, notes []excusal) LessonMark {
-	if m.Code != Present && m.Code != Late {
-		return LessonMark{Code: Absent}
-	}
-
-	deadline := min(hours.from+j.near[i].Tolerance, hours.until-1)
-	var last step // of those up to the deadline
-	for _, x := range steps {
-		switch {
-		case !x.of.has(i) || x.minute >= hours.until:
-		case x.minute <= deadline:
-			last = x
-		case x.Kind == Out:
-			return LessonMark{Code: Absent}
-		}
-	}
-
-	isTicked := last.At == 0 && j.near[i].fix.Code == Present
-	if last.Kind != In && !isTicked {
-		return LessonMark{Code: Absent, Unsure: last.At == 0 && m.ArrivedAt == 0}
-	}
-	mayBeOut := slices.ContainsFunc(notes, func(x excusal) bool {
-		return x.Reason == Permit && x.hours.from < hours.from && (isTicked || last.minute <= x.hours.from)
-	})
-	return LessonMark{Code: Skipped, Unsure: mayBeOut || (isTicked && m.ArrivedAt != 0)}
 }

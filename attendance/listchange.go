@@ -12,8 +12,8 @@ type ListChange struct {
 	Named  bool     // the command named the day as the first one
 	Before []uint64 // the groups of the person until At, ascending; none for a deactivated one
 
-	// Stood has the notes and corrections of the person as they were at At, ascending by Seq. Later ones must not move
-	// the day to other groups.
+	// Stood has the notes, corrections and observations of the person as they were at At. Later ones must not move the
+	// day to other groups.
 	Stood []Fact
 }
 
@@ -53,7 +53,7 @@ func (f *Facts) Settle(changes []ListChange) Settled {
 	settled := Settled{Groups: changes[0].Before}
 	byChange := false // an earlier change has made the person absent
 	for i, c := range changes {
-		after := f.groupsOn(day)
+		after := f.GroupsOn(day)
 		if i+1 < len(changes) {
 			after = changes[i+1].Before
 		}
@@ -117,8 +117,8 @@ func keepsDay(old, changed Facts, c ListChange) bool {
 	return true
 }
 
-// groupsOn returns the groups of the person on a day, ascending.
-func (f *Facts) groupsOn(day Day) []uint64 {
+// GroupsOn returns the groups of the person on a day, ascending.
+func (f *Facts) GroupsOn(day Day) []uint64 {
 	all := slices.Sorted(maps.Keys(f.Groups))
 	return slices.DeleteFunc(all, func(g uint64) bool { return !f.InAny(day, g) })
 }
@@ -142,13 +142,12 @@ func WithGroups(days map[uint64]Periods, day Day, groups []uint64) map[uint64]Pe
 	return changed
 }
 
-// marksAt returns the marks of the day of a change from the check-ins, notes and corrections up to its time.
+// marksAt returns the marks of the day of a change from the check-ins up to its time, and the facts that stood then.
 func (f *Facts) marksAt(change ListChange) []Mark {
-	then, at := *f, change.At
-	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x Sighting) bool { return x.At > at })
-	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c Claim) bool { return c.At > at })
+	then := f.until(change.At)
+	then.Observations = ObservationsIn(change.Stood)
 	then.Entered = append(slices.DeleteFunc(slices.Clone(f.Entered), Fact.IsAboutLetters), change.Stood...)
-	return Judge(then, change.Day, at).Marks
+	return Judge(then, change.Day, change.At).Marks
 }
 
 // hasBegun reports whether a day has a letter or an arrival.

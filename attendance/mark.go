@@ -1,9 +1,6 @@
 package attendance
 
-import (
-	"cmp"
-	"slices"
-)
+import "cmp"
 
 // stay is what a sequence says about one session. Sightings are zero for none.
 type stay struct {
@@ -89,16 +86,22 @@ func (j *judge) correctedSighting(i int, kind Kind, t correctedTime) Sighting {
 func (j *judge) mark(i int, steps []step) Mark {
 	h, fix := &j.near[i].Hours, &j.near[i].fix
 	s := j.stay(i, steps)
-	m := s.mark(fix.Code)
+	m := s.mark(0)
 	leave := j.leave(i - j.first)
 	m.Leave = leave.Between(h.Start, h.End)
 	if m.Leave != 0 {
 		m.Flags |= OnLeave
 	}
+
+	// The first sighting decides between H and T. A tick has no minutes: the person may have come long before it.
 	var late Minute
-	if m.ArrivedAt != 0 && !leave.excusesAll {
-		arrived := j.minute(m.ArrivedAt)
-		late = arrived - h.Start - leave.Between(h.Start, arrived)
+	var isLate bool
+	tick := j.firstTick(i, &leave)
+	if tick.At != 0 && (m.ArrivedAt == 0 || (tick.At <= m.ArrivedAt && fix.Code != Late)) {
+		isLate = j.isLateTick(i, &leave, tick)
+	} else if m.ArrivedAt != 0 {
+		late = j.minutesLate(&leave, m.ArrivedAt)
+		isLate = late > h.Tolerance
 	}
 
 	// Official travel is a day of work, and stays one for a teacher who is back at 13:00.
@@ -107,9 +110,10 @@ func (j *judge) mark(i int, steps []step) Mark {
 	case j.isSentHome(&leave, fix, m.ArrivedAt):
 		m.Code, m.Flags = leave.home.code, m.Flags&^OnLeave|WasSentHome
 	case fix.Code != 0:
-	case late > h.Tolerance:
+		m.Code = fix.Code
+	case isLate:
 		m.Code = Late
-	case m.ArrivedAt != 0 && !travels:
+	case (m.ArrivedAt != 0 || tick.At != 0) && !travels:
 		m.Code = Present
 	case leave.Excuse.Code != 0:
 		m.Code = leave.Excuse.Code
@@ -140,8 +144,12 @@ func (j *judge) mark(i int, steps []step) Mark {
 	if early != 0 && !leave.excusesAll {
 		m.LeftEarly, m.Flags = early, m.Flags|LeftEarly
 	}
-	j.flagRollCall(&m, i, &leave, steps)
-	if fix.Code == 0 && m.LeftAt == 0 && !leave.reachesEnd() && j.minute(j.asOf) > h.End+h.Closes {
+	m.NotInClassAt = j.notInClassAt(i, m, &leave, steps)
+	if m.NotInClassAt != 0 {
+		m.Flags |= NotInClass
+	}
+	isStillIn := fix.Code == 0 && m.ArrivedAt != 0 && m.LeftAt == 0
+	if isStillIn && !leave.reachesEnd() && j.minute(j.asOf) > h.End+h.Closes {
 		m.Flags |= NoCheckOut
 	}
 	return m
@@ -159,26 +167,6 @@ func (j *judge) minutesEarly(leave *Leave, s stay) Minute {
 		return 0
 	}
 	return early
-}
-
-// flagRollCall flags a person who was at school without leave, and missing at a roll call.
-func (j *judge) flagRollCall(m *Mark, i int, leave *Leave, steps []step) {
-	for _, r := range j.Missed {
-		if r.Day != j.day || int(r.Session) != i-j.first+1 || r.At < m.ArrivedAt || leave.covers(j.minute(r.At)) {
-			continue
-		}
-		atSchool := m.Code == Present || m.ArrivedAt != 0 // without a time, a late one may have come after it
-		for _, x := range slices.Backward(steps) {
-			if x.of.has(i) && x.At <= r.At {
-				atSchool = atSchool && x.Kind == In
-				break
-			}
-		}
-		if atSchool {
-			m.Flags |= NotInClass
-			m.NotInClassAt = max(m.NotInClassAt, r.At)
-		}
-	}
 }
 
 // leave returns the leave in a session of the day, by its index.

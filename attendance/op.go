@@ -51,6 +51,9 @@ func (op Op) Quiet() bool {
 	return false
 }
 
+// maxFactCommand holds a closing with its minutes, and a lesson with an observation for each pupil.
+const maxFactCommand = 4 * MaxCommandBytes
+
 // maxBytes returns the limit for an encoded command, as far as its operation decides that.
 func (op Op) maxBytes() int {
 	switch op {
@@ -59,15 +62,14 @@ func (op Op) maxBytes() int {
 	case OpPutRoll:
 		return maxRollCommand
 	case OpPutFact:
-		return maxClosingCommand
+		return maxFactCommand
 	}
 	return MaxCommandBytes
 }
 
 // maxBytesOf returns the limit for the command with a body. A node below MinutesLevel refuses every longer fact.
 func maxBytesOf(b Body) int {
-	put, isFact := b.(PutFact)
-	if x, _ := put.Content.(Closing); isFact && !x.hasLayout3() {
+	if put, isFact := b.(PutFact); isFact && put.level() < MinutesLevel {
 		return MaxCommandBytes
 	}
 	return b.Op().maxBytes()

@@ -1,5 +1,7 @@
 package attendance
 
+import "slices"
+
 // timetable has the result of Facts.Sessions for consecutive days.
 type timetable struct {
 	since Day
@@ -17,27 +19,29 @@ func (t *timetable) on(day Day) ([]Hours, bool) {
 // stretch is the number of days that JudgeDays judges with one selection of facts.
 const stretch = 14
 
-// JudgeDays sets letters to those that Judge returns for consecutive days. For a semester it is several times faster:
-// it finds the sessions of each day once, and looks only at the facts that are near.
-func JudgeDays(f Facts, since Day, asOf Millis, letters []Letters) {
+// JudgeDays returns the results of Judge and of [Facts.OwnTurnouts] for each day of a period. For a semester it is
+// several times faster: it finds the sessions of each day once, and looks only at the facts that are near.
+func JudgeDays(f Facts, p Period, asOf Millis) ([]Letters, []OwnTurnouts) {
+	letters, turnouts := make([]Letters, p.Len()), make([]OwnTurnouts, p.Len())
 	near, known := f, timetable{days: make([][]Hours, 0, stretch+2)}
 	near.Entered, near.Records, near.known = make([]Fact, 0, len(f.Entered)), nil, &known
-	for i := 0; i < len(letters); i += stretch {
-		days := Period{since + Day(i), since + Day(min(i+stretch, len(letters)))}
+	for since := p.Since; since < p.Until; since += stretch {
+		days := Period{since, min(since+stretch, p.Until)}
 		near.selectFrom(&f, days)
 		for day := days.Since; day < days.Until; day++ {
-			letters[day-since] = near.letters(day, asOf)
+			letters[day-p.Since], turnouts[day-p.Since] = near.letters(day, asOf)
 		}
 	}
+	return letters, turnouts
 }
 
-// letters is Judge without the rest of a verdict.
-func (f *Facts) letters(day Day, asOf Millis) (l Letters) {
+// letters is JudgeDays for one day.
+func (f *Facts) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) {
 	if !f.IsMember(day) {
-		return l
+		return l, own
 	}
 	if len(f.Sessions(day)) == 0 {
-		return Letters{NoSchool}
+		return Letters{NoSchool}, own
 	}
 	var near [maxNear]session
 	var records [usualSteps]Sighting
@@ -48,7 +52,11 @@ func (f *Facts) letters(day Day, asOf Millis) (l Letters) {
 	for i := range j.today {
 		l[i] = j.mark(j.first+i, steps).Code
 	}
-	return l
+
+	if len(f.Claims) > 0 || slices.ContainsFunc(j.near, func(s session) bool { return s.fix.exists }) {
+		return l, f.OwnTurnouts(day)
+	}
+	return l, j.turnouts(steps)
 }
 
 // selectFrom replaces the entered facts, the records and the timetable with those of all that some days depend on.

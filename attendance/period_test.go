@@ -24,9 +24,11 @@ func TestJudgeDaysEqualsJudge(t *testing.T) {
 
 		// The first stretch ends on any of the days with facts.
 		since := near("end of the stretch") - stretch
-		letters := make([]Letters, stretch+5)
-		JudgeDays(f, since, now, letters)
+		letters, turnouts := JudgeDays(f, Period{since, since + stretch + 5}, now)
 		for i, got := range letters {
+			if want := f.OwnTurnouts(since + Day(i)); turnouts[i] != want {
+				t.Fatalf("%s has %v, want %v", since+Day(i), turnouts[i], want)
+			}
 			if want := Judge(f, since+Day(i), now).Letters(); got != want {
 				t.Fatalf("%s has %v, want %v", since+Day(i), got, want)
 			}

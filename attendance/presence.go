@@ -5,16 +5,18 @@ type Presence struct {
 	AtSchool    bool
 	MayHaveLeft bool   // the person came and has not checked out, but leave or a corrected letter says "away"
 	OnLeave     bool   // the person came, and is now within the hours of a leave
-	Since       Millis // the last arrival or departure; 0 for none
+	Since       Millis // the last arrival, departure or tick; 0 for none
 	NextChange  Millis // when leave next begins or ends; 0 for never
+
+	Tick Observation // if that is the last; otherwise zero
 }
 
 // Presence returns where the person is now. day is today, or the day of the running session.
 //
-// The last arrival or departure decides, and then corrected letters and leave. An arrival at 06:55 without a departure
-// holds until midnight. An arrival for a night from 22:00 to 06:00 holds until that session closes at 10:00. A
-// corrected time counts once it has come: with a departure that is corrected to 11:00, the person is still at school at
-// 10:59.
+// The last arrival, departure or tick decides, and then corrected letters and leave. An arrival at 06:55 without a
+// departure holds until midnight. An arrival for a night from 22:00 to 06:00 holds until that session closes at 10:00.
+// A corrected time counts once it has come: with a departure that is corrected to 11:00, the person is still at school
+// at 10:59.
 //
 // An evacuation relies on the result, so a doubt means "at school": an undecided claim counts, and so does an arrival
 // at 19:00 that earns no letter.
@@ -37,6 +39,12 @@ func (f *Facts) Presence(day Day, now Millis) Presence {
 	if len(steps) > 0 {
 		last = steps[len(steps)-1]
 	}
+	ticked, tick := j.lastTick()
+	if ticked.At > last.At {
+		last = ticked
+	} else {
+		tick = Observed{}
+	}
 	today, _ := f.Zone.Day(now)
 	midnight := Minute(today-day) * DayMinutes
 
@@ -57,6 +65,7 @@ func (f *Facts) Presence(day Day, now Millis) Presence {
 			p = j.presenceByLeave(p, i, last)
 		}
 	}
+	p.Tick = tick.Observation
 	return p
 }
 

@@ -13,11 +13,11 @@ import (
 // RollLevel is the lowest command level with PutRoll, and with roll calls that are entered afterwards or by name.
 const RollLevel = 15
 
-// maxRollCommand holds the three lists of a PutRoll with MaxMissing of the longest ids each.
-const maxRollCommand = 40 << 10
+// maxRollCommand holds the lists of a PutRoll with MaxMissing of the longest ids each, and their observations.
+const maxRollCommand = 96 << 10
 
-// PutRoll stores a roll call with the corrections and notes that give the members their letters, in one decision. Each
-// fact has its own event. That of the roll call is the last, and is the decision.
+// PutRoll stores a roll call with its observations, corrections and notes, in one decision. Each fact has its own
+// event. That of the roll call is the last, and is the decision.
 //
 // The receiving node derives the command from a teacher's request and from the state as of Seq, so the state machine
 // judges no letter. It refuses the command if the roll call, or a fact about one of the people on that day, is newer.
@@ -30,6 +30,8 @@ type PutRoll struct {
 	Letters   []RollLetter // ascending by user
 	Withdrawn []uint64     // ids of notes, ascending
 	Reason    string       // of the corrections
+
+	Observations ObservationChanges // only if Call.IsObserved
 }
 
 // RollLetter is what a roll enters about one member.
@@ -62,7 +64,20 @@ func (b PutRoll) Facts(l RollLetter, after uint64) (all []Content) {
 }
 
 // People returns the users who are missing or get a fact, ascending.
-func (b PutRoll) People() []uint64 { return Union(b.Call.Missing, b.lettered()) }
+func (b PutRoll) People() []uint64 {
+	people := b.lettered()
+	for _, o := range b.Observations.Added {
+		people = append(people, o.UserID)
+	}
+	return Union(b.Call.Missing, people)
+}
+
+func (b PutRoll) level() uint32 {
+	if b.Call.IsObserved {
+		return ObservationLevel
+	}
+	return RollLevel
+}
 
 func (b PutRoll) lettered() (users []uint64) {
 	for _, l := range b.Letters {
@@ -79,8 +94,13 @@ func (b PutRoll) check() error {
 		return invalid.New("reason", invalid.Missing)
 	case slices.ContainsFunc(b.Letters, RollLetter.isInvalid):
 		return errors.New("a letter of the roll is not valid")
+	case !b.Call.IsObserved && !b.Observations.IsZero():
+		return errors.New("the roll call is not marked as observed")
 	}
-	return cmp.Or(b.Call.check(), CheckText("reason", b.Reason, MaxText), checkIDs(b.lettered()), checkIDs(b.Withdrawn))
+	return cmp.Or(
+		b.Call.check(), CheckText("reason", b.Reason, MaxText), checkIDs(b.lettered()), checkIDs(b.Withdrawn),
+		b.Observations.check(),
+	)
 }
 
 func (l RollLetter) isInvalid() bool {
@@ -98,6 +118,13 @@ func (b *PutRoll) fields(c codec) {
 	items(c, &b.Letters, MaxMissing, func(l *RollLetter, c codec) {
 		c.fields(&l.UserID, (*uint8)(&l.Corrected), &l.Clears, (*uint8)(&l.Note))
 	})
+
+	if c.r != nil { // A command from below ObservationLevel ends here.
+		b.Call.IsObserved = len(c.r.b) > 0
+	}
+	if b.Call.IsObserved {
+		b.Observations.fields(c)
+	}
 }
 
 func (b PutRoll) wire() message { return &pb.PutRoll{Roll: encode(b.fields)} }

@@ -26,12 +26,20 @@ type RollCall struct {
 	// ByName marks a roll call that has given a letter to each member who was found in the room. It says nothing
 	// about a member whom it has not shown. Any other roll call speaks of the whole group.
 	ByName bool
+
+	// IsObserved marks a roll call whose rows are stored as observations, so that letters skip it.
+	IsObserved bool
 }
 
-// Establishes reports whether the roll call vouches for the absence of a member. The zero value vouches for none.
-func (r RollCall) Establishes(user uint64) bool {
-	_, isMissing := slices.BinarySearch(r.Missing, user)
-	return isMissing || (r.GroupID != 0 && !r.ByName)
+// Observation returns the one about a member that follows from a roll call without stored ones. It is a miss for
+// one who is listed. A roll call without letters states the absence of any other member, too; then Saw is 0.
+func (r RollCall) Observation(user uint64) (o Observation, ok bool) {
+	o = Observation{UserID: user, Day: r.Day, Session: r.Session, At: r.At, Afterwards: r.Afterwards}
+	o.GroupID = r.GroupID
+	if _, isMissing := slices.BinarySearch(r.Missing, user); isMissing {
+		o.Saw = Absent
+	}
+	return o, !r.IsObserved && (o.Saw == Absent || !r.ByName)
 }
 
 var rollCallDescriptor = descriptor{
@@ -84,5 +92,12 @@ func (r RollCall) hasAppended() bool { return r.Afterwards || r.ByName }
 
 func (r RollCall) canonAppended(c codec) Content {
 	c.fields(&r.Afterwards, &r.ByName)
+	return r
+}
+
+func (r RollCall) hasLayout3() bool { return r.IsObserved }
+
+func (r RollCall) canonLayout3(c codec) Content {
+	c.fields(&r.IsObserved)
 	return r
 }

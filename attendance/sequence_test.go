@@ -22,6 +22,7 @@ var (
 //
 //	in 07:00, out 14:15     a check-in
 //	missed 1 10:00          missing at the roll call of a session
+//	tick 1 07:19            present in a lesson; also late, and miss
 //	note 2                  an approved sick note for a session
 //	leave 0 07:00-10:00     approved leave for hours, either of which may be empty; also with a reason or a code
 //	fix 1 in=07:00 sick     a partial correction; also -in (takes a part back)
@@ -40,8 +41,14 @@ func story(t *testing.T, sessions []Hours, events string) Facts {
 			continue
 		}
 		switch words[0] {
-		case "missed":
-			f.Missed = append(f.Missed, RollCall{Day: storyDay, Session: number, At: storyTime(t, words[2])})
+		case "missed", "miss", "tick", "late":
+			o := Observation{Day: storyDay, Session: number, At: storyTime(t, words[2]), GroupID: 1, LessonID: 1}
+			o.Saw = map[string]Code{"missed": Absent, "miss": Absent, "tick": Present, "late": Late}[words[0]]
+			if words[0] == "missed" {
+				o.LessonID = 0
+			}
+			f.Observations = append(f.Observations, Observed{seq, seq, o})
+			f.Observations.Sort()
 		case "note":
 			note := Note{Dates: Dates{storyDay, storyDay}, Session: number, Code: Sick, State: Approved}
 			f.Entered = append(f.Entered, Fact{Seq: seq, Content: note})

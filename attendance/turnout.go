@@ -2,39 +2,47 @@ package attendance
 
 import "slices"
 
-// MinDue is the number of due pupils from which on a session speaks for itself. In a smaller one, it is likely enough
-// that most are really absent, so it follows the school; see [IsSchoolNotTaken].
-const MinDue = 5
+// Absence is what is known about a person who has the code Absent in a session. It is A if a person has stated it. If
+// not, it is A if the gate has worked and has no trace of the person. Any other absence is [Unknown].
+type Absence struct {
+	Session DatedSession
+	Groups  []uint64 // whose gate counts: see [Facts.MainGroups]
+	InClass bool     // those are classes; for any other person, the gate of any class counts, too
 
-// Turnout counts the pupils who are due in one session of a class. Those who stay away with S, I or D are not due.
-type Turnout struct {
-	Come    int // are present or late, or had arrived before they got another letter by a note
-	Ticked  int // of those, have a corrected letter
-	Missing int // are absent
-	Awaited int // may still come: their hours start later, or they have leave for some hours
-	Unknown int // are missing without a correction or a roll call that establishes it
-
-	Called         bool // a teacher has taken the roll
-	SchoolNotTaken bool // matters only if FollowsSchool
+	IsCorrected bool // a correction names the letter, or discards the arrival
+	IsStated    bool // by that, a miss or a roll call without letters
+	IsConfirmed bool // by a correction, or by a miss from "absent from" on; no check-in on its way can disprove it
+	IsUnlisted  bool // a roll call without letters states it, but has not missed the person
+	HasTrace    bool // a lone check-out, a claim that waits, or a stay of the morning that has not ended
 }
 
-// Turnout returns what a pupil adds to the turnout of a session. It needs only the code and the arrival of the mark.
-func (f *Facts) Turnout(day Day, session uint8, m Mark) Turnout {
-	switch {
-	case m.Code == NoSchool:
-		return Turnout{}
-	case m.Code == NotYet:
-		return Turnout{Awaited: 1}
-	case m.Code == Absent && f.Standing(day, session).statesAbsence():
-		return Turnout{Missing: 1}
-	case m.Code == Absent:
-		return Turnout{Missing: 1, Unknown: 1}
-	case (m.Code == Present || m.Code == Late) && f.Standing(day, session).Code != 0:
-		return Turnout{Come: 1, Ticked: 1}
-	case m.Code == Present || m.Code == Late || m.ArrivedAt != 0:
-		return Turnout{Come: 1}
+// Absence returns what is known about an absence. The person must have that session.
+func (f *Facts) Absence(day Day, number uint8) Absence {
+	a := Absence{Groups: f.MainGroups(day), InClass: f.hasClass(day)}
+	var near [maxNear]session
+	j := newJudge(f, day, 0, near[:0])
+	i := j.first + int(number) - 1
+	a.Session = j.dated(i)
+
+	leave := f.Leave(a.Session)
+	a.IsCorrected = j.near[i].fix.statesAbsence()
+	a.IsConfirmed = a.IsCorrected
+	for _, o := range j.observed(i) {
+		if o.Saw == 0 {
+			a.IsStated, a.IsUnlisted = true, true
+		}
+		if j.isMiss(o, &leave) {
+			a.IsStated, a.IsUnlisted = true, false
+			a.IsConfirmed = a.IsConfirmed || j.minute(o.At) >= leave.AbsentFrom()
+		}
 	}
-	return Turnout{}
+	if a.IsConfirmed {
+		a.IsStated, a.IsUnlisted = true, false
+	}
+
+	var buffer [usualSteps]step
+	a.HasTrace = j.hasTrace(i, j.sequence(j.withClaims(), buffer[:0]))
+	return a
 }
 
 // statesAbsence reports whether the corrections explain an A: they name that letter, or discard an arrival.
@@ -42,77 +50,114 @@ func (s Standing) statesAbsence() bool {
 	return s.Code == Absent || s.in.Set || slices.ContainsFunc(s.Discards, func(d Discard) bool { return d.Kind == In })
 }
 
-// Add counts further pupils.
-func (t *Turnout) Add(more Turnout) {
-	t.Come += more.Come
-	t.Ticked += more.Ticked
-	t.Missing += more.Missing
-	t.Awaited += more.Awaited
-	t.Unknown += more.Unknown
-}
-
-// AddPupil is Add for one pupil of a session with a roll call, which is zero for none.
-func (t *Turnout) AddPupil(user uint64, one Turnout, call RollCall) {
-	if call.Establishes(user) {
-		one.Unknown = 0
-	}
-	t.Add(one)
-}
-
-// Due returns the number of pupils who are expected.
-func (t Turnout) Due() int { return t.Come + t.Missing + t.Awaited }
-
-// IsRecorded reports whether at least half have come by their check-ins, which shows that the gates worked.
-func (t Turnout) IsRecorded() bool { return t.isHalf(t.Come - t.Ticked) }
-
-// IsAttended reports whether at least half have come, so that a missing record means an absence. The ticks of a roll
-// call do not count: they are evidence only about the pupils whom the teacher was shown.
-func (t Turnout) IsAttended() bool { return t.IsRecorded() || (!t.Called && t.isHalf(t.Come)) }
-
-// isHalf reports whether n pupils are at least half of the session. Those who may still come count for neither half: at
-// 08:00, 9 of the 10 pupils of the morning are enough, although 22 others start at 13:00.
-func (t Turnout) isHalf(n int) bool { return n > 0 && 2*n >= t.Come+t.Missing }
-
-// IsTaken reports whether the absences are believable: the session is attended, or a roll call has left none unknown.
-func (t Turnout) IsTaken() bool {
-	return t.Missing == 0 || t.IsAttended() || (t.Called && t.Unknown == 0)
-}
-
-func (t Turnout) isInDoubt() bool { return !t.IsTaken() && t.Unknown > 0 }
-
-// FollowsSchool reports whether IsNotTaken depends on SchoolNotTaken.
-func (t Turnout) FollowsSchool() bool { return t.isInDoubt() && t.Due() < MinDue }
-
-// IsNotTaken reports whether the session has absences that nobody has established. A session with fewer than MinDue
-// pupils can be neither taken nor not taken.
-func (t Turnout) IsNotTaken() bool { return t.isInDoubt() && (t.Due() >= MinDue || t.SchoolNotTaken) }
-
-// IsSchoolNotTaken reports whether a day is not taken for the whole school: no session of a class is recorded, and at
-// least MinDue pupils are due at once. turnout returns that of a session on that day. On a usual day, the first
-// class decides.
-func IsSchoolNotTaken(classes []uint64, turnout func(class uint64, session uint8) (Turnout, error)) (bool, error) {
-	var due [MaxSessions]int
-	for _, class := range classes {
-		for i := range due {
-			t, err := turnout(class, uint8(i+1))
-			if err != nil || t.IsRecorded() {
-				return false, err
-			}
-			due[i] += t.Due()
+// hasTrace reports whether a person without an arrival for session i has passed the gate all the same.
+//
+// With sessions from 07:00 to 12:00 and from 13:00 to 16:00, a check-out at 06:52 or 12:05 is a trace for the morning.
+// An arrival at 06:55 is one for the afternoon, until a check-out at 12:05 ends that stay. An arrival at 12:50 is none
+// for the morning, and nor is what follows it.
+func (j *judge) hasTrace(i int, steps []step) bool {
+	s := &j.near[i]
+	var last step
+	for _, x := range steps {
+		if x.minute > s.closes() || (x.Kind == In && x.minute > s.ends()) {
+			break
+		}
+		if x.of.last() >= j.first {
+			last = x
 		}
 	}
-	return slices.Max(due[:]) >= MinDue, nil
+	return last.At != 0 && (i == j.first || last.Kind == In || last.minute > s.starts()+s.Tolerance)
 }
 
-// IsUnknown reports whether an absence that neither a correction nor a roll call establishes is unknown, from the
-// turnouts of the pupil's classes. One class that is taken establishes it.
-func IsUnknown(classes []Turnout) bool {
-	return slices.ContainsFunc(classes, Turnout.IsNotTaken) && !slices.ContainsFunc(classes, Turnout.IsTaken)
+// Turnout counts those members of a group who have one session with the same "absent from".
+//
+// It reads their check-ins as they were recorded, and nothing else. Members on leave count as lacking one. So a note,
+// an observation, a correction or a late arrival never changes the letter of a classmate.
+type Turnout struct {
+	Session    uint8 // counted from 1; 0 in the zero value
+	AbsentFrom Minute
+	Members    int32
+	CheckedIn  int32 // by AbsentFrom
+}
+
+// GateWorked reports whether a missing check-in means an absence: one member has checked in, and at most a quarter have
+// not. In a class of 30, that takes 22 check-ins.
+func (t Turnout) GateWorked() bool {
+	return t.CheckedIn > 0 && !ExceedsQuarter(int(t.Members-t.CheckedIn), int(t.Members))
+}
+
+// ExceedsQuarter reports whether a part is more than a quarter of all, rounded up.
+func ExceedsQuarter(part, all int) bool { return part > (all+3)/4 }
+
+// OwnTurnouts is what one person adds to the turnouts of a day, by session.
+type OwnTurnouts [MaxSessions]Turnout
+
+// OwnTurnouts returns what the person adds to the turnouts of a day.
+func (f *Facts) OwnTurnouts(day Day) OwnTurnouts {
+	if !f.IsMember(day) {
+		return OwnTurnouts{}
+	}
+	var near [maxNear]session
+	j := newJudge(f, day, 0, near[:0])
+	for i := range j.near {
+		j.near[i].fix = Standing{}
+	}
+
+	var records [usualSteps]Sighting
+	var buffer [usualSteps]step
+	seen, _ := j.withinReach(records[:0])
+	return j.turnouts(j.sequence(seen, buffer[:0]))
+}
+
+// turnouts returns OwnTurnouts from steps without claims and corrections.
+func (j *judge) turnouts(steps []step) (own OwnTurnouts) {
+	for i, h := range j.today {
+		own[i] = Turnout{Session: uint8(i + 1), AbsentFrom: h.AbsentFrom, Members: 1}
+		first := slices.IndexFunc(steps, func(x step) bool { return j.arrives(x, j.first+i) })
+		if first < 0 {
+			continue
+		}
+		if x := steps[first]; x.minute < h.AbsentFrom || x.At == j.Zone.At(j.day, h.AbsentFrom) {
+			own[i].CheckedIn = 1
+		}
+	}
+	return own
+}
+
+// Turnouts are those of one group on one day.
+type Turnouts []Turnout
+
+// Add counts a member.
+func (all *Turnouts) Add(own OwnTurnouts) {
+	for _, one := range own {
+		if one.Members == 0 {
+			continue
+		}
+		i := all.index(one.Session, one.AbsentFrom)
+		if i < 0 {
+			*all = append(*all, one)
+			continue
+		}
+		(*all)[i].Members += one.Members
+		(*all)[i].CheckedIn += one.CheckedIn
+	}
+}
+
+// Of returns the turnout of a session, or zero.
+func (all Turnouts) Of(s DatedSession) Turnout {
+	if i := all.index(s.Number, s.AbsentFrom); i >= 0 {
+		return all[i]
+	}
+	return Turnout{}
+}
+
+func (all Turnouts) index(session uint8, absentFrom Minute) int {
+	return slices.IndexFunc(all, func(t Turnout) bool { return t.Session == session && t.AbsentFrom == absentFrom })
 }
 
 // Classes returns the groups of the person on a day that are classes on that day, ascending.
 func (f *Facts) Classes(day Day) []uint64 {
-	return slices.DeleteFunc(f.groupsOn(day), func(g uint64) bool { return f.isDepartment(day, g) })
+	return slices.DeleteFunc(f.GroupsOn(day), func(g uint64) bool { return f.isDepartment(day, g) })
 }
 
 // MainGroups returns the classes of the person on a day, or all groups of a person without a class, ascending.
@@ -120,7 +165,7 @@ func (f *Facts) MainGroups(day Day) []uint64 {
 	if classes := f.Classes(day); len(classes) > 0 {
 		return classes
 	}
-	return f.groupsOn(day)
+	return f.GroupsOn(day)
 }
 
 // InClass reports whether the person is a member of a group on a day on which that is a class.

@@ -1,108 +1,110 @@
 package attendance
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 )
 
-func TestSessionIsNotTakenIfFewerThanHalfHaveCome(t *testing.T) {
-	for name, c := range map[string]struct {
-		Turnout
-		want bool
-	}{
-		"nobody came":                 {Turnout{Missing: 32, Unknown: 32}, true},
-		"one fewer than half came":    {Turnout{Come: 15, Missing: 16, Unknown: 16}, true},
-		"half came":                   {Turnout{Come: 16, Missing: 16, Unknown: 16}, false},
-		"the roll was taken":          {Turnout{Missing: 32, Called: true}, false},
-		"the roll lacked a pupil":     {Turnout{Come: 31, Ticked: 31, Missing: 1, Unknown: 1, Called: true}, true},
-		"and half had checked in":     {Turnout{Come: 31, Ticked: 15, Missing: 1, Unknown: 1, Called: true}, false},
-		"four in an empty school":     {Turnout{Missing: 4, Unknown: 4, SchoolNotTaken: true}, true},
-		"five were due":               {Turnout{Come: 2, Missing: 3, Unknown: 3}, true},
-		"four were due":               {Turnout{Missing: 4, Unknown: 4}, false},
-		"all may still come":          {Turnout{Awaited: 32}, false},
-		"most of the early ones came": {Turnout{Come: 9, Missing: 1, Awaited: 22, Unknown: 1}, false},
-		"none of the early ones came": {Turnout{Missing: 3, Awaited: 29, Unknown: 3}, true},
-		"one absence was entered":     {Turnout{Missing: 5, Unknown: 4}, true},
-		"all absences were entered":   {Turnout{Missing: 32}, false},
-		"nobody was due":              {Turnout{}, false},
+func TestGateHasWorkedIfAtMostAQuarterLackACheckIn(t *testing.T) {
+	for turnout, want := range map[Turnout]bool{
+		{Members: 32}: false, {Members: 32, CheckedIn: 23}: false, {Members: 32, CheckedIn: 24}: true,
+		{Members: 30, CheckedIn: 22}: true, {Members: 4, CheckedIn: 2}: false, {Members: 4, CheckedIn: 3}: true,
+		{Members: 2, CheckedIn: 1}: true, {Members: 1}: false,
 	} {
-		if got := c.IsNotTaken(); got != c.want {
-			t.Errorf("%s: not taken = %t", name, got)
+		if got := turnout.GateWorked(); got != want {
+			t.Errorf("%+v: %t", turnout, got)
 		}
 	}
 }
 
-func TestSchoolIsNotTakenIfNoClassHasHalfOfItsPupils(t *testing.T) {
-	small, empty := Turnout{Missing: 4, Unknown: 4}, Turnout{Come: 2, Missing: 30, Unknown: 30}
-	for name, c := range map[string]struct {
-		classes []Turnout
-		want    bool
-	}{
-		"no class came":             {[]Turnout{small, empty}, true},
-		"one class came":            {[]Turnout{small, empty, {Come: 16, Missing: 16}}, false},
-		"the others have the roll":  {[]Turnout{small, {Come: 32, Ticked: 32, Called: true}}, true},
-		"half a class is corrected": {[]Turnout{small, {Come: 16, Ticked: 16, Missing: 16}}, true},
-		"all classes are small":     {[]Turnout{small, small}, true},
-		"the school is small":       {[]Turnout{small, {}}, false},
+func TestTurnoutCountsOnlyRecordedPunctualCheckIns(t *testing.T) {
+	for events, want := range map[string]string{
+		"in 07:55":                      "1 0",
+		"in 09:00":                      "1 0",
+		"in 09:01":                      "0 0",
+		"in 07:55, out 17:05":           "1 1",
+		"in 12:55":                      "0 1",
+		"in 07:55, fix 1 !07:55 absent": "1 0",
+		"fix 1 in=07:55":                "0 0",
+		"tick 1 08:05, out 12:05":       "0 0",
+		"in 09:30, leave 0 08:00-10:00": "0 0",
 	} {
-		ids := []uint64{0, 1, 2}[:len(c.classes)]
-		got, err := IsSchoolNotTaken(ids, func(id uint64, _ uint8) (Turnout, error) { return c.classes[id], nil })
-		if got != c.want || err != nil {
-			t.Errorf("%s: not taken = %t, %v", name, got, err)
+		f := story(t, twoSessions, events)
+		own := f.OwnTurnouts(storyDay)
+		if got := fmt.Sprint(own[0].CheckedIn, own[1].CheckedIn); got != want || own[0].Members != 1 {
+			t.Errorf("%s: %s, want %s", events, got, want)
 		}
 	}
 }
 
-func TestOneClassThatIsTakenEstablishesAnAbsence(t *testing.T) {
-	empty, small := Turnout{Missing: 30, Unknown: 30}, Turnout{Missing: 2, Unknown: 2}
-	full, called := Turnout{Come: 29, Missing: 1, Unknown: 1}, Turnout{Missing: 30, Called: true}
+func TestTurnoutsKeepOtherHoursApart(t *testing.T) {
+	early, late := story(t, oneSession, "in 06:50"), story(t, nightShift, "out 06:50")
+	var all Turnouts
+	for _, f := range []Facts{early, late, early, late, late} {
+		all.Add(f.OwnTurnouts(storyDay))
+	}
+
+	byDay, atNight := all.Of(DatedSession{storyDay, 1, oneSession[0]}), all.Of(DatedSession{storyDay, 1, nightShift[0]})
+	if byDay.Members != 2 || !byDay.GateWorked() || atNight.Members != 3 || atNight.GateWorked() {
+		t.Errorf("the turnouts are %+v", all)
+	}
+}
+
+func TestAbsenceHasWhatTeachersAndGatesKnow(t *testing.T) {
 	for _, c := range []struct {
-		classes []Turnout
-		want    bool
+		session      uint8
+		events, want string
 	}{
-		{nil, false},
-		{[]Turnout{small}, false},
-		{[]Turnout{empty}, true},
-		{[]Turnout{empty, small}, true},
-		{[]Turnout{empty, full}, false},
-		{[]Turnout{called, empty}, false},
+		{1, "miss 1 08:19", "stated"},
+		{1, "missed 1 09:00", "stated confirmed"},
+		{1, "miss 1 08:19, leave 0 08:00-09:00", ""},
+		{1, "miss 1 09:30, leave 0 08:00-09:00", "stated"},
+		{1, "miss 2 14:00", ""},
+		{1, "fix 1 absent", "stated confirmed"},
+		{1, "fix 1 absent, fix 1 -code", ""},
+		{1, "in 07:55, fix 1 !07:55", "stated confirmed"},
+		{1, "out 07:52", "trace"},
+		{1, "out 12:05", "trace"},
+		{1, "out 12:05, fix 1 ^12:05", ""},
+		{1, "in 12:50, out 15:00", ""},
+		{2, "in 07:55", "trace"},
+		{2, "in 07:55, out 12:05", ""},
+		{2, "in 07:55, out 12:05, out 17:05", "trace"},
+		{2, "in 17:01", ""},
 	} {
-		if got := IsUnknown(c.classes); got != c.want {
-			t.Errorf("%+v: unknown = %t", c.classes, got)
+		f := story(t, twoSessions, c.events)
+		a := f.Absence(storyDay, c.session)
+		var words []string
+		for i, is := range []bool{a.IsStated, a.IsConfirmed, a.HasTrace} {
+			if is {
+				words = append(words, []string{"stated", "confirmed", "trace"}[i])
+			}
+		}
+		if got := strings.Join(words, " "); got != c.want {
+			t.Errorf("session %d after %q: %q, want %q", c.session, c.events, got, c.want)
 		}
 	}
 }
 
-func TestPupilCountsInATurnoutByLetterAndCorrection(t *testing.T) {
-	const day Day = 20_000
-	entered, unknown := Turnout{Missing: 1}, Turnout{Missing: 1, Unknown: 1}
-	for name, c := range map[string]struct {
-		mark  Mark
-		fixes []Correction
-		want  Turnout
+func TestRollCallWithoutObservationsStatesAbsences(t *testing.T) {
+	const listed, other = 1, 2
+	for _, c := range []struct {
+		call RollCall
+		user uint64
+		want string
 	}{
-		"present":             {Mark{Code: Present}, nil, Turnout{Come: 1}},
-		"late":                {Mark{Code: Late}, nil, Turnout{Come: 1}},
-		"sick":                {Mark{Code: Sick}, nil, Turnout{}},
-		"sent home":           {Mark{Code: Sick, ArrivedAt: 1}, nil, Turnout{Come: 1}},
-		"visit on a day off":  {Mark{Code: NoSchool, ArrivedAt: 1}, nil, Turnout{}},
-		"not yet":             {Mark{Code: NotYet}, nil, Turnout{Awaited: 1}},
-		"absent":              {Mark{Code: Absent}, nil, unknown},
-		"corrected to absent": {Mark{Code: Absent, ArrivedAt: 1}, []Correction{{Code: Absent}}, entered},
-		"no arrival counts":   {Mark{Code: Absent}, []Correction{{In: Override{true, NoTime}}}, entered},
-		"arrival discarded":   {Mark{Code: Absent}, []Correction{{After: 1, Discards: []Discard{{In, 1}}}}, entered},
-		"departure discarded": {Mark{Code: Absent}, []Correction{{After: 1, Discards: []Discard{{Out, 1}}}}, unknown},
-		"letter taken back": {
-			Mark{Code: Absent}, []Correction{{After: 1, Code: Absent}, {After: 2, Clears: CodePart}}, unknown,
-		},
+		{RollCall{}, listed, "absent true"},
+		{RollCall{}, other, " true"},
+		{RollCall{ByName: true}, listed, "absent true"},
+		{RollCall{ByName: true}, other, " false"},
+		{RollCall{ByName: true, IsObserved: true}, listed, "absent false"},
 	} {
-		var f Facts
-		for _, fix := range c.fixes {
-			fix.Day, fix.Session = day, 1
-			f.Entered = append(f.Entered, Fact{Content: fix})
-		}
-		if got := f.Turnout(day, 1, c.mark); got != c.want {
-			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
+		c.call.Missing = []uint64{listed}
+		o, ok := c.call.Observation(c.user)
+		if got := fmt.Sprintf("%s %t", o.Saw, ok); got != c.want {
+			t.Errorf("%+v about %d: %q, want %q", c.call, c.user, got, c.want)
 		}
 	}
 }

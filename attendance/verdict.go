@@ -54,7 +54,7 @@ const (
 	NotInClass   // the person was at school, and missing at the roll call
 	OnLeave      // the person has leave for some hours of the session
 	WasSentHome  // in place of OnLeave, if that decides the letter
-	NotTaken     // the absence is unknown; see Turnout. It depends on the class, so Judge never sets it
+	NotTaken     // the absence is unknown; see Absence. It depends on the class, so Judge never sets it
 )
 
 var flagNames = [...]string{

@@ -147,9 +147,6 @@ func (w *writer) tryBatch(ctx context.Context, from, to position, term uint64, c
 		if err := advance(ctx, tx, from, to, term, c); err != nil {
 			return err
 		}
-		if err := restartAfterNewRole(ctx, tx, c.events); err != nil {
-			return err
-		}
 		if parkRefused {
 			before, err := countParked(ctx, tx)
 			if err != nil {

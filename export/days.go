@@ -14,7 +14,7 @@ import (
 // Bounds of one step of attendance_days.
 const (
 	maxDayEvents = 5_000 // events that are examined
-	maxDayUsers  = 10    // users whose days are all judged again
+	maxDayUsers  = 10    // users whose own days are judged again
 	maxDayRows   = 8_000 // users times days of the sweep
 )
 
@@ -88,7 +88,7 @@ func (r *runner) exportDays(ctx context.Context, term uint64) (err error) {
 			if err := advance(ctx, tx, *r.pos, *r.pos, term, &chunk{}); err != nil {
 				return err
 			}
-			return r.writeDays(ctx, tx, &step)
+			return r.writeDays(ctx, tx, step)
 		})
 	}
 	r.days = &step.next // after an error, attach discards it
@@ -130,15 +130,14 @@ func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
 	if c.history != historyOf(m) || c.basis != basisOf(tx) || c.seq+1 < m.FirstSeq || c.seq > m.Seq {
 		c = daysCursor{history: historyOf(m), seq: m.Seq, basis: basisOf(tx), oldest: c.oldest}
 	}
-	users, err := c.examine(tx, cal)
-	if err != nil {
+	if step.ranges, err = c.examine(tx, cal); err != nil {
 		return step, err
 	}
 	last := cal.lastFinished(m.Clock)
 	c.oldest = min(c.oldest, cal.first)
 	c.through = min(max(c.through, c.oldest-1), last)
-	for _, user := range users {
-		step.ranges = append(step.ranges, dayRange{user: user, days: attendance.Period{Since: cal.first, Until: c.through + 1}})
+	for i := range step.ranges {
+		step.ranges[i].days.Until = c.through + 1
 	}
 	if c.through < last {
 		until := min(c.through+attendance.Day(max(1, maxDayRows/m.NextUser)), last) + 1
@@ -156,23 +155,20 @@ func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
 }
 
 // examine moves the cursor over new events. It lowers through to before the days that they may have changed for anyone,
-// and returns the users whose own facts have changed.
-func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (users []uint64, err error) {
+// and returns the ranges of the users whose own facts have changed. Those have no end yet.
+func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (ranges []dayRange, err error) {
 	events, err := readEvents(tx, c.seq, maxDayEvents)
 	for _, e := range events {
-		user, since := cal.firstChange(e)
-		switch {
-		case since > c.through:
-		case user == 0:
-			c.through = max(0, since-1)
-		case len(users) == maxDayUsers:
-			return users, nil
-		default:
-			users = attendance.Union(users, []uint64{user})
+		own, all := cal.firstChange(e)
+		if own <= c.through && own < all {
+			if len(ranges) == maxDayUsers {
+				return ranges, nil
+			}
+			ranges = append(ranges, dayRange{user: e.Effect(cal.zone).Users[0], days: max(own, cal.first).Onwards()})
 		}
-		c.seq = e.Seq
+		c.seq, c.through = e.Seq, min(c.through, max(0, all-1))
 	}
-	return users, err
+	return ranges, err
 }
 
 // calendar bounds the days that have letters.
@@ -216,53 +212,36 @@ func (cal calendar) lastFinished(at attendance.Millis) attendance.Day {
 	return max(0, day-1)
 }
 
-// firstChange returns the first day whose rows an event may change, or Forever. user is 0 unless it is enough to judge
-// that person first; see [writer.writeDays].
+// firstChange returns the first day whose rows an event may change for the one user whom it is about, and that for
+// everyone. Each is Forever for none.
 //
 // A sweep over all days may take minutes, so the export narrows the effect of frequent events by what it knows.
-func (cal calendar) firstChange(e attendance.Event) (user uint64, since attendance.Day) {
+func (cal calendar) firstChange(e attendance.Event) (own, all attendance.Day) {
+	const none = attendance.Forever
 	effect := e.Effect(cal.zone)
 	if !effect.Letters {
-		return 0, attendance.Forever
+		return none, none
 	}
 
 	switch d := e.Detail.(type) {
 	case attendance.Tap: // An arrival of this morning leaves yesterday as it is.
 		cal.latest = attendance.LastDeparture(cal.latest) // A check-out may prove a stay until then.
-		return 0, cal.lastFinished(d.Span().From) + 1
-	case attendance.UserChange: // Only a new role changes the past; see restartAfterNewRole.
-		return 0, cal.lastFinished(e.At)
+		return none, cal.lastFinished(d.Span().From) + 1
+	case attendance.UserChange: // A new role holds for the past, and a deactivation changes the lists from its day on.
+		return effect.Days.Since, cal.lastFinished(e.At)
 	case attendance.GroupChange: // Lists change from their day on.
 		if e.Type != attendance.GroupDeleted {
-			return 0, cal.lastFinished(e.At)
+			return none, cal.lastFinished(e.At)
 		}
-	case attendance.Fact: // A note changes not_taken of the classmates only on days on which its pupil's row changes.
-		if d.Kind() == attendance.NoteFact {
-			user = d.Subject()
+	case attendance.Fact: // No turnout reads these kinds.
+		if d.Kind() == attendance.ObservationFact {
+			return d.Days().Since, none
 		}
-	}
-	return user, effect.Days.Since
-}
-
-// restartAfterNewRole makes the sweep start again if an event changes the role of a user, because only pupils count for
-// the flags. The event lacks the former role, so this runs before the table of users gets the new one.
-func restartAfterNewRole(ctx context.Context, tx *sql.Tx, events []attendance.Event) error {
-	const restart = `UPDATE hadir_days SET through = ? WHERE EXISTS (SELECT 1 FROM users WHERE id = ? AND role <> ?)`
-	for _, e := range events {
-		if !isUserUpdate(e) {
-			continue
-		}
-		d, _ := e.Detail.(attendance.UserChange)
-		_, err := tx.ExecContext(ctx, restart, sqlDate(firstDay), int64(d.User.ID), d.User.Role.String())
-		if err != nil {
-			return err
+		if d.IsAboutLetters() {
+			return effect.Days.Since, none
 		}
 	}
-	return nil
-}
-
-func isUserUpdate(e attendance.Event) bool {
-	return e.Type == attendance.UserUpdated || e.Type == attendance.UserDeactivated
+	return none, effect.Days.Since
 }
 
 // judgeDays returns the rows of a user, or of all users for 0.
@@ -302,16 +281,11 @@ func judgeDays(tx *store.ReadTx, user uint64, days attendance.Period) (map[dayKe
 	return rows, nil
 }
 
-// writeDays writes the rows and the cursor of a step. Where the row of one user has changed, the flags of the
-// classmates may change, too, so it lowers the cursor to before that day.
-func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step *daysStep) error {
+// writeDays writes the rows and the cursor of a step.
+func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step daysStep) error {
 	for _, part := range append(step.ranges, dayRange{days: step.unfinished}) {
-		changed, err := w.writeRange(ctx, tx, part, step.asOf)
-		if err != nil {
+		if err := w.writeRange(ctx, tx, part, step.asOf); err != nil {
 			return err
-		}
-		if part.user != 0 {
-			step.next.through = max(0, min(step.next.through, changed-1))
 		}
 	}
 	c := step.next
@@ -320,16 +294,14 @@ func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step *daysStep) erro
 }
 
 // writeRange writes only the rows that differ, so as_of_seq shows when a letter last changed. It consumes part.rows.
-// For the range of one user, it returns the first day whose rows have changed, or Forever.
-func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf uint64) (attendance.Day, error) {
+func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf uint64) error {
 	where, args := ` WHERE date BETWEEN ? AND ?`, []any{sqlDate(part.days.Since), sqlDate(part.days.Until - 1)}
 	if part.user != 0 {
 		where, args = where+` AND user_id = ?`, append(args, int64(part.user))
 	}
-	first := attendance.Forever
 	if len(part.rows) == 0 && part.user == 0 {
 		_, err := tx.ExecContext(ctx, `DELETE FROM attendance_days`+where, args...)
-		return first, err
+		return err
 	}
 	type stored struct {
 		dayKey
@@ -344,7 +316,7 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 	for s, err := range queryRows(ctx, tx, columns, query+where, args...) {
 		switch want, ok := changed[s.dayKey]; {
 		case err != nil:
-			return first, err
+			return err
 		case !ok:
 			gone = append(gone, s.dayKey)
 		case want == s.letter:
@@ -354,16 +326,14 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 	for _, k := range gone {
 		const del = `DELETE FROM attendance_days WHERE date = ? AND user_id = ? AND session = ?`
 		if _, err := tx.ExecContext(ctx, del, sqlDate(k.day), int64(k.user), int64(k.session)); err != nil {
-			return first, err
+			return err
 		}
-		first = min(first, k.day)
 	}
 	var rows [][]any
 	for k, l := range changed {
 		rows = append(rows, []any{
 			int64(k.user), sqlDate(k.day), int64(k.session), l.code, int64(l.late), int64(asOf), sqlBool(l.notTaken),
 		})
-		first = min(first, k.day)
 	}
-	return first, w.upsertRows(ctx, tx, daysTable, rows)
+	return w.upsertRows(ctx, tx, daysTable, rows)
 }

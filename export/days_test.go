@@ -29,7 +29,7 @@ func everyDay(since attendance.Day, sessions ...attendance.Hours) attendance.Sch
 // newClass returns a runner for three pupils who have school on each day.
 func newClass(t *testing.T) *testRunner { return newClassOf(t, 1, 2, 3) }
 
-// newFullClass is newClass with just enough pupils for a session that is not taken.
+// newFullClass is newClass with five pupils, so that its gate works from three check-ins on.
 func newFullClass(t *testing.T) *testRunner { return newClassOf(t, 1, 2, 3, 4, 5) }
 
 func newClassOf(t *testing.T, pupils ...uint64) *testRunner {
@@ -158,13 +158,14 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 		attendance.SpecialDay{Name: "B", Dates: dates, Sessions: sessions, Groups: []uint64{group}},
 	}).Draw(t, "fact")}
 	update, review := fact, uint64(1)
+	var seq uint64
 	r.read(func(tx *store.ReadTx) error {
 		old, _ := tx.Fact(fact.Kind(), 1) // without one, the command is refused
 		update.ID, update.Seq = 1, old.Seq
 		if old.Content != nil && old.Subject() != fact.Subject() && old.Kind() != attendance.AssignmentFact {
 			update.Content = old.Content
 		}
-		review = append(tx.Open(0, 1), review)[0]
+		review, seq = append(tx.Open(0, 1), review)[0], tx.Meta().Seq
 		return nil
 	})
 	params := attendance.DefaultParams()
@@ -181,8 +182,18 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 		attendance.PutGroup{GroupID: group, RemoveMembers: []uint64{user}}, attendance.PutUser{UserID: user, Active: new(group == 1)},
 		attendance.SetParams{Params: params}, attendance.SetClock{Clock: now - age},
 		attendance.PutFact{Content: attendance.RollCall{GroupID: 1, Day: day, Session: 1}},
+		observe(user, day, []attendance.Code{attendance.Present, attendance.Absent}[group-1], seq),
 		attendance.PutUser{UserID: user, Role: []attendance.Role{attendance.Student, attendance.Teacher}[group-1]},
 	}).Draw(t, "command")
+}
+
+// observe returns a roll of class X that has ticked or missed one pupil. seq is that of the newest event.
+func observe(user uint64, day attendance.Day, saw attendance.Code, seq uint64) attendance.Body {
+	at := attendance.DefaultParams().Zone.At(day, 8*60)
+	look := attendance.Look{Session: attendance.DatedSession{Day: day, Number: 1}, At: at}
+	roll := attendance.PutRoll{Seq: seq, Call: attendance.RollCall{GroupID: 1, Day: day, Session: 1, IsObserved: true}}
+	roll.Reason, roll.Observations.Added = "x", []attendance.Observation{look.Observation(user, 1, saw)}
+	return roll
 }
 
 func TestLettersInSQLEqualThoseOfTheState(t *testing.T) {
@@ -250,9 +261,10 @@ func TestDeletedSchoolYearLeavesNoLetters(t *testing.T) {
 	}
 }
 
-func TestOneEventChangesTheFlagsOfAWholeClass(t *testing.T) {
+func TestOneEventChangesTheFlagsOfItsPupilOrOfTheClass(t *testing.T) {
 	put := func(c attendance.Content) attendance.Body { return attendance.PutFact{Content: c} }
 	dates := attendance.Dates{First: monday, Last: monday}
+	const later attendance.Millis = 5 * 24 * 3_600_000
 	month := monday.Month()
 	signed := attendance.Line{UserID: 4, Days: slices.Repeat([]attendance.Letters{{attendance.Absent}}, month.Len())}
 	closing := attendance.Closing{
@@ -265,20 +277,23 @@ func TestOneEventChangesTheFlagsOfAWholeClass(t *testing.T) {
 		"no change": {attendance.Audit{Action: "noise"}, "00111"},
 		"roll call": {put(attendance.RollCall{GroupID: 1, Day: monday, Session: 1}), "00000"},
 		"closing":   {put(closing), "00101"},
-		"too few are due": {
-			put(attendance.Note{UserID: 5, Dates: dates, Code: attendance.Sick, State: attendance.Approved}), "00000",
+		"note": {
+			put(attendance.Note{UserID: 5, Dates: dates, Code: attendance.Sick, State: attendance.Approved}), "00110",
 		},
-		"half have come": {
+		"correction": {
 			put(attendance.Correction{UserID: 3, Day: monday, Session: 1, Code: attendance.Present, Reason: "x"}),
-			"00000",
+			"00011",
 		},
-		"a pupil is a teacher": {attendance.PutUser{UserID: 1, Role: attendance.Teacher}, "00000"},
+		"new role": {attendance.PutUser{UserID: 1, Role: attendance.Teacher}, "00111"},
+		"punctual check-in": {
+			attendance.CheckIn{UserID: 3, Kind: attendance.In, Recorded: true, Age: later}, "00000",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newFullClass(t)
 			flags := func() string { return strings.Join(r.letters("not_taken")[:5], "") }
 			r.do(attendance.CheckIn{UserID: 1, Kind: attendance.In}, attendance.CheckIn{UserID: 2, Kind: attendance.In})
-			r.school.Advance(5 * 24 * time.Hour)
+			r.school.Advance(later.Duration())
 			r.do(attendance.BeginDay{})
 			if got := flags(); got != "00111" {
 				t.Fatalf("Monday's flags are %s at first", got)

@@ -33,8 +33,8 @@
 // attendance_days is derived from the state, not from single events, and has a cursor of its own in hadir_days
 // (days.go): the days up to through reflect all events up to seq. After each batch that is not full, one step
 //
-//  1. examines new events. A note or a correction has all days of its person judged again; any other change of the past
-//     lowers through. So does a row of that person that has changed, because the flag not_taken depends on classmates.
+//  1. examines new events. A note, a correction, an observation or a new role has the days of its person judged again.
+//     Any other change of the past lowers through, because the flag not_taken depends on the check-ins of classmates.
 //  2. judges some days after through, up to the last finished one, and writes the rows that differ.
 //
 // Rows and cursor change in one fenced transaction. A step may be repeated, and a missing cursor starts at the first day.

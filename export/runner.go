@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
-	"slices"
 	"sync"
 	"time"
 
@@ -194,9 +193,6 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 		return false, err
 	}
 	r.pos = &next
-	if slices.ContainsFunc(c.events, isUserUpdate) {
-		r.days = nil // The batch may have changed the stored cursor.
-	}
 	r.publish(func(s *report.Status) {
 		s.Watermark = next.seq
 		s.Exported += uint64(res.events)

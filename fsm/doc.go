@@ -52,8 +52,9 @@
 //   - Users cannot decide about themselves, whatever their role is.
 //   - Every assignment names a schedule that exists.
 //   - A group has at most one roll call in a session. Its time is that of the replicated clock.
-//   - A roll stores its roll call, notes and corrections together, or none of them.
-//   - A teacher has one lesson with a group at a time. It is stored with its requests for leave, or not at all.
+//   - A roll stores its roll call, observations, notes and corrections together, or none of them.
+//   - A teacher has one lesson with a group at a time. It is stored with its observations and requests for leave, or
+//     not at all. The observations of a closed month never change.
 //   - The revisions of a group's month are numbered without gaps, and never change. Their letters are the sender's.
 //   - An offline check-in of a device is decided at its own time. That of a user is a claim: an open review that
 //     takes no part in the rule until a person accepts it.

@@ -7,8 +7,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// putLesson stores a lesson with the requests for leave that its reports become, all of them or none. Each has its own
-// event. That of the lesson is the last, and is the decision.
+// putLesson stores a lesson with its observations and the requests for leave that its reports become, all of them or
+// none. Each has its own event. That of the lesson is the last, and is the decision.
 func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendance.Outcome, error) {
 	var before attendance.Lesson
 	typ := attendance.FactCreated
@@ -45,17 +45,31 @@ func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendan
 			return attendance.Outcome{}, err
 		}
 	}
-	l.Reports = nil
-	return a.saveFact(typ, attendance.Fact{ID: b.ID, Content: l})
+
+	id := b.ID
+	if id == 0 {
+		if id, err = a.NewFactID(attendance.LessonFact); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
+	if err := a.changeObservations(l.Observations, id); err != nil {
+		return attendance.Outcome{}, err
+	}
+	l.Reports, l.Observations = nil, attendance.ObservationChanges{}
+	return a.saveFact(typ, attendance.Fact{ID: id, Content: l})
 }
 
-// deleteLesson deletes a lesson, and withdraws its requests that still wait.
+// deleteLesson deletes a lesson with its observations, and withdraws its requests that still wait.
 func (a *applier) deleteLesson(f attendance.Fact, l attendance.Lesson) (attendance.Outcome, error) {
 	outdated, err := a.outdatedRequests(f.ID, l, attendance.Lesson{})
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
 
+	isOwn := func(o attendance.Observed) bool { return o.LessonID == f.ID }
+	if err := a.deleteObservations(l.Pupils(), l.Days().Widen(1), isOwn); err != nil {
+		return attendance.Outcome{}, err
+	}
 	if err := errors.Join(a.withdrawRequests(outdated), a.DeleteFact(f)); err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -72,7 +86,7 @@ func (a *applier) checkLesson(before, l attendance.Lesson) (attendance.Reason, e
 	}
 
 	people := append(l.Pupils(), l.TeacherID, l.ForID)
-	if slices.Max(people) >= a.Meta().NextUser { // Users are never deleted.
+	if slices.Max(people) >= a.Meta().NextUser || a.namesUnknownUser(l.Observations) { // Users are never deleted.
 		return attendance.UnknownUser, nil
 	}
 	return attendance.NoReason, nil

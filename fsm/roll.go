@@ -21,7 +21,16 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 	}
 
 	call.At = a.Meta().Clock
-	if before, ok := old.Content.(attendance.RollCall); ok && call.Afterwards && !before.Afterwards {
+	before, _ := old.Content.(attendance.RollCall)
+	if before.IsObserved && !call.IsObserved { // The list of a program replaces the misses, and leaves the ticks.
+		isMiss := func(o attendance.Observed) bool {
+			return o.IsOfRoll() && o.GroupID == call.GroupID && o.Session == call.Session && !o.IsTick()
+		}
+		if err := a.deleteObservations(before.Missing, call.Days(), isMiss); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
+	if replaces && call.Afterwards && !before.Afterwards {
 		// A pupil who was not in class on Monday at 07:20 keeps that remark when Monday is mended on Tuesday.
 		call.At, call.Afterwards = before.At, false
 	}
@@ -49,6 +58,9 @@ func (a *applier) putRoll(b attendance.PutRoll) (attendance.Outcome, error) {
 			return attendance.Outcome{}, err
 		}
 	}
+	if err := a.changeObservations(b.Observations, 0); err != nil {
+		return attendance.Outcome{}, err
+	}
 	return a.putRollCall(b.Call)
 }
 
@@ -56,6 +68,9 @@ func (a *applier) putRoll(b attendance.PutRoll) (attendance.Outcome, error) {
 func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ attendance.Reason, _ error) {
 	if _, ok, err := found(a.Group(b.Call.GroupID)); !ok {
 		return nil, attendance.UnknownGroup, err
+	}
+	if a.namesUnknownUser(b.Observations) {
+		return nil, attendance.UnknownUser, nil
 	}
 	if outdated, err := a.isOutdated(b); outdated || err != nil {
 		return nil, attendance.FactChanged, err
@@ -87,7 +102,8 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 	return facts, attendance.NoReason, nil
 }
 
-// isOutdated reports whether the roll call, or a fact about one of its people on its day, is newer than a roll.
+// isOutdated reports whether the roll call, or a note or a correction about one of its people on its day, is newer than
+// a roll. The newer observation of a lesson does no harm: the result is that of a roll that came first.
 func (a *applier) isOutdated(b attendance.PutRoll) (bool, error) {
 	call, _, err := found(a.RollCall(b.Call.GroupID, b.Call.Day, b.Call.Session))
 	if err != nil || call.Seq > b.Seq {

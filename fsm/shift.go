@@ -87,6 +87,8 @@ func (a *applier) stepShift(s *attendance.Shift) error {
 		switch d := e.Detail.(type) {
 		case attendance.Tap:
 			err = a.shiftCheckIn(*s, e, d)
+		case attendance.Fact:
+			err = a.shiftObservation(d, s.By)
 		case attendance.UserChange:
 			err = a.shiftInactiveDays(d.User.ID, a.dayShift(e, s.By))
 		default:

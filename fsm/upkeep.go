@@ -77,8 +77,19 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if old && b.Level >= attendance.ChoiceLevel {
 		err = a.Hold()
 	}
+	err = errors.Join(err, a.noteNewRules(b.Level))
 	a.SetMeta(func(m *store.Meta) { m.Level = b.Level })
 	return attendance.NoReason, err
+}
+
+// noteNewRules sets [attendance.NewRulesItem] if a school that has letters reaches ObservationLevel.
+func (a *applier) noteNewRules(level uint32) error {
+	m := a.Meta()
+	hasLetters := m.Groups > 0 && a.Params().CountsFrom <= a.DayAt(m.Clock)
+	if !hasLetters || m.Level >= attendance.ObservationLevel || level < attendance.ObservationLevel {
+		return nil
+	}
+	return a.PutItem(attendance.Item{Name: attendance.NewRulesItem, Value: []byte("true"), Version: m.Seq})
 }
 
 func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error) {

@@ -154,8 +154,6 @@ var probes = map[string]probe{
 	"POST /note-batches/{id}": button("/note-batches/{batch}", "state=approved&seq=999"),
 	"GET /notes/{id}/slip":    {path: "/notes/{user}/slip"},
 
-	"POST /people/{id}/corrections": button("/people/{user}/corrections", "code=present&reason=x&date="+monday),
-
 	"POST /people/{id}/sent-home":              button("/people/{user}/sent-home", "first="+monday),
 	"POST /people/{id}/days/{date}/departures": button(personDay+"/departures", "form=permit"),
 	"POST /people/{id}/days/{date}/notes/end":  button(personDay+"/notes/end", "id={user}&seq=999&last="+tuesday),
@@ -444,7 +442,7 @@ var probes = map[string]probe{
 	"POST /admin/places":                               button("", "name=Kampus&radius_m=100&corners=-6.2,106.8"),
 	"POST /admin/places/delete":                        button("", "delete=1"),
 	"POST /admin/aside":                                button("", "aside=kiosk"),
-	"POST /admin/old-drafts":                           button("", ""),
+	"POST /admin/new-rules":                            button("", ""),
 	"POST /admin/first-day":                            button("", "counts_from="+tuesday),
 	"POST /admin/promotion/graduates":                  button("", ""),
 	"POST /admin/duties/fill":                          button("", "teacher.principal=2&first.principal="+monday),

@@ -54,6 +54,7 @@ func TestTeachersFirstPageHasOnlyTheMissingPupils(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "06:50")
+	s.callRolls(1, "2026-11-02", monday)
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)
 	s.wantWords(teacherID, "/", "X-1 · 1 of 2 here", "Budi absent 19 days in a row", "!Ani", "!Citra")
 

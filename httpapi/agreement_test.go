@@ -78,11 +78,16 @@ func anyEvent(random *rand.Rand, today string) (request, body string) {
 	return "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, user)
 }
 
-// codes returns the letters of a user on a day, by the API.
+// codes returns the letters of a user on a day, by the API. An unknown one is "not_taken", as on the pages.
 func (s school) codes(user int, day string) (codes []string) {
 	s.t.Helper()
 	var page struct {
-		Items []struct{ Sessions []struct{ Code string } }
+		Items []struct {
+			Sessions []struct {
+				Code  string
+				Flags []string
+			}
+		}
 	}
 	request := fmt.Sprintf("GET /days?user_id=%d&date=%s", user, day)
 	if err := json.Unmarshal(s.must(adminID, request, "").body, &page); err != nil {
@@ -90,7 +95,22 @@ func (s school) codes(user int, day string) (codes []string) {
 	}
 	for _, item := range page.Items {
 		for _, m := range item.Sessions {
+			if slices.Contains(m.Flags, "not_taken") {
+				m.Code = "not_taken"
+			}
 			codes = append(codes, m.Code)
+		}
+	}
+	return codes
+}
+
+// codesOn returns the letters of a row on a day, as codes does.
+func (r sheetRow) codesOn(day string) []string {
+	number, _ := strconv.Atoi(day[8:])
+	codes := slices.Clone(r.Days[number-1])
+	for _, n := range r.NotTaken {
+		if n.Date == day {
+			codes[n.Session-1] = "not_taken"
 		}
 	}
 	return codes
@@ -132,11 +152,10 @@ func (s school) wantDaysToAgree() {
 			for _, letter := range letterOnPage.FindAllStringSubmatch(cell, -1) {
 				inMonth = append(inMonth, letter[1])
 			}
-			number, _ := strconv.Atoi(day[8:])
 			for _, sheet := range sheets {
 				for _, row := range sheet.Rows {
 					if row.Name == name {
-						inRecap = append(inRecap, row.Days[number-1]...)
+						inRecap = append(inRecap, row.codesOn(day)...)
 					}
 				}
 			}

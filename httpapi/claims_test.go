@@ -90,9 +90,9 @@ func TestClaimAfterClosingLeavesTheGatesDeparture(t *testing.T) {
 	s.setClock(monday, "20:00")
 	gate("in", monday, "06:55")(s)
 	s.must(aniID, "POST /checkins", offline("out", monday, "11:45"))
-	s.wantAni(monday, "present -15 left_early/absent")
+	s.wantAni(monday, "present -15 left_early/"+unknown)
 	gate("out", monday, "09:00")(s)
-	s.wantAni(monday, "present -180 left_early/absent")
+	s.wantAni(monday, "present -180 left_early/"+unknown)
 }
 
 func TestClaimShowsThatItsPhoneWasOnlineAndOthersCheckedIn(t *testing.T) {
@@ -133,7 +133,7 @@ func TestOutageOmitsAPupilWhomTheGateHasSeenOrWhoClaimsHoursLater(t *testing.T) 
 
 func TestOutageIsDecidedInOneAction(t *testing.T) {
 	t.Parallel()
-	for decision, want := range map[string]string{"accept": "present", "reject": "absent"} {
+	for decision, want := range map[string]string{"accept": "present", "reject": unknown} {
 		t.Run(decision, func(t *testing.T) {
 			s := newCampus(t)
 			s.setClock(tuesday, "08:30")

@@ -92,7 +92,8 @@ func TestScenariosOfCorrections(t *testing.T) {
 			fill("in=06.55"), shows("in", "06:55"), fill("out=11:30"), is("present -165 left_early corrected"),
 			fill("code=sick"), shows("code", "sick"), fill("out=12:00"), is("sick corrected"),
 			fill("in=07:30"), is("late 30 -135 left_early corrected"), fill("out="), is("late 30 corrected"),
-			fill("code=absent"), fill("code="), is("late 30 corrected"), fill("in="), is("absent corrected"),
+			fill("code=absent"), fill("code="), is("late 30 corrected"),
+			fill("in="), is("absent corrected not_taken"),
 		},
 		"an old form keeps the work of another teacher": {
 			func(s school) {
@@ -193,7 +194,7 @@ func TestClosedMonthOffersNoDeletion(t *testing.T) {
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":1}`)
 	wantAbsent(t, s.page(adminID, anisMonday), `name="delete"`)
 	fill("code=")(s)
-	s.wantAni(monday, "absent corrected")
+	s.wantAni(monday, "absent corrected not_taken")
 }
 
 func TestRecapCountsAStayAcrossTwoSessions(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -111,6 +112,38 @@ func (s school) letters(query string) string {
 	return strings.NewReplacer(" 0", "", " offline", "", " no_check_out", "").Replace(strings.Join(days, ", "))
 }
 
+// The letter "?" in the result of letters. An absence has it in a class without punctual check-ins and without a roll.
+const (
+	unknown     = "absent not_taken"
+	bothUnknown = unknown + "/" + unknown
+)
+
+// callRolls stores a roll call without letters for each session of some days, so that the absences of a class are A.
+func (s school) callRolls(class uint64, first, last string, missing ...uint64) {
+	s.t.Helper()
+	since, errFirst := attendance.ParseDay(first)
+	through, errLast := attendance.ParseDay(last)
+	if err := errors.Join(errFirst, errLast); err != nil {
+		s.t.Fatal(err)
+	}
+
+	var calls []attendance.Body
+	for day := since; day <= through; day++ {
+		for session := uint8(1); session <= attendance.MaxSessions; session++ {
+			call := attendance.RollCall{GroupID: class, Day: day, Session: session, Missing: missing}
+			calls = append(calls, attendance.PutFact{Content: call})
+		}
+	}
+	s.node.setUpAll(s.t, calls...)
+}
+
+// letGateWork delivers Budi's punctual card of Monday, so that Ani has A without one.
+func (s school) letGateWork() {
+	s.t.Helper()
+	const card = `{"user_id":4,"type":"in","offline":true,"client_time":%q}`
+	s.must(deviceID, "POST /checkins", fmt.Sprintf(card, local(monday, "06:50")))
+}
+
 // wantAni checks Ani's letters on a day, which further parameters may follow.
 func (s school) wantAni(day, want string) {
 	s.t.Helper()
@@ -143,11 +176,14 @@ func TestScenariosOfTheLetter(t *testing.T) {
 	is := func(want string) step { return expect(monday, want) }
 	asOf := func(clock, want string) step { return expect(monday+"&as_of="+local(monday, clock), want) }
 	for name, steps := range map[string][]step{
-		"07:10:59 is present":        {in("07:10:59"), is("present")},
-		"07:11 is late by 11":        {in("07:11"), is("late 11")},
-		"before the first window":    {in("05:25"), is("present")},
-		"the evening is no arrival":  {in("19:00"), is("absent")},
-		"not yet, absent, then late": {asOf("07:59:59", "not_yet"), asOf("08:00", "absent"), in("09:05"), asOf("07:00", "late 125")},
+		"07:10:59 is present":       {in("07:10:59"), is("present")},
+		"07:11 is late by 11":       {in("07:11"), is("late 11")},
+		"before the first window":   {in("05:25"), is("present")},
+		"the evening is no arrival": {in("19:00"), is(unknown)},
+		"not yet, absent, then late": {
+			school.letGateWork, asOf("07:59:59", "not_yet"), asOf("08:00", "absent"),
+			in("09:05"), asOf("07:00", "late 125"),
+		},
 		"out 11:00 on Friday and on Monday": {
 			gate("in", friday, "06:50"), gate("out", friday, "11:00"), expect(friday, "present"),
 			in("06:50"), gate("out", monday, "11:00"), is("present -195 left_early"),
@@ -162,7 +198,9 @@ func TestScenariosOfTheLetter(t *testing.T) {
 			in("18:00"), gate("out", tuesday, "06:00"), is("present -60 left_early"),
 			gate("out", tuesday, "07:10"), gate("in", tuesday, "13:55"), is("present"), expect(tuesday, "present"),
 		},
-		"two sessions": {hoursOn(monday, splitDay), in("06:55"), is("present/absent"), in("13:20"), is("present/late 20")},
+		"two sessions": {
+			hoursOn(monday, splitDay), in("06:55"), is("present/" + unknown), in("13:20"), is("present/late 20"),
+		},
 		"flood, with a tolerance of 45": {
 			in("07:46"), hoursOn(monday, `[{"start":"07:00","tolerance":45,"end":"14:15"}]`), is("late 46"),
 			func(s school) {
@@ -171,13 +209,15 @@ func TestScenariosOfTheLetter(t *testing.T) {
 			is("present"), in("07:25"), is("present"),
 		},
 		"note approved after the absence was shown": {
+			school.letGateWork,
 			enter("POST /notes", `{"user_id":3,"first":"2026-11-23","last":"2026-11-29","code":"sick","state":"requested"}`), is("absent"),
 			enter("PATCH /notes/1", `{"state":"approved"}`), is("sick"), expect(sunday, "no_school"),
 			gate("in", tuesday, "06:58"), expect(tuesday, "present came_although_excused"),
 		},
 		"a group's holiday comes before later hours for all": {
 			enter("POST /special-days", `{"name":"Ujian","first":"2026-11-23","kind":"off","groups":[1]}`),
-			hoursOn(monday, splitDay), is("no_school"), enter("PATCH /special-days/1", `{"groups":[2]}`), is("absent/absent"),
+			hoursOn(monday, splitDay), is("no_school"),
+			enter("PATCH /special-days/1", `{"groups":[2]}`), is(bothUnknown),
 		},
 		"person before group before site": {
 			enter("POST /schedules", `{"name":"Siang",`+weekFrom(monday, laterDay)+`}`), in("07:25"),
@@ -185,7 +225,7 @@ func TestScenariosOfTheLetter(t *testing.T) {
 			enter("POST /assignments", `{"group_id":1,"schedule_id":2,"since":"2026-11-02"}`), is("late 25"),
 			enter("PATCH /assignments/2", `{"until":"2026-11-23"}`), is("present"),
 		},
-		"no letter without a group": {expect("2026-10-31", ""), expect("2026-11-02", "absent")},
+		"no letter without a group": {expect("2026-10-31", ""), expect("2026-11-02", unknown)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSchool(t)
@@ -263,7 +303,8 @@ func TestDeactivatedDaysHaveNoLetter(t *testing.T) {
 		s.setClock(change[0], "12:00")
 		s.must(adminID, change[1], change[2])
 	}
-	if got := s.letters("user_id=3&from=" + monday + "&to=" + friday); got != "absent, absent, , absent, absent" {
+	const twice = unknown + ", " + unknown
+	if got := s.letters("user_id=3&from=" + monday + "&to=" + friday); got != twice+", , "+twice {
 		t.Errorf("Monday to Friday: %q", got)
 	}
 }
@@ -295,19 +336,20 @@ func TestBufferedCheckInsAreDecidedAtTheirOwnTime(t *testing.T) {
 
 func TestClaimNeedsAPersonOnlyIfItWouldChangeALetter(t *testing.T) {
 	t.Parallel()
+	const pending = "absent claim_pending not_taken"
 	for name, c := range map[string]struct {
 		claimed, delivered       string
 		then                     step
 		open, accepted, rejected string
 	}{
-		"offline for five seconds": {"07:05", "07:05:05", nil, "present", "present", "absent"},
-		"late either way":          {"07:20", "07:40", nil, "late 20", "late 20", "absent"},
-		"delivery is no arrival":   {"06:55", "12:55", nil, "absent claim_pending", "present", "absent"},
+		"offline for five seconds": {"07:05", "07:05:05", nil, "present", "present", unknown},
+		"late either way":          {"07:20", "07:40", nil, "late 20", "late 20", unknown},
+		"delivery is no arrival":   {"06:55", "12:55", nil, pending, "present", unknown},
 		"the gate says late":       {"06:55", "12:55", gate("in", monday, "07:40"), "late 40 claim_pending", "present", "late 40"},
 		"the gate says later":      {"07:20", "12:55", gate("in", monday, "07:40"), "late 40", "late 20", "late 40"},
-		"start moved afterwards":   {"06:55", "07:35", hoursOn(monday, laterDay), "present", "present", "absent"},
+		"start moved afterwards":   {"06:55", "07:35", hoursOn(monday, laterDay), "present", "present", unknown},
 		"delivered for session 2": {
-			"06:55", "12:55", hoursOn(monday, splitDay), "absent claim_pending/absent", "present/absent", "absent/absent",
+			"06:55", "12:55", hoursOn(monday, splitDay), pending + "/" + unknown, "present/" + unknown, bothUnknown,
 		},
 	} {
 		for decision, want := range map[string]string{"accept": c.accepted, "reject": c.rejected} {
@@ -351,8 +393,8 @@ func TestClaimOfLevel5ForAnEarlierDayCountsAtItsReceipt(t *testing.T) {
 	s.setClock(tuesday, "06:50")
 	seq := s.checkInAtLevel5(aniID, key1, offline("in", monday, "06:55")).doc["seq"]
 	s.must(adminID, fmt.Sprint("POST /reviews/", seq), `{"decision":"accept"}`)
-	s.wantAni(monday, "absent")
-	if got := s.letters("user_id=3&from=" + monday); got != "absent, present" {
+	s.wantAni(monday, unknown)
+	if got := s.letters("user_id=3&from=" + monday); got != unknown+", present" {
 		t.Errorf("both days: %s", got)
 	}
 }

@@ -194,6 +194,7 @@ func TestDutyOfAFormerTeacherHasNoEffect(t *testing.T) {
 func TestMyClassListsRequestsFirstAndUndoesEachTap(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
+	s.callRolls(1, "2026-11-02", "2026-11-21")
 	s.must(adminID, "POST /groups/1/join", `{"users":[5],"since":"2026-11-01"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-21","code":"present","reason":"x"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":4,"date":"2026-11-19","code":"present","reason":"x"}`)
@@ -254,7 +255,7 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 		s.form(teacherID, "/groups/1/roll-call", "pick.4=on&session=1&date="+monday+"&key="+key1, http.StatusSeeOther)
 	}
 	s.checkInAt("07:30", citraID, "in")
-	if got := s.letters("group_id=1"); got != "present not_in_class, present corrected, late 30" {
+	if got := s.letters("group_id=1"); got != "present not_in_class, present, late 30" {
 		t.Errorf("letters: %s", got)
 	}
 	s.wantRows(adminID, "/desk", "skipping-3: Ani X-1 · Present 07:00 · gate · not in class 07:20 H",
@@ -367,6 +368,7 @@ func TestEvacuationListHasEveryoneInside(t *testing.T) {
 		s.checkInAt("07:00", user, "in")
 	}
 	s.checkInAt("09:00", budiID, "out")
+	s.callRoll(2, monday)
 	want("X-1 (1) Ani Without a class (1) Guru")
 	s.checkInAt("10:00", budiID, "in")
 	s.setClock(monday, "12:30") // between the sessions
@@ -459,6 +461,7 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	hoursOn("2026-11-03", splitDay)(s)
+	s.callRolls(1, "2026-11-03", "2026-11-03")
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-03","session":1,"code":"sick"}`)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-04","last":"2026-11-21","code":"excused"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-02","in":"07:15","reason":"x"}`)

@@ -61,6 +61,15 @@ func newFamily(t *testing.T, options ...func(*httpapi.Config)) (school, parent) 
 	return s, mother
 }
 
+// newFamilyOfAnAbsentee is newFamily with an A for Ani on each school day of November.
+func newFamilyOfAnAbsentee(t *testing.T) (school, parent) {
+	t.Helper()
+	s, mother := newFamily(t)
+	s.callRolls(1, "2026-11-02", "2026-11-21")
+	s.letGateWork()
+	return s, mother
+}
+
 func (s school) newParent() parent {
 	p := parent{s, s.browser()}
 	getPage(s.world, p.client, "/?lang=en")
@@ -278,7 +287,7 @@ func TestOnePhoneKeepsSeveralChildrenApart(t *testing.T) {
 
 func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 	t.Parallel()
-	s, mother := newFamily(t)
+	s, mother := newFamilyOfAnAbsentee(t)
 	s.form(adminID, "/admin/letterhead", "school_phone=call+us", http.StatusBadRequest)
 	s.form(adminID, "/admin/letterhead", "school_phone=(0266)+531-001", http.StatusSeeOther)
 	s.must(teacherID, "POST /notes", `{"user_id":3,"first":"2026-11-20","code":"sick","text":"internal"}`)
@@ -305,7 +314,7 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 
 func TestGuardianIsNotToldAbsentWhileCheckInsMayBeMissing(t *testing.T) {
 	t.Parallel()
-	s, mother := newFamily(t)
+	s, mother := newFamilyOfAnAbsentee(t)
 	mother.open(anisPage, http.StatusOK, "A Absent No arrival", "23 A 24", "A Absent 19 reached")
 	s.setIncomplete(incomplete.Queued)
 	mother.open(anisPage, http.StatusOK,
@@ -319,7 +328,7 @@ func TestGuardianIsNotToldAbsentWhileTheMessageIsHeldBack(t *testing.T) {
 		attendance.NoticeWaiting: "– Not known yet", attendance.NoticeDiscarded: "A Absent No arrival",
 		attendance.NoticeExpired: "– Not known yet", attendance.NoticeSent: "A Absent No arrival",
 	} {
-		s, mother := newFamily(t)
+		s, mother := newFamilyOfAnAbsentee(t)
 		s.addNotice(monday, aniID, state, "")
 		mother.open(anisPage, http.StatusOK, want)
 	}
@@ -328,7 +337,7 @@ func TestGuardianIsNotToldAbsentWhileTheMessageIsHeldBack(t *testing.T) {
 func TestFaultOfTheGatewayHidesNoAbsence(t *testing.T) {
 	t.Parallel()
 	for _, state := range []attendance.NoticeState{attendance.NoticeWaiting, attendance.NoticeExpired} {
-		s, mother := newFamily(t)
+		s, mother := newFamilyOfAnAbsentee(t)
 		s.addNotice(monday, aniID, state, "quota")
 		mother.open(anisPage, http.StatusOK, "A Absent No arrival")
 	}
@@ -336,9 +345,9 @@ func TestFaultOfTheGatewayHidesNoAbsence(t *testing.T) {
 
 func TestGuardianSeesWhatTheGateAndTheTeacherSay(t *testing.T) {
 	t.Parallel()
-	s, mother := newFamily(t)
+	s, mother := newFamilyOfAnAbsentee(t)
 	s.must(adminID, "POST /checkins", `{"user_id":3,"type":"out"}`)
-	mother.open(anisPage, http.StatusOK, "– Not known yet")
+	mother.open(anisPage, http.StatusOK, "? Not taken Left at 09:00", "This does not count as an absence.")
 
 	s.setClock(monday, "09:10")
 	s.must(adminID, "POST /checkins", `{"user_id":3,"type":"in"}`)

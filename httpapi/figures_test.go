@@ -30,6 +30,7 @@ func newSchoolOfAllLetters(t *testing.T) school {
 	s.checkInAt("07:30", teacherID, "in")
 	s.checkInAt("07:45", budiID, "out")
 	s.setClock(monday, "09:00")
+	s.callRoll(1, monday)
 	return s
 }
 

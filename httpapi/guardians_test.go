@@ -69,6 +69,7 @@ func TestOnlyTeachersInChargeSeeGuardians(t *testing.T) {
 	s.addTeacher(2, "2026-11-01")
 	s.must(adminID, "POST /guardians", anisMother)
 	s.setClock(monday, "09:00")
+	s.letGateWork()
 	want := func(who int, when string, sees, changes bool) {
 		t.Helper()
 		for _, path := range []string{
@@ -100,6 +101,7 @@ func TestOnlyTeachersInChargeSeeGuardians(t *testing.T) {
 
 	s.setClock(tuesday, "09:00")
 	s.must(adminID, "POST /groups/2/join", `{"users":[3],"since":"2026-11-24"}`)
+	s.callRoll(2, tuesday)
 	want(teacherID, "earlier class", false, false)
 	want(newTeacherID, "new class", true, true)
 }
@@ -207,6 +209,8 @@ func TestContactStandsBesideEachMissingPupil(t *testing.T) {
 	want(teacherID, "/groups/1", notYet, "/people/4/guardians")
 	wantParts(t, s.page(teacherID, "/groups/1"), "Add a guardian&#39;s number: Budi")
 	s.checkInAt("09:00", budiID, "in")
+	s.callRoll(1, monday)
+	s.callRoll(2, monday)
 	want(teacherID, "/groups/1", absent)
 
 	s.assignDuty("front_desk")

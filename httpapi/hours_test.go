@@ -73,7 +73,7 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 	club := s.addDepartment("Paduan", "2,3")
 	off := fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off","groups":[%v]}`, lastFriday, club)
 	wantParts(t, string(s.must(adminID, "POST /special-days", off).body), `"replaces_class":false`)
-	s.wantAni(lastFriday, "absent")
+	s.wantAni(lastFriday, unknown)
 	s.wantLetters(teacherID, lastFriday, "no_school")
 	s.must(adminID, "PATCH /special-days/1", `{"replaces_class":true}`)
 	s.must(adminID, "PATCH /special-days/1", `{"name":"PKL"}`)
@@ -83,7 +83,7 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 	form := fmt.Sprintf("name=PKL&kind=off&pick.%v=on&first=", club)
 	s.form(adminID, "/admin/calendar", form+"2026-11-18", http.StatusSeeOther)
 	s.form(adminID, "/admin/calendar", form+"2026-11-19&replaces_class=on", http.StatusSeeOther)
-	s.wantAni("2026-11-18", "absent")
+	s.wantAni("2026-11-18", unknown)
 	s.wantAni("2026-11-19", "no_school")
 	wantParts(t, s.page(adminID, "/admin/calendar"), "the class week stays", "replaces the class week")
 
@@ -92,10 +92,10 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 	s.assignHours(fmt.Sprint(`"group_id":`, club), "15:00", "17:00")
 	s.wantAni("2026-11-22", "no_school")
 	s.assignHours(fmt.Sprint(`"replaces_class":true,"group_id":`, club), "08:00", "16:00")
-	s.wantAni("2026-11-22", "absent")
+	s.wantAni("2026-11-22", unknown)
 
 	s.must(adminID, fmt.Sprint("DELETE /groups/", club), "")
-	s.wantAni("2026-11-18", "absent")
+	s.wantAni("2026-11-18", unknown)
 }
 
 func TestClubOfAnOlderLevelKeepsItsEffect(t *testing.T) {
@@ -155,11 +155,11 @@ func TestAdministratorKeepsOwnLettersOfDaysThatHaveBegun(t *testing.T) {
 	off := `{"name":"Rapat","first":%q,"last":%q,"kind":"off","groups":[%v]}`
 	s.must(adminID, "POST /special-days", fmt.Sprintf(off, lastFriday, tuesday, staff))
 	s.wantLetters(teacherID, lastFriday, "no_school")
-	s.wantLetters(adminID, lastFriday, "absent")
+	s.wantLetters(adminID, lastFriday, unknown)
 	s.wantLetters(adminID, tuesday, "no_school")
 	s.setClock(friday, "09:00")
 	s.must(adminID, "PATCH /special-days/1", `{"name":"Rapat kerja"}`)
-	s.wantLetters(adminID, lastFriday, "absent")
+	s.wantLetters(adminID, lastFriday, unknown)
 	s.wantLetters(adminID, tuesday, "no_school")
 
 	s.must(adminID, "POST /special-days", fmt.Sprintf(off, lastFriday, lastFriday, ""))
@@ -234,9 +234,9 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 		`"counts_from":"undecided"`, `"counts_from":"2026-11-24"`)
 
 	save("&counts_from=" + monday)
-	s.wantLetters(budiID, monday, "absent")
+	s.wantLetters(budiID, monday, unknown)
 	s.wantLetters(budiID, lastFriday, "no_school")
 	wantAbsent(t, s.page(adminID, "/dashboard"), `id="counting"`)
 	save("&counts_from=")
-	s.wantLetters(budiID, lastFriday, "absent")
+	s.wantLetters(budiID, lastFriday, unknown)
 }

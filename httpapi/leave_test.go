@@ -115,14 +115,14 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 	s.press(teacherID, "/note-batches/1", "withdrawn") // takes Ani out
 	s.form(adminID, "/note-batches/1", "seq=1&code=excused&first="+monday, http.StatusConflict)
 	s.form(adminID, "/note-batches/1", "seq=999&code=excused&first="+monday, http.StatusSeeOther)
-	s.wantLetters(aniID, monday, "absent")
+	s.wantLetters(aniID, monday, unknown)
 	s.wantLetters(citraID, monday, "excused")
 
 	s.press(adminID, "/note-batches/1", "withdrawn")
-	s.wantLetters(budiID, monday, "absent")
+	s.wantLetters(budiID, monday, unknown)
 	s.press(adminID, "/note-batches/1", "approved")
 	s.wantLetters(budiID, monday, "excused")
-	s.wantLetters(aniID, monday, "absent")
+	s.wantLetters(aniID, monday, unknown)
 	s.wantAgreement()
 }
 

@@ -136,7 +136,7 @@ func TestLessonFormIsSavedOnceChangedAndDeleted(t *testing.T) {
 	form = s.openLesson(subjectTeacherID, "/lessons/2")
 	form.wantFields("topic=Desimal&pick.3=&why.3=absent&why.4=late")
 	form.answer(aniID, "sick").answer(budiID, "not_part").with("for_id=2").saved()
-	s.wantMarks(2, "3 skipped")
+	s.wantMarks(2, "3 skipped?")
 	wantParts(t, s.page(teacherID, "/"), `id="request-1"`)
 	s.openLesson(subjectTeacherID, "/lessons/2").wantFields("why.4=not_part&for_id=2")
 
@@ -207,22 +207,36 @@ func TestSecondLessonAtOneTimeOpensTheFirstWithWhatWasTyped(t *testing.T) {
 	s.wantMarks(1, "3 present, 4 late")
 }
 
-func TestFirstLessonOfAClassWithoutEvidenceAsksAndCanBeItsRoll(t *testing.T) {
+func TestFirstLessonOfAClassWithoutEvidenceAsksAndTakesTheDay(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	s.addClassmates()
 	s.must(adminID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
 	form := s.openLesson(subjectTeacherID, newMaths)
-	wantParts(t, form.page, `name="as_roll" value="on">`)
-	wantParts(t, form.back(http.StatusOK).page, "most pupils have no tick", `name="anyway"`)
+	wantParts(t, form.back(http.StatusOK).page, "Many have no tick", `name="anyway"`)
 
-	form = form.answer(12, "late").with("all=1&as_roll=on").back(http.StatusOK)
-	form.wantFields("pick.3=on&pick.4=&pick.9=on&pick.12=&why.12=late&as_roll=on")
+	form = form.answer(12, "late").with("all=1").back(http.StatusOK)
+	form.wantFields("pick.3=on&pick.4=&pick.9=on&pick.12=&why.12=late")
 	s.wantLessons(adminID, "", "")
 
-	wantParts(t, form.answer(9, "absent").saved(), "also as the day's roll")
+	form.answer(9, "absent").saved()
 	s.wantMarks(1, "3 present, 4 sick, 9 absent, 10 present, 11 present, 12 late")
-	wantAbsent(t, s.page(otherTeacherID, newMaths), "as_roll")
+	s.wantClass(monday, "present, sick, absent, present, present, late")
+	s.wantWords(otherTeacherID, newMaths, "missed at 09:00, Matematika", "ticked at 09:00, Matematika", "!All present")
+}
+
+func TestRowsOfALessonFromPaperFollowItsPeriods(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.checkInAt("09:00", budiID, "in")
+	s.setClock(tuesday, "06:00")
+
+	form := s.openLesson(subjectTeacherID, "/lessons/new?group_id=1&subject=IPA&date="+monday)
+	form.wantFields("first_period=1&pick.3=on&pick.4=")
+	form = form.with("first_period=4").back(http.StatusOK)
+	wantParts(t, form.page, "some ticks have changed")
+	form.saved()
+	s.wantMarks(1, "3 present, 4 present")
 }
 
 func TestAdministratorEntersTheLessonOfATeacher(t *testing.T) {

@@ -160,7 +160,7 @@ func TestMarksFollowLaterNotesAndCheckIns(t *testing.T) {
 	s.wantMarks(1, "3 excused, 4 skipped")
 
 	club := s.addDepartment("Pramuka", "4")
-	s.must(adminID, "POST /lessons", lessonBody(fmt.Sprintf(`"group_id":%v,"from":"10:00","late":[4]`, club)))
+	s.must(adminID, "POST /lessons", lessonBody(fmt.Sprintf(`"group_id":%v,"from":"09:30","late":[4]`, club)))
 	s.wantMarks(1, "3 excused, 4 late")
 
 	s.setIncomplete(incomplete.Queued)
@@ -176,6 +176,7 @@ func TestAbsenceInAClassThatIsNotTakenIsUnsure(t *testing.T) {
 	s := newLessonSchool(t)
 	s.addClassmates()
 	s.teach(`"present":[9],"missing":[3,4]`)
+	s.must(subjectTeacherID, "PATCH /lessons/1", `{"activity":true}`) // The misses of an activity state no absence.
 	s.wantMarks(1, "3 skipped, 4 absent?, 9 present")
 
 	s.must(teacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","all_present":true,"missing":[4]}`)
@@ -221,7 +222,7 @@ func TestChangeOfALessonKeepsOtherMarks(t *testing.T) {
 	wantAbsent(t, string(r.body), `"first"`, `"for_id"`)
 	s.must(adminID, "PATCH /lessons/1", lessonBody(`"present":[],"missing":[],"sick":[3],"excused":[4]`))
 	wantParts(t, string(s.must(adminID, "PATCH /lessons/1", `{"state":"task"}`).body), `"state":"task"`)
-	s.wantMarks(1, "3 skipped, 4 absent")
+	s.wantMarks(1, "3 skipped?, 4 absent")
 
 	s.must(otherTeacherID, "DELETE /lessons/1", "", "Idempotency-Key", key2)
 	s.wantLessons(adminID, "", "")
@@ -259,7 +260,7 @@ func TestSickPupilGetsOneRequest(t *testing.T) {
 	s := newLessonSchool(t)
 	s.teach(`"excused":[3],"sick":[4]`)
 	s.must(otherTeacherID, "POST /lessons", lessonBody(`"sick":[4],"from":"07:15","until":"08:00"`))
-	s.wantMarks(1, "3 skipped, 4 absent")
+	s.wantMarks(1, "3 skipped?, 4 absent")
 	s.wantCount("notes", 2)
 	wantParts(t, string(s.must(teacherID, "GET /notes?state=requested", "").body),
 		`"code":"excused","state":"requested","text":"Matematika","from":"08:45","until":"10:15"}`,
@@ -320,14 +321,14 @@ func TestFirstLessonCanBeTheRollCall(t *testing.T) {
 	for range 2 {
 		r := s.teach(asRoll, "Idempotency-Key", key1)
 		wantParts(t, string(r.body), `"is_roll":true`)
-		s.wantClass(monday, "present, present corrected, sick, late corrected, absent, absent not_taken")
+		s.wantClass(monday, "present, present, sick, late, absent, absent not_taken")
 	}
-	s.wantCount("corrections", 2)
+	wantParts(t, string(s.must(adminID, "GET /roll-calls", "").body), `"missing":[11]`)
 
-	r := s.must(otherTeacherID, "POST /lessons", lessonBody(`"present":[11,12],"as_roll":true`))
+	r := s.must(subjectTeacherID, "PATCH /lessons/1", `{"present":[9,11],"missing":[4],"as_roll":true}`)
 	wantAbsent(t, string(r.body), "is_roll")
-	s.must(subjectTeacherID, "PATCH /lessons/1", `{"present":[11],"as_roll":true}`)
-	s.wantCount("corrections", 2)
+	s.wantClass(monday, "present, absent, sick, late, present, absent not_taken")
+	s.wantCount("corrections", 0)
 
 	for request, body := range map[string]string{
 		"POST /roll-calls":  `{"group_id":1,"date":"2026-11-23","all_present":true}`,
@@ -335,6 +336,16 @@ func TestFirstLessonCanBeTheRollCall(t *testing.T) {
 	} {
 		s.want(s.send(subjectTeacherID, request, body), http.StatusForbidden, "forbidden")
 	}
+}
+
+func TestLessonAsTheRollCallEntersCorrectionsDuringAnUpgrade(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.addClassmates()
+	s.setLevel(attendance.ObservationLevel - 1)
+
+	wantParts(t, string(s.teach(`"present":[4],"late":[3,10],"missing":[11],"as_roll":true`).body), `"is_roll":true`)
+	s.wantClass(monday, "present, present corrected, absent not_taken, late corrected, absent, absent not_taken")
 }
 
 func TestOnlyTheFirstLessonOfAClassThatIsNotTakenIsTheRollCall(t *testing.T) {

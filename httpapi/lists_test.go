@@ -68,7 +68,7 @@ func TestChangesOfListsLeaveTheDayItsLetters(t *testing.T) {
 		outside    = join(1, `"since":"2026-11-02","until":"2026-11-02"`)
 	)
 	after := func(steps ...step) []step { return append(present[:len(present):len(present)], steps...) }
-	const left, moved = "absent, present, ", "absent, present, absent"
+	const left, moved = "?, present, ", "?, present, ?"
 
 	for _, c := range []struct {
 		name  string
@@ -99,19 +99,19 @@ func TestChangesOfListsLeaveTheDayItsLetters(t *testing.T) {
 		{"made a teacher", after(enter("PATCH /users/3", `{"role":"teacher"}`)), moved, 1},
 		{"class made a department", after(enter("PATCH /groups/1", `{"kind":"department"}`)), moved, 1},
 
-		{"moved since yesterday", after(join(2, `"since":"2026-11-23"`)), "absent, late 55, absent", 2},
-		{"moved, then since yesterday", after(move, join(2, `"since":"2026-11-23"`)), "absent, late 55, absent", 2},
+		{"moved since yesterday", after(join(2, `"since":"2026-11-23"`)), "?, late 55, ?", 2},
+		{"moved, then since yesterday", after(move, join(2, `"since":"2026-11-23"`)), "?, late 55, ?", 2},
 		{"removed, then since yesterday",
 			after(remove, join(1, `"since":"2026-11-23","until":"2026-11-23"`)), ", , ", 0},
 		{"promotion undone", after(promote, enter("DELETE /groups/1/promotion", "")), moved, 1},
 
 		{"moved to the same hours", []step{came(tuesday, "06:55"), at(tuesday, "10:00"), move}, moved, 2},
-		{"absent and removed", []step{at(tuesday, "10:00"), remove}, "absent, absent, ", 1},
-		{"sick and deactivated", []step{at(tuesday, "06:00"), sick, deactivate}, "absent, sick, ", 1},
-		{"deactivated before school", []step{at(tuesday, "06:00"), deactivate}, "absent, , ", 0},
+		{"absent and removed", []step{at(tuesday, "10:00"), remove}, "?, ?, ", 1},
+		{"sick and deactivated", []step{at(tuesday, "06:00"), sick, deactivate}, "?, sick, ", 1},
+		{"deactivated before school", []step{at(tuesday, "06:00"), deactivate}, "?, , ", 0},
 		{"check-in that waited", []step{at(tuesday, "07:30"), remove, gate("in", tuesday, "06:55")}, left, 1},
 		{"moved before school", []step{groupHours(2, early), at(tuesday, "05:00"), move, came(tuesday, "06:55")},
-			"absent, late 55, absent", 2},
+			"?, late 55, ?", 2},
 		{"absent and moved to the afternoon",
 			[]step{groupHours(2, afternoon), at(tuesday, "10:00"), move, came(tuesday, "12:55")}, moved, 2},
 		{"moved from the afternoon",
@@ -119,33 +119,33 @@ func TestChangesOfListsLeaveTheDayItsLetters(t *testing.T) {
 		{"moved to the afternoon, came, and a note for two days", []step{
 			groupHours(2, afternoon), at(tuesday, "06:00"), move, came(tuesday, "12:55"),
 			enter("POST /notes", `{"user_id":3,"code":"sick","first":"2026-11-24","last":"2026-11-25"}`),
-		}, "absent, present, sick", 2},
+		}, "?, present, sick", 2},
 		{"sick and moved, and the note changed", []step{
 			groupHours(2, afternoon), at(tuesday, "06:00"), sick, move, enter("PATCH /notes/1", `{"code":"excused"}`),
-		}, "absent, excused, absent", 1},
+		}, "?, excused, ?", 1},
 		{"moved, and a request approved", []step{
 			groupHours(2, afternoon), at(tuesday, "06:00"),
 			enter("POST /notes", `{"user_id":3,"code":"sick","first":"2026-11-24","state":"requested"}`),
 			move, enter("PATCH /notes/1", `{"state":"approved"}`),
-		}, "absent, sick, absent", 2},
+		}, "?, sick, ?", 2},
 		{"deactivated between two sessions",
 			[]step{groupHours(1, splitDay), came(tuesday, "06:55"), at(tuesday, "10:00"), deactivate},
-			"absent/absent, present, ", 1},
+			"?/?, present, ", 1},
 		{"deactivated in the evening of a night",
 			[]step{groupHours(1, night), came(tuesday, "21:55"), at(tuesday, "23:00"), deactivate}, left, 1},
 		{"deactivated in the morning of a night",
 			[]step{groupHours(1, night), came(tuesday, "21:55"), at(wednesday, "01:00"), deactivate}, left, 1},
 
 		{"added and checked in", []step{outside, at(tuesday, "09:00"), add, came(tuesday, "09:01")},
-			", late 121, absent", 1},
+			", late 121, ?", 1},
 		{"checked in and added", []step{outside, came(tuesday, "06:55"), at(tuesday, "15:00"), add},
-			", present, absent", 1},
-		{"added after school", []step{outside, at(tuesday, "15:00"), add}, ", , absent", 0},
+			", present, ?", 1},
+		{"added after school", []step{outside, at(tuesday, "15:00"), add}, ", , ?", 0},
 		{"added after school with a date", []step{outside, at(tuesday, "15:00"), join(1, `"since":"2026-11-24"`)},
-			", absent, absent", 1},
+			", ?, ?", 1},
 		{"added by mistake", []step{outside, at(tuesday, "10:00"), add, at(tuesday, "10:05"), remove}, ", , ", 0},
 		{"activated after school", []step{at(monday, "07:30"), deactivate, at(tuesday, "15:00"), activate},
-			", , absent", 0},
+			", , ?", 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newSchool(t)
@@ -154,8 +154,9 @@ func TestChangesOfListsLeaveTheDayItsLetters(t *testing.T) {
 			}
 			s.setClock(friday, "07:00")
 
-			if got := s.letters("user_id=3&from=" + monday + "&to=" + wednesday); got != c.want {
-				t.Errorf("Monday to Wednesday: %q, want %q", got, c.want)
+			want := strings.ReplaceAll(c.want, "?", unknown)
+			if got := s.letters("user_id=3&from=" + monday + "&to=" + wednesday); got != want {
+				t.Errorf("Monday to Wednesday: %q, want %q", got, want)
 			}
 			got := 0
 			for _, sheet := range s.sheets(adminID, "from="+tuesday+"&to="+tuesday) {
@@ -184,7 +185,8 @@ func TestChangeOfKindCountsFromTomorrow(t *testing.T) {
 	} {
 		step(s)
 	}
-	if got, want := s.letters("user_id=3&from="+tuesday+"&to="+thursday), "present, absent, present"; got != want {
+	const want = "present, " + unknown + ", present"
+	if got := s.letters("user_id=3&from=" + tuesday + "&to=" + thursday); got != want {
 		t.Errorf("Tuesday to Thursday: %q, want %q", got, want)
 	}
 }

@@ -234,7 +234,7 @@ func TestAcceptedBundleCountsAtItsOwnTimes(t *testing.T) {
 	}, counts{events: 4, records: 2, waiting: 5})
 	wantParts(t, string(w.get(adminID, fmt.Sprint(job.doc["status_url"], "/result")).body), `{"waiting":5}`)
 	w.wantAni("2026-11-09", "late 25")
-	w.wantAni("2026-11-02", "absent")
+	w.wantAni("2026-11-02", unknown)
 
 	w.setPIN(citraID, "15")
 	w.wantChange(func() {

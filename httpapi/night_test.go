@@ -40,10 +40,13 @@ func (s school) wantNights(user int, want string) {
 
 func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 	t.Parallel()
-	s := newNightSchool(t)
+	s := newNightSchool(t, func(s school) {
+		s.must(adminID, "POST /roll-calls",
+			`{"group_id":1,"date":"2026-11-20","marks":[{"user_id":3,"code":"present"}]}`)
+	})
 	const night = "Session of Monday, 23 November 2026, 22:00–06:00"
 	s.wantRows(teacherID, "/groups/1",
-		"person-4: Budi absent 18 days in a row A S I", "person-3: Ani Present 21:55 · gate H")
+		"person-4: Budi absent last time A S I", "person-3: Ani Present 21:55 · gate H")
 	s.wantRows(adminID, "/groups/2?show=all", "person-5: Citra Not here yet – S I")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), night)
 	wantParts(t, wordsOf(s.page(adminID, "/dashboard")),
@@ -114,7 +117,7 @@ func TestRollCallActsOnTheSessionThatItShowed(t *testing.T) {
 		`name="date" value="`+monday, `name="pick.3" value="on" checked`)
 	s.form(teacherID, "/groups/1/roll-call", "pick.4=on&session=1&date="+monday, http.StatusSeeOther)
 	s.wantNights(aniID, "present not_in_class, not_yet")
-	s.wantNights(budiID, "present corrected, not_yet")
+	s.wantNights(budiID, "present, not_yet")
 
 	// Citra's Monday is over, and her tick for it leaves Tuesday alone.
 	s.form(adminID, "/groups/2/roll-call", "pick.5=on&session=1&date="+monday, http.StatusSeeOther)
@@ -123,7 +126,7 @@ func TestRollCallActsOnTheSessionThatItShowed(t *testing.T) {
 	s.must(adminID, "PATCH /schedules/1", `{"since":"2026-11-24","week":[[],`+splitDay+`,[],[],[],[],[]]}`)
 	s.setClock(tuesday, "12:01")
 	s.form(adminID, "/groups/2/roll-call", "pick.5=on&session=1&date="+tuesday, http.StatusSeeOther)
-	s.wantNights(citraID, "present, present corrected/not_yet")
+	s.wantNights(citraID, "present, present/not_yet")
 }
 
 func TestPupilStaysInTheClassOfTheRunningNight(t *testing.T) {

@@ -134,6 +134,7 @@ func TestRetractionWhoseLetterIsAbsentAgainAsksForACall(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:30")
+	s.letGateWork()
 	s.addGuardian(aniID, anisPhone)
 	s.addNotice(monday, aniID, attendance.NoticeSent, "")
 	day, _ := attendance.ParseDay(monday)

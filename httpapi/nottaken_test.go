@@ -25,7 +25,8 @@ const (
 )
 
 // newWeekWithout returns a school on 1 December. Its class 3 has had school only in the week of weekStart, and each
-// pupil has come on each day that lacks does not select. Both count from 0.
+// pupil has come on each day that lacks does not select. Both count from 0. A day on which at least half have come has
+// a roll call.
 func newWeekWithout(t *testing.T, lacks func(pupil, day int) bool, before ...func(school)) school {
 	s := newSchool(t)
 	var pupils []uint64
@@ -40,9 +41,16 @@ func newWeekWithout(t *testing.T, lacks func(pupil, day int) bool, before ...fun
 	bodies = append(bodies, attendance.PutGroup{Name: "X/3", Kind: attendance.Class},
 		attendance.Join{GroupID: 3, Users: pupils, Period: week},
 		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, Period: weekStart.Onwards()})
-	for n := range weekSize * week.Len() {
-		if pupil, day := n%weekSize, n/weekSize; !lacks(pupil, day) {
-			bodies = append(bodies, correctedTo(attendance.Present, pupil, day))
+	for day := range week.Len() {
+		others := len(bodies)
+		for pupil := range weekSize {
+			if !lacks(pupil, day) {
+				bodies = append(bodies, correctedTo(attendance.Present, pupil, day))
+			}
+		}
+		if 2*(len(bodies)-others) >= weekSize {
+			call := attendance.RollCall{GroupID: 3, Day: weekStart + attendance.Day(day), Session: 1}
+			bodies = append(bodies, attendance.PutFact{Content: call})
 		}
 	}
 	s.node.setUpAll(t, bodies...)
@@ -103,7 +111,7 @@ func (s school) wantShown(dates, want string) {
 	}
 }
 
-func TestSessionIsTakenByHalfOfThoseDueOrByTheRoll(t *testing.T) {
+func TestEntriesAboutOnePupilTakeNoSessionButARollDoes(t *testing.T) {
 	t.Parallel()
 	const tuesday = "date=2026-11-24"
 	s := newWeekWithout(t, withoutPowerOnTuesday)
@@ -121,7 +129,7 @@ func TestSessionIsTakenByHalfOfThoseDueOrByTheRoll(t *testing.T) {
 	s.wantShown(tuesday, "HHHS???A")
 
 	s.must(adminID, "POST /notes", `{"user_id":11,"first":"2026-11-24","code":"sick"}`)
-	s.wantShown(tuesday, "HHHSSAAA")
+	s.wantShown(tuesday, "HHHSS??A")
 
 	s = newWeekWithout(t, withoutPowerOnTuesday)
 	s.node.setUp(t, attendance.PutFact{Content: attendance.RollCall{GroupID: 3, Day: weekStart + 1, Session: 1}})
@@ -132,34 +140,25 @@ func TestSessionIsTakenByHalfOfThoseDueOrByTheRoll(t *testing.T) {
 	s.wantShown(tuesday, "?????")
 }
 
-func TestSmallSessionFollowsTheSchool(t *testing.T) {
+func TestStaffFollowTheGateOfAnyClass(t *testing.T) {
 	t.Parallel()
-	const tuesday, sheet = "date=2026-11-24", "/timesheets?user_id=2&from=2026-11-24&to=2026-11-24"
-	withFourSick := func(s school) school {
+	const tuesday = "date=2026-11-24"
+	for want, before := range map[string]func(school){
+		"absent not_taken": func(school) {},
+		"absent": func(s school) {
+			s.setClock("2026-11-24", "06:55")
+			s.must(deviceID, "POST /checkins", `{"user_id":5,"type":"in"}`)
+		},
+	} {
+		s := newWeekWithout(t, withoutPowerOnTuesday, before)
 		s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
 			attendance.Join{GroupID: 4, Users: []uint64{teacherID}, Period: weekStart.Onwards()})
-		for user := firstPupil; user < firstPupil+4; user++ {
-			s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-24","code":"sick"}`, user))
+
+		if got := s.letters("group_id=4&" + tuesday); got != want {
+			t.Errorf("the teacher has %s, want %s", got, want)
 		}
-		return s
+		s.wantShown(tuesday, "????????")
 	}
-
-	s := withFourSick(newWeekWithout(t, withoutPowerOnTuesday))
-	s.wantShown(tuesday, "SSSS????")
-	s.wantWords(teacherID, "/", "X/3 · 24 Nov")
-	s.wantWords(adminID, sheet, "few pupils checked in either", "power cut: 24 November 2026")
-
-	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-24","all_present":true}`)
-	s.must(adminID, "POST /corrections", `{"user_id":5,"date":"2026-11-24","code":"present","reason":"paper"}`)
-	s.wantShown(tuesday, "SSSS????")
-
-	s = withFourSick(newWeekWithout(t, withoutPowerOnTuesday, func(s school) {
-		s.setClock("2026-11-24", "06:55")
-		s.must(deviceID, "POST /checkins", `{"user_id":5,"type":"in"}`)
-	}))
-	s.wantShown(tuesday, "SSSSAAAA")
-	s.wantWords(teacherID, "/", "!X/3 · 24 Nov")
-	s.wantWords(adminID, sheet, "!few pupils")
 }
 
 type riskFigures struct {
@@ -292,7 +291,7 @@ func TestReportsNameTheDaysThatAreNotTaken(t *testing.T) {
 func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 	t.Parallel()
 	s := newWeekWithout(t, func(pupil, day int) bool { return day >= 3 || (pupil == 0 && day == 2) })
-	s.setClock("2026-11-27", "09:00")
+	s.setClock("2026-11-27", "08:00")
 	wantParts(t, s.page(adminID, "/dashboard"), ">11 not taken<")
 	wantParts(t, s.page(adminID, "/groups/3"), `?show=not_taken">8 not taken<`)
 	wantParts(t, s.page(adminID, "/desk"), ">11 not taken<")
@@ -303,12 +302,12 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 		t.Errorf("%d pupils have a streak: %s", n, class)
 	}
 
-	for pupil := range weekSize / 2 {
+	for pupil := range weekSize * 3 / 4 {
 		s.must(deviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, firstPupil+pupil))
 	}
 	class = wordsOf(s.page(teacherID, "/groups/3"))
 	if strings.Count(class, "ot taken") != 1 || !strings.Contains(class, "Thursday was not taken") {
-		t.Errorf("half have come: %s", class)
+		t.Errorf("three quarters have come: %s", class)
 	}
 }
 
@@ -329,6 +328,8 @@ func TestClosingAsksFirstAndKeepsUnknownLetters(t *testing.T) {
 	}
 
 	s.node.setUp(t, attendance.PutFact{Content: attendance.RollCall{GroupID: 3, Day: weekStart + 1, Session: 1}})
+	s.wantShown("date=2026-11-24", "????????")
+	s.node.setUpAll(t, correctedTo(attendance.Absent, 1, 1))
 	wantParts(t, s.page(teacherID, path), "Draft: changed since revision 1")
 	if diff := cmp.Diff(draft, cellsOf(s.page(teacherID, path+"&revision=1"))); diff != "" {
 		t.Errorf("revision 1 has changed: %s", diff)
@@ -406,7 +407,7 @@ func TestUntouchedRollAsksBeforeItMakesAClassAbsent(t *testing.T) {
 	form := s.openRoll(adminID, path+"?"+tuesday)
 
 	asked := string(s.form(adminID, path, form.values.Encode(), http.StatusOK).body)
-	wantParts(t, asked, "belum ada yang Anda centang")
+	wantParts(t, asked, "Banyak yang belum dicentang")
 	s.wantShown(tuesday, "????????")
 
 	s.form(adminID, path, s.rollIn(adminID, asked).values.Encode(), http.StatusSeeOther)

@@ -47,7 +47,7 @@ var (
 		GET /desk/messages, POST /desk/messages/send, POST /desk/messages/discard,
 
 		POST /notes/{id}, GET /notes/{id}/slip, POST /people/{id}/notes, POST /people/{id}/sent-home,
-		POST /people/{id}/check-in, POST /people/{id}/corrections, POST /people/{id}/messages, GET /people/{id}/summons,
+		POST /people/{id}/check-in, POST /people/{id}/messages, GET /people/{id}/summons,
 		GET /people/{id}/guardians, POST /people/{id}/guardians, POST /people/{id}/guardians/delete,
 		GET /people/{id}/days/{date}, GET /people/{id}/days/{date}/slip, POST /people/{id}/days/{date}/slip,
 		POST /people/{id}/days/{date}/notes, POST /people/{id}/days/{date}/notes/end,

@@ -58,7 +58,7 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 		`name="2.start" type="time" value="13:00"`, `name="1.end.4" type="time" value="11:00"`)
 	s.form(adminID, classHours, "usual_from=2026-11-30", http.StatusSeeOther)
 	s.setClock("2026-11-30", "18:00")
-	const want = "late 20, absent/absent, absent, absent, absent/absent, no_school, no_school, absent"
+	want := strings.ReplaceAll("late 20, ?/?, ?, ?, ?/?, no_school, no_school, ?", "?", unknown)
 	if got := s.letters("user_id=3&from=" + monday + "&to=2026-11-30"); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -99,7 +99,7 @@ func TestEndOfHoursKeepsTheShorterOnesThatBeganWithThem(t *testing.T) {
 	s.form(adminID, classHours, split+"since="+tuesday+"&through="+tuesday, http.StatusSeeOther)
 	s.setClock("2026-11-25", "18:00")
 	s.form(adminID, classHours, "usual_from="+friday, http.StatusSeeOther)
-	s.wantLetters(aniID, tuesday, "absent/absent")
+	s.wantLetters(aniID, tuesday, bothUnknown)
 }
 
 func TestInvalidHoursAreMarkedAtTheirField(t *testing.T) {

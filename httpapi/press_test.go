@@ -23,7 +23,7 @@ var notOffered = map[string]string{
 	"GET /more":                    "an address of release 0.3.0, kept for bookmarks",
 	"GET /n/{node}/api/v1/cluster": "only a script composes its address",
 	"POST /admin/restored/done":    "it needs a former cluster, which only a real restore records",
-	"POST /admin/old-drafts":       "it needs a month that was closed below command level 16",
+	"POST /admin/new-rules":        "it needs letters from below command level 16",
 }
 
 // principalsRoll is the one known fault. Her first page says that the roll of X-2 waits for her, but without bell times

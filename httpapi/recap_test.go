@@ -63,6 +63,7 @@ func newNovember(t *testing.T) school {
 		}
 		s.node.setUpAll(t, arrivals...)
 	}
+	s.callRolls(3, "2026-11-02", "2026-11-12")
 	s.setClock("2026-12-01", "07:00")
 	return s
 }
@@ -76,9 +77,15 @@ type sheet struct {
 }
 
 type sheetRow struct {
-	Name   string
-	Days   [][]string
-	Totals map[string]float64
+	Name     string
+	Days     [][]string
+	NotTaken []untakenSession `json:"not_taken"`
+	Totals   map[string]float64
+}
+
+type untakenSession struct {
+	Date    string
+	Session int
 }
 
 func (s school) sheets(who int, query string) []sheet {
@@ -185,6 +192,7 @@ func TestRecapCountsHalfDaysAndNoFutureOnes(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	hoursOn("2026-11-20", splitDay)(s)
+	s.callRolls(1, "2026-11-02", "2026-11-21")
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-20","last":"2026-11-25","session":1,"code":"sick"}`)
 	ani := s.sheets(aniID, "")
 	if len(ani) != 1 || len(ani[0].Rows) != 1 || ani[0].Totals["sick"] != 2.5 {

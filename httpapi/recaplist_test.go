@@ -38,8 +38,8 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 		call := attendance.RollCall{GroupID: join.GroupID, Day: join.Since, Session: 1, Missing: join.Users}
 		s.node.setUpAll(t, append(bodies, group, join, attendance.PutFact{Content: call})...)
 	}
-	s.callRoll(1, "2026-11-02")
-	s.callRoll(2, "2026-11-02")
+	s.callRolls(1, "2026-11-02", "2026-11-30")
+	s.callRolls(2, "2026-11-02", "2026-11-30")
 	s.setClock("2026-12-01", "07:00")
 
 	last := fmt.Sprint("XI-", classes)

@@ -46,14 +46,14 @@ func TestShareLeavesOutAClassThatIsNotTaken(t *testing.T) {
 	s.must(deviceID, "POST /checkins", `{"user_id":7,"type":"in"}`)
 	s.wantWords(adminID, "/dashboard/board", "1 pupil has arrived", "!100%")
 
-	s.must(deviceID, "POST /checkins", `{"user_id":3,"type":"in"}`)
-	s.wantWords(adminID, "/dashboard/board", "X/3 is not taken yet", "33% 1 of 3 pupils came to school",
-		"Not taken, so not counted: X/3.")
+	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-27","missing":[8]}`)
+	s.wantWords(adminID, "/dashboard/board", "X-1 is not taken yet", "13% 1 of 8 pupils came to school",
+		"3 pupils are not taken, so not counted.")
 
 	wall := s.signedIn(aniID)
 	postPage(s.world, wall, "/wall", url.Values{"code": {s.newDisplay("[]")}})
 	_, page := getPage(s.world, wall, "/wall/counts")
-	wantParts(t, wordsOf(page), "1 dari 3 sudah datang", "33 % siswa")
+	wantParts(t, wordsOf(page), "1 dari 8 sudah datang", "13 % siswa")
 }
 
 func TestShareLeavesOutPupilsWhoseSessionHasNotOpened(t *testing.T) {

@@ -264,5 +264,5 @@ func TestBundleEndsWithTheRightsThatAcceptedIt(t *testing.T) {
 		t.Errorf("the job ended with %v", err)
 	}
 	delete(w.token, adminID)
-	w.wantAni("2026-11-02", "absent")
+	w.wantAni("2026-11-02", unknown)
 }

@@ -17,6 +17,8 @@ func newSchoolAtRisk(t *testing.T) school {
 	t.Helper()
 	s := newSchool(t)
 	s.setClock("2026-12-01", "07:10")
+	s.callRolls(1, "2026-11-02", "2026-11-30")
+	s.callRolls(2, "2026-11-02", "2026-11-30")
 	s.token[adminID], s.token[teacherID] = "", ""
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-01","last":"2026-11-25","code":"on_duty"}`)
 	s.must(adminID, "POST /notes", `{"user_id":4,"first":"2026-11-01","last":"2026-11-30","code":"on_duty"}`)

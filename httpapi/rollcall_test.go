@@ -79,6 +79,21 @@ func (f rollForm) save() string {
 	return f.form(f.who, rollOfClass, f.values.Encode(), http.StatusSeeOther).Header.Get("Location")
 }
 
+// confirm saves a form that asks first, with some words.
+func (f rollForm) confirm(words string) {
+	f.t.Helper()
+	r := f.do(f.who, "POST", rollOfClass, f.values.Encode(), "Content-Type", formMedia, "Accept-Language", "en")
+	f.wantPage(r, http.StatusOK, words)
+	f.rollIn(f.who, string(r.body)).save()
+}
+
+// sure answers the questions of a form in advance.
+func (f rollForm) sure() rollForm {
+	f.values = maps.Clone(f.values)
+	f.values.Set("anyway", "on")
+	return f
+}
+
 // wantAnswers checks the tick or the reason of Ani, Budi and Citra.
 func (f rollForm) wantAnswers(want string) {
 	f.t.Helper()
@@ -136,7 +151,7 @@ func TestRollTurnsEachAnswerIntoEachOther(t *testing.T) {
 		for from := range letters {
 			for to, want := range letters {
 				for _, answer := range []string{from, to} {
-					s.openRoll(teacherID, rollOfClass+"?date="+day).set(aniID, answer).save()
+					s.openRoll(teacherID, rollOfClass+"?date="+day).set(aniID, answer).sure().save()
 				}
 				if got := s.letters("user_id=3&date=" + day); strings.TrimSuffix(got, " corrected") != want {
 					t.Errorf("%s, from %s to %s: %s", day, from, to, got)
@@ -151,12 +166,69 @@ func TestUndoneTickLeavesTheLetterToLaterEvidence(t *testing.T) {
 	s := newRollSchool(t)
 	s.openRoll(teacherID, rollOfClass).all().set(citraID, "sick").save()
 	wantParts(t, s.page(teacherID, "/groups/1"), "Undo") // Citra has the note of the button S.
-	s.openRoll(teacherID, rollOfClass).set(aniID, "absent").set(budiID, "absent").set(citraID, "present").save()
+	form := s.openRoll(teacherID, rollOfClass).set(aniID, "never").set(budiID, "never").set(citraID, "present")
+	form.confirm("Came after all? These have leave: Citra.")
 	wantParts(t, string(s.must(adminID, "GET /notes/1", "").body), `"state":"withdrawn"`)
 
 	s.checkInAt("07:30", aniID, "in")
 	s.must(teacherID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"excused"}`)
-	s.wantClass(monday, "late 30 corrected, excused corrected, present corrected")
+	s.wantClass(monday, "late 30, excused, present")
+}
+
+func TestRollThatMissesAPupilKeepsWhatWasSeen(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	s.openRoll(teacherID, rollOfClass).all().set(citraID, "absent").save()
+	s.checkInAt("07:30", citraID, "in")
+
+	s.setClock(monday, "11:00")
+	form := s.openRoll(teacherID, rollOfClass)
+	for _, user := range []int{aniID, citraID} { // The teacher takes the ticks away, and chooses no reason.
+		form.values.Del(fmt.Sprint("pick.", user))
+	}
+	form.save()
+	s.wantClass(monday, "present not_in_class, present, late 30 not_in_class")
+
+	s.setClock(monday, "11:10")
+	s.openRoll(teacherID, rollOfClass).set(aniID, "present").set(citraID, "never").save()
+	s.wantClass(monday, "present, present, absent corrected")
+}
+
+func TestUntickingAfterwardsTakesBackOnlyTheRollsOwnTick(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	s.must(deviceID, "POST /checkins", offline("in", lastFriday, "06:50"))
+	s.openRoll(teacherID, rollOfFriday).all().save()
+
+	form := s.openRoll(teacherID, rollOfFriday)
+	for _, user := range []int{aniID, budiID} {
+		form.values.Del(fmt.Sprint("pick.", user))
+	}
+	form.save()
+	s.wantClass(lastFriday, "present, absent, present")
+}
+
+func TestSickNoteBeatsAllPresent(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	s.openRoll(teacherID, rollOfClass).all().save()
+	s.must(teacherID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
+
+	s.wantClass(monday, "present, sick, present")
+	wantParts(t, string(s.must(adminID, "GET /stats/today", "").body), `"arrived":2,"left":0,"present":2`)
+}
+
+func TestTeacherWhoSavesARollIsSeen(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
+		attendance.Join{GroupID: 3, Users: []uint64{adminID, teacherID}, Period: weekStart.Onwards()})
+	s.openRoll(teacherID, rollOfClass).all().save()
+
+	s.setClock(monday, "20:00")
+	if got := s.letters("group_id=3&date=" + monday); got != "absent not_taken, present" {
+		t.Errorf("the staff have %s", got)
+	}
 }
 
 func TestRollLeavesANoteOfSeveralDaysItsOtherDays(t *testing.T) {
@@ -164,7 +236,7 @@ func TestRollLeavesANoteOfSeveralDaysItsOtherDays(t *testing.T) {
 	s := newRollSchool(t)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-20","last":"2026-11-23","code":"sick"}`)
 	for _, answer := range []string{"present", "absent", "sick"} {
-		s.openRoll(teacherID, rollOfFriday).set(aniID, answer).save()
+		s.openRoll(teacherID, rollOfFriday).set(aniID, answer).sure().save()
 		s.wantAni(lastFriday, answer+" corrected")
 		s.wantAni(monday, "sick")
 	}
@@ -210,7 +282,7 @@ func TestTwoTeachersWhoSaveAtOnceLoseNothing(t *testing.T) {
 		want          string
 	}{
 		"each ticks some": {
-			func(f rollForm) rollForm { return f.set(aniID, "present") },
+			func(f rollForm) rollForm { return f.set(aniID, "present").sure() },
 			func(f rollForm) rollForm { return f.set(budiID, "present").set(citraID, "sick") },
 			"ticked ticked sick",
 		},
@@ -261,7 +333,7 @@ func TestRollIsDerivedAgainIfANoteComesFirstInTheLog(t *testing.T) {
 	for range 2 { // The second time is a retry under the same key.
 		form.save()
 	}
-	s.wantClass(monday, "present corrected, sick, present corrected")
+	s.wantClass(monday, "present, sick, present")
 	if proposed != 2 {
 		t.Errorf("%d commands, want the outdated one and one more", proposed)
 	}
@@ -277,12 +349,12 @@ func TestRollOfAnEarlierDayConcernsOnlyThatDay(t *testing.T) {
 	form := s.openRoll(teacherID, rollOfFriday)
 	wantAbsent(t, form.values.Encode(), "was.7")
 	form.wantAnswers("ticked absent absent")
-	wantParts(t, form.all().set(aniID, "absent").set(citraID, "absent").save(), "/groups/1?did=called_earlier")
+	wantParts(t, form.all().set(aniID, "never").set(citraID, "absent").save(), "/groups/1?did=called_earlier")
 	wantParts(t, string(s.must(teacherID, "GET /roll-calls?date="+lastFriday, "").body), `[3,5],"afterwards":true`)
 
 	// Citra's check-in arrives later, and the time of the entry gives her no remark.
 	s.must(deviceID, "POST /checkins", strings.Replace(offline("in", lastFriday, "06:55"), ":3,", ":5,", 1))
-	s.wantClass(lastFriday, "absent corrected, present corrected, present")
+	s.wantClass(lastFriday, "absent corrected, present, present")
 	s.wantClass(monday, "not_yet, not_yet, not_yet, not_yet")
 	s.wantWords(adminID, "/desk/inside", "!Ani", "!Budi", "!Citra")
 }
@@ -354,11 +426,11 @@ func TestRollSaysNothingOfAPupilWhoJoinsWhileItsFormIsOpen(t *testing.T) {
 	s.addTwoPupils()
 	form.save()
 	s.setClock(monday, "09:00")
-	s.wantClass(monday, "present corrected, absent, present corrected, absent not_taken, absent not_taken")
+	s.wantClass(monday, "present, absent, present, absent not_taken, absent not_taken")
 	s.wantWords(teacherID, "/groups/1", "2 not taken")
 
 	s.openRoll(teacherID, rollOfClass).set(7, "present").save()
-	s.wantClass(monday, "present corrected, absent, present corrected, present corrected, absent")
+	s.wantClass(monday, "present, absent, present, present, absent")
 }
 
 func TestRollOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
@@ -374,7 +446,7 @@ func TestRollOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
 
 	s.setClock(tuesday, "00:30")
 	s.openRoll(teacherID, rollOfClass).all().set(budiID, "absent").save()
-	s.wantClass(monday, "present corrected, absent, present corrected, present corrected, absent not_taken")
+	s.wantClass(monday, "present, absent, present, present, absent not_taken")
 }
 
 func TestRollWorksForTodayDuringAnUpgrade(t *testing.T) {
@@ -390,7 +462,7 @@ func TestRollWorksForTodayDuringAnUpgrade(t *testing.T) {
 
 	s.openRoll(teacherID, rollOfClass).all().set(budiID, "sick").save()
 	s.wantClass(monday, "present corrected, sick, present corrected")
-	form := s.openRoll(teacherID, rollOfClass).set(aniID, "absent").set(budiID, "late")
+	form := s.openRoll(teacherID, rollOfClass).set(aniID, "never").set(budiID, "late").sure()
 	for range 2 {
 		form.save()
 	}
@@ -421,7 +493,7 @@ func TestRollGivesLettersThroughTheAPI(t *testing.T) {
 		body := strings.Replace(roll, `{"user_id":4,"code":"sick"}`, `{"user_id":3,"code":"absent"},`+marks, 1)
 		s.want(s.send(teacherID, "POST /roll-calls", body), http.StatusBadRequest, "invalid_body")
 	}
-	s.wantClass(lastFriday, "present corrected, sick, absent")
+	s.wantClass(lastFriday, "present, sick, absent")
 }
 
 func TestStatsCountThoseWhomARollHasMadePresent(t *testing.T) {

@@ -113,6 +113,7 @@ func TestDashboardShowsTheLettersOfThePresentSession(t *testing.T) {
 	s.setClock(monday, "08:00")
 	hoursOn(monday, splitDay)(s)
 	gate("in", monday, "07:11")(s)
+	s.callRoll(2, monday)
 	s.must(teacherID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
 	s.wantPage(s.get(adminID, "/dashboard"), http.StatusOK, "1 dari 3 siswa masuk sekolah",
 		">1 terlambat<", ">1 sakit<", ">1 alpa<",

@@ -101,9 +101,9 @@ func TestOlderTimesheetSaysThatItsMinutesAreComputed(t *testing.T) {
 	wantAbsent(t, page, note)
 }
 
-func TestHomeNamesOldDraftsOnce(t *testing.T) {
+func TestHomeNamesNewRulesAndOldDraftsUntilConfirmed(t *testing.T) {
 	t.Parallel()
-	const notice = `id="old-drafts"`
+	const notice = `id="new-rules"`
 	draftOf := func(level uint32) school {
 		s := newWeekWithout(t, withoutPowerOnTuesday)
 		s.closeAt(level)
@@ -112,14 +112,15 @@ func TestHomeNamesOldDraftsOnce(t *testing.T) {
 	}
 
 	s := draftOf(attendance.MinutesLevel - 1)
-	wantParts(t, wordsOf(s.page(adminID, "/admin")), "drafts again", "November 2026 X/3")
-	wantParts(t, s.page(adminID, "/admin"), notice)
-	s.form(adminID, "/admin/old-drafts", "", http.StatusSeeOther)
 	wantAbsent(t, s.page(adminID, "/admin"), notice)
+	s.setLevel(attendance.MinutesLevel - 1)
+	s.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
+	s.wantWords(adminID, "/admin", "Open months follow new rules", "drafts again", "November 2026 X/3")
+	s.wantWords(adminID, "/recap?group_id=3&month=2026-11&revision=1", "Rules from before edition 16")
 
-	s = draftOf(attendance.MinutesLevel - 1)
-	wantParts(t, s.page(adminID, "/admin"), notice)
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3,"reason":"diperiksa"}`)
+	s.wantWords(adminID, "/admin", "Open months follow new rules", "!drafts again")
+	s.form(adminID, "/admin/new-rules", "", http.StatusSeeOther)
 	wantAbsent(t, s.page(adminID, "/admin"), notice)
 
 	wantAbsent(t, draftOf(attendance.Level).page(adminID, "/admin"), notice)

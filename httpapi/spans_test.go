@@ -27,20 +27,20 @@ func TestLeaveOverSeveralDaysMeansWhatItsFormSays(t *testing.T) {
 	const day, days = "/people/%d/days/2026-11-16", "code=excused&first=2026-11-16&last=2026-11-18"
 	s.must(deviceID, "POST /checkins", offline("in", "2026-11-18", "09:05"))
 	s.form(teacherID, fmt.Sprintf(day, aniID)+"/notes", days+"&from=11:00&until=09:00", http.StatusSeeOther)
-	s.wantCodes(aniID, "absent excused present absent")
+	s.wantCodes(aniID, "not_taken excused present not_taken")
 	s.wantWords(teacherID, fmt.Sprintf(day, aniID), "16 Nov 2026, 11:00 – ", "18 Nov 2026, 09:00")
 
 	budi := fmt.Sprintf(day, budiID)
 	s.form(teacherID, budi+"/notes", days+"&from=11:00&until=09:00&continuous=false", http.StatusBadRequest)
 	s.form(teacherID, budi+"/notes", days+"&from=11:00&continuous=false", http.StatusSeeOther)
 	s.form(teacherID, budi+"/notes/end", "form=end-2&id=2&seq=999&last=2026-11-19", http.StatusSeeOther)
-	s.wantCodes(budiID, "absent absent absent absent")
+	s.wantCodes(budiID, "not_taken not_taken not_taken not_taken")
 	s.wantWords(teacherID, budi, "19 Nov 2026 · each day from 11:00")
 
 	citra := fmt.Sprintf(day, citraID)
 	s.form(adminID, citra+"/notes", "code=sick&first=2026-11-16&from=11:00&continuous=true", http.StatusSeeOther)
 	s.form(adminID, citra+"/notes/end", "form=end-3&id=3&seq=999&last=2026-11-17", http.StatusSeeOther)
-	s.wantCodes(citraID, "absent sick absent")
+	s.wantCodes(citraID, "not_taken sick not_taken")
 }
 
 func TestHoursOfTheAPIApplyOnEachDayUnlessTheyAreContinuous(t *testing.T) {
@@ -48,10 +48,10 @@ func TestHoursOfTheAPIApplyOnEachDayUnlessTheyAreContinuous(t *testing.T) {
 	s := newSchool(t)
 	const note = `{"user_id":3,"first":"2026-11-16","last":"2026-11-18","code":"excused","from":"11:00"`
 	wantAbsent(t, string(s.must(teacherID, "POST /notes", note+"}").body), "continuous")
-	s.wantCodes(aniID, "absent absent absent")
+	s.wantCodes(aniID, "not_taken not_taken not_taken")
 	changed := s.must(teacherID, "PATCH /notes/1", `{"continuous":true,"yields":false}`)
 	wantParts(t, string(changed.body), `"continuous":true`)
-	s.wantCodes(aniID, "absent excused excused")
+	s.wantCodes(aniID, "not_taken excused excused")
 
 	s = newSchool(t)
 	s.setLevel(attendance.LeaveLevel)
@@ -164,8 +164,8 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.must(adminID, "POST /groups/promote", `{"from":2,"graduate":true,"on":"2026-11-18"}`)
 	s.setClock(monday, "09:00")
 
-	s.wantCodes(citraID, "absent absent")
-	letters := map[int]string{teacherID: "absent", aniID: "absent", citraID: "no_school", dewiID: "no_school"}
+	s.wantCodes(citraID, "not_taken not_taken")
+	letters := map[int]string{teacherID: unknown, aniID: unknown, citraID: "no_school", dewiID: "no_school"}
 	for user, want := range letters {
 		s.wantLetters(user, monday, want)
 	}
@@ -174,7 +174,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	marks := `[{"user_id":5,"code":"absent"},{"user_id":7,"code":"present"}]`
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","marks":`+marks+`}`)
 	s.wantLetters(citraID, monday, "no_school")
-	s.wantLetters(dewiID, monday, "present corrected")
+	s.wantLetters(dewiID, monday, "present")
 
 	s.must(deviceID, "POST /checkins", `{"type":"in","user_id":5}`)
 	s.wantLetters(citraID, monday, "late 120 not_in_class")
@@ -192,7 +192,7 @@ func TestSpanOverANightRespectsItsStartAndClosedMonths(t *testing.T) {
 	longer := `{"last":"2026-11-25","continuous":true}`
 	s.want(s.send(adminID, "PATCH /notes/2", longer), http.StatusBadRequest, "invalid_body")
 	s.setClock("2026-11-25", "07:00")
-	s.wantNights(budiID, "absent on_leave, absent")
+	s.wantNights(budiID, "absent on_leave, "+unknown)
 
 	s.setClock("2026-12-01", "12:00")
 	s.must(adminID, "POST /notes", fmt.Sprintf(span, "2026-11-30", "23:00", "2026-12-01"))
@@ -212,9 +212,9 @@ func TestPupilsOfASchoolWithOnlyDepartmentsKeepTheirLetters(t *testing.T) {
 	}
 	setKind(attendance.Department)
 	s.setClock(tuesday, "09:00")
-	s.wantLetters(aniID, tuesday, "absent")
+	s.wantLetters(aniID, tuesday, unknown)
 
 	setKind(attendance.Class)
 	s.setClock("2026-11-25", "09:00")
-	s.wantLetters(aniID, tuesday, "absent")
+	s.wantLetters(aniID, tuesday, unknown)
 }

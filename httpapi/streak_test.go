@@ -17,6 +17,7 @@ func TestDaysOfAbsenceInARowAreExact(t *testing.T) {
 		s.must(adminID, "POST /schedules", `{"name":"Lama",`+weekFrom("2025-12-01", usualDay)+`}`)
 		s.must(adminID, "POST /assignments", `{"to":"site","schedule_id":2,"since":"2025-12-01"}`)
 		s.must(adminID, "POST /groups/2/join", `{"users":[3],"since":"2025-12-01","until":"2025-12-08"}`)
+		s.callRolls(2, "2025-12-01", "2025-12-06")
 	}
 	longBreak := enter("POST /special-days", `{"name":"Libur","first":"2026-11-07","last":"2026-11-22","kind":"off"}`)
 	for name, c := range map[string]struct {
@@ -37,6 +38,7 @@ func TestDaysOfAbsenceInARowAreExact(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSchool(t)
+			s.callRolls(1, "2026-11-02", "2026-11-21")
 			for _, do := range c.steps {
 				do(s)
 			}

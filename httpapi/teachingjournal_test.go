@@ -129,51 +129,30 @@ func TestJournalIsLinkedOnlyWhileLessonsAreOn(t *testing.T) {
 	s.wantWords(teacherID, "/me", "!Teaching journal")
 	s.wantWords(adminID, "/admin", "!Teaching journal")
 	s.wantWords(adminID, "/desk", "!Not in class", "!without a check-in")
-	s.wantWords(adminID, "/people/3/days/"+monday, "!Matematika")
+	s.wantWords(adminID, "/people/3/days/"+monday, "!Lessons", "!Skipped", "missed at 09:00") // The miss stays.
 }
 
-func TestFrontDeskSeesWhoSkipsAndWhoLacksACheckIn(t *testing.T) {
+func TestFrontDeskSeesWhoSkips(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	s.wantWords(adminID, "/desk", "!Not in class")
 	s.mustTeach(`"missing":[3],"present":[4]`)
-	s.wantWords(adminID, "/desk", "Not in class 1 Ani X-1 · Present 06:55 · gate · not in class 08:45",
-		"In class without a check-in 1 Budi X-1 · Absent · ticked in a lesson at 08:45 A Record")
+	s.wantWords(adminID, "/desk", "Not in class 1 Ani X-1 · Present 06:55 · gate · not in class 08:45")
 	s.wantWords(teacherID, "/groups/1", "not in class 08:45")
 	s.wantWords(adminID, "/desk/inside", "Ani not in class 08:45 Budi")
 	s.wantWords(adminID, "/people/3/days/"+monday, "not in class 08:45", "Lessons 3–4 Matematika 08:45 · Guru 7 B",
 		"Skipped lessons this semester 1")
 	s.wantWords(adminID, "/doubts", "Nothing is doubtful")
-	s.wantClass(monday, "present, absent")
+	s.wantClass(monday, "present, present")
 
 	s.mustTeach(firstPeriod + `"missing":[3]`)
-	s.wantWords(adminID, "/doubts", "Checked in, but in no lesson 1 Ani")
+	s.wantWords(adminID, "/doubts", "Seen, then missed twice 1 Ani")
 	s.must(adminID, "PATCH /lessons/2", `{"group_id":2,"missing":[],"present":[5]}`)
 	s.wantWords(adminID, "/doubts", "Nothing is doubtful")
 	s.must(adminID, "DELETE /lessons/2", "")
 
-	s.press(adminID, "/desk", "present")
-	s.wantClass(monday, "present, present corrected")
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"excused","from":"09:00","until":"11:00"}`)
-	s.wantWords(adminID, "/desk", "!Not in class", "!without a check-in")
-}
-
-func TestRecordTakesTheLetterFromTheFirstLesson(t *testing.T) {
-	t.Parallel()
-	for lists, want := range map[[2]string]string{
-		{"present", "missing"}: "present",
-		{"present", "late"}:    "present",
-		{"late", "present"}:    "late 15",
-		{"missing", "present"}: "late 105",
-	} {
-		s := newLessonSchool(t)
-		s.mustTeach(firstPeriod + `"` + lists[0] + `":[4]`)
-		s.mustTeach(`"` + lists[1] + `":[4]`)
-
-		code, _, _ := strings.Cut(want, " ")
-		s.press(teacherID, "/groups/1", code)
-		s.wantClass(monday, "present, "+want+" corrected")
-	}
+	s.wantWords(adminID, "/desk", "!Not in class")
 }
 
 func TestFrontDeskSeesAClassWithoutALessonTenMinutesIntoAPeriod(t *testing.T) {

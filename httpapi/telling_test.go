@@ -16,6 +16,8 @@ func newUntoldSchool(t *testing.T, before ...attendance.Body) school {
 	t.Helper()
 	s := newSchool(t)
 	s.setClock(monday, "08:05")
+	s.callRolls(1, monday, monday, aniID, budiID)
+	s.callRolls(2, monday, monday, citraID)
 	for _, body := range before {
 		s.node.setUp(t, body)
 	}
@@ -125,23 +127,6 @@ func TestToldWaitsForTheUpgradeOfAllServers(t *testing.T) {
 
 	s.setLevel(attendance.Level)
 	s.wantTellings(teacherID, "Ani held", "Budi failed")
-}
-
-func TestSignAfterTheMessageAsksTheTeacher(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	s.setClock(monday, "08:05")
-	s.addGuardian(aniID, anisPhone)
-	s.addNotice(monday, aniID, attendance.NoticeSent, "")
-
-	s.checkInAt("08:20", aniID, "out")
-	wantParts(t, wordsOf(s.page(teacherID, "/")), "1 family has not been told")
-	page := wordsOf(s.page(teacherID, "/desk/messages"))
-	wantParts(t, page, "told of the absence at 08:05, which may be wrong: seen at a gate at 08:20")
-	wantAbsent(t, page, "another number")
-
-	s.must(teacherID, "POST /notices/answer", answerAbout(aniID, "told"))
-	s.wantTellings(teacherID, "Ani sent")
 }
 
 func TestMessageOfAnEarlierDayLinksToItOnlyForThoseWhoSeeThatDay(t *testing.T) {

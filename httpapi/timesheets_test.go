@@ -78,9 +78,11 @@ type timesheet struct {
 	Changed, Partial  bool
 	Totals            map[string]float64
 	Days              []struct {
+		Date     string
 		Sessions []struct {
-			Code    string
-			Running bool
+			Code     string
+			Running  bool
+			NotTaken bool `json:"not_taken"`
 		}
 	}
 }
@@ -100,8 +102,8 @@ func TestTimesheetOfAMonth(t *testing.T) {
 	t.Run("totals", func(t *testing.T) {
 		want := map[string]float64{
 			"work_days": 7, "present": 1, "late": 1, "sick": 1, "excused": 1, "annual_leave": 1, "official_travel": 1,
-			"on_duty": 0, "absent": 1, "late_minutes": 20, "left_early_minutes": 15, "worked_minutes": 490,
-			"days_off_minutes": 150, "no_check_outs": 1, "doubtful": 0, "break_minutes": 0,
+			"on_duty": 0, "absent": 1, "not_taken": 1, "late_minutes": 20, "left_early_minutes": 15,
+			"worked_minutes": 490, "days_off_minutes": 150, "no_check_outs": 1, "doubtful": 0, "break_minutes": 0,
 		}
 		if diff := cmp.Diff(want, s.timesheets(sariID, sarisMonth)[0].Totals); diff != "" {
 			t.Error(diff)
@@ -130,14 +132,18 @@ func TestTimesheetOfAMonth(t *testing.T) {
 				got := sheetRow{Name: sheet.Name, Totals: rows[i].Totals}
 				for _, day := range sheet.Days {
 					codes := []string{}
-					for _, session := range day.Sessions {
+					for n, session := range day.Sessions {
 						codes = append(codes, session.Code)
+						if session.NotTaken {
+							got.NotTaken = append(got.NotTaken, untakenSession{day.Date, n + 1})
+						}
 					}
 					got.Days = append(got.Days, codes)
 				}
 				sums, recap := sheet.Totals, rows[i].Totals
 				if diff := cmp.Diff(rows[i], got); diff != "" || sums["work_days"] != recap["school_days"] ||
-					sums["excused"]+sums["annual_leave"] != recap["excused"] {
+					sums["excused"]+sums["annual_leave"] != recap["excused"] ||
+					sums["absent"] != recap["absent"] || sums["not_taken"] != recap["not_taken"] {
 					t.Errorf("%s: %s %v", query, diff, sums)
 				}
 			}
@@ -153,7 +159,7 @@ func TestTimesheetOfAMonth(t *testing.T) {
 		want := []string{
 			"Mon 23|T|07:20|14:00|5:40|20|15|out 09:00–10:00", "Tue 24|H|06:50|||||no check-out",
 			"Wed 25|I||||||Annual leave", "Thu 26|D||||||Official travel", "Fri 27|S||||||Sick",
-			"Sat 28|I||||||Excused", "Sun 29||08:00|10:30|2:30|||Day off", "Mon 30|A||||||Absent",
+			"Sat 28|I||||||Excused", "Sun 29||08:00|10:30|2:30|||Day off", "Mon 30|?||||||Not taken",
 			"Total||||8:10|20|15|No check-out: 1",
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
@@ -164,7 +170,7 @@ func TestTimesheetOfAMonth(t *testing.T) {
 		wantParts(t, wordsOf(s.page(teacherID, "/timesheets?view=days&"+staffNovember)),
 			"Mon 30 H 22:00 06:10 +1 8:10")
 		wantParts(t, wordsOf(s.page(teacherID, "/timesheets?"+staffNovember)),
-			"2 Sari "+sariNIP+" 7 1 1 1 1 1 1 0 1 8:10 20 15 1",
+			"2 Sari "+sariNIP+" 6 1 1 1 1 1 1 0 0 1 8:10 20 15 1", "1 Bu Kepala 198001012005012003 2 0 0 0 0 0 0 0 2 5",
 			"Head of department")
 		wantParts(t, wordsOf(s.page(watiID, "/timesheets?month=2026-11")),
 			"In no department", "Mon 23 07:30 12:00 4:30")
@@ -183,7 +189,7 @@ func TestTimesheetOfAMonth(t *testing.T) {
 			t.Errorf("sum %q, total %q, type of the NIP %v: %v, %v, %v", sum, total, kind, errSum, errKind, err)
 		}
 		file := s.must(teacherID, "GET /timesheets?format=csv&spreadsheet=true&"+staffNovember, "").body
-		wantParts(t, string(file), `Sari;"=""`+sariNIP+`""";7;1;1;1;1;1;1;0;1;8:10:00;20;15;1;2:30:00;490;`)
+		wantParts(t, string(file), `Sari;"=""`+sariNIP+`""";6;1;1;1;1;1;1;0;0;8:10:00;20;15;1;2:30:00;490;`)
 	})
 
 	t.Run("recap leads to it", func(t *testing.T) {

@@ -18,6 +18,7 @@ func TestCheckInPageShowsTheLetter(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			s := newSchool(t)
 			s.setClock(monday, tc.at)
+			s.letGateWork()
 			wantParts(t, wordsOf(s.page(aniID, "/")), tc.before)
 			r := s.do(aniID, "POST", "/check-in", "type=in&key="+key1, "Content-Type", formMedia, "Accept-Language", "en")
 			s.want(r, http.StatusOK, "")

@@ -128,7 +128,7 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 	s.addGuardian(aniID, anisPhone)
 	s.node.setUp(t, attendance.PutFact{Content: anisLink})
 	mother := s.newParent()
-	page := mother.try(anisLink.Code(), "7890", http.StatusOK, "The school has not taken attendance for this class yet",
+	page := mother.try(anisLink.Code(), "7890", http.StatusOK, "has not taken your child’s attendance yet",
 		"Absent –", "20 days have a “?”", "Sick, excused and absent –")
 	wantNone(t, wordsOf(page), "reached", "No arrival", "Excused –")
 

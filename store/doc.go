@@ -22,7 +22,8 @@
 //	periods      group, part, user → days of the membership; bucket user_periods has the keys by user
 //	promotions   group → its last promotion, until that is undone
 //	sessions     user, id → a session that is listed, or was ended before it expires
-//	facts        subject or group, end, kind, id → fact; bucket fact_ids has the keys by id. Lessons are by day
+//	facts        subject or group, end, kind, id → fact; bucket fact_ids has the keys by id. Lessons are by day,
+//	             and the observations of a person lie apart from the other facts
 //	claims       user, claimed time, seq → type, time of delivery: the claims among the open reviews
 //	cards        local day, badge, seq → (empty): the unknown badges among the open reviews
 //	machines     token → stamp, size of the bundle, last request for its memory

@@ -22,6 +22,8 @@ const (
 	linkBit     = 1 << 59
 	bulletinBit = 1 << 57 // beside the pupil, so that reads of the notices about letters skip the bulletins
 	lessonBit   = 1 << 56 // see lessonsUnder
+
+	observationBit = 1 << 55 // beside the person, so that reads of notes and corrections skip the many observations
 )
 
 // factBits has the kinds that are not filed under their subject. Each attendance.GroupContent needs a bit.
@@ -33,6 +35,8 @@ var factBits = map[attendance.FactKind]uint64{
 	attendance.NoticeFact:   noticeBit,
 	attendance.LinkFact:     linkBit,
 	attendance.LessonFact:   lessonBit,
+
+	attendance.ObservationFact: observationBit,
 }
 
 // filedUnder returns what the key of a fact has in the place of the subject.
@@ -146,7 +150,7 @@ func (r *ReadTx) Batch(id uint64) (notes []attendance.Fact, err error) {
 
 // RollCalls returns the roll calls of a group in a period, by day.
 func (r *ReadTx) RollCalls(group uint64, p attendance.Period) ([]attendance.Fact, error) {
-	return r.FactsAbout(rollCallBit|group, p)
+	return r.factsOfDays(rollCallBit|group, p)
 }
 
 // RollCall returns the roll call of a group in a session, or ErrNotFound.

@@ -34,11 +34,17 @@ func (r *ReadTx) LessonsOfGroup(group uint64, p attendance.Period) iter.Seq2[att
 	return r.LessonsOf([]uint64{group}, p, func(attendance.Slot) bool { return true })
 }
 
-// LessonsAttended is Lessons for those that overlap a slot, and have one of some users as present or late.
-func (r *ReadTx) LessonsAttended(during attendance.Slot, users []uint64) iter.Seq2[attendance.Fact, error] {
-	return decodeLessons(r.lessonRows(during.Day.Only()), func(stored []byte) (bool, error) {
-		return attendance.WasAttended(stored, during, users)
-	})
+// LessonsAttended returns the lessons of a day that have one of some users as present or late.
+func (r *ReadTx) LessonsAttended(day attendance.Day, users []uint64) (all []attendance.Lesson, _ error) {
+	wasAttended := func(stored []byte) (bool, error) { return attendance.WasAttended(stored, users) }
+	for f, err := range decodeLessons(r.lessonRows(day.Only()), wasAttended) {
+		if err != nil {
+			return nil, err
+		}
+		l, _ := f.Content.(attendance.Lesson)
+		all = append(all, l)
+	}
+	return all, nil
 }
 
 func bySlot(keep func(attendance.Slot) bool) func([]byte) (bool, error) {

@@ -106,18 +106,26 @@ func (r *ReadTx) ListedGroups(user uint64, day attendance.Day) (groups []uint64,
 	return groups, err
 }
 
-// AddListChange stores a change of a user after the earlier ones, with the notes and corrections that stand now. It
-// belongs to the next event.
+// AddListChange stores a change of a user after the earlier ones, with the notes, corrections and observations that
+// stand now. It belongs to the next event.
 func (t *Tx) AddListChange(user uint64, c attendance.ListChange) error {
 	facts, err := t.FactsBySeq(user, c.Day.Only().Widen(1))
 	if err != nil {
 		return err
 	}
+	observed, err := t.Observations(user, c.Day.Only())
+	if err != nil {
+		return err
+	}
+
 	row := listChange{ListChange: c}
 	for _, f := range facts {
 		if f.IsAboutLetters() {
 			row.stood = append(row.stood, f.Seq)
 		}
+	}
+	for _, o := range observed {
+		row.stood = append(row.stood, o.Seq)
 	}
 	return t.putListChange(keyOnDay(user, c.Day, t.meta.Seq+1), row)
 }

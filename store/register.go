@@ -10,7 +10,7 @@ import (
 
 // Register reads what attendance.Judge needs for the days of a period. It is valid as long as its transaction.
 type Register struct {
-	// LettersOnly skips roll calls and the events of records. Codes and minutes late stay the same.
+	// LettersOnly skips the events of records. Codes and minutes late stay the same.
 	LettersOnly bool
 
 	tx     *ReadTx
@@ -18,7 +18,7 @@ type Register struct {
 	site   attendance.Facts
 	first  attendance.Day // see firstDay
 
-	rollCalls map[uint64][]attendance.Fact // of the groups that were read so far
+	rollCalls map[uint64][]attendance.RollCall // see rollCallsOf
 
 	prefetched prefetched
 	classDays  attendance.Periods // see daysWithClasses; nil until it is read
@@ -35,7 +35,11 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 		return nil, err
 	}
 	site, err := r.SiteFacts(p.Widen(1))
-	return &Register{tx: r, period: p, site: site, first: first, rollCalls: make(map[uint64][]attendance.Fact)}, err
+	if err != nil {
+		return nil, err
+	}
+	rollCalls := make(map[uint64][]attendance.RollCall)
+	return &Register{tx: r, period: p, site: site, first: first, rollCalls: rollCalls}, nil
 }
 
 // SiteFacts returns the facts about groups and the site for the days of a period.
@@ -177,46 +181,20 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	if f, err = g.entered(u); err != nil {
 		return f, err
 	}
-	if !g.LettersOnly {
-		if f.Missed, err = g.missed(u.ID, f.Groups); err != nil {
-			return f, err
-		}
-	}
-	return g.withCheckIns(u.ID, f, g.period)
-}
-
-// withCheckIns returns the entered facts of a user with the claims and records of some days of the period.
-func (g *Register) withCheckIns(user uint64, f attendance.Facts, p attendance.Period) (_ attendance.Facts, err error) {
-	from, until := f.Zone.Bounds(f.Reach(p))
-	if f.Claims, err = g.tx.Claims(user, from, until); err != nil {
+	if f.Observations, err = g.observations(u.ID, f.Groups); err != nil {
 		return f, err
 	}
-	if f.Records, err = g.sightings(user, from, until); err != nil {
+
+	from, until := f.Zone.Bounds(f.Reach(g.period))
+	if f.Claims, err = g.tx.Claims(u.ID, from, until); err != nil {
+		return f, err
+	}
+	if f.Records, err = g.sightings(u.ID, from, until); err != nil {
 		return f, err
 	}
 	repeats, err := g.tx.repeatsOfDiscarded(f)
 	f.Records = append(f.Records, repeats...)
 	return f, err
-}
-
-// missed returns the roll calls of a user's groups at which the user was missing, in any order. It leaves out those
-// that were entered afterwards.
-func (g *Register) missed(user uint64, groups map[uint64]attendance.Periods) (all []attendance.RollCall, err error) {
-	for group, days := range groups {
-		if _, known := g.rollCalls[group]; !known {
-			if g.rollCalls[group], err = g.tx.RollCalls(group, g.period); err != nil {
-				return nil, err
-			}
-		}
-		for _, f := range g.rollCalls[group] {
-			call, _ := f.Content.(attendance.RollCall)
-			_, missing := slices.BinarySearch(call.Missing, user)
-			if missing && !call.Afterwards && days.Overlaps(call.Days()) {
-				all = append(all, call)
-			}
-		}
-	}
-	return all, nil
 }
 
 // judgedDays returns the days of a user in each group, without those on which a check-in was impossible or may have

@@ -88,7 +88,8 @@ func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] 
 	}
 }
 
-// isShifted reports whether a shift covers a check-in that counts or may count, or a change as of a day.
+// isShifted reports whether a shift covers a check-in that counts or may count, an observation, or a change as of a
+// day. An observation keeps its day, like its roll or lesson, so only a shift within the day covers it.
 func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error) {
 	_, replaced := r.ResolvedBy(e.Seq)
 	if replaced || !s.Covers(e) {
@@ -104,6 +105,16 @@ func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error)
 		}
 		discarded, err := r.isDiscarded(e, d)
 		return !discarded, err
+	case attendance.Fact:
+		o, isObservation := d.Content.(attendance.Observation)
+		if !isObservation || o.Afterwards || r.dayOf(o.At+s.By) != r.dayOf(o.At) {
+			return false, nil
+		}
+		stored, err := r.Fact(attendance.ObservationFact, d.ID)
+		if errors.Is(err, ErrNotFound) {
+			return false, nil
+		}
+		return stored.Seq == e.Seq, err
 	case attendance.UserChange:
 		inactive, err := r.InactiveDays(d.User)
 		return len(inactive) > 0 && r.dayOf(e.At+s.By) < r.dayOf(e.At), err

@@ -1,15 +1,13 @@
 package store
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Turnouts finds the sessions of classes that are not taken; see [attendance.Turnout]. It is valid as long as its
-// transaction, and reads a class and a session at most once, when an absence needs it. In a closed month, it follows
-// what was signed; see [SignedAbsences].
+// Turnouts decides between A and ?; see [attendance.Absence]. It is valid as long as its transaction, and counts a
+// group on a day at most once, when an absence needs it. In a closed month, it follows what was signed.
 //
 // It checks no rights. About the classmates of a pupil, it returns only what follows for that pupil.
 type Turnouts struct {
@@ -17,17 +15,21 @@ type Turnouts struct {
 	// The club's letter holds on its own sheet, and that of the class everywhere else.
 	Sheet uint64
 
+	// Kept may return the turnouts of a group that the caller has in memory. It may be nil.
+	Kept func(group uint64, day attendance.Day) (_ attendance.Turnouts, ok bool, _ error)
+
 	tx     *ReadTx
 	period attendance.Period
 	asOf   attendance.Millis
-	signed *SignedAbsences
 
 	registers map[attendance.Period]*Register
-	classes   map[during]class
-	sessions  map[classSession]attendance.Turnout // see count
-	school    map[attendance.Day]bool             // see IsSchoolNotTaken
-	entered   map[during]Judged                   // see readDay
-	judged    map[uint64]*Judged                  // the last result of Letters
+	members   map[during][]uint64
+	entered   map[during]attendance.Facts // see ownTurnouts
+	judged    map[uint64]judgedUser       // the users of the last call of Letters
+	counted   map[during]attendance.Turnouts
+	inAny     map[attendance.Day]bool       // see workedInAnyClass
+	closings  map[during]attendance.Closing // the last one, by group and month; zero for an open month
+	waiting   map[uint64][]attendance.Tap   // see Waiting; nil until they are read
 }
 
 // Judged is a user with the letters of each day of a period.
@@ -37,10 +39,10 @@ type Judged struct {
 	Letters []attendance.Letters
 }
 
-// class has the members and the roll calls of a group during some days.
-type class struct {
-	members []uint64
-	calls   map[classSession]attendance.RollCall
+// judgedUser is what the turnouts need of a user who was judged for the whole period.
+type judgedUser struct {
+	facts *attendance.Facts
+	own   []attendance.OwnTurnouts
 }
 
 // during is a group or a user on some days.
@@ -49,18 +51,13 @@ type during struct {
 	days attendance.Period
 }
 
-type classSession struct {
-	class  uint64
-	day    attendance.Day
-	number uint8
-}
-
 // Turnouts returns the turnouts of a period, with the letters as of a time.
 func (r *ReadTx) Turnouts(p attendance.Period, asOf attendance.Millis) *Turnouts {
 	return &Turnouts{
-		tx: r, period: p, asOf: asOf, signed: r.SignedAbsences(), registers: make(map[attendance.Period]*Register),
-		classes: make(map[during]class), sessions: make(map[classSession]attendance.Turnout),
-		school: make(map[attendance.Day]bool), entered: make(map[during]Judged),
+		tx: r, period: p, asOf: asOf, registers: make(map[attendance.Period]*Register),
+		members: make(map[during][]uint64), entered: make(map[during]attendance.Facts),
+		counted: make(map[during]attendance.Turnouts), inAny: make(map[attendance.Day]bool),
+		closings: make(map[during]attendance.Closing),
 	}
 }
 
@@ -72,7 +69,7 @@ func (t *Turnouts) Judge(u attendance.User, f attendance.Facts, day attendance.D
 			continue
 		}
 
-		unknown, err := t.isUnknown(u, &f, day, uint8(i+1))
+		unknown, err := t.IsUnknown(u.ID, f.Absence(day, uint8(i+1)))
 		if err != nil {
 			return v, err
 		}
@@ -84,79 +81,8 @@ func (t *Turnouts) Judge(u attendance.User, f attendance.Facts, day attendance.D
 }
 
 // Letters returns some users, whose ids must ascend, with the letters that Judge returns for the period. The facts are
-// those of [Register.LettersOnly]. If the users are whole classes, nobody is judged twice.
+// those of [Register.LettersOnly]. If the users are whole classes, each is judged once.
 func (t *Turnouts) Letters(users []uint64) ([]Judged, error) {
-	kept, err := t.judgeAll(users)
-	if err != nil {
-		return nil, err
-	}
-
-	all := slices.Clone(kept)
-	for i := range all {
-		all[i].Letters = slices.Clone(all[i].Letters) // The turnouts need the letters as they were judged.
-		if err := t.markUnknown(&all[i]); err != nil {
-			return nil, err
-		}
-	}
-	return all, nil
-}
-
-// Of returns the turnouts of a class on each day of the period, without SchoolNotTaken. Their numbers are complete only
-// for a session that is not attended. Those of a department are zero.
-func (t *Turnouts) Of(group uint64) ([][attendance.MaxSessions]attendance.Turnout, error) {
-	c, err := t.class(group, t.period)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := t.judgeAll(c.members); err != nil {
-		return nil, err
-	}
-
-	all := make([][attendance.MaxSessions]attendance.Turnout, t.period.Len())
-	for i := range all {
-		for j := range all[i] {
-			s := classSession{group, t.period.Since + attendance.Day(i), uint8(j + 1)}
-			if all[i][j], err = t.count(s, t.period); err != nil {
-				return nil, err
-			}
-		}
-	}
-	return all, nil
-}
-
-// IsSchoolNotTaken is [attendance.IsSchoolNotTaken] for a day, which may be outside the period.
-func (t *Turnouts) IsSchoolNotTaken(day attendance.Day) (bool, error) {
-	if is, ok := t.school[day]; ok {
-		return is, nil
-	}
-
-	classes, err := t.tx.ClassesDuring(day.Only())
-	if err != nil {
-		return false, err
-	}
-	is, err := attendance.IsSchoolNotTaken(classes, func(class uint64, number uint8) (attendance.Turnout, error) {
-		return t.count(classSession{class, day, number}, day.Only())
-	})
-	if err == nil {
-		t.school[day] = is
-	}
-	return is, err
-}
-
-// ClassesDuring returns the ids of the groups that are classes on one of some days, ascending.
-func (r *ReadTx) ClassesDuring(days attendance.Period) (ids []uint64, err error) {
-	groups, errGroups := r.GroupsDuring(days)
-	site, err := r.SiteFacts(days.Widen(1))
-	for _, g := range groups {
-		if len(site.DaysAsClass(g.ID, attendance.Periods{days})) > 0 {
-			ids = append(ids, g.ID)
-		}
-	}
-	return ids, cmp.Or(errGroups, err)
-}
-
-// judgeAll judges the period for some users, and keeps the result for the turnouts of their classes.
-func (t *Turnouts) judgeAll(users []uint64) ([]Judged, error) {
 	register, err := t.register(t.period)
 	if err != nil {
 		return nil, err
@@ -164,15 +90,20 @@ func (t *Turnouts) judgeAll(users []uint64) ([]Judged, error) {
 	register.Prefetch(users)
 
 	all := make([]Judged, len(users))
-	t.judged = make(map[uint64]*Judged, len(users))
+	t.judged = make(map[uint64]judgedUser, len(users))
 	for i, id := range users {
 		j := &all[i]
 		if j.User, j.Facts, err = register.Read(id); err != nil {
 			return nil, err
 		}
-		j.Letters = make([]attendance.Letters, t.period.Len())
-		attendance.JudgeDays(j.Facts, t.period.Since, t.asOf, j.Letters)
-		t.judged[id] = j
+		letters, own := attendance.JudgeDays(j.Facts, t.period, t.asOf)
+		j.Letters, t.judged[id] = letters, judgedUser{&j.Facts, own}
+	}
+
+	for i := range all {
+		if err := t.markUnknown(&all[i]); err != nil {
+			return nil, err
+		}
 	}
 	return all, nil
 }
@@ -185,7 +116,7 @@ func (t *Turnouts) markUnknown(j *Judged) error {
 				continue
 			}
 
-			unknown, err := t.isUnknown(j.User, &j.Facts, t.period.Since+attendance.Day(i), uint8(session+1))
+			unknown, err := t.IsUnknown(j.User.ID, j.Facts.Absence(t.period.Since+attendance.Day(i), uint8(session+1)))
 			if err != nil {
 				return err
 			}
@@ -197,123 +128,187 @@ func (t *Turnouts) markUnknown(j *Judged) error {
 	return nil
 }
 
-// isUnknown reports whether the absence of a user in a session is unknown. The first that applies decides: an entry
-// that establishes the absence, the last revision of a closed month, and the turnouts of the user's classes.
-func (t *Turnouts) isUnknown(u attendance.User, f *attendance.Facts, day attendance.Day, number uint8) (bool, error) {
-	if f.Turnout(day, number, attendance.Mark{Code: attendance.Absent}).Unknown == 0 {
+// IsUnknown reports whether the absence of a user is unknown. The first that applies decides: a correction, the last
+// revision of a closed month, a teacher's miss, a trace of the user at the gate, and whether the gate has worked.
+func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
+	if a.IsCorrected {
 		return false, nil
 	}
 
-	days, classes := t.around(day), f.Classes(day)
-	for _, id := range classes {
-		c, err := t.class(id, days)
-		if err != nil || c.calls[classSession{id, day, number}].Establishes(u.ID) {
-			return false, err
-		}
-	}
-
-	groups := f.MainGroups(day)
-	if t.Sheet != 0 {
-		groups = slices.Insert(groups, 0, t.Sheet)
-	}
-	signed, err := t.signed.Letter(u.ID, groups, day, number)
-	if err != nil || signed != 0 || u.Role != attendance.Student {
-		return signed == attendance.Unknown, err
-	}
-
-	var turnouts []attendance.Turnout
-	for _, id := range classes {
-		turnout, err := t.count(classSession{id, day, number}, days)
-		if err == nil && turnout.FollowsSchool() {
-			turnout.SchoolNotTaken, err = t.IsSchoolNotTaken(day)
-		}
-		if err != nil {
-			return false, err
-		}
-		turnouts = append(turnouts, turnout)
-	}
-	return attendance.IsUnknown(turnouts), nil
-}
-
-// count returns the turnout of a session, without SchoolNotTaken. It stops once the session is recorded whatever the
-// other members did, so the numbers are complete only for a session that is not. It reads the class for some days
-// that include the session.
-func (t *Turnouts) count(s classSession, days attendance.Period) (attendance.Turnout, error) {
-	if sum, ok := t.sessions[s]; ok {
-		return sum, nil
-	}
-
-	c, err := t.class(s.class, days)
+	signed, err := t.signedLetter(user, a)
 	if err != nil {
-		return attendance.Turnout{}, err
+		return false, err
+	}
+	if signed != 0 {
+		return signed == attendance.Unknown, nil
+	}
+	if a.IsStated || a.HasTrace {
+		return !a.IsStated, nil
 	}
 
-	call, isCalled := c.calls[s]
-	sum := attendance.Turnout{Called: isCalled}
-	for i, id := range c.members {
-		worst := sum
-		worst.Missing += len(c.members) - i
-		if worst.IsRecorded() {
-			break
-		}
+	worked, err := t.GateWorked(a)
+	if err != nil {
+		return false, err
+	}
+	if !worked {
+		return true, nil
+	}
+	return t.IsWaitingFor(user, a.Session)
+}
 
-		one, err := t.turnoutOf(id, s)
+// GateWorked reports whether the gate has worked for the session of an absence.
+func (t *Turnouts) GateWorked(a attendance.Absence) (bool, error) {
+	for _, group := range a.Groups {
+		all, err := t.Of(group, a.Session.Day)
 		if err != nil {
-			return sum, err
+			return false, err
 		}
-		sum.AddPupil(id, one, call)
+		if all.Of(a.Session).GateWorked() {
+			return true, nil
+		}
 	}
-	t.sessions[s] = sum
-	return sum, nil
+	if a.InClass {
+		return false, nil
+	}
+	return t.workedInAnyClass(a.Session.Day)
 }
 
-// turnoutOf returns what a user adds to the turnout of a session.
-func (t *Turnouts) turnoutOf(user uint64, s classSession) (none attendance.Turnout, err error) {
-	j := t.judged[user]
-	if j == nil || !t.period.Has(s.day) {
-		if j, err = t.readDay(user, s.day); err != nil {
-			return none, err
-		}
-	}
-	if j.User.Role != attendance.Student || !j.Facts.InClass(s.day, s.class) {
-		return none, nil
+// workedInAnyClass reports whether the gate has worked for a session of some class. On a usual day, the first class
+// decides.
+func (t *Turnouts) workedInAnyClass(day attendance.Day) (bool, error) {
+	if worked, ok := t.inAny[day]; ok {
+		return worked, nil
 	}
 
-	if j.Letters != nil {
-		code := j.Letters[s.day-t.period.Since][s.number-1]
-		if code < attendance.Sick || code > attendance.OnDuty { // These three do not show whether the pupil had come.
-			return j.Facts.Turnout(s.day, s.number, attendance.Mark{Code: code}), nil
+	classes, err := t.tx.ClassesDuring(day.Only())
+	if err != nil {
+		return false, err
+	}
+	for _, class := range classes {
+		all, err := t.Of(class, day)
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(all, attendance.Turnout.GateWorked) {
+			t.inAny[day] = true
+			return true, nil
 		}
 	}
-	marks := attendance.Judge(j.Facts, s.day, t.asOf).Marks
-	if int(s.number) > len(marks) {
-		return none, nil
-	}
-	return j.Facts.Turnout(s.day, s.number, marks[s.number-1]), nil
+	t.inAny[day] = false
+	return false, nil
 }
 
-// readDay returns a user with the facts of one day, and without letters. It reads what was entered once for the period,
-// because the same classmates decide the absences of all its days.
-func (t *Turnouts) readDay(user uint64, day attendance.Day) (*Judged, error) {
-	key := during{user, t.around(day)}
-	register, err := t.register(key.days)
+// IsWaitingFor reports whether a check-in of a user for a session waits for a review. That is one from midnight, or
+// from an earlier opening, to the end of the session. The claims of phones are among the user's facts instead.
+func (t *Turnouts) IsWaitingFor(user uint64, s attendance.DatedSession) (bool, error) {
+	if t.waiting == nil {
+		waiting := make(map[uint64][]attendance.Tap)
+		for seq := range t.tx.OpenSince(0, attendance.Forever) { // This omits claims and unknown cards.
+			e, err := t.tx.Event(seq)
+			if err != nil {
+				return false, err
+			}
+			tap, _ := e.Detail.(attendance.Tap)
+			waiting[tap.UserID] = append(waiting[tap.UserID], tap)
+		}
+		t.waiting = waiting
+	}
+
+	zone := t.tx.params.Zone
+	from, until := zone.At(s.Day, min(0, s.Start+s.Opens)), zone.At(s.Day, s.End)
+	isFor := func(tap attendance.Tap) bool { return from <= tap.At && tap.At <= until }
+	return slices.ContainsFunc(t.waiting[user], isFor), nil
+}
+
+// ClassesDuring returns the ids of the groups that are classes on one of some days, ascending.
+func (r *ReadTx) ClassesDuring(days attendance.Period) (ids []uint64, _ error) {
+	groups, err := r.GroupsDuring(days)
+	if err != nil {
+		return nil, err
+	}
+	site, err := r.SiteFacts(days.Widen(1))
 	if err != nil {
 		return nil, err
 	}
 
-	j, isKept := t.entered[key]
-	if !isKept {
-		if j.User, err = t.tx.User(user); err != nil {
-			return nil, err
+	for _, g := range groups {
+		if len(site.DaysAsClass(g.ID, attendance.Periods{days})) > 0 {
+			ids = append(ids, g.ID)
 		}
-		if j.Facts, err = register.entered(j.User); err != nil {
-			return nil, err
-		}
-		t.entered[key] = j
+	}
+	return ids, nil
+}
+
+// Of returns the turnouts of a group on a day, which may be outside the period.
+func (t *Turnouts) Of(group uint64, day attendance.Day) (attendance.Turnouts, error) {
+	key := during{group, day.Only()}
+	if all, ok := t.counted[key]; ok {
+		return all, nil
 	}
 
-	j.Facts, err = register.withCheckIns(user, j.Facts, day.Only())
-	return &j, err
+	all, err := t.count(group, day)
+	if err != nil {
+		return nil, err
+	}
+	t.counted[key] = all
+	return all, nil
+}
+
+func (t *Turnouts) count(group uint64, day attendance.Day) (all attendance.Turnouts, err error) {
+	if t.Kept != nil {
+		if kept, ok, err := t.Kept(group, day); ok || err != nil {
+			return kept, err
+		}
+	}
+
+	key := during{group, t.around(day)}
+	if t.members[key] == nil {
+		if t.members[key], err = t.tx.MembersDuring(group, key.days); err != nil {
+			return nil, err
+		}
+	}
+	for _, user := range t.members[key] {
+		own, err := t.ownTurnouts(user, group, day)
+		if err != nil {
+			return nil, err
+		}
+		all.Add(own)
+	}
+	return all, nil
+}
+
+// ownTurnouts returns what a user adds to the turnouts of a group. It reads what was entered once for the period,
+// because the same classmates decide the absences of all its days.
+func (t *Turnouts) ownTurnouts(user, group uint64, day attendance.Day) (none attendance.OwnTurnouts, _ error) {
+	if j, ok := t.judged[user]; ok && t.period.Has(day) {
+		if !j.facts.InAny(day, group) {
+			return none, nil
+		}
+		return j.own[day-t.period.Since], nil
+	}
+
+	key := during{user, t.around(day)}
+	register, err := t.register(key.days)
+	if err != nil {
+		return none, err
+	}
+	f, isKept := t.entered[key]
+	if !isKept {
+		if f, err = register.Schedule(user); err != nil {
+			return none, err
+		}
+		f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutLetters)
+		t.entered[key] = f
+	}
+	if !f.InAny(day, group) {
+		return none, nil
+	}
+
+	from, until := f.Zone.Bounds(f.Reach(day.Only()))
+	if f.Records, err = register.sightings(user, from, until); err != nil {
+		return none, err
+	}
+	return f.OwnTurnouts(day), nil
 }
 
 // around returns the period if it has a day, or else that day.
@@ -336,26 +331,4 @@ func (t *Turnouts) register(days attendance.Period) (*Register, error) {
 	g.LettersOnly = true
 	t.registers[days] = g
 	return g, nil
-}
-
-func (t *Turnouts) class(id uint64, days attendance.Period) (c class, err error) {
-	if c, ok := t.classes[during{id, days}]; ok {
-		return c, nil
-	}
-
-	if c.members, err = t.tx.MembersDuring(id, days); err != nil {
-		return c, err
-	}
-	calls, err := t.tx.RollCalls(id, days)
-	if err != nil {
-		return c, err
-	}
-
-	c.calls = make(map[classSession]attendance.RollCall, len(calls))
-	for _, f := range calls {
-		call, _ := f.Content.(attendance.RollCall)
-		c.calls[classSession{id, call.Day, call.Session}] = call
-	}
-	t.classes[during{id, days}] = c
-	return c, nil
 }

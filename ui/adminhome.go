@@ -6,6 +6,7 @@ import "time"
 type AdminHome struct {
 	Inputs
 
+	HasNewRules bool // since an upgrade, and not confirmed
 	OldDrafts   []DraftMonth
 	Asks        Asks
 	Reviews     HubItem

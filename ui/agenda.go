@@ -51,6 +51,7 @@ type AgendaBoard struct {
 	Live
 	Untaken  []Untaken // the latest first
 	Requests []LeaveRequest
+	Doubtful []Link // pupils who were seen, and then missed twice
 	Untold   Untold
 	Classes  []OwnClass
 	Teaches  bool // lessons are on
@@ -61,7 +62,9 @@ type AgendaBoard struct {
 }
 
 // Waits reports whether something waits for the teacher.
-func (b AgendaBoard) Waits() bool { return len(b.Untaken)+len(b.Requests)+b.Untold.Pupils > 0 }
+func (b AgendaBoard) Waits() bool {
+	return len(b.Untaken)+len(b.Requests)+len(b.Doubtful)+b.Untold.Pupils > 0
+}
 
 // OwnClass is a group of the teacher, with the members who are missing.
 type OwnClass struct {

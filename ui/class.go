@@ -26,6 +26,7 @@ type Class struct {
 	IsClass       bool // false for a department
 
 	Untaken  []Untaken // the latest first
+	Doubtful []Link    // see AgendaBoard
 	Untold   Untold
 	HasLinks bool // the user may print the links of guardians
 }

@@ -54,6 +54,8 @@ func deskPages() map[string]any {
 		{ID: 1, Relation: "mother", Name: bad, Phone: bad, Digits: bad, IsMobile: true, Text: bad},
 		{ID: 2, Relation: "parent", Digits: bad},
 	}
+	seen := ui.Seen{Kind: "skipped", At: at, Group: bad, Subject: bad, Periods: bad}
+	sought := []ui.Sought{{Name: bad, LastTick: seen}, {Name: bad, NotInClass: at}}
 	return map[string]any{
 		"places":    ui.Places{Inputs: inputs, Places: []ui.Place{{Name: bad, Radius: 100}, {Name: bad, Points: []string{bad}, Outline: bad}}},
 		"no places": ui.Places{},
@@ -79,16 +81,17 @@ func deskPages() map[string]any {
 			Board: ui.AgendaBoard{
 				Requests: []ui.LeaveRequest{{Note: permit, Name: bad, IsClosed: true}},
 				Classes:  []ui.OwnClass{{Count: count, Name: bad, Rows: pupils, MayCall: true}, {More: 1}, {}},
-				School:   &count, IsDesk: true, AtDesk: pupils,
+				School:   &count, IsDesk: true, AtDesk: pupils, Doubtful: []ui.Link{{Name: bad}},
 			},
 		},
 		"filtered class": ui.Class{Count: count, Name: bad, Show: "leave"},
 		"empty class":    ui.Class{Name: bad},
 		"roll call": ui.RollCall{
 			Inputs: inputs, Name: bad, Session: 1, Kept: []string{bad}, Sessions: []ui.SessionLink{{Number: 1}},
-			Seats: []ui.Seat{
-				{Member: ui.Member{Name: bad, Code: ui.Sick}, HasEvidence: true, Whys: []string{"sick", "away"}},
-			},
+			RollForm: ui.RollForm{MissesMany: true, AgainstLeave: []string{bad}, Seats: []ui.Seat{{
+				Member: ui.Member{Name: bad, Code: ui.Sick}, HasEvidence: true, Whys: []string{"sick", "away", "never"},
+				Seen: seen,
+			}}},
 		},
 		"class lists":  ui.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
 		"no roll call": ui.RollCall{},
@@ -96,9 +99,11 @@ func deskPages() map[string]any {
 			Count: count, Query: bad, Found: pupils, MoreFound: true, Sections: sections, Uncalled: choices,
 		}},
 		"empty front desk": ui.FrontDesk{Board: ui.DeskBoard{Query: bad}},
-		"inside":           ui.Inside{Live: ui.Live{Stale: true}, People: 1, Rooms: []ui.Room{{Name: bad, People: []ui.Member{late}}, {}}},
-		"late slip":        ui.LateSlip{Inputs: inputs, Member: late, Class: bad, Reason: bad, May: true},
-		"no late slip":     ui.LateSlip{Member: ui.Member{Name: bad}},
+		"inside": ui.Inside{
+			Live: ui.Live{Stale: true}, People: 1, Rooms: []ui.Room{{Name: bad, People: sought}, {}}, Unsure: sought,
+		},
+		"late slip":    ui.LateSlip{Inputs: inputs, Member: late, Class: bad, Reason: bad, May: true},
+		"no late slip": ui.LateSlip{Member: ui.Member{Name: bad}},
 		"day": ui.PersonDay{
 			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, Notes: notes, Month: month,
 			Corrections: []ui.Correction{{In: ui.Override{At: &at}, Out: ui.Override{Discards: true}, Code: ui.Late, Reason: bad}},

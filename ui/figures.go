@@ -15,7 +15,7 @@ const (
 	Absent   Code = "absent"
 	NotYet   Code = "not_yet"
 	NoSchool Code = "no_school"
-	Unknown  Code = "not_taken" // would be Absent, but the session of the class is not taken
+	Unknown  Code = "not_taken" // neither a teacher nor the gate has shown whether the person has come
 	Later    Code = "later"     // would be NotYet, but the session has not opened; only figures and cells have it
 	Skipped  Code = "skipped"   // in a lesson: missing, although at school
 )
@@ -86,6 +86,9 @@ func (c Count) OnLeave() int { return c.Sick + c.Excused + c.OnDuty }
 
 // Away returns how many are missing or on leave.
 func (c Count) Away() int { return c.Missing() + c.OnLeave() }
+
+// IsUntaken reports whether a class shows as not taken. One new pupil after the roll is too little for that.
+func (c Count) IsUntaken() bool { return c.Unknown > c.Arrived() }
 
 // Free returns how many have no school and have not come.
 func (c Count) Free() int { return c.NoSchool - c.Visitors }

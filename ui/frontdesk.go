@@ -1,5 +1,7 @@
 package ui
 
+import "time"
+
 // FrontDesk is the desk of the teacher on duty.
 type FrontDesk struct {
 	Inputs // of today's hours
@@ -45,12 +47,19 @@ type Inside struct {
 	Live
 	People  int
 	Rooms   []Room
-	Unsure  []Pupil // who may have left without a check-out; People omits them
-	Unknown []Pupil // whose class is not taken; People omits them
+	Unsure  []Sought // who may have left without a check-out; People omits them
+	Unknown []Sought // with the letter ?; People omits them
 }
 
 // Room has the members of a group who are at school.
 type Room struct {
 	Name   string // "" for people without a group
-	People []Member
+	People []Sought
+}
+
+// Sought is a person on the evacuation list.
+type Sought struct {
+	Name, Class string
+	LastTick    Seen      // zero if a check-in is newer
+	NotInClass  time.Time // when a teacher has missed the person; zero for never
 }

@@ -47,12 +47,9 @@ type Lesson struct {
 	LastTopic      string
 	Teachers       []Choice
 	ChoosesTeacher bool // the user may enter the lesson of another teacher
-	OffersRoll     bool
 
-	Seats     []Seat
-	IsStarted bool // all rows without a tick show their reasons
-	Asks      bool // the next save makes most pupils missing without evidence
-	IsEarly   bool // the lesson was refused because it has not begun
+	RollForm
+	IsEarly bool // the lesson was refused because it has not begun
 
 	Existing    uint64 // the teacher's lesson with the group at that time; 0 for none
 	HasMet      bool   // the form has met a stored lesson that it had not shown, and the next save changes that one

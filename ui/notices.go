@@ -48,9 +48,6 @@ type HeldNotices struct {
 	Count   int
 	IDs     string // separated by spaces
 	Reasons []NoticeHold
-	// MaySend is false if all messages wait for a roll. Roll then leads to it, if the user may take it.
-	MaySend bool
-	Roll    string
 }
 
 // NoticeHold is a reason for the hold. It selects the text hold.REASON.
@@ -58,7 +55,6 @@ type NoticeHold struct {
 	Reason, Name string
 	Since        time.Time
 	Count, Of    int
-	NotTaken     bool
 }
 
 // NoticeRow is one message.

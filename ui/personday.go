@@ -22,7 +22,8 @@ type PersonDay struct {
 	Subject
 	Name, Class string
 	Day         time.Time
-	Marks       []Member // one for each session, named by its number
+	Marks       []Member   // one for each session, named by its number
+	Sightings   []Sighting // in the order of the day
 	Notes       []Note
 	Corrections []Correction // latest first
 	Fixes       []FixForm    // one for each session; none if the user may not correct
@@ -38,6 +39,12 @@ type PersonDay struct {
 	MayExcuse, MayCheckIn, IsLate bool
 	SeesGuardians, Reissues       bool
 	NoCheckOut                    bool // the person is a pupil, and pupils do not check out
+}
+
+// Sighting is a tick or a miss.
+type Sighting struct {
+	Seen
+	Afterwards bool // so its time is the end of the lesson or the session
 }
 
 // Correction is a change of the times or the letter of a session.

@@ -22,11 +22,24 @@ type RollCall struct {
 	Obstacle string // why the form cannot be saved; "" for none
 	DaysBack int    // how many days before today a teacher may save
 
-	Seats     []Seat
-	IsStarted bool     // all rows without a tick show their reasons
-	Asks      bool     // an untouched form was sent, and the next save makes most members absent
-	Kept      []string // the members for whom the last save has kept another person's change
+	RollForm
+	Kept []string // the members for whom the last save has kept another person's change
 }
+
+// RollForm has the rows and the guards that the forms of a roll call and of a lesson share.
+type RollForm struct {
+	Seats     []Seat
+	IsStarted bool // all rows without a tick show their reasons
+	OffersAll bool // most rows are unknown, so there is the button "all are present"
+
+	// The form has come back for one of these reasons, and the next save stores it.
+	MissesMany   bool
+	HasMoved     bool     // the ticks of a lesson have changed with its periods
+	AgainstLeave []string // the names of the members with leave who have a tick
+}
+
+// Asks reports whether the form has come back with a question.
+func (r RollForm) Asks() bool { return r.MissesMany || r.HasMoved || len(r.AgainstLeave) > 0 }
 
 // SessionLink leads to a session of the same day.
 type SessionLink struct {
@@ -37,16 +50,25 @@ type SessionLink struct {
 // Seat is a member at a roll call. The answers are those of package register.
 type Seat struct {
 	Member
-	ID       uint64
-	Was      string // the stored answer when the form was read
-	IsTicked bool
-	ByAll    bool     // "all are present" has set the tick
-	Whys     []string // the answers for a member without a tick
-	Why      string   // the one that is chosen
-	AbsentAs Code     // in a lesson, the mark that the answer "absent" leads to
+	ID        uint64
+	Was       string // the stored answer when the form was read
+	IsTicked  bool
+	IsUnknown bool     // "all are present" ticks the row
+	Seen      Seen     // by another teacher
+	ByAll     bool     // "all are present" has set the tick
+	Whys      []string // the answers for a member without a tick
+	Why       string   // the one that is chosen
+	AbsentAs  Code     // in a lesson, the mark that the answer "absent" leads to
 
 	HasEvidence bool // the mark says more than the answer, such as the time of a check-in
 	HasRequest  bool // for leave, which waits for a decision
+}
+
+// Seen is what a teacher has seen of a person. The zero value shows nothing.
+type Seen struct {
+	Kind                    string // selects the text seen.KIND: ticked, missed, skipped or at_work
+	At                      time.Time
+	Group, Subject, Periods string // the subject is empty for a roll, and the group for a teacher's own entry
 }
 
 // IsOpen reports whether the row shows its reasons whenever it has no tick, also before the form is started.

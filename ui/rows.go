@@ -21,28 +21,19 @@ type Pupil struct {
 	AbsentDays int       // in a row, before today
 	Queued     time.Time // of a check-in that waits for its decision; zero for none
 	Told       Told
-	Ticked     time.Time // the start of a lesson that has found the pupil, who has no check-in; zero for none
 
-	Leave  []Note        // approved, for some hours of the session
-	Record *LessonRecord // nil unless the user may turn the tick into a letter
+	Leave []Note // approved, for some hours of the session
 
 	MayExcuse, MayCheckIn, MayPrintSlip bool
 	MaySendHome                         bool
 	MayReturn                           bool // a permit expects the person back
 }
 
-// LessonRecord is the correction for a pupil who is in class without a check-in. Its fields are those of the API.
-type LessonRecord struct {
-	Session uint8
-	Code    Code
-	In      string
-}
-
 // ShowsOnlyTold reports whether the one reason of the row on a phone is whether the parents were told. It is so unless
 // the row has something rarer: a request, a leave, a check-in, or earlier absences while no message needs a person.
 func (p Pupil) ShowsOnlyTold() bool {
 	isPlain := p.Request == nil && len(p.Leave) == 0 && p.In.IsZero() && p.Queued.IsZero() && p.NotInClass.IsZero()
-	return p.Told.Status != "" && isPlain && p.Ticked.IsZero() && (p.AbsentDays == 0 || p.Told.IsOpen)
+	return p.Told.Status != "" && isPlain && (p.AbsentDays == 0 || p.Told.IsOpen)
 }
 
 // Note is a request for leave, a leave, or the reason for a late arrival.

@@ -8,8 +8,6 @@ type Told struct {
 	At     time.Time // when the parents were told; zero if they were not
 	IsOpen bool      // it needs a person
 
-	Sign   string // selects the text sign.SIGN; "" unless that stops or contradicts the message
-	SignAt time.Time
 }
 
 // Untold are the open items about parents who have not been told.

@@ -15,6 +15,7 @@ type Timesheets struct {
 	Warning   string // that check-ins may be missing, or ""
 	Tabs      []TimesheetTab
 	Today     StaffToday // zero unless the page is a summary that includes today
+	Untaken   []Untaken  // the rolls that the user can take to decide a ?
 	Sheets    []Timesheet
 
 	// The form for other dates keeps these.
@@ -38,7 +39,7 @@ type Timesheet struct {
 
 	// A phone shows these in place of the table.
 	Totals []Chip
-	Doubts []string // the notes that a phone shows, too: on days whose A may be wrong, and on minutes
+	Doubts []string // the notes that a phone shows, too: on days that are not taken, and on minutes
 	List   []TimesheetRow
 }
 

@@ -33,6 +33,8 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 		w.rollCall(c)
 	case attendance.Lesson:
 		w.lesson(c)
+	case attendance.Observation:
+		w.observation(c)
 	case attendance.Closing:
 		w.closing(c)
 	case attendance.Place:
@@ -222,6 +224,20 @@ func (w *writer) lesson(l attendance.Lesson) {
 	w.ids("late", l.Late)
 	w.ids("missing", l.Missing)
 	w.time("at", l.At)
+}
+
+func (w *writer) observation(o attendance.Observation) {
+	w.string("date", o.Day.String())
+	w.uint("session", uint64(o.Session))
+	w.string("code", o.Saw.String())
+	w.time("at", o.At)
+	w.flag("afterwards", o.Afterwards)
+	if o.GroupID != 0 {
+		w.uint("group_id", o.GroupID)
+	}
+	if o.LessonID != 0 {
+		w.uint("lesson_id", o.LessonID)
+	}
 }
 
 func (w *writer) closing(x attendance.Closing) {

@@ -100,6 +100,7 @@ func (b *builder) addLessons(day, today attendance.Day, periods lessons.Periods)
 			}
 
 			at, what := b.zone.At(day, l.From+enteredAfter), fmt.Sprint("lesson-", i+1, "-", n+1)
+			b.observe(&l, at)
 			b.newPersonDay(l.TeacherID, day).addBy(l.TeacherID, at, what, attendance.PutFact{Content: l})
 		}
 	}
@@ -118,5 +119,24 @@ func (b *builder) listPupils(l *attendance.Lesson, pupils []uint64, hasTruant bo
 		default:
 			l.Present = append(l.Present, id)
 		}
+	}
+}
+
+// observe adds the observations that the form of a lesson stores: the misses, and the ticks of pupils without a
+// check-in. It stores none for a lesson that only repeats the gate.
+func (b *builder) observe(l *attendance.Lesson, at attendance.Millis) {
+	look := attendance.Look{Session: attendance.DatedSession{Day: l.Day, Number: 1}, At: at}
+	var all []attendance.Observation
+	isNews := false
+	for _, id := range l.Pupils() {
+		saw := l.Listed(id)
+		isInside := b.arrivals[id] != 0 && b.arrivals[id] <= at
+		if saw == attendance.Absent || !isInside {
+			all = append(all, look.Observation(id, l.GroupID, saw))
+		}
+		isNews = isNews || isInside == (saw == attendance.Absent)
+	}
+	if isNews {
+		l.Observations.Added = all
 	}
 }

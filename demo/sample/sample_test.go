@@ -148,8 +148,9 @@ func TestHistoryHasAllLettersAndWorkForTheTeacher(t *testing.T) {
 	if !slices.Contains(usual, attendance.NotYet) || slices.Contains(usual, attendance.Present) {
 		t.Errorf("the usual class has begun: %v", usual)
 	}
-	absent := slices.Repeat([]attendance.Code{attendance.Absent}, missingToday)
-	if !slices.Equal(early[:missingToday], absent) || !slices.Contains(early, attendance.Present) {
+	// The last pupil without a check-in was missed in the first lesson, and ticked in the second.
+	missing := append(slices.Repeat([]attendance.Code{attendance.Absent}, missingToday-1), attendance.Late)
+	if !slices.Equal(early[:missingToday], missing) || !slices.Contains(early, attendance.Present) {
 		t.Errorf("the early class: %v", early)
 	}
 	if thursday, friday := byDay[sunday-3][11], byDay[sunday-2][11]; thursday != attendance.Absent || friday != attendance.Absent {

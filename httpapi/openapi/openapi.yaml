@@ -2599,7 +2599,8 @@ paths:
       description: >-
         It replaces the earlier one of its session. Members who are at school and missing get the flag not_in_class.
         With marks or all_present it also gives letters, today or on an earlier day, and changes only the members
-        that it names. Its notes and corrections are stored with it, all of them or none.
+        that it names. Its observations, notes and corrections are stored with it, all of them or none.
+        With missing alone it ticks no one, and states the absence of all members who were not seen.
       x-access: {teacher: group, admin: all}
       x-problems: [unknown_group, month_closed, fact_changed, too_many, partly_done]
       parameters:
@@ -2620,8 +2621,8 @@ paths:
                   type: array
                   items: {type: integer}
                   description: >-
-                    Members who are not in the room, and keep their letter; at most 1000. Required without marks and
-                    all_present.
+                    Members who are not in the room; at most 1000. One who was seen keeps the letter. Required without
+                    marks and all_present.
                 all_present:
                   type: boolean
                   description: >-
@@ -2639,7 +2640,9 @@ paths:
                       code:
                         type: string
                         enum: [present, late, sick, excused, absent]
-                        description: 'The letter. A member who has checked in late stays late with present.'
+                        description: >-
+                          The letter. present and late store a tick, and a correction only if the letter would still differ.
+                          A member who has checked in late stays late with present. absent means that the member did not come.
                 reason: {type: string, description: 'Reason of the corrections, with marks or all_present; "roll call" by default.'}
             example: {group_id: 1, date: '2026-11-23', missing: [7]}
       responses:
@@ -2733,6 +2736,7 @@ paths:
       description: >-
         Teachers enter their own, in any class or in their own department, for today and the 7 days before. The front desk
         enters any teacher's for today. A lesson with pupils can be entered from 15 minutes before its start.
+        Its lists store observations, which decide the letters of its session unless the month is closed.
       x-access: {teacher: group, admin: all}
       x-problems: [lessons_off, lesson_exists, unknown_group, too_many, erased_user, partly_done]
       parameters:
@@ -2762,7 +2766,7 @@ paths:
                 missing: &lesson_missing {type: array, items: {type: integer}, description: 'Pupils who were not there.'}
                 sick: &lesson_sick {type: array, items: {type: integer}, description: 'Further missing pupils. Each gets a request for sick leave, unless a note exists.'}
                 excused: &lesson_excused {type: array, items: {type: integer}, description: 'Like sick, for other leave.'}
-                as_roll: &lesson_as_roll {type: boolean, description: 'Also saves it as the roll call, if the class is not taken and has no earlier lesson.'}
+                as_roll: &lesson_as_roll {type: boolean, description: 'Also stores a roll call, if the session has neither one nor an earlier lesson, and more of the class were unknown than inside. The letters follow the lesson either way.'}
             example: {group_id: 1, date: '2026-11-23', from: '06:30', until: '07:00', subject: Tadarus, state: task}
       responses:
         '201':
@@ -2837,7 +2841,9 @@ paths:
       operationId: deleteLessonsId
       tags: [Days]
       summary: Delete a lesson
-      description: Its requests for leave that still wait are withdrawn. The roll call that came from it stays.
+      description: >-
+        Its observations are deleted, unless the month is closed. Its requests for leave that still wait are withdrawn.
+        The roll call that came from it stays.
       x-access: {teacher: group, admin: all}
       x-problems: [lessons_off, fact_changed, unknown_fact]
       parameters:
@@ -5335,7 +5341,7 @@ components:
         session: {type: integer, examples: [1], description: 'Counted from 1.'}
         type: {enum: [absent, late, retraction], examples: [absent], description: 'Type of message.'}
         about: {enum: [absent, late], examples: [absent], description: 'What it reports, or retracts.'}
-        code: {type: string, examples: [absent], description: 'Letter that it reports; absent for a day without one.'}
+        code: {type: string, examples: [absent], description: 'Letter that it reports; absent for a day without one, and not_yet for an unknown absence.'}
         released: {type: boolean, examples: [false], description: 'A person has lifted its hold.'}
         failed_tries: {type: integer, examples: [0], description: 'Attempts without a success.'}
         lost_responses: {type: integer, examples: [0], description: 'Attempts in which the gateway may have taken it.'}
@@ -5362,14 +5368,17 @@ components:
           reason:
             enum:
               ['off', no_leader, node_away, queued, set_aside, gate_silent, gate_draining, bundle, undecided,
-               requested, class_missing, restored, overdue]
+               requested, class_missing, few_cards, unlisted, restored, overdue]
             examples: [gate_silent]
-            description: 'Reason.'
+            description: >-
+              `class_missing`: over half of the class is late or missing, which holds only a lateness. `few_cards`: the class
+              uses cards, its gate has not worked, and no teacher has missed the pupil from absent_from on. `unlisted`: a
+              roll call with missing alone has not named the pupil.
           name: {type: string, examples: [Gerbang depan], description: 'Of the node, gate or pupil.'}
           since: {$ref: '#/components/schemas/Time', description: 'Last contact or file of the gate; time of the restore.'}
           count: {type: integer, examples: [9], description: 'Pupils who are missing or late, or await a decision.'}
           of: {type: integer, examples: [36], description: 'Pupils of the class who are due.'}
-          not_taken: {type: boolean, description: 'With `class_missing`: the session is not taken. A roll call ends this hold, and no release does.'}
+          not_taken: {type: boolean, description: 'No longer occurs since 0.5.0: an unknown absence has no notice.'}
     Telling:
       type: object
       description: Whether the parents of a pupil were told about one session.
@@ -5387,14 +5396,14 @@ components:
           examples: [held]
           description: >-
             `asked`: a guardian has asked for leave. `stuck`: the gateway fails. `retracted`: the pupil is absent again
-            after a retraction. `sign`: the pupil seems to be at school.
+            after a retraction. `not_taken`: the absence is unknown. `sign` no longer occurs since 0.5.0.
         open: {type: boolean, examples: [true], description: 'It needs a person.'}
         type: {enum: [absent, late, retraction], examples: [absent], description: 'Of the most urgent message.'}
         notice_ids: {type: array, items: {type: integer}, examples: [[1]], description: 'Messages that have not left.'}
         holds: {$ref: '#/components/schemas/Holds'}
         fault: {type: string, examples: [number], description: 'Why the last attempt has failed.'}
-        sign: {enum: [gate, pending, stay, tick], examples: [gate], description: 'What stops the message.'}
-        sign_at: {$ref: '#/components/schemas/Time', description: 'Time of that sign.'}
+        sign: {enum: [gate, pending, stay, tick], examples: [gate], description: 'No longer occurs since 0.5.0.'}
+        sign_at: {$ref: '#/components/schemas/Time', description: 'No longer occurs since 0.5.0.'}
         told_at: {$ref: '#/components/schemas/Time', description: 'When a message left, or a person told the parents.'}
     NoticeChange:
       type: object
@@ -5411,7 +5420,7 @@ components:
         session: {type: integer, examples: [1], description: 'Counted from 1.'}
         type: {enum: [absent, late, retraction], examples: [absent], description: 'Type of message.'}
         about: {enum: [absent, late], examples: [absent], description: 'What it reports, or retracts.'}
-        code: {type: string, examples: [absent], description: 'Letter that it reports; absent for a day without one.'}
+        code: {type: string, examples: [absent], description: 'Letter that it reports; absent for a day without one, and not_yet for an unknown absence.'}
         released: {type: boolean, examples: [false], description: 'A person has lifted its hold.'}
         failed_tries: {type: integer, examples: [0], description: 'Attempts without a success.'}
         lost_responses: {type: integer, examples: [0], description: 'Attempts in which the gateway may have taken it.'}
@@ -5500,6 +5509,22 @@ components:
         missing: {type: array, items: {type: integer}, description: 'Members who are not in the room; at most 1000.'}
         at: {type: string, format: date-time, description: 'Time at which it was taken.'}
         afterwards: {type: boolean, description: 'Present and true if it was first entered after its session. It then gives no not_in_class.'}
+    Observation:
+      type: object
+      description: What a roll call or a lesson has stored about one person. It occurs only in events.
+      additionalProperties: false
+      required: [id, seq, user_id, date, session, code, at]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        user_id: {type: integer, examples: [3], description: 'Person.'}
+        date: {$ref: '#/components/schemas/Date', description: 'Day of the session.'}
+        session: {type: integer, examples: [1], description: 'Counted from 1.'}
+        code: {type: string, enum: [present, late, absent], description: 'A tick is present or late, and a miss is absent.'}
+        at: {type: string, format: date-time, description: 'Time of saving, kept within the lesson and the session.'}
+        afterwards: {type: boolean, description: 'Present and true if it was entered after their end.'}
+        group_id: {type: integer, description: 'Group of the roll call or the lesson; absent for a teacher who is seen because she saves one.'}
+        lesson_id: {type: integer, description: 'Lesson; absent for a roll call.'}
     LessonChange:
       type: object
       additionalProperties: false
@@ -5556,9 +5581,9 @@ components:
               code:
                 type: string
                 enum: [present, late, sick, excused, on_duty, skipped, absent]
-                description: 'With skipped, the pupil was at school and missing.'
-              unsure: {type: boolean, description: 'Present and true on skipped or absent if the other one may be right.'}
-        is_roll: {type: boolean, description: 'Present and true if this request has also saved it as the roll call.'}
+                description: 'With skipped, the pupil was seen at school before the lesson, and was missing in it without leave.'
+              unsure: {type: boolean, description: 'Present and true on skipped while a request for leave waits or only one tick shows the pupil at school; on absent while the letter is unknown; on both if a waiting claim would change it.'}
+        is_roll: {type: boolean, description: 'Present and true if this request has also stored a roll call.'}
         incomplete: {$ref: '#/components/schemas/Incomplete'}
     BellPeriods:
       type: array
@@ -5680,6 +5705,7 @@ components:
           type: string
           enum: ['', present, late, sick, excused, annual_leave, official_travel, on_duty, absent]
           description: 'The total in which the session counts; empty for none.'
+        not_taken: {type: boolean, description: 'The absence is unknown, as with that flag of a day. Pages show "?". Omitted if false.'}
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
         left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}
         late_minutes: {type: integer, description: 'As in GET /days.'}
@@ -5719,7 +5745,7 @@ components:
         [work_days, present, late, sick, excused, annual_leave, official_travel, on_duty, absent, late_minutes, left_early_minutes,
          worked_minutes, days_off_minutes, no_check_outs, doubtful, break_minutes]
       properties:
-        work_days: {type: number, description: 'Sum of the next eight. Each of two sessions is half a day.'}
+        work_days: {type: number, description: 'Sum of the days from present to absent. Each of two sessions is half a day.'}
         present: {type: number, description: 'Days on time.'}
         late: {type: number, description: 'Days late.'}
         sick: {type: number, description: 'Days sick.'}
@@ -5728,6 +5754,7 @@ components:
         official_travel: {type: number, description: 'Days of official travel (dinas luar). The recap counts them as on duty.'}
         on_duty: {type: number, description: 'Days on other duty.'}
         absent: {type: number, description: 'Days absent.'}
+        not_taken: {type: number, description: 'The part of absent and of work_days that is unknown. Pages and files leave it out of both. Omitted if 0.'}
         late_minutes: {type: integer, description: 'Minutes late.'}
         left_early_minutes: {type: integer, description: 'Minutes left early.'}
         worked_minutes: {type: integer, description: 'Minutes worked.'}
@@ -5746,7 +5773,7 @@ components:
         excused: {type: number, description: 'Days excused.'}
         on_duty: {type: number, description: 'Days on school duty.'}
         absent: {type: number, description: 'Days absent, with those that are not taken.'}
-        not_taken: {type: number, description: 'The part of absent that is unknown, because the session of the class is not taken. Pages show it as "?".'}
+        not_taken: {type: number, description: 'The part of absent that is unknown; see the flag not_taken of a day. Pages show it as "?".'}
         school_days: {type: number, description: 'Sum of present, late, sick, excused, on_duty and absent.'}
         percent: {type: integer, examples: [3], description: 'Sick, excused and absent among the school days, both without not_taken; one half is rounded up.'}
         exact_percent: {type: number, examples: [3.04], description: 'The same with two decimals.'}
@@ -5897,12 +5924,12 @@ components:
           type: string
           enum: [present, late, sick, excused, on_duty, absent, not_yet, no_school]
           description: 'Letter.'
-        late_minutes: {type: integer, description: 'Counted from the start, without leave; 0 unless the code is late.'}
+        late_minutes: {type: integer, description: 'Counted from the start, without leave; 0 unless the code is late, and after a tick.'}
         left_early_minutes: {type: integer, description: 'Counted to the end, without leave; 0 within the tolerance.'}
         flags:
           type: array
           items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class, on_leave, sent_home, not_taken]}
-          description: 'Remarks beside the letter. With not_taken, an absence is unknown: fewer than half of the class have come, and nobody has taken the roll.'
+          description: 'Remarks beside the letter. With not_taken, an absence is unknown: no teacher has missed the person, and the gate has not worked or has a trace of the person.'
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
         left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}
         not_in_class_at: {type: string, format: date-time, description: 'Time of the roll call, with the flag not_in_class.'}
@@ -5915,7 +5942,7 @@ components:
         kind:
           type: string
           enum: [schedule, assignment, special_day, note, correction, duty, roll_call, closing, place, guardian, notice, guardian_link,
-                 bulletin, lesson]
+                 bulletin, lesson, observation]
           description: 'Type of fact.'
         fact:
           description: The fact after the change, or before its deletion.
@@ -5929,6 +5956,7 @@ components:
             - {$ref: '#/components/schemas/Place'}
             - {$ref: '#/components/schemas/RollCall'}
             - {$ref: '#/components/schemas/LessonChange'}
+            - {$ref: '#/components/schemas/Observation'}
             - {$ref: '#/components/schemas/Closing'}
             - {$ref: '#/components/schemas/GuardianChange'}
             - {$ref: '#/components/schemas/NoticeChange'}

@@ -20,7 +20,7 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 		get(adminPath, access.Admins, p.show),
 		post(adminPath+"/aside", access.Admins, p.form(setAside[ui.AdminHome](adminPath))),
 		post(adminPath+"/first-day", access.Admins, p.form(setFirstDay)),
-		post(adminPath+"/old-drafts", access.Admins, p.form(dismissOldDrafts)),
+		post(adminPath+"/new-rules", access.Admins, p.form(confirmNewRules)),
 	}
 }
 
@@ -46,7 +46,7 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 		}
 		return errors.Join(
 			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.readOwnTellings(tx, t),
-			s.readOldDrafts(r, tx, d),
+			s.readNewRules(r, tx, d),
 		)
 	})
 

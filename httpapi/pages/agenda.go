@@ -190,6 +190,7 @@ const (
 
 // addOwnClass adds a group with its missing members, those who were absent longest first. A member whose request waits
 // above has no second row. One who was just excused keeps the row for a while, so that a wrong tap can be undone.
+// Those with the letter ? share one row.
 func (s *Site) addOwnClass(b rows, id uint64, d *ui.AgendaBoard) error {
 	roll, err := s.Rolls.Of(b.tx, id)
 	if err != nil {
@@ -201,6 +202,7 @@ func (s *Site) addOwnClass(b rows, id uint64, d *ui.AgendaBoard) error {
 	}
 
 	refreshAt(&d.Live, roll)
+	d.Doubtful = append(d.Doubtful, doubtfulIn(b.tx, roll)...)
 	class := ui.OwnClass{Count: countOf(roll), ID: id, Name: roll.Group.Name, MayCall: mayCall(b.tx, roll)}
 	members := slices.Clone(roll.Members)
 	slices.SortStableFunc(members, func(a, b register.Member) int { return absentDays[b.ID] - absentDays[a.ID] })
@@ -210,7 +212,7 @@ func (s *Site) addOwnClass(b rows, id uint64, d *ui.AgendaBoard) error {
 				return x.ID == note.ID && x.State != attendance.Refused.String()
 			})
 		})
-		isMissing := m.Missing() || m.Skipping()
+		isMissing := (m.Missing() && !isUnknown(m)) || m.Skipping()
 		if isAbove || !isMissing && (!m.Excused() || isOnlyInBatch(m)) {
 			continue
 		}

@@ -43,10 +43,11 @@ var tones = map[attendance.EventType]string{
 	attendance.TapRejected: "bad", attendance.ReviewRejected: "bad", attendance.ClaimRejected: "bad", attendance.CommandRefused: "bad",
 }
 
-// readAudit lists all events, newest first.
+// readAudit lists the events, newest first. A roll or a lesson stands for its observations.
 func (s *Site) readAudit(r *request, d *ui.Audit) error {
 	q := r.query
 	events, who := register.ReadEvents(q), strings.TrimSpace(q.Text("who"))
+	events.Omit = attendance.ObservationFact
 	d.At, d.Person = q.Number("at", 1, input.MaxID-1, 0), who
 	d.Type, d.Types = q.Text("event_type"), eventTypes()
 	d.Node, d.Nodes = q.Text("node_id"), s.nodeNames(q.Text("node_id"))

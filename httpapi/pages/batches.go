@@ -69,7 +69,7 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 			seat := boxOf(d.Inputs, fmt.Sprint(m.ID), m.Name)
 			seat.Picked = seat.Picked || (ticksAll && (d.MayYield || !m.Excused()))
 			if m.Excused() { // The form asks whether the new note replaces that letter.
-				seat.Code = codeOf(m)
+				seat.Code = codeOf(m.Mark)
 			}
 			group.Members = append(group.Members, seat)
 		}

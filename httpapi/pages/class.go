@@ -50,7 +50,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 			d.ToDecide = toDecide
 		}
 
-		d.Nights = nightsOf(tx, roll)
+		d.Nights, d.Doubtful = nightsOf(tx, roll), doubtfulIn(tx, roll)
 		d.MayExcuse = mayExcuseRoll(tx, roll, cmp.Or(roll.Session().Day, day))
 		refreshAt(&d.Live, roll)
 		if d.Untaken, err = s.readClassUntaken(tx, roll.Group); err != nil {
@@ -94,7 +94,7 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 			return err
 		}
 		p.AbsentDays = absent[m.ID]
-		d.NotYetOnLeave += oneIf(m.Code == attendance.NotYet && m.Leave != 0)
+		d.NotYetOnLeave += oneIf(codeOf(m.Mark) == ui.NotYet && m.Leave != 0)
 		d.Batches = withBatches(d.Batches, entered, m.Session.Day)
 		if d.Show == "" && m.Excused() && p.Request == nil && isOnlyInBatch(m) {
 			d.InBatch = append(d.InBatch, p)
@@ -131,6 +131,17 @@ func mayCall(tx *access.Scope, roll register.Roll) bool {
 	session := roll.Session()
 	call := attendance.RollCall{GroupID: roll.Group.ID, Day: session.Day}
 	return session.Number != 0 && facts.MayChange(tx, nil, call)
+}
+
+// doubtfulIn returns the pupils whom the caller should look for. Each leads to her row of the roll.
+func doubtfulIn(tx *access.Scope, roll register.Roll) (all []ui.Link) {
+	for _, m := range roll.Members {
+		if m.IsDoubtful() && mayCall(tx, roll) {
+			href := rollCallPath(roll.Group.ID, m.Session.Day, m.Session.Number)
+			all = append(all, ui.Link{Name: m.Name, Href: fmt.Sprint(href, "#seat-", m.ID)})
+		}
+	}
+	return all
 }
 
 // calledAt returns the time of the roll call in a group's running session; 0 for none.

@@ -14,10 +14,10 @@ import (
 // is missing.
 const maxContacts = 200
 
-// awaits reports whether a member is a missing pupil of whom the school has no word. A pupil whose class is not taken
+// awaits reports whether a member is a missing pupil of whom the school has no word. A pupil with the letter ?
 // may well be in the room.
 func (b rows) awaits(m register.Member) bool {
-	isMissing := m.Missing() && m.Letter() != attendance.Unknown
+	isMissing := m.Missing() && !isUnknown(m)
 	return m.Role == attendance.Student && isMissing && !hasRequest(m) && b.queued[m.ID].At == 0
 }
 
@@ -88,7 +88,7 @@ func (b rows) rolls(all ...register.Roll) (lists []ui.Roll, err error) {
 		list := ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name}
 		for _, m := range roll.Members {
 			row := uiMember(b.tx, m.Name, m.Mark)
-			row.Code = codeOf(m)
+			row.Code = codeOf(m.Mark)
 			if row.Contact, err = b.contact(m, roll.Group.Name); err != nil {
 				return nil, err
 			}

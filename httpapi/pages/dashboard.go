@@ -78,7 +78,7 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 	}
 
 	for _, class := range classes {
-		if !isUntaken(class) {
+		if !slices.ContainsFunc(class.Members, isUnknown) {
 			continue
 		}
 		row, err := uiUntakenClass(tx, class)
@@ -296,8 +296,12 @@ func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
 	}
 
 	z := site(tx.Params().Zone)
-	return ui.Member{
-		Name: name, Code: ui.Code(m.Letter().String()), Late: int(m.Late), In: z.local(m.ArrivedAt),
-		Out: z.local(m.LeftAt), Flags: (m.Flags &^ attendance.NotTaken).Names(), NotInClass: z.local(m.NotInClassAt),
+	member := ui.Member{
+		Name: name, Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt),
+		Flags: (m.Flags &^ attendance.NotTaken).Names(), NotInClass: z.local(m.NotInClassAt),
 	}
+	if m.Code != 0 {
+		member.Code = codeOf(m)
+	}
+	return member
 }

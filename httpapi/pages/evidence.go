@@ -88,10 +88,13 @@ func (s *Site) readDoubts(r *request, d *ui.Doubts) error {
 		if d.Lists, err = s.readFlagged(tx, day); err != nil {
 			return err
 		}
-		skipping, onlyAtGate, err := s.readSkipping(tx)
+		skipping, lost, err := s.readSkipping(tx)
+		if err != nil {
+			return err
+		}
 		d.Lists = append(d.Lists,
-			ui.DoubtList{Kind: "skipping", People: skipping}, ui.DoubtList{Kind: "no_lesson", People: onlyAtGate})
-		return err
+			ui.DoubtList{Kind: "skipping", People: skipping}, ui.DoubtList{Kind: "no_lesson", People: lost})
+		return nil
 	})
 }
 
@@ -159,15 +162,15 @@ func flaggedPeople(tx *access.Scope, found []attendance.Record, label ui.Label) 
 	return people, nil
 }
 
-// readSkipping returns those who had arrived and were missing at a roll call, and those who were in none of their
-// lessons. One skipped lesson casts no doubt on a check-in.
-func (s *Site) readSkipping(tx *access.Scope) (atRollCall, onlyAtGate []ui.Doubt, err error) {
+// readSkipping returns those who had arrived and were missing at a roll call, and those for whom
+// [register.Member.IsDoubtful] holds. One skipped lesson casts no doubt on a check-in.
+func (s *Site) readSkipping(tx *access.Scope) (atRollCall, lost []ui.Doubt, err error) {
 	rolls, err := s.Rolls.All(tx)
 	if err != nil {
 		return nil, nil, err
 	}
 	for m, group := range everyone(rolls) {
-		if m.Flags&attendance.NotInClass == 0 && !m.IsOnlyAtGate() {
+		if m.Flags&attendance.NotInClass == 0 && !m.IsDoubtful() {
 			continue
 		}
 		member := uiMember(tx, m.Name, m.Lessons.Flag(m.Mark))
@@ -176,11 +179,11 @@ func (s *Site) readSkipping(tx *access.Scope) (atRollCall, onlyAtGate []ui.Doubt
 		}
 
 		doubt := ui.Doubt{User: m.ID, Name: m.Name, Class: group.Name, Date: m.Session.Day.String(), Mark: &member}
-		if m.IsOnlyAtGate() {
-			onlyAtGate = append(onlyAtGate, doubt)
+		if m.IsDoubtful() {
+			lost = append(lost, doubt)
 		} else {
 			atRollCall = append(atRollCall, doubt)
 		}
 	}
-	return atRollCall, onlyAtGate, nil
+	return atRollCall, lost, nil
 }

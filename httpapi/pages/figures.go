@@ -46,27 +46,24 @@ func countOf(rolls ...register.Roll) (c ui.Count) {
 	return c
 }
 
-// isUntaken reports whether the running session of a class is not taken.
-func isUntaken(class register.Roll) bool {
-	return slices.ContainsFunc(class.Members, func(m register.Member) bool { return m.Flags&attendance.NotTaken != 0 })
-}
+// isUnknown reports whether a member has the letter ?.
+func isUnknown(m register.Member) bool { return m.Flags&attendance.NotTaken != 0 }
 
-// shareOf returns the share of some classes or departments. Every page that shows a share calls it.
+// shareOf returns the share of some classes or departments. Every page that shows a share calls it. It is zero while
+// most are unknown: after a power cut, the few who have checked in would make it 100 %.
 func shareOf(classes []register.Roll) (s ui.Share) {
-	taken := make([]register.Roll, 0, len(classes))
-	for _, class := range classes {
-		if isUntaken(class) {
-			s.LeftOut = append(s.LeftOut, class.Group.Name)
-		} else {
-			taken = append(taken, class)
-		}
-	}
-
-	for m := range everyone(taken) {
-		if code := codeOf(*m); code != ui.NoSchool && !m.IsLater {
+	unknown := 0
+	for m := range everyone(classes) {
+		if isUnknown(*m) {
+			unknown++
+		} else if code := codeOf(m.Mark); code != ui.NoSchool && !m.IsLater {
 			s.Due++
 			s.Came += oneIf(code == ui.Present || code == ui.Late)
 		}
+	}
+
+	if unknown > s.Due {
+		return ui.Share{}
 	}
 	return s
 }
@@ -92,14 +89,20 @@ var codes = [...]ui.Code{
 	attendance.NotYet: ui.NotYet, attendance.NoSchool: ui.NoSchool, attendance.Unknown: ui.Unknown,
 }
 
-func codeOf(m register.Member) ui.Code { return codes[m.Letter()] }
+// codeOf returns the code that pages show. The flag of NotYet is from [register.Person.AsShown].
+func codeOf(m attendance.Mark) ui.Code {
+	if m.Flags&attendance.NotTaken != 0 {
+		return ui.Unknown
+	}
+	return codes[m.Code]
+}
 
 // partOf returns the figure that counts a member.
 func partOf(m register.Member) ui.Code {
 	if m.IsLater && m.Code == attendance.NotYet {
 		return ui.Later
 	}
-	return codeOf(m)
+	return codeOf(m.Mark)
 }
 
 func hasRequest(m register.Member) bool { return m.HasLeave(attendance.Requested) }

@@ -121,7 +121,7 @@ type listed struct {
 // readSections fills the lists, those that need action first. Leave, skipping and late have the people whom the figures
 // count.
 func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) error {
-	var leave, skipping, inClass, teachers, late, missing, rest []listed
+	var leave, skipping, teachers, late, missing, rest []listed
 	var batches []ui.BatchRow
 	seen := 0
 	for m, group := range everyone(slices.Concat(classes, others)) {
@@ -140,15 +140,14 @@ func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) err
 		addIf(hasLeaveRow(*m), &leave)
 		addIf(m.Skipping(), &skipping)
 		addIf(m.IsLate(), &late)
-		addIf(m.IsOnlyInClass(), &inClass)
-		addIf(b.isOverdue(*m) && !m.IsOnlyInClass(), &missing)
+		addIf(b.isOverdue(*m), &missing)
 	}
 	for _, list := range []struct {
 		key     string
 		members []listed
 		minRows int
 	}{
-		{"leave", leave, 0}, {"skipping", skipping, 0}, {"in_class", inClass, maxDeskRows},
+		{"leave", leave, 0}, {"skipping", skipping, 0},
 		{"late", late, minDeskRows}, {"missing", missing, minDeskRows}, {"teachers", teachers, 0}, {"others", rest, 0},
 	} {
 		section, err := b.section(list.key, list.members, list.minRows)
@@ -271,7 +270,7 @@ func (b rows) search(d *ui.DeskBoard) error {
 			return err
 		}
 		inside := m.Inside(b.queued[m.ID])
-		p.MayCheckIn = !inside && !p.MayReturn && p.Record == nil
+		p.MayCheckIn = !inside && !p.MayReturn
 		p.MaySendHome = inside && m.Arrived() && !p.MayReturn && m.Role == attendance.Student &&
 			m.Session.Number != 0 && mayExcuse(b.tx, m.ID, m.Session.Day)
 		d.Found = append(d.Found, p)
@@ -327,17 +326,22 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 			room := ui.Room{Name: roll.Group.Name}
 			for _, m := range roll.Members {
 				isInside := m.Inside(b.queued[m.ID])
-				if listed[m.ID] || !isInside && m.Mark.Letter() != attendance.Unknown && !m.IsOnlyInClass() {
+				if listed[m.ID] || !isInside && !isUnknown(m) {
 					continue
 				}
 
 				listed[m.ID] = true
-				person := uiMember(tx, m.Name, m.Lessons.Flag(m.Mark))
+				seen, err := register.ReadSeen(tx.ReadTx, m.LastTick())
+				if err != nil {
+					return err
+				}
+				missedAt := site(tx.Params().Zone).local(m.Lessons.Flag(m.Mark).NotInClassAt)
+				person := ui.Sought{Name: m.Name, Class: room.Name, LastTick: uiSeen(tx, seen), NotInClass: missedAt}
 				switch {
-				case !isInside && !m.IsOnlyInClass():
-					d.Unknown = append(d.Unknown, ui.Pupil{Member: person, Class: room.Name})
+				case !isInside:
+					d.Unknown = append(d.Unknown, person)
 				case m.MayHaveLeft(b.queued[m.ID]):
-					d.Unsure = append(d.Unsure, ui.Pupil{Member: person, Class: room.Name})
+					d.Unsure = append(d.Unsure, person)
 				default:
 					room.People = append(room.People, person)
 				}

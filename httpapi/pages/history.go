@@ -37,7 +37,7 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 	if err != nil {
 		return nil, err
 	}
-	return drawMonth(tx, person.Verdict, visible, current, link, linkDays), nil
+	return drawMonth(tx, person.AsShown(tx.ReadTx).Verdict, visible, current, link, linkDays), nil
 }
 
 // drawMonth is readMonth with the verdicts and the visible days of the person.

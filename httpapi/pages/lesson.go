@@ -91,6 +91,7 @@ func readLesson(r *request, d *ui.Lesson) error {
 	if err != nil {
 		return err
 	}
+	asked = withSentTimes(asked, d.Values)
 	hasMet := d.Form.Problem == attendance.FactChanged.String()
 	if id == 0 && d.Existing != 0 {
 		id, hasMet = d.Existing, true
@@ -111,7 +112,7 @@ func readLesson(r *request, d *ui.Lesson) error {
 			mergeLesson(d.Values, stored)
 		}
 		describeLesson(draft, d)
-		addLessonSeats(draft, d)
+		addLessonSeats(tx, draft, d)
 		return readLessonTeachers(tx, draft, d)
 	})
 }
@@ -159,7 +160,7 @@ func mergeLesson(sent, stored url.Values) {
 	}
 
 	for _, id := range rowsOf(sent) {
-		if sentAnswer(sent, id) == cmp.Or(sent.Get("was."+id), string(ui.Absent)) {
+		if isAsShown(sent, id) {
 			sent.Del("why." + id)
 			sent.Del("pick." + id)
 		}
@@ -174,7 +175,7 @@ func describeLesson(draft lessons.Draft, d *ui.Lesson) {
 		d.Action = newLessonPath(draft.Lesson)
 	}
 	d.GroupName, d.Day = draft.GroupName, draft.Day.Time()
-	d.Date, d.OffersRoll = draft.Day.String(), draft.OffersRoll
+	d.Date, d.OffersAll = draft.Day.String(), draft.OffersAll()
 	d.Subjects, d.LastTopic = draft.Subjects, draft.LastTopic
 
 	periods := make(map[uint8]ui.Period)
@@ -191,25 +192,25 @@ func describeLesson(draft lessons.Draft, d *ui.Lesson) {
 }
 
 // addLessonSeats adds the rows. Those that the form has sent keep their answers.
-func addLessonSeats(draft lessons.Draft, d *ui.Lesson) {
-	ticksAll, ticked := d.Values.Has("all"), 0
+func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
+	ticksAll := d.Values.Has("all") && d.OffersAll
 	for _, seat := range draft.Seats {
 		id := fmt.Sprint(seat.ID)
 		row := lessonSeat(seat)
+		row.Seen = uiSeen(tx, seat.Seen)
 		answer := cmp.Or(sentAnswer(d.Values, id), formAnswers[seat.Answer])
 		if d.Values.Has("was." + id) {
 			row.Was = d.Values.Get("was." + id)
 		}
 
 		isMissing := answer == "" || answer == string(ui.Absent)
-		row.IsTicked = answer == string(ui.Present) || (ticksAll && isMissing && !row.AbsentAs.IsLeave())
+		row.IsTicked = answer == string(ui.Present) || (ticksAll && isMissing && row.IsUnknown)
 		if slices.Contains(row.Whys, answer) {
 			row.Why = answer
 		}
 		d.Seats = append(d.Seats, row)
-		ticked += oneIf(row.IsTicked)
 	}
-	d.IsStarted = draft.HasPupils || ticksAll || 2*ticked >= len(d.Seats)
+	d.IsStarted = draft.HasPupils || isStarted(d.RollForm)
 }
 
 // lessonSeat returns the row of a pupil without its answer. A pupil on leave needs no request.
@@ -217,7 +218,8 @@ func lessonSeat(seat lessons.Seat) ui.Seat {
 	row := ui.Seat{
 		ID: seat.ID, Member: ui.Member{Name: seat.Name, Code: ui.Code(seat.Letter.String())},
 		Was: formAnswers[seat.Answer], Why: string(ui.Absent), AbsentAs: ui.Code(seat.Mark.Code.String()),
-		Whys: []string{string(ui.Absent), string(ui.Late), ui.NotPart},
+		Whys:      []string{string(ui.Absent), string(ui.Late), ui.NotPart},
+		IsUnknown: seat.Expected == attendance.ExpectUnknown,
 	}
 	if !row.AbsentAs.IsLeave() {
 		row.Whys = slices.Insert(row.Whys, 0, string(ui.Sick), string(ui.Excused))

@@ -61,7 +61,7 @@ func (p *personDay) readLessons(tx *access.Scope, d *ui.PersonDay) error {
 		session, isDuring := p.facts.SessionOf(m.Slot)
 		if i := int(session.Number) - 1; isDuring && session.Day == p.day && i < len(p.marks) {
 			var in register.InLessons
-			in.Add(m.Marks[0].LessonMark, p.facts.Zone.At(m.Day, m.From))
+			in.Add(m.Lesson, m.Marks[0].LessonMark, p.facts.Zone)
 			p.marks[i] = in.Flag(p.marks[i])
 		}
 	}

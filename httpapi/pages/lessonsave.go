@@ -46,6 +46,70 @@ func sentAnswer(v url.Values, id string) string {
 	return v.Get("why." + id)
 }
 
+// isAsShown reports whether the teacher has left the row of a pupil as her form has shown it.
+func isAsShown(v url.Values, id string) bool {
+	return sentAnswer(v, id) == cmp.Or(v.Get("was."+id), string(ui.Absent))
+}
+
+// withSentTimes returns a new lesson with the periods and the times of a form, as far as they can be read.
+func withSentTimes(l attendance.Lesson, v url.Values) attendance.Lesson {
+	if first, err := strconv.ParseUint(v.Get("first_period"), 10, 8); err == nil && first <= attendance.MaxPeriod {
+		l.HasPeriods = true
+		l.First, l.Last = uint8(first), uint8(first)
+		l.From, l.Until = 0, 0
+	}
+	if last, err := strconv.ParseUint(v.Get("last_period"), 10, 8); err == nil && last <= attendance.MaxPeriod {
+		l.Last = max(l.First, uint8(last))
+	}
+
+	from, hasFrom := attendance.ParseTypedMinute(v.Get("lesson_from"))
+	until, hasUntil := attendance.ParseTypedMinute(v.Get("lesson_until"))
+	until = cmp.Or(until, attendance.DayMinutes) // A field for times has 00:00 for the end of the day.
+	if hasFrom && hasUntil && from < until && until <= attendance.DayMinutes {
+		l.From, l.Until = from, until
+	}
+	return l
+}
+
+// followTimes makes the untouched rows of a new lesson begin again if the teacher has chosen another start, and reports
+// whether that changes a tick. A form for yesterday opens with period 1, in which a latecomer has no tick. She must not
+// get a B because the teacher chooses period 5.
+func followTimes(r *request, v url.Values) (hasChanged bool, _ error) {
+	id, shown, err := askedLesson(r)
+	if err != nil || id != 0 {
+		return false, err
+	}
+	sent := withSentTimes(shown, v)
+	if sent.First == shown.First && sent.From == shown.From && sent.HasPeriods == shown.HasPeriods {
+		return false, nil
+	}
+
+	var draft lessons.Draft
+	if _, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
+		draft, err = lessons.NewDraft(tx, sent)
+		return err
+	}); err != nil {
+		return false, err
+	}
+
+	for _, seat := range draft.Seats {
+		row := strconv.FormatUint(seat.ID, 10)
+		isListed := v.Has("was."+row) && v.Get("was."+row) != ui.NotPart && seat.Answer != lessons.NotPart
+		if !isListed || !isAsShown(v, row) {
+			continue
+		}
+
+		hasChanged = hasChanged || v.Has("pick."+row) != (seat.Answer == lessons.Present)
+		v.Set("was."+row, formAnswers[seat.Answer])
+		v.Set("why."+row, string(ui.Absent))
+		v.Del("pick." + row)
+		if seat.Answer == lessons.Present {
+			v.Set("pick."+row, "on")
+		}
+	}
+	return hasChanged, nil
+}
+
 // sentLesson reads the form for the lesson of a request.
 func sentLesson(r *request, in *form) (e lessons.Entry, _ error) {
 	id, asked, errAsked := askedLesson(r)
@@ -73,7 +137,6 @@ func sentLesson(r *request, in *form) (e lessons.Entry, _ error) {
 		e.State = attendance.LessonTask.String()
 	case attendance.LessonCancelled.String():
 	default:
-		e.AsRoll = in.values.Has("as_roll")
 		e.Answers, err = sentLessonAnswers(in.values)
 	}
 	return e, err
@@ -96,14 +159,26 @@ func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 }
 
 // saveLesson saves the form. As in a roll call, "all are present" only gets the form back with the ticks, and the first
-// save only asks if it would make most pupils missing without evidence.
+// save only asks if it would newly miss many pupils. The misses of an activity change no letter.
 func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	e, err := sentLesson(r, in)
-	if err != nil || in.values.Has("all") {
-		return stay(http.StatusOK), err
+	if err != nil {
+		return nil, err
 	}
-	d.Asks = !in.values.Has("anyway") && isMostlyUntouched(in.values, e)
-	if d.Asks {
+
+	if len(e.Answers) > 0 && !in.values.Has("anyway") {
+		hasMoved, err := followTimes(r, d.Values)
+		if err != nil {
+			return nil, err
+		}
+		if e.Answers, err = sentLessonAnswers(d.Values); err != nil {
+			return nil, err
+		}
+		if !in.values.Has("all") {
+			d.HasMoved, d.MissesMany = hasMoved, e.First != "" && shownRows(d.Values, e).MissesMany()
+		}
+	}
+	if d.Asks() || in.values.Has("all") {
 		return stay(http.StatusOK), nil
 	}
 
@@ -111,25 +186,21 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	if err != nil {
 		return nil, explainLesson(err, d)
 	}
-
-	then := afterLesson(saved.Day, "lesson_saved")
-	switch {
-	case saved.IsRoll:
-		then = afterLesson(saved.Day, "lesson_is_roll")
-	case e.AsRoll:
-		then = afterLesson(saved.Day, "lesson_is_no_roll")
-	}
-	return then, nil
+	return afterLesson(saved.Day, "lesson_saved"), nil
 }
 
-// isMostlyUntouched reports whether most pupils of a lesson are missing only because their rows had no answer.
-func isMostlyUntouched(v url.Values, e lessons.Entry) bool {
-	untouched, all := 0, 0
+// shownRows counts the rows of a lesson as its form has shown them, which may be hours ago on a phone without a signal.
+func shownRows(v url.Values, e lessons.Entry) (rows attendance.Rows) {
 	for user, answer := range e.Answers {
-		untouched += oneIf(answer == lessons.Missing && v.Get("was."+strconv.FormatUint(user, 10)) == "")
-		all += oneIf(answer != lessons.NotPart)
+		expected := attendance.ExpectUnknown
+		if v.Get("was."+strconv.FormatUint(user, 10)) != "" {
+			expected = attendance.ExpectAway
+		}
+		if answer != lessons.NotPart {
+			rows.Add(expected, answer == lessons.Missing)
+		}
 	}
-	return 2*untouched > all
+	return rows
 }
 
 // explainLesson returns a problem with the fields of the form, and puts its details on the page.

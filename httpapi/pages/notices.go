@@ -15,7 +15,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/school/register/untaken"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -177,14 +176,13 @@ func listNotices(tx *access.Scope, all []notices.Item, d *ui.Notices) error {
 		d.Rows = append(d.Rows, row)
 	}
 
-	var err error
-	d.Classes, d.All, err = heldClasses(tx, held)
-	return err
+	d.Classes, d.All = heldClasses(tx, held)
+	return nil
 }
 
 // heldClasses returns the held notices by class. Of several classes it also returns the whole, with the reasons that
 // all share.
-func heldClasses(tx *access.Scope, held []notices.Item) (classes []ui.HeldNotices, whole *ui.HeldNotices, err error) {
+func heldClasses(tx *access.Scope, held []notices.Item) (classes []ui.HeldNotices, whole *ui.HeldNotices) {
 	zone := site(tx.Params().Zone)
 	byClass := make(map[uint64][]notices.Item)
 	for _, n := range held {
@@ -197,18 +195,11 @@ func heldClasses(tx *access.Scope, held []notices.Item) (classes []ui.HeldNotice
 			shared = slices.DeleteFunc(shared, func(h notices.Hold) bool { return !slices.Contains(n.Holds, h) })
 		}
 		whole = &ui.HeldNotices{Count: len(held), IDs: idsOf(held), Reasons: zone.holds(shared)}
-		whole.MaySend = slices.ContainsFunc(held, isReleasable)
 	}
 
 	for id, ofClass := range byClass {
 		class := ui.HeldNotices{Count: len(ofClass), IDs: idsOf(ofClass)}
 		class.Group, class.Class = id, ofClass[0].Class
-		class.MaySend = slices.ContainsFunc(ofClass, isReleasable)
-		if !class.MaySend {
-			if class.Roll, err = rollOf(tx, ofClass[0]); err != nil {
-				return nil, nil, err
-			}
-		}
 
 		var own []notices.Hold
 		for i, n := range ofClass {
@@ -225,20 +216,7 @@ func heldClasses(tx *access.Scope, held []notices.Item) (classes []ui.HeldNotice
 		classes = append(classes, class)
 	}
 	grade.Sort(classes, func(c ui.HeldNotices) string { return c.Class })
-	return classes, whole, nil
-}
-
-// rollOf returns the path of the roll for which a notice waits; "" if the caller may not take it.
-func rollOf(tx *access.Scope, n notices.Item) (string, error) {
-	may, err := mayTake(tx, untaken.Session{Class: attendance.Group{ID: n.GroupID}, Day: n.Day, Number: n.Session})
-	if !may {
-		return "", err
-	}
-	return rollCallPath(n.GroupID, n.Day, n.Session), nil
-}
-
-func isReleasable(n notices.Item) bool {
-	return !slices.ContainsFunc(n.Holds, func(h notices.Hold) bool { return h.NotTaken })
+	return classes, whole
 }
 
 func idsOf(all []notices.Item) string {
@@ -253,7 +231,6 @@ func (z site) holds(all []notices.Hold) (shown []ui.NoticeHold) {
 	for _, h := range all {
 		shown = append(shown, ui.NoticeHold{
 			Reason: string(h.Reason), Name: h.Name, Since: z.local(h.Since), Count: h.Count, Of: h.Of,
-			NotTaken: h.NotTaken,
 		})
 	}
 	return shown

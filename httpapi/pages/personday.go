@@ -69,7 +69,7 @@ func readPersonDay(r *request, tx *access.Scope) (p personDay, err error) {
 		return p, err
 	}
 	class, err := classOn(tx, person.Facts, day)
-	return personDay{person.User, day, class, person.Verdict(day).Marks, person.Facts}, err
+	return personDay{person.User, day, class, person.AsShown(tx.ReadTx).Verdict(day).Marks, person.Facts}, err
 }
 
 // openDayOf is dayOf, or "" if the caller may not open that day. The front desk settles the messages of earlier days,
@@ -111,13 +111,28 @@ func (p personDay) lateSession() (session uint8) {
 	return session
 }
 
+// readSightings reads the ticks and the misses of the day.
+func (p personDay) readSightings(tx *access.Scope, d *ui.PersonDay) error {
+	for _, o := range p.facts.Observations {
+		if o.Day != p.day || o.Saw == 0 {
+			continue
+		}
+		seen, err := register.ReadSeen(tx.ReadTx, o.Observation)
+		if err != nil {
+			return err
+		}
+		d.Sightings = append(d.Sightings, ui.Sighting{Seen: uiSeen(tx, seen), Afterwards: o.Afterwards})
+	}
+	return nil
+}
+
 func readDayPage(r *request, d *ui.PersonDay) error {
 	return r.readState(func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
 		if err != nil {
 			return err
 		}
-		if err := p.readLessons(tx, d); err != nil {
+		if err := cmp.Or(p.readLessons(tx, d), p.readSightings(tx, d)); err != nil {
 			return err
 		}
 		user := p.user.ID

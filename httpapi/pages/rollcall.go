@@ -62,16 +62,15 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 			return nil
 		}
 
-		ticked := 0
+		d.OffersAll = call.OffersAll()
+		ticksAll = ticksAll && d.OffersAll
 		for _, seat := range call.Seats {
-			row := uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll)
-			d.Seats = append(d.Seats, row)
-			ticked += oneIf(row.IsTicked)
+			d.Seats = append(d.Seats, uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll, call.IsOver))
 			if kept.has(seat.ID) {
 				d.Kept = append(d.Kept, seat.Name)
 			}
 		}
-		d.IsStarted = call.IsTaken || ticksAll || 2*ticked >= len(d.Seats)
+		d.IsStarted = call.IsTaken || isStarted(d.RollForm)
 		return nil
 	})
 }
@@ -92,34 +91,64 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 }
 
 // uiSeat returns the row of a member. c is what the teacher has changed; zero for nothing.
-func uiSeat(tx *access.Scope, seat register.Seat, c register.Change, ticksAll bool) ui.Seat {
+func uiSeat(tx *access.Scope, seat register.Seat, c register.Change, ticksAll, isOver bool) ui.Seat {
 	if !c.Shown {
 		c.Was = seat.Answer
 	}
-	answer := cmp.Or(c.Answer, seat.Answer)
-	isOpen := answer == register.Unknown || answer == register.Absent || answer == register.Away
-	if ticksAll && isOpen && seat.IsTickedByAll() {
+	answer, isUnknown := cmp.Or(c.Answer, seat.Answer), seat.Expected == attendance.ExpectUnknown
+	if ticksAll && isUnknown && (answer == register.Unknown || answer == register.Absent) {
 		c = register.Change{Was: seat.Answer, ByAll: true}
 		answer = register.Present
 	}
 
-	missed := register.Absent
-	if seat.IsAtGate || answer == register.Away {
-		missed = register.Away
+	// The first is chosen when the tick is taken away. After the session, a teacher does that to mend her own.
+	missed := []string{string(register.Absent)}
+	if seat.Arrived() || answer == register.Away {
+		missed = []string{string(register.Away), string(register.Never)}
 	}
+	if isOver && !seat.IsVouchedFor {
+		slices.Reverse(missed)
+	}
+
 	row := ui.Seat{
 		ID: seat.ID, Member: uiMember(tx, seat.Name, seat.Mark), Was: string(c.Was), ByAll: c.ByAll,
 		IsTicked: answer == register.Present, Why: string(answer), HasRequest: hasRequest(seat.Member),
-		Whys: []string{string(register.Sick), string(register.Excused), string(missed), string(register.Late)},
+		IsUnknown: isUnknown, Seen: uiSeen(tx, seat.Seen),
 	}
+	row.Whys = slices.Concat([]string{string(register.Sick), string(register.Excused)}, missed)
+	row.Whys = append(row.Whys, string(register.Late))
 	if c.Was == register.OnDuty {
 		row.Whys = append(row.Whys, string(register.OnDuty))
 	}
 	if !slices.Contains(row.Whys, row.Why) {
-		row.Why = string(missed)
+		row.Why = missed[0]
 	}
 	row.HasEvidence = seat.ArrivedAt != 0 || seat.Leave != 0 || seat.Skipping()
 	return row
+}
+
+// isStarted reports whether the teacher's task is to take ticks away, because at least half of the rows have one.
+func isStarted(roll ui.RollForm) bool {
+	ticked := 0
+	for _, row := range roll.Seats {
+		ticked += oneIf(row.IsTicked)
+	}
+	return 2*ticked >= len(roll.Seats)
+}
+
+var seenKinds = map[attendance.Code]string{
+	attendance.Present: "ticked", attendance.Late: "ticked", attendance.Absent: "missed", attendance.Skipped: "skipped",
+}
+
+func uiSeen(tx *access.Scope, seen register.Seen) ui.Seen {
+	kind := seenKinds[seen.Code]
+	if kind != "" && seen.Group == "" {
+		kind = "at_work"
+	}
+	return ui.Seen{
+		Kind: kind, At: site(tx.Params().Zone).local(seen.At),
+		Group: seen.Group, Subject: seen.Subject, Periods: seen.Periods,
+	}
 }
 
 // sentAnswers reads the fields of a form. Each row has the fields was, pick, why and all, followed by the member's id.
@@ -174,7 +203,7 @@ func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
 }
 
 // takeRollCall saves the form. The button "all are present" saves nothing, and gets the form back with the ticks.
-// An untouched form is a slip more often than an empty room, so the first save of one only asks.
+// Many rows without a tick are a slip more often than an empty room, so the first save of those only asks.
 func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	group, errGroup := r.PathID()
 	t, err := sentAnswers(in.values)
@@ -186,9 +215,8 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	}
 
 	t.GroupID = group
-	if len(t.Changes) == 0 && !in.values.Has("anyway") {
-		d.Asks, err = isMostlyUnknown(r, t)
-		if d.Asks || err != nil {
+	if !in.values.Has("anyway") {
+		if err := readQuestions(r, in.key, t, &d.RollForm); err != nil || d.Asks() {
 			return stay(http.StatusOK), err
 		}
 	}
@@ -205,14 +233,22 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	return afterRollCall(r, t)
 }
 
-// isMostlyUnknown reports whether a form without any answer would make most of a class absent.
-func isMostlyUnknown(r *request, t register.Answers) (is bool, _ error) {
+// readQuestions sets the questions about some answers. A form that was stored already, or that cannot be, has none.
+func readQuestions(r *request, key string, t register.Answers, d *ui.RollForm) error {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
-		is = call.Obstacle == "" && call.IsMostlyUnknown()
-		return err
+		if err != nil || call.Obstacle != "" {
+			return err
+		}
+		if _, isRetry, err := tx.Key(r.Principal(), key); err != nil || isRetry {
+			return err
+		}
+
+		q := t.Questions(call)
+		d.MissesMany, d.AgainstLeave = q.MissesMany, q.AgainstLeave
+		return nil
 	})
-	return is, err
+	return err
 }
 
 // afterRollCall leads to the class, which lists the days that still wait. If other changes have overruled some answers,

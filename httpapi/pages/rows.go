@@ -92,32 +92,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		p.Flags = uiMember(b.tx, m.Name, m.Lessons.Flag(m.Mark)).Flags
 	}
 	p.MayReturn = m.IsAwaited(b.queued[m.ID]) && b.tx.NeedNow(m.ID) == nil
-	if m.IsOnlyInClass() {
-		p.Ticked = zone.local(m.Lessons.TickedAt)
-		if p.Queued.IsZero() && !p.MayReturn && !m.HasCorrectedLetter {
-			p.Record = b.recordOf(m)
-		}
-		p.MayExcuse = p.MayExcuse && p.Record == nil
-	}
 	return p, nil
-}
-
-// recordOf returns the correction that follows from the lessons of a pupil without a check-in; nil unless the caller
-// may enter it. As in a roll call, an H has no time. A T has the start of the first lesson that found the pupil.
-func (b rows) recordOf(m register.Member) *ui.LessonRecord {
-	c := attendance.Correction{
-		UserID: m.ID, Day: m.Session.Day, Session: m.Session.Number, Code: attendance.Present, Reason: anyReason,
-	}
-	if m.Lessons.CameLate() {
-		day, minute := b.tx.Params().Zone.Day(m.Lessons.TickedAt)
-		at := attendance.Minute(minute) + attendance.Minute(day-c.Day)*attendance.DayMinutes
-		c.Code, c.In = attendance.Late, attendance.Override{Set: true, At: at}
-	}
-
-	if !facts.MayChange(b.tx, nil, c) {
-		return nil
-	}
-	return &ui.LessonRecord{Session: c.Session, Code: ui.Code(c.Code.String()), In: c.In.String()}
 }
 
 // anyReason stands for the reason that the user has yet to type.
@@ -206,7 +181,6 @@ func (s *Site) buttonRoutes() []auth.Route {
 	return []auth.Route{
 		post("/notes/{id}", access.SignedIn.About(access.Person), p.form(setNoteState)).FromHome(),
 		post("/people/{id}/notes", pupil, p.form(excuseButton)).FromHome(),
-		post("/people/{id}/corrections", pupil, p.form(correctButton)).FromHome(),
 		post("/people/{id}/sent-home", pupil, p.form(sendHomeButton)).FromHome(),
 		post("/people/{id}/check-in", pupil, p.form(s.checkInByHand)).ForCheckIn().FromHome(),
 	}
@@ -252,18 +226,6 @@ func excuseButton(r *request, in *form, _ *noData) (next, error) {
 		return nil, err
 	}
 	return pressed(back, "fact_saved"), addNote(r, in, user, attendance.Approved)
-}
-
-func correctButton(r *request, in *form, _ *noData) (next, error) {
-	back, errBack := in.back()
-	user, err := r.PathID()
-	if err := cmp.Or(errBack, err); err != nil {
-		return nil, err
-	}
-
-	fields := in.fact("date", "session", "code", "in", "reason")
-	fields["user_id"] = user
-	return pressed(back, "fact_saved"), createFact(r, in.keyFor("correct"), attendance.CorrectionFact, fields)
 }
 
 func setNoteState(r *request, in *form, _ *noData) (next, error) {

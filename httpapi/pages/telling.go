@@ -97,7 +97,6 @@ func (t *tellings) annotate(lists ...[]ui.Pupil) {
 func (t *tellings) told(one notices.Telling) ui.Told {
 	return ui.Told{
 		Status: string(one.Status), At: t.zone.local(one.ToldAt), IsOpen: one.Status.IsOpen(),
-		Sign: string(one.Sign.Kind), SignAt: t.zone.local(one.Sign.At),
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/register/untaken"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
@@ -65,8 +66,13 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 		} else if sel.GroupID == 0 {
 			sel.UserID, sel.View = cmp.Or(sel.UserID, tx.Viewer.ID), timesheet.DaysView
 		}
-		report, err = timesheet.Read(r.Context(), tx, sel)
-		if err == nil && sel.View == timesheet.TotalsView && sel.Days.Has(tx.Today()) {
+		if report, err = timesheet.Read(r.Context(), tx, sel); err != nil {
+			return err
+		}
+		if d.Untaken, err = readUntakenStaff(tx, report, departments); err != nil {
+			return err
+		}
+		if sel.View == timesheet.TotalsView && sel.Days.Has(tx.Today()) {
 			d.Today, err = s.readStaffToday(tx, departments, sel.GroupID)
 		}
 		return err
@@ -84,6 +90,37 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	linkTimesheets(report.Selection, d)
 	fillTimesheets(report, lang, d)
 	return nil
+}
+
+// readUntakenStaff returns the rolls of some departments that decide the unknown letters of a report, the latest first.
+// It omits those that the caller cannot take. A roll has no row for the caller.
+func readUntakenStaff(tx *access.Scope, report timesheet.Report, departments []attendance.Group) ([]ui.Untaken, error) {
+	var open []untaken.Session
+	for _, g := range departments {
+		var unknown recap.NotTaken
+		for _, s := range report.Sheets {
+			for _, d := range s.Days {
+				if s.ID != tx.Viewer.ID && slices.Contains(d.Groups, g.ID) {
+					unknown.Add(d.Date, d.Letters())
+				}
+			}
+		}
+
+		for _, s := range unknown {
+			session := untaken.Session{Class: g, Day: s.Day, Number: s.Number}
+			may, errMay := mayTake(tx, session)
+			closings, err := tx.Closings(g.ID, s.Day.Only())
+			if err := cmp.Or(errMay, err); err != nil {
+				return nil, err
+			}
+			if may && len(closings) == 0 && (tx.Everyone() || s.Day >= tx.Today()-attendance.NoteDaysBack) {
+				open = append(open, session)
+			}
+		}
+	}
+
+	slices.SortStableFunc(open, func(a, b untaken.Session) int { return cmp.Compare(b.Day, a.Day) })
+	return uiUntaken(tx, open), nil
 }
 
 // readStaffToday reads the staff of the selected one of some departments, or of all of them if that is 0.
@@ -136,8 +173,8 @@ func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
 		t := report.Summary(lang)
-		summary := ui.Timesheet{Table: t, Totals: staffChips(report.Totals, lang), Doubts: report.DaysInDoubt(lang)}
-		summary.Doubts = append(summary.Doubts, timesheet.NotesOnMinutes(lang, report.Sheets...)...)
+		summary := ui.Timesheet{Table: t, Totals: staffChips(report.Totals, lang)}
+		summary.Doubts = timesheet.Reservations(lang, report.Sheets...)
 		for _, s := range report.Sheets {
 			href := timesheetsOf(timesheet.Selection{UserID: s.ID, Days: report.Days})
 			summary.List = append(summary.List, personRow(ui.Link{Name: s.Name, Href: href}, s.Totals, lang))
@@ -156,13 +193,15 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 		})
 		d.Sheets = append(d.Sheets, ui.Timesheet{
 			Table: t, NoGroup: len(s.Groups) == 0, Totals: staffChips(s.Totals, lang), List: dayRows(t),
-			Doubts: timesheet.NotesOnMinutes(lang, s),
+			Doubts: timesheet.Reservations(lang, s),
 		})
 	}
 }
 
 // kindTones has the tones of the kinds of days, except those of leave.
-var kindTones = map[timesheet.Kind]string{timesheet.Present: "good", timesheet.Late: "warn", timesheet.Absent: "bad"}
+var kindTones = map[timesheet.Kind]string{
+	timesheet.Present: "good", timesheet.Late: "warn", timesheet.Absent: "bad", timesheet.NotTaken: "warn",
+}
 
 // staffChips returns the totals that are not 0.
 func staffChips(t timesheet.Totals, lang ui.Lang) (chips []ui.Chip) {
@@ -171,7 +210,7 @@ func staffChips(t timesheet.Totals, lang ui.Lang) (chips []ui.Chip) {
 			chips = append(chips, ui.Chip{Tone: tone, Text: number + " " + strings.ToLower(lang.Text(name))})
 		}
 	}
-	for k := timesheet.Present; k <= timesheet.Absent; k++ {
+	for k := timesheet.Present; k <= timesheet.NotTaken; k++ {
 		add(t.Days[k] > 0, cmp.Or(kindTones[k], "info"), lang.Decimal(t.Days[k].Days()), "sheet.staff.kind."+k.String())
 	}
 	add(t.Worked > 0, "plain", sheet.Duration(int(t.Worked)).Text, "sheet.staff.column.worked")

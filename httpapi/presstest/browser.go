@@ -14,7 +14,7 @@ import (
 
 // browser makes requests with cookies.
 type browser struct {
-	site    Site
+	site    http.Handler
 	cookies map[string]*http.Cookie // by name and path
 }
 

@@ -13,6 +13,8 @@
 // Offers are a family if they stand on the same kind of page and differ only in values with digits, such as ids and
 // days. Only a few of each family are pressed, so the crawl ends.
 //
+// A test that takes one way through the pages uses a [Browser], which reads and sends forms as the crawl does.
+//
 // # Invariants
 //
 //   - A request goes to the site's handler, never to a socket. Links to other hosts are left alone.

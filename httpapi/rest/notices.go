@@ -52,8 +52,6 @@ type holdJSON struct {
 	Since  web.Time       `json:"since,omitzero"`
 	Count  int            `json:"count,omitempty"`
 	Of     int            `json:"of,omitempty"`
-
-	NotTaken bool `json:"not_taken,omitempty"`
 }
 
 func jsonNotice(n notices.Item) noticeJSON {
@@ -69,7 +67,7 @@ func jsonNotice(n notices.Item) noticeJSON {
 func jsonHolds(all []notices.Hold) []holdJSON {
 	out := []holdJSON{}
 	for _, h := range all {
-		out = append(out, holdJSON{h.Reason, h.Name, web.Time(h.Since), h.Count, h.Of, h.NotTaken})
+		out = append(out, holdJSON{h.Reason, h.Name, web.Time(h.Since), h.Count, h.Of})
 	}
 	return out
 }
@@ -115,21 +113,19 @@ func decideNotices(discard bool) handler {
 }
 
 type tellingJSON struct {
-	UserID    uint64           `json:"user_id"`
-	Name      string           `json:"name"`
-	GroupID   uint64           `json:"group_id"`
-	Class     string           `json:"class"`
-	Date      string           `json:"date"`
-	Session   uint8            `json:"session"`
-	Status    notices.Status   `json:"status"`
-	Open      bool             `json:"open"`
-	Type      string           `json:"type"`
-	NoticeIDs []uint64         `json:"notice_ids"`
-	Holds     []holdJSON       `json:"holds"`
-	Fault     string           `json:"fault,omitempty"`
-	Sign      notices.SignKind `json:"sign,omitempty"`
-	SignAt    web.Time         `json:"sign_at,omitzero"`
-	ToldAt    web.Time         `json:"told_at,omitzero"`
+	UserID    uint64         `json:"user_id"`
+	Name      string         `json:"name"`
+	GroupID   uint64         `json:"group_id"`
+	Class     string         `json:"class"`
+	Date      string         `json:"date"`
+	Session   uint8          `json:"session"`
+	Status    notices.Status `json:"status"`
+	Open      bool           `json:"open"`
+	Type      string         `json:"type"`
+	NoticeIDs []uint64       `json:"notice_ids"`
+	Holds     []holdJSON     `json:"holds"`
+	Fault     string         `json:"fault,omitempty"`
+	ToldAt    web.Time       `json:"told_at,omitzero"`
 }
 
 func jsonTelling(t notices.Telling) tellingJSON {
@@ -137,7 +133,7 @@ func jsonTelling(t notices.Telling) tellingJSON {
 		UserID: t.UserID, Name: t.Pupil, GroupID: t.GroupID, Class: t.Class, Date: t.Day.String(), Session: t.Session,
 		Status: t.Status, Open: t.Status.IsOpen(), Type: t.Message().Type(), NoticeIDs: []uint64{},
 		Holds: jsonHolds(t.Holds), Fault: t.Message().Fault,
-		Sign: t.Sign.Kind, SignAt: web.Time(t.Sign.At), ToldAt: web.Time(t.ToldAt),
+		ToldAt: web.Time(t.ToldAt),
 	}
 	for _, n := range t.Unsent {
 		out.NoticeIDs = append(out.NoticeIDs, n.ID)

@@ -51,6 +51,7 @@ type workDayJSON struct {
 type workJSON struct {
 	Code       string            `json:"code"`
 	Kind       string            `json:"kind"`
+	NotTaken   bool              `json:"not_taken,omitempty"`
 	ArrivedAt  web.Time          `json:"arrived_at"`
 	LeftAt     web.Time          `json:"left_at"`
 	Late       attendance.Minute `json:"late_minutes"`
@@ -84,6 +85,7 @@ type workTotalsJSON struct {
 	OfficialTravel  float64           `json:"official_travel"`
 	OnDuty          float64           `json:"on_duty"`
 	Absent          float64           `json:"absent"`
+	NotTaken        float64           `json:"not_taken,omitempty"`
 	LateMinutes     attendance.Minute `json:"late_minutes"`
 	EarlyMinutes    attendance.Minute `json:"left_early_minutes"`
 	Worked          attendance.Minute `json:"worked_minutes"`
@@ -93,12 +95,15 @@ type workTotalsJSON struct {
 	Doubtful        int               `json:"doubtful"`
 }
 
+// jsonWorkTotals counts an unknown letter as absent and as a work day, as the codes do.
 func jsonWorkTotals(t timesheet.Totals) workTotalsJSON {
 	days := func(k timesheet.Kind) float64 { return t.Days[k].Days() }
+	unknown := days(timesheet.NotTaken)
 	return workTotalsJSON{
-		WorkDays: t.WorkDays().Days(), Present: days(timesheet.Present), Late: days(timesheet.Late),
+		WorkDays: t.WorkDays().Days() + unknown, Present: days(timesheet.Present), Late: days(timesheet.Late),
 		Sick: days(timesheet.Sick), Excused: days(timesheet.Excused), AnnualLeave: days(timesheet.AnnualLeave),
-		OfficialTravel: days(timesheet.OfficialTravel), OnDuty: days(timesheet.OnDuty), Absent: days(timesheet.Absent),
+		OfficialTravel: days(timesheet.OfficialTravel), OnDuty: days(timesheet.OnDuty),
+		Absent: days(timesheet.Absent) + unknown, NotTaken: unknown,
 		LateMinutes: t.Late, EarlyMinutes: t.Early, Worked: t.Worked, WorkedOnDaysOff: t.WorkedOnDaysOff,
 		NoCheckOuts: t.NoCheckOuts, Doubtful: t.Doubtful, Break: t.Break,
 	}
@@ -117,6 +122,9 @@ func jsonWork(s timesheet.Session) workJSON {
 		Code: s.Code.String(), Kind: s.Kind.String(), ArrivedAt: web.Time(s.ArrivedAt), LeftAt: web.Time(s.LeftAt),
 		Late: s.Late, LeftEarly: s.LeftEarly, Worked: s.Worked, NoCheckOut: s.NoCheckOut, Running: s.Running,
 		Corrected: s.Flags&attendance.Corrected != 0, Break: s.Break, Stays: []stayJSON{}, Doubtful: []doubtfulJSON{},
+	}
+	if s.Kind == timesheet.NotTaken {
+		out.Kind, out.NotTaken = timesheet.Absent.String(), true
 	}
 	for _, stay := range s.Stays {
 		out.Stays = append(out.Stays, stayJSON{web.Time(stay.From), web.Time(stay.Until)})

@@ -1,6 +1,7 @@
 // Package facts reads and changes the facts of school days for a caller: schedules, assignments, special days, notes,
 // corrections, duties, roll calls, lessons, places and guardians. Each [Kind] has a file with its reader, rights and
 // filters, and a row in kinds.go. The reader takes the bodies of the API, and the [Form] of a page.
+// Observations have no reader: they follow from rolls and lessons.
 //
 // # Invariants
 //

@@ -23,6 +23,7 @@ var kinds = []Kind{
 	guardians,
 	links,
 	lessons,
+	observations,
 }
 
 // Kind describes how callers read and change the facts of one kind. A field that is left out grants nothing.

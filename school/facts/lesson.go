@@ -142,7 +142,7 @@ func checkLesson(s *access.Scope, c attendance.Content) error {
 	return s.NeedToEnterLesson(l.Slot)
 }
 
-// completeLesson checks the time and the people of a lesson, and completes its reports.
+// completeLesson checks the time and the people of a lesson, and completes its reports and observations.
 func completeLesson(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	l, isPut := changed.(attendance.Lesson)
 	if !isPut {
@@ -173,6 +173,16 @@ func completeLesson(s *access.Scope, old attendance.Fact, changed attendance.Con
 		session, _ := f.SessionOf(l.Slot)
 		report.Session, report.InNight = session.Number, session.Day < l.Day
 		report.AtSchool = slices.ContainsFunc(attendance.Judge(f, session.Day, s.Now()).Marks, hasCome)
+	}
+
+	if s.Meta().Level < attendance.ObservationLevel {
+		return l, nil
+	}
+	if l.Observations, err = observeLesson(s, old, l); err != nil {
+		return nil, err
+	}
+	if err := observeCaller(s, &l.Observations); err != nil {
+		return nil, err
 	}
 	return l, nil
 }

@@ -17,9 +17,9 @@ import (
 // round.
 const maxRollAttempts = 8
 
-// PutRoll stores a roll call with its corrections and notes, all of them or none, and returns the roll call. request
-// is the hash of what the caller has asked for. derive returns the command for a state, and checks the caller's right
-// to take that roll. It is called again if another change comes first.
+// PutRoll stores a roll call with its observations, corrections and notes, all of them or none, and returns the roll
+// call. request is the hash of what the caller has asked for. derive returns the command for a state, and checks the
+// caller's right to take that roll. It is called again if another change comes first.
 //
 // Below attendance.RollLevel the facts are stored one by one. After an error, the same call then continues.
 func PutRoll(
@@ -57,8 +57,10 @@ func attemptRoll(
 			return err
 		}
 		roll.Request, roll.Seq = request, s.Meta().Seq
-		steps, err = checkRoll(s, roll)
-		return err
+		if steps, err = checkRoll(s, roll); err != nil || !roll.Call.IsObserved {
+			return err
+		}
+		return observeCaller(s, &roll.Observations)
 	})
 
 	switch {
@@ -95,6 +97,16 @@ func checkRoll(s *access.Scope, roll attendance.PutRoll) (all []attendance.Fact,
 				return nil, err
 			}
 			all = append(all, attendance.Fact{Content: content})
+		}
+	}
+
+	for _, o := range roll.Observations.Added { // Another group of the member may have closed the month.
+		isClosed, err := s.IsClosedFor(o.UserID, o.Day)
+		if err != nil {
+			return nil, err
+		}
+		if isClosed && o.IsTick() {
+			return nil, ErrClosedRoll
 		}
 	}
 	return all, nil

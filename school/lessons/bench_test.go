@@ -79,10 +79,11 @@ func (s *school) addClasses() (classes [][]uint64) {
 }
 
 // passDay returns the lessons of a day. One pupil of 30 is sick, one of 60 is absent, and one of 100 skips a lesson.
-// It enters the notes and check-ins only for a day that is read.
+// Each lesson stores its misses. It enters the notes and check-ins only for a day that is read.
 func (s *school) passDay(day attendance.Day, classes [][]uint64, isRead bool) (lessons []attendance.Body) {
 	var notes []attendance.Body
 	var come []uint64
+	zone := attendance.DefaultParams().Zone
 	for i, members := range classes {
 		var present []uint64
 		for _, id := range members {
@@ -110,6 +111,10 @@ func (s *school) passDay(day attendance.Day, classes [][]uint64, isRead bool) (l
 			skips := func(id uint64) bool { return (id+uint64(day)+uint64(block))%100 == 0 }
 			l.State, l.Present = attendance.LessonHeld, slices.DeleteFunc(slices.Clone(present), skips)
 			l.Missing = attendance.Minus(members, l.Present)
+			look := attendance.Look{Session: attendance.DatedSession{Day: day, Number: 1}, At: zone.At(day, from)}
+			for _, id := range l.Missing {
+				l.Observations.Added = append(l.Observations.Added, look.Observation(id, l.GroupID, attendance.Absent))
+			}
 			lessons = append(lessons, attendance.PutFact{Content: l})
 		}
 	}

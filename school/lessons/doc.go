@@ -8,9 +8,10 @@
 //
 //   - Lessons are off until the school has bell times. Until then no teacher gains a right.
 //   - A mark is computed at each read, by [attendance.JudgeLesson]. So a late note or check-in repairs it.
-//   - A lesson changes no letter. Only a first lesson that is also saved as the roll call does, and only for pupils
-//     about whom nothing is known.
-//   - A result has the names of pupils and their letters of one day. It has no note, time, number or guardian.
+//   - A lesson changes letters only through its observations, which follow each change and go with the lesson. They
+//     overrule no check-in, note or correction, so a subject teacher needs no right to correct.
+//   - A result has the names of pupils and their letters of one day, and the last observation of each. It has no note,
+//     check-in, number or guardian.
 //   - A change names the version that its form has shown, and is refused if another change came first.
 //
 // A caller that shows marks also shows [access.Caller.Incomplete], as it does for letters.

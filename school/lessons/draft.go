@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
 )
 
 // lookBack is the number of days in which a draft finds earlier lessons. It spans the holidays between two semesters.
@@ -18,7 +19,7 @@ type Answer string
 
 // The answers.
 const (
-	Unknown Answer = "" // only in a draft: the gate knows nothing, so the teacher has to answer
+	Unknown Answer = "" // only in a draft: nothing is known, so the teacher has to answer
 	Present Answer = "present"
 	Late    Answer = "late"
 	Missing Answer = "missing"
@@ -43,9 +44,17 @@ type Draft struct {
 	Subjects  []string // of earlier lessons: the teacher's in this group, the teacher's others, the group's others
 	LastTopic string   // of the teacher's last lesson with this group and subject, if the caller may read it
 	Existing  uint64   // the id of another lesson that has the slot already; 0 for none
+}
 
-	// OffersRoll reports that the class is not taken yet, and this is its first lesson. See [Entry.AsRoll].
-	OffersRoll bool
+// OffersAll reports whether the form has the button "all are present".
+func (d Draft) OffersAll() bool {
+	var rows attendance.Rows
+	for _, seat := range d.Seats {
+		if seat.Answer != NotPart {
+			rows.Add(seat.Expected, false)
+		}
+	}
+	return rows.IsMostlyUnknown()
 }
 
 // Seat is a pupil on the form.
@@ -55,6 +64,9 @@ type Seat struct {
 	Letter attendance.Code       // of the session; Unknown if that is not taken
 	Mark   attendance.LessonMark // that the pupil has if missing
 	Answer Answer
+
+	Expected attendance.Expectation // ExpectAway for a row that the stored lesson has
+	Seen     register.Seen          // by another teacher
 }
 
 // NewDraft returns the form of a new lesson, or a problem unless the caller may enter it. l needs a group, and may have
@@ -100,13 +112,10 @@ func readDraft(s *access.Scope, m Marked) (Draft, error) {
 	if err != nil {
 		return Draft{}, err
 	}
-	if err := d.readSeats(s, m.Lesson, last); err != nil {
+	if err := d.readSeats(s, m, last); err != nil {
 		return Draft{}, err
 	}
-
-	stand := *s
-	_, d.OffersRoll, err = firstRoll(&stand, d.Lesson)
-	return d, err
+	return d, nil
 }
 
 // fillTimes sets the times of the periods. Without periods, it takes the first that has not ended, or else the last.
@@ -179,7 +188,7 @@ func (d *Draft) readEarlier(s *access.Scope) (last attendance.Lesson, _ error) {
 
 // readSeats reads the pupils of the group on that day, and those of the stored lesson. stored has no pupils if the
 // lesson is new, and last has none if there is no earlier one.
-func (d *Draft) readSeats(s *access.Scope, stored, last attendance.Lesson) error {
+func (d *Draft) readSeats(s *access.Scope, stored Marked, last attendance.Lesson) error {
 	members, errMembers := s.MembersDuring(d.GroupID, d.Days())
 	former, err := s.MembersDuring(last.GroupID, last.Days())
 	if err := cmp.Or(errMembers, err); err != nil {
@@ -188,6 +197,7 @@ func (d *Draft) readSeats(s *access.Scope, stored, last attendance.Lesson) error
 	listed, leftOut := stored.Pupils(), attendance.Minus(former, last.Pupils())
 
 	marker, allMissing := NewMarker(s, d.Lesson.Days()), d.Lesson
+	allMissing.At = s.Now()
 	for _, id := range attendance.Union(members, listed) {
 		p, err := marker.read(id, d.Day)
 		if err != nil {
@@ -211,13 +221,16 @@ func (d *Draft) readSeats(s *access.Scope, stored, last attendance.Lesson) error
 		}
 
 		seat := Seat{ID: p.ID, Name: p.Name, Letter: ofDay.Letter(), Mark: mark.LessonMark}
+		if err := seat.expect(s, p.facts, d.Slot, stored); err != nil {
+			return err
+		}
 		switch {
 		case len(listed) > 0:
-			seat.Answer = listAnswers[stored.Listed(p.ID)]
+			seat.Answer, seat.Expected = listAnswers[stored.Listed(p.ID)], attendance.ExpectAway
 		case slices.Contains(leftOut, p.ID):
 			seat.Answer = NotPart
 		default:
-			seat.Answer = expected(p, d.Slot, ofDay, mark.Code, s.Now())
+			seat.Answer = expectedAnswers[seat.Expected]
 		}
 		d.Seats = append(d.Seats, seat)
 	}
@@ -225,28 +238,22 @@ func (d *Draft) readSeats(s *access.Scope, stored, last attendance.Lesson) error
 	return nil
 }
 
-// expected returns the answer with which the seat of a new lesson begins. ifMissing is the mark without a tick.
-//
-// For a lesson from 08:45 to 10:15 that is entered at 09:00, a pupil who came at 08:58 is ticked, and one who left at
-// 08:30 is not. For a prayer at 18:00, the gate knows nothing.
-func expected(
-	p pupil, slot attendance.Slot, ofDay attendance.Mark, ifMissing attendance.Code, now attendance.Millis,
-) Answer {
-	_, isDuring := p.facts.SessionOf(slot)
-	at := min(now, p.facts.Zone.At(slot.Day, slot.Until)-1)
-	hasCome := ofDay.Code == attendance.Present || ofDay.Code == attendance.Late
-	isAtSchool := hasCome && ofDay.ArrivedAt <= at && (ofDay.LeftAt == 0 || ofDay.LeftAt > at)
-	isExcused := attendance.Sick <= ifMissing && ifMissing <= attendance.OnDuty
+// expectedAnswers has the answers with which the seats of a new lesson begin.
+var expectedAnswers = map[attendance.Expectation]Answer{
+	attendance.ExpectUnknown: Unknown, attendance.ExpectInside: Present, attendance.ExpectAway: Missing,
+}
 
-	switch {
-	case isExcused && ofDay.Flags&attendance.CameAlthoughExcused == 0:
-		return Missing
-	case !isDuring || ofDay.Letter() == attendance.Unknown || ofDay.Code == attendance.NoSchool:
-		return Unknown
-	case isAtSchool || ifMissing == attendance.Skipped:
-		return Present
-	case ofDay.Code == attendance.NotYet:
-		return Unknown
+// expect sets what is known about the pupil. Outside a session, as for a prayer at 18:00, that is only leave.
+func (seat *Seat) expect(s *access.Scope, f attendance.Facts, slot attendance.Slot, stored Marked) (err error) {
+	look, isDuring := f.LookAtLesson(slot, s.Now())
+	if !isDuring {
+		if attendance.Sick <= seat.Mark.Code && seat.Mark.Code <= attendance.OnDuty {
+			seat.Expected = attendance.ExpectAway
+		}
+		return nil
 	}
-	return Missing
+
+	seat.Expected = f.Expect(look)
+	seat.Seen, err = register.SeenByOthers(s.ReadTx, f, look, stored.hasObserved)
+	return err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/schooltest"
 )
 
@@ -44,8 +45,8 @@ func TestDraftTicksThoseAtSchool(t *testing.T) {
 
 	s.At(monday, "08:58")
 	d := s.draft(inGroup(class7A))
-	wantSeats(t, d, "Ani present:present, Budi absent:missing, Citra present:missing")
-	if d.First != 3 || d.From.String() != "08:45" || d.Until.String() != "09:30" || d.OffersRoll {
+	wantSeats(t, d, "Ani present:present, Budi absent:, Citra present:missing")
+	if d.First != 3 || d.From.String() != "08:45" || d.Until.String() != "09:30" || d.OffersAll() {
 		t.Errorf("the draft is %+v", d)
 	}
 
@@ -60,24 +61,43 @@ func TestDraftTicksThoseAtSchool(t *testing.T) {
 	wantSeats(t, s.draft(inGroup(class7B)), "Dewi no_school:")
 }
 
-func TestDraftOfAClassThatIsNotTakenOffersTheRollCall(t *testing.T) {
+func TestDraftBeginsWithWhatTheLastLessonHasSeen(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "07:20")
 	d := s.draft(inGroup(class7A))
 	wantSeats(t, d, "Ani not_yet:, Budi not_yet:, Citra not_yet:")
+	if !d.OffersAll() {
+		t.Error("the first lesson lacks all present")
+	}
 
 	e := maths(monday)
 	e.First, e.Last = "1", ""
-	e.AsRoll, e.Answers[budi] = true, Sick
-	if saved := s.teach(e); !d.OffersRoll || !saved.IsRoll {
-		t.Errorf("offered: %v, saved: %v", d.OffersRoll, saved.IsRoll)
-	}
+	e.Answers[budi] = Sick
+	s.teach(e)
 
 	s.At(monday, "08:00")
 	d = s.draft(inGroup(class7A))
 	wantSeats(t, d, "Ani present:present, Budi absent:missing, Citra present:present")
-	if d.OffersRoll {
-		t.Error("the second lesson offers the roll call")
+	want := register.Seen{Code: attendance.Present, Group: "7A", Subject: "Matematika", Periods: "1"}
+	want.At = s.Now() - 40*60_000
+	if d.OffersAll() || d.Seats[0].Seen != want {
+		t.Errorf("the second lesson offers all: %t, and has seen %+v", d.OffersAll(), d.Seats[0].Seen)
+	}
+}
+
+func TestDraftNamesASkippedLesson(t *testing.T) {
+	s := newSchool(t)
+	s.At(monday, "06:55")
+	s.CheckIn(attendance.In, ani, budi, citra)
+	s.At(monday, "08:49")
+	e := maths(monday)
+	e.Answers[ani] = Missing
+	s.teach(e)
+
+	s.At(monday, "10:20")
+	seats := s.draft(inGroup(class7A)).Seats
+	if seen := seats[0].Seen; seen.Code != attendance.Skipped || seen.Periods != "3–4" || seats[1].Seen.Code != 0 {
+		t.Errorf("the seats are %+v", seats)
 	}
 }
 
@@ -112,7 +132,7 @@ func TestDraftFollowsTheLastLessonOfItsSubject(t *testing.T) {
 		return ReadDraft(scope, first.ID)
 	})
 	s.Must(err)
-	wantSeats(t, d, "Ani absent:missing, Budi absent:present, Citra absent:not_part")
+	wantSeats(t, d, "Ani absent:missing, Budi present:present, Citra not_taken:not_part")
 }
 
 func TestFormOfAnOlderVersionIsRefused(t *testing.T) {

@@ -63,7 +63,7 @@ func daysOf(all []Marked) attendance.Period {
 
 // Marks returns the marks of some users in a lesson, in their order.
 func (m *Marker) Marks(l attendance.Lesson, users []uint64) ([]Mark, error) {
-	others, err := m.overlapping(l, users)
+	others, err := m.attended(l, users)
 	if err != nil {
 		return nil, err
 	}
@@ -81,8 +81,8 @@ func (m *Marker) Marks(l attendance.Lesson, users []uint64) ([]Mark, error) {
 	return marks, nil
 }
 
-// skipped returns the pupils with a sure B in a lesson. Another lesson can only take a B away, so it looks for those
-// only for a pupil who would have one.
+// skipped returns the pupils with a sure B in a lesson. Other lessons only take a B away or make it sure, so it looks
+// for those only for a pupil who would have one.
 func (m *Marker) skipped(l attendance.Lesson) (users []uint64, _ error) {
 	for _, id := range l.Missing {
 		p, err := m.read(id, l.Day)
@@ -104,9 +104,9 @@ func (m *Marker) skipped(l attendance.Lesson) (users []uint64, _ error) {
 	return users, nil
 }
 
-// overlapping reads those of some users who are missing in a lesson, and returns the lessons that they attended
-// instead.
-func (m *Marker) overlapping(l attendance.Lesson, users []uint64) (others []attendance.Lesson, _ error) {
+// attended reads those of some users who are missing in a lesson, and returns the other lessons of the day that have
+// ticked one of them.
+func (m *Marker) attended(l attendance.Lesson, users []uint64) ([]attendance.Lesson, error) {
 	missing := slices.DeleteFunc(slices.Clone(l.Missing), func(id uint64) bool { return !slices.Contains(users, id) })
 	if len(missing) == 0 {
 		return nil, nil
@@ -117,15 +117,12 @@ func (m *Marker) overlapping(l attendance.Lesson, users []uint64) (others []atte
 		}
 	}
 
-	for f, err := range m.tx.LessonsAttended(l.Slot, missing) {
-		if err != nil {
-			return nil, err
-		}
-		if other := unmarked(f); other.Slot != l.Slot { // A draft asks for the marks without its stored lists.
-			others = append(others, other.Lesson)
-		}
+	others, err := m.tx.LessonsAttended(l.Day, missing)
+	if err != nil {
+		return nil, err
 	}
-	return others, nil
+	// A draft asks for the marks without its stored lists.
+	return slices.DeleteFunc(others, func(other attendance.Lesson) bool { return other.Slot == l.Slot }), nil
 }
 
 // read returns a user with the facts of a day.
@@ -148,8 +145,8 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 	return p, err
 }
 
-// judge returns the mark of a missing pupil. An absence is unsure in a session that is not taken: on a day without the
-// gate, a pupil who is missing at 08:45 may well be at school.
+// judge returns the mark of a missing pupil. An absence is unsure while the letter is unknown: on a day without the
+// gate, a pupil who is missing at a prayer may well be at school.
 func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson) (attendance.LessonMark, error) {
 	mark := attendance.JudgeLesson(p.facts, p.ID, l, others)
 	if _, isDuring := p.facts.SessionOf(l.Slot); mark.Code != attendance.Absent || mark.Unsure || !isDuring {

@@ -11,124 +11,94 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
-	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 )
 
 // errNoRoll means that a lesson cannot be the roll call of its session.
-var errNoRoll = errors.New("class is taken, or has an earlier lesson")
+var errNoRoll = errors.New("class has a roll call or an earlier lesson, or most of its pupils were known")
 
-// firstRoll returns the roll call of a lesson's session, and reports whether the lesson can be saved as that roll call.
-// That needs a class without a roll call, in which most pupils are unknown and no earlier lesson of the session has
-// pupils. It makes the caller stand in for the homeroom teacher in s.
-func firstRoll(s *access.Scope, l attendance.Lesson) (r register.RollCall, ok bool, err error) {
-	group, err := s.Group(l.GroupID)
-	if errors.Is(err, store.ErrNotFound) {
-		return r, false, nil
-	}
-	if err != nil || group.Kind != attendance.Class {
-		return r, false, err
-	}
-
-	session, isDuring, err := sessionOf(s, l.Slot)
-	if err != nil || !isDuring || session.Day != l.Day {
-		return r, false, err
-	}
-	earlier, _, err := List{Days: l.Days(), GroupID: l.GroupID}.read(s, func(slot attendance.Slot) bool {
-		return slot.Until <= l.From && slot.Until > session.Start
-	})
-	if err != nil || slices.ContainsFunc(earlier, func(m Marked) bool { return len(m.Pupils()) > 0 }) {
-		return r, false, err
-	}
-
-	if err := s.StandIn(l.Slot); err != nil {
-		return r, false, err
-	}
-	if r, err = register.ReadRollCall(s, l.GroupID, session.Day, session.Number); err != nil {
-		return r, false, err
-	}
-
-	unknown, there := 0, 0
-	for _, seat := range r.Seats {
-		if seat.Answer == register.Unknown {
-			unknown++
-		} else if seat.Arrived() {
-			there++
-		}
-	}
-	return r, r.Obstacle == "" && !r.IsTaken && unknown > there, nil
-}
-
-// sessionOf returns the session during a slot of the first member of its group who has one.
-func sessionOf(s *access.Scope, slot attendance.Slot) (session attendance.DatedSession, isDuring bool, _ error) {
-	members, err := s.MembersDuring(slot.GroupID, slot.Day.Only())
-	if err != nil {
-		return session, false, err
-	}
-
-	marker := NewMarker(s, slot.Day.Only())
-	for _, id := range members {
-		p, err := marker.read(id, slot.Day)
-		if err != nil {
-			return session, false, err
-		}
-		session, isDuring = p.facts.SessionOf(slot)
-		if isDuring {
-			break
-		}
-	}
-	return session, isDuring, nil
-}
-
-// rollAnswers has the answers for the marks of pupils who were seen. Any other mark is register.Absent.
-var rollAnswers = map[attendance.Code]register.Answer{
-	attendance.Present: register.Present, attendance.Late: register.Late,
-}
-
-// takeRoll saves a lesson as the roll call of its session, and reports whether it could. key is that of the lesson.
-//
-// It sets the letters of unknown pupils only. So a subject teacher overrules no check-in, note or correction.
-func takeRoll(ctx context.Context, c *access.Caller, key string, l attendance.Lesson) (bool, error) {
+// takeRoll serves as_roll of the API: it stores a roll call for a stored lesson, and reports whether it could. key is
+// that of the lesson.
+func takeRoll(ctx context.Context, c *access.Caller, key string, m Marked) (bool, error) {
 	request := sha256.Sum256([]byte("roll of " + key))
-	derive := func(s *access.Scope) (attendance.PutRoll, error) {
-		r, ok, err := firstRoll(s, l)
-		if err != nil {
-			return attendance.PutRoll{}, err
-		}
-		if !ok || len(l.Pupils()) == 0 {
-			return attendance.PutRoll{}, errNoRoll
-		}
-
-		marks, err := NewMarker(s, l.Days()).Marks(l, l.Pupils())
-		if err != nil {
-			return attendance.PutRoll{}, err
-		}
-		return answersOf(l, marks, r).Derive(s)
-	}
-
-	_, err := facts.PutRoll(ctx, c, hex.EncodeToString(request[:]), request, derive)
+	_, err := facts.PutRoll(ctx, c, hex.EncodeToString(request[:]), request, m.asRoll)
 	if errors.Is(err, errNoRoll) {
 		return false, nil
 	}
 	return err == nil, err
 }
 
-// answersOf returns what a lesson adds to a roll call. It follows the marks, so a pupil who is missing at 07:15 and
-// present in the choir at that time is present.
-func answersOf(l attendance.Lesson, marks []Mark, r register.RollCall) register.Answers {
-	answers := make(map[uint64]register.Answer)
-	for _, m := range marks {
-		answers[m.UserID] = cmp.Or(rollAnswers[m.Code], register.Absent)
+// asRoll returns the roll of a lesson, or errNoRoll. The letters follow from the lesson's observations, so they change
+// with the lesson. Only below ObservationLevel does the roll enter corrections.
+func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
+	if err := s.StandIn(m.Slot); err != nil {
+		return roll, err
 	}
 
-	t := register.Answers{
-		GroupID: l.GroupID, Day: r.Session.Day, Session: r.Session.Number, Reason: l.Title,
-		Changes: make(map[uint64]register.Change), Shown: []uint64{},
+	roll.Reason, roll.Call = m.Title, attendance.RollCall{GroupID: m.GroupID, Day: m.Day, ByName: true}
+	roll.Call.IsObserved = s.Meta().Level >= attendance.ObservationLevel
+	members, err := s.MembersDuring(m.GroupID, m.Days())
+	if err != nil {
+		return roll, err
 	}
-	for _, seat := range r.Seats {
-		if answer, isListed := answers[seat.ID]; isListed && seat.Answer == register.Unknown {
-			t.Changes[seat.ID] = register.Change{Answer: answer}
+
+	marker, expected := NewMarker(s, m.Days()), make(map[attendance.Expectation]int)
+	var session attendance.DatedSession
+	for _, id := range members {
+		p, err := marker.read(id, m.Day)
+		if err != nil {
+			return roll, err
+		}
+		p.facts.Observations = slices.DeleteFunc(p.facts.Observations, m.hasObserved)
+		look, isDuring := p.facts.LookAtLesson(m.Slot, s.Now())
+		if !isDuring || look.Session.Day != m.Day || !p.facts.InClass(m.Day, m.GroupID) {
+			continue
+		}
+
+		session = look.Session
+		e, saw := p.facts.Expect(look), m.Listed(id)
+		expected[e]++
+		switch {
+		case saw == attendance.Absent && e != attendance.ExpectInside:
+			roll.Call.Missing = append(roll.Call.Missing, id)
+			if roll.Call.IsObserved && !m.HasPeriods { // An activity stores no miss of its own.
+				roll.Observations.Added = append(roll.Observations.Added, look.Observation(id, m.GroupID, saw))
+			}
+		case saw != 0 && e == attendance.ExpectUnknown && !roll.Call.IsObserved:
+			roll.Letters = append(roll.Letters, attendance.RollLetter{UserID: id, Corrected: saw})
 		}
 	}
-	return t
+
+	if len(m.Pupils()) == 0 || expected[attendance.ExpectUnknown] <= expected[attendance.ExpectInside] {
+		return roll, errNoRoll
+	}
+	roll.Call.Session = session.Number
+	return roll, m.checkIsFirst(s, session)
+}
+
+// hasObserved reports whether the lesson is the source of an observation.
+func (m Marked) hasObserved(o attendance.Observed) bool { return m.ID != 0 && o.LessonID == m.ID }
+
+// checkIsFirst returns errNoRoll if a session has a roll call or an earlier lesson with pupils, or its month is closed.
+func (m Marked) checkIsFirst(s *access.Scope, session attendance.DatedSession) error {
+	earlier, _, err := List{Days: m.Days(), GroupID: m.GroupID}.read(s, func(slot attendance.Slot) bool {
+		return slot.Until <= m.From && slot.Until > session.Start
+	})
+	if err != nil {
+		return err
+	}
+	closings, err := s.Closings(m.GroupID, m.Days())
+	if err != nil {
+		return err
+	}
+
+	if len(closings) > 0 || slices.ContainsFunc(earlier, func(m Marked) bool { return len(m.Pupils()) > 0 }) {
+		return errNoRoll
+	}
+
+	_, err = s.RollCall(m.GroupID, m.Day, session.Number)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil
+	}
+	return cmp.Or(err, errNoRoll)
 }

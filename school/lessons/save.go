@@ -20,7 +20,7 @@ import (
 // Saved is a lesson that was stored.
 type Saved struct {
 	Marked
-	IsRoll bool // it was also saved as the roll call
+	IsRoll bool // as_roll has stored a roll call, too
 }
 
 // Put creates a lesson (id 0) from a body of the API, or changes the fields that the body has. A retry under the same
@@ -37,7 +37,7 @@ func Put(ctx context.Context, c *access.Caller, key string, id uint64, in *input
 	saved := Saved{Marked: unmarked(f)}
 	if asRoll {
 		first := c.Trace()
-		saved.IsRoll, err = takeRoll(ctx, c, key, saved.Lesson)
+		saved.IsRoll, err = takeRoll(ctx, c, key, saved.Marked)
 		c.Decided(key, cluster.Result{Outcome: attendance.Outcome{Replayed: first.Replayed}})
 	}
 	if err == nil {
@@ -53,7 +53,7 @@ func Put(ctx context.Context, c *access.Caller, key string, id uint64, in *input
 	return saved, nil
 }
 
-// Delete deletes a lesson, and withdraws its requests that still wait. The roll call that came from it stays.
+// Delete deletes a lesson with its observations, and withdraws its requests that still wait.
 func Delete(ctx context.Context, c *access.Caller, key string, id uint64) error {
 	return facts.Delete(ctx, c, key, facts.Ref{Kind: attendance.LessonFact, ID: id}, 0)
 }
@@ -74,9 +74,6 @@ type Entry struct {
 
 	// Answers has the pupils by id. A cancelled lesson ignores them.
 	Answers map[uint64]Answer
-
-	// AsRoll also saves the lesson as the roll call of its session, if [Draft.OffersRoll] still holds.
-	AsRoll bool
 }
 
 // Save is Put for a form. A change is refused as fact_changed unless the lesson still has the Seq of the entry.
@@ -135,7 +132,7 @@ func (e Entry) fields() (map[string]any, error) {
 	fields := map[string]any{
 		"group_id": e.GroupID, "teacher_id": e.TeacherID, "seq": e.Seq, "date": e.Date,
 		"first": number(e.First), "last": number(e.Last), "from": minute(e.From), "until": minute(e.Until),
-		"state": cmp.Or(e.State, attendance.LessonHeld.String()), "activity": e.First == "", "as_roll": e.AsRoll,
+		"state": cmp.Or(e.State, attendance.LessonHeld.String()), "activity": e.First == "",
 	}
 	maps.DeleteFunc(fields, func(_ string, v any) bool { return v == "" || v == uint64(0) || v == false })
 	maps.Copy(fields, map[string]any{"for_id": e.ForID, "subject": e.Subject, "topic": e.Topic})

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/schooltest"
+	"github.com/hadir-school/hadir/store"
 )
 
 // setSessions replaces the sessions of the school on Monday.
@@ -79,7 +80,7 @@ func TestRequestAfterMidnightIsForTheNight(t *testing.T) {
 	s.wantMarks(saved.ID, attendance.Excused, attendance.Sick, attendance.Skipped)
 
 	s.At(monday+1, "09:00")
-	wantSeats(t, s.draft(inGroup(class7A)), "Ani absent:missing, Budi absent:missing, Citra absent:missing")
+	wantSeats(t, s.draft(inGroup(class7A)), "Ani not_taken:, Budi not_taken:, Citra not_taken:")
 }
 
 func TestNoteForTheOtherSessionReplacesNoRequest(t *testing.T) {
@@ -98,7 +99,7 @@ func TestNoteForTheOtherSessionReplacesNoRequest(t *testing.T) {
 	s.wantMarks(saved.ID, attendance.Sick)
 }
 
-func TestRollCallOfALessonCountsThoseInAnotherRoom(t *testing.T) {
+func TestTickInAnotherRoomBeatsAMiss(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "07:20")
 	choir := Entry{GroupID: club, Date: monday.String(), First: "1", Subject: "Paduan suara"}
@@ -109,7 +110,6 @@ func TestRollCallOfALessonCountsThoseInAnotherRoom(t *testing.T) {
 	e := maths(monday)
 	e.First, e.Last = "1", ""
 	e.Answers = map[uint64]Answer{ani: Missing, budi: Missing, citra: Present}
-	e.AsRoll = true
 	s.teach(e)
 
 	s.At(monday, "09:00")
@@ -147,4 +147,60 @@ func TestErasedPeopleStayInLessonsAndJoinNone(t *testing.T) {
 	s.wantRefused(e, "present")
 	e.ForID, e.Answers[budi] = coach, NotPart
 	s.wantRefused(e, "for_id")
+}
+
+// wantLetters checks the letters of Ani, Budi and Citra on Monday.
+func (s *school) wantLetters(want string) {
+	s.T.Helper()
+	judged, err := schooltest.Read(s.School, admin, func(scope *access.Scope) ([]store.Judged, error) {
+		scope.MarkChecked()
+		return scope.Turnouts(monday.Only(), attendance.MaxMillis).Letters([]uint64{ani, budi, citra})
+	})
+	s.Must(err)
+	if got := fmt.Sprint(judged[0].Letters[0][0], judged[1].Letters[0][0], judged[2].Letters[0][0]); got != want {
+		s.T.Errorf("the letters are %s, want %s", got, want)
+	}
+}
+
+func TestLettersFollowALessonThatIsChangedMovedAndDeleted(t *testing.T) {
+	s := newSchool(t)
+	s.At(monday, "08:49")
+	e := maths(monday)
+	e.Answers[budi] = Missing
+	saved := s.teach(e)
+	s.wantLetters("present absent present")
+
+	e.ID, e.Seq = saved.ID, saved.Seq
+	e.Answers = map[uint64]Answer{ani: Missing, budi: Late, citra: NotPart}
+	saved = s.teach(e)
+	s.wantLetters("absent late not_taken")
+
+	s.At(monday+1, "08:49")
+	for _, step := range []struct {
+		day  attendance.Day
+		want string
+	}{{monday + 1, "not_taken not_taken not_taken"}, {monday, "absent late not_taken"}} {
+		e.Seq, e.Date = saved.Seq, step.day.String()
+		saved = s.teach(e)
+		s.wantLetters(step.want)
+	}
+
+	s.Must(Delete(t.Context(), s.Caller(teacher), "delete", saved.ID))
+	s.wantLetters("not_taken not_taken not_taken")
+}
+
+func TestLessonLeavesTheLettersOfAClosedMonth(t *testing.T) {
+	s := newSchool(t)
+	s.At(monday, "08:49")
+	e := maths(monday)
+	e.Answers = map[uint64]Answer{ani: Present, budi: Missing}
+	first := s.teach(e)
+
+	s.At(monday+1, "09:00")
+	s.Put(attendance.Closing{GroupID: class7A, Month: monday.Month().Since, Revision: 1, Name: "7A"})
+	e.First, e.Last = "5", ""
+	e.Answers = map[uint64]Answer{budi: Present, citra: Missing}
+	s.teach(e)
+	s.Must(Delete(t.Context(), s.Caller(teacher), "delete", first.ID))
+	s.wantLetters("present absent not_taken")
 }

@@ -157,9 +157,6 @@ func Truants(s *access.Scope, days attendance.Period) ([]Truant, error) {
 	}), err
 }
 
-// HasSkipped reports whether the mark is a sure B.
-func (m Mark) HasSkipped() bool { return m.Code == attendance.Skipped && !m.Unsure }
-
 // SkippedBy is OfPupil for the lessons in which the pupil has a sure B. It reads only the lessons of the groups
 // that the pupil was ever in, so a semester takes a few milliseconds.
 func SkippedBy(s *access.Scope, user uint64, days attendance.Period) ([]Marked, error) {

@@ -26,8 +26,8 @@ type Answers struct {
 	Changes map[uint64]Change // by user
 	Shown   []uint64          // the rows of the teacher's form, ascending; nil for all members
 
-	// Rest is the answer for the members without a change. Unknown leaves them as they are, and Present ticks those
-	// that [Seat.IsTickedByAll] selects.
+	// Rest is the answer for the members without a change. Unknown leaves them as they are, and Present is
+	// all_present of the API.
 	Rest Answer
 }
 
@@ -39,29 +39,67 @@ type Change struct {
 	Was    Answer // what the seat had when that form was read
 }
 
-// appliesTo reports whether a change counts for a seat as it is now. The teacher has the last word on all that her
-// form has shown. Of what has arrived since, the more definite word stays:
+// answerFor returns what a change means for a seat as it is now, or Unknown for nothing. The teacher has the last word
+// on all that her form has shown. Of what has arrived since, the more definite word stays:
 //
 //   - The tick of "all are present" gives way to anything.
-//   - Absent gives way to leave and to lateness, and replaces only another teacher's tick.
+//   - Absent gives way to leave and to lateness. It replaces a tick of this roll, and is Away after that of a lesson.
 //   - Absent, sick and excused give way to a check-in.
 //
 // A form is read at 07:15. Ani checks in at 07:18, and the front desk enters Budi's sick note. If the teacher saves
 // both as absent at 07:20, Ani stays late and Budi stays sick.
-func (c Change) appliesTo(s Seat) bool {
+func (c Change) answerFor(s Seat) Answer {
 	isUnseen := c.Shown && c.Was != s.Answer
 	hasCome := isUnseen && s.Arrived() && s.ArrivedAt != 0 && !c.Was.isThere() && c.Was != Away
+	applies := true
 	switch {
+	case c.ByAll && c.Shown:
+		applies = s.Expected == attendance.ExpectUnknown
 	case c.ByAll:
-		return !isUnseen && s.IsTickedByAll()
-	case c.Answer == Absent && c.Shown && s.IsAtGate: // The form would have offered Away.
-		return false
-	case c.Answer == Absent:
-		return !hasCome && (!isUnseen || s.Answer == Present || s.Missing())
+		applies = s.isTickedByAll()
+	case c.Answer == Absent && c.Shown && s.Arrived() && s.IsVouchedFor && !hasCome:
+		return Away
+	case c.Answer == Absent || c.Answer == Never:
+		applies = !hasCome && !(isUnseen && (s.Excused() || s.IsLate()))
 	case c.Answer == Sick || c.Answer == Excused:
-		return !hasCome
+		applies = !hasCome
 	}
-	return true
+	if !applies {
+		return Unknown
+	}
+	return c.Answer
+}
+
+// changeOf returns the change of a seat. ok is false for a member who has joined since the form was read.
+func (t Answers) changeOf(s Seat) (c Change, ok bool) {
+	if c, isNamed := t.Changes[s.ID]; isNamed {
+		return c, true
+	}
+	return Change{Answer: t.Rest, ByAll: t.Rest == Present}, t.Shown == nil || slices.Contains(t.Shown, s.ID)
+}
+
+// Questions are the reasons for which a form asks before it saves.
+type Questions struct {
+	MissesMany   bool     // see [attendance.Rows.MissesMany]
+	AgainstLeave []string // the names of the members with S, I or D who get a tick
+}
+
+// Questions returns the reasons to ask about the answers.
+func (t Answers) Questions(r RollCall) (q Questions) {
+	var rows attendance.Rows
+	for _, s := range r.Seats {
+		c, ok := t.changeOf(s)
+		if !ok {
+			continue
+		}
+		answer := c.answerFor(s)
+		rows.Add(s.Expected, answer == Unknown || answer == Absent || answer == Away)
+		if answer.isThere() && s.Excused() {
+			q.AgainstLeave = append(q.AgainstLeave, s.Name)
+		}
+	}
+	q.MissesMany = rows.MissesMany()
+	return q
 }
 
 // Overruled returns the users whose seats have got another answer than the teacher's, since her form was read. r is
@@ -69,9 +107,9 @@ func (c Change) appliesTo(s Seat) bool {
 func (t Answers) Overruled(r RollCall) (users []uint64) {
 	for _, s := range r.Seats {
 		c := t.Changes[s.ID]
-		isUnseen := c.Was != s.Answer || (c.Answer == Absent && s.IsAtGate)
-		agrees := c.Answer == s.Answer || (c.Answer == Present && s.Answer == Away && !s.Skipping())
-		if c.Shown && isUnseen && !agrees {
+		agrees := c.Answer == s.Answer || (c.Answer == Never && s.Answer == Absent) ||
+			(c.Answer == Present && s.Answer == Away && !s.Skipping())
+		if c.Shown && c.Was != s.Answer && !agrees {
 			users = append(users, s.ID)
 		}
 	}
@@ -100,23 +138,22 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 
 	roll := attendance.PutRoll{Seq: s.Meta().Seq, Reason: cmp.Or(t.Reason, "roll call")}
 	roll.Call = attendance.RollCall{GroupID: t.GroupID, Day: t.Day, Session: r.Session.Number, Afterwards: r.IsOver}
-	roll.Call.ByName = true
+	roll.Call.ByName, roll.Call.IsObserved = true, s.Meta().Level >= attendance.ObservationLevel
 	slices.SortFunc(r.Seats, func(a, b Seat) int { return cmp.Compare(a.ID, b.ID) })
 
 	var seated []uint64
 	for _, seat := range r.Seats {
-		change, isNamed := t.Changes[seat.ID]
-		if !isNamed && t.Shown != nil && !slices.Contains(t.Shown, seat.ID) { // The member has joined since.
+		change, ok := t.changeOf(seat)
+		if !ok {
 			continue
-		}
-		if !isNamed {
-			change = Change{Answer: t.Rest, ByAll: t.Rest == Present}
 		}
 
 		isMissing := !seat.Answer.isThere() || seat.Skipping()
-		if change.Answer != Unknown && change.appliesTo(seat) {
-			isMissing = !change.Answer.isThere()
-			seat.give(&roll, change.Answer)
+		if answer := change.answerFor(seat); answer != Unknown {
+			isMissing = !answer.isThere()
+			seat.enter(&roll, answer)
+		} else if isMissing && seat.lacksMiss() {
+			seat.enter(&roll, Away)
 		}
 		if isMissing {
 			roll.Call.Missing = append(roll.Call.Missing, seat.ID)
@@ -126,6 +163,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 
 	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.missing, seated))
 	slices.Sort(roll.Withdrawn)
+	slices.Sort(roll.Observations.Deleted)
 	return roll, nil
 }
 
@@ -139,73 +177,10 @@ func (t Answers) checkMembers(r RollCall) error {
 	return nil
 }
 
-// give adds to a roll the least that gives the member the letter of an answer. It takes a mistake back before it enters
-// anything, and prefers a note to a correction. So a pupil who is unticked again at 07:20 has no corrected letter, and
-// becomes late with a check-in at 07:30, or sick with a note on the next day.
-func (s Seat) give(roll *attendance.PutRoll, answer Answer) {
-	want, hasLetter := attendance.ParseCode(string(answer))
-	letter := attendance.RollLetter{UserID: s.ID}
-	if !hasLetter || s.gets(want, *roll, letter) {
-		return
-	}
-
-	for _, f := range s.Notes {
-		if s.isMistake(f, want, roll.Call) {
-			roll.Withdrawn = append(roll.Withdrawn, f.ID)
-		}
-	}
-	if s.gets(want, *roll, letter) {
-		return
-	}
-
-	letter.Clears = s.HasCorrectedLetter
-	if (answer == Sick || answer == Excused) && !s.gets(want, *roll, letter) {
-		letter.Note = want
-	}
-	if !s.gets(want, *roll, letter) {
-		letter = attendance.RollLetter{UserID: s.ID, Corrected: want}
-	}
-	roll.Letters = append(roll.Letters, letter)
-}
-
-// isMistake reports whether a note is one that a roll call or a button has entered for this session, with another
-// letter. Any other note says more than the roll call does, and stays. So does a note for the whole day once the second
-// session has begun: it may be right for that one.
-func (s Seat) isMistake(f attendance.Fact, want attendance.Code, call attendance.RollCall) bool {
-	n, _ := f.Content.(attendance.Note)
-	sessions := s.person.Facts.Sessions(call.Day)
-	if n.Session == 0 && len(sessions) > 1 && s.person.now >= s.person.Facts.Zone.At(call.Day, sessions[1].Start) {
-		return false
-	}
-	isPlain := n.Batch == 0 && n.Entered() == call.Note(s.ID, n.Code)
-	return isPlain && n.Code != want && (n.Code == attendance.Sick || n.Code == attendance.Excused)
-}
-
-// gets reports whether the member has a letter once a roll is stored with the facts of l.
-func (s Seat) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
-	f := s.person.Facts
-	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {
-		return x.Kind() == attendance.NoteFact && slices.Contains(roll.Withdrawn, x.ID)
-	})
-	for i, content := range roll.Facts(l, roll.Seq) {
-		f.Entered = append(f.Entered, attendance.Fact{Seq: roll.Seq + uint64(i) + 1, Content: content})
-	}
-
-	day, number := s.Session.Day, s.Session.Number
-	switch got := attendance.Judge(f, day, s.person.now).Marks[number-1].Code; got {
-	case attendance.NotYet, attendance.NoSchool: // The latter is a pupil in clubs alone.
-		return want == attendance.Absent
-	case attendance.Late:
-		return want == got || (want == attendance.Present && f.Standing(day, number).Code == 0)
-	default:
-		return want == got
-	}
-}
-
 // ParseAnswer returns the answer with a name, if a teacher can give it.
 func ParseAnswer(name string) (Answer, bool) {
 	a := Answer(name)
-	return a, slices.Contains([]Answer{Present, Late, Sick, Excused, Absent, Away}, a)
+	return a, slices.Contains([]Answer{Present, Late, Sick, Excused, Absent, Away, Never}, a)
 }
 
 // HasAnswers reports whether the body of a roll call gives letters, so that ReadAnswers reads it.
@@ -249,7 +224,7 @@ func (t Answers) readMark(in *input.Body) error {
 	}
 
 	answer, ok := ParseAnswer(in.RequiredText("code", maxName))
-	if (!ok || answer == Away) && !in.IsWrong("code") {
+	if (!ok || answer == Away || answer == Never) && !in.IsWrong("code") {
 		in.Wrong("code", invalid.Choice, "present, late, sick, excused, absent")
 	}
 	t.Changes[user] = Change{Answer: answer}

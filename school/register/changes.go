@@ -3,6 +3,7 @@ package register
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -15,12 +16,13 @@ type era struct {
 	floor    attendance.Millis
 	inEffect attendance.Day // of the lists of groups
 	today    attendance.Day
+	hasGate  bool
 }
 
 func eraOf(tx *store.ReadTx, today attendance.Day) era {
 	m := tx.Meta()
 	inEffect, _ := tx.Day()
-	return era{m.FirstSeq, m.Floor, inEffect, today}
+	return era{m.FirstSeq, m.Floor, inEffect, today, checklist.HasGate(tx)}
 }
 
 // changes has the newest event that may have changed all rolls, and that for each user.

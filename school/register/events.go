@@ -18,6 +18,8 @@ type Events struct {
 	Type          attendance.EventType
 	Node          string
 	Limit         int
+
+	Omit attendance.FactKind // 0 for none
 }
 
 // EventParams are the parameters that ReadEvents reads.
@@ -42,6 +44,9 @@ func ReadEvents(q *input.Query) Events {
 }
 
 func (q Events) keeps(e attendance.Event) bool {
+	if f, isFact := e.Detail.(attendance.Fact); isFact && f.Kind() == q.Omit {
+		return false
+	}
 	return (q.Type == 0 || e.Type == q.Type) && (q.Node == "" || e.Node == q.Node) &&
 		(q.User == 0 || UserOf(e) == q.User)
 }

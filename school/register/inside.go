@@ -51,6 +51,9 @@ func (m Member) MayHaveLeft(queued attendance.Sighting) bool {
 	return m.presence.MayHaveLeft && queued.At <= m.presence.Since
 }
 
+// LastTick returns the tick that shows the person at school, if that is newer than any check-in; otherwise zero.
+func (m Member) LastTick() attendance.Observation { return m.presence.Tick }
+
 // IsOnLeave reports whether the person came, and has leave for some hours that is running now.
 func (m Member) IsOnLeave() bool { return m.presence.OnLeave }
 

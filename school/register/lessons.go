@@ -1,36 +1,28 @@
 package register
 
 import (
-	"cmp"
+	"errors"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
-// InLessons is what the lessons of a session show about a pupil. It changes no letter.
+// InLessons is what the lessons of a session show about a pupil.
 type InLessons struct {
 	SkippedAt attendance.Millis // the start of the last lesson with a sure B; 0 for none
-	TickedAt  attendance.Millis // the start of the first lesson with H or T; 0 for none
-	LateAt    attendance.Millis // the start of the first lesson with T or A; 0 for none
-	Skipped   int               // the number of lessons with a sure B
+	TickedAt  attendance.Millis // when the last lesson with H or T was saved, at most at its end; 0 for none
 }
 
-// Add counts the mark of a lesson that starts at a time.
-func (in *InLessons) Add(mark attendance.LessonMark, start attendance.Millis) {
-	if mark == (attendance.LessonMark{Code: attendance.Skipped}) {
-		in.SkippedAt = max(in.SkippedAt, start)
-		in.Skipped++
+// Add counts the mark of a lesson.
+func (in *InLessons) Add(l attendance.Lesson, mark attendance.LessonMark, zone attendance.Zone) {
+	if mark.HasSkipped() {
+		in.SkippedAt = max(in.SkippedAt, zone.At(l.Day, l.From))
 	}
 	if mark.Code == attendance.Present || mark.Code == attendance.Late {
-		in.TickedAt = min(cmp.Or(in.TickedAt, start), start)
-	}
-	if mark.Code == attendance.Late || mark.Code == attendance.Absent {
-		in.LateAt = min(cmp.Or(in.LateAt, start), start)
+		in.TickedAt = max(in.TickedAt, min(l.At, zone.At(l.Day, l.Until)))
 	}
 }
-
-// CameLate reports whether the lessons show that a ticked pupil came late. A pupil who is present at 07:15 did not. One
-// who is late for that lesson did, and so did one who is missing in it and present at 08:45.
-func (in InLessons) CameLate() bool { return in.LateAt != 0 && in.LateAt <= in.TickedAt }
 
 // Flag returns a mark as pages show it: a skipped lesson has the flag of a roll call that has missed the pupil.
 func (in InLessons) Flag(m attendance.Mark) attendance.Mark {
@@ -41,21 +33,32 @@ func (in InLessons) Flag(m attendance.Mark) attendance.Mark {
 	return m
 }
 
-// IsOnlyInClass reports whether a lesson has found the pupil, and the gate has not. It is false in a session that is
-// not taken, where the class needs a roll call instead.
-func (m Member) IsOnlyInClass() bool {
-	return m.Lessons.TickedAt != 0 && m.Missing() && m.ArrivedAt == 0 && m.Flags&attendance.NotTaken == 0
-}
+// IsDoubtful reports whether the homeroom teacher should look for the pupil, who was seen, then missed twice, half an
+// hour apart, and not ticked since. The cause may be a lent card, a careless tick, or a pupil who has run away.
+func (m Member) IsDoubtful() bool { return m.lostSince != 0 && m.Lessons.TickedAt <= m.lostSince }
 
-// IsOnlyAtGate reports whether the pupil has checked in, has skipped at least two lessons, and was in none. The card
-// may be lent.
-func (m Member) IsOnlyAtGate() bool {
-	return m.Arrival != 0 && m.Lessons.Skipped >= 2 && m.Lessons.TickedAt == 0
+// forgetIfFound ends the doubt about a member whom a roll has found since.
+func (all attendees) forgetIfFound(m *Member) error {
+	for _, group := range m.groups {
+		f, err := all.s.RollCall(group, m.Session.Day, m.Session.Number)
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return err
+		}
+		if call, _ := f.Content.(attendance.RollCall); call.At > m.lostSince && !slices.Contains(call.Missing, m.ID) {
+			m.lostSince = 0
+		}
+	}
+	return nil
 }
 
 // withLessons is member with the lessons of the session.
 func (all attendees) withLessons(a Attendee) (Member, error) {
 	m := all.member(a)
+	if m.lostSince != 0 {
+		if err := all.forgetIfFound(&m); err != nil {
+			return m, err
+		}
+	}
 	if m.Role != attendance.Student || m.Session.Number == 0 || all.lessons == nil {
 		return m, nil
 	}
@@ -63,7 +66,7 @@ func (all attendees) withLessons(a Attendee) (Member, error) {
 	lessons, err := all.lessonsOf(a)
 	for _, l := range lessons {
 		if session, isDuring := a.Facts.SessionOf(l.Slot); isDuring && session.Is(m.Session.Day, m.Session.Number) {
-			m.Lessons.Add(attendance.JudgeLesson(a.Facts, m.ID, l, lessons), a.Facts.Zone.At(l.Day, l.From))
+			m.Lessons.Add(l, attendance.JudgeLesson(a.Facts, m.ID, l, lessons), a.Facts.Zone)
 		}
 	}
 	return m, err

@@ -3,6 +3,8 @@ package register
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Person is a user with the facts that decide their letters in a period.
@@ -13,6 +15,7 @@ type Person struct {
 	now     attendance.Millis
 	since   attendance.Day
 	letters []attendance.Letters // of the days from since on; they show which absences are unknown
+	noGate  bool                 // see AsShown
 }
 
 // ReadPerson returns a user with the facts of a period. It checks no rights: a kiosk shows the result of a card
@@ -32,18 +35,35 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.Period) (Person, e
 	if err != nil {
 		return Person{}, err
 	}
-	return Person{u, facts, now, days.Since, judged[0].Letters}, nil
+	return Person{User: u, Facts: facts, now: now, since: days.Since, letters: judged[0].Letters}, nil
+}
+
+// AsShown returns the person as pages show her, and as each [Attendee] and [Member] is. Without a gate, nothing is
+// known about a pupil until a teacher looks. So the code NotYet has the flag NotTaken once the session has opened.
+func (p Person) AsShown(tx *store.ReadTx) Person {
+	p.noGate = !checklist.HasGate(tx)
+	return p
+}
+
+// awaitsRoll reports whether only a teacher can show if the person has come to a session; see AsShown.
+func (p *Person) awaitsRoll(day attendance.Day, number uint8) bool {
+	if !p.noGate || p.User.Role != attendance.Student {
+		return false
+	}
+	a := p.Facts.Absence(day, number)
+	return !a.IsStated && p.now >= p.Facts.Zone.At(day, a.Session.Start+a.Session.Opens)
 }
 
 // Verdict returns the letters of a day of the period, as they stand now, with the flag NotTaken.
 func (p Person) Verdict(day attendance.Day) attendance.Verdict {
 	v := attendance.Judge(p.Facts, day, p.now)
-	if day < p.since || int(day-p.since) >= len(p.letters) {
-		return v
+	var letters attendance.Letters
+	if i := int(day - p.since); i >= 0 && i < len(p.letters) {
+		letters = p.letters[i]
 	}
 
-	for i := range v.Marks {
-		if p.letters[day-p.since][i] == attendance.Unknown {
+	for i, m := range v.Marks {
+		if letters[i] == attendance.Unknown || (m.Code == attendance.NotYet && p.awaitsRoll(day, uint8(i+1))) {
 			v.Marks[i].Flags |= attendance.NotTaken
 		}
 	}

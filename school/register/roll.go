@@ -74,10 +74,12 @@ type Member struct {
 	presence attendance.Presence
 	steady   attendance.Span // in which only an event changes the member
 
-	// Only a pupil has these. They are of the day of the session.
-	groups   []uint64 // see attendance.Facts.MainGroups
-	classes  []uint64
-	turnouts [attendance.MaxSessions]attendance.Turnout // what the pupil adds to each session
+	lostSince attendance.Millis   // see attendance.Facts.LostSince
+	absence   *attendance.Absence // nil unless the code is Absent
+
+	// These are of the day of the session.
+	groups   []uint64
+	turnouts attendance.OwnTurnouts
 }
 
 // Arrived reports whether the person is present or late, or has come on a day without school.
@@ -95,7 +97,9 @@ func (m Member) Excused() bool { return m.Code >= attendance.Sick && m.Code <= a
 func (m Member) Missing() bool { return m.Code == attendance.NotYet || m.Code == attendance.Absent }
 
 // Skipping reports whether the person was at school, and missing at the roll call or in a lesson.
-func (m Member) Skipping() bool { return m.Flags&attendance.NotInClass != 0 || m.Lessons.Skipped > 0 }
+func (m Member) Skipping() bool {
+	return m.Flags&attendance.NotInClass != 0 || m.Lessons.SkippedAt != 0
+}
 
 // Left reports whether the person has checked out, and is not back. A departure that a correction announces counts
 // from its time on.
@@ -216,11 +220,10 @@ func (all attendees) member(a Attendee) Member {
 	}
 	m.IsLater = m.Session.Number != 0 && all.at < a.Facts.Zone.At(day, m.Session.Start+m.Session.Opens)
 	m.steady = a.steady
-	if m.Role == attendance.Student {
-		m.groups, m.classes = a.Facts.MainGroups(day), a.Facts.Classes(day)
-		for i, mark := range v.Marks {
-			m.turnouts[i] = a.Facts.Turnout(day, uint8(i+1), mark)
-		}
+	m.groups, m.turnouts = a.Facts.GroupsOn(day), a.Facts.OwnTurnouts(day)
+	m.lostSince = a.Facts.LostSince(m.Session, m.Mark)
+	if m.Code == attendance.Absent && m.Session.Number != 0 {
+		m.absence = new(a.Facts.Absence(day, m.Session.Number))
 	}
 	m.Arrival = a.Facts.ArrivalAt(m.ArrivedAt)
 	for _, f := range a.Facts.Entered {

@@ -26,8 +26,9 @@ const (
 	Sick    Answer = "sick"
 	Excused Answer = "excused"
 	OnDuty  Answer = "on_duty" // it comes only from a note or a correction
-	Absent  Answer = "absent"
-	Away    Answer = "away" // not in the room; the letter stays
+	Absent  Answer = "absent"  // not in the room, and seen by no one
+	Away    Answer = "away"    // not in the room; the letter stays
+	Never   Answer = "never"   // did not come: the ticks were wrong, or the card was lent
 )
 
 // isThere reports whether the answer finds a member in the room.
@@ -46,35 +47,33 @@ type RollCall struct {
 	missing []uint64 // of the stored roll call
 }
 
-// IsMostlyUnknown reports whether most members have neither evidence nor an answer, in a group that can be not taken.
-func (r RollCall) IsMostlyUnknown() bool {
-	var t attendance.Turnout
+// OffersAll reports whether the form has the button "all are present".
+func (r RollCall) OffersAll() bool {
+	var rows attendance.Rows
 	for _, s := range r.Seats {
-		if s.Answer == Unknown {
-			t.Add(attendance.Turnout{Missing: 1, Unknown: 1})
-		} else if s.Answer.isThere() {
-			t.Come++
-		}
+		rows.Add(s.Expected, false)
 	}
-	return !r.IsTaken && t.IsNotTaken()
+	return rows.IsMostlyUnknown()
 }
 
 // Seat is a member at a roll call.
 type Seat struct {
 	Member
-	Answer Answer
+	Answer   Answer
+	Expected attendance.Expectation
+	Seen     Seen // by another teacher
 
-	// IsAtGate reports that the session is under way, and the member has an arrival. A teacher who misses such a member
-	// answers Away, and the front desk looks for them.
-	IsAtGate bool
+	IsVouchedFor bool // a check-in or another teacher's tick shows that the member has come
 
-	onLeave bool // for some hours, which are running
+	look    attendance.Look
+	own     attendance.Observations // that this roll has stored
+	onLeave bool                    // for some hours, which are running
 	person  Person
 }
 
-// IsTickedByAll reports whether "all are present" ticks the seat. It leaves out a member who has leave or has requested
-// it, has gone home, or has a corrected letter.
-func (s Seat) IsTickedByAll() bool {
+// isTickedByAll reports whether all_present of the API ticks the seat. It leaves out a member who has leave or has
+// requested it, has gone home, or has a corrected letter. Unlike the button of the form, it replaces a miss.
+func (s Seat) isTickedByAll() bool {
 	switch {
 	case s.onLeave || s.HasLeave(attendance.Requested):
 		return false
@@ -82,6 +81,11 @@ func (s Seat) IsTickedByAll() bool {
 		return !s.Left()
 	}
 	return s.Missing() && !s.HasCorrectedLetter
+}
+
+// hasOwn reports whether this roll has stored an observation of one kind.
+func (s Seat) hasOwn(saw attendance.Code) bool {
+	return slices.ContainsFunc(s.own, func(o attendance.Observed) bool { return o.Saw == saw })
 }
 
 // Obstacle is a reason for which a roll call cannot be saved.
@@ -196,7 +200,11 @@ func (r *RollCall) readSeats(all attendees, mine *access.Scope, users []uint64) 
 	}
 
 	for _, a := range due {
-		r.Seats = append(r.Seats, r.seat(all.member(a), a))
+		seat, err := r.readSeat(all, a)
+		if err != nil {
+			return err
+		}
+		r.Seats = append(r.Seats, seat)
 	}
 	names.Sort(r.Seats, func(s Seat) string { return s.Name })
 	return nil
@@ -205,32 +213,51 @@ func (r *RollCall) readSeats(all attendees, mine *access.Scope, users []uint64) 
 // isOver reports whether the session has ended. One that lasts until 14:15 is over at 14:16.
 func (a Attendee) isOver() bool { return a.now >= a.Facts.Zone.At(a.Session.Day, a.Session.End+1) }
 
-func (r *RollCall) seat(m Member, a Attendee) Seat {
-	s := Seat{Member: m, person: a.Person}
+func (r *RollCall) readSeat(all attendees, a Attendee) (s Seat, err error) {
+	s = Seat{Member: all.member(a), person: a.Person}
+	if a.Session.Number == 0 {
+		return s, nil
+	}
+
+	s.look = a.Facts.LookAtRoll(a.Session, a.now)
+	s.Expected, s.IsVouchedFor = a.Facts.Expect(s.look), s.ArrivedAt != 0
+	isOwn := func(o attendance.Observed) bool { return o.IsOfRoll() && o.GroupID == r.Group.ID }
+	for _, o := range a.Facts.Observations.In(a.Session.Day, a.Session.Number) {
+		if isOwn(o) && o.ID != 0 {
+			s.own = append(s.own, o)
+		}
+		s.IsVouchedFor = s.IsVouchedFor || (o.IsTick() && !isOwn(o))
+	}
+	if s.Seen, err = SeenByOthers(all.s.ReadTx, a.Facts, s.look, isOwn); err != nil {
+		return s, err
+	}
+
 	if !r.IsOver {
 		today, minute := a.Facts.Zone.Day(a.now)
 		at := attendance.Minute(today-a.Session.Day)*attendance.DayMinutes + attendance.Minute(minute)
 		at = max(at, a.Session.Start)
 		leave := a.Facts.Leave(a.Session)
-		s.IsAtGate = m.Arrived() && m.ArrivedAt != 0
-		s.onLeave = m.IsOnLeave() || (m.Missing() && leave.Between(at, at+1) > 0)
+		s.onLeave = s.IsOnLeave() || (s.Missing() && leave.Between(at, at+1) > 0)
 	}
+	s.Answer = r.answerOf(s)
+	return s, nil
+}
 
+// answerOf returns the answer with which a row begins.
+func (r *RollCall) answerOf(s Seat) Answer {
 	switch {
-	case m.Excused():
-		s.Answer = Answer(m.Code.String())
-	case m.Missing() && (m.HasCorrectedLetter || slices.Contains(r.missing, m.ID)):
-		s.Answer = Absent
-	case !m.Arrived():
-		s.Answer = Unknown
-	case !r.IsOver && (m.Skipping() || m.Left() || s.onLeave):
-		s.Answer = Away
-	case m.IsLate() && m.HasCorrectedLetter:
-		s.Answer = Late
-	default:
-		s.Answer = Present
+	case s.Excused():
+		return Answer(s.Code.String())
+	case s.Missing() && (s.HasCorrectedLetter || slices.Contains(r.missing, s.ID)):
+		return Absent
+	case !s.Arrived():
+		return Unknown
+	case !r.IsOver && (s.Skipping() || s.Expected != attendance.ExpectInside):
+		return Away
+	case s.IsLate() && (s.HasCorrectedLetter || s.hasOwn(attendance.Late)):
+		return Late
 	}
-	return s
+	return Present
 }
 
 // obstacle returns why the caller cannot save the roll call of some users, or "".

@@ -92,7 +92,7 @@ func (s *school) fact() attendance.Content {
 	at, letter := attendance.Override{Set: true, At: from}, pick(s, attendance.Present, attendance.Sick)
 	missing, groups := pick(s, nil, []uint64{2, 3, 4, 5, 6, 7}), pick(s, nil, []uint64{s.class()})
 	return pick[attendance.Content](s,
-		attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: state},
+		attendance.Note{UserID: user, Dates: dates, Code: pick(s, attendance.Sick, attendance.Excused), State: state},
 		attendance.Note{
 			UserID: user, Dates: dates, Code: attendance.Excused, State: state,
 			From: bound(from), Until: bound(from + 70), Reason: pick(s, 0, attendance.Permit),
@@ -130,8 +130,20 @@ func (s *school) event() (body attendance.Body) {
 	return pick[attendance.Body](s,
 		attendance.CheckIn{UserID: user, Kind: kind}, attendance.CheckIn{UserID: user, Kind: kind},
 		attendance.CheckIn{UserID: user, Kind: kind, Offline: true, ClientTime: s.Now() - 3_600_000},
-		attendance.PutFact{Content: s.fact()}, attendance.BeginDay{}, body, rare,
+		attendance.PutFact{Content: s.fact()}, attendance.BeginDay{}, body, rare, s.lesson(user),
 	)
+}
+
+// lesson returns a lesson that has seen or missed a user just now. As a recent event, it may be deleted again.
+func (s *school) lesson(user uint64) attendance.Body {
+	day, from := s.day(), min(s.minute(), attendance.DayMinutes-45)
+	slot := attendance.Slot{GroupID: s.class(), TeacherID: 1, Day: day, From: from, Until: from + 45}
+	l := attendance.Lesson{Slot: slot, Title: "L", State: attendance.LessonHeld, Missing: []uint64{user}}
+	l.Observations.Added = []attendance.Observation{{
+		UserID: user, Day: day, Session: 1, Saw: pick(s, attendance.Present, attendance.Late, attendance.Absent),
+		At: s.zone.At(day, from), GroupID: slot.GroupID,
+	}}
+	return attendance.PutFact{Content: l}
 }
 
 func (s *school) view(f func(*access.Scope)) {

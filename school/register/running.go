@@ -81,7 +81,10 @@ func (all attendees) on(user uint64, day attendance.Day) (Person, error) {
 		return Person{}, err
 	}
 	u, facts, err := g.Read(user)
-	return Person{User: u, Facts: facts, now: all.now}, err
+	if err != nil {
+		return Person{}, err
+	}
+	return Person{User: u, Facts: facts, now: all.now}.AsShown(all.s.ReadTx), nil
 }
 
 // running returns a user in the running session.

@@ -1,7 +1,6 @@
 package register
 
 import (
-	"errors"
 	"reflect"
 	"slices"
 	"testing"
@@ -9,7 +8,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/store"
 )
 
 // gather moves all pupils into the first class, which can then be not taken, and makes the last group a club of some.
@@ -25,68 +23,28 @@ func (s *school) gather() {
 	}
 }
 
-// plainTurnout is plainCount with the day of the school.
-func (s *school) plainTurnout(scope *access.Scope, at classSession) attendance.Turnout {
-	sum := s.plainCount(scope, at)
-	if !sum.FollowsSchool() {
-		return sum
-	}
-
-	var all []uint64
-	for class := range uint64(classes) {
-		all = append(all, class+1)
-	}
-	var err error
-	sum.SchoolNotTaken, err = attendance.IsSchoolNotTaken(all, func(class uint64, n uint8) (attendance.Turnout, error) {
-		return s.plainCount(scope, classSession{class, at.day, n}), nil
-	})
-	s.Must(err)
-	return sum
-}
-
-// plainCall returns the roll call of a session; zero for none.
-func (s *school) plainCall(scope *access.Scope, at classSession) attendance.RollCall {
-	stored, err := scope.RollCall(at.class, at.day, at.number)
-	if !errors.Is(err, store.ErrNotFound) {
-		s.Must(err)
-	}
-	call, _ := stored.Content.(attendance.RollCall)
-	return call
-}
-
-// plainCount counts a session in the plainest way: it judges every user.
-func (s *school) plainCount(scope *access.Scope, at classSession) (sum attendance.Turnout) {
-	call := s.plainCall(scope, at)
-	sum.Called = call.GroupID != 0
-	register, err := scope.Register(at.day.Only())
+// plainTurnouts counts a group in the plainest way: it reads every user.
+func (s *school) plainTurnouts(scope *access.Scope, group uint64, day attendance.Day) (sum attendance.Turnouts) {
+	register, err := scope.Register(day.Only())
 	s.Must(err)
 	for id := uint64(2); id < 2+pupils; id++ {
 		_, f, err := register.Read(id)
 		s.Must(err)
-		marks := attendance.Judge(f, at.day, scope.Now()).Marks
-		if slices.Contains(f.Classes(at.day), at.class) && int(at.number) <= len(marks) {
-			sum.AddPupil(id, f.Turnout(at.day, at.number, marks[at.number-1]), call)
+		if f.InAny(day, group) {
+			sum.Add(f.OwnTurnouts(day))
 		}
 	}
 	return sum
 }
 
-// plainVerdict is Judge with the flag from plainTurnout.
-func (s *school) plainVerdict(scope *access.Scope, f attendance.Facts, day attendance.Day) attendance.Verdict {
-	v := attendance.Judge(f, day, scope.Now())
-	for i, m := range v.Marks {
-		if f.Turnout(day, uint8(i+1), m).Unknown == 0 {
-			continue
-		}
-
-		var turnouts []attendance.Turnout
-		for _, class := range f.Classes(day) {
-			turnouts = append(turnouts, s.plainTurnout(scope, classSession{class, day, uint8(i + 1)}))
-		}
-		if attendance.IsUnknown(turnouts) {
-			v.Marks[i].Flags |= attendance.NotTaken
-		}
+// plainVerdict is Judge with the flag from plainTurnouts.
+func (s *school) plainVerdict(scope *access.Scope, p Person, day attendance.Day) attendance.Verdict {
+	turnouts := scope.Turnouts(day.Only(), scope.Now())
+	turnouts.Kept = func(group uint64, day attendance.Day) (attendance.Turnouts, bool, error) {
+		return s.plainTurnouts(scope, group, day), true, nil
 	}
+	v, err := turnouts.Judge(p.User, p.Facts, day)
+	s.Must(err)
 	return v
 }
 
@@ -100,7 +58,7 @@ func (s *school) compareDays(scope *access.Scope, days attendance.Period, totals
 		s.Must(err)
 		for i, letters := range j.Letters {
 			day := days.Since + attendance.Day(i)
-			want := s.plainVerdict(scope, alone.Facts, day)
+			want := s.plainVerdict(scope, alone, day)
 			got, err := shared.Judge(alone.User, alone.Facts, day)
 			s.Must(err)
 			own := alone.Verdict(day)
@@ -112,17 +70,15 @@ func (s *school) compareDays(scope *access.Scope, days attendance.Period, totals
 	}
 }
 
-// compareLists fails unless each group has the plain turnouts, as far as they are counted.
-func (s *school) compareLists(scope *access.Scope, days attendance.Period) {
+// compareTurnouts fails unless each group has the plain turnouts.
+func (s *school) compareTurnouts(scope *access.Scope, days attendance.Period) {
 	turnouts := scope.Turnouts(days, scope.Now())
-	for class := uint64(1); class <= classes; class++ {
-		all, err := turnouts.Of(class)
-		s.Must(err)
-		for i := range days.Len() * attendance.MaxSessions {
-			at := classSession{class, days.Since + attendance.Day(i/2), uint8(i%2 + 1)}
-			got, want := all[i/2][i%2], s.plainCount(scope, at)
-			if got != want && (!got.IsRecorded() || !want.IsRecorded()) {
-				s.T.Fatalf("%+v: %+v, want %+v", at, got, want)
+	for group := uint64(1); group <= classes; group++ {
+		for day := days.Since; day < days.Until; day++ {
+			got, err := turnouts.Of(group, day)
+			s.Must(err)
+			if want := s.plainTurnouts(scope, group, day); !slices.Equal(got, want) {
+				s.T.Fatalf("group %d on %s: %+v, want %+v", group, day, got, want)
 			}
 		}
 	}
@@ -136,7 +92,7 @@ func (s *school) compareMembers(kept *Rolls, scope *access.Scope) {
 			s.Must(err)
 			alone, err := ReadEveryone(scope, []uint64{m.ID})
 			s.Must(err)
-			want := a.markIn(s.plainVerdict(scope, a.Facts, a.Session.Day))
+			want := a.markIn(s.plainVerdict(scope, a.Person, a.Session.Day))
 			if m.Mark != want || a.Mark() != want || alone[0].Mark != want {
 				s.T.Fatalf("user %d: %+v, %+v and %+v, want %+v", m.ID, m.Mark, a.Mark(), alone[0].Mark, want)
 			}
@@ -156,7 +112,7 @@ func TestAllReadersAgreeOnUnknownAbsences(t *testing.T) {
 			s.view(func(scope *access.Scope) {
 				days := attendance.Period{Since: s.Today() - 2, Until: s.Today() + 1}
 				s.compareDays(scope, days, &totals)
-				s.compareLists(scope, days)
+				s.compareTurnouts(scope, days)
 				s.compareMembers(kept, scope)
 			})
 		}

@@ -219,14 +219,18 @@ func (s *School) CheckIn(kind attendance.Kind, users ...uint64) {
 	s.Do(all...)
 }
 
+// Token returns the token of a session of a user. It never expires.
+func (s *School) Token(user uint64) string {
+	return access.Claims{User: user, ID: 1, Issued: s.Now(), Expires: attendance.MaxMillis}.Sign(s.secret)
+}
+
 // Caller returns a user who has signed in, on a route about people.
 func (s *School) Caller(user uint64) *access.Caller {
 	s.T.Helper()
 	callers := access.Callers{Cluster: s.Cluster}
-	token := access.Claims{User: user, ID: 1, Issued: s.Now(), Expires: attendance.MaxMillis}.Sign(s.secret)
 	purpose := access.Purpose{Access: access.SignedIn.About(access.People)}
 
-	c, err := callers.ByToken(s.T.Context(), token, purpose, s.Now())
+	c, err := callers.ByToken(s.T.Context(), s.Token(user), purpose, s.Now())
 	s.Must(err)
 	return c
 }

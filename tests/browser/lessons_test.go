@@ -51,19 +51,19 @@ func TestDayOfLessonsOnAPhone(t *testing.T) {
 	d.p.checkAccessibility(d.axe, "the bell times")
 }
 
-// beginLessonDay sets three periods of three minutes that begin right after the check-ins. So each of them takes pupils
-// at once, and a missing pupil has skipped it.
+// beginLessonDay sets three periods of three minutes that begin now, 15 minutes after the check-ins. So each of them
+// takes pupils at once, and a missing pupil has skipped it.
 func beginLessonDay(t *testing.T, s *demo, zone *time.Location) lessonDay {
 	type object = map[string]any
 	weekAgo := time.Now().In(zone).AddDate(0, 0, -7).Format(time.DateOnly)
 	d := lessonDay{demo: s, class: s.classWithoutGate(t, weekAgo), truant: s.students[3], other: s.students[20]}
 	var pupils []uint64
 	for _, pupil := range s.students[:32] {
-		s.checkIn(t, pupil, "in")
 		pupils = append(pupils, pupil.ID)
 	}
 
 	now := time.Now().In(zone)
+	s.passGate(t, now.Add(-15*time.Minute), pupils)
 	d.today = now.Format(time.DateOnly)
 	for i := range d.bells {
 		d.bells[i] = now.Add(time.Duration(3*i+2) * time.Minute).Format("15:04")

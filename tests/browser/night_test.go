@@ -34,7 +34,6 @@ func (s *demo) beginNight(t *testing.T, yesterday time.Time) {
 	const classSize = 34
 	date, night := yesterday.Format(time.DateOnly), []object{{"start": "22:00", "end": "06:00"}}
 	var schedule struct{ ID uint64 }
-	var gate struct{ Token string }
 	var pupils []uint64
 	for _, pupil := range s.students[:classSize] {
 		pupils = append(pupils, pupil.ID)
@@ -43,13 +42,20 @@ func (s *demo) beginNight(t *testing.T, yesterday time.Time) {
 	s.call(t, http.MethodPost, "/groups/1/join", object{"users": pupils, "since": date}, nil)
 	s.call(t, http.MethodPost, "/schedules", object{"name": "Night", "since": date, "week": week}, &schedule)
 	s.call(t, http.MethodPost, "/assignments", object{"group_id": 1, "schedule_id": schedule.ID, "since": date}, nil)
-	s.call(t, http.MethodPost, "/tokens", object{"name": "Gate"}, &gate)
 
+	at := time.Date(yesterday.Year(), yesterday.Month(), yesterday.Day(), 21, 55, 0, 0, yesterday.Location())
+	s.passGate(t, at, pupils[2:])
+}
+
+// passGate delivers the arrivals of some pupils at an earlier time.
+func (s *demo) passGate(t *testing.T, at time.Time, pupils []uint64) {
+	var gate struct{ Token string }
+	s.call(t, http.MethodPost, "/tokens", map[string]any{"name": "Gate"}, &gate)
 	reader := s.admin
 	reader.Token = gate.Token
-	at := time.Date(yesterday.Year(), yesterday.Month(), yesterday.Day(), 21, 55, 0, 0, yesterday.Location()).UTC()
-	for _, id := range pupils[2:] {
-		body := object{"user_id": id, "type": "in", "offline": true, "client_time": at}
+
+	for _, id := range pupils {
+		body := map[string]any{"user_id": id, "type": "in", "offline": true, "client_time": at.UTC()}
 		must(t, reader.Call(within(t, 20*time.Second), http.MethodPost, "/api/v1/checkins", api.NewKey(), body, nil))
 	}
 }

@@ -240,6 +240,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.closedMinutes()
 		w.nonTeaching()
 	}
+	if level >= attendance.ObservationLevel {
+		w.observations()
+	}
 	return w.log
 }
 

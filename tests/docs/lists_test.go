@@ -143,7 +143,7 @@ func withRows(table string, rows [][]string) string {
 
 func factRows() (rows [][]string) {
 	for _, k := range facts.Kinds() {
-		route := "its own"
+		route := "–" // The kind has routes of its own, or none.
 		if k.Collection != "" {
 			route = "`/" + k.Collection + "`"
 		}

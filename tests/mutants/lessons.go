@@ -1,11 +1,11 @@
 package main
 
-// lessonMutants break the rules of lessons.
+// lessonMutants break the rules of lessons and of what teachers have seen.
 var lessonMutants = []mutant{
 	{
-		name: "gone-pupil-skips", breaks: "a pupil who has gone home is accused of skipping a lesson",
-		edits: []edit{{"attendance/lessonmark.go", "case x.Kind == Out:", "case x.Kind == 0:"}},
-		pkgs:  []string{"./attendance"}, run: "TestMarkOfAMissingPupil",
+		name: "latecomer-skips", breaks: "a pupil on the way from the gate is accused of skipping a lesson",
+		edits: []edit{{"attendance/lessonmark.go", "inRoom += walk", "inRoom += 0"}},
+		pkgs:  []string{"./attendance"}, run: "TestMarkOfAMissingPupil|TestMarkDependsOn",
 	},
 	{
 		name: "dead-gate-is-sure", breaks: "an absence in a lesson looks certain on a day without the gate",
@@ -23,8 +23,18 @@ var lessonMutants = []mutant{
 		pkgs:  []string{"./httpapi"}, run: "TestRightsToLessons",
 	},
 	{
-		name: "lesson-overrules-gate", breaks: "a subject teacher's roll call overrules notes and check-ins",
-		edits: []edit{{"school/lessons/roll.go", "isListed && seat.Answer == register.Unknown", "isListed"}},
-		pkgs:  []string{"./httpapi"}, run: "TestFirstLessonCanBeTheRollCall",
+		name: "tick-beats-note", breaks: "a sick note changes nothing after All present",
+		edits: []edit{{"attendance/seen.go", "o.IsTick() && !leave.isWhole() &&", "o.IsTick() &&"}},
+		pkgs:  []string{"./attendance"}, run: "TestFirstSighting",
+	},
+	{
+		name: "dead-kiosk-gives-a", breaks: "half of the cards make the other half of a class absent",
+		edits: []edit{{"attendance/turnout.go", "part > (all+3)/4", "part > all/2"}},
+		pkgs:  []string{"./attendance"}, run: "TestGateHasWorked",
+	},
+	{
+		name: "lesson-changes-signed-letter", breaks: "a lesson that is entered late changes a closed month",
+		edits: []edit{{"fsm/observation.go", "err != nil || isClosed {", "err != nil || (isClosed && false) {"}},
+		pkgs:  []string{"./fsm"}, run: "TestClosedMonthKeepsItsObservations",
 	},
 }

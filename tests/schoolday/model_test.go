@@ -336,8 +336,12 @@ func (g *generator) judge(s sample) []mark {
 		}
 	}
 	for _, r := range s.Missed {
-		f.Missed = append(f.Missed, attendance.RollCall{Day: attendance.Day(r[0]), Session: uint8(r[1]), At: millis(r[2])})
+		call := attendance.RollCall{GroupID: 1, Day: attendance.Day(r[0]), Session: uint8(r[1]), At: millis(r[2])}
+		call.Missing = []uint64{1}
+		o, _ := call.Observation(1)
+		f.Observations = append(f.Observations, attendance.Observed{Observation: o})
 	}
+	f.Observations.Sort()
 	marks := []mark{}
 	verdict := attendance.Judge(f, s.Day, millis(s.AsOf))
 	for _, m := range verdict.Marks {

@@ -35,7 +35,7 @@ func TestSlotIsDueWhenItsFilesChange(t *testing.T) {
 		"deploy/deb/postinst":        "dist package",
 		"tests/system/chaos_test.go": "chaos",
 		"cmd/hadir/new_windows.go":   "windows race-commands",
-		"school/lessons/save.go":     "teaching race-rest",
+		"school/lessons/save.go":     "teaching weeks race-rest",
 
 		// One file of the package outranks three of httpapi.
 		"httpapi/a.go httpapi/b.go httpapi/c.go deploy/systemd/x.service": "package race-httpapi-1 race-httpapi-2",

@@ -42,8 +42,11 @@ var All = []Slot{
 			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go"),
 	long("press", "./httpapi", "TestEveryOfferOfEveryPageWorks").
 		checks("httpapi/pages httpapi/presstest ui/templates school/access"),
-	long("mornings", "./school/parents/notices", "TestMornings").
+	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").
 		checks("school/parents/notices"),
+	long("weeks", "./tests/presence", "TestWeeksAgreeWithTheTruth", "TestNoEntryChangesTheLetterOfAClassmate",
+		"TestSecondSavesAndDeletedLessonsLeaveNoTrace").
+		checks("attendance/*.go school/register school/lessons school/parents/notices tests/presence"),
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
 		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
 		checks("deploy/deb deploy/systemd deploy/dist.sh Makefile node/setup node/local"),

@@ -22,7 +22,7 @@ import (
 )
 
 // Pupils of a morning, counted from 0: the absent ones come first, then those at the kiosk, then those in a queue.
-// Together they are less than a fifth of the class, so that rule holds nothing.
+// Together they are less than a quarter of the class, so the gate has worked.
 const (
 	morningPupils = 300
 	absentUntil   = 27

@@ -52,9 +52,9 @@ function deliver(url: string, fields: () => Fields, waiting: () => void): Promis
 /** isStored reports whether a response is the confirmation. Without a session, a form leads to the sign-in page. */
 const isStored = (response: Response): boolean => response.redirected && new URL(response.url).searchParams.has("did");
 
-/** tickAll does what the server does for "all are present": it leaves out pupils on leave, and the teacher's answers. */
+/** tickAll does what the server does for "all are present": it ticks the unknown rows without a reason. */
 function tickAll(form: HTMLFormElement): void {
-  form.querySelectorAll(".reasons > :not(.sick):not(.excused):not(.on_duty) > [value=absent]:checked").forEach((reason) => {
+  form.querySelectorAll("[data-unknown] [value=absent]:checked").forEach((reason) => {
     (reason.closest(".seat")?.querySelector(".here") as HTMLInputElement).checked = true;
   });
   form.classList.add("started");

@@ -63,6 +63,7 @@ func ReadChild(s *access.Scope, incomplete bool, report *notices.Report) (c Chil
 	if c.person, err = register.ReadPerson(s, s.Viewer.ID, c.Days); err != nil {
 		return c, err
 	}
+	c.person = c.person.AsShown(s.ReadTx)
 	for day := c.Semester.Since; day <= today; day++ {
 		c.Totals.Add(c.Verdict(day).Letters())
 	}

@@ -11,8 +11,8 @@ import (
 // absencesPlaceholder stands for Case.Absences.
 const absencesPlaceholder = "{absences}"
 
-// absences returns the days with an A in the semester of a day, up to today, if a text needs them. A session that is
-// not taken does not count.
+// absences returns the days with an A in the semester of a day, up to today, if a text needs them. An unknown
+// absence does not count.
 func (v *view) absences(pupil uint64, day attendance.Day) (attendance.Halves, error) {
 	if !v.settings.Texts.has(absencesPlaceholder) {
 		return 0, nil

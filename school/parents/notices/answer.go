@@ -109,7 +109,7 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 
 	t := p.telling(a.Session, v.settings.Enabled)
 	if a.Act == Send {
-		return Decision{}.changes(v, t.Unsent)
+		return Decision{}.changes(t.Unsent), nil
 	}
 	changed = a.settle(p, t)
 	needsUpgrade := func(n store.Notice) bool { return attendance.Command{Body: n.Put()}.Level() > s.Meta().Level }

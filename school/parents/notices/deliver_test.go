@@ -153,7 +153,7 @@ func TestMessageThatMayHaveArrivedIsRetracted(t *testing.T) {
 func TestRetractionPassesAPacedQueue(t *testing.T) {
 	s := newSchool(t)
 	s.configure(func(m *Settings) { m.Pause = MaxPause })
-	s.morning(1, 2, 3, 4, 5)
+	s.morning(1, 2, 3, 11, 12)
 	s.runFor(tick)
 	s.decide(Decision{})
 	s.runFor(35 * time.Second) // the next turn is after the wait of a retraction
@@ -327,13 +327,14 @@ func (s *school) checkRetractions() {
 func TestLeaderThatStaysDownStopsOnlyLaterMessages(t *testing.T) {
 	s := newSchool(t)
 	s.configure(func(m *Settings) { m.Pause = MaxPause })
-	s.morning(1, 2, 11)
+	excuse := s.note(13, attendance.Sick, attendance.Approved)
+	s.morning(1, 2, 11, 13)
 	s.runFor(40 * time.Second)
 	s.wantTaken(fmt.Sprintf("p%d absent", s.notices()[slices.IndexFunc(s.notices(), isSent)].UserID))
 
 	s.nodes[0].isDown, s.reasons = true, incomplete.NodeAway|incomplete.Queued
 	s.elect(1)
-	s.correct(13, attendance.Absent)
+	s.remove(attendance.NoteFact, excuse)
 	s.runUntil("08:03")
 	s.wantTaken()
 	s.reasons = incomplete.NodeAway

@@ -203,8 +203,7 @@ func (d Decision) apply(n store.Notice) store.Notice {
 const maxRounds = 3
 
 // Decide records a decision in the audit trail, and returns the number of notices that it has changed. The others were
-// sent or settled meanwhile, or wait for the roll of a session that is not taken. A repetition under the same key
-// completes the first request, and changes nothing else.
+// sent or settled meanwhile. A repetition under the same key completes the first request, and changes nothing else.
 func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (changed int, err error) {
 	note := attendance.Audit{Action: auditActions[Send], Subject: fmt.Sprint(len(d.IDs))}
 	if d.Discard {
@@ -309,31 +308,15 @@ func (d Decision) pending(s *access.Scope) ([]store.Notice, error) {
 			return nil, errNotKept
 		}
 	}
-	return d.changes(newView(s.ReadTx, Settings{}, s.Now()), all)
+	return d.changes(all), nil
 }
 
 // changes returns those of some notices that the decision changes, with the change applied.
-func (d Decision) changes(v *view, all []store.Notice) (changed []store.Notice, err error) {
+func (d Decision) changes(all []store.Notice) (changed []store.Notice) {
 	for _, n := range all {
-		next := d.apply(n)
-		if next.Released && !n.Released {
-			if next.Released, err = v.mayRelease(n); err != nil {
-				return nil, err
-			}
-		}
-		if next != n {
+		if next := d.apply(n); next != n {
 			changed = append(changed, next)
 		}
 	}
-	return changed, nil
-}
-
-// mayRelease reports whether a person may send a notice despite its hold. An unknown absence needs the roll instead.
-func (v *view) mayRelease(n store.Notice) (bool, error) {
-	l, err := v.letters(n.UserID, n.Day)
-	if err != nil {
-		return false, err
-	}
-	isUnknown, err := v.isUnknown(l, n.Session)
-	return !isUnknown, err
+	return changed
 }

@@ -9,7 +9,7 @@
 // which is an arrival or a departure. It is stored apart, so it has no hold, no retraction and no open item.
 //
 // The examples in this package have a session that opens at 05:30, starts at 07:00, has its cut-off at 08:00 and ends
-// at 14:00. A pupil who is missing at the cut-off is absent.
+// at 14:00. A pupil who is missing at the cut-off has A, or an unknown absence; see [attendance.Absence].
 //
 // # Parts
 //
@@ -17,7 +17,6 @@
 //
 //	watch.go            follow the events, and find the pupils whose letters may have changed
 //	plan.go             compare their letters with their notices; put.go proposes the changes
-//	sign.go             find the signs that a missing pupil is at school, which stop a message
 //	hold.go             examine the holds, from tally.go, gates.go and usage.go; report.go publishes them to all nodes
 //	bulletins.go        find the bulletins that are due: those of confirm.go and of passage.go
 //	night.go, pace.go   find the time of the next attempt
@@ -53,9 +52,10 @@
 //   - A message goes only to a number that a guardian has now, and at night only while its session is running.
 //   - A reservation that has passed the hold proves that all queues were empty. If the first message of 08:00 is
 //     reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
-//   - A pupil with a sign gets no message about an absence, even after a release. A teacher's later word ends the sign.
-//   - A sign after that message brings no retraction, because the letter is still A. It makes an open item.
-//   - An absence in a session that is not taken is held, and no person can release it. A roll call ends that hold.
+//   - Each A has a message, a hold or an open item. An A that arises after its session gets a notice that is expired
+//     at once, for up to seven days.
+//   - An unknown absence has no notice: a teacher is asked for the roll. If an A becomes unknown, its message is
+//     retracted only until the session closes.
 //   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
 //   - A request from the link prevents a notice only for a phone that was sent its confirmation.
 //   - A passage waits while another notice is ready, and its pause binds only passages.

@@ -2,6 +2,7 @@ package notices
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -95,19 +96,20 @@ func TestSilentGateHoldsOnlyTheClassesThatUseIt(t *testing.T) {
 	}
 }
 
-func TestClassIsCountedAmongThoseWhoAreDue(t *testing.T) {
+func TestLatenessIsCountedAmongThoseWhoAreDue(t *testing.T) {
 	for _, c := range []struct {
-		name                     string
-		missing, sick, afternoon []uint64
-		held                     int
+		name                  string
+		late, sick, afternoon []uint64
+		held                  int
 	}{
-		{"three of ten", []uint64{1, 2, 3}, nil, nil, 3},
-		{"two of four", []uint64{1, 2}, []uint64{5, 6, 7, 8, 9, 10}, nil, 0},
+		{"three of five", []uint64{1, 2, 3}, []uint64{6, 7, 8, 9, 10}, nil, 3},
+		{"two of three", []uint64{1, 2}, []uint64{4, 5, 6, 7, 8, 9, 10}, nil, 0},
 		{"two of two", []uint64{1, 2}, []uint64{3, 4, 5, 6, 7, 8, 9, 10}, nil, 2},
-		{"one of six", []uint64{1}, nil, []uint64{7, 8, 9, 10}, 0},
+		{"three of six", []uint64{1, 2, 3}, nil, []uint64{7, 8, 9, 10}, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newSchool(t)
+			s.configure(func(m *Settings) { m.Lateness = true })
 			for _, pupil := range c.sick {
 				s.note(pupil, attendance.Sick, attendance.Approved)
 			}
@@ -119,9 +121,11 @@ func TestClassIsCountedAmongThoseWhoAreDue(t *testing.T) {
 				GroupID: group.ID, ScheduleID: hours.ID, Period: s.monday.Onwards(), ClassWeek: attendance.ReplaceClass,
 			})
 
-			s.morning(attendance.Union(c.missing, attendance.Union(c.sick, c.afternoon))...)
-			s.runUntil("08:01")
-			if held := s.nodes[0].sender.Report().Counts[Held]; held != c.held || len(s.taken) != len(c.missing)-held {
+			s.arrive(allBut(slices.Concat(c.late, c.sick, c.afternoon)...)...)
+			s.jump("07:45")
+			s.arrive(c.late...)
+			s.runUntil("07:47")
+			if held := s.nodes[0].sender.Report().Counts[Held]; held != c.held || len(s.taken) != len(c.late)-held {
 				t.Errorf("%d messages are held, want %d; sent: %v", held, c.held, s.taken)
 			}
 		})
@@ -156,7 +160,8 @@ func TestClaimHoldsOnlyTheLatenessOfItsPupil(t *testing.T) {
 	s := newSchool(t)
 	s.configure(func(m *Settings) { m.Lateness = true })
 	s.arrive(allBut(1, 2)...)
-	s.observe("07:20 claim")
+	s.jump("07:20")
+	s.claim(1)
 	s.jump("07:30")
 	s.arrive(1, 2)
 	s.runUntil("07:31")
@@ -169,7 +174,8 @@ func TestRollEndsEveryDoubtOfItsClassAndNoOther(t *testing.T) {
 	s.addGate("Gate", attendance.KioskScope, 1)
 	s.reasons = incomplete.NodeAway
 	s.morning(1, 11)
-	s.observe("08:05 missed")
+	s.jump("08:05")
+	s.miss(1)
 	s.runUntil("08:08")
 	s.wantStates("1 absent sent", "11 absent no_leader")
 }

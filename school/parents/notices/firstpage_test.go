@@ -3,6 +3,7 @@ package notices
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -16,8 +17,8 @@ func (s *school) addAdministrator() uint64 {
 	return s.Do(admin).ID
 }
 
-// openItems returns the matters of Monday about which a first page asks a person, as the pages read them. A session
-// that is not taken counts, too: the pages ask for its roll. isWaiting reports whether a message only awaits its turn.
+// openItems returns the matters of Monday about which a first page asks a person, as the pages read them. An unknown
+// absence counts, too: the pages ask for the roll. isWaiting reports whether a message only awaits its turn.
 func (w *world) openItems() (open map[Matter]bool, isWaiting bool) {
 	ctx, sender := w.T.Context(), w.nodes[w.leader].sender
 	admin, err := sender.cfg.Owner(ctx, w.admin, 0, attendance.Sender{})
@@ -45,9 +46,7 @@ func (w *world) openItems() (open map[Matter]bool, isWaiting bool) {
 			w.Must(err)
 			for session := range w.sessions {
 				m := w.matter(c, session)
-				isUnknown, err := v.isUnknown(l, m.Session)
-				w.Must(err)
-				open[m] = open[m] || isUnknown
+				open[m] = open[m] || l.isUnknown(m.Session)
 			}
 		}
 		return nil
@@ -75,16 +74,28 @@ func TestCheckOutThatComesAfterTheSessionLeavesAnOpenItem(t *testing.T) {
 	s.wantOpen(1)
 }
 
-func TestCheckInsThatComeOnTheNextDayUncoverAnOpenItem(t *testing.T) {
-	s := newSchool(t)
-	s.morning(1, 2, 3, 4, 5, 6)
-	s.runUntil("08:01")
-	s.jump("30:30")
-	s.runUntil("30:31")
-	s.wantOpen() // The session is not taken.
+func TestAbsenceThatArisesAfterItsSessionIsAnOpenItem(t *testing.T) {
+	for name, state := range map[string]func(*school){
+		"roll":  func(s *school) { s.miss(1) },
+		"cards": func(s *school) { s.deliver(s.at("06:55"), 2, 3, 4, 5, 6) },
+	} {
+		for _, clock := range []string{"15:00", "30:30", "78:30"} {
+			t.Run(name+" at "+clock, func(t *testing.T) {
+				s := newSchool(t)
+				s.morning(1, 2, 3, 4, 5, 6)
+				s.jump(clock)
+				s.elect(1) // The new leader has never seen Monday's letters.
+				s.runFor(time.Minute)
+				s.wantOpen()
 
-	s.deliver(s.at("06:55"), 2, 3, 4, 5, 6)
-	s.wantOpen(1)
+				state(s)
+				s.runFor(time.Minute)
+				s.wantStates("1 absent expired")
+				s.wantOpen(1)
+				s.wantTaken()
+			})
+		}
+	}
 }
 
 func TestArrivalOpensNoItemForASessionBeforeMessagesWereSwitchedOn(t *testing.T) {

@@ -6,13 +6,14 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/store"
 )
 
 // Reason is why a message is held. The values are those of the API.
 type Reason string
 
-// The doubts about check-ins. A roll call ends them for the pupils whom it misses.
+// The doubts about check-ins. A teacher ends them by missing the pupil after "absent from".
 const (
 	NoLeader     Reason = "no_leader"     // or the leader cannot prove yet that it knows all queues
 	NodeAway     Reason = "node_away"     // with Name
@@ -22,7 +23,9 @@ const (
 	GateDraining Reason = "gate_draining" // with Name
 	Bundle       Reason = "bundle"        // with Name: a line of the pupil waits in the bundle of a machine
 	Undecided    Reason = "undecided"     // with Name and Count: a claim of the pupil's phone, or another review
-	ClassMissing Reason = "class_missing" // with Count and Of
+	ClassMissing Reason = "class_missing" // with Count and Of: over half of the class is missing or late
+	FewCards     Reason = "few_cards"     // the class has cards, but its gate has not worked
+	Unlisted     Reason = "unlisted"      // a program's roll call without letters has not missed the pupil
 
 	// settling is a wait of some seconds in the normal course. People do not see it.
 	settling Reason = "settling"
@@ -42,8 +45,6 @@ type Hold struct {
 	Name      string // of a node, a gate or a pupil
 	Since     attendance.Millis
 	Count, Of int
-	// NotTaken marks a ClassMissing whose session is not taken. Only the roll or more arrivals end it, and no release.
-	NotTaken bool
 }
 
 // canBeHeld reports whether holds apply to a notice: it waits, is no retraction, and has not been released by a person.
@@ -60,7 +61,7 @@ type inspection struct {
 	gates   []gate
 }
 
-// holds returns all reasons to hold a notice. A pupil with a [Sign] has no notice to hold.
+// holds returns all reasons to hold a notice.
 func (in inspection) holds(n store.Notice) (holds []Hold, err error) {
 	t, err := in.tally(sitting{n.GroupID, n.Day, n.Session})
 	if err != nil {
@@ -70,13 +71,17 @@ func (in inspection) holds(n store.Notice) (holds []Hold, err error) {
 
 	// A teacher who misses the pupil at 08:20 knows more about 08:00 than any gate or server. One who did at 07:05 does
 	// not: the pupil may have come at 07:30.
-	if pupil.missedAt < n.Due {
+	if !pupil.isConfirmed {
 		holds = slices.Concat(in.clusterDoubts(n.Due), in.gateDoubts(t, pupil.user, n.Due))
 	}
 	if pupil.isUndecided {
 		holds = append(holds, Hold{Reason: Undecided, Name: pupil.user.Name, Count: 1})
 	}
-	holds = append(holds, classDoubts(t, pupil, n.Due)...)
+	if n.About == attendance.Late {
+		holds = append(holds, latenessDoubts(t, pupil, n.Due)...)
+	} else {
+		holds = append(holds, in.absenceDoubts(t, pupil)...)
+	}
 
 	if pupil.isRequested {
 		holds = append(holds, Hold{Reason: Requested, Name: pupil.user.Name})
@@ -148,45 +153,47 @@ func (in inspection) gateDoubts(t tally, pupil attendance.User, due attendance.M
 	return holds
 }
 
-// classDoubts returns a hold if the class makes a letter unbelievable that no teacher has confirmed. Of 30 pupils who
-// are due, that takes over a fifth who are missing, such as 7. A lateness is also in doubt if over half are missing or
-// late, such as 16. One or two pupils are believable in any class, unless they are all who are due.
-func classDoubts(t tally, pupil seat, by attendance.Millis) []Hold {
-	due, missing, late := t.count(by)
-	exceeds := func(count, parts int) bool { return count*parts > due && (count > 2 || count == due) }
-	switch {
-	case !pupil.isMissing && !pupil.isLate && !pupil.isUnknown:
-	case pupil.isUnknown || exceeds(missing, 5):
-		return []Hold{{Reason: ClassMissing, Count: missing, Of: due, NotTaken: pupil.isUnknown}}
-	case pupil.isLate && exceeds(missing+late, 2):
-		return []Hold{{Reason: ClassMissing, Count: missing + late, Of: due}}
+// latenessDoubts returns a hold if a check-in alone shows a lateness, and over half of the class are missing or late,
+// such as 16 of 30. One or two pupils are believable in any class, unless they are all who are due.
+func latenessDoubts(t tally, pupil seat, by attendance.Millis) []Hold {
+	due, away := t.count(by)
+	if pupil.isLate && 2*away > due && (away > 2 || away == due) {
+		return []Hold{{Reason: ClassMissing, Count: away, Of: due}}
 	}
 	return nil
 }
 
-// IsInDoubt reports whether a check-in may still disprove the absence of a pupil in a session: the pupil has a sign, or
-// a doubt holds the message or has held it to its end. Faults of the gateway do not count. The report is from
-// [Sender.LeadersReport].
+// absenceDoubts returns a hold if the pupil may be in class without a check-in. Where many cards are missing, a pupil
+// who was missed at 07:19 may have come at 07:30, without a card like the others.
+func (in inspection) absenceDoubts(t tally, pupil seat) []Hold {
+	if pupil.isUnlisted {
+		return []Hold{{Reason: Unlisted}}
+	}
+	if !pupil.isConfirmed && !pupil.gateWorked && t.hasCards() && checklist.HasGate(in.ReadTx) {
+		return []Hold{{Reason: FewCards}}
+	}
+	return nil
+}
+
+// IsInDoubt reports whether a pupil with A in a session may be at school all the same: a doubt holds the message, or
+// has held it to its end. Faults of the gateway do not count. The report is from [Sender.LeadersReport].
 func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8, report *Report) (bool, error) {
 	v := newView(s.ReadTx, Settings{}, s.Now())
 	p, err := v.plan(pupil, day)
-	if err != nil || p.mark(session).Code != attendance.Absent {
+	if err != nil || p.code(session) != attendance.Absent {
 		return false, err
 	}
-	missedAt, err := v.missedAt(p.letters, session)
-	if err != nil {
-		return false, err
-	}
+	a := p.facts.Absence(day, session)
 
 	isDoubt := func(h Hold) bool { return h.Reason != Off && h.Reason != Requested && h.Reason != Overdue }
 	holdsOf := report.holder()
-	return p.signs[session-1] != Sign{} || slices.ContainsFunc(p.notices, func(n store.Notice) bool {
+	return a.IsUnlisted || slices.ContainsFunc(p.notices, func(n store.Notice) bool {
 		n = asOf(n, v.now)
 		switch {
 		case n.Session != session || n.About != attendance.Absent || n.Retracts || n.Released || n.Fault != "":
 			return false
 		case n.State == attendance.NoticeExpired:
-			return missedAt == 0 && !n.Overdue && !p.hasRequest(n.NoticeKey)
+			return !a.IsConfirmed && !n.Overdue && !p.hasRequest(n.NoticeKey)
 		}
 		return slices.ContainsFunc(holdsOf(n), isDoubt) || (report != nil && slices.Contains(report.Settling, n.ID))
 	}), nil

@@ -45,17 +45,6 @@ func TestHoldEndsWithItsReason(t *testing.T) {
 			s.asGate(gate, attendance.Upload{Lines: lines})
 			return func() { s.Do(attendance.DecideLines{MachineID: gate, Lines: lines}) }
 		}},
-		{"class_missing", true, func(s *school) func() {
-			for _, pupil := range []uint64{2, 3} { // they get no message themselves
-				s.Put(attendance.Note{
-					UserID: pupil, Dates: attendance.Dates{First: s.monday, Last: s.monday}, Code: attendance.Sick,
-					State: attendance.Requested, ByGuardian: true,
-				})
-			}
-			s.correct(2, attendance.Absent)
-			third := s.correct(3, attendance.Absent)
-			return func() { s.remove(attendance.CorrectionFact, third) }
-		}},
 	} {
 		t.Run(c.hold, func(t *testing.T) {
 			s := newSchool(t)
@@ -79,7 +68,7 @@ func TestHoldEndsWithItsReason(t *testing.T) {
 	}
 }
 
-// The kiosk has the cards of two pupils, so no class lacks a fifth. Node 2 hears it, with a clock that is fast.
+// The kiosk has the cards of two pupils, so the gate has worked without them. Node 2 hears it, with a fast clock.
 func TestKioskThatDrainsAfterTheCutOffCausesNoWrongMessage(t *testing.T) {
 	s := newSchool(t)
 	n2 := s.nodes[1]
@@ -172,13 +161,14 @@ func (s *school) confirmCopy() {
 func TestCopySendsNothingAndItsConfirmationHoldsWhatMayBeOutdated(t *testing.T) {
 	for confirmedAt, want := range map[string]string{"08:20": "restored", "15:00": "expired"} {
 		s := newSchool(t)
-		s.morning(3)
+		excuse := s.note(1, attendance.Sick, attendance.Approved)
+		s.morning(1, 3)
 		s.runUntil("08:01")
 		s.wantTaken("p3 absent")
 
 		// The backup has a released message, and the reason for a retraction.
 		s.reasons = incomplete.Queued
-		s.correct(1, attendance.Absent)
+		s.remove(attendance.NoteFact, excuse)
 		s.runUntil("08:02")
 		s.decide(Decision{})
 		s.correct(3, attendance.Present)
@@ -211,11 +201,12 @@ func TestCopyThatIsConfirmedBeforeSchoolSendsAsUsual(t *testing.T) {
 func TestReleaseCoversOnlyWhatWasHeldAndTheLetterIsJudgedAgain(t *testing.T) {
 	s := newSchool(t)
 	s.reasons = incomplete.Queued
-	s.morning(1, 2)
+	excuse := s.note(11, attendance.Sick, attendance.Approved)
+	s.morning(1, 2, 11)
 	s.runUntil("08:01")
 	s.decide(Decision{})
 	s.arrive(1)
-	s.correct(11, attendance.Absent)
+	s.remove(attendance.NoteFact, excuse)
 	s.runUntil("08:03")
 	s.wantTaken("p2 absent")
 	s.wantStates("1 absent withdrawn", "2 absent sent", "11 absent queued")
@@ -309,44 +300,56 @@ func TestKioskHoldsNothingInASchoolWithoutAGate(t *testing.T) {
 	s.runUntil("08:03")
 	s.wantStates("1 absent gate_silent Gate")
 
-	put, err := items.Plain[bool]("no-gate").Put(true)
-	s.Must(err)
-	s.Do(put)
+	s.removeGate()
 	s.runUntil("08:05")
 	s.wantTaken("p1 absent")
 }
 
-// The kiosk is dead since 06:40. The teacher of class 1 takes the roll at 09:30, and misses three of ten pupils.
-func TestSessionThatIsNotTakenSendsNothingUntilItsRoll(t *testing.T) {
-	s := newSchool(t)
-	s.jump("06:40")
-	s.addGate("Gate", attendance.KioskScope)
-	s.jump("07:59")
-	s.runUntil("08:03")
-	var ids []uint64
-	for _, n := range s.notices() {
-		ids = append(ids, n.ID)
-	}
-	s.decide(Decision{IDs: ids})
-	s.runUntil("08:05")
-	s.wantTaken()
-	held := s.nodes[0].sender.Report().Held
-	if len(held) != 1 || len(held[0].IDs) != len(ids) || !held[0].Holds[1].NotTaken {
-		t.Fatalf("holds %+v", held)
-	}
+// removeGate lets the school state that it has no gate.
+func (s *school) removeGate() {
+	put, err := items.Plain[bool]("no-gate").Put(true)
+	s.Must(err)
+	s.Do(put)
+}
 
-	s.jump("09:30")
-	for pupil := uint64(4); pupil <= 10; pupil++ {
-		s.correct(pupil, attendance.Present)
+// Four of ten pupils have no check-in, and the roll of 07:19 misses pupil 1.
+func TestClassWithFewCardsWaitsForAMissAfterTheCutOff(t *testing.T) {
+	for name, end := range map[string]func(*school){
+		"a second miss":  func(s *school) { s.miss(1) },
+		"a correction":   func(s *school) { s.correct(1, attendance.Absent) },
+		"a delayed card": func(s *school) { s.deliver(s.at("06:55"), 2) },
+		"a release":      func(s *school) { s.decide(Decision{}) },
+		"no gate":        (*school).removeGate,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSchool(t)
+			s.arrive(allBut(1, 2, 3, 4)...)
+			s.jump("07:19")
+			s.miss(1)
+			s.teach(3)
+			s.correct(4, attendance.Present)
+			s.jump("08:00")
+			s.runUntil("08:02")
+			s.wantStates("1 absent few_cards")
+
+			end(s)
+			s.runUntil("08:03")
+			s.wantTaken("p1 absent")
+		})
 	}
-	s.runFor(time.Minute)
-	s.wantTaken()
-	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1, 2, 3}})
-	s.runFor(2 * time.Minute)
-	for _, n := range s.notices() {
-		if isSent := n.State == attendance.NoticeSent; isSent != (n.UserID <= 3) {
-			t.Errorf("the message about pupil %d is %s", n.UserID, n.State)
+}
+
+func TestClassWithoutCardsNeedsNoSecondMiss(t *testing.T) {
+	for cards, want := range map[uint64]string{0: "sent", 3: "sent", 4: "few_cards"} {
+		s := newSchool(t)
+		for id := cards + 1; id <= classSize; id++ {
+			s.Do(attendance.PutUser{UserID: id, Identifiers: []attendance.Identifier{{Kind: attendance.MachinePIN}}})
 		}
+		s.jump("07:19")
+		s.miss(1)
+		s.jump("08:00")
+		s.runUntil("08:01")
+		s.wantStates("1 absent " + want)
 	}
 }
 
@@ -356,17 +359,21 @@ func TestRollBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 	s.addGate("Gate", attendance.KioskScope)
 	s.arrive(allBut(1)...)
 	s.jump("07:05")
-	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
+	s.miss(1)
 	s.jump("07:59")
 	s.runUntil("08:03")
 	s.wantStates("1 absent gate_silent Gate")
 }
 
 // A program's roll call can leave a pupil absent although it has found the pupil in the room.
-func TestRollSendsOnlyTheMessagesOfThoseItMisses(t *testing.T) {
+func TestRollWithoutLettersHoldsTheMessagesOfThoseItDoesNotList(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1, 2, 3)
 	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
-	s.runUntil("08:05")
-	s.wantTaken("p1 absent")
+	s.runUntil("08:02")
+	s.wantStates("1 absent sent", "2 absent unlisted", "3 absent unlisted")
+
+	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1, 2}})
+	s.runUntil("08:03")
+	s.wantStates("1 absent sent", "2 absent sent", "3 absent unlisted")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -73,14 +74,18 @@ func (w *world) fail(what string, c *child, session int) {
 	w.T.Errorf("%s: p%d in session %d, at %s", what, c.id, session+1, w.clockOf(w.Now()))
 }
 
-// checkAbsence runs when hadir hands the message about an absence to the gateway.
+// checkAbsence runs when hadir hands the message about an absence to the gateway. A teacher's miss before the cut-off
+// outweighs a wrong button, and a later one also outweighs a line that waits in a gate.
 func (w *world) checkAbsence(c *child, session int) {
+	due, missed := w.dueAt(c, session), c.missedAt[session]
+	isConfirmed := missed != never && missed >= due
+	isWaiting := slices.ContainsFunc(c.door.waiting, func(l line) bool { return l.child == c && l.at < due })
 	switch {
-	case c.hasSign(session):
-		w.fail("absent despite a sign", c, session)
-	case c.passedAt[session] < w.dueAt(c, session) && c.missedAt[session] == never:
-		w.fail("absent while a gate has the line", c, session)
-	case c.excused || w.Now() < w.dueAt(c, session):
+	case c.hasArrival[session]:
+		w.fail("absent despite an arrival", c, session)
+	case c.passedAt[session] < due && (missed == never || (isWaiting && !isConfirmed)):
+		w.fail("absent although the child has passed a gate", c, session)
+	case c.excused || w.Now() < due:
 		w.fail("absent although not due", c, session)
 	}
 }
@@ -121,9 +126,7 @@ func (w *world) checkOutcomes(session int) {
 	}
 
 	for _, c := range w.children {
-		// A child who still seems to stay at midnight has no notice. The pages show that sign only on its day.
-		hasSlippedAway := session == 1 && c.seenAt[0] != never && !c.hasArrival[1] && c.leftAt > w.at("24:00")
-		isOpen := open[w.matter(c, session)] || (hasSlippedAway && w.Now() > w.at("24:00"))
+		isOpen := open[w.matter(c, session)]
 		isTold := w.post.copies[delivery{c.id, session, false}] > 0
 		isRetracted := w.post.copies[delivery{c.id, session, true}] > 0
 		isConfirmed := c.missedAt[session] != never && c.missedAt[session] >= w.dueAt(c, session)

@@ -56,18 +56,9 @@ func mayBeOpen(n attendance.Notice) bool {
 	return !n.IsBulletin() && (n.Retracts || slices.Contains(urgency, n.State))
 }
 
-// mayBeFalse reports whether a notice makes an open item if its pupil gets a [Sign].
-func mayBeFalse(n attendance.Notice) bool { return n.About == attendance.Absent && n.MayHaveArrived() }
-
 // restsOn reports whether a telling is not settled, and a notice is a reason for that.
 func (t Telling) restsOn(n attendance.Notice) bool {
-	switch {
-	case n.Session != t.Session || t.Status == StatusNotTaken:
-		return false
-	case t.Status == StatusSign:
-		return mayBeFalse(n)
-	}
-	return mayBeOpen(n) && (t.Status == StatusRetracted || len(t.Unsent) > 0)
+	return n.Session == t.Session && mayBeOpen(n) && (t.Status == StatusRetracted || len(t.Unsent) > 0)
 }
 
 // Tellings returns whether the parents of the absent pupils of some rolls were told, and all open items of the caller.
@@ -226,7 +217,7 @@ func (x *suspects) addDays(v *view, days attendance.Period) error {
 // add wakes the days of some notices, also those that the index has forgotten.
 func (x *suspects) add(all ...store.Notice) {
 	for _, n := range all {
-		if mayBeOpen(n.Notice) || mayBeFalse(n.Notice) {
+		if mayBeOpen(n.Notice) {
 			x.rests[pupilDay{n.Day, n.UserID}] = 0
 		}
 	}
@@ -246,7 +237,7 @@ func (x *suspects) apply(v *view, e attendance.Event) error {
 		return err
 	}
 
-	// One pupil's letter may decide whether the absences of all others are known.
+	// One pupil's check-in may decide whether the absences of all others are known.
 	for d := range x.rests {
 		if effect.Days.Has(d.day) && (effect.Letters || effect.Everyone || slices.Contains(pupils, d.pupil)) {
 			x.rests[d] = 0

@@ -9,21 +9,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/slots"
 )
-
-func TestTickAfterTheMessageIsAnItemOnTheNextMorning(t *testing.T) {
-	s := newSchool(t)
-	s.morning(1)
-	s.runUntil("08:01")
-	s.wantTaken("p1 absent")
-	s.wantOpen()
-
-	s.jump("09:00")
-	slot := attendance.Slot{GroupID: 1, TeacherID: 2, Day: s.monday, From: 9 * 60, Until: 10 * 60}
-	s.Put(attendance.Lesson{Slot: slot, Title: "IPA", State: attendance.LessonHeld, Present: []uint64{1}})
-	s.jump("30:30")
-	s.wantOpen(1)
-}
 
 // itemsOf returns the status of each item that an index finds without a look at any roll.
 func (s *school) itemsOf(x *suspects) map[Matter]Status {
@@ -49,8 +36,16 @@ func (s *school) anyChange(random *rand.Rand) attendance.Body {
 	from := attendance.Minute(7+random.IntN(6)) * 60
 	slot := attendance.Slot{GroupID: 1, TeacherID: 20, Day: day, From: from, Until: from + 45}
 	dates := attendance.Dates{First: day, Last: day}
+	lesson := attendance.Lesson{Slot: slot, Title: "IPA", State: attendance.LessonHeld, Present: []uint64{pupil}}
+	seen := attendance.Observation{UserID: pupil, Day: day, Session: 1, Saw: attendance.Present, GroupID: 1}
+	seen.At = min(s.Now(), s.zone.At(day, from))
+	if random.IntN(2) == 0 {
+		lesson.Present, lesson.Missing = nil, lesson.Present
+		seen.Saw = attendance.Absent
+	}
+	lesson.Observations.Added = []attendance.Observation{seen}
 	contents := []attendance.Content{
-		attendance.Lesson{Slot: slot, Title: "IPA", State: attendance.LessonHeld, Present: []uint64{pupil}},
+		lesson,
 		attendance.Note{UserID: pupil, Dates: dates, Code: attendance.Sick, State: attendance.Approved},
 		attendance.Correction{UserID: pupil, Day: day, Session: 1, Code: attendance.Present, Reason: "seen"},
 		attendance.RollCall{GroupID: 1, Day: day, Session: 1, Missing: []uint64{pupil}},
@@ -87,7 +82,11 @@ func (s *school) anyChange(random *rand.Rand) attendance.Body {
 func TestKeptOpenItemsEqualFreshOnes(t *testing.T) {
 	t.Parallel()
 	seen := make(map[Status]bool)
-	for seed := range uint64(30) {
+	seeds := uint64(10)
+	if slots.Long(t) {
+		seeds = 100
+	}
+	for seed := range seeds {
 		s := newSchool(t)
 		random, kept := rand.New(rand.NewPCG(seed, 0)), new(suspects)
 		s.morning([]uint64{1, 2, 3, 4, 5, 6}[:1+seed%6]...)
@@ -109,7 +108,7 @@ func TestKeptOpenItemsEqualFreshOnes(t *testing.T) {
 			}
 		}
 	}
-	if !seen[StatusSign] || !seen[StatusExpired] || !seen[StatusWaiting] {
+	if !seen[StatusRetracted] || !seen[StatusExpired] || !seen[StatusWaiting] {
 		t.Errorf("the schools had only the statuses %v", seen)
 	}
 }

@@ -36,8 +36,7 @@ type view struct {
 	today     attendance.Day
 	registers map[attendance.Day]*store.Register
 	turnouts  *store.Turnouts
-	reviews   map[uint64][]attendance.Tap // see openReviews; nil until they are read
-	confirmed uint64                      // seq at which a restored copy became the school; 0 for none
+	confirmed uint64 // seq at which a restored copy became the school; 0 for none
 }
 
 // newView returns a view at the later of now and the replicated clock, so a leader with a slow clock takes no cut-off
@@ -80,33 +79,30 @@ func (v *view) letters(user uint64, day attendance.Day) (l letters, err error) {
 	if l.user, l.facts, err = g.Read(user); err != nil {
 		return l, err
 	}
-	l.day, l.Verdict = day, attendance.Judge(l.facts, day, v.now)
+	l.day = day
+	if l.Verdict, err = v.turnouts.Judge(l.user, l.facts, day); err != nil {
+		return l, err
+	}
 	if len(l.Marks) > 0 {
 		l.hours = l.facts.Sessions(day)
 	}
 	return l, nil
 }
 
-// isUnknown reports whether a pupil is absent from a session that is not taken.
-func (v *view) isUnknown(l letters, session uint8) (_ bool, err error) {
-	if l.mark(session).Code != attendance.Absent {
-		return false, nil
-	}
-	if l.Verdict, err = v.turnouts.Judge(l.user, l.facts, l.day); err != nil {
-		return false, err
-	}
-	return l.mark(session).Letter() == attendance.Unknown, nil
-}
-
 func (l letters) isPupil() bool { return l.user.Active && l.user.Role == attendance.Student }
 
 func (l letters) has(session uint8) bool { return int(session) <= len(l.hours) }
 
-// isMissing reports whether a pupil is absent from a session, or will be at the cut-off.
-func (l letters) isMissing(session uint8) bool {
-	code := l.mark(session).Code
-	return code == attendance.Absent || code == attendance.NotYet
+// code returns the letter of a session as a notice has it. All releases read notices, so an unknown one is NotYet.
+func (l letters) code(session uint8) attendance.Code {
+	if letter := l.mark(session).Letter(); letter != attendance.Unknown {
+		return letter
+	}
+	return attendance.NotYet
 }
+
+// isUnknown reports whether the letter of a session is unknown.
+func (l letters) isUnknown(session uint8) bool { return l.mark(session).Letter() == attendance.Unknown }
 
 // mark returns the mark of a session; zero for a person without letters on the day.
 func (l letters) mark(session uint8) attendance.Mark {
@@ -205,8 +201,7 @@ type plan struct {
 	lateness bool
 	phones   []attendance.PhoneNumber
 	notices  []store.Notice
-	signs    [attendance.MaxSessions]Sign // of the sessions in which the pupil is absent
-	joined   attendance.Millis            // when the pupil last entered a group, if that is recent and known
+	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
 	touches  []touch
 
 	bulletins []store.Notice // of all days
@@ -223,23 +218,7 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 		return p, err
 	}
 
-	if p.bulletins, err = v.Bulletins(pupil); err != nil {
-		return p, err
-	}
-
-	for i, m := range l.Marks {
-		if m.Code != attendance.Absent {
-			continue
-		}
-		if p.signs[i], err = v.sign(l, uint8(i+1)); err != nil {
-			return p, err
-		}
-	}
-
-	// Only a released notice needs the flag NotTaken here, which costs a look at the classmates.
-	if slices.ContainsFunc(notices, func(n store.Notice) bool { return n.Released && n.State.IsOpen() }) {
-		p.Verdict, err = v.turnouts.Judge(l.user, l.facts, day)
-	}
+	p.bulletins, err = v.Bulletins(pupil)
 	return p, err
 }
 
@@ -253,36 +232,34 @@ func (p plan) find(key attendance.NoticeKey) store.Notice {
 
 // callsFor reports whether the present letter calls for the message with a key.
 //
-// An absence or a lateness needs a message once it is due, unless a sign shows the pupil at school, a guardian has
-// asked for leave, or a retraction stands in its way. A message needs a retraction if it may have arrived and the
-// letter has changed: an absence is reported at 08:00:30, and the pupil arrives at 08:20.
+// An absence or a lateness needs a message once it is due, unless a guardian has asked for leave, or a retraction
+// stands in its way. An unknown absence needs none. A message needs a retraction if it may have arrived and the letter
+// has changed: an absence is reported at 08:00:30, and the pupil arrives at 08:20. If the letter has only become
+// unknown, that holds until the session closes: days later, such a retraction would help no one.
 func (p plan) callsFor(key attendance.NoticeKey) bool {
 	if !slices.Contains(p.phones, key.Phone) { // A number that was removed may be a stranger's.
 		return false
 	}
 
-	code := p.mark(key.Session).Code
+	code := p.code(key.Session)
 	if key.Retracts {
+		if p.isUnknown(key.Session) && p.now > p.closes(key.Session) {
+			return false
+		}
+
 		// A running attempt ends first, so that the retraction arrives last.
 		original := p.find(key.Original())
 		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
 	}
 	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
-		p.isPupil() && !p.isStopped(key) && !p.isAskedFor(key) && !p.isSettledByHand(key) &&
+		p.isPupil() && !p.isAskedFor(key) && !p.isSettledByHand(key) &&
 		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
 }
 
-// isStopped reports whether a sign stops a message.
-//
-// A program's roll call ticks everyone whom it does not list, and sets no letter. If messages are switched on after
-// such a tick of 11:00, the absence of 08:00 is overdue as without the tick, and a person decides. The same holds for a
-// notice of 10:55. One that has waited since 08:00 is stopped.
-func (p plan) isStopped(key attendance.NoticeKey) bool {
-	sign, n := p.signs[key.Session-1], p.find(key)
-	late := p.due(key) + overdueAfter
-	aroseLate := n.ID == 0 || (n.Due > late && n.State != attendance.NoticeSending)
-	isOverdue := n.Overdue || (aroseLate && sign.At > late)
-	return sign != Sign{} && (sign.Kind != Tick || !isOverdue)
+// closes returns the time after which a session takes no check-out: 18:00.
+func (l letters) closes(session uint8) attendance.Millis {
+	h := l.hours[session-1]
+	return l.at(h.End + h.Closes)
 }
 
 // isCoveredByRetraction reports whether a message is needless, because the retraction of another message names the same
@@ -360,8 +337,8 @@ func (p plan) revised(n store.Notice) store.Notice {
 		return n
 	}
 	// A release that the backup has does not count in the restored school. After that release, the old server may have
-	// sent the message, or seen the pupil arrive. Nor does a release count while the session is not taken.
-	if n.State.IsOpen() && (n.Seq < p.confirmed || p.mark(n.Session).Letter() == attendance.Unknown) {
+	// sent the message, or seen the pupil arrive.
+	if n.State.IsOpen() && n.Seq < p.confirmed {
 		n.Released = false
 	}
 	if n.State == attendance.NoticeSending { // The lease has ended without a result.
@@ -374,12 +351,9 @@ func (p plan) revised(n store.Notice) store.Notice {
 		if !n.State.IsOpen() {
 			n = p.opened(n)
 		}
-		n.Code, n.Expires = p.mark(n.Session).Code, p.expires(n.NoticeKey)
+		n.Code, n.Expires = p.code(n.Session), p.expires(n.NoticeKey)
 		if !n.Retracts {
 			n.GroupID = p.class()
-		}
-		if !n.Retracts && !n.Overdue && p.signs[n.Session-1].Kind == Tick { // See isStopped.
-			n.Overdue, n.Released = true, false
 		}
 	case !n.State.IsOpen():
 	case isCalledFor:
@@ -393,7 +367,8 @@ func (p plan) revised(n store.Notice) store.Notice {
 // aroseTooLate reports whether an absence has first called for a message after that message would have expired. Its
 // notice is stored and expires at once, so that the matter stays on the pages.
 //
-// A pupil seems to stay for the session from 13:00 to 16:00. At 19:00 a gate delivers the check-out of 12:05.
+// A pupil seems to stay for the session from 13:00 to 16:00. At 19:00 a gate delivers the check-out of 12:05. Or a
+// teacher enters Monday's roll on Thursday.
 func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 	isKnown := slices.ContainsFunc(p.notices, func(n store.Notice) bool {
 		return n.Session == key.Session && n.About == attendance.Absent && n.State != attendance.NoticeWithdrawn

@@ -131,20 +131,20 @@ func TestPupilsOwnRequestHoldsNoClassmateAndTheDeskCanSend(t *testing.T) {
 	s.wantTaken("p1 absent")
 }
 
-func TestLeaveForSomeHoursMovesTheCutOffAndHoldsNoClass(t *testing.T) {
+func TestLeaveForSomeHoursMovesTheCutOff(t *testing.T) {
 	s := newSchool(t)
-	for pupil := uint64(2); pupil <= 4; pupil++ {
+	for pupil := uint64(2); pupil <= 3; pupil++ {
 		s.Put(attendance.Note{
 			UserID: pupil, Dates: attendance.Dates{First: s.monday, Last: s.monday}, Code: attendance.Excused,
 			State: attendance.Approved, Until: attendance.Bound{Set: true, At: 10 * 60},
 		})
 	}
-	s.morning(1, 2, 3, 4)
+	s.morning(1, 2, 3)
 	s.runUntil("08:01")
 	s.wantTaken("p1 absent")
 
 	s.jump("10:00")
-	s.arrive(3, 4)
+	s.arrive(3)
 	s.runUntil("10:01")
 	s.wantTaken()
 	s.jump("11:00")
@@ -176,6 +176,8 @@ func TestEachSessionHasItsOwnMessageAlsoAtNight(t *testing.T) {
 	s.runUntil("08:01")
 	s.wantTaken("p1 Monday, 23 November 2026 (session 1)")
 
+	s.jump("12:05")
+	s.checkOut(allBut(1)...)
 	s.jump("23:20")
 	s.arrive(allBut(1, 2)...)
 	s.runUntil("23:21")

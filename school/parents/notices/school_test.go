@@ -24,8 +24,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// classSize is the number of pupils in each of the classes 1 and 2. Their ids count from 1. Two missing ones are a
-// fifth.
+// classSize is the number of pupils in each of the classes 1 and 2. Their ids count from 1. The gate has worked if at
+// most three of them lack a check-in.
 const classSize = 10
 
 var keys = schooltest.Keys
@@ -259,6 +259,12 @@ func (s *school) deliver(at attendance.Millis, pupils ...uint64) {
 	s.Do(all...)
 }
 
+// checkOut checks pupils out now.
+func (s *school) checkOut(pupils ...uint64) {
+	s.T.Helper()
+	s.CheckIn(attendance.Out, pupils...)
+}
+
 // allBut returns all pupils but some.
 func allBut(missing ...uint64) (pupils []uint64) {
 	for id := uint64(1); id <= 2*classSize; id++ {
@@ -299,6 +305,44 @@ func (s *school) note(pupil uint64, code attendance.Code, state attendance.NoteS
 func (s *school) correct(pupil uint64, code attendance.Code) attendance.Outcome {
 	s.T.Helper()
 	return s.Put(attendance.Correction{UserID: pupil, Day: s.monday, Session: 1, Code: code, Reason: "seen"})
+}
+
+// look returns the observations of a teacher of class 1 who looks at some pupils now, or at the end of Monday's first
+// session.
+func (s *school) look(saw attendance.Code, pupils ...uint64) (x attendance.ObservationChanges) {
+	at := min(s.Now(), s.at("14:00"))
+	for _, id := range pupils {
+		x.Added = append(x.Added, attendance.Observation{
+			UserID: id, Day: s.monday, Session: 1, Saw: saw, At: at, Afterwards: at < s.Now(), GroupID: 1,
+		})
+	}
+	return x
+}
+
+// miss stores a roll of class 1 that misses some pupils on Monday.
+func (s *school) miss(pupils ...uint64) {
+	s.T.Helper()
+	call := attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: pupils, ByName: true, IsObserved: true}
+	s.Do(attendance.PutRoll{
+		Seq: s.Meta().Seq, Call: call, Reason: "roll call", Observations: s.look(attendance.Absent, pupils...),
+	})
+}
+
+// teach stores a lesson of class 1 on Monday that ticks a pupil.
+func (s *school) teach(pupil uint64) attendance.Outcome {
+	s.T.Helper()
+	now := attendance.Minute((s.Now() - s.zone.Start(s.monday)) / minute)
+	slot := attendance.Slot{GroupID: 1, TeacherID: 20, Day: s.monday, From: now, Until: now + 45}
+	return s.Put(attendance.Lesson{
+		Slot: slot, Title: "IPA", State: attendance.LessonHeld, Present: []uint64{pupil},
+		Observations: s.look(attendance.Present, pupil),
+	})
+}
+
+// claim lets the phone of a pupil claim now that it has arrived at 06:55.
+func (s *school) claim(pupil uint64) attendance.Outcome {
+	s.T.Helper()
+	return s.Do(attendance.CheckIn{UserID: pupil, Kind: attendance.In, Offline: true, ClientTime: s.at("06:55")})
 }
 
 // setHours sets the special hours of Monday, or removes them.

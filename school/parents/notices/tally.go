@@ -2,7 +2,6 @@ package notices
 
 import (
 	"errors"
-	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 )
@@ -26,15 +25,17 @@ type tally struct {
 
 // seat is what the hold needs of one pupil.
 type seat struct {
-	user     attendance.User
-	starts   attendance.Millis
-	missedAt attendance.Millis // time of the roll call that has missed the pupil; 0 for none
+	user   attendance.User
+	starts attendance.Millis
 
 	isDue     bool // the pupil has come, or has no leave
-	isMissing bool // without a sign, and no roll call has missed the pupil
+	isMissing bool // and no teacher has stated that
 	isLate    bool // by a check-in alone
+	hasCard   bool // or has checked in without one
 
-	isUnknown   bool // the session is not taken
+	isConfirmed bool // see attendance.Absence
+	isUnlisted  bool // likewise
+	gateWorked  bool // is set for a pupil who is missing
 	isUndecided bool // a check-in that would change the letter waits for a person
 	isRequested bool // a request for leave that is not a guardian's waits for a person
 }
@@ -67,29 +68,26 @@ func readTally(v *view, s sitting) (t tally, err error) {
 	return t, errors.Join(errHeard, err)
 }
 
-func readSeat(v *view, l letters, session uint8) (seat, error) {
-	sign, errSign := v.sign(l, session)
-	missedAt, errRoll := v.missedAt(l, session)
-	isUnknown, errUnknown := v.isUnknown(l, session)
-	reviews, err := v.openReviews()
-	if err := errors.Join(errSign, errRoll, errUnknown, err); err != nil {
-		return seat{}, err
-	}
-
-	m, h := l.mark(session), l.hours[session-1]
-	s := seat{user: l.user, starts: l.at(h.Start), missedAt: missedAt, isUnknown: isUnknown}
+func readSeat(v *view, l letters, session uint8) (s seat, err error) {
+	m, a := l.mark(session), l.facts.Absence(l.day, session)
+	s = seat{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
 	isAway := m.Code == attendance.Absent || (m.Code == attendance.NotYet && m.Leave == 0)
-	s.isDue = isAway || l.facts.Turnout(l.day, session, m).Come > 0
-	s.isMissing = isAway && sign == Sign{} && missedAt == 0
-	isByGate := m.Flags&attendance.Corrected == 0 && missedAt == 0
-	s.isLate = m.Code == attendance.Late && isByGate
+	s.isDue = isAway || m.Code == attendance.Present || m.Code == attendance.Late || m.ArrivedAt != 0
+	s.isMissing = isAway && !a.IsStated
+	s.isLate = m.Code == attendance.Late && m.Late > 0 && m.Flags&attendance.Corrected == 0 && !a.IsStated
 
-	// An undecided arrival counts from midnight, or from an earlier opening, to the end of the session at 14:00.
-	isForSession := func(tap attendance.Tap) bool {
-		return tap.Kind == attendance.In && l.at(min(0, h.Start+h.Opens)) <= tap.At && tap.At <= l.at(h.End)
+	if m.Code == attendance.Absent || m.Code == attendance.NotYet {
+		s.isConfirmed, s.isUnlisted = a.IsConfirmed, a.IsUnlisted
+		if s.gateWorked, err = v.turnouts.GateWorked(a); err != nil {
+			return s, err
+		}
 	}
-	s.isUndecided = isByGate &&
-		(m.Flags&attendance.ClaimPending != 0 || slices.ContainsFunc(reviews[l.user.ID], isForSession))
+	isWaiting, err := v.turnouts.IsWaitingFor(l.user.ID, a.Session)
+	if err != nil {
+		return s, err
+	}
+	s.isUndecided = (isWaiting || m.Flags&attendance.ClaimPending != 0) && !s.isConfirmed &&
+		m.Flags&attendance.Corrected == 0
 
 	// A tally of 07:59 may still be in use at 08:00, when the letter has become A. So every pupil who is not late is
 	// examined as for an absence.
@@ -101,22 +99,30 @@ func readSeat(v *view, l letters, session uint8) (seat, error) {
 	return s, nil
 }
 
-// count returns the numbers of pupils who are due by a time, and of the missing and the late ones among them. At 08:00
-// it leaves out those who start at 13:00.
-func (t tally) count(by attendance.Millis) (due, missing, late int) {
+// count returns the number of pupils who are due by a time, and how many of them are missing or late. At 08:00 it
+// leaves out those who start at 13:00.
+func (t tally) count(by attendance.Millis) (due, away int) {
 	for _, s := range t.seats {
 		if !s.isDue || s.starts > by {
 			continue
 		}
 		due++
-		if s.isMissing {
-			missing++
-		}
-		if s.isLate {
-			late++
+		if s.isMissing || s.isLate {
+			away++
 		}
 	}
-	return due, missing, late
+	return due, away
+}
+
+// hasCards reports whether over a quarter of the sitting use cards, so that the gate should have counted them.
+func (t tally) hasCards() bool {
+	n := 0
+	for _, s := range t.seats {
+		if s.hasCard {
+			n++
+		}
+	}
+	return attendance.ExceedsQuarter(n, len(t.seats))
 }
 
 // hasCheckIn reports whether a pupil of the sitting has a time of a check-in that passes a test.

@@ -30,13 +30,12 @@ const (
 	StatusExpired   Status = "expired"   // the session has ended without a message
 	StatusRetracted Status = "retracted" // the last message names another letter, and the pupil is absent again
 	StatusNoNumber  Status = "no_number"
-	StatusSign      Status = "sign" // a [Sign] stops or contradicts the message, and the letter is still A
 )
 
 // IsOpen reports whether the status needs a person.
 func (s Status) IsOpen() bool {
 	switch s {
-	case StatusHeld, StatusStuck, StatusFailed, StatusExpired, StatusRetracted, StatusNoNumber, StatusSign:
+	case StatusHeld, StatusStuck, StatusFailed, StatusExpired, StatusRetracted, StatusNoNumber:
 		return true
 	default:
 		return false
@@ -69,7 +68,6 @@ type Telling struct {
 	// Unsent are the messages that the letter calls for, and that have not left. The most urgent one is first.
 	Unsent []store.Notice
 	Holds  []Hold // set by [Tellings.ApplyHolds]
-	Sign   Sign   // with StatusSign
 }
 
 // Message returns the most urgent one of the unsent messages. Without one, it returns a notice about the absence that
@@ -138,15 +136,6 @@ func (v *view) tellings(p plan) (all Tellings, err error) {
 			continue
 		}
 
-		if t.ToldAt == 0 {
-			isUnknown, err := v.isUnknown(p.letters, session)
-			if err != nil {
-				return nil, err
-			}
-			if isUnknown {
-				t.Status = StatusNotTaken
-			}
-		}
 		if t.Class, err = className(v.ReadTx, t.GroupID); err != nil {
 			return nil, err
 		}
@@ -164,11 +153,10 @@ func (p plan) telling(session uint8, isEnabled bool) Telling {
 	t.Unsent = p.unsent(session)
 
 	var heard Status
-	if p.mark(session).Code == attendance.Absent {
+	if p.code(session) == attendance.Absent {
 		heard, t.ToldAt = p.heard(session)
 	}
 
-	key := t.byHand()
 	switch first := t.Message(); {
 	case first.State == attendance.NoticeFailed:
 		t.Status = StatusFailed
@@ -178,33 +166,27 @@ func (p plan) telling(session uint8, isEnabled bool) Telling {
 		t.Status = StatusStuck
 	case first.State.IsOpen():
 		t.Status = StatusWaiting
-	case p.contradicts(t):
-		t.Status, t.Sign = StatusSign, p.signs[session-1]
 	case heard != "":
 		t.Status = heard
-	case p.mark(session).Code != attendance.Absent || !isEnabled:
-	case p.isAskedFor(key):
-		t.Status = StatusAsked
-	case p.signs[session-1] != Sign{}:
-		t.Status, t.Sign = StatusSign, p.signs[session-1]
-	case len(p.phones) == 0:
-		t.Status = StatusNoNumber
-	case p.now >= p.expires(key): // No sender ran in time.
-		t.Status = StatusExpired
-	default: // The sender creates the message at its next step.
-		t.Status = StatusWaiting
+	case p.mark(session).Code == attendance.Absent && isEnabled:
+		t.Status = p.untold(t.byHand())
 	}
 	return t
 }
 
-// contradicts reports whether a sign speaks against the absence of which the parents were told, and no person has dealt
-// with that since. The letter is still A, so no retraction follows.
-//
-// The absence is sent at 08:00:30, and the pupil comes at 08:20 and presses "out". A tick from before the message does
-// not count, because a person has sent the message despite it.
-func (p plan) contradicts(t Telling) bool {
-	sign := p.signs[t.Session-1]
-	return t.ToldAt != 0 && sign.At > p.find(t.byHand()).At && (sign.Kind != Tick || sign.At > t.ToldAt)
+// untold returns the status of an absence that has no message.
+func (p plan) untold(key attendance.NoticeKey) Status {
+	switch {
+	case p.isUnknown(key.Session):
+		return StatusNotTaken
+	case p.isAskedFor(key):
+		return StatusAsked
+	case len(p.phones) == 0:
+		return StatusNoNumber
+	case p.now >= p.expires(key): // No sender ran in time.
+		return StatusExpired
+	}
+	return StatusWaiting // The sender creates the message at its next step.
 }
 
 // urgency has the states of the messages that have not left, the most urgent one first.

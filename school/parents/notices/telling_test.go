@@ -203,59 +203,6 @@ func TestParentsWhoWereToldInPersonGetNoMessage(t *testing.T) {
 	s.wantTaken()
 }
 
-func TestUnknownAbsenceIsNoOpenItemBeforeTheRoll(t *testing.T) {
-	s := newSchool(t)
-	s.morning(1, 2, 3, 4, 5, 6, 7, 8, 9, 10)
-	s.runUntil("08:01")
-	s.jump("15:00")
-	s.runUntil("15:01")
-	s.wantOpen()
-
-	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{2}})
-	s.wantOpen(2)
-}
-
-func TestSignAtAGateIsShownInPlaceOfAMessage(t *testing.T) {
-	s := newSchool(t)
-	s.jump("06:45")
-	s.Do(attendance.CheckIn{UserID: 1, Kind: attendance.Out, Recorded: true})
-	s.morning(1)
-	s.runUntil("08:02")
-	s.wantTellings("1 sign")
-}
-
-func TestSignAfterTheMessageIsOpenUntilAPersonDealsWithIt(t *testing.T) {
-	for name, c := range map[string]struct {
-		sign string
-		deal func(*school)
-	}{
-		"told":      {"08:20 out", func(s *school) { s.settle(1, Told) }},
-		"discarded": {"08:20 ticked", func(s *school) { s.settle(1, Discard) }},
-		"corrected": {"08:20 claim", func(s *school) { s.correct(1, attendance.Absent) }},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := newSchool(t)
-			s.morning(1)
-			s.runUntil("08:01")
-			s.wantOpen()
-
-			s.observe(c.sign)
-			s.runUntil("08:21")
-			s.wantTellings("1 sign")
-			s.wantOpen(1)
-
-			s.jump("30:00") // on Tuesday
-			s.wantOpen(1)
-
-			c.deal(s)
-			s.runUntil("30:01")
-			s.wantTellings("1 sent")
-			s.wantOpen()
-			s.wantTaken("p1 absent")
-		})
-	}
-}
-
 func TestOnlyNoticesByHandNeedANewLevel(t *testing.T) {
 	key := attendance.NoticeKey{UserID: 1, Phone: phoneOf(1)}
 	n := attendance.Notice{NoticeKey: key, State: attendance.NoticeDiscarded}

@@ -155,7 +155,7 @@ func (s Settings) compose(template string, c Case) string {
 	_, minute := c.Zone.Day(cmp.Or(c.Mark.ArrivedAt, c.Now))
 	clock := fmt.Sprintf(p.clock, minute/60, minute%60)
 
-	status := cmp.Or(p.status[c.Mark.Code], p.status[attendance.NoSchool])
+	status := cmp.Or(p.status[c.Mark.Letter()], p.status[attendance.NoSchool])
 	if c.Mark.ArrivedAt != 0 && (c.Mark.Code == attendance.Present || c.Mark.Code == attendance.Late) {
 		status += fmt.Sprintf(p.arrival, clock)
 	}

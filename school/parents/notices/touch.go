@@ -15,15 +15,24 @@ type touch struct {
 // touches has the recent touches of each pupil, oldest first.
 type touches map[uint64][]touch
 
-// addTap records a check-in.
-func (ts touches) addTap(at attendance.Millis, tap attendance.Tap) {
-	ts[tap.UserID] = append(ts[tap.UserID], touch{at, tap.At, tap.At + 1})
+// addTap records a check-in, which may be that of a classmate.
+func (ts touches) addTap(at attendance.Millis, pupil uint64, tap attendance.Tap) {
+	ts[pupil] = append(ts[pupil], touch{at, tap.At, tap.At + 1})
 }
 
 // addDays records an event about whole days.
 func (ts touches) addDays(at attendance.Millis, pupil uint64, zone attendance.Zone, days attendance.Period) {
 	from, until := zone.Bounds(days)
 	ts[pupil] = append(ts[pupil], touch{at, from, until})
+}
+
+// has reports whether an event was about a day of a pupil.
+func (ts touches) has(pupil uint64, zone attendance.Zone, day attendance.Day) bool {
+	if len(ts[pupil]) == 0 {
+		return false
+	}
+	from, until := zone.Bounds(day.Only())
+	return slices.ContainsFunc(ts[pupil], func(t touch) bool { return t.from < until && from < t.until })
 }
 
 // forget drops the touches from before a time.

@@ -34,9 +34,10 @@ type watcher struct {
 	surveyed attendance.Millis // time of the last survey of the whole school
 	next     attendance.Millis // time of the next one, for a cut-off or a new day
 
-	touches  touches                      // arrivals, reviews, notes, corrections, rolls and changed lessons
+	touches  touches                      // check-ins, notes, corrections, observations and roll calls
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
-	missed   map[uint64]attendance.Millis // when a roll call last missed each pupil
+	stated   map[pupilDay]bool            // a teacher may have confirmed an absence
+	unknown  map[pupilDay]bool            // the last plan had an unknown letter
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
 	notedAt  attendance.Millis            // time of the event about it
 	drained  attendance.Millis            // no node has a check-in from before it in its queue
@@ -75,7 +76,8 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	*w = watcher{
 		dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
 		touches: make(touches), joined: make(map[uint64]attendance.Millis),
-		missed: make(map[uint64]attendance.Millis), bulletins: make(map[pupilDay][]store.Notice),
+		stated: make(map[pupilDay]bool), unknown: make(map[pupilDay]bool),
+		bulletins: make(map[pupilDay][]store.Notice),
 	}
 	return seq, nil
 }
@@ -104,20 +106,61 @@ func (w *watcher) apply(v *view, e attendance.Event) error {
 	}
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
-		if d.Kind == attendance.In || d.ReviewOf != 0 || e.At-d.At > activity.MaxDelay {
-			w.touches.addTap(e.At, d)
+		if d.Kind == attendance.In || isDelayed(e.At, d) {
+			w.touches.addTap(e.At, d.UserID, d)
+		}
+		if effect.Letters {
+			return w.noteClassmates(v, e.At, d)
 		}
 	case attendance.Fact:
 		w.dirty[d.Subject()] = true // A guardian and a notice change the plan, too.
-		return w.noteFact(v, e, effect)
+		w.noteFact(v, e, effect)
 	case attendance.AuditNote:
 		w.noteAudit(v, e.At, d)
 	}
 	return nil
 }
 
+// isDelayed reports whether a check-in was decided well after it was made: in a backlog, or by a person.
+func isDelayed(decided attendance.Millis, tap attendance.Tap) bool {
+	return tap.ReviewOf != 0 || decided-tap.At > activity.MaxDelay
+}
+
+// noteClassmates marks the pupils for whom a check-in may decide whether the gate has worked.
+//
+// A delayed one concerns the whole class: if a kiosk delivers its cards of 06:50 at 09:20, the absences are due at
+// 09:20. Any other concerns only the unknown absences, such as a card of 07:59:59 that is decided at 08:00:01.
+func (w *watcher) noteClassmates(v *view, at attendance.Millis, tap attendance.Tap) error {
+	days := tap.Day.Only().Widen(1).Within(window(v.today))
+	if days.IsEmpty() || (len(w.unknown) == 0 && !isDelayed(at, tap)) {
+		return nil
+	}
+	groups, err := v.ListedGroups(tap.UserID, tap.Day)
+	if err != nil {
+		return err
+	}
+	classmates, err := v.UsersOf(attendance.Effect{Groups: groups, Days: days})
+	if err != nil {
+		return err
+	}
+
+	for _, id := range classmates {
+		if isDelayed(at, tap) {
+			w.dirty[id] = true
+			w.touches.addTap(at, id, tap)
+		}
+		for day := days.Since; day < days.Until; day++ {
+			if w.unknown[pupilDay{day, id}] {
+				w.dirty[id] = true
+				w.touches.addDays(at, id, v.Params().Zone, day.Only())
+			}
+		}
+	}
+	return nil
+}
+
 // noteFact records when a fact has changed the days of pupils, and whether a notice shows that the queues were empty.
-func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect) error {
+func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect) {
 	f, _ := e.Detail.(attendance.Fact)
 	zone := v.Params().Zone
 	switch c := f.Content.(type) {
@@ -125,32 +168,24 @@ func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect
 		if w.provesDrained(c) {
 			w.drained = max(w.drained, e.At-reserveDelay)
 		}
-	case attendance.Note, attendance.Correction:
+	case attendance.Note, attendance.Correction, attendance.Observation:
 		days := f.Days()
 		if effect.Days == attendance.Always() { // The fact may have left any day.
 			days = window(v.today)
 		}
 		w.touches.addDays(e.At, f.Subject(), zone, days)
+		if f.Kind() != attendance.NoteFact {
+			w.stated[pupilDay{f.Days().Since, f.Subject()}] = true
+		}
 	case attendance.RollCall:
+		if c.IsObserved { // Its observations have their own events.
+			return
+		}
 		for _, id := range c.Missing {
 			w.touches.addDays(e.At, id, zone, c.Days())
-			w.missed[id] = e.At
-		}
-	case attendance.Lesson:
-		// If a teacher takes a tick back at 09:30, the absence is due then, and is not overdue since 08:00.
-		if e.Type == attendance.FactCreated {
-			return nil
-		}
-		members, err := v.MembersDuring(c.GroupID, c.Days())
-		if err != nil {
-			return err
-		}
-		for _, id := range members {
-			w.dirty[id] = true // They need not wait for the next survey.
-			w.touches.addDays(e.At, id, zone, c.Days())
+			w.stated[pupilDay{c.Day, id}] = true
 		}
 	}
-	return nil
 }
 
 // noteAudit records a restore, and a change of the settings.
@@ -184,12 +219,12 @@ func joiners(e attendance.Event) []uint64 {
 
 // provesDrained reports whether a change of a notice is a reservation before which every node has shown an empty queue.
 //
-// Retractions, bulletins, released notices and those that a roll call has confirmed skip the hold, and prove nothing.
+// Retractions, bulletins, released notices and those that a teacher has confirmed skip the hold, and prove nothing.
 // Neither does a notice that an earlier proof covers. If the queues were empty at 08:00:15, another notice of 08:00 may
 // be reserved at 08:03 while a node is away.
 func (w *watcher) provesDrained(n attendance.Notice) bool {
 	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained &&
-		n.Due > w.missed[n.UserID] && !n.IsBulletin()
+		!w.stated[pupilDay{n.Day, n.UserID}] && !n.IsBulletin()
 }
 
 // changes returns the notices that must be created or replaced, and updates the list of the open ones.
@@ -216,7 +251,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	if err != nil {
 		return nil, err
 	}
-	days, err := pupilDays(v, w.dirty, stored)
+	days, err := w.dirtyDays(v, stored)
 	if err != nil {
 		return nil, err
 	}
@@ -232,6 +267,10 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 		}
 		p.joined, p.touches = w.joined[d.pupil], w.touches[d.pupil]
 		changed = append(changed, p.changes()...)
+		delete(w.unknown, d)
+		if slices.Contains(p.Letters().Codes(), attendance.Unknown) {
+			w.unknown[d] = true
+		}
 		w.next = min(w.next, cmp.Or(p.nextDue(), w.next))
 	}
 	clear(w.dirty)
@@ -252,7 +291,9 @@ func (w *watcher) beginSurvey(v *view) {
 	clear(w.tallies)
 	w.touches.forget(v.now - overdueAfter)
 	maps.DeleteFunc(w.joined, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
-	maps.DeleteFunc(w.missed, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
+	isOld := func(d pupilDay, _ bool) bool { return d.day < v.today-2 }
+	maps.DeleteFunc(w.stated, isOld)
+	maps.DeleteFunc(w.unknown, isOld)
 }
 
 type pupilDay struct {
@@ -260,13 +301,14 @@ type pupilDay struct {
 	pupil uint64
 }
 
-// pupilDays returns the days of some pupils that have a notice or may need one, in order.
+// dirtyDays returns the days of the dirty pupils that have a notice or may need one, in order.
 //
 // Besides today, yesterday may need a new notice: in a school with nights, and in any school until 01:00, because a
-// message that was due at 23:50 expires at 00:50.
-func pupilDays(v *view, pupils map[uint64]bool, stored []store.Notice) (days []pupilDay, err error) {
+// message that was due at 23:50 expires at 00:50. So may any day that an event has touched: a roll from paper turns
+// Monday's unknown absence into A on Thursday.
+func (w *watcher) dirtyDays(v *view, stored []store.Notice) (days []pupilDay, err error) {
 	for _, n := range stored {
-		if pupils[n.UserID] {
+		if w.dirty[n.UserID] {
 			days = append(days, pupilDay{n.Day, n.UserID})
 		}
 	}
@@ -275,16 +317,20 @@ func pupilDays(v *view, pupils map[uint64]bool, stored []store.Notice) (days []p
 		return nil, err
 	}
 	hasNights := yesterday.HasNights() || v.now < v.Params().Zone.Start(v.today)+hour
-	for pupil := range pupils {
+	for pupil := range w.dirty {
 		phones, err := phonesOf(v.ReadTx, pupil)
 		if err != nil {
 			return nil, err
 		}
-		if len(phones) > 0 {
-			days = append(days, pupilDay{v.today, pupil})
+		if len(phones) == 0 {
+			continue
 		}
-		if len(phones) > 0 && hasNights {
-			days = append(days, pupilDay{v.today - 1, pupil})
+
+		for day := window(v.today).Since; day <= v.today; day++ {
+			isRunning := day == v.today || (day == v.today-1 && hasNights)
+			if isRunning || w.touches.has(pupil, v.Params().Zone, day) {
+				days = append(days, pupilDay{day, pupil})
+			}
 		}
 	}
 	slices.SortFunc(days, func(a, b pupilDay) int {

@@ -12,7 +12,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/incomplete"
-	"github.com/hadir-school/hadir/store"
 )
 
 // never is the time of what does not happen.
@@ -49,23 +48,15 @@ type child struct {
 	excused   bool              // for the whole day, or the guardian has asked for that
 	dueLater  bool              // leave until 10:00
 
-	// passedAt is when the child first left a line at a gate for the session, and seenAt when hadir first had a line or
-	// a tick. missedAt is when a roll missed the child. Each is never until then.
-	passedAt, seenAt, missedAt [2]attendance.Millis
-	// leftAt is when hadir learnt that the child had checked out at noon.
-	leftAt attendance.Millis
+	// passedAt is when the child first left a line at a gate for the session, and missedAt when a roll missed the
+	// child. Each is never until then.
+	passedAt, missedAt [2]attendance.Millis
 	// hasArrival reports whether hadir has got an arrival or a tick, so that the letter is not A.
 	hasArrival [2]bool
 }
 
 func (c *child) isAtSchool(at attendance.Millis) bool {
 	return slices.ContainsFunc(c.stays, func(s attendance.Span) bool { return s.From <= at && at < s.Until })
-}
-
-// hasSign reports whether hadir has a line or a tick for a session, or a stay from the morning that has not ended.
-func (c *child) hasSign(session int) bool {
-	isStaying := session == 1 && c.hasArrival[0] && c.leftAt == never
-	return c.seenAt[session] != never || isStaying
 }
 
 // door is a gate. It keeps its lines while it is cut off.
@@ -163,9 +154,9 @@ func (w *world) addChildren() {
 	share := [2]int{w.random.IntN(3) * 15, w.random.IntN(5) * 20}
 	var numbers []attendance.Body
 	for _, id := range allBut() {
-		c := &child{id: id, class: (id-1)/classSize + 1, door: w.doors[0], leftAt: never}
+		c := &child{id: id, class: (id-1)/classSize + 1, door: w.doors[0]}
 		c.passedAt = [2]attendance.Millis{never, never}
-		c.seenAt, c.missedAt = c.passedAt, c.passedAt
+		c.missedAt = c.passedAt
 		if w.chance(share[c.class-1]) {
 			c.door = w.doors[1]
 		}
@@ -247,7 +238,7 @@ func (w *world) planDay(c *child) {
 
 // planNoon decides whether a child stays for the second session, goes home for lunch, or goes home for good.
 func (w *world) planNoon(c *child) {
-	luck := w.luck(c, map[uint64]int{3: 0, 4: 0}) // Two pupils of a class stay.
+	luck := w.luck(c, map[uint64]int{3: 0}) // One pupil of a class stays.
 	if luck < 25 {
 		return
 	}
@@ -339,28 +330,24 @@ func (w *world) planTeachers() {
 
 // takeRoll ticks the children of a class who are in the room, and misses the others.
 func (w *world) takeRoll(class uint64, session int) {
-	roll := attendance.PutRoll{Reason: "roll call"}
-	w.Must(w.State.View(func(tx *store.ReadTx) error {
-		roll.Seq = tx.Meta().Seq
-		return nil
-	}))
-
-	roll.Call = attendance.RollCall{GroupID: class, Day: w.monday, Session: uint8(session + 1)}
+	roll := attendance.PutRoll{Seq: w.Meta().Seq, Reason: "roll call"}
+	roll.Call = attendance.RollCall{
+		GroupID: class, Day: w.monday, Session: uint8(session + 1), ByName: true, IsObserved: true,
+	}
 	for _, c := range w.children {
-		if c.class != class {
+		if c.class != class || (c.isAtSchool(w.Now()) && c.hasArrival[session]) {
 			continue
 		}
-		switch {
-		case !c.isAtSchool(w.Now()):
+
+		o := attendance.Observation{UserID: c.id, Day: w.monday, Session: roll.Call.Session, GroupID: class}
+		o.At = w.Now()
+		if c.isAtSchool(w.Now()) {
+			o.Saw, c.hasArrival[session] = attendance.Present, true
+		} else {
+			o.Saw, c.missedAt[session] = attendance.Absent, w.Now()
 			roll.Call.Missing = append(roll.Call.Missing, c.id)
-			c.missedAt[session] = w.Now()
-			if session == 1 { // The teacher knows better than a stay without a check-out.
-				c.leftAt = min(c.leftAt, w.Now())
-			}
-		case !c.hasArrival[session]:
-			roll.Letters = append(roll.Letters, attendance.RollLetter{UserID: c.id, Corrected: attendance.Present})
-			c.seenAt[session], c.hasArrival[session] = min(c.seenAt[session], w.Now()), true
 		}
+		roll.Observations.Added = append(roll.Observations.Added, o)
 	}
 	w.tell("the roll of class %d in session %d misses %v", class, session+1, roll.Call.Missing)
 	w.Do(roll)
@@ -387,11 +374,6 @@ func (w *world) empty(d *door, count int) {
 		if w.Now()-l.at > activity.MaxDelay {
 			w.tell("hadir gets the line of p%d from %s", c.id, w.clockOf(l.at))
 		}
-		if l.leaves {
-			c.leftAt = w.Now()
-			continue
-		}
-		c.seenAt[l.session] = min(c.seenAt[l.session], w.Now())
 		c.hasArrival[l.session] = c.hasArrival[l.session] || l.button == attendance.In
 	}
 }

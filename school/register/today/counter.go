@@ -168,14 +168,18 @@ func (c *count) readCorrections(tx source, seq uint64) (done bool, _ error) {
 	return false, nil
 }
 
-// addCorrections counts whether the corrections of a user say that the user has come on the running day.
+// addCorrections counts whether corrections or ticks show that a user has come on the running day.
 func (c *count) addCorrections(tx source, user uint64) error {
 	days := c.day.Only()
 	if c.atNight {
 		days = days.Widen(1)
 	}
 	entered, err := tx.FactsBySeq(user, days)
-	if err != nil || (len(entered) == 0 && c.people[user] == nil) {
+	if err != nil {
+		return err
+	}
+	observed, err := tx.Observations(user, days)
+	if err != nil || (len(entered)+len(observed) == 0 && c.people[user] == nil) {
 		return err
 	}
 
@@ -187,19 +191,20 @@ func (c *count) addCorrections(tx source, user uint64) error {
 		}
 		day = f.Running(tx.now).Day
 	}
-	called := isCalled(attendance.Facts{Entered: entered}, day)
+	called := isCalled(attendance.Facts{Entered: entered, Observations: observed}, day)
 	if called || c.people[user] != nil {
 		c.change(tx, user, func(p *person) { p.called = called })
 	}
 	return nil
 }
 
-// isCalled reports whether the corrections of a day give a person the letter H or T, or an arrival.
+// isCalled reports whether a day has a tick for a person, or corrections with the letter H or T or with an arrival.
 func isCalled(f attendance.Facts, day attendance.Day) bool {
 	for session := range uint8(attendance.MaxSessions) {
 		s := f.Standing(day, session+1)
 		hasArrival := s.Code == 0 && s.In().Set && s.In().At != attendance.NoTime
-		if s.Code == attendance.Present || s.Code == attendance.Late || hasArrival {
+		isTicked := s.Code == 0 && f.IsTicked(day, session+1)
+		if s.Code == attendance.Present || s.Code == attendance.Late || hasArrival || isTicked {
 			return true
 		}
 	}

@@ -3,8 +3,8 @@
 //
 // The replicated state counts records by type, node and minute. It does not count people, who may
 // have many records and groups, so a [Counter] keeps a small row for each person of the day in
-// memory. It reads the day's records and corrections once, in bounded steps, and then only new events.
-// A person whom a correction has made present or late, as at a roll call, has arrived without a record.
+// memory. It reads the day's records, ticks and corrections once, in bounded steps, and then only new events.
+// A person whom a tick or a correction has made present or late has arrived without a record.
 //
 // The counter has no goroutine. Each step uses the caller's transaction, so the totals are of the
 // same moment as what else the caller reads. The counter starts again when the local day changes,

@@ -1,4 +1,5 @@
-// Package untaken finds the sessions that are not taken ([attendance.Turnout]), so that a person is asked about each.
+// Package untaken finds the sessions that are not taken, in which a pupil has the letter [attendance.Unknown], so
+// that a person is asked about each.
 //
 // A homeroom teacher is asked for the days that teachers may still enter. The administrator is asked for all days whose
 // month is open. If no class was taken on a day, the administrator first says whether there was school at all.

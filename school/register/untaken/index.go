@@ -22,28 +22,16 @@ type Index struct {
 	events   store.EventFollower
 	firstSeq uint64 // The retention deletes the letters of old days without an event.
 	classes  map[uint64]map[attendance.Day]classDay
+	shared   map[uint64]bool // the classes with a day that isShared
 }
 
 // classDay is the state of one class on one day.
 type classDay struct {
-	sessions [attendance.MaxSessions]attendance.Turnout // an arrival may be missing from those of a settled day
+	isNotTaken [attendance.MaxSessions]bool // by session: a pupil has the letter Unknown
+	hadSchool  bool                         // a session has a roll call, or at least half of its pupils
+	isShared   bool                         // a pupil has another class, whose gate counts, too
 
 	minute attendance.Millis // in which it was judged; 0 if its sessions were over by then
-}
-
-// hadSchool reports whether a session has a roll call, or at least half of its pupils.
-func (d classDay) hadSchool() bool {
-	return slices.ContainsFunc(d.sessions[:], func(t attendance.Turnout) bool { return t.Called || t.IsAttended() })
-}
-
-func (d classDay) followsSchool() bool {
-	return slices.ContainsFunc(d.sessions[:], attendance.Turnout.FollowsSchool)
-}
-
-// isSettled reports whether further arrivals change nothing.
-func (d classDay) isSettled() bool {
-	isOpen := slices.ContainsFunc(d.sessions[:], func(t attendance.Turnout) bool { return !t.IsTaken() })
-	return !isOpen && slices.ContainsFunc(d.sessions[:], attendance.Turnout.IsRecorded)
 }
 
 // minuteOf returns the minute for which the letters of a day hold. Time changes only those of today and of the night
@@ -55,42 +43,8 @@ func minuteOf(tx *store.ReadTx, day attendance.Day, now attendance.Millis) atten
 	return now / minute
 }
 
-// read returns the state of a class on each day of a period. classes are those of the school on these days.
+// read returns the state of a class on each day of a period.
 func (x *Index) read(
-	tx *store.ReadTx, class uint64, classes []uint64, days attendance.Period, now attendance.Millis,
-) ([]classDay, error) {
-	all, err := x.readAlone(tx, class, days, now)
-	if err != nil || !slices.ContainsFunc(all, classDay.followsSchool) {
-		return all, err
-	}
-
-	others := make(map[uint64][]classDay)
-	for i := range all {
-		if !all[i].followsSchool() {
-			continue
-		}
-
-		is, err := attendance.IsSchoolNotTaken(classes, func(id uint64, n uint8) (t attendance.Turnout, err error) {
-			if others[id] == nil {
-				others[id], err = x.readAlone(tx, id, days, now)
-			}
-			if err != nil {
-				return t, err
-			}
-			return others[id][i].sessions[n-1], nil
-		})
-		if err != nil {
-			return nil, err
-		}
-		for j := range all[i].sessions {
-			all[i].sessions[j].SchoolNotTaken = is
-		}
-	}
-	return all, nil
-}
-
-// readAlone is read without SchoolNotTaken. So the index keeps nothing that depends on another class.
-func (x *Index) readAlone(
 	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis,
 ) ([]classDay, error) {
 	x.mu.Lock()
@@ -122,6 +76,9 @@ func (x *Index) readAlone(
 	all := make([]classDay, days.Len())
 	for i := range all {
 		all[i] = kept[days.Since+attendance.Day(i)]
+		if all[i].isShared {
+			x.shared[class] = true
+		}
 	}
 	return all, nil
 }
@@ -130,12 +87,54 @@ func (x *Index) readAlone(
 func judge(
 	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis, into map[attendance.Day]classDay,
 ) error {
-	all, err := tx.Turnouts(days, now).Of(class)
-	for i, sessions := range all {
-		day := days.Since + attendance.Day(i)
-		into[day] = classDay{sessions, minuteOf(tx, day, now)}
+	members, err := tx.MembersDuring(class, days)
+	if err != nil {
+		return err
 	}
-	return err
+	judged, err := tx.Turnouts(days, now).Letters(members)
+	if err != nil {
+		return err
+	}
+	calls, err := tx.RollCalls(class, days)
+	if err != nil {
+		return err
+	}
+
+	for day := days.Since; day < days.Until; day++ {
+		state := countDay(judged, class, day, int(day-days.Since))
+		isOfDay := func(f attendance.Fact) bool { return f.Days().Has(day) }
+		state.hadSchool = state.hadSchool || slices.ContainsFunc(calls, isOfDay)
+		state.minute = minuteOf(tx, day, now)
+		into[day] = state
+	}
+	return nil
+}
+
+// countDay returns the state of a day from the letters of a class's pupils. index is that of the day in the letters.
+func countDay(judged []store.Judged, class uint64, day attendance.Day, index int) (state classDay) {
+	var come, missing [attendance.MaxSessions]int
+	for i := range judged {
+		j := &judged[i]
+		if j.User.Role != attendance.Student || !j.Facts.InClass(day, class) {
+			continue
+		}
+		state.isShared = state.isShared || (len(j.Facts.Groups) > 1 && len(j.Facts.Classes(day)) > 1)
+
+		for session, code := range j.Letters[index] {
+			switch code {
+			case attendance.Present, attendance.Late:
+				come[session]++
+			case attendance.Absent, attendance.Unknown:
+				missing[session]++
+			}
+			state.isNotTaken[session] = state.isNotTaken[session] || code == attendance.Unknown
+		}
+	}
+
+	for session, n := range come {
+		state.hadSchool = state.hadSchool || (n > 0 && n >= missing[session])
+	}
+	return state
 }
 
 // follow forgets what the events up to a state may have changed. The caller holds x.mu.
@@ -148,7 +147,7 @@ func (x *Index) follow(tx *store.ReadTx) error {
 }
 
 func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
-	x.classes = make(map[uint64]map[attendance.Day]classDay)
+	x.classes, x.shared = make(map[uint64]map[attendance.Day]classDay), make(map[uint64]bool)
 	return tx.Meta().Seq, nil
 }
 
@@ -173,23 +172,28 @@ func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	if err != nil {
 		return err
 	}
+	days := effect.Days
+	if isArrival {
+		days.Since = day
+	}
 	for _, class := range classes {
-		days := effect.Days
-		if isArrival {
-			days.Since = day
-		}
-		if isArrival && x.classes[class][day].isSettled() {
-			days.Since = day + 1 // Its session may open before midnight.
-		}
+		x.forget(class, days)
+	}
+	for class := range x.shared {
 		x.forget(class, days)
 	}
 	return nil
 }
 
-// groupsOf returns the groups that an effect names, and those of its users.
+// groupsOf returns the groups of the people whom an effect concerns. The roll of a club changes the day of a class.
 func groupsOf(tx *store.ReadTx, effect attendance.Effect) ([]uint64, error) {
+	users, err := tx.UsersOf(effect)
+	if err != nil {
+		return nil, err
+	}
+
 	groups := slices.Clone(effect.Groups)
-	for _, user := range effect.Users {
+	for _, user := range users {
 		all, err := tx.MembershipsOf(user)
 		if err != nil {
 			return nil, err
@@ -200,13 +204,12 @@ func groupsOf(tx *store.ReadTx, effect attendance.Effect) ([]uint64, error) {
 			}
 		}
 	}
-	return groups, nil
+	return attendance.Union(groups, nil), nil
 }
 
 // dayOfArrival reports whether an event is one of the morning's arrivals, and returns its day.
 //
-// In a school without nights, an arrival that is accepted at once changes no earlier day. It also leaves its own day as
-// it is, once that is settled.
+// In a school without nights, an arrival that is accepted at once changes no earlier day.
 func dayOfArrival(tx *store.ReadTx, e attendance.Event) (day attendance.Day, ok bool, err error) {
 	tap, _ := e.Detail.(attendance.Tap)
 	if e.Type != attendance.TapAccepted || tap.Kind != attendance.In || tap.ProposedAt-tap.At >= minute {

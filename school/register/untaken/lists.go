@@ -27,11 +27,7 @@ func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, erro
 	if err != nil {
 		return nil, err
 	}
-	school, err := s.ClassesDuring(days)
-	if err != nil {
-		return nil, err
-	}
-	states, err := x.read(s.ReadTx, class.ID, school, days, s.Now())
+	states, err := x.read(s.ReadTx, class.ID, days, s.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -46,8 +42,8 @@ func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, erro
 }
 
 func (d classDay) appendSessions(all []Session, class attendance.Group, day attendance.Day) []Session {
-	for i, t := range d.sessions {
-		if t.IsNotTaken() {
+	for i, isNotTaken := range d.isNotTaken {
+		if isNotTaken {
 			all = append(all, Session{class, day, uint8(i + 1)})
 		}
 	}
@@ -126,10 +122,6 @@ func (x *Index) readSchool(s *access.Scope, days attendance.Period) ([]schoolDay
 	if err != nil {
 		return nil, err
 	}
-	school := make([]uint64, len(classes)) // A department adds no turnout, and may have been a class.
-	for i, g := range classes {
-		school[i] = g.ID
-	}
 	classes = slices.DeleteFunc(classes, func(g attendance.Group) bool { return g.Kind != attendance.Class })
 	grade.Sort(classes, func(g attendance.Group) string { return g.Name })
 
@@ -144,15 +136,15 @@ func (x *Index) readSchool(s *access.Scope, days attendance.Period) ([]schoolDay
 		}
 
 		for _, p := range open {
-			states, err := x.read(s.ReadTx, class.ID, school, p, s.Now())
+			states, err := x.read(s.ReadTx, class.ID, p, s.Now())
 			if err != nil {
 				return nil, err
 			}
 			for i, state := range states {
 				day := p.Since + attendance.Day(i)
 				sum := &all[day-days.Since]
-				sum.hadSchool = sum.hadSchool || state.hadSchool()
-				if sum.sessions == nil && slices.ContainsFunc(state.sessions[:], attendance.Turnout.IsNotTaken) {
+				sum.hadSchool = sum.hadSchool || state.hadSchool
+				if sum.sessions == nil && slices.Contains(state.isNotTaken[:], true) {
 					sum.sessions = make([]Session, 0, len(classes)) // A day without power has all classes.
 				}
 				sum.sessions = state.appendSessions(sum.sessions, class, day)

@@ -12,8 +12,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// draftsSeen exists once an administrator has dismissed the old drafts.
-var draftsSeen = items.Plain[bool]("old-drafts-seen")
+var newRules = items.Plain[bool](attendance.NewRulesItem)
+
+// HasNewRules reports whether an upgrade has changed the rules of the school's letters, and that is not confirmed yet.
+func HasNewRules(tx *store.ReadTx) bool { return tx.ItemVersion(newRules.Name()) != 0 }
+
+// ConfirmNewRules ends the notice for all administrators. The caller must be one.
+func ConfirmNewRules(ctx context.Context, c *access.Caller) error {
+	_, err := items.For(c).Write(ctx, newRules.Delete())
+	return err
+}
 
 // OldDrafts finds the sheets that an upgrade may have turned into drafts: their last revision has no edition, and other
 // letters. A revision does not show whether a rule or a late entry has changed them, so both count.
@@ -26,13 +34,8 @@ type OldDrafts struct {
 	settled map[uint64]bool // by id of the revision: it has equalled its sheet
 }
 
-// Read returns the sheets in the order of their revisions, or none after DismissOldDrafts. The caller must be an
-// administrator.
+// Read returns the sheets in the order of their revisions. The caller must be an administrator.
 func (d *OldDrafts) Read(ctx context.Context, s *access.Scope) (drafts []Sheet, err error) {
-	if s.ItemVersion(draftsSeen.Name()) != 0 {
-		return nil, nil
-	}
-
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if epoch := s.Meta().Epoch; d.epoch != epoch { // A restore gives ids out again.
@@ -72,14 +75,4 @@ func lastRevisions(tx *store.ReadTx) []uint64 {
 		last[store.FactRow{Group: row.Group, Until: row.Until}] = row.ID
 	}
 	return slices.Sorted(maps.Values(last))
-}
-
-// DismissOldDrafts ends the notice for all administrators. The caller must be one.
-func DismissOldDrafts(ctx context.Context, c *access.Caller) error {
-	put, err := draftsSeen.Put(true)
-	if err != nil {
-		return err
-	}
-	_, err = items.For(c).Write(ctx, put)
-	return err
 }

@@ -102,7 +102,7 @@ func (s story) pass(day attendance.Day) {
 			letters = "_H"
 		}
 		for i, letter := range letters {
-			if !strings.ContainsRune("A?_", letter) {
+			if !strings.ContainsRune("?_", letter) {
 				s.Put(attendance.Correction{
 					UserID: id, Day: day, Session: uint8(i + 1), Code: codes[letter], Reason: "x",
 				})

@@ -13,7 +13,7 @@ type Kind uint8
 
 // The kinds, in the order of a sheet.
 const (
-	Uncounted Kind = iota // a day off, or one whose letter is open or unknown
+	Uncounted Kind = iota // a day off, or one whose letter is open
 	Present
 	Late
 	Sick
@@ -22,10 +22,11 @@ const (
 	OfficialTravel // dinas luar; its letter is D
 	OnDuty
 	Absent
+	NotTaken // it is no work day, and no absence
 )
 
 var kindNames = [...]string{
-	"", "present", "late", "sick", "excused", "annual_leave", "official_travel", "on_duty", "absent",
+	"", "present", "late", "sick", "excused", "annual_leave", "official_travel", "on_duty", "absent", "not_taken",
 }
 
 // String returns the name used in the API; "" for Uncounted.
@@ -61,8 +62,9 @@ func (s Session) IsDoubtful() bool { return len(s.Inferred)+len(s.Uncounted) > 0
 // Day is one date of a sheet. It has no sessions if it belongs to another sheet, or the caller may not see it.
 type Day struct {
 	Date     attendance.Day
+	Groups   []uint64 // of the person on that date
 	Sessions []Session
-	InDoubt  bool // it has an uncorrected A, and is not taken for the whole school
+	InDoubt  bool // an older release has signed an A, although no gate had worked
 }
 
 // Letters returns the letters as the recap has them.
@@ -96,7 +98,7 @@ func (d Day) Totals() (t Totals) {
 
 // Totals are the sums of some days.
 type Totals struct {
-	Days                [Absent + 1]attendance.Halves // by Kind
+	Days                [NotTaken + 1]attendance.Halves // by Kind
 	Late, Early, Worked attendance.Minute
 	WorkedOnDaysOff     attendance.Minute // a part of Worked
 	Break               attendance.Minute // deducted from Worked
@@ -106,10 +108,18 @@ type Totals struct {
 
 // WorkDays returns the days whose letter is decided.
 func (t Totals) WorkDays() (sum attendance.Halves) {
-	for _, days := range t.Days[Present:] {
+	for _, days := range t.Days[Present:NotTaken] {
 		sum += days
 	}
 	return sum
+}
+
+// lastKind returns the last kind that a sheet lists. NotTaken is listed only if it occurs.
+func (t Totals) lastKind() Kind {
+	if t.Days[NotTaken] > 0 {
+		return NotTaken
+	}
+	return Absent
 }
 
 func (t *Totals) add(other Totals) {
@@ -134,7 +144,7 @@ func (t Totals) minutes() attendance.WorkMinutes {
 func dayOf(f attendance.Facts, verdict attendance.Verdict, date attendance.Day, now attendance.Millis) Day {
 	today, _ := f.Zone.Day(now)
 	letters := recap.LettersOf(verdict, date > today)
-	d := Day{Date: date}
+	d := Day{Date: date, Groups: f.GroupsOn(date)}
 	for i, work := range attendance.Worked(f, date, now) {
 		var s Session
 		if i < len(verdict.Marks) && date <= today {

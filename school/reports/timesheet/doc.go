@@ -6,7 +6,8 @@
 // # Invariants
 //
 //   - The letters are those of the recap: both come from [store.Turnouts], and a day after today has none.
-//   - Time is counted only between an arrival and a departure; see [attendance.Worked].
+//   - Time is counted only between an arrival and a departure; see [attendance.Worked]. A teacher who has only saved a
+//     roll or a lesson is present without hours.
 //   - Each check-in that no correction discards is on a sheet, or lies within a stay.
 //   - A sheet names a revision only if its letters, and its minutes if that has any, equal the stored ones.
 //   - Only the principal's duty widens a teacher's rights. A sheet that lacks days for that reason has no signatures.
@@ -15,8 +16,6 @@
 //
 //   - A sheet may infer the direction of a check-in, and marks it then. Its times and its minutes early can thus
 //     differ from those of the person's day.
-//   - The staff keeps its A on a day that is not taken for the whole school, since it may work while the pupils are
-//     away. A sheet names such a day.
 //   - A revision has each person's sums of minutes, and no times of day. One from below [attendance.MinutesLevel] has
 //     only letters, and its sheets say that their minutes are computed.
 //   - A sheet shows the kind of leave, and never the text of a note.

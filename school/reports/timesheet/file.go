@@ -19,7 +19,7 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 	l := r.layoutOf(r.Sheets, r.Totals, r.View, lang)
 	t.Warning = recap.Warning(missing, lang)
 	t.Notes = []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")}
-	t.Notes = slices.Concat(t.Notes, l.daysInDoubt(r.Sheets...), NotesOnMinutes(lang, r.Sheets...))
+	t.Notes = append(t.Notes, Reservations(lang, r.Sheets...)...)
 
 	t.Columns, t.Len = l.person(), len(l.rows)
 	add := func(columns ...sheet.Column) { t.Columns = append(t.Columns, columns...) }
@@ -28,7 +28,7 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 		add(l.times()...)
 		add(l.remarks())
 	}
-	add(l.sums()...)
+	add(l.sums(Absent)...)
 	add(
 		l.sum("summed", l.label("worked_off"), func(t Totals) sheet.Cell { return duration(t.WorkedOnDaysOff) }),
 		l.sum("summed", l.label("worked_minutes"), func(t Totals) sheet.Cell { return l.number(float64(t.Worked)) }),
@@ -50,6 +50,9 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 			}
 			return l.Text("sheet.staff.computed")
 		}))
+	}
+	if r.Totals.Days[NotTaken] > 0 { // Programs read the file, so a new column comes last.
+		add(l.days(l.Text("sheet.column.not_taken"), NotTaken))
 	}
 	return t
 }

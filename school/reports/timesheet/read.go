@@ -42,6 +42,7 @@ type Sheet struct {
 type Status struct {
 	Revision    uint32 // the last one of a closed month; 0 for an open one
 	Fingerprint string // of that revision; "" if the figures have changed since
+	Edition     uint32 // of that revision; see attendance.Closing
 	IsPartial   bool   // the sheet lacks days that the caller may not see
 
 	// Only the sheet of a person has these.
@@ -51,6 +52,14 @@ type Status struct {
 
 // HasChanged reports whether the month is closed, and the figures differ from its last revision.
 func (s Status) HasChanged() bool { return s.Revision != 0 && s.Fingerprint == "" }
+
+// edition returns that of the rules which have decided the letters.
+func (s Status) edition() uint32 {
+	if s.Fingerprint == "" {
+		return attendance.Level
+	}
+	return s.Edition
+}
 
 var (
 	errTooLarge     = problem.New(problem.CodeManyDays, "Select one department, or fewer days.")
@@ -174,11 +183,11 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 				return s, err
 			}
 			day = dayOf(facts, verdict, date, now)
+			if day.InDoubt, err = r.isInDoubt(&facts, day); err != nil {
+				return s, err
+			}
 		case belongs && facts.IsMember(date) && len(facts.Sessions(date)) > 0:
 			s.IsPartial = true
-		}
-		if day.InDoubt, err = r.isInDoubt(day); err != nil {
-			return s, err
 		}
 		s.Days = append(s.Days, day)
 		s.Totals.add(day.Totals())
@@ -187,13 +196,23 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 	return s, err
 }
 
-// isInDoubt returns Day.InDoubt. Without a gate, the pupils' records say nothing about those of the staff.
-func (r reader) isInDoubt(d Day) (bool, error) {
-	isBare := func(s Session) bool { return s.Kind == Absent && s.Flags&attendance.Corrected == 0 }
-	if !slices.ContainsFunc(d.Sessions, isBare) || !checklist.HasGate(r.ReadTx) {
+// isInDoubt returns Day.InDoubt.
+func (r reader) isInDoubt(f *attendance.Facts, d Day) (bool, error) {
+	i := slices.IndexFunc(d.Sessions, func(s Session) bool { return s.Kind == Absent })
+	if i < 0 || !checklist.HasGate(r.ReadTx) {
 		return false, nil
 	}
-	return r.turnouts.IsSchoolNotTaken(d.Date)
+	a := f.Absence(d.Date, uint8(i+1))
+	if a.IsStated {
+		return false, nil
+	}
+
+	classes, err := r.ClassesDuring(d.Date.Only())
+	if err != nil || len(classes) == 0 {
+		return false, err
+	}
+	worked, err := r.turnouts.GateWorked(a)
+	return !worked, err
 }
 
 // describeGroups sets the groups of a sheet, and its status among their closed months.
@@ -242,7 +261,7 @@ func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.Facts) S
 		}
 	}
 
-	status := Status{Revision: last.Revision, IsComputed: !last.HasMinutes}
+	status := Status{Revision: last.Revision, Edition: last.Edition, IsComputed: !last.HasMinutes}
 	stored, isListed := last.Line(s.ID)
 	if isListed && last.HasMinutes {
 		status.Signed = &stored.Minutes
@@ -267,7 +286,7 @@ func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 	report.Name, report.Heads, report.Revision = s.Name, s.Teachers, uint32(len(s.Revisions))
 	report.IsPartial = report.IsPartial || s.IsPartial
 	if x, ok := s.Closing(); ok {
-		report.Fingerprint = x.Fingerprint()
+		report.Fingerprint, report.Edition = x.Fingerprint(), x.Edition
 	}
 	return nil
 }

@@ -105,13 +105,17 @@ func (l layout) minutes() []sheet.Column {
 	}
 }
 
-// sums returns the columns that count days, minutes and missing check-outs.
-func (l layout) sums() []sheet.Column {
+// days returns the column that counts the days of a kind.
+func (l layout) days(title string, k Kind) sheet.Column {
+	return l.sum("days", title, func(t Totals) sheet.Cell { return l.number(t.Days[k].Days()) })
+}
+
+// sums returns the columns that count the days of each kind up to last, minutes and missing check-outs.
+func (l layout) sums(last Kind) []sheet.Column {
 	workDays := func(t Totals) sheet.Cell { return l.number(t.WorkDays().Days()) }
 	all := []sheet.Column{l.sum("days", l.label("work_days"), workDays)}
-	for k := Present; k <= Absent; k++ {
-		title := l.Text("sheet.staff.short." + k.String())
-		all = append(all, l.sum("days", title, func(t Totals) sheet.Cell { return l.number(t.Days[k].Days()) }))
+	for k := Present; k <= last; k++ {
+		all = append(all, l.days(l.Text("sheet.staff.short."+k.String()), k))
 	}
 	all = append(all, l.minutes()...)
 	noCheckOuts := func(t Totals) sheet.Cell { return l.number(float64(t.NoCheckOuts)) }
@@ -178,7 +182,8 @@ func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 	all = append(all, l.remarksOnTimes(date, s)...)
 	add(s.Break > 0, l.Text("sheet.staff.break", duration(s.Break).Text))
 	add(s.NoCheckOut, l.Text("flag.no_check_out"))
-	add(s.ArrivedAt == 0 && s.LeftAt != 0, l.Text("sheet.staff.no_check_in"))
+	isTicked := (s.Kind == Present || s.Kind == Late) && s.Flags&attendance.Corrected == 0
+	add(s.ArrivedAt == 0 && (s.LeftAt != 0 || isTicked), l.Text("sheet.staff.no_check_in"))
 	add(s.Running, l.Text("sheet.staff.running"))
 	add(s.Flags&attendance.Corrected != 0, l.Text("flag.corrected"))
 	add(s.Flags&attendance.ClaimPending != 0, l.Text("flag.claim_pending"))
@@ -246,7 +251,7 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	l := r.layoutOf([]Sheet{s}, s.Totals, DaysView, lang)
 	t := sheet.Table{
 		Title: l.Text("sheet.staff.title"), Name: s.Name, Period: r.Period(lang), School: r.School,
-		Status: l.status(s.Status), About: strings.Join(s.Groups, ", "), Len: len(l.rows),
+		Status: l.status(s.Status), About: strings.Join(s.Groups, ", "), Len: len(l.rows), Edition: s.edition(),
 		Notes: []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")}, Signatures: r.signaturesOf(s, l),
 	}
 	if s.NIP != "" {
@@ -265,13 +270,23 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	if s.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful"))
 	}
-	t.Notes = slices.Concat(t.Notes, l.daysInDoubt(s), NotesOnMinutes(lang, s))
+	t.Notes = append(t.Notes, Reservations(lang, s)...)
 	return t
 }
 
-// NotesOnMinutes returns the notes about minutes that are not those of a revision: because that has none, or has
-// others.
-func NotesOnMinutes(l sheet.Language, sheets ...Sheet) (notes []string) {
+// Reservations returns the notes that qualify the figures of some sheets. They name the days that are not taken, and
+// minutes that are not those of a revision: because that has none, or has others.
+func Reservations(l sheet.Language, sheets ...Sheet) (notes []string) {
+	var unknown recap.NotTaken
+	for _, s := range sheets {
+		for _, d := range s.Days {
+			unknown.Add(d.Date, d.Letters())
+		}
+	}
+	if len(unknown) > 0 {
+		notes = append(notes, unknown.Note(l))
+	}
+
 	if slices.ContainsFunc(sheets, func(s Sheet) bool { return s.IsComputed }) {
 		notes = append(notes, l.Text("sheet.staff.computed"))
 	}
@@ -282,28 +297,6 @@ func NotesOnMinutes(l sheet.Language, sheets ...Sheet) (notes []string) {
 		}
 	}
 	return notes
-}
-
-// DaysInDoubt returns the note of the summary that names the days with Day.InDoubt; none without such days.
-func (r Report) DaysInDoubt(lang sheet.Language) []string {
-	return layout{Language: lang}.daysInDoubt(r.Sheets...)
-}
-
-// daysInDoubt returns the note that names the days of some sheets with Day.InDoubt; none without such days.
-func (l layout) daysInDoubt(sheets ...Sheet) []string {
-	var days recap.NotTaken
-	for _, s := range sheets {
-		for _, d := range s.Days {
-			if d.InDoubt {
-				days.Add(d.Date, attendance.Letters{attendance.Unknown})
-			}
-		}
-	}
-
-	if len(days) == 0 {
-		return nil
-	}
-	return []string{l.Text("sheet.staff.in_doubt_on", days.Dates(l.Language))}
 }
 
 // date returns a short date such as Mon 23. Unless the sheet has one month, that is Mon 23/11.
@@ -318,7 +311,7 @@ func (l layout) date(d attendance.Day) string {
 // daysOf returns the days of each kind as a line.
 func (l layout) daysOf(t Totals) string {
 	parts := []string{l.label("work_days") + " " + l.Decimal(t.WorkDays().Days())}
-	for k := Present; k <= Absent; k++ {
+	for k := Present; k <= t.lastKind(); k++ {
 		parts = append(parts, l.kind(k)+" "+l.Decimal(t.Days[k].Days()))
 	}
 	if t.WorkedOnDaysOff != 0 {
@@ -364,13 +357,14 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 	l := r.layoutOf(r.Sheets, r.Totals, TotalsView, lang)
 	t := sheet.Table{
 		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: r.Period(lang), School: r.School,
-		Columns: slices.Concat([]sheet.Column{sheet.RowNumbers(lang)}, l.person(), l.sums()), Len: len(l.rows),
+		Columns: slices.Concat([]sheet.Column{sheet.RowNumbers(lang)}, l.person(), l.sums(r.Totals.lastKind())),
+		Len:     len(l.rows), Edition: r.edition(),
 		Notes: []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")},
 	}
 	if r.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful_of", r.doubtfulNames()))
 	}
-	t.Notes = slices.Concat(t.Notes, l.daysInDoubt(r.Sheets...), NotesOnMinutes(lang, r.Sheets...))
+	t.Notes = append(t.Notes, Reservations(lang, r.Sheets...)...)
 	if r.GroupID != 0 || r.IsPartial {
 		t.Status = l.status(r.Status)
 	}

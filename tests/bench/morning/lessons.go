@@ -13,10 +13,12 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// lessonsOf returns four lessons for each class, in which the sick and the absent pupils are missing.
+// lessonsOf returns four lessons for each class, in which the sick and the absent pupils are missing. Each stores
+// its misses, as a lesson does whose teacher has changed a row.
 func (s *school) lessonsOf(day attendance.Day) (all []attendance.Body) {
 	for class := uint64(1); class <= uint64(s.classes()); class++ {
 		l := attendance.Lesson{Title: "Matematika", Topic: "Persamaan linear", State: attendance.LessonHeld}
+		l.HasPeriods = true
 		l.Present = slices.DeleteFunc(s.members(class, day), func(id uint64) bool {
 			return isSick(id, day) || isAbsent(id, day)
 		})
@@ -25,6 +27,12 @@ func (s *school) lessonsOf(day attendance.Day) (all []attendance.Body) {
 		for from := attendance.Minute(7 * 60); from < 13*60; from += 90 {
 			teacher := s.teacherID(int(class))
 			l.Slot = attendance.Slot{GroupID: class, TeacherID: teacher, Day: day, From: from, Until: from + 90}
+			l.First, l.Last = l.Last+1, l.Last+1
+			look := attendance.Look{Session: attendance.DatedSession{Day: day, Number: 1}, At: s.zone.At(day, from+15)}
+			l.Observations.Added = nil
+			for _, id := range l.Missing {
+				l.Observations.Added = append(l.Observations.Added, look.Observation(id, class, attendance.Absent))
+			}
 			all = append(all, attendance.PutFact{Content: l})
 		}
 	}

@@ -56,7 +56,27 @@ var exceptions = []exception{
 	{"0.2.0", storage, maskedInEvent, eventsOpenedTheGate},
 	{"0.3.0", programs, maskedInEvent, eventsOpenedTheGate},
 	{"0.3.0", storage, maskedInEvent, eventsOpenedTheGate},
+
+	{"0.4.0", programs, sampleDay + `a sick note after a roll: \.value was HHHHHH, is SHHHHH$`, tickBeatNote},
+	{"0.4.0", programs, sampleDay + `cards of half .*: \.value was HHTAAA, is HHTHAA$`, lessonsGaveNoLetter},
+	{"0.4.0", programs, sampleDay + `one card and a lesson: \.value was H\?{5}, is HHHHAA$`, lessonsGaveNoLetter},
+	{"0.4.0", programs, `^(\w+ month: lesson of day 6|list lessons): \S+\.unsure is gone$`, lessonsGaveNoLetter},
+	{"0.4.0", programs, `^recap of the classroom: \S+\.not_taken had 2[23] items, has 2[12]$`, lessonsGaveNoLetter},
+	{"0.4.0", programs, `^read /at-risk\?\S+: \.items\[\]\.(name|user_id|reasons) `, lessonsGaveNoLetter},
+	{"0.4.0", programs, `^letters under a wrong clock: \.value was TTTTAA, is TTTT\?\?$`, absentWithoutAGate},
+	{"0.4.0", programs, `^letters of 1: \S+\.flags had 0 items, has 1$`, absentWithoutAGate},
+	{"0.4.0", storage, newFlagInStoredDay, absentWithoutAGate},
+	{"0.4.0", storage, `: open month: letters of cards of half .* were HHTAAA, are HHT\?{3}$`, absentWithoutAGate},
+	{"0.4.0", storage, `table attendance_days: absent\.not_taken was 0, is 1$`, absentWithoutAGate},
 }
+
+// The one rule of letters. sampleDay begins a finding about a day that each program has entered for itself.
+const (
+	tickBeatNote        = "a sick note changed nothing after All present"
+	lessonsGaveNoLetter = "a pupil who was ticked or missed in a lesson kept her A or her ?"
+	absentWithoutAGate  = "pupils and staff had A although no gate had worked, and no teacher had missed them"
+	sampleDay           = `^(last month:|open month:|signed) letters of `
+)
 
 const (
 	eventsOpenedTheGate = "events had whole cards and PINs, which open the gate"

@@ -6,7 +6,8 @@
 // The released program and the current one each live through the same story of a school, and their responses are
 // compared. Then the current program restores the backup of the release, and starts on its data directories.
 // Beside that, a school that was set up in the browser is upgraded, and is restored from its nightly backup.
-// Differences fail the test unless they are in the list of exceptions. A closed month has none.
+// Differences fail the test unless they are in the list of exceptions. A closed month has none, and
+// the letters of an open one may differ only in A and ?.
 // HADIR_UPGRADE_FROM chooses the releases.
 //
 // The story is the client that was written against the releases. It uses no type of the server, and it only grows:
@@ -189,6 +190,7 @@ func (g *guard) compareRestored(node *site) {
 	}
 	awaitUpkeep(node)
 	g.compareReads("restore", node, afterRestore(s.stored.reads))
+	g.compareOpenMonth("restore", node)
 	g.compareAccess("restore", node, s.device)
 	g.compareScript("restore", node, http.StatusUnauthorized)
 	g.compareFamilies("restore", node)
@@ -207,6 +209,7 @@ func (g *guard) upgrade() {
 	g.compareQueued("upgrade", s.site)
 	awaitUpkeep(s.site)
 	g.compareReads("upgrade", s.site, s.stored.reads)
+	g.compareOpenMonth("upgrade", s.site)
 	g.comparePages()
 	g.compareStream()
 	g.compareScreens()

@@ -198,9 +198,11 @@ func (s *school) job(label, line string, body any) response {
 func (s *school) date(days int) string { return s.now().AddDate(0, 0, days).Format(time.DateOnly) }
 
 // lastMonth returns a date in the previous month.
-func (s *school) lastMonth(day int) string {
-	year, month, _ := s.now().Date()
-	return time.Date(year, month-1, day, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+func (s *school) lastMonth(day int) string { return monthsBefore(s.now(), 1, day) }
+
+// monthsBefore returns a date in the month that lies some months before a time.
+func monthsBefore(at time.Time, months time.Month, day int) string {
+	return time.Date(at.Year(), at.Month()-months, day, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 }
 
 func (s *school) ago(d time.Duration) string { return s.now().Add(-d).UTC().Format(time.RFC3339) }

@@ -183,10 +183,32 @@ func (g *guard) compareTables(when string) {
 			rows, payloads := g.splitPayloads(was.rows)
 			_, currentPayloads := g.splitPayloads(current[name].rows)
 			g.addAll(storage, when+": "+where, changed(payloads, currentPayloads, "", everything))
-			if lost := lostRows(rows, current[name].rows); lost > 0 {
+			if name == "attendance_days" {
+				g.compareDays(when+": "+where, was.rows, current[name].rows)
+			} else if lost := lostRows(rows, current[name].rows); lost > 0 {
 				g.add(storage, "%s: %s: %d of %d rows are changed or gone", when, where, lost, len(was.rows))
 			}
 		}
+	}
+}
+
+// compareDays compares the rows of attendance_days, so that a finding names the column. Those of the last month are
+// signed, except for the department of the teacher.
+func (g *guard) compareDays(where string, old, current []object) {
+	key := func(row object) string { return fmt.Sprint(row["user_id"], " ", row["date"], " ", row["session"]) }
+	byKey := map[string]object{}
+	for _, row := range current {
+		byKey[key(row)] = row
+	}
+
+	signed := monthsBefore(g.school.stored.at, 1, 1)[:len("2006-01")]
+	for _, was := range old {
+		promise, is := storage, byKey[key(was)]
+		isStaff := text(was, "user_id") == fmt.Sprint(teacher)
+		if strings.HasPrefix(text(was, "date"), signed) && !isStaff {
+			promise = signatures
+		}
+		g.addAll(promise, where, changed(was, is, text(was, "code"), everything))
 	}
 }
 

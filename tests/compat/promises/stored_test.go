@@ -17,6 +17,7 @@ import (
 
 // stored is what a school has at the end of the story.
 type stored struct {
+	at       time.Time      // the clock of the site moves on afterwards
 	reads    map[string]any // by path
 	events   []any
 	settings object
@@ -34,6 +35,7 @@ type stored struct {
 
 // store reads everything that must survive an upgrade, and takes a backup.
 func (s *school) store() {
+	s.stored.at = s.now()
 	s.noteEvents()
 	s.used["GET /logs"] = true
 	for _, record := range list(s.read(nil, "/attendances"), "items") {

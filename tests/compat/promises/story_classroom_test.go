@@ -38,8 +38,8 @@ func (s *school) foundClassroom() {
 		object{"name": "Office", "kind": "department", "members": []int{c.clerk}}).id()
 }
 
-// teach lives through this morning and the last month of the classroom. It must precede the other check-ins of today,
-// which the shift would move, too.
+// teach lives through this morning and the last two months of the classroom. It must precede the other check-ins of
+// today, which the shift would move, too.
 func (s *school) teach() {
 	if !since(s.release, "0.4.0") {
 		return
@@ -57,10 +57,21 @@ func (s *school) teach() {
 	s.shiftMorning()
 	s.ringBells()
 	s.holdLesson()
+	s.enterOpenMonth()
 	s.signRecap()
 	s.signTimesheet()
 	s.keepJournal()
 	s.replaceSecrets()
+}
+
+// enterOpenMonth enters the sample days in a month that stays open.
+func (s *school) enterOpenMonth() {
+	body := object{"name": "Earlier hours", "since": s.openMonth(1), "week": week("07:00")}
+	s.do("earlier hours of the classroom", "POST /assignments", object{
+		"to": "group", "group_id": s.room.id, "schedule_id": s.do("earlier hours", "POST /schedules", body).id(),
+		"since": s.openMonth(1), "until": s.openMonth(len(sampleDays) + 1),
+	})
+	s.enterSampleDays("open month", s.openMonth)
 }
 
 var shiftOffer = regexp.MustCompile(`name="offer" value="([^"]+)"`)
@@ -72,7 +83,7 @@ func (s *school) shiftMorning() {
 		s.do(fmt.Sprint("check-in under a wrong clock ", n), "POST /checkins",
 			object{"type": "in", "user_id": id}, as(s.device))
 	}
-	s.expect("letters under a wrong clock", s.lettersOn(s.date(0)), "TTTTAA")
+	s.expect("letters under a wrong clock", s.lettersOf(s.room.id, s.date(0)), "TTTTAA")
 
 	admin := s.browsers["admin"]
 	s.submit("/admin/clock/suggest", admin,
@@ -97,7 +108,7 @@ func (s *school) shiftMorning() {
 
 	withdrawn := slices.DeleteFunc(events, func(e any) bool { return text(e, "type") != "attendance.withdrawn" })
 	s.expect("records that a shift withdraws", fmt.Sprint(len(withdrawn)), "4")
-	s.expect("letters of a shifted morning", s.lettersOn(s.date(0)), "HHHHAA")
+	s.expect("letters of a shifted morning", s.lettersOf(s.room.id, s.date(0)), "HHHHAA")
 
 	records := fmt.Sprint("/attendances?user_id=", s.room.pupils[0])
 	var times []string
@@ -191,11 +202,11 @@ var letterOf = map[string]string{
 	"present": "H", "late": "T", "sick": "S", "excused": "I", "on_duty": "D", "absent": "A", "skipped": "B",
 }
 
-// lettersOn returns a letter for each pupil of the classroom, from the recap of a date's month.
-func (s *school) lettersOn(date string) (letters string) {
+// lettersOf returns a letter for each pupil of a class, from the recap of a date's month.
+func (s *site) lettersOf(class int, date string) (letters string) {
 	at, err := time.Parse(time.DateOnly, date)
 	must(s.t, err)
-	sheets := list(s.read(nil, fmt.Sprintf("/recap?group_id=%d&month=%.7s", s.room.id, date)), "items")
+	sheets := list(s.read(nil, fmt.Sprintf("/recap?group_id=%d&month=%.7s", class, date)), "items")
 	for _, row := range list(sheets[0], "rows") {
 		if slices.ContainsFunc(list(row, "not_taken"), func(v any) bool { return text(v, "date") == date }) {
 			letters += "?"

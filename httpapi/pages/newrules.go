@@ -12,8 +12,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readOldDrafts names the closed months that are drafts after an upgrade, each with its groups.
-func (s *Site) readOldDrafts(r *request, tx *access.Scope, d *ui.AdminHome) error {
+// readNewRules reads the notice after an upgrade. It names the closed months that are drafts now, each with its groups.
+func (s *Site) readNewRules(r *request, tx *access.Scope, d *ui.AdminHome) error {
+	d.HasNewRules = recap.HasNewRules(tx.ReadTx)
+	if !d.HasNewRules {
+		return nil
+	}
+
 	drafts, err := s.oldDrafts.Read(r.Context(), tx)
 	if err != nil {
 		return err
@@ -33,6 +38,6 @@ func (s *Site) readOldDrafts(r *request, tx *access.Scope, d *ui.AdminHome) erro
 	return nil
 }
 
-func dismissOldDrafts(r *request, _ *form, _ *ui.AdminHome) (next, error) {
-	return done(adminPath, "changed"), recap.DismissOldDrafts(r.Context(), r.Caller)
+func confirmNewRules(r *request, _ *form, _ *ui.AdminHome) (next, error) {
+	return done(adminPath, "changed"), recap.ConfirmNewRules(r.Context(), r.Caller)
 }

@@ -1,0 +1,148 @@
+package attendance
+
+import "slices"
+
+// Look is the moment about which a roll or a lesson speaks, for one person. The forms of both follow from it: which
+// rows begin ticked, which of them "all present" ticks, and what a row stores.
+type Look struct {
+	Session    DatedSession
+	At         Millis // see [Observation.At]
+	Afterwards bool
+
+	// leaveAt is the time at which leave counts. For an entry from paper it is the middle of the hours, because leave
+	// that begins at their end explains nothing.
+	leaveAt Millis
+}
+
+// LookAtRoll returns the look of a roll that is saved now. The person must have the session.
+func (f *Facts) LookAtRoll(s DatedSession, now Millis) Look {
+	return f.look(s, interval{s.Start, s.End}, now)
+}
+
+// LookAtLesson returns the look of a lesson that is saved now, and reports whether the lesson is during a session. A
+// lesson from 08:45 that is saved at 08:35 is about 08:45.
+func (f *Facts) LookAtLesson(slot Slot, now Millis) (Look, bool) {
+	s, isDuring := f.SessionOf(slot)
+	if !isDuring {
+		return Look{}, false
+	}
+	hours := slot.within(s.Day)
+	hours.until = min(hours.until, s.End)
+	return f.look(s, hours, max(now, f.Zone.At(s.Day, hours.from))), true
+}
+
+func (f *Facts) look(s DatedSession, hours interval, now Millis) Look {
+	from, until := f.Zone.At(s.Day, hours.from), f.Zone.At(s.Day, hours.until)
+	if now < until {
+		return Look{Session: s, At: now, leaveAt: max(now, from)}
+	}
+	return Look{Session: s, At: until, Afterwards: true, leaveAt: (from + until) / 2}
+}
+
+// Observation returns what a teacher of a group has seen of a user.
+func (l Look) Observation(user, group uint64, saw Code) Observation {
+	return Observation{
+		UserID: user, Day: l.Session.Day, Session: l.Session.Number, Saw: saw, At: l.At, Afterwards: l.Afterwards,
+		GroupID: group,
+	}
+}
+
+// Expectation is what is known about a person before the teacher answers.
+type Expectation uint8
+
+// The expectations.
+const (
+	ExpectUnknown Expectation = iota // Only such a row is ticked by "all present".
+	ExpectInside                     // The row begins ticked, and its tick is no news.
+	ExpectAway                       // by leave, a request, a correction, a check-out or a miss
+)
+
+// Expect returns what is known about the person at a look. Like the evacuation list, it asks [Facts.Presence].
+func (f *Facts) Expect(l Look) Expectation {
+	s, then := l.Session, f.until(l.At)
+	j, i := newSessionJudge(&then, s)
+	seen, _ := j.admitClaims(nil)
+	steps := j.sequence(seen, nil)
+	leave, at := f.Leave(s), j.minute(l.leaveAt)
+	m, corrected := j.mark(i, steps), j.near[i].fix.Code
+	if corrected > Late {
+		return ExpectAway
+	}
+
+	if corrected != 0 || j.firstSeen(i, &leave, m.ArrivedAt) != 0 {
+		if p := then.Presence(s.Day, l.leaveAt); (p.AtSchool || p.MayHaveLeft) && !p.OnLeave {
+			return ExpectInside
+		}
+		return ExpectAway
+	}
+
+	isMissed := slices.ContainsFunc(j.observed(i), func(o Observed) bool { return j.isMiss(o, &leave) })
+	hasLeft := slices.ContainsFunc(steps, func(x step) bool { return x.of.has(i) })
+	notes := slices.Concat(f.notesOf(s, Approved), f.notesOf(s, Requested))
+	if isMissed || hasLeft || leave.excusesAll || covering(notes, interval{at, at + 1}) != nil {
+		return ExpectAway
+	}
+	return ExpectUnknown
+}
+
+// Confirms reports whether a miss at a look is news although the person was missed before: it is the first from
+// "absent from" on, and so ends the doubts about check-ins that are on their way.
+func (f *Facts) Confirms(l Look) bool {
+	s, leave := l.Session, f.Leave(l.Session)
+	if l.At < f.Zone.At(s.Day, leave.AbsentFrom()) || Judge(*f, s.Day, l.At).Marks[s.Number-1].Code != Absent {
+		return false
+	}
+	a := f.Absence(s.Day, s.Number)
+	return a.IsStated && !a.IsConfirmed
+}
+
+// until returns the facts without the check-ins and the observations after a time.
+func (f *Facts) until(t Millis) Facts {
+	then := *f
+	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x Sighting) bool { return x.At > t })
+	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c Claim) bool { return c.At > t })
+	then.Observations = slices.DeleteFunc(slices.Clone(f.Observations), func(o Observed) bool { return o.At > t })
+	return then
+}
+
+// AtWork returns the observation of a teacher who saves a roll or a lesson at school. ok is false if she was seen
+// already, or is outside her own session.
+func (f *Facts) AtWork(user uint64, now Millis) (o Observation, ok bool) {
+	s := f.Running(now)
+	if s.Number == 0 || !f.IsMember(s.Day) || now < f.Zone.At(s.Day, s.Start+s.Opens) {
+		return o, false
+	}
+
+	l := f.LookAtRoll(s, now)
+	isTicked := slices.ContainsFunc(f.Observations.In(s.Day, s.Number), Observed.IsTick)
+	hasCome := Judge(*f, s.Day, now).Marks[s.Number-1].ArrivedAt != 0
+	return l.Observation(user, 0, Present), !l.Afterwards && !isTicked && !hasCome
+}
+
+// Rows counts the rows of a roll or a lesson, for the guards of their form.
+type Rows struct {
+	All     int
+	Unknown int // with ExpectUnknown
+	Missed  int // of those, the ones that the teacher has left without a tick or a reason
+}
+
+// Add counts a row.
+func (r *Rows) Add(e Expectation, isMissed bool) {
+	r.All++
+	if e != ExpectUnknown {
+		return
+	}
+	r.Unknown++
+	if isMissed {
+		r.Missed++
+	}
+}
+
+// IsMostlyUnknown reports whether the form offers "all present". At a working gate, that button would only tick the few
+// who are absent.
+func (r Rows) IsMostlyUnknown() bool { return 2*r.Unknown > r.All }
+
+// MissesMany reports whether the form asks before it saves: it would newly miss over a quarter, or all.
+func (r Rows) MissesMany() bool {
+	return ExceedsQuarter(r.Missed, r.All) || (r.Missed > 0 && r.Missed == r.All)
+}

@@ -1,0 +1,136 @@
+package attendance
+
+import (
+	"cmp"
+	"slices"
+)
+
+// This file reads the observations of a session. Its examples have school from 07:00 to 14:15, with a tolerance of 10
+// minutes.
+
+// observed returns the observations of session i.
+func (j *judge) observed(i int) Observations {
+	if len(j.Observations) == 0 {
+		return nil
+	}
+	s := j.dated(i)
+	return j.Observations.In(s.Day, s.Number)
+}
+
+// firstTick returns the first tick of session i, or zero. A corrected arrival beats all ticks. So does leave for the
+// whole session, which makes a sick note hold after "all present".
+func (j *judge) firstTick(i int, leave *Leave) Observed {
+	for _, o := range j.observed(i) {
+		if o.IsTick() && !leave.isWhole() && !j.near[i].fix.in.Set {
+			return o
+		}
+	}
+	return Observed{}
+}
+
+// IsTicked reports whether a session has a tick, and no note for all of it. It needs no schedule.
+func (f *Facts) IsTicked(day Day, session uint8) bool {
+	if !slices.ContainsFunc(f.Observations.In(day, session), Observed.IsTick) {
+		return false
+	}
+	leave := f.Leave(DatedSession{Day: day, Number: session})
+	return !leave.hasWhole
+}
+
+// firstSeen returns the time of the first arrival or tick of session i, or 0.
+func (j *judge) firstSeen(i int, leave *Leave, arrived Millis) Millis {
+	tick := j.firstTick(i, leave).At
+	return min(cmp.Or(tick, arrived), cmp.Or(arrived, tick))
+}
+
+// isMiss reports whether an observation misses the person outside leave. An entry from paper has the time of its end,
+// so leave until then covers it.
+func (j *judge) isMiss(o Observed, leave *Leave) bool {
+	if o.Saw != Absent {
+		return false
+	}
+	at := j.minute(o.At)
+	return !leave.covers(at) && !(o.Afterwards && leave.covers(at-1))
+}
+
+// minutesLate returns the minutes from the start of a session until a time, without those of leave.
+func (j *judge) minutesLate(leave *Leave, t Millis) Minute {
+	if leave.excusesAll {
+		return 0
+	}
+	at, start := j.minute(t), leave.session.Start
+	return at - start - leave.Between(start, at)
+}
+
+// isLateTick reports whether a tick shows a late arrival: it is a T, or a teacher has missed the person before. A pupil
+// who is missed at 07:19 and ticked at 08:49 is late. One who is missed at 07:08 may have come at 07:09.
+func (j *judge) isLateTick(i int, leave *Leave, tick Observed) bool {
+	return slices.ContainsFunc(j.observed(i), func(o Observed) bool {
+		isEvidence := (o == tick && o.Saw == Late) || (o.At < tick.At && j.isMiss(o, leave))
+		return isEvidence && j.minutesLate(leave, o.At) > leave.session.Tolerance
+	})
+}
+
+// notInClassAt returns the time of the last roll that has missed a person who was at school then, or 0.
+func (j *judge) notInClassAt(i int, m Mark, leave *Leave, steps []step) (at Millis) {
+	for _, o := range j.observed(i) {
+		if !o.IsOfRoll() || o.Afterwards || !j.isMiss(o, leave) {
+			continue
+		}
+
+		// A corrected H without a time holds from the start. A corrected T may have come after the roll.
+		seen := j.firstSeen(i, leave, m.ArrivedAt)
+		atSchool := seen <= o.At && (seen != 0 || m.Code == Present)
+		for _, x := range slices.Backward(steps) {
+			if x.of.has(i) && x.At <= o.At {
+				atSchool = atSchool && x.Kind == In
+				break
+			}
+		}
+		if atSchool {
+			at = o.At
+		}
+	}
+	return at
+}
+
+// lastTick returns the last tick that counts for a near session, as an arrival. Both results are zero for none.
+func (j *judge) lastTick() (step, Observed) {
+	for i := len(j.near) - 1; i >= 0; i-- {
+		for _, o := range slices.Backward(j.observed(i)) {
+			if !o.IsTick() {
+				continue
+			}
+			if leave := j.Leave(j.dated(i)); !leave.isWhole() {
+				return step{Sighting: Sighting{Seq: o.Seq, At: o.At, Kind: In}, minute: j.minute(o.At), of: only(i)}, o
+			}
+		}
+	}
+	return step{}, Observed{}
+}
+
+// lostAfter is the time between two misses from which on they show more than one errand.
+const lostAfter Millis = 30 * 60_000
+
+// LostSince returns the first miss after the person was seen in a session, if another one follows at least half an hour
+// later. Otherwise it returns 0. A pupil who checks in at 06:50, and is missed at 07:19 and at 08:49, may have lent the
+// card or run away. m is the mark of the session.
+func (f *Facts) LostSince(s DatedSession, m Mark) (first Millis) {
+	if len(f.Observations.In(s.Day, s.Number)) < 2 || (m.Code != Present && m.Code != Late) {
+		return 0
+	}
+
+	j, i := newSessionJudge(f, s)
+	leave := f.Leave(s)
+	seen := j.firstSeen(i, &leave, m.ArrivedAt)
+	for _, o := range j.observed(i) {
+		if seen == 0 || o.At <= seen || !j.isMiss(o, &leave) {
+			continue
+		}
+		first = cmp.Or(first, o.At)
+		if o.At-first >= lostAfter {
+			return first
+		}
+	}
+	return 0
+}

@@ -1,0 +1,136 @@
+package attendance
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestFirstSightingDecidesTheLetter(t *testing.T) {
+	for events, want := range map[string]string{
+		"tick 1 08:49":                                      "present",
+		"late 1 07:30":                                      "late",
+		"late 1 07:10":                                      "present",
+		"miss 1 07:19, tick 1 08:49":                        "late",
+		"miss 1 07:08, tick 1 08:49":                        "present",
+		"tick 1 07:19, in 10:20":                            "present",
+		"in 07:30, tick 1 08:35":                            "late 30",
+		"late 1 07:30, in 10:20":                            "late",
+		"late 1 09:50, leave 0 07:00-10:00":                 "present",
+		"miss 1 07:19, tick 1 10:30, leave 0 07:00-10:00":   "present",
+		"tick 1 07:05, note 0":                              "sick",
+		"tick 1 07:05, leave 0 07:00-14:15":                 "excused",
+		"tick 1 07:19, fix 1 in=08:30":                      "late 90 corrected",
+		"tick 1 07:19, in 07:40, fix 1 late":                "late 40 corrected",
+		"tick 1 07:05, fix 1 absent":                        "absent corrected",
+		"tick 1 07:05, leave 0 09:00- sent_home":            "sick",
+		"tick 1 07:05, missed 1 11:00":                      "present not_in_class",
+		"tick 1 07:05, miss 1 11:00":                        "present",
+		"missed 1 07:05, tick 1 11:00":                      "present",
+		"tick 1 07:05, missed 1 09:30, leave 0 09:00-10:00": "present",
+	} {
+		m := Judge(story(t, oneSession, events), storyDay, storyTime(t, "23:00")).Marks[0]
+		words := []string{m.Code.String()}
+		if m.Late != 0 {
+			words = append(words, fmt.Sprint(int(m.Late)))
+		}
+		words = append(words, (m.Flags & (Corrected | NotInClass)).Names()...)
+		if got := strings.Join(words, " "); got != want {
+			t.Errorf("%s: %s, want %s", events, got, want)
+		}
+	}
+}
+
+func TestTickOwesNoCheckOut(t *testing.T) {
+	m := Judge(story(t, oneSession, "tick 1 07:20"), storyDay, storyTime(t, "23:00")).Marks[0]
+	if m != (Mark{Code: Present}) {
+		t.Errorf("the mark is %+v", m)
+	}
+}
+
+func TestLastSightingDecidesWhoIsInside(t *testing.T) {
+	for events, want := range map[string]string{
+		"tick 1 07:19":                           "inside, ticked",
+		"tick 1 07:19, miss 1 08:49":             "inside, ticked",
+		"tick 1 07:19, in 09:00":                 "inside",
+		"tick 1 07:19, out 09:00":                "away",
+		"in 06:50, out 08:00, tick 1 08:49":      "inside, ticked",
+		"tick 1 07:19, note 0":                   "away",
+		"tick 1 07:19, fix 1 absent":             "away",
+		"tick 1 07:19, leave 0 09:00- sent_home": "away",
+	} {
+		f := story(t, oneSession, events)
+		got, p := "away", f.Presence(storyDay, storyTime(t, "11:00"))
+		if p.AtSchool {
+			got = "inside"
+		}
+		if p.AtSchool && p.Tick.IsTick() {
+			got += ", ticked"
+		}
+		if got != want {
+			t.Errorf("%s: %s, want %s", events, got, want)
+		}
+	}
+}
+
+func TestRowBeginsWithWhatIsKnown(t *testing.T) {
+	for _, c := range []struct {
+		events, saved string
+		want          Expectation
+	}{
+		{"tick 1 10:34", "15:00", ExpectUnknown},
+		{"in 10:20", "15:00", ExpectUnknown},
+		{"leave 0 12:00-13:00", "08:49", ExpectUnknown},
+		{"in 06:55", "08:35", ExpectInside},
+		{"tick 1 07:19", "08:49", ExpectInside},
+		{"in 06:55, miss 1 07:19", "08:49", ExpectInside},
+		{"in 06:55, out 14:20", "15:00", ExpectInside},
+		{"note 0, in 06:55", "08:49", ExpectInside},
+		{"in 06:55, leave 0 07:30-08:30 permit", "08:49", ExpectInside},
+		{"in 06:55, leave 0 10:10-11:00 permit", "15:00", ExpectInside},
+		{"in 06:55, leave 0 10:20- sent_home", "15:00", ExpectInside},
+		{"in 06:55, leave 0 08:20- sent_home", "08:49", ExpectAway},
+		{"in 06:55, fix 1 sick", "08:49", ExpectAway},
+		{"in 06:55, leave 0 08:45-10:15 permit", "08:35", ExpectAway},
+		{"in 06:55, out 08:30", "08:49", ExpectAway},
+		{"miss 1 07:19", "08:49", ExpectAway},
+		{"leave 0 07:00-10:00", "08:49", ExpectAway},
+		{"tick 1 07:19, note 0", "08:49", ExpectAway},
+		{"fix 1 absent", "08:49", ExpectAway},
+	} {
+		f := story(t, oneSession, c.events)
+		look, ok := f.LookAtLesson(storyLesson("08:45-10:15").Slot, storyTime(t, c.saved))
+		if got := f.Expect(look); got != c.want || !ok {
+			t.Errorf("%s, saved at %s: %d, want %d", c.events, c.saved, got, c.want)
+		}
+	}
+}
+
+func TestTeacherIsSeenOnceDuringHerOwnSession(t *testing.T) {
+	for _, c := range []struct {
+		events, saved string
+		want          bool
+	}{
+		{"out 05:00", "07:20", true},
+		{"out 05:00", "05:20", false},
+		{"out 05:00", "14:20", false},
+		{"in 06:50", "07:20", false},
+		{"tick 1 07:10", "07:20", false},
+	} {
+		f := story(t, oneSession, c.events)
+		if _, got := f.AtWork(1, storyTime(t, c.saved)); got != c.want {
+			t.Errorf("%s, saved at %s: %t", c.events, c.saved, got)
+		}
+	}
+}
+
+func TestFormAsksAboutMoreThanAQuarter(t *testing.T) {
+	for rows, want := range map[Rows]bool{
+		{All: 30, Missed: 8}: false, {All: 30, Missed: 9}: true, {All: 4, Missed: 1}: false, {All: 1, Missed: 1}: true,
+		{}: false,
+	} {
+		if got := rows.MissesMany(); got != want {
+			t.Errorf("%+v: %t", rows, got)
+		}
+	}
+}

@@ -1,0 +1,85 @@
+package fsm
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// namesUnknownUser reports whether an observation is about a user who does not exist. Users are never deleted.
+func (a *applier) namesUnknownUser(x attendance.ObservationChanges) bool {
+	return slices.ContainsFunc(x.Added, func(o attendance.Observation) bool { return o.UserID >= a.Meta().NextUser })
+}
+
+// changeObservations stores what a roll or a lesson has seen, each change with its own event. lesson is 0 for a roll.
+//
+// It leaves the days of a closed month as they are, so a lesson that is entered late changes no signed letter.
+func (a *applier) changeObservations(x attendance.ObservationChanges, lesson uint64) error {
+	for _, id := range x.Deleted {
+		f, ok, err := found(a.Fact(attendance.ObservationFact, id))
+		if err != nil {
+			return err
+		}
+		if !ok {
+			continue
+		}
+		if err := a.changeObservation(attendance.FactDeleted, f); err != nil {
+			return err
+		}
+	}
+
+	for _, o := range x.Added {
+		if o.GroupID != 0 {
+			o.LessonID = lesson
+		}
+		if err := a.changeObservation(attendance.FactCreated, attendance.Fact{Content: o}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// changeObservation creates, changes or deletes an observation, unless its month is closed.
+func (a *applier) changeObservation(typ attendance.EventType, f attendance.Fact) error {
+	isClosed, err := a.IsClosedFor(f.Subject(), f.Days().Since)
+	if err != nil || isClosed {
+		return err
+	}
+
+	if typ != attendance.FactDeleted {
+		_, err = a.withoutKey().saveFact(typ, f)
+		return err
+	}
+	if err := a.DeleteFact(f); err != nil {
+		return err
+	}
+	_, err = a.withoutKey().decide(typ, f)
+	return err
+}
+
+// deleteObservations deletes those observations of some users on some days that a function selects.
+func (a *applier) deleteObservations(
+	users []uint64, days attendance.Period, selects func(attendance.Observed) bool,
+) error {
+	var x attendance.ObservationChanges
+	for _, user := range users {
+		all, err := a.Observations(user, days)
+		if err != nil {
+			return err
+		}
+		for _, o := range all {
+			if selects(o) {
+				x.Deleted = append(x.Deleted, o.ID)
+			}
+		}
+	}
+	return a.changeObservations(x, 0)
+}
+
+// shiftObservation moves an observation that a wrong clock has timed.
+func (a *applier) shiftObservation(f attendance.Fact, by attendance.Millis) error {
+	o, _ := f.Content.(attendance.Observation)
+	o.At += by
+	f.Content = o
+	return a.changeObservation(attendance.FactUpdated, f)
+}

@@ -1,0 +1,151 @@
+package facts
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Only rolls and lessons store this kind, so it has no routes.
+var observations = Kind{Of: attendance.ObservationFact}
+
+// observeLesson returns the changes of the observations for a lesson that replaces a stored one. old is zero for a new
+// lesson.
+//
+// Only news is stored. A tick for a pupil who is known to be inside is none. Nor is a new lesson that is saved as its
+// form began, unless that form has asked. So a form that repeats the gate adds nothing, and discarding a lent card
+// leaves A. A change replaces only the changed rows.
+func observeLesson(s *access.Scope, old attendance.Fact, l attendance.Lesson) (attendance.ObservationChanges, error) {
+	register, err := s.Register(l.Days())
+	if err != nil {
+		return attendance.ObservationChanges{}, err
+	}
+
+	x := lessonObserver{s: s, register: register, id: old.ID, before: as[attendance.Lesson](old.Content), lesson: l}
+	for _, user := range attendance.Union(x.before.Pupils(), l.Pupils()) {
+		if err := x.observe(user); err != nil {
+			return attendance.ObservationChanges{}, err
+		}
+	}
+	if !x.isNews && !x.rows.MissesMany() {
+		x.changes.Added = x.confirmed
+	}
+	return x.changes, nil
+}
+
+// lessonObserver collects the result of observeLesson.
+type lessonObserver struct {
+	s              *access.Scope
+	register       *store.Register
+	id             uint64
+	before, lesson attendance.Lesson
+
+	changes   attendance.ObservationChanges
+	rows      attendance.Rows
+	isNews    bool
+	confirmed []attendance.Observation // the misses that are news by themselves; see [attendance.Facts.Confirms]
+}
+
+// observe replaces the lesson's observation of a user, if the row or the hours have changed.
+func (x *lessonObserver) observe(user uint64) error {
+	earlier, err := x.earlier(user)
+	if err != nil {
+		return err
+	}
+
+	before, l := &x.before, &x.lesson
+	isSameRow := before.Listed(user) == l.Listed(user)
+	isSameClass := before.Day == l.Day && before.GroupID == l.GroupID && before.HasPeriods == l.HasPeriods
+	isSameHours := before.From == l.From && before.Until == l.Until
+	if isSameRow && isSameClass && (isSameHours || earlier.ID == 0) {
+		return nil
+	}
+
+	x.isNews = x.isNews || (x.id != 0 && isSameClass)
+	if earlier.ID != 0 {
+		x.changes.Deleted = attendance.Union(x.changes.Deleted, []uint64{earlier.ID})
+	}
+	savedAt := x.s.Now()
+	if isSameRow {
+		savedAt = max(before.At, earlier.At)
+	}
+	return x.add(user, savedAt)
+}
+
+// add adds the observation of a row that was saved at a time, unless it is no news.
+func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
+	u, f, err := x.register.Read(user)
+	if err != nil {
+		return err
+	}
+	f.Observations = attendance.ObservationChanges{Deleted: x.changes.Deleted}.Apply(user, f.Observations)
+	l, saw := &x.lesson, x.lesson.Listed(user)
+	look, isDuring := f.LookAtLesson(l.Slot, savedAt)
+	if saw == 0 || u.Erased || !isDuring {
+		return nil
+	}
+
+	expected, o := f.Expect(look), look.Observation(user, l.GroupID, saw)
+	x.rows.Add(expected, !o.IsTick())
+	if !o.IsTick() {
+		x.isNews = x.isNews || expected == attendance.ExpectInside
+		if l.HasPeriods {
+			x.changes.Added = append(x.changes.Added, o)
+		}
+		if l.HasPeriods && f.Confirms(look) {
+			x.confirmed = append(x.confirmed, o)
+		}
+		return nil
+	}
+
+	// The form may have been open since the start. Its tick does not bring back a pupil who has gone home since.
+	start, _ := f.LookAtLesson(l.Slot, 0)
+	wasInside := expected == attendance.ExpectInside || f.Expect(start) == attendance.ExpectInside
+	x.isNews = x.isNews || !wasInside || saw == attendance.Late
+	if !wasInside {
+		x.changes.Added = append(x.changes.Added, o)
+	}
+	return nil
+}
+
+// earlier returns the stored lesson's observation of a user, or zero.
+func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error) {
+	if x.id == 0 {
+		return none, nil
+	}
+	all, err := x.s.Observations(user, x.before.Days().Widen(1))
+	if err != nil {
+		return none, err
+	}
+
+	if i := slices.IndexFunc(all, func(o attendance.Observed) bool { return o.LessonID == x.id }); i >= 0 {
+		return all[i], nil
+	}
+	return none, nil
+}
+
+// observeCaller adds the observation of a teacher who saves a roll or a lesson at school.
+func observeCaller(s *access.Scope, x *attendance.ObservationChanges) error {
+	if !s.IsAtSchool() {
+		return nil
+	}
+	running, err := s.Running(s.Viewer.ID, s.Now())
+	if err != nil {
+		return err
+	}
+	register, err := s.Register(running.Day.Only())
+	if err != nil {
+		return err
+	}
+	_, f, err := register.Read(s.Viewer.ID)
+	if err != nil {
+		return err
+	}
+
+	if o, ok := f.AtWork(s.Viewer.ID, s.Now()); ok {
+		x.Added = append(slices.Clip(x.Added), o)
+	}
+	return nil
+}

@@ -1,0 +1,127 @@
+package register
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// This file turns the answer about one seat into the facts of a roll.
+
+// enter adds to a roll the least that gets the member the letter of an answer: an observation, then a note, and only
+// then a correction. It takes a mistake back before it enters anything. So a pupil who did not come after all has no
+// corrected letter, and becomes late with a check-in at 07:30, or sick with a note on the next day.
+func (s Seat) enter(roll *attendance.PutRoll, answer Answer) {
+	if answer == Never {
+		answer = Absent
+	}
+	want, hasLetter := attendance.ParseCode(string(answer))
+	if roll.Call.IsObserved && answer.isThere() {
+		s.tick(roll, want)
+	} else if roll.Call.IsObserved {
+		s.miss(roll, answer == Away)
+	}
+
+	letter := attendance.RollLetter{UserID: s.ID}
+	if !hasLetter || s.gets(want, *roll, letter) {
+		return
+	}
+
+	for _, f := range s.Notes {
+		if s.isMistake(f, want, roll.Call) {
+			roll.Withdrawn = append(roll.Withdrawn, f.ID)
+		}
+	}
+	if s.gets(want, *roll, letter) {
+		return
+	}
+
+	letter.Clears = s.HasCorrectedLetter
+	if (answer == Sick || answer == Excused) && !s.gets(want, *roll, letter) {
+		letter.Note = want
+	}
+	if !s.gets(want, *roll, letter) {
+		letter = attendance.RollLetter{UserID: s.ID, Corrected: want}
+	}
+	roll.Letters = append(roll.Letters, letter)
+}
+
+// tick replaces the roll's own observations by a tick. One that replaces a tick keeps its time, and one for a member
+// who is known to be inside is not stored. A miss from before the member came was right, and stays.
+func (s Seat) tick(roll *attendance.PutRoll, saw attendance.Code) {
+	x, tick := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, saw)
+	isNews := s.Expected != attendance.ExpectInside
+	for _, o := range s.own {
+		if o.IsTick() {
+			tick.At, tick.Afterwards = o.At, o.Afterwards
+			isNews = o.Saw != saw
+		}
+		if (o.IsTick() && o.Saw != saw) || (!o.IsTick() && (!s.Arrived() || o.At == s.NotInClassAt)) {
+			x.Deleted = append(x.Deleted, o.ID)
+		}
+	}
+	if isNews {
+		x.Added = append(x.Added, tick)
+	}
+}
+
+// miss adds a miss, unless the roll has an equal one. "Not in class" keeps the roll's tick, which was right
+// at its time.
+func (s Seat) miss(roll *attendance.PutRoll, keepsTick bool) {
+	x := &roll.Observations
+	isNews := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss()
+	for _, o := range s.own {
+		if o.IsTick() && !keepsTick {
+			x.Deleted = append(x.Deleted, o.ID)
+		}
+		isNews = isNews && (o.IsTick() || o.At != s.look.At)
+	}
+	if isNews {
+		x.Added = append(x.Added, s.look.Observation(s.ID, roll.Call.GroupID, attendance.Absent))
+	}
+}
+
+// lacksMiss reports whether the roll has yet to miss a member without a tick. Saving it again renews no row, unless
+// that states or confirms an absence: after leave until 10:00, a miss at 07:19 is void, and one at 11:00 counts.
+func (s Seat) lacksMiss() bool {
+	if len(s.own) == 0 {
+		return true
+	}
+	f := &s.person.Facts
+	return s.Missing() && !s.onLeave && (!f.Absence(s.Session.Day, s.Session.Number).IsStated || f.Confirms(s.look))
+}
+
+// isMistake reports whether a note is one that a roll call or a button has entered for this session, with another
+// letter. Any other note says more than the roll call does, and stays. So does a note for the whole day once the second
+// session has begun: it may be right for that one.
+func (s Seat) isMistake(f attendance.Fact, want attendance.Code, call attendance.RollCall) bool {
+	n, _ := f.Content.(attendance.Note)
+	sessions := s.person.Facts.Sessions(call.Day)
+	if n.Session == 0 && len(sessions) > 1 && s.person.now >= s.person.Facts.Zone.At(call.Day, sessions[1].Start) {
+		return false
+	}
+	isPlain := n.Batch == 0 && n.Entered() == call.Note(s.ID, n.Code)
+	return isPlain && n.Code != want && (n.Code == attendance.Sick || n.Code == attendance.Excused)
+}
+
+// gets reports whether the member has a letter once a roll is stored with the facts of l.
+func (s Seat) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
+	f := s.person.Facts
+	f.Observations = roll.Observations.Apply(s.ID, f.Observations)
+	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {
+		return x.Kind() == attendance.NoteFact && slices.Contains(roll.Withdrawn, x.ID)
+	})
+	for i, content := range roll.Facts(l, roll.Seq) {
+		f.Entered = append(f.Entered, attendance.Fact{Seq: roll.Seq + uint64(i) + 1, Content: content})
+	}
+
+	day, number := s.Session.Day, s.Session.Number
+	switch got := attendance.Judge(f, day, s.person.now).Marks[number-1].Code; got {
+	case attendance.NotYet, attendance.NoSchool: // The latter is a pupil in clubs alone.
+		return want == attendance.Absent
+	case attendance.Late:
+		return want == got || (want == attendance.Present && f.Standing(day, number).Code == 0)
+	default:
+		return want == got
+	}
+}

@@ -1,0 +1,80 @@
+package register
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Seen is an observation as a page names it. The zero value means none.
+type Seen struct {
+	Code    attendance.Code // Present, Late or Absent; Skipped for a miss that is a sure B
+	At      attendance.Millis
+	Group   string // "" for a teacher's own entry
+	Subject string // "" for a roll
+	Periods string
+}
+
+// ReadSeen returns an observation, which may be zero, with the names of its source. It checks no rights.
+func ReadSeen(tx *store.ReadTx, o attendance.Observation) (Seen, error) {
+	seen, _, err := readSource(tx, o)
+	return seen, err
+}
+
+func readSource(tx *store.ReadTx, o attendance.Observation) (seen Seen, l attendance.Lesson, _ error) {
+	seen = Seen{Code: o.Saw, At: o.At}
+	if o.GroupID == 0 {
+		return seen, l, nil
+	}
+
+	// A group may be deleted, and so may the lesson of a closed month.
+	g, err := tx.AnyGroup(o.GroupID)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return seen, l, err
+	}
+	f, err := tx.Fact(attendance.LessonFact, o.LessonID)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return seen, l, err
+	}
+
+	l, _ = f.Content.(attendance.Lesson)
+	seen.Group, seen.Subject = g.Name, l.Title
+	seen.Periods = l.Periods()
+	return seen, l, nil
+}
+
+// SeenByOthers returns the last observation up to a look, for a row of a form. isOwn selects those that the form's own
+// roll or lesson has stored. The first check-in outdates what came before it. It checks no rights.
+func SeenByOthers(
+	tx *store.ReadTx, f attendance.Facts, look attendance.Look, isOwn func(attendance.Observed) bool,
+) (Seen, error) {
+	for _, o := range slices.Backward(f.Observations.In(look.Session.Day, look.Session.Number)) {
+		if o.At > look.At || o.Saw == 0 || isOwn(o) {
+			continue
+		}
+		came := attendance.Judge(f, o.Day, look.At).Marks[o.Session-1].ArrivedAt
+		if o.At < came && came <= look.At {
+			break
+		}
+		seen, l, err := readSource(tx, o.Observation)
+		if err != nil || l.Listed(o.UserID) != attendance.Absent {
+			return seen, err
+		}
+
+		others, err := tx.LessonsAttended(l.Day, []uint64{o.UserID})
+		if err != nil {
+			return Seen{}, err
+		}
+		switch mark := attendance.JudgeLesson(f, o.UserID, l, others); mark.Code {
+		case attendance.Skipped, attendance.Absent:
+			if mark.HasSkipped() {
+				seen.Code = attendance.Skipped
+			}
+			return seen, nil
+		default: // Leave or another lesson explains the miss, so an earlier observation matters more.
+		}
+	}
+	return Seen{}, nil
+}

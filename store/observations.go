@@ -1,0 +1,87 @@
+package store
+
+import "github.com/hadir-school/hadir/attendance"
+
+// Observations returns the stored observations of a user on some days.
+func (r *ReadTx) Observations(user uint64, p attendance.Period) (attendance.Observations, error) {
+	facts, err := r.factsOfDays(observationBit|user, p)
+	if err != nil {
+		return nil, err
+	}
+	return attendance.ObservationsIn(facts), nil
+}
+
+// factsOfDays is FactsAbout for facts that last one day. It reads none after the period.
+func (r *ReadTx) factsOfDays(subject uint64, p attendance.Period) (all []attendance.Fact, _ error) {
+	for k, v := range r.rows(bucketFacts, keyFact(subject, p.Since+1, nil), idLen) {
+		if dayOf(k[idLen:]) > p.Until {
+			break
+		}
+		f, err := decodeFact(v)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, f)
+	}
+	return all, nil
+}
+
+// observations returns the stored observations of a user, and those that follow from the roll calls of some groups.
+func (g *Register) observations(user uint64, groups map[uint64]attendance.Periods) (attendance.Observations, error) {
+	all, err := g.tx.Observations(user, g.period.Widen(1))
+	if err != nil {
+		return nil, err
+	}
+
+	stored := len(all)
+	for group, days := range groups {
+		calls, err := g.rollCallsOf(group)
+		if err != nil {
+			return nil, err
+		}
+		for i := range calls {
+			if o, ok := calls[i].Observation(user); ok && days.Overlaps(o.Days()) {
+				all = append(all, attendance.Observed{Observation: o})
+			}
+		}
+	}
+	if len(all) > stored {
+		all.Sort()
+	}
+	return all, nil
+}
+
+// rollCallsOf returns the roll calls of a group that have no stored observations.
+func (g *Register) rollCallsOf(group uint64) ([]attendance.RollCall, error) {
+	calls, isRead := g.rollCalls[group]
+	if isRead {
+		return calls, nil
+	}
+
+	facts, err := g.tx.RollCalls(group, g.period.Widen(1))
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range facts {
+		if call, _ := f.Content.(attendance.RollCall); !call.IsObserved {
+			calls = append(calls, call)
+		}
+	}
+	g.rollCalls[group] = calls
+	return calls, nil
+}
+
+// IsClosedFor reports whether a group for which a day of a user counts has closed the month of that day.
+func (r *ReadTx) IsClosedFor(user uint64, day attendance.Day) (bool, error) {
+	groups, err := r.DaysIn(user, day.Only())
+	if err != nil {
+		return false, err
+	}
+
+	for group, days := range groups {
+		if days.Overlaps(day.Only()) && r.lastClosing(group, day.Month()) != nil {
+			return true, nil
+		}
+	}
+	return false, nil
+}

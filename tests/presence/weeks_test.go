@@ -1,0 +1,261 @@
+package presence_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/hadir-school/hadir/tests/slots"
+)
+
+var kindsOfSchools = []kindOfSchool{{true, 60}, {false, 60}, {true, 200}, {false, 200}}
+
+// eachSchool runs a test for some generated schools. The seeds are fixed, so each run has the same days.
+func eachSchool(t *testing.T, count int, test func(*testing.T, kindOfSchool, *rand.Rand)) {
+	for seed := range count {
+		k := kindsOfSchools[seed%len(kindsOfSchools)]
+		t.Run(fmt.Sprintf("seed=%d,gate=%t", seed, k.hasGate), func(t *testing.T) {
+			t.Parallel()
+			test(t, k, rand.New(rand.NewPCG(uint64(seed), 0)))
+		})
+	}
+}
+
+// TestWeeksAgreeWithTheTruth compares letters, marks and messages with where each child was. Its slot has 160 days,
+// and also bounds the wrong results that careless adults and dead gates cause.
+func TestWeeksAgreeWithTheTruth(t *testing.T) {
+	t.Parallel()
+	schools, days := 2, 3
+	sum := new(tally)
+	if slots.Long(t) {
+		schools, days = 16, 10
+		t.Cleanup(func() { sum.checkBounds(t) })
+	}
+
+	eachSchool(t, schools, func(t *testing.T, k kindOfSchool, random *rand.Rand) {
+		s := newTerm(t, k)
+		for range days {
+			w := newWorld(k, random)
+			s.live(w, s.perform)
+			for class := range s.classes {
+				s.checkTruth(w, class, sum)
+			}
+			s.nextDay()
+		}
+	})
+}
+
+// term is a school that lives through generated days.
+type term struct {
+	*school
+	classes []class
+}
+
+func newTerm(t *testing.T, k kindOfSchool) *term {
+	s := &term{school: newSchool(t, usualDay, k.hasGate)}
+	for _, size := range classSizes {
+		s.classes = append(s.classes, s.addClass(size))
+	}
+	return s
+}
+
+// live performs the acts of a day, up to the next morning. It checks the messages after "absent from", twice more in
+// the morning, after school, and at the end.
+func (s *term) live(w *world, perform func(*world, act)) {
+	acts := w.acts
+	for _, look := range []minute{8*60 + 1, 9*60 + 25, 11*60 + 5, 14*60 + 20, fromPaper + 1} {
+		for ; len(acts) > 0 && acts[0].at < look; acts = acts[1:] {
+			s.waitUntil(acts[0].at)
+			perform(w, acts[0])
+			if len(acts) == 1 || acts[1].at > acts[0].at {
+				s.sendMessages()
+			}
+		}
+		s.waitUntil(look)
+		s.sendMessages()
+		s.checkMessages(w)
+	}
+}
+
+func (s *term) perform(w *world, a act) {
+	c := s.classes[a.class]
+	switch a.kind {
+	case gateCalls, gateIsSilent:
+		s.gate.isSilent = a.kind == gateIsSilent
+	case checksIn, checksOut:
+		s.tap(c.members[a.seat], string(a.kind), a.readAt)
+	case entersLeave:
+		s.enterLeave(s.homeroom, c.members[a.seat], w.children[a.class][a.seat].leave)
+	case takesRoll:
+		s.takeRoll(c, 1, s.entryOf(a))
+	case savesLesson:
+		s.saveLesson(c, slotsOfDay[a.slot].lesson, s.entryOf(a))
+	}
+}
+
+// entryOf returns what the teacher of a roll or a lesson enters. Each confirms every question.
+func (s *term) entryOf(a act) entry {
+	e := entry{by: s.homeroom, ticksAll: !a.isCareful, isSure: true, answers: make(map[uint64]answer)}
+	if a.kind == savesLesson {
+		e.by = s.teachers[a.slot%2]
+	}
+	for seat, saw := range a.saw {
+		if a.isCareful || saw == notPart {
+			e.answers[s.classes[a.class].members[seat]] = saw
+		}
+	}
+	return e
+}
+
+// fail reports a wrong result about a child, with all that has reached the server about her.
+func (s *term) fail(w *world, class, seat int, format string, args ...any) {
+	s.T.Helper()
+	var story strings.Builder
+	for _, a := range w.acts {
+		switch {
+		case a.class != class || a.kind == gateCalls || a.kind == gateIsSilent:
+			continue
+		case a.saw != nil:
+			fmt.Fprintf(&story, "\n%s %s %d: %s, careful: %t", a.at, a.kind, a.slot, a.saw[seat], a.isCareful)
+		case a.seat == seat:
+			fmt.Fprintf(&story, "\n%s %s", a.at, a.kind)
+		}
+	}
+	s.T.Errorf("%s %s, gate %s, class %d, seat %d, %s: %s%s", s.day, s.now(), w.power, class, seat,
+		w.children[class][seat].name, fmt.Sprintf(format, args...), &story)
+}
+
+// checkMessages checks that each A has a message or an open item, and that no other letter has a message that stands.
+func (s *term) checkMessages(w *world) {
+	s.T.Helper()
+	held := s.held()
+	for class, c := range s.classes {
+		letters := s.letters(c)
+		for seat, id := range c.members {
+			messages := s.messages(id)
+			isTold := slices.Equal(messages, []string{"told"})
+			if isAbsent := letters[id] == "A"; isAbsent != (isTold || held[id]) {
+				s.fail(w, class, seat, "%s with the messages %q, held: %t", letters[id], messages, held[id])
+			}
+		}
+	}
+}
+
+// evidence is what has reached the server about a child on a day.
+type evidence struct {
+	hasCard   bool
+	isTicked  bool         // by a careful teacher
+	isMissed  bool         // in a careful roll
+	missedIn  map[int]bool // the slots of careful teachers
+	isGuessed bool         // a careless teacher has saved a form of her class
+}
+
+func (w *world) evidenceOf(class, seat int) evidence {
+	e := evidence{missedIn: make(map[int]bool)}
+	for _, a := range w.acts {
+		if a.class != class {
+			continue
+		}
+		e.hasCard = e.hasCard || (a.kind == checksIn && a.seat == seat)
+		e.isGuessed = e.isGuessed || (a.saw != nil && !a.isCareful)
+		if !a.isCareful {
+			continue
+		}
+
+		e.isTicked = e.isTicked || a.saw[seat] == ticked || a.saw[seat] == late
+		e.isMissed = e.isMissed || (a.kind == takesRoll && a.saw[seat] == missing)
+		if a.kind == savesLesson {
+			e.missedIn[a.slot] = a.saw[seat] == missing
+		}
+	}
+	return e
+}
+
+// possibleLetters returns the letters that a child may have, given what the adults and the gate have passed on.
+func possibleLetters(c child, e evidence) string {
+	switch {
+	case c.right == "S" || c.right == "D":
+		return c.right
+	case e.hasCard && c.name == "lent_card":
+		return "H"
+	case e.hasCard && c.came == onTime, e.hasCard && !e.isGuessed:
+		return c.right
+	case e.hasCard || e.isTicked:
+		return "HT"
+	case e.isGuessed:
+		return "HTA?"
+	case e.isMissed && c.noteAt == nil:
+		return "A"
+	}
+	return "A?"
+}
+
+func (s *term) checkTruth(w *world, class int, sum *tally) {
+	s.T.Helper()
+	letters, lessons := s.letters(s.classes[class]), s.lessons(s.classes[class])
+	for seat, id := range s.classes[class].members {
+		c, e := w.children[class][seat], w.evidenceOf(class, seat)
+		letter := letters[id]
+		if want := possibleLetters(c, e); len(letter) != 1 || !strings.Contains(want, letter) {
+			s.fail(w, class, seat, "the letter is %q, want one of %s", letter, want)
+		}
+		if messages := s.messages(id); e.hasCard && c.came == onTime && w.power != "buffered" && messages != nil {
+			s.fail(w, class, seat, "the messages are %q despite a punctual card", messages)
+		}
+
+		falseSkips := 0
+		for i, slot := range slotsOfDay {
+			mark := lessons[slot.subject].marks[id]
+			isFalseSkip := mark == "B" && !c.hasSkipped(i) && c.name != "lent_card"
+			if isFalseSkip {
+				falseSkips++
+			}
+
+			switch {
+			case isFalseSkip && !e.isGuessed:
+				s.fail(w, class, seat, "B in lesson %d, which she has not skipped", i)
+			case c.hasSkipped(i) && e.hasCard && e.missedIn[i] && mark != "B":
+				s.fail(w, class, seat, "%q in lesson %d, which she has skipped", mark, i)
+			case (mark == "H" || mark == "T" || strings.HasPrefix(mark, "B")) && (letter == "A" || letter == "?"):
+				s.fail(w, class, seat, "%s in lesson %d, and the letter %s", mark, i, letter)
+			}
+		}
+		sum.add(c, letter, falseSkips)
+	}
+}
+
+// tally counts the pupil-days of several schools.
+type tally struct {
+	mu                   sync.Mutex
+	all, atSchool        int
+	falseAbsences, skips int
+}
+
+func (x *tally) add(c child, letter string, falseSkips int) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+
+	x.all++
+	x.skips += falseSkips
+	if c.right != "H" && c.right != "T" {
+		return
+	}
+	x.atSchool++
+	if letter == "A" {
+		x.falseAbsences++
+	}
+}
+
+// checkBounds compares with release 0.4.0. On 6,080 such pupil-days it had 128 B without skipping, and 299 A among the
+// 5,480 pupils at school. At most a third and a fifth of those rates may remain.
+func (x *tally) checkBounds(t *testing.T) {
+	maxAbsences, maxSkips := x.atSchool*299/5480/5, x.all*128/6080/3
+	t.Logf("%d pupil-days: %d A for pupils at school (at most %d), %d B without skipping (at most %d)",
+		x.all, x.falseAbsences, maxAbsences, x.skips, maxSkips)
+	if x.falseAbsences > maxAbsences || x.skips > maxSkips {
+		t.Error("too many wrong results")
+	}
+}
