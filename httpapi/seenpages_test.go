@@ -119,3 +119,13 @@ func TestTeacherWhoOnlySavesARollHasNoHours(t *testing.T) {
 	s.setClock(tuesday, "06:00")
 	s.wantSarisRow(monday, "H||||||no check-in")
 }
+
+func TestPrincipalsFirstPageOffersHerCheckIn(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.assignDuty("principal")
+	s.wantWords(teacherID, "/dashboard", "I'm here")
+
+	s.checkInAt("06:55", teacherID, "in")
+	s.wantWords(teacherID, "/dashboard", "!I'm here")
+}

@@ -45,6 +45,7 @@ type Dashboard struct {
 	// These cover weeks. Only the whole page has them, and only for a user who sees all pupils on any day.
 	AtRisk int
 	Trend  WeekChart
+	Own    OwnDay // of the principal, whose first page this is
 
 	OnDuty    bool // the user sees the whole school because of a duty
 	Scheduled bool // the site has a schedule

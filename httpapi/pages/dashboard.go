@@ -64,6 +64,12 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 	if err != nil || !seesAllWeeks {
 		return err
 	}
+
+	if r.Kind() == access.Teacher {
+		if err := readOwnDay(r, &d.Own); err != nil {
+			return err
+		}
+	}
 	return readOutlook(r, today, d)
 }
 
