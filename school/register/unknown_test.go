@@ -108,7 +108,9 @@ func TestAllReadersAgreeOnUnknownAbsences(t *testing.T) {
 		for range 40 {
 			s.Clock.Advance(time.Duration(s.IntN(pick(s, 600, 7200, 14400))) * time.Second)
 			s.Try(s.event())
-			s.Try(attendance.CheckIn{UserID: s.pupil(), Kind: attendance.In})
+			for range pick(s, 1, 1, 2*pupils) { // After a rush, the gate may have worked.
+				s.Try(attendance.CheckIn{UserID: s.pupil(), Kind: attendance.In})
+			}
 			s.view(func(scope *access.Scope) {
 				days := attendance.Period{Since: s.Today() - 2, Until: s.Today() + 1}
 				s.compareDays(scope, days, &totals)
