@@ -53,20 +53,23 @@ func (s Standing) statesAbsence() bool {
 // hasTrace reports whether a person without an arrival for session i has passed the gate all the same.
 //
 // With sessions from 07:00 to 12:00 and from 13:00 to 16:00, a check-out at 06:52 or 12:05 is a trace for the morning.
-// An arrival at 06:55 is one for the afternoon, until a check-out at 12:05 ends that stay. An arrival at 12:50 is none
-// for the morning, and nor is what follows it.
+// An arrival at 06:55 is one for the afternoon, until a check-out at 12:05 ends that stay. Another check-out at 12:50
+// is the wrong button on the way back, and a trace again. An arrival at 12:50 is none for the morning, and nor is what
+// follows it.
 func (j *judge) hasTrace(i int, steps []step) bool {
 	s := &j.near[i]
-	var last step
+	var before, last step
 	for _, x := range steps {
 		if x.minute > s.closes() || (x.Kind == In && x.minute > s.ends()) {
 			break
 		}
 		if x.of.last() >= j.first {
-			last = x
+			before, last = last, x
 		}
 	}
-	return last.At != 0 && (i == j.first || last.Kind == In || last.minute > s.starts()+s.Tolerance)
+
+	isBack := last.minute > s.starts()+s.Tolerance || (before.Kind == Out && last.minute >= s.opens())
+	return last.At != 0 && (i == j.first || last.Kind == In || isBack)
 }
 
 // Turnout counts those members of a group who have one session with the same "absent from".

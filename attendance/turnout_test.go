@@ -72,6 +72,7 @@ func TestAbsenceHasWhatTeachersAndGatesKnow(t *testing.T) {
 		{2, "in 07:55", "trace"},
 		{2, "in 07:55, out 12:05", ""},
 		{2, "in 07:55, out 12:05, out 17:05", "trace"},
+		{2, "in 07:55, out 12:05, out 12:50", "trace"},
 		{2, "in 17:01", ""},
 	} {
 		f := story(t, twoSessions, c.events)
