@@ -53,7 +53,7 @@ type Expectation uint8
 // The expectations.
 const (
 	ExpectUnknown Expectation = iota // Only such a row is ticked by "all present".
-	ExpectInside                     // The row begins ticked, and its tick is no news.
+	ExpectInside                     // The row begins ticked, and its tick is not stored.
 	ExpectAway                       // by leave, a request, a correction, a check-out or a miss
 )
 
@@ -85,7 +85,7 @@ func (f *Facts) Expect(l Look) Expectation {
 	return ExpectUnknown
 }
 
-// Confirms reports whether a miss at a look is news although the person was missed before: it is the first from
+// Confirms reports whether a miss at a look matters although the person was missed before: it is the first from
 // "absent from" on, and so ends the doubts about check-ins that are on their way.
 func (f *Facts) Confirms(l Look) bool {
 	s, leave := l.Session, f.Leave(l.Session)

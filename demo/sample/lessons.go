@@ -127,16 +127,16 @@ func (b *builder) listPupils(l *attendance.Lesson, pupils []uint64, hasTruant bo
 func (b *builder) observe(l *attendance.Lesson, at attendance.Millis) {
 	look := attendance.Look{Session: attendance.DatedSession{Day: l.Day, Number: 1}, At: at}
 	var all []attendance.Observation
-	isNews := false
+	mustStore := false
 	for _, id := range l.Pupils() {
 		saw := l.Listed(id)
 		isInside := b.arrivals[id] != 0 && b.arrivals[id] <= at
 		if saw == attendance.Absent || !isInside {
 			all = append(all, look.Observation(id, l.GroupID, saw))
 		}
-		isNews = isNews || isInside == (saw == attendance.Absent)
+		mustStore = mustStore || isInside == (saw == attendance.Absent)
 	}
-	if isNews {
+	if mustStore {
 		l.Observations.Added = all
 	}
 }

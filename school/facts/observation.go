@@ -14,8 +14,8 @@ var observations = Kind{Of: attendance.ObservationFact}
 // observeLesson returns the changes of the observations for a lesson that replaces a stored one. old is zero for a new
 // lesson.
 //
-// Only news is stored. A tick for a pupil who is known to be inside is none. Nor is a new lesson that is saved as its
-// form began, unless that form has asked. So a form that repeats the gate adds nothing, and discarding a lent card
+// What is known already is not stored: a tick for a pupil who is inside, and a new lesson that is saved as its form
+// began, unless that form has asked. So a form that repeats the gate adds nothing, and discarding a lent card
 // leaves A. A change replaces only the changed rows.
 func observeLesson(s *access.Scope, old attendance.Fact, l attendance.Lesson) (attendance.ObservationChanges, error) {
 	register, err := s.Register(l.Days())
@@ -29,7 +29,7 @@ func observeLesson(s *access.Scope, old attendance.Fact, l attendance.Lesson) (a
 			return attendance.ObservationChanges{}, err
 		}
 	}
-	if !x.isNews && !x.rows.MissesMany() {
+	if !x.mustStore && !x.rows.MissesMany() {
 		x.changes.Added = x.confirmed
 	}
 	return x.changes, nil
@@ -44,8 +44,8 @@ type lessonObserver struct {
 
 	changes   attendance.ObservationChanges
 	rows      attendance.Rows
-	isNews    bool
-	confirmed []attendance.Observation // the misses that are news by themselves; see [attendance.Facts.Confirms]
+	mustStore bool
+	confirmed []attendance.Observation // the misses that are always stored; see [attendance.Facts.Confirms]
 }
 
 // observe replaces the lesson's observation of a user, if the row or the hours have changed.
@@ -63,7 +63,7 @@ func (x *lessonObserver) observe(user uint64) error {
 		return nil
 	}
 
-	x.isNews = x.isNews || (x.id != 0 && isSameClass)
+	x.mustStore = x.mustStore || (x.id != 0 && isSameClass)
 	if earlier.ID != 0 {
 		x.changes.Deleted = attendance.Union(x.changes.Deleted, []uint64{earlier.ID})
 	}
@@ -74,7 +74,7 @@ func (x *lessonObserver) observe(user uint64) error {
 	return x.add(user, savedAt)
 }
 
-// add adds the observation of a row that was saved at a time, unless it is no news.
+// add adds the observation of a row that was saved at a time, unless it repeats what is known.
 func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 	u, f, err := x.register.Read(user)
 	if err != nil {
@@ -90,7 +90,7 @@ func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 	expected, o := f.Expect(look), look.Observation(user, l.GroupID, saw)
 	x.rows.Add(expected, !o.IsTick())
 	if !o.IsTick() {
-		x.isNews = x.isNews || expected == attendance.ExpectInside
+		x.mustStore = x.mustStore || expected == attendance.ExpectInside
 		if l.HasPeriods {
 			x.changes.Added = append(x.changes.Added, o)
 		}
@@ -103,7 +103,7 @@ func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 	// The form may have been open since the start. Its tick does not bring back a pupil who has gone home since.
 	start, _ := f.LookAtLesson(l.Slot, 0)
 	wasInside := expected == attendance.ExpectInside || f.Expect(start) == attendance.ExpectInside
-	x.isNews = x.isNews || !wasInside || saw == attendance.Late
+	x.mustStore = x.mustStore || !wasInside || saw == attendance.Late
 	if !wasInside {
 		x.changes.Added = append(x.changes.Added, o)
 	}

@@ -50,17 +50,17 @@ func (s Seat) enter(roll *attendance.PutRoll, answer Answer) {
 // who is known to be inside is not stored. A miss from before the member came was right, and stays.
 func (s Seat) tick(roll *attendance.PutRoll, saw attendance.Code) {
 	x, tick := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, saw)
-	isNews := s.Expected != attendance.ExpectInside
+	mustStore := s.Expected != attendance.ExpectInside
 	for _, o := range s.own {
 		if o.IsTick() {
 			tick.At, tick.Afterwards = o.At, o.Afterwards
-			isNews = o.Saw != saw
+			mustStore = o.Saw != saw
 		}
 		if (o.IsTick() && o.Saw != saw) || (!o.IsTick() && (!s.Arrived() || o.At == s.NotInClassAt)) {
 			x.Deleted = append(x.Deleted, o.ID)
 		}
 	}
-	if isNews {
+	if mustStore {
 		x.Added = append(x.Added, tick)
 	}
 }
@@ -69,14 +69,14 @@ func (s Seat) tick(roll *attendance.PutRoll, saw attendance.Code) {
 // at its time.
 func (s Seat) miss(roll *attendance.PutRoll, keepsTick bool) {
 	x := &roll.Observations
-	isNews := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss()
+	mustStore := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss()
 	for _, o := range s.own {
 		if o.IsTick() && !keepsTick {
 			x.Deleted = append(x.Deleted, o.ID)
 		}
-		isNews = isNews && (o.IsTick() || o.At != s.look.At)
+		mustStore = mustStore && (o.IsTick() || o.At != s.look.At)
 	}
-	if isNews {
+	if mustStore {
 		x.Added = append(x.Added, s.look.Observation(s.ID, roll.Call.GroupID, attendance.Absent))
 	}
 }

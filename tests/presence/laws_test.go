@@ -145,7 +145,7 @@ func (s *term) outcomes(class int) (all []string) {
 	return all
 }
 
-// TestOrderOfNoteAndObservationMakesNoDifference gives pairs of pupils the same day. One has her note before the
+// TestOrderOfNoteAndObservationMakesNoDifference has pairs of pupils with one day. One has her note before the
 // teacher saves a form, and the other gets it afterwards.
 //
 // A roll's own tick against leave is no part of this: it asks, and is a correction.
