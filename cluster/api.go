@@ -109,6 +109,7 @@ type Status struct {
 	Nodes     []NodeStatus
 	Elections []Election // newest first, as this node saw them
 	Fresh     Freshness
+	Starting  bool   // the node has not been up to date since its start, and nothing else explains that
 	Health    Health // by the leader's autopilot
 	Time      siteclock.Status
 	Shifting  bool   // check-ins may have the times of a wrong clock: a shift is offered or runs

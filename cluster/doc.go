@@ -111,10 +111,10 @@
 // The members probe each other every 500 ms (probe.go). The response has what Status, autopilot, the
 // time and the command level need, and small published states (peerstate.go). Changed reports
 // when any of it has changed. A node whose disk is nearly full transfers leadership and refuses
-// commands (disk.go). A snapshot is taken when the log has grown by a share of the state (snapshots.go),
-// and after an erasure or the deletion of a school year (retention.go). One that cannot be read is written
-// again from state.db, by a running node and at a start (snapshotdamage.go). A follower refuses one that it has no
-// room to unpack (snapshotroom.go).
+// commands (disk.go). A snapshot is taken when the log is large or has many entries (snapshots.go), before a start
+// with an older program's log (start.go), and after an erasure or the deletion of a school year (retention.go). One
+// that cannot be read is written again from state.db, by a running node and at a start (snapshotdamage.go). A follower
+// refuses one that it has no room to unpack (snapshotroom.go).
 //
 // A node that runs but refuses this one, for its version, key, cluster or epoch, is logged and shown by Status
 // (refusals.go).

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/internal/advice"
@@ -37,16 +37,21 @@ func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	return s.FileSnapshotStore.List()
 }
 
-// mendSnapshot replaces the snapshots of a running node after raft has missed the newest one.
+// mendSnapshot replaces the snapshots of a running node after the newest one was missed or found damaged. After an
+// error the next call tries again, because a single node never reads its snapshot again.
 func (n *Node) mendSnapshot() error {
 	if !n.snapshots.unreadable.Swap(false) && (!n.snapshots.listed.Swap(false) || n.listsLastSnapshot()) {
 		return nil
 	}
 	n.log.Error("snapshot is damaged, taking a new one: check the disk", "dir", n.snapshots.dir)
-	if err := n.checkDisk(); err != nil {
-		return err
+	err := n.checkDisk()
+	if err == nil {
+		err = n.renewSnapshots()
 	}
-	return n.renewSnapshots() // after an error, raft's next attempt to read it leads here again
+	if err != nil {
+		n.snapshots.unreadable.Store(true)
+	}
+	return err
 }
 
 func (n *Node) listsLastSnapshot() bool {
@@ -54,12 +59,51 @@ func (n *Node) listsLastSnapshot() bool {
 	return n.snapshotIndex() >= last
 }
 
-// checkStart is fsm.CheckStart that first replaces a damaged snapshot, if state.db and the log allow it.
+// verifySnapshot reads the newest snapshot, so that mendSnapshot learns of its damage.
+func (n *Node) verifySnapshot() {
+	list, err := n.snapshots.List()
+	if err != nil || len(list) == 0 {
+		return // mendSnapshot misses it
+	}
+	if _, in, err := n.snapshots.Open(list[0].ID); err == nil {
+		_ = in.Close() // it was only read
+	}
+}
+
+// unverified is a snapshot store whose Open skips the checksum, which takes as long as the history is.
+type unverified struct{ *snapshotStore }
+
+// Open implements raft.SnapshotStore for fsm.CheckStart, which needs no description.
+func (s unverified) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+	in, err := os.Open(filepath.Join(s.dir, id, datadir.SnapshotState))
+	return nil, in, err
+}
+
+// checkFiles is fsm.CheckStart. It leaves the checksum of a snapshot to verifySnapshot if the state has all of its
+// entries, and the start finds nothing wrong.
+func (n *Node) checkFiles(logExisted bool, newest snapshotName) (restore bool, err error) {
+	m, err := n.meta()
+	if err != nil {
+		return false, err
+	}
+	if m.Applied >= newest.index || n.snapshots.hasState(newest, m) {
+		restore, err := fsm.CheckStart(n.state, logExisted, n.logs, unverified{n.snapshots})
+		if err == nil && !restore {
+			return false, nil
+		}
+	}
+	return fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
+}
+
+// checkStart is checkFiles that first replaces a damaged snapshot, if state.db and the log allow it.
 func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
-	restore, refusal := fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
 	newest, err := n.snapshots.newest()
-	if err != nil || !logExisted {
-		return restore, cmp.Or(refusal, err)
+	if err != nil {
+		return false, err
+	}
+	restore, refusal := n.checkFiles(logExisted, newest)
+	if !logExisted {
+		return restore, refusal
 	}
 	first, err := n.logs.FirstIndex()
 	if err != nil {

@@ -15,14 +15,17 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// SnapshotPolicy is when a node takes a snapshot of its state: when the log has grown by a share
-// of the state's size. A snapshot writes the whole state, so each byte of log then costs a
-// bounded number of bytes of snapshots, with ten thousand records and with ten million.
+// SnapshotPolicy is when a node takes a snapshot of its state. There are two reasons. The log has grown by a share of
+// the state's size, which bounds its room on the disk. Or it has many entries, which bounds the cost of a start: raft
+// reads each entry after the newest snapshot twice.
 type SnapshotPolicy struct {
 	// Share of the state's size that the log must have grown by. Optional: 0.5.
 	Share float64
 	// MinGrowth in bytes, whatever the share is. Optional: 32 MiB.
 	MinGrowth int64
+	// Entries after the newest snapshot make another one due, however busy the node is. In a lull a fifth of them
+	// does, so that a snapshot seldom falls into a rush. Each full 2 GiB of state allow as many more. Optional: 10240.
+	Entries uint64
 	// Trailing is how many entries before a snapshot stay in the log, for followers that were
 	// away for a while. Optional: 10240.
 	Trailing uint64
@@ -35,6 +38,9 @@ func (p SnapshotPolicy) orDefault() SnapshotPolicy {
 	if p.MinGrowth <= 0 {
 		p.MinGrowth = 32 << 20
 	}
+	if p.Entries == 0 {
+		p.Entries = 10_240
+	}
 	if p.Trailing == 0 {
 		p.Trailing = 10_240
 	}
@@ -46,7 +52,22 @@ func (p SnapshotPolicy) due(grown, state int64) bool {
 	return grown >= max(p.MinGrowth, int64(p.Share*float64(state)))
 }
 
+// isLong reports whether a log of so many entries and bytes costs a start too much, beside a state of a size.
+func (p SnapshotPolicy) isLong(entries uint64, grown, state int64, lull bool) bool {
+	length := (entries + uint64(grown)/bytesPerEntry) / uint64(1+state/largeState)
+	return length >= p.Entries || lull && length > p.Entries/lullShare
+}
+
 const (
+	// bytesPerEntry is how many bytes of commands cost a start as much as one more entry.
+	bytesPerEntry = 4 << 10
+	// largeState keeps a large site from writing one snapshot after the other.
+	largeState = 2 << 30
+	// A lull is lullAfter without an entry, or a start after restAfter. A shorter outage may end within a rush.
+	lullAfter = time.Minute
+	restAfter = time.Hour
+	lullShare = 5
+
 	keptSnapshots = 2
 	snapshotEvery = time.Second
 	snapshotAgain = 5 * time.Second // after one that failed
@@ -55,15 +76,35 @@ const (
 	snapshotRate = 64 << 20
 	snapshotStep = 1 << 20
 
-	never = math.MaxUint64 // as raft's own threshold, which counts entries
+	// snapshotGrace is how long a node that stops lets a snapshot go on.
+	snapshotGrace = time.Second
+
+	never = math.MaxUint64 // as raft's own threshold, which ignores the disk and the way back
 )
 
+// growth follows the log after the newest snapshot.
+type growth struct {
+	bytes   int64
+	idle    time.Duration // counted in rounds, so that a step of the clock changes nothing
+	written uint64
+}
+
+// note ends a round. written is LogStore.Written.
+func (g *growth) note(written uint64) {
+	g.idle += snapshotEvery
+	if written > g.written {
+		g.bytes += int64(written - g.written)
+		g.written, g.idle = written, 0
+	}
+}
+
 // takeSnapshots takes snapshots by the policy, after deletions and after damage, until ctx ends. A damaged state
-// is repaired first.
+// is repaired first. What can wait, waits until the node has started.
 func (n *Node) takeSnapshots(ctx context.Context) {
-	written := n.logs.Written()
-	grown := n.logSinceSnapshot()
-	repairs := repairer{Node: n, limit: logs.NewLimit(n.clock.Now)}
+	limit := logs.NewLimit(n.clock.Now)
+	repairs := repairer{Node: n, limit: limit}
+	var grown growth
+	started := false
 	for {
 		if !repairs.repair(ctx) {
 			if n.pause(ctx, snapshotAgain, nil) != nil {
@@ -71,9 +112,14 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			}
 			continue
 		}
-		if now := n.logs.Written(); now > written {
-			grown += int64(now - written)
-			written = now
+		grown.note(n.logs.Written())
+		if !started && !n.isStarting() {
+			started = true
+			n.verifySnapshot()
+			grown.bytes = n.logSinceSnapshot()
+			if n.rested {
+				grown.idle = lullAfter
+			}
 		}
 		wait := snapshotEvery
 		if err := n.mendSnapshot(); err != nil && ctx.Err() == nil {
@@ -84,9 +130,9 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			n.log.Warn("cannot purge deleted data yet", "error", err)
 			wait = snapshotAgain
 		}
-		if n.snapshotDue(grown) {
+		if n.snapshotDue(grown.bytes) || started && n.shortensStart(grown, limit) {
 			if n.snapshot() {
-				grown = 0
+				grown.bytes = 0
 			} else {
 				wait = snapshotAgain
 			}
@@ -97,25 +143,53 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 	}
 }
 
+// shortensStart reports whether the next start needs a snapshot, and the way back and the disk allow one.
+func (n *Node) shortensStart(grown growth, limit *logs.Limit) bool {
+	lull := grown.idle >= lullAfter
+	if n.migration != nil || !n.cfg.Snapshots.isLong(n.entriesSinceSnapshot(), grown.bytes, n.stateSize(), lull) {
+		return false
+	}
+	err := n.checkSnapshotRoom()
+	if err != nil && limit.Allow("room") {
+		n.log.Warn("no room for a snapshot, so each start takes longer: free disk space", "error", err)
+	}
+	return err == nil
+}
+
+// checkSnapshotRoom returns an error if a snapshot could make this node refuse check-ins. A snapshot has about a third
+// of the state's size.
+func (n *Node) checkSnapshotRoom() error {
+	return datadir.Reserve(n.cfg.Free, n.cfg.MinFree+uint64(n.stateSize())/2)
+}
+
+// entriesSinceSnapshot returns how many applied entries follow the newest snapshot.
+func (n *Node) entriesSinceSnapshot() uint64 {
+	applied := n.Applied()
+	newest, err := n.snapshots.newest()
+	if err != nil {
+		return applied // the next snapshot reports the error
+	}
+	return applied - min(applied, newest.index)
+}
+
 // snapshot takes a snapshot and reports whether there is a new one.
 func (n *Node) snapshot() bool {
 	start := n.clock.Now()
 	err := n.wait(n.raft.Snapshot())
-	switch {
-	case err == nil:
-		took := n.clock.Now().Sub(start)
-		n.cfg.Observe.Snapshotted(took)
-		n.log.Info("snapshot taken", "took_ms", took.Milliseconds())
-		return true
-	case errors.Is(err, raft.ErrNothingNewToSnapshot), errors.Is(err, fsm.ErrReplaying), errors.Is(err, raft.ErrRaftShutdown):
-	default:
-		n.log.Warn("cannot take a snapshot", "error", err)
+	if err != nil {
+		isEarly := errors.Is(err, raft.ErrNothingNewToSnapshot) || errors.Is(err, fsm.ErrReplaying)
+		if !isEarly && n.life.Err() == nil {
+			n.log.Warn("cannot take a snapshot", "error", err)
+		}
+		return false
 	}
-	return false
+	took := n.clock.Now().Sub(start)
+	n.cfg.Observe.Snapshotted(took)
+	n.log.Info("snapshot taken", "took_ms", took.Milliseconds())
+	return true
 }
 
-// logSinceSnapshot returns the bytes of the log after the newest snapshot, when this node was
-// started.
+// logSinceSnapshot returns the bytes of the log after the newest snapshot.
 func (n *Node) logSinceSnapshot() int64 {
 	first, err := n.logs.FirstIndex()
 	if err != nil {
@@ -170,6 +244,6 @@ func (n *Node) throttle() func(int) {
 		}
 		d := time.Duration(float64(bytes) / snapshotRate * float64(time.Second))
 		bytes = 0
-		_ = n.pause(n.life, d, nil) // when the node stops, writing fails by itself
+		_ = n.pause(n.life, d, nil) // a node that stops writes at full speed
 	}
 }

@@ -27,6 +27,46 @@ func TestSnapshotPolicy(t *testing.T) {
 	}
 }
 
+func TestLongLogIsCountedInEntriesAndBytes(t *testing.T) {
+	t.Parallel()
+	p := SnapshotPolicy{}.orDefault()
+	const checkIn = 115 // bytes
+	const school, university = 890e6, 24e9
+	for what, c := range map[string]struct {
+		entries      uint64
+		grown, state int64
+		lull, want   bool
+	}{
+		"nothing in a lull":       {0, 0, school, true, false},
+		"a morning, in a lull":    {1500, 1500 * checkIn, school, true, false},
+		"a day, in a lull":        {3000, 3000 * checkIn, school, true, true},
+		"a day, in the rush":      {3000, 3000 * checkIn, school, false, false},
+		"a rush without an end":   {10_240, 10_240 * checkIn, school, false, true},
+		"a year in batches":       {2400, 600_000 * checkIn, school, false, true},
+		"a university, in a rush": {40_000, 40_000 * checkIn, university, false, false},
+		"a university, in a lull": {40_000, 40_000 * checkIn, university, true, true},
+	} {
+		if got := p.isLong(c.entries, c.grown, c.state, c.lull); got != c.want {
+			t.Errorf("%s: %v", what, got)
+		}
+	}
+}
+
+func TestAnEntryEndsALull(t *testing.T) {
+	t.Parallel()
+	var g growth
+	for range lullAfter / snapshotEvery {
+		g.note(0)
+	}
+	if g.idle != lullAfter {
+		t.Errorf("idle for %s", g.idle)
+	}
+	g.note(100)
+	if g.idle != 0 || g.bytes != 100 {
+		t.Errorf("after an entry: %+v", g)
+	}
+}
+
 // TestSnapshotIsTakenAtStartWhenDue restarts a node with a policy that makes a snapshot due.
 func TestSnapshotIsTakenAtStartWhenDue(t *testing.T) {
 	t.Parallel()

@@ -26,6 +26,8 @@ type Raft struct {
 	// Throttle, if set, is called before each write of a snapshot with the number of bytes. It may
 	// block, so that a snapshot does not delay the sync of the log.
 	Throttle func(bytes int)
+	// Writing, if set, aborts the writing of snapshots when it ends. raft passes no context.
+	Writing context.Context
 	// Covered is the index of the newest snapshot at the start. raft delivers only later entries.
 	Covered uint64
 	// Refused, if set, is called when Restore has found damage in a snapshot.
@@ -96,10 +98,12 @@ func (r *Raft) Snapshot() (raft.FSMSnapshot, error) {
 		s.Release()
 		return nil, ErrReplaying
 	}
-	return &snapshot{state: s, throttle: r.Throttle, failpoint: r.opts.Failpoint}, nil
+	ctx := cmp.Or(r.Writing, context.Background())
+	return &snapshot{ctx: ctx, state: s, throttle: r.Throttle, failpoint: r.opts.Failpoint}, nil
 }
 
 type snapshot struct {
+	ctx       context.Context
 	state     *store.Snapshot
 	throttle  func(int)
 	failpoint func(string)
@@ -107,8 +111,7 @@ type snapshot struct {
 
 // Persist implements raft.FSMSnapshot.
 func (s *snapshot) Persist(sink raft.SnapshotSink) error {
-	// raft ends a snapshot by closing or cancelling the sink, not by a context.
-	if err := s.state.Write(context.Background(), Throttled(sink, s.throttle)); err != nil {
+	if err := s.state.Write(s.ctx, Throttled(sink, s.throttle)); err != nil {
 		return errors.Join(err, sink.Cancel())
 	}
 	if s.failpoint != nil {

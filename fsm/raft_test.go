@@ -2,6 +2,7 @@ package fsm_test
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -833,6 +834,19 @@ func TestFailedSnapshotIsCancelled(t *testing.T) {
 	defer snap.Release()
 	if err := snap.Persist(&sink{closeErr: errFull}); !errors.Is(err, errFull) {
 		t.Errorf("the sink's Close failed: %v", err)
+	}
+
+	ctx, abort := context.WithCancel(t.Context())
+	r.Writing = ctx
+	aborted, err := r.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer aborted.Release()
+	abort()
+	var s sink
+	if err := aborted.Persist(&s); !errors.Is(err, context.Canceled) || s.cancelled != 1 || s.closed != 0 {
+		t.Errorf("after an abort: %v, closed %d times, cancelled %d times", err, s.closed, s.cancelled)
 	}
 	if h := r.halted(); h != nil {
 		t.Errorf("a snapshot that failed stopped the process: %v", h)

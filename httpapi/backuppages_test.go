@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -191,6 +192,22 @@ func TestAdministratorsAreWarnedAfterTwoDaysWithoutBackup(t *testing.T) {
 
 	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "changed")
 	wantAbsent(t, w.englishPage("/admin"), warning)
+}
+
+func TestServerThatWasOffGetsTimeForItsBackup(t *testing.T) {
+	t.Parallel()
+	w, k := withKeeper(t)
+	w.config.Backups.ByDefault = true
+	const warning = "No backup for two days"
+	result := backup.Result{Since: clocktest.Start.AddDate(0, -1, 0), Good: clocktest.Start.AddDate(0, 0, -3)}
+	result.Untried = true
+	k.set(nil, backup.Report{Node: "n1", Result: result})
+	wantAbsent(t, w.englishPage("/admin"), warning)
+	w.englishPage("/admin/checklist", `id="step-backup" data-state="done"`)
+
+	result.Untried, result.Begun = false, clocktest.Start.Add(-time.Hour)
+	k.set(nil, backup.Report{Node: "n1", Result: result})
+	w.englishPage("/admin", warning)
 }
 
 func TestSchoolInUseIsWarnedOfBackupsBesideItsData(t *testing.T) {

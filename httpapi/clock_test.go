@@ -100,6 +100,31 @@ func TestDotStartPagesAndTextShowOneVerdict(t *testing.T) {
 	s.want(s.get(teacherID, "/health"), http.StatusForbidden, "forbidden")
 }
 
+func TestStartingNodeSaysSo(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.setStatus(func(s *cluster.Status) {
+		s.Starting, s.Fresh.Stale = true, true
+		s.Leader = ""
+		s.Nodes[1].Reachable, s.Nodes[2].Reachable = false, false
+	})
+	s.node.set(func(n *fakeNode) { n.incomplete = incomplete.NoLeader | incomplete.Behind })
+
+	for _, path := range []string{"/health", "/admin", "/dashboard", "/cluster"} {
+		page := s.open(path)
+		wantParts(t, page, "This server is starting.")
+		wantAbsent(t, page, "check the network", "check the addresses")
+	}
+	wantParts(t, string(s.do(teacherID, "GET", "/cluster?lang=en", "").body), "the server is starting.")
+	for path, want := range map[string]int{"/readyz": http.StatusOK, "/readyz?decide": http.StatusServiceUnavailable} {
+		r := s.get(0, path)
+		wantParts(t, string(r.body), "[-]node is starting\n")
+		if r.StatusCode != want {
+			t.Errorf("%s: %d, want %d", path, r.StatusCode, want)
+		}
+	}
+}
+
 func TestFullDiskIsNamedOnThePagesOfTeachers(t *testing.T) {
 	t.Parallel()
 	s := newServerPages(t)

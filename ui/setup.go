@@ -13,6 +13,9 @@ type SetupLocked struct {
 	Wrong bool // the browser has a link, but another one
 }
 
+// Starting is every page of a node that opens its files.
+type Starting struct{}
+
 // SetupObstacle is why a valid form has not ended the setup.
 type SetupObstacle struct {
 	Kind   string // port, space or other

@@ -12,6 +12,7 @@ func setupPages() map[string]any {
 	all := map[string]any{
 		"setup":         ui.Setup{Ways: []string{"new", "join", "restore"}, Lost: true},
 		"setup locked":  ui.SetupLocked{Wrong: true},
+		"starting":      ui.Starting{},
 		"setup wrong":   ui.SetupNew{Inputs: ui.Inputs{Form: wrong, Values: map[string][]string{"name": {"<Ani>"}}}},
 		"setup done":    ui.SetupDone{URL: "https://<Ani>", Late: true, Warning: true},
 		"restored copy": ui.Restored{IsCopy: true, Until: time.Unix(1, 0)},

@@ -18,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/people"
@@ -130,10 +131,15 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 // pulse summarises the state of the cluster.
 func (s *Site) pulse() ui.Pulse {
 	status := s.Node.Status()
-	return ui.Pulse{
-		Node: s.Node.Name(), Leader: status.Leader, Incomplete: s.Incomplete().Gravest(),
+	reasons := s.Incomplete()
+	p := ui.Pulse{
+		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(),
 		TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
 	}
+	if status.Starting && reasons&(incomplete.DiskFull|incomplete.WrongTime) == 0 { // it explains the other reasons
+		p.Incomplete = "starting"
+	}
+	return p
 }
 
 // send sends a template, filled with data.

@@ -220,6 +220,9 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 	if s.Time.Doubt != "" {
 		checks = append(checks, check{name: "time is known", optional: !decide && canQueue})
 	}
+	if s.Starting {
+		checks = append(checks, check{name: "node is starting", optional: true})
+	}
 	return append(checks, stalls...)
 }
 

@@ -58,6 +58,12 @@ type folder struct {
 	zone  *time.Location // of the times in names
 }
 
+// inDefault returns the default folder of the same owner.
+func (f folder) inDefault(dataDir string) folder {
+	f.dir = filepath.Join(dataDir, defaultName)
+	return f
+}
+
 func (f folder) nameAt(t time.Time) string {
 	return namePrefix + t.In(f.zone).Format(timeLayout) + "-" + f.owner + nameSuffix
 }

@@ -66,6 +66,8 @@ type Config struct {
 	Free func(dir string) (uint64, error)
 	// Nightly reports whether a state asks for nightly backups.
 	Nightly func(*store.ReadTx) (bool, error)
+
+	sameVolume func(a, b string) bool // other than the function, in tests
 }
 
 // Result is how the backups of one node have ended.
@@ -81,6 +83,16 @@ type Result struct {
 	Tried  time.Time `json:"tried,omitzero"`   // when the last attempt began
 	Fault  Fault     `json:"fault,omitempty"`  // of that attempt
 	Detail string    `json:"detail,omitempty"` // the text of its error
+
+	Begun time.Time `json:"begun,omitzero"` // when the first attempt since the last good one began
+	// Untried reports that there was no such attempt. It is not stored. 0.4.0 sends neither field.
+	Untried bool `json:"untried,omitzero"`
+}
+
+// IsPending reports whether the next nightly backup has had no chance yet. After a weekend, a sleep or a step of the
+// clock, the age of the last one is then no fault. An attempt that hangs or was cut off counts for retryAfter.
+func (r Result) IsPending(now time.Time) bool {
+	return !r.Since.IsZero() && r.Fault == "" && (r.Untried || now.Sub(r.Begun).Abs() < retryAfter)
 }
 
 // Age returns how long a node has been without a backup while nightly ones were on.
@@ -142,7 +154,7 @@ func New(c Config) (*Keeper, error) {
 		c.Log.Error("cannot read the backup folder's setting: choose the folder again on the page", "error", err)
 	}
 	k.record.Version = c.Version // stored with the next result
-	k.publish(k.record.Result)
+	k.publish()
 	c.Cluster.Answer(question, k.answer)
 	return k, nil
 }
@@ -229,6 +241,9 @@ func (k *Keeper) isDue(ctx context.Context) (bool, error) {
 
 // attempt makes a backup and notes the result.
 func (k *Keeper) attempt(ctx context.Context) {
+	if k.Result().Untried {
+		k.note(func(r *Result) { r.Begun = k.cfg.Clock.Now() })
+	}
 	catchUp, cancel := context.WithTimeout(ctx, catchUpLimit)
 	_, behind := k.cfg.Cluster.Read(catchUp, cluster.Read{Consistency: cluster.Strong}, func(*store.ReadTx) error {
 		return nil
@@ -287,10 +302,7 @@ func (k *Keeper) write(ctx context.Context, f folder, at time.Time) (store.Heade
 	}
 	defer snapshot.Release()
 
-	return snapshot.Header, k.cfg.write(ctx, f, at, snapshot.Header, func(w io.Writer) error {
-		defer snapshot.Release()
-		return snapshot.WriteEncrypted(ctx, w, k.cfg.Key)
-	})
+	return snapshot.Header, k.cfg.write(ctx, f, at, snapshot, snapshot.Release)
 }
 
 // thin deletes the surplus of a folder that has just received a backup. The default folder is not thinned while another
@@ -300,8 +312,7 @@ func (k *Keeper) thin(f folder, now time.Time) error {
 		return nil
 	}
 	err := f.remove(func(files []File) []File { return surplus(files, now) })
-	former := f
-	former.dir = filepath.Join(k.cfg.DataDir, defaultName)
+	former := f.inDefault(k.cfg.DataDir)
 	if err != nil || former.dir == f.dir {
 		return err
 	}
@@ -362,7 +373,7 @@ func (k *Keeper) note(change func(*Result)) {
 	r := k.current()
 	change(&r.Result)
 	k.set(r)
-	k.publish(r.Result)
+	k.publish()
 	if err := datadir.WriteMarker(k.cfg.DataDir, recordName, r); err != nil {
 		k.cfg.Log.Warn("cannot store the result of a backup", "error", err)
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -18,6 +19,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/store"
@@ -35,6 +37,7 @@ type node struct {
 	peer       *node
 	off, alone atomic.Bool
 	free       atomic.Uint64
+	change     func(*Config) // optional
 	published  atomic.Pointer[[]byte]
 	stop       func()
 }
@@ -56,12 +59,16 @@ func startNode(t *testing.T, name string) *node {
 }
 
 func (n *node) start() {
-	var err error
-	n.Keeper, err = New(Config{
+	c := Config{
 		Cluster: n, Clock: clock.System{}, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler), DataDir: n.dir,
 		Key: testKey, MinFree: 256 << 20, Free: func(string) (uint64, error) { return n.free.Load(), nil },
 		Nightly: func(*store.ReadTx) (bool, error) { return !n.off.Load(), nil },
-	})
+	}
+	if n.change != nil {
+		n.change(&c)
+	}
+	var err error
+	n.Keeper, err = New(c)
 	must(n.t, err)
 	ctx, cancel := context.WithCancel(n.t.Context())
 	var wg sync.WaitGroup
@@ -143,6 +150,57 @@ func TestBackupIsMadeEachNightAndAfterAMissedOne(t *testing.T) {
 			t.Errorf("result: %+v", r)
 		}
 	})
+}
+
+func TestBackupIsPendingUntilItHasHadItsChance(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		want := func(when string, pending bool) {
+			t.Helper()
+			synctest.Wait()
+			var published Result
+			must(t, json.Unmarshal(*n.published.Load(), &published))
+			for _, r := range []Result{n.Result(), published, n.report(t.Context()).Result} {
+				if r.Age(time.Now()) < MaxAge || r.IsPending(time.Now()) != pending {
+					t.Errorf("%s: %+v", when, r)
+				}
+			}
+		}
+		weekend := func() {
+			n.stop()
+			time.Sleep(64 * time.Hour)
+		}
+		n.after(startDelay, "", "1 07:00")
+
+		weekend()
+		want("when it wakes", true)
+		n.change = func(c *Config) { c.Cluster = hangingNode{n} }
+		n.start()
+		want("at the start", true)
+		time.Sleep(startDelay + time.Minute)
+		want("during the backup", true)
+		time.Sleep(retryAfter)
+		want("while it hangs", false)
+		n.stop()
+		n.change = nil
+		n.start()
+		want("at a start after one was cut off", false)
+		n.after(startDelay, "", "1 07:00", "3 23:16")
+
+		weekend()
+		n.free.Store(0)
+		n.start()
+		time.Sleep(startDelay)
+		want("after a failure", false)
+	})
+}
+
+// hangingNode is a node whose backups never begin.
+type hangingNode struct{ *node }
+
+func (hangingNode) Backup(ctx context.Context, _ uint64) (*store.Snapshot, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
 }
 
 func TestBackupFromTheFutureHidesNoFailure(t *testing.T) {
@@ -349,4 +407,53 @@ func TestAnotherVersionBacksUpOnceBeforeItStarts(t *testing.T) {
 		n.state, err = store.OpenState(filepath.Join(n.dir, "state.db"), store.Options{})
 		must(t, err)
 	})
+}
+
+type stoppedClock struct {
+	clock.System
+	now time.Time
+}
+
+func (c stoppedClock) Now() time.Time { return c.now }
+
+func TestBackupBeforeAnUpgradeIsTheNewestUnderAnyClock(t *testing.T) {
+	const night = "2056-01-02 02:00:10"
+	for name, c := range map[string]struct{ machine, stored, want string }{
+		"right":                   {"2056-01-03 06:30:00", "2056-01-02 15:00:00", "2056-01-03 06:30:00"},
+		"2010":                    {"2010-01-01 07:00:00", "2056-01-02 15:00:00", "2056-01-02 15:00:01"},
+		"2010, after an idle day": {"2010-01-01 07:00:00", "2056-01-01 15:00:00", "2056-01-02 02:00:11"},
+		"that of the last backup": {night, "2056-01-01 15:00:00", "2056-01-02 02:00:11"},
+		"years ahead":             {"2067-01-01 07:00:00", "2056-01-02 15:00:00", "2056-01-02 15:00:01"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				at := func(s string) time.Time {
+					parsed, err := time.ParseInLocation(time.DateTime, s, time.FixedZone("", 7*3600))
+					must(t, err)
+					return parsed
+				}
+				n := startNode(t, "n1")
+				n.after(startDelay+24*time.Hour, "", "1 07:00", "2 02:00")
+				n.stop()
+				must(t, n.state.Update(func(tx *store.Tx) error {
+					tx.SetMeta(func(m *store.Meta) { m.Clock = attendance.MillisOf(at(c.stored)) })
+					return nil
+				}))
+				must(t, n.state.Close())
+
+				next := n.cfg
+				next.Version, next.Clock = "next", stoppedClock{now: at(c.machine)}
+				must(t, BeforeUpgrade(t.Context(), next, "n1"))
+
+				var err error
+				n.state, err = store.OpenState(filepath.Join(n.dir, "state.db"), store.Options{})
+				must(t, err)
+				time.Sleep(48 * time.Hour)
+				files := n.report(t.Context()).Files
+				if len(files) != 3 || !files[0].At.Equal(at(c.want)) || !files[1].At.Equal(at(night)) {
+					t.Errorf("files: %+v", files)
+				}
+			})
+		})
+	}
 }

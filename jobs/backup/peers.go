@@ -66,7 +66,12 @@ type response struct {
 }
 
 // Result returns the result of this node.
-func (k *Keeper) Result() Result { return k.current().Result }
+func (k *Keeper) Result() Result { return k.current().result() }
+
+func (r record) result() Result {
+	r.Result.Untried = r.Result.Begun.IsZero()
+	return r.Result
+}
 
 // Results returns the results of this node and of the others that answer, by name. It does not block.
 func (k *Keeper) Results() map[string]Result {
@@ -82,8 +87,8 @@ func (k *Keeper) Results() map[string]Result {
 	return all
 }
 
-func (k *Keeper) publish(r Result) {
-	body, err := json.Marshal(r)
+func (k *Keeper) publish() {
+	body, err := json.Marshal(k.Result())
 	if err == nil {
 		err = k.cfg.Cluster.Publish(topic, body)
 	}
@@ -233,7 +238,7 @@ func (k *Keeper) perform(ctx context.Context, q request) (response, error) {
 
 func (k *Keeper) report(ctx context.Context) Report {
 	k.mu.Lock()
-	r := Report{Result: k.record.Result, Dir: k.record.Place.Dir, Running: k.running || k.wanted != nil}
+	r := Report{Result: k.record.result(), Dir: k.record.Place.Dir, Running: k.running || k.wanted != nil}
 	k.mu.Unlock()
 	r.Node, r.Key = k.cfg.Cluster.Name(), store.FingerprintOf(k.cfg.Key)
 	if r.Dir == "" {

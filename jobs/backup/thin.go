@@ -14,10 +14,15 @@ const (
 	Months = 12
 )
 
-// surplus returns the files that a folder need not keep. files has the newest first. Those after now stay and are not
-// counted: either their time or the clock is wrong. Neither does a damaged file take the place of a good one.
+// counted returns the good files up to now. Later ones stay and are not counted: either their time or the clock is
+// wrong. Neither does a damaged file take the place of a good one.
+func counted(files []File, now time.Time) []File {
+	return slices.DeleteFunc(slices.Clone(files), func(f File) bool { return f.At.After(now) || f.Damaged })
+}
+
+// surplus returns the files that a folder need not keep. files has the newest first.
 func surplus(files []File, now time.Time) []File {
-	past := slices.DeleteFunc(slices.Clone(files), func(f File) bool { return f.At.After(now) || f.Damaged })
+	past := counted(files, now)
 	keep := make(map[string]bool)
 	for _, f := range past[:min(Latest, len(past))] {
 		keep[f.Name] = true

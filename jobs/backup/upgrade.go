@@ -3,11 +3,13 @@ package backup
 import (
 	"context"
 	"errors"
-	"io"
 	"io/fs"
 	"path/filepath"
+	"slices"
+	"time"
 
 	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -24,12 +26,12 @@ func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 		return err
 	}
 
-	now, state := c.Clock.Now(), filepath.Join(c.DataDir, datadir.State)
+	state := filepath.Join(c.DataDir, datadir.State)
 	err = store.InspectSnapshot(state, func(tx *store.ReadTx, snapshot *store.Snapshot) error {
+		now := plausible(c.Clock.Now(), tx.Meta().Clock.Time(), r.Result.Good, r.Result.Since)
 		f := folderOf(tx, node, now)
 		f.dir = dir
-		stream := func(w io.Writer) error { return snapshot.WriteEncrypted(ctx, w, c.Key) }
-		if err := c.write(ctx, f, now, snapshot.Header, stream); err != nil {
+		if err := c.write(ctx, f, now, snapshot, func() {}); err != nil {
 			return err
 		}
 		c.Log.Info("backup created before the upgrade", "file", filepath.Join(dir, f.nameAt(now)))
@@ -42,4 +44,14 @@ func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 	// A start that fails again and again must not fill the disk.
 	r.Version = c.Version
 	return datadir.WriteMarker(c.DataDir, recordName, r)
+}
+
+// plausible returns the reading of a machine's clock if it can follow the stored times, and else the second after the
+// last of them. Either way a backup of that time is listed as the newest, and has all data up to it.
+func plausible(reading time.Time, stored ...time.Time) time.Time {
+	next := slices.MaxFunc(stored, time.Time.Compare).Add(time.Second)
+	if reading.Before(next) || reading.Sub(next) > siteclock.MaxGap.Duration() {
+		return next
+	}
+	return reading
 }

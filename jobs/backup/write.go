@@ -20,9 +20,10 @@ func folderOf(tx *store.ReadTx, node string, now time.Time) folder {
 	return folder{owner: node + "-" + tx.Meta().Cluster.String()[:8], zone: time.FixedZone("", int(offset/time.Second))}
 }
 
-// write adds a backup to a folder. stream writes the encrypted state that h describes.
-func (c Config) write(ctx context.Context, f folder, at time.Time, h store.Header, stream func(io.Writer) error) error {
+// write adds a backup of a snapshot to a folder. It calls written when it needs the snapshot no longer.
+func (c Config) write(ctx context.Context, f folder, at time.Time, s *store.Snapshot, written func()) error {
 	// The check unpacks one copy of the state, and the node may write a snapshot at any time.
+	h := s.Header
 	needed := c.MinFree + headroom + 2*h.Size
 	room := func() error {
 		free, err := c.Free(c.DataDir)
@@ -31,7 +32,13 @@ func (c Config) write(ctx context.Context, f folder, at time.Time, h store.Heade
 		}
 		return err
 	}
-	fill := func(w io.Writer) error { return stream(guardedWriter{w, room}) }
+	fill := func(w io.Writer) error {
+		defer written()
+		if err := c.makeRoom(ctx, f, at, s, needed); err != nil {
+			return err
+		}
+		return s.WriteEncrypted(ctx, guardedWriter{w, room}, c.Key)
+	}
 	check := func(r io.Reader) error {
 		got, err := Check(ctx, r, [][]byte{c.Key}, c.DataDir)
 		switch {

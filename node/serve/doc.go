@@ -6,9 +6,9 @@
 //  1. Everything that can be wrong is checked before anything is changed: options, key file, time zone,
 //     administrator, certificate. Wrong usage exits with code 2.
 //  2. The HTTP and debug addresses are bound, so that a taken port is reported before the data directory
-//     is created.
+//     is created. From here on, browsers and /readyz get the answer "starting". Other requests wait.
 //  3. cluster.Start opens the data directory and starts peer RPC, gossip and raft.
-//  4. HTTP is served: /healthz and the cluster page work while the node waits for the others, and
+//  4. The node takes the requests: /healthz and the cluster page work while the node waits for the others, and
 //     /readyz reports when it can decide.
 //
 // # Shutdown

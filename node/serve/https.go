@@ -38,7 +38,6 @@ func (n *running) newAddress() (s domain.Service, err error) {
 		}
 		s.Report, s.Changed = n.certs.Served, n.certs.Changed
 		s.Replace = n.certs.ReplaceAuthority
-		n.tls = n.certs.TLS()
 	}
 	return s, nil
 }
@@ -56,15 +55,8 @@ func (n *running) redirect(next http.Handler) http.Handler {
 	return https.Redirect{Next: next, Port: n.boundAddr().Port, Proxies: n.proxies, Manager: n.certs}
 }
 
-// servePages serves the port of the pages, and keeps the certificates until stopCerts is called.
-func (n *running) servePages() {
-	l := n.listener
-	if n.Chosen == nil {
-		n.server.TLSConfig = n.tls
-	} else {
-		l = https.Listen(l, n.tls)
-	}
-	go n.serve("HTTP server", n.server, l)
+// keepCertificates keeps the certificates of a node that has a manager, until stopCerts is called.
+func (n *running) keepCertificates() {
 	if n.certs == nil {
 		return
 	}

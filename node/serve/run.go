@@ -147,7 +147,8 @@ type running struct {
 	api        *httpapi.API
 	certs      *https.Manager // nil unless the node was set up, and has no --tls-cert
 	server     *http.Server
-	machines   *http.Server // nil without --machine-addr
+	starting   *setup.Starting // the handler of server
+	machines   *http.Server    // nil without --machine-addr
 	outside    *outside
 	draining   atomic.Bool
 	failed     chan error
@@ -197,6 +198,7 @@ func (n *running) start(ctx context.Context) error {
 	if n.listener, err = n.listen(); err != nil {
 		return fmt.Errorf("--http-addr %s: %w", n.HTTPAddr, err)
 	}
+	n.servePages()
 	if err := n.startDebug(); err != nil {
 		return err
 	}
@@ -322,8 +324,8 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 	if err != nil {
 		return err
 	}
-	n.server = httpapi.NewServer(handler, n.log)
-	n.servePages()
+	n.starting.End(handler)
+	n.keepCertificates()
 	return nil
 }
 
@@ -478,6 +480,10 @@ func (n *running) closeJournal() {
 // abandon closes what a failed start has opened. This matters in tests, where the process
 // continues.
 func (n *running) abandon() {
+	if n.server != nil {
+		n.starting.End(nil)
+		n.server.Close() //nolint:errcheck // the first error is reported
+	}
 	n.stopExport(context.Background())
 	n.stopBackground()
 	if n.api != nil {

@@ -1,5 +1,5 @@
 // Package setup is the small server that runs before a node has data. It asks what the machine is for, stores the
-// answer with package choices, and hands its port to the node.
+// answer with package choices, and hands its port to the node. [Starting] answers there while a node opens its files.
 //
 // # Ways
 //

@@ -91,7 +91,7 @@ func ofTheDay(s *source) map[string]values {
 		"tallied.*":    codes.but("skipped").and(s.among("ui", "left visitors requests later")),
 		"banner.*":     s.from(pages, "bannerOf").but("off"),
 		"desklist.*":   s.from(pages, "readSections"),
-		"incomplete.*": s.from("school/incomplete", "names"),
+		"incomplete.*": s.from("school/incomplete", "names").and(s.among("httpapi/pages", "starting")),
 
 		"checkin_at.*": kinds,
 		"checkins.*":   kinds,

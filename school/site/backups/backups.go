@@ -68,8 +68,8 @@ func (b *Backups) Nightly(tx *store.ReadTx) (bool, error) {
 // Summary is the state of the backups of the nodes that answer.
 type Summary struct {
 	Nightly bool
-	Overdue []string // nodes without a backup for backup.MaxAge
-	Recent  int      // nodes with a younger one
+	Overdue []string // nodes without a backup for backup.MaxAge, unless the next one is pending
+	Recent  int      // the other nodes that have a backup
 	// Apart reports whether a recent backup would outlast the disk of any one node.
 	Apart bool
 	// Sheet reports whether the recovery sheet was shown with the key in use, and OldSheet whether only without it.
@@ -90,10 +90,11 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 	}
 	for _, node := range slices.Sorted(maps.Keys(results)) {
 		r := results[node]
-		if s.Nightly && r.Age(now) >= backup.MaxAge {
+		pending := s.Nightly && r.IsPending(now)
+		if s.Nightly && r.Age(now) >= backup.MaxAge && !pending {
 			s.Overdue = append(s.Overdue, node)
 		}
-		if now.Sub(r.Good) < backup.MaxAge {
+		if now.Sub(r.Good) < backup.MaxAge || pending && !r.Good.IsZero() {
 			s.Recent++
 			s.Apart = s.Apart || !r.SameDisk || s.Recent > 1
 		}

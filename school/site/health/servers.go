@@ -51,6 +51,8 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	}
 	isStuck := func(n cluster.NodeStatus) bool { return n.Stall != "" && (n.Name == s.Node || n.Name == s.Leader) }
 	switch {
+	case s.Starting:
+		v.add("starting", Stopping)
 	case len(s.Nodes) > 0 && servers.OutlookOf(s) == servers.Stopped:
 		about("no_quorum", Stopping, func(n cluster.NodeStatus) bool { return n.Voter && servers.IsOut(n) })
 	case slices.ContainsFunc(s.Nodes, isStuck):

@@ -1,10 +1,11 @@
-// Command restart measures how long a node with many records takes from its start to its first
-// decision.
+// Command restart measures the processor time that a node with the history of a school takes from its start to its
+// first decision.
 //
-//	go run ./tests/bench/restart -records 1000000
+//	go run ./tests/bench/restart -pupils 1500 -years 4 -weeks 3
 //
-// It creates the records through Propose on one node in this process, with fsync, and then restarts
-// the node several times.
+// It runs one node in this process, with fsync. The years are stored in batches. The last weeks come as from a gate,
+// with one check-in in each entry, and without a snapshot, as 0.4.0 has stored them. After some starts, further days
+// make the log as long as a node lets it become.
 package main
 
 import (
@@ -15,137 +16,133 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
-	"slices"
-	"sync"
-	"sync/atomic"
+	"runtime"
+	"syscall"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/internal/clock"
-	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
+// longestLog is the default of cluster.SnapshotPolicy.Entries, and the entries that may come during that snapshot.
+const longestLog = 15_000
+
 func main() {
-	records := flag.Int("records", 100_000, "attendance records to create first")
-	rounds := flag.Int("rounds", 5, "restarts")
-	dir := flag.String("dir", "", "data directory, which is kept (default: a temporary one)")
+	var s school
+	flag.IntVar(&s.pupils, "pupils", 1500, "pupils, who check in twice a day")
+	years := flag.Int("years", 4, "school years of 200 days")
+	weeks := flag.Int("weeks", 3, "how many of their last weeks come as from a gate")
+	rounds := flag.Int("rounds", 3, "starts of each kind")
+	flag.StringVar(&s.dir, "dir", "", "new data directory, which is kept (default: a temporary one)")
 	flag.Parse()
-	if err := run(*records, *rounds, *dir); err != nil {
+	if err := run(&s, *years*daysAYear, *weeks*daysAWeek, *rounds); err != nil {
 		fmt.Fprintln(os.Stderr, "restart:", err)
 		os.Exit(1)
 	}
 }
 
-func run(records, rounds int, dir string) (err error) {
-	if dir == "" {
-		if dir, err = os.MkdirTemp("", "hadir-restart-"); err != nil {
+func run(s *school, days, gateDays, rounds int) (err error) {
+	if s.pupils < 1 || gateDays < 0 || days <= gateDays {
+		return errors.New("the school needs pupils, and more years than weeks")
+	}
+	if s.dir == "" {
+		s.dir, err = os.MkdirTemp("", "hadir-restart-")
+		if err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+		defer func() { err = errors.Join(err, os.RemoveAll(s.dir)) }()
 	}
-	n, _, err := start(dir)
-	if err != nil {
+	further := longestLog / s.perDay()
+	s.begin(days + further)
+
+	if err := s.storeInBatches(days - gateDays); err != nil {
 		return err
 	}
-	if err := fill(n, records); err != nil {
-		return errors.Join(err, n.Shutdown(context.Background()))
+	if err := s.passGate(gateDays); err != nil {
+		return err
 	}
-	var took []time.Duration
+	if err := s.markAsOlder(); err != nil {
+		return err
+	}
+	if err := s.measure("first start", 1); err != nil {
+		return err
+	}
+	if err := s.measure("later start", rounds); err != nil {
+		return err
+	}
+	if err := s.passGate(further); err != nil {
+		return err
+	}
+	return s.measure(fmt.Sprintf("start after %d more entries", further*s.perDay()), rounds)
+}
+
+// measure starts and stops the node some times, and prints the cost of each start.
+func (s *school) measure(what string, rounds int) error {
 	for range rounds {
-		if err := n.Shutdown(context.Background()); err != nil {
+		runtime.GC()
+		before, err := processorTime()
+		if err != nil {
 			return err
 		}
-		var d time.Duration
-		if n, d, err = start(dir); err != nil {
-			return err
-		}
-		took = append(took, d)
-	}
-	fmt.Printf("%d records: start to first decision median %s, longest %s, %d restarts\n",
-		records, harness.Median(took).Round(time.Millisecond), slices.Max(took).Round(time.Millisecond), rounds)
-	return n.Shutdown(context.Background())
-}
-
-// start starts a node and returns it with the time until its first decision.
-func start(dir string) (*cluster.Node, time.Duration, error) {
-	begin := time.Now()
-	n, err := cluster.Start(context.Background(), cluster.Config{
-		Name: "n1", DataDir: dir, PeerAddr: "127.0.0.1:0", GossipAddr: "127.0.0.1:0", BootstrapExpect: 1,
-		Keys: transport.DevelopmentKeys(), Version: "bench", Clock: clock.System{}, Rand: rand.Reader,
-		Halt: func(err error) { fmt.Fprintln(os.Stderr, "restart: halted:", err); os.Exit(1) },
-		Log:  slog.New(slog.DiscardHandler),
-	})
-	if err != nil {
-		return nil, 0, err
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
-	_, err = n.Propose(ctx, request(attendance.Audit{Action: "bench.started"}, "", 0))
-	return n, time.Since(begin), err
-}
-
-func request(body attendance.Body, key string, user uint64) cluster.Request {
-	p := attendance.Principal{Kind: attendance.SystemPrincipal}
-	if user > 0 {
-		p = attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
-	}
-	return cluster.Request{ReceivedAt: time.Now(), Command: attendance.Command{Principal: p, Key: key, Node: "n1", Body: body}}
-}
-
-// fill creates users and their check-ins until there are enough records.
-func fill(n *cluster.Node, records int) error {
-	var have uint64
-	if _, err := n.Read(context.Background(), cluster.Read{}, func(tx *store.ReadTx) error {
-		have = tx.Meta().Records
-		return nil
-	}); err != nil {
-		return err
-	}
-	const workers = 512
-	var next atomic.Int64
-	var wg sync.WaitGroup
-	errs := make([]error, workers)
-	begin := time.Now()
-	for w := range workers {
-		wg.Go(func() {
-			for have+uint64(next.Load()) < uint64(records) {
-				if errs[w] = createPerson(n, &next); errs[w] != nil {
-					return
-				}
-			}
-		})
-	}
-	wg.Wait()
-	fmt.Printf("%d records created in %s\n", next.Load(), time.Since(begin).Round(time.Second))
-	return errors.Join(errs...)
-}
-
-// createPerson creates a user with eight records.
-func createPerson(n *cluster.Node, created *atomic.Int64) error {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
-	id := rand.Text()
-	r, err := n.Propose(ctx, request(attendance.PutUser{Name: "Person", Email: id + "@example.test", Role: attendance.Student, Active: new(true)}, "", 0))
-	if err != nil {
-		return err
-	}
-	for _, kind := range []attendance.Kind{attendance.In, attendance.Out} {
-		// Four check-ins with more than a window between them, as an outbox may deliver them.
-		for back := range 4 {
-			checkIn := request(attendance.CheckIn{UserID: r.Outcome.ID, Kind: kind}, rand.Text(), r.Outcome.ID)
-			checkIn.ReceivedAt = checkIn.ReceivedAt.Add(-time.Duration(back) * 10 * time.Minute)
-			out, err := n.Propose(ctx, checkIn)
+		began := time.Now()
+		err = withNode(s.config(), func(ctx context.Context, n *cluster.Node) error {
+			_, err := propose(ctx, n, attendance.SystemCommand("n1", "", attendance.Audit{Action: "bench.started"}))
 			if err != nil {
 				return err
 			}
-			if out.Outcome.Status != attendance.AcceptedStatus {
-				return fmt.Errorf("check-in was %s (%s)", out.Outcome.Status, out.Outcome.Reason)
+			after, err := processorTime()
+			if err != nil {
+				return err
 			}
-			created.Add(1)
+			fmt.Printf("%s, with %d check-ins: %.2f s of processor time, %.2f s by the clock\n",
+				what, s.day*s.perDay(), (after - before).Seconds(), time.Since(began).Seconds())
+			return nil
+		})
+		if err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+func processorTime() (time.Duration, error) {
+	var u syscall.Rusage
+	err := syscall.Getrusage(syscall.RUSAGE_SELF, &u)
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano()), err
+}
+
+// config returns that of a node at the present time of the school.
+func (s *school) config() cluster.Config {
+	return cluster.Config{
+		Name: "n1", DataDir: s.dir, PeerAddr: "127.0.0.1:0", GossipAddr: "127.0.0.1:0", BootstrapExpect: 1,
+		Keys: transport.DevelopmentKeys(), Version: "bench", Clock: pastClock{ago: s.ago}, Rand: rand.Reader,
+		Halt: func(err error) { fmt.Fprintln(os.Stderr, "restart: halted:", err); os.Exit(1) },
+		Log:  slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError})),
+	}
+}
+
+// pastClock is behind the system's clock.
+type pastClock struct {
+	clock.System
+	ago time.Duration
+}
+
+// Now implements clock.Clock.
+func (c pastClock) Now() time.Time { return time.Now().Add(-c.ago) }
+
+// withNode starts a node, calls f, and stops the node.
+func withNode(cfg cluster.Config, f func(context.Context, *cluster.Node) error) error {
+	ctx, cancel := context.WithTimeout(context.Background(), time.Hour)
+	defer cancel()
+	n, err := cluster.Start(ctx, cfg)
+	if err != nil {
+		return err
+	}
+	return errors.Join(f(ctx, n), n.Shutdown(ctx))
+}
+
+func propose(ctx context.Context, n *cluster.Node, c attendance.Command) (cluster.Result, error) {
+	return n.Propose(ctx, cluster.Request{Command: c, ReceivedAt: n.Clock().Now()})
 }

@@ -1,0 +1,121 @@
+package cluster
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+const (
+	// A node counts as starting for at most startAlone without a working leader, times Config.RaftMultiplier. Then
+	// another node or the network is the likely cause. With one it may have a long log to replay or to fetch.
+	startAlone  = 10 * time.Second
+	startBehind = 10 * time.Minute
+
+	// boundedLevel is the first command level whose programs take snapshots by the number of entries.
+	boundedLevel = 16
+)
+
+// isStarting reports whether this node has just started, has not been up to date yet, and knows of no other cause.
+func (n *Node) isStarting() bool {
+	if !n.fresh.get().IsZero() || n.stall.get() != "" {
+		return false
+	}
+	since, limit := n.started, startAlone*time.Duration(n.cfg.RaftMultiplier)
+	if n.member() {
+		since = n.raftStarted
+	}
+	if n.hasWorkingLeader() {
+		limit = startBehind
+	}
+	return n.cfg.Clock.Now().Sub(since) < limit
+}
+
+// hasWorkingLeader reports whether this node leads, or reaches a leader that is not stalled.
+func (n *Node) hasWorkingLeader() bool {
+	_, _, leader := n.role()
+	p := n.peers.get(leader)
+	return leader == n.self || p.reachable(n.clock.Now()) && p.stall == ""
+}
+
+// noteRest notes whether this node starts long after its last entry.
+func (n *Node) noteRest(stored attendance.Millis) {
+	n.rested = n.cfg.Clock.Now().Sub(stored.Time()) >= restAfter
+}
+
+// coverOldLog takes a snapshot before raft reads the long log of an older program. So the next start is short, however
+// soon this node is stopped. The node can start without it.
+//
+// A long log of this program is left to takeSnapshots. A power cut in a rush may leave one, and then a snapshot takes
+// far longer than reading the log.
+func (n *Node) coverOldLog() {
+	if n.migration != nil || n.level() >= boundedLevel {
+		return
+	}
+	entries := n.entriesSinceSnapshot()
+	isLong := func(grown int64) bool { return n.cfg.Snapshots.isLong(entries, grown, n.stateSize(), false) }
+	if !isLong(0) && !isLong(n.logSinceSnapshot()) { // the first test reads no entry
+		return
+	}
+
+	n.log.Info("taking a snapshot before the start", "entries", entries)
+	if err := n.snapshotAtRest(); err != nil {
+		n.log.Warn("cannot take a snapshot before the start", "error", err)
+	}
+}
+
+// snapshotAtRest takes a snapshot before raft starts. It deletes no entry: raft does that after its next snapshot.
+func (n *Node) snapshotAtRest() error {
+	if err := n.checkSnapshotRoom(); err != nil {
+		return err
+	}
+	m, err := n.meta()
+	if err != nil {
+		return err
+	}
+	if !n.logContinues(m) {
+		return fmt.Errorf("the log lacks entry %d of state.db", m.Applied)
+	}
+	if err := n.confirmMembers(); err != nil {
+		return err
+	}
+	return n.writeSnapshot(n.life, snapshotName{})
+}
+
+// confirmMembers returns an error unless the newest snapshot, or an entry after it, has the members that the state has.
+// raft believes the members of a snapshot. Those in the state have no checksum, and differ from raft's after a restore.
+func (n *Node) confirmMembers() error {
+	next, _, err := n.describeState(snapshotName{})
+	if err != nil {
+		return err
+	}
+	list, err := n.snapshots.FileSnapshotStore.List()
+	if err != nil {
+		return err
+	}
+	covered := uint64(0)
+	if len(list) > 0 {
+		if slices.Equal(next.Configuration.Servers, list[0].Configuration.Servers) {
+			return nil
+		}
+		covered = list[0].Index
+	}
+
+	members := raft.EncodeConfiguration(next.Configuration)
+	for index := covered + 1; index <= next.Index; index++ {
+		var entry raft.Log
+		if err := n.logs.GetLog(index, &entry); err != nil {
+			return fmt.Errorf("read entry %d: %w", index, err)
+		}
+		if entry.Type == raft.LogConfiguration && bytes.Equal(entry.Data, members) {
+			return nil
+		}
+	}
+	return errors.New("the log does not confirm the members in state.db")
+}

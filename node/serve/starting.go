@@ -1,0 +1,68 @@
+package serve
+
+import (
+	"crypto/tls"
+	"errors"
+	"net"
+	"path/filepath"
+	"time"
+
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/node/certs/https"
+	"github.com/hadir-school/hadir/node/setup"
+)
+
+// servePages serves the port of the pages. It needs no node: startHTTP adds that.
+func (n *running) servePages() {
+	n.starting = setup.NewStarting(n.log)
+	n.server = httpapi.NewServer(n.starting, n.log)
+	l := n.listener
+	if n.Chosen == nil {
+		n.server.TLSConfig = n.tls
+	} else {
+		if n.TLSCert == "" {
+			n.tls = &tls.Config{GetCertificate: n.ownCertificate, MinVersion: tls.VersionTLS12}
+		}
+		l = https.Listen(l, n.tls)
+	}
+	go n.serve("HTTP server", n.server, l)
+}
+
+// ownCertificate implements tls.Config.GetCertificate for a node that was set up. The state has the authority and the
+// certificate of a domain. So during the start, a client that would refuse the stored certificate waits for them.
+func (n *running) ownCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+	select {
+	case <-n.starting.Ended():
+	default:
+		if stored := n.storedCertificate(hello); stored != nil {
+			return stored, nil
+		}
+		<-n.starting.Ended()
+		if err := hello.Conn.SetDeadline(time.Now().Add(n.server.ReadHeaderTimeout)); err != nil {
+			return nil, err
+		}
+	}
+	if n.certs == nil {
+		return nil, errors.New("this node has failed to start")
+	}
+	return n.certs.GetCertificate(hello)
+}
+
+// storedCertificate returns the certificate in the data directory if it is valid for a client now, and else nil.
+func (n *running) storedCertificate(hello *tls.ClientHelloInfo) *tls.Certificate {
+	cert, key := filepath.Join(n.DataDir, authority.ServerCert), filepath.Join(n.DataDir, authority.ServerKey)
+	stored, err := tls.LoadX509KeyPair(cert, key)
+	if err != nil {
+		return nil // the manager reports one that cannot be read
+	}
+	host := hello.ServerName
+	if local, ok := hello.Conn.LocalAddr().(*net.TCPAddr); ok && host == "" {
+		host = local.IP.String()
+	}
+	leaf, now := stored.Leaf, n.machine.Now()
+	if leaf.VerifyHostname(host) != nil || now.Before(leaf.NotBefore) || now.After(leaf.NotAfter) {
+		return nil
+	}
+	return &stored
+}
